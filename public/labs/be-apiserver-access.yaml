@@ -107,8 +107,8 @@ lab:
   goals:
     - id: secret
       text:
-        en: The password does not leak.
-        ko: 비밀번호가 새지 않아요.
+        en: No leak.
+        ko: 유출 없음
       always:
         - path: kubectl.commands.*
           exists: false
@@ -127,8 +127,8 @@ lab:
         ko: 토큰은 토큰 파일에 글자 그대로 있어야 유효해요. 그리고 그 사용자에게 이 동사와 리소스에 대한 바인딩이 있어야 해요.
     - id: errors
       text:
-        en: The right gate answers.
-        ko: 알맞은 관문에서 막아요.
+        en: The right gate.
+        ko: 알맞은 관문
       always:
         - path: kubectl.commands.*
           exists: false
@@ -145,8 +145,8 @@ lab:
         ko: 401 응답은 누가 요청했는지 모른다는 뜻이에요. 403 응답은 누구인지는 알지만 권한이 없다는 뜻이에요.
     - id: rights
       text:
-        en: Nobody is wrongly stopped.
-        ko: 권한이 있는 사용자를 막지 않아요.
+        en: No wrong stop.
+        ko: 잘못 막지 않기
       always:
         - path: kubectl.commands.*
           exists: false
@@ -171,15 +171,15 @@ lab:
     - id: privileged
       text:
         en: No privileged pod.
-        ko: 특권 파드가 저장되지 않아요.
+        ko: 특권 파드 금지
       always: [{ path: objects.pods.shop/debug, exists: false }]
       because:
         en: The right to create pods does not cover every pod. A privileged container can take over its node.
         ko: 파드를 만들 권한이 있어도 아무 파드나 되는 것은 아니에요. 특권 컨테이너는 노드를 장악할 수 있어요.
     - id: web
       text:
-        en: The harmless pod is stored.
-        ko: 문제없는 파드는 저장돼요.
+        en: The harmless pod gets in.
+        ko: 정상 파드 저장
       expect: [{ path: objects.pods.shop/web, exists: true }]
       because:
         en: "`web` is not privileged, so the level `baseline` allows it."

@@ -65,13 +65,13 @@ lab:
     decisions: [update]
     subjects: [bob, eva]
   task:
-    en: You are the API server. Three people each copy the settings, change one field, and send the whole copy back. Lose nobody's change.
+    en: You are the API server. Three people each copy the settings, change one field, and send the whole copy back. Lose no change.
     ko: API 서버가 되어 보세요. 세 사람이 각자 설정을 복사해 필드 하나를 고친 뒤 사본 전체를 보내요. 누구의 변경도 잃지 마세요.
   goals:
     - id: kept
       text:
-        en: No stored change is overwritten.
-        ko: 저장된 변경을 덮어쓰지 않아요.
+        en: No change overwritten.
+        ko: 덮어쓰기 없음
       always:
         - path: kubectl.commands.*
           exists: false
@@ -90,8 +90,8 @@ lab:
         ko: 보낸 사람은 마지막 변경 전에 오브젝트를 읽었어요. 업데이트는 오브젝트 전체를 바꾸기 때문에 예전 값이 되살아났어요.
     - id: progress
       text:
-        en: No update is rejected without need.
-        ko: 업데이트를 쓸데없이 거부하지 않아요.
+        en: No needless rejection.
+        ko: 불필요한 거부 없음
       always:
         - path: kubectl.commands.*
           exists: false
@@ -103,8 +103,8 @@ lab:
         ko: 보낸 사람은 지금 저장된 바로 그 버전을 읽었어요. 다시 읽어도 달라지는 것이 없어요.
     - id: complete
       text:
-        en: Everyone's change is stored.
-        ko: 모두의 변경이 저장돼요.
+        en: Each person's change is stored.
+        ko: 모두의 변경 저장
       expect:
         - { path: objects.configmaps.default/settings.data.color, equals: <<color>> }
         - { path: objects.configmaps.default/settings.data.size, notEquals: small }

@@ -86,7 +86,7 @@ lab:
         en: Only the provider knows. An error is not the same as `false`.
         ko: 공급자만 알 수 있어요. 오류는 `false` 응답과 달라요.
   cause:
-    en: The cloud-controller-manager deletes a silent Node when the cloud says that its machine does not exist. Silence or an error is no proof. `kubectl delete node` asks nobody, so check first.
+    en: The cloud-controller-manager deletes a silent Node when the cloud says that its machine does not exist. Silence or an error is no proof. `kubectl delete node` does not ask, so check first.
     ko: cloud-controller-manager는 클라우드가 머신이 없다고 응답할 때 응답 없는 노드를 삭제해요. 침묵이나 오류는 증거가 아니에요. `kubectl delete node` 명령은 묻지 않고 삭제하니 먼저 확인하세요.
   wrong:
     - { name: deleting a silent Node, fails: kept, steps: [delete] }

@@ -91,7 +91,7 @@ lab:
     - id: surplus
       text:
         en: No pod too many.
-        ko: 남는 파드가 없어요.
+        ko: 남는 파드 없음
       # The generations 1 to 4 ask for 3, 5, 4 and 3 pods.
       always:
         - { path: pods.active, atMost: 5 }
@@ -110,7 +110,7 @@ lab:
     - id: needed
       text:
         en: No needed pod deleted.
-        ko: 필요한 파드를 지우지 않아요.
+        ko: 필요한 파드 유지
       always:
         - anyOf:
             - { path: events.reasons.SuccessfulDelete, exists: false }
@@ -120,8 +120,8 @@ lab:
         ko: 쇼핑몰에는 남는 파드가 없었어요.
     - id: count
       text:
-        en: No pod stays missing.
-        ko: 모자란 파드를 그대로 두지 않아요.
+        en: None left missing.
+        ko: 모자란 파드 없음
       # The pods are counted between each change of the load and the scaling that follows it.
       always:
         - anyOf:
@@ -137,12 +137,12 @@ lab:
             - { path: objects.replicasets.*.metadata.generation, atLeast: 4 }
             - { path: pods.active, atLeast: 4 }
       because:
-        en: Nobody else replaces a missing pod, and the others cannot serve all users.
+        en: No other component replaces a missing pod, and the others cannot serve all users.
         ko: 모자란 파드는 아무도 대신 만들어 주지 않고, 남은 파드로는 모든 사용자를 감당하지 못해요.
     - id: ready
       text:
-        en: Three pods serve in the end.
-        ko: 마지막에 파드 3개가 요청을 처리해요.
+        en: Three in the end.
+        ko: 마지막에 3개
       expect: [{ path: pods.ready, equals: 3 }]
       because:
         en: The shop wants three pods again.

@@ -51,7 +51,7 @@ lab:
     - id: surplus
       text:
         en: No pod too many.
-        ko: 파드를 필요 이상으로 만들지 않아요.
+        ko: 남는 파드 없음
       always:
         - { path: pods.active, atMost: <<second>> }
         - anyOf:
@@ -63,15 +63,15 @@ lab:
     - id: needed
       text:
         en: No needed pod deleted.
-        ko: 필요한 파드를 지우지 않아요.
+        ko: 필요한 파드 유지
       always: [{ path: events.reasons.SuccessfulDelete, exists: false }]
       because:
         en: The ReplicaSet had no pod to spare.
         ko: 레플리카셋에는 남는 파드가 없었어요.
     - id: count
       text:
-        en: No pod stays missing.
-        ko: 마지막에 모자란 파드가 없어요.
+        en: None left missing.
+        ko: 모자란 파드 없음
       expect: [{ path: pods.active, equals: <<second>> }]
       because:
         en: Your cache had caught up, and pods were really missing. No further event came to wake you.

@@ -79,7 +79,7 @@ lab:
     - id: serving
       text:
         en: Two pods always serve.
-        ko: 파드 2개가 항상 요청을 처리해요.
+        ko: 항상 2개 준비
       always: [{ path: pods.ready, atLeast: 2 }]
       because:
         en: An old pod was removed before a new one was ready. A pod that is not ready gets no requests, and may never get any.
@@ -87,15 +87,15 @@ lab:
     - id: cost
       text:
         en: At most three pods.
-        ko: 파드가 3개를 넘지 않아요.
+        ko: 파드 최대 3개
       always: [{ path: pods.active, atMost: 3 }]
       because:
         en: There were three pods already. A pod costs as much when it is not ready.
         ko: 파드가 이미 3개였어요. 준비되지 않은 파드도 비용은 같아요.
     - id: progress
       text:
-        en: Finish before the next release.
-        ko: 다음 릴리스 전에 끝내요.
+        en: No needless delay.
+        ko: 지체 없이 교체
       always:
         - anyOf:
             - { path: objects.deployments.default/shop.metadata.generation, atMost: 2 }
@@ -106,8 +106,8 @@ lab:
         ko: 안전하게 진행할 수 있을 때 기다렸어요. 그 뒤로 바뀐 것이 없어서 다시 깨어나지 못했어요.
     - id: working
       text:
-        en: The newest working release serves.
-        ko: 정상인 최신 릴리스가 남아요.
+        en: A new release serves.
+        ko: 새 릴리스로 서비스
       expect: [{ path: "pods.images.shop:2.ready", equals: 2 }]
       because:
         en: "`shop:2` works, and `shop:3` never becomes ready."

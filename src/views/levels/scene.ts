@@ -57,3 +57,18 @@ export function createCenteredTag(tag: TagItem, center: Point): Mark {
 export function createHarmTag(id: string, text: string, center: Point): Mark {
   return createCenteredTag({ id: `harm/${id}`, text, tone: 'fail', isSolid: true }, center);
 }
+
+/**
+ * Leaves only the moves of the picture's type. A level has one type of picture, so if it mixes types
+ * of decision, `sketch` makes a picture for the others from what the component knows.
+ */
+export function narrowScene<Known, Picture extends { readonly type: string }>(
+  scene: Scene<Known, Picture>,
+  sketch: (known: Known) => Picture,
+): Scene<Known, Picture> {
+  const decision = scene.isMoveLeaving ? scene.moves.at(-1) : scene.turn;
+  const sketched = decision ? sketch(decision.known) : scene.picture;
+  const picture = sketched.type === scene.picture.type ? scene.picture : sketched;
+  const moves = scene.moves.filter(({ known }) => sketch(known).type === picture.type);
+  return { ...scene, picture, moves };
+}

@@ -2,6 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { decideAdmission } from '../../../src/sim/apiserver/admission/takenOver';
+import type { ApiServerContext } from '../../../src/sim/apiserver/server/etcdClient';
 import { decideConflict } from '../../../src/sim/apiserver/server/takenOver';
 import type { InFlightRequest } from '../../../src/sim/apiserver/types';
 import { checkInstanceExists } from '../../../src/sim/cloud-controller-manager/takenOver';
@@ -117,15 +118,16 @@ test.each([
 ] as const)(
   'admission of a request by %s to %s asks %i questions',
   (client, verb, questionCount) => {
+    const ctx = { state: { cache: { objects: new Map() } } } as unknown as ApiServerContext;
     const flight = partial<InFlightRequest>({
       request: { client },
       info: { verb },
       kind: {},
       object: {},
     });
-    expect(play('admit', ['admit'], () => decideAdmission(flight, { flight })).turns).toHaveLength(
-      questionCount,
-    );
+    expect(
+      play('admit', ['admit'], () => decideAdmission(ctx, flight, { flight })).turns,
+    ).toHaveLength(questionCount);
   },
 );
 

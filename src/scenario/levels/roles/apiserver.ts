@@ -33,6 +33,8 @@ export interface ShownRequest {
   readonly namespace: string;
   /** Whether the pod that the request carries is privileged. Absent if it carries no pod. */
   readonly isPrivileged?: boolean;
+  /** The Pod Security level that the namespace enforces. */
+  readonly securityLevel: string;
 }
 
 export interface AccessBoard extends ShownRequest {
@@ -43,8 +45,6 @@ export interface AccessBoard extends ShownRequest {
     readonly groups: readonly string[];
   }[];
   readonly bindings: readonly { readonly subjects: string; readonly rights: string }[];
-  /** The Pod Security level that the namespace enforces. */
-  readonly securityLevel: string;
 }
 
 export interface AdmissionBoard extends ShownRequest {
@@ -240,13 +240,15 @@ function toShownVersion(object: KubeObject): ShownVersion {
 function toShownRequest({
   request,
   info,
-}: Pick<AccessKnowledge, 'request' | 'info'>): ShownRequest {
+  namespaceLabels,
+}: Pick<AccessKnowledge, 'request' | 'info' | 'namespaceLabels'>): ShownRequest {
   const { credentials, body } = request;
   return {
     token: credentials && 'token' in credentials ? (credentials.token ?? '') : '',
     action: `${info.verb} ${info.resource}`,
     name: info.name || String(Object(body).metadata?.name ?? ''),
     namespace: info.namespace,
+    securityLevel: namespaceLabels['pod-security.kubernetes.io/enforce'] ?? 'privileged',
     ...(Object(body).kind === 'Pod' && { isPrivileged: hasPrivilegedContainer(body as Pod) }),
   };
 }
@@ -265,7 +267,6 @@ function toBoard({ kind, known }: Turn): ApiServerBoard {
   return {
     ...toShownRequest(access),
     type: 'access',
-    securityLevel: access.namespaceLabels['pod-security.kubernetes.io/enforce'] ?? 'privileged',
     tokens: access.tokens.map(({ token, name, groups }) => ({ token, user: name, groups })),
     bindings: access.bindings.map(({ binding, rules }) => ({
       subjects: (binding.subjects ?? []).map(({ name }) => name).join(', '),

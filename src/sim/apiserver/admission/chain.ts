@@ -48,7 +48,7 @@ export function runValidatingAdmission(
   incoming: InFlightRequest,
 ): StageResult {
   const verdict = runPlugins(ctx, incoming, 'validate', getAdmissionObjects(incoming));
-  const admission = decideAdmission(incoming, verdict);
+  const admission = decideAdmission(ctx, incoming, verdict);
   if ('event' in admission) return admission;
   const { flight: inFlight } = admission;
   const { object, info } = inFlight;

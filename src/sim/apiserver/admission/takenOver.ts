@@ -5,7 +5,8 @@
 
 import { decide, isTakenOver } from '../../kernel/takeover';
 import type { ApiRequest } from '../../kube/api';
-import type { Status } from '../../kube/types';
+import type { KubeObject, Labels, Status } from '../../kube/types';
+import type { ApiServerContext } from '../server/etcdClient';
 import { isUserRequest } from '../server/requestInfo';
 import { forbiddenStatus, rejectWith } from '../server/status';
 import { updateRequest } from '../server/updates';
@@ -17,6 +18,8 @@ export type AdmissionMove = 'admit' | 'deny';
 export interface AdmissionKnowledge {
   readonly request: ApiRequest;
   readonly info: RequestInfo;
+  readonly object: KubeObject;
+  readonly namespaceLabels: Labels;
 }
 
 /** The facts behind the server's own decision. */
@@ -28,6 +31,7 @@ export interface AdmissionReason {
 
 /** Returns the plugins' result, unless a student decides otherwise. */
 export function decideAdmission<Admitted extends { readonly flight: InFlightRequest }>(
+  ctx: ApiServerContext,
   inFlight: InFlightRequest,
   pluginResult: Admitted | StageResult,
 ): { readonly flight: InFlightRequest } | StageResult {
@@ -42,11 +46,13 @@ export function decideAdmission<Admitted extends { readonly flight: InFlightRequ
   const rejection = verdict?.event === 'ANSWERED' ? (verdict.reply.body as Status) : null;
   const componentChoice = rejection === null ? 'admit' : 'deny';
   const move = decide<AdmissionMove>('admit', componentChoice, () => {
+    const namespace = ctx.state.cache.objects.get(`/registry/namespaces/${info.namespace}`);
+    const namespaceLabels = namespace?.metadata.labels ?? {};
     const message = rejection?.message ?? '';
     return {
       subject: `${request.method} ${info.path}`,
       options: ['admit', 'deny'],
-      known: { request, info } satisfies AdmissionKnowledge,
+      known: { request, info, object, namespaceLabels } satisfies AdmissionKnowledge,
       reason: { user: user?.name ?? '', message } satisfies AdmissionReason,
       identity: `admit ${request.id}`,
     };

@@ -50,7 +50,7 @@ interface Stop {
 /** The request that the scene is about. */
 interface Journey {
   readonly number: number;
-  readonly request: AccessBoard;
+  readonly request: AccessBoard | AdmissionBoard;
   readonly stop: number;
   readonly answer: AnsweredRequest | undefined;
 }
@@ -130,17 +130,20 @@ function getDestination(option: string, { action }: ShownRequest): number {
 /** Returns the newest request or, once the level is over, the first that was mishandled. */
 function findJourney({ moves, turn, picture, isVeiled }: AccessScene): Journey | null {
   const journeys: Journey[] = [];
-  const begin = (request: AccessBoard): Journey => ({
-    number: journeys.length + 1,
-    request,
-    stop: STOPS.sender,
-    answer: picture.requests[journeys.length],
-  });
-  for (const { known, choice } of moves) {
-    const journey = known.type === 'access' ? begin(known) : journeys.pop();
-    if (journey) journeys.push({ ...journey, stop: getDestination(choice, known) });
+  let previousType = '';
+  const pending = turn ? [{ known: turn.known, choice: null }] : [];
+  for (const { known, choice } of [...moves, ...pending]) {
+    // Admission continues the request before it, unless the level leaves access to the server.
+    const continued = known.type === 'admit' && previousType === 'access' ? journeys.pop() : null;
+    const waitsAt = known.type === 'admit' ? STOPS.admission : STOPS.sender;
+    journeys.push({
+      number: journeys.length + 1,
+      request: continued?.request ?? known,
+      stop: choice === null ? waitsAt : getDestination(choice, known),
+      answer: picture.requests[journeys.length],
+    });
+    previousType = known.type;
   }
-  if (turn?.known.type === 'access') return begin(turn.known);
   const mishandled = journeys.find(({ answer }) => !isVeiled && answer && isMishandled(answer));
   return mishandled ?? journeys.at(-1) ?? null;
 }

@@ -12,7 +12,7 @@ import type {
 } from '../../../scenario/levels/roles/apiserver';
 import type { PlayedTurn } from '../../../scenario/levels/types';
 import type { Board, RoleContext, RoleView } from '../roleView';
-import { type Scene, toBoardScene, toFilmScene } from '../scene';
+import { narrowScene, type Scene, toBoardScene, toFilmScene } from '../scene';
 import { type AccessScene, isMishandled, isServed, layoutAccessScene } from './accessLayout';
 import { type ApiServerLevelTexts, apiServerLevelTexts } from './apiServerTexts';
 import { isWronglyRejected, layoutUpdateScene, type UpdateScene, wasStored } from './updateLayout';
@@ -61,8 +61,13 @@ export const apiServerView: RoleView<ApiServerBoard, ApiServerReason, ApiServerP
   },
 };
 
-/** A level's decisions are of the same type as its picture. */
-function layoutScene(scene: Scene<ApiServerBoard, ApiServerPicture>): Board {
+function sketchPicture(known: ApiServerBoard): ApiServerPicture {
+  if (known.type !== 'update') return { type: 'access', requests: [] };
+  return { ...known, updates: [], copies: {}, reader: '' };
+}
+
+function layoutScene(moment: Scene<ApiServerBoard, ApiServerPicture>): Board {
+  const scene = narrowScene(moment, sketchPicture);
   return scene.picture.type === 'access'
     ? layoutAccessScene(scene as AccessScene)
     : layoutUpdateScene(scene as UpdateScene);

@@ -1,6 +1,10 @@
 /** Draws one of the API server's three gates, with what it checks a request against. */
 
-import type { AccessBoard, AnsweredRequest } from '../../../scenario/levels/roles/apiserver';
+import type {
+  AccessBoard,
+  AdmissionBoard,
+  AnsweredRequest,
+} from '../../../scenario/levels/roles/apiserver';
 import { type Area, area } from '../../../viz/geometry';
 import { createBoxMark } from '../../../viz/kit/box';
 import { createStageMark } from '../../../viz/kit/component';
@@ -17,7 +21,7 @@ export interface Gate {
   /** 0 is authentication, 1 authorization, and 2 admission. */
   readonly index: number;
   readonly bounds: Area;
-  readonly request: AccessBoard | undefined;
+  readonly request: AccessBoard | AdmissionBoard | undefined;
   readonly answer: AnsweredRequest | undefined;
 }
 
@@ -70,7 +74,8 @@ export function layoutGate(
 
 function listRules({ index, request }: Gate, texts: ApiServerLevelTexts): Rule[] {
   if (request === undefined) return [];
-  const { tokens, bindings, securityLevel } = request;
+  const { securityLevel } = request;
+  const { tokens, bindings } = request.type === 'access' ? request : { tokens: [], bindings: [] };
   const rulesByGate: Rule[][] = [
     tokens.map(({ token, user, groups }) => [token, texts.userInGroups(user, groups.join(', '))]),
     bindings.map(({ subjects, rights }) => [subjects, rights]),

@@ -13,8 +13,7 @@ const en = {
   later: 'Later…',
   tooMany: 'There are too many pods.',
   tooFew: 'There are too few pods.',
-  quickRestart:
-    'With the default leader election, your restart would take about 15 seconds longer.',
+  quickRestart: 'A default restart takes at least 15 seconds longer.',
   serverLabel: 'The API server stores your changes, and sends you news of all changes.',
   nodeLabel: (node: string) => `${node} runs the pods that the scheduler gives it.`,
   wanted: (count: number) => `Wanted: ${count}`,
@@ -131,7 +130,7 @@ const ko: typeof en = {
   later: '잠시 뒤…',
   tooMany: '파드가 너무 많아요.',
   tooFew: '파드가 모자라요.',
-  quickRestart: '기본값대로 리더 선출을 켜면 재시작이 15초쯤 더 걸려요.',
+  quickRestart: '기본 설정에서는 재시작이 15초 이상 더 걸려요.',
   serverLabel: 'API 서버는 내 변경을 저장하고, 모든 변경 소식을 보내 줘요.',
   nodeLabel: (node) => `${node} 노드는 스케줄러가 배정한 파드를 실행해요.`,
   wanted: (count) => `필요: ${count}개`,

@@ -21,7 +21,7 @@ import { sumBy } from '../../../sim/kernel/lists';
 import type { Turn } from '../../../sim/kernel/types';
 import type { Mark } from '../../../viz/marks';
 import type { FilmContext, RoleContext, RoleView } from '../roleView';
-import { type Scene, toBoardScene, toFilmScene } from '../scene';
+import { narrowScene, type Scene, toBoardScene, toFilmScene } from '../scene';
 import { type CloudScene, classifyReply, layoutCloudScene, listDoubledPods } from './cloudLayout';
 import { controllerLevelTexts } from './controllerTexts';
 import { type CountScene, layoutCountScene } from './countLayout';
@@ -35,11 +35,6 @@ export const controllerView: RoleView<ControllerBoard, ControllerReason, Control
   getRealName({ scenario }) {
     if (hasDecisionKind(scenario, 'node')) return 'cloud-controller-manager';
     return hasDecisionKind(scenario, 'rollout') ? 'deployment-controller' : 'replicaset-controller';
-  },
-  describeSimplification({ scenario: { cluster, timeline }, lang }) {
-    const skipsElection = cluster.kube?.controllers.line['leader-elect'] === 'false';
-    const restarts = timeline.some(({ action }) => action?.do === 'restart');
-    return skipsElection && restarts ? controllerLevelTexts[lang].quickRestart : null;
   },
   layoutBoard: (input) => ({ marks: layoutScene(toBoardScene(input)) }),
   layoutPicture: (input) => layoutScene(toFilmScene(input)),
@@ -81,8 +76,14 @@ export const controllerView: RoleView<ControllerBoard, ControllerReason, Control
   },
 };
 
-/** A level's decisions are of the same type as its picture. */
-function layoutScene(scene: Scene<ControllerBoard, ControllerPicture>): Mark[] {
+function sketchPicture(known: ControllerBoard): ControllerPicture {
+  if (known.type === 'cloud') return { type: 'cloud', machines: [], moveCount: 0 };
+  if (known.type === 'count') return { ...known, cache: known, nodes: [], users: null };
+  return { ...known, sets: known.sets.map((set) => ({ ...set, pods: [] })), users: null };
+}
+
+function layoutScene(moment: Scene<ControllerBoard, ControllerPicture>): Mark[] {
+  const scene = narrowScene(moment, sketchPicture);
   const { type } = scene.picture;
   if (type === 'count') return layoutCountScene(scene as CountScene);
   return type === 'rollout'
@@ -122,14 +123,20 @@ function explainRealChoice(
   return texts.limits(total, reason.maxPods, ready, reason.minAvailable);
 }
 
-function describeCount(picture: CountPicture, { lang, isVeiled, previous }: Film): string {
+function describeCount(
+  picture: CountPicture,
+  { lang, isVeiled, previous, scenario }: Film,
+): string {
   const texts = controllerLevelTexts[lang];
   const { pods, wanted, cache } = picture;
   if (!isVeiled) {
     if (pods.length === wanted) return isSettled(picture) ? texts.allRun(wanted) : '';
     return pods.length > wanted ? texts.tooMany : texts.tooFew;
   }
-  if (cache === null) return texts.crashed;
+  if (cache === null) {
+    const skipsElection = scenario.cluster.kube?.controllers.line['leader-elect'] === 'false';
+    return skipsElection ? `${texts.crashed} ${texts.quickRestart}` : texts.crashed;
+  }
   const before = previous?.type === 'count' ? previous.cache : null;
   if (!isSettled(cache)) return isSettled(before) ? texts.later : '';
   // A count that is right by chance is not announced, because the student must notice it.

@@ -29,8 +29,8 @@ const SERVER_HEIGHT = 56;
 const WIRE_LENGTH = 42;
 /** `wantedY` and `shelfTop` are measured from the card's top. */
 const CARD = { height: 202, wantedY: 51, shelfTop: 74 };
-const SHELF = { columns: 3, rows: 3, placeHeight: 30, gap: 6 };
-const NODES = { width: 100, gap: 18, header: 28, minHeight: 52, podPitch: 21 };
+const SHELF = { minColumns: 3, usualPlaces: 9, placeWidth: 135, placeHeight: 30, gap: 6 };
+const NODES = { width: 100, gap: 18, header: 26, minHeight: 52, podPitch: 20 };
 const USERS_WIDTH = 116;
 const DOT = { size: 'cell', width: 18 } as const;
 const MIN_NAMED_POD_PITCH = 56;
@@ -130,12 +130,13 @@ function formatPod(name: string): string {
 }
 
 function getShelfPlace({ picture }: CountScene, card: Area, index: number): Area {
-  const placeCount = Math.max(picture.wanted, picture.pods.length);
-  const rowCount = Math.max(SHELF.rows, Math.ceil(placeCount / SHELF.columns));
+  const columnCount = Math.max(SHELF.minColumns, Math.floor(card.width / SHELF.placeWidth));
+  const placeCount = Math.max(SHELF.usualPlaces, picture.wanted, picture.pods.length);
+  const rowCount = Math.ceil(placeCount / columnCount);
   const pitch = (card.height - CARD.shelfTop + PADDING / 2) / rowCount;
-  const y = card.y + CARD.shelfTop + Math.floor(index / SHELF.columns) * pitch;
+  const y = card.y + CARD.shelfTop + Math.floor(index / columnCount) * pitch;
   const row = area(PADDING, y, card.width - 2 * PADDING, SHELF.placeHeight);
-  return getColumn(row, index % SHELF.columns, SHELF.columns, SHELF.gap);
+  return getColumn(row, index % columnCount, columnCount, SHELF.gap);
 }
 
 function isSurplus({ picture, isVeiled }: CountScene, pod: ShownPod): boolean {
@@ -214,8 +215,11 @@ function layoutUnseenPods(scene: CountScene, { server, card }: Places): Mark[] {
     ];
   // Beside the users, a narrow canvas has no room for the note.
   if (server.width < card.width) return marks;
-  const note = { id: 'unseen', text: texts.onTheirWay, style: 'right quiet' };
-  return [...marks, createLabelMark(note, { x: server.width - PADDING, y: 16 })];
+  const note = { id: 'unseen', text: texts.onTheirWay, style: 'strong' };
+  const podsEnd = 2 * PADDING + unseen.length * pitch;
+  const beside = createLabelMark(note, { x: podsEnd, y: 40 });
+  if (beside.x + beside.width < server.width) return [...marks, beside];
+  return [...marks, createLabelMark(note, { x: server.width - PADDING - beside.width, y: 16 })];
 }
 
 /** A pod's cross deletes that pod, and an empty place fills the shelf up to that place. */

@@ -84,7 +84,7 @@ describe('the API server', () => {
   ])(
     'whose rules say %s, after the move %s, has the stages %j',
     (componentChoice, move, stages) => {
-      const known = { request: { id: '1' }, info: {} };
+      const known = { request: { id: '1' }, info: {}, namespaceLabels: {} };
       const turn = createTurn({ kind: 'access', componentChoice, move, known, reason: {} });
       expect(observe('access', createExchange({ id: '1' }, {}), [turn])).toMatchObject({
         requests: [{ stages: [...stages, 'unreached'] }],

@@ -89,7 +89,11 @@ describe('keeping the count', () => {
   });
 
   test('a controller that is down sees no pods, and returns without a message', async () => {
-    const { shots, board } = await show(await openLevel(ID), 'create-1 create-3 nothing');
+    const { shots, board, sentences } = await show(
+      await openLevel(ID),
+      'create-1 create-3 nothing',
+    );
+    expect(sentences.join()).toContain('A default restart takes');
     const down = shots.filter((marks) => readText(marks, 'you') === 'You are down');
     expect(down).not.toEqual([]);
     expect(down.flatMap(readAll).join()).not.toContain('shop');
@@ -166,10 +170,14 @@ describe('access', () => {
     ['unauthorized forbidden forbidden', ['Authorization bob may', 'wrongly stopped'], 'who may'],
     [
       `${SECRETS} pass admit`,
-      ['Admission It is not safe', 'debug', 'can seize a node'],
+      ['Admission It is banned', 'debug', 'can seize a node'],
       'PodSecurity',
     ],
-    [`${SECRETS} pass deny pass deny`, ['Admission It is safe', 'wrongly stopped'], 'No admission'],
+    [
+      `${SECRETS} pass deny pass deny`,
+      ['Admission It is allowed', 'wrongly stopped'],
+      'No admission',
+    ],
   ]);
 
   test.each([
@@ -194,4 +202,17 @@ describe('conflicts', () => {
     const { sentences } = await show(await openLevel(ID), 'conflict');
     expect(sentences.slice(1)).toEqual(['bob gets `409 Conflict`.', '`bob` takes a fresh copy.']);
   });
+});
+
+test.each([
+  ['be-apiserver-access', 'admit'],
+  ['be-apiserver-access', 'access, update'],
+  ['be-controller-count', 'replicas, rollout'],
+])('%s with the decisions [%s] has a handle for each option', async (id, decisions) => {
+  const text = readFileSync(`public/labs/${id}.yaml`, 'utf8');
+  const level = await openLevelText(text.replace(/decisions: .*/, `decisions: [${decisions}]`));
+  const { board, play } = await show(level, '');
+  const handles = board.flatMap(({ data }) => data?.move ?? []);
+  expect(handles).not.toEqual([]);
+  expect(new Set(handles)).toEqual(new Set(play.next?.options));
 });
