@@ -74,7 +74,9 @@ for (const { viewport, ...habits } of PLAYS)
       expect(sum('minutes')).toBeLessThanOrEqual(60);
       // The student has lost two levels once, and begun the outage with a restart.
       await expect(page.locator('.ending-mistakes')).toContainText(/restart|재시작/i);
-      await expect(page.locator('.ending-mistakes')).toContainText('OutOfcpu');
+      await expect(page.locator('.ending-mistakes')).toContainText(
+        /kubelet rejected|kubelet.*거[부절]/,
+      );
       await expect(page.locator('.ending-lessons a[href^="#/s/"]')).toHaveCount(3);
       await expect(page.locator('.ending a[href="#/lab/control-plane-by-hand"]')).toBeVisible();
       if (lang === 'en')

@@ -88,15 +88,6 @@ export default function Ending() {
       >
         {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it */}
         <div className="ending" tabIndex={0}>
-          <section className="ending-findings">
-            <h3>{isStory ? texts.findings : texts.played}</h3>
-            <ol>
-              {findings.map((finding, i) => (
-                // biome-ignore lint/suspicious/noArrayIndexKey: a talk can have the same title twice
-                <li key={i}>{finding}</li>
-              ))}
-            </ol>
-          </section>
           {soloPlay && (
             <section className="ending-mistakes">
               <h3>{texts.mistakes}</h3>
@@ -134,6 +125,17 @@ export default function Ending() {
               ))}
             </section>
           )}
+          <details className="ending-findings" open={!soloPlay}>
+            <summary>
+              <h3>{isStory ? texts.findings : texts.played}</h3>
+            </summary>
+            <ol>
+              {findings.map((finding, i) => (
+                // biome-ignore lint/suspicious/noArrayIndexKey: a talk can have the same title twice
+                <li key={i}>{finding}</li>
+              ))}
+            </ol>
+          </details>
         </div>
       </ActivityFrame>
     </TalkScreen>

@@ -18,7 +18,7 @@ import { listCommands, SlideCommands } from './SlideCommands';
 import { SlidePicks } from './SlidePicks';
 import { SlidePicture } from './SlidePicture';
 import { SlideSentence } from './SlideSentence';
-import { getStep, isAtStart } from './slidePlayer';
+import { getStep, isAtStart, type SlidePlayer } from './slidePlayer';
 import type { Choices } from './slideWork';
 import { useSlideActivity } from './useSlideActivity';
 import { useSlidePlayer } from './useSlidePlayer';
@@ -43,10 +43,7 @@ export default function SlidePage({ id, slide, path }: Props): ReactElement {
   const player = useSlidePlayer(slide, path);
   const screen = useStore(player.screen);
   useSlideActivity(id, player, screen);
-  const inRun = useMemo(
-    (): Orrery => ({ ...page, ...player.services, pageStore: page.store }),
-    [page, player],
-  );
+  const inRun = useMemo(() => nestServices(page, player), [page, player]);
   const { phase, work, forward } = screen;
   const step = getStep(slide, work.index);
 
@@ -154,6 +151,15 @@ export default function SlidePage({ id, slide, path }: Props): ReactElement {
       </ActivityFrame>
     </TalkScreen>
   );
+}
+
+/** The services of the slide's run. An action from a mark's card is played like a touch. */
+function nestServices(page: Orrery, player: SlidePlayer): Orrery {
+  const { store, session } = player.services;
+  const act: typeof session.act = async (actions) => {
+    await Promise.all(actions.map((action) => player.touch(action)));
+  };
+  return { ...page, store, session: { ...session, act }, pageStore: page.store };
 }
 
 /** Whether a step's options stand under the picture, because they are no things in it. */

@@ -1,6 +1,13 @@
 /** A slide's live picture, with the step's companion and the card of a mark that was clicked. */
 
-import { type ReactElement, type ReactNode, useEffect, useMemo, useState } from 'react';
+import {
+  type PointerEvent,
+  type ReactElement,
+  type ReactNode,
+  useEffect,
+  useMemo,
+  useState,
+} from 'react';
 import { useStore } from 'zustand';
 import { lazyComponent } from '../../../hooks/lazyModule';
 import { InvitedHandleContext, type TouchControls } from '../../../hooks/touchContext';
@@ -50,10 +57,18 @@ export function SlidePicture({ player, screen, variant, children }: Props): Reac
   }, [store, panel, hasSelection]);
   // The map would still dim and label its parts for the step before.
   const isMuted = panel === 'cluster' && isOpenStep(screen) && screen.sentence === null;
+  const [cardCorner, setCardCorner] = useState('');
+  /** The card opens away from the mark that it explains. */
+  function placeCard({ currentTarget, clientX, clientY }: PointerEvent): void {
+    if (hasSelection) return;
+    const { x, y, width, height } = currentTarget.getBoundingClientRect();
+    const row = clientY > y + height / 2 ? 'top' : 'bottom';
+    setCardCorner(`${row} ${clientX > x + width / 2 ? 'left' : 'right'}`);
+  }
   const isReady = screen.phase !== 'loading';
   return (
     <div className={`slide-stage ${variant}`} data-shows={panel} data-gesture={handle}>
-      <div className="slide-picture">
+      <div className="slide-picture" onPointerDown={placeCard}>
         {isReady ? (
           <InvitedHandleContext value={invitedHandle}>
             <Picture variant={variant} touch={touch} isMuted={isMuted} isBare />
@@ -67,7 +82,9 @@ export function SlidePicture({ player, screen, variant, children }: Props): Reac
       </div>
       {isReady && step.hasCompanion && <Companion variant={variant} />}
       {(hasFailed || hasSelection) && (
-        <div className="slide-card">{hasFailed ? <RunFailure /> : <Inspector />}</div>
+        <div className="slide-card" data-corner={cardCorner}>
+          {hasFailed ? <RunFailure /> : <Inspector />}
+        </div>
       )}
     </div>
   );

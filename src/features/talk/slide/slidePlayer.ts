@@ -185,7 +185,10 @@ export class SlidePlayer {
     showLabStage(store, place, { rate: this.scenario.rate, dock: null });
     this.screen.setState({ work });
     openRun(session, this.scenario, work);
-    this.unsubscribe = store.subscribe(() => this.followRun());
+    this.unsubscribe = store.subscribe(({ selection }, before) => {
+      this.followRun();
+      if ((selection === null) !== (before.selection === null)) this.adjustPace();
+    });
   }
 
   private async reveal(run: SlideRun, option: number | null): Promise<void> {
@@ -232,12 +235,17 @@ export class SlidePlayer {
   }
 
   private followRun(): void {
-    const { store, session } = this.services;
+    const { store } = this.services;
     if (this.pendingCount > 0 || store.getState().request.run !== null) return;
     const before = this.screen.getState().phase;
     this.playedUntil = Math.max(this.playedUntil, store.getState().instant.at);
     this.updateScreen(true);
-    if (before === 'playing' && this.isFrozen()) queueMicrotask(() => this.setPace(session));
+    if (before === 'playing' && this.isFrozen()) this.adjustPace();
+  }
+
+  /** Waits for the end of the store's update. A pending command sets the pace itself. */
+  private adjustPace(): void {
+    queueMicrotask(() => this.pendingCount === 0 && this.setPace(this.services.session));
   }
 
   /** Whether the step speaks of a moment that would pass. */
@@ -253,7 +261,9 @@ export class SlidePlayer {
     const state = store.getState();
     const caption = getCurrentCaption(state);
     const isQuiet = isAtRest(state) && this.screen.getState().phase !== 'playing';
-    if (this.isFrozen()) {
+    // A mark's card explains one moment.
+    if (state.selection !== null) session.pause();
+    else if (this.isFrozen()) {
       session.pause();
       if (caption !== null) holdCaption(store, caption, 1);
     } else if (!isQuiet || !state.view.reducedMotion) session.playOn();

@@ -129,7 +129,7 @@ const STORY: readonly StoryPart[] = [
     kind: 'lab',
     target: 'be-member-vote',
     seed: 1,
-    minutes: [3, 3, 4],
+    minutes: [4, 3, 4],
     lesson: 'first-election',
     notes: {
       en: 'At the second request, ask what harm a second vote could do. Grant it once with the key 1 to show two leaders, and take it back.',
@@ -252,7 +252,7 @@ const STORY: readonly StoryPart[] = [
     kind: 'lab',
     target: 'oncall-upgrade',
     seed: 1,
-    minutes: [5, 4, 6],
+    minutes: [4, 4, 6],
     lesson: 'zero-of-three',
     notes: {
       en: 'A press runs the command that the class has voted for, or else the next one of the solution. After uncordon the shop is back; ask what happens when the upgrade is tried again.',

@@ -5,7 +5,7 @@ import { readSlideScenario } from '../../../../src/features/talk/slide/slideRun'
 import { buildSlideLink, readSlideWork } from '../../../../src/features/talk/slide/slideWork';
 import { SLIDES } from '../../../../src/features/talk/story/slides';
 import { encodePayload } from '../../../../src/protocols/link/link';
-import { changeView } from '../../../../src/store/store';
+import { changeView, select } from '../../../../src/store/store';
 import { getPowerAction } from '../../../../src/views/map/mapActions';
 import { openResolvedApp } from '../../../support/playedApp';
 
@@ -138,5 +138,15 @@ test('a damaged link says so, and opens its step afresh', async () => {
   for (const work of ['1.cut', ...(await Promise.all(values.map(encodePayload)))]) {
     await follow(`grow/${work}`);
     expect([locate(), read().notice]).toEqual(['grow waiting 1', 'damaged']);
+  }
+});
+
+test("the run stands still while a mark's card is open", async () => {
+  const { player, store, settle } = await openSlide('shop');
+  await player.forward();
+  for (const selection of [{ kind: 'entity', id: 'etcd/e1' }, null] as const) {
+    select(store, selection);
+    await settle();
+    expect(store.getState().request.playing === null).toBe(selection !== null);
   }
 });
