@@ -30,7 +30,8 @@ const ROW_GAP = 0.5;
 const MIN_PITCH = 6;
 export const CLIENT = { width: 9.4, height: 2.1, inset: 0.7, resultHeight: 2.1 };
 
-const MIN_FONT_SIZE = 9;
+/** A laptop at 200 % zoom needs this size. The layout without sites has no handles there. */
+const MIN_FONT_SIZE = 8;
 
 /** Returns null if the stores do not fit above each other. */
 export function placeSites(

@@ -2,6 +2,7 @@
 
 import { MILLI_CPU_PER_CPU } from '../../../sim/kube/quantity';
 import { DEFAULT_SCHEDULER } from '../../../sim/scheduler/schedulerConfig';
+import { getColumn } from '../../../viz/arrange';
 import { type Area, area } from '../../../viz/geometry';
 import { createButtonHandle } from '../../../viz/kit/handle';
 import { createSliderHandle, SLIDER_HEIGHT } from '../../../viz/kit/slider';
@@ -11,7 +12,7 @@ import type { BinsCluster, BinsInput } from './binsModel';
 import { binsTexts } from './binsTexts';
 import { createAddAction, DRAFT_APP, listCpuChoices, POD_RULES } from './draftPod';
 
-const BUTTON_HEIGHT = 30;
+export const BUTTON_HEIGHT = 30;
 const GAP = 6;
 /** The height of the controls where they are above the nodes. */
 export const CONTROLS_HEIGHT = SLIDER_HEIGHT + GAP + BUTTON_HEIGHT;
@@ -41,13 +42,18 @@ export function layoutControls(input: BinsInput, box: Area, cpuHeight: number): 
   const limit = (areas.draft.height * (1 + index / (choices.length - 1))) / 2;
   const height = Math.max(MIN_DRAFT_HEIGHT, Math.min(draft.cpus * cpuHeight, limit));
   const add = { id: 'add-pod', text: texts.add, label: texts.add, isSolid: true };
-  const pod = layoutDraft(input, ruleNames, { ...areas.draft, height });
   if (input.users) {
-    const place = { ...areas.add, y: isRow ? box.y : box.y + height + 2 * GAP };
-    return [pod, createButtonHandle({ ...add, action: createAddAction(draft) }, place)];
+    const pod = isRow ? getColumn(box, 0, 2, GAP) : { ...areas.draft, height };
+    const button = isRow
+      ? getColumn(box, 1, 2, GAP)
+      : { ...areas.add, y: box.y + height + 2 * GAP };
+    return [
+      layoutDraft(input, [], pod),
+      createButtonHandle({ ...add, action: createAddAction(draft) }, button),
+    ];
   }
   return [
-    pod,
+    layoutDraft(input, ruleNames, { ...areas.draft, height }),
     createSliderHandle(
       { id: 'cpu', label: texts.requests, options, index },
       areas.cpu,

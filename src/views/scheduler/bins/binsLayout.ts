@@ -12,7 +12,7 @@ import { layoutNodeColumns } from '../../levels/scheduler/layoutNodeColumns';
 import { schedulerLevelTexts } from '../../levels/scheduler/schedulerTexts';
 import { layoutUsersLine } from '../../usersLine';
 import { createDeleteHandle } from '../clusterHandles';
-import { CONTROLS_HEIGHT, layoutControls } from './binsControls';
+import { BUTTON_HEIGHT, CONTROLS_HEIGHT, layoutControls } from './binsControls';
 import type { BinNode, BinsInput } from './binsModel';
 import { buildColumn, layoutNodeHandles } from './binsNodes';
 import { layoutQueue } from './binsQueue';
@@ -50,17 +50,18 @@ export function fitBins(box: Size, isProjector: boolean): { scale: number; size:
   return { scale: fittedScale, size };
 }
 
-function arrange({ width, height }: Size) {
+function arrange({ size: { width, height }, users }: BinsInput) {
+  const controlsHeight = users ? BUTTON_HEIGHT : CONTROLS_HEIGHT;
   const hasSide = width >= MIN_WIDTH_FOR_SIDE;
   const isRoomy = width >= ROOMY_CANVAS.width - 1 && height >= ROOMY_CANVAS.height - 1;
   const padding = isRoomy ? 10 : 4;
   const controls = hasSide
     ? area(padding, padding, clamp(0.21 * width, 136, 160), height - 2 * padding)
-    : area(padding, padding, width - 2 * padding, CONTROLS_HEIGHT);
+    : area(padding, padding, width - 2 * padding, controlsHeight);
   const x = hasSide ? controls.width + 3 * padding : padding;
   const createRow = (y: number, rowHeight: number) => area(x, y, width - x - padding, rowHeight);
   const queueHeight = height >= ROOMY_CANVAS.height - 1 ? 48 : 44;
-  const queue = createRow(hasSide ? padding : CONTROLS_HEIGHT + 3 * padding, queueHeight);
+  const queue = createRow(hasSide ? padding : controlsHeight + 3 * padding, queueHeight);
   const verdicts = createRow(queue.y + queueHeight + (isRoomy ? 22 : 14), VERDICT_HEIGHT);
   const toggles = createRow(height - padding - 26, 26);
   const top = verdicts.y + VERDICT_HEIGHT + 4;
@@ -68,11 +69,12 @@ function arrange({ width, height }: Size) {
 }
 
 /** Nodes that do not fit side by side are shown a page at a time. */
-export function getNodePage({ cluster: { nodes }, nodeInView, size }: BinsInput) {
-  const capacity = Math.max(1, Math.floor(arrange(size).bins.width / MIN_NODE_PITCH));
+export function getNodePage(input: BinsInput) {
+  const { nodes } = input.cluster;
+  const capacity = Math.max(1, Math.floor(arrange(input).bins.width / MIN_NODE_PITCH));
   const index = Math.max(
     0,
-    nodes.findIndex(({ name }) => name === nodeInView),
+    nodes.findIndex(({ name }) => name === input.nodeInView),
   );
   const start = Math.max(0, Math.min(index - (index % capacity), nodes.length - capacity));
   const next = nodes[start + capacity] ?? nodes[0];
@@ -80,7 +82,7 @@ export function getNodePage({ cluster: { nodes }, nodeInView, size }: BinsInput)
 }
 
 export function layoutBins(input: BinsInput): Mark[] {
-  const areas = arrange(input.size);
+  const areas = arrange(input);
   const { nodes } = getNodePage(input);
   const columns = layoutColumns(input, nodes, areas.bins);
   const controls = layoutControls(input, areas.controls, columns.cpuHeight);
