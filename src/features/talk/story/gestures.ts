@@ -50,7 +50,7 @@ export function perform(action: AnyAction, outcome: string): Gesture {
   return { find: () => ({ action }), accepts: { do: action.do }, outcome };
 }
 
-export function untranslated(text: string): LocalizedText {
+function untranslated(text: string): LocalizedText {
   return { en: text, ko: text };
 }
 

@@ -124,8 +124,9 @@ export function isWaiting({ attempt, phase }: BinsInput, pod: PodView): boolean 
   return pod.node === '' || (pod.id === attempt?.podId && phase !== 'done');
 }
 
+/** Spells a generated name as the map does, such as `shop pk`. */
 export function getShortName({ name }: PodView): string {
-  return formatPodName(name, shortenPodNames([name]));
+  return formatPodName(name, shortenPodNames([name])).replace('-…', ' ');
 }
 
 export function toBlock(pod: PodView, lang: Lang, message = ''): PodBlock {

@@ -74,7 +74,7 @@ export const raft: Slide = {
           ko: '소식이 끊기자, 길이가 제각각인 타이머가 줄어들어요.',
         },
         preVote: {
-          en: 'One runs out, and asks for votes.',
+          en: 'The member whose timer ends first asks for votes.',
           ko: '타이머가 끝난 멤버가 표를 달라고 해요.',
         },
       },
