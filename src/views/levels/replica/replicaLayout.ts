@@ -21,7 +21,7 @@ import { layoutRun } from './runFrame';
 import { createRunStage, getResultTone, getShownResult, type RunStage } from './runStage';
 
 const GAP = 5;
-const RESULTS = { height: 22, count: 4 };
+const RESULTS = { height: 22, count: 4, narrowFontSize: 12, wideFontSize: 13 };
 /** From the edge of a replica to the center of its handle. */
 const HANDLE_GAP = { wide: 50, narrow: 25 };
 const RESULT_ICONS = {
@@ -179,6 +179,7 @@ function layoutResults({ lang, canvas, isVeiled }: Context, reads: PictureRead[]
     return createBoxMark(
       { ...item, variant: 'tinted', tone: getResultTone(read, result), icon: RESULT_ICONS[result] },
       getColumn(row, i, RESULTS.count, GAP),
+      canvas.isNarrow ? RESULTS.narrowFontSize : RESULTS.wideFontSize,
     );
   });
 }

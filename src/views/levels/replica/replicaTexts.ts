@@ -36,7 +36,7 @@ const en = {
   results: {
     answered: 'served',
     fresh: 'up to date',
-    stale: 'stale value',
+    stale: 'old value',
     late: 'too late',
     unanswered: 'no answer',
   },

@@ -16,13 +16,18 @@ import { getResultTone, getShownResult, type RunStage, STORE_TONE } from './runS
 
 const PADDING = 8;
 const COPY_GAP = 4;
+/** The end of a transition, when a traveling message has landed. */
+const ON_ARRIVAL = [0.9, 1] as const;
 /** Where a partition crosses the wire from the peers. */
 const CUT_SHARE = 0.2;
 
 export function layoutRun(stage: RunStage, title: string, player: string): Mark[] {
   const { run, texts, bounds, own, size, fontSize, hasOcean } = stage;
   const ownValue = run.write?.progress === 1 ? run.write.value : run.own.value;
-  const ownCopy = createCopy(stage, run.own.name, ownValue);
+  const ownCopy = {
+    ...createCopy(stage, run.own.name, ownValue),
+    ...(ownValue !== run.own.value && { timeSpan: ON_ARRIVAL }),
+  };
   return [
     createKitMark('frame', { id: `${run.lane}/frame` }, 'muted', bounds, {
       body: { radius: PADDING, fill: 'card', stroke: 'rule', strokeWidth: 1 },

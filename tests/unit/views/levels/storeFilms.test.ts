@@ -127,7 +127,7 @@ describe('a replica', () => {
       'likes: no answer (fail)',
     ]);
     const stale = await watch('be-replica-cap', ['wait', 'answer']);
-    expect(read(stale.end, 'result/1')).toEqual(['likes: stale value (stale)']);
+    expect(read(stale.end, 'result/1')).toEqual(['likes: old value (stale)']);
     expect(stale.question).toContain('cut off');
     const healed = await watch('be-replica-cap', ['wait', 'answer', 'wait']);
     expect(healed.question).toContain('You can reach the others');
