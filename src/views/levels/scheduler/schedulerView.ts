@@ -111,6 +111,7 @@ function describePicture(
   const rejected = pods.find(({ phase }) => phase === 'Failed');
   if (rejected)
     return texts.rejected(getPlainName(rejected), rejected.node, rejected.printedStatus);
+  if (pods.length === 0) return '';
   if (previous === undefined) return texts.running(running.length, pods.length);
   const findIn = (list: readonly PicturePod[], { name }: PicturePod) =>
     list.find((pod) => pod.name === name);
