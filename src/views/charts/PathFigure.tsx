@@ -10,7 +10,7 @@ import { layoutNodeLine } from '../scheduler/placement/placementItems';
 import { getChartName, layoutPath } from './layoutPath';
 import { pathTexts } from './pathTexts';
 
-const MIN_SCALE = 0.9;
+const MIN_SCALES = { article: 0.82, study: 0.9, projector: 0.9 };
 const NODE_LAYERS = new Set(['labels']);
 
 export const ReconcileFigure = (props: FigureProps) => <PathFigure {...props} name="reconcile" />;
@@ -44,7 +44,7 @@ function PathFigure(props: FigureProps & { readonly name: 'reconcile' | 'attempt
   });
   const marks = { ...layout, marks: highlightMarks(layout.marks, selection) };
   // A chart that is still too high at the smallest font size shrinks a little, and then scrolls.
-  const scale = Math.max(MIN_SCALE, Math.min(1, bounds.height / layout.height));
+  const scale = Math.max(MIN_SCALES[variant], Math.min(1, bounds.height / layout.height));
   return (
     <div className="chart-path-figure" style={size}>
       <div style={{ left: bounds.x, top: bounds.y, width: bounds.width, height: bounds.height }}>

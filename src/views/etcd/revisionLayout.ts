@@ -46,8 +46,10 @@ function createContext(input: RevisionInput) {
   const top = show.has('watches') ? 0.04 * bounds.height : (bounds.height - height) / 2;
   const store = area(bounds.x, bounds.y + top, bounds.width, height);
   const bottom = store.y + store.height;
+  // A narrow figure needs two lines for an error below the last lane.
+  const firstLaneShare = isNarrow ? 0.29 : 0.34;
   const getLaneY = (row: number) =>
-    bottom + (bounds.y + bounds.height - bottom) * (0.34 + 0.37 * row);
+    bottom + (bounds.y + bounds.height - bottom) * (firstLaneShare + 0.37 * row);
   // Members sit between two revisions, so that their routes down to a client are clear.
   const members = world.members.map((member, i) => ({
     ...member,

@@ -290,12 +290,16 @@ describe("the workspace's band", () => {
 });
 
 describe("a lesson's band", () => {
-  function showBand(at: number, { isAsking = false, stepEnd = at } = {}) {
-    const playbackStore = createStore(() => ({ step: 0, state: 'over', sceneFrame: { at } }));
+  function showBand(at: number, { isAsking = false, stepEnd = at, objects = new Map() } = {}) {
+    const playbackStore = createStore(() => ({
+      step: 0,
+      state: 'over',
+      sceneFrame: { at, objects },
+    }));
     const lesson = { lessonPlayback: { playbackStore } } as unknown as LessonContextValue;
     return show(
       <LessonContext value={lesson}>
-        <LessonBand />
+        <LessonBand bounds={{ x: 0, y: 0, width: 1_000, height: 400 }} scale={1} />
       </LessonContext>,
       {
         scenario: { lesson: [{ ask: isAsking ? { kind: 'choice' } : null }] },
@@ -310,6 +314,13 @@ describe("a lesson's band", () => {
     expect(listTexts('.kit-bar')).toHaveLength(2);
     await click('[data-count=failed]');
     expect(store.getState().selection).toEqual({ kind: 'event', id: 2 });
+  });
+
+  test('has the time axis of the heartbeats above it', async () => {
+    const objects = new Map([['heartbeats', { kind: 'heartbeats', since: 0, zones: [] }]]);
+    const { getMark } = await showBand(20e6, { objects });
+    const barWidth = Number(getMark('event/1').querySelector('rect')?.getAttribute('width'));
+    expect(barWidth).toBeCloseTo((1_000 * 20) / 45);
   });
 
   test('selects nothing while a question is open', async () => {
