@@ -133,11 +133,11 @@ test('a wrong touch has its result, and the student goes on, also after a reload
   await expect(page.locator('[data-handle^="delete/"]')).toHaveCount(4);
   await expectAccessible(page);
   // The whole card is the option, and not only its number.
-  const card = await page.locator('[data-option="0"]').boundingBox();
+  const card = await page.locator('[data-option="1"]').boundingBox();
   await page.mouse.click((card?.x ?? 0) + 20, (card?.y ?? 0) + 20);
-  await expect(page.locator('[data-option] b')).toHaveText(['✗', '✓']);
+  await expect(page.locator('[data-option] b')).toHaveText(['✓', '✗']);
   await page.locator('[data-frame="back"]').click();
-  await page.locator('[data-phase="asking"] [data-option="1"] b').click();
+  await page.locator('[data-phase="asking"] [data-option="0"] b').click();
   await expect(getSentence(page)).toContainText('Correct.');
   await open(page, '#/talk/slide/ending');
   await expect(page.locator('.ending-mistakes > p')).toHaveText('Right at the first try: 0 of 1.');
