@@ -91,6 +91,8 @@ export interface AnsweredUpdate {
   readonly user: string;
   /** True if a newer version had been stored before this update arrived. */
   readonly isStale: boolean;
+  /** The resourceVersion that was stored when the update arrived. */
+  readonly found: string;
   /** The resourceVersion after the update, or '' if the update was rejected. */
   readonly became: string;
   readonly code: number;
@@ -211,6 +213,7 @@ function observeUpdates(exchanges: readonly Exchange[]): UpdatePicture {
         user,
         sent,
         isStale: sent.version !== versions.at(-1)?.version,
+        found: versions.at(-1)?.version ?? '',
         became: result?.metadata.resourceVersion ?? '',
         code: response.code,
         changes: listChanges(base, sent),

@@ -37,7 +37,7 @@ const REQUEST = { width: 108, height: 54, lineHeight: 16 };
 const STOPS = { sender: 0, authentication: 1, authorization: 2, admission: 3, etcd: 4 };
 const GATES = [STOPS.authentication, STOPS.authorization, STOPS.admission];
 const WIDE = { senderWidth: 122, etcdWidth: 84, roadHeight: 110 };
-const BARRIER = { open: 30, shut: 104, thickness: 4 };
+const BARRIER = { lifted: 12, shut: 100, thickness: 7 };
 
 interface Stop {
   /** The sender, the gate or etcd. */
@@ -181,7 +181,7 @@ function layoutRequest({ canvas, lang }: AccessScene, { request, stop, number }:
   };
 }
 
-/** A gate and its barrier, which closes before a request that it stops. */
+/** A gate and its barrier, which lifts for a request that passes. */
 function layoutGateOnRoad(scene: AccessScene, journey: Journey | null, stop: number): Mark[] {
   const { canvas, lang } = scene;
   const { bounds, road } = placeStop(canvas, stop);
@@ -192,12 +192,13 @@ function layoutGateOnRoad(scene: AccessScene, journey: Journey | null, stop: num
     answer: journey?.answer,
   };
   const [outline, ...inside] = layoutGate(gate, canvas.isNarrow, apiServerLevelTexts[lang]);
-  const isShut = journey?.answer !== undefined && journey.stop === stop;
-  const length = isShut ? BARRIER.shut : BARRIER.open;
+  const hasRejected = journey?.answer !== undefined && journey.stop === stop;
+  const isLifted = journey !== null && journey.stop > stop;
+  const length = isLifted ? BARRIER.lifted : BARRIER.shut;
   const barrier = canvas.isNarrow
-    ? area(bounds.x - length, road.y + REQUEST.height / 2, length, BARRIER.thickness)
+    ? area(bounds.x - length, bounds.y + bounds.height - 3, length, BARRIER.thickness)
     : area(road.x + REQUEST.width / 2 + 2, bounds.y + bounds.height, BARRIER.thickness, length);
-  const tone = isShut ? 'fail' : 'apiserver';
+  const tone = hasRejected ? 'fail' : 'apiserver';
   return [
     withMoveTo(scene, stop, outline),
     ...inside,
@@ -289,10 +290,8 @@ function layoutMoves({ turn, canvas, lang }: AccessScene): Mark[] {
       : ({ icon: 'check', text: passText } as const);
     // A request that awaits admission stands on that gate's place on the road.
     const isCovered = option === 'deny' && !canvas.isNarrow;
-    return createMoveHandle(
-      turn,
-      { ...look, option },
-      isCovered ? { x: handle.x, y: handle.y - 92 } : handle,
-    );
+    if (!isCovered) return createMoveHandle(turn, { ...look, option }, handle);
+    const inGate = { x: handle.x - 22, y: handle.y - 82 };
+    return createMoveHandle(turn, { ...look, option, text: texts.stop, side: 'right' }, inGate);
   });
 }

@@ -69,6 +69,7 @@ const en = {
   handledCount: (count: number, total: number) => `${count} of ${total} as the rules say`,
 
   copyOf: (user: string) => `${user}’s copy`,
+  storedAs: (before: string, after: string) => `was ${before}, stored as ${after}`,
   sendBack: 'Send back',
   lost: 'overwritten',
   upToDate: 'was up to date',
@@ -146,6 +147,7 @@ const ko: ApiServerLevelTexts = {
   handledCount: (count, total) => `${total}개 중 ${count}개 규칙대로`,
 
   copyOf: (user) => `${user}의 사본`,
+  storedAs: (before, after) => `저장: ${before} → ${after}`,
   sendBack: '돌려보내기',
   lost: '덮어써짐',
   upToDate: '최신이었음',

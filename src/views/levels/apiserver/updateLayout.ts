@@ -83,8 +83,11 @@ export function layoutUpdateScene(scene: UpdateScene): Board {
     ...createSheet(item, sent, places.you, changes, answer?.undone),
     origin: sender.figure,
   };
-  if (turn === null) return { marks: [...marks, copy] };
   const storeAt = { x: getCenter(places.etcd).x, y: copy.y + copy.height + 24 };
+  if (turn === null) {
+    const check = answer ? layoutCheck(scene, answer, places, storeAt.y) : [];
+    return { marks: [...marks, copy, ...check] };
+  }
   const handles = [
     createMoveHandle(turn, { option: 'store', icon: 'check', text: texts.moves.store }, storeAt),
     createMoveHandle(
@@ -94,6 +97,26 @@ export function layoutUpdateScene(scene: UpdateScene): Board {
     ),
   ];
   return { marks: [...marks, copy, ...handles], draggedKey: copy.key };
+}
+
+/** The two versions at the time of the decision, and the new one that storing gave the object. */
+function layoutCheck(
+  { lang }: UpdateScene,
+  update: AnsweredUpdate,
+  { you, etcd }: Places,
+  y: number,
+): Mark[] {
+  const { sent, found, became, isStale } = update;
+  const text = `${sent.version} ${isStale ? '≠' : '='} ${found}`;
+  const style = isStale ? 'middle strong no' : 'middle strong';
+  const check = createLabelMark({ id: 'check', text, style }, { x: getCenter(you).x, y }, 18);
+  if (!wasStored(update)) return [check];
+  const stored = {
+    id: 'became',
+    text: apiServerLevelTexts[lang].storedAs(found, became),
+    style: 'middle strong',
+  };
+  return [check, createLabelMark(stored, { x: getCenter(etcd).x, y }, 14)];
 }
 
 function arrange({ width, height, isNarrow }: LevelCanvas): Places {

@@ -8,11 +8,10 @@ import type { RolloutReason } from '../../../sim/controller-manager/controllers/
 import { getRow } from '../../../viz/arrange';
 import { type Area, area, getCenter, type Point } from '../../../viz/geometry';
 import { createComponentMark } from '../../../viz/kit/component';
-import { getWorkloadTone } from '../../../viz/kit/describePods';
 import { createLabelMark } from '../../../viz/kit/label';
 import { createPodMark } from '../../../viz/kit/pod';
 import { createStoredObjectMark } from '../../../viz/kit/storedObject';
-import type { Mark, Tone } from '../../../viz/marks';
+import type { Mark } from '../../../viz/marks';
 import { createMoveHandle } from '../moveHandles';
 import { createCenteredTag, createHarmTag, createSentMessage, type Scene } from '../scene';
 import { layoutServedUsers, USERS_SIZE } from '../users';
@@ -27,10 +26,10 @@ const PADDING = 8;
 const ROWS_TOP = 38;
 const FOOTER_HEIGHT = 50;
 const WIDTHS = {
-  narrow: { users: 92, sheet: 106, pod: 108 },
-  wide: { users: 170, sheet: 230, pod: 150 },
+  narrow: { users: 92, pod: 108 },
+  wide: { users: 170, pod: 150 },
 };
-const POD_PITCH = { large: 50, medium: 28 };
+const POD_PITCH = { large: 49, medium: 28 };
 
 export function countRolloutPods({ sets }: RolloutPicture): { ready: number; total: number } {
   const pods = sets.flatMap((set) => set.pods);
@@ -51,33 +50,29 @@ export function layoutRolloutScene(scene: RolloutScene): Mark[] {
   const laneEnds: Point[] = [];
   const sets = picture.sets.flatMap((set, i) => {
     const row = getRow(rows, i, Math.max(2, picture.sets.length), PADDING);
-    const sheet = { ...row, width: Math.max(widths.sheet, row.width - widths.pod - 60) };
-    const podArea = { ...row, x: row.x + row.width - widths.pod, width: widths.pod };
+    const podArea = { ...row, x: row.x + row.width - widths.pod - PADDING, width: widths.pod };
+    const head = { ...row, width: podArea.x - row.x };
     const pods = layoutPods(scene, set, podArea).map((pod) => ({
       ...pod,
-      origin: getCenter(sheet),
+      origin: getCenter(head),
     }));
     const ready = pods.filter((_, index) => set.pods[index]?.isReady);
     laneEnds.push(...ready.map((pod) => ({ x: pod.x + pod.width, y: getCenter(pod).y })));
-    return [...layoutSet(scene, set, sheet), ...pods];
+    return [...layoutSet(scene, set, row, head), ...pods];
   });
   const you = { id: 'you', name: texts.youRollOut, label: texts.youSeeCounts };
   const service = { x: canvas.width - USERS_SIZE.width / 2, y: getCenter(rows).y };
   return [
     createComponentMark({ ...you, tone: TONE, state: 'open' }, card),
-    ...(picture.users ? layoutServedUsers(picture.users, service, laneEnds, lang) : []),
     ...sets,
+    ...(picture.users ? layoutServedUsers(picture.users, service, laneEnds, lang) : []),
     ...layoutLimits(scene, card),
     ...layoutClock(scene, card),
   ];
 }
 
-/** The first release has the color that the workload has everywhere else. */
-function getReleaseTone({ image }: ShownSet): Tone {
-  return getWorkloadTone(image.replace(/:1$/, ''));
-}
-
-function layoutSet(scene: RolloutScene, set: ShownSet, bounds: Area): Mark[] {
+/** The ReplicaSet's sheet fills `row` and holds its pods. `bounds` is the part left of them. */
+function layoutSet(scene: RolloutScene, set: ShownSet, row: Area, bounds: Area): Mark[] {
   const {
     picture: { sets },
     turn,
@@ -94,9 +89,9 @@ function layoutSet(scene: RolloutScene, set: ShownSet, bounds: Area): Mark[] {
       kind: isNew ? kinds.new : kinds.old,
       name: set.image,
       lines: [`replicas: ${set.size}`],
-      tone: getReleaseTone(set),
+      ...(isNew && { tone: TONE }),
     },
-    bounds,
+    row,
     hasRoom ? 16 : 12,
   );
   // The controller shrinks the oldest ReplicaSet that has pods.
@@ -132,13 +127,12 @@ function layoutPods({ lang }: RolloutScene, set: ShownSet, bounds: Area): Mark[]
       ...toPodItem(pod),
       workload: set.image,
       suffix: '',
-      tone: getReleaseTone(set),
       status,
       label,
     };
     return createPodMark(
       item,
-      { x: bounds.x, y: bounds.y + 2 + i * pitch },
+      { x: bounds.x, y: getCenter(bounds).y + 2 + (i - set.pods.length / 2) * pitch },
       { size, width: bounds.width },
     );
   });

@@ -188,14 +188,21 @@ describe('access', () => {
     const { last } = await show(await openLevel(ID), moves);
     const getMiddle = (key: string) => getMark(last, key).x + getMark(last, key).width / 2;
     expect(getMiddle(request)).toBeCloseTo(getMiddle(gate));
+    const { x, y } = getMark(last, request);
+    for (const barrier of last.filter(({ key }) => key.startsWith('barrier/')))
+      expect(barrier.y + barrier.height < y, `${barrier.key} is lifted`).toBe(barrier.x < x);
   });
 });
 
 describe('conflicts', () => {
   const ID = 'be-apiserver-conflict';
   testLosses(ID, [
-    ['store', ['color: blue', 'overwritten', '200 OK'], 'was stored by then'],
-    ['conflict conflict', ['was up to date', '409'], 'the stored one'],
+    [
+      'store',
+      ['color: blue', 'overwritten', '34 ≠ 38', 'was 38, stored as 40'],
+      'was stored by then',
+    ],
+    ['conflict conflict', ['was up to date', '38 = 38', '409'], 'the stored one'],
   ]);
 
   test('the sender of a rejected copy reads again', async () => {
