@@ -193,7 +193,8 @@ function layoutGateOnRoad(scene: AccessScene, journey: Journey | null, stop: num
   };
   const [outline, ...inside] = layoutGate(gate, canvas.isNarrow, apiServerLevelTexts[lang]);
   const hasRejected = journey?.answer !== undefined && journey.stop === stop;
-  const isLifted = journey !== null && journey.stop > stop;
+  const isSkipped = stop === STOPS.admission && journey?.request.action.startsWith('get');
+  const isLifted = isSkipped || (journey !== null && journey.stop > stop);
   const length = isLifted ? BARRIER.lifted : BARRIER.shut;
   const barrier = canvas.isNarrow
     ? area(bounds.x - length, bounds.y + bounds.height - 3, length, BARRIER.thickness)

@@ -159,6 +159,7 @@ function describeRollout(
   const { ready, total } = countRolloutPods(picture);
   const { image = '', pods = [] } = picture.sets.at(-1) ?? {};
   if (!isVeiled) {
+    if (picture.sets.length > 2) return texts.released(image);
     const hasWaited = turns?.at(-1)?.choice === 'wait' && ready >= picture.wanted;
     const isStalled = hasWaited && pods.length > 0 && !pods.some(({ isReady }) => isReady);
     return isStalled ? texts.stalled(image) : texts.serving(ready, picture.wanted, total);

@@ -181,17 +181,21 @@ describe('access', () => {
   ]);
 
   test.each([
-    ['unauthorized', 'request/1', 'gate/0'],
-    ['unauthorized forbidden', 'request/2', 'gate/1'],
-    [`${SECRETS} pass`, 'request/4', 'gate/2'],
-  ])('after %s, %s stands at %s', async (moves, request, gate) => {
-    const { last } = await show(await openLevel(ID), moves);
-    const getMiddle = (key: string) => getMark(last, key).x + getMark(last, key).width / 2;
-    expect(getMiddle(request)).toBeCloseTo(getMiddle(gate));
-    const { x, y } = getMark(last, request);
-    for (const barrier of last.filter(({ key }) => key.startsWith('barrier/')))
-      expect(barrier.y + barrier.height < y, `${barrier.key} is lifted`).toBe(barrier.x < x);
-  });
+    ['unauthorized', 'request/1', 'gate/0', [false, false, true]],
+    ['unauthorized forbidden', 'request/2', 'gate/1', [true, false, true]],
+    [`${SECRETS} pass`, 'request/4', 'gate/2', [true, true, false]],
+  ])(
+    'after %s, %s stands at %s, with the barriers lifted as in %j',
+    async (moves, request, gate, lifted) => {
+      const { last } = await show(await openLevel(ID), moves);
+      const getMiddle = (key: string) => getMark(last, key).x + getMark(last, key).width / 2;
+      expect(getMiddle(request)).toBeCloseTo(getMiddle(gate));
+      const barriers = last.filter(({ key }) => key.startsWith('barrier/'));
+      expect(barriers.map(({ y, height }) => y + height < getMark(last, request).y)).toEqual(
+        lifted,
+      );
+    },
+  );
 });
 
 describe('conflicts', () => {
