@@ -20,6 +20,8 @@ import type { MapTexts } from './mapTexts';
 const MIN_TWO_ROW_HEIGHT = 38;
 const MIN_ONE_ROW_KUBELET_WIDTH = 260;
 const MIN_PLAIN_SIZE = { width: 104, height: 56 };
+/** In a low node with a tag, the pods are small and move up, so that the tag does not cover them. */
+const CRAMPED = { belowHeight: 66, podsTop: 24, podsHeight: 16 };
 const CLOSED_STRIPE_SPACE = 7;
 const MIN_BUTTON_WIDTH = 140;
 const markCache = new WeakMap<MapNode, { key: string; marks: readonly Mark[] }>();
@@ -90,14 +92,18 @@ function computePlainMarks({ texts }: MapContext, node: MapNode, bounds: Area): 
     bounds.width - left - inset,
     bounds.height - top - 5,
   );
-  const capsules = layoutPods(pods, content, { prefersNames: true }).map((pod) =>
+  const isCramped = tags.length > 0 && bounds.height < CRAMPED.belowHeight;
+  const podsArea = isCramped
+    ? { ...content, y: bounds.y + CRAMPED.podsTop, height: CRAMPED.podsHeight }
+    : content;
+  const capsules = layoutPods(pods, podsArea, { prefersNames: true }).map((pod) =>
     isOff ? { ...pod, className: `${pod.className} unpowered` } : pod,
   );
   const marks = [createNodeMark({ ...item, isClosed: node.isCordoned }, bounds), ...capsules];
   const [tag] = tags;
   if (tag === undefined) return marks;
   const bottom = bounds.y + bounds.height;
-  const y = clamp(getLowestEdge(capsules) + 1, bottom - 26, bottom - 14);
+  const y = clamp(getLowestEdge(capsules) + 1, bottom - 26, bottom - 12);
   return [...marks, createTagMark(tag, { x: content.x, y }, 12, content.width)];
 }
 

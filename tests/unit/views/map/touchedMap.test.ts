@@ -270,9 +270,12 @@ test('on a phone, a closed node says so and its pod keeps its name, also among t
   const marks = layoutWorkers(model, MIN_WORKERS_SIZE, 'en', { now: 23e6, travelMicros: 1 });
   for (const map of [
     layoutMap(model, canvas, { lang: 'en', isPlain: true }),
+    layoutMap(model, { width: 397, height: 264 }, { lang: 'en', isPlain: true }),
     { ...MIN_WORKERS_SIZE, marks },
   ]) {
     expect(readTexts(map, 'node-a tag')).toEqual(['closed']);
+    const tag = find(map, 'kubelet/node-a tag');
+    expect(list(map, 'kit-pod').filter((pod) => areasOverlap(pod, tag))).toEqual([]);
     expect(readTexts(map, 'kit-pod')).toEqual(Array(3).fill(expect.stringMatching(/^shop/)));
     expect(readTexts(map, ' address')).toEqual([expect.stringContaining('public IP')]);
     expect(findClashes(map)).toEqual([]);
