@@ -279,6 +279,11 @@ test('phones vote on a slide and on a move, the speaker has notes, and the click
   await expect(speaker.frameLocator('iframe').locator('[data-option="2"]')).toBeVisible();
   await expect(speaker.locator('html')).toHaveAttribute('data-clicker');
   await saveScreen(speaker, 'speaker');
+  await speaker.frameLocator('iframe').locator('[data-handle="power/scheduler"]').click();
+  await expectStep(wall, 'best', 'detour');
+  await speaker.keyboard.press('PageDown');
+  await expect(speaker.frameLocator('iframe').locator('[data-phase="asking"]')).toBeVisible();
+  await expectStep(wall, 'best', 'asking');
   await speaker.keyboard.press('PageDown');
   await expectStep(wall, 'best', 'playing');
   await speaker.close();

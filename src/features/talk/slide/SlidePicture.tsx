@@ -94,7 +94,7 @@ export function SlidePicture({ player, screen, variant, children }: Props): Reac
 function useSlideTouch(player: SlidePlayer): TouchControls {
   const page = usePageStore();
   const isLecture = useStore(page, ({ view }) => isPresented(view));
-  const isLed = useStore(page, ({ view }) => view.isLed || view.role === 'mirror');
+  const isLed = useStore(page, ({ view }) => view.isLed);
   return useMemo(
     () => ({
       allows: (action) => isLecture || (!isLed && player.slide.handles.includes(action.do)),

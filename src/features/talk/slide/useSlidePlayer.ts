@@ -14,8 +14,10 @@ export function useSlidePlayer(slide: Slide, path: string): SlidePlayer {
     () => new SlidePlayer(getLabServices(page), slide, readSlideScenario(slide)),
     [page, slide],
   );
-  // The same link takes a student back to its step. A presenter repeats it with every message.
-  const visit = useOrreryState(({ place, view }) => (view.role === 'own' ? place : view.isLed));
+  // The same link takes a user back to its step. A phone gets it again with every message.
+  const visit = useOrreryState(({ place, view }) =>
+    view.role === 'follower' ? view.isLed : place,
+  );
   // biome-ignore lint/correctness/useExhaustiveDependencies: runs again for each visit
   useAsync(
     async (signal) => {
