@@ -279,7 +279,8 @@ test('phones vote on a slide and on a move, the speaker has notes, and the click
   await expect(speaker.frameLocator('iframe').locator('[data-option="2"]')).toBeVisible();
   await expect(speaker.locator('html')).toHaveAttribute('data-clicker');
   await saveScreen(speaker, 'speaker');
-  await speaker.frameLocator('iframe').locator('[data-handle="power/scheduler"]').click();
+  // Playwright's click does not allow for the frame's CSS `scale`.
+  await speaker.frameLocator('iframe').locator('[data-handle="power/scheduler"]').press('Enter');
   await expectStep(wall, 'best', 'detour');
   await speaker.keyboard.press('PageDown');
   await expect(speaker.frameLocator('iframe').locator('[data-phase="asking"]')).toBeVisible();
