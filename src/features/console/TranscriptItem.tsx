@@ -133,10 +133,13 @@ export const TranscriptItem = memo(
 );
 
 function WhyButton({ event, label }: { readonly event: number; readonly label: string }) {
-  const { store } = useOrrery();
+  const { store, session } = useOrrery();
   const canAsk = useOrreryState(({ diagnosis }) => diagnosis.problems !== null);
-  // The picture may not have caught up with the command yet.
-  const ask = () => askWhy(store, `command/${event}`, { at: getPresentTime(store.getState()) });
+  // The present moves until the command's steps are computed, and the picture may lag behind it.
+  const ask = () =>
+    void session.enqueue(() =>
+      askWhy(store, `command/${event}`, { at: getPresentTime(store.getState()) }),
+    );
   return (
     canAsk && (
       <button type="button" className="tty-why" onClick={ask}>
