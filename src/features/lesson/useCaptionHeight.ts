@@ -19,6 +19,8 @@ const MAX_SHORT_TEXT_HEIGHT = 96;
 
 /** `clientHeight` is rounded, so a caption can be a little taller than it measures. */
 const ROUNDING_PIXELS = 1;
+/** Lines have fractional heights, so the reserved height is rounded up to a multiple of this. */
+const HEIGHT_STEP = 4;
 
 export function measureText(box: Element): number {
   return [...box.children].reduce((sum, { clientHeight }) => sum + clientHeight, 0);
@@ -51,7 +53,8 @@ export function useCaptionHeight(
         ...measureCaptions(current, captions, shrinksLongText ? fitText : measureText),
       );
       const page = current.closest<HTMLElement>('.lesson-page');
-      page?.style.setProperty('--caption-height', `${height + ROUNDING_PIXELS}px`);
+      const reserved = HEIGHT_STEP * Math.ceil((height + ROUNDING_PIXELS) / HEIGHT_STEP);
+      page?.style.setProperty('--caption-height', `${reserved}px`);
     };
     reserveHeight();
     // The text wraps differently with another width or theme, and once the web font has loaded.
