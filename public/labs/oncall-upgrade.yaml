@@ -107,7 +107,11 @@ lab:
     trigger: [24s]
     restart: [&restart kubectl rollout restart deployment shop]
     choices:
-      - { goal: served, text: { en: Look at the nodes, ko: 노드 살펴보기 }, command: kubectl get nodes }
+      - {
+          goal: served,
+          text: { en: Look at the nodes, ko: 노드 살펴보기 },
+          command: kubectl get nodes,
+        }
       - { goal: served, text: { en: Restart the shop, ko: 쇼핑몰 재시작 }, command: *restart }
       - goal: served
         text: { en: Open the nodes, ko: 노드 통제 풀기 }
@@ -118,7 +122,11 @@ lab:
       - goal: protected
         text: { en: Protect two pods, ko: 파드 2개 보호 }
         command: &budget kubectl create pdb shop --selector=app=shop --min-available=2
-      - { goal: protected, text: { en: Retry the upgrade, ko: 업그레이드 재시도 }, command: *cordon }
+      - {
+          goal: protected,
+          text: { en: Retry the upgrade, ko: 업그레이드 재시도 },
+          command: *cordon,
+        }
   task:
     en: >-
       An upgrade of the nodes has just begun.

@@ -14,6 +14,7 @@ const SMALL_STORES = [
   'playbackStore',
   'position',
   'roomStore',
+  'screen',
   'testStore',
   'useDrafts',
 ];
