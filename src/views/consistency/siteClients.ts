@@ -10,7 +10,7 @@ import { createMessageMark } from '../../viz/kit/message';
 import { createTagMark, measureTag, type TagItem } from '../../viz/kit/tag';
 import type { Mark } from '../../viz/marks';
 import { formatSpan } from './laneSummary';
-import { CLIENT } from './siteGeometry';
+import { CLIENT, type SiteFrame } from './siteGeometry';
 import { describeRequestHandle } from './storeHandles';
 import type { StoreContext } from './storeMarks';
 
@@ -22,7 +22,7 @@ const PERSON_OFFSET = 14;
 export function layoutSiteClient(
   operation: 'write' | 'read',
   store: StoreContext,
-  isWide: boolean,
+  { isWide, isCompact }: SiteFrame,
   requestProgress: number,
   resultsFrom: number,
 ): Mark[] {
@@ -34,7 +34,8 @@ export function layoutSiteClient(
   const inset = CLIENT.inset * fontSize;
   const alignToEdge = (width: number) =>
     writes ? bounds.x + inset : bounds.x + bounds.width - inset - width;
-  const [width, height] = [CLIENT.width * fontSize, CLIENT.height * fontSize];
+  const width = (isCompact ? CLIENT.compactWidth : CLIENT.width) * fontSize;
+  const height = CLIENT.height * fontSize;
   const lowest = bounds.y + bounds.height - height - (CLIENT.resultHeight + 0.2) * fontSize;
   const box = area(alignToEdge(width), isWide ? node.y - height / 2 : lowest, width, height);
   const port = { x: node.x + (writes ? -geometry.r : geometry.r), y: node.y };
@@ -42,12 +43,14 @@ export function layoutSiteClient(
   const route = isWide
     ? [port, { x: writes ? box.x + width : box.x, y: node.y }]
     : [port, { x: cornerX, y: node.y }, { x: cornerX, y: box.y }];
+  const button = describeRequestHandle(operation, node.name, lane, figureTexts);
+  const verb = writes ? 'put' : 'get';
   const marks = [
     createLinkMark({ id: `${id} link`, route }, Math.min(16, fontSize)),
     // The button covers this mark, except in a picture that cannot be touched.
-    createClientMark({ id, name: `${writes ? 'put' : 'get'} ${register}` }, box, fontSize),
+    createClientMark({ id, name: isCompact ? verb : `${verb} ${register}` }, box, fontSize),
     createButtonHandle(
-      describeRequestHandle(operation, node.name, lane, figureTexts),
+      isCompact ? { ...button, text: figureTexts.verbs[operation] } : button,
       box,
       fontSize,
     ),
@@ -81,15 +84,19 @@ export function layoutSiteClient(
     text: request.node === node.name ? result.text : `${request.node}: ${result.text}`,
   };
   // Beside the nodes, the result must leave room for the nearest one's value.
-  const room = isWide
-    ? Math.abs(node.x - alignToEdge(0)) - VALUE_REACH * fontSize
-    : bounds.width / 2 - inset;
+  const room =
+    isWide && !isCompact
+      ? Math.abs(node.x - alignToEdge(0)) - VALUE_REACH * fontSize
+      : bounds.width / 2 - inset;
   const { icon: _icon, ...withoutIcon } = tag;
   const withoutTime = { ...withoutIcon, text: tag.text.split(' · ')[0] ?? '' };
   const fitting =
     [tag, withoutIcon].find((form) => measureTag(form, fontSize).width <= room) ?? withoutTime;
   const tagWidth = Math.min(measureTag(fitting, fontSize).width, room);
-  const at = { x: alignToEdge(tagWidth), y: box.y + height + 0.35 * fontSize };
+  const at = {
+    x: alignToEdge(tagWidth),
+    y: (isCompact ? lowest : box.y) + height + 0.35 * fontSize,
+  };
   return [...marks, createTagMark(fitting, at, fontSize, tagWidth)];
 }
 

@@ -9,6 +9,8 @@ export interface SiteFrame {
   readonly fontSize: number;
   /** The clients stand beside the nodes. In a narrow picture they stand below. */
   readonly isWide: boolean;
+  /** A wide form for small windows: the buttons have one word, and the results a line of their own. */
+  readonly isCompact: boolean;
   readonly headerY: number;
   /** One for each store. */
   readonly rows: readonly Area[];
@@ -24,14 +26,17 @@ export interface SiteFrame {
 // These lengths are multiples of the font size. `width` is for three nodes.
 const WIDE = { width: 49, rowHeight: 7.9, margin: 13.6 };
 const NARROW = { width: 30, rowHeight: 12.9, margin: 4.2 };
+const COMPACT = { width: 36, rowHeight: 9.8, margin: 8.2 };
 const HEADER_HEIGHT = 3;
 const MAX_ROW_HEIGHT = 16;
 const ROW_GAP = 0.5;
 const MIN_PITCH = 6;
-export const CLIENT = { width: 9.4, height: 2.1, inset: 0.7, resultHeight: 2.1 };
+export const CLIENT = { width: 9.4, compactWidth: 4.3, height: 2.1, inset: 0.7, resultHeight: 2.1 };
 
 /** A laptop at 200 % zoom needs this size. The layout without sites has no handles there. */
 const MIN_FONT_SIZE = 8;
+/** Below this size, larger type matters more than the buttons' full texts. */
+const SMALL_FONT_SIZE = 11;
 
 /** Returns null if the stores do not fit above each other. */
 export function placeSites(
@@ -48,9 +53,13 @@ export function placeSites(
       bounds.height / (HEADER_HEIGHT + storeCount * form.rowHeight),
     );
   const legibleSize = isProjector ? 18 : 14;
+  const fullSize = Math.max(getFittingSize(WIDE), getFittingSize(NARROW));
+  const isCompact = fullSize < SMALL_FONT_SIZE && getFittingSize(COMPACT) >= SMALL_FONT_SIZE;
   // The wide form needs spare room for its messages, so it wins only where it has that or must.
-  const isWide = getFittingSize(WIDE) >= Math.min(1.1 * legibleSize, getFittingSize(NARROW));
-  const form = isWide ? WIDE : NARROW;
+  const isWide =
+    isCompact || getFittingSize(WIDE) >= Math.min(1.1 * legibleSize, getFittingSize(NARROW));
+  const fullForm = isWide ? WIDE : NARROW;
+  const form = isCompact ? COMPACT : fullForm;
   const roomySize = Math.max(
     isProjector ? 18 : 15,
     bounds.width / (getWidth(form) + (isWide ? 11 : 15)),
@@ -70,6 +79,7 @@ export function placeSites(
   return {
     fontSize,
     isWide,
+    isCompact,
     pitch,
     nearX,
     cutX,
@@ -91,9 +101,11 @@ export function placeSites(
 
 /** Puts a store's nodes in one row. They keep their seats whatever is cut. */
 export function placeRow(lane: LaneView, row: Area, frame: SiteFrame, farX: number): StoreGeometry {
-  const { fontSize, isWide, pitch, nearX, cutX } = frame;
+  const { fontSize, isWide, isCompact, pitch, nearX, cutX } = frame;
   const above = (isWide ? 1.1 : 2.7) * fontSize;
-  const below = (1.7 + (isWide ? 0 : CLIENT.height + CLIENT.resultHeight + 0.45)) * fontSize;
+  const resultLine = isCompact ? COMPACT.rowHeight - WIDE.rowHeight : 0;
+  const below =
+    (1.7 + (isWide ? resultLine : CLIENT.height + CLIENT.resultHeight + 0.45)) * fontSize;
   const free = row.height - above - below;
   const r = Math.min(2.1 * fontSize, Math.max(1.25 * fontSize, 0.32 * free));
   const arcHeight = Math.min(2.8 * fontSize, free - 2 * r);

@@ -14,6 +14,8 @@ import { fitsInCylinder, getLeaderTitle } from './storeNetwork';
 
 // These lengths are multiples of the font size.
 const GAP = 0.3;
+/** The corner of a row that the store's name takes. */
+const TITLE = { width: 7, height: 1.7 };
 const POWER_HANDLE_OVERHANG = 0.7;
 
 export function layoutNodeNotes(store: StoreContext, { caughtUpAfter }: StoreDetails): Mark[] {
@@ -42,7 +44,7 @@ function layoutCatchUp(node: PlacedNode, after: number | undefined, store: Store
 
 /** A hint waits at its keeper, until it is drawn as a message. */
 function layoutHint(node: PlacedNode, store: StoreContext): Mark[] {
-  const { lane, instant, figureTexts, fontSize, geometry } = store;
+  const { lane, instant, bounds, figureTexts, fontSize, geometry } = store;
   const value = findOwedHint(node, lane);
   if (value === undefined) return [];
   const flights = [...instant.objects.values()].filter((object) => object.kind === 'flight');
@@ -57,7 +59,11 @@ function layoutHint(node: PlacedNode, store: StoreContext): Mark[] {
     isSolid: true,
   };
   const left = node.x + GAP * fontSize - measureTag(tag, fontSize).width;
-  return [createTagInRow(tag, left, node.y - geometry.r - GAP * fontSize, store)];
+  const top = node.y - geometry.r;
+  const mark = createTagInRow(tag, left, top - GAP * fontSize, store);
+  const titleEnd = bounds.x + TITLE.width * fontSize;
+  if (mark.x >= titleEnd || mark.y >= bounds.y + TITLE.height * fontSize) return [mark];
+  return [createTagInRow(tag, titleEnd, top - POWER_HANDLE_OVERHANG * fontSize, store)];
 }
 
 /** A title that is too wide for its cylinder stands above it. */

@@ -182,8 +182,8 @@ function layoutRow(
   const requestProgress = findTravelingRequest(shownCaption)?.progress ?? 1;
   const details: StoreDetails = shownCaption?.caption.details ?? {};
   const { lane, lang, bounds, geometry, fontSize } = store;
-  const writer = layoutSiteClient('write', store, frame.isWide, requestProgress, resultsFrom);
-  const reader = layoutSiteClient('read', store, frame.isWide, requestProgress, resultsFrom);
+  const writer = layoutSiteClient('write', store, frame, requestProgress, resultsFrom);
+  const reader = layoutSiteClient('read', store, frame, requestProgress, resultsFrom);
   const messages = layoutMessages(store, new Map(), requestProgress < 1);
   const inset = CLIENT.inset * fontSize;
   const y = bounds.y + fontSize;
@@ -197,7 +197,7 @@ function layoutRow(
     tone: getStoreTone(lane),
   };
   // Beside a narrow picture, there may be no room for PACELC's table.
-  const verdict = frame.isWide ? '' : describeVerdict(store, evidence);
+  const verdict = frame.isWide && !frame.isCompact ? '' : describeVerdict(store, evidence);
   const remark = {
     id: `${lane.id} note`,
     text: verdict || describeObstacle(store),

@@ -76,6 +76,8 @@ test.each([
   [708, 524, 'projector', 18],
   [374, 384, 'article', 12],
   [592, 230, 'study', 12],
+  [528, 272, 'article', 12],
+  [397, 252, 'article', 11],
 ] as const)(
   '%d by %d (%s) has no overlap, and no text under %d px',
   (width, height, variant, least) => {
