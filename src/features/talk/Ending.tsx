@@ -7,7 +7,6 @@ import './ending.css';
 import { useCallback, useState } from 'react';
 import { CodeText } from '../../components/LabText';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
-import { getPartKey } from '../../protocols/talk';
 import { LEVEL_ANSWER_ID, TALK_RULES } from '../../store/activity';
 import { ActivityFrame } from '../activity/ActivityFrame';
 import { scrollOnward } from '../activity/clickerSteps';
@@ -15,7 +14,7 @@ import { useActivity } from '../activity/useActivity';
 import { GUIDE_ENTRIES, LAB_ENTRIES, LEVEL_ENTRIES } from '../catalog/shippedLabs';
 import { chooseNextLessons } from './nextLessons';
 import { readPartWork, readPlayedTalk, resetPlayedTalk, type TalkAnswer } from './playedTalks';
-import { ENDING, findShippedTalk, findStoryPart } from './story/story';
+import { ENDING, findShippedTalk, listFindings } from './story/story';
 import { TalkScreen } from './TalkScreen';
 import { isEnding } from './talkChapters';
 import { useCatalog } from './talkDraft';
@@ -47,9 +46,7 @@ export default function Ending() {
   // Only "The first hour" has slides. For that talk, the page lists the parts' one-sentence
   // conclusions (`finding`). For other talks, it lists the parts' titles.
   const isStory = parts.some(({ kind }) => kind === 'slide');
-  const findings = parts.flatMap((part) =>
-    isStory ? (findStoryPart(getPartKey(part))?.finding?.[lang] ?? []) : getTitle(part),
-  );
+  const findings = isStory ? listFindings(parts, lang) : parts.map((part) => getTitle(part));
   const labs = [...LAB_ENTRIES, ...LEVEL_ENTRIES, ...GUIDE_ENTRIES];
   const nextLessons = chooseNextLessons(parts, mistakes, labs).flatMap(({ id, mistakeCount }) =>
     lessons.filter((lesson) => lesson.id === id).map((lesson) => ({ ...lesson, mistakeCount })),

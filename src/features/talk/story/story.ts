@@ -6,6 +6,7 @@
 import type { Lang, LocalizedText } from '../../../i18n/text';
 import { getPartKey, type Talk, type TalkPart } from '../../../protocols/talk';
 import { FIRST_HOUR } from '../firstHour';
+import { findOlderPart } from './olderParts';
 
 /**
  * The names of the talk's versions (cuts): one for a student working alone, and lectures of 50 and
@@ -302,8 +303,17 @@ export function findShippedTalk(name: string, lang: Lang): Talk | null {
 
 /**
  * Returns the script's entry for a key from `getPartKey`. The key does not depend on the talk, so a
- * part also has its notes in an instructor's edited copy.
+ * part also has its notes in an instructor's edited copy. An earlier release's part gets its
+ * successor's entry, with its own notes and lesson.
  */
 export function findStoryPart(key: string): StoryPart | undefined {
-  return STORY.find((part) => getPartKey(part) === key);
+  const older = findOlderPart(key);
+  const current = STORY.find((part) => getPartKey(part) === (older?.successor ?? key));
+  return older && current ? { ...current, notes: older.notes, lesson: older.lesson } : current;
+}
+
+/** An older copy of the talk has both a part and its successor, which share a finding. */
+export function listFindings(parts: readonly TalkPart[], lang: Lang): string[] {
+  const findings = parts.flatMap((part) => findStoryPart(getPartKey(part))?.finding?.[lang] ?? []);
+  return [...new Set(findings)];
 }
