@@ -112,8 +112,9 @@ test('a wrong touch has its result, and the student goes on, also after a reload
   await page.getByRole('button', { name: 'See the commands' }).click();
   await expect(page.locator('.slide-commands')).toContainText('--replicas=4');
   await saveScreen(page, 'commands');
-  await page.locator('[data-handle="power/scheduler"]').click();
+  await page.locator('[data-handle="power/scheduler"]').dblclick();
   await expectStep(page, 'grow', 'detour');
+  await expect(page.getByRole('button', { name: 'Switch on kube-scheduler' })).toBeVisible();
   await expect(getSentence(page)).toContainText('scheduler');
   await page
     .locator('[data-entity^="pod/"]')

@@ -108,13 +108,14 @@ function listPlacesInBox(box: Mark, { width, height }: Size): Point[] {
   const bottom = box.y + box.height;
   const besideName = { x: right - POWER_SPACE - 6 - width, y: box.y + 5 };
   const nameEnd = left + measureText(box.texts?.[0]?.text ?? '', 13, 'strong') + 6;
+  const hasKubelet = box.texts?.some(({ text }) => text === 'kubelet');
   // A bar has room only for its name.
   if (box.height < 2 * height) return [{ x: left, y: bottom - 3 }];
   const subtitle = isComponent(box) ? box.texts?.[1] : undefined;
   return [
     ...(subtitle ? [{ x: left, y: box.y + subtitle.y + 2 - height / 2 }] : []),
     { x: left, y: Math.min(box.y + 34, bottom - height - 2) },
-    ...(besideName.x >= nameEnd ? [besideName] : []),
+    ...(besideName.x >= nameEnd && !hasKubelet ? [besideName] : []),
     { x: left, y: bottom - height - 5 },
     { x: right - width - 8, y: bottom - height - 5 },
     { x: left, y: bottom - height },

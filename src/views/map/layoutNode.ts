@@ -23,6 +23,8 @@ const MIN_PLAIN_SIZE = { width: 104, height: 56 };
 /** In a low node with a tag, the pods are small and move up, so that the tag does not cover them. */
 const CRAMPED = { belowHeight: 66, podsTop: 24, podsHeight: 16 };
 const CLOSED_STRIPE_SPACE = 7;
+/** What a plain node needs besides its name to show the kubelet and the power button. */
+const MIN_PLAIN_KUBELET_WIDTH = 104;
 const MIN_BUTTON_WIDTH = 140;
 const markCache = new WeakMap<MapNode, { key: string; marks: readonly Mark[] }>();
 
@@ -64,24 +66,35 @@ export function listNodeTags(node: MapNode, texts: MapTexts): TagItem[] {
   return facts.flatMap((fact) => (fact ? { id: `${node.id} tag`, isSolid: true, ...fact } : []));
 }
 
-/** The plain map has everyday words for a cordon, the cloud's taint and a deleted Node. */
+/** The plain map has everyday words for a cordon, a new node's taints and a deleted Node. */
 function listPlainTags(node: MapNode, texts: MapTexts): TagItem[] {
   const id = `${node.id} tag`;
   if (node.kubelet === 'off' && node.condition === 'unregistered')
     return [{ id, text: texts.outsideCluster, tone: 'muted' }];
-  return listNodeTags(node, { ...texts, cordoned: texts.closed }).map((tag) =>
-    tag.text.includes('uninitialized') ? { id, text: texts.waitsForCloud, isSolid: true } : tag,
-  );
+  return listNodeTags(node, { ...texts, cordoned: texts.closed }).map((tag) => {
+    if (tag.text.includes('uninitialized')) return { id, text: texts.waitsForCloud, isSolid: true };
+    // A Ready node keeps these taints until the node lifecycle controller removes them.
+    const isLeftOver = /^node\.kubernetes\.io\/(not-ready|unreachable)/.test(tag.text);
+    return isLeftOver ? { id, text: texts.takesNoPods, tone: 'muted' } : tag;
+  });
 }
 
-/** Only the name, the pods and one tag. The pods of a node that is off are pale: they do not run. */
+/** Only the name, the kubelet, the pods and one tag. The pods of a node that is off are pale: they do not run. */
 function computePlainMarks({ texts }: MapContext, node: MapNode, bounds: Area): Mark[] {
   const { id, name, pods, condition } = node;
   const tags = listPlainTags(node, texts);
   const facts = [...(condition === 'ready' ? ['Ready'] : []), ...tags.map(({ text }) => text)];
   const isOff = node.kubelet === 'off';
   const label = `${name}: ${[...facts, texts.podCount(pods.length)].join(', ')}`;
-  const item = { id, name, label, isOutline: isOff, isNotReady: condition === 'notReady' };
+  const hasKubeletRoom = bounds.width - measureText(name, 13, 'strong') >= MIN_PLAIN_KUBELET_WIDTH;
+  const item: NodeItem = {
+    id,
+    name,
+    label,
+    isOutline: isOff,
+    isNotReady: condition === 'notReady',
+    ...(hasKubeletRoom && node.kubelet === 'running' && { kubelet: 'running' }),
+  };
   const inset = bounds.width >= 124 ? 9 : 4;
   // The first pod is in the middle, in line with its wire, until the pods need all the room.
   const top = pods.length <= 2 && bounds.height >= 88 ? bounds.height / 2 - 12 : 27;

@@ -26,17 +26,19 @@ export function readScreen(): Screen {
 
 /**
  * Returns the frame's visible prose by paragraph: sentences, options, commands, output and notes.
- * The footer's buttons, a countdown's digits and the labels of a drawing are no prose.
+ * A level's labels count too. Those of other drawings, the footer and a countdown's digits do not.
  */
 export function readProse(): string[] {
   const frame = document.querySelector('.activity-frame') ?? document.body;
-  const skipped = 'svg, footer, .sr-only, [aria-hidden], .countdown > :not(.countdown-name)';
+  const skipped =
+    'svg:not(.level svg), footer, .sr-only, [aria-hidden]:not(svg), .countdown > :not(.countdown-name)';
   const byBlock = new Map<Element, string>();
   const walker = document.createTreeWalker(frame, NodeFilter.SHOW_TEXT);
   for (let node = walker.nextNode(); node !== null; node = walker.nextNode()) {
     const parent = node.parentElement;
     if (!parent?.checkVisibility() || parent.closest(skipped)) continue;
-    const block = parent.closest('p, li, h2, h3, small, button, a, pre, summary, div') ?? frame;
+    const block =
+      parent.closest('text, p, li, h2, h3, small, button, a, pre, summary, div') ?? frame;
     byBlock.set(block, (byBlock.get(block) ?? '') + node.textContent);
   }
   return [...byBlock.values()].map((text) => text.trim());

@@ -1,6 +1,7 @@
 /** A slide's live picture, with the step's companion and the card of a mark that was clicked. */
 
 import {
+  type MouseEvent,
   type PointerEvent,
   type ReactElement,
   type ReactNode,
@@ -68,7 +69,7 @@ export function SlidePicture({ player, screen, variant, children }: Props): Reac
   const isReady = screen.phase !== 'loading';
   return (
     <div className={`slide-stage ${variant}`} data-shows={panel} data-gesture={handle}>
-      <div className="slide-picture" onPointerDown={placeCard}>
+      <div className="slide-picture" onPointerDown={placeCard} onClickCapture={ignoreSecondClick}>
         {isReady ? (
           <InvitedHandleContext value={invitedHandle}>
             <Picture variant={variant} touch={touch} isMuted={isMuted} isBare />
@@ -88,6 +89,11 @@ export function SlidePicture({ player, screen, variant, children }: Props): Reac
       )}
     </div>
   );
+}
+
+/** The second half of a double click would undo or repeat the step's gesture, and start a detour. */
+function ignoreSecondClick(event: MouseEvent): void {
+  if (event.detail === 2) event.stopPropagation();
 }
 
 /** A lecturer has every handle. A phone that follows the class has none, as it has no way back. */

@@ -23,6 +23,7 @@ export function SlideSentence({ step, screen, option }: Props): ReactElement {
   const chosen = phase === 'done' ? step.options?.[option ?? -1] : undefined;
   // The step's sentence describes the picture before the touch, so only its task may stay.
   const shown = sentence ?? (isOpen ? step.sentence : step.task);
+  const isObeyed = shown === step.task && step.options === undefined && phase === 'playing';
   return (
     <div className="slide-sentence">
       <div>
@@ -35,7 +36,7 @@ export function SlideSentence({ step, screen, option }: Props): ReactElement {
             {chosen.because && <SlideText text={chosen.because} />}{' '}
           </p>
         )}
-        <p>
+        <p className={isObeyed ? 'slide-note slide-obeyed' : undefined}>
           <SlideText text={shown} />{' '}
         </p>
         {isOpen && (

@@ -1,5 +1,6 @@
 /** The shop's cluster at each stage of the first hour, as scenario documents. */
 
+import { VIEWER_CLIENT } from '../../../sim/client/types';
 import type { Slide } from './types';
 
 type Document = Slide['scenario'];
@@ -137,6 +138,16 @@ export const REPLICATED_SHOP = createShop('etcd', 13, {
   panels: ['raft'],
   cluster: THREE_MEMBERS,
   timeline: OPENING,
+});
+
+/** The student's committed write is still there, so the write that gets lost has another value. */
+export const WRITTEN_SHOP = createShop('partition', 13, {
+  panels: ['raft'],
+  cluster: THREE_MEMBERS,
+  timeline: [
+    ...OPENING,
+    { at: '12s', do: 'put', client: VIEWER_CLIENT, member: 'e3', key: 'x', value: '1' },
+  ],
 });
 
 /** The price has risen in Seoul, while Frankfurt is cut off. */

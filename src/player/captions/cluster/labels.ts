@@ -39,6 +39,7 @@ export const LABELS = {
   noHeartbeat: (node: string) => ({ en: `${node}: no heartbeat`, ko: `${node} 하트비트 없음` }),
   noEviction: { en: 'eviction canceled', ko: '축출 취소' },
   waitsFor: (name: string) => ({ en: `waits for ${name}`, ko: `${name} 기다리는 중` }),
+  crashed: { en: 'crashed', ko: '비정상 종료' },
   newLeader: { en: 'leader elected', ko: '리더 선출됨' },
   leaseLost: { en: 'Lease lost', ko: '리스 잃음' },
   waitsForLease: { en: 'waits for its Lease', ko: '리스 기다리는 중' },

@@ -16,7 +16,9 @@ export function tellTouch(teller: Teller, action: Action, before: readonly Part[
   const { status } = teller;
   const request = describeRequest(action, status);
   if (request === null || status.outage !== null) {
-    teller.tell(request ?? describeSwitch(action, before, status) ?? describeOther(action));
+    const known =
+      request ?? describeSwitch(action, before, status) ?? describeCrash(action, status);
+    teller.tell(known ?? describeOther(action));
     return;
   }
   // The hold waits until etcd has the change, so that a second press of + starts from the new count.
@@ -35,6 +37,19 @@ export function describeOther(action: Action): Line {
     kind: 'touch',
     sentence: say(isCommand ? 'youRan' : 'youDid', { phrase }),
     subjects: [],
+  };
+}
+
+/** The first restart is immediate, so without a note the map would hardly show the crash. */
+function describeCrash(action: Action, { pods }: Status): Line | null {
+  if (action.do !== 'kill') return null;
+  const pod = pods.find(({ metadata }) => `pod/${metadata.name}` === action.target);
+  if (!pod?.spec.nodeName) return null;
+  const node = `node/${pod.spec.nodeName}`;
+  return {
+    ...describeOther(action),
+    subjects: [node, getPodId(pod)],
+    details: { note: { on: node, text: LABELS.crashed, isFailure: true } },
   };
 }
 

@@ -4,7 +4,7 @@ import { listShopPods } from '../../../../src/features/talk/story/gestures';
 import { findCurrentPartKey } from '../../../../src/features/talk/story/olderParts';
 import { SLIDES } from '../../../../src/features/talk/story/slides';
 import { judgeStep } from '../../../../src/features/talk/story/stepRules';
-import { findStoryPart } from '../../../../src/features/talk/story/story';
+import { findStoryPart, listFindings } from '../../../../src/features/talk/story/story';
 import { VIEWER_CLIENT } from '../../../../src/sim/client/types';
 import type { AnyAction } from '../../../../src/sim/cluster/dispatch';
 import { getCurrentCaption } from '../../../../src/store/captions';
@@ -51,9 +51,12 @@ function readFacts(state: State) {
     closedCount: nodes.filter(({ isCordoned }) => isCordoned).length,
     leaderCount: members.filter(({ role }) => role === 'leader').length,
     copiesOfWrite: members.filter(({ log }) => log.some(({ label }) => label === 'x=1')).length,
+    copiesOfSecondWrite: members.filter(({ log }) => log.some(({ label }) => label === 'x=2'))
+      .length,
     prices: reads.map((heard) => (heard?.outcome === 'ok' ? heard.value : null)),
     slowReads: reads.map((heard) => (heard?.took ?? 0) > 50_000),
     passedChecks: state.captions.list.filter(({ kind }) => kind === 'checkPassed').length,
+    creations: state.captions.list.filter(({ kind }) => kind === 'create').length,
     remark: Object(getCurrentCaption(state)?.details?.note).text?.en,
     minutes: Math.floor((at - (state.run?.input.actions.at(-1)?.at ?? 0)) / 60e6),
   };
@@ -73,8 +76,9 @@ const CLAIMS: Record<string, Partial<ReturnType<typeof readFacts>>> = {
   'gate intern': { pods: 'abc', remark: 'Permitted? No: 403', passedChecks: 1 },
   'gate rule': { pods: 'abc', remark: 'Within the rules? No: 422', passedChecks: 1 + 2 },
   'controller compare': FOUR_PODS,
+  'controller crash': { ...FOUR_PODS, creations: 1 },
   'controller off': FOUR_PODS,
-  'controller unrepaired': { pods: expect.stringMatching(/^[abc]{3}$/) },
+  'controller unrepaired': { pods: expect.stringMatching(/^[abc]{3}$/), users: 'someFail' },
   'scheduler best': { pods: 'abcc' },
   'scheduler last': { pods: 'abbcc' },
   'scheduler full': { pods: '-abbcc' },
@@ -82,9 +86,9 @@ const CLAIMS: Record<string, Partial<ReturnType<typeof readFacts>>> = {
   'raft quorum': { leaderCount: 0, users: 'allServed' },
   'raft statechart': { leaderCount: 1 },
   'commit write': { copiesOfWrite: 3 },
-  'partition cut': { leaderCount: 1 },
-  'partition write': { copiesOfWrite: 1, leaderCount: 1 },
-  'partition heal': { copiesOfWrite: 0 },
+  'partition cut': { copiesOfWrite: 3, leaderCount: 1 },
+  'partition write': { copiesOfSecondWrite: 1, leaderCount: 1 },
+  'partition heal': { copiesOfSecondWrite: 0 },
   // Cassandra comes first.
   'pacelc stale': { prices: ['10', null] },
   'pacelc heal': { minutes: 0 },
@@ -230,4 +234,16 @@ test.each([
   ['slide raft', 'raft'],
 ])('progress in %s continues at %s', (key, target) => {
   expect(findStoryPart(findCurrentPartKey(key))?.target).toBe(target);
+});
+
+test('an older copy of the talk keeps the notes of its guide, and lists its finding once', () => {
+  const guide = { kind: 'lab', target: 'control-plane-by-hand', minutes: 1 } as const;
+  const slide = { kind: 'slide', target: 'build', minutes: 1 } as const;
+  expect(findStoryPart('lab control-plane-by-hand')?.notes.en).toContain(
+    'Do not explain the flags',
+  );
+  for (const parts of [[guide], [slide, guide]])
+    expect(listFindings(parts, 'en')).toEqual([
+      expect.stringContaining('etcd stores every object'),
+    ]);
 });

@@ -353,3 +353,13 @@ test('a flood comes from the pods that send it, unless a lab conceals them', () 
   expect(areasOverlap(find(lab, 'flood 0'), lab.nodes)).toBe(false);
   expect(containsArea(lab.cards.apiserver, find(lab, 'flood queue'))).toBe(true);
 });
+
+test('a plain node names its kubelet, and has everyday words for the taint of a new node', () => {
+  const { model } = draw(calm, 22);
+  const taint = 'node.kubernetes.io/not-ready:NoSchedule';
+  const nodes = model.nodes.map((node) => ({ ...node, taint }));
+  const { canvas } = fitPlainMap({ width: 1180, height: 440 }, false);
+  const map = layoutMap({ ...model, nodes }, canvas, { lang: 'en', isPlain: true });
+  expect(readTexts(map, 'kit-node')[0]).toBe('node-a | kubelet');
+  expect(readTexts(map, 'node-a tag')).toEqual(['not open yet']);
+});

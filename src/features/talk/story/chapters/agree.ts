@@ -8,7 +8,7 @@ import type { MemberView } from '../../../../sim/etcd/viewTypes';
 import { SECOND } from '../../../../sim/kernel/time';
 import { getPowerAction } from '../../../../views/map/mapActions';
 import { POWER_HANDLES, perform, pick } from '../gestures';
-import { REPLICATED_SHOP, SHOP_PRICES } from '../scenarios';
+import { REPLICATED_SHOP, SHOP_PRICES, WRITTEN_SHOP } from '../scenarios';
 import type { Gesture, Slide, Touch } from '../types';
 
 /** The default of etcdctl's --command-timeout. */
@@ -38,8 +38,8 @@ function cutOffLeader(objects: ObjectSource): Touch {
   return { handle: `cut/${target}`, action: { do: 'isolate', target } };
 }
 
-function writeToLeader(objects: ObjectSource): Touch {
-  const write = { do: 'put', client: VIEWER_CLIENT, key: 'x', value: '1', timeout: TIMEOUT };
+function writeToLeader(objects: ObjectSource, value: string): Touch {
+  const write = { do: 'put', client: VIEWER_CLIENT, key: 'x', value, timeout: TIMEOUT };
   return { handle: 'write', action: { ...write, member: getLeaderName(objects) } };
 }
 
@@ -63,8 +63,8 @@ export const raft: Slide = {
     {
       id: 'election',
       sentence: {
-        en: 'Three etcd members now remember your shop. One of them leads.',
-        ko: '이제 etcd 멤버 3개가 쇼핑몰을 기억하고, 그중 하나가 이끌어요.',
+        en: 'etcd now runs as three copies, its members. One leads.',
+        ko: '이제 etcd는 복제본(멤버) 3개로 돌고, 그중 하나가 이끌어요.',
       },
       task: { en: 'Switch it off.', ko: '그 멤버를 꺼 보세요.' },
       gesture: { find: switchOffLeader, accepts: { do: 'crash' }, outcome: 'leaderReplaced' },
@@ -113,8 +113,8 @@ export const raft: Slide = {
         candidacy: { en: 'Then the real vote.', ko: '그다음이 진짜 투표예요.' },
       },
       result: {
-        en: 'Follower, candidate, leader: every member runs this state machine, or *statechart*. These rules for agreeing are called *Raft*.',
-        ko: '팔로워, 후보, 리더. 모든 멤버가 이 상태 기계(*상태 차트*)대로 움직여요. 이 합의 규칙이 *Raft*예요.',
+        en: 'Every member follows this *statechart*: a trial vote, then the real one. These rules for agreeing are *Raft*.',
+        ko: '모든 멤버가 이 *상태 차트*대로 사전 투표를 거쳐 진짜 투표를 해요. 이 합의 규칙이 *Raft*예요.',
       },
     },
   ],
@@ -133,7 +133,11 @@ export const commit: Slide = {
         ko: '쇼핑몰 설정을 바꿀 때마다 etcd에 쓰기가 일어나요.',
       },
       task: { en: 'Write a key.', ko: '키를 하나 써 보세요.' },
-      gesture: { find: writeToLeader, accepts: { do: 'put' }, outcome: 'writeCommitted' },
+      gesture: {
+        find: (objects) => writeToLeader(objects, '1'),
+        accepts: { do: 'put' },
+        outcome: 'writeCommitted',
+      },
       captions: {
         touch: {
           en: 'The leader passes it on before it answers.',
@@ -150,7 +154,7 @@ export const commit: Slide = {
 
 export const partition: Slide = {
   title: { en: 'Cut etcd’s network', ko: 'etcd의 네트워크 끊기' },
-  scenario: REPLICATED_SHOP,
+  scenario: WRITTEN_SHOP,
   panel: 'raft',
   handles: ['isolate', 'reconnect', 'heal', 'put'],
   steps: [
@@ -176,11 +180,15 @@ export const partition: Slide = {
       id: 'write',
       sentence: { en: 'The leader has not noticed yet.', ko: '리더는 아직 끊긴 줄 몰라요.' },
       task: { en: 'Write a key to it.', ko: '리더에게 키를 써 보세요.' },
-      gesture: { find: writeToLeader, accepts: { do: 'put' }, outcome: 'minorityWriteFailed' },
+      gesture: {
+        find: (objects) => writeToLeader(objects, '2'),
+        accepts: { do: 'put' },
+        outcome: 'minorityWriteFailed',
+      },
       captions: {
         touch: {
-          en: 'It stores x=1, but cannot pass it on.',
-          ko: 'x=1을 저장하지만 전달하지는 못해요.',
+          en: 'It stores x=2, but cannot pass it on.',
+          ko: 'x=2를 저장하지만 전달하지는 못해요.',
         },
         candidacy: { en: 'The other two hold an election.', ko: '나머지 둘은 선거를 치러요.' },
         clientWait: { en: 'You are still waiting.', ko: '응답은 아직 오지 않아요.' },
@@ -193,7 +201,7 @@ export const partition: Slide = {
     {
       id: 'heal',
       sentence: { en: 'The cable is about to be repaired.', ko: '곧 케이블이 복구돼요.' },
-      task: { en: 'What becomes of x=1?', ko: 'x=1은 어떻게 될까요?' },
+      task: { en: 'What becomes of x=2?', ko: 'x=2는 어떻게 될까요?' },
       options: [
         { text: { en: 'It is erased', ko: '지워져요' }, isRight: true },
         {
@@ -227,10 +235,10 @@ export const pacelc: Slide = {
     {
       id: 'stale',
       sentence: {
-        en: 'Two databases hold your prices. A user in cut-off Frankfurt reads one.',
-        ko: '두 데이터베이스에 가격이 있어요. 연결이 끊긴 프랑크푸르트에서 사용자가 읽어요.',
+        en: 'Compare etcd with another database, Cassandra. Frankfurt is cut off.',
+        ko: 'etcd를 다른 데이터베이스 Cassandra와 비교해요. 프랑크푸르트가 끊겼어요.',
       },
-      task: { en: 'Which copy there answers?', ko: '어느 복제본이 응답할까요?' },
+      task: { en: 'Which still answers there?', ko: '어느 복제본이 응답할까요?' },
       options: [
         {
           ...pick('etcd', 'lab/etcd/n3'),
@@ -272,7 +280,7 @@ export const pacelc: Slide = {
     },
     {
       id: 'drag',
-      sentence: { en: 'Is consistency free now?', ko: '분할이 없으면 일관성은 공짜일까요?' },
+      sentence: { en: 'Does distance matter?', ko: '거리가 멀어지면 어떨까요?' },
       task: { en: 'Drag Frankfurt away.', ko: '프랑크푸르트를 멀리 끌어 보세요.' },
       gesture: {
         find: () => ({

@@ -67,8 +67,8 @@ export const build: Slide = {
         },
       },
       result: {
-        en: 'The *API server* stored your request as a *Deployment*. No other component talks to etcd.',
-        ko: '*API 서버*가 내 요청을 *디플로이먼트*로 저장했어요. etcd와 통신하는 컴포넌트는 API 서버뿐이에요.',
+        en: 'The *API server* stored “keep three pods” as a *Deployment*. No other component talks to etcd.',
+        ko: '*API 서버*가 “파드 3개 유지”를 *디플로이먼트*로 저장했어요. etcd와 통신하는 컴포넌트는 API 서버뿐이에요.',
       },
       commands: [API_SERVER_COMMAND, 'kubectl apply -f shop.yaml'],
     },
@@ -92,7 +92,7 @@ export const build: Slide = {
         compare: { en: 'Three wanted, none there.', ko: '3개가 필요한데 하나도 없어요.' },
       },
       result: {
-        en: 'The *controller manager* created three pods. Until a pod runs, it is only a record: *Pending*.',
+        en: 'The *controller manager* created three pods. Until they run, they are only records: *Pending*.',
         ko: '*컨트롤러 매니저*가 파드 3개를 만들었어요. 실행되기 전의 파드는 기록일 뿐이고, 이 상태가 *Pending*이에요.',
       },
       commands: ['kube-controller-manager --kubeconfig ~/.kube/config &'],
@@ -100,7 +100,7 @@ export const build: Slide = {
     {
       id: 'scheduler',
       sentence: {
-        en: 'Three pods exist, but they have no nodes.',
+        en: 'The pods have no nodes.',
         ko: '파드가 들어갈 노드를 아무도 고르지 않았어요.',
       },
       task: {
@@ -146,7 +146,7 @@ export const build: Slide = {
         { ...API_SERVER, isRight: true },
       ],
       result: {
-        en: 'Like kubectl, controllers, scheduler and kubelets use the API server’s REST API. Without it, nothing can be changed.',
+        en: 'The API server: these parts talk only through its REST API. Without it, nothing can be changed.',
         ko: '컨트롤러, 스케줄러, kubelet 모두 API 서버의 REST API를 써요. 이것이 멈추면 아무것도 바꿀 수 없어요.',
       },
     },
@@ -197,8 +197,8 @@ export const gate: Slide = {
     {
       id: 'intern',
       sentence: {
-        en: 'That 401 was the stranger’s. Now your intern, who may only read, tries the same.',
-        ko: '낯선 사람은 401을 받았어요. 이번에는 읽기 권한만 있는 인턴이 같은 요청을 보내요.',
+        en: 'Your intern, who may only read, tries the same.',
+        ko: '이번에는 읽기 권한만 있는 인턴이 같은 요청을 보내요.',
       },
       task: { en: 'Does authentication stop them?', ko: '인증에서 막힐까요?' },
       options: [

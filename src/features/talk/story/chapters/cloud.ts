@@ -27,6 +27,7 @@ export const cloud: Slide = {
       },
       task: { en: 'Switch on what is missing.', ko: '빠진 컴포넌트를 켜 보세요.' },
       gesture: switchOn('cloud-controller-manager', 'loadBalancerReady'),
+      invitesLate: true,
       captions: {
         touch: {
           en: 'It asks the provider about each machine.',
@@ -42,8 +43,8 @@ export const cloud: Slide = {
         },
       },
       result: {
-        en: 'The *cloud controller manager* set up the nodes, their network routes, and a public entrance: a *load balancer*.',
-        ko: '*클라우드 컨트롤러 매니저*가 노드와 라우트를 준비하고, 외부에서 들어오는 입구인 *로드밸런서*를 만들었어요.',
+        en: 'The *cloud controller manager* set up nodes, routes, and a public entrance: a *load balancer*. (Simulated users bypass it.)',
+        ko: '*클라우드 컨트롤러 매니저*가 노드, 라우트, 외부 입구인 *로드밸런서*를 준비했어요. (시뮬레이션 속 사용자는 이 입구를 안 거쳐요.)',
       },
       commands: [
         'cloud-controller-manager --cloud-provider=PROVIDER --kubeconfig ~/.kube/config &',
@@ -52,7 +53,7 @@ export const cloud: Slide = {
     {
       id: 'provider',
       sentence: {
-        en: 'Suppose you change to another cloud provider.',
+        en: 'Suppose you change cloud providers.',
         ko: '다른 클라우드 공급자로 옮긴다고 해 볼게요.',
       },
       task: { en: 'Which part must you swap?', ko: '어느 컴포넌트를 바꿔야 할까요?' },

@@ -1,9 +1,29 @@
 /** Chapter 3: a controller and the scheduler at work, each before the student takes its place. */
 
 import { createAddAction } from '../../../../views/scheduler/bins/draftPod';
-import { deleteAnyPod, POWER_HANDLES, pick, scaleShop, switchOff } from '../gestures';
+import {
+  CONTROLLERS,
+  deleteAnyPod,
+  listShopPods,
+  POWER_HANDLES,
+  pick,
+  SCHEDULER,
+  scaleShop,
+  switchOff,
+} from '../gestures';
 import { CROWDED_SHOP, RUNNING_SHOP } from '../scenarios';
 import type { Gesture, Slide } from '../types';
+
+const CRASH_ON_NODE_B: Gesture = {
+  find(objects) {
+    const pod = listShopPods(objects).find(({ node }) => node === 'node-b');
+    return {
+      action: { do: 'kill', target: `pod/${pod?.name}`, namespace: 'default', container: null },
+    };
+  },
+  accepts: { do: 'kill' },
+  outcome: 'start',
+};
 
 export const controller: Slide = {
   opens: 2,
@@ -18,7 +38,7 @@ export const controller: Slide = {
         en: 'How does the controller manager know what to do?',
         ko: '컨트롤러 매니저는 할 일을 어떻게 알까요?',
       },
-      task: { en: 'Press +, and keep an eye on it.', ko: '+ 버튼을 누르고 지켜보세요.' },
+      task: { en: 'Press +, and watch.', ko: '+ 버튼을 누르고 지켜보세요.' },
       gesture: scaleShop('increase', 4, 'create'),
       captions: {
         compare: {
@@ -31,21 +51,39 @@ export const controller: Slide = {
         },
       },
       result: {
-        en: 'It *watches* the API server, compares your *desired state* with the actual one, and closes the gap.',
-        ko: 'API 서버를 *감시(watch)*하다가, *의도한 상태*와 실제 상태를 비교해서 차이를 메워요.',
+        en: 'It *watches* the API server, compares your *desired state* with the actual one, and closes the gap (reconciles).',
+        ko: 'API 서버를 *감시(watch)*하다가, *의도한 상태*와 실제 상태를 비교해서 차이를 메워요(조정).',
+      },
+    },
+    {
+      id: 'crash',
+      sentence: {
+        en: 'Next, a container on node-b crashes.',
+        ko: '이제 node-b에서 컨테이너 하나가 죽어요.',
+      },
+      task: { en: 'Who restarts it?', ko: '누가 다시 실행할까요?' },
+      options: [
+        { ...CONTROLLERS, because: { en: 'No pod is missing.', ko: '파드 수는 그대로예요.' } },
+        { ...SCHEDULER, because: { en: 'The pod keeps its node.', ko: '노드는 그대로예요.' } },
+        { ...pick('kubelet', 'kubelet/node-b'), isRight: true },
+      ],
+      gesture: CRASH_ON_NODE_B,
+      result: {
+        en: 'The node’s kubelet restarted it, in the same pod.',
+        ko: '그 노드의 kubelet이 같은 파드 안에서 다시 실행했어요.',
       },
     },
     {
       id: 'off',
       sentence: {
-        en: 'What happens without the controller manager?',
-        ko: '컨트롤러 매니저가 없으면 어떻게 될까요?',
+        en: 'Who needs the controller manager, then?',
+        ko: '그럼 컨트롤러 매니저는 없어도 될까요?',
       },
       task: { en: 'Switch it off.', ko: '직접 꺼 보세요.' },
       gesture: switchOff('controller-manager', 'rest'),
       result: {
-        en: 'Users notice nothing. But dozens of such loops, *controllers*, have stopped: for Deployments, nodes, jobs and more.',
-        ko: '사용자는 아무것도 몰라요. 하지만 디플로이먼트, 노드, 잡 등을 맡은 *컨트롤러* 수십 개가 멈췄어요.',
+        en: 'Users notice nothing. But dozens of *controllers* stopped: for nodes, jobs, and the *ReplicaSet* that counts your Deployment’s pods.',
+        ko: '사용자는 몰라요. 하지만 노드, 잡, 디플로이먼트의 파드 수를 지키는 *레플리카셋* 등의 *컨트롤러* 수십 개가 멈췄어요.',
       },
     },
     {
@@ -54,8 +92,8 @@ export const controller: Slide = {
       task: { en: 'Delete a pod.', ko: '파드를 하나 지워 보세요.' },
       gesture: deleteAnyPod('rest'),
       result: {
-        en: 'The pod is not replaced. Closing the gap, *reconciling*, was the *ReplicaSet* controller’s job. Now it is yours.',
-        ko: '아무도 새로 만들지 않아요. 개수를 맞추는 *조정(reconcile)*은 *레플리카셋* 컨트롤러의 일이에요. 이제 직접 맡아 보세요.',
+        en: 'No controller replaces the pod, or removes it from the Service, so requests fail. Now you are the controller.',
+        ko: '파드를 새로 만들거나 서비스에서 빼 줄 컨트롤러가 없어서 요청이 실패해요. 이제 직접 맡아 보세요.',
       },
     },
   ],
@@ -112,7 +150,7 @@ export const scheduler: Slide = {
         },
       },
       result: {
-        en: 'One node had room for the CPUs that the pod asks for, its *request*. Recording the choice is *binding*.',
+        en: 'Only node-b had room for the pod’s CPU *request*. Recording that choice is called *binding*.',
         ko: '파드가 달라는 CPU, 즉 *요청량*이 들어갈 노드는 하나뿐이었어요. 고른 노드를 기록하는 일이 *바인딩*이에요.',
       },
     },

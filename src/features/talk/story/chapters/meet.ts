@@ -28,7 +28,10 @@ export const shop: Slide = {
       gesture: deleteAnyPod('podReplaced'),
       captions: {
         touch: { en: 'One copy is going…', ko: '서버 하나가 사라져요…' },
-        compare: { en: 'Kubernetes counts: one copy is missing.', ko: '쿠버네티스가 세어 보니 하나가 모자라요.' },
+        compare: {
+          en: 'Kubernetes counts: one copy is missing.',
+          ko: '쿠버네티스가 세어 보니 하나가 모자라요.',
+        },
         bind: { en: 'A new copy gets a machine.', ko: '새 서버가 머신을 배정받아요.' },
       },
       result: {
@@ -50,8 +53,8 @@ export const shop: Slide = {
         },
       },
       result: {
-        en: 'The boxes around kube-apiserver decided: with it, they are the *control plane*. The node’s own agent, its *kubelet*, started the pod.',
-        ko: '결정은 kube-apiserver와 그 둘레의 상자들, 즉 *컨트롤 플레인*이 했어요. 파드는 노드마다 있는 *kubelet*이 실행했어요.',
+        en: 'The four colored boxes, the *control plane*, decided. The node’s agent, its *kubelet*, started the pod’s container.',
+        ko: '결정은 색깔 있는 상자 4개, 즉 *컨트롤 플레인*이 했어요. 파드의 컨테이너는 노드의 *kubelet*이 실행했어요.',
       },
     },
     {
@@ -62,7 +65,10 @@ export const shop: Slide = {
         { ...pick('Service', 'service/default/shop'), isRight: true },
         {
           ...API_SERVER,
-          because: { en: 'Shoppers do not talk to the control plane.', ko: '사용자는 컨트롤 플레인에 접속하지 않아요.' },
+          because: {
+            en: 'Shoppers do not talk to the control plane.',
+            ko: '사용자는 컨트롤 플레인에 접속하지 않아요.',
+          },
         },
       ],
       result: (objects) => ({

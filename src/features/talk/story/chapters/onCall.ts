@@ -64,7 +64,7 @@ export const onCall: Slide = {
         },
       },
       result: {
-        en: 'Requests fail, and without etcd nothing is repaired. The controller manager has even lost its lock, its *Lease*.',
+        en: 'Requests fail, and without etcd nothing is repaired. Components cannot even renew their permit to work, a *Lease*.',
         ko: '요청이 실패해도 etcd 없이는 복구되지 않아요. 컨트롤러 매니저는 일하는 데 필요한 잠금인 *리스(Lease)*도 잃었어요.',
       },
     },
@@ -74,7 +74,10 @@ export const onCall: Slide = {
         en: 'node-a is beyond help tonight.',
         ko: 'node-a는 오늘 밤 안에 고칠 수 없어요.',
       },
-      task: { en: 'Switch on the part that every repair needs.', ko: '복구에 꼭 필요한 컴포넌트를 켜 보세요.' },
+      task: {
+        en: 'Switch on the part that every repair needs.',
+        ko: '복구에 꼭 필요한 컴포넌트를 켜 보세요.',
+      },
       gesture: { ...switchOn('etcd', 'awaitEviction'), pauses: true },
       invitesLate: true,
       captions: {
@@ -146,8 +149,8 @@ export const outage: Slide = {
         },
       },
       result: {
-        en: 'The pod was *evicted*, and replaced on the open node. You go to bed. Then your phone rings.',
-        ko: '파드가 *축출*되고, 열린 노드에 새 파드가 떴어요. 안심하고 누웠는데 전화가 울려요.',
+        en: 'The pod was *evicted*, and replaced on node-c. An add-on, the *descheduler*, can evict automatically. Then your phone rings.',
+        ko: '파드가 *축출*되고 node-c에 새로 떴어요. 축출을 자동으로 하는 도구가 *디스케줄러*예요. 그때 전화가 울려요.',
       },
     },
   ],
@@ -172,11 +175,14 @@ export const morning: Slide = {
           because: { en: 'The controller has created the pods.', ko: '파드는 이미 만들어졌어요.' },
         },
         { ...SCHEDULER, isRight: true },
-        { ...API_SERVER, because: { en: 'The API server has stored the pods.', ko: '파드는 이미 저장됐어요.' } },
+        {
+          ...API_SERVER,
+          because: { en: 'The API server has stored the pods.', ko: '파드는 이미 저장됐어요.' },
+        },
       ],
       result: {
-        en: 'The scheduler is down, or no node fits. Ask whose step is missing.',
-        ko: '스케줄러가 멈췄거나 맞는 노드가 없는 거예요. 누구의 단계가 빠졌는지 따져 보세요.',
+        en: 'The scheduler is down, or no node fits.',
+        ko: '스케줄러가 멈췄거나 맞는 노드가 없는 거예요.',
       },
     },
     {
