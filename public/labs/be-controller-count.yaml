@@ -143,7 +143,9 @@ lab:
       text:
         en: Three in the end.
         ko: 마지막에 3개
-      expect: [{ path: pods.ready, equals: 3 }]
+      expect:
+        - { path: pods.ready, equals: 3 }
+        - { path: objects.replicasets.*.metadata.generation, equals: 4 }
       because:
         en: The shop wants three pods again.
         ko: 쇼핑몰에는 다시 파드 3개가 필요해요.

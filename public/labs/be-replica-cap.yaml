@@ -5,7 +5,7 @@ metadata:
   name: be-replica-cap
   title: { en: "Can you have both?", ko: 일관성과 가용성 }
   summary:
-    en: Answer reads behind a partition, in two runs that you cannot tell apart.
+    en: Answer reads behind a partition, in two cases that you cannot tell apart.
     ko: 구별할 수 없는 두 경우에서 네트워크 분할 중의 읽기에 답해요.
   topic: etcd
   level: 2
@@ -19,11 +19,11 @@ cluster:
       - name: quiet
         preset: cassandra-quorum
         set: { r: <<r>> }
-        title: { en: "Run 1: no write", ko: "경우 1: 쓰기 없음" }
+        title: { en: Maybe nothing has changed, ko: 아무것도 바뀌지 않은 경우 }
       - name: written
         preset: cassandra-quorum
         set: { r: <<r>> }
-        title: { en: "Run 2: a client wrote", ko: "경우 2: 쓰기 있음" }
+        title: { en: Or maybe someone wrote, ko: 그사이 누군가 값을 바꾼 경우 }
 timeline:
   - { at: 500ms, do: send, node: n1, key: balance, value: "90" }
   - { at: 500ms, do: send, node: n1, key: likes, value: "7" }
@@ -58,7 +58,7 @@ lab:
         label: { en: Copies per read (R), ko: 읽을 복제본 수(R) }
         values: [1, 2]
   task:
-    en: You are one of three replicas, and a network partition cuts you off. The other two may have accepted writes, or not. Give each client what it needs, in both runs.
+    en: You are one of three replicas, and a network partition cuts you off. The other two may have accepted writes, or not. Give each client what it needs, in both cases.
     ko: 복제본 3개 중 하나가 됐는데 네트워크 분할로 고립됐어요. 나머지 둘은 그동안 쓰기를 받았을 수도, 아닐 수도 있어요. 두 경우 모두에서 클라이언트에게 필요한 것을 주세요.
   goals:
     - id: balance
@@ -72,12 +72,12 @@ lab:
         - when: [{ path: lab.written.sent.balance.n3.read.stale, atLeast: 1 }]
           deadEnd: true
           text:
-            en: Your copy was right in one run and stale in the other, and you could not tell which run you were in.
+            en: Your copy was right in one case and stale in the other, and you could not tell them apart.
             ko: 내 값은 한 경우에는 맞고 다른 경우에는 오래된 값이었어요. 나는 어느 경우인지 알 수 없었어요.
     - id: likes
       text:
-        en: The shop must show some `likes`.
-        ko: 쇼핑몰은 어떤 값이든 `likes` 수를 보여 줘야 해요.
+        en: Always show `likes`, even stale ones.
+        ko: 오래된 값이라도 `likes` 수는 꼭 보여 줘요.
       expect:
         - { path: lab.quiet.sent.likes.n3.read.ok, equals: 1 }
         - { path: lab.written.sent.likes.n3.read.ok, equals: 1 }
@@ -85,7 +85,7 @@ lab:
         - when: [{ path: lab.quiet.sent.likes.n3.read.failed, atLeast: 1 }]
           deadEnd: true
           text:
-            en: No response can cross the partition, so waiting means no answer, in both runs.
+            en: No response can cross the partition, so waiting means no answer, in both cases.
             ko: 응답은 네트워크 분할을 넘어올 수 없어요. 그래서 기다리면 두 경우 모두 응답하지 못해요.
     - id: owner
       text:
@@ -98,7 +98,7 @@ lab:
         - when: [{ path: lab.written.sent.owner.n3.read.stale, atLeast: 1 }]
           deadEnd: true
           text:
-            en: Your copy was right in one run and stale in the other, and you could not tell which run you were in.
+            en: Your copy was right in one case and stale in the other, and you could not tell them apart.
             ko: 내 값은 한 경우에는 맞고 다른 경우에는 오래된 값이었어요. 나는 어느 경우인지 알 수 없었어요.
     - id: stock
       text:
@@ -117,7 +117,7 @@ lab:
             ko: 네트워크 분할은 끝났지만 내 값은 아직 갱신되지 않았어요. 이번에는 다른 복제본에 물어볼 수 있었어요.
   hints:
     - text:
-        en: Is there a move that gives a right answer in both runs?
+        en: Is there a move that gives a right answer in both cases?
         ko: 두 경우 모두에서 맞는 응답을 주는 선택이 있나요?
     - text:
         en: For each client, ask which is worse, a stale value or no answer.

@@ -73,8 +73,8 @@ lab:
             ko: 그 쓰기는 이미 성공 응답을 받았지만 아직 내게 오는 중이었어요. 고장 난 것은 없고 거리가 멀었을 뿐이에요.
     - id: views
       text:
-        en: Pages need any `views` within 20 ms.
-        ko: 페이지에는 20ms 안에 아무 `views` 값이나 필요해요.
+        en: Pages wait 20 ms for fresh `views`.
+        ko: 페이지는 최신 `views` 값을 20ms까지 기다려요.
       expect:
         - { path: lab.store.sent.views.n3.read.fastest, atMost: 20 }
       notes:
@@ -85,8 +85,8 @@ lab:
             ko: 응답은 맞았지만 너무 늦었어요. 고장이 없어도 다른 복제본에 물으면 왕복 시간이 들어요.
     - id: seat
       text:
-        en: Bookings need the latest `seat` within 150 ms.
-        ko: 예약에는 150ms 안에 최신 `seat` 값이 필요해요.
+        en: Bookings wait 150 ms for a fresh `seat`.
+        ko: 예약은 최신 `seat` 값을 150ms까지 기다려요.
       expect:
         - { path: lab.store.sent.seat.n3.read.stale, equals: 0 }
         - { path: lab.store.sent.seat.n3.read.fastest, atMost: 150 }
@@ -94,8 +94,8 @@ lab:
         - when: [{ path: lab.store.sent.seat.n3.read.stale, atLeast: 1 }]
           deadEnd: true
           text:
-            en: The write had already been confirmed to its client, and was still on its way to you. Nothing was broken, only far away.
-            ko: 그 쓰기는 이미 성공 응답을 받았지만 아직 내게 오는 중이었어요. 고장 난 것은 없고 거리가 멀었을 뿐이에요.
+            en: You offered a seat that was already sold. These users would have waited 150 ms for you to ask.
+            ko: 이미 팔린 좌석을 비었다고 답했어요. 이 사용자는 내가 물어보는 동안 150ms까지 기다릴 수 있었어요.
         - when: [{ path: lab.store.sent.seat.n3.read.fastest, atLeast: 150.1 }]
           deadEnd: true
           text:
@@ -103,8 +103,8 @@ lab:
             ko: 응답은 맞았지만 너무 늦었어요. 고장이 없어도 다른 복제본에 물으면 왕복 시간이 들어요.
     - id: score
       text:
-        en: Games need any `score` within 60 ms.
-        ko: 게임에는 60ms 안에 아무 `score` 값이나 필요해요.
+        en: Games wait 60 ms for a fresh `score`.
+        ko: 게임은 최신 `score` 값을 60ms까지 기다려요.
       expect:
         - { path: lab.store.sent.score.n3.read.fastest, atMost: 60 }
       notes:

@@ -87,8 +87,8 @@ lab:
         ko: 둘 다 테인트가 없는 노드에 들어가요.
     - id: train
       text:
-        en: The last pod runs.
-        ko: 마지막에 오는 파드가 실행돼요.
+        en: A late GPU job runs too.
+        ko: 나중에 오는 GPU 작업도 실행돼요.
       expect: [{ path: objects.pods.default/train.status.phase, equals: Running }]
       because:
         en: "`train` needs the whole node that the taint reserved for it. The kubelet did not turn your other pod away."
@@ -106,6 +106,13 @@ lab:
       because:
         en: The API server accepted your binding, but the node had no room for the request. Its kubelet failed the pod with `OutOfcpu`.
         ko: API 서버는 바인딩을 받아들였지만 노드에는 그 요청량만큼의 자리가 없었어요. kubelet이 파드를 `OutOfcpu`로 실패 처리했어요.
+      notes:
+        - when:
+            - { path: objects.pods.default/train.status.phase, equals: Failed }
+            - { path: select.pods on <<gpu>>.active, atLeast: 1 }
+          text:
+            en: The taint kept a whole node free for `train`. You put another pod there, so `train` fits nowhere.
+            ko: 테인트는 `train` 파드를 위해 노드 하나를 비워 뒀어요. 그곳에 다른 파드를 둬서 `train` 파드의 자리가 없어요.
   hints:
     - text:
         en: Select the tag on the empty node. Why would an administrator put it there?

@@ -50,6 +50,14 @@ export function createMoveHandle(turn: Pick<Turn, 'options'>, item: MoveItem, ce
   };
 }
 
+/** Beside "Add 1", the number of a key would read as another count of pods. */
+export function hideNumberKey(mark: Mark): Mark {
+  return {
+    ...mark,
+    texts: (mark.texts ?? []).filter(({ className }) => !className.includes('key')),
+  };
+}
+
 /** A disc that adds a thing to the board's `picks`, or takes it out again. It makes no move. */
 export function createPickHandle(item: PickItem, center: Point): Mark {
   const { pick, label, isPicked } = item;

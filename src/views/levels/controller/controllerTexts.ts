@@ -17,13 +17,19 @@ const en = {
   serverLabel: 'The API server stores your changes, and sends you news of all changes.',
   nodeLabel: (node: string) => `${node} runs the pods that the scheduler gives it.`,
   wanted: (count: number) => `Wanted: ${count}`,
+  wantedBefore: (count: number) => `was ${count}`,
+  youChange(count: number): string {
+    if (count === 0) return 'You wait.';
+    return `You ${count > 0 ? 'create' : 'delete'} ${Math.abs(count)}.`;
+  },
   add: (count: number) => `Add ${count}`,
   deletePod: (pod: string) => `Delete ${pod}`,
   waiting: 'waiting',
+  cacheLags: 'your cache is behind',
   noMessage: 'no message',
   podNews: {
-    created: (pod: string) => `${pod} created`,
-    deleted: (pod: string) => `${pod} deleted`,
+    created: (pod: string) => `created: ${pod}`,
+    deleted: (pod: string) => `deleted: ${pod}`,
   },
   onTheirWay: 'on their way to you',
   unseenLabel: 'The API server has stored this pod, but your cache does not show it yet.',
@@ -61,6 +67,13 @@ const en = {
   totalOf: (total: number, limit: number) => `${formatPods(total)}, at most ${limit}`,
   rollingOut: (image: string) =>
     `Replace the old pods with \`${image}\`, and keep the users served.`,
+  rolloutProgress: (ready: number, old: number) =>
+    `The new version has ${formatPods(ready)} ready, and the old one still has ${old}. What is safe now?`,
+  youRoll: {
+    'shrink-old': 'You ask for one old pod fewer.',
+    'grow-new': 'You ask for one more new pod.',
+    wait: 'You wait.',
+  },
   released: (image: string) => `The next release arrives: \`${image}\`.`,
   becameReady: 'The new pod is ready, and gets requests.',
   stalled: (image: string) => `\`${image}\` is not ready, so the old pods keep serving.`,
@@ -88,6 +101,11 @@ const en = {
   twice: (pod: string) => `${pod} twice`,
   runsTwice: (pod: string) => `${pod} now runs on two machines.`,
   runsNowhere: 'runs nothing',
+  youDecide: {
+    delete: (node: string) => `You delete the Node \`${node}\`.`,
+    ask: (node: string) => `You ask the cloud about \`${node}\`.`,
+    keep: (node: string) => `You keep the Node \`${node}\`.`,
+  },
   nodeMoves: { delete: 'Delete the Node', ask: 'Ask the cloud', keep: 'Keep the Node' },
   nodeTurns: {
     unasked: (node: string) =>
@@ -134,9 +152,15 @@ const ko: typeof en = {
   serverLabel: 'API 서버는 내 변경을 저장하고, 모든 변경 소식을 보내 줘요.',
   nodeLabel: (node) => `${node} 노드는 스케줄러가 배정한 파드를 실행해요.`,
   wanted: (count) => `필요: ${count}개`,
+  wantedBefore: (count) => `이전 ${count}개`,
+  youChange(count) {
+    if (count === 0) return '그대로 둬요.';
+    return `파드 ${Math.abs(count)}개를 ${count > 0 ? '만들어요' : '지워요'}.`;
+  },
   add: (count) => `${count}개 추가`,
   deletePod: (pod) => `${pod} 지우기`,
   waiting: '대기 중',
+  cacheLags: '내 캐시가 뒤처짐',
   noMessage: '메시지 없음',
   podNews: { created: (pod) => `${pod} 생성됨`, deleted: (pod) => `${pod} 삭제됨` },
   onTheirWay: '나에게 오는 중',
@@ -175,6 +199,13 @@ const ko: typeof en = {
   totalOf: (total, limit) => `파드 ${total}개, 최대 ${limit}개`,
   rollingOut: (image) =>
     `사용자 요청을 계속 처리하면서 이전 파드를 \`${image}\` 버전으로 바꾸세요.`,
+  rolloutProgress: (ready, old) =>
+    `새 파드 ${ready}개가 준비됐고 이전 파드는 ${old}개 남았어요. 지금은 무엇이 안전할까요?`,
+  youRoll: {
+    'shrink-old': '이전 파드를 하나 줄여요.',
+    'grow-new': '새 파드를 하나 늘려요.',
+    wait: '기다려요.',
+  },
   released: (image) => `다음 릴리스인 \`${image}\` 버전이 도착해요.`,
   becameReady: '새 파드가 준비돼서 요청을 받아요.',
   stalled: (image) => `\`${image}\` 파드가 준비되지 않아서 이전 파드가 계속 요청을 처리해요.`,
@@ -206,6 +237,11 @@ const ko: typeof en = {
   twice: (pod) => `${pod} 중복`,
   runsTwice: (pod) => `${pod} 파드가 머신 2대에서 실행돼요.`,
   runsNowhere: '실행 안 됨',
+  youDecide: {
+    delete: (node) => `\`${node}\` 노드를 삭제해요.`,
+    ask: (node) => `클라우드에 \`${node}\` 머신이 있는지 물어요.`,
+    keep: (node) => `\`${node}\` 노드를 유지해요.`,
+  },
   nodeMoves: { delete: '노드 삭제하기', ask: '클라우드에 묻기', keep: '노드 유지하기' },
   nodeTurns: {
     unasked: (node) =>

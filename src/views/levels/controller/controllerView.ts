@@ -40,7 +40,11 @@ export const controllerView: RoleView<ControllerBoard, ControllerReason, Control
   layoutPicture: (input) => layoutScene(toFilmScene(input)),
   describeTurn({ known }, { lang }) {
     const texts = controllerLevelTexts[lang];
-    if (known.type === 'rollout') return texts.rollingOut(known.sets.at(-1)?.image ?? '');
+    if (known.type === 'rollout') {
+      const { image = '', available = 0 } = known.sets.at(-1) ?? {};
+      const oldCount = sumBy(known.sets.slice(0, -1), ({ size }) => size);
+      return available === 0 ? texts.rollingOut(image) : texts.rolloutProgress(available, oldCount);
+    }
     if (known.type === 'cloud') return texts.nodeTurns[classifyReply(known)](known.name);
     const news = known.news
       ? texts.countTurns[known.news.type]
@@ -48,9 +52,11 @@ export const controllerView: RoleView<ControllerBoard, ControllerReason, Control
     return `${news} ${texts.keepCount}`;
   },
   describeOption,
-  describeMove(turn, context) {
-    const move = describeOption(turn, turn.choice, context);
-    return turn.known.type === 'cloud' ? `\`${turn.known.name}\`: ${move}` : move;
+  describeMove({ known, choice }, { lang }) {
+    const texts = controllerLevelTexts[lang];
+    if (known.type === 'count') return texts.youChange(toCountChange(choice));
+    if (known.type === 'rollout') return texts.youRoll[choice as RolloutMove];
+    return texts.youDecide[choice as NodeMove](known.name);
   },
   explainDifference(turn, context) {
     const yours = describeOption(turn, turn.choice, context);
@@ -187,7 +193,10 @@ function describeCloud(picture: CloudPicture, { lang, isVeiled, previous }: Film
   const hasPods = picture.machines.some(({ pods }) => pods.length > 0);
   if (isVeiled || (previous !== undefined && isReplacing && hasPods)) return '';
   const [mismatch] = listMismatches(picture);
-  if (mismatch === undefined) return texts.nodesMatch;
+  // While a Node is silent, the move that decides about it may still be on its way.
+  const isUndecided =
+    previous !== undefined && picture.machines.some(({ node }) => node === 'NotReady');
+  if (mismatch === undefined) return isUndecided ? '' : texts.nodesMatch;
   return mismatch.node === 'missing'
     ? texts.lostNode(mismatch.name)
     : texts.staleNode(mismatch.name);

@@ -10,12 +10,13 @@ import { type Area, area, getCenter, type Point } from '../../../viz/geometry';
 import { createBoxMark } from '../../../viz/kit/box';
 import { createComponentMark } from '../../../viz/kit/component';
 import { createRoundHandle } from '../../../viz/kit/handle';
+import { createKitMark } from '../../../viz/kit/kitMark';
 import { createLabelMark } from '../../../viz/kit/label';
 import { createLinkMark } from '../../../viz/kit/link';
 import { createNodeMark } from '../../../viz/kit/node';
 import { createPodMark, createPodShape, type PodItem } from '../../../viz/kit/pod';
 import type { Mark } from '../../../viz/marks';
-import { asMoveTarget, createMoveHandle } from '../moveHandles';
+import { asMoveTarget, createMoveHandle, hideNumberKey } from '../moveHandles';
 import { createCenteredTag, createHarmTag, createSentMessage, type Scene } from '../scene';
 import { layoutLevelUsers, layoutServedUsers, USERS_SIZE } from '../users';
 import { controllerLevelTexts } from './controllerTexts';
@@ -29,7 +30,7 @@ const SERVER_HEIGHT = 56;
 const WIRE_LENGTH = 42;
 /** `wantedY` and `shelfTop` are measured from the card's top. */
 const CARD = { height: 202, wantedY: 51, shelfTop: 74 };
-const SHELF = { minColumns: 3, usualPlaces: 9, placeWidth: 135, placeHeight: 30, gap: 6 };
+const SHELF = { columns: 3, usualPlaces: 9, placeHeight: 30, gap: 9, socketRim: 3 };
 const NODES = { width: 100, gap: 18, header: 26, minHeight: 52, podPitch: 20 };
 const USERS_WIDTH = 116;
 const DOT = { size: 'cell', width: 18 } as const;
@@ -112,6 +113,8 @@ function layoutWire(scene: CountScene, { server, card }: Places): Mark[] {
     const origin = { x, y: server.height / 2 };
     return [wire, createSentMessage({ ...message, kind: 'watch', tone: 'apiserver' }, origin, at)];
   }
+  if (scene.turn !== null && scene.picture.pods.length > cache.pods.length)
+    return [wire, createCenteredTag({ id: 'lag', text: texts.cacheLags, icon: 'clock' }, at)];
   const move = scene.moves.at(-1);
   if (move === undefined || scene.turn !== null) return [wire];
   const change = toCountChange(move.choice);
@@ -130,13 +133,12 @@ function formatPod(name: string): string {
 }
 
 function getShelfPlace({ picture }: CountScene, card: Area, index: number): Area {
-  const columnCount = Math.max(SHELF.minColumns, Math.floor(card.width / SHELF.placeWidth));
   const placeCount = Math.max(SHELF.usualPlaces, picture.wanted, picture.pods.length);
-  const rowCount = Math.ceil(placeCount / columnCount);
+  const rowCount = Math.ceil(placeCount / SHELF.columns);
   const pitch = (card.height - CARD.shelfTop + PADDING / 2) / rowCount;
-  const y = card.y + CARD.shelfTop + Math.floor(index / columnCount) * pitch;
+  const y = card.y + CARD.shelfTop + Math.floor(index / SHELF.columns) * pitch;
   const row = area(PADDING, y, card.width - 2 * PADDING, SHELF.placeHeight);
-  return getColumn(row, index % columnCount, columnCount, SHELF.gap);
+  return getColumn(row, index % SHELF.columns, SHELF.columns, SHELF.gap);
 }
 
 function isSurplus({ picture, isVeiled }: CountScene, pod: ShownPod): boolean {
@@ -145,6 +147,19 @@ function isSurplus({ picture, isVeiled }: CountScene, pod: ShownPod): boolean {
 
 function outlineInRed(pod: Mark): Mark {
   return { ...pod, body: createPodShape('failing', pod, 1).body };
+}
+
+/** Each wanted pod has a socket, so that a missing pod is a hole and a surplus one lies outside. */
+function layoutSockets(scene: CountScene, card: Area, wanted: number): Mark[] {
+  const rim = SHELF.socketRim;
+  return Array.from({ length: wanted }, (_, i) => {
+    const { x, y, width, height } = getShelfPlace(scene, card, i);
+    const bounds = area(x - rim, y - rim, width + 2 * rim, height + 2 * rim);
+    const socket = createKitMark('frame', { id: `socket/${i}` }, TONE, bounds, {
+      body: { radius: bounds.height / 2, fill: 'wash', stroke: 'tone', strokeWidth: 2 },
+    });
+    return { ...socket, origin: { x: card.width / 4, y: card.y + CARD.wantedY } };
+  });
 }
 
 function layoutShelf(scene: CountScene, { card }: Places): Mark[] {
@@ -157,8 +172,9 @@ function layoutShelf(scene: CountScene, { card }: Places): Mark[] {
     id: `wanted/${cache.wanted}`,
     text: texts.wanted(cache.wanted),
     label: texts.wants(cache.wanted),
-    style: 'strong',
-  };
+    style: 'strong tone',
+    tone: TONE,
+  } as const;
   const pods = cache.pods.map((pod, i) => {
     const place = getShelfPlace(scene, card, i);
     const fontSize = canvas.isNarrow ? 12 : 14;
@@ -174,8 +190,16 @@ function layoutShelf(scene: CountScene, { card }: Places): Mark[] {
     ),
   );
   const harm = texts.miscount(picture.pods.length, surplus);
+  const title = createLabelMark(wanted, { x: 14, y }, 20);
+  const before = scene.moves.at(-1)?.known.wanted ?? cache.wanted;
+  const change = createLabelMark(
+    { id: 'before', text: texts.wantedBefore(before), style: 'quiet' },
+    { x: title.x + title.width + PADDING, y },
+  );
   return [
-    createLabelMark(wanted, { x: 14, y }, 20),
+    title,
+    ...(isVeiled && before !== cache.wanted ? [change] : []),
+    ...layoutSockets(scene, card, cache.wanted),
     ...pods,
     ...gaps,
     ...(surplus === 0 ? [] : [createHarmTag('count', harm, { x: card.width - 90, y })]),
@@ -253,17 +277,9 @@ function layoutMoves(scene: CountScene, { card }: Places): Mark[] {
   const clock = createMoveHandle(
     turn,
     { option: toCountMove(0), icon: 'clock', text: texts.change(0), side: 'left' },
-    { x: card.width - 70, y: card.y + CARD.wantedY },
+    { x: card.width - 48, y: card.y + CARD.wantedY },
   );
   return [...crosses, ...[...emptyPlaces, clock].map(hideNumberKey)];
-}
-
-/** Beside "Add 1", the number of a key would read as another count of pods. */
-function hideNumberKey(mark: Mark): Mark {
-  return {
-    ...mark,
-    texts: (mark.texts ?? []).filter(({ className }) => !className.includes('key')),
-  };
 }
 
 /** Pods that do not fit below each other become a row of dots. */

@@ -12,7 +12,7 @@ import { createLabelMark } from '../../../viz/kit/label';
 import { createPodMark } from '../../../viz/kit/pod';
 import { createStoredObjectMark } from '../../../viz/kit/storedObject';
 import type { Mark } from '../../../viz/marks';
-import { createMoveHandle } from '../moveHandles';
+import { asMoveTarget, createMoveHandle, hideNumberKey } from '../moveHandles';
 import { createCenteredTag, createHarmTag, createSentMessage, type Scene } from '../scene';
 import { layoutServedUsers, USERS_SIZE } from '../users';
 import { controllerLevelTexts } from './controllerTexts';
@@ -29,6 +29,8 @@ const WIDTHS = {
   narrow: { users: 92, pod: 108 },
   wide: { users: 170, pod: 150 },
 };
+/** A handle stands beside the sheet's `replicas`, which is all that this controller changes. */
+const STEPPER = { x: 156, y: 67, margin: 22 };
 const POD_PITCH = { large: 49, medium: 28 };
 
 export function countRolloutPods({ sets }: RolloutPicture): { ready: number; total: number } {
@@ -98,20 +100,32 @@ function layoutSet(scene: RolloutScene, set: ShownSet, row: Area, bounds: Area):
   if (!isNew && set !== sets.find(({ size }) => size > 0)) return [sheet];
   const option = isNew ? 'grow-new' : 'shrink-old';
   const { x, y } = getCenter(bounds);
-  const at = canvas.isNarrow ? { x, y: y + 23 } : { x: bounds.x + bounds.width - 52, y };
+  const at = canvas.isNarrow
+    ? { x, y: y + 23 }
+    : {
+        x: bounds.x + STEPPER.x,
+        y: Math.min(bounds.y + STEPPER.y, bounds.y + bounds.height - STEPPER.margin),
+      };
+  const noteAt = canvas.isNarrow ? at : { x: bounds.x + bounds.width - 52, y };
   if (turn !== null) {
     const text = isNew ? texts.add(1) : texts.removeOne;
-    return [sheet, createMoveHandle(turn, { option, icon: isNew ? 'plus' : 'minus', text }, at)];
+    const side = canvas.isNarrow ? 'below' : 'right';
+    return [
+      asMoveTarget(sheet, option),
+      hideNumberKey(
+        createMoveHandle(turn, { option, icon: isNew ? 'plus' : 'minus', text, side }, at),
+      ),
+    ];
   }
   if (scene.isMoveLeaving && scene.moves.at(-1)?.choice === option) {
     const request = { id: 'request', text: `replicas: ${set.size + (isNew ? 1 : -1)}` };
     return [
       sheet,
-      createSentMessage({ ...request, kind: 'request', tone: TONE }, { x: at.x, y: 0 }, at),
+      createSentMessage({ ...request, kind: 'request', tone: TONE }, { x: noteAt.x, y: 0 }, noteAt),
     ];
   }
   const isOvertaken = !scene.isVeiled && !isNew && sets.length > 2;
-  const tagAt = canvas.isNarrow ? { x, y: bounds.y + bounds.height - 2 } : at;
+  const tagAt = canvas.isNarrow ? { x, y: bounds.y + bounds.height - 2 } : noteAt;
   return isOvertaken ? [sheet, createHarmTag('late', texts.notReplaced, tagAt)] : [sheet];
 }
 

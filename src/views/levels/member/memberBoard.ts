@@ -4,6 +4,7 @@ import type { MemberBoard, RaftPicture } from '../../../scenario/levels/roles/me
 import type { MemberReason, PendingQuorum, PendingVote } from '../../../sim/etcd/raft/takenOver';
 import type { Turn } from '../../../sim/kernel/types';
 import { area, getCenter } from '../../../viz/geometry';
+import { createKitMark } from '../../../viz/kit/kitMark';
 import { createMessageMark, measureMessage } from '../../../viz/kit/message';
 import type { Mark } from '../../../viz/marks';
 import { asMoveTarget, createMoveHandle } from '../moveHandles';
@@ -16,6 +17,7 @@ import { toMessageKey } from './raftWires';
 /** From the edge of a thing to the center of its handle. */
 const HANDLE_GAP = 27;
 const BALLOT_GAP = 10;
+const RING_GAP = 2;
 
 export function layoutMemberBoard(
   input: BoardInput<MemberBoard, MemberReason, RaftPicture>,
@@ -59,6 +61,7 @@ function addVoteMoves(
       ...marks.map((mark) =>
         mark.key === `member/${candidate}` ? asMoveTarget(mark, 'grant') : mark,
       ),
+      ...[candidate, scene.you].flatMap((name) => ringLastEntry(marks, name)),
       createMessageMark(ballot, { x: ballotX, y: own.y, direction: { x: 0, y: -1 } }, fontSize),
       createMoveHandle(
         turn,
@@ -72,6 +75,21 @@ function addVoteMoves(
       ),
     ],
   };
+}
+
+/** A vote depends on the last entries alone. A level that draws no logs gets no ring. */
+function ringLastEntry(marks: readonly Mark[], member: string): Mark | [] {
+  const entry = marks.findLast(({ key }) => key.startsWith(`entry/${member}/`));
+  if (entry === undefined) return [];
+  const bounds = area(
+    entry.x - RING_GAP,
+    entry.y - RING_GAP,
+    entry.width + 2 * RING_GAP,
+    entry.height + 2 * RING_GAP,
+  );
+  return createKitMark('box', { id: `last/${member}` }, 'ink', bounds, {
+    body: { radius: 5, stroke: 'tone', strokeWidth: 2 },
+  });
 }
 
 /** The leader commits or hands out its own entry, or else turns to its followers. */

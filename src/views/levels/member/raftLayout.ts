@@ -130,7 +130,10 @@ function layoutUsers(stage: RaftStage): Mark[] {
   const route = [users.x - USERS_REACH, own.x + size / 2].map((x) => ({ x, y: own.y }));
   const state = request?.member === scene.you ? 'healthy' : 'unused';
   const label = request ? texts.sentTo(request.command, request.member) : texts.usersLabel;
-  const tone = RESULT_TONES[request?.result ?? 'waiting'];
+  // A read that no majority has confirmed is rightly left unanswered.
+  const hasMajority = 2 * (scene.round?.acks.length ?? 0) > scene.members.length;
+  const isWithheld = request?.op === 'get' && request.result === 'unanswered' && !hasMajority;
+  const tone = isWithheld ? 'muted' : RESULT_TONES[request?.result ?? 'waiting'];
   const lines = request ? [`${texts.users}:`, texts.results[request.result]] : [texts.users];
   const marks = [
     createLinkMark({ id: 'link/users', route, state }),

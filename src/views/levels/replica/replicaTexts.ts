@@ -7,6 +7,8 @@ const en = {
   users: 'Users:',
   usersNeed: 'Users need',
   userNeeds: 'Needs',
+  patience: (millis: number) => ['Can wait', `${millis} ms`],
+  notRead: 'not read',
   usersLabel: (key: string) => `The shop’s users have asked you for ${key}.`,
   needs: { notStale: 'nothing stale', anyValue: 'any value', latest: 'the latest' },
   quorums: (total: number, written: number, read: number) =>
@@ -42,12 +44,13 @@ const en = {
   },
 
   cutOff: 'You are cut off.',
-  cutOffInBoth: 'Your copy is cut off. Either run may be real.',
+  cutOffInBoth: 'You are cut off, so either picture may be true.',
   connected: 'You can reach the others.',
+  timeToAsk: 'Is there time to ask? If not, answer now.',
   farAway: 'The other replicas are an ocean away.',
   asked: (key: string) => `Users ask for \`${key}\`.`,
   askedToCount: (key: string) =>
-    `Pick enough replicas to find the latest \`${key}\`. They reply from the top down, unless they are off.`,
+    `Some replicas missed the latest \`${key}\`, and some may be off. Add just enough to be sure of finding it, then read.`,
   answer: (pair: string) => `Answer \`${pair}\` now`,
   wait: 'Wait for another replica',
   handles: {
@@ -82,8 +85,8 @@ const en = {
   stale: (read: string, latest: string) =>
     `Users get \`${read}\`. None of the copies that you read had \`${latest}\` yet.`,
   staleInOneRun: (read: string, latest: string) =>
-    `\`${read}\` was right in one run. In the other, \`${latest}\` had already been written.`,
-  staleButFine: 'Stale in one run, but good enough.',
+    `\`${read}\` was right in one case. In the other, \`${latest}\` had already been written.`,
+  staleButFine: 'Stale in one case, but good enough.',
   counts: {
     stale: (count: number) => `${count} stale`,
     late: (count: number) => `${count} too late`,
@@ -106,6 +109,8 @@ const ko: typeof en = {
   users: '사용자:',
   usersNeed: '사용자 요구:',
   userNeeds: '요구:',
+  patience: (millis) => ['제한 시간', `${millis}ms`],
+  notRead: '읽지 않음',
   usersLabel: (key) => `쇼핑몰 사용자가 내게 ${key} 값을 물었어요.`,
   needs: { notStale: '오래된 값 금지', anyValue: '아무 값이나', latest: '최신 값' },
   quorums: (total, written, read) =>
@@ -141,12 +146,13 @@ const ko: typeof en = {
   },
 
   cutOff: '나는 고립됐어요.',
-  cutOffInBoth: '고립된 나는 두 경우 중 어느 쪽인지 몰라요.',
+  cutOffInBoth: '고립된 나는 두 그림 중 어느 쪽이 사실인지 몰라요.',
   connected: '다른 복제본과 연결돼 있어요.',
+  timeToAsk: '물어볼 시간이 있을까요? 없다면 바로 응답하세요.',
   farAway: '다른 복제본은 바다 건너에 있어요.',
   asked: (key) => `사용자가 \`${key}\` 값을 물어요.`,
   askedToCount: (key) =>
-    `최신 \`${key}\` 값을 찾을 만큼 복제본을 고르세요. 위에서부터 차례로 응답하지만, 꺼진 것도 있을 수 있어요.`,
+    `최신 \`${key}\` 값이 없거나 꺼진 복제본도 있어요. 최신 값을 반드시 찾을 만큼만 골라서 읽으세요.`,
   answer: (pair) => `바로 \`${pair}\` 응답`,
   wait: '다른 복제본 기다리기',
   handles: { answer: '바로\n응답', ask: '먼저\n묻기', read: (count) => `${count}개\n읽기` },

@@ -3,6 +3,7 @@
  * that coordinates reads in a leaderless store. See `RoleView` for what each member is used for.
  */
 
+import { findReadNeeds } from '../../../scenario/levels/roles/readNeeds';
 import type {
   PictureRead,
   PictureRun,
@@ -41,6 +42,7 @@ export const replicaView: RoleView<ReplicaKnowledge, ReplicaReason, ReplicaPictu
     const { lanes = [], regions = [] } = scenario.cluster.lab ?? {};
     if (peers.every(({ isSilent }) => isSilent))
       return `${lanes.length > 1 ? texts.cutOffInBoth : texts.cutOff} ${need}`;
+    if (findReadNeeds(scenario, key).limitMillis !== null) return `${need} ${texts.timeToAsk}`;
     return `${regions.length > 1 ? texts.farAway : texts.connected} ${need}`;
   },
   listPicks: ({ kind }, option) => (kind === 'count' && option !== '1' ? [option] : []),

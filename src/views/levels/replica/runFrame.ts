@@ -11,6 +11,7 @@ import type { Mark } from '../../../viz/marks';
 import { createCutLine } from '../../consistency/storeNetwork';
 import { layoutStoreUsers } from '../storeUsers';
 import { layoutOcean, layoutStopwatch, layoutWrite } from './oceanRace';
+import { layoutReadSet, layoutWriteSet } from './quorumSets';
 import { layoutPeerMessages } from './replicaMessages';
 import { getResultTone, getShownResult, type RunStage, STORE_TONE } from './runStage';
 
@@ -20,6 +21,7 @@ const COPY_GAP = 4;
 const ON_ARRIVAL = [0.9, 1] as const;
 /** Where a partition crosses the wire from the peers. */
 const CUT_SHARE = 0.2;
+const CUT_GAP = 16;
 
 export function layoutRun(stage: RunStage, title: string, player: string): Mark[] {
   const { run, texts, bounds, own, size, fontSize, hasOcean } = stage;
@@ -39,7 +41,9 @@ export function layoutRun(stage: RunStage, title: string, player: string): Mark[
       fontSize,
       bounds.width - 2 * PADDING,
     ),
+    ...(stage.isCounting ? layoutReadSet(stage) : []),
     ...layoutWires(stage),
+    ...(stage.isCounting ? layoutWriteSet(stage) : []),
     ...run.peers.flatMap((peer) => layoutPeer(stage, peer)),
     createMemberMark(
       {
@@ -82,16 +86,21 @@ function layoutWires(stage: RunStage): Mark[] {
   });
   const cutX = junction.x + CUT_SHARE * (own.x - junction.x);
   const cut = area(cutX, own.y - 0.9 * stage.size, 0, 1.9 * stage.size);
+  const cutGap = Math.min(CUT_GAP, (cutX - junction.x) / 2);
+  const farEnd = createLinkMark({
+    id: `${run.lane}/link/far`,
+    route: [junction, { x: cutX - cutGap, y: own.y }],
+  });
   const hasCounted = run.peers.some(({ state }) => state === 'counted');
   return [
     ...branches,
     createLinkMark({
       id: `${run.lane}/link/trunk`,
-      route: [junction, own],
+      route: [isCut ? { x: cutX + cutGap, y: own.y } : junction, own],
       tone: hasCounted ? STORE_TONE : undefined,
       ...(isCut && { label: texts.cutLabel }),
     }),
-    ...(isCut ? [createCutLine(`${run.lane}/partition`, cut)] : []),
+    ...(isCut ? [farEnd, createCutLine(`${run.lane}/partition`, cut)] : []),
     createLinkMark({
       id: `${run.lane}/link/users`,
       route: [own, { x: users.x - (stage.isWide ? 36 : 14), y: users.y }],
@@ -144,7 +153,11 @@ function layoutUsers(stage: RunStage): Mark[] {
   const { run, read, texts, own, users, bounds, fontSize, isWide } = stage;
   const result = getShownResult(stage);
   const tone = getResultTone(read, result);
-  const need = [isWide ? texts.usersNeed : texts.userNeeds, texts.needs[read.need]];
+  // With a time limit, the student has to work out which value the users can get.
+  const need =
+    read.limitMillis !== null
+      ? texts.patience(read.limitMillis)
+      : [isWide ? texts.usersNeed : texts.userNeeds, texts.needs[read.need]];
   const lines = result === 'waiting' ? need : [texts.users, texts.results[result]];
   const label = texts.usersLabel(read.key);
   const people = layoutStoreUsers(

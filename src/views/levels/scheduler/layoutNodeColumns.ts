@@ -197,16 +197,23 @@ function layoutNode(
   ];
 }
 
+/** The part of a node's column that stands for its CPUs. */
+export function getPodSpace(node: PictureNode, column: Area, cpuHeight: number): Area {
+  const left = INSET + (node.taints.length > 0 ? STRIPE_WIDTH : 0);
+  const height = (node.milliCpu / MILLI_CPU_PER_CPU) * cpuHeight;
+  const top = column.y + column.height - INSET - height;
+  return area(column.x + left, top, column.width - left - INSET, height);
+}
+
 function stackPods(
   { node, pods, hasHandles }: NodeColumn,
   bounds: Area,
   cpuHeight: number,
 ): Mark[] {
-  const left = INSET + (node.taints.length > 0 ? STRIPE_WIDTH : 0);
+  const { x, y: ceiling, width } = getPodSpace(node, bounds, cpuHeight);
   let bottom = bounds.y + bounds.height - INSET;
   const getHeight = (milliCpu: number) => (milliCpu / MILLI_CPU_PER_CPU) * cpuHeight;
   const isSmall = (pod: PodBlock) => hasHandles && getHeight(pod.milliCpu) < MIN_BLOCK_HEIGHT;
-  const ceiling = bottom - getHeight(node.milliCpu);
   const blocks = pods
     .filter((pod) => !isSmall(pod))
     .map((pod) => {
@@ -215,16 +222,11 @@ function stackPods(
       // Keep the block inside the node. A pod that does not fit then overlaps the other pods, until
       // the kubelet rejects it.
       const top = Math.max(bottom, bounds.y + NAME_HEIGHT);
-      const block = area(
-        bounds.x + left,
-        top + POD_GAP / 2,
-        bounds.width - left - INSET,
-        height - POD_GAP,
-      );
+      const block = area(x, top + POD_GAP / 2, width, height - POD_GAP);
       return createPodBlockMark(pod, block);
     });
   const smallPods = pods.filter(isSmall);
-  const space = area(bounds.x + left, ceiling, bounds.width - left - INSET, bottom - ceiling);
+  const space = area(x, ceiling, width, bottom - ceiling);
   const requestedHeight = getHeight(sumBy(smallPods, ({ milliCpu }) => milliCpu));
   return [...blocks, ...layoutSmallPods(smallPods, space, requestedHeight)];
 }

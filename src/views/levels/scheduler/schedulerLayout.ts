@@ -13,6 +13,7 @@ import { asMoveTarget, createMoveHandle } from '../moveHandles';
 import type { Board, LevelCanvas } from '../roleView';
 import { layoutLevelUsers, USERS_SIZE } from '../users';
 import { layoutNodeColumns, type NodeColumn } from './layoutNodeColumns';
+import { addFaults } from './placementFaults';
 import { createPodBlockMark, getPodKey, type PodBlock, toLevelBlock } from './podBlock';
 import { layoutQueueCard } from './queueCard';
 import {
@@ -27,7 +28,7 @@ import { type SchedulerLevelTexts, schedulerLevelTexts } from './schedulerTexts'
 
 const GAP = 10;
 const CARD = { width: 172, minHeight: 110, heightShare: 0.32 };
-/** The band above the nodes, for their handles and for the pods that they have no room for. */
+/** The band above the nodes, for their handles and for the pods that were evicted. */
 const DOORSTEP = { height: 42, padding: 3 };
 /** The cross that deletes a pod in the live pictures, in a ring at the pod's upper right. */
 const EVICT_HANDLE = { inset: 13, space: 20, fontSize: 15 };
@@ -118,9 +119,8 @@ function layoutScene(scene: SchedulerScene, canvas: LevelCanvas, lang: Lang, han
     marks: [
       ...queue.card,
       ...(scene.users ? layoutLevelUsers(scene.users, usersTop, lang) : []),
-      ...marks,
+      ...addFaults({ scene, marks: [...marks, ...outside], cpuHeight, texts }),
       ...layoutBudgets(scene, nodes, texts),
-      ...outside,
       ...queue.pods,
     ],
     cpuHeight,
@@ -160,23 +160,21 @@ function toColumns(
   });
 }
 
-/** Above a node lies the pod that does not fit into it, or else the pods that were evicted. */
+/** Above a node lie its evicted pods, unless a pod that does not fit needs the room. */
 function layoutDoorstep(
   scene: SchedulerScene,
   node: string,
   bounds: Area,
   texts: SchedulerLevelTexts,
 ): Mark[] {
-  const misfit = scene.pods.findLast((pod) => pod.node === node && isMisfit(pod, scene));
+  if (scene.pods.some((pod) => pod.node === node && isMisfit(pod, scene))) return [];
   const evicted = scene.evicted.filter((pod) => pod.node === node).slice(-2);
-  const pods = misfit ? [misfit] : evicted.map((pod) => ({ ...pod, isEnding: true }));
+  const pods = evicted.map((pod) => ({ ...pod, isEnding: true }));
   const pitch = (bounds.height - DOORSTEP.padding) / pods.length;
   return pods.map((pod, i) => {
-    const block = toLevelBlock(pod, texts);
-    const notes = pod.phase === 'Failed' ? [pod.printedStatus] : block.notes;
     const y = bounds.y + DOORSTEP.padding + i * pitch;
     const place = area(bounds.x, y, bounds.width, pitch - DOORSTEP.padding);
-    return createPodBlockMark({ ...block, notes }, place);
+    return createPodBlockMark(toLevelBlock(pod, texts), place);
   });
 }
 

@@ -15,6 +15,9 @@ export type SchedulerPictureInput = PictureInput<SchedulerBoard, SchedulerReason
 
 export interface SchedulerScene extends PlacementPicture {
   readonly isStudents: boolean;
+  readonly isVeiled: boolean;
+  /** The moves of a film that evicted a pod. */
+  readonly evictions: SchedulerPictureInput['turns'];
   readonly upcoming: SchedulerBoard['upcoming'];
   /** The cluster at the first decision. A budget keeps the place that its pods had then. */
   readonly start: PlacementPicture;
@@ -48,6 +51,8 @@ export function toBoardScene(input: SchedulerBoardInput): SchedulerScene {
     start: (earlier[0] ?? turn).known,
     evicted: [],
     isStudents: true,
+    isVeiled: true,
+    evictions: [],
     leftPod: chosen === LEAVE_PENDING ? pod.name : null,
   };
 }
@@ -56,15 +61,16 @@ export function toBoardScene(input: SchedulerBoardInput): SchedulerScene {
 export function toPictureScene({
   picture,
   turns,
-  isVeiled,
+  isVeiled = false,
   isStudents,
 }: SchedulerPictureInput): SchedulerScene {
   const last = turns.at(-1);
   const isPresent = ({ name }: { readonly name: string }) =>
     picture.pods.some((pod) => pod.name === name);
-  const victims = turns
-    .filter(({ kind }) => kind === 'preempt')
-    .flatMap(({ known, choice }) => known.pods.filter(({ name }) => name === choice));
+  const evictions = turns.filter(({ kind }) => kind === 'preempt');
+  const victims = evictions.flatMap(({ known, choice }) =>
+    known.pods.filter(({ name }) => name === choice),
+  );
   const isPlaced = last?.kind === 'schedule' && last.choice !== LEAVE_PENDING;
   const pods = picture.pods.map((pod) =>
     isPlaced && pod.name === last.known.pod.name ? { ...pod, node: last.choice } : pod,
@@ -77,6 +83,8 @@ export function toPictureScene({
     ),
     upcoming: last?.known.upcoming.filter((pod) => !isPresent(pod)) ?? [],
     isStudents,
+    isVeiled,
+    evictions,
     start: turns[0]?.known ?? picture,
     evicted: isVeiled ? [] : victims.filter((pod) => !isPresent(pod)),
     leftPod: last?.choice === LEAVE_PENDING ? last.known.pod.name : null,

@@ -41,6 +41,12 @@ const en = {
   podLabel: (pod: string, cpu: string, status: string) =>
     `${pod} requests ${cpu}. Status: ${status}.`,
   nothingPending: 'No pod is waiting.',
+  onlyFree: (cpus: number) => `only ${cpus} free`,
+  fits: 'fits',
+  tooSmall: 'too small',
+  noToleration: 'no toleration',
+  moreImportant: 'matters more',
+  lessImportant: 'matters less',
 
   running: (count: number, total: number) => `${count} of ${total} run`,
   rejected: (pod: string, node: string, status: string) =>
@@ -114,6 +120,12 @@ const ko: typeof en = {
     `${node} 노드의 CPU ${cpus}개 중 ${requested}개를 파드가 요청했어요.`,
   podLabel: (pod, cpu, status) => `${pod} 파드의 요청량: ${cpu}. 상태: ${status}.`,
   nothingPending: '대기 중인 파드가 없어요.',
+  onlyFree: (cpus) => `여유 ${cpus}뿐`,
+  fits: '자리 있음',
+  tooSmall: '자리 부족',
+  noToleration: '테인트 위반',
+  moreImportant: '더 중요함',
+  lessImportant: '덜 중요함',
 
   running: (count, total) => `${total}개 중 ${count}개 실행`,
   rejected: (pod, node, status) =>

@@ -73,6 +73,12 @@ describe('keeping the count', () => {
     ['create-1 create-3 create-1', ['Wanted: 4', '5 pods: 1 too many'], 'Do nothing'],
   ]);
 
+  test('each wanted pod has a socket, and a changed number shows the one before', async () => {
+    const { board } = await show(await openLevel(ID), 'create-1');
+    expect(board.filter(({ key }) => key.startsWith('socket/'))).toHaveLength(5);
+    expect(readText(board, 'before')).toBe('was 3');
+  });
+
   test("a pod's cross deletes that very pod", async () => {
     const level = await openLevel(ID);
     const moves = 'create-1 create-3 nothing create-2';

@@ -1,7 +1,7 @@
 /** The boards and films of the scheduler's levels, from their real runs with seed 1. */
 
 import { expect, test } from 'vitest';
-import { findFirstDifference } from '../../../../src/features/levels/verdicts';
+import { findFailedGoals, findFirstDifference } from '../../../../src/features/levels/verdicts';
 import { buildMoveFilm, toStills } from '../../../../src/views/levels/film';
 import { MIN_CANVASES } from '../../../../src/views/levels/levelCanvas';
 import type { LevelCanvas, RoleView } from '../../../../src/views/levels/roleView';
@@ -51,10 +51,15 @@ test('the pod to place is as tall as it will be on a node, and the nodes keep th
   expect(last.map(read)).toContain('Users: all served');
 });
 
-test('a pod that does not fit stays outside its node, and is never said to run', async () => {
+test('a pod that does not fit sticks out of its node, and is never said to run', async () => {
   const { shots, last, sentences } = await show('requests', ['node-a']);
-  for (const marks of shots)
-    expect(areasOverlap(find(marks, 'node/node-a'), find(marks, 'pod/shop'))).toBe(false);
+  for (const marks of shots) {
+    const pod = find(marks, 'pod/shop');
+    expect(pod.y).toBeLessThan(find(marks, 'node/node-a').y);
+    expect(read(pod)).toContain('only 1 free');
+    for (const key of ['pod/checkout', 'lifted/node-a', 'node-a/usage'])
+      expect(areasOverlap(find(marks, key), pod)).toBe(false);
+  }
   expect(read(find(last, 'pod/shop'))).toContain('OutOfcpu');
   expect(sentences).toEqual(['The kubelet of `node-a` rejected `shop`: `OutOfcpu`.']);
 });
@@ -70,6 +75,35 @@ test.each([
   ['cache', 'keep 2'],
 ])('after %s is evicted, the budget says "%s"', async (victim, text) => {
   expect((await show('preemption', [victim])).last.map(read)).toContain(text);
+});
+
+test.each([
+  ['taint', 'node-a node-b node-a', 'pod/cache', 'no toleration'],
+  ['packing', 'node-a node-b node-c node-a leave-pending', 'gap/node-b', 'too small'],
+  ['preemption', 'cache', 'pod/cache', 'matters more'],
+  ['preemption', 'cache', 'pod/video-1', 'matters less'],
+  ['preemption', 'chat video-1 video-2', 'pod/chat', 'too small'],
+])('the loss of %s by %s marks %s with "%s"', async (name, moves, key, remark) => {
+  for (const canvas of Object.values(MIN_CANVASES)) {
+    const { last } = await show(name, moves.split(' '), canvas);
+    expect(read(find(last, key))).toContain(remark);
+  }
+});
+
+test.each(['node-a', 'node-c node-b node-a'])('no pod is blamed after %s', async (moves) => {
+  const { last } = await show('taint', moves.split(' '));
+  expect(last.map(read).join()).not.toContain('no toleration');
+});
+
+test('a pod that is left Pending at every retry is shown the gap that it fits', async () => {
+  const moves = ['node-c', 'node-b'];
+  while ((await show('taint', moves)).play.status === 'waiting') moves.push('leave-pending');
+  expect(read(find((await show('taint', moves)).last, 'gap/node-a'))).toBe('fits');
+});
+
+test('a loss by the tainted node names the taint', async () => {
+  const { play } = await show('taint', ['node-a', 'node-b', 'node-a']);
+  expect(findFailedGoals(play).mistake?.note?.en).toContain('The taint kept');
 });
 
 test('a phone shows the priority of every pod, and no handle on a victim', async () => {

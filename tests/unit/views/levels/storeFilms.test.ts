@@ -97,6 +97,7 @@ describe('an etcd member', () => {
     );
     const silence =
       shots.find(({ sentence }) => sentence.startsWith('No reply'))?.layout(wide) ?? [];
+    expect(read(silence, 'users')).toEqual(['Users: no answer (muted)']);
     expect(read(silence, 'silence/')).toHaveLength(4);
     expect(read(silence, 'member/e4')).toEqual(['e4 ? (muted)']);
   });
@@ -114,7 +115,7 @@ describe('a replica', () => {
     const { sentences, end } = await watch('be-replica-cap', ['answer']);
     expect(sentences).toEqual([
       'You hand out your copy.',
-      '`balance=90` was right in one run. In the other, `balance=10` had already been written.',
+      '`balance=90` was right in one case. In the other, `balance=10` had already been written.',
     ]);
     expect(read(end, 'quiet/response')).toEqual(['balance=90 (ok)']);
     expect(read(end, 'written/response')).toEqual(['balance=90 (fail)']);
@@ -155,6 +156,11 @@ describe('a replica', () => {
     const [old, latest] = ['x=1 (stale)', 'x=2 (etcd)'];
     const { end } = await watch('be-replica-quorum', ['3']);
     expect(read(end, 'store/copy')).toEqual([old, old, latest, latest, old]);
+    const listNames = (marks: readonly Mark[], set: string) =>
+      marks.flatMap(({ key }) => key.split(`store/${set}/`)[1] ?? []);
+    expect(listNames(end, 'read')).toEqual(['n1', 'n2', 'n3']);
+    expect(listNames(end, 'missed')).toEqual(['n4', 'n5']);
+    expect(listNames((await watch('be-replica-quorum', ['4'])).end, 'written')).toEqual(['n4']);
   });
 });
 
