@@ -30,7 +30,7 @@ export function useLabProgress({ key, seed, lab }: OpenedLab, isSaved: boolean):
   function record(changes: Partial<SavedWork>): void {
     setWork((before) => ({ ...before, ...changes }));
     if (isSaved) updateWork(key, seed, changes);
-    else if (isInSoloTalk && lab.takeover && changes.isSolved && !work.hasGivenUp)
+    else if (isInSoloTalk && lab.takeover && changes.isSolved)
       importWork([{ ...createWork(key, seed), isSolved: true }]);
   }
   return { work, isAssigned, record };

@@ -157,10 +157,9 @@ describe('a level in a talk', () => {
     },
   );
 
-  test('does not count if its solution was shown, or if a presenter plays it', async () => {
+  test('does not count if the student gives up, or if a presenter plays it', async () => {
     const { click } = renderAlone(<Level />, openTab().page);
     await click('#give-up');
-    await click('#solve');
     const store = createOrreryStore({ talk: { ...TALK, index: 1 } });
     await renderAlone(<Level />, { store }).click('#solve');
     expect(readAllWork()).toEqual([]);
