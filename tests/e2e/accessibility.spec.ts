@@ -387,7 +387,7 @@ for (const [width, height] of isFull
       [1024, 768],
     ] as const)
   : ([[1920, 1080]] as const))
-  test(`1.4.4: at 200 % of ${width}×${height} sentence, options and buttons are enlarged`, async ({
+  test(`1.4.4: at 200 % of ${width}×${height} sentence, options and buttons are twice as large`, async ({
     page,
   }) => {
     await page.setViewportSize({ width, height });
@@ -414,12 +414,7 @@ for (const [width, height] of isFull
     });
     await page.setViewportSize({ width: width / 2, height: height / 2 });
     await waitUntilReady(page);
-    const after = await getFontSizes();
-    // A window under 480 px has the frame's smaller letters, so that everything is in view.
-    if (height / 2 >= 480) expect(after).toEqual(before);
-    else
-      for (const [i, size] of after.entries())
-        expect(2 * size).toBeGreaterThan(1.2 * Number(before[i]));
+    expect(await getFontSizes()).toEqual(before);
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(width / 2);
     await undo.evaluate((restore) => restore());
   });
