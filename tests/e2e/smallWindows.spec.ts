@@ -4,14 +4,13 @@ import type { Locator } from '@playwright/test';
 import { expect, open, test } from './support/test';
 
 const isFull = process.env.ORRERY_FULL === '1';
+/** `maxScrolls` limits the presses on "Choose to continue" before an action is in view. */
 const WINDOWS = [
-  { width: 390, height: 664, lang: 'ko', hasTouch: true },
-  { width: 844, height: 340, lang: 'ko', hasTouch: true },
-  { width: 683, height: 320, lang: 'en', hasTouch: false },
+  { width: 390, height: 664, lang: 'ko', hasTouch: true, maxScrolls: 0 },
+  { width: 844, height: 340, lang: 'ko', hasTouch: true, maxScrolls: 1 },
+  { width: 683, height: 320, lang: 'en', hasTouch: false, maxScrolls: 1 },
 ];
 const PART_COUNT = isFull ? 8 : 2;
-/** "Choose to continue" scrolls by most of a page. */
-const MAX_PAGES = 3;
 
 /** Whether nothing cuts off or covers the top or the bottom of any of the elements. */
 function isInView(elements: Locator): Promise<boolean> {
@@ -28,11 +27,11 @@ function isInView(elements: Locator): Promise<boolean> {
 }
 
 async function press(button: Locator): Promise<void> {
-  expect(await isInView(button), `${button} is in view`).toBe(true);
+  await expect.poll(() => isInView(button), `${button} is in view`).toBe(true);
   await button.click();
 }
 
-for (const { width, height, lang, hasTouch } of isFull ? WINDOWS : WINDOWS.slice(0, 1))
+for (const { width, height, lang, hasTouch, maxScrolls } of isFull ? WINDOWS : WINDOWS.slice(0, 1))
   test.describe(() => {
     test.use({ viewport: { width, height }, hasTouch });
     test(`at ${width}×${height}, a guide shows each question and each output with the map`, async ({
@@ -50,8 +49,9 @@ for (const { width, height, lang, hasTouch } of isFull ? WINDOWS : WINDOWS.slice
         while (await onward.isVisible()) {
           const isAsking = (await options.count()) > 0;
           const targets = isAsking ? options : guide.locator('[data-run="new"]').first();
-          for (let pages = 0; pages < MAX_PAGES && !(await isInView(targets)); pages += 1)
+          for (let pages = 0; pages < maxScrolls && !(await isInView(targets)); pages += 1)
             await press(onward);
+          await expect.poll(() => isInView(targets), `part ${part}'s actions`).toBe(true);
           const isFirstTry = isAsking && (await guide.locator('[data-excluded]').count()) === 0;
           if (isFirstTry)
             expect.soft(await isInView(question), `part ${part}'s question`).toBe(true);
