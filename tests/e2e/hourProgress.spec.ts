@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { FIRST_HOUR } from '../../src/features/talk/firstHour';
 import { readRecorded } from '../compat/recorded';
-import { FORWARD, POLL, waitForScreen } from './support/hour';
+import { FORWARD, POLL, skip, waitForScreen } from './support/hour';
 import { readScreen } from './support/hourScreen';
 import { enableSaveData, expect, open, test } from './support/test';
 
@@ -33,6 +33,8 @@ test('progress of 1.3.0 and new work outlast Back, Forward, a reload and a secon
   await page.getByRole('button', { name: /^1\. / }).click();
   await expectScreen(page, { activity: 'slide shop', phase: 'waiting' });
   await page.locator(FORWARD).click();
+  await expectScreen(page, { phase: 'playing' });
+  await skip(page, 'playing');
   const deleted = { activity: 'slide shop', step: 'delete', phase: 'done' };
   await expectScreen(page, deleted);
 
