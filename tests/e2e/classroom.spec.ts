@@ -93,6 +93,7 @@ test('a speaker view and a phone follow the projector, from either controller an
     await phone.getByRole('button', { name: 'Follow', exact: true }).click();
     await phone.locator('[data-option="1"]').click();
     await expect(wall.locator('.class-count')).toHaveText('1 of 1 have answered');
+    await wall.locator('.class-count').click({ trial: true });
     await expect(sentence(phone)).toHaveAttribute('data-step', '3');
     for (const key of ['1', '3', '3', 'Shift+Digit3']) await speaker.keyboard.press(key);
     await expect(speaker.locator('.vote .now')).toHaveText(['2', '0', '1']);
@@ -105,6 +106,8 @@ test('a speaker view and a phone follow the projector, from either controller an
   });
 
   await test.step('after a reload the projector shows both rounds, and then the answer', async () => {
+    // A tab that reloads in the background gets about one frame a second.
+    await wall.bringToFront();
     await wall.reload();
     await expect(wall.locator('.class-count')).toHaveText('1 of 1 have answered');
     await expect(wall.locator('[data-option="1"]')).toBeVisible();
