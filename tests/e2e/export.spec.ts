@@ -19,7 +19,7 @@ const isFull = process.env.ORRERY_FULL === '1';
 
 async function openExportList(page: Page): Promise<void> {
   if ((await page.locator('html').getAttribute('data-page')) === 'lesson') {
-    await page.getByText('More', { exact: true }).click();
+    await page.getByTitle('More', { exact: true }).click();
     await page.getByRole('button', { name: 'Handout, video' }).click();
   } else {
     await page.getByRole('button', { name: 'Share', exact: true }).click();
