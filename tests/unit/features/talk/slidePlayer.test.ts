@@ -1,38 +1,9 @@
-import { expect, onTestFinished, test } from 'vitest';
-import { resolveCustom } from '../../../../src/features/links/resolveRunLink';
-import { SlidePlayer } from '../../../../src/features/talk/slide/slidePlayer';
-import { readSlideScenario } from '../../../../src/features/talk/slide/slideRun';
-import { buildSlideLink, readSlideWork } from '../../../../src/features/talk/slide/slideWork';
+import { expect, test } from 'vitest';
 import { SLIDES } from '../../../../src/features/talk/story/slides';
 import { encodePayload } from '../../../../src/protocols/link/link';
 import { changeView, select } from '../../../../src/store/store';
 import { getPowerAction } from '../../../../src/views/map/mapActions';
-import { openResolvedApp } from '../../../support/playedApp';
-
-async function openSlide(id: string, path = '') {
-  const slide = SLIDES[id] ?? expect.fail(`no slide ${id}`);
-  const route = { kind: 'custom', document: slide.scenario } as const;
-  const app = await openResolvedApp(await resolveCustom(route, {}, [], ''));
-  const player = new SlidePlayer(app, slide, readSlideScenario(slide));
-  onTestFinished(() => player.close());
-  const follow = async (linked: string) =>
-    player.show(await readSlideWork(linked, slide, player.scenario));
-  await follow(path);
-  const read = player.screen.getState;
-  return {
-    ...app,
-    player,
-    follow,
-    read,
-    /** Returns the step, its phase and the number of touches. */
-    locate: () =>
-      `${slide.steps[read().work.index]?.id} ${read().phase} ${read().work.actions.length}`,
-    async save(): Promise<string> {
-      const link = await buildSlideLink(id, slide, read().work);
-      return Object(link.route).payload.replace(`slide/${id}/`, '');
-    },
-  };
-}
+import { openSlide } from '../../../support/playedSlide';
 
 const switchOff = (target: string) => getPowerAction(target, false);
 

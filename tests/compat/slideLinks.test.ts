@@ -1,0 +1,31 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { openSlide } from '../support/playedSlide';
+
+interface RecordedLink {
+  readonly slide: string;
+  /** What follows `#/talk/slide/SLIDE/`. */
+  readonly path: string;
+  readonly opens: unknown;
+}
+
+const recorded: RecordedLink[] = JSON.parse(
+  readFileSync('tests/compat/recorded/slide-links.json', 'utf8'),
+);
+
+async function describeOpened(slide: string, path: string): Promise<unknown> {
+  const { read, locate, store } = await openSlide(slide, path);
+  const { work, notice } = read();
+  const cluster = [...store.getState().instant.objects.values()].flatMap((view) => {
+    if (view.kind === 'pod') return `${view.name} on ${view.node}, ready: ${view.isReady}`;
+    if (view.kind === 'member') return `${view.name} ${view.status} ${view.role}`;
+    if (view.kind === 'lane') return view.nodes.map(({ id, values }) => `${id} ${values}`);
+    return [];
+  });
+  const { at, choices, actions } = work;
+  return { place: locate(), notice, at, choices, actions, cluster };
+}
+
+test.each(recorded)('a saved link to the slide $slide opens the same work', async (link) => {
+  expect(await describeOpened(link.slide, link.path)).toEqual(link.opens);
+});
