@@ -214,16 +214,15 @@ function layoutRow(
     createLabelMark(remark, { x: right, y }, fontSize, right - frame.cutX),
     ...layoutDistance(store, frame.cutX, distance),
   ];
+  const left = bounds.x + inset;
+  const titleMark = createLabelMark(title, { x: left, y }, 1.1 * fontSize, frame.cutX - left);
+  // In a compact row, a long title leaves no room for a note above the first node.
+  const obstacles = [...messages, ...lostMessages, ...(frame.isCompact ? [titleMark] : [])];
   return [
-    createLabelMark(
-      title,
-      { x: bounds.x + inset, y },
-      1.1 * fontSize,
-      frame.cutX - bounds.x - inset,
-    ),
+    titleMark,
     ...layoutWires(store),
     ...nodes,
-    ...keepClear(notes, [...messages, ...lostMessages]),
+    ...keepClear(notes, obstacles),
     ...lostMessages,
     ...writer,
     ...reader,
