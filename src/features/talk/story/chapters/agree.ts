@@ -85,12 +85,6 @@ export const raft: Slide = {
       sentence: { en: 'Can one member carry on alone?', ko: '멤버 하나만으로도 버틸 수 있을까요?' },
       task: { en: 'Switch off another.', ko: '하나 더 꺼 보세요.' },
       gesture: { find: switchOffLeader, accepts: { do: 'crash' }, outcome: 'quorumLost' },
-      captions: {
-        touch: {
-          en: 'The last member needs two of three votes, and has only its own.',
-          ko: '3표 중 2표가 필요한데 자기 표밖에 없어요.',
-        },
-      },
       result: {
         en: 'Without a majority, a *quorum*, etcd takes no writes. Four members survive one failure, like three; five survive two. So use odd numbers.',
         ko: '과반수, 즉 *쿼럼*이 없으면 아무것도 저장하지 못해요. 멤버가 3개나 4개면 고장 1개를, 5개면 2개를 견뎌서 홀수로 둬요.',
@@ -200,7 +194,7 @@ export const partition: Slide = {
     },
     {
       id: 'heal',
-      sentence: { en: 'The cable is about to be repaired.', ko: '곧 케이블이 복구돼요.' },
+      sentence: { en: 'The cable gets repaired.', ko: '곧 케이블이 복구돼요.' },
       task: { en: 'What becomes of x=2?', ko: 'x=2는 어떻게 될까요?' },
       options: [
         { text: { en: 'It is erased', ko: '지워져요' }, isRight: true },
@@ -211,7 +205,7 @@ export const partition: Slide = {
       ],
       gesture: perform({ do: 'heal' }, 'entryOverwritten'),
       captions: {
-        touch: { en: 'Keep an eye on the old leader’s log.', ko: '옛 리더의 로그를 잘 보세요.' },
+        touch: { en: 'Watch the old leader’s log.', ko: '옛 리더의 로그를 잘 보세요.' },
       },
       result: {
         en: 'The new leader’s log overwrote it. etcd would rather not answer than disagree: it keeps *consistency*.',
@@ -269,12 +263,6 @@ export const pacelc: Slide = {
         find: () => ({ handle: 'cut/sites', action: { do: 'heal' } }),
         accepts: { do: 'heal' },
         outcome: 'caughtUp',
-      },
-      captions: {
-        touch: {
-          en: 'Each database resends what Frankfurt missed, at its own pace.',
-          ko: '두 데이터베이스가 저마다의 속도로 빠진 내용을 다시 보내요.',
-        },
       },
       result: { en: 'Both have caught up.', ko: '둘 다 새 가격을 따라잡았어요.' },
     },

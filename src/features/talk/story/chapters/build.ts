@@ -34,16 +34,13 @@ export const build: Slide = {
     {
       id: 'etcd',
       sentence: {
-        en: 'Now build that cluster yourself. First, it needs a place for its records.',
+        en: 'Now build that cluster yourself. First, it needs storage.',
         ko: '이제 클러스터를 직접 만들어요. 먼저 기록을 보관할 곳이 필요해요.',
       },
       task: { en: 'Switch on etcd.', ko: 'etcd를 켜 보세요.' },
       gesture: switchOn('etcd', 'rest'),
-      captions: {
-        touch: { en: 'etcd starts, still empty.', ko: '아직 비어 있는 채로 시작해요.' },
-      },
       result: {
-        en: '*etcd* is a key-value database. It keeps the cluster’s whole state, so it is the part to back up.',
+        en: '*etcd* is a key-value database. It keeps the cluster’s whole state, so back it up.',
         ko: '*etcd*는 키-값 데이터베이스예요. 클러스터의 모든 상태가 여기에 있어서 꼭 백업해야 해요.',
       },
       commands: ['etcd &'],
@@ -85,10 +82,6 @@ export const build: Slide = {
       gesture: switchOn('controller-manager', 'podsCreated'),
       invitesLate: true,
       captions: {
-        touch: {
-          en: 'The controller manager reads what is stored.',
-          ko: '컨트롤러 매니저가 저장된 내용을 읽어요.',
-        },
         compare: { en: 'Three wanted, none there.', ko: '3개가 필요한데 하나도 없어요.' },
       },
       result: {

@@ -37,10 +37,6 @@ export const cloud: Slide = {
           en: 'The Service gets a public address.',
           ko: '서비스에 공인 주소가 생겨요.',
         },
-        bind: {
-          en: 'Once a node is set up, it takes pods.',
-          ko: '준비를 마친 노드부터 파드를 받아요.',
-        },
       },
       result: {
         en: 'The *cloud controller manager* set up nodes, routes, and a public entrance: a *load balancer*. (Simulated users bypass it.)',
@@ -142,13 +138,9 @@ export const silentNode: Slide = {
           en: 'The provider says: no such machine.',
           ko: '공급자가 그런 머신은 없다고 답해요.',
         },
-        compare: {
-          en: 'Its pod is written off, so one is missing.',
-          ko: '그 노드의 파드도 지워져서 하나가 모자라요.',
-        },
       },
       result: {
-        en: 'The cloud controller manager asked, and removed the node from the cluster’s records. Its pod was replaced early.',
+        en: 'The cloud controller manager asked, and deleted the node’s record. Its pod was replaced early.',
         ko: '클라우드 컨트롤러 매니저가 공급자에게 확인하고 노드의 기록을 지웠어요. 덕분에 파드가 일찍 교체됐어요.',
       },
     },

@@ -162,9 +162,6 @@ export const scheduler: Slide = {
       },
       task: { en: 'Add one more pod.', ko: '하나 더 추가해 보세요.' },
       gesture: addPod('shop-3', 2, 'podPending'),
-      captions: {
-        filter: { en: 'Every node is filtered out.', ko: '모든 노드가 걸러져요.' },
-      },
       result: {
         en: 'A pod cannot be split. It stays Pending until a node has room. Now you schedule.',
         ko: '파드는 쪼갤 수 없어서, 자리가 날 때까지 Pending으로 남아요. 이제 직접 배치해 보세요.',
