@@ -123,7 +123,7 @@ test('a wrong touch has its result, and the student goes on, also after a reload
   await expect(page.locator('.slide-card h2')).toContainText('shop-');
   await saveScreen(page, 'detour');
   await page.locator(FORWARD).click();
-  await expect(getSentence(page)).toContainText('Your detour is undone.');
+  await expect(getSentence(page)).toContainText('Your own change is undone.');
   await skip(page, 'playing');
   await expectStep(page, 'grow', 'done');
   await page.locator(FORWARD).dblclick({ delay: 50 });

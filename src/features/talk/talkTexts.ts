@@ -61,9 +61,9 @@ const en = {
   pickInPicture: 'Pick it in the picture.',
   seeCommands: 'See the commands',
   hideCommands: 'Hide the commands',
-  detour: 'Undo ends this detour.',
+  detour: 'Undo returns to the story.',
   notices: {
-    undone: 'Your detour is undone.',
+    undone: 'Your own change is undone.',
     damaged: 'The link is damaged, so this step starts afresh.',
   },
   right: 'Correct.',
