@@ -27,15 +27,15 @@ export const FIRST_HOUR = {
     },
     {
       title: { en: 'Be the controller, then the scheduler', ko: '컨트롤러와 스케줄러 되어 보기' },
-      minutes: 10,
+      minutes: 12,
     },
     {
       title: { en: 'Vote in Raft, and split the network', ko: 'Raft 투표와 네트워크 분할' },
-      minutes: 16,
+      minutes: 17,
     },
     {
       title: { en: 'Put your shop in a cloud', ko: '쇼핑몰을 클라우드에 올리기' },
-      minutes: 4,
+      minutes: 3,
     },
     { title: { en: 'Go on call', ko: '장애 대응 당번 서기' }, minutes: 10 },
   ],

@@ -68,7 +68,7 @@ const STORY: readonly StoryPart[] = [
   {
     kind: 'slide',
     target: 'controller',
-    minutes: [2, 2, 3],
+    minutes: [3, 2, 3],
     lesson: 'replicas-heal',
     notes: {
       en: 'Many expect the kubelet to step in. It restarts a crashed container, but does not replace a deleted pod. A Deployment keeps its pods through a ReplicaSet.',
@@ -80,7 +80,7 @@ const STORY: readonly StoryPart[] = [
     kind: 'lab',
     target: 'be-controller-count',
     seed: 1,
-    minutes: [3, 3, 4],
+    minutes: [4, 3, 4],
     lesson: 'reconcile-loop',
     notes: {
       en: 'The first event is a trap: a pod was deleted, but the size went down too. A press plays the class’s vote, or else the real controller’s move. PageUp takes a move back.',
@@ -130,7 +130,7 @@ const STORY: readonly StoryPart[] = [
     kind: 'lab',
     target: 'be-member-vote',
     seed: 1,
-    minutes: [4, 3, 4],
+    minutes: [5, 3, 4],
     lesson: 'first-election',
     notes: {
       en: 'At the second request, ask what harm a second vote could do. Grant it once with the key 1 to show two leaders, and take it back.',
@@ -218,7 +218,7 @@ const STORY: readonly StoryPart[] = [
   {
     kind: 'slide',
     target: 'silent-node',
-    minutes: [2, 2, 3],
+    minutes: [1, 2, 3],
     lesson: 'node-dies',
     notes: {
       en: 'This is the partition again: from inside the cluster, a silent machine and a deleted one look the same.',

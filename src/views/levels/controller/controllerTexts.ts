@@ -13,7 +13,7 @@ const en = {
   later: 'Later…',
   tooMany: 'There are too many pods.',
   tooFew: 'There are too few pods.',
-  quickRestart: 'A default restart takes at least 15 seconds longer.',
+  quickRestart: 'By default, you would be down at least 15 seconds longer than here.',
   serverLabel: 'The API server stores your changes, and sends you news of all changes.',
   nodeLabel: (node: string) => `${node} runs the pods that the scheduler gives it.`,
   wanted: (count: number) => `Wanted: ${count}`,

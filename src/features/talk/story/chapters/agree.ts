@@ -107,8 +107,8 @@ export const raft: Slide = {
         candidacy: { en: 'Then the real vote.', ko: '그다음이 진짜 투표예요.' },
       },
       result: {
-        en: 'Every member follows this *statechart*: a trial vote, then the real one. These rules for agreeing are *Raft*.',
-        ko: '모든 멤버가 이 *상태 차트*대로 사전 투표를 거쳐 진짜 투표를 해요. 이 합의 규칙이 *Raft*예요.',
+        en: 'This *statechart* shows the rules of *Raft*: without a leader, a member holds a trial vote, then the real one. A majority wins.',
+        ko: '이 *상태 차트*가 *Raft*의 규칙이에요. 리더가 없으면 사전 투표와 진짜 투표를 거쳐, 과반수를 얻은 멤버가 이끌어요.',
       },
     },
   ],
@@ -123,8 +123,8 @@ export const commit: Slide = {
     {
       id: 'write',
       sentence: {
-        en: 'Every change to your shop is a write to etcd.',
-        ko: '쇼핑몰 설정을 바꿀 때마다 etcd에 쓰기가 일어나요.',
+        en: 'Every change to the cluster is a write to etcd. Your shop’s orders live elsewhere.',
+        ko: '클러스터가 바뀔 때마다 etcd에 써요. 쇼핑몰 주문은 다른 곳에 저장돼요.',
       },
       task: { en: 'Write a key.', ko: '키를 하나 써 보세요.' },
       gesture: {
@@ -229,8 +229,8 @@ export const pacelc: Slide = {
     {
       id: 'stale',
       sentence: {
-        en: 'Compare etcd with another database, Cassandra. Frankfurt is cut off.',
-        ko: 'etcd를 다른 데이터베이스 Cassandra와 비교해요. 프랑크푸르트가 끊겼어요.',
+        en: 'Suppose that etcd and another database, Cassandra, held your prices. Frankfurt is cut off.',
+        ko: '가격을 etcd와 다른 DB인 Cassandra에 둔다고 해요. 프랑크푸르트가 끊겼어요.',
       },
       task: { en: 'Which still answers there?', ko: '어느 복제본이 응답할까요?' },
       options: [
@@ -296,8 +296,8 @@ export const pacelc: Slide = {
         },
       },
       result: {
-        en: 'etcd asked Seoul first. In a Partition, Availability or Consistency; Else, Latency or Consistency: *PACELC*.',
-        ko: 'etcd는 서울에 먼저 물었어요. 분할(P) 때는 가용성(A)과 일관성(C), 평소(E)에는 지연(L)과 일관성(C)을 맞바꿔요: *PACELC*.',
+        en: 'etcd asked Seoul first. Even without a partition, you trade low latency against consistency. *PACELC* adds this choice to CAP.',
+        ko: 'etcd는 서울에 먼저 물었어요. 분할이 없어도 짧은 지연과 일관성을 맞바꿔요. CAP에 이 선택을 더한 것이 *PACELC*예요.',
       },
     },
   ],

@@ -39,8 +39,8 @@ export const cloud: Slide = {
         },
       },
       result: {
-        en: 'The *cloud controller manager* set up nodes, routes, and a public entrance: a *load balancer*. (Simulated users bypass it.)',
-        ko: '*클라우드 컨트롤러 매니저*가 노드, 라우트, 외부 입구인 *로드밸런서*를 준비했어요. (시뮬레이션 속 사용자는 이 입구를 안 거쳐요.)',
+        en: 'The *cloud controller manager*’s node controller looked up each machine. Its route controller connected pods across nodes.',
+        ko: '*클라우드 컨트롤러 매니저*의 노드 컨트롤러가 머신 정보를 확인하고, 라우트 컨트롤러가 노드 간 파드 통신을 연결했어요.',
       },
       commands: [
         'cloud-controller-manager --cloud-provider=PROVIDER --kubeconfig ~/.kube/config &',
@@ -49,10 +49,10 @@ export const cloud: Slide = {
     {
       id: 'provider',
       sentence: {
-        en: 'Suppose you change cloud providers.',
-        ko: '다른 클라우드 공급자로 옮긴다고 해 볼게요.',
+        en: 'One part is needed only in a cloud, and differs for each provider.',
+        ko: '클라우드에서만 필요하고, 공급자마다 다른 컴포넌트가 있어요.',
       },
-      task: { en: 'Which part must you swap?', ko: '어느 컴포넌트를 바꿔야 할까요?' },
+      task: { en: 'Which one?', ko: '무엇일까요?' },
       options: [
         { ...CLOUD_MANAGER, isRight: true },
         {
@@ -71,8 +71,8 @@ export const cloud: Slide = {
         },
       ],
       result: {
-        en: 'The cloud controller manager: its node, route and service controllers call the provider. Without a cloud, omit it.',
-        ko: '클라우드 컨트롤러 매니저의 노드·라우트·서비스 컨트롤러가 공급자를 호출해요. 클라우드가 없으면 필요 없어요.',
+        en: 'The cloud controller manager. Its service controller ordered your public entrance, a *load balancer*. (Simulated users bypass it.)',
+        ko: '클라우드 쪽 매니저의 서비스 컨트롤러가 외부 입구인 *로드밸런서*도 만들었어요. (모의 사용자는 안 거쳐요.)',
       },
     },
   ],

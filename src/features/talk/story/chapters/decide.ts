@@ -51,8 +51,8 @@ export const controller: Slide = {
         },
       },
       result: {
-        en: 'It *watches* the API server, compares your *desired state* with the actual one, and closes the gap (reconciles).',
-        ko: 'API 서버를 *감시(watch)*하다가, *의도한 상태*와 실제 상태를 비교해서 차이를 메워요(조정).',
+        en: 'It watches the API server, compares your *desired state* with the actual one, and closes the gap, over and over: a *control loop*.',
+        ko: 'API 서버를 감시하며 *의도한 상태*와 실제 상태의 차이를 메우기를 되풀이해요. 이것이 *컨트롤 루프*예요.',
       },
     },
     {
@@ -82,8 +82,8 @@ export const controller: Slide = {
       task: { en: 'Switch it off.', ko: '직접 꺼 보세요.' },
       gesture: switchOff('controller-manager', 'rest'),
       result: {
-        en: 'Users notice nothing. But dozens of *controllers* stopped: for nodes, jobs, and the *ReplicaSet* that counts your Deployment’s pods.',
-        ko: '사용자는 몰라요. 하지만 노드, 잡, 디플로이먼트의 파드 수를 지키는 *레플리카셋* 등의 *컨트롤러* 수십 개가 멈췄어요.',
+        en: 'Users notice nothing, but dozens of *controllers* stopped. One checks nodes, one rolls out Deployments, and the *ReplicaSet* controller replaces pods.',
+        ko: '사용자는 모르지만 *컨트롤러* 수십 개가 멈췄어요. 노드 확인, 디플로이먼트 배포, *레플리카셋*의 파드 보충을 맡던 것들이에요.',
       },
     },
     {
@@ -134,8 +134,8 @@ export const scheduler: Slide = {
         score: { en: 'Which of those is best?', ko: '그중 어디가 가장 좋을까요?' },
       },
       result: {
-        en: 'The scheduler *filters* out unfit nodes, then *scores* the rest. By default, emptier scores higher.',
-        ko: '스케줄러는 안 맞는 노드를 *필터링*하고, 나머지에 *점수*를 매겨요. 기본 설정에서는 빈 노드가 유리해요.',
+        en: 'The scheduler *filters* out unfit nodes, then *scores* the rest. node-c had the most room, which by default scores best.',
+        ko: '스케줄러는 안 맞는 노드를 *필터링*하고 나머지에 *점수*를 매겨요. 여유가 가장 많던 node-c가 이겼어요.',
       },
     },
     {
