@@ -99,7 +99,7 @@ describe('keeping the count', () => {
       await openLevel(ID),
       'create-1 create-3 nothing',
     );
-    expect(sentences.join()).toContain('A default restart takes');
+    expect(sentences.join()).toContain('By default, you would be down at least 15 seconds longer');
     const down = shots.filter((marks) => readText(marks, 'you') === 'You are down');
     expect(down).not.toEqual([]);
     expect(down.flatMap(readAll).join()).not.toContain('shop');
