@@ -45,6 +45,8 @@ import { supportTranslators } from './translatedText';
 
 /** Delay before background work starts, so that the user's first actions are not slowed. */
 const STARTUP_GRACE_MS = 1_500;
+/** The longest pause before each of hundreds of modules. A live picture may leave no idle time. */
+const PREFETCH_PAUSE_MS = 50;
 const PAGE_TITLES: Partial<Record<AppLocation['page'], LocalizedText>> = {
   pending: PENDING_PAGE.title,
   build: BUILDER_PAGE.title,
@@ -160,7 +162,7 @@ async function prepareForOffline(): Promise<void> {
       loadPrefetch(),
     ]);
     await cacheAutomatically(store, savesData);
-    if (!savesData) prefetchWhenPresenting(store, waitForIdle);
+    if (!savesData) prefetchWhenPresenting(store, () => waitForIdle(PREFETCH_PAUSE_MS));
   } catch {
     // The network has gone already.
     window.addEventListener('online', () => void prepareForOffline(), { once: true });
@@ -193,10 +195,10 @@ function waitForHomeRun(): Promise<void> {
   });
 }
 
-function waitForIdle(): Promise<void> {
+function waitForIdle(timeout = 2_000): Promise<void> {
   return new Promise((resolve) => {
     // Safari has no requestIdleCallback.
-    if ('requestIdleCallback' in window) requestIdleCallback(() => resolve(), { timeout: 2_000 });
+    if ('requestIdleCallback' in window) requestIdleCallback(() => resolve(), { timeout });
     else setTimeout(resolve, 100);
   });
 }

@@ -63,7 +63,7 @@ export function LabLoader({ source, load, children }: Props) {
   if (load.status === 'loading') return <main id="stage" tabIndex={-1} data-busy="true" />;
   return (
     <main id="stage" tabIndex={-1} className="labs-sheet">
-      <div role="alert" className="labs-problem">
+      <div role="alert" className="labs-problem" data-part="failed">
         {load.status === 'missing' && (
           <h1>
             {isUnlinked(source)

@@ -43,7 +43,10 @@ async function handleClick(orrery: Orrery, direction: Direction): Promise<void> 
   const { activity, view } = state;
   // These pages have an activity once they have loaded, except in the speaker view.
   const isLoading = activity === null && view.role !== 'speaker' && ['talk', 'lab'].includes(page);
-  if (isLoading) return;
+  if (isLoading) {
+    if (hasPartFailed() && getPartIndex(state) === pressedIn) moveInTalk(orrery, direction);
+    return;
+  }
   const isUsed =
     activity === null
       ? pressInTurn(orrery, (inTurn) => moveInRun(inTurn, direction))
@@ -53,6 +56,12 @@ async function handleClick(orrery: Orrery, direction: Direction): Promise<void> 
   if (getPartIndex(store.getState()) !== pressedIn) return;
   if (isOnDetour(state)) await switchToLesson(store, session);
   else moveInTalk(orrery, direction);
+}
+
+/** Whether an error stands in place of the part, which must not end the lecture. */
+function hasPartFailed(): boolean {
+  const hasFrame = document.querySelector('.activity-frame') !== null;
+  return !hasFrame && document.querySelector('[data-part="failed"]') !== null;
 }
 
 function moveIn(activity: Activity, direction: Direction): boolean | Promise<boolean> {
