@@ -227,6 +227,7 @@ function DialogErrorFrame({ children }: { readonly children: ReactNode }) {
 /** The dialogs and overlays. At most one is requested at a time. */
 function Dialogs() {
   const hasRun = useOrreryState(({ run }) => run !== null);
+  const isInTalk = useOrreryState(({ view }) => view.talk !== null);
   const { keysOpen, paletteOpen, shareOpen, incoming, manifests, isBlack, qrOpen, presenting } =
     useOrreryState(({ view }) => view);
   const offlineOpen = useOrreryState(({ view }) => view.offlineOpen);
@@ -247,7 +248,7 @@ function Dialogs() {
       {incoming !== null && <OpenDialog incoming={incoming} />}
       {manifests !== null && hasRun && <ManifestsDialog request={manifests} />}
       {shareOpen && hasRun && <ShareDialog exportList={<ExportList />} />}
-      {qrOpen && hasRun && <MomentQrCode />}
+      {qrOpen && (hasRun || isInTalk) && <MomentQrCode />}
       {offlineOpen && <OfflineDialog />}
       {findOpen && <FindDialog />}
       {presenting !== null && <PresentationMode />}

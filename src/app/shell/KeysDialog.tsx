@@ -10,17 +10,40 @@ import {
 } from '../../hooks/keymap';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { Lang } from '../../i18n/text';
-import { changeView } from '../../store/store';
+import { changeView, type State } from '../../store/store';
+import { isPresented } from '../../store/view';
+
+type ListedRow = Pick<KeyRow, 'descriptionId' | 'shortcutKeys'>;
+
+const SLIDE_ROWS: readonly ListedRow[] = [
+  { descriptionId: 'next', shortcutKeys: ['→'] },
+  { descriptionId: 'back', shortcutKeys: ['←'] },
+  { descriptionId: 'answer', shortcutKeys: ['1', '…', '9'] },
+];
+const PRESENTED_SLIDE_ROWS: readonly ListedRow[] = [
+  { descriptionId: 'next', shortcutKeys: ['→', 'PageDown'] },
+  { descriptionId: 'back', shortcutKeys: ['←', 'PageUp'] },
+  { descriptionId: 'answer', shortcutKeys: ['1', '…', '9'] },
+  { descriptionId: 'votes', shortcutKeys: ['H'] },
+  { descriptionId: 'black', shortcutKeys: ['.'] },
+];
+
+/** The keys of a lesson or a slide, where those of the workspace do nothing. */
+function getStepRows({ place, view }: State): readonly ListedRow[] | null {
+  if (place.page === 'lesson') return LESSON_KEY_ROWS;
+  if (place.page !== 'talk' || view.talk === null) return null;
+  return isPresented(view) ? PRESENTED_SLIDE_ROWS : SLIDE_ROWS;
+}
 
 /** Lists the keyboard shortcuts, generated from the key map. */
 export default function KeysDialog() {
   const { store } = useOrrery();
   const labels = keysTexts[useOrreryState(({ view }) => view.lang)];
-  const isLesson = useOrreryState(({ place }) => place.page === 'lesson');
+  const stepRows = useOrreryState(getStepRows);
   const licenses = useLicenses();
-  const groups = isLesson
+  const groups = stepRows
     ? ([
-        ['lesson', LESSON_KEY_ROWS],
+        ['lesson', stepRows],
         ['page', GLOBAL_KEY_ROWS],
       ] as const)
     : groupKeyRows();
@@ -65,7 +88,7 @@ export default function KeysDialog() {
   );
 }
 
-function ShortcutRow({ row }: { row: Pick<KeyRow, 'descriptionId' | 'shortcutKeys'> }) {
+function ShortcutRow({ row }: { row: ListedRow }) {
   const { lang, letterKeys } = useOrreryState(({ view }) => view);
   const page = useOrreryState(({ place }) => place.page);
   const caps = row.shortcutKeys.map((cap) => adaptKeyCap(cap, page));

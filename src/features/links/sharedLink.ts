@@ -100,10 +100,14 @@ export function fitToQrCode(url: string): string {
  * there is no run.
  */
 export function useMomentLink(): Link | null | 'failed' {
-  const { address } = useOrrery();
-  const { data = null, error } = useAsync(() => address.getMomentLink(), [address], {
-    showsError: true,
-  });
+  const { address, store } = useOrrery();
+  async function getLink(): Promise<Link> {
+    const { place, view, activity } = store.getState();
+    // The work on a talk's slide or lab is not in the page's address.
+    const work = view.talk !== null && !('route' in place) ? await activity?.save() : null;
+    return work ?? address.getMomentLink();
+  }
+  const { data = null, error } = useAsync(getLink, [address, store], { showsError: true });
   return error === null ? data : 'failed';
 }
 

@@ -30,7 +30,9 @@ export default function MomentQrCode() {
 
 function LinkQrScreen({ link, onClose }: { readonly link: Link; readonly onClose: () => void }) {
   const labels = shareTexts[useOrreryState(({ view }) => view.lang)];
-  const title = useOrreryState(({ run, view }) => run?.input.scenario.title[view.lang] ?? '');
+  const title = useOrreryState(
+    ({ run, view }) => run?.input.scenario.title[view.lang] ?? view.talk?.title ?? '',
+  );
   const fullUrl = useLinkUrl(
     useMemo(
       () =>

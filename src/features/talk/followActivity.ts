@@ -42,6 +42,9 @@ export function followActivity(orrery: Orrery, talk: RunningTalk): () => void {
       // the part is still open, because it changes before the store does.
       if (history.state?.returnTo === getReturnLink(talk.alone.payload, talk.index))
         history.replaceState(history.state, '', link);
+    } else if (isOpen && store.getState().view.role === 'own' && isAddressOf(talkPart)) {
+      // A presenter, too, can reload or copy the address.
+      history.replaceState(history.state, '', link);
     }
     if (isUrgent && isOpen) await keepWork(activity, talkPart, false);
   }
@@ -65,6 +68,11 @@ export function followActivity(orrery: Orrery, talk: RunningTalk): () => void {
 
   onChange(store.getState());
   return store.subscribe(onChange);
+}
+
+/** The address changes before the store does, so it tells first that a slide or lab was left. */
+function isAddressOf({ target }: TalkPart): boolean {
+  return /^#\/(?:talk\/slide|lab)\/([^/?]+)/.exec(location.hash)?.[1] === target;
 }
 
 /** The lesson before this part stays open until this part's run has loaded. */

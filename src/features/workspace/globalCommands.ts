@@ -27,9 +27,10 @@ export const GLOBAL_HANDLERS: Readonly<Record<GlobalCommand, CommandHandler>> = 
   class: createViewCommand(({ role }) => (role === 'follower' ? {} : { classroom: 'class' })),
   present: createViewCommand(togglePresenting),
   qr({ store, session }) {
-    // Only a page with a run has a link to show.
-    if (!('route' in store.getState().place)) return;
-    session.pause();
+    const { place, view } = store.getState();
+    // Only a page with a run, or a part of a talk, has a link to show.
+    if ('route' in place) session.pause();
+    else if (view.talk === null) return;
     changeView(store, { qrOpen: true });
   },
   help: createViewCommand(({ keysOpen }) => ({ keysOpen: !keysOpen })),
