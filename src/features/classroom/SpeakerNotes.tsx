@@ -17,6 +17,7 @@ import { useLessonPlaybackState, useStepFacts } from '../lesson/lessonContext';
 import { InlineNarration } from '../lesson/Sentence';
 import { findStoryPart } from '../talk/story/story';
 import { useClassTexts } from './classTexts';
+import { SpeakerCues } from './SpeakerCues';
 
 /** Returns the wall-clock time, updated twice a second. */
 export function useNow(): number {
@@ -84,13 +85,15 @@ export function Notes() {
 export function PartNotes() {
   const labels = useClassTexts();
   const notes = usePartNotes();
-  const part = useOrreryState(({ view: { talk } }) => talk?.parts[talk.index]);
-  if (part === undefined) return null;
+  const talk = useOrreryState(({ view }) => view.talk);
+  const part = talk?.parts[talk.index];
+  if (talk === null || part === undefined) return null;
   const name = `${part.kind}/${part.target.slice(0, MAX_TARGET_CHARS)}`;
   return (
     <section className="speaker-notes">
       <h2>{labels.notes}</h2>
       {notes !== undefined && <p>{notes}</p>}
+      <SpeakerCues talk={talk} />
       <PersonalNote key={name} name={name} />
     </section>
   );

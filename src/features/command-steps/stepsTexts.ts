@@ -18,7 +18,7 @@ const en = {
   speedUp: (factor: number) => `${factor}× speed`,
   fold: 'Hide',
   invitation: 'Make a change, and watch what each component does.',
-  stillWaiting: (seconds: number) => `Your command has waited for ${seconds} s.`,
+  stillWaiting: (seconds: number) => `Your command is waiting for an answer: ${seconds} s.`,
 };
 
 const ko: typeof en = {

@@ -112,20 +112,43 @@ export async function buildHandout(
   return finishHandout({ title, lang, markup, styles, charsByFont });
 }
 
-/** A heading, some lines and a link, for what has no pictures. */
+/** A plain line, a statement with the words that lead to it, or a question. */
+export type ListEntry =
+  | string
+  | { readonly lead: string; readonly statement: string }
+  | { readonly name: string; readonly question: string; readonly options: readonly string[] };
+
+/** A heading, some entries and a link, for what has no pictures. */
 export function buildListHandout(
   title: string,
-  lines: readonly string[],
+  entries: readonly ListEntry[],
   url: string,
   lang: LessonScript['lang'],
 ): Handout {
   const markup = html(
     'div.list',
     html('header', text('h1', title)),
-    ...lines.map((line) => text('p', line)),
+    ...entries.map((entry) => renderEntry(entry, lang)),
     renderFooter({ takeaway: '', lang }, url),
   );
   return finishHandout({ title, lang, markup, styles: '', charsByFont: new Map() });
+}
+
+/** A page of its own, which an instructor can leave out. */
+export function buildAnswerKey(entries: readonly ListEntry[], lang: LessonScript['lang']): Handout {
+  const title = exportTexts[lang].handoutPage.answers;
+  const markup = html(
+    'section',
+    text('h2', title),
+    ...entries.map((entry) => renderEntry(entry, lang)),
+  );
+  return finishHandout({ title, lang, markup, styles: '', charsByFont: new Map() });
+}
+
+function renderEntry(entry: ListEntry, lang: LessonScript['lang']): string {
+  if (typeof entry === 'string') return text('p', entry);
+  if ('question' in entry) return renderQuestion(entry.name, entry, { lang });
+  return html('div.entry', text('p.before', entry.lead), text('p', entry.statement));
 }
 
 function finishHandout({ title, lang, markup, styles, charsByFont }: Handout): Handout {
@@ -217,8 +240,8 @@ function renderPanel(label: string, { picture, earlierText, currentText }: Hando
 
 function renderQuestion(
   name: string,
-  { question, options }: ScriptQuestion,
-  { lang }: LessonScript,
+  { question, options }: Pick<ScriptQuestion, 'question' | 'options'>,
+  { lang }: Pick<LessonScript, 'lang'>,
 ): string {
   const items = options.map((option, i) =>
     html('li', text('b', String(i + 1)), text('span', option)),

@@ -3,8 +3,10 @@ import { useAsync } from '../../hooks/useAsync';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { MAX_PART_MINUTES, type Talk, type TalkPart } from '../../protocols/talk';
 import { listStepIds } from '../../scenario/stepIds';
+import { LEVEL_ENTRIES } from '../catalog/shippedLabs';
 import { getStepRange } from '../lesson/stepRange';
 import { buildTrack, findSegmentIndex } from '../playback/trackSegments';
+import { listChapters } from './talkChapters';
 import { createLessonPart, sumMinutes, useCatalog } from './talkDraft';
 import { useTalkTexts } from './talkTexts';
 
@@ -19,11 +21,16 @@ interface Props {
 export function PartList({ parts, onChange, onOpen }: Props) {
   const texts = useTalkTexts();
   const { getTitle } = useCatalog();
+  const lang = useOrreryState(({ view }) => view.lang);
+  const chapters = listChapters({ parts });
   const list = useRef<HTMLOListElement>(null);
   return (
     <ol ref={list} className="talk-parts">
       {[...parts.entries()].map(([index, part]) => {
         const start = sumMinutes(parts.slice(0, index));
+        const chapterIndex = chapters.findIndex((chapter) => chapter.start === index);
+        const chapterTitle = onChange === null && chapters[chapterIndex]?.title?.[lang];
+        const isLevel = part.kind === 'lab' && LEVEL_ENTRIES.some(({ id }) => id === part.target);
         const change = (changes: Partial<TalkPart>) =>
           onChange?.(parts.with(index, { ...part, ...changes }));
         const renderMove = (name: 'up' | 'down', to: number) => (
@@ -43,9 +50,10 @@ export function PartList({ parts, onChange, onOpen }: Props) {
         );
         return (
           <li key={index}>
+            {chapterTitle && <h3>{`${chapterIndex + 1}. ${chapterTitle}`}</h3>}
             <small>{`${Math.floor(start / 60)}:${String(start % 60).padStart(2, '0')}`}</small>
             <button type="button" className="talk-part-title" onClick={() => onOpen(index)}>
-              {getTitle(part)} <small>{texts[part.kind]}</small>
+              {getTitle(part)} <small>{texts[isLevel ? 'level' : part.kind]}</small>
             </button>
             {onChange === null ? (
               <small>{texts.minutes(part.minutes)}</small>

@@ -30,7 +30,7 @@ export function isEnding({ kind, target }: TalkPart): boolean {
  * next slide with `opens`. Before the first titled chapter, each part is a chapter by itself. The
  * talk's last page belongs to the chapter before it.
  */
-export function listChapters({ parts }: Talk): readonly Chapter[] {
+export function listChapters({ parts }: Pick<Talk, 'parts'>): readonly Chapter[] {
   const chapters: Chapter[] = [];
   for (const [start, part] of parts.entries()) {
     const opens = findSlide(part)?.opens;

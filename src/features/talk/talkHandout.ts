@@ -7,7 +7,13 @@ import { parseLink } from '../../protocols/link/link';
 import type { Talk, TalkPart } from '../../protocols/talk';
 import { createOrreryStore } from '../../store/store';
 import { describeUserActions } from '../actions/branchTexts';
-import { buildHandout, buildListHandout, type Handout, toStandaloneHtml } from '../export/handout';
+import {
+  buildAnswerKey,
+  buildHandout,
+  buildListHandout,
+  type Handout,
+  toStandaloneHtml,
+} from '../export/handout';
 import { buildLessonScript } from '../export/lessonSlides';
 import type { ExportJob } from '../export/offscreen';
 import { getStepRange } from '../lesson/stepRange';
@@ -15,7 +21,7 @@ import { resolveLink } from '../links/resolveLink';
 import { fitToQrCode } from '../links/sharedLink';
 import { browserClock } from '../playback/drawingLoop';
 import { createSession } from '../playback/session';
-import { findSlide } from './talkChapters';
+import { listHandoutEntries } from './handoutEntries';
 import { getPartLink } from './talkNavigation';
 
 /** Returns an HTML file. Every part must have its title, and `url` is the talk's link. */
@@ -26,6 +32,7 @@ export async function buildTalkHandout(
   job: ExportJob,
 ): Promise<string> {
   const { lang } = orrery.store.getState().view;
+  const { byPart, answerKey } = listHandoutEntries(talk, lang);
   const store = createOrreryStore();
   const session = createSession({ store, createPlayer, clock: browserClock, onLessonStop() {} });
   job.signal.addEventListener('abort', () => session.close());
@@ -33,15 +40,8 @@ export async function buildTalkHandout(
   async function buildPart(part: TalkPart, index: number): Promise<Handout> {
     const hash = getPartLink(part);
     const partUrl = fitToQrCode(url.replace(/#.*/, '') + hash);
-    const slide = findSlide(part);
-    if (slide !== undefined) {
-      const lines = slide.steps.flatMap(({ sentence, task, options = [] }) => [
-        `${sentence[lang]} ${task[lang]}`,
-        ...options.map(({ text }, i) => `${i + 1}. ${text[lang]}`),
-      ]);
-      const plain = lines.map((line) => line.replace(/[`*]/g, ''));
-      return buildListHandout(slide.title[lang], plain, partUrl, lang);
-    }
+    const entries = byPart[index];
+    if (entries) return buildListHandout(part.title ?? '', entries, partUrl, lang);
     const { place, openOptions } = await resolveLink(await parseLink(hash), hash, orrery.library);
     job.signal.throwIfAborted();
     if (place.page !== 'lesson' || openOptions === null) {
@@ -73,6 +73,7 @@ export async function buildTalkHandout(
     job.reportProgress(index + 1, talk.parts.length);
     handouts.push(await buildPart(part, index));
   }
+  if (answerKey.length > 0) handouts.push(buildAnswerKey(answerKey, lang));
   const charsByFont = new Map<string, string>();
   for (const [family, chars] of handouts.flatMap((handout) => [...handout.charsByFont]))
     charsByFont.set(family, (charsByFont.get(family) ?? '') + chars);

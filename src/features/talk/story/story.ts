@@ -133,8 +133,8 @@ const STORY: readonly StoryPart[] = [
     minutes: [5, 3, 4],
     lesson: 'first-election',
     notes: {
-      en: 'At the second request, ask what harm a second vote could do. Grant it once with the key 1 to show two leaders, and take it back.',
-      ko: '두 번째 요청에서, 한 번 더 투표하면 무엇이 문제인지 물어보세요. 숫자 키 1로 찬성해서 리더가 2개 생기는 것을 보여 준 뒤 무르세요.',
+      en: 'At the second request, ask what harm a second vote could do. Click “Give vote” once to show two leaders, and take it back.',
+      ko: '두 번째 요청에서, 한 번 더 투표하면 무엇이 문제인지 물어보세요. 그림에서 찬성을 눌러 리더가 2개 생기는 것을 보여 준 뒤 무르세요.',
     },
     finding: {
       en: 'One vote in each term allows only one leader.',

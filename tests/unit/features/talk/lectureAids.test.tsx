@@ -1,0 +1,68 @@
+// @vitest-environment happy-dom
+
+import { act } from 'react';
+import { expect, test, vi } from 'vitest';
+import { SpeakerCues } from '../../../../src/features/classroom/SpeakerCues';
+import { useMomentLink } from '../../../../src/features/links/sharedLink';
+import { listHandoutEntries } from '../../../../src/features/talk/handoutEntries';
+import { buildSlideScript } from '../../../../src/features/talk/slide/slideScript';
+import { SLIDES } from '../../../../src/features/talk/story/slides';
+import { findShippedTalk } from '../../../../src/features/talk/story/story';
+import {
+  type CommandContext,
+  GLOBAL_HANDLERS,
+} from '../../../../src/features/workspace/globalCommands';
+import type { Activity } from '../../../../src/store/activity';
+import { changeView, createOrreryStore, type State, type Store } from '../../../../src/store/store';
+import { partial } from '../../../support/partial';
+import { renderAlone, renderHook } from '../../../support/renderAlone';
+
+vi.mock('../../../../src/features/talk/talkDraft', () => ({
+  useCatalog: () => ({ getTitle: ({ target }: { target: string }) => target }),
+}));
+
+const talk = { ...(findShippedTalk('first-hour-75', 'en') ?? expect.fail('no lecture')), index: 0 };
+const steps = buildSlideScript(SLIDES.shop ?? expect.fail('no slide'), 'en');
+
+function openFirstSlide(path: string): Store {
+  const store = createOrreryStore();
+  store.setState({
+    place: partial<State['place']>({ page: 'talk', payload: `slide/shop/${path}` }),
+  });
+  changeView(store, { talk });
+  return store;
+}
+
+test('the handout has text for each part, and an answer for each question', () => {
+  const { byPart, answerKey } = listHandoutEntries(talk, 'en');
+  expect(byPart.filter((entries) => !entries?.length)).toEqual([]);
+  expect(byPart[0]?.[0]).toMatchObject({ statement: expect.stringMatching(/\w/) });
+  expect(answerKey[0]).toEqual({
+    lead: 'Question 1',
+    statement: expect.stringMatching(/^Service/),
+  });
+  for (const entry of byPart.flat())
+    if (entry instanceof Object && 'question' in entry)
+      expect(answerKey).toContainEqual({ lead: entry.name, statement: expect.stringMatching(/./) });
+});
+
+test('the speaker reads the result of a step, and then the next step or part', () => {
+  const listCues = (path: string) =>
+    renderAlone(<SpeakerCues talk={talk} />, { store: openFirstSlide(path) }).listTexts('p');
+  expect(listCues(`${steps[1]?.id}/work`)).toEqual([
+    `Result: ${steps[1]?.outcome}`,
+    `Next: ${steps[2]?.prompt}`,
+  ]);
+  expect(listCues('end').at(-1)).toBe('Next: build');
+});
+
+test('Q shares the work on a slide', async () => {
+  const store = openFirstSlide('');
+  const link = { route: { kind: 'talk', payload: 'slide/shop/step/work' }, view: {} } as const;
+  store.setState({ activity: partial<Activity>({ save: async () => link }) });
+  GLOBAL_HANDLERS.qr({ store, session: partial<CommandContext['session']>({}) });
+  expect(store.getState().view.qrOpen).toBe(true);
+  const { read } = renderHook(useMomentLink, null, { store });
+  await act(async () => {});
+  expect(read()).toBe(link);
+});
