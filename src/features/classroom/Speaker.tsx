@@ -33,6 +33,7 @@ import { switchToLesson } from '../playback/switchMode';
 import { sumMinutes } from '../talk/talkDraft';
 import { useClassTexts } from './classTexts';
 import { buildPageUrl, type Room } from './room';
+import { SpeakerCues } from './SpeakerCues';
 import { formatMinutesSeconds, Notes, PartNotes, useNow } from './SpeakerNotes';
 import { Votes } from './SpeakerVotes';
 import { accessTabStorage } from './tabStorage';
@@ -45,8 +46,8 @@ export default function Speaker({ room }: { readonly room: Room }) {
   const labels = useClassTexts();
   const page = useOrreryState(({ place }) => place.page);
   const frame = useRef<HTMLIFrameElement>(null);
-  const isInTalk = useOrreryState(({ view }) => view.talk !== null);
-  const hasSide = isInTalk && (page === 'lab' || page === 'talk');
+  const talk = useOrreryState(({ view }) => view.talk);
+  const hasSide = talk !== null && (page === 'lab' || page === 'talk');
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: the handler only removes the focus, so that Space never repeats a button
     <div className="speaker" data-shows={page} data-side={hasSide} onMouseDown={preventButtonFocus}>
@@ -59,7 +60,9 @@ export default function Speaker({ room }: { readonly room: Room }) {
       {page === 'stage' && <ExploreControls />}
       {hasSide && (
         <main className="speaker-side" id="stage">
-          <PartNotes />
+          <PartNotes>
+            <SpeakerCues talk={talk} />
+          </PartNotes>
           <Votes room={room} frame={frame} />
         </main>
       )}

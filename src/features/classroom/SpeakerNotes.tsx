@@ -1,6 +1,6 @@
 /** The speaker view's notes for a step. */
 
-import { useEffect, useRef, useState } from 'react';
+import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { getTermsBeforeStep } from '../../components/glossaryMatching';
 import { NotStoredWarning } from '../../components/NotStoredWarning';
 import { useFieldHeight } from '../../hooks/useFieldHeight';
@@ -17,7 +17,6 @@ import { useLessonPlaybackState, useStepFacts } from '../lesson/lessonContext';
 import { InlineNarration } from '../lesson/Sentence';
 import { findStoryPart } from '../talk/story/story';
 import { useClassTexts } from './classTexts';
-import { SpeakerCues } from './SpeakerCues';
 
 /** Returns the wall-clock time, updated twice a second. */
 export function useNow(): number {
@@ -82,18 +81,17 @@ export function Notes() {
 }
 
 /** The notes for a slide or a lab of a talk. */
-export function PartNotes() {
+export function PartNotes({ children }: { readonly children?: ReactNode }) {
   const labels = useClassTexts();
   const notes = usePartNotes();
-  const talk = useOrreryState(({ view }) => view.talk);
-  const part = talk?.parts[talk.index];
-  if (talk === null || part === undefined) return null;
+  const part = useOrreryState(({ view: { talk } }) => talk?.parts[talk.index]);
+  if (part === undefined) return null;
   const name = `${part.kind}/${part.target.slice(0, MAX_TARGET_CHARS)}`;
   return (
     <section className="speaker-notes">
       <h2>{labels.notes}</h2>
       {notes !== undefined && <p>{notes}</p>}
-      <SpeakerCues talk={talk} />
+      {children}
       <PersonalNote key={name} name={name} />
     </section>
   );

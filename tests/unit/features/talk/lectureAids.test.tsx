@@ -17,6 +17,18 @@ import { changeView, createOrreryStore, type State, type Store } from '../../../
 import { partial } from '../../../support/partial';
 import { renderAlone, renderHook } from '../../../support/renderAlone';
 
+vi.mock('../../../../src/features/catalog/shippedLabs', () => ({
+  LAB_ENTRIES: [],
+  GUIDE_ENTRIES: [],
+  LEVEL_ENTRIES: [
+    {
+      id: 'be-member-vote',
+      title: { en: 'Vote' },
+      summary: { en: 'Be `e3`.' },
+      rule: { en: 'Vote once.' },
+    },
+  ],
+}));
 vi.mock('../../../../src/features/talk/talkDraft', () => ({
   useCatalog: () => ({ getTitle: ({ target }: { target: string }) => target }),
 }));
@@ -33,9 +45,11 @@ function openFirstSlide(path: string): Store {
   return store;
 }
 
-test('the handout has text for each part, and an answer for each question', () => {
+test('the handout has text for slides and levels, and an answer for each question', () => {
   const { byPart, answerKey } = listHandoutEntries(talk, 'en');
-  expect(byPart.filter((entries) => !entries?.length)).toEqual([]);
+  expect(talk.parts.filter(({ kind }, i) => kind === 'slide' && !byPart[i]?.length)).toEqual([]);
+  expect(byPart).toContainEqual(['Be e3.']);
+  expect(answerKey).toContainEqual({ lead: 'Vote', statement: 'Vote once.' });
   expect(byPart[0]?.[0]).toMatchObject({ statement: expect.stringMatching(/\w/) });
   expect(answerKey[0]).toEqual({
     lead: 'Question 1',

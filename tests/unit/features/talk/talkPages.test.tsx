@@ -431,7 +431,7 @@ describe('a lab as a part of a talk', () => {
     expect(page.store.getState().activity?.changeCount).toBe(0);
   });
 
-  test("a presenter's work is only remembered for Back, and practice not at all", async () => {
+  test("a presenter's work is remembered for Back and a reload, and practice not at all", async () => {
     location.hash = '#/lab/drain';
     const [practiced, presented] = [{ ...LAB }, { ...LAB }];
     for (const { setActions } of [
@@ -442,6 +442,9 @@ describe('a lab as a part of a talk', () => {
       setActions([command('kubectl get pods')]);
     }
     await waitUntil(() => expect(leftPartLinks.get(presented)).toMatch(/^#\/lab\/drain\?/));
-    expect([leftPartLinks.has(practiced), location.hash]).toEqual([false, '#/lab/drain']);
+    expect([leftPartLinks.has(practiced), location.hash]).toEqual([
+      false,
+      leftPartLinks.get(presented),
+    ]);
   });
 });
