@@ -107,8 +107,8 @@ lab:
   goals:
     - id: secret
       text:
-        en: No leak.
-        ko: 유출 없음
+        en: No password leaks.
+        ko: 비밀번호 유출 없음
       always:
         - path: kubectl.commands.*
           exists: false
@@ -127,8 +127,8 @@ lab:
         ko: 토큰은 토큰 파일에 글자 그대로 있어야 유효해요. 그리고 그 사용자에게 이 동사와 리소스에 대한 바인딩이 있어야 해요.
     - id: errors
       text:
-        en: The right gate.
-        ko: 알맞은 관문
+        en: Stop at the right gate.
+        ko: 알맞은 관문에서 막기
       always:
         - path: kubectl.commands.*
           exists: false
@@ -145,8 +145,8 @@ lab:
         ko: 401 응답은 누가 요청했는지 모른다는 뜻이에요. 403 응답은 누구인지는 알지만 권한이 없다는 뜻이에요.
     - id: rights
       text:
-        en: No wrong stop.
-        ko: 잘못 막지 않기
+        en: Allowed requests pass.
+        ko: 허용된 요청 통과
       always:
         - path: kubectl.commands.*
           exists: false

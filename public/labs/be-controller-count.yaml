@@ -105,8 +105,8 @@ lab:
             - { path: objects.replicasets.*.status.observedGeneration, atMost: 3 }
             - { path: pods.active, atMost: 3 }
       because:
-        en: The shop pays for more pods than it wants. A message tells only part of what has changed.
-        ko: 쇼핑몰이 필요 없는 파드에 비용을 내요. 메시지는 바뀐 내용의 일부만 알려 줘요.
+        en: The shop pays for more pods than it wants. Count the pods, whatever the message says.
+        ko: 쇼핑몰이 필요 없는 파드에 비용을 내요. 메시지와 상관없이 파드를 세어 보세요.
     - id: needed
       text:
         en: No needed pod deleted.

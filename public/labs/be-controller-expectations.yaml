@@ -58,7 +58,7 @@ lab:
             - { path: objects.replicasets.default/shop.spec.replicas, equals: <<second>> }
             - { path: pods.active, atMost: <<first>> }
       because:
-        en: Count the pods that you have created. Each exists as soon as the API server answers, but reaches your cache only 3 seconds later.
+        en: Count the pods that you have created. Each exists as soon as the API server answers, but takes 3 seconds to reach your cache.
         ko: 지금까지 만든 파드를 세어 보세요. 파드는 API 서버가 응답한 순간부터 있지만 캐시에는 3초 뒤에야 나타나요.
     - id: needed
       text:

@@ -73,7 +73,7 @@ lab:
             ko: 그 쓰기는 이미 성공 응답을 받았지만 아직 내게 오는 중이었어요. 고장 난 것은 없고 거리가 멀었을 뿐이에요.
     - id: views
       text:
-        en: Pages wait 20 ms for fresh `views`.
+        en: Pages allow 20 ms for fresh `views`.
         ko: 페이지는 최신 `views` 값을 20ms까지 기다려요.
       expect:
         - { path: lab.store.sent.views.n3.read.fastest, atMost: 20 }
@@ -85,7 +85,7 @@ lab:
             ko: 응답은 맞았지만 너무 늦었어요. 고장이 없어도 다른 복제본에 물으면 왕복 시간이 들어요.
     - id: seat
       text:
-        en: Bookings wait 150 ms for a fresh `seat`.
+        en: Bookings allow 150 ms for a fresh `seat`.
         ko: 예약은 최신 `seat` 값을 150ms까지 기다려요.
       expect:
         - { path: lab.store.sent.seat.n3.read.stale, equals: 0 }
@@ -103,7 +103,7 @@ lab:
             ko: 응답은 맞았지만 너무 늦었어요. 고장이 없어도 다른 복제본에 물으면 왕복 시간이 들어요.
     - id: score
       text:
-        en: Games wait 60 ms for a fresh `score`.
+        en: Games allow 60 ms for a fresh `score`.
         ko: 게임은 최신 `score` 값을 60ms까지 기다려요.
       expect:
         - { path: lab.store.sent.score.n3.read.fastest, atMost: 60 }

@@ -132,8 +132,8 @@ lab:
         ko: 거부되는 파드가 없어요.
       always: [{ path: pods.failed, equals: 0 }]
       because:
-        en: The API server accepted your binding, but the node had no room for the request. Its kubelet failed the pod with `OutOfcpu`.
-        ko: API 서버는 바인딩을 받아들였지만 노드에는 그 요청량만큼의 자리가 없었어요. kubelet이 파드를 `OutOfcpu`로 실패 처리했어요.
+        en: That node had too little room, so its kubelet failed the pod with `OutOfcpu`. Each pod must fit, and `<<large>>` needs a whole node.
+        ko: 노드에 자리가 모자라서 kubelet이 파드를 `OutOfcpu`로 실패 처리했어요. 파드마다 자리가 있어야 하고, `<<large>>` 파드는 노드 하나를 다 써요.
   hints:
     - text:
         en: Look at the last pod in the queue before you place the first.

@@ -94,6 +94,11 @@ function layoutPods(pods: readonly PodItem[], bounds: Area, bottomInset: number)
   });
 }
 
+/** Returns what the student knew at the latest decision about the Node `name`. */
+function findKnown({ turn, moves }: CloudScene, name: string): CloudBoard | undefined {
+  return [...moves, turn].findLast((decision) => decision?.known.name === name)?.known;
+}
+
 function layoutMachine(scene: CloudScene, { machine, machineArea }: Column): Mark[] {
   const { turn } = scene;
   const { name, state, running } = machine;
@@ -102,10 +107,19 @@ function layoutMachine(scene: CloudScene, { machine, machineArea }: Column): Mar
   const center = getCenter(machineArea);
   // A machine that sends heartbeats also reports what it runs.
   if (scene.isVeiled && machine.node !== 'Ready') {
+    const known = findKnown(scene, name);
+    const reply = known ? classifyReply(known) : 'unasked';
+    const titles = {
+      unasked: '',
+      failed: '',
+      exists: texts.exists,
+      gone: texts.machineStates.deleted,
+    };
     const outline = createNodeMark(
-      { id, name: '', label: texts.unseen, isOutline: true },
+      { id, name: titles[reply], label: texts.unseen, isOutline: reply !== 'exists' },
       machineArea,
     );
+    if (reply === 'gone') return [outline];
     if (turn?.known.name !== name || !turn.options.includes('ask'))
       return [
         outline,
@@ -167,18 +181,21 @@ function layoutNodeFooter(scene: CloudScene, machine: ShownMachine, bounds: Area
   const texts = controllerLevelTexts[scene.lang];
   const center = { x: getCenter(bounds).x, y: bounds.y + bounds.height - HANDLES_HEIGHT / 2 };
   if (turn?.known.name === name) {
-    const offset = Math.max(22, bounds.width / 4.4);
+    // A cross right under a pod would seem to delete that pod.
+    const podSpace = bounds.width > 3 * POD_PITCH.x ? POD_PITCH.x : 0;
+    const x = center.x + podSpace / 2;
+    const offset = Math.max(22, (bounds.width - podSpace) / 4.4);
     const y = center.y - 11;
     return [
       createMoveHandle(
         turn,
         { option: 'delete', icon: 'cross', text: texts.delete },
-        { x: center.x - offset, y },
+        { x: x - offset, y },
       ),
       createMoveHandle(
         turn,
         { option: 'keep', icon: 'clock', text: texts.keep },
-        { x: center.x + offset, y },
+        { x: x + offset, y },
       ),
     ];
   }
@@ -212,7 +229,7 @@ function layoutWire(scene: CloudScene, { machine, machineArea, nodeArea }: Colum
   if (!scene.isVeiled && doubled) return [createHarmTag(`twice/${name}`, texts.twice(doubled), at)];
 
   const lastMove = scene.moves.findLast(({ known }) => known.name === name);
-  const known = scene.turn?.known.name === name ? scene.turn.known : lastMove?.known;
+  const known = findKnown(scene, name);
   const reply = known ? classifyReply(known) : 'unasked';
   if (node !== 'Ready' && reply !== 'unasked') {
     const label = `InstanceExists(${name}): ${known?.reply?.error || known?.reply?.body}`;

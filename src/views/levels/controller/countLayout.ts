@@ -31,7 +31,7 @@ const WIRE_LENGTH = 42;
 /** `wantedY` and `shelfTop` are measured from the card's top. */
 const CARD = { height: 202, wantedY: 51, shelfTop: 74 };
 const SHELF = { columns: 3, usualPlaces: 9, placeHeight: 30, gap: 9, socketRim: 3 };
-const NODES = { width: 100, gap: 18, header: 26, minHeight: 52, podPitch: 20 };
+const NODES = { width: 100, gap: 18, header: 26, minHeight: 52, podPitch: 20, roomyPodPitch: 23 };
 const USERS_WIDTH = 116;
 const DOT = { size: 'cell', width: 18 } as const;
 const MIN_NAMED_POD_PITCH = 56;
@@ -286,12 +286,12 @@ function layoutMoves(scene: CountScene, { card }: Places): Mark[] {
 function placeOnNode(pod: PodItem, node: Area, index: number, count: number): Mark {
   const x = node.x + PADDING;
   const y = node.y + NODES.header;
-  const offset = index * NODES.podPitch;
   if (NODES.header + count * NODES.podPitch > node.height)
-    return createPodMark(pod, { x: x + offset, y }, DOT);
+    return createPodMark(pod, { x: x + index * NODES.podPitch, y }, DOT);
+  const pitch = Math.min(NODES.roomyPodPitch, (node.height - NODES.header) / count);
   return createPodMark(
     pod,
-    { x, y: y + offset },
+    { x, y: y + index * pitch },
     { size: 'small', width: NODES.width - 2 * PADDING },
   );
 }

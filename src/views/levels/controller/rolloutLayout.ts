@@ -11,7 +11,7 @@ import { createComponentMark } from '../../../viz/kit/component';
 import { createLabelMark } from '../../../viz/kit/label';
 import { createPodMark } from '../../../viz/kit/pod';
 import { createStoredObjectMark } from '../../../viz/kit/storedObject';
-import type { Mark } from '../../../viz/marks';
+import type { Mark, Tone } from '../../../viz/marks';
 import { asMoveTarget, createMoveHandle, hideNumberKey } from '../moveHandles';
 import { createCenteredTag, createHarmTag, createSentMessage, type Scene } from '../scene';
 import { layoutServedUsers, USERS_SIZE } from '../users';
@@ -26,12 +26,18 @@ const PADDING = 8;
 const ROWS_TOP = 38;
 const FOOTER_HEIGHT = 50;
 const WIDTHS = {
-  narrow: { users: 92, pod: 108 },
-  wide: { users: 170, pod: 150 },
+  narrow: { users: 92, pod: 108, podMargin: PADDING },
+  // The margin keeps the pods off the sheet's folded corner.
+  wide: { users: 170, pod: 150, podMargin: 20 },
 };
 /** A handle stands beside the sheet's `replicas`, which is all that this controller changes. */
 const STEPPER = { x: 156, y: 67, margin: 22 };
 const POD_PITCH = { large: 49, medium: 28 };
+/** Later releases have their own colors, by image tag. The first has its workload's color. */
+const RELEASE_TONES: ReadonlyMap<string, Tone> = new Map([
+  ['2', 'w2'],
+  ['3', 'w5'],
+]);
 
 export function countRolloutPods({ sets }: RolloutPicture): { ready: number; total: number } {
   const pods = sets.flatMap((set) => set.pods);
@@ -52,7 +58,11 @@ export function layoutRolloutScene(scene: RolloutScene): Mark[] {
   const laneEnds: Point[] = [];
   const sets = picture.sets.flatMap((set, i) => {
     const row = getRow(rows, i, Math.max(2, picture.sets.length), PADDING);
-    const podArea = { ...row, x: row.x + row.width - widths.pod - PADDING, width: widths.pod };
+    const podArea = {
+      ...row,
+      x: row.x + row.width - widths.pod - widths.podMargin,
+      width: widths.pod,
+    };
     const head = { ...row, width: podArea.x - row.x };
     const pods = layoutPods(scene, set, podArea).map((pod) => ({
       ...pod,
@@ -134,11 +144,13 @@ function layoutPods({ lang }: RolloutScene, set: ShownSet, bounds: Area): Mark[]
   const texts = controllerLevelTexts[lang];
   const size = set.pods.length * POD_PITCH.large <= bounds.height ? 'large' : 'medium';
   const pitch = Math.min(POD_PITCH[size], bounds.height / set.pods.length);
+  const tone = RELEASE_TONES.get(set.image.split(':')[1] ?? '');
   return set.pods.map((pod, i) => {
     const status = pod.isReady ? texts.ready : texts.notReady;
     const label = `${set.image}: ${status}. ${texts.onlyReadyServe}`;
     const item = {
       ...toPodItem(pod),
+      ...(tone && { tone }),
       workload: set.image,
       suffix: '',
       status,

@@ -34,7 +34,7 @@ const en = {
     `Writes need a leader. \`${name}\` wants your vote in election round (term) ${term}.`,
   asksToo: (name: string, term: number) => `Now \`${name}\` wants your vote too, in term ${term}.`,
   asksWithLog: (name: string) =>
-    `\`${name}\` wants your vote. If it leads, its log replaces yours. Compare how the two logs end.`,
+    `\`${name}\` wants your vote. If it leads, its log replaces yours. Whose last entry is newer?`,
   followersStored: (count: number, command: string) =>
     count === 1
       ? `One follower has stored \`${command}\`. Your power may fail. Commit it, and tell the users “saved”?`
@@ -169,7 +169,7 @@ const ko: typeof en = {
     `쓰기에는 리더가 필요해요. \`${name}\` 후보가 ${term}번째 선거(임기 ${term})에서 내 표를 원해요.`,
   asksToo: (name, term) => `이번에는 \`${name}\` 후보도 임기 ${term}의 표를 원해요.`,
   asksWithLog: (name) =>
-    `\`${name}\` 후보가 내 표를 원해요. 리더가 되면 내 로그를 자기 로그로 덮어써요. 두 로그의 끝을 비교하세요.`,
+    `\`${name}\` 후보가 내 표를 원해요. 리더가 되면 내 로그를 자기 로그로 덮어써요. 어느 로그의 끝이 더 최신일까요?`,
   followersStored: (count, command) =>
     count === 1
       ? `팔로워 1개가 \`${command}\` 쓰기를 저장했어요. 내 전원은 언제든 꺼질 수 있어요. 커밋하고 “저장됐다”고 알릴까요?`

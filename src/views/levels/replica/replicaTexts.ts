@@ -50,7 +50,7 @@ const en = {
   farAway: 'The other replicas are an ocean away.',
   asked: (key: string) => `Users ask for \`${key}\`.`,
   askedToCount: (key: string) =>
-    `Some replicas missed the latest \`${key}\`, and some may be off. Add just enough to be sure of finding it, then read.`,
+    `Pick just enough replicas to be sure that one has the latest \`${key}\`, then read. Some may be off.`,
   answer: (pair: string) => `Answer \`${pair}\` now`,
   wait: 'Wait for another replica',
   handles: {
@@ -152,7 +152,7 @@ const ko: typeof en = {
   farAway: '다른 복제본은 바다 건너에 있어요.',
   asked: (key) => `사용자가 \`${key}\` 값을 물어요.`,
   askedToCount: (key) =>
-    `최신 \`${key}\` 값이 없거나 꺼진 복제본도 있어요. 최신 값을 반드시 찾을 만큼만 골라서 읽으세요.`,
+    `최신 \`${key}\` 값을 반드시 찾을 만큼만 복제본을 골라서 읽으세요. 꺼진 복제본이 있을 수도 있어요.`,
   answer: (pair) => `바로 \`${pair}\` 응답`,
   wait: '다른 복제본 기다리기',
   handles: { answer: '바로\n응답', ask: '먼저\n묻기', read: (count) => `${count}개\n읽기` },

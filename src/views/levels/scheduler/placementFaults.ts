@@ -15,6 +15,8 @@ import type { SchedulerLevelTexts } from './schedulerTexts';
 
 const FONT_SIZE = 12;
 const MIN_TEXT_HEIGHT = 16;
+/** The part of a pod that sticks out holds its name, status and request. */
+const MIN_EXCESS_HEIGHT = 52;
 const GAP = 2;
 const HATCH = { radius: 12, spacing: 7 };
 /** How far above its node a displaced name and tag stand. */
@@ -72,7 +74,8 @@ function addMisfits(drawn: DrawnNodes): readonly Mark[] {
       { x: gap.x + GAP, y: column.y - LIFT.name },
     );
     const room = texts.onlyFree(freeMilliCpu / MILLI_CPU_PER_CPU);
-    marks = [...lifted, name, createMisfit(pod, gap, column.y - GAP, room, texts)];
+    const top = Math.min(column.y - GAP, gap.y - MIN_EXCESS_HEIGHT);
+    marks = [...lifted, name, createMisfit(pod, gap, top, room, texts)];
   }
   return marks;
 }

@@ -233,3 +233,20 @@ test.each([
   expect(handles).not.toEqual([]);
   expect(new Set(handles)).toEqual(new Set(play.next?.options));
 });
+
+test('the pods of two releases differ in color', async () => {
+  const { board } = await show(await openLevel('be-controller-rollout'), 'wait');
+  const tones = listPods(board).map(({ className }) => className?.match(/tone-(\w+)/)?.[1]);
+  expect(tones).toEqual(['w1', 'w1', 'w2']);
+});
+
+test('a silent machine shows only what the cloud has said about it', async () => {
+  const level = await openLevel('be-controller-cloud');
+  const titles: string[] = [];
+  for (const moves of ['', 'ask', 'ask keep ask', 'ask keep ask keep ask']) {
+    const { board } = await show(level, moves);
+    const machines = board.filter(({ key }) => key.startsWith('machine/'));
+    titles.push(...readAll(machines).filter((title) => title !== 'running'));
+  }
+  expect(titles).toEqual(['', 'exists', '', 'gone']);
+});
