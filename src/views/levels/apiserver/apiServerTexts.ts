@@ -76,7 +76,7 @@ const en = {
   reads: (version: string) => `reads ${version}`,
   takesCopy: (user: string) => `\`${user}\` takes a fresh copy.`,
   askAboutUpdate: (user: string, name: string) =>
-    `\`${user}\` changed one field in a copy of \`${name}\`. Store the whole copy, or send it back?`,
+    `\`${user}\` changed one field in a copy of \`${name}\`. Drag the whole copy to etcd, or back to \`${user}\`.`,
   rejectedInVain: (user: string) => `\`${user}\` had read the stored version, and still got 409.`,
   basedOn: (user: string, version: string) => `${user} had read version ${version}.`,
   stale: (sent: string, stored: string) =>
@@ -154,7 +154,7 @@ const ko: ApiServerLevelTexts = {
   reads: (version) => `${version} 읽음`,
   takesCopy: (user) => `\`${user}\` 사용자가 사본을 새로 읽어요.`,
   askAboutUpdate: (user, name) =>
-    `\`${user}\` 사용자가 \`${name}\` 사본에서 필드 하나를 고쳤어요. 통째로 저장할까요, 돌려보낼까요?`,
+    `\`${user}\` 사용자가 \`${name}\` 사본에서 필드 하나를 고쳤어요. 사본을 통째로 etcd에 끌어다 놓거나 돌려보내세요.`,
   rejectedInVain: (user) => `\`${user}\` 사용자는 저장된 버전을 읽었는데도 409 응답을 받았어요.`,
   basedOn: (user, version) => `${user} 사용자는 ${version} 버전을 읽었어요.`,
   stale: (sent, stored) =>

@@ -110,7 +110,11 @@ function addLeaderMoves(
   return {
     draggedKey,
     marks: [
-      ...marks.map((mark) => (mark.key.startsWith('users') ? asMoveTarget(mark, option) : mark)),
+      ...marks.map((mark) => {
+        if (mark.key.startsWith('users')) return asMoveTarget(mark, option);
+        const isFollower = mark.key.startsWith('member/') && mark.key !== `member/${scene.you}`;
+        return isFollower ? asMoveTarget(mark, 'wait') : mark;
+      }),
       createMoveHandle(
         turn,
         { option, icon, text: texts.handles[option], side: 'left' },
