@@ -37,10 +37,10 @@ const en = {
     `\`${name}\` wants your vote. If it leads, its log replaces yours. Whose last entry is newer?`,
   followersStored: (count: number, command: string) =>
     count === 1
-      ? `One follower has stored \`${command}\`. Your power may fail. Commit it, and tell the users “saved”?`
+      ? `One follower has stored \`${command}\`. Your power may fail. Drag it to the users as “saved”, or wait for more followers.`
       : `${count} followers have it now. Is that enough?`,
   readArrives: (command: string, pair: string, term: number) =>
-    `Users send \`${command}\`. You hold \`${pair}\`, and as far as you know, you lead term ${term}.`,
+    `Users send \`${command}\`. As far as you know, you lead term ${term}. Drag your \`${pair}\` to them, or first ask the followers.`,
   followersConfirmed: (count: number) =>
     `${count === 1 ? 'One follower has' : `${count} followers have`} confirmed that you lead. Is that enough?`,
   grant: 'Give vote',
@@ -172,10 +172,10 @@ const ko: typeof en = {
     `\`${name}\` 후보가 내 표를 원해요. 리더가 되면 내 로그를 자기 로그로 덮어써요. 어느 로그의 끝이 더 최신일까요?`,
   followersStored: (count, command) =>
     count === 1
-      ? `팔로워 1개가 \`${command}\` 쓰기를 저장했어요. 내 전원은 언제든 꺼질 수 있어요. 커밋하고 “저장됐다”고 알릴까요?`
+      ? `팔로워 1개가 \`${command}\` 쓰기를 저장했어요. 내 전원은 언제든 꺼질 수 있어요. 사용자에게 끌어 “저장됐다”고 알리거나, 더 기다리세요.`
       : `이제 팔로워 ${count}개가 저장했어요. 충분할까요?`,
   readArrives: (command, pair, term) =>
-    `사용자가 \`${command}\` 요청을 보냈어요. 내게 \`${pair}\` 값이 있고, 내가 알기로는 내가 임기 ${term}의 리더예요.`,
+    `사용자가 \`${command}\` 요청을 보냈어요. 나는 아직 임기 ${term}의 리더일까요? \`${pair}\` 값을 끌어다 주거나, 팔로워에게 먼저 물어보세요.`,
   followersConfirmed: (count) => `팔로워 ${count}개가 나를 리더로 확인했어요. 충분할까요?`,
   grant: '찬성',
   reject: '거부',

@@ -44,9 +44,10 @@ const en = {
   },
 
   cutOff: 'You are cut off.',
-  cutOffInBoth: 'You are cut off, so either picture may be true.',
+  cutOffInBoth:
+    'You hold one copy of the shop’s database. Cut off, you cannot tell which picture is true.',
   connected: 'You can reach the others.',
-  timeToAsk: 'Is there time to ask? If not, answer now.',
+  timeToAsk: 'Is there time to ask? If not, drag your copy to the users.',
   farAway: 'The other replicas are an ocean away.',
   asked: (key: string) => `Users ask for \`${key}\`.`,
   askedToCount: (key: string) =>
@@ -98,7 +99,7 @@ const en = {
     `You gave no answer for ${keys}, even where your copy was right.`,
   priceOfWaiting: (keys: string, millis: number) => `Reading ${keys} took ${millis} ms.`,
   simplification:
-    'Simplified: real Cassandra lets each read choose a level, such as `ONE` or `QUORUM`.',
+    'Cassandra is such a database. The real one lets each read choose how many copies to ask.',
   priceOfKnowing:
     'You had to know more about each read than Cassandra does. It leaves that to the application, which can set a consistency level for each request.',
 };
@@ -146,9 +147,9 @@ const ko: typeof en = {
   },
 
   cutOff: '나는 고립됐어요.',
-  cutOffInBoth: '고립된 나는 두 그림 중 어느 쪽이 사실인지 몰라요.',
+  cutOffInBoth: '나는 고립된 쇼핑몰 DB 사본이라, 어느 그림이 사실인지 몰라요.',
   connected: '다른 복제본과 연결돼 있어요.',
-  timeToAsk: '물어볼 시간이 있을까요? 없다면 바로 응답하세요.',
+  timeToAsk: '물어볼 시간이 있을까요? 없다면 내 값을 사용자에게 끌어다 주세요.',
   farAway: '다른 복제본은 바다 건너에 있어요.',
   asked: (key) => `사용자가 \`${key}\` 값을 물어요.`,
   askedToCount: (key) =>
@@ -193,8 +194,7 @@ const ko: typeof en = {
   priceOfStale: (keys) => `${keys} 읽기에는 오래된 값을 줬어요.`,
   priceOfSilence: (keys) => `${keys} 읽기에는 내 값이 맞았을 때도 응답하지 못했어요.`,
   priceOfWaiting: (keys, millis) => `${keys} 읽기에는 ${millis}ms가 걸렸어요.`,
-  simplification:
-    '단순화한 모델이에요. 실제 Cassandra는 읽기마다 `ONE`, `QUORUM` 같은 수준을 골라요.',
+  simplification: 'Cassandra가 이런 DB예요. 실제로는 읽기마다 물어볼 사본 수를 고를 수 있어요.',
   priceOfKnowing:
     '읽기마다 Cassandra는 모르는 사정을 알아야 했어요. Cassandra는 이 판단을 애플리케이션에 맡기고, 요청마다 일관성 수준(consistency level)을 정하게 해요.',
 };
