@@ -37,7 +37,7 @@ const en = {
     `\`${name}\` wants your vote. If it leads, its log replaces yours. Whose last entry is newer?`,
   followersStored: (count: number, command: string) =>
     count === 1
-      ? `One follower has stored \`${command}\`. Your power may fail. Drag it to the users as “saved”, or wait for more followers.`
+      ? `One follower has stored \`${command}\`. Your power may fail. Drag your copy to the users as “saved”, or wait for more followers.`
       : `${count} followers have it now. Is that enough?`,
   readArrives: (command: string, pair: string, term: number) =>
     `Users send \`${command}\`. As far as you know, you lead term ${term}. Drag your \`${pair}\` to them, or first ask the followers.`,

@@ -44,8 +44,7 @@ const en = {
   },
 
   cutOff: 'You are cut off.',
-  cutOffInBoth:
-    'You hold one copy of the shop’s database. Cut off, you cannot tell which picture is true.',
+  cutOffInBoth: 'You are a cut-off database: either picture may be true.',
   connected: 'You can reach the others.',
   timeToAsk: 'Is there time to ask? If not, drag your copy to the users.',
   farAway: 'The other replicas are an ocean away.',
@@ -147,7 +146,7 @@ const ko: typeof en = {
   },
 
   cutOff: '나는 고립됐어요.',
-  cutOffInBoth: '나는 고립된 쇼핑몰 DB 사본이라, 어느 그림이 사실인지 몰라요.',
+  cutOffInBoth: '나는 고립된 DB라서 어느 그림이 사실인지 몰라요.',
   connected: '다른 복제본과 연결돼 있어요.',
   timeToAsk: '물어볼 시간이 있을까요? 없다면 내 값을 사용자에게 끌어다 주세요.',
   farAway: '다른 복제본은 바다 건너에 있어요.',
