@@ -275,7 +275,7 @@ test('phones vote on a slide and on a move, the speaker has notes, and the click
   const opening = context.waitForEvent('page');
   await wall.keyboard.press('s');
   const speaker = await opening;
-  await expect(speaker.locator('.speaker-notes p')).not.toBeEmpty();
+  await expect(speaker.locator('.speaker-notes p')).toHaveText([/^Filtering says/, /^Next: ./]);
   await expect(speaker.locator('.vote[data-right="true"]')).toContainText('node-c');
   await expect(speaker.frameLocator('iframe').locator('[data-option="2"]')).toBeVisible();
   await expect(speaker.locator('html')).toHaveAttribute('data-clicker');
