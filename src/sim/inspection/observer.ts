@@ -75,6 +75,8 @@ export function* listInFlightMessages(world: ClusterWorld): Generator<FlightView
   for (const pending of world.queue.items()) {
     if (pending.kind !== 'message' && pending.kind !== 'dropped') continue;
     const { kind, body, from, to, causes } = pending;
+    // The flapper's orders to the network travel over no link.
+    if (to === 'network') continue;
     // A message that will be dropped is drawn like any other until then.
     const droppedBody = kind === 'dropped' ? (body as DroppedBody) : null;
     yield createMessageView(`flight/${pending.seq}`, droppedBody?.message ?? body, {
