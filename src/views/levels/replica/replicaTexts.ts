@@ -44,7 +44,7 @@ const en = {
   },
 
   cutOff: 'You are cut off.',
-  cutOffInBoth: 'You are a cut-off database: either picture may be true.',
+  cutOffInBoth: 'Your database is cut off: either picture may be true.',
   connected: 'You can reach the others.',
   timeToAsk: 'Is there time to ask? If not, drag your copy to the users.',
   farAway: 'The other replicas are an ocean away.',
