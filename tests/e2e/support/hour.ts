@@ -83,9 +83,9 @@ export class Student {
       if (id === 'ending') return false;
       const { phase } = this.screen;
       expect(phase, this.place).not.toBe('detour');
-      // For 400 ms after a film, a level takes a press for a late Skip. A student reads the verdict.
+      // The button is disabled for a moment after a film, because a press may be a late Skip.
       if (this.habits.watches && (phase === 'rule' || phase === 'lost'))
-        await this.page.waitForTimeout(1_000);
+        await expect(this.page.locator(FORWARD)).toBeEnabled();
       const step = SLIDES[id]?.steps.find(({ id: stepId }) => stepId === this.screen.step);
       if (step && (phase === 'waiting' || phase === 'asking')) await this.playStep(step);
       else if (phase === 'turn')
