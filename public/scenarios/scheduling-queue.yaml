@@ -1,6 +1,6 @@
 apiVersion: orrery/v1
 kind: Scenario
-engine: 20
+engine: 21
 metadata:
   name: scheduling-queue
   title: { en: The scheduling queue, ko: 스케줄링 큐 }

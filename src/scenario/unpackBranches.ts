@@ -37,7 +37,7 @@ export function unpackBranches(
   engine: string | number = ENGINE,
 ): { readonly branches: readonly UnpackedBranch[]; readonly findings: readonly Finding[] } {
   if (saved === undefined) return { branches: [], findings: [] };
-  const value = markOlderWork(saved, engine);
+  const value = markOlderWork(saved, engine, original);
   const scenario = { ...original, until: Math.max(original.until, until) };
   const packedBranches = (value as { b?: unknown } | null)?.b;
   if (!Array.isArray(packedBranches)) {

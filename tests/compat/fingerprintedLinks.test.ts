@@ -15,7 +15,7 @@ const CREATE = 'kubectl create configmap a';
 const DOCUMENT = {
   apiVersion: 'orrery/v1',
   kind: 'Scenario',
-  engine: 20,
+  engine: 21,
   metadata: { name: 'maps', title: 'Maps' },
   kubeVersion: '1.37.0',
   until: '4s',
@@ -108,24 +108,24 @@ test('a link of 1.3.0 to an older document keeps the start of engine 20', async 
     const { outcome, notes = [] } = await replay(link);
     return [outcome.kubectl.commands.at(-1).output.includes('SECRETS'), notes.length];
   };
-  expect(await summarize(today)).toEqual([true, 0]);
+  expect(await summarize(today)).toEqual([true, 1]);
   expect(await summarize(earlier)).toEqual([false, 1]);
   const sharedAgain = await printLink(earlier);
   expect(await summarize(sharedAgain)).toEqual([false, 0]);
   const { store } = await startApp(earlier);
   expect(Object(store.getState().place).notice).toMatchObject({ kind: 'version' });
-  expect(store.getState().run?.input.scenario.cluster.kube?.release.engine).toBeUndefined();
+  expect(store.getState().run?.input.scenario.cluster.kube?.release.engine).toBe(20);
 });
 
 test.each([
   [{ command: 'ls', engine: 17 }, true],
   [{ command: 'ls' }, false],
   [{ command: 'echo {"engine":17}' }, false],
-])('a link of 1.3.0 with %j and no fingerprint may differ: %s', async (fields, mayDiffer) => {
+])('a link of engine 20 with %j names its release: %s', async (fields, namesRelease) => {
   const view = { engine: '20', actions: { b: [['B', 'A', 0, '', [[1, 'kubectl', fields]]]] } };
   const today = await formatLink({ route: { kind: 'scenario', id: 'a' }, view });
-  const read = async (link: string) => isUnverifiable((await parseLink(link)).link.view);
-  expect([await read(today), await read(today.replace('&v=1.4', ''))]).toEqual([false, mayDiffer]);
+  expect(today.includes('&v=1.4')).toBe(namesRelease);
+  expect(isUnverifiable((await parseLink(today)).link.view)).toBe(true);
 });
 
 test('an older command installs the current add-on unless its start is old too', async () => {
@@ -147,7 +147,7 @@ test('the API warns of a command that a missing engine changes', async () => {
     (await runScenario(await parseScenario(JSON.stringify({ ...DOCUMENT, engine, timeline }))))
       .warnings;
   expect(await listWarnings()).toMatchObject([
-    { path: 'engine', fix: 'add the line "engine: 20"' },
+    { path: 'engine', fix: 'add the line "engine: 21"' },
   ]);
-  expect(await listWarnings(20)).toEqual([]);
+  expect(await listWarnings(21)).toEqual([]);
 });

@@ -41,7 +41,7 @@ export class WhyRun {
     const document = {
       apiVersion: 'orrery/v1',
       kind: 'Scenario',
-      engine: 20,
+      engine: 21,
       metadata,
       until: '60s',
     };

@@ -511,7 +511,7 @@ function decodeText(text: string): string {
  * Incremented whenever the same scenario, seed and actions produce a different trace. Links carry
  * it, so that a changed engine can be distinguished from a changed link.
  */
-export const ENGINE = '20';
+export const ENGINE = '21';
 
 /** The `release` of a link that has older commands and no `v`. */
 export const RELEASE_130 = '1.3';
@@ -526,9 +526,9 @@ export function isArchivedEngine(engine: string | number = 12): boolean {
  * alike. Those of the archived engine are compared while they are translated.
  */
 export function isUnverifiable(view: LinkViewState): boolean {
-  const { actions, engine, fingerprint, check, release } = view;
+  const { actions, engine, fingerprint, check } = view;
   const isOlder = !isArchivedEngine(engine) && Number(engine) < Number(ENGINE);
-  return (isOlder || release === RELEASE_130) && actions !== undefined && !(fingerprint ?? check);
+  return isOlder && actions !== undefined && !(fingerprint ?? check);
 }
 
 /** Returns the fingerprint of a link to a lab, if it is that of an attempt at the time `t`. */

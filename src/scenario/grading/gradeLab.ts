@@ -9,7 +9,6 @@ import { splitActions } from '../labs/allowedActions';
 import { createLabChecker } from '../labs/checker';
 import { formatCommand } from '../labs/formatCommand';
 import { listCommands } from '../labs/replay';
-import { isOlderEngine } from '../migration/commandEngines';
 import { migrateNames } from '../migration/migrateNames';
 import { listOlderPrefix, markOlderWork, restoreFirstStart } from '../migration/startEngines';
 import { packActions } from '../packBranches';
@@ -94,7 +93,7 @@ async function replayAsHandedIn(job: LabJob): Promise<LabGrade> {
 async function replayOnEitherStart(job: LabJob): Promise<LabGrade> {
   const grade = await replayWork(job);
   const { lab, seed, work } = job;
-  const actions = isOlderEngine(work.engine) ? null : restoreFirstStart(work.actions);
+  const actions = (work.engine ?? 0) < ENGINE_OF_130 ? null : restoreFirstStart(work.actions);
   if (grade.result !== 'not passed' || actions === null) return grade;
   const other = await replayWork({ ...job, work: { ...work, actions } });
   if (other.result === 'error' || countGoalsMet([other]) <= countGoalsMet([grade])) return grade;
@@ -117,7 +116,7 @@ function isSameLab({ document, revision }: AssignedLab, work: LabJob['work']): b
   return work.copy === hashLab(document) || REWORDED_COPIES.get(work.copy) === revision;
 }
 
-async function replayWork({ lab: assigned, seed, work, earlier }: LabJob): Promise<LabGrade> {
+async function replayWork({ lab: assigned, seed, work }: LabJob): Promise<LabGrade> {
   const fail = (reason: LocalizedText) => createUngraded(assigned, 'error', [reason]);
   if (work.actions.length > MAX_ACTIONS) return fail(REASONS.manyActions(MAX_ACTIONS));
   const own = getStudentDocument(assigned, seed);
@@ -168,8 +167,7 @@ async function replayWork({ lab: assigned, seed, work, earlier }: LabJob): Promi
   const undecided = goals.flatMap(({ id, unsimulated }) =>
     unsimulated === undefined ? [] : REASONS.unsimulatedCheck(id, unsimulated),
   );
-  const lowered =
-    passed || failure !== null ? null : findLoweredGrade(work, goals, lines, earlier !== undefined);
+  const lowered = passed || failure !== null ? null : findLoweredGrade(work, goals, lines);
   if (lowered !== null) undecided.push(lowered);
   notes.push(...undecided);
   const isDecided = failure === null && undecided.length === 0;

@@ -85,10 +85,8 @@ export function findLoweredGrade(
   { engine, seen }: HandIn['labs'][number],
   goals: readonly GoalResult[],
   lines: readonly TypedLine[],
-  /** An earlier release may have had the current engine, and still have run older commands otherwise. */
-  isOfEarlierRelease = false,
 ): LocalizedText | null {
-  if (!isOlderEngine(seen?.engine ?? engine) && !(isOfEarlierRelease && seen)) return null;
+  if (!isOlderEngine(seen?.engine ?? engine)) return null;
   const failed = lines.filter(({ command }) => command.failed);
   // `seen` is the result that the student saw. Without it, a loss can only be suspected.
   if (seen === undefined) {

@@ -5,6 +5,9 @@
 
 import { FIRST_COMMAND_ENGINE, getCommandEngine } from '../../actions/commandEngine';
 import { ENGINE, isArchivedEngine } from '../../protocols/link/link';
+import { findStartEngine } from '../../sim/cluster/startEngine';
+import { ENGINE_OF_130 } from '../grading/assignmentDate';
+import type { Scenario } from '../types';
 import {
   isOlderEngine,
   isPackedCommand,
@@ -17,11 +20,16 @@ import {
 /**
  * Returns a link's `a` parameter, or the actions of lab work or a hand-in, as the current engine
  * must play them: with the behavior and the starting cluster of `engine`, which saved them.
+ * Since engine 20, work on a `scenario` that has an older start of its own began on that one.
  */
-export function markOlderWork<T>(packed: T, engine: string | number = 0): T {
+export function markOlderWork<T>(packed: T, engine: string | number = 0, scenario?: Scenario): T {
   const marked = markPackedCommands(packed, engine);
   const start = toStartEngine(engine);
-  return start === undefined ? marked : mapPackedLists(marked, (list) => markStart(list, start));
+  const hasOwnStart = scenario?.cluster.etcd.startEngine !== undefined;
+  if (start === undefined || (start >= ENGINE_OF_130 && hasOwnStart)) return marked;
+  return mapPackedLists(marked, (list) =>
+    findStartMark(list) === undefined ? markStart(list, start) : list,
+  );
 }
 
 /**
@@ -35,7 +43,6 @@ export function toStartEngine(engine: string | number = 0): number | undefined {
 
 /** Every command gets the mark, so that it outlasts the removal of any one. */
 function markStart(list: readonly unknown[], startEngine: number): readonly unknown[] {
-  if (hasStartMark(list)) return list;
   return list.map((entry) =>
     isPackedCommand(entry)
       ? [entry[0], entry[1], { ...Object(entry[2]), startEngine }, ...entry.slice(3)]
@@ -43,24 +50,29 @@ function markStart(list: readonly unknown[], startEngine: number): readonly unkn
   );
 }
 
-function hasStartMark(list: readonly unknown[]): boolean {
-  return list.some((entry) => isPackedCommand(entry) && 'startEngine' in Object(entry[2]));
+function findStartMark(list: readonly unknown[]): number | undefined {
+  return findStartEngine(list.filter(isPackedCommand).map((entry) => Object(entry[2])));
+}
+
+function isBefore130(engine: number | undefined): engine is number {
+  return engine !== undefined && engine < ENGINE_OF_130;
 }
 
 /**
- * The first release of engine 20 moved older work to its own starting cluster, and saved it again
- * without a mark. Returns such work with the start of its first command, and null for other work.
+ * Release 1.3.0 moved older work to its own starting cluster. Returns such work with the start of
+ * its first command, and null for other work.
  */
 export function restoreFirstStart(list: readonly unknown[]): unknown[] | null {
   const first = list.find(isPackedCommand);
-  const start = first && toStartEngine(getCommandEngine(Object(first[2])) ?? ENGINE);
-  return start === undefined || hasStartMark(list) ? null : [...markStart(list, start)];
+  const start = first && getCommandEngine(Object(first[2]));
+  const wasMoved = isBefore130(start) && !isBefore130(findStartMark(list));
+  return wasMoved ? [...markStart(list, start)] : null;
 }
 
-/** Returns the actions before the first command of the current engine. */
+/** Returns the actions before the first command of release 1.3.0 or later. */
 export function listOlderPrefix(list: readonly unknown[]): unknown[] {
   const end = list.findIndex(
-    (entry) => isPackedCommand(entry) && getCommandEngine(Object(entry[2])) === undefined,
+    (entry) => isPackedCommand(entry) && !isBefore130(getCommandEngine(Object(entry[2]))),
   );
   return list.slice(0, end < 0 ? undefined : end);
 }
@@ -74,7 +86,8 @@ export function findDocumentStart(document: unknown): number | undefined {
   const { engine, lab, timeline } = Object(document);
   if (lab !== undefined || toStartEngine(engine) === undefined || !Array.isArray(timeline))
     return undefined;
-  if (timeline.some((entry) => Object(entry).startEngine === Number(ENGINE))) return undefined;
+  const marked = findStartEngine(timeline.map((entry) => Object(entry)));
+  if (marked !== undefined) return toStartEngine(marked);
   const commands = timeline.filter((entry) => isShellAction(Object(entry).do));
   const engines = markActions(commands, engine).map(
     (command) => getCommandEngine(command) ?? Number(ENGINE),

@@ -57,6 +57,7 @@ const CORRECTIONS = {
   pauseImage: { engine: 20, reason: 'kubeadm named pause:3.10.1 in every release.' },
   emptyTransaction: { engine: 20, reason: 'etcdctl txn without any input succeeded.' },
   laterRemovals: { engine: 20, reason: 'Programs of 1.35 to 1.37 accepted the flags that those releases removed, and kubeadm 1.37 read v1beta3.' },
+  exactVersions: { engine: 20, reason: 'kubectl edit may have saved a resourceVersion that the replay numbers differently.' },
   preflightNames: { engine: 20, reason: 'kubeadm accepted `all` beside another name in --ignore-preflight-errors.' },
   impossibleDates: { engine: 20, reason: 'date, touch and journalctl let a day that the month lacks run over into the next month.' },
   openssl35: { engine: 20, reason: 'openssl was 3.0, which printed `CN = jane` and no modulus, took -days -1, trusted any certificate of -CAfile, and signed version 1 certificates, with which any key could be a CA.' },
@@ -76,10 +77,10 @@ export interface CommandOrigin {
 /**
  * Returns a command's origin for a correction that changes the objects which the command creates.
  * Later commands copy their names and versions, so the old behavior needs an old start too: release
- * 1.3.0 gave older commands the current start, and the current objects.
+ * 1.3.0 gave older commands the start and the objects of engine 20.
  */
 export function onOlderStart({ engine }: CommandOrigin, start?: CommandOrigin): CommandOrigin {
-  return start?.engine === undefined ? {} : { engine };
+  return start?.engine === undefined || start.engine >= 20 ? {} : { engine };
 }
 
 /** Whether the fix `name` applies to a command. If not, the caller keeps the old behavior. */

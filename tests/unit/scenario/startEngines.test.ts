@@ -34,7 +34,9 @@ test.each([
 
 test.each([
   [{ engine: 16, timeline: [LS, { ...LS, legacyShell: false }] }, 17],
-  [{ engine: 16, timeline: [LS, { ...LS, engine: 20 }] }, undefined],
+  [{ engine: 16, timeline: [LS, { ...LS, engine: 20 }] }, 20],
+  [{ engine: 17, timeline: [LS, { ...LS, engine: 20, startEngine: 17 }] }, 17],
+  [{ engine: 16, timeline: [LS, { ...LS, engine: Number(ENGINE) }] }, undefined],
   [{ engine: 16, timeline: [{ at: '1s', do: 'heal' }] }, undefined],
   [{ engine: 16, timeline: [LS], lab: {} }, undefined],
   [{ timeline: [LS] }, undefined],

@@ -1,5 +1,6 @@
 /** `kubectl patch` and `kubectl edit`. */
 
+import { hasCorrection } from '../../kernel/corrections';
 import { type Fields, isJsonObject, isSameJson } from '../../kernel/json';
 import { buildApiPath } from '../../kube/api';
 import type { KubeList, KubeObject, Status } from '../../kube/types';
@@ -202,7 +203,8 @@ function* runEdit(shell: Shell): Program {
   const original = yield* fetchOriginalVersion(shell, info, metadata.resourceVersion);
   // A command that an earlier engine saved may name a version that this run numbers differently.
   const isRenumbered =
-    shell.engine !== undefined && original.metadata.resourceVersion !== metadata.resourceVersion;
+    !hasCorrection(shell, 'exactVersions') &&
+    original.metadata.resourceVersion !== metadata.resourceVersion;
   const before = stripManagedFields({ ...(isRenumbered ? info.object : original) });
   const after = stripManagedFields(isRenumbered ? withIdentityOf(info.object, document) : document);
   if (isSameJson(before, after)) return shell.err('Edit cancelled, no changes made.\n');
