@@ -6,7 +6,7 @@
 import type { FeedRow } from '../explain/activity/types';
 import type { CommandSteps, CommandStepsRequest } from '../explain/command-steps/types';
 import type { Changes, FieldWrites, ObjectLife } from '../explain/follow/types';
-import type { Chain, Problem, Proof } from '../explain/why/types';
+import type { Chain, Problem, Proof, SearchProgress } from '../explain/why/types';
 import type { UserAction } from '../scenario/types';
 import type { ChartsView } from '../sim/inspection/chartsView';
 import type { CaptionBatch, CaptionRequest } from './captions/types';
@@ -33,6 +33,20 @@ export interface CauseQueries {
    * at the symptom that the lab's task describes.
    */
   why: { request: WhyMoment & { readonly subject: string }; response: Chain | null };
+  /**
+   * Continues the search for the cause of an `unproved` chain for a moment. The caller repeats the
+   * request until `chain` is set, and the search rests in between. `stops` ends it with what is
+   * known. `actions` are the user's actions without the proved ones, or null if there are none of
+   * those or one is the scenario's.
+   */
+  whySearch: {
+    request: WhyMoment & { readonly subject: string; readonly stops?: boolean };
+    response: {
+      readonly progress: SearchProgress;
+      readonly chain: Chain | null;
+      readonly actions: readonly UserAction[] | null;
+    } | null;
+  };
   /**
    * Simulates the run again without the actions of `events`, to test whether they cause `symptom`.
    * In the response, `actions` are the user's remaining actions, or null if one of `events` comes

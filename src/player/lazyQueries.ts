@@ -47,6 +47,7 @@ type PlayerQueryName =
   | 'problems'
   | 'why'
   | 'whyProof'
+  | 'whySearch'
   | 'fieldWrites'
   | 'changes'
   | 'steps'
@@ -164,6 +165,8 @@ const playerQueryHandlers: {
     (await import('./why/queries')).queryProblems(context, request),
   why: async (context, request) =>
     (await import('./why/queries')).queryChainInSlices(context, request),
+  whySearch: async (context, request) =>
+    (await import('./why/queries')).querySearch(context, request),
   whyProof: async (context, request) =>
     (await import('./why/queries')).queryProof(context, request),
   charts: async (context, request) =>

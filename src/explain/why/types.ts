@@ -60,6 +60,14 @@ export interface ActionOrigin {
   readonly isLine: boolean;
   /** The command line as typed, or a description of any other action. */
   readonly command: LocalizedText;
+  /**
+   * - `unproved`: only a suspect, which no replay has confirmed.
+   * - `proved`: the missing success comes in a replay without it.
+   * - `trigger`: it is harmless by itself, and has only brought another fault to light.
+   * - `observed`: it wrote what is wrong, but no replay can test that, as with an object that was
+   *   created with a wrong field. The search has cleared all other actions.
+   */
+  readonly proof: 'unproved' | 'proved' | 'trigger' | 'observed';
 }
 
 /** Where a chain of causes ends: at an action, at the scenario's initial state, or unexplained. */
@@ -83,19 +91,43 @@ export interface Link {
 
 export interface Chain {
   /**
-   * `explained`: every branch ends at an action or at the initial state. `unknown`: at least one
-   * branch does not. `changing`: something is still starting, which is not a problem. With
-   * `healthy` and `notFound`, `links` is empty.
+   * - `explained`: every branch ends at an action or at the initial state.
+   * - `unknown`: at least one branch does not.
+   * - `unproved`: the links are observed, and the search for their cause has yet to run.
+   * - `changing`: something is still starting, which is not a problem.
+   * - `unchecked`: nothing was found, but Orrery cannot test whether the subject does its job.
+   *
+   * With `healthy`, `unchecked` and `notFound`, `links` is empty.
    */
-  readonly verdict: 'explained' | 'unknown' | 'changing' | 'healthy' | 'notFound';
+  readonly verdict:
+    | 'explained'
+    | 'unknown'
+    | 'unproved'
+    | 'changing'
+    | 'healthy'
+    | 'unchecked'
+    | 'notFound';
+  /** One sentence under the links: what the replays showed, or what was and was not checked. */
+  readonly conclusion?: LocalizedText;
   /** The ID of the symptom that the first link states; '' if there is none. */
   readonly symptom: string;
   /** In depth-first order, so each link comes after the link that it explains. */
   readonly links: readonly Link[];
-  /** The actions at which the chain's branches end, earliest first. */
+  /** The actions to blame, earliest first. Unproved suspects and triggers are not among them. */
   readonly actions: readonly ActionOrigin[];
   /** Other symptoms with the same root cause. */
   readonly sameCause: readonly Symptom[];
+}
+
+/** Whether a thing does its job. `works` takes positive evidence, such as Ready or Bound. */
+export type Success = 'works' | 'fails' | 'absent' | 'unchecked';
+
+/** How far the search for a cause has come. */
+export interface SearchProgress {
+  /** The events that it has simulated or read, and the most that it may. */
+  readonly events: number;
+  readonly maxEvents: number;
+  readonly replays: number;
 }
 
 /** The result of testing a cause by simulating the run again without the suspected actions. */

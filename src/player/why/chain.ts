@@ -147,6 +147,7 @@ function toOrigin(scope: Scope, event: SimEvent): ActionOrigin {
     action.do === 'input' && listCommands(scope).findLast(({ since }) => since < event.at)?.line;
   return {
     kind: 'action',
+    proof: 'unproved',
     event: event.id,
     at: event.at,
     actor: isUserAction && !isSetup ? 'you' : 'scenario',

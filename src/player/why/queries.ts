@@ -113,3 +113,11 @@ export async function queryProof(
   }
   return null;
 }
+
+export async function querySearch(
+  cursor: Cursor,
+  request: Request<'whySearch'>,
+): Promise<Response<'whySearch'>> {
+  const chain = await queryChainInSlices(cursor, request);
+  return chain && { chain, actions: null, progress: { events: 0, maxEvents: 1, replays: 0 } };
+}
