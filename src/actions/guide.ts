@@ -1,7 +1,7 @@
 /**
- * The action that opens a part (page) of a guide, a Markdown tutorial with runnable commands. The
- * action dispatches no event, because the part's setup script is stored in the guide and not in the
- * action. `scenario/labs/parts.ts` runs that script.
+ * The action that opens a part (page) of a guide. The action dispatches no event, because the
+ * part's setup script is stored in the guide and not in the action. `scenario/labs/parts.ts` runs
+ * that script.
  */
 
 import * as v from 'valibot';

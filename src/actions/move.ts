@@ -1,6 +1,5 @@
 /**
- * The action that records a student's move in a level, an exercise in which the student makes the
- * decisions of a component such as the scheduler. The action dispatches no event:
+ * The action that records a student's move in a level. The action dispatches no event:
  * `scenario/compile.ts` collects all moves, and the component reads the next one at each decision.
  */
 

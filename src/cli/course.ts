@@ -1,6 +1,6 @@
 /**
- * Reads guides (Markdown tutorials with runnable commands) from the disk. The source can be a
- * folder, a zip archive, a Markdown file or Killercoda's index.json.
+ * Reads guides from the disk. The source can be a folder, a zip archive, a Markdown file or
+ * Killercoda's index.json.
  */
 
 import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';

@@ -1,6 +1,6 @@
 /**
- * Adds an instructor's guides (Markdown tutorials with runnable commands) to the served or exported
- * site, as `course/index.json` and one JSON file per guide.
+ * Adds an instructor's guides to the served or exported site, as `course/index.json` and one JSON
+ * file per guide.
  */
 
 import { type Course, formatGuideProblem, listMainGuides } from '../scenario/guides/types';

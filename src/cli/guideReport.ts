@@ -1,6 +1,6 @@
 /**
- * Runs a guide (a Markdown tutorial with runnable commands) for `orrery sim GUIDE --solution`, and
- * prints every command with its output, followed by the failures and a summary.
+ * Runs a guide for `orrery sim GUIDE --solution`, and prints every command with its output,
+ * followed by the failures and a summary.
  */
 
 import { rehearseGuide } from '../scenario/guides/rehearse';

@@ -1,7 +1,6 @@
 /**
- * Answers the `level` query, which simulates a level with a given list of decisions. A level is an
- * exercise in which the student makes the decisions of a component, such as the scheduler. The
- * result depends on neither the playback cursor nor the open branch.
+ * Answers the `level` query, which simulates a level with a given list of decisions. The result
+ * depends on neither the playback cursor nor the open branch.
  */
 
 import { LabChecker } from '../scenario/labs/checker';

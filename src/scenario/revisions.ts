@@ -1,8 +1,7 @@
 /**
- * Computes and looks up revisions. A revision is one released version of a lab (a graded exercise),
- * a lesson's task or a starting cluster, identified by a hash that ignores explanatory text. Saved
- * work records its revision, so that it can be replayed against the same content; see
- * docs/compatibility.md.
+ * Computes and looks up revisions. A revision is one released version of a lab, a lesson's task or
+ * a starting cluster, identified by a hash that ignores explanatory text. Saved work records its
+ * revision, so that it can be replayed against the same content; see docs/compatibility.md.
  */
 
 import { LAST_UNREVISED_ENGINE } from '../protocols/link/engines';
@@ -82,7 +81,7 @@ export function computeRevision(document: object): string {
     JSON.stringify(cluster, (_, value) =>
       isJsonObject(value) && 'en' in value ? undefined : value,
     ),
-    // `dials` are sliders shown after a game level. They do not affect the student's run.
+    // `dials` are sliders shown after a level. They do not affect the student's run.
     rules.takeover ? { ...rules, takeover: omit(rules.takeover, ['dials']) } : rules,
     omitFromEach(branches, ENTRY_PROSE),
     omitFromEach(goals, ENTRY_PROSE),

@@ -1,4 +1,14 @@
-/** The interface that every lesson, lab, level, guide and slide gives the page while it is open. */
+/**
+ * The interface that every activity gives the page while it is open. The whole code base uses these
+ * words as they are defined here:
+ *
+ * - A lesson narrates a run step by step, and asks the student to predict what happens.
+ * - A lab is an exercise: the student changes a cluster until its goals are met.
+ * - A level is a lab in which the student makes one component's decisions, such as the scheduler's.
+ * - A guide is a Markdown tutorial whose commands run on the cluster. It is read into a lab.
+ * - A slide is one sentence with a picture, and exists only in a talk.
+ * - A talk is a sequence of these activities, for a lecture or to take alone.
+ */
 
 import type { Link } from '../protocols/link/link';
 import type { RunningTalk } from '../protocols/talk';

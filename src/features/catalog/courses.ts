@@ -1,6 +1,6 @@
 /**
- * Loads the guides (Markdown tutorials with runnable commands) that are not built in. They come
- * from a course that the site's owner has published, or from files that the user has opened.
+ * Loads the guides that are not built in. They come from a course that the site's owner has
+ * published, or from files that the user has opened.
  */
 
 import { createStore } from 'zustand/vanilla';

@@ -1,7 +1,4 @@
-/**
- * The shipped levels in the order of the course. A level is an exercise in which the student makes
- * the decisions of a component, such as the scheduler.
- */
+/** The shipped levels in the order of the course. */
 
 import type { LocalizedText } from '../../i18n/text';
 import type { LabEntry } from '../../scenario/labs/types';

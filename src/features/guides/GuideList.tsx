@@ -1,4 +1,4 @@
-/** Lists the guides (Markdown tutorials with runnable commands) at the top of the labs page. */
+/** Lists the guides at the top of the labs page. */
 
 import { useMemo } from 'react';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';

@@ -1,6 +1,6 @@
 /**
- * The part of the Open dialog that opens guides (Markdown tutorials with runnable commands) from
- * the user's files, or shows the errors that prevent it.
+ * The part of the Open dialog that opens guides from the user's files, or shows the errors that
+ * prevent it.
  */
 
 import { type ReactNode, useEffectEvent } from 'react';

@@ -1,7 +1,4 @@
-/**
- * Shows the open part of a guide, its checks, and the buttons that lead to other parts. A guide is
- * a Markdown text with runnable commands, divided into parts (pages).
- */
+/** Shows the open part of a guide, its checks, and the buttons that lead to other parts. */
 
 import './guide.css';
 import './guideColumn.css';
@@ -168,8 +165,7 @@ export default function GuidePane({ opened, rules, hasTitle, state, slide, child
   const turnButtons = <TurnButtons {...{ opened, number, hasLinks, isWaiting }} onTurn={turnTo} />;
   const findLinkAction = useGuideLinks(root, opened, number, turnTo);
   const showsMinutes = number === 1 && hasLinks && lab.chapter !== '';
-  // A talk (a presentation of several lessons and labs) has its own summary, so the guide's is
-  // hidden.
+  // A talk has its own summary, so the guide's is hidden.
   const result = (
     <GuideResult {...{ lab, checklist, answers }} isLast={isLast && !isInTalk} onTurn={turnTo} />
   );

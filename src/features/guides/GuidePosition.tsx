@@ -35,8 +35,8 @@ export function GuidePosition({ parts, number, note, onTurn }: Props) {
     .slice(first - 1, end - 1)
     .map(({ title }, i) => ({ part: first + i, label: `${i + 1}. ${title[lang]}` }));
   const position = number - first + 1;
-  // In a talk (a presentation of several lessons and labs), the page's header already counts the
-  // talk's parts, so the guide uses the short form "2/5".
+  // In a talk, the page's header already counts the talk's parts, so the guide uses the short form
+  // "2/5".
   const count = isInTalk
     ? `${position}/${siblings.length}`
     : texts.position(position, siblings.length);

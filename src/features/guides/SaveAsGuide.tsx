@@ -1,4 +1,4 @@
-/** Exports the user's session as a guide, a Markdown file whose commands can be run again. */
+/** Exports the user's session as a guide. */
 
 import { useState } from 'react';
 import { saveFile } from '../../components/saveFile';

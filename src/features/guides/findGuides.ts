@@ -1,7 +1,4 @@
-/**
- * Detects and reads guides (Markdown tutorials with runnable commands) in the files or text that
- * the user has dropped, chosen or pasted.
- */
+/** Detects and reads guides in the files or text that the user has dropped, chosen or pasted. */
 
 import { lazyImport } from '../../hooks/lazyModule';
 import { type Course, looksLikeGuide } from '../../scenario/guides/types';

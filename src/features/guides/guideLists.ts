@@ -1,6 +1,6 @@
 /**
- * Lists all available guides (Markdown tutorials with runnable commands), grouped by source: the
- * user's own files, the course published on this site, and the built-in guides.
+ * Lists all available guides, grouped by source: the user's own files, the course published on this
+ * site, and the built-in guides.
  */
 
 import { useEffect, useState } from 'react';

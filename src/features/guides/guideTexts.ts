@@ -1,6 +1,6 @@
 /**
- * English and Korean UI texts for guides (Markdown tutorials with runnable commands): the guide
- * pane, the test report, the list of guides, and opening and saving guide files.
+ * English and Korean UI texts for guides: the guide pane, the test report, the list of guides, and
+ * opening and saving guide files.
  */
 
 import { useOrreryState } from '../../hooks/useOrrery';

@@ -1,6 +1,6 @@
 /**
- * An instructor's tools for an open guide (a Markdown tutorial with runnable commands): test its
- * commands, present it, add it to a talk, and assign it as homework.
+ * An instructor's tools for an open guide: test its commands, present it, add it to a talk, and
+ * assign it as homework.
  */
 
 import { useCallback, useState } from 'react';
@@ -21,9 +21,7 @@ import { useTalkTexts } from '../talk/talkTexts';
 import { ViewButton } from '../workspace/Header';
 import { useWorkspaceTexts } from '../workspace/texts';
 
-/**
- * The estimated minutes per part (page) of a guide, for the schedule of a talk (a presentation).
- */
+/** The estimated minutes per part (page) of a guide, for the schedule of a talk. */
 const PART_MINUTES = 3;
 const MAX_GUIDE_MINUTES = 90;
 const MAX_TITLE_CHARS = 100;

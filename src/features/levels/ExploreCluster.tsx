@@ -1,6 +1,6 @@
 /**
- * After a level (an exercise in which the student makes a component's decisions), opens the
- * resulting cluster in the ordinary workspace, with a timeline, a terminal and an inspector.
+ * After a level, opens the resulting cluster in the ordinary workspace, with a timeline, a terminal
+ * and an inspector.
  */
 
 import { useMemo } from 'react';

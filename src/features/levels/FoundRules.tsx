@@ -1,7 +1,4 @@
-/**
- * Reminds the student of the rules taught by other levels about the same component. A level is an
- * exercise in which the student makes that component's decisions.
- */
+/** Reminds the student of the rules taught by other levels about the same component. */
 
 import { CodeText } from '../../components/LabText';
 import { listLevelsOfSameRole } from '../catalog/levelCourse';

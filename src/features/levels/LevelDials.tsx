@@ -1,7 +1,6 @@
 /**
- * Sliders (dials) that change the settings of a level, an exercise in which the student makes a
- * component's decisions. After each change, the level is simulated with the real component
- * deciding.
+ * Sliders (dials) that change the settings of a level. After each change, the level is simulated
+ * with the real component deciding.
  */
 
 import { Dial } from '../../components/Dial';

@@ -1,7 +1,4 @@
-/**
- * Lists the levels, exercises in which the student makes a component's decisions. They are grouped
- * by that component (`role`).
- */
+/** Lists the levels, grouped by the component that the student plays (`role`). */
 
 import './levelList.css';
 import type { ReactNode } from 'react';

@@ -1,6 +1,6 @@
 /**
- * Opens a level, an exercise in which the student makes the decisions of a component (its role). It
- * loads that role's drawings, starts the simulation, and can switch to the whole cluster.
+ * Opens a level. It loads the drawings of the component that the student plays, starts the
+ * simulation, and can switch to the whole cluster.
  */
 
 import '../labs/labs.css';

@@ -8,10 +8,7 @@ import { LabsBar } from '../labs/LabsBar';
 import { LevelList } from './LevelList';
 import { type LevelPicture, loadLevelPictures } from './levelPictures';
 
-/**
- * The page that lists the levels, exercises in which the student makes a component's decisions. The
- * home page links to it.
- */
+/** The page that lists the levels. The home page links to it. */
 export function LevelsPage() {
   const lang = useOrreryState(({ view }) => view.lang);
   const title = LEVELS_PAGE.title[lang];

@@ -1,7 +1,4 @@
-/**
- * Lists the moves made so far in a level, an exercise in which the student makes a component's
- * decisions.
- */
+/** Lists the moves made so far in a level. */
 
 import { CodeText } from '../../components/LabText';
 import type { PlayedTurn } from '../../scenario/levels/types';

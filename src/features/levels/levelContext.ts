@@ -1,7 +1,4 @@
-/**
- * The React context that provides the open level. A level is an exercise in which the student makes
- * the decisions of a cluster component, such as the scheduler.
- */
+/** The React context that provides the open level. */
 
 import { createContext, useContext } from 'react';
 import type { Level } from '../../scenario/levels/level';

@@ -1,7 +1,4 @@
-/**
- * English and Korean texts shared by the pages of all levels. A level is an exercise in which the
- * student makes the decisions of a component, such as the scheduler.
- */
+/** English and Korean texts shared by the pages of all levels. */
 
 import { useOrreryState } from '../../hooks/useOrrery';
 

@@ -1,7 +1,6 @@
 /**
  * Holds the values of a level's sliders (dials), and simulates how the real component does with
- * those values. A level is an exercise in which the student makes the decisions of a component,
- * such as the scheduler.
+ * those values.
  */
 
 import { useEffect, useMemo, useState } from 'react';

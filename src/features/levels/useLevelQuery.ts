@@ -1,6 +1,6 @@
 /**
- * Queries the simulation's worker for the result of a level, an exercise in which the student makes
- * a component's decisions (moves). If the request's `moves` is null, the real component decides.
+ * Queries the simulation's worker for the result of a level. If the request's `moves` is null, the
+ * real component decides.
  */
 
 import { useRef } from 'react';

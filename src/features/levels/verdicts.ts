@@ -1,7 +1,6 @@
 /**
  * Evaluates the simulated result of a level (a `LevelPlay`): which goals failed, and how the
- * student's result compares with the real component's. A level is an exercise in which the student
- * makes the decisions of a component, such as the scheduler.
+ * student's result compares with the real component's.
  */
 
 import type { Lang } from '../../i18n/text';

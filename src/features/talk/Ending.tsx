@@ -1,6 +1,6 @@
 /**
- * The last page of a talk, which is a sequence of slides, lessons and labs: what it showed, the
- * student's own mistakes, and the lessons to take next.
+ * The last page of a talk: what it showed, the student's own mistakes, and the lessons to take
+ * next.
  */
 
 import './ending.css';

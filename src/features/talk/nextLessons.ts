@@ -1,7 +1,4 @@
-/**
- * Chooses the lessons that the last page of a talk recommends. A talk is a sequence of slides,
- * lessons and labs.
- */
+/** Chooses the lessons that the last page of a talk recommends. */
 
 import { getPartKey, type TalkPart } from '../../protocols/talk';
 import type { LabEntry } from '../../scenario/labs/types';

@@ -1,7 +1,4 @@
-/**
- * Groups the parts of a talk into the chapters that its progress bar shows. A talk is a sequence of
- * slides, lessons and labs.
- */
+/** Groups the parts of a talk into the chapters that its progress bar shows. */
 
 import type { LocalizedText } from '../../i18n/text';
 import type { RunningTalk, Talk, TalkPart } from '../../protocols/talk';

@@ -1,6 +1,6 @@
 /**
- * Parses what follows `#/talk/` in a link, and loads the talk that it names. A talk is a sequence
- * of slides, lessons and labs. docs/links.md lists the forms of these links.
+ * Parses what follows `#/talk/` in a link, and loads the talk that it names. docs/links.md lists
+ * the forms of these links.
  */
 
 import type { Lang } from '../../i18n/text';

@@ -12,7 +12,7 @@ import { useTimeAxis } from '../../views/metrics/timeAxis';
 import {
   canAskWhy,
   useChartsView,
-  useDashedView,
+  useComparedCharts,
   useShowsFuture,
 } from '../../views/metrics/useChartsView';
 import { UsersBand } from './UsersBand';
@@ -31,7 +31,7 @@ export default function RunBand() {
   const areChartsOpen = useOrreryState(showsCharts);
   const { from, to, stop } = useTimeAxis();
   const view = useChartsView(stop, NO_CHARTS);
-  const other = useDashedView(stop, NO_CHARTS);
+  const other = useComparedCharts(stop, NO_CHARTS);
   const showsFuture = useShowsFuture();
   const hidesCauses = !useOrreryState(canAskWhy) && labRules !== undefined;
   const totals = useUserTotals();

@@ -1,6 +1,6 @@
 /**
- * Defines the starting clusters that are available only to guides (Markdown tutorials). Each is a
- * cluster from `public/examples` with its worker nodes removed.
+ * Defines the starting clusters that are available only to guides. Each is a cluster from
+ * `public/examples` with its worker nodes removed.
  */
 
 export interface DerivedCluster {

@@ -1,7 +1,6 @@
 /**
- * Converts a parsed guide (a Markdown tutorial) into a scenario document, the format that the
- * simulation runs. The guide's sections become `lab.parts`, and its check scripts become
- * `lab.goals`.
+ * Converts a parsed guide into a scenario document, the format that the simulation runs. The
+ * guide's sections become `lab.parts`, and its check scripts become `lab.goals`.
  */
 
 import { isJsonObject } from '../../sim/kernel/json';

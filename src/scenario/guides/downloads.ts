@@ -1,6 +1,6 @@
 /**
- * Lists the URLs that the commands of a guide (a Markdown tutorial) can download. The simulated
- * machines have no internet, so each URL is served from a file that was opened with the guide.
+ * Lists the URLs that the commands of a guide can download. The simulated machines have no
+ * internet, so each URL is served from a file that was opened with the guide.
  */
 
 import { isJsonObject } from '../../sim/kernel/json';

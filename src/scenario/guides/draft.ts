@@ -1,7 +1,7 @@
 /**
- * Defines `Draft`: a guide (a tutorial) that has been read from Markdown or from Killercoda's
- * files, but not yet converted into a scenario document. A part is one section of a guide. The app
- * shows one part at a time.
+ * Defines `Draft`: a guide that has been read from Markdown or from Killercoda's files, but not yet
+ * converted into a scenario document. A part is one section of a guide. The app shows one part at a
+ * time.
  */
 
 import type { ActionName } from '../../actions/registry';

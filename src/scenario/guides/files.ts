@@ -1,6 +1,6 @@
 /**
- * Reads the files of a guide (a Markdown tutorial) that the user dropped on the page or passed on
- * the command line. Unpacks zip archives and enforces `FILE_LIMITS`.
+ * Reads the files of a guide that the user dropped on the page or passed on the command line.
+ * Unpacks zip archives and enforces `FILE_LIMITS`.
  */
 
 import { type CollectedFile, isSystemFile } from '../grading/submissions';

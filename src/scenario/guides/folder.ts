@@ -1,6 +1,6 @@
 /**
  * Provides access to the files that the user has opened. One `Folder` is created for each guide
- * (Markdown tutorial) that is read, and collects that guide's warnings and pictures.
+ * that is read, and collects that guide's warnings and pictures.
  */
 
 import { decodeText, formatEncodingGuess } from '../../sim/text/decode';

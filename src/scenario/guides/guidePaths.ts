@@ -1,7 +1,4 @@
-/**
- * Decides which of the opened files are guides (Markdown or Killercoda tutorials), sorts them, and
- * assigns their ids.
- */
+/** Decides which of the opened files are guides, sorts them, and assigns their ids. */
 
 import { sha256Hex } from '../../sim/kernel/sha256';
 import { type Files, Folder } from './folder';

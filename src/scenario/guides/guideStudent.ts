@@ -1,7 +1,6 @@
 /**
- * Simulates a student who follows a guide (a Markdown tutorial) in the terminal: types each
- * command, waits for it, and retries if the cluster was not ready. `rehearse.ts` uses it to test a
- * guide.
+ * Simulates a student who follows a guide in the terminal: types each command, waits for it, and
+ * retries if the cluster was not ready. `rehearse.ts` uses it to test a guide.
  */
 
 import type { Action } from '../../actions/registry';

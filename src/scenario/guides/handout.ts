@@ -1,6 +1,6 @@
 /**
- * Reads a handout: a guide (a tutorial) that consists of one Markdown file. Parses the front
- * matter, splits the text at its headings into parts, and collects the files in the same folder.
+ * Reads a handout: a guide that consists of one Markdown file. Parses the front matter, splits the
+ * text at its headings into parts, and collects the files in the same folder.
  */
 
 import type { Draft, DraftPart } from './draft';

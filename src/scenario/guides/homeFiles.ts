@@ -1,6 +1,6 @@
 /**
- * Chooses which files from the folder of a guide (a Markdown tutorial) are copied to the student's
- * home directory on the simulated machine.
+ * Chooses which files from the folder of a guide are copied to the student's home directory on the
+ * simulated machine.
  */
 
 import { HOME, type MachineFile } from './draft';

@@ -1,7 +1,6 @@
 /**
- * Renders a section of a guide (a Markdown tutorial) as HTML, in which code and
- * `<!-- orrery: … -->` directives are empty placeholder elements. The HTML is not sanitized;
- * `markdown.ts` does that.
+ * Renders a section of a guide as HTML, in which code and `<!-- orrery: … -->` directives are empty
+ * placeholder elements. The HTML is not sanitized; `markdown.ts` does that.
  */
 
 import type { Env, Token } from 'markdown-it';

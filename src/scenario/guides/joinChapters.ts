@@ -1,6 +1,6 @@
 /**
- * Joins several Markdown pages, the chapters of a course, into one guide (a tutorial), so that they
- * all run in the same simulated cluster.
+ * Joins several Markdown pages, the chapters of a course, into one guide, so that they all run in
+ * the same simulated cluster.
  */
 
 import { type Draft, HOME, type MachineFile } from './draft';

@@ -1,6 +1,6 @@
 /**
- * Resolves a link within a guide (a Markdown tutorial) to a part, which is one section of the
- * guide, and to an element in that part.
+ * Resolves a link within a guide to a part, which is one section of the guide, and to an element in
+ * that part.
  */
 
 import type { Lang } from '../../i18n/text';

@@ -1,6 +1,4 @@
-/**
- * Resolves the links in a guide (a Markdown tutorial) that lead to the guide's pages and headings.
- */
+/** Resolves the links in a guide that lead to the guide's pages and headings. */
 
 import { decodeAddress, KOREAN_SUFFIX, resolveReference } from './paths';
 

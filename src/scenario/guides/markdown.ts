@@ -1,6 +1,6 @@
 /**
- * Parses a section of a guide (a Markdown tutorial) into a sanitized tree of `GuideNode`s, which is
- * safe to render even if the author is not trusted.
+ * Parses a section of a guide into a sanitized tree of `GuideNode`s, which is safe to render even
+ * if the author is not trusted.
  */
 
 import { Parser } from 'htmlparser2';

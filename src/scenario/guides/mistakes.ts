@@ -1,6 +1,6 @@
 /**
- * Warns about mistakes that do not stop a guide (a Markdown tutorial) from opening, but make it
- * behave differently than its author intended.
+ * Warns about mistakes that do not stop a guide from opening, but make it behave differently than
+ * its author intended.
  */
 
 import { getLiteral, type Node } from '../../sim/shell/syntax';

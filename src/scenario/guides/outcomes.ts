@@ -1,6 +1,6 @@
 /**
  * Converts the result of a command or a check script into a status and a remark for the report that
- * `rehearse.ts` produces when it tests a guide (a Markdown tutorial).
+ * `rehearse.ts` produces when it tests a guide.
  */
 
 import type { RunningCommand } from '../../sim/kubectl/types';

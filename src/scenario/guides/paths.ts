@@ -1,6 +1,6 @@
 /**
- * Path helpers for the files of a guide (a Markdown tutorial). All paths are relative to the folder
- * that the user opened, and must not leave that folder.
+ * Path helpers for the files of a guide. All paths are relative to the folder that the user opened,
+ * and must not leave that folder.
  */
 
 /** The folder of a path, with a trailing slash, or '' for a file at the top. */

@@ -1,7 +1,7 @@
 /**
- * Computes a student's progress in one part (section) of a guide (a Markdown tutorial): which code
- * blocks have run, and how much of the text may be shown. Progress is derived from the recorded
- * actions, so it is also correct after typed commands, undo, a reload, or opening a shared link.
+ * Computes a student's progress in one part (section) of a guide: which code blocks have run, and
+ * how much of the text may be shown. Progress is derived from the recorded actions, so it is also
+ * correct after typed commands, undo, a reload, or opening a shared link.
  */
 
 import type { Action } from '../../actions/registry';

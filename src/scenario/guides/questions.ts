@@ -1,7 +1,7 @@
 /**
- * Parses the multiple-choice questions of a guide (a Markdown tutorial). A question is written as
- * an `<!-- orrery: predict -->` or `<!-- orrery: complete -->` comment, followed by its text, a
- * shell block, a numbered list of options, and a `<details>` element (a "fold") with the answer.
+ * Parses the multiple-choice questions of a guide. A question is written as an `<!-- orrery:
+ * predict -->` or `<!-- orrery: complete -->` comment, followed by its text, a shell block, a
+ * numbered list of options, and a `<details>` element (a "fold") with the answer.
  */
 
 import { formatSuggestion } from '../../sim/text/suggest';

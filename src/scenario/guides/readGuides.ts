@@ -1,7 +1,6 @@
 /**
- * Converts the opened files into guides: Markdown or Killercoda tutorials that run on the simulated
- * cluster. Each page becomes a guide. Pages that form a course are also joined, as chapters, into
- * one more guide.
+ * Converts the opened files into guides. Each page becomes a guide. Pages that form a course are
+ * also joined, as chapters, into one more guide.
  */
 
 import { findCourses, findJoinReason } from './chapters';

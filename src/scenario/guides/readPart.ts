@@ -1,6 +1,6 @@
 /**
- * Reads one section of a Markdown tutorial into a `DraftPart`: its text, its check scripts (which
- * grade the student), its setup script, its files and its solutions.
+ * Reads one section of a guide into a `DraftPart`: its text, its check scripts (which grade the
+ * student), its setup script, its files and its solutions.
  */
 
 import type { ActionName } from '../../actions/registry';

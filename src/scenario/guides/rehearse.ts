@@ -1,7 +1,7 @@
 /**
- * Tests a guide (a Markdown tutorial) by running its commands and check scripts, with retries, and
- * reports what failed or is not simulated. A part is one section of the guide. It may have a setup
- * script, and each of its check scripts is a `Goal`.
+ * Tests a guide by running its commands and check scripts, with retries, and reports what failed or
+ * is not simulated. A part is one section of the guide. It may have a setup script, and each of its
+ * check scripts is a `Goal`.
  */
 
 import type { Action } from '../../actions/registry';

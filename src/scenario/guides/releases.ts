@@ -1,6 +1,6 @@
 /**
- * Infers the Kubernetes and etcd versions for a guide (a Markdown tutorial) whose commands need an
- * older release than the default.
+ * Infers the Kubernetes and etcd versions for a guide whose commands need an older release than the
+ * default.
  */
 
 import { NEWEST_VERSION, OLDEST_MINOR } from '../../sim/kube/release';

@@ -1,6 +1,6 @@
 /**
- * Lets a guide (a Markdown tutorial) run `git clone` on the repository that contains it. The
- * simulation has no internet, so the clone is served from the folder that the user opened.
+ * Lets a guide run `git clone` on the repository that contains it. The simulation has no internet,
+ * so the clone is served from the folder that the user opened.
  */
 
 import { parseCloneUrl, type Repository, toFileUrl } from '../../sim/text/repositoryUrl';

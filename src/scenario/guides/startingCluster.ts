@@ -1,7 +1,4 @@
-/**
- * Infers the starting cluster from the text of a guide (a Markdown tutorial) whose front matter has
- * no `cluster`.
- */
+/** Infers the starting cluster from the text of a guide whose front matter has no `cluster`. */
 
 import { EMPTY_MACHINE, PLAIN_ETCD } from './derivedClusters';
 import { type Draft, joinTexts } from './draft';

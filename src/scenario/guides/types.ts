@@ -1,7 +1,6 @@
 /**
- * The types of guides: Markdown tutorials whose commands run on the simulated cluster. A guide is
- * shown one part (section) at a time. The types are in a separate file from the parser, so that
- * importing them does not load the parser.
+ * The types of guides. A guide is shown one part (section) at a time. The types are in a separate
+ * file from the parser, so that importing them does not load the parser.
  */
 
 import type { Action } from '../../actions/registry';

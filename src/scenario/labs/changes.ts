@@ -1,7 +1,7 @@
 /**
- * Implements the checks with which a lab (a graded exercise) compares the cluster with its state
- * when the student started: `same` (the object was not replaced), `unchanged` (its fields were not
- * edited) and `gained` (exactly the given items were added to a list).
+ * Implements the checks with which a lab compares the cluster with its state when the student
+ * started: `same` (the object was not replaced), `unchanged` (its fields were not edited) and
+ * `gained` (exactly the given items were added to a list).
  */
 
 import type { KubeObject, Node } from '../../sim/kube/types';

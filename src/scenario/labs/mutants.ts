@@ -1,7 +1,6 @@
 /**
- * Mutation testing for the goals of a lab (a graded exercise): runs the lab's solution with small
- * changes. A changed solution that still passes is either another right answer, or shows a gap in
- * the goals.
+ * Mutation testing for the goals of a lab: runs the lab's solution with small changes. A changed
+ * solution that still passes is either another right answer, or shows a gap in the goals.
  */
 
 import type { Action } from '../../actions/registry';

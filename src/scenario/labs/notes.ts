@@ -1,6 +1,6 @@
 /**
- * Selects feedback in a lab (a graded exercise). A goal can have notes, each of which explains one
- * particular mistake. This module finds the student's latest attempt, and the note that matches it.
+ * Selects feedback in a lab. A goal can have notes, each of which explains one particular mistake.
+ * This module finds the student's latest attempt, and the note that matches it.
  */
 
 import type { Action } from '../../actions/registry';

@@ -1,7 +1,7 @@
 /**
- * Validates an on-call lab, which is an exercise that reproduces a real outage. It verifies that
- * users' requests fail only because of the outage's trigger, that an overload disappears at a
- * smaller scale, and that restarts do not fix the outage.
+ * Validates an on-call lab, which reproduces a real outage. It verifies that users' requests fail
+ * only because of the outage's trigger, that an overload disappears at a smaller scale, and that
+ * restarts do not fix the outage.
  */
 
 import type { Scenario } from '../types';

@@ -1,7 +1,6 @@
 /**
- * A guide (a Markdown tutorial) is shown one part, or section, at a time. This module tracks which
- * part is open, and runs a part's setup scripts, which prepare the cluster, when it is first
- * opened.
+ * A guide is shown one part, or section, at a time. This module tracks which part is open, and runs
+ * a part's setup scripts, which prepare the cluster, when it is first opened.
  */
 
 import { type Action, dispatchAction } from '../../actions/registry';

@@ -1,6 +1,6 @@
 /**
- * Reads the `outage` section of a lab (a graded exercise) that reproduces a real outage, and
- * reports the errors that schema validation cannot detect.
+ * Reads the `outage` section of a lab that reproduces a real outage, and reports the errors that
+ * schema validation cannot detect.
  */
 
 import { serializeDuration } from '../../sim/settings/valueSchemas';

@@ -1,7 +1,7 @@
 /**
- * Defines what the random seed of a lab (a graded exercise) selects. An ordinary seed picks one
- * variant of the lab, and so one fault. A seed in the hard range picks two variants, whose faults
- * are combined. A lab is "proved" by running its solution with several seeds.
+ * Defines what the random seed of a lab selects. An ordinary seed picks one variant of the lab, and
+ * so one fault. A seed in the hard range picks two variants, whose faults are combined. A lab is
+ * "proved" by running its solution with several seeds.
  */
 
 /** In a lab whose variants have groups, this seed and the next 999,998 each pick two variants. */

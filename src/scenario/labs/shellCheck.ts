@@ -1,7 +1,6 @@
 /**
- * Runs the shell script with which a guide (a Markdown tutorial) grades a goal, on a copy of the
- * student's simulation. An engine is a version of the simulation. Tools such as kubectl are
- * stricter in later engines.
+ * Runs the shell script with which a guide grades a goal, on a copy of the student's simulation. An
+ * engine is a version of the simulation. Tools such as kubectl are stricter in later engines.
  */
 
 import { SECOND } from '../../sim/kernel/time';

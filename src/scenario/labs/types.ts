@@ -1,4 +1,4 @@
-/** A lab (a checked task) for one seed, and the result of checking a student's work on it. */
+/** A lab for one seed, and the result of checking a student's work on it. */
 
 import type { Action, ActionName } from '../../actions/registry';
 import type { LocalizedText } from '../../i18n/text';

@@ -1,7 +1,7 @@
 /**
- * For each component that a student can play in a game level, the kinds of decision that the
- * student can make in the component's place. Each name is the first argument of a `decide` call in
- * that component; see README.md.
+ * For each component that a student can play in a level, the kinds of decision that the student can
+ * make in the component's place. Each name is the first argument of a `decide` call in that
+ * component; see README.md.
  */
 
 import type { Role } from './level';

@@ -1,7 +1,6 @@
 /**
- * Builds the scenario for a level's dials. A level is an exercise in which the student makes a
- * component's decisions. Dials are sliders, shown afterwards, that rerun the level with the real
- * component and other values of the level's variables.
+ * Builds the scenario for a level's dials. Dials are sliders, shown after the level, that rerun the
+ * level with the real component and other values of the level's variables.
  */
 
 import { withSeed } from '../labs/seeds';

@@ -1,7 +1,4 @@
-/**
- * The types of levels. A level is a lab (a graded exercise) in which the student takes over one
- * component, such as the scheduler, and makes its decisions.
- */
+/** The types of levels: what a lab's `takeover` section becomes once it is read. */
 
 import type { LocalizedText } from '../../i18n/text';
 import type { Micros, Takeover } from '../../sim/kernel/types';

@@ -1,7 +1,6 @@
 /**
- * Runs a level: an exercise in which the student makes a component's decisions. A move is the
- * student's answer to one decision, and a play is the simulation for one list of moves. A play
- * stops at the first decision without a move, or at the end of the level.
+ * Runs a level. A move is the student's answer to one decision, and a play is the simulation for
+ * one list of moves. A play stops at the first decision without a move, or at the end of the level.
  */
 
 import type { Micros, Turn } from '../../sim/kernel/types';

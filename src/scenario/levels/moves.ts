@@ -1,6 +1,6 @@
 /**
- * Converts between moves and the actions in which they are saved and shared. In a game level, the
- * student makes a component's decisions, and a move is one answer, such as `node-a`.
+ * Converts between moves and the actions in which they are saved and shared. A move is the
+ * student's answer to one decision, such as `node-a`.
  */
 
 import type { Action } from '../../actions/registry';

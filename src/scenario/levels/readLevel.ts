@@ -1,7 +1,6 @@
 /**
- * Reads the `takeover` section of a lab (a graded exercise), which turns the lab into a level where
- * the student makes a component's decisions. Reports the errors that schema validation cannot
- * detect.
+ * Reads the `takeover` section of a lab, which turns the lab into a level. Reports the errors that
+ * schema validation cannot detect.
  */
 
 import { randomUint32 } from '../../sim/kernel/random';

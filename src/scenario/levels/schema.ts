@@ -1,7 +1,7 @@
 /**
- * The valibot schema of the `takeover` section of a lab (a graded exercise). The section turns the
- * lab into a level, in which the student makes the decisions of one component. `dials` are sliders,
- * shown after the level, that rerun it with other values of the lab's variables.
+ * The valibot schema of the `takeover` section of a lab. The section turns the lab into a level.
+ * `dials` are sliders, shown after the level, that rerun it with other values of the lab's
+ * variables.
  */
 
 import * as v from 'valibot';

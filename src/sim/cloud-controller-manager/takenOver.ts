@@ -1,6 +1,6 @@
 /**
- * In a game level, a student can decide in the cloud node lifecycle controller's place what becomes
- * of a Node that is not Ready. kernel/takeover.ts explains `decide`.
+ * In a level, a student can decide in the cloud node lifecycle controller's place what becomes of a
+ * Node that is not Ready. kernel/takeover.ts explains `decide`.
  */
 
 import type { SyncContext, SyncTask } from '../controller-manager/runtime/controller';

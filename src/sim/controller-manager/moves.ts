@@ -1,6 +1,4 @@
-/**
- * The choices (moves) of a student who plays a controller in a game level; see kernel/takeover.ts.
- */
+/** The choices (moves) of a student who plays a controller in a level; see kernel/takeover.ts. */
 
 export type RolloutMove = 'grow-new' | 'shrink-old' | 'wait';
 

@@ -1,8 +1,8 @@
 /**
  * Lets a student make a component's decisions in its place. This is called a takeover, and is how
- * the game levels work. Each of the student's answers is a move. At each decision point, a
- * component computes its own choice, passes it to `decide`, and continues with the returned value.
- * Without a takeover, `decide` returns the component's own choice.
+ * the levels work. Each of the student's answers is a move. At each decision point, a component
+ * computes its own choice, passes it to `decide`, and continues with the returned value. Without a
+ * takeover, `decide` returns the component's own choice.
  *
  * A move is not a simulation event and takes no simulated time. A student who always makes the same
  * choice as the component therefore gets exactly the same sequence of events.

@@ -1,6 +1,6 @@
 /**
  * Splits the first command off a text of several lines. Used for the terminal's input and for the
- * code blocks of guides (Markdown tutorials).
+ * code blocks of guides.
  */
 
 import { LimitError } from './limits';

@@ -99,7 +99,7 @@ export function leaveLessonForExplore(store: Store, place: Page<'stage'>): void 
   }));
 }
 
-/** Opens a lab (a graded exercise) with the default view, discarding an earlier attempt's view. */
+/** Opens a lab with the default view, discarding an earlier attempt's view. */
 export function showLabStage(
   store: Store,
   place: Page<'stage'>,

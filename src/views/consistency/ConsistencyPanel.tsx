@@ -23,8 +23,7 @@ export default function ConsistencyPanel({
   isHalf,
 }: PanelProps) {
   const lang = useOrreryState(({ view }) => view.lang);
-  // The simulated time at which the student takes control in a lab (a graded exercise). Undefined
-  // outside a lab.
+  // The simulated time at which the student takes control in a lab. Undefined outside a lab.
   const start = useOrrery().labRules?.start;
   const canHeal = useAllowsAction()('heal') && side === 'own';
   const { gestures, onHandle } = useSiteGestures();

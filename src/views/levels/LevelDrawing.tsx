@@ -1,7 +1,6 @@
 /**
- * The drawing of a level, a game in which the student makes a component's decisions (roleView.ts).
- * It is as large as its box allows, and its shapes (marks) are animated from one layout to the
- * next.
+ * The drawing of a level. It is as large as its box allows, and its shapes (marks) are animated
+ * from one layout to the next.
  */
 
 import './levelDrawing.css';

@@ -1,6 +1,6 @@
 /**
  * Lazy loaders for the drawings and texts of each role. A role is the component whose decisions the
- * student makes in a level (a game). A role's code is loaded when a level first needs it.
+ * student makes in a level. A role's code is loaded when a level first needs it.
  */
 
 import { lazyImport } from '../../hooks/lazyModule';

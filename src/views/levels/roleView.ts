@@ -1,11 +1,11 @@
 /**
- * The interface between the page of a level and the views of its role. A level is a game in which
- * the student makes the decisions of one component, called the role. A turn is one such decision,
- * and a move is the option that was chosen. Each role supplies two drawings, made of shapes
- * (marks), and their sentences. The board, shown during a turn, has the information that the
- * component has, and labels anything else as unknown to the component. The picture shows one frame of
- * the run, with everything in the same place as on the board. Pictures make up the film that plays
- * after each move (film.ts), and the two sides of the comparison.
+ * The interface between the page of a level and the views of its role. The role is the component
+ * that the student plays. A turn is one of its decisions, and a move is the option that was chosen.
+ * Each role supplies two drawings, made of shapes (marks), and their sentences. The board, shown
+ * during a turn, has the information that the component has, and labels anything else as unknown to
+ * the component. The picture shows one frame of the run, with everything in the same place as on
+ * the board. Pictures make up the film that plays after each move (film.ts), and the two sides of
+ * the comparison.
  */
 
 import type { Lang } from '../../i18n/text';

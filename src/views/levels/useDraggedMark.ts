@@ -1,6 +1,5 @@
 /**
- * Drag and drop, such as of a pod onto a node, in the drawing of a level (a game in which the
- * student makes a component's decisions). A mark is a drawn shape.
+ * Drag and drop, such as of a pod onto a node, in the drawing of a level. A mark is a drawn shape.
  */
 
 import { type PointerEvent, useMemo, useState } from 'react';

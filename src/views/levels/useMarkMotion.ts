@@ -1,7 +1,4 @@
-/**
- * Animates the shapes (marks) in the drawing of a level when its layout changes. A level is a game
- * in which the student makes a component's decisions.
- */
+/** Animates the shapes (marks) in the drawing of a level when its layout changes. */
 
 import { useLayoutEffect, useRef, useState } from 'react';
 import { useOrreryState } from '../../hooks/useOrrery';

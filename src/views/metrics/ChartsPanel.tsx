@@ -15,7 +15,7 @@ import { chartTexts } from './chartTexts';
 import { layoutCharts } from './layoutCharts';
 import { getAxisScale, getPlotRange } from './plotRange';
 import { useTimeAxis } from './timeAxis';
-import { canAskWhy, useChartsView, useDashedView, useShowsFuture } from './useChartsView';
+import { canAskWhy, useChartsView, useComparedCharts, useShowsFuture } from './useChartsView';
 
 /** Returns the ID that a click reports for a chart's title or, with `at`, for a restart marker. */
 function formatChartEntity({ name }: ChartSeries, at?: number): string {
@@ -34,12 +34,12 @@ export default function ChartsPanel({ instant, size }: PanelProps) {
   const scenarioCharts = useOrreryState(({ run }) => run?.input.scenario.charts);
   const showsFuture = useShowsFuture();
   const isUnsolvedLab = !useOrreryState(canAskWhy) && labRules !== undefined;
-  // Hide the CoreDNS chart until the lab (a troubleshooting exercise) is solved. A lab lists that
-  // chart only if CoreDNS is the cause, so showing it would give the answer away.
+  // Hide the CoreDNS chart until the lab is solved. A lab lists that chart only if CoreDNS is the
+  // cause, so showing it would give the answer away.
   const names = isUnsolvedLab ? scenarioCharts?.filter((name) => name !== 'dns') : scenarioCharts;
   const { from, to, stop } = useTimeAxis();
   const view = useChartsView(stop, names, instant.at);
-  const comparedRun = useDashedView(stop, view?.charts.map(({ name }) => name) ?? []);
+  const comparedRun = useComparedCharts(stop, view?.charts.map(({ name }) => name) ?? []);
   const isDragging = useRef(false);
   if (view === null)
     return (

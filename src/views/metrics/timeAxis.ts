@@ -10,8 +10,7 @@ import { getQuestionHorizon } from '../../store/store';
  */
 export const REACHABLE_SHARE = 0.85;
 /**
- * In a lab (an exercise), the axis begins this long before the student takes over, to show how the
- * problem began.
+ * In a lab, the axis begins this long before the student takes over, to show how the problem began.
  */
 const LAB_LEAD_MICROS = 180e6;
 

@@ -14,12 +14,12 @@ const POLL_MS = 300;
 
 /**
  * Whether the "Why?" explanations are available. `diagnosis.problems` is null until the first
- * diagnosis arrives. It is also null while a lab (an exercise) is unsolved, because the problems
- * and their explanations would give the answer away.
+ * diagnosis arrives. It is also null while a lab is unsolved, because the problems and their
+ * explanations would give the answer away.
  */
 export const canAskWhy = ({ diagnosis }: State) => diagnosis.problems !== null;
 
-/** The charts of an outage, and of any unsolved lab, stop at the cursor, as real ones do. */
+/** Whether the charts go on past the cursor. Those of an outage or an unsolved lab do not. */
 export function useShowsFuture(): boolean {
   const isLab = useOrrery().labRules !== undefined;
   return useOrreryState(
@@ -28,22 +28,26 @@ export function useShowsFuture(): boolean {
 }
 
 /**
- * Returns the chart data up to the time `stop`, or null while it loads. Without `names`, the worker
- * picks the charts, preferring those that vary. `at` is the time at which current values are read.
+ * Returns the chart data up to `endTime`, or null while it loads. Without `names`, the worker picks
+ * the charts, preferring those that vary. The charts' current values are read at `cursorTime`.
  */
-export function useChartsView(stop: number, names: readonly ChartName[] | undefined, at?: number) {
-  const reveals = useOrreryState(canAskWhy);
-  const until = useOrreryState(({ run }) => Math.min(stop, run?.computedUntil ?? 0));
-  const isGrowing = useOrreryState(({ run }) => !run?.isComplete && !run?.isIdle);
+export function useChartsView(
+  endTime: number,
+  names: readonly ChartName[] | undefined,
+  cursorTime?: number,
+) {
+  const mayRevealCause = useOrreryState(canAskWhy);
+  const computedEndTime = useOrreryState(({ run }) => Math.min(endTime, run?.computedUntil ?? 0));
+  const isComputing = useOrreryState(({ run }) => !run?.isComplete && !run?.isIdle);
   const hidesFuture = !useShowsFuture();
   const request = {
-    until,
+    until: computedEndTime,
     names,
-    reveals,
-    ...(at !== undefined && { at }),
+    reveals: mayRevealCause,
+    ...(cursorTime !== undefined && { at: cursorTime }),
     ...(hidesFuture && { hidesFuture }),
   };
-  const isSettled = useIsPaused() && !isGrowing;
+  const isSettled = useIsPaused() && !isComputing;
   const intervalMs = isSettled ? 0 : POLL_MS;
   return useRunQuery('charts', request, { position: null, intervalMs }).data ?? null;
 }
@@ -54,8 +58,8 @@ export function useChartsView(stop: number, names: readonly ChartName[] | undefi
  * branch, once an outage lab has revealed its cause (the debrief), the data is from the same run
  * without the action that triggered the outage.
  */
-export function useDashedView(
-  until: number,
+export function useComparedCharts(
+  endTime: number,
   names: readonly ChartName[],
 ): { readonly view: ChartsView; readonly caption: string } | null {
   const texts = chartTexts[useOrreryState(({ view }) => view.lang)];
@@ -66,10 +70,10 @@ export function useDashedView(
   );
   const isDebrief = isLab && isOutageExplained;
   const isComplete = useOrreryState(({ run }) => run?.isComplete === true);
-  const debriefSource = isDebrief ? { withoutTrigger: true, reveals: true } : null;
-  const source = branch ? { actions: branch.actions } : debriefSource;
-  const request = source && isComplete ? { until, names, ...source } : null;
+  const runWithoutOutage = isDebrief ? { withoutTrigger: true, reveals: true } : null;
+  const comparedRun = branch ? { actions: branch.actions } : runWithoutOutage;
+  const request = comparedRun && isComplete ? { until: endTime, names, ...comparedRun } : null;
   const { data: view } = useRunQuery('charts', request, { position: null, keepsPrevious: true });
   const caption = branch ? texts.dashedBranch(branch.name) : texts.dashedWithout;
-  return source && view ? { view, caption } : null;
+  return comparedRun && view ? { view, caption } : null;
 }

@@ -1,6 +1,5 @@
 /**
- * Finds the API request that resulted from a student's decision in a game level, and its response
- * code.
+ * Finds the API request that resulted from a student's decision in a level, and its response code.
  */
 
 import type { SimEvent, Turn } from '../../../sim/kernel/types';

@@ -1,5 +1,5 @@
 /**
- * Extracts users' requests and their outcomes from the simulation, for the game levels in which the
+ * Extracts users' requests and their outcomes from the simulation, for the levels in which the
  * student makes the decisions of kube-apiserver.
  */
 

@@ -1,6 +1,6 @@
 /**
- * Extracts pods, ReplicaSets and Nodes from the simulation, for the game levels in which the
- * student makes the decisions of a controller.
+ * Extracts pods, ReplicaSets and Nodes from the simulation, for the levels in which the student
+ * makes the decisions of a controller.
  */
 
 import { buildPodView, type PodView } from '../../../sim/apiserver/objectViews';

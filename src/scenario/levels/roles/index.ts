@@ -1,6 +1,6 @@
 /**
- * Loads `RoleObserver`s on demand. A role is a component that the student can play in a game level.
- * Its observer extracts the data that the page draws from the simulation.
+ * Loads `RoleObserver`s on demand. A role is a component that the student can play in a level. Its
+ * observer extracts the data that the page draws from the simulation.
  */
 
 import type { Role } from '../level';

@@ -1,6 +1,6 @@
 /**
- * Extracts the members, Raft logs and client requests from the simulation, for the game levels in
- * which the student makes the decisions of an etcd member.
+ * Extracts the members, Raft logs and client requests from the simulation, for the levels in which
+ * the student makes the decisions of an etcd member.
  */
 
 import type { ClientOperation, ClientState } from '../../../sim/client/types';

@@ -1,7 +1,7 @@
 /**
- * Extracts the clients' reads and the replicas' values from the simulation, for the game levels in
- * which the student is a replica of a leaderless store. A level may run several lanes, which are
- * copies of the same store under different conditions.
+ * Extracts the clients' reads and the replicas' values from the simulation, for the levels in which
+ * the student is a replica of a leaderless store. A level may run several lanes, which are copies
+ * of the same store under different conditions.
  */
 
 import type { ClusterWorld } from '../../../sim/cluster/contract';

@@ -1,6 +1,6 @@
 /**
- * Extracts the nodes and pods from the simulation, for the game levels in which the student makes
- * the decisions of kube-scheduler.
+ * Extracts the nodes and pods from the simulation, for the levels in which the student makes the
+ * decisions of kube-scheduler.
  */
 
 import { buildPodView, type PodView } from '../../../sim/apiserver/objectViews';

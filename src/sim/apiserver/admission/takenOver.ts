@@ -1,5 +1,5 @@
 /**
- * In a game level, a student can decide in the API server's place whether a user's new object is
+ * In a level, a student can decide in the API server's place whether a user's new object is
  * admitted. kernel/takeover.ts explains `decide`.
  */
 

@@ -1,6 +1,6 @@
 /**
- * In a game level, a student can decide in the API server's place whether a user's request gets
- * 401, gets 403 or passes. The student's one answer, called a move, covers both authentication and
+ * In a level, a student can decide in the API server's place whether a user's request gets 401,
+ * gets 403 or passes. The student's one answer, called a move, covers both authentication and
  * authorization. kernel/takeover.ts explains `decide`.
  */
 

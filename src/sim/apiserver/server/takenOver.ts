@@ -1,6 +1,6 @@
 /**
- * In a game level, a student can decide in the API server's place whether a user's update replaces
- * the stored object. kernel/takeover.ts explains `decide`.
+ * In a level, a student can decide in the API server's place whether a user's update replaces the
+ * stored object. kernel/takeover.ts explains `decide`.
  */
 
 import { decide, isTakenOver } from '../../kernel/takeover';

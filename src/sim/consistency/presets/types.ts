@@ -8,10 +8,7 @@ export interface StorePreset {
   /** The operations that this preset's label applies to. */
   readonly operation: string;
   readonly protocol: ProtocolSpec;
-  /**
-   * The CAP class in which a typical study note puts the product; null if the note does not list
-   * it.
-   */
+  /** The product's class in the popular CAP triangle; null if the triangle does not list it. */
   readonly note: 'CA' | 'CP' | 'AP' | null;
   /**
    * The PACELC class that Abadi's paper gives the product's default configuration; null if none.

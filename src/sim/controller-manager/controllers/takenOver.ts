@@ -1,6 +1,6 @@
 /**
- * In a game level, a student can decide in the ReplicaSet controller's place how many pods to add
- * or delete. kernel/takeover.ts explains `decide`.
+ * In a level, a student can decide in the ReplicaSet controller's place how many pods to add or
+ * delete. kernel/takeover.ts explains `decide`.
  */
 
 import type { Micros } from '../../kernel/types';

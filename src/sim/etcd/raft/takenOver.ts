@@ -1,5 +1,5 @@
 /**
- * In a game level, a student can decide on votes, commits and reads in a Raft member's place.
+ * In a level, a student can decide on votes, commits and reads in a Raft member's place.
  * kernel/takeover.ts explains `decide`.
  */
 

@@ -1,7 +1,7 @@
 /**
- * Lets a student make the scheduler's decisions in a game level: which node a pod is bound to, and
- * which pods are preempted for it. `decide` (kernel/takeover.ts) returns the student's answer if
- * there is one, and otherwise the scheduler's own choice.
+ * Lets a student make the scheduler's decisions in a level: which node a pod is bound to, and which
+ * pods are preempted for it. `decide` (kernel/takeover.ts) returns the student's answer if there is
+ * one, and otherwise the scheduler's own choice.
  */
 
 import { decide, isTakenOver } from '../../kernel/takeover';

@@ -1,6 +1,6 @@
 /**
  * A simulated `git clone`. It can clone only the repository whose local folder the user has opened
- * as a guide (a Markdown tutorial).
+ * as a guide.
  */
 
 import { writeFiles } from '../../kubeadm/tools/machine';

@@ -1,4 +1,4 @@
-/** English and Korean texts for the levels (games) in which the student plays kube-apiserver. */
+/** English and Korean texts for the levels in which the student plays kube-apiserver. */
 
 const STATUS_NAMES: Readonly<Record<number, string>> = {
   200: 'OK',

@@ -1,6 +1,6 @@
 /**
- * Selects the drawings and sentences for the levels (games) in which the student makes the
- * decisions of kube-apiserver. See `RoleView` for what each member is used for.
+ * Selects the drawings and sentences for the levels in which the student makes the decisions of
+ * kube-apiserver. See `RoleView` for what each member is used for.
  */
 
 import type {

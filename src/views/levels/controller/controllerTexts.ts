@@ -1,4 +1,4 @@
-/** English and Korean texts for the levels (games) in which the student plays a controller. */
+/** English and Korean texts for the levels in which the student plays a controller. */
 
 const formatPods = (count: number) => (count === 1 ? '1 pod' : `${count} pods`);
 

@@ -1,8 +1,8 @@
 /**
- * Selects the drawings and sentences for the levels (games) in which the student makes a
- * controller's decisions. The data's `type` identifies the controller: `count` is the ReplicaSet
- * controller, `rollout` the Deployment controller, and `cloud` the cloud node lifecycle controller.
- * A turn's `known` holds the controller's inputs for that decision.
+ * Selects the drawings and sentences for the levels in which the student makes a controller's
+ * decisions. The data's `type` identifies the controller: `count` is the ReplicaSet controller,
+ * `rollout` the Deployment controller, and `cloud` the cloud node lifecycle controller. A turn's
+ * `known` holds the controller's inputs for that decision.
  */
 
 import type {

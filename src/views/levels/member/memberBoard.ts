@@ -1,4 +1,7 @@
-/** The board of an etcd member's level: what the member knows, with a handle for each move. */
+/**
+ * Lays out what a student who plays an etcd member sees at a decision: the cluster as that member
+ * knows it, and a button (handle) for each possible move.
+ */
 
 import type { MemberBoard, RaftPicture } from '../../../scenario/levels/roles/member';
 import type { MemberReason, PendingQuorum, PendingVote } from '../../../sim/etcd/raft/takenOver';
@@ -14,37 +17,39 @@ import { chooseShownData, toBoardScene } from './raftScene';
 import { createRaftStage, type RaftStage } from './raftStage';
 import { toMessageKey } from './raftWires';
 
-/** From the edge of a thing to the center of its handle. */
+/** The distance from the edge of a shape to the center of the handle beside it. */
 const HANDLE_GAP = 27;
 const BALLOT_GAP = 10;
-const RING_GAP = 2;
+const OUTLINE_GAP = 2;
 
 export function layoutMemberBoard(
   input: BoardInput<MemberBoard, MemberReason, RaftPicture>,
 ): Board {
   const { turn, picture, chosen, scenario } = input;
-  const { known } = turn;
-  const scene = toBoardScene(picture, known, chosen);
-  const stage = createRaftStage(scene, chooseShownData(scenario, known), input);
+  const member = turn.known;
+  const scene = toBoardScene(picture, member, chosen);
+  const stage = createRaftStage(scene, chooseShownData(scenario, member), input);
   const marks = layoutRaftStage(stage, true);
   if (chosen === 'wait') return { marks: [...marks, ...layoutWaiting(stage)] };
   if (chosen !== null) return { marks };
-  return known.pending.kind === 'vote'
-    ? addVoteMoves(stage, marks, turn, known.pending)
-    : addLeaderMoves(stage, marks, turn, known.pending);
+  return member.pending.kind === 'vote'
+    ? addVoteMoves(stage, marks, turn, member.pending)
+    : addLeaderMoves(stage, marks, turn, member.pending);
 }
 
-/** The vote is given at the candidate, and refused at its request. */
+/** Adds a ballot, a "grant" handle at the candidate, and a "reject" handle at its request. */
 function addVoteMoves(
-  { scene, texts, own, size, fontSize, getPlace }: RaftStage,
+  { scene, texts, own: studentPlace, size, fontSize, getPlace }: RaftStage,
   marks: readonly Mark[],
   turn: Turn,
   { candidate, term }: PendingVote,
 ): Board {
-  const place = getPlace(candidate);
-  const inward = place.x < own.x ? 1 : -1;
+  const candidatePlace = getPlace(candidate);
+  const towardStudent = candidatePlace.x < studentPlace.x ? 1 : -1;
   const requestKey = toMessageKey({ from: candidate, to: scene.you, kind: 'requestVote', term });
-  const request = marks.find(({ key }) => key === requestKey) ?? area(own.x, own.y - size, 0, 0);
+  const request =
+    marks.find(({ key }) => key === requestKey) ??
+    area(studentPlace.x, studentPlace.y - size, 0, 0);
   const requestCenter = getCenter(request);
   // The ballot has the key of the message that it becomes, and so travels to the candidate.
   const ballot = {
@@ -54,57 +59,69 @@ function addVoteMoves(
     kind: 'response',
     tone: 'etcd',
   } as const;
-  const ballotX = own.x - (size + measureMessage(ballot, fontSize).width) / 2 - BALLOT_GAP;
+  const ballotX = studentPlace.x - (size + measureMessage(ballot, fontSize).width) / 2 - BALLOT_GAP;
   return {
     draggedKey: ballot.id,
     marks: [
       ...marks.map((mark) =>
         mark.key === `member/${candidate}` ? asMoveTarget(mark, 'grant') : mark,
       ),
-      ...[candidate, scene.you].flatMap((name) => ringLastEntry(marks, name)),
-      createMessageMark(ballot, { x: ballotX, y: own.y, direction: { x: 0, y: -1 } }, fontSize),
+      ...[candidate, scene.you].flatMap((name) => outlineLastEntry(marks, name)),
+      createMessageMark(
+        ballot,
+        { x: ballotX, y: studentPlace.y, direction: { x: 0, y: -1 } },
+        fontSize,
+      ),
       createMoveHandle(
         turn,
-        { option: 'grant', icon: 'check', text: texts.grant, side: inward > 0 ? 'right' : 'left' },
-        { x: place.x + inward * (size / 2 + HANDLE_GAP), y: place.y },
+        {
+          option: 'grant',
+          icon: 'check',
+          text: texts.grant,
+          side: towardStudent > 0 ? 'right' : 'left',
+        },
+        { x: candidatePlace.x + towardStudent * (size / 2 + HANDLE_GAP), y: candidatePlace.y },
       ),
       createMoveHandle(
         turn,
         { option: 'reject', icon: 'cross', text: texts.reject },
-        { x: requestCenter.x - inward * (request.width / 2 + HANDLE_GAP), y: requestCenter.y },
+        {
+          x: requestCenter.x - towardStudent * (request.width / 2 + HANDLE_GAP),
+          y: requestCenter.y,
+        },
       ),
     ],
   };
 }
 
-/** A vote depends on the last entries alone. A level that draws no logs gets no ring. */
-function ringLastEntry(marks: readonly Mark[], member: string): Mark | [] {
+/** A vote depends on the last entries alone. A level that draws no logs gets no outline. */
+function outlineLastEntry(marks: readonly Mark[], member: string): Mark | [] {
   const entry = marks.findLast(({ key }) => key.startsWith(`entry/${member}/`));
   if (entry === undefined) return [];
   const bounds = area(
-    entry.x - RING_GAP,
-    entry.y - RING_GAP,
-    entry.width + 2 * RING_GAP,
-    entry.height + 2 * RING_GAP,
+    entry.x - OUTLINE_GAP,
+    entry.y - OUTLINE_GAP,
+    entry.width + 2 * OUTLINE_GAP,
+    entry.height + 2 * OUTLINE_GAP,
   );
   return createKitMark('box', { id: `last/${member}` }, 'ink', bounds, {
     body: { radius: 5, stroke: 'tone', strokeWidth: 2 },
   });
 }
 
-/** The leader commits or hands out its own entry, or else turns to its followers. */
+/** Adds a leader's two handles: commit the write (or answer the read), and wait for followers. */
 function addLeaderMoves(
-  { scene, texts, own, top, size }: RaftStage,
+  { scene, texts, own: studentPlace, top, size }: RaftStage,
   marks: readonly Mark[],
   turn: Turn,
   { kind, acks }: PendingQuorum,
 ): Board {
   const option = kind === 'commit' ? 'commit' : 'answer';
   const draggedKey = `value/${scene.you}`;
-  const entryX = marks.find(({ key }) => key === draggedKey)?.x ?? own.x - size / 2;
+  const entryX = marks.find(({ key }) => key === draggedKey)?.x ?? studentPlace.x - size / 2;
   const icon = kind === 'commit' ? 'check' : 'send';
-  const hasAsked = kind === 'commit' || acks.length > 1;
-  const waiting = hasAsked
+  const hasAskedFollowers = kind === 'commit' || acks.length > 1;
+  const waitHandle = hasAskedFollowers
     ? ({ icon: 'clock', text: texts.handles.wait } as const)
     : ({ icon: 'ask', text: texts.handles.ask } as const);
   return {
@@ -118,9 +135,9 @@ function addLeaderMoves(
       createMoveHandle(
         turn,
         { option, icon, text: texts.handles[option], side: 'left' },
-        { x: entryX - HANDLE_GAP, y: own.y },
+        { x: entryX - HANDLE_GAP, y: studentPlace.y },
       ),
-      createMoveHandle(turn, { option: 'wait', ...waiting }, top),
+      createMoveHandle(turn, { option: 'wait', ...waitHandle }, top),
     ],
   };
 }

@@ -1,4 +1,4 @@
-/** English and Korean texts for the levels (games) in which the student plays an etcd member. */
+/** English and Korean texts for the levels in which the student plays an etcd member. */
 
 import { withParticle } from '../../../i18n/korean';
 

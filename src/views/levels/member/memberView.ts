@@ -1,7 +1,7 @@
 /**
- * Selects the drawings and sentences for the levels (games) in which the student makes the
- * decisions of an etcd member. A turn is one decision. Its `known` is the member's state, and
- * `known.pending` is the pending request: a vote, a commit or a read.
+ * Selects the drawings and sentences for the levels in which the student makes the decisions of an
+ * etcd member. A turn is one decision. Its `known` is the member's state, and `known.pending` is
+ * the pending request: a vote, a commit or a read.
  */
 
 import type { MemberBoard, RaftPicture } from '../../../scenario/levels/roles/member';

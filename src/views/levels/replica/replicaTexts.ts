@@ -1,4 +1,4 @@
-/** English and Korean texts for the levels (games) in which the student plays a store's replica. */
+/** English and Korean texts for the levels in which the student plays a store's replica. */
 
 /** A text whose key ends in `Label` or `Labels` is shown when a drawn shape is clicked. */
 const en = {

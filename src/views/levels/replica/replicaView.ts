@@ -1,6 +1,6 @@
 /**
- * Selects the drawings and sentences for the levels (games) in which the student plays a replica
- * that coordinates reads in a leaderless store. See `RoleView` for what each member is used for.
+ * Selects the drawings and sentences for the levels in which the student plays a replica that
+ * coordinates reads in a leaderless store. See `RoleView` for what each member is used for.
  */
 
 import { findReadNeeds } from '../../../scenario/levels/roles/readNeeds';

@@ -119,7 +119,7 @@ test.each([
   ['접근 주소', 'options'], ['헬스 체크', 'node-dies'], ['구조체', 'work-queue'],
   ['Availbility', 'cap-side-by-side'], ['리더선출', 'first-election'],
   ['피지블 노드', 'feasible'], ['스케쥴러', 'cluster-components'], ['분할 허용성', 'cap-side-by-side'],
-])('"%s", as a study note words it, leads to %s', (question, lesson) => {
+])('"%s", as a student words it, leads to %s', (question, lesson) => {
   const links: string[] = [];
   for (const { run } of findFirstThree(question))
     run({ navigate: (link: string) => links.push(link.replace(/^.*\/|\?.*/g, '')) } as never);

@@ -12,7 +12,7 @@ test('every preset has a unique title and a unique URL-safe ID', () => {
   expect(new Set(STORE_PRESETS.map(({ title }) => title)).size).toBe(ids.length);
 });
 
-test('every system from the study note has the CAP class that the note gives it', () => {
+test('every system of the popular CAP triangle has the class that the triangle gives it', () => {
   const getCapClasses = (word: string) => [
     ...new Set(STORE_PRESETS.filter(({ title }) => title.includes(word)).map(({ note }) => note)),
   ];

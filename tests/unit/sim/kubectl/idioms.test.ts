@@ -1,4 +1,4 @@
-/** Lines that are common in study notes. */
+/** kubectl command lines that are common in tutorials. */
 
 import { expect, test } from 'vitest';
 import { runConsoleCommand } from '../../../support/console';

@@ -21,7 +21,7 @@ import { createOrreryStore, type State } from '../../../../src/store/store';
 import ChartsFigure from '../../../../src/views/metrics/ChartsFigure';
 import ChartsPanel from '../../../../src/views/metrics/ChartsPanel';
 import { getPlotRange } from '../../../../src/views/metrics/plotRange';
-import { useChartsView, useDashedView } from '../../../../src/views/metrics/useChartsView';
+import { useChartsView, useComparedCharts } from '../../../../src/views/metrics/useChartsView';
 import { stubElementSize } from '../../../support/elementSize';
 import { partial } from '../../../support/partial';
 import { renderAlone, renderHook } from '../../../support/renderAlone';
@@ -132,7 +132,7 @@ describe('the queries', () => {
     ['another lab', { isLab: true }, false],
   ])('%s (%j) is compared with a run without its trigger: %s', async (_, options, isCompared) => {
     const { services, listRequests } = createRun(options);
-    const { read } = renderHook(() => useDashedView(END, []), null, services);
+    const { read } = renderHook(() => useComparedCharts(END, []), null, services);
     await waitForQueries();
     const request = { until: END, names: [], withoutTrigger: true, reveals: true };
     expect(listRequests()).toEqual(isCompared ? [request] : []);
@@ -145,7 +145,7 @@ describe('the queries', () => {
     const { services, listRequests } = createRun();
     const branches = { list: [{ name: 'B', actions: [{ at: 1 }] }] };
     services.store.setState(partial<State>({ branches, comparedBranch: { name: 'B' } }));
-    const { read, store } = renderHook(() => useDashedView(END, []), null, services);
+    const { read, store } = renderHook(() => useComparedCharts(END, []), null, services);
     await waitForQueries();
     expect(listRequests()).toEqual([{ until: END, names: [], actions: [{ at: 1 }] }]);
     expect(read()).toEqual({ view: VIEW, caption: 'Dashed: branch B' });

@@ -1,6 +1,6 @@
 /**
- * In a game level, a student can play the coordinator node of a leaderless store such as Cassandra,
- * and decide how many replicas must answer a read. kernel/takeover.ts explains `decide`.
+ * In a level, a student can play the coordinator node of a leaderless store such as Cassandra, and
+ * decide how many replicas must answer a read. kernel/takeover.ts explains `decide`.
  */
 
 import { decide, isTakenOver } from '../../../kernel/takeover';

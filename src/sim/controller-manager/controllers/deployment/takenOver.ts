@@ -1,5 +1,5 @@
 /**
- * In a game level, a student can choose a rolling update's next step in the Deployment controller's
+ * In a level, a student can choose a rolling update's next step in the Deployment controller's
  * place. kernel/takeover.ts explains `decide`.
  */
 
