@@ -3,7 +3,6 @@
  * values that were copied from that cluster, such as a resourceVersion or a line of a file.
  */
 
-import { withEngine } from '../kube/release';
 import type { ClusterSpec } from '../settings/spec';
 import type { AnyAction } from './dispatch';
 
@@ -23,6 +22,6 @@ export function withStartEngine(cluster: ClusterSpec, engine: number | undefined
   return {
     ...cluster,
     etcd: { ...etcd, startEngine: engine },
-    kube: kube && { ...kube, release: withEngine(kube.release, engine) },
+    kube: kube && { ...kube, release: { ...kube.release, engine } },
   };
 }

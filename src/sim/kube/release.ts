@@ -61,7 +61,10 @@ export function wasSimulated(name: ChangeName, engine: number | undefined): bool
 
 /** Returns the version as `engine` modeled it, or unchanged without one. */
 export function withEngine<V extends Version>(version: V, engine: number | undefined): V {
-  return engine === undefined ? version : { ...version, engine };
+  if (engine === undefined) return version;
+  // Since engine 20, a command in a run with an older start behaves as that start does.
+  const keepsStart = engine >= 20 && (version.engine ?? engine) < engine;
+  return keepsStart ? version : { ...version, engine };
 }
 
 export function isFeatureEnabled(release: Release, gate: FeatureGate): boolean {
