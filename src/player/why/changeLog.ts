@@ -30,7 +30,18 @@ export interface NotedEvent extends Note {
   readonly at: Micros;
 }
 
+/** The creation or the removal of a key in etcd, by anybody. */
+interface KeyEvent {
+  readonly id: EventId;
+  readonly at: Micros;
+  readonly key: string;
+  readonly isRemoval: boolean;
+  /** The first value for a creation, and the last for a removal. */
+  readonly value: string | null;
+}
+
 interface ChangeLog {
+  readonly keyEvents: KeyEvent[];
   readonly writes: UserWrite[];
   readonly notes: NotedEvent[];
   /** The events that delivered an action to a process, and all changes to the network. */
@@ -80,7 +91,7 @@ interface ChangeIndex {
 const getIndex = createSparseIndex(
   isLogged,
   (): ChangeIndex => ({
-    log: { writes: [], notes: [], deliveries: [], etcdRequests: [] },
+    log: { keyEvents: [], writes: [], notes: [], deliveries: [], etcdRequests: [] },
     openWrites: new Map(),
     values: new Map(),
     revision: 0,
@@ -125,6 +136,8 @@ function addStoredValue(index: ChangeIndex, { id, at }: SimEvent, { data }: Note
   const after = data.type === 'PUT' ? String(data.value) : null;
   if (before === after) return;
   values.set(key, after);
+  if (before === null || after === null)
+    log.keyEvents.push({ id, at, key, isRemoval: after === null, value: after ?? before });
   for (const [requestId, { request }] of openWrites)
     if (at - request.at > MAX_REQUEST_MICROS) openWrites.delete(requestId);
   const writer = [...openWrites.values()].findLast(({ isOwnKey }) => isOwnKey(key));

@@ -35,6 +35,8 @@ export interface Finding extends Pick<Link, 'text' | 'subject' | 'peer'> {
    * because it reads the run's history, which is slow.
    */
   readonly listSuspects?: () => Suspects;
+  /** Set for a temporary finding that may last long, such as a backoff after a repair. */
+  readonly endsByItself?: boolean;
   /** For a failed command, the time at which it was typed, which identifies it in a replay. */
   readonly typedAt?: number;
 }

@@ -10,8 +10,15 @@ import type { KubeObject } from '../../sim/kube/types';
 import { findAction } from '../findAction';
 import { parseStoredValue } from '../writeIndex';
 import { readLog, type UserWrite } from './changeLog';
+import { findObject } from './customObjects';
 import { formatObjectName, showObject } from './evidence';
-import { flattenFields, formatChanges, type LastingWrite, listLastingWrites } from './fieldBlame';
+import {
+  type FieldChange,
+  flattenFields,
+  formatChanges,
+  type LastingWrite,
+  listLastingWrites,
+} from './fieldBlame';
 import type { Suspect } from './finding';
 import type { Scope } from './scope';
 
@@ -55,7 +62,7 @@ const blameObjects = memoizeByIdentity((scope: Scope): ObjectChange[] => {
   const writes = readLog(scope, 'writes').flatMap((write) => parseWrite(write) ?? []);
   const changes = [...new Set(writes.map(({ id }) => id))].flatMap((id) => {
     const objectWrites = writes.filter((write) => write.id === id);
-    const current = scope.run.get(id);
+    const current = findObject(scope, id);
     const revisions = objectWrites.map(({ event, before, after }, i) => {
       // If the user's last write set `deletionTimestamp` and the object is gone now, that write is
       // treated as the deletion, although a controller did the final removal.
@@ -79,12 +86,17 @@ const blameObjects = memoizeByIdentity((scope: Scope): ObjectChange[] => {
     .map((change) => narrowChange(change, ALL_FIELDS));
 });
 
+/** A pattern for the paths of fields, or a test of each changed field. */
+export type FieldFilter = RegExp | ((change: FieldChange) => boolean);
+
 /** Returns a change reduced to the fields that match, with a diff and evidence for those fields. */
-export function narrowChange(whole: ObjectChange, fields: RegExp): ObjectChange {
+export function narrowChange(whole: ObjectChange, fields: FieldFilter): ObjectChange {
   const { verb, after } = whole;
-  const changes = whole.changes.filter(({ field }) => fields.test(field));
+  const changes = whole.changes.filter(
+    fields instanceof RegExp ? ({ field }) => fields.test(field) : fields,
+  );
   // The deletion or creation of a whole object is shown without a diff.
-  const isWhole = verb === 'deleted' || (verb === 'created' && fields.source === ALL_FIELDS.source);
+  const isWhole = verb === 'deleted' || (verb === 'created' && fields === ALL_FIELDS);
   return {
     ...whole,
     changes,
@@ -107,7 +119,7 @@ function showChange({ verb, after, changes }: ObjectChange): Evidence | undefine
 export function suspectFields(
   scope: Scope,
   objects: readonly (KubeObject | string)[] | ((change: ObjectChange) => boolean),
-  fields = ALL_FIELDS,
+  fields: FieldFilter = ALL_FIELDS,
 ): ObjectChange[] {
   const ids =
     typeof objects === 'function'

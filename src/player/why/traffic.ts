@@ -29,7 +29,7 @@ import { suspectLoads } from './processChanges';
 import type { Scope } from './scope';
 
 /** A Service's traffic is reported as failing for this long after its last failed request. */
-const FAILING_MICROS = 5 * SECOND;
+export const FAILING_MICROS = 5 * SECOND;
 const DNS_SERVICE = 'kube-system/kube-dns';
 const DNS_PORT = 53;
 const KUBE_PROXY = 'daemonset/kube-system/kube-proxy';

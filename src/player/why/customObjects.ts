@@ -1,0 +1,37 @@
+/** Looks up the objects of custom resources, which `scope.run` leaves out. */
+
+import { getCardId } from '../../sim/apiserver/apiChanges';
+import { findKindByEtcdKey } from '../../sim/apiserver/kinds';
+import { listRegistryEntries } from '../../sim/apiserver/objectViews';
+import { decodeStoredObject } from '../../sim/apiserver/server/etcdClient';
+import { getObjectId } from '../../sim/controller-manager/view-models/ownerChain';
+import { getNewestStore, listMembers } from '../../sim/etcd/members';
+import { memoizeByIdentity } from '../../sim/kernel/memoize';
+import type { KubeObject } from '../../sim/kube/types';
+import type { Scope } from './scope';
+
+const mapByCardId = memoizeByIdentity((scope: Scope): Map<string, KubeObject> => {
+  const objects = new Map<string, KubeObject>();
+  if (scope.listObjects('CustomResourceDefinition').length === 0) return objects;
+  for (const entry of listRegistryEntries(getNewestStore(listMembers(scope.world)))) {
+    const object = findKindByEtcdKey(entry.key) === null ? decodeStoredObject(entry) : undefined;
+    if (typeof object?.kind === 'string') objects.set(getCardId(entry.key), object);
+  }
+  return objects;
+});
+
+export const listCustomObjects = (scope: Scope): KubeObject[] => [...mapByCardId(scope).values()];
+
+/** Tells a custom object from a built-in one, whose kind it may share. */
+export const isCustomObject = (scope: Scope, object: KubeObject): boolean =>
+  listCustomObjects(scope).includes(object);
+
+/** Finds a built-in or custom object by its ID, or by the ID of its card on the page. */
+export function findObject(scope: Scope, id: string): KubeObject | undefined {
+  if (scope.kube === null) return undefined;
+  return (
+    scope.run.get(id) ??
+    mapByCardId(scope).get(id) ??
+    listCustomObjects(scope).find((object) => getObjectId(object) === id)
+  );
+}

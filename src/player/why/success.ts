@@ -1,0 +1,106 @@
+/**
+ * Says whether a thing does its job, and what was checked to tell. A replay proves a cause only by
+ * bringing this success.
+ */
+
+import { joinSentences, STATUS_TEXTS as TEXTS } from '../../explain/why/statusTexts';
+import { WHY_TEXTS } from '../../explain/why/texts';
+import { TRAFFIC_TEXTS } from '../../explain/why/trafficTexts';
+import { getObjectId } from '../../sim/controller-manager/view-models/ownerChain';
+import { getShortName } from '../../sim/inspection/explanation';
+import type { ProcessState } from '../../sim/kube/processLifecycle';
+import type { KubeObject } from '../../sim/kube/types';
+import { getUserOutcome, readTraffic } from '../../sim/kube-proxy/users';
+import { labelProcess } from './components';
+import { findCurrentWarning } from './conditions';
+import { findObject } from './customObjects';
+import { listEtcdMembers } from './etcd';
+import { formatObjectName } from './evidence';
+import { type Finding, isWrong } from './finding';
+import { getNameFromId } from './ids';
+import { readStatus } from './objectStatus';
+import { listOwners } from './podSpecs';
+import type { Scope } from './scope';
+import { iterateFindings, listSymptoms } from './symptoms';
+import { FAILING_MICROS, TRAFFIC_PREFIX } from './traffic';
+import type { Reading } from './workloadStatus';
+
+/**
+ * `subject` is the ID of an object, a process or a machine, or `etcd`, `network`, `users`, or
+ * `traffic:NAMESPACE/NAME` for the users of one Service. What is still starting `fails`.
+ */
+export function readSuccess(scope: Scope, subject: string): Reading {
+  if (subject === 'users')
+    return readUsers(scope, Object.keys(readTraffic(scope.world.entities)?.services ?? {}));
+  if (subject.startsWith(TRAFFIC_PREFIX))
+    return readUsers(scope, [subject.slice(TRAFFIC_PREFIX.length)]);
+  const object = findObject(scope, subject);
+  if (object) return readObject(scope, object);
+  const reading = readInfrastructure(scope, subject);
+  if (reading.state === 'absent') return reading;
+  const finding = [...iterateFindings(listSymptoms(scope))].find(
+    (other) => other.subject === subject,
+  );
+  return finding ? { state: 'fails', text: finding.text } : reading;
+}
+
+/** Returns the subject whose success ends a finding. Generated names may differ in a replay. */
+export function getStableSubject(scope: Scope, { id, subject }: Finding): string {
+  if (id.startsWith(TRAFFIC_PREFIX)) return id;
+  const object = findObject(scope, subject);
+  return object ? getObjectId(listOwners(scope, object).at(-1) ?? object) : subject;
+}
+
+function readObject(scope: Scope, object: KubeObject): Reading {
+  const status = readStatus(scope, object);
+  if (status.state === 'fails' || status.state === 'absent') return status;
+  // A status does not show every fault: a pod in a crash loop is Ready after each restart.
+  const finding = scope.check(object);
+  if (isWrong(finding)) return { state: 'fails', text: finding.text };
+  const warning = findCurrentWarning(scope, object);
+  const remark = warning && TEXTS.warns(formatObjectName(object), warning.reason);
+  return { ...status, text: joinSentences(status.text, remark) };
+}
+
+function readUsers(scope: Scope, services: readonly string[]): Reading {
+  const traffic = readTraffic(scope.world.entities);
+  const failing = services.find((service) => {
+    const failure = traffic?.services[service]?.users?.lastFailure?.result;
+    return failure && scope.at - failure.at <= FAILING_MICROS;
+  });
+  if (failing) return { state: 'fails', text: TRAFFIC_TEXTS.requestsFail(getShortName(failing)) };
+  const isServed = (service: string) =>
+    traffic && getUserOutcome(traffic, service, scope.at).successPercent > 0;
+  return services.some(isServed)
+    ? { state: 'works', text: TEXTS.usersServed() }
+    : { state: 'absent', text: TEXTS.noUsers() };
+}
+
+/** The processes whose connections `listSymptoms` checks. */
+const CHECKED_PROCESS = /^(apiserver|etcd|scheduler|controllers|cloud|kubelet)\//;
+
+/** Reads what is no object, on the assumption that no finding is about it. */
+function readInfrastructure(scope: Scope, subject: string): Reading {
+  const name = getNameFromId(subject);
+  const absent: Reading = { state: 'absent', text: WHY_TEXTS.objectMissing(subject) };
+  const unchecked: Reading = { state: 'unchecked', text: TEXTS.nothingFound(name || subject) };
+  if (subject === 'network') return { state: 'works', text: TEXTS.noCuts() };
+  if (subject === 'etcd') {
+    if (scope.history.input.scenario.cluster.lab !== null) return unchecked;
+    return listEtcdMembers(scope).length > 0 ? { state: 'works', text: TEXTS.etcdWorks() } : absent;
+  }
+  if (subject.startsWith('machine/')) {
+    const machine = scope.getKubelet(name)?.machine;
+    if (machine === undefined) return absent;
+    return machine.offSince === null
+      ? { state: 'works', text: TEXTS.machineRuns(name) }
+      : { state: 'fails', text: WHY_TEXTS.machineOff(name) };
+  }
+  const process = scope.getState<ProcessState>(subject);
+  if (process === undefined) return absent;
+  if (!CHECKED_PROCESS.test(subject)) return unchecked;
+  const label = labelProcess(scope, subject);
+  return process.status === 'running'
+    ? { state: 'works', text: TEXTS.processRuns(label) }
+    : { state: 'fails', text: WHY_TEXTS.notRunning(label) };
+}
