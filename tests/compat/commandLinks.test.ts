@@ -1,0 +1,12 @@
+/** Links of release 1.6.0 whose commands give other results when they are typed today. */
+
+import { expect, test } from 'vitest';
+import { runScript } from './commandLine';
+import { readRecorded } from './recorded';
+
+const links = readRecorded<Record<string, string>>('engine-20-command-links.json');
+
+test.each(Object.entries(links))('%s replays with its fingerprint', async (_, link) => {
+  const { exit, stdout } = await runScript('sim', [link, '--json']);
+  expect([exit, JSON.parse(stdout).proof.ok]).toEqual([0, true]);
+});
