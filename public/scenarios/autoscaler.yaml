@@ -44,7 +44,8 @@ objects:
             - name: shop
               image: "shop:1"
               resources: { requests: { cpu: 200m }, limits: { cpu: 200m } }
-              readinessProbe: { httpGet: { port: 80 }, periodSeconds: 1 }
+              # An HTTP probe would fail under overload, and take the pod out of the Service.
+              readinessProbe: { tcpSocket: { port: 80 }, periodSeconds: 1 }
 timeline:
   - { at: 18s, do: traffic, service: shop, rate: 4, weight: 25 }
   - at: 35s
@@ -271,7 +272,7 @@ summary:
               containers:
                 - name: shop
                   image: "shop:1"
-                  readinessProbe: { httpGet: { port: 80 }, periodSeconds: 1 }
+                  readinessProbe: { tcpSocket: { port: 80 }, periodSeconds: 1 }
     timeline: [{ at: 18s, do: traffic, service: shop, rate: 1, weight: 50 }]
     goals:
       - id: small

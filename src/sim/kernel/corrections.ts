@@ -60,6 +60,11 @@ const CORRECTIONS = {
   exactVersions: { engine: 20, reason: 'kubectl edit may have saved a resourceVersion that the replay numbers differently.' },
   preflightNames: { engine: 20, reason: 'kubeadm accepted `all` beside another name in --ignore-preflight-errors.' },
   impossibleDates: { engine: 20, reason: 'date, touch and journalctl let a day that the month lacks run over into the next month.' },
+  probesAsRequests: { engine: 21, reason: 'A probe succeeded although the pod was overloaded, its calls failed or the named port did not exist.' },
+  dnsOptions: { engine: 21, reason: "A pod's resolv.conf had no option but ndots." },
+  podRefusals: { engine: 21, reason: 'A node ran a pod whatever its sysctls, profiles, OS, handler, host name and subPathExpr, and however much it wrote.' },
+  serverShutdown: { engine: 21, reason: "The API server's container ended a second after SIGTERM, although watches were open." },
+  loginShell: { engine: 21, reason: '`su -` stayed in the current folder.' },
   openssl35: { engine: 20, reason: 'openssl was 3.0, which printed `CN = jane` and no modulus, took -days -1, trusted any certificate of -CAfile, and signed version 1 certificates, with which any key could be a CA.' },
 } as const satisfies Readonly<Record<string, Correction>>;
 

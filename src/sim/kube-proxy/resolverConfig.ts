@@ -21,7 +21,39 @@ interface DnsFields {
   };
 }
 
-export function buildResolverConfig(
+/** The limits of the C library's resolver (pkg/apis/core/validation). */
+const MAX_NAMESERVERS = 3;
+const MAX_SEARCHES = 32;
+const MAX_SEARCH_LINE_LENGTH = 2_048;
+
+export function buildResolverConfig(pod: Pod, dns?: KubeletSettings['dns']): ResolverConfig {
+  return applyLimits(mergeDnsConfig(pod, dns));
+}
+
+/** Returns the messages of the kubelet's `DNSConfigForming` Events for a pod. */
+export function describeExceededDnsLimits(pod: Pod, dns?: KubeletSettings['dns']): string[] {
+  const wanted = mergeDnsConfig(pod, dns);
+  const { nameservers, searches } = applyLimits(wanted);
+  const messages: string[] = [];
+  if (nameservers.length < wanted.nameservers.length)
+    messages.push(
+      `Nameserver limits were exceeded, some nameservers have been omitted, the applied nameserver line is: ${nameservers.join(' ')}`,
+    );
+  if (searches.length < wanted.searches.length)
+    messages.push(
+      `Search Line limits were exceeded, some search paths have been omitted, the applied search line is: ${searches.join(' ')}`,
+    );
+  return messages;
+}
+
+function applyLimits(config: ResolverConfig): ResolverConfig {
+  const searches = config.searches.slice(0, MAX_SEARCHES);
+  while (searches.join(' ').length > MAX_SEARCH_LINE_LENGTH) searches.pop();
+  return { ...config, nameservers: config.nameservers.slice(0, MAX_NAMESERVERS), searches };
+}
+
+/** Adds a pod's `dnsConfig` to what its policy gives. Of two options with one name, the last wins. */
+function mergeDnsConfig(
   { metadata, spec }: Pod,
   { servers, domain }: KubeletSettings['dns'] = {
     servers: [CLUSTER_DNS_ADDRESS],
@@ -35,20 +67,27 @@ export function buildResolverConfig(
   const nameservers = usesCluster ? servers : [HOST_DNS_ADDRESS];
   const searches =
     usesCluster && domain ? [`${metadata.namespace}.svc.${domain}`, `svc.${domain}`, domain] : [];
-  const ndots = Number(dnsConfig.options?.findLast(({ name }) => name === 'ndots')?.value);
+  const policyServers = dnsPolicy === 'None' ? [] : nameservers;
+  const optionValues = new Map<string, string>(usesCluster ? [['ndots', '5']] : []);
+  for (const { name = '', value = '' } of dnsConfig.options ?? []) optionValues.set(name, value);
+  const options = [...optionValues].map(([name, value]) => (value ? `${name}:${value}` : name));
+  const ndots = Number(optionValues.get('ndots') || 1);
   return {
-    nameservers: [...(dnsPolicy === 'None' ? [] : nameservers), ...(dnsConfig.nameservers ?? [])],
+    nameservers: [...new Set([...policyServers, ...(dnsConfig.nameservers ?? [])])],
     searches: [...new Set([...searches, ...(dnsConfig.searches ?? [])])],
-    ndots: Number.isInteger(ndots) ? ndots : usesCluster ? 5 : 1,
+    ndots: Number.isInteger(ndots) ? ndots : 1,
+    ...(dnsConfig.options && { options }),
   };
 }
 
 /** Returns the text of /etc/resolv.conf. */
-export function formatResolvConf({ nameservers, searches, ndots }: ResolverConfig): string {
+export function formatResolvConf(config: ResolverConfig): string {
+  const { nameservers, searches, ndots } = config;
+  const options = config.options ?? (ndots === 1 ? [] : [`ndots:${ndots}`]);
   return [
     ...(searches.length > 0 ? [`search ${searches.join(' ')}`] : []),
     ...nameservers.map((address) => `nameserver ${address}`),
-    ...(ndots === 1 ? [] : [`options ndots:${ndots}`]),
+    ...(options.length > 0 ? [`options ${options.join(' ')}`] : []),
     '',
   ].join('\n');
 }

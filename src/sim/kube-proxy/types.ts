@@ -25,6 +25,8 @@ export interface ResolverConfig {
   readonly nameservers: readonly string[];
   readonly searches: readonly string[];
   readonly ndots: number;
+  /** All options as the file has them, such as `timeout:2`. Absent if the pod sets none. */
+  readonly options?: readonly string[] | undefined;
 }
 
 export type RequestSource =

@@ -100,6 +100,7 @@ export interface Probe {
   /** `port` is a number or a name. */
   readonly httpGet?: {
     readonly scheme?: string;
+    readonly httpHeaders?: readonly { readonly name: string; readonly value: string }[];
     readonly path?: string;
     readonly port: number | string;
   };

@@ -126,6 +126,8 @@ export const kubeletProcess: Component<KubeletState> = {
     }
     if (type === 'KubeletRequest' && state.status !== 'running')
       return [state, refuseKubeletRequest(state, event)];
+    // A probed pod may call other Services, which a cut in the network prevents.
+    if (type === 'PROBE') return baseProcess.react(state, event, entities, network);
     return baseProcess.react(applyExternalChange(state, event.body), event, entities);
   },
 };

@@ -3,6 +3,7 @@
  * exactly those that its own pods reference (pkg/kubelet/util/manager/watch_based_manager.go).
  */
 
+import { hasCorrection } from '../kernel/corrections';
 import { randomFraction } from '../kernel/random';
 import type { Micros } from '../kernel/types';
 import { startInformer, stopInformer } from '../kube/client/informer';
@@ -10,6 +11,7 @@ import { listContainers } from '../kube/pods';
 import { setProcessTimer } from '../kube/processLifecycle';
 import { getPodClaims, type PersistentVolume, PROVISIONED_BY_ANNOTATION } from '../kube/storage';
 import type { ConfigMapReference, Container, Pod } from '../kube/types';
+import { describeExceededDnsLimits } from '../kube-proxy/resolverConfig';
 import { getHostFiles } from '../node/access';
 import type { FileEntry } from '../shell/types';
 import { isLocalProvisioner } from '../storage/types';
@@ -299,6 +301,9 @@ export function createPodContents(ctx: KubeletContext, pod: Pod): void {
     claims: getPodWorker(ctx, runtime.uid)?.claimLocations ?? {},
   };
   const dns = ctx.state.os?.kubelet?.dns;
+  if (hasCorrection(ctx.state.release, 'dnsOptions'))
+    for (const message of describeExceededDnsLimits(pod, dns))
+      recordKubeletEvent(ctx, pod, 'Warning', 'DNSConfigForming', message);
   const sandbox = runtime.sandbox && dns ? { ...runtime.sandbox, dns } : runtime.sandbox;
   setRuntimePod(ctx, copyRuntimePod(runtime, { contents, sandbox }));
 }

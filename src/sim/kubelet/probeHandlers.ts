@@ -1,18 +1,28 @@
 /** Carries out one probe (pkg/probe). A result is null for success, or else the failure message. */
 
+import { hasCorrection } from '../kernel/corrections';
+import { SECOND } from '../kernel/time';
 import type { Micros } from '../kernel/types';
 import type { Container, Probe } from '../kube/types';
 import type { ProbeAnswer, ProbeRequest } from '../node/program';
 import { isHung } from './containerPrograms';
 import type { KubeletContext } from './kubeletContext';
+import { answerRequest } from './podRequests';
 import { resolveImage } from './runtime/containerImage';
 import type { CommandReport } from './runtime/contract';
-import { buildProbeRequest, servePodRequest } from './runtime/podServer';
+import { buildProbeRequest } from './runtime/podServer';
 import type { KubeletState, RuntimeContainer, RuntimePod } from './types';
 
 export function resolveContainerPort({ ports = [] }: Container, port: number | string = 0): number {
   if (typeof port === 'number') return port;
   return ports.find(({ name }) => name === port)?.containerPort ?? 0;
+}
+
+/** Returns the error of a probe that names a port which its container lacks, or null. */
+export function checkProbePort(container: Container, { httpGet, tcpSocket }: Probe): string | null {
+  const port = (httpGet ?? tcpSocket)?.port;
+  const isUnknown = typeof port === 'string' && resolveContainerPort(container, port) === 0;
+  return isUnknown ? `strconv.Atoi: parsing "${port}": invalid syntax` : null;
 }
 
 /** Network errors use Go's wording. */
@@ -25,9 +35,18 @@ export function runNetworkProbe(
 ): string | null {
   const port = resolveContainerPort(spec, (httpGet ?? tcpSocket ?? grpc)?.port);
   const { http, ...connection } = buildProbeRequest({ state: ctx.state, pod }, port, httpGet?.path);
-  const request = { ...connection, container: container.name, ...(httpGet && { http }) };
-  const [state, reply] = servePodRequest(ctx.state, pod.uid, request, ctx.now);
-  ctx.state = state;
+  const isLikeUser = hasCorrection(ctx.state.release, 'probesAsRequests');
+  const ownHost = httpGet?.httpHeaders?.find(({ name }) => name.toLowerCase() === 'host');
+  const hostHeader = isLikeUser && ownHost ? ownHost.value : http.hostHeader;
+  const request = {
+    ...connection,
+    container: container.name,
+    ...(httpGet && { http: { ...http, hostHeader } }),
+  };
+  const { reply } = answerRequest(ctx, pod, request, {
+    timeout: timeoutSeconds * SECOND,
+    isFree: !isLikeUser,
+  });
   const host = pod.sandbox?.address ?? '';
   if (grpc !== undefined)
     return reply.kind === 'refused' || isHung(container.program, ctx.now - container.startedAt)

@@ -1,5 +1,6 @@
 /** Container probes, each on its own timer (pkg/kubelet/prober/worker.go). */
 
+import { hasCorrection } from '../kernel/corrections';
 import { SECOND } from '../kernel/time';
 import type { Micros } from '../kernel/types';
 import { isSidecar } from '../kube/pods';
@@ -15,6 +16,7 @@ import {
   updatePodWorker,
 } from './kubeletContext';
 import {
+  checkProbePort,
   evaluateExecProbe,
   findNextProbeChange,
   resolveContainerPort,
@@ -23,6 +25,7 @@ import {
 import { endSteadyProbes, setSteadyProbe, startCommand } from './runtime/commands';
 import type { CommandCall } from './runtime/contract';
 import { expandReferences } from './runtime/environment';
+import { mayFailHttpProbes } from './serving/probeRisk';
 import type { PodWorker, ProbeType, ProbeWorker, RuntimeContainer } from './types';
 
 const PROBE_FIELDS = {
@@ -169,7 +172,8 @@ function getNextProbeTime(
     // A running container that is not ready is probed immediately (prober_manager.go,
     // UpdatePodStatus).
     return now + PROBE_LATENCY_MICROS;
-  if (last === 'success' && result === 'success') {
+  const mayFail = spec.httpGet !== undefined && mayFailHttpProbes(ctx.state, container, now);
+  if (last === 'success' && result === 'success' && !mayFail) {
     // Repeated successes have no effect, so skip ahead to the program's next change.
     const runtime = getRuntimePod(ctx, worker.pod.metadata.uid);
     const change = runtime && findNextProbeChange(ctx.state, runtime, container, spec, probedAt);
@@ -207,6 +211,11 @@ export function runProbe(ctx: KubeletContext, body: object): boolean {
     startExecProbe(ctx, worker.pod, containerSpec, probe, spec);
     return false;
   }
+  const portError = checkProbePort(containerSpec, spec);
+  if (portError !== null && hasCorrection(ctx.state.release, 'probesAsRequests')) {
+    recordProbeError(ctx, worker.pod, probe, portError);
+    return false;
+  }
   const failure = report
     ? evaluateExecProbe(container, spec, report, ctx.now)
     : answer === undefined
@@ -226,7 +235,6 @@ export function runProbe(ctx: KubeletContext, body: object): boolean {
   return recordProbeResult(ctx, worker, probe, spec, failure);
 }
 
-/** A command that cannot be started counts neither as a success nor as a failure. */
 function startExecProbe(
   ctx: KubeletContext,
   pod: Pod,
@@ -250,10 +258,15 @@ function startExecProbe(
     isBatch: true,
     timeout: (spec.timeoutSeconds ?? 1) * SECOND,
   });
-  if (error === null) return;
-  const message = `${PROBE_NAMES[probe.type]} probe errored and resulted in unknown state: rpc error: code = Unknown desc = ${error}`;
-  recordKubeletEvent(ctx, pod, 'Warning', 'Unhealthy', message, name);
-  saveProbe(ctx, uid, probe, { ...probe, probedAt: ctx.now });
+  if (error !== null)
+    recordProbeError(ctx, pod, probe, `rpc error: code = Unknown desc = ${error}`);
+}
+
+/** A probe that cannot be carried out counts neither as a success nor as a failure. */
+function recordProbeError(ctx: KubeletContext, pod: Pod, probe: ProbeWorker, error: string): void {
+  const message = `${PROBE_NAMES[probe.type]} probe errored and resulted in unknown state: ${error}`;
+  recordKubeletEvent(ctx, pod, 'Warning', 'Unhealthy', message, probe.container);
+  saveProbe(ctx, pod.metadata.uid, probe, { ...probe, probedAt: ctx.now });
 }
 
 function saveProbe(

@@ -10,6 +10,7 @@ import type { KubeletState, RuntimeContainer } from '../types';
 import { copyContainer, copyHost, copyKubelet, copyRuntimePod } from '../updates';
 import { getAvailableMilliCpu, getContainerBytes } from '../usage';
 import { advanceWork, withRequests } from './demand';
+import { mayFailHttpProbes } from './probeRisk';
 import type { ChargeBody, ContainerWork } from './types';
 
 export type WorkContext = Pick<EventContext<KubeletState>, 'state' | 'self' | 'now' | 'effects'>;
@@ -47,6 +48,11 @@ export function changeWork(
     effects.push({ kind: 'call', to: self, body });
   } else if (countMemorySteps(bytes) > countMemorySteps(getContainerBytes(before, 'memory', now)))
     effects.push({ kind: 'call', to: self, body: { type: 'MEMORY_GREW' } });
+  // The kubelet must resume the probes that it has been skipping.
+  if (mayFailHttpProbes(state, after, now) && !mayFailHttpProbes(state, before, now)) {
+    const body: ContainersChangedBody = { type: 'CONTAINERS_CHANGED', uid, hasNewEnd: false };
+    effects.push({ kind: 'call', to: self, body });
+  }
 }
 
 /**

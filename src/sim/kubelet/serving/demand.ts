@@ -162,3 +162,14 @@ export function getResponseTime(container: RuntimeContainer, work: ContainerWork
   const throttled = (work.backlog + cpu) / getCores(container, work) - BURST_MICROS;
   return Math.ceil(Math.max(cpu, throttled));
 }
+
+/** Whether requests arrive faster than a container serves them, or its queue is still full. */
+export function isCongested(container: RuntimeContainer, now: Micros): boolean {
+  if (container.work === undefined) return false;
+  const work = advanceWork(container, container.work.availableMilliCpu, now);
+  const wantedCores =
+    (getFlowRate(work, now) * (container.program.uses.perRequest?.cpu ?? 0)) / SECOND;
+  return (
+    wantedCores > getCores(container, work) || getResponseTime(container, work) >= MAX_QUEUE_MICROS
+  );
+}

@@ -1,0 +1,26 @@
+/**
+ * To save events, the kubelet skips probes that can only succeed. This file finds the containers
+ * whose HTTP probes must all be sent, because their answers depend on load or on other Services.
+ */
+
+import { hasCorrection } from '../../kernel/corrections';
+import type { Micros } from '../../kernel/types';
+import { getImageProgram } from '../../node/componentImages';
+import { getContainerSpec } from '../runtime/podRun';
+import type { KubeletState, RuntimeContainer } from '../types';
+import { isCongested } from './demand';
+
+/** Whether a container has an HTTP probe that may fail without any change to its program. */
+export function mayFailHttpProbes(
+  { release }: KubeletState,
+  container: RuntimeContainer,
+  now: Micros,
+): boolean {
+  const { perRequest } = container.program.uses;
+  if (perRequest === undefined || !hasCorrection(release, 'probesAsRequests')) return false;
+  // A simulated component, such as CoreDNS, answers its probes by itself.
+  if (getImageProgram(container.image) !== '') return false;
+  const { livenessProbe, readinessProbe } = getContainerSpec(container);
+  if (!livenessProbe?.httpGet && !readinessProbe?.httpGet) return false;
+  return perRequest.calls.some(({ isOptional }) => !isOptional) || isCongested(container, now);
+}
