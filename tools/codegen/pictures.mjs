@@ -1,7 +1,8 @@
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { chromium as browsers } from '@playwright/test';
 import { preview } from 'vite';
 import { findChromium } from '../test/chromium';
+import { startRecording } from './gifRecorder.mjs';
 
 /**
  * Regenerates the pictures of the README and the manual from the build in `dist`. Arguments choose
@@ -15,21 +16,27 @@ const COMMANDS = [
   'kubectl create deployment web --image=nginx --replicas=3',
 ];
 
+/** A statechart's tokens move by the wall clock, which `settle` does not wait for. */
+const STATECHART_MOTION_MS = 1_500;
+
+const LIVE_PAGE = { width: 1200, height: 680, isCropped: true };
+
+/** `prepare` brings the page to the moment of a PNG. `record` then makes a GIF instead. */
 const PICTURES = {
-  home: { width: 1366, height: 768, prepare: showHome },
-  'home.ko': { width: 1366, height: 768, prepare: showHome, lang: 'ko' },
-  'first-hour': { width: 1366, height: 768, prepare: showFirstHour },
-  'first-hour.ko': { width: 1366, height: 768, prepare: showFirstHour, lang: 'ko' },
-  outage: { width: 1366, height: 768, prepare: showOutage },
+  ...inBothLanguages('cluster', { ...LIVE_PAGE, prepare: showCluster, record: recordPodDeletion }),
+  ...inBothLanguages('election', { ...LIVE_PAGE, prepare: showElection }),
+  ...inBothLanguages('partition', { ...LIVE_PAGE, prepare: showIsolatedLeader }),
+  ...inBothLanguages('pacelc', { ...LIVE_PAGE, prepare: showStaleRead }),
+  ...inBothLanguages('placement', { ...LIVE_PAGE, prepare: showPlacement }),
   map: { width: 1366, height: 768, prepare: showCommandSteps },
-  lesson: { width: 1024, height: 640, prepare: showQuestion },
-  'lesson.ko': { width: 1024, height: 640, prepare: showQuestion, lang: 'ko' },
-  guide: { width: 1280, height: 720, prepare: showHandout },
-  'guide.ko': { width: 1280, height: 720, prepare: showHandout, lang: 'ko' },
+  ...inBothLanguages('lesson', { width: 1024, height: 640, prepare: showQuestion }),
+  ...inBothLanguages('guide', { width: 1280, height: 720, prepare: showHandout }),
   level: { width: 1366, height: 768, prepare: showComparison },
-  'by-hand': { width: 1366, height: 768, prepare: showMissingControllers },
-  'by-hand.ko': { width: 1366, height: 768, prepare: showMissingControllers, lang: 'ko' },
 };
+
+function inBothLanguages(name, picture) {
+  return { [name]: picture, [`${name}.ko`]: { ...picture, lang: 'ko' } };
+}
 
 const HANDOUTS = {
   en: {
@@ -50,25 +57,73 @@ const HANDOUTS = {
 
 const settle = (page) => page.evaluate(() => window.orrery.settled());
 
-async function showHome(page, site) {
-  await page.goto(site);
-  await page.locator('.home-live [data-handle]').first().waitFor();
+const getHandle = (page, key) => page.locator(`.home-live [data-handle^="${key}"]`).first();
+
+/** Opens one of the home page's live pictures. */
+async function openLivePicture(page, site, id) {
+  await page.goto(`${site}#/s/${id}`);
+  await getHandle(page, 'power/').waitFor();
 }
 
-/** Opens the slide that leads into the part on Raft. */
-async function showFirstHour(page, site) {
-  await page.goto(`${site}#/talk/first-hour/4`);
-  await page.locator('[data-gesture] [data-handle]').last().waitFor();
+/** Presses a handle, and steps through `sentenceCount` of the sentences that tell what follows. */
+async function touch(page, key, sentenceCount) {
+  await getHandle(page, key).click();
+  await page.mouse.move(0, 0);
+  await settle(page);
+  for (let count = 0; count < sentenceCount; count += 1) {
+    await page.locator('#stage').press('ArrowRight');
+    await settle(page);
+  }
+  if (sentenceCount > 0) await page.waitForTimeout(STATECHART_MOTION_MS);
 }
 
-/** An on-call lab opens on its charts, after the outage has begun. */
-async function showOutage(page, site) {
-  await page.emulateMedia({ reducedMotion: 'reduce' });
-  await page.goto(`${site}#/lab/oncall-new-team`);
-  await page.locator('[data-goal][data-status="unmet"]').first().waitFor({ timeout: 90_000 });
-  await page.locator('[data-panel="charts"] svg text').first().waitFor({ timeout: 90_000 });
-  // A lab has its own session, which `settle` does not wait for.
-  await page.waitForTimeout(2_000);
+async function showCluster(page, site) {
+  await page.clock.install();
+  await openLivePicture(page, site, 'try-cluster');
+}
+
+async function recordPodDeletion(page, clip) {
+  const recording = await startRecording(page, clip);
+  await getHandle(page, 'delete/').hover();
+  await recording.recordFor(1_200);
+  await getHandle(page, 'delete/').click();
+  await page.mouse.move(0, 0);
+  await recording.recordUntilVisible(page.locator('[data-try="podReplaced"][data-done="true"]'));
+  await recording.recordFor(2_000);
+  return recording.finish();
+}
+
+async function showElection(page, site) {
+  await openLivePicture(page, site, 'try-election');
+  await touch(page, 'power/e3', 2);
+}
+
+async function showIsolatedLeader(page, site) {
+  await openLivePicture(page, site, 'try-election');
+  await touch(page, 'cut/e3', 0);
+  await touch(page, 'write', 5);
+}
+
+async function showStaleRead(page, site) {
+  await openLivePicture(page, site, 'try-partition');
+  await touch(page, 'cut/sites', 0);
+  await touch(page, 'write', 0);
+  await touch(page, 'read', 3);
+}
+
+async function showPlacement(page, site) {
+  await openLivePicture(page, site, 'try-placement');
+  await touch(page, 'add-pod', 2);
+}
+
+/** Returns the area of a live picture with its sentence, without the page's header and controls. */
+async function measureLivePicture(page) {
+  const margin = 8;
+  const sentence = await page.locator('.home-live .stage-sentence').boundingBox();
+  const picture = await page.locator('.home-live .panel-space').boundingBox();
+  const y = Math.round(sentence.y - margin);
+  const height = Math.round(picture.y + picture.height + margin - y);
+  return { x: 0, y, width: page.viewportSize().width, height };
 }
 
 /** The web font is requested after the first picture. */
@@ -122,25 +177,6 @@ async function showHandout(page, site, lang) {
   await pause.waitFor({ state: 'detached', timeout: 90_000 });
 }
 
-/** Follows the first guide until a Deployment waits for the controller manager. */
-async function showMissingControllers(page, site, lang) {
-  const { next } = HANDOUTS[lang];
-  const getButton = (name) => page.locator('.guide').getByRole('button', { name, exact: true });
-  await page.emulateMedia({ reducedMotion: 'reduce' });
-  await page.goto(`${site}#/lab/control-plane-by-hand`);
-  const run = '[data-run=new]';
-  const [second, third] = ['[data-option="1"]', '[data-option="2"]'];
-  // What is clicked in each of the first four parts: Run, or an option of a question.
-  const parts = [[run, second], [run, second], [third, second], [second]];
-  for (const [part, clicks] of parts.entries()) {
-    if (part > 0) await getButton(next).click();
-    for (const selector of clicks) {
-      await page.locator(`.guide[data-busy=false] ${selector}`).click();
-      await page.waitForTimeout(3_000);
-    }
-  }
-}
-
 /** Solves a level with the digit keys, which choose nodes, until the real scheduler is compared. */
 async function showComparison(page, site) {
   await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -161,7 +197,12 @@ if (executablePath === null)
 const server = await preview({ configFile: false, base: './', preview: { port: 0 } });
 const browser = await browsers.launch({
   executablePath,
-  args: ['--font-render-hinting=none', ...(process.getuid?.() === 0 ? ['--no-sandbox'] : [])],
+  args: [
+    '--font-render-hinting=none',
+    '--disable-lcd-text',
+    '--disable-gpu',
+    ...(process.getuid?.() === 0 ? ['--no-sandbox'] : []),
+  ],
 });
 
 try {
@@ -169,12 +210,14 @@ try {
   for (const name of names) {
     if (!Object.hasOwn(PICTURES, name))
       throw new Error(`There is no picture "${name}". Use ${Object.keys(PICTURES).join(', ')}.`);
-    const { width, height, prepare, lang = 'en' } = PICTURES[name];
+    const { width, height, isCropped, prepare, record, lang = 'en' } = PICTURES[name];
     const page = await browser.newPage({ viewport: { width, height }, locale: lang });
     await prepare(page, server.resolvedUrls.local[0], lang);
     await settle(page);
     await waitForFont(page);
-    await page.screenshot({ path: `${FOLDER}/${name}.png`, animations: 'disabled' });
+    const clip = isCropped ? await measureLivePicture(page) : undefined;
+    if (record) writeFileSync(`${FOLDER}/${name}.gif`, await record(page, clip));
+    else await page.screenshot({ path: `${FOLDER}/${name}.png`, clip, animations: 'disabled' });
     await page.close();
   }
 } finally {
