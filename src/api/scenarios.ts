@@ -33,7 +33,7 @@ async function createScenario(text: string, isBundled: boolean): Promise<Scenari
   if ('problems' in result)
     throw new OrreryError('the scenario is invalid', result.problems.map(toProblem));
   const { scenario: parsed, document } = result;
-  // A document for an earlier version runs as it does in the page; see docs/compatibility.md.
+  // A document for an earlier version runs as it does in the page; see docs/saved-work.md.
   if (!isBundled && mayNeedBarePackets(document) && (await needsBarePackets(parsed)))
     return createScenario(JSON.stringify(withBarePackets(document)), false);
   const saved = { source: Object(document), scenario: parsed, view: {} };

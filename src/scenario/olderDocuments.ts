@@ -1,6 +1,6 @@
 /**
  * Migrates documents that were written for engine 2. That engine sent every message as a bare
- * packet, and judged a question's options at the end of the run. See docs/compatibility.md.
+ * packet, and judged a question's options at the end of the run. See docs/saved-work.md.
  */
 
 import { isJsonObject } from '../sim/kernel/json';

@@ -20,7 +20,7 @@ const MAX_SHOWN_LINES = 12;
 
 const ADVICE = `Saved commands may hold these values, so older work has to keep them:
 1. Raise ENGINE in src/protocols/link/link.ts, unless this release has raised it already.
-2. Keep the old start for runs with an earlier release.engine: see "Older starting clusters" in docs/compatibility.md.
+2. Keep the old start for runs with an earlier release.engine: see "Older starting clusters" in docs/saved-work.md.
    If you changed the cluster's document, its revision does that: copy the old YAML beside its recording.
 3. Record the new engine's starts with: UPDATE=1 npx vitest run compat/starts
 Never change the recordings of a released engine.`;

@@ -536,7 +536,7 @@ export function getAttemptFingerprint({ actions, t, k, fingerprint }: LinkViewSt
   return actions !== undefined && t !== undefined && k === undefined ? fingerprint : undefined;
 }
 
-/** The released engine whose documents and lessons need a migration; see docs/compatibility.md. */
+/** The released engine whose documents and lessons need a migration; see docs/saved-work.md. */
 export const ENGINE_2 = '2';
 
 /** `engine` is a link's `e`. */

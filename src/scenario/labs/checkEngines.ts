@@ -1,6 +1,6 @@
 /**
  * Chooses the engine (version of the simulation) whose tools run a lab's shell check, because the
- * script may rely on what they printed when it was written. See docs/compatibility.md.
+ * script may rely on what they printed when it was written. See docs/saved-work.md.
  */
 
 import { getCommandEngine } from '../../actions/commandEngine';

@@ -6,7 +6,7 @@
  *
  * Add a row to `CORRECTIONS` only if a saved solution needs it, and check for it with
  * `hasCorrection`. A row about the starting cluster is checked with the cluster's release, which
- * names the engine on which the run started. See docs/compatibility.md.
+ * names the engine on which the run started. See docs/saved-work.md.
  */
 
 interface Correction {

@@ -86,12 +86,12 @@ function formatActionTable(): string {
 
 function formatFigureTable(): string {
   return formatTable(
-    ['Figure', 'Layers', 'Default layers'],
-    FIGURES.map(({ name, layers, defaultLayers }) => [
-      formatCode([name]),
-      formatCode(layers),
-      formatCode(defaultLayers ?? layers.slice(0, 1)),
-    ]),
+    ['Figure', 'Default layers', 'Other layers'],
+    FIGURES.map(({ name, layers, defaultLayers }) => {
+      const defaults: readonly string[] = defaultLayers ?? layers.slice(0, 1);
+      const others = layers.filter((layer) => !defaults.includes(layer));
+      return [[name], defaults, others].map(formatCode);
+    }),
   );
 }
 
