@@ -128,6 +128,26 @@ const ko: GapTranslations = {
     `노드에는 새 리눅스 호스트의 경로만 있어서 "${path}" 경로는 만들기 전에는 이 유형으로 마운트할 수 없어요`,
     'DirectoryOrCreate를 쓰거나 시나리오의 cluster.nodes[].paths에 경로를 적으세요',
   ],
+  externalVolume: (kind) => [
+    `${kind} 볼륨은 시뮬레이션하지 않아서 파드에 빈 디렉터리가 마운트돼요`,
+    '실제 파드는 노드가 볼륨을 마운트할 때까지 ContainerCreating 상태로 기다려요',
+  ],
+  profileRules: (name) => [
+    `"${name}" 프로파일은 노드에 있어야 하지만 그 안의 규칙은 적용하지 않아요`,
+    'seccomp 프로파일은 /var/lib/kubelet/seccomp에서, AppArmor 프로파일은 /etc/apparmor.d에서 읽어요',
+  ],
+  uncheckedField: (field) => [
+    `시뮬레이션의 노드는 ${field} 필드를 적용하지 않아요`,
+    '실제 노드에서는 이 필드 때문에 파드가 실패할 수 있어요',
+  ],
+  uncheckedValue: (value) => [
+    `시뮬레이션의 런타임은 "${value}" 값을 검사하지 않고 받아들여요`,
+    '실제로는 workingDir 값이 절대 경로여야 하고, sysctl 값은 커널이 받아들이는 값이어야 해요',
+  ],
+  assumedProbe: () => [
+    '프로브와 훅은 항상 파드 자신의 주소로 보내고, 프로토콜은 맞다고 가정해요',
+    '실제로는 호스트, 스킴, 프로토콜이 틀리면 실패해요',
+  ],
   gitRepoVolume: () => [
     'gitRepo 볼륨은 시뮬레이션하지 않아서 아무것도 복제하지 않은 채 파드가 시작돼요',
     '1.33부터 실제 kubelet은 이 볼륨을 마운트하지 못해요. 초기화 컨테이너로 emptyDir에 복제하세요',

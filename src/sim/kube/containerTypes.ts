@@ -32,7 +32,10 @@ export interface Container {
     readonly protocol?: string;
   }[];
   readonly workingDir?: string;
-  readonly securityContext?: SecurityContext & { readonly readOnlyRootFilesystem?: boolean };
+  readonly securityContext?: SecurityContext & {
+    readonly readOnlyRootFilesystem?: boolean;
+    readonly privileged?: boolean;
+  };
   readonly terminationMessagePath?: string;
   readonly terminationMessagePolicy?: string;
   readonly volumeMounts?: readonly {
@@ -88,6 +91,13 @@ export interface SecurityContext {
   readonly runAsUser?: number;
   readonly runAsGroup?: number;
   readonly runAsNonRoot?: boolean;
+  readonly seccompProfile?: SecurityProfile;
+  readonly appArmorProfile?: SecurityProfile;
+}
+interface SecurityProfile {
+  readonly type: string;
+  /** Set exactly if the type is `Localhost`. */
+  readonly localhostProfile?: string;
 }
 export interface LifecycleHandler extends Pick<Probe, 'exec' | 'httpGet'> {
   readonly sleep?: { readonly seconds: number };

@@ -205,10 +205,12 @@ export interface PodSpec {
   readonly schedulingGroup?: Labels;
   readonly hostname?: string;
   readonly subdomain?: string;
+  readonly setHostnameAsFQDN?: boolean;
   readonly hostAliases?: readonly { readonly ip: string; readonly hostnames?: readonly string[] }[];
   readonly enableServiceLinks?: boolean;
   readonly securityContext?: SecurityContext & {
     readonly fsGroup?: number;
+    readonly sysctls?: readonly { readonly name: string; readonly value: string }[];
     readonly supplementalGroups?: readonly number[];
   };
   readonly volumes?: readonly Readonly<Record<string, unknown>>[];

@@ -4,10 +4,12 @@
  * once per mount attempt.
  */
 
+import { hasCorrection } from '../kernel/corrections';
 import type { Micros } from '../kernel/types';
 import { buildApiPath } from '../kube/api';
 import { type ApiResult, sendRequest, sendRequestAfter } from '../kube/client/apiClient';
 import { getCached, type InformerChange, startInformer } from '../kube/client/informer';
+import { listContainers } from '../kube/pods';
 import { hasChange } from '../kube/release';
 import {
   type CSIDriver,
@@ -40,7 +42,7 @@ function getFetchKeyPrefix(uid: string): string {
 export function resolveClaimVolume(
   ctx: KubeletContext,
   pod: Pod,
-  { key, template }: PodClaimReference,
+  { key, template, volume: name }: PodClaimReference,
 ): Fetched<PersistentVolume> {
   const toError = (reason: string) => ({ error: `error processing PVC ${key}: ${reason}` });
   const claim = fetchOnce<PersistentVolumeClaim>(ctx, pod, 'persistentvolumeclaims', key);
@@ -52,8 +54,16 @@ export function resolveClaimVolume(
   if (!volumeName) return toError('PVC has empty pvc.Spec.VolumeName');
   if (template && !isClaimOwnedByPod(claim, pod)) return { error: formatNotOwnerError(claim, pod) };
   const volume = fetchOnce<PersistentVolume>(ctx, pod, 'persistentvolumes', volumeName);
-  return 'error' in volume
-    ? toError(`failed to fetch PV ${volumeName} from API server: ${volume.error}`)
+  if ('error' in volume)
+    return toError(`failed to fetch PV ${volumeName} from API server: ${volume.error}`);
+  if ('requestedAt' in volume || !hasCorrection(ctx.state.release, 'podRefusals')) return volume;
+  const { volumeMode = 'Filesystem' } = volume.spec;
+  const wrongList = volumeMode === 'Block' ? 'volumeMounts' : 'volumeDevices';
+  const isMisused = listContainers(pod).some((container) =>
+    container[wrongList]?.some((use) => use.name === name),
+  );
+  return isMisused
+    ? { error: `volume ${name} has volumeMode ${volumeMode}, but is specified in ${wrongList}` }
     : volume;
 }
 

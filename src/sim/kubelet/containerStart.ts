@@ -2,6 +2,7 @@
  * Starts a container: waits out any backoff, pulls the image if needed, then creates and starts it.
  */
 
+import { hasCorrection } from '../kernel/corrections';
 import { SECOND } from '../kernel/time';
 import type { Micros } from '../kernel/types';
 import { formatGoDuration } from '../kube/goDuration';
@@ -38,11 +39,13 @@ import { startPostStartHook } from './lifecycleHooks';
 import { scheduleNodeStatusUpdate } from './nodeStatus';
 import { startPeerRequests } from './peers';
 import { checkEnvironment, takePodSnapshot } from './podVolumes';
+import { checkSubPathExpressions } from './refusals/mountErrors';
+import { findProfileError } from './refusals/securityProfiles';
 import { changePod, syncProcesses } from './runtime/commands';
 import { resolveImage } from './runtime/containerImage';
 import { verifyRunAsNonRoot } from './runtime/environment';
 import { launchContainer } from './runtime/launch';
-import { type PodRun, updateContainer, updateContents } from './runtime/podRun';
+import { openPodRun, type PodRun, updateContainer, updateContents } from './runtime/podRun';
 import { EMPTY_LOG } from './runtime/storedLog';
 import type { Backoff, ImageSpec, KubeletState, PodSyncProgress, ReasonAndMessage } from './types';
 import { copyKubelet } from './updates';
@@ -293,8 +296,11 @@ export function finishContainerStart(ctx: KubeletContext, uid: string): boolean 
   const image = normalizeImageReference(container.image ?? '');
   const configError =
     checkEnvironment(ctx, pod, container) ??
+    checkSubPaths(ctx, pod, container) ??
     verifyRunAsNonRoot(pod, container, resolveImage(ctx.state.spec.images, image));
   if (configError !== undefined) return fail('CreateContainerConfigError', configError);
+  const profileError = findProfileError(ctx.state, pod, container);
+  if (profileError !== null) return fail('CreateContainerError', profileError);
   const startError = runContainer(ctx, pod, container, image);
   schedulePressureChecks(ctx);
   startPeerRequests(ctx, uid);
@@ -307,6 +313,13 @@ export function finishContainerStart(ctx: KubeletContext, uid: string): boolean 
   if (startError !== null) return fail('RunContainerError', startError);
   recordKubeletEvent(ctx, pod, 'Normal', 'Started', started, name);
   return startPostStartHook(ctx, uid, container);
+}
+
+function checkSubPaths(ctx: KubeletContext, pod: Pod, container: Container): string | undefined {
+  const hasExpression = container.volumeMounts?.some(({ subPathExpr }) => subPathExpr);
+  if (!hasExpression || !hasCorrection(ctx.state.release, 'podRefusals')) return undefined;
+  const run = openPodRun(ctx.state, pod.metadata.uid, ctx.now);
+  return run ? checkSubPathExpressions(run, container, takePodSnapshot(ctx, pod)) : undefined;
 }
 
 /** Creates a container and starts its first process. Returns why that failed, or null. */

@@ -4,13 +4,13 @@
  * This module decides; pod workers terminate the pods.
  */
 
+import { hasCorrection } from '../kernel/corrections';
 import { sumBy } from '../kernel/lists';
 import { SECOND } from '../kernel/time';
 import type { Micros } from '../kernel/types';
 import { listContainers } from '../kube/pods';
 import { setProcessTimer } from '../kube/processLifecycle';
-import { addQuantities, canonicalizeQuantity, toWholeUnits } from '../kube/quantity';
-import { hasChange } from '../kube/release';
+import { canonicalizeQuantity, toWholeUnits } from '../kube/quantity';
 import type { Container, Pod } from '../kube/types';
 import { getPodRequests } from '../scheduler/framework/podRequests';
 import { podToleratesTaint } from '../scheduler/framework/taints';
@@ -25,6 +25,7 @@ import {
 import { isStaticPod } from './mirrorPod';
 import type { AdmissionRejection } from './nodeAdmission';
 import { getNodeReference, scheduleNodeStatusUpdate } from './nodeStatus';
+import { findExceededStorageLimit, hasStorageLimit } from './refusals/storageLimits';
 import type {
   EvictionManagerState,
   EvictionResource,
@@ -123,6 +124,8 @@ export function schedulePressureChecks(ctx: KubeletContext): void {
     evicted !== null ||
     Object.keys(conditions).length > 0 ||
     running.some(({ program }) => program.uses.disk !== undefined) ||
+    (hasCorrection(state.release, 'podRefusals') &&
+      running.some(({ instance }) => hasStorageLimit(instance.snapshot.pod))) ||
     state.spec.eviction.thresholds.some((threshold) => isThresholdMet(ctx, threshold, running));
   if (!needsCheck) return;
   const from = lastObservedAt ?? state.startedAt;
@@ -187,29 +190,7 @@ function updatePressureConditions(ctx: KubeletContext): EvictionThreshold | unde
  * disruption.
  */
 function checkStorageLimits(ctx: KubeletContext, pod: Pod): Eviction[] {
-  const getLimit = ({ resources }: Container) => resources?.limits?.[DISK];
-  const limited = listContainers(pod).filter(
-    (container) =>
-      getLimit(container) !== undefined &&
-      (pod.spec.containers.includes(container) || container.restartPolicy === 'Always'),
-  );
-  if (limited.length === 0) return [];
-  const total = limited
-    .map((container) => getLimit(container) ?? '0')
-    .reduce((a, b) => addQuantities(a, b));
-  // A sidecar's limit counts toward the total. It is enforced on its own only since 1.37
-  // (containerEphemeralStorageLimitEviction, kubernetes/kubernetes#138462).
-  const checksSidecars = hasChange(ctx.state.release, 'sidecarStorageLimit');
-  const offender = limited.find(
-    (container) =>
-      (checksSidecars || pod.spec.containers.includes(container)) &&
-      getPodUsage(ctx, pod, DISK, container.name) > toWholeUnits(getLimit(container)),
-  );
-  const message =
-    getPodUsage(ctx, pod, DISK) > toWholeUnits(total)
-      ? `Pod ephemeral local storage usage exceeds the total limit of containers ${total}. `
-      : offender &&
-        `Container ${offender.name} exceeded its local ephemeral storage limit "${getLimit(offender)}". `;
+  const message = findExceededStorageLimit(ctx, pod);
   return message === undefined
     ? []
     : [[pod, { reason: 'Evicted', message, grace: IMMEDIATE_GRACE_SECONDS }]];

@@ -4,11 +4,12 @@ import type { Component } from '../kernel/types';
 import { closeConnection, resetConnection } from '../kube/client/apiClient';
 import { handleClientEvent, type InformerChange, startInformer } from '../kube/client/informer';
 import { createRecorder, handleRecorderResult } from '../kube/client/recorder';
+import { formatGoDuration } from '../kube/goDuration';
 import { isMirrorPod } from '../kube/pods';
-import { addNote, createProcess } from '../kube/processLifecycle';
+import { addNote, createProcess, setProcessTimer } from '../kube/processLifecycle';
 import { toWholeUnits } from '../kube/quantity';
 import { formatTimestamp } from '../kube/time';
-import type { Pod } from '../kube/types';
+import type { Pod, PodStatus } from '../kube/types';
 import type { WakeUp } from '../kube/wakeUp';
 import type { NetworkResult } from '../kube-proxy/types';
 import { handleReviewResponse, holdStreamMessage } from './accessReviews';
@@ -73,6 +74,7 @@ import {
   syncPod,
 } from './podWorker';
 import { runProbe, updateProbes } from './prober';
+import { checkPodSupport, getRejectionDelay } from './refusals/unsupportedPods';
 import {
   type ContainersChangedBody,
   endSteadyProbes,
@@ -224,6 +226,9 @@ function handleEvent(ctx: KubeletContext): void {
     closeEndedApiRequests(ctx);
   } else if (body.type === 'PROBE' || body.type === 'PROBE_DONE') {
     if (runProbe(ctx, body)) syncPod(ctx, (body as unknown as { uid: string }).uid);
+  } else if (body.type === 'LATE_REJECTION') {
+    const { uid, status } = body as LateRejectionBody;
+    setPodStatus(ctx, uid, status);
   } else if (body.type === 'STATUSES') resendStatuses(ctx);
   else if (body.type === 'LOAD') watchLoads(ctx);
   else if (body.type === 'Scrape') handleScrape(ctx);
@@ -386,9 +391,10 @@ export function admitPod(ctx: KubeletContext, received: Pod): void {
     return;
   }
   const rejection = isStaticPod(pod)
-    ? checkStaticPodAdmission(ctx, pod)
+    ? (checkPodSupport(ctx.state, pod) ?? checkStaticPodAdmission(ctx, pod))
     : metadata.deletionTimestamp === undefined
       ? (checkPressureAdmission(ctx.state.pressure, pod) ??
+        checkPodSupport(ctx.state, pod) ??
         checkPodAdmission(
           resize ? { ...pod, status: {} } : pod,
           others,
@@ -403,10 +409,33 @@ export function admitPod(ctx: KubeletContext, received: Pod): void {
   }
   const { reason, message } = rejection;
   recordKubeletEvent(ctx, pod, 'Warning', reason, message);
+  // After a restart with other settings, the kubelet may reject a pod that is running.
+  const runtime = getRuntimePod(ctx, uid);
+  if (runtime !== null && checkPodSupport(ctx.state, pod) !== null)
+    setRuntimePod(ctx, killContainers(runtime, ctx.now, null));
   markPodTerminated(ctx, uid);
   const startTime = formatTimestamp(ctx.state.epoch, ctx.now);
   const rejectionStatus = { reason, message: `Pod was rejected: ${message}`, startTime };
-  setPodStatus(ctx, uid, { ...status, phase: 'Failed', ...rejectionStatus });
+  reportRejection(ctx, pod, { ...status, phase: 'Failed', ...rejectionStatus });
+}
+
+interface LateRejectionBody {
+  readonly type: 'LATE_REJECTION';
+  readonly uid: string;
+  readonly status: PodStatus;
+}
+
+function reportRejection(ctx: KubeletContext, pod: Pod, status: PodStatus): void {
+  const { uid } = pod.metadata;
+  const delay = getRejectionDelay(ctx.state, pod);
+  if (delay === 0) {
+    setPodStatus(ctx, uid, status);
+    return;
+  }
+  const notice = `Orrery: this pod stays Pending for ${formatGoDuration(delay)}, to slow down its endless replacement; a real one fails at once`;
+  recordKubeletEvent(ctx, pod, 'Warning', 'Orrery', notice);
+  const body: LateRejectionBody = { type: 'LATE_REJECTION', uid, status };
+  setProcessTimer(ctx, `rejection/${uid}`, delay, body);
 }
 
 /** Without its status, a resized pod counts with what is allocated to it. */

@@ -7,14 +7,13 @@ import { randomFraction } from '../kernel/random';
 import { createChart, memoizeTransitions, setup } from '../kernel/statechart';
 import { SECOND } from '../kernel/time';
 import type { Micros } from '../kernel/types';
-import { formatIpv4 } from '../kube/addresses';
 import { findContainer } from '../kube/pods';
 import { addNote, setProcessTimer } from '../kube/processLifecycle';
 import { hasChange } from '../kube/release';
 import { formatTimestamp, parseTime } from '../kube/time';
 import type { Pod } from '../kube/types';
 import { clearFetchedVolumes, unmountDisks } from './claimedVolumes';
-import { findLatestContainer, isRunning, withoutSandbox, withSandbox } from './containerd';
+import { findLatestContainer, isRunning, withoutSandbox } from './containerd';
 import {
   beginContainerStart,
   finishContainerStart,
@@ -35,10 +34,9 @@ import {
   updatePodWorker,
 } from './kubeletContext';
 import { type HookCall, stopContainer } from './lifecycleHooks';
-import { getPodCidr, NETWORK_NOT_READY_MESSAGE } from './nodeStatus';
 import { getNextPodAction, type PodAction } from './podActions';
 import { actuateResize, advanceResize, retryDeferredResizes } from './podResize';
-import { createPodContents, mountVolumes, releaseConfigMaps } from './podVolumes';
+import { mountVolumes, releaseConfigMaps } from './podVolumes';
 import {
   createProbeWorkers,
   getProbeResult,
@@ -47,6 +45,7 @@ import {
   updateProbes,
 } from './prober';
 import { syncProcesses } from './runtime/commands';
+import { finishSandboxCreation, waitForNetwork } from './sandboxCreation';
 import { enqueueStatus, updatePodStatus } from './statusManager';
 import type { PodWorker, RuntimePod, WorkerState } from './types';
 import { copyHost, copyKubelet, copyPodSync } from './updates';
@@ -241,51 +240,6 @@ export function handleContainerChange(ctx: KubeletContext, uid: string, hasNewEn
     .filter(({ name }) => state === 'terminating' || name === worker.activePodSync?.container)
     .map(({ end }) => end?.at ?? 0);
   scheduleWorker(ctx, uid, Math.max(ctx.now, ...ends));
-}
-
-/** Returns whether the pod now has a sandbox. */
-function finishSandboxCreation(ctx: KubeletContext, pod: Pod): boolean {
-  const range = ctx.state.os && pod.spec.hostNetwork ? null : getPodCidr(ctx.state);
-  if (range === null && !pod.spec.hostNetwork) return false;
-  const pluginError = range !== null && ctx.state.os?.pluginError;
-  // containerd sets up the network before it starts the sandbox's process.
-  const runtimeError = !pluginError && ctx.state.os?.runtimeError;
-  if (runtimeError) {
-    const message = `Failed to create pod sandbox: rpc error: code = Unknown desc = ${runtimeError}`;
-    recordKubeletEvent(ctx, pod, 'Warning', 'FailedCreatePodSandBox', message);
-    return false;
-  }
-  const host = pluginError
-    ? null
-    : withSandbox(ctx.state.machine, pod, range ?? ctx.state.address, ctx.now);
-  if (host !== null) {
-    setHostState(ctx, host);
-    createPodContents(ctx, pod);
-  } else if (range !== null) {
-    const id = pod.metadata.uid.replaceAll('-', '').repeat(2);
-    const error =
-      pluginError ||
-      `plugin type="ptp" failed (add): failed to allocate for range 0: no IP addresses available in range set: ${formatIpv4(range.first + 1)}-${formatIpv4(range.first + range.size - 2)}`;
-    const message = `Failed to create pod sandbox: rpc error: code = Unknown desc = failed to setup network for sandbox "${id}": ${error}`;
-    recordKubeletEvent(ctx, pod, 'Warning', 'FailedCreatePodSandBox', message);
-  }
-  return host !== null;
-}
-
-/**
- * Returns the time of the next attempt, or null if the network is ready (pod_workers.go,
- * backOffOnTransientErrorPeriod).
- */
-function waitForNetwork(ctx: KubeletContext, pod: Pod): Micros | null {
-  if (pod.spec.hostNetwork || getPodCidr(ctx.state) !== null) return null;
-  recordKubeletEvent(
-    ctx,
-    pod,
-    'Warning',
-    'NetworkNotReady',
-    `network is not ready: ${NETWORK_NOT_READY_MESSAGE}`,
-  );
-  return ctx.now + SECOND;
 }
 
 function beginSync(ctx: KubeletContext, uid: string): void {

@@ -54,10 +54,20 @@ const removeComments = (text: string): string =>
 const listOtherSettings = (text: string): string =>
   listSettings(text.replace(DISABLED_PLUGINS, '')).join();
 
+/** The heading of a runtime's table, such as `[plugins.….containerd.runtimes.runsc]`. */
+const RUNTIME_TABLE = /\.containerd\.runtimes\.["']?([\w-]+)["']?\]/g;
+
+function readRuntimeHandlers(ctx: MachineContext, config: string): void {
+  const names = [...config.matchAll(RUNTIME_TABLE)].map(([, name = '']) => name);
+  const extraRuntimeHandlers = names.filter((name) => name !== 'runc');
+  if (extraRuntimeHandlers.length > 0 || getSystem(ctx).extraRuntimeHandlers)
+    updateSystem(ctx, { extraRuntimeHandlers });
+}
+
 /**
- * Reads config.toml and logs containerd's startup. The only setting with a simulated effect is
- * disabling the CRI plugin. If containerd is already running, the new process waits for the lock on
- * the database (plugins/metadata/plugin.go).
+ * Reads config.toml and logs containerd's startup. Only the runtimes' names and disabling the CRI
+ * plugin have a simulated effect. If containerd is already running, the new process waits for the
+ * lock on the database (plugins/metadata/plugin.go).
  */
 export function startContainerd(ctx: MachineContext, daemon: Daemon): void {
   const file = getHostFiles(ctx.state)[CONTAINERD_CONFIG_PATH];
@@ -78,6 +88,7 @@ export function startContainerd(ctx: MachineContext, daemon: Daemon): void {
   const isCriDisabled =
     CRI_PLUGIN.test(disabled) && hasCorrection(getSystem(ctx), 'kubeletSettings');
   if (!isSecond) updateSystem(ctx, { isCriDisabled });
+  if (!isSecond) readRuntimeHandlers(ctx, text);
   const time = `time="${formatMicroTime(ctx.state.epoch, ctx.now)}"`;
   printDaemonLines(ctx, daemon, [
     `${time} level=info msg="starting containerd" version=v2.1.4`,

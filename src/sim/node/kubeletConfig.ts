@@ -12,6 +12,7 @@ import { isSameJson } from '../kernel/json';
 import { createRecorder } from '../kube/client/recorder';
 import type { Version } from '../kube/release';
 import { parseVersion } from '../kube/release';
+import { checkSysctlPatterns } from '../kube/sysctls';
 import { KUBELET_CONFIG } from '../kubeadm/init/kubeletFiles';
 import { copyKubelet } from '../kubelet/updates';
 import { getHostFiles } from './access';
@@ -54,12 +55,12 @@ const MODELED_FLAGS = `config kubeconfig bootstrap-kubeconfig pod-manifest-path 
   cluster-domain address port healthz-bind-address healthz-port read-only-port node-labels
   register-with-taints hostname-override cloud-provider provider-id fail-swap-on
   rotate-server-certificates tls-cert-file tls-private-key-file enable-server
-  enable-debugging-handlers`.split(/\s+/);
+  enable-debugging-handlers allowed-unsafe-sysctls`.split(/\s+/);
 const MODELED_FIELDS = `staticPodPath containerRuntimeEndpoint maxPods clusterDNS clusterDomain
   address port healthzBindAddress healthzPort readOnlyPort registerWithTaints authorization.mode
   authentication.anonymous.enabled authentication.webhook.enabled authentication.x509.clientCAFile
   providerID failSwapOn serverTLSBootstrap tlsCertFile tlsPrivateKeyFile enableServer
-  enableDebuggingHandlers`.split(/\s+/);
+  enableDebuggingHandlers allowedUnsafeSysctls`.split(/\s+/);
 
 /** Without a file, the kubelet has the lax defaults of its flags (options.go, applyLegacyDefaults). */
 const LEGACY_DEFAULTS: KubeletFile = {
@@ -122,6 +123,9 @@ export function configureKubelet(ctx: MachineContext, daemon: Daemon): string | 
     checkRuntimeEndpoint(ctx.state, endpoint || `unix://${CONTAINERD_SOCKET}`) ??
     (isStrict ? checkMachine(ctx, flags, fields) : null);
   if (error !== null) return `failed to run Kubelet: ${error}`;
+  const sysctlError = checkSysctlPatterns(read.allowedUnsafeSysctls ?? []);
+  if (sysctlError !== null && hasCorrection(getSystem(ctx), 'podRefusals'))
+    return `failed to run Kubelet: failed to create kubelet: ${sysctlError}`;
   const keyPath =
     flags['tls-private-key-file'] ?? resolveField(config.tlsPrivateKeyFile, flags, cwd);
   const keyPairPaths = [certificatePath ?? '', keyPath ?? ''] as const;

@@ -4,6 +4,7 @@
  */
 
 import { isIPv4, parseBool } from '../apiserver/flags';
+import { toDottedSysctl } from '../kube/sysctls';
 import type { Taint } from '../kube/types';
 import { ANY_ADDRESS, KUBELET_PORT, LOOPBACK } from './sockets';
 import type { KubeletSettings } from './types';
@@ -17,6 +18,7 @@ export interface SettingFields {
     readonly x509?: { readonly clientCAFile?: string };
   };
   readonly authorization?: { readonly mode?: string };
+  readonly allowedUnsafeSysctls?: readonly string[];
   readonly clusterDNS?: readonly string[];
   readonly clusterDomain?: string;
   readonly address?: string;
@@ -66,6 +68,7 @@ export function readKubeletSettings(
     { address, port: serverPort, isTls: true },
     { address, port: Number(flags['read-only-port'] ?? file.readOnlyPort ?? 0) },
   ];
+  const sysctls = readList('allowed-unsafe-sysctls') ?? file.allowedUnsafeSysctls;
   return {
     nodeName,
     hasCloudProvider: flags['cloud-provider'] === 'external',
@@ -81,6 +84,9 @@ export function readKubeletSettings(
       servers: (readList('cluster-dns') ?? file.clusterDNS ?? []).filter(isIPv4),
       domain: flags['cluster-domain'] ?? file.clusterDomain ?? '',
     },
+    ...(Array.isArray(sysctls) && {
+      allowedUnsafeSysctls: sysctls.map(String).map(toDottedSysctl),
+    }),
     labels: readNodeLabels(flags),
     taints: readList('register-with-taints')?.map(toTaint) ?? file.registerWithTaints ?? [],
   };

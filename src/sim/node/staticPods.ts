@@ -3,6 +3,7 @@
  * every 20 s. A listing is scheduled only while it would change or log something.
  */
 
+import { hasCorrection } from '../kernel/corrections';
 import { isSameJson } from '../kernel/json';
 import type { Micros } from '../kernel/types';
 import { getObjectKey } from '../kube/api';
@@ -10,14 +11,22 @@ import { setProcessTimer } from '../kube/processLifecycle';
 import { formatMicroTime } from '../kube/time';
 import type { Pod } from '../kube/types';
 import { admitPod, markPodRemoved } from '../kubelet/kubelet';
-import { getNodeName } from '../kubelet/kubeletContext';
+import { getNodeName, isFirstBoot } from '../kubelet/kubeletContext';
 import { isStaticPod } from '../kubelet/mirrorPod';
 import { createPodWorker } from '../kubelet/podWorker';
 import { isDirectory } from '../kubelet/runtime/fileSystem';
 import { copyKubelet } from '../kubelet/updates';
+import { findUnmodeledFields } from '../settings/unmodeled';
 import { getHostFiles } from './access';
 import { getImageComponent } from './componentImages';
-import { getSystem, logKubelet, type MachineContext, noteMachine, updateSystem } from './context';
+import {
+  addNotice,
+  getSystem,
+  logKubelet,
+  type MachineContext,
+  noteMachine,
+  updateSystem,
+} from './context';
 import { listManifestFiles, readManifest } from './manifestFiles';
 import { COMPONENT_NAMES, getComponentId } from './topology';
 import type { MachineNotes, RunningSystem, StaticPodSource } from './types';
@@ -101,6 +110,7 @@ function setStaticPods(
     const { file, pod } = (staticPods[key] ?? before[key]) as StaticPodSource;
     const change = key in staticPods ? (key in before ? 'changed' : 'added') : 'removed';
     noteManifest(ctx, change, file, pod);
+    if (change !== 'removed') reportUnmodeledFields(ctx, file, pod);
   }
   updateSystem(ctx, { staticPods, seenManifests });
   syncStaticPods(ctx);
@@ -108,6 +118,16 @@ function setStaticPods(
   if (errors.length + listChangedKeys(staticPods, pods).length === 0) return;
   const delay = LISTING_PERIOD_MICROS - ((ctx.now - ctx.state.startedAt) % LISTING_PERIOD_MICROS);
   setProcessTimer(ctx, 'manifestListing', delay, { type: 'MANIFEST_LISTING' });
+}
+
+/** Gives a static pod the notices that kubectl prints for any other pod. */
+function reportUnmodeledFields(ctx: MachineContext, file: string, pod: Pod): void {
+  if (isFirstBoot(ctx) || !hasCorrection(getSystem(ctx), 'podRefusals')) return;
+  for (const { path, message, fix } of findUnmodeledFields(pod, ctx.cluster.kube)) {
+    // The machine itself checks a component's image and program.
+    const isChecked = path.at(-1) === 'image' && getPodComponent(pod) !== '';
+    if (!isChecked) addNotice(ctx, `${file}: ${message}; ${fix}`);
+  }
 }
 
 /** kubeadm's label tells what a pod with a mistyped image is meant to be. */

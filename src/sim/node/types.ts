@@ -217,6 +217,8 @@ export interface KubeletSettings {
   /** What its server answers to a caller without credentials. */
   readonly anonymousStatus: 200 | 401 | 403;
   readonly dns: { readonly servers: readonly string[]; readonly domain: string };
+  /** Names or patterns, with dots. Absent if pods may set only the safe sysctls. */
+  readonly allowedUnsafeSysctls?: readonly string[];
   /** What it puts on a Node that it creates. */
   readonly labels: Readonly<Record<string, string>>;
   readonly taints: readonly Taint[];
@@ -230,6 +232,8 @@ export interface RunningSystem extends OperatingSystem {
   readonly podTools?: object;
   /** containerd has started without the API that Kubernetes uses. */
   readonly isCriDisabled?: boolean;
+  /** The runtimes besides runc that containerd found in its configuration when it started. */
+  readonly extraRuntimeHandlers?: readonly string[];
   /** Why the network plugin, although it is configured, sets up no pod. */
   readonly pluginError?: string;
   /** Why containerd, although it runs, starts no pod. */

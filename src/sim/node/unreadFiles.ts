@@ -43,7 +43,7 @@ const UNREAD_FILES: readonly UnreadFiles[] = [
   { paths: /^\/etc\/(docker|crio|containers|containerd\/(certs|conf)\.d)\//, reason: 'the runtime is containerd, and its registries are not simulated' },
   { paths: /^\/etc\/apt\/(apt\.conf|preferences|sources\.list\.d\/.*\.sources$)/, reason: 'apt reads only its .list files' },
   { paths: /^\/(boot\/|etc\/(default\/grub|modprobe\.d\/|modules$|rc\.local$|init\.d\/|udev\/))/, reason: 'a boot reads only the units, /etc/modules-load.d and /etc/sysctl.d' },
-  { paths: /^\/etc\/(selinux|apparmor(\.d)?)\/|^\/var\/lib\/kubelet\/seccomp\//, reason: 'security profiles are not simulated' },
+  { paths: /^\/etc\/(selinux|apparmor)\//, reason: 'security profiles are not enforced' },
   { paths: /^\/etc\/(logrotate|rsyslog|audit\/)/, reason: 'logs are neither rotated nor forwarded' },
   { paths: /^\/etc\/(machine-id|os-release)$/, reason: "a Node's system information is fixed" },
   { paths: /^\/etc\/fstab$/, reason: 'only its swap lines count, and nothing is mounted', getUnreadPart: listMounts },

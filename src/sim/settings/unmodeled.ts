@@ -4,6 +4,7 @@ import { CLOUD_FLAGS } from '../cloud-controller-manager/schema';
 import type { RefusedInput } from '../cluster/contract';
 import type { AnyAction } from '../cluster/dispatch';
 import { MANAGER_FLAGS, targetsManager } from '../controller-manager/flagNames';
+import { hasCorrection } from '../kernel/corrections';
 import { parseQuantityNanos } from '../kube/quantity';
 import { FEATURE_GATES } from '../kube/releaseChanges';
 import type { KubeObject } from '../kube/types';
@@ -19,6 +20,7 @@ import {
 import { getImageProgram, isEtcdClient } from '../node/componentImages';
 import { isLocalDriver, PROVISIONERS } from '../storage/types';
 import type { KubeSpec } from './spec';
+import { POD_FIELD_RULES, type PodGapCode } from './unmodeledPods';
 import { findReleaseGaps, RELEASE_FIELD_RULES, type ReleaseGapTexts } from './unmodeledRelease';
 
 /**
@@ -36,8 +38,13 @@ interface UnmodeledRule {
    * Suppresses the warning for values that would not mislead. `parent` is the container that has
    * the field, or else the `spec`.
    */
-  readonly unless?: (value: string, kube: KubeSpec | null, parent: unknown) => boolean;
-  /** What the message names; absent = the field's value. */
+  readonly unless?: (
+    value: string,
+    kube: KubeSpec | null,
+    parent: unknown,
+    spec: unknown,
+  ) => boolean;
+  /** What the message names; absent = the pattern's group `subject`, or else the field's value. */
   readonly getSubject?: (parent: unknown) => string;
   /** Returns the message (what happens in the simulation) and the fix. */
   readonly describe: GapText;
@@ -49,6 +56,7 @@ type GapCode =
   | 'idleFeature'
   | 'restartAll'
   | ContainerAssumption
+  | PodGapCode
   | 'webhookService'
   | 'webhookUrl'
   | 'webhookCaBundle'
@@ -126,8 +134,9 @@ function createAssumptionRule(code: ContainerAssumption, describe: GapText): Unm
   return {
     code,
     fieldPattern: IMAGE_FIELD,
-    unless: (image, kube, container) =>
+    unless: (image, kube, container, spec) =>
       findSubject(container) === undefined ||
+      isHostedComponent(image, kube, spec) ||
       isImageModeled(image, kube) ||
       (Boolean(kube?.controlPlane) && isEtcdClient(findSubject(container))),
     getSubject: (container) => String(findSubject(container)),
@@ -138,6 +147,7 @@ function createAssumptionRule(code: ContainerAssumption, describe: GapText): Unm
 const UNMODELED_RULES: readonly UnmodeledRule[] = [
   ...createInertKindRules(),
   ...RELEASE_FIELD_RULES,
+  ...POD_FIELD_RULES,
   {
     code: 'webhookService',
     fieldPattern: /WebhookConfiguration\.webhooks\.\d+\.clientConfig\.service\.name$/,
@@ -343,7 +353,8 @@ const UNMODELED_RULES: readonly UnmodeledRule[] = [
   {
     code: 'unknownImage',
     fieldPattern: IMAGE_FIELD,
-    unless: isKnownImage,
+    unless: (image, kube, _, spec) =>
+      isKnownImage(image, kube) || isHostedComponent(image, kube, spec),
     isAssumed: true,
     describe: (image) => [
       `No registry is asked, so the image "${image}" is taken to exist`,
@@ -371,7 +382,13 @@ function isImageModeled(image: string, kube: KubeSpec | null): boolean {
   );
 }
 
-/** A kubeadm cluster runs these programs in any pod, and the other components only in static ones. */
+/** A kubeadm cluster runs every component's program in a pod that has the host's network. */
+function isHostedComponent(image: string, kube: KubeSpec | null, spec: unknown): boolean {
+  if (!kube?.controlPlane || !hasCorrection(kube.release, 'podRefusals')) return false;
+  return Boolean(getImageProgram(image) && Object(spec).hostNetwork);
+}
+
+/** A kubeadm cluster runs these programs in any pod. */
 function isSystemImage(image: string, kube: KubeSpec | null): boolean {
   if (image.startsWith(MODELED_REGISTRY)) return true;
   return (
@@ -453,16 +470,17 @@ export function findUnmodeledFields(
       const containersIndex = path.findIndex(
         (key) => key === 'containers' || key === 'initContainers',
       );
-      const parent = getValueAtPath(
-        object,
-        path.slice(0, containersIndex < 0 ? path.lastIndexOf('spec') + 1 : containersIndex + 2),
-      );
+      const spec = getValueAtPath(object, path.slice(0, path.lastIndexOf('spec') + 1));
+      const parent =
+        containersIndex < 0 ? spec : getValueAtPath(object, path.slice(0, containersIndex + 2));
       const rules = UNMODELED_RULES.filter(
-        ({ fieldPattern, unless }) => fieldPattern.test(field) && !unless?.(value, kube, parent),
+        ({ fieldPattern, unless }) =>
+          fieldPattern.test(field) && !unless?.(value, kube, parent, spec),
       );
       return rules.map((rule) => {
         const getText = translations?.[rule.code] ?? rule.describe;
-        const [message, fix] = getText(rule.getSubject?.(parent) ?? value);
+        const subject = rule.getSubject?.(parent) ?? rule.fieldPattern.exec(field)?.groups?.subject;
+        const [message, fix] = getText(subject ?? value);
         return { path, message, fix, ...(rule.isAssumed && { isAssumed: rule.isAssumed }) };
       });
     }),

@@ -2,6 +2,7 @@
 
 import { hasCorrection } from '../kernel/corrections';
 import { toByteString } from '../text/bytes';
+import { getOccupiedBytes, roundUpToBlocks } from './diskSpace';
 import {
   type Charge,
   checkLength,
@@ -130,10 +131,26 @@ export function hasAccess({ user }: Machine, entry: FileEntry, access: number): 
   return ((mode >> (user.uid === (entry.uid ?? 0) ? 6 : isInGroup ? 3 : 0)) & access) !== 0;
 }
 
-export function isReadOnly({ mounts }: Machine, path: string): boolean {
+function findMountPath({ mounts }: Machine, path: string): string {
   let at = path;
   while (at !== '/' && mounts[at] === undefined) at = getParent(at);
-  return mounts[at]?.isReadOnly ?? false;
+  return at;
+}
+
+export function isReadOnly(machine: Machine, path: string): boolean {
+  return machine.mounts[findMountPath(machine, path)]?.isReadOnly ?? false;
+}
+
+/** Fails if the file system that holds `path` has no room for its new entry. */
+function checkSpace({ machine, files }: Disk, path: string, entry: FileEntry): void {
+  const mountPath = findMountPath(machine, path);
+  const capacity = machine.mounts[mountPath]?.capacity;
+  if (capacity === undefined) return;
+  const neighbors = Object.entries(files)
+    .filter(([other]) => other !== path && findMountPath(machine, other) === mountPath)
+    .map(([, neighbor]) => neighbor);
+  if (getOccupiedBytes([...neighbors, entry]) > roundUpToBlocks(capacity))
+    throw new FileError('No space left on device');
 }
 
 function checkAccess(disk: Disk, entry: FileEntry, access: number): void {
@@ -188,6 +205,7 @@ export function putEntry(disk: Disk, path: string, entry: FileEntry): void {
   disk.charge(entries.length);
   const growth = (entry.text?.length ?? 0) - (disk.files[path]?.text?.length ?? 0);
   if (growth > 0) {
+    checkSpace(disk, path, entry);
     const limits = getLimits(disk.machine);
     const length = entry.text?.length ?? 0;
     if (disk.machine.role === undefined) checkLength(length);

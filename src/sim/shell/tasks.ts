@@ -3,7 +3,7 @@
 import { hasCorrection } from '../kernel/corrections';
 import { omitKey } from '../kernel/update';
 import { listStoredNames, type Variables } from './arrays';
-import { getEntry, putEntry, writeFile } from './files';
+import { FileError, getEntry, putEntry, writeFile } from './files';
 import { CHARS_PER_UNIT, checkLength, getOwn, LIMITS, LimitError } from './limits';
 import { parseScript } from './parse';
 import { enterHost } from './sessions';
@@ -177,7 +177,8 @@ export function findInputEnd(run: Run, pipe: number, amount: 'line' | 'lines'): 
   return text.length > LIMITS.pipe || !isPipeOpen(run, pipe) ? text.length : null;
 }
 
-export function write(run: Run, task: Task, number: number, text: string): void {
+/** If a full file system does not take the text, it is lost, or with `mayFail` a `FileError`. */
+export function write(run: Run, task: Task, number: number, text: string, mayFail = false): void {
   const fd = task.fds[number] ?? NULL_DEVICE;
   run.charge(1 + text.length / CHARS_PER_UNIT);
   if (text === '' || fd.kind === 'null' || fd.kind === 'reader') return;
@@ -188,12 +189,16 @@ export function write(run: Run, task: Task, number: number, text: string): void 
     // Permissions were checked when the file was opened, and a deleted file takes any text.
     enterHost(run, fd.host);
     const entry = getEntry(run, fd.path);
-    if (entry?.kind === 'file')
-      putEntry(run, fd.path, {
-        ...entry,
-        text: (entry.text ?? '') + text,
-        modifiedAt: run.machine.now,
-      });
+    try {
+      if (entry?.kind === 'file')
+        putEntry(run, fd.path, {
+          ...entry,
+          text: (entry.text ?? '') + text,
+          modifiedAt: run.machine.now,
+        });
+    } catch (error) {
+      if (mayFail || !(error instanceof FileError)) throw error;
+    }
     enterHost(run, task.host);
   } else if (fd.kind === 'stdout' || fd.kind === 'stderr' || fd.kind === 'main')
     print(run, fd.kind, text);

@@ -17,6 +17,12 @@ export interface FileEntry {
 /** Entries by absolute path, without a trailing slash. Parent directories need no entry. */
 export type FileTree = Readonly<Record<string, FileEntry>>;
 
+interface MountPoint {
+  readonly isReadOnly: boolean;
+  /** The bytes that fit into it. Absent if it never fills up. */
+  readonly capacity?: number | undefined;
+}
+
 export interface ShellUser {
   readonly uid: number;
   readonly gid: number;
@@ -61,7 +67,7 @@ export type HostRequest = { readonly host: string; readonly pid: number } & (
 export interface Machine {
   readonly files: FileTree;
   /** Whether each mount point is read-only. The longest match decides; `/` is the root file system. */
-  readonly mounts: Readonly<Record<string, { readonly isReadOnly: boolean }>>;
+  readonly mounts: Readonly<Record<string, MountPoint>>;
   /** Microseconds since the Unix epoch. */
   readonly now: number;
   /** When the container started, in microseconds since the Unix epoch. */

@@ -8,6 +8,7 @@ import type { ControllersView } from '../../sim/controller-manager/types';
 import type { MemberView } from '../../sim/etcd/viewTypes';
 import type { ViewObject } from '../../sim/inspection/viewObject';
 import type { FlightView, NetworkView } from '../../sim/network/types';
+import { getExtraSchedulerNode } from '../../sim/node/extraSchedulers';
 import { getProcessHost } from '../../sim/node/topology';
 import type { SchedulerView } from '../../sim/scheduler/types';
 import { findLeader } from '../../store/selectors';
@@ -224,7 +225,7 @@ function getLinkId(host: string, peers: readonly Named[]): string {
 }
 
 type ProcessView = Pick<MapInstance, 'id' | 'name' | 'status'> &
-  Partial<Pick<MapInstance, 'isLeading' | 'isCutOff' | 'willRestart'>>;
+  Partial<Pick<MapInstance, 'isLeading' | 'isCutOff' | 'willRestart' | 'profile'>>;
 
 function pickActive<T extends ProcessView>(views: readonly T[]): T | undefined {
   const running = views.filter(({ status }) => status === 'running');
@@ -240,8 +241,9 @@ function pickActive<T extends ProcessView>(views: readonly T[]): T | undefined {
 }
 
 function buildProcess(views: readonly ProcessView[], getLink: GetLink): MapProcess {
-  const instances = views.map(({ id, name, status, isLeading = false, willRestart }) => ({
+  const instances = views.map(({ id, name, status, isLeading = false, willRestart, profile }) => ({
     id,
+    ...(profile && { profile }),
     ...(willRestart && { willRestart }),
     name: getProcessHost(name),
     status,
@@ -304,6 +306,13 @@ function listWorkloads(list: ListViews): (MapWorkload & { readonly owner: string
   }));
 }
 
+/** A scheduler that the user has added shares its host with others, so its profile names it. */
+function withProfile(view: SchedulerView): ProcessView {
+  const [profile = 'default-scheduler'] = Object.keys(view.strategies);
+  const isAdded = getExtraSchedulerNode(view.id) !== undefined;
+  return isAdded && profile !== 'default-scheduler' ? { ...view, profile } : view;
+}
+
 function buildScheduler(
   views: readonly SchedulerView[],
   { byId, byNode }: PodIndex,
@@ -318,7 +327,7 @@ function buildScheduler(
   const failed = queue.find(({ message }) => message !== '');
   const failedPod = failed && byId.get(failed.pod);
   return {
-    ...buildProcess(views, getLink),
+    ...buildProcess(views.map(withProfile), getLink),
     queue:
       leaders.length === 0
         ? pending.slice(0, MAX_QUEUED_PODS)

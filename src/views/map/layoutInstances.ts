@@ -59,8 +59,9 @@ export function layoutInstances(
 export function describeInstance(
   { model, texts }: Pick<MapContext, 'model' | 'texts'>,
   component: MapComponent,
-  { id, name, status, isLeading, isCutOff, trouble }: MapInstance,
+  { id, name: host, profile, status, isLeading, isCutOff, trouble }: MapInstance,
 ): TagItem {
+  const name = profile ?? host;
   const isAlone = model[component].instances.length === 1;
   const role = isAlone || component === 'apiserver' ? '' : isLeading ? texts.leads : texts.standby;
   const isStarting = component === 'apiserver' && !model.apiserver.isReady;

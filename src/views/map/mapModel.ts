@@ -58,6 +58,8 @@ export interface MapLink {
 export interface MapInstance {
   readonly id: string;
   readonly name: string;
+  /** The profile of a scheduler that works beside the default one, which is shown as its name. */
+  readonly profile?: string;
   readonly status: 'running' | 'stopped' | 'paused';
   readonly isLeading: boolean;
   /** Its link is cut. For an API server: it cannot reach etcd's leader, even through a follower. */

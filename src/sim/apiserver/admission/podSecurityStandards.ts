@@ -1,5 +1,6 @@
 /** The Pod Security Standards as of each release (k8s.io/pod-security-admission/policy). */
 
+import { isSafeSysctl } from '../../kube/sysctls';
 import type { Container, Labels, PodSpec, PodTemplate } from '../../kube/types';
 import { getAllContainers } from './plugin';
 
@@ -361,23 +362,9 @@ function checkRestrictedSeccomp(pod: CheckedPod): Violation {
   ];
 }
 
-/** Each pattern with the minor release since which it is considered safe. */
-const SAFE_SYSCTLS = [
-  [0, /^kernel\.shm_rmid_forced$/],
-  [
-    0,
-    /^net\.ipv4\.(ip_local_port_range|tcp_syncookies|ping_group_range|ip_unprivileged_port_start)$/,
-  ],
-  [27, /^net\.ipv4\.ip_local_reserved_ports$/],
-  [29, /^net\.ipv4\.tcp_(keepalive_(time|intvl|probes)|fin_timeout)$/],
-  [32, /^net\.ipv4\.tcp_[rw]mem$/],
-] as const;
-
 function checkSysctls({ spec, minor }: CheckedPod): Violation {
   const names = (spec.securityContext?.sysctls ?? []).map(({ name }) => name);
-  const isSafe = (name: string) =>
-    SAFE_SYSCTLS.some(([since, safe]) => since <= minor && safe.test(name));
-  return ['forbidden sysctls', names.filter((name) => !isSafe(name)).join(', ')];
+  return ['forbidden sysctls', names.filter((name) => !isSafeSysctl(name, minor)).join(', ')];
 }
 
 function checkHostProcess(pod: CheckedPod): Violation {

@@ -1,13 +1,15 @@
 /** A container's environment variables and its user (pkg/kubelet/kubelet_pods.go, envvars). */
 
+import { hasCorrection } from '../../kernel/corrections';
 import type { Micros } from '../../kernel/types';
 import { toMilliValue, toWholeUnits } from '../../kube/quantity';
 import type { Container, Pod, ResourceFieldReference, Service } from '../../kube/types';
+import { CLUSTER_DOMAIN } from '../../kube-proxy/resolverConfig';
 import type { ShellUser } from '../../shell/types';
 import type { RuntimeContainer } from '../types';
 import { type ContainerImage, resolveImage } from './containerImage';
 import { getContainerSpec, type PodRun } from './podRun';
-import type { PodSnapshot, TemplateSource, Variables } from './types';
+import type { ContainerInstance, PodSnapshot, TemplateSource, Variables } from './types';
 
 const DEFAULT_PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 /** Stands for a user that an image names, such as `memcache`. */
@@ -17,7 +19,20 @@ export function getImage({ state }: PodRun, { image }: RuntimeContainer): Contai
   return resolveImage(state.spec.images, image);
 }
 
-export function getHostname({ state }: PodRun, { metadata, spec }: Pod): string {
+/** The name that `hostname` prints in a pod. */
+export function getHostname({ state }: Pick<PodRun, 'state'>, pod: Pod): string {
+  const { setHostnameAsFQDN, subdomain, hostNetwork } = pod.spec;
+  const name = getShortHostname({ state }, pod);
+  const isQualified = setHostnameAsFQDN && subdomain && !hostNetwork;
+  if (!isQualified || !hasCorrection(state.release, 'podRefusals')) return name;
+  const domain = state.os?.kubelet?.dns.domain ?? CLUSTER_DOMAIN;
+  return `${name}.${subdomain}.${pod.metadata.namespace}.svc.${domain}`;
+}
+
+export function getShortHostname(
+  { state }: Pick<PodRun, 'state'>,
+  { metadata, spec }: Pod,
+): string {
   if (spec.hostNetwork) return state.spec.name;
   return (spec.hostname || metadata.name).slice(0, 63).replace(/[-.]+$/, '');
 }
@@ -188,8 +203,16 @@ export function collectServiceVariables(pod: Pod, services: readonly Service[]):
 
 /** Returns the variables that the kubelet sets, which are those that `$(NAME)` can refer to. */
 export function getDeclaredVariables(run: PodRun, container: RuntimeContainer): Variables {
-  const { snapshot, serviceVariables } = container.instance;
-  const { env = [], envFrom = [] } = getContainerSpec(container);
+  return resolveVariables(run, getContainerSpec(container), container.instance);
+}
+
+/** Like `getDeclaredVariables`, for a container that need not exist yet. */
+export function resolveVariables(
+  run: PodRun,
+  container: Container,
+  { snapshot, serviceVariables }: Pick<ContainerInstance, 'snapshot' | 'serviceVariables'>,
+): Variables {
+  const { env = [], envFrom = [] } = container;
   const services = { ...API_SERVICE_VARIABLES, ...serviceVariables };
   const variables = new Map<string, string>();
   for (const { configMapRef, secretRef, prefix = '' } of envFrom) {

@@ -6,7 +6,7 @@ import { buildResolverConfig, formatResolvConf } from '../../kube-proxy/resolver
 import type { FileEntry, FileTree, Machine } from '../../shell/types';
 import type { RuntimeContainer } from '../types';
 import type { ContainerImage } from './containerImage';
-import { getHostname, getImage, getPodAddress, getUser } from './environment';
+import { getHostname, getImage, getPodAddress, getShortHostname, getUser } from './environment';
 import { getContainerSpec, type PodRun, updateContents, updateInstance } from './podRun';
 import { getMounts, HOST_STORE, type Mount, normalizePath } from './volumeMounts';
 
@@ -41,7 +41,7 @@ export function getTerminationMessagePath(container: RuntimeContainer): string {
 function buildManagedFiles(run: PodRun, container: RuntimeContainer): FileTree {
   const { pod } = container.instance.snapshot;
   const { subdomain, hostAliases = [] } = pod.spec;
-  const [hostname, address] = [getHostname(run, pod), getPodAddress(run)];
+  const [hostname, address] = [getShortHostname(run, pod), getPodAddress(run)];
   const fullName = subdomain
     ? `${hostname}.${subdomain}.${pod.metadata.namespace}.svc.cluster.local\t`
     : '';
@@ -55,7 +55,7 @@ function buildManagedFiles(run: PodRun, container: RuntimeContainer): FileTree {
   const workingDirectory = normalizePath(getWorkingDirectory(run, container));
   return {
     ...(workingDirectory !== '' && { [workingDirectory]: { kind: 'directory' } }),
-    '/etc/hostname': { kind: 'file', text: `${hostname}\n` },
+    '/etc/hostname': { kind: 'file', text: `${getHostname(run, pod)}\n` },
     '/etc/hosts': {
       kind: 'file',
       text: hostsOfNode
@@ -109,7 +109,9 @@ export function buildMachine(run: PodRun, container: RuntimeContainer, at: Micro
     mounts: {
       '/': { isReadOnly },
       '/dev': { isReadOnly: false },
-      ...Object.fromEntries(mounts.map((mount) => [mount.path, { isReadOnly: mount.isReadOnly }])),
+      ...Object.fromEntries(
+        mounts.map(({ path, isReadOnly, capacity }) => [path, { isReadOnly, capacity }]),
+      ),
     },
     now: epoch + at,
     startedAt: epoch + container.startedAt,

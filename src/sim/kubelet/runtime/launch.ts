@@ -4,6 +4,7 @@ import type { Micros } from '../../kernel/types';
 import type { Container } from '../../kube/types';
 import { getImageProgram, isEtcdClient, isShell } from '../../node/componentImages';
 import { isStaticPod } from '../mirrorPod';
+import { findMountMismatch } from '../refusals/mountErrors';
 import type { RuntimeContainer } from '../types';
 import {
   type ContainerImage,
@@ -92,8 +93,18 @@ export function addProcess(
   updateContents(run, { processes: [...run.contents.processes, added] });
 }
 
+/** Ends a container that runc could not set up, and returns containerd's message. */
+function failStart(run: PodRun, { id, startedAt }: RuntimeContainer, error: string): string {
+  const message = `failed to create containerd task: failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: error during container init: ${error}`;
+  const end = { at: startedAt, exitCode: 128, reason: 'StartError', message };
+  updateContainer(run, id, (failed) => ({ ...failed, end }));
+  return message;
+}
+
 /** Returns why the container cannot start, or null. */
 export function launchContainer(run: PodRun, container: RuntimeContainer): string | null {
+  const mountError = findMountMismatch(run, container);
+  if (mountError !== null) return failStart(run, container, mountError);
   const { id, startedAt: at } = container;
   const spec = getContainerSpec(container);
   const image = getImage(run, container);
@@ -117,12 +128,8 @@ export function launchContainer(run: PodRun, container: RuntimeContainer): strin
   if (kind === 'missing' && scripted !== null) {
     const log = [`${image.record.script?.path}: exec: ${path}: not found`];
     finishMainStart(run, start, { log, exitCode: 127 });
-  } else if (kind === 'missing') {
-    const message = `failed to create containerd task: failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: error during container init: ${formatMissingExecutable(path)}`;
-    const end = { at, exitCode: 128, reason: 'StartError', message };
-    updateContainer(run, id, (failed) => ({ ...failed, end }));
-    return message;
-  } else if (kind === 'shell')
+  } else if (kind === 'missing') return failStart(run, container, formatMissingExecutable(path));
+  else if (kind === 'shell')
     addProcess(run, at, {
       id,
       containerId: id,

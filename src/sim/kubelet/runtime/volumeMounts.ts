@@ -1,5 +1,7 @@
 /** Resolves a container's volume mounts to the files behind them. */
 
+import { hasCorrection } from '../../kernel/corrections';
+import { toWholeUnits } from '../../kube/quantity';
 import type { ConfigMapReference, ResourceFieldReference } from '../../kube/types';
 import type { FileEntry, FileTree } from '../../shell/types';
 import type { RuntimeContainer } from '../types';
@@ -40,12 +42,17 @@ interface ProjectionSource {
   readonly downwardAPI?: Projection;
   readonly serviceAccountToken?: TokenProjection;
 }
+export interface EmptyDirSource {
+  readonly medium?: string;
+  readonly sizeLimit?: string;
+}
 interface Volume extends ProjectionSource {
   readonly name?: string;
   readonly projected?: {
     readonly sources?: readonly ProjectionSource[];
     readonly defaultMode?: number;
   };
+  readonly emptyDir?: EmptyDirSource;
   readonly hostPath?: { readonly path: string; readonly type?: string };
 }
 
@@ -57,6 +64,8 @@ export interface Mount {
   readonly directory: string;
   /** What the mount point is if `files` has no entry for it. */
   readonly root: FileEntry;
+  /** The size in bytes of an `emptyDir` in memory that has a limit. */
+  readonly capacity?: number;
   /** Where writes go. */
   readonly target: { readonly emptyDir: string } | { readonly store: string };
 }
@@ -97,6 +106,10 @@ export function getMounts(run: PodRun, container: RuntimeContainer): Mount[] {
       const { snapshot } = subPath === '' ? contents : container.instance;
       return { ...base, isReadOnly: true, files: getProjectedFiles(run, snapshot, volume) };
     }
+    const capacity =
+      volume.emptyDir?.medium === 'Memory' ? toWholeUnits(volume.emptyDir.sizeLimit) : 0;
+    if (capacity > 0 && hasCorrection(run.state.release, 'podRefusals'))
+      return { ...base, capacity };
     const location: VolumeLocation | undefined = hostPath
       ? { store: HOST_STORE, path: hostPath.path }
       : contents.claims[name];

@@ -41,7 +41,7 @@ export function createContext(run: Run, task: Task, frame: CommandFrame): Contex
     args,
     isGnu: run.machine.flavor === 'gnu',
     memory: { ...frame.memory },
-    out: (text) => write(run, task, 1, text),
+    out: (text) => write(run, task, 1, text, true),
     err: (text) => write(run, task, 2, text),
     resolve: (file, followsLast) => resolvePath(run, task.cwd, file, followsLast),
     replace(argv, env) {

@@ -1,5 +1,6 @@
 /** Small tools that only the terminal has. */
 
+import { hasCorrection } from '../../kernel/corrections';
 import { parseDuration, parseOptions } from '../../shell/commands/options';
 import { CommandError, UnsimulatedError } from '../../shell/limits';
 import { sendFromNode } from '../network';
@@ -39,9 +40,11 @@ export const UTILITIES: readonly Tool[] = [
     name: 'su',
     description: '',
     run: runAtOnce((args, io) => {
-      if (args.some((arg) => !/^(-l?|root)$/.test(arg)))
+      if (args.some((arg) => !/^(-l?|--login|root)$/.test(arg)))
         throw new UnsimulatedError(`su ${args.join(' ')}`, 'you are root');
-      io.continueWith({ argv: [] });
+      // A login shell starts in root's home folder, with new variables.
+      const isLogin = args.some((arg) => arg.startsWith('-')) && hasCorrection(io, 'loginShell');
+      io.continueWith({ argv: [], ...(isLogin && { host: io.node ?? '' }) });
       return 0;
     }),
   },
