@@ -24,7 +24,7 @@ export interface PanelProps {
 /** The panel that the map shows in its open card. Null where nothing can open, as in an export. */
 export const MapInsideContext = createContext<ReactNode>(null);
 
-/** What follows a card's heading: the inspector puts the causes of a problem there. */
+/** What follows a card's heading: the inspector puts its "Why?" there. */
 export const CardCausesContext = createContext<ReactNode>(null);
 
 /** True in a lab until its solution is shown. */

@@ -3,8 +3,9 @@
  * them, and the chain of causes that answers it.
  */
 
-import type { Chain, Problem, Symptom } from '../explain/why/types';
-import type { Queries } from '../player/types';
+import type { FeedRow } from '../explain/activity/types';
+import type { Chain, Link, Problem, SearchProgress, Symptom } from '../explain/why/types';
+import type { UserAction } from '../scenario/types';
 import { parseProgramId } from '../sim/node/topology';
 import type { Instant } from './instant';
 
@@ -14,17 +15,16 @@ export interface Diagnosis {
    * they are unknown or hidden from the user.
    */
   readonly problems: readonly Problem[] | null;
-  /** The user's current question. If there is none, the Why tab lists the problems. */
+  /** The user's current question. If there is none, the Why tab explains the selection. */
   readonly question?: WhyQuestion | undefined;
-  /**
-   * The chain of causes that answers `question`. Undefined until computed; null if there is none.
-   */
-  readonly chain?: Chain | null | undefined;
-  /**
-   * Whether the problem is gone in a replay without the blamed actions. It arrives after the chain,
-   * and is null if the replay could not be computed.
-   */
-  readonly proof?: Queries['whyProof']['response'] | undefined;
+  /** The answer to `question`. Absent on a page that does not look for problems, such as a slide. */
+  readonly answer?: WhyAnswer;
+  /** The user has canceled the search for the proof of `answer`. */
+  readonly isSearchStopped?: boolean;
+  /** The Why tab lists the problems, whatever is selected. */
+  readonly isListing?: boolean;
+  /** The row of the Activity tab whose "Why?" has selected the event. */
+  readonly row?: FeedRow | undefined;
   /** The cause whose numbered marker on the map was clicked. Each click makes a new object. */
   readonly pointed?: { readonly index: number };
   /**
@@ -41,6 +41,26 @@ export interface WhyQuestion {
   readonly at: number;
   /** If true, `at` does not follow the cursor. The debrief after a lab uses this. */
   readonly isPinned?: boolean;
+}
+
+export interface WhyAnswer {
+  /** Null until the observed links arrive, and if there is no answer. */
+  readonly chain: Chain | null;
+  /** The links or their proof are still being computed. */
+  readonly isPending?: boolean;
+  readonly progress?: SearchProgress;
+  /** The user's actions without the proved causes, if that run can be opened as a branch. */
+  readonly remainingActions?: readonly UserAction[] | null;
+}
+
+/** Whether the chain's links lead back from something that is wrong. */
+export function hasProblem(chain: Chain | null | undefined): boolean {
+  return ['explained', 'unknown', 'unproved'].includes(chain?.verdict ?? '');
+}
+
+/** Whether the link ends a chain with a mere suspect, or with no cause. It is drawn dashed. */
+export function isOpenEnd({ origin }: Link): boolean {
+  return origin?.kind === 'unknown' || (origin?.kind === 'action' && origin.proof === 'unproved');
 }
 
 /** Cached for each list of problems, because the map looks up every workload in every frame. */
@@ -98,9 +118,9 @@ interface WhyState {
  * Why tab is open and the cursor is at the question's time.
  */
 export function getDrawnChain({ diagnosis, instant, view }: WhyState): Chain | null {
-  const { chain, question } = diagnosis;
+  const { answer, question } = diagnosis;
   const isShown = view.dock === 'why' && question?.at === instant.at;
-  return isShown && (chain?.verdict === 'explained' || chain?.verdict === 'unknown') ? chain : null;
+  return isShown && answer && hasProblem(answer.chain) ? answer.chain : null;
 }
 
 /** Removes backticks, for places that cannot render inline code, such as a label in a diagram. */

@@ -69,8 +69,6 @@ export interface View {
   readonly source: string;
   /** The text of the draft that the builder last ran. */
   readonly built: string | null;
-  /** Whether the explanation is shown below the causal chain. */
-  readonly whyOpen: boolean;
   /** Whether the bookmarks and breakpoints panel is open. */
   readonly marksOpen: boolean;
   /** Whether the timeline shows its lanes instead of the scrubber and the activity feed. */
@@ -223,7 +221,6 @@ export const DEFAULT_VIEW: View = {
   handed: null,
   source: '',
   built: null,
-  whyOpen: false,
   marksOpen: false,
   lanesOpen: false,
   proposing: false,

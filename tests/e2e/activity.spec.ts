@@ -22,7 +22,7 @@ test('milestones lead through a run, and the feed says who did what and why', as
 
   const { step } = await snapshot(page);
   await newest.getByRole('button', { name: /^Why\?/ }).click();
-  const why = page.getByRole('dialog', { name: 'Why did this happen?' });
+  const why = page.getByRole('tabpanel', { name: 'Why' });
   await expect(why.getByRole('listitem')).toContainText([
     'evicted',
     'tainted node-2',
@@ -30,8 +30,8 @@ test('milestones lead through a run, and the feed says who did what and why', as
     'The scenario stopped node-2.',
   ]);
   await expectAccessible(page);
-  await why.getByRole('button', { name: 'Show the raw events' }).click();
-  await expect(page.locator('[data-chain] .chosen')).toContainText('is evicted from node-2');
+  await why.getByText('Raw events').click();
+  await expect(page.locator('[data-chain] li').first()).toContainText('is evicted from node-2');
   expect((await snapshot(page)).step).toBe(step);
 
   await openTab(page, 'Activity');

@@ -121,6 +121,8 @@ test('a wrong touch has its result, and the student goes on, also after a reload
     .first()
     .click({ position: { x: 24, y: 12 } });
   await expect(page.locator('.slide-card h2')).toContainText('shop-');
+  await page.locator('.slide-card').getByRole('button', { name: 'Why?' }).click();
+  await expect(page.locator('.slide-card')).toContainText('Why on ');
   await saveScreen(page, 'detour');
   await page.locator(FORWARD).click();
   await expect(getSentence(page)).toContainText('Your own change is undone.');

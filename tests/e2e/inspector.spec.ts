@@ -145,7 +145,9 @@ test('an event shows its causes, its effects and its body', async ({ page }) => 
   await inspector.locator('button[data-event]').first().click();
   const causes = inspector.locator('[data-causes] button[data-event]');
   await expect(causes.first()).toBeVisible();
-  await expect(inspector.locator('[data-why]')).toBeVisible();
+  await inspector.getByRole('button', { name: 'Why?' }).click();
+  await expect(page.locator('.why-tab [data-why]')).toBeVisible();
+  await page.keyboard.press('Escape');
   const cause = await causes.first().getAttribute('data-event');
   await causes.first().click();
   await expect(inspector.locator('article')).toHaveAttribute('data-event', cause ?? '');

@@ -10,15 +10,15 @@ test('a clicked pod explains why it is on its node, and links to that moment', a
   const id = (await pod.getAttribute('data-entity')) ?? '';
   await pod.click();
   const card = page.locator(`${inspector} article[data-entity="${id}"]`);
-  const why = card.locator('[data-why^="pod"]');
-  await expect(why.getByRole('heading')).toHaveText(/^Why on node-[abc]\?$/);
-  const node = ((await why.getByRole('heading').textContent()) ?? '').slice('Why on '.length, -1);
+  const node = await card.locator('[data-field="Node"] dd').textContent();
+  await card.getByRole('button', { name: 'Why?' }).click();
+  const why = page.locator('.why-tab [data-why^="pod"]');
+  // The scheduler and the object agree on the node.
+  await expect(why.getByRole('heading')).toHaveText(`Why on ${node}?`);
   await expect(why).toContainText(`${id.split('/').at(-1)} goes to ${node}`);
-  // The map, the scheduler and the object agree on the node.
-  await expect(card.locator('[data-field="Node"] dd')).toHaveText(node);
   await expectAccessible(page);
   await why.getByRole('button').first().click();
-  await expect(page.locator(`${inspector} article[data-event] h2`)).toHaveText(
+  await expect(page.locator('[data-chain] li p').first()).toHaveText(
     new RegExp(`${id.slice('pod/'.length)} → ${node}`),
   );
 });

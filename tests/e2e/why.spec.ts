@@ -27,7 +27,7 @@ test('a failed command leads back to the edit, and a branch without that edit is
 
   const links = page.locator('.causes > li');
   await expect(links.last()).toContainText(WRONG_PORT);
-  await expect(links.last()).toContainText('the symptom is gone');
+  await expect(links.last()).toContainText('Proved by replay');
   const discs = page.locator('.map-drawing [data-entity^="cause/"]');
   await expect(discs).toHaveCount(await links.count());
   await expect(page.locator('.map-drawing')).toContainText('+ https://127.0.0.1:2380');

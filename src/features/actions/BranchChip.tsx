@@ -9,6 +9,7 @@ import {
   describeBranch,
   describeBranchEdit,
   formatBranchTitle,
+  getBranchName,
   selectChallengeButtons,
   sortByLetter,
 } from './branchTexts';
@@ -24,6 +25,7 @@ export default function BranchChip() {
   const labels = branchTexts[lang];
   const { list, past, future } = branches;
   const { name, parent, label } = getCurrentBranch(branches);
+  const shownName = useOrreryState((state) => getBranchName(state, name));
   const other = getBranchToCompare(branches);
   const [last, next] = [past.at(-1), future.at(-1)];
   // A playground's original run is empty, so the user's first branch is simply the run.
@@ -32,7 +34,7 @@ export default function BranchChip() {
   return (
     <Dropdown
       className="menu-chip opens-up"
-      label={`${labels.branch} ${name}`}
+      label={shownName === name ? `${labels.branch} ${name}` : shownName}
       title={labels.branches}
     >
       <MenuGroup title={labels.branches}>

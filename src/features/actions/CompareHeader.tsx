@@ -12,6 +12,7 @@ import {
   branchTexts,
   describeBranch,
   formatBranchTitle,
+  getBranchName,
   selectChallengeButtons,
   sortByLetter,
 } from './branchTexts';
@@ -36,9 +37,10 @@ export function CompareHeader(props: CompareHeaderProps) {
   const { store } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const labels = branchTexts[lang];
+  const branchName = useOrreryState((state) => getBranchName(state, branch.name));
   const name = (
     <>
-      <b>{branch.name}</b> <span>{describeBranch(branch, branches, lang, challengeButtons)}</span>
+      <b>{branchName}</b> <span>{describeBranch(branch, branches, lang, challengeButtons)}</span>
     </>
   );
   const others = sortByLetter(branches).filter(
@@ -82,6 +84,8 @@ export function WhatChanged({
   const { store, session } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const current = useOrreryState(({ branches }) => branches.current);
+  const ownName = useOrreryState((state) => getBranchName(state, current));
+  const otherName = useOrreryState((state) => getBranchName(state, name));
   const horizon = useOrreryState(getQuestionHorizon);
   const labels = branchTexts[lang];
   const divergedAt = Math.min(
@@ -98,7 +102,7 @@ export function WhatChanged({
     const allDifferences = listBranchDifferences(instant.objects, objects, lang);
     const sentences = allDifferences
       .slice(0, 2)
-      .map(({ what, here, there }) => `${what}: ${here} (${current}), ${there} (${name}).`);
+      .map(({ what, here, there }) => `${what}: ${here} (${ownName}), ${there} (${otherName}).`);
     return (
       [
         ...sentences,
@@ -159,9 +163,10 @@ function FirstDifferentEvent({
   onGo: (id: number) => void;
   emptyText: string;
 }) {
+  const branchName = useOrreryState((state) => getBranchName(state, branch));
   return (
     <li>
-      <b>{branch}</b>
+      <b>{branchName}</b>
       {event === null ? (
         <span>{emptyText}</span>
       ) : (

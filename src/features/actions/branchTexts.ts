@@ -13,6 +13,8 @@ interface BranchTexts {
   readonly branch: string;
   readonly undoName: string;
   readonly original: string;
+  readonly yourRun: string;
+  readonly replayedRun: string;
   readonly youChanged: (actions: string) => string;
   readonly skippedActions: (actions: string) => string;
   readonly upcomingActions: (actions: string) => string;
@@ -50,6 +52,8 @@ const en: BranchTexts = {
   branch: 'Branch',
   undoName: 'Undo',
   original: 'original run',
+  yourRun: 'Your run',
+  replayedRun: 'Replay',
   youChanged: (actions) => `You changed the run: ${actions}.`,
   skippedActions: (actions) => `No longer scheduled: ${actions}.`,
   upcomingActions: (actions) => `The scenario continues: ${actions}.`,
@@ -89,6 +93,8 @@ const ko: BranchTexts = {
   branch: '분기',
   undoName: '실행 취소',
   original: '원래 실행',
+  yourRun: '내 실행',
+  replayedRun: '재실행',
   youChanged: (actions) => `실행을 직접 바꿨어요: ${actions}.`,
   skippedActions: (actions) => `예정됐지만 이제 일어나지 않는 일: ${actions}.`,
   upcomingActions: (actions) => `시나리오가 이어져요: ${actions}.`,
@@ -241,4 +247,11 @@ export function describeBranchEdit(
 /** Sorting by letter keeps each branch in place when another is dropped. */
 export function sortByLetter(branches: readonly Branch[]): readonly Branch[] {
   return branches.toSorted((a, b) => (a.name < b.name ? -1 : 1));
+}
+
+/** A branch's letter, or a name in words for the two runs of "Replay without it". */
+export function getBranchName({ diagnosis: { replay }, view }: State, letter: string): string {
+  const { yourRun, replayedRun } = branchTexts[view.lang];
+  if (letter === replay?.parent) return yourRun;
+  return letter === replay?.branch ? replayedRun : letter;
 }

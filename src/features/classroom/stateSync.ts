@@ -31,7 +31,6 @@ export const SYNCED_VIEW_KEYS = [
   'maximized',
   'tableView',
   'dock',
-  'whyOpen',
   'compress',
   'lanesOpen',
   'pace',

@@ -65,7 +65,7 @@ const STALLED_KINDS: Readonly<Record<string, string>> = {
 /** The symptom whose chain is drawn, or the status of the component that a step waits for. */
 function describeProblem(state: State): string | undefined {
   const { diagnosis, instant, view } = state;
-  if (!diagnosis.problems?.length && !diagnosis.chain) return undefined;
+  if (!diagnosis.problems?.length && !diagnosis.answer) return undefined;
   const chain = getDrawnChain(state);
   if (chain !== null) return chain.links[0]?.text[view.lang];
   const kind = STALLED_KINDS[getShownStep(state)?.rows[0].kind ?? ''];

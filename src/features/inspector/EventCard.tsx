@@ -7,7 +7,7 @@ import { formatRunTime } from '../../player/narration';
 import type { Queries } from '../../player/types';
 import type { EventView } from '../../sim/cluster/contract';
 import { useCardTranslate } from '../../views/cards/cardLabels';
-import { CardHead, EntityLinks, EventLinks, Fold, LazyWhyCard } from '../../views/cards/cardParts';
+import { CardHead, EntityLinks, EventLinks, Fold } from '../../views/cards/cardParts';
 import { cardTexts } from '../../views/cards/cardTexts';
 import { selectVisibleChain } from '../playback/chainNavigation';
 
@@ -47,7 +47,6 @@ function EventBody({ event, causes, body, notes }: NonNullable<Queries['event'][
       {event.entities.some((entity) => entity.startsWith('lab/')) && (
         <OperationSection event={event.id} />
       )}
-      <LazyWhyCard selection={`event/${event.id}`} />
       <EventChain event={event} causes={causes} />
       {notes.length > 0 && (
         <Fold title={translate('event.notes')}>

@@ -5,6 +5,7 @@ import { lazyComponent } from '../../hooks/lazyModule';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { CardCausesContext } from '../../hooks/viewProps';
 import { getEntityKind } from '../../sim/cluster/hosts';
+import { formatSelection } from '../../store/selection';
 import { findMember } from '../../store/selectors';
 import { select } from '../../store/store';
 import { INSPECTOR_CARDS } from '../../views/cardLoaders';
@@ -30,6 +31,7 @@ export function Inspector() {
   const translate = useCardTranslate();
   const { store } = useOrrery();
   const selection = useOrreryState((state) => state.selection);
+  const id = formatSelection(selection);
   return (
     <aside className="inspector" aria-label={translate('inspector.label')} data-panel="inspector">
       <div className="inspector-card">
@@ -43,7 +45,9 @@ export function Inspector() {
             ✕
           </button>
         )}
-        <SelectionCard />
+        <CardCausesContext value={id !== null && <CauseSummary id={id} />}>
+          <SelectionCard />
+        </CardCausesContext>
       </div>
       {selection?.kind === 'entity' && <EntityActions id={selection.id} />}
     </aside>
@@ -84,13 +88,12 @@ function SelectedEntry({ entity, index }: { entity: string; index: number }) {
 function SelectedEntity({ id }: { id: string }) {
   const translate = useCardTranslate();
   const Card = CARDS_BY_KIND.get(getEntityKind(id));
-  const hasProblems = useOrreryState(({ diagnosis }) => !!diagnosis.problems?.length);
   return Card === undefined ? (
     <p className="hint">{translate('inspector.gone')}</p>
   ) : (
-    <CardCausesContext value={hasProblems && <CauseSummary id={id} />}>
+    <>
       <Card id={id} />
       {/^(node|kubelet|machine|pod|daemonset|apiserver)$/.test(getEntityKind(id)) && <ScaleNote />}
-    </CardCausesContext>
+    </>
   );
 }

@@ -15,6 +15,7 @@ import { MANAGER_FLAGS } from '../../sim/controller-manager/flagNames';
 import { getPluginNamesForPoint } from '../../sim/scheduler/profileConfig';
 import { SCORING_STRATEGIES } from '../../sim/scheduler/schedulerConfig';
 import { getActionObstacle, hasConsole } from '../../store/actionSelectors';
+import { askWhy } from '../../store/actions/diagnosis';
 import { PENDING_PAGE } from '../../store/appLocation';
 import { getCurrentBranch } from '../../store/branches';
 import { hasScenes } from '../../store/lessonSteps';
@@ -243,7 +244,7 @@ const COMMAND_TITLES: Readonly<Record<Command, LocalizedText>> = {
   maximize: { en: 'Picture only', ko: '그림만 보기' },
   cause: { en: 'Go to the cause', ko: '원인으로' },
   effect: { en: 'Go to the effect', ko: '결과로' },
-  why: { en: 'Why, in a sentence', ko: '이유 한 문장으로 보기' },
+  why: { en: 'Why did this happen?', ko: '이 이벤트의 원인 보기' },
   undo: { en: 'Undo what you did', ko: '실행 취소' },
   redo: { en: 'Redo what you did', ko: '다시 실행' },
   bookmark: { en: 'Bookmark this moment', ko: '이 순간에 책갈피' },
@@ -367,7 +368,7 @@ function getChangesEntries({ run }: State): PaletteEntry[] {
   ];
 }
 
-/** A "Why 0/3?" entry for each workload that is not ready. Its card starts with the answer. */
+/** A "Why 0/3?" entry for each workload that is not ready. */
 function getWhyEntries({ instant }: State): PaletteEntry[] {
   return [...instant.objects.values()].flatMap((object): PaletteEntry | [] => {
     if (
@@ -383,7 +384,10 @@ function getWhyEntries({ instant }: State): PaletteEntry[] {
       title: { en: `Why ${summary}?`, ko: `왜 ${summary}일까요?` },
       detail: inBothLanguages(`${object.type} ${object.name}`),
       keywords: 'not ready stuck 이유 원인',
-      run: ({ select }) => select({ kind: 'entity', id: object.id }),
+      run({ store, select }) {
+        select({ kind: 'entity', id: object.id });
+        askWhy(store, object.id);
+      },
     };
   });
 }

@@ -7,13 +7,13 @@ import type { FeedRow } from '../../explain/activity/types';
 import { lazyComponent } from '../../hooks/lazyModule';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { useWordingContext } from '../../hooks/useWordingContext';
-import { changeView, select } from '../../store/store';
+import { explainEvent } from '../../store/actions/diagnosis';
+import { changeView } from '../../store/store';
 import { formatTime } from '../../viz/axis';
 import { SentenceText } from './SentenceText';
 import { timelineTexts } from './texts';
 import { useFeed } from './useFeed';
 
-const WhyDialog = lazyComponent(() => import('./WhyDialog'));
 const BookmarksPanel = lazyComponent(() => import('./BookmarksPanel'));
 
 const PAGE_ROWS = 30;
@@ -26,7 +26,6 @@ export default function Activity() {
   const hasObjects = useOrreryState(({ run }) => Boolean(run?.input.scenario.cluster.kube));
   const texts = timelineTexts[lang];
   const [hasRoutine, setHasRoutine] = useState(false);
-  const [explained, setExplained] = useState<FeedRow | null>(null);
   const [limit, setLimit] = useState(PAGE_ROWS);
   const rows = useFeed(limit, hasRoutine);
   const renderToggle = (label: string, isOn: boolean, onClick: () => void) => (
@@ -34,10 +33,6 @@ export default function Activity() {
       {label}
     </button>
   );
-  function showEvents(id: number): void {
-    select(store, { kind: 'event', id });
-    changeView(store, { whyOpen: true, dock: 'inspect' });
-  }
   return (
     <div className="activity">
       <div className="activity-options">
@@ -63,10 +58,7 @@ export default function Activity() {
         )}
       </div>
       {marksOpen && <BookmarksPanel />}
-      <Feed rows={rows} limit={limit} onLimit={setLimit} onWhy={setExplained} />
-      {explained !== null && (
-        <WhyDialog row={explained} onClose={() => setExplained(null)} onShowEvents={showEvents} />
-      )}
+      <Feed rows={rows} limit={limit} onLimit={setLimit} />
     </div>
   );
 }
@@ -75,11 +67,10 @@ interface FeedProps {
   readonly rows: readonly FeedRow[] | undefined;
   readonly limit: number;
   onLimit(limit: number): void;
-  onWhy(row: FeedRow): void;
 }
 
-const Feed = memo(function Feed({ rows, limit, onLimit, onWhy }: FeedProps) {
-  const { labRules } = useOrrery();
+const Feed = memo(function Feed({ rows, limit, onLimit }: FeedProps) {
+  const { store, labRules } = useOrrery();
   const context = useWordingContext(rows ?? NO_ROWS);
   const texts = timelineTexts[context.lang];
   // A lab hides its setup, and the messages that say why something fails.
@@ -102,8 +93,7 @@ const Feed = memo(function Feed({ rows, limit, onLimit, onWhy }: FeedProps) {
               <button
                 type="button"
                 aria-label={`${texts.why} ${formatSentence(sentence)}`}
-                aria-haspopup="dialog"
-                onClick={() => onWhy(row)}
+                onClick={() => explainEvent(store, row.decision, row)}
               >
                 {texts.why}
               </button>

@@ -1,7 +1,4 @@
-/**
- * Shown under the user's action that caused a problem: whether simulating the run again without it
- * makes the problem go away (the proof), and buttons that go to the action or open that run.
- */
+/** Under the action that ends a chain of causes: buttons that go to it, or open the run without it. */
 
 import type { ActionOrigin } from '../../explain/why/types';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
@@ -13,8 +10,8 @@ import { useCauseTexts } from './causeTexts';
 interface Props {
   readonly action: ActionOrigin;
   /**
-   * Whether this is the last action in the chain of causes. A single replay omits all of the
-   * chain's actions at once, so its result is shown only under the last one.
+   * Whether this is the last proved action in the chain. A single replay omits all of them, so only
+   * the last one offers it.
    */
   readonly isLast: boolean;
 }
@@ -22,11 +19,11 @@ interface Props {
 export function ActionControls({ action, isLast }: Props) {
   const { store, session, labRules } = useOrrery();
   const { lang, texts } = useCauseTexts();
-  const { question, chain, proof } = useOrreryState(({ diagnosis }) => diagnosis);
-  const blamedActions = chain?.actions ?? [];
+  const { question, answer } = useOrreryState(({ diagnosis }) => diagnosis);
+  const blamedActions = answer?.chain?.actions ?? [];
   // In a lab, the run without the actions cannot be opened, because a lab has no branches. Nor can
   // the student go to an action in the lab's hidden setup.
-  const remainingActions = isLast && labRules === undefined ? proof?.actions : null;
+  const remainingActions = isLast && labRules === undefined ? answer?.remainingActions : null;
   const canGoToAction = labRules === undefined || action.at >= labRules.start;
 
   function replay(actions: readonly UserAction[], at: number): void {
@@ -43,32 +40,25 @@ export function ActionControls({ action, isLast }: Props) {
   }
 
   return (
-    <>
-      {isLast && (
-        <p className="cause-proof" role="status" data-proof={proof?.result}>
-          {proof === undefined ? texts.proving : (proof?.text[lang] ?? texts.noProof)}
-        </p>
+    <div className="cause-buttons">
+      {canGoToAction && (
+        <button
+          type="button"
+          className="btn"
+          onClick={() => session.pauseAndSeek({ eventCount: action.event + 1 })}
+        >
+          {texts.goTo}
+        </button>
       )}
-      <div className="cause-buttons">
-        {canGoToAction && (
-          <button
-            type="button"
-            className="btn"
-            onClick={() => session.pauseAndSeek({ eventCount: action.event + 1 })}
-          >
-            {texts.goTo}
-          </button>
-        )}
-        {remainingActions && question && (
-          <button
-            type="button"
-            className="btn primary"
-            onClick={() => replay(remainingActions, question.at)}
-          >
-            {texts.replay(blamedActions.length)}
-          </button>
-        )}
-      </div>
-    </>
+      {remainingActions && question && (
+        <button
+          type="button"
+          className="btn primary"
+          onClick={() => replay(remainingActions, question.at)}
+        >
+          {texts.replay(blamedActions.length)}
+        </button>
+      )}
+    </div>
   );
 }

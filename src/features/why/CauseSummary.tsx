@@ -1,65 +1,45 @@
-/** At the top of the inspector: what is wrong with the selected object, and its root causes. */
+/** Under a card's heading: the first sentence of its answer, and the button to the Why tab. */
 
 import './why.css';
-import { useMemo } from 'react';
+import type { ReactNode } from 'react';
 import { CodeText } from '../../components/LabText';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
-import { useRunQuery } from '../../hooks/useRunQuery';
-import { COMPONENT_NAMES, getComponentId } from '../../sim/node/topology';
-import { askWhy } from '../../store/actions/diagnosis';
+import { askWhy, explainSelection } from '../../store/actions/diagnosis';
+import { findSymptom } from '../../store/diagnosis';
+import { parseSelection } from '../../store/selection';
+import { whyTexts } from '../../views/cards/whyTexts';
 import { useCauseTexts } from './causeTexts';
+import { findMainDecision, getProblemSubject, isKubeObject } from './subjects';
+import { useDecision } from './useDecision';
 
-export default function CauseSummary({ id }: { readonly id: string }) {
+/** What the `why` query checks besides Kubernetes objects. */
+const CHECKED_PROCESS = /^(apiserver|scheduler|controllers|cloud|etcd|machine)\/[^/]+$/;
+
+export default function CauseSummary({ id }: { readonly id: string }): ReactNode {
   const { store, labRules } = useOrrery();
   const { lang, texts } = useCauseTexts();
   const problems = useOrreryState(({ diagnosis }) => diagnosis.problems);
-  const subject = toSubject(id);
-  // Computing a chain of causes may simulate the run again, so the query is repeated only when the
-  // problems have changed.
-  const problemsKey = useMemo(() => JSON.stringify(problems), [problems]);
-  // In a lab, the query returns null unless `reveals` is set.
-  const { data: chain } = useRunQuery(
-    'why',
-    { subject, reveals: labRules !== undefined },
-    { position: () => problemsKey },
-  );
-  if (chain?.verdict !== 'explained' && chain?.verdict !== 'unknown') return null;
-  const { links } = chain;
-  // The first link is the symptom, and a link with an `origin` is a root cause. The summary shows
-  // those, and the link that each root cause explains (its `parent`).
-  const origins = links.filter(({ origin }) => origin !== undefined);
-  const isExplainedByOrigin = (index: number) => origins.some(({ parent }) => parent === index);
-  const shown = links.filter(
-    (link, i) => i === 0 || origins.includes(link) || isExplainedByOrigin(i),
-  );
+  // Recorded decisions would show a lab's hidden setup.
+  const mainDecision = useOrreryState((state) => (labRules ? null : findMainDecision(state, id)));
+  const decision = useDecision(mainDecision);
+  const subject = getProblemSubject(id);
+  const symptom = findSymptom(problems, id) ?? findSymptom(problems, subject);
+  const isChecked = symptom !== undefined || isKubeObject(id) || CHECKED_PROCESS.test(subject);
+  const hasChain = problems !== null && isChecked;
+  const hasRecords = labRules === undefined && (mainDecision !== null || isKubeObject(id));
+  if (!hasChain && !hasRecords) return null;
+  const decided = decision && whyTexts[lang].sentence[decision.code](decision.values);
+  const isEntity = parseSelection(id)?.kind === 'entity';
   return (
-    <section className="cause-summary">
-      <div>
-        {shown.map(({ text, origin }, i) => (
-          // biome-ignore lint/suspicious/noArrayIndexKey: the links never move
-          <p key={i}>
-            <CodeText text={text[lang]} />
-            {origin?.kind === 'action' && (
-              <code className="cause-command">{origin.command[lang]}</code>
-            )}
-          </p>
-        ))}
-      </div>
-      <button type="button" className="btn primary" onClick={() => askWhy(store, subject)}>
+    <div className="cause-summary" data-problem={symptom ? true : undefined}>
+      <p>{symptom ? <CodeText text={symptom.text[lang]} /> : (decided ?? texts.invitation)}</p>
+      <button
+        type="button"
+        className={symptom ? 'btn primary' : 'btn'}
+        onClick={() => (isEntity ? askWhy(store, subject) : explainSelection(store))}
+      >
         {texts.why}
       </button>
-    </section>
+    </div>
   );
-}
-
-/**
- * Maps a selected id to the one that problems are reported for: a kubelet to its machine, and a
- * container to the control plane component in it, or else to its machine.
- */
-function toSubject(id: string): string {
-  const [kind, node = '', name] = id.split('/');
-  if (kind === 'kubelet') return `machine/${node}`;
-  if (kind !== 'container') return id;
-  const component = COMPONENT_NAMES.find((candidate) => candidate === name);
-  return component ? getComponentId(component, node) : `machine/${node}`;
 }

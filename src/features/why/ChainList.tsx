@@ -9,6 +9,7 @@ import { CodeText } from '../../components/LabText';
 import type { ActionOrigin, Change, Evidence, Link } from '../../explain/why/types';
 import { useOrrery } from '../../hooks/useOrrery';
 import { formatEvidence } from '../../player/why/evidence';
+import { isOpenEnd } from '../../store/diagnosis';
 import { changeView } from '../../store/store';
 import { StepDisc } from '../../viz/StepDisc';
 import { useCauseTexts } from './causeTexts';
@@ -34,15 +35,17 @@ export function ChainList({ links, renderAction }: Props) {
             key={i}
             tabIndex={-1}
             data-origin={origin?.kind}
+            data-open-end={isOpenEnd(link) || undefined}
             data-continues={links[i + 1]?.parent === i || undefined}
           >
-            <StepDisc
-              number={i + 1}
-              tone="fail"
-              state={origin?.kind === 'unknown' ? 'ahead' : 'done'}
-            />
+            <StepDisc number={i + 1} tone="fail" state={isOpenEnd(link) ? 'ahead' : 'done'} />
             {/* Names the item that this cause explains, unless it is the one directly above. */}
             {parent !== null && parent !== i - 1 && <small>{texts.explains(parent + 1)}</small>}
+            {origin?.kind === 'action' && (
+              <p className="cause-proof" data-proof={origin.proof}>
+                {texts.proofs[origin.proof]}
+              </p>
+            )}
             <p className="cause-text">
               <CodeText text={text[lang]} />
             </p>

@@ -2,11 +2,14 @@
  * Shown after a lab: the chain of causes of the lab's fault, at the time the student's work began.
  */
 
+import { useEffect, useRef, useState } from 'react';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
-import { useRunQuery } from '../../hooks/useRunQuery';
 import { askWhy } from '../../store/actions/diagnosis';
+import type { WhyAnswer } from '../../store/diagnosis';
 import { ChainList } from './ChainList';
 import { useCauseTexts } from './causeTexts';
+import { fetchAnswer } from './fetchAnswer';
+import { SearchStatus } from './SearchStatus';
 
 /** The special subject for which the `why` query explains the fault that the lab asks to fix. */
 const SUBJECT = 'task';
@@ -14,10 +17,8 @@ const SUBJECT = 'task';
 export default function StartingCauses({ at }: { readonly at: number }) {
   const { store } = useOrrery();
   const { texts } = useCauseTexts();
-  // A student can give up while the lab's setup is still being computed.
-  const hasStarted = useOrreryState(({ run, instant }) => run !== null && instant.at >= at);
-  const request = hasStarted ? { subject: SUBJECT, at, reveals: true } : null;
-  const chain = useRunQuery('why', request, { position: null, ignoresActions: true }).data;
+  const { answer, stop } = useStartingAnswer(at);
+  const { chain } = answer;
   const isInWhyTab = useOrreryState(
     ({ view, diagnosis }) => view.dock === 'why' && diagnosis.question?.subject === SUBJECT,
   );
@@ -31,6 +32,7 @@ export default function StartingCauses({ at }: { readonly at: number }) {
       ) : (
         <div className="starting-chain">
           <ChainList links={chain.links} />
+          <SearchStatus answer={answer} onStop={stop} />
           <button
             type="button"
             className="btn"
@@ -42,4 +44,35 @@ export default function StartingCauses({ at }: { readonly at: number }) {
       )}
     </>
   );
+}
+
+/** The student's actions come after `at`, so the answer is fetched once for each seed. */
+function useStartingAnswer(at: number): { readonly answer: WhyAnswer; stop(): void } {
+  const orrery = useOrrery();
+  const [answer, setAnswer] = useState<WhyAnswer>({ chain: null });
+  const isStopped = useRef(false);
+  // A student can give up while the lab's setup is still being computed.
+  const seed = useOrreryState(({ run, instant }) =>
+    instant.at >= at ? run?.input.seed : undefined,
+  );
+  useEffect(() => {
+    if (seed === undefined) return;
+    let isAbandoned = false;
+    isStopped.current = false;
+    function getIntent() {
+      if (isAbandoned) return 'abandon';
+      if (isStopped.current) return 'stop';
+      const { view, diagnosis } = orrery.store.getState();
+      const isTabAsking = view.dock === 'why' && diagnosis.question !== undefined;
+      return isTabAsking ? 'rest' : 'search';
+    }
+    void fetchAnswer(orrery, { subject: SUBJECT, at }, { show: setAnswer, getIntent });
+    return () => {
+      isAbandoned = true;
+    };
+  }, [orrery, seed, at]);
+  function stop(): void {
+    isStopped.current = true;
+  }
+  return { answer, stop };
 }

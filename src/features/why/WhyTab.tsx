@@ -1,49 +1,48 @@
-/** The Why tab: the list of problems, or the chain of causes of one subject. */
+/** The Why tab, to which every "Why?" leads: the list of problems, or the answer about one subject. */
 
 import './why.css';
-import { useEffect, useRef } from 'react';
-import { CodeText } from '../../components/LabText';
-import type { Chain, Problem } from '../../explain/why/types';
+import { type ReactElement, useEffect, useRef } from 'react';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
-import { formatRunTime } from '../../player/narration';
-import { askWhy, closeWhy, listProblems } from '../../store/actions/diagnosis';
-import type { WhyQuestion } from '../../store/diagnosis';
-import { ActionControls } from './ActionControls';
-import { ChainList } from './ChainList';
+import { closeWhy, listProblems } from '../../store/actions/diagnosis';
+import { formatSelection } from '../../store/selection';
 import { useCauseTexts } from './causeTexts';
-import { showMoment } from './watchDiagnosis';
+import { EventAnswer } from './EventAnswer';
+import { ProblemList } from './ProblemList';
+import { SubjectAnswer } from './SubjectAnswer';
 
-/** `Sentences` lists at most this many, followed by "and N more". */
-const MAX_SENTENCES = 4;
-/**
- * A problem's row already shows two symptoms, the main one and the root cause. "Affects N things"
- * is added only if there are more.
- */
-const SHOWN_SYMPTOM_COUNT = 2;
-
-export default function WhyTab() {
-  const { store } = useOrrery();
+export default function WhyTab(): ReactElement {
+  const { store, labRules } = useOrrery();
   const { texts } = useCauseTexts();
-  const { problems, question, pointed } = useOrreryState(({ diagnosis }) => diagnosis);
+  const { problems, question, pointed, isListing } = useOrreryState(({ diagnosis }) => diagnosis);
+  // Without a question, the tab follows the selection, as from an event to its cause.
+  const followsSelection = question === undefined && !isListing && labRules === undefined;
+  const selection = useOrreryState((state) => (followsSelection ? state.selection : null));
+  const subject = question?.subject ?? formatSelection(selection);
+  const isEvent = selection !== null && selection.kind !== 'entity';
   const root = useRef<HTMLDivElement>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: each new subject is read from its heading
   useEffect(() => {
     // Focuses the heading, unless a tab has the focus: the arrow keys must keep switching tabs.
     if (document.activeElement?.role !== 'tab') root.current?.querySelector('h2')?.focus();
-  }, [question?.subject]);
+  }, [subject]);
   useEffect(() => {
     // Clicking a cause's numbered marker on the map focuses that cause in the list.
     if (pointed)
       root.current?.querySelectorAll<HTMLElement>('.causes > li')[pointed.index]?.focus();
   }, [pointed]);
-  const listTitle = problems?.length ? texts.problems(problems.length) : texts.noProblems;
-  // `problems` is null until the first query has returned.
-  const overviewTitle = problems ? listTitle : texts.why;
-  const chainTitle = question?.subject.startsWith('command/') ? texts.commandTitle : texts.title;
+
+  function getTitle(): string {
+    if (isEvent) return texts.eventTitle;
+    if (subject !== null) return subject.startsWith('command/') ? texts.commandTitle : texts.title;
+    // `problems` is null until the first query has returned.
+    if (problems === null) return texts.why;
+    return problems.length > 0 ? texts.problems(problems.length) : texts.noProblems;
+  }
+
   return (
     <div ref={root} className="why-tab">
       <header>
-        <h2 tabIndex={-1}>{question ? chainTitle : overviewTitle}</h2>
+        <h2 tabIndex={-1}>{getTitle()}</h2>
         <button
           type="button"
           className="quiet"
@@ -56,9 +55,13 @@ export default function WhyTab() {
           ✕
         </button>
       </header>
-      {question ? (
-        <Answer question={question} />
-      ) : (
+      {subject !== null &&
+        (isEvent ? (
+          <EventAnswer id={subject} />
+        ) : (
+          <SubjectAnswer key={subject} subject={subject} />
+        ))}
+      {subject === null && (
         <>
           <ReplayNote />
           {!!problems?.length && <p className="why-note">{texts.byRootCause}</p>}
@@ -66,115 +69,6 @@ export default function WhyTab() {
         </>
       )}
     </div>
-  );
-}
-
-function Answer({ question }: { readonly question: WhyQuestion }) {
-  const orrery = useOrrery();
-  const { lang, texts } = useCauseTexts();
-  const { chain, problems } = useOrreryState(({ diagnosis }) => diagnosis);
-  const hasCursorMoved = useOrreryState(({ instant }) => instant.at !== question.at);
-  if (!chain)
-    return (
-      <p className="why-note" role="status">
-        {chain === null ? texts.noAnswer : texts.working}
-      </p>
-    );
-  const { verdict, links } = chain;
-  const hasProblem = verdict === 'explained' || verdict === 'unknown';
-  const lastAction = links.findLast(({ origin }) => origin?.kind === 'action');
-  const otherProblems = hasCursorMoved
-    ? []
-    : (problems ?? []).filter((problem) => !isOnChain(problem, chain));
-  const noProblemNote = verdict === 'changing' ? texts.changing : texts.healthy;
-  const note = hasProblem ? texts.evidenceNote : noProblemNote;
-  return (
-    <>
-      <p className="why-note" role="status">
-        {hasCursorMoved ? texts.askedAt(formatRunTime(question.at)) : note}{' '}
-        {hasCursorMoved && (
-          <button type="button" className="link" onClick={() => showMoment(orrery, question.at)}>
-            {texts.returnTo}
-          </button>
-        )}
-      </p>
-      {hasProblem ? (
-        <ChainList
-          links={links}
-          renderAction={(action, link) => (
-            <ActionControls action={action} isLast={link === lastAction} />
-          )}
-        />
-      ) : (
-        <Sentences sentences={links.map(({ text }) => text[lang])} />
-      )}
-      {chain.sameCause.length > 0 && (
-        <section>
-          <h3>{texts.sameCause}</h3>
-          <Sentences sentences={chain.sameCause.map(({ text }) => text[lang])} />
-        </section>
-      )}
-      {otherProblems.length > 0 && (
-        <section className="why-others">
-          <h3>{texts.otherProblems(otherProblems.length)}</h3>
-          <ProblemList problems={otherProblems} />
-        </section>
-      )}
-    </>
-  );
-}
-
-/** Whether the chain on screen already covers this problem, so that it is not listed again. */
-function isOnChain({ id, text, symptoms }: Problem, { symptom, links, sameCause }: Chain): boolean {
-  return (
-    symptoms.some((other) => other.id === symptom) ||
-    sameCause.some((other) => other.id === id) ||
-    links.some((link) => link.text.en === text.en)
-  );
-}
-
-function Sentences({ sentences }: { readonly sentences: readonly string[] }) {
-  const { texts } = useCauseTexts();
-  const distinct = [...new Set(sentences)];
-  return (
-    <ul className="why-sentences">
-      {distinct.slice(0, MAX_SENTENCES).map((sentence) => (
-        <li key={sentence}>
-          <CodeText text={sentence} />
-        </li>
-      ))}
-      {distinct.length > MAX_SENTENCES && <li>{texts.more(distinct.length - MAX_SENTENCES)}</li>}
-    </ul>
-  );
-}
-
-function ProblemList({ problems }: { readonly problems: readonly Problem[] }) {
-  const { store } = useOrrery();
-  const { lang, texts } = useCauseTexts();
-  return (
-    <ul className="problems">
-      {problems.map(({ id, text, root, symptoms }) => {
-        const cause = symptoms.find((symptom) => symptom.subject === root && symptom.id !== id);
-        return (
-          <li key={id}>
-            <button type="button" onClick={() => askWhy(store, id)}>
-              <b>
-                <CodeText text={text[lang]} />
-              </b>{' '}
-              {cause && (
-                <span>
-                  <CodeText text={cause.text[lang]} />
-                </span>
-              )}{' '}
-              {symptoms.length > SHOWN_SYMPTOM_COUNT && (
-                <small>{texts.affected(symptoms.length)}</small>
-              )}{' '}
-              <i>{texts.why}</i>
-            </button>
-          </li>
-        );
-      })}
-    </ul>
   );
 }
 
@@ -193,7 +87,7 @@ function ReplayNote() {
     void session.enqueue(async (turn) => {
       await turn.compareWith(null);
       await turn.switchBranch(parent);
-      listProblems(store);
+      listProblems(store, replay);
     });
   }
   return (

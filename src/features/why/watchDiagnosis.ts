@@ -13,12 +13,13 @@ import {
   showProblems,
 } from '../../store/actions/diagnosis';
 import { getPresentTime } from '../../store/commandSteps';
-import type { WhyQuestion } from '../../store/diagnosis';
+import { hasProblem, type WhyQuestion } from '../../store/diagnosis';
 import { logError } from '../../store/logError';
 import { getStagePanel, hasMap, showMainPanel } from '../../store/panelSelectors';
-import type { State } from '../../store/store';
+import type { State, Store } from '../../store/store';
 import { clamp } from '../../viz/geometry';
 import { consoleStore } from '../console/consoleStore';
+import { fetchAnswer } from './fetchAnswer';
 
 /**
  * The first query loads the diagnostic code. It is delayed so that it does not slow down the first
@@ -36,10 +37,15 @@ const isPaused = ({ playback }: State) => playback.state === 'paused' || playbac
 export function watchDiagnosis(orrery: Orrery): () => void {
   const { store } = orrery;
   const stopPolling = pollProblems(orrery);
+  let askedFrom: number | null = null;
   const unsubscribe = store.subscribe((state, before) => {
     const { question } = state.diagnosis;
     if (question === undefined) return;
-    const hasMovedOn = !question.isPinned && state.instant.at > question.at;
+    // A question about the past is asked before the cursor has gone there, which is no move.
+    if (question !== before.diagnosis.question) askedFrom = state.instant.at;
+    if (state.instant.at <= question.at) askedFrom = null;
+    const hasMovedOn =
+      !question.isPinned && state.instant.at > question.at && state.instant.at !== askedFrom;
     const shouldAskAgain = hasMovedOn && state.view.dock === 'why' && isPaused(state);
     if (question !== before.diagnosis.question) void answerQuestion(orrery, question);
     else if (haveActionsChanged(state, before, question.at)) dropQuestion(store);
@@ -126,29 +132,33 @@ function pollProblems({ store, session, labRules }: Orrery): () => void {
   };
 }
 
+/** Goes to the question's moment and answers it. The search runs only while the Why tab is open. */
+function answerQuestion(orrery: Orrery, question: WhyQuestion): Promise<void> {
+  const { store } = orrery;
+  showMoment(orrery, question.at);
+  return fetchAnswer(orrery, question, {
+    show(answer) {
+      const isFirstChain = !store.getState().diagnosis.answer?.chain;
+      if (isFirstChain && hasProblem(answer.chain)) showMap(store);
+      showAnswer(store, question, answer);
+    },
+    getIntent() {
+      const { diagnosis, view } = store.getState();
+      if (diagnosis.question !== question) return 'abandon';
+      if (diagnosis.isSearchStopped) return 'stop';
+      return view.dock === 'why' ? 'search' : 'rest';
+    },
+  });
+}
+
 /**
- * Fetches and shows the chain of causes for `question`. Then fetches the proof, which is the result
- * of simulating the run again without the actions that the chain blames.
+ * A chain can be drawn on the map, and on the Machines view unless an object's sequence diagram
+ * (`view.followed`) replaces it. From any other view, this switches to the map.
  */
-async function answerQuestion(orrery: Orrery, question: WhyQuestion): Promise<void> {
-  const { store, session, labRules } = orrery;
+function showMap(store: Store): void {
   const state = store.getState();
-  // The chain can be drawn on the map, and on the Machines view unless an object's sequence diagram
-  // (`view.followed`) replaces it. From any other view, switch to the map.
   const canDrawHere = getStagePanel(state)?.name === 'machines' && state.view.followed === '';
   if (hasMap(state) && !canDrawHere) showMainPanel(store, 'cluster');
-  showMoment(orrery, question.at);
-  const moment = { at: question.at, reveals: labRules !== undefined };
-  const chain = await session
-    .query('why', { ...moment, subject: question.subject })
-    .catch(logError);
-  showAnswer(store, question, { chain });
-  if (!chain?.actions.length || store.getState().diagnosis.question !== question) return;
-  const events = chain.actions.map(({ event }) => event);
-  const proof = await session
-    .query('whyProof', { ...moment, symptom: chain.symptom, events })
-    .catch(logError);
-  showAnswer(store, question, { proof });
 }
 
 /** Pauses at the time `at`. Going back does not change the time at which the next command runs. */

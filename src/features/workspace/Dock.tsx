@@ -26,7 +26,6 @@ import { useTypeToTerminal } from './useTypeToTerminal';
 
 const Activity = lazyComponent(() => import('../timeline/Activity'));
 const WhyTab = lazyComponent(() => import('../why/WhyTab'));
-const ChainRow = lazyComponent(() => import('../inspector/ChainRow'));
 
 export type DockPanels = Readonly<Record<'Terminal' | 'Inspector', ComponentType>>;
 
@@ -82,7 +81,6 @@ export function Dock(props: DockProps) {
   );
   const isFolded = useOrreryState(({ view }) => view.whatIf !== null && view.dock === null);
   const isHidden = useOrreryState((state) => isDockClosed(state) || (isOptional && !isReady));
-  const hasChain = useOrreryState(({ chain }) => chain !== null);
   const marksOpen = useOrreryState(({ view }) => view.marksOpen);
   const [draggedWidth, setDraggedWidth] = useState<number | null>(null);
   const [isFull, setFull] = useState(false);
@@ -216,7 +214,6 @@ export function Dock(props: DockProps) {
         <div {...getPanelProps('inspect')}>
           {hasContent && tab === 'inspect' && (
             <RenderSlotContext value="inspector">
-              {hasChain && <ChainRow />}
               <Inspector />
             </RenderSlotContext>
           )}

@@ -3,7 +3,7 @@
 import type { Command } from '../../hooks/keymap';
 import { getNextRate } from '../../player/playbackRate';
 import { getDockTab } from '../../store/actionSelectors';
-import { listProblems } from '../../store/actions/diagnosis';
+import { explainSelection, listProblems } from '../../store/actions/diagnosis';
 import { toggleBookmarkAt } from '../../store/actions/timeline';
 import { getBranchToCompare } from '../../store/branches';
 import { changeView } from '../../store/store';
@@ -55,9 +55,9 @@ const COMMAND_HANDLERS: Readonly<Record<Command, CommandHandler>> = {
   cause: ({ store, session }) => walkToCause(store, session),
   effect: ({ store, session }) => walkToEffect(store, session),
   why({ store }) {
-    const { chain, diagnosis, view } = store.getState();
-    if (chain === null && diagnosis.problems !== null) listProblems(store);
-    else changeView(store, { whyOpen: !view.whyOpen, dock: 'inspect' });
+    const { selection, diagnosis } = store.getState();
+    if (selection !== null && selection.kind !== 'entity') explainSelection(store);
+    else if (diagnosis.problems !== null) listProblems(store);
   },
   undo: ({ session }) => void session.undo(),
   redo: ({ session }) => void session.redo(),

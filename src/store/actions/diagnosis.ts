@@ -3,8 +3,9 @@
  * as a chain of causes.
  */
 
-import type { Diagnosis, WhyQuestion } from '../diagnosis';
-import type { Store } from '../store';
+import type { FeedRow } from '../../explain/activity/types';
+import type { Diagnosis, WhyAnswer, WhyQuestion } from '../diagnosis';
+import { type Store, select } from '../store';
 
 /** Stores the problems. An equal list is not stored, which avoids a re-render. */
 export function showProblems(store: Store, problems: Diagnosis['problems']): void {
@@ -34,7 +35,23 @@ export function askWhyOnceDiagnosed(store: Store, subject: string, at: number): 
 
 /** Opens the Why tab with the list of problems. */
 export function listProblems(store: Store, replay?: Diagnosis['replay']): void {
-  openWhyTab(store, replay ? { replay } : {});
+  openWhyTab(store, { isListing: true, ...(replay && { replay }) });
+}
+
+/** Opens the Why tab with the causes of the selected event or log entry. */
+export function explainSelection(store: Store): void {
+  openWhyTab(store, {});
+}
+
+/** Selects an event and explains it. With its `row` of the Activity tab, the causes are rows too. */
+export function explainEvent(store: Store, id: number, row?: FeedRow): void {
+  select(store, { kind: 'event', id });
+  openWhyTab(store, { row });
+}
+
+/** Ends the search for the current answer's proof with what is known. */
+export function stopSearch(store: Store): void {
+  store.setState(({ diagnosis }) => ({ diagnosis: { ...diagnosis, isSearchStopped: true } }));
 }
 
 function openWhyTab(store: Store, content: Omit<Diagnosis, 'problems'>): void {
@@ -46,24 +63,24 @@ function openWhyTab(store: Store, content: Omit<Diagnosis, 'problems'>): void {
 
 /** Clears the question and its answer when they no longer apply to the run. The tab stays open. */
 export function dropQuestion(store: Store): void {
-  store.setState(({ diagnosis: { problems } }) => ({ diagnosis: { problems } }));
+  store.setState(({ diagnosis: { problems } }) => ({ diagnosis: { problems, isListing: true } }));
 }
 
+/** Closes the Why tab, and returns to the row or the card that was asked about. */
 export function closeWhy(store: Store): void {
-  store.setState(({ diagnosis: { problems }, view }) => ({
-    diagnosis: { problems },
-    view: view.dock === 'why' ? { ...view, dock: 'terminal' } : view,
-  }));
+  const { diagnosis, selection, view } = store.getState();
+  const selectionTab = diagnosis.row ? 'activity' : 'inspect';
+  const dock = selection === null ? 'terminal' : selectionTab;
+  store.setState({
+    diagnosis: { problems: diagnosis.problems },
+    view: view.dock === 'why' ? { ...view, dock } : view,
+  });
 }
 
 /** Stores the answer to `question`, unless that is no longer the current question. */
-export function showAnswer(
-  store: Store,
-  question: WhyQuestion,
-  answer: Pick<Diagnosis, 'chain' | 'proof'>,
-): void {
+export function showAnswer(store: Store, question: WhyQuestion, answer: WhyAnswer): void {
   const { diagnosis } = store.getState();
-  if (diagnosis.question === question) store.setState({ diagnosis: { ...diagnosis, ...answer } });
+  if (diagnosis.question === question) store.setState({ diagnosis: { ...diagnosis, answer } });
 }
 
 /** Records a click on the cluster map's numbered marker for the cause at `index` in the chain. */

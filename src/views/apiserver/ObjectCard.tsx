@@ -2,10 +2,9 @@
 
 import { GAP_TRANSLATIONS } from '../../explain/unmodeledTexts';
 import { lazyComponent } from '../../hooks/lazyModule';
-import { useIsPaused, useKubeObject } from '../../hooks/queryHooks';
+import { useKubeObject } from '../../hooks/queryHooks';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { formatRunTime } from '../../player/narration';
-import { WORKLOAD_ID_PATTERN } from '../../sim/apiserver/metadata';
 import type { PodView, WorkloadView } from '../../sim/apiserver/objectViews';
 import type { ObjectDetails, RecordedEvent } from '../../sim/apiserver/queries';
 import type { ViewObject } from '../../sim/inspection/viewObject';
@@ -23,18 +22,17 @@ import { findUnmodeledFields } from '../../sim/settings/unmodeled';
 import { tryOpenKubectlEdit } from '../../store/kubectlEdit';
 import { changeView, select } from '../../store/store';
 import { useCardTranslate } from '../cards/cardLabels';
-import { CardHead, EntityLinks, Fields, LazyWhyCard, RecentEvents } from '../cards/cardParts';
+import { CardHead, EntityLinks, Fields, RecentEvents } from '../cards/cardParts';
 import { FaultButtons } from '../kubelet/FaultButtons';
 import { LogTail } from '../kubelet/LogTail';
 import { type ObjectTexts, objectCardTexts } from './objectTexts';
 
-const ShortfallExplanation = lazyComponent(
-  () => import('../controller-manager/ShortfallExplanation'),
-);
 const DiskExplanation = lazyComponent(async () => ({
   default: (await import('../storage/DisksPanel')).DiskExplanation,
 }));
-const WhyWaiting = lazyComponent(() => import('../controller-manager/services/WhyWaiting'));
+const NamespaceContents = lazyComponent(
+  () => import('../controller-manager/services/NamespaceContents'),
+);
 
 /** Cell values that carry no information. */
 const EMPTY_CELL_VALUES = ['', '<none>', '<unset>', 'N/A'];
@@ -55,7 +53,7 @@ const LINKED_COLUMN_KINDS: Readonly<Record<string, string>> = {
   StorageClass: 'storageclass',
 };
 
-/** Explains an object's state first, then shows the main facts of `kubectl describe`. */
+/** Shows the main facts of `kubectl describe`. */
 export default function ObjectCard({ id }: { id: string }) {
   const translate = useCardTranslate();
   const cardTexts = objectCardTexts[useOrreryState(({ view }) => view.lang)];
@@ -77,11 +75,9 @@ export default function ObjectCard({ id }: { id: string }) {
       {object !== null && <ManifestButtons id={id} object={object} cardTexts={cardTexts} />}
       {hasDiagnoses && (
         <>
-          {WORKLOAD_ID_PATTERN.test(id) && <ShortfallExplanation id={id} />}
           {hasDisk(object) && <DiskExplanation id={id} />}
-          {/^(service|namespace)\//.test(id) && <WhyWaiting id={id} />}
+          {id.startsWith('namespace/') && <NamespaceContents id={id} />}
           <HealthSummary details={details} cardTexts={cardTexts} />
-          <Explanations id={id} object={object} cardTexts={cardTexts} />
         </>
       )}
       {object !== null && <UnmodeledNotice object={object} />}
@@ -235,41 +231,6 @@ export function summarizeHealth(
     default:
       return [];
   }
-}
-
-/** Each explanation renders only if it applies. */
-function Explanations(props: { id: string; object: KubeObject | null; cardTexts: ObjectTexts }) {
-  const { id, object, cardTexts } = props;
-  const isPaused = useIsPaused();
-  if (!isPaused)
-    return (
-      <section>
-        <p className="hint">{cardTexts.pauseForWhy}</p>
-      </section>
-    );
-  const isTerminating = object?.metadata.deletionTimestamp !== undefined;
-  const node = isPod(object) ? (object.spec.nodeName ?? '') : '';
-  return (
-    <>
-      <LazyWhyCard
-        selection={`ended/${id}`}
-        title={isTerminating ? cardTexts.whyTerminating : cardTexts.whyGone}
-      />
-      {isPod(object) && (
-        <>
-          <LazyWhyCard selection={`ready/${id}`} title={cardTexts.whyNotReady} />
-          <LazyWhyCard
-            selection={id}
-            title={node === '' ? cardTexts.whyNoNode : cardTexts.whyNode(node)}
-          />
-        </>
-      )}
-      {/* A Node's would quote its kubelet's state at registration, as if that still held. */}
-      {object !== null && object.kind !== 'Node' && (
-        <LazyWhyCard selection={`made/${id}`} title={cardTexts.whyExists} />
-      )}
-    </>
-  );
 }
 
 /** Lists how a real cluster would treat the object differently. */

@@ -4,13 +4,6 @@ export const objectCardTexts = {
     loading: 'Reading the object',
     edit: 'Edit',
     absent: 'Not there at this moment.',
-    whyGone: 'Why is it gone?',
-    whyTerminating: 'Why is it terminating?',
-    whyNotReady: 'Why is it not ready?',
-    whyNoNode: 'Why does it have no node?',
-    whyNode: (node: string) => `Why on ${node}?`,
-    whyExists: 'Why is it there?',
-    pauseForWhy: 'Pause to see the explanation.',
     health: {
       healthy: (have: number, need: number) => `Healthy pods: ${have}. Required: ${need}.`,
       evictionsAllowed: (count: number): string =>
@@ -44,13 +37,6 @@ export const objectCardTexts = {
     loading: '오브젝트를 읽고 있어요',
     edit: '편집',
     absent: '이 순간에는 없어요.',
-    whyGone: '왜 사라졌을까요?',
-    whyTerminating: '왜 종료 중일까요?',
-    whyNotReady: '왜 준비되지 않았을까요?',
-    whyNoNode: '왜 노드가 없을까요?',
-    whyNode: (node: string) => `왜 ${node}일까요?`,
-    whyExists: '왜 있을까요?',
-    pauseForWhy: '일시 정지하면 왜 이런 상태인지 볼 수 있어요.',
     health: {
       healthy: (have: number, need: number) =>
         `정상인 파드는 ${have}개이고, 적어도 ${need}개를 요구해요.`,

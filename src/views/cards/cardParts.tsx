@@ -2,7 +2,6 @@
 
 import { type ReactNode, useCallback, useContext, useState } from 'react';
 import type { ProcessView } from '../../actions/definition';
-import { lazyComponent } from '../../hooks/lazyModule';
 import { useIsPaused } from '../../hooks/queryHooks';
 import { useCopy } from '../../hooks/useCopy';
 import { useAllowsAction, useOrrery, useOrreryState } from '../../hooks/useOrrery';
@@ -180,15 +179,6 @@ export function RecentEvents({ entity }: { entity: string }) {
       <EventLinks events={events} />
     </Fold>
   );
-}
-
-// Lazily loaded, together with its texts, on the first selection.
-const WhyCard = lazyComponent(() => import('./WhyCard'));
-
-/** Explains a selection, if an explanation exists. */
-export function LazyWhyCard({ selection, title }: { selection: string; title?: string }) {
-  if (useOrrery().labRules !== undefined) return null;
-  return <WhyCard selection={selection} {...(title !== undefined && { title })} />;
 }
 
 export interface TimerRow {

@@ -14,17 +14,6 @@ type Explanation = NonNullable<Queries['explain']['response']>;
  * next to them.
  */
 interface WhyTexts {
-  readonly chain: string;
-  readonly cause: string;
-  readonly effect: string;
-  readonly why: string;
-  readonly noEffects: string;
-  readonly effects: (count: number) => string;
-  readonly more: (count: number) => string;
-  readonly whyTitle: string;
-  readonly whyNotTitle: (index: number) => string;
-  readonly whoLeads: string;
-  readonly noLeaderTitle: string;
   readonly noExplanation: string;
   readonly sentence: Readonly<Record<Explanation['code'], (v: ExplanationValues) => string>>;
   readonly reason: Readonly<
@@ -49,17 +38,6 @@ function describeRefusalIfAny(refusal: FilterRefusal | undefined, lang: Lang): s
 }
 
 const en: WhyTexts = {
-  chain: 'Chain',
-  cause: 'cause',
-  effect: 'effect',
-  why: 'why',
-  noEffects: 'nothing follows from it',
-  effects: (count) => (count === 1 ? '1 effect' : `${count} effects`),
-  more: (count) => `${count} more`,
-  whyTitle: 'Why?',
-  whyNotTitle: (index) => `Why is ${index} not committed?`,
-  whoLeads: 'Who leads, and why?',
-  noLeaderTitle: 'Why is there no leader?',
   noExplanation: 'Nothing is known about it at this moment.',
   sentence: {
     ...requestWhyTexts.en,
@@ -237,17 +215,6 @@ const addParticle = (value: string | number | undefined, forms: Particle) =>
   withParticle(String(value ?? ''), forms);
 
 const ko: WhyTexts = {
-  chain: '인과 관계',
-  cause: '원인',
-  effect: '결과',
-  why: '왜',
-  noEffects: '여기서 이어지는 것이 없어요',
-  effects: (count) => `결과 ${count}개`,
-  more: (count) => `외 ${count}개`,
-  whyTitle: '왜일까요?',
-  whyNotTitle: (index) => `${index}번은 왜 커밋되지 않았을까요?`,
-  whoLeads: '누가, 왜 리더일까요?',
-  noLeaderTitle: '왜 리더가 없을까요?',
   noExplanation: '이 순간에는 알려진 것이 없어요.',
   sentence: {
     ...requestWhyTexts.ko,

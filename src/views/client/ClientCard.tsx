@@ -2,9 +2,9 @@ import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { Lang } from '../../i18n/text';
 import { formatRunTime } from '../../player/narration';
 import type { ClientView, OperationView, RunningView } from '../../sim/client/types';
-import { findClient, getLastOperationSelection, getMembers } from '../../store/selectors';
+import { findClient } from '../../store/selectors';
 import { useCardTranslate } from '../cards/cardLabels';
-import { CardHead, LazyWhyCard, RecentEvents } from '../cards/cardParts';
+import { CardHead, RecentEvents } from '../cards/cardParts';
 import { hideEarlierOperations } from './hideOperations';
 
 /** Inspector card with a client's requests and responses. */
@@ -21,11 +21,6 @@ export default function ClientCard({ id }: { id: string }) {
 
 function ClientDetails({ client }: { client: ClientView }) {
   const t = useCardTranslate();
-  const whySelection = useOrreryState(({ instant, run }) =>
-    run === null
-      ? null
-      : getLastOperationSelection(client, getMembers(instant.objects), run.timeline, instant.event),
-  );
   const { ok, failed, unknown } = client.counts;
   return (
     <article data-entity={client.id}>
@@ -45,7 +40,6 @@ function ClientDetails({ client }: { client: ClientView }) {
         </section>
       )}
       {client.running.length > 0 && <RunningList running={client.running} />}
-      {whySelection !== null && <LazyWhyCard selection={whySelection} />}
       <RecentEvents entity={client.id} />
     </article>
   );

@@ -7,9 +7,10 @@ import { usePanelQuery } from '../../hooks/queryHooks';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { PanelProps } from '../../hooks/viewProps';
 import { formatRunTime } from '../../player/narration';
+import { askWhy } from '../../store/actions/diagnosis';
 import { focusWorkload } from '../../store/actions/focus';
 import { findRootWorkload } from '../../store/selectors';
-import { changeView, select } from '../../store/store';
+import { select } from '../../store/store';
 import { Drawing } from '../../viz/Drawing';
 import { drawMarks } from '../../viz/drawMarks';
 import { highlightMarks } from '../../viz/marks';
@@ -107,7 +108,7 @@ export default function WorkloadPanel({ instant, size, side, variant }: PanelPro
   }
   function openExplanation(): void {
     handleSelect(shortfall.id);
-    changeView(store, { dock: 'inspect' });
+    askWhy(store, shortfall.id);
   }
   return (
     <div

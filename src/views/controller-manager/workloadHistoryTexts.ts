@@ -17,7 +17,6 @@ export const texts = {
         wait: 'What does it wait for?',
         state: 'Is anything missing?',
       })[question],
-    goTo: (time: string, name: string) => `Go to ${time}, when ${name} first reported this`,
     sameForOthers: (count: number) =>
       `The same goes for ${count} more ${count === 1 ? 'pod' : 'pods'}.`,
     retry: (time: string) => `Next try at ${time}.`,
@@ -175,7 +174,6 @@ export const texts = {
         wait: '무엇을 기다릴까요?',
         state: '모자란 것이 있을까요?',
       })[question],
-    goTo: (time: string, name: string) => `${name}의 상태가 이렇게 된 ${time} 시점으로 가기`,
     sameForOthers: (count: number) => `다른 파드 ${count}개도 마찬가지예요.`,
     retry: (time: string) => `다음 시도는 ${time}에 해요.`,
     due: (time: string) => `다음 실행은 ${time}에 해요.`,

@@ -2,7 +2,7 @@ import { useOrreryState } from '../../hooks/useOrrery';
 import type { LogCell, MemberView } from '../../sim/etcd/viewTypes';
 import { getMajority, getMembers, getVoters } from '../../store/selectors';
 import { useCardTranslate } from '../cards/cardLabels';
-import { CardHead, Fields, LazyWhyCard } from '../cards/cardParts';
+import { CardHead, Fields } from '../cards/cardParts';
 
 /**
  * Inspector card for one log entry of a member. It lists the members that hold the entry, which
@@ -46,7 +46,6 @@ export default function EntryCard({ member, index }: { member: MemberView; index
         </ul>
       </section>
       <HolderList entry={entry} isCommitted={isCommitted} />
-      <LazyWhyCard selection={`${member.id}/${index}`} />
     </article>
   );
 }

@@ -8,13 +8,12 @@ import { useSize } from '../../hooks/useSize';
 import type { Translate } from '../../hooks/useTexts';
 import { formatFactDuration, formatRunTime } from '../../player/narration';
 import type { MemberView } from '../../sim/etcd/viewTypes';
-import { findMember, findNetwork, getMembers } from '../../store/selectors';
+import { findMember, findNetwork } from '../../store/selectors';
 import { type CardLabelKey, useCardTranslate } from '../cards/cardLabels';
 import {
   CardHead,
   Fields,
   Fold,
-  LazyWhyCard,
   RawState,
   RecentEvents,
   StateLine,
@@ -47,9 +46,6 @@ function MemberDetails({ member }: { member: MemberView }) {
   const t = useCardTranslate();
   const network = useOrreryState(({ instant }) => findNetwork(instant.objects));
   const lang = useOrreryState(({ view }) => view.lang);
-  const hasLeader = useOrreryState(({ instant }) =>
-    getMembers(instant.objects).some(isRunningLeader),
-  );
   const isPaused = useIsPaused();
   const chart = useChart(member.id, `${member.status} ${member.role}`);
   const fire = useFireEvent(member.name);
@@ -72,9 +68,6 @@ function MemberDetails({ member }: { member: MemberView }) {
       )}
       <MemberRoles name={member.name} />
       <Fields rows={fields.slice(0, MAIN_FIELD_COUNT)} />
-      <LazyWhyCard
-        selection={hasLeader || member.exit !== '' || member.isEmpty ? member.id : 'leader'}
-      />
       <Fold title={t('inspector.details')}>
         <Fields rows={fields.slice(MAIN_FIELD_COUNT)} />
         <Ballots member={member} />
@@ -121,10 +114,6 @@ function toTimerRows(member: MemberView, t: Translate<CardLabelKey>): readonly T
     text: t(text, values),
     tone,
   }));
-}
-
-function isRunningLeader({ role, status }: MemberView): boolean {
-  return role === 'leader' && status === 'running';
 }
 
 /** Lists a member's fields. Those that the latest event changed also show their old value. */

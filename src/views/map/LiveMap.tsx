@@ -9,10 +9,12 @@ import { MAP_PART_NAMES, type Size } from '../../scenario/panel';
 import { Drawing, Overlay } from '../../viz/Drawing';
 import { drawMarks } from '../../viz/drawMarks';
 import { isEqual } from '../../viz/equality';
+import { areasOverlap } from '../../viz/geometry';
 import { highlightMarks, type Mark } from '../../viz/marks';
 import { layoutMap, type MapLayout } from './layoutMap';
 import { layoutAllUsers, layoutMotion, listTravelingPods } from './layoutMotion';
 import { isUnfolding } from './layoutSteps';
+import { listUserAreas } from './layoutUsers';
 import { getMaxMapScale, isTallMap } from './mapGeometry';
 import { MAP_COMPONENTS, type MapModel } from './mapModel';
 import { mapTexts } from './mapTexts';
@@ -108,7 +110,8 @@ export function LiveMap(props: LiveMapProps) {
     () => ({
       ...layout,
       marks: markDifferences(
-        addChain?.(layout.marks, layout) ?? highlightMarks(captioned, selection),
+        addChain?.(layout.marks, layout, layout.userPlaces.flatMap(listUserAreas)) ??
+          highlightMarks(captioned, selection),
         differingIds,
       ),
     }),
@@ -129,7 +132,7 @@ export function LiveMap(props: LiveMapProps) {
         marks={{
           ...canvas,
           marks: addChain
-            ? layoutAllUsers(layout, model, clock)
+            ? keepOffCauses(layoutAllUsers(layout, model, clock), still.marks)
             : layoutMotion(layout, model, clock),
         }}
         scale={scale}
@@ -137,6 +140,12 @@ export function LiveMap(props: LiveMapProps) {
       />
     </div>
   );
+}
+
+/** Leaves out the moving marks that would hide the number of a cause. */
+function keepOffCauses(moving: readonly Mark[], still: readonly Mark[]): Mark[] {
+  const discs = still.filter(({ key }) => key.startsWith('cause/'));
+  return moving.filter((mark) => !discs.some((disc) => areasOverlap(disc, mark)));
 }
 
 /** The Services to which the run sends users at any time, so that their arrival moves nothing. */

@@ -5,14 +5,13 @@
 
 import { least } from 'd3-array';
 import type { Change } from '../../explain/why/types';
-import type { Size } from '../../scenario/panel';
-import { type Area, area, areasOverlap, clamp, getCenter } from '../../viz/geometry';
+import { type Area, area, areasOverlap, clamp, containsArea, getCenter } from '../../viz/geometry';
 import { createKitMark } from '../../viz/kit/kitMark';
-import { STEP_RADIUS } from '../../viz/kit/step';
-import { type Mark, type MarkPart, type MarkText, markText } from '../../viz/marks';
+import { type Mark, type MarkPart, markText } from '../../viz/marks';
 import { measureText, truncateEnd, truncateText } from '../../viz/text';
+import { listTextAreas, padArea } from './markAreas';
 
-const BOX = { width: 250, padding: 10, titleHeight: 30, rowHeight: 21 };
+const BOX = { width: 280, minWidth: 140, padding: 10, titleHeight: 30, rowHeight: 21 };
 const FONT_SIZE = 12;
 /** When searching for a free spot, a sheet is sized for at most this many rows. */
 const MAX_ROWS = 4;
@@ -30,6 +29,8 @@ const COVERED_TEXT_COST = 120;
  * `spec.containers[web].image: nginx` is shown as `image: nginx`.
  */
 const PARENT_FIELDS = /^(?:\w+(?:\[[^\]]*\])?\.)+(?=\w+: )/;
+/** If it can, a sheet stays this far from what it configures, so that the line between them shows. */
+const LINE_ROOM = 28;
 const TITLE_GAP = 4;
 const MIN_TITLE_HEIGHT = 20;
 const BOTTOM_PADDING = 2;
@@ -37,29 +38,34 @@ const BOTTOM_PADDING = 2;
 const ROW_RISE = 3;
 /** The tinted band behind an added line. */
 const BAND = { inset: 5, height: 20 };
-/** The margins from the edges of the map. `top` leaves room for the sheet's numbered disc. */
-const MARGIN = { side: 2, top: 12, topAndBottom: 14 };
+/** The margins from the edges of the map or machine. `top` leaves room for the sheet's numbered disc. */
+const MARGIN = { side: 6, top: 12, topAndBottom: 18 };
 
 interface ChangeRow {
   readonly sign: '' | '−' | '+';
   readonly text: string;
 }
 
+/** Where a sheet may stand: inside `within`, close to `near`, and on none of the `taken` areas. */
+interface SheetRoom {
+  readonly near: Area | undefined;
+  readonly within: Area;
+  readonly taken: readonly Area[];
+}
+
 /**
- * Returns the diff as a sheet close to `near` that covers none of the `taken` marks (shapes), or
- * null if there is no room. `marks` is the whole map, and `index` makes the sheet's ID unique.
+ * Returns the diff as a sheet, or null if there is no room. `marks` is the whole map, and `index`
+ * makes the sheet's ID unique.
  */
 export function layoutChange(
   change: Change,
   index: number,
-  near: Area | undefined,
   marks: readonly Mark[],
-  taken: readonly Mark[],
-  size: Size,
+  room: SheetRoom,
 ): Mark | null {
   const allRows = listChangeRows(change);
   if (allRows.length === 0) return null;
-  const bounds = findSheetArea(Math.min(allRows.length, MAX_ROWS), near, marks, taken, size);
+  const bounds = findSheetArea(Math.min(allRows.length, MAX_ROWS), marks, room);
   if (bounds === undefined) return null;
   const { padding, rowHeight } = BOX;
   // If the sheet is short, shrink the title so that two rows still fit.
@@ -75,7 +81,9 @@ export function layoutChange(
   const { place } = change;
   const isFile = place.startsWith('/');
   const name = isFile ? place.slice(place.lastIndexOf('/') + 1) : place;
-  const title = truncateText(name, FONT_SIZE, width - 2 * STEP_RADIUS, 'mono');
+  const fullName = change.node ? `${change.node}: ${name}` : name;
+  const fits = measureText(fullName, FONT_SIZE, 'mono') <= width;
+  const title = fits ? fullName : truncateText(name, FONT_SIZE, width, 'mono');
   return createKitMark('box', { id: `change ${index}` }, 'fail', bounds, {
     body: { radius: 4, fill: 'card', stroke: 'tone', strokeWidth: 2.6 },
     parts: rows.flatMap(({ sign }, row): MarkPart[] => {
@@ -146,31 +154,33 @@ function fitRow(
  */
 function findSheetArea(
   rowCount: number,
-  near: Area | undefined,
   marks: readonly Mark[],
-  taken: readonly Mark[],
-  size: Size,
+  { near, within, taken }: SheetRoom,
 ): Area | undefined {
-  const target = getCenter(near ?? area(0, 0, size.width, size.height));
+  const target = getCenter(near ?? within);
   const getDistance = (box: Area) =>
     Math.hypot(getCenter(box).x - target.x, getCenter(box).y - target.y);
-  const textAreas = marks.flatMap((mark) =>
-    (mark.texts ?? []).map((text) => getTextArea(mark, text)),
-  );
+  const textAreas = marks.flatMap(listTextAreas);
   const getSpotCost = (box: Area) =>
     getDistance(box) +
     COVERED_TEXT_COST * textAreas.filter((text) => areasOverlap(box, text)).length;
-  const isFree = (box: Area) => !taken.some((mark) => areasOverlap(box, mark));
+  const isFree = (box: Area) =>
+    containsArea(within, box) && !taken.some((mark) => areasOverlap(box, mark));
   const findCheapest = (boxes: readonly Area[], getCost: (box: Area) => number) =>
     least(boxes.filter(isFree), getCost);
 
   const cards = marks.filter(isReplaceableCard);
   // Most clusters have no cloud-controller-manager, so its card is the first to be replaced.
   const cloudCards = cards.filter(({ key }) => key === 'card cloud-controller-manager');
+  const spots = listGridSpots(rowCount, within).filter(
+    (box) => !marks.some((mark) => mark.key.startsWith('card ') && areasOverlap(box, mark)),
+  );
+  const hasRoomForLine = (box: Area) => !near || !areasOverlap(padArea(near, LINE_ROOM), box);
   return (
     findCheapest(cloudCards, getDistance) ??
     findCheapest(cards, getDistance) ??
-    findCheapest(listGridSpots(rowCount, size), getSpotCost)
+    findCheapest(spots.filter(hasRoomForLine), getSpotCost) ??
+    findCheapest(spots, getSpotCost)
   );
 }
 
@@ -180,26 +190,19 @@ function isReplaceableCard({ key, height }: Mark): boolean {
   return key.startsWith('card ') && key !== 'card apiserver' && hasRoomForTwoRows;
 }
 
-function listGridSpots(rowCount: number, size: Size): Area[] {
-  const width = Math.min(BOX.width, size.width - 2 * MARGIN.side);
+function listGridSpots(rowCount: number, within: Area): Area[] {
+  const width = Math.min(BOX.width, within.width - 2 * MARGIN.side);
+  if (width < BOX.minWidth) return [];
   const height = BOX.titleHeight + TITLE_GAP + rowCount * BOX.rowHeight + BOTTOM_PADDING;
   const fractions = Array.from({ length: GRID_STEPS + 1 }, (_, i) => i / GRID_STEPS);
   return fractions.flatMap((x) =>
     fractions.map((y) =>
       area(
-        MARGIN.side + x * (size.width - width - 2 * MARGIN.side),
-        MARGIN.top + y * (size.height - height - MARGIN.topAndBottom),
+        within.x + MARGIN.side + x * (within.width - width - 2 * MARGIN.side),
+        within.y + MARGIN.top + y * (within.height - height - MARGIN.topAndBottom),
         width,
         height,
       ),
     ),
   );
-}
-
-function getTextArea(mark: Mark, { text, size, className, x, y }: MarkText): Area {
-  const width = measureText(text, size, className);
-  let left = mark.x + x;
-  if (className.includes('right')) left -= width;
-  else if (className.includes('middle')) left -= width / 2;
-  return area(left, mark.y + y - size / 2, width, size);
 }

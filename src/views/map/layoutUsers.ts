@@ -40,6 +40,7 @@ const MAX_TAG_WIDTH = 64;
 const MIN_PLACE = { width: 340, height: 200 };
 /** In a narrower column, the people stand below the Service and not beside it. */
 const MIN_SIDE_BY_SIDE_WIDTH = 140;
+const PERSON_SIZE = 26;
 const LABEL = { width: 78, height: 32 };
 
 /** The Services that stand on the users' side: those that have or will get users, as far as they fit. */
@@ -82,6 +83,12 @@ export function layoutUsers(
     ...layoutAddress(context, place, isTall),
   ]);
   return { marks: assignLayer('nodes', marks), places };
+}
+
+/** The room of the people and their label, which the map's overlay draws. */
+export function listUserAreas({ people, label }: UsersPlace): Area[] {
+  const half = PERSON_SIZE / 2;
+  return [label, ...people.map(({ x, y }) => area(x - half, y - half, PERSON_SIZE, PERSON_SIZE))];
 }
 
 /** The plain map has no cloud, so a load balancer shows as its Service's address. */

@@ -10,6 +10,7 @@ import { useOrreryState } from '../../hooks/useOrrery';
 import type { BranchSide } from '../../hooks/viewProps';
 import type { Size } from '../../scenario/panel';
 import { getDrawnChain } from '../../store/diagnosis';
+import type { Area } from '../../viz/geometry';
 import type { Mark } from '../../viz/marks';
 
 const loadLayout = lazyImport(() => import('./layoutChain'));
@@ -26,8 +27,8 @@ export function useChainLayer(side: BranchSide) {
   return useMemo(
     () =>
       chain && layoutModule
-        ? (marks: readonly Mark[], size: Size) =>
-            layoutModule.layoutChain(marks, chain.links, size, lang)
+        ? (marks: readonly Mark[], size: Size, reserved?: readonly Area[]) =>
+            layoutModule.layoutChain(marks, chain.links, size, lang, reserved)
         : null,
     [chain, lang, layoutModule],
   );

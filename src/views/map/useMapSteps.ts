@@ -4,15 +4,16 @@ import { useRunQuery } from '../../hooks/useRunQuery';
 import { useWordingContext } from '../../hooks/useWordingContext';
 import type { BranchSide } from '../../hooks/viewProps';
 import { NO_COMMAND_PLAYBACK } from '../../store/commandSteps';
-import { getDrawnChain } from '../../store/diagnosis';
+import { hasProblem } from '../../store/diagnosis';
 import { buildSteps, findDecision } from './buildSteps';
 import type { MapStep } from './mapModel';
 
 export function useMapSteps(side: BranchSide): readonly MapStep[] {
-  const progress = useOrreryState((state) =>
-    // A chain of causes has numbers of its own.
-    side === 'own' && getDrawnChain(state) === null ? state.steps : NO_COMMAND_PLAYBACK,
-  );
+  const progress = useOrreryState(({ view, diagnosis, steps }) => {
+    // Beside a numbered list of causes, a step's number would be read as a cause's.
+    const listsCauses = view.dock === 'why' && hasProblem(diagnosis.answer?.chain);
+    return side === 'own' && !listsCauses ? steps : NO_COMMAND_PLAYBACK;
+  });
   const { command } = progress;
   const wording = useWordingContext(
     useMemo(() => command?.steps.flatMap(({ rows }) => rows) ?? [], [command]),

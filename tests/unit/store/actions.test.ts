@@ -155,9 +155,9 @@ test('a question is about the cursor, and takes only its own answer', () => {
   expect(diagnosis.question).toEqual({ subject: 'etcd', at: 7 });
   expect(view).toEqual({ dock: 'why', maximized: false });
   showAnswer(store, { subject: 'network', at: 7 }, answer);
-  expect(store.getState().diagnosis.chain).toBeUndefined();
+  expect(store.getState().diagnosis.answer?.chain).toBeUndefined();
   showAnswer(store, diagnosis.question ?? expect.fail('no question'), answer);
-  expect(store.getState().diagnosis.chain).toBe(answer.chain);
+  expect(store.getState().diagnosis.answer?.chain).toBe(answer.chain);
 });
 
 test('closing "Why?" drops its question, and returns to the terminal', () => {

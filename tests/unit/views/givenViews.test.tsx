@@ -160,7 +160,7 @@ test('a chain of causes is drawn once it is asked for, and not on a compared bra
   const links = [{ subject: 'scheduler/a', parent: null, text: { en: 'It is down.' } }];
   const diagnosis = partial<State['diagnosis']>({
     question: { at: 0 },
-    chain: { verdict: 'explained', links },
+    answer: { chain: { verdict: 'explained', links } },
   });
   act(() => store.setState({ diagnosis }));
   // The drawing's code is loaded on demand.

@@ -23,6 +23,7 @@ import type { SlideStep } from '../story/types';
 import { getStep, isOpenStep, type SlidePlayer, type SlideScreen } from './slidePlayer';
 
 const RunFailure = lazyComponent(() => import('../../workspace/RunFailure'));
+const WhyTab = lazyComponent(() => import('../../why/WhyTab'));
 const Inspector = lazyComponent(async () => ({
   default: (await import('../../inspector/Inspector')).Inspector,
 }));
@@ -51,6 +52,7 @@ export function SlidePicture({ player, screen, variant, children }: Props): Reac
   const invitedHandle = useInvites(step) ? (handle ?? null) : null;
   const hasSelection = useOrreryState(({ selection }) => selection !== null);
   const hasFailed = useOrreryState(({ playback }) => playback.state === 'broken');
+  const Card = useOrreryState(({ view }) => view.dock === 'why') ? WhyTab : Inspector;
   useTouchPlayback(panel);
   // A card can open another panel, which closes with it.
   useEffect(() => {
@@ -84,7 +86,7 @@ export function SlidePicture({ player, screen, variant, children }: Props): Reac
       {isReady && step.hasCompanion && <Companion variant={variant} />}
       {(hasFailed || hasSelection) && (
         <div className="slide-card" data-corner={cardCorner}>
-          {hasFailed ? <RunFailure /> : <Inspector />}
+          {hasFailed ? <RunFailure /> : <Card />}
         </div>
       )}
     </div>

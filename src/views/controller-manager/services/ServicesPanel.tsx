@@ -8,9 +8,9 @@ import { select } from '../../../store/store';
 import { ExplainedDrawing } from '../../../viz/ExplainedDrawing';
 import { fitFluidCanvas } from '../../../viz/fluidCanvas';
 import { area } from '../../../viz/geometry';
+import { DeleteButton } from './DeleteButton';
 import { layoutService, layoutServicePlaceholders } from './serviceLayout';
 import { texts } from './serviceTexts';
-import { DeleteButton } from './WhyWaiting';
 
 /** Height of the content above and below the drawing. */
 const HEADER_AND_FOOTER_HEIGHT = 128;

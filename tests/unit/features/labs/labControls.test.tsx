@@ -79,8 +79,12 @@ describe('the causes at the start', () => {
   function showCauses(at: number) {
     const { session, answer, listRequests } = createManualSession();
     const store = createOrreryStore();
-    store.setState(partial<State>({ run: { input: {} }, instant: { at } }));
-    const page = renderAlone(<StartingCauses at={START} />, { store, session });
+    store.setState(partial<State>({ run: { input: { seed: 1 } }, instant: { at } }));
+    const page = renderAlone(<StartingCauses at={START} />, {
+      ...partial<Orrery>({ labRules: {} }),
+      store,
+      session,
+    });
     return { ...page, answer, listRequests };
   }
 

@@ -8,14 +8,25 @@ import { ActionControls } from '../../../../src/features/why/ActionControls';
 import ProblemCount from '../../../../src/features/why/ProblemCount';
 import { showMoment, watchDiagnosis } from '../../../../src/features/why/watchDiagnosis';
 import type { Orrery } from '../../../../src/hooks/useOrrery';
-import { askWhy, askWhyOnceDiagnosed, showProblems } from '../../../../src/store/actions/diagnosis';
+import {
+  askWhy,
+  askWhyOnceDiagnosed,
+  closeWhy,
+  showProblems,
+  stopSearch,
+} from '../../../../src/store/actions/diagnosis';
 import { createOrreryStore, type State } from '../../../../src/store/store';
 import { partial } from '../../../support/partial';
 import { renderAlone } from '../../../support/renderAlone';
 
 const PROBLEMS = partial<Problem[]>([{ id: 'first' }, { id: 'second' }]);
 const CHAIN = { symptom: 'first', actions: [{ event: 7 }] };
-const RESPONSES: Record<string, unknown> = { problems: PROBLEMS, why: CHAIN, whyProof: 'proof' };
+const UNPROVED = { verdict: 'unproved' };
+const RESPONSES: Record<string, unknown> = {
+  problems: PROBLEMS,
+  why: UNPROVED,
+  whySearch: { chain: CHAIN },
+};
 
 /** A run that is paused at time 100. */
 function createPausedRun() {
@@ -85,8 +96,7 @@ test.each([
     await vi.advanceTimersByTimeAsync(1);
     expect(store.getState().diagnosis).toMatchObject({
       question: { at: row.askedAt },
-      chain: CHAIN,
-      proof: 'proof',
+      answer: { chain: CHAIN },
     });
   },
 );
@@ -109,6 +119,58 @@ test.each([
     expect(store.getState().diagnosis.question === undefined).toBe(isDropped);
   },
 );
+
+test('a question about the past stays there while the cursor is on its way', async () => {
+  const { orrery, store } = createPausedRun();
+  onTestFinished(watchDiagnosis(orrery));
+  askWhy(store, 'first', { at: 40 });
+  await vi.advanceTimersByTimeAsync(1_000);
+  expect(store.getState().diagnosis.question?.at).toBe(40);
+});
+
+/** Asks a question whose search takes 100 ms a slice, and ends only when it is stopped. */
+async function startEndlessSearch() {
+  const run = createPausedRun();
+  const searchedTimes: unknown[] = [];
+  run.query.mockImplementation(async (name, request?: { at: number; stops: boolean }) => {
+    if (name !== 'whySearch') return RESPONSES[name];
+    searchedTimes.push(request?.at);
+    await new Promise((resolve) => setTimeout(resolve, 100));
+    return { chain: request?.stops ? CHAIN : null };
+  });
+  onTestFinished(watchDiagnosis(run.orrery));
+  askWhy(run.store, 'first');
+  /** Lets a second pass, and returns the moments that were searched in it. */
+  async function waitASecond(): Promise<unknown[]> {
+    await vi.advanceTimersByTimeAsync(1_000);
+    return [...new Set(searchedTimes.splice(0))];
+  }
+  await waitASecond();
+  return { ...run, waitASecond };
+}
+
+test('the search keeps its moment while the clock plays, and a cancel shows what is known', async () => {
+  const { store, moveCursor, waitASecond } = await startEndlessSearch();
+  store.setState(partial<State>({ playback: { state: 'playing' } }));
+  moveCursor(500);
+  expect(await waitASecond()).toEqual([100]);
+  expect(store.getState().diagnosis.answer).toEqual({ chain: UNPROVED, isPending: true });
+  stopSearch(store);
+  await waitASecond();
+  expect(store.getState().diagnosis.answer).toEqual({ chain: CHAIN });
+});
+
+test('the search gives way to a typed command, outlasts its new run, and ends with the tab', async () => {
+  const { store, query, waitASecond } = await startEndlessSearch();
+  onTestFinished(() => consoleStore.setState({ isBusy: false }));
+  consoleStore.setState({ isBusy: true });
+  expect(await waitASecond()).toEqual([]);
+  query.mockRejectedValueOnce(new Error('another run was opened'));
+  consoleStore.setState({ isBusy: false });
+  expect(await waitASecond()).toEqual([100]);
+  closeWhy(store);
+  expect(await waitASecond()).toEqual([]);
+});
 
 test('showing an earlier moment keeps the time of the next command', () => {
   const { orrery, store } = createPausedRun();
@@ -138,10 +200,8 @@ test.each([
 ])('an action at 10 (last: $isLast, lab from: $labStart) has the buttons $buttons', (row) => {
   const action = partial<ActionOrigin>({ at: 10 });
   const store = createOrreryStore();
-  const proof = { actions: [], text: { en: 'The problem is gone.' } };
-  store.setState(
-    partial<State>({ diagnosis: { question: { at: 20 }, chain: { actions: [action] }, proof } }),
-  );
+  const answer = { chain: { actions: [action] }, remainingActions: [] };
+  store.setState(partial<State>({ diagnosis: { question: { at: 20 }, answer } }));
   const { listTexts } = renderAlone(
     <ActionControls action={action} isLast={row.isLast} />,
     partial<Orrery>({ store, ...(row.labStart !== null && { labRules: { start: row.labStart } }) }),

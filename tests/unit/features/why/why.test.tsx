@@ -5,6 +5,7 @@ import type { Chain, Link, Problem } from '../../../../src/explain/why/types';
 import CauseSummary from '../../../../src/features/why/CauseSummary';
 import { ChainList } from '../../../../src/features/why/ChainList';
 import WhyTab from '../../../../src/features/why/WhyTab';
+import type { Orrery } from '../../../../src/hooks/useOrrery';
 import {
   askWhy,
   closeWhy,
@@ -59,7 +60,7 @@ test('an answer to an earlier question is ignored', () => {
   const { store, question } = ask();
   ask(store);
   showAnswer(store, question, { chain: CHAIN });
-  expect(store.getState().diagnosis.chain).toBeUndefined();
+  expect(store.getState().diagnosis.answer).toBeUndefined();
 });
 
 test('a chain is drawn only at its moment and beside its tab', () => {
@@ -95,12 +96,20 @@ test('a second branch names the link that it explains, and a long change counts 
   expect(page.listTexts('ins')).toEqual(['Added: --port=1']);
 });
 
-test("a card's summary asks about the kubelet's machine, and skips the middle of the chain", async () => {
-  const { session, answer, listRequests } = createManualSession();
-  const page = renderAlone(<CauseSummary id="kubelet/node-a" />, { session });
-  await expect
-    .poll(listRequests, { timeout: 10_000 })
-    .toEqual([{ subject: 'machine/node-a', reveals: false }]);
-  await answer(CHAIN);
-  expect(page.listTexts('p')).toEqual(['symptom', 'finding', 'origin']);
+test("a kubelet's card states its machine's symptom, and leads to the Why tab", async () => {
+  const store = createOrreryStore();
+  showProblems(store, [createProblem('off', 'machine/node-a')]);
+  const page = renderAlone(<CauseSummary id="kubelet/node-a" />, { store });
+  expect(page.listTexts('p')).toEqual(['off']);
+  await page.click('button');
+  const { view, diagnosis } = store.getState();
+  expect([view.dock, diagnosis.question?.subject]).toEqual(['why', 'machine/node-a']);
+});
+
+test('an unsolved lab has no "Why?" on a card, and its tab asks nothing about an object', () => {
+  const { session, listRequests } = createManualSession();
+  const lab = { ...partial<Orrery>({ labRules: { start: 0 } }), session, store: ask().store };
+  expect(renderAlone(<CauseSummary id="pod/default/web" />, lab).listTexts('*')).toEqual([]);
+  renderAlone(<WhyTab />, lab);
+  expect(listRequests()).toEqual([]);
 });

@@ -5,6 +5,7 @@
 import { act } from 'react';
 import { expect, test, vi } from 'vitest';
 import type { Problem } from '../../../../src/explain/why/types';
+import { getBranchName } from '../../../../src/features/actions/branchTexts';
 import WhyTab from '../../../../src/features/why/WhyTab';
 import type { Orrery } from '../../../../src/hooks/useOrrery';
 import { pointAtLink } from '../../../../src/store/actions/diagnosis';
@@ -12,7 +13,7 @@ import { createOrreryStore, type State } from '../../../../src/store/store';
 import { partial } from '../../../support/partial';
 import { renderAlone } from '../../../support/renderAlone';
 
-const QUESTION = { subject: 'pod/default/web', at: 0 };
+const QUESTION = { subject: 'machine/node-a', at: 0 };
 
 function showTab(diagnosis: object) {
   const store = createOrreryStore();
@@ -40,17 +41,24 @@ const createProblem = (...subjects: string[]) =>
 test.each([
   [{}, ['Why?']],
   [{ problems: [] }, ['Nothing is wrong']],
-  [{ question: QUESTION }, ['Why is this happening?', 'Following the causes…']],
   [
-    { question: { ...QUESTION, subject: 'command/4' }, chain: null },
+    { question: QUESTION, answer: { isPending: true } },
+    ['Why is this happening?', 'Following the causes…'],
+  ],
+  [
+    { question: { ...QUESTION, subject: 'command/4' }, answer: { chain: null } },
     ['Why did this command fail?', 'Orrery has no answer to this.'],
   ],
   [
-    { question: QUESTION, chain: createChain('healthy', '') },
+    { question: QUESTION, answer: { chain: createChain('healthy', '') } },
     ['Why is this happening?', 'Nothing is wrong with this now.'],
   ],
+  [
+    { question: QUESTION, answer: { chain: createChain('unchecked', '') } },
+    ['Why is this happening?', 'Orrery cannot tell whether this works.'],
+  ],
 ])('with %j, the tab says %j', (diagnosis, texts) => {
-  const shown = showTab(diagnosis).listTexts('h2, .why-note');
+  const shown = showTab(diagnosis).listTexts('h2, .why-note, .why-checked p');
   expect(shown.map((text) => text.trim())).toEqual(texts);
 });
 
@@ -58,8 +66,11 @@ test.each([
   ['abbcd', [...'abcd']],
   ['abcdef', [...'abcd', 'and 2 more']],
 ])('of the changes %s, at most four different ones are listed', (sentences, items) => {
-  const { listTexts } = showTab({ question: QUESTION, chain: createChain('changing', sentences) });
-  expect(listTexts('.why-note')[0]).toContain('still changing');
+  const { listTexts } = showTab({
+    question: QUESTION,
+    answer: { chain: createChain('changing', sentences) },
+  });
+  expect(listTexts('.why-checked')[0]).toContain('still changing');
   expect(listTexts('.why-sentences li')).toEqual(items);
 });
 
@@ -80,11 +91,11 @@ test("at another moment, a chain names its own and leaves out that moment's prob
   const chain = createChain('unknown', 'ab');
   const { listTexts, store } = showTab({
     question: QUESTION,
-    chain,
+    answer: { chain },
     problems: [createProblem('c')],
   });
   expect(listTexts('.why-others b, .why-note button')).toEqual(['c']);
-  act(() => store.setState(partial<State>({ instant: { at: 5e6 } })));
+  act(() => store.setState(({ instant }) => ({ instant: { ...instant, at: 5e6 } })));
   expect(listTexts('.why-others b, .why-note button')).toEqual(['Return there']);
   act(() => pointAtLink(store, 1));
   expect(document.activeElement?.querySelector('.cause-text')?.textContent).toBe('b');
@@ -92,10 +103,36 @@ test("at another moment, a chain names its own and leaves out that moment's prob
 
 test('only the replayed branch offers to compare with its parent, or to go back', async () => {
   expect(showTab({ replay: { branch: 'C', parent: 'B' } }).listTexts('.btn')).toEqual([]);
-  const { click, session, listTexts } = showTab({ replay: { branch: 'A', parent: 'B' } });
+  const { click, session, listTexts, store } = showTab({ replay: { branch: 'A', parent: 'B' } });
   await click('.btn:last-child');
   await click('.btn');
   expect(session.compareWith.mock.calls).toEqual([['B'], [null]]);
   expect(session.switchBranch).toHaveBeenCalledExactlyOnceWith('B');
+  act(() => store.setState(partial<State>({ branches: { current: 'B' } })));
+  expect([...'ABC'].map((letter) => getBranchName(store.getState(), letter))).toEqual([
+    'Replay',
+    'Your run',
+    'C',
+  ]);
   expect(listTexts('.btn')).toEqual([]);
+});
+
+test('a healthy answer says what was checked', () => {
+  const chain = { ...createChain('healthy', ''), conclusion: { en: 'It is Ready.' } };
+  expect(showTab({ question: QUESTION, answer: { chain } }).listTexts('li')).toEqual([
+    'It is Ready.',
+  ]);
+});
+
+test('a suspect is marked as unproved, beside a search that can be canceled', async () => {
+  const origin = { kind: 'action', proof: 'unproved', command: { en: 'stop' } };
+  const chain = {
+    ...createChain('unproved', ''),
+    links: [{ text: { en: 'a' }, parent: null, origin }],
+  };
+  const answer = { chain, isPending: true, progress: { events: 1, maxEvents: 4, replays: 2 } };
+  const { listTexts, click, store } = showTab({ question: QUESTION, answer });
+  expect(listTexts('[data-open-end] .cause-proof, small')).toEqual(['Unproved', '2 replays']);
+  await click('.cause-search button');
+  expect(store.getState().diagnosis.isSearchStopped).toBe(true);
 });

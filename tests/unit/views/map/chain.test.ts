@@ -5,6 +5,7 @@ import { listProblems } from '../../../../src/player/why/problems';
 import { explainSubjects } from '../../../../src/player/why/subjects';
 import { observeWorld } from '../../../../src/sim/inspection/observer';
 import { getReasonSign } from '../../../../src/views/cards/reasonSign';
+import { layoutMachines } from '../../../../src/views/machines/layoutMachines';
 import { buildMachinesModel } from '../../../../src/views/machines/machinesModel';
 import { addTroubles } from '../../../../src/views/map/addTroubles';
 import { buildMapModel } from '../../../../src/views/map/buildMapModel';
@@ -12,7 +13,14 @@ import { layoutChain } from '../../../../src/views/map/layoutChain';
 import { describeInstance } from '../../../../src/views/map/layoutInstances';
 import { layoutMap } from '../../../../src/views/map/layoutMap';
 import { mapTexts } from '../../../../src/views/map/mapTexts';
-import { area, areasOverlap, containsArea } from '../../../../src/viz/geometry';
+import { listTextAreas, padArea } from '../../../../src/views/map/markAreas';
+import {
+  type Area,
+  area,
+  areasOverlap,
+  containsArea,
+  getBounds,
+} from '../../../../src/viz/geometry';
 import type { Mark } from '../../../../src/viz/marks';
 import { CLUSTERS } from '../../../support/faultCatalog';
 import { WhyRun } from '../../../support/whyRuns';
@@ -32,6 +40,8 @@ function breakWith(line: string): WhyRun {
 const wrongPort = breakWith(
   'sed -i s/127.0.0.1:2379/127.0.0.1:2380/ /etc/kubernetes/manifests/kube-apiserver.yaml',
 );
+
+const wrongImage = breakWith('kubectl set image deploy/web nginx=ngnix');
 
 function draw({ scope, history, now }: WhyRun, size = WIDE) {
   const objects = observeWorld(scope.world, now, (id) => history.event(id), history.runContext);
@@ -70,6 +80,53 @@ test.each([WIDE, PHONE])('each cause has a disc of its own, at a width of $width
   }
 });
 
+/** The straight pieces of a line. */
+function listSegments({ x, y, parts }: Mark): Area[] {
+  const pairs = [...(parts?.[0]?.path ?? '').matchAll(/(-?[\d.]+) (-?[\d.]+)/g)];
+  const points = pairs.map(([, dx, dy]) => ({ x: x + Number(dx), y: y + Number(dy) }));
+  return points.slice(1).map((_, i) => getBounds(points.slice(i, i + 2)));
+}
+
+/** The keys of the discs to which no red line or outline leads from the first. */
+function listUnjoinedDiscs(chain: readonly Mark[]): string[] {
+  const discs = chain.filter(({ key }) => key.startsWith('cause/'));
+  const pieces = chain.flatMap((mark): Area[] => {
+    if (mark.key.startsWith('cause ')) return listSegments(mark);
+    const isOutlined = mark.parts?.some(
+      ({ stroke, strokeWidth }) => stroke === 'fail' && strokeWidth === 2.6,
+    );
+    return isOutlined || discs.includes(mark) ? [mark] : [];
+  });
+  const joined = new Set<Area>(discs.slice(0, 1));
+  for (const piece of joined)
+    for (const other of pieces) if (areasOverlap(padArea(piece, 2), other)) joined.add(other);
+  return discs.filter((disc) => !joined.has(disc)).map(({ key }) => key);
+}
+
+test.each([
+  ['a wrong port', wrongPort],
+  ['a wrong image', wrongImage],
+])('one path joins the causes of %s and crosses no label, in every picture', (_name, run) => {
+  const { objects, model, links } = draw(run);
+  for (const size of [WIDE, { width: 914, height: 450 }, { width: 664, height: 570 }, PHONE])
+    for (const lang of ['en', 'ko'] as const) {
+      const machines = layoutMachines(buildMachinesModel(objects, model), model, size, { lang });
+      for (const [view, { marks }] of Object.entries({
+        map: layoutMap(model, size, { lang }),
+        machines,
+      })) {
+        const chain = layoutChain(marks, links, size, lang);
+        const segments = chain.filter(({ key }) => key.startsWith('cause ')).flatMap(listSegments);
+        const isCrossed = (text: Area) => segments.some((segment) => areasOverlap(segment, text));
+        const crossed = chain.filter(
+          (mark) => !mark.key.startsWith('cause/') && listTextAreas(mark).some(isCrossed),
+        );
+        const faults = [...crossed.map(({ key }) => key), ...listUnjoinedDiscs(chain)];
+        expect.soft(faults, `${view} ${size.width}x${size.height} ${lang}`).toEqual([]);
+      }
+    }
+});
+
 test('several causes on one wire do not hide each other', () => {
   const { marks, links } = draw(wrongPort);
   const onOneWire = [0, 1, 2].flatMap(() => links.slice(0, 1));
@@ -91,7 +148,7 @@ test('the changed line is drawn, and what is not on the chain fades', () => {
 });
 
 test('a changed field is drawn by its own name, so that its value fits', () => {
-  const { chain, links } = draw(breakWith('kubectl set image deploy/web nginx=ngnix'));
+  const { chain, links } = draw(wrongImage);
   expect(read(chain, `change ${links.length - 1}`)?.slice(1)).toEqual([
     'image: ',
     '− nginx',

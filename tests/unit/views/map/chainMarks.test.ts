@@ -1,12 +1,13 @@
 /** Where a chain of causes is drawn, on a map of a few given marks. */
 
 import { expect, test } from 'vitest';
-import type { Link } from '../../../../src/explain/why/types';
+import type { ActionOrigin, Link } from '../../../../src/explain/why/types';
 import { layoutChain } from '../../../../src/views/map/layoutChain';
-import { area, areasOverlap } from '../../../../src/viz/geometry';
+import { area, areasOverlap, containsArea } from '../../../../src/viz/geometry';
 import { createKitMark } from '../../../../src/viz/kit/kitMark';
 import type { Mark } from '../../../../src/viz/marks';
 import { getMark, hasMark, readTone } from '../../../support/drawnMarks';
+import { partial } from '../../../support/partial';
 
 type LinkFields = Pick<Link, 'subject'> & Partial<Link>;
 
@@ -14,7 +15,7 @@ const MAP = [
   createKitMark('box', { id: 'card apiserver' }, 'ink', area(20, 20, 260, 100), {}),
   createKitMark('box', { id: 'card scheduler' }, 'ink', area(20, 200, 260, 100), {}),
   createKitMark('box', { id: 'card controller-manager' }, 'ink', area(400, 200, 260, 100), {}),
-  createKitMark('box', { id: 'kubelet/n1' }, 'ink', area(20, 380, 260, 100), {}),
+  createKitMark('node', { id: 'kubelet/n1' }, 'ink', area(20, 380, 260, 100), {}),
   createKitMark('link', { id: 'wire scheduler' }, 'ink', area(100, 120, 0, 80), {}),
   createKitMark('link', { id: 'wire controller-manager' }, 'ink', area(280, 70, 200, 130), {}),
 ];
@@ -90,18 +91,29 @@ test("an origin has its disc at the cause that it explains, and not at its own s
 });
 
 test.each([
-  ['90 pixels above', 20, 210, true],
-  ['91 pixels above', 20, 211, false],
-  ['diagonally above', 400, 210, false],
-])('a diff that is %s what it configures has a line to it (%#)', (_place, x, y, hasLeader) => {
-  const marks = [
-    createKitMark('box', { id: 'card etcd' }, 'ink', area(20, 20, 260, 100), {}),
-    createKitMark('box', { id: 'kubelet/n1' }, 'ink', area(x, y, 260, 100), {}),
-  ];
-  const change = { place: 'config', removed: [], added: ['a'] };
-  const link = { subject: 'node/n1', text: { en: '', ko: '' }, parent: null, change };
-  const drawn = layoutChain(marks, [link], { width: 800, height: 500 }, 'en');
-  expect(hasMark(drawn, 'change 0 leader')).toBe(hasLeader);
+  ['unproved', true],
+  ['proved', false],
+] as const)(
+  'the line, the disc and the diff of an action that is %s are dashed: %s',
+  (proof, isDashed) => {
+    const origin = partial<ActionOrigin>({ kind: 'action', proof, command: { en: 'edit' } });
+    const change = { place: 'config', removed: [], added: ['a'] };
+    const marks = draw({ subject: 'node/n1' }, { subject: 'node/n1', origin, change });
+    const strokes = [
+      getMark(marks, 'cause line 1').parts?.[0],
+      getMark(marks, 'cause/1').parts?.[0],
+      getMark(marks, 'change 1').body,
+    ];
+    expect(strokes.map((stroke) => stroke?.dash !== undefined)).toEqual(Array(3).fill(isDashed));
+  },
+);
+
+test('a file is drawn on its own machine, or not at all', () => {
+  const drawFile = (node: string) =>
+    draw({ subject: 'node/n1', change: { place: '/a', node, removed: [], added: ['a'] } });
+  const marks = drawFile('n1');
+  expect(containsArea(getMark(marks, 'kubelet/n1'), getMark(marks, 'change 0'))).toBe(true);
+  expect(hasMark(drawFile('n2'), 'change 0')).toBe(false);
 });
 
 test('a diff is titled with the name of its file, and long lines keep the part that differs', () => {

@@ -1,0 +1,68 @@
+/**
+ * Fetches the answer to a "Why?" from the worker: first the observed links, and then, slice by
+ * slice, the search that proves their cause by replay. The Why tab and a lab's debrief both use it.
+ */
+
+import type { Orrery } from '../../hooks/useOrrery';
+import type { WhyAnswer, WhyQuestion } from '../../store/diagnosis';
+import { isCanceled, logError } from '../../store/logError';
+import { consoleStore } from '../console/consoleStore';
+
+/** How long the search leaves the worker to other work before it tries to continue. */
+const REST_MS = 250;
+
+export interface AnswerReader {
+  /** Receives each state of the answer, which replaces the one before. */
+  show(answer: WhyAnswer): void;
+  /** `rest` postpones the search, `stop` ends it with what is known, and `abandon` drops it. */
+  getIntent(): 'search' | 'rest' | 'stop' | 'abandon';
+}
+
+const rest = () => new Promise<void>((resolve) => setTimeout(resolve, REST_MS));
+
+export async function fetchAnswer(
+  { store, session, labRules }: Orrery,
+  { subject, at }: WhyQuestion,
+  reader: AnswerReader,
+): Promise<void> {
+  const request = { subject, at, reveals: labRules !== undefined };
+
+  async function advance({ chain }: WhyAnswer): Promise<WhyAnswer> {
+    if (chain === null) {
+      const observed = await session.query('why', request);
+      return { chain: observed, isPending: observed?.verdict === 'unproved' };
+    }
+    const stops = reader.getIntent() === 'stop';
+    const slice = await session.query('whySearch', { ...request, stops });
+    if (slice === null) return { chain };
+    if (slice.chain === null) return { chain, isPending: true, progress: slice.progress };
+    return { chain: slice.chain, remainingActions: slice.actions };
+  }
+
+  /** Typed commands and seeks go before the search, but not before the observed links. */
+  function mustWait({ chain }: WhyAnswer): boolean {
+    const { state } = store.getState().playback;
+    if (state === 'loading') return true;
+    if (chain === null || reader.getIntent() === 'stop') return false;
+    return reader.getIntent() === 'rest' || state === 'seeking' || consoleStore.getState().isBusy;
+  }
+
+  let answer: WhyAnswer = { chain: null, isPending: true };
+  reader.show(answer);
+  while (answer.isPending && reader.getIntent() !== 'abandon') {
+    if (mustWait(answer)) {
+      await rest();
+      continue;
+    }
+    try {
+      answer = await advance(answer);
+    } catch (error) {
+      logError(error);
+      // A new action cancels the query in flight, which is then repeated.
+      if (isCanceled(error)) await rest();
+      else answer = { chain: answer.chain };
+    }
+    if (reader.getIntent() !== 'abandon') reader.show(answer);
+    if (store.getState().playback.state === 'playing') await rest();
+  }
+}

@@ -1,0 +1,121 @@
+/** Finds the marks of the map or the Machines view that stand for the subjects of a chain of causes. */
+
+import type { Link } from '../../explain/why/types';
+import type { Mark } from '../../viz/marks';
+import type { MapComponent } from './mapModel';
+
+const NODE_KINDS = ['node', 'machine', 'kubelet'];
+const WORKLOAD_KINDS = ['deployment', 'replicaset', 'statefulset', 'daemonset', 'job', 'cronjob'];
+
+const COMPONENTS_BY_KIND: Readonly<Record<string, MapComponent>> = {
+  controllers: 'controller-manager',
+  scheduler: 'scheduler',
+  apiserver: 'apiserver',
+  cloud: 'cloud-controller-manager',
+  etcd: 'etcd',
+};
+const API_CLIENT_COMMAND = /^(kubectl|k|helm) /;
+
+export const isControlPlaneFrame = ({ key }: Mark): boolean => key === 'control plane';
+
+/**
+ * Returns, for each link, the mark that carries its disc. A link without a mark of its own, such as
+ * one about a ConfigMap, shares that of the link that it explains.
+ */
+export function findAnchors(marks: readonly Mark[], links: readonly Link[]): (Mark | undefined)[] {
+  const anchors: (Mark | undefined)[] = [];
+  for (const link of links) {
+    const mark = findOwnAnchor(marks, link, links[link.parent ?? -1]);
+    const hasOwnMark = mark !== undefined && !isControlPlaneFrame(mark);
+    anchors.push(hasOwnMark ? mark : (anchors[link.parent ?? -1] ?? mark));
+  }
+  return anchors;
+}
+
+function findOwnAnchor(marks: readonly Mark[], link: Link, parent?: Link): Mark | undefined {
+  const { subject, origin, change } = link;
+  if (origin && change?.node)
+    return findMark(marks, [`file/${change.node}${change.place}`, `kubelet/${change.node}`]);
+  if (origin) return findActor(marks, link);
+  // A workload burdens the API server through its pods.
+  const [sender] = parent?.subject.startsWith('apiserver/') ? findPods(marks, subject) : [];
+  return sender ?? findMark(marks, [...listWireKeys(link), ...listKeys(marks, subject)]);
+}
+
+/** Returns kubectl's mark if the link ends its chain at a command that was sent from there. */
+export function findActor(marks: readonly Mark[], { origin, change }: Link): Mark | undefined {
+  const isSent = origin?.kind === 'action' && API_CLIENT_COMMAND.test(origin.command.en);
+  return isSent && !change?.node ? marks.find(({ key }) => key.startsWith('kubectl/')) : undefined;
+}
+
+/**
+ * Returns the mark of the machine `node`, whose file configures `subject`. On the map, the control
+ * plane's frame stands for its machines.
+ */
+export function findMachine(
+  marks: readonly Mark[],
+  node: string,
+  subject: string,
+): Mark | undefined {
+  const frame = marks.find(isControlPlaneFrame);
+  const isNamedByFrame = frame?.texts?.some(({ text }) => text.includes(node));
+  const isControlPlane = isNamedByFrame || findComponent(subject) !== undefined;
+  return findMark(marks, [`kubelet/${node}`]) ?? (isControlPlane ? frame : undefined);
+}
+
+/** Returns the marks that can represent `subject`, the best first. */
+export function findSubjectMarks(marks: readonly Mark[], subject = ''): Mark[] {
+  return listKeys(marks, subject)
+    .flatMap((key) => findMark(marks, [key]) ?? [])
+    .filter((mark) => !isControlPlaneFrame(mark));
+}
+
+/** Returns the map's component for an entity ID, such as `scheduler/kube-scheduler-cp-1`. */
+function findComponent(entity: string): MapComponent | undefined {
+  return COMPONENTS_BY_KIND[entity.split('/')[0] ?? ''];
+}
+
+/** Tries `keys` in order, and returns the first mark whose key or entity ID matches. */
+function findMark(marks: readonly Mark[], keys: readonly string[]): Mark | undefined {
+  for (const key of keys) {
+    const found =
+      marks.find((mark) => mark.key === key) ?? marks.find((mark) => mark.target?.entity === key);
+    if (found) return found;
+  }
+  return undefined;
+}
+
+/** Returns the keys of the marks that can represent `subject`, in order of preference. */
+function listKeys(marks: readonly Mark[], subject: string): string[] {
+  const [kind = '', name] = subject.split('/');
+  const component = findComponent(subject);
+  if (component === 'etcd') return [subject, 'card etcd', 'control plane'];
+  if (component) return [`card ${component}`, subject, 'control plane'];
+  // The map has no separate mark for a control plane node, so fall back to the control plane frame.
+  if (NODE_KINDS.includes(kind)) return [`kubelet/${name}`, 'control plane'];
+  if (name === undefined || !WORKLOAD_KINDS.includes(kind)) return [subject];
+  // Only a workload without any pod on the map is left to the controller that should create one.
+  const [pod] = findPods(marks, subject);
+  return [`listed ${subject}`, pod?.key ?? 'card controller-manager'];
+}
+
+/** What follows a workload's name in its pods': a template's hash, and random letters or an ordinal. */
+const POD_NAME_ENDING = /^([^aeiou-]{6,10}-)?([^aeiou-]{5}|\d+)$/;
+
+export function findPods(marks: readonly Mark[], workload: string): Mark[] {
+  const [kind = '', namespace, name] = workload.split('/');
+  if (!WORKLOAD_KINDS.includes(kind)) return [];
+  const prefix = `pod/${namespace}/${name}-`;
+  return marks.filter(
+    ({ key }) => key.startsWith(prefix) && POD_NAME_ENDING.test(key.slice(prefix.length)),
+  );
+}
+
+/** Returns the key of the wire between a link's subject and its peer, or [] if the map has none. */
+function listWireKeys({ subject, peer }: Link): string[] {
+  if (subject.startsWith('kubectl/')) return ['wire kubectl'];
+  if (peer === undefined) return [];
+  const component = findComponent(subject);
+  if (component === 'apiserver') return ['wire etcd'];
+  return component && component !== 'etcd' ? [`wire ${component}`] : [];
+}

@@ -1,0 +1,143 @@
+/**
+ * Joins the causes on the map into one path. A line leaves the outlined mark of each link, and
+ * arrives at the disc of the link that explains it. Where a red wire joins the two, none is added.
+ */
+
+import { least, sum } from 'd3-array';
+import type { Link } from '../../explain/why/types';
+import type { Size } from '../../scenario/panel';
+import { isOpenEnd } from '../../store/diagnosis';
+import {
+  type Area,
+  area,
+  areasOverlap,
+  getBounds,
+  getCenter,
+  type Point,
+} from '../../viz/geometry';
+import { createKitMark } from '../../viz/kit/kitMark';
+import { buildRoundedPolyline } from '../../viz/kit/paths';
+import type { Mark } from '../../viz/marks';
+import { isMachine, isWire, listShapeAreas, listTextAreas, padArea } from './markAreas';
+import { type Obstacle, routeLine } from './routeLine';
+
+/** A link, and where it is drawn. */
+export interface PlacedLink {
+  readonly link: Link;
+  readonly disc: Mark;
+  /** The mark or wire that carries the disc. */
+  readonly place: Mark;
+  /** The box through which the path continues: `place`, or the component whose wire that is. */
+  readonly box: Mark;
+  /** kubectl's mark, if the link is a command that kubectl has sent. */
+  readonly actor: Mark | undefined;
+}
+
+export const CHAIN_STROKE = { width: 2.6, dash: '6 5' };
+const CORNER_RADIUS = 7;
+/** When two routes are compared, a bend counts as this many pixels. */
+const BEND_LENGTH = 50;
+/** A line keeps this far from a label, and if possible from the edge of a box. */
+const CLEARANCE = { label: 2, edge: 4 };
+/** The extra cost of a step across each of these. A line through a box would seem to involve it. */
+const COSTS = { label: Number.POSITIVE_INFINITY, shape: 30, line: 12, box: 4, edge: 3 };
+
+/** `reserved` are the areas of what is drawn over `marks`. */
+export function layoutChainLines(
+  chain: readonly (PlacedLink | undefined)[],
+  marks: readonly Mark[],
+  reserved: readonly Area[],
+  size: Size,
+): Mark[] {
+  const discs = chain.flatMap((placed) => placed?.disc ?? []);
+  const obstacles = [...marks.flatMap(listObstacles), ...toObstacles(reserved, COSTS.shape)];
+  const lines: Mark[] = [];
+
+  /** Adds the shortest line from a link's disc to one of the `goals`. */
+  function connect(id: string, { disc, link }: PlacedLink, goals: readonly Area[]): void {
+    const routes = goals.map((goal) => {
+      const otherDiscs = discs.filter((other) => other !== disc && other !== goal);
+      const inTheWay = [...obstacles, ...toObstacles(otherDiscs, COSTS.shape, CLEARANCE.edge)];
+      return routeLine(getCenter(disc), goal, inTheWay, size);
+    });
+    const route = least(
+      routes.filter(({ length }) => length > 1),
+      measureRoute,
+    );
+    if (route === undefined) return;
+    obstacles.push(...toObstacles(listSegments(route), COSTS.line, 2 * CLEARANCE.edge));
+    lines.push(createLineMark(id, route, isOpenEnd(link)));
+  }
+
+  for (const [i, cause] of chain.entries()) {
+    if (cause === undefined) continue;
+    const effect = chain[cause.link.parent ?? -1];
+    if (effect && !isJoinedByWire(effect, cause, marks)) {
+      connect(`cause line ${i}`, cause, listDepartures(effect, cause));
+    }
+    const isDiscApart = !touches(cause.disc, cause.place) && effect?.place !== cause.place;
+    if (isDiscApart && !isWire(cause.place)) connect(`cause stem ${i}`, cause, [cause.place]);
+    if (cause.actor && cause.actor !== cause.place)
+      connect(`cause actor ${i}`, cause, [cause.actor]);
+  }
+  return lines;
+}
+
+const touches = (a: Area, b: Area): boolean => areasOverlap(padArea(a, 2), b);
+
+function listSegments(route: readonly Point[]): Area[] {
+  return route.slice(1).map((_, i) => getBounds(route.slice(i, i + 2)));
+}
+
+function measureRoute(route: readonly Point[]): number {
+  return sum(listSegments(route), ({ width, height }) => width + height + BEND_LENGTH);
+}
+
+/** Where the line to `cause` may leave `effect`. A path does not turn back to kubectl from its wire. */
+function listDepartures({ disc, box, place }: PlacedLink, cause: PlacedLink): Area[] {
+  const isNested = areasOverlap(box, cause.disc) || place === cause.place;
+  return isNested || place.key === 'wire kubectl' ? [disc] : [disc, box];
+}
+
+/** A flood's red arrow counts as a wire. */
+function isJoinedByWire(effect: PlacedLink, cause: PlacedLink, marks: readonly Mark[]): boolean {
+  if (effect.place === cause.place) return false;
+  const isFlooder =
+    effect.link.subject.startsWith('apiserver/') && cause.place.key.startsWith('pod/');
+  return (
+    (isFlooder && marks.some((mark) => mark.key === 'flood' && touches(mark, cause.place))) ||
+    (isWire(effect.place) && touches(effect.place, cause.box)) ||
+    (isWire(cause.place) && touches(cause.place, effect.box))
+  );
+}
+
+function toObstacles(areas: readonly Area[], cost: number, padding = 0): Obstacle[] {
+  return areas.map((bounds) => ({ ...padArea(bounds, padding), cost }));
+}
+
+function listObstacles(mark: Mark): Obstacle[] {
+  const { key, x, y, width, height } = mark;
+  const edges = [
+    area(x, y, width, 0),
+    area(x, y + height, width, 0),
+    area(x, y, 0, height),
+    area(x + width, y, 0, height),
+  ];
+  const isBox = /^(card|change) /.test(key) || isMachine(mark);
+  return [
+    ...toObstacles(listTextAreas(mark), COSTS.label, CLEARANCE.label),
+    ...toObstacles(listShapeAreas(mark), COSTS.shape, CLEARANCE.label),
+    ...toObstacles(isBox ? [mark] : [], COSTS.box),
+    ...toObstacles(isWire(mark) ? [] : edges, COSTS.edge, CLEARANCE.edge),
+  ];
+}
+
+function createLineMark(id: string, route: readonly Point[], isDashed: boolean): Mark {
+  const bounds = getBounds(route);
+  const corners = route.map(({ x, y }) => ({ x: x - bounds.x, y: y - bounds.y }));
+  const path = buildRoundedPolyline(corners, CORNER_RADIUS);
+  const { width, dash } = CHAIN_STROKE;
+  return createKitMark('link', { id }, 'fail', bounds, {
+    parts: [{ path, stroke: 'tone', strokeWidth: width, ...(isDashed && { dash }) }],
+  });
+}
