@@ -7,10 +7,13 @@ import type { Lang, LocalizedText } from '../../i18n/text';
 import type { Chain, Evidence, Link, Problem, Proof, Symptom } from './types';
 
 export const TERMINAL_TEXTS = {
-  healthy: { en: 'Nothing is wrong.', ko: '문제가 없어요.' },
-  healthySubject: (name: string) => ({
-    en: `Nothing is wrong with ${name}.`,
-    ko: `${name}에는 문제가 없어요.`,
+  healthy: {
+    en: 'No problem found. Checked: components, nodes, the status of objects, and failing requests. Not checked: what applications answer, and settings that have had no effect yet.',
+    ko: '찾은 문제가 없어요. 컴포넌트, 노드, 오브젝트의 상태, 실패하는 요청을 확인했어요. 애플리케이션의 응답 내용과 아직 영향이 없는 설정은 확인하지 않았어요.',
+  },
+  unsettled: (name: string) => ({
+    en: `It is too early to tell whether ${name} works.`,
+    ko: `${name} 대상이 동작하는지 판단하기에는 아직 일러요.`,
   }),
   changing: { en: 'Still changing:', ko: '아직 진행 중:' },
   problems: (count: number) => ({
@@ -80,7 +83,7 @@ export function formatProblems(
 
 export function formatChain(
   name: string,
-  { verdict, links, sameCause }: Chain,
+  { verdict, links, sameCause, conclusion }: Chain,
   proof: Proof | null,
   formatEvidence: (evidence: Evidence) => string,
   lang: Lang,
@@ -103,10 +106,10 @@ export function formatChain(
       .map((line) => `   ${line}`);
     return [`${i + 1}. ${branch}${withoutBackticks(text, lang)}`, ...indented];
   };
-  const hasNoProblem = verdict === 'healthy' || verdict === 'changing';
+  const hasNoProblem = verdict === 'healthy' || verdict === 'unchecked' || verdict === 'changing';
   const lines = hasNoProblem
     ? [
-        TERMINAL_TEXTS.healthySubject(name)[lang],
+        withoutBackticks(conclusion ?? TERMINAL_TEXTS.unsettled(name), lang),
         ...formatSymptomList(
           TERMINAL_TEXTS.changing,
           links.map((link) => ({ ...link, id: '' })),

@@ -346,8 +346,8 @@ const OBJECT_TEXTS = {
     ),
   imageWouldFail: (image: string) =>
     text(
-      `A node would not be enough, because the image \`${image}\` cannot be pulled.`,
-      `노드가 정해지더라도 \`${image}\` 이미지를 가져올 수 없어요.`,
+      `Its image \`${image}\` cannot be pulled either.`,
+      `\`${image}\` 이미지도 가져올 수 없어요.`,
     ),
   configFails: (pod: string) =>
     text(

@@ -13,8 +13,8 @@ import { checkController } from './controllers';
 import { showObject } from './evidence';
 import { collect, type Finding, isWrong, pickLatest, type Suspects } from './finding';
 import { isEdit, listWriteEvents, type ObjectChange, suspectFields } from './objectChanges';
-import { formatResource, isStillDenied, parseDenial, suspectPermissions } from './permissions';
-import { escapePattern } from './podSpecs';
+import { checkDenial, parseDenial } from './permissions';
+import { escapePattern, suspectNamedFields } from './podSpecs';
 import { suspectInputs } from './processChanges';
 import { checkReference } from './references';
 import type { Scope } from './scope';
@@ -36,7 +36,7 @@ interface Webhook {
     readonly service?: { readonly name: string; readonly namespace: string };
   };
 }
-type WebhookConfiguration = KubeObject & { readonly webhooks?: readonly Webhook[] };
+export type WebhookConfiguration = KubeObject & { readonly webhooks?: readonly Webhook[] };
 
 /**
  * Matches the field paths of a webhook configuration, except three that do not affect whether or
@@ -44,7 +44,7 @@ type WebhookConfiguration = KubeObject & { readonly webhooks?: readonly Webhook[
  */
 const WEBHOOK_FIELDS = /^webhooks(?!.*\.(timeoutSeconds|sideEffects|reinvocationPolicy)$)/;
 
-export const listWebhookConfigurations = (scope: Scope): WebhookConfiguration[] =>
+const listWebhookConfigurations = (scope: Scope): WebhookConfiguration[] =>
   scope.run.objects.filter(({ kind }) => kind.endsWith('WebhookConfiguration'));
 
 /** A kind of object that makes admission reject requests. */
@@ -198,15 +198,7 @@ function matchQuotaFields(message: string): RegExp {
  */
 function checkOtherRejection(scope: Scope, { message, owners }: Rejection): Finding | null {
   const denial = parseDenial(message);
-  if (denial !== null)
-    return isStillDenied(scope, denial)
-      ? {
-          id: `denied:${denial.user}`,
-          subject: listExpected(scope, 'apiserver')[0] ?? 'kubectl/kubectl',
-          text: WHY_TEXTS.noPermission(denial.user, denial.verb, formatResource(denial)),
-          listSuspects: () => ({ certain: suspectPermissions(scope, denial) }),
-        }
-      : null;
+  if (denial !== null) return checkDenial(scope, denial);
   const api = checkApi(scope);
   if (api || !REQUEST_ERROR.test(message)) return api;
   const owner = owners.at(-1);
@@ -218,7 +210,10 @@ function checkOtherRejection(scope: Scope, { message, owners }: Rejection): Find
     const edits = suspectFields(scope, owners, /^spec\.template/)
       .filter(isEdit)
       .reverse();
-    return { possible: [...edits, ...programs.flatMap((entity) => suspectInputs(scope, entity))] };
+    return {
+      possible: [...edits, ...programs.flatMap((entity) => suspectInputs(scope, entity))],
+      initial: suspectNamedFields(scope, owners, message),
+    };
   };
   const subject = getObjectId(owner);
   return { id: `rejected:${subject}`, subject, text: WHY_TEXTS.rejected(), listSuspects };
@@ -281,6 +276,7 @@ export function checkWebhook(
       id: `policy:${subject}`,
       subject,
       text: WHY_TEXTS.webhookDown(name),
+      evidence: showObject('get', configuration, name, '-o yaml'),
       causes: collect(backend),
     };
     // If the Service selects no pods, the mistake may be to have configured the webhook at all.

@@ -15,7 +15,7 @@ import { getPodComponent } from '../../sim/node/staticPods';
 import { parseProgramId } from '../../sim/node/topology';
 import { readLog } from './changeLog';
 import { labelProcess, listExpected } from './components';
-import { formatObjectName } from './evidence';
+import { formatObjectName, showObject } from './evidence';
 import {
   collect,
   createStartSuspect,
@@ -149,7 +149,11 @@ function describeClient(scope: Scope, entity: string, demand: ClientDemand): Fin
     const owners = listOwners(scope, pod);
     const workload = owners.at(-1) ?? pod;
     const listSuspects = (): Suspects => {
-      const suspects = suspectSpec(scope, owners, /^spec/);
+      const suspects = suspectSpec(
+        scope,
+        owners,
+        /\.(image|command|args|replicas)$|\.env\[|nodeSelector/,
+      );
       // If no action created or edited the workload, another change may have made its requests
       // expensive, so all changes are suspected first.
       const isOriginalWorkload = suspects.certain?.every(({ action }) => action === null);
@@ -158,7 +162,13 @@ function describeClient(scope: Scope, entity: string, demand: ClientDemand): Fin
         : suspects;
     };
     const text = LOAD_TEXTS.heavyPods(formatObjectName(workload), request);
-    return { ...base, subject: getObjectId(workload), text, listSuspects };
+    return {
+      ...base,
+      subject: getObjectId(pod),
+      evidence: showObject('get', workload, workload.metadata.name, '-o wide'),
+      text,
+      listSuspects,
+    };
   }
   const text = LOAD_TEXTS.heavyUser(user, request);
   // The pod that sent the requests is gone, so the load is temporary and has no suspects.

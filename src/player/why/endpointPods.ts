@@ -15,11 +15,12 @@ import { isListening } from '../../sim/kubelet/podNetwork';
 import { listOverloads } from './apiLoad';
 import { checkApi } from './apiServers';
 import { checkController } from './controllers';
+import { describeOutOfMemory, listAfflictions, suspectProgram } from './crashes';
+import { showObject } from './evidence';
 import { collect, type Finding, isWrong, sortLatestFirst } from './finding';
 import { checkNode } from './nodes';
-import { isEdit, suspectCreation, suspectFields } from './objectChanges';
-import { getPodFindingId, listOwners } from './podSpecs';
-import { describeOutOfMemory, listAfflictions, suspectProgram } from './pods';
+import { isEdit, suspectFields } from './objectChanges';
+import { getPodFindingId, listOwners, suspectOmission } from './podSpecs';
 import { suspectEvent, suspectLoads } from './processChanges';
 import type { Scope } from './scope';
 
@@ -37,6 +38,7 @@ export function checkEndpointPod(
   const base = {
     id: `endpoint:${pod ? getPodFindingId(scope, pod) : node}`,
     subject: `pod/${key}`,
+    evidence: pod && showObject('get', pod, node, '-o wide'),
   };
   // The request's path is checked in order: the machine, the containers, the program and its port.
   const machine = scope.getKubelet(node)?.machine;
@@ -119,7 +121,7 @@ function describeEarlyReadiness(
       const edits = suspectFields(scope, owners, /^spec\./).filter(isEdit);
       return {
         possible: sortLatestFirst([...injectedFaults, ...deletions, ...edits]),
-        initial: owners.flatMap((owner) => suspectCreation(scope, owner)),
+        initial: suspectOmission(scope, owners, 'readinessProbe'),
       };
     },
   };
@@ -136,6 +138,7 @@ export function checkOverload(scope: Scope, key: string): Finding | null {
     id: `overload:${getPodFindingId(scope, pod)}`,
     subject: `pod/${key}`,
     text: TRAFFIC_TEXTS.overloaded(pod.metadata.name),
+    evidence: showUsage(scope, pod),
   };
   const capacityFields = /^spec\.replicas|resources\.(limits|requests)\.cpu|\.image$/;
   const listSuspects = () => ({
@@ -145,4 +148,10 @@ export function checkOverload(scope: Scope, key: string): Finding | null {
     ]),
   });
   return isWrong(shortage) ? { ...finding, causes: [shortage] } : { ...finding, listSuspects };
+}
+
+/** `kubectl top` works only in a cluster that serves the metrics API. */
+function showUsage(scope: Scope, pod: Pod): Finding['evidence'] {
+  const hasMetrics = scope.run.get('apiservice/v1beta1.metrics.k8s.io') !== undefined;
+  return hasMetrics ? showObject('top', pod, 'CPU(cores)') : undefined;
 }

@@ -23,7 +23,7 @@ export function formatNamespaceFlag(namespace = 'default'): string {
  * contains.
  */
 export function showObject(
-  verb: 'get' | 'describe' | 'logs',
+  verb: 'get' | 'describe' | 'logs' | 'top',
   { kind, metadata }: KubeObject,
   shows: string,
   flags = '',

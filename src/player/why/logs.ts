@@ -4,9 +4,13 @@
  */
 
 import type { Evidence } from '../../explain/why/types';
+import type { Micros } from '../../sim/kernel/types';
+import type { Pod } from '../../sim/kube/types';
+import { findLatestContainer } from '../../sim/kubelet/containerd';
 import { readContainerLog } from '../../sim/kubelet/runtime/containerLogs';
 import type { KubeletState, RuntimeContainer } from '../../sim/kubelet/types';
 import { parseProgramId } from '../../sim/node/topology';
+import { showObject } from './evidence';
 import { getNameFromId } from './ids';
 import type { Scope } from './scope';
 
@@ -21,14 +25,20 @@ const KLOG_HEADER = /^.*?\b[IWEF]\d{4} [\d:.]+ +\d+ [\w.-]+:\d+\] /;
 /** As many characters of an ID as `crictl ps` prints. */
 const SHORT_ID_CHARS = 13;
 
-function toLogLine(line: string, command: string, node: string): LogLine {
+/** Returns a line's message for quoting, and the part of it that the log contains verbatim. */
+function shorten(line: string): { readonly quote: string; readonly shows: string } {
   // etcd logs JSON, whose message follows `"msg":`.
   const message = line
     .trim()
     .replace(KLOG_HEADER, '')
     .replace(/^.*"msg":/, '');
   const shows = message.slice(0, MAX_QUOTE_CHARS);
-  return { quote: shows === message ? shows : `${shows}…`, evidence: { command, node, shows } };
+  return { quote: shows === message ? shows : `${shows}…`, shows };
+}
+
+function toLogLine(line: string, command: string, node: string): LogLine {
+  const { quote, shows } = shorten(line);
+  return { quote, evidence: { command, node, shows } };
 }
 
 /** Returns the latest matching line of a systemd unit's journal. */
@@ -79,4 +89,40 @@ export function findLogLine(
   return owner?.kind === 'unit'
     ? findJournalLine(kubelet, owner.unit, matches, startedAt)
     : undefined;
+}
+
+export interface PodLogLine extends LogLine {
+  readonly text: string;
+  readonly at: Micros;
+  readonly container: string;
+}
+
+const MAX_READ_LINES = 100;
+
+/**
+ * Returns the last lines of each container's latest run, oldest first. Init containers that have
+ * succeeded are left out.
+ */
+export function readPodLog(scope: Scope, pod: Pod): PodLogLine[] {
+  const { uid } = pod.metadata;
+  const kubelet = scope.getKubelet(pod.spec.nodeName ?? '');
+  const runtime = kubelet?.machine.pods.get(uid);
+  if (!kubelet || !runtime) return [];
+  const { initContainers = [], containers } = pod.spec;
+  const unfinished = initContainers.filter(
+    ({ name }) => findLatestContainer(runtime, name)?.end?.exitCode !== 0,
+  );
+  const lines = [...unfinished, ...containers].flatMap(({ name }) => {
+    const container = findLatestContainer(runtime, name);
+    const log = container && readContainerLog(kubelet, uid, container.id, scope.at);
+    const flag = name === containers[0]?.name ? '' : `-c ${name}`;
+    return (log?.lines ?? [])
+      .slice(-MAX_READ_LINES)
+      .filter(({ text }) => text.trim() !== '' && !text.startsWith('Orrery: '))
+      .map(({ text, at }) => {
+        const { quote, shows } = shorten(text);
+        return { text, at, container: name, quote, evidence: showObject('logs', pod, shows, flag) };
+      });
+  });
+  return lines.sort((a, b) => a.at - b.at);
 }

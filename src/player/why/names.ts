@@ -9,8 +9,10 @@ import { matchKindName } from '../../sim/kubectl/resourceLookup';
 import { readLog } from './changeLog';
 import { findCommand } from './commands';
 import { listExpected } from './components';
+import { listCustomObjects } from './customObjects';
 import { groupSymptoms } from './problems';
 import type { Scope } from './scope';
+import { listTraces } from './vanished';
 
 /** The accepted names of each component. An optional suffix, `instance`, selects one replica. */
 const COMPONENTS = [
@@ -66,6 +68,18 @@ export function resolveName(
   return resolveObject(scope, type, objectName, namespace);
 }
 
+/** Returns the kind for any name of a built-in or custom resource, such as `deploy`. */
+function resolveKind(scope: Scope, type: string): string {
+  const name = type.replace(/\..*/, '');
+  const custom = scope
+    .listObjects('CustomResourceDefinition')
+    .map((definition) => Object(definition).spec.names)
+    .find(({ plural, singular, shortNames = [] }) =>
+      [plural, singular, ...shortNames].includes(name),
+    );
+  return KINDS.find(matchKindName(type))?.kind ?? custom?.kind ?? name;
+}
+
 /** Resolves `TYPE/NAME` as kubectl spells it, such as `deploy/web`. */
 function resolveObject(
   scope: Scope,
@@ -73,9 +87,12 @@ function resolveObject(
   objectName: string,
   namespace: string | undefined,
 ): string[] {
-  const kind = (KINDS.find(matchKindName(type))?.kind ?? type.replace(/\..*/, '')).toLowerCase();
+  const kind = resolveKind(scope, type).toLowerCase();
   if (kind === 'node') return [`node/${objectName}`];
-  const objects = scope.run.objects.filter(
+  const vanished = listTraces(scope, objectName)
+    .map(({ object }) => object)
+    .reverse();
+  const objects = [...scope.run.objects, ...listCustomObjects(scope), ...vanished].filter(
     (object) =>
       [kind, kind.replace(/s$/, '')].includes(object.kind.toLowerCase()) &&
       object.metadata.name === objectName,
@@ -86,7 +103,7 @@ function resolveObject(
   // Without -n, if `default` has no such object, the first match in any namespace is used.
   const chosen =
     inNamespace.length > 0 || namespace !== undefined ? inNamespace : objects.slice(0, 1);
-  if (chosen.length > 0) return chosen.map(getObjectId);
+  if (chosen.length > 0) return [...new Set(chosen.map(getObjectId))];
   // A missing object may still be the subject of a finding. It is unknown here whether its kind is
   // namespaced, so both forms of its ID are returned.
   return [`${kind}/${namespace ?? 'default'}/${objectName}`, `${kind}/${objectName}`];

@@ -5,77 +5,92 @@
 
 import { WHY_TEXTS } from '../../explain/why/texts';
 import { memoizeByIdentity } from '../../sim/kernel/memoize';
-import type { SimEvent } from '../../sim/kernel/types';
+import type { EventId } from '../../sim/kernel/types';
 import { findAction } from '../findAction';
 import type { History } from '../history';
 import { readLog } from './changeLog';
-import { collect, type Finding } from './finding';
+import type { Finding } from './finding';
 import { getNameFromId } from './ids';
 import { suspectEvent } from './processChanges';
 import type { Scope } from './scope';
 
-const getCutCache = memoizeByIdentity((_: History) => new Map<number, object>());
-
-/** Returns an object whose keys are the links that are cut after an event. */
-function getCutsAfter({ history }: Scope, { id }: SimEvent): object {
-  const cache = getCutCache(history);
-  const cuts = cache.get(id) ?? history.worldAt(id + 1).network.cuts;
-  cache.set(id, cuts);
-  return cuts;
+/** One direction of a connection between two hosts. */
+interface CutLink {
+  /** The link's key in `network.cuts`. */
+  readonly key: string;
+  readonly from: string;
+  readonly to: string;
 }
 
-/** The host names of one direction of a link: `[from, to]`. */
-type HostPair = readonly string[];
+/** The network keys a link by the IDs of its hosts, as in `etcd/e1>etcd/e2`. */
+function parseLink(key: string): CutLink {
+  const [from = '', to = ''] = key.split('>').map(getNameFromId);
+  return { key, from, to };
+}
 
-/** Returns the text for a set of cut links: one cut connection, an isolated host or a partition. */
-function describeCutLinks(pairs: readonly HostPair[], from: string, to: string): Finding['text'] {
-  const isInEveryPair = (host: string) => pairs.every((pair) => pair.includes(host));
-  if (isInEveryPair(from) && isInEveryPair(to)) return WHY_TEXTS.linkCut(from, to);
-  const isolated = [to, from].find(isInEveryPair);
+/** Caches a run's cut links after each change of its network, because reading a past world is slow. */
+const getCutKeysByEvent = memoizeByIdentity((_: History) => new Map<EventId, Set<string>>());
+
+function isCutAfter({ history }: Scope, event: EventId, link: CutLink): boolean {
+  const cache = getCutKeysByEvent(history);
+  const keys = cache.get(event) ?? new Set(Object.keys(history.worldAt(event + 1).network.cuts));
+  cache.set(event, keys);
+  return keys.has(link.key);
+}
+
+/** Returns the first change of the network after which a link never worked again, or -1. */
+function findCuttingEvent(scope: Scope, link: CutLink): EventId {
+  const changes = readLog(scope, 'deliveries').filter(({ to }) => to === 'network');
+  const lastIntactIndex = changes.findLastIndex(({ id }) => !isCutAfter(scope, id, link));
+  return changes[lastIntactIndex + 1]?.id ?? -1;
+}
+
+/** Says whether `links` are one cut connection, an isolated host or a partition. */
+function describeExtent(links: readonly CutLink[], { from, to }: CutLink): Finding['text'] {
+  const isInEveryLink = (host: string) =>
+    links.every((link) => link.from === host || link.to === host);
+  if (isInEveryLink(from) && isInEveryLink(to)) return WHY_TEXTS.linkCut(from, to);
+  const isolated = [to, from].find(isInEveryLink);
   return isolated ? WHY_TEXTS.isolated(isolated) : WHY_TEXTS.partitioned();
 }
 
-/** Builds the finding for the links that one event has cut. A link is written `FROM>TO`. */
-function describeCut(scope: Scope, event: number, links: readonly string[]): Finding {
-  const pairs = links.map((link) => link.split('>').map(getNameFromId));
-  // A link from the terminal's host is preferred, because the user can run the evidence command
-  // there.
+/** Builds the finding for the links, at least one, that an event has cut. */
+function describeCut(scope: Scope, event: EventId, links: readonly CutLink[]): Finding {
+  // A link from the terminal's host is the best example, because the user can test it from there.
   const terminalHost = scope.kube?.controlPlane?.terminal;
-  const [from = '', to = ''] = pairs.find(([host]) => host === terminalHost) ?? pairs[0] ?? [];
+  const example = links.find(({ from }) => from === terminalHost) ?? (links[0] as CutLink);
+  const { from, to } = example;
   const target = scope.getKubelet(to)?.os;
   return {
     id: `cut:${findAction(scope.history, event)?.at}:${from}>${to}`,
     subject: 'network',
-    text: describeCutLinks(pairs, from, to),
+    text: describeExtent(links, example),
     evidence:
       target && scope.getKubelet(from)?.os
         ? { command: `nc -zv -w 2 ${target.address} 22`, node: from, shows: 'timed out' }
         : undefined,
+    // The suspect is the action that caused the event.
     listSuspects: () => ({ certain: suspectEvent(scope, event, 'network') }),
   };
 }
 
-/** Maps each cut link to its finding. Links that one action has cut share a finding. */
+/** Maps the key of each cut link to its finding. Links that one action has cut share a finding. */
 const mapCuts = memoizeByIdentity((scope: Scope): Map<string, Finding> => {
-  const links = Object.keys(scope.world.network.cuts);
-  const changes =
-    links.length === 0 ? [] : readLog(scope, 'deliveries').filter(({ to }) => to === 'network');
-  // A link was cut by the first change of the network after which it never worked again.
-  const cuttingEvents = links.map((link) => {
-    const lastIntactIndex = changes.findLastIndex((event) => !(link in getCutsAfter(scope, event)));
-    return changes[lastIntactIndex + 1]?.id ?? -1;
-  });
+  const linksByEvent = new Map<EventId, CutLink[]>();
+  for (const link of Object.keys(scope.world.network.cuts).map(parseLink)) {
+    const event = findCuttingEvent(scope, link);
+    linksByEvent.set(event, [...(linksByEvent.get(event) ?? []), link]);
+  }
   const findings = new Map<string, Finding>();
-  for (const event of new Set(cuttingEvents)) {
-    const cutLinks = links.filter((_, i) => cuttingEvents[i] === event);
-    const finding = describeCut(scope, event, cutLinks);
-    for (const link of cutLinks) findings.set(link, finding);
+  for (const [event, links] of linksByEvent) {
+    const finding = describeCut(scope, event, links);
+    for (const { key } of links) findings.set(key, finding);
   }
   return findings;
 });
 
 export function listCuts(scope: Scope): Finding[] {
-  return collect(...mapCuts(scope).values());
+  return [...new Set(mapCuts(scope).values())];
 }
 
 /** Returns the cuts that keep two entities apart. A connection needs both directions. */
@@ -84,5 +99,5 @@ export function findCuts(scope: Scope, a: string, b: string): Finding[] {
   const cuts = mapCuts(scope);
   if (cuts.size === 0) return [];
   const links = [network.linkBetween(a, b), network.linkBetween(b, a)];
-  return collect(...links.map(({ hostKey }) => cuts.get(hostKey)));
+  return [...new Set(links.flatMap(({ hostKey }) => cuts.get(hostKey) ?? []))];
 }

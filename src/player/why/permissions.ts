@@ -3,6 +3,7 @@
  * diagnosis, whose terms are defined in `finding.ts`.
  */
 
+import { WHY_TEXTS } from '../../explain/why/texts';
 import {
   anyRuleAllows,
   authorizeRbac,
@@ -11,7 +12,11 @@ import {
 import type { ApiServerState, AuthorizerAttributes } from '../../sim/apiserver/types';
 import type { Role, RoleBinding } from '../../sim/kube/rbac';
 import type { KubeObject } from '../../sim/kube/types';
-import { listObjectChanges, type ObjectChange } from './objectChanges';
+import { listExpected } from './components';
+import { formatNamespaceFlag, quoteIfNeeded } from './evidence';
+import type { Finding } from './finding';
+import { listObjectChanges, type ObjectChange, suspectFields } from './objectChanges';
+import { suspectOmission } from './podSpecs';
 import type { Scope } from './scope';
 
 export interface Denial extends AuthorizerAttributes {
@@ -69,19 +74,6 @@ export function suspectPermissions(scope: Scope, denial: Denial): ObjectChange[]
   const changes = listObjectChanges(scope).filter(
     ({ verb, before }) => verb !== 'created' && /Role(Binding)?$/.test(before.kind),
   );
-  const groups = listGroups(denial.user);
-  const getRoleId = ({ roleRef, metadata }: RoleBinding) =>
-    roleRef.kind === 'Role'
-      ? `role/${metadata.namespace}/${roleRef.name}`
-      : `clusterrole/${roleRef.name}`;
-  const bindsUser = ({ subjects = [], metadata }: RoleBinding) =>
-    [undefined, denial.namespace].includes(metadata.namespace) &&
-    subjects.some(({ kind, name, namespace = metadata.namespace }) => {
-      if (kind === 'Group') return groups.includes(name);
-      return (
-        denial.user === (kind === 'User' ? name : `system:serviceaccount:${namespace}:${name}`)
-      );
-    });
   const allows = (role: KubeObject | undefined) =>
     anyRuleAllows((role as Role | undefined)?.rules ?? [], denial);
   // A role as it is now, and as it was before each change.
@@ -90,7 +82,7 @@ export function suspectPermissions(scope: Scope, denial: Denial): ObjectChange[]
     ...changes.filter(({ subject }) => subject === id).map(({ before }) => before),
   ];
   const grants = (binding: KubeObject) =>
-    bindsUser(binding as RoleBinding) &&
+    bindsUser(binding as RoleBinding, denial) &&
     listVersions(getRoleId(binding as RoleBinding)).some(allows);
   const bindings = [...scope.run.objects, ...changes.map(({ before }) => before)].filter(
     (object): object is RoleBinding => object.kind.endsWith('RoleBinding'),
@@ -99,8 +91,91 @@ export function suspectPermissions(scope: Scope, denial: Denial): ObjectChange[]
     if (before.kind.endsWith('Binding'))
       return grants(before) && (verb === 'deleted' || !grants(after));
     const isBound = bindings.some(
-      (binding) => getRoleId(binding) === subject && bindsUser(binding),
+      (binding) => getRoleId(binding) === subject && bindsUser(binding, denial),
     );
     return isBound && allows(before) && (verb === 'deleted' || !allows(after));
   });
+}
+
+export function getRoleId({ roleRef, metadata }: RoleBinding): string {
+  return roleRef.kind === 'Role'
+    ? `role/${metadata.namespace}/${roleRef.name}`
+    : `clusterrole/${roleRef.name}`;
+}
+
+function namesUser({ subjects = [], metadata }: RoleBinding, user: string): boolean {
+  return subjects.some(({ kind, name, namespace = metadata.namespace }) => {
+    if (kind === 'Group') return listGroups(user).includes(name);
+    return user === (kind === 'User' ? name : `system:serviceaccount:${namespace}:${name}`);
+  });
+}
+
+const coversNamespace = ({ metadata }: RoleBinding, { namespace }: Denial): boolean =>
+  metadata.namespace === undefined || metadata.namespace === namespace;
+
+const bindsUser = (binding: RoleBinding, denial: Denial): boolean =>
+  coversNamespace(binding, denial) && namesUser(binding, denial.user);
+
+/**
+ * Returns a root cause if a request would still be denied. `senders` are the pod that has sent it
+ * and the pod's owners, or none for a command.
+ */
+export function checkDenial(
+  scope: Scope,
+  denial: Denial,
+  senders: readonly KubeObject[] = [],
+): Finding | null {
+  if (!isStillDenied(scope, denial)) return null;
+  const { user, verb, resource, subresource, namespace } = denial;
+  const flags = [
+    subresource && ` --subresource=${subresource}`,
+    namespace ? formatNamespaceFlag(namespace) : ' -A',
+    ` --as=${quoteIfNeeded(user)}`,
+  ];
+  return {
+    id: `denied:${user}`,
+    subject: listExpected(scope, 'apiserver')[0] ?? 'kubectl/kubectl',
+    text: WHY_TEXTS.noPermission(user, verb, formatResource(denial)),
+    evidence: { command: `kubectl auth can-i ${verb} ${resource}${flags.join('')}`, shows: 'no' },
+    listSuspects() {
+      const certain = suspectPermissions(scope, denial);
+      return certain.length > 0
+        ? { certain }
+        : { initial: suspectNearGrant(scope, denial, senders) };
+    },
+  };
+}
+
+/**
+ * For a permission that was never granted, finds the one field that keeps a binding of the user's
+ * from granting it. Returns [] if several bindings come that close.
+ */
+function suspectNearGrant(
+  scope: Scope,
+  denial: Denial,
+  senders: readonly KubeObject[],
+): ObjectChange[] {
+  const bindings = listObjectChanges(scope)
+    .filter(({ verb, after }) => verb === 'created' && after.kind.endsWith('RoleBinding'))
+    .flatMap(({ subject }) => scope.run.get<RoleBinding>(subject) ?? [])
+    .filter((binding) => coversNamespace(binding, denial));
+  const suspects = bindings.flatMap((binding) => {
+    const role = scope.run.get<Role>(getRoleId(binding));
+    if (namesUser(binding, denial.user)) {
+      const rules = role ? suspectFields(scope, [role], /^rules/) : [];
+      return rules.length > 0 ? rules : suspectFields(scope, [binding], /^roleRef\.(kind|name)/);
+    }
+    if (!anyRuleAllows(role?.rules ?? [], denial)) return [];
+    // The binding grants the permission to somebody else.
+    const accounts = (binding.subjects ?? []).filter(({ kind }) => kind === 'ServiceAccount');
+    const namesMissingAccount = accounts.some(
+      ({ name, namespace = binding.metadata.namespace }) =>
+        !scope.run.get(`serviceaccount/${namespace}/${name}`),
+    );
+    const namesNamesake = binding.subjects?.some(({ name }) => denial.user.endsWith(`:${name}`));
+    if (namesMissingAccount || namesNamesake) return suspectFields(scope, [binding], /^subjects/);
+    const usesDefaultAccount = accounts.length > 0 && denial.user.endsWith(':default');
+    return usesDefaultAccount ? suspectOmission(scope, senders, 'serviceAccountName') : [];
+  });
+  return suspects.length === 1 ? suspects : [];
 }

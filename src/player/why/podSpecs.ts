@@ -6,8 +6,10 @@
 import { getControllerRef } from '../../sim/controller-manager/runtime/caches';
 import { getObjectId } from '../../sim/controller-manager/view-models/ownerChain';
 import type { KubeObject } from '../../sim/kube/types';
+import { formatObjectName, showObject } from './evidence';
+import { flattenFields } from './fieldBlame';
 import { type Suspects, sortLatestFirst } from './finding';
-import { isCreation, suspectFields } from './objectChanges';
+import { isCreation, type ObjectChange, suspectCreation, suspectFields } from './objectChanges';
 import type { Scope } from './scope';
 
 /**
@@ -32,8 +34,8 @@ export function listOwners(scope: Scope, object: KubeObject): KubeObject[] {
  * Returns the ID for a finding about a pod. It is based on the pod's top-level owner, because
  * generated pod names may differ in a replay.
  */
-export function getPodFindingId(scope: Scope, pod: KubeObject): string {
-  return `pods:${getObjectId(listOwners(scope, pod).at(-1) ?? pod)}`;
+export function getPodFindingId(scope: Scope, pod: KubeObject, kind = 'pods'): string {
+  return `${kind}:${getObjectId(listOwners(scope, pod).at(-1) ?? pod)}`;
 }
 
 /**
@@ -55,3 +57,48 @@ export function suspectSpec(scope: Scope, owners: readonly KubeObject[], fields:
 
 /** Escapes a text for use in a regular expression. */
 export const escapePattern = (text: string): string => text.replace(/[^\w-]/g, '\\$&');
+
+/** The fields that only identify something, so that a message names them without blaming them. */
+const IDENTIFYING_FIELD =
+  /metadata\.|selector\.|([cC]ontainers|volumes|volumeMounts)\[[^\]]*\]\.(name|image)$/;
+
+/** Returns the creations of `owners`, reduced to the fields whose name or value `message` has. */
+export function suspectNamedFields(
+  scope: Scope,
+  owners: readonly KubeObject[],
+  message: string,
+): ObjectChange[] {
+  const hasWord = (word: string) =>
+    new RegExp(`(?<![\\w-])${escapePattern(word)}(?![\\w-])`).test(message);
+  return suspectFields(scope, owners, ({ field, after = '' }) => {
+    if (IDENTIFYING_FIELD.test(field)) return false;
+    // A name of one word, such as `type`, occurs in messages by chance.
+    const [compoundName] = /[a-z]+[A-Z]\w*$/.exec(field) ?? [];
+    return (
+      (after.length > 1 && hasWord(after)) || (compoundName !== undefined && hasWord(compoundName))
+    );
+  }).filter(isCreation);
+}
+
+/** Returns the creations of `owners`, each shown with the field that it has left out. */
+export function suspectOmission(
+  scope: Scope,
+  owners: readonly KubeObject[],
+  field: string,
+): ObjectChange[] {
+  return (
+    owners
+      .flatMap((owner) => suspectCreation(scope, owner))
+      // A field that the creation did set was removed later.
+      .filter(({ after }) => !flattenFields(after).has(field))
+      .map((creation) => ({
+        ...creation,
+        change: {
+          place: formatObjectName(creation.after),
+          removed: [],
+          added: [`${field}: <unset>`],
+        },
+        evidence: showObject('get', creation.after, 'spec:', '-o yaml'),
+      }))
+  );
+}

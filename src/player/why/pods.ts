@@ -1,31 +1,33 @@
-/**
- * Explains a pod that is not ready or keeps restarting, and lists the changes that may be to blame.
- * Part of the "Why?" diagnosis, whose terms are defined in `finding.ts`.
- */
+/** Explains a pod that is not ready. */
 
+import { DEPENDENCY_TEXTS } from '../../explain/why/dependencyTexts';
 import { WHY_TEXTS } from '../../explain/why/texts';
 import { getObjectId } from '../../sim/controller-manager/view-models/ownerChain';
-import { formatExitState } from '../../sim/controller-manager/view-models/podShortfall';
 import type { Shortfall } from '../../sim/controller-manager/view-models/shortfallEvidence';
 import { SECOND } from '../../sim/kernel/time';
-import type { ContainerStatus, KubeObject, Pod } from '../../sim/kube/types';
-import { findLatestContainer, SIGKILL_EXIT_CODE } from '../../sim/kubelet/containerd';
+import { getPodClaims } from '../../sim/kube/storage';
+import type { Pod } from '../../sim/kube/types';
 import { findPullError } from '../../sim/kubelet/containerStart';
 import { normalizeImageReference } from '../../sim/kubelet/imageRegistry';
-import type { AfflictBody } from '../../sim/kubelet/types';
 import { checkApi } from './apiServers';
-import { readLog } from './changeLog';
+import {
+  describeCrash,
+  findErrorLine,
+  listStatuses,
+  matchContainer,
+  suspectProgram,
+} from './crashes';
 import { checkDeletion } from './deletions';
 import { showObject } from './evidence';
-import { collect, type Finding, isWrong, type Suspects, sortLatestFirst } from './finding';
+import { collect, type Finding, isWrong, type Suspects } from './finding';
 import { getNameFromId } from './ids';
-import { findContainerLine } from './logs';
+import { readPodLog } from './logs';
 import { START_PATIENCE_MICROS } from './machines';
 import { checkNode } from './nodes';
-import { isEdit, listWriteEvents, suspectCreation, suspectFields } from './objectChanges';
+import { isEdit, suspectFields } from './objectChanges';
+import { listCallObstacles } from './podCalls';
 import { escapePattern, getPodFindingId, listOwners, suspectSpec } from './podSpecs';
-import { suspectEvent, suspectLoads } from './processChanges';
-import { checkReference, listConfigurations } from './references';
+import { checkReference, listConfigurations, listConfigurationUses } from './references';
 import { checkScheduler, checkUnschedulable } from './scheduling';
 import type { Scope } from './scope';
 import { checkClaim, checkVolumes } from './storage';
@@ -35,24 +37,6 @@ const WARM_UP_MICROS = 30 * SECOND;
 /** Kubernetes' defaults for a probe. */
 const DEFAULT_PERIOD_SECONDS = 10;
 const DEFAULT_FAILURE_THRESHOLD = 3;
-/** From this many restarts on, a container is considered to be in a crash loop. */
-const MIN_LOOP_RESTARTS = 2;
-/** A container has left its crash loop once it has run this many times as long as its last run. */
-const RECOVERY_FACTOR = 1.2;
-
-const listStatuses = ({ status }: Pod): ContainerStatus[] => [
-  ...(status.initContainerStatuses ?? []),
-  ...(status.containerStatuses ?? []),
-];
-
-/**
- * Returns a pattern for the paths of `fields` in the container or init container `name`, or in any
- * container if `name` is undefined.
- */
-const matchContainer = (name: string | undefined, fields: string) =>
-  new RegExp(
-    `[cC]ontainers\\[${name === undefined ? '[^\\]]*' : escapePattern(name)}\\]\\.(${fields})`,
-  );
 
 /** Turns `diagnosePod`'s reason why a pod is not ready into a finding, with its causes or its suspects. */
 export function checkPodCause(scope: Scope, pod: Pod, shortfall: Shortfall): Finding | null {
@@ -74,7 +58,11 @@ export function checkPodCause(scope: Scope, pod: Pod, shortfall: Shortfall): Fin
       .reverse();
     return suspects.certain?.length ? { ...suspects, possible: templateEdits } : suspects;
   };
-  const starting = { ...base, text: WHY_TEXTS.podStarting(name) };
+  const starting = {
+    ...base,
+    text: WHY_TEXTS.podStarting(name),
+    evidence: showObject('get', pod, name),
+  };
   switch (cause) {
     // The pod's node has stopped reporting, or has not confirmed the pod's deletion.
     case 'nodeSilent':
@@ -82,7 +70,12 @@ export function checkPodCause(scope: Scope, pod: Pod, shortfall: Shortfall): Fin
       const text = WHY_TEXTS.podOnLostNode(name, nodeName);
       // There is no such machine, so `nodeName` itself is wrong.
       if (scope.getKubelet(nodeName) === undefined)
-        return { ...base, text, listSuspects: blameFields(/\.nodeName$/) };
+        return {
+          ...base,
+          text,
+          evidence: showObject('get', pod, nodeName, '-o wide'),
+          listSuspects: blameFields(/\.nodeName$/),
+        };
       return {
         ...base,
         text,
@@ -90,11 +83,8 @@ export function checkPodCause(scope: Scope, pod: Pod, shortfall: Shortfall): Fin
         causes: collect(checkNode(scope, nodeName)),
       };
     }
-    case 'unschedulable': {
-      const finding = checkUnschedulable(scope, pod, quote);
-      const imageFault = isWrong(finding) && checkUntriedImage(scope, pod);
-      return imageFault ? { ...finding, causes: [...(finding.causes ?? []), imageFault] } : finding;
-    }
+    case 'unschedulable':
+      return checkUnschedulable(scope, pod, quote);
     // No scheduler has reported on the pod.
     case 'unjudged':
       return checkScheduler(scope, pod);
@@ -110,6 +100,7 @@ export function checkPodCause(scope: Scope, pod: Pod, shortfall: Shortfall): Fin
         ...base,
         text: WHY_TEXTS.readinessGate(name),
         quote,
+        evidence: showPod('Readiness Gates'),
         listSuspects: blameFields(/readinessGates/),
       };
     case 'claimMissing':
@@ -156,11 +147,15 @@ export function checkPodCause(scope: Scope, pod: Pod, shortfall: Shortfall): Fin
       // As in `couldn't find key mode in ConfigMap default/settings`.
       const key = /key:? ([\w.-]+)/.exec(quote)?.[1];
       if (id !== undefined)
-        return { ...finding, causes: collect(checkReference(scope, { id, key, owners })) };
+        return {
+          ...finding,
+          causes: collect(checkReference(scope, { id, key, owners })),
+          endsByItself: true,
+        };
       const volumes = cause === 'mount' && checkVolumes(scope, pod);
       if (volumes) return { ...finding, causes: [volumes] };
       const fields = cause === 'mount' ? /volumes/ : /securityContext|command|subPath/;
-      return { ...finding, listSuspects: () => suspectProgram(scope, pod, fields) };
+      return { ...finding, listSuspects: () => suspectProgram(scope, pod, fields, quote) };
     }
     // A volume is being attached, or is still attached to another node.
     case 'attaching':
@@ -181,10 +176,12 @@ export function checkPodCause(scope: Scope, pod: Pod, shortfall: Shortfall): Fin
       const { state } = listStatuses(pod).find(({ ready, state }) => !ready && state.running) ?? {};
       const finding = { ...base, text: WHY_TEXTS.podProbeFails(name), quote, evidence: showPod() };
       const runningFor = scope.getAge(state?.running?.startedAt ?? creationTimestamp);
-      if (runningFor < WARM_UP_MICROS + getStartupAllowance(pod)) return finding;
+      if (runningFor < WARM_UP_MICROS + getStartupAllowance(pod))
+        return { ...finding, endsByItself: true };
       // Pods in kube-system need the API to become ready, so the API is checked first.
       const api = namespace === 'kube-system' && checkApi(scope);
-      if (api) return { ...finding, causes: [api] };
+      const causes = collect(api, ...listCallObstacles(scope, pod));
+      if (causes.length > 0) return { ...finding, causes };
       return {
         ...finding,
         listSuspects: () => suspectProgram(scope, pod, /(readiness|startup)Probe/),
@@ -192,34 +189,76 @@ export function checkPodCause(scope: Scope, pod: Pod, shortfall: Shortfall): Fin
     }
     case 'ending':
       return checkDeletion(scope, pod);
-    // No faults: the pod waits out `minReadySeconds`, or one container runs on after another has ended.
-    case 'warming':
+    // One container runs on after another has ended, which is a fault only if that one has failed.
     case 'outlived':
+      return listStatuses(pod).some(({ state }) => state.terminated?.exitCode)
+        ? describeCrash(scope, pod)
+        : null;
+    // The pod waits out `minReadySeconds`.
+    case 'warming':
       return null;
     default: {
-      const obstacle = [
-        checkNode(scope, nodeName),
-        checkApi(scope),
-        checkClusterDns(scope, pod),
-      ].find(isWrong);
+      const obstacle = [checkNode(scope, nodeName), checkApi(scope)].find(isWrong);
       if (obstacle) return { ...starting, causes: [obstacle] };
-      const isStuck = event?.type === 'Warning' || cause === 'initializing';
-      if (!isStuck || scope.getAge(creationTimestamp) < START_PATIENCE_MICROS) return starting;
+      if (cause === 'initializing')
+        return describeInitialization(scope, pod, String(values.container));
+      if (event?.type !== 'Warning' || scope.getAge(creationTimestamp) < START_PATIENCE_MICROS)
+        return starting;
       return {
         ...base,
         text: WHY_TEXTS.podStuck(name),
         quote,
         evidence: showPod(),
-        listSuspects: () => suspectProgram(scope, pod),
+        listSuspects: () => suspectProgram(scope, pod, undefined, quote),
       };
     }
   }
 }
 
+/** Explains a pod whose init container still runs, with the last line of that container's log. */
+function describeInitialization(scope: Scope, pod: Pod, container: string): Finding {
+  const { name, creationTimestamp } = pod.metadata;
+  const lines = readPodLog(scope, pod).filter((line) => line.container === container);
+  const line = findErrorLine(lines);
+  const finding = {
+    id: getPodFindingId(scope, pod),
+    subject: getObjectId(pod),
+    text: DEPENDENCY_TEXTS.initWaits(name, container),
+    quote: line?.quote,
+    evidence: line?.evidence ?? showObject('get', pod, 'Init:'),
+  };
+  const causes = listCallObstacles(scope, pod);
+  if (causes.length > 0) return { ...finding, causes };
+  if (scope.getAge(creationTimestamp) < START_PATIENCE_MICROS)
+    return { ...finding, endsByItself: true };
+  const fields = matchContainer(container, 'command|args');
+  return { ...finding, listSuspects: () => suspectProgram(scope, pod, fields) };
+}
+
 /**
- * Finds an image of an unscheduled pod that no node has or can pull. No pull has been attempted
- * yet, so this fault would otherwise appear only after the pod is scheduled.
+ * Returns the obstacles that a pod has yet to meet. The scheduler and the kubelet report only the
+ * first, so these would otherwise appear one by one, after each repair.
  */
+export function listLaterObstacles(scope: Scope, pod: Pod): Finding[] {
+  if (pod.status.phase !== 'Pending' || pod.metadata.deletionTimestamp) return [];
+  const owners = listOwners(scope, pod);
+  const references = [
+    // A controller publishes the CA's ConfigMap, and is checked once a pod misses it.
+    ...listConfigurationUses(pod).filter(
+      ({ id, isOptional }) => !isOptional && !id.endsWith('/kube-root-ca.crt'),
+    ),
+    ...getPodClaims(pod).map(({ key }) => ({ id: `persistentvolumeclaim/${key}` })),
+  ];
+  const hasFailedPull = listStatuses(pod).some(({ state }) =>
+    /Image/.test(state.waiting?.reason ?? ''),
+  );
+  return collect(
+    !hasFailedPull && checkUntriedImage(scope, pod),
+    ...references.map((reference) => checkReference(scope, { ...reference, owners })),
+  );
+}
+
+/** Finds an image that no node has or can pull, before any pull has been attempted. */
 function checkUntriedImage(scope: Scope, pod: Pod): Finding | null {
   const kubelets = scope.listKubelets();
   const container = [...(pod.spec.initContainers ?? []), ...pod.spec.containers].find(
@@ -272,204 +311,4 @@ function findMissingConfiguration(pod: Pod, message: string): string | undefined
     return message.toLowerCase().includes(kind);
   });
   return ofNamedKind.find(isNamed) ?? (source && ofNamedKind[0]);
-}
-
-/**
- * Finds a crash loop in a pod that is currently ready, as a looping pod briefly is after each
- * restart.
- */
-export function findRestartLoop(scope: Scope, pod: Pod): Finding | null {
-  const isLooping = listStatuses(pod).some(({ restartCount, state, lastState: { terminated } }) => {
-    if (!state.running || !terminated?.startedAt || !terminated.finishedAt) return false;
-    // Two endings are not the container's fault: `Unknown`, which follows a power loss, and a
-    // SIGKILL that came neither from an OOM kill nor from a failed probe.
-    const isOwnFailure =
-      terminated.reason !== 'Unknown' &&
-      (terminated.reason === 'OOMKilled' ||
-        wasKilledByProbe(scope, pod) ||
-        (restartCount >= MIN_LOOP_RESTARTS && terminated.exitCode !== SIGKILL_EXIT_CODE));
-    // The loop is over once the container has clearly outlived its previous run.
-    const previousRun = scope.getAge(terminated.startedAt) - scope.getAge(terminated.finishedAt);
-    return (
-      isOwnFailure &&
-      scope.getAge(state.running.startedAt) <= previousRun * RECOVERY_FACTOR + SECOND
-    );
-  });
-  return isLooping && pod.metadata.namespace !== 'kube-system' ? describeCrash(scope, pod) : null;
-}
-
-const findProbeKill = (scope: Scope, pod: Pod) =>
-  scope.run.getEvents(pod).findLast(({ message }) => /failed \w+ probe/.test(message));
-const wasKilledByProbe = (scope: Scope, pod: Pod) => findProbeKill(scope, pod) !== undefined;
-
-/** Matches the log lines that are likely to give the reason for a crash. */
-const ERROR_WORDS =
-  /error|fail|can(no|')t|not |no such|invalid|denied|emerg|fatal|unknown|must|lost/i;
-const NAME_ERROR = /resolve|bad address|not found in upstream|no servers could be reached/;
-
-/** Returns what is wrong with the cluster's DNS, if a pod's log shows a failed lookup. */
-function checkClusterDns(
-  scope: Scope,
-  { metadata: { uid = '', namespace }, spec }: Pod,
-): Finding | null {
-  const kubelet = scope.getKubelet(spec.nodeName ?? '');
-  const dns = scope.run.get('service/kube-system/kube-dns');
-  if (!kubelet || !dns || namespace === 'kube-system') return null;
-  const hasFailedLookup = kubelet.machine.pods
-    .get(uid)
-    ?.containers.some((container) =>
-      findContainerLine(scope, kubelet, uid, container, (text) => NAME_ERROR.test(text)),
-    );
-  const finding = hasFailedLookup ? scope.check(dns) : null;
-  return isWrong(finding) ? finding : null;
-}
-
-/** Explains a container's end: by an OOM kill, by a failed probe, or by the program's own exit. */
-function describeCrash(scope: Scope, pod: Pod): Finding {
-  const { name, uid } = pod.metadata;
-  const base = { id: getPodFindingId(scope, pod), subject: getObjectId(pod) };
-  const getEnd = ({ state, lastState }: ContainerStatus) =>
-    state.terminated ?? lastState.terminated;
-  const statuses = listStatuses(pod).filter(getEnd);
-  const status = statuses.find((candidate) => getEnd(candidate)?.exitCode !== 0) ?? statuses.at(-1);
-  const end = status && getEnd(status);
-  // The pod has failed as a whole, for example by eviction. A `listSuspects` that returns `{}`
-  // makes the finding a root cause without any known suspect.
-  if (status === undefined || end === undefined || pod.status.reason) {
-    const node = checkNode(scope, pod.spec.nodeName ?? '');
-    const finding = { ...base, text: WHY_TEXTS.podFailed(name), quote: formatExitState(pod) };
-    return node ? { ...finding, causes: [node] } : { ...finding, listSuspects: () => ({}) };
-  }
-  const showPod = (shows: string) => showObject('describe', pod, shows);
-  if (end.reason === 'OOMKilled')
-    return { ...describeOutOfMemory(scope, pod, status.name), evidence: showPod('OOMKilled') };
-  const probeKill = findProbeKill(scope, pod);
-  if (probeKill)
-    return {
-      ...base,
-      text: WHY_TEXTS.killedByProbe(name),
-      quote: probeKill.message,
-      evidence: showPod('Unhealthy'),
-      listSuspects: () => suspectProgram(scope, pod, /(liveness|startup)Probe/),
-    };
-  const kubelet = scope.getKubelet(pod.spec.nodeName ?? '');
-  const container = findLatestContainer(kubelet?.machine.pods.get(uid) ?? null, status.name);
-  const line =
-    kubelet &&
-    container &&
-    findContainerLine(scope, kubelet, uid, container, (text) => ERROR_WORDS.test(text));
-  const quote = end.message ?? line?.quote;
-  const finding = {
-    ...base,
-    text: WHY_TEXTS.podCrashes(name, end.exitCode),
-    quote,
-    evidence: end.message === undefined && line ? line.evidence : showPod('Exit Code'),
-  };
-  // A container that was killed once, by SIGKILL or a power loss, will simply restart, so the
-  // finding is temporary.
-  const wasKilled = end.exitCode === SIGKILL_EXIT_CODE || end.reason === 'Unknown';
-  const isOneOff = status.restartCount < MIN_LOOP_RESTARTS && wasKilled;
-  if (isOneOff && pod.status.phase !== 'Failed' && suspectInjectedFault(scope, pod).length === 0)
-    return finding;
-  const dnsFault = checkClusterDns(scope, pod);
-  if (dnsFault) return { ...finding, causes: [dnsFault] };
-  if (/leader ?election lost/.test(quote ?? ''))
-    return { ...finding, causes: collect(checkApi(scope)) };
-  return { ...finding, listSuspects: () => suspectProgram(scope, pod, undefined, quote) };
-}
-
-/**
- * Builds the root cause for an OOM kill. If the pod has served requests, the actions that set the
- * traffic are suspected too, since more requests use more memory.
- */
-export function describeOutOfMemory(scope: Scope, pod: Pod, container: string): Finding {
-  const { name, uid } = pod.metadata;
-  const runtime = scope.getKubelet(pod.spec.nodeName ?? '')?.machine.pods.get(uid);
-  const hasServed = runtime?.containers.some(({ work }) => work !== undefined);
-  return {
-    id: getPodFindingId(scope, pod),
-    subject: getObjectId(pod),
-    text: WHY_TEXTS.outOfMemory(name),
-    listSuspects() {
-      const programSuspects = suspectProgram(
-        scope,
-        pod,
-        matchContainer(container, 'resources.limits.memory'),
-      );
-      if (!hasServed || programSuspects.certain) return programSuspects;
-      return {
-        ...programSuspects,
-        possible: sortLatestFirst([...(programSuspects.possible ?? []), ...suspectLoads(scope)]),
-      };
-    },
-  };
-}
-
-/**
- * Returns the deliveries of the actions that made a pod crash, hang or recover. An action selects
- * pods of one namespace, by name or by label.
- */
-export function listAfflictions(scope: Scope, { metadata, spec }: Pod) {
-  const names = [
-    metadata.name,
-    ...Object.entries(metadata.labels ?? {}).map((pair) => pair.join('=')),
-  ];
-  return readLog(scope, 'deliveries').filter(
-    ({ to, body }) =>
-      to === `kubelet/${spec.nodeName}` &&
-      body.type === 'AFFLICT' &&
-      (body as AfflictBody).namespace === metadata.namespace &&
-      names.includes((body as AfflictBody).pod),
-  );
-}
-
-/**
- * Returns the action that made a pod crash or hang, or [] if there is none or the pod has
- * recovered.
- */
-function suspectInjectedFault(scope: Scope, pod: Pod) {
-  const fault = scope
-    .getKubelet(pod.spec.nodeName ?? '')
-    ?.machine.pods.get(pod.metadata.uid)?.fault;
-  const isActive = fault !== undefined && fault !== 'recover';
-  return isActive
-    ? suspectEvent(scope, listAfflictions(scope, pod).at(-1)?.id, getObjectId(pod))
-    : [];
-}
-
-/** Matches the fields of a pod spec that can make its program fail, unlike labels or `replicas`. */
-const PROGRAM_FIELDS =
-  /[cC]ontainers\[|volumes\[|securityContext|hostNetwork|dns(Policy|Config)|serviceAccount/;
-
-/**
- * Lists the suspects for a pod whose program fails: an injected fault, or else edits to its
- * template, ConfigMaps and Secrets. `blocking` matches the fields that are directly involved in the
- * failure, such as a failing probe's. Edits to those are tested first.
- */
-export function suspectProgram(scope: Scope, pod: Pod, blocking?: RegExp, error = ''): Suspects {
-  const injections = suspectInjectedFault(scope, pod);
-  if (injections.length > 0) return { certain: injections };
-  const owners = listOwners(scope, pod);
-  const configurations = listConfigurations(pod);
-  const blockingEdits = blocking ? suspectFields(scope, owners, blocking).filter(isEdit) : [];
-  const edits = suspectFields(scope, owners, PROGRAM_FIELDS).filter(isEdit);
-  const dataEdits = suspectFields(scope, configurations, /^(data|binaryData)/).filter(isEdit);
-  // Other template edits come after edits to ConfigMaps and Secrets. Any template edit starts new
-  // pods, and so may merely have exposed a fault in those objects.
-  const possible = [blockingEdits, dataEdits, edits].flatMap(sortLatestFirst);
-  // If a fault was injected, or a write to a ConfigMap or Secret is no longer in effect, the
-  // failure may not date from the pod's creation, so no creation is suspected.
-  const lastingWriteCount = suspectFields(scope, configurations).length;
-  const wasRepaired =
-    listAfflictions(scope, pod).length > 0 ||
-    listWriteEvents(scope, configurations).length > lastingWriteCount;
-  // If the error names a mounted file, the ConfigMap or Secret with that key is suspected.
-  const isNamedInError = ({ data = {} }: KubeObject & { data?: object }) =>
-    Object.keys(data).some((key) => error.includes(`/${key}`));
-  const namedInError = configurations
-    .flatMap((id) => scope.run.get(id) ?? [])
-    .filter(isNamedInError);
-  const created = namedInError.length > 0 ? namedInError : owners;
-  const initial = wasRepaired ? [] : created.flatMap((object) => suspectCreation(scope, object));
-  return { possible, initial };
 }

@@ -89,6 +89,7 @@ class RequestTracker {
     const { body } = event;
     const { id: requestId = '', why } = body as { readonly id?: string; readonly why?: string };
     if (body.type === 'ApiRequest') this.requestsById.set(requestId, body as ApiRequest);
+    else if (isRelayed(this.requestsById.get(requestId))) return;
     else if (body.type === 'ApiResponse') this.addResponse(event, this.requestsById.get(requestId));
     else if (body.type === 'ApiRefused' && requestId !== '')
       this.addFailure(event, CONNECTION, NO_RESPONSE, why ?? 'connection refused');
@@ -127,6 +128,13 @@ class RequestTracker {
     clientFailures.set(key, { code, message, firstAt, at });
     this.failures.set(client, clientFailures);
   }
+}
+
+/** The simulation sends the requests of pods and of curl through a node's kube-proxy or kubelet. */
+function isRelayed(request: ApiRequest | undefined): boolean {
+  if (request?.agent === undefined) return false;
+  const [, relay] = /^(kube-proxy|kubelet)\//.exec(request.client) ?? [];
+  return relay !== undefined && request.agent !== relay;
 }
 
 function getRequestKey(request: ApiRequest): string {

@@ -3,27 +3,48 @@
  * of the "Why?" diagnosis, whose terms are defined in `finding.ts`.
  */
 
+import { DEPENDENCY_TEXTS } from '../../explain/why/dependencyTexts';
+import { joinSentences } from '../../explain/why/statusTexts';
 import { WHY_TEXTS } from '../../explain/why/texts';
-import type { KubeObject, Pod } from '../../sim/kube/types';
-import { formatNamespaceFlag } from './evidence';
+import { getObjectId } from '../../sim/controller-manager/view-models/ownerChain';
+import type { KubeObject, Pod, Service } from '../../sim/kube/types';
+import { formatNamespaceFlag, formatObjectName, showObject } from './evidence';
 import { flattenFields } from './fieldBlame';
-import { type Finding, pickLatest, type Suspects } from './finding';
-import { narrowChange, suspectFields } from './objectChanges';
-import { escapePattern } from './podSpecs';
+import { type Finding, pickLatest } from './finding';
+import { type ObjectChange, suspectFields } from './objectChanges';
 import type { Scope } from './scope';
+import { checkVanished } from './vanished';
 
 /** The paths of a pod's fields whose value is the name of a ConfigMap or a Secret. */
 const CONFIGURATION_FIELD =
   /\.(?:(configMap)(?:KeyRef|Ref)?\.name|(secret)(?:KeyRef|Ref)?\.(?:name|secretName))$/;
 
 /** Returns the IDs of the ConfigMaps and Secrets that a pod reads. */
-export function listConfigurations({ metadata, spec }: Pick<Pod, 'metadata' | 'spec'>): string[] {
-  const ids = [...flattenFields(spec)].flatMap(([field, name]) => {
+export function listConfigurations(pod: Pick<Pod, 'metadata' | 'spec'>): string[] {
+  return [...new Set(listConfigurationUses(pod).map(({ id }) => id))];
+}
+
+/** Returns each place at which a pod reads a ConfigMap or a Secret. */
+export function listConfigurationUses({
+  metadata,
+  spec,
+}: Pick<Pod, 'metadata' | 'spec'>): ConfigurationUse[] {
+  const fields = flattenFields(spec);
+  return [...fields].flatMap(([field, name]) => {
     const [, configMap, secret] = CONFIGURATION_FIELD.exec(field) ?? [];
     const kind = configMap ?? secret;
-    return kind === undefined ? [] : `${kind.toLowerCase()}/${metadata.namespace}/${name}`;
+    if (kind === undefined) return [];
+    const parent = field.slice(0, field.lastIndexOf('.'));
+    return {
+      id: `${kind.toLowerCase()}/${metadata.namespace}/${name}`,
+      key: fields.get(`${parent}.key`),
+      isOptional: fields.get(`${parent}.optional`) === 'true',
+    };
   });
-  return [...new Set(ids)];
+}
+
+interface ConfigurationUse extends Pick<Reference, 'id' | 'key'> {
+  readonly isOptional: boolean;
 }
 
 interface Reference {
@@ -38,36 +59,92 @@ interface Reference {
 /** Returns a root cause if the referenced object or key is missing, or null if it exists by now. */
 export function checkReference(scope: Scope, { id, key, owners }: Reference): Finding | null {
   const object: (KubeObject & { data?: object }) | undefined = scope.run.get(id);
-  if (object !== undefined && (key === undefined || key in (object.data ?? {}))) return null;
-  // An ID is `KIND/NAMESPACE/NAME`, or `KIND/NAME` for a cluster-scoped object.
-  const [kind = '', ...path] = id.split('/');
-  const [name = '', namespace] = path.reverse();
-  const command = `kubectl get ${kind} ${name}${formatNamespaceFlag(namespace)}`;
-  const missing = object ? (key ?? '') : name;
-  // Either the object or its key was removed, or the name that refers to it is wrong.
-  const listSuspects = (): Suspects => {
-    const removals = suspectFields(scope, [id], new RegExp(`^data\\.${escapePattern(key ?? '')}$`));
-    if (removals.length > 0)
-      return {
-        certain: pickLatest(removals).map((removal) => ({ ...removal, evidence: undefined })),
-      };
-    const referringChanges = suspectFields(scope, owners).flatMap((change) => {
-      const fields = change.changes
-        .filter(({ after }) => after === missing)
-        .map(({ field }) => escapePattern(field));
-      return fields.length === 0 ? [] : narrowChange(change, new RegExp(`^(${fields.join('|')})$`));
-    });
-    return { certain: pickLatest(referringChanges) };
-  };
+  if (object === undefined) return describeMissingObject(scope, id, owners);
+  if (key === undefined || key in (object.data ?? {})) return null;
   return {
     id: `missing:${id}`,
     subject: id,
-    text: object
-      ? WHY_TEXTS.keyMissing(`${kind}/${name}`, missing)
-      : WHY_TEXTS.objectMissing(`${kind}/${name}`),
-    evidence: object
-      ? { command: `${command} -o yaml`, shows: name }
-      : { command, shows: 'not found' },
-    listSuspects,
+    text: WHY_TEXTS.keyMissing(formatObjectName(object), key),
+    evidence: showObject('get', object, object.metadata.name, '-o yaml'),
+    listSuspects() {
+      const removals = suspectFields(scope, [id], ({ field }) => field === `data.${key}`);
+      return {
+        certain: pickLatest(removals.length > 0 ? removals : suspectMentions(scope, owners, key)),
+      };
+    },
   };
+}
+
+function describeMissingObject(scope: Scope, id: string, owners: readonly KubeObject[]): Finding {
+  // An ID is `KIND/NAMESPACE/NAME`, or `KIND/NAME` for a cluster-scoped object.
+  const [kind = '', ...path] = id.split('/');
+  const [name = '', namespace] = path.reverse();
+  const namesake = scope.run.objects.find(
+    (other) => other.metadata.name === name && other.kind.toLowerCase() === kind,
+  );
+  return {
+    id: `missing:${id}`,
+    subject: id,
+    text: joinSentences(
+      WHY_TEXTS.objectMissing(`${kind}/${name}`),
+      namesake && DEPENDENCY_TEXTS.onlyElsewhere(namesake.metadata.namespace ?? ''),
+    ),
+    evidence: {
+      command: `kubectl get ${kind} ${name}${formatNamespaceFlag(namespace)}`,
+      shows: 'not found',
+    },
+    // Either the object was removed, or the name that refers to it is wrong.
+    listSuspects() {
+      const deletions = suspectFields(scope, [id]).filter(({ verb }) => verb === 'deleted');
+      if (deletions.length > 0) return { certain: pickLatest(deletions) };
+      return (
+        checkVanished(scope, id)?.listSuspects?.() ?? {
+          certain: pickLatest(suspectMentions(scope, owners, name)),
+        }
+      );
+    },
+  };
+}
+
+/** Returns a root cause if a Service lacks the port, given by name or number, that `owners` use. */
+export function checkServicePort(
+  scope: Scope,
+  service: Service,
+  port: string | number,
+  owners: readonly KubeObject[],
+): Finding | null {
+  const { type, ports = [] } = service.spec;
+  if (type === 'ExternalName' || ports.some((other) => other.port === port || other.name === port))
+    return null;
+  const subject = getObjectId(service);
+  return {
+    id: `servicePort:${subject}`,
+    subject,
+    text: DEPENDENCY_TEXTS.noSuchPort(service.metadata.name, String(port)),
+    evidence: showObject('get', service, 'PORT(S)'),
+    listSuspects: () => ({
+      certain: pickLatest([
+        ...suspectFields(scope, [service], /\.port$/),
+        ...suspectMentions(scope, owners, String(port)),
+      ]),
+    }),
+  };
+}
+
+/** The fields that hold free text, in which a name may be one word of many. */
+const TEXT_FIELD = /\.(command|args|value)$|^data\./;
+/** A workload's own labels and names often equal the name of what it refers to. */
+const OWN_NAME_FIELD = /[lL]abels\.|([cC]ontainers|volumes|volumeMounts)\[[^\]]*\]\.name$/;
+
+/** Returns the writes that have put `name` into a field of `owners`. */
+function suspectMentions(
+  scope: Scope,
+  owners: readonly KubeObject[],
+  name: string,
+): ObjectChange[] {
+  return suspectFields(scope, owners, ({ field, after = '' }) =>
+    TEXT_FIELD.test(field)
+      ? after.split(/[^\w-]+/).includes(name)
+      : after === name && !OWN_NAME_FIELD.test(field),
+  );
 }

@@ -19,11 +19,11 @@ import { showObject } from './evidence';
 import { collect, type Finding, isWrong, type Suspects, sortLatestFirst } from './finding';
 import { checkNode } from './nodes';
 import {
+  isCreation,
   isEdit,
   listObjectChanges,
   narrowChange,
   type ObjectChange,
-  suspectCreation,
   suspectFields,
 } from './objectChanges';
 import { escapePattern, getPodFindingId, listOwners, suspectSpec } from './podSpecs';
@@ -159,7 +159,7 @@ export function checkUnschedulable(scope: Scope, pod: Pod, message: string): Fin
     return { ...finding, text, causes, ...(isStuck && { listSuspects: () => ({}) }) };
   }
   // A preemption is under way.
-  if (pod.status.nominatedNodeName) return finding;
+  if (pod.status.nominatedNodeName) return { ...finding, endsByItself: true };
   const candidates = listCandidates(scope, pod);
   const kubeletsWithoutNode = scope
     .listKubelets()
@@ -247,9 +247,18 @@ function explainLackOfRoom(
       ...barriers,
       ...suspectCompetitors(scope, pod),
     ],
-    initial: owners.flatMap((owner) => suspectCreation(scope, owner)),
+    initial: suspectFields(scope, owners, matchDemandFields(finding.quote ?? '')).filter(
+      isCreation,
+    ),
   });
   return { ...finding, listSuspects };
+}
+
+/** Returns a pattern for the fields of a workload that the scheduler's message is about. */
+function matchDemandFields(message: string): RegExp {
+  if (/Insufficient|Too many pods/.test(message)) return /^spec\.(replicas|parallelism)|resources/;
+  if (message.includes('free ports')) return /^spec\.replicas|hostPort|hostNetwork/;
+  return /^spec\.replicas|[aA]ffinity|topologySpread|nodeSelector|claimName/;
 }
 
 /** Whether some nodes, if they were empty, would hold all the pending pods of a pod's workload. */

@@ -28,7 +28,7 @@ import { checkDeletion } from './deletions';
 import { formatNamespaceFlag, showObject } from './evidence';
 import { collect, createStartSuspect, type Finding, pickLatest, type Suspects } from './finding';
 import { START_PATIENCE_MICROS } from './machines';
-import { isEdit, type ObjectChange, suspectCreation, suspectFields } from './objectChanges';
+import { isEdit, type ObjectChange, suspectFields } from './objectChanges';
 import { listOwners, suspectSpec } from './podSpecs';
 import { checkReference } from './references';
 import type { Scope } from './scope';
@@ -53,6 +53,7 @@ export function checkService(scope: Scope, service: Service): Finding | null {
       id: `service:${view.id}`,
       subject: view.id,
       text: WHY_TEXTS.serviceUnreachable(view.name),
+      evidence: showObject('describe', service, 'Endpoints:'),
       causes: findings,
     };
   });
@@ -72,6 +73,7 @@ function checkEndpoints(scope: Scope, service: Service, view: ServiceView): Find
   const pods = scope
     .listObjects<Pod>('Pod', namespace)
     .filter((pod) => serviceSelectsPod(service, pod));
+  const evidence = showObject('describe', service, 'Endpoints:');
   if (cause === 'noPort' || view.ready > 0) {
     // The EndpointSlice controller does not run, so the endpoints may be out of date.
     const isStale = cause === 'noLeader' || cause === 'switchedOff';
@@ -81,12 +83,18 @@ function checkEndpoints(scope: Scope, service: Service, view: ServiceView): Find
         id: `endpoints:${subject}`,
         subject,
         text,
+        evidence,
         causes: collect(checkController(scope, 'endpointslice-controller')),
       };
     return checkTargetPort(scope, service, pods);
   }
   const command = `kubectl get endpointslices -l kubernetes.io/service-name=${name}${formatNamespaceFlag(namespace)}`;
-  const finding = { id: `endpoints:${subject}`, subject, text: WHY_TEXTS.noEndpoints(name) };
+  const finding = {
+    id: `endpoints:${subject}`,
+    subject,
+    text: WHY_TEXTS.noEndpoints(name),
+    evidence,
+  };
   // A ready pod is missing from the endpoints, so the EndpointSlice controller is checked.
   if (pods.some(isReady))
     return { ...finding, causes: collect(checkController(scope, 'endpointslice-controller')) };
@@ -117,7 +125,7 @@ function checkEndpoints(scope: Scope, service: Service, view: ServiceView): Find
   };
   return {
     ...finding,
-    evidence: view.total === 0 ? { command, shows: '<unset>' } : undefined,
+    evidence: view.total === 0 ? { command, shows: '<unset>' } : evidence,
     causes: [unmatched],
   };
 }
@@ -254,7 +262,7 @@ export function checkApiService(scope: Scope, api: ApiService): Finding | null {
     ...finding,
     listSuspects: () => ({
       possible: suspectFields(scope, [api]).filter(isEdit),
-      initial: suspectCreation(scope, api),
+      initial: suspectFields(scope, [api], /^spec\.service/),
     }),
   };
 }

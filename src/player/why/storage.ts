@@ -14,7 +14,7 @@ import { checkController } from './controllers';
 import { checkDeletion } from './deletions';
 import { showObject } from './evidence';
 import { collect, type Finding, type Suspects } from './finding';
-import { isEdit, suspectCreation, suspectFields } from './objectChanges';
+import { isCreation, isEdit, suspectFields } from './objectChanges';
 import { checkReference } from './references';
 import type { Scope } from './scope';
 
@@ -22,6 +22,9 @@ import type { Scope } from './scope';
  * How long a new claim may stay unbound. The volume binder's periodic sync runs within this time.
  */
 const BINDING_MICROS = 20 * SECOND;
+
+/** The fields of a claim that a volume must match. */
+const CLAIM_FIELDS = /\.(accessModes|storageClassName|requests\.storage|volumeName)$/;
 
 /** Checks the process of the CSI driver. */
 function checkDriver(scope: Scope): Finding | undefined {
@@ -43,7 +46,7 @@ export function checkClaim(scope: Scope, object: KubeObject): Finding | null {
       subject,
       text: WHY_TEXTS.claimUnbound(metadata.name),
       quote: event?.message,
-      evidence: event && showObject('describe', object, event.reason),
+      evidence: showObject('describe', object, event?.reason ?? 'Status:'),
     };
     if (status?.phase === 'Lost')
       return {
@@ -87,9 +90,9 @@ export function checkClaim(scope: Scope, object: KubeObject): Finding | null {
       // does not run, so the StorageClass is suspected instead of the claim.
       const hasMissingProvisioner =
         storageClass !== undefined && event?.reason === 'ExternalProvisioning';
-      const initial = (hasMissingProvisioner ? [storageClass] : owners).flatMap((creator) =>
-        suspectCreation(scope, creator),
-      );
+      const initial = hasMissingProvisioner
+        ? suspectFields(scope, [storageClass], /^provisioner$/)
+        : suspectFields(scope, owners, CLAIM_FIELDS).filter(isCreation);
       return { possible: storageChanges.filter(isEdit).reverse(), initial };
     };
     return { ...finding, listSuspects };

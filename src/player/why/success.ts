@@ -3,9 +3,11 @@
  * bringing this success.
  */
 
+import { TERMINAL_TEXTS } from '../../explain/why/formatAnswers';
 import { joinSentences, STATUS_TEXTS as TEXTS } from '../../explain/why/statusTexts';
 import { WHY_TEXTS } from '../../explain/why/texts';
 import { TRAFFIC_TEXTS } from '../../explain/why/trafficTexts';
+import type { Chain } from '../../explain/why/types';
 import { getObjectId } from '../../sim/controller-manager/view-models/ownerChain';
 import { getShortName } from '../../sim/inspection/explanation';
 import type { ProcessState } from '../../sim/kube/processLifecycle';
@@ -25,6 +27,8 @@ import { iterateFindings, listSymptoms } from './symptoms';
 import { FAILING_MICROS, TRAFFIC_PREFIX } from './traffic';
 import type { Reading } from './workloadStatus';
 
+const MAX_DESCRIBED_SUBJECTS = 3;
+
 /**
  * `subject` is the ID of an object, a process or a machine, or `etcd`, `network`, `users`, or
  * `traffic:NAMESPACE/NAME` for the users of one Service. What is still starting `fails`.
@@ -42,6 +46,21 @@ export function readSuccess(scope: Scope, subject: string): Reading {
     (other) => other.subject === subject,
   );
   return finding ? { state: 'fails', text: finding.text } : reading;
+}
+
+/** Says what was checked about subjects that have no finding. */
+export function describeChecks(
+  scope: Scope,
+  subjects: readonly string[],
+): Pick<Chain, 'verdict' | 'conclusion'> {
+  const all = subjects.map((subject) => readSuccess(scope, subject));
+  // A name may stand for several subjects, not all of which exist in every cluster.
+  const present = all.filter(({ state }) => state !== 'absent');
+  const readings = present.length > 0 ? present : all;
+  return {
+    verdict: readings.every(({ state }) => state === 'works') ? 'healthy' : 'unchecked',
+    conclusion: joinSentences(...readings.slice(0, MAX_DESCRIBED_SUBJECTS).map(({ text }) => text)),
+  };
 }
 
 /** Returns the subject whose success ends a finding. Generated names may differ in a replay. */
@@ -84,6 +103,8 @@ function readInfrastructure(scope: Scope, subject: string): Reading {
   const name = getNameFromId(subject);
   const absent: Reading = { state: 'absent', text: WHY_TEXTS.objectMissing(subject) };
   const unchecked: Reading = { state: 'unchecked', text: TEXTS.nothingFound(name || subject) };
+  if (subject === 'task') return { state: 'works', text: TERMINAL_TEXTS.healthy };
+  if (subject.startsWith('command/')) return { state: 'works', text: TEXTS.commandDidNotFail() };
   if (subject === 'network') return { state: 'works', text: TEXTS.noCuts() };
   if (subject === 'etcd') {
     if (scope.history.input.scenario.cluster.lab !== null) return unchecked;

@@ -5,23 +5,18 @@
 
 import { WHY_TEXTS } from '../../explain/why/texts';
 import { getControllerRef } from '../../sim/controller-manager/runtime/caches';
-import { isWorkload } from '../../sim/controller-manager/view-models/ownerChain';
 import { memoizeByIdentity } from '../../sim/kernel/memoize';
 import type { EventId, Micros } from '../../sim/kernel/types';
 import type { ProcessState } from '../../sim/kube/processLifecycle';
-import type { KubeObject, Pod, Service } from '../../sim/kube/types';
-import { isStaticPod } from '../../sim/kubelet/mirrorPod';
-import { getPodComponent } from '../../sim/node/staticPods';
-import { getComponentId } from '../../sim/node/topology';
+import type { KubeObject } from '../../sim/kube/types';
 import type { History } from '../history';
-import { checkWebhook, listWebhookConfigurations } from './admission';
 import { listOverloads } from './apiLoad';
 import { checkAdmittance, checkApi, checkApiServer } from './apiServers';
 import { checkBareMachines } from './bareMachines';
 import { checkAccess, checkLeader, checkReplica } from './clients';
 import { checkProvider } from './cloud';
 import { checkProbes, checkProcess, checkStaticPods, listExpected } from './components';
-import { checkDeletion } from './deletions';
+import { listCustomObjects } from './customObjects';
 import { checkMember, checkQuorum, checkSpace, listEtcdMembers } from './etcd';
 import { collect, type Finding, isWrong } from './finding';
 import { checkAdministrator, checkKubeconfig, checkKubeletRequest } from './kubectl';
@@ -29,12 +24,10 @@ import { isInCluster } from './machines';
 import { listCuts } from './network';
 import { checkNode } from './nodes';
 import { suspectFields } from './objectChanges';
+import { checkObject } from './objects';
 import { listSchedulers } from './scheduling';
 import { Scope } from './scope';
-import { checkApiService, checkService } from './services';
-import { checkClaim } from './storage';
 import { listFailingLoads } from './traffic';
-import { checkPod, checkWorkload } from './workloads';
 
 export function createScope(
   history: History,
@@ -43,6 +36,10 @@ export function createScope(
 ): Scope {
   return new Scope(history, eventCount, at, checkObject);
 }
+
+/** The kinds that are a problem only through something else that fails because of them. */
+const PASSIVE_KIND =
+  /^(Event|Lease|(Cluster)?Role(Binding)?|ServiceAccount|Endpoints|PodDisruptionBudget)$/;
 
 /**
  * Returns the top-level findings, the most severe first. Their `causes` lead to all other findings.
@@ -58,7 +55,11 @@ export const listSymptoms = memoizeByIdentity((scope: Scope): Finding[] => {
   const isMachineFault = (finding: Finding | null) =>
     finding !== null && /^(power|cut):/.test((finding.causes?.[0] ?? finding).id);
   // An object with a controller, such as a Deployment's pod, is checked as part of its owner.
-  const objects = scope.run.objects.filter((object) => !getControllerRef(object));
+  const objects = [...scope.run.objects, ...listCustomObjects(scope)].filter(
+    (object) =>
+      !getControllerRef(object) &&
+      (!PASSIVE_KIND.test(object.kind) || object.metadata.deletionTimestamp),
+  );
   const isService = ({ kind }: KubeObject) => kind === 'Service';
   return collect(
     ...listFailingLoads(scope),
@@ -124,46 +125,6 @@ function checkKubeProxy(scope: Scope): Finding | null {
       .map((entity) => checkAccess(scope, entity))
       .find((finding) => isWrong(finding) && finding.listSuspects) ?? null
   );
-}
-
-function checkObject(scope: Scope, object: KubeObject): Finding | null {
-  const { kind, metadata } = object;
-  if (kind === 'Node') return checkNode(scope, metadata.name);
-  if (kind === 'Pod')
-    return isMirrorPod(object as Pod)
-      ? checkMirrorPod(scope, object as Pod)
-      : checkPod(scope, object as Pod);
-  if (kind === 'Service') return checkService(scope, object as Service);
-  if (kind === 'PersistentVolumeClaim') return checkClaim(scope, object);
-  if (kind === 'APIService') return checkApiService(scope, object);
-  // A custom resource may have the same kind as a built-in workload.
-  if (/^(apps|batch)\/|^v1$/.test(object.apiVersion) && isWorkload(object))
-    return checkWorkload(scope, object);
-  const configuration =
-    kind.endsWith('WebhookConfiguration') &&
-    listWebhookConfigurations(scope).find((candidate) => candidate === object);
-  if (!configuration) return checkDeletion(scope, object);
-  const findings = (configuration.webhooks ?? []).map(({ name }) =>
-    checkWebhook(scope, configuration, name),
-  );
-  return collect(...findings)[0] ?? null;
-}
-
-const isMirrorPod = (pod: Pod) =>
-  isStaticPod(pod) || 'kubernetes.io/config.mirror' in (pod.metadata.annotations ?? {});
-
-/**
- * Checks the control plane component behind a mirror pod. The pod's status is ignored, because it
- * is only what the kubelet last reported.
- */
-function checkMirrorPod(scope: Scope, pod: Pod): Finding | null {
-  const [component, node] = [getPodComponent(pod), pod.spec.nodeName ?? ''];
-  if (component === '') return null;
-  const entity = getComponentId(component, node);
-  if (scope.getState(entity) === undefined) return null;
-  if (component === 'etcd') return checkMember(scope, entity) ?? checkProbes(scope, entity);
-  const checkComponent = component === 'kube-apiserver' ? checkApiServer : checkReplica;
-  return checkComponent(scope, entity) ?? checkProbes(scope, entity);
 }
 
 /** Yields `findings` and their transitive causes, depth first and each once. */

@@ -3,6 +3,7 @@
  * returns. Part of the "Why?" diagnosis, whose terms are defined in `finding.ts`.
  */
 
+import { DEPENDENCY_TEXTS } from '../../explain/why/dependencyTexts';
 import { WHY_TEXTS } from '../../explain/why/texts';
 import { isPodActive } from '../../sim/controller-manager/runtime/pods';
 import {
@@ -17,18 +18,23 @@ import {
   blameDisabledController,
   findLastSyncNote,
 } from '../../sim/controller-manager/view-models/workloads';
+import { SECOND } from '../../sim/kernel/time';
 import type { Note } from '../../sim/kernel/types';
 import { getObjectKey } from '../../sim/kube/api';
 import { isReady } from '../../sim/kube/conditions';
 import type { KubeObject, Pod } from '../../sim/kube/types';
 import { checkRejection } from './admission';
 import { checkController } from './controllers';
+import { findRestartLoop, listStatuses } from './crashes';
 import { checkDeletion } from './deletions';
-import { showObject } from './evidence';
-import { collect, type Finding, isWrong } from './finding';
+import { formatObjectName, showObject } from './evidence';
+import { collect, type Finding, isWrong, listRoots } from './finding';
+import { promoteIfLasting } from './lasting';
+import { checkPower } from './machines';
 import { suspectFields } from './objectChanges';
-import { listOwners, suspectSpec } from './podSpecs';
-import { checkPodCause, findRestartLoop } from './pods';
+import { checkCalls } from './podCalls';
+import { getPodFindingId, listOwners, suspectSpec } from './podSpecs';
+import { checkPodCause, listLaterObstacles } from './pods';
 import type { Scope } from './scope';
 
 /**
@@ -42,43 +48,85 @@ export function checkWorkload(scope: Scope, owner: WorkloadObject): Finding | nu
   return scope.once(`workload:${id}`, () => {
     if (owner.metadata.deletionTimestamp) return checkDeletion(scope, owner);
     const shortfall = blameDisabledController(scope.run, diagnoseWorkload(scope.run, owner));
-    const pods = listPods(scope, owner);
-    const shortfallFinding = checkShortfall(scope, owner, shortfall);
-    const restartLoops = isWrong(shortfallFinding)
-      ? []
-      : pods.map((pod) => findRestartLoop(scope, pod));
-    const cause = collect(...restartLoops)[0] ?? shortfallFinding;
-    if (cause === null) return null;
-    const { have, wanted } = getReplicaCounts(owner);
-    const { kind, metadata } = owner;
-    const isShort = have < wanted && kind !== 'Job';
-    // `kubectl get` prints a count such as `1/3` for these kinds.
-    const hasCount = isShort && /^(Deployment|StatefulSet)$/.test(kind);
-    const isUnstable = cause !== shortfallFinding && !kind.endsWith('Job');
-    const describeTrouble = isUnstable ? WHY_TEXTS.workloadUnstable : WHY_TEXTS.workloadStuck;
-    const text = isShort
-      ? WHY_TEXTS.workloadShort(kind, metadata.name, have, wanted)
-      : describeTrouble(kind, metadata.name);
-    const evidence = hasCount ? showObject('get', owner, `${have}/${wanted}`) : undefined;
-    // Pods on different nodes may be missing for different reasons.
-    const otherPodFindings =
-      shortfall.cause === 'nodeSilent'
-        ? pods.filter((pod) => !isReady(pod)).map((pod) => checkPod(scope, pod))
-        : [];
-    // Of the findings that have the same first cause, only one is kept.
-    const causes = [cause, ...otherPodFindings.filter(isWrong)].filter(
-      (finding, i, all) =>
-        all.findIndex((other) => other.causes?.[0] === finding.causes?.[0]) === i,
-    );
-    return { id: `workload:${id}`, subject: id, text, evidence, causes };
+    const causes = listObstacles(scope, owner, shortfall);
+    if (causes.length === 0) return null;
+    return { id: `workload:${id}`, subject: id, ...summarize(owner, shortfall, causes), causes };
   });
 }
 
+function summarize(
+  owner: WorkloadObject,
+  { cause }: Shortfall,
+  causes: readonly Finding[],
+): Pick<Finding, 'text' | 'evidence'> {
+  const {
+    kind,
+    metadata: { name },
+  } = owner;
+  const { have, wanted } = getReplicaCounts(owner);
+  // `kubectl get` prints a count such as `1/3` for these kinds.
+  const hasCount = /^(Deployment|StatefulSet)$/.test(kind);
+  const evidence = showObject('get', owner, hasCount ? `${have}/${wanted}` : name);
+  if (have < wanted && kind !== 'Job')
+    return { text: WHY_TEXTS.workloadShort(kind, name, have, wanted), evidence };
+  if (cause !== 'whole') return { text: WHY_TEXTS.workloadStuck(kind, name), evidence };
+  const text = causes.every(({ id }) => /^(calls|unreported):/.test(id))
+    ? DEPENDENCY_TEXTS.readyButFailing(formatObjectName(owner))
+    : WHY_TEXTS.workloadUnstable(kind, name);
+  return { text, evidence };
+}
+
 /**
- * Returns an owner's active pods. The depth is limited, because owner references may form a cycle.
+ * Returns every obstacle of a workload. `shortfall` names only the first, but a quota may reject
+ * some pods while others wait for a scheduler.
+ */
+function listObstacles(scope: Scope, owner: WorkloadObject, shortfall: Shortfall): Finding[] {
+  const first = checkShortfall(scope, owner, shortfall);
+  if (shortfall.rule === 'outdated') return collect(first);
+  const podFindings = listSamplePods(scope, owner).map((pod) => checkPod(scope, pod));
+  const obstacles: Finding[] = [];
+  const rootIds = new Set<string>();
+  for (const finding of collect(first, ...podFindings)) {
+    const newRoots = listRoots(finding).filter(({ id }) => !rootIds.has(id));
+    if (newRoots.length > 0) obstacles.push(finding);
+    for (const { id } of newRoots) rootIds.add(id);
+  }
+  return obstacles.length > 0 ? obstacles : collect(first);
+}
+
+/** Returns one of a workload's current pods for each node and state. */
+function listSamplePods(scope: Scope, owner: WorkloadObject): Pod[] {
+  const samples = new Map<string, Pod>();
+  for (const pod of listPods(scope, owner)) {
+    if (!isPodActive(pod) && !wasJustRefused(scope, pod)) continue;
+    const cause = isPodActive(pod) ? diagnosePod(scope.run, pod).cause : 'failed';
+    const hasRestarted = listStatuses(pod).some(({ restartCount }) => restartCount > 0);
+    const key = `${cause} ${pod.spec.nodeName} ${hasRestarted}`;
+    if (!samples.has(key) && !isReplaced(scope, pod, cause)) samples.set(key, pod);
+  }
+  return [...samples.values()];
+}
+
+/** A failed pod stays until it is collected, but speaks for its successors only for this long. */
+const REFUSAL_MICROS = 90 * SECOND;
+
+/** Whether a kubelet has lately refused or evicted a pod for a reason that its successor shares. */
+function wasJustRefused(scope: Scope, pod: Pod): boolean {
+  const { phase, reason, message = '' } = pod.status;
+  if (phase !== 'Failed' || !reason || pod.metadata.deletionTimestamp) return false;
+  const [, owner] = listOwners(scope, pod);
+  const { have, wanted } = getReplicaCounts(owner ?? pod);
+  // A pod that exceeds its own limits is ready until it is evicted.
+  const mayRecur = have < wanted || /exceed\w+ (the|its) .*limit/.test(message);
+  const isNodeFault = /^The node|[nN]ode (had|shutdown)/.test(message);
+  return mayRecur && !isNodeFault && scope.getAge(pod.metadata.creationTimestamp) < REFUSAL_MICROS;
+}
+
+/**
+ * Returns an owner's pods. The depth is limited, because owner references may form a cycle.
  */
 function listPods(scope: Scope, owner: KubeObject, depth = 0): Pod[] {
-  if (owner.kind === 'Pod') return isPodActive(owner as Pod) ? [owner as Pod] : [];
+  if (owner.kind === 'Pod') return [owner as Pod];
   const children = depth > MAX_OWNER_DEPTH ? [] : scope.run.getChildren(owner);
   return children.flatMap((child) => listPods(scope, child, depth + 1));
 }
@@ -86,26 +134,64 @@ function listPods(scope: Scope, owner: KubeObject, depth = 0): Pod[] {
 export function checkPod(scope: Scope, pod: Pod): Finding | null {
   return scope.once(`pod:${getObjectKey(pod)}`, () => {
     if (pod.status.phase === 'Succeeded' && !pod.metadata.deletionTimestamp) return null;
-    if (isReady(pod) && isPodActive(pod)) return findRestartLoop(scope, pod);
+    if (isReady(pod) && isPodActive(pod))
+      return checkReporting(scope, pod) ?? findRestartLoop(scope, pod) ?? checkCalls(scope, pod);
     const shortfall = diagnosePod(scope.run, pod);
     const hasFailed = pod.status.phase === 'Failed' && !pod.metadata.deletionTimestamp;
-    return checkPodCause(scope, pod, hasFailed ? { ...shortfall, cause: 'failed' } : shortfall);
+    const observed = checkPodCause(
+      scope,
+      pod,
+      hasFailed ? { ...shortfall, cause: 'failed' } : shortfall,
+    );
+    const finding = promoteIfLasting(scope, pod, observed, () =>
+      suspectSpec(
+        scope,
+        listOwners(scope, pod),
+        /(readiness|startup)Probe\.initialDelay|postStart/,
+      ),
+    );
+    if (!isWrong(finding)) return finding;
+    const { causes = [] } = finding;
+    const later = listLaterObstacles(scope, pod).filter(({ id }) =>
+      causes.every((cause) => cause.id !== id),
+    );
+    return later.length > 0 ? { ...finding, causes: [...causes, ...later] } : finding;
   });
+}
+
+/** Finds a pod that is Ready only because its machine, which is off, cannot report otherwise. */
+function checkReporting(scope: Scope, pod: Pod): Finding | null {
+  const { nodeName = '' } = pod.spec;
+  const power = checkPower(scope, nodeName);
+  if (!isWrong(power)) return null;
+  return {
+    id: getPodFindingId(scope, pod, 'unreported'),
+    subject: getObjectId(pod),
+    text: WHY_TEXTS.podOnLostNode(pod.metadata.name, nodeName),
+    evidence: showObject('get', pod, nodeName, '-o wide'),
+    causes: [power],
+  };
 }
 
 /** Turns the reason why a workload lacks pods into a finding. */
 function checkShortfall(scope: Scope, owner: WorkloadObject, shortfall: Shortfall): Finding | null {
   const { cause, values, evidence, rule } = shortfall;
   const subject = getObjectId(owner);
-  const base = { id: `spec:${subject}`, subject };
+  const base = {
+    id: `spec:${subject}`,
+    subject,
+    evidence: showObject('get', owner, 'spec:', '-o yaml'),
+  };
   const blameFields = (text: Finding['text'], fields: RegExp): Finding => ({
     ...base,
     text,
-    listSuspects: () => suspectSpec(scope, [owner], fields),
+    listSuspects: () => suspectSpec(scope, listOwners(scope, owner), fields),
   });
   const pod = evidence.find(({ object }) => object.kind === 'Pod')?.object as Pod | undefined;
   // The innermost object that creates others, such as a Deployment's ReplicaSet.
-  const creator = evidence.findLast(({ object }) => object.kind !== 'ResourceQuota');
+  const creator = evidence.findLast(
+    ({ object }) => object.kind !== 'ResourceQuota' && object.kind !== 'Pod',
+  );
   const message = creator?.event?.message ?? creator?.getMessage(creator.object as never) ?? '';
   switch (cause) {
     // The workload has all its pods (`whole`), or lacks some by design.
@@ -155,9 +241,11 @@ function checkShortfall(scope: Scope, owner: WorkloadObject, shortfall: Shortfal
         ? checkFailedSync(scope, creator.object, message, creator.event?.reason)
         : null;
     default:
+      if (cause === 'failed' && message.startsWith('DeadlineExceeded'))
+        return { ...blameFields(WHY_TEXTS.jobFailed(), /activeDeadlineSeconds$/), quote: message };
       if (pod === undefined)
         return cause === 'failed'
-          ? { ...blameFields(WHY_TEXTS.jobFailed(), /^spec\.(template|active)/), quote: message }
+          ? { ...blameFields(WHY_TEXTS.jobFailed(), /\.(command|args)$/), quote: message }
           : null;
       if (rule === 'outdated')
         return {
@@ -226,5 +314,7 @@ function checkFailedSync(
     quote: message,
     evidence: reason ? showObject('describe', owner, reason) : undefined,
     causes: collect(cause),
+    // Without a cause, the controller only waits out its backoff.
+    endsByItself: true,
   };
 }

@@ -1,0 +1,70 @@
+/** Turns a finding that should have been temporary, but has lasted, into a root cause. */
+
+import { getObjectId, isWorkload } from '../../sim/controller-manager/view-models/ownerChain';
+import { SECOND } from '../../sim/kernel/time';
+import type { KubeObject } from '../../sim/kube/types';
+import { readLog } from './changeLog';
+import { isFailing, listConditions } from './conditions';
+import { type Finding, isWrong } from './finding';
+import type { Scope } from './scope';
+
+/** Without any progress for this long, an object is stuck. An autoscaler syncs three times in it. */
+const STUCK_MICROS = 50 * SECOND;
+/** Any write may be a repair, which the scheduler notices only after a backoff of up to 10 s. */
+const REPAIR_MICROS = 12 * SECOND;
+
+/** Returns `finding` with `listSuspects` if it has lasted, and otherwise as it is. */
+export function promoteIfLasting(
+  scope: Scope,
+  object: KubeObject,
+  finding: Finding | null,
+  listSuspects: NonNullable<Finding['listSuspects']> = () => ({}),
+): Finding | null {
+  if (finding === null || isWrong(finding) || waitsForOther(finding, getObjectId(object)))
+    return finding;
+  return isStuck(scope, object) ? { ...finding, listSuspects } : finding;
+}
+
+/** Whether a finding waits for a timer, or for another subject, whose own check judges the wait. */
+function waitsForOther({ subject, endsByItself, causes = [] }: Finding, objectId: string): boolean {
+  return (
+    endsByItself || subject !== objectId || causes.some((cause) => waitsForOther(cause, objectId))
+  );
+}
+
+function isStuck(scope: Scope, object: KubeObject): boolean {
+  // Workloads, Services, budgets and autoscalers follow pods, so a pod's progress may be theirs.
+  const { kind, metadata } = object;
+  const pods = kind === 'Pod' ? [] : scope.listObjects('Pod', metadata.namespace ?? '');
+  const timestamps = [object, ...pods].flatMap(listProgressTimestamps);
+  if (timestamps.some((timestamp) => scope.getAge(timestamp) < STUCK_MICROS)) return false;
+  const repairsFrom = scope.history.getEventCountAt(Math.max(0, scope.at - REPAIR_MICROS));
+  if (readLog(scope, 'writes').some(({ id }) => id >= repairsFrom)) return false;
+  return scope.at - scope.recent.settledAt > REPAIR_MICROS;
+}
+
+function listProgressTimestamps(object: KubeObject): string[] {
+  const { creationTimestamp, deletionTimestamp, managedFields = [] } = object.metadata;
+  return [
+    creationTimestamp,
+    deletionTimestamp,
+    ...managedFields.filter(({ subresource }) => subresource !== 'status').map(({ time }) => time),
+    ...listConditions(object).map(({ lastTransitionTime }) => lastTransitionTime),
+  ].filter((timestamp) => typeof timestamp === 'string');
+}
+
+/** How long a controller may report a failing condition while it sets an object up. */
+const SETUP_MICROS = 15 * SECOND;
+
+/** Whether an object has reported a failing condition for longer than any start takes. */
+export function hasLastingCondition(scope: Scope, object: KubeObject): boolean {
+  // The conditions of pods and workloads stay False through any slow start.
+  if (object.kind === 'Pod' || isWorkload(object)) return false;
+  return listConditions(object)
+    .filter(isFailing)
+    .some(({ reason, lastTransitionTime = object.metadata.creationTimestamp }) => {
+      // A new pod has no metrics until it has been scraped twice.
+      const patience = /^FailedGet\w+Metric$/.test(reason ?? '') ? STUCK_MICROS : SETUP_MICROS;
+      return scope.getAge(String(lastTransitionTime)) > patience;
+    });
+}

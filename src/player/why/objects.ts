@@ -1,0 +1,121 @@
+/** Checks an object of any kind: by the check of its kind, or else by its status. */
+
+import { DEPENDENCY_TEXTS } from '../../explain/why/dependencyTexts';
+import { getObjectId, isWorkload } from '../../sim/controller-manager/view-models/ownerChain';
+import type { KubeObject, Pod, Service } from '../../sim/kube/types';
+import { isStaticPod } from '../../sim/kubelet/mirrorPod';
+import { getPodComponent } from '../../sim/node/staticPods';
+import { getComponentId } from '../../sim/node/topology';
+import { checkWebhook, type WebhookConfiguration } from './admission';
+import { checkApiServer } from './apiServers';
+import { checkReplica } from './clients';
+import { checkProbes, checkStaticPods } from './components';
+import { isFailing, listConditions } from './conditions';
+import { isCustomObject } from './customObjects';
+import { checkDeletion } from './deletions';
+import { checkDependencies } from './dependencies';
+import { checkMember } from './etcd';
+import { formatObjectName, showObject } from './evidence';
+import { collect, type Finding, isWrong, type Suspects } from './finding';
+import { hasLastingCondition, promoteIfLasting } from './lasting';
+import { checkNode } from './nodes';
+import { suspectFields } from './objectChanges';
+import { readStatus } from './objectStatus';
+import { listOwners, suspectNamedFields, suspectSpec } from './podSpecs';
+import type { Scope } from './scope';
+import { checkApiService, checkService } from './services';
+import { checkClaim } from './storage';
+import { checkPod, checkWorkload } from './workloads';
+
+export function checkObject(scope: Scope, object: KubeObject): Finding | null {
+  const { kind, metadata } = object;
+  if (isCustomObject(scope, object)) return checkOtherKind(scope, object);
+  switch (kind) {
+    case 'Node':
+      return checkNode(scope, metadata.name);
+    case 'Pod':
+      return (isMirrorPod(object as Pod) ? checkMirrorPod : checkPod)(scope, object as Pod);
+    case 'Service':
+      return promoteIfLasting(scope, object, checkService(scope, object as Service));
+    case 'PersistentVolumeClaim':
+      return promoteIfLasting(scope, object, checkClaim(scope, object));
+    case 'APIService':
+      return checkApiService(scope, object);
+    case 'MutatingWebhookConfiguration':
+    case 'ValidatingWebhookConfiguration':
+      return checkWebhooks(scope, object);
+    default:
+      return isWorkload(object)
+        ? promoteIfLasting(scope, object, checkWorkload(scope, object))
+        : checkOtherKind(scope, object);
+  }
+}
+
+function checkWebhooks(scope: Scope, configuration: WebhookConfiguration): Finding | null {
+  const { webhooks = [] } = configuration;
+  return (
+    collect(...webhooks.map(({ name }) => checkWebhook(scope, configuration, name)))[0] ?? null
+  );
+}
+
+/** A state that a field asks for, such as a budget that allows no eviction, is no problem. */
+function checkOtherKind(scope: Scope, object: KubeObject): Finding | null {
+  if (object.metadata.deletionTimestamp)
+    return promoteIfLasting(scope, object, checkDeletion(scope, object));
+  return readStatus(scope, object).heldBy ? null : checkStatus(scope, object);
+}
+
+/** Returns a finding if an object's status shows no success, or what it depends on is broken. */
+export function checkStatus(scope: Scope, object: KubeObject): Finding | null {
+  const subject = getObjectId(object);
+  const id = `status:${subject}`;
+  return scope.once(id, () => {
+    const { state, text, quote, heldBy } = readStatus(scope, object);
+    const causes = checkDependencies(scope, object);
+    const looksFine = state === 'works' || state === 'unchecked';
+    if (looksFine && !causes.some(isWrong)) return null;
+    const base = { id, subject, causes, evidence: showStatus(object, heldBy !== undefined) };
+    if (looksFine) return { ...base, text: DEPENDENCY_TEXTS.needsBroken(formatObjectName(object)) };
+    const finding = { ...base, text, quote };
+    if (causes.some(isWrong)) return finding;
+    const owners = listOwners(scope, object);
+    if (heldBy) return { ...finding, listSuspects: () => suspectSpec(scope, owners, heldBy) };
+    const listSuspects = (): Suspects => ({
+      initial:
+        object.kind === 'CertificateSigningRequest'
+          ? suspectFields(scope, owners, /signerName$/)
+          : suspectNamedFields(scope, owners, quote ?? ''),
+    });
+    return causes.length === 0 && hasLastingCondition(scope, object)
+      ? { ...finding, listSuspects }
+      : promoteIfLasting(scope, object, finding, listSuspects);
+  });
+}
+
+function showStatus(object: KubeObject, isHeldByField: boolean): Finding['evidence'] {
+  const condition = listConditions(object).find(isFailing);
+  return condition || isHeldByField
+    ? showObject('get', object, condition?.type ?? 'spec:', '-o yaml')
+    : showObject('describe', object, object.metadata.name);
+}
+
+const isMirrorPod = (pod: Pod) =>
+  isStaticPod(pod) || 'kubernetes.io/config.mirror' in (pod.metadata.annotations ?? {});
+
+/**
+ * Checks the static pod behind a mirror pod. The mirror's status is ignored, because it is only
+ * what the kubelet last reported.
+ */
+function checkMirrorPod(scope: Scope, pod: Pod): Finding | null {
+  const [component, node] = [getPodComponent(pod), pod.spec.nodeName ?? ''];
+  if (component === '') {
+    const kubelet = scope.getKubelet(node);
+    const findings = kubelet ? checkStaticPods(scope, kubelet) : [];
+    return findings.find(({ subject }) => subject === getObjectId(pod)) ?? checkPod(scope, pod);
+  }
+  const entity = getComponentId(component, node);
+  if (scope.getState(entity) === undefined) return null;
+  if (component === 'etcd') return checkMember(scope, entity) ?? checkProbes(scope, entity);
+  const checkComponent = component === 'kube-apiserver' ? checkApiServer : checkReplica;
+  return checkComponent(scope, entity) ?? checkProbes(scope, entity);
+}
