@@ -88,6 +88,15 @@ export class WhyRun {
     for (let i = 0; i < 100 && find()?.endedAt === null; i += 1) this.wait(1);
     return find()?.output.join('\n') ?? '';
   }
+
+  get hasLastLineFailed(): boolean {
+    return listCommands(this.history.lastWorld).at(-1)?.failed ?? false;
+  }
+
+  succeeds(line: string): boolean {
+    this.type(line);
+    return !this.hasLastLineFailed;
+  }
 }
 
 function toAction(step: Step): Action {

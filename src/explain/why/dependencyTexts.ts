@@ -65,6 +65,11 @@ export const DEPENDENCY_TEXTS = {
       `\`${object}\` vanished at ${seconds} s, when etcd's data was replaced by a copy without it.`,
       `${seconds}초에 etcd의 데이터가 다른 사본으로 바뀌면서 \`${object}\` 오브젝트가 사라졌어요.`,
     ),
+  nameMisleads: (host: string, address: string) =>
+    text(
+      `kubectl dials \`${host}\`, which /etc/hosts maps to ${address}, where no API server runs.`,
+      `kubectl이 연결하는 \`${host}\` 이름이 /etc/hosts에서 API 서버가 없는 ${address} 주소를 가리켜요.`,
+    ),
   noFile: (path: string) =>
     text(`There is no file \`${path}\` here.`, `여기에는 \`${path}\` 파일이 없어요.`),
   fileNeverMade: () =>

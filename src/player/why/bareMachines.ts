@@ -6,6 +6,7 @@
 
 import { BARE_MACHINE_TEXTS as TEXTS } from '../../explain/why/bareMachineTexts';
 import { EMPTY_ATTRIBUTES } from '../../sim/apiserver/auth/rbacAuthorizer';
+import { getNodeName } from '../../sim/kubelet/kubeletContext';
 import type { KubeletState } from '../../sim/kubelet/types';
 import { getHostFiles } from '../../sim/node/access';
 import { readNetworkConfig } from '../../sim/node/cniFiles';
@@ -23,7 +24,7 @@ export function checkBareMachines(scope: Scope): Finding[] {
     .listKubelets()
     .filter(({ os, machine }) => os?.wasBare && machine.offSince === null);
   return machines.flatMap((machine) => {
-    const isNode = scope.run.get(`node/${machine.spec.name}`) !== undefined;
+    const isNode = scope.run.get(`node/${getNodeName(machine)}`) !== undefined;
     return collect(
       ...checkFailedUnits(scope, machine),
       isNode && checkSandboxPrograms(scope, machine),

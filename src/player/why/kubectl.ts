@@ -3,12 +3,13 @@
  * Part of the "Why?" diagnosis, whose terms are defined in `finding.ts`.
  */
 
+import { DEPENDENCY_TEXTS } from '../../explain/why/dependencyTexts';
 import { WHY_TEXTS } from '../../explain/why/texts';
 import { parseServerUrl } from '../../sim/control-plane/connect';
 import { loadKubeconfig } from '../../sim/control-plane/kubeconfig';
 import { getObjectId } from '../../sim/controller-manager/view-models/ownerChain';
 import { selectorMatches } from '../../sim/kube/labelSelectors';
-import type { PodDisruptionBudget, Service } from '../../sim/kube/types';
+import type { PodDisruptionBudget } from '../../sim/kube/types';
 import { findCertificate } from '../../sim/kubeadm/pki/certificateFiles';
 import { readTextFile } from '../../sim/kubelet/runtime/fileSystem';
 import { API_SERVER_PORT } from '../../sim/node/topology';
@@ -19,6 +20,7 @@ import { checkApi } from './apiServers';
 import { checkKubeletDenial, checkRoutes } from './bareMachines';
 import { readLog } from './changeLog';
 import { type Command, listCommands } from './commands';
+import { checkNamedObjects, checkNamedServices } from './commandTargets';
 import { listExpected } from './components';
 import { checkMember, checkQuorum, checkSpace, listEtcdMembers } from './etcd';
 import { showObject } from './evidence';
@@ -34,6 +36,7 @@ import {
 } from './finding';
 import { getNameFromId } from './ids';
 import { checkPower } from './machines';
+import { checkMissingFile } from './missingFiles';
 import { findCuts } from './network';
 import { checkKubelet } from './nodes';
 import { suspectFields } from './objectChanges';
@@ -42,13 +45,15 @@ import { suspectInputs } from './processChanges';
 import type { Scope } from './scope';
 
 const KUBECTL = 'kubectl/kubectl';
+const HOSTS = '/etc/hosts';
 const KUBECONFIG = '/root/.kube/config';
 
 /** Returns the machine on which the user's commands run outside of an `ssh` session. */
 const getHomeMachine = (scope: Scope) => scope.kube?.controlPlane?.terminal ?? WORKSTATION;
 
 function suspectKubeconfig(scope: Scope, node: string): Suspect[] {
-  if (node !== WORKSTATION) return suspectFiles(scope, node, (path) => path === KUBECONFIG);
+  if (node !== WORKSTATION)
+    return suspectFiles(scope, node, (path) => path === KUBECONFIG || path === HOSTS);
   // File writes on the user's own computer are not logged, so the kubeconfig is compared after each
   // command line instead.
   const lineEnds = readLog(scope, 'notes').filter(({ reason }) => reason === 'ended');
@@ -78,17 +83,21 @@ export function checkKubeconfig(scope: Scope): Finding | null {
       if (edits.length > 0 || !fault.isExpired) return { certain: pickLatest(edits) };
       return { certain: [createStartSuspect(KUBECTL, WHY_TEXTS.certificatesExpired())] };
     };
-    const { text, quote, server } = fault;
-    const evidence =
-      server === undefined || node === WORKSTATION
-        ? undefined
-        : { command: 'kubectl config view', node, shows: server };
+    const { text, quote } = fault;
+    const evidence = node === WORKSTATION ? undefined : showKubeconfigFault(node, fault);
     return { id: 'kubeconfig', subject: KUBECTL, text, quote, evidence, listSuspects };
   });
 }
 
+function showKubeconfigFault(node: string, { host, server }: KubeconfigFault): Finding['evidence'] {
+  if (host) return { command: `grep ${host} ${HOSTS}`, node, shows: host };
+  return server ? { command: 'kubectl config view', node, shows: server } : undefined;
+}
+
 interface KubeconfigFault extends Pick<Finding, 'text' | 'quote'> {
   readonly isExpired?: true;
+  /** The server's name, set only if /etc/hosts gives it a wrong address. */
+  readonly host?: string;
   /** The server's URL, set only if it is wrong. */
   readonly server?: string;
 }
@@ -110,20 +119,35 @@ function findKubeconfigFault(scope: Scope, files: FileTree): KubeconfigFault | n
     return { text: WHY_TEXTS.kubeconfigExpired(), isExpired: true };
   const { server } = config;
   const { host = '', port } = parseServerUrl(server) ?? {};
+  const address = findMisleadingAddress(scope, files, host);
+  if (address) return { text: DEPENDENCY_TEXTS.nameMisleads(host, address), host };
   const hosts = [
     controlPlane.endpoint,
     ...controlPlane.machines.flatMap(({ name, address }) => [name, address]),
   ];
   const isKnownHost =
-    hosts.includes(host) ||
-    /^(127\.|localhost$)/.test(host) ||
-    files['/etc/hosts']?.text?.includes(host);
+    hosts.includes(host) || /^(127\.|localhost$)/.test(host) || files[HOSTS]?.text?.includes(host);
   const isServed = (entity: string) =>
     Object(scope.getState(entity)).hosting?.listener.port === port;
   const isKnownPort = port === API_SERVER_PORT || listExpected(scope, 'apiserver').some(isServed);
   return isKnownHost && isKnownPort
     ? null
     : { text: WHY_TEXTS.kubeconfigMisdirected(server), server };
+}
+
+/** Returns the address that /etc/hosts gives a name, if it is that of a machine without an API server. */
+function findMisleadingAddress(scope: Scope, files: FileTree, host: string): string | undefined {
+  const rows = (files[HOSTS]?.text ?? '')
+    .split('\n')
+    .map((row) => row.replace(/#.*/, '').trim().split(/\s+/));
+  const addresses = rows.filter((words) => words.includes(host, 1)).map(([address]) => address);
+  const servers = listExpected(scope, 'apiserver');
+  const workers = scope
+    .listKubelets()
+    .filter(({ spec }) => !servers.some((server) => server.endsWith(`-${spec.name}`)));
+  return addresses.every((address) => workers.some((worker) => worker.address === address))
+    ? addresses[0]
+    : undefined;
 }
 
 /**
@@ -188,9 +212,10 @@ export function checkCommand(scope: Scope, command: Command): Finding {
   };
   // Temporary findings are dropped, except an API that is still starting, which does explain a
   // failed command.
-  const causes = collect(...listCommandCauses(scope, command, message)).filter(
-    (cause) => cause.id === 'api' || isWrong(cause),
-  );
+  const causes = collect(
+    checkMissingFile(scope, command),
+    ...listCommandCauses(scope, command, message),
+  ).filter((cause) => cause.id === 'api' || isWrong(cause));
   return causes.length > 0
     ? { ...finding, causes }
     : { ...finding, listSuspects: () => suspectAccess(scope, command, message) };
@@ -242,21 +267,15 @@ function listCommandCauses(
   if (kubelet) return [checkKubelet(scope, kubelet.spec.name)];
   const denial = checkKubeletDenial(scope, message);
   if (denial) return [denial];
-  const awaitedName = findAwaitedName(line);
-  if (awaitedName && /timed out|progress deadline/.test(message))
-    return scope.run.objects
-      .filter(
-        ({ kind, metadata }) =>
-          metadata.name === awaitedName && metadata.namespace === namespace && kind !== 'Service',
-      )
-      .map((object) => scope.check(object));
+  const objectFindings = checkNamedObjects(scope, line, message, namespace);
+  if (objectFindings.some(isWrong)) return objectFindings;
   if (/\b(curl|wget|nc|nslookup|dig)\b/.test(line)) {
     const routes = /timed out/.test(message)
       ? checkRoutes(scope, sshHost ?? location?.node ?? '')
       : [];
     const isForApi = scope.kube.controlPlane?.isBare && line.includes(`:${API_SERVER_PORT}`);
     return [
-      ...listServiceCauses(scope, line, message),
+      ...checkNamedServices(scope, line, message, namespace),
       ...routes,
       isForApi ? checkApi(scope) : null,
     ];
@@ -274,27 +293,6 @@ function listCommandCauses(
   if (!CONNECTION_ERROR.test(message) || overridesAccess) return [];
   const isAtHome = (location?.node ?? WORKSTATION) === getHomeMachine(scope);
   return [isAtHome && checkKubeconfig(scope), checkApi(scope)];
-}
-
-/** Returns NAME from `kubectl rollout status TYPE/NAME` or `kubectl wait TYPE NAME`. */
-function findAwaitedName(line: string): string | undefined {
-  const subcommand = line.replace(/^\S+ /, '');
-  if (!/^(rollout|wait)/.test(subcommand)) return undefined;
-  return /\b(?:rollout status|wait)\b.*?\w+[/ ]([\w.-]+)/.exec(line)?.[1];
-}
-
-/** Checks the Services that a network tool's line names, or the DNS if a name was not resolved. */
-function listServiceCauses(scope: Scope, line: string, message: string): (Finding | null)[] {
-  const words = line.split(/[\s/:'"]+/);
-  const isNameError = /resolve|bad address|no servers could be reached/.test(message);
-  return scope
-    .listObjects<Service>('Service')
-    .filter(({ metadata: { name }, spec }) =>
-      isNameError
-        ? name === 'kube-dns'
-        : words.some((word) => word === spec.clusterIP || word.split('.')[0] === name),
-    )
-    .map((service) => scope.check(service));
 }
 
 /** Checks etcd as a whole, and then the members that `message` names. */

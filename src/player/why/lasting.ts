@@ -5,7 +5,7 @@ import { SECOND } from '../../sim/kernel/time';
 import type { KubeObject } from '../../sim/kube/types';
 import { readLog } from './changeLog';
 import { isFailing, listConditions } from './conditions';
-import { type Finding, isWrong } from './finding';
+import { type Finding, listRoots } from './finding';
 import type { Scope } from './scope';
 
 /** Without any progress for this long, an object is stuck. An autoscaler syncs three times in it. */
@@ -20,7 +20,11 @@ export function promoteIfLasting(
   finding: Finding | null,
   listSuspects: NonNullable<Finding['listSuspects']> = () => ({}),
 ): Finding | null {
-  if (finding === null || isWrong(finding) || waitsForOther(finding, getObjectId(object)))
+  if (
+    finding === null ||
+    listRoots(finding).length > 0 ||
+    waitsForOther(finding, getObjectId(object))
+  )
     return finding;
   return isStuck(scope, object) ? { ...finding, listSuspects } : finding;
 }

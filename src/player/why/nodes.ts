@@ -41,17 +41,20 @@ export function checkKubelet(scope: Scope, name: string): Finding | null {
   );
 }
 
-export function checkNode(scope: Scope, name: string): Finding | null {
+export function checkNode(scope: Scope, nodeOrMachine: string): Finding | null {
+  const { spec, os } = scope.getKubelet(nodeOrMachine) ?? {};
+  const name = spec?.name ?? nodeOrMachine;
   return scope.once(`node:${name}`, () => {
-    const node = scope.run.get<Node>(`node/${name}`);
+    const node =
+      scope.run.get<Node>(`node/${name}`) ?? scope.run.get<Node>(`node/${os?.kubelet?.nodeName}`);
     const kubelet = checkKubelet(scope, name);
-    const base = { id: `node:${name}`, subject: `node/${name}` };
+    const base = { id: `node:${name}`, subject: `node/${node?.metadata.name ?? name}` };
     if (node === undefined) return kubelet ?? checkRegistration(scope, name);
     if (isReady(node))
       return kubelet ?? checkConditions(scope, node) ?? checkForwarding(scope, name);
     const unready = {
       ...base,
-      text: WHY_TEXTS.nodeNotReady(name),
+      text: WHY_TEXTS.nodeNotReady(node.metadata.name),
       evidence: showObject('get', node, 'NotReady'),
     };
     if (kubelet) return { ...unready, causes: [kubelet] };

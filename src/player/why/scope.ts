@@ -65,8 +65,12 @@ export class Scope implements QueryContext {
     return this.world.entities.get(entity)?.state as State | undefined;
   }
 
+  /** Takes the name of a machine, or of its Node, which differs after a change of the host name. */
   getKubelet(node: string): KubeletState | undefined {
-    return this.getState(`kubelet/${node}`);
+    return (
+      this.getState(`kubelet/${node}`) ??
+      this.listKubelets().find(({ os }) => os?.kubelet?.nodeName === node)
+    );
   }
 
   listKubelets(): KubeletState[] {

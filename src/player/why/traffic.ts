@@ -21,6 +21,7 @@ import {
 import { readTraffic } from '../../sim/kube-proxy/users';
 import { checkAccess } from './clients';
 import { checkEndpointPod, checkOverload } from './endpointPods';
+import { showObject } from './evidence';
 import { collect, createStartSuspect, type Finding, isWrong, sortLatestFirst } from './finding';
 import { findCuts } from './network';
 import { checkNode } from './nodes';
@@ -46,9 +47,16 @@ export function listFailingLoads(scope: Scope): Finding[] {
       id: TRAFFIC_PREFIX + key,
       subject: `service/${key}`,
       text: TRAFFIC_TEXTS.requestsFail(getShortName(key)),
+      evidence: showEndpoints(scope, key),
       causes: checkAttempt(scope, { node, service: key, destination, failure, failedCall }),
     };
   });
+}
+
+/** Shows where a Service, given by its key, sends its requests. */
+function showEndpoints(scope: Scope, key: string): Finding['evidence'] {
+  const service = scope.run.get(`service/${key}`);
+  return service && showObject('describe', service, 'Endpoints:');
 }
 
 /**
@@ -65,6 +73,7 @@ function checkAttempt(scope: Scope, attempt: Attempt): Finding[] {
         id: `call:${service}>${host}`,
         subject: `pod/${pod}`,
         text: TRAFFIC_TEXTS.callFails(getShortName(pod), host),
+        evidence: showEndpoints(scope, called),
         causes: checkAttempt(scope, { ...failedCall, service: called }),
       },
     ];
@@ -124,6 +133,7 @@ function checkNameServers(
     id: 'nameServers',
     subject: `service/${DNS_SERVICE}`,
     text: TRAFFIC_TEXTS.noNameServer(name),
+    evidence: showEndpoints(scope, DNS_SERVICE),
     causes: checkAttempt(scope, attempt),
   };
 }
@@ -155,7 +165,9 @@ function describeMissingService(scope: Scope, key: string): Finding {
     evidence: { command: `kubectl get service ${name} -n ${namespace}`, shows: 'not found' },
     listSuspects() {
       const deletions = suspectFields(scope, [subject]).filter(({ verb }) => verb === 'deleted');
-      return { certain: deletions.length > 0 ? deletions : [createStartSuspect(subject)] };
+      return deletions.length > 0
+        ? { certain: deletions }
+        : { initial: [createStartSuspect(subject)] };
     },
   };
 }
@@ -168,6 +180,7 @@ function describeRejection(scope: Scope, service: Service): Finding {
     id: `rejection:${subject}`,
     subject,
     text: TRAFFIC_TEXTS.notRouted(name),
+    evidence: showObject('describe', service, 'Port:'),
     listSuspects: () => ({
       possible: sortLatestFirst([
         ...suspectFields(scope, [service], fields),
@@ -204,6 +217,11 @@ function checkRules(scope: Scope, node: string, service: string): Finding | null
     id: `rules:${node}:${service}`,
     subject: `node/${node}`,
     text: TRAFFIC_TEXTS.staleRules(node, getShortName(service)),
+    evidence: scope.getKubelet(node)?.os && {
+      command: 'iptables-save',
+      node,
+      shows: 'KUBE-SERVICES',
+    },
     causes: collect(cause),
   };
 }

@@ -162,7 +162,7 @@ export function checkPod(scope: Scope, pod: Pod): Finding | null {
 /** Finds a pod that is Ready only because its machine, which is off, cannot report otherwise. */
 function checkReporting(scope: Scope, pod: Pod): Finding | null {
   const { nodeName = '' } = pod.spec;
-  const power = checkPower(scope, nodeName);
+  const power = checkPower(scope, scope.getKubelet(nodeName)?.spec?.name ?? nodeName);
   if (!isWrong(power)) return null;
   return {
     id: getPodFindingId(scope, pod, 'unreported'),

@@ -14,7 +14,6 @@ import { getObjectKey } from '../../kube/api';
 import { isLeading } from '../../kube/client/leaderElection';
 import { isReady } from '../../kube/conditions';
 import { isPodTerminal } from '../../kube/pods';
-import type { ProcessState } from '../../kube/processLifecycle';
 import { addQuantities, compareQuantities } from '../../kube/quantity';
 import {
   getQuotaNamesForResource,
@@ -24,6 +23,7 @@ import {
 } from '../../kube/quotas';
 import { formatTimestamp } from '../../kube/time';
 import type { Deployment, KubeObject, Lease, Node, Pod, ReplicaSet } from '../../kube/types';
+import type { KubeletState } from '../../kubelet/types';
 import { splitNewAndOldReplicaSets } from '../controllers/deployment/revisions';
 import { getClusterControllers } from '../manager';
 import { getControllerRef } from '../runtime/caches';
@@ -204,9 +204,13 @@ export function getRunSnapshot(moment: QueryContext): RunSnapshot {
     leader,
     now: at,
     epoch: history.runContext.cluster.kube?.epoch ?? 0,
-    isKubeletRunning: (node) =>
-      (world.entities.get(`kubelet/${node}`)?.state as ProcessState | undefined)?.status ===
-      'running',
+    isKubeletRunning(node) {
+      // A kubelet registers under its host name, which the user can change.
+      const kubelet =
+        (world.entities.get(`kubelet/${node}`)?.state as KubeletState | undefined) ??
+        listStates<KubeletState>(world, 'kubelet').find(({ os }) => os?.kubelet?.nodeName === node);
+      return kubelet?.status === 'running';
+    },
     getJobBackoffEnd(job) {
       const backoffNote = findLastNote('jobBackOff', (data) => data.job === getObjectKey(job));
       return backoffNote ? backoffNote.at + Number(backoffNote.data.wait) : 0;

@@ -1,0 +1,73 @@
+/** Checks the objects that a failed command line names. */
+
+import { KINDS } from '../../sim/apiserver/kinds';
+import { getObjectId } from '../../sim/controller-manager/view-models/ownerChain';
+import type { KubeObject, Service } from '../../sim/kube/types';
+import { matchKindName } from '../../sim/kubectl/resourceLookup';
+import { collect, type Finding } from './finding';
+import { checkStatus } from './objects';
+import type { Scope } from './scope';
+import { checkVanished } from './vanished';
+
+/** kubectl's errors for an object that exists, but is not in the state that the command needs. */
+const NOT_READY_ERROR =
+  /timed out waiting|progress deadline|waiting to start|container not found|does not have a host|pod is not running|completed pod/;
+
+const splitWords = (text: string): string[] => text.split(/[\s/:;'"]+/);
+
+const examine = (scope: Scope, object: KubeObject): Finding | null =>
+  scope.check(object) ?? checkStatus(scope, object);
+
+/** Checks the object that kubectl did not find, or those that it found in the wrong state. */
+export function checkNamedObjects(
+  scope: Scope,
+  line: string,
+  message: string,
+  namespace: string,
+): Finding[] {
+  const [, resource, missing] =
+    /\(NotFound\): (?:.*: )?(\S+) "([^"]+)" not found/.exec(message) ?? [];
+  if (resource !== undefined) {
+    const { singular, isNamespaced } = KINDS.find(matchKindName(resource)) ?? {};
+    return collect(
+      checkVanished(scope, `${singular}/${isNamespaced ? `${namespace}/` : ''}${missing}`),
+    );
+  }
+  if (!NOT_READY_ERROR.test(message)) return [];
+  const words = splitWords(`${line} ${message}`);
+  // `logs` and `exec` take a pod's name without its kind.
+  const kinds = ['Pod', ...words.flatMap((word) => KINDS.find(matchKindName(word))?.kind ?? [])];
+  const isNamed = ({ kind, metadata }: KubeObject) =>
+    kinds.includes(kind) &&
+    words.includes(metadata.name) &&
+    (metadata.namespace ?? namespace) === namespace;
+  return collect(...scope.run.objects.filter(isNamed).map((object) => examine(scope, object)));
+}
+
+/** Checks the Services that a network tool's line names, and the DNS if a name was not resolved. */
+export function checkNamedServices(
+  scope: Scope,
+  line: string,
+  message: string,
+  namespace: string,
+): Finding[] {
+  // What comes before ` -- ` names the pod in which the tool runs.
+  const words = splitWords(line.replace(/^.*? -- /, ''));
+  const ids = words.map((word) => {
+    const [name, hostNamespace = namespace] = word.split('.');
+    return `service/${hostNamespace}/${name}`;
+  });
+  const isNameError = /resolve|bad address|can't find|no servers could be reached/.test(message);
+  if (isNameError) ids.push('service/kube-system/kube-dns');
+  const isNamed = (service: Service) =>
+    ids.includes(getObjectId(service)) ||
+    words.includes(service.spec.clusterIP || 'None') ||
+    service.spec.ports?.some(({ nodePort }) => words.includes(String(nodePort)));
+  return collect(
+    ...scope
+      .listObjects<Service>('Service')
+      .filter(isNamed)
+      .map((service) => examine(scope, service)),
+    ...(isNameError ? ids.map((id) => checkVanished(scope, id)) : []),
+  );
+}

@@ -1,0 +1,82 @@
+/** Explains a command that did not find a file: it was removed, is elsewhere, or was never made. */
+
+import { DEPENDENCY_TEXTS as TEXTS } from '../../explain/why/dependencyTexts';
+import { joinSentences } from '../../explain/why/statusTexts';
+import type { LocalizedText } from '../../i18n/text';
+import { toAbsolutePath } from '../../sim/control-plane/startup';
+import { HOME } from '../../sim/shell/sessions';
+import type { Command } from './commands';
+import { listCommands } from './commands';
+import { quoteIfNeeded } from './evidence';
+import { getFiles, readFiles, WORKSTATION } from './fileChanges';
+import { createStartSuspect, type Finding, type Suspects } from './finding';
+import type { Scope } from './scope';
+
+/** How kubectl, openssl, and the tools that print C's message name a missing file. */
+const MISSING_FILE_ERRORS = [
+  /the path "([^"]+)" does not exist/,
+  /calling (?:fopen|stat)\(([^,)]+)/,
+  /([^\s'"‘’]+)['"’]?: (?:Cannot \w+: )?no such file or directory/i,
+];
+
+export function checkMissingFile(scope: Scope, command: Command): Finding | null {
+  const { line, error, location } = command;
+  const [name] = MISSING_FILE_ERRORS.flatMap((pattern) => pattern.exec(error)?.[1] ?? []);
+  if (name === undefined || /dest open|Error from server|\bexec\b/.test(`${error} ${line}`))
+    return null;
+  // After `ssh` or `cd`, a line is no longer where it was typed. A redirection opens before either.
+  if (/\b(ssh|cd)\b/.test(line) && !line.includes(`< ${name}`)) return null;
+  // scp's `HOST:PATH` is on another machine too.
+  if (line.includes(`:${name}`)) return null;
+  const node = location?.node ?? WORKSTATION;
+  // The prompt has the folder, as in `root@cp-1:~/certs#`.
+  const folder = /([~/].*?) ?[#$] ?$/.exec(location?.prompt ?? '')?.[1]?.replace('~', HOME) ?? HOME;
+  const path = toAbsolutePath(name, folder);
+  if (path in getFiles(scope, node)) return null;
+  const subject = node === WORKSTATION ? 'kubectl/kubectl' : `machine/${node}`;
+  const listSuspects = (): Suspects => {
+    if (hasExisted(scope, node, path)) return {};
+    const reason = describeOtherPlace(scope, node, folder, path) ?? TEXTS.fileNeverMade();
+    return { certain: [createStartSuspect(subject, reason)] };
+  };
+  return {
+    id: `file:${node}${path}`,
+    subject,
+    text: TEXTS.noFile(path),
+    evidence: { command: `ls ${quoteIfNeeded(path)}`, shows: 'No such file' },
+    typedAt: command.since,
+    listSuspects,
+  };
+}
+
+/** Reading a past moment is slow, so only this many commands are looked at. */
+const MAX_EARLIER_COMMANDS = 8;
+
+/** Whether the file was there before one of the latest commands that can remove files. */
+function hasExisted(scope: Scope, node: string, path: string): boolean {
+  return listCommands(scope)
+    .filter(({ line }) => /\b(rm|mv|unlink|gzip|reset)\b|-delete\b/.test(line))
+    .slice(-MAX_EARLIER_COMMANDS)
+    .some(({ since }) => path in readFiles(scope, node, scope.history.getEventCountAt(since - 1)));
+}
+
+/** Looks for a file of the same name where the user's terminal starts, and then on this machine. */
+function describeOtherPlace(
+  scope: Scope,
+  node: string,
+  folder: string,
+  path: string,
+): LocalizedText | undefined {
+  const ending = path.slice(path.lastIndexOf('/'));
+  const findOn = (machine: string) =>
+    Object.keys(getFiles(scope, machine)).find((other) => other.endsWith(ending));
+  const home = scope.kube?.controlPlane?.terminal ?? WORKSTATION;
+  const pathAtHome = node === home ? undefined : findOn(home);
+  if (pathAtHome)
+    return joinSentences(
+      TEXTS.fileOnOtherMachine(pathAtHome, node, home || 'workstation'),
+      TEXTS.exitLeadsBack(),
+    );
+  const pathHere = findOn(node);
+  return pathHere === undefined ? undefined : TEXTS.fileInOtherFolder(pathHere, folder);
+}

@@ -1,0 +1,61 @@
+/** Runs the histories of observations.txt, whose header gives its format. */
+
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { formatEvidence } from '../../../../src/player/why/evidence';
+import { resolveName } from '../../../../src/player/why/names';
+import { explainSubjects } from '../../../../src/player/why/subjects';
+import { memoizeByIdentity } from '../../../../src/sim/kernel/memoize';
+import { CLUSTERS } from '../../../support/faultCatalog';
+import { WhyRun } from '../../../support/whyRuns';
+
+const MANAGED = { nodes: 2, metrics: true, storage: 'local' };
+const boot = memoizeByIdentity((cluster: object) => WhyRun.boot({ cluster }));
+
+const HISTORIES = readFileSync('tests/unit/player/why/observations.txt', 'utf8')
+  .split('\n## ')
+  .slice(1)
+  .map((block) => {
+    const [title = '', ...lines] = block.trim().split('\n');
+    return { title, lines };
+  })
+  .filter(({ title }) => process.env.ORRERY_FULL === '1' || !title.includes('[full]'));
+
+function expectAnswer(run: WhyRun, name: string, pattern: RegExp, mistakes: string[]): void {
+  const { scope } = run;
+  const { verdict, links, actions, conclusion } = explainSubjects(
+    scope,
+    resolveName(scope, name, undefined),
+  );
+  const answer = [
+    verdict,
+    ...links.map(({ text, quote, change }) => [text.en, quote, change?.added].join(' ')),
+    conclusion?.en,
+  ]
+    .join('\n')
+    .replaceAll('`', '');
+  expect.soft(answer).toMatch(pattern);
+  if (links.length > 0)
+    expect
+      .soft(
+        actions.map(({ command }) => command.en),
+        answer,
+      )
+      .toEqual(mistakes);
+  const trial = run.fork();
+  for (const { evidence } of links)
+    if (evidence)
+      expect.soft(trial.type(formatEvidence(evidence)), evidence.command).toContain(evidence.shows);
+}
+
+test.each(HISTORIES)('$title', { timeout: 60_000 }, ({ title, lines }) => {
+  const run = boot(title.includes('[kubeadm]') ? CLUSTERS.kubeadm : MANAGED).fork();
+  const mistakes: string[] = [];
+  for (const line of lines) {
+    const [, name, pattern] = /^\? (\S*) ?=> (.*)/.exec(line) ?? [];
+    if (line.startsWith('! ')) mistakes.push(line.slice(2));
+    if (pattern === undefined) run.type(line.replace(/^! /, ''));
+    else if (name) expectAnswer(run, name, new RegExp(pattern, 's'), mistakes);
+    else expect.soft(run.fork().type('orrery why')).toMatch(new RegExp(pattern, 's'));
+  }
+});
