@@ -13,6 +13,8 @@ import { checkVanished } from './vanished';
 const NOT_READY_ERROR =
   /timed out waiting|progress deadline|waiting to start|container not found|does not have a host|pod is not running|completed pod/;
 
+const DNS_SERVICE = 'service/kube-system/kube-dns';
+
 const splitWords = (text: string): string[] => text.split(/[\s/:;'"]+/);
 
 const examine = (scope: Scope, object: KubeObject): Finding | null =>
@@ -57,17 +59,25 @@ export function checkNamedServices(
     const [name, hostNamespace = namespace] = word.split('.');
     return `service/${hostNamespace}/${name}`;
   });
+  const checkServices = (matches: (service: Service) => unknown) =>
+    scope
+      .listObjects<Service>('Service')
+      .filter(matches)
+      .map((service) => examine(scope, service));
   const isNameError = /resolve|bad address|can't find|no servers could be reached/.test(message);
-  if (isNameError) ids.push('service/kube-system/kube-dns');
+  if (isNameError) {
+    // Only a headless Service needs endpoints for its name to resolve.
+    const affectsLookup = (service: Service) =>
+      service.metadata.name === 'kube-dns' ||
+      (service.spec.clusterIP === 'None' && ids.includes(getObjectId(service)));
+    return collect(
+      ...checkServices(affectsLookup),
+      ...[...ids, DNS_SERVICE].map((id) => checkVanished(scope, id)),
+    );
+  }
   const isNamed = (service: Service) =>
     ids.includes(getObjectId(service)) ||
     words.includes(service.spec.clusterIP || 'None') ||
     service.spec.ports?.some(({ nodePort }) => words.includes(String(nodePort)));
-  return collect(
-    ...scope
-      .listObjects<Service>('Service')
-      .filter(isNamed)
-      .map((service) => examine(scope, service)),
-    ...(isNameError ? ids.map((id) => checkVanished(scope, id)) : []),
-  );
+  return collect(...checkServices(isNamed));
 }

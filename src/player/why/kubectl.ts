@@ -268,7 +268,7 @@ function listCommandCauses(
   const denial = checkKubeletDenial(scope, message);
   if (denial) return [denial];
   const objectFindings = checkNamedObjects(scope, line, message, namespace);
-  if (objectFindings.some(isWrong)) return objectFindings;
+  if (objectFindings.some(isWrong) || message.includes('timed out waiting')) return objectFindings;
   if (/\b(curl|wget|nc|nslookup|dig)\b/.test(line)) {
     const routes = /timed out/.test(message)
       ? checkRoutes(scope, sshHost ?? location?.node ?? '')

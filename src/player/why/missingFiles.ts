@@ -68,8 +68,10 @@ function describeOtherPlace(
   path: string,
 ): LocalizedText | undefined {
   const ending = path.slice(path.lastIndexOf('/'));
-  const findOn = (machine: string) =>
-    Object.keys(getFiles(scope, machine)).find((other) => other.endsWith(ending));
+  const findOn = (machine: string) => {
+    const paths = Object.keys(getFiles(scope, machine)).filter((other) => other.endsWith(ending));
+    return paths.find((other) => other.startsWith(HOME)) ?? paths[0];
+  };
   const home = scope.kube?.controlPlane?.terminal ?? WORKSTATION;
   const pathAtHome = node === home ? undefined : findOn(home);
   if (pathAtHome)

@@ -45,7 +45,7 @@ export function checkObject(scope: Scope, object: KubeObject): Finding | null {
     case 'ValidatingWebhookConfiguration':
       return checkWebhooks(scope, object);
     default:
-      return isWorkload(object)
+      return /^(apps|batch)\/|^v1$/.test(object.apiVersion) && isWorkload(object)
         ? promoteIfLasting(scope, object, checkWorkload(scope, object))
         : checkOtherKind(scope, object);
   }

@@ -165,9 +165,7 @@ function describeMissingService(scope: Scope, key: string): Finding {
     evidence: { command: `kubectl get service ${name} -n ${namespace}`, shows: 'not found' },
     listSuspects() {
       const deletions = suspectFields(scope, [subject]).filter(({ verb }) => verb === 'deleted');
-      return deletions.length > 0
-        ? { certain: deletions }
-        : { initial: [createStartSuspect(subject)] };
+      return { certain: deletions.length > 0 ? deletions : [createStartSuspect(subject)] };
     },
   };
 }

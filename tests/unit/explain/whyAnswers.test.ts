@@ -1,7 +1,7 @@
 /** The list of problems that `orrery why` prints. */
 
 import { expect, test } from 'vitest';
-import { formatProblems } from '../../../src/explain/why/formatAnswers';
+import { formatProblems, TERMINAL_TEXTS } from '../../../src/explain/why/formatAnswers';
 
 const text = (en: string) => ({ en, ko: en });
 const symptom = (en: string) => ({ id: en, subject: '', text: text(en) });
@@ -23,7 +23,7 @@ test('problems are numbered from 1, each with its root cause below it', () => {
 });
 
 test.each([
-  ['', 'Nothing is wrong.'],
+  ['', TERMINAL_TEXTS.healthy.en],
   ['aabcde', '  e'],
   ['abcdefg', '  and 2 more'],
 ])('with the temporary symptoms "%s", the last line is "%s"', (letters, lastLine) => {

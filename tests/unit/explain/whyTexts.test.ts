@@ -5,7 +5,9 @@ import { isKubeadmActivity, KUBEADM_READERS } from '../../../src/explain/activit
 import { KUBEADM_TEXTS } from '../../../src/explain/activity/kubeadmTexts';
 import type { NoteReader } from '../../../src/explain/activity/types';
 import { BARE_MACHINE_TEXTS } from '../../../src/explain/why/bareMachineTexts';
+import { DEPENDENCY_TEXTS } from '../../../src/explain/why/dependencyTexts';
 import { LOAD_TEXTS } from '../../../src/explain/why/loadTexts';
+import { STATUS_TEXTS } from '../../../src/explain/why/statusTexts';
 import { WHY_TEXTS } from '../../../src/explain/why/texts';
 import { TRAFFIC_TEXTS } from '../../../src/explain/why/trafficTexts';
 import type { LocalizedText } from '../../../src/i18n/text';
@@ -19,7 +21,14 @@ describe('a sentence of "Why?"', () => {
   const createValue = (name: string) => Object.assign(Object(name), { en: name, ko: name });
   // These choose their words by their arguments, and have tests of their own.
   const { origin, proof, cloudDenies, cloudQuota, process, ...plainTexts } = WHY_TEXTS;
-  const sentences = [plainTexts, TRAFFIC_TEXTS, LOAD_TEXTS, BARE_MACHINE_TEXTS].flatMap((texts) =>
+  const sentences = [
+    plainTexts,
+    TRAFFIC_TEXTS,
+    LOAD_TEXTS,
+    STATUS_TEXTS,
+    DEPENDENCY_TEXTS,
+    BARE_MACHINE_TEXTS,
+  ].flatMap((texts) =>
     Object.entries(texts as Record<string, (...values: never[]) => LocalizedText>),
   );
 

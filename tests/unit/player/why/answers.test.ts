@@ -64,12 +64,12 @@ test('symptoms are one problem only if they have one root cause', () => {
 });
 
 test.each([
-  ['configmap/default/settings', 'healthy'],
+  ['configmap/default/settings', 'unchecked'],
   ['configmap/default/other', 'notFound'],
   ['configmap/default/leaving', 'changing'],
   ['machine/none', 'notFound'],
   ['network', 'healthy'],
-  ['traffic:default/shop', 'healthy'],
+  ['traffic:default/shop', 'unchecked'],
 ])('%s is %s', (subject, verdict) => {
   const objects = [
     createObject('ConfigMap', 'settings'),

@@ -333,7 +333,9 @@ describe('an overloaded API server', () => {
     expect(check({ killedAt: 0 }, { isServing: false })?.quote).toBe('OOMKilled');
   });
 
-  const pod = createObject('Pod', 'agent', { spec: { nodeName: 'a' } });
+  const pod = createObject('Pod', 'agent', {
+    spec: { nodeName: 'a', containers: [{ name: 'agent', image: 'agent' }] },
+  });
 
   test.each<[string, string, Moment, object | undefined]>([
     ['a flood', '', { actions: [['kubectl/kubectl', 'FLOOD']] }, { certain: [`acted ${SERVER}`] }],

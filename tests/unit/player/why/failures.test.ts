@@ -194,8 +194,12 @@ describe('a failed command', () => {
     ['curl 10.96.0.3:80', 'Failed to connect', [SERVICE]],
     ['curl website', 'Failed to connect', []],
     ['curl web', 'Could not resolve host', ['endpoints:service/default/kube-dns']],
-    ['kubectl wait pvc/web --for=delete', 'timed out', ['claim:persistentvolumeclaim/default/web']],
-    ['kubectl wait pvc/web --for=delete -n shop', 'timed out', []],
+    [
+      'kubectl wait pvc/web --for=delete',
+      'timed out waiting',
+      ['claim:persistentvolumeclaim/default/web'],
+    ],
+    ['kubectl wait pvc/web --for=delete -n shop', 'timed out waiting', []],
     ['etcdctl get a', 'context deadline exceeded', ['process:etcd/e1']],
     ['etcdctl gte a', 'unknown command', []],
   ])('`%s` with "%s" leads to %j', (line, error, ids) => {

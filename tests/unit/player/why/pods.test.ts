@@ -1,14 +1,14 @@
 /** When a pod that is not ready counts as a problem, and which writes are suspected. */
 
 import { describe, expect, test } from 'vitest';
-import { isWrong } from '../../../../src/player/why/finding';
-import { getPodFindingId, suspectSpec } from '../../../../src/player/why/podSpecs';
 import {
-  checkPodCause,
   findRestartLoop,
   listAfflictions,
   suspectProgram,
-} from '../../../../src/player/why/pods';
+} from '../../../../src/player/why/crashes';
+import { isWrong } from '../../../../src/player/why/finding';
+import { getPodFindingId, suspectSpec } from '../../../../src/player/why/podSpecs';
+import { checkPodCause } from '../../../../src/player/why/pods';
 import type { Shortfall } from '../../../../src/sim/controller-manager/view-models/shortfallEvidence';
 import type { Pod } from '../../../../src/sim/kube/types';
 import { partial } from '../../../support/partial';

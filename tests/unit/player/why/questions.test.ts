@@ -39,7 +39,9 @@ describe('`orrery why`', () => {
     const run = healthy.fork();
     for (const target of ['e1', 'e2', 'e3']) run.do({ do: 'crash', target }, 0.1);
     for (const target of ['e1', 'e2', 'e3']) run.do({ do: 'restart', target }, 0.01);
-    expect(run.type('orrery why')).toMatch(/^Nothing is wrong\.\n\nStill changing:\n {2}etcd/);
+    expect(run.type('orrery why')).toMatch(
+      /^No problem found\. Checked: .*\n\nStill changing:\n {2}etcd/,
+    );
   });
 });
 

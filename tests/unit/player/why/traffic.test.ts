@@ -76,7 +76,7 @@ describe('a failed request', () => {
     const run = managed.fork();
     run.do('kubectl delete service prices');
     expect(run.type('orrery why users')).toMatch(
-      /fail\.\n2\. .* responds with 503.*\$ kubectl delete service prices/s,
+      /fail\.\n +See: kubectl describe service shop\n2\. .* responds with 503.*\$ kubectl delete service prices/s,
     );
   });
 });

@@ -86,7 +86,9 @@ describe('a wrong etcd port', () => {
       'pod/kube-apiserver-controlplane',
     ])
       expect(run.type(`orrery why ${name}`), name).toContain(`$ ${WRONG_PORT}`);
-    expect(run.type('orrery why etcd')).toBe('Nothing is wrong with etcd.');
+    expect(run.type('orrery why etcd')).toBe(
+      'etcd has a quorum and a leader, and no alarm. Its data was not checked.',
+    );
     expect(run.type('orrery why 1 --lang ko | head -1')).toBe(
       '1. 동작하는 kube-apiserver가 없어서 kubectl이 실패해요.',
     );
@@ -192,7 +194,7 @@ describe('a lab', () => {
 
   it.each([
     ['nothing-starts', /^workload:deployment\//, /^scheduler\//],
-    ['oncall-new-nodes', /^traffic:/, /^daemonset\//],
+    ['oncall-new-nodes', /^traffic:/, /^pod\/.*agent/],
   ])('starts the debrief of %s at the symptom, and ends it once', (id, first, passed) => {
     const scenario = readLabText(readFileSync(`public/labs/${id}.yaml`, 'utf8'));
     const history = createHistory({ scenario, seed: 1, actions: [], now: scenario.lab.start });

@@ -54,8 +54,8 @@ test.each([
   ['Deployment', 1, 'Deployment `web` has 1 of 3 pods ready.', '1/3'],
   ['StatefulSet', 1, 'StatefulSet `web` has 1 of 3 pods ready.', '1/3'],
   // `kubectl get replicaset` prints the two numbers in separate columns.
-  ['ReplicaSet', 1, 'ReplicaSet `web` has 1 of 3 pods ready.', undefined],
-  ['Deployment', 3, 'Deployment `web` has not reached its desired state.', undefined],
+  ['ReplicaSet', 1, 'ReplicaSet `web` has 1 of 3 pods ready.', 'web'],
+  ['Deployment', 3, 'Deployment `web` has not reached its desired state.', '3/3'],
 ])('a %s with %i of 3 pods only waits for its controller', (kind, readyReplicas, text, shows) => {
   const finding = check(createWorkload(kind, { replicas: 3, strategy: {} }, { readyReplicas }));
   expect([finding?.text.en, finding?.evidence?.shows]).toEqual([text, shows]);

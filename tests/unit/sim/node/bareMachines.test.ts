@@ -54,7 +54,7 @@ test('a cluster is built on bare machines, and orrery why finds each mistake on 
   );
   await ok('kubectl port-forward web 8080:80; curl -sSI localhost:8080');
   expect(await ok('kubectl logs web')).toMatch(/^127.0.0.1 .*HEAD/m);
-  expect(await ok('orrery why')).toBe('Nothing is wrong.\n');
+  expect(await ok('orrery why')).toMatch(/^No problem found\. .*\n$/);
 }, 120_000);
 
 test('a bare machine has only Debian, and says where the others are', async () => {
