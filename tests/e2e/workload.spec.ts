@@ -18,7 +18,6 @@ test('"why 0/3" in the palette leads to the unbound claim and its instant', asyn
   await page.keyboard.press('/');
   await page.locator('dialog input').fill('why 0/3');
   await page.getByRole('option', { name: /StatefulSet db/ }).click();
-  await page.getByText('Status and decisions').click();
   const claim = page.locator('[data-why=claimUnbound] li').last();
   await expect(claim).toContainText('no persistent volumes available');
   await expect(page.getByRole('button', { name: 'Add a volume' })).toBeEnabled();

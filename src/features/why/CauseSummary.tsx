@@ -21,7 +21,12 @@ export default function CauseSummary({ id }: { readonly id: string }): ReactNode
   const problems = useOrreryState(({ diagnosis }) => diagnosis.problems);
   // Recorded decisions would show a lab's hidden setup.
   const mainDecision = useOrreryState((state) => (labRules ? null : findMainDecision(state, id)));
-  const decision = useDecision(mainDecision);
+  // That a pod ends, or is not ready, matters more than how it got its node.
+  const isPod = mainDecision?.startsWith('pod/');
+  const ending = useDecision(isPod ? `ended/${id}` : null);
+  const unreadiness = useDecision(isPod ? `ready/${id}` : null);
+  const main = useDecision(mainDecision);
+  const decision = ending ?? unreadiness ?? main;
   const subject = getProblemSubject(id);
   const symptom = findSymptom(problems, id) ?? findSymptom(problems, subject);
   const isChecked = symptom !== undefined || isKubeObject(id) || CHECKED_PROCESS.test(subject);

@@ -17,6 +17,7 @@ import { useCauseTexts } from './causeTexts';
 import { Decisions } from './Decisions';
 import { ObjectStatus } from './ObjectStatus';
 import { ProblemList } from './ProblemList';
+import { CardLink } from './Reasons';
 import { SearchStatus } from './SearchStatus';
 import { findMainDecision, isKubeObject } from './subjects';
 import { showMoment } from './watchDiagnosis';
@@ -70,7 +71,9 @@ export function SubjectAnswer({ subject }: { readonly subject: string }): ReactE
       )}
       {hasProblem(chain) ? (
         <>
-          {!hasCursorMoved && <p className="why-note">{texts.evidenceNote}</p>}
+          {!hasCursorMoved && chain.links.some(({ evidence }) => evidence) && (
+            <p className="why-note">{texts.evidenceNote}</p>
+          )}
           <ChainList
             links={chain.links}
             renderAction={(action, link) => (
@@ -82,6 +85,7 @@ export function SubjectAnswer({ subject }: { readonly subject: string }): ReactE
         </>
       ) : (
         <>
+          {hasRecords && <CardLink id={id} name={id} />}
           <WhatWasChecked chain={chain} />
           {records}
         </>

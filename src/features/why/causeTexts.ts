@@ -120,7 +120,7 @@ const ko: CauseTexts = {
   close: '원인 닫기',
   atStart: '시작할 때의 문제',
   showOnMap: '지도에서 보기',
-  inWhyTab: '원인은 지금 지도와 ‘왜?’ 탭에 표시되어 있어요.',
+  inWhyTab: '원인은 지금 지도와 ‘원인’ 탭에 표시되어 있어요.',
   unchecked: '제대로 동작하는지는 Orrery가 알 수 없어요.',
   invitation: '지금 상태가 된 이유',
   records: '상태와 결정',

@@ -51,8 +51,14 @@ export function watchDiagnosis(orrery: Orrery): () => void {
     else if (haveActionsChanged(state, before, question.at)) dropQuestion(store);
     else if (shouldAskAgain) askWhy(store, question.subject);
   });
-  const { question } = store.getState().diagnosis;
-  if (question !== undefined) void answerQuestion(orrery, question);
+  // A card can ask before this watch begins, as before a lesson's question is answered. If the user
+  // has moved on since, answering would pull the cursor back.
+  const {
+    diagnosis: { question },
+    instant,
+  } = store.getState();
+  if (question?.isPinned || question?.at === instant.at) void answerQuestion(orrery, question);
+  else if (question !== undefined) closeWhy(store);
   return () => {
     stopPolling();
     unsubscribe();

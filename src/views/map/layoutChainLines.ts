@@ -1,6 +1,6 @@
 /**
  * Joins the causes on the map into one path. A line leaves the outlined mark of each link, and
- * arrives at the disc of the link that explains it. Where a red wire joins the two, none is added.
+ * arrives at the disc of the link that explains it. Where a red wire or outline joins the two, none is added.
  */
 
 import { least, sum } from 'd3-array';
@@ -53,12 +53,12 @@ export function layoutChainLines(
   const obstacles = [...marks.flatMap(listObstacles), ...toObstacles(reserved, COSTS.shape)];
   const lines: Mark[] = [];
 
-  /** Adds the shortest line from a link's disc to one of the `goals`. */
-  function connect(id: string, { disc, link }: PlacedLink, goals: readonly Area[]): void {
+  /** Adds the shortest line from the center of `start` to one of the `goals`. */
+  function connect(id: string, link: Link, start: Area, goals: readonly Area[]): void {
     const routes = goals.map((goal) => {
-      const otherDiscs = discs.filter((other) => other !== disc && other !== goal);
+      const otherDiscs = discs.filter((other) => other !== start && other !== goal);
       const inTheWay = [...obstacles, ...toObstacles(otherDiscs, COSTS.shape, CLEARANCE.edge)];
-      return routeLine(getCenter(disc), goal, inTheWay, size);
+      return routeLine(getCenter(start), goal, inTheWay, size);
     });
     const route = least(
       routes.filter(({ length }) => length > 1),
@@ -71,14 +71,21 @@ export function layoutChainLines(
 
   for (const [i, cause] of chain.entries()) {
     if (cause === undefined) continue;
-    const effect = chain[cause.link.parent ?? -1];
-    if (effect && !isJoinedByWire(effect, cause, marks)) {
-      connect(`cause line ${i}`, cause, listDepartures(effect, cause));
+    const { link, disc, place, actor } = cause;
+    const effect = chain[link.parent ?? -1];
+    if (effect && !isJoinedByWire(effect, cause, marks) && !isJoinedByOutline(effect, cause))
+      connect(`cause line ${i}`, link, disc, listDepartures(effect, cause));
+    const isDiscApart = !touches(disc, place) && effect?.place !== place;
+    if (isDiscApart && !isWire(place)) connect(`cause stem ${i}`, link, disc, [place]);
+    if (actor && actor !== place) {
+      const facingEdge = area(
+        actor.x,
+        place.y < actor.y ? actor.y : actor.y + actor.height,
+        actor.width,
+        0,
+      );
+      connect(`cause actor ${i}`, link, facingEdge, [place]);
     }
-    const isDiscApart = !touches(cause.disc, cause.place) && effect?.place !== cause.place;
-    if (isDiscApart && !isWire(cause.place)) connect(`cause stem ${i}`, cause, [cause.place]);
-    if (cause.actor && cause.actor !== cause.place)
-      connect(`cause actor ${i}`, cause, [cause.actor]);
   }
   return lines;
 }
@@ -97,6 +104,12 @@ function measureRoute(route: readonly Point[]): number {
 function listDepartures({ disc, box, place }: PlacedLink, cause: PlacedLink): Area[] {
   const isNested = areasOverlap(box, cause.disc) || place === cause.place;
   return isNested || place.key === 'wire kubectl' ? [disc] : [disc, box];
+}
+
+function isJoinedByOutline({ place, disc }: PlacedLink, cause: PlacedLink): boolean {
+  return (
+    place === cause.place && !isWire(place) && touches(disc, place) && touches(cause.disc, place)
+  );
 }
 
 /** A flood's red arrow counts as a wire. */

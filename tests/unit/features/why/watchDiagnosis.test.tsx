@@ -128,6 +128,14 @@ test('a question about the past stays there while the cursor is on its way', asy
   expect(store.getState().diagnosis.question?.at).toBe(40);
 });
 
+test('a question from before the watch began does not pull the cursor back', () => {
+  const { orrery, store, moveCursor } = createPausedRun();
+  askWhy(store, 'first');
+  moveCursor(200);
+  onTestFinished(watchDiagnosis(orrery));
+  expect(orrery.session.look).not.toHaveBeenCalled();
+});
+
 /** Asks a question whose search takes 100 ms a slice, and ends only when it is stopped. */
 async function startEndlessSearch() {
   const run = createPausedRun();
