@@ -33,6 +33,8 @@ export function useChangeOutlines(subscribe: (onFrame: () => void) => () => void
       frame = 0;
       for (const old of getRoot().querySelectorAll('[data-changed]'))
         old.removeAttribute('data-changed');
+      // A chain of causes has outlines of its own.
+      if (getRoot().querySelector('[data-entity^="cause/"]')) return;
       const comparable = queryMarks().filter((mark) => previousContainers.has(getContainer(mark)));
       // Both must change: a label can say more than is drawn, and an appearance can change because
       // of another mark.

@@ -30,6 +30,9 @@ const PAUSED_DELAY_MS = 120;
 const PLAYING_DELAY_MS = { min: 1000, max: 5000 };
 /** During playback, the delay is this many times what the last query took. */
 const PLAYING_COST_RATIO = 20;
+/** What the Machines view has a mark for, itself or through its pods. */
+const SUBJECT_ON_MACHINES =
+  /^(kubectl|apiserver|etcd|scheduler|controllers|cloud|kubelet|machine|node|pod|deployment|\w+set)\b/;
 
 const isPaused = ({ playback }: State) => playback.state === 'paused' || playback.state === 'atEnd';
 
@@ -145,7 +148,8 @@ function answerQuestion(orrery: Orrery, question: WhyQuestion): Promise<void> {
   return fetchAnswer(orrery, question, {
     show(answer) {
       const isFirstChain = !store.getState().diagnosis.answer?.chain;
-      if (isFirstChain && hasProblem(answer.chain)) showMap(store);
+      if (isFirstChain && hasProblem(answer.chain))
+        showMap(store, answer.chain?.links[0]?.subject ?? '');
       showAnswer(store, question, answer);
     },
     getIntent() {
@@ -158,12 +162,15 @@ function answerQuestion(orrery: Orrery, question: WhyQuestion): Promise<void> {
 }
 
 /**
- * A chain can be drawn on the map, and on the Machines view unless an object's sequence diagram
- * (`view.followed`) replaces it. From any other view, this switches to the map.
+ * Switches to the map, unless the Machines view is open and draws the `subject` of the symptom. An
+ * object's sequence diagram (`view.followed`) replaces that view.
  */
-function showMap(store: Store): void {
+function showMap(store: Store, subject: string): void {
   const state = store.getState();
-  const canDrawHere = getStagePanel(state)?.name === 'machines' && state.view.followed === '';
+  const canDrawHere =
+    getStagePanel(state)?.name === 'machines' &&
+    state.view.followed === '' &&
+    SUBJECT_ON_MACHINES.test(subject);
   if (hasMap(state) && !canDrawHere) showMainPanel(store, 'cluster');
 }
 

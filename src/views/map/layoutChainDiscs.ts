@@ -29,7 +29,7 @@ const MIN_LARGE_HEIGHT = 36;
 /** What a position costs, in pixels of distance, for each covered area and each pixel off its mark. */
 const COSTS = { covering: 2_000, offMark: 20 };
 /** How far off its mark a disc may stand, if the nearer positions are taken. */
-const OFFSETS = [0, STEP_RADIUS, DISC_PITCH, 2 * DISC_PITCH];
+const OFFSETS = range(0, 3 * DISC_PITCH, SEARCH_STEP);
 
 /** Returns a disc for each link that has a mark in `places`. It covers as few `obstacles` as it can. */
 export function layoutChainDiscs(
