@@ -6,7 +6,7 @@
 import type { FeedRow } from '../explain/activity/types';
 import type { CommandSteps, CommandStepsRequest } from '../explain/command-steps/types';
 import type { Changes, FieldWrites, ObjectLife } from '../explain/follow/types';
-import type { Chain, Problem, Proof, SearchProgress } from '../explain/why/types';
+import type { Chain, Problem, SearchProgress } from '../explain/why/types';
 import type { UserAction } from '../scenario/types';
 import type { ChartsView } from '../sim/inspection/chartsView';
 import type { CaptionBatch, CaptionRequest } from './captions/types';
@@ -23,12 +23,12 @@ export interface CauseQueries {
   /** The earlier rows that led to a row of the activity feed, the direct cause first. */
   activityCauses: { request: Pick<FeedRow, 'event' | 'kind'>; response: readonly FeedRow[] };
   /**
-   * The cluster's problems, one for each root cause. In a lab, `problems`, `why` and `whyProof`
+   * The cluster's problems, one for each root cause. In a lab, `problems`, `why` and `whySearch`
    * return null as long as the causes are hidden from the student.
    */
   problems: { request: WhyMoment; response: readonly Problem[] | null };
   /**
-   * The chain of causes of `subject`, which is the ID of a problem, a symptom or an object on
+   * The observed links of `subject`, which is the ID of a problem, a symptom or an object on
    * screen, or `command/EVENT`. The subject `task` returns one chain of all problems, which starts
    * at the symptom that the lab's task describes.
    */
@@ -46,15 +46,6 @@ export interface CauseQueries {
       readonly chain: Chain | null;
       readonly actions: readonly UserAction[] | null;
     } | null;
-  };
-  /**
-   * Simulates the run again without the actions of `events`, to test whether they cause `symptom`.
-   * In the response, `actions` are the user's remaining actions, or null if one of `events` comes
-   * from the scenario and not from the user.
-   */
-  whyProof: {
-    request: WhyMoment & { readonly symptom: string; readonly events: readonly number[] };
-    response: (Proof & { readonly actions: readonly UserAction[] | null }) | null;
   };
   /**
    * The data for the charts and for the strip of served and failed requests; null if the requested

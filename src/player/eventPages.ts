@@ -56,6 +56,8 @@ export class EventPages {
   cursor = 0;
   /** Null while the run is kept whole. */
   retention: Retention | null = null;
+  /** The memory that is kept beyond `retention`, for a reader that goes back and forth. */
+  extraBytes = 0;
   private pages: Page[] = [];
   /** The number of events that came from a stored start. */
   private storedLength = 0;
@@ -91,6 +93,7 @@ export class EventPages {
     this.bytes = this.pages.reduce((sum, { bytes }) => sum + bytes, 0);
     this.accessCount = other.accessCount;
     this.retention = other.retention;
+    this.extraBytes = other.extraBytes;
     this.cursor = end.eventCount;
   }
 
@@ -211,7 +214,7 @@ export class EventPages {
     let bytes = 0;
     for (const page of evictable.sort((a, b) => b.lastAccess - a.lastAccess)) {
       bytes += page.bytes;
-      if (bytes > retention.bytes) page.contents = null;
+      if (bytes > retention.bytes + this.extraBytes) page.contents = null;
     }
   }
 

@@ -271,6 +271,20 @@ export class History {
     throw new ReadInterruptedError();
   }
 
+  /**
+   * Calls `read`, and meanwhile keeps the discarded events that it computes again. A reader that
+   * visits many moments would otherwise compute the same stretch anew for each of them.
+   */
+  withEventsKept<Result>(read: () => Result): Result {
+    const { extraBytes } = this.pages;
+    this.pages.extraBytes = this.bounds.longRunBytes;
+    try {
+      return read();
+    } finally {
+      this.pages.extraBytes = extraBytes;
+    }
+  }
+
   /** Moves the cursor to after `eventCount` events. Returns whether that changes the timeline. */
   setCursor(eventCount: number): boolean {
     this.pages.cursor = eventCount;

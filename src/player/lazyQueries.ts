@@ -46,7 +46,6 @@ type PlayerQueryName =
   | 'objectLife'
   | 'problems'
   | 'why'
-  | 'whyProof'
   | 'whySearch'
   | 'fieldWrites'
   | 'changes'
@@ -163,12 +162,9 @@ const playerQueryHandlers: {
     (await import('./findAction')).explainActivity(history, row),
   problems: async (context, request) =>
     (await import('./why/queries')).queryProblems(context, request),
-  why: async (context, request) =>
-    (await import('./why/queries')).queryChainInSlices(context, request),
+  why: async (context, request) => (await import('./why/queries')).queryChain(context, request),
   whySearch: async (context, request) =>
     (await import('./why/queries')).querySearch(context, request),
-  whyProof: async (context, request) =>
-    (await import('./why/queries')).queryProof(context, request),
   charts: async (context, request) =>
     (await import('./charts/chartQueries')).queryCharts(context, request),
   objectLife: async ({ history }, request) =>

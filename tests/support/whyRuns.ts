@@ -4,6 +4,7 @@ import * as v from 'valibot';
 import type { Action } from '../../src/actions/registry';
 import '../../src/player/explainer';
 import type { History } from '../../src/player/history';
+import { querySearch } from '../../src/player/why/queries';
 import { createScope } from '../../src/player/why/symptoms';
 import { listCommands } from '../../src/scenario/labs/replay';
 import { readDocument } from '../../src/scenario/read';
@@ -60,6 +61,16 @@ export class WhyRun {
   /** The present moment, as the functions of src/player/why take it. */
   get scope() {
     return createScope(this.history, this.now);
+  }
+
+  /** Asks as the page does, until the search has ended. */
+  search(subject: string) {
+    const cursor = { history: this.history, at: this.now, eventCount: this.history.length };
+    for (;;) {
+      const response = querySearch(cursor, { subject });
+      if (response === null) throw new Error('the answer is withheld');
+      if (response.chain) return { ...response, chain: response.chain };
+    }
   }
 
   fork(): WhyRun {

@@ -4,7 +4,7 @@
  */
 
 import type { Lang, LocalizedText } from '../../i18n/text';
-import type { Chain, Evidence, Link, Problem, Proof, Symptom } from './types';
+import type { Chain, Evidence, Link, Problem, Symptom } from './types';
 
 export const TERMINAL_TEXTS = {
   healthy: {
@@ -84,7 +84,6 @@ export function formatProblems(
 export function formatChain(
   name: string,
   { verdict, links, sameCause, conclusion }: Chain,
-  proof: Proof | null,
   formatEvidence: (evidence: Evidence) => string,
   lang: Lang,
 ): string {
@@ -118,7 +117,7 @@ export function formatChain(
       ]
     : [
         ...links.flatMap(formatLink),
-        ...(proof ? ['', proof.text[lang]] : []),
+        ...(conclusion ? ['', conclusion[lang]] : []),
         ...formatSymptomList(TERMINAL_TEXTS.sameCause, sameCause, lang),
       ];
   return `${lines.join('\n')}\n`;

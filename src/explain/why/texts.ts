@@ -2,7 +2,7 @@
 
 import { withParticle } from '../../i18n/korean';
 import type { LocalizedText } from '../../i18n/text';
-import type { ActionOrigin, Change, Proof } from './types';
+import type { ActionOrigin, Change } from './types';
 
 const text = (en: string, ko: string): LocalizedText => ({ en, ko });
 
@@ -497,21 +497,6 @@ const ORIGIN_TEXTS = {
       '이 클러스터에는 로드밸런서를 만들어 줄 클라우드가 없어요.',
     ),
   unknown: () => text('Orrery does not know what caused this.', 'Orrery는 이 원인을 알지 못해요.'),
-  proof(result: Proof['result'], count: number) {
-    const without =
-      count === 1
-        ? text('Replayed without this action', '이 동작을 빼고 다시 실행하면')
-        : text('Replayed without these actions', '이 동작들을 빼고 다시 실행하면');
-    const outcome = {
-      gone: text('the symptom is gone', '증상이 사라져요'),
-      absent: text('the object does not exist', '이 오브젝트가 생기지 않아요'),
-      remains: text(
-        'the symptom remains, so there is a further cause',
-        '증상이 그대로예요. 다른 원인이 더 있어요',
-      ),
-    }[result];
-    return text(`${without.en}, ${outcome.en}.`, `${without.ko} ${outcome.ko}.`);
-  },
 };
 
 export const WHY_TEXTS = {

@@ -129,12 +129,3 @@ export interface SearchProgress {
   readonly maxEvents: number;
   readonly replays: number;
 }
-
-/** The result of testing a cause by simulating the run again without the suspected actions. */
-export interface Proof {
-  /** `absent` means that the symptom is gone because its subject never came to exist. */
-  readonly result: 'gone' | 'absent' | 'remains';
-  readonly text: LocalizedText;
-  /** The moment at which the two runs were compared. */
-  readonly at: Micros;
-}

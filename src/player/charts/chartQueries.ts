@@ -151,7 +151,13 @@ async function replayWithoutTrigger(
 ): Promise<History | null> {
   const triggers = getActionEvents(history).filter((event) => isTrigger(history, event));
   if (triggers.length === 0) return null;
-  const replay = replays.get(history) ?? startReplay(history, triggers, history.endAt);
+  const replay =
+    replays.get(history) ??
+    startReplay(
+      history,
+      triggers.map((event) => ({ event })),
+      history.endAt,
+    );
   replays.set(history, replay);
   replay.samples.keepsWorlds = true;
   while (!replay.isComplete && replay.computedUntil < until) {

@@ -4,6 +4,7 @@
  */
 
 import type { Action } from '../../actions/registry';
+import { SEARCH_TEXTS } from '../../explain/why/searchTexts';
 import { WHY_TEXTS } from '../../explain/why/texts';
 import type { ActionOrigin, Chain, Evidence, Link } from '../../explain/why/types';
 import { formatCommand } from '../../scenario/labs/formatCommand';
@@ -12,9 +13,9 @@ import { SECOND } from '../../sim/kernel/time';
 import type { SimEvent } from '../../sim/kernel/types';
 import { getAction } from '../directActions';
 import { checkApi } from './apiServers';
-import { Blamer } from './blame';
 import { listCommands } from './commands';
-import { collect, type Finding, isWrong, listRoots, type Suspect } from './finding';
+import { type End, listUnprovedEnds } from './ends';
+import { collect, type Finding, isWrong, listRoots } from './finding';
 import { checkAdministrator, checkKubeconfig } from './kubectl';
 import { findCuts } from './network';
 import { groupSymptoms, toSymptom } from './problems';
@@ -22,17 +23,30 @@ import type { Scope } from './scope';
 
 const NO_CHAIN = { symptom: '', links: [], actions: [], sameCause: [] } as const;
 
-/**
- * `findings` are about the object or component that the user asked about; null if it does not
- * exist.
- */
-export function buildChain(scope: Scope, findings: readonly Finding[] | null): Chain {
+/** The first half of an answer: what the checks see at one moment, without any replay. */
+export interface Observation {
+  readonly scope: Scope;
+  readonly findings: readonly Finding[];
+  readonly chain: Chain;
+}
+
+/** `findings` are about the thing that the user asked about; null if it does not exist. */
+export function observe(scope: Scope, findings: readonly Finding[] | null): Observation {
+  return { scope, findings: findings ?? [], chain: buildChain(scope, findings) };
+}
+
+/** `findEnds` gives the search's result for a root cause. Without it, the chain is `unproved`. */
+export function buildChain(
+  scope: Scope,
+  findings: readonly Finding[] | null,
+  findEnds?: (root: Finding) => End[],
+): Chain {
   const problems = findings?.filter(isWrong) ?? [];
   // Temporary findings, such as a pod that is starting, are shown only if there is no real problem.
   const shown = problems.length > 0 ? problems : (findings ?? []);
   const [first] = shown;
   if (first === undefined) return { ...NO_CHAIN, verdict: findings ? 'healthy' : 'notFound' };
-  const blamer = new Blamer(scope, first.typedAt);
+  const listEnds = findEnds ?? listUnprovedEnds;
   const links: Link[] = [];
   const seen = new Set<string>();
   /** Returns the index of the new link. */
@@ -45,13 +59,13 @@ export function buildChain(scope: Scope, findings: readonly Finding[] | null): C
     return links.length - 1;
   };
   /** The suspects that the chain shows so far, by the ID of their root cause. */
-  const blamed = new Map<string, readonly Suspect[]>();
+  const blamed = new Map<string, readonly End[]>();
   /** Whether a finding leads only to actions that the chain already shows. */
   const addsNothing = (finding: Finding) => {
     const shownOrigins = [...blamed.values()].flat().map(getOriginKey);
     const isAlreadyShown = (root: Finding) => {
       if (blamed.has(root.id)) return true;
-      const suspects = blamer.blame(root);
+      const suspects = listEnds(root);
       return (
         suspects.length > 0 &&
         suspects.every((suspect) => shownOrigins.includes(getOriginKey(suspect)))
@@ -68,16 +82,24 @@ export function buildChain(scope: Scope, findings: readonly Finding[] | null): C
     for (const cause of causes)
       if (problems.length === 0 || isWrong(cause)) addFinding(cause, index);
     if (finding.listSuspects === undefined) return;
-    const suspects = blamer.blame(finding);
-    blamed.set(id, suspects);
-    if (suspects.length === 0)
+    const ends = listEnds(finding);
+    blamed.set(id, ends);
+    if (findEnds && !ends.some(isBlamed))
       addLink({ text: WHY_TEXTS.unknown(), subject, parent: index, origin: { kind: 'unknown' } });
-    for (const suspect of dropRepeats(suspects))
-      addLink({ ...describeSuspect(scope, suspect), parent: index });
+    for (const end of dropRepeats(ends)) {
+      const isShown = links.some(
+        ({ origin }) =>
+          origin?.kind === 'action' &&
+          origin.event === end.action?.id &&
+          origin.proof === 'trigger',
+      );
+      if (!isShown) addLink({ ...describeEnd(scope, end), parent: index });
+    }
   };
   for (const finding of shown) addFinding(finding, null);
+  const verdict = findEnds ? getVerdict(links) : 'unproved';
   return {
-    verdict: problems.length === 0 ? 'changing' : getVerdict(links),
+    verdict: problems.length === 0 ? 'changing' : verdict,
     symptom: first.id,
     links,
     actions: listBlamedActions(links),
@@ -91,10 +113,14 @@ function getVerdict(links: readonly Link[]): Chain['verdict'] {
   return links.some(({ origin }) => origin?.kind === 'unknown') ? 'unknown' : 'explained';
 }
 
+const isBlamed = ({ proof }: End | ActionOrigin): boolean =>
+  proof === 'proved' || proof === 'observed';
+
 /** Returns the distinct actions that the links blame, earliest first. */
 function listBlamedActions(links: readonly Link[]): ActionOrigin[] {
   const byEvent = new Map<number, ActionOrigin>();
-  for (const { origin } of links) if (origin?.kind === 'action') byEvent.set(origin.event, origin);
+  for (const { origin } of links)
+    if (origin?.kind === 'action' && isBlamed(origin)) byEvent.set(origin.event, origin);
   return [...byEvent.values()].sort((a, b) => a.event - b.event);
 }
 
@@ -106,33 +132,33 @@ function listSymptomsWithSameRoot(scope: Scope, findings: readonly Finding[]): F
 }
 
 /** Returns a key that is equal for suspects from the same action or the same initial condition. */
-const getOriginKey = ({ action, condition, subject }: Suspect) =>
-  action?.id ?? condition?.en ?? subject;
+const getOriginKey = ({ action, command, condition, subject }: End): string =>
+  action ? `${action.id} ${command}` : (condition?.en ?? subject);
 
-/** Keeps one suspect per `getOriginKey`, and sorts them by time, with `isHidden` suspects last. */
-function dropRepeats(suspects: readonly Suspect[]): Suspect[] {
-  return suspects
-    .filter(
-      (suspect, i) =>
-        suspects.findIndex((other) => getOriginKey(other) === getOriginKey(suspect)) === i,
-    )
-    .sort((a, b) => Number(a.isHidden ?? false) - Number(b.isHidden ?? false) || a.event - b.event);
+/** Keeps one end per `getOriginKey`. Sorts them by time, with hidden faults and triggers last. */
+function dropRepeats(ends: readonly End[]): End[] {
+  const isSecondary = ({ isHidden = false, proof }: End) => isHidden || proof === 'trigger';
+  return ends
+    .filter((end, i) => ends.findIndex((other) => getOriginKey(other) === getOriginKey(end)) === i)
+    .sort((a, b) => Number(isSecondary(a)) - Number(isSecondary(b)) || a.event - b.event);
 }
 
-function describeSuspect(scope: Scope, suspect: Suspect) {
-  const { action, subject, verb, change, evidence, condition } = suspect;
+function describeEnd(scope: Scope, end: End) {
+  const { action, subject, verb, change, evidence, condition, proof } = end;
   const base = { subject, evidence, ...(change && { change }) };
   if (action === null) {
     const text = condition ?? WHY_TEXTS.fromTheStart(change?.place);
     return { ...base, text, origin: { kind: 'start' } as const };
   }
-  const origin = toOrigin(scope, action);
+  const origin = toOrigin(scope, action, end);
   const seconds = Math.floor(action.at / SECOND);
+  if (proof === 'unproved') return { ...base, text: SEARCH_TEXTS.suspect(seconds), origin };
+  if (proof === 'trigger') return { ...base, text: SEARCH_TEXTS.trigger(seconds), origin };
   const text = WHY_TEXTS.origin(origin.actor, verb, change, seconds);
-  return { ...base, text: suspect.isHidden ? WHY_TEXTS.hiddenFault(text) : text, origin };
+  return { ...base, text: end.isHidden ? WHY_TEXTS.hiddenFault(text) : text, origin };
 }
 
-function toOrigin(scope: Scope, event: SimEvent): ActionOrigin {
+function toOrigin(scope: Scope, event: SimEvent, { proof, command }: End): ActionOrigin {
   const { input } = scope.history;
   // The cast is safe, because a run's actions are validated before it starts.
   const action = getAction(event) as Action;
@@ -144,10 +170,12 @@ function toOrigin(scope: Scope, event: SimEvent): ActionOrigin {
     action.do === 'openPart' || (action.do === 'kubectl' && isSetupLine(action.command));
   // For input to an editor or a prompt, the command line that asked for it is shown.
   const line =
-    action.do === 'input' && listCommands(scope).findLast(({ since }) => since < event.at)?.line;
+    action.do === 'input'
+      ? listCommands(scope).findLast(({ since }) => since < event.at)?.line
+      : command;
   return {
     kind: 'action',
-    proof: 'unproved',
+    proof,
     event: event.id,
     at: event.at,
     actor: isUserAction && !isSetup ? 'you' : 'scenario',

@@ -42,6 +42,9 @@ const EXECUTE_BITS = 0o111;
 /** Matches lines that cannot break a program: blank lines, comments and the log verbosity flag. */
 const INERT_LINE = /^\s*(#.*|- --v=\d+)?$/;
 
+/** kubectl writes its cache on the side, whatever the command. */
+export const isUserFile = (path: string): boolean => !path.includes('/.kube/cache');
+
 const getTreeCache = memoizeByIdentity((_: History) => new Map<string, FileTree>());
 
 /** Returns a machine's files as they were after `eventCount` events. */
@@ -122,7 +125,7 @@ export function blameFile(
     const isSecret = /-----BEGIN /.test(`${current?.text}${entries[0]?.text}`);
     const shown =
       verb === 'changed' && !isSecret ? changes.filter(({ field }) => !/-data:/.test(field)) : [];
-    const lines = formatChanges(shown, (_, line) => line.trim().replace(/^- /, ''));
+    const lines = formatLines(shown);
     return {
       ...write,
       path,
@@ -137,6 +140,13 @@ export function blameFile(
           : showFile(node, path, { ...write, changes: shown }),
     };
   });
+}
+
+/** Shows lines without their indentation and list marker, unless that is all that has changed. */
+function formatLines(changes: readonly FieldChange[]): ReturnType<typeof formatChanges> {
+  const bare = formatChanges(changes, (_, line) => line.trim().replace(/^- /, ''));
+  const looksUnchanged = bare.added.some((line) => bare.removed.includes(line));
+  return looksUnchanged ? formatChanges(changes, (_, line) => line) : bare;
 }
 
 interface CopiedWrite extends LastingWrite {

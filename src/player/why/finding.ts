@@ -52,11 +52,6 @@ export interface Suspect {
   readonly verb: 'created' | 'changed' | 'deleted' | 'acted';
   readonly change?: Change;
   readonly evidence?: Evidence | undefined;
-  /**
-   * Set for a second fault, which would break the same thing, perhaps in another way, once the
-   * first is repaired.
-   */
-  readonly isHidden?: true;
   /** Set for a change to a file in a cluster that is built by hand; see `handWrittenFiles.ts`. */
   readonly isOnBareMachine?: true;
   /**
@@ -66,18 +61,15 @@ export interface Suspect {
   readonly condition?: LocalizedText;
 }
 
-/** A root cause's suspects, in three grades. */
+/** A root cause's suspects. They order the search, and narrow an action's change to what matters. */
 export interface Suspects {
-  /**
-   * Changes to the very field, file or process that is at fault. All are blamed, unless a replay
-   * shows that a later change is the real fault.
-   */
+  /** Changes to the very field, file or process that is at fault. They are tried first. */
   readonly certain?: readonly Suspect[];
-  /** Changes that are blamed only if a replay without them lacks the finding, likeliest first. */
+  /** The changes that are tried next, likeliest first. */
   readonly possible?: readonly Suspect[];
   /**
-   * Creations or initial conditions. They are blamed if the finding has existed since they took
-   * place, as when an object was created with a mistake.
+   * Initial conditions, or creations with the field that is wrong. No replay can test them, so they
+   * are named only if the search finds nothing else.
    */
   readonly initial?: readonly Suspect[];
 }
@@ -112,13 +104,6 @@ export function pickLatest(suspects: readonly Suspect[]): Suspect[] {
 export function sortLatestFirst(suspects: readonly Suspect[]): Suspect[] {
   return suspects.toSorted((a, b) => b.event - a.event);
 }
-
-/**
- * Whether a suspect created a file, or edited /etc/hosts, in a cluster that is built by hand. Later
- * commands depend on such a write, so a replay without it would fail regardless of the real fault.
- */
-export const isNeededFile = ({ isOnBareMachine, verb, change }: Suspect): boolean =>
-  isOnBareMachine === true && (verb === 'created' || change?.place === '/etc/hosts');
 
 /** Returns a suspect that represents the scenario's initial state instead of an action. */
 export function createStartSuspect(subject: Subject, condition?: LocalizedText): Suspect {

@@ -6,6 +6,7 @@
 import type { Evidence } from '../../explain/why/types';
 import { getObjectId } from '../../sim/controller-manager/view-models/ownerChain';
 import { memoizeByIdentity } from '../../sim/kernel/memoize';
+import type { SimEvent } from '../../sim/kernel/types';
 import type { KubeObject } from '../../sim/kube/types';
 import { findAction } from '../findAction';
 import { parseStoredValue } from '../writeIndex';
@@ -133,6 +134,21 @@ export function suspectFields(
     .filter(({ verb, changes }) => verb === 'deleted' || changes.length > 0);
 }
 
+/** If a change has created its object anew, returns the action that had deleted it. */
+export function findEarlierDeletion(
+  scope: Scope,
+  { subject, event }: ObjectChange,
+): SimEvent | undefined {
+  const writes = readLog(scope, 'writes')
+    .flatMap((write) => parseWrite(write) ?? [])
+    .filter(({ id }) => id === subject);
+  const creation = writes.findIndex((write) => write.event === event && write.before === null);
+  const previous = writes[creation - 1];
+  const isDeletion = previous?.after === null || previous?.after.metadata.deletionTimestamp;
+  return previous && isDeletion ? findAction(scope.history, previous.event) : undefined;
+}
+
+export const isObjectChange = (suspect: Suspect): suspect is ObjectChange => 'before' in suspect;
 export const isCreation = ({ verb }: Suspect): boolean => verb === 'created';
 /** A deletion counts as an edit too. */
 export const isEdit = ({ verb }: Suspect): boolean => verb !== 'created';

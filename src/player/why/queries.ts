@@ -1,20 +1,21 @@
 /**
  * Handles the page's "Why?" queries to the simulation worker: `problems` lists what is wrong, `why`
- * explains one subject, and `whyProof` verifies the explanation with a replay.
+ * gives one subject's observed links, and `whySearch` finds their cause by replay.
  */
 
 import { findLastSyncNote } from '../../sim/controller-manager/view-models/workloads';
+import { memoizeByIdentity } from '../../sim/kernel/memoize';
 import type { Micros } from '../../sim/kernel/types';
 import { findDirectAction } from '../directActions';
 import type { History } from '../history';
-import { nextTask } from '../nextTask';
 import type { Queries } from '../types';
+import { Budget, type Work } from './budget';
 import { readLog } from './changeLog';
 import { listProblems } from './problems';
-import { proveChain } from './proof';
-import { listOtherActions, ReplayNeededError } from './replay';
+import { listOtherActions } from './replay';
 import type { Scope } from './scope';
-import { explainSubjects } from './subjects';
+import { type SearchResult, searchCauses } from './search';
+import { observeSubjects } from './subjects';
 import { createScope } from './symptoms';
 import { isWithheld } from './withholding';
 
@@ -23,7 +24,6 @@ interface Cursor {
   readonly history: History;
   readonly at: Micros;
   readonly eventCount: number;
-  readonly isAbandoned?: () => boolean;
 }
 type Request<Name extends keyof Queries> = Queries[Name]['request'];
 type Response<Name extends keyof Queries> = Queries[Name]['response'];
@@ -65,59 +65,51 @@ export function queryProblems(cursor: Cursor, request: Request<'problems'>): Res
 
 export function queryChain(cursor: Cursor, request: Request<'why'>): Response<'why'> {
   const scope = openScope(cursor, request);
-  return scope && explainSubjects(scope, [request.subject]);
+  return scope && observeSubjects(scope, [request.subject]).chain;
 }
 
-/** Like `queryChain`, but lets other work run during the replays that find who is to blame. */
-export async function queryChainInSlices(
-  cursor: Cursor,
-  request: Request<'why'>,
-): Promise<Response<'why'>> {
+/** How long one `whySearch` request works. The clock sets only the size of a slice, never the answer. */
+const SLICE_MS = 50;
+/** A search holds a replay in memory, so a run keeps only its latest few. */
+const MAX_KEPT_SEARCHES = 4;
+
+interface Search {
+  readonly budget: Budget;
+  readonly work: Work<SearchResult>;
+  result?: SearchResult;
+}
+
+/** A run's searches by their question, the least recently asked first. */
+const getSearches = memoizeByIdentity((_: History) => new Map<string, Search>());
+
+export function querySearch(cursor: Cursor, request: Request<'whySearch'>): Response<'whySearch'> {
   const scope = openScope(cursor, request);
   if (scope === null) return null;
-  const replays = new Map<string, History>();
-  while (!cursor.isAbandoned?.()) {
-    const result = explainOrRequestReplay(scope, request.subject, replays);
-    if (!(result instanceof ReplayNeededError)) return result;
-    await result.replay.completeInSlices(cursor.isAbandoned);
-  }
-  return null;
+  const { history } = scope;
+  const searches = getSearches(history);
+  const key = `${scope.at} ${scope.eventCount} ${request.subject}`;
+  const search = searches.get(key) ?? startSearch(scope, request.subject);
+  searches.delete(key);
+  search.budget.isStopped = request.stops === true;
+  history.withEventsKept(() => continueSearch(search));
+  // A stopped search is forgotten, so that the same question starts it again.
+  if (!request.stops) searches.set(key, search);
+  for (const oldKey of [...searches.keys()].slice(0, -MAX_KEPT_SEARCHES)) searches.delete(oldKey);
+  const { chain = null, proved = [] } = search.result ?? {};
+  const actions = proved.length > 0 ? listOtherActions(history, proved) : null;
+  return { progress: search.budget.progress, chain, actions };
 }
 
-function explainOrRequestReplay(scope: Scope, subject: string, replays: Map<string, History>) {
-  scope.sharedReplays = replays;
-  try {
-    return explainSubjects(scope, [subject]);
-  } catch (error) {
-    if (error instanceof ReplayNeededError) return error;
-    throw error;
-  } finally {
-    scope.sharedReplays = null;
-  }
+function startSearch(scope: Scope, subject: string): Search {
+  const budget = new Budget();
+  return { budget, work: searchCauses(observeSubjects(scope, [subject]), budget) };
 }
 
-export async function queryProof(
-  cursor: Cursor,
-  request: Request<'whyProof'>,
-): Promise<Response<'whyProof'>> {
-  const scope = openScope(cursor, request);
-  if (scope === null) return null;
-  const { history } = cursor;
-  const steps = proveChain(scope, request.symptom, request.events);
-  for (let step = steps.next(); !cursor.isAbandoned?.(); step = steps.next()) {
-    if (step.done) {
-      const removed = request.events.flatMap((id) => history.event(id) ?? []);
-      return step.value && { ...step.value, actions: listOtherActions(history, removed) };
-    }
-    await nextTask();
+/** Works for one slice. A stopped search runs to its end, which takes no further replay. */
+function continueSearch(search: Search): void {
+  const until = performance.now() + SLICE_MS;
+  while (!search.result && (search.budget.isStopped || performance.now() < until)) {
+    const step = search.work.next();
+    if (step.done) search.result = step.value;
   }
-  return null;
-}
-
-export async function querySearch(
-  cursor: Cursor,
-  request: Request<'whySearch'>,
-): Promise<Response<'whySearch'>> {
-  const chain = await queryChainInSlices(cursor, request);
-  return chain && { chain, actions: null, progress: { events: 0, maxEvents: 1, replays: 0 } };
 }

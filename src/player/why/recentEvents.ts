@@ -55,12 +55,15 @@ export interface RecentEvents {
   readonly electsUntil: Micros;
 }
 
+export function getFirstRecentEvent(history: History, now: Micros): EventId {
+  return now > WINDOW_MICROS ? history.getEventCountAt(now - WINDOW_MICROS) : 0;
+}
+
 export function readRecentEvents(history: History, eventCount: EventId, now: Micros): RecentEvents {
   const tracker = new RequestTracker();
   let disturbedAt = 0;
   let electedAt = 0;
-  const firstEvent = now > WINDOW_MICROS ? history.getEventCountAt(now - WINDOW_MICROS) : 0;
-  for (let id = firstEvent; id < eventCount; id += 1) {
+  for (let id = getFirstRecentEvent(history, now); id < eventCount; id += 1) {
     const event = history.event(id) as SimEvent;
     if (isDisturbance(event)) disturbedAt = event.at;
     if (event.notes.some(({ reason, data }) => reason === 'role' && data.to === 'leader'))

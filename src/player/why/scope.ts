@@ -21,11 +21,6 @@ import { type RecentEvents, readRecentEvents } from './recentEvents';
 export class Scope implements QueryContext {
   readonly world: ClusterWorld;
   readonly kube: KubeSpec | null;
-  /**
-   * The replays that blame has asked for, if the caller computes them so as to yield in between
-   * (see `ReplayNeededError`). Null if blame computes them itself.
-   */
-  sharedReplays: Map<string, History> | null = null;
   private readonly results = new Map<string, Finding | null>();
   private entityIds: readonly string[] | undefined;
   private snapshot: RunSnapshot | undefined;
@@ -101,7 +96,13 @@ export class Scope implements QueryContext {
   once(key: string, check: () => Finding | null): Finding | null {
     if (!this.results.has(key)) {
       this.results.set(key, null);
-      this.results.set(key, check());
+      try {
+        this.results.set(key, check());
+      } catch (error) {
+        // The read of a long run was interrupted, and the check will be called again.
+        this.results.delete(key);
+        throw error;
+      }
     }
     return this.results.get(key) ?? null;
   }

@@ -4,42 +4,51 @@
  */
 
 import type { Chain } from '../../explain/why/types';
-import { buildChain } from './chain';
+import { Budget, finishWork } from './budget';
+import { type Observation, observe } from './chain';
 import { findCommand } from './commands';
 import { collect } from './finding';
 import { checkCommand } from './kubectl';
 import type { Scope } from './scope';
+
+import { searchCauses } from './search';
 import { findSymptoms } from './subjectFindings';
 import { describeChecks } from './success';
 import { createScope } from './symptoms';
 
+/** Returns the whole answer, after the search for its cause. */
+export function explainSubjects(scope: Scope, subjects: readonly string[]): Chain {
+  return finishWork(searchCauses(observeSubjects(scope, subjects), new Budget())).chain;
+}
+
 /**
- * Returns the chain of causes for `subjects`. Each is the ID of a finding, an object, a process or
+ * Returns the observed links for `subjects`. Each is the ID of a finding, an object, a process or
  * a machine, or `task` for all of a lab's problems. `command/EVENT` is a failed command, and must
  * be the only subject.
  */
-export function explainSubjects(scope: Scope, subjects: readonly string[]): Chain {
+export function observeSubjects(scope: Scope, subjects: readonly string[]): Observation {
   const [, event] = /^command\/(\d+)$/.exec(subjects[0] ?? '') ?? [];
   if (event !== undefined) return explainCommand(scope, Number(event));
   const found = subjects.map((subject) => findSymptoms(scope, subject));
   const exists = found.some((findings) => findings !== null);
-  const chain = buildChain(
+  const observation = observe(
     scope,
     exists ? collect(...found.flatMap((findings) => findings ?? [])) : null,
   );
-  return chain.verdict === 'healthy' ? { ...chain, ...describeChecks(scope, subjects) } : chain;
+  if (observation.chain.verdict !== 'healthy') return observation;
+  return { ...observation, chain: { ...observation.chain, ...describeChecks(scope, subjects) } };
 }
 
 /**
  * Explains a failed command by the state at its end, because the cluster may have been repaired
  * since.
  */
-function explainCommand(scope: Scope, event: number): Chain {
+function explainCommand(scope: Scope, event: number): Observation {
   const { history } = scope;
   const command =
     event < scope.eventCount ? findCommand(scope, history.event(event)?.at ?? -1) : undefined;
-  if (!command?.failed) return buildChain(scope, command ? [] : null);
+  if (!command?.failed) return observe(scope, command ? [] : null);
   const at = command.endedAt ?? scope.at;
   const end = at < scope.at ? createScope(history, at) : scope;
-  return buildChain(end, [checkCommand(end, command)]);
+  return observe(end, [checkCommand(end, command)]);
 }

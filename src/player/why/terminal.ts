@@ -8,12 +8,12 @@ import type { RunInput } from '../../scenario/types';
 import { memoizeByIdentity } from '../../sim/kernel/memoize';
 import type { CurrentEvent } from '../../sim/kernel/types';
 import type { ExplainedRun, WhyAnswer, WhyQuestion } from '../../sim/kubectl/explainer';
-import { History, ReadInterruptedError } from '../history';
+import { History } from '../history';
+import { finishWork, readPatiently } from './budget';
 import { formatEvidence } from './evidence';
 import { type Finding, isWrong, listRoots } from './finding';
 import { resolveName } from './names';
 import { groupSymptoms, listProblems } from './problems';
-import { proveChain } from './proof';
 import type { Scope } from './scope';
 import { explainSubjects } from './subjects';
 import { createScope, listSymptoms } from './symptoms';
@@ -61,19 +61,16 @@ export function answerQuestion(
   const reveals = history.input.actions.some(
     ({ at, action }) => at <= event.at && action.do === 'kubectl' && action.reveals,
   );
-  for (;;)
-    try {
-      const scope = createScope(history, event.at, event.id);
-      const answer = isWithheld(scope, reveals) ? withheld : computeAnswer(scope, question);
-      history.answers.push({ event: event.id, key, answer });
-      return answer;
-    } catch (error) {
-      // A read of a long run interrupts itself so that the worker stays responsive. The loop resumes it.
-      if (!(error instanceof ReadInterruptedError)) throw error;
-    }
+  const work = readPatiently(() => {
+    const scope = createScope(history, event.at, event.id);
+    return isWithheld(scope, reveals) ? withheld : computeAnswer(scope, question);
+  });
+  const answer = history.withEventsKept(() => finishWork(work));
+  history.answers.push({ event: event.id, key, answer });
+  return answer;
 }
 
-function computeAnswer(scope: Scope, { name, namespace, lang, proves }: WhyQuestion): WhyAnswer {
+function computeAnswer(scope: Scope, { name, namespace, lang }: WhyQuestion): WhyAnswer {
   if (name === undefined) {
     const roots = groupSymptoms(scope).map(({ symptoms }) => describeRoot(symptoms[0]));
     const changing = listSymptoms(scope).filter((finding) => !isWrong(finding));
@@ -82,15 +79,7 @@ function computeAnswer(scope: Scope, { name, namespace, lang, proves }: WhyQuest
   const chain = explainSubjects(scope, resolveName(scope, name, namespace));
   if (chain.verdict === 'notFound')
     return { text: `${TERMINAL_TEXTS.notFound(name)[lang]}\n`, exitCode: 1 };
-  // Without any events to remove, there is no replay and no proof.
-  const steps = proveChain(
-    scope,
-    chain.symptom,
-    proves ? chain.actions.map(({ event }) => event) : [],
-  );
-  let step = steps.next();
-  while (!step.done) step = steps.next();
-  return { text: formatChain(name, chain, step.value, formatEvidence, lang), exitCode: 0 };
+  return { text: formatChain(name, chain, formatEvidence, lang), exitCode: 0 };
 }
 
 /**

@@ -13,8 +13,6 @@ export interface WhyQuestion {
   readonly name: string | undefined;
   readonly namespace: string | undefined;
   readonly lang: 'en' | 'ko';
-  /** Whether to test the cause by replaying the run without it. */
-  readonly proves: boolean;
 }
 
 export interface WhyAnswer {

@@ -164,7 +164,6 @@ describe('long work', () => {
 
   test.each<[string, QueryName, object]>([
     ['another branch', 'view', { actions: [type('ls', 1)], at: SECOND }],
-    ['the replays of "Why?"', 'why', { subject: 'deployment/default/web' }],
   ])('on %s lets other work run', async (_, name, request) => {
     const player = new InProcessPlayer();
     await player.load(createInput(commands));
@@ -184,6 +183,21 @@ describe('long work', () => {
     expect(await answer).not.toBeNull();
     expect(events).toBeGreaterThan(500);
     expect(mostInTask).toBeLessThan(events * 0.75);
+  });
+
+  test('on the search of "Why?" comes in slices, each with its progress', async () => {
+    const player = new InProcessPlayer();
+    await player.load(createInput(commands));
+    await player.seek('end');
+    let now = performance.now();
+    const clock = vi.spyOn(performance, 'now').mockImplementation(() => (now += 20));
+    onTestFinished(() => clock.mockRestore());
+    const ask = () => player.query('whySearch', { subject: 'deployment/default/web' });
+    const counts: number[] = [];
+    let response = await ask();
+    for (; response?.chain === null; response = await ask()) counts.push(response.progress.events);
+    expect(new Set(counts).size).toBeGreaterThan(3);
+    expect(response?.chain?.verdict).toBe('explained');
   });
 
   test('reports progress while it simulates, and while it only reads', async () => {

@@ -21,7 +21,7 @@ const USAGE = `Usage:
 
 Flags:
   -n, --namespace NAME       The namespace of the object
-      --prove                Replay the run without the blamed actions
+      --prove                Has no effect: every answer is tested by replay
       --lang en|ko           The language of the answer
 `;
 
@@ -91,5 +91,5 @@ function parseQuestion(args: readonly string[], defaultLang: string): WhyQuestio
     );
   // kubectl also takes `KIND NAME`.
   const name = names.length === 0 ? undefined : names.join('/');
-  return { name, namespace, lang, proves: args.includes('--prove') };
+  return { name, namespace, lang };
 }

@@ -2,13 +2,15 @@
 
 import { describe, expect, test } from 'vitest';
 import type { History } from '../../../../src/player/history';
-import { buildChain } from '../../../../src/player/why/chain';
+import { Budget, finishWork } from '../../../../src/player/why/budget';
+import { observe } from '../../../../src/player/why/chain';
 import { checkEndpointPod } from '../../../../src/player/why/endpointPods';
 import { createStartSuspect, type Finding } from '../../../../src/player/why/finding';
 import { checkCommand } from '../../../../src/player/why/kubectl';
 import { listProblems } from '../../../../src/player/why/problems';
 import { listOtherActions } from '../../../../src/player/why/replay';
 import type { Scope } from '../../../../src/player/why/scope';
+import { searchCauses } from '../../../../src/player/why/search';
 import { explainSubjects } from '../../../../src/player/why/subjects';
 import { isWithheld } from '../../../../src/player/why/withholding';
 import type { Destination } from '../../../../src/sim/kube-proxy/types';
@@ -23,6 +25,8 @@ describe('a chain', () => {
     text: { en: id, ko: id },
     ...fields,
   });
+  const explain = (findings: Finding[] | null) =>
+    finishWork(searchCauses(observe(createTestScope(), findings), new Budget())).chain;
   const temporary = createFinding('temporary');
   const root = createFinding('root', {
     listSuspects: () => ({ certain: [createStartSuspect('root')] }),
@@ -36,14 +40,14 @@ describe('a chain', () => {
     ['explained', [temporary, root]],
     ['unknown', [root, unexplained]],
   ])('has the verdict %s', (verdict, findings) => {
-    expect(buildChain(createTestScope(), findings).verdict).toBe(verdict);
+    expect(explain(findings).verdict).toBe(verdict);
   });
 
   test('leaves out temporary causes, and a symptom whose root it already shows', () => {
     const symptoms = ['first', 'second'].map((id) =>
       createFinding(id, { causes: [temporary, root] }),
     );
-    const { links } = buildChain(createTestScope(), symptoms);
+    const { links } = explain(symptoms);
     expect(links.map(({ text, parent }) => [text.en, parent])).toEqual([
       ['first', null],
       ['root', 0],
@@ -132,7 +136,7 @@ describe('the actions of a replay', () => {
   const listWithout = ({ at, action }: { at: number; action: object }, timeline: object[] = []) => {
     const input = { scenario: { timeline }, actions: [typed, saved, repeated] };
     const event = createEvent({ at, body: { type: 'script', action: { action } } });
-    return listOtherActions({ input } as unknown as History, [event]);
+    return listOtherActions({ input } as unknown as History, [{ event }]);
   };
 
   test('keep the same command at another time', () => {

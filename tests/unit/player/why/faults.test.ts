@@ -2,10 +2,8 @@
 
 import { expect, test } from 'vitest';
 import { formatChain } from '../../../../src/explain/why/formatAnswers';
-import type { Chain } from '../../../../src/explain/why/types';
 import { formatEvidence } from '../../../../src/player/why/evidence';
 import { listProblems } from '../../../../src/player/why/problems';
-import { proveChain } from '../../../../src/player/why/proof';
 import { explainSubjects } from '../../../../src/player/why/subjects';
 import { randomInteger } from '../../../../src/sim/kernel/random';
 import { FAULTS, type Fault, HARMLESS, REPAIRED } from '../../../support/faultCatalog';
@@ -47,20 +45,12 @@ function hideFault(fault: Fault, seed: number) {
   return { run: run.wait(60), times };
 }
 
-/** Replays the run without these events, and returns what has become of the symptom. */
-function prove(run: WhyRun, { symptom }: Chain, events: readonly number[]) {
-  const steps = proveChain(run.scope, symptom, events);
-  for (let step = steps.next(); ; step = steps.next()) if (step.done) return step.value?.result;
-}
-
 test.each(CASES)('the chain of $id ends at it, with seed $seed', { timeout: 60_000 }, (fault) => {
   const { run, times } = hideFault(fault, fault.seed);
   const problems = listProblems(run.scope);
   const chains = problems.map(({ id }) => explainSubjects(run.scope, [id]));
   const links = chains.flatMap((chain) => chain.links);
-  const printed = chains
-    .map((chain) => formatChain('', chain, null, formatEvidence, 'en'))
-    .join('\n');
+  const printed = chains.map((chain) => formatChain('', chain, formatEvidence, 'en')).join('\n');
   const actions = chains.flatMap((chain) => chain.actions);
   expect(
     [...new Set(actions.map(({ at }) => at))].sort((a, b) => a - b),
@@ -81,6 +71,8 @@ test.each(CASES)('the chain of $id ends at it, with seed $seed', { timeout: 60_0
       expect
         .soft(run.fork().type(formatEvidence(evidence)), evidence.command)
         .toContain(evidence.shows);
-  const events = actions.map(({ event }) => event);
-  for (const chain of chains) expect(prove(run, chain, events), 'proof').toMatch(/gone|absent/);
+  // Only an object that was created wrong has no replay in which it works.
+  for (const { origin, text } of links)
+    if (origin?.kind === 'action' && !text.en.startsWith('You created'))
+      expect(origin.proof, printed).toMatch(/^(proved|trigger)$/);
 });

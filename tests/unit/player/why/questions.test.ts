@@ -2,7 +2,10 @@
 
 import { describe, expect, test } from 'vitest';
 import { findAction } from '../../../../src/player/findAction';
-import { queryChain, queryProblems, queryProof } from '../../../../src/player/why/queries';
+import { Budget, finishWork } from '../../../../src/player/why/budget';
+import { queryChain, queryProblems, querySearch } from '../../../../src/player/why/queries';
+import { searchCauses } from '../../../../src/player/why/search';
+import { observeSubjects } from '../../../../src/player/why/subjects';
 import { WhyRun } from '../../../support/whyRuns';
 
 const healthy = WhyRun.start('etcd');
@@ -12,7 +15,7 @@ const secondStopAt = broken.do({ do: 'crash', target: 'e2' }, 8);
 
 const getCursor = ({ history, now }: WhyRun) => ({ history, at: now, eventCount: history.length });
 const cursor = getCursor(broken);
-const stops = queryChain(cursor, { subject: 'etcd' })?.actions.map(({ event }) => event) ?? [];
+const stops = broken.search('etcd').chain.actions.map(({ event }) => event);
 
 describe('`orrery why`', () => {
   test('ends with status 0, unless its subject does not exist', () => {
@@ -28,9 +31,8 @@ describe('`orrery why`', () => {
     ]);
   });
 
-  test('replays only on request', () => {
-    expect(broken.fork().type('orrery why 1')).not.toContain('Replayed');
-    expect(broken.fork().type('orrery why 1 --prove')).toContain(
+  test.each(['orrery why 1', 'orrery why 1 --prove'])('`%s` waits for the proof', (line) => {
+    expect(broken.fork().type(line)).toContain(
       'Replayed without these actions, the symptom is gone.',
     );
   });
@@ -59,30 +61,35 @@ describe('the page', () => {
     expect(queryChain(cursor, { subject: 'etcd/e9' })?.verdict).toBe('notFound');
   });
 
-  test("gets a proof only for a replay without the symptom's own cause", async () => {
-    const prove = async (events: readonly number[]) =>
-      (await queryProof(cursor, { symptom: 'process:etcd/e1', events }))?.result;
-    expect(await prove(stops.slice(0, 1))).toBe('gone');
-    expect(await prove(stops.slice(1))).toBe('remains');
+  test("is given only the symptom's own cause", () => {
+    const { actions } = broken.search('process:etcd/e1').chain;
+    expect(actions).toMatchObject([{ at: firstStopAt, proof: 'proved' }]);
   });
 
-  test('gets none without actions, with an event that is no action, or once it has left', async () => {
-    const request = { symptom: 'quorum', events: stops };
-    const lastEvent = cursor.eventCount - 1;
-    expect(await queryProof(cursor, { ...request, events: [] })).toBeNull();
-    expect(await queryProof(cursor, { ...request, events: [...stops, lastEvent] })).toBeNull();
-    expect(await queryProof({ ...cursor, isAbandoned: () => true }, request)).toBeNull();
+  test('can stop a search, which then blames nobody, and start it again', () => {
+    const { chain, actions } = querySearch(cursor, { subject: 'quorum', stops: true }) ?? {};
+    expect(chain).toMatchObject({ verdict: 'unknown', actions: [] });
+    expect(chain?.conclusion?.en).toBe(
+      'The search was stopped. Not tried: 2 actions from 22 s to 25 s.',
+    );
+    expect(actions).toBeNull();
+    expect(broken.search('quorum').chain.verdict).toBe('explained');
   });
 
-  test("a cut's proof is not spoiled by another cut", async () => {
+  test("a cut's proof is not spoiled by another cut", () => {
     const run = healthy.fork();
-    run.do({ do: 'isolate', target: 'e1' }, 1);
-    run.do({ do: 'isolate', target: 'e2' }, 1);
-    const { symptom = '', actions = [] } = queryChain(getCursor(run), { subject: 'network' }) ?? {};
-    expect(actions).toHaveLength(2);
-    const events = actions.slice(0, 1).map(({ event }) => event);
-    expect((await queryProof(getCursor(run), { symptom, events }))?.result).toBe('gone');
+    const times = ['e1', 'e2'].map((target) => run.do({ do: 'isolate', target }, 1));
+    const { actions } = run.search('network').chain;
+    expect(actions).toMatchObject(times.map((at) => ({ at, proof: 'proved' })));
   });
+});
+
+test('a search ends at its budget, with its suspects unproved', () => {
+  const work = searchCauses(observeSubjects(broken.scope, ['quorum']), new Budget(2_500));
+  const { chain } = finishWork(work);
+  expect(chain.actions).toEqual([]);
+  expect(chain.links.at(-1)?.origin).toMatchObject({ at: secondStopAt, proof: 'unproved' });
+  expect(chain.conclusion?.en).toMatch(/^The search reached its limit of 2,500 events. Not tried/);
 });
 
 test("an action is behind its own event, and none is behind the run's first timer", () => {

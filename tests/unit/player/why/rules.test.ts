@@ -162,7 +162,7 @@ test('a chain is printed with the number of the link that a branch explains', ()
     { ...link('B.', 0), change },
   ];
   const chain = { verdict: 'explained', symptom: '', links, actions: [], sameCause: [] } as const;
-  expect(formatChain('web', chain, null, formatEvidence, 'en')).toBe(
+  expect(formatChain('web', chain, formatEvidence, 'en')).toBe(
     '1. web fails.\n2. A.\n   > error\n3. (1) B.\n   - old\n   + new\n',
   );
 });

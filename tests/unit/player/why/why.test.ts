@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { describeCommands } from '../../../../src/api/describeCommands';
 import { explainActivity } from '../../../../src/player/findAction';
 import { listProblems } from '../../../../src/player/why/problems';
-import { queryChain, queryProblems, queryProof } from '../../../../src/player/why/queries';
+import { queryChain, queryProblems } from '../../../../src/player/why/queries';
 import { explainSubjects } from '../../../../src/player/why/subjects';
 import { createScope } from '../../../../src/player/why/symptoms';
 import { compileRun } from '../../../../src/scenario/compile';
@@ -71,7 +71,7 @@ describe('a wrong etcd port', () => {
     const manual = readFileSync('docs/why.md', 'utf8');
     const hideIds = (text: string) =>
       text.replace(/\b[0-9a-f]{13}\b/g, 'ID').replace(/at \d+ s/g, '');
-    for (const line of ['orrery why', 'orrery why 1 --prove'])
+    for (const line of ['orrery why', 'orrery why 1'])
       expect(hideIds(manual)).toContain(hideIds(`# ${line}\n${broken.fork().type(line)}\n`));
   });
 
@@ -106,18 +106,16 @@ describe('a wrong etcd port', () => {
     ).toBe(answer);
   });
 
-  it('is proved by a replay, which another action does not pass', async () => {
+  it('is only a suspect until a replay has proved it', () => {
     const { history, now: at } = broken;
     const cursor = { history, at, eventCount: history.length };
-    const { symptom = '', actions = [] } = queryChain(cursor, { subject: 'api' }) ?? {};
-    const proof = await queryProof(cursor, { symptom, events: actions.map(({ event }) => event) });
-    expect(proof?.result).toBe('gone');
-    expect(proof?.actions).toEqual(
-      history.input.actions.filter((action) => action.at !== brokenAt),
-    );
-    history.activity.scan(history);
-    const innocent = history.activity.actions.slice(-2, -1).map(({ event }) => event);
-    expect((await queryProof(cursor, { symptom, events: innocent }))?.result).toBe('remains');
+    const observed = queryChain(cursor, { subject: 'api' });
+    expect(observed).toMatchObject({ verdict: 'unproved', actions: [] });
+    expect(observed?.links.at(-1)?.origin).toMatchObject({ at: brokenAt, proof: 'unproved' });
+    const { chain, actions, progress } = broken.search('api');
+    expect(chain.actions).toMatchObject([{ at: brokenAt, proof: 'proved' }]);
+    expect(progress.replays).toBe(1);
+    expect(actions).toEqual(history.input.actions.filter((action) => action.at !== brokenAt));
     expect(queryProblems(cursor, { at: brokenAt - 1 })).toEqual([]);
   });
 

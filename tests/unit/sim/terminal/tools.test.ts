@@ -118,12 +118,9 @@ describe('orrery', () => {
   }
 
   test.each([
-    ['why', { lang: 'en', proves: false }],
-    [
-      'why pod web -n shop --prove',
-      { name: 'pod/web', namespace: 'shop', lang: 'en', proves: true },
-    ],
-    ['why --lang=ko etcd', { name: 'etcd', lang: 'ko', proves: false }],
+    ['why', { lang: 'en' }],
+    ['why pod web -n shop --prove', { name: 'pod/web', namespace: 'shop', lang: 'en' }],
+    ['why --lang=ko etcd', { name: 'etcd', lang: 'ko' }],
     ['why --help', undefined],
   ])('%s asks %j', (line, question) => {
     expect(ask(line)).toEqual(question);

@@ -2,7 +2,6 @@
 
 import { expect, test } from 'vitest';
 import { listProblems } from '../../../../src/player/why/problems';
-import { explainSubjects } from '../../../../src/player/why/subjects';
 import { observeWorld } from '../../../../src/sim/inspection/observer';
 import { getReasonSign } from '../../../../src/views/cards/reasonSign';
 import { layoutMachines } from '../../../../src/views/machines/layoutMachines';
@@ -43,12 +42,13 @@ const wrongPort = breakWith(
 
 const wrongImage = breakWith('kubectl set image deploy/web nginx=ngnix');
 
-function draw({ scope, history, now }: WhyRun, size = WIDE) {
+function draw(run: WhyRun, size = WIDE) {
+  const { scope, history, now } = run;
   const objects = observeWorld(scope.world, now, (id) => history.event(id), history.runContext);
   const problems = listProblems(scope);
   const model = addTroubles(buildMapModel(objects), problems, objects);
   const { marks } = layoutMap(model, size, { lang: 'en' });
-  const { links } = explainSubjects(scope, [problems[0]?.id ?? '']);
+  const { links } = run.search(problems[0]?.id ?? '').chain;
   return { objects, model, marks, links, chain: layoutChain(marks, links, size, 'en') };
 }
 

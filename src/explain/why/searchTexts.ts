@@ -1,0 +1,86 @@
+/** The sentences that say how sure the end of a chain is, and what the replays have shown. */
+
+import type { LocalizedText } from '../../i18n/text';
+import { SECOND } from '../../sim/kernel/time';
+import type { Micros } from '../../sim/kernel/types';
+
+const text = (en: string, ko: string): LocalizedText => ({ en, ko });
+
+function describeUntried(times: readonly Micros[]): LocalizedText {
+  if (times.length === 0) return text('several actions together', '여러 동작을 함께 빼는 경우');
+  const first = Math.floor(Math.min(...times) / SECOND);
+  const last = Math.floor(Math.max(...times) / SECOND);
+  if (times.length === 1) return text(`the action at ${first} s`, `${first}초의 동작`);
+  return text(
+    `${times.length} actions from ${first} s to ${last} s`,
+    `${first}초부터 ${last}초까지의 동작 ${times.length}개`,
+  );
+}
+
+export const SEARCH_TEXTS = {
+  suspect: (seconds: number) =>
+    text(
+      `The action at ${seconds} s is a suspect, which no replay has confirmed.`,
+      `${seconds}초의 동작이 의심되지만, 다시 실행해서 확인하지는 못했어요.`,
+    ),
+  trigger: (seconds: number) =>
+    text(
+      `A harmless action at ${seconds} s only brought the fault to light.`,
+      `${seconds}초의 동작은 잘못이 아니고, 숨어 있던 문제를 드러냈을 뿐이에요.`,
+    ),
+  proved: (count: number) =>
+    text(
+      `Replayed without ${count === 1 ? 'this action' : 'these actions'}, the symptom is gone.`,
+      `이 ${count === 1 ? '동작' : '동작들'}을 빼고 다시 실행하면 증상이 사라져요.`,
+    ),
+  /** For a chain that also shows other actions. `numbers` are those of the proved links. */
+  provedLinks(numbers: readonly number[], isAllProved: boolean) {
+    const list = numbers.join(', ');
+    const actions = numbers.length === 1 ? 'action in link' : 'actions in links';
+    const result = isAllProved
+      ? text('the symptom is gone.', '증상이 사라져요.')
+      : text(
+          'one symptom is gone. No replay proves the rest.',
+          '증상 일부가 사라져요. 나머지는 증명하지 못했어요.',
+        );
+    return text(
+      `Replayed without the ${actions} ${list}, ${result.en}`,
+      `${list}번의 동작을 빼고 다시 실행하면 ${result.ko}`,
+    );
+  },
+  withDeletion: (result: LocalizedText) =>
+    text(
+      `${result.en} The replay also kept the object that was deleted before.`,
+      `${result.ko} 그 전에 삭제한 오브젝트도 그대로 둔 채 실행했어요.`,
+    ),
+  observed: () =>
+    text(
+      'This is observed, not proved: leaving it out does not make things work, and the search found no other mistake.',
+      '관찰한 결과일 뿐 증명하지는 못했어요. 이 동작을 빼도 정상이 되지 않고, 다른 실수도 찾지 못했어요.',
+    ),
+  recovering: () =>
+    text(
+      'The fault has been repaired. Simulated further, it recovers by itself.',
+      '원인은 이미 고쳐졌어요. 더 실행해 보면 저절로 회복돼요.',
+    ),
+  nothingHelps: () =>
+    text(
+      'Replays found no action without which it works.',
+      '동작을 빼 가며 다시 실행해 봤지만 정상이 되는 경우가 없었어요.',
+    ),
+  /** `maxEvents` is null if the user has stopped the search. */
+  unfinished(maxEvents: number | null, untriedTimes: readonly Micros[]) {
+    const limit = maxEvents?.toLocaleString('en-US');
+    const reason = limit
+      ? text(
+          `The search reached its limit of ${limit} events.`,
+          `탐색이 한도인 이벤트 ${limit}개에 도달했어요.`,
+        )
+      : text('The search was stopped.', '탐색을 중단했어요.');
+    const untried = describeUntried(untriedTimes);
+    return text(
+      `${reason.en} Not tried: ${untried.en}.`,
+      `${reason.ko} 시도하지 못한 것: ${untried.ko}.`,
+    );
+  },
+};

@@ -1,0 +1,121 @@
+/** Decides at which actions or starting conditions each branch of a chain ends, and how surely. */
+
+import type { ActionOrigin } from '../../explain/why/types';
+import { memoizeByIdentity } from '../../sim/kernel/memoize';
+import { SECOND } from '../../sim/kernel/time';
+import type { Blamer } from './blame';
+import { type Candidate, isAuthorOf } from './candidates';
+import type { Finding, Suspect, Suspects } from './finding';
+import { isScaleUp, onlyReplacesPods } from './restarts';
+
+/** A wrong field may take this long to show, as that of a liveness probe does. */
+const SHOWING_MICROS = 60 * SECOND;
+
+/** The last link of a branch. */
+export interface End extends Suspect {
+  readonly proof: ActionOrigin['proof'];
+  /** Set if only this command of the action's line is meant. */
+  readonly command?: string | undefined;
+  /** Set for a second fault, which would break the same thing once the first is repaired. */
+  readonly isHidden?: boolean;
+}
+
+export const getSuspects = memoizeByIdentity((root: Finding): Required<Suspects> => {
+  const { certain = [], possible = [], initial = [] } = root.listSuspects?.() ?? {};
+  return { certain, possible, initial };
+});
+
+/** Returns the suspects that are shown while no replay has decided. A creation is not among them. */
+export function listUnprovedEnds(root: Finding): End[] {
+  return getSuspects(root)
+    .certain.filter(({ action, verb, change }) => action && (verb !== 'created' || change?.node))
+    .map((suspect) => ({ ...suspect, proof: 'unproved' }));
+}
+
+/**
+ * Returns the actions that replays have convicted. A trigger is the cause itself if the whole search
+ * has found nothing behind it, as with more replicas than the nodes can hold.
+ */
+export function listProved(blamer: Blamer): readonly Candidate[] {
+  const { faults, triggers, isFinished, isRecovering, suspects } = blamer;
+  if (faults.length > 0 || !isFinished || isRecovering) return faults;
+  const wasWrongAlready = suspects.certain.some(
+    (it) => isFromBeginning(it) && showsWhatIsWrong(it),
+  );
+  return [...triggers]
+    .filter(({ changes }) => !wasWrongAlready || changes.some(isScaleUp))
+    .slice(0, 1);
+}
+
+/** Returns the ends of one of the root causes that `blamer` has searched for. */
+export function listEnds(root: Finding, blamer: Blamer): End[] {
+  if (blamer.isRecovering) return [];
+  const proved = listProved(blamer);
+  const triggers = [...blamer.triggers]
+    .filter((trigger) => !proved.includes(trigger))
+    .map((trigger) => toEnd(root, trigger, 'trigger'));
+  if (proved.length > 0) return [...listProvedEnds(root, proved, blamer.goal.roots), ...triggers];
+  return blamer.isFinished
+    ? [...listObservedEnds(root, blamer), ...triggers]
+    : listUnprovedEnds(root);
+}
+
+/** Gives a root cause the faults that its check suspects, or else those that no check does. */
+function listProvedEnds(
+  root: Finding,
+  faults: readonly Candidate[],
+  roots: readonly Finding[],
+): End[] {
+  const listOwn = (finding: Finding) => faults.filter((fault) => findSuspect(finding, fault));
+  const unclaimed = faults.filter((fault) => !roots.some((other) => findSuspect(other, fault)));
+  const own = listOwn(root);
+  if (own.length === 0)
+    return (unclaimed.length > 0 ? unclaimed : faults).map((fault) => toEnd(root, fault, 'proved'));
+  const takesUnclaimed = root === roots[0] && roots.every((other) => listOwn(other).length > 0);
+  const isCertain = (fault: Candidate) =>
+    getSuspects(root).certain.some((suspect) => isAuthorOf(fault, suspect));
+  return [...own, ...(takesUnclaimed ? unclaimed : [])].map((fault) => ({
+    ...toEnd(root, fault, 'proved'),
+    isHidden: own.some(isCertain) && !isCertain(fault),
+  }));
+}
+
+/** With no action whose absence helps, returns the writes that show the very thing that is wrong. */
+function listObservedEnds(root: Finding, { trials, triggers }: Blamer): End[] {
+  const { certain, initial } = getSuspects(root);
+  // A write after which the thing has worked is not the whole story, unless a trigger followed.
+  const isCleared = ({ action, condition }: Suspect) =>
+    !condition &&
+    triggers.size === 0 &&
+    trials.lastWorkedAt > (action ? action.at + SHOWING_MICROS : 0);
+  const ends = (certain.length > 0 ? certain : initial)
+    .filter((suspect) => showsWhatIsWrong(suspect) && !isCleared(suspect))
+    .map((suspect): End => ({ ...suspect, proof: 'observed' }));
+  return ends.length > 0 ? ends : listUnprovedEnds(root);
+}
+
+const isFromBeginning = ({ action, verb }: Suspect): boolean =>
+  action === null || verb === 'created';
+
+/** An object's creation explains nothing without the field that is wrong. */
+function showsWhatIsWrong({ verb, change }: Suspect): boolean {
+  return verb !== 'created' || change?.node !== undefined || (change?.added.length ?? 0) > 0;
+}
+
+function findSuspect(root: Finding, candidate: Candidate): Suspect | undefined {
+  const { certain, possible, initial } = getSuspects(root);
+  return [...certain, ...possible, ...initial].find((suspect) => isAuthorOf(candidate, suspect));
+}
+
+/** Shows the change that the check suspects, or else the candidate's only one. */
+function toEnd(root: Finding, candidate: Candidate, proof: End['proof']): End {
+  const { event, changes, part } = candidate;
+  const edits = changes.filter((change) => !onlyReplacesPods(change));
+  const hasOnePlace = new Set(edits.map(({ change }) => change?.place)).size === 1;
+  const suspected = findSuspect(root, candidate);
+  const shown =
+    (suspected && showsWhatIsWrong(suspected) ? suspected : undefined) ??
+    (hasOnePlace ? edits[0] : undefined);
+  const plain: Suspect = { action: event, event: event.id, subject: root.subject, verb: 'acted' };
+  return { ...((proof !== 'trigger' && shown) || plain), proof, command: part?.text };
+}

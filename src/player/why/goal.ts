@@ -1,0 +1,102 @@
+/**
+ * States a symptom as the success that is missing, such as a Ready pod or a command that works, and
+ * reads whether a moment of a run or of a replay has it.
+ */
+
+import type { Micros } from '../../sim/kernel/types';
+import { findCommand } from './commands';
+import { listExpected } from './components';
+import { findObject } from './customObjects';
+import { collect, type Finding, isWrong, listRoots } from './finding';
+import { withoutGeneratedNames } from './podNames';
+import type { Scope } from './scope';
+import { getStableSubject, readSuccess } from './success';
+import { iterateFindings, listSymptoms } from './symptoms';
+
+export interface Goal {
+  readonly symptom: Finding;
+  /** The symptom's subject, under a name that is the same in every replay. */
+  readonly subject: string;
+  readonly roots: readonly Finding[];
+  /** The programs that the real run has set up. A cluster without them has nothing that could fail. */
+  readonly programs: readonly string[];
+  /** Set if the success is that of the command that was typed at this time. */
+  readonly typedAt: Micros | undefined;
+}
+
+/**
+ * - `works`: the success is there.
+ * - `sameFault`: one of the goal's root causes is there.
+ * - `otherFault`: the subject fails for another lasting reason.
+ * - `absent`: the object or the users are missing, which proves nothing.
+ * - `unsettled`: something is still starting or running.
+ */
+export type Reading = 'works' | 'sameFault' | 'otherFault' | 'absent' | 'unsettled';
+
+/** These stand for several things that fail independently, such as all links of the network. */
+const COLLECTIVE_SUBJECT = /^(network$|etcd$|kubectl\/|machine\/)/;
+
+export function createGoal(scope: Scope, symptom: Finding): Goal {
+  const subject = getStableSubject(scope, symptom);
+  return {
+    symptom,
+    subject,
+    roots: listRoots(symptom),
+    programs: listPrograms(scope),
+    typedAt: symptom.typedAt,
+  };
+}
+
+export function readGoal(scope: Scope, goal: Goal): Reading {
+  if (goal.typedAt !== undefined) return readCommand(scope, goal.typedAt);
+  const { symptom, subject, roots } = goal;
+  const findings = listFindings(scope, subject);
+  const faults = findings.filter(isWrong);
+  const rootKeys = roots.map(getFaultKey);
+  if (faults.some((fault) => rootKeys.includes(getFaultKey(fault)))) return 'sameFault';
+  const ids = [symptom, ...roots].map(({ id }) => id);
+  if (faults.some(({ id }) => ids.includes(id))) return 'otherFault';
+  if (findings.some(({ id }) => id === symptom.id)) return 'unsettled';
+  const programs = listPrograms(scope);
+  if (!goal.programs.every((program) => programs.includes(program))) return 'absent';
+  if (COLLECTIVE_SUBJECT.test(subject)) return 'works';
+  // The success of a vanished object is to exist, and that of a stuck deletion is to be gone.
+  if (/^(missing|vanished):/.test(symptom.id))
+    return exists(scope, subject) ? 'works' : 'sameFault';
+  if (symptom.id === `deletion:${subject}`) return exists(scope, subject) ? 'absent' : 'works';
+  const { state } = readSuccess(scope, subject);
+  if (state === 'absent') return 'absent';
+  if (state !== 'fails') return 'works';
+  return faults.some((fault) => fault.subject === subject) ? 'otherFault' : 'unsettled';
+}
+
+function readCommand(scope: Scope, typedAt: Micros): Reading {
+  const command = findCommand(scope, typedAt);
+  if (command === undefined) return 'absent';
+  if (command.endedAt === null) return 'unsettled';
+  return command.failed ? 'sameFault' : 'works';
+}
+
+const exists = (scope: Scope, id: string): boolean => findObject(scope, id) !== undefined;
+
+/** Names the servers that the cluster is meant to have, and the units that were started by hand. */
+function listPrograms(scope: Scope): string[] {
+  if (scope.kube === null) return [];
+  const servers = ['apiserver', 'etcd'].filter((kind) => listExpected(scope, kind).length > 0);
+  const units = scope.listKubelets().flatMap(({ os, spec }) =>
+    Object.entries(os?.wasBare ? os.units : {})
+      .filter(([, { state, hasFailed }]) => state.startsWith('activ') || hasFailed)
+      .map(([unit]) => `${spec.name}/${unit}`),
+  );
+  return [...servers, ...units];
+}
+
+function listFindings(scope: Scope, subject: string): Finding[] {
+  const object = findObject(scope, subject);
+  return [...iterateFindings(collect(...listSymptoms(scope), object && scope.check(object)))];
+}
+
+/** All faults of a workload's pods share an ID, so the key includes the sentence, without its counts. */
+function getFaultKey({ id, text }: Finding): string {
+  return `${id} ${withoutGeneratedNames(text.en).replace(/\b\d+ /g, '')}`;
+}

@@ -1,0 +1,92 @@
+/** The second half of an answer to "Why?": the search that turns observed links into a proved chain. */
+
+import { SEARCH_TEXTS } from '../../explain/why/searchTexts';
+import type { Chain } from '../../explain/why/types';
+import type { LocalizedText } from '../../i18n/text';
+import { Blamer } from './blame';
+import { type Budget, BudgetSpentError, readPatiently, type Work } from './budget';
+import { type Candidate, listCandidates } from './candidates';
+import { buildChain, type Observation } from './chain';
+import { getSuspects, listEnds, listProved } from './ends';
+import { type Finding, isWrong, listRoots } from './finding';
+import { createGoal } from './goal';
+import { RealRun } from './moments';
+import { Trials } from './trials';
+
+export interface SearchResult {
+  readonly chain: Chain;
+  /** The actions without which a replay has the success. */
+  readonly proved: readonly Candidate[];
+}
+
+export function* searchCauses(
+  { scope, findings, chain }: Observation,
+  budget: Budget,
+): Work<SearchResult> {
+  if (chain.verdict !== 'unproved') return { chain, proved: [] };
+  const real = new RealRun(scope, budget);
+  const blamerByRoot = new Map<string, Blamer>();
+  for (const symptom of findings.filter(isWrong)) {
+    const newRoots = listRoots(symptom).filter(({ id }) => !blamerByRoot.has(id));
+    if (newRoots.length === 0) continue;
+    const blamer = yield* readPatiently(() => createBlamer(real, symptom));
+    for (const { id } of newRoots) blamerByRoot.set(id, blamer);
+    try {
+      yield* blamer.search();
+    } catch (error) {
+      if (!(error instanceof BudgetSpentError)) throw error;
+    }
+  }
+  const blamers = [...new Set(blamerByRoot.values())];
+  if (blamers.every(({ isRecovering }) => isRecovering)) {
+    const links = chain.links.filter(({ parent }) => parent === null);
+    const conclusion = SEARCH_TEXTS.recovering();
+    return { chain: { ...chain, verdict: 'changing', links, conclusion }, proved: [] };
+  }
+  // The cast is safe, because the loop has met every root cause of the findings.
+  const findEnds = (root: Finding) => listEnds(root, blamerByRoot.get(root.id) as Blamer);
+  const searched = yield* readPatiently(() => buildChain(scope, findings, findEnds));
+  const proved = [...new Set(blamers.flatMap(listProved))];
+  const result = conclude(searched, blamers, budget);
+  if (result === undefined) return { chain: searched, proved };
+  const hasDeletion = proved.some(({ deletions = [] }) => deletions.length > 0);
+  const conclusion = hasDeletion ? SEARCH_TEXTS.withDeletion(result) : result;
+  return { chain: { ...searched, conclusion }, proved };
+}
+
+function createBlamer(real: RealRun, symptom: Finding): Blamer {
+  const goal = createGoal(real.present, symptom);
+  const candidates = listCandidates(real.present);
+  const ofRoots = goal.roots.map(getSuspects);
+  const suspects = {
+    certain: ofRoots.flatMap(({ certain }) => certain),
+    possible: ofRoots.flatMap(({ possible }) => possible),
+    initial: ofRoots.flatMap(({ initial }) => initial),
+  };
+  return new Blamer(goal, suspects, candidates, new Trials(real, goal, candidates));
+}
+
+/** Says what the replays have shown, or what was left untried. */
+function conclude(
+  chain: Chain,
+  blamers: readonly Blamer[],
+  budget: Budget,
+): LocalizedText | undefined {
+  const unsolved = blamers.filter((blamer) => listProved(blamer).length === 0);
+  const unfinished = unsolved.filter(({ isFinished }) => !isFinished);
+  if (unfinished.length > 0) {
+    const untried = new Set(unfinished.flatMap((blamer) => blamer.untried));
+    const times = [...untried].map(({ event }) => event.at);
+    return SEARCH_TEXTS.unfinished(budget.isStopped ? null : budget.progress.maxEvents, times);
+  }
+  const listNumbers = (proof: string) =>
+    chain.links.flatMap(({ origin }, i) =>
+      origin?.kind === 'action' && origin.proof === proof ? i + 1 : [],
+    );
+  const hasTrigger = listNumbers('trigger').length > 0;
+  if (unsolved.length === 0 && !hasTrigger) return SEARCH_TEXTS.proved(chain.actions.length);
+  if (unsolved.length < blamers.length)
+    return SEARCH_TEXTS.provedLinks(listNumbers('proved'), unsolved.length === 0);
+  if (chain.actions.length > 0) return SEARCH_TEXTS.observed();
+  return budget.progress.replays > 0 && !hasTrigger ? SEARCH_TEXTS.nothingHelps() : undefined;
+}

@@ -1,0 +1,162 @@
+/** Tests by replay whether a goal's success comes without some actions, in as few events as it can. */
+
+import { SECOND } from '../../sim/kernel/time';
+import type { Micros } from '../../sim/kernel/types';
+import { readPatiently, type Work } from './budget';
+import type { Candidate } from './candidates';
+import { listCommands } from './commands';
+import { type Goal, type Reading, readGoal } from './goal';
+import { type RealRun, Replay } from './moments';
+import type { Omission } from './replay';
+
+/** How exactly the beginning of a symptom is located. */
+const ONSET_PRECISION_MICROS = 10 * SECOND;
+/** The first look at a replay comes this long after the symptom began in the real run. */
+const FIRST_LOOK_MICROS = 5 * SECOND;
+/** The last look comes this long after the last action, so that a second fault has time to show. */
+const LAST_LOOK_MICROS = 90 * SECOND;
+/** The further waits for a replay in which something is still starting. */
+const SETTLING_WAITS = [0, 3, 7, 15, 35, 45].map((seconds) => seconds * SECOND);
+/** A success must last this long, because a crashing pod is Ready for a moment after each start. */
+const LASTING_MICROS = 6 * SECOND;
+
+/** A little more than the longest wait of a container in CrashLoopBackOff. */
+const RECOVERY_MICROS = 320 * SECOND;
+
+const isFault = (reading: Reading): boolean => reading === 'sameFault' || reading === 'otherFault';
+
+export class Trials {
+  /** A time soon after the goal's root causes appeared. `findOnset` sets it. */
+  onset: Micros;
+  private readonly now: Micros;
+  private readonly realReadings = new Map<Micros, Reading>();
+  private readonly results = new Map<string, Reading>();
+
+  constructor(
+    private readonly real: RealRun,
+    private readonly goal: Goal,
+    /** Latest first. */
+    private readonly candidates: readonly Candidate[],
+  ) {
+    this.now = real.present.at;
+    this.onset = this.now;
+    this.realReadings.set(this.now, 'sameFault');
+  }
+
+  /** Goes back from action to action until the fault is not there, and then bisects that gap. */
+  *findOnset(): Work<void> {
+    if (this.goal.typedAt !== undefined) return;
+    for (const { event } of this.candidates) {
+      let before = event.at - 1;
+      if ((yield* this.readReal(before)) === 'sameFault') {
+        this.onset = before;
+        continue;
+      }
+      // Most faults show soon after their action, so the first steps are short.
+      for (
+        let step = ONSET_PRECISION_MICROS;
+        this.onset - before > ONSET_PRECISION_MICROS;
+        step *= 2
+      ) {
+        const middle = before + Math.min(step, Math.floor((this.onset - before) / 2));
+        if ((yield* this.readReal(middle)) === 'sameFault') this.onset = middle;
+        else before = middle;
+      }
+      return;
+    }
+  }
+
+  /** The latest time at which the real run was seen to have the success. */
+  get lastWorkedAt(): Micros {
+    const times = [...this.realReadings].flatMap(([at, reading]) =>
+      reading === 'works' ? at : [],
+    );
+    return Math.max(...times.filter((at) => at < this.now));
+  }
+
+  /** Whether the real run had the success after the time `from`, and up to an action at `to`. */
+  *workedBetween(from: Micros, to: Micros): Work<boolean> {
+    const { typedAt } = this.goal;
+    if (typedAt === undefined) return from < to && (yield* this.readReal(to - 1)) === 'works';
+    const commands = listCommands(this.real.present);
+    const asked = commands.find(({ since }) => since === typedAt);
+    return commands.some(
+      ({ line, since, failed }) => line === asked?.line && !failed && since > from && since < to,
+    );
+  }
+
+  *recoversByItself(): Work<boolean> {
+    if (this.goal.typedAt !== undefined) return false;
+    return (yield* this.readReal(this.now + RECOVERY_MICROS)) === 'works';
+  }
+
+  /** Whether a replay without these actions has the success, also after all later actions. */
+  *succeedsWithout(omissions: readonly Omission[]): Work<boolean> {
+    const key = getKey(omissions);
+    const result = this.results.get(key) ?? (yield* this.replayWithout(omissions));
+    this.results.set(key, result);
+    return result === 'works';
+  }
+
+  /** Returns the result of the replay without these actions, if there has been one. */
+  getResult(omissions: readonly Omission[]): Reading | undefined {
+    return this.results.get(getKey(omissions));
+  }
+
+  /** Reads a replay soon after the symptom began. That is cheap, but proves no success. */
+  *glanceWithout(omissions: readonly Omission[]): Work<Reading> {
+    return yield* this.read(new Replay(this.real, omissions), this.getFirstLook(omissions));
+  }
+
+  private getFirstLook(omissions: readonly Omission[]): Micros {
+    const since = Math.max(this.onset, ...omissions.map(({ event }) => event.at));
+    return Math.min(this.now, since + FIRST_LOOK_MICROS);
+  }
+
+  private *replayWithout(omissions: readonly Omission[]): Work<Reading> {
+    const replay = new Replay(this.real, omissions);
+    const first = yield* this.read(replay, this.getFirstLook(omissions));
+    if (first === 'sameFault') return first;
+    let at = yield* this.findLastLook();
+    for (const wait of SETTLING_WAITS) {
+      at += wait;
+      const reading = yield* this.read(replay, at);
+      if (reading === 'works') return yield* this.confirmSuccess(replay, at);
+      if (reading !== 'unsettled') return reading;
+    }
+    return 'unsettled';
+  }
+
+  /** Returns a time after all actions at which the real run has the fault. */
+  private *findLastLook(): Work<Micros> {
+    const quietSince = Math.max(this.onset, ...this.candidates.map(({ endedAt }) => endedAt));
+    const at = Math.min(this.now, quietSince + LAST_LOOK_MICROS);
+    return isFault(yield* this.readReal(at)) ? at : this.now;
+  }
+
+  /** A success counts if it lasts, and if the real run has not recovered by then as well. */
+  private *confirmSuccess(replay: Replay, at: Micros): Work<Reading> {
+    if (this.goal.typedAt !== undefined) return 'works';
+    if ((yield* this.readReal(at)) === 'works') return 'unsettled';
+    const later = yield* this.read(replay, at + LASTING_MICROS);
+    return isFault(later) ? later : 'works';
+  }
+
+  private *readReal(at: Micros): Work<Reading> {
+    const reading = this.realReadings.get(at) ?? (yield* this.read(this.real, at));
+    this.realReadings.set(at, reading);
+    return reading;
+  }
+
+  private *read(run: RealRun | Replay, at: Micros): Work<Reading> {
+    const scope = yield* run.open(at);
+    return scope === null ? 'absent' : yield* readPatiently(() => readGoal(scope, this.goal));
+  }
+}
+
+function getKey(omissions: readonly Omission[]): string {
+  return omissions
+    .map(({ event, part, standIn }) => `${event.id}/${part?.start}/${standIn?.do}`)
+    .sort()
+    .join();
+}
