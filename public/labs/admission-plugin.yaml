@@ -18,7 +18,7 @@ lab:
   order: 9
   lessons: [rejected, options]
   start: 60s
-  settle: 45s
+  settle: 75s
   variables:
     team: [research, studio, trading]
     second: [cp-1]
@@ -148,7 +148,7 @@ lab:
           나머지 서버가 계속 응답하도록 노드를 하나씩 바꾸세요.
       solution:
         - ssh cp-2 sed -i s/NodeRestriction/NodeRestriction,AlwaysPullImages/ /etc/kubernetes/manifests/kube-apiserver.yaml
-        - { wait: 30s }
+        - { wait: 60s }
         - ssh cp-3 sed -i s/NodeRestriction/NodeRestriction,AlwaysPullImages/ /etc/kubernetes/manifests/kube-apiserver.yaml
       wrong:
         - name: changing only a majority

@@ -41,7 +41,7 @@ lab:
   order: 8
   lessons: [etc-to-etcd, options]
   start: 60s
-  settle: 30s
+  settle: 60s
   variables:
     team: [payments, clinic, payroll]
   task:
@@ -140,7 +140,7 @@ lab:
           -e '/volumeMounts:/a\    - { name: enc, mountPath: /etc/kubernetes/enc, readOnly: true }'
           -e '/^  volumes:/a\  - { name: enc, hostPath: { path: /etc/kubernetes/enc } }'
           /etc/kubernetes/manifests/kube-apiserver.yaml
-        - { wait: 30s }
+        - { wait: 60s }
         - kubectl get secrets -A -o json | kubectl replace -f -
       wrong:
         - name: the flag without a mount

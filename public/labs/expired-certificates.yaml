@@ -19,7 +19,7 @@ lab:
   order: 6
   lessons: [certificates]
   start: 35s
-  settle: 30s
+  settle: 60s
   task:
     en: >-
       This cluster turned one year old today. A colleague had renewed its certificates, yet a new

@@ -31,7 +31,7 @@ cluster:
           namespace: default
           every: 5s
           timeout: 2s
-          expires: 25s
+          expires: 45s
     shop:2:
       size: 10M
       ports: [80]
@@ -86,7 +86,7 @@ lab:
   chapter: load
   order: 80
   lessons: [static-pods, priority-and-fairness]
-  start: 60s
+  start: 90s
   settle: 60s
   outage:
     report:
@@ -108,7 +108,7 @@ lab:
     restart: [ssh cp-1 systemctl restart kubelet]
   files:
     releases.txt: |
-      shop:1  Asks the API server for its backends every 5 s. An answer is valid for 25 s.
+      shop:1  Asks the API server for its backends every 5 s. An answer is valid for 45 s.
       shop:2  Watches its backends, and keeps the last list while the API server is away.
   task:
     en: >-
@@ -148,12 +148,12 @@ lab:
         en: Users are served while the API server is away.
         ko: API 서버가 없는 동안에도 사용자 요청이 성공해요.
       because:
-        en: The API server was stopped for 35 seconds, and the shop's last answer expired.
-        ko: API 서버를 35초 동안 멈췄더니 쇼핑몰이 마지막으로 받은 응답이 만료됐어요.
+        en: The API server was stopped for 55 seconds, and the shop's last answer expired.
+        ko: API 서버를 55초 동안 멈췄더니 쇼핑몰이 마지막으로 받은 응답이 만료됐어요.
       trial:
         - ssh cp-1 mv /etc/kubernetes/manifests/kube-apiserver.yaml /tmp/
-        - { wait: 35s }
-      expect: [{ path: services.default/shop.users.servedFor, atLeast: 35 }]
+        - { wait: 55s }
+      expect: [{ path: services.default/shop.users.servedFor, atLeast: 55 }]
   hints:
     - text:
         en: The container runtime knows why the API server's last container ended.

@@ -32,7 +32,7 @@ lab:
   order: 7
   lessons: [etcd-backup]
   start: 40s
-  settle: 45s
+  settle: 75s
   variables:
     app: [billing, ledger, payroll]
     older: [blue]

@@ -142,7 +142,7 @@ lab:
       && apt-get update && apt-mark unhold kubeadm kubelet kubectl
       && apt-get install -y kubeadm=1.37.1-1.1'; done
     - &apply ssh cp-1 kubeadm upgrade apply v1.37.1 --yes
-    - &applied { wait: 110s }
+    - &applied { wait: 170s }
     - for n in node-a node-b; do ssh $n kubeadm upgrade node; done
     - >-
       for n in cp-1 node-a node-b; do kubectl drain $n --ignore-daemonsets

@@ -273,7 +273,7 @@ summary:
       en: Change the API server’s flags so that every new pod pulls its image, whatever its manifest says. They are in `/etc/kubernetes/manifests/kube-apiserver.yaml` on `cp-1`, which you reach with `ssh cp-1`.
       ko: 매니페스트와 상관없이 새 파드가 항상 이미지를 내려받도록 API 서버의 플래그를 바꾸세요. 플래그는 `cp-1` 노드의 `/etc/kubernetes/manifests/kube-apiserver.yaml` 파일에 있어요. `ssh cp-1` 명령으로 로그인하세요.
     start: 8s
-    settle: 30s
+    settle: 60s
     keepUntil: 0s
     cluster: { controlPlane: 1, nodes: 1 }
     goals:

@@ -16,7 +16,7 @@ metadata:
   level: 2
   minutes: 4
 seed: 42
-until: 100s
+until: 130s
 rate: 2
 panels: [machines]
 cluster:
@@ -45,7 +45,7 @@ timeline:
     name: typo
     do: kubectl
     command: ssh cp-1 sudo sed -i s/--secure-port/--secure-prot/ /etc/kubernetes/manifests/kube-apiserver.yaml
-  - at: 72s
+  - at: 102s
     name: repaired
     do: kubectl
     command: ssh cp-1 sudo sed -i s/--secure-prot/--secure-port/ /etc/kubernetes/manifests/kube-apiserver.yaml
@@ -68,7 +68,7 @@ expect:
       path: machines.cp-1.components.kube-apiserver.isRunning,
       equals: false,
     }
-  - { at: 98s, path: machines.cp-1.components.kube-apiserver.isReady, equals: true }
+  - { at: 128s, path: machines.cp-1.components.kube-apiserver.isReady, equals: true }
 figure: machines
 lesson:
   - id: control-plane-node
@@ -181,8 +181,8 @@ lesson:
     component: apiserver
     stop: { moment: looping, plus: 100ms }
     clauses:
-      - en: When you edit a manifest with vi or nano, saving it replaces the pod.
-        ko: vi나 nano로 매니페스트를 고쳐서 저장하면 파드가 교체돼요.
+      - en: When you edit a manifest with vi or nano, saving it replaces the pod. The old API server takes 30 seconds to stop.
+        ko: vi나 nano로 매니페스트를 고쳐서 저장하면 파드가 교체돼요. 이전 API 서버가 멈추는 데 30초가 걸려요.
         when: { moment: typo }
       - en: With a misspelled flag, kube-apiserver exits each time that the kubelet starts it.
         ko: 플래그에 오타가 있으면 kube-apiserver는 시작될 때마다 종료돼요.
@@ -192,20 +192,20 @@ lesson:
       - { command: kubectl get pods, fails: true }
   - id: crictl
     from: { moment: looping, plus: 1s }
-    stop: 98s
+    stop: 128s
     clauses:
       - en: kubectl cannot connect, but on the node, crictl reads the log from the container runtime.
         ko: kubectl은 연결되지 않지만, 노드에서 crictl로 컨테이너 런타임의 로그를 읽을 수 있어요.
       - en: We correct the flag, and the server returns. Your own pods never stopped.
         ko: 플래그를 고치면 서버가 돌아와요. 그동안 애플리케이션 파드는 멈추지 않았어요.
-        when: 98s
+        when: 128s
     real:
       - command: ssh cp-1 sudo crictl ps -a --name kube-apiserver
         columns: [CONTAINER, STATE, NAME]
-        at: 71s
+        at: 101s
       - command: ssh cp-1 'sudo crictl logs $(sudo crictl ps -a -q -l --name kube-apiserver)'
         keep: [unknown flag]
-        at: 71s
+        at: 101s
 summary:
   takeaway:
     en: "The kubelet runs each control plane component from a file in `/etc/kubernetes/manifests`. To stop, configure or repair a component, change its file."

@@ -15,7 +15,7 @@ metadata:
   minutes: 6
 kubeVersion: 1.36.3
 seed: 42
-until: 325s
+until: 415s
 rate: 1
 cluster:
   controlPlane: 3
@@ -38,21 +38,21 @@ timeline:
       command: "for n in cp-2 cp-3 node-a; do ssh $n apt-get install -y kubeadm=1.37.1-1.1; done",
     }
   - { at: 15s, name: apply, do: kubectl, command: ssh cp-1 kubeadm upgrade apply v1.37.1 --yes }
-  - { at: 110s, name: second, do: kubectl, command: ssh cp-2 kubeadm upgrade node }
-  - { at: 205s, name: third, do: kubectl, command: ssh cp-3 kubeadm upgrade node }
-  - { at: 302s, name: worker, do: kubectl, command: ssh node-a kubeadm upgrade node }
-  - { at: 303s, name: drain, do: kubectl, command: kubectl drain node-a --ignore-daemonsets }
+  - { at: 140s, name: second, do: kubectl, command: ssh cp-2 kubeadm upgrade node }
+  - { at: 265s, name: third, do: kubectl, command: ssh cp-3 kubeadm upgrade node }
+  - { at: 392s, name: worker, do: kubectl, command: ssh node-a kubeadm upgrade node }
+  - { at: 393s, name: drain, do: kubectl, command: kubectl drain node-a --ignore-daemonsets }
   - {
-      at: 313s,
+      at: 403s,
       name: kubelet,
       do: kubectl,
       command: ssh node-a 'apt-get install -y kubelet=1.37.1-1.1 && systemctl restart kubelet',
     }
-  - { at: 318s, name: uncordon, do: kubectl, command: kubectl uncordon node-a }
-poster: 109s
+  - { at: 408s, name: uncordon, do: kubectl, command: kubectl uncordon node-a }
+poster: 139s
 expect:
-  - { at: 109s, path: machines.cp-1.components.kube-scheduler.image, contains: v1.37.1 }
-  - { at: 109s, path: machines.cp-2.components.kube-apiserver.image, contains: v1.36.3 }
+  - { at: 139s, path: machines.cp-1.components.kube-scheduler.image, contains: v1.37.1 }
+  - { at: 139s, path: machines.cp-2.components.kube-apiserver.image, contains: v1.36.3 }
   - { path: objects.nodes.node-a.status.nodeInfo.kubeletVersion, equals: v1.37.1 }
   - { path: kubectl.failed, equals: 0 }
 figure: machines
@@ -97,8 +97,8 @@ lesson:
             ko: kubeadm은 자신이 실행된 머신의 매니페스트 파일만 고쳐요.
         - text: { en: "Only the one on `cp-1`", ko: "`cp-1`의 서버만" }
   - id: first-node
-    stop: 109s
-    through: [25s, 45s, 65s, 85s]
+    stop: 139s
+    through: [25s, 45s, 95s, 115s]
     answers: true
     clauses:
       - en: kubeadm replaces the manifests of `cp-1` one by one, and waits for each new pod.
@@ -108,8 +108,8 @@ lesson:
     real:
       - { action: apply, keep: ['Component "kube-apiserver', SUCCESS] }
   - id: other-nodes
-    stop: 300s
-    through: [150s, 204s, 245s]
+    stop: 390s
+    through: [195s, 264s, 320s]
     clauses:
       - en: On the other control plane nodes, you run `kubeadm upgrade node`.
         ko: 나머지 컨트롤 플레인 노드에서는 `kubeadm upgrade node` 명령을 실행해요.
@@ -140,7 +140,7 @@ lesson:
             en: The kubelet is a package on the machine, and kubeadm installs no packages.
             ko: kubelet은 머신에 설치된 패키지이고, kubeadm은 패키지를 설치하지 않아요.
   - id: kubelets
-    stop: 301s
+    stop: 391s
     show: [machines, pods, workers, versions]
     answers: true
     clauses:
@@ -150,8 +150,8 @@ lesson:
         ko: kubelet은 API 서버보다 마이너 버전이 3개까지 낮아도 되지만 높으면 안 돼요.
     real: [{ command: kubectl get nodes }]
   - id: worker
-    stop: 323s
-    through: [310s, 316s]
+    stop: 413s
+    through: [400s, 406s]
     clauses:
       - en: You drain a node,
         ko: 노드를 드레인(drain)하고,
@@ -200,7 +200,7 @@ summary:
       en: The new kubeadm is installed on `cp-1`. Upgrade the API server from `v1.36.3` to `v1.37.1`. Use kubeadm.
       ko: "`cp-1`에 새 kubeadm을 설치해 두었어요. API 서버를 `v1.36.3`에서 `v1.37.1`로 업그레이드하세요. kubeadm을 사용하세요."
     start: 8s
-    settle: 150s
+    settle: 210s
     keepUntil: 0s
     cluster: { controlPlane: 1, nodes: 1 }
     timeline:
@@ -255,5 +255,5 @@ summary:
         fails: upgraded
         steps:
           - ssh cp-1 sudo sed -i s/v1.36.3/v1.37.1/ /etc/kubernetes/manifests/kube-apiserver.yaml
-          - { wait: 40s }
+          - { wait: 90s }
           - kubectl get cm kubeadm-config -n kube-system -o yaml | sed s/v1.36.3/v1.37.1/ | kubectl replace -f -

@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { FLAG_TABLES } from '../../src/sim/control-plane/flags/flagTables';
+import type { KubeletState } from '../../src/sim/kubelet/types';
 import { ControlPlane, getManifestPath, type ManifestChange } from '../support/controlPlane';
 
 interface Answer {
@@ -77,6 +78,11 @@ function applyChange(plane: ControlPlane, { id, component, change }: Fault): voi
   if (replace) plane.edit(replace.file, (text) => text.replace(replace.text, () => replace.with));
   if ((expire || server || replace) && component !== 'kubectl') plane.restart(component);
   if (change.set || change.remove || change.append) plane.configure(component, change);
+  // The recorded times count from the old server's end, so do not wait for its open watches.
+  plane.cluster.runFor(0.1);
+  const { containers = [] } = plane.cluster.getState<KubeletState>('kubelet/cp-1').os ?? {};
+  if (containers.some((it) => it.container === SERVER && it.isStopping && !it.hasEnded))
+    plane.restart(SERVER);
 }
 
 /** Removes times, serial numbers, gRPC's channel details, and which informer a line is about. */

@@ -20,6 +20,7 @@ import {
 } from './componentRuns';
 import { callEntity, getSystem, type MachineContext, noteMachine, updateSystem } from './context';
 import { findFreeEntity, findRunner, recordStarter } from './entities';
+import { prolongServerShutdown } from './serverShutdown';
 import type { WatchedContainer } from './types';
 
 /** An ordinary pod may bring an etcd or an API server of its own, which is not the machine's. */
@@ -96,6 +97,7 @@ function followContainer(ctx: MachineContext, watched: WatchedContainer): void {
   }
   if (instance.stop && !watched.isStopping) {
     updateWatch(ctx, id, { isStopping: true });
+    prolongServerShutdown(ctx, watched);
     signal(ctx, watched, { type: 'STOP', signal: 'TERM' });
   }
   const isHung = program.hangs !== undefined;

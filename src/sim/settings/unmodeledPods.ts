@@ -1,6 +1,7 @@
 /** The notices for pod fields over which a real node may refuse a pod that runs here. */
 
 import { hasCorrection } from '../kernel/corrections';
+import { isFeatureEnabled } from '../kube/release';
 import type { Container, PodSpec } from '../kube/types';
 import { findImageRecord } from '../kubelet/images/catalog';
 import type { ProgramRecord } from '../kubelet/images/types';
@@ -39,6 +40,7 @@ interface FieldUse {
   /** The container that has the field, or else the pod's spec. */
   readonly container: Container;
   readonly spec: PodSpec;
+  readonly kube: KubeSpec | null;
 }
 
 interface PodNotice {
@@ -57,6 +59,8 @@ const POD_NOTICES: readonly PodNotice[] = [
   { code: 'externalVolume', field: /^Pod\.spec\..*\.(?<subject>clusterTrustBundle|podCertificate)\./ },
   { code: 'externalVolume', field: /^Pod\.spec\..*\.emptyDir\.medium$/, when: ({ value }) => value !== 'Memory' },
   { code: 'externalVolume', field: /^PersistentVolume\.spec\.(?<subject>cephfs|fc|flexVolume|glusterfs|iscsi|nfs|rbd)\./ },
+  // Where its gate is on, unmodeledRelease.ts has the notice for an image volume.
+  { code: 'externalVolume', field: /^Pod\.spec\.volumes\.\d+\.(?<subject>image)\./, when: ({ kube }) => !kube || !isFeatureEnabled(kube.release, 'ImageVolume') },
   { code: 'profileRules', field: /^Pod\.spec\..*\.localhostProfile$/ },
   { code: 'profileRules', field: /^Pod\.metadata\.annotations\.container\.apparmor\./, when: ({ value }) => value.startsWith('localhost/') },
   { code: 'uncheckedField', field: /^Pod\.spec\.(?<subject>hostUsers)$/, when: ({ value }) => value === 'false' },
@@ -107,6 +111,6 @@ export const POD_FIELD_RULES = POD_NOTICES.map(({ code, field, when }) => ({
   fieldPattern: field,
   unless: (value: string, kube: KubeSpec | null, parent: unknown, spec: unknown) =>
     !hasCorrection(kube?.release ?? {}, 'podRefusals') ||
-    when?.({ value, container: Object(parent), spec: Object(spec) }) === false,
+    when?.({ value, container: Object(parent), spec: Object(spec), kube }) === false,
   describe: POD_GAP_TEXTS[code],
 }));

@@ -15,6 +15,7 @@ import { reloadServer } from './reloadServer';
 
 const quietFlags = [
   ...FLAG_NAMES,
+  'shutdown-watch-termination-grace-period',
   ...['allowed-names', 'username-headers', 'group-headers', 'extra-headers-prefix'].map(
     (name) => `requestheader-${name}`,
   ),

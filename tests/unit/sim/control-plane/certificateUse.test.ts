@@ -16,7 +16,7 @@ const testLines = createLineTests(() => {
 });
 const NEW_CA =
   'openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=new -keyout new.key -out new.crt';
-const removeFlag = (flag: string) => `sed -i /--${flag}/d ${SERVER}; sleep 9`;
+const removeFlag = (flag: string) => `sed -i /--${flag}/d ${SERVER}; sleep 39`;
 
 describe('a running program', () => {
   function openExpired(file: string) {

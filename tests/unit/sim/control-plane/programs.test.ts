@@ -95,7 +95,7 @@ describe('kube-apiserver', () => {
 
   test('each instance has the release of its own image', () => {
     const plane = new ControlPlane({ controlPlane: 3 });
-    plane.run(`sed -i s/v1.34.3/v1.35.0/ ${getManifestPath(SERVER)}; sleep 20`);
+    plane.run(`sed -i s/v1.34.3/v1.35.0/ ${getManifestPath(SERVER)}; sleep 50`);
     expect(plane.run('kubectl version --server=https://10.0.0.11:6443')).toContain(
       'Server Version: v1.35.0',
     );
@@ -121,7 +121,7 @@ describe('kube-apiserver', () => {
   test('the kubelet restarts a server that rejects its probes', () => {
     const plane = new ControlPlane();
     plane.configure(SERVER, { set: { 'anonymous-auth': 'false' } });
-    plane.cluster.runFor(270);
+    plane.cluster.runFor(300);
     expect(plane.run('kubectl get pod -n kube-system kube-apiserver-cp-1')).toMatch(
       /0\/1 +Running +1 /,
     );
@@ -178,7 +178,7 @@ test('the actions that change settings edit the manifests', () => {
   cluster.runAction({ do: 'flags', target: 'controller-manager', set: { controllers: '*,-job' } });
   cluster.runAction({ do: 'tokens', file: 'sesame,guest,1' });
   cluster.runAction({ do: 'flags', set: { 'token-auth-file': '/etc/kubernetes/tokens.csv' } });
-  cluster.runFor(30);
+  cluster.runFor(60);
   const { configuration } = cluster.getState<SchedulerState>('scheduler/kube-scheduler-cp-1');
   expect(JSON.stringify(configuration)).toContain('MostAllocated');
   expect(plane.readLog(MANAGER)).toContain('is disabled" controller="job-controller"');

@@ -165,7 +165,7 @@ describe('cluster DNS', () => {
 describe('the API server reaches a kubelet', () => {
   const patchAddress = (address: string) =>
     `kubectl patch node node-b --subresource=status --type=json -p '[{"op":"replace","path":"/status/addresses/0/address","value":"${address}"}]'`;
-  const dropFlag = `sed -i /kubelet-preferred-address-types/d ${API_SERVER}; sleep 25`;
+  const dropFlag = `sed -i /kubelet-preferred-address-types/d ${API_SERVER}; sleep 55`;
   const configure = (field: string) =>
     `ssh node-b "echo '${field}' >> ${KUBELET_CONFIG}; systemctl restart kubelet"; sleep 12`;
   // biome-ignore format: a table
@@ -209,7 +209,7 @@ describe('the API server reaches etcd', () => {
   ])('by a name that /etc/hosts maps to %s', (address, expected) => {
     const { sh } = openCluster();
     sh(`ssh cp-1; sed -i 's/10.0.0.12/${address}/' /etc/hosts`);
-    sh(`sed -i 's|--etcd-servers=.*|--etcd-servers=https://cp-2:2379|' ${API_SERVER}; sleep 15`);
+    sh(`sed -i 's|--etcd-servers=.*|--etcd-servers=https://cp-2:2379|' ${API_SERVER}; sleep 45`);
     const log = 'crictl logs $(crictl ps -aq --name kube-apiserver | head -1) 2>&1 | grep dialing';
     expect(sh(`${log} || ${ON_CP_1} get --raw /livez/etcd`)).toContain(expected);
   });

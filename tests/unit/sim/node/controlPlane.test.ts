@@ -40,7 +40,7 @@ test('with all API servers stopped, pods serve, crictl works and nothing is sche
   await move(MANIFESTS, '/root', 'kube-scheduler', 5);
   await type('kubectl run late --image=nginx');
   await move(MANIFESTS, '/root', 'kube-apiserver', 2);
-  await move('/root', MANIFESTS, 'kube-scheduler', 25);
+  await move('/root', MANIFESTS, 'kube-scheduler', 30);
 
   expect(await type('kubectl get pods')).toMatch(/10\.0\.0\.10:6443.*refused/);
   const containers = await type('ssh cp-1 crictl ps');

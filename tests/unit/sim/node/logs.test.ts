@@ -13,7 +13,7 @@ test.each([
     'leaseDuration must be greater',
   ],
   [
-    `flag kube-apiserver --coordinated-leadership-renew-deadline=2h; sleep 6; ${readLog('apiserver')}`,
+    `flag kube-apiserver --coordinated-leadership-renew-deadline=2h; sleep 36; ${readLog('apiserver')}`,
     'lease-duration must be greater',
   ],
   [

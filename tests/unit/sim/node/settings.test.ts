@@ -22,15 +22,15 @@ test.each([
     'PodList',
   ],
   [
-    'flag kube-apiserver --runtime-config=batch/v1=false; sleep 9; kubectl get jobs',
+    'flag kube-apiserver --runtime-config=batch/v1=false; sleep 39; kubectl get jobs',
     /could not find the requested resource|resource type "jobs"/,
   ],
   [
-    'flag kube-apiserver --runtime-config=batch/v1=false; pkill kube-controller; sleep 40; ks delete deploy coredns; sleep 5; ks get rs',
+    'flag kube-apiserver --runtime-config=batch/v1=false; pkill kube-controller; sleep 70; ks delete deploy coredns; sleep 5; ks get rs',
     'No resources found',
   ],
   [
-    'sed -i /kubelet-client/d $M/*; sleep 9; ks logs ds/kube-proxy',
+    'sed -i /kubelet-client/d $M/*; sleep 39; ks logs ds/kube-proxy',
     'provide credentials ( pods/log',
   ],
   [
@@ -56,7 +56,7 @@ test("PodSecurity's defaults apply to a namespace that has no label and is not e
   };
   const path = '/etc/kubernetes/pki/admission.yaml';
   sh(
-    `echo '${JSON.stringify(file)}' > ${path}; flag kube-apiserver --admission-control-config-file=${path}; sleep 9`,
+    `echo '${JSON.stringify(file)}' > ${path}; flag kube-apiserver --admission-control-config-file=${path}; sleep 39`,
   );
   const run = 'run p --image=nginx --privileged';
   expect(sh(`kubectl ${run}`)).toContain('violates PodSecurity "baseline:latest"');
@@ -83,4 +83,15 @@ test('a load balancer admits its source ranges, and nodes answer its health chec
   expect(sh('curl -i cp-1:30999/healthz')).toContain('503');
   patch({ loadBalancerSourceRanges: ['198.18.0.1/32'] });
   expect(sh(fetch)).toContain('timed out');
+});
+
+test.each([
+  ['su - root', '/root'],
+  ['su root', '/tmp'],
+])('%s opens a shell in %s, until exit', (line, folder) => {
+  const { sh } = openNodeShell();
+  sh(`cd /tmp; ${line}`);
+  expect(sh('pwd; hostname')).toBe(`${folder}\ncp-1\n`);
+  sh('exit');
+  expect(sh('pwd')).toBe('/tmp\n');
 });

@@ -42,7 +42,7 @@ test.each<[string, string | RegExp]>([
     /system:node:node-a/,
   ],
   [
-    `ssh cp-1; sed -i '/- kube-apiserver$/a\\    - --cors-allowed-origins=//a.example$' ${MANIFESTS}/kube-api*; sleep 15; curl -ki -H 'Origin: https://a.example' https://cp-1:6443/version`,
+    `ssh cp-1; sed -i '/- kube-apiserver$/a\\    - --cors-allowed-origins=//a.example$' ${MANIFESTS}/kube-api*; sleep 45; curl -ki -H 'Origin: https://a.example' https://cp-1:6443/version`,
     /Access-Control-Allow-Origin: https:..a.example/,
   ],
   ['echo 1 > a; echo 2 > b; echo n | cp -i a b; cat b; cp -i a b; cat b', /^2\n1\n.*by Orrery/s],

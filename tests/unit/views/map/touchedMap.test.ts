@@ -9,10 +9,12 @@ import { buildMapModel } from '../../../../src/views/map/buildMapModel';
 import { concealFloodSenders } from '../../../../src/views/map/concealCauses';
 import { addCaption } from '../../../../src/views/map/layoutCaption';
 import { layoutChain } from '../../../../src/views/map/layoutChain';
+import { describeInstance } from '../../../../src/views/map/layoutInstances';
 import { layoutMap } from '../../../../src/views/map/layoutMap';
 import { layoutMotion, listTravelingPods } from '../../../../src/views/map/layoutMotion';
 import { layoutWorkers, MIN_WORKERS_SIZE } from '../../../../src/views/map/layoutWorkers';
 import type { MapClock } from '../../../../src/views/map/mapContext';
+import { mapTexts } from '../../../../src/views/map/mapTexts';
 import { fitPlainMap } from '../../../../src/views/map/plainGeometry';
 import { areasOverlap, containsArea } from '../../../../src/viz/geometry';
 import type { Mark } from '../../../../src/viz/marks';
@@ -362,4 +364,22 @@ test('a plain node names its kubelet, and has everyday words for the taint of a 
   const map = layoutMap({ ...model, nodes }, canvas, { lang: 'en', isPlain: true });
   expect(readTexts(map, 'kit-node')[0]).toBe('node-a | kubelet');
   expect(readTexts(map, 'node-a tag')).toEqual(['not open yet']);
+});
+
+test('a second scheduler is named by its profile', () => {
+  const config = {
+    apiVersion: 'kubescheduler.config.k8s.io/v1',
+    kind: 'KubeSchedulerConfiguration',
+    clientConnection: { kubeconfig: '/etc/kubernetes/scheduler.conf' },
+    leaderElection: { leaderElect: false },
+    profiles: [{ schedulerName: 'packer' }],
+  };
+  const command = `echo '${JSON.stringify(config)}' > s.json; kube-scheduler --config s.json --secure-port 0 &`;
+  const model = buildMapModel(
+    observe(runTouches('two-nodes', [[10, { do: 'kubectl', command }]], 14), 14),
+  );
+  const tags = model.scheduler.instances.map((instance) =>
+    describeInstance({ model, texts: mapTexts.en }, 'scheduler', instance),
+  );
+  expect(tags.map(({ text }) => text)).toEqual(['controlplane leads', 'packer leads']);
 });
