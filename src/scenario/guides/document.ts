@@ -85,6 +85,7 @@ export function buildDocument(
     // versions, so they are not inferred in that case.
     ...(base.cluster !== settings.cluster && inferReleases(draft, folder)),
     ...pick(settings, SCENARIO_KEYS),
+    ...(isListed && pick(settings, ['panels'])),
     cluster: {
       ...withMemory(Object(base.cluster), draft.memory),
       ...(draft.storage && { storage: draft.storage }),

@@ -6,13 +6,14 @@ import { cloudMetadata } from '../cloud-controller-manager/metadata';
 import { consistencyMetadata } from '../consistency/metadata';
 import { controllersMetadata } from '../controller-manager/metadata';
 import { etcdMetadata } from '../etcd/metadata';
+import { listExtraSlots } from '../etcd/slots';
 import { proxyMetadata } from '../kube-proxy/metadata';
 import { kubectlMetadata } from '../kubectl/metadata';
 import { kubeletMetadata } from '../kubelet/metadata';
 import { networkMetadata } from '../network/metadata';
 import { listAllExtraSchedulers } from '../node/extraSchedulers';
 import { machineMetadata } from '../node/metadata';
-import { COMPONENT_NAMES, getProcessHost, listSpareIds } from '../node/topology';
+import { COMPONENT_NAMES, getComponentId, getProcessHost, listSpareIds } from '../node/topology';
 import { schedulerMetadata } from '../scheduler/metadata';
 import type { ClusterSpec } from '../settings/spec';
 import { storageMetadata } from '../storage/metadata';
@@ -61,6 +62,7 @@ export function listIdleEntityIds({ kube }: ClusterSpec): string[] {
   );
   return [
     ...listAllExtraSchedulers(spec),
+    ...listExtraSlots(spec).map((slot) => getComponentId('etcd', slot)),
     ...components.flatMap((component) => listSpareIds(spec, component)),
   ];
 }

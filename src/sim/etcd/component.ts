@@ -2,16 +2,17 @@ import type { ClusterWorld, ComponentModule } from '../cluster/contract';
 import type { Component } from '../kernel/types';
 import { getControlPlaneNumber, isControlPlaneName, listSpares } from '../node/topology';
 import { toLeaseHex } from './kv/formatRequest';
-import { findMostAdvancedMember, listMembers, parseMemberName, toMemberId } from './members';
+import { listMembers, parseMemberName, toMemberId } from './members';
 import { getAddedMembers } from './metadata';
 import { getKeysAt, toPrefixInterval } from './mvcc/keys';
 import { viewInvariantStatus, viewMember } from './observer';
 import { getQuorumSize } from './raft/commit';
-import { isMember } from './raft/configuration';
 import type { RaftInvariantState } from './raft/invariants';
 import { lastIndex } from './raft/log';
 import { createEtcdEntities } from './server/bootstrap';
 import { memberComponent } from './server/member';
+import { findShownCluster, listShownMembers } from './shownMembers';
+import { getSlotMachine, isUnplacedSlot } from './slots';
 import type { MemberState } from './types';
 
 /** Component module of the etcd cluster. */
@@ -26,14 +27,15 @@ export const etcd: ComponentModule = {
       ...listSpares(kube?.controlPlane).map(({ name }) => name),
     ]),
   ],
-  getHost: parseMemberName,
+  getHost: (id) => getSlotMachine(parseMemberName(id) ?? ''),
   getHosts(world) {
-    const members = listVisibleMembers(world);
-    return { names: members.map(({ config }) => config.name), voters: getVoterNames(members) };
+    const members = listShownMembers(listMembers(world));
+    const slots = members.map(({ config }) => config.name).filter((slot) => !isUnplacedSlot(slot));
+    return { names: slots.map(getSlotMachine), voters: getVoterNames(members).map(getSlotMachine) };
   },
   *view({ world, getEvent }) {
-    const members = listVisibleMembers(world);
-    const cluster = findMostAdvancedMember(members);
+    const members = listShownMembers(listMembers(world));
+    const cluster = findShownCluster(members);
     for (const state of members)
       yield [toMemberId(state.config.name), viewMember(state, getEvent, cluster ?? state)];
     yield [
@@ -44,19 +46,9 @@ export const etcd: ComponentModule = {
   outcome: ({ world, at }) => getEtcdOutcome(world, at),
 };
 
-/** Returns the members that have ever run, or that have been added and wait to be started. */
-function listVisibleMembers(world: ClusterWorld): MemberState[] {
-  const all = listMembers(world);
-  const clusterConfig = findMostAdvancedMember(all)?.raft.config;
-  return all.filter(
-    ({ starts, config }) =>
-      starts > 0 || (clusterConfig !== undefined && isMember(clusterConfig, config.name)),
-  );
-}
-
 /** Voters in the newest configuration that any member has applied. */
 function getVoterNames(members: readonly MemberState[]): readonly string[] {
-  return findMostAdvancedMember(members)?.raft.config.voters ?? [];
+  return findShownCluster(members)?.raft.config.voters ?? [];
 }
 
 /** The cluster's state as plain data that expectations and facts can read. */
@@ -82,7 +74,9 @@ function getEtcdOutcome(world: ClusterWorld, at: number): EtcdOutcome {
     listMembers(world)
       .filter(
         ({ starts, disk, config }) =>
-          starts > 0 || disk.identity || !world.entities.get(`kubelet/${config.name}`),
+          starts > 0 ||
+          disk.identity ||
+          !world.entities.get(`kubelet/${getSlotMachine(config.name)}`),
       )
       .map((state) => [state.config.name, getMemberOutcome(state, at)]),
   );
@@ -96,7 +90,7 @@ function getEtcdOutcome(world: ClusterWorld, at: number): EtcdOutcome {
     .sort(([, a], [, b]) => b.term - a.term);
   const { violations } = world.invariantState as RaftInvariantState;
   const voters = getVoterNames(listMembers(world)).length;
-  const learners = findMostAdvancedMember(listMembers(world))?.raft.config.learners.length;
+  const learners = findShownCluster(listMembers(world))?.raft.config.learners.length;
   return {
     etcd: {
       leaderCount: leaders.length,

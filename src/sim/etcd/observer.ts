@@ -25,6 +25,7 @@ import { isPromotable, lacksQuorum } from './raft/roles';
 import type { ConfChange, Entry, Message } from './raft/types';
 import { toLogCommand } from './server/database';
 import { getTickTime } from './server/memberContext';
+import type { ChangeContext } from './server/membership';
 import { describeInFlightPeerMessage, describeStoreEvent } from './storeObserver';
 import type { MemberState } from './types';
 import type { InvariantStatusView, LogCell, MemberView } from './viewTypes';
@@ -44,8 +45,15 @@ export function viewMember(
   cluster: MemberState,
 ): MemberView {
   const membership = getMembership(state, cluster);
+  const isForeign = state.status !== 'stopped' && isOfOtherCluster(state, cluster);
   const cached = cache.get(state);
-  if (cached?.membership === membership) return cached;
+  const givenName = findGivenName(state, cluster);
+  if (
+    cached?.membership === membership &&
+    cached.givenName === givenName &&
+    Boolean(cached.isForeign) === isForeign
+  )
+    return cached;
   const { raft, config, status } = state;
   const isLeader = raft.role === 'leader' && status !== 'stopped';
   const storedKey = findStoredKey(state);
@@ -53,9 +61,11 @@ export function viewMember(
     kind: 'member',
     id: `etcd/${config.name}`,
     name: config.name,
+    ...(givenName !== undefined && { givenName }),
     status,
     role: raft.role,
     isJoining: state.joining !== null && state.joining.stage !== 'founding',
+    ...(isForeign && { isForeign }),
     isEmpty: state.disk.identity === null,
     ...(state.restored && { restoredTo: state.restored.directory }),
     exit: state.exit,
@@ -99,6 +109,14 @@ export function viewMember(
   return view;
 }
 
+/** Returns the name that the user gave a member with --name, --initial-cluster or `member add`. */
+function findGivenName(member: MemberState, cluster: MemberState): string | undefined {
+  const { name: slot, announced } = member.config;
+  const listed = cluster.store.cluster.members[slot]?.announced;
+  const name = (member.status === 'stopped' ? (listed ?? announced) : (announced ?? listed))?.name;
+  return name === 'default' || name === slot ? undefined : name;
+}
+
 /**
  * A serving member's own configuration decides. For other members the cluster's configuration does,
  * matched by member ID if there is one.
@@ -106,13 +124,18 @@ export function viewMember(
 function getMembership(state: MemberState, cluster: MemberState): MemberView['membership'] {
   const { id } = state.raft;
   const isServing = state.status !== 'stopped' && state.joining === null;
-  const ownId = state.disk.identity?.member;
+  // Where another cluster's data lies, the cluster may still list a voter.
+  const ownId = isOfOtherCluster(state, cluster) ? undefined : state.disk.identity?.member;
   if (!isServing && ownId !== undefined && cluster.store.cluster.members[id]?.id !== ownId)
     return 'none';
   const { voters, learners, learnersNext, outgoing } = (isServing ? state : cluster).raft.config;
   if (voters.includes(id)) return 'voter';
   if (learners.includes(id) || learnersNext.includes(id)) return 'learner';
   return outgoing.includes(id) ? 'outgoing' : 'none';
+}
+
+function isOfOtherCluster({ config, store }: MemberState, cluster: MemberState): boolean {
+  return config.announced !== undefined && store.cluster.id !== cluster.store.cluster.id;
 }
 
 function toLogCells({ raft }: MemberState): readonly LogCell[] {
@@ -257,9 +280,12 @@ export function formatEntry(entry: Pick<Entry, 'data' | 'change'>): string {
 
 function formatConfChange(change: ConfChange): string {
   if (change.changes.length === 0) return 'leave joint';
-  const isPromote = (change.context as { isPromote?: boolean } | undefined)?.isPromote === true;
+  const { isPromote, listed } = (change.context ?? {}) as Partial<ChangeContext>;
   return change.changes
-    .map(({ type, id }) => `${isPromote ? 'promote' : CONF_CHANGE_LABELS[type]} ${id}`)
+    .map(
+      ({ type, id }) =>
+        `${isPromote ? 'promote' : CONF_CHANGE_LABELS[type]} ${listed?.announced?.name ?? id}`,
+    )
     .join(', ');
 }
 

@@ -5,6 +5,7 @@ import type { CurrentEvent, Effect, EntityId, EventId, Micros } from '../kernel/
 import type { Distribution } from '../metrics/distribution';
 import type { LatencyModel, ReachableBody, UnreachableBody } from '../network/types';
 import type {
+  Announcement,
   KvLimits,
   KvRequest,
   KvResponse,
@@ -12,7 +13,6 @@ import type {
   Lessor,
   LocalRequest,
   LocalResponse,
-  MemberRecord,
   MemberRequest,
   Membership,
   Watcher,
@@ -69,6 +69,18 @@ export interface MemberConfig {
   /** Only for a member in a container: where it last listened, and the date of time 0 for its log. */
   readonly listener?: Listener;
   readonly epoch?: Micros;
+  /** Only for a hand-built member (peers/startPlan.ts): the name and URLs in its flags. */
+  readonly announced?: Announcement;
+  /** The members that a peer reported to this joining one, whose own log does not have them yet. */
+  readonly remotes?: Membership['members'];
+}
+
+/** The place in a cluster that a hand-built member gets at its first start. */
+export interface Admission {
+  readonly slot: string;
+  readonly identity: MemberIdentity;
+  readonly cluster: Membership;
+  readonly isFounder: boolean;
 }
 
 /** What a member in a container has read from its flags and files. */
@@ -79,9 +91,10 @@ export interface MemberSettings {
   readonly clusterState: ClusterState;
   /** --force-new-cluster. */
   readonly force: boolean;
-  /** Without data, it founds a cluster of its own. */
-  readonly isAlone: boolean;
-  readonly announced?: MemberRecord['announced'];
+  /** Without data or an admission, it founds a cluster of its own. */
+  readonly isAlone?: boolean;
+  readonly announced?: Announcement;
+  readonly admission?: Admission;
 }
 
 /** --auto-compaction-mode and its retention: microseconds for `periodic`, otherwise revisions. */
@@ -90,7 +103,7 @@ export interface AutoCompaction {
   readonly retention: number;
 }
 
-/** The cluster and member that own a data directory. IDs are 16 hexadecimal digits. */
+/** The cluster and member that own a data directory. IDs are up to 16 hexadecimal digits. */
 export interface MemberIdentity {
   readonly cluster: string;
   readonly member: string;
@@ -331,6 +344,13 @@ export type StampedMessage = Message & {
   readonly ids?: { readonly cluster: string; readonly from: string; readonly to: string };
 };
 
+/** See server/latePlacement.ts. */
+export interface PlacedBody {
+  readonly type: 'PLACED';
+  readonly identity: MemberIdentity;
+  readonly slot: string;
+}
+
 /** Runs `etcdctl snapshot restore` on the member's host. */
 export interface RestoreBody {
   readonly type: 'RESTORE';
@@ -369,6 +389,7 @@ export type MemberBody =
   | DialBody
   | DialAnswerBody
   | RestoreBody
+  | PlacedBody
   | ReachableBody
   | UnreachableBody
   | { readonly type: 'TICK' }

@@ -27,6 +27,10 @@ export interface MemberView {
   /** Entity id `etcd/e1` and its short name `e1`. */
   readonly id: string;
   readonly name: string;
+  /** The name that the user gave the member, if it differs. Texts show it, and actions use `name`. */
+  readonly givenName?: string;
+  /** The member runs with another cluster ID than the others. */
+  readonly isForeign?: true;
   readonly status: 'running' | 'stopped' | 'paused';
   /** Active state of the member's statechart. */
   readonly role: Role;

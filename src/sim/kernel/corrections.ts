@@ -66,6 +66,7 @@ const CORRECTIONS = {
   podRefusals: { engine: 21, reason: 'A node ran a pod whatever its sysctls, profiles, OS, handler, host name and subPathExpr, and however much it wrote.' },
   serverShutdown: { engine: 21, reason: "The API server's container ended a second after SIGTERM, although watches were open." },
   loginShell: { engine: 21, reason: '`su -` stayed in the current folder.' },
+  etcdPeerUrls: { engine: 21, reason: "An etcd member's IDs and URLs followed from its machine's name, so a machine ran one member, and several could not found a cluster." },
   openssl35: { engine: 20, reason: 'openssl was 3.0, which printed `CN = jane` and no modulus, took -days -1, trusted any certificate of -CAfile, and signed version 1 certificates, with which any key could be a CA.' },
 } as const satisfies Readonly<Record<string, Correction>>;
 

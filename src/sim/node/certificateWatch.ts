@@ -31,7 +31,11 @@ export function followCertificates(ctx: MachineContext, before: FileTree): void 
     if (parseComponentId(watched.entity) && !watched.isStopping) reloadContainer(ctx, watched);
   // Skip daemons that started during the current event, since they have no settings to reload yet.
   for (const daemon of daemons)
-    if (parseComponentId(daemon.entity) && !daemon.hasEnded && daemon.startedAt < ctx.now)
+    if (
+      (parseComponentId(daemon.entity) || daemon.program === 'etcd') &&
+      !daemon.hasEnded &&
+      daemon.startedAt < ctx.now
+    )
       reloadDaemon(ctx, daemon);
 }
 

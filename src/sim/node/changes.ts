@@ -2,6 +2,7 @@
 
 import { type PowerChanged, PROVIDER_ID } from '../cloud-controller-manager/types';
 import { parseDataFile, WAL_FILE } from '../etcd/program/dataFiles';
+import { getSlotMachine } from '../etcd/slots';
 import type { MemberState } from '../etcd/types';
 import { SortedMap } from '../kernel/sortedMap';
 import type { Micros } from '../kernel/types';
@@ -85,10 +86,18 @@ function dropRefusedWrite(ctx: MachineContext, changes: FileChanges): FileChange
 /** A real member exits when it next purges its log, within 30 s. Moving the folder is no loss. */
 function reportLostData(ctx: MachineContext, changes: FileChanges): void {
   const logs = Object.keys(changes).filter((path) => path.endsWith(WAL_FILE));
-  const member = ctx.entities.get(`etcd/${ctx.state.spec.name}`)?.state as MemberState | undefined;
-  if (member?.status !== 'running' || logs.some((path) => changes[path] !== null)) return;
-  const files = getHostFiles(ctx.state);
-  if (logs.some((path) => parseDataFile(files[path]?.text ?? '')?.key === member.starts))
+  if (logs.some((path) => changes[path] !== null)) return;
+  const isInUse = (path: string) => {
+    const { member: slot = '', key } =
+      parseDataFile(getHostFiles(ctx.state)[path]?.text ?? '') ?? {};
+    const member = ctx.entities.get(`etcd/${slot}`)?.state as MemberState | undefined;
+    const isRunningHere =
+      member?.status === 'running' &&
+      !member.leaving &&
+      getSlotMachine(slot) === ctx.state.spec.name;
+    return isRunningHere && key === member.starts;
+  };
+  if (logs.some(isInUse))
     addNotice(
       ctx,
       'etcd keeps running without its data directory until it is restarted; a real one exits within 30 s',

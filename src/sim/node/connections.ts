@@ -14,6 +14,7 @@ import { loadKeyPair, parseCertificates } from '../kubeadm/pki/certificates';
 import { listReceivers } from '../kubelet/podNetwork';
 import type { KubeletState } from '../kubelet/types';
 import { SCRAPE_HEADERS } from '../metrics/textFormat';
+import type { NetworkState } from '../network/state';
 import { getBaseName } from '../shell/files';
 import type { NetworkReply } from '../shell/types';
 import { getSystem, type MachineContext, passToKubelet } from './context';
@@ -23,7 +24,10 @@ import { findProgram } from './programs';
 import { LOOPBACK } from './sockets';
 
 /** The part of `MachineContext` that is needed to read a host's current state. */
-export type MachineSnapshot = Pick<MachineContext, 'state' | 'cluster' | 'entities' | 'now'>;
+export type MachineSnapshot = Pick<
+  MachineContext,
+  'state' | 'cluster' | 'entities' | 'now' | 'network'
+>;
 
 /**
  * Whether the accepting process is an ordinary container, rather than a simulated system program
@@ -48,6 +52,7 @@ export function getProgramContext(
     machine: { name, role, address },
     cluster,
     entities,
+    network: machine.network as NetworkState | undefined,
     now,
     epoch: machine.state.epoch,
   };

@@ -119,6 +119,7 @@ function describeLaunch(
   return {
     ...getProgramContext(ctx, entity, `${pid}`),
     ...{ argv, cwd, env, account: '', mounts: [] },
+    isDaemon: true,
     hostname: ctx.state.spec.name,
     tag: getVersion(ctx, program),
     takenSockets: listTakenSockets(ctx, ctx.state.address),
@@ -140,9 +141,10 @@ function startComponent(
   component: Exclude<DaemonName, UnitName>,
 ): void {
   const { pid } = daemon;
-  const entity = findFreeEntity(ctx, component);
+  let entity = findFreeEntity(ctx, component);
   const launch = describeLaunch(ctx, daemon, entity || getTemplateEntity(ctx, component));
   const start = PROGRAMS[component].start(launch);
+  if (start.entity) entity = findRunner(ctx, start.entity) ? '' : start.entity;
   // If `start` has no settings, the program failed during startup. If it started but no entity is
   // free, this process cannot be simulated.
   if (!('settings' in start)) {

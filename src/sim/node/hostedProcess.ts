@@ -17,6 +17,8 @@ export function asHostedProcess(
     react(state, event, entities, network) {
       const { body, from, to: self } = event;
       if (body.type === 'START' && from !== machine) return [state, []];
+      const dropping = entities && program.intercept?.(state, event, entities);
+      if (dropping) return [state, dropping];
       const reaction =
         body.type === 'START' && state.status !== 'stopped'
           ? restart(process, state, event, entities)

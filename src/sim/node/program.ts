@@ -3,7 +3,8 @@
  * the component's entity with the process, and ends the process when the entity stops by itself.
  */
 
-import type { Effect, Entities, EntityId, Micros } from '../kernel/types';
+import type { CurrentEvent, Effect, Entities, EntityId, Micros } from '../kernel/types';
+import type { NetworkState } from '../network/state';
 import type { ClusterSpec } from '../settings/spec';
 import type { FileTree, HttpClient } from '../shell/types';
 import { parseProgramId } from './topology';
@@ -18,6 +19,7 @@ export interface ProgramContext<State> {
   readonly machine: MachineSpec;
   readonly cluster: ClusterSpec;
   readonly entities: Entities;
+  readonly network?: NetworkState | undefined;
   readonly now: Micros;
   /** The date of time 0, in microseconds since 1970. */
   readonly epoch: Micros;
@@ -29,6 +31,8 @@ export interface ProgramLaunch<State> extends ProgramContext<State> {
   /** The machine's name, or that of a pod with its own network. */
   readonly hostname: string;
   readonly cwd: string;
+  /** A shell or systemd runs it, outside any container. */
+  readonly isDaemon?: true;
   /** Empty in a container. */
   readonly env: Readonly<Record<string, string>>;
   /** The image's tag or the installed release, such as `v1.34.3` or `3.6.5-0`. */
@@ -71,6 +75,8 @@ export interface ProgramOutput {
 export interface ProgramStart<Settings> extends ProgramOutput {
   /** The entity gets `{ type: 'START', settings }`. Without settings it stays stopped. */
   readonly settings?: Settings;
+  /** The entity that a daemon must run in. The default is any idle one. */
+  readonly entity?: EntityId;
 }
 
 export interface ProbeRequest {
@@ -106,6 +112,8 @@ export interface Program<State = unknown, Settings = unknown> {
   getHealth?(state: State): string | number | boolean;
   /** What it logs every 5 s while a fault lasts. It is first asked after a change of health. */
   describeFaults?(context: ProgramContext<State>): readonly string[];
+  /** Returns the effects of dropping a message before the entity sees it, or null to deliver it. */
+  intercept?(state: State, event: CurrentEvent, entities: Entities): readonly Effect[] | null;
 }
 
 export interface ProgramOutputBody extends ProgramOutput {

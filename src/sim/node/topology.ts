@@ -1,5 +1,6 @@
 /** The names and addresses of a kubeadm cluster's machines and components. */
 
+import { getSlotMachine } from '../etcd/slots';
 import type { EntityId } from '../kernel/types';
 import { getExtraSchedulerNode } from './extraSchedulers';
 import type { ComponentName, ControlPlaneSpec, MachineSpec, SystemProgramName } from './types';
@@ -76,7 +77,8 @@ export function parseProgramId(
   const [kind, node = ''] = id.split('/');
   const host = getExtraSchedulerNode(id);
   if (host !== undefined) return { component: 'kube-scheduler', node: host };
-  return kind === 'kube-proxy' || kind === 'coredns' || kind === 'etcd'
+  if (kind === 'etcd') return { component: kind, node: getSlotMachine(node) };
+  return kind === 'kube-proxy' || kind === 'coredns'
     ? { component: kind, node }
     : parseComponentId(id);
 }

@@ -108,7 +108,7 @@ export function* readEtcdClient(): Program<ClientState> {
  * endpoints are resolved by `resolveEndpoint`.
  */
 export function* runEtcdCall(call: CtlCall, member: string): Program<CallResult> {
-  if (call.does === 'request' && call.kv.op === 'memberAdd') {
+  if (call.does === 'request' && call.kv.op === 'memberAdd' && !call.kv.listed) {
     const id = `etcd/${call.kv.member}`;
     if (!(yield* inspect((entities) => entities.get(id) !== undefined)))
       throw new UnsimulatedError(`a host for ${id}`, 'write out the name after member add');

@@ -2,13 +2,13 @@
 
 import { lazyComponent } from '../../hooks/lazyModule';
 import { useChart, useIsPaused } from '../../hooks/queryHooks';
-import { useOrreryState } from '../../hooks/useOrrery';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { useRunQuery } from '../../hooks/useRunQuery';
 import { useSize } from '../../hooks/useSize';
 import type { Translate } from '../../hooks/useTexts';
 import { formatFactDuration, formatRunTime } from '../../player/narration';
 import type { MemberView } from '../../sim/etcd/viewTypes';
-import { findMember, findNetwork } from '../../store/selectors';
+import { findMember, findNetwork, getMembers } from '../../store/selectors';
 import { type CardLabelKey, useCardTranslate } from '../cards/cardLabels';
 import {
   CardHead,
@@ -24,6 +24,7 @@ import {
 import { RunningChart } from '../charts/folded/RunningChart';
 import { MemberIcon } from './MemberIcon';
 import { describeMemberRole, getMemberAppearance } from './memberDescription';
+import { getShownName } from './raftWorld';
 
 // Loaded lazily because it pulls in the layout library.
 const StatechartFigure = lazyComponent(() => import('../charts/LiveChart'));
@@ -35,11 +36,26 @@ const ROLES_SIZE = { width: 320, height: 256 };
 export default function MemberCard({ id }: { id: string }) {
   const t = useCardTranslate();
   const member = useOrreryState(({ instant }) => findMember(instant.objects, id));
+  const withPeerNames = usePeerNames();
   return member === null ? (
     <p className="hint">{t('inspector.gone')}</p>
   ) : (
-    <MemberDetails member={member} />
+    <MemberDetails member={withPeerNames(member)} />
   );
+}
+
+/** Returns a function that makes a member's view call its peers by the names that the user gave them. */
+function usePeerNames(): (member: MemberView) => MemberView {
+  const { store } = useOrrery();
+  const members = getMembers(store.getState().instant.objects);
+  const show = (name: string) => getShownName({ members }, name);
+  return (member) => ({
+    ...member,
+    vote: member.vote && show(member.vote),
+    lead: member.lead && show(member.lead),
+    ballots: member.ballots.map((ballot) => ({ ...ballot, from: show(ballot.from) })),
+    progress: member.progress.map((peer) => ({ ...peer, name: show(peer.name) })),
+  });
 }
 
 function MemberDetails({ member }: { member: MemberView }) {
@@ -54,8 +70,13 @@ function MemberDetails({ member }: { member: MemberView }) {
   return (
     <article data-entity={member.id} data-state={getMemberAppearance(member)}>
       <CardHead
-        glyph={<MemberIcon name={member.name} appearance={getMemberAppearance(member)} />}
-        name={t('inspector.memberTitle', { name: member.name })}
+        glyph={
+          <MemberIcon
+            name={member.givenName ?? member.name}
+            appearance={getMemberAppearance(member)}
+          />
+        }
+        name={t('inspector.memberTitle', { name: member.givenName ?? member.name })}
         sentence={describeMemberRole(member, network)[lang]}
       />
       {member.exit !== '' && (
@@ -123,7 +144,8 @@ function useMemberFields(member: MemberView) {
   const hasEvent = useOrreryState(({ instant }) => instant.event !== null);
   const query = isPaused && hasEvent ? { entity: member.id } : null;
   const answer = useRunQuery('before', query).data;
-  const before = isPaused && answer?.kind === 'member' ? answer : null;
+  const withPeerNames = usePeerNames();
+  const before = isPaused && answer?.kind === 'member' ? withPeerNames(answer) : null;
   return getMemberFields(member, before, t('inspector.none')).map((field) => ({
     ...field,
     name: t(field.label),

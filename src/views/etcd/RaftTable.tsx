@@ -2,7 +2,7 @@ import '../cards/dataTable.css';
 import { TableHead } from '../../components/TableHead';
 import { getAppearanceLabel, getMemberAppearance } from './memberDescription';
 import type { RaftTexts } from './raftTexts';
-import { formatWholeMillis, type RaftWorld } from './raftWorld';
+import { formatWholeMillis, getShownName, type RaftWorld } from './raftWorld';
 
 /** Table view of the Raft members, for screen readers and for copying. */
 export default function RaftTable({
@@ -24,13 +24,13 @@ export default function RaftTable({
           <tr key={member.id} data-entity={member.id} data-state={getMemberAppearance(member)}>
             <th scope="row">
               <button type="button" onClick={() => onSelect(member.id)}>
-                {member.name}
+                {member.givenName ?? member.name}
               </button>
             </th>
             <td>{getAppearanceLabel(getMemberAppearance(member), texts)}</td>
             <td>{member.term}</td>
-            <td>{member.vote ?? '–'}</td>
-            <td>{member.lead ?? '–'}</td>
+            <td>{getShownName(world, member.vote ?? '–')}</td>
+            <td>{getShownName(world, member.lead ?? '–')}</td>
             <td>{member.commit}</td>
             <td>{member.applied}</td>
             <td>{member.last}</td>

@@ -146,7 +146,7 @@ function layoutRow(context: LogContext, member: MemberView, y: number): Mark[] {
     createText(String(member.applied), width - 1, 'right mono'),
   ];
   const rowTexts = [
-    createText(`${member.name}${differs ? '≠' : ''}`, 2.2 * fontSize, 'strong'),
+    createText(`${member.givenName ?? member.name}${differs ? '≠' : ''}`, 2.2 * fontSize, 'strong'),
     createText(`T${member.term}`, context.getX(context.from) - 0.7 * fontSize, 'right mono quiet'),
     ...(isFull ? details : []),
   ];

@@ -80,8 +80,8 @@ export function summarizeRing(world: RaftWorld, texts: RaftTexts): string {
     ({ role, status }) => status === 'running' && (role === 'candidate' || role === 'precandidate'),
   );
   if (candidate !== undefined && leader === undefined)
-    return texts.summary.requestingVotes(candidate.name);
+    return texts.summary.requestingVotes(candidate.givenName ?? candidate.name);
   return leader === undefined
     ? texts.summary.noLeader
-    : texts.summary.oneLeader(leader.name, leader.term);
+    : texts.summary.oneLeader(leader.givenName ?? leader.name, leader.term);
 }

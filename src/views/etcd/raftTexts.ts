@@ -19,7 +19,13 @@ const en = {
     candidate: 'candidate',
     leader: 'leader',
   },
-  status: { stopped: 'stopped', paused: 'paused', outside: 'not a member', exited: 'exited' },
+  status: {
+    stopped: 'stopped',
+    paused: 'paused',
+    outside: 'not a member',
+    foreign: 'other cluster ID',
+    exited: 'exited',
+  },
   off: 'Off',
   learner: 'learner',
   slowDisk: (ms: string) => `slow disk: ${ms}`,
@@ -125,7 +131,7 @@ const en = {
   invariantBroken: (invariant: string, events: string) =>
     `${invariant} is broken: events ${events}`,
   disabledRules: (rules: string) => `switched off: ${rules}`,
-  empty: 'There are no members in this run.',
+  empty: 'No etcd member has started yet.',
   figure: {
     term: (term: number) => `term ${term}`,
     quorum: 'quorum',
@@ -161,7 +167,13 @@ const ko: RaftTexts = {
   logs: '로그',
   log: '로그',
   role: { follower: '팔로워', precandidate: '사전 후보', candidate: '후보', leader: '리더' },
-  status: { stopped: '멈춤', paused: '일시 정지', outside: '멤버 아님', exited: '종료됨' },
+  status: {
+    stopped: '멈춤',
+    paused: '일시 정지',
+    outside: '멤버 아님',
+    foreign: '클러스터 ID 다름',
+    exited: '종료됨',
+  },
   off: '꺼짐',
   learner: '러너(learner)',
   slowDisk: (ms) => `느린 디스크: ${ms}`,
@@ -264,7 +276,7 @@ const ko: RaftTexts = {
     `etcd 멤버 ${name}, ${role}, 임기 ${term}, 로그 ${last}, 커밋 ${commit}`,
   invariantBroken: (invariant, events) => `불변 조건이 깨졌어요: ${invariant} (이벤트 ${events})`,
   disabledRules: (rules) => `꺼진 규칙: ${rules}`,
-  empty: '이 실행에는 멤버가 없어요.',
+  empty: '아직 시작된 etcd 멤버가 없어요.',
   figure: {
     term: (term) => `임기 ${term}`,
     quorum: '쿼럼',

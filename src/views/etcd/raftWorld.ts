@@ -44,7 +44,9 @@ export function readRaftWorld(
   const byName = (a: { name: string }, b: { name: string }) =>
     a.name.length - b.name.length || (a.name < b.name ? -1 : 1);
   return {
-    members: members.sort(byName),
+    members: members.sort((a, b) =>
+      byName({ name: a.givenName ?? a.name }, { name: b.givenName ?? b.name }),
+    ),
     clients: clients.sort(byName).map((client) => {
       const title = getTitle(client.id);
       return title === undefined ? client : { ...client, name: title };
@@ -54,6 +56,11 @@ export function readRaftWorld(
     invariantStatus,
     election,
   };
+}
+
+/** Returns the name that texts use for the member with this `name`. */
+export function getShownName({ members }: Pick<RaftWorld, 'members'>, name: string): string {
+  return members.find((member) => member.name === name)?.givenName ?? name;
 }
 
 /** Returns a member's side of the network partition, or null if there is none. */
@@ -83,7 +90,8 @@ export function isCutOff(
 export function reachesQuorum({ members, network }: RaftWorld, name: string): boolean {
   const voters = members.filter(({ membership }) => membership === 'voter');
   const reached = voters.filter(
-    (voter) => voter.status === 'running' && !isWireCut(network, name, voter.name),
+    (voter) =>
+      voter.status === 'running' && !voter.isForeign && !isWireCut(network, name, voter.name),
   );
   return 2 * reached.length > voters.length;
 }

@@ -417,10 +417,11 @@ function buildEtcd(
         membership !== 'none' || status !== 'stopped' || neverStarted.has(id),
     )
     .sort((a, b) => (a.name < b.name ? -1 : 1));
-  const leader = findLeader(members);
+  const leader = findLeader(members.filter(({ isForeign }) => !isForeign));
   const instances = members.map((member) => ({
     id: member.id,
     name: member.name,
+    ...(member.givenName && { givenName: member.givenName }),
     status: member.status,
     isLeading: member === leader,
     isCutOff: leader !== null && getLink(member.name, [leader]).isCut,

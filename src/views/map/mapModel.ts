@@ -192,6 +192,8 @@ export interface MapCloudManager extends MapProcess {
 }
 
 export interface MapMember extends MapInstance {
+  /** See `MemberView`. */
+  readonly givenName?: string;
   readonly role: MemberRole;
   readonly term: number;
   readonly firstIndex: number;

@@ -6,6 +6,7 @@ import type { ApiServerState } from '../../apiserver/types';
 import { getServerHost, passesHealthCheck } from '../../dial/apiServers';
 import { dial } from '../../dial/dial';
 import { formatDialError, isSilent } from '../../dial/errors';
+import { isMemberId } from '../../etcd/members';
 import { checkEtcdHandshake, parseAddress } from '../../etcd/program/listener';
 import type { MemberState } from '../../etcd/types';
 import type { Body, Component, CurrentEvent, Effect, Entities } from '../../kernel/types';
@@ -220,8 +221,23 @@ function checkHandshake(step: Step): ApiRefused | ApiResponse | null {
     : { type: 'ApiRefused', id, why: `tls: failed to verify certificate: ${error}` };
 }
 
-function dialEtcd(step: Step): Reaction {
-  const { url = '', member = '' } = step.hosting.etcd.servers[step.state.etcd.at] ?? {};
+/** A machine may run several members, so only the open port tells which of them a URL means. */
+function followEtcdPort(step: Step, url: string): Step {
+  const { state, event, hosting, entities } = step;
+  const { host, port } = parseAddress(url);
+  const origin = { host: getServerHost(event.to), hostsFile: hosting.hostsFile };
+  const { entity } = dial({ entities, now: event.at }, origin, host, port);
+  const { endpoints, at } = state.etcd;
+  if (!isMemberId(entity) || entity === endpoints[at]) return step;
+  const etcd = { ...state.etcd, endpoints: endpoints.with(at, entity) };
+  return { ...step, state: { ...state, etcd } };
+}
+
+function dialEtcd(before: Step): Reaction {
+  const { at } = before.state.etcd;
+  const { url = '' } = before.hosting.etcd.servers[at] ?? {};
+  const step = followEtcdPort(before, url);
+  const member = step.state.etcd.endpoints[at] ?? '';
   const error = findEtcdError(step, url, member);
   if (error === '') return forward(step);
   const address = JSON.stringify(url.replace(/^\w+:\/\//, ''));

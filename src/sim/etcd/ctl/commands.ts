@@ -264,7 +264,6 @@ const memberList: CtlCommand = {
   },
 };
 
-/** In the simulation a member's host name is its member name. */
 const memberAdd: CtlCommand = {
   name: 'member add',
   usage: 'member add <name> --peer-urls=http://<name>:2380 [--learner]',
@@ -279,13 +278,48 @@ const memberAdd: CtlCommand = {
       return problem(`URL scheme must be http, https, unix, or unixs: ${url}`, fix);
     if (isExact && !/:\d+\/?$/.test(url))
       return problem(`URL address does not have the form "host:port": ${url}`, fix);
-    if (parseMemberAddress(url, member) !== member)
-      return problem(`the machine of ${member} is called ${member} here`, fix);
-    return { does: 'request', kv: { op: 'memberAdd', member, isLearner: flags.learner === true } };
+    const kv = { op: 'memberAdd', member, isLearner: flags.learner === true } as const;
+    const action = { does: 'request', kv, peerUrls: url } as const;
+    if (parseMemberAddress(url, member) === member) return action;
+    const offMachineProblem = problem(`the machine of ${member} is called ${member} here`, fix);
+    return { ...action, offMachineProblem };
+  },
+};
+
+const memberUpdate: CtlCommand = {
+  name: 'member update',
+  usage: 'member update <memberID> --peer-urls=<urls>',
+  flags: ['peer-urls='],
+  arity: [1, 1, 'member ID is not provided'],
+  parse(input) {
+    const member = parseMemberId(input);
+    if (isCtlProblem(member)) return member;
+    const peer = String(input.flags['peer-urls'] ?? '');
+    if (peer === '') return problem('member peer urls not provided', `write ${memberUpdate.usage}`);
+    const offMachineProblem = problem(
+      'etcdctl has member update, but Orrery does not model it here',
+      'run it on a machine, for members that you started there',
+    );
+    return {
+      does: 'request',
+      kv: { op: 'memberUpdate', member, peer },
+      peerUrls: peer,
+      offMachineProblem,
+    };
   },
 };
 
 /** Without a named release, a member's name is accepted in place of its ID. */
+function parseMemberId({ args: [id = ''], isExact }: CtlArgs, isMove = false): string | CtlProblem {
+  if (!isExact) return id;
+  if (/^0*[\da-f]{1,16}$/i.test(id)) return id.toLowerCase().padStart(16, '0').slice(-16);
+  const cause = `strconv.ParseUint: parsing "${id}": ${/^[\da-f]+$/i.test(id) ? 'value out of range' : 'invalid syntax'}`;
+  return problem(
+    isMove ? cause : `bad member ID arg (${cause}), expecting ID in Hex`,
+    'write the ID that `member list` prints',
+  );
+}
+
 function defineMemberCommand(
   name: string,
   op: 'memberRemove' | 'memberPromote' | 'moveLeader',
@@ -296,15 +330,9 @@ function defineMemberCommand(
     usage: `${name} <memberID>`,
     flags: [],
     arity: [1, 1, isMove ? 'move-leader command needs 1 argument' : 'member ID is not provided'],
-    parse({ args: [id = ''], isExact }) {
-      const cause = `strconv.ParseUint: parsing "${id}": ${/^[\da-f]+$/i.test(id) ? 'value out of range' : 'invalid syntax'}`;
-      if (isExact && !/^0*[\da-f]{1,16}$/i.test(id))
-        return problem(
-          isMove ? cause : `bad member ID arg (${cause}), expecting ID in Hex`,
-          'write the ID that `member list` prints',
-        );
-      const member = isExact ? id.toLowerCase().padStart(16, '0').slice(-16) : id;
-      return { does: 'request', kv: { op, member } };
+    parse(input) {
+      const member = parseMemberId(input, isMove);
+      return isCtlProblem(member) ? member : { does: 'request', kv: { op, member } };
     },
   };
 }
@@ -430,13 +458,15 @@ const snapshotRestore: CtlCommand = {
         ([name = '', url = name]) =>
           parseEndpointHost(url) !== name && !isControlPlaneName(parseMemberAddress(url, name)),
       ) ?? [];
-    if (mismatchedName !== undefined)
-      return problem(
+    const offMachineProblem =
+      mismatchedName !== undefined &&
+      problem(
         `the machine of ${mismatchedName} is called ${mismatchedName} here`,
         `write ${mismatchedName}=http://${mismatchedName}:2380`,
       );
     return {
       ...restore,
+      ...(offMachineProblem && { offMachineProblem }),
       name: getFlag('name', isLoopback(peerUrl) ? '' : parseEndpointHost(peerUrl)),
       members: [...new Set(pairs.map(([name = '']) => name))],
     };
@@ -488,6 +518,7 @@ export const CTL_COMMANDS: readonly CtlCommand[] = [
   memberAdd,
   defineMemberCommand('member remove', 'memberRemove'),
   defineMemberCommand('member promote', 'memberPromote'),
+  memberUpdate,
   defineMemberCommand('move-leader', 'moveLeader'),
   defineEndpointCommand('endpoint status', 'status'),
   defineEndpointCommand('endpoint health', 'health'),

@@ -39,17 +39,20 @@ export function parseCtl(
   return isCtlProblem(call) ? (findTypographyProblem(command) ?? call) : call;
 }
 
-/** Like `parseCtl`, for the words that a shell has split. `argv` starts with the program. */
+/**
+ * Like `parseCtl`, for the words that a shell has split. `argv` starts with the program.
+ * `hasMachines`: the command and the members run on machines, so any address and port is valid.
+ */
 export function parseCtlArgs(
   [program, ...words]: readonly string[],
   env: CtlVariables,
   stdin: string,
   release: EtcdRelease,
-  allowsAnyPort = false,
+  hasMachines = false,
 ): CtlCall | CtlProblem {
   const inputLines = words.includes('txn') ? stdin.split('\n') : [];
   const line = { words, isEtcdutl: program === 'etcdutl', inputLines, exported: env, assigned: {} };
-  const call = parseCall(line, env, release, allowsAnyPort);
+  const call = parseCall(line, env, release, hasMachines);
   if (isCtlProblem(call)) return findTypographyProblem(words.join(' ')) ?? call;
   if (call.does !== 'request' || call.kv.op !== 'put' || !call.lacksValue || stdin === '')
     return call;
@@ -74,7 +77,7 @@ function parseCall(
   line: ShellLine,
   variables: CtlVariables,
   release: EtcdRelease,
-  allowsAnyPort = false,
+  hasMachines = false,
 ): CtlCall | CtlProblem {
   const { exported, assigned, inputLines: lines } = line;
   // A line without a command is checked for the variables that it sets. etcdutl reads none.
@@ -82,7 +85,7 @@ function parseCall(
   const parsed = extractGlobalFlags(line.words ?? [], environment);
   if (isCtlProblem(parsed)) return parsed;
   const { words, globals: flags } = parsed;
-  const wrongPort = !allowsAnyPort && !isCtlProblem(flags) && checkClientPorts(flags);
+  const wrongPort = !hasMachines && !isCtlProblem(flags) && checkClientPorts(flags);
   if (wrongPort) return wrongPort;
   const ordered = moveCommandFirst(words);
   const action: CtlAction | CtlProblem =
@@ -90,6 +93,7 @@ function parseCall(
       ? { does: 'export' }
       : (checkProgram(ordered, line.isEtcdutl, release) ?? parseAction(ordered, lines, release));
   if (isCtlProblem(action)) return action;
+  if (action.offMachineProblem && !hasMachines) return action.offMachineProblem;
   if (isCtlProblem(flags)) return flags;
   const globals = { ...flags, ...(!isSameJson(exported, variables) && { exported }) };
   if (action.does === 'version' && line.isEtcdutl)

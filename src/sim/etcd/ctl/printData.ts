@@ -2,11 +2,13 @@
  * Machine-readable etcdctl output: `-w json` and `-w fields` (etcdctl printer_json.go,
  * printer_fields.go).
  */
+
 import { toByteString } from '../../text/bytes';
 import type { KvRequest, LocalRequest, MemberRecord } from '../kv/types';
 import type { KeyValue, TxnOpResponse } from '../mvcc/types';
 import { type EtcdRelease, hasEtcdChange } from '../release';
 import type { ResponseBody } from '../types';
+import { getAnnouncement, splitUrls } from '../urls';
 import { formatMemberUrl } from './types';
 import { getPrintedValue } from './valueEncoder';
 
@@ -23,13 +25,10 @@ export const getClientUrl = (name: string) => formatMemberUrl(name, 2379);
  */
 export function toMemberList(members: MemberRecords) {
   return Object.entries(members)
-    .sort(([, a], [, b]) => (a.id < b.id ? -1 : 1))
-    .map(([name, { id, isStarted, isLearner, address, announced }]) => {
-      const own = announced ?? {
-        name,
-        peer: address ? `https://${address}:2380` : getPeerUrl(name),
-        client: address ? `https://${address}:2379` : getClientUrl(name),
-      };
+    .sort(([, a], [, b]) => (parseHexId(a.id) < parseHexId(b.id) ? -1 : 1))
+    .map(([slot, record]) => {
+      const { id, isStarted, isLearner } = record;
+      const own = getAnnouncement(slot, record);
       return {
         id,
         name: isStarted ? own.name : '',
@@ -248,8 +247,8 @@ export function responseToJson(
         omitEmpty({
           ID: parseHexId(id),
           name,
-          peerURLs: [peer],
-          clientURLs: client && [client],
+          peerURLs: splitUrls(peer),
+          clientURLs: client && splitUrls(client),
           isLearner,
         }),
       );

@@ -13,6 +13,7 @@ import {
   hasEtcdChange,
 } from '../release';
 import type { ResponseBody } from '../types';
+import { splitUrls } from '../urls';
 import {
   type EtcdRequest,
   type EtcdResponse,
@@ -41,6 +42,7 @@ const OPS_WITHOUT_FIELDS: readonly EtcdRequest['op'][] = [
   'memberAdd',
   'memberRemove',
   'memberPromote',
+  'memberUpdate',
   'moveLeader',
 ];
 
@@ -106,7 +108,7 @@ function printSimple(
     case 'alarms':
       return response.alarms.map(formatAlarm).join('\n');
     case 'members':
-      return printMembers(answer, response.members, response.changed, request);
+      return printMembers(answer, response.members, response.changed, request, options);
     case 'auth':
       return printAuthInfo(response, request);
     default:
@@ -229,21 +231,40 @@ function printMembers(
   members: MemberRecords,
   changed: string,
   request: EtcdRequest,
+  { release }: PrintOptions,
 ): string {
+  const report = (what: string) =>
+    `Member ${changed.padStart(16)} ${what} cluster ${by?.cluster.padStart(16)}`;
   switch (request.op) {
-    case 'memberAdd':
+    case 'memberAdd': {
+      const { member, listed, isLearner } = request;
+      const { name, peer } = listed?.announced ?? { name: member, peer: getPeerUrl(member) };
+      const pairs = listed
+        ? toMemberList(members).flatMap((other) =>
+            splitUrls(other.peer).map(
+              (url) => `${other.id === changed ? name : other.name}=${url}`,
+            ),
+          )
+        : Object.entries(members).map(
+            ([slot, { isStarted }]) =>
+              `${isStarted || slot === member ? slot : ''}=${getPeerUrl(slot)}`,
+          );
+      const namesRole = listed && isLearner && hasEtcdChange(release, 'etcdCtlOutputDetails');
       return [
-        `Member ${changed} added to cluster ${by?.cluster}`,
+        report(namesRole ? 'added as learner to' : 'added to'),
         '',
-        `ETCD_NAME="${request.member}"`,
-        `ETCD_INITIAL_CLUSTER="${Object.entries(members).map(([name, { isStarted }]) => `${isStarted || name === request.member ? name : ''}=${getPeerUrl(name)}`)}"`,
-        `ETCD_INITIAL_ADVERTISE_PEER_URLS="${getPeerUrl(request.member)}"`,
+        `ETCD_NAME="${name}"`,
+        `ETCD_INITIAL_CLUSTER="${pairs}"`,
+        `ETCD_INITIAL_ADVERTISE_PEER_URLS="${peer}"`,
         'ETCD_INITIAL_CLUSTER_STATE="existing"',
       ].join('\n');
+    }
     case 'memberRemove':
-      return `Member ${changed} removed from cluster ${by?.cluster}`;
+      return report('removed from');
+    case 'memberUpdate':
+      return report('updated in');
     case 'memberPromote':
-      return `Member ${changed} promoted in cluster ${by?.cluster}`;
+      return report('promoted in');
     case 'moveLeader':
       return `Leadership transferred from ${by?.member} to ${changed}`;
     default:

@@ -27,8 +27,9 @@ import {
   ROOT_ROLE_MISSING,
 } from '../server/errors';
 import type { ResponseBody, RestoreBody } from '../types';
+import { splitUrls } from '../urls';
 import { PUT_ARGUMENTS_ERROR } from './commands';
-import { getClientUrl, lacksAlarmHeader } from './printData';
+import { getClientUrl, lacksAlarmHeader, toMemberList } from './printData';
 import {
   type EndpointResponse,
   formatElapsedTime,
@@ -395,10 +396,12 @@ function* listMemberEndpoints(context: ProgramContext): Program<string[]> {
   );
   if (!ok) fail(`failed to fetch endpoints from etcd cluster member list: ${error}`);
   const members = Object.entries(response?.op === 'members' ? response.members : {});
+  if (members.every(([, { announced }]) => announced))
+    return toMemberList(Object.fromEntries(members)).flatMap(({ client }) => splitUrls(client));
   return members
     .filter(([, { isStarted }]) => isStarted)
     .flatMap(([name, { address, announced }]) => {
-      if (announced && isControlPlaneName(name)) return announced.client.split(',');
+      if (announced) return splitUrls(announced.client);
       return address && !isControlPlaneName(name) ? `https://${name}:2379` : getClientUrl(name);
     });
 }

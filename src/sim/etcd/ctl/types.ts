@@ -17,11 +17,18 @@ export interface CtlUser {
 }
 
 /** What a parsed command does. `getNextStep` executes it. */
-export type CtlAction =
+export type CtlAction = CtlOperation & {
+  /** Why the command fails outside a machine, where a member's name stands for its address. */
+  readonly offMachineProblem?: CtlProblem;
+};
+
+type CtlOperation =
   | {
       readonly does: 'request';
       readonly kv: KvRequest | LocalRequest;
       readonly valueOnly?: true;
+      /** --peer-urls of `member add` and `member update`. */
+      readonly peerUrls?: string;
       /** True for a put whose value would come from standard input. */
       readonly lacksValue?: true;
       /** What each `del` with a range end and without `--range` deletes, also in a `txn`. */

@@ -6,7 +6,7 @@
 import { type EtcdRelease, hasEtcdChange, parseEtcdVersion } from '../release';
 
 const ETCDCTL_PATTERN =
-  /^(check(?! v2store)|make-mirror|endpoint hashkv|member update|user passwd|--(insecure-discovery|debug|keepalive-[a-z]+|discovery-srv|no-password|detail|progress-notify|m(?:in|ax)-(?:mod|create)-rev|wal-dir))(?![\w-])/;
+  /^(check(?! v2store)|make-mirror|endpoint hashkv|user passwd|--(insecure-discovery|debug|keepalive-[a-z]+|discovery-srv|no-password|detail|progress-notify|m(?:in|ax)-(?:mod|create)-rev|wal-dir))(?![\w-])/;
 
 /** Returns the command or flag of a line that the release's etcdctl has, if it is not modeled. */
 export function findUnmodeledInEtcdctl(

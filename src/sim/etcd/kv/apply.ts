@@ -118,12 +118,16 @@ export function compactStore(store: KvStore, revision: number, limits: KvLimits)
 
 function applyPublish(
   store: KvStore,
-  { name, id }: Extract<KvRequest, { op: 'publish' }>,
+  { name, id, announced }: Extract<KvRequest, { op: 'publish' }>,
 ): KvStore {
   const { cluster } = store;
   const record = cluster.members[name];
-  if (record?.id !== id || record.isStarted) return store;
-  const members = { ...cluster.members, [name]: { ...record, isStarted: true } };
+  if (record?.id !== id || (record.isStarted && !announced)) return store;
+  // Only `member update` changes a peer URL.
+  const published = announced && {
+    announced: { ...announced, peer: (record.announced ?? announced).peer },
+  };
+  const members = { ...cluster.members, [name]: { ...record, ...published, isStarted: true } };
   return { ...store, cluster: { ...cluster, members } };
 }
 

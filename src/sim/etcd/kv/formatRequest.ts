@@ -33,15 +33,17 @@ export function formatKvRequest(request: KvRequest | LocalRequest): string {
     case 'members':
       return 'member list';
     case 'memberAdd':
-      return `member add ${request.member}${request.isLearner ? ' --learner' : ''}`;
+      return `member add ${request.listed?.announced.name ?? request.member}${request.isLearner ? ' --learner' : ''}`;
     case 'memberRemove':
       return `member remove ${request.member}`;
+    case 'memberUpdate':
+      return `member update ${request.member}`;
     case 'memberPromote':
       return `member promote ${request.member}`;
     case 'moveLeader':
       return `move-leader ${request.member}`;
     case 'publish':
-      return `publish ${request.name}`;
+      return `publish ${request.announced?.name ?? request.name}`;
     case 'connect':
       return 'connect';
     case 'snapshot':

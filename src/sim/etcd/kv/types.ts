@@ -29,16 +29,18 @@ export interface KvStore extends Mvcc {
   readonly wasCompacted?: true | undefined;
 }
 
-/** Cluster membership (etcdserver/api/membership). IDs are 16 hexadecimal digits. */
+/** Cluster membership (etcdserver/api/membership). IDs are up to 16 hexadecimal digits. */
 export interface Membership {
   readonly id: string;
-  /** Members by name. A reused name is a different member with a different ID. */
+  /** Members by slot (slots.ts). A reused slot is a different member with a different ID. */
   readonly members: Readonly<Record<string, MemberRecord>>;
   readonly removed: readonly string[];
   /** True if no member has been added or removed since the run began. */
   readonly isAsFounded: boolean;
   /** The only member at the start of the log, if the cluster is not the scenario's own. */
   readonly founder?: string;
+  /** The members at the start of the log. Only a hand-built cluster (peers/startPlan.ts) has them. */
+  readonly founders?: Readonly<Record<string, MemberRecord>>;
 }
 export interface MemberRecord {
   readonly id: string;
@@ -47,8 +49,16 @@ export interface MemberRecord {
   readonly isLearner: boolean;
   /** That of its machine, if kubeadm has added it. */
   readonly address?: string;
-  /** What the flags of a founder say. Any other member's URLs follow from its name. */
-  readonly announced?: Readonly<Record<'name' | 'peer' | 'client', string>> | undefined;
+  /** If absent, the member's name and URLs follow from its slot. */
+  readonly announced?: Announcement | undefined;
+}
+
+/** A member's own name, and its URLs as comma-separated lists. */
+export interface Announcement {
+  readonly name: string;
+  readonly peer: string;
+  /** '' until the member has published itself. */
+  readonly client: string;
 }
 
 /** `member` is an ID or a name. */
@@ -58,6 +68,15 @@ export type MemberRequest =
       readonly member: string;
       readonly isLearner: boolean;
       readonly address?: string;
+      /** For a member that is added by its URL. `member` is then its slot. */
+      readonly listed?: { readonly id: string; readonly announced: Announcement };
+    }
+  | {
+      readonly op: 'memberUpdate';
+      readonly member: string;
+      readonly peer: string;
+      /** The new slot of a member that has never run, if its URL now leads to another machine. */
+      readonly movesTo?: string;
     }
   | { readonly op: 'memberRemove' | 'memberPromote'; readonly member: string };
 
@@ -128,7 +147,12 @@ export type KvRequest =
   | AuthRequest
   | { readonly op: 'compact'; readonly rev: number }
   /** A started process announces itself to the cluster (etcdserver server.go, publish). */
-  | { readonly op: 'publish'; readonly name: string; readonly id: string }
+  | {
+      readonly op: 'publish';
+      readonly name: string;
+      readonly id: string;
+      readonly announced?: Announcement;
+    }
   | { readonly op: 'alarm'; readonly action: 'ACTIVATE' | 'DEACTIVATE'; readonly member: string };
 
 export type KvResponse =
@@ -233,6 +257,7 @@ const LOCAL_OPS = new Set<string>([
   'memberAdd',
   'memberRemove',
   'memberPromote',
+  'memberUpdate',
   'moveLeader',
   'connect',
   'snapshot',

@@ -8,7 +8,7 @@ import { readMountedFile } from '../../control-plane/startup';
 import type { ProgramLaunch } from '../../node/program';
 import { formatYamlError, readYaml } from '../../text/yamlReader';
 import type { EtcdFlags } from './initialCluster';
-import { BAD_FLAGS, StartError } from './settings';
+import { BAD_FLAGS, StartError } from './startError';
 
 /** The file's TLS sections, each with the prefix that turns its keys into flag names. */
 const TLS_SECTIONS = { 'client-transport-security': '', 'peer-transport-security': 'peer-' };

@@ -12,7 +12,9 @@ const sourceSchema = v.object({
   member: v.string(),
   /** The number of the start that wrote the data, or the name of a snapshot. */
   key: v.union([v.number(), v.string()]),
-  /** What `snapshot restore` was told. */
+  /** The flags of `snapshot restore`, for a snapshot of a hand-built cluster. */
+  restoreFlags: v.optional(v.record(v.string(), v.string())),
+  /** What `snapshot restore` was told, for any other snapshot. */
   restore: v.optional(
     v.object({
       members: v.pipe(v.array(v.pipe(v.string(), v.check(isControlPlaneName))), v.nonEmpty()),

@@ -3,29 +3,27 @@
 import { FLAG_TABLES } from '../../control-plane/flags/flagTables';
 import { parseArguments } from '../../control-plane/flags/parseArguments';
 import { answerInquiry } from '../../control-plane/usage';
+import { hasCorrection } from '../../kernel/corrections';
 import { isSameJson } from '../../kernel/json';
 import { collectEtcdMetrics } from '../../metrics/etcdMetrics';
 import { formatMetrics } from '../../metrics/textFormat';
 import type { Program, ProgramLaunch, ProgramStart } from '../../node/program';
+import { toMemberId } from '../memberId';
+import { describePeerFaults, interceptPeerMessage } from '../peers/transport';
 import { formatEtcdVersion, formatStorageVersion } from '../release';
 import type { MemberSettings, MemberState } from '../types';
+import { findUrlError } from '../urls';
 import { readConfigFile } from './configFile';
 import { createDataDirectory } from './dataFiles';
 import type { EtcdFlags } from './initialCluster';
 import { toSocket } from './listener';
 import { describeFaults, formatLogLine } from './log';
-import {
-  BAD_FLAGS,
-  getDataDirectory,
-  LISTENER_FAILED,
-  readSettings,
-  reloadListener,
-  StartError,
-} from './settings';
+import { getDataDirectory, readSettings, reloadListener } from './settings';
+import { BAD_FLAGS, LISTENER_FAILED, StartError } from './startError';
 
 /** The flags that have an effect. */
 const EXPECTED_FLAGS =
-  /^(name|data-dir|(peer-)?((cert|key|trusted-ca)-file|client-cert-auth)|listen-\w+-urls|advertise-client-urls|initial-(advertise-peer-urls|cluster|cluster-state)|heartbeat-interval|election-timeout|auto-compaction-.*|quota-backend-bytes|snapshot-count|pre-vote|strict-reconfig-check|force-new-cluster)$/;
+  /^(name|data-dir|(peer-)?((cert|key|trusted-ca)-file|client-cert-auth|auto-tls)|listen-\w+-urls|advertise-client-urls|initial-(advertise-peer-urls|cluster|cluster-state)|heartbeat-interval|election-timeout|auto-compaction-.*|quota-backend-bytes|snapshot-count|pre-vote|strict-reconfig-check|force-new-cluster)$/;
 const KUBEADM_FLAGS =
   /(^feature-gates=InitialCorruptCheck=true|corrupt-check=true|notify-interval=5s)$/;
 const EXIT_DELAY = 100_000;
@@ -38,7 +36,7 @@ function exitWithUsage(message: string): ProgramStart<MemberSettings> {
 
 function run(flags: EtcdFlags, launch: ProgramLaunch<MemberState>): ProgramStart<MemberSettings> {
   const { settings, peerError } = readSettings(flags, launch);
-  const { name, release, peers } = settings.config;
+  const { name, release, peers, announced } = settings.config;
   const [time, directory] = [launch.epoch + launch.now, getDataDirectory(flags, launch.cwd)];
   const log = [
     formatLogLine('info', time, 'starting an etcd server', {
@@ -50,13 +48,17 @@ function run(flags: EtcdFlags, launch: ProgramLaunch<MemberState>): ProgramStart
   ];
   if (peerError !== null && peers.length > 1 && flags['initial-cluster']?.includes(','))
     log.push(formatLogLine('warn', time, 'prober detected unhealthy status', { error: peerError }));
-  const files = createDataDirectory(directory, { member: name, key: launch.state.starts + 1 });
+  const entity = toMemberId(name);
+  const { starts } = (launch.entities.get(entity)?.state ?? launch.state) as MemberState;
+  const files = createDataDirectory(directory, { member: name, key: starts + 1 });
+  const hasEffect = (flag: string) =>
+    EXPECTED_FLAGS.test(flag) || (announced && flag === 'initial-cluster-token');
   const ignored = Object.keys(flags).flatMap((flag) =>
-    EXPECTED_FLAGS.test(flag) || KUBEADM_FLAGS.test(`${flag}=${flags[flag]}`) ? [] : `--${flag}`,
+    hasEffect(flag) || KUBEADM_FLAGS.test(`${flag}=${flags[flag]}`) ? [] : `--${flag}`,
   );
   const { clientUrls = [], peerUrls = [], metricsUrls = [] } = settings.config.listener ?? {};
   const sockets = [...clientUrls, ...peerUrls, ...metricsUrls].map(toSocket);
-  return { settings, log, files, ignored, sockets };
+  return { settings, log, files, ignored, sockets, ...(announced && { entity }) };
 }
 
 /** `ETCD_DATA_DIR` stands for `--data-dir`. */
@@ -82,7 +84,24 @@ function checkShadowedVariables({ argv, env }: ProgramLaunch<MemberState>): void
     );
 }
 
+function findUrlFlagError(flags: EtcdFlags): string | null {
+  for (const [name, value] of Object.entries(flags)) {
+    const error =
+      value && /-(peer|client)-urls$/.test(name) && !value.includes('unix') && findUrlError(value);
+    if (error) return `invalid value "${value}" for flag -${name}: ${error}`;
+  }
+  return null;
+}
+
 const isReady = ({ joining, raft }: MemberState) => joining === null && raft.lead !== null;
+
+function getHealth(state: MemberState): string | number {
+  const { status, connected, config, store } = state;
+  if (status !== 'running') return status;
+  const health = Object.keys(connected).length * 2 + Number(isReady(state));
+  // A hand-built member also begins to probe each peer that is added.
+  return config.announced ? `${health} of ${Object.keys(store.cluster.members).length}` : health;
+}
 
 export const etcdProgram: Program<MemberState, MemberSettings> = {
   start(launch) {
@@ -97,6 +116,8 @@ export const etcdProgram: Program<MemberState, MemberSettings> = {
       return exitWithUsage(
         `invalid value "${state}" for flag -initial-cluster-state: invalid value`,
       );
+    const urlError = hasCorrection(launch, 'etcdPeerUrls') && findUrlFlagError(flags);
+    if (urlError) return exitWithUsage(urlError);
     try {
       if (operands.length > 0)
         throw new StartError(`'${operands[0]}' is not a valid flag`, BAD_FLAGS);
@@ -105,13 +126,13 @@ export const etcdProgram: Program<MemberState, MemberSettings> = {
       return run(flags, launch);
     } catch (error) {
       if (!(error instanceof StartError)) throw error;
-      const { stage, message } = error;
-      const after = stage === LISTENER_FAILED ? LISTENER_EXIT_DELAY : EXIT_DELAY;
+      const { stage, message, warnings, waited } = error;
+      const after = stage === LISTENER_FAILED ? LISTENER_EXIT_DELAY : EXIT_DELAY + waited;
       const level = stage === BAD_FLAGS ? 'warn' : 'fatal';
       const line = formatLogLine(level, launch.epoch + launch.now + after, stage, {
         error: message,
       });
-      return { exit: { code: 1, after, log: [line] } };
+      return { exit: { code: 1, after, log: [...warnings, line] } };
     }
   },
   reload(launch) {
@@ -143,9 +164,8 @@ export const etcdProgram: Program<MemberState, MemberSettings> = {
     const isHealthy = isReady(state) || path.includes('serializable=true');
     return JSON.stringify({ health: `${isHealthy}`, reason: isHealthy ? '' : 'RAFT NO LEADER' });
   },
-  getHealth: (state) =>
-    state.status === 'running'
-      ? Object.keys(state.connected).length * 2 + Number(isReady(state))
-      : state.status,
-  describeFaults,
+  getHealth,
+  describeFaults: (context) =>
+    context.state.config.announced ? describePeerFaults(context) : describeFaults(context),
+  intercept: interceptPeerMessage,
 };

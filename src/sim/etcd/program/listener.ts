@@ -14,6 +14,8 @@ export interface PortTls {
   readonly certificate: Certificate | null;
   /** etcd reads these two files again for each connection, but never its CA. */
   readonly keyPairPaths?: readonly [certificate: string, key: string];
+  /** --auto-tls or --peer-auto-tls. Such a member does not verify its peers either. */
+  readonly isSelfSigned?: true;
   /** Null if clients need no certificate. */
   readonly clientRoots: readonly Certificate[] | null;
 }

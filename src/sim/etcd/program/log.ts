@@ -1,10 +1,11 @@
-/** etcd's JSON log, for a member that runs in a container. */
+/** etcd's JSON log, for a member that runs on a machine. */
 
 import type { Effect } from '../../kernel/types';
 import { formatMicroTime } from '../../kube/time';
 import { type ProgramContext, reportOutput } from '../../node/program';
 import { toMemberId } from '../memberId';
-import type { MemberState } from '../types';
+import { REMOVED } from '../server/errors';
+import type { MemberContext, MemberState } from '../types';
 
 /** storage/wal/wal.go, warnSyncDuration. */
 const SLOW_SYNC_MICROS = 1_000_000;
@@ -25,13 +26,21 @@ export function reportChanges(before: MemberState, after: MemberState, time: num
   const self = toMemberId(config.name);
   if (after.status === 'stopped') {
     if (exit === '') return [];
+    if (exit === REMOVED && config.announced) {
+      const log = [
+        formatLogLine('warn', time, 'server error', { error: exit }),
+        formatLogLine('warn', time, 'data-dir used by this member must be removed'),
+      ];
+      return reportOutput(self, { exit: { code: 0, log } });
+    }
     const isPanic = exit.startsWith('tocommit');
     const line = isPanic
       ? formatLogLine('panic', time, exit)
       : formatLogLine('fatal', time, 'discovery failed', { error: exit });
     return reportOutput(self, { exit: { code: isPanic ? 2 : 1, log: [line] } });
   }
-  const getId = (name: string | null) => store.cluster.members[name ?? '']?.id ?? '0';
+  const getId = (name: string | null) =>
+    (store.cluster.members[name ?? ''] ?? config.remotes?.[name ?? ''])?.id ?? '0';
   const log: string[] = [];
   if (raft.lead !== before.raft.lead) {
     const change = `${raft.lead ? 'elected' : 'lost'} leader ${getId(raft.lead ?? before.raft.lead)}`;
@@ -62,6 +71,38 @@ export function reportChanges(before: MemberState, after: MemberState, time: num
     }
   }
   return log.length > 0 ? reportOutput(self, { log }) : [];
+}
+
+/** Logs a hand-built member's start, and the campaigns and roles of one that has peers. */
+export function reportCampaign(
+  before: MemberState,
+  { member, now, effects }: MemberContext,
+): Effect[] {
+  const { config, raft, disk, status, starts } = member;
+  if (status !== 'running' || disk.identity === null || raft.config.voters.length < 2) return [];
+  const { member: id, cluster } = disk.identity;
+  const log: string[] = [];
+  const add = (message: string, fields = {}) =>
+    log.push(formatLogLine('info', (config.epoch ?? 0) + now, message, fields));
+  if (starts !== before.starts)
+    add(`${config.remotes ? 'starting' : 'restarting'} local member`, {
+      'local-member-id': id,
+      'cluster-id': cluster,
+    });
+  const firstRole = raft.options.preVote ? 'precandidate' : 'candidate';
+  const isCampaign = raft.role === firstRole && effects.some(isTimeoutNote);
+  if (isCampaign) add(`${id} is starting a new election at term ${before.raft.term}`);
+  if (isCampaign || raft.role !== before.raft.role)
+    add(`${id} became ${raft.role.replace('pre', 'pre-')} at term ${raft.term}`);
+  return log.length > 0 ? reportOutput(toMemberId(config.name), { log }) : [];
+}
+
+function isTimeoutNote(effect: Effect): boolean {
+  return (
+    effect.kind === 'note' &&
+    effect.reason === 'transition' &&
+    String(effect.data.taken).includes('TIMER_FIRED')
+  );
 }
 
 /** The peers that a member cannot reach, and its elections that nobody wins. */

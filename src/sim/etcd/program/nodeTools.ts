@@ -1,6 +1,7 @@
 /** etcdctl and etcdutl on a node, where certificates and snapshots are files. */
 
 import { formatDialError, isSilent } from '../../dial/errors';
+import { hasCorrection } from '../../kernel/corrections';
 import { SECOND } from '../../kernel/time';
 import { loadKeyPair, parseCertificates } from '../../kubeadm/pki/certificates';
 import { getTime } from '../../kubeadm/tools/machine';
@@ -12,21 +13,23 @@ import { inspect, runEtcdCall, type Tool, type ToolIo } from '../../terminal/too
 import { asksForHelp, formatHelp, listProgramCommands } from '../ctl/help';
 import { parseCtlArgs, requireTxnInput } from '../ctl/parseCtl';
 import { type CtlCall, isCtlProblem, isLoopback } from '../ctl/types';
-import { listMembers } from '../members';
+import type { Membership } from '../kv/types';
+import { listMembers, parseMemberName } from '../members';
+import { completeMemberChange } from '../peers/memberChanges';
 import type { EtcdRelease } from '../release';
+import { getSlotMachine } from '../slots';
+import { splitUrls } from '../urls';
 import { checkEtcdHandshake, type Listener, parseAddress } from './listener';
 import { formatLogLine } from './log';
-import {
-  EtcdToolError,
-  printSnapshotFile,
-  restoreSnapshotFile,
-  saveSnapshotFile,
-} from './snapshotCommands';
+import { printSnapshotFile, restoreSnapshotFile, saveSnapshotFile } from './snapshotCommands';
+import { StartError } from './startError';
+import { EtcdToolError, requireMachineNames } from './toolSupport';
 
 interface Member {
   readonly name: string;
   readonly address: string;
   readonly release: EtcdRelease;
+  readonly cluster: Membership;
   /** Null while it is stopped; undefined for an external member, whose TLS is not simulated. */
   readonly listener: Listener | null | undefined;
 }
@@ -86,7 +89,8 @@ function* dialEndpoint(
   // An external member is also known by its bare name.
   const isBareName = members.some(({ name, listener }) => name === url && listener === undefined);
   const connection = yield* dialFromTerminal(host, isBareName ? CLIENT_PORT : parsed.port);
-  const member = members.find(({ name }) => name === connection.destination?.node);
+  const slot = parseMemberName(connection.entity) ?? connection.destination?.node;
+  const member = members.find(({ name }) => name === slot);
   const isExternal = member !== undefined && member.listener === undefined;
   if (member === undefined || isSilent(connection) || (isExternal && connection.failure !== null))
     return {
@@ -106,6 +110,25 @@ function* listUnreachable(members: readonly Member[]): Program<string[]> {
   for (const { name, address } of members)
     if (isSilent(yield* dialFromTerminal(address, CLIENT_PORT))) names.push(name);
   return names;
+}
+
+/** Stands for the member at a client URL that does not admit the client. No request goes there. */
+const NO_MEMBER = 'none';
+
+/** For `--cluster`: dials the client URLs that members have published. Returns the member at each. */
+function* dialPublishedUrls(
+  io: ToolIo,
+  cluster: Membership,
+  tls: ReturnType<typeof loadClientTls>,
+  members: readonly Member[],
+): Program<Record<string, string>> {
+  const reached: Record<string, string> = {};
+  for (const { announced } of Object.values(cluster.members))
+    for (const url of splitUrls(announced?.client ?? '')) {
+      const { name, error } = yield* dialEndpoint(io, url, tls, members);
+      reached[url] = error === '' ? name : NO_MEMBER;
+    }
+  return reached;
 }
 
 /** Runs the command against those of its endpoints that admit the client. */
@@ -134,14 +157,20 @@ function* runRemote(io: ToolIo, call: CtlCall, members: readonly Member[]): Prog
   );
   const [first] = open;
   if (first === undefined) throw timeout;
-  const { usesTls: _, ...checked } = call;
+  const { cluster } = members.find(({ name }) => name === first.name) as Member;
+  const asksCluster = 'isCluster' in call && call.isCluster && hasCorrection(io, 'etcdPeerUrls');
+  const published = asksCluster ? yield* dialPublishedUrls(io, cluster, tls, members) : {};
+  const { usesTls: _, ...checked } = yield* completeMemberChange(io, call, first.name, cluster);
   const local = open.find(({ url }) => isLoopback(url)) ?? first;
   const { code, snapshot } = yield* runEtcdCall(
     {
       ...checked,
       endpoints: open.map(({ url }) => url),
-      endpointMembers: Object.fromEntries(open.map(({ url, name }) => [url, name])),
-      unreachableMembers: yield* listUnreachable(members),
+      endpointMembers: {
+        ...published,
+        ...Object.fromEntries(open.map(({ url, name }) => [url, name])),
+      },
+      unreachableMembers: [NO_MEMBER, ...(yield* listUnreachable(members))],
     },
     local.name,
   );
@@ -156,10 +185,11 @@ function* run(program: string, args: readonly string[], io: ToolIo): Program<num
   const hosts = [...machines, ...externalEtcd];
   const members = yield* inspect((entities) =>
     listMembers({ entities }).map(
-      ({ config: { name, release, listener }, status }): Member => ({
+      ({ config: { name, release, listener }, status, store }): Member => ({
         name,
-        address: hosts.find((host) => host.name === name)?.address ?? name,
+        address: hosts.find((host) => host.name === getSlotMachine(name))?.address ?? name,
         release,
+        cluster: store.cluster,
         listener: status === 'stopped' ? null : listener,
       }),
     ),
@@ -176,6 +206,7 @@ function* run(program: string, args: readonly string[], io: ToolIo): Program<num
   const bare = parse('');
   const call = 'lacksValue' in bare || args.includes('txn') ? parse(io.read('-') ?? '') : bare;
   if (isCtlProblem(call)) throw new EtcdToolError(`${call.problem}\nOrrery: ${call.fix}`);
+  if (!hasCorrection(io, 'etcdPeerUrls')) requireMachineNames(call);
   requireTxnInput(call, io);
   if (call.does === 'version') {
     const { usesTls: _, ...local } = call;
@@ -205,7 +236,7 @@ export const ETCD_NODE_TOOLS = Object.entries({
       try {
         return yield* run(name, args, io);
       } catch (error) {
-        if (!(error instanceof EtcdToolError)) throw error;
+        if (!(error instanceof EtcdToolError || error instanceof StartError)) throw error;
         io.err(`Error: ${error.message}\n`);
         return 1;
       }

@@ -2,16 +2,20 @@
 
 import { readKeyPairFiles } from '../../control-plane/serving';
 import { readMountedFile, toAbsolutePath } from '../../control-plane/startup';
+import { hasCorrection } from '../../kernel/corrections';
 import { isSameJson } from '../../kernel/json';
 import { parseGoDurationNanos } from '../../kube/goDuration';
 import {
   isIpAddress,
+  issueCertificate,
   loadKeyPair,
   parseCertificates,
   verifyCertificate,
 } from '../../kubeadm/pki/certificates';
 import type { ProgramLaunch } from '../../node/program';
 import { isTaken } from '../../node/sockets';
+import { listMembers } from '../members';
+import { isHandBuilt, planStart } from '../peers/startPlan';
 import {
   type EtcdRelease,
   getEtcdRelease,
@@ -21,26 +25,15 @@ import {
 } from '../release';
 import { createMemberConfig } from '../server/bootstrap';
 import { findStore } from '../server/dataDirectory';
-import type { AutoCompaction, EtcdSpec, MemberSettings, MemberState } from '../types';
+import type { AutoCompaction, EtcdSpec, MemberConfig, MemberSettings, MemberState } from '../types';
 import { DATABASE_FILE, type DataSource, parseDataFile, WAL_FILE } from './dataFiles';
 import { DEFAULT_PEER_URL, type EtcdFlags, readOtherPeers } from './initialCluster';
 import { findListeningUrl, type Listener, type PortTls, parseAddress, toSocket } from './listener';
+import { BAD_FLAGS, LISTENER_FAILED, StartError } from './startError';
 
 type Launch = ProgramLaunch<MemberState>;
 
-/** `stage` is the `msg` of the last log line, and the message is its `error`. */
-export class StartError extends Error {
-  readonly stage: string;
-  constructor(message: string, stage = 'discovery failed') {
-    super(message);
-    this.stage = stage;
-  }
-}
-
 const DEFAULT_CLIENT_URL = 'http://localhost:2379';
-
-export const BAD_FLAGS = 'failed to verify flags';
-export const LISTENER_FAILED = 'listener failed';
 
 const isOn = (text: string | undefined, fallback = false) =>
   text === undefined ? fallback : /^[1tT]/.test(text);
@@ -122,8 +115,9 @@ function loadTls(
   prefix: '' | 'peer-',
   urls: Listener['clientUrls'],
   flags: EtcdFlags,
-  { files, cwd }: Launch,
+  launch: Launch,
 ): PortTls {
+  const { files, cwd, epoch, now } = launch;
   const url = urls.find(({ scheme }) => scheme === 'https');
   if (url === undefined) return { certificate: null, clientRoots: null };
   // The client listener reads its files only after the member has started.
@@ -136,6 +130,11 @@ function loadTls(
   const [cert, key, ca] = ['cert', 'key', 'trusted-ca'].map(
     (name) => flags[`${prefix}${name}-file`],
   );
+  if (!cert && !key && isOn(flags[`${prefix}auto-tls`]) && hasCorrection(launch, 'etcdPeerUrls')) {
+    const subject = { commonName: 'etcd', names: urls.map(({ host }) => host) };
+    const certificate = issueCertificate(subject, null, epoch + now);
+    return { certificate, clientRoots: null, isSelfSigned: true };
+  }
   if (!cert && !key)
     throw new StartError(
       prefix === ''
@@ -164,7 +163,8 @@ function findPeerError(peer: PortTls, urls: Listener['peerUrls'], launch: Launch
 
 /** Returns a running member's listener with the certificates that its files have now. */
 export function reloadListener(listener: Listener, launch: Launch): Listener {
-  const reload = ({ keyPairPaths }: PortTls) => {
+  const reload = ({ keyPairPaths, isSelfSigned, certificate }: PortTls) => {
+    if (isSelfSigned) return certificate;
     const readFile = (path: string) => readMountedFile(launch.files, path, launch.cwd);
     const loaded = keyPairPaths && readKeyPairFiles(readFile, ...keyPairPaths);
     return loaded === undefined || loaded instanceof Error ? null : loaded;
@@ -202,7 +202,7 @@ function listen(flags: EtcdFlags, launch: Launch, release: EtcdRelease) {
 }
 
 /** Returns null for a directory without a log, which etcd treats as empty. */
-function readData(path: string, { files, mounts, entities, machine }: Launch): DataSource | null {
+function readData(path: string, { files, mounts, entities }: Launch): DataSource | null {
   if (files[path]?.kind === 'file')
     throw new StartError(`open ${path}: not a directory`, 'failed to list data directory');
   if (mounts.findLast((mount) => `${path}/`.startsWith(`${mount.path}/`))?.isReadOnly)
@@ -220,40 +220,52 @@ function readData(path: string, { files, mounts, entities, machine }: Launch): D
       "failed to find database snapshot file (snap: snapshot file doesn't exist)",
       'failed to recover v3 backend from snapshot',
     );
-  if (!(data.restore?.members ?? [data.member]).includes(machine.name))
-    throw new StartError("Orrery does not simulate a start from another member's data directory");
   return data;
 }
 
-export function readSettings(flags: EtcdFlags, launch: Launch) {
+/** `peerError` says why a member of kubeadm's cluster cannot talk to its peers, or is null. */
+export function readSettings(
+  flags: EtcdFlags,
+  launch: Launch,
+): { settings: MemberSettings; peerError: string | null } {
   const { name, seed, founders, peers } = launch.state.config;
+  const { epoch, machine } = launch;
   const spec = readSpec(flags, launch);
   const { listener, peerError } = listen(flags, launch, getEtcdRelease(spec));
   const data = readData(getDataDirectory(flags, launch.cwd), launch);
   const clusterState = flags['initial-cluster-state'] === 'existing' ? 'existing' : 'new';
+  const announced = {
+    name: flags.name ?? 'default',
+    peer: flags['initial-advertise-peer-urls'] ?? DEFAULT_PEER_URL,
+    client: flags['advertise-client-urls'] ?? DEFAULT_CLIENT_URL,
+  };
+  const common = { data, clusterState, force: isOn(flags['force-new-cluster']) } as const;
+  if (isHandBuilt(flags, data, launch)) {
+    const { slot, admission } = planStart(flags, data, listener.peerTls, launch);
+    const config: MemberConfig = {
+      ...createMemberConfig(spec, slot, seed, founders),
+      peers: listMembers(launch).map((member) => member.config.name),
+      listener: { ...listener, isCutOff: false },
+      epoch,
+      announced,
+      ...(admission && { remotes: admission.cluster.members }),
+    };
+    return { settings: { ...common, config, ...(admission && { admission }) }, peerError: null };
+  }
+  if (data && !(data.restore?.members ?? [data.member]).includes(machine.name))
+    throw new StartError("Orrery does not simulate a start from another member's data directory");
   // A member that has data ignores the flags for a new cluster.
   const others = readOtherPeers(flags);
   if (data === null && others instanceof Error) throw new StartError(others.message);
   const isFounding = data === null && clusterState === 'new' && Array.isArray(others);
   if (isFounding && others.length >= Object.keys(founders.members).length)
     throw new StartError(
-      'Orrery does not simulate founding a cluster with several members at once; list only this member in --initial-cluster',
+      'Orrery does not simulate founding a larger cluster in place of the one that kubeadm made; list only this member in --initial-cluster, or use empty machines',
     );
   const settings: MemberSettings = {
-    config: {
-      ...createMemberConfig(spec, name, seed, founders),
-      peers,
-      listener,
-      epoch: launch.epoch,
-    },
-    data,
-    clusterState,
-    force: isOn(flags['force-new-cluster']),
-    announced: {
-      name: flags.name ?? 'default',
-      peer: flags['initial-advertise-peer-urls'] ?? DEFAULT_PEER_URL,
-      client: flags['advertise-client-urls'] ?? DEFAULT_CLIENT_URL,
-    },
+    ...common,
+    config: { ...createMemberConfig(spec, name, seed, founders), peers, listener, epoch },
+    announced,
     isAlone: clusterState === 'new' && Array.isArray(others) && others.length === 0,
   };
   return { settings, peerError };

@@ -10,13 +10,12 @@ import { type PrintOptions, printSnapshotStatus } from '../ctl/printResponse';
 import { type CtlCall, parseMemberAddress } from '../ctl/types';
 import type { KvStore } from '../kv/types';
 import { toMemberId } from '../memberId';
+import { findAdvertisingError, readInitialCluster } from '../peers/founding';
 import { findStore } from '../server/dataDirectory';
 import type { MemberBody } from '../types';
-import { createDataDirectory, formatDataFile, parseDataFile } from './dataFiles';
+import { createDataDirectory, type DataSource, formatDataFile, parseDataFile } from './dataFiles';
 import { DEFAULT_PEER_URL, readOtherPeers } from './initialCluster';
-
-/** Printed after `Error: `. */
-export class EtcdToolError extends Error {}
+import { EtcdToolError, inspectFrom, requireMachineNames } from './toolSupport';
 
 /** Hands the store to any member's entity, and returns what a file needs to name it. */
 function* keepStore(io: ToolIo, member: string, store: KvStore) {
@@ -51,10 +50,52 @@ export function* printSnapshotFile(io: ToolIo, path: string, options: PrintOptio
   printLines(io, printSnapshotStatus((yield* openSnapshot(io, path, 'stat')).store, options));
 }
 
-export function* restoreSnapshotFile(
+type RestoreCall = Extract<CtlCall, { does: 'restore' }>;
+
+export function* restoreSnapshotFile(io: ToolIo, call: RestoreCall): Program {
+  const source = parseDataFile(io.read(call.file) ?? '');
+  const founders =
+    source && (yield* inspect((entities) => findStore(entities, source)?.cluster.founders));
+  if (!founders) return yield* restoreByMachineNames(io, call);
+  const restoreFlags = { 'initial-cluster': `default=${DEFAULT_PEER_URL}`, ...call.flags };
+  const { own } = readInitialCluster(restoreFlags);
+  const error = yield* inspectFrom(io, io.node ?? '', (from) =>
+    findAdvertisingError(from, restoreFlags, own),
+  );
+  if (error !== null) throw new EtcdToolError(error);
+  yield* writeRestoredDirectory(io, call, { restoreFlags });
+}
+
+function* writeRestoredDirectory(
   io: ToolIo,
-  { file, token, bump, flags }: Extract<CtlCall, { does: 'restore' }>,
+  { file, flags }: RestoreCall,
+  newCluster: Pick<DataSource, 'restore' | 'restoreFlags'>,
 ): Program {
+  const directory = flags['data-dir'] || `${flags.name ?? 'default'}.etcd`;
+  if (
+    listEntries(io, io.resolve(directory)).length > 0 ||
+    io.getFileTree()[io.resolve(directory)]?.kind === 'file'
+  )
+    throw new EtcdToolError(`data-dir "${directory}" not empty or could not be read`);
+  const { source, store } = yield* openSnapshot(io, file, 'open');
+  const accessError = io.findAccessError(directory, 'write');
+  if (accessError !== null) throw new EtcdToolError(`mkdir ${directory}: ${accessError}`);
+  // Only `snapshot save` appends a hash. A copy of a member's database has none.
+  if (typeof source.key === 'number' && !flags['skip-hash-check'])
+    throw new EtcdToolError('snapshot missing hash but --skip-hash-check=false');
+  const kept = yield* keepStore(io, source.member, store);
+  writeFiles(io, createDataDirectory(io.resolve(directory), { ...kept, ...newCluster }));
+  const fields = JSON.stringify({ path: file, 'data-dir': directory });
+  io.err(`${formatTimestamp(getTime(io), 0)}\tinfo\trestored snapshot\t${fields}\n`);
+  io.err(
+    'Orrery: once etcd runs on this directory, restart the API servers and the other components, whose caches are newer\n',
+  );
+}
+
+/** Restores a member of kubeadm's cluster, whose members are known by their machines. */
+function* restoreByMachineNames(io: ToolIo, call: RestoreCall): Program {
+  const { token, bump, flags } = call;
+  requireMachineNames(call);
   const peers = readOtherPeers(flags, `default=${DEFAULT_PEER_URL}`);
   if (peers instanceof Error) throw new EtcdToolError(peers.message);
   const own = peers.length > 0 ? flags['initial-advertise-peer-urls'] : io.node;
@@ -71,27 +112,9 @@ export function* restoreSnapshotFile(
     ),
   );
   if (stranger !== undefined) throw new UnsimulatedError(`an etcd member on ${stranger}`);
-  const directory = flags['data-dir'] || `${flags.name ?? 'default'}.etcd`;
-  if (
-    listEntries(io, io.resolve(directory)).length > 0 ||
-    io.getFileTree()[io.resolve(directory)]?.kind === 'file'
-  )
-    throw new EtcdToolError(`data-dir "${directory}" not empty or could not be read`);
-  const { source, store } = yield* openSnapshot(io, file, 'open');
-  const accessError = io.findAccessError(directory, 'write');
-  if (accessError !== null) throw new EtcdToolError(`mkdir ${directory}: ${accessError}`);
-  // Only `snapshot save` appends a hash. A copy of a member's database has none.
-  if (typeof source.key === 'number' && !flags['skip-hash-check'])
-    throw new EtcdToolError('snapshot missing hash but --skip-hash-check=false');
   // kubeadm adds members one at a time, so no token reproduces their IDs.
   const restore = { members, token: `restored ${token}`, bump };
-  const kept = yield* keepStore(io, source.member, store);
-  writeFiles(io, createDataDirectory(io.resolve(directory), { ...kept, restore }));
-  const fields = JSON.stringify({ path: file, 'data-dir': directory });
-  io.err(`${formatTimestamp(getTime(io), 0)}\tinfo\trestored snapshot\t${fields}\n`);
-  io.err(
-    'Orrery: once etcd runs on this directory, restart the API servers and the other components, whose caches are newer\n',
-  );
+  yield* writeRestoredDirectory(io, call, { restore });
   if (!flags['initial-advertise-peer-urls'])
     io.err(
       `Orrery: a real member that is restored without --initial-advertise-peer-urls lists ${DEFAULT_PEER_URL} as its peer URL; here it keeps its node's, by which members are told apart\n`,

@@ -26,6 +26,7 @@ function getRequiredAccess({ op }: Request, { release, startEngine }: Server): A
     case 'snapshot':
     case 'memberAdd':
     case 'memberRemove':
+    case 'memberUpdate':
     case 'memberPromote':
       return 'root';
     case 'status':

@@ -8,6 +8,7 @@ import type { KvLimits, Membership } from '../kv/types';
 import { toMemberId } from '../members';
 import type { Entry, RaftOptions } from '../raft/types';
 import { getEtcdRelease, hasEtcdChange } from '../release';
+import { listExtraSlots } from '../slots';
 import type { Disk, EtcdSpec, LogCommand, MemberConfig } from '../types';
 import { createEmptyDisk, createMemberFromDisk } from './memberDisk';
 import { createMembership, getMemberIdentity } from './membership';
@@ -26,7 +27,7 @@ export function createEtcdEntities(
   const names = [...new Set([...initialMembers, ...lateMembers])];
   const initialCluster = createMembership(etcd.members, etcd.learners);
   const initialDisk = createDiskWithHistory(etcd, initialCluster);
-  return names.map((name) => {
+  return [...names, ...listExtraSlots(cluster.kube?.controlPlane)].map((name) => {
     const config = { ...createMemberConfig(etcd, name, seed, initialCluster), peers: names };
     const starts = initialMembers.includes(name) && !cluster.kube?.controlPlane?.isEmpty;
     const disk = starts

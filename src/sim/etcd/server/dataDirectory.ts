@@ -6,7 +6,14 @@ import { compactStore } from '../kv/apply';
 import type { KvStore, MemberRecord, Membership } from '../kv/types';
 import { toMemberId } from '../memberId';
 import type { DataSource } from '../program/dataFiles';
-import type { Disk, MemberContext, MemberSettings, MemberState, RestoreBody } from '../types';
+import type {
+  Admission,
+  Disk,
+  MemberContext,
+  MemberSettings,
+  MemberState,
+  RestoreBody,
+} from '../types';
 import { emitServerNote } from './memberContext';
 import { createEmptyDisk, createSnapshotDisk, mountDisk } from './memberDisk';
 import { createMembership, getMemberIdentity } from './membership';
@@ -48,8 +55,12 @@ export function createRestoredDisk(
   ctx: MemberContext,
   { store, members, token, bump }: Pick<RestoreBody, 'store' | 'members' | 'token' | 'bump'>,
 ): Disk {
+  return restoreStore(ctx, store, markAllUnstarted(createMembership(members, [], token)), bump);
+}
+
+function restoreStore(ctx: MemberContext, store: KvStore, cluster: Membership, bump: number): Disk {
   const { name, kv } = ctx.member.config;
-  const cluster = markAllUnstarted(createMembership(members, [], token));
+  const members = Object.keys(cluster.members);
   const revision = store.revision + bump;
   const bumped = bump === 0 ? store : compactStore({ ...store, revision }, revision, kv);
   emitServerNote(ctx, 'restored', { revision, members: members.length });
@@ -86,6 +97,46 @@ function createLoneDisk(
   };
 }
 
+/** The first directory of a hand-built member. Its log will lead from the founders to today. */
+function createAdmittedDisk({ cluster, identity, isFounder }: Admission): Disk {
+  const disk = createEmptyDisk({ ...cluster, members: cluster.founders ?? {}, removed: [] });
+  return { ...disk, identity, hardState: { ...disk.hardState, term: isFounder ? 1 : 0 } };
+}
+
+/** Moves the data of a cluster's only member to another slot. The log names the old one, so it goes. */
+function moveLoneDisk(
+  { member, event }: MemberContext,
+  { backend, hardState, identity }: Disk,
+): Disk {
+  const { store, index } = backend;
+  const members = { [member.config.name]: Object.values(store.cluster.members)[0] as MemberRecord };
+  const cluster = { ...store.cluster, members, founders: members };
+  return {
+    ...createSnapshotDisk({ ...store, cluster }, index, hardState.term),
+    identity: identity && { ...identity, lineage: `copied in ${event}` },
+  };
+}
+
+function openHandBuiltDisk(
+  ctx: MemberContext,
+  { data, admission }: MemberSettings,
+  entities?: Entities,
+): Disk | undefined {
+  if (data === null) return admission && createAdmittedDisk(admission);
+  const store = findStore(entities, data);
+  if (admission && store)
+    return restoreStore(
+      ctx,
+      store,
+      admission.cluster,
+      Number(data.restoreFlags?.['bump-revision']) || 0,
+    );
+  if (data.member === ctx.member.config.name) return openDisk(ctx, data, entities);
+  const owner = findOwner(entities, data);
+  const disk = owner && getOwnDisk(owner, data.key);
+  return disk && moveLoneDisk(ctx, disk);
+}
+
 function openDisk(ctx: MemberContext, data: DataSource, entities?: Entities): Disk | undefined {
   const store = findStore(entities, data);
   if (data.restore) return store && createRestoredDisk(ctx, { ...data.restore, store });
@@ -116,13 +167,16 @@ function announce(disk: Disk, name: string, flags: MemberSettings['announced']):
 /** Gives a stopped member the flags and the data directory of its next start. */
 export function applySettings(
   ctx: MemberContext,
-  { config, data, isAlone, announced }: MemberSettings,
+  settings: MemberSettings,
   entities?: Entities,
 ): void {
   const { member } = ctx;
+  const { config, data, isAlone, announced } = settings;
   member.config = config;
   member.archive = { ...member.archive, [member.starts]: member.disk };
-  const disk = data && openDisk(ctx, data, entities);
+  const disk = config.announced
+    ? openHandBuiltDisk(ctx, settings, entities)
+    : data && openDisk(ctx, data, entities);
   if (disk?.identity) mountDisk(ctx, announce(disk, config.name, announced));
   else mountDisk(ctx, isAlone ? createLoneDisk(ctx, announced) : createEmptyDisk(config.founders));
 }

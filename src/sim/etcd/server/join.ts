@@ -5,6 +5,7 @@
 
 import { getTermAt } from '../raft/log';
 import type { JoinProgress, LogCommand, MemberContext } from '../types';
+import { dialUnconnectedPeers } from './lifecycle';
 import { emitServerNote, stepRaft } from './memberContext';
 import { getRequestTimeout } from './pendingRequests';
 import { processReady } from './ready';
@@ -28,9 +29,10 @@ export function advanceJoin(ctx: MemberContext): void {
   if (!isBootstrapped) {
     ctx.effects.push({ kind: 'cancel', key: 'join' });
     // A member that has founded a cluster of its own joins nobody.
-    const { founder, members } = ctx.member.store.cluster;
-    if (founder === undefined || Object.keys(members).length > 1)
+    const { founder, founders, members } = ctx.member.store.cluster;
+    if ((founder ?? founders) === undefined || Object.keys(members).length > 1)
       emitServerNote(ctx, 'joined', { applied: raft.applied });
+    if (founders) dialUnconnectedPeers(ctx);
   }
   // A client that has given up was never admitted, so its request is dropped.
   for (const request of joining.heldRequests)
@@ -40,8 +42,9 @@ export function advanceJoin(ctx: MemberContext): void {
 
 function publish(ctx: MemberContext): void {
   const { member } = ctx;
-  const { name } = member.config;
-  const kv = { op: 'publish', name, id: member.disk.identity?.member ?? '' } as const;
+  const { name, announced } = member.config;
+  const id = member.disk.identity?.member ?? '';
+  const kv = { op: 'publish', name, id, ...(announced && { announced }) } as const;
   const data: LogCommand = {
     op: 'kv',
     kv,

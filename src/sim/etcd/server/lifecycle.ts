@@ -191,6 +191,15 @@ export function dialPeers(ctx: MemberContext, names: readonly string[]): void {
       if (config.peers.includes(name)) sendMessage(ctx, getPeerId(ctx, name), body);
 }
 
+/** Dials the peers that a member has just learned of, or could not reach when it started. */
+export function dialUnconnectedPeers(ctx: MemberContext): void {
+  const { member } = ctx;
+  dialPeers(
+    ctx,
+    getPeerNames(member).filter((name) => member.connected[name] === undefined),
+  );
+}
+
 export function handleDial(ctx: MemberContext, { peer, identity }: DialBody): void {
   const { disk, store, config } = ctx.member;
   if (disk.identity === null) return;

@@ -11,7 +11,7 @@ import {
   revokeExpiredLeases,
 } from '../kv/leases';
 import { cancelLeaderlessWatchers, monitorLeader, refuseWatchConnection } from '../kv/watch';
-import { reportChanges } from '../program/log';
+import { reportCampaign, reportChanges } from '../program/log';
 import { skipTicks } from '../raft/campaign';
 import type { RaftOptions } from '../raft/types';
 import type { MemberBody, MemberContext, MemberState, RuleName, StampedMessage } from '../types';
@@ -19,6 +19,7 @@ import { compactWhenDue } from './compactor';
 import { applySettings, keepSnapshot } from './dataDirectory';
 import { createRpcError, NO_LEADER, REMOVED } from './errors';
 import { advanceJoin, retryPublish } from './join';
+import { adoptPlacement, reportPlacement } from './latePlacement';
 import {
   admitMessage,
   dialPeers,
@@ -64,6 +65,7 @@ const HOST_EVENT_TYPES = new Set<MemberBody['type']>([
   'KEEP_SNAPSHOT',
   'RELOAD',
   'CLOSED',
+  'PLACED',
   'SET_TIMEOUT',
 ]);
 
@@ -83,12 +85,14 @@ function react(
     const { clusterState, force } = body.settings;
     stopProcess(ctx);
     applySettings(ctx, body.settings, entities);
+    reportPlacement(ctx);
     processEvent(ctx, event, { type: 'START', clusterState, force });
   } else if (state.status === 'running' || HOST_EVENT_TYPES.has(body.type))
     processEvent(ctx, event, body);
   else if (state.status === 'stopped') dropEvent(ctx, event);
   else ctx.member.inbox = [...state.inbox, event];
   const { config, raft, joining, exit } = ctx.member;
+  if (config.announced) ctx.effects.push(...reportCampaign(state, ctx));
   if (
     config.epoch !== undefined &&
     (raft.lead !== state.raft.lead ||
@@ -135,6 +139,7 @@ const HANDLERS: Handlers = {
   LEADERLESS: cancelLeaderlessWatchers,
   CLOSED: (ctx, { peer }) => markDisconnected(ctx, peer),
   REACHABLE: (ctx, { peer }) => dialPeers(ctx, [getLastSegment(peer)]),
+  PLACED: adoptPlacement,
   WIPE: wipeDataDir,
   RESTORE: restoreFromSnapshot,
   KEEP_SNAPSHOT: (ctx, { key, store }) => keepSnapshot(ctx, key, store),

@@ -18,6 +18,7 @@ import type {
   RequestBody,
   StampedMessage,
 } from '../types';
+import { getAnnouncement, splitUrls } from '../urls';
 import {
   BAD_TRANSFEREE,
   createRpcError,
@@ -100,8 +101,9 @@ export function findMemberRecord({ members }: Membership, name: string): MemberR
 }
 
 /** Resolves a member ID or name to a name. An unknown value is returned unchanged. */
-function resolveMemberName({ members }: Membership, member: string): string {
-  return Object.keys(members).find((name) => members[name]?.id === member) ?? member;
+export function resolveMemberName({ members }: Membership, member: string): string {
+  const id = member.replace(/^0+/, '');
+  return Object.keys(members).find((name) => members[name]?.id === id) ?? member;
 }
 
 /**
@@ -118,7 +120,7 @@ export function stampMessage(member: MemberState, message: Message): StampedMess
 }
 
 export function isMembershipRequest(request: LocalRequest): request is MemberRequest {
-  return ['memberAdd', 'memberRemove', 'memberPromote'].includes(request.op);
+  return ['memberAdd', 'memberRemove', 'memberPromote', 'memberUpdate'].includes(request.op);
 }
 
 export function toMembersResult({ revision, cluster }: KvStore, changed = ''): RequestResult {
@@ -147,6 +149,7 @@ const HEALTH_INTERVAL_MICROS = 5_000_000;
  * a connected voter needs a healthy quorum among the rest.
  */
 function checkStrictReconfig(ctx: MemberContext, request: MemberRequest): RpcError | null {
+  if (request.op === 'memberUpdate') return null;
   const { store, config } = ctx.member;
   const name = resolveMemberName(store.cluster, request.member);
   const voters = getVoterRecords(store.cluster);
@@ -190,13 +193,17 @@ function getConnectedDuration(ctx: MemberContext, peer: string): number {
 }
 
 /** What a change carries through the log: the waiting request, and the member that it affects. */
-interface ChangeContext {
+export interface ChangeContext {
   readonly origin: string;
   readonly request: string;
   /** Member ID; '' for a new member. */
   readonly id: string;
   readonly isPromote: boolean;
   readonly address?: string;
+  /** See `MemberRequest`. */
+  readonly listed?: Pick<MemberRecord, 'id' | 'announced'>;
+  /** The peer URLs that `member update` sets. */
+  readonly newPeer?: string;
 }
 
 export function createConfChange(
@@ -213,7 +220,19 @@ export function createConfChange(
     id,
     isPromote: memberRequest.op === 'memberPromote',
     ...(isNew && memberRequest.address && { address: memberRequest.address }),
+    ...(isNew && memberRequest.listed && { listed: memberRequest.listed }),
   };
+  if (memberRequest.op === 'memberUpdate') {
+    const { peer: newPeer, movesTo } = memberRequest;
+    const role = findMemberRecord(cluster, name)?.isLearner ? 'learner' : 'voter';
+    const changes: ConfChange['changes'] = movesTo
+      ? [
+          { type: 'remove', id: name },
+          { type: role, id: movesTo },
+        ]
+      : [{ type: 'update', id: name }];
+    return { version: 2, transition: 'auto', changes, context: { ...context, newPeer } };
+  }
   const added = isNew && memberRequest.isLearner ? 'learner' : 'voter';
   const type = memberRequest.op === 'memberRemove' ? 'remove' : added;
   return { version: 2, transition: 'auto', changes: [{ type, id: name }], context };
@@ -282,7 +301,7 @@ const REMOVAL_DELAY_MICROS = 1_000_000;
  */
 export function applyConfChange(ctx: MemberContext, change: ConfChange, index: number): boolean {
   const { member } = ctx;
-  const [single] = change.changes;
+  const [single, moved] = change.changes;
   if (single === undefined) return true;
   // Only `createConfChange` creates non-empty changes, so the cast is safe.
   const context = change.context as ChangeContext;
@@ -295,21 +314,27 @@ export function applyConfChange(ctx: MemberContext, change: ConfChange, index: n
     return false;
   }
   const { [name]: existing, ...others } = cluster.members;
-  const id = context.id || deriveId(`${cluster.id} ${name} ${index}`);
+  const id = context.id || context.listed?.id || deriveId(`${cluster.id} ${name} ${index}`);
   const record = {
     ...(context.address && { address: context.address }),
+    ...context.listed,
     ...existing,
     id,
     isStarted: existing?.isStarted ?? false,
     isLearner: type === 'learner',
   };
-  const changed =
-    type === 'remove'
-      ? { members: others, removed: [...cluster.removed, id] }
-      : { members: { ...cluster.members, [name]: record } };
+  const isRemoval = type === 'remove' && moved === undefined;
+  let changed: Partial<Membership> = { members: { ...cluster.members, [name]: record } };
+  if (isRemoval) changed = { members: others, removed: [...cluster.removed, id] };
+  else if (context.newPeer !== undefined && existing?.announced) {
+    const announced = { ...existing.announced, peer: context.newPeer };
+    // etcd's update overwrites the learner flag too, though Raft keeps the role (v3rpc/member.go).
+    const updated = { ...existing, announced, isLearner: false };
+    changed = { members: { ...others, [moved?.id ?? name]: updated } };
+  }
   member.store = { ...member.store, cluster: { ...cluster, ...changed, isAsFounded: false } };
   if (isLocalRequest) resolveRequest(ctx, context.request, toMembersResult(member.store, id));
-  if (type === 'remove') handleMemberRemoved(ctx, name, id);
+  if (isRemoval) handleMemberRemoved(ctx, name, id);
   return true;
 }
 
@@ -319,16 +344,25 @@ const MAX_LEARNERS = 1;
 function validateConfChange(
   cluster: Membership,
   { type, id: name }: ConfChange['changes'][number],
-  { id, isPromote }: ChangeContext,
+  { id, isPromote, listed, newPeer }: ChangeContext,
 ): RpcError | null {
   const existing = findMemberRecord(cluster, name);
+  const peerUrls = splitUrls(newPeer ?? listed?.announced?.peer ?? '');
+  const isUrlTaken = Object.entries(cluster.members).some(
+    ([slot, other]) =>
+      other.id !== id &&
+      splitUrls(getAnnouncement(slot, other).peer).some((url) => peerUrls.includes(url)),
+  );
+  if (isUrlTaken) return PEER_URL_EXISTS;
+  if (listed && cluster.removed.includes(listed.id)) return MEMBER_NOT_FOUND;
   if (id === '') {
-    // In the simulation a name stands in for the host's address.
+    // For a member without URLs, the slot stands in for its address.
     if (existing !== undefined) return PEER_URL_EXISTS;
     const learners = Object.values(cluster.members).filter(({ isLearner }) => isLearner);
     return type === 'learner' && learners.length >= MAX_LEARNERS ? TOO_MANY_LEARNERS : null;
   }
   if (existing?.id !== id) return MEMBER_NOT_FOUND;
+  if (newPeer !== undefined) return null;
   if (isPromote) return existing.isLearner ? null : NOT_LEARNER;
   // Without the strict check etcd panics here: "removed all voters".
   return !existing.isLearner && getVoterRecords(cluster).length === 1 ? NOT_ENOUGH_STARTED : null;

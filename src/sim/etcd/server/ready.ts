@@ -12,6 +12,7 @@ import type { KvStore } from '../kv/types';
 import { notifyWatchers } from '../kv/watch';
 import { getEntriesToApply, hasReady, takeReady } from '../raft/raft';
 import type { Entry, Message, Ready, Snapshot } from '../raft/types';
+import { isUnplacedSlot } from '../slots';
 import type { Disk, MemberBody, MemberContext } from '../types';
 import { getMinSyncDuration, mergeMessages } from './batching';
 import { toLogCommand } from './database';
@@ -147,6 +148,7 @@ function sendAll(ctx: MemberContext, messages: readonly Message[]): void {
   const { name } = member.config;
   for (const message of mergeMessages(ctx, messages)) {
     if (message.to === name) stepRaft(ctx, { type: 'message', message });
+    else if (isUnplacedSlot(message.to)) takeDelayCauses(ctx, message);
     else
       sendMessage(
         ctx,

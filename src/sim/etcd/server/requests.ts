@@ -82,11 +82,12 @@ export function handleRequest(ctx: MemberContext, request: RequestBody): void {
     ctx.member.defrag = { ...defrag, heldRequests: [...defrag.heldRequests, request] };
     return;
   }
-  const { raft, config } = ctx.member;
-  if (
-    raft.config.learners.includes(config.name) &&
-    !isSupportedForLearner(operation, config.release)
-  ) {
+  const { raft, store, config } = ctx.member;
+  // A hand-built member's flag differs from its role in Raft after `member update`.
+  const isLearner = config.announced
+    ? store.cluster.members[config.name]?.isLearner
+    : raft.config.learners.includes(config.name);
+  if (isLearner && !isSupportedForLearner(operation, config.release)) {
     if (!refuseWatchConnection(ctx, request))
       sendResponse(ctx, request, toErrorResult(NOT_FOR_LEARNER));
     return;
@@ -306,6 +307,7 @@ function serveLocally(
       return;
     case 'memberAdd':
     case 'memberRemove':
+    case 'memberUpdate':
     case 'memberPromote':
       handleMembershipRequest(ctx, { ...requester, operation }, request);
       return;

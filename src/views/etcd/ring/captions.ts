@@ -11,7 +11,7 @@ import { createLogEntryMark } from '../../../viz/kit/member';
 import { assignLayer, type Mark } from '../../../viz/marks';
 import { measureText } from '../../../viz/text';
 import { getAppearanceLabel, getMemberAppearance } from '../memberDescription';
-import { findStepDown, formatWholeMillis, reachesQuorum } from '../raftWorld';
+import { findStepDown, formatWholeMillis, getShownName, reachesQuorum } from '../raftWorld';
 import type { RingContext } from './ringContext';
 import { findShownReplication, listShownEntries, SHORT_WRITE } from './routineEntries';
 
@@ -169,6 +169,7 @@ function layoutActivity(
 function describeActivity(context: RingContext, member: MemberView): Activity {
   const { world, texts, remarks } = context;
   const { name, role } = member;
+  if (member.isForeign) return { text: texts.status.foreign, tone: 'fail' };
   if (member.membership === 'none') return { text: texts.status.outside };
   if (member.exit !== '') return { text: texts.status.exited };
   if (member.status !== 'running') {
@@ -211,16 +212,22 @@ function describeFollower(
   { name, lead, vote, timer }: MemberView,
 ): Activity {
   if (lead === null)
-    return { text: vote === null || vote === name ? activity.noLeader : activity.voted(vote) };
+    return {
+      text:
+        vote === null || vote === name
+          ? activity.noLeader
+          : activity.voted(getShownName(world, vote)),
+    };
   const leader = world.members.find((member) => member.name === lead);
+  const leaderName = getShownName(world, lead);
   const isHeard =
     leader?.status === 'running' &&
     leader.role === 'leader' &&
     !world.network?.cuts.some(({ from, to }) => from === lead && to === name);
   if (isHeard && reachesQuorum(world, lead))
-    return { text: activity.follows(lead), isSteady: true };
-  if (isHeard) return { text: activity.stillFollows(lead) };
-  if (timer === null) return { text: activity.waitsFor(lead) };
+    return { text: activity.follows(leaderName), isSteady: true };
+  if (isHeard) return { text: activity.stillFollows(leaderName) };
+  if (timer === null) return { text: activity.waitsFor(leaderName) };
   return { text: activity.timesOut(formatSeconds(timer.dueAt - now)), tone: 'ink' };
 }
 

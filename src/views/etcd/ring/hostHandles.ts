@@ -1,6 +1,7 @@
 /** The handles on a ring of hosts: power, cutting a host off, and cutting one wire. */
 
 import type { Action } from '../../../actions/registry';
+import { getSlotMachine } from '../../../sim/etcd/slots';
 import type { MemberView } from '../../../sim/etcd/viewTypes';
 import type { Point } from '../../../viz/geometry';
 import { createRoundHandle } from '../../../viz/kit/handle';
@@ -38,6 +39,8 @@ export function layoutHostHandles(
   corner: Point,
   edge: HandleEdge = 'top',
 ): Mark[] {
+  // The handles act on a whole machine, so only its first member has them.
+  if (getSlotMachine(host.name) !== host.name) return [];
   const locate = ({ x, y }: Point) => ({
     x: host.x + x * Math.max(MIN_CORNER_X, corner.x),
     y: host.y + y * corner.y,
@@ -81,6 +84,7 @@ export function layoutWireHandles(ring: HostRing, isChosen: (link: string) => bo
   return hosts.flatMap((a, i) =>
     hosts.slice(i + 1).flatMap((b, skipped) => {
       const [from, to] = [a.name, b.name];
+      if (getSlotMachine(from) !== from || getSlotMachine(to) !== to) return [];
       const isCut = isWireCut(network, from, to);
       const needsHealing = isCut && !cutOff.includes(a) && !cutOff.includes(b);
       if (!needsHealing && !isChosen(`link/${from}-${to}`)) return [];

@@ -14,7 +14,13 @@ import type { PlacedMember, RingContext } from './ringContext';
 
 export function describeMember(member: MemberView, texts: RaftTexts, differs = false): string {
   const role = getAppearanceLabel(getMemberAppearance(member), texts);
-  const label = texts.memberName(member.name, role, member.term, member.last, member.commit);
+  const label = texts.memberName(
+    member.givenName ?? member.name,
+    role,
+    member.term,
+    member.last,
+    member.commit,
+  );
   return differs ? `${label}, ${texts.differs}` : label;
 }
 
@@ -25,7 +31,7 @@ export function layoutMember(context: RingContext, member: PlacedMember): Mark {
   const differs = context.differingIds?.has(member.id) ?? false;
   const item = {
     id: member.id,
-    name: member.name,
+    name: member.givenName ?? member.name,
     badge: show.has('details') ? 'none' : 'low',
     note: getNote(context, member),
     label: describeMember(member, texts, differs),

@@ -35,13 +35,14 @@ export const etcdMiniature: Miniature = {
       return { candidates: [texts.electing, texts.noLeader], isFailure: true };
     if (storedKey !== undefined && uncommitted === null && layers === undefined)
       return { candidates: [texts.stored(storedKey), ...listKeyForms(storedKey)] };
+    const name = leader.givenName ?? leader.name;
     return {
       candidates: [
         uncommitted === null
-          ? texts.committed(leader.name, leader.commitIndex)
+          ? texts.committed(name, leader.commitIndex)
           : texts.replicating(uncommitted.index, uncommitted.copies, voterCount, quorum),
-        texts.leaderSummary(leader.name, up.length, voterCount),
-        `${texts.roles.leader} ${leader.name}`,
+        texts.leaderSummary(name, up.length, voterCount),
+        `${texts.roles.leader} ${name}`,
       ],
     };
   },
@@ -105,16 +106,14 @@ function layoutMembers(context: MapContext, bounds: Area): Mark[] {
   const width = pitch - ROLE_WIDTH >= 28 ? Math.min(natural, pitch - ROLE_WIDTH) : natural;
   const y = bounds.y + (bounds.height - height - logHeight) / 2;
   return instances.flatMap((member, i) => {
-    const { id, name, status, isCutOff } = member;
+    const { id, status, isCutOff } = member;
+    const name = member.givenName ?? member.name;
     const role = model.isBeforeStart ? 'follower' : member.role;
     const x = bounds.x + i * pitch;
     const title = status === 'paused' ? texts.states.paused : texts.roles[role];
     const detail = isCutOff ? texts.cutOff : texts.term(member.term);
     const label = `etcd ${name}: ${title}, ${detail}`;
-    const shortName =
-      isControlPlaneName(name) && width < 7 * name.length + 3
-        ? String(getControlPlaneNumber(name))
-        : name;
+    const shortName = width < 7 * name.length + 3 ? abbreviateName(member) : name;
     const item = { id, name: width >= 24 ? shortName : '', role, label };
     const marks = [createMemberMark(item, area(x, y, width, height))];
     const addLine = (key: string, text: string, style: string, offset: number) =>
@@ -141,6 +140,12 @@ function layoutMembers(context: MapContext, bounds: Area): Mark[] {
       ? [...marks, ...layoutLog(context, member, area(x, y + height + 8, pitch - 8, 20))]
       : marks;
   });
+}
+
+/** Names of members usually differ at their end: `infra2` becomes `i2`, and `cp-2` becomes `2`. */
+function abbreviateName({ name, givenName }: MapMember): string {
+  if (givenName !== undefined) return `${givenName[0]}${givenName.at(-1)}`;
+  return isControlPlaneName(name) ? String(getControlPlaneNumber(name)) : name;
 }
 
 function layoutLog({ texts }: MapContext, member: MapMember, row: Area): Mark[] {

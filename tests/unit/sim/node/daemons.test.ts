@@ -84,13 +84,13 @@ describe('a shell', () => {
     sh('etcd &');
     const urls =
       '--listen-client-urls=http://127.0.0.1:1 --advertise-client-urls=http://127.0.0.1:1';
-    expect(
-      run(`etcd --data-dir b ${urls} --listen-peer-urls=http://127.0.0.1:2 2> /dev/null; echo on`),
-    ).toEqual({
-      stdout: '',
-      stderr: 'Orrery: another etcd on this machine is not simulated\n',
-      exit: 125,
-    });
+    expect(run(`etcd ${urls} --listen-peer-urls=http://127.0.0.1:2 2> /dev/null; echo on`)).toEqual(
+      {
+        stdout: '',
+        stderr: 'Orrery: another etcd on this machine is not simulated\n',
+        exit: 125,
+      },
+    );
     expect(sh('etcdctl member list')).toContain(
       'default, http://localhost:2380, http://localhost:2379',
     );
@@ -245,11 +245,10 @@ describe('etcd', () => {
     expect(sh('etcdctl --endpoints=127.0.0.1:2390 get a')).toContain('connection refused');
   });
 
-  test('says that it cannot found a cluster together with other members', () => {
+  test('campaigns while the other founder is missing', () => {
     const members = 'default=http://localhost:2380,b=http://10.0.0.21:2380';
-    expect(openEmptyMachines().sh(`etcd --initial-cluster=${members}`)).toContain(
-      'Orrery does not simulate founding',
-    );
+    const line = `etcd --initial-cluster=${members} > log 2>&1 & sleep 4; cat log`;
+    expect(openEmptyMachines().sh(line)).toContain('8e9e05c52164694d is starting a new election');
   });
 });
 

@@ -1,0 +1,71 @@
+/**
+ * Chooses the slot (slots.ts) for a member's peer URL. This is the simulation's bookkeeping, on
+ * which all members must agree. Whether a member really reaches the URL is up to peerDial.ts.
+ */
+
+import { isAddress, resolveLocally } from '../../dial/hostsFile';
+import { getHostsFile } from '../../dial/origin';
+import { listHosts } from '../../kube-proxy/hostLookup';
+import { ANY_ADDRESS, isLoopback } from '../../node/sockets';
+import { listMembers, toMemberId } from '../members';
+import { parseAddress } from '../program/listener';
+import { listMachineSlots } from '../slots';
+import type { MemberState } from '../types';
+import { splitUrls } from '../urls';
+import type { Vantage } from './peerDial';
+
+/** A leader that is handing over after SIGTERM has already lost its process. */
+export function listLiveMembers(from: Vantage): MemberState[] {
+  return listMembers(from).filter(({ status, leaving }) => status !== 'stopped' && !leaving);
+}
+
+/**
+ * Returns the machine that a URL is meant for. A name that this machine cannot resolve yet counts
+ * if any other machine can, so that the member keeps its slot once /etc/hosts is repaired.
+ */
+export function findUrlMachine(from: Vantage, url: string): string | undefined {
+  const { host } = parseAddress(url);
+  const machines = listHosts(from.entities);
+  const named = machines.find(({ spec }) => spec.name === host);
+  if (named) return host;
+  for (const asked of [from.machine, ...machines.map(({ spec }) => spec.name)]) {
+    const hostsFile = getHostsFile(from, { host: asked });
+    const address = isAddress(host) ? host : resolveLocally(hostsFile, host);
+    if (address === undefined) continue;
+    if (isLoopback(address) || address === ANY_ADDRESS) return asked;
+    const owner = machines.find((machine) => machine.address === address);
+    if (owner) return owner.spec.name;
+  }
+  return undefined;
+}
+
+const getPort = (urls: string): number => parseAddress(splitUrls(urls)[0] ?? '').port;
+
+/** Maps the slots in which members run, or expect a peer, to their peer ports. */
+function listClaimedPorts(from: Vantage): Map<string, number | undefined> {
+  const ports = new Map<string, number | undefined>();
+  const live = listLiveMembers(from);
+  for (const { store } of live)
+    for (const [slot, { announced }] of Object.entries(store.cluster.members))
+      ports.set(slot, announced && getPort(announced.peer));
+  for (const { config } of live) ports.set(config.name, config.listener?.peerUrls[0]?.port);
+  return ports;
+}
+
+/**
+ * Returns the machine's slot that is known by the port of `peerUrls`, or else one that nobody
+ * claims. Undefined if none is left. `taken` are the slots of the cluster's other members.
+ */
+export function chooseSlot(
+  from: Vantage,
+  machine: string,
+  peerUrls: string,
+  taken: readonly string[],
+): string | undefined {
+  const claimed = listClaimedPorts(from);
+  const slots = listMachineSlots(machine).filter(
+    (slot) => from.entities.get(toMemberId(slot)) !== undefined && !taken.includes(slot),
+  );
+  const known = slots.find((slot) => claimed.get(slot) === getPort(peerUrls));
+  return known ?? slots.find((slot) => !claimed.has(slot));
+}

@@ -1,0 +1,30 @@
+/** What the commands of a node's etcdctl and etcdutl share. */
+
+import { findHost } from '../../kube-proxy/hostLookup';
+import { getTime } from '../../kubeadm/tools/machine';
+import type { Program } from '../../kubectl/cli/program';
+import { inspect, type ToolIo } from '../../terminal/tool';
+import type { CtlCall } from '../ctl/types';
+import type { Vantage } from '../peers/peerDial';
+
+/** Printed after `Error: `. */
+export class EtcdToolError extends Error {}
+
+/** Rejects a command in which a member's name is not its machine's. */
+export function requireMachineNames({ offMachineProblem }: CtlCall): void {
+  if (offMachineProblem)
+    throw new EtcdToolError(`${offMachineProblem.problem}\nOrrery: ${offMachineProblem.fix}`);
+}
+
+/** Like `inspect`, for a question whose answer depends on the machine that asks. */
+export function* inspectFrom<T>(
+  io: ToolIo,
+  machine: string,
+  read: (from: Vantage) => T,
+): Program<T> {
+  const date = getTime(io);
+  return yield* inspect((entities) => {
+    const epoch = findHost(entities, machine)?.epoch ?? 0;
+    return read({ entities, machine, epoch, now: date - epoch });
+  });
+}

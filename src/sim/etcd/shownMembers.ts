@@ -1,0 +1,40 @@
+/** Chooses the members that pictures show. */
+
+import { findMostAdvancedMember } from './members';
+import { isMember } from './raft/configuration';
+import { createEmptyDisk, createMemberFromDisk } from './server/memberDisk';
+import { isUnplacedSlot } from './slots';
+import type { MemberState } from './types';
+
+/**
+ * Returns the member whose membership pictures show. Mistakes in flags can found several clusters
+ * at once, and then the one with the most running members counts, or else the larger one.
+ */
+export function findShownCluster(members: readonly MemberState[]): MemberState | null {
+  const running = members.filter(({ status }) => status !== 'stopped');
+  if (running.length === 0 || running.some(({ config }) => !config.announced))
+    return findMostAdvancedMember(members);
+  const listCluster = ({ store }: MemberState, among: readonly MemberState[]) =>
+    among.filter((other) => other.store.cluster.id === store.cluster.id);
+  const [best] = running.toSorted(
+    (a, b) =>
+      listCluster(b, running).length - listCluster(a, running).length ||
+      b.raft.config.voters.length - a.raft.config.voters.length,
+  );
+  return findMostAdvancedMember(listCluster(best as MemberState, running));
+}
+
+/** Returns the members that have ever run, or that are listed and wait to be started. */
+export function listShownMembers(members: readonly MemberState[]): MemberState[] {
+  const cluster = findShownCluster(members);
+  if (cluster === null) return [];
+  // A member whose URL leads nowhere has no entity, but it counts for the quorum.
+  const unplaced = Object.keys(cluster.store.cluster.members)
+    .filter(isUnplacedSlot)
+    .map((name) =>
+      createMemberFromDisk({ ...cluster.config, name }, createEmptyDisk(cluster.store.cluster), 0),
+    );
+  return [...members, ...unplaced].filter(
+    ({ starts, config }) => starts > 0 || isMember(cluster.raft.config, config.name),
+  );
+}
