@@ -104,7 +104,7 @@ export const STATUS_TEXTS = {
       `\`${object}\` 클레임이 ${size} 크기로 늘어나지 않았어요.`,
     ),
   cordoned: () =>
-    text('It is cordoned, and takes no new pods.', 'cordon 상태라서 새 파드는 받지 않아요.'),
+    text('It is cordoned, and takes no new pods.', '통제(cordon) 상태라서 새 파드는 받지 않아요.'),
   answersUnchecked: () =>
     text(
       'What the application answers was not checked.',

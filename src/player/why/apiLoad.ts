@@ -25,7 +25,7 @@ import {
 } from './finding';
 import { listObjectChanges } from './objectChanges';
 import { listOwners, suspectSpec } from './podSpecs';
-import { suspectEvent, suspectInputs } from './processChanges';
+import { describeProgram, suspectEvent, suspectInputs } from './processChanges';
 import type { Scope } from './scope';
 
 /**
@@ -95,6 +95,7 @@ function findMemoryShortage(scope: Scope, entity: string): Finding | null {
     subject: entity,
     text: LOAD_TEXTS.noMemory(labelProcess(scope, entity)),
     quote: 'OOMKilled',
+    evidence: showContainers(scope, entity),
     causes: [
       isClientToBlame
         ? describeClient(scope, entity, largestDemand)
@@ -181,4 +182,12 @@ function describeClient(scope: Scope, entity: string, demand: ClientDemand): Fin
       : { possible: listChanges(scope, entity) };
   };
   return { ...base, text, listSuspects };
+}
+
+/** A managed server has no machine on which its killed container could be listed. */
+function showContainers(scope: Scope, entity: string): Finding['evidence'] {
+  const node = describeProgram(scope, entity)?.node;
+  return node === undefined
+    ? undefined
+    : { command: 'crictl ps -a --name kube-apiserver', node, shows: 'Exited' };
 }

@@ -12,6 +12,7 @@ import { accepts } from '../../sim/node/sockets';
 import { checkServerMemory } from './apiLoad';
 import { checkProcess, labelProcess, listExpected } from './components';
 import { checkMember, checkQuorum, checkRemoval, checkSpace, listEtcdMembers } from './etcd';
+import { FAILING_KUBECTL } from './evidence';
 import { collect, createStartSuspect, type Finding, isWrong, type Suspects } from './finding';
 import { getNameFromId } from './ids';
 import { findLogLine } from './logs';
@@ -158,6 +159,7 @@ export function checkApi(scope: Scope): Finding | null {
     return {
       ...base,
       text: causes.some(isWrong) ? WHY_TEXTS.noApi() : WHY_TEXTS.apiStarting(),
+      evidence: FAILING_KUBECTL,
       causes,
     };
   });

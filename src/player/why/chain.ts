@@ -15,6 +15,7 @@ import { getAction } from '../directActions';
 import { checkApi } from './apiServers';
 import { listCommands } from './commands';
 import { type End, listUnprovedEnds } from './ends';
+import { FAILING_KUBECTL } from './evidence';
 import { collect, type Finding, isWrong, listRoots } from './finding';
 import { checkAdministrator, checkKubeconfig } from './kubectl';
 import { findCuts } from './network';
@@ -54,7 +55,8 @@ export function buildChain(
     link: Omit<Link, 'quote' | 'evidence'> & Pick<Finding, 'quote' | 'evidence'>,
   ) => {
     const { quote, evidence, ...rest } = link;
-    const isShown = evidence !== undefined && canRun(scope, evidence);
+    const isShown =
+      evidence !== undefined && (evidence === FAILING_KUBECTL || canRun(scope, evidence));
     links.push({ ...rest, ...(quote && { quote }), ...(isShown && { evidence }) });
     return links.length - 1;
   };

@@ -15,7 +15,7 @@ import { API_SERVER_PORT } from '../../sim/node/topology';
 import { checkAdmittance, checkApiServer, getMessageCore, listServers } from './apiServers';
 import { checkProcess, getProgramName, labelProcess, listExpected } from './components';
 import { checkSpace } from './etcd';
-import { showObject } from './evidence';
+import { showHeartbeat, showObject } from './evidence';
 import { collect, type Finding, isWrong, type Suspects } from './finding';
 import { findLogLine } from './logs';
 import { findCuts } from './network';
@@ -48,7 +48,8 @@ export function checkAccess(scope: Scope, client: string): Finding | null {
     );
     const failure = findLastingFailure(scope, client);
     const searchText = getMessageCore(failure?.message ?? 'connect');
-    const { evidence } = findLogLine(scope, client, (text) => text.includes(searchText)) ?? {};
+    const logLine = findLogLine(scope, client, (text) => text.includes(searchText));
+    const evidence = logLine?.evidence ?? showHeartbeat(scope, client);
     const address = getAddress(scope, client);
     const listSuspects = () => suspectConnection(scope, client, `${failure?.message} ${address}`);
     const unreachable = { ...base, text: WHY_TEXTS.noAccess(label), evidence };

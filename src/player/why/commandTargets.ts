@@ -5,7 +5,7 @@ import { getObjectId } from '../../sim/controller-manager/view-models/ownerChain
 import type { KubeObject, Service } from '../../sim/kube/types';
 import { matchKindName } from '../../sim/kubectl/resourceLookup';
 import { collect, type Finding } from './finding';
-import { checkStatus } from './objects';
+import { examineObject } from './objects';
 import type { Scope } from './scope';
 import { checkVanished } from './vanished';
 
@@ -16,9 +16,6 @@ const NOT_READY_ERROR =
 const DNS_SERVICE = 'service/kube-system/kube-dns';
 
 const splitWords = (text: string): string[] => text.split(/[\s/:;'"]+/);
-
-const examine = (scope: Scope, object: KubeObject): Finding | null =>
-  scope.check(object) ?? checkStatus(scope, object);
 
 /** Checks the object that kubectl did not find, or those that it found in the wrong state. */
 export function checkNamedObjects(
@@ -43,7 +40,9 @@ export function checkNamedObjects(
     kinds.includes(kind) &&
     words.includes(metadata.name) &&
     (metadata.namespace ?? namespace) === namespace;
-  return collect(...scope.run.objects.filter(isNamed).map((object) => examine(scope, object)));
+  return collect(
+    ...scope.run.objects.filter(isNamed).map((object) => examineObject(scope, object)),
+  );
 }
 
 /** Checks the Services that a network tool's line names, and the DNS if a name was not resolved. */
@@ -63,7 +62,7 @@ export function checkNamedServices(
     scope
       .listObjects<Service>('Service')
       .filter(matches)
-      .map((service) => examine(scope, service));
+      .map((service) => examineObject(scope, service));
   const isNameError = /resolve|bad address|can't find|no servers could be reached/.test(message);
   if (isNameError) {
     // Only a headless Service needs endpoints for its name to resolve.

@@ -158,7 +158,11 @@ function checkHostedProcess(
   const { name: node } = kubelet.spec;
   const [program, label] = [getProgramName(entity), labelProcess(scope, entity)];
   const base = { id: `process:${entity}`, subject: entity };
-  const down = { ...base, text: WHY_TEXTS.notRunning(label) };
+  const evidence =
+    kubelet.os?.starters[entity] === 'staticPod'
+      ? { command: `crictl ps --name ${program}`, node, shows: 'CONTAINER' }
+      : { command: 'ps aux', node, shows: 'COMMAND' };
+  const down = { ...base, text: WHY_TEXTS.notRunning(label), evidence };
   const power = checkPower(scope, node);
   if (power) return { ...down, causes: [power] };
   const { daemons = [], starters = {}, staticPods = {} } = kubelet.os ?? {};
@@ -270,8 +274,13 @@ function describeTrouble(
   container: string,
   { kind }: ContainerTrouble,
 ): Finding {
-  if (kind === 'cannotStart') return { ...base, text: WHY_TEXTS.notRunning(label) };
   const evidence = { command: `crictl ps -a --name ${container}`, node, shows: 'Exited' };
+  if (kind === 'cannotStart')
+    return {
+      ...base,
+      text: WHY_TEXTS.notRunning(label),
+      evidence: { ...evidence, shows: 'CONTAINER' },
+    };
   return { ...base, text: WHY_TEXTS.keepsExiting(label), evidence };
 }
 

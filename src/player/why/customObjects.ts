@@ -1,7 +1,7 @@
 /** Looks up the objects of custom resources, which `scope.run` leaves out. */
 
 import { getCardId } from '../../sim/apiserver/apiChanges';
-import { findKindByEtcdKey } from '../../sim/apiserver/kinds';
+import { findKindByEtcdKey, KIND_VERSIONS, KINDS } from '../../sim/apiserver/kinds';
 import { listRegistryEntries } from '../../sim/apiserver/objectViews';
 import { decodeStoredObject } from '../../sim/apiserver/server/etcdClient';
 import { getObjectId } from '../../sim/controller-manager/view-models/ownerChain';
@@ -22,9 +22,11 @@ const mapByCardId = memoizeByIdentity((scope: Scope): Map<string, KubeObject> =>
 
 export const listCustomObjects = (scope: Scope): KubeObject[] => [...mapByCardId(scope).values()];
 
+const BUILT_IN_VERSIONS = new Set([...KINDS, ...KIND_VERSIONS].map(({ apiVersion }) => apiVersion));
+
 /** Tells a custom object from a built-in one, whose kind it may share. */
-export const isCustomObject = (scope: Scope, object: KubeObject): boolean =>
-  listCustomObjects(scope).includes(object);
+export const isCustomObject = ({ apiVersion }: KubeObject): boolean =>
+  !BUILT_IN_VERSIONS.has(apiVersion);
 
 /** Finds a built-in or custom object by its ID, or by the ID of its card on the page. */
 export function findObject(scope: Scope, id: string): KubeObject | undefined {

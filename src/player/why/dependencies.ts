@@ -18,7 +18,7 @@ import type { Scope } from './scope';
 import { findFailedJob } from './workloadStatus';
 
 export function checkDependencies(scope: Scope, object: KubeObject): Finding[] {
-  if (isCustomObject(scope, object)) return checkAll(scope, scope.run.getChildren(object));
+  if (isCustomObject(object)) return checkAll(scope, scope.run.getChildren(object));
   switch (object.kind) {
     case 'HorizontalPodAutoscaler':
       return checkAutoscaler(scope, object as Autoscaler);

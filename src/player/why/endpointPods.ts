@@ -7,6 +7,7 @@
 import { LOAD_TEXTS } from '../../explain/why/loadTexts';
 import { TRAFFIC_TEXTS } from '../../explain/why/trafficTexts';
 import { getShortName } from '../../sim/inspection/explanation';
+import { SECOND } from '../../sim/kernel/time';
 import type { Pod } from '../../sim/kube/types';
 import type { ConnectionFailure, Destination } from '../../sim/kube-proxy/types';
 import { isRunning } from '../../sim/kubelet/containerd';
@@ -150,8 +151,12 @@ export function checkOverload(scope: Scope, key: string): Finding | null {
   return isWrong(shortage) ? { ...finding, causes: [shortage] } : { ...finding, listSuspects };
 }
 
+/** A pod has no metrics until it has been scraped twice. */
+const FIRST_METRICS_MICROS = 35 * SECOND;
+
 /** `kubectl top` works only in a cluster that serves the metrics API. */
 function showUsage(scope: Scope, pod: Pod): Finding['evidence'] {
-  const hasMetrics = scope.run.get('apiservice/v1beta1.metrics.k8s.io') !== undefined;
+  const hasMetrics =
+    scope.kube?.hasMetrics && scope.getAge(pod.metadata.creationTimestamp) > FIRST_METRICS_MICROS;
   return hasMetrics ? showObject('top', pod, 'CPU(cores)') : undefined;
 }

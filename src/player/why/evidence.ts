@@ -4,8 +4,11 @@
  */
 
 import type { Evidence } from '../../explain/why/types';
+import type { CandidateState } from '../../sim/kube/client/leaderElection';
 import type { KubeObject } from '../../sim/kube/types';
 import { quoteForShell } from '../../sim/text/commandLine';
+import { getNameFromId } from './ids';
+import type { Scope } from './scope';
 
 export const quoteIfNeeded = (word: string): string =>
   /^[\w./:@-]+$/.test(word) ? word : quoteForShell(word);
@@ -38,4 +41,18 @@ export function showObject(
 export function formatEvidence({ command, node }: Evidence): string {
   if (node === undefined) return command;
   return `ssh ${node} ${/[|'"$]/.test(command) ? quoteForShell(command) : command}`;
+}
+
+/** Shows that the API is down. Each of kubectl's errors for that names the server. */
+export const FAILING_KUBECTL: Evidence = { command: 'kubectl get nodes', shows: 'server' };
+
+/** Shows when a kubelet, a scheduler or a controller manager last renewed its Lease. */
+export function showHeartbeat(scope: Scope, entity: string): Evidence | undefined {
+  if (scope.kube === null) return undefined;
+  const election = scope.getState<Partial<CandidateState>>(entity)?.election;
+  const key = entity.startsWith('kubelet/')
+    ? `kube-node-lease/${getNameFromId(entity)}`
+    : `kube-system/${election?.name}`;
+  const lease = scope.run.get(`lease/${key}`);
+  return lease && showObject('get', lease, 'renewTime', '-o yaml');
 }

@@ -8,6 +8,7 @@ import { findCommand } from './commands';
 import { listExpected } from './components';
 import { findObject } from './customObjects';
 import { collect, type Finding, isWrong, listRoots } from './finding';
+import { examineObject } from './objects';
 import { withoutGeneratedNames } from './podNames';
 import type { Scope } from './scope';
 import { getStableSubject, readSuccess } from './success';
@@ -93,7 +94,9 @@ function listPrograms(scope: Scope): string[] {
 
 function listFindings(scope: Scope, subject: string): Finding[] {
   const object = findObject(scope, subject);
-  return [...iterateFindings(collect(...listSymptoms(scope), object && scope.check(object)))];
+  return [
+    ...iterateFindings(collect(...listSymptoms(scope), object && examineObject(scope, object))),
+  ];
 }
 
 /** All faults of a workload's pods share an ID, so the key includes the sentence, without its counts. */

@@ -12,6 +12,7 @@ import type { KubeletState } from '../../sim/kubelet/types';
 import { getHostFiles } from '../../sim/node/access';
 import type { StaticPodSource } from '../../sim/node/types';
 import { readLog } from './changeLog';
+import { showHeartbeat } from './evidence';
 import { listFileWrites } from './fileChanges';
 import { collect, type Finding, type Suspects } from './finding';
 import { findContainerLine, findJournalLine, type LogLine } from './logs';
@@ -57,11 +58,12 @@ export function checkPower(scope: Scope, node: string): Finding | null {
       );
       return { certain: suspectEvent(scope, (note ?? stop)?.id, subject) };
     };
+    const evidence = { command: `ssh -o ConnectTimeout=2 ${node} true`, shows: 'timed out' };
     const isRebooting =
       scope.world.entities.get(`kubelet/${node}`)?.timers.get('boot') !== undefined;
     return isRebooting
       ? { id: `power:${node}`, subject, text: WHY_TEXTS.rebooting(node) }
-      : { id: `power:${node}`, subject, text: WHY_TEXTS.machineOff(node), listSuspects };
+      : { id: `power:${node}`, subject, text: WHY_TEXTS.machineOff(node), evidence, listSuspects };
   });
 }
 
@@ -184,8 +186,8 @@ export function checkKubeletProcess(scope: Scope, node: string): Finding | null 
 /** Checks a process that an action has stopped or frozen. */
 export function checkStopped(scope: Scope, entity: string, label: LocalizedText): Finding | null {
   const { status, starts } = scope.getState<KubeletState>(entity) ?? {};
-  const base = { id: `process:${entity}`, subject: entity };
   if (status === 'running') return null;
+  const base = { id: `process:${entity}`, subject: entity, evidence: showHeartbeat(scope, entity) };
   const certain =
     status === 'paused' ? suspectStop(scope, entity, /^PAUSE$/) : suspectStop(scope, entity);
   if (status === 'paused')

@@ -131,7 +131,9 @@ function checkPodNetwork(scope: Scope, node: Node): Finding {
     !metadata.name.startsWith('kube-proxy');
   if (scope.listObjects<Pod>('Pod').some(isNewAgent)) return base;
   const evidence = showObject('describe', node, 'NetworkPluginNotReady');
-  const causes = collect(...listUncreatedAgents(scope).map((agent) => scope.check(agent)));
+  const causes = collect(
+    ...listUncreatedAgents(scope).map((agent) => checkAgentCreation(scope, agent)),
+  );
   if (causes.some(isWrong)) return { ...base, evidence, causes };
   const listSuspects = (): Suspects => {
     const files = suspectFiles(scope, name, (path) => /^\/(etc|opt)\/cni\//.test(path));
@@ -145,6 +147,13 @@ function checkPodNetwork(scope: Scope, node: Node): Finding {
       : { certain: [createStartSuspect(base.subject, WHY_TEXTS.noNetworkAddon())] };
   };
   return { ...base, evidence, listSuspects };
+}
+
+/** Checks why a DaemonSet creates no pod. The faults of its pods on other nodes are left out. */
+function checkAgentCreation(scope: Scope, agent: DaemonSet): Finding | null {
+  const finding = scope.check(agent);
+  const causes = finding?.causes?.filter(({ subject }) => !subject.startsWith('pod/')) ?? [];
+  return finding && { ...finding, causes };
 }
 
 /** Returns the DaemonSets of CNI agents that have not created all of their pods. */

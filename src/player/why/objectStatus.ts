@@ -60,7 +60,7 @@ const READERS: Readonly<Record<string, Reader>> = {
 export function readStatus(scope: Scope, object: KubeObject): Reading {
   if (object.metadata.deletionTimestamp)
     return { state: 'fails', text: TEXTS.state(formatObjectName(object), 'Terminating') };
-  const reader = isCustomObject(scope, object) ? undefined : READERS[object.kind];
+  const reader = isCustomObject(object) ? undefined : READERS[object.kind];
   // The cast is safe, because the kind has chosen the reader.
   return reader ? reader(scope, object as never) : readConditions(scope, object);
 }

@@ -29,7 +29,7 @@ import { checkPod, checkWorkload } from './workloads';
 
 export function checkObject(scope: Scope, object: KubeObject): Finding | null {
   const { kind, metadata } = object;
-  if (isCustomObject(scope, object)) return checkOtherKind(scope, object);
+  if (isCustomObject(object)) return checkOtherKind(scope, object);
   switch (kind) {
     case 'Node':
       return checkNode(scope, metadata.name);
@@ -45,10 +45,18 @@ export function checkObject(scope: Scope, object: KubeObject): Finding | null {
     case 'ValidatingWebhookConfiguration':
       return checkWebhooks(scope, object);
     default:
-      return /^(apps|batch)\/|^v1$/.test(object.apiVersion) && isWorkload(object)
+      return isWorkload(object)
         ? promoteIfLasting(scope, object, checkWorkload(scope, object))
         : checkOtherKind(scope, object);
   }
+}
+
+/** Also finds what is no problem until somebody asks about it, such as a suspended Job. */
+export function examineObject(scope: Scope, object: KubeObject): Finding | null {
+  const finding = scope.check(object);
+  if (isWrong(finding)) return finding;
+  const status = checkStatus(scope, object);
+  return finding === null || status?.causes?.some(isWrong) ? status : finding;
 }
 
 function checkWebhooks(scope: Scope, configuration: WebhookConfiguration): Finding | null {
@@ -66,7 +74,7 @@ function checkOtherKind(scope: Scope, object: KubeObject): Finding | null {
 }
 
 /** Returns a finding if an object's status shows no success, or what it depends on is broken. */
-export function checkStatus(scope: Scope, object: KubeObject): Finding | null {
+function checkStatus(scope: Scope, object: KubeObject): Finding | null {
   const subject = getObjectId(object);
   const id = `status:${subject}`;
   return scope.once(id, () => {

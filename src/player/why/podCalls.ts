@@ -13,6 +13,7 @@ import type { KubeObject, Pod, Service } from '../../sim/kube/types';
 import type { RequestRecord } from '../../sim/kube-proxy/types';
 import { readTraffic } from '../../sim/kube-proxy/users';
 import { findImageSpec } from '../../sim/kubelet/imageRegistry';
+import { listOverloads } from './apiLoad';
 import { checkApi } from './apiServers';
 import { collect, type Finding, isWrong } from './finding';
 import { type PodLogLine, readPodLog } from './logs';
@@ -25,8 +26,7 @@ import type { Scope } from './scope';
 const NAME_ERROR =
   /(?:bad address|can't resolve|can't find|resolve host(?: address)?:?|not found in upstream|dial tcp: lookup) ['"‘]?([\w.-]*\w)/;
 const NO_NAME_SERVER = /no servers could be reached/;
-const CONNECTION_ERROR =
-  /can't connect|Failed to connect|[cC]onnection refused|timed out|returned error|No route to host/;
+const CONNECTION_ERROR = /^(wget|curl|nc): |dial tcp /;
 const API_ERROR =
   /is forbidden|Unauthorized|must be logged in|connect(ion)? to the server|^failed to (get|list|watch|create|patch|delete) /;
 /** A program that has not failed again for this long has given up, or has succeeded. */
@@ -34,6 +34,10 @@ const RETRY_MICROS = 65 * SECOND;
 
 const isCallError = ({ text }: PodLogLine): boolean =>
   [NAME_ERROR, NO_NAME_SERVER, CONNECTION_ERROR, API_ERROR].some((error) => error.test(text));
+
+/** A lookup that succeeds may still print `can't find` for some domains of its search list. */
+const isConclusive = (line: PodLogLine): boolean =>
+  isCallError(line) && !line.text.includes("can't find");
 
 /** Returns a finding for a ready pod whose calls fail. */
 export function checkCalls(scope: Scope, pod: Pod): Finding | null {
@@ -57,7 +61,12 @@ export function checkCalls(scope: Scope, pod: Pod): Finding | null {
     evidence,
   };
   if (causes.length > 0) return { ...finding, causes };
-  if (!keepsFailing(scope, errors)) return null;
+  if (!keepsFailing(scope, errors)) {
+    const lastLine = log.at(-1);
+    const hasJustFailed =
+      lastLine && isConclusive(lastLine) && scope.at - lastLine.at < MIN_FAILING_MICROS;
+    return hasJustFailed ? finding : null;
+  }
   const listSuspects = () => ({
     initial: suspectNamedFields(scope, listOwners(scope, pod), quote ?? ''),
   });
@@ -89,8 +98,7 @@ const MIN_FAILING_MICROS = 20 * SECOND;
 
 /** Whether errors have come for a while, and the next one is not overdue. */
 function keepsFailing(scope: Scope, errors: readonly PodLogLine[]): boolean {
-  // A lookup that succeeds may still print `can't find` for some domains of its search list.
-  const times = errors.filter(({ text }) => !text.includes("can't find")).map(({ at }) => at);
+  const times = errors.filter(isConclusive).map(({ at }) => at);
   const [first = 0, last = 0] = [times[0], times.at(-1)];
   const previous = times.findLast((at) => at < last - SECOND / 2) ?? first;
   const isRepeated = previous > first && last - first >= MIN_FAILING_MICROS;
@@ -157,7 +165,11 @@ function checkError(scope: Scope, pod: Pod, text: string): Finding[] {
   if (denial) return collect(checkDenial(scope, denial, listOwners(scope, pod)));
   if (API_ERROR.test(text)) {
     const id = `serviceaccount/${pod.metadata.namespace}/${pod.spec.serviceAccountName ?? 'default'}`;
-    return collect(checkApi(scope), checkReference(scope, { id, owners: [] }));
+    return collect(
+      checkApi(scope),
+      ...listOverloads(scope),
+      checkReference(scope, { id, owners: [] }),
+    );
   }
   const [, name] = NAME_ERROR.exec(text) ?? [];
   return name || NO_NAME_SERVER.test(text) ? checkName(scope, pod, name ?? '') : [];

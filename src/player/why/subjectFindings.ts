@@ -4,7 +4,7 @@ import type { KubeObject } from '../../sim/kube/types';
 import { findObject } from './customObjects';
 import { collect, type Finding, isWrong, listRoots } from './finding';
 import { getNameFromId } from './ids';
-import { checkStatus } from './objects';
+import { examineObject } from './objects';
 import { listOwners } from './podSpecs';
 import { groupSymptoms } from './problems';
 import type { Scope } from './scope';
@@ -89,12 +89,9 @@ function findDependency(findings: readonly Finding[], subject: string): Finding[
   return findings.filter(({ id }) => ids.includes(id));
 }
 
-/**
- * Also returns what is no problem until somebody asks, such as a suspended Job, and the failing
- * requests that pass through an object that looks healthy.
- */
+/** For an object that looks healthy, returns what fails inside it or passes through it. */
 function findObjectSymptoms(scope: Scope, object: KubeObject): Finding[] {
-  const own = scope.check(object) ?? checkStatus(scope, object);
+  const own = examineObject(scope, object);
   if (isWrong(own)) return [own];
   const symptoms = listSymptoms(scope).filter(isWrong);
   if (object.kind === 'Namespace') {

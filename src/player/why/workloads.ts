@@ -91,7 +91,7 @@ function listObstacles(scope: Scope, owner: WorkloadObject, shortfall: Shortfall
     if (newRoots.length > 0) obstacles.push(finding);
     for (const { id } of newRoots) rootIds.add(id);
   }
-  return obstacles.length > 0 ? obstacles : collect(first);
+  return obstacles.length > 0 ? obstacles : collect(first, ...podFindings).slice(0, 1);
 }
 
 /** Returns one of a workload's current pods for each node and state. */
