@@ -235,9 +235,10 @@ lab:
       could remove it, and they planned an emergency access.
 
 
-      Here, 400 agents list 50,000 pods. Six such lists fill `global-default`, where the shop and
-      `admin.conf` wait too. `super-admin.conf` is the emergency access, and a level of its own
-      limits the agent to one list at a time.
+      Here, 400 agents list 50,000 pods in `global-default`, which borrows until it has 368 seats.
+      About 45 lists then share two cores, and none ends before it times out. Fair queuing gives the
+      shop and `admin.conf` the next free seat, but that takes up to a minute. `super-admin.conf` is
+      the emergency access, and a level that cannot borrow limits the agent to one list at a time.
     ko: >-
       보고서에 따르면 새 텔레메트리 서비스 때문에 모든 노드가 API 요청을 보냈어요. 클러스터가 클수록 비싼
       요청이라 스테이징 클러스터에서는 문제가 없었어요. API 서버에 과부하가 걸렸고, 캐시된 DNS 레코드가
@@ -245,9 +246,10 @@ lab:
       클러스터를 줄이고 API 접근을 막고 서버를 키운 끝에 서비스를 제거했고, 비상 접근 수단을 만들기로 했어요.
 
 
-      여기서는 에이전트 400개가 파드 50,000개의 목록을 요청해요. 이런 요청 6개면 `global-default`
-      레벨이 가득 차고, 쇼핑몰과 `admin.conf` 사용자도 같은 레벨에서 기다려요. `super-admin.conf` 파일이
-      비상 접근 수단이에요. 레벨을 따로 주면 에이전트는 목록을 한 번에 하나만 받을 수 있어요.
+      여기서는 에이전트 400개가 파드 50,000개의 목록을 요청하고, `global-default` 레벨은 좌석을 빌려
+      368개까지 늘려요. 요청 약 45개가 코어 2개를 나눠 쓰느라 모두 타임아웃돼요. 공정 큐잉은 다음 빈 좌석을
+      쇼핑몰과 `admin.conf` 사용자에게 주지만, 좌석이 비기까지 최대 1분이 걸려요. `super-admin.conf` 파일이
+      비상 접근 수단이에요. 좌석을 빌릴 수 없는 레벨을 따로 주면 에이전트는 목록을 한 번에 하나만 받아요.
   solution:
     - ssh cp-1 kubectl --kubeconfig /etc/kubernetes/super-admin.conf -n monitor delete daemonset agent
     - &limit

@@ -56,15 +56,16 @@ timeline:
   - { at: 170s, name: calm, do: traffic, service: shop, rate: 1, weight: 100 }
 moments:
   first: { when: { path: objects.deployments.default/shop.spec.replicas, atLeast: 3 } }
-  helped: { when: { path: endpoints.default/shop.ready, atLeast: 4 }, plus: 2s }
-  again: { when: { path: objects.deployments.default/shop.spec.replicas, atLeast: 5 } }
+  helped: { when: { path: endpoints.default/shop.ready, atLeast: 3 }, plus: 2s }
+  again: { when: { path: objects.deployments.default/shop.spec.replicas, atLeast: 4 } }
   second: { when: { path: endpoints.default/shop.ready, atLeast: 5 } }
   fewer: { when: { path: objects.deployments.default/shop.spec.replicas, atMost: 2, after: calm } }
 poster: 169s
 expect:
   - { at: 70s, path: users.failed, equals: 0 }
   - { at: { moment: first }, path: users.failed, atLeast: 1 }
-  - { at: { moment: first }, path: objects.deployments.default/shop.spec.replicas, equals: 4 }
+  - { at: { moment: first }, path: objects.deployments.default/shop.spec.replicas, equals: 3 }
+  - { at: { moment: again }, path: objects.deployments.default/shop.spec.replicas, equals: 4 }
   - { at: 169s, path: pods.ready, equals: 6 }
   - { at: 169s, path: services.default/shop.users.servedFor, atLeast: 30 }
   - { path: pods.ready, equals: 2 }
@@ -136,8 +137,8 @@ lesson:
         path: objects.horizontalpodautoscalers.default/shop.spec.metrics.0.resource.target.averageUtilization
         at: 69s
     clauses:
-      - en: The autoscaler now sees two pods at {usage}% of their request. Its target is {target}%.
-        ko: 이제 오토스케일러는 파드 2개가 요청량의 {usage}%를 쓰는 것을 봐요. 목표는 {target}%예요.
+      - en: Usage is an average over fifteen seconds, most of them before the rush. So the autoscaler sees two pods at {usage}% of their request. Its target is {target}%.
+        ko: 사용량은 15초 동안의 평균인데, 그 대부분은 요청이 몰리기 전이에요. 그래서 오토스케일러는 파드 2개가 요청량의 {usage}%를 쓴다고 봐요. 목표는 {target}%예요.
     ask:
       kind: choice
       question: { en: How many pods does it ask for?, ko: 파드를 몇 개로 늘릴까요? }
@@ -151,8 +152,8 @@ lesson:
               equals: 3,
             }
           because:
-            en: It does not add one pod at a time. It multiplies by usage ÷ target.
-            ko: 파드를 1개씩 늘리지 않아요. 사용량 ÷ 목표를 곱해요.
+            en: It asked for another number in this run.
+            ko: 이번 실행에서는 다른 개수로 늘렸어요.
         - text: { en: Four, ko: 4개 }
           if:
             {
@@ -161,20 +162,20 @@ lesson:
               equals: 4,
             }
           because:
-            en: It asked for another number in this run.
-            ko: 이번 실행에서는 다른 개수로 늘렸어요.
+            en: The pods use twice the target now, but the average does not show that yet.
+            ko: 지금은 목표의 2배를 쓰지만, 평균에는 아직 다 드러나지 않았어요.
         - text: { en: Six, ko: 6개 }
           because:
-            en: The users have tripled, but it sees only twice the target’s usage.
-            ko: 사용자는 3배가 됐지만, 오토스케일러가 보는 사용량은 목표의 2배예요.
+            en: The users have tripled, but the usage that it sees is only a third above the target.
+            ko: 사용자는 3배가 됐지만, 오토스케일러가 보는 사용량은 목표보다 3분의 1만 높아요.
   - id: formula
     stop: { moment: helped }
     answers: true
     facts: { wait: { between: [rush, helped] } }
     clauses:
-      - en: Pods × usage ÷ target, rounded up, makes four. The autoscaler writes that to the Deployment’s `replicas`.
-        ko: 파드 수 × 사용량 ÷ 목표를 올림하면 파드 4개예요. 오토스케일러는 이 값을 디플로이먼트의 `replicas` 필드에 써요.
-      - en: The new pods also need time to start, so requests have been failing for {wait}.
+      - en: Pods × usage ÷ target, rounded up, makes three. The autoscaler writes that to the Deployment’s `replicas`.
+        ko: 파드 수 × 사용량 ÷ 목표를 올림하면 파드 3개예요. 오토스케일러는 이 값을 디플로이먼트의 `replicas` 필드에 써요.
+      - en: The new pod also needs time to start, so requests have been failing for {wait}.
         ko: 새 파드가 시작하는 데도 시간이 걸려요. 그래서 {wait} 동안 일부 요청이 실패했어요.
         when: { moment: helped }
     real:
@@ -187,10 +188,10 @@ lesson:
         path: objects.horizontalpodautoscalers.default/shop.status.currentMetrics.0.resource.current.averageUtilization
         at: { moment: again, plus: 1s }
     clauses:
-      - en: "The limit had hidden part of the demand: the four pods still used {usage}% of their request."
-        ko: limit 때문에 수요의 일부가 가려져 있었어요. 파드 4개일 때도 요청량의 {usage}%를 썼어요.
-      - en: So the next round asks for six pods, which reach the target. Within `10%` of it, the autoscaler changes nothing.
-        ko: 그래서 다음 계산에서 6개로 늘리고, 사용량이 목표에 도달해요. 차이가 `10%` 이내면 파드 수를 바꾸지 않아요.
+      - en: The next average is {usage}%, the limit, which hides the rest of the demand.
+        ko: 다음 평균은 limit과 같은 {usage}%예요. 그보다 많은 수요는 limit에 가려 보이지 않아요.
+      - en: So it takes two more rounds, to four pods and then to six, which reach the target. Within `10%` of it, the autoscaler changes nothing.
+        ko: 그래서 두 번 더 계산해 4개, 6개로 늘린 뒤에야 사용량이 목표에 도달해요. 차이가 `10%` 이내면 파드 수를 바꾸지 않아요.
         when: { moment: second }
     real:
       - command: kubectl get hpa

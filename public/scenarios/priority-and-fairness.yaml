@@ -93,22 +93,29 @@ lesson:
     clauses:
       - en: An API server works on only so many requests at a time. It counts that capacity in seats.
         ko: API 서버가 동시에 처리할 수 있는 요청에는 한계가 있어요. 이 용량을 좌석(seat)으로 세어요.
-      - en: In API Priority and Fairness, FlowSchemas sort requests into priority levels with their own seats.
-        ko: API 우선순위와 공정성 기능에서는 플로우스키마(FlowSchema)가 요청을 우선순위 레벨로 나누고, 레벨마다 좌석이 따로 있어요.
+      - en: In API Priority and Fairness, FlowSchemas sort requests into priority levels with their own seats. Idle levels lend some.
+        ko: API 우선순위와 공정성 기능에서는 플로우스키마(FlowSchema)가 요청을 우선순위 레벨로 나누고, 레벨마다 좌석이 따로 있어요. 남는 좌석은 일부 빌려줘요.
     real:
       - command: kubectl get flowschemas
         title:
           { en: See which level each FlowSchema leads to, ko: 플로우스키마별 우선순위 레벨 확인 }
         keep: [NAME, exempt, system-node-high, service-accounts, global-default]
   - id: seats
-    stop: { moment: full, plus: 2s }
+    stop: 23s
+    facts:
+      seats:
+        path: 'metrics.apiserver_flowcontrol_current_limit_seats{priority_level="workload-low"}'
+        at: 23s
     show: [levels, queues, cpu]
     clauses:
       - en: A monitoring agent starts on hundreds of nodes, and each one lists thousands of pods.
         ko: 노드 수백 대에서 모니터링 에이전트가 시작되고, 저마다 파드 수천 개의 목록을 요청해요.
-      - en: Such a list takes ten seats, so about two dozen fill `workload-low`. The others wait in queues.
-        ko: 이런 요청은 좌석을 10개씩 차지해서 24개면 `workload-low` 레벨이 가득 차요. 나머지는 큐에서 기다려요.
+      - en: Such a list takes ten seats, so a few fill `workload-low`. The others wait in queues.
+        ko: 이런 요청은 좌석을 10개씩 차지해서 몇 개만으로 `workload-low` 레벨이 가득 차요. 나머지는 큐에서 기다려요.
         when: { moment: full }
+      - en: Every ten seconds, busy levels borrow idle seats. This one now has {seats}.
+        ko: 바쁜 레벨은 10초마다 남는 좌석을 빌려요. 이 레벨의 좌석은 이제 {seats}개예요.
+        when: 21s
   - id: rejected
     stop: { moment: rejected, plus: 100ms }
     clauses:
@@ -132,10 +139,10 @@ lesson:
     from: 55s
     stop: { moment: ci, plus: -100ms }
     clauses:
-      - en: The nodes stay Ready. Their heartbeats use `node-high`, whose seats no agent can fill.
-        ko: 노드는 Ready로 남아요. 하트비트는 `node-high` 레벨을 쓰고, 에이전트는 그 좌석을 채우지 못해요.
-      - en: They still share the CPU. In a real cluster, a level can also lend some idle seats to others.
-        ko: CPU는 여전히 나눠 써요. 실제 클러스터에서는 레벨이 남는 좌석 일부를 다른 레벨에 빌려주기도 해요.
+      - en: The nodes stay Ready. Their heartbeats use `node-high`, which lends at most `25%` of its seats, and only idle ones.
+        ko: 노드는 Ready로 남아요. 하트비트는 `node-high` 레벨을 쓰고, 이 레벨은 남는 좌석만 최대 `25%`까지 빌려줘요.
+      - en: All levels still share the CPU, so borrowed seats make no list faster.
+        ko: CPU는 모든 레벨이 나눠 써요. 그래서 좌석을 빌려도 목록이 더 빨리 오지는 않아요.
   - id: own-queue
     stop: { moment: ci, plus: 100ms }
     clauses:
@@ -146,8 +153,8 @@ lesson:
     stop: { moment: answered, plus: 10ms }
     facts: { wait: { between: [ci, answered] } }
     clauses:
-      - en: The request of `ci` gets the next free seat, ahead of hundreds of lists, and has its answer after {wait}. That is fair queuing.
-        ko: "`ci` 계정의 요청은 목록 요청 수백 개보다 먼저 좌석을 얻어서 {wait} 만에 응답을 받아요. 이것이 공정 큐잉(fair queuing)이에요."
+      - en: The agents' queues have used their share, so `ci` gets the next free seat, ahead of hundreds of lists, and has its answer after {wait}. That is fair queuing.
+        ko: "에이전트의 큐는 제 몫을 다 썼어요. 그래서 `ci` 계정이 목록 요청 수백 개보다 먼저 좌석을 얻어서 {wait} 만에 응답을 받아요. 이것이 공정 큐잉(fair queuing)이에요."
         when: { moment: answered }
   - id: watch-cache
     stop: { moment: fix, plus: -100ms }
@@ -167,8 +174,8 @@ lesson:
         when: 84s
 summary:
   takeaway:
-    en: Priority levels keep one kind of client from taking the seats of another, and queues share a level among its users. Neither makes a costly request cheap.
-    ko: 우선순위 레벨은 다른 종류의 클라이언트가 좌석을 빼앗지 못하게 하고, 큐는 한 레벨을 사용자끼리 나눠 쓰게 해요. 비싼 요청이 싸지는 것은 아니에요.
+    en: Priority levels keep one kind of client from taking the seats that another needs, and queues share a level among its users. Neither makes a costly request cheap.
+    ko: 우선순위 레벨은 다른 종류의 클라이언트가 필요한 좌석까지 빼앗지 못하게 하고, 큐는 한 레벨을 사용자끼리 나눠 쓰게 해요. 비싼 요청이 싸지는 것은 아니에요.
   terms:
     - { en: API Priority and Fairness, ko: API 우선순위와 공정성 }
     - { en: FlowSchema, ko: 플로우스키마 }

@@ -106,9 +106,15 @@ export const CHANGE_TEXTS: Readonly<Record<ChangeName, { readonly en: string; re
   sizeBasedListSeats: {
     en: 'With `requestCosts`, a list takes a seat for every 100 kB instead of every 100 objects.',
     ko: '`requestCosts`를 켜면 목록 조회가 오브젝트 100개가 아니라 100kB마다 좌석 하나를 차지해요.' },
+  listsFromSnapshots: {
+    en: 'With `requestCosts`, later pages of a list cost a read from the watch cache, not from etcd.',
+    ko: '`requestCosts`를 켜면 목록의 다음 페이지에 etcd가 아니라 감시 캐시에서 읽는 비용이 들어요.' },
   unnamedTaintMessage: {
     en: 'The scheduler reports `had untolerated taint(s)` without naming the taint.',
     ko: '스케줄러가 테인트 이름 없이 `had untolerated taint(s)`라고 보고해요.' },
+  plainWatchSeats: {
+    en: 'With `requestCosts`, a watch from version 0 takes the seats of a list instead of one.',
+    ko: '`requestCosts`를 켜면 버전 0에서 시작하는 감시가 좌석 1개가 아니라 목록 조회만큼 차지해요.' },
   shortContainerEvents: {
     en: 'The kubelet reports `Container created` and `Container started`.',
     ko: 'kubelet이 `Container created`, `Container started`라고 보고해요.' },

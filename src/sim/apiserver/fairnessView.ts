@@ -26,6 +26,8 @@ export interface FairnessView {
 }
 
 export interface LevelView extends Pick<PriorityLevelState, 'name' | 'seats' | 'rejected'> {
+  /** The level's own seats. `seats` is more while it borrows, and less while it lends. */
+  readonly nominalSeats: number;
   readonly hasQueues: boolean;
   /** The users with requests in this level, in order of their names. */
   readonly flows: readonly FlowView[];
@@ -47,9 +49,10 @@ export function buildFairnessView({ world }: QueryContext): FairnessView | null 
   return {
     kind: 'fairness',
     id: `apiserver/${server.name}`,
-    levels: fairness.levels.map(({ name, seats, rejected, queuing }) => ({
+    levels: fairness.levels.map(({ name, seats, bounds, rejected, queuing }) => ({
       name,
       seats,
+      nominalSeats: bounds.nominal,
       rejected,
       hasQueues: queuing !== null,
       flows: groupByUser(inFlight.filter(({ flow }) => flow?.level === name)),

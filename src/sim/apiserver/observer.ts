@@ -63,11 +63,12 @@ export function buildApiServerView(id: string, state: ApiServerState): ApiServer
     failure: state.failure?.why ?? '',
     barred: state.options.unreachableReason,
     tokenUsers: state.options.tokens.map((tokenUser) => tokenUser.name),
-    levels: state.fairness.levels.map(({ name, seats, rejected }) => {
+    levels: state.fairness.levels.map(({ name, seats, bounds, rejected }) => {
       const levelRequests = inFlight.filter(({ flow }) => flow?.level === name);
       return {
         name,
         seats,
+        nominalSeats: bounds.nominal,
         rejected,
         waiting: sumBy(levelRequests, countWaitingCopies),
         seated: sumBy(levelRequests, ({ stage, flow }) =>

@@ -15,6 +15,7 @@ import type { Release } from '../kube/release';
 import type { KubeObject, Pod, Status } from '../kube/types';
 import type { AuditPolicy, AuditRule, Flags } from './commandLine';
 import type { ServerCounters } from './counterTypes';
+import type { DemandMeter, QueueLedger, QueueTicket, SeatBounds } from './fairness/types';
 import type { FlagValues } from './flags';
 import type { FlowSchema, Queuing } from './kinds/flowObjects';
 import type { AddressRange, Kind } from './kinds/kind';
@@ -168,11 +169,17 @@ export interface FairnessState {
   readonly levels: readonly PriorityLevelState[];
   /** True if a request may be waiting for a seat. */
   readonly isQueuing: boolean;
+  /** When the levels last got new limits. */
+  readonly adjustedAt: Micros;
 }
 export interface PriorityLevelState {
   readonly name: string;
-  /** Concurrency limit; null = unlimited. */
+  /** The current concurrency limit, after lending or borrowing; null = unlimited. */
   readonly seats: number | null;
+  readonly bounds: SeatBounds;
+  /** The most seats wanted in the period before the last adjustment, and the long-term demand. */
+  readonly peakDemand: number;
+  readonly smoothedDemand: number;
   /** Queue settings; null = a request that finds no seat is rejected. */
   readonly queuing: Queuing | null;
   /** Index of the queue that was served last. */
@@ -198,6 +205,10 @@ export interface RequestFlow {
   readonly seats?: number;
   readonly seatedCopies?: number;
   readonly seatsPerCopy?: number;
+  /** The seats that it holds or waits for; absent = one. */
+  readonly wantedSeats?: number;
+  /** Absent if it never had to wait. */
+  readonly ticket?: QueueTicket;
 }
 
 /** An audit log entry (audit.k8s.io/v1). Only the fields that this project reads are typed. */
@@ -561,6 +572,7 @@ export interface ApiServerView {
   /** Users in the token file as read at startup. */
   readonly tokenUsers: readonly string[];
   readonly levels: readonly (Pick<PriorityLevelState, 'name' | 'seats' | 'rejected'> & {
+    readonly nominalSeats: number;
     readonly seated: number;
     readonly waiting: number;
   })[];
@@ -586,4 +598,7 @@ export interface LevelOccupancy {
   readonly taken: number;
   /** Waiting requests by queue index, oldest first. Empty queues are omitted. */
   readonly queues: Readonly<Record<number, readonly InFlightRequest[]>>;
+  readonly demand: DemandMeter;
+  /** Null until a request has had to wait. */
+  readonly ledger: QueueLedger | null;
 }

@@ -68,6 +68,11 @@ const CORRECTIONS = {
   loginShell: { engine: 21, reason: '`su -` stayed in the current folder.' },
   etcdPeerUrls: { engine: 21, reason: "An etcd member's IDs and URLs followed from its machine's name, so a machine ran one member, and several could not found a cluster." },
   openssl35: { engine: 20, reason: 'openssl was 3.0, which printed `CN = jane` and no modulus, took -days -1, trusted any certificate of -CAfile, and signed version 1 certificates, with which any key could be a CA.' },
+  fairSeats: { engine: 21, reason: 'Priority levels did not borrow seats, the queue that asked for the fewest went first, and a full queue rejected requests while seats were free.' },
+  watchSeats: { engine: 21, reason: "A watch that began with all objects took a list's seats in every release." },
+  spreadHeartbeats: { engine: 21, reason: 'The heartbeats of all nodes that a worker stands for arrived together.' },
+  averagedCpu: { engine: 21, reason: 'metrics-server reported the CPU usage of one instant.' },
+  starvedClients: { engine: 21, reason: 'A container that lacked CPU sent its API requests as often as any other.' },
 } as const satisfies Readonly<Record<string, Correction>>;
 
 /**

@@ -4,6 +4,7 @@
  * while the kubelet is stopped.
  */
 
+import { hasCorrection } from '../kernel/corrections';
 import { SECOND } from '../kernel/time';
 import type { Micros } from '../kernel/types';
 import { buildApiPath, type Credentials, type Method } from '../kube/api';
@@ -29,6 +30,7 @@ import {
   updateContents,
 } from './runtime/podRun';
 import type { RuntimeContainer } from './types';
+import { computeContainerCpu } from './usage';
 
 /**
  * Identifies one declared request of one container. It is attached to timers and to API requests,
@@ -39,6 +41,11 @@ interface RequestTag {
   readonly uid: string;
   readonly containerId: string;
   readonly index: number;
+}
+
+interface RequestTimer extends RequestTag {
+  /** What is left of the pause, at full speed, for a container that lacks CPU. */
+  readonly remainingPause?: Micros;
 }
 
 /** A running container together with one of its declared requests. */
@@ -109,7 +116,7 @@ function startClient(ctx: KubeletContext, client: Client): void {
   const wasRunning = container.startedAt < ctx.now;
   if (wasRunning) scheduleExpiry(ctx, client);
   else if (spec.expires !== undefined) setExpired(ctx, client, { isExpired: true });
-  scheduleRequest(ctx, tag, spec.atStart === false ? (interval ?? 0) : 0);
+  scheduleRequest(ctx, client, spec.atStart === false ? (interval ?? 0) : 0);
 }
 
 /**
@@ -122,8 +129,34 @@ function getInterval({ spec, expand }: Client): Micros | Error | undefined {
   return nanos instanceof Error ? nanos : Math.max(MIN_INTERVAL_MICROS, Math.round(nanos / 1_000));
 }
 
-function scheduleRequest(ctx: KubeletContext, tag: RequestTag, after: Micros): void {
-  setProcessTimer(ctx, `api/${tag.containerId}/${tag.index}`, after, tag);
+/** Returns the fraction of the CPU that it wants which a container gets. */
+function getSpeed({ state, now }: KubeletContext, { tag }: Client): number {
+  const container = state.machine.pods
+    .get(tag.uid)
+    ?.containers.find(({ id }) => id === tag.containerId);
+  if (container === undefined || !hasCorrection(state.release, 'starvedClients')) return 1;
+  const { used, wanted } = computeContainerCpu(state, now)(container);
+  return used < wanted ? Math.max(1, used) / wanted : 1;
+}
+
+/** How often a container that lacks CPU is checked for having got more. */
+const SPEED_CHECK_MICROS = 10 * SECOND;
+
+/** A program with half of the CPU that it wants takes twice as long to get to its next request. */
+function scheduleRequest(ctx: KubeletContext, client: Client, pause: Micros): void {
+  const { tag } = client;
+  const key = `api/${tag.containerId}/${tag.index}`;
+  const speed = getSpeed(ctx, client);
+  const stretched = Math.round(pause / speed);
+  if (speed === 1 || stretched <= SPEED_CHECK_MICROS) {
+    setProcessTimer(ctx, key, stretched, tag);
+    return;
+  }
+  const timer: RequestTimer = {
+    ...tag,
+    remainingPause: Math.round(pause - SPEED_CHECK_MICROS * speed),
+  };
+  setProcessTimer(ctx, key, SPEED_CHECK_MICROS, timer);
 }
 
 function scheduleExpiry(ctx: KubeletContext, { tag, spec }: Client): void {
@@ -194,11 +227,13 @@ function send(ctx: KubeletContext, client: Client, continueToken = ''): void {
 
 /** Returns whether the event was one of this module's timers. */
 export function handleApiRequestTimer(ctx: KubeletContext): boolean {
-  const tag = ctx.event.body as RequestTag;
-  if (tag.type !== 'POD_API_REQUEST' && tag.type !== 'POD_API_EXPIRED') return false;
+  const { type } = ctx.event.body;
+  if (type !== 'POD_API_REQUEST' && type !== 'POD_API_EXPIRED') return false;
+  const { remainingPause, ...tag } = ctx.event.body as RequestTimer;
   const client = findClient(ctx, tag);
   if (client === null) return true;
-  if (tag.type === 'POD_API_REQUEST') send(ctx, client);
+  if (remainingPause) scheduleRequest(ctx, client, remainingPause);
+  else if (type === 'POD_API_REQUEST') send(ctx, client);
   else {
     log(ctx, client, `the last answer about ${client.spec.resource} has expired`);
     setExpired(ctx, client, { isExpired: true });
@@ -211,12 +246,12 @@ export function handleApiRequestResult(ctx: KubeletContext, result: ApiResult): 
   if (result.what.type !== 'POD_API_REQUEST') return false;
   const client = findClient(ctx, result.what as RequestTag);
   if (client === null) return true;
-  const { tag, spec } = client;
+  const { spec } = client;
   // Never an Error here, because `startClient` ends a container whose interval is invalid.
   const interval = getInterval(client) as Micros | undefined;
   if (result.error !== '') {
     log(ctx, client, `failed to ${spec.verb} ${spec.resource}: ${result.error}`);
-    scheduleRequest(ctx, tag, spec.backoff ?? interval ?? DEFAULT_BACKOFF_MICROS);
+    scheduleRequest(ctx, client, spec.backoff ?? interval ?? DEFAULT_BACKOFF_MICROS);
     return true;
   }
   const nextPage = spec.verb === 'list' && (result.body as KubeList).metadata?.continue;
@@ -226,7 +261,7 @@ export function handleApiRequestResult(ctx: KubeletContext, result: ApiResult): 
   }
   if (spec.expires !== undefined) setExpired(ctx, client, { isExpired: false });
   scheduleExpiry(ctx, client);
-  if (interval !== undefined) scheduleRequest(ctx, tag, interval);
+  if (interval !== undefined) scheduleRequest(ctx, client, interval);
   return true;
 }
 

@@ -15,6 +15,7 @@ import {
 } from '../settings/spec';
 import { isLocalDriver } from '../storage/types';
 import { createHostState } from './containerd';
+import { withCpuMeter } from './cpuMeter';
 import { INITIAL_EVICTION_STATE } from './evictionManager';
 import {
   FLEET_ID,
@@ -40,7 +41,8 @@ import { computePodCpu, getPodMemoryBytes } from './usage';
 export const kubelet: ComponentModule = {
   kinds: ['kubelet', FLEET_ID],
   createResolver: ({ kube }) => {
-    const baseProcess = kube?.cloud ? withCloudPowerReports(kubeletProcess) : kubeletProcess;
+    const metered = withCpuMeter(kubeletProcess);
+    const baseProcess = kube?.cloud ? withCloudPowerReports(metered) : metered;
     const nodeProcess = hasFleet(kube) ? withBatchedTimers(baseProcess) : baseProcess;
     // The cast is safe because each entity is bootstrapped with the matching state.
     return (id) => (id === FLEET_ID ? fleetComponent : nodeProcess) as unknown as Component;

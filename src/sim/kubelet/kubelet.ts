@@ -85,6 +85,7 @@ import {
   type VolumeDataBody,
 } from './runtime/commands';
 import type { NetworkCall } from './runtime/contract';
+import { handleScrape } from './scrape';
 import { handleCharge } from './serving/changeWork';
 import type { ChargeBody } from './serving/types';
 import {
@@ -103,7 +104,7 @@ import type {
   StaticPod,
 } from './types';
 import { copyKubelet } from './updates';
-import { handleScrape, watchAnnotatedLoad, watchLoads, withLoad } from './usage';
+import { watchAnnotatedLoad, watchLoads, withLoad } from './usage';
 import {
   handleResizeResponse,
   resizeMountedClaims,

@@ -28,7 +28,7 @@ import type { FileTree } from '../shell/types';
 import type { ImageApiRequest } from './apiRequestSchema';
 import type { Route } from './images/types';
 import type { ContainerInstance, PodContents, VolumeLocation } from './runtime/types';
-import type { ContainerWork, RequestCost } from './serving/types';
+import type { ContainerWork, CpuMeter, RequestCost } from './serving/types';
 
 export const ZONE_LABEL = 'topology.kubernetes.io/zone';
 
@@ -256,6 +256,7 @@ export interface KubeletState extends ProcessState {
   readonly connection: ApiConnection;
   readonly recorder: EventRecorder;
   readonly loads?: readonly Load[];
+  readonly cpuMeter?: CpuMeter;
   readonly machine: HostState;
   readonly startedAt: Micros;
   readonly node: NodeStatusState;

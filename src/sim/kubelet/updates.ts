@@ -32,6 +32,7 @@ export const copyKubelet = defineUpdate<KubeletState>((state) => ({
   connection: state.connection,
   recorder: state.recorder,
   loads: state.loads,
+  cpuMeter: state.cpuMeter,
   machine: state.machine,
   startedAt: state.startedAt,
   node: state.node,

@@ -5,9 +5,7 @@
 
 import { sumBy } from '../kernel/lists';
 import type { Micros } from '../kernel/types';
-import { METRIC_RESOLUTION_SECONDS, type ScrapeResponse } from '../kube/autoscalers';
 import { toMilliValue, toWholeUnits } from '../kube/quantity';
-import { formatTimestamp } from '../kube/time';
 import type { Container, Pod } from '../kube/types';
 import type { KubeletContext } from './kubeletContext';
 import { getReadyPeers, watchPeers } from './peers';
@@ -35,7 +33,7 @@ export function buildCgroup({ resources }: Container): Cgroup {
   };
 }
 
-function getRunningContainers(
+export function getRunningContainers(
   { offSince }: HostState,
   pod: RuntimePod,
   now: Micros,
@@ -47,7 +45,7 @@ function getRunningContainers(
  * No container exceeds its limit. Under contention, CPU is shared in proportion to requests. The
  * container `greedy` takes all that it can get.
  */
-function computeContainerCpu(
+export function computeContainerCpu(
   state: KubeletState,
   now: Micros,
   greedy?: RuntimeContainer,
@@ -148,49 +146,6 @@ export function withLoad(state: KubeletState, load: Load): KubeletState {
 
 export function watchLoads(ctx: KubeletContext): void {
   for (const { namespace, label } of ctx.state.loads ?? []) watchPeers(ctx, namespace, label);
-}
-
-/**
- * metrics-server needs two samples of a container, or this much time since its start
- * (freshContainerMinMetricsResolution).
- */
-const MIN_METRICS_AGE_MICROS = 10_000_000;
-
-/** Usage at this instant is reported for the whole window. */
-export function handleScrape({ state, now, event, effects }: KubeletContext): void {
-  const { machine } = state;
-  const getCpuUsage = computeContainerCpu(state, now);
-  const sampleTime = {
-    timestamp: formatTimestamp(state.epoch, now),
-    window: `${METRIC_RESOLUTION_SECONDS}s`,
-  };
-  const formatUsage = (pods: readonly RuntimePod[]) => ({
-    cpu: `${sumBy(
-      pods.flatMap(({ containers }) => containers),
-      (container) => getCpuUsage(container).used,
-    )}m`,
-    memory: `${Math.floor(sumBy(pods, (pod) => getPodMemoryBytes(machine, pod, now)) / 1_024)}Ki`,
-  });
-  const runtimePods = [...machine.pods.values()];
-  const pods = runtimePods.flatMap((pod) => {
-    const running = getRunningContainers(machine, pod, now);
-    if (
-      running.length === 0 ||
-      running.some(({ startedAt }) => now - startedAt < MIN_METRICS_AGE_MICROS)
-    )
-      return [];
-    const containers = running.map((container) => ({
-      name: container.name,
-      usage: formatUsage([{ ...pod, containers: [container] }]),
-    }));
-    return { metadata: { name: pod.name, namespace: pod.namespace }, ...sampleTime, containers };
-  });
-  const body: ScrapeResponse = {
-    type: 'Scraped',
-    node: { ...sampleTime, usage: formatUsage(runtimePods) },
-    pods,
-  };
-  effects.push({ kind: 'send', to: event.from, body });
 }
 
 export function computePodCpu(state: KubeletState, now: Micros): (pod: RuntimePod) => CpuUsage {

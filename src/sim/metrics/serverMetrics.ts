@@ -11,6 +11,7 @@ import type { ApiServerState } from '../apiserver/types';
 import { sumBy } from '../kernel/lists';
 import { type Distribution, REQUEST_BOUNDS } from './distribution';
 import { collectProcessMetrics, type ScrapeTarget } from './processUsage';
+import { collectSeatLimitMetrics } from './seatLimitMetrics';
 import { type MetricDefinition, type MetricFamily, type Series, withSeries } from './series';
 import {
   listDispatched,
@@ -129,6 +130,7 @@ export function collectServerMetrics(target: ScrapeTarget<ApiServerState>): Metr
     withSeries(METRICS.rejected, rejected),
     withSeries(METRICS.inQueue, inQueue),
     withSeries(METRICS.seats, seats),
+    ...collectSeatLimitMetrics(state),
     withSeries(METRICS.etcdRequests, etcdRequests),
     withSeries(METRICS.etcdDurations, etcdCalls),
     withSeries(METRICS.unavailable, listUnavailableServices(state)),

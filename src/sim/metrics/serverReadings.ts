@@ -77,7 +77,7 @@ export function listDispatched({ counters, inFlight }: ApiServerState): Series<n
 
 const isWaiting = (inFlight: InFlightRequest) => countWaitingCopies(inFlight) > 0;
 
-export const getHeldSeats = ({ flow }: InFlightRequest) => flow?.seats ?? 1;
+const getHeldSeats = ({ flow }: InFlightRequest) => flow?.seats ?? 1;
 
 /** A flow schema that has ever had a request keeps its series, with 0 while it is idle. */
 export function listFlowGauges(

@@ -5,6 +5,7 @@ import { failInvariant } from '../kernel/assert';
 import type { Component } from '../kernel/types';
 import type { ProcessState } from '../kube/processLifecycle';
 import { getHostUsage } from '../kubelet/component';
+import { withCpuMeter } from '../kubelet/cpuMeter';
 import type { KubeletState } from '../kubelet/types';
 import type { ClusterSpec } from '../settings/spec';
 import { asHostedProcess } from './hostedProcess';
@@ -30,7 +31,7 @@ export const machines: ComponentModule = {
     modules ? createSpareEntities(cluster, seed, modules) : [],
   wrapComponent(id, component, cluster) {
     if (id.startsWith('kubelet/'))
-      return withMachine(component as Component<KubeletState>, cluster) as Component;
+      return withCpuMeter(withMachine(component as Component<KubeletState>, cluster)) as Component;
     const hosted = findHosted(id, cluster);
     return hosted
       ? (asHostedProcess(component as Component<ProcessState>, hosted) as Component)

@@ -256,7 +256,7 @@ export function TokenFile({ server: { name: target, machine, tokenUsers, status 
 }
 
 /**
- * Exceeds the 98 seats of workload-high plus the 6 × 50 queue slots of one flow, and also the limit
+ * Exceeds the 114 seats of an idle workload-high plus the 6 × 50 queue slots of one flow, and also the limit
  * of 400 reads.
  */
 const FLOOD_ACTION = { do: 'flood', callers: 450, rounds: 1, path: '/api/v1/pods' } as const;
@@ -271,10 +271,11 @@ export function PriorityLevels({ server: { levels } }: Props) {
       <table className="small">
         <TableHead columns={texts.columns} />
         <tbody className="mono">
-          {levels.map(({ name, seats, seated, waiting, rejected }) => (
+          {levels.map(({ name, seats, nominalSeats, seated, waiting, rejected }) => (
             <tr key={name}>
               <th scope="row">{name}</th>
               <td>{seats === null ? seated : `${seated}/${seats}`}</td>
+              <td>{seats === null ? '' : nominalSeats}</td>
               <td>{waiting}</td>
               <td className={rejected > 0 ? 'no' : ''}>{rejected}</td>
             </tr>
@@ -368,7 +369,7 @@ export const settingsTexts = {
     save: 'Save the file',
     restartAndReload: 'Restart and read it',
     knownUsers: (users: string) => `Users loaded at startup: ${users || 'none'}.`,
-    columns: ['level', 'taken', 'wait', '429'],
+    columns: ['level', 'taken', 'nominal', 'wait', '429'],
     overload: 'Overload the server',
     overloadHint:
       '4,000 clients list all pods, 20 times each. From now on, every request takes CPU, memory and seats.',
@@ -395,7 +396,7 @@ export const settingsTexts = {
     save: '파일 저장',
     restartAndReload: '재시작해서 읽기',
     knownUsers: (users: string) => `시작할 때 읽은 사용자: ${users || '없음'}`,
-    columns: ['레벨', '사용', '대기', '429'],
+    columns: ['레벨', '사용', '기본', '대기', '429'],
     overload: '서버에 과부하 걸기',
     overloadHint:
       '클라이언트 4,000개가 전체 파드 목록을 20번씩 요청해요. 이때부터 모든 요청이 CPU와 메모리, 좌석을 차지해요.',

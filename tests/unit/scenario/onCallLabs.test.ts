@@ -71,6 +71,21 @@ test.each(ON_CALL)(
   60_000,
 );
 
+test('in oncall-kubectl-hangs, only the emergency access gets an answer within 20 s', () => {
+  const scenario = readLabText(ON_CALL.find(({ id }) => id === 'oncall-kubectl-hangs')?.text ?? '');
+  const { start } = scenario.lab;
+  const actions = ['admin', 'super-admin'].map((user) => {
+    const command = `ssh cp-1 kubectl --kubeconfig /etc/kubernetes/${user}.conf get daemonsets -A`;
+    return { at: start, action: { do: 'kubectl', command } as const };
+  });
+  const now = start + 20e6;
+  const history = createHistory({ scenario, seed: scenario.seed, actions, now });
+  history.complete();
+  const [usual, emergency] = listCommands(history.worldAt(history.getEventCountAt(now))).slice(-2);
+  expect(usual?.endedAt).toBeNull();
+  expect(emergency?.endedAt).toBeLessThan(start + 1e6);
+});
+
 describe('the choices of a guided outage', () => {
   const text = ON_CALL.find(({ id }) => id === 'oncall-upgrade')?.text ?? '';
   const { lab } = readLabText(text);

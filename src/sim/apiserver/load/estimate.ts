@@ -4,9 +4,10 @@
  * ones: its weight (see weights.ts). A request then counts as that many identical copies.
  */
 
+import { hasCorrection } from '../../kernel/corrections';
 import { sumBy } from '../../kernel/lists';
 import { getRequiredFieldValues } from '../../kube/fieldSelectors';
-import { hasChange } from '../../kube/release';
+import { hasChange, type Version } from '../../kube/release';
 import type { KubeObject } from '../../kube/types';
 import { findKindByResource } from '../kinds';
 import { isEventKind } from '../kinds/eventKind';
@@ -18,6 +19,7 @@ import { getListOptions } from '../server/requestOptions';
 import { listCachedByPrefix } from '../server/watchCache';
 import { listSelectedObjects } from '../server/watchers';
 import type { InFlightRequest, RequestInfo } from '../types';
+import { isSpreadHeartbeat } from './heartbeats';
 import { PROTOBUF_SIZE_RATIO, priceList, REQUEST_MICROS, WRITE_MICROS } from './prices';
 import { getActiveLoad } from './processor';
 import { estimateListSeats, estimateWriteSeats } from './seats';
@@ -48,12 +50,15 @@ export function estimateCost(
   if (settings === undefined || request.client === ctx.self) return undefined;
   const kind = findKind(ctx, inFlight);
   const clientWeight = getClientWeight(settings, ctx.state.cache, inFlight);
-  const toCost = (cost: CopyCost, copies = clientWeight): RequestCost => ({
-    ...cost,
-    copies: request.copies ?? copies,
-    served: 0,
-    progress: 'waiting',
-  });
+  const toCost = (perCopy: CopyCost, copies = clientWeight): RequestCost => {
+    const cost: RequestCost = {
+      ...perCopy,
+      copies: request.copies ?? copies,
+      served: 0,
+      progress: 'waiting',
+    };
+    return isSpreadHeartbeat(ctx, inFlight, cost) ? { ...cost, isSpread: true } : cost;
+  };
   if (kind === null || info.verb === 'get') return toCost(SMALL_READ);
   if (info.verb === 'list' || info.verb === 'watch')
     return toCost(estimateList(ctx, settings, inFlight, kind));
@@ -110,7 +115,8 @@ function estimateList(
   const startsWithList = options.sendInitialEvents ?? Number(resourceVersion) === 0;
   const isSingleObject = getRequiredFieldValues(fieldSelector, 'metadata.name').length > 0;
   if (isSingleObject || (isWatch && !startsWithList)) return SMALL_READ;
-  const isFromCache = isWatch || isServedFromCache(ctx, info, kind);
+  const source = isWatch ? 'cache' : findListSource(ctx, info, kind);
+  const isFromCache = source !== 'etcd';
   const hasSelector = labelSelector !== '' || fieldSelector !== '';
   const stored = measureObjects(settings, listCachedByPrefix(ctx, kind.prefix));
   // The watch cache ignores `limit` if resourceVersion is '0' (any revision).
@@ -138,13 +144,15 @@ function estimateList(
     isProtobuf: wantsProtobuf && !kind.custom,
     isStreamed: isWatch || hasChange(release, 'streamedLists'),
   });
+  if (isWatch && !takesListSeats(release, info)) return { ...price, seats: 1, source: 'cache' };
   const seats = estimateListSeats(release, {
     storedCount: stored.count,
     // etcd holds custom resources as JSON, and built-in kinds as protobuf.
     storedBytes: stored.bytes * (kind.custom ? 1 : PROTOBUF_SIZE_RATIO),
     limit,
     hasSelector,
-    isFromCache,
+    // The real estimator assumes that the cache has no snapshots.
+    isFromCache: source === 'cache',
   });
   return { ...price, seats, source: isFromCache ? 'cache' : 'etcd' };
 }
@@ -153,15 +161,29 @@ function divideVolume({ count, bytes }: Volume, parts: number): Volume {
   return { count: count / parts, bytes: bytes / parts };
 }
 
+/** Whether a watch that begins with all objects takes a list's seats, and not just one. */
+function takesListSeats(release: Version, info: RequestInfo): boolean {
+  if (!hasCorrection(release, 'watchSeats')) return true;
+  return getListOptions(info).sendInitialEvents === true || hasChange(release, 'plainWatchSeats');
+}
+
 /**
- * Whether a list is served from the watch cache rather than etcd (storage/cacher/delegator,
- * ShouldDelegateList). Events have no watch cache.
+ * Returns where a list is read: in the watch cache, in the cache's snapshot of an earlier revision,
+ * or in etcd (storage/cacher/delegator, ShouldDelegateList). Events have no watch cache.
  */
-function isServedFromCache({ state }: ApiServerContext, info: RequestInfo, kind: Kind): boolean {
+function findListSource(
+  { state: { release } }: ApiServerContext,
+  info: RequestInfo,
+  kind: Kind,
+): 'cache' | 'snapshot' | 'etcd' {
   const { resourceVersion, resourceVersionMatch, limit, continueToken } = getListOptions(info);
-  if (isEventKind(kind) || continueToken !== '') return false;
-  if (resourceVersionMatch !== '') return resourceVersionMatch === 'NotOlderThan';
+  if (isEventKind(kind)) return 'etcd';
+  const sourceOfPast = hasChange(release, 'listsFromSnapshots') ? 'snapshot' : 'etcd';
+  if (continueToken !== '') return sourceOfPast;
+  if (resourceVersionMatch !== '')
+    return resourceVersionMatch === 'NotOlderThan' ? 'cache' : sourceOfPast;
   // An empty resourceVersion requests a consistent read, and '0' accepts any revision.
-  if (resourceVersion === '') return hasChange(state.release, 'consistentListsFromCache');
-  return resourceVersion === '0' || limit <= 0;
+  if (resourceVersion === '')
+    return hasChange(release, 'consistentListsFromCache') ? 'cache' : 'etcd';
+  return resourceVersion === '0' || limit <= 0 ? 'cache' : sourceOfPast;
 }

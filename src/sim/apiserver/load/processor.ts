@@ -103,6 +103,27 @@ export function startJob(
   setLoad(ctx, { ...load, jobs: [...load.jobs, { ...job, startsAt, endsAt, bytes }] });
 }
 
+/**
+ * Adds threads to a running job, each of which serves one more copy at `price`. The remaining work
+ * is divided anew, so that all threads still end together.
+ */
+export function addThreads(ctx: ApiServerContext, job: CpuJob, added: number, price: Price): void {
+  if (ctx.state.load === undefined) return;
+  const load = advanceLoad(ctx.state.load, ctx.now);
+  const threads = job.threads + added;
+  const doneMicros = (load.threadClock - job.startsAt) * job.threads;
+  const remainingMicros = (job.endsAt - load.threadClock) * job.threads + added * price.cpuMicros;
+  const widened: CpuJob = {
+    id: job.id,
+    threads,
+    copies: job.copies + added,
+    startsAt: load.threadClock - doneMicros / threads,
+    endsAt: load.threadClock + remainingMicros / threads,
+    bytes: job.bytes + added * price.bytes,
+  };
+  setLoad(ctx, { ...load, jobs: load.jobs.map((other) => (other === job ? widened : other)) });
+}
+
 /** Frees the CPU and memory of a request that has timed out, or whose client has gone. */
 export function cancelJob(ctx: ApiServerContext, id: string): void {
   if (ctx.state.load === undefined) return;

@@ -5,7 +5,12 @@
  */
 
 import type { ApiServerContext } from '../server/etcdClient';
-import { getRemainingWait, rejectTooManyRequests, setInFlight } from '../server/fairness';
+import {
+  getRemainingWait,
+  rejectTooManyRequests,
+  setInFlight,
+  startWaiting,
+} from '../server/fairness';
 import { advanceRequest, sendReply } from '../server/pipeline';
 import { updateRequest } from '../server/updates';
 import { takeFinishedJobs } from './processor';
@@ -29,8 +34,17 @@ export function resumeAfterTurns(ctx: ApiServerContext): void {
       // The remaining copies have waited as long as their priority level allows.
       const reason = level.queuing === null ? 'concurrency-limit' : 'time-out';
       sendReply(ctx, inFlight, rejectTooManyRequests(ctx, flow, reason, cost.copies));
+    } else if (flow.ticket !== undefined) {
+      // The remaining copies keep their place, and fair queuing decides who gets the released seats.
+      const wantedSeats = cost.copies * (flow.seatsPerCopy ?? 1);
+      const waiting = updateRequest(inFlight, {
+        flow: { ...flow, wantedSeats },
+        stage: 'fairness',
+      });
+      setInFlight(ctx, inFlight.request, waiting);
+      startWaiting(ctx, level, waiting);
     } else {
-      // The remaining copies queue again for the seats that the finished copies have released.
+      // The remaining copies have no place in a queue, so they ask for seats like a new request.
       const unseated = updateRequest(inFlight, { flow: undefined, stage: 'fairness' });
       setInFlight(ctx, inFlight.request, unseated);
       advanceRequest(ctx, unseated);

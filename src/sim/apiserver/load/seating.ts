@@ -17,7 +17,14 @@ export function getSeatsPerCopy(
   level: PriorityLevelState,
   { cost }: InFlightRequest,
 ): number {
-  return cost && options['enable-priority-and-fairness'] ? capSeats(cost.seats, level) : 1;
+  if (cost === undefined || !options['enable-priority-and-fairness']) return 1;
+  // Borrowed seats do not raise the cap.
+  return capSeats(cost.seats, { seats: level.bounds.nominal, queuing: level.queuing });
+}
+
+/** How many copies ask for seats at the same moment. */
+export function countSimultaneousCopies({ cost }: InFlightRequest): number {
+  return cost === undefined || cost.isSpread ? 1 : cost.copies;
 }
 
 /** The seats that all copies would need to run at once. */
@@ -55,15 +62,26 @@ export function takeSeats(
   if (flow === undefined || cost === undefined) return inFlight;
   const perCopy = getSeatsPerCopy(state, level, inFlight);
   const free = level.seats === null ? Infinity : Math.max(perCopy, level.seats - takenSeats);
-  const seats = Math.min(cost.copies * perCopy, free);
+  const neededSeats = countSimultaneousCopies(inFlight) * perCopy;
+  const seats = Math.min(neededSeats, free);
+  // Without queues, nothing waits, so the level does not learn how much more was needed.
+  const wantedSeats = level.queuing === null ? seats : neededSeats;
   return updateRequest(inFlight, {
-    flow: { ...flow, seats, seatedCopies: Math.floor(seats / perCopy), seatsPerCopy: perCopy },
+    flow: {
+      ...flow,
+      seats,
+      seatedCopies: Math.floor(seats / perCopy),
+      seatsPerCopy: perCopy,
+      wantedSeats,
+    },
   });
 }
 
 /** How many real requests wait for a seat. Some copies may wait while others run. */
-export function countWaitingCopies({ stage, flow, cost }: InFlightRequest): number {
+export function countWaitingCopies(inFlight: InFlightRequest): number {
+  const { stage, flow, cost } = inFlight;
+  const copies = countSimultaneousCopies(inFlight);
   // In the stage `fairness`, all copies of the request are queued.
-  if (stage === 'fairness') return cost?.copies ?? 1;
-  return cost?.progress === 'running' ? cost.copies - (flow?.seatedCopies ?? cost.copies) : 0;
+  if (stage === 'fairness') return copies;
+  return cost?.progress === 'running' ? copies - (flow?.seatedCopies ?? copies) : 0;
 }

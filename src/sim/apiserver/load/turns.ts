@@ -10,6 +10,7 @@ import { updateRequest } from '../server/updates';
 import type { InFlightRequest } from '../types';
 import { recordDemand } from './demands';
 import { estimateCost } from './estimate';
+import { startHeartbeatJobs } from './heartbeats';
 import { countCores, startJob } from './processor';
 import type { CpuJob, RequestCost } from './types';
 import { getClientPod } from './weights';
@@ -37,9 +38,10 @@ export function startTurn(
   const threads = flow?.seatedCopies ?? cost.copies;
   const turnCpuMicros = TURN_MICROS * Math.min(threads, countCores(load));
   const copiesPerThread = Math.max(1, Math.floor(turnCpuMicros / (threads * cost.cpuMicros)));
-  const copies = Math.min(cost.copies, threads * copiesPerThread);
+  const copies = cost.isSpread ? cost.copies : Math.min(cost.copies, threads * copiesPerThread);
   const price = { cpuMicros: copies * cost.cpuMicros, bytes: threads * cost.bytes };
-  startJob(ctx, { id: request.id, threads, copies }, price);
+  if (cost.isSpread) startHeartbeatJobs(ctx, inFlight, cost);
+  else startJob(ctx, { id: request.id, threads, copies }, price);
   recordDemand(ctx, {
     user: user?.name ?? '',
     pod: getClientPod(inFlight),

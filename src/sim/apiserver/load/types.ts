@@ -52,6 +52,8 @@ export interface RequestCost {
   readonly seats: number;
   readonly cpuMicros: number;
   readonly bytes: number;
+  /** The copies arrive one by one, so only one needs seats (see heartbeats.ts). */
+  readonly isSpread?: true;
   /** Where a list is read from. */
   readonly source?: 'cache' | 'etcd';
   /**

@@ -1,15 +1,22 @@
 /**
  * API Priority and Fairness (apiserver pkg/util/flowcontrol). A FlowSchema assigns a request to a
- * priority level, which has seats and queues. Occupancy is derived from the in-flight requests, so
- * no way of ending a request can leak a seat.
+ * priority level, which has seats and queues. The folder ../fairness has the algorithms.
  */
 
-import { sumBy } from '../../kernel/lists';
 import { memoizeByIdentity } from '../../kernel/memoize';
-import { sha256Hex } from '../../kernel/sha256';
 import { type ApiRequest, buildApiPath, isReadMethod } from '../../kube/api';
 import { addNote, setProcessTimer, updateState } from '../../kube/processLifecycle';
 import { formatTimestamp } from '../../kube/time';
+import {
+  adjustLimits,
+  getSeatBounds,
+  scheduleAdjustment,
+  sharesSeatsFairly,
+} from '../fairness/borrowing';
+import { advanceLedger, getVirtualFinish } from '../fairness/fairQueuing';
+import { getOccupancy, updateOccupancy } from '../fairness/occupancy';
+import { hasUnusedSeats, type QueueBacklog, rankQueues } from '../fairness/queueChoice';
+import type { SeatBounds } from '../fairness/types';
 import { flowSchemaKind, priorityLevelKind } from '../kinds/flowKinds';
 import {
   createDanglingCondition,
@@ -23,12 +30,17 @@ import {
 } from '../kinds/flowObjects';
 import { estimateCost } from '../load/estimate';
 import { cancelJob } from '../load/processor';
-import { canTakeSeats, getSeatDemand, getSeatsPerCopy, takeSeats } from '../load/seating';
+import {
+  canTakeSeats,
+  countSimultaneousCopies,
+  getSeatDemand,
+  getSeatsPerCopy,
+  takeSeats,
+} from '../load/seating';
 import type {
   CacheChange,
   FairnessState,
   InFlightRequest,
-  LevelOccupancy,
   PriorityLevelState,
   Reply,
   RequestFlow,
@@ -43,7 +55,12 @@ import { getRequestTimeout } from './options';
 import { updateRequest } from './updates';
 import { listCachedByPrefix } from './watchCache';
 
-export const EMPTY_FAIRNESS_STATE: FairnessState = { schemas: [], levels: [], isQueuing: false };
+export const EMPTY_FAIRNESS_STATE: FairnessState = {
+  schemas: [],
+  levels: [],
+  isQueuing: false,
+  adjustedAt: 0,
+};
 
 export function isFlowControlChange({ key }: CacheChange): boolean {
   return key.startsWith(flowSchemaKind.prefix) || key.startsWith(priorityLevelKind.prefix);
@@ -63,11 +80,13 @@ export function syncFlowControl(ctx: ApiServerContext): ApiRequest[] {
     name: string,
     seats: number | null,
     queuing: Queuing | null = null,
+    bounds: SeatBounds = { nominal: seats ?? 0, lower: seats ?? 0, upper: seats ?? 0 },
   ): PriorityLevelState => ({
     ...(fairness.levels.find((flowObject) => flowObject.name === name) ?? INITIAL_LEVEL_STATS),
     name,
     seats,
     queuing,
+    bounds,
   });
   if (!options['enable-priority-and-fairness']) {
     setFairness(ctx, {
@@ -81,16 +100,15 @@ export function syncFlowControl(ctx: ApiServerContext): ApiRequest[] {
   const totalShares = storedLevels.reduce((all, flowObject) => all + getShares(flowObject), 0);
   const levels = storedLevels.map((flowObject) => {
     const { limited } = flowObject.spec;
+    const nominal = Math.ceil(((maxReads + maxWrites) * getShares(flowObject)) / totalShares);
     // A level with no shares still serves one request at a time (queueset.go,
     // canAccommodateSeatsLocked).
-    const seats = Math.max(
-      1,
-      Math.ceil(((maxReads + maxWrites) * getShares(flowObject)) / totalShares),
-    );
+    const seats = Math.max(1, nominal);
     return buildLevel(
       flowObject.metadata.name,
       limited ? seats : null,
       limited?.limitResponse?.queuing,
+      getSeatBounds(flowObject, nominal, maxReads + maxWrites),
     );
   });
   const findLevel = ({ spec }: FlowSchema) =>
@@ -109,12 +127,15 @@ export function syncFlowControl(ctx: ApiServerContext): ApiRequest[] {
       },
     }));
   setFairness(ctx, { schemas, levels });
+  if (sharesSeatsFairly(ctx.state)) adjustLimits(ctx, ctx.now);
   return all.flatMap((flowObject) =>
     syncDanglingCondition(ctx, flowObject, findLevel(flowObject) === undefined),
   );
 }
 
 const INITIAL_LEVEL_STATS = {
+  peakDemand: 0,
+  smoothedDemand: 0,
   lastServedQueue: -1,
   rejected: 0,
   retryAfter: 1,
@@ -176,30 +197,68 @@ export function runFairnessStage(ctx: ApiServerContext, incoming: InFlightReques
       flight: inFlight,
       reply: rejectTooManyRequests(ctx, flow, 'concurrency-limit', inFlight.cost?.copies),
     };
-  const { queues } = getOccupancy(ctx.state.occupancyByLevel, level.name);
-  const hand = dealHand(flow, level.queuing);
-  const lengths = hand.map((queue) => sumBy(queues[queue] ?? [], ({ cost }) => cost?.copies ?? 1));
-  const shortest = Math.min(...lengths);
+  const ranked = rankQueues(ctx.state, flow, level.queuing);
+  const isFull = (ranked[0]?.length ?? 0) >= level.queuing.queueLengthLimit;
   // The copies that return from a turn have had their place in the queue all along.
-  if (shortest >= level.queuing.queueLengthLimit && !inFlight.cost?.served)
+  const mayExceedLimit = () =>
+    inFlight.cost?.served || (sharesSeatsFairly(ctx.state) && hasUnusedSeats(ctx.state, level));
+  if (isFull && !mayExceedLimit())
     return {
       event: 'ANSWERED',
       flight: inFlight,
       reply: rejectTooManyRequests(ctx, flow, 'queue-full', inFlight.cost?.copies),
     };
-  const queuedFlow = {
-    ...flow,
-    queue: hand[lengths.indexOf(shortest)] ?? 0,
-    ...(inFlight.cost && { seatsPerCopy: getSeatsPerCopy(ctx.state, level, inFlight) }),
+  const queuedFlow = { ...flow, ...takePlaceInQueues(ctx, level, inFlight, ranked) };
+  startWaiting(ctx, level, inFlight);
+  addNote(ctx, 'enqueued', { request: inFlight.request.id, ...describeFlow(queuedFlow) });
+  return { event: 'WAITS', flight: updateRequest(inFlight, { flow: queuedFlow }) };
+}
+
+/** Returns the fields of a flow that notes show. */
+function describeFlow({ ticket: _ticket, wantedSeats: _wantedSeats, ...shown }: RequestFlow) {
+  return shown;
+}
+
+/** Returns the fields that a request's flow gets when it joins the first of the `ranked` queues. */
+function takePlaceInQueues(
+  { state, now }: ApiServerContext,
+  level: PriorityLevelState,
+  inFlight: InFlightRequest,
+  ranked: readonly QueueBacklog[],
+): Partial<RequestFlow> {
+  const copies = countSimultaneousCopies(inFlight);
+  const seatsPerCopy = getSeatsPerCopy(state, level, inFlight);
+  const queues = ranked.slice(0, copies).map(({ index }) => index);
+  const { virtualTime } = advanceLedger(
+    getOccupancy(state.occupancyByLevel, level.name),
+    level,
+    now,
+  );
+  return {
+    queue: queues[0] ?? 0,
+    ...(inFlight.cost && { seatsPerCopy, wantedSeats: copies * seatsPerCopy }),
+    ...(sharesSeatsFairly(state) && { ticket: { queues, arrival: virtualTime } }),
   };
+}
+
+/** Sets the timer that ends a queued request's wait. */
+export function startWaiting(
+  ctx: ApiServerContext,
+  level: PriorityLevelState,
+  inFlight: InFlightRequest,
+): void {
   const timeoutTimer: QueueTimeout = { type: 'QUEUE_OVER', id: inFlight.request.id };
   const after = inFlight.cost?.served
     ? getRemainingWait(ctx, inFlight, level)
     : getWaitLimit(ctx, inFlight);
   setProcessTimer(ctx, `queue/${timeoutTimer.id}`, after, timeoutTimer);
-  addNote(ctx, 'enqueued', { request: timeoutTimer.id, ...queuedFlow });
-  setFairness(ctx, { isQueuing: true });
-  return { event: 'WAITS', flight: updateRequest(inFlight, { flow: queuedFlow }) };
+  setQueuing(ctx, { isQueuing: true });
+}
+
+function setQueuing(ctx: ApiServerContext, change: Pick<FairnessState, 'isQueuing'>): void {
+  if (ctx.state.fairness.isQueuing === change.isQueuing) return;
+  setFairness(ctx, change);
+  scheduleAdjustment(ctx);
 }
 
 /**
@@ -323,27 +382,25 @@ function canSkipQueues(
   return Object.keys(queues).length === 0 && canTakeSeats(ctx.state, level, taken, inFlight);
 }
 
-function seat({ state }: ApiServerContext, inFlight: InFlightRequest): InFlightRequest {
+function seat(ctx: ApiServerContext, inFlight: InFlightRequest): InFlightRequest {
+  const { state } = ctx;
   if (inFlight.cost === undefined) return inFlight;
   const level = state.fairness.levels.find(({ name }) => name === inFlight.flow?.level);
   if (level === undefined) return inFlight;
-  return takeSeats(state, level, getOccupancy(state.occupancyByLevel, level.name).taken, inFlight);
+  const { taken } = getOccupancy(state.occupancyByLevel, level.name);
+  const seated = takeSeats(state, level, taken, inFlight);
+  const { flow } = seated;
+  if (!flow || flow.ticket || !level.queuing || !sharesSeatsFairly(state)) return seated;
+  if (flow.seats === flow.wantedSeats) return seated;
+  // The copies that found no seat wait in the queues while the others run.
+  const place = takePlaceInQueues(ctx, level, seated, rankQueues(state, flow, level.queuing));
+  return updateRequest(seated, { flow: { ...flow, ...place }, dispatchedAt: ctx.now });
 }
 
 function hasFreeSeat({ state }: ApiServerContext, { name, seats }: PriorityLevelState): boolean {
   // The current request is counted as in flight too.
   if (seats === null || state.inFlight.length <= seats) return true;
   return getOccupancy(state.occupancyByLevel, name).taken < seats;
-}
-
-const EMPTY_OCCUPANCY: LevelOccupancy = { taken: 0, queues: {} };
-
-/** Uses hasOwn, because a level can be named `constructor`. */
-function getOccupancy(
-  byLevel: Readonly<Record<string, LevelOccupancy>>,
-  level: string,
-): LevelOccupancy {
-  return (Object.hasOwn(byLevel, level) && byLevel[level]) || EMPTY_OCCUPANCY;
 }
 
 /** Updates an in-flight request and the occupancy; null removes the request. */
@@ -366,50 +423,8 @@ export function setInFlight(
     inFlight: next === null ? inFlight.toSpliced(at, 1) : inFlight.with(at, next),
     occupancyByLevel: keepsSeat
       ? occupancyByLevel
-      : updateOccupancy(updateOccupancy(occupancyByLevel, before, -1), next, 1),
+      : updateOccupancy(ctx.state, before, next, ctx.now),
   });
-}
-
-function updateOccupancy(
-  byLevel: Readonly<Record<string, LevelOccupancy>>,
-  inFlight: InFlightRequest | null,
-  delta: 1 | -1,
-) {
-  if (inFlight?.flow === undefined) return byLevel;
-  const { level, queue, seats = 1 } = inFlight.flow;
-  const { taken, queues } = getOccupancy(byLevel, level);
-  if (inFlight.stage !== 'fairness') {
-    const next = { ...byLevel };
-    next[level] = { taken: taken + delta * seats, queues };
-    return next;
-  }
-  const before = queues[queue] ?? [];
-  const after = delta > 0 ? [...before, inFlight] : before.filter((other) => other !== inFlight);
-  const next = { ...queues, [queue]: after };
-  if (after.length === 0) delete next[queue];
-  return { ...byLevel, [level]: { taken, queues: next } };
-}
-
-/**
- * Shuffle sharding: a flow is always dealt the same few queues, so a flow that fills its own leaves
- * almost every other flow an empty one (util/shufflesharding). The hash is read as digits that each
- * pick one of the remaining cards.
- */
-export function dealHand(
-  flow: Pick<RequestFlow, 'schema' | 'distinguisher'>,
-  { queues, handSize }: Queuing,
-): number[] {
-  const bytes = sha256Hex(`${flow.schema}\0${flow.distinguisher}`).slice(0, 16).match(/../g) ?? [];
-  let hash = BigInt(`0x${bytes.toReversed().join('')}`);
-  const hand: number[] = [];
-  while (hand.length < handSize) {
-    const remaining = BigInt(queues - hand.length);
-    let card = Number(hash % remaining);
-    hash /= remaining;
-    for (const taken of hand.toSorted((a, b) => a - b)) if (card >= taken) card += 1;
-    hand.push(card);
-  }
-  return hand;
 }
 
 /** Picks the request that gets a free seat; null = none. */
@@ -419,7 +434,7 @@ export function dequeueNextRequest(ctx: ApiServerContext): InFlightRequest | nul
   const levelsWithQueues = Object.entries(occupancyByLevel).filter(
     ([, { queues }]) => Object.values(queues).length > 0,
   );
-  if (levelsWithQueues.length === 0) setFairness(ctx, { isQueuing: false });
+  if (levelsWithQueues.length === 0) setQueuing(ctx, { isQueuing: false });
   const findLevel = (name?: string) => fairness.levels.find((item) => item.name === name);
   const dispatchable = levelsWithQueues
     .map(([name]) => name)
@@ -445,17 +460,21 @@ export function dequeueNextRequest(ctx: ApiServerContext): InFlightRequest | nul
   return next;
 }
 
-/** Fair queuing serves the queue that asks for the least work, and equal ones round-robin. */
+/** Serves the queue with the earliest virtual finish time, and equal ones round-robin. */
 function pickQueue({ state }: ApiServerContext, levelName: string) {
-  const { queues } = getOccupancy(state.occupancyByLevel, levelName);
+  const { queues, ledger } = getOccupancy(state.occupancyByLevel, levelName);
   const lastServed = state.fairness.levels.find(({ name }) => name === levelName)?.lastServedQueue;
   const heads = Object.entries(queues).map(([queue, waiting]) => ({
     queue: Number(queue),
     head: waiting[0] as InFlightRequest, // empty queues are omitted
   }));
-  const least = Math.min(...heads.map(({ head }) => getSeatDemand(head)));
-  const lightest = heads.filter(({ head }) => getSeatDemand(head) === least);
-  const next = lightest.find(({ queue }) => queue > (lastServed ?? -1)) ?? lightest[0];
+  // Only work that was saved before the correction `fairSeats` queues without a ledger.
+  const ranks = heads.map(({ head }) =>
+    ledger ? getVirtualFinish(ledger, head) : getSeatDemand(head),
+  );
+  const bestRank = Math.min(...ranks);
+  const best = heads.filter((_, i) => ranks[i] === bestRank);
+  const next = best.find(({ queue }) => queue > (lastServed ?? -1)) ?? best[0];
   return next as (typeof heads)[number]; // the level has a waiting request
 }
 
@@ -474,7 +493,7 @@ export function rejectTooManyRequests(
   const retryAfter =
     ctx.state.fairness.levels.find(({ name }) => name === flow.level)?.retryAfter ?? 1;
   // A `turnedAway` note records a request that was rejected with 429.
-  addNote(ctx, 'turnedAway', { ...flow, why, retryAfter });
+  addNote(ctx, 'turnedAway', { ...describeFlow(flow), why, retryAfter });
   const headers = { 'retry-after': String(retryAfter) };
   return {
     code: 429,

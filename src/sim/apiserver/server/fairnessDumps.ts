@@ -7,11 +7,18 @@ import { compareStrings, sumBy } from '../../kernel/lists';
 import type { Micros } from '../../kernel/types';
 import { formatMicroTime } from '../../kube/time';
 import type { Series } from '../../metrics/series';
-import { getHeldSeats, isExecuting, isQueued, listDispatched } from '../../metrics/serverReadings';
+import { isExecuting, isQueued, listDispatched } from '../../metrics/serverReadings';
+import { ESTIMATED_SERVICE_SECONDS } from '../fairness/fairQueuing';
+import { getOccupancy } from '../fairness/occupancy';
+import {
+  countCopiesInQueue,
+  dealHand,
+  measureQueue,
+  type QueueBacklog,
+} from '../fairness/queueChoice';
 import { countWaitingCopies } from '../load/seating';
 import type { ApiServerState, InFlightRequest, PriorityLevelState, RequestInfo } from '../types';
-import { getSeatedWeight, getSeats, getWeight } from './counters';
-import { dealHand } from './fairness';
+import { getSeatedWeight, getSeats } from './counters';
 
 type Row = readonly (string | number | boolean)[];
 
@@ -75,7 +82,7 @@ function describeLevel(state: ApiServerState, level: PriorityLevelState): Row {
   const sumLevel = (series: readonly Series<number>[]) =>
     sumBy(series, ({ labels, value }) => (labels.priority_level === level.name ? value : 0));
   const rejected = state.counters.rejected;
-  const activeQueueCount = new Set(waiting.map((request) => getQueueIndex(request, level))).size;
+  const activeQueueCount = listBacklogs(state, level).filter(({ length }) => length > 0).length;
   const isIdle = waiting.length + executing.length === 0;
   return [
     level.name,
@@ -92,32 +99,36 @@ function describeLevel(state: ApiServerState, level: PriorityLevelState): Row {
   ];
 }
 
-/** The assumed execution time of a waiting request (queueset.go, estimatedServiceDuration). */
-const ESTIMATED_SERVICE_SECONDS = 0.003;
-
 const formatSeatSeconds = (value: number) => `${value.toFixed(8)}ss`;
 
-/**
- * Returns one row per queue. The simulation serves the queues round-robin and keeps no virtual
- * time, so `NextDispatchR` is always 0.
- */
+/** Returns what waits in each of the level's queues. */
+function listBacklogs({ inFlight }: ApiServerState, level: PriorityLevelState): QueueBacklog[] {
+  const requests = inFlight.filter(({ flow }) => flow?.level === level.name);
+  return Array.from({ length: level.queuing?.queues ?? 0 }, (_, index) =>
+    measureQueue(requests, index),
+  );
+}
+
 function describeQueues(state: ApiServerState, level: PriorityLevelState): Row[] {
-  const { waiting, executing } = listRequests(state, level);
-  const executingQueues = executing.map((request) => getQueueIndex(request, level));
-  return Array.from({ length: level.queuing?.queues ?? 0 }, (_, index) => {
-    const pending = waiting.filter((request) => getQueueIndex(request, level) === index);
-    const seated = executing.filter((_request, i) => executingQueues[i] === index);
-    const pendingSeats = sumBy(pending, getHeldSeats);
+  const { ledger } = getOccupancy(state.occupancyByLevel, level.name);
+  const executing = listRequests(state, level).executing.map((request) => ({
+    copies: getSeatedWeight(request),
+    seatsPerCopy: getSeats(request),
+    queues: request.flow?.ticket?.queues ?? [getQueueIndex(request, level)],
+  }));
+  return listBacklogs(state, level).map(({ index, length, seats }) => {
+    const countCopies = ({ copies, queues }: (typeof executing)[number]) =>
+      countCopiesInQueue(copies, queues, index);
     return [
       level.name,
       index,
-      sumBy(pending, getWeight),
-      sumBy(seated, getSeatedWeight),
-      sumBy(seated, getHeldSeats),
-      formatSeatSeconds(0),
-      pendingSeats, // InitialSeatsSum
-      pendingSeats, // MaxSeatsSum
-      formatSeatSeconds(pendingSeats * ESTIMATED_SERVICE_SECONDS),
+      length,
+      sumBy(executing, countCopies),
+      sumBy(executing, (request) => countCopies(request) * request.seatsPerCopy),
+      formatSeatSeconds(ledger?.accounts[index]?.nextDispatch ?? 0),
+      seats, // InitialSeatsSum
+      seats, // MaxSeatsSum
+      formatSeatSeconds(seats * ESTIMATED_SERVICE_SECONDS),
     ];
   });
 }

@@ -20,6 +20,7 @@ import {
   type FlagChanges,
   getUnknownFlagError,
 } from '../commandLine';
+import { catchUpOnAdjustments, scheduleAdjustment } from '../fairness/borrowing';
 import { createLoad } from '../load/processor';
 import { resumeAfterTurns } from '../load/resume';
 import {
@@ -29,6 +30,7 @@ import {
   startCacheFill,
   withCosts,
 } from '../load/usage';
+import { widenTurns } from '../load/widenTurns';
 import type { ApiServerState, EtcdCall } from '../types';
 import { enqueueAllApiServices, enqueueChangedApiServices, syncApiService } from './aggregator';
 import { type CallEnded, onPodReply } from './backends';
@@ -177,9 +179,11 @@ const apiServerProcess = createProcess<ApiServerState>({
   },
   handleEvent: (ctx) => {
     if (refuseIfUnreachable(ctx)) return;
+    catchUpOnAdjustments(ctx);
     handleEvent(ctx);
     for (let next = dequeueNextRequest(ctx); next !== null; next = dequeueNextRequest(ctx))
       advanceRequest(ctx, updateRequest(next, { dispatchedAt: ctx.now }));
+    widenTurns(ctx);
     ensureDefaultObjects(ctx);
     const bootstrapRequest = nextBootstrapRequest(ctx);
     if (bootstrapRequest !== null) receiveRequest(ctx, bootstrapRequest);
@@ -294,6 +298,9 @@ function handleEvent(ctx: ApiServerContext): void {
         );
       return;
     }
+    case 'ADJUST_SEATS':
+      scheduleAdjustment(ctx);
+      return;
     case 'CPU_DONE':
       resumeAfterTurns(ctx);
       return;

@@ -67,3 +67,16 @@ export interface ChargeBody {
   /** The container's share of a flow, or a number of single requests. */
   readonly requests: Flow | number;
 }
+
+/** The CPU used until `at`, in millicore-seconds: by the whole node, and by container ID. */
+export interface CpuReading {
+  readonly at: Micros;
+  readonly node: number;
+  readonly byContainer: Readonly<Record<string, number>>;
+}
+
+export interface CpuMeter {
+  readonly latest: CpuReading;
+  /** The reading at each scraper's last visit, by its entity ID. */
+  readonly byScraper: Readonly<Record<string, CpuReading>>;
+}

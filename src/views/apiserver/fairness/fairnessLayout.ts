@@ -29,6 +29,7 @@ interface Row {
   readonly name: Area;
   readonly queues: Area;
   readonly seats: Area;
+  readonly limit: Area;
 }
 
 /** Default levels that are left out, to keep the picture readable. */
@@ -39,7 +40,7 @@ const HEADER_HEIGHT = 18;
 const GAP = 12;
 const QUEUE_HEIGHT = 17;
 const BOX_HEIGHT = 24;
-/** A level with more seats than `minSeats` gets a row that is `factor` times as tall. */
+/** A level with more own seats than `minSeats` gets a row that is `factor` times as tall. */
 const TALL_ROW = { minSeats: 150, factor: 2.1 };
 /** Bounds for the distance between seats (the pitch), and the fraction of it that a seat fills. */
 const SEAT = { minPitch: 2, maxPitch: 10, fill: 0.78 };
@@ -50,6 +51,9 @@ const SERVICE_ACCOUNT_TONES = ['w0', 'w1', 'w2', 'w3', 'w4', 'w5'] as const;
 /** The CPU is drawn as full once its usage reaches this fraction of its limit. */
 const FULL_CPU_SHARE = 0.95;
 const NAME_WIDTH = { narrow: 104, wide: 150 };
+const LIMIT_WIDTH = { narrow: 26, wide: 76 };
+/** A row has room for this many times its own seats, so that borrowing rarely resizes them. */
+const BORROWING_ROOM = 1.75;
 const QUEUE_COLUMN = { narrowWidth: 104, wideShare: 0.25 };
 const FONT_SIZE = { level: 12, members: 10.5, usual: 11, smallTag: 9 };
 /** The vertical centers of texts, from the top of the header or of their cell. */
@@ -76,8 +80,8 @@ function chooseLevels({ levels }: FairnessView): LevelView[] {
   return main.length === 0 ? custom : [...main, ...custom.slice(0, MAX_CUSTOM_LEVELS)];
 }
 
-function getRelativeHeight({ seats }: LevelView): number {
-  return (seats ?? 0) > TALL_ROW.minSeats ? TALL_ROW.factor : 1;
+function getRelativeHeight({ nominalSeats }: LevelView): number {
+  return nominalSeats > TALL_ROW.minSeats ? TALL_ROW.factor : 1;
 }
 
 export function layoutFairness(view: FairnessView, canvas: Canvas): Mark[] {
@@ -88,6 +92,7 @@ export function layoutFairness(view: FairnessView, canvas: Canvas): Mark[] {
   const queueWidth = isNarrow ? QUEUE_COLUMN.narrowWidth : QUEUE_COLUMN.wideShare * width;
   const gap = isNarrow ? GAP / 2 : GAP;
   const seatsX = nameWidth + queueWidth + 2 * gap;
+  const limitWidth = isNarrow ? LIMIT_WIDTH.narrow : LIMIT_WIDTH.wide;
   const footerLines = isNarrow ? 2 : 1;
   const footerHeight = footerLines * (BOX_HEIGHT + FOOTER.lineGap) - FOOTER.lineGap + FOOTER.topGap;
   const rowsHeight = height - HEADER_HEIGHT - footerHeight - FOOTER.lineGap;
@@ -105,7 +110,8 @@ export function layoutFairness(view: FairnessView, canvas: Canvas): Mark[] {
       texts,
       name: toCell(0, nameWidth),
       queues: toCell(nameWidth + gap, queueWidth),
-      seats: toCell(seatsX, width - seatsX),
+      limit: toCell(seatsX, limitWidth),
+      seats: toCell(seatsX + limitWidth, width - seatsX - limitWidth),
     };
   });
   // One size for all seats, so that the levels can be compared.
@@ -116,7 +122,11 @@ export function layoutFairness(view: FairnessView, canvas: Canvas): Mark[] {
     ...assignLayer('levels', [
       header('level', texts.level, 0),
       header('seats', texts.seats, seatsX),
-      ...rows.flatMap((row) => [...layoutName(row), layoutSeats(row, pitch)]),
+      ...rows.flatMap((row) => [
+        ...layoutName(row),
+        ...layoutLimit(row, canvas),
+        layoutSeats(row, pitch),
+      ]),
     ]),
     ...assignLayer('queues', [
       header('queues', texts.queues, nameWidth + gap),
@@ -130,12 +140,13 @@ export function layoutFairness(view: FairnessView, canvas: Canvas): Mark[] {
 function fitSeatPitch({ level, seats: { width, height } }: Row): number {
   let pitch = SEAT.maxPitch;
   const getCapacity = () => Math.floor(width / pitch) * Math.floor(height / pitch);
-  while (pitch > SEAT.minPitch && getCapacity() < (level.seats ?? 0)) pitch -= SEAT_PITCH_STEP;
+  const needed = Math.max(level.seats ?? 0, BORROWING_ROOM * level.nominalSeats);
+  while (pitch > SEAT.minPitch && getCapacity() < needed) pitch -= SEAT_PITCH_STEP;
   return pitch;
 }
 
 function layoutName({ level, server, texts, name, seats }: Row): Mark[] {
-  const label = texts.describeLevel(level.name, level.seats);
+  const label = texts.describeLevel(level.name, level.seats === null ? null : level.nominalSeats);
   const title = { id: `level/${level.name}`, entity: server, text: level.name, label };
   const members = { id: `members/${level.name}`, text: texts.members[level.name] ?? '' };
   const rule = area(0, name.y - ROW_PADDING, seats.x + seats.width, RULE_THICKNESS);
@@ -156,6 +167,29 @@ function layoutName({ level, server, texts, name, seats }: Row): Mark[] {
   ];
 }
 
+/** The level's current limit and, if there is room, how many seats it has borrowed or lent. */
+function layoutLimit({ level, server, texts, limit }: Row, { isNarrow }: Canvas): Mark[] {
+  const { name, seats, nominalSeats } = level;
+  if (seats === null) return [];
+  const about = { entity: server, label: texts.describeLimit(seats, nominalSeats) };
+  const count = createLabelMark(
+    { ...about, id: `limit/${name}`, text: String(seats), style: 'strong' },
+    { x: limit.x, y: limit.y + TEXT_Y.level },
+    FONT_SIZE.level,
+    limit.width,
+  );
+  const borrowed = seats - nominalSeats;
+  if (isNarrow || borrowed === 0) return [count];
+  const text = borrowed > 0 ? texts.borrowed(borrowed) : texts.lent(-borrowed);
+  const loan = createLabelMark(
+    { id: `loan/${name}`, text, style: 'quiet' },
+    { x: limit.x, y: limit.y + TEXT_Y.members },
+    FONT_SIZE.members,
+    limit.width,
+  );
+  return [count, loan];
+}
+
 /** Returns the last part of a user name: `agent` for `system:serviceaccount:default:agent`. */
 const getShortUser = (user: string) => user.slice(user.lastIndexOf(':') + 1);
 
@@ -170,16 +204,16 @@ function getUserTone({ user }: FlowView): Tone {
 /**
  * A grid of seats. Each user's seats are filled in that user's color, and free ones are outlines.
  */
-function layoutSeats({ level, server, texts, seats: bounds }: Row, pitch: number): Mark {
+function layoutSeats({ level, server, texts, limit, seats: bounds }: Row, pitch: number): Mark {
   const { name, seats, flows } = level;
   const id = `seats/${name}`;
   if (seats === null) {
     const item = { id, text: texts.unlimited, style: 'quiet' };
     return createLabelMark(
       item,
-      { x: bounds.x, y: bounds.y + TEXT_Y.unlimited },
+      { x: limit.x, y: bounds.y + TEXT_Y.unlimited },
       FONT_SIZE.usual,
-      bounds.width,
+      limit.width + bounds.width,
     );
   }
   const columns = Math.floor(bounds.width / pitch);

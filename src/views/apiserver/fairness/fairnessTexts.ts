@@ -33,6 +33,10 @@ const en = {
   describeLevel: (name: string, seats: number | null) =>
     seats === null ? `${name} has no limit` : `${name} has ${seats} seats of its own`,
   describeSeats: (taken: number, seats: number) => `${taken} of ${seats} seats are taken`,
+  borrowed: (count: number) => `${count} borrowed`,
+  lent: (count: number) => `${count} lent`,
+  describeLimit: (seats: number, own: number) =>
+    `The limit is now ${seats} seats. The level owns ${own}, and idle seats are shared out every 10 s`,
   describeQueue: (user: string, waiting: number) =>
     user === ''
       ? 'No request waits'
@@ -56,6 +60,10 @@ const ko: typeof en = {
   describeLevel: (name, seats) =>
     seats === null ? `${name} 레벨에는 제한이 없어요` : `${name} 레벨의 좌석은 ${seats}개예요`,
   describeSeats: (taken, seats) => `좌석 ${seats}개 중 ${taken}개가 찼어요`,
+  borrowed: (count) => `${count}개 빌림`,
+  lent: (count) => `${count}개 빌려줌`,
+  describeLimit: (seats, own) =>
+    `지금 한도는 좌석 ${seats}개예요. 이 레벨의 몫은 ${own}개이고, 남는 좌석은 10초마다 다시 나눠요`,
   describeQueue: (user, waiting) =>
     user === ''
       ? '기다리는 요청이 없어요'

@@ -21,8 +21,8 @@ const SERVER = {
   name: 'a',
   fairness: {
     levels: [
-      { name: 'low', seats: 30, rejected: 7, queuing: { queues: 2 } },
-      { name: 'exempt', seats: null, rejected: 0, queuing: null },
+      { name: 'low', seats: 30, bounds: { nominal: 20 }, rejected: 7, queuing: { queues: 2 } },
+      { name: 'exempt', seats: null, bounds: { nominal: 0 }, rejected: 0, queuing: null },
     ],
   },
   inFlight: [
@@ -44,6 +44,7 @@ test("each level shows its users' seats and waiting requests, in order of their 
     {
       name: 'low',
       seats: 30,
+      nominalSeats: 20,
       rejected: 7,
       hasQueues: true,
       flows: [
@@ -54,6 +55,7 @@ test("each level shows its users' seats and waiting requests, in order of their 
     {
       name: 'exempt',
       seats: null,
+      nominalSeats: 0,
       rejected: 0,
       hasQueues: false,
       flows: [{ user: 'root', seats: 1, waiting: 0 }],

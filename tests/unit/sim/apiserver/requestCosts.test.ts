@@ -49,6 +49,8 @@ function startAgents(request: object, cluster: object = {}, kubeVersion = '1.34'
 
 const getServer = (cluster: KubeCluster) =>
   cluster.getState<ApiServerState>(cluster.findEntityIds(/^apiserver\//)[0] ?? '');
+const getLimit = (cluster: KubeCluster) =>
+  getServer(cluster).fairness.levels.find(({ name }) => name === 'workload-low')?.seats;
 const getUsage = (cluster: KubeCluster) => getServer(cluster).load?.usage;
 const listNotes = (cluster: KubeCluster, reason: string) =>
   cluster.events.flatMap(({ notes }) => notes.filter((note) => note.reason === reason));
@@ -70,7 +72,7 @@ describe('an agent on every node that lists all pods', () => {
 
   test('fills its level and the CPU, and what waits for 15 s gets 429 and is retried alone', () => {
     const cluster = startAgents(LIST_PODS);
-    expect(getServer(cluster).occupancyByLevel['workload-low']?.taken).toBe(245);
+    expect(getServer(cluster).occupancyByLevel['workload-low']?.taken).toBe(getLimit(cluster));
     expect(getUsage(cluster)?.milliCpu).toBe(4_000);
     cluster.runFor(25);
     expect(listNotes(cluster, 'turnedAway')[0]?.data).toMatchObject({
@@ -78,8 +80,8 @@ describe('an agent on every node that lists all pods', () => {
       why: 'time-out',
     });
     const retried = cluster.events.flatMap(({ body }) => (body as ApiRequest).copies ?? []);
-    // Each turn has served 24 lists of 10 seats.
-    expect((200 - (retried[0] ?? 0)) % 24).toBe(0);
+    const { rejected } = getServer(cluster).counters;
+    expect(rejected.map(({ value }) => value)).toEqual([retried[0]]);
     expect(retried[0]).toBeLessThan(200);
   });
 
@@ -143,7 +145,7 @@ test('a request that times out frees the CPU', () => {
   const cluster = startAgents({ verb: 'list', resource: 'pods', timeout: '2s', backoff: '1h' });
   cluster.runFor(1);
   expect(listNotes(cluster, 'replied').some(({ data }) => data.code === 504)).toBe(true);
-  expect(getServer(cluster).load?.jobs.filter(({ threads }) => threads === 24)).toEqual([]);
+  expect(getServer(cluster).load?.jobs.filter(({ threads }) => threads > 1)).toEqual([]);
 });
 
 test('a change costs the server for each of its real watchers', () => {

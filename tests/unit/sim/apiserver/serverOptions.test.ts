@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { toEventView } from '../../../../src/player/eventView';
 import type { FlagChanges, Flags } from '../../../../src/sim/apiserver/commandLine';
+import { dealHand } from '../../../../src/sim/apiserver/fairness/queueChoice';
 import { buildApiServerView } from '../../../../src/sim/apiserver/observer';
-import { dealHand } from '../../../../src/sim/apiserver/server/fairness';
 import { parseServerOptions } from '../../../../src/sim/apiserver/server/options';
 import type { ApiResponse } from '../../../../src/sim/kube/api';
 import type { KubeObject, Status } from '../../../../src/sim/kube/types';
@@ -371,15 +371,8 @@ describe('priority and fairness', () => {
   }
 
   it('divides 600 seats as in apiserver_flowcontrol_nominal_limit_seats of a real server', () => {
-    expect(getServerView(startWithFlags()).levels.map(({ seats }) => seats)).toEqual([
-      13,
-      null,
-      49,
-      25,
-      98,
-      74,
-      98,
-      245,
+    expect(getServerView(startWithFlags()).levels.map(({ nominalSeats }) => nominalSeats)).toEqual([
+      13, 0, 49, 25, 98, 74, 98, 245,
     ]);
   });
 

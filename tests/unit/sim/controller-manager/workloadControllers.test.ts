@@ -236,13 +236,14 @@ describe('an autoscaler', () => {
     const containers = [{ name: 'web', image: 'web:1', resources: { requests: { cpu: '200m' } } }];
     load('300m');
     apply(cluster, 0, webDeployment(1, '', { containers }), webAutoscaler(1, 5));
-    expect(lastAt(35)).toMatchObject({
+    expect(lastAt(20)).toMatchObject({
       desired: 3,
       averages: [{ first: { used: 300, value: 150 } }],
     });
+    // The third pod has not yet run for the 10 s that a sample needs.
     expect(
-      lastAt(50)?.averages[0]?.pods.filter(({ sampleCategory }) => sampleCategory === 'counted'),
-    ).toHaveLength(1);
+      lastAt(35)?.averages[0]?.pods.filter(({ sampleCategory }) => sampleCategory === 'counted'),
+    ).toHaveLength(2);
     expect(lastAt(65)?.averages).toMatchObject([
       { first: { pods: 3, value: 50 }, verdict: 'tolerated' },
     ]);
@@ -252,7 +253,8 @@ describe('an autoscaler', () => {
     ).toMatchObject([{ resource: { current: { averageUtilization: 50, averageValue: '100m' } } }]);
     load('0');
     expect(lastAt(95)).toMatchObject({ proposed: 0, stabilized: 3, desired: 3 });
-    expect(lastAt(110)).toMatchObject({ desired: 1, limit: 'TooFewReplicas' });
+    expect(lastAt(110)).toMatchObject({ stabilized: 1, desired: 1 });
+    expect(lastAt(125)).toMatchObject({ desired: 1, limit: 'TooFewReplicas' });
     expect(getEventMessages(cluster, 'horizontal-pod-autoscaler').slice(-2)).toEqual([
       'New size: 3; reason: cpu resource utilization (percentage of request) above target',
       'New size: 1; reason: All metrics below target',

@@ -4,7 +4,15 @@ import { layoutFairness } from '../../../../src/views/apiserver/fairness/fairnes
 import { getMark, hasMark, readText, readTone } from '../../../support/drawnMarks';
 
 function createLevel(name: string, fields: Partial<LevelView> = {}): LevelView {
-  return { name, seats: 10, rejected: 0, hasQueues: true, flows: [], ...fields };
+  return {
+    name,
+    seats: 10,
+    nominalSeats: fields.seats ?? 10,
+    rejected: 0,
+    hasQueues: true,
+    flows: [],
+    ...fields,
+  };
 }
 
 function draw(
@@ -106,4 +114,12 @@ test("at most two users get a queue, in the color of the user's kind", () => {
   expect(queues.map((key) => readTone(marks, key))).toEqual(['kubelet', 'ink', 'muted']);
   expect(queues.map((key) => readText(marks, key))).toEqual(['n1 × 2', 'ann × 2', '']);
   expect(hasMark(marks, 'queue/a/2')).toBe(false);
+});
+
+test.each([
+  [368, '123 borrowed'],
+  [56, '189 lent'],
+])('a level of 245 seats with a limit of %i says "%s"', (seats, loan) => {
+  const marks = draw([createLevel('a', { seats, nominalSeats: 245 })]);
+  expect([readText(marks, 'limit/a'), readText(marks, 'loan/a')]).toEqual([String(seats), loan]);
 });

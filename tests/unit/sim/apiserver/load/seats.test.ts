@@ -66,7 +66,7 @@ test.each([
 const createServer = (hasFairness: boolean) =>
   partial<ApiServerState>({ options: { 'enable-priority-and-fairness': hasFairness } });
 const SERVER = createServer(true);
-const LEVEL = partial<PriorityLevelState>({ seats: 10, queuing: null });
+const LEVEL = partial<PriorityLevelState>({ seats: 10, bounds: { nominal: 10 }, queuing: null });
 const COST: RequestCost = {
   copies: 5,
   served: 0,

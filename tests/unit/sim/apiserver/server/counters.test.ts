@@ -130,6 +130,7 @@ const BUSY_SERVER = partial<ApiServerState>({
   epoch: 0,
   options: { 'enable-priority-and-fairness': true },
   counters: EMPTY_COUNTERS,
+  occupancyByLevel: {},
   fairness: {
     levels: [
       { name: 'low', queuing: { queues: 2 } },
@@ -138,7 +139,7 @@ const BUSY_SERVER = partial<ApiServerState>({
   },
   inFlight: [
     createRequest('POST', PODS, { stage: 'fairness' }),
-    createRequest('GET', PODS, { flow: { ...FLOW, seatedCopies: 3, seats: 6 } }),
+    createRequest('GET', PODS, { flow: { ...FLOW, seatedCopies: 3, seatsPerCopy: 2, seats: 6 } }),
   ],
 });
 
@@ -173,7 +174,7 @@ test('the dumps show each level, each queue and each request', () => {
   ]);
   expect(readDump('dump_requests')).toEqual([
     'low,agents,1,0,,1970-01-01T00:00:00Z,1,0,0s,0001-01-01T00:00:00Z',
-    'low,agents,1,-1,,1970-01-01T00:00:00Z,1,0,0s,1970-01-01T00:00:00Z',
+    'low,agents,1,-1,,1970-01-01T00:00:00Z,2,0,0s,1970-01-01T00:00:00Z',
   ]);
 });
 
