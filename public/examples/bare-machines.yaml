@@ -13,7 +13,7 @@ kubeVersion: 1.37.0
 until: 60s
 rate: 1
 poster: 10s
-panels: [cluster]
+panels: [machines]
 cluster:
   controlPlane: { name: server, bare: true, spares: [jumpbox], terminal: jumpbox }
   nodes:

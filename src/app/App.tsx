@@ -171,7 +171,7 @@ function Page() {
       {page === 'lesson' && <LessonPage />}
       {page === 'review' && <ReviewPage />}
       {page === 'self-test' && <SelfTestPage />}
-      {['labs', 'levels', 'lab', 'exam'].includes(page) && <LabPages />}
+      {['labs', 'levels', 'lab', 'exam', 'hard-way'].includes(page) && <LabPages />}
       {page === 'assignment' && <AssignmentPages />}
       {page === 'opening' && startsWithSkeleton && SKELETON}
       {isExplore && <RunPage fallback={SKELETON} />}

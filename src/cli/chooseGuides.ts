@@ -4,6 +4,7 @@
  */
 
 import { rehearseGuide } from '../scenario/guides/rehearse';
+import { hasFailedEntry } from '../scenario/guides/reportSummary';
 import {
   type Course,
   type Guide,
@@ -76,8 +77,9 @@ async function passesOnlyAlone(
   chapters: readonly Guide[],
   play: GuidePlayer,
 ): Promise<boolean> {
-  if ((await play(joined)).report.ok) return false;
-  for (const chapter of chapters) if (!(await play(chapter)).report.ok) return false;
+  const fails = async (guide: Guide) => hasFailedEntry((await play(guide)).report.entries);
+  if (!(await fails(joined))) return false;
+  for (const chapter of chapters) if (await fails(chapter)) return false;
   return true;
 }
 

@@ -10,9 +10,15 @@ import { MEGABYTE } from '../scenario/grading/zip';
 import type { Clusters } from '../scenario/guides/document';
 import { collectGuideFiles, FILE_LIMITS } from '../scenario/guides/files';
 import { listSiteReferences } from '../scenario/guides/hugo/siteFiles';
+import { findMissingMachines } from '../scenario/guides/missingMachines';
 import { getFolder, joinInside, resolveReference } from '../scenario/guides/paths';
 import { readGuides } from '../scenario/guides/readGuides';
-import { type Course, type GuideProblem, MARKDOWN_PATH } from '../scenario/guides/types';
+import {
+  type Course,
+  type Guide,
+  type GuideProblem,
+  MARKDOWN_PATH,
+} from '../scenario/guides/types';
 import { decodeText } from '../sim/text/decode';
 import { readYaml } from '../sim/text/yamlReader';
 import { RefusalError } from './errors';
@@ -40,6 +46,7 @@ interface DiskFile {
 export async function loadCourse(
   path: string,
   siteFolder?: string,
+  { bareMachines = false } = {},
 ): Promise<Course & { readonly toDiskPath: (file: string) => string }> {
   if (!existsSync(path)) throw new RefusalError(`${path}: no such file or folder; check the path`);
   const realPath = realpathSync(basename(path) === 'index.json' ? dirname(path) : path);
@@ -72,9 +79,10 @@ export async function loadCourse(
     ...problem,
     file: toDiskPath(problem.file || basename(topFolder)),
   });
+  const guides = bareMachines ? course.guides.map(provideMachines) : course.guides;
   return {
     title: course.title,
-    guides: course.guides.map((guide) => ({
+    guides: guides.map((guide) => ({
       ...guide,
       path: toDiskPath(guide.path),
       warnings: guide.warnings.map(locate),
@@ -82,6 +90,13 @@ export async function loadCourse(
     problems: course.problems.map(locate),
     toDiskPath,
   };
+}
+
+/** Moves a guide to bare machines if its cluster lacks some that it names. */
+function provideMachines(guide: Guide): Guide {
+  const document = findMissingMachines(guide.document)?.bareDocument;
+  const warnings = guide.warnings.filter(({ isAboutMachines }) => !isAboutMachines);
+  return document ? { ...guide, document, warnings } : guide;
 }
 
 function chooseTopFolder(page: string, siteFolder: string | undefined): string {

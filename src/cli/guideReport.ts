@@ -4,6 +4,7 @@
  */
 
 import { rehearseGuide } from '../scenario/guides/rehearse';
+import { hasFailedEntry, skipsEveryCommand } from '../scenario/guides/reportSummary';
 import {
   formatGuideProblem,
   type GuideReport,
@@ -36,6 +37,7 @@ const STATUS_WORDS = {
 
 interface CourseOptions extends PlayOptions {
   readonly json: boolean;
+  readonly bareMachines: boolean;
   /**
    * An ancestor folder of a documentation page, which holds its code samples and included pages.
    */
@@ -45,23 +47,29 @@ interface CourseOptions extends PlayOptions {
 /** Runs each guide at `path`, and returns the exit code. `json` prints one JSON line per guide. */
 export async function reportCourse(
   path: string,
-  { json, folder, ...options }: CourseOptions,
+  { json, folder, bareMachines, ...options }: CourseOptions,
   io: Io,
 ): Promise<number> {
-  const course = await loadCourse(path, folder);
+  const course = await loadCourse(path, folder, { bareMachines });
   const { problems, toDiskPath } = course;
   const play = createGuidePlayer(options.seed);
   const guides = await chooseGuides(course, options, play, io);
-  const failed = [];
+  const failed: string[] = [];
+  const untested: string[] = [];
   for (const guide of guides) {
     for (const warning of guide.warnings) io.err(`${formatGuideProblem(warning)}\n`);
-    const code = printReport(await play(guide), json, io, toDiskPath);
+    const played = await play(guide);
+    const code = printReport(played, json, io, toDiskPath);
     if (code !== EXIT.ok) failed.push(guide.path);
+    else if (!played.report.ok) untested.push(guide.path);
   }
   if (guides.length > 1 && !json) {
-    const lines = failed.map((name) => `  ✕ ${name}\n`).join('');
+    const lines = [
+      ...failed.map((name) => `  ✕ ${name}\n`),
+      ...untested.map((name) => `  - ${name}: every command was skipped\n`),
+    ];
     io.out(
-      `\n${guides.length - failed.length} of ${guides.length} guides run to the end\n${lines}`,
+      `\n${guides.length - lines.length} of ${guides.length} guides run to the end\n${lines.join('')}`,
     );
   }
   for (const problem of problems) io.err(`${formatGuideProblem(problem)}\n`);
@@ -91,7 +99,7 @@ function printReport(
     : formatReport(scenario, seed, { ...report, entries }).join('\n');
   // Control characters are replaced, so that a guide cannot move the cursor or retitle the window.
   io.out(`${text.replace(/[^\P{Cc}\n\t]/gu, '\ufffd')}\n`);
-  return ok ? EXIT.ok : EXIT.guideFailed;
+  return hasFailedEntry(entries) ? EXIT.guideFailed : EXIT.ok;
 }
 
 function formatReport(
@@ -125,6 +133,7 @@ function formatSummary(summary: ReportSummary): string[] {
   return [
     `checks: ${formatCounts(checks, 'passed')}${withoutWork}`,
     `commands: ${formatCounts(commands, 'ran')}`,
+    ...(skipsEveryCommand(summary) ? ['not tested: every command needs a person'] : []),
     ...(setups.total > 0 ? [`setups: ${formatCounts(setups, 'ran')}`] : []),
     ...(questions.total > 0 ? [`questions: ${formatCounts(questions, 'have a true answer')}`] : []),
     ...(blocksWithoutCommand > 0

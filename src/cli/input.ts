@@ -54,6 +54,7 @@ interface Overrides {
   readonly until: number | null;
   /** A folder above a documentation page, with the site's samples and includes. */
   readonly folder?: string | undefined;
+  readonly bareMachines?: boolean;
 }
 
 /** `source` is `-` for standard input, a file, a link, or a bundled scenario's id. */
@@ -75,7 +76,7 @@ export function isGuidePath(path: string): boolean {
 }
 
 async function loadFromGuide(path: string, overrides: Overrides, io: Io): Promise<LoadedInput> {
-  const course = await (await import('./course')).loadCourse(path, overrides.folder);
+  const course = await (await import('./course')).loadCourse(path, overrides.folder, overrides);
   const { problems } = course;
   const guides = listMainGuides(course);
   const [guide] = guides;

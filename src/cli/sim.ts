@@ -67,6 +67,7 @@ function createSimCommand() {
     .option('--solution', "play a lab's reference solution, or every block of a guide")
     .option('--separate', 'with --solution, play each chapter of a course on a cluster of its own')
     .option('--together', 'with --solution, play the chapters of a course on one cluster')
+    .option('--bare-machines', 'if a guide names machines that its cluster lacks, use bare ones')
     .option(
       '--folder <DIR>',
       "a folder above a documentation page, with the site's examples and includes",
@@ -90,7 +91,15 @@ type SimValues = Partial<
     string
   > &
     Record<
-      'json' | 'hash' | 'link' | 'solution' | 'prove' | 'steps' | 'separate' | 'together',
+      | 'json'
+      | 'hash'
+      | 'link'
+      | 'solution'
+      | 'prove'
+      | 'steps'
+      | 'separate'
+      | 'together'
+      | 'bareMachines',
       true
     > &
     Record<'command', string[]>
@@ -240,6 +249,8 @@ function readOptions(args: readonly string[], io: Io) {
   if (values.together && !values.solution) throw new UsageError('--together needs --solution');
   if (values.together && values.separate)
     throw new UsageError('--together cannot be combined with --separate');
+  if (values.bareMachines && !isGuidePath(positionals[0] ?? ''))
+    throw new UsageError("--bare-machines needs a guide's file, folder or zip");
   const lang = (['en', 'ko'] as const).find((name) => name === (values.lang ?? 'en'));
   if (lang === undefined) throw new UsageError(`--lang ${values.lang}: write en or ko`);
   if (values.lang !== undefined && !values.steps) throw new UsageError('--lang needs --steps');
@@ -250,6 +261,7 @@ function readOptions(args: readonly string[], io: Io) {
     solution: values.solution === true,
     separate: values.separate === true,
     together: values.together === true,
+    bareMachines: values.bareMachines === true,
     folder: values.folder,
     commands: values.command ?? [],
     prove: values.prove === true,

@@ -68,7 +68,7 @@ export type AppLocation =
   | { readonly page: 'talk'; readonly payload: string; readonly notice: LinkNoticeData | null }
   | { readonly page: 'gallery'; readonly notice: LinkNoticeData | null }
   | {
-      readonly page: 'pending' | 'build' | 'labs' | 'exam' | 'levels' | 'instructors';
+      readonly page: 'pending' | 'build' | 'labs' | 'exam' | 'levels' | 'instructors' | 'hard-way';
       readonly notice: LinkNoticeData | null;
     }
   | { readonly page: 'course'; readonly topic: string; readonly notice: LinkNoticeData | null }

@@ -3,6 +3,7 @@
 import { useMemo } from 'react';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { changeView } from '../../store/store';
+import { HARD_WAY_PAGE } from '../catalog/hardWayEntry';
 import { useLabTexts } from '../labs/labTexts';
 import { STATUS_MARKS, StatusMark } from '../labs/StatusMark';
 import { getLabStatus } from '../saved-work/labWork';
@@ -14,6 +15,7 @@ import { useGuideTexts } from './guideTexts';
 export function GuideList() {
   const { store } = useOrrery();
   const texts = useGuideTexts();
+  const lang = useOrreryState(({ view }) => view.lang);
   const lists = useGuideLists();
   const courses = lists.filter(({ kind }) => kind !== 'shipped');
   const shipped = lists.find(({ kind }) => kind === 'shipped')?.guides ?? [];
@@ -44,6 +46,14 @@ export function GuideList() {
           {shipped.map((guide) => (
             <GuideRow key={guide.id} guide={guide} />
           ))}
+          <li>
+            <a href={HARD_WAY_PAGE.link}>
+              <svg className="labs-mark" viewBox="0 0 20 20" aria-hidden="true">
+                <path d="M10 3v10M6 9l4 4l4 -4M3 17h14" />
+              </svg>
+              <b>{HARD_WAY_PAGE.title[lang]}</b> <small>{HARD_WAY_PAGE.detail[lang]}</small>
+            </a>
+          </li>
           <li>
             <button
               type="button"

@@ -24,6 +24,7 @@ import type { OpenedLab } from '../saved-work/openLab';
 import { readWork, updateWork } from '../saved-work/savedWork';
 import type { Slide } from '../workspace/Dock';
 import { BlockOutputsContext, useBlockOutputs } from './BlockOutput';
+import { GuideOffer } from './GuideOffer';
 import { GuidePosition } from './GuidePosition';
 import { GuideResult } from './GuideResult';
 import { GuideLinks, useGuideLinks } from './guideLinks';
@@ -189,6 +190,9 @@ export default function GuidePane({ opened, rules, hasTitle, state, slide, child
         )}
         <h2>{part?.title[lang]}</h2>
       </header>
+      {hasLinks && !isInTalk && !lab.assigned && (
+        <GuideOffer {...{ opened, number }} onTurn={turnTo} />
+      )}
       {isEnding && result}
       <GuideLinks value={findLinkAction}>
         <BlockOutputsContext value={outputs}>

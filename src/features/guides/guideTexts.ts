@@ -40,6 +40,15 @@ const en = {
   stillOpen: 'Checks that have not passed yet:',
   nextGuide: 'Next guide',
   finish: 'Finish',
+  missingMachines: (names: readonly string[]) =>
+    `This guide uses machines that the cluster lacks: ${names.join(', ')}`,
+  bareMachinesAre:
+    'Bare machines with these names have only Debian, and no cluster yet. Your work here stays saved.',
+  useBareMachines: 'Use bare machines',
+  keepCluster: 'Keep this cluster',
+  hardWayIsReady:
+    'Your four machines are ready. Where the course only describes a step, Orrery adds its command.',
+  startWith: (title: string) => `Start: ${title}`,
 
   thisGuide: 'This guide',
   test: 'Test every command',
@@ -131,6 +140,14 @@ const ko: typeof en = {
   stillOpen: '아직 통과하지 못한 검사가 있어요:',
   nextGuide: '다음 가이드',
   finish: '마치기',
+  missingMachines: (names) => `클러스터에 없는 머신을 쓰는 가이드예요: ${names.join(', ')}`,
+  bareMachinesAre:
+    '클러스터 없이 Debian만 설치된 머신을 이 이름으로 만들 수 있어요. 여기서 한 작업은 그대로 남아요.',
+  useBareMachines: '새 머신에서 열기',
+  keepCluster: '이 클러스터 유지',
+  hardWayIsReady:
+    '머신 4대가 준비됐어요. 강좌가 글로만 설명하는 단계에는 Orrery가 명령을 넣어 뒀어요.',
+  startWith: (title) => `시작: ${title}`,
 
   thisGuide: '이 가이드',
   test: '모든 명령 테스트',

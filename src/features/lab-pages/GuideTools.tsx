@@ -10,6 +10,7 @@ import { useAsync } from '../../hooks/useAsync';
 import { useCopy } from '../../hooks/useCopy';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { MAX_TALK_PARTS, type TalkPart } from '../../protocols/talk';
+import { isHardWay } from '../../scenario/guides/hardWay';
 import { TALK_PAGE } from '../../store/appLocation';
 import { togglePresenting } from '../../store/view';
 import { isUnlinked, ownCourse } from '../catalog/courses';
@@ -131,6 +132,8 @@ export function OwnGuideNotice({ opened, onTest }: Props) {
   const guide = useStore(ownCourse)?.guides.find(({ id }) => id === opened.scenario.id);
   const [dismissed, setDismissed] = useState<unknown>(null);
   if (guide === undefined || guide === dismissed) return null;
+  // Whoever opens this course is its student, and the banner is for authors.
+  if (isHardWay(opened.lab.parts?.map(({ text }) => text.en) ?? [])) return null;
   return (
     <p className="guide-notice">
       {isUnlinked(opened.source) ? `${texts.opened} ${texts.tooLarge}` : texts.opened}

@@ -395,6 +395,7 @@ export async function buildLink(state: State): Promise<Link> {
     place.page === 'build' ||
     place.page === 'labs' ||
     place.page === 'levels' ||
+    place.page === 'hard-way' ||
     place.page === 'instructors' ||
     place.page === 'exam'
   )

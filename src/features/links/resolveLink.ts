@@ -73,6 +73,7 @@ async function resolveRoute(
     case 'labs':
     case 'levels':
     case 'exam':
+    case 'hard-way':
     case 'instructors':
     case 'pending':
       return {

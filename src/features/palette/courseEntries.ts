@@ -10,6 +10,7 @@ import {
   TALK_PAGE,
 } from '../../store/appLocation';
 import type { CatalogEntry, LessonDigest } from '../../store/services/library';
+import { HARD_WAY_PAGE } from '../catalog/hardWayEntry';
 import { buildHomeChapters } from '../catalog/homeChapters';
 import { reviewTexts } from '../review/reviewTexts';
 import { formatLabTitle } from './answers/passages';
@@ -116,6 +117,11 @@ const LAB_PAGES = [
     ...LABS_PAGE,
     keywords:
       'hands-on exercises tasks troubleshooting guides tutorials markdown killercoda 가이드 튜토리얼 랩 과제 연습 문제 해결',
+  },
+  {
+    ...HARD_WAY_PAGE,
+    keywords:
+      'hardway kubernetes-the-hard-way kthw k8s kelseyhightower from scratch jumpbox 쿠버네티스 더 하드 웨이 하드웨이 어려운 방법 수동 설치',
   },
   {
     link: '#/exam',

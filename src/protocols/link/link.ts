@@ -35,7 +35,7 @@ export type Route =
   /** The course. `topic` chooses the lessons or the list to show, and may be ''. */
   | { readonly kind: 'course'; readonly topic: string }
   /** The lists of labs and of levels, exam practice, and the instructors' page. */
-  | { readonly kind: 'labs' | 'levels' | 'exam' | 'instructors' }
+  | { readonly kind: 'labs' | 'levels' | 'exam' | 'instructors' | 'hard-way' }
   | { readonly kind: 'lab'; readonly id: string }
   | AssignmentRoute
   /** A talk, or the talk builder if the payload is ''. */
@@ -242,6 +242,7 @@ async function formatRoute(route: Route): Promise<string> {
     case 'labs':
     case 'levels':
     case 'exam':
+    case 'hard-way':
     case 'instructors':
       return `/${route.kind}`;
     case 'talk':
@@ -321,6 +322,7 @@ async function parseRoute(path: string, problems: LinkProblem[]): Promise<Route>
   if (name === undefined) {
     if (kind === 'labs' || kind === 'levels' || kind === 'exam' || kind === 'instructors')
       return { kind };
+    if (kind === 'hard-way') return { kind };
     if (kind === 'write-a-lab') return { kind: 'build', isNewLab: true };
   } else if (kind === 'review' || kind === 'self-test') return { kind, chapter: name };
   else if (kind === 'lab') return { kind, id: name };

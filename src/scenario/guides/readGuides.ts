@@ -5,14 +5,18 @@
 
 import { findCourses, findJoinReason } from './chapters';
 import { buildDocument, type Clusters } from './document';
-import type { Draft } from './draft';
+import { type Draft, joinTexts } from './draft';
 import { type Files, Folder } from './folder';
 import { createGuideId, listGuidePaths } from './guidePaths';
 import { readHandout } from './handout';
+import { isHardWay } from './hardWay';
+import { addHardWaySteps } from './hardWaySteps';
 import { joinChapters } from './joinChapters';
 import { readKillercoda } from './killercoda';
+import { findMissingMachines, REMOTE_COMMAND } from './missingMachines';
 import { warnOfCheck } from './mistakes';
 import { getFolder, KOREAN_SUFFIX } from './paths';
+import { BARE_CLUSTER, inferStartingCluster } from './startingCluster';
 import {
   type Course,
   type Guide,
@@ -73,7 +77,8 @@ export function readGuides(list: readonly GuideFile[], clusters: Clusters): Cour
     const id = createGuideId(`${courseFolder.slice(0, -1)} course.md`, '', [...pages, ...courses]);
     const folder = new Folder(files);
     try {
-      const course = buildGuide(id, readChapters(chapterPaths, root, folder), folder, clusters);
+      const drafts = withHardWaySteps(readChapters(chapterPaths, root, folder));
+      const course = buildGuide(id, drafts, folder, clusters);
       courses.push({ ...course, joinedBy: findJoinReason(chapters, root) });
       for (const path of chapterPaths) courseIds.set(path, id);
     } catch (error) {
@@ -90,7 +95,31 @@ export function readGuides(list: readonly GuideFile[], clusters: Clusters): Cour
     const warning = joinWarnings.get(page.path);
     return warning ? { ...page, warnings: [...page.warnings, warning] } : page;
   };
-  return { title, guides: [...courses, ...pages.map(withCourseId)], problems };
+  const guides = [...courses, ...pages.map(withCourseId)];
+  return { title, guides: guides.map((guide) => withDistinctTitle(guide, guides, root)), problems };
+}
+
+/** Adds its folder to the title of a guide that is listed beside a namesake from another folder. */
+function withDistinctTitle(guide: Guide, guides: readonly Guide[], root: string): Guide {
+  const isChapter = ({ courseId }: Guide) => courseId !== undefined;
+  const folder = getFolder(guide.path);
+  const isRepeated = guides.some(
+    (other) =>
+      other.title.en === guide.title.en &&
+      isChapter(other) === isChapter(guide) &&
+      getFolder(other.path) !== folder,
+  );
+  if (!isRepeated || folder === root) return guide;
+  const suffix = ` (${folder.slice(root.length, -1)})`;
+  return { ...guide, title: { en: guide.title.en + suffix, ko: guide.title.ko + suffix } };
+}
+
+function withHardWaySteps({ draft, korean }: Drafts): Drafts {
+  const cluster = draft.settings.cluster ?? inferStartingCluster(draft);
+  if (cluster !== BARE_CLUSTER || !isHardWay(draft.parts.map(({ text }) => text)))
+    return { draft, korean };
+  const translation = { ...(korean ?? draft), files: draft.files };
+  return { draft: addHardWaySteps(draft, 'en'), korean: addHardWaySteps(translation, 'ko') };
 }
 
 function checkGuideCount(count: number): Pick<GuideProblem, 'message' | 'fix'> | null {
@@ -111,7 +140,17 @@ function buildGuide(
 ): Guide {
   const document = buildDocument(id, draft, korean, folder, clusters);
   const title = { en: draft.title, ko: (korean ?? draft).title };
-  return { id, path: draft.path, title, document, warnings: folder.warnings };
+  const warnings = [...folder.warnings, ...listMachineWarnings(draft, document)];
+  return { id, path: draft.path, title, document, warnings };
+}
+
+function listMachineWarnings(draft: Draft, document: object): GuideProblem[] {
+  const missing = REMOTE_COMMAND.test(joinTexts(draft)) ? findMissingMachines(document) : null;
+  if (missing === null) return [];
+  const message = `the guide uses machines that its cluster lacks: ${missing.names.join(', ')}`;
+  const offer = missing.bareDocument ? ', or get bare ones with orrery sim --bare-machines' : '';
+  const fix = `name them under "cluster" in the front matter${offer}`;
+  return [{ ...missing.source, message, fix, isAboutMachines: true }];
 }
 
 function readPage(path: string, folder: Folder): Drafts {

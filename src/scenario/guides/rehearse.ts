@@ -18,7 +18,7 @@ import { GuideStudent, MAX_COMMAND_MICROS, PAUSE_MICROS, RETRY_MICROS } from './
 import { parseGuideText } from './markdown';
 import { type CheckResult, type Outcome, toCheckOutcome, toCommandOutcome } from './outcomes';
 import { listCodeBlocks, listQuestions, listRecoveryBlocks, toLineOfText } from './questions';
-import { summarizeReport } from './reportSummary';
+import { hasFailedEntry, skipsEveryCommand, summarizeReport } from './reportSummary';
 import { findSampleOutput, showsAbsentError, showsErrors } from './shownErrors';
 import type { CodeBlock, GuideQuestion, GuideReport, ReportEntry } from './types';
 
@@ -40,8 +40,9 @@ export async function rehearseGuide(
   const state = await checker.replayer.replay([], lab.start);
   const student = new GuideStudent(checker.replayer, { state, actions: [] });
   const entries = await new Rehearsal(scenario, lab, checker, student).play();
-  const ok = entries.every(({ status }) => status === 'ok' || status === 'skipped');
-  return { ok, summary: summarizeReport(entries), entries, actions: student.checkpoint.actions };
+  const summary = summarizeReport(entries);
+  const ok = !hasFailedEntry(entries) && !skipsEveryCommand(summary);
+  return { ok, summary, entries, actions: student.checkpoint.actions };
 }
 
 /** The position of a code block in the guide. */

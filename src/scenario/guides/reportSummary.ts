@@ -31,3 +31,12 @@ export function summarizeReport(entries: readonly ReportEntry[]): ReportSummary 
 export function hasNoFailure({ failed, unsimulated }: StatusCounts): boolean {
   return failed + unsimulated === 0;
 }
+
+export function hasFailedEntry(entries: readonly ReportEntry[]): boolean {
+  return entries.some(({ status }) => status === 'failed' || status === 'unsimulated');
+}
+
+/** Whether each command needs a person, as for a placeholder, so that the run has tested none. */
+export function skipsEveryCommand({ commands }: ReportSummary): boolean {
+  return commands.total > 0 && commands.skipped === commands.total;
+}

@@ -19,6 +19,8 @@ export interface GuideFile {
 export interface GuideProblem extends Source {
   readonly message: string;
   readonly fix: string;
+  /** The warning that the cluster lacks machines, which moving to bare ones settles. */
+  readonly isAboutMachines?: true;
 }
 
 export interface Guide {
@@ -191,7 +193,7 @@ export interface ReportSummary {
 }
 
 export interface GuideReport {
-  /** Nothing failed, and everything was simulated. */
+  /** Nothing failed, everything was simulated, and not every command was skipped. */
   readonly ok: boolean;
   readonly summary: ReportSummary;
   readonly entries: readonly ReportEntry[];

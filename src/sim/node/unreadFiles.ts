@@ -16,6 +16,8 @@ interface UnreadFiles {
    * causes a notice. By default, it is the whole text.
    */
   readonly getUnreadPart?: (text: string) => string;
+  /** Matches a line that asks for what the simulation does anyway, so adding it needs no notice. */
+  readonly fulfilledLine?: RegExp;
 }
 
 const listMounts = (text: string) =>
@@ -35,7 +37,7 @@ const UNREAD_FILES: readonly UnreadFiles[] = [
   { paths: /^\/etc\/(nsswitch|host|gai)\.conf$/, reason: 'names are looked up in /etc/hosts and then in DNS' },
   { paths: /^\/etc\/(nftables\.conf$|hosts\.(allow|deny)$|(iptables|ufw|firewalld)\/)/, reason: 'firewalls are not simulated' },
   { paths: /^\/etc\/(haproxy|keepalived|nginx)\//, reason: 'no load balancer or web server runs on a machine' },
-  { paths: /^\/(etc\/ssh\/|root\/\.ssh\/(config|authorized_keys)$)/, reason: 'sshd admits every client, without keys' },
+  { paths: /^\/(etc\/ssh\/|root\/\.ssh\/(config|authorized_keys)$)/, reason: 'sshd admits every client, without keys', fulfilledLine: /^(PermitRootLogin yes$|ssh-(rsa|ed25519) )/ },
   { paths: /^\/etc\/(passwd$|group$|g?shadow$|sudoers|(pam\.d|security)\/)/, reason: 'everything runs as root, without limits' },
   { paths: /^\/(etc\/(environment$|profile$|profile\.d\/|bash\.bashrc$)|root\/\.(bashrc|profile|bash_profile|bash_aliases)$)/, reason: 'a new shell reads no startup file; run it with source' },
   { paths: /^\/etc\/(localtime$|timezone$|chrony|ntp)/, reason: 'all machines share one clock, in UTC' },
@@ -50,17 +52,27 @@ const UNREAD_FILES: readonly UnreadFiles[] = [
   { paths: new RegExp(`^(?!${IP_FORWARD_PATH}$|/proc/sys/kernel/hostname$)/(proc/sys|sys)/`), reason: 'the kernel is not simulated', getUnreadPart: (text) => text.trim() },
 ];
 
+/** Whether an edit keeps every setting, and each that it adds matches `pattern`. */
+function addsOnly(pattern: RegExp, oldText = '', newText = ''): boolean {
+  const [before, after] = [listSettings(oldText), listSettings(newText)];
+  const added = after.filter((line) => !before.includes(line));
+  return before.every((line) => after.includes(line)) && added.every((line) => pattern.test(line));
+}
+
 /** Returns a notice for each kind of unread file among the changes. */
 export function describeUnreadFiles(before: FileTree, changes: FileChanges): string[] {
-  return UNREAD_FILES.flatMap(({ paths, reason, getUnreadPart = (text) => text }) => {
-    const changed = Object.keys(changes).find((path) => {
-      const [old, next] = [before[path], changes[path]];
-      if (!paths.test(path) || (next ?? old)?.kind === 'directory') return false;
-      // These files appear and disappear when a kernel module is loaded or removed, which is not an
-      // edit by the user.
-      if (path.startsWith('/proc/sys/net/bridge/') && !(old && next)) return false;
-      return getUnreadPart(old?.text ?? '') !== getUnreadPart(next?.text ?? '');
-    });
-    return changed === undefined ? [] : `the change of ${changed} has no effect here: ${reason}`;
-  });
+  return UNREAD_FILES.flatMap(
+    ({ paths, reason, getUnreadPart = (text) => text, fulfilledLine }) => {
+      const changed = Object.keys(changes).find((path) => {
+        const [old, next] = [before[path], changes[path]];
+        if (!paths.test(path) || (next ?? old)?.kind === 'directory') return false;
+        // These files appear and disappear when a kernel module is loaded or removed, which is not an
+        // edit by the user.
+        if (path.startsWith('/proc/sys/net/bridge/') && !(old && next)) return false;
+        if (fulfilledLine && addsOnly(fulfilledLine, old?.text, next?.text)) return false;
+        return getUnreadPart(old?.text ?? '') !== getUnreadPart(next?.text ?? '');
+      });
+      return changed === undefined ? [] : `the change of ${changed} has no effect here: ${reason}`;
+    },
+  );
 }

@@ -63,10 +63,16 @@ export function readClusterSpec(entities: Entities): ClusterSpec {
     ?.cluster as ClusterSpec;
 }
 
-/** What programs have said about settings without effect, from `since` until before `now`. */
+/**
+ * What programs have said about settings without effect, from `since` until before `now`. A machine
+ * keeps only the latest time of each text, so an earlier one was told of another machine, and is not
+ * repeated for each that is set up alike.
+ */
 export function listNotices(entities: Entities, since: Micros, now: Micros): string[] {
   const notices = listHosts(entities).flatMap(({ os }) => os?.notices ?? []);
-  return [...new Set(notices.filter(({ at }) => at >= since && at < now).map(({ text }) => text))];
+  const told = new Set(notices.filter(({ at }) => at < since).map(({ text }) => text));
+  const untold = notices.filter(({ at, text }) => at < now && !told.has(text));
+  return [...new Set(untold.map(({ text }) => text))];
 }
 
 /** The databases of etcd among a machine's files, with the sizes that they have now. */

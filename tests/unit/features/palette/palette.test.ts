@@ -235,6 +235,7 @@ describe('the palette on the home page', () => {
       'instructors',
       'talk',
       'labs',
+      'hard-way',
       'exam',
       'assign',
       'grade',

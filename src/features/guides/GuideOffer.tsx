@@ -1,0 +1,72 @@
+/** What a guide offers above its text: bare machines for those that its cluster lacks, or a start. */
+
+import { useMemo, useState } from 'react';
+import { useOrreryState } from '../../hooks/useOrrery';
+import { isHardWay } from '../../scenario/guides/hardWay';
+import { findMissingMachines } from '../../scenario/guides/missingMachines';
+import type { Guide } from '../../scenario/guides/types';
+import { openOwnGuide, ownCourse } from '../catalog/courses';
+import { rememberGuideFiles } from '../saved-work/guideStarts';
+import type { OpenedLab } from '../saved-work/openLab';
+import { useGuideTexts } from './guideTexts';
+
+interface Props {
+  readonly opened: OpenedLab;
+  /** The number of the open part, from 1. */
+  readonly number: number;
+  readonly onTurn: (part: number) => void;
+}
+
+export function GuideOffer({ opened, number, onTurn }: Props) {
+  const texts = useGuideTexts();
+  const lang = useOrreryState(({ view }) => view.lang);
+  const missing = useMemo(() => findMissingMachines(opened.document), [opened]);
+  const [isDeclined, setDeclined] = useState(false);
+  if (missing !== null && !isDeclined) {
+    const { names, bareDocument } = missing;
+    return (
+      <div role="note" className="guide-alert guide-offer" data-kind="warning">
+        <b>{texts.missingMachines(names)}</b>
+        {bareDocument && <p>{texts.bareMachinesAre}</p>}
+        {bareDocument && (
+          <button
+            type="button"
+            className="btn primary"
+            onClick={() => reopen(opened, bareDocument)}
+          >
+            {texts.useBareMachines}
+          </button>
+        )}
+        <button type="button" className="btn" onClick={() => setDeclined(true)}>
+          {texts.keepCluster}
+        </button>
+      </div>
+    );
+  }
+  const { parts = [] } = opened.lab;
+  if (number > 1 || !isHardWay(parts.map(({ text }) => text.en))) return null;
+  // The parts before the first login are about the license, and about getting real machines.
+  const startIndex = parts.findIndex(({ text }) => text.en.includes('ssh root@jumpbox'));
+  if (startIndex < 1) return null;
+  return (
+    <div role="note" className="guide-alert guide-offer">
+      <p>{texts.hardWayIsReady}</p>
+      <button type="button" className="btn primary" onClick={() => onTurn(startIndex + 1)}>
+        {texts.startWith(parts[startIndex]?.title[lang] ?? '')}
+      </button>
+    </div>
+  );
+}
+
+/** Opens the guide as `document`, which has work of its own. The work on the present cluster stays. */
+function reopen({ scenario: { id, title } }: OpenedLab, document: object): void {
+  const course = ownCourse.getState() ?? { title: '', guides: [], problems: [] };
+  const dropped = course.guides.find((guide) => guide.id === id);
+  const warnings = dropped?.warnings.filter(({ isAboutMachines }) => !isAboutMachines) ?? [];
+  const moved: Guide = { id, title, path: '', ...dropped, document, warnings };
+  // A guide that is too large for a link can only be opened from this list.
+  const guides = [moved, ...course.guides.filter((guide) => guide !== dropped)];
+  ownCourse.setState({ ...course, guides }, true);
+  rememberGuideFiles(moved);
+  void openOwnGuide(moved);
+}
