@@ -11,7 +11,7 @@ import {
 } from '../inspection/explanation';
 import { isConditionTrue } from '../kube/conditions';
 import type { ContainerStatus, Node, Pod } from '../kube/types';
-import { readJournalTail, readMachineFile } from '../node/inspect';
+import { readJournalTail, readMachineFile, readMachineIdentities } from '../node/inspect';
 import { readContainerLog } from './runtime/containerLogs';
 import type { KubeletState, PodWorker } from './types';
 
@@ -33,7 +33,12 @@ type Reason = ExplanationReason<ReasonCode>;
 
 export const queryHandlers = {
   kinds: ['kubelet'],
-  queries: { logTail: readLogTail, machineFile: readMachineFile, journalTail: readJournalTail },
+  queries: {
+    logTail: readLogTail,
+    machineFile: readMachineFile,
+    machineIdentities: readMachineIdentities,
+    journalTail: readJournalTail,
+  },
   /**
    * Explains a selection such as `ready/pod/default/web`. Returns null if the pod is ready,
    * unscheduled or terminating.

@@ -2,6 +2,7 @@
 
 import type { QueryContext } from '../cluster/contract';
 import { readMachine } from './access';
+import { listIdentities } from './identities';
 
 const MAX_SHOWN_CHARS = 20_000;
 const MAX_SHOWN_NAMES = 200;
@@ -38,4 +39,11 @@ export function readJournalTail(
 ): string {
   const entries = readMachine(world.entities, node)?.journal.slice(-JOURNAL_TAIL_LINES) ?? [];
   return entries.map(({ source, text }) => `${source}: ${text}`).join('\n');
+}
+
+export function readMachineIdentities(
+  { world }: QueryContext,
+  { node }: { readonly node: string },
+) {
+  return listIdentities(readMachine(world.entities, node)?.files ?? {});
 }

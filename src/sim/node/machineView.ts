@@ -18,7 +18,9 @@ import { getHostFiles } from './access';
 import { getSystem } from './context';
 import { findRunner } from './entities';
 import { listExtraSchedulers } from './extraSchedulers';
+import { listIdentities } from './identities';
 import { listBackends } from './loadBalancer';
+import { listMachineContents } from './machineContents';
 import { listManifestFiles, readManifest } from './manifestFiles';
 import { getPodComponent } from './staticPods';
 import { API_SERVER_PORT, COMPONENT_NAMES, getComponentId, getParkedPath } from './topology';
@@ -135,7 +137,11 @@ function createMachineView(state: KubeletState): MachineView {
     })),
     pods,
     components: listComponentViews(state),
-    ...(getSystem({ state }).wasEmpty && { wasEmpty: true }),
+    identityCount: listIdentities(getHostFiles(state)).length,
+    ...(getSystem({ state }).wasEmpty && {
+      wasEmpty: true,
+      contents: listMachineContents(getSystem({ state }), getHostFiles(state)),
+    }),
   };
 }
 

@@ -379,6 +379,43 @@ export interface MachineView extends MachineSpec {
   readonly components: readonly MachineComponentView[];
   /** The machine began without a cluster. */
   readonly wasEmpty?: true;
+  /** The number of different certificates on its disk. */
+  readonly identityCount?: number;
+  /** Set if the machine began without a cluster. */
+  readonly contents?: MachineContents;
+}
+
+export interface MachineContents {
+  readonly wasBare: boolean;
+  readonly processes: readonly MachineProcess[];
+  /** The paths of the cluster's programs on the disk, by name. */
+  readonly programs: Readonly<Record<string, string>>;
+  /** The paths of an /etc/hosts that the user has filled, and of encryption configurations. */
+  readonly settingFiles: readonly string[];
+  readonly identities: readonly Identity[];
+}
+
+/** A unit, or a program that a shell has started. */
+export interface MachineProcess {
+  /** The unit's full name, or else the process ID. */
+  readonly id: string;
+  readonly name: string;
+  readonly program: string;
+  /** '' if no simulated entity stands for it. */
+  readonly entity: EntityId;
+  readonly startedBy: 'shell' | 'systemd';
+  readonly state: 'running' | 'failed' | 'stopped';
+  readonly unitFile: string;
+  /** Empty before a unit's first start. */
+  readonly argv: readonly string[];
+  readonly error: string;
+}
+
+/** A certificate, with the paths of the files that hold it and of the kubeconfigs that use it. */
+export interface Identity
+  extends Omit<Certificate, 'serial' | 'usages' | 'isCa' | 'notBefore' | 'details'> {
+  readonly files: readonly string[];
+  readonly kubeconfigs: readonly string[];
 }
 
 export interface MachineComponentView {

@@ -8,6 +8,7 @@ import { changeView } from '../../store/store';
 import { CardHead, EntityLink, Fields, Fold } from '../cards/cardParts';
 import { LogTail } from '../kubelet/LogTail';
 import { useHidesCauses } from '../map/useMapModel';
+import { CertificateFields, CertificateList } from './CertificateSections';
 import { findMachinePod } from './machinesModel';
 import { machinesTexts } from './machinesTexts';
 
@@ -117,6 +118,7 @@ export function FileCard({ id }: { readonly id: string }) {
         name={name}
         sentence={path === machine?.staticPodPath ? texts.manifestFolder : (ofManifest ?? ofOther)}
       />
+      <CertificateFields node={node} path={path} />
       <EntityLink id={`file/${node}${parent}`}>{`${node}:${parent}`}</EntityLink>
       <section>
         {manifest?.error && (
@@ -146,8 +148,83 @@ export function FileCard({ id }: { readonly id: string }) {
   );
 }
 
-/** `id` is `about/TOPIC`, for a part of the picture that is no process or object. */
+/** `id` is `about/machine/NODE`, `about/process/NODE/ID` or `about/TOPIC`. */
 export function AboutCard({ id }: { readonly id: string }) {
+  const [, kind, node] = id.split('/');
+  const hidesCauses = useHidesCauses();
+  if (node === undefined) return <TopicCard id={id} />;
+  if (hidesCauses) return <ConcealedCard name={node} line={`ssh ${node}`} />;
+  return kind === 'process' ? <DaemonCard id={id} /> : <MachineCard id={id} />;
+}
+
+function MachineCard({ id }: { readonly id: string }) {
+  const [, , node = ''] = id.split('/');
+  const texts = useTexts();
+  const machine = useMachine(node);
+  const { processes = [], programs = {}, settingFiles = [] } = machine?.contents ?? {};
+  const paths = ['/root', ...Object.values(programs), ...settingFiles];
+  return (
+    <article className="machine-card" data-entity={id}>
+      <CardHead
+        glyph={null}
+        name={`${node} (${machine?.address ?? '?'})`}
+        sentence={texts.machine}
+      />
+      <ul className="plain">
+        {processes.map((process) => (
+          <li key={process.id}>
+            <EntityLink id={`about/process/${node}/${process.id}`}>{process.name}</EntityLink>{' '}
+            {texts.starters[process.startedBy]}
+          </li>
+        ))}
+      </ul>
+      <CertificateList node={node} />
+      <section>
+        <h3>{texts.fields.files}</h3>
+        <ul className="plain">
+          {paths.map((path) => (
+            <li key={path}>
+              <EntityLink id={`file/${node}${path}`}>{path}</EntityLink>
+            </li>
+          ))}
+        </ul>
+      </section>
+    </article>
+  );
+}
+
+/** A unit, or a program that a shell has started. */
+function DaemonCard({ id }: { readonly id: string }) {
+  const [, , node = '', processId] = id.split('/');
+  const { fields, roles, outsidePod, noProcess } = useTexts();
+  const process = useMachine(node)?.contents?.processes.find((other) => other.id === processId);
+  const hasEntityCard = useOrreryState(
+    ({ instant }) => !!instant.objects.get(process?.entity ?? ''),
+  );
+  if (process === undefined) return <CardHead glyph={null} name={node} sentence={noProcess} />;
+  const { name, program, entity, startedBy, state, unitFile, argv, error } = process;
+  const statuses = { running: roles.working, failed: roles.failing, stopped: roles.stopped };
+  const rows = [
+    { name: fields.status, value: statuses[state] },
+    { name: fields.error, value: error },
+    { name: fields.file, value: unitFile, targetId: `file/${node}${unitFile}` },
+    {
+      name: fields.process,
+      value: hasEntityCard && state === 'running' ? program : '',
+      targetId: entity,
+    },
+  ];
+  return (
+    <article className="machine-card" data-entity={id}>
+      <CardHead glyph={null} name={`${name} (${node})`} sentence={outsidePod[startedBy]} />
+      <Fields isWide rows={rows.filter(({ value }) => value !== '')} />
+      {argv.length > 0 && <pre lang="en">{argv.join(' ').replaceAll(' --', '\n  --')}</pre>}
+    </article>
+  );
+}
+
+/** Explains a part of the picture that is no process or object. */
+function TopicCard({ id }: { readonly id: string }) {
   const texts = useTexts();
   const balancer = useOrreryState(({ instant }) => instant.objects.get(id.slice('about/'.length)));
   const hidesCauses = useHidesCauses();
@@ -183,6 +260,9 @@ export function MachineSection({ node }: { readonly node: string }) {
     <div className="machine-card">
       <Fields isWide rows={rows} />
       <CommandButton line={`ssh ${node}`} />
+      <Fold title={texts.fields.certificates}>
+        <CertificateList node={node} />
+      </Fold>
       <Fold title={texts.journal}>
         <Journal node={node} />
       </Fold>

@@ -11,16 +11,13 @@ import { createNodeMark } from '../../viz/kit/node';
 import { createPodShape, POD_STATE_ICONS } from '../../viz/kit/pod';
 import { createTagMark, measureTag, type TagItem } from '../../viz/kit/tag';
 import { assignLayer, fitMarkText, type Mark } from '../../viz/marks';
-import { measureText } from '../../viz/text';
+import { measureText, truncateText } from '../../viz/text';
 import { listNodeTags } from '../map/layoutNode';
 import { layoutPods } from '../map/layoutPods';
 import type { MapContext } from '../map/mapContext';
-import {
-  COMPONENT_TONES,
-  type ComponentSlot,
-  type ControlPlaneMachine,
-  type MachinesModel,
-} from './machinesModel';
+import { type Capsule, COMPONENT_TONES, isComponent } from './capsules';
+import { createCertificateCount } from './layoutDisk';
+import type { ControlPlaneMachine, MachinesModel } from './machinesModel';
 import { machinesTexts } from './machinesTexts';
 
 export interface MachinesContext extends MapContext, MachinesModel {
@@ -32,6 +29,8 @@ const HEADER_HEIGHT = 31;
 const MAX_ROW_PITCH = 54;
 const MIN_TWO_LINE_HEIGHT = 32;
 const MAX_FILES = 8;
+/** The room at a machine's right edge for the wire to its API server. */
+const WIRE_PASSAGE = 22;
 /** The room that the folder may take, and the row pitch that must remain. */
 const FOLDER_SIZES = [
   { height: 80, pitch: 40 },
@@ -68,6 +67,7 @@ export function layoutMachine(
   return [
     ...layoutHeader(context, machine, bounds),
     ...(folderHeight > 0 ? assignLayer('files', layoutFolder(context, machine, folderArea)) : []),
+    ...layoutCertificateCount(context, machine, folderArea, x + width - WIRE_PASSAGE),
     ...assignLayer('pods', [
       ...slots.flatMap((slot, i) =>
         layoutSlot(context, slot, area(x, top + i * pitch, width, pitch - gap)),
@@ -147,10 +147,25 @@ function layoutFolder(
   return [...marks, createArrowMark({ id: `${node.id} arrow`, route })];
 }
 
+/** Beside the folder, if the tag ends before `right`. A lesson's figure has only its own layers. */
+function layoutCertificateCount(
+  { lang, layers }: MachinesContext,
+  { node, identityCount }: ControlPlaneMachine,
+  folder: Area,
+  right: number,
+): Mark[] {
+  if (layers !== undefined || identityCount === 0 || folder.height === 0) return [];
+  const short = createCertificateCount(node.name, identityCount, lang);
+  const long = { ...short, text: machinesTexts[lang].certificateCount(identityCount) };
+  const at = { x: folder.x + folder.width + 6, y: folder.y + Math.min(32, folder.height - 27) };
+  const tag = [long, short].find((item) => at.x + measureTag(item).width <= right);
+  return tag ? [createTagMark(tag, at)] : [];
+}
+
 /** Most important first. */
 function listFacts(
   { lang, showsVersions }: MachinesContext,
-  { pod, state, role, startedBy }: ComponentSlot,
+  { pod, state, role, startedBy }: Capsule,
 ): string[] {
   const texts = machinesTexts[lang];
   const isUnready = state === 'notReady';
@@ -167,7 +182,7 @@ function listFacts(
 /** A component's capsule. Without a pod, a dotted outline keeps its place. */
 export function layoutSlot(
   context: MachinesContext,
-  slot: ComponentSlot,
+  slot: Capsule,
   bounds: Area,
   title: string = slot.component,
 ): Mark[] {
@@ -182,7 +197,9 @@ export function layoutSlot(
   const offset = height >= MIN_TWO_LINE_HEIGHT ? Math.min(8, height / 4.6) : 0;
   const short = title.replace('kube-', '');
   const names = [title, short, short.replace(/^cloud.*/, 'cloud').replace('-manager', 's')];
-  const [name] = fitMarkText(names, [isRoomy ? 13 : 12], room - (offset || width < 150 ? 0 : 56), {
+  const [nameSize, nameRoom] = [isRoomy ? 13 : 12, room - (offset || width < 150 ? 0 : 56)];
+  if (!isComponent(title)) names.push(truncateText(title, nameSize, nameRoom, 'strong'));
+  const [name] = fitMarkText(names, [nameSize], nameRoom, {
     x,
     y: height / 2 - offset,
     className: isMissing || role === 'notStarted' ? 'strong quiet' : 'strong tone',
@@ -213,7 +230,8 @@ export function layoutSlot(
     'wash',
   );
   const item = { id, entity, label: `${component} (${slot.node}): ${facts.join(', ')}` };
-  const capsule = createKitMark('pod', item, COMPONENT_TONES[component], bounds, {
+  const tone = isComponent(component) ? COMPONENT_TONES[component] : 'kubelet';
+  const capsule = createKitMark('pod', item, tone, bounds, {
     body: state !== null ? body : { ...body, stroke: 'edge', ...(isMissing && { dash: '2 3' }) },
     parts: hasCylinder
       ? parts

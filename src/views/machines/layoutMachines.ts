@@ -19,12 +19,14 @@ import { pickSteps } from '../map/layoutSteps';
 import type { MapOptions } from '../map/mapContext';
 import type { MapModel } from '../map/mapModel';
 import { mapTexts } from '../map/mapTexts';
+import { COMPONENT_TONES } from './capsules';
 import { layoutCertificates } from './layoutCertificates';
+import { layoutHandBuilt } from './layoutHandBuilt';
 import { layoutMachine, layoutSlot, type MachinesContext } from './layoutMachine';
 import { layoutMachineHandles } from './layoutMachineHandles';
 import { layoutMachineWires } from './layoutMachineWires';
 import { computeMachinesGeometry, type MachinesGeometry } from './machinesGeometry';
-import { COMPONENT_TONES, type MachinesModel } from './machinesModel';
+import type { MachinesModel } from './machinesModel';
 import { machinesTexts } from './machinesTexts';
 
 export function layoutMachines(
@@ -36,33 +38,38 @@ export function layoutMachines(
   const { lang, layers } = options;
   const showsVersions = layers?.has('versions') ?? hasVersionSkew(machines, model);
   const context = { ...options, ...machines, model, texts: mapTexts[lang], showsVersions };
-  const geometry = computeMachinesGeometry(size, machines, layers);
-  const { marks: certificates, rest } = layoutCertificates(
-    context,
-    geometry.workers,
-    options.now ?? 0,
-  );
-  const parts = [
-    createClientMark({ id: model.kubectl.id, name: 'kubectl', label: 'kubectl' }, geometry.kubectl),
-    ...layoutEntrance(context, geometry.endpoint),
-    ...(machines.machines.length > 0
-      ? layoutPlane(context, geometry)
-      : layoutManaged(context, geometry.plane)),
-    ...layoutWorkers(context, { ...geometry, workers: rest }),
-    ...certificates,
-  ];
-  const wired = [
+  const isHandBuilt = machines.handBuilt.length > 0;
+  const parts = isHandBuilt
+    ? layoutHandBuilt(context, size)
+    : layoutCluster(context, size, options.now ?? 0);
+  const withControls = [
     ...parts,
-    ...layoutMachineWires(context, geometry, parts),
     ...layoutSshTag(context, parts),
-    ...layoutMachineHandles(context, parts),
+    ...(isHandBuilt ? [] : layoutMachineHandles(context, parts)),
     ...layoutDeleteHandles(
       context,
       parts.filter(({ layer }) => layer !== 'pods'),
     ),
   ];
-  const marks = assignLayer('machines', addSteps(context, wired));
+  const marks = assignLayer('machines', addSteps(context, withControls));
   return { ...size, marks: marks.filter(({ layer }) => layers?.has(layer) ?? true) };
+}
+
+/** A control plane of kubeadm or of a provider, with its endpoint and its workers. */
+function layoutCluster(context: MachinesContext, size: Size, now: number): Mark[] {
+  const { model, machines, layers } = context;
+  const geometry = computeMachinesGeometry(size, context, layers);
+  const { marks: certificates, rest } = layoutCertificates(context, geometry.workers, now);
+  const parts = [
+    createClientMark({ id: model.kubectl.id, name: 'kubectl', label: 'kubectl' }, geometry.kubectl),
+    ...layoutEntrance(context, geometry.endpoint),
+    ...(machines.length > 0
+      ? layoutPlane(context, geometry)
+      : layoutManaged(context, geometry.plane)),
+    ...layoutWorkers(context, { ...geometry, workers: rest }),
+    ...certificates,
+  ];
+  return [...parts, ...layoutMachineWires(context, geometry, parts)];
 }
 
 function hasVersionSkew(
@@ -224,7 +231,7 @@ function layoutWorkers(
 
 /** In the node's header, after its name and its kubelet, if there is room. Or else on its lower edge. */
 function layoutSshTag(
-  { sshNode, lang, machines }: MachinesContext,
+  { sshNode, lang, machines, handBuilt }: MachinesContext,
   marks: readonly Mark[],
 ): Mark[] {
   const box = marks.find(({ key }) => key === `kubelet/${sshNode}`);
@@ -233,6 +240,7 @@ function layoutSshTag(
   const short = { id: 'ssh', entity: box.key, label, text: 'ssh', isSolid: true };
   const tag = box.width >= 245 ? { ...short, text: label } : short;
   const isFree =
+    handBuilt.length === 0 &&
     machines.some(({ node }) => node.id === box.key) &&
     !marks.some(({ key }) => key === `${box.key} tag`);
   const [name, kubelet] = box.texts ?? [];

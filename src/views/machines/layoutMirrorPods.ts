@@ -4,7 +4,8 @@ import type { FigureProps } from '../../hooks/viewProps';
 import type { Lang } from '../../i18n/text';
 import { createTagMark, measureTag, type TagItem } from '../../viz/kit/tag';
 import { assignLayer, type Mark } from '../../viz/marks';
-import { COMPONENT_TONES, type MachinesModel } from './machinesModel';
+import { COMPONENT_TONES } from './capsules';
+import type { MachinesModel } from './machinesModel';
 import { machinesTexts } from './machinesTexts';
 
 /**

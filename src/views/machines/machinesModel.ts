@@ -3,52 +3,15 @@
 import type { ObjectSource } from '../../scenario/panel';
 import { getComponentId } from '../../sim/node/topology';
 import type { ComponentName, MachinePodView, MachineView } from '../../sim/node/types';
-import { getPodState, getWorkloadTone } from '../../viz/kit/describePods';
-import type { PodItem, PodState } from '../../viz/kit/pod';
-import type { MapComponent, MapInstance, MapMember, MapModel, MapNode } from '../map/mapModel';
-
-/** From top to bottom: the API server faces the load balancer, and etcd its peers. */
-export const COMPONENT_TONES: Readonly<Record<ComponentName, MapComponent>> = {
-  'kube-apiserver': 'apiserver',
-  'kube-controller-manager': 'controller-manager',
-  'kube-scheduler': 'scheduler',
-  'cloud-controller-manager': 'cloud-controller-manager',
-  etcd: 'etcd',
-};
-
-export type ComponentRole =
-  | 'serving'
-  | 'working'
-  | 'leader'
-  | 'standby'
-  | 'follower'
-  | 'learner'
-  | 'noLeader'
-  | 'paused'
-  | 'cutOff'
-  | 'failing'
-  | 'starting'
-  | 'notStarted'
-  | 'noFile'
-  | 'stopped'
-  | 'unchecked'
-  /** A lesson asks about it. */
-  | 'inQuestion';
+import { getWorkloadTone } from '../../viz/kit/describePods';
+import type { PodItem } from '../../viz/kit/pod';
+import type { MapMember, MapModel, MapNode } from '../map/mapModel';
+import { type Capsule, COMPONENT_TONES, getRole, getState } from './capsules';
+import { type HandBuiltMachine, listHandBuiltMachines } from './handBuiltModel';
 
 /** The place of one component on one machine. It stays when its pod is gone. */
-export interface ComponentSlot {
-  /** The ID of its process. */
-  readonly id: string;
-  /** What a click selects. */
-  readonly entity: string;
+export interface ComponentSlot extends Capsule {
   readonly component: ComponentName;
-  readonly node: string;
-  /** Null if it has no pod, or if a lab conceals it. */
-  readonly state: PodState | null;
-  readonly role: ComponentRole;
-  readonly pod?: MachinePodView;
-  /** Set if it runs outside of a pod. */
-  readonly startedBy?: 'shell' | 'systemd';
 }
 
 export interface ControlPlaneMachine {
@@ -58,6 +21,8 @@ export interface ControlPlaneMachine {
   readonly files: MachineView['manifests'] | null;
   readonly parked: MachineView['parked'];
   readonly certificates: MachineView['certificates'];
+  /** 0 if a lab conceals the certificates. */
+  readonly identityCount: number;
   readonly slots: readonly ComponentSlot[];
   /** The user's pods, static or not. */
   readonly otherPods: readonly PodItem[];
@@ -66,6 +31,8 @@ export interface ControlPlaneMachine {
 export interface MachinesModel {
   /** Empty if the control plane is managed. */
   readonly machines: readonly ControlPlaneMachine[];
+  /** If there are any, they are drawn instead of a control plane with its workers. */
+  readonly handBuilt: readonly HandBuiltMachine[];
   readonly externalEtcd: readonly ComponentSlot[];
   /** By node. */
   readonly kubeletVersions: Readonly<Record<string, string>>;
@@ -92,6 +59,7 @@ export function buildMachinesModel(objects: ObjectSource, map: MapModel): Machin
   const first = views.find(({ role }) => role === 'control-plane');
   return {
     machines,
+    handBuilt: listHandBuiltMachines(views, map),
     kubeletVersions: Object.fromEntries(
       views.map(({ name, kubeletVersion }) => [name, kubeletVersion]),
     ),
@@ -185,6 +153,7 @@ function buildMachine(
     node,
     slots,
     certificates: view.certificates,
+    identityCount: map.unchecked ? 0 : (view.identityCount ?? 0),
     parked: view.parked,
     folder: view.staticPodPath && !isUnchecked('files') ? view.staticPodPath : DEFAULT_FOLDER,
     files: isUnchecked('files') ? null : view.manifests.toSorted((a, b) => getRank(a) - getRank(b)),
@@ -198,26 +167,4 @@ const DEFAULT_FOLDER = '/etc/kubernetes/manifests';
 export function findMachinePod(pods: readonly MachinePodView[], name: string) {
   const matches = pods.filter((pod) => [pod.component, pod.name].includes(name));
   return matches.find(({ phase }) => phase === 'Terminating') ?? matches[0];
-}
-
-function getState({ phase, isReady, name }: MachinePodView): PodState {
-  return getPodState({
-    node: name,
-    phase: /^(Pending|ContainerCreating|Init:)/.test(phase) ? 'Pending' : 'Running',
-    printedStatus: phase,
-    isReady,
-    isEnding: phase === 'Terminating',
-  });
-}
-
-function getRole(name: ComponentName, instance: MapInstance, map: MapModel): ComponentRole {
-  if (instance.status !== 'running') return instance.status === 'paused' ? 'paused' : 'starting';
-  if (instance.isCutOff) return 'cutOff';
-  if (instance.trouble) return 'failing';
-  if (name === 'kube-apiserver') return 'serving';
-  if (instance.isLeading)
-    return map[COMPONENT_TONES[name]].instances.length > 1 ? 'leader' : 'working';
-  if (!map[COMPONENT_TONES[name]].instances.some(({ isLeading }) => isLeading)) return 'noLeader';
-  if (!('role' in instance)) return 'standby';
-  return instance.role === 'learner' ? 'learner' : 'follower';
 }

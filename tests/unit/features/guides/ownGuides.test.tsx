@@ -134,7 +134,7 @@ const createOpened = (id: string, partCount = 2) =>
   partial<OpenedLab>({
     source: { kind: 'lab', id },
     scenario: { id: 'shop', title: { en: 'Shop' } },
-    lab: { parts: Array(partCount).fill({}) },
+    lab: { parts: Array(partCount).fill({ text: { en: '' } }) },
   });
 
 function dropShopWithWarnings(count: number): void {
