@@ -138,6 +138,7 @@ export class FixturePlayer implements Player {
       logTail: { uid: '', containers: [] },
       fieldTable: { types: {}, kinds: [] },
       feed: [],
+      machineIdentities: [],
       journalTail: '',
       machineFile: {
         node: '',

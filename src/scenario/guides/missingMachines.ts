@@ -40,7 +40,7 @@ export function findMissingMachines(document: object): MissingMachines | null {
   if (!kube || !REMOTE_COMMAND.test(text)) return null;
   const machines = kube.controlPlane?.machines ?? [];
   const used = [...findUsedHosts(parts)].filter(([name]) => !isAccountedFor(name, text, machines));
-  const missing = used.filter(([name]) => !kube.nodes.some((node) => node.name === name));
+  const missing = used.filter(([name]) => !kube.kubelets.some((node) => node.name === name));
   const source = missing[0]?.[1];
   if (source === undefined) return null;
   return {
@@ -95,7 +95,7 @@ function describeBareCluster(names: readonly string[]): object {
   const hasThree = names.includes('cp-2') || names.includes('cp-3');
   const namedFirst = FIRST_NODE_NAMES.find((name) => names.includes(name)) ?? 'controlplane';
   const ownNames = hasThree ? NUMBERED_CONTROL_PLANE : [namedFirst];
-  const spares = names.filter((name) => name === 'jumpbox');
+  const spares: string[] = names.filter((name) => name === 'jumpbox');
   const others = names.filter((name) => !ownNames.includes(name) && !spares.includes(name));
   const terminal = spares[0] ?? ownNames[0];
   return {

@@ -3,6 +3,7 @@
  * user who edits such a file gets a notice that the edit has no effect.
  */
 
+import { type CommandOrigin, hasCorrection } from '../kernel/corrections';
 import type { FileTree } from '../shell/types';
 import { IP_FORWARD_PATH, listSettings } from './kernelFiles';
 import type { FileChanges } from './types';
@@ -60,7 +61,11 @@ function addsOnly(pattern: RegExp, oldText = '', newText = ''): boolean {
 }
 
 /** Returns a notice for each kind of unread file among the changes. */
-export function describeUnreadFiles(before: FileTree, changes: FileChanges): string[] {
+export function describeUnreadFiles(
+  before: FileTree,
+  changes: FileChanges,
+  origin: CommandOrigin = {},
+): string[] {
   return UNREAD_FILES.flatMap(
     ({ paths, reason, getUnreadPart = (text) => text, fulfilledLine }) => {
       const changed = Object.keys(changes).find((path) => {
@@ -69,7 +74,8 @@ export function describeUnreadFiles(before: FileTree, changes: FileChanges): str
         // These files appear and disappear when a kernel module is loaded or removed, which is not an
         // edit by the user.
         if (path.startsWith('/proc/sys/net/bridge/') && !(old && next)) return false;
-        if (fulfilledLine && addsOnly(fulfilledLine, old?.text, next?.text)) return false;
+        const isFulfilled = fulfilledLine && addsOnly(fulfilledLine, old?.text, next?.text);
+        if (isFulfilled && hasCorrection(origin, 'fewerNotices')) return false;
         return getUnreadPart(old?.text ?? '') !== getUnreadPart(next?.text ?? '');
       });
       return changed === undefined ? [] : `the change of ${changed} has no effect here: ${reason}`;

@@ -236,7 +236,7 @@ export class Line implements LineContext {
   /** Returns the effects that hand the writes so far to their nodes, and tells of those in vain. */
   flushFiles(): Effect[] {
     return this.hosts.flush().map(({ node, before, files }) => {
-      for (const text of describeUnreadFiles(before, files)) {
+      for (const text of describeUnreadFiles(before, files, this.job)) {
         const warning = `Warning: Orrery: ${text}`;
         // A loop over machines would repeat it for each.
         const chunks = [...(this.command.said ?? []), ...this.printed];
@@ -253,7 +253,7 @@ export class Line implements LineContext {
       (last, { said, endedAt }) => Math.max(last, (said && endedAt) ?? 0),
       0,
     );
-    for (const text of listNotices(entities as Entities, since, now))
+    for (const text of listNotices(entities as Entities, since, now, this.job))
       this.printError(`Warning: Orrery: ${text}`);
   }
 

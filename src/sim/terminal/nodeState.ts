@@ -2,6 +2,7 @@
 
 import { DATABASE_FILE, formatDataFile, parseDataFile } from '../etcd/program/dataFiles';
 import { findStore } from '../etcd/server/dataDirectory';
+import { type CommandOrigin, hasCorrection } from '../kernel/corrections';
 import type { Entities, Micros } from '../kernel/types';
 import { findContainer } from '../kube/pods';
 import { listHosts } from '../kube-proxy/hostLookup';
@@ -68,10 +69,16 @@ export function readClusterSpec(entities: Entities): ClusterSpec {
  * keeps only the latest time of each text, so an earlier one was told of another machine, and is not
  * repeated for each that is set up alike.
  */
-export function listNotices(entities: Entities, since: Micros, now: Micros): string[] {
+export function listNotices(
+  entities: Entities,
+  since: Micros,
+  now: Micros,
+  origin: CommandOrigin,
+): string[] {
   const notices = listHosts(entities).flatMap(({ os }) => os?.notices ?? []);
   const told = new Set(notices.filter(({ at }) => at < since).map(({ text }) => text));
-  const untold = notices.filter(({ at, text }) => at < now && !told.has(text));
+  if (!hasCorrection(origin, 'fewerNotices')) told.clear();
+  const untold = notices.filter(({ at, text }) => at >= since && at < now && !told.has(text));
   return [...new Set(untold.map(({ text }) => text))];
 }
 

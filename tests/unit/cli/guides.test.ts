@@ -86,3 +86,20 @@ test("an export lists the guides, under ids that are not a shipped lab's", async
     title: 'Bad',
   });
 });
+
+test('a guide for other machines says so, and runs on bare ones with their names', async () => {
+  const path = join(ROOT, 'machines.md');
+  writeFileSync(path, '# Lab\n\n```sh\nssh master ssh master hostname\n```');
+  const warning = 'machines.md:4: the guide uses machines that its cluster lacks: master;';
+  expect((await run('sim', path, '--link')).out).toContain(warning);
+  const { code, out } = await run('sim', path, '--solution', '--bare-machines');
+  expect([code, out]).toEqual([0, expect.stringContaining('hostname\nmaster\n')]);
+  expect(out).not.toContain('lacks');
+});
+
+test('a page of placeholders neither fails nor counts as one that runs', async () => {
+  const path = join(ROOT, 'placeholders.md');
+  writeFileSync(path, '```sh\netcdctl get <key>\n```');
+  const { code, out } = await run('sim', path, '--solution', '--json');
+  expect([code, JSON.parse(out).ok]).toEqual([0, false]);
+});

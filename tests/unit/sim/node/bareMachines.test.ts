@@ -4,6 +4,7 @@ import { openScenario } from '../kubeadm/cluster';
 
 const SCENARIO = readFileSync('public/examples/bare-machines.yaml', 'utf8');
 const SCRIPT = readFileSync('tests/unit/sim/node/bareMachines.sh', 'utf8');
+const DROP_INS = '/etc/systemd/system/containerd.service.d';
 const getBlock = (name: string) => SCRIPT.split(`## ${name}\n`)[1]?.split('\n## ')[0] ?? 'false';
 
 test('a cluster is built on bare machines, and orrery why finds each mistake on the way', async () => {
@@ -77,6 +78,13 @@ test('a bare machine has only Debian, and says where the others are', async () =
   expect(await fails('scp lab/units/* 10.0.0.11:none/')).toContain('dest open "none/"');
   expect(await fails('scp none 10.0.0.11:')).toContain('stat local "none"');
   expect(await fails('ssh 10.0.0.11 scp lab 10.0.0.21:')).toContain('exit leads back to jumpbox');
+
+  const addSetting = (host: string, line: string) =>
+    ok(`ssh ${host} 'apt-get install -y containerd
+    mkdir -p ${DROP_INS}; printf "[Service]\\n${line}" > ${DROP_INS}/a.conf
+    systemctl daemon-reload; systemctl restart containerd'; sleep 1`);
+  expect(await addSetting('10.0.0.21', 'Nice=1')).toContain('Nice=1');
+  expect(await addSetting('10.0.0.22', 'Nice=1')).not.toContain('Nice=1');
 
   await ok('apt-get install -y socat containerd; systemctl restart sshd');
   expect(await ok('systemctl is-active containerd')).toBe('active\n');

@@ -35,3 +35,11 @@ test('the parameters that a loaded module brings give no notice', () => {
   const added = toFiles({ '/proc/sys/net/bridge/bridge-nf-call-iptables': '1' });
   expect(describeUnreadFiles({}, added)).toEqual([]);
 });
+
+test('allowing a login that works anyway needs no notice, except in older work', () => {
+  const countNotices = (line: string, engine?: number) =>
+    describeUnreadFiles({}, toFiles({ '/etc/ssh/sshd_config': line }), { engine }).length;
+  expect(countNotices('PermitRootLogin yes')).toBe(0);
+  expect(countNotices('PermitRootLogin no')).toBe(1);
+  expect(countNotices('PermitRootLogin yes', 20)).toBe(1);
+});
