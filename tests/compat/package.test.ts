@@ -7,7 +7,7 @@ import { runScript } from './commandLine';
 
 const OPTIONS = {
   start: '--class --host --port --strictPort --open',
-  sim: '--seed --until --events --json --trace --lesson --steps --lang --solution --separate --together --folder --command --prove --hash --link --histories',
+  sim: '--seed --until --events --json --trace --lesson --steps --lang --solution --separate --together --bare-machines --folder --command --prove --hash --link --histories',
   explain: '--cluster --release --json',
   check: '--json --budget --initial',
   serve: '--port --rate --seed --control-plane --kubeconfig',

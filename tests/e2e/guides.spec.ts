@@ -298,3 +298,19 @@ test('a clicker shows a question before it runs its block, and the answer after 
   }
   await expect(page.locator('.guide-verdict')).toContainText('etcd is a key-value store');
 });
+
+test('search finds the Hard Way, and a guide for other machines gets them', async ({ page }) => {
+  await open(page, '#/labs');
+  await page.keyboard.press('/');
+  await page.getByRole('combobox').fill('hard way');
+  await page.getByRole('option', { name: /Kubernetes the Hard Way/ }).click();
+  await expect(page.getByRole('link', { name: 'Download the zip' })).toBeVisible();
+  await expectAccessible(page);
+  const buffer = Buffer.from(zipSync({ 'way/lab.md': strToU8(fence('bash', 'ssh worker-7')) }));
+  await page
+    .getByLabel('Choose the zip')
+    .setInputFiles({ name: 'way.zip', mimeType: 'application/zip', buffer });
+  await expect(page.getByRole('note')).toContainText('the cluster lacks: worker-7');
+  await press(page, 'Use bare machines');
+  await expect(page.locator('[data-figure=machines]')).toContainText('worker-7');
+});

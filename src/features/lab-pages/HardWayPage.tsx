@@ -65,7 +65,9 @@ export function HardWayPage() {
     changeView(store, { incoming: { name: files[0]?.name ?? '', text: '', files } });
   return (
     <div className="page home labs-page">
-      <LabsBar title={title} back={back} />
+      <LabsBar title={title} back={back}>
+        <b>{title}</b>
+      </LabsBar>
       <main id="stage" tabIndex={-1} className="labs-sheet hard-way">
         <div className="labs-head">
           <div>

@@ -88,8 +88,8 @@ function isAccountedFor(name: string, text: string, machines: readonly MachineSp
 }
 
 /**
- * A cluster's first machine must have one of a few names. If the guide uses none of them, it keeps
- * `controlplane` as the machine from which it logs in to the others.
+ * A cluster's first machine must have one of a few names. If the guide uses none of them, it also
+ * gets `controlplane`. The terminal starts on the jumpbox, or else on a control plane node.
  */
 function describeBareCluster(names: readonly string[]): object {
   const hasThree = names.includes('cp-2') || names.includes('cp-3');
@@ -97,7 +97,7 @@ function describeBareCluster(names: readonly string[]): object {
   const ownNames = hasThree ? NUMBERED_CONTROL_PLANE : [namedFirst];
   const spares: string[] = names.filter((name) => name === 'jumpbox');
   const others = names.filter((name) => !ownNames.includes(name) && !spares.includes(name));
-  const terminal = spares[0] ?? ownNames[0];
+  const terminal = spares[0] ?? names.find((name) => /^(control|master)/.test(name)) ?? ownNames[0];
   return {
     controlPlane: { name: ownNames[0], nodes: ownNames.length, bare: true, spares, terminal },
     nodes: others.map((name) => ({ name })),

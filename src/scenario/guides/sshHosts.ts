@@ -100,7 +100,7 @@ function expand(word: Word, variables: KnownVariables): string[] {
 
 function expandPart(part: WordPart, variables: KnownVariables): readonly string[] {
   if (part.kind === 'text') return [part.text];
-  if (part.kind === 'parameter' && part.operator === undefined && !part.isIndirect)
+  if (part.kind === 'parameter' && !part.operator && !part.isIndirect)
     return variables.get(part.name) ?? [UNKNOWN];
   return part.kind === 'command' ? predictOutput(part.body, variables) : [UNKNOWN];
 }

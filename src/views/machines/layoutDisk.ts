@@ -35,7 +35,7 @@ export function layoutDisk(
   for (const group of listTagGroups(context, machine, detail)) {
     // Each group starts a row.
     let left = bounds.width;
-    for (const tag of group) {
+    for (const tag of group.map((item) => shortenToFit(item, bounds.width))) {
       const { width } = measureTag(tag);
       if (left + width > bounds.width) {
         left = 0;
@@ -50,6 +50,13 @@ export function layoutDisk(
     createTagMark(tag, { x: bounds.x + left, y: y + top }, 12, bounds.width),
   );
   return { marks, height };
+}
+
+/** A name such as `system:kube-controller-manager` is best recognized by its end. */
+function shortenToFit(tag: TagItem, width: number): TagItem {
+  return measureTag(tag).width > width
+    ? { ...tag, text: tag.text.replace(/^.*:(kube-)?/, '…') }
+    : tag;
 }
 
 function listTagGroups(

@@ -5,7 +5,7 @@
 
 import type { Size } from '../../scenario/panel';
 import { getColumn, getRow } from '../../viz/arrange';
-import { type Area, area } from '../../viz/geometry';
+import { type Area, area, getLowestEdge } from '../../viz/geometry';
 import { createLabelMark } from '../../viz/kit/label';
 import { createNodeMark } from '../../viz/kit/node';
 import { assignLayer, fitMarkText, type Mark } from '../../viz/marks';
@@ -105,12 +105,27 @@ function layoutBox(context: Context, machine: HandBuiltMachine, bounds: Area): M
     ({ height, minPitch }) => height + capsules.length * minPitch + podsHeight <= inner.height,
   );
   const box = createBox(context, machine, bounds);
+  const runningArea = { ...inner, height: inner.height - (disk?.height ?? 0) };
+  const running = layoutRunning(context, machine, runningArea);
   return [
     box,
-    ...layoutRunning(context, machine, { ...inner, height: inner.height - (disk?.height ?? 0) }),
+    ...running,
+    ...(disk?.marks[0] ? layoutDiskTitle(context, machine, runningArea, running) : []),
     ...(disk?.marks ?? []),
     ...(node ? layoutNodePower(context, node, box) : []),
   ];
+}
+
+/** The title ends `bounds`, if the marks of what runs leave room for it. */
+function layoutDiskTitle(
+  { lang }: Context,
+  { view }: HandBuiltMachine,
+  bounds: Area,
+  running: readonly Mark[],
+): Mark[] {
+  const label = { id: `${view.name} disk`, text: machinesTexts[lang].disk, style: 'strong quiet' };
+  const title = createLabelMark(label, { x: bounds.x + 2, y: bounds.y + bounds.height - 7 });
+  return title.y >= Math.max(bounds.y, getLowestEdge(running) + 4) ? [title] : [];
 }
 
 /** The header has the machine's name, the state of its Node if it is one, and its address. */
