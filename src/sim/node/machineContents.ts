@@ -27,7 +27,7 @@ export function listMachineContents(system: RunningSystem, files: FileTree): Mac
   }
   const units = Object.entries(system.units)
     .filter(([, { loaded, state }]) => state !== 'inactive' || Object.keys(loaded).length > 0)
-    .map(([name, unit]) => describeUnit(name, unit, system.daemons));
+    .map(([name, unit]) => describeUnit(name, unit, system));
   return {
     wasBare: system.wasBare === true,
     processes: [...units, ...listShellProcesses(system.daemons)],
@@ -37,9 +37,19 @@ export function listMachineContents(system: RunningSystem, files: FileTree): Mac
   };
 }
 
-function describeUnit(name: string, unit: Unit, daemons: readonly Daemon[]): MachineProcess {
+function describeUnit(
+  name: string,
+  unit: Unit,
+  { daemons, journal }: RunningSystem,
+): MachineProcess {
   const daemon = daemons.findLast(({ owner }) => owner.kind === 'unit' && owner.unit === name);
   const hasFailed = unit.state === 'activating' || unit.hasFailed === true;
+  // A program that could not be executed has left no daemon, only a line in the journal.
+  const findError = () =>
+    daemon?.pid === unit.pid
+      ? daemon.exit?.error
+      : journal.findLast((entry) => entry.unit === name && /Failed (at|to load)/.test(entry.text))
+          ?.text;
   const endedState = hasFailed ? 'failed' : 'stopped';
   return {
     id: `${name}.service`,
@@ -50,7 +60,7 @@ function describeUnit(name: string, unit: Unit, daemons: readonly Daemon[]): Mac
     state: unit.state === 'active' ? 'running' : endedState,
     unitFile: Object.keys(unit.loaded)[0] ?? '',
     argv: unit.argv,
-    error: hasFailed ? (daemon?.exit?.error ?? '') : '',
+    error: hasFailed ? (findError() ?? '') : '',
   };
 }
 
