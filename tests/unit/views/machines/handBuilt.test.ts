@@ -20,7 +20,10 @@ const SIZES = [
 ];
 const shell = (command: string, seconds: number): Command => [{ do: 'kubectl', command }, seconds];
 
-const bare = runCommands(
+const run = (cluster: object, commands: readonly Command[]) =>
+  runCommands(cluster, commands, undefined, 21);
+
+const bare = run(
   {
     controlPlane: { name: 'server', bare: true, spares: ['jumpbox'], terminal: 'jumpbox' },
     nodes: [{ name: 'node-0' }, { name: 'node-1' }],
@@ -82,7 +85,7 @@ test('a unit is drawn as it is doing', () => {
 });
 
 test('a program that the shell starts again takes the place of the one that ended', () => {
-  const empty = runCommands({ controlPlane: { terminal: 'cp-1', empty: true }, nodes: 1 }, [
+  const empty = run({ controlPlane: { terminal: 'cp-1', empty: true }, nodes: 1 }, [
     shell('etcd --name a --nope', 2),
     shell('etcd --name a > log 2>&1 &', 4),
   ]);

@@ -75,6 +75,13 @@ describe('the Machines view', () => {
     expect([19, 69].map((at) => readTexts(draw(single, at), 'kit-file').length)).toEqual([4, 3]);
   });
 
+  test("only counts kubeadm's certificates, and in a lab not even that", () => {
+    expect(readTexts(draw(single, 9), 'cp-1 certificates')).toEqual([
+      expect.stringMatching(/^1\d certificates$/),
+    ]);
+    expect(readTexts(draw(single, 9, { isLab: true }), 'cp-1 certificates')).toEqual([]);
+  });
+
   test('has one leader for each election, and nothing running on a lost node', () => {
     expect(
       readTexts(draw(stacked, 14), 'kit-pod').filter((text) => text.includes('| leader')),
