@@ -51,6 +51,11 @@ const PROCESS_TEXTS = {
     text(`Machine ${node} is rebooting.`, `${node} 머신이 재부팅 중이에요.`),
   starting: (who: LocalizedText) =>
     text(`${who.en} is starting.`, `${asSubject(who)} 시작하는 중이에요.`),
+  awaitsOldServer: (who: LocalizedText) =>
+    text(
+      `${who.en} will start when the old server has ended. Open watches usually delay that by 30 s.`,
+      `${asSubject(who)} 이전 서버가 끝나기를 기다려요. 열려 있는 감시 때문에 보통 30초가 걸려요.`,
+    ),
   backingOff: (who: LocalizedText) =>
     text(
       `${who.en} will start again when the kubelet's backoff ends.`,

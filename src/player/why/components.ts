@@ -227,6 +227,9 @@ function checkComponentContainer(
     const latest = kubelet.os?.containers.findLast((watched) => watched.entity === entity);
     const isRestartedApiServer =
       program === 'kube-apiserver' && latest?.uid === source?.pod.metadata.uid;
+    const isBeingReplaced = program === 'kube-apiserver' && !isRestartedApiServer;
+    if (isBeingReplaced && latest?.isStopping && !latest.hasEnded)
+      return { ...base, text: WHY_TEXTS.awaitsOldServer(label) };
     const causes = collect(isRestartedApiServer && checkDependency());
     return { ...base, text: WHY_TEXTS.starting(label), causes };
   }

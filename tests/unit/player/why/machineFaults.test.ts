@@ -200,3 +200,9 @@ describe("a node's rules for a Service", () => {
     expect(listFindingIds(finding).filter((id) => id.startsWith('rules:'))).toEqual([]);
   });
 });
+
+test('an edited API server waits for the old one to end', () => {
+  const edit =
+    'sed -i s/privileged=true/privileged=false/ /etc/kubernetes/manifests/kube-apiserver.yaml';
+  expect(runLines([edit], 5).run.type('orrery why')).toContain('when the old server has ended');
+});

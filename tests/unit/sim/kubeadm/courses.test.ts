@@ -127,7 +127,7 @@ test("metrics-server rejects an API server without the front proxy's certificate
   const patch =
     '[{"op":"add","path":"/spec/template/spec/containers/0/args/-","value":"--kubelet-insecure-tls"}]';
   const getMessage = () =>
-    ok('sleep 20; kubectl get apiservice v1beta1.metrics.k8s.io -o jsonpath={..message}');
+    ok('sleep 80; kubectl get apiservice v1beta1.metrics.k8s.io -o jsonpath={..message}');
   await ok(
     `kubectl apply -f ${url}; kubectl -n kube-system patch deployment metrics-server --type json -p '${patch}'`,
   );

@@ -109,7 +109,7 @@ test('crictl finds why the API server is down, and an earlier state keeps its fi
   const { cluster, type, run } = openSession();
   type(`ssh cp-1; cd ${MANIFESTS}`);
   const earlier = openSession(cluster.fork());
-  type('sed -i s/--allow-privileged/--privileged/ kube-apiserver.yaml; sleep 15');
+  type('sed -i s/--allow-privileged/--privileged/ kube-apiserver.yaml; sleep 45');
   expect(run('kubectl get nodes').stderr).toContain('was refused');
   expect(type('crictl logs $(crictl ps -alq --name apiserver)')).toContain(
     'unknown flag: --privileged',
