@@ -113,7 +113,7 @@ lesson:
       - en: Such a list takes ten seats, so a few fill `workload-low`. The others wait in queues.
         ko: 이런 요청은 좌석을 10개씩 차지해서 몇 개만으로 `workload-low` 레벨이 가득 차요. 나머지는 큐에서 기다려요.
         when: { moment: full }
-      - en: Every ten seconds, busy levels borrow idle seats. This one now has {seats}.
+      - en: Every ten seconds, busy levels borrow idle seats. This one now has {seats} in all.
         ko: 바쁜 레벨은 10초마다 남는 좌석을 빌려요. 이 레벨의 좌석은 이제 {seats}개예요.
         when: 21s
   - id: rejected
@@ -153,8 +153,8 @@ lesson:
     stop: { moment: answered, plus: 10ms }
     facts: { wait: { between: [ci, answered] } }
     clauses:
-      - en: The agents' queues have used their share, so `ci` gets the next free seat, ahead of hundreds of lists, and has its answer after {wait}. That is fair queuing.
-        ko: "에이전트의 큐는 제 몫을 다 썼어요. 그래서 `ci` 계정이 목록 요청 수백 개보다 먼저 좌석을 얻어서 {wait} 만에 응답을 받아요. 이것이 공정 큐잉(fair queuing)이에요."
+      - en: The agents' queues have used their share, so `ci` gets the next free seat, ahead of the waiting lists, and has its answer after {wait}. That is fair queuing.
+        ko: "에이전트의 큐는 제 몫을 다 썼어요. 그래서 `ci` 계정이 기다리던 목록 요청보다 먼저 좌석을 얻어서 {wait} 만에 응답을 받아요. 이것이 공정 큐잉(fair queuing)이에요."
         when: { moment: answered }
   - id: watch-cache
     stop: { moment: fix, plus: -100ms }

@@ -51,7 +51,7 @@ const SERVICE_ACCOUNT_TONES = ['w0', 'w1', 'w2', 'w3', 'w4', 'w5'] as const;
 /** The CPU is drawn as full once its usage reaches this fraction of its limit. */
 const FULL_CPU_SHARE = 0.95;
 const NAME_WIDTH = { narrow: 104, wide: 150 };
-const LIMIT_WIDTH = { narrow: 26, wide: 76 };
+const LIMIT_WIDTH = { narrow: 30, wide: 80 };
 /** A row has room for this many times its own seats, so that borrowing rarely resizes them. */
 const BORROWING_ROOM = 1.75;
 const QUEUE_COLUMN = { narrowWidth: 104, wideShare: 0.25 };
