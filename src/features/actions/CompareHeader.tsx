@@ -38,9 +38,11 @@ export function CompareHeader(props: CompareHeaderProps) {
   const lang = useOrreryState(({ view }) => view.lang);
   const labels = branchTexts[lang];
   const branchName = useOrreryState((state) => getBranchName(state, branch.name));
+  const isYourRun = useOrreryState(({ diagnosis }) => diagnosis.replay?.parent === branch.name);
   const name = (
     <>
-      <b>{branchName}</b> <span>{describeBranch(branch, branches, lang, challengeButtons)}</span>
+      <b>{branchName}</b>{' '}
+      {!isYourRun && <span>{describeBranch(branch, branches, lang, challengeButtons)}</span>}
     </>
   );
   const others = sortByLetter(branches).filter(
@@ -56,7 +58,7 @@ export function CompareHeader(props: CompareHeaderProps) {
         <h2 className="side-name">{name}</h2>
       )}
       <time className="hint-text">{formatRunTime(at)}</time>
-      {onChoose !== undefined && others.length > 1 && (
+      {onChoose !== undefined && others.length > 1 && !isYourRun && (
         <select
           aria-label={labels.comparedBranch}
           value={branch.name}

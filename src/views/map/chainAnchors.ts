@@ -1,8 +1,10 @@
 /** Finds the marks of the map or the Machines view that stand for the subjects of a chain of causes. */
 
 import type { Link } from '../../explain/why/types';
+import { type Area, getBounds } from '../../viz/geometry';
 import type { Mark } from '../../viz/marks';
 import type { MapComponent } from './mapModel';
+import { padArea } from './markAreas';
 
 const NODE_KINDS = ['node', 'machine', 'kubelet'];
 const WORKLOAD_KINDS = ['deployment', 'replicaset', 'statefulset', 'daemonset', 'job', 'cronjob'];
@@ -25,21 +27,32 @@ export const isControlPlaneFrame = ({ key }: Mark): boolean => key === 'control 
 export function findAnchors(marks: readonly Mark[], links: readonly Link[]): (Mark | undefined)[] {
   const anchors: (Mark | undefined)[] = [];
   for (const link of links) {
-    const mark = findOwnAnchor(marks, link, links[link.parent ?? -1]);
+    const mark = findOwnAnchor(marks, link, links);
     const hasOwnMark = mark !== undefined && !isControlPlaneFrame(mark);
     anchors.push(hasOwnMark ? mark : (anchors[link.parent ?? -1] ?? mark));
   }
   return anchors;
 }
 
-function findOwnAnchor(marks: readonly Mark[], link: Link, parent?: Link): Mark | undefined {
+function findOwnAnchor(
+  marks: readonly Mark[],
+  link: Link,
+  links: readonly Link[],
+): Mark | undefined {
   const { subject, origin, change } = link;
-  if (origin && change?.node)
-    return findMark(marks, [`file/${change.node}${change.place}`, `kubelet/${change.node}`]);
+  const parent = links[link.parent ?? -1];
+  if (origin && change?.node) {
+    const file = findMark(marks, [`file/${change.node}${change.place}`, `kubelet/${change.node}`]);
+    return file ?? findSubjectMarks(marks, parent?.subject)[0];
+  }
   if (origin) return findActor(marks, link);
+  const mark = findMark(marks, [...listWireKeys(link), ...listKeys(marks, subject)]);
+  const pods = findPods(marks, subject);
   // A workload burdens the API server through its pods.
-  const [sender] = parent?.subject.startsWith('apiserver/') ? findPods(marks, subject) : [];
-  return sender ?? findMark(marks, [...listWireKeys(link), ...listKeys(marks, subject)]);
+  if (parent?.subject.startsWith('apiserver/')) return pods[0] ?? mark;
+  // Where a pod stands for its workload, it is the one that the chain is about.
+  const namedPod = pods.find(({ key }) => links.some((other) => other.subject === key));
+  return namedPod && mark === pods[0] ? namedPod : mark;
 }
 
 /** Returns kubectl's mark if the link ends its chain at a command that was sent from there. */
@@ -49,18 +62,31 @@ export function findActor(marks: readonly Mark[], { origin, change }: Link): Mar
 }
 
 /**
- * Returns the mark of the machine `node`, whose file configures `subject`. On the map, the control
- * plane's frame stands for its machines.
+ * Returns the area of the machine `node`, whose file configures `subject`. On the map, the control
+ * plane's frame stands for its machines, or without a frame the room of its cards.
  */
 export function findMachine(
   marks: readonly Mark[],
   node: string,
   subject: string,
-): Mark | undefined {
+): Area | undefined {
   const frame = marks.find(isControlPlaneFrame);
   const isNamedByFrame = frame?.texts?.some(({ text }) => text.includes(node));
   const isControlPlane = isNamedByFrame || findComponent(subject) !== undefined;
-  return findMark(marks, [`kubelet/${node}`]) ?? (isControlPlane ? frame : undefined);
+  return (
+    findMark(marks, [`kubelet/${node}`]) ??
+    (isControlPlane ? (frame ?? getCardsArea(marks)) : undefined)
+  );
+}
+
+function getCardsArea(marks: readonly Mark[]): Area | undefined {
+  const corners = marks
+    .filter(({ key }) => key.startsWith('card '))
+    .flatMap(({ x, y, width, height }) => [
+      { x, y },
+      { x: x + width, y: y + height },
+    ]);
+  return corners.length > 0 ? padArea(getBounds(corners), 1) : undefined;
 }
 
 /** Returns the marks that can represent `subject`, the best first. */

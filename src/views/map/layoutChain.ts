@@ -52,8 +52,8 @@ export function layoutChain(
     ...findings.flatMap(({ subject, peer }) => [
       ...findSubjectMarks(marks, subject),
       ...findSubjectMarks(marks, peer),
-      ...findPods(marks, subject),
     ]),
+    ...links.flatMap(({ subject }) => findPods(marks, subject)),
   ].filter((mark): mark is Mark => mark !== undefined && !isControlPlaneFrame(mark));
 
   const mustStayVisible = [...involved.filter((mark) => !isWire(mark)), ...reserved];
@@ -74,10 +74,10 @@ export function layoutChain(
   const places = anchors.map((anchor, i) => sheetsByLink.get(i) ?? anchor);
   const obstacles = [
     ...drawn.flatMap(listTextAreas),
-    ...drawn.flatMap(listShapeAreas),
+    ...drawn.filter(({ opacity }) => opacity !== FADED_OPACITY).flatMap(listShapeAreas),
     ...reserved,
   ];
-  const discs = layoutChainDiscs(links, places, obstacles, size, lang);
+  const discs = layoutChainDiscs(links, { places, boxes }, obstacles, size, lang);
   const chain = links.map((link, i): PlacedLink | undefined => {
     const [disc, place] = [discs[i], places[i]];
     if (!disc || !place) return undefined;
@@ -102,12 +102,11 @@ function layoutSheets(
     const machine = change.node ? findMachine(marks, change.node, subject) : undefined;
     if (change.node && !machine) continue;
     const taken = [...obstacles, ...sheets.values(), ...marks.filter(isMachine)];
+    const machineLabels = marks.filter((mark) => mark === machine).flatMap(listTextAreas);
     const sheet = layoutChange(change, i, marks, {
       near: findSubjectMarks(marks, subject)[0],
       within: machine ?? { x: 0, y: 0, width: size.width, height: size.height },
-      taken: machine
-        ? [...taken.filter((other) => other !== machine), ...listTextAreas(machine)]
-        : taken,
+      taken: [...taken.filter((other) => other !== machine), ...machineLabels],
     });
     if (sheet === null) continue;
     const body = { ...sheet.body, ...(isOpenEnd(link) && { dash: CHAIN_STROKE.dash }) };

@@ -9,6 +9,7 @@ import {
   type Area,
   area,
   areasOverlap,
+  clamp,
   containsArea,
   getCenter,
   type Point,
@@ -31,10 +32,16 @@ const COSTS = { covering: 2_000, offMark: 20 };
 /** How far off its mark a disc may stand, if the nearer positions are taken. */
 const OFFSETS = range(0, 3 * DISC_PITCH, SEARCH_STEP);
 
+/** For each link, the mark or wire that carries its disc, and the box through which the path goes on. */
+interface LinkMarks {
+  readonly places: readonly (Mark | undefined)[];
+  readonly boxes: readonly (Mark | undefined)[];
+}
+
 /** Returns a disc for each link that has a mark in `places`. It covers as few `obstacles` as it can. */
 export function layoutChainDiscs(
   links: readonly Link[],
-  places: readonly (Mark | undefined)[],
+  { places, boxes }: LinkMarks,
   obstacles: readonly Area[],
   size: Size,
   lang: Lang,
@@ -46,7 +53,8 @@ export function layoutChainDiscs(
     const parentPlace = places[parent ?? -1];
     const parentDisc = discs[parent ?? -1];
     if (!parentPlace || !parentDisc) return { x: getCenter(place).x, y: place.y };
-    if (parentPlace !== place) return getCenter(parentPlace);
+    if (parentPlace !== place)
+      return findNearestPoint(boxes[parent ?? -1] ?? parentPlace, getCenter(place));
     const { x, y } = getCenter(parentDisc);
     return { x: x + DISC_GAP, y };
   }
@@ -65,6 +73,10 @@ export function layoutChainDiscs(
     discs.push(center && createStepMark(item, center));
   }
   return discs;
+}
+
+function findNearestPoint(box: Area, { x, y }: Point): Point {
+  return { x: clamp(x, box.x, box.x + box.width), y: clamp(y, box.y, box.y + box.height) };
 }
 
 function findCenter(
@@ -95,7 +107,10 @@ function listCenters(place: Mark, offset: number): Point[] {
   const isSmall = !isWire(place) && height < MIN_LARGE_HEIGHT;
   const gap = offset + (isSmall ? STEP_RADIUS + 0.5 : 0);
   const listShifts = (side: number) => {
-    const count = Math.max(0, Math.floor((side / 2 - CORNER_MARGIN) / SEARCH_STEP));
+    const count = Math.max(
+      0,
+      Math.floor((side / 2 - Math.min(CORNER_MARGIN, height / 2)) / SEARCH_STEP),
+    );
     return range(-count, count + 1).map((i) => i * SEARCH_STEP);
   };
   return [1, -1].flatMap((sign) => [

@@ -136,10 +136,12 @@ function listObstacles(mark: Mark): Obstacle[] {
     area(x, y, 0, height),
     area(x + width, y, 0, height),
   ];
+  const isFaded = mark.opacity !== undefined;
   const isBox = /^(card|change) /.test(key) || isMachine(mark);
   return [
     ...toObstacles(listTextAreas(mark), COSTS.label, CLEARANCE.label),
-    ...toObstacles(listShapeAreas(mark), COSTS.shape, CLEARANCE.label),
+    ...toObstacles(listShapeAreas(mark), isFaded ? COSTS.box : COSTS.shape, CLEARANCE.label),
+    ...toObstacles(key === 'flood' ? [mark] : [], COSTS.line, CLEARANCE.edge),
     ...toObstacles(isBox ? [mark] : [], COSTS.box),
     ...toObstacles(isWire(mark) ? [] : edges, COSTS.edge, CLEARANCE.edge),
   ];

@@ -92,7 +92,8 @@ function isInside({ x, y }: Point, box: Area): boolean {
 function isNearCorner({ x, y, axis }: Step, box: Area): boolean {
   const center = getCenter(box);
   const [offset, side] = axis === 0 ? [y - center.y, box.height] : [x - center.x, box.width];
-  return Math.abs(offset) > Math.max(CELL_SIZE / 2, side / 2 - CORNER_MARGIN);
+  const margin = Math.min(CORNER_MARGIN, box.height / 2);
+  return Math.abs(offset) > Math.max(CELL_SIZE / 2, side / 2 - margin);
 }
 
 /** Follows the steps back from the `last`, which is moved onto the edge of `goal`. */

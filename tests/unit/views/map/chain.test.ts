@@ -21,6 +21,7 @@ import {
   getBounds,
 } from '../../../../src/viz/geometry';
 import type { Mark } from '../../../../src/viz/marks';
+import { getMark } from '../../../support/drawnMarks';
 import { CLUSTERS } from '../../../support/faultCatalog';
 import { WhyRun } from '../../../support/whyRuns';
 
@@ -125,6 +126,15 @@ test.each([
         expect.soft(faults, `${view} ${size.width}x${size.height} ${lang}`).toEqual([]);
       }
     }
+});
+
+test('a manifest is drawn on its machine, also where the map has no control plane frame', () => {
+  const { objects, model, links, chain } = draw(wrongPort, { width: 664, height: 570 });
+  const sheet = `change ${links.length - 1}`;
+  expect(read(chain, sheet)?.[0]).toContain('kube-apiserver.yaml');
+  const { marks } = layoutMachines(buildMachinesModel(objects, model), model, WIDE, { lang: 'en' });
+  const drawn = layoutChain(marks, links, WIDE, 'en');
+  expect(containsArea(getMark(drawn, 'kubelet/controlplane'), getMark(drawn, sheet))).toBe(true);
 });
 
 test('several causes on one wire do not hide each other', () => {
