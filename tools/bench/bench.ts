@@ -46,7 +46,8 @@ const BENCHMARKS: Readonly<
   events: async () => (await import('./events')).benchEvents(),
   apiserver: async () => (await import('./apiserver')).benchApiServer(),
   scheduler: async () => (await import('./scheduler')).benchScheduler(),
-  why: async ({ names: [name = 'playground'] }) => (await import('./why')).benchWhy(name),
+  why: async ({ names: [name = 'two-nodes'], root }) =>
+    (await import('./why')).benchWhy(name, root),
   load: async (options) => (await import('./load')).benchLoad(options),
   cap: benchCap,
   etcd: benchEtcd,

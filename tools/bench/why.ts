@@ -1,10 +1,12 @@
-/** Benchmark of `orrery why` on a kubeadm cluster that has been in use for a while. */
+/**
+ * Benchmark of one answer to "Why?" after ten commands and ten simulated minutes: the time until its
+ * observed links, and the cost of its proof in replays of that run.
+ */
 
 import { readFileSync } from 'node:fs';
-import { createHistory, type History } from '../../src/player/history';
-import { queryChain, queryProblems } from '../../src/player/why/queries';
-import type { UserAction } from '../../src/scenario/types';
-import { parseScenario } from '../../src/scenario/yaml';
+import { resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import type { Chain } from '../../src/explain/why/types';
 import { SECOND } from '../../src/sim/kernel/time';
 import {
   type BenchResults,
@@ -14,88 +16,97 @@ import {
   roundTo,
 } from './measure';
 
-const PLAY_SECONDS = 1_800;
-const ROUNDS = 10;
+const RUN_SECONDS = 600;
 const FIRST_COMMAND_SECONDS = 15;
-const SECONDS_PER_COMMAND = 30;
-/** The time that a fault has to show, before the question. */
-const FAULT_SECONDS = 60;
+const SECONDS_PER_COMMAND = 50;
 
-const MANIFESTS = '/etc/kubernetes/manifests';
-const listRoutineCommands = (node: string, round: number) => [
-  `kubectl create deployment app${round} --image=nginx:1.27 --replicas=2`,
-  `kubectl expose deployment app${round} --port=80`,
-  `kubectl set image deployment/app${round} nginx=nginx:1.28`,
-  `kubectl create configmap app${round} --from-literal=a=b`,
-  `ssh ${node} "echo '# round ${round}' >> ${MANIFESTS}/kube-apiserver.yaml"`,
-  'kubectl get pods -A',
+const SETUP = [
+  'kubectl run db --image=nginx --port=80 --expose',
+  'kubectl create configmap settings --from-literal=mode=live',
+  `kubectl create deployment web --image=busybox -- sh -c 'wget -qO- -T2 db && sleep 9999'`,
+  'kubectl set env deployment/web --from=configmap/settings',
 ];
-const listFaults = (node: string) => [
-  `ssh ${node} sed -i s/127.0.0.1:2379/127.0.0.1:2380/ ${MANIFESTS}/kube-apiserver.yaml`,
-  `ssh ${node} mv ${MANIFESTS}/etcd.yaml /root/`,
-  `ssh ${node} systemctl stop kubelet`,
-  `ssh ${node} sed -i s#pki/etcd/ca.crt#pki/ca.crt# ${MANIFESTS}/kube-apiserver.yaml`,
+const AFTER_FAULT = [
+  'kubectl label deployment web team=blue',
+  'kubectl rollout restart deployment web',
+  'kubectl create configmap notes --from-literal=a=b',
+  'kubectl get pods',
+  'kubectl annotate deployment web checked=yes',
+];
+/** Each is the fifth command of a run. Most are in another object than the one that fails. */
+const FAULTS = [
+  'kubectl set image deployment/web busybox=nginx:1.91',
+  'kubectl set resources deployment web --requests=cpu=64',
+  'kubectl delete configmap settings',
+  'kubectl delete service db',
+  'kubectl set selector service db run=none',
+  'kubectl create quota small --hard=pods=1',
+  'kubectl taint nodes --all repair=now:NoSchedule',
+  'kubectl -n kube-system scale deployment coredns --replicas=0',
   'kubectl delete clusterrolebinding system:kube-scheduler',
-  'kubectl set image deployment/app0 nginx=nginx:1.91',
-  'kubectl set selector service app0 app=none',
-  `kubectl patch deployment app0 -p '{"spec":{"template":{"spec":{"containers":[{"name":"nginx","command":["false"]}]}}}}'`,
-  'kubectl set resources deployment app0 --requests=cpu=64',
 ];
+const QUESTION = { subject: 'deployment/default/web' };
 
-const toCommandAction = (seconds: number, command: string): UserAction => ({
-  at: seconds * SECOND,
-  action: { do: 'kubectl', command },
-});
+type Sources = typeof import('../../src/player/history') &
+  typeof import('../../src/player/why/queries') &
+  typeof import('../../src/scenario/yaml');
 
-/**
- * Measures the list of problems and a chain together, after half an hour of play. As on the page,
- * each fault opens a new branch of a run whose problems were listed before.
- */
-export async function benchWhy(name: string): Promise<BenchResults> {
-  const parsed = parseScenario(readFileSync(`public/examples/${name}.yaml`, 'utf8'));
-  const node =
-    'scenario' in parsed && parsed.scenario.cluster.kube?.controlPlane?.machines[0]?.name;
-  if (!('scenario' in parsed) || !node)
-    throw new BenchUsageError(`${name} has no control plane node`);
-  const lines = Array.from({ length: ROUNDS }, (_, round) =>
-    listRoutineCommands(node, round),
-  ).flat();
-  const actions = lines.map((line, i) =>
-    toCommandAction(FIRST_COMMAND_SECONDS + i * SECONDS_PER_COMMAND, line),
-  );
-  const input = { scenario: parsed.scenario, seed: 1, actions, now: PLAY_SECONDS * SECOND };
-  const session = await createHistory(input);
-  session.complete();
-  const toCursor = (history: History) => ({
-    history,
-    at: history.computedUntil,
-    eventCount: history.length,
-  });
-  // The first list builds the indexes. The second, at another time, can use them.
-  const firstMs = measureCpuSeconds(() => queryProblems(toCursor(session), {})) * 1_000;
-  const earlier = { at: (PLAY_SECONDS - 1) * SECOND };
-  const listMs = measureCpuSeconds(() => queryProblems(toCursor(session), earlier)) * 1_000;
-  /** The faults whose chain leads back to the command that caused them. */
-  let explained = 0;
-  const times = listFaults(node).map((line) => {
-    const fault = toCommandAction(PLAY_SECONDS + 1, line);
-    const now = fault.at + FAULT_SECONDS * SECOND;
-    const branch = session.fork({ ...input, actions: [...actions, fault], now }, fault.at);
-    branch.complete();
-    const seconds = measureCpuSeconds(() => {
-      const [problem] = queryProblems(toCursor(branch), {}) ?? [];
-      const chain = problem && queryChain(toCursor(branch), { subject: problem.id });
-      if (chain?.actions[0]?.at === fault.at) explained += 1;
-    });
-    return seconds * 1_000;
-  });
+async function loadSources(root: string): Promise<Sources> {
+  const load = (path: string) => import(pathToFileURL(resolve(root, 'src', path)).href);
   return {
-    events: session.length,
-    faults: times.length,
-    explained,
-    firstProblemsMs: roundTo(firstMs),
-    problemsMs: roundTo(listMs),
-    medianChainMs: roundTo(quantile(times, 0.5)),
-    maxChainMs: roundTo(Math.max(...times)),
+    ...(await load('player/history.ts')),
+    ...(await load('player/why/queries.ts')),
+    ...(await load('scenario/yaml.ts')),
+  };
+}
+
+interface Measurement {
+  readonly runSeconds: number;
+  readonly linksSeconds: number;
+  readonly proofSeconds: number;
+  readonly isRight: boolean;
+}
+
+async function measureFault(sources: Sources, yaml: string, fault: string): Promise<Measurement> {
+  const parsed = sources.parseScenario(yaml);
+  if (!('scenario' in parsed)) throw new BenchUsageError('the example is not a valid scenario');
+  const actions = [...SETUP, fault, ...AFTER_FAULT].map((command, i) => ({
+    at: (FIRST_COMMAND_SECONDS + i * SECONDS_PER_COMMAND) * SECOND,
+    action: { do: 'kubectl', command } as const,
+  }));
+  const now = RUN_SECONDS * SECOND;
+  const history = await sources.createHistory({ scenario: parsed.scenario, seed: 1, actions, now });
+  const runSeconds = measureCpuSeconds(() => history.complete());
+  const cursor = { history, at: now, eventCount: history.length };
+  let chain: Chain | null | undefined;
+  const linksSeconds = measureCpuSeconds(() => {
+    chain = sources.queryChain(cursor, QUESTION);
+  });
+  // A checkout without the search never says `unproved`: its first answer is its whole answer.
+  const proofSeconds = measureCpuSeconds(() => {
+    while (chain?.verdict === 'unproved')
+      chain = sources.querySearch(cursor, QUESTION)?.chain ?? chain;
+  });
+  const blamed = chain?.actions.map(({ command }) => command.en);
+  return { runSeconds, linksSeconds, proofSeconds, isRight: blamed?.join() === fault };
+}
+
+/** Measures the sources of the checkout in `root`, on its example cluster `name`. */
+export async function benchWhy(name: string, root = '.'): Promise<BenchResults> {
+  const sources = await loadSources(root);
+  const yaml = readFileSync(resolve(root, `public/examples/${name}.yaml`), 'utf8');
+  const measurements: Measurement[] = [];
+  for (const fault of FAULTS) measurements.push(await measureFault(sources, yaml, fault));
+  const runMs = measurements.map(({ runSeconds }) => runSeconds * 1_000);
+  const linksMs = measurements.map(({ linksSeconds }) => linksSeconds * 1_000);
+  const replays = measurements.map(({ proofSeconds, runSeconds }) => proofSeconds / runSeconds);
+  return {
+    faults: FAULTS.length,
+    explained: measurements.filter(({ isRight }) => isRight).length,
+    medianRunMs: roundTo(quantile(runMs, 0.5)),
+    medianLinksMs: roundTo(quantile(linksMs, 0.5)),
+    maxLinksMs: roundTo(Math.max(...linksMs)),
+    medianProofReplays: roundTo(quantile(replays, 0.5)),
+    maxProofReplays: roundTo(Math.max(...replays)),
   };
 }
