@@ -164,6 +164,8 @@ export class Blamer {
 
   private *findFaultsAmong(set: readonly Candidate[]): Work<Candidate[] | undefined> {
     if (set.length < 2 || !set.some((line) => this.mayBeOnlyFault(line))) return undefined;
+    // Leaving out more actions cannot supply a missing step.
+    if (this.suspects.certain.some(({ condition }) => condition)) return undefined;
     if (!(yield* this.trials.succeedsWithout(set))) return undefined;
     const faults = yield* this.dropInnocent(set);
     if (faults.every((fault) => this.isPassing(fault))) return undefined;
@@ -178,7 +180,8 @@ export class Blamer {
       const others = needed.filter((other) => other !== candidate);
       if (others.length > 0 && (yield* this.trials.succeedsWithout(others))) needed = others;
     }
-    return needed;
+    // An action may have been needed only because another was left out, as `ssh` is without `exit`.
+    return needed.length < set.length ? yield* this.dropInnocent(needed) : needed;
   }
 
   /** If the one fault applies a file, the mistake may be an earlier edit of that file. */
@@ -223,7 +226,8 @@ export class Blamer {
   private listLineParts(): Candidate[] {
     return this.candidates.flatMap((line) => {
       const parts = splitCandidate(line);
-      if (!this.isAskedCommand(line)) return parts.length > 1 ? parts : [];
+      if (!this.isAskedCommand(line))
+        return parts.length > 1 && this.mayHoldFault(line) ? parts : [];
       // Leaving out the very command that failed would be an empty success. After `&&`, any may be it.
       const text = getCommand(line);
       const lastStart = splitLine(text).at(-1)?.start;
@@ -231,14 +235,22 @@ export class Blamer {
     });
   }
 
+  /** Whether one command of a line may be the mistake, although leaving out all has not helped. */
+  private mayHoldFault(line: Candidate): boolean {
+    if (this.trials.getResult([line]) === 'sameFault') return false;
+    // A line that only installs files on a bare machine is needed as a whole.
+    return line.changes.some(({ verb, isOnBareMachine }) => verb !== 'created' || !isOnBareMachine);
+  }
+
   private mayBeOnlyFault(candidate: Candidate): boolean {
     if (this.createsSubject(candidate)) return false;
     // If a step of the setup is missing, what was built without it is innocent.
-    const lacksStep = this.suspects.certain.some(({ condition }) => condition);
-    const takesAway = candidate.changes.some(
-      ({ verb, change }) => verb === 'deleted' || change?.removed.length,
+    const missingStep = this.suspects.certain.find(({ condition }) => condition);
+    const mayUndoStep = candidate.changes.some(
+      ({ verb, subject }) =>
+        verb === 'deleted' || (verb === 'changed' && subject === missingStep?.subject),
     );
-    if (lacksStep && !takesAway && !this.isSuspected(candidate)) return false;
+    if (missingStep && !mayUndoStep && !this.isSuspected(candidate)) return false;
     // An action that came when the fault was already there cannot have caused it.
     return candidate.event.at <= this.trials.onset || this.isCertain(candidate);
   }

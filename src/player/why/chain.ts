@@ -17,6 +17,7 @@ import { listCommands } from './commands';
 import { type End, listUnprovedEnds } from './ends';
 import { FAILING_KUBECTL } from './evidence';
 import { collect, type Finding, isWrong, listRoots } from './finding';
+import { getFaultKey } from './goal';
 import { checkAdministrator, checkKubeconfig } from './kubectl';
 import { findCuts } from './network';
 import { groupSymptoms, toSymptom } from './problems';
@@ -60,13 +61,13 @@ export function buildChain(
     links.push({ ...rest, ...(quote && { quote }), ...(isShown && { evidence }) });
     return links.length - 1;
   };
-  /** The suspects that the chain shows so far, by the ID of their root cause. */
+  /** The suspects that the chain shows so far, by the key of their root cause. */
   const blamed = new Map<string, readonly End[]>();
   /** Whether a finding leads only to actions that the chain already shows. */
   const addsNothing = (finding: Finding) => {
     const shownOrigins = [...blamed.values()].flat().map(getOriginKey);
     const isAlreadyShown = (root: Finding) => {
-      if (blamed.has(root.id)) return true;
+      if (blamed.has(getFaultKey(root))) return true;
       const suspects = listEnds(root);
       return (
         suspects.length > 0 &&
@@ -85,7 +86,7 @@ export function buildChain(
       if (problems.length === 0 || isWrong(cause)) addFinding(cause, index);
     if (finding.listSuspects === undefined) return;
     const ends = listEnds(finding);
-    blamed.set(id, ends);
+    blamed.set(getFaultKey(finding), ends);
     if (findEnds && !ends.some(isBlamed))
       addLink({ text: WHY_TEXTS.unknown(), subject, parent: index, origin: { kind: 'unknown' } });
     for (const end of dropRepeats(ends)) {

@@ -80,7 +80,7 @@ function readCommand(scope: Scope, typedAt: Micros): Reading {
 
 const exists = (scope: Scope, id: string): boolean => findObject(scope, id) !== undefined;
 
-/** Names the servers that the cluster is meant to have, and the units that were started by hand. */
+/** Names the servers that the cluster is meant to have, and the units and nodes that were set up by hand. */
 function listPrograms(scope: Scope): string[] {
   if (scope.kube === null) return [];
   const servers = ['apiserver', 'etcd'].filter((kind) => listExpected(scope, kind).length > 0);
@@ -89,7 +89,11 @@ function listPrograms(scope: Scope): string[] {
       .filter(([, { state, hasFailed }]) => state.startsWith('activ') || hasFailed)
       .map(([unit]) => `${spec.name}/${unit}`),
   );
-  return [...servers, ...units];
+  const nodes = scope
+    .listKubelets()
+    .filter(({ os, spec }) => os?.wasBare && exists(scope, `node/${spec.name}`))
+    .map(({ spec }) => spec.name);
+  return [...servers, ...units, ...nodes];
 }
 
 function listFindings(scope: Scope, subject: string): Finding[] {
@@ -100,6 +104,6 @@ function listFindings(scope: Scope, subject: string): Finding[] {
 }
 
 /** All faults of a workload's pods share an ID, so the key includes the sentence, without its counts. */
-function getFaultKey({ id, text }: Finding): string {
+export function getFaultKey({ id, text }: Finding): string {
   return `${id} ${withoutGeneratedNames(text.en).replace(/\b\d+ /g, '')}`;
 }

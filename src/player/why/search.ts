@@ -9,7 +9,7 @@ import { type Candidate, listCandidates } from './candidates';
 import { buildChain, type Observation } from './chain';
 import { getSuspects, listEnds, listProved } from './ends';
 import { type Finding, isWrong, listRoots } from './finding';
-import { createGoal } from './goal';
+import { createGoal, getFaultKey } from './goal';
 import { RealRun } from './moments';
 import { Trials } from './trials';
 
@@ -27,10 +27,12 @@ export function* searchCauses(
   const real = new RealRun(scope, budget);
   const blamerByRoot = new Map<string, Blamer>();
   for (const symptom of findings.filter(isWrong)) {
-    const newRoots = listRoots(symptom).filter(({ id }) => !blamerByRoot.has(id));
+    const newRoots = listRoots(symptom)
+      .map(getFaultKey)
+      .filter((key) => !blamerByRoot.has(key));
     if (newRoots.length === 0) continue;
     const blamer = yield* readPatiently(() => createBlamer(real, symptom));
-    for (const { id } of newRoots) blamerByRoot.set(id, blamer);
+    for (const key of newRoots) blamerByRoot.set(key, blamer);
     try {
       yield* blamer.search();
     } catch (error) {
@@ -44,7 +46,7 @@ export function* searchCauses(
     return { chain: { ...chain, verdict: 'changing', links, conclusion }, proved: [] };
   }
   // The cast is safe, because the loop has met every root cause of the findings.
-  const findEnds = (root: Finding) => listEnds(root, blamerByRoot.get(root.id) as Blamer);
+  const findEnds = (root: Finding) => listEnds(root, blamerByRoot.get(getFaultKey(root)) as Blamer);
   const searched = yield* readPatiently(() => buildChain(scope, findings, findEnds));
   const proved = [...new Set(blamers.flatMap(listProved))];
   const result = conclude(searched, blamers, budget);

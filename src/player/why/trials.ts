@@ -116,7 +116,7 @@ export class Trials {
   private *replayWithout(omissions: readonly Omission[]): Work<Reading> {
     const replay = new Replay(this.real, omissions);
     const first = yield* this.read(replay, this.getFirstLook(omissions));
-    if (first === 'sameFault') return first;
+    if (first === 'sameFault' || first === 'absent') return first;
     let at = yield* this.findLastLook();
     for (const wait of SETTLING_WAITS) {
       at += wait;

@@ -4,11 +4,11 @@
  */
 
 import type { Action } from '../../actions/registry';
-import type { SimEvent } from '../../sim/kernel/types';
+import type { EventId, SimEvent } from '../../sim/kernel/types';
 import { findDirectAction } from '../directActions';
 import type { Candidate } from './candidates';
 import { readLog } from './changeLog';
-import { isUserFile } from './fileChanges';
+import { isUserFile, listFileWrites } from './fileChanges';
 import type { Suspect } from './finding';
 import { findEarlierDeletion, isObjectChange, narrowChange } from './objectChanges';
 import type { Scope } from './scope';
@@ -19,12 +19,9 @@ const WRITTEN_FIELD =
 
 /** Sets `isUndone` and `deletions` on `candidates`, which are earliest first. */
 export function relateUndoing(scope: Scope, candidates: readonly Candidate[]): Candidate[] {
-  const fileWrites = readLog(scope, 'notes').filter(
-    ({ reason, data }) => reason === 'filesChanged' && (data.paths as string[]).some(isUserFile),
-  );
   const writes = [
     ...readLog(scope, 'writes').map(({ request }) => request),
-    ...fileWrites.map(({ id }) => id),
+    ...listOverwrittenFileWrites(scope),
   ];
   const writers = new Set(writes.map((event) => findDirectAction(scope.history, event)));
   return candidates.map((candidate, i) => {
@@ -35,6 +32,17 @@ export function relateUndoing(scope: Scope, candidates: readonly Candidate[]): C
       candidate.changes.length === 0 && (writers.has(candidate.event.id) || isStartedAgain);
     return joinWithDeletions(scope, { ...candidate, isUndone });
   });
+}
+
+/** Returns the events all of whose files were written again later. */
+function listOverwrittenFileWrites(scope: Scope): EventId[] {
+  const eventsByFile = scope
+    .listKubelets()
+    .flatMap(({ spec }) => [...listFileWrites(scope, spec.name)])
+    .filter(([path]) => isUserFile(path))
+    .map(([, events]) => events);
+  const latest = new Set(eventsByFile.map((events) => events.at(-1)));
+  return eventsByFile.flat().filter((event) => !latest.has(event));
 }
 
 function startsAgain(later: Action, stop: Action): boolean {
@@ -56,5 +64,7 @@ function joinWithDeletions(scope: Scope, candidate: Candidate): Candidate {
     return edit.verb === 'changed' && edit.changes.length > 0 ? edit : [];
   });
   if (deletions.size === 0) return candidate;
-  return { ...candidate, changes, deletions: [...deletions], isUndone: changes.length === 0 };
+  // If the object has come back as it was, only its deletion can have done harm.
+  if (changes.length === 0) return { ...candidate, changes, isUndone: true };
+  return { ...candidate, changes, deletions: [...deletions] };
 }
