@@ -25,10 +25,10 @@ export const DEPENDENCY_TEXTS = {
       `Namespace \`${namespace}\` has one of that name.`,
       `같은 이름의 오브젝트가 \`${namespace}\` 네임스페이스에 있어요.`,
     ),
-  needsBroken: (object: string) =>
+  failsSilently: (object: string) =>
     text(
-      `\`${object}\` depends on something that does not work.`,
-      `\`${object}\` 오브젝트가 의존하는 대상이 동작하지 않아요.`,
+      `\`${object}\` reports no failure, but does not do all of its job.`,
+      `\`${object}\` 오브젝트는 실패를 보고하지 않지만 제 역할을 다하지 못해요.`,
     ),
   noSuchPort: (service: string, port: string) =>
     text(
@@ -70,6 +70,20 @@ export const DEPENDENCY_TEXTS = {
       `kubectl dials \`${host}\`, which /etc/hosts maps to ${address}, where no API server runs.`,
       `kubectl이 연결하는 \`${host}\` 이름이 /etc/hosts에서 API 서버가 없는 ${address} 주소를 가리켜요.`,
     ),
+  orphanedEndpoint: (pod: string) =>
+    text(
+      `It has no selector, and still lists pod \`${pod}\`, which is gone.`,
+      `셀렉터가 없어서, 이미 사라진 \`${pod}\` 파드가 엔드포인트에 남아 있어요.`,
+    ),
+  keptOffNode: (node: string) =>
+    text(
+      `The taints or labels of ${node} keep its pod away.`,
+      `${node} 노드의 테인트나 레이블 때문에 그 노드에는 파드가 없어요.`,
+    ),
+  noMetricsApi: () =>
+    text('Nothing serves the metrics API.', '메트릭 API를 제공하는 서버가 없어요.'),
+  noMetricsServer: () =>
+    text('No metrics-server has been installed.', 'metrics-server를 설치하지 않았어요.'),
   noFile: (path: string) =>
     text(`There is no file \`${path}\` here.`, `여기에는 \`${path}\` 파일이 없어요.`),
   fileNeverMade: () =>

@@ -36,8 +36,8 @@ export const STATUS_TEXTS = {
     text(`\`${object}\` is suspended.`, `\`${object}\` 오브젝트가 일시 중지되어 있어요.`),
   jobRuns: (object: string) =>
     text(
-      `\`${object}\` is still running, and none of its pods has failed.`,
-      `\`${object}\` 잡은 아직 실행 중이고, 실패한 파드는 없어요.`,
+      `\`${object}\` is still running, and none of its pods has failed. Whether it will complete was not checked.`,
+      `\`${object}\` 잡은 아직 실행 중이고, 실패한 파드는 없어요. 완료될지는 확인하지 않았어요.`,
     ),
   noJobYet: (object: string, schedule: string) =>
     text(
@@ -46,8 +46,8 @@ export const STATUS_TEXTS = {
     ),
   lastJobComplete: (object: string, seconds: number, schedule: string) =>
     text(
-      `\`${object}\` last completed a Job ${seconds} s ago. Its schedule is \`${schedule}\`.`,
-      `\`${object}\` 크론잡의 잡이 ${seconds}초 전에 마지막으로 완료됐어요. 스케줄: \`${schedule}\``,
+      `\`${object}\` last completed a Job ${seconds} s ago. Whether its schedule, \`${schedule}\`, is the intended one was not checked.`,
+      `\`${object}\` 크론잡의 잡이 ${seconds}초 전에 마지막으로 완료됐어요. 스케줄(\`${schedule}\`)이 의도한 것인지는 확인하지 않았어요.`,
     ),
   lastJobFailed: (object: string) =>
     text(
@@ -63,6 +63,11 @@ export const STATUS_TEXTS = {
     text(
       `\`${object}\` has ${count} ready ${count === 1 ? 'endpoint' : 'endpoints'}${ports && ` (port ${ports})`}.`,
       `\`${object}\` 서비스에 준비된 엔드포인트가 ${count}개 있어요${ports && `(포트 ${ports})`}.`,
+    ),
+  manualEndpoints: () =>
+    text(
+      'They do not come from a selector, and whether they answer was not checked.',
+      '셀렉터로 고른 엔드포인트가 아니고, 응답하는지는 확인하지 않았어요.',
     ),
   address: (address: string) =>
     text(`Its external address is ${address}.`, `외부 주소(${address})도 있어요.`),

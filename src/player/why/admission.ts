@@ -8,14 +8,12 @@ import { getObjectId } from '../../sim/controller-manager/view-models/ownerChain
 import type { EventId } from '../../sim/kernel/types';
 import type { KubeObject, Service } from '../../sim/kube/types';
 import { checkApi } from './apiServers';
-import { listExpected } from './components';
 import { checkController } from './controllers';
 import { showObject } from './evidence';
 import { collect, type Finding, isWrong, pickLatest, type Suspects } from './finding';
 import { isEdit, listWriteEvents, type ObjectChange, suspectFields } from './objectChanges';
 import { checkDenial, parseDenial } from './permissions';
 import { escapePattern, suspectNamedFields } from './podSpecs';
-import { suspectInputs } from './processChanges';
 import { checkReference } from './references';
 import type { Scope } from './scope';
 import { checkService } from './services';
@@ -205,16 +203,7 @@ function checkOtherRejection(scope: Scope, { message, owners }: Rejection): Find
   // There is nothing to blame for a user's command, which has no pod template, or for a terminating
   // namespace, which is meant to reject new objects.
   if (owner === undefined || /being terminated/.test(message)) return null;
-  const listSuspects = (): Suspects => {
-    const programs = ['apiserver', 'controllers'].flatMap((kind) => listExpected(scope, kind));
-    const edits = suspectFields(scope, owners, /^spec\.template/)
-      .filter(isEdit)
-      .reverse();
-    return {
-      possible: [...edits, ...programs.flatMap((entity) => suspectInputs(scope, entity))],
-      initial: suspectNamedFields(scope, owners, message),
-    };
-  };
+  const listSuspects = (): Suspects => ({ initial: suspectNamedFields(scope, owners, message) });
   const subject = getObjectId(owner);
   return { id: `rejected:${subject}`, subject, text: WHY_TEXTS.rejected(), listSuspects };
 }

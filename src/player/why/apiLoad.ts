@@ -23,7 +23,6 @@ import {
   type Suspects,
   sortLatestFirst,
 } from './finding';
-import { listObjectChanges } from './objectChanges';
 import { listOwners, suspectSpec } from './podSpecs';
 import { describeProgram, suspectEvent, suspectInputs } from './processChanges';
 import type { Scope } from './scope';
@@ -73,7 +72,7 @@ function checkServerLoad(scope: Scope, entity: string): Finding | null {
         : LOAD_TEXTS.noSeats(label, starvedRequest?.flow?.level ?? ''),
       ...(heaviest
         ? { causes: [describeClient(scope, entity, heaviest)] }
-        : { listSuspects: () => ({ possible: listChanges(scope, entity) }) }),
+        : { listSuspects: () => ({}) }),
     };
   });
 }
@@ -120,13 +119,6 @@ function findContainerKill(scope: Scope, entity: string): Micros | undefined {
   return end?.reason === 'OOMKilled' ? end.at : undefined;
 }
 
-/**
- * Lists every change that might have added load: to the server's flags and files, or to any object.
- */
-function listChanges(scope: Scope, entity: string) {
-  return sortLatestFirst([...suspectInputs(scope, entity), ...listObjectChanges(scope)]);
-}
-
 /** Builds the root cause for a server whose watch cache does not fit into its memory. */
 function describeCache(scope: Scope, entity: string, { cacheBytes }: ServerLoad): Finding {
   const listSuspects = (): Suspects => {
@@ -135,7 +127,7 @@ function describeCache(scope: Scope, entity: string, { cacheBytes }: ServerLoad)
     );
     return memoryEdits.length > 0
       ? { certain: sortLatestFirst(memoryEdits).slice(0, 1) }
-      : { possible: listChanges(scope, entity), initial: [createStartSuspect(entity)] };
+      : { initial: [createStartSuspect(entity)] };
   };
   const text = LOAD_TEXTS.largeCache(Math.round(cacheBytes / BYTES_PER_MIB));
   return { id: `cache:${entity}`, subject: entity, text, listSuspects };
@@ -158,9 +150,7 @@ function describeClient(scope: Scope, entity: string, demand: ClientDemand): Fin
       // If no action created or edited the workload, another change may have made its requests
       // expensive, so all changes are suspected first.
       const isOriginalWorkload = suspects.certain?.every(({ action }) => action === null);
-      return isOriginalWorkload
-        ? { possible: listChanges(scope, entity), initial: suspects.certain ?? [] }
-        : suspects;
+      return isOriginalWorkload ? { initial: suspects.certain ?? [] } : suspects;
     };
     const text = LOAD_TEXTS.heavyPods(formatObjectName(workload), request);
     return {
@@ -179,7 +169,7 @@ function describeClient(scope: Scope, entity: string, demand: ClientDemand): Fin
     const flood = readLog(scope, 'deliveries').findLast(({ body }) => body.type === 'FLOOD');
     return flood && client.startsWith('kubectl/')
       ? { certain: suspectEvent(scope, flood.id, entity) }
-      : { possible: listChanges(scope, entity) };
+      : {};
   };
   return { ...base, text, listSuspects };
 }

@@ -14,13 +14,7 @@ import type { FieldChange } from './fieldBlame';
 import { collect, type Finding, type Suspects, sortLatestFirst } from './finding';
 import { type PodLogLine, readPodLog } from './logs';
 import { checkNode } from './nodes';
-import {
-  isCreation,
-  isEdit,
-  listWriteEvents,
-  type ObjectChange,
-  suspectFields,
-} from './objectChanges';
+import { isCreation, isEdit, type ObjectChange, suspectFields } from './objectChanges';
 import { listCallObstacles } from './podCalls';
 import {
   escapePattern,
@@ -244,16 +238,7 @@ export function suspectProgram(scope: Scope, pod: Pod, blocking?: RegExp, error 
   // Other template edits come after edits to ConfigMaps and Secrets. Any template edit starts new
   // pods, and so may merely have exposed a fault in those objects.
   const possible = [blockingEdits, dataEdits, edits].flatMap(sortLatestFirst);
-  // If a fault was injected, or a write to a ConfigMap or Secret is no longer in effect, the
-  // failure may not date from the pod's creation, so no creation is suspected.
-  const lastingWriteCount = suspectFields(scope, configurations).length;
-  const wasRepaired =
-    listAfflictions(scope, pod).length > 0 ||
-    listWriteEvents(scope, configurations).length > lastingWriteCount;
-  return {
-    possible,
-    initial: wasRepaired ? [] : suspectWrongCreation(scope, pod, blocking, error),
-  };
+  return { possible, initial: suspectWrongCreation(scope, pod, blocking, error) };
 }
 
 /** Returns the creation with the field that best explains a program's failure. */

@@ -4,17 +4,26 @@ import { DEPENDENCY_TEXTS as TEXTS } from '../../explain/why/dependencyTexts';
 import { getObjectId } from '../../sim/controller-manager/view-models/ownerChain';
 import { selectorMatches } from '../../sim/kube/labelSelectors';
 import type { RoleBinding } from '../../sim/kube/rbac';
-import type { KubeObject, Pod, PodDisruptionBudget, Service } from '../../sim/kube/types';
+import type {
+  DaemonSet,
+  KubeObject,
+  Pod,
+  PodDisruptionBudget,
+  Service,
+} from '../../sim/kube/types';
 import { hasCondition, isFailing, listConditions } from './conditions';
 import { checkController } from './controllers';
 import { findObject, isCustomObject } from './customObjects';
+import { listLostNodes } from './daemonSets';
 import { formatObjectName, showObject } from './evidence';
-import { collect, type Finding } from './finding';
+import { collect, createStartSuspect, type Finding } from './finding';
 import { suspectFields } from './objectChanges';
 import { getRoleId } from './permissions';
 import { listOwners, suspectOmission } from './podSpecs';
 import { checkReference, checkServicePort } from './references';
 import type { Scope } from './scope';
+import { checkServicePath } from './servicePaths';
+import { checkVanished } from './vanished';
 import { findFailedJob } from './workloadStatus';
 
 export function checkDependencies(scope: Scope, object: KubeObject): Finding[] {
@@ -24,6 +33,10 @@ export function checkDependencies(scope: Scope, object: KubeObject): Finding[] {
       return checkAutoscaler(scope, object as Autoscaler);
     case 'PodDisruptionBudget':
       return checkBudgetPods(scope, object as PodDisruptionBudget);
+    case 'Service':
+      return checkServicePath(scope, object as Service);
+    case 'DaemonSet':
+      return listLostNodes(scope, object as DaemonSet);
     case 'Ingress':
       return checkBackends(scope, object);
     case 'RoleBinding':
@@ -67,7 +80,23 @@ function checkAutoscaler(scope: Scope, autoscaler: Autoscaler): Finding[] {
     controller,
     scope.check(target),
     checkRequests(scope, target, failure.message ?? ''),
-    metricsApi && scope.check(metricsApi),
+    metricsApi ? scope.check(metricsApi) : checkMissingMetrics(scope, autoscaler),
+  );
+}
+
+function checkMissingMetrics(scope: Scope, autoscaler: Autoscaler): Finding | null {
+  const lacksApi = listConditions(autoscaler).some(({ message }) =>
+    message?.includes('could not find the requested resource (get pods.metrics'),
+  );
+  if (!lacksApi) return null;
+  return (
+    checkVanished(scope, METRICS_API) ?? {
+      id: `missing:${METRICS_API}`,
+      subject: METRICS_API,
+      text: TEXTS.noMetricsApi(),
+      evidence: { command: 'kubectl top pods', shows: 'Metrics API not available' },
+      listSuspects: () => ({ certain: [createStartSuspect(METRICS_API, TEXTS.noMetricsServer())] }),
+    }
   );
 }
 

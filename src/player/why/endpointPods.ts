@@ -70,10 +70,7 @@ export function checkEndpointPod(
     const causes = collect(checkApi(scope), ...listOverloads(scope));
     const finding = { ...base, text: LOAD_TEXTS.lacksAnswer(name) };
     if (causes.length > 0) return { ...finding, causes };
-    const accessChanges = suspectFields(scope, ({ after }) =>
-      /Role|Flow|PriorityLevel/.test(after.kind),
-    );
-    return { ...finding, listSuspects: () => ({ possible: sortLatestFirst(accessChanges) }) };
+    return { ...finding, listSuspects: () => ({}) };
   }
   if (running.some(({ program, startedAt }) => isHung(program, scope.at - startedAt)))
     return {

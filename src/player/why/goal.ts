@@ -11,7 +11,7 @@ import { collect, type Finding, isWrong, listRoots } from './finding';
 import { examineObject } from './objects';
 import { withoutGeneratedNames } from './podNames';
 import type { Scope } from './scope';
-import { getStableSubject, readSuccess } from './success';
+import { getStableSubject, hasBeenTried, readSuccess } from './success';
 import { iterateFindings, listSymptoms } from './symptoms';
 
 export interface Goal {
@@ -21,6 +21,8 @@ export interface Goal {
   readonly roots: readonly Finding[];
   /** The programs that the real run has set up. A cluster without them has nothing that could fail. */
   readonly programs: readonly string[];
+  /** Whether it is not enough that nothing fails. */
+  readonly needsEvidence: boolean;
   /** Set if the success is that of the command that was typed at this time. */
   readonly typedAt: Micros | undefined;
 }
@@ -43,6 +45,7 @@ export function createGoal(scope: Scope, symptom: Finding): Goal {
     symptom,
     subject,
     roots: listRoots(symptom),
+    needsEvidence: hasBeenTried(scope, subject),
     programs: listPrograms(scope),
     typedAt: symptom.typedAt,
   };
@@ -67,6 +70,7 @@ export function readGoal(scope: Scope, goal: Goal): Reading {
   if (symptom.id === `deletion:${subject}`) return exists(scope, subject) ? 'absent' : 'works';
   const { state } = readSuccess(scope, subject);
   if (state === 'absent') return 'absent';
+  if (state === 'unchecked' && goal.needsEvidence) return 'unsettled';
   if (state !== 'fails') return 'works';
   return faults.some((fault) => fault.subject === subject) ? 'otherFault' : 'unsettled';
 }

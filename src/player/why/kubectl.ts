@@ -41,7 +41,6 @@ import { findCuts } from './network';
 import { checkKubelet } from './nodes';
 import { suspectFields } from './objectChanges';
 import { isStillDenied, parseDenial, suspectPermissions } from './permissions';
-import { suspectInputs } from './processChanges';
 import type { Scope } from './scope';
 
 const KUBECTL = 'kubectl/kubectl';
@@ -208,7 +207,7 @@ export function checkCommand(scope: Scope, command: Command): Finding {
     subject: KUBECTL,
     text: WHY_TEXTS.commandFailed(command.line),
     typedAt: command.since,
-    quote: message.split('\n').at(-1),
+    quote: message.split('\n').findLast((text) => !text.startsWith('command terminated')),
   };
   // Temporary findings are dropped, except an API that is still starting, which does explain a
   // failed command.
@@ -216,28 +215,7 @@ export function checkCommand(scope: Scope, command: Command): Finding {
     checkMissingFile(scope, command),
     ...listCommandCauses(scope, command, message),
   ).filter((cause) => cause.id === 'api' || isWrong(cause));
-  return causes.length > 0
-    ? { ...finding, causes }
-    : { ...finding, listSuspects: () => suspectAccess(scope, command, message) };
-}
-
-/**
- * Lists the suspects for a failure that no check explains: edits to the configuration at either end
- * of the failed connection.
- */
-function suspectAccess(scope: Scope, { line, location }: Command, message: string) {
-  if (ACCESS_OVERRIDE.test(line) || !scope.kube) return {};
-  if (KUBELET_ERROR.test(message)) {
-    const peers = [...listExpected(scope, 'apiserver'), ...scope.listEntities('kubelet')];
-    return { possible: peers.flatMap((entity) => suspectInputs(scope, entity)) };
-  }
-  if (!CONNECTION_ERROR.test(message)) return {};
-  const servers = listExpected(scope, 'apiserver').flatMap((server) =>
-    suspectInputs(scope, server),
-  );
-  return {
-    possible: [...suspectKubeconfig(scope, location?.node ?? WORKSTATION).reverse(), ...servers],
-  };
+  return causes.length > 0 ? { ...finding, causes } : { ...finding, listSuspects: () => ({}) };
 }
 
 /** Chooses the checks that may explain a failed command, by its tool and its error. */

@@ -4,12 +4,15 @@ import { DEPENDENCY_TEXTS as TEXTS } from '../../explain/why/dependencyTexts';
 import { joinSentences } from '../../explain/why/statusTexts';
 import type { LocalizedText } from '../../i18n/text';
 import { toAbsolutePath } from '../../sim/control-plane/startup';
+import type { SimEvent } from '../../sim/kernel/types';
 import { HOME } from '../../sim/shell/sessions';
+import { listActionEvents } from './candidates';
 import type { Command } from './commands';
 import { listCommands } from './commands';
 import { quoteIfNeeded } from './evidence';
 import { getFiles, readFiles, WORKSTATION } from './fileChanges';
 import { createStartSuspect, type Finding, type Suspects } from './finding';
+import { suspectEvent } from './processChanges';
 import type { Scope } from './scope';
 
 /** How kubectl, openssl, and the tools that print C's message name a missing file. */
@@ -35,7 +38,8 @@ export function checkMissingFile(scope: Scope, command: Command): Finding | null
   if (path in getFiles(scope, node)) return null;
   const subject = node === WORKSTATION ? 'kubectl/kubectl' : `machine/${node}`;
   const listSuspects = (): Suspects => {
-    if (hasExisted(scope, node, path)) return {};
+    const removal = findRemoval(scope, node, path);
+    if (removal) return { certain: suspectEvent(scope, removal.id, subject) };
     const reason = describeOtherPlace(scope, node, folder, path) ?? TEXTS.fileNeverMade();
     return { certain: [createStartSuspect(subject, reason)] };
   };
@@ -52,12 +56,15 @@ export function checkMissingFile(scope: Scope, command: Command): Finding | null
 /** Reading a past moment is slow, so only this many commands are looked at. */
 const MAX_EARLIER_COMMANDS = 8;
 
-/** Whether the file was there before one of the latest commands that can remove files. */
-function hasExisted(scope: Scope, node: string, path: string): boolean {
-  return listCommands(scope)
+/** Returns the last action before which the file was there, among those that can remove files. */
+function findRemoval(scope: Scope, node: string, path: string): SimEvent | undefined {
+  const command = listCommands(scope)
     .filter(({ line }) => /\b(rm|mv|unlink|gzip|reset)\b|-delete\b/.test(line))
     .slice(-MAX_EARLIER_COMMANDS)
-    .some(({ since }) => path in readFiles(scope, node, scope.history.getEventCountAt(since - 1)));
+    .findLast(
+      ({ since }) => path in readFiles(scope, node, scope.history.getEventCountAt(since - 1)),
+    );
+  return listActionEvents(scope).find(({ at }) => at === command?.since);
 }
 
 /** Looks for a file of the same name where the user's terminal starts, and then on this machine. */

@@ -97,9 +97,9 @@ function readService(scope: Scope, service: Service): Reading {
   const text = joinSentences(
     TEXTS.endpoints(formatObjectName(service), ready, [...new Set(ports)].join(', ')),
     balancer !== null && TEXTS.address(balancer.address),
-    TEXTS.answersUnchecked(),
+    cause === 'manual' ? TEXTS.manualEndpoints() : TEXTS.answersUnchecked(),
   );
-  return { state: 'works', text };
+  return { state: cause === 'manual' ? 'unchecked' : 'works', text };
 }
 
 function readClaim(scope: Scope, claim: PersistentVolumeClaim): Reading {

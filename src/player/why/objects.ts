@@ -21,7 +21,7 @@ import { hasLastingCondition, promoteIfLasting } from './lasting';
 import { checkNode } from './nodes';
 import { suspectFields } from './objectChanges';
 import { readStatus } from './objectStatus';
-import { listOwners, suspectNamedFields, suspectSpec } from './podSpecs';
+import { listOwners, suspectSpec } from './podSpecs';
 import type { Scope } from './scope';
 import { checkApiService, checkService } from './services';
 import { checkClaim } from './storage';
@@ -73,6 +73,9 @@ function checkOtherKind(scope: Scope, object: KubeObject): Finding | null {
   return readStatus(scope, object).heldBy ? null : checkStatus(scope, object);
 }
 
+/** The fields that say who should act on an object. If they name nobody, it waits for ever. */
+const HANDLER_FIELDS = /^spec\.(signerName|managedBy)$/;
+
 /** Returns a finding if an object's status shows no success, or what it depends on is broken. */
 function checkStatus(scope: Scope, object: KubeObject): Finding | null {
   const subject = getObjectId(object);
@@ -83,16 +86,14 @@ function checkStatus(scope: Scope, object: KubeObject): Finding | null {
     const looksFine = state === 'works' || state === 'unchecked';
     if (looksFine && !causes.some(isWrong)) return null;
     const base = { id, subject, causes, evidence: showStatus(object, heldBy !== undefined) };
-    if (looksFine) return { ...base, text: DEPENDENCY_TEXTS.needsBroken(formatObjectName(object)) };
+    if (looksFine)
+      return { ...base, text: DEPENDENCY_TEXTS.failsSilently(formatObjectName(object)) };
     const finding = { ...base, text, quote };
     if (causes.some(isWrong)) return finding;
     const owners = listOwners(scope, object);
     if (heldBy) return { ...finding, listSuspects: () => suspectSpec(scope, owners, heldBy) };
     const listSuspects = (): Suspects => ({
-      initial:
-        object.kind === 'CertificateSigningRequest'
-          ? suspectFields(scope, owners, /signerName$/)
-          : suspectNamedFields(scope, owners, quote ?? ''),
+      initial: suspectFields(scope, owners, HANDLER_FIELDS),
     });
     return causes.length === 0 && hasLastingCondition(scope, object)
       ? { ...finding, listSuspects }

@@ -21,6 +21,7 @@ import { checkDenial, parseDenial } from './permissions';
 import { getPodFindingId, listOwners, suspectNamedFields } from './podSpecs';
 import { checkReference, checkServicePort, listConfigurations } from './references';
 import type { Scope } from './scope';
+import { checkRules } from './traffic';
 
 /** How busybox, nslookup, curl, nginx and Go report a failed lookup. The group is the name. */
 const NAME_ERROR =
@@ -203,12 +204,16 @@ function listSettingHolders(scope: Scope, pod: Pod): KubeObject[] {
 }
 
 /** Checks the Service that a failed request went to, and the port that it dialed. */
-function checkRequest(scope: Scope, pod: Pod, { service: key, address }: RequestRecord): Finding[] {
+function checkRequest(
+  scope: Scope,
+  pod: Pod,
+  { service: key, address, node }: RequestRecord,
+): Finding[] {
   const service = scope.run.get<Service>(`service/${key}`);
   if (service === undefined) return [];
   const [ip, port] = address.split(':');
   const portFinding =
     ip === service.spec.clusterIP &&
     checkServicePort(scope, service, Number(port), listSettingHolders(scope, pod));
-  return collect(portFinding, scope.check(service));
+  return collect(portFinding, scope.check(service), checkRules(scope, node, key));
 }

@@ -24,7 +24,6 @@ import { getNameFromId } from './ids';
 import { readPodLog } from './logs';
 import { START_PATIENCE_MICROS } from './machines';
 import { checkNode } from './nodes';
-import { isEdit, suspectFields } from './objectChanges';
 import { listCallObstacles } from './podCalls';
 import { escapePattern, getPodFindingId, listOwners, suspectSpec } from './podSpecs';
 import { checkReference, listConfigurations, listConfigurationUses } from './references';
@@ -49,15 +48,7 @@ export function checkPodCause(scope: Scope, pod: Pod, shortfall: Shortfall): Fin
   const quote = event?.message ?? getMessage?.(pod as never) ?? '';
   const showPod = (shows = event?.reason) =>
     shows ? showObject('describe', pod, shows) : undefined;
-  // Returns a `listSuspects` function that blames the writes to `fields`. If those are certain,
-  // edits of the pod template are listed too, as a possible second fault.
-  const blameFields = (fields: RegExp) => (): Suspects => {
-    const suspects = suspectSpec(scope, owners, fields);
-    const templateEdits = suspectFields(scope, owners, /^spec\.template/)
-      .filter(isEdit)
-      .reverse();
-    return suspects.certain?.length ? { ...suspects, possible: templateEdits } : suspects;
-  };
+  const blameFields = (fields: RegExp) => (): Suspects => suspectSpec(scope, owners, fields);
   const starting = {
     ...base,
     text: WHY_TEXTS.podStarting(name),

@@ -22,6 +22,7 @@ import { SECOND } from '../../sim/kernel/time';
 import { isReady } from '../../sim/kube/conditions';
 import { selectorMatches } from '../../sim/kube/labelSelectors';
 import type { KubeObject, Labels, Pod, Service } from '../../sim/kube/types';
+import type { ContainerProgram } from '../../sim/kubelet/types';
 import { checkCloud } from './cloud';
 import { checkController } from './controllers';
 import { checkDeletion } from './deletions';
@@ -38,6 +39,8 @@ import type { Scope } from './scope';
  * workload.
  */
 const NEW_SERVICE_MICROS = 5 * SECOND;
+
+const SERVER_START_MICROS = 15 * SECOND;
 
 export function checkService(scope: Scope, service: Service): Finding | null {
   return scope.once(`service:${getObjectId(service)}`, () => {
@@ -166,35 +169,41 @@ function suspectSelection(scope: Scope, service: Service): Suspects {
 
 /** Finds a Service port whose `targetPort` none of the ready pods listens on. */
 function checkTargetPort(scope: Scope, service: Service, pods: readonly Pod[]): Finding | null {
-  const listOpenPorts = ({ metadata, spec }: Pod) =>
+  const listPrograms = ({ metadata, spec }: Pod) =>
     scope
       .getKubelet(spec.nodeName ?? '')
       ?.machine.pods.get(metadata.uid)
       ?.containers.filter(({ end }) => end === null)
-      .map(({ program }) => program.ports) ?? [];
+      .map(({ program }) => program) ?? [];
   const ready = pods.filter(isReady);
   const deadPort = service.spec.ports?.find(({ name, protocol = 'TCP' }) =>
     ready.every((pod) => {
       const port = resolveEndpointPorts(pod, service).find((other) => other.name === name)?.port;
       // A program whose ports are unknown is assumed to listen on all ports.
-      const isClosed = (ports: readonly number[]) => ports.length > 0 && !ports.includes(port ?? 0);
+      const isClosed = ({ ports, respondsAfter }: ContainerProgram) =>
+        respondsAfter === null || (ports.length > 0 && !ports.includes(port ?? 0));
       return (
         port === undefined ||
-        (protocol === 'TCP' && listOpenPorts(pod).length > 0 && listOpenPorts(pod).every(isClosed))
+        (protocol === 'TCP' && listPrograms(pod).length > 0 && listPrograms(pod).every(isClosed))
       );
     }),
   );
   const [pod] = ready;
   if (deadPort === undefined || pod === undefined) return null;
+  // A script may start its server late, and a headless Service may exist only to give pods names.
+  const hasNoServer = listPrograms(pod).every(({ respondsAfter }) => respondsAfter === null);
+  const isYoung = scope.getAge(pod.metadata.creationTimestamp) < SERVER_START_MICROS;
+  if (hasNoServer && (isYoung || service.spec.clusterIP === 'None')) return null;
   const subject = getObjectId(service);
   const listSuspects = (): Suspects => {
     const portChanges = suspectFields(scope, [service], /targetPort$/);
-    const podEdits = suspectFields(scope, listOwners(scope, pod), /[cC]ontainers\[|volumes\[/)
-      .filter(isEdit)
-      .reverse();
-    return portChanges.some(isEdit)
-      ? { certain: pickLatest(portChanges) }
-      : { possible: podEdits, initial: portChanges };
+    if (portChanges.some(isEdit)) return { certain: pickLatest(portChanges) };
+    const programFields = /\.(image|command|args)$/;
+    return {
+      initial: hasNoServer
+        ? suspectFields(scope, listOwners(scope, pod), programFields)
+        : portChanges,
+    };
   };
   const port = String(deadPort.targetPort);
   const evidence = showObject('get', service, `targetPort: ${port}`, '-o yaml');

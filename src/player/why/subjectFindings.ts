@@ -1,7 +1,7 @@
 /** Selects the findings about the object, process or machine that the user asks about. */
 
 import type { KubeObject } from '../../sim/kube/types';
-import { findObject } from './customObjects';
+import { findObject, isCustomObject } from './customObjects';
 import { collect, type Finding, isWrong, listRoots } from './finding';
 import { getNameFromId } from './ids';
 import { examineObject } from './objects';
@@ -108,4 +108,12 @@ function findObjectSymptoms(scope: Scope, object: KubeObject): Finding[] {
       symptom.id.startsWith(TRAFFIC_PREFIX) && [...iterateFindings([symptom])].some(isAboutObject),
   );
   return collect(own, ...failingLoads);
+}
+
+/** Whether a subject is a custom object, or a vanished one that no problem is about. */
+export function isUnlisted(scope: Scope, subject: string): boolean {
+  const object = findObject(scope, subject);
+  if (object) return isCustomObject(object);
+  if (subject.startsWith('node/') || checkVanished(scope, subject) === null) return false;
+  return [...iterateFindings(listSymptoms(scope))].every((finding) => finding.subject !== subject);
 }

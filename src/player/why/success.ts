@@ -11,10 +11,11 @@ import type { Chain } from '../../explain/why/types';
 import { getObjectId } from '../../sim/controller-manager/view-models/ownerChain';
 import { getShortName } from '../../sim/inspection/explanation';
 import type { ProcessState } from '../../sim/kube/processLifecycle';
-import type { KubeObject } from '../../sim/kube/types';
+import { getPodClaims } from '../../sim/kube/storage';
+import type { KubeObject, Pod } from '../../sim/kube/types';
 import { getUserOutcome, readTraffic } from '../../sim/kube-proxy/users';
 import { labelProcess } from './components';
-import { findCurrentWarning } from './conditions';
+import { findCurrentWarning, hasCondition } from './conditions';
 import { findObject } from './customObjects';
 import { listEtcdMembers } from './etcd';
 import { formatObjectName } from './evidence';
@@ -68,6 +69,22 @@ export function getStableSubject(scope: Scope, { id, subject }: Finding): string
   if (id.startsWith(TRAFFIC_PREFIX)) return id;
   const object = findObject(scope, subject);
   return object ? getObjectId(listOwners(scope, object).at(-1) ?? object) : subject;
+}
+
+/**
+ * Whether an object has been given work: a claim its pod, a request its approval, a CronJob a Job.
+ * A replay in which it still waits for that, and so is `unchecked`, proves nothing.
+ */
+export function hasBeenTried(scope: Scope, subject: string): boolean {
+  const object = findObject(scope, subject);
+  if (object?.kind === 'CronJob') return scope.run.getChildren(object).length > 0;
+  if (object?.kind === 'CertificateSigningRequest') return hasCondition(object, 'Approved');
+  if (object?.kind !== 'PersistentVolumeClaim') return false;
+  const claims = scope.listObjects<Pod>('Pod', object.metadata.namespace).flatMap(getPodClaims);
+  return (
+    Boolean(Object(object).spec.volumeName) ||
+    claims.some(({ name }) => name === object.metadata.name)
+  );
 }
 
 function readObject(scope: Scope, object: KubeObject): Reading {

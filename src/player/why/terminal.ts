@@ -15,6 +15,7 @@ import { type Finding, isWrong, listRoots } from './finding';
 import { resolveName } from './names';
 import { groupSymptoms, listProblems } from './problems';
 import type { Scope } from './scope';
+import { isUnlisted } from './subjectFindings';
 import { explainSubjects } from './subjects';
 import { createScope, listSymptoms } from './symptoms';
 import { isWithheld } from './withholding';
@@ -76,10 +77,15 @@ function computeAnswer(scope: Scope, { name, namespace, lang }: WhyQuestion): Wh
     const changing = listSymptoms(scope).filter((finding) => !isWrong(finding));
     return { text: formatProblems(listProblems(scope), roots, changing, lang), exitCode: 0 };
   }
-  const chain = explainSubjects(scope, resolveName(scope, name, namespace));
+  const subjects = resolveName(scope, name, namespace);
+  const chain = explainSubjects(scope, subjects);
   if (chain.verdict === 'notFound')
     return { text: `${TERMINAL_TEXTS.notFound(name)[lang]}\n`, exitCode: 1 };
-  return { text: formatChain(name, chain, formatEvidence, lang), exitCode: 0 };
+  return {
+    text: formatChain(name, chain, formatEvidence, lang),
+    exitCode: 0,
+    ...(subjects.every((subject) => isUnlisted(scope, subject)) && { isAboutUnlisted: true }),
+  };
 }
 
 /**

@@ -142,7 +142,7 @@ function checkNameServers(
  * Explains a name that does not resolve although its Service exists: CoreDNS cannot use the API, or
  * its ConfigMap was edited.
  */
-function checkRecord(scope: Scope, name: string): Finding {
+export function checkRecord(scope: Scope, name: string): Finding {
   const finding = {
     id: `record:${name}`,
     subject: `service/${DNS_SERVICE}`,
@@ -202,7 +202,7 @@ function formatRules(cache: ServiceCache, key: string): string {
  * Returns a finding if a node's kube-proxy rules for a Service differ from the objects in etcd. If
  * no cause is found, the rules merely lag, and the finding is temporary.
  */
-function checkRules(scope: Scope, node: string, service: string): Finding | null {
+export function checkRules(scope: Scope, node: string, service: string): Finding | null {
   const { entities } = scope.world;
   const entity = PROXY_ID_PREFIX + node;
   const proxy = scope.getState<ProxyState>(entity);

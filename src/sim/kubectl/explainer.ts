@@ -18,6 +18,8 @@ export interface WhyQuestion {
 export interface WhyAnswer {
   readonly text: string;
   readonly exitCode: number;
+  /** Set for an answer about a custom or a vanished object. */
+  readonly isAboutUnlisted?: true;
 }
 
 /**

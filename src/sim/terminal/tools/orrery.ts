@@ -3,6 +3,7 @@
  * the only command of the terminal that has no real counterpart.
  */
 
+import { hasCorrection } from '../../kernel/corrections';
 import type { Program } from '../../kubectl/cli/program';
 import type { WhyAnswer, WhyQuestion } from '../../kubectl/explainer';
 import type { KubectlState } from '../../kubectl/types';
@@ -65,7 +66,7 @@ function* runOrrery([command = 'help', ...args]: readonly string[], io: ToolIo):
   if (answer === undefined) throw new CommandError('why is not available in this run', 1);
   if (answer.exitCode === 0) io.out(answer.text);
   else io.err(answer.text);
-  return answer.exitCode;
+  return answer.isAboutUnlisted && !hasCorrection(io, 'whyFindsMore') ? 1 : answer.exitCode;
 }
 
 function parseQuestion(args: readonly string[], defaultLang: string): WhyQuestion {

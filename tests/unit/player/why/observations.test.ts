@@ -59,3 +59,28 @@ test.each(HISTORIES)('$title', { timeout: 60_000 }, ({ title, lines }) => {
     else expect.soft(run.fork().type('orrery why')).toMatch(new RegExp(pattern, 's'));
   }
 });
+
+test.each([
+  [20, false],
+  [21, true],
+])('asking about a deleted object in engine %i succeeds: %s', (engine, succeeds) => {
+  const run = boot(MANAGED).fork();
+  run.type('kubectl create cm a; kubectl delete cm a');
+  run.type('orrery why cm/a', engine === 20 ? { engine } : {});
+  expect(run.hasLastLineFailed).toBe(!succeeds);
+});
+
+test.each([
+  [20, 'node01'],
+  [21, 'worker'],
+])('a renamed kubelet of engine %i renews the Lease %s', (engine, lease) => {
+  const timeline = [{ at: '2s', do: 'kubectl', command: 'true' }];
+  const run = WhyRun.boot({ engine, cluster: CLUSTERS.kubeadm, timeline });
+  run.type(
+    'ssh node01 "kubeadm reset -f; hostnamectl hostname worker"; kubectl delete node node01',
+  );
+  run.type('ssh node01 $(kubeadm token create --print-join-command); sleep 30');
+  const isRenewed = run.succeeds('kubectl get lease worker -n kube-node-lease');
+  expect(isRenewed).toBe(lease === 'worker');
+  expect(run.type('orrery why')).toMatch(isRenewed ? /^No problem/ : /not allowed to get leases/);
+});

@@ -1,0 +1,52 @@
+/** Finds the nodes that a DaemonSet has lost. Its status does not show them, as it wants no pod there. */
+
+import { DEPENDENCY_TEXTS } from '../../explain/why/dependencyTexts';
+import { getObjectId } from '../../sim/controller-manager/view-models/ownerChain';
+import type { DaemonSet, Node, Pod } from '../../sim/kube/types';
+import { podToleratesTaint } from '../../sim/scheduler/framework/taints';
+import { matchesRequiredNodeAffinity } from '../../sim/scheduler/plugins/nodeAffinity';
+import { showObject } from './evidence';
+import { type Finding, pickLatest } from './finding';
+import { listObjectChanges, type ObjectChange } from './objectChanges';
+import type { Scope } from './scope';
+
+/** Returns a finding for each node on which the DaemonSet would run, but for an edit of either. */
+export function listLostNodes(scope: Scope, daemonSet: DaemonSet): Finding[] {
+  const subject = getObjectId(daemonSet);
+  const pods = scope.run
+    .getChildren<Pod>(daemonSet, 'Pod')
+    .filter(({ metadata }) => !metadata.deletionTimestamp);
+  return scope.listObjects<Node>('Node').flatMap((node) => {
+    const { name } = node.metadata;
+    if (fits(daemonSet, node) || pods.some(({ spec }) => spec.nodeName === name)) return [];
+    const excludesNode = ({ subject: edited, before, after }: ObjectChange) =>
+      edited === subject
+        ? fits(before as DaemonSet, node) && !fits(after as DaemonSet, node)
+        : edited === getObjectId(node) &&
+          fits(daemonSet, before as Node) &&
+          !fits(daemonSet, after as Node);
+    const edits = [
+      ...listObjectChanges(scope),
+      ...listObjectChanges(scope, { reverts: true }),
+    ].filter(excludesNode);
+    if (edits.length === 0) return [];
+    return {
+      id: `lostNode:${subject}/${name}`,
+      subject,
+      text: DEPENDENCY_TEXTS.keptOffNode(name),
+      evidence: showObject('describe', node, 'Taints:'),
+      listSuspects: () => ({ certain: pickLatest(edits) }),
+    };
+  });
+}
+
+function fits({ spec }: DaemonSet, node: Node): boolean {
+  const pod = spec.template as Pod;
+  // The controller adds tolerations for the taints of a node's conditions.
+  const taints = (node.spec?.taints ?? []).filter(
+    ({ key, effect }) => effect !== 'PreferNoSchedule' && !key.startsWith('node.kubernetes.io/'),
+  );
+  return (
+    matchesRequiredNodeAffinity(pod, node) && taints.every((taint) => podToleratesTaint(pod, taint))
+  );
+}

@@ -1,0 +1,76 @@
+/** Checks the way from a client to a Service whose endpoints look healthy. */
+
+import { DEPENDENCY_TEXTS as TEXTS } from '../../explain/why/dependencyTexts';
+import { getObjectId } from '../../sim/controller-manager/view-models/ownerChain';
+import { buildServiceView } from '../../sim/controller-manager/view-models/serviceViews';
+import { lookUpDns } from '../../sim/dial/names';
+import { getObjectKey } from '../../sim/kube/api';
+import type { Pod, Service } from '../../sim/kube/types';
+import { CLUSTER_DOMAIN } from '../../sim/kube-proxy/resolverConfig';
+import { readTraffic } from '../../sim/kube-proxy/users';
+import { showObject } from './evidence';
+import { collect, type Finding } from './finding';
+import { suspectFields } from './objectChanges';
+import { checkServicePort } from './references';
+import type { Scope } from './scope';
+import { checkRecord, checkRules } from './traffic';
+
+export function checkServicePath(scope: Scope, service: Service): Finding[] {
+  const key = getObjectKey(service);
+  return collect(
+    checkFormerPort(scope, service),
+    checkOrphanedEndpoints(scope, service),
+    ...scope.listKubelets().map(({ spec }) => checkRules(scope, spec.name, key)),
+    key === 'kube-system/kube-dns' && checkLookup(scope, service),
+  );
+}
+
+/** Finds that the latest client has dialed a port which an edit has taken from the Service. */
+function checkFormerPort(scope: Scope, service: Service): Finding | null {
+  const request = readTraffic(scope.world.entities)?.services[getObjectKey(service)]?.requests.at(
+    -1,
+  );
+  const port = request?.address.split(':')[1];
+  if (port === undefined || request?.result?.outcome === 'served') return null;
+  const edits = suspectFields(
+    scope,
+    [service],
+    ({ field, before }) => field.endsWith('.port') && before === port,
+  );
+  return edits.length > 0 ? checkServicePort(scope, service, Number(port), []) : null;
+}
+
+/** Without a selector, no controller removes an endpoint whose pod is gone. */
+function checkOrphanedEndpoints(scope: Scope, service: Service): Finding | null {
+  const { cause, rows } = buildServiceView(scope.run, service);
+  const orphan = rows.find(
+    ({ id, name, endpoint }) =>
+      name !== '' && scope.run.get<Pod>(id)?.status.podIP !== endpoint?.address,
+  );
+  if (cause !== 'manual' || orphan === undefined) return null;
+  const subject = getObjectId(service);
+  return {
+    id: `orphans:${subject}`,
+    subject,
+    text: TEXTS.orphanedEndpoint(orphan.name),
+    evidence: showObject('describe', service, 'Selector:'),
+    listSuspects: () => ({ possible: suspectFields(scope, [service], /^spec\.selector/) }),
+  };
+}
+
+/** Asks the cluster's DNS for the one name that every cluster has. */
+function checkLookup(scope: Scope, dns: Service): Finding | null {
+  const name = `kubernetes.default.svc.${CLUSTER_DOMAIN}.`;
+  const { entities, network } = scope.world;
+  const resolver = { nameservers: [dns.spec.clusterIP ?? ''], searches: [], ndots: 1 };
+  const replies = scope
+    .listKubelets()
+    .map(({ spec }) =>
+      lookUpDns({ entities, network, now: scope.at }, { host: spec.name, resolver }, name),
+    );
+  // A server that does not answer at all is explained by its endpoints.
+  const isDenied =
+    replies.some(({ kind }) => kind !== 'timeout') &&
+    replies.every(({ kind }) => kind !== 'addresses');
+  return isDenied ? checkRecord(scope, name) : null;
+}
