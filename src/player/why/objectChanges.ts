@@ -171,3 +171,14 @@ export function listWriteEvents(
     )
     .map(({ event }) => event);
 }
+
+/** Returns the last edit of each object that a controller has removed since, perhaps for that edit. */
+export function listFinalEdits(scope: Scope): number[] {
+  const writes = readLog(scope, 'writes').flatMap((write) => parseWrite(write) ?? []);
+  return [...new Map(writes.map((write) => [write.id, write])).values()]
+    .filter(
+      ({ id, before, after }) =>
+        before && after && !after.metadata.deletionTimestamp && !findObject(scope, id),
+    )
+    .map(({ event }) => event);
+}

@@ -209,11 +209,14 @@ function checkRequest(
   pod: Pod,
   { service: key, address, node }: RequestRecord,
 ): Finding[] {
-  const service = scope.run.get<Service>(`service/${key}`);
-  if (service === undefined) return [];
   const [ip, port] = address.split(':');
+  // A request names no Service if its node has no rule for the address.
+  const service =
+    scope.run.get<Service>(`service/${key}`) ??
+    scope.listObjects<Service>('Service').find(({ spec }) => spec.clusterIP === ip);
+  if (service === undefined) return [];
   const portFinding =
     ip === service.spec.clusterIP &&
     checkServicePort(scope, service, Number(port), listSettingHolders(scope, pod));
-  return collect(portFinding, scope.check(service), checkRules(scope, node, key));
+  return collect(portFinding, scope.check(service), checkRules(scope, node, getObjectKey(service)));
 }

@@ -10,7 +10,7 @@ import type { Candidate } from './candidates';
 import { readLog } from './changeLog';
 import { isUserFile, listFileWrites } from './fileChanges';
 import type { Suspect } from './finding';
-import { findEarlierDeletion, isObjectChange, narrowChange } from './objectChanges';
+import { findEarlierDeletion, isObjectChange, listFinalEdits, narrowChange } from './objectChanges';
 import type { Scope } from './scope';
 
 /** Matches all fields but those in which any two creations of the same manifest differ. */
@@ -24,6 +24,7 @@ export function relateUndoing(scope: Scope, candidates: readonly Candidate[]): C
     ...listOverwrittenFileWrites(scope),
   ];
   const writers = new Set(writes.map((event) => findDirectAction(scope.history, event)));
+  for (const edit of listFinalEdits(scope)) writers.delete(findDirectAction(scope.history, edit));
   return candidates.map((candidate, i) => {
     const isStartedAgain = candidates
       .slice(i + 1)

@@ -163,7 +163,8 @@ export function checkPod(scope: Scope, pod: Pod): Finding | null {
 function checkReporting(scope: Scope, pod: Pod): Finding | null {
   const { nodeName = '' } = pod.spec;
   const power = checkPower(scope, scope.getKubelet(nodeName)?.spec?.name ?? nodeName);
-  if (!isWrong(power)) return null;
+  // The pods of a deleted Node are about to be collected.
+  if (!isWrong(power) || scope.run.get(`node/${nodeName}`) === undefined) return null;
   return {
     id: getPodFindingId(scope, pod, 'unreported'),
     subject: getObjectId(pod),
