@@ -181,8 +181,8 @@ lesson:
     component: apiserver
     stop: { moment: looping, plus: 100ms }
     clauses:
-      - en: When you edit a manifest with vi or nano, saving it replaces the pod. The old API server takes 30 seconds to stop.
-        ko: vi나 nano로 매니페스트를 고쳐서 저장하면 파드가 교체돼요. 이전 API 서버가 멈추는 데 30초가 걸려요.
+      - en: When you edit a manifest with vi or nano, saving it replaces the pod. The old API server takes a while to stop.
+        ko: vi나 nano로 매니페스트를 고쳐서 저장하면 파드가 교체돼요. 이전 API 서버가 멈추는 데는 시간이 걸려요.
         when: { moment: typo }
       - en: With a misspelled flag, kube-apiserver exits each time that the kubelet starts it.
         ko: 플래그에 오타가 있으면 kube-apiserver는 시작될 때마다 종료돼요.

@@ -120,7 +120,7 @@ lesson:
     real:
       - { action: third, keep: ["[addons]"] }
   - id: node-version
-    stop: 300500ms
+    stop: 390500ms
     show: [machines, pods, workers, versions, unknownKubelets]
     clauses:
       - en: The whole control plane is upgraded. You check it with `kubectl get nodes`.

@@ -9,6 +9,7 @@
 import { WHY_TEXTS } from '../../explain/why/texts';
 import type { LocalizedText } from '../../i18n/text';
 import { getEntityKind } from '../../sim/cluster/hosts';
+import { hasSynced } from '../../sim/kube/client/informer';
 import type { FailableProcessState } from '../../sim/kube/processLifecycle';
 import type { KubeEvent } from '../../sim/kube/types';
 import { findLatestContainer } from '../../sim/kubelet/containerd';
@@ -17,6 +18,7 @@ import { buildMachineView } from '../../sim/node/machineView';
 import { getPodComponent } from '../../sim/node/staticPods';
 import { MANIFESTS_FOLDER, parseProgramId } from '../../sim/node/topology';
 import type { StaticPodSource } from '../../sim/node/types';
+import type { SchedulerState } from '../../sim/scheduler/types';
 import { findDirectAction } from '../directActions';
 import { readLog } from './changeLog';
 import { showObject } from './evidence';
@@ -397,6 +399,12 @@ export function checkStaticPods(scope: Scope, kubelet: KubeletState): Finding[] 
 /** Consecutive probe failures are reported from this number on. Fewer are normal during startup. */
 const MIN_PROBE_FAILURES = 3;
 
+/**
+ * A scheduler that has started while the API server was away is not ready until its caches have
+ * waited out their backoff.
+ */
+const CACHE_PATIENCE_MICROS = 90_000_000;
+
 /** Checks the probes of a component that otherwise works. */
 export function checkProbes(scope: Scope, entity: string): Finding | null {
   const kubelet = getMachine(scope, entity);
@@ -417,6 +425,16 @@ export function checkProbes(scope: Scope, entity: string): Finding | null {
         target === findLatestContainer(kubelet.machine.pods.get(uid) ?? null, container)?.id,
     );
   if (probe === undefined) return null;
+  const container = findLatestContainer(kubelet.machine.pods.get(uid) ?? null, probe.container);
+  const isYoung = scope.at - (container?.startedAt ?? 0) < CACHE_PATIENCE_MICROS;
+  const scheduler =
+    getProgramName(entity) === 'kube-scheduler' && scope.getState<SchedulerState>(entity);
+  if (probe.type === 'readiness' && isYoung && scheduler && !hasSynced(scheduler))
+    return {
+      id: `process:${entity}`,
+      subject: entity,
+      text: WHY_TEXTS.starting(labelProcess(scope, entity)),
+    };
   const mirrorPod = scope.run.get(`pod/${namespace}/${name}`);
   const events = scope.listObjects<KubeEvent>('Event', namespace);
   const event = events.findLast(

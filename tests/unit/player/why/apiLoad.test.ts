@@ -8,8 +8,8 @@ import { WhyRun } from '../../../support/whyRuns';
 
 /** Plays a lab's outage until its work begins. */
 function playOutage(id: string): WhyRun {
-  const { lab: _, ...fields } = parse(readFileSync(`public/labs/${id}.yaml`, 'utf8'));
-  return WhyRun.boot(fields, 60);
+  const { lab, ...fields } = parse(readFileSync(`public/labs/${id}.yaml`, 'utf8'));
+  return WhyRun.boot(fields, Number.parseInt(lab.start, 10));
 }
 
 function explain(run: WhyRun, subject = listProblems(run.scope)[0]?.id ?? '') {

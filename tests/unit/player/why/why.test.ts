@@ -41,7 +41,7 @@ describe('a healthy cluster', () => {
     const since = run.now;
     // The last five edit the manifests and the kubelet's configuration.
     for (const step of HARMLESS.kubeadm.slice(-5)) run.do(step, 5);
-    expect(listProblemsSince(run.wait(15), since)).toEqual([]);
+    expect(listProblemsSince(run.wait(70), since)).toEqual([]);
   });
 
   it.each(CLUSTER_NAMES)('%s has no problem once its faults are repaired', (name) => {
@@ -122,7 +122,7 @@ describe('a wrong etcd port', () => {
   it('is put down to the second of two times that it was set', () => {
     const run = broken.fork();
     run.do(`sed -i s/127.0.0.1:2380/127.0.0.1:2379/ ${MANIFEST}`, 20);
-    const again = run.do(WRONG_PORT, 30);
+    const again = run.do(WRONG_PORT, 60);
     expect(explainSubjects(run.scope, ['api']).actions.map(({ at }) => at)).toEqual([again]);
   });
 });
