@@ -460,6 +460,10 @@ lab:
             replace: "=Node,RBAC",
             with: "=RBAC",
           }
+        # The old server would take 30s to end, and the release needs the new one.
+        - at: 21s
+          do: kubectl
+          command: "ssh cp-1 'crictl stop $(crictl ps -q --name kube-apiserver)'"
       cause:
         en: The API server's `--authorization-mode` lacked `Node`. Kubelets get their rights from that authorizer and not from RBAC, so their requests were forbidden.
         ko: API 서버의 `--authorization-mode` 플래그에 `Node` 값이 빠져 있었어요. kubelet은 RBAC 대신 이 인가 모듈에서 권한을 받기 때문에 요청이 모두 거부됐어요.

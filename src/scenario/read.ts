@@ -2,6 +2,7 @@
 
 import * as v from 'valibot';
 import { withStartEngine } from '../sim/cluster/startEngine';
+import { hasCorrection } from '../sim/kernel/corrections';
 import { checkConsistency } from './checkConsistency';
 import { checkScenario } from './checkDocument';
 import { checkKube, explainUnknownComponent } from './checkKube';
@@ -53,7 +54,14 @@ function keepOlderBehavior(scenario: Scenario, document: unknown): Scenario {
   const { engine } = Object(document);
   const cluster = withStartEngine(scenario.cluster, findDocumentStart(document));
   const isUndated = engine === undefined && hasUndatedCommands(scenario);
-  const started = { ...scenario, cluster, ...(isUndated && { isUndated }) };
+  const isKubeadmLab = scenario.lab !== undefined && cluster.kube?.controlPlane !== undefined;
+  const expectsQuickShutdown = isKubeadmLab && !hasCorrection({ engine }, 'serverShutdown');
+  const started = {
+    ...scenario,
+    cluster,
+    ...(isUndated && { isUndated }),
+    ...(expectsQuickShutdown && { expectsQuickShutdown }),
+  };
   return keepRaftBatching(markScenarioCommands(started, engine), engine);
 }
 

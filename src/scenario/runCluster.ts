@@ -15,7 +15,10 @@ import type { Scenario, UserAction } from './types';
 /** The cluster that a run starts with. Of several choices for one program, the last counts. */
 export function getRunCluster(scenario: Scenario, actions: readonly UserAction[]): ClusterSpec {
   const all = [...scenario.timeline, ...actions].map(({ action }) => action);
-  const start = withStartEngine(scenario.cluster, findStartEngine(all));
+  const written: ClusterSpec = scenario.expectsQuickShutdown
+    ? { ...scenario.cluster, hasQuickShutdown: true }
+    : scenario.cluster;
+  const start = withStartEngine(written, findStartEngine(all));
   return all.reduce((cluster, action) => {
     if (action.do === 'useKubernetes') return withKubernetes(cluster, action.version);
     return action.do === 'useEtcd' ? withEtcd(cluster, action.version) : cluster;

@@ -68,6 +68,8 @@ export interface Scenario {
   readonly isOlder?: true;
   /** The document has commands but no `engine`, so they run as those of the oldest engine. */
   readonly isUndated?: true;
+  /** A lab whose setup and `settle` were timed when an API server still ended within a second. */
+  readonly expectsQuickShutdown?: boolean;
   /** The revision of a shipped scenario in the page; see revisions.ts. */
   readonly revision?: string;
 }

@@ -9,7 +9,6 @@
 import { WHY_TEXTS } from '../../explain/why/texts';
 import type { LocalizedText } from '../../i18n/text';
 import { getEntityKind } from '../../sim/cluster/hosts';
-import { hasSynced } from '../../sim/kube/client/informer';
 import type { FailableProcessState } from '../../sim/kube/processLifecycle';
 import type { KubeEvent } from '../../sim/kube/types';
 import { findLatestContainer } from '../../sim/kubelet/containerd';
@@ -18,7 +17,6 @@ import { buildMachineView } from '../../sim/node/machineView';
 import { getPodComponent } from '../../sim/node/staticPods';
 import { MANIFESTS_FOLDER, parseProgramId } from '../../sim/node/topology';
 import type { StaticPodSource } from '../../sim/node/types';
-import type { SchedulerState } from '../../sim/scheduler/types';
 import { findDirectAction } from '../directActions';
 import { readLog } from './changeLog';
 import { showObject } from './evidence';
@@ -427,9 +425,7 @@ export function checkProbes(scope: Scope, entity: string): Finding | null {
   if (probe === undefined) return null;
   const container = findLatestContainer(kubelet.machine.pods.get(uid) ?? null, probe.container);
   const isYoung = scope.at - (container?.startedAt ?? 0) < CACHE_PATIENCE_MICROS;
-  const scheduler =
-    getProgramName(entity) === 'kube-scheduler' && scope.getState<SchedulerState>(entity);
-  if (probe.type === 'readiness' && isYoung && scheduler && !hasSynced(scheduler))
+  if (probe.type === 'readiness' && isYoung && getProgramName(entity) === 'kube-scheduler')
     return {
       id: `process:${entity}`,
       subject: entity,

@@ -26,7 +26,8 @@ const SHORT_TIMEOUT_MICROS: Micros = 2 * SECOND;
 
 /** Returns how long a server goes on after SIGTERM, or 0 if nothing holds it up. */
 function getShutdownWait(server: ApiServerState): Micros {
-  const readFlag = (name: string) => String(server.machine.flags[name]);
+  const flags = new Map(Object.entries(server.machine.flags));
+  const readFlag = (name: string) => String(flags.get(name));
   const endsWatches =
     Number(parseGoDurationNanos(readFlag('shutdown-watch-termination-grace-period'))) > 0;
   if (endsWatches || [...iterateWatchers(server)].length === 0) return 0;
@@ -40,6 +41,7 @@ export function prolongServerShutdown(ctx: MachineContext, watched: WatchedConta
   const { id, uid, entity } = watched;
   if (parseComponentId(entity)?.component !== 'kube-apiserver') return;
   if (
+    ctx.cluster.hasQuickShutdown ||
     !hasCorrection(ctx.state.release, 'serverShutdown') ||
     !hasCorrection(getSystem(ctx), 'serverShutdown')
   )

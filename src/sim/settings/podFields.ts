@@ -5,7 +5,7 @@
  */
 
 /** Each list has field names, separated by white space. */
-export interface FieldTreatments {
+interface FieldTreatments {
   /** The node acts on these. If one holds an object, that object's type has a row too. */
   readonly simulated?: string;
   /** The node checks these with the scheduler's own rules (kubelet/nodeAdmission.ts). */

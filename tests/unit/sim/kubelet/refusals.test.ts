@@ -158,7 +158,13 @@ describe('on a machine', () => {
     runPod(plane, 'a', SECCOMP);
     runPod(plane, 'b', APPARMOR);
     runPod(plane, 'c', { runtimeClassName: 'gvisor' });
-    expect(readStatuses(plane)).toBe('CreateContainerError CreateContainerError ContainerCreating');
+    runPod(plane, 'privileged', {
+      ...SECCOMP,
+      ...nginx({ securityContext: { privileged: true } }),
+    });
+    expect(readStatuses(plane)).toBe(
+      'CreateContainerError CreateContainerError ContainerCreating Running',
+    );
     plane.write('/var/lib/kubelet/seccomp/none.json', '{"defaultAction": "SCMP_ACT_LOG"}');
     plane.write(
       '/etc/apparmor.d/mine',
@@ -169,7 +175,7 @@ describe('on a machine', () => {
       (text) => `${text}[plugins.'io.containerd.cri.v1.runtime'.containerd.runtimes.runsc]\n`,
     );
     plane.run('systemctl restart containerd');
-    expect(readStatuses(plane)).toBe('Running Running Running');
+    expect(readStatuses(plane)).toBe('Running Running Running Running');
   });
 
   test('allowedUnsafeSysctls admits what it names, for as long as it does', () => {
