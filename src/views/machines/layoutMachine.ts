@@ -30,7 +30,7 @@ const MAX_ROW_PITCH = 54;
 const MIN_TWO_LINE_HEIGHT = 32;
 const MAX_FILES = 8;
 /** The room at a machine's right edge for the wire to its API server. */
-const WIRE_PASSAGE = 22;
+const WIRE_PASSAGE = 32;
 /** The room that the folder may take, and the row pitch that must remain. */
 const FOLDER_SIZES = [
   { height: 80, pitch: 40 },
@@ -64,10 +64,13 @@ export function layoutMachine(
     Math.min(210, width - (padding > 4 ? 22 : 16)),
     folderHeight,
   );
+  const header = layoutHeader(context, machine, bounds);
+  const isHeaderFree = header.length === 1 && context.sshNode !== machine.node.name;
+  const freePlaces = listFreePlaces(machine.node.name, bounds, folderArea, isHeaderFree);
   return [
-    ...layoutHeader(context, machine, bounds),
+    ...header,
     ...(folderHeight > 0 ? assignLayer('files', layoutFolder(context, machine, folderArea)) : []),
-    ...layoutCertificateCount(context, machine, folderArea, x + width - WIRE_PASSAGE),
+    ...layoutCertificateCount(context, machine, freePlaces),
     ...assignLayer('pods', [
       ...slots.flatMap((slot, i) =>
         layoutSlot(context, slot, area(x, top + i * pitch, width, pitch - gap)),
@@ -147,19 +150,32 @@ function layoutFolder(
   return [...marks, createArrowMark({ id: `${node.id} arrow`, route })];
 }
 
-/** Beside the folder, if the tag ends before `right`. A lesson's figure has only its own layers. */
+/** Takes the first of `places` that is wide enough. A lesson's figure has only its own layers. */
 function layoutCertificateCount(
   { lang, layers }: MachinesContext,
   { node, identityCount }: ControlPlaneMachine,
-  folder: Area,
-  right: number,
+  places: readonly Area[],
 ): Mark[] {
-  if (layers !== undefined || identityCount === 0 || folder.height === 0) return [];
+  if (layers !== undefined || identityCount === 0) return [];
   const short = createCertificateCount(node.name, identityCount, lang);
   const long = { ...short, text: machinesTexts[lang].certificateCount(identityCount) };
-  const at = { x: folder.x + folder.width + 6, y: folder.y + Math.min(32, folder.height - 27) };
-  const tag = [long, short].find((item) => at.x + measureTag(item).width <= right);
-  return tag ? [createTagMark(tag, at)] : [];
+  for (const place of places) {
+    const tag = [long, short].find((item) => measureTag(item).width <= place.width);
+    if (tag) return [createTagMark(tag, place)];
+  }
+  return [];
+}
+
+/** The places for one more tag: beside the folder, and after the kubelet in a header without a tag. */
+function listFreePlaces(name: string, bounds: Area, folder: Area, isHeaderFree: boolean): Area[] {
+  const toPlace = (x: number, y: number) =>
+    area(x, y, bounds.x + bounds.width - WIRE_PASSAGE - x, 20);
+  const besideFolder = toPlace(
+    folder.x + folder.width + 6,
+    folder.y + Math.min(32, folder.height - 27),
+  );
+  const afterKubelet = toPlace(bounds.x + measureText(name, 13, 'strong') + 76, bounds.y + 6);
+  return [...(folder.height > 0 ? [besideFolder] : []), ...(isHeaderFree ? [afterKubelet] : [])];
 }
 
 /** Most important first. */
