@@ -30,7 +30,7 @@ export function CertificateList({ node }: { readonly node: string }) {
             const fileId = getIdentityFileId(node, identity);
             return (
               <li key={`${fileId} ${identity.keyId}`}>
-                <EntityLink id={fileId}>{fileId.replace(/.*\//, '')}</EntityLink>{' '}
+                <EntityLink id={fileId}>{fileId.replace(/.*\//, '')}</EntityLink> ·{' '}
                 {identity.commonName}
               </li>
             );

@@ -168,7 +168,7 @@ function MachineCard({ id }: { readonly id: string }) {
       <CardHead
         glyph={null}
         name={`${node} (${machine?.address ?? '?'})`}
-        sentence={texts.machine}
+        sentence={machine?.contents ? texts.machine : texts.onDisk(node)}
       />
       <ul className="plain">
         {processes.map((process) => (
