@@ -85,14 +85,18 @@ export function hasMap({ run }: Pick<State, 'run'>): boolean {
   return run?.input.scenario.cluster.kube != null;
 }
 
+/** The picture that tries are about, or the ring on which a guide opens, is in no card and fits any box. */
+export function hasStageToItself({ run }: Pick<State, 'run'>, name: PanelName): boolean {
+  const { panels, tries, lab } = run?.input.scenario ?? {};
+  return name === panels?.[0] && (tries !== undefined || (name === 'raft' && !!lab?.parts));
+}
+
 /** The panel in the map's open card, or null if no card is open. */
 export function getOpenMapPanel(state: PanelState): Panel | null {
   const { place } = state;
   if (!hasMap(state) || (place.page === 'stage' && place.showsPicture === true)) return null;
   const main = getStagePanel(state);
-  // The picture that the tries are about has the stage to itself.
-  const scenario = state.run?.input.scenario;
-  if (scenario?.tries !== undefined && main?.name === scenario.panels[0]) return null;
+  if (main !== null && hasStageToItself(state, main.name)) return null;
   return main?.inside === undefined ? null : main;
 }
 

@@ -128,6 +128,21 @@ const CONTROL_PLANE_TEXTS = {
     ),
   noLeaderContact: (who: LocalizedText) =>
     text(`${who.en} has no contact with the leader.`, `${asSubject(who)} 리더와 통신하지 못해요.`),
+  founderNotStarted: (name: string, url: string) =>
+    text(
+      `etcd member ${name} is listed at ${url}, but has not started.`,
+      `etcd 멤버 목록에 ${name}(${url}) 멤버가 있지만 아직 시작하지 않았어요.`,
+    ),
+  otherClusterId: (name: string, own: string, others: string) =>
+    text(
+      `etcd member ${name} has the cluster ID ${own}, not ${others}. Its data folder was made with another token or member list.`,
+      `etcd ${name} 멤버의 클러스터 ID(${own})가 나머지 멤버의 ID(${others})와 달라요. 데이터 폴더를 다른 토큰이나 멤버 목록으로 만들었어요.`,
+    ),
+  noPeerConnection: (name: string, peer: string) =>
+    text(
+      `etcd members ${name} and ${peer} cannot connect to each other.`,
+      `etcd ${name} 멤버와 ${peer} 멤버가 서로 연결하지 못해요.`,
+    ),
   memberNotStarted: (name: string) =>
     text(
       `etcd member ${name} was added, but has not started.`,

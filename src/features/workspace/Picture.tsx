@@ -8,8 +8,7 @@ import { useOrreryState } from '../../hooks/useOrrery';
 import { useSize } from '../../hooks/useSize';
 import { MapInsideContext, type PanelProps } from '../../hooks/viewProps';
 import { findPanel, type PanelName } from '../../scenario/panels';
-import { hasTries } from '../../store/actionSelectors';
-import { getOpenMapPanel, getStagePanel } from '../../store/panelSelectors';
+import { getOpenMapPanel, getStagePanel, hasStageToItself } from '../../store/panelSelectors';
 import { COMPANION_LOADERS } from '../../views/companionLoaders';
 import { getLoadedPanel, loadPanelComponent } from '../../views/panelCache';
 import { PANEL_LOADERS, type PanelLoader } from '../../views/panelLoaders';
@@ -88,10 +87,7 @@ function PanelFrame({ name, ...props }: Omit<NamedPanelProps, 'size'>) {
   const { side } = props;
   const [ref, size] = useSize<HTMLDivElement>();
   const panel = findPanel(name);
-  // The picture that the tries are about fits any box.
-  const fitsAnyBox = useOrreryState(
-    (state) => hasTries(state) && state.run?.input.scenario.panels[0] === name,
-  );
+  const fitsAnyBox = useOrreryState((state) => hasStageToItself(state, name));
   return (
     <div
       ref={panel?.isScrollable ? ref : null}

@@ -58,7 +58,7 @@ interface OpenWrite {
 }
 
 const LOGGED_NOTES =
-  /^(filesChanged|unitChanged|powerChanged|processEnded|containerStopped|alarm|answer|ended|restored)$/;
+  /^(filesChanged|unitChanged|powerChanged|processStarted|processEnded|containerStopped|alarm|answer|ended|restored)$/;
 /** The API server gives up on a request after a minute. One more second covers the network. */
 const MAX_REQUEST_MICROS = 61 * SECOND;
 

@@ -9,6 +9,7 @@
 import { WHY_TEXTS } from '../../explain/why/texts';
 import type { LocalizedText } from '../../i18n/text';
 import { getEntityKind } from '../../sim/cluster/hosts';
+import type { MemberState } from '../../sim/etcd/types';
 import type { FailableProcessState } from '../../sim/kube/processLifecycle';
 import type { KubeEvent } from '../../sim/kube/types';
 import { findLatestContainer } from '../../sim/kubelet/containerd';
@@ -64,6 +65,9 @@ function getMachine(scope: Scope, entity: string): KubeletState | undefined {
 /** Returns a process's display name, such as `kube-scheduler on cp-1` or `etcd member e2`. */
 export function labelProcess(scope: Scope, entity: string): LocalizedText {
   const [program, name] = [getProgramName(entity), getNameFromId(entity)];
+  const given = program === 'etcd' && scope.getState<MemberState>(entity)?.config.announced?.name;
+  const hasPeers = given && scope.getState<MemberState>(entity)?.raft.config.voters.length !== 1;
+  if (hasPeers) return WHY_TEXTS.member(given);
   const node = program === 'kubelet' ? name : getMachine(scope, entity)?.spec.name;
   if (node !== undefined) return WHY_TEXTS.process(program, node);
   if (program === 'etcd') return WHY_TEXTS.member(name);
@@ -167,7 +171,9 @@ function checkHostedProcess(
   if (power) return { ...down, causes: [power] };
   const { daemons = [], starters = {}, staticPods = {} } = kubelet.os ?? {};
   const staticPod = Object.values(staticPods).find(({ pod }) => getPodComponent(pod) === program);
-  const daemon = daemons.findLast((other) => other.program === program);
+  const daemon = daemons.findLast(
+    (other) => other.program === program && [entity, ''].includes(other.entity),
+  );
   // The component runs as a systemd unit.
   if (daemon?.owner.kind === 'unit' && !staticPod) {
     const dependency = DEPENDENT_EXIT.test(daemon.exit?.error ?? '') && checkDependency();

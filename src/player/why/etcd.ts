@@ -5,10 +5,12 @@
 
 import { WHY_TEXTS } from '../../explain/why/texts';
 import { findMostAdvancedMember, listMembers, toMemberId } from '../../sim/etcd/members';
+import { findShownCluster } from '../../sim/etcd/shownMembers';
 import type { MemberState, RequestBody } from '../../sim/etcd/types';
 import { SECOND } from '../../sim/kernel/time';
 import { readLog } from './changeLog';
 import { checkProcess, labelProcess, listExpected } from './components';
+import { checkPeerConnection, checkUnstartedFounder } from './etcdPeers';
 import { collect, createStartSuspect, type Finding, type Suspect, type Suspects } from './finding';
 import { getNameFromId } from './ids';
 import { findLogLine } from './logs';
@@ -30,7 +32,7 @@ const LARGE_SHARE = 0.1;
 
 /** Returns the voters and learners in the Raft configuration of the member with the newest log. */
 function getConfiguration(scope: Scope) {
-  const newest = findMostAdvancedMember(listMembers(scope.world));
+  const newest = findShownCluster(listMembers(scope.world));
   const { voters = [], learners = [] } = newest?.starts ? newest.raft.config : {};
   return { voters: voters.map(toMemberId), learners: learners.map(toMemberId) };
 }
@@ -51,17 +53,23 @@ function findRequest(scope: Scope, matches: (request: { op: string; member?: str
   });
 }
 
-/** Like `checkProcess`, but also explains a member that was added to the cluster and never started. */
+/** Like `checkProcess`, but also explains a member that never started, or that its peers reject. */
 function checkMemberProcess(scope: Scope, entity: string): Finding | null {
   const name = getNameFromId(entity);
   const addition =
     !scope.getState<MemberState>(entity)?.starts &&
     findRequest(scope, ({ op, member }) => op === 'memberAdd' && member === name);
-  if (!addition) return checkProcess(scope, entity);
+  if (!addition)
+    return (
+      checkUnstartedFounder(scope, entity) ??
+      checkProcess(scope, entity) ??
+      checkPeerConnection(scope, entity)
+    );
+  const listed = findShownCluster(listMembers(scope.world))?.store.cluster.members[name];
   return scope.once(`added:${entity}`, () => ({
     id: `process:${entity}`,
     subject: entity,
-    text: WHY_TEXTS.memberNotStarted(name),
+    text: WHY_TEXTS.memberNotStarted(listed?.announced?.name ?? name),
     ...(scope.at - addition.at > JOIN_PATIENCE_MICROS && {
       listSuspects: () => ({ certain: suspectEvent(scope, addition.id, entity) }),
     }),
@@ -122,6 +130,13 @@ function findLeader(scope: Scope): MemberState | undefined {
     .sort((a, b) => b.raft.term - a.raft.term)[0];
 }
 
+/** None for etcd on machines, where etcdctl also needs endpoints and certificates. */
+function getQuorumEvidence(scope: Scope): Finding['evidence'] {
+  return scope.kube?.controlPlane
+    ? undefined
+    : { command: 'etcdctl endpoint health', shows: 'unhealthy' };
+}
+
 export function checkQuorum(scope: Scope): Finding | null {
   return scope.once('quorum', () => {
     const { voters } = getConfiguration(scope);
@@ -142,7 +157,12 @@ export function checkQuorum(scope: Scope): Finding | null {
     const base = { id: 'quorum', subject: 'etcd' };
     const lacksMajority = connected * 2 <= voters.length;
     if (lacksMajority)
-      return { ...base, text: WHY_TEXTS.noQuorum(connected, voters.length), causes };
+      return {
+        ...base,
+        text: WHY_TEXTS.noQuorum(connected, voters.length),
+        causes,
+        evidence: getQuorumEvidence(scope),
+      };
     if (findLeader(scope) !== undefined) return null;
     if (scope.at < scope.recent.electsUntil) return { ...base, text: WHY_TEXTS.electing() };
     const listSuspects = () => suspectMembers(scope, running);

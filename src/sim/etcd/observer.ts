@@ -45,13 +45,13 @@ export function viewMember(
   cluster: MemberState,
 ): MemberView {
   const membership = getMembership(state, cluster);
-  const isForeign = state.status !== 'stopped' && isOfOtherCluster(state, cluster);
+  const obstacle = findObstacle(state, cluster);
   const cached = cache.get(state);
   const givenName = findGivenName(state, cluster);
   if (
     cached?.membership === membership &&
     cached.givenName === givenName &&
-    Boolean(cached.isForeign) === isForeign
+    cached.obstacle === obstacle
   )
     return cached;
   const { raft, config, status } = state;
@@ -65,7 +65,7 @@ export function viewMember(
     status,
     role: raft.role,
     isJoining: state.joining !== null && state.joining.stage !== 'founding',
-    ...(isForeign && { isForeign }),
+    ...(obstacle && { obstacle }),
     isEmpty: state.disk.identity === null,
     ...(state.restored && { restoredTo: state.restored.directory }),
     exit: state.exit,
@@ -132,6 +132,15 @@ function getMembership(state: MemberState, cluster: MemberState): MemberView['me
   if (voters.includes(id)) return 'voter';
   if (learners.includes(id) || learnersNext.includes(id)) return 'learner';
   return outgoing.includes(id) ? 'outgoing' : 'none';
+}
+
+function findObstacle(state: MemberState, cluster: MemberState): MemberView['obstacle'] {
+  const { config, status, joining, raft, connected } = state;
+  if (!config.announced || status === 'stopped' || state === cluster) return undefined;
+  if (isOfOtherCluster(state, cluster)) return 'otherCluster';
+  // By its first campaign, a member has had the time to connect.
+  const hasCampaigned = joining !== null && raft.role !== 'follower';
+  return hasCampaigned && Object.keys(connected).length === 0 ? 'noConnection' : undefined;
 }
 
 function isOfOtherCluster({ config, store }: MemberState, cluster: MemberState): boolean {

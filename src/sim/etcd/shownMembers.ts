@@ -8,7 +8,7 @@ import type { MemberState } from './types';
 
 /**
  * Returns the member whose membership pictures show. Mistakes in flags can found several clusters
- * at once, and then the one with the most running members counts, or else the larger one.
+ * at once, and then the one with the most running members counts, then the larger, then the older.
  */
 export function findShownCluster(members: readonly MemberState[]): MemberState | null {
   const running = members.filter(({ status }) => status !== 'stopped');
@@ -19,7 +19,8 @@ export function findShownCluster(members: readonly MemberState[]): MemberState |
   const [best] = running.toSorted(
     (a, b) =>
       listCluster(b, running).length - listCluster(a, running).length ||
-      b.raft.config.voters.length - a.raft.config.voters.length,
+      b.raft.config.voters.length - a.raft.config.voters.length ||
+      a.counters.startedAt - b.counters.startedAt,
   );
   return findMostAdvancedMember(listCluster(best as MemberState, running));
 }

@@ -29,8 +29,8 @@ export interface MemberView {
   readonly name: string;
   /** The name that the user gave the member, if it differs. Texts show it, and actions use `name`. */
   readonly givenName?: string;
-  /** The member runs with another cluster ID than the others. */
-  readonly isForeign?: true;
+  /** Why a running hand-built member takes no part in the cluster that is shown. */
+  readonly obstacle?: 'otherCluster' | 'noConnection';
   readonly status: 'running' | 'stopped' | 'paused';
   /** Active state of the member's statechart. */
   readonly role: Role;

@@ -7,6 +7,7 @@ import { useAllowsAction, useOrrery, useOrreryState } from '../../hooks/useOrrer
 import { usePanelSelection } from '../../hooks/usePanelSelection';
 import type { PanelProps } from '../../hooks/viewProps';
 import type { InvariantStatusView } from '../../sim/etcd/viewTypes';
+import { isControlPlaneName } from '../../sim/node/topology';
 import { hasTries } from '../../store/actionSelectors';
 import { isPlaying } from '../../store/playback';
 import type { State } from '../../store/store';
@@ -42,7 +43,10 @@ export default function RaftPanel({ instant, size, variant, side, differingIds }
     const clients = whole.clients.map((client) => hideEarlierOperations(client, start));
     return { ...whole, clients: clients.filter(({ operations }) => operations.length > 0) };
   }, [instant.objects, start]);
-  if (world.members.length === 0) return <p className="hint-text">{texts.empty}</p>;
+  const isUnfounded = world.members.every(
+    ({ name, status, isEmpty }) => isControlPlaneName(name) && status === 'stopped' && isEmpty,
+  );
+  if (isUnfounded) return <p className="hint-text">{texts.empty}</p>;
   const verdict = isPlain ? readUsersVerdict(instant.objects) : undefined;
   const layout = layoutStage({
     users: verdict && { verdict, lang },

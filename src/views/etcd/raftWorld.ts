@@ -91,7 +91,7 @@ export function reachesQuorum({ members, network }: RaftWorld, name: string): bo
   const voters = members.filter(({ membership }) => membership === 'voter');
   const reached = voters.filter(
     (voter) =>
-      voter.status === 'running' && !voter.isForeign && !isWireCut(network, name, voter.name),
+      voter.status === 'running' && !voter.obstacle && !isWireCut(network, name, voter.name),
   );
   return 2 * reached.length > voters.length;
 }
@@ -108,12 +108,12 @@ export function findStepDown(world: RaftWorld, member: MemberView): number | nul
  * majority.
  */
 export function countActiveVoters(
-  members: readonly Pick<MemberView, 'name' | 'membership' | 'status'>[],
+  members: readonly Pick<MemberView, 'name' | 'membership' | 'status' | 'obstacle'>[],
   names: readonly string[],
 ): number {
   return members.filter(
-    ({ name, membership, status }) =>
-      membership === 'voter' && status === 'running' && names.includes(name),
+    ({ name, membership, status, obstacle }) =>
+      !obstacle && membership === 'voter' && status === 'running' && names.includes(name),
   ).length;
 }
 

@@ -417,7 +417,7 @@ function buildEtcd(
         membership !== 'none' || status !== 'stopped' || neverStarted.has(id),
     )
     .sort((a, b) => (a.name < b.name ? -1 : 1));
-  const leader = findLeader(members.filter(({ isForeign }) => !isForeign));
+  const leader = findLeader(members.filter(({ obstacle }) => !obstacle));
   const instances = members.map((member) => ({
     id: member.id,
     name: member.name,

@@ -45,6 +45,19 @@ function canConnect(world: World, a: MemberState, b: MemberState): boolean {
   return getClusterId(a) === getClusterId(b) && (reaches(a, b) || reaches(b, a));
 }
 
+/** Returns the error with which `client` fails to dial `target`, unless the two can connect. */
+export function findConnectionError(
+  world: World,
+  client: MemberState,
+  target: MemberState,
+): string | undefined {
+  if (canConnect(world, client, target)) return undefined;
+  const attempt = dialKnownPeers(world, client).find(
+    ({ id }) => id === target.disk.identity?.member,
+  );
+  return attempt?.error === 'EOF' ? attempt.rejection : attempt?.error;
+}
+
 /**
  * Returns the effects of dropping a peer's message for which there is no connection, or null to
  * let it through. An open connection is not checked again, and the network applies the cuts.

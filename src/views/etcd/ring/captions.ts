@@ -169,7 +169,7 @@ function layoutActivity(
 function describeActivity(context: RingContext, member: MemberView): Activity {
   const { world, texts, remarks } = context;
   const { name, role } = member;
-  if (member.isForeign) return { text: texts.status.foreign, tone: 'fail' };
+  if (member.obstacle) return { text: texts.status[member.obstacle], tone: 'fail' };
   if (member.membership === 'none') return { text: texts.status.outside };
   if (member.exit !== '') return { text: texts.status.exited };
   if (member.status !== 'running') {

@@ -11,7 +11,7 @@ import { createButtonHandle, measureButton } from '../../../viz/kit/handle';
 import { createSliderHandle } from '../../../viz/kit/slider';
 import type { Mark } from '../../../viz/marks';
 import { measureText } from '../../../viz/text';
-import { getLeaders, isCutOff, type RaftWorld } from '../raftWorld';
+import { getLeaders, getShownName, isCutOff, type RaftWorld } from '../raftWorld';
 import { describeLatest } from './clients';
 import type { RingContext } from './ringContext';
 
@@ -117,7 +117,9 @@ export function* listViewerTerminals(context: RingContext, button: Area): Genera
   const name = `${context.differingIds?.has(client.id) ? '≠ ' : ''}${operation.label}`;
   const waited = context.texts.seconds(((context.now - operation.sentAt) / SECOND).toFixed(1));
   const output =
-    operation.outcome === 'waiting' ? [`→ ${operation.member} ${waited}`] : lines.slice(1);
+    operation.outcome === 'waiting'
+      ? [`→ ${getShownName(world, operation.member)} ${waited}`]
+      : lines.slice(1);
   const item = { id: client.id, name, output, label };
   const needed = Math.max(
     ...[`$ ${name}`, ...item.output].map((line) => measureText(line, fontSize, 'mono')),

@@ -63,7 +63,13 @@ export function layoutStage(input: StageInput) {
     const box = captionAreas[i];
     return box ? layoutCaption(context, member, box) : [];
   });
-  const hosts = members.map(({ name, status, x, y }) => ({ name, status, x, y }));
+  const hosts = members.map(({ name, status, obstacle, x, y }) => ({
+    name,
+    status,
+    x,
+    y,
+    ...(obstacle && { obstacle }),
+  }));
   const network = world.network && { sides: world.network.sides, cuts: world.network.cuts };
   const ring = {
     hosts,

@@ -10,7 +10,7 @@ import { type Connectivity, findPartitionSide } from '../raftWorld';
 import { type CutLine, findCrossing, findRingCutLine, getPolygonPath } from '../ringGeometry';
 import type { RingContext } from './ringContext';
 
-type Host = Point & Pick<MemberView, 'name' | 'status'>;
+type Host = Point & Pick<MemberView, 'name' | 'status' | 'obstacle'>;
 export type LinkState = 'open' | 'oneWay' | 'cut';
 
 /** Null unless the partition divides the ring into two arcs. */
@@ -41,7 +41,9 @@ export function layoutLinks(
         cuts.has(`${b.name}>${a.name}`),
       ];
       const state = isOutCut && isInCut ? 'cut' : isOutCut || isInCut ? 'oneWay' : 'open';
-      const isUsed = state !== 'cut' && a.status !== 'stopped' && b.status !== 'stopped';
+      const isUsed =
+        state !== 'cut' &&
+        [a, b].every(({ status, obstacle }) => status !== 'stopped' && !obstacle);
       const [sideA, sideB] = [a, b].map(({ name }) => findPartitionSide({ network }, name));
       const hasGap = state === 'cut' && (!getLabel || sideA === sideB);
       const link = createLinkMark(
@@ -117,7 +119,8 @@ export function createRegionMark(
 /** Pale bands from each leader to the members that its heartbeats reach. */
 export function layoutHeartbeatBars({ members, world, fontSize }: RingContext): Mark[] {
   const running = members.filter(
-    ({ status, membership }) => status === 'running' && membership !== 'none',
+    ({ status, membership, obstacle }) =>
+      status === 'running' && !obstacle && membership !== 'none',
   );
   const isCut = (a: string, b: string) =>
     world.network?.cuts.some(({ from, to }) => from === a && to === b);

@@ -115,6 +115,16 @@ test('members that listen only on loopback never meet', async () => {
   for (const name of NAMES) await ok(start(name, '--listen-peer-urls http://localhost:2380'));
   await fails('etcdctl put a 1');
   expect(await ok('cat etcd.log')).toContain('10.0.0.21:2380: connect: connection refused');
+  expect(await ok('sleep 15; orrery why etcd; true')).toContain('b and a cannot connect');
+});
+
+test('Why? names the founder that is missing, and the one with another token', async () => {
+  const { type, ok } = await openScenario(MACHINES);
+  await ok(`${start('a')}; ${start('b', '--initial-cluster-token other')}; sleep 20`);
+  const { output } = await type('orrery why etcd');
+  expect(output).toContain('1 of 3 members');
+  expect(output).toContain('member b has the cluster ID');
+  expect(output).toContain('member c is listed at http://10.0.0.22:2380');
 });
 
 test("kubeadm's cluster takes a member with any name and URL", async () => {
