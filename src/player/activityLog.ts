@@ -1,6 +1,7 @@
 /** `ActivityLog`: what the components did in a run, for the feed and the scrubber's milestones. */
 
 import { isSystemRoutine } from '../explain/activity/machineReaders';
+import { MEMBER_NAMES_TOPIC, withMemberNames } from '../explain/activity/memberNames';
 import { chooseMilestones } from '../explain/activity/milestones';
 import { readEvent } from '../explain/activity/readEvent';
 import { readRoutineActivity } from '../explain/activity/readRoutine';
@@ -130,19 +131,20 @@ export class ActivityLog {
     return [...rows, ...routineRows]
       .sort((a, b) => a.event - b.event)
       .reverse()
-      .slice(0, limit);
+      .slice(0, limit)
+      .map((row) => this.nameMembers(row));
   }
 
   /** Returns the row of the feed that has an entry, as it reads after `eventCount` events. */
   getRow(entry: ActivityEntry, eventCount: number): FeedRow {
     const burst = this.list.bursts.findLast((entries) => entries.includes(entry)) ?? [entry];
     const past = burst.filter((other) => other === entry || other.event < eventCount) as Burst;
-    return toRow(past, `${entry.event} ${entry.activity.kind}`);
+    return this.nameMembers(toRow(past, `${entry.event} ${entry.activity.kind}`));
   }
 
   /** Returns a row with only this entry. */
   getSingleRow(entry: ActivityEntry): FeedRow {
-    return toRow([entry], `${entry.event} ${entry.activity.kind}`);
+    return this.nameMembers(toRow([entry], `${entry.event} ${entry.activity.kind}`));
   }
 
   /** Chooses up to `count` milestones as if the run ended at `until`. */
@@ -171,13 +173,23 @@ export class ActivityLog {
     const stride = Math.ceil(candidates.length / MAX_BUSY_TIMES);
     return {
       rows: chooseMilestones(candidates, count).map(({ burst, index }) =>
-        toRow(burst, String(index)),
+        this.nameMembers(toRow(burst, String(index))),
       ),
       busyTimes: candidates
         .filter(({ index }) => index % stride === 0)
         .map(({ at }) => at)
         .sort((a, b) => a - b),
     };
+  }
+
+  /** Gives a row the names that etcd's members had at its event. */
+  nameMembers(row: FeedRow): FeedRow {
+    if (!this.tracked.has(MEMBER_NAMES_TOPIC)) return row;
+    const [, , names] =
+      this.changes.findLast(
+        ([event, topic]) => topic === MEMBER_NAMES_TOPIC && event <= row.event,
+      ) ?? [];
+    return withMemberNames(row, names);
   }
 
   private add(entry: ActivityEntry): void {

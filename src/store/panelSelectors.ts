@@ -76,6 +76,7 @@ export function listSwitchPanels(state: PanelState): readonly Panel<PanelName>[]
   const { cluster, panels, lab, lesson } = state.run.input.scenario;
   const besideMap: PanelName[] =
     lab || lesson.length > 0 ? ['machines'] : ['machines', 'placement'];
+  if (lab && hasStageToItself(state, 'raft')) besideMap.push('raft');
   // The ring and the stores draw their own links.
   const listed = hasMap(state) ? besideMap : panels.filter((name) => name !== 'network');
   return findAvailable([...new Set([getHomePanelName(cluster), ...listed, shown.name])], cluster);

@@ -4,6 +4,7 @@ import { withParticle } from '../../i18n/korean';
 import type { Lang } from '../../i18n/text';
 import type { LaneSpec } from '../../sim/consistency/types';
 import { findControlPlaneName } from '../../sim/node/topology';
+import { formatMemberNames } from './memberNames';
 import type { FeedRow } from './types';
 
 /** A component's color in the kit. Clients and everything outside Kubernetes are `ink`. */
@@ -93,6 +94,7 @@ export function describeActor(
     actor,
     controller = '',
     kind: activity,
+    memberNames,
   }: Pick<FeedRow, 'actor' | 'controller'> & Partial<FeedRow>,
   lang: Lang,
   lanes: readonly Pick<LaneSpec, 'name' | 'title'>[],
@@ -111,17 +113,12 @@ export function describeActor(
     if (node === '') return create(pick([`The store “${title}”`, `‘${title}’ 저장소`]), tone);
     return create(pick([`${node} in “${title}”`, `‘${title}’의 ${node}`]), tone, node);
   }
-  if (kind === 'etcd')
-    return instance === ''
-      ? create('etcd', 'etcd')
-      : create(
-          pick([
-            `etcd member${instance.includes(',') ? 's' : ''} ${instance}`,
-            `etcd 멤버 ${instance}`,
-          ]),
-          'etcd',
-          instance,
-        );
+  if (kind === 'etcd') {
+    if (instance === '') return create('etcd', 'etcd');
+    const members = formatMemberNames(instance, memberNames);
+    const noun = pick([instance.includes(',') ? 'etcd members' : 'etcd member', 'etcd 멤버']);
+    return create(`${noun} ${members}`, 'etcd', members);
+  }
   if (actor === 'client/you') return create('etcdctl', 'ink');
   if (kind === 'client')
     return instance === 'client'

@@ -10,7 +10,8 @@ import { ETCD_READERS, LANE_READERS } from './etcdReaders';
 import { KUBEADM_READERS } from './kubeadmReaders';
 import { KUBERNETES_READERS, readStoredObject, readWarningEvent } from './kubernetesReaders';
 import { MACHINE_READERS } from './machineReaders';
-import type { ReaderContext } from './types';
+import { MEMBER_NAMES_TOPIC } from './memberNames';
+import type { ReaderContext, TrackedValue } from './types';
 
 export function readEvent(ctx: ReaderContext): void {
   const { event, isKubernetes } = ctx;
@@ -31,6 +32,8 @@ export function readEvent(ctx: ReaderContext): void {
         : KUBERNETES_READERS;
   for (const { reason, data, about } of event.notes)
     if (reason === 'stored' && isKubernetes) readStoredObject(data, ctx);
+    else if (reason === 'membersNamed')
+      ctx.set(MEMBER_NAMES_TOPIC, { ...ctx.get(MEMBER_NAMES_TOPIC), ...(data as TrackedValue) });
     else
       (readers[reason] ?? MACHINE_READERS[reason] ?? KUBEADM_READERS[reason])?.(data, ctx, about);
 }

@@ -63,6 +63,8 @@ export interface FeedRow extends Pick<Activity, 'kind' | 'actor' | 'controller'>
   readonly names: readonly string[];
   readonly nodes: readonly string[];
   readonly isRoutine?: true;
+  /** The names that the user had given etcd's members by then, by slot. */
+  readonly memberNames?: ActivityValues;
 }
 
 export interface Milestones {

@@ -1,9 +1,13 @@
 /** The `steps` query: what a command or action does. See docs/steps.md. */
 
 import { toRow } from '../../explain/activity/rows';
-import type { ActivityEntry } from '../../explain/activity/types';
+import type { ActivityEntry, FeedRow } from '../../explain/activity/types';
 import { buildSteps } from '../../explain/command-steps/buildSteps';
-import type { CommandSteps, CommandStepsRequest } from '../../explain/command-steps/types';
+import type {
+  CommandStep,
+  CommandSteps,
+  CommandStepsRequest,
+} from '../../explain/command-steps/types';
 import { hasCausesToFind } from '../../scenario/labs/parts';
 import type { SimEvent } from '../../sim/kernel/types';
 import type { PlayerQueryContext } from '../branchCache';
@@ -76,6 +80,12 @@ function createTrace(history: History, entry: ActivityEntry): CommandTrace {
   return new CommandTrace(history, history.event(entry.event) as SimEvent, entry);
 }
 
+function nameMembers(history: History, step: CommandStep): CommandStep {
+  const rename = (row: FeedRow) => history.activity.nameMembers(row);
+  const [first, ...others] = step.rows;
+  return { ...step, rows: [rename(first), ...others.map(rename)] };
+}
+
 function summarize(
   history: History,
   entry: ActivityEntry,
@@ -94,7 +104,7 @@ function summarize(
     event: entry.event,
     at: entry.at,
     action: toRow([trace.title], String(entry.event)),
-    steps,
+    steps: steps.map((step) => nameMembers(history, step)),
     settledAt: Math.max(end, Math.min(end + MARGIN_MICROS, history.endAt - 1)),
     isFinal:
       trace.isFinal ||

@@ -58,5 +58,7 @@ function suspectStart(scope: Scope, entity: string): Suspects {
   const starts = readLog(scope, 'notes')
     .filter(({ reason, data }) => reason === 'processStarted' && data.entity === entity)
     .flatMap(({ id }) => suspectEvent(scope, id, entity));
-  return { possible: [...suspectInputs(scope, entity), ...starts] };
+  const inputs = suspectInputs(scope, entity);
+  if (starts.length === 1 && inputs.length === 0) return { certain: starts };
+  return { possible: [...inputs, ...starts] };
 }

@@ -14,6 +14,7 @@ import type { State } from '../../store/store';
 import { hideEarlierOperations } from '../client/hideOperations';
 import { HostPicture, useCanCut } from '../network/HostPicture';
 import { readUsersVerdict } from '../usersLine';
+import { MemberIcon } from './MemberIcon';
 import { getRingAriaLabel } from './memberDescription';
 import type { RaftTexts } from './raftTexts';
 import { raftTexts } from './raftTexts';
@@ -46,7 +47,13 @@ export default function RaftPanel({ instant, size, variant, side, differingIds }
   const isUnfounded = world.members.every(
     ({ name, status, isEmpty }) => isControlPlaneName(name) && status === 'stopped' && isEmpty,
   );
-  if (isUnfounded) return <p className="hint-text">{texts.empty}</p>;
+  if (isUnfounded)
+    return (
+      <p className="raft-empty">
+        <MemberIcon name="" appearance="stopped" />
+        {texts.empty}
+      </p>
+    );
   const verdict = isPlain ? readUsersVerdict(instant.objects) : undefined;
   const layout = layoutStage({
     users: verdict && { verdict, lang },

@@ -92,7 +92,11 @@ function react(
   else if (state.status === 'stopped') dropEvent(ctx, event);
   else ctx.member.inbox = [...state.inbox, event];
   const { config, raft, joining, exit } = ctx.member;
-  if (config.announced) ctx.effects.push(...reportCampaign(state, ctx));
+  if (config.announced) {
+    ctx.effects.push(...reportCampaign(state, ctx));
+    if (ctx.member.store.cluster !== state.store.cluster || config !== state.config)
+      noteMemberNames(ctx);
+  }
   if (
     config.epoch !== undefined &&
     (raft.lead !== state.raft.lead ||
@@ -103,6 +107,16 @@ function react(
   )
     ctx.effects.push(...reportChanges(state, ctx.member, config.epoch + event.at));
   return [ctx.member, ctx.effects];
+}
+
+/** Tells the readers of the trace, which has only slots, what a hand-built cluster's members are called. */
+function noteMemberNames(ctx: MemberContext): void {
+  const { store, config } = ctx.member;
+  const bySlot = Object.entries({ ...store.cluster.members, [config.name]: config });
+  const names = bySlot.flatMap(([slot, { announced }]) =>
+    announced && announced.name !== 'default' ? [[slot, announced.name]] : [],
+  );
+  if (names.length > 0) emitServerNote(ctx, 'membersNamed', Object.fromEntries(names));
 }
 
 /** Handles one event and all of its immediate consequences. */

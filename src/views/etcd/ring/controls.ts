@@ -44,7 +44,9 @@ function findWriteTarget(world: RaftWorld): MemberView | undefined {
 }
 
 export function listWriteButtons({ world, texts, fontSize }: RingContext, margin: number): Mark[] {
-  const member = findWriteTarget(world)?.name ?? '';
+  const target = findWriteTarget(world);
+  // An action can name only the members that the scenario declares.
+  const member = target?.givenName ? 'leader' : (target?.name ?? '');
   const { counts = {}, operations = [] } = findViewer(world) ?? {};
   const answered = Object.values<number>(counts).reduce((sum, count) => sum + count, 0);
   const waiting = operations.filter(({ outcome }) => outcome === 'waiting').length;

@@ -93,10 +93,12 @@ test('units serve an API server through a cut, a reboot and a restore', async ()
 });
 
 test('an API server tells the members of one machine apart by their ports', async () => {
-  const { ok } = await openScenario(MACHINES);
+  const { run, ok } = await openScenario(MACHINES);
   await ok(`${loopback.prelude}start 1; start 2; start 3`);
   await ok(startApiServer('http://127.0.0.1:27429,http://127.0.0.1:27439'));
   await ok(`stop 2; sleep 5; ${KUBECTL} create namespace a`);
+  await ok('etcdctl --endpoints 127.0.0.1:27439 put a 1');
+  expect(JSON.stringify(run.getSteps().at(-1))).toContain('member m3');
 });
 
 test('peers need names that resolve', async () => {
@@ -124,6 +126,7 @@ test('Why? names the founder that is missing, and the one with another token', a
   const { output } = await type('orrery why etcd');
   expect(output).toContain('1 of 3 members');
   expect(output).toContain('member b has the cluster ID');
+  expect(output).toContain('You caused this');
   expect(output).toContain('member c is listed at http://10.0.0.22:2380');
 });
 

@@ -27,7 +27,7 @@ test('the ring shows founders by their names, and counts only those of one clust
     expect.arrayContaining(['m1', 'm2', 'm3', votes(1, 2), '1 of 3: no quorum']),
   );
   expect(await start(2, 'b')).toEqual(
-    expect.arrayContaining(['other cluster ID', '1 of 3: no quorum']),
+    expect.arrayContaining(['other cluster', '1 of 3: no quorum']),
   );
   expect(await start(3, 'a')).toEqual(
     expect.arrayContaining([expect.stringMatching(/^follows m[13]$/), '2 of 3: quorum']),

@@ -1,0 +1,25 @@
+/** Activities know an etcd member by its slot. Sentences use the name that the user gave it. */
+
+import type { FeedRow } from './types';
+
+/** The tracked value that maps slots to names. */
+export const MEMBER_NAMES_TOPIC = 'member names';
+
+/** The values of etcd's activities that hold slots. */
+const SLOT_VALUES = ['name', 'voters', 'learners'];
+
+/** `slots` is one slot, or a list such as `node01, node02`. */
+export function formatMemberNames(slots: string, names: FeedRow['memberNames'] = {}): string {
+  const toName = (slot: string) => (Object.hasOwn(names, slot) ? names[slot] : slot);
+  return slots.split(', ').map(toName).join(', ');
+}
+
+/** Renames the members in a row of etcd or its client. In other rows, `node01` is the machine. */
+export function withMemberNames(row: FeedRow, memberNames: FeedRow['memberNames']): FeedRow {
+  if (memberNames === undefined || !/^(etcd|client)\b/.test(row.actor)) return row;
+  const values = { ...row.values };
+  for (const key of SLOT_VALUES)
+    if (key in values) values[key] = formatMemberNames(String(values[key]), memberNames);
+  const names = row.names.map((name) => formatMemberNames(name, memberNames));
+  return { ...row, values, names, memberNames };
+}
