@@ -31,6 +31,7 @@ test('the reference lists every kind of address, and each formats back unchanged
     review: 1,
     'self-test': 1,
     labs: 1,
+    'hard-way': 1,
     lab: 1,
     exam: 1,
     assign: 1,
