@@ -46,7 +46,7 @@ test('a failed command leads back to the edit, and a branch without that edit is
   await button(page, 'Replay without it').click();
   await expect(page.getByRole('button', { name: 'Back to your run' })).toBeVisible();
   await expect.poll(async () => (await snapshot(page)).at).toBe(askedAt);
-  await expect(page.getByRole('heading', { name: 'Nothing is wrong' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'No problem found' })).toBeVisible();
   await openTab(page, 'Terminal');
   await expect(page.locator('.tty-entry').last()).toContainText('No resources found');
 });

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { parse } from 'yaml';
 import { formatLink } from '../../src/protocols/link/link';
 import { expect, expectAccessible, open, test } from './support/test';
-import { chooseFromMenu } from './support/workspace';
+import { chooseFromMenu, openTab } from './support/workspace';
 
 test('"why 0/3" in the palette leads to the unbound claim and its instant', async ({ page }) => {
   const document = {
@@ -22,9 +22,10 @@ test('"why 0/3" in the palette leads to the unbound claim and its instant', asyn
   await expect(claim).toContainText('no persistent volumes available');
   await expect(page.getByRole('button', { name: 'Add a volume' })).toBeEnabled();
   await expect(page.locator('.workload-history select')).toHaveValue('statefulset/default/db');
-  await chooseFromMenu(page, 'Change');
+  await openTab(page, 'Inspect');
   await expect(page.getByTitle('kubectl scale statefulset/db --replicas=4')).toBeVisible();
-  await page.keyboard.press('Escape');
+  await page.getByRole('tab', { name: 'Why' }).click();
+  await expect(claim).toBeVisible();
   await expectAccessible(page);
   await claim.getByRole('button', { name: /^Go to/ }).click();
   // The claim is older than the scheduler's refusal of its pod.

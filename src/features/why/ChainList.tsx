@@ -29,6 +29,7 @@ export function ChainList({ links, renderAction }: Props) {
     <ol className="causes">
       {links.map((link, i) => {
         const { text, parent, quote, evidence, change, origin } = link;
+        const nameParent = isOpenEnd(link) ? texts.mayExplain : texts.explains;
         return (
           <li
             // biome-ignore lint/suspicious/noArrayIndexKey: a link's position is its number
@@ -40,7 +41,7 @@ export function ChainList({ links, renderAction }: Props) {
           >
             <StepDisc number={i + 1} tone="fail" state={isOpenEnd(link) ? 'ahead' : 'done'} />
             {/* Names the item that this cause explains, unless it is the one directly above. */}
-            {parent !== null && parent !== i - 1 && <small>{texts.explains(parent + 1)}</small>}
+            {parent !== null && parent !== i - 1 && <small>{nameParent(parent + 1)}</small>}
             {origin?.kind === 'action' && (
               <p className="cause-proof" data-proof={origin.proof}>
                 {texts.proofs[origin.proof]}

@@ -64,7 +64,9 @@ export default function WhyTab(): ReactElement {
       {subject === null && (
         <>
           <ReplayNote />
-          {!!problems?.length && <p className="why-note">{texts.byRootCause}</p>}
+          {problems && (
+            <p className="why-note">{problems.length > 0 ? texts.byRootCause : texts.checked}</p>
+          )}
           <ProblemList problems={problems ?? []} />
         </>
       )}

@@ -52,7 +52,9 @@ export function layoutChainDiscs(
     if (isWire(place)) return getCenter(place);
     const parentPlace = places[parent ?? -1];
     const parentDisc = discs[parent ?? -1];
-    if (!parentPlace || !parentDisc) return { x: getCenter(place).x, y: place.y };
+    // A wire already leads to its box, whose disc then stays clear of the lines that leave below.
+    if (!parentPlace || !parentDisc || parentPlace.key === 'wire kubectl')
+      return { x: getCenter(place).x, y: place.y };
     if (parentPlace !== place)
       return findNearestPoint(boxes[parent ?? -1] ?? parentPlace, getCenter(place));
     const { x, y } = getCenter(parentDisc);

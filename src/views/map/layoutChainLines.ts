@@ -35,6 +35,8 @@ export interface PlacedLink {
 
 export const CHAIN_STROKE = { width: 2.6, dash: '6 5' };
 const CORNER_RADIUS = 7;
+/** Lines avoid a flood, except for this much at its end, where they too must reach the API server. */
+const FLOOD_MOUTH = 24;
 /** When two routes are compared, a bend counts as this many pixels. */
 const BEND_LENGTH = 50;
 /** A line keeps this far from a label, and if possible from the edge of a box. */
@@ -106,7 +108,10 @@ function listDepartures({ disc, box, place }: PlacedLink, cause: PlacedLink): Ar
   return isNested || place.key === 'wire kubectl' ? [disc] : [disc, box];
 }
 
-function isJoinedByOutline({ place, disc }: PlacedLink, cause: PlacedLink): boolean {
+/** Both discs stand on one outline, or the cause's diff stands right against the effect's box. */
+function isJoinedByOutline({ place, disc, box }: PlacedLink, cause: PlacedLink): boolean {
+  if (cause.place.key.startsWith('change '))
+    return touches(box, cause.place) && !areasOverlap(box, cause.place);
   return (
     place === cause.place && !isWire(place) && touches(disc, place) && touches(cause.disc, place)
   );
@@ -141,7 +146,10 @@ function listObstacles(mark: Mark): Obstacle[] {
   return [
     ...toObstacles(listTextAreas(mark), COSTS.label, CLEARANCE.label),
     ...toObstacles(listShapeAreas(mark), isFaded ? COSTS.box : COSTS.shape, CLEARANCE.label),
-    ...toObstacles(key === 'flood' ? [mark] : [], COSTS.line, CLEARANCE.edge),
+    ...toObstacles(
+      key === 'flood' ? [area(x + FLOOD_MOUTH, y, width - FLOOD_MOUTH, height)] : [],
+      COSTS.line,
+    ),
     ...toObstacles(isBox ? [mark] : [], COSTS.box),
     ...toObstacles(isWire(mark) ? [] : edges, COSTS.edge, CLEARANCE.edge),
   ];

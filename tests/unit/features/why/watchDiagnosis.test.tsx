@@ -21,7 +21,7 @@ import { renderAlone } from '../../../support/renderAlone';
 
 const PROBLEMS = partial<Problem[]>([{ id: 'first' }, { id: 'second' }]);
 const CHAIN = { symptom: 'first', actions: [{ event: 7 }] };
-const UNPROVED = { verdict: 'unproved' };
+const UNPROVED = { verdict: 'unproved', links: [] };
 const RESPONSES: Record<string, unknown> = {
   problems: PROBLEMS,
   why: UNPROVED,

@@ -40,7 +40,7 @@ const createProblem = (...subjects: string[]) =>
 
 test.each([
   [{}, ['Why?']],
-  [{ problems: [] }, ['Nothing is wrong']],
+  [{ problems: [] }, ['No problem found', expect.stringMatching(/^Checked: .* Not checked: /)]],
   [
     { question: QUESTION, answer: { isPending: true } },
     ['Why is this happening?', 'Following the causes…'],
@@ -51,7 +51,7 @@ test.each([
   ],
   [
     { question: QUESTION, answer: { chain: createChain('healthy', '') } },
-    ['Why is this happening?', 'Nothing is wrong with this now.'],
+    ['Why is this happening?', 'No problem found.'],
   ],
   [
     { question: QUESTION, answer: { chain: createChain('unchecked', '') } },

@@ -96,7 +96,7 @@ function listUnjoinedDiscs(chain: readonly Mark[]): string[] {
     const isOutlined = mark.parts?.some(
       ({ stroke, strokeWidth }) => stroke === 'fail' && strokeWidth === 2.6,
     );
-    return isOutlined || discs.includes(mark) ? [mark] : [];
+    return isOutlined || mark.key.startsWith('change ') || discs.includes(mark) ? [mark] : [];
   });
   const joined = new Set<Area>(discs.slice(0, 1));
   for (const piece of joined)
