@@ -110,7 +110,10 @@ export function readPodLog(scope: Scope, pod: Pod): PodLogLine[] {
   if (!kubelet || !runtime) return [];
   const { initContainers = [], containers } = pod.spec;
   const unfinished = initContainers.filter(
-    ({ name }) => findLatestContainer(runtime, name)?.end?.exitCode !== 0,
+    ({ name }) =>
+      !pod.status.initContainerStatuses?.some(
+        (status) => status.name === name && status.state.terminated?.exitCode === 0,
+      ),
   );
   const lines = [...unfinished, ...containers].flatMap(({ name }) => {
     const container = findLatestContainer(runtime, name);

@@ -22,6 +22,7 @@ import { SECOND } from '../../sim/kernel/time';
 import { isReady } from '../../sim/kube/conditions';
 import { selectorMatches } from '../../sim/kube/labelSelectors';
 import type { KubeObject, Labels, Pod, Service } from '../../sim/kube/types';
+import { isRunning } from '../../sim/kubelet/containerd';
 import type { ContainerProgram } from '../../sim/kubelet/types';
 import { checkCloud } from './cloud';
 import { checkController } from './controllers';
@@ -173,7 +174,7 @@ function checkTargetPort(scope: Scope, service: Service, pods: readonly Pod[]): 
     scope
       .getKubelet(spec.nodeName ?? '')
       ?.machine.pods.get(metadata.uid)
-      ?.containers.filter(({ end }) => end === null)
+      ?.containers.filter((container) => isRunning(container, scope.at))
       .map(({ program }) => program) ?? [];
   const ready = pods.filter(isReady);
   const deadPort = service.spec.ports?.find(({ name, protocol = 'TCP' }) =>

@@ -70,17 +70,22 @@ test.each([
   expect(run.hasLastLineFailed).toBe(!succeeds);
 });
 
+const RENAME_WORKER = [
+  'openssl req -new -newkey rsa:2048 -nodes -keyout w.key -subj /CN=system:node:worker/O=system:nodes -out w.csr',
+  'openssl x509 -req -in w.csr -CA /etc/kubernetes/pki/ca.crt -CAkey /etc/kubernetes/pki/ca.key -out w.crt',
+  'cat w.crt w.key | ssh node01 "cat > /var/lib/kubelet/pki/kubelet-client-current.pem"',
+  'ssh node01 "hostnamectl hostname worker; systemctl restart kubelet"',
+  'kubectl delete node node01; sleep 15',
+];
+
 test.each([
-  [20, 'node01'],
-  [21, 'worker'],
-])('a renamed kubelet of engine %i renews the Lease %s', (engine, lease) => {
-  const timeline = [{ at: '2s', do: 'kubectl', command: 'true' }];
+  [20, false, /not allowed to get leases/],
+  [21, true, /^node\/worker is Ready/],
+])('a renamed kubelet of engine %i has its Lease: %s', (engine, hasLease, answer) => {
+  // A document keeps an older engine's behavior only if it has a command.
+  const timeline = [{ at: '2s', do: 'kubectl', command: 'kubectl version' }];
   const run = WhyRun.boot({ engine, cluster: CLUSTERS.kubeadm, timeline });
-  run.type(
-    'ssh node01 "kubeadm reset -f; hostnamectl hostname worker"; kubectl delete node node01',
-  );
-  run.type('ssh node01 $(kubeadm token create --print-join-command); sleep 30');
-  const isRenewed = run.succeeds('kubectl get lease worker -n kube-node-lease');
-  expect(isRenewed).toBe(lease === 'worker');
-  expect(run.type('orrery why')).toMatch(isRenewed ? /^No problem/ : /not allowed to get leases/);
+  run.type(RENAME_WORKER.join('; '));
+  expect(run.succeeds('kubectl get lease worker -n kube-node-lease')).toBe(hasLease);
+  expect(run.type('orrery why node/worker')).toMatch(answer);
 });
