@@ -191,16 +191,17 @@ describe('a lab', () => {
   });
 
   it.each([
-    ['nothing-starts', /^workload:deployment\//, /^scheduler\//],
-    ['oncall-new-nodes', /^traffic:/, /^daemonset\//],
-  ])('starts the debrief of %s at the symptom, and ends it once', (id, first, passed) => {
+    ['nothing-starts', /^workload:deployment\//, /^scheduler\//, ['proved']],
+    ['oncall-new-nodes', /^traffic:/, /^daemonset\//, ['proved', 'trigger']],
+  ])('starts the debrief of %s at the symptom, and ends it once', (id, first, passed, proofs) => {
     const scenario = readLabText(readFileSync(`public/labs/${id}.yaml`, 'utf8'));
     const history = createHistory({ scenario, seed: 1, actions: [], now: scenario.lab.start });
     const run = new WhyRun(history).wait(1);
     const { symptom, links } = explainSubjects(createScope(history, run.now), ['task']);
     expect(symptom).toMatch(first);
     expect(links.map(({ subject }) => subject)).toContainEqual(expect.stringMatching(passed));
-    expect(links.filter(({ origin }) => origin)).toHaveLength(1);
+    const ends = links.flatMap(({ origin }) => origin ?? []);
+    expect(ends).toMatchObject(proofs.map((proof) => ({ proof })));
   });
 
   it('never reveals it as homework, and always as a guide', () => {
