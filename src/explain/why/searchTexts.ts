@@ -31,7 +31,7 @@ export const SEARCH_TEXTS = {
   proved: (count: number) =>
     text(
       `Replayed without ${count === 1 ? 'this action' : 'these actions'}, the symptom is gone.`,
-      `이 ${count === 1 ? '동작' : '동작들'}을 빼고 다시 실행하면 증상이 사라져요.`,
+      `이 ${count === 1 ? '동작을' : '동작들을'} 빼고 다시 실행하면 증상이 사라져요.`,
     ),
   /** For a chain that also shows other actions. `numbers` are those of the proved links. */
   provedLinks(numbers: readonly number[], isAllProved: boolean) {

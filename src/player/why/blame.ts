@@ -206,9 +206,7 @@ export class Blamer {
       const isRestart = isPlainRestart(line) || findPlainRestart(line) !== undefined;
       const isAfterFaults = this.faults.every((fault) => isAfter(line, fault));
       if (this.triggers.size > 0 || !isAfterFaults) return;
-      if (!isRestart || !this.mayBeOnlyFault(line)) continue;
-      if (!(yield* this.trials.workedBetween(0, line.event.at))) continue;
-      if ((yield* this.trials.glanceWithout([line])) === 'works') this.triggers.add(line);
+      if (isRestart && (yield* this.trials.isSetOffBy(line))) this.triggers.add(line);
     }
   }
 

@@ -15,7 +15,6 @@ import { type LinePart, mayChangeSomething, splitLine } from './lineParts';
 import { listObjectChanges } from './objectChanges';
 import { listSettingOwners, suspectSettings } from './processChanges';
 import type { Scope } from './scope';
-import { relateUndoing } from './undoing';
 
 /** An action that may have changed something, or one command of such a line. */
 export interface Candidate {
@@ -66,7 +65,7 @@ export const listCandidates = memoizeByIdentity((scope: Scope): Candidate[] => {
     const endedAt = command ? (command.endedAt ?? scope.at) : event.at;
     return hasEffect ? { event, action, changes, endedAt } : [];
   });
-  return relateUndoing(scope, candidates).reverse();
+  return candidates.reverse();
 });
 
 /** Includes the writes that restored an earlier value, because taking a label back can be a fault. */

@@ -12,6 +12,7 @@ import { type Finding, isWrong, listRoots } from './finding';
 import { createGoal, getFaultKey } from './goal';
 import { RealRun } from './moments';
 import { Trials } from './trials';
+import { relateUndoing } from './undoing';
 
 export interface SearchResult {
   readonly chain: Chain;
@@ -58,7 +59,7 @@ export function* searchCauses(
 
 function createBlamer(real: RealRun, symptom: Finding): Blamer {
   const goal = createGoal(real.present, symptom);
-  const candidates = listCandidates(real.present);
+  const candidates = relateUndoing(real.present, listCandidates(real.present));
   const ofRoots = goal.roots.map(getSuspects);
   const suspects = {
     certain: ofRoots.flatMap(({ certain }) => certain),

@@ -103,9 +103,15 @@ export class Trials {
     return this.results.get(getKey(omissions));
   }
 
-  /** Reads a replay soon after the symptom began. That is cheap, but proves no success. */
-  *glanceWithout(omissions: readonly Omission[]): Work<Reading> {
-    return yield* this.read(new Replay(this.real, omissions), this.getFirstLook(omissions));
+  /** Whether the subject worked until an action, and goes on working without it despite the fault. */
+  *isSetOffBy(omission: Omission): Work<boolean> {
+    if (this.goal.typedAt !== undefined) return false;
+    const symptomOnly: Goal = { ...this.goal, roots: [] };
+    const before = yield* this.read(this.real, omission.event.at - 1, symptomOnly);
+    if (before !== 'works') return false;
+    const at = this.getFirstLook([omission]);
+    if ((yield* this.read(this.real, at, symptomOnly)) === 'works') return false;
+    return (yield* this.read(new Replay(this.real, [omission]), at, symptomOnly)) === 'works';
   }
 
   private getFirstLook(omissions: readonly Omission[]): Micros {
@@ -148,9 +154,9 @@ export class Trials {
     return reading;
   }
 
-  private *read(run: RealRun | Replay, at: Micros): Work<Reading> {
+  private *read(run: RealRun | Replay, at: Micros, goal: Goal = this.goal): Work<Reading> {
     const scope = yield* run.open(at);
-    return scope === null ? 'absent' : yield* readPatiently(() => readGoal(scope, this.goal));
+    return scope === null ? 'absent' : yield* readPatiently(() => readGoal(scope, goal));
   }
 }
 

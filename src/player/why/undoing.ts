@@ -17,7 +17,7 @@ import type { Scope } from './scope';
 const WRITTEN_FIELD =
   /^(?!.*(kube-api-access|nodeName|clusterIP|nodePort|volumeName|controller-uid|metadata\.(deletion|finalizers)))/;
 
-/** Sets `isUndone` and `deletions` on `candidates`, which are earliest first. */
+/** Sets `isUndone` and `deletions` on `candidates`, which are latest first. */
 export function relateUndoing(scope: Scope, candidates: readonly Candidate[]): Candidate[] {
   const writes = [
     ...readLog(scope, 'writes').map(({ request }) => request),
@@ -27,7 +27,7 @@ export function relateUndoing(scope: Scope, candidates: readonly Candidate[]): C
   for (const edit of listFinalEdits(scope)) writers.delete(findDirectAction(scope.history, edit));
   return candidates.map((candidate, i) => {
     const isStartedAgain = candidates
-      .slice(i + 1)
+      .slice(0, i)
       .some((later) => startsAgain(later.action, candidate.action));
     const isUndone =
       candidate.changes.length === 0 && (writers.has(candidate.event.id) || isStartedAgain);
