@@ -6,8 +6,9 @@
 import type { QueryContext } from '../cluster/contract';
 import { listStates } from '../cluster/hosts';
 import { compareStrings, sumBy } from '../kernel/lists';
+import type { PriorityLevelState } from './fairness/types';
 import { countWaitingCopies } from './load/seating';
-import type { ApiServerState, InFlightRequest, PriorityLevelState } from './types';
+import type { ApiServerState, InFlightRequest } from './types';
 
 export interface FairnessView {
   readonly kind: 'fairness';

@@ -15,9 +15,14 @@ import type { Release } from '../kube/release';
 import type { KubeObject, Pod, Status } from '../kube/types';
 import type { AuditPolicy, AuditRule, Flags } from './commandLine';
 import type { ServerCounters } from './counterTypes';
-import type { DemandMeter, QueueLedger, QueueTicket, SeatBounds } from './fairness/types';
+import type {
+  DemandMeter,
+  FairnessState,
+  PriorityLevelState,
+  QueueLedger,
+  RequestFlow,
+} from './fairness/types';
 import type { FlagValues } from './flags';
-import type { FlowSchema, Queuing } from './kinds/flowObjects';
 import type { AddressRange, Kind } from './kinds/kind';
 import type { ClientDemand, RequestCost, ServerLoad } from './load/types';
 import type { EncryptionConfig } from './storage/transformers';
@@ -157,58 +162,6 @@ export interface ProxiedStream {
 export interface ControlPlanePod {
   readonly entity: EntityId;
   readonly pod: Pod;
-}
-
-export interface FairnessState {
-  /** Flow schemas whose priority level exists, in matching order. */
-  readonly schemas: readonly (Pick<FlowSchema, 'spec'> & {
-    readonly name: string;
-    readonly headers: Readonly<Record<string, string>>;
-  })[];
-  /** Priority levels. With priority and fairness off, these are `readOnly` and `mutating`. */
-  readonly levels: readonly PriorityLevelState[];
-  /** True if a request may be waiting for a seat. */
-  readonly isQueuing: boolean;
-  /** When the levels last got new limits. */
-  readonly adjustedAt: Micros;
-}
-export interface PriorityLevelState {
-  readonly name: string;
-  /** The current concurrency limit, after lending or borrowing; null = unlimited. */
-  readonly seats: number | null;
-  readonly bounds: SeatBounds;
-  /** The most seats wanted in the period before the last adjustment, and the long-term demand. */
-  readonly peakDemand: number;
-  readonly smoothedDemand: number;
-  /** Queue settings; null = a request that finds no seat is rejected. */
-  readonly queuing: Queuing | null;
-  /** Index of the queue that was served last. */
-  readonly lastServedQueue: number;
-  readonly rejected: number;
-  /**
-   * The Retry-After value for rejected requests, when it was last raised, and recent rejection
-   * counts. Times are in seconds.
-   */
-  readonly retryAfter: number;
-  readonly raisedAt: number;
-  readonly recentRejections: readonly { readonly second: number; readonly count: number }[];
-}
-export interface RequestFlow {
-  /** Name of the flow schema; '' = priority and fairness is off. */
-  readonly schema: string;
-  readonly level: string;
-  /** The user or namespace that identifies the flow. */
-  readonly distinguisher: string;
-  /** Queue index; -1 = the request was not queued. */
-  readonly queue: number;
-  /** The seats that it holds, and how many of its copies they are for; absent = one. */
-  readonly seats?: number;
-  readonly seatedCopies?: number;
-  readonly seatsPerCopy?: number;
-  /** The seats that it holds or waits for; absent = one. */
-  readonly wantedSeats?: number;
-  /** Absent if it never had to wait. */
-  readonly ticket?: QueueTicket;
 }
 
 /** An audit log entry (audit.k8s.io/v1). Only the fields that this project reads are typed. */

@@ -2,7 +2,8 @@
 
 import { getGuaranteedSeats } from '../apiserver/fairness/allocation';
 import { sharesSeatsFairly } from '../apiserver/fairness/borrowing';
-import type { ApiServerState, PriorityLevelState } from '../apiserver/types';
+import type { PriorityLevelState } from '../apiserver/fairness/types';
+import type { ApiServerState } from '../apiserver/types';
 import { type MetricFamily, withSeries } from './series';
 
 interface LevelGauge {

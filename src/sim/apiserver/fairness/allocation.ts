@@ -4,7 +4,7 @@
  */
 
 import { sumBy } from '../../kernel/lists';
-import type { PriorityLevelState } from '../types';
+import type { PriorityLevelState } from './types';
 
 type Level = Pick<PriorityLevelState, 'seats' | 'bounds' | 'peakDemand' | 'smoothedDemand'>;
 

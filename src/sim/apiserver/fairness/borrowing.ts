@@ -12,11 +12,11 @@ import type { Micros } from '../../kernel/types';
 import { setProcessTimer, updateState } from '../../kube/processLifecycle';
 import type { PriorityLevel } from '../kinds/flowObjects';
 import type { ApiServerContext } from '../server/etcdClient';
-import type { ApiServerState, PriorityLevelState } from '../types';
+import type { ApiServerState } from '../types';
 import { allocateSeats } from './allocation';
 import { advanceLedger } from './fairQueuing';
 import { addDemand, getOccupancy } from './occupancy';
-import type { DemandMeter, SeatBounds } from './types';
+import type { DemandMeter, PriorityLevelState, SeatBounds } from './types';
 
 const ADJUSTMENT_PERIOD_MICROS = 10 * SECOND;
 /** The part of the smoothed demand that outlasts one period. Half is left after five minutes. */

@@ -11,8 +11,8 @@
 import { sumBy } from '../../kernel/lists';
 import { SECOND } from '../../kernel/time';
 import type { Micros } from '../../kernel/types';
-import type { InFlightRequest, LevelOccupancy, PriorityLevelState } from '../types';
-import type { QueueAccount, QueueLedger } from './types';
+import type { InFlightRequest, LevelOccupancy } from '../types';
+import type { PriorityLevelState, QueueAccount, QueueLedger } from './types';
 
 /** How long a request is assumed to run, until it has ended (estimatedServiceDuration). */
 export const ESTIMATED_SERVICE_SECONDS = 0.003;

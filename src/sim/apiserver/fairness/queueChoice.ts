@@ -7,9 +7,10 @@ import { sumBy } from '../../kernel/lists';
 import { sha256Hex } from '../../kernel/sha256';
 import type { Queuing } from '../kinds/flowObjects';
 import { countWaitingCopies } from '../load/seating';
-import type { ApiServerState, InFlightRequest, PriorityLevelState, RequestFlow } from '../types';
+import type { ApiServerState, InFlightRequest } from '../types';
 import { sharesSeatsFairly } from './borrowing';
 import { getOccupancy } from './occupancy';
+import type { PriorityLevelState, RequestFlow } from './types';
 
 /**
  * Shuffle sharding: a flow is always dealt the same few queues, so a flow that fills its own leaves

@@ -4,8 +4,9 @@
  * needs separate seats.
  */
 
+import type { PriorityLevelState } from '../fairness/types';
 import { updateRequest } from '../server/updates';
-import type { ApiServerState, InFlightRequest, PriorityLevelState } from '../types';
+import type { ApiServerState, InFlightRequest } from '../types';
 import { capSeats } from './seats';
 
 /**

@@ -4,7 +4,7 @@
  */
 
 import { hasChange, type Version } from '../../kube/release';
-import type { PriorityLevelState } from '../types';
+import type { PriorityLevelState } from '../fairness/types';
 
 export interface ListShape {
   /** The resource's objects in all namespaces, and their size in etcd. */

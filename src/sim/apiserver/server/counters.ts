@@ -29,7 +29,7 @@ export const EMPTY_COUNTERS: ServerCounters = {
 };
 
 /** Returns how many real requests this simulated request represents (see load/weights.ts). */
-export function getWeight({ cost }: InFlightRequest): number {
+function getWeight({ cost }: InFlightRequest): number {
   return cost?.copies ?? 1;
 }
 

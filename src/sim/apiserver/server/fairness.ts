@@ -16,7 +16,7 @@ import {
 import { advanceLedger, getVirtualFinish } from '../fairness/fairQueuing';
 import { getOccupancy, updateOccupancy } from '../fairness/occupancy';
 import { hasUnusedSeats, type QueueBacklog, rankQueues } from '../fairness/queueChoice';
-import type { SeatBounds } from '../fairness/types';
+import type { FairnessState, PriorityLevelState, RequestFlow, SeatBounds } from '../fairness/types';
 import { flowSchemaKind, priorityLevelKind } from '../kinds/flowKinds';
 import {
   createDanglingCondition,
@@ -39,11 +39,8 @@ import {
 } from '../load/seating';
 import type {
   CacheChange,
-  FairnessState,
   InFlightRequest,
-  PriorityLevelState,
   Reply,
-  RequestFlow,
   RequestInfo,
   StageResult,
   UserInfo,

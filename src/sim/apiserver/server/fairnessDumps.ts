@@ -16,8 +16,9 @@ import {
   measureQueue,
   type QueueBacklog,
 } from '../fairness/queueChoice';
+import type { PriorityLevelState } from '../fairness/types';
 import { countWaitingCopies } from '../load/seating';
-import type { ApiServerState, InFlightRequest, PriorityLevelState, RequestInfo } from '../types';
+import type { ApiServerState, InFlightRequest, RequestInfo } from '../types';
 import { getSeatedWeight, getSeats } from './counters';
 
 type Row = readonly (string | number | boolean)[];

@@ -117,6 +117,16 @@ describe('borrowing', () => {
     expect(accounts.map(({ requests }) => requests)).toEqual([0, 0, 0, 0, 0, 0]);
   });
 
+  test('10 seats for half of a period count as their mean of 5 plus their deviation of 5', () => {
+    const cluster = boot();
+    cluster.runUntil(15);
+    cluster.send('etcd/e1', { type: 'PAUSE' });
+    flood(cluster, 'stuck', ONE_POD, { callers: 10 });
+    cluster.runUntil(21);
+    const level = getServer(cluster).fairness.levels.find(({ name }) => name === 'global-default');
+    expect(level?.smoothedDemand).toBeCloseTo(10, 1);
+  });
+
   test('work that was saved with engine 20 keeps the nominal seats', () => {
     const cluster = boot();
     cluster.updateState<ApiServerState>(getServerId(cluster), (state) => ({
@@ -151,6 +161,16 @@ describe('fair queuing', () => {
       expect(answers.length).toBeGreaterThan(5);
     },
   );
+
+  test('a newcomer gets no credit for the time in which six queues shared 56 seats', () => {
+    const cluster = boot();
+    flood(cluster, 'heavy', ALL_PODS, { weight: 400 });
+    cluster.runFor(3);
+    flood(cluster, 'late', ALL_PODS, {});
+    cluster.runFor(0.05);
+    const late = getServer(cluster).inFlight.find(({ user }) => user?.name === 'late');
+    expect(late?.flow?.ticket?.arrival).toBeCloseTo((3 * 56) / 6, 0);
+  });
 
   test('two users get equal seat time, though one has costlier requests', () => {
     const cluster = boot();

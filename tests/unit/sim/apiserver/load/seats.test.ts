@@ -1,6 +1,7 @@
 /** Expected values follow the work estimator of Priority and Fairness (flowcontrol/request). */
 
 import { expect, test } from 'vitest';
+import type { PriorityLevelState } from '../../../../../src/sim/apiserver/fairness/types';
 import { priceCacheFill, priceList } from '../../../../../src/sim/apiserver/load/prices';
 import {
   canTakeSeats,
@@ -16,11 +17,7 @@ import {
 } from '../../../../../src/sim/apiserver/load/seats';
 import { finishTurn } from '../../../../../src/sim/apiserver/load/turns';
 import type { CpuJob, RequestCost } from '../../../../../src/sim/apiserver/load/types';
-import type {
-  ApiServerState,
-  InFlightRequest,
-  PriorityLevelState,
-} from '../../../../../src/sim/apiserver/types';
+import type { ApiServerState, InFlightRequest } from '../../../../../src/sim/apiserver/types';
 import { partial } from '../../../../support/partial';
 
 /** 300 objects of 10 kB, read from etcd. */
