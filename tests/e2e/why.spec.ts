@@ -35,7 +35,7 @@ test('a failed command leads back to the edit, and a branch without that edit is
   await expect(links.last()).toBeFocused();
   if (process.env.ORRERY_FULL === '1') await expectAccessible(page);
 
-  await page.locator('.cause-evidence').first().click();
+  await links.last().locator('.cause-evidence').click();
   await expect(prompt(page)).toHaveValue(/^ssh controlplane /);
   await page.getByRole('tab', { name: 'Why' }).click();
 
