@@ -1,4 +1,7 @@
-/** Activities know an etcd member by its slot. Sentences use the name that the user gave it. */
+/**
+ * Replaces the internal names of etcd members, such as `etcd-2@node01` (see sim/etcd/slots.ts),
+ * with the names that the user gave them, for the sentences of the Activity tab.
+ */
 
 import type { FeedRow } from './types';
 

@@ -1,4 +1,7 @@
-/** What a guide offers above its text: bare machines for those that its cluster lacks, or a start. */
+/**
+ * The notice above a guide's text. It offers bare machines if the guide logs in to machines that
+ * its cluster lacks. In Kubernetes the Hard Way, it offers to skip to the first commands.
+ */
 
 import { useMemo, useState } from 'react';
 import { useOrreryState } from '../../hooks/useOrrery';

@@ -1,4 +1,7 @@
-/** The scrubber under a picture with tries: from the opening to the furthest moment seen. */
+/**
+ * The time slider under a live picture, such as the home page's. It runs from the moment at which
+ * the picture opened to the furthest one that the user has seen.
+ */
 
 import './transport.css';
 import { useMemo, useState } from 'react';
@@ -21,7 +24,7 @@ export function TouchScrubber() {
   const [furthest, setFurthest] = useState({ actions, at });
   if (furthest.actions !== actions || at > furthest.at) setFurthest({ actions, at });
   const stop = Math.max(furthest.at, actions.at(-1)?.at ?? 0);
-  // An election of 50 ms gets as much of the line as it has captions.
+  // The slider stretches time around captions, so that even an election of 50 ms can be scrubbed.
   const captions = useOrreryState((state) => state.captions.list);
   const busyTimes = useMemo(() => captions.map((caption) => caption.at), [captions]);
   const bookmarks = useMemo(

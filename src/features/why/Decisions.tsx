@@ -39,7 +39,7 @@ function ObjectDecisions({ id }: { readonly id: string }) {
       <Decision selection={`ended/${id}`} title={endTitle} />
       {isPod && <Decision selection={`ready/${id}`} title={texts.whyNotReady} />}
       {isPod && <Decision selection={id} title={node ? texts.whyNode(node) : texts.whyNoNode} />}
-      {/* A Node's would quote its kubelet's state at registration, as if that still held. */}
+      {/* For a Node, this would quote the kubelet's state at registration as if it still held. */}
       {object.kind !== 'Node' && <Decision selection={`made/${id}`} title={texts.whyExists} />}
     </>
   );

@@ -9,7 +9,7 @@ import { isCanceled, logError } from '../../store/logError';
 import { consoleStore } from '../console/consoleStore';
 
 /** How long the search leaves the worker to other work before it tries to continue. */
-const REST_MS = 250;
+const PAUSE_MS = 250;
 
 export interface AnswerReader {
   /** Receives each state of the answer, which replaces the one before. */
@@ -18,7 +18,7 @@ export interface AnswerReader {
   getIntent(): 'search' | 'rest' | 'stop' | 'abandon';
 }
 
-const rest = () => new Promise<void>((resolve) => setTimeout(resolve, REST_MS));
+const rest = () => new Promise<void>((resolve) => setTimeout(resolve, PAUSE_MS));
 
 export async function fetchAnswer(
   { store, session, labRules }: Orrery,

@@ -12,7 +12,7 @@ import {
 import type { State } from '../../store/store';
 import { INSPECTOR_CARDS } from '../../views/cardLoaders';
 
-/** All kinds of Kubernetes objects share one card. */
+/** Recognizes a Kubernetes object by its inspector card, which all kinds share with pods. */
 export function isKubeObject(id: string): boolean {
   return INSPECTOR_CARDS[getEntityKind(id)] === INSPECTOR_CARDS.pod;
 }

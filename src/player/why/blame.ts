@@ -58,7 +58,7 @@ export class Blamer {
       [];
     yield* this.followAppliedFile(lines);
     if (this.faults.length > 0) yield* this.findTrigger(lines);
-    else yield* this.tryPassingActions(lines);
+    else yield* this.tryTransientActions(lines);
     this.isFinished = true;
   }
 
@@ -94,7 +94,7 @@ export class Blamer {
 
   /** Tries the checks' suspects, and then all other actions. */
   private *findOneFault(candidates: readonly Candidate[]): Work<Candidate[] | undefined> {
-    const eligible = candidates.filter((it) => this.mayBeOnlyFault(it) && !this.isPassing(it));
+    const eligible = candidates.filter((it) => this.mayBeOnlyFault(it) && !this.isTransient(it));
     const { certain, possible } = this.suspects;
     const suspected = [...certain, ...possible].flatMap((suspect) =>
       eligible.filter((candidate) => isAuthorOf(candidate, suspect)),
@@ -168,7 +168,7 @@ export class Blamer {
     if (this.suspects.certain.some(({ condition }) => condition)) return undefined;
     if (!(yield* this.trials.succeedsWithout(set))) return undefined;
     const faults = yield* this.dropInnocent(set);
-    if (faults.every((fault) => this.isPassing(fault))) return undefined;
+    if (faults.every((fault) => this.isTransient(fault))) return undefined;
     return (yield* this.failsWithRestarts(faults)) ? undefined : faults;
   }
 
@@ -210,9 +210,9 @@ export class Blamer {
     }
   }
 
-  /** With no fault among the actions, a passing one may still have set the symptom off. */
-  private *tryPassingActions(lines: readonly Candidate[]): Work<void> {
-    for (const line of lines.filter((it) => this.isPassing(it) && this.mayBeOnlyFault(it)))
+  /** With no fault among the actions, a transient one may still have set the symptom off. */
+  private *tryTransientActions(lines: readonly Candidate[]): Work<void> {
+    for (const line of lines.filter((it) => this.isTransient(it) && this.mayBeOnlyFault(it)))
       if (this.triggers.size === 0 && (yield* this.trials.succeedsWithout([line])))
         this.triggers.add(line);
     // A repaired fault is not blamed for the backoff that it has left behind.
@@ -254,7 +254,7 @@ export class Blamer {
   }
 
   /** Whether an action leaves nothing behind: a restart, or a change that was undone. */
-  private isPassing(candidate: Candidate): boolean {
+  private isTransient(candidate: Candidate): boolean {
     return isPlainRestart(candidate) || (candidate.isUndone === true && !this.isCertain(candidate));
   }
 

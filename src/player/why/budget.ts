@@ -60,7 +60,7 @@ export class Budget {
 }
 
 /** Calls `read` until it is done. A read of a long run interrupts itself after each page of events. */
-export function* readPatiently<Result>(read: () => Result): Work<Result> {
+export function* readInSlices<Result>(read: () => Result): Work<Result> {
   for (;;) {
     yield;
     try {

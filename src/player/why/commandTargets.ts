@@ -5,7 +5,7 @@ import { getObjectId } from '../../sim/controller-manager/view-models/ownerChain
 import type { KubeObject, Service } from '../../sim/kube/types';
 import { matchKindName } from '../../sim/kubectl/resourceLookup';
 import { collect, type Finding } from './finding';
-import { examineObject } from './objects';
+import { checkObjectInDepth } from './objects';
 import type { Scope } from './scope';
 import { checkVanished } from './vanished';
 
@@ -41,7 +41,7 @@ export function checkNamedObjects(
     words.includes(metadata.name) &&
     (metadata.namespace ?? namespace) === namespace;
   return collect(
-    ...scope.run.objects.filter(isNamed).map((object) => examineObject(scope, object)),
+    ...scope.run.objects.filter(isNamed).map((object) => checkObjectInDepth(scope, object)),
   );
 }
 
@@ -62,7 +62,7 @@ export function checkNamedServices(
     scope
       .listObjects<Service>('Service')
       .filter(matches)
-      .map((service) => examineObject(scope, service));
+      .map((service) => checkObjectInDepth(scope, service));
   const isNameError = /resolve|bad address|can't find|no servers could be reached/.test(message);
   if (isNameError) {
     // Only a headless Service needs endpoints for its name to resolve.

@@ -10,7 +10,7 @@ import { type Finding, pickLatest } from './finding';
 import { listObjectChanges, type ObjectChange } from './objectChanges';
 import type { Scope } from './scope';
 
-/** Returns a finding for each node on which the DaemonSet would run, but for an edit of either. */
+/** Returns a finding for each node that an edit of the node or of the DaemonSet has ruled out. */
 export function listLostNodes(scope: Scope, daemonSet: DaemonSet): Finding[] {
   const subject = getObjectId(daemonSet);
   const pods = scope.run

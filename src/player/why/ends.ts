@@ -1,4 +1,7 @@
-/** Decides at which actions or starting conditions each branch of a chain ends, and how surely. */
+/**
+ * Chooses the last link of each branch in a chain of causes: the action or starting condition to
+ * blame, and whether a replay has proved it.
+ */
 
 import type { ActionOrigin } from '../../explain/why/types';
 import { memoizeByIdentity } from '../../sim/kernel/memoize';
@@ -9,7 +12,7 @@ import type { Finding, Suspect, Suspects } from './finding';
 import { isScaleUp, onlyReplacesPods } from './restarts';
 
 /** A wrong field may take this long to show, as that of a liveness probe does. */
-const SHOWING_MICROS = 60 * SECOND;
+const MAX_SYMPTOM_DELAY_MICROS = 60 * SECOND;
 
 /** The last link of a branch. */
 export interface End extends Suspect {
@@ -33,7 +36,7 @@ export function listUnprovedEnds(root: Finding): End[] {
 }
 
 /**
- * Returns the actions that replays have convicted. A trigger is the cause itself if the whole search
+ * Returns the actions that replays proved wrong. A trigger is the cause itself if the whole search
  * has found nothing behind it, as with more replicas than the nodes can hold.
  */
 export function listProved(blamer: Blamer): readonly Candidate[] {
@@ -87,7 +90,7 @@ function listObservedEnds(root: Finding, { trials, triggers }: Blamer): End[] {
   const isCleared = ({ action, condition }: Suspect) =>
     !condition &&
     triggers.size === 0 &&
-    trials.lastWorkedAt > (action ? action.at + SHOWING_MICROS : 0);
+    trials.lastWorkedAt > (action ? action.at + MAX_SYMPTOM_DELAY_MICROS : 0);
   const ends = (certain.length > 0 ? certain : initial)
     .filter((suspect) => showsWhatIsWrong(suspect) && !isCleared(suspect))
     .map((suspect): End => ({ ...suspect, proof: 'observed' }));

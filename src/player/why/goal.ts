@@ -8,7 +8,7 @@ import { findCommand } from './commands';
 import { listExpected } from './components';
 import { findObject } from './customObjects';
 import { collect, type Finding, isWrong, listRoots } from './finding';
-import { examineObject } from './objects';
+import { checkObjectInDepth } from './objects';
 import { withoutGeneratedNames } from './podNames';
 import type { Scope } from './scope';
 import { getStableSubject, hasBeenTried, readSuccess } from './success';
@@ -21,7 +21,7 @@ export interface Goal {
   readonly roots: readonly Finding[];
   /** The programs that the real run has set up. A cluster without them has nothing that could fail. */
   readonly programs: readonly string[];
-  /** Whether it is not enough that nothing fails. */
+  /** Whether the subject must be seen to work. If false, it is enough that nothing fails. */
   readonly needsEvidence: boolean;
   /** Set if the success is that of the command that was typed at this time. */
   readonly typedAt: Micros | undefined;
@@ -34,7 +34,7 @@ export interface Goal {
  * - `absent`: the object or the users are missing, which proves nothing.
  * - `unsettled`: something is still starting or running.
  */
-export type Reading = 'works' | 'sameFault' | 'otherFault' | 'absent' | 'unsettled';
+export type GoalState = 'works' | 'sameFault' | 'otherFault' | 'absent' | 'unsettled';
 
 /** These stand for several things that fail independently, such as all links of the network. */
 const COLLECTIVE_SUBJECT = /^(network$|etcd$|kubectl\/|machine\/)/;
@@ -51,7 +51,7 @@ export function createGoal(scope: Scope, symptom: Finding): Goal {
   };
 }
 
-export function readGoal(scope: Scope, goal: Goal): Reading {
+export function readGoal(scope: Scope, goal: Goal): GoalState {
   if (goal.typedAt !== undefined) return readCommand(scope, goal.typedAt);
   const { symptom, subject, roots } = goal;
   const findings = listFindings(scope, subject);
@@ -75,7 +75,7 @@ export function readGoal(scope: Scope, goal: Goal): Reading {
   return faults.some((fault) => fault.subject === subject) ? 'otherFault' : 'unsettled';
 }
 
-function readCommand(scope: Scope, typedAt: Micros): Reading {
+function readCommand(scope: Scope, typedAt: Micros): GoalState {
   const command = findCommand(scope, typedAt);
   if (command === undefined) return 'absent';
   if (command.endedAt === null) return 'unsettled';
@@ -103,7 +103,9 @@ function listPrograms(scope: Scope): string[] {
 function listFindings(scope: Scope, subject: string): Finding[] {
   const object = findObject(scope, subject);
   return [
-    ...iterateFindings(collect(...listSymptoms(scope), object && examineObject(scope, object))),
+    ...iterateFindings(
+      collect(...listSymptoms(scope), object && checkObjectInDepth(scope, object)),
+    ),
   ];
 }
 

@@ -13,7 +13,7 @@ const STUCK_MICROS = 50 * SECOND;
 /** Any write may be a repair, which the scheduler notices only after a backoff of up to 10 s. */
 const REPAIR_MICROS = 12 * SECOND;
 
-/** Returns `finding` with `listSuspects` if it has lasted, and otherwise as it is. */
+/** Adds `listSuspects`, which makes a finding a root cause, if its object is stuck. */
 export function promoteIfLasting(
   scope: Scope,
   object: KubeObject,

@@ -1,10 +1,13 @@
-/** Opens moments of a run and of its replays for the checks, and charges the work to a budget. */
+/**
+ * Gives the search for a cause the cluster's state (a `Scope`) at any time, either in the user's
+ * run or in a replay without some actions. The events that this takes are charged to its budget.
+ */
 
 import type { Action } from '../../actions/registry';
 import type { Micros, SimEvent } from '../../sim/kernel/types';
 import { getAction } from '../directActions';
 import type { History } from '../history';
-import { type Budget, readPatiently, type Work } from './budget';
+import { type Budget, readInSlices, type Work } from './budget';
 import { listActionEvents } from './candidates';
 import { translatePodNames, withoutGeneratedNames } from './podNames';
 import { getFirstRecentEvent } from './recentEvents';
@@ -12,7 +15,9 @@ import { getForkTime, type Omission, startReplay } from './replay';
 import type { Scope } from './scope';
 import { createScope } from './symptoms';
 
-/** A replay yields after this many events. The number is fixed, so the budget always ends alike. */
+/**
+ * A replay yields after this many events. A count, unlike a duration, is the same on any device.
+ */
 const EVENTS_PER_STEP = 100;
 
 /** The run that the user has asked about. */
@@ -24,7 +29,7 @@ export class RealRun {
     readonly budget: Budget,
   ) {}
 
-  /** A time after the present gives what will happen if the user does nothing more. */
+  /** Returns the state at `at`. A future time gives what happens if the user does nothing more. */
   *open(at: Micros): Work<Scope | null> {
     if (at <= this.present.at) return this.openPast(at);
     this.continuation ??= new Replay(this, []);
@@ -50,7 +55,7 @@ export class RealRun {
 export class Replay {
   private history: History;
   /** The actions ahead that name a generated pod, earliest first. */
-  private readonly untranslated: SimEvent[];
+  private readonly actionsNamingPods: SimEvent[];
 
   constructor(
     private readonly real: RealRun,
@@ -61,16 +66,16 @@ export class Replay {
     real.budget.spendOnFork();
     real.payForEventsBefore(forkAt);
     this.history = startReplay(history, omissions, now);
-    this.untranslated = listActionEvents(real.present).filter(
+    this.actionsNamingPods = listActionEvents(real.present).filter(
       (event) => event.at > forkAt && namesGeneratedPod(event),
     );
   }
 
   /** Returns null if the replay fails before that time, as by exceeding a limit of runs. */
   *open(at: Micros): Work<Scope | null> {
-    for (const event of this.untranslated.filter((next) => next.at <= at)) {
-      this.untranslated.shift();
-      yield* this.translate(event);
+    for (const event of this.actionsNamingPods.filter((next) => next.at <= at)) {
+      this.actionsNamingPods.shift();
+      yield* this.renamePodsInAction(event);
     }
     return yield* this.computeUntil(at);
   }
@@ -90,12 +95,12 @@ export class Replay {
   }
 
   /** Makes an action name the pods that the replay has at its time. */
-  private *translate(event: SimEvent): Work<void> {
+  private *renamePodsInAction(event: SimEvent): Work<void> {
     const replayed = yield* this.computeUntil(event.at - 1);
     if (!replayed?.kube) return;
     const original = this.real.openPast(event.at - 1);
     const json = JSON.stringify(getAction(event));
-    const translated = yield* readPatiently(() => translatePodNames(json, original, replayed));
+    const translated = yield* readInSlices(() => translatePodNames(json, original, replayed));
     if (translated === json) return;
     const standIn: Action = JSON.parse(translated);
     this.history = startReplay(this.history, [{ event, standIn }], this.real.present.at);

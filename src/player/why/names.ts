@@ -12,7 +12,7 @@ import { listExpected } from './components';
 import { listCustomObjects } from './customObjects';
 import { groupSymptoms } from './problems';
 import type { Scope } from './scope';
-import { listTraces } from './vanished';
+import { listExistenceChanges } from './vanished';
 
 /** The accepted names of each component. An optional suffix, `instance`, selects one replica. */
 const COMPONENTS = [
@@ -89,7 +89,7 @@ function resolveObject(
 ): string[] {
   const kind = resolveKind(scope, type).toLowerCase();
   if (kind === 'node') return [`node/${objectName}`];
-  const vanished = listTraces(scope, objectName)
+  const vanished = listExistenceChanges(scope, objectName)
     .map(({ object }) => object)
     .reverse();
   const objects = [...scope.run.objects, ...listCustomObjects(scope), ...vanished].filter(

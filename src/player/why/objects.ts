@@ -27,6 +27,7 @@ import { checkApiService, checkService } from './services';
 import { checkClaim } from './storage';
 import { checkPod, checkWorkload } from './workloads';
 
+/** Returns an object's finding for the list of problems, or null if there is none. */
 export function checkObject(scope: Scope, object: KubeObject): Finding | null {
   const { kind, metadata } = object;
   if (isCustomObject(object)) return checkOtherKind(scope, object);
@@ -51,8 +52,11 @@ export function checkObject(scope: Scope, object: KubeObject): Finding | null {
   }
 }
 
-/** Also finds what is no problem until somebody asks about it, such as a suspended Job. */
-export function examineObject(scope: Scope, object: KubeObject): Finding | null {
+/**
+ * Checks an object that the user asks about. Unlike `checkObject`, it also reports a state that may
+ * be intended, such as a suspended Job.
+ */
+export function checkObjectInDepth(scope: Scope, object: KubeObject): Finding | null {
   const finding = scope.check(object);
   if (isWrong(finding)) return finding;
   const status = checkStatus(scope, object);
@@ -101,6 +105,7 @@ function checkStatus(scope: Scope, object: KubeObject): Finding | null {
   });
 }
 
+/** Returns the kubectl command with which the user can see the status. */
 function showStatus(object: KubeObject, isHeldByField: boolean): Finding['evidence'] {
   const condition = listConditions(object).find(isFailing);
   return condition || isHeldByField

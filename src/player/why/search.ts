@@ -4,7 +4,7 @@ import { SEARCH_TEXTS } from '../../explain/why/searchTexts';
 import type { Chain } from '../../explain/why/types';
 import type { LocalizedText } from '../../i18n/text';
 import { Blamer } from './blame';
-import { type Budget, BudgetSpentError, readPatiently, type Work } from './budget';
+import { type Budget, BudgetSpentError, readInSlices, type Work } from './budget';
 import { type Candidate, listCandidates } from './candidates';
 import { buildChain, type Observation } from './chain';
 import { getSuspects, listEnds, listProved } from './ends';
@@ -12,7 +12,7 @@ import { type Finding, isWrong, listRoots } from './finding';
 import { createGoal, getFaultKey } from './goal';
 import { RealRun } from './moments';
 import { Trials } from './trials';
-import { relateUndoing } from './undoing';
+import { markUndoneActions } from './undoing';
 
 export interface SearchResult {
   readonly chain: Chain;
@@ -32,7 +32,7 @@ export function* searchCauses(
       .map(getFaultKey)
       .filter((key) => !blamerByRoot.has(key));
     if (newRoots.length === 0) continue;
-    const blamer = yield* readPatiently(() => createBlamer(real, symptom));
+    const blamer = yield* readInSlices(() => createBlamer(real, symptom));
     for (const key of newRoots) blamerByRoot.set(key, blamer);
     try {
       yield* blamer.search();
@@ -48,7 +48,7 @@ export function* searchCauses(
   }
   // The cast is safe, because the loop has met every root cause of the findings.
   const findEnds = (root: Finding) => listEnds(root, blamerByRoot.get(getFaultKey(root)) as Blamer);
-  const searched = yield* readPatiently(() => buildChain(scope, findings, findEnds));
+  const searched = yield* readInSlices(() => buildChain(scope, findings, findEnds));
   const proved = [...new Set(blamers.flatMap(listProved))];
   const result = conclude(searched, blamers, budget);
   if (result === undefined) return { chain: searched, proved };
@@ -59,7 +59,7 @@ export function* searchCauses(
 
 function createBlamer(real: RealRun, symptom: Finding): Blamer {
   const goal = createGoal(real.present, symptom);
-  const candidates = relateUndoing(real.present, listCandidates(real.present));
+  const candidates = markUndoneActions(real.present, listCandidates(real.present));
   const ofRoots = goal.roots.map(getSuspects);
   const suspects = {
     certain: ofRoots.flatMap(({ certain }) => certain),

@@ -4,7 +4,7 @@ import type { KubeObject } from '../../sim/kube/types';
 import { findObject, isCustomObject } from './customObjects';
 import { collect, type Finding, isWrong, listRoots } from './finding';
 import { getNameFromId } from './ids';
-import { examineObject } from './objects';
+import { checkObjectInDepth } from './objects';
 import { listOwners } from './podSpecs';
 import { groupSymptoms } from './problems';
 import type { Scope } from './scope';
@@ -21,13 +21,13 @@ export function findSymptoms(scope: Scope, subject: string): Finding[] | null {
   if (subject === 'task') {
     const task = scope.history.input.scenario.lab?.task.en ?? '';
     const leadingSymptoms = groups.flatMap(({ symptoms, roots }) =>
-      coverRoots({ symptoms: sortForTask(symptoms, task), roots }),
+      pickSymptomPerRoot({ symptoms: sortForTask(symptoms, task), roots }),
     );
     return sortForTask(leadingSymptoms, task);
   }
   // The subject may be the ID of a problem, or of any one finding.
   const group = groups.find(({ symptoms }) => symptoms[0].id === subject);
-  if (group) return coverRoots(group);
+  if (group) return pickSymptomPerRoot(group);
   const findings = [...iterateFindings(listSymptoms(scope))];
   const named = findings.find(({ id }) => id === subject);
   if (named) return [named];
@@ -60,7 +60,7 @@ export function findSymptoms(scope: Scope, subject: string): Finding[] | null {
     /^(etcd|network)$/.test(subject);
   if (subject === 'etcd') return findings.filter((finding) => finding.subject.startsWith('etcd/'));
   if (kind === 'kubelet' || kind === 'etcd')
-    return exists ? findDependency(findings, subject) : null;
+    return exists ? listIndirectFindings(findings, subject) : null;
   return exists ? [] : null;
 }
 
@@ -68,7 +68,7 @@ export function findSymptoms(scope: Scope, subject: string): Finding[] | null {
  * Returns, for each root cause, the first symptom that leads to it. A single symptom may not lead
  * to all root causes.
  */
-function coverRoots({
+function pickSymptomPerRoot({
   symptoms,
   roots,
 }: Record<'symptoms' | 'roots', readonly Finding[]>): Finding[] {
@@ -81,7 +81,7 @@ function coverRoots({
  * Returns the findings that affect a kubelet or an etcd member but have another subject: power and
  * containerd for a kubelet, or the quorum and the space alarm for a member.
  */
-function findDependency(findings: readonly Finding[], subject: string): Finding[] {
+function listIndirectFindings(findings: readonly Finding[], subject: string): Finding[] {
   const name = getNameFromId(subject);
   const ids = subject.startsWith('etcd/')
     ? ['quorum', 'space']
@@ -91,7 +91,7 @@ function findDependency(findings: readonly Finding[], subject: string): Finding[
 
 /** For an object that looks healthy, returns what fails inside it or passes through it. */
 function findObjectSymptoms(scope: Scope, object: KubeObject): Finding[] {
-  const own = examineObject(scope, object);
+  const own = checkObjectInDepth(scope, object);
   if (isWrong(own)) return [own];
   const symptoms = listSymptoms(scope).filter(isWrong);
   if (object.kind === 'Namespace') {
@@ -110,7 +110,10 @@ function findObjectSymptoms(scope: Scope, object: KubeObject): Finding[] {
   return collect(own, ...failingLoads);
 }
 
-/** Whether a subject is a custom object, or a vanished one that no problem is about. */
+/**
+ * Whether a subject is a custom object, or a vanished one that no problem is about. Engine 20 did
+ * not find these, and its saved `orrery why` commands keep their exit code of 1.
+ */
 export function isUnlisted(scope: Scope, subject: string): boolean {
   const object = findObject(scope, subject);
   if (object) return isCustomObject(object);

@@ -9,7 +9,7 @@ import { memoizeByIdentity } from '../../sim/kernel/memoize';
 import type { CurrentEvent } from '../../sim/kernel/types';
 import type { ExplainedRun, WhyAnswer, WhyQuestion } from '../../sim/kubectl/explainer';
 import { History } from '../history';
-import { finishWork, readPatiently } from './budget';
+import { finishWork, readInSlices } from './budget';
 import { formatEvidence } from './evidence';
 import { type Finding, isWrong, listRoots } from './finding';
 import { resolveName } from './names';
@@ -62,7 +62,7 @@ export function answerQuestion(
   const reveals = history.input.actions.some(
     ({ at, action }) => at <= event.at && action.do === 'kubectl' && action.reveals,
   );
-  const work = readPatiently(() => {
+  const work = readInSlices(() => {
     const scope = createScope(history, event.at, event.id);
     return isWithheld(scope, reveals) ? withheld : computeAnswer(scope, question);
   });

@@ -1,11 +1,14 @@
-/** Tests by replay whether a goal's success comes without some actions, in as few events as it can. */
+/**
+ * The experiments of the search for a cause. Each replays the run without some actions, and checks
+ * whether the broken thing then works. To save events, it looks at only a few moments.
+ */
 
 import { SECOND } from '../../sim/kernel/time';
 import type { Micros } from '../../sim/kernel/types';
-import { readPatiently, type Work } from './budget';
+import { readInSlices, type Work } from './budget';
 import type { Candidate } from './candidates';
 import { listCommands } from './commands';
-import { type Goal, type Reading, readGoal } from './goal';
+import { type Goal, type GoalState, readGoal } from './goal';
 import { type RealRun, Replay } from './moments';
 import type { Omission } from './replay';
 
@@ -23,14 +26,15 @@ const LASTING_MICROS = 6 * SECOND;
 /** A little more than the longest wait of a container in CrashLoopBackOff. */
 const RECOVERY_MICROS = 320 * SECOND;
 
-const isFault = (reading: Reading): boolean => reading === 'sameFault' || reading === 'otherFault';
+const isFault = (reading: GoalState): boolean =>
+  reading === 'sameFault' || reading === 'otherFault';
 
 export class Trials {
   /** A time soon after the goal's root causes appeared. `findOnset` sets it. */
   onset: Micros;
   private readonly now: Micros;
-  private readonly realReadings = new Map<Micros, Reading>();
-  private readonly results = new Map<string, Reading>();
+  private readonly realReadings = new Map<Micros, GoalState>();
+  private readonly results = new Map<string, GoalState>();
 
   constructor(
     private readonly real: RealRun,
@@ -99,7 +103,7 @@ export class Trials {
   }
 
   /** Returns the result of the replay without these actions, if there has been one. */
-  getResult(omissions: readonly Omission[]): Reading | undefined {
+  getResult(omissions: readonly Omission[]): GoalState | undefined {
     return this.results.get(getKey(omissions));
   }
 
@@ -119,7 +123,7 @@ export class Trials {
     return Math.min(this.now, since + FIRST_LOOK_MICROS);
   }
 
-  private *replayWithout(omissions: readonly Omission[]): Work<Reading> {
+  private *replayWithout(omissions: readonly Omission[]): Work<GoalState> {
     const replay = new Replay(this.real, omissions);
     const first = yield* this.read(replay, this.getFirstLook(omissions));
     if (first === 'sameFault' || first === 'absent') return first;
@@ -141,22 +145,22 @@ export class Trials {
   }
 
   /** A success counts if it lasts, and if the real run has not recovered by then as well. */
-  private *confirmSuccess(replay: Replay, at: Micros): Work<Reading> {
+  private *confirmSuccess(replay: Replay, at: Micros): Work<GoalState> {
     if (this.goal.typedAt !== undefined) return 'works';
     if ((yield* this.readReal(at)) === 'works') return 'unsettled';
     const later = yield* this.read(replay, at + LASTING_MICROS);
     return isFault(later) ? later : 'works';
   }
 
-  private *readReal(at: Micros): Work<Reading> {
+  private *readReal(at: Micros): Work<GoalState> {
     const reading = this.realReadings.get(at) ?? (yield* this.read(this.real, at));
     this.realReadings.set(at, reading);
     return reading;
   }
 
-  private *read(run: RealRun | Replay, at: Micros, goal: Goal = this.goal): Work<Reading> {
+  private *read(run: RealRun | Replay, at: Micros, goal: Goal = this.goal): Work<GoalState> {
     const scope = yield* run.open(at);
-    return scope === null ? 'absent' : yield* readPatiently(() => readGoal(scope, goal));
+    return scope === null ? 'absent' : yield* readInSlices(() => readGoal(scope, goal));
   }
 }
 

@@ -1,5 +1,5 @@
 /**
- * Relates actions that undo each other, such as a stop and a start, or a deletion and a new creation.
+ * Marks actions that undo each other, such as a stop and a start, or a deletion and a new creation.
  * A replay without the first of them often succeeds, although it is not the mistake.
  */
 
@@ -18,7 +18,7 @@ const WRITTEN_FIELD =
   /^(?!.*(kube-api-access|nodeName|clusterIP|nodePort|volumeName|controller-uid|metadata\.(deletion|finalizers)))/;
 
 /** Sets `isUndone` and `deletions` on `candidates`, which are latest first. */
-export function relateUndoing(scope: Scope, candidates: readonly Candidate[]): Candidate[] {
+export function markUndoneActions(scope: Scope, candidates: readonly Candidate[]): Candidate[] {
   const writes = [
     ...readLog(scope, 'writes').map(({ request }) => request),
     ...listOverwrittenFileWrites(scope),

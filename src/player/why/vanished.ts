@@ -18,7 +18,7 @@ import { suspectInputs } from './processChanges';
 import type { Scope } from './scope';
 
 /** The creation or the removal of an object in etcd. */
-interface Trace {
+interface ExistenceChange {
   readonly id: EventId;
   readonly at: Micros;
   readonly key: string;
@@ -27,7 +27,7 @@ interface Trace {
 }
 
 /** Returns the creations and removals of all objects with this name, earliest first. */
-export function listTraces(scope: Scope, name: string): Trace[] {
+export function listExistenceChanges(scope: Scope, name: string): ExistenceChange[] {
   return readLog(scope, 'keyEvents')
     .filter(({ key }) => key.endsWith(`/${name}`))
     .flatMap(({ value, ...event }) => {
@@ -41,14 +41,16 @@ export function listTraces(scope: Scope, name: string): Trace[] {
 export function checkVanished(scope: Scope, id: string): Finding | null {
   if (scope.kube === null || findObject(scope, id)) return null;
   return scope.once(`vanished:${id}`, () => {
-    const traces = listTraces(scope, id.slice(id.lastIndexOf('/') + 1));
-    const trace = traces.findLast(({ object }) => getObjectId(object) === id);
-    if (trace === undefined) return null;
+    const changes = listExistenceChanges(scope, id.slice(id.lastIndexOf('/') + 1));
+    const lastChange = changes.findLast(({ object }) => getObjectId(object) === id);
+    if (lastChange === undefined) return null;
     return {
       id: `vanished:${id}`,
       subject: id,
-      evidence: showObject('get', trace.object, 'not found'),
-      ...(trace.isRemoval ? explainRemoval(scope, trace) : explainLoss(scope, trace)),
+      evidence: showObject('get', lastChange.object, 'not found'),
+      ...(lastChange.isRemoval
+        ? explainRemoval(scope, lastChange)
+        : explainLoss(scope, lastChange)),
     };
   });
 }
@@ -57,7 +59,7 @@ type Explanation = Pick<Finding, 'text' | 'listSuspects'>;
 
 const toSeconds = (at: Micros): number => Math.floor(at / SECOND);
 
-function explainRemoval(scope: Scope, { object, at, id: event }: Trace): Explanation {
+function explainRemoval(scope: Scope, { object, at, id: event }: ExistenceChange): Explanation {
   const [name, seconds] = [formatObjectName(object), toSeconds(at)];
   const { namespace, ownerReferences: [owner] = [] } = object.metadata;
   const suspectDeletion = (id: string) =>
@@ -87,14 +89,14 @@ function existedAt(
   { name, uid }: { readonly name: string; readonly uid: string },
   event: EventId,
 ): boolean {
-  const trace = listTraces(scope, name).findLast(
+  const lastChange = listExistenceChanges(scope, name).findLast(
     ({ id, object }) => id < event && object.metadata.uid === uid,
   );
-  return trace?.isRemoval === false;
+  return lastChange?.isRemoval === false;
 }
 
 /** Explains an object that nobody deleted. Bisects the run for the event in which etcd lost it. */
-function explainLoss(scope: Scope, { object, key, id: creation }: Trace): Explanation {
+function explainLoss(scope: Scope, { object, key, id: creation }: ExistenceChange): Explanation {
   const { history } = scope;
   const listEntries = (eventCount: EventId) =>
     listRegistryEntries(getNewestStore(listMembers(history.worldAt(eventCount))));
@@ -105,7 +107,7 @@ function explainLoss(scope: Scope, { object, key, id: creation }: Trace): Explan
     else absent = middle;
   }
   // An API server creates kube-system anew in an empty etcd, whereas a backup has the original.
-  const [original] = listTraces(scope, 'kube-system');
+  const [original] = listExistenceChanges(scope, 'kube-system');
   const isBackup =
     scope.run.get('namespace/kube-system')?.metadata.uid === original?.object.metadata.uid;
   const createText = isBackup ? TEXTS.lostToOtherData : TEXTS.lostToEmptyEtcd;

@@ -12,6 +12,7 @@ import { computeContainerCpu } from './usage';
 
 /** A change this soon after the last reading counts as if it had happened at that reading. */
 const RESOLUTION_MICROS = 200_000;
+/** The usage between two readings is sampled at most this many times. */
 const MAX_STEPS = 15;
 
 /** Wraps a kubelet, so that the usage so far is counted whenever an event may have changed it. */

@@ -1,11 +1,17 @@
-/** A capsule stands for one program on a machine, and says how it is doing. */
+/**
+ * In the Machines view, each program on a machine is drawn as a rounded bar, called a capsule. This
+ * file has a capsule's data, and derives the state and the role that it shows.
+ */
 
 import type { ComponentName, MachinePodView } from '../../sim/node/types';
 import { getPodState } from '../../viz/kit/describePods';
 import type { PodState } from '../../viz/kit/pod';
 import type { MapComponent, MapInstance, MapModel } from '../map/mapModel';
 
-/** From top to bottom: the API server faces the load balancer, and etcd its peers. */
+/**
+ * Each program's component on the map, which also names its color. The keys are in drawing order,
+ * from the top: the API server is next to the load balancer, and etcd next to its peers.
+ */
 export const COMPONENT_TONES: Readonly<Record<ComponentName, MapComponent>> = {
   'kube-apiserver': 'apiserver',
   'kube-controller-manager': 'controller-manager',
@@ -14,6 +20,7 @@ export const COMPONENT_TONES: Readonly<Record<ComponentName, MapComponent>> = {
   etcd: 'etcd',
 };
 
+/** What a capsule says that its program is doing. */
 type ComponentRole =
   | 'serving'
   | 'working'
@@ -30,13 +37,13 @@ type ComponentRole =
   | 'noFile'
   | 'stopped'
   | 'unchecked'
-  /** A lesson asks about it. */
+  /** Hidden, because a lesson's question asks for it. */
   | 'inQuestion';
 
 export interface Capsule {
   /** The ID of its process. */
   readonly id: string;
-  /** What a click selects. */
+  /** The ID of the card that a click opens. */
   readonly entity: string;
   readonly component: string;
   readonly node: string;
@@ -51,7 +58,7 @@ export interface Capsule {
 export const isComponent = (program: string): program is ComponentName =>
   Object.hasOwn(COMPONENT_TONES, program);
 
-export function getState({ phase, isReady, name }: MachinePodView): PodState {
+export function getStaticPodState({ phase, isReady, name }: MachinePodView): PodState {
   return getPodState({
     node: name,
     phase: /^(Pending|ContainerCreating|Init:)/.test(phase) ? 'Pending' : 'Running',
@@ -61,7 +68,11 @@ export function getState({ phase, isReady, name }: MachinePodView): PodState {
   });
 }
 
-export function getRole(name: ComponentName, instance: MapInstance, map: MapModel): ComponentRole {
+export function getComponentRole(
+  name: ComponentName,
+  instance: MapInstance,
+  map: MapModel,
+): ComponentRole {
   if (instance.status !== 'running') return instance.status === 'paused' ? 'paused' : 'starting';
   if (instance.isCutOff) return 'cutOff';
   if (instance.trouble) return 'failing';

@@ -3,7 +3,13 @@
 import type { MachineContents, MachineProcess, MachineView } from '../../sim/node/types';
 import type { PodItem } from '../../viz/kit/pod';
 import type { MapModel, MapNode } from '../map/mapModel';
-import { type Capsule, COMPONENT_TONES, getRole, getState, isComponent } from './capsules';
+import {
+  type Capsule,
+  COMPONENT_TONES,
+  getComponentRole,
+  getStaticPodState,
+  isComponent,
+} from './capsules';
 
 /** More machines leave no room for their contents. */
 const MAX_MACHINES = 12;
@@ -59,7 +65,7 @@ function listCapsules(
     node: view.name,
     pod,
     startedBy: 'staticPod' as const,
-    state: getState(pod),
+    state: getStaticPodState(pod),
     role: findRole(pod.component, pod.entity, map),
   }));
   const isReplacedByPod = ({ state, startedBy, program }: MachineProcess) =>
@@ -98,6 +104,6 @@ function toCapsule(view: MachineView, process: MachineProcess, map: MapModel): C
 function findRole(program: string, entity: string, map: MapModel): Capsule['role'] {
   if (!isComponent(program)) return 'working';
   const instance = map[COMPONENT_TONES[program]].instances.find(({ id }) => id === entity);
-  if (instance !== undefined) return getRole(program, instance, map);
+  if (instance !== undefined) return getComponentRole(program, instance, map);
   return entity === '' ? 'starting' : 'working';
 }

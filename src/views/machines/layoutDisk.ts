@@ -14,7 +14,7 @@ const TAG_GAP = 4;
 const LEGEND_GAP = 16;
 const SIGNER_TONES: readonly Tone[] = ['apiserver', 'etcd', 'scheduler', 'controller-manager'];
 
-/** What is named one by one. The rest is only counted. */
+/** Which of a disk's contents get a tag each. The others share a tag with their count. */
 export type DiskDetail = 'everything' | 'certificates' | 'signers' | 'nothing';
 
 export interface DiskContext {

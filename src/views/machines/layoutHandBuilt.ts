@@ -31,7 +31,7 @@ const MIN_HEIGHT_WITH_LEGEND = 300;
 const JUMPBOX_SHARE = 0.3;
 const MAX_COLUMNS = 3;
 const MIN_ROOMY_WIDTH = 170;
-/** From the top of one capsule to that of the next. */
+/** The distances in pixels from the top of one capsule to that of the next. */
 const PITCH = { max: 48, twoLines: 37, oneLine: 24, min: 15 };
 
 /** A machine gets the first of these that fits its box. */
@@ -116,7 +116,9 @@ function layoutBox(context: Context, machine: HandBuiltMachine, bounds: Area): M
   ];
 }
 
-/** The title ends `bounds`, if the marks of what runs leave room for it. */
+/**
+ * Puts the disk's title at the bottom of `bounds`, unless the `running` programs need that room.
+ */
 function layoutDiskTitle(
   { lang }: Context,
   { view }: HandBuiltMachine,

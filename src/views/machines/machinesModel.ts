@@ -6,7 +6,7 @@ import type { ComponentName, MachinePodView, MachineView } from '../../sim/node/
 import { getWorkloadTone } from '../../viz/kit/describePods';
 import type { PodItem } from '../../viz/kit/pod';
 import type { MapMember, MapModel, MapNode } from '../map/mapModel';
-import { type Capsule, COMPONENT_TONES, getRole, getState } from './capsules';
+import { type Capsule, COMPONENT_TONES, getComponentRole, getStaticPodState } from './capsules';
 import { type HandBuiltMachine, listHandBuiltMachines } from './handBuiltModel';
 
 /** The place of one component on one machine. It stays when its pod is gone. */
@@ -70,7 +70,7 @@ export function buildMachinesModel(objects: ObjectSource, map: MapModel): Machin
       component: 'etcd',
       node: member.name,
       state: member.status === 'stopped' ? null : 'ready',
-      role: member.status === 'stopped' ? 'stopped' : getRole('etcd', member, map),
+      role: member.status === 'stopped' ? 'stopped' : getComponentRole('etcd', member, map),
     })),
     address:
       all.find((view) => view.kind === 'loadBalancer')?.address ??
@@ -118,11 +118,21 @@ function buildMachine(
     const instance = map[COMPONENT_TONES[component]].instances.find((other) => other.id === id);
     const { state, startedBy } = view.components.find(({ entity }) => entity === id) ?? {};
     if (instance && state === 'running' && (startedBy === 'shell' || startedBy === 'systemd'))
-      return { ...slot, startedBy, state: 'ready', role: getRole(component, instance, map) };
+      return {
+        ...slot,
+        startedBy,
+        state: 'ready',
+        role: getComponentRole(component, instance, map),
+      };
     if (!pod && state === 'never' && view.wasEmpty)
       return { ...slot, state: null, role: 'notStarted' };
     if (pod && instance)
-      return { ...slot, pod, state: getState(pod), role: getRole(component, instance, map) };
+      return {
+        ...slot,
+        pod,
+        state: getStaticPodState(pod),
+        role: getComponentRole(component, instance, map),
+      };
     const lacksFile =
       component !== 'cloud-controller-manager' &&
       startedBy !== 'shell' &&
@@ -144,7 +154,7 @@ function buildMachine(
         workload,
         suffix: '',
         tone: getWorkloadTone(workload),
-        state: getState(pod),
+        state: getStaticPodState(pod),
       };
     });
   const getRank = ({ component }: MachineView['manifests'][number]) =>

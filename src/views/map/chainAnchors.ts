@@ -62,8 +62,8 @@ export function findActor(marks: readonly Mark[], { origin, change }: Link): Mar
 }
 
 /**
- * Returns the area of the machine `node`, whose file configures `subject`. On the map, the control
- * plane's frame stands for its machines, or without a frame the room of its cards.
+ * Returns the area of the machine `node`, whose file configures `subject`. The map does not draw
+ * control plane machines, so it uses the control plane's frame, or else the bounds of its cards.
  */
 export function findMachine(
   marks: readonly Mark[],

@@ -35,8 +35,10 @@ export interface PlacedLink {
 
 export const CHAIN_STROKE = { width: 2.6, dash: '6 5' };
 const CORNER_RADIUS = 7;
-/** Lines avoid a flood, except for this much at its end, where they too must reach the API server. */
-const FLOOD_MOUTH = 24;
+/**
+ * Lines avoid the arrow of a flood of requests, except at its tip, where they reach the API server.
+ */
+const FLOOD_TIP_WIDTH = 24;
 /** When two routes are compared, a bend counts as this many pixels. */
 const BEND_LENGTH = 50;
 /** A line keeps this far from a label, and if possible from the edge of a box. */
@@ -147,7 +149,7 @@ function listObstacles(mark: Mark): Obstacle[] {
     ...toObstacles(listTextAreas(mark), COSTS.label, CLEARANCE.label),
     ...toObstacles(listShapeAreas(mark), isFaded ? COSTS.box : COSTS.shape, CLEARANCE.label),
     ...toObstacles(
-      key === 'flood' ? [area(x + FLOOD_MOUTH, y, width - FLOOD_MOUTH, height)] : [],
+      key === 'flood' ? [area(x + FLOOD_TIP_WIDTH, y, width - FLOOD_TIP_WIDTH, height)] : [],
       COSTS.line,
     ),
     ...toObstacles(isBox ? [mark] : [], COSTS.box),

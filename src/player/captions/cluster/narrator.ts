@@ -1,6 +1,7 @@
 /**
- * The narrator of the map. From a touch on, it tells the steps that events report. Between them it
- * reviews the world for what is awaited, and comes to rest when nothing is.
+ * Writes the captions of the cluster map. A touch starts a story: one caption for each consequence,
+ * such as a new pod. Between those, `review` says what the cluster is waiting for. When it waits
+ * for nothing, the story ends and playback pauses.
  */
 
 import { readStoredObject } from '../../../explain/activity/kubernetesReaders';
@@ -24,52 +25,54 @@ import { tellTouch } from './touches';
 import { readWorkloadActivity, readWorkloadNote } from './workloads';
 
 interface ClusterNarration {
-  readonly hasOpened: boolean;
-  /** Null at rest. */
+  /** Whether the caption from before the first touch has been added, or is not needed. */
+  readonly isOpeningDone: boolean;
+  /** Null between the end of one story and the next touch. */
   readonly story: Story | null;
-  /** The pods that still lacked a successor at the last rest. */
+  /** The lost pods that had no replacement yet when the last story ended. */
   readonly lostPods: Story['lostPods'];
 }
 
 export const clusterNarrator: Narrator<ClusterNarration> = {
-  initialState: { hasOpened: false, story: null, lostPods: [] },
+  initialState: { isOpeningDone: false, story: null, lostPods: [] },
   lookaheadMicros: 0,
   read(state, event, context) {
     const { userAction } = context;
     const story = userAction ? beginStory(state, userAction, event, context) : state.story;
-    if (story === null) return state.hasOpened ? state : open(state, event, context);
+    if (story === null)
+      return state.isOpeningDone ? state : addOpeningCaption(state, event, context);
     if (story.touch === null && event.notes.length === 0 && event.at < story.reviewAt) return state;
     const teller = new Teller(story, event, context);
-    const goesOn = continueStory(teller);
-    if (goesOn && teller.story === state.story) return state;
+    const continues = continueStory(teller);
+    if (continues && teller.story === state.story) return state;
     return {
-      hasOpened: true,
-      story: goesOn ? teller.story : null,
+      isOpeningDone: true,
+      story: continues ? teller.story : null,
       lostPods: teller.story.lostPods,
     };
   },
 };
 
-function open(
+function addOpeningCaption(
   state: ClusterNarration,
   event: SimEvent,
   context: NarratorContext,
 ): ClusterNarration {
   const openingTime = getOpeningTime(context.history.input.scenario as Scenario);
-  if (openingTime === null) return { ...state, hasOpened: true };
+  if (openingTime === null) return { ...state, isOpeningDone: true };
   if (event.at < openingTime) return state;
   const status = readStatus(context.history, event);
   const stages = listStages(status);
-  const isWell =
+  const isHealthy =
     status.parts.every(isWorking) && stages.includes('podsReady') && stages.includes('usersServed');
   context.add({
     ...summarize(status, null),
-    ...(isWell && { sentence: say('opening', { count: status.pods.length }) }),
+    ...(isHealthy && { sentence: say('opening', { count: status.pods.length }) }),
     kind: 'opening',
     holdSeconds: 0,
     speed: 'rest',
   });
-  return { ...state, hasOpened: true };
+  return { ...state, isOpeningDone: true };
 }
 
 function beginStory(
@@ -134,6 +137,7 @@ function isActionQueued({ context, event }: Teller): boolean {
   return [...queue.items()].some(({ kind, at }) => kind === 'action' && at === event.at);
 }
 
+/** Lets the Activity tab's event readers report to the story instead. */
 function createReaderContext(teller: Teller): ReaderContext {
   return {
     event: teller.event,

@@ -1,26 +1,34 @@
-/** What the cluster waits for while no message matters, and what is said when nothing is left. */
+/**
+ * The election's captions for the times when no vote or entry is in flight: what the cluster is
+ * waiting for, such as a timer, and the summary once it has settled.
+ */
 
 import { least } from 'd3-array';
 import { countdowns, sentences } from './sentences';
 import { findRunning, type Member, type Situation } from './situation';
 import type { Line, Moment } from './story';
 
-/** The screen seconds of one election timeout. A leader that is cut off leaves time for a write. */
+/**
+ * How many real seconds one election timeout takes to play. With a leader that is cut off, it takes
+ * longer, so that the user can try a write.
+ */
 const TIMEOUT_SECONDS = { usual: 2.2, cutOff: 6 };
+/** Playback speeds, in simulated seconds per real second. */
 const SPEEDS = { boot: 5, client: 1.5, rejoin: 1 };
-/** A cluster that is still restless this many timeouts after a touch is described as it is. */
+/** This many election timeouts after a touch, the narrator stops waiting for the members. */
 const MAX_TIMEOUTS = 20;
 const MAX_BOOT_MICROS = 90_000_000;
 
+/** Returns the caption for the most important wait, or null if the cluster has settled. */
 export function findWait(moment: Moment): Line | null {
   const { story, situation, now } = moment;
   const elapsed = now - (story.touchedAt ?? 0);
   const [booting] = story.booting;
   const clusterWait =
     elapsed < MAX_TIMEOUTS * situation.electionTimeout
-      ? (waitForStepDown(moment) ?? waitForTimer(moment) ?? waitForRejoin(moment))
+      ? (describeStepDownWait(moment) ?? describeTimerWait(moment) ?? describeRejoinWait(moment))
       : null;
-  const wait = clusterWait ?? waitForClient(moment);
+  const wait = clusterWait ?? describeClientWait(moment);
   if (wait || booting === undefined || elapsed > MAX_BOOT_MICROS) return wait;
   return {
     kind: 'boot',
@@ -30,7 +38,7 @@ export function findWait(moment: Moment): Line | null {
   };
 }
 
-function waitForStepDown({ story, situation }: Moment): Line | null {
+function describeStepDownWait({ story, situation }: Moment): Line | null {
   const { strandedLeader, leader, running, quorum, voterCount, electionTimeout } = situation;
   if (!strandedLeader || strandedLeader.dueAt === null) return null;
   const { name, reachableVoters, peers, dueAt } = strandedLeader;
@@ -60,7 +68,7 @@ function listExpectedCampaigners({ story, situation }: Moment): Member[] {
   return voters.filter(({ name, role }) => role === 'follower' && !leader?.peers.includes(name));
 }
 
-function waitForTimer(moment: Moment): Line | null {
+function describeTimerWait(moment: Moment): Line | null {
   const { leader, electionTimeout } = moment.situation;
   const first = least(listExpectedCampaigners(moment), ({ dueAt }) => dueAt);
   if (!first || first.dueAt === null) return null;
@@ -73,7 +81,7 @@ function waitForTimer(moment: Moment): Line | null {
   };
 }
 
-function waitForRejoin({ situation }: Moment): Line | null {
+function describeRejoinWait({ situation }: Moment): Line | null {
   const { leader, running } = situation;
   if (!leader) return null;
   const late = running.find(
@@ -90,7 +98,7 @@ function waitForRejoin({ situation }: Moment): Line | null {
   };
 }
 
-function waitForClient({ story }: Moment): Line | null {
+function describeClientWait({ story }: Moment): Line | null {
   const [write] = story.writes;
   if (!write || write.givesUpAt === null) return null;
   return {

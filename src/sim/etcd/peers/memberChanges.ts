@@ -1,4 +1,7 @@
-/** Completes a node's `member add` and `member update` with the member's URLs, ID and slot. */
+/**
+ * Fills in what `etcdctl member add` and `member update` cannot know from their arguments alone:
+ * the new member's ID, and its slot, which is the simulated process that will run it (slots.ts).
+ */
 
 import { SECOND } from '../../kernel/time';
 import { getTime } from '../../kubeadm/tools/machine';
@@ -15,25 +18,26 @@ import { computeMemberId } from './ids';
 import { chooseSlot, findUrlMachine } from './placement';
 
 /**
- * `contacted` is the slot of the member that gets the request, and `cluster` is its membership.
- * Any other command is returned as it is.
+ * `cluster` is the membership as the contacted member knows it. A call that changes no member's
+ * URLs is returned as it is.
  */
 export function* completeMemberChange(
   io: ToolIo,
   call: CtlCall,
-  contacted: string,
+  contactedSlot: string,
   cluster: Membership,
 ): Program<CtlCall> {
   if (call.does !== 'request' || call.peerUrls === undefined) return call;
   const { kv, peerUrls, offMachineProblem } = call;
   const isHandBuilt = cluster.founders !== undefined;
-  // In kubeadm's cluster, a member that has its machine's name stores no URL.
+  // `offMachineProblem` is absent if the member is named after its machine. In kubeadm's cluster,
+  // its URL then follows from that name.
   if (!isHandBuilt && !offMachineProblem) return call;
   const urlError = findUrlError(peerUrls);
   if (urlError !== null) throw new EtcdToolError(urlError);
   const urls = splitUrls(peerUrls);
   const peer = urls.join(',');
-  const freeSlot = yield* inspectFrom(io, getSlotMachine(contacted), (from) => {
+  const freeSlot = yield* inspectFrom(io, getSlotMachine(contactedSlot), (from) => {
     const machine = findUrlMachine(from, urls[0] ?? '');
     return (machine && chooseSlot(from, machine, peer, Object.keys(cluster.members))) ?? null;
   });

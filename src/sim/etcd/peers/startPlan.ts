@@ -28,6 +28,9 @@ interface StartPlan {
 
 const toVantage = (launch: Launch): Vantage => ({ ...launch, machine: launch.machine.name });
 
+/**
+ * Whether a starting etcd is hand-built. Its data decides; without data, its flags and peers do.
+ */
 export function isHandBuilt(flags: EtcdFlags, data: DataSource | null, launch: Launch): boolean {
   const { cluster, entities, machine, isDaemon } = launch;
   if (data?.restoreFlags) return true;

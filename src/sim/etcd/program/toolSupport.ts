@@ -16,7 +16,7 @@ export function requireMachineNames({ offMachineProblem }: CtlCall): void {
     throw new EtcdToolError(`${offMachineProblem.problem}\nOrrery: ${offMachineProblem.fix}`);
 }
 
-/** Like `inspect`, for a question whose answer depends on the machine that asks. */
+/** Lets a tool read the world as `machine` sees it, for example with that machine's /etc/hosts. */
 export function* inspectFrom<T>(
   io: ToolIo,
   machine: string,

@@ -50,10 +50,10 @@ function findForbiddenSysctl({ os, release }: KubeletState, { spec }: Pod): stri
  * never waits, and its cluster collects thousands of failed pods, which would stall the simulation.
  */
 export function getRejectionDelay(state: KubeletState, pod: Pod): Micros {
-  const getOwner = ({ metadata }: Pod) => metadata.ownerReferences?.[0]?.uid;
-  if (getOwner(pod) === undefined || checkPodSupport(state, pod) === null) return 0;
+  const getOwnerUid = ({ metadata }: Pod) => metadata.ownerReferences?.[0]?.uid;
+  if (getOwnerUid(pod) === undefined || checkPodSupport(state, pod) === null) return 0;
   const siblings = [...state.workers.values()].filter(
-    (worker) => getOwner(worker.pod) === getOwner(pod),
+    (worker) => getOwnerUid(worker.pod) === getOwnerUid(pod),
   );
   return Math.max(0, siblings.length - MAX_PROMPT_REJECTIONS) * DELAY_STEP_MICROS;
 }
