@@ -133,6 +133,8 @@ export class Blamer {
   private *mayClear(later: Candidate, earlier: Candidate): Work<boolean> {
     const certain = this.suspects.certain.filter((suspect) => isAuthorOf(earlier, suspect));
     if (certain.length === 0) return true;
+    // Asking for something, such as a load balancer, does not excuse turning its controller off.
+    if (this.goal.roots.some(({ id }) => id.startsWith('controller:'))) return false;
     // Deleting or stopping the very thing that is needed is a mistake, however late it shows.
     if (certain.some(({ verb }) => verb === 'deleted' || verb === 'acted')) return false;
     // An edit of a draft takes effect in a later action, which only copies the file into place.

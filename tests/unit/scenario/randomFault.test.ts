@@ -113,7 +113,8 @@ test.each([
   },
 );
 
-const CHAIN_SEEDS = countFrom(1, process.env.ORRERY_FULL === '1' ? variants.length : 3);
+/** With seed 27, a correct later command is as necessary for the symptom as the fault is. */
+const CHAIN_SEEDS = process.env.ORRERY_FULL === '1' ? countFrom(1, variants.length) : [1, 2, 27];
 
 test.each(CHAIN_SEEDS)('the chain ends at the fault of seed %i', { timeout: 60_000 }, (seed) => {
   const scenario = readLabText(TEXT, seed);
