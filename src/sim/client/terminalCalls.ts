@@ -9,6 +9,10 @@ import type { Entities } from '../kernel/types';
 import type { OutputLine } from '../shell/types';
 import type { CallOutput, ClientContext, TerminalCall } from './types';
 
+/** A line by which `endpoint health`, `endpoint status` or `defrag` reports a failed endpoint. */
+const ENDPOINT_FAILURE =
+  /^(\S+ is unhealthy: |Error: unhealthy cluster|Failed to (get the status|defragment) )/m;
+
 export function relayOutput(ctx: ClientContext, entities: Entities | undefined): void {
   const { client } = ctx;
   const running: TerminalCall[] = [];
@@ -57,8 +61,10 @@ function collectOutput(
     }
     const isOwn = data.label === label && (data.sentAt === since || data.sentAt === event.at);
     if (reason !== 'answer' || !isOwn || data.text === '') return [];
+    const answer = `${data.text}\n`;
+    if (call.splitsReport && ENDPOINT_FAILURE.test(answer)) return splitEndpointReport(answer);
     const warning = formatRangeDeleteWarning(call, call.release ?? client.release);
-    return splitStreams(`${data.text}\n`, data.outcome === 'ok', warning);
+    return splitStreams(answer, data.outcome === 'ok', warning);
   });
 }
 
@@ -71,4 +77,10 @@ function splitStreams(answer: string, isOk: boolean, warning: string): OutputLin
     ];
   if (isOk) return [{ stream: 'stdout', text: answer }];
   return [{ stream: 'stderr', text: /^Error: /m.test(answer) ? answer : `Error: ${answer}` }];
+}
+
+/** Sends only the failures to standard error, so that a pipe still gets the other endpoints. */
+function splitEndpointReport(report: string): OutputLine[] {
+  const lines = report.split(/(?<=\n)/);
+  return lines.map((text) => ({ stream: ENDPOINT_FAILURE.test(text) ? 'stderr' : 'stdout', text }));
 }

@@ -2,6 +2,7 @@
 
 import { type CallResult, type ClientState, VIEWER_CLIENT } from '../client/types';
 import type { CtlCall } from '../etcd/ctl/types';
+import { hasCorrection } from '../kernel/corrections';
 import type { Body, Entities, EntityId } from '../kernel/types';
 import type { Program } from '../kubectl/cli/program';
 import type { ConsoleIo } from '../kubectl/cli/runKubectl';
@@ -116,4 +117,14 @@ export function* runEtcdCall(call: CtlCall, member: string): Program<CallResult>
   const { body } = yield { kind: 'etcd', call, member };
   if (body === null) throw new UnsimulatedError('etcdctl under a computed name');
   return body as CallResult;
+}
+
+/** Marks a command that reports on each endpoint, unless it belongs to older saved work. */
+export function withSplitReport(call: CtlCall, io: ToolIo): CtlCall {
+  // A command in a container has no engine of its own.
+  const origin = io.isInContainer ? io.kube.release : io;
+  const isReport = 'isCluster' in call;
+  return isReport && hasCorrection(origin, 'endpointReports')
+    ? { ...call, splitsReport: true }
+    : call;
 }

@@ -46,6 +46,13 @@ function run(flags: EtcdFlags, launch: ProgramLaunch<MemberState>): ProgramStart
       'data-dir': directory,
     }),
   ];
+  if (announced && settings.data !== null) {
+    const isOlderWording = /^3\.[45]\b/.test(release);
+    const message = `server has ${isOlderWording ? 'been already' : 'already been'} initialized`;
+    log.unshift(
+      formatLogLine('info', time, message, { 'data-dir': directory, 'dir-type': 'member' }),
+    );
+  }
   if (peerError !== null && peers.length > 1 && flags['initial-cluster']?.includes(','))
     log.push(formatLogLine('warn', time, 'prober detected unhealthy status', { error: peerError }));
   const entity = toMemberId(name);

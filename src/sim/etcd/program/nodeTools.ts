@@ -9,7 +9,7 @@ import { type Program, sleep } from '../../kubectl/cli/program';
 import { LOOPBACK } from '../../node/sockets';
 import { getParent } from '../../shell/files';
 import { dialFromTerminal } from '../../terminal/dialing';
-import { inspect, runEtcdCall, type Tool, type ToolIo } from '../../terminal/tool';
+import { inspect, runEtcdCall, type Tool, type ToolIo, withSplitReport } from '../../terminal/tool';
 import { asksForHelp, formatHelp, listProgramCommands } from '../ctl/help';
 import { parseCtlArgs, requireTxnInput } from '../ctl/parseCtl';
 import { type CtlCall, isCtlProblem, isLoopback } from '../ctl/types';
@@ -142,6 +142,7 @@ function* runRemote(io: ToolIo, call: CtlCall, members: readonly Member[]): Prog
   const needsAll = 'isCluster' in call && !call.isCluster;
   const failed = needsAll || open.length === 0 ? dials.filter(({ error }) => error !== '') : [];
   if (failed.length > 0) yield* sleep(call.timeout ?? 5 * SECOND);
+  const namesFailures = needsAll && call.does === 'status' && call.splitsReport === true;
   for (const { url, error } of failed) {
     const { host, port } = parseAddress(url);
     const line = formatLogLine('warn', getTime(io), 'retrying of unary invoker failed', {
@@ -151,12 +152,17 @@ function* runRemote(io: ToolIo, call: CtlCall, members: readonly Member[]): Prog
     io.err(`${line}\n`);
     if (call.does === 'health')
       io.err(`${url} is unhealthy: failed to commit proposal: context deadline exceeded\n`);
+    if (namesFailures)
+      io.err(`Failed to get the status of endpoint ${url} (context deadline exceeded)\n`);
   }
-  const timeout = new EtcdToolError(
-    call.does === 'health' ? 'unhealthy cluster' : 'context deadline exceeded',
-  );
+  const fail = (): number => {
+    if (namesFailures) return 1;
+    throw new EtcdToolError(
+      call.does === 'health' ? 'unhealthy cluster' : 'context deadline exceeded',
+    );
+  };
   const [first] = open;
-  if (first === undefined) throw timeout;
+  if (first === undefined) return fail();
   const { cluster } = members.find(({ name }) => name === first.name) as Member;
   const asksCluster = 'isCluster' in call && call.isCluster && hasCorrection(io, 'etcdPeerUrls');
   const published = asksCluster ? yield* dialPublishedUrls(io, cluster, tls, members) : {};
@@ -176,8 +182,7 @@ function* runRemote(io: ToolIo, call: CtlCall, members: readonly Member[]): Prog
   );
   if (snapshot && call.does === 'save')
     yield* saveSnapshotFile(io, first.name, call.file, snapshot);
-  if (failed.length > 0) throw timeout;
-  return code;
+  return failed.length > 0 ? fail() : code;
 }
 
 function* run(program: string, args: readonly string[], io: ToolIo): Program<number> {
@@ -213,7 +218,7 @@ function* run(program: string, args: readonly string[], io: ToolIo): Program<num
     return (yield* runEtcdCall({ ...local, release }, name)).code;
   }
   if (call.does !== 'restore' && call.does !== 'inspect')
-    return yield* runRemote(io, { ...call, release }, members);
+    return yield* runRemote(io, withSplitReport({ ...call, release }, io), members);
   if (program === 'etcdctl')
     io.err(
       `Deprecated: Use \`etcdutl snapshot ${call.does === 'restore' ? 'restore' : 'status'}\` instead.\n\n`,

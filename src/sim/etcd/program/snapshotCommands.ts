@@ -10,6 +10,7 @@ import { type PrintOptions, printSnapshotStatus } from '../ctl/printResponse';
 import { type CtlCall, parseMemberAddress } from '../ctl/types';
 import type { KvStore } from '../kv/types';
 import { toMemberId } from '../memberId';
+import { getKeysAt, toPrefixInterval } from '../mvcc/keys';
 import { findAdvertisingError, readInitialCluster } from '../peers/founding';
 import { findStore } from '../server/dataDirectory';
 import type { MemberBody } from '../types';
@@ -87,6 +88,9 @@ function* writeRestoredDirectory(
   writeFiles(io, createDataDirectory(io.resolve(directory), { ...kept, ...newCluster }));
   const fields = JSON.stringify({ path: file, 'data-dir': directory });
   io.err(`${formatTimestamp(getTime(io), 0)}\tinfo\trestored snapshot\t${fields}\n`);
+  const kubernetesKeys = getKeysAt(store, toPrefixInterval('/registry/'), store.revision);
+  // A cluster that was built by hand may serve no Kubernetes.
+  if (newCluster.restoreFlags && kubernetesKeys.length === 0) return;
   io.err(
     'Orrery: once etcd runs on this directory, restart the API servers and the other components, whose caches are newer\n',
   );

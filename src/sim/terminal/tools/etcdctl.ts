@@ -9,7 +9,7 @@ import { saveSnapshotFile } from '../../etcd/program/snapshotCommands';
 import { resolveManagedEndpoints } from '../../node/managedNames';
 import { getFirstNode } from '../../node/topology';
 import { UnsimulatedError } from '../../shell/limits';
-import { inspect, readEtcdClient, runEtcdCall, type Tool } from '../tool';
+import { inspect, readEtcdClient, runEtcdCall, type Tool, withSplitReport } from '../tool';
 
 export const WORKSTATION_ETCD_TOOLS = ['etcdctl', 'etcdutl'].map(
   (name): Tool => ({
@@ -50,7 +50,7 @@ export const WORKSTATION_ETCD_TOOLS = ['etcdctl', 'etcdutl'].map(
         throw new UnsimulatedError('restoring from the workstation', 'scp the file to a node');
       if (name === 'etcdctl' && (call.does === 'restore' || call.does === 'inspect'))
         io.err(`Orrery: ${ETCDUTL_ADVICE}\n`);
-      const { code, snapshot } = yield* runEtcdCall(call, member);
+      const { code, snapshot } = yield* runEtcdCall(withSplitReport(call, io), member);
       if (snapshot && call.does === 'save' && io.controlPlane)
         yield* saveSnapshotFile(io, member, call.file, snapshot);
       if (call.does === 'restore' && code === 0 && io.kube.kubelets.length > 0)

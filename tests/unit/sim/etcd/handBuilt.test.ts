@@ -156,3 +156,37 @@ test('commands of engine 20 keep their IDs and their failures', async () => {
     /^c7a53477eb39ce67.*the machine of b is called b here/s,
   );
 });
+
+test('a pipe gets the members that work while another is down', async () => {
+  const { run, ok } = await openScenario(MACHINES);
+  await ok(`${NAMES.map((name) => start(name)).join('; ')}; sleep 5`);
+  await ok(`${on('c', 'pkill -9 etcd')}; sleep 5`);
+  const urls = NAMES.map((name) => `http://${HOSTS[name]}:2379`);
+  for (const flag of ['--cluster', `--endpoints ${urls}`]) {
+    const status = await run.kubectl(`etcdctl endpoint status -w json ${flag}`);
+    expect([JSON.parse(status.stdout).length, status.exitCode]).toEqual([2, 1]);
+    expect(status.stderr).toMatch(/^Failed to get the status of endpoint \S+\.22:2379 .*\n$/m);
+    const health = await run.kubectl(`etcdctl endpoint health ${flag}`);
+    expect(health.stdout).toMatch(/^(\S+ is healthy.*\n){2}$/);
+    expect(health.exitCode).toBe(1);
+  }
+});
+
+test('a command of engine 20 still prints a partly failed report as an error', async () => {
+  const { run, ok } = await openScenario(MACHINES);
+  await ok(`${start('a')}; sleep 2`);
+  const command = 'etcdctl endpoint health -w json > out';
+  await run.act({ do: 'kubectl', command, engine: 20 });
+  expect(await ok('sleep 9; cat out')).toBe('');
+  expect(await ok(`${command} 2> /dev/null; cat out`)).toContain('"health":false');
+});
+
+test('an old data folder is logged, and a restore without Kubernetes names no API server', async () => {
+  const { ok } = await openScenario(MACHINES);
+  const startAlone = 'etcd > log 2>&1 & sleep 3; cat log';
+  expect(await ok(startAlone)).not.toContain('already');
+  expect(await ok(`pkill etcd; sleep 2; ${startAlone}`)).toContain('has already been initialized');
+  const restore = 'etcdctl snapshot save s.db; etcdutl snapshot restore s.db --data-dir';
+  expect(await ok(`${restore} one`)).not.toContain('API servers');
+  expect(await ok(`etcdctl put /registry/a 1; ${restore} two`)).toContain('API servers');
+});
