@@ -144,6 +144,14 @@ const ko: GapTranslations = {
     `시뮬레이션의 런타임은 "${value}" 값을 검사하지 않고 받아들여요`,
     '실제로는 workingDir 값이 절대 경로여야 하고, sysctl 값은 커널이 받아들이는 값이어야 해요',
   ],
+  assumedSysctl: (name) => [
+    `"${name}" sysctl 설정을 허용한 노드에는 그 설정이 있다고 가정해요`,
+    '실제로는 커널에 없거나 머신 전체에만 적용되는 설정이면 파드가 ContainerCreating 상태에 머물러요',
+  ],
+  assumedLocalPath: (path) => [
+    `로컬 볼륨의 "${path}" 경로가 있다고 가정해요`,
+    '실제로는 노드에 그 경로가 생길 때까지 파드가 ContainerCreating 상태에 머물러요',
+  ],
   assumedProbe: () => [
     '프로브와 훅은 항상 파드 자신의 주소로 보내고, 프로토콜은 맞다고 가정해요',
     '실제로는 호스트, 스킴, 프로토콜이 틀리면 실패해요',

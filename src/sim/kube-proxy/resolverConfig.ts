@@ -1,5 +1,6 @@
 /** The name resolution settings that the kubelet gives a pod (pkg/kubelet/network/dns). */
 
+import { type CommandOrigin, hasCorrection } from '../kernel/corrections';
 import type { Pod } from '../kube/types';
 import type { KubeletSettings } from '../node/types';
 import type { ResolverConfig } from './types';
@@ -26,8 +27,18 @@ const MAX_NAMESERVERS = 3;
 const MAX_SEARCHES = 32;
 const MAX_SEARCH_LINE_LENGTH = 2_048;
 
-export function buildResolverConfig(pod: Pod, dns?: KubeletSettings['dns']): ResolverConfig {
-  return applyLimits(mergeDnsConfig(pod, dns));
+export function buildResolverConfig(
+  pod: Pod,
+  dns: KubeletSettings['dns'] | undefined,
+  release: CommandOrigin,
+): ResolverConfig {
+  const merged = mergeDnsConfig(pod, dns);
+  if (hasCorrection(release, 'dnsOptions')) return applyLimits(merged);
+  // Earlier engines also ignored an ndots that was no number.
+  const hasOwnNdots = merged.options?.includes(`ndots:${merged.ndots}`);
+  const policyOnly = { ...pod, spec: { ...pod.spec, dnsConfig: {} } };
+  const { ndots } = hasOwnNdots ? merged : mergeDnsConfig(policyOnly, dns);
+  return { nameservers: merged.nameservers, searches: merged.searches, ndots };
 }
 
 /** Returns the messages of the kubelet's `DNSConfigForming` Events for a pod. */
@@ -35,7 +46,7 @@ export function describeExceededDnsLimits(pod: Pod, dns?: KubeletSettings['dns']
   const wanted = mergeDnsConfig(pod, dns);
   const { nameservers, searches } = applyLimits(wanted);
   const messages: string[] = [];
-  if (nameservers.length < wanted.nameservers.length)
+  if (nameservers.length < new Set(wanted.nameservers).size)
     messages.push(
       `Nameserver limits were exceeded, some nameservers have been omitted, the applied nameserver line is: ${nameservers.join(' ')}`,
     );
@@ -49,7 +60,8 @@ export function describeExceededDnsLimits(pod: Pod, dns?: KubeletSettings['dns']
 function applyLimits(config: ResolverConfig): ResolverConfig {
   const searches = config.searches.slice(0, MAX_SEARCHES);
   while (searches.join(' ').length > MAX_SEARCH_LINE_LENGTH) searches.pop();
-  return { ...config, nameservers: config.nameservers.slice(0, MAX_NAMESERVERS), searches };
+  const nameservers = [...new Set(config.nameservers)].slice(0, MAX_NAMESERVERS);
+  return { ...config, nameservers, searches };
 }
 
 /** Adds a pod's `dnsConfig` to what its policy gives. Of two options with one name, the last wins. */
@@ -73,7 +85,7 @@ function mergeDnsConfig(
   const options = [...optionValues].map(([name, value]) => (value ? `${name}:${value}` : name));
   const ndots = Number(optionValues.get('ndots') || 1);
   return {
-    nameservers: [...new Set([...policyServers, ...(dnsConfig.nameservers ?? [])])],
+    nameservers: [...policyServers, ...(dnsConfig.nameservers ?? [])],
     searches: [...new Set([...searches, ...(dnsConfig.searches ?? [])])],
     ndots: Number.isInteger(ndots) ? ndots : 1,
     ...(dnsConfig.options && { options }),

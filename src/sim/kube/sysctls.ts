@@ -17,6 +17,21 @@ const SAFE_SYSCTLS = [
 const NAMESPACED_SYSCTLS =
   /^(net\.|fs\.mqueue\.|kernel\.(sem|shm(all|max|mni|_rmid_forced)?|msg(max|mnb|mni)?)\*?$)/;
 
+/** Common unsafe sysctls that a pod's own namespaces are known to have. The kernel has many more. */
+const KNOWN_UNSAFE_SYSCTLS = [
+  /^kernel\.(sem|shm(all|max|mni)|msg(max|mnb|mni))$/,
+  /^fs\.mqueue\.(msg|msgsize|queues)_max$/,
+  /^net\.core\.somaxconn$/,
+  /^net\.ipv4\.(ip_forward|tcp_tw_reuse|tcp_max_syn_backlog)$/,
+];
+
+/** Whether a kubelet can be told to allow this sysctl, although a pod's kernel may not have it. */
+export function isUnknownSysctl(name: string): boolean {
+  const isKnown =
+    isSafeSysctl(name, Infinity) || KNOWN_UNSAFE_SYSCTLS.some((known) => known.test(name));
+  return !isKnown && /^(net\.|fs\.mqueue\.|kernel\.(sem|shm|msg))/.test(name);
+}
+
 export function isSafeSysctl(name: string, minor: number): boolean {
   return SAFE_SYSCTLS.some(([since, safe]) => since <= minor && safe.test(name));
 }

@@ -60,7 +60,8 @@ function inferFileType(path: string): FileType {
   return path.startsWith('/dev/') ? 'character device' : 'file';
 }
 
-function findFileType(path: string, extraPaths: readonly string[]): FileType | null {
+/** Returns null if the path does not exist. */
+export function findFileType(path: string, extraPaths: readonly string[]): FileType | null {
   const wanted = normalizePath(path);
   const extraFiles = extraPaths.map((item) => [normalizePath(item), inferFileType(item)] as const);
   for (const [known, type] of [...STANDARD_FILES, ...extraFiles]) {

@@ -22,7 +22,7 @@ import {
   resolveClaimVolume,
   waitForAttachedDisks,
 } from './claimedVolumes';
-import { checkHostPath, type HostPathSource } from './hostFiles';
+import { checkHostPath, findFileType, type HostPathSource } from './hostFiles';
 import {
   getPodWorker,
   getRuntimePod,
@@ -241,7 +241,7 @@ export function mountVolumes(ctx: KubeletContext, pod: Pod): Micros | null {
     return error ? `MountVolume.SetUp failed for volume "${volume.name}" : ${error}` : [];
   });
   failures.push(
-    ...claimVolumes.flatMap((item) => ('spec' in item && checkVolumeNodeAffinity(ctx, item)) || []),
+    ...claimVolumes.flatMap((item) => ('spec' in item && checkVolumeOnNode(ctx, item)) || []),
   );
   for (const { name, hostPath } of volumes)
     if (hostPath) failures.push(...mountHostPath(ctx, name, hostPath));
@@ -356,26 +356,38 @@ function isLocallyProvisioned({ metadata }: PersistentVolume): boolean {
   return isLocalProvisioner(metadata.annotations?.[PROVISIONED_BY_ANNOTATION]);
 }
 
+/** Returns why this node cannot use a persistent volume, or '' (pkg/volume/local). */
+function checkVolumeOnNode(ctx: KubeletContext, volume: PersistentVolume): string {
+  const affinityError = checkVolumeNodeAffinity(ctx, volume);
+  const path = volume.spec.local?.path;
+  if (affinityError !== '' || path === undefined) return affinityError;
+  // A managed cluster's node has no shell in which a user could create the path.
+  if (!ctx.state.os || !hasCorrection(ctx.state.release, 'localVolumePaths')) return '';
+  if (volume.spec.volumeMode === 'Block' || findFileType(path, listNodePaths(ctx))) return '';
+  return `MountVolume.NewMounter initialization failed for volume "${volume.metadata.name}" : path "${path}" does not exist`;
+}
+
+/** The paths that a node has beyond the standard ones. A directory ends with a slash. */
+function listNodePaths({ state }: KubeletContext): string[] {
+  const files = state.os ? getHostFiles(state) : {};
+  const stored = Object.keys(files).map((path) =>
+    files[path]?.kind === 'directory' ? `${path}/` : path,
+  );
+  return [...(state.spec.paths ?? []), ...(state.machine.createdPaths ?? []), ...stored];
+}
+
 /** Creates the path if the volume's type asks for that. Returns the failure, if any. */
 function mountHostPath(
   ctx: KubeletContext,
   volume: string | undefined,
   source: HostPathSource,
 ): string[] {
-  const { machine, spec, os } = ctx.state;
+  const { machine, os } = ctx.state;
   const { createdPaths = [] } = machine;
-  const files = os ? getHostFiles(ctx.state) : {};
-  const stored = Object.keys(files).map((path) =>
-    files[path]?.kind === 'directory' ? `${path}/` : path,
-  );
-  const { error, created } = checkHostPath(source, [
-    ...(spec.paths ?? []),
-    ...createdPaths,
-    ...stored,
-  ]);
+  const { error, created } = checkHostPath(source, listNodePaths(ctx));
   if (created && os) {
     const entry: FileEntry = { kind: created.endsWith('/') ? 'directory' : 'file' };
-    const host = { ...files, [created.replace(/\/$/, '')]: entry };
+    const host = { ...getHostFiles(ctx.state), [created.replace(/\/$/, '')]: entry };
     setHostState(ctx, { ...machine, volumeData: { ...machine.volumeData, [HOST_STORE]: host } });
   } else if (created) setHostState(ctx, { ...machine, createdPaths: [...createdPaths, created] });
   return error ? [`MountVolume.SetUp failed for volume "${volume}" : ${error}`] : [];

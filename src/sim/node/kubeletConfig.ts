@@ -55,12 +55,14 @@ const MODELED_FLAGS = `config kubeconfig bootstrap-kubeconfig pod-manifest-path 
   cluster-domain address port healthz-bind-address healthz-port read-only-port node-labels
   register-with-taints hostname-override cloud-provider provider-id fail-swap-on
   rotate-server-certificates tls-cert-file tls-private-key-file enable-server
-  enable-debugging-handlers allowed-unsafe-sysctls`.split(/\s+/);
+  enable-debugging-handlers`.split(/\s+/);
 const MODELED_FIELDS = `staticPodPath containerRuntimeEndpoint maxPods clusterDNS clusterDomain
   address port healthzBindAddress healthzPort readOnlyPort registerWithTaints authorization.mode
   authentication.anonymous.enabled authentication.webhook.enabled authentication.x509.clientCAFile
   providerID failSwapOn serverTLSBootstrap tlsCertFile tlsPrivateKeyFile enableServer
-  enableDebuggingHandlers allowedUnsafeSysctls`.split(/\s+/);
+  enableDebuggingHandlers`.split(/\s+/);
+/** These are modeled too, except in work whose nodes admit every sysctl. */
+const SYSCTL_SETTINGS = ['--allowed-unsafe-sysctls', 'allowedUnsafeSysctls'];
 
 /** Without a file, the kubelet has the lax defaults of its flags (options.go, applyLegacyDefaults). */
 const LEGACY_DEFAULTS: KubeletFile = {
@@ -123,8 +125,10 @@ export function configureKubelet(ctx: MachineContext, daemon: Daemon): string | 
     checkRuntimeEndpoint(ctx.state, endpoint || `unix://${CONTAINERD_SOCKET}`) ??
     (isStrict ? checkMachine(ctx, flags, fields) : null);
   if (error !== null) return `failed to run Kubelet: ${error}`;
+  const checksSysctls =
+    hasCorrection(getSystem(ctx), 'podRefusals') && hasCorrection(ctx.state.release, 'podRefusals');
   const sysctlError = checkSysctlPatterns(read.allowedUnsafeSysctls ?? []);
-  if (sysctlError !== null && hasCorrection(getSystem(ctx), 'podRefusals'))
+  if (sysctlError !== null && checksSysctls)
     return `failed to run Kubelet: failed to create kubelet: ${sysctlError}`;
   const keyPath =
     flags['tls-private-key-file'] ?? resolveField(config.tlsPrivateKeyFile, flags, cwd);
@@ -148,7 +152,10 @@ export function configureKubelet(ctx: MachineContext, daemon: Daemon): string | 
   };
   updateSystem(ctx, { kubelet: { ...kubelet, watchedPaths } });
   applySettings(ctx, flags, config, cwd);
-  const notice = reportIgnored(ctx, 'the kubelet', listIgnored(flags, config));
+  const ignored = listIgnored(flags, config).filter(
+    (name) => !(checksSysctls && SYSCTL_SETTINGS.includes(name)),
+  );
+  const notice = reportIgnored(ctx, 'the kubelet', ignored);
   if (notice !== '' && owner.kind === 'unit') writeJournal(ctx, owner.unit, [notice], 'Orrery');
   return null;
 }

@@ -2,6 +2,7 @@
 
 import { hasCorrection } from '../kernel/corrections';
 import { isFeatureEnabled } from '../kube/release';
+import { isUnknownSysctl, toDottedSysctl } from '../kube/sysctls';
 import type { Container, PodSpec } from '../kube/types';
 import { findImageRecord } from '../kubelet/images/catalog';
 import type { ProgramRecord } from '../kubelet/images/types';
@@ -26,6 +27,14 @@ const POD_GAP_TEXTS = {
   uncheckedValue: (value) => [
     `The simulated runtime accepts "${value}" without checking it`,
     'a real one needs an absolute workingDir, and a sysctl value that the kernel takes',
+  ],
+  assumedSysctl: (name) => [
+    `A node that allows the sysctl "${name}" is assumed to have it`,
+    'a real pod stays in ContainerCreating if the kernel lacks it, or has it only for the whole machine',
+  ],
+  assumedLocalPath: (path) => [
+    `The local volume's path "${path}" is assumed to exist`,
+    'a real pod stays in ContainerCreating until its node has that path',
   ],
   assumedProbe: () => [
     "A probe or hook always goes to the pod's own address, and its protocol is assumed to be right",
@@ -72,11 +81,18 @@ const POD_NOTICES: readonly PodNotice[] = [
   { code: 'uncheckedField', field: /^Pod\.spec\..*\.(?<subject>grpc\.service)$/ },
   { code: 'uncheckedValue', field: /^Pod\.spec\..*\.workingDir$/, when: ({ value }) => !value.startsWith('/') },
   { code: 'uncheckedValue', field: /^Pod\.spec\..*\.sysctls\.\d+\.value$/, when: ({ value }) => /[^\d\s,-]/.test(value) },
+  { code: 'assumedSysctl', field: /^Pod\.spec\..*\.sysctls\.\d+\.name$/, when: ({ value }) => isUnknownSysctl(toDottedSysctl(value)) },
+  { code: 'assumedLocalPath', field: /^PersistentVolume\.spec\.local\.path$/, when: isLocalPathUnchecked },
   { code: 'assumedProbe', field: /^Pod\.spec\..*\.(httpGet|tcpSocket)\.host$/, when: ({ spec }) => !spec.hostNetwork },
   { code: 'assumedProbe', field: /^Pod\.spec\..*\.httpGet\.scheme$/, when: (use) => use.value === 'HTTPS' && findServer(use) !== undefined },
   { code: 'assumedProbe', field: /^Pod\.spec\..*\.httpGet\.port$/, when: isServerWithoutHttp },
   { code: 'assumedProbe', field: /^Pod\.spec\..*\.grpc\.port$/, when: (use) => findServer(use) !== undefined },
 ];
+
+/** Only a kubeadm cluster's nodes look for a local volume, and not for a raw device. */
+function isLocalPathUnchecked({ kube, spec }: FieldUse): boolean {
+  return !kube?.controlPlane || ('volumeMode' in spec && spec.volumeMode === 'Block');
+}
 
 /** Returns the server that a container runs, if the image catalog knows it. */
 function findServer({ container }: FieldUse): ProgramRecord | undefined {

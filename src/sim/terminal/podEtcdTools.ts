@@ -196,7 +196,7 @@ function dialFromPod(
   const origin = {
     host: ctx.state.spec.name,
     hostsFile: files['/etc/hosts']?.text,
-    ...(pod && { resolver: buildResolverConfig(pod, sandbox?.dns) }),
+    ...(pod && { resolver: buildResolverConfig(pod, sandbox?.dns, ctx.state.release) }),
     ...(!pod?.spec.hostNetwork && { address: sandbox?.address ?? '' }),
   };
   return dial(getDialWorld(ctx), origin, host, port);

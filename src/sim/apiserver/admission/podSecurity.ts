@@ -124,11 +124,7 @@ function checkPodSecurity(attributes: AdmissionAttributes<KubeObject>): Admissio
     return isPod ? { refused: notFoundStatus(namespaceKind, attributes.namespace) } : ALLOWED;
   const policy = getPolicy(ctx, namespace);
   const describeViolations = (mode: Mode) => {
-    const violations = findViolations(
-      getPodTemplate(object),
-      policy[mode],
-      ctx.state.release.minor,
-    );
+    const violations = findViolations(getPodTemplate(object), policy[mode], ctx.state.release);
     const details = violations.map(([reason, detail]) => `${reason} (${detail})`).join(', ');
     return (
       details &&
@@ -192,7 +188,7 @@ function warnAboutExistingPods(
 ): string[] {
   const podsByReasons = new Map<string, { readonly first: string; readonly others: number }>();
   for (const pod of listCachedByPrefix(ctx, `${REGISTRY_PREFIX}pods/${namespace}/`) as Pod[]) {
-    const reasons = findViolations(pod, standard, ctx.state.release.minor)
+    const reasons = findViolations(pod, standard, ctx.state.release)
       .map(([reason]) => reason)
       .join(', ');
     const { first = pod.metadata.name, others = -1 } = podsByReasons.get(reasons) ?? {};

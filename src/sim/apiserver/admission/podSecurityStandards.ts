@@ -1,5 +1,7 @@
 /** The Pod Security Standards as of each release (k8s.io/pod-security-admission/policy). */
 
+import { type CommandOrigin, hasCorrection } from '../../kernel/corrections';
+import type { Version } from '../../kube/release';
 import { isSafeSysctl } from '../../kube/sysctls';
 import type { Container, Labels, PodSpec, PodTemplate } from '../../kube/types';
 import { getAllContainers } from './plugin';
@@ -18,15 +20,16 @@ type Violation = readonly [reason: string, detail: string];
 export function findViolations(
   { metadata, spec }: PodTemplate,
   standard: PodSecurityStandard,
-  serverMinor: number,
+  release: Version & CommandOrigin,
 ): Violation[] {
   if (standard.level === 'privileged') return [];
-  const minor = Math.min(standard.minor, serverMinor);
+  const minor = Math.min(standard.minor, release.minor);
   const pod: CheckedPod = {
     spec,
     annotations: metadata?.annotations ?? {},
     containers: getAllContainers(spec),
     minor,
+    sysctlMinor: hasCorrection(release, 'newSafeSysctls') ? minor : Math.min(minor, 36),
   };
   const restrictedChecks =
     standard.level === 'baseline' ? [] : RESTRICTED_CHECKS.filter(({ since }) => since <= minor);
@@ -66,6 +69,8 @@ interface CheckedPod {
   readonly annotations: Labels;
   readonly containers: readonly Secured<Container>[];
   readonly minor: number;
+  /** The minor release whose list of safe sysctls applies. */
+  readonly sysctlMinor: number;
 }
 
 /** An empty detail means that the pod passed. */
@@ -362,9 +367,9 @@ function checkRestrictedSeccomp(pod: CheckedPod): Violation {
   ];
 }
 
-function checkSysctls({ spec, minor }: CheckedPod): Violation {
+function checkSysctls({ spec, sysctlMinor }: CheckedPod): Violation {
   const names = (spec.securityContext?.sysctls ?? []).map(({ name }) => name);
-  return ['forbidden sysctls', names.filter((name) => !isSafeSysctl(name, minor)).join(', ')];
+  return ['forbidden sysctls', names.filter((name) => !isSafeSysctl(name, sysctlMinor)).join(', ')];
 }
 
 function checkHostProcess(pod: CheckedPod): Violation {

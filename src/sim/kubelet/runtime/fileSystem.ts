@@ -1,6 +1,5 @@
 /** Builds the files that a container sees from its image and mounts, and stores what it writes. */
 
-import { hasCorrection } from '../../kernel/corrections';
 import type { Micros } from '../../kernel/types';
 import { buildResolverConfig, formatResolvConf } from '../../kube-proxy/resolverConfig';
 import type { FileEntry, FileTree, Machine } from '../../shell/types';
@@ -50,8 +49,7 @@ function buildManagedFiles(run: PodRun, container: RuntimeContainer): FileTree {
     aliases.length > 0 ? `\n# Entries added by HostAliases.\n${aliases.join('')}` : '';
   const hostsOfNode =
     run.state.os && pod.spec.hostNetwork && run.volumeData?.host?.['/etc/hosts']?.text;
-  const resolver = buildResolverConfig(pod, run.pod.sandbox?.dns);
-  const options = hasCorrection(run.state.release, 'dnsOptions') ? resolver.options : undefined;
+  const resolver = buildResolverConfig(pod, run.pod.sandbox?.dns, run.state.release);
   const workingDirectory = normalizePath(getWorkingDirectory(run, container));
   return {
     ...(workingDirectory !== '' && { [workingDirectory]: { kind: 'directory' } }),
@@ -64,7 +62,7 @@ function buildManagedFiles(run: PodRun, container: RuntimeContainer): FileTree {
     },
     '/etc/resolv.conf': {
       kind: 'file',
-      text: formatResolvConf({ ...resolver, options }),
+      text: formatResolvConf(resolver),
     },
     [getTerminationMessagePath(container)]: { kind: 'file', text: '', mode: 0o666 },
   };

@@ -91,3 +91,20 @@ test('an ordinary hardened pod gets no notice', () => {
   };
   expect(findUnmodeledFields(webDeployment(1, '', spec), KUBE)).toEqual([]);
 });
+
+test.each([
+  ['net.core.nothing', 1],
+  ['net/core/rmem_max', 1],
+  ['kernel.shmmaxx', 1],
+  ['net.core.somaxconn', 0],
+  ['net.ipv4.tcp_rmem', 0],
+  ['vm.max_map_count', 0],
+])('the sysctl %s gets %i notices', (name, count) => {
+  const spec = { securityContext: { sysctls: [{ name, value: '1' }] } };
+  expect(findUnmodeledFields(webDeployment(1, 'nginx', spec), KUBE)).toHaveLength(count);
+});
+
+test("a managed cluster says that it does not look for a local volume's path", () => {
+  const volume = { kind: 'PersistentVolume', spec: { local: { path: '/mnt/a' } } };
+  expect(findUnmodeledFields(volume, KUBE)[0]?.message).toContain('"/mnt/a" is assumed to exist');
+});

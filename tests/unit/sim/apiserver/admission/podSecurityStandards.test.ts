@@ -17,7 +17,9 @@ function listReasons(
   minor = 34,
 ): string[] {
   const template = podWith(spec, { securityContext }) as PodTemplate;
-  return findViolations(template, { level, minor }, 34).map(([reason]) => reason);
+  return findViolations(template, { level, minor }, { minor: 34, patch: 0 }).map(
+    ([reason]) => reason,
+  );
 }
 
 const podContext = (securityContext: object) => ({ securityContext });
