@@ -32,6 +32,11 @@ export function areasOverlap(a: Area, b: Area): boolean {
   return a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
 }
 
+/** A point on the edge counts as inside. */
+export function containsPoint(box: Area, { x, y }: Point): boolean {
+  return box.x <= x && x <= box.x + box.width && box.y <= y && y <= box.y + box.height;
+}
+
 export function containsArea(outer: Area, inner: Area): boolean {
   return (
     outer.x <= inner.x &&

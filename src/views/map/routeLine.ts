@@ -4,7 +4,7 @@
  */
 
 import type { Size } from '../../scenario/panel';
-import { type Area, clamp, getCenter, type Point } from '../../viz/geometry';
+import { type Area, clamp, containsPoint, getCenter, type Point } from '../../viz/geometry';
 
 export interface Obstacle extends Area {
   /** The extra cost of a step inside the area: a whole number of steps, or infinity for a wall. */
@@ -42,7 +42,7 @@ export function routeLine(
   const stepsByCost: Step[][] = [[0, 1].map((axis) => ({ ...start, axis, previous: null }))];
   for (let cost = 0; cost < stepsByCost.length; cost += 1) {
     for (const step of stepsByCost[cost] ?? []) {
-      if (isInside(step, goal)) return listCorners(step, goal);
+      if (containsPoint(goal, step)) return listCorners(step, goal);
       for (const { dx, dy, axis } of MOVES) {
         const next = {
           x: step.x + dx * CELL_SIZE,
@@ -51,7 +51,7 @@ export function routeLine(
           previous: step,
         };
         if (next.x < 0 || next.y < 0 || next.x > size.width || next.y > size.height) continue;
-        const hasArrived = isInside(next, goal);
+        const hasArrived = containsPoint(goal, next);
         if (hasArrived && isNearCorner(next, goal)) continue;
         const cell = getCell(next);
         const cellCost = hasArrived ? 0 : (costs[cell] ?? 0);
@@ -83,10 +83,6 @@ function buildGrid(start: Point, obstacles: readonly Obstacle[], size: Size) {
   }
   const getCell = ({ x, y }: Point) => Math.round(toRow(y)) * columnCount + Math.round(toColumn(x));
   return { costs, getCell };
-}
-
-function isInside({ x, y }: Point, box: Area): boolean {
-  return box.x <= x && x <= box.x + box.width && box.y <= y && y <= box.y + box.height;
 }
 
 function isNearCorner({ x, y, axis }: Step, box: Area): boolean {

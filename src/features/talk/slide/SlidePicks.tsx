@@ -12,7 +12,7 @@ import { QuestionOptions } from '../../../components/QuestionOptions';
 import { useOrreryState } from '../../../hooks/useOrrery';
 import { getLayoutRect, getPointerPosition } from '../../../hooks/useSize';
 import { isSameJson } from '../../../sim/kernel/json';
-import { type Area, area } from '../../../viz/geometry';
+import { type Area, area, containsPoint } from '../../../viz/geometry';
 import type { SlideOption } from '../story/types';
 
 interface Props extends Omit<ComponentProps<typeof QuestionOptions>, 'options' | 'className'> {
@@ -34,11 +34,8 @@ export function SlidePicks({ options, ...question }: Props): ReactElement {
     if (!picture || state !== 'open') return;
     const onClick = (event: MouseEvent): void => {
       if ((event.target as Element).closest('[data-handle], button')) return;
-      const { x, y } = getPointerPosition(picture, event);
-      const option = boxes.findIndex(
-        (box) =>
-          box && x >= box.x && x <= box.x + box.width && y >= box.y && y <= box.y + box.height,
-      );
+      const pointer = getPointerPosition(picture, event);
+      const option = boxes.findIndex((box) => box && containsPoint(box, pointer));
       if (option < 0) return;
       event.stopPropagation();
       onChoose(option);
