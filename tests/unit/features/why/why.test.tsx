@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import type { Chain, Link, Problem } from '../../../../src/explain/why/types';
 import CauseSummary from '../../../../src/features/why/CauseSummary';
 import { ChainList } from '../../../../src/features/why/ChainList';
+import { EventAnswer } from '../../../../src/features/why/EventAnswer';
 import WhyTab from '../../../../src/features/why/WhyTab';
 import type { Orrery } from '../../../../src/hooks/useOrrery';
 import {
@@ -13,7 +14,7 @@ import {
   showProblems,
 } from '../../../../src/store/actions/diagnosis';
 import { findSymptom, getDrawnChain } from '../../../../src/store/diagnosis';
-import { createOrreryStore } from '../../../../src/store/store';
+import { createOrreryStore, type State } from '../../../../src/store/store';
 import { partial } from '../../../support/partial';
 import { createManualSession, renderAlone } from '../../../support/renderAlone';
 
@@ -112,4 +113,24 @@ test('an unsolved lab has no "Why?" on a card, and its tab asks nothing about an
   expect(renderAlone(<CauseSummary id="pod/default/web" />, lab).listTexts('*')).toEqual([]);
   renderAlone(<WhyTab />, lab);
   expect(listRequests()).toEqual([]);
+});
+
+test("an event's causes are listed from the nearest, and a long list keeps its origin", async () => {
+  type EventChain = NonNullable<State['chain']>;
+  const path = [...'abcdefghij'].map((label, id) =>
+    partial<EventChain['path'][number]>({ id, at: id, label }),
+  );
+  const store = createOrreryStore();
+  store.setState({
+    run: partial<NonNullable<State['run']>>({
+      input: { scenario: { lesson: [] } },
+      lesson: { steps: [] },
+    }),
+    chain: { event: 9, path, upstream: [], downstream: [], effects: [] },
+  });
+  const { session } = createManualSession();
+  const page = renderAlone(<EventAnswer id="event/9" />, { store, session });
+  expect(page.listTexts('.why-event').join('')).toBe('jihgfeda');
+  await page.click('.causes .link');
+  expect(page.listTexts('.why-event').join('')).toBe('jihgfedcba');
 });

@@ -89,3 +89,11 @@ test.each([
   expect(run.succeeds('kubectl get lease worker -n kube-node-lease')).toBe(hasLease);
   expect(run.type('orrery why node/worker')).toMatch(answer);
 });
+
+test('a mirror pod that still looks Ready is explained by its frozen component', () => {
+  const run = boot(CLUSTERS.kubeadm).fork();
+  run.do({ do: 'pause', target: 'scheduler' });
+  expect(run.type('orrery why pod/kube-scheduler-controlplane -n kube-system')).toContain(
+    'is frozen',
+  );
+});

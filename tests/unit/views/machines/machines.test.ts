@@ -4,6 +4,7 @@ import { describeStep } from '../../../../src/explain/command-steps/describeStep
 import { listCommandSteps, querySteps } from '../../../../src/player/command-steps/commandSteps';
 import type { History } from '../../../../src/player/history';
 import { observeWorld } from '../../../../src/sim/inspection/observer';
+import { getComponentRole } from '../../../../src/views/machines/capsules';
 import { layoutMachines } from '../../../../src/views/machines/layoutMachines';
 import { buildMachinesModel } from '../../../../src/views/machines/machinesModel';
 import { buildMapModel } from '../../../../src/views/map/buildMapModel';
@@ -89,6 +90,15 @@ describe('the Machines view', () => {
     expect(readTexts(draw(stacked, 16), 'cp-1 kit kit-pod')).toEqual(
       Array(5).fill(expect.stringContaining('not running')),
     );
+  });
+
+  test('tells a paused component from one whose pod has yet to start it', () => {
+    const map = buildMapModel(observe(single, 9));
+    const scheduler = map.scheduler.instances[0] ?? expect.fail('no scheduler');
+    const roles = (['paused', 'stopped'] as const).map((status) =>
+      getComponentRole('kube-scheduler', { ...scheduler, status }, map),
+    );
+    expect(roles).toEqual(['paused', 'starting']);
   });
 
   test('in a lab, draws a broken node like a healthy one until a command has shown it', () => {
