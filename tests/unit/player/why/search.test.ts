@@ -58,7 +58,8 @@ test('a run that discards its events gets the same answer, and computes them aga
   setProgressListener(() => (events += 1));
   onTestFinished(() => setProgressListener(null));
   expect(forgetful.type('orrery why 1')).toBe(expected);
-  expect(events).toBeLessThan(5 * run.history.length);
+  // One pass restores the past, and one is the replay.
+  expect(events).toBeLessThan(2.5 * run.history.length);
 });
 
 test.each([
