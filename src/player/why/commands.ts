@@ -55,11 +55,3 @@ export function findCommand(scope: Scope, typedAt: Micros): Command | undefined 
     member: 'member' in action ? String(action.member) : '',
   };
 }
-
-/**
- * Whether the command at `typedAt` has not succeeded: it failed, still runs, or was never typed.
- */
-export function hasFailed(scope: Scope, typedAt: Micros): boolean {
-  const command = findCommand(scope, typedAt);
-  return command === undefined || command.failed || command.endedAt === null;
-}

@@ -5,7 +5,7 @@ import { listOverloads } from '../../../../src/player/why/apiLoad';
 import { listServers } from '../../../../src/player/why/apiServers';
 import { checkLeader } from '../../../../src/player/why/clients';
 import { checkCloud } from '../../../../src/player/why/cloud';
-import { findCommand, hasFailed } from '../../../../src/player/why/commands';
+import { findCommand } from '../../../../src/player/why/commands';
 import {
   checkProbes,
   checkProcess,
@@ -14,10 +14,12 @@ import {
 } from '../../../../src/player/why/components';
 import { checkQuorum } from '../../../../src/player/why/etcd';
 import { isWrong } from '../../../../src/player/why/finding';
+import { type Goal, readGoal } from '../../../../src/player/why/goal';
 import { checkPower, checkUnit } from '../../../../src/player/why/machines';
 import { resolveName } from '../../../../src/player/why/names';
 import { suspectStop } from '../../../../src/player/why/processChanges';
 import { SECOND } from '../../../../src/sim/kernel/time';
+import { partial } from '../../../support/partial';
 import {
   createObject,
   createTestScope,
@@ -215,7 +217,7 @@ test.each([
   expect(checkCloud(createTestScope({ states }), 'volumes')?.id).toBe(id);
 });
 
-test('only a command that has ended well has not failed', () => {
+test('only a command that has ended well is a success', () => {
   const said = [{ text: 'out' }, { text: 'error', isError: true }];
   const commands = [
     { since: 1, endedAt: 2, failed: false, output: [] },
@@ -224,8 +226,10 @@ test('only a command that has ended well has not failed', () => {
   ];
   const scope = createTestScope({ states: { 'kubectl/kubectl': { commands } } });
   const neverTypedAt = 7;
-  const results = [1, 3, 5, neverTypedAt].map((at) => hasFailed(scope, at));
-  expect(results).toEqual([false, true, true, true]);
+  const results = [1, 3, 5, neverTypedAt].map((typedAt) =>
+    readGoal(scope, partial<Goal>({ typedAt })),
+  );
+  expect(results).toEqual(['works', 'sameFault', 'unsettled', 'absent']);
   expect(findCommand(scope, 3)?.error).toBe('error');
 });
 
