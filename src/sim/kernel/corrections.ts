@@ -54,7 +54,7 @@ const CORRECTIONS = {
   machineNames: { engine: 18, reason: "Components knew every machine's name whatever /etc/hosts said." },
   machineFiles: { engine: 18, reason: "A machine started without links to its enabled units, the kubelet's cloud flag, and folders that outlast their files." },
   debianFiles: { engine: 20, reason: "A machine started without sshd's configuration, the CNI plugins and /usr/local/sbin." },
-  leaseOfNode: { engine: 21, reason: "A kubelet with another host name renewed the Lease of its machine's original name." },
+  leaseOfNode: { engine: 21, reason: "A kubelet with another host name renewed its Lease, and admitted pods, under its machine's original name." },
   fewerNotices: { engine: 21, reason: 'A notice was repeated for each machine, and allowing a login that works anyway got one.' },
   whyFindsMore: { engine: 21, reason: 'orrery why failed for a custom object, and for one that was gone.' },
   pauseImage: { engine: 20, reason: 'kubeadm named pause:3.10.1 in every release.' },

@@ -1,3 +1,4 @@
+import { hasCorrection } from '../kernel/corrections';
 import { SECOND } from '../kernel/time';
 import type { Micros } from '../kernel/types';
 import { recordEvent, toObjectReference } from '../kube/client/recorder';
@@ -52,6 +53,11 @@ export function isFirstBoot(
 /** The name under which the kubelet registers. `spec.name` is its machine's name in the scenario. */
 export function getNodeName({ os, spec }: KubeletState): string {
   return os?.kubelet?.nodeName ?? spec.name;
+}
+
+/** Like `getNodeName`, for the Lease and for admission, where older engines used the machine's name. */
+export function getOwnNodeName(state: KubeletState): string {
+  return hasCorrection(state.release, 'leaseOfNode') ? getNodeName(state) : state.spec.name;
 }
 
 export function isRuntimeDown({ os }: KubeletState): boolean {

@@ -13,6 +13,7 @@ import { nodeAffinity } from '../scheduler/plugins/nodeAffinity';
 import { nodePorts } from '../scheduler/plugins/nodePorts';
 import { nodeResourcesFit } from '../scheduler/plugins/nodeResourcesFit';
 import type { KubeletContext } from './kubeletContext';
+import { getOwnNodeName } from './kubeletContext';
 
 /** Why the kubelet rejects a pod. */
 export interface AdmissionRejection {
@@ -72,7 +73,8 @@ function createPredicateRejection(predicate: string, detail: string): AdmissionR
 
 /** Returns the cached Node, or else the Node that the kubelet would register. */
 export function getNodeForAdmission({ state }: KubeletContext): Node {
-  const { name, labels, capacity } = state.spec;
+  const name = getOwnNodeName(state);
+  const { labels, capacity } = state.spec;
   const fallback = { metadata: { name, labels }, spec: {}, status: { allocatable: capacity } };
   return getCached<Node>(state, 'nodes', name) ?? (fallback as Node); // has all fields that admission reads
 }

@@ -5,7 +5,6 @@
  * read.
  */
 
-import { hasCorrection } from '../kernel/corrections';
 import { randomFraction } from '../kernel/random';
 import { SECOND } from '../kernel/time';
 import type { Micros } from '../kernel/types';
@@ -20,7 +19,7 @@ import { getCached } from '../kube/client/informer';
 import { setProcessTimer } from '../kube/processLifecycle';
 import { formatMicroTime } from '../kube/time';
 import type { Lease, Node } from '../kube/types';
-import { getNodeName, type KubeletContext } from './kubeletContext';
+import { getOwnNodeName, type KubeletContext } from './kubeletContext';
 import { copyKubelet, copyNodeState } from './updates';
 
 const LEASES = { apiVersion: 'coordination.k8s.io/v1', resource: 'leases' };
@@ -113,7 +112,7 @@ function scheduleRenewal(ctx: KubeletContext): void {
 }
 
 function getLeasePath({ state }: KubeletContext): string {
-  return buildApiPath(LEASES, { namespace: LEASE_NAMESPACE, name: getLeaseName(state) });
+  return buildApiPath(LEASES, { namespace: LEASE_NAMESPACE, name: getOwnNodeName(state) });
 }
 
 function fetchLease(ctx: KubeletContext, renewal: Renewal, after: Micros = 0): void {
@@ -132,7 +131,7 @@ function updateLease(ctx: KubeletContext, lease: Lease, renewal: Renewal): void 
 
 function createLease(ctx: KubeletContext, renewal: Renewal): void {
   const { state, now } = ctx;
-  const name = getLeaseName(state);
+  const name = getOwnNodeName(state);
   const node = getCached<Node>(state, 'nodes', name);
   if (node === null) {
     // The Node owns the Lease, so it must exist first.
@@ -151,8 +150,4 @@ function createLease(ctx: KubeletContext, renewal: Renewal): void {
   const path = buildApiPath(LEASES, { namespace: LEASE_NAMESPACE });
   const tag: LeaseRequestTag = { type: 'NODE_LEASE_WRITTEN', renewal };
   sendRequest(ctx, { method: 'POST', path, body }, tag);
-}
-
-function getLeaseName(state: KubeletContext['state']): string {
-  return hasCorrection(state.release, 'leaseOfNode') ? getNodeName(state) : state.spec.name;
 }

@@ -87,6 +87,8 @@ test.each([
   const run = WhyRun.boot({ engine, cluster: CLUSTERS.kubeadm, timeline });
   run.type(RENAME_WORKER.join('; '));
   expect(run.succeeds('kubectl get lease worker -n kube-node-lease')).toBe(hasLease);
+  const proxies = run.type('kubectl get pods -n kube-system -l k8s-app=kube-proxy -o wide');
+  expect(/Running .* worker /.test(proxies)).toBe(hasLease);
   expect(run.type('orrery why node/worker')).toMatch(answer);
 });
 
