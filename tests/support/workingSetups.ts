@@ -56,6 +56,12 @@ const hasCondition = (object: string, type: string): Goal => ({
   test: `kubectl wait --for=condition=${type} ${object} --timeout=1s`,
 });
 
+/** Ignores the trace of `sh -x`, which a mutation may turn on without any harm. */
+const hasLastLogLine = (object: string, pattern: string): Goal => ({
+  ask: object,
+  test: `kubectl logs ${object} | grep -v '^+ ' | tail -1 | grep -q '${pattern}'`,
+});
+
 const RECREATE_PODS = 'kubectl delete pods -l app --wait=false --request-timeout=2s';
 
 export const SETUPS: readonly Setup[] = [
@@ -93,7 +99,7 @@ export const SETUPS: readonly Setup[] = [
     goals: [
       isRolledOut('deployment/db'),
       isRolledOut('deployment/app'),
-      { ask: 'deployment/poller', test: 'kubectl logs deployment/poller --tail=1 | grep -qx ok' },
+      hasLastLogLine('deployment/poller', '^ok$'),
       { ...hasField('endpoints/db', '.subsets[0].addresses[0].ip', '10'), ask: 'service/db' },
     ],
   },
@@ -127,7 +133,7 @@ export const SETUPS: readonly Setup[] = [
     ],
     exercise: [RECREATE_PODS, 'kubectl delete jobs --all'],
     goals: [
-      { ask: 'deployment/lister', test: 'kubectl logs deployment/lister --tail=1 | grep -q ^pod/' },
+      hasLastLogLine('deployment/lister', '^pod/'),
       { ask: 'cronjob/report', test: 'kubectl get jobs | grep -q Complete' },
       { ask: 'last', test: 'kubectl get pods --as=system:serviceaccount:default:reader' },
     ],

@@ -88,7 +88,7 @@ const blameObjects = memoizeByIdentity((scope: Scope): ObjectChange[] => {
 });
 
 /** A pattern for the paths of fields, or a test of each changed field. */
-export type FieldFilter = RegExp | ((change: FieldChange) => boolean);
+type FieldFilter = RegExp | ((change: FieldChange) => boolean);
 
 /** Returns a change reduced to the fields that match, with a diff and evidence for those fields. */
 export function narrowChange(whole: ObjectChange, fields: FieldFilter): ObjectChange {

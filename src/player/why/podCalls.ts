@@ -19,9 +19,9 @@ import { collect, type Finding, isWrong } from './finding';
 import { type PodLogLine, readPodLog } from './logs';
 import { checkDenial, parseDenial } from './permissions';
 import { getPodFindingId, listOwners, suspectNamedFields } from './podSpecs';
+import { checkRules } from './proxyRules';
 import { checkReference, checkServicePort, listConfigurations } from './references';
 import type { Scope } from './scope';
-import { checkRules } from './traffic';
 
 /** How busybox, nslookup, curl, nginx and Go report a failed lookup. The group is the name. */
 const NAME_ERROR =

@@ -11,9 +11,10 @@ import { readTraffic } from '../../sim/kube-proxy/users';
 import { showObject } from './evidence';
 import { collect, type Finding } from './finding';
 import { suspectFields } from './objectChanges';
+import { checkRules } from './proxyRules';
 import { checkServicePort } from './references';
 import type { Scope } from './scope';
-import { checkRecord, checkRules } from './traffic';
+import { checkRecord } from './traffic';
 
 export function checkServicePath(scope: Scope, service: Service): Finding[] {
   const key = getObjectKey(service);

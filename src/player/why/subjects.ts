@@ -47,7 +47,14 @@ function explainCommand(scope: Scope, event: number): Observation {
   const { history } = scope;
   const command =
     event < scope.eventCount ? findCommand(scope, history.event(event)?.at ?? -1) : undefined;
-  if (!command?.failed) return observe(scope, command ? [] : null);
+  if (command === undefined) return observe(scope, null);
+  if (!command.failed) {
+    const observation = observe(scope, []);
+    return {
+      ...observation,
+      chain: { ...observation.chain, ...describeChecks(scope, [`command/${event}`]) },
+    };
+  }
   const at = command.endedAt ?? scope.at;
   const end = at < scope.at ? createScope(history, at) : scope;
   return observe(end, [checkCommand(end, command)]);

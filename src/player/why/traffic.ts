@@ -4,20 +4,11 @@
  * defined in `finding.ts`.
  */
 
-import { WHY_TEXTS } from '../../explain/why/texts';
 import { TRAFFIC_TEXTS } from '../../explain/why/trafficTexts';
 import { getShortName } from '../../sim/inspection/explanation';
 import { SECOND } from '../../sim/kernel/time';
 import type { Pod, Service } from '../../sim/kube/types';
-import { filterUsable, listEndpoints, listTcpPorts } from '../../sim/kube-proxy/rules';
-import { findService, readRules, readStoredServices } from '../../sim/kube-proxy/serviceCache';
-import {
-  type Attempt,
-  type ConnectionFailure,
-  PROXY_ID_PREFIX,
-  type ProxyState,
-  type ServiceCache,
-} from '../../sim/kube-proxy/types';
+import type { Attempt, ConnectionFailure } from '../../sim/kube-proxy/types';
 import { readTraffic } from '../../sim/kube-proxy/users';
 import { checkAccess } from './clients';
 import { checkEndpointPod, checkOverload } from './endpointPods';
@@ -27,13 +18,13 @@ import { findCuts } from './network';
 import { checkNode } from './nodes';
 import { isEdit, suspectFields } from './objectChanges';
 import { suspectLoads } from './processChanges';
+import { checkRules } from './proxyRules';
 import type { Scope } from './scope';
 
 /** A Service's traffic is reported as failing for this long after its last failed request. */
 export const FAILING_MICROS = 5 * SECOND;
 const DNS_SERVICE = 'kube-system/kube-dns';
 const DNS_PORT = 53;
-const KUBE_PROXY = 'daemonset/kube-system/kube-proxy';
 export const TRAFFIC_PREFIX = 'traffic:';
 
 /** Returns a finding for each Service whose users have just had a failure. */
@@ -185,56 +176,5 @@ function describeRejection(scope: Scope, service: Service): Finding {
         ...suspectLoads(scope),
       ]),
     }),
-  };
-}
-
-/** Returns a Service's cluster IP and usable endpoints as a string, for comparing two caches. */
-function formatRules(cache: ServiceCache, key: string): string {
-  const service = findService(cache, key);
-  if (service === undefined) return '';
-  const endpoints = listTcpPorts(service).flatMap((port) =>
-    filterUsable(listEndpoints(cache, service, port)).map(({ ip }) => `${port.port}>${ip}`),
-  );
-  return [service.spec.clusterIP, ...endpoints.sort()].join();
-}
-
-/**
- * Returns a finding if a node's kube-proxy rules for a Service differ from the objects in etcd. If
- * no cause is found, the rules merely lag, and the finding is temporary.
- */
-export function checkRules(scope: Scope, node: string, service: string): Finding | null {
-  const { entities } = scope.world;
-  const entity = PROXY_ID_PREFIX + node;
-  const proxy = scope.getState<ProxyState>(entity);
-  if (proxy === undefined || scope.getKubelet(node)?.machine.offSince !== null) return null;
-  const current = formatRules(readStoredServices(entities), service);
-  if (formatRules(readRules(proxy, entities), service) === current) return null;
-  // `isFrozen` means that no kube-proxy runs. A running kube-proxy may be cut off from the API.
-  const cause = proxy.isFrozen ? checkProxyPod(scope, node) : checkAccess(scope, entity);
-  return {
-    id: `rules:${node}:${service}`,
-    subject: `node/${node}`,
-    text: TRAFFIC_TEXTS.staleRules(node, getShortName(service)),
-    evidence: scope.getKubelet(node)?.os && {
-      command: 'iptables-save',
-      node,
-      shows: 'KUBE-SERVICES',
-    },
-    causes: collect(cause),
-  };
-}
-
-/** Explains why no kube-proxy runs on a node. */
-function checkProxyPod(scope: Scope, node: string): Finding {
-  const daemonSet = scope.run.get(KUBE_PROXY);
-  const cause = daemonSet && scope.check(daemonSet);
-  if (isWrong(cause)) return cause;
-  const changes = () => suspectFields(scope, [KUBE_PROXY]).filter(isEdit);
-  return {
-    id: daemonSet ? `proxyPod:${node}` : `missing:${KUBE_PROXY}`,
-    subject: KUBE_PROXY,
-    text: WHY_TEXTS.notRunning(WHY_TEXTS.process('kube-proxy', node)),
-    listSuspects: () =>
-      daemonSet ? { possible: sortLatestFirst(changes()) } : { certain: changes() },
   };
 }
