@@ -7,6 +7,7 @@ import type { NoteReader } from '../../../src/explain/activity/types';
 import { BARE_MACHINE_TEXTS } from '../../../src/explain/why/bareMachineTexts';
 import { DEPENDENCY_TEXTS } from '../../../src/explain/why/dependencyTexts';
 import { LOAD_TEXTS } from '../../../src/explain/why/loadTexts';
+import { SEARCH_TEXTS } from '../../../src/explain/why/searchTexts';
 import { STATUS_TEXTS } from '../../../src/explain/why/statusTexts';
 import { WHY_TEXTS } from '../../../src/explain/why/texts';
 import { TRAFFIC_TEXTS } from '../../../src/explain/why/trafficTexts';
@@ -20,7 +21,7 @@ describe('a sentence of "Why?"', () => {
   /** Serves as a name and as a text in both languages. */
   const createValue = (name: string) => Object.assign(Object(name), { en: name, ko: name });
   // These choose their words by their arguments, and have tests of their own.
-  const { origin, proof, cloudDenies, cloudQuota, process, ...plainTexts } = WHY_TEXTS;
+  const { origin, cloudDenies, cloudQuota, process, ...plainTexts } = WHY_TEXTS;
   const sentences = [
     plainTexts,
     TRAFFIC_TEXTS,
@@ -62,12 +63,8 @@ describe('a sentence of "Why?"', () => {
       '시나리오가 `pod/web` 오브젝트를 없앴어요',
     ],
     [origin('you', 'acted', object, 3), 'You caused this at 3 s.', '3초에 실행한'],
-    [proof('gone', 1), 'Replayed without this action, the symptom is gone.', '이 동작을'],
-    [
-      proof('absent', 2),
-      'Replayed without these actions, the object does not exist.',
-      '이 동작들을',
-    ],
+    [SEARCH_TEXTS.proved(1), 'Replayed without this action, the symptom is gone.', '이 동작을'],
+    [SEARCH_TEXTS.proved(2), 'Replayed without these actions, the symptom is gone.', '이 동작들을'],
     [cloudDenies('routes'), 'The cloud provider denies the cluster access to routes.', '라우트'],
     [cloudQuota('volumes', 2), "The cloud's quota for volumes is 2, and is used up.", '볼륨'],
   ])('$en', (text, en, koreanPart) => {

@@ -182,7 +182,7 @@ describe('a failed command', () => {
     ],
     states: {
       'apiserver/a': { status: 'stopped' },
-      'etcd/e1': { status: 'stopped', disk: {}, raft: {} },
+      'etcd/e1': { status: 'stopped', disk: {}, raft: {}, store: { cluster: { members: {} } } },
     },
   };
 
