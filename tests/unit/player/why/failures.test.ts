@@ -182,7 +182,13 @@ describe('a failed command', () => {
     ],
     states: {
       'apiserver/a': { status: 'stopped' },
-      'etcd/e1': { status: 'stopped', disk: {}, raft: {}, store: { cluster: { members: {} } } },
+      'etcd/e1': {
+        status: 'stopped',
+        disk: {},
+        raft: {},
+        config: {},
+        store: { cluster: { members: {} } },
+      },
     },
   };
 
