@@ -1,6 +1,7 @@
 /** Reads what etcd's members and clients, and the stores of a consistency cluster, have done. */
 
 import type { Note } from '../../sim/kernel/types';
+import { MEMBER_NAMES_TOPIC } from './memberNames';
 import type { ActivityKind } from './texts';
 import type { Activity, NoteReader, ReaderContext } from './types';
 
@@ -27,8 +28,11 @@ function createReader(kind: ActivityKind, fields: Record<string, string> = {}): 
   };
 }
 
-/** In a Kubernetes run, etcd's first election is part of starting up. */
-const isStartingUp = (ctx: ReaderContext) => ctx.isKubernetes && ctx.get('elected') === undefined;
+/** In a Kubernetes run, etcd's first election is part of starting up, unless the user founds a cluster. */
+function isStartingUp(ctx: ReaderContext): boolean {
+  const isFoundedByHand = Object.keys(ctx.get(MEMBER_NAMES_TOPIC) ?? {}).length > 1;
+  return ctx.isKubernetes && ctx.get('elected') === undefined && !isFoundedByHand;
+}
 
 const isLeader = (ctx: ReaderContext) => ctx.get(`role ${ctx.event.to}`)?.role === 'leader';
 

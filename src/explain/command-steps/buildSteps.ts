@@ -181,6 +181,8 @@ function addWaits(
       !previous ||
       !isNew ||
       pause < MIN_OUTAGE_MICROS ||
+      // A new etcd member waits for its own timer, and not for a quorum.
+      (kind === 'preVote' && previous.activity.kind === 'daemonStarted') ||
       /^(awaits|waitFor|no[A-Z]|messagesDropped|processStarted|container(Exited|BackOff))/.test(
         kind,
       )

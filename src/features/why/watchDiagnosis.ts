@@ -167,6 +167,9 @@ function answerQuestion(orrery: Orrery, question: WhyQuestion): Promise<void> {
  */
 function showMap(store: Store, subject: string): void {
   const state = store.getState();
+  // The rest of a guide about etcd is told on the ring, and a phone has no tab that leads back.
+  const isGuide = state.run?.input.scenario.lab?.parts !== undefined;
+  if (isGuide && getStagePanel(state)?.name === 'raft' && /^etcd\b/.test(subject)) return;
   const canDrawHere =
     getStagePanel(state)?.name === 'machines' &&
     state.view.followed === '' &&

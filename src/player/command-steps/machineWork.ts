@@ -32,6 +32,8 @@ export class MachineEffects {
   private readonly ready = new Set<string>();
   /** The command has taken the API away, and no later one has brought it back. */
   private hasCausedOutage = false;
+  /** The command has started an etcd member from a shell, so the election is told in full. */
+  private hasStartedMember = false;
 
   /** `start` is the command's event. */
   constructor(
@@ -63,6 +65,8 @@ export class MachineEffects {
     const { kind, actor, node = '' } = activity;
     if (/^(nodeSilent|nodesBack|nodesReady)$/.test(kind))
       return this.hasChanged(/^(unit|power|kubelet\/.*)$/, node);
+    if (kind === 'preVote' || kind === 'campaign')
+      return !this.isSuperseded && this.hasStartedMember;
     if (kind === 'leaderElected') return !this.isSuperseded && this.hasChanged(/^(etcd\/|power$)/);
     if (kind === 'leaseAcquired')
       return (
@@ -110,6 +114,7 @@ export class MachineEffects {
     for (const name of kind === 'filesChanged' ? names : [subject]) subjects.add(name);
     this.changed.set(node, subjects);
     this.isActive = true;
+    this.hasStartedMember ||= kind === 'daemonStarted' && subject.startsWith('etcd/');
     return true;
   }
 

@@ -3,6 +3,7 @@
 import './raft.css';
 import { useContext, useMemo, useState } from 'react';
 import { CaptionContext } from '../../hooks/captionContext';
+import { lazyComponent } from '../../hooks/lazyModule';
 import { useAllowsAction, useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { usePanelSelection } from '../../hooks/usePanelSelection';
 import type { PanelProps } from '../../hooks/viewProps';
@@ -14,7 +15,6 @@ import type { State } from '../../store/store';
 import { hideEarlierOperations } from '../client/hideOperations';
 import { HostPicture, useCanCut } from '../network/HostPicture';
 import { readUsersVerdict } from '../usersLine';
-import { MemberIcon } from './MemberIcon';
 import { getRingAriaLabel } from './memberDescription';
 import type { RaftTexts } from './raftTexts';
 import { raftTexts } from './raftTexts';
@@ -23,13 +23,17 @@ import { WIRES_HANDLE } from './ring/controls';
 import { layoutStage } from './ring/layoutStage';
 import type { RingInput } from './ring/ringContext';
 
+const MachinesPanel = lazyComponent(() => import('../machines/MachinesPanel'));
+
 /** Limit on flashing content (WCAG 2.3.1). */
 const MAX_FLASHES_PER_SECOND = 3;
 
-/** Draws the ring of members and the messages between them. */
-export default function RaftPanel({ instant, size, variant, side, differingIds }: PanelProps) {
+/** Draws the ring of members and the messages between them, or the machines until a member starts. */
+export default function RaftPanel(props: PanelProps) {
+  const { instant, size, variant, side, differingIds } = props;
   const { lang, reducedMotion } = useOrreryState(({ view }) => view);
   const isPlain = useOrreryState(hasTries);
+  const hasMachines = useOrreryState(({ run }) => !!run?.input.scenario.cluster.kube?.controlPlane);
   const isSteady = useOrreryState(wouldHeartbeatsFlash);
   const { selection, onSelect } = usePanelSelection(side);
   const allowsAction = useAllowsAction();
@@ -47,13 +51,7 @@ export default function RaftPanel({ instant, size, variant, side, differingIds }
   const isUnfounded = world.members.every(
     ({ name, status, isEmpty }) => isControlPlaneName(name) && status === 'stopped' && isEmpty,
   );
-  if (isUnfounded)
-    return (
-      <p className="raft-empty">
-        <MemberIcon name="" appearance="stopped" />
-        {texts.empty}
-      </p>
-    );
+  if (isUnfounded) return hasMachines && <MachinesPanel {...props} />;
   const verdict = isPlain ? readUsersVerdict(instant.objects) : undefined;
   const layout = layoutStage({
     users: verdict && { verdict, lang },

@@ -132,7 +132,6 @@ const en = {
   invariantBroken: (invariant: string, events: string) =>
     `${invariant} is broken: events ${events}`,
   disabledRules: (rules: string) => `switched off: ${rules}`,
-  empty: 'No etcd member has started yet.',
   figure: {
     term: (term: number) => `term ${term}`,
     quorum: 'quorum',
@@ -219,7 +218,7 @@ const ko: RaftTexts = {
     overwritten: '엔트리 덮어씀',
   },
   activity: {
-    votes: (count, needed) => `${count}표 받음, ${needed}표 필요`,
+    votes: (count, needed) => `${count}표, ${needed}표 필요`,
     cannotCommit: (entry) => `${entry} 커밋 불가`,
     stepsDown: (seconds) => `${seconds}초 뒤 물러남`,
     committed: (index) => `커밋 인덱스 ${index}`,
@@ -278,7 +277,6 @@ const ko: RaftTexts = {
     `etcd 멤버 ${name}, ${role}, 임기 ${term}, 로그 ${last}, 커밋 ${commit}`,
   invariantBroken: (invariant, events) => `불변 조건이 깨졌어요: ${invariant} (이벤트 ${events})`,
   disabledRules: (rules) => `꺼진 규칙: ${rules}`,
-  empty: '아직 시작된 etcd 멤버가 없어요.',
   figure: {
     term: (term) => `임기 ${term}`,
     quorum: '쿼럼',

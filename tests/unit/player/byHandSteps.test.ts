@@ -58,6 +58,22 @@ test("a node that registers later is not the work of the manager's start", () =>
   expect(listStepTexts('manager').join()).not.toMatch(/evict|disruption/i);
 });
 
+test('the first founder asks for votes in vain, and the second brings a leader', () => {
+  const getUrl = (member: number, port: number) => `http://127.0.0.1:${member}${port}`;
+  const cluster = [1, 2, 3].map((member) => `m${member}=${getUrl(member, 2380)}`);
+  const starts = [1, 2].map((member): Command => {
+    const [peer, client] = [getUrl(member, 2380), getUrl(member, 2379)];
+    const command = `etcd --name m${member} --initial-cluster ${cluster} --listen-peer-urls ${peer} --initial-advertise-peer-urls ${peer} --listen-client-urls ${client} --advertise-client-urls ${client} &`;
+    return [{ do: 'kubectl', command }, 5];
+  });
+  const controlPlane = { name: 'controlplane', terminal: 'controlplane', empty: true };
+  const [first, second] = listCommandSteps(runCommands({ controlPlane, nodes: 1 }, starts)).map(
+    ({ steps }) => steps.flatMap(({ rows }) => rows.map(({ kind }) => kind)),
+  );
+  expect(first).toEqual(['daemonStarted', 'preVote']);
+  expect(second?.slice(-2)).toEqual(['campaign', 'leaderElected']);
+});
+
 test('a request names its receiver and its object once', () => {
   expect(listStepTexts('put')[0]).toBe('etcdctl sent the request to etcd member controlplane');
   expect(listStepTexts('wait')[0]).toBe('kubectl asked kube-apiserver for nodes/controlplane');

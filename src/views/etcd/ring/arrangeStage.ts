@@ -11,6 +11,9 @@ const LAYERS: ReadonlySet<string> = new Set(['members', 'timers', 'clients', 'de
 /** In a ring of five, how far out the lower members are, relative to the upper ones. */
 const LOWER_PAIR_SHARE = 0.62;
 
+/** In font sizes. */
+const FULL_CAPTION_WIDTH = 10.2;
+
 /** The room of the users' line below the ring. */
 export const USERS_HEIGHT = 28;
 
@@ -63,7 +66,7 @@ function getSizes({ width, height }: Area, count: number, isProjector: boolean, 
     /** From a member's center to a caption beside it, which clears the handles. */
     offset: reach + 1.15 * fontSize,
     captionWidth: Math.min(
-      (isUpright ? 9.4 : 10.2) * fontSize,
+      (isUpright ? 9.4 : FULL_CAPTION_WIDTH) * fontSize,
       (isUpright ? uprightShare : 0.23) * width,
     ),
     pitch: CAPTION_LINE_HEIGHT * fontSize,
@@ -100,10 +103,12 @@ function placeCaption(
   if (outwardY > 0 ? sizes.hasLowerCaptionsBeside : sizes.hasUpperCaptionsBeside) {
     const middle = y + (outwardX === 0 ? outwardY * fontSize : 0);
     const top = Math.max(2, Math.min(bounds.height - height - 2, middle - height / 2));
+    // The member at the top has more room beside it than the others, which a phone needs.
+    const wanted = outwardX === 0 && !sizes.isUpright ? FULL_CAPTION_WIDTH * fontSize : width;
     return outwardX < 0
       ? { ...area(x - offset - width, top, width, height), alignment: 1 }
       : {
-          ...area(x + offset, top, Math.min(width, bounds.width - x - offset - 1), height),
+          ...area(x + offset, top, Math.min(wanted, bounds.width - x - offset - 1), height),
           alignment: 0,
         };
   }
