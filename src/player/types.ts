@@ -4,6 +4,7 @@
  */
 
 import type { FeedRow, Milestones } from '../explain/activity/types';
+import type { SearchProgress } from '../explain/why/types';
 import type { Lang } from '../i18n/text';
 import type { Finding } from '../scenario/findings';
 import type { GuideReport } from '../scenario/guides/types';
@@ -163,6 +164,8 @@ export interface PlayerListener {
   onProgress(run: RunView): void;
   /** The worker was replaced. `frame` is the new worker's frame at the same position. */
   onRestarted(frame: Frame): void;
+  /** An `orrery why` command is searching for a cause, or has finished if `progress` is null. */
+  onSearch?(progress: SearchProgress | null): void;
   /** The run is on screen, but no worker can compute it any further. */
   onFailed?(error: unknown): void;
 }

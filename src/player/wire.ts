@@ -3,6 +3,7 @@
  * sends sixty frames a second and a branch shares its prefix with its parent.
  */
 
+import type { SearchProgress } from '../explain/why/types';
 import type { FindRequest } from '../find/request';
 import type { LabJob } from '../scenario/grading/gradeLab';
 import type { SavedRun } from '../scenario/migration/drawnValues';
@@ -39,6 +40,8 @@ export type WorkerReply =
   | { readonly id: number; readonly error: string }
   /** More of the run opened by this call has been computed. */
   | { readonly id: number; readonly progress: WireRun }
+  /** See `PlayerListener.onSearch`. */
+  | { readonly id: -1; readonly search: SearchProgress | null }
   /** A sign of life. While the worker loads code, it may not be able to give another. */
   | { readonly id: -1; readonly isLoading: boolean };
 

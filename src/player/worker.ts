@@ -6,6 +6,7 @@ import type { ClusterSpec } from '../sim/settings/spec';
 import { NARRATORS } from './captions/narrators';
 import { createHeartbeat } from './heartbeat';
 import { InProcessPlayer } from './inProcessPlayer';
+import { setSearchListener } from './searchReports';
 import { STORED_START_FILES } from './stored-start/builtFiles';
 import { createStoredStartLoader } from './stored-start/loadStoredStart';
 import type { Queries, QueryName } from './types';
@@ -48,6 +49,7 @@ async function handleRequest(request: WorkerRequest): Promise<unknown> {
     case 'open': {
       const { id, input, options } = request;
       prefetchConsole(input.scenario);
+      setSearchListener((search) => reply({ id: -1, search }));
       pendingOpens += 1;
       const opened = await player
         .open(input, options, {

@@ -155,6 +155,7 @@ class WorkerPlayer implements Player {
   private restart(reason: string): void {
     this.worker?.terminate();
     this.watchdog.reset();
+    this.session?.listener.onSearch?.(null);
     if (this.restarts === MAX_RESTARTS) {
       this.isComputing = false;
       this.failAll(reason);
@@ -192,6 +193,10 @@ class WorkerPlayer implements Player {
     this.watchdog.reset();
     if ('isLoading' in reply) {
       this.isLoading = reply.isLoading;
+      return;
+    }
+    if ('search' in reply) {
+      this.session?.listener.onSearch?.(reply.search);
       return;
     }
     if ('progress' in reply) {

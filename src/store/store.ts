@@ -1,6 +1,7 @@
 /** The page's single store. It holds only what cannot be derived. */
 
 import { createStore, type StoreApi } from 'zustand/vanilla';
+import type { SearchProgress } from '../explain/why/types';
 import type { UserAction } from '../scenario/types';
 import type { CausalChainView, TimelineView } from '../sim/cluster/contract';
 import type { Activity, ActivityExit, VoteCounts } from './activity';
@@ -52,6 +53,8 @@ export interface State {
   /** The selection's causes and effects, or null. */
   readonly chain: CausalChainView | null;
   readonly diagnosis: Diagnosis;
+  /** The progress of the `orrery why` command that is being computed, or null. */
+  readonly commandSearch: SearchProgress | null;
   readonly marks: TimelineMarks;
   /**
    * The simulated time at which an unresponsive player was replaced. Null if that has not happened
@@ -94,6 +97,7 @@ export const EMPTY_RUN_STATE: Omit<State, PageField> = {
   guesses: {},
   chain: null,
   diagnosis: { problems: null },
+  commandSearch: null,
   marks: NO_MARKS,
   restartedAt: null,
 };

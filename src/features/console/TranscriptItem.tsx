@@ -51,8 +51,8 @@ export const TranscriptItem = memo(
     };
     return (
       <div
-        // A table scrolls to keep its columns, but the end of a log line is what matters.
-        className={`tty-entry ${entry.showsLogs ? 'tty-log' : ''}`}
+        // A table scrolls to keep its columns, but log lines and Orrery's sentences wrap.
+        className={`tty-entry ${entry.showsLogs || line.includes('orrery why') ? 'tty-log' : ''}`}
         style={{ '--output-rows': rows } as CSSProperties}
         data-command={line}
         data-long={

@@ -28,6 +28,7 @@ export function WorkProgress({ onStop }: Props) {
 function Progress({ onStop }: Props) {
   const labels = consoleTexts[useOrreryState(({ view }) => view.lang)];
   const isReplay = useOrreryState(({ playback }) => isReplaying(playback));
+  const search = useOrreryState(({ commandSearch }) => commandSearch);
   // Progress is simulated time, from the last action to the end of the run.
   const startedAt = useOrreryState(({ run }) => run?.input.actions.at(-1)?.at ?? 0);
   const computedMicros = useOrreryState(({ run }) => run?.computedUntil ?? 0) - startedAt;
@@ -44,6 +45,15 @@ function Progress({ onStop }: Props) {
     return () => clearTimeout(timer);
   }, []);
   if (!isShown) return null;
+  // The search of `orrery why` is one simulated event, which Ctrl+C cannot split.
+  if (search !== null)
+    return (
+      <div className="tty-progress" data-searching="">
+        <span>{labels.searching(search.replays)}</span>
+        <progress value={search.events} max={search.maxEvents} aria-label={labels.computing} />
+        <span className="tty-search-note">{labels.cannotStopSearch}</span>
+      </div>
+    );
   const hasKnownProgress = computedMicros >= SECOND && computedMicros < totalMicros;
   const text = hasKnownProgress
     ? labels.computingSeconds(Math.floor(computedMicros / SECOND))

@@ -8,6 +8,7 @@ import type { CursorMove, Player, PlayerListener, SeekTarget } from '../../playe
 import { changeRequest, showFrame, showPlayerFailure } from '../../store/actions/request';
 import {
   closeRun,
+  showCommandSearch,
   showGrownRun,
   showRequestedRun,
   showRestartNotice,
@@ -67,6 +68,7 @@ export function createRunLoop(deps: RunLoopDeps): RunLoop {
   function createListener({ input }: RequestedRun): PlayerListener {
     const own: PlayerListener = {
       onProgress: (run) => listener === own && showGrownRun(store, run, input),
+      onSearch: (progress) => showCommandSearch(store, listener === own ? progress : null),
       onFailed: (error) => listener === own && showPlayerFailure(store, error),
       onRestarted(frame) {
         if (listener !== own) return;

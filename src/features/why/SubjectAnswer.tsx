@@ -8,7 +8,7 @@ import { CodeText } from '../../components/LabText';
 import type { Chain, Problem } from '../../explain/why/types';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { formatRunTime } from '../../player/narration';
-import { stopSearch } from '../../store/actions/diagnosis';
+import { askWhy, stopSearch } from '../../store/actions/diagnosis';
 import { hasProblem } from '../../store/diagnosis';
 import { Fold } from '../../views/cards/cardParts';
 import { ActionControls } from './ActionControls';
@@ -28,7 +28,7 @@ const MAX_SENTENCES = 4;
 export function SubjectAnswer({ subject }: { readonly subject: string }): ReactElement {
   const orrery = useOrrery();
   const { texts } = useCauseTexts();
-  const { question, answer } = useOrreryState(({ diagnosis }) => diagnosis);
+  const { question, answer, isSearchStopped } = useOrreryState(({ diagnosis }) => diagnosis);
   const chain = answer?.chain;
   const hasCursorMoved = useOrreryState(({ instant }) => instant.at !== question?.at);
   // A problem has the records of the thing that shows its symptom.
@@ -81,6 +81,15 @@ export function SubjectAnswer({ subject }: { readonly subject: string }): ReactE
             )}
           />
           <SearchStatus answer={answer} onStop={() => stopSearch(orrery.store)} />
+          {isSearchStopped && !answer.isPending && (
+            <button
+              type="button"
+              className="btn"
+              onClick={() => askWhy(orrery.store, question.subject, question)}
+            >
+              {texts.searchAgain}
+            </button>
+          )}
           {records && <Fold title={texts.records}>{records}</Fold>}
         </>
       ) : (

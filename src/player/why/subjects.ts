@@ -4,7 +4,8 @@
  */
 
 import type { Chain } from '../../explain/why/types';
-import { Budget, finishWork } from './budget';
+import { finishWithReports } from '../searchReports';
+import { Budget } from './budget';
 import { type Observation, observe } from './chain';
 import { findCommand } from './commands';
 import { collect } from './finding';
@@ -18,7 +19,8 @@ import { createScope } from './symptoms';
 
 /** Returns the whole answer, after the search for its cause. */
 export function explainSubjects(scope: Scope, subjects: readonly string[]): Chain {
-  return finishWork(searchCauses(observeSubjects(scope, subjects), new Budget())).chain;
+  const budget = new Budget();
+  return finishWithReports(searchCauses(observeSubjects(scope, subjects), budget), budget).chain;
 }
 
 /**

@@ -137,6 +137,10 @@ export function closeRun(store: Store): void {
   store.setState(EMPTY_RUN_STATE);
 }
 
+export function showCommandSearch(store: Store, commandSearch: State['commandSearch']): void {
+  if (store.getState().commandSearch !== commandSearch) store.setState({ commandSearch });
+}
+
 /** Converts the player's view of a run into store state. */
 function toRunState(
   view: RunView,

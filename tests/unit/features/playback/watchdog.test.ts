@@ -33,7 +33,12 @@ class FakeWorker {
 function startOpening() {
   const workers: FakeWorker[] = [];
   const player = createPlayer(() => workers[workers.push(new FakeWorker()) - 1] as never);
-  const listener = { onProgress: vi.fn(), onRestarted: vi.fn(), onFailed: vi.fn() };
+  const listener = {
+    onProgress: vi.fn(),
+    onRestarted: vi.fn(),
+    onFailed: vi.fn(),
+    onSearch: vi.fn(),
+  };
   void player.open({} as RunInput, {} as OpenOptions, listener);
   return { workers, worker: workers[0] as FakeWorker, player, listener };
 }
@@ -53,6 +58,19 @@ describe('a worker is kept', () => {
       worker.say({ id: -1, isLoading: false });
     }
     expect(workers).toHaveLength(1);
+  });
+
+  test('while `orrery why` searches, whose progress ends if the worker dies', async () => {
+    const { workers, worker, player, listener } = await open();
+    void player.seek('end');
+    for (const replays of [1, 2, 3]) {
+      vi.advanceTimersByTime(MAX_SILENCE_MS - 500);
+      worker.say({ id: -1, search: { replays } });
+      expect(listener.onSearch).toHaveBeenLastCalledWith({ replays });
+    }
+    expect(workers).toHaveLength(1);
+    vi.advanceTimersByTime(MAX_SILENCE_MS + 500);
+    expect(listener.onSearch).toHaveBeenLastCalledWith(null);
   });
 
   test('while it starts, and while it says that it loads code', async () => {

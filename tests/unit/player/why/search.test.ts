@@ -1,8 +1,9 @@
 /** How the search replays. The histories of observations.txt test whom it blames. */
 
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { History } from '../../../../src/player/history';
 import { createHeadlessLimits } from '../../../../src/player/runLimits';
+import { setSearchListener } from '../../../../src/player/searchReports';
 import { mayChangeSomething, splitLine } from '../../../../src/player/why/lineParts';
 import { setProgressListener } from '../../../../src/sim/kernel/progress';
 import { WhyRun } from '../../../support/whyRuns';
@@ -32,6 +33,17 @@ test('one command is blamed in a line that also creates the victim', () => {
   const fault = 'kubectl set selector service web app=none';
   run.do(`kubectl run web --image=nginx --port=80 --expose; sleep 5; ${fault}; sleep 1`, 20);
   expect(listBlamed(run, 'service/default/web')).toEqual([fault]);
+});
+
+test('the terminal reports the progress of its search, and then its end', () => {
+  const run = start.fork();
+  run.do('kubectl set selector service prices app=none', 5);
+  const onSearch = vi.fn();
+  setSearchListener(onSearch);
+  onTestFinished(() => setSearchListener(null));
+  run.type('orrery why service/prices');
+  expect(onSearch).toHaveBeenCalledWith(expect.objectContaining({ replays: 1 }));
+  expect(onSearch).toHaveBeenLastCalledWith(null);
 });
 
 test('a command finds its pod in a replay in which the pod has another name', () => {
