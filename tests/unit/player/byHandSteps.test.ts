@@ -67,9 +67,9 @@ test('the first founder asks for votes in vain, and the second brings a leader',
     return [{ do: 'kubectl', command }, 5];
   });
   const controlPlane = { name: 'controlplane', terminal: 'controlplane', empty: true };
-  const [first, second] = listCommandSteps(runCommands({ controlPlane, nodes: 1 }, starts)).map(
-    ({ steps }) => steps.flatMap(({ rows }) => rows.map(({ kind }) => kind)),
-  );
+  const [first, second] = listCommandSteps(
+    runCommands({ controlPlane, nodes: [{ name: 'node01' }] }, starts, undefined, 21),
+  ).map(({ steps }) => steps.flatMap(({ rows }) => rows.map(({ kind }) => kind)));
   expect(first).toEqual(['daemonStarted', 'preVote']);
   expect(second?.slice(-2)).toEqual(['campaign', 'leaderElected']);
 });
