@@ -54,8 +54,8 @@ export const TRAFFIC_TEXTS = {
     ),
   readyTooEarly: (pod: string) =>
     text(
-      `Pod \`${pod}\` counts as ready before its program listens, because no readiness probe checks its port.`,
-      `\`${pod}\` 파드는 포트를 확인하는 준비성 프로브가 없어서, 프로그램이 요청을 받기 전부터 준비된 것으로 간주돼요.`,
+      `Pod \`${pod}\` counts as ready while nothing in it listens, because no readiness probe checks its port.`,
+      `\`${pod}\` 파드는 포트를 확인하는 준비성 프로브가 없어서, 요청을 받는 프로그램이 없는데도 준비된 것으로 간주돼요.`,
     ),
   hangs: (pod: string) =>
     text(

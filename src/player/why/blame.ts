@@ -20,6 +20,12 @@ import type { Trials } from './trials';
 
 const APPLIED_FILE = /\b(apply|create|replace)\b.* -f (\S*\/)?(?<name>\w\S*)/;
 
+const onlyScalesUp = ({ changes }: Candidate): boolean =>
+  changes.length > 0 && changes.every(isScaleUp);
+/** Whether an action adds objects or replicas, and leaves the existing ones as they are. */
+const onlyGrows = (candidate: Candidate): boolean =>
+  onlyCreates(candidate) || onlyScalesUp(candidate);
+
 /** The search for one goal. Its public fields hold what is known, also if the budget ends it early. */
 export class Blamer {
   /** The mistakes. A replay without all of them has the success. */
@@ -82,7 +88,19 @@ export class Blamer {
     for (const other of certain.filter((line) => !needed.includes(line)))
       if ((yield* this.isFault(other)) || (yield* this.isExposedBy(other, needed)))
         faults.push(other);
-    return faults;
+    const [fault, ...others] = faults;
+    if (fault && others.length === 0)
+      return [yield* this.preferLaterFault(fault, this.listEligible(lines))];
+    return yield* this.dropHarmlessScaling(faults);
+  }
+
+  /** More replicas are harmless if they would have fitted before an edit, such as a cut of a quota. */
+  private *dropHarmlessScaling(faults: Candidate[]): Work<Candidate[]> {
+    if (!faults.some(onlyScalesUp)) return faults;
+    const edits = faults.filter((fault) => !onlyGrows(fault));
+    const areEditsEnough = edits.length > 0 && (yield* this.trials.succeedsWithout(edits));
+    if (!areEditsEnough) return faults;
+    return faults.filter((fault) => !onlyScalesUp(fault));
   }
 
   /** Whether `latent` is a fault too, which shows through the restarts that the wrong `edits` cause. */
@@ -94,21 +112,30 @@ export class Blamer {
 
   /** Tries the checks' suspects, and then all other actions. */
   private *findOneFault(candidates: readonly Candidate[]): Work<Candidate[] | undefined> {
-    const eligible = candidates.filter((it) => this.mayBeOnlyFault(it) && !this.isTransient(it));
+    const eligible = this.listEligible(candidates);
     const { certain, possible } = this.suspects;
     const suspected = [...certain, ...possible].flatMap((suspect) =>
       eligible.filter((candidate) => isAuthorOf(candidate, suspect)),
     );
-    for (const candidate of new Set([...suspected, ...eligible])) {
-      if (!(yield* this.isFault(candidate))) continue;
-      // A replay shows that an action was necessary, which a correct step of the setup may be too.
-      // The mistake is the change since the thing last worked.
-      for (const later of eligible.filter((other) => isAfter(other, candidate)))
-        if ((yield* this.mayClear(later, candidate)) && (yield* this.isFault(later)))
-          return [later];
-      return [candidate];
-    }
+    for (const candidate of new Set([...suspected, ...eligible]))
+      if (yield* this.isFault(candidate))
+        return [yield* this.preferLaterFault(candidate, eligible)];
     return undefined;
+  }
+
+  /**
+   * A replay shows that an action was necessary, which a correct step of the setup may be too.
+   * The mistake is the change since the thing last worked.
+   */
+  private *preferLaterFault(fault: Candidate, candidates: readonly Candidate[]): Work<Candidate> {
+    for (const later of candidates.filter((other) => isAfter(other, fault)))
+      if ((yield* this.mayClear(later, fault)) && (yield* this.isFault(later))) return later;
+    return fault;
+  }
+
+  /** Returns the candidates that leave something behind, and could be the only mistake. */
+  private listEligible(candidates: readonly Candidate[]): Candidate[] {
+    return candidates.filter((it) => this.mayBeOnlyFault(it) && !this.isTransient(it));
   }
 
   /** Whether the success comes without an action, and the action is more than a trigger. */
@@ -139,7 +166,10 @@ export class Blamer {
     if (certain.some(({ verb }) => verb === 'deleted' || verb === 'acted')) return false;
     // An edit of a draft takes effect in a later action, which only copies the file into place.
     const onlyDelivers = certain.some(({ event }) => event > later.event.id);
-    if (onlyDelivers || later.changes.every(isScaleUp)) return false;
+    if (onlyDelivers || later.changes.length === 0) return false;
+    // Growth may use up a limit that was set up rightly, but does not excuse an edit that cut it.
+    if (onlyGrows(later) && certain.some(({ verb }) => verb !== 'created')) return false;
+    if (onlyScalesUp(later)) return true;
     return yield* this.trials.workedBetween(earlier.event.at, later.event.at);
   }
 
