@@ -1,7 +1,7 @@
 /**
- * React's JSX runtime, which also marks what a browser's translator must leave alone. The build
- * uses it for every component, so a command or a name is protected by being written as one. An
- * element's own `translate` takes precedence.
+ * Wraps React's JSX runtime to add `translate="no"` to code, monospace text and drawings, so that a
+ * browser's page translation leaves commands and names alone. The build uses this runtime for every
+ * component. An element's own `translate` takes precedence.
  */
 
 import type { ElementType, Key, ReactElement } from 'react';
@@ -15,7 +15,7 @@ interface Props {
   readonly children?: unknown;
 }
 
-/** A drawing is among them, because it is laid out for the measured width of its own labels. */
+/** Includes `svg`, because a drawing is laid out for the widths of its original labels. */
 const VERBATIM_TAGS: ReadonlySet<string> = new Set(['code', 'kbd', 'pre', 'samp', 'svg']);
 const MONOSPACE_CLASS = /(^| )mono( |$)/;
 

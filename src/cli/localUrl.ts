@@ -1,4 +1,4 @@
-/** The link that `orrery sim --link` prints. */
+/** Builds the link that `orrery sim --link` prints, which opens the same run in a browser. */
 
 import { computeFingerprint } from '../player/fingerprint';
 import { createHistory } from '../player/history';
@@ -39,14 +39,17 @@ export async function buildLocalUrl(
   return LOCAL_SITE + (await formatLink({ route, view }));
 }
 
-/** Returns a moment after the last action, or nothing if the run fails before it. */
+/**
+ * Returns a time `t` after the last action, and the run's fingerprint (a hash) at that time, with
+ * which the browser verifies its replay. Returns `{}` if the run fails earlier.
+ */
 async function fingerprintResult(
   input: RunInput,
   lastAt: number,
 ): Promise<Pick<LinkViewState, 't' | 'fingerprint'>> {
   const { scenario, seed, actions } = input;
   if (scenario.lab !== undefined) {
-    // A later time would put the judgment off.
+    // The lab is graded `settle` after the last action. A later time would delay the grading.
     const t = lastAt + scenario.lab.settle;
     const checker = await createLabChecker(scenario, seed, { hashesEvents: true });
     return checker.computeFingerprint(actions, t).then(

@@ -1,10 +1,12 @@
+/** The warning "Your text is not saved", shown when the browser's storage is full or blocked. */
+
 import { useOrreryState } from '../hooks/useOrrery';
 import { useStorageVersion } from '../hooks/useStored';
 import { type KindName, storageKey } from '../store/storage/keys';
 import { clearUnstored, listUnstored } from '../store/storage/unstored';
 import { saveFile } from './saveFile';
 
-/** Offers the texts of one kind that the browser has refused to store as one file. */
+/** Its button downloads all unsaved texts of the storage kind `kind` as one file, named `file`. */
 export function NotStoredWarning({
   kind,
   file,

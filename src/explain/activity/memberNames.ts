@@ -1,6 +1,6 @@
 /**
- * Replaces the internal names of etcd members, such as `etcd-2@node01` (see sim/etcd/slots.ts),
- * with the names that the user gave them, for the sentences of the Activity tab.
+ * Replaces the simulator's internal ids of etcd members ("slots", such as `etcd-2@node01`; see
+ * sim/etcd/slots.ts) with the names that the user gave the members, for the Activity tab.
  */
 
 import type { FeedRow } from './types';
@@ -8,7 +8,7 @@ import type { FeedRow } from './types';
 /** The tracked value that maps slots to names. */
 export const MEMBER_NAMES_TOPIC = 'member names';
 
-/** The values of etcd's activities that hold slots. */
+/** The keys of a row's `values` that hold slots. */
 const SLOT_VALUES = ['name', 'voters', 'learners'];
 
 /** `slots` is one slot, or a list such as `node01, node02`. */

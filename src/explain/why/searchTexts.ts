@@ -1,4 +1,7 @@
-/** The sentences that say how sure the end of a chain is, and what the replays have shown. */
+/**
+ * The sentences of "Why?" that say how certain a root cause is. To prove a cause, a search replays
+ * the run without the suspected user actions, and checks that the symptom is gone.
+ */
 
 import type { LocalizedText } from '../../i18n/text';
 import { SECOND } from '../../sim/kernel/time';
@@ -33,7 +36,7 @@ export const SEARCH_TEXTS = {
       `Replayed without ${count === 1 ? 'this action' : 'these actions'}, the symptom is gone.`,
       `이 ${count === 1 ? '동작을' : '동작들을'} 빼고 다시 실행하면 증상이 사라져요.`,
     ),
-  /** For a chain that also shows other actions. `numbers` are those of the proved links. */
+  /** For a chain of causes that also lists unproved actions. `numbers` are its proved entries. */
   provedLinks(numbers: readonly number[], isAllProved: boolean) {
     const list = numbers.join(', ');
     const actions = numbers.length === 1 ? 'action in link' : 'actions in links';

@@ -1,4 +1,7 @@
-/** The layout of every activity: a sentence, a picture, what to choose, and one way forward. */
+/**
+ * The screen layout that lessons, levels, slides and guided labs share. From top to bottom: a
+ * sentence, a picture, optional command output, answer options, and a footer with Back and Next.
+ */
 
 import './activityFrame.css';
 import './frameChoices.css';
@@ -11,7 +14,7 @@ import { FrameFooter, type FrameFooterProps } from './FrameFooter';
 import { useFittedText } from './useFittedText';
 
 /** What a picture needs to know about its place in the frame. */
-interface PictureRoom {
+interface PictureSpace {
   readonly size: Size;
   readonly variant: LayoutVariant;
   /** The smallest legible label, in pixels. A drawing with smaller ones must be scaled up. */
@@ -19,13 +22,13 @@ interface PictureRoom {
 }
 
 interface Props extends FrameFooterProps {
-  /** Its room has a fixed height, so a long sentence gets smaller letters. */
+  /** The text above the picture. Its box has a fixed height, so a long text gets a smaller font. */
   readonly sentence: ReactNode;
-  /** The picture. A function is called once its room has been measured. */
-  readonly children: ReactNode | ((room: PictureRoom) => ReactNode);
-  /** A command and what it printed. Null keeps the room free, so that the picture stays in place. */
+  /** The picture. A render function is called once the available space has been measured. */
+  readonly children: ReactNode | ((room: PictureSpace) => ReactNode);
+  /** A command and its output. Null reserves the space, so that the picture does not move. */
   readonly output?: ReactNode;
-  /** `QuestionOptions` with the class `frame-choices`. Null keeps the room free. */
+  /** `QuestionOptions` with the class `frame-choices`. Null reserves the space. */
   readonly choices?: ReactNode;
   /** On a phone, the choices are stacked in room for this many rows. With 1, they share a row. */
   readonly choiceRows?: number;
@@ -53,7 +56,8 @@ export function ActivityFrame(props: Props): ReactElement {
   const hasChoices = Boolean(choices);
   const isInTalk = useOrreryState(({ view }) => view.talk !== null);
   const hadChoices = useRef(false);
-  // The button that led here from a talk's last part is gone, and so is a choice after it was made.
+  // Focus the picture if the focused button has been removed: the Next button of the talk's
+  // previous part, or an option that was just chosen.
   useEffect(() => {
     const isFocusLost =
       (isInTalk || hadChoices.current) && document.activeElement === document.body;

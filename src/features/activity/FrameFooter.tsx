@@ -1,4 +1,6 @@
-/** An activity's progress, its quiet links, Back, and the one button that leads forward. */
+/**
+ * The footer of `ActivityFrame`: a progress bar, secondary links, and the Back and Next buttons.
+ */
 
 import './frameFooter.css';
 import { type ButtonHTMLAttributes, type ReactElement, type ReactNode, useContext } from 'react';
@@ -23,7 +25,7 @@ export interface FrameFooterProps {
   readonly forward?: FrameButton | null | undefined;
 }
 
-/** A window that a presenter leads has no footer. */
+/** Renders nothing in a window that a presenter controls (`isLed`), such as a student's phone. */
 export function FrameFooter(props: FrameFooterProps): ReactElement | null {
   const { progress, aside, back, forward } = props;
   const talk = useOrreryState(({ view }) => view.talk);

@@ -3,13 +3,13 @@ import type { ReactElement } from 'react';
 
 interface Props {
   readonly count: number;
-  /** Counts from 0. With `count`, every segment is done. */
+  /** The index of the current segment. If it equals `count`, all segments are done. */
   readonly current: number;
-  /** Says the same in words. On a phone, only screen readers get it. */
+  /** The progress in words. On a phone, only screen readers get it. */
   readonly label?: string | undefined;
 }
 
-/** A segment for each chapter, step or question. */
+/** The progress bar in an activity's footer, with a segment for each chapter, step or question. */
 export function ProgressBar({ count, current, label }: Props): ReactElement {
   const indexes = Array.from({ length: count }, (_, index) => index);
   return (

@@ -1,4 +1,8 @@
-/** The poll: the question that is put to a class, in any activity, and the votes on it. */
+/**
+ * Selectors and hooks for the classroom poll: the question on screen, on which students vote with
+ * their phones. A lesson's poll is derived from its current step. All other activities, not only
+ * levels, publish theirs in `view.levelPoll`.
+ */
 
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
@@ -13,7 +17,7 @@ import { type FigureQuestion, getFigureQuestion } from '../playback/trackSegment
 export type VoteRound = 1 | 2;
 
 export interface Poll extends Question {
-  /** The position of the activity that asks. */
+  /** The asking activity's `position`, a string that identifies its current step. */
   readonly id: string;
   /** False once a lesson has gone on to the answer. */
   readonly isOpen: boolean;
@@ -27,7 +31,9 @@ interface PollOption {
   readonly reason: string | undefined;
 }
 
-/** Returns the lesson step that asks: the open step, or the one that it answers. */
+/**
+ * Returns the current lesson step if it has a question, or else the previous step if that has one.
+ */
 function findAskingStep({ place, run }: State): number | null {
   if (place.page !== 'lesson') return null;
   const asks = (step: number) => getFigureQuestion(run?.input.scenario.lesson[step]) !== null;

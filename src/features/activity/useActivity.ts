@@ -1,4 +1,7 @@
-/** Makes a component the page's open activity. */
+/**
+ * Registers the lesson, lab, level or slide on screen as `activity` in the page's store. A talk
+ * uses that entry to go forward and back, to save the work, and to let the class vote.
+ */
 
 import { useLayoutEffect, useRef } from 'react';
 import { useStore } from 'zustand';
@@ -11,7 +14,7 @@ import type { Activity } from '../../store/activity';
 import type { PublishedPoll } from '../../store/view';
 import { useShowVotes } from './poll';
 
-/** An activity that leaves out the rest has no steps, asks nothing and holds no work. */
+/** Omitted fields default to `EMPTY_ACTIVITY`: no steps, no question, nothing to save. */
 export type ActivityInit = Pick<Activity, 'kind' | 'id' | 'rules'> & Partial<Activity>;
 
 const EMPTY_ACTIVITY: Omit<Activity, 'kind' | 'id' | 'rules'> = {

@@ -1,6 +1,8 @@
+/** Shrinks the font of the sentence above an activity's picture until the text fits its box. */
+
 import { type RefObject, useLayoutEffect, useRef } from 'react';
 
-/** Shares of the ordinary font size. A text that is too long even for the last one scrolls. */
+/** Font size factors, tried in order. A text that is too long even at the smallest one scrolls. */
 const TEXT_SCALES = [1, 0.92, 0.84, 0.76];
 const ROUNDING_PIXELS = 1;
 

@@ -5,12 +5,12 @@ import type { Assignment } from '../../protocols/assignment/formats';
 import { useAssignmentTexts } from './assignmentTexts';
 import { readOwnAssignments } from './openAssignment';
 
-/** The earlier ones are folded away. */
+/** Older assignments are in a collapsed section. */
 const MAX_SHOWN = 20;
 
 interface Props {
   readonly onChosen: (assignment: Assignment) => void;
-  /** Follows the newest assignments. */
+  /** Rendered after the buttons of the newest assignments. */
   readonly children: ReactNode;
 }
 

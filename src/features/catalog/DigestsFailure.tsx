@@ -1,3 +1,5 @@
+/** The error with a retry button, shown if the lessons' summaries ("digests") fail to load. */
+
 import { useOrreryState } from '../../hooks/useOrrery';
 
 export const digestsFailureTexts = {

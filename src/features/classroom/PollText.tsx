@@ -10,7 +10,10 @@ interface Props {
   readonly facts: Facts;
 }
 
-/** A poll's question, option or reason. Only in a lesson are braces placeholders for facts. */
+/**
+ * Renders the question, an option or an explanation of a classroom poll. In a lesson's poll,
+ * placeholders such as `{leader}` are filled from `facts`, which are values from the simulated run.
+ */
 export function PollText({ poll, text, facts }: Props) {
   const lang = useOrreryState(({ view }) => view.lang);
   if (poll.lesson === null) return <CodeText text={text} />;

@@ -21,7 +21,7 @@ export function SpeakerCues({ talk }: { readonly talk: RunningTalk }): ReactElem
   const linkedIndex =
     stepId === 'end' ? steps.length - 1 : steps.findIndex(({ id }) => id === stepId);
   const [step, nextStep] = steps.slice(Math.max(0, linkedIndex));
-  // The votes show a question's answer.
+  // A question's outcome is omitted here, because its answer is shown with the votes.
   const outcome = step?.options.length === 0 && step.outcome;
   const next = nextStep?.prompt ?? (nextPart && getTitle(nextPart));
   return (

@@ -1,4 +1,7 @@
-/** A long wait after a touch: its name, the simulated time that remains, and a way to skip it. */
+/**
+ * The timer shown when a user's action leads to a long wait, such as the five minutes before pods
+ * are evicted. It shows the wait's name, the remaining simulated time, and a Skip button.
+ */
 
 import './countdown.css';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';

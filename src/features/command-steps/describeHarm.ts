@@ -1,4 +1,7 @@
-/** States how an outage stands for its users, from the run. It names symptoms, and no cause. */
+/**
+ * Builds the status sentence of an outage lab: whether all, some or none of the users' recent
+ * requests are served, and how many pods have no node. It leaves the cause for the student to find.
+ */
 
 import type { Lang } from '../../i18n/text';
 import { sumBy } from '../../sim/kernel/lists';
@@ -6,7 +9,9 @@ import { TRAFFIC_ID } from '../../sim/kube-proxy/types';
 import type { Instant } from '../../store/instant';
 import { harmTexts } from './stepsTexts';
 
-/** As in the users' chart. */
+/**
+ * How many seconds of requests count as recent. The chart of users' requests uses the same window.
+ */
 const WINDOW_SECONDS = 5;
 
 export function describeHarm({ objects, at }: Pick<Instant, 'objects' | 'at'>, lang: Lang): string {

@@ -1,4 +1,8 @@
-/** The terminal's state, which a page can read without the terminal's code. */
+/**
+ * The simulated terminal's state. It is a separate module, so that a page can read it without
+ * loading the terminal. The transcript comes from the player, which runs the simulation in a
+ * worker.
+ */
 
 import { createStore } from 'zustand/vanilla';
 import type { TranscriptEntry } from '../../player/types';

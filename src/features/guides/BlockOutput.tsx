@@ -1,4 +1,7 @@
-/** In a small window, what a block's commands printed stands under the block. */
+/**
+ * Shows the output of a guide's code block directly below the block, in windows too small to show
+ * the terminal beside the text.
+ */
 
 import { createContext, type ReactElement, use } from 'react';
 import { useStore } from 'zustand';
@@ -28,7 +31,7 @@ export function useBlockOutputs({ shown, progress }: PartFlow): BlockOutputs | n
   const actions = useOrreryState(({ run }) => run?.input.actions) ?? [];
   if (transcript === undefined) return null;
   const part = getOpenPart(actions);
-  const ofPart = transcript.filter(
+  const openPartEntries = transcript.filter(
     ({ since }) => getOpenPart(actions.filter(({ at }) => at <= since)) === part,
   );
   const ranBlocks = shown.flatMap((node) => {
@@ -40,7 +43,7 @@ export function useBlockOutputs({ shown, progress }: PartFlow): BlockOutputs | n
       progress.ran.has(block),
     );
   });
-  const entries = findBlockEntries(ranBlocks, ofPart);
+  const entries = findBlockEntries(ranBlocks, openPartEntries);
   const events = [...entries.values()].flat().map(({ event }) => event);
   return { entries, latestEvent: Math.max(-1, ...events) };
 }

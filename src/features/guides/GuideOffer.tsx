@@ -61,7 +61,10 @@ export function GuideOffer({ opened, number, onTurn }: Props) {
   );
 }
 
-/** Opens the guide as `document`, which has work of its own. The work on the present cluster stays. */
+/**
+ * Reopens the guide as `document`, its variant for bare machines. Each variant has its own saved
+ * work, so the work on the current cluster is kept.
+ */
 function reopen({ scenario: { id, title } }: OpenedLab, document: object): void {
   const course = ownCourse.getState() ?? { title: '', guides: [], problems: [] };
   const dropped = course.guides.find((guide) => guide.id === id);

@@ -4,8 +4,8 @@ import { scrollToward } from './scrollToward';
 import type { PartFlow } from './usePartFlow';
 
 /**
- * Scrolls to the open question's options or to the next command. While a short pane has them out of
- * view, it is the main button.
+ * A guide's button that scrolls to the unanswered question, or else to the next command to run. It
+ * is highlighted (`data-due`) while that target is below the visible area.
  */
 export function OnwardButton({ flow }: { readonly flow: PartFlow }): ReactElement {
   const texts = useGuideTexts();

@@ -1,6 +1,7 @@
 /**
- * Finds a student's work on a guide although a release converts the same files differently. The
- * work is found by the author's files, and continues on the starting cluster on which it began.
+ * Reconnects saved work to guides that a student imports again from Markdown files. Work is keyed
+ * by a hash of the converted document, which a new Orrery release may change. So this file also
+ * looks work up by a hash of the source files, and restores the cluster on which the work began.
  */
 
 import type { Clusters } from '../../scenario/guides/document';
@@ -39,6 +40,7 @@ export function continueGuides(
   const bytesByPath = new Map(files.map(({ path, bytes }) => [path, bytes]));
   const workKeys = new Set(readAllWork().flatMap(({ lab, actions }) => (actions[0] ? lab : [])));
   const records = [...listStored('guideStart')].filter(([workKey]) => workKeys.has(workKey));
+  // Work on imported documents (keys such as `~123`) with no record of its starting cluster.
   const unrecordedKeys = [...workKeys].filter(
     (key) => /^~\d+$/.test(key) && !records.some(([workKey]) => workKey === key),
   );

@@ -1,7 +1,10 @@
 import { FIRST_HOUR, readHourProgress } from '../talk/firstHour';
 import { useHomeTranslate } from './texts';
 
-/** Starts the first hour, continues it, or opens its ending. */
+/**
+ * The home page's link to the introductory talk, "the first hour". Depending on the saved progress,
+ * its label offers to start, to continue, or to see the ending.
+ */
 export function FirstHourLink() {
   const translate = useHomeTranslate();
   const progress = readHourProgress();

@@ -1,4 +1,7 @@
-/** The first tab as the build has drawn it, in the boxes of the workspace that replaces it. */
+/**
+ * The home page's placeholder while the simulation loads: the first tab's picture, prerendered at
+ * build time. It has the same layout as the live workspace, so nothing moves when that replaces it.
+ */
 
 import '../workspace/workspace.css';
 import '../workspace/tries.css';
@@ -24,6 +27,7 @@ export function FirstPicture({ live, onDrawn, onReplaced }: Props) {
   const lang = useOrreryState(({ view }) => view.lang);
   const [box, size] = useSize<HTMLDivElement>();
   const row = useRef<HTMLDivElement>(null);
+  // The box beside the picture, which holds the statechart.
   const companion = useRef<HTMLDivElement>(null);
   const { data: picture, error } = useAsync(() => library.loadFirstPicture(), [library]);
   const drawing = picture && size ? findNearestDrawing(picture.drawings, size) : undefined;
@@ -61,7 +65,7 @@ export function FirstPicture({ live, onDrawn, onReplaced }: Props) {
   );
 }
 
-/** A drawing may be enlarged more readily than stretched. */
+/** Picks the prerendered size closest to `box`. A difference in aspect ratio counts double. */
 function findNearestDrawing(
   drawings: readonly FirstDrawing[],
   box: Size,

@@ -1,4 +1,7 @@
-/** The open tab's workspace. The first picture covers it until it has drawn the same. */
+/**
+ * The home page's main area: the simulation of the selected tab. On the first tab, the prerendered
+ * `FirstPicture` covers it until the live picture has loaded.
+ */
 
 import { useCallback, useRef, useState } from 'react';
 import { lazyComponent } from '../../hooks/lazyModule';
@@ -14,6 +17,7 @@ const LivePicture = lazyComponent(() => import('./LivePicture'), { isPage: true 
 export function HomeStage({ picture }: { readonly picture: HomePicture }) {
   const { store, address } = useOrrery();
   const place = useOrreryState((state) => state.place);
+  // `gallery` is the home page before its simulation has been opened.
   const isWaiting = place.page === 'gallery';
   const isFirstTab = isWaiting || (place.page === 'stage' && place.isHome === true);
   const [phase, setPhase] = useState<'loading' | 'drawn' | 'replaced'>('loading');
@@ -21,11 +25,11 @@ export function HomeStage({ picture }: { readonly picture: HomePicture }) {
   const live = useRef<HTMLDivElement>(null);
   const hasFailed = useRef(false);
 
-  // The run's code must not compete with the first picture for the network.
+  // Load the simulation only after the placeholder, so that they do not compete for the network.
   useAsync(
     async (signal) => {
       if (place.page !== 'gallery' || phase === 'loading') return;
-      // The notice's button opens the address again, and takes the notice away.
+      // After a failure, wait for the error notice's retry button, which clears the notice.
       if (hasFailed.current && place.notice !== null) return;
       prefetchPanels(['cluster']);
       prefetchCompanions(['cluster']);

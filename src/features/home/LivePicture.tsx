@@ -1,4 +1,7 @@
-/** The parts of the home page that need its run. */
+/**
+ * The lazily loaded parts of the home page that need the simulation: the interactive picture with
+ * its keyboard shortcuts, and its menu entries.
+ */
 
 import { useCallback } from 'react';
 import { type Command, findRunCommand, useKeyboard } from '../../hooks/keymap';

@@ -3,7 +3,10 @@ import { useOrrery } from '../../hooks/useOrrery';
 import { HOME_PICTURES, type HomePicture } from '../../store/homePictures';
 import { useHomeTranslate } from './texts';
 
-/** A tab opens its picture afresh, and Back returns to the one that was left, as it was. */
+/**
+ * The home page's tabs, one for each simulation. A tab starts its simulation from the beginning.
+ * The browser's Back button restores the previous tab as the user left it.
+ */
 export function PictureTabs({ current }: { readonly current: HomePicture }) {
   const translate = useHomeTranslate();
   const { address } = useOrrery();

@@ -1,14 +1,18 @@
-/** Keeps what the user does to the first picture, and does it to the live one when that appears. */
+/**
+ * Records clicks and key presses on the home page's prerendered placeholder (`FirstPicture`), and
+ * replays them on the live picture once it has loaded, so that no early click is lost.
+ */
 
+/** Selects what can be clicked: a button in the picture (a handle), or an object such as a pod. */
 const MARK = '[data-handle], [data-entity]';
 const LIVE_PICTURE = '.panel-space [data-entity], .panel-space table';
 const LOADING_COMPANION = '.stage-companion:empty, .stage-companion > [data-busy]';
-/** A finger's click comes a moment after the finger is lifted, if it comes. */
+/** How long to wait for the `click` that may follow `pointerup` on a touch screen. */
 const CLICK_DELAY_MS = 350;
 
-/** Calls `onReplaced` when `still` can go. Returns a function that stops listening. */
+/** Calls `onReplaced` when `placeholder` can go. Returns a function that stops listening. */
 export function handOverTouches(
-  still: HTMLElement,
+  placeholder: HTMLElement,
   live: HTMLElement,
   onReplaced: () => void,
 ): () => void {
@@ -28,14 +32,14 @@ export function handOverTouches(
     if (signal.aborted || isPointerDown || !isReady(live)) return;
     stop();
     const focused = document.activeElement;
-    if (focused?.matches(MARK) && still.contains(focused)) {
-      const twin = findTwin(live, focused);
-      twin?.setAttribute('tabindex', '0');
-      twin?.focus({ preventScroll: true });
+    if (focused?.matches(MARK) && placeholder.contains(focused)) {
+      const liveMark = findLiveMark(live, focused);
+      liveMark?.setAttribute('tabindex', '0');
+      liveMark?.focus({ preventScroll: true });
     }
     onReplaced();
     for (const mark of pressedMarks)
-      findTwin(live, mark)?.dispatchEvent(new MouseEvent('click', { bubbles: true }));
+      findLiveMark(live, mark)?.dispatchEvent(new MouseEvent('click', { bubbles: true }));
   }
 
   function press(mark: Element | null): void {
@@ -67,11 +71,11 @@ export function handOverTouches(
     isPointerDown = true;
   }
 
-  still.addEventListener('click', onClick, { signal });
-  still.addEventListener('keydown', onKeyDown, { signal });
-  still.addEventListener('pointerdown', onPointerDown, { signal });
+  placeholder.addEventListener('click', onClick, { signal });
+  placeholder.addEventListener('keydown', onKeyDown, { signal });
+  placeholder.addEventListener('pointerdown', onPointerDown, { signal });
   // As in the live picture, a clicked handle does not take the focus.
-  still.addEventListener('mousedown', (event) => event.preventDefault(), { signal });
+  placeholder.addEventListener('mousedown', (event) => event.preventDefault(), { signal });
   for (const type of ['pointerup', 'pointercancel', 'contextmenu'])
     window.addEventListener(type, () => setTimeout(releasePointer, CLICK_DELAY_MS), { signal });
   observer.observe(live, { childList: true, subtree: true, attributeFilter: ['data-busy'] });
@@ -88,7 +92,7 @@ function findMark(target: EventTarget | null): Element | null {
   return target instanceof Element ? target.closest(MARK) : null;
 }
 
-function findTwin(live: HTMLElement, mark: Element): SVGElement | null {
+function findLiveMark(live: HTMLElement, mark: Element): SVGElement | null {
   const name = mark.hasAttribute('data-handle') ? 'data-handle' : 'data-entity';
   return live.querySelector(`[${name}="${mark.getAttribute(name)}"]`);
 }

@@ -1,4 +1,7 @@
-/** Everything that a student works with in one lab. */
+/**
+ * Chooses and assembles the screen of an open lab: a level's game board, the multiple-choice form
+ * of a guided lab in a talk, or the full workspace with task, picture and terminal.
+ */
 
 import '../../viz/kit/kit.css';
 import '../labs/labs.css';
@@ -53,12 +56,13 @@ export function LabWorkspace(props: LabWorkspaceProps) {
 
 function TerminalLab(props: LabWorkspaceProps) {
   const { opened, replayed } = props;
-  const isFramed = props.mode === 'talk' && opened.lab.isGuided && opened.lab.parts === undefined;
+  const isMultipleChoice =
+    props.mode === 'talk' && opened.lab.isGuided && opened.lab.parts === undefined;
   const run = useLabRun(opened, getActivityRules(props).savesWork ? null : (replayed ?? NO_WORK));
   return (
     run !== null && (
       <OrreryContext value={run.orrery}>
-        {isFramed ? <FramedLab {...props} /> : <RunningLab {...props} run={run} />}
+        {isMultipleChoice ? <MultipleChoiceLab {...props} /> : <RunningLab {...props} run={run} />}
       </OrreryContext>
     )
   );
@@ -68,7 +72,7 @@ const isRunBusy = ({ playback }: State) =>
   playback.state === 'loading' || playback.state === 'seeking';
 
 /** In a talk, a guided lab has choices instead of a terminal, and no shortcut but the black screen. */
-function FramedLab(props: LabWorkspaceProps) {
+function MultipleChoiceLab(props: LabWorkspaceProps) {
   const { opened } = props;
   const orrery = useOrrery();
   const state = useChecklist(opened.lab);
@@ -125,9 +129,9 @@ function RunningLab({ run, ...props }: RunningLabProps) {
   const checklistState = useRecovery(opened.lab, judged);
   const [isRevealed, setRevealed] = useState(false);
   const manifests = useOrreryState(({ view }) => view.manifests);
-  const teaches = opened.lab.isGuided || !hasCausesToFind(opened.lab);
-  // An open component explains its decisions, which would solve the lab.
-  const isBare = useOrreryState(hasMap) && !isRevealed && replayed === null && !teaches;
+  const mayShowCauses = opened.lab.isGuided || !hasCausesToFind(opened.lab);
+  // `isBare` hides the components' detail panels, whose explanations would give the solution away.
+  const isBare = useOrreryState(hasMap) && !isRevealed && replayed === null && !mayShowCauses;
   useEffect(() => {
     const shown = getStagePanel(store.getState())?.name;
     if (isBare && shown !== 'machines' && shown !== 'charts') showMainPanel(store, 'cluster');
@@ -150,7 +154,8 @@ function RunningLab({ run, ...props }: RunningLabProps) {
   const isBusy = useOrreryState(isRunBusy);
   const handleCommand = useCallback(
     (command: Command) => {
-      // A student's stray full stop must not black out the screen.
+      // The "." key blacks out the screen, but only while presenting, as a student may hit it by
+      // mistake.
       if (command !== 'black' || store.getState().view.presenting !== null)
         runCommand(command, { store, session });
     },
@@ -162,7 +167,7 @@ function RunningLab({ run, ...props }: RunningLabProps) {
     useOrreryState(({ view }) => view.letterKeys),
   );
 
-  // The page takes Escape at the window, so it is handled on its way there.
+  // Handle Escape before it bubbles up to the page's listener on `window`.
   function onKeyDown({ key, target, defaultPrevented }: KeyboardEvent): void {
     const isInDialog = target instanceof Element && target.closest('dialog') !== null;
     if (key === 'Escape' && !defaultPrevented && !isInDialog) handleCommand('escape');

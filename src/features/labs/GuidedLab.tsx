@@ -1,4 +1,7 @@
-/** A guided lab in a talk, in the frame of every activity. A class votes on its choices. */
+/**
+ * A guided lab as a talk shows it. Instead of typing in a terminal, the user picks the next command
+ * from a list, or the class votes on it.
+ */
 
 import './guidedLab.css';
 import type { ReactElement } from 'react';

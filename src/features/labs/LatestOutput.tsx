@@ -4,7 +4,10 @@ import { useRunQuery } from '../../hooks/useRunQuery';
 import { getPresentTime } from '../../store/commandSteps';
 import type { State } from '../../store/store';
 
-/** The student's latest command with its output. With `showsSetup`, the setup's last one comes first. */
+/**
+ * Shows the student's latest command and its output, below a guided lab's picture. Until there is
+ * one, `showsSetup` shows the last command of the lab's setup instead of an empty prompt.
+ */
 export function LatestOutput({ showsSetup }: { readonly showsSetup: boolean }): ReactElement {
   const at = useOrreryState(getPresentTime);
   const lang = useOrreryState(({ view }) => view.lang);

@@ -1,4 +1,7 @@
-/** Keeps the files of a lab's manifest editor. */
+/**
+ * Saves the files of a lab's manifest editor in browser storage. Drafts are keyed by the command
+ * line that opened the editor, such as `kubectl edit deploy web`. The key '' holds the lab's files.
+ */
 
 import type { EditorFile, LabRules } from '../../hooks/useOrrery';
 import type { Lab } from '../../scenario/labs/types';

@@ -1,4 +1,7 @@
-/** What a guided lab offers in a talk, which of it leads on, and what the talk's last page recalls. */
+/**
+ * The multiple-choice logic of a guided lab in a talk: which options to offer, which one "Show me"
+ * runs, and the result to list on the talk's last page.
+ */
 
 import type { Action } from '../../actions/registry';
 import type { Lang } from '../../i18n/text';
@@ -28,7 +31,7 @@ export function listOffers(lab: Lab, { actions, checklist }: Work, lang: Lang): 
       action,
       text: `\`${text}\``,
     }));
-  // A goal that is lost again has all its choices again.
+  // Hide the options that were just tried. They return if the goal is met and later breaks again.
   const tried = actions.slice(actions.findLastIndex((step) => !includes(choices, step)) + 1);
   return choices
     .filter((choice) => !includes(tried, choice))

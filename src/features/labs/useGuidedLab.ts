@@ -1,4 +1,7 @@
-/** Leads through a guided lab in a talk: choose, watch, and at last read the explanation. */
+/**
+ * The state and the Next and Back handlers of `GuidedLab`. The user chooses a command, watches its
+ * effects, and repeats that until the goals are met. Then Next pages through the explanation.
+ */
 
 import { useLayoutEffect, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
@@ -33,7 +36,7 @@ export function splitParagraphs(text: string): string[] {
   return text.trim().split(/\n\s*\n/);
 }
 
-const isBehind = (state: State): boolean => state.instant.at < getPresentTime(state);
+const isPlaybackBehind = (state: State): boolean => state.instant.at < getPresentTime(state);
 
 /** Whether the goals are still those from before the latest command or undo. */
 function isChecking({ checklist, judgment, actions, isJudging }: ChecklistState): boolean {
@@ -46,14 +49,14 @@ export function useGuidedLab(lab: Lab, state: ChecklistState): GuidedProgress {
   const orrery = useOrrery();
   const page = usePageStore();
   const lang = useOrreryState(({ view }) => view.lang);
-  const isPlaying = useOrreryState(isBehind);
+  const isPlaying = useOrreryState(isPlaybackBehind);
   const [isSending, setSending] = useState(false);
   const [paragraph, setParagraph] = useState(0);
   const offers = listOffers(lab, state, lang);
   const phase = getPhase();
   const listActions = () => orrery.store.getState().run?.input.actions ?? [];
 
-  // A press waits for its turn first, and then needs these as they are by that time.
+  // Button presses are queued (`pressInTurn`), so their handlers read current values from this ref.
   const latest = useRef({ state, offers, paragraph });
   useLayoutEffect(() => {
     latest.current = { state, offers, paragraph };
@@ -81,12 +84,12 @@ export function useGuidedLab(lab: Lab, state: ChecklistState): GuidedProgress {
   async function next(inTurn: Orrery): Promise<boolean> {
     const hasNextCommand = true;
     if (!lab.outage && playNextCommandStep(inTurn, hasNextCommand)) return true;
-    if (isBehind(inTurn.store.getState())) {
+    if (isPlaybackBehind(inTurn.store.getState())) {
       inTurn.session.look({ at: getPresentTime(inTurn.store.getState()) });
       return true;
     }
     const checks = { ...latest.current.state, actions: listActions() };
-    // A press on Skip only skips, also if the film is over by its turn.
+    // Skip must not run the next command, even if playback ended while the press was queued.
     if (phase === 'playing' || phase === 'checking' || isChecking(checks)) return true;
     if (checks.judgment?.passed) return turnParagraph(1);
     const step =

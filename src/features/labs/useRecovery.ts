@@ -1,4 +1,7 @@
-/** Holds back "Solved" until the picture has shown what the repair does. */
+/**
+ * Delays a lab's "Solved" message until the student has seen the cluster recover. After a correct
+ * repair, it plays a time-lapse up to the simulated time at which the work was graded.
+ */
 
 import { useEffect, useState } from 'react';
 import { useAsync } from '../../hooks/useAsync';

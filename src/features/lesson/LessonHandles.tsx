@@ -1,4 +1,7 @@
-/** Lets the handles of a lesson's figure start a branch. */
+/**
+ * Enables the handles in a lesson's figure: buttons such as a node's power switch. Using one (a
+ * "touch") forks the lesson's scripted run into a branch with the user's action.
+ */
 
 import { type ReactElement, type ReactNode, useMemo } from 'react';
 import { TouchContext, type TouchControls } from '../../hooks/touchContext';
@@ -8,8 +11,8 @@ import { useActiveQuestion, useLessonContext, useLessonPlaybackState } from './l
 import { loadTouchedLesson } from './loadTouchedLesson';
 
 /**
- * In a step that asks, a click in the picture is an answer, and a touch would give the answer
- * away. A window that follows another one has no run of its own to change.
+ * Whether the handles are enabled. They are off during a question, where a click is an answer and
+ * an experiment would reveal the result, and in windows that only follow a presenter.
  */
 export function useCanTouch(): boolean {
   const isNested = useOrrery().containerRef !== undefined;

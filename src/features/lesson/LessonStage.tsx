@@ -4,7 +4,7 @@ import { getScaledStyle } from '../../hooks/useSize';
 import { lessonTexts } from './lessonTexts';
 
 interface Props {
-  /** The box that `fitStage` is given. */
+  /** The outer element, which the caller measures to compute `scale` with `fitStage`. */
   readonly roomRef: Ref<HTMLDivElement>;
   /** The box that the figure and everything on it are positioned in. */
   readonly figureRef?: Ref<HTMLElement>;
@@ -14,7 +14,7 @@ interface Props {
   readonly children: ReactNode;
 }
 
-/** Holds a lesson's figure in the frame's picture. */
+/** The container that scales a lesson's figure to the picture area of `ActivityFrame`. */
 export function LessonStage({
   roomRef,
   figureRef,

@@ -1,4 +1,7 @@
-/** The statechart beside a lesson's figure. Its path comes with the scene, so the two keep step. */
+/**
+ * The statechart beside a lesson's figure, such as a Raft member's roles. It reads the same
+ * animation frame as the figure, so both always show the same moment.
+ */
 
 import './lessonStatechart.css';
 import type { ReactElement } from 'react';
@@ -26,7 +29,7 @@ export default function LessonStatechart({
   const isTouched = useLessonPlaybackState((playback) => playback.isTouched);
   const view = frame?.objects.get('statechart');
 
-  /** Plays the step that shows the firing, if there is one. */
+  /** On a click on a transition, plays the lesson step in which that transition was last taken. */
   async function goToLastFiring(
     { machine }: FoldedChartView,
     edgeId: string,
@@ -71,7 +74,10 @@ export default function LessonStatechart({
   );
 }
 
-/** The placement figure tells one attempt in several steps. It filters until it shows the result. */
+/**
+ * A lesson spreads one scheduling attempt over several steps. Until a step shows the result, the
+ * chart stops at the scheduler's `filter` state. Undefined sets no limit.
+ */
 function getLastShownState(step: LessonStep | undefined): string | undefined {
   const showsResult = step?.scene?.show.some((layer) => layer === 'totals' || layer === 'message');
   return showsResult ? undefined : 'filter';

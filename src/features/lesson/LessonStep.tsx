@@ -1,4 +1,7 @@
-/** A lesson's step or summary, in the frame of all activities. */
+/**
+ * The main screen of a lesson: the current step's narration, figure, answer options and controls,
+ * or the summary after the last step.
+ */
 
 import {
   type ReactElement,
@@ -81,9 +84,10 @@ export function LessonStep({ next, pageRef }: Props): ReactElement {
   const isPhone = room !== null && isNarrow(room);
   const statechartArea = showsStatechart(currentStep) ? layout?.statechart : undefined;
   const hasRealColumn = layout?.hasSidePanel && statechartArea === undefined;
-  const hasReal = currentStep !== undefined && (hasRealColumn || hasRealBlocks(currentStep));
-  // The charts have one of the users themselves.
-  const hasBand =
+  const showsRealCluster =
+    currentStep !== undefined && (hasRealColumn || hasRealBlocks(currentStep));
+  // The strip of users' requests is omitted under the `charts` figure, which already plots them.
+  const hasRequestsBand =
     scenario?.figure !== 'charts' &&
     scenario?.timeline.some(({ action }) => action.do === 'traffic');
   const hasStatechartBelow = isPhone && lesson.some(showsStatechart);
@@ -145,7 +149,9 @@ export function LessonStep({ next, pageRef }: Props): ReactElement {
                   />
                 )}
                 <FigureNumbers />
-                {hasReal && !isTouched && <RealCluster step={step} isFolded={!hasRealColumn} />}
+                {showsRealCluster && !isTouched && (
+                  <RealCluster step={step} isFolded={!hasRealColumn} />
+                )}
               </>
             )}
           </LessonStage>
@@ -154,7 +160,7 @@ export function LessonStep({ next, pageRef }: Props): ReactElement {
               <ScaleNote />
             </div>
           )}
-          {hasBand && (
+          {hasRequestsBand && (
             <div className="lesson-users">
               {layout && fitted && <LessonBand bounds={layout.bounds} scale={fitted.scale} />}
             </div>

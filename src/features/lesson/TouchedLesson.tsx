@@ -1,4 +1,7 @@
-/** What replaces a step's sentence and buttons while a touch plays in its figure. */
+/**
+ * The narration and footer of a lesson after the user has acted in its figure (a "touch"), for
+ * example by switching off a node. They describe the effects, and offer a button back to the step.
+ */
 
 import './whatIf.css';
 import { type ReactElement, useEffect } from 'react';
@@ -71,7 +74,9 @@ export function TouchedControls(): ReactElement {
     <FrameFooter
       aside={
         <>
-          <div className="touched-status">{hasCountdown ? <Countdown /> : <ScriptNote />}</div>
+          <div className="touched-status">
+            {hasCountdown ? <Countdown /> : <ScriptedActionNote />}
+          </div>
           <button type="button" className="again" onClick={() => session.toggle()}>
             {isPlaying ? lessonTexts[lang].pause : lessonTexts[lang].play}
           </button>
@@ -84,8 +89,11 @@ export function TouchedControls(): ReactElement {
 
 const RECENT_ACTIVITIES = 30;
 
-/** Names the timeline's latest action since the touch, which could be taken for the touch's effect. */
-function ScriptNote(): ReactElement {
+/**
+ * Names the lesson's latest scripted action, which users could mistake for their own action's
+ * effect.
+ */
+function ScriptedActionNote(): ReactElement {
   const lang = useOrreryState(({ view }) => view.lang);
   const touchedAt = useOrreryState(({ run }) => run?.input.actions.at(-1)?.at ?? 0);
   const row = useFeed(RECENT_ACTIVITIES, false)?.find(
@@ -96,7 +104,7 @@ function ScriptNote(): ReactElement {
   return <p>{action === undefined ? texts.ownRun : <b>{texts.scripted(String(action))}</b>}</p>;
 }
 
-/** The button that leads back takes the focus with it. */
+/** Moves the focus to the figure once the focused "Back to step" button has been removed. */
 function focusFigureIfLost(): void {
   if (document.activeElement === document.body)
     document.getElementById('stage')?.focus({ preventScroll: true });

@@ -1,4 +1,7 @@
-/** Enters and leaves the branch that a touch starts in a lesson's figure. */
+/**
+ * Lets the user experiment in a lesson. An action in the figure (a "touch"), such as stopping a
+ * node, forks the scripted run into a branch. Returning to the lesson discards that branch.
+ */
 
 import type { Orrery } from '../../hooks/useOrrery';
 import type { SceneFrame } from '../../player/sceneTiming';
@@ -19,12 +22,15 @@ const CAPTION_PANELS: Partial<Record<FigureName, PanelName>> = {
   placement: 'placement',
 };
 
-/** Returns the panel whose narrator speaks for the lesson's figure. */
+/** Captions are generated per panel. Returns the panel whose captions fit the lesson's figure. */
 export function getCaptionPanel({ run }: State): PanelName {
   return CAPTION_PANELS[run?.input.scenario.figure ?? 'cluster'] ?? 'cluster';
 }
 
-/** A step plays without moving the cursor, so the first touch moves it to the frame on screen. */
+/**
+ * Performs `action` at the frame on screen. A step's animation does not move the run's playback
+ * position, so the first action seeks to that frame.
+ */
 export async function touchLesson(
   { store, session }: Services,
   { at, eventCount }: SceneFrame,
@@ -40,7 +46,7 @@ export async function touchLesson(
   });
 }
 
-/** Discards the touches, because a run has few branches and a class may have many questions. */
+/** Drops the user's branches, because their number is limited and a class may experiment often. */
 export async function returnToLesson({ store, session }: Services): Promise<void> {
   await session.enqueue(async (turn) => {
     turn.pause();

@@ -1,4 +1,7 @@
-/** The steps of a lesson that a talk shows. */
+/**
+ * A part of a talk can show just some steps of a lesson, `from` one `to` another. This file
+ * resolves that range, so that Next and Back leave the lesson at its ends.
+ */
 
 import type { TalkPart } from '../../protocols/talk';
 import { listStepIds } from '../../scenario/stepIds';

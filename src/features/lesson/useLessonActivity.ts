@@ -1,4 +1,7 @@
-/** A lesson as the open activity. */
+/**
+ * Registers the open lesson as the store's `activity`, through which a talk reads its question and
+ * answers, saves its link, and goes forward and back.
+ */
 
 import { useMemo } from 'react';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';

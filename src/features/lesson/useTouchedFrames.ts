@@ -1,4 +1,7 @@
-/** Feeds a touched lesson's figure from the cursor, in place of the step's scene. */
+/**
+ * After the user has acted in a lesson's figure (a "touch"), makes the figure draw the simulation's
+ * state at the playback position, instead of the step's prepared animation.
+ */
 
 import { useLayoutEffect } from 'react';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
@@ -22,7 +25,12 @@ const RESULT_LAYERS: Partial<Record<FigureName, readonly string[]>> = {
 const QUESTION_LAYERS = ['supposed', 'unknownHealth', 'unknownKubelets'];
 
 const VIEWS_INTERVAL_MS = 100;
-const STILL = { shownClauses: 0, arrivedMessages: [], isOver: false, transition: null } as const;
+const NO_ANIMATION = {
+  shownClauses: 0,
+  arrivedMessages: [],
+  isOver: false,
+  transition: null,
+} as const;
 
 function listLayers({ scenario: { lesson, figure } }: RunInput, step: number): string[] {
   const shown = lesson[Math.min(step, lesson.length - 1)]?.scene?.show ?? [];
@@ -38,7 +46,7 @@ export function useTouchedFrames(): void {
   const request = { figure: input?.scenario.figure ?? '' };
   const views = useRunQuery('figureViews', request, { intervalMs: VIEWS_INTERVAL_MS }).data;
   useLayoutEffect(() => {
-    // The step's frame stays until the figure has all that it draws.
+    // Keep showing the step's frame until the figure's data has loaded.
     if (views === undefined || input === undefined) return;
     const touchedLayers = listLayers(input, step);
     let objects: SceneFrame['objects'];
@@ -47,7 +55,12 @@ export function useTouchedFrames(): void {
       if (!isLessonTouched(state) || instant === before?.instant) return;
       if (instant.objects !== before?.instant.objects)
         objects = new Map([...instant.objects, ...views]);
-      const sceneFrame = { ...STILL, at: instant.at, eventCount: instant.eventCount, objects };
+      const sceneFrame = {
+        ...NO_ANIMATION,
+        at: instant.at,
+        eventCount: instant.eventCount,
+        objects,
+      };
       playbackStore.setState({ sceneFrame, touchedLayers });
     };
     showFrame(store.getState());

@@ -1,4 +1,7 @@
-/** The dialog with what a level's screen leaves out: its task, the moves' requests, other ways on. */
+/**
+ * A level's details dialog: the full task, the moves made so far, and secondary actions such as
+ * replaying or starting over.
+ */
 
 import type { ReactElement } from 'react';
 import { CodeText, LabText } from '../../components/LabText';

@@ -1,4 +1,7 @@
-/** What stands above a level's picture: its goals or a heading, and one sentence. */
+/**
+ * The text above a level's picture: the goals, a hint or a heading, and then a sentence about the
+ * running animation (`film`), the pending decision, or the result.
+ */
 
 import type { ReactElement } from 'react';
 import { CodeText } from '../../components/LabText';
@@ -11,7 +14,7 @@ import { describeMistake } from './verdicts';
 
 interface Props {
   readonly flow: LevelFlow;
-  /** It takes the place of the goals, so that the picture keeps its size. */
+  /** The hint replaces the goals, so that the picture keeps its size. */
   readonly hint: string | null;
 }
 

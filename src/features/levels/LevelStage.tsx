@@ -1,4 +1,4 @@
-/** The picture of a level: one drawing, or two runs to compare. */
+/** Draws a level: one run, or two side by side, such as the student's and the real component's. */
 
 import { type ReactElement, useCallback, useState } from 'react';
 import type { LevelPlay } from '../../scenario/levels/types';
@@ -15,14 +15,17 @@ import { summarizePlay } from './verdicts';
 
 const HEADER_PIXELS = 40;
 
-/** A run on the stage. It shows its `shot`, or else its `board`, or else its last frame. */
+/**
+ * One run to draw. It shows `shot` (the current scene of an animation), or else `board` (the
+ * interactive picture of the pending decision), or else its last frame.
+ */
 export interface Side {
   readonly id: 'student' | 'component' | 'lost';
   readonly name: string;
   readonly play: LevelPlay;
   readonly shot?: Shot | undefined;
   readonly board?: ((canvas: LevelCanvas) => Board) | null;
-  /** Set if a dial has changed the level's scenario. */
+  /** Set if the user has changed a setting of the level's scenario. */
   readonly scenario?: Scenario;
   readonly hidesResult?: boolean;
 }
@@ -35,7 +38,7 @@ interface Listeners {
 interface Props extends Listeners {
   readonly sides: readonly Side[];
   readonly size: Size;
-  /** Two runs take turns in one drawing if their labels would be smaller side by side. */
+  /** In pixels. If labels would be smaller side by side, tabs show one run at a time. */
   readonly minLabelSize: number;
 }
 
@@ -43,16 +46,14 @@ export function LevelStage({ sides, size, minLabelSize, ...listeners }: Props): 
   const [chosenId, setChosenId] = useState<Side['id'] | null>(null);
   if (sides.length < 2 && chosenId !== null) setChosenId(null);
   const half = fitLevelCanvas({ width: size.width / 2, height: size.height - HEADER_PIXELS });
-  const takesTurns = sides.length > 1 && half.scale * BASE_FONT_SIZE < minLabelSize;
-  const [first, second] = takesTurns
-    ? [sides.find(({ id }) => id === chosenId) ?? sides[0]]
-    : sides;
+  const usesTabs = sides.length > 1 && half.scale * BASE_FONT_SIZE < minLabelSize;
+  const [first, second] = usesTabs ? [sides.find(({ id }) => id === chosenId) ?? sides[0]] : sides;
   return (
     <>
       {sides.some(({ id }) => id !== 'student') && (
         <div className="level-side-names">
           {sides.map((side) =>
-            takesTurns ? (
+            usesTabs ? (
               <button
                 key={side.id}
                 type="button"

@@ -1,4 +1,7 @@
-/** Chooses the move that "Show me" and the lecturer's clicker make. */
+/**
+ * Chooses the move that a level makes for the user, on "Show me" or on Next from a presenter's
+ * remote (the clicker).
+ */
 
 import type { Lab } from '../../scenario/labs/types';
 import { listMoves } from '../../scenario/levels/moves';
@@ -6,8 +9,9 @@ import type { LevelPlay } from '../../scenario/levels/types';
 import { isMoveOf } from '../../views/levels/roleView';
 
 /**
- * Returns all moves up to the shown one. It continues the solution that shares the longest start
- * with the student's moves, and so takes back those that have left it.
+ * Picks the known solution that shares the longest prefix with the student's moves, and returns
+ * that prefix plus the solution's next move. For the moves A, X and the solution A, B, C, that is
+ * A, B.
  */
 export function listShownMoves(lab: Lab, { turns, next }: LevelPlay): string[] {
   const made = turns.map(({ choice }) => choice);
@@ -22,8 +26,8 @@ export function listShownMoves(lab: Lab, { turns, next }: LevelPlay): string[] {
 }
 
 /**
- * The clicker plays the real component. A real replica treats all clients alike and can lose at the
- * first, so there it follows the solution for as long as the earlier moves have.
+ * Returns the move that the real component would make. Levels about a database replica follow the
+ * solution while possible, because a real replica treats all clients alike and can lose at once.
  */
 export function findClickerMove(lab: Lab, play: LevelPlay): string | undefined {
   const isReplica = lab.takeover?.role === 'replica';

@@ -1,4 +1,7 @@
-/** The board of the decision that waits, with what the student has picked on it. */
+/**
+ * A level's board: the interactive picture in which the student makes the next move. `picks` are
+ * the items selected there so far, before the move is submitted.
+ */
 
 import { useMemo, useState } from 'react';
 import { nameMoveHandles } from '../../views/levels/moveHandles';
@@ -9,7 +12,7 @@ import type { Moves } from './useMoves';
 const NO_PICKS: readonly string[] = [];
 
 export interface OpenBoard {
-  /** Null unless a decision waits. */
+  /** Null unless the level is waiting for a move. */
   readonly layout: ((canvas: LevelCanvas) => Board) | null;
   /** In the render in which a move arrives, these are still the picks that made it. */
   readonly picks: readonly string[];

@@ -1,4 +1,6 @@
-/** The steps after a level: its rule, the first move that differed, that move's price, the dials. */
+/**
+ * Builds the screens that follow a level, and compare the student's run with the real component's.
+ */
 
 import { useMemo, useState } from 'react';
 import { useOrreryState } from '../../hooks/useOrrery';
@@ -14,6 +16,11 @@ import { type Dials, useDials } from './useDials';
 import { type Film, useFilm } from './useFilm';
 import { describeMistake, findFirstDifference, summarizePlay } from './verdicts';
 
+/**
+ * `rule` states the rule that the level teaches. `difference` explains the first move that differed
+ * from the real component's. `price` shows the drawback of a solution that beat the component.
+ * `dial` lets the student change settings ("dials") and run the component again.
+ */
 export type EndingStep = 'rule' | 'difference' | 'price' | 'dial';
 
 export interface EndingScreen {
@@ -38,6 +45,7 @@ export function useEnding(play: LevelPlay | null, step: EndingStep | null): Endi
   const texts = useLevelTexts();
   const [lostTry, setLostTry] = useState<LevelPlay | null>(null);
   if (play?.status === 'lost' && play !== lostTry) setLostTry(play);
+  // With `moves: null`, the real component makes all moves.
   const real = usePlay(step === null ? null : { moves: null });
   const price = play && real ? findPrice(level, play, real) : null;
   const aftermath = step === 'price' ? price?.experiment : undefined;
@@ -81,7 +89,7 @@ export function useEnding(play: LevelPlay | null, step: EndingStep | null): Endi
   return { screens, isPending, dials, dialFilm };
 }
 
-/** A turned dial plays the real component's run, and then names the goal that it has missed. */
+/** After a setting has changed, animates the real component's run, and says if it met the goals. */
 function useDialScreen(isOpen: boolean, real: LevelPlay | undefined) {
   const { opened, view, context, realName } = useLevel();
   const texts = useLevelTexts();

@@ -1,4 +1,7 @@
-/** A level as the open activity: its waiting decision, its result, and its Next and Back. */
+/**
+ * Registers the open level as the store's `activity`, so that a talk can let the class vote on the
+ * next move, record the result, and go forward and back. A "film" is the animation after a move.
+ */
 
 import { useEffect } from 'react';
 import { usePageStore } from '../../hooks/useOrrery';
@@ -53,7 +56,7 @@ export function useLevelActivity(flow: LevelFlow): void {
     return flow.back !== null;
   }
 
-  // Phones get the next question, or the verdict, only after the wall has shown the film.
+  // Students' phones get the next question or the result only after the projector's animation.
   const isBetweenTurns = isPending || phase === 'film';
   useActivity(
     play && {

@@ -1,4 +1,7 @@
-/** A level's Back and forward buttons, and its keys. */
+/**
+ * Chooses the labels and actions of a level's two footer buttons, and binds its keyboard shortcuts.
+ * A "film" is the animation after a move, and `film.shot` is set while one is showing.
+ */
 
 import type { MouseEvent } from 'react';
 import { findCommand, findLessonCommand, getAnswerIndex, useKeyboard } from '../../hooks/keymap';
@@ -31,7 +34,7 @@ export function useForwardButton(flow: LevelFlow): FrameButton {
   );
   const film = phase === 'dial' ? flow.ending.dialFilm : flow.film;
 
-  function findWayOn(): FrameButton {
+  function getButtonAfterLevel(): FrameButton {
     if (phase === 'lost') return { label: texts.tryAgain, onPress: () => moves.replace([]) };
     if (nextStep) return { label: texts.next, onPress: () => flow.openStep(nextStep) };
     if (hasNextPart) {
@@ -57,13 +60,16 @@ export function useForwardButton(flow: LevelFlow): FrameButton {
     return { label: isStill ? texts.next : texts.skip, onPress: film.goOn, isPrimary: isStill };
   }
   if (phase !== 'turn')
-    return ignoreStrayPress({ isPrimary: true, ...findWayOn() }, film.hasJustEnded);
+    return ignoreStrayPress({ isPrimary: true, ...getButtonAfterLevel() }, film.hasJustEnded);
   if (!flow.mayShow) return { label: texts.status.waiting, onPress() {}, isDisabled: true };
   const showMe = { label: texts.showMe, onPress: () => flow.showMove() };
   return ignoreStrayPress(showMe, film.hasJustEnded);
 }
 
-/** A double click's second half, or a late press, was meant for what the button said before. */
+/**
+ * Ignores the second click of a double click, and a click just after an animation has ended
+ * (`isLate`). Both were meant for the button's previous label, such as Skip.
+ */
 function ignoreStrayPress(button: FrameButton, isLate = false): FrameButton {
   function onClick({ detail: clickCount }: MouseEvent): void {
     if (clickCount <= 1 && !isLate) button.onPress();

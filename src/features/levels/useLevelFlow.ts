@@ -1,4 +1,7 @@
-/** Where the student is in a level, and the ways on and back from there. */
+/**
+ * The top-level state of a level's screen. It combines the moves, the interactive picture
+ * (`board`), the animation after a move (`film`) and the closing screens (`ending`).
+ */
 
 import { useEffect, useState } from 'react';
 import type { LevelPlay } from '../../scenario/levels/types';
@@ -15,6 +18,7 @@ import { type MoveFilm, useMoveFilm } from './useMoveFilm';
 import { type Moves, useMoves } from './useMoves';
 
 export interface LevelFlow {
+  /** `turn` waits for the student's move, and `film` animates its effects. */
   readonly phase: 'turn' | 'film' | 'lost' | EndingStep;
   readonly rules: ActivityRules;
   readonly moves: Moves;
@@ -26,9 +30,9 @@ export interface LevelFlow {
   /** The step to which the forward button leads. A talk goes on after the rule. */
   readonly nextStep: EndingStep | undefined;
   readonly progress: LabProgress;
-  /** False in homework, in an exam and on a voting phone, which a shown move would spoil. */
+  /** Whether "Show me" is offered. It is not in homework, in an exam, or on a voting phone. */
   readonly mayShow: boolean;
-  /** A move of this try was shown, so winning it does not count as solving the level. */
+  /** "Show me" helped in this attempt, so a win does not count as solving the level. */
   readonly wasShown: boolean;
   /** Null at the first decision. */
   readonly back: { readonly isUndo: boolean; go(): void } | null;
@@ -100,7 +104,7 @@ function useSolvedRecord({ play }: Moves, { work, record }: LabProgress, rules: 
   useEffect(() => {
     if (isAtStart) setShown(false);
   }, [isAtStart]);
-  // The moves of a link that opens solved may be anybody's.
+  // A link that opens already solved may hold someone else's moves, so it earns no credit.
   const [isOwn, setOwn] = useState(rules.savesWork);
   if (!isOwn && play?.status === 'waiting') setOwn(true);
   const isEarned = play?.status === 'solved' && isOwn && !wasShown;

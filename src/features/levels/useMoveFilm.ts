@@ -1,4 +1,7 @@
-/** Plays a film after each new move. Saved moves and Undo lead straight to their board. */
+/**
+ * Plays the animation (a "film", made of "shots") that shows the effects of each new move in a
+ * level. Restoring saved moves and Undo are not animated.
+ */
 
 import { useMemo, useState } from 'react';
 import { useStore } from 'zustand';
@@ -9,44 +12,46 @@ import { useLevel } from './levelContext';
 import { type Film, useFilm } from './useFilm';
 
 export interface MoveFilm extends Film {
-  /** The play whose goals are shown. Until a film has shown its result, it is the one before the move. */
+  /**
+   * The game state for the list of goals: that before the move, until the film shows the result.
+   */
   readonly judgedPlay: LevelPlay | null;
   /** Plays the whole run of a level that is over. */
   replay(): void;
 }
 
-interface Take {
+interface FilmRequest {
   readonly play: LevelPlay | null;
   readonly before: LevelPlay | null;
   readonly kind: 'none' | 'move' | 'replay';
   readonly picks: readonly string[];
 }
 
-/** `picks` are those with which the latest move was made. */
+/** `picks` are the items that the student selected in the picture to make the latest move. */
 export function useMoveFilm(play: LevelPlay | null, picks: readonly string[]): MoveFilm {
   const { view, context } = useLevel();
   const reducedMotion = useOrreryState((state) => state.view.reducedMotion);
   const isLed = useStore(usePageStore(), (state) => state.view.isLed);
-  const [take, setTake] = useState<Take>({ play, before: null, kind: 'none', picks });
-  if (take.play !== play) {
-    const kind = hasNewMove(take.play, play) ? 'move' : 'none';
-    setTake({ play, before: take.play, kind, picks });
+  const [request, setRequest] = useState<FilmRequest>({ play, before: null, kind: 'none', picks });
+  if (request.play !== play) {
+    const kind = hasNewMove(request.play, play) ? 'move' : 'none';
+    setRequest({ play, before: request.play, kind, picks });
   }
   const shots = useMemo(() => {
-    if (take.play === null || take.kind === 'none') return [];
-    const source = { view, context, play: take.play };
-    if (take.kind === 'replay') return buildWholeFilm(source);
-    const film = buildMoveFilm(source, take.picks);
+    if (request.play === null || request.kind === 'none') return [];
+    const source = { view, context, play: request.play };
+    if (request.kind === 'replay') return buildWholeFilm(source);
+    const film = buildMoveFilm(source, request.picks);
     if (!reducedMotion) return film;
-    // A window that is led has no button to go on with.
+    // Still images need a Next button, which a window controlled by a presenter does not have.
     return isLed ? [] : toStills(film);
-  }, [view, context, take, reducedMotion, isLed]);
-  const film = useFilm(shots, take);
+  }, [view, context, request, reducedMotion, isLed]);
+  const film = useFilm(shots, request);
   const showsResult = play?.status === 'waiting' && film.shot === shots.at(-1);
   return {
     ...film,
-    judgedPlay: film.shot && !showsResult ? take.before : play,
-    replay: () => setTake({ ...take, before: null, kind: 'replay' }),
+    judgedPlay: film.shot && !showsResult ? request.before : play,
+    replay: () => setRequest({ ...request, before: null, kind: 'replay' }),
   };
 }
 

@@ -4,9 +4,9 @@ import { logError } from '../../store/logError';
 import type { Session } from '../../store/services/session';
 
 /**
- * Adds the fingerprint to a link that holds `actions` on the session's scenario. Unlike
- * `getMomentLink`, it neither pauses nor needs the cursor at the link's time. If the player gives no
- * answer, the link is returned as it is, because it still holds the work.
+ * Adds the run's fingerprint to a link: a hash with which the recipient's browser checks that
+ * replaying `actions` gives the same run. Unlike `getMomentLink`, this neither pauses nor needs
+ * playback to be at the link's time. If hashing fails, the link is returned unchanged.
  */
 export async function withFingerprint(
   link: Link,

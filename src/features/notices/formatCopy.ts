@@ -1,7 +1,10 @@
 import { type KeptCopy, readCopy } from '../../store/storage/copies';
 import type { Stored } from '../../store/storage/keys';
 
-/** Returns a copy as its author would recognize it. A damaged one is returned as it was stored. */
+/**
+ * Formats a backup copy of saved work as readable text (commands, answers or files), for the "Kept
+ * copies" list and its downloads. A damaged copy is returned as it was stored.
+ */
 export function formatCopy(copy: KeptCopy): string {
   // `readCopy` has checked the value against the schema of its kind.
   const value = readCopy(copy);

@@ -1,3 +1,7 @@
+/**
+ * Texts of the notices about browser storage (full, conflicting, damaged) and its backup copies.
+ */
+
 import type { KindName } from '../../store/storage/keys';
 
 const kinds: Partial<Record<KindName, string>> = {

@@ -1,6 +1,7 @@
 /**
- * The browser's offline copy may be older than the link that it is asked to open. So before the page
- * calls an address unknown, it asks the server for its version, and opens the address there.
+ * The cached offline version of the site may be too old to know a link, such as one to a new
+ * lesson. So before showing "not found", the page checks the server for another version, and
+ * reloads with it.
  */
 
 import { storageKey } from '../../store/storage/keys';
@@ -12,7 +13,7 @@ import { addUpdateParameter, FROM_OLD_COPY, removeUpdateParameter } from './upda
 const CHECK_TIMEOUT_MS = 3_000;
 /** One address may be found unknown several times, and should wait for a dead network only once. */
 const ANSWER_LIFETIME_MS = 5_000;
-/** A page that is still here after this time stays, because the user has refused to leave it. */
+/** If the reload has not happened after this time, the user is assumed to have canceled it. */
 const LEAVE_TIMEOUT_MS = 10_000;
 
 /** The version that this page was loaded to get. Asking for it again would reload without end. */

@@ -1,6 +1,6 @@
 /**
- * Offline copies of release 1.3.0 and before never look for an update, and their page cannot be
- * changed. A new service worker therefore finds the tabs in which they call an address unknown.
+ * Cached offline versions up to release 1.3.0 show "not found" for links to newer content, without
+ * checking for an update. A new service worker uses this file to find such tabs, and reloads them.
  */
 
 /** The routes of 1.3.0. Do not add later ones. */

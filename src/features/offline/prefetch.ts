@@ -1,6 +1,7 @@
 /**
- * Keeps a lecture going where the browser cannot store the site, as on plain HTTP. Loading all code
- * costs ten times as much as the home page, so only a presenter's windows do it.
+ * Downloads all lazily loaded code once the user starts presenting, so that a lecture survives a
+ * network failure without an offline cache, as on plain HTTP. Other users are spared the download,
+ * which is ten times the size of the home page.
  */
 
 import { prefetchLazyModules } from '../../hooks/lazyModule';
@@ -23,7 +24,7 @@ export function prefetchWhenPresenting(store: Store, waitForIdle: () => Promise<
   function checkView(): void {
     if (isPresenterWindow(store.getState().view)) start();
   }
-  /** A clicker's button gives a lecture away, also if nobody has chosen Present. */
+  /** Presentation remotes send PageDown, so that key indicates a lecture even without Present. */
   function onKeyDown({ key }: KeyboardEvent): void {
     if (key === 'PageDown' && store.getState().place.page === 'lesson') start();
   }

@@ -5,12 +5,15 @@ import { getCaptionHold, getCurrentCaption } from '../../store/captions';
 import type { State } from '../../store/store';
 
 interface Props {
-  /** Gives no caption, so that nothing in the picture is stressed. */
+  /** Provides null instead of the caption, so that nothing in the picture is highlighted. */
   readonly isMuted?: boolean | undefined;
   readonly children: ReactNode;
 }
 
-/** Gives the caption at the cursor to a picture and to what stands beside it. */
+/**
+ * Provides the current caption (what is happening at the playback position), so that the picture
+ * and its statechart can highlight the parts involved.
+ */
 export function CaptionProvider({ isMuted, children }: Props) {
   const caption = useOrreryState(getCurrentCaption);
   const progress = useOrreryState(getProgress);
@@ -18,6 +21,9 @@ export function CaptionProvider({ isMuted, children }: Props) {
   return <CaptionContext value={isMuted ? null : shown}>{children}</CaptionContext>;
 }
 
+/**
+ * A caption can stop simulated time while it is shown. Returns how much of that is over, 0 to 1.
+ */
 function getProgress(state: State): number {
   const caption = getCurrentCaption(state);
   const isHeld = caption?.at === state.instant.at && caption.holdSeconds > 0;

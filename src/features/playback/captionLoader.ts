@@ -1,4 +1,8 @@
-/** Keeps the store's captions in line with the branch, the panel and the cursor. */
+/**
+ * Fetches captions, which describe the effects of a user's action, from the simulation's worker
+ * into the store. It loads ahead of playback, and starts over when the run's branch or the panel
+ * changes.
+ */
 
 import { getBranchPointTime } from '../../player/branchPoint';
 import type { Player } from '../../player/types';
@@ -10,13 +14,16 @@ import { logError } from '../../store/logError';
 import { getStagePanel } from '../../store/panelSelectors';
 import type { State, Store } from '../../store/store';
 
-/** The first answer after a touch covers only its first messages, so that they are shown at once. */
+/**
+ * The first query after an action covers only this much simulated time, so that it returns fast.
+ */
 const FIRST_EFFECT_MICROS = 100_000;
 
-/** The captions of one branch and panel. */
+/** The loading state for one branch and panel. Times are in simulated microseconds. */
 interface Source {
   input: RunInput;
   readonly panel: PanelName;
+  /** How far the run's events have been turned into captions; -1 before the first response. */
   readUntil: number;
   /** How far playback needs the captions. Those at the cursor are always needed. */
   wantedUntil: number;
@@ -27,7 +34,9 @@ interface Source {
 export class CaptionLoader {
   private source: Source | null = null;
   private chosenPanel: PanelName | null = null;
+  /** How far past a time the run must be read before the captions up to that time are final. */
   lookaheadMicros = 0;
+  /** Simulated seconds per real second while there is nothing to describe. */
   restSpeed = 1;
 
   constructor(
@@ -54,13 +63,13 @@ export class CaptionLoader {
     return this.source?.hasFailed === true;
   }
 
-  /** Null chooses the stage's panel. */
+  /** Sets the panel whose captions are loaded. Null means the main panel on screen. */
   choosePanel(panel: PanelName | null): void {
     this.chosenPanel = panel;
     this.followStore();
   }
 
-  /** Has the run computed and read up to a time, or up to its end if that is earlier. */
+  /** Requests the captions up to a time, or up to the run's end if that is earlier. */
   request(until: number): void {
     if (this.source === null) return;
     this.source.wantedUntil = Math.max(this.source.wantedUntil, Math.ceil(until));

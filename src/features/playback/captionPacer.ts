@@ -1,6 +1,7 @@
 /**
- * Chooses the frames of playback from the captions: each holds time still, and then lets it run at
- * its speed up to the next one. The cursor is the present, so a touch can come at any frame.
+ * Sets the playback speed after a user's action, so that its effects can be followed. Each caption
+ * stops simulated time for a while (a "hold"), then plays at its own speed up to the next caption.
+ * The run is "at rest" when there are no more effects to describe.
  */
 
 import type { Caption } from '../../player/captions/types';
@@ -19,11 +20,11 @@ import { canExtendRun } from '../../store/runExtension';
 import type { State, Store } from '../../store/store';
 import type { CaptionLoader } from './captionLoader';
 
-/** A run that is played by captions ends this long after what playback needs. */
+/** When playback nears the run's end, the run is extended this far past the time that is needed. */
 export const TOUCH_EXTENSION_MICROS = 30e6;
 /** How much of the run is read at a time in search of the next sentence, and how much at most. */
 export const SEARCH = { stepMicros: 5e6, maxMicros: 900e6 };
-/** The captions are known this many screen seconds ahead, and topped up when half is used. */
+/** Captions are loaded this many real seconds ahead, and topped up when half is used. */
 const BUFFER_SECONDS = 2;
 /** A picture at rest pauses this long after the last touch. */
 const MAX_IDLE_SECONDS = 45;
@@ -32,7 +33,7 @@ const REPLAYED_REST_SECONDS = 3;
 /** With reduced motion, each sentence stays at least this long. */
 const STILL_SECONDS = 3.5;
 
-/** Null holds the picture still, and `clock` leaves the frame to the user's speed. */
+/** Null keeps the current frame. `clock` tells the caller to play at the user's chosen speed. */
 type CaptionMove = CursorMove | 'pause' | 'clock' | null;
 
 export class CaptionPacer {
@@ -61,7 +62,7 @@ export class CaptionPacer {
     const { store, loader } = this;
     if (loader.hasFailed) return 'clock';
     if (loader.knownUntil < 0 && loader.isLoading) return null;
-    if (!this.prepareFuture(store.getState())) return null;
+    if (!this.loadAhead(store.getState())) return null;
     if (loader.knownUntil < store.getState().instant.at) return null;
     if (getCountdownCaption(store.getState())?.countdown?.until !== this.skipsUntil)
       this.skipsUntil = 0;
@@ -77,7 +78,7 @@ export class CaptionPacer {
       if (totalSeconds >= MAX_IDLE_SECONDS) return 'pause';
     }
     if (view.reducedMotion || (nextAction !== undefined && this.hasRested(state)))
-      return this.moveToStill(state, end);
+      return this.jumpToNextSentence(state, end);
     return this.moveOn(state, seconds, end);
   }
 
@@ -95,7 +96,7 @@ export class CaptionPacer {
   }
 
   /** Asks for what the next seconds will show. Returns false if the run is being extended. */
-  private prepareFuture(state: State): boolean {
+  private loadAhead(state: State): boolean {
     const { at } = state.instant;
     const buffer = this.getSpeed(state) * BUFFER_SECONDS;
     const due = getCountdownCaption(state)?.countdown?.until;
@@ -144,7 +145,7 @@ export class CaptionPacer {
     return at > instant.at ? { at } : null;
   }
 
-  private moveToStill(state: State, end: number): CaptionMove {
+  private jumpToNextSentence(state: State, end: number): CaptionMove {
     const { knownUntil } = this.loader;
     const next = findNextStop(state);
     if (next !== undefined && next.at <= Math.min(end, knownUntil)) return this.moveTo(next);

@@ -1,4 +1,7 @@
-/** What a command works with while it has its turn. */
+/**
+ * The dependencies passed to every playback command, such as play, seek or open, when the queue in
+ * `commandQueue.ts` runs it.
+ */
 
 import type { CommandStepControls, Session } from '../../store/services/session';
 import type { Store } from '../../store/store';
@@ -9,17 +12,20 @@ import type { RunLoop } from './runLoop';
 export interface CommandContext {
   readonly store: Store;
   readonly loop: RunLoop;
+  /** The running command's own queue, for its subcommands. */
   readonly turn: CommandQueue;
   /** The session whose commands run in this turn. */
   readonly session: Session;
-  /** Null if the page does not show the steps of commands. */
+  /** Steps through the effects of a terminal command. Null if the page does not show such steps. */
   readonly controls: CommandStepControls | null;
   readonly captions: CaptionPacer;
   /** Called when a lesson step has reached its stop. */
   readonly onLessonStop: () => void;
 }
 
-/** Runs `next` once the steps of the command at the cursor are known; synchronously if they are. */
+/**
+ * Runs `next` once the current terminal command's steps have loaded; synchronously if they have.
+ */
 export function afterStepsKnown<T>(
   { controls, turn }: CommandContext,
   next: () => T | Promise<T>,

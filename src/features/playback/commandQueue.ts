@@ -1,9 +1,8 @@
 /**
- * The one queue in which a session's commands wait. A command starts when the one before it has
- * returned and the loop has fulfilled its request, so it finds the state that a patient user would
- * have seen. If nothing is pending, it starts synchronously.
- *
- * A running command gets a queue of its own, its _turn_, for the commands that it is made of.
+ * Runs playback commands (open, seek, play and so on) one at a time, so that fast clicks give the
+ * same result as slow ones. A command starts when the previous one has returned and `RunLoop` has
+ * shown its result, or synchronously if nothing is pending. A running command gets a child queue,
+ * its _turn_, for its subcommands.
  */
 
 import { logError } from '../../store/logError';
@@ -64,7 +63,7 @@ export class CommandQueue {
     return this.running === null && this.waiting.length === 0;
   }
 
-  /** Whether a jump is all that follows in this turn's place, or in that of the turns around it. */
+  /** Whether the next command, in the parent queue or further up, is a `jump`. */
   get isFollowedByJump(): boolean {
     const { parent } = this;
     if (parent === null) return false;
@@ -110,7 +109,7 @@ export class CommandQueue {
     await this.waitUntilSettled();
   }
 
-  /** Drops all commands. In a turn it does nothing, because its command is the one that leaves. */
+  /** Drops all commands. Does nothing in a child queue, whose command must not abort itself. */
   abort(): void {
     if (this.parent !== null) return;
     this.controller.abort();

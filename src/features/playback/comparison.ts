@@ -1,4 +1,7 @@
-/** Shows another branch beside the current one, at the same instant. */
+/**
+ * Loads the side-by-side comparison of two branches of a run (the same scenario with different user
+ * actions), and keeps both at the same simulated time.
+ */
 
 import type { Player } from '../../player/types';
 import { closeComparison, showComparison } from '../../store/actions/branches';
@@ -29,8 +32,8 @@ export async function compareWith(
 }
 
 /**
- * Returns a function that moves the compared branch to the cursor. It follows playback, so it is
- * no command, and asks one question at a time.
+ * Returns a function that updates the compared branch to the playback position. It runs during
+ * playback, so it bypasses the command queue, and keeps at most one query in flight.
  */
 export function createComparisonSync(store: Store, query: Player['query']): () => Promise<void> {
   let following: Promise<void> | null = null;

@@ -1,6 +1,6 @@
 /**
- * Tells a player how much of its run the page needs. The player itself keeps just ahead of the
- * cursor, and computes what a query needs.
+ * Saves CPU by telling the player, which runs the simulation in a worker, how far the page needs
+ * the run computed. Otherwise the player only stays just ahead of playback and answers queries.
  */
 
 import type { Player } from '../../player/types';
@@ -57,7 +57,10 @@ export function computeOnDemand(player: Player, store: Store): Player {
   };
 }
 
-/** The lanes draw and search every event of the whole run, and its other branches. */
+/**
+ * Whether the timeline's event lanes or the bookmarks and breakpoints panel are open. They draw and
+ * search every event of the run and its other branches.
+ */
 function showsLanes({ view }: State): boolean {
   return view.lanesOpen || view.marksOpen;
 }

@@ -1,4 +1,7 @@
-/** The commands that play, pause and seek. */
+/**
+ * The commands that play, pause and move the cursor (the playback position). They write a request
+ * to the store, which `runLoop.ts` carries out. Times are in simulated microseconds.
+ */
 
 import type { SeekTarget } from '../../player/types';
 import { getExtensionMicros } from '../../scenario/runEnd';
@@ -53,7 +56,7 @@ export function toggle(context: CommandContext): void {
   else pause(context);
 }
 
-/** Playback goes on from the target, but without its stop. */
+/** Moves the cursor. Running playback continues from there, and forgets its `until` time. */
 export function seek(context: CommandContext, to: SeekTarget, keepsPresent = false): void {
   const { store, loop, turn } = context;
   const state = store.getState();
@@ -83,7 +86,9 @@ function getSkippableSeekTime(state: State, to: SeekTarget): number | null {
   return endsPlayback || meetsQuestion ? null : at;
 }
 
-/** Inside a command, `next` and `previous` go to its steps. */
+/**
+ * While a terminal command's effects are shown in steps, `next` and `previous` move by one step.
+ */
 export function pauseAndSeek(context: CommandContext, to: SeekTarget): void | Promise<void> {
   const moveCursor = () => {
     pause(context);
@@ -95,6 +100,7 @@ export function pauseAndSeek(context: CommandContext, to: SeekTarget): void | Pr
   });
 }
 
+/** Pauses and shows another time, but keeps the terminal's current time (`steps.present`). */
 export function look(context: CommandContext, to: SeekTarget): void {
   pause(context);
   seek(context, to, true);

@@ -1,4 +1,7 @@
-/** The commands that open a run in place of the current one. */
+/**
+ * The playback commands that load a simulation run in place of the current one, or reload a failed
+ * run. A run's `moment` is the position at which it should open, such as the time in a link.
+ */
 
 import type { SeekTarget } from '../../player/types';
 import { requestRun } from '../../store/actions/request';

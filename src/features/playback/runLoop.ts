@@ -1,6 +1,7 @@
 /**
- * Drives the player to what the store's request asks for, and shows its answers in the store.
- * Nothing else opens a run in the player or moves its cursor.
+ * A reconcile loop for playback. The store's `request` is the desired state: which run, which
+ * position (`target`), playing or paused. The loop drives the player, which runs the simulation, to
+ * that state, and writes its frames to the store. Nothing else opens a run or seeks in the player.
  */
 
 import { createActor } from 'xstate';
@@ -29,8 +30,8 @@ export interface RunLoop {
   /** Like `isReady`, but no frame is on its way. */
   isStill(): boolean;
   /**
-   * Gives up a target that the run has yet to be computed for. One that another seek replaces
-   * counts as seen, as it would on a faster device.
+   * Cancels a seek that is still waiting for the run to be computed. If another seek replaces it,
+   * its target counts as viewed, as it would on a faster device.
    */
   stopWaiting(isReplaced: boolean): void;
   /** Whether a target has been given up since a run or branch was last opened. */

@@ -1,6 +1,7 @@
 /**
- * The statechart that decides what the player does next. It looks only at the request, so it cannot
- * matter in which state a change of the request finds it. `runLoop.ts` supplies the work.
+ * The XState machine of playback: it decides whether to open a run, compute, seek, play or pause.
+ * Like a controller, it decides from the desired state (the store's `request`), so the timing of
+ * changes does not matter. `runLoop.ts` implements the side effects.
  */
 
 import { fromCallback, fromPromise, setup } from 'xstate';
@@ -49,6 +50,7 @@ export function createRunMachine(work: RunWork) {
       canSeek: () => work.getRequest().target !== null && work.isTargetComputed(),
       wantsSeek: () => work.getRequest().target !== null,
       wantsPlay: () => work.getRequest().playing !== null,
+      // A seek or a pause is requested.
       wantsMoreThanPlay() {
         const { target, playing } = work.getRequest();
         return target !== null || playing === null;

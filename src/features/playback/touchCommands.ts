@@ -1,4 +1,8 @@
-/** The commands that perform a touch, and step through its captions. */
+/**
+ * The playback commands for a "touch": an action made directly in a picture, such as deleting a
+ * pod. They add the action to the run, play its effects, and step through the captions that
+ * describe them.
+ */
 
 import type { Action } from '../../actions/registry';
 import type { Caption } from '../../player/captions/types';
@@ -125,7 +129,9 @@ async function loadNextStop(context: CommandContext): Promise<Caption | undefine
   }
 }
 
-/** After a rest, only another action leads to more captions. */
+/**
+ * How far to look for the next caption. Once all effects are over, only a later action adds any.
+ */
 function getSearchEnd(state: State): number {
   if (isAtRest(state)) return state.run?.input.actions.at(-1)?.at ?? 0;
   return state.instant.at + SEARCH.maxMicros;

@@ -1,4 +1,6 @@
-/** What a page with handles does between touches. */
+/**
+ * Playback side effects for pages whose picture has handles: buttons such as a node's power switch.
+ */
 
 import { useEffect } from 'react';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
@@ -10,8 +12,8 @@ import type { Session } from '../../store/services/session';
 import type { State, Store } from '../../store/store';
 
 /**
- * Starts playing a scenario with tries, plays on after the page was hidden, and loads the narrator ahead
- * of the first touch. `panel` chooses the narrator where the picture is not the stage's panel.
+ * Autoplays a scenario that suggests things to try, resumes when a hidden tab is shown again, and
+ * preloads the code that writes captions. `panel` selects whose captions; null is the main panel.
  */
 export function useTouchPlayback(panel: PanelName | null = null): void {
   const { store, session, labRules } = useOrrery();
@@ -40,7 +42,8 @@ export function useTouchPlayback(panel: PanelName | null = null): void {
 /** A link to a moment opens paused, and a window that follows another one does not play by itself. */
 function shouldAutoplay(state: State): boolean {
   const { run, instant, view } = state;
-  // A precomputed first frame is the poster, and comes without an opening cursor.
+  // The poster is the scenario's default opening time. A precomputed first frame shows that time,
+  // and has no `openingCursor`.
   const isAtPoster = instant.at === (run?.lesson.openingCursor?.at ?? instant.at);
   const isIndependent = view.role === 'own' || view.role === 'embed';
   return isUntouched(state) && isAtPoster && isIndependent && !view.reducedMotion;
@@ -61,7 +64,7 @@ function resumeWhenShown(store: Store, session: Session): () => void {
   return () => document.removeEventListener('visibilitychange', onChange, true);
 }
 
-/** A user who only types or reads never loads a narrator. */
+/** Loads the code that writes captions when the pointer or the focus first reaches a handle. */
 function preloadNearHandles(store: Store, session: Session, chosen: PanelName | null): () => void {
   let loaded: PanelName | undefined;
   function onApproach({ target }: Event): void {

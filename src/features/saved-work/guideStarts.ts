@@ -1,4 +1,7 @@
-/** Records the starting cluster on which work on a guide began, which a release may change. */
+/**
+ * Stores the starting cluster of each guide that a student opens. A later Orrery release may give
+ * the guide another cluster, and saved commands must still replay on the original one.
+ */
 
 import {
   type GuideStart,
@@ -12,12 +15,14 @@ import { storageKey } from '../../store/storage/keys';
 import { listIds, listStored, readStored, updateStored } from '../../store/storage/storage';
 import { describeDocument, findOwnWorkKey } from './ownWorkKeys';
 
-/** Call it when a guide from the user's files is opened. Its link no longer says which they were. */
+/**
+ * Call this when a guide is imported from files, because its link does not identify those files.
+ */
 export function rememberGuideFiles({ document, origin }: Guide): void {
   const description = origin && describeDocument(origin.document);
   if (origin === undefined || description === undefined) return;
   const workKey = findOwnWorkKey(document);
-  // An author opens many versions of one guide, and works in few.
+  // Delete the records of this guide's versions without saved work, since an author opens many.
   const workIds = listIds('labWork');
   for (const [otherKey, other] of listStored('guideStart'))
     if (
@@ -37,8 +42,8 @@ export function rememberGuideStart(id: string, document: object): void {
 }
 
 /**
- * Returns a guide on the starting cluster with which it has this revision, or null if more than the
- * cluster has changed.
+ * Rebuilds an earlier version of a guide, by trying earlier starting clusters until the document's
+ * hash equals `revision`. Returns null if more than the cluster has changed.
  */
 export async function findGuideRevision(
   id: string,

@@ -2,7 +2,10 @@ import type { PropsWithChildren, ReactNode } from 'react';
 import { useOrreryState } from '../../hooks/useOrrery';
 import { FIRST_HOUR } from './firstHour';
 
-/** The first hour is one story, so its title replaces that of each activity, which is `children`. */
+/**
+ * The page header's title during a talk. The built-in introductory talk ("the first hour") shows
+ * its own title throughout. Other talks show `children`, the title of the open lesson or lab.
+ */
 export default function TalkTitle({ children }: PropsWithChildren): ReactNode {
   const { talk, lang } = useOrreryState(({ view }) => view);
   const titles: readonly string[] = Object.values(FIRST_HOUR.title);

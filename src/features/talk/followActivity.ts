@@ -1,4 +1,7 @@
-/** What a running talk does with the open activity: it leaves it on request, and keeps its work. */
+/**
+ * Watches the lesson, lab or slide that is open in a talk. Records the student's answers, saves
+ * their work, and opens the talk's next or previous part when the activity asks to exit.
+ */
 
 import type { Orrery } from '../../hooks/useOrrery';
 import { formatLink } from '../../protocols/link/link';
@@ -10,8 +13,7 @@ import { readPartWork, recordAnswer, storePartWork } from './playedTalks';
 import { getReturnLink, leftPartLinks, moveInTalk } from './talkNavigation';
 
 /**
- * Starts with the store as it is, so nothing is lost that happened while this code was loading.
- * Returns a function that stops.
+ * Handles the current state first, since this module loads lazily. Returns an unsubscribe function.
  */
 export function followActivity(orrery: Orrery, talk: RunningTalk): () => void {
   const { store } = orrery;
@@ -20,14 +22,17 @@ export function followActivity(orrery: Orrery, talk: RunningTalk): () => void {
   const workKey = listPartKeys(talk)[talk.index] ?? '';
   /** The stored work that this tab has last read or written. */
   let seenLink = soloName && readPartWork(soloName, workKey);
-  /** The activity after its latest change. Links are built asynchronously, so they can overtake. */
+  /**
+   * The activity after its latest change, used to discard links that finish building out of order.
+   */
   let latest: Activity | null = null;
 
   /**
-   * The work is kept as a link, so that the student's own saved work in this lab stays. It is kept
-   * at once, because the tab may close, and again with its fingerprint.
+   * Saves the work as a link, apart from the student's own saved work in the same lab. It saves
+   * twice: at once, because the tab may close, and again when the run's hash (fingerprint) is
+   * ready.
    */
-  async function keepWork(activity: Activity, talkPart: TalkPart, isUrgent = true): Promise<void> {
+  async function saveWork(activity: Activity, talkPart: TalkPart, isUrgent = true): Promise<void> {
     const saved = await activity.save({ isUrgent });
     if (saved === null) return;
     const link = await formatLink(saved);
@@ -46,7 +51,7 @@ export function followActivity(orrery: Orrery, talk: RunningTalk): () => void {
       // A presenter, too, can reload or copy the address.
       history.replaceState(history.state, '', link);
     }
-    if (isUrgent && isOpen) await keepWork(activity, talkPart, false);
+    if (isUrgent && isOpen) await saveWork(activity, talkPart, false);
   }
 
   function onChange({ activity, view }: State, before?: State): void {
@@ -59,7 +64,7 @@ export function followActivity(orrery: Orrery, talk: RunningTalk): () => void {
       const hasNewWork = changeCount > 0 && changeCount !== before?.activity?.changeCount;
       if (hasNewWork && rules.isInTalk && (part.kind === 'lab' || part.kind === 'slide')) {
         latest = activity;
-        void keepWork(activity, part);
+        void saveWork(activity, part);
       }
     }
     const direction = takeActivityExit(store);

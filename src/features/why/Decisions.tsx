@@ -1,4 +1,7 @@
-/** What the components have decided about a subject, such as a pod's node or a vote, and why. */
+/**
+ * The sections of the Why tab that explain components' decisions about the selection, such as why
+ * the scheduler chose a pod's node, or why an etcd member granted a vote.
+ */
 
 import { type ReactNode, useState } from 'react';
 import { useIsPaused, useKubeObject } from '../../hooks/queryHooks';

@@ -1,6 +1,6 @@
 /**
- * What a workload, a Service or a namespace waits for, in the words of the objects involved. Unlike
- * a chain of causes, this also covers a wait that is no problem, such as a rollout's.
+ * The section of the Why tab that says what a workload, a Service or a terminating namespace is
+ * waiting for, quoting the objects involved. It also covers normal waits, such as a rollout.
  */
 
 import type { ReactNode } from 'react';

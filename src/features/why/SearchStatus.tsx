@@ -1,4 +1,7 @@
-/** Under a chain of causes: the progress of the search for its proof, and then the conclusion. */
+/**
+ * The status below a chain of causes in the Why tab. While the run is replayed without suspected
+ * actions to prove the cause, it shows a progress bar and Stop. Afterward, it shows the conclusion.
+ */
 
 import type { ReactNode } from 'react';
 import { CodeText } from '../../components/LabText';

@@ -1,6 +1,7 @@
 /**
- * The answer about an object, a component, a command or a problem: its chain of causes, or else what
- * was checked. What the objects and components have recorded about it follows.
+ * The Why tab's answer about an object, a component, a command or a problem. It shows the chain of
+ * causes if something is wrong, or else what was checked. Below come the "records": the object's
+ * status, and the components' decisions about it.
  */
 
 import type { ReactElement } from 'react';
@@ -117,7 +118,10 @@ function WhatWasChecked({ chain: { verdict, conclusion, links } }: { readonly ch
   );
 }
 
-/** The store has the cursor's problems, so they are listed only while the chain `isCurrent`. */
+/**
+ * Other problems are known only for the playback position, so they are listed only while that is
+ * the time at which the user asked (`isCurrent`).
+ */
 function RelatedProblems({
   chain,
   isCurrent,

@@ -1,10 +1,14 @@
-/** What an operator would type in place of a step's touch. */
+/**
+ * Shows the shell commands that match a slide's action, such as `kubectl delete pod` for a click on
+ * a pod's × button.
+ */
 
 import type { ReactElement } from 'react';
 import type { Action } from '../../../actions/registry';
 import { getActionCommand } from '../../../scenario/actionCommand';
 import { getStep, type SlidePlayer, type SlideScreen } from './slidePlayer';
 
+/** Returns the step's own commands, or else the command for the expected or the latest action. */
 export function listCommands(player: SlidePlayer, { phase, work }: SlideScreen): readonly string[] {
   if (phase === 'loading') return [];
   const { commands, gesture } = getStep(player.slide, work.index);

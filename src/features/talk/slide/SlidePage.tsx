@@ -1,4 +1,8 @@
-/** A slide of the first hour: a few steps on one live picture, each to do or predict, see, and name. */
+/**
+ * The page of an interactive slide in the introductory talk. Each step asks the user to act in a
+ * simulated cluster or to predict a result, plays the effects, and then explains them.
+ * `SlidePlayer` holds the state.
+ */
 
 import './slide.css';
 import { type MouseEvent, type ReactElement, useMemo, useState } from 'react';
@@ -43,7 +47,7 @@ export default function SlidePage({ id, slide, path }: Props): ReactElement {
   const player = useSlidePlayer(slide, path);
   const screen = useStore(player.screen);
   useSlideActivity(id, player, screen);
-  const inRun = useMemo(() => nestServices(page, player), [page, player]);
+  const slideServices = useMemo(() => nestServices(page, player), [page, player]);
   const { phase, work, forward } = screen;
   const step = getStep(slide, work.index);
 
@@ -119,7 +123,7 @@ export default function SlidePage({ id, slide, path }: Props): ReactElement {
           'data-busy': screen.isBusy,
         }}
         sentence={
-          <OrreryContext value={inRun}>
+          <OrreryContext value={slideServices}>
             <SlideSentence step={step} screen={screen} option={chosen} />
           </OrreryContext>
         }
@@ -139,7 +143,7 @@ export default function SlidePage({ id, slide, path }: Props): ReactElement {
         }}
       >
         {({ variant }) => (
-          <OrreryContext value={inRun}>
+          <OrreryContext value={slideServices}>
             <SlidePicture player={player} screen={screen} variant={variant}>
               {options && !listsOptions(step) && (
                 <SlidePicks key={step.id} {...question} options={options} />
@@ -153,7 +157,10 @@ export default function SlidePage({ id, slide, path }: Props): ReactElement {
   );
 }
 
-/** The services of the slide's run. An action from a mark's card is played like a touch. */
+/**
+ * Returns the page's services with the slide's own store and session. Actions from an object's
+ * details card go through `player`, like those made in the picture.
+ */
 function nestServices(page: Orrery, player: SlidePlayer): Orrery {
   const { store, session } = player.services;
   const act: typeof session.act = async (actions) => {
@@ -162,7 +169,7 @@ function nestServices(page: Orrery, player: SlidePlayer): Orrery {
   return { ...page, store, session: { ...session, act }, pageStore: page.store };
 }
 
-/** Whether a step's options stand under the picture, because they are no things in it. */
+/** Whether the options are buttons below the picture, rather than objects to click in it. */
 function listsOptions({ options = [] }: SlideStep): boolean {
   return options.some(({ entity }) => entity === undefined);
 }

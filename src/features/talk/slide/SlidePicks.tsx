@@ -1,4 +1,7 @@
-/** The options of a prediction that are things in the picture. Each gets an outline and a number. */
+/**
+ * Lets the user answer a slide's question by clicking an object in the picture, such as a node.
+ * Draws a numbered outline over the shape ("mark") of each option.
+ */
 
 import {
   type ComponentProps,
@@ -19,7 +22,7 @@ interface Props extends Omit<ComponentProps<typeof QuestionOptions>, 'options' |
   readonly options: readonly SlideOption[];
 }
 
-/** The number of a smaller mark stands outside it. */
+/** In pixels. A shape that is smaller in both directions has its number outside the outline. */
 const MIN_NUMBERED = { width: 110, height: 90 };
 
 /** Lies over the picture, which must be in the same parent. */

@@ -1,4 +1,7 @@
-/** A slide's live picture, with the step's companion and the card of a mark that was clicked. */
+/**
+ * A slide's interactive picture, with an optional statechart or table beside it (`Companion`), and
+ * a details card for the object that the user has clicked.
+ */
 
 import {
   type MouseEvent,
@@ -28,8 +31,8 @@ const Inspector = lazyComponent(async () => ({
   default: (await import('../../inspector/Inspector')).Inspector,
 }));
 
-/** How long a student looks for a handle before it gets its halo. */
-const LATE_INVITATION_MS = 12_000;
+/** How long a student may search for the right button (handle) before it is highlighted. */
+const HIGHLIGHT_DELAY_MS = 12_000;
 
 interface Props {
   readonly player: SlidePlayer;
@@ -49,7 +52,7 @@ export function SlidePicture({ player, screen, variant, children }: Props): Reac
   const handle = useOrreryState(({ instant, run }) =>
     isWaiting && run !== null ? step.gesture?.find(instant.objects).handle : undefined,
   );
-  const invitedHandle = useInvites(step) ? (handle ?? null) : null;
+  const invitedHandle = useIsHandleHighlighted(step) ? (handle ?? null) : null;
   const hasSelection = useOrreryState(({ selection }) => selection !== null);
   const hasFailed = useOrreryState(({ playback }) => playback.state === 'broken');
   const Card = useOrreryState(({ view }) => view.dock === 'why') ? WhyTab : Inspector;
@@ -58,7 +61,7 @@ export function SlidePicture({ player, screen, variant, children }: Props): Reac
   useEffect(() => {
     if (!hasSelection) showMainPanel(store, panel);
   }, [store, panel, hasSelection]);
-  // The map would still dim and label its parts for the step before.
+  // Until the user acts, suppress the highlights and labels left over from the previous step.
   const isMuted = panel === 'cluster' && isOpenStep(screen) && screen.sentence === null;
   const [cardCorner, setCardCorner] = useState('');
   /** The card opens away from the mark that it explains. */
@@ -93,12 +96,15 @@ export function SlidePicture({ player, screen, variant, children }: Props): Reac
   );
 }
 
-/** The second half of a double click would undo or repeat the step's gesture, and start a detour. */
+/** The second click of a double click would undo or repeat the action that the step asks for. */
 function ignoreSecondClick(event: MouseEvent): void {
   if (event.detail === 2) event.stopPropagation();
 }
 
-/** A lecturer has every handle. A phone that follows the class has none, as it has no way back. */
+/**
+ * Which actions the picture allows: all for a lecturer, the slide's `handles` for a student, and
+ * none on a phone that follows the class, which has no Undo button.
+ */
 function useSlideTouch(player: SlidePlayer): TouchControls {
   const page = usePageStore();
   const isLecture = useStore(page, ({ view }) => isPresented(view));
@@ -112,14 +118,14 @@ function useSlideTouch(player: SlidePlayer): TouchControls {
   );
 }
 
-/** Whether the step's handle has its halo by now. */
-function useInvites(step: SlideStep): boolean {
+/** Whether to highlight the button that the step asks for. With `invitesLate`, that is delayed. */
+function useIsHandleHighlighted(step: SlideStep): boolean {
   const [overdueStep, setOverdueStep] = useState<SlideStep | null>(null);
   // A class needs longer than any timer, and has a lecturer to help it.
   const isLecture = useOrreryState(({ view }) => isPresented(view));
   useEffect(() => {
     if (isLecture) return;
-    const timer = setTimeout(() => setOverdueStep(step), LATE_INVITATION_MS);
+    const timer = setTimeout(() => setOverdueStep(step), HIGHLIGHT_DELAY_MS);
     return () => clearTimeout(timer);
   }, [step, isLecture]);
   return !step.invitesLate || overdueStep === step;

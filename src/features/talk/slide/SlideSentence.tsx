@@ -1,4 +1,7 @@
-/** What a step says: its task, then what is happening, and at last the name of what was seen. */
+/**
+ * The text above a slide's picture: first the step's task, then captions while the effects play,
+ * and finally the explanation, with "right" or "wrong" after a question.
+ */
 
 import type { ReactElement, ReactNode } from 'react';
 import { CodeText } from '../../../components/LabText';
@@ -23,7 +26,7 @@ export function SlideSentence({ step, screen, option }: Props): ReactElement {
   const chosen = phase === 'done' ? step.options?.[option ?? -1] : undefined;
   // The step's sentence describes the picture before the touch, so only its task may stay.
   const shown = sentence ?? (isOpen ? step.sentence : step.task);
-  const isObeyed = shown === step.task && step.options === undefined && phase === 'playing';
+  const isTaskPerformed = shown === step.task && step.options === undefined && phase === 'playing';
   return (
     <div className="slide-sentence">
       <div>
@@ -36,7 +39,7 @@ export function SlideSentence({ step, screen, option }: Props): ReactElement {
             {chosen.because && <SlideText text={chosen.because} />}{' '}
           </p>
         )}
-        <p className={isObeyed ? 'slide-note slide-obeyed' : undefined}>
+        <p className={isTaskPerformed ? 'slide-note slide-obeyed' : undefined}>
           <SlideText text={shown} />{' '}
         </p>
         {isOpen && (

@@ -1,6 +1,7 @@
 /**
- * Leads through the steps of a slide. Every press and touch is one command of the session, so each
- * finds the state that the one before it has left, however slow the device is.
+ * The state and navigation of an interactive slide. A step expects an answer, or an action in the
+ * picture (its `gesture`). Any other action starts a "detour", which is simulated too, and undone
+ * when the user goes on. All input is queued, so the result does not depend on the device's speed.
  */
 
 import { createStore, type StoreApi } from 'zustand';
@@ -37,13 +38,13 @@ type SlidePhase = 'loading' | 'asking' | 'waiting' | 'playing' | 'done' | 'detou
 export interface SlideScreen {
   readonly work: SlideWork;
   readonly phase: SlidePhase;
-  /** What the way forward does. `return` only ends a detour. */
+  /** What the forward button does. `return` only ends a detour. */
   readonly forward: 'showMe' | 'skip' | 'next' | 'return';
-  /** What the run has to say, in place of the step's sentence. */
+  /** A caption or the step's result, shown instead of the step's opening sentence. */
   readonly sentence: LocalizedText | null;
   readonly notice: 'undone' | 'damaged' | null;
   readonly changeCount: number;
-  /** A command is at work, so the picture may be ahead of the rest. */
+  /** Input is being processed, so the picture may be ahead of these fields. */
   readonly isBusy: boolean;
 }
 
@@ -54,7 +55,7 @@ export class SlidePlayer {
   private notice: SlideScreen['notice'] = null;
   /** The phase in which the current detour began. */
   private leftPhase: SlidePhase = 'loading';
-  /** The furthest time that the current touches have been played to. A statechart can look back. */
+  /** The furthest time played with the current actions. A click in a statechart can seek back. */
   private playedUntil = 0;
   /** Whether the latest touch was made for the student. */
   private isShowing = false;
@@ -159,7 +160,7 @@ export class SlidePlayer {
     await this.command(async (run, { phase }) => {
       const { gesture } = this.step;
       const isWanted = this.leftPhase === 'waiting' && gesture && acceptsAction(gesture, action);
-      // A student who finds the step's handle rejoins the story. A lecturer is combining faults.
+      // The expected action ends a student's detour. A lecturer may be combining faults on purpose.
       if (phase === 'detour' && isWanted && !isPresented(run.store.getState().view))
         await this.endDetour(run);
       this.isShowing = false;
@@ -202,7 +203,7 @@ export class SlidePlayer {
     const actions = getUserActions(run.store.getState());
     if (phase !== 'detour' && phase !== 'behind')
       return showMoment(run, { actions, at: this.playedUntil });
-    // If even the story's own gesture has missed its result, it gets the story's own past.
+    // If even the scripted action has missed its result, replay the slide from its start.
     if (this.isShowing) await showMoment(run, getFreshWork(this.scenario));
     else await keepTouches(run, keptCount);
     // The step's own touch may have been a wrong one, too.
@@ -248,7 +249,7 @@ export class SlidePlayer {
     queueMicrotask(() => this.pendingCount === 0 && this.setPace(this.services.session));
   }
 
-  /** Whether the step speaks of a moment that would pass. */
+  /** Whether playback must stay paused, because the step's text describes a temporary state. */
   private isFrozen(): boolean {
     const { phase } = this.screen.getState();
     if (phase === 'playing' || phase === 'detour') return false;
@@ -261,7 +262,7 @@ export class SlidePlayer {
     const state = store.getState();
     const caption = getCurrentCaption(state);
     const isQuiet = isAtRest(state) && this.screen.getState().phase !== 'playing';
-    // A mark's card explains one moment.
+    // Pause while an object's details card is open, because it describes one moment.
     if (state.selection !== null) session.pause();
     else if (this.isFrozen()) {
       session.pause();

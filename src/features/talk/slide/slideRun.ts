@@ -1,4 +1,8 @@
-/** Moves a slide's run to the start or the result of a step, within one command of its session. */
+/**
+ * Helpers with which `SlidePlayer` rewinds or fast-forwards a slide's simulation to the start or
+ * the result of a step. A "gesture" is the action that a step expects; a "touch" is an action
+ * performed.
+ */
 
 import { readDocument } from '../../../scenario/read';
 import type { Scenario, UserAction } from '../../../scenario/types';
@@ -13,6 +17,7 @@ import type { SlideWork } from './slideWork';
 export interface SlideRun {
   readonly slide: Slide;
   readonly store: Store;
+  /** The playback session of the queued command in which these helpers run. */
   readonly turn: Session;
 }
 
@@ -36,7 +41,7 @@ export function openRun(session: Session, scenario: Scenario, { actions, at }: M
   });
 }
 
-/** Shows other touches or another time, and reuses what the runs share. */
+/** Replaces the run's actions and seeks to `at`, reusing the part that is already computed. */
 export async function showMoment(
   { store, turn }: SlideRun,
   { actions, at }: Moment,
@@ -64,7 +69,7 @@ export async function performGesture(
     await turn.touch(gesture.find(store.getState().instant.objects).action);
 }
 
-/** Resolves to false if the run has nothing more to tell, although the step is not over. */
+/** Skips captions until the step is over. Resolves to false if the captions run out first. */
 export async function skipToResult(
   { slide, store, turn }: SlideRun,
   index: number,

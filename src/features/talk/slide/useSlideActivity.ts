@@ -7,14 +7,18 @@ import type { SlideStep } from '../story/types';
 import { getStep, type SlidePlayer, type SlideScreen } from './slidePlayer';
 import { buildSlideLink } from './slideWork';
 
-/** Gives the talk, the clicker and the class what they need of a slide. */
+/**
+ * Registers the open slide as the store's `activity`, so that the talk can go forward and back,
+ * save the work and the answers, and let the class vote on the current question.
+ */
 export function useSlideActivity(id: string, player: SlidePlayer, screen: SlideScreen): void {
   const { store } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const { slide } = player;
   const { phase, work, changeCount } = screen;
   const isAsking = phase === 'asking';
-  // The class gets a new link with each position, but a question's must be alike on all devices.
+  // Each change of `position` sends the class a new link. During a question, it is also the poll's
+  // id, so it omits `changeCount`, which differs between devices.
   const position = formatPosition(work.index, isAsking ? 0 : changeCount + 1, id);
   useActivity(
     phase === 'loading'

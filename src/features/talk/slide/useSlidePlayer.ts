@@ -7,14 +7,18 @@ import { SlidePlayer } from './slidePlayer';
 import { readSlideScenario } from './slideRun';
 import { readSlideWork } from './slideWork';
 
-/** Plays a slide in the labs' worker, from the work that `path` holds, and follows later links. */
+/**
+ * Creates a slide's `SlidePlayer`, and opens the step and the actions encoded in `path`, the end of
+ * the URL. The simulation runs in the worker that labs use.
+ */
 export function useSlidePlayer(slide: Slide, path: string): SlidePlayer {
   const page = useOrrery();
   const player = useMemo(
     () => new SlidePlayer(getLabServices(page), slide, readSlideScenario(slide)),
     [page, slide],
   );
-  // The same link takes a user back to its step. A phone gets it again with every message.
+  // `visit` changes on each navigation, so that opening the same link again returns to its step.
+  // Phones that follow a class are exempt, since every message from the presenter repeats the link.
   const visit = useOrreryState(({ place, view }) =>
     view.role === 'follower' ? view.isLed : place,
   );

@@ -1,4 +1,7 @@
-/** The gestures, options and facts that several slides share. */
+/**
+ * Helpers for writing slides. Most build a `Gesture`: the action that a step expects, such as
+ * deleting a pod. `outcome` names the caption that shows its result, such as `podReplaced`.
+ */
 
 import type { LocalizedText } from '../../../i18n/text';
 import type { ObjectSource } from '../../../scenario/panel';
@@ -45,7 +48,9 @@ export function scaleShop(
   return { find: () => ({ handle: `${verb}/shop`, action }), accepts: action, outcome };
 }
 
-/** The gesture of a prediction, for an action that has no handle. */
+/**
+ * An action without a button in the picture. The slide performs it after a question is answered.
+ */
 export function perform(action: AnyAction, outcome: string): Gesture {
   return { find: () => ({ action }), accepts: { do: action.do }, outcome };
 }
@@ -54,6 +59,7 @@ function untranslated(text: string): LocalizedText {
   return { en: text, ko: text };
 }
 
+/** An answer option that the user chooses by clicking `entity` in the picture. */
 export function pick(name: string, entity: string): SlideOption {
   return { text: untranslated(name), entity };
 }

@@ -1,4 +1,7 @@
-/** The parts of earlier releases' first hour, which stored progress and saved copies still name. */
+/**
+ * Maps parts that were removed from the introductory talk to the slides that replaced them.
+ * Progress and copies of the talk that earlier releases saved still refer to the old parts.
+ */
 
 import type { LocalizedText } from '../../../i18n/text';
 

@@ -1,4 +1,7 @@
-/** The shop's cluster at each stage of the first hour, as scenario documents. */
+/**
+ * The simulated clusters of the introductory talk's slides. Most run the example application, a
+ * Deployment and Service named `shop`.
+ */
 
 import { VIEWER_CLIENT } from '../../../sim/client/types';
 import type { Slide } from './types';
@@ -31,6 +34,7 @@ function listShopObjects(type: 'NodePort' | 'LoadBalancer', podRules: Document =
   ];
 }
 
+/** `posterSeconds` is the simulated time at which the slide opens, after the timeline's setup. */
 function createDocument(name: string, posterSeconds: number, fields: Document): Document {
   return {
     apiVersion: 'orrery/v1',
@@ -45,7 +49,7 @@ function createDocument(name: string, posterSeconds: number, fields: Document): 
 }
 
 function createShop(name: string, posterSeconds: number, fields: Document): Document {
-  // A scenario with tries has plain pictures, and is played by captions.
+  // Having `tries` (suggested actions) turns on the simplified pictures and captioned playback.
   const tries = [{ text: { en: 'Delete a pod', ko: '파드 삭제하기' }, outcome: 'podReplaced' }];
   return createDocument(name, posterSeconds, { kubeVersion: '1.37.0', tries, ...fields });
 }

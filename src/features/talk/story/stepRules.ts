@@ -1,6 +1,6 @@
 /**
- * Decides how far a step has got. A step has at most one touch, so this follows from the run alone.
- * Any other touch is a detour, which is played and then taken back.
+ * Derives the status of a slide's step by comparing the user's actions with the expected ones (each
+ * step's `gesture`). An unexpected action is a "detour": it is simulated, and later undone.
  */
 
 import type { LocalizedText } from '../../../i18n/text';
@@ -16,9 +16,9 @@ type RunState = Pick<State, 'run' | 'instant' | 'captions'>;
 export interface StepStatus {
   /** In `behind`, the run lacks the gesture of an earlier step, which must be performed first. */
   readonly phase: 'behind' | 'waiting' | 'playing' | 'done' | 'detour';
-  /** How many of the run's actions belong to the story. Going on takes back the others. */
+  /** How many of the run's first actions were expected. Continuing undoes the others. */
   readonly keptCount: number;
-  /** What the run has to say. It replaces the step's sentence. */
+  /** A caption or the step's result, shown instead of the step's opening sentence. */
   readonly sentence: LocalizedText | null;
 }
 
@@ -31,23 +31,24 @@ export function judgeStep(slide: Slide, index: number, state: RunState): StepSta
   const step = slide.steps[index];
   if (step === undefined) throw new Error(`${slide.title.en} has no step ${index + 1}`);
   const actions = state.run?.input.actions ?? [];
-  const due = listGestures(slide.steps.slice(0, index + 1));
-  const made = matchGestures(slide, due, actions);
+  const expectedGestures = listGestures(slide.steps.slice(0, index + 1));
+  const made = matchGestures(slide, expectedGestures, actions);
   const keptCount = made.length;
-  const narrated = getCaptionSentence(state);
-  if (keptCount < actions.length) return { phase: 'detour', keptCount, sentence: narrated };
+  const defaultCaption = getCaptionSentence(state);
+  if (keptCount < actions.length) return { phase: 'detour', keptCount, sentence: defaultCaption };
 
   const { gesture } = step;
-  const missing = due.find((other) => !made.includes(other));
-  const isOutOfOrder = made.at(-1) !== due[keptCount - 1];
+  const missing = expectedGestures.find((other) => !made.includes(other));
+  const isOutOfOrder = made.at(-1) !== expectedGestures[keptCount - 1];
   if (missing !== undefined && missing !== gesture)
     return { phase: 'behind', keptCount, sentence: null };
   if (missing !== undefined) {
-    const isLatestEarly = made.slice(-1).some((latest) => !due.includes(latest));
-    return { phase: 'waiting', keptCount, sentence: isLatestEarly ? narrated : null };
+    const isLatestEarly = made.slice(-1).some((latest) => !expectedGestures.includes(latest));
+    return { phase: 'waiting', keptCount, sentence: isLatestEarly ? defaultCaption : null };
   }
 
   const shown = listShownCaptions(state, actions.at(-1)?.at ?? 0);
+  // At rest, all effects of the latest action have been shown.
   const isAtRest = shown.at(-1)?.speed === 'rest';
   const hasOutcome = shown.some((caption) => gesture && showsOutcome(caption, gesture));
   const isDone = isAtRest ? hasOutcome || isOutOfOrder : hasOutcome && gesture?.pauses;
@@ -56,9 +57,9 @@ export function judgeStep(slide: Slide, index: number, state: RunState): StepSta
     const sentence = typeof result === 'function' ? result(state.instant.objects) : result;
     return { phase: 'done', keptCount, sentence };
   }
-  if (isAtRest) return { phase: 'detour', keptCount: keptCount - 1, sentence: narrated };
-  const told = shown.flatMap(({ kind }) => step.captions?.[kind] ?? []).at(-1) ?? null;
-  return { phase: 'playing', keptCount, sentence: isOutOfOrder ? narrated : told };
+  if (isAtRest) return { phase: 'detour', keptCount: keptCount - 1, sentence: defaultCaption };
+  const stepCaption = shown.flatMap(({ kind }) => step.captions?.[kind] ?? []).at(-1) ?? null;
+  return { phase: 'playing', keptCount, sentence: isOutOfOrder ? defaultCaption : stepCaption };
 }
 
 function listGestures(steps: readonly SlideStep[]): Gesture[] {
@@ -68,12 +69,12 @@ function listGestures(steps: readonly SlideStep[]): Gesture[] {
 /** Returns the gesture that each action has made, up to the first detour. */
 function matchGestures(
   { isAnyOrder, steps }: Slide,
-  due: readonly Gesture[],
+  expectedGestures: readonly Gesture[],
   actions: readonly UserAction[],
 ): Gesture[] {
   const made: Gesture[] = [];
   for (const [index, { action }] of actions.entries()) {
-    const allowed = isAnyOrder ? listGestures(steps) : due.slice(index, index + 1);
+    const allowed = isAnyOrder ? listGestures(steps) : expectedGestures.slice(index, index + 1);
     const gesture = allowed.find((other) => !made.includes(other) && acceptsAction(other, action));
     if (gesture === undefined) break;
     made.push(gesture);

@@ -1,4 +1,7 @@
-/** A slide of the first hour: one run on a live picture, with a few steps that share it. */
+/**
+ * The format of the introductory talk's interactive slides. A slide is one simulation with a few
+ * steps, each of which asks the user to act in the picture or to predict a result.
+ */
 
 import type { LocalizedText } from '../../../i18n/text';
 import type { ObjectSource } from '../../../scenario/panel';
@@ -10,10 +13,10 @@ export interface Slide {
   readonly opens?: number;
   /** Names the slide in menus, plans and handouts. */
   readonly title: LocalizedText;
-  /** A scenario document. The slide opens at its poster. */
+  /** A scenario document. The slide opens at the simulated time in its `poster` field. */
   readonly scenario: Readonly<Record<string, unknown>>;
   readonly panel: PanelName;
-  /** The actions whose handles a student sees, such as `crash`. */
+  /** The actions for which a student sees buttons (handles) in the picture, such as `crash`. */
   readonly handles: readonly string[];
   /** Whether the gesture of a later step may come early, and then stays in the run. */
   readonly isAnyOrder?: true;
@@ -28,9 +31,9 @@ export interface SlideStep {
   readonly task: LocalizedText;
   /** Makes the step a prediction. After any answer, the page performs the gesture. */
   readonly options?: readonly SlideOption[];
-  /** Only a prediction can do without one. */
+  /** The step's action. Required unless the step has `options`. */
   readonly gesture?: Gesture;
-  /** Finding the handle is the task, so no halo gives it away at first. */
+  /** Delays the highlight on the button to press, because finding that button is the task. */
   readonly invitesLate?: true;
   /** What to say while the gesture plays, by the kind of caption. Other captions have no words. */
   readonly captions?: Readonly<Record<string, LocalizedText>>;
@@ -51,6 +54,7 @@ export interface SlideOption {
   readonly isRight?: true;
 }
 
+/** The action that a step expects, such as "switch off the leader", and how to recognize it. */
 export interface Gesture {
   /** Returns what "Show me" does in the run as it stands. */
   readonly find: (objects: ObjectSource) => Touch;
@@ -58,10 +62,13 @@ export interface Gesture {
   readonly accepts: AnyAction;
   /** The kind or outcome of the caption that shows the step's result. */
   readonly outcome: string;
-  /** The step ends at that caption, and the run must pause there. Otherwise it ends at rest. */
+  /**
+   * Ends the step and pauses at that caption. Otherwise the step ends when all effects are over.
+   */
   readonly pauses?: true;
 }
 
+/** A concrete action, and the button in the picture that performs it. */
 export interface Touch {
   /** The `data-handle` that performs the action. The gesture of a prediction may have none. */
   readonly handle?: string;

@@ -1,4 +1,7 @@
-/** Chapter 4: three members of etcd elect, commit and are cut apart, and two stores choose differently. */
+/**
+ * Slides of the introductory talk, chapter 4: etcd's leader election, commits and network
+ * partitions, then CAP and PACELC with etcd and Cassandra. `../types.ts` explains the fields.
+ */
 
 import { withParticle } from '../../../../i18n/korean';
 import type { LocalizedText } from '../../../../i18n/text';

@@ -1,4 +1,7 @@
-/** Chapter 2: the components are switched on one by one, and the API server refuses three requests. */
+/**
+ * Slides of the introductory talk, chapter 2: the student starts the control plane's components one
+ * by one, then sees authentication, authorization and admission. `../types.ts` explains the fields.
+ */
 
 import {
   API_SERVER,

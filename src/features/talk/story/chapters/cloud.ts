@@ -1,4 +1,7 @@
-/** Chapter 5: what cloud-controller-manager does for new nodes, a Service, and a silent node. */
+/**
+ * Slides of the introductory talk, chapter 5: what cloud-controller-manager does for new nodes, a
+ * LoadBalancer Service and an unreachable node. `../types.ts` explains the fields.
+ */
 
 import {
   API_SERVER,

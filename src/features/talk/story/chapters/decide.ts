@@ -1,4 +1,7 @@
-/** Chapter 3: a controller and the scheduler at work, each before the student takes its place. */
+/**
+ * Slides of the introductory talk, chapter 3: how a controller reconciles, and how the scheduler
+ * filters and scores nodes. `../types.ts` explains the fields.
+ */
 
 import { createAddAction } from '../../../../views/scheduler/bins/draftPod';
 import {

@@ -1,4 +1,7 @@
-/** Chapter 1: the shop, its users, and what repairs it. */
+/**
+ * The slide of the introductory talk's chapter 1, which presents pods, nodes and Services with an
+ * example online shop. `../types.ts` explains the fields.
+ */
 
 import {
   API_SERVER,

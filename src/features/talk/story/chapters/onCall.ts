@@ -1,4 +1,7 @@
-/** Chapter 6: a night without etcd, a node's upgrade, and one last pod that passes every component. */
+/**
+ * Slides of the introductory talk, chapter 6: an etcd outage, cordoning and draining nodes, and a
+ * recap that follows a new pod through all components. `../types.ts` explains the fields.
+ */
 
 import {
   API_SERVER,
