@@ -4,7 +4,7 @@ interface DoorProps {
   readonly text: string;
 }
 
-/** A card on the instructors' and home pages: a title and a description, all of it one link. */
+/** A card on the instructors' page: a title and a description, all of it one link. */
 export function Door({ link, title, text }: DoorProps) {
   return (
     <div className="door">
