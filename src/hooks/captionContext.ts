@@ -1,5 +1,8 @@
 import { createContext } from 'react';
 import type { ShownCaption } from '../player/captions/types';
 
-/** The caption that a picture illustrates. Null unless a touch is shown. */
+/**
+ * Gives a diagram the current caption, so that it can highlight what the caption describes. Null
+ * unless the consequences of a user's action are being shown.
+ */
 export const CaptionContext = createContext<ShownCaption | null>(null);

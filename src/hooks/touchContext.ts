@@ -1,23 +1,29 @@
-/** Connects the handles of a drawing to the run that it shows. */
+/**
+ * Lets the controls inside a diagram (handles, such as a node's power switch) act on the
+ * simulation. Using such a control is called a touch.
+ */
 
 import { createContext, useMemo } from 'react';
 import type { AnyAction } from '../sim/cluster/dispatch';
 import { useOrrery } from './useOrrery';
 
 export interface TouchControls {
-  /** Whether a handle with this action is drawn. */
+  /** Whether the action is permitted. If not, its control is not drawn. */
   allows(action: AnyAction): boolean;
   /** Resolves when the action is on screen. */
   perform(action: AnyAction): Promise<unknown>;
 }
 
-/** Null where a drawing has no handles, as in an export or the other side of a comparison. */
+/** Null where a diagram is read-only, as in an export or the other side of a comparison. */
 export const TouchContext = createContext<TouchControls | null>(null);
 
-/** The key of the handle that has a halo, which invites the first touch. */
+/** The key of the control that is highlighted as a hint of where to click first. */
 export const InvitedHandleContext = createContext<string | null>(null);
 
-/** In a lab, a handle follows the lab's rules, and has the timing of its other actions. */
+/**
+ * Returns the controls for the open run. In a lab, only the actions that its rules allow are
+ * offered, and they run like any other lab action.
+ */
 export function useSessionTouch(): TouchControls {
   const { session, labRules } = useOrrery();
   return useMemo(

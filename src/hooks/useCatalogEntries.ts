@@ -5,8 +5,8 @@ import { useOrrery } from './useOrrery';
 const NO_ENTRIES: readonly CatalogEntry[] = [];
 
 /**
- * Returns the bundled lessons and examples, for links and titles that a page can do without. The
- * list is empty while it loads, and if it cannot be fetched.
+ * Returns the bundled lessons and examples, for optional links and titles. The list is empty while
+ * it loads, and if it cannot be fetched.
  */
 export function useCatalogEntries(): readonly CatalogEntry[] {
   const { library } = useOrrery();

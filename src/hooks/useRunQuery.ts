@@ -16,7 +16,7 @@ export interface RunQueryOptions {
   readonly ignoresActions?: boolean;
   /**
    * Keeps the last answer until the next one arrives, to avoid flicker, and also while the request
-   * is null. An answer from before the latest link is never kept.
+   * is null. The answer is dropped when the user opens another link.
    */
   readonly keepsPrevious?: boolean;
   /**
@@ -43,7 +43,7 @@ interface Question<Q extends QueryName> {
 }
 
 interface Answer<Q extends QueryName> {
-  /** Null if the question changed on the way, so that the worker's cursor may have moved too. */
+  /** Null if the question changed while the query was in flight, so the answer may be outdated. */
   readonly question: Question<Q> | null;
   readonly runId: number;
   readonly linkCount: number;
@@ -83,7 +83,7 @@ export function useRunQuery<Q extends QueryName>(
   });
 
   const ask = useEffectEvent(async (asked: Question<Q>) => {
-    // The store can be ahead of this render, which is then repeated.
+    // The store may already hold a newer run. Another render then follows, and asks again.
     if (store.getState().runId !== runId || !isRunInWorker(store.getState())) return;
     const sent = { question: asked, request: asked.request, runId, linkCount };
     inFlight.current = sent;
@@ -94,7 +94,7 @@ export function useRunQuery<Q extends QueryName>(
     );
     if (inFlight.current !== sent) return;
     inFlight.current = null;
-    // The run that has replaced this one is asked when it arrives.
+    // A newer run canceled the query. The question is asked again once that run has loaded.
     if (isCanceled(result.error)) return;
     // A crashed run shows its own error.
     if (result.error !== null && store.getState().playback.state !== 'broken')
@@ -109,7 +109,8 @@ export function useRunQuery<Q extends QueryName>(
     if (needsAnswer) void ask(question);
   });
 
-  // During playback the question changes in every frame, so only a debounce starts over for that.
+  // A new question restarts a debounce, but not an interval: during playback, the question changes
+  // in every frame, so the interval would never end.
   const debouncedQuestion = intervalMs === undefined ? question : null;
   // biome-ignore lint/correctness/useExhaustiveDependencies: each of these ends the wait
   useEffect(
@@ -140,7 +141,7 @@ export function useRunQuery<Q extends QueryName>(
   };
 }
 
-/** While a run loads, the worker already has it, and the store still has the one before. */
+/** Whether the worker and the store hold the same run. During loading, the store is behind. */
 function isRunInWorker({ runId, playback }: State): boolean {
   return runId !== 0 && playback.state !== 'loading';
 }

@@ -16,7 +16,7 @@ import {
 export function useStored<T>(
   key: StorageKey<T>,
 ): readonly [T | undefined, (next: T | undefined) => void] {
-  // A snapshot must be equal while the value is. The wrapper lets the value be undefined.
+  // React compares snapshots by identity, so use JSON text. `{ value }` allows undefined.
   const getJson = () => JSON.stringify({ value: readStored(key) });
   const json = useSyncExternalStore(subscribeToStorage, getJson, getJson);
   const value: T | undefined = useMemo(() => JSON.parse(json).value, [json]);

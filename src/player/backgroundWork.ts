@@ -1,4 +1,7 @@
-/** Computes an open run between the page's calls, as far as it is needed, and reports its growth. */
+/**
+ * Simulates the open run ahead in the worker, in short slices so that the page's requests are still
+ * answered, and reports the progress to the page.
+ */
 
 import type { Micros } from '../sim/kernel/types';
 import type { ActiveRun } from './activeRun';
@@ -6,17 +9,20 @@ import { nextTask } from './nextTask';
 import type { RunView, SeekTarget } from './types';
 
 const PROGRESS_INTERVAL_MS = 200;
-/** Each report makes the page query and draw again, so a future that nobody waits for is reported rarely. */
-const FUTURE_INTERVAL_MS = 1_500;
+/** The report interval while the user is not waiting. Each report makes the page render again. */
+const IDLE_PROGRESS_INTERVAL_MS = 1_500;
 /** Other work waits at most this long for a run to reach the target at which it was opened. */
 const MAX_TARGET_PRIORITY_MS = 10_000;
 
-/** The target at which a run was opened, until the run reaches it or the cursor moves. */
+/**
+ * The position to open a run at, such as a link's time, while it has not been simulated yet. It is
+ * dropped if the user moves the cursor.
+ */
 export interface PendingTarget {
   readonly to: SeekTarget;
   /** When the run was opened, by `performance.now()`. */
   readonly since: number;
-  /** The timelines that the caller got then. */
+  /** The timelines that were sent to the page when the run was opened. */
   readonly timelines: RunView['timelines'];
 }
 
@@ -27,7 +33,7 @@ export class BackgroundWork {
   private isStopped = false;
   /** When the run began to grow, and when that was last reported, by `performance.now()`. */
   private growth: { readonly since: number; reportedAt: number } | null = null;
-  /** The time that the page waits to hear of; null if it does not wait. */
+  /** The simulated time that the page is waiting for; null if it is not waiting. */
   private awaitedUntil: Micros | null;
 
   constructor(
@@ -88,7 +94,7 @@ export class BackgroundWork {
       const hasArrived = pending !== null && run.approach(pending.to) !== null;
       const isAwaited = pending !== null || this.awaitedUntil !== null;
       const endsWait = this.awaitedUntil !== null && run.history.computedUntil >= this.awaitedUntil;
-      const isDue = this.isReportDue(isAwaited ? PROGRESS_INTERVAL_MS : FUTURE_INTERVAL_MS);
+      const isDue = this.isReportDue(isAwaited ? PROGRESS_INTERVAL_MS : IDLE_PROGRESS_INTERVAL_MS);
       if (endsWait) this.awaitedUntil = null;
       if (hasArrived || endsWait || isDue || !run.needsComputing) this.reportGrowth();
       if (hasArrived) this.pendingTarget = null;
@@ -101,15 +107,15 @@ export class BackgroundWork {
     const now = performance.now();
     this.growth ??= { since: now, reportedAt: now };
     const { since, reportedAt } = this.growth;
-    // Reporting and drawing get slower as the run grows, so report less often to keep them from
-    // dominating.
+    // Reports get more expensive as the run grows, so the interval grows with the elapsed time.
     return now - reportedAt >= Math.max(intervalMs, (reportedAt - since) / 4);
   }
 
   private reportGrowth(): void {
     if (this.growth !== null) this.growth.reportedAt = performance.now();
     const { run, pendingTarget } = this;
-    // Timelines are most of a report, so they follow the target. A lesson is played from them.
+    // Timelines are the largest part of a report, so they are not rebuilt until the target is
+    // reached. Lessons are the exception, because their playback needs the timelines.
     const defersTimelines =
       this.isAwaitingTarget && run.needsComputing && run.history.input.scenario.lesson.length === 0;
     this.report(

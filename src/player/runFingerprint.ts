@@ -1,4 +1,8 @@
-/** Answers the query `runFingerprint`. */
+/**
+ * Computes the hash of a run with the given actions up to time `at`, simulating further if needed.
+ * Shared links carry this hash to detect a replay that differs. The result is null if the run ends
+ * before `at`, or the query is abandoned.
+ */
 
 import { isSameJson } from '../sim/kernel/json';
 import type { PlayerQueryContext } from './branchCache';
@@ -15,7 +19,7 @@ export async function computeRunFingerprint(
     return (await checker.computeFingerprint(actions, at)).fingerprint;
   }
   const history = isSameJson(actions, shown.input.actions) ? shown : branch(actions);
-  // The hash of a shorter run would not be that of the link's.
+  // A run that ends early cannot be compared with the link's hash.
   if (history.failure === null && history.endAt < at) return null;
   while (history.computedUntil < at && !history.isComplete) {
     if (isAbandoned?.()) return null;

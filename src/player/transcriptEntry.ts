@@ -21,7 +21,7 @@ export interface TranscriptEntry {
   readonly prompt?: string;
   /** Set while the command waits for its editor to close. `prompt` is then ''. */
   readonly editor?: EditorRequest;
-  /** The event at which its editor closed. The steps start there. */
+  /** The event at which its editor closed. The command's step-by-step playback starts there. */
   readonly savedEvent?: number;
   /** The shell's prompt before the command, unless that is `$`. */
   readonly shellPrompt?: string;
@@ -29,7 +29,7 @@ export interface TranscriptEntry {
   readonly nextPrompt?: string;
   /** On the shell's latest command, the exported variables, aliases and functions after it. */
   readonly sessionNames?: readonly string[];
-  /** It runs beside later lines, as a watch does. */
+  /** The command keeps running while later ones are typed, as a watch does. */
   readonly isStreaming?: true;
   /** It was stopped at something that is not simulated. */
   readonly isUnsimulated?: true;

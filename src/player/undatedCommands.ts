@@ -1,6 +1,7 @@
 /**
- * A document without `engine` may be old, so its commands get the tools of the oldest engine. This
- * file finds out whether that changes a result, by playing them both ways.
+ * Warns the author of a scenario file that has no `engine` (simulator version) field. Such an
+ * undated file may be old, so its commands behave as in the oldest version. This module runs them
+ * under both the oldest and the current behavior, and warns only if a result differs.
  */
 
 import { ENGINE } from '../protocols/link/link';
@@ -40,7 +41,7 @@ const HINTS = {
   }),
 };
 
-/** The page asks again whenever more of its run has been computed. */
+/** Caches the first differing command, because the page asks repeatedly during simulation. */
 const changedLines = new WeakMap<Scenario, Promise<string | null>>();
 
 /**
@@ -126,7 +127,7 @@ function compareOutputs(older: ClusterWorld, current: ClusterWorld): string | nu
   return changed?.line ?? null;
 }
 
-/** A line may print the same and store another value. Returns the last line that names the object. */
+/** Finds objects that differ between the runs, and returns the last command that names one. */
 function compareObjects(older: ClusterWorld, current: ClusterWorld): string | null {
   const listObjects = (world: ClusterWorld) =>
     listRegistryEntries(getNewestStore(listMembers(world)))

@@ -1,4 +1,7 @@
-/** The command with which an operator would do what an action does. */
+/**
+ * Converts a simulation action into the equivalent shell command, such as `etcdctl put x 1`, to
+ * show the user what a click would be on a real cluster.
+ */
 
 import { type Action, getActionDefinition } from '../actions/registry';
 import { findEtcdLane } from '../sim/consistency/types';

@@ -1,7 +1,7 @@
 import type { FoldedChartId } from '../sim/inspection/foldedChart';
 import type { PanelName } from './panels';
 
-/** The statechart that stands beside a panel. */
+/** For each panel that has one, the state machine whose simplified chart is shown beside it. */
 export const PANEL_MACHINES: Partial<Record<PanelName, FoldedChartId>> = {
   cluster: 'replicaSet',
   raft: 'raft',

@@ -1,4 +1,8 @@
-/** The things that a scenario invites the user to try on its picture. */
+/**
+ * Validates a scenario's `tries`: a checklist of up to three experiments, such as deleting a pod.
+ * Each has a text, the `outcome` that checks it off, and optionally a control to highlight
+ * (`handle`).
+ */
 
 import * as v from 'valibot';
 import type { ClusterSpec } from '../sim/settings/spec';
@@ -37,7 +41,7 @@ interface ScenarioWithTries {
   readonly lesson: readonly unknown[];
 }
 
-/** Finds the tries that could never be ticked. */
+/** Returns a validation error for each item that could never be checked off in this scenario. */
 export function checkTries({ tries, cluster, lesson }: ScenarioWithTries): Finding[] {
   if (tries === undefined) return [];
   if (lesson.length > 0)

@@ -1,6 +1,7 @@
 /**
- * Fetches the answer to a "Why?" from the worker: first the observed links, and then, slice by
- * slice, the search that proves their cause by replay. The Why tab and a lab's debrief both use it.
+ * Fetches the answer to a "Why?" from the worker, for the Why tab and a lab's debrief. It first
+ * gets the chain of problems seen in the cluster. Then it polls the search that proves the cause by
+ * replaying the run without each suspected action.
  */
 
 import type { Orrery } from '../../hooks/useOrrery';
@@ -14,7 +15,7 @@ const PAUSE_MS = 250;
 export interface AnswerReader {
   /** Receives each state of the answer, which replaces the one before. */
   show(answer: WhyAnswer): void;
-  /** `rest` postpones the search, `stop` ends it with what is known, and `abandon` drops it. */
+  /** `rest` pauses the search, `stop` ends it with the result so far, and `abandon` discards it. */
   getIntent(): 'search' | 'rest' | 'stop' | 'abandon';
 }
 
@@ -39,7 +40,7 @@ export async function fetchAnswer(
     return { chain: slice.chain, remainingActions: slice.actions };
   }
 
-  /** Typed commands and seeks go before the search, but not before the observed links. */
+  /** The search yields to typed commands and seeks. The first query waits only for loading. */
   function mustWait({ chain }: WhyAnswer): boolean {
     const { state } = store.getState().playback;
     if (state === 'loading') return true;

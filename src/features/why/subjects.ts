@@ -1,4 +1,4 @@
-/** Maps what the user has selected to what the worker's queries can explain. */
+/** Converts the ID of the user's selection into the IDs that the Why tab asks the worker about. */
 
 import { getEntityKind } from '../../sim/cluster/hosts';
 import { COMPONENT_NAMES, getComponentId } from '../../sim/node/topology';

@@ -3,8 +3,9 @@ import { useRunQuery } from '../../hooks/useRunQuery';
 import type { Queries } from '../../player/types';
 
 /**
- * Returns the decision that a component has recorded about `selection`, with its reasons. Only an
- * event's is available during playback, because the others change with the cursor.
+ * For the Why tab: returns the decision that a component recorded about `selection`, such as why
+ * the scheduler chose a pod's node. During playback it returns null unless an event is selected,
+ * because the other answers change with the time.
  */
 export function useDecision(selection: string | null): Queries['explain']['response'] {
   const isEvent = selection?.startsWith('event/');

@@ -5,7 +5,10 @@ import { changeView } from '../../store/store';
 import { hasPrompt } from './hasPrompt';
 import { useWorkspaceTexts } from './texts';
 
-/** The user's latest action: its real command, which opens the terminal, or else words. */
+/**
+ * Shows the user's latest action beside the playback controls, as the equivalent shell command.
+ * Clicking the command opens the terminal. An action without a command is described in words.
+ */
 export default function LatestCommand({ hasDock }: { readonly hasDock: boolean }) {
   const { store } = useOrrery();
   const texts = useWorkspaceTexts();

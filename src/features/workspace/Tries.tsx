@@ -4,7 +4,10 @@ import { hasReachedOutcome } from '../../store/captions';
 import type { State } from '../../store/store';
 import { TryList } from './TryList';
 
-/** The open scenario's tries, ticked by what the run has shown up to the cursor. */
+/**
+ * Connects `TryList`, the checklist of suggested experiments, to the open run. An item is checked
+ * once its outcome has occurred, as of the current playback position.
+ */
 export function Tries() {
   const scenario = useOrreryState(({ run }) => run?.input.scenario);
   const outcomes = useOrreryState(useShallow(listReachedOutcomes));

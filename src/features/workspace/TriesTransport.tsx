@@ -1,4 +1,7 @@
-/** The few controls under a picture with tries. */
+/**
+ * The reduced playback bar of a scenario that suggests experiments (`tries`): play or pause, a
+ * scrubber, undo, start again, share, and the user's latest command.
+ */
 
 import { lazyComponent } from '../../hooks/lazyModule';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
@@ -20,7 +23,7 @@ const ICONS = {
   share: 'M8 10V1M5 4l3-3 3 3M2 8v7h12V8',
 };
 
-/** An embedded page has neither the dock nor dialogs. */
+/** `hasDock` is false in an embedded page, which has no terminal panel and no share dialog. */
 export function TriesTransport({ hasDock }: { readonly hasDock: boolean }) {
   useCommandStepPlayer();
   const { store, session } = useOrrery();
@@ -29,8 +32,8 @@ export function TriesTransport({ hasDock }: { readonly hasDock: boolean }) {
   const labels = timelineTexts[useOrreryState(({ view }) => view.lang)];
   const icon = useOrreryState(({ playback }) => (isPlaying(playback) ? 'pause' : 'play'));
   const hasTerminal = useOrreryState(hasPrompt) && hasDock;
-  const isTouched = useOrreryState(({ run }) => (run?.input.actions.length ?? 0) > 0);
-  // An action can be undone before the player has answered.
+  const hasUserActed = useOrreryState(({ run }) => (run?.input.actions.length ?? 0) > 0);
+  // Prefer the requested run's history, so that Undo works before the worker has replied.
   const canUndo = useOrreryState(
     ({ request, branches }) => (request.run?.branches ?? branches).past.length > 0,
   );
@@ -53,7 +56,7 @@ export function TriesTransport({ hasDock }: { readonly hasDock: boolean }) {
       <Control
         icon="again"
         text={texts.startAgain}
-        isDisabled={!isTouched}
+        isDisabled={!hasUserActed}
         onPress={() => void session.returnToOriginalRun()}
       />
       {hasDock && (
@@ -64,8 +67,8 @@ export function TriesTransport({ hasDock }: { readonly hasDock: boolean }) {
         />
       )}
       <div className="tries-command">
-        {isTouched && <LatestCommand hasDock={hasDock} />}
-        {!isTouched && hasTerminal && (
+        {hasUserActed && <LatestCommand hasDock={hasDock} />}
+        {!hasUserActed && hasTerminal && (
           <button
             type="button"
             className="tries-prompt"
@@ -86,7 +89,7 @@ interface ControlProps {
   readonly onPress: () => void;
 }
 
-/** Shows its text, or in a small frame its icon. */
+/** A button with a text and an icon. CSS shows the text, or the icon where space is tight. */
 function Control({ icon, text, isDisabled, onPress }: ControlProps) {
   return (
     <button

@@ -7,7 +7,11 @@ interface Props {
   readonly outcomes: readonly string[];
 }
 
-/** A small frame has room for the words of the next try only. */
+/**
+ * The checklist of experiments that a scenario suggests (`tries`), such as deleting a pod. An item
+ * is checked if its outcome is in `outcomes`. Where space is tight, only the first unchecked item
+ * shows its text.
+ */
 export function TryList({ scenario: { tries = [], relatedLesson }, outcomes }: Props) {
   const texts = useWorkspaceTexts();
   const lang = useOrreryState(({ view }) => view.lang);

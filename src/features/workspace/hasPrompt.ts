@@ -1,7 +1,10 @@
 import { findEtcdLane } from '../../sim/consistency/types';
 import type { State } from '../../store/store';
 
-/** Whether the terminal takes commands. Of a consistency cluster's stores, only etcd does. */
+/**
+ * Whether the terminal accepts commands in this run. A scenario that compares replicated stores
+ * (`cluster.lab`) has a prompt only if one of the stores is etcd.
+ */
 export function hasPrompt({ run }: State): boolean {
   if (run === null) return false;
   const { lab } = run.input.scenario.cluster;

@@ -1,7 +1,10 @@
 import { type ComponentType, createContext, type ReactNode } from 'react';
 import type { View } from '../../store/view';
 
-/** The header's controls that belong to features above it. The app supplies them. */
+/**
+ * Components that other features contribute to the workspace's header. The workspace may not import
+ * those features, so the app passes the components in through a context.
+ */
 export interface HeaderParts {
   readonly TalkMenu?: ComponentType<{
     readonly talk: NonNullable<View['talk']>;

@@ -1,4 +1,7 @@
-/** In a small window, a lab's text and its terminal take turns in one column. */
+/**
+ * In a small window, a lab has one column, which shows either its text or a tab such as the
+ * terminal. This file tracks which of the two is visible.
+ */
 
 import { createContext, useContext, useEffect, useState } from 'react';
 import { useOrrery } from '../../hooks/useOrrery';
@@ -7,11 +10,14 @@ import { changeView } from '../../store/store';
 import type { DockTab } from '../../store/view';
 import { consoleStore } from '../console/consoleStore';
 
-/** The terminal is out of sight while the text is read, so a guide shows the output itself. */
+/**
+ * True in the one-column layout. The text then hides the terminal, so a guide shows each command's
+ * output inline.
+ */
 export const IsColumnContext = createContext(false);
 
 interface ColumnTurn {
-  /** What has the column's room: the lab's text, or the open tab. */
+  /** What the column shows: the lab's text, or the open tab. */
   readonly turn: 'text' | 'tab';
   showText(): void;
   showTab(): void;
@@ -24,7 +30,7 @@ export function useColumnTurn(tab: DockTab): ColumnTurn {
   useEffect(() => {
     if (isSolved) setTurn('text');
   }, [isSolved]);
-  // A line to complete, or one that was rejected, needs the terminal.
+  // Show the terminal when a command is put at its prompt for editing, or is rejected.
   useEffect(() => store.subscribe(({ view }) => view.consoleLine && setTurn('tab')), [store]);
   useEffect(
     () =>

@@ -2,5 +2,8 @@ import Terminal from '../console/Terminal';
 import { Inspector } from '../inspector/Inspector';
 import type { DockPanels } from './Dock';
 
-/** For a page that starts with its dock open, whose prompt must not wait for another request. */
+/**
+ * The terminal and inspector panels, imported statically instead of lazily. Pages that start with
+ * the terminal open use these, so that the prompt does not wait for another download.
+ */
 export const LOADED_DOCK_PANELS: DockPanels = { Terminal, Inspector };

@@ -1,4 +1,8 @@
-/** `CaptionLog`: the captions that one narrator has written for one run. */
+/**
+ * Feeds a run's events to a narrator (a reducer that generates captions) and caches the captions.
+ * The narrator's state is checkpointed, so that a run which branches off at a user's action need
+ * not be read from the start.
+ */
 
 import type { UserAction } from '../../scenario/types';
 import type { ActionBody, RunHistory } from '../../sim/cluster/contract';
@@ -27,7 +31,7 @@ interface Checkpoint {
 interface Entry {
   /** The event at which the narrator wrote the caption. */
   readonly event: number;
-  /** A caption that is dated ahead has no event count, because that depends on the branch. */
+  /** A caption for a future time has no event count yet, because that depends on the branch. */
   readonly caption: Omit<Caption, 'eventCount'> & { readonly eventCount?: number };
 }
 
@@ -44,7 +48,7 @@ export class CaptionLog {
     this.state = narrator.initialState;
   }
 
-  /** Returns a copy that knows no more than the first `eventCount` events. */
+  /** Returns a copy of the log as of its last checkpoint within the first `eventCount` events. */
   copyPrefix(eventCount: number): CaptionLog {
     const copy = new CaptionLog(this.narrator);
     copy.checkpoints = this.checkpoints.filter((checkpoint) => checkpoint.eventCount <= eventCount);
@@ -95,7 +99,7 @@ export class CaptionLog {
           this.entries.push({ event: event.id, caption: { ...draft, at } });
           return;
         }
-        // An action takes several events of one instant, and a touch shows them all at once.
+        // An action causes several events with one timestamp. Its caption goes after the last.
         const endsInstant = isAtAction || at < event.at;
         const eventCount = endsInstant ? history.getEventCountAt(at) : event.id + 1;
         this.entries.push({ event: event.id, caption: { ...draft, at, eventCount } });

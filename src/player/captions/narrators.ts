@@ -1,4 +1,4 @@
-/** Which narrator speaks for which panel. Each is loaded with the first query for its captions. */
+/** Chooses the caption generator (narrator) for a panel, and imports it on first use. */
 
 import type { PanelName } from '../../scenario/panels';
 import type { ClusterSpec } from '../../sim/settings/spec';
@@ -17,7 +17,7 @@ export const NARRATORS: Record<NarratorName, () => Promise<Narrator<unknown>>> =
   placement: async () => (await import('./placement/narrator')).placementNarrator,
 };
 
-/** Even a repeated import takes a task, for which every query would wait. */
+/** A cache, because even a repeated `import()` would delay each query by an event loop turn. */
 const loadedNarrators = new Map<unknown, Narrator<unknown>>();
 
 /** A panel without a narrator of its own gets that of the whole cluster. */

@@ -1,10 +1,13 @@
-/** When a Kubernetes run gets the sentence that is on screen before its first touch. */
+/** When to show a Kubernetes scenario's introductory caption, before the user has acted. */
 
 import type { Scenario } from '../../scenario/types';
 import { SECOND } from '../../sim/kernel/time';
 import type { Micros } from '../../sim/kernel/types';
 
-/** Narrators speak only at events, so the opening is due a little before the poster. */
+/**
+ * Captions can be added only at events. Starting this long before `poster`, the time at which the
+ * scenario opens, leaves room for an event to occur.
+ */
 const OPENING_LEAD_MICROS = SECOND / 4;
 
 /** Returns null if the run opens at its start, or at a time that is not known in advance. */

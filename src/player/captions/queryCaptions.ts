@@ -1,4 +1,7 @@
-/** Answers the query `captions`, while the run is still being computed. */
+/**
+ * The worker's handler of the `captions` query. It returns a panel's captions for a time range, or
+ * as many as are ready if the run is still being simulated.
+ */
 
 import type { History } from '../history';
 import { nextTask } from '../nextTask';
@@ -9,10 +12,10 @@ import type { CaptionBatch, CaptionRequest } from './types';
 /** After this long, the page gets what is known so far, and asks again. */
 const MAX_ANSWER_MS = 100;
 const EVENTS_PER_SLICE = 1_000;
-/** At real speed, the ten heartbeats a second of a bare etcd cluster would flash. */
+/** The idle playback speed without Kubernetes. In real time, etcd's heartbeats would flicker. */
 const HEARTBEAT_REST_SPEED = 0.1;
 
-/** `computeUntil` has the run computed in the background. It throws once the run has been left. */
+/** `computeUntil` starts simulating in the background. It throws if the run is no longer open. */
 export async function queryCaptions(
   history: History,
   { panel, after, until }: CaptionRequest,

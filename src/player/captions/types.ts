@@ -1,4 +1,7 @@
-/** Captions say what a picture shows while a touch plays, and set the pace at which it plays. */
+/**
+ * Captions are the subtitles of a diagram. After a user's action, they explain each consequence and
+ * control the playback speed.
+ */
 
 import type { LocalizedText } from '../../i18n/text';
 import type { PanelName } from '../../scenario/panels';
@@ -8,7 +11,7 @@ import type { SimEvent } from '../../sim/kernel/types';
 
 /** One moment of a run that is worth seeing. It is current until the next one. */
 export interface Caption {
-  /** The cursor from which it is true. Captions of one cursor are shown in their order. */
+  /** The simulated time at which it appears. Captions at the same position are shown in order. */
   readonly at: number;
   readonly eventCount: number;
   /** What happens, for a picture or a statechart that draws it, such as `filter`. */
@@ -19,24 +22,24 @@ export interface Caption {
   readonly subjects?: readonly string[];
   /** Plain values for the picture, such as the two ends and the label of a message. */
   readonly details?: Readonly<Record<string, unknown>>;
-  /** The screen seconds for which simulated time stands still at first. */
+  /** The real seconds for which playback freezes when the caption appears. */
   readonly holdSeconds: number;
-  /** Simulated seconds per screen second after that. At `rest`, nothing more is expected. */
+  /** Simulated seconds per real second after that. `rest` means that the cluster has settled. */
   readonly speed: number | 'rest';
   /** A wait that begins here, with the time at which it is due. */
   readonly countdown?: { readonly name: LocalizedText; readonly until: number };
-  /** What the run has now shown, such as `leaderReplaced`. It ticks the try that names it. */
+  /** Results reached, such as `leaderReplaced`. They check off items of the scenario's `tries`. */
   readonly outcomes?: readonly string[];
 }
 
 /**
- * Writes the captions of one picture from a run's events. Its state is immutable, so that a branch
- * continues from its parent's.
+ * A reducer over a run's events that generates one diagram's captions. Its state is immutable, so a
+ * run that branches off can continue from the parent run's state.
  */
 export interface Narrator<State> {
   readonly initialState: State;
   /**
-   * How long before its event a caption may be dated, as one for the sending of a message is.
+   * How far a caption may be backdated from its event, for example to when a message was sent.
    * Playback stays this far behind the events that have been read.
    */
   readonly lookaheadMicros: number;
@@ -47,18 +50,18 @@ export interface Narrator<State> {
 }
 
 export interface NarratorContext {
-  /** `worldAt` replays events, so it is for rare ones. */
+  /** `history.worldAt` replays events, so it is too slow to call for every event. */
   readonly history: RunHistory;
   /** The user's action that the event performs, if it is one. */
   readonly userAction: UserAction | null;
-  /** By default, the caption's cursor is just after the event, or after all of an action's instant. */
+  /** By default, the caption appears just after the event, or after all events of an action. */
   add(caption: Omit<Caption, 'at' | 'eventCount'> & { readonly at?: number }): void;
 }
 
 /** The caption at the cursor. */
 export interface ShownCaption {
   readonly caption: Caption;
-  /** The share of `holdSeconds` that has passed, from 0 to 1. It is 1 in a still. */
+  /** The fraction of `holdSeconds` that has passed, from 0 to 1. It is 1 without animation. */
   readonly progress: number;
 }
 

@@ -1,4 +1,7 @@
-/** Folds a statechart by the tags in its definition. */
+/**
+ * Simplifies (folds) an XState statechart for display beside a diagram: states with the same first
+ * tag merge into one state. A `Firing` is one occasion on which a transition was taken.
+ */
 
 import type { RunHistory } from '../../sim/cluster/contract';
 import {
@@ -25,12 +28,12 @@ export interface FoldedChart {
   findLastFiring(scope: FiringScope, edgeId: string): Promise<Firing | undefined>;
 }
 
-/** A state without a tag stands for itself. */
+/** Returns the merged state's name: the state's first tag, or its own name if it has no tag. */
 export function getFoldedState(definition: ChartDefinition, state: string): string {
   return definition.states[state]?.tags[0] ?? state;
 }
 
-/** `order` only sorts the folded states. A transition within one of them has no edge. */
+/** Merges states, sorts them by `order`, and drops the transitions inside a merged state. */
 export function foldChart(definition: ChartDefinition, order: readonly string[] = []): FoldedShape {
   const fold = (state: string) => getFoldedState(definition, state);
   const paths = Object.keys(definition.states);

@@ -1,4 +1,7 @@
-/** Answers the page's questions about the statechart beside a picture. */
+/**
+ * The worker's queries for the simplified (folded) statechart beside a diagram: its states, the
+ * path most recently taken, and when a given transition last fired.
+ */
 
 import type { QueryContext, QueryHandlers } from '../../sim/cluster/contract';
 import {
@@ -10,7 +13,7 @@ import {
 } from '../../sim/inspection/foldedChart';
 import type { FiringScope, FoldedChart } from './foldChart';
 
-/** Each is loaded by itself, so that a run of etcd alone needs no code of Kubernetes. */
+/** Imported separately, so that an etcd-only run loads no Kubernetes code. */
 const LOADERS: Readonly<Record<FoldedChartId, () => Promise<FoldedChart>>> = {
   raft: async () => (await import('./raft')).foldedChart,
   replicaSet: async () => (await import('./replicaSet')).foldedChart,
@@ -36,7 +39,7 @@ export async function queryLastFiring(
   return (await chart.findLastFiring(getScope(context, request), request.edgeId)) ?? null;
 }
 
-/** Adds a statechart to the instants of a lesson's scenes. */
+/** Returns handlers that add the statechart to the data computed for a lesson's figures. */
 export async function loadStatechartHandlers(machine: FoldedChartId): Promise<QueryHandlers> {
   const chart = await LOADERS[machine]();
   return {

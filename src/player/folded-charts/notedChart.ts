@@ -1,4 +1,7 @@
-/** Reads the firings of a statechart whose transitions leave notes in the trace. */
+/**
+ * Builds a `FoldedChart` (the simplified statechart beside a diagram) for a state machine that
+ * records its transitions as notes on trace events, as Raft and the scheduler do.
+ */
 
 import { createRunIndex } from '../../sim/inspection/eventIndex';
 import { type Firing, type FoldedShape, getEdgeId } from '../../sim/inspection/foldedChart';
@@ -7,6 +10,10 @@ import type { FiringScope, FoldedChart } from './foldChart';
 
 export type NotedFiring = Omit<Firing, 'at' | 'eventCount'>;
 
+/**
+ * `readFirings` extracts the transitions taken in one event. The chart's path is that of the pod or
+ * member that moved last, since it last left the first state.
+ */
 export function createNotedChart(
   shape: FoldedShape,
   readFirings: (event: SimEvent, earlier: readonly Firing[]) => readonly NotedFiring[],

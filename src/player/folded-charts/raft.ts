@@ -1,4 +1,7 @@
-/** The role changes of etcd's members. */
+/**
+ * The Raft role statechart shown beside the election diagram. Reads from the trace when and why
+ * each etcd member became a follower, pre-candidate, candidate or leader.
+ */
 
 import { MANUAL_REASON } from '../../sim/etcd/raft/campaign';
 import { roleChart } from '../../sim/etcd/raft/roles';

@@ -1,4 +1,8 @@
-/** The reconciles of ReplicaSets. The trace does not hold their paths, so their events are rerun. */
+/**
+ * The ReplicaSet controller's simplified statechart, shown beside a diagram. The trace does not
+ * record which states a reconcile visited, so its events are simulated again to find the
+ * transitions taken (firings).
+ */
 
 import type { RunHistory } from '../../sim/cluster/contract';
 import {
@@ -21,7 +25,7 @@ import { type FiringScope, type FoldedChart, foldChart, getFoldedState } from '.
 const { definition } = replicaSetChart;
 const { states, edges } = foldChart(definition, ['wait', 'compare', 'create', 'delete', 'status']);
 const fold = (state: string): string => getFoldedState(definition, state);
-/** Every reconcile runs the statechart again, which closes the loop. */
+/** An extra edge from the last state to the first, because every reconcile starts over. */
 const RESTART = { source: fold('done'), target: fold(String(definition.config.initial)) };
 
 /** How many events are rerun without letting other work run. */
@@ -90,7 +94,10 @@ function findRecord({ history, subject }: FiringScope, step: Step): ReconcileRec
   );
 }
 
-/** A response resumes the last state that has received one, so earlier states were left before. */
+/**
+ * Lists only the transitions taken in this event. The reconcile resumed in the last state that got
+ * an API response, so earlier transitions belong to earlier events.
+ */
 function listNewFirings(scope: FiringScope, step: Step): Firing[] {
   const record = findRecord(scope, step);
   if (record === undefined) return [];

@@ -1,4 +1,7 @@
-/** The pods' ways through their scheduling attempts. */
+/**
+ * The scheduler's simplified statechart (queue, filter, score, preempt, bind), shown beside a
+ * diagram. Reads from the trace which transitions each pod took, and why.
+ */
 
 import type { Firing, FoldedEdge } from '../../sim/inspection/foldedChart';
 import type { Note, SimEvent } from '../../sim/kernel/types';

@@ -1,6 +1,6 @@
 /**
- * The one limit on the work of a search for a cause. It counts events instead of time, so that an
- * answer is the same on every computer.
+ * Limits the work that the "Why?" feature spends on replaying a run to find a cause. It counts
+ * simulated events instead of time, so that an answer is the same on every computer.
  */
 
 import type { SearchProgress } from '../../explain/why/types';
@@ -19,7 +19,7 @@ export type Work<Result> = Generator<void, Result>;
 export class BudgetSpentError extends Error {}
 
 export class Budget {
-  /** Set when the user ends the search. The next expense then fails. */
+  /** Set when the user ends the search. The next call of `spend` then throws. */
   isStopped = false;
   private events = 0;
   private replays = 0;

@@ -1,4 +1,7 @@
-/** Lists the actions that the search for a cause may leave out of a replay, with what each changed. */
+/**
+ * Lists the actions that may have caused a problem, with what each changed. The "Why?" feature
+ * tests these candidates by replaying the run without them.
+ */
 
 import type { Action } from '../../actions/registry';
 import { isSameJson } from '../../sim/kernel/json';
@@ -16,7 +19,7 @@ import { listObjectChanges } from './objectChanges';
 import { listSettingOwners, suspectSettings } from './processChanges';
 import type { Scope } from './scope';
 
-/** An action that may have changed something, or one command of such a line. */
+/** An action that may have changed something, or one command (`part`) of a line like `a && b`. */
 export interface Candidate {
   readonly event: SimEvent;
   readonly action: Action;
@@ -47,7 +50,7 @@ export const listActionEvents = memoizeByIdentity(({ history, eventCount }: Scop
   getActionEvents(history).filter(({ id }) => id < eventCount),
 );
 
-/** Returns the candidates, latest first. An action that has only looked at something is none. */
+/** Returns the candidates, latest first. Read-only actions are left out. */
 export const listCandidates = memoizeByIdentity((scope: Scope): Candidate[] => {
   const events = listActionEvents(scope);
   const allChanges = events.length === 0 ? [] : listLastingChanges(scope);
@@ -123,7 +126,7 @@ function mayHaveMade({ text }: LinePart, { verb, change }: Suspect): boolean {
   return verb === (/\b(create|run|expose)\b/.test(text) ? 'created' : 'changed');
 }
 
-/** Whether a check's suspect is the work of this candidate. */
+/** Whether this candidate made the change that a diagnostic check suspects. */
 export function isAuthorOf({ event, part, changes }: Candidate, suspect: Suspect): boolean {
   if (suspect.action?.id !== event.id) return false;
   return part === undefined || changes.some((change) => change.event === suspect.event);

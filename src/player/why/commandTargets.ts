@@ -1,4 +1,7 @@
-/** Checks the objects that a failed command line names. */
+/**
+ * Helps "Why?" explain a failed terminal command, by diagnosing the objects that it names. For
+ * example, a `kubectl rollout status` that timed out leads to a check of its Deployment.
+ */
 
 import { KINDS } from '../../sim/apiserver/kinds';
 import { getObjectId } from '../../sim/controller-manager/view-models/ownerChain';

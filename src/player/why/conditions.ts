@@ -1,4 +1,7 @@
-/** Reads what an object of any kind says about itself: its conditions and its Warning events. */
+/**
+ * Reads an object's status conditions and Warning events, so that "Why?" can tell whether an object
+ * of any kind is healthy.
+ */
 
 import { SECOND } from '../../sim/kernel/time';
 import type { Condition, KubeEvent, KubeObject } from '../../sim/kube/types';

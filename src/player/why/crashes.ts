@@ -1,4 +1,7 @@
-/** Explains a pod whose containers end or keep restarting, and lists the changes behind it. */
+/**
+ * The "Why?" checks for a pod whose containers exit or keep restarting. They name the reason, such
+ * as an OOM kill or a failed probe, and list the changes that may have caused it (suspects).
+ */
 
 import { WHY_TEXTS } from '../../explain/why/texts';
 import { getObjectId } from '../../sim/controller-manager/view-models/ownerChain';
@@ -187,8 +190,8 @@ export function describeOutOfMemory(scope: Scope, pod: Pod, container: string): 
 }
 
 /**
- * Returns the deliveries of the actions that made a pod crash, hang or recover. An action selects
- * pods of one namespace, by name or by label.
+ * Returns the events that injected a crash or a hang into this pod, or ended one. Such an action
+ * selects pods of one namespace, by name or by label.
  */
 export function listAfflictions(scope: Scope, { metadata, spec }: Pod) {
   const names = [
@@ -241,7 +244,10 @@ export function suspectProgram(scope: Scope, pod: Pod, blocking?: RegExp, error 
   return { possible, initial: suspectWrongCreation(scope, pod, blocking, error) };
 }
 
-/** Returns the creation with the field that best explains a program's failure. */
+/**
+ * For a pod that was misconfigured from the start: finds the field, as first created, that best
+ * explains the failure.
+ */
 function suspectWrongCreation(
   scope: Scope,
   pod: Pod,

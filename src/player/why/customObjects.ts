@@ -1,4 +1,7 @@
-/** Looks up the objects of custom resources, which `scope.run` leaves out. */
+/**
+ * Lets the "Why?" checks look up custom resources. They are read from etcd here, because
+ * `scope.run` indexes only built-in kinds.
+ */
 
 import { getCardId } from '../../sim/apiserver/apiChanges';
 import { findKindByEtcdKey, KIND_VERSIONS, KINDS } from '../../sim/apiserver/kinds';

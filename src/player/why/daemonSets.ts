@@ -1,4 +1,7 @@
-/** Finds the nodes that a DaemonSet has lost. Its status does not show them, as it wants no pod there. */
+/**
+ * The "Why?" check for nodes on which a DaemonSet no longer runs, for example after a new taint.
+ * The DaemonSet's status looks healthy then, because such nodes do not count as desired.
+ */
 
 import { DEPENDENCY_TEXTS } from '../../explain/why/dependencyTexts';
 import { getObjectId } from '../../sim/controller-manager/view-models/ownerChain';

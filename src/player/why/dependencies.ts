@@ -1,4 +1,7 @@
-/** Checks what an object needs in order to work: its controller, and the objects that it names. */
+/**
+ * The "Why?" checks of what an object depends on: its controller, and the objects that it refers
+ * to, such as an Ingress's Services or an autoscaler's target.
+ */
 
 import { DEPENDENCY_TEXTS as TEXTS } from '../../explain/why/dependencyTexts';
 import { getObjectId } from '../../sim/controller-manager/view-models/ownerChain';

@@ -1,6 +1,7 @@
 /**
- * Chooses the last link of each branch in a chain of causes: the action or starting condition to
- * blame, and whether a replay has proved it.
+ * A "Why?" answer is a chain from a symptom to its causes. This file chooses how each branch ends:
+ * the action or starting condition to blame, and whether a replay without that action proved it. A
+ * trigger is an action, such as a restart, that only exposed an earlier fault.
  */
 
 import type { ActionOrigin } from '../../explain/why/types';
@@ -28,7 +29,7 @@ export const getSuspects = memoizeByIdentity((root: Finding): Required<Suspects>
   return { certain, possible, initial };
 });
 
-/** Returns the suspects that are shown while no replay has decided. A creation is not among them. */
+/** Returns the suspected actions to show until a replay decides, except creations of objects. */
 export function listUnprovedEnds(root: Finding): End[] {
   return getSuspects(root)
     .certain.filter(({ action, verb, change }) => action && (verb !== 'created' || change?.node))
@@ -36,8 +37,8 @@ export function listUnprovedEnds(root: Finding): End[] {
 }
 
 /**
- * Returns the actions that replays proved wrong. A trigger is the cause itself if the whole search
- * has found nothing behind it, as with more replicas than the nodes can hold.
+ * Returns the actions that replays proved to be causes. A trigger counts as the cause if the
+ * finished search found no earlier fault, as when scaling beyond what the nodes can hold.
  */
 export function listProved(blamer: Blamer): readonly Candidate[] {
   const { faults, triggers, isFinished, isRecovering, suspects } = blamer;
@@ -63,7 +64,10 @@ export function listEnds(root: Finding, blamer: Blamer): End[] {
     : listUnprovedEnds(root);
 }
 
-/** Gives a root cause the faults that its check suspects, or else those that no check does. */
+/**
+ * Assigns proved actions to a root cause: those that its own check suspected, or else those that no
+ * check suspected.
+ */
 function listProvedEnds(
   root: Finding,
   faults: readonly Candidate[],
@@ -83,10 +87,10 @@ function listProvedEnds(
   }));
 }
 
-/** With no action whose absence helps, returns the writes that show the very thing that is wrong. */
+/** The fallback when no replay fixed the symptom: returns the writes that set the faulty value. */
 function listObservedEnds(root: Finding, { trials, triggers }: Blamer): End[] {
   const { certain, initial } = getSuspects(root);
-  // A write after which the thing has worked is not the whole story, unless a trigger followed.
+  // A write is ruled out if the subject still worked well after it, unless there is a trigger.
   const isCleared = ({ action, condition }: Suspect) =>
     !condition &&
     triggers.size === 0 &&
@@ -110,7 +114,7 @@ function findSuspect(root: Finding, candidate: Candidate): Suspect | undefined {
   return [...certain, ...possible, ...initial].find((suspect) => isAuthorOf(candidate, suspect));
 }
 
-/** Shows the change that the check suspects, or else the candidate's only one. */
+/** Builds the link for an action, showing its suspected change, or else its only change. */
 function toEnd(root: Finding, candidate: Candidate, proof: End['proof']): End {
   const { event, changes, part } = candidate;
   const edits = changes.filter((change) => !onlyReplacesPods(change));

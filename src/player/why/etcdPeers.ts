@@ -1,4 +1,7 @@
-/** Checks the members of an etcd cluster that the user has built by hand. */
+/**
+ * The "Why?" checks for an etcd cluster that the user set up by hand: a member that was never
+ * started, has another cluster ID, or cannot connect to its peers.
+ */
 
 import { WHY_TEXTS } from '../../explain/why/texts';
 import { listMembers } from '../../sim/etcd/members';

@@ -1,6 +1,6 @@
 /**
- * States a symptom as the success that is missing, such as a Ready pod or a command that works, and
- * reads whether a moment of a run or of a replay has it.
+ * Defines what "fixed" means for a symptom, such as a Ready pod or a command that succeeds. "Why?"
+ * replays the run without a suspected action, and tests this goal in the replay.
  */
 
 import type { Micros } from '../../sim/kernel/types';
@@ -19,11 +19,11 @@ export interface Goal {
   /** The symptom's subject, under a name that is the same in every replay. */
   readonly subject: string;
   readonly roots: readonly Finding[];
-  /** The programs that the real run has set up. A cluster without them has nothing that could fail. */
+  /** The servers, units and nodes of the user's run. A replay that lacks one is not a fix. */
   readonly programs: readonly string[];
   /** Whether the subject must be seen to work. If false, it is enough that nothing fails. */
   readonly needsEvidence: boolean;
-  /** Set if the success is that of the command that was typed at this time. */
+  /** If the goal is that a command succeeds, the time at which it was typed. */
   readonly typedAt: Micros | undefined;
 }
 
@@ -64,7 +64,7 @@ export function readGoal(scope: Scope, goal: Goal): GoalState {
   const programs = listPrograms(scope);
   if (!goal.programs.every((program) => programs.includes(program))) return 'absent';
   if (COLLECTIVE_SUBJECT.test(subject)) return 'works';
-  // The success of a vanished object is to exist, and that of a stuck deletion is to be gone.
+  // A missing object is fixed once it exists, and a stuck deletion once the object is gone.
   if (/^(missing|vanished):/.test(symptom.id))
     return exists(scope, subject) ? 'works' : 'sameFault';
   if (symptom.id === `deletion:${subject}`) return exists(scope, subject) ? 'absent' : 'works';

@@ -1,4 +1,7 @@
-/** Turns a finding that should have been temporary, but has lasted, into a root cause. */
+/**
+ * Lets "Why?" tell a stuck object from one that is still starting. A normally temporary state, such
+ * as a Pending claim, becomes a root cause once it has made no progress for too long.
+ */
 
 import { getObjectId, isWorkload } from '../../sim/controller-manager/view-models/ownerChain';
 import { SECOND } from '../../sim/kernel/time';
@@ -8,7 +11,7 @@ import { isFailing, listConditions } from './conditions';
 import { type Finding, listRoots } from './finding';
 import type { Scope } from './scope';
 
-/** Without any progress for this long, an object is stuck. An autoscaler syncs three times in it. */
+/** An object without progress for this long is stuck. It covers three autoscaler syncs. */
 const STUCK_MICROS = 50 * SECOND;
 /** Any write may be a repair, which the scheduler notices only after a backoff of up to 10 s. */
 const REPAIR_MICROS = 12 * SECOND;

@@ -1,4 +1,7 @@
-/** Splits a command line into its commands, so that a replay can leave out one of them. */
+/**
+ * Splits a shell line such as `a && b; c` into its commands, so that "Why?" can replay the run
+ * without one of them and see whether that command caused a problem.
+ */
 
 import { parse } from 'unbash';
 import { isReadOnlyCommand } from '../charts/readOnlyCommands';

@@ -1,4 +1,7 @@
-/** Explains a command that did not find a file: it was removed, is elsewhere, or was never made. */
+/**
+ * The "Why?" check for a command that failed with "no such file": the file was removed, is in
+ * another folder or on another machine, or was never created.
+ */
 
 import { DEPENDENCY_TEXTS as TEXTS } from '../../explain/why/dependencyTexts';
 import { joinSentences } from '../../explain/why/statusTexts';
@@ -15,7 +18,7 @@ import { createStartSuspect, type Finding, type Suspects } from './finding';
 import { suspectEvent } from './processChanges';
 import type { Scope } from './scope';
 
-/** How kubectl, openssl, and the tools that print C's message name a missing file. */
+/** The errors of kubectl, openssl and strerror(ENOENT). The group is the file's name. */
 const MISSING_FILE_ERRORS = [
   /the path "([^"]+)" does not exist/,
   /calling (?:fopen|stat)\(([^,)]+)/,
@@ -27,7 +30,7 @@ export function checkMissingFile(scope: Scope, command: Command): Finding | null
   const [name] = MISSING_FILE_ERRORS.flatMap((pattern) => pattern.exec(error)?.[1] ?? []);
   if (name === undefined || /dest open|Error from server|\bexec\b/.test(`${error} ${line}`))
     return null;
-  // After `ssh` or `cd`, a line is no longer where it was typed. A redirection opens before either.
+  // After `ssh` or `cd`, the machine or folder is unknown. `< FILE` is opened before either runs.
   if (/\b(ssh|cd)\b/.test(line) && !line.includes(`< ${name}`)) return null;
   // scp's `HOST:PATH` is on another machine too.
   if (line.includes(`:${name}`)) return null;

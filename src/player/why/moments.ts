@@ -44,14 +44,14 @@ export class RealRun {
     return createScope(history, Math.max(0, at));
   }
 
-  /** Pays for the recent events that the checks read at a moment. */
+  /** Charges the budget for the events just before `at`, which the checks read. */
   payForEventsBefore(at: Micros): void {
     const { history } = this.present;
     this.budget.spendOnPast(getFirstRecentEvent(history, at), history.getEventCountAt(at - 1));
   }
 }
 
-/** The run without some actions. It is computed only as far as it is opened. */
+/** The run, simulated again without some actions, and only up to the latest time requested. */
 export class Replay {
   private history: History;
   /** The actions ahead that name a generated pod, earliest first. */
@@ -94,7 +94,7 @@ export class Replay {
     return history.failure === null ? createScope(history, at) : null;
   }
 
-  /** Makes an action name the pods that the replay has at its time. */
+  /** Generated pod names may differ in a replay, so rewrite the action to use the replay's. */
   private *renamePodsInAction(event: SimEvent): Work<void> {
     const replayed = yield* this.computeUntil(event.at - 1);
     if (!replayed?.kube) return;

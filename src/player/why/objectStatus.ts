@@ -1,6 +1,7 @@
 /**
- * Reads from an object's status whether it does its job. A kind without a reader of its own is read
- * by its conditions and warnings. `success.ts` adds the faults that no status shows.
+ * Tells "Why?" whether an object is healthy according to its status, with a sentence that says so.
+ * Kinds without an entry in `READERS` are judged by their conditions and Warning events.
+ * `success.ts` adds the faults that no status shows.
  */
 
 import { joinSentences, STATUS_TEXTS as TEXTS } from '../../explain/why/statusTexts';

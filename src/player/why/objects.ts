@@ -1,4 +1,7 @@
-/** Checks an object of any kind: by the check of its kind, or else by its status. */
+/**
+ * The entry point of "Why?" for diagnosing a Kubernetes object. It dispatches to the check for the
+ * object's kind, and falls back on the object's status and dependencies.
+ */
 
 import { DEPENDENCY_TEXTS } from '../../explain/why/dependencyTexts';
 import { getObjectId, isWorkload } from '../../sim/controller-manager/view-models/ownerChain';
@@ -70,14 +73,14 @@ function checkWebhooks(scope: Scope, configuration: WebhookConfiguration): Findi
   );
 }
 
-/** A state that a field asks for, such as a budget that allows no eviction, is no problem. */
+/** Ignores a state that the spec asks for (`heldBy`), such as a budget that allows no eviction. */
 function checkOtherKind(scope: Scope, object: KubeObject): Finding | null {
   if (object.metadata.deletionTimestamp)
     return promoteIfLasting(scope, object, checkDeletion(scope, object));
   return readStatus(scope, object).heldBy ? null : checkStatus(scope, object);
 }
 
-/** The fields that say who should act on an object. If they name nobody, it waits for ever. */
+/** Fields that name an object's controller. If no such controller exists, it waits forever. */
 const HANDLER_FIELDS = /^spec\.(signerName|managedBy)$/;
 
 /** Returns a finding if an object's status shows no success, or what it depends on is broken. */

@@ -1,6 +1,6 @@
 /**
- * Finds the failing calls of a pod's own program: to the API server, to DNS or to a Service. No
- * status shows them, so they are read from the pod's log and from the record of requests.
+ * The "Why?" checks for a pod's failing outgoing requests: to the API server, to DNS or to a
+ * Service. No status shows them, so they are read from the pod's log and the recorded traffic.
  */
 
 import { DEPENDENCY_TEXTS } from '../../explain/why/dependencyTexts';

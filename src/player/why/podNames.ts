@@ -1,6 +1,7 @@
 /**
- * Translates generated pod names between a run and its replay. Without an edit of its template, a
- * Deployment's pods have other names, and a later command that names one would fail for that alone.
+ * Maps generated pod names from the user's run to a "Why?" replay. If the replay omits an edit of a
+ * Deployment's template, the pods get other names, and a later `kubectl delete pod NAME` would fail
+ * for that reason alone.
  */
 
 import type { Pod } from '../../sim/kube/types';

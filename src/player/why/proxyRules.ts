@@ -1,4 +1,4 @@
-/** Checks that the rules of a node's kube-proxy match a Service's endpoints. */
+/** The "Why?" check that a node's kube-proxy rules match a Service's current endpoints. */
 
 import { WHY_TEXTS } from '../../explain/why/texts';
 import { TRAFFIC_TEXTS } from '../../explain/why/trafficTexts';

@@ -1,6 +1,7 @@
 /**
- * Recognizes the actions that start programs anew. Such an action may only bring an older fault to
- * light, as a rollout does after a ConfigMap was deleted. It is then a trigger, and not the mistake.
+ * Recognizes actions that restart pods or processes, so that "Why?" does not blame them for an
+ * older fault. For example, if a rollout fails because a ConfigMap was deleted earlier, the
+ * deletion is the cause, and the rollout is only the trigger.
  */
 
 import type { Action } from '../../actions/registry';
@@ -54,8 +55,8 @@ function startsPods(suspect: Suspect): boolean {
 }
 
 /**
- * For an edit that also restarts programs, returns an action that only restarts them. If the
- * symptom comes with that action too, the content of the edit is innocent.
+ * For an edit that also restarts programs, returns an action that only restarts them. If that
+ * action produces the symptom too, the content of the edit is not the cause.
  */
 export function findPlainRestart({ action, changes }: Candidate): Action | undefined {
   if (action.do === 'kubectl') {

@@ -1,4 +1,8 @@
-/** The second half of an answer to "Why?": the search that turns observed links into a proved chain. */
+/**
+ * The second phase of answering "Why?". The first traced a symptom to its root causes in the
+ * cluster's state. This one finds the actions responsible: for each symptom, a `Blamer` replays the
+ * run without suspected actions, and sees whether the symptom disappears.
+ */
 
 import { SEARCH_TEXTS } from '../../explain/why/searchTexts';
 import type { Chain } from '../../explain/why/types';
@@ -16,7 +20,7 @@ import { markUndoneActions } from './undoing';
 
 export interface SearchResult {
   readonly chain: Chain;
-  /** The actions without which a replay has the success. */
+  /** The actions whose omission fixed the symptom in a replay. */
   readonly proved: readonly Candidate[];
 }
 

@@ -1,4 +1,7 @@
-/** Checks the way from a client to a Service whose endpoints look healthy. */
+/**
+ * The "Why?" checks for a Service that fails although its endpoints look healthy: a changed port,
+ * endpoints of deleted pods, stale kube-proxy rules, or broken DNS.
+ */
 
 import { DEPENDENCY_TEXTS as TEXTS } from '../../explain/why/dependencyTexts';
 import { getObjectId } from '../../sim/controller-manager/view-models/ownerChain';
@@ -26,7 +29,7 @@ export function checkServicePath(scope: Scope, service: Service): Finding[] {
   );
 }
 
-/** Finds that the latest client has dialed a port which an edit has taken from the Service. */
+/** Reports if the latest request went to a port that an edit has removed from the Service. */
 function checkFormerPort(scope: Scope, service: Service): Finding | null {
   const request = readTraffic(scope.world.entities)?.services[getObjectKey(service)]?.requests.at(
     -1,

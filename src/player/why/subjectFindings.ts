@@ -1,4 +1,7 @@
-/** Selects the findings about the object, process or machine that the user asks about. */
+/**
+ * Selects, from all problems found in the cluster, those about the subject of a "Why?" question: an
+ * object, a process or a machine.
+ */
 
 import type { KubeObject } from '../../sim/kube/types';
 import { findObject, isCustomObject } from './customObjects';
@@ -111,8 +114,9 @@ function findObjectSymptoms(scope: Scope, object: KubeObject): Finding[] {
 }
 
 /**
- * Whether a subject is a custom object, or a vanished one that no problem is about. Engine 20 did
- * not find these, and its saved `orrery why` commands keep their exit code of 1.
+ * For compatibility with saved work: whether `orrery why` could not find this subject in simulator
+ * version (engine) 20, and so must still exit with 1 there. That holds for custom objects, and for
+ * deleted objects that no listed problem is about.
  */
 export function isUnlisted(scope: Scope, subject: string): boolean {
   const object = findObject(scope, subject);

@@ -1,6 +1,6 @@
 /**
- * Says whether a thing does its job, and what was checked to tell. A replay proves a cause only by
- * bringing this success.
+ * Decides whether an object, process or machine is working, with a sentence on what was checked.
+ * "Why?" uses it to answer about healthy subjects, and to test whether a replay fixed a symptom.
  */
 
 import { TERMINAL_TEXTS } from '../../explain/why/formatAnswers';
@@ -64,7 +64,7 @@ export function describeChecks(
   };
 }
 
-/** Returns the subject whose success ends a finding. Generated names may differ in a replay. */
+/** Returns what to check in a replay: the top-level owner, since generated names may differ. */
 export function getStableSubject(scope: Scope, { id, subject }: Finding): string {
   if (id.startsWith(TRAFFIC_PREFIX)) return id;
   const object = findObject(scope, subject);
@@ -72,8 +72,8 @@ export function getStableSubject(scope: Scope, { id, subject }: Finding): string
 }
 
 /**
- * Whether an object has been given work: a claim its pod, a request its approval, a CronJob a Job.
- * A replay in which it still waits for that, and so is `unchecked`, proves nothing.
+ * Whether an object has been put to use: a claim has a pod or a volume, a signing request is
+ * approved, or a CronJob has a Job. A replay in which it is still unused proves nothing.
  */
 export function hasBeenTried(scope: Scope, subject: string): boolean {
   const object = findObject(scope, subject);
@@ -115,7 +115,7 @@ function readUsers(scope: Scope, services: readonly string[]): Reading {
 /** The processes whose connections `listSymptoms` checks. */
 const CHECKED_PROCESS = /^(apiserver|etcd|scheduler|controllers|cloud|kubelet)\//;
 
-/** Reads what is no object, on the assumption that no finding is about it. */
+/** Reads a subject that is not a Kubernetes object, assuming that no finding is about it. */
 function readInfrastructure(scope: Scope, subject: string): Reading {
   const name = getNameFromId(subject);
   const absent: Reading = { state: 'absent', text: WHY_TEXTS.objectMissing(subject) };

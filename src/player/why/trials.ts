@@ -1,6 +1,6 @@
 /**
- * The experiments of the search for a cause. Each replays the run without some actions, and checks
- * whether the broken thing then works. To save events, it looks at only a few moments.
+ * The experiments with which "Why?" proves a cause. Each replays the run without some actions, and
+ * checks whether the symptom is fixed. To save work, it checks the state at only a few times.
  */
 
 import { SECOND } from '../../sim/kernel/time';
@@ -70,7 +70,7 @@ export class Trials {
     }
   }
 
-  /** The latest time at which the real run was seen to have the success. */
+  /** The latest time at which the subject was seen to work in the user's run. */
   get lastWorkedAt(): Micros {
     const times = [...this.realReadings].flatMap(([at, reading]) =>
       reading === 'works' ? at : [],
@@ -78,7 +78,7 @@ export class Trials {
     return Math.max(...times.filter((at) => at < this.now));
   }
 
-  /** Whether the real run had the success after the time `from`, and up to an action at `to`. */
+  /** Whether the subject worked in the user's run after `from`, and up to an action at `to`. */
   *workedBetween(from: Micros, to: Micros): Work<boolean> {
     const { typedAt } = this.goal;
     if (typedAt === undefined) return from < to && (yield* this.readReal(to - 1)) === 'works';
@@ -94,7 +94,7 @@ export class Trials {
     return (yield* this.readReal(this.now + RECOVERY_MICROS)) === 'works';
   }
 
-  /** Whether a replay without these actions has the success, also after all later actions. */
+  /** Whether the symptom is fixed in a replay without these actions, and stays fixed. */
   *succeedsWithout(omissions: readonly Omission[]): Work<boolean> {
     const key = getKey(omissions);
     const result = this.results.get(key) ?? (yield* this.replayWithout(omissions));
@@ -107,7 +107,9 @@ export class Trials {
     return this.results.get(getKey(omissions));
   }
 
-  /** Whether the subject worked until an action, and goes on working without it despite the fault. */
+  /**
+   * Whether an action triggered the symptom: the subject worked before, and still would without.
+   */
   *isSetOffBy(omission: Omission): Work<boolean> {
     if (this.goal.typedAt !== undefined) return false;
     const symptomOnly: Goal = { ...this.goal, roots: [] };

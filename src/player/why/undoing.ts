@@ -1,6 +1,6 @@
 /**
- * Marks actions that undo each other, such as a stop and a start, or a deletion and a new creation.
- * A replay without the first of them often succeeds, although it is not the mistake.
+ * Marks actions that a later action undid, such as a stop followed by a start, so that "Why?" does
+ * not blame them. A replay without such an action often succeeds, although it is not the cause.
  */
 
 import type { Action } from '../../actions/registry';
@@ -13,7 +13,7 @@ import type { Suspect } from './finding';
 import { findEarlierDeletion, isObjectChange, listFinalEdits, narrowChange } from './objectChanges';
 import type { Scope } from './scope';
 
-/** Matches all fields but those in which any two creations of the same manifest differ. */
+/** Matches all fields except generated ones, which differ each time a manifest is applied. */
 const WRITTEN_FIELD =
   /^(?!.*(kube-api-access|nodeName|clusterIP|nodePort|volumeName|controller-uid|metadata\.(deletion|finalizers)))/;
 

@@ -1,4 +1,7 @@
-/** Explains an object that once existed and is gone: when it vanished, and how. */
+/**
+ * The "Why?" check for an object that no longer exists: when it was deleted, garbage collected, or
+ * lost with etcd's data.
+ */
 
 import { DEPENDENCY_TEXTS as TEXTS } from '../../explain/why/dependencyTexts';
 import { listRegistryEntries } from '../../sim/apiserver/objectViews';

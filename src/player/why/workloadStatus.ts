@@ -1,4 +1,4 @@
-/** Reads from the status of a pod or a workload whether it does its job. */
+/** Tells "Why?" whether a pod or a workload is healthy according to its status. */
 
 import { joinSentences, STATUS_TEXTS as TEXTS } from '../../explain/why/statusTexts';
 import { WHY_TEXTS } from '../../explain/why/texts';
@@ -15,13 +15,13 @@ import { hasCondition } from './conditions';
 import { formatObjectName } from './evidence';
 import type { Scope } from './scope';
 
-/** Whether a thing does its job, and a sentence that says what shows it. */
+/** A health verdict, with a sentence that gives the evidence. */
 export interface Reading {
   readonly state: Success;
   readonly text: LocalizedText;
-  /** The object's own words for a failure. */
+  /** The failure message from the object's status or Event. */
   readonly quote?: string | undefined;
-  /** Matches the fields that hold the object in this state. Such a state will not end by itself. */
+  /** Matches the fields that keep the object in this state until edited, such as `spec.suspend`. */
   readonly heldBy?: RegExp;
 }
 

@@ -1,7 +1,7 @@
 /**
- * Finds the engine on which an assignment was set, if it does not name one. Only its guides' checks
- * depend on that, and two releases wrote such assignments with guides: 1.2.0 (engine 17) and 1.3.0
- * (engine 20).
+ * Infers the simulator version (engine) of an old assignment that does not record one, so that its
+ * guides are graded as when it was written. Only two Orrery releases wrote such assignments: 1.2.0
+ * (engine 17) and 1.3.0 (engine 20). In the names below, 120 and 130 mean those releases.
  */
 
 import type { Assignment, HandIn } from '../../protocols/assignment/formats';
@@ -42,7 +42,7 @@ function needs130(document: object): boolean {
   return engine > ENGINE_OF_120 || fields.some((field) => field !== undefined);
 }
 
-/** Whether a hand-in shows that its assignment existed before 1.3.0, by work that is that old. */
+/** Whether a submission has work from 1.2.0 or earlier, so its assignment is at least that old. */
 export function hasWorkOf120({ labs }: HandIn): boolean {
   const isOld = (engine: unknown) => typeof engine === 'number' && engine <= ENGINE_OF_120;
   return labs.some(({ engine, actions }) =>

@@ -1,7 +1,7 @@
 /**
- * Rebuilds the document that the first release with guides (engine 17) made of a page. That release
- * stored a student's work under a hash of this document and kept nothing else about it, so the work
- * can only be found by building it again, character for character.
+ * Converts a guide's files into a scenario document exactly as Orrery 1.2.0, the first release with
+ * guides, did. That release saved a student's work under the document's hash alone, so finding the
+ * work requires an identical document.
  */
 
 import { buildDocument, type Clusters } from './document';

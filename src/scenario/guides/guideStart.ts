@@ -1,6 +1,7 @@
 /**
- * Separates what Orrery has chosen for a guide's starting cluster from what its author has written.
- * A later release may choose differently, and saved work then continues on the earlier choice.
+ * Reads and replaces the starting cluster in a guide's scenario document, leaving the author's
+ * content alone. Orrery chooses that cluster, and a new release may choose differently, so saved
+ * work needs the cluster that it began on put back.
  */
 
 import { isJsonObject } from '../../sim/kernel/json';
@@ -34,7 +35,7 @@ export function withGuideStart(document: object, start: GuideStart): object {
   const { apiVersion, kind, engine, metadata, cluster, timeline, lab } = Object(document);
   const { urls } = Object(cluster);
   const { fields, time } = start;
-  // The order of the fields is that of `buildDocument`, because a revision depends on it.
+  // Keep the field order of `buildDocument`, because the document's revision hash depends on it.
   return {
     apiVersion,
     kind,
@@ -47,7 +48,10 @@ export function withGuideStart(document: object, start: GuideStart): object {
   };
 }
 
-/** Returns the entries of the starting cluster, and then those for the guide's files and setup. */
+/**
+ * Splits a timeline into the starting cluster's entries and the guide's own. The guide's begin with
+ * its file edits at 1s, followed by its `files` entry at 2s.
+ */
 function splitTimeline(timeline: unknown): readonly [Fields[], Fields[]] {
   const entries = Array.isArray(timeline) ? timeline.filter(isJsonObject) : [];
   let first = entries.findLastIndex((entry) => entry.at === '2s' && 'files' in entry);
@@ -57,8 +61,8 @@ function splitTimeline(timeline: unknown): readonly [Fields[], Fields[]] {
 }
 
 /**
- * Returns the starts that the first release with guides may have given a guide that has this start
- * now. That release had no other storage driver for Killercoda, and inferred no cluster.
+ * Returns the starting clusters that Orrery 1.2.0 may have chosen for this guide: today's with the
+ * `two-nodes` cluster's storage, or the `two-nodes` cluster itself.
  */
 export function listFirstStarts({ fields, time }: GuideStart, twoNodes: object): GuideStart[] {
   const { cluster, panels } = Object(twoNodes);

@@ -1,4 +1,7 @@
-/** What Orrery knows of Kelsey Hightower's course Kubernetes the Hard Way, which it does not include. */
+/**
+ * Recognizes Kelsey Hightower's course Kubernetes the Hard Way when a user opens a copy as a guide,
+ * and provides its `machines.txt`. The course itself is not bundled.
+ */
 
 export const HARD_WAY_URL = 'https://github.com/kelseyhightower/kubernetes-the-hard-way';
 

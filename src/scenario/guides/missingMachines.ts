@@ -1,6 +1,6 @@
 /**
- * Finds the machines that a guide logs in to although its cluster lacks them, and moves such a guide
- * to bare machines with those names.
+ * Detects that a guide uses ssh or scp on hosts that its simulated cluster lacks, and builds an
+ * alternative scenario with bare machines (no Kubernetes installed) of those names.
  */
 
 import { HOSTS_PATH } from '../../sim/dial/hostsFile';

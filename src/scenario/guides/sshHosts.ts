@@ -6,7 +6,7 @@ import type { Node, SimpleCommand, Word, WordPart } from '../../sim/shell/syntax
 /** Every value that each shell variable is known to take. A loop or an array gives several. */
 export type KnownVariables = Map<string, readonly string[]>;
 
-/** Stands for text that only a run could tell, such as a command's output. No host name has it. */
+/** A placeholder for text known only at run time, such as a command's output. */
 const UNKNOWN = '?';
 const MAX_VALUES = 50;
 const MAX_WORD_CHARS = 500;

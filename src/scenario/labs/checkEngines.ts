@@ -10,7 +10,7 @@ import type { Lab, TimedAction } from './types';
 const CURRENT_ENGINE = Number(ENGINE);
 /** The engine that introduced shell checks. A check never runs with an older engine. */
 const FIRST_CHECK_ENGINE = 17;
-/** The last engine that set assignments without writing its number into them. */
+/** The last engine whose assignments did not record their engine number. */
 const LAST_UNDATED_ENGINE = 20;
 /** Matches a check that expects the output format of OpenSSL 3.0, such as `CN = jane`. */
 const EXPECTS_OPENSSL_30 = /\bopenssl\b.*\b(CN|OU?)\)? = /s;

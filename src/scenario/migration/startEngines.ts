@@ -1,6 +1,9 @@
 /**
- * Finds the engine whose starting cluster older work had, and records it in the work's commands.
- * `src/sim/cluster/startEngine.ts` applies it.
+ * Keeps old saved work replayable. The initial cluster differs between simulator versions
+ * (engines), and saved commands may contain values copied from it. This file tags those commands
+ * with `startEngine`, the version whose initial cluster they need, which
+ * `src/sim/cluster/startEngine.ts` applies. A packed action is `[time, name, fields]`, and 130 in a
+ * name means Orrery 1.3.0.
  */
 
 import { FIRST_COMMAND_ENGINE, getCommandEngine } from '../../actions/commandEngine';
@@ -18,9 +21,9 @@ import {
 } from './commandEngines';
 
 /**
- * Returns a link's `a` parameter, or the actions of lab work or a hand-in, as the current engine
- * must play them: with the behavior and the starting cluster of `engine`, which saved them.
- * Since engine 20, work on a `scenario` that has an older start of its own began on that one.
+ * Tags saved actions (from a link, lab work or a hand-in) to run with the behavior and initial
+ * cluster of `engine`, which saved them. From engine 20 on, a `startEngine` of the scenario itself
+ * takes precedence.
  */
 export function markOlderWork<T>(packed: T, engine: string | number = 0, scenario?: Scenario): T {
   const marked = markPackedCommands(packed, engine);
@@ -33,15 +36,15 @@ export function markOlderWork<T>(packed: T, engine: string | number = 0, scenari
 }
 
 /**
- * Returns undefined for the current engine. So it does for the archived one, whose values are
- * translated to those of the current start.
+ * Returns the `startEngine` for work saved by `engine`. It is undefined for the current engine, and
+ * for the archived engine, whose values are translated to the current initial cluster.
  */
 export function toStartEngine(engine: string | number = 0): number | undefined {
   if (!isOlderEngine(engine) || isArchivedEngine(engine)) return undefined;
   return Math.max(FIRST_COMMAND_ENGINE, Number(engine));
 }
 
-/** Every command gets the mark, so that it outlasts the removal of any one. */
+/** Tags every command, so that the tag survives when any one command is removed. */
 function markStart(list: readonly unknown[], startEngine: number): readonly unknown[] {
   return list.map((entry) =>
     isPackedCommand(entry)
@@ -59,8 +62,8 @@ function isBefore130(engine: number | undefined): engine is number {
 }
 
 /**
- * Release 1.3.0 moved older work to its own starting cluster. Returns such work with the start of
- * its first command, and null for other work.
+ * Release 1.3.0 moved older work to its own initial cluster. This reverts that, by tagging the work
+ * with the engine of its first command. Returns null for work that was not moved.
  */
 export function restoreFirstStart(list: readonly unknown[]): unknown[] | null {
   const first = list.find(isPackedCommand);

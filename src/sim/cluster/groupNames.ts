@@ -1,4 +1,4 @@
-/** Lets one action name a whole component, as in `crash etcd`, and reach each of its instances. */
+/** Expands an action on a component, such as `crash etcd`, into one action per instance. */
 
 import { resolveManagedNames } from '../node/managedNames';
 import { listControlPlaneNodes } from '../node/topology';
@@ -48,11 +48,12 @@ function listInstances(
   const { controlPlane } = kube;
   const machines = controlPlane ? listControlPlaneNodes(controlPlane) : [];
   if (name === 'etcd') {
-    // A stacked member's own name would stand for its whole machine.
+    // Use the aliases e1, e2, …, because a stacked member's name would select its whole machine.
     const isStacked = controlPlane?.externalEtcd.length === 0;
     return isStacked ? machines.map((_, i) => `e${i + 1}`) : members;
   }
-  // As the end of a link on machines, `apiserver` means only the first of them.
+  // When cutting or reconnecting, `kube-apiserver` means all API servers. On control plane
+  // machines, `apiserver` means only the first.
   const isEveryServer = isLinkEnd && name === 'kube-apiserver';
   if (controlPlane) return isEveryServer ? machines.map((machine) => machine.name) : [];
   const component = isEveryServer ? 'apiserver' : name;

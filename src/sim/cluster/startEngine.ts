@@ -1,6 +1,6 @@
 /**
- * Gives saved work the starting cluster of the engine that it was made on. Its commands may hold
- * values that were copied from that cluster, such as a resourceVersion or a line of a file.
+ * Replays saved work on the initial cluster of the simulator version (engine) that saved it. Its
+ * commands may hold values copied from that cluster, such as a resourceVersion.
  */
 
 import type { ClusterSpec } from '../settings/spec';

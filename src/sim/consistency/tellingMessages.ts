@@ -1,11 +1,14 @@
-/** Tells the messages that explain a request from a store's routine traffic. */
+/**
+ * Classifies the messages between replicas for the diagram of replicated stores. A telling message
+ * helps to explain the user's request, unlike routine traffic such as heartbeats.
+ */
 
 import type { FlightView } from '../network/types';
 
 const REQUEST_STEPS = ['Request', 'Response', 'ReadIndex', 'ReadIndexResp', 'GET', 'VAL'];
 const MAX_NEAR_MICROS = 2_000;
 
-/** A value on its way always matters. Questions and confirmations do while a client waits. */
+/** Writes and votes always count. Read steps and acknowledgments count while a client waits. */
 export function isTellingMessage(flight: FlightView, hasOpenRequest: boolean): boolean {
   const { type, label } = flight;
   if (type === 'HINT' || label.startsWith('vote') || /^\S+=/.test(label)) return true;
@@ -23,7 +26,9 @@ export function carriesValue({ type, label }: FlightView): boolean {
   return type === 'HINT' || (/^\S+=/.test(label) && !label.startsWith('commit='));
 }
 
-/** Across two sites, these would only distract from the user's own request. */
+/**
+ * Whether the two-site diagram omits the message: a lost vote, or a lost or local commit notice.
+ */
 export function isSecondaryMessage(flight: FlightView, isLost: boolean): boolean {
   if (flight.label.startsWith('commit=')) return isLost || isNearMessage(flight);
   return isLost && flight.label.startsWith('vote');

@@ -1,4 +1,4 @@
-/** Chooses the members that pictures show. */
+/** Chooses which etcd members the diagrams show. */
 
 import { findMostAdvancedMember } from './members';
 import { isMember } from './raft/configuration';
@@ -7,8 +7,8 @@ import { isUnplacedSlot } from './slots';
 import type { MemberState } from './types';
 
 /**
- * Returns the member whose membership pictures show. Mistakes in flags can found several clusters
- * at once, and then the one with the most running members counts, then the larger, then the older.
+ * Returns a member of the cluster to show. Wrong flags can create several clusters at once. The one
+ * with the most running members is then chosen, then the larger, then the older.
  */
 export function findShownCluster(members: readonly MemberState[]): MemberState | null {
   const running = members.filter(({ status }) => status !== 'stopped');
@@ -29,7 +29,7 @@ export function findShownCluster(members: readonly MemberState[]): MemberState |
 export function listShownMembers(members: readonly MemberState[]): MemberState[] {
   const cluster = findShownCluster(members);
   if (cluster === null) return [];
-  // A member whose URL leads nowhere has no entity, but it counts for the quorum.
+  // A member whose URL matches no machine has no process, but still counts toward the quorum.
   const unplaced = Object.keys(cluster.store.cluster.members)
     .filter(isUnplacedSlot)
     .map((name) =>

@@ -1,4 +1,8 @@
-/** Tells how the control plane fails and recovers: storage, Leases and the cloud. */
+/**
+ * The cluster map's captions for control plane failures and recovery: etcd outages, leader election
+ * Leases, and the cloud controller manager. The `read…` functions caption an event. The `find…Wait`
+ * functions return a caption for what the cluster is waiting for, or null.
+ */
 
 import type { Activity } from '../../../explain/activity/types';
 import { getEffectiveTimeout } from '../../../sim/apiserver/server/pipeline';
@@ -80,7 +84,7 @@ export function readControlPlaneActivity(teller: Teller, { kind, node = '' }: Ac
       subjects: [cloud, 'apiserver', `node/${node}`],
       details: { message: createMessage(cloud, 'apiserver', LABELS.deleteNode(node)) },
     });
-  // A new leader also ensures the load balancers that exist.
+  // A newly elected manager also reports existing load balancers, which need no caption.
   else if (kind === 'balancerCreated' && !teller.story.stagesBefore.includes('loadBalancerReady'))
     teller.tell({
       kind,
@@ -90,7 +94,7 @@ export function readControlPlaneActivity(teller: Teller, { kind, node = '' }: Ac
     });
 }
 
-/** Says what an API server that runs cannot do without etcd. */
+/** Returns the caption for an API server that is running but cannot write to etcd, or null. */
 export function describeStorageOutage(status: Status): Line | null {
   if (status.outage === null || !isAvailable(status, 'apiserver')) return null;
   return {
@@ -154,7 +158,7 @@ export function findRequestWait(status: Status): WaitLine | null {
   };
 }
 
-/** Finds what keeps etcd or the API server from serving, although both are on. */
+/** Returns the wait for etcd to elect a leader, or for the API server to become usable. */
 export function findStorageWait(status: Status): WaitLine | null {
   const hasLeader = listMembers(status.world).some(
     (member) => member.status === 'running' && member.raft.role === 'leader',

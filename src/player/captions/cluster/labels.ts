@@ -1,9 +1,9 @@
-/** The short texts that captions put into the map. */
+/** The short labels that appear on the cluster map with a caption, in English and Korean. */
 
 import type { LocalizedText } from '../../../i18n/text';
 
 export const LABELS = {
-  // Messages.
+  // Labels of the messages that travel between components.
   deletePod: { en: 'Delete this pod', ko: '이 파드 삭제' },
   replicas: (count: number) => ({ en: `Scale to ${count}`, ko: `${count}개로 조정` }),
   store: { en: 'Store', ko: '저장' },
@@ -29,7 +29,7 @@ export const LABELS = {
   deleteNode: (node: string) => ({ en: `Delete ${node}`, ko: `${node} 삭제` }),
   address: { en: 'Load balancer’s address', ko: '로드밸런서 주소' },
 
-  // Remarks in a card.
+  // Status notes inside a component's box.
   compare: (wants: number, has: number) => ({
     en: `wants ${wants}, has ${has}`,
     ko: `필요 ${wants}, 현재 ${has}`,

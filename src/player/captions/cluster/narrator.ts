@@ -1,7 +1,8 @@
 /**
- * Writes the captions of the cluster map. A touch starts a story: one caption for each consequence,
- * such as a new pod. Between those, `review` says what the cluster is waiting for. When it waits
- * for nothing, the story ends and playback pauses.
+ * Generates the captions of the cluster map. Each user action (a touch) starts a sequence of
+ * captions (a `Story`), one for each consequence: for example, pod deleted, replacement created,
+ * scheduled, started. Between those, `review` shows what the cluster is waiting for. Once the
+ * cluster has settled, the sequence ends with a summary.
  */
 
 import { readStoredObject } from '../../../explain/activity/kubernetesReaders';
@@ -104,7 +105,7 @@ function beginStory(
     result: null,
   };
   if (earlier !== null) return story;
-  // The feed's readers report changes of endpoints, so they must know the present ones.
+  // The Activity tab's event readers report only changes, so give them the current endpoints.
   const teller = new Teller(story, event, context);
   const silent = { ...createReaderContext(teller), report() {} };
   for (const [index, { key, value }] of listStoredValues(status.world, 'endpointslices').entries())
@@ -112,7 +113,7 @@ function beginStory(
   return teller.story;
 }
 
-/** Returns whether the story goes on. */
+/** Adds the captions for one event. Returns false once the cluster has settled. */
 function continueStory(teller: Teller): boolean {
   const { event } = teller;
   const { touch } = teller.story;
@@ -131,7 +132,7 @@ function continueStory(teller: Teller): boolean {
   return isReviewDue ? review(teller) : true;
 }
 
-/** An action reaches its targets in further events of the same instant. */
+/** Whether the action still has events queued at this timestamp, so is not fully applied. */
 function isActionQueued({ context, event }: Teller): boolean {
   const { queue } = context.history.worldAt(event.id + 1);
   return [...queue.items()].some(({ kind, at }) => kind === 'action' && at === event.at);

@@ -1,4 +1,7 @@
-/** Tells what follows when a node falls silent: NotReady, eviction, and the node's return. */
+/**
+ * The cluster map's captions for a node that stops sending heartbeats: failed requests, NotReady,
+ * eviction, and the node's recovery.
+ */
 
 import type { Activity } from '../../../explain/activity/types';
 import type { Note } from '../../../sim/kernel/types';
@@ -24,7 +27,7 @@ export function listLostNodes(status: Status): Part[] {
   return getParts(status, 'node').filter((part) => !isWorking(part) && registered.has(part.name));
 }
 
-/** Tells of the first user's request that fails because its pod's node is gone. */
+/** Adds a caption for the first user request that times out because its pod's node is down. */
 export function readFailedRequest(teller: Teller, { reason, data }: Note): void {
   if (reason !== 'requestEnded') return;
   const { source, result, destination } = data as Partial<RequestRecord>;
@@ -75,7 +78,10 @@ export function readNodeActivity(teller: Teller, activity: Activity): void {
     });
 }
 
-/** An eviction is also canceled when its pod is deleted, or when the last node fails. */
+/**
+ * Whether the pod's node is Ready again. An eviction is also canceled when its pod is deleted, or
+ * when the last node fails.
+ */
 function isCanceledByReturn({ status }: Teller, name: string): boolean {
   const pod = status.pods.find(({ metadata }) => metadata.name === name);
   return status.nodes.some((node) => node.metadata.name === pod?.spec.nodeName && isReady(node));
@@ -87,7 +93,7 @@ function hasUnreachableTaint({ spec }: Node): boolean {
   );
 }
 
-/** Finds a node that works, but that the control plane does not trust yet. */
+/** Returns the wait for a running node that is not Ready yet, or is still tainted. */
 export function findReturningNode(status: Status): WaitLine | null {
   const hasManager = isAvailable(status, 'controller-manager');
   const nodes = new Map(status.nodes.map((node) => [node.metadata.name, node]));
@@ -103,7 +109,7 @@ export function findReturningNode(status: Status): WaitLine | null {
   return null;
 }
 
-/** Finds the controller manager's next deadline for a node that is gone. */
+/** Returns the wait until an unreachable node is marked NotReady, or its pods are evicted. */
 export function findNodeWait(status: Status): WaitLine | null {
   if (!isAvailable(status, 'controller-manager')) return null;
   const wait = status.waits.find(({ kind }) => kind === 'nodeGrace' || kind === 'eviction');

@@ -1,4 +1,7 @@
-/** The parts of a cluster that can be switched off or cut off, and their state in a world. */
+/**
+ * Lists a cluster's control plane processes and nodes (its parts), with whether each is running and
+ * connected. The cluster map's captions are based on this list.
+ */
 
 import type { ClusterWorld } from '../../../sim/cluster/contract';
 import { getEntityKind } from '../../../sim/cluster/hosts';
@@ -28,7 +31,7 @@ export interface Part {
   readonly component: Component;
   /** A process that has exited and is about to be restarted counts as on. */
   readonly isOn: boolean;
-  /** Whether it is cut from every API server. */
+  /** Whether the network separates it from every API server. */
   readonly isCut: boolean;
 }
 

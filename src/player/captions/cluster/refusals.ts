@@ -1,4 +1,7 @@
-/** Tells which of the API server's three checks has refused a request from kubectl. */
+/**
+ * The cluster map's captions for a kubectl request that the API server rejects: one for each check
+ * that passed (authentication, authorization, admission), and one for the check that failed.
+ */
 
 import type { Note } from '../../../sim/kernel/types';
 import { LABELS } from './labels';

@@ -1,4 +1,8 @@
-/** Decides, when nothing has happened for a moment, whether to wait or to come to rest. */
+/**
+ * Chooses the cluster map's caption when nothing has happened for a moment. If the cluster is
+ * waiting for something, such as an eviction timeout, the caption says so and playback speeds up.
+ * Otherwise a final summary is shown.
+ */
 
 import { SECOND } from '../../../sim/kernel/time';
 import {
@@ -24,8 +28,8 @@ import { say } from './texts';
 import { findWorkloadWait } from './workloads';
 
 /** A wait without a timer is given up after this time. TCP retransmits at least every 120 s. */
-const PATIENCE_MICROS = 130 * SECOND;
-/** An effect that no wait foresees, such as that of a moved manifest, has this time to appear. */
+const MAX_UNTIMED_WAIT_MICROS = 130 * SECOND;
+/** How long to wait for effects that nothing predicts, such as those of a moved manifest. */
 const SETTLE_MICROS = 3 * SECOND;
 /** After a backoff, the kubelet restarts a container only at its next sync of the pod. */
 const RESTART_SLACK_MICROS = 20 * SECOND;
@@ -37,7 +41,7 @@ const MIN_COUNTDOWN_MICROS = 3 * SECOND;
 const COUNTDOWN_SCREEN_SECONDS = 2.8;
 const MAX_REVIEW_GAP_MICROS = 20 * SECOND;
 
-/** Returns whether the story goes on. */
+/** Adds the next caption, if one is due. Returns false after the final summary. */
 export function review(teller: Teller): boolean {
   if (tellOutage(teller)) return true;
   const isOverdue = teller.event.at - teller.story.touchedAt > MAX_STORY_MICROS;
@@ -58,7 +62,10 @@ export function review(teller: Teller): boolean {
   return false;
 }
 
-/** Tells what an outage stops, and then what it does not. Returns whether it has told anything. */
+/**
+ * Captions a control plane outage: first that changes cannot be stored, and on a later call that
+ * users are still served. Returns whether it added a caption.
+ */
 function tellOutage(teller: Teller): boolean {
   const { status, story, event } = teller;
   if (status.outage === null) return false;
@@ -87,16 +94,16 @@ function listUsersPath({ status }: Teller): string[] {
   return ['users', 'service', ...nodes, ...status.pods.map(getPodId)];
 }
 
-/** Short waits come first, so that no countdown rushes past them. */
+/** Returns what to wait for. Short waits come first, so that fast-forwarding does not skip them. */
 function findAwaited(teller: Teller): WaitLine | null {
   const { status, story, event } = teller;
   const waited = event.at - story.changedAt;
   const users: WaitLine | null = hasUsers(status)
     ? { kind: 'watchUsers', subjects: [...story.subjects, 'users', 'service'] }
     : null;
-  const isHarmed = status.outage !== null || listLostNodes(status).length > 0;
-  const isHarmUnseen =
-    isHarmed &&
+  const hasFailure = status.outage !== null || listLostNodes(status).length > 0;
+  const isUserImpactUnknown =
+    hasFailure &&
     event.at - story.touchedAt < USERS_WINDOW_MICROS &&
     !story.topics.has('requestFailed');
   // The requests that were sent to a dropped endpoint end before the long wait for its eviction.
@@ -111,23 +118,25 @@ function findAwaited(teller: Teller): WaitLine | null {
   ];
   // A proxy that was cut off or restarted may use old rules for a while.
   const mayRecover =
-    !isHarmed && judgeUsers(status) !== 'served' && listStages(status).includes('podsReady');
+    !hasFailure && judgeUsers(status) !== 'served' && listStages(status).includes('podsReady');
   // The last requests that a deleted pod has served must not count in the closing sentence.
   const isLosingUsers = status.pods.length === 0 && judgeUsers(status) === 'someFail';
   const isSettling = story.refusal === null;
   const candidates = [
     findStorageWait(status),
     findRequestWait(status),
-    isHarmUnseen ? users : null,
+    isUserImpactUnknown ? users : null,
     findRenewalWait(status),
     ...(status.outage === null ? recoveries() : []),
-    waited < PATIENCE_MICROS ? findRestartWait(status) : null,
+    waited < MAX_UNTIMED_WAIT_MICROS ? findRestartWait(status) : null,
     (isSettling && waited < USERS_WINDOW_MICROS) || mayRecover || isLosingUsers ? users : null,
     (isSettling && waited < SETTLE_MICROS) || event.at < story.restartsBy
       ? { kind: 'settle', subjects: story.subjects }
       : null,
   ];
-  return candidates.find((wait) => wait && (wait.countdown || waited < PATIENCE_MICROS)) ?? null;
+  return (
+    candidates.find((wait) => wait && (wait.countdown || waited < MAX_UNTIMED_WAIT_MICROS)) ?? null
+  );
 }
 
 /** A wait of unknown length starts slowly, since most are short. */
@@ -148,18 +157,19 @@ function showWait(teller: Teller, { countdown, sentence, ...line }: WaitLine): v
   if (isShown && countdown) speed = shown.speed;
   else if (hasCountdown) speed = (until - at) / SECOND / COUNTDOWN_SCREEN_SECONDS;
 
-  const isWorthWords = hasCountdown || (!countdown && waited >= MIN_COUNTDOWN_MICROS);
-  const isSaid = sentence !== undefined && isWorthWords && teller.story.saidWait !== topic;
-  if (isSaid) teller.update({ saidWait: topic });
-  if (!isShown || shown.speed !== speed || isSaid) {
+  const isLongEnoughToExplain = hasCountdown || (!countdown && waited >= MIN_COUNTDOWN_MICROS);
+  const showsSentence =
+    sentence !== undefined && isLongEnoughToExplain && teller.story.saidWait !== topic;
+  if (showsSentence) teller.update({ saidWait: topic });
+  if (!isShown || shown.speed !== speed || showsSentence) {
     // A countdown's sentence can be read while it runs.
     const messageSeconds = line.details?.message ? MESSAGE_SECONDS : 0;
     const readingSeconds = hasCountdown ? messageSeconds : SENTENCE_SECONDS;
     teller.context.add({
       ...line,
-      ...(isSaid && { sentence }),
+      ...(showsSentence && { sentence }),
       ...(hasCountdown && { countdown }),
-      holdSeconds: isSaid ? readingSeconds : 0,
+      holdSeconds: showsSentence ? readingSeconds : 0,
       speed,
     });
   }

@@ -1,4 +1,7 @@
-/** What a cluster is like at one moment, as far as captions speak of it. */
+/**
+ * A summary of the cluster's state after one event (outages, nodes, pods, user traffic), from which
+ * captions are chosen.
+ */
 
 import type { ApiServerState } from '../../../sim/apiserver/types';
 import type { ClusterWorld, RunHistory } from '../../../sim/cluster/contract';
@@ -23,7 +26,7 @@ export interface Status {
   /** Why no object can change, if that is so. */
   readonly outage: 'etcdOff' | 'noQuorum' | 'apiServerOff' | 'etcdCut' | null;
   readonly nodes: readonly Node[];
-  /** Without those that have ended or are being deleted. */
+  /** Excludes pods that have finished or are being deleted. */
   readonly pods: readonly Pod[];
   readonly terminatingPods: readonly Pod[];
   readonly deployments: readonly Deployment[];
@@ -31,7 +34,7 @@ export interface Status {
   readonly waits: readonly Wait[];
 }
 
-/** Users are judged by the requests that they have sent in this time. */
+/** Whether users are served is decided from the requests of this recent period. */
 export const USERS_WINDOW_MICROS = 3 * SECOND;
 
 /** Reads the world just after an event. */
@@ -72,7 +75,7 @@ export function listStoredValues(world: ClusterWorld, resource: string) {
   return store ? getKeysAt(store, toPrefixInterval(`/registry/${resource}/`), store.revision) : [];
 }
 
-/** Leaves out the cluster's own workloads, and whatever else etcdctl has put under such a key. */
+/** Lists a resource's objects in etcd, without those of kube-system and malformed values. */
 function listStored<T extends KubeObject>(world: ClusterWorld, resource: string): T[] {
   return listStoredValues(world, resource)
     .filter(({ key }) => !key.includes('/kube-system/'))
@@ -148,7 +151,10 @@ export function judgeUsers({ world }: Status): 'served' | 'someFail' | 'allFail'
   return outcomes.includes('served') ? 'someFail' : 'allFail';
 }
 
-/** The stages of building a cluster that hold now. Each is an outcome when a touch reaches it. */
+/**
+ * Lists the milestones of a working cluster that hold now, such as `podsReady`. A milestone that a
+ * user's action newly reaches can check off an item of the scenario's `tries`.
+ */
 export function listStages(status: Status): string[] {
   const { pods, nodes, deployments, balancers } = status;
   const stages = {

@@ -1,4 +1,7 @@
-/** The narrator's memory, and the rules by which it paces and folds captions. */
+/**
+ * The state behind the cluster map's captions (`Story`), and the helper that adds captions and
+ * suppresses repeated ones (`Teller`).
+ */
 
 import type { TrackedValue } from '../../../explain/activity/types';
 import type { LocalizedText } from '../../../i18n/text';
@@ -10,21 +13,21 @@ import type { Caption, NarratorContext } from '../types';
 import type { Part } from './parts';
 import { readStatus, type Status } from './status';
 
-/** What is known between a touch and the next rest. */
+/** The state kept from a user's action (a touch) until the cluster has settled. */
 export interface Story {
   readonly touchedAt: Micros;
-  /** The touch whose effect is still to be delivered, with the parts as they were before it. */
+  /** The action, until it is fully applied, with the components' and nodes' state before it. */
   readonly touch: { readonly action: UserAction['action']; readonly parts: readonly Part[] } | null;
   /** The user's message to the API server, if it is still to be shown. */
   readonly request: Line | null;
   /** Why the API server has refused that message. It stays on screen. */
   readonly refusal: Line | null;
   readonly stagesBefore: readonly string[];
-  /** When the latest step was told. */
+  /** When the latest consequence was captioned. */
   readonly changedAt: Micros;
-  /** What that step spoke of. */
+  /** The entities that the caption highlighted. */
   readonly subjects: readonly string[];
-  /** When to look at the world again, for what it waits for. */
+  /** When `review` next checks what the cluster is waiting for. */
   readonly reviewAt: Micros;
   /** Until this time, a component of the control plane may yet be restarted. */
   readonly restartsBy: Micros;
@@ -34,7 +37,7 @@ export interface Story {
   readonly saidWait: string | null;
   /** How often, and when last, each topic has come up since the touch. */
   readonly topics: SortedMap<{ readonly count: number; readonly at: Micros }>;
-  /** The memory of the activity feed's readers. */
+  /** The state of the Activity tab's event readers, which captions reuse. */
   readonly tracked: SortedMap<TrackedValue>;
   readonly lostPods: readonly LostPod[];
   /** The latest result that the closing sentence must not omit. */
@@ -47,7 +50,7 @@ export interface LostPod {
   readonly successor?: string;
 }
 
-/** A caption without its cursor and pace. */
+/** A caption's content, without its time and playback speed. */
 export interface Line extends Pick<Caption, 'kind' | 'sentence' | 'details' | 'outcomes'> {
   readonly subjects: readonly string[];
 }
@@ -61,14 +64,14 @@ export const SENTENCE_SECONDS = 2;
 /** The simulated seconds per screen second between steps. */
 export const STEP_SPEED = 2.5;
 export const MESSAGE_SECONDS = 1;
-/** Steps that cause each other are closer together than this. */
+/** After this long without a new caption, the immediate consequences are assumed to be over. */
 export const QUIET_MICROS = 0.4 * SECOND;
-/** A topic that comes up again within this time is part of the same step. */
-const FOLD_MICROS = 5 * SECOND;
-/** Keeps a rollout or a CronJob from being told without end. */
-const MAX_TELLINGS = 3;
+/** A topic that recurs within this time gets no new caption. */
+const REPEAT_WINDOW_MICROS = 5 * SECOND;
+/** Keeps a rollout or a CronJob from producing captions forever. */
+const MAX_CAPTIONS_PER_TOPIC = 3;
 
-/** Reads one event of a story. It replaces `story`, and never changes it. */
+/** Adds the captions for one event. Updates replace `story` instead of mutating it. */
 export class Teller {
   private cachedStatus: Status | undefined;
 
@@ -88,17 +91,17 @@ export class Teller {
   }
 
   /** Records that a topic has come up, and returns whether that deserves a caption. */
-  isNews(topic: string, limit = MAX_TELLINGS): boolean {
+  isNews(topic: string, limit = MAX_CAPTIONS_PER_TOPIC): boolean {
     const { at } = this.event;
     const before = this.story.topics.get(topic);
     const told = before?.count ?? 0;
     if (told >= limit) return false;
-    const isNew = before === undefined || at - before.at > FOLD_MICROS;
+    const isNew = before === undefined || at - before.at > REPEAT_WINDOW_MICROS;
     this.update({ topics: this.story.topics.with(topic, { count: isNew ? told + 1 : told, at }) });
     return isNew;
   }
 
-  /** Shows a step. */
+  /** Adds a caption, which freezes simulated time for `holdSeconds`. */
   tell(line: Line, holdSeconds = line.sentence ? SENTENCE_SECONDS : MESSAGE_SECONDS): void {
     const { at } = this.event;
 

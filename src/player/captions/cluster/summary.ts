@@ -1,4 +1,7 @@
-/** The sentence that stays on screen: what the cluster is like, and how its users fare. */
+/**
+ * The cluster map's final caption once the cluster has settled: its most serious remaining problem,
+ * if any, and whether users are served.
+ */
 
 import type { LocalizedText } from '../../../i18n/text';
 import { isReady } from '../../../sim/kube/conditions';
@@ -118,7 +121,7 @@ function describePods(status: Status, result: Story['result']): Summary {
   return withComparison(text, status, result);
 }
 
-/** After a repair, the controller's card shows that it has what it wants. */
+/** After a pod was replaced, adds a note such as "wants 3, has 3" to the controller manager. */
 function withComparison(text: LocalizedText, status: Status, result: Story['result']): Summary {
   const { wants, has } = countReplicas(status);
   if (result === null || result === 'changeFailed' || wants === 0) return { text };

@@ -1,6 +1,6 @@
 /**
- * The sentences of the map. `{name}` is a value, `{name:을/를}` adds a Korean particle, and
- * `[one|many]` depends on the value `count`.
+ * The caption templates of the cluster map, in English and Korean. `{name}` inserts a value,
+ * `{name:을/를}` adds a Korean particle, and `[one|many]` depends on the value `count`.
  */
 
 import { isParticle, withParticle } from '../../../i18n/korean';
@@ -217,7 +217,7 @@ const SENTENCES = {
     ko: '클라우드가 로드밸런서를 만들었고, 서비스가 그 주소를 받아요.',
   },
 
-  // At rest.
+  // Summaries of a cluster that has settled.
   opening: {
     en: '{count} [pod serves|pods serve] the users, and the control plane keeps it that way.',
     ko: '파드 {count}개가 사용자 요청을 처리하고, 컨트롤 플레인이 이 상태를 유지해요.',

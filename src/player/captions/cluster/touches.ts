@@ -1,4 +1,4 @@
-/** Says what the user has just done. */
+/** The cluster map's first caption after a user's action, such as "You switched off etcd." */
 
 import { type Action, describeAction } from '../../../actions/registry';
 import { toPastTense } from '../../../explain/activity/tenses';
@@ -11,7 +11,7 @@ import { NAMES, say } from './texts';
 
 const MAX_PHRASE_LENGTH = 80;
 
-/** `before` holds the parts as they were. The teller's event has completed the action. */
+/** Call once the action is fully applied. `before` is the components' and nodes' earlier state. */
 export function tellTouch(teller: Teller, action: Action, before: readonly Part[]): void {
   const { status } = teller;
   const request = describeRequest(action, status);
@@ -21,7 +21,8 @@ export function tellTouch(teller: Teller, action: Action, before: readonly Part[
     teller.tell(known ?? describeOther(action));
     return;
   }
-  // The hold waits until etcd has the change, so that a second press of + starts from the new count.
+  // Show the sentence now, but freeze time for the request's animation only once etcd has the
+  // change. That way, a quick second click on + scales from the new replica count.
   const { details: _details, ...words } = request;
   const { sentence: _sentence, ...message } = request;
   teller.tell(words, 0);
@@ -65,7 +66,7 @@ function describeSwitch(action: Action, before: readonly Part[], status: Status)
   const switched = status.parts.filter(({ id, isOn }) => earlier.get(id)?.isOn === !isOn);
   const rewired = status.parts.filter(({ id, isCut }) => earlier.get(id)?.isCut === !isCut);
   const affected = switched.length > 0 ? switched : rewired;
-  // A machine takes the components that run on it along.
+  // Switching a machine off or on also switches its components, so name only the machine.
   const machines = switched.filter(({ component }) => component === 'node');
   const changed = machines.length > 0 ? machines : affected;
   const [first] = changed;

@@ -1,4 +1,7 @@
-/** Tells how a change becomes running pods: stored, compared, created, bound and started. */
+/**
+ * The cluster map's captions for the steps from a change to running pods: etcd stores the change,
+ * the ReplicaSet controller creates pods, the scheduler binds them, and a kubelet starts them.
+ */
 
 import type { Activity } from '../../../explain/activity/types';
 import { SECOND } from '../../../sim/kernel/time';
@@ -22,10 +25,10 @@ import {
 import { createCountdown, createMessage, type LostPod, type Teller, type WaitLine } from './story';
 import { say } from './texts';
 
-const MAX_TRAVELING_PODS = 3;
+const MAX_ANIMATED_BINDINGS = 3;
 const MAX_LOST_PODS = 20;
-/** A pod that takes longer is reported as not Ready. It covers the default grace period, too. */
-const POD_PATIENCE_MICROS = 35 * SECOND;
+/** How long to wait for a pod to start or stop. It exceeds the default grace period of 30 s. */
+const MAX_POD_WAIT_MICROS = 35 * SECOND;
 
 export function readWorkloadNote(teller: Teller, { reason, data }: Note): void {
   if (reason === 'replied') readReply(teller, data);
@@ -63,15 +66,15 @@ function tellComparison(teller: Teller, data: Note['data']): void {
   const has = Number(data.has);
   const wants = Number(data.wants);
   const key = String(data.replicaSet);
-  const isShort = has < wants;
-  if (key.startsWith('kube-system/') || !teller.isNews(isShort ? 'too few' : 'too many')) return;
+  const hasTooFew = has < wants;
+  if (key.startsWith('kube-system/') || !teller.isNews(hasTooFew ? 'too few' : 'too many')) return;
   const count = Math.abs(wants - has);
   const subjects = ['controller-manager', 'apiserver'];
   const note = { on: 'controller-manager', text: LABELS.compare(wants, has) };
   const details = { controller: data.controller, key, note };
   teller.tell({
     kind: 'compare',
-    sentence: say(isShort ? 'tooFew' : 'tooMany', { wants, has, count }),
+    sentence: say(hasTooFew ? 'tooFew' : 'tooMany', { wants, has, count }),
     subjects,
     details: {
       ...details,
@@ -80,9 +83,9 @@ function tellComparison(teller: Teller, data: Note['data']): void {
   });
   const [namespace] = key.split('/');
   const surplus = (data.pods ?? []) as readonly string[];
-  const label = isShort ? LABELS.createPods(count) : LABELS.deletePods(count);
+  const label = hasTooFew ? LABELS.createPods(count) : LABELS.deletePods(count);
   teller.tell({
-    kind: isShort ? 'create' : 'delete',
+    kind: hasTooFew ? 'create' : 'delete',
     subjects: [...subjects, ...surplus.map((name) => `pod/${namespace}/${name}`)],
     details: { ...details, message: createMessage('controller-manager', 'apiserver', label) },
   });
@@ -92,18 +95,20 @@ function tellBinding(teller: Teller, pod: string, node: string): void {
   if (pod.startsWith('pod/kube-system/')) return;
   const isFirst = teller.isNews('bind');
   const traveled = teller.story.topics.range('travel/', 'travel0').length;
-  if (!isFirst && traveled >= MAX_TRAVELING_PODS) return;
+  if (!isFirst && traveled >= MAX_ANIMATED_BINDINGS) return;
   teller.isNews(`travel/${pod}`);
   const { status } = teller;
   const part = findNodePart(status, node);
-  const isBlind = part !== undefined && !isWorking(part);
+  const isNodeUnreachable = part !== undefined && !isWorking(part);
   const { wants, has } = countReplicas(status);
   const isOneOfMany =
     has < wants || status.pods.filter((other) => other.status.phase === 'Pending').length > 1;
   const usual = isOneOfMany ? 'boundMany' : 'bound';
   teller.tell({
     kind: 'bind',
-    ...((isFirst || isBlind) && { sentence: say(isBlind ? 'boundBlindly' : usual, { node }) }),
+    ...((isFirst || isNodeUnreachable) && {
+      sentence: say(isNodeUnreachable ? 'boundBlindly' : usual, { node }),
+    }),
     subjects: ['scheduler', 'apiserver', `node/${node}`, pod],
     details: { pod, node, message: createMessage('scheduler', 'apiserver', LABELS.bind(node)) },
   });
@@ -131,6 +136,7 @@ export function findPodIds({ pods, terminatingPods }: Status, name: string): str
     .map(getPodId);
 }
 
+/** Records a new pod as the replacement of a deleted or evicted pod of the same owner. */
 function matchSuccessor(teller: Teller, owner: string, successor: string): void {
   const { lostPods } = teller.story;
   const lost = lostPods.find((pod) => !pod.successor && pod.name.startsWith(`${owner}-`));
@@ -169,7 +175,7 @@ function readReadyPod(teller: Teller, name: string): void {
   });
 }
 
-/** A Service that loses a deleted pod is no step of its own: the pod's successor is the story. */
+/** Captions a change of a Service's endpoints, but only just after a node became NotReady. */
 function tellEndpoints(teller: Teller, count: number): void {
   const { story, event } = teller;
   const isRecent = (topic: string) => event.at - (story.topics.get(topic)?.at ?? -SECOND) < SECOND;
@@ -206,7 +212,7 @@ export function findWorkloadWait(status: Status, waited: Micros): WaitLine | nul
   if (retryAt !== undefined) return awaitRetry(subjects, retryAt);
   // A kubelet that has reported nothing yet may still be waiting for its connection.
   const isUnseen = busy.some((pod) => !pod.status.startTime);
-  return isUnseen || waited < POD_PATIENCE_MICROS ? { kind: 'awaitPods', subjects } : null;
+  return isUnseen || waited < MAX_POD_WAIT_MICROS ? { kind: 'awaitPods', subjects } : null;
 }
 
 function awaitComponent(status: Status, component: Component): WaitLine {

@@ -1,6 +1,7 @@
 /**
- * Narrates the ring of etcd's members. After a touch it alternates between following messages
- * slowly and counting down to the next timer, until nothing is left to wait for.
+ * Generates the captions of the Raft election diagram. After a user's action (a touch), playback
+ * alternates between slow motion while votes or log entries are in flight, and a countdown to the
+ * next timeout. It ends with a summary once the etcd cluster has settled.
  */
 
 import { isMemberId } from '../../../sim/etcd/members';
@@ -31,12 +32,17 @@ export const electionNarrator: Narrator<Readonly<Story>> = {
   read,
 };
 
-/** During a wait, the members are looked at this often, and at each of these notes. */
+/** During a wait, the members' state is read this often, and at each of the trace notes below. */
 const CHECK_MICROS = 100_000;
-const TURNING_NOTES: ReadonlySet<string> = new Set(['transition', 'lead', 'truncate', 'answer']);
+const STATE_CHANGE_NOTES: ReadonlySet<string> = new Set([
+  'transition',
+  'lead',
+  'truncate',
+  'answer',
+]);
 /** Kubernetes writes all the time, so entries are followed for at most this many screen seconds. */
 const MAX_ENTRIES_SECONDS = { write: 8, other: 2.2 };
-/** The sentences of these lines stay during the wait for the next timer, which they explain. */
+/** Captions of these kinds stay on screen during the next countdown, because they explain it. */
 const LASTING_KINDS: ReadonlySet<string> = new Set(['campaignFailed', 'stepDown']);
 
 function read(state: Readonly<Story>, event: SimEvent, context: NarratorContext): Readonly<Story> {
@@ -68,13 +74,15 @@ function isResting({ shown }: Readonly<Story>): boolean {
   return shown === null || shown.line.speed === 'rest';
 }
 
+/** Whether the event can be skipped without reading the members' state, which is expensive. */
 function isRoutine(story: Readonly<Story>, { kind, at, from, to, notes }: SimEvent): boolean {
   if (story.touch !== null) return false;
   if (kind === 'action' && (isMemberId(to) || to === 'network')) return false;
   if (isResting(story)) return !notes.some(isChangeOfLeader);
   if (story.traffic !== null && (isMemberId(from) || isMemberId(to))) return false;
   return (
-    at - story.checkedAt < CHECK_MICROS && !notes.some(({ reason }) => TURNING_NOTES.has(reason))
+    at - story.checkedAt < CHECK_MICROS &&
+    !notes.some(({ reason }) => STATE_CHANGE_NOTES.has(reason))
   );
 }
 
@@ -82,7 +90,7 @@ function isChangeOfLeader({ reason, data }: Note): boolean {
   return reason === 'role' && (data.from === 'leader' || data.to === 'leader');
 }
 
-/** Returns whether messages that the sentence speaks of are still on their way. */
+/** Keeps playback slow while the caption's messages are in flight. Returns whether any are. */
 function followTraffic(moment: Moment): boolean {
   const { story, situation } = moment;
   const { traffic, shown } = story;
@@ -105,7 +113,7 @@ function followTraffic(moment: Moment): boolean {
 function waitOrRest(moment: Moment): void {
   const { story, situation, now } = moment;
   const booting = story.booting.filter((name) => !findRunning(situation, name));
-  // What follows from switching a machine on begins only when its member runs.
+  // A booted machine's member has just started, so measure the time limits from now.
   if (booting.length < story.booting.length) story.touchedAt = now;
   story.booting = booting;
   const wait = findWait(moment);
@@ -118,7 +126,7 @@ function waitOrRest(moment: Moment): void {
   story.booting = [];
 }
 
-/** Some waits only set the pace, because the sentence on screen says more than theirs. */
+/** Returns the wait's caption, but keeps the sentence on screen if that is more informative. */
 function keepSentence({ shown }: Story, wait: Line): Line {
   if (shown === null) return wait;
   const { countdown: _, ...line } = shown.line;

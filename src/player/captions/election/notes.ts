@@ -1,4 +1,7 @@
-/** Turns what members and clients note into lines: campaigns, changes of leader, and writes. */
+/**
+ * Turns the trace notes of etcd members and clients into the election diagram's captions: election
+ * timeouts, votes, leader changes, and the results of writes.
+ */
 
 import type { RaftNote } from '../../../sim/etcd/raft/types';
 import type { Note } from '../../../sim/kernel/types';
@@ -7,13 +10,13 @@ import { findRunning, getTrafficSpeed, type Member, type Traffic } from './situa
 import { type Line, type Moment, type Refusal, tell } from './story';
 import { isInMinority } from './waits';
 
-/** A candidacy stands still long enough to switch the candidate off. */
+/** How long a caption freezes playback. Longer for a candidate, so the user can switch it off. */
 const HOLD_SECONDS = { usual: 0.3, candidacy: 0.7 };
 
 export function readNote(moment: Moment, note: Note): void {
   if (note.reason === 'answer') readAnswer(moment, note);
   const member = findRunning(moment.situation, note.about);
-  // The notes of a member's Raft node are its own data.
+  // The data of a note about a member comes from its Raft node, hence the cast.
   if (member) readRaftNote(moment, member, note.data as RaftNote);
 }
 
@@ -66,7 +69,7 @@ function readRaftNote(moment: Moment, member: Member, note: RaftNote): void {
   }
 }
 
-/** Tells a line, and follows the messages that belong to it. */
+/** Shows a caption, and slows playback so that the messages of `traffic` can be seen. */
 function announce(moment: Moment, line: Omit<Line, 'speed'>, traffic: Traffic | null): void {
   moment.story.traffic = traffic;
   const speed = (traffic && getTrafficSpeed(moment.situation, traffic)) ?? 0.01;

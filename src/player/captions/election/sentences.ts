@@ -1,4 +1,4 @@
-/** The sentences of the election's narrator. */
+/** The caption texts of the Raft election diagram, in English and Korean. */
 
 import { withParticle } from '../../../i18n/korean';
 import type { LocalizedText } from '../../../i18n/text';

@@ -1,4 +1,7 @@
-/** What the election's narrator needs to know about the members at one event. */
+/**
+ * Summarizes the etcd cluster for the election diagram's captions: each member's Raft role and
+ * reachable peers, the leader, and the playback speed that makes messages in flight visible.
+ */
 
 import { VIEWER_CLIENT } from '../../../sim/client/types';
 import type { ClusterWorld } from '../../../sim/cluster/contract';
@@ -93,7 +96,7 @@ export function findRunning({ running }: Situation, name: string): Member | unde
   return running.find((member) => member.name === name);
 }
 
-/** The messages that a sentence speaks of. All others are routine. */
+/** Which Raft messages the current caption is about. Other messages do not slow playback. */
 export type Traffic = 'votes' | 'entries';
 
 const MESSAGE_TYPES: Readonly<Record<Traffic, readonly string[]>> = {
@@ -105,7 +108,10 @@ const MESSAGE_SECONDS = { votes: 1.1, entries: 0.75 };
 /** The screen seconds of a write to disk. */
 const DISK_SECONDS = 0.2;
 
-/** The speed at which the traffic can be followed; null once it has ended. */
+/**
+ * Returns the speed, in simulated seconds per real second, at which the messages or disk writes in
+ * progress are visible. Null if there are none.
+ */
 export function getTrafficSpeed({ world, running }: Situation, traffic: Traffic): number | null {
   const latencies = [...world.queue.items()]
     .filter((pending) => isPartOf(traffic, pending))

@@ -1,4 +1,7 @@
-/** The state of the election's narrator, and how it turns a line of the story into captions. */
+/**
+ * The state behind the election diagram's captions (`Story`), and `tell`, which adds a caption and
+ * makes sure that the previous one was on screen long enough to read.
+ */
 
 import type { Action } from '../../../actions/registry';
 import type { LocalizedText } from '../../../i18n/text';
@@ -10,11 +13,11 @@ import type { Situation, Traffic } from './situation';
 /** Why a member did not support a campaign. */
 export type Refusal = 'ignored' | 'newerLog' | 'voted';
 
-/** A sentence with its pace. It takes several captions if the pace changes while it is shown. */
+/** A sentence with its playback speed. Each change of speed emits another `Caption` for it. */
 export interface Line extends Pick<Caption, 'kind' | 'speed' | 'countdown' | 'outcomes'> {
   readonly sentence: LocalizedText;
   readonly members: readonly string[];
-  /** What the ring writes beside single members. */
+  /** Notes to draw beside members, by member name. */
   readonly remarks?: Readonly<Record<string, Refusal | 'overwritten'>>;
 }
 
@@ -27,10 +30,10 @@ export interface Write {
 }
 
 export interface Story {
-  /** A touch whose events have not all happened yet. */
+  /** The user's latest action, until all of its events have run. */
   touch: { readonly action: Action; readonly event: number } | null;
   touchedAt: Micros | null;
-  /** The latest line, since when it has had its speed, and its screen seconds before that. */
+  /** The line on screen, when its speed last changed, and the real seconds shown before that. */
   shown: { readonly line: Line; readonly since: Micros; readonly seconds: number } | null;
   checkedAt: Micros;
   traffic: Traffic | null;
@@ -41,7 +44,7 @@ export interface Story {
   /** Members that were switched on, but whose machines still boot. */
   booting: readonly string[];
   writes: readonly Write[];
-  /** What the latest touch has led to. It is said when everything has settled. */
+  /** The result of the user's latest action, shown once the cluster has settled. */
   result: Omit<Line, 'speed'> | null;
 }
 
@@ -60,7 +63,7 @@ export function getSecondsShown({ story: { shown }, now }: Moment): number {
   return shown.seconds + (now - shown.since) / 1e6 / shown.line.speed;
 }
 
-/** Shows a line. One with the sentence that is on screen only changes the pace. */
+/** Shows a line. If its sentence is already on screen, only the playback speed changes. */
 export function tell(moment: Moment, line: Line, holdSeconds = 0): void {
   const { story, now, context } = moment;
   const { shown } = story;
@@ -69,7 +72,7 @@ export function tell(moment: Moment, line: Line, holdSeconds = 0): void {
   const isNew = isTouch || line.sentence.en !== shown?.line.sentence.en;
   if (shown && !isNew && !line.outcomes && hasSamePace(shown.line, line)) return;
   if (shown && isNew && !isTouch && seconds < READING_SECONDS) {
-    // The previous sentence gets the rest of its time just before it stops being true.
+    // Freeze just before this event, so that the previous sentence gets its full reading time.
     const at = Math.max(shown.since, now - 1);
     context.add({ ...toCaption(shown.line), at, holdSeconds: READING_SECONDS - seconds });
   }
@@ -83,6 +86,7 @@ export function tell(moment: Moment, line: Line, holdSeconds = 0): void {
   story.shown = { line: lasting, since: now, seconds: holdSeconds + (isNew ? 0 : seconds) };
 }
 
+/** Whether the countdown is the same and the speeds are too close to be worth a new caption. */
 function hasSamePace(a: Line, b: Line): boolean {
   if (a.speed === 'rest' || b.speed === 'rest') return a.speed === b.speed;
   const ratio = b.speed / a.speed;

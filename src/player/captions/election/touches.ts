@@ -1,4 +1,7 @@
-/** The first answer to a touch. */
+/**
+ * The election diagram's first caption after a user's action (a touch), such as "You healed all
+ * wires."
+ */
 
 import { type Action, describeAction } from '../../../actions/registry';
 import { sentences } from './sentences';
@@ -7,6 +10,7 @@ import { type Line, type Moment, type Story, tell } from './story';
 
 const TOUCH_SECONDS = 0.8;
 
+/** Shows that caption, and records what to follow next: a write, votes or a booting machine. */
 export function acknowledge(moment: Moment, { action, event }: NonNullable<Story['touch']>): void {
   const { story, situation, now, context } = moment;
   const before = readSituation(context.history.worldAt(event));

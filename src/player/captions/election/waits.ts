@@ -57,7 +57,10 @@ function describeStepDownWait({ story, situation }: Moment): Line | null {
   };
 }
 
-/** The members whose next campaign is worth seeing. */
+/**
+ * Lists the members whose election timeout deserves a countdown. Members that cannot win time out
+ * forever, so their election is shown only once.
+ */
 function listExpectedCampaigners({ story, situation }: Moment): Member[] {
   const { running, leader, strandedLeader, quorum } = situation;
   const voters = running.filter(({ isVoter, role }) => isVoter && role !== 'leader');

@@ -1,6 +1,6 @@
 /**
- * Data that a caption passes to the picture of replicated stores under a partition. It is about the
- * past, which a frame of the present does not have.
+ * Extra data that a caption passes to the diagram of replicated stores in a network partition. The
+ * diagram sees only the current state, so facts about earlier events come from here.
  */
 
 import type { Micros } from '../../../sim/kernel/types';
@@ -10,7 +10,9 @@ import type { FlightView } from '../../../sim/network/types';
 export type StoreDetails = {
   /** Each replica's values before the user's request arrived. */
   readonly valuesBefore?: Readonly<Record<string, readonly string[]>>;
-  /** The messages of the user's requests that the partition has stopped, one for each wire. */
+  /**
+   * The messages of the user's requests that the partition dropped, one per sender and receiver.
+   */
   readonly lostMessages?: readonly FlightView[];
   /** How long each replica took to catch up after the repair. */
   readonly caughtUpAfter?: Readonly<Record<string, Micros>>;

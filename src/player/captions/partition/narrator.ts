@@ -1,4 +1,8 @@
-/** Narrates the replicated stores of a consistency cluster. It speaks at the end of an instant. */
+/**
+ * Generates the captions of the diagram that compares replicated stores, such as etcd and
+ * Cassandra, in a network partition. It collects user actions (touches) and responses, and adds
+ * their captions after the last event of each timestamp.
+ */
 
 import type { Action } from '../../../actions/registry';
 import { carriesValue } from '../../../sim/consistency/tellingMessages';
@@ -27,12 +31,12 @@ interface PartitionState {
   /** The event of the user's last touch. */
   readonly touchEvent: number;
   readonly hasMovedSite: boolean;
-  /** The touches of this instant, and the sending times of the requests that it has answered. */
+  /** The user's actions at this timestamp. `answered` has the requests to report, by send time. */
   readonly touches: readonly Action[];
   readonly answered: readonly Micros[];
-  /** The sending times of the user's requests in this story. */
+  /** The send times of the user's requests since the stores last settled. They serve as IDs. */
   readonly asked: readonly Micros[];
-  /** Those of the writes. Their results are told when their messages have arrived or are lost. */
+  /** The writes among `asked`. Their results are shown once their messages arrive or are lost. */
   readonly written: readonly Micros[];
   readonly lostMessages: readonly FlightView[];
   readonly story: Story | null;
@@ -44,7 +48,7 @@ interface PartitionState {
 const SENTENCE_SECONDS = 2;
 /** A write's sentence stays while its messages travel, so it needs no time of its own. */
 const WRITE_ARRIVAL_SECONDS = 0.8;
-/** A workload has too many events to look at the stores after each. */
+/** Background clients cause many events, so the stores' state is then read only this often. */
 const WORKLOAD_LOOK_MICROS = 100_000;
 const AT_REST = {
   touches: [],
@@ -121,7 +125,7 @@ function noteLoss(state: PartitionState, event: SimEvent, lab: ConsistencySpec):
     ({ from, to }) => from === flight.from && to === flight.to,
   );
   if (!isOfRequest || isKnown) return state;
-  // Without a pace, the instant gets a new caption, which brings the message to the picture.
+  // Clearing `pace` forces a new caption, which passes the lost message to the diagram.
   return { ...state, lostMessages: [...state.lostMessages, flight], pace: null };
 }
 

@@ -1,4 +1,7 @@
-/** How fast the stores play: slowly while a message travels, and fast through a wait. */
+/**
+ * Chooses the playback speed of the replicated stores diagram: slow while a message is in flight,
+ * and fast while the stores wait for a timeout or for a replica to catch up.
+ */
 
 import {
   carriesValue,
@@ -16,7 +19,10 @@ import type { Moment, Story } from './story';
 
 export type Pace = Pick<Caption, 'kind' | 'speed' | 'countdown' | 'sentence'>;
 
-/** The first message of each kind since the last touch. A retransmission does not slow the play. */
+/**
+ * The ID of the first message of each route and type since the user's last action. Only that
+ * message slows playback, not its retransmissions.
+ */
 export type FirstFlights = Readonly<Record<string, string>>;
 
 const SECOND = 1_000_000;
@@ -24,11 +30,11 @@ const SCREEN_SECONDS = { nearMessage: 0.75, farMessage: 1.4, missedWrite: 3, lon
 /** A shorter wait, as for a disk, gets no countdown. */
 const MIN_WAIT_MICROS = 20_000;
 const WAIT_SPEED = 1.5;
-/** Two rounds of Cassandra's hints. What has not happened by then is not waited for. */
-const PATIENCE_MICROS = 24 * SECOND;
+/** The longest wait after a user's action: enough for two rounds of Cassandra's hinted handoff. */
+const MAX_WAIT_MICROS = 24 * SECOND;
 /** After this long, a wait without a known end plays faster. */
 const LONG_WAIT = { micros: 5 * SECOND, speed: 6 };
-/** The time in which a workload's clients show the effect of a touch. */
+/** How long to keep playing so that background clients show the effect of a user's action. */
 const WORKLOAD_MICROS = 3 * SECOND;
 
 export function choosePace(
@@ -37,9 +43,9 @@ export function choosePace(
   moment: Moment,
 ): { pace: Pace; firstFlights: FirstFlights } {
   const firstFlights = { ...known };
-  const isPatient = moment.world.at < story.touchedAt + PATIENCE_MICROS;
+  const mayKeepWaiting = moment.world.at < story.touchedAt + MAX_WAIT_MICROS;
   const speeds: number[] = [];
-  for (const flight of isPatient ? listDrawnFlights(moment) : []) {
+  for (const flight of mayKeepWaiting ? listDrawnFlights(moment) : []) {
     const { id, from, to, type, label, sentAt, dueAt } = flight;
     const name = [from, to, type, label.replace(/^vote.*/, ''), isLost(flight, moment)].join();
     firstFlights[name] ??= id;
@@ -48,7 +54,10 @@ export function choosePace(
   }
   if (speeds.length > 0)
     return { firstFlights, pace: { kind: 'message', speed: Math.min(...speeds) } };
-  return { firstFlights, pace: findWait(story, isPatient, moment) ?? comeToRest(story, moment) };
+  return {
+    firstFlights,
+    pace: findWait(story, mayKeepWaiting, moment) ?? getFinalCaption(story, moment),
+  };
 }
 
 function getScreenSeconds(flight: FlightView, { lagging }: Story): number {
@@ -78,7 +87,7 @@ function listDrawnFlights(moment: Moment): FlightView[] {
     .filter((flight) => !isSecondaryMessage(flight, isLost(flight, moment)));
 }
 
-function findWait(story: Story, isPatient: boolean, moment: Moment): Pace | null {
+function findWait(story: Story, mayKeepWaiting: boolean, moment: Moment): Pace | null {
   const { world, stores } = moment;
   const waited = world.at - story.touchedAt;
   const wait = { kind: 'wait', speed: waited < LONG_WAIT.micros ? WAIT_SPEED : LONG_WAIT.speed };
@@ -90,7 +99,7 @@ function findWait(story: Story, isPatient: boolean, moment: Moment): Pace | null
     const isBrief = isDiskBusy && waited < MIN_WAIT_MICROS;
     return isBrief ? wait : { ...wait, countdown: { name: COUNTDOWNS.timeout, until: timeout } };
   }
-  if (!isPatient) return null;
+  if (!mayKeepWaiting) return null;
   const lagging = stores.filter(({ lane }) => story.lagging.includes(lane.name));
   const [last] = lagging;
   if (last !== undefined && lagging.length === 1) {
@@ -114,7 +123,7 @@ function findWait(story: Story, isPatient: boolean, moment: Moment): Pace | null
   return (isSpreading || hasWorkload(moment.lab)) && waited < WORKLOAD_MICROS ? wait : null;
 }
 
-function comeToRest({ lagging, savedValue, result }: Story, { stores, lab }: Moment): Pace {
+function getFinalCaption({ lagging, savedValue, result }: Story, { stores, lab }: Moment): Pace {
   const behind = stores.find(({ lane }) => lagging.includes(lane.name));
   const missed = savedValue === null ? null : describeMissedWrite(savedValue, stores, lab);
   return {

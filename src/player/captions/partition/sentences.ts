@@ -1,4 +1,4 @@
-/** The sentences about replicated stores, in both languages. */
+/** The caption texts of the diagram that compares replicated stores, in English and Korean. */
 
 import { type Action, describeAction } from '../../../actions/registry';
 import { withParticle } from '../../../i18n/korean';
@@ -35,7 +35,7 @@ function join(parts: readonly LocalizedText[], en = ' ', ko = ' '): LocalizedTex
   return { en: parts.map((part) => part.en).join(en), ko: parts.map((part) => part.ko).join(ko) };
 }
 
-/** Names machines by their site, if they are all of it. */
+/** Returns a site's name if `nodes` are exactly its machines, or else the machines' names. */
 function nameGroup(nodes: readonly string[], { regions, sites }: ConsistencySpec): LocalizedText {
   const names = nodes.join(', ');
   return (
@@ -153,7 +153,7 @@ function describeOutage(stores: readonly StoreStatus[]): LocalizedText[] {
   ];
 }
 
-/** Says where one request stands in every store. Stores that fared alike share a clause. */
+/** Describes each store's response to one request. Identical results become "each store …". */
 export function describeAnswers(
   requests: readonly StoreRequest[],
   node: string,

@@ -1,4 +1,7 @@
-/** What the narrator reads from the replicated stores at one moment. */
+/**
+ * Summarizes each replicated store (a `lane` of the comparison diagram) for its captions: which
+ * nodes have a quorum, which one leads, and whether the replicas disagree about a key.
+ */
 
 import type { LocalizedText } from '../../../i18n/text';
 import type { ClusterWorld } from '../../../sim/cluster/contract';

@@ -1,4 +1,7 @@
-/** Follows what the user's touches set in motion, and tells each result when it happens. */
+/**
+ * Adds the captions for the consequences of a user's action (a touch) on replicated stores:
+ * responses to requests, leader elections, and replicas that catch up after a partition.
+ */
 
 import type { Action } from '../../../actions/registry';
 import type { LocalizedText } from '../../../i18n/text';
@@ -18,7 +21,7 @@ import {
 } from './sentences';
 import { getValuesByNode, type StoreStatus } from './storeStatus';
 
-/** It lasts from a touch until the picture rests. The lists hold names of stores. */
+/** The state kept from a user's action until the stores settle. String lists hold store names. */
 export interface Story {
   readonly touchedAt: Micros;
   /** The time of the last touch after which replicas may catch up. */
@@ -30,13 +33,13 @@ export interface Story {
   /** By a node's ID: its values at the last touch, and how long it has taken to catch up. */
   readonly valuesAtTouch: Readonly<Record<string, readonly string[]>>;
   readonly caughtUpAfter: Readonly<Record<string, Micros>>;
-  /** The sentence to rest on. */
+  /** The sentence that stays on screen once the stores have settled. */
   readonly result: LocalizedText;
   /** The value that every store has saved, if that is the result. */
   readonly savedValue: string | null;
 }
 
-/** The end of an instant in which something may have happened. */
+/** The state after the last event of a timestamp. `say` adds a caption there. */
 export interface Moment {
   readonly history: NarratorContext['history'];
   readonly world: ClusterWorld;

@@ -1,11 +1,14 @@
-/** Words the phases of a scheduling attempt, with the reasons that the attempt had. */
+/**
+ * Builds the caption sentences for a scheduling attempt: why nodes were filtered out, why the
+ * chosen node scored highest, or why the pod stays Pending.
+ */
 
 import { MILLI_CPU_PER_CPU } from '../../../sim/kube/quantity';
 import type { PluginScore } from '../../../sim/scheduler/types';
 import type { AttemptVerdicts, RefusalCause } from '../../../sim/scheduler/verdicts';
 import type { PlacementSentences } from './texts';
 
-/** What is easiest to change comes first. */
+/** The reasons for which a node is filtered out, with the easiest for the user to fix first. */
 const CAUSES: readonly RefusalCause[] = [
   'taint',
   'label',

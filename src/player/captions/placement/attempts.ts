@@ -1,4 +1,7 @@
-/** Tells a scheduling attempt phase by phase. It takes a millisecond, so all are told at its end. */
+/**
+ * Adds a caption for each phase of a scheduling attempt: queue, filter, score or preempt, and bind.
+ * An attempt takes about a millisecond, so the captions before binding are all added at its end.
+ */
 
 import { formatPodName, shortenPodNames } from '../../../explain/podNames';
 import type { Note } from '../../../sim/kernel/types';
@@ -16,9 +19,9 @@ import { type Moment, tell } from './tell';
 import { localize } from './texts';
 import type { PlacementStory } from './types';
 
-/** Further pods, as those of a large Deployment, take their places without words. */
+/** Further pods, such as those of a large Deployment, are scheduled without captions. */
 const MAX_ATTEMPTS_TOLD = 2;
-/** A phase with verdicts has more to read than its sentence. */
+/** How long to show a phase with a result on each node, which takes extra time to read. */
 const VERDICT_SECONDS = 2.8;
 
 /** Reads a `scheduled` or `unschedulable` note. */
@@ -55,7 +58,7 @@ export function readAttemptEnd(story: PlacementStory, moment: Moment, note: Note
   return tellChoice(filtered, moment, attempt);
 }
 
-/** A retry that fails is told only as the first answer to a touch that could have helped. */
+/** Whether to skip a failed retry. It gets captions only right after an action that might help. */
 function isRoutineRetry(story: PlacementStory, attempt: AttemptVerdicts): boolean {
   const hasFailedAgain = attempt.isRetry && attempt.node === '' && attempt.preemption === null;
   return hasFailedAgain && (attempt.isOversized || story.attemptsTold > 0 || story.wait !== null);
@@ -90,7 +93,7 @@ function tellChoice(
 /** Reads a `bound` note, at which etcd already has the pod's node. */
 export function readBinding(story: PlacementStory, moment: Moment, note: Note): PlacementStory {
   const { attempt, addedPod: arrivingPod } = story;
-  // The next pod has cut this one's telling short, but the picture shows it on its node.
+  // The user has added another pod, which takes over the captions. Still record this placement.
   if (arrivingPod !== null) {
     const details = { arrivingPod };
     moment.add({ kind: 'effect', details, outcomes: ['podPlaced'], holdSeconds: 0, speed: 1 });

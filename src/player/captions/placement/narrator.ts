@@ -1,4 +1,7 @@
-/** The narrator of pod placement. From a touch on, it follows one pod at a time to its node. */
+/**
+ * Generates the captions of the diagram in which the scheduler places pods on nodes. After a user's
+ * action, the captions follow one pod at a time from the queue to its node.
+ */
 
 import type { Scenario } from '../../../scenario/types';
 import type { Note } from '../../../sim/kernel/types';
@@ -16,7 +19,7 @@ import type { PlacementStory } from './types';
 
 interface PlacementNarration {
   readonly hasOpened: boolean;
-  /** Null at rest. */
+  /** The state of the current sequence of captions. Null while the cluster is settled. */
   readonly story: PlacementStory | null;
 }
 
@@ -29,7 +32,7 @@ export const placementNarrator: Narrator<PlacementNarration> = {
     const { userAction } = context;
     if (state.hasOpened && state.story === null && userAction === null) return state;
     const moment = { ...context, event };
-    // Captions would give a lab's causes away.
+    // Labs get no captions, which would reveal the fault that the student must find.
     if (getScenario(moment).lab) return state;
     if (userAction !== null)
       return { hasOpened: true, story: beginStory(state.story, userAction.action, moment) };
@@ -44,7 +47,10 @@ function getScenario({ history }: Moment): Scenario {
   return history.input.scenario as Scenario;
 }
 
-/** Returns whether the time for the opening has come. A lesson's figure has no pod to add. */
+/**
+ * Adds the introductory caption ("Add a pod") when it is due, except in a lesson's figure. Returns
+ * false while it is too early.
+ */
 function open(moment: Moment): boolean {
   const scenario = getScenario(moment);
   const openingTime = getOpeningTime(scenario);
@@ -72,7 +78,7 @@ function readNote(story: PlacementStory, moment: Moment, note: Note): PlacementS
   }
 }
 
-/** A change is told when etcd has it, because that is what the picture draws. */
+/** Captions a change of a pod or node once etcd stores it, since the diagram draws etcd's data. */
 function readWrite(
   story: PlacementStory,
   moment: Moment,

@@ -1,4 +1,7 @@
-/** Decides, when nothing has happened for a moment, whether to wait or to come to rest. */
+/**
+ * Chooses the pod placement diagram's caption when nothing has happened for a moment: keep waiting
+ * for a pod or the scheduler, count down to a timeout, or show the final summary.
+ */
 
 import type { LocalizedText } from '../../../i18n/text';
 import { SECOND } from '../../../sim/kernel/time';
@@ -25,34 +28,37 @@ import { localize } from './texts';
 import type { PlacementStory } from './types';
 
 /** A wait without a timer is given up after this time, which outlasts a pod's grace period. */
-const PATIENCE_MICROS = 40 * SECOND;
+const MAX_UNTIMED_WAIT_MICROS = 40 * SECOND;
 const MAX_STORY_MICROS = 900 * SECOND;
 /** A wait that has lasted this long goes on at `FAST_SPEED`. */
 const SHORT_WAIT_MICROS = 3 * SECOND;
 const FAST_SPEED = 8;
-/** The time until NotReady leaves time to add a pod, which the node can then still get. */
+/**
+ * Real seconds per countdown. The one to NotReady is longer, so that the user can add a pod and see
+ * it bound to the unreachable node.
+ */
 const COUNTDOWN_SCREEN_SECONDS = { notReady: 7, other: 3 };
 
-/** Returns null at rest. */
+/** Returns the updated state, or null after the final summary. */
 export function review(before: PlacementStory, moment: Moment): PlacementStory | null {
   const { event, history } = moment;
   const status = readStatus(history, event);
   const story = before.isTouchUnread ? tell(before, moment, { kind: 'effect' }) : before;
   const canChange = status.outage === null && event.at - story.touchedAt < MAX_STORY_MICROS;
-  const isPatient = canChange && event.at - story.toldAt < PATIENCE_MICROS;
+  const mayKeepWaiting = canChange && event.at - story.toldAt < MAX_UNTIMED_WAIT_MICROS;
   const recovery = canChange ? (findLeaseWait(status) ?? findRestartWait(status)) : null;
   if (recovery?.countdown) return { ...countDown(story, moment, recovery), result: story.result };
-  if (isPatient && isSettling(story, status)) return keepWaiting(story, moment);
+  if (mayKeepWaiting && isSettling(story, status)) return keepWaiting(story, moment);
 
   const started = describeStart(story, status);
   const settled = { ...story, addedPod: null, awaits: null, result: started ?? story.result };
   const awaited = canChange ? findNodeWait(status) : null;
-  if (awaited?.countdown || (awaited && isPatient)) {
+  if (awaited?.countdown || (awaited && mayKeepWaiting)) {
     if (started) return tell(settled, moment, { kind: 'started', sentence: started });
     if (!awaited.countdown) return keepWaiting(settled, moment);
     return countDown(settled, moment, rewordWait(awaited, status));
   }
-  const sentence = describeRest(settled, status);
+  const sentence = describeFinalState(settled, status);
   tell(settled, moment, {
     kind: 'rest',
     ...(sentence && { sentence }),
@@ -126,7 +132,7 @@ function describeStart({ attempt, awaits }: PlacementStory, status: Status): Loc
   return localize((texts) => texts.cannotStart(attempt.podName, attempt.node));
 }
 
-function describeRest(
+function describeFinalState(
   { result, hasUntoldPods, attempt }: PlacementStory,
   status: Status,
 ): LocalizedText | undefined {

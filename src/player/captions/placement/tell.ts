@@ -1,22 +1,26 @@
-/** The pace of the captions about placement. */
+/** Adds a caption to the pod placement diagram, with default timing. */
 
 import { SECOND } from '../../../sim/kernel/time';
 import type { SimEvent } from '../../../sim/kernel/types';
 import type { Caption, NarratorContext } from '../types';
 import type { PlacementStory } from './types';
 
-/** An event, with the means to write its captions. */
+/** The event that is being read, with the run's history and `add` for captions. */
 export interface Moment extends NarratorContext {
   readonly event: SimEvent;
 }
 
 export const SENTENCE_SECONDS = 2;
-/** Steps that cause each other are closer together than this. */
+/** After this long without a new caption, the immediate consequences are assumed to be over. */
 export const QUIET_MICROS = 0.4 * SECOND;
 
 type Line = Pick<Caption, 'kind'> & Partial<Omit<Caption, 'at' | 'eventCount'>>;
 
-/** Adds a caption that carries the story's attempt. By default it holds, and goes on in real time. */
+/**
+ * Adds a caption with the current scheduling attempt attached, and returns the updated state. By
+ * default, playback freezes for `SENTENCE_SECONDS` and then continues in real time. If the sentence
+ * about the user's action has had no reading time yet, it gets that first.
+ */
 export function tell(story: PlacementStory, { event, add }: Moment, line: Line): PlacementStory {
   const { attempt } = story;
   if (story.isTouchUnread && line.sentence) {

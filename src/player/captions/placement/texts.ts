@@ -1,4 +1,4 @@
-/** The sentences about pod placement. */
+/** The caption texts of the pod placement diagram, in English and Korean. */
 
 import type { LocalizedText } from '../../../i18n/text';
 

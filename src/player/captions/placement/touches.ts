@@ -1,4 +1,7 @@
-/** Begins a story by saying what the user has done. */
+/**
+ * The pod placement diagram's first caption after a user's action (a touch), such as "You deleted
+ * web.", and the initial state for the captions that follow.
+ */
 
 import type { Action } from '../../../actions/registry';
 import type { LocalizedText } from '../../../i18n/text';
@@ -28,9 +31,9 @@ export function beginStory(
     result = null,
     addedPod = null,
   } = chooseWords(action, readStatus(history, event));
-  // Power changes in the touch's own instant. Other changes must reach etcd first.
+  // Switching off or on takes effect at once. Other changes must reach etcd first.
   const isImmediate = action.do === 'crash' || action.do === 'restart';
-  // A pod whose node is chosen stays in the picture's queue until its binding is told.
+  // A pod whose node is chosen stays in the diagram's queue until the caption of its binding.
   const attempt = addedPod === null && earlier?.awaits === 'binding' ? earlier.attempt : null;
   add({
     kind: 'touch',
@@ -67,7 +70,7 @@ function chooseWords(action: Action, status: Status): TouchWords {
   if (action.do === 'delete' && action.object.startsWith('pod/'))
     return { sentence: localize((texts) => texts.deleted(action.object.slice('pod/'.length))) };
   const words =
-    describeNewPod(action, status) ?? describeNodeMark(action) ?? describeStrategy(action);
+    describeNewPod(action, status) ?? describeTaintOrLabel(action) ?? describeStrategy(action);
   return words ?? { sentence: describeOther(action).sentence };
 }
 
@@ -89,7 +92,7 @@ function describeNewPod(action: Action, status: Status): TouchWords | null {
   };
 }
 
-function describeNodeMark(action: Action): TouchWords | null {
+function describeTaintOrLabel(action: Action): TouchWords | null {
   if ((action.do !== 'taint' && action.do !== 'label') || action.changes.length > 1) return null;
   const {
     node,

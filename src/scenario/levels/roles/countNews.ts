@@ -1,4 +1,8 @@
-/** Finds the newest message to the ReplicaSet controller that bears on the number of its pods. */
+/**
+ * For the level in which the user plays the ReplicaSet controller: finds the latest thing that the
+ * controller learned about its replica count (a pod created or deleted, a scale, or its own
+ * restart).
+ */
 
 import type { DelayedWatch } from '../../../sim/controller-manager/runtime/watchDelay';
 import type { SimEvent } from '../../../sim/kernel/types';
@@ -11,7 +15,7 @@ export type CountNews =
   | { readonly type: 'scaled'; readonly wanted: number }
   | { readonly type: 'restarted' };
 
-/** Returns null if there has been no news since the controller last created a pod. */
+/** Returns null if nothing of the kind has happened since the controller last created a pod. */
 export function findCountNews(
   controller: string,
   { cluster }: Scenario,

@@ -1,4 +1,7 @@
-/** Finds the Raft messages that the picture of an etcd member's level shows on its wires. */
+/**
+ * For the levels in which the user plays an etcd member: selects the Raft messages to draw between
+ * the members, and leaves out routine heartbeats.
+ */
 
 import type { ClusterWorld } from '../../../sim/cluster/contract';
 import type { MemberKnowledge } from '../../../sim/etcd/raft/takenOver';
@@ -29,7 +32,7 @@ export interface PictureMessage {
 /** A message stays in the picture for this long after it was sent. */
 const MESSAGE_SHOWN_MICROS = 150_000;
 
-/** Returns what `you` have just sent, delivered or not, and what others have just delivered. */
+/** Returns the messages just sent by the user's member (`you`), or just delivered from others. */
 export function listRecentMessages(
   world: ClusterWorld,
   events: readonly SimEvent[],

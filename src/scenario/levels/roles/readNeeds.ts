@@ -1,4 +1,7 @@
-/** What the users of a replica's level need from a read. The goal whose ID is the key states it. */
+/**
+ * For the levels in which the user plays a replica: how fresh and how fast a read of a key must be.
+ * The requirement is derived from the checks of the level's goal whose ID is that key.
+ */
 
 import { listAlternatives } from '../../labs/goalChecks';
 import type { Scenario } from '../../types';

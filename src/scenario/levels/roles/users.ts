@@ -1,4 +1,4 @@
-/** Reads how the users of a level's Service are doing, from their simulated requests. */
+/** Summarizes whether the recent simulated requests to a level's Service succeeded. */
 
 import type { ClusterWorld } from '../../../sim/cluster/contract';
 import { readTraffic } from '../../../sim/kube-proxy/users';

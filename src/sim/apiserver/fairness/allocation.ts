@@ -1,6 +1,7 @@
 /**
- * Divides an API server's seats among its priority levels according to their demand (apiserver
- * pkg/util/flowcontrol: `updateBorrowingLocked` in apf_controller.go, and conc_alloc.go).
+ * API Priority and Fairness: divides an API server's seats (units of concurrency) among its
+ * priority levels according to their demand (apiserver pkg/util/flowcontrol:
+ * `updateBorrowingLocked` in apf_controller.go, and conc_alloc.go).
  */
 
 import { sumBy } from '../../kernel/lists';

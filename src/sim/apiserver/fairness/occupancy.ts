@@ -1,6 +1,7 @@
 /**
- * Tracks each priority level's taken seats, queues and demand. All of it follows from the changes
- * to in-flight requests, so no way of ending a request can leak a seat.
+ * API Priority and Fairness: tracks each priority level's taken seats (units of concurrency),
+ * queues and demand. All are derived from changes to in-flight requests, so no way of ending a
+ * request can leak a seat.
  */
 
 import type { Micros } from '../../kernel/types';

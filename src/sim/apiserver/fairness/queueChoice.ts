@@ -1,6 +1,7 @@
 /**
- * Chooses the queue in which a request waits for a seat (queueset.go, shuffleShardLocked). A
- * simulated request may stand for many real ones, called its copies, which spread over several queues.
+ * API Priority and Fairness: chooses the queue in which a request waits (queueset.go,
+ * shuffleShardLocked). A simulated request may stand for many real ones, called its copies, which
+ * spread over several queues.
  */
 
 import { sumBy } from '../../kernel/lists';

@@ -47,7 +47,7 @@ export interface RequestFlow {
   readonly distinguisher: string;
   /** Queue index; -1 = the request was not queued. */
   readonly queue: number;
-  /** The seats that it holds, and how many of its copies they are for; absent = one. */
+  /** The seats held, and how many real requests (copies) they are for; absent = one. */
   readonly seats?: number;
   readonly seatedCopies?: number;
   readonly seatsPerCopy?: number;

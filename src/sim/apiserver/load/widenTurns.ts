@@ -1,7 +1,7 @@
 /**
- * Gives free seats to requests that are already running. A simulated request may stand for many real
- * ones, called its copies, of which some run while the others wait (see turns.ts). When its priority
- * level borrows seats, or another request ends, the waiting copies start without further delay.
+ * Gives free API Priority and Fairness seats to requests that are already running. A simulated
+ * request may stand for many real ones (copies), which run in batches (turns, see turns.ts). When
+ * seats become free, waiting copies join the running batch instead of waiting for the next.
  */
 
 import { getOccupancy } from '../fairness/occupancy';

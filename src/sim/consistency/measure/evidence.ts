@@ -1,4 +1,9 @@
-/** Which case of PACELC one of the user's own reads has shown. */
+/**
+ * Classifies the user's reads from replicated stores by the PACELC trade-off that they demonstrate.
+ * During a partition, a read is available but stale (PA), or is refused for consistency (PC).
+ * Otherwise, it has low latency (EL), or waits for a majority (EC). A `lane` is one store, and
+ * `heard` is the result that the client got.
+ */
 
 import type { ClusterWorld, QueryContext, RunHistory } from '../../cluster/contract';
 import type { Micros } from '../../kernel/types';
@@ -53,7 +58,9 @@ function suggestCase({ side, heard }: SentRequest): PacelcCase {
   return heard?.took === 0 || heard?.missed !== null ? 'EL' : 'EC';
 }
 
-/** Returns null if the result may have another reason, such as a replica that is off. */
+/**
+ * Returns the read's case, or null if something else, such as a stopped replica, may explain it.
+ */
 export function judgeRead(
   history: RunHistory,
   lane: LaneSpec,
@@ -81,7 +88,7 @@ export function judgeRead(
   }
   if (heard.took >= majorityTrip) return null;
   if (heard.missed !== null) return 'EL';
-  // A quick read gives up nothing at a leader, or if the writes wait for this replica instead.
+  // A fast read risks no staleness at a leader, or if writes wait for this replica.
   if (viewNode(world, lab, lane, node, '', world.at).leads) return null;
   const write = sent.findLast(
     (other) => other.writes && other.heard?.outcome === 'ok' && other.event < read.event,

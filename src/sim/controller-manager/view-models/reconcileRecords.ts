@@ -3,11 +3,14 @@ import type { EventId } from '../../kernel/types';
 import type { ReconcileRecord } from '../runtime/reconcileRecord';
 import { recordReconciles } from '../runtime/syncRunner';
 
-/** A rerun rewinds to a checkpoint, and playback asks for the same events many times. */
+/** Cached, because each rerun starts from a checkpoint and playback repeats its requests. */
 const recordCache = new WeakMap<RunHistory, Map<EventId, readonly ReconcileRecord[]>>();
 const MAX_CACHED_EVENTS = 200;
 
-/** Reruns an event, and returns the reconciles that it began or resumed. */
+/**
+ * Returns the details of the controller reconciles that an event began or resumed, for display. The
+ * trace does not store them, so the event is simulated again with recording switched on.
+ */
 export function getReconcileRecords(history: RunHistory, event: EventId): ReconcileRecord[] {
   const cache = recordCache.get(history) ?? new Map<EventId, readonly ReconcileRecord[]>();
   if (cache.size > MAX_CACHED_EVENTS) cache.clear();

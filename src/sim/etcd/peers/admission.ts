@@ -1,6 +1,7 @@
 /**
- * Decides which cluster a process with an empty data directory founds or joins, and as which
- * member (server/etcdserver/bootstrap.go). It asks the peers in --initial-cluster once.
+ * Decides whether an etcd with an empty data directory bootstraps (founds) a new cluster or joins
+ * an existing one, and as which member (server/etcdserver/bootstrap.go). It asks the peers in
+ * --initial-cluster once.
  */
 
 import { SECOND } from '../../kernel/time';

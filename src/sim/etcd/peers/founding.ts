@@ -1,4 +1,7 @@
-/** Turns --initial-cluster and its token into a cluster's first membership. */
+/**
+ * Validates etcd's --initial-cluster flags, and builds a new cluster's membership from them. The
+ * initial members are called founders. Each gets a slot: the simulated process that will run it.
+ */
 
 import { resolveName } from '../../dial/names';
 import type { MemberRecord, Membership } from '../kv/types';
@@ -102,7 +105,7 @@ export function findSlotById(members: Membership['members'], id: string): string
   return Object.keys(members).find((slot) => members[slot]?.id === id);
 }
 
-/** Returns the founders by slot, as a running member of the same cluster has placed them. */
+/** Returns the founders by slot, if a running member of this cluster has already assigned slots. */
 function findPlacedFounders(
   from: Vantage,
   clusterId: string,

@@ -1,4 +1,7 @@
-/** Whether one member can open a connection to another's peer URL, and what each logs if not. */
+/**
+ * Simulates one etcd member connecting to another's peer URL, including the mutual TLS checks, and
+ * returns the errors that each side would log.
+ */
 
 import { dial } from '../../dial/dial';
 import { formatDialError } from '../../dial/errors';

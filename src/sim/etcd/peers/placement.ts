@@ -1,6 +1,7 @@
 /**
- * Chooses the slot (slots.ts) for a member's peer URL. This is the simulation's bookkeeping, on
- * which all members must agree. Whether a member really reaches the URL is up to peerDial.ts.
+ * Maps an etcd member's peer URL to a machine, and to a slot: one of the simulated etcd processes
+ * reserved on that machine (slots.ts). Real etcd has no slots, but all simulated members must agree
+ * on them. Whether the URL is reachable is up to peerDial.ts.
  */
 
 import { isAddress, resolveLocally } from '../../dial/hostsFile';
@@ -14,7 +15,7 @@ import type { MemberState } from '../types';
 import { splitUrls } from '../urls';
 import type { Vantage } from './peerDial';
 
-/** A leader that is handing over after SIGTERM has already lost its process. */
+/** Lists the members that are neither stopped nor handing over leadership after SIGTERM. */
 export function listLiveMembers(from: Vantage): MemberState[] {
   return listMembers(from).filter(({ status, leaving }) => status !== 'stopped' && !leaving);
 }
@@ -53,8 +54,8 @@ function listClaimedPorts(from: Vantage): Map<string, number | undefined> {
 }
 
 /**
- * Returns the machine's slot that is known by the port of `peerUrls`, or else one that nobody
- * claims. Undefined if none is left. `taken` are the slots of the cluster's other members.
+ * Returns the machine's slot that already uses the port of `peerUrls`, or else a free slot.
+ * Undefined if none is left. `taken` are the slots of the cluster's other members.
  */
 export function chooseSlot(
   from: Vantage,

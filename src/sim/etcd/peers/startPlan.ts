@@ -1,6 +1,7 @@
 /**
- * Plans the start of a hand-built member: one that finds its peers by their URLs. The members of a
- * scenario and of kubeadm find each other by their machines' names instead.
+ * Plans the start of an etcd member that the user configured by hand: which cluster it bootstraps
+ * or joins, and which simulated process (slot) runs it. Such a hand-built member finds its peers by
+ * URL, whereas those of a scenario or kubeadm use machine names.
  */
 
 import { hasCorrection } from '../../kernel/corrections';

@@ -1,6 +1,7 @@
 /**
- * The connections between hand-built members (server/etcdserver/api/rafthttp): which messages get
- * through, and what a member logs about the connections that fail.
+ * The peer connections of etcd members that the user configured by hand
+ * (server/etcdserver/api/rafthttp): which messages get through, and what a member logs about the
+ * connections that fail.
  */
 
 import type { CurrentEvent, Effect, Entities } from '../../kernel/types';

@@ -1,4 +1,4 @@
-/** The error with which etcd exits before it runs a member. */
+/** The fatal error of a simulated etcd that fails at startup, for example on invalid flags. */
 
 import type { Micros } from '../../kernel/types';
 

@@ -1,4 +1,4 @@
-/** What the commands of a node's etcdctl and etcdutl share. */
+/** Helpers shared by the simulated etcdctl and etcdutl commands that run on a machine. */
 
 import { findHost } from '../../kube-proxy/hostLookup';
 import { getTime } from '../../kubeadm/tools/machine';

@@ -1,7 +1,8 @@
 /**
- * A founder's URL may name a host that no machine knows yet, so that its peers list it without a
- * slot (slots.ts). When it starts, they replace the stand-in with its slot. This is only the
- * simulation's bookkeeping: no message is sent, and no connection opens because of it.
+ * Handles an etcd member whose host name in --initial-cluster did not resolve when its peers
+ * started. They could not tell which simulated process (slot, see slots.ts) it is, and listed it
+ * under a placeholder. When it starts, they replace the placeholder with its slot. This is only the
+ * simulation's bookkeeping, and causes no network traffic.
  */
 
 import type { KvStore } from '../kv/types';
@@ -10,7 +11,7 @@ import type { Configuration } from '../raft/types';
 import { toUnplacedSlot } from '../slots';
 import type { Disk, MemberContext, PlacedBody } from '../types';
 
-/** Tells the other entities in which slot a starting founder runs. */
+/** Tells the other etcd processes in which slot a starting initial member runs. */
 export function reportPlacement({ member, effects }: MemberContext): void {
   const { config, disk, store } = member;
   if (disk.identity === null || Object.keys(store.cluster.founders ?? {}).length < 2) return;
@@ -19,7 +20,9 @@ export function reportPlacement({ member, effects }: MemberContext): void {
     if (peer !== config.name) effects.push({ kind: 'call', to: toMemberId(peer), body });
 }
 
-/** Founders precede the log, so no entry has to change. */
+/**
+ * Replaces the placeholder in a peer's state. No log entry adds initial members, so none changes.
+ */
 export function adoptPlacement({ member }: MemberContext, { identity, slot }: PlacedBody): void {
   const standIn = toUnplacedSlot(identity.member);
   const { id, founders = {}, members } = member.store.cluster;
