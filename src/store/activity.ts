@@ -34,7 +34,7 @@ export interface Activity {
   readonly changeCount: number;
   /**
    * Returns a link that opens the activity with the work so far, or null while its run loads. With
-   * `isUrgent`, it does not wait for the simulation, and so has no fingerprint.
+   * `isUrgent`, the link is made without waiting for the simulation's fingerprint of the run.
    */
   save(options?: { readonly isUrgent: boolean }): Promise<Link | null>;
   /** Goes one step on, as a clicker does. Returns false if no step is left. */
@@ -45,16 +45,16 @@ export interface Activity {
 
 /** What an activity offers in the place where it was opened, such as an exam or a talk. */
 export interface ActivityRules {
-  /** It continues the work in browser storage, and writes to it. */
+  /** The activity resumes from browser storage, and saves to it. */
   readonly savesWork: boolean;
   readonly hasHints: boolean;
   /** The user may give up, and see the solution. */
   readonly hasSolution: boolean;
-  /** It links to lessons, to other variants and to what comes next in the course. */
+  /** The activity links to lessons, to other variants and to what comes next in the course. */
   readonly hasLinks: boolean;
-  /** A talk leads through it, and its question is put to the class. */
+  /** The activity is part of a talk, and the class votes on its question. */
   readonly isInTalk: boolean;
-  /** The page around it has the main landmark and the first heading. */
+  /** The surrounding page already has the `main` landmark and the first heading. */
   readonly isNested: boolean;
 }
 

@@ -1,4 +1,8 @@
-/** The captions of the picture on the stage. Which one is shown follows from the cursor. */
+/**
+ * State and selectors for captions: the sentences that narrate what happens after the user acts in
+ * a picture (a "touch"), such as by switching off a node. The playback position (the "cursor")
+ * decides which caption is shown. A scenario's `tries` are the experiments that it suggests.
+ */
 
 import type { LocalizedText } from '../i18n/text';
 import type { Caption } from '../player/captions/types';
@@ -11,13 +15,13 @@ import type { View } from './view';
 export interface CaptionPlayback {
   /** The current branch's captions, as far as they are known. */
   readonly list: readonly Caption[];
-  /** The captions with outcomes from panels that were on the stage before. */
+  /** Captions from previously shown panels, kept because they record reached outcomes. */
   readonly ofOtherPanels: readonly Caption[];
-  /** It applies only at its own cursor. Elsewhere the latest caption is shown, as a still. */
+  /** Ignored unless playback is at the hold's position. Elsewhere the latest caption is shown. */
   readonly hold: CaptionHold | null;
 }
 
-/** How far the captions of one cursor have been played. */
+/** Progress through the captions that share one position, while simulated time stands still. */
 export interface CaptionHold {
   readonly at: number;
   readonly eventCount: number;
@@ -40,13 +44,15 @@ function offersTries({ run }: Pick<CaptionState, 'run'>): boolean {
   return run?.input.scenario.tries !== undefined;
 }
 
-/** Whether captions tell the moment at the cursor. After a typed command, its steps do. */
+/**
+ * Whether captions are shown now. A typed command is explained by its own list of steps instead.
+ */
 export function showsCaptions(state: CaptionState): boolean {
   const action = state.run?.input.actions.findLast(({ at }) => at <= state.instant.at);
   return action === undefined ? offersTries(state) : action.isTouch === true;
 }
 
-/** Where the transport offers real time and the user has chosen it, captions only follow along. */
+/** Whether captions set the playback speed. They do not if the user has chosen real time. */
 export function isPacedByCaptions(
   state: CaptionState & { readonly view: View; readonly place: AppLocation },
 ): boolean {
@@ -56,7 +62,7 @@ export function isPacedByCaptions(
   return showsCaptions(state) && !(offersPace && state.view.pace === 'real');
 }
 
-/** Whether a scenario with tries is as it was opened, except that its time has passed. */
+/** Whether the scenario suggests experiments, and the user has not acted yet. */
 export function isUntouched(state: CaptionState): boolean {
   return offersTries(state) && state.run?.input.actions.length === 0;
 }
@@ -100,7 +106,10 @@ export function getCaptionSentence(state: CaptionState): LocalizedText | null {
   return findShownCaption(state, ({ sentence }) => sentence !== undefined)?.sentence ?? null;
 }
 
-/** Whether stepping and stills stop at a caption. The others only change the pace. */
+/**
+ * Whether step-by-step playback stops at a caption: it has a sentence, or ends the narration
+ * (`rest`). Other captions only change the playback speed.
+ */
 export function isCaptionStop({ sentence, speed }: Caption): boolean {
   return sentence !== undefined || speed === 'rest';
 }

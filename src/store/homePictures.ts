@@ -1,4 +1,8 @@
-/** The scenarios that are the tabs of the home page. */
+/**
+ * The home page has tabs, each with an interactive scenario. These selectors say which tab is open
+ * and whether the user has acted in it. In `place.page`, `gallery` is the home page without a
+ * simulation, and `stage` is a page that shows a simulation.
+ */
 
 import type { AppLocation } from './appLocation';
 import type { State } from './store';
@@ -16,7 +20,7 @@ export type HomePicture = (typeof HOME_PICTURES)[number];
 /** Returns the open tab of the home page, or undefined on another page. */
 export function getHomePicture({ place, view }: State): HomePicture | undefined {
   if (place.page === 'gallery') return HOME_PICTURES[0];
-  // A talk needs the header that has its menu.
+  // During a talk, the page keeps its normal header, which has the talk's menu.
   if (place.page !== 'stage' || place.route.kind !== 'scenario' || view.talk !== null)
     return undefined;
   const { id } = place.route;
@@ -24,8 +28,8 @@ export function getHomePicture({ place, view }: State): HomePicture | undefined 
 }
 
 /**
- * The run on the home page opens unasked. Until the user touches it, the address, the title, search
- * and dropped files behave as on a page without a run.
+ * Whether the home page shows its automatically opened simulation, and the user has not acted in
+ * it. Until then, the URL, the title, search and dropped files behave as if no run were open.
  */
 export function isUntouchedHome({ place, request, branches }: State): boolean {
   if (place.page !== 'stage' || place.isHome !== true) return false;
@@ -38,7 +42,7 @@ export function getPageName(state: State): AppLocation['page'] {
   return isUntouchedHome(state) ? 'gallery' : state.place.page;
 }
 
-/** Returns the state as it was before the home page opened its run, unless that has been touched. */
+/** Hides the home page's automatically opened run from the state, until the user acts in it. */
 export function withoutHomeRun(state: State): State {
   if (!isUntouchedHome(state)) return state;
   return { ...state, place: { page: 'gallery', notice: null }, run: null };

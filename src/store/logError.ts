@@ -1,4 +1,4 @@
-/** The destination of errors that no part of the page shows. */
+/** Logs errors that the UI does not display, and ignores those of canceled work. */
 
 /** The player's messages for a call whose run was replaced or closed before it answered. */
 const SUPERSEDED_MESSAGE = /^(another run was opened|the player was closed|open a run first)$/;

@@ -1,4 +1,7 @@
-/** A store for a run inside the page, such as a lab's, which the page's own store must not see. */
+/**
+ * A second Zustand store for a simulation embedded in the page, such as a lab's. Its state is
+ * separate from the page's store, except for chosen fields of `view`, which the two share.
+ */
 
 import { changeView, createOrreryStore, type State, type Store } from './store';
 import { pickView, type View } from './view';

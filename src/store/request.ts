@@ -1,6 +1,7 @@
 /**
- * What the user has asked for and the page does not show yet. Commands change the request, and
- * `features/playback/runLoop.ts` drives the player until nothing is left of it but `playing`.
+ * Pending playback work: which simulation run to open, where to seek, and whether to play. UI
+ * commands write this request. `features/playback/runLoop.ts` passes it on to the player, which
+ * computes the simulation, and clears `run` and `target` once they are on screen.
  */
 
 import type { CursorMove } from '../player/types';
@@ -12,11 +13,11 @@ import type { Bookmark } from './timelineMarks';
 export interface RunRequest {
   /** The run to open in place of the one on screen; null once it is on screen. */
   readonly run: RequestedRun | null;
-  /** Where the cursor has to go; null once it is there. */
+  /** The playback position to seek to; null once it is reached. */
   readonly target: RequestedTarget | null;
   /**
-   * `until` is the simulated time at which playback pauses by itself, or null. With `lapseFrom`,
-   * the way from that time to `until` is a time-lapse, whatever the user's speed.
+   * Null while paused. `until` is the simulated time at which playback pauses by itself, or null.
+   * Playback from `lapseFrom` to `until` is a time-lapse that ignores the user's speed setting.
    */
   readonly playing: { readonly until: number | null; readonly lapseFrom?: number } | null;
   /** Why the player cannot fulfil the request. Requesting a run clears it. */
@@ -39,9 +40,9 @@ export type RunChange =
       readonly workload: string;
       readonly bookmarks: readonly Bookmark[];
     }
-  /** Other actions. `present` is the time of a new action whose steps will be played. */
+  /** The user's actions differ. `present` is the time of a new action to play step by step. */
   | { readonly kind: 'branch'; readonly present: number | null }
-  /** Another end. The past stays the same, so the page does not show that anything loads. */
+  /** Only the end time differs. The past stays the same, so no loading state is shown. */
   | { readonly kind: 'end' }
   /** The same run again, after its player has failed. */
   | { readonly kind: 'restore' };

@@ -1,13 +1,16 @@
-/** The state as the user has asked for it, which is what gets saved and what the URL describes. */
+/**
+ * An optimistic copy of the state, for autosave and the URL. It includes the user's latest edit
+ * even while the simulation is still computing the result.
+ */
 
 import { NO_COMMAND_PLAYBACK } from './commandSteps';
 import { NO_REQUEST } from './request';
 import type { State } from './store';
 
 /**
- * Returns the state with an action, an undo or a switch of branches that the player is still
- * working on, paused at its time. A reload then loses nothing, however slow the player is. Only
- * the player knows the time of an event, so an edit whose target is an event has to wait for it.
+ * Applies a pending action, undo or branch switch to the state, paused at the target time, so that
+ * a reload loses nothing. An edit that seeks to an event instead of a time is not applied, because
+ * only the simulation knows that event's time.
  */
 export function getRequestedState(state: State): State {
   const { run, target } = state.request;

@@ -4,7 +4,7 @@ import type { PanelLoader } from './panelLoaders';
 
 const loadCharts = lazyImport(() => import('./charts/folded/RunningChart'));
 
-/** What stands beside a panel of the stage, such as the statechart of what the panel draws. */
+/** Lazy loaders for the side panel (a statechart or a table) that accompanies each main panel. */
 export const COMPANION_LOADERS: Partial<Record<PanelName, PanelLoader>> = {
   cap: lazyImport(() => import('./consistency/PacelcTable')),
   raft: async () => ({ default: (await loadCharts()).MemberChart }),

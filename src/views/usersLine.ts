@@ -1,4 +1,7 @@
-/** A Service's users as one line, for the pictures that do not draw their requests. */
+/**
+ * A one-line status with a person icon that says whether requests to the application's Service
+ * succeed. The Raft and scheduling pictures show it, because they do not draw single requests.
+ */
 
 import type { Lang } from '../i18n/text';
 import type { ObjectSource } from '../scenario/panel';

@@ -1,4 +1,4 @@
-/** Finds what has not changed since the last frame. */
+/** Deep equality and memoization, used to skip redrawing shapes that are the same as last frame. */
 
 /** Compares plain data by value. It runs for every mark in every frame, so it allocates nothing. */
 export function isEqual(a: unknown, b: unknown): boolean {
@@ -15,7 +15,7 @@ export function isEqual(a: unknown, b: unknown): boolean {
   return true;
 }
 
-/** Enough for every member of a ring in both branches of a comparison. */
+/** The cache size: enough for nine etcd members in each of two runs shown side by side. */
 const REMEMBERED_CALLS = 18;
 
 /**

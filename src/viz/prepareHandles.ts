@@ -1,4 +1,8 @@
-/** Turns the handles of a layout into those that a drawing shows. */
+/**
+ * Prepares a picture's buttons and sliders (handles) for drawing: removes those whose action is not
+ * allowed, enlarges small hit areas, and puts a halo on the suggested control (`invitedKey`). Also
+ * maps pointer positions and keys to handles and slider options.
+ */
 
 import type { AnyAction } from '../sim/cluster/dispatch';
 import { area, type Point } from './geometry';
@@ -9,7 +13,7 @@ import type { Handle, Mark, MarkPart, SliderHandle } from './marks';
 export interface HandleOptions {
   /** Null leaves out every handle. */
   readonly allows: ((action: AnyAction) => boolean) | null;
-  /** The least width and height of a target, in the marks' units. */
+  /** The minimum width and height of a hit area, in drawing units. */
   readonly targetSize: number;
   readonly invitedKey: string | null;
   /** A slider that the user has moved, and whose new value the run does not have yet. */
@@ -37,7 +41,7 @@ function addPart(mark: Mark, part: MarkPart): Mark {
   return { ...mark, parts: [...(mark.parts ?? []), part] };
 }
 
-/** A handle that its layout has kept stays the same object, which `drawMarks` skips. */
+/** Preserves the object identity of unchanged handles, so that `drawMarks` skips them. */
 const enlargedHandles = new WeakMap<Mark, { readonly size: number; readonly enlarged: Mark }>();
 
 function enlargeTarget(mark: Mark, size: number): Mark {

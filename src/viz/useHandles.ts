@@ -1,4 +1,7 @@
-/** Makes the handles of a drawing answer to the mouse, a finger and the keyboard. */
+/**
+ * Mouse, touch and keyboard input for the buttons and sliders (handles) inside an SVG picture.
+ * `TouchContext` says which simulation actions are allowed, and performs them.
+ */
 
 import {
   type KeyboardEvent,
@@ -79,7 +82,7 @@ export function useHandles<C extends { readonly width: number; readonly marks?: 
       const isStop = i === 0 || elements.length <= MAX_TAB_STOPS || element.role === 'slider';
       setAttr(element, 'tabindex', isStop ? 0 : -1);
     }
-    // A deleted pod takes its handle along, and reordering an element takes its focus.
+    // Restore the keyboard focus, which is lost when the focused element is removed or reordered.
     const lost = keyboardFocus.current;
     if (lost !== null && document.activeElement === document.body)
       (lost.isConnected ? lost : elements[0])?.focus({ preventScroll: true });

@@ -1,7 +1,8 @@
 /**
- * A slot is the name of the entity in which a member runs, and by which Raft knows it. The
- * simulation cannot create an entity during a run, so machines get idle ones in advance. A
- * machine's first slot has the machine's name, and further ones are like `etcd-2@node01`.
+ * Names the simulated processes in which etcd members can run. The simulation cannot create a
+ * process (an entity) during a run, so each machine gets idle processes in advance, called slots.
+ * Raft identifies a member by its slot. A machine's first slot has the machine's name, such as
+ * `node01`, and further slots have names like `etcd-2@node01`.
  */
 
 import type { ControlPlaneSpec } from '../node/types';
@@ -25,7 +26,7 @@ export function getSlotMachine(slot: string): string {
   return slot.slice(slot.indexOf('@') + 1);
 }
 
-/** Stands in for the slot of a member whose URL leads to no entity. Nothing can run in it. */
+/** Returns a placeholder slot for a member whose URL matches no simulated process. */
 export function toUnplacedSlot(memberId: string): string {
   return `${memberId}@nowhere`;
 }

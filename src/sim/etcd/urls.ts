@@ -1,9 +1,12 @@
-/** The URLs of members. */
+/** Builds, validates and splits the peer and client URLs of etcd members. */
 
 import { formatMemberUrl } from './ctl/types';
 import type { Announcement, MemberRecord } from './kv/types';
 
-/** Returns the name and URLs that a member has stored, or else those that follow from its slot. */
+/**
+ * Returns the name and URLs that a member has published to its cluster. If there are none, derives
+ * defaults from its address and from `slot`, the name of its simulated process.
+ */
 export function getAnnouncement(slot: string, { announced, address }: MemberRecord): Announcement {
   const toUrl = (port: number) =>
     address ? `https://${address}:${port}` : formatMemberUrl(slot, port);

@@ -1,4 +1,7 @@
-/** A statechart with a few states, each of which stands for the states that carry its tag. */
+/**
+ * Types for the small statechart shown beside the Raft, cluster and scheduler pictures. The chart
+ * is "folded": all states of the full XState machine that share a tag are drawn as one state.
+ */
 
 import type { Micros } from '../kernel/types';
 
@@ -6,7 +9,7 @@ import type { Micros } from '../kernel/types';
 export type FoldedChartId = 'raft' | 'replicaSet' | 'scheduling';
 
 export interface FoldedShape {
-  /** In reading order. `members` are the states of the definition. */
+  /** In reading order. `members` are the full machine's states that were merged into this state. */
   readonly states: readonly { readonly name: string; readonly members: readonly string[] }[];
   readonly edges: readonly FoldedEdge[];
 }
@@ -17,14 +20,14 @@ export interface FoldedEdge {
   readonly target: string;
 }
 
-/** One time that a run took an edge. */
+/** One occurrence of a transition, such as member e1 going from candidate to leader. */
 export interface Firing extends FoldedEdge {
   /** A member's name, or the key of a ReplicaSet or pod. */
   readonly subject: string;
   readonly reason: FiringReason;
-  /** The values that decided it, in the order of the reason's sentence. */
+  /** The arguments for the text of `reason`, such as 2 and 3 in "won at vote 2 of 3". */
   readonly values: readonly string[];
-  /** A position in the run at which it has fired. */
+  /** A position in the run, counted in events, at which the transition has happened. */
   readonly eventCount: number;
   readonly at: Micros;
 }
@@ -60,9 +63,9 @@ export type FiringReason =
 
 export interface FoldedChartRequest {
   readonly machine: FoldedChartId;
-  /** Whose path to show. The default is the token that moved last. */
+  /** The member, ReplicaSet or pod to follow. The default is whichever changed state last. */
   readonly subject?: string | undefined;
-  /** The default is the cursor. */
+  /** The position in the run, counted in events. The default is the playback position. */
   readonly eventCount?: number | undefined;
   /** The state at which the path stops, because the picture has not shown the rest yet. */
   readonly upTo?: string | undefined;
@@ -71,7 +74,7 @@ export interface FoldedChartRequest {
 export interface FoldedChartView extends FoldedShape {
   readonly kind: 'foldedChart';
   readonly machine: FoldedChartId;
-  /** The subject's way since it last left the first state. */
+  /** The subject's transitions since it last left the chart's first state. */
   readonly path: readonly Firing[];
 }
 

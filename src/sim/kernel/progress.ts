@@ -1,6 +1,6 @@
 /**
- * Lets the thread's owner see that a long synchronous computation is still advancing. The listener
- * gets nothing and returns nothing, so it cannot affect a run.
+ * A sign of life from a long synchronous simulation, so that a busy thread can be told from a hung
+ * thread. The listener gets nothing and returns nothing, so it cannot affect a run.
  */
 
 let listener: (() => void) | null = null;

@@ -1,7 +1,10 @@
 import type { Entities } from '../kernel/types';
 import type { KubectlState, RunningCommand } from './types';
 
-/** Lets a component treat the requests of a saved line as that line's engine did. */
+/**
+ * Returns the latest command line of the simulated terminal. A command replayed from saved work
+ * records its simulator version (engine), so components can answer it as that version did.
+ */
 export function getLatestLine(entities: Entities | undefined): RunningCommand | undefined {
   const terminal = entities?.get('kubectl/kubectl')?.state as KubectlState | undefined;
   return terminal?.commands.at(-1);

@@ -1,6 +1,7 @@
 /**
- * Answers a scrape with the samples that metrics-server then serves. Memory is the present value.
- * CPU is the time used between two scrapes, divided by that window (metrics-server pkg/storage).
+ * The kubelet's answer when metrics-server scrapes it, which ends up in `kubectl top`. Memory is
+ * the present value. CPU is the time used between two scrapes, divided by that window
+ * (metrics-server pkg/storage).
  */
 
 import { hasCorrection } from '../kernel/corrections';

@@ -1,4 +1,7 @@
-/** The gauges that show how kube-apiserver's priority levels lend and borrow seats. */
+/**
+ * The API Priority and Fairness gauges in kube-apiserver's /metrics that show how priority levels
+ * lend and borrow seats (units of concurrency).
+ */
 
 import { getGuaranteedSeats } from '../apiserver/fairness/allocation';
 import { sharesSeatsFairly } from '../apiserver/fairness/borrowing';

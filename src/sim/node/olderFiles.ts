@@ -1,11 +1,15 @@
-/** Gives a machine the files that it had in the engine on which saved work started. */
+/**
+ * Keeps work that was saved by an older simulator version (engine) replayable, by removing the
+ * default files that later versions added to a machine's disk.
+ */
 
 import { type CommandOrigin, hasCorrection } from '../kernel/corrections';
 import type { FileTree } from '../shell/types';
 
 /**
- * The entries that each correction added. A saved `mkdir` fails if its folder exists. The programs
- * in /usr/bin, /etc/resolv.conf and the host name in /proc stay, because today's tools need them.
+ * The paths that each versioned behavior change (see kernel/corrections.ts) added. For example, a
+ * saved `mkdir /etc/containerd` would fail now that the folder exists. The programs in /usr/bin,
+ * /etc/resolv.conf and the host name in /proc stay, because today's tools need them.
  */
 const ADDED_PATHS = [
   [

@@ -1,4 +1,7 @@
-/** Reduces a scheduling attempt to one verdict for each node, for a picture and its sentences. */
+/**
+ * Summarizes a scheduling attempt as one verdict per node: the filter that rejected the node, or
+ * its score. The pod placement picture and its captions show these verdicts.
+ */
 
 import type { QueryContext, RunHistory } from '../cluster/contract';
 import { createRunIndex } from '../inspection/eventIndex';

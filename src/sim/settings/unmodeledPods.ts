@@ -1,4 +1,7 @@
-/** The notices for pod fields over which a real node may refuse a pod that runs here. */
+/**
+ * Warns the user about pod fields that the simulation does not check, such as an NFS volume. The
+ * pod runs here, but might fail on a real node.
+ */
 
 import { hasCorrection } from '../kernel/corrections';
 import { isFeatureEnabled } from '../kube/release';

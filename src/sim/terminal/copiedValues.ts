@@ -1,7 +1,8 @@
 /**
- * Replaces the resourceVersions and lease IDs that a saved line copied from the screen. Work of
- * engine 16 or before needs that on a kubeadm cluster, whose start cannot be restored: CoreDNS and
- * kube-proxy now read objects that it lacked, and those objects shift every number.
+ * Keeps old saved terminal commands working when they contain a resourceVersion or etcd lease ID
+ * that the user copied from earlier output. On a kubeadm cluster, these numbers have shifted since
+ * simulator version (engine) 16, because the cluster now starts with more objects for CoreDNS and
+ * kube-proxy. So each copied value is replaced with the value that the replay has printed.
  */
 
 import type { KubectlCommand } from '../kubectl/types';
@@ -22,7 +23,9 @@ export function replaceCopiedValues(text: string, earlier: readonly KubectlComma
   const granted = outputs.flatMap((output) => output.match(GRANTED_LEASE) ?? []);
   // The leases are taken to be used in the order in which they were granted.
   const typedIds = [...earlier.map(({ line }) => line), text].join('\n').match(LEASE_ID);
-  const staleIds = [...new Set(typedIds)].filter((id) => !outputs.some((it) => it.includes(id)));
+  const staleIds = [...new Set(typedIds)].filter(
+    (id) => !outputs.some((output) => output.includes(id)),
+  );
   return text
     .replace(LEASE_ID, (id) => granted[staleIds.indexOf(id)] ?? id)
     .replace(
@@ -32,7 +35,7 @@ export function replaceCopiedValues(text: string, earlier: readonly KubectlComma
     );
 }
 
-/** Returns the version that was printed last, and that the typed one can stand for. */
+/** Returns the last printed resourceVersion in the range from `typed` to `typed + MAX_SHIFT`. */
 function findPrintedVersion(
   outputs: readonly string[],
   typed: number,

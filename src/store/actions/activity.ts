@@ -1,4 +1,7 @@
-/** Store actions for the open activity and its poll. Their store is the page's, never a lab's. */
+/**
+ * Store actions for the open activity (see ../activity.ts) and the class's vote on its question.
+ * Pass the page's top-level store, never the nested store of a lab.
+ */
 
 import type { Activity, Direction, VoteCounts } from '../activity';
 import { changeView, type Store } from '../store';
@@ -19,7 +22,7 @@ export function requestActivityExit(page: Store, direction: Direction): void {
   if (talk !== null) page.setState({ activityExit: { direction, talk } });
 }
 
-/** Clears the request, and returns its direction unless it is void. */
+/** Clears the exit request and returns its direction, or null if the talk has since moved on. */
 export function takeActivityExit(page: Store): Direction | null {
   const { activityExit, view } = page.getState();
   if (activityExit === null) return null;

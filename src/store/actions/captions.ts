@@ -1,4 +1,7 @@
-/** Store actions for the captions that tell what follows from a touch. */
+/**
+ * Store actions for captions: the sentences that narrate, step by step, what happens after the user
+ * acts in a picture, such as by switching off a node. See ../captions.ts for the state.
+ */
 
 import type { Caption } from '../../player/captions/types';
 import { countCaptionsBefore } from '../captions';
@@ -12,7 +15,7 @@ export function replaceCaptions(store: Store, after: number, later: readonly Cap
   store.setState({ captions: { ...captions, list: [...kept, ...later] } });
 }
 
-/** Drops the captions from the time at which another branch differs. */
+/** Drops the captions at or after `from`, the time at which a new branch of the run diverges. */
 export function dropCaptionsFrom(store: Store, from: number): void {
   const { list, ofOtherPanels, hold } = store.getState().captions;
   const isShared = ({ at }: Caption) => at < from;
@@ -21,7 +24,10 @@ export function dropCaptionsFrom(store: Store, from: number): void {
   });
 }
 
-/** Makes room for another panel's captions. What has been ticked stays ticked. */
+/**
+ * Empties the list when the user switches panels. Captions with outcomes move to `ofOtherPanels`,
+ * so that the suggested experiments that they completed keep their check marks.
+ */
 export function setCaptionsAside(store: Store): void {
   const { list, ofOtherPanels } = store.getState().captions;
   const isNew = ({ at, kind }: Caption) =>
@@ -32,7 +38,7 @@ export function setCaptionsAside(store: Store): void {
   });
 }
 
-/** Shows one of the listed captions, as soon as the cursor is at it. */
+/** Selects the caption to show while playback is at its position. `progress` is from 0 to 1. */
 export function holdCaption(store: Store, caption: Caption, progress: number): void {
   const { captions } = store.getState();
   const { at, eventCount } = caption;
@@ -40,7 +46,7 @@ export function holdCaption(store: Store, caption: Caption, progress: number): v
   store.setState({ captions: { ...captions, hold: { at, eventCount, offset, progress } } });
 }
 
-/** Starts with the first caption at the cursor, which may have yet to be listed. */
+/** Selects the first caption at the playback position, even if it has not been computed yet. */
 export function holdFirstCaption(store: Store): void {
   const { captions, instant } = store.getState();
   const { at, eventCount } = instant;

@@ -1,4 +1,7 @@
-/** Store actions that change the request, or record how the player has fulfilled it. */
+/**
+ * Store actions for `state.request`, the pending playback work: which run to open, where to seek,
+ * and whether to play (see ../request.ts). They also record the simulation player's results.
+ */
 
 import type { Frame, SeekTarget } from '../../player/types';
 import { applyFrame } from '../instant';
@@ -10,7 +13,7 @@ export function changeRequest(store: Store, changes: Partial<RunRequest>): void 
   store.setState((state) => applyRequestChanges(state, changes));
 }
 
-/** Asks for another run or branch at a target. Only a run with another end goes on playing. */
+/** Asks to open a run and seek to `to`. Playback pauses, unless only the end time changes. */
 export function requestRun(store: Store, run: RequestedRun, to: SeekTarget): void {
   changeRequest(store, {
     run,
@@ -20,7 +23,7 @@ export function requestRun(store: Store, run: RequestedRun, to: SeekTarget): voi
   });
 }
 
-/** Shows a frame, and in the same update what it changes of the request. */
+/** Shows a frame from the player, and applies `changes` to the request in the same update. */
 export function showFrame(
   store: Store,
   frame: Frame,
@@ -44,7 +47,7 @@ export function showPlayerFailure(store: Store, error: unknown): void {
   const message = error instanceof Error ? error.message : String(error);
   const cause = error instanceof Error && error.cause !== undefined ? String(error.cause) : '';
   const { run, target } = store.getState().request;
-  // An edit that the player has failed at is taken back, or restoring the run would fail again.
+  // Drop an edit that made the player fail. Otherwise, restoring the run would fail again.
   const isEdit = run?.change.kind === 'branch' || run?.change.kind === 'end';
   changeRequest(store, {
     run: isEdit ? null : run,

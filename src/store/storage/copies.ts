@@ -1,4 +1,7 @@
-/** What the user can do with the copies of work that conflicted or was damaged. */
+/**
+ * Lists, restores and deletes backup copies of the user's work. storage.ts makes such a copy when
+ * two tabs save conflicting changes, or when a stored value fails validation.
+ */
 
 import { readItem, removeItem, writeItem } from './areas';
 import { decode, encode, findStorageKey, type Stored, storageKey } from './keys';

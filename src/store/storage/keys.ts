@@ -1,6 +1,7 @@
 /**
- * Every kind of key that the page has in the browser's storage. Released names and formats must
- * stay readable; see docs/compatibility.md.
+ * Every kind of key in localStorage and sessionStorage, with its schema and its rule for merging
+ * writes from two tabs. A comment such as "By lab and seed" says what follows the key's prefix.
+ * Released names and formats must stay readable; see docs/compatibility.md.
  */
 
 import { isTalk } from '../../protocols/talk';

@@ -158,7 +158,7 @@ function write<T>(key: StorageKey<T>, change: Change<T>): boolean {
   } else if (key.holds !== 'cache')
     holdUnstored({ kind: key.kind, id: key.id, text, base: storedText });
   const isChanged = held === undefined ? text !== storedText : isStored || text !== held.text;
-  // Nothing follows a tab's own settings, and some are written while a component renders.
+  // Per-tab settings have no subscribers, and some are written while a component renders.
   if (isChanged && (key.holds === 'work' || !key.isPerTab)) hasUnreportedChange = true;
   return isStored;
 }

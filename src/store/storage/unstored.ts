@@ -1,6 +1,7 @@
 /**
- * Holds the values that the browser has refused to store, and tells the page about them. They
- * survive a reload in sessionStorage, which has a quota of its own, or else in the history entry.
+ * Keeps values in memory when writing them failed because browser storage is full or blocked, and
+ * triggers a warning. To survive a reload, the values are backed up in sessionStorage, which has a
+ * separate quota, or else in `history.state`.
  */
 
 import { createStore } from 'zustand/vanilla';
@@ -135,10 +136,10 @@ function writeHistoryEntry(): void {
   }
 }
 
-// What a reload has brought back is still not stored.
+// Values restored from the backup after a reload are still unsaved, so warn again.
 for (const value of values) warnAbout(value);
 if (values.length > 0) writeBackup();
-// A new address starts without the values, and so does one that the page has rewritten.
+// Navigating or rewriting the URL drops the backup from `history.state`, so write it again.
 for (const type of ['hashchange', 'beforeunload', 'pagehide'])
   globalThis.window?.addEventListener(type, writeHistoryEntry);
 globalThis.window?.addEventListener('beforeunload', (event) => {

@@ -1,4 +1,8 @@
-/** PACELC's four cases beside the stores. Each fills when one of the user's own reads shows it. */
+/**
+ * The PACELC table beside the replicated data stores: in a Partition, a store keeps Availability
+ * (PA) or Consistency (PC); Else, it keeps low Latency (EL) or Consistency (EC). A cell is filled
+ * in once a read by the user demonstrates that case. A `lane` is one of the compared stores.
+ */
 
 import './pacelcTable.css';
 import { useOrreryState } from '../../hooks/useOrrery';
@@ -29,8 +33,8 @@ export default function PacelcTable({ instant, size, variant }: PanelProps) {
   function getHint(half: (typeof HALVES)[number]): string {
     if (half.cases.every((name) => listShown(name).length > 0)) return texts[half.name].lesson;
     if (isAnyOff) return texts.switchOn;
-    const needsOnlyPatience = half.name === 'partition' && isCut && listShown('PA').length > 0;
-    return needsOnlyPatience ? texts.wait : texts[half.name][isCut ? 'whileCut' : 'whileWhole'];
+    const awaitsReadTimeout = half.name === 'partition' && isCut && listShown('PA').length > 0;
+    return awaitsReadTimeout ? texts.wait : texts[half.name][isCut ? 'whileCut' : 'whileWhole'];
   }
 
   return (

@@ -1,4 +1,7 @@
-/** Texts of PACELC's table. The English capitals spell its name. */
+/**
+ * Texts of `PacelcTable`. The odd capitals spell PACELC: in a Partition, Availability or
+ * Consistency; Else, Latency or Consistency.
+ */
 
 interface ReadResult {
   readonly time: string;

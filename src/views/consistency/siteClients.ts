@@ -1,4 +1,8 @@
-/** The user's two clients of a store across two sites: a button, and below it the last result. */
+/**
+ * Draws the Write and Read buttons of a data store in the two-site picture (sitesLayout.ts), each
+ * with its request in flight or its latest result. `lane` is the store, `register` is the key that
+ * is written and read, and a request's `heard` is the response that the client received.
+ */
 
 import type { SentRequest } from '../../sim/consistency/laneView';
 import { type Area, area, getRoutePosition } from '../../viz/geometry';
@@ -15,7 +19,7 @@ import { describeRequestHandle } from './storeHandles';
 import type { StoreContext } from './storeMarks';
 
 /** Half the width of a node's value, in font sizes. */
-const VALUE_REACH = 3;
+const VALUE_HALF_WIDTH = 3;
 const PERSON_OFFSET = 14;
 
 /** The writer uses the first node and the reader the last. */
@@ -47,7 +51,7 @@ export function layoutSiteClient(
   const verb = writes ? 'put' : 'get';
   const marks = [
     createLinkMark({ id: `${id} link`, route }, Math.min(16, fontSize)),
-    // The button covers this mark, except in a picture that cannot be touched.
+    // The button covers this mark, except in a read-only picture.
     createClientMark({ id, name: isCompact ? verb : `${verb} ${register}` }, box, fontSize),
     createButtonHandle(
       isCompact ? { ...button, text: figureTexts.verbs[operation] } : button,
@@ -73,7 +77,7 @@ export function layoutSiteClient(
   }
   const isOutdated = sent.slice(sent.indexOf(request) + 1).some((later) => later.writes);
   const result = describeResult(request, isOutdated, store);
-  // A result from before the last cut or healing says nothing about the present.
+  // Gray out a result from before the partition began or ended. `side` is '' without one.
   const isPast = (request.side === '') !== (node.side === '');
   const tag: TagItem = {
     ...result,
@@ -86,7 +90,7 @@ export function layoutSiteClient(
   // Beside the nodes, the result must leave room for the nearest one's value.
   const room =
     isWide && !isCompact
-      ? Math.abs(node.x - alignToEdge(0)) - VALUE_REACH * fontSize
+      ? Math.abs(node.x - alignToEdge(0)) - VALUE_HALF_WIDTH * fontSize
       : bounds.width / 2 - inset;
   const { icon: _icon, ...withoutIcon } = tag;
   const withoutTime = { ...withoutIcon, text: tag.text.split(' · ')[0] ?? '' };
@@ -100,7 +104,7 @@ export function layoutSiteClient(
   return [...marks, createTagMark(fitting, at, fontSize, tagWidth)];
 }
 
-/** The user who reads stands on the button's outer end, or beside it in a narrow picture. */
+/** Draws a person icon above the Read button, or beside it in a narrow picture. */
 function createReader(id: string, button: Area, isWide: boolean): Mark {
   const center = isWide
     ? { x: button.x + button.width - PERSON_OFFSET, y: button.y - PERSON_OFFSET }
@@ -108,7 +112,10 @@ function createReader(id: string, button: Area, isWide: boolean): Mark {
   return createPersonMark({ id }, 'ok', center);
 }
 
-/** A read that a write has followed is no longer called fresh. */
+/**
+ * Returns the result's text and color. With `isOutdated`, a later write exists, so a read is no
+ * longer called fresh.
+ */
 function describeResult(
   { heard, askedAt, writes, hasError }: SentRequest,
   isOutdated: boolean,

@@ -1,4 +1,8 @@
-/** Where things go when the stores lie above each other, across two sites. */
+/**
+ * Computes positions and the font size for the two-site picture (sitesLayout.ts). Each replicated
+ * data store gets a row, with the "near" site's nodes at the left and the "far" site's at the
+ * right.
+ */
 
 import { range } from 'd3-array';
 import type { LaneView, Site } from '../../sim/consistency/laneView';
@@ -33,7 +37,7 @@ const ROW_GAP = 0.5;
 const MIN_PITCH = 6;
 export const CLIENT = { width: 9.4, compactWidth: 4.3, height: 2.1, inset: 0.7, resultHeight: 2.1 };
 
-/** A laptop at 200 % zoom needs this size. The layout without sites has no handles there. */
+/** Small enough for a laptop at 200 % zoom, where the fallback layout would have no buttons. */
 const MIN_FONT_SIZE = 8;
 /** Below this size, larger type matters more than the buttons' full texts. */
 const SMALL_FONT_SIZE = 11;
@@ -55,7 +59,7 @@ export function placeSites(
   const legibleSize = isProjector ? 18 : 14;
   const fullSize = Math.max(getFittingSize(WIDE), getFittingSize(NARROW));
   const isCompact = fullSize < SMALL_FONT_SIZE && getFittingSize(COMPACT) >= SMALL_FONT_SIZE;
-  // The wide form needs spare room for its messages, so it wins only where it has that or must.
+  // Prefer the wide form if it fits with 10 % to spare for messages, or fits better than narrow.
   const isWide =
     isCompact || getFittingSize(WIDE) >= Math.min(1.1 * legibleSize, getFittingSize(NARROW));
   const fullForm = isWide ? WIDE : NARROW;
@@ -73,9 +77,9 @@ export function placeSites(
   const padding = Math.min(ROW_GAP * fontSize, 1 + 0.1 * spare);
   const margin = form.margin * fontSize + 0.07 * spare;
   const pitch = MIN_PITCH * fontSize + (0.3 * spare) / Math.max(1, innerGaps);
-  const getReach = ({ nodes }: Site) => (pitch * (nodes.length - 1)) / 2;
-  const nearX = bounds.x + margin + getReach(near);
-  const cutX = nearX + getReach(near) + 3.4 * fontSize + 0.16 * spare;
+  const getHalfWidth = ({ nodes }: Site) => (pitch * (nodes.length - 1)) / 2;
+  const nearX = bounds.x + margin + getHalfWidth(near);
+  const cutX = nearX + getHalfWidth(near) + 3.4 * fontSize + 0.16 * spare;
   return {
     fontSize,
     isWide,
@@ -85,8 +89,8 @@ export function placeSites(
     cutX,
     headerY: top + header / 2,
     track: [
-      cutX + 7.4 * fontSize + 0.1 * spare + getReach(far),
-      bounds.x + bounds.width - margin - getReach(far),
+      cutX + 7.4 * fontSize + 0.1 * spare + getHalfWidth(far),
+      bounds.x + bounds.width - margin - getHalfWidth(far),
     ],
     rows: range(storeCount).map((i) =>
       area(
@@ -99,7 +103,7 @@ export function placeSites(
   };
 }
 
-/** Puts a store's nodes in one row. They keep their seats whatever is cut. */
+/** Puts a store's nodes in one row, grouped by site (`plates`). A partition does not move them. */
 export function placeRow(lane: LaneView, row: Area, frame: SiteFrame, farX: number): StoreGeometry {
   const { fontSize, isWide, isCompact, pitch, nearX, cutX } = frame;
   const above = (isWide ? 1.1 : 2.7) * fontSize;

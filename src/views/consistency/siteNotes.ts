@@ -1,4 +1,7 @@
-/** The notes in a store's row: those at its nodes, and the remark in its corner. */
+/**
+ * Annotates a data store's row in the two-site picture (sitesLayout.ts): tags on its nodes (caught
+ * up, hinted handoff, leader), and a remark in the corner, such as which nodes lack a quorum.
+ */
 
 import type { StoreDetails } from '../../player/captions/partition/details';
 import type { LaneNodeView, LaneView } from '../../sim/consistency/laneView';
@@ -42,10 +45,10 @@ function layoutCatchUp(node: PlacedNode, after: number | undefined, store: Store
   return [createTagInRow(tag, node.x - geometry.r, bottom, store)];
 }
 
-/** A hint waits at its keeper, until it is drawn as a message. */
+/** Hinted handoff: tags a node that keeps a write for another replica, until the hint is sent. */
 function layoutHint(node: PlacedNode, store: StoreContext): Mark[] {
   const { lane, instant, bounds, figureTexts, fontSize, geometry } = store;
-  const value = findOwedHint(node, lane);
+  const value = findUndeliveredHint(node, lane);
   if (value === undefined) return [];
   const flights = [...instant.objects.values()].filter((object) => object.kind === 'flight');
   if (flights.some(({ type, from, dropped }) => type === 'HINT' && from === node.id && !dropped))
@@ -88,7 +91,7 @@ function createTagInRow(
   return createTagMark(tag, { x, y: Math.max(bounds.y, bottom - height) }, fontSize);
 }
 
-function findOwedHint({ hinted }: LaneNodeView, { nodes }: LaneView): string | undefined {
+function findUndeliveredHint({ hinted }: LaneNodeView, { nodes }: LaneView): string | undefined {
   return hinted?.find((value) => nodes.some(({ values }) => !values.includes(value)));
 }
 
@@ -107,13 +110,13 @@ export function describeVerdict(
 export function describeObstacle({ lane, figureTexts }: StoreContext): string {
   const { nodes, protocol } = lane;
   for (const node of nodes) {
-    const hint = findOwedHint(node, lane);
+    const hint = findUndeliveredHint(node, lane);
     if (hint !== undefined) return figureTexts.keepsHint(node.name, hint);
   }
   if (!isElectedByMajority(protocol)) return '';
   const running = nodes.filter(({ status }) => status === 'running');
   const countPeers = (side: string) => running.filter((node) => node.side === side).length;
-  const outvoted = running.filter(({ side }) => 2 * countPeers(side) <= nodes.length);
-  if (outvoted.length === 0) return '';
-  return figureTexts.noMajority(outvoted.map(({ name }) => name).join(', '));
+  const withoutQuorum = running.filter(({ side }) => 2 * countPeers(side) <= nodes.length);
+  if (withoutQuorum.length === 0) return '';
+  return figureTexts.noMajority(withoutQuorum.map(({ name }) => name).join(', '));
 }

@@ -1,4 +1,8 @@
-/** Arranges the stores above each other across two named sites, so that one cut goes through all. */
+/**
+ * Lays out the two-site picture, which compares replicated data stores under a network partition.
+ * Each store (a `lane`) is a row of nodes that spans both sites. The user can cut the link between
+ * the sites, drag the second site away to add latency, and write to or read from the stores.
+ */
 
 import type { FigureProps } from '../../hooks/viewProps';
 import type { StoreDetails } from '../../player/captions/partition/details';
@@ -25,10 +29,10 @@ import { createStoreContext, getStoreTone, type StoreContext } from './storeMark
 import { createCutLine, layoutNode, layoutWires } from './storeNetwork';
 
 export interface SiteGestures {
-  /** The distance that the second site is being dragged to. */
+  /** While the second site is being dragged: its index in `DISTANCES_MS`. */
   readonly draggedIndex?: number | undefined;
   readonly shownCaption?: ShownCaption | null;
-  /** Earlier requests have only prepared the picture, so their results are left out. */
+  /** Requests before this time belong to the scenario's setup, so their results are hidden. */
   readonly resultsFrom?: number;
   readonly evidence?: readonly PacelcEvidence[];
 }
@@ -85,10 +89,10 @@ export function layoutSites(input: SitesInput, lanes: readonly LaneView[]): Host
       GRIP.textWidth * fontSize,
     );
   const marks = [
-    ...stores.map(createRowPlate),
+    ...stores.map(createRowBackground),
     createBorder(frame.cutX, cutBox.y + size.height, stores),
     createName('site 0', near.name[lang], frame.nearX),
-    // The grip covers this name, except in a picture that cannot be touched.
+    // The slider's thumb covers this name, except in a read-only picture.
     createName('site 1', farName, farX),
     createButtonHandle(cut, cutBox, fontSize),
     createSiteGrip(farName, slider, frame, farX),
@@ -99,7 +103,10 @@ export function layoutSites(input: SitesInput, lanes: readonly LaneView[]): Host
   return { marks, rows: stores.map(({ geometry }) => geometry.nodes), r: first.geometry.r };
 }
 
-/** A request reaches its node in no simulated time, so it travels while its caption holds. */
+/**
+ * Returns the caption if it is still animating a request. A request reaches its node in no
+ * simulated time, so the caption's progress drives the animation.
+ */
 export function findTravelingRequest(shown: ShownCaption | null): ShownCaption | null {
   return shown?.caption.kind === 'request' && shown.progress < 1 ? shown : null;
 }
@@ -119,7 +126,7 @@ function hideEffects(lane: LaneView, { caption }: ShownCaption): LaneView {
   return { ...lane, nodes, sent };
 }
 
-function createRowPlate({ lane, bounds, fontSize }: StoreContext): Mark {
+function createRowBackground({ lane, bounds, fontSize }: StoreContext): Mark {
   return createKitMark('frame', { id: `${lane.id} plate` }, getStoreTone(lane), bounds, {
     body: { radius: 0.6 * fontSize, fill: 'card', stroke: 'rule', strokeWidth: 1 },
   });
@@ -205,7 +212,7 @@ function layoutRow(
   };
   const right = bounds.x + bounds.width - inset;
   const nodes = geometry.nodes.flatMap((node) => layoutNode(node, store));
-  const lostMessages = keepClear(layoutLostMessages(store, details.lostMessages ?? []), [
+  const lostMessages = dropOverlapping(layoutLostMessages(store, details.lostMessages ?? []), [
     ...messages,
     ...nodes,
   ]);
@@ -222,7 +229,7 @@ function layoutRow(
     titleMark,
     ...layoutWires(store),
     ...nodes,
-    ...keepClear(notes, obstacles),
+    ...dropOverlapping(notes, obstacles),
     ...lostMessages,
     ...writer,
     ...reader,
@@ -232,7 +239,7 @@ function layoutRow(
 }
 
 /** Leaves out each mark that would overlap an obstacle or an earlier mark. */
-function keepClear(marks: readonly Mark[], obstacles: readonly Mark[]): Mark[] {
+function dropOverlapping(marks: readonly Mark[], obstacles: readonly Mark[]): Mark[] {
   const kept: Mark[] = [];
   for (const mark of marks)
     if (![...obstacles, ...kept].some((other) => areasOverlap(other, mark))) kept.push(mark);

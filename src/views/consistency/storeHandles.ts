@@ -1,4 +1,7 @@
-/** The handles of the replicated stores. Each acts on machines, and so on all stores at once. */
+/**
+ * The controls (handles) in the pictures that compare replicated data stores: power, partition,
+ * write, read and latency. The stores (`lanes`) share machines, so each control affects them all.
+ */
 
 import { leastIndex } from 'd3-array';
 import type { LaneView } from '../../sim/consistency/laneView';
@@ -20,10 +23,10 @@ import type { StoreContext } from './storeMarks';
 /** etcdctl's `--command-timeout`. */
 const REQUEST_TIMEOUT_MICROS = 5_000_000;
 const REGION_DISTANCES_MS = [0.5, 5, 10, 20, 40, 80, 160];
-/** The target of a power button would cover the neighbor of a smaller node in an oval. */
+/** In a ring of smaller nodes, a power button's hit area would cover the neighboring node. */
 const MIN_RADIUS_FOR_POWER = 17;
 
-/** Every store repeats a handle, and the first has its plain key. */
+/** Makes a control's key unique by appending the store's name, except for the first store. */
 function getHandleKey(key: string, { order, name }: LaneView): string {
   return order === 0 ? key : `${key}/${name}`;
 }
@@ -50,7 +53,7 @@ export function layoutPowerHandles({
         ? { do: 'restart', target: name }
         : { do: 'crash', target: name, signal: 'KILL' },
     };
-    // A finger's target must spare the node's center, which inspects it.
+    // Keep the 44-pixel touch area off the node's center, where a tap opens the inspector.
     const center = { x: x + Math.max(r, 23), y: y - r + 0.4 * size };
     return createRoundHandle(isOff ? 'switchOn' : 'switchOff', item, center, size);
   });
@@ -69,7 +72,10 @@ export function describeCutHandle(
   return { id, text: texts.cut, label: texts.cutLabel(farName), icon: 'scissors', action };
 }
 
-/** Stands before the last plate. On a single plate, it cuts off the largest minority. */
+/**
+ * Places the button that cuts off the last group of nodes (a `plate`). If all nodes are in one
+ * group, the button cuts off the largest possible minority.
+ */
 export function layoutCutHandle(store: StoreContext): Mark[] {
   const { lane, geometry, fontSize } = store;
   const { nodes, plates, gaps } = geometry;
@@ -104,7 +110,10 @@ export function describeRequestHandle(
   return { id: getHandleKey(operation, lane), text, label: text, action };
 }
 
-/** The chosen option is the one nearest to the run's distance, and has that as its text. */
+/**
+ * Returns the latency slider's options. The option nearest to the current latency is selected, and
+ * is labeled with the actual value.
+ */
 export function listDistances(
   stopsMs: readonly number[],
   targets: readonly string[],
@@ -120,7 +129,7 @@ export function listDistances(
   return { options, index };
 }
 
-/** At the bottom of `stage`: write at the first node, read at the last, and move that one away. */
+/** The bottom row of controls: write to the first node, read from the last, and set its latency. */
 export function layoutHandleRow(
   lane: LaneView,
   network: NetworkView | null,

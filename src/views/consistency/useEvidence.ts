@@ -6,7 +6,11 @@ import type { LaneView } from '../../sim/consistency/laneView';
 import type { PacelcEvidence } from '../../sim/consistency/measure/evidence';
 import { findTravelingRequest } from './sitesLayout';
 
-/** Asks the worker again only when one of the user's reads has ended, or has been rewound. */
+/**
+ * Returns the user's finished reads that demonstrate a case of the PACELC theorem, such as a stale
+ * read during a partition. `lanes` are the compared data stores, and `heard` is a read's response.
+ * The worker is queried again only when the set of finished reads changes.
+ */
 export function useEvidence(lanes: readonly LaneView[]): readonly PacelcEvidence[] {
   const actions = useOrreryState(({ run }) => run?.input.actions);
   const ownTimes = new Set(actions?.map(({ at }) => at));

@@ -3,7 +3,10 @@ import { CaptionContext } from '../../hooks/captionContext';
 import type { HandleListener } from '../../viz/useHandles';
 import type { SiteGestures } from './sitesLayout';
 
-/** What the stores' picture shows besides the run: a drag in progress, and the current caption. */
+/**
+ * UI state for the two-site picture (sitesLayout.ts): the current caption, and the latency option
+ * to which the user is dragging the second site. Pass `onHandle` to the drawing to track the drag.
+ */
 export function useSiteGestures(): { gestures: SiteGestures; onHandle: HandleListener } {
   const shownCaption = useContext(CaptionContext);
   const [draggedIndex, setDraggedIndex] = useState<number>();

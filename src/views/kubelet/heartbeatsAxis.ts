@@ -1,4 +1,7 @@
-/** The time axis of the heartbeats figure, which a lesson's band of users shares. */
+/**
+ * Chooses the time axis of the figure that shows node heartbeats and their deadlines. A lesson's
+ * strip of user requests uses the same axis, so that the two line up.
+ */
 
 import type {
   HeartbeatsView,

@@ -1,4 +1,8 @@
-/** Cuts the frames of a level's run into the film that plays after a move. */
+/**
+ * Builds the animation (the "film") that shows the consequences of a student's move in a level. A
+ * film is a list of shots, each a drawing with a sentence and a duration. While the level goes on,
+ * shots are "veiled": they show only what the component that the student plays can know.
+ */
 
 import type { LevelPlay } from '../../scenario/levels/types';
 import { clamp } from '../../viz/geometry';
@@ -28,7 +32,7 @@ export interface FilmSource {
   readonly isStudents?: boolean;
 }
 
-/** The last move on its board, and then the run up to the next decision or the level's end. */
+/** Shows the student's last move, and then the run up to the next decision or the level's end. */
 export function buildMoveFilm(source: FilmSource, picks: readonly string[] = []): Shot[] {
   const { view, context, play } = source;
   const { turns, frames } = play;
@@ -50,12 +54,12 @@ export function buildMoveFilm(source: FilmSource, picks: readonly string[] = [])
   };
   const isVeiled = play.status === 'waiting';
   let first = frames.indexOf(before) + 1;
-  // An ending lifts the veil even if the last move changed nothing.
+  // A finished level always gets a shot of the true state, even if the last move changed nothing.
   if (!isVeiled) first = Math.min(first, frames.length - 1);
   return [move, ...buildShots(source, first, isVeiled, move.sentence)];
 }
 
-/** The whole run without the veil. It has at least one shot. */
+/** Replays the whole run with nothing hidden. Returns at least one shot. */
 export function buildWholeFilm(source: FilmSource): Shot[] {
   return buildShots(source, 0, false, FROM_THE_START[source.context.lang]);
 }
@@ -100,7 +104,7 @@ function buildShots(source: FilmSource, first: number, isVeiled: boolean, openin
   return addDurations(shots);
 }
 
-/** Two layouts have the same description if the eye cannot tell them apart. */
+/** Serializes the visible properties of marks, to detect shots that look the same. */
 export function describeLook(marks: readonly Mark[]): string {
   return JSON.stringify(marks.map(({ target: _target, origin: _origin, ...look }) => look));
 }

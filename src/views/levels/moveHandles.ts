@@ -1,4 +1,7 @@
-/** The handles with which the student makes a move on a level's board. */
+/**
+ * The round buttons (handles) with which the student decides in a level. A "move" is a decision,
+ * such as granting a vote. A "pick" only selects something for a move, such as a replica to ask.
+ */
 
 import type { Turn } from '../../sim/kernel/types';
 import { type Area, area, type Point } from '../../viz/geometry';
@@ -50,7 +53,7 @@ export function createMoveHandle(turn: Pick<Turn, 'options'>, item: MoveItem, ce
   };
 }
 
-/** Beside "Add 1", the number of a key would read as another count of pods. */
+/** Hides the keyboard shortcut's digit, which beside "Add 1" would look like a count of pods. */
 export function hideNumberKey(mark: Mark): Mark {
   return {
     ...mark,
@@ -68,7 +71,7 @@ export function createPickHandle(item: PickItem, center: Point): Mark {
   };
 }
 
-/** Lets a tap on the whole mark, or a drop of the board's loose thing on it, make a move too. */
+/** Makes a shape play the move `option` when it is tapped, or the dragged item is dropped on it. */
 export function asMoveTarget(mark: Mark, option: string): Mark {
   return { ...mark, target: { entity: toMoveId(option), label: mark.target?.label ?? option } };
 }

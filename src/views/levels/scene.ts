@@ -1,4 +1,8 @@
-/** One moment of a level whose board and film are the same drawing. */
+/**
+ * Lets a level use one layout function both while the student decides (the "board") and while the
+ * consequences are animated (the "film"), by converting both inputs to a `Scene`. `Picture` is the
+ * simulation's state, and `Known` is what the student's component knows at a decision.
+ */
 
 import type { Lang } from '../../i18n/text';
 import type { Turn } from '../../sim/kernel/types';
@@ -59,8 +63,9 @@ export function createHarmTag(id: string, text: string, center: Point): Mark {
 }
 
 /**
- * Leaves only the moves of the picture's type. A level has one type of picture, so if it mixes types
- * of decision, `sketch` makes a picture for the others from what the component knows.
+ * For a level that mixes types of decision. The simulation supplies only one type of picture, so
+ * for a decision of another type, `sketch` builds a picture from what the component knows. Only the
+ * moves of the shown picture's type are kept.
  */
 export function narrowScene<Known, Picture extends { readonly type: string }>(
   scene: Scene<Known, Picture>,

@@ -1,4 +1,4 @@
-/** The simulated clients of a store, drawn as the shop's users are on the cluster map. */
+/** Draws the clients of a data store in a level, as a row of person icons above a status text. */
 
 import { area, type Point } from '../../viz/geometry';
 import { createPersonMark } from '../../viz/kit/flow';

@@ -1,4 +1,7 @@
-/** Draws the shop's users in a level, with the figure and the words of the cluster map. */
+/**
+ * Draws the users of the sample application in a level: person icons whose color and caption say
+ * whether their requests succeed. The icons and texts are the same as on the cluster map.
+ */
 
 import type { Lang } from '../../i18n/text';
 import type { UsersState } from '../../scenario/levels/roles/users';
@@ -37,7 +40,7 @@ export function layoutLevelUsers(state: UsersState, top: Point, lang: Lang): Mar
   return [...people, createNoteMark({ id: 'users', label, paragraphs, tone }, bounds)];
 }
 
-/** The Service at `center`, with its users below it and a lane to each of `ends` on its left. */
+/** Draws the Service at `center`, its users below, and a traffic band (lane) to each of `ends`. */
 export function layoutServedUsers(
   state: UsersState,
   center: Point,
@@ -50,7 +53,7 @@ export function layoutServedUsers(
   const top = { x: center.x, y: center.y + ENTRANCE_LENGTH };
   const lanes = ends.map((end) => sampleCurve(start, end));
   const flows = [[center, top], ...lanes].map((route) => {
-    // A lane is named after its end, because a path cannot glide into another shape.
+    // The ID includes the end point, so a changed lane is replaced: its path cannot be animated.
     const id = `lane/${route.at(-1)?.y}/${route.at(-1)?.x}`;
     return createFlowMark({ id, routes: [route], tone: TONES[state], width: LANE_WIDTH });
   });

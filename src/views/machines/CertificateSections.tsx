@@ -41,7 +41,7 @@ export function CertificateList({ node }: { readonly node: string }) {
   ));
 }
 
-/** Says whom each certificate in a file identifies, and who vouches for that. */
+/** Shows the subject, groups, issuer, hosts and expiry of each certificate in a file. */
 export function CertificateFields({
   node,
   path,

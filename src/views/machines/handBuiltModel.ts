@@ -1,4 +1,7 @@
-/** What the Machines view shows of machines on which the user starts the programs, without kubeadm. */
+/**
+ * Builds the Machines view's data for a cluster that the user sets up by hand, without kubeadm.
+ * Each process or static pod on a machine becomes a capsule: a rounded bar with its name and state.
+ */
 
 import type { MachineContents, MachineProcess, MachineView } from '../../sim/node/types';
 import type { PodItem } from '../../viz/kit/pod';
@@ -75,7 +78,8 @@ function listCapsules(
   const daemons = processes
     .filter((process) => !isReplacedByPod(process))
     .map((process) => ({ ...toCapsule(view, process, map), title: process.name }));
-  // Processes take turns with one simulated entity. The running one gets its ID as its key.
+  // Several processes can have the same ID, such as a stopped etcd and its replacement. Drawing
+  // keys must be unique, so the running process keeps the ID, and the others get a suffix.
   const all = [...staticPods, ...daemons];
   const findOwner = (id: string) =>
     all.find((other) => other.id === id && other.state === 'ready') ??

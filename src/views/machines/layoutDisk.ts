@@ -1,4 +1,7 @@
-/** Draws what lies on a machine's disk as rows of tags: programs, settings, and certificates. */
+/**
+ * In the Machines view, draws a machine's programs, configuration files and certificates as rows of
+ * small labels (tags). Certificates are grouped and colored by the CA that signed them.
+ */
 
 import type { Lang } from '../../i18n/text';
 import type { Area } from '../../viz/geometry';
@@ -85,7 +88,9 @@ function listTagGroups(
   return [shownFiles, ...signers.map((signer) => listSignerTags(context, name, signer, detail))];
 }
 
-/** A program that has a capsule needs no tag. */
+/**
+ * Lists configuration files, and the programs that are not already drawn as a process (capsule).
+ */
 function listFileTags({ view, contents, capsules }: HandBuiltMachine): TagItem[] {
   const idlePrograms = Object.entries(contents.programs)
     .filter(([program]) => !capsules.some(({ component }) => component === program))

@@ -1,4 +1,7 @@
-/** The power buttons of the control plane's machines, and of the static pods on them. */
+/**
+ * The power buttons in the Machines view, for control plane machines and their static pods. A slot
+ * is the bar that shows one component. A "parked" manifest was moved out of the manifests folder.
+ */
 
 import type { AnyAction } from '../../sim/cluster/dispatch';
 import { getParkedPath } from '../../sim/node/topology';

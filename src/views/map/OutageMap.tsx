@@ -1,4 +1,7 @@
-/** The plain map of a guided outage. It conceals nothing, and a small box shows only its workers. */
+/**
+ * The simplified cluster map shown during a guided outage exercise, with all failures visible. If
+ * the whole map does not fit, only the worker nodes, their pods and the users are drawn.
+ */
 
 import './map.css';
 import { type ReactElement, useMemo } from 'react';

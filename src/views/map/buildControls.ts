@@ -1,4 +1,7 @@
-/** What the map's handles have to know: which components are off, and how many pods were asked for. */
+/**
+ * Computes the state of the cluster map's controls: each control plane component's power button
+ * (undefined means no button), and the replica count between the − and + buttons.
+ */
 
 import { MAP_PART_NAMES } from '../../scenario/panel';
 import type { KubectlView } from '../../sim/kubectl/types';
@@ -14,7 +17,7 @@ export function findPower(
   const isStopped = instances.every(({ status }) => status === 'stopped');
   const hosts = machines.filter((machine) => instances.some(({ name }) => name === machine.name));
   if (hosts.length === 0) {
-    // A scenario may give its schedulers names of their own, for which no one action stands.
+    // The button's action targets the default name, so schedulers with custom names get no button.
     const hasUsualName = instances.some(({ name }) => name.replace(/-\d+$/, '') === component);
     if (component !== 'etcd' && !hasUsualName) return undefined;
     if (!isStopped) return 'on';
@@ -22,7 +25,8 @@ export function findPower(
   }
   const running = hosts.filter(({ isOff, role }) => !isOff && role === 'control-plane');
   if (running.length === 0) return undefined;
-  // On machines, switching off moves a manifest away. A DaemonSet's pod has none, and is frozen.
+  // A static pod is switched off by moving ("parking") its manifest. cloud-controller-manager runs
+  // in a DaemonSet and has no manifest file, so it is paused instead.
   if (component === 'cloud-controller-manager')
     return instances.every(({ status }) => status === 'paused') ? 'off' : 'on';
   const name = MAP_PART_NAMES[component];
@@ -31,7 +35,7 @@ export function findPower(
   return running.some(({ parked }) => parked?.some((other) => other === name)) ? 'off' : undefined;
 }
 
-/** The count of a `kubectl scale` that is still on its way, so that the next press builds on it. */
+/** Returns the replicas of an unfinished `kubectl scale`, so that quick clicks on + add up. */
 export function findAskedReplicas(
   id: string,
   commands: KubectlView['commands'],

@@ -1,4 +1,7 @@
-/** Finds out whether the API servers get more requests than they can serve, and from whom. */
+/**
+ * Detects API server overload (a "flood") from the API Priority and Fairness queues, and finds the
+ * client that causes it. The cluster map highlights that client's connection (`wire`).
+ */
 
 import { greatest, rollup, sum } from 'd3-array';
 import type { ApiServerView } from '../../sim/apiserver/types';
@@ -23,7 +26,7 @@ export function buildFlood(
   const heaviest = servers.find(({ heaviestClient }) => heaviestClient)?.heaviestClient;
   const pod = pods.views.find(({ id }) => id === `pod/${heaviest?.pod}`);
   if (pod !== undefined) {
-    // The pods of one workload share their account, and the server keeps only the latest of them.
+    // A workload's pods share a ServiceAccount, and the server records only the latest sender.
     const senders = pods.views.filter(
       (other) =>
         other === pod || (pod.owner !== '' && other.owner === pod.owner && other.node !== ''),

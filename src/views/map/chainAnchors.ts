@@ -1,4 +1,9 @@
-/** Finds the marks of the map or the Machines view that stand for the subjects of a chain of causes. */
+/**
+ * When the user asks why something is broken, the answer is a chain of causes, drawn as numbered
+ * discs on the cluster map or the Machines view. This file finds the shape (the "anchor") for each
+ * disc. A `Link` is one cause: `subject` is the ID of what it is about, and `parent` is the index
+ * of the link that it explains.
+ */
 
 import type { Link } from '../../explain/why/types';
 import { type Area, getBounds } from '../../viz/geometry';
@@ -48,9 +53,9 @@ function findOwnAnchor(
   if (origin) return findActor(marks, link);
   const mark = findMark(marks, [...listWireKeys(link), ...listKeys(marks, subject)]);
   const pods = findPods(marks, subject);
-  // A workload burdens the API server through its pods.
+  // If a workload overloads the API server, point at its pod, which sends the requests.
   if (parent?.subject.startsWith('apiserver/')) return pods[0] ?? mark;
-  // Where a pod stands for its workload, it is the one that the chain is about.
+  // If a pod represents its workload, prefer a pod that the chain also mentions.
   const namedPod = pods.find(({ key }) => links.some((other) => other.subject === key));
   return namedPod && mark === pods[0] ? namedPod : mark;
 }
@@ -120,7 +125,7 @@ function listKeys(marks: readonly Mark[], subject: string): string[] {
   // The map has no separate mark for a control plane node, so fall back to the control plane frame.
   if (NODE_KINDS.includes(kind)) return [`kubelet/${name}`, 'control plane'];
   if (name === undefined || !WORKLOAD_KINDS.includes(kind)) return [subject];
-  // Only a workload without any pod on the map is left to the controller that should create one.
+  // If neither the workload nor any of its pods is drawn, point at the controller manager.
   const [pod] = findPods(marks, subject);
   return [`listed ${subject}`, pod?.key ?? 'card controller-manager'];
 }

@@ -1,4 +1,8 @@
-/** What stands still during a caption: its bright subjects, its remark, and a pod that has gone. */
+/**
+ * Adapts the cluster map to the current caption (one step of the narration). It highlights what the
+ * caption is about, dims the other boxes, adds a short note (the "remark"), and outlines deleted
+ * pods. The moving message is drawn by layoutCaptionMessage.ts.
+ */
 
 import type { Caption } from '../../player/captions/types';
 import type { Size } from '../../scenario/panel';
@@ -14,10 +18,11 @@ import { POWER_SPACE } from './mapContext';
 
 const isComponent = ({ className }: Mark) => className.includes('kit-component');
 const isBox = ({ className }: Mark) => /kit-(component|node)/.test(className);
-/** What a remark or a pod's trace must not cover. */
-const isSolid = ({ className }: Mark) => /kit-(pod|tag|member|handle|label|stage)/.test(className);
+/** The shapes that a remark or a deleted pod's outline must not cover. */
+const isObstacle = ({ className }: Mark) =>
+  /kit-(pod|tag|member|handle|label|stage)/.test(className);
 
-/** A card's sentence and a node's tag give way to a remark. */
+/** The texts that are hidden if a remark overlaps them. */
 const isReplaceable = ({ key }: Mark) => /^(status|job) | (tag|address)$/.test(key);
 
 /** `gonePods` are the last marks of the subjects that no longer exist. */
@@ -30,20 +35,22 @@ export function addCaption(layout: MapLayout, caption: Caption, gonePods: readon
   const isHidden = (mark: Mark) => {
     if (remark && isReplaceable(mark) && areasOverlap(mark, remark)) return true;
     if (!isPlaying || !mark.key.startsWith('job ')) return false;
-    // Only the component that acts says its job. Messages and pods pass over the API server's.
+    // Keep only the highlighted components' job descriptions. The API server's is always hidden,
+    // because messages and pods move across it.
     return mark.key === 'job apiserver' || !subjects.some((card) => containsArea(card, mark));
   };
   const marks = layout.marks
     .filter((mark) => !isHidden(mark))
     .map((mark) => {
-      if (subjects.includes(mark)) return brighten(remark ? dropCoveredLines(mark, remark) : mark);
-      if (!isPlaying || !isBox(mark) || subjects.some((it) => containsArea(mark, it))) return mark;
+      if (subjects.includes(mark)) return addHalo(remark ? dropCoveredLines(mark, remark) : mark);
+      if (!isPlaying || !isBox(mark) || subjects.some((subject) => containsArea(mark, subject)))
+        return mark;
       return { ...mark, className: `${mark.className} receded` };
     });
-  const traces = gonePods
-    .filter((pod) => !marks.some((mark) => isSolid(mark) && areasOverlap(mark, pod)))
-    .map(toTrace);
-  return [...marks, ...traces, ...(remark ? [remark] : [])];
+  const deletedOutlines = gonePods
+    .filter((pod) => !marks.some((mark) => isObstacle(mark) && areasOverlap(mark, pod)))
+    .map(toDeletedPodOutline);
+  return [...marks, ...deletedOutlines, ...(remark ? [remark] : [])];
 }
 
 /** A component's subtitle gives way to a remark. Its name, the first text, always stays. */
@@ -55,7 +62,7 @@ function dropCoveredLines(card: Mark, remark: Mark): Mark {
 }
 
 /** A dashed outline says that something is off or pending, so it only gets the outer glow. */
-function brighten(mark: Mark): Mark {
+function addHalo(mark: Mark): Mark {
   const halo = createHalo(mark, mark.body?.radius ?? mark.height / 2);
   return {
     ...mark,
@@ -63,7 +70,7 @@ function brighten(mark: Mark): Mark {
   };
 }
 
-function toTrace({ target, ...pod }: Mark): Mark {
+function toDeletedPodOutline({ target, ...pod }: Mark): Mark {
   const radius = pod.height / 2;
   return {
     ...pod,
@@ -94,7 +101,7 @@ function layoutRemark(layout: MapLayout, caption: Caption): Mark | null {
     ...people.map(({ x, y }) => area(x - 10, y - 12, 20, 24)),
   ]);
   const obstacles = [
-    ...layout.marks.filter((mark) => isSolid(mark) && !isReplaceable(mark)),
+    ...layout.marks.filter((mark) => isObstacle(mark) && !isReplaceable(mark)),
     ...people,
   ];
   const free = places.find((place) => !obstacles.some((other) => areasOverlap(other, place)));
@@ -109,7 +116,7 @@ function listPlacesInBox(box: Mark, { width, height }: Size): Point[] {
   const besideName = { x: right - POWER_SPACE - 6 - width, y: box.y + 5 };
   const nameEnd = left + measureText(box.texts?.[0]?.text ?? '', 13, 'strong') + 6;
   const hasKubelet = box.texts?.some(({ text }) => text === 'kubelet');
-  // A bar has room only for its name.
+  // A very short box has room only for its name, so the remark goes below.
   if (box.height < 2 * height) return [{ x: left, y: bottom - 3 }];
   const subtitle = isComponent(box) ? box.texts?.[1] : undefined;
   return [

@@ -1,4 +1,7 @@
-/** The message of a caption: an arrow along its wires, and its label on the way. */
+/**
+ * Animates the message that the current caption describes on the cluster map, such as the
+ * scheduler's binding: an arrow from sender to receiver, and a label that moves along it.
+ */
 
 import { clamp, getRoutePosition, type Point } from '../../viz/geometry';
 import { createArrowMark } from '../../viz/kit/link';
@@ -25,7 +28,7 @@ function getTravelShare(progress: number): number {
   return time * time * (3 - 2 * time);
 }
 
-/** A bound pod sets out when the scheduler's message has nearly arrived. */
+/** Returns how far a bound pod has moved to its node: it moves from 35 % to 90 % of the caption. */
 export function getPodTravelShare(progress: number): number {
   return clamp((progress - 0.35) / 0.55, 0, 1);
 }
@@ -37,7 +40,10 @@ function findNodeId({ context }: MapLayout, end: string): string {
   return node?.id ?? '';
 }
 
-/** A Service's rules are on every node, so its news take the nodes' shared wire. */
+/**
+ * Returns the path from a sender or receiver to the API server. A Service's rules are on every
+ * node, so a Service uses the line that all nodes share.
+ */
 function getRouteToServer(layout: MapLayout, end: string): readonly Point[] {
   if (end === 'you' || end === 'client') return layout.routes.kubectl;
   const component = MAP_COMPONENTS.find((name) => name === end);

@@ -1,4 +1,8 @@
-/** Places the numbered disc of each cause on the edge of its mark, facing the link that it explains. */
+/**
+ * Places the numbered discs that show a chain of causes on the map, after the user asks why
+ * something is broken. Each `Link` is one cause. Its disc goes on the edge of the shape that it is
+ * about, as near as possible to the effect that it explains (its `parent`).
+ */
 
 import { least, range } from 'd3-array';
 import type { Link } from '../../explain/why/types';
@@ -27,12 +31,17 @@ const SEARCH_STEP = 8;
 const CORNER_MARGIN = 26;
 /** A disc stands beside a mark that is shorter than this, and on the edge of any other. */
 const MIN_LARGE_HEIGHT = 36;
-/** What a position costs, in pixels of distance, for each covered area and each pixel off its mark. */
+/**
+ * Penalties for a position, in pixels of distance: per covered obstacle, and per pixel of offset.
+ */
 const COSTS = { covering: 2_000, offMark: 20 };
 /** How far off its mark a disc may stand, if the nearer positions are taken. */
 const OFFSETS = range(0, 3 * DISC_PITCH, SEARCH_STEP);
 
-/** For each link, the mark or wire that carries its disc, and the box through which the path goes on. */
+/**
+ * By link index. `places` has the shape or connection line that gets the disc. `boxes` has the same
+ * shape or, for a connection line, the component to which the line belongs.
+ */
 interface LinkMarks {
   readonly places: readonly (Mark | undefined)[];
   readonly boxes: readonly (Mark | undefined)[];
@@ -52,7 +61,7 @@ export function layoutChainDiscs(
     if (isWire(place)) return getCenter(place);
     const parentPlace = places[parent ?? -1];
     const parentDisc = discs[parent ?? -1];
-    // A wire already leads to its box, whose disc then stays clear of the lines that leave below.
+    // Default to the top center, where the disc is clear of the lines that leave below the box.
     if (!parentPlace || !parentDisc || parentPlace.key === 'wire kubectl')
       return { x: getCenter(place).x, y: place.y };
     if (parentPlace !== place)

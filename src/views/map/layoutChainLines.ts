@@ -1,6 +1,7 @@
 /**
- * Joins the causes on the map into one path. A line leaves the outlined mark of each link, and
- * arrives at the disc of the link that explains it. Where a red wire or outline joins the two, none is added.
+ * Draws the red lines between the numbered discs of a chain of causes, which the map shows after
+ * the user asks why something is broken. Each line joins a cause (a `Link`) to its effect, around
+ * labels and boxes. No line is added where a red connection (wire) or outline already joins them.
  */
 
 import { least, sum } from 'd3-array';
@@ -21,7 +22,7 @@ import type { Mark } from '../../viz/marks';
 import { isMachine, isWire, listShapeAreas, listTextAreas, padArea } from './markAreas';
 import { type Obstacle, routeLine } from './routeLine';
 
-/** A link, and where it is drawn. */
+/** One cause in the chain, and where it is drawn. */
 export interface PlacedLink {
   readonly link: Link;
   readonly disc: Mark;

@@ -1,4 +1,7 @@
-/** A flood of the API server: a thick flow from its senders, and the queue that it fills. */
+/**
+ * Draws API server overload (a "flood") on the cluster map: a thick red arrow from the clients that
+ * cause it, and the queue of waiting requests.
+ */
 
 import { type Area, getCenter, type Point } from '../../viz/geometry';
 import { createFlowMark } from '../../viz/kit/flow';
@@ -15,7 +18,7 @@ import type { MapFlood } from './mapModel';
 const FLOW_WIDTH = 14;
 const COUNT_WIDTH = 92;
 const QUEUE_HEIGHT = 22;
-/** The tray is full at this many requests. It fills by their logarithm, so that a few show too. */
+/** The queue is drawn full at this many requests. The scale is logarithmic, so a few show too. */
 const FULL_QUEUE = 1_000;
 
 export function layoutFloodQueue({ texts }: MapContext, { waiting }: MapFlood, row: Area): Mark[] {
@@ -41,7 +44,7 @@ export function layoutFlood(
 ): Mark[] {
   const { flood } = model.apiserver;
   if (flood === undefined) return [];
-  const ways = flood.senders.map(({ wire, pod }): readonly Point[] => {
+  const senderRoutes = flood.senders.map(({ wire, pod }): readonly Point[] => {
     // The cast is safe: every other wire has a route of its name.
     if (!wire.startsWith('kubelet/')) return routes[wire as 'kubectl'];
     const route = nodes.getNodeRoute(wire);
@@ -54,17 +57,17 @@ export function layoutFlood(
     return [...down(getCenter(sender).x, bottom, y), { x: junction.x, y }, ...routes.nodes];
   });
   const marks: Mark[] = [];
-  if (ways.length === 0) {
+  if (senderRoutes.length === 0) {
     // An unknown sender's flow comes from between two cards, so that it points at nobody.
     const x = cards.scheduler.x - 7;
     const top = cards.scheduler.y + cards.scheduler.height;
-    ways.push(down(x, top + 10, cards.apiserver.y));
+    senderRoutes.push(down(x, top + 10, cards.apiserver.y));
     const tag = { id: 'flood sender', text: '?', tone: 'fail', isSolid: true } as const;
     marks.push(createTagMark(tag, { x: x - 10.5, y: top - 6 }));
   }
   return assignLayer('apiserver', [
-    createFlowMark({ id: 'flood', routes: ways, tone: 'fail', width: FLOW_WIDTH }),
-    ...ways.map((route, i) =>
+    createFlowMark({ id: 'flood', routes: senderRoutes, tone: 'fail', width: FLOW_WIDTH }),
+    ...senderRoutes.map((route, i) =>
       createArrowMark({ id: `flood ${i}`, route, tone: 'fail', weight: 'strong' }),
     ),
     ...marks,

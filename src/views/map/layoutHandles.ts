@@ -1,4 +1,7 @@
-/** The map's power buttons, scissors and delete buttons, placed on the marks that are drawn. */
+/**
+ * Adds buttons (handles) to the cluster map's shapes: power buttons on nodes and components,
+ * scissors that cut a connection (wire) to the API server, and delete buttons on pods.
+ */
 
 import { MAP_PART_NAMES } from '../../scenario/panel';
 import { type Area, areasOverlap, getRoutePosition, type Point } from '../../viz/geometry';
@@ -11,13 +14,13 @@ import { getLayer, type MapContext, POWER_SPACE } from './mapContext';
 import type { MapGeometry } from './mapGeometry';
 import { MAP_COMPONENTS, type MapComponent, type MapLink, type MapNode } from './mapModel';
 
-/** The font sizes by which the kit scales a handle. */
+/** The size of each kind of button, given as the font size by which `createRoundHandle` scales. */
 const SIZES = { power: 12, smallPower: 10.5, wire: 9, delete: 13, cornerDelete: 9.5 };
 const HEADER_MIDDLE = 15;
 /** A smaller node has no room for a power button. Its card in the inspector has one. */
 const MIN_NODE_SIZE = { width: 84, height: 24 };
 
-/** What an action calls the thing, what the user reads, and its layer in a lesson. */
+/** What a button acts on: its name in actions, its display name, and its drawing layer. */
 interface Subject {
   readonly target: string;
   readonly name: string;

@@ -1,4 +1,8 @@
-/** A component without its miniature: its name, and its job or what keeps it from working. */
+/**
+ * Draws a control plane component's box (card) on the simplified ("plain") cluster map: its name,
+ * and a sentence about its job or its current problem. etcd's card also shows the members, and the
+ * API server's card shows the unscheduled pods.
+ */
 
 import { MAP_PART_NAMES } from '../../scenario/panel';
 import { type Area, area } from '../../viz/geometry';
@@ -18,7 +22,7 @@ const LINE_HEIGHT = 15.6;
 const ROW_HEIGHT = 24;
 /** From this height on, the API server has a row of its own for the pods without a node. */
 const MIN_THREE_ROW_HEIGHT = 88;
-/** In a row of this width, the pods without a node leave room for the words that say so. */
+/** From this width on, the row of unscheduled pods reserves room for its explanatory note. */
 const MIN_NOTED_ROW_WIDTH = 260;
 const MIN_MEMBER_HEIGHT = 24;
 
@@ -49,21 +53,23 @@ export function layoutPlainCard(
   const isUrgent = isOff || status.isFailure || status.isWaiting;
   const jobs = component === 'etcd' ? [] : texts.plainJobs[component];
   const style = status.isFailure ? 'no' : 'quiet';
-  const say = (row: Area) =>
+  const layoutJobOrStatus = (row: Area) =>
     isUrgent
       ? layoutSentence(`status ${component}`, status.candidates, style, row)
       : layoutSentence(`job ${component}`, jobs, style, row);
   const body = getBody(bounds);
   if (component === 'apiserver') {
     const isHeaderTaken = bounds.height < MIN_THREE_ROW_HEIGHT && model.scheduler.pending[0];
-    return isHeaderTaken ? [card] : [card, ...say(getSpaceBesideName(component, bounds))];
+    return isHeaderTaken
+      ? [card]
+      : [card, ...layoutJobOrStatus(getSpaceBesideName(component, bounds))];
   }
   const header = getSpaceBesideName(component, bounds);
   const sentenceRow = body.height < LINE_HEIGHT && isUrgent ? header : body;
-  if (component !== 'etcd') return [card, ...say(sentenceRow)];
+  if (component !== 'etcd') return [card, ...layoutJobOrStatus(sentenceRow)];
   if (body.height >= MIN_MEMBER_HEIGHT + 4)
-    return [card, ...layoutMembers(context, body), ...(isUrgent ? say(header) : [])];
-  if (isUrgent) return [card, ...say(sentenceRow)];
+    return [card, ...layoutMembers(context, body), ...(isUrgent ? layoutJobOrStatus(header) : [])];
+  if (isUrgent) return [card, ...layoutJobOrStatus(sentenceRow)];
   return [
     card,
     ...layoutMembers(context, { ...header, y: bounds.y - 1, height: bounds.height + 2 }),
@@ -127,7 +133,7 @@ export function getPendingRow(card: Area): Area {
   return { ...getBody(card), y: card.y + card.height - ROW_HEIGHT - 6, height: ROW_HEIGHT };
 }
 
-/** A pod without a node is only an object that the API server has stored. */
+/** Draws the unscheduled pods in `row`, followed by a note that they have no node, if it fits. */
 export function layoutPendingPods({ model, texts }: MapContext, row: Area): Mark[] {
   const { pending } = model.scheduler;
   const text = texts.haveNoNode(pending.length);

@@ -1,4 +1,7 @@
-/** Fits a list of pods into an area, in the largest form that has room for all. */
+/**
+ * Fits pods into an area, such as a node on the cluster map. Pods are drawn as named pills
+ * (capsules) if there is room, and otherwise as status icons (cells).
+ */
 
 import type { Area } from '../../viz/geometry';
 import { createLabelMark } from '../../viz/kit/label';
@@ -12,14 +15,19 @@ export const DELETE_SPACE = 13;
 const MIN_CAPSULE_ROW_WIDTH = 96;
 const CELL_SIZES = [14, 11, 8, 6];
 
-/** Null if they do not all fit. */
-function flowCapsules(pods: readonly PodItem[], bounds: Area, size: 'medium' | 'small', extra = 0) {
+/** Places capsules from left to right, wrapping into rows. Returns null if they do not all fit. */
+function flowCapsules(
+  pods: readonly PodItem[],
+  bounds: Area,
+  size: 'medium' | 'small',
+  extraWidth = 0,
+) {
   const [right, bottom] = [bounds.x + bounds.width, bounds.y + bounds.height];
   let [x, y] = [bounds.x, bounds.y];
   const places = [];
   for (const pod of pods) {
-    const { width: natural, height } = measurePod(pod, { size });
-    const width = Math.min(natural, Math.max(bounds.width, 110)) + extra;
+    const { width: naturalWidth, height } = measurePod(pod, { size });
+    const width = Math.min(naturalWidth, Math.max(bounds.width, 110)) + extraWidth;
     if (x + width > right && x > bounds.x) [x, y] = [bounds.x, y + height + POD_GAP - 1];
     if (x + width > right || y + height > bottom + 5) return null;
     places.push({ pod, x, y, width });
@@ -32,8 +40,8 @@ function flowCapsules(pods: readonly PodItem[], bounds: Area, size: 'medium' | '
 }
 
 /**
- * The first that fits: capsules, small ones, only their endings, cells, or one cell and a count.
- * With `prefersNames`, the workloads' names alone are tried before the endings.
+ * Uses the first form that fits: capsules, small capsules, capsules with only the name's suffix,
+ * cells, or one cell and a count. `prefersNames` tries the workload's name alone before the suffix.
  */
 export function layoutPods(
   pods: readonly PodItem[],
@@ -41,7 +49,7 @@ export function layoutPods(
   { prefersNames = false } = {},
 ): Mark[] {
   const named = prefersNames ? pods.map((pod) => ({ ...pod, suffix: '' })) : null;
-  const toEnding = (pod: PodItem) => (pod.suffix === '' ? pod : { ...pod, workload: '' });
+  const toSuffixOnly = (pod: PodItem) => (pod.suffix === '' ? pod : { ...pod, workload: '' });
   const capsules =
     (prefersNames || bounds.width >= MIN_CAPSULE_ROW_WIDTH) &&
     (flowCapsules(pods, bounds, 'medium', DELETE_SPACE) ??
@@ -49,8 +57,8 @@ export function layoutPods(
       flowCapsules(pods, bounds, 'small') ??
       (named && flowCapsules(named, bounds, 'small', DELETE_SPACE)) ??
       (named && flowCapsules(named, bounds, 'small')) ??
-      flowCapsules(pods.map(toEnding), bounds, 'small', DELETE_SPACE) ??
-      flowCapsules(pods.map(toEnding), bounds, 'small'));
+      flowCapsules(pods.map(toSuffixOnly), bounds, 'small', DELETE_SPACE) ??
+      flowCapsules(pods.map(toSuffixOnly), bounds, 'small'));
   if (capsules) return capsules;
   const countCells = (size: number) =>
     Math.floor(bounds.width / size) * Math.floor(bounds.height / size);

@@ -1,4 +1,7 @@
-/** The number of pods that the user has asked for, between − and +, in the API server's card. */
+/**
+ * Draws a workload's desired replica count (`asked`) with − and + buttons that scale it, inside the
+ * API server's box on the cluster map.
+ */
 
 import { MAX_SCALE_REPLICAS } from '../../sim/settings/inputLimits';
 import { type Area, area, areasOverlap, getCenter } from '../../viz/geometry';
@@ -17,7 +20,7 @@ const BUTTON_OFFSET = 25;
 /** What the name and the icons take of a detailed card's header. */
 const HEADER_MARGINS = { left: 124, right: 62 };
 
-/** It shows the selected workload, or else the first that can be scaled. */
+/** Shows the selected workload, or else the first workload that can be scaled. */
 export function layoutReplicas(
   context: MapContext,
   card: Area,

@@ -1,6 +1,7 @@
 /**
- * The users' latest requests as dots, and a label that sums up exactly those dots. The travel is
- * only a picture: a request is much faster.
+ * Draws the application users' latest requests on the cluster map, as dots that move through the
+ * Service along a path (lane) to a pod. A label sums up the visible dots. The motion is slowed down
+ * to be seen: the simulated requests are much faster.
  */
 
 import { getRoutePosition, type Point } from '../../viz/geometry';
@@ -20,13 +21,13 @@ import type { MapRequest, MapService } from './mapModel';
 /** How long a request is on screen, in virtual microseconds. A heavy load shortens it. */
 const SHOWN_MICROS = 3_000_000;
 const MAX_SHOWN_REQUESTS = 30;
-/** A request without an answer looks like any other for this long. */
-const PATIENCE_MICROS = 200_000;
+/** An unanswered request is drawn as waiting only after this long. */
+const WAITING_AFTER_MICROS = 200_000;
 /** The share of its time that a dot takes from the users to the Service. */
 const ENTRANCE_SHARE = 0.2;
-/** Where dots rest on a lane if they do not move. */
-const RESTING_PLACES = [0.55, 0.8, 0.3];
-const MAX_STOPPED = 3;
+/** Fractions of the way to the pod at which dots stand with reduced motion or fast playback. */
+const STATIC_DOT_POSITIONS = [0.55, 0.8, 0.3];
+const MAX_STOPPED_DOTS_PER_LANE = 3;
 const STOPPED_PITCH = 13;
 const DROPPED_LANE_OPACITY = 0.4;
 
@@ -71,7 +72,7 @@ function layoutDroppedLanes(service: MapService, dots: readonly Dot[]): Mark[] {
 
 function getState(request: MapRequest, now: number): RequestState {
   if (isFailed(request)) return 'failed';
-  return request.outcome === 'open' && now - request.sentAt > PATIENCE_MICROS
+  return request.outcome === 'open' && now - request.sentAt > WAITING_AFTER_MICROS
     ? 'waiting'
     : 'served';
 }
@@ -83,7 +84,7 @@ function placeDots({ model }: MapContext, place: UsersPlace, clock: MapClock): D
   const duration = Math.min(SHOWN_MICROS, (MAX_SHOWN_REQUESTS * 1e6) / rate);
   const offNodes = model.nodes.filter(({ kubelet }) => kubelet === 'off').map(({ id }) => id);
   const counts = new Map<readonly Point[] | string, number>();
-  const takeTurn = (key: readonly Point[] | string) => {
+  const takeNextIndex = (key: readonly Point[] | string) => {
     const count = counts.get(key) ?? 0;
     counts.set(key, count + 1);
     return count;
@@ -93,7 +94,7 @@ function placeDots({ model }: MapContext, place: UsersPlace, clock: MapClock): D
   // Failures take their places first, so that no waiting request hides one.
   for (const request of [
     ...newestFirst.filter(isFailed),
-    ...newestFirst.filter((it) => !isFailed(it)),
+    ...newestFirst.filter((candidate) => !isFailed(candidate)),
   ]) {
     const { node, pod, sentAt, endedAt } = request;
     const progress = (now - (isFailed(request) ? (endedAt ?? now) : sentAt)) / duration;
@@ -103,9 +104,9 @@ function placeDots({ model }: MapContext, place: UsersPlace, clock: MapClock): D
     if (state !== 'served') {
       const lane = getLane(node, request.isUnreached || offNodes.includes(node) ? undefined : pod);
       const route = lane.length > 0 ? lane : entrance;
-      const turn = takeTurn(route);
-      const fraction = 1 - ((turn + 0.5) * STOPPED_PITCH) / measureRoute(route);
-      if (turn < MAX_STOPPED && fraction > 0)
+      const indexOnRoute = takeNextIndex(route);
+      const fraction = 1 - ((indexOnRoute + 0.5) * STOPPED_PITCH) / measureRoute(route);
+      if (indexOnRoute < MAX_STOPPED_DOTS_PER_LANE && fraction > 0)
         dots.push({ request, state, lane, at: getRoutePosition(route, fraction) });
       continue;
     }
@@ -113,7 +114,9 @@ function placeDots({ model }: MapContext, place: UsersPlace, clock: MapClock): D
     if (hasDropped(service, pod) || offNodes.includes(node)) continue;
     const lane = getLane(node, pod);
     const share =
-      clock.reducedMotion || clock.isFast ? RESTING_PLACES[takeTurn(pod)] : Math.min(1, progress);
+      clock.reducedMotion || clock.isFast
+        ? STATIC_DOT_POSITIONS[takeNextIndex(pod)]
+        : Math.min(1, progress);
     if (share !== undefined)
       dots.push({ request, state, at: getTravelPosition(entrance, lane, share) });
   }

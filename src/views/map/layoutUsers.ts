@@ -1,6 +1,7 @@
 /**
- * The users' side of the map: each Service that has a steady load, with a lane to each of its
- * endpoints. No load balancer is drawn, because these requests enter at the nodes.
+ * Draws application traffic on the cluster map: each Service that has a steady load, with a band (a
+ * "lane") to each of its endpoints. No load balancer is drawn, because these requests enter at the
+ * nodes. layoutUserRequests.ts adds the person icons and the moving requests.
  */
 
 import { getColumn, getRow } from '../../viz/arrange';

@@ -1,4 +1,7 @@
-/** The part of the plain map that users depend on: the pods that wait, the nodes and the Service. */
+/**
+ * Lays out a reduced cluster map for small spaces (see OutageMap.tsx), without the control plane.
+ * From top to bottom: unscheduled pods, worker nodes, and the Service with its users.
+ */
 
 import type { Lang } from '../../i18n/text';
 import type { Size } from '../../scenario/panel';

@@ -1,4 +1,4 @@
-/** The actions of the map's handles. */
+/** Builds the simulation actions for the cluster map's buttons: power, cut, delete and scale. */
 
 import type { AnyAction } from '../../sim/cluster/dispatch';
 import type { MapModel } from './mapModel';

@@ -1,4 +1,7 @@
-/** What the map reads of a caption. The cluster's narrator writes these details. */
+/**
+ * Reads what the cluster map should draw for a caption (one step of the narration): a message
+ * between two components, a note on a shape, or a pod that is being bound.
+ */
 
 import type { LocalizedText } from '../../i18n/text';
 import type { Caption } from '../../player/captions/types';

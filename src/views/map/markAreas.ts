@@ -1,4 +1,7 @@
-/** The areas of a drawing that a chain of causes must not cover. */
+/**
+ * Measures the texts, buttons and small shapes of a drawing, so that the discs and lines that
+ * explain a failure (layoutChainDiscs.ts, layoutChainLines.ts) can avoid covering them.
+ */
 
 import { type Area, area } from '../../viz/geometry';
 import type { Mark } from '../../viz/marks';

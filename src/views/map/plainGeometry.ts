@@ -1,6 +1,7 @@
 /**
- * Where things go on the plain map, which leaves out kubectl, the cloud and the frames to have
- * large letters. All lengths are for a font size of 12.
+ * Computes positions for the simplified ("plain") cluster map, which omits kubectl, the cloud and
+ * the frames to make room for large text. The control plane, the nodes and the users go from left
+ * to right (wide) or from top to bottom (tall). All lengths are for a font size of 12.
  */
 
 import type { Size } from '../../scenario/panel';
@@ -19,7 +20,7 @@ const CARD_GAP = 10;
 /** These fit `cloud-controller-manager` and `kube-scheduler`, each with its power button. */
 const MIN_LEFT_CARD_WIDTH = 186;
 const MIN_PLANE_WIDTH = 324;
-/** In a lower control plane, the wires are only as long as their scissors need. */
+/** Below this height, the lines between components shrink to just fit their scissors buttons. */
 const MIN_ROOMY_PLANE_HEIGHT = 175;
 /** In a tall map: the wires and a row of nodes with a pod each, and the row of the users. */
 const MIN_ROW_HEIGHTS = { nodes: 88.5, users: 31 };
@@ -53,7 +54,7 @@ export function computePlainGeometry({ width, height }: Size): MapGeometry {
 }
 
 /** Two cards above the API server and two below it. The user's commands come from above. */
-function layoutPlane({ x, y, width, height }: Area) {
+function layoutControlPlane({ x, y, width, height }: Area) {
   const isLow = height < MIN_ROOMY_PLANE_HEIGHT;
   const gap = isLow ? 16 : clamp(height * 0.11, 22, 44);
   const apiHeight = isLow ? 52 : clamp(height * 0.26, 56, 110);
@@ -91,7 +92,7 @@ const OMITTED_PARTS = { frame: null, provider: null, kubectl: area(0, 0, 0, 0) }
 function arrangeWide({ x, y, width, height }: Area): MapGeometry {
   const planeWidth = Math.max(MIN_PLANE_WIDTH, width * 0.5);
   const usersWidth = (width - planeWidth) * (width >= 680 ? 0.46 : 0.42);
-  const { cards, routes } = layoutPlane(area(x, y, planeWidth, height));
+  const { cards, routes } = layoutControlPlane(area(x, y, planeWidth, height));
   const users = area(x + width - usersWidth, y, usersWidth, height);
   const nodesX = x + planeWidth + (width >= 680 ? 12 : 0);
   const nodesRoute = across(y + height / 2, nodesX + TRUNK_INSET, x + planeWidth);
@@ -108,7 +109,7 @@ function arrangeWide({ x, y, width, height }: Area): MapGeometry {
 function arrangeTall({ x, y, width, height }: Area): MapGeometry {
   const usersHeight = height < MIN_TALL.height - 20 ? MIN_ROW_HEIGHTS.users : height * 0.14;
   const planeHeight = height - usersHeight - Math.max(MIN_ROW_HEIGHTS.nodes, height * 0.305);
-  const { cards, routes, passageX } = layoutPlane(area(x, y, width, planeHeight));
+  const { cards, routes, passageX } = layoutControlPlane(area(x, y, width, planeHeight));
   const nodes = area(x, y + planeHeight, width, height - planeHeight - usersHeight);
   const apiBottom = cards.apiserver.y + cards.apiserver.height;
   return {

@@ -5,7 +5,10 @@ import { addCaption } from './layoutCaption';
 import type { MapLayout } from './layoutMap';
 import { findSubject, getBoundPod } from './mapCaption';
 
-/** The still marks during a caption. A pod that it speaks of leaves a trace where it last was. */
+/**
+ * Returns the cluster map's shapes with the highlights for the current caption (one step of the
+ * narration). Remembers where the caption's pods were drawn, so a deleted pod leaves an outline.
+ */
 export function useCaptionMarks(layout: MapLayout, caption: Caption | undefined): readonly Mark[] {
   const lastSeen = useRef(new Map<string, Mark>());
   return useMemo(() => {

@@ -6,7 +6,10 @@ import { BinsPicture } from './bins/BinsPicture';
 
 const LessonPlacement = lazy(lazyImport(() => import('./placement/LessonPlacement')));
 
-/** Shows which pod goes to which node: in the lesson's own figure if it has one, or else as bins. */
+/**
+ * The panel that shows which pod goes to which node. It uses the lesson's placement figure if there
+ * is one, and otherwise the interactive bin-packing picture.
+ */
 export default function PlacementPanel(props: PanelProps) {
   const hasFigure = useOrreryState(({ run }) => run?.input.scenario.figure === 'placement');
   if (!hasFigure) return <BinsPicture {...props} />;

@@ -1,4 +1,4 @@
-/** The handles that every picture of placement has: power, and a pod's deletion. */
+/** The power button and the pod delete button that the scheduler's pictures share. */
 
 import type { Lang } from '../../i18n/text';
 import type { Point } from '../../viz/geometry';

@@ -1,4 +1,6 @@
-/** Steady traffic: a wide band for its way, a dot for each request, and the people who send it. */
+/**
+ * Shapes for drawing traffic: a wide band along its route, a dot per request, and a person icon.
+ */
 
 import { area, getBounds, type Point } from '../geometry';
 import type { Mark, Tone } from '../marks';

@@ -1,4 +1,7 @@
-/** The buttons with which a user changes a run in its picture. */
+/**
+ * Shapes for the buttons (handles) inside an SVG picture, such as a node's power button. Each can
+ * carry a simulation action, which useHandles.ts performs on a click.
+ */
 
 import type { AnyAction } from '../../sim/cluster/dispatch';
 import { type Area, area, type Point } from '../geometry';
@@ -93,7 +96,7 @@ export function createButtonHandle(item: ButtonItem, box: Area, fontSize = BASE_
   return addButtonHandle(mark, item);
 }
 
-/** Leaves out the label, with which a click would select the handle. */
+/** Omits the label, because `createKitMark` makes labeled shapes selectable. */
 function toKitItem({ id, layer = '' }: HandleItem) {
   return { id, layer };
 }

@@ -1,4 +1,4 @@
-/** The handle of a number: its name and value above a track with a thumb. */
+/** A slider inside an SVG picture: its name and value above a track with a thumb. */
 
 import { area, type Point } from '../geometry';
 import { type Mark, markText, type SliderOption } from '../marks';
@@ -48,7 +48,10 @@ export function createSliderHandle(
   return { ...mark, handle: { kind: 'slider', label, options, index, track } };
 }
 
-/** Shows a slider at another option. One with a look of its own is moved by its layout instead. */
+/**
+ * Redraws a slider at option `index`. A custom-drawn slider only gets the new index, because its
+ * own layout moves the thumb.
+ */
 export function moveSliderThumb(mark: Mark, index: number): Mark {
   const { key: id, handle, layer, width, height } = mark;
   if (handle?.kind !== 'slider') return mark;

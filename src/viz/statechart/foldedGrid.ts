@@ -1,4 +1,7 @@
-/** Places the states of a folded statechart in rows, and routes its edges between them. */
+/**
+ * Places the states of a simplified ("folded") statechart in rows, and routes the arrows between
+ * them. Arrows that skip rows mostly run along the left or right margin, called a rail.
+ */
 
 import type { FoldedEdge } from '../../sim/inspection/foldedChart';
 import { type Area, area, getCenter, type Point } from '../geometry';
@@ -80,7 +83,8 @@ export function routeEdge(
   });
   if (to.row === from.row + 1) {
     const narrower = from.width < to.width ? from : to;
-    // An arrow back to the first row takes the rail. Any other limits the label's width.
+    // A reverse arrow narrows the label, unless it leads to the first row and so runs in the
+    // margin.
     const hasArrowBack =
       from.row > 0 && edges.some((edge) => edge.source === target && edge.target === source);
     const overhang = hasArrowBack ? -inset - TIP_GAP : 0.4 * fontSize;

@@ -1,4 +1,7 @@
-/** Draws a folded statechart: its states with their tokens, and its edges with their reasons. */
+/**
+ * Draws a simplified ("folded") statechart. Each state holds name badges (tokens) for whatever is
+ * in that state, such as etcd members. Each arrow is labeled with why the transition happens.
+ */
 
 import { type FoldedEdge, getEdgeId } from '../../sim/inspection/foldedChart';
 import { type Area, area, areasOverlap, clamp, getCenter } from '../geometry';
@@ -27,7 +30,7 @@ interface DiagramState {
 export interface DiagramEdge extends FoldedEdge {
   readonly text: string;
   readonly label: string;
-  /** The `lit` edge fired last, and the `taken` ones led to it. */
+  /** `lit` is the latest transition, which is highlighted. `taken` transitions led up to it. */
   readonly status: 'lit' | 'taken' | 'idle';
 }
 
@@ -43,7 +46,7 @@ export function layoutFoldedChart(diagram: FoldedDiagram, bounds: Area, fontSize
     const route = routeEdge(grid, edge, edges);
     return route === null ? [] : { edge, route };
   });
-  // Edges share a rail. With the shorter ones on top, each has a stretch that takes its clicks.
+  // Arrows overlap in the margins. Drawing shorter arrows on top keeps each of them clickable.
   const arrows = routed
     .map(({ edge, route }) => createEdgeMark(edge, route, tone, fontSize))
     .sort((a, b) => b.height - a.height);
@@ -79,7 +82,7 @@ function createEdgeMark(edge: DiagramEdge, route: EdgeRoute, tone: Tone, fontSiz
   return { ...arrow, state: edge.status, parts: [...parts, target] };
 }
 
-/** A reason stands beside its arrow. Without room there, only the lit one is shown, on its line. */
+/** Puts a label beside its arrow. If it does not fit, only the latest transition is labeled. */
 function layoutReason(edge: DiagramEdge, route: EdgeRoute, tone: Tone, grid: Grid): Mark[] {
   const { fontSize, gap, bounds } = grid;
   const { text, status } = edge;

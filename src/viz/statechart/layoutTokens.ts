@@ -1,4 +1,7 @@
-/** The tokens that show who is in a state. */
+/**
+ * Draws tokens: the name badges that show which etcd member, ReplicaSet or pod is in a state of a
+ * statechart.
+ */
 
 import { type Area, area } from '../geometry';
 import { createKitMark } from '../kit/kitMark';
@@ -15,8 +18,8 @@ export interface Token {
 const GAP = 2;
 
 /**
- * Lines tokens up at the right end of `row`. Those that do not fit become a count, and a single one
- * becomes a dot.
+ * Right-aligns the tokens in `row`. Tokens that do not fit become a count, such as "+2". If there
+ * is only one token, or the count does not fit either, a dot is drawn.
  */
 export function layoutTokens(
   tokens: readonly Token[],

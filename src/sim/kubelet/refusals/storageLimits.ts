@@ -47,7 +47,7 @@ function measureUsage({ state, now }: KubeletContext, pod: Pod): DiskUsage {
   const usage: DiskUsage = { containers: new Map(), volumes: new Map() };
   const run = openPodRun(state, pod.metadata.uid, now);
   if (run === null) return usage;
-  // Scripts run only when something looks at them. This advances a copy of the pod.
+  // Container scripts are simulated lazily, so run them up to now, on a copy of the pod.
   catchUp(run);
   const measureFiles = (files: ContainerInstance['files'] = {}) =>
     hasCorrection(state.release, 'podRefusals') ? getOccupiedBytes(Object.values(files)) : 0;

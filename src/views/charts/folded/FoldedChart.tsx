@@ -1,4 +1,7 @@
-/** A folded statechart whose states explain themselves, and whose edges lead to their last firing. */
+/**
+ * Renders a simplified ("folded") statechart, such as Raft's follower, candidate and leader.
+ * Clicking a state explains it. Clicking an arrow seeks to the last time that transition fired.
+ */
 
 import './foldedChart.css';
 import { type ReactElement, useMemo, useState } from 'react';
@@ -24,7 +27,7 @@ const WholeMachine = lazyComponent(() => import('./WholeMachine'));
 interface FoldedChartProps extends Omit<MachineInput, 'lang'> {
   /** Goes to when an edge last fired. Resolves to null if it has not. */
   readonly onChooseEdge: (edgeId: string) => Promise<Firing | null>;
-  /** A lesson asks a question, which any explanation could answer. */
+  /** Disables explanations while a lesson asks a question, because they could reveal the answer. */
   readonly isAsking?: boolean;
   readonly onOpenWhole?: () => void;
 }

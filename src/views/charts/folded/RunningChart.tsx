@@ -1,4 +1,7 @@
-/** The statechart that follows the cursor, beside a picture or on a member's card. */
+/**
+ * Connects `FoldedChart` to the simulation, so that the statechart shows the transitions at the
+ * playback position. It appears beside a picture, or on an etcd member's card in the inspector.
+ */
 
 import { type ReactElement, useContext, useState } from 'react';
 import { CaptionContext } from '../../../hooks/captionContext';
@@ -23,7 +26,10 @@ interface RunningChartProps extends Pick<PanelProps, 'instant' | 'size' | 'varia
   readonly member?: string;
 }
 
-/** A jump to a firing. The next one looks back from the same `origin`, so it can lead forward. */
+/**
+ * A seek caused by clicking a transition. `origin` is the event count before the first such click.
+ * Further clicks search back from `origin` too, so they can reach a later transition.
+ */
 interface Jump {
   readonly runId: number;
   readonly origin: number;
@@ -79,7 +85,7 @@ export function RunningChart(props: RunningChartProps): ReactElement {
   );
 }
 
-/** A scenario with tries opens at its poster. */
+/** A scenario that suggests experiments (`tries`) opens at the time in `poster`, others at 0. */
 function getOpeningTime(state: State): number {
   const poster = state.run?.input.scenario.poster;
   return hasTries(state) && poster && 'at' in poster ? poster.at : 0;

@@ -1,4 +1,7 @@
-/** The dialog that shows a folded statechart with all its states and guards. */
+/**
+ * The dialog with the full state machine, including all states and guards. It opens when the user
+ * clicks the title of the simplified statechart (`FoldedChart`).
+ */
 
 import { type ReactElement, useState } from 'react';
 import { Modal } from '../../../components/Modal';

@@ -1,4 +1,7 @@
-/** Decides which path the statechart beside a picture shows, and when to ask for it again. */
+/**
+ * Helpers for `RunningChart`. They choose the recent transitions (the "path") that the statechart
+ * highlights, keep them in step with the narration, and decide when to query the worker again.
+ */
 
 import type { Caption } from '../../../player/captions/types';
 import {
@@ -14,8 +17,8 @@ type Focus = Omit<FoldedChartRequest, 'machine'>;
 export const REPLICA_SET_CONTROLLER = 'replicaset-controller';
 
 /**
- * Holds the statechart at the state that a caption speaks of, which the run may have left within
- * the same event. Null if the caption is about something else.
+ * Returns the query that stops the path at the state that a caption describes, even if the
+ * simulation left that state within the same event. Null if the caption is about something else.
  */
 export function followCaption(machine: FoldedChartId, caption: Caption | undefined): Focus | null {
   if (caption === undefined || caption.speed === 'rest' || machine === 'raft') return null;
@@ -31,7 +34,7 @@ export function followFiring({ subject, eventCount, target }: Firing): Focus {
   return { subject, eventCount, ...(!isReturn && { upTo: target }) };
 }
 
-/** Until the next answer arrives, the last one's path may be ahead of the picture. */
+/** Drops the transitions that the picture has not reached, which a stale query result may have. */
 export function holdBack(
   path: readonly Firing[],
   now: number,

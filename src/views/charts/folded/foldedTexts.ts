@@ -1,4 +1,4 @@
-/** The words of the statecharts that stand beside a picture. */
+/** English and Korean texts of the simplified statecharts of Raft, ReplicaSets and scheduling. */
 
 import type { Lang } from '../../../i18n/text';
 import type { FiringReason, FoldedChartId } from '../../../sim/inspection/foldedChart';
@@ -8,7 +8,7 @@ export interface FoldedTexts {
   readonly titles: Readonly<Record<FoldedChartId, readonly string[]>>;
   /** A state's meaning, and then its names from the longest to the shortest. */
   readonly states: Readonly<Record<string, readonly [meaning: string, ...names: string[]]>>;
-  /** When an edge is taken. A state's only edge may do without. */
+  /** The condition of each transition, by `source>target`. Optional for a state's only exit. */
   readonly edges: Readonly<Record<string, string>>;
   readonly reasons: Readonly<Record<FiringReason, (...values: string[]) => string>>;
   readonly firedAt: (time: string, who: string, reason: string) => string;

@@ -1,4 +1,8 @@
-/** Lays out the statechart beside a picture, with its title and its words. */
+/**
+ * Lays out a simplified statechart: the title, the states and transitions with translated labels,
+ * and an "Off" row for stopped processes. A token is the badge that shows which etcd member,
+ * ReplicaSet or pod is in a state.
+ */
 
 import type { PanelProps } from '../../../hooks/viewProps';
 import type { Lang } from '../../../i18n/text';
@@ -26,7 +30,7 @@ export interface MachineInput extends Pick<PanelProps, 'size' | 'variant'> {
   readonly lang: Lang;
   /** See `readOccupancy`. */
   readonly subject?: string | undefined;
-  /** Leaves out when the edges that are still ahead are taken, which a lesson may ask. */
+  /** Hides the conditions of transitions not yet taken, because a lesson may ask for them. */
   readonly hidesConditions?: boolean;
 }
 
@@ -65,7 +69,7 @@ export function layoutMachine(input: MachineInput): Size & { readonly marks: rea
     ...layoutFoldedChart({ tone, states, edges }, body, fontSize),
     ...(hasOff ? layoutOffRow(occupancy, texts, footer, fontSize) : []),
   ];
-  // A token glides only if its element stays in place, so the tokens come last in a fixed order.
+  // A token animates only if its DOM element is not reordered, so tokens come last, sorted.
   const getOrder = ({ data }: Mark) => (data?.token === undefined ? '' : `token ${data.token}`);
   return { ...size, marks: marks.sort((a, b) => getOrder(a).localeCompare(getOrder(b))) };
 }
@@ -80,7 +84,10 @@ export function getFontSize({ size, variant }: Pick<MachineInput, 'size' | 'vari
   return size.height >= 420 && size.width >= 330 ? 15 : 14;
 }
 
-/** Only a very low box does not keep the footer free while nothing is off. */
+/**
+ * Splits the box into header, body and footer. The footer is reserved for the "Off" row even when
+ * that row is absent, unless the box is very short. Factors are multiples of the font size.
+ */
 function divideBox(size: Size, fontSize: number, hasOff: boolean) {
   const width = Math.min(size.width - 24, MAX_SIZE.width * fontSize);
   const height = Math.min(size.height, MAX_SIZE.height * fontSize);
@@ -114,7 +121,7 @@ function describeEdge(edge: FoldedEdge, occupancy: Occupancy, input: MachineInpu
   const ends = `${texts.states[edge.source]?.[1]} → ${texts.states[edge.target]?.[1]}`;
   const label = condition === '' ? `${ends}.` : `${ends}: ${condition}.`;
   const firing = path.findLast((candidate) => getEdgeId(candidate) === id);
-  // Nothing stays lit while the controller rests.
+  // Highlight no transition once the reconcile has finished.
   if (firing === undefined || path.at(-1)?.reason === 'reconciled')
     return { ...edge, label, text: condition, status: 'idle' };
   const reason = describeReason(firing, texts);

@@ -1,4 +1,7 @@
-/** Reads who is in which state from the objects that the picture draws. */
+/**
+ * Finds the current statechart state of each etcd member, ReplicaSet or pod, such as "e1 is the
+ * leader". Each becomes a token: a name badge drawn inside that state.
+ */
 
 import type { PanelProps } from '../../../hooks/viewProps';
 import type { Firing, FoldedChartView } from '../../../sim/inspection/foldedChart';
@@ -10,7 +13,7 @@ type Objects = PanelProps['instant']['objects'];
 export interface Occupancy {
   /** A stopped member's state is `off`. */
   readonly tokens: readonly (Token & { readonly state: string })[];
-  /** The part of the view's path that is still worth showing. */
+  /** The recent transitions to highlight. Empty if they are outdated. */
   readonly path: readonly Firing[];
   /** A state that this cluster never enters. */
   readonly unusedState?: string;
@@ -18,7 +21,7 @@ export interface Occupancy {
   readonly isOff?: boolean;
 }
 
-/** `subject` is the only member to show, or the pod that the picture speaks of. */
+/** `subject` is the only etcd member to show, or the pod whose scheduling is being narrated. */
 export function readOccupancy(
   view: FoldedChartView,
   objects: Objects,

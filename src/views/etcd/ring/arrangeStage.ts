@@ -1,4 +1,8 @@
-/** The sizes of the stage's ring, and the places of its members and their captions. */
+/**
+ * Computes the geometry of the main Raft picture: etcd members on a ring, each with a caption of up
+ * to three lines. `reach` is the radius that a member occupies, and `pitch` is a line's height. The
+ * numeric factors are visual proportions, mostly in multiples of the font size.
+ */
 
 import { type Area, area, areasOverlap, containsArea, type Point } from '../../../viz/geometry';
 import { centerArea } from '../ringGeometry';
@@ -6,7 +10,7 @@ import { CAPTION_LINE_HEIGHT, type CaptionArea } from './captions';
 import { placeOnRing } from './partition';
 import type { RingContext, RingInput } from './ringContext';
 
-/** `details` is the stage's own layer: every role, and a label on each message that matters. */
+/** The parts to draw. `details` adds every member's role, and labels on important messages. */
 const LAYERS: ReadonlySet<string> = new Set(['members', 'timers', 'clients', 'details']);
 /** In a ring of five, how far out the lower members are, relative to the upper ones. */
 const LOWER_PAIR_SHARE = 0.62;
@@ -14,7 +18,7 @@ const LOWER_PAIR_SHARE = 0.62;
 /** In font sizes. */
 const FULL_CAPTION_WIDTH = 10.2;
 
-/** The room of the users' line below the ring. */
+/** The height of the line below the ring that says whether the application's users are served. */
 export const USERS_HEIGHT = 28;
 
 type Sizes = ReturnType<typeof getSizes>;

@@ -1,4 +1,8 @@
-/** The controls around the stage's ring. Each function lists a control's places, best first. */
+/**
+ * The controls around the ring of etcd members: the Write button, the election timeout slider, the
+ * button for cutting one link, and the terminal of the user (the "viewer"). Each `list…` function
+ * returns alternative placements of one control, best first, for the caller to choose from.
+ */
 
 import type { Action } from '../../../actions/registry';
 import { VIEWER_CLIENT } from '../../../sim/client/types';
@@ -16,7 +20,7 @@ import { describeLatest } from './clients';
 import type { RingContext } from './ringContext';
 
 const VIEWER_ID = `client/${VIEWER_CLIENT}`;
-/** The key of the button that puts a handle on every wire. */
+/** The key of the button that shows scissors on every link between members. */
 export const WIRES_HANDLE = 'wires';
 /** The default of etcdctl's --command-timeout. */
 const COMMAND_TIMEOUT = 5 * SECOND;
@@ -63,7 +67,7 @@ export function listWriteButtons({ world, texts, fontSize }: RingContext, margin
   return [layoutButton(item, area(margin, margin, width, height), fontSize)];
 }
 
-/** Each option says the range from which a member then draws its timers. */
+/** Each option is labeled with the range of the randomized election timeout, such as 1 to 2 s. */
 export function* listTimeoutSliders(context: RingContext, margin: number): Generator<Mark> {
   const { members, bounds, fontSize, texts } = context;
   const current = members[0]?.electionTimeout ?? SECOND;

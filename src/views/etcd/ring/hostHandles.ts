@@ -1,4 +1,7 @@
-/** The handles on a ring of hosts: power, cutting a host off, and cutting one wire. */
+/**
+ * The round buttons (handles) on a ring of machines, as in the Raft picture: switch a host off or
+ * on, isolate or reconnect it, and cut or repair one network link (wire).
+ */
 
 import type { Action } from '../../../actions/registry';
 import { getSlotMachine } from '../../../sim/etcd/slots';
@@ -68,7 +71,7 @@ function createCutHandle(ring: HostRing, { name }: Host, at: Point): Mark {
     const action: Action = { do: 'isolate', target: name };
     return createRoundHandle('cut', { id, label: texts.cutOff(name), action }, at, fontSize);
   }
-  // Reconnecting one host of a larger side would only make it a bridge.
+  // If several hosts are cut off together, heal all: reconnecting one leaves a partial partition.
   const isAlone = (findPartitionSide(ring, name)?.members.length ?? 1) === 1;
   const action: Action = isAlone
     ? { do: 'reconnect', from: name, to: null, oneWay: false }
@@ -77,7 +80,7 @@ function createCutHandle(ring: HostRing, { name }: Host, at: Point): Mark {
   return createRoundHandle('heal', { id, label, action }, at, fontSize);
 }
 
-/** A wire has a handle if it is chosen, or if it is cut and no host's handle heals it. */
+/** Adds a button to each chosen link, and to each cut link between hosts that are not isolated. */
 export function layoutWireHandles(ring: HostRing, isChosen: (link: string) => boolean): Mark[] {
   const { hosts, network, texts, fontSize } = ring;
   const cutOff = hosts.filter(({ name }) => isCutOff(network, hosts, name));

@@ -1,4 +1,7 @@
-/** A new leader appends an empty entry. No caption speaks of it, so a narrated ring does not either. */
+/**
+ * Decides which Raft log entries the ring of etcd members hides as routine: a new leader's empty
+ * entry, which the captions never mention, and Kubernetes' own background writes.
+ */
 
 import type { MemberView } from '../../../sim/etcd/viewTypes';
 import { findReplication, getLeaders } from '../raftWorld';
@@ -7,7 +10,10 @@ import type { RingContext } from './ringContext';
 /** A write such as `x=1` is shown as it is, and any other entry by its index. */
 export const SHORT_WRITE = /^.{1,5}$/;
 
-/** Kubernetes writes all the time, so beside its users only the viewer's writes are shown. */
+/**
+ * `users` is set if etcd backs a cluster that serves an application. Kubernetes then writes all the
+ * time, so only short manual writes such as `x=1` are shown.
+ */
 export function listShownEntries({ users }: RingContext, { log }: MemberView): MemberView['log'] {
   return users ? log.filter(({ label }) => SHORT_WRITE.test(label) && label.includes('=')) : log;
 }

@@ -1,4 +1,7 @@
-/** The wire from the user's terminal to the member that has its latest request. */
+/**
+ * In the Raft picture, draws the arrow from the terminal of the user (the "viewer") to the etcd
+ * member that got the latest request. The arrow bends at most once, to avoid other shapes.
+ */
 
 import { least, pairs } from 'd3-array';
 import { type Area, areasOverlap, getCenter, type Point } from '../../../viz/geometry';
@@ -10,7 +13,7 @@ import type { RingContext } from './ringContext';
 
 interface ViewerWire {
   readonly arrow: Mark;
-  /** Messages fly straight, so those of the terminal begin and end at the wire's bend. */
+  /** The arrow's bend. Messages move in straight lines, so the terminal's start and end here. */
   readonly port: Area & { readonly key: string };
 }
 

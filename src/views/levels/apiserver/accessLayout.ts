@@ -1,6 +1,8 @@
 /**
- * Draws the API server's level on access: a road from the sender through three gates to etcd. The
- * student carries each request to the gate that stops it. On a narrow canvas the road runs down.
+ * Draws the level in which the student does the API server's access control. A request moves along
+ * a path (the "road") from its sender through authentication, authorization and admission (the
+ * "gates") to etcd. The student drags each request to the gate that should reject it, or lets it
+ * through. On a narrow canvas the path is vertical.
  */
 
 import type {
@@ -47,7 +49,7 @@ interface Stop {
   readonly handle: Point;
 }
 
-/** The request that the scene is about. */
+/** One request and how far it has come. `stop` is a value of `STOPS`. */
 interface Journey {
   readonly number: number;
   readonly request: AccessBoard | AdmissionBoard;

@@ -1,4 +1,7 @@
-/** Draws one of the API server's three gates, with what it checks a request against. */
+/**
+ * Draws one request check (a "gate") in the API server's access level: authentication,
+ * authorization or admission. The box lists its rules: tokens, RBAC bindings or Pod Security.
+ */
 
 import type {
   AccessBoard,
@@ -28,14 +31,17 @@ export interface Gate {
 /** What a rule applies to, and what it says. */
 type Rule = readonly [string, string];
 
-/** The first mark is the gate's outline. Its question gives way to the finding after the answer. */
+/**
+ * Returns the gate's outline, then its contents. The title is the question that the gate checks,
+ * and changes to the correct result once the request is answered.
+ */
 export function layoutGate(
   gate: Gate,
   isNarrow: boolean,
   texts: ApiServerLevelTexts,
 ): [Mark, ...Mark[]] {
   const { index, bounds, answer } = gate;
-  // The rules ask nothing more about a sender whom they do not know.
+  // Authorization and admission do not apply to an unauthenticated sender.
   const isAsked = answer !== undefined && (index === 0 || answer.user !== '');
   const outcome = isAsked ? answer.stages[index] : 'unreached';
   const isWrong = outcome === 'missed' || outcome === 'overruled';

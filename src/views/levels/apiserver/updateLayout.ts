@@ -1,6 +1,7 @@
 /**
- * Draws the API server's level on conflicts: the people with their changes, the copy that one of
- * them has sent, and the object in etcd. The student carries the copy to etcd, or back.
+ * Draws the level in which the student does the API server's resourceVersion check. It shows the
+ * people who edit an object, the copy that one of them has sent, and the object in etcd. The
+ * student drags the copy to etcd to store it, or back to its sender as a 409 Conflict.
  */
 
 import type {
@@ -80,12 +81,12 @@ export function layoutUpdateScene(scene: UpdateScene): Board {
   const read = toLines(picture.copies[user] ?? sent);
   const changes = answer?.changes ?? toLines(sent).filter((line) => !read.includes(line));
   const copy = {
-    ...createSheet(item, sent, places.you, changes, answer?.undone),
+    ...createObjectMark(item, sent, places.you, changes, answer?.undone),
     origin: sender.figure,
   };
   const storeAt = { x: getCenter(places.etcd).x, y: copy.y + copy.height + 24 };
   if (turn === null) {
-    const check = answer ? layoutCheck(scene, answer, places, storeAt.y) : [];
+    const check = answer ? layoutVersionComparison(scene, answer, places, storeAt.y) : [];
     return { marks: [...marks, copy, ...check] };
   }
   const handles = [
@@ -100,7 +101,7 @@ export function layoutUpdateScene(scene: UpdateScene): Board {
 }
 
 /** The two versions at the time of the decision, and the new one that storing gave the object. */
-function layoutCheck(
+function layoutVersionComparison(
   { lang }: UpdateScene,
   update: AnsweredUpdate,
   { you, etcd }: Places,
@@ -147,7 +148,7 @@ function toLines({ data }: ShownVersion): string[] {
 }
 
 /** The lines in `changes` are bold, and the fields whose change was `undone` are red. */
-function createSheet(
+function createObjectMark(
   item: Omit<StoredObjectItem, 'name'>,
   version: ShownVersion,
   card: Area,
@@ -184,7 +185,7 @@ function layoutStored(scene: UpdateScene, places: Places, delivery: Delivery | n
   if (!stored) return [];
   const item = { id: `stored/${toLines(stored)}`, kind: picture.name, tone: 'etcd' } as const;
   const changes = picture.updates.flatMap((update) => update.changes);
-  const sheet = createSheet(item, stored, places.etcd, changes, delivery?.answer?.undone);
+  const sheet = createObjectMark(item, stored, places.etcd, changes, delivery?.answer?.undone);
   if (isArriving) return [{ ...sheet, origin: getCenter(places.you) }];
   return [turn ? asMoveTarget(sheet, 'store') : sheet];
 }

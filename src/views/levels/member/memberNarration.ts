@@ -1,4 +1,8 @@
-/** The sentences of the films in an etcd member's level. Each says what a frame has changed. */
+/**
+ * Writes the sentence for each animation frame of the levels in which the student plays an etcd
+ * member. It compares the frame with the previous frame, and reports a new role, leader or request
+ * result. With `isVeiled`, it uses only what the student's member can know.
+ */
 
 import type { MemberBoard, RaftPicture } from '../../../scenario/levels/roles/member';
 import type { MemberReason } from '../../../sim/etcd/raft/takenOver';
@@ -66,7 +70,7 @@ function describeOwnRole(before: RaftScene, now: RaftScene, texts: MemberLevelTe
   if (was?.role === 'down') return texts.restarted;
   if (own.role === 'leader') return texts.elected(own.term);
   if (own.role === 'follower') {
-    // A leader that a candidate's request deposes was already a follower on the board.
+    // If a RequestVote made the leader step down, the student already saw that when voting.
     const wasAsked = now.messages.some(({ kind, to }) => kind === 'requestVote' && to === now.you);
     return was?.role === 'leader' && !wasAsked ? texts.deposed(own.term) : '';
   }

@@ -1,4 +1,7 @@
-/** Draws the scene of an etcd member's level: the members, what they store, and the users. */
+/**
+ * Draws the levels in which the student plays an etcd member: the members as cylinders, their data,
+ * and the clients. `stage` has the positions (raftStage.ts), and `scene` the state (raftScene.ts).
+ */
 
 import { capitalize } from '../../../i18n/capitalize';
 import type { PictureRequest } from '../../../scenario/levels/roles/member';
@@ -16,8 +19,8 @@ import type { RaftStage } from './raftStage';
 import { layoutWireMessages, layoutWires } from './raftWires';
 
 const GAP = 6;
-/** How far the users reach from their center. */
-const USERS_REACH = 34;
+/** Half the width of the group of person icons. */
+const USERS_HALF_WIDTH = 34;
 const RESULT_TONES: Record<PictureRequest['result'], Tone> = {
   ok: 'ok',
   waiting: 'muted',
@@ -28,7 +31,7 @@ const RESULT_TONES: Record<PictureRequest['result'], Tone> = {
 
 export function layoutRaftStage(stage: RaftStage, isStudents: boolean): Mark[] {
   const { scene, shownData } = stage;
-  const things = [
+  const fixedMarks = [
     ...scene.members.flatMap((member) => [
       createCylinder(stage, member),
       ...(member.name === scene.you
@@ -39,7 +42,7 @@ export function layoutRaftStage(stage: RaftStage, isStudents: boolean): Mark[] {
     ...layoutUsers(stage),
     ...(shownData === 'logs' ? layoutLogs(stage) : []),
   ];
-  return [...layoutWires(stage), ...things, ...layoutWireMessages(stage, things)];
+  return [...layoutWires(stage), ...fixedMarks, ...layoutWireMessages(stage, fixedMarks)];
 }
 
 function createCylinder(stage: RaftStage, { name, role, term }: SceneMember): Mark {
@@ -106,7 +109,7 @@ function layoutPeerCaption(stage: RaftStage, member: SceneMember): Mark[] {
   ];
 }
 
-/** While the leader waits for its followers, a clock stands where its handle was. */
+/** While the leader waits for its followers, a clock replaces the button for the student's move. */
 export function layoutWaiting({ scene, texts, top, fontSize }: RaftStage): Mark[] {
   if (!scene.isVeiled || !scene.round || scene.requests.at(-1)?.result !== 'waiting') return [];
   const item = { id: 'waiting', text: texts.results.waiting, style: 'middle quiet' };
@@ -123,11 +126,11 @@ function layoutTally({ scene, texts, own, size, fontSize }: RaftStage): Mark[] {
   return [createLabelMark({ ...item, tone: 'etcd' }, at, fontSize)];
 }
 
-/** The users with their latest request, or with the first one that came to harm. */
+/** Draws the users with the first lost write or stale read, or else with their latest request. */
 function layoutUsers(stage: RaftStage): Mark[] {
   const { scene, texts, own, users, size, fontSize } = stage;
   const request = scene.requests.find(isHarmed) ?? scene.requests.at(-1);
-  const route = [users.x - USERS_REACH, own.x + size / 2].map((x) => ({ x, y: own.y }));
+  const route = [users.x - USERS_HALF_WIDTH, own.x + size / 2].map((x) => ({ x, y: own.y }));
   const state = request?.member === scene.you ? 'healthy' : 'unused';
   const label = request ? texts.sentTo(request.command, request.member) : texts.usersLabel;
   // A read that no majority has confirmed is rightly left unanswered.

@@ -1,4 +1,7 @@
-/** Draws the members' logs as rows whose entries line up by index, with a key to the cells. */
+/**
+ * Draws the Raft logs in the levels in which the student plays an etcd member: a row per member, a
+ * column per index, and a legend. With `scene.isVeiled`, entries unknown to that member show "?".
+ */
 
 import { range } from 'd3-array';
 import type { PictureEntry } from '../../../scenario/levels/roles/member';
@@ -92,7 +95,7 @@ export function layoutLogs(stage: RaftStage): Mark[] {
   ];
 }
 
-/** A cell has its term's color. A low one has room for one line: its term, or a lost write. */
+/** A cell has its term's color. If only one line fits, it shows the term, or a lost write. */
 function createLogCell(stage: RaftStage, member: SceneMember, index: number, bounds: Area): Mark {
   const entry = member.log.find((other) => other.index === index);
   const { term = 0, write = '' } = entry ?? {};

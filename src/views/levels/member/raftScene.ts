@@ -1,4 +1,8 @@
-/** Decides what the drawing of an etcd member's level shows: the truth, or what the member knows. */
+/**
+ * Prepares the state to draw when the student plays an etcd member. During play the scene is
+ * "veiled": peers show only what the student's member (`you`) can infer from its log and messages.
+ * The true state of the cluster (`RaftPicture`) is revealed when the level ends.
+ */
 
 import type {
   MemberBoard,
@@ -37,7 +41,7 @@ export function chooseShownData({ lab, timeline }: Scenario, known?: MemberBoard
   return startsAfterWrites || logsDiffer ? 'logs' : 'none';
 }
 
-/** Keeps what the played member knows. `pending` is the subject of its latest decision. */
+/** Hides what the student's member cannot know. `pending` is what its latest decision is about. */
 export function veilPicture(picture: RaftPicture, pending?: MemberBoard['pending']): RaftScene {
   const { you, members, messages, requests } = picture;
   const own = members.find(({ name }) => name === you);
@@ -78,7 +82,10 @@ function inferPeer(name: string, picture: RaftPicture, request: PendingVote | nu
   return { ...peer, role: wasAnswered || claimed.length > 0 ? 'candidate' : 'unknown' };
 }
 
-/** A decision happens inside an event, so the picture from before that event lacks its message. */
+/**
+ * Returns the scene in which the student decides. `picture` dates from just before the triggering
+ * message arrived, so this adds that message and the member's current state (`known`).
+ */
 export function toBoardScene(
   picture: RaftPicture,
   known: MemberBoard,

@@ -1,4 +1,7 @@
-/** Places the things of an etcd member's level, which keep their places through all its films. */
+/**
+ * Computes positions for the levels in which the student plays an etcd member: that member at the
+ * bottom, its peers in an arc above, the users at its right, and an area for the logs.
+ */
 
 import type { Lang } from '../../../i18n/text';
 import { type Area, area, type Point } from '../../../viz/geometry';

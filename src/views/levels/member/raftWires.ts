@@ -1,4 +1,7 @@
-/** Draws the wires between the members of a level, and the latest message on each. */
+/**
+ * Draws the network links (wires) and the latest Raft message on each, in the levels in which the
+ * student plays an etcd member (`scene.you`).
+ */
 
 import type { PictureMessage } from '../../../scenario/levels/roles/memberMessages';
 import { areasOverlap, getRoutePosition } from '../../../viz/geometry';
@@ -57,7 +60,7 @@ export function layoutWires(stage: RaftStage): Mark[] {
   return [...wires, ...partition];
 }
 
-/** The ring's red line, if one line through the ring of `names` crosses exactly the cut wires. */
+/** Draws a partition as one red line, if a single line can cross exactly the cut links. */
 function layoutPartition({ scene, fontSize, getPlace }: RaftStage, names: string[]): Mark[] {
   const areApart = (a: string, b: string) =>
     isCut(scene, scene.you, a) !== isCut(scene, scene.you, b);
@@ -71,7 +74,7 @@ function layoutPartition({ scene, fontSize, getPlace }: RaftStage, names: string
   return layoutBorders([[first, first, second, second]], '', fontSize).slice(0, 1);
 }
 
-/** A message whose words would cover something shrinks to a pointer. */
+/** Draws the latest message on each link, without its text if that would cover another shape. */
 export function layoutWireMessages(stage: RaftStage, obstacles: readonly Mark[]): Mark[] {
   const { you, round, requests, messages, members } = stage.scene;
   const acks = (round?.acks ?? [])
@@ -88,9 +91,9 @@ export function layoutWireMessages(stage: RaftStage, obstacles: readonly Mark[])
   const byWire = new Map(
     [...current, ...acks].map((message) => [[message.from, message.to].sort().join(), message]),
   );
-  const marks = hasGivenUp ? layoutSilence(stage) : [];
+  const marks = hasGivenUp ? layoutNoResponseTags(stage) : [];
   for (const wire of [...byWire.keys()].sort()) {
-    const mark = listMessageLooks(stage, byWire.get(wire) as PictureMessage).find(
+    const mark = listMessageCandidates(stage, byWire.get(wire) as PictureMessage).find(
       (look) => ![...obstacles, ...marks].some((other) => areasOverlap(other, look)),
     );
     if (mark) marks.push(mark);
@@ -99,7 +102,7 @@ export function layoutWireMessages(stage: RaftStage, obstacles: readonly Mark[])
 }
 
 /** The ways to draw a message, the best first. */
-function listMessageLooks(stage: RaftStage, message: PictureMessage): Mark[] {
+function listMessageCandidates(stage: RaftStage, message: PictureMessage): Mark[] {
   const { scene, texts, fontSize, getPlace } = stage;
   const { from, to, kind } = message;
   const words = kind === 'append' ? (message.write ?? '') : texts.messages[kind];
@@ -126,7 +129,7 @@ export function toMessageKey({ from, to, kind, term }: PictureMessage): string {
 }
 
 /** Marks each peer that never responded, unless a cut wire already says why. */
-function layoutSilence({ scene, texts, own, fontSize, getPlace }: RaftStage): Mark[] {
+function layoutNoResponseTags({ scene, texts, own, fontSize, getPlace }: RaftStage): Mark[] {
   return scene.members
     .filter(({ name }) => !scene.round?.acks.includes(name) && !isCut(scene, scene.you, name))
     .map(({ name }) => {

@@ -1,4 +1,7 @@
-/** Draws the race between a read and a write that has to cross an ocean, with a stopwatch. */
+/**
+ * Draws the level in which the student plays a database replica an ocean away from its peers: the
+ * ocean, a write that is still crossing it, and a stopwatch for the latency of the users' read.
+ */
 
 import { range } from 'd3-array';
 import { area } from '../../../viz/geometry';
@@ -21,7 +24,7 @@ const TRACK = { millis: 170, height: 10, margin: 12, labelGap: 13 };
 
 export function layoutOcean(stage: RunStage): Mark[] {
   const { run, texts, bounds, junction, own, size, fontSize, isWide } = stage;
-  // The shore leaves room for the student's copy.
+  // End the ocean early enough to leave room for the value that the student's replica stores.
   const width = own.x - (isWide ? size : size / 2 + SHORE_GAP) - junction.x;
   const height = bounds.height - OCEAN_TOP - STOPWATCH_HEIGHT;
   const ocean = area(junction.x, bounds.y + OCEAN_TOP, width, height);

@@ -1,4 +1,7 @@
-/** Draws which replicas a read uses and which have the last write, so that an overlap can be seen. */
+/**
+ * Draws the read set and the write set in the level in which the student plays a database replica.
+ * The student sees that a read is fresh when the two sets overlap (R + W > N).
+ */
 
 import { type Area, area } from '../../../viz/geometry';
 import { createKitMark } from '../../../viz/kit/kitMark';
@@ -7,30 +10,35 @@ import type { Mark } from '../../../viz/marks';
 import { type RunStage, STORE_TONE } from './runStage';
 
 const PADDING = 4;
-/** The room that a peer's copy takes at its left. */
+/** The width of the stored value that is shown at the left of a peer. */
 const COPY_WIDTH = { wide: 50, narrow: 36 };
 
 function getPeerArea({ getPlace, peerSize, isWide }: RunStage, name: string): Area {
   const { x, y } = getPlace(name);
-  const reach = peerSize / 2 + PADDING;
+  const halfSize = peerSize / 2 + PADDING;
   const copyWidth = isWide ? COPY_WIDTH.wide : COPY_WIDTH.narrow;
-  return area(x - reach - copyWidth, y - reach, 2 * reach + copyWidth, 2 * reach);
+  return area(x - halfSize - copyWidth, y - halfSize, 2 * halfSize + copyWidth, 2 * halfSize);
 }
 
-/** A plate lies under each replica that is read, which always includes the student's own. */
+/** Tints the background of each replica that is read, which always includes the student's own. */
 export function layoutReadSet(stage: RunStage): Mark[] {
   const { run, own, size, fontSize, awaited } = stage;
-  const createPlate = (name: string, bounds: Area) =>
+  const createBackground = (name: string, bounds: Area) =>
     createKitMark('frame', { id: `${run.lane}/read/${name}` }, STORE_TONE, bounds, {
       body: { radius: 8, fill: 'tint' },
     });
-  const reach = size / 2 + PADDING;
-  const ownArea = area(own.x - reach, own.y - reach, 2 * reach, 2 * reach + 2.2 * fontSize);
+  const halfSize = size / 2 + PADDING;
+  const ownArea = area(
+    own.x - halfSize,
+    own.y - halfSize,
+    2 * halfSize,
+    2 * halfSize + 2.2 * fontSize,
+  );
   return [
-    createPlate(run.own.name, ownArea),
+    createBackground(run.own.name, ownArea),
     ...run.peers
       .filter(({ name, state }) => state === 'counted' || awaited.includes(name))
-      .map(({ name }) => createPlate(name, getPeerArea(stage, name))),
+      .map(({ name }) => createBackground(name, getPeerArea(stage, name))),
   ];
 }
 

@@ -1,11 +1,18 @@
-/** Draws a replica's question to its peers, and their replies or their silence. */
+/**
+ * In the levels in which the student plays a database replica, draws the read request (the
+ * "question") that it sends to its peers, and each reply or timeout. A peer is `counted` once its
+ * reply counts toward the `read.required` responses.
+ */
 
 import type { PicturePeer } from '../../../scenario/levels/roles/replica';
 import { createMessageMark, type MessageItem, measureMessage } from '../../../viz/kit/message';
 import type { Mark } from '../../../viz/marks';
 import { type RunStage, STORE_TONE } from './runStage';
 
-/** Room for a message's point, and for a partition's line as a share of the wire. */
+/**
+ * `TIP` is the length of a message's arrowhead. `CUT_SHARE` is the fraction of a link that a
+ * message leaves untraveled when a partition stops it.
+ */
 const TIP = 10;
 const CUT_SHARE = 0.28;
 

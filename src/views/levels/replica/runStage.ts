@@ -1,4 +1,8 @@
-/** Places the things of one run in a replica's level, and says how its read looks to the student. */
+/**
+ * Computes positions for one simulated read in the levels in which the student plays a database
+ * replica: the peers at the left, then the student's (`own`) replica, then the users. Also chooses
+ * the result to show for the read, and its color.
+ */
 
 import { isHarmful } from '../../../scenario/levels/roles/readNeeds';
 import type { PictureRead, PictureRun } from '../../../scenario/levels/roles/replica';
@@ -77,7 +81,7 @@ export function createRunStage(input: RunInput): RunStage {
   };
 }
 
-/** `answered`: the replica has handed out its own copy, and cannot tell yet how good that was. */
+/** `answered`: the replica returned its local value, and cannot tell yet whether that was stale. */
 export type ShownResult = PictureRun['result'] | 'answered';
 
 export function getShownResult({ run, read, isVeiled }: ShownRun): ShownResult {

@@ -1,4 +1,8 @@
-/** Shows on the scheduler's picture what is wrong with a placement or an eviction. */
+/**
+ * Marks the student's mistakes in the scheduler levels: a pod too large for its node, a missing
+ * toleration, a wrong preemption victim, or a Pending pod that would fit. A node is drawn as a
+ * column whose height is its CPU, and its "gap" is the unrequested part.
+ */
 
 import type { PictureNode, PicturePod } from '../../../scenario/levels/roles/scheduler';
 import { sumBy } from '../../../sim/kernel/lists';
@@ -37,15 +41,15 @@ interface Remark {
   readonly tone: 'ok' | 'fail';
 }
 
-/** Remarks and gaps would give the answer away, so only an ending has them. */
+/** During play (`isVeiled`), marks only oversized pods. The rest would give the answer away. */
 export function addFaults(drawn: DrawnNodes): readonly Mark[] {
-  if (drawn.scene.isVeiled) return addMisfits(drawn);
+  if (drawn.scene.isVeiled) return addOversizedPods(drawn);
   const remarks = listRemarks(drawn);
   const marks = drawn.marks.map((mark) => {
     const remark = remarks.find(({ name }) => getPodKey(name) === mark.key);
     return remark ? addRemark(drawn, mark, remark) : mark;
   });
-  return [...addMisfits({ ...drawn, marks }), ...layoutGaps(drawn)];
+  return [...addOversizedPods({ ...drawn, marks }), ...layoutGaps(drawn)];
 }
 
 /** Returns a node's column, the CPU that no pod has requested, and where that is drawn. */
@@ -58,7 +62,7 @@ function measureGap({ scene, marks, cpuHeight }: DrawnNodes, node: PictureNode) 
 }
 
 /** A pod that is too large fills the gap, sticks out, and pushes the node's header up. */
-function addMisfits(drawn: DrawnNodes): readonly Mark[] {
+function addOversizedPods(drawn: DrawnNodes): readonly Mark[] {
   const { scene, texts } = drawn;
   let { marks } = drawn;
   for (const node of scene.nodes) {
@@ -75,13 +79,13 @@ function addMisfits(drawn: DrawnNodes): readonly Mark[] {
     );
     const room = texts.onlyFree(freeMilliCpu / MILLI_CPU_PER_CPU);
     const top = Math.min(column.y - GAP, gap.y - MIN_EXCESS_HEIGHT);
-    marks = [...lifted, name, createMisfit(pod, gap, top, room, texts)];
+    marks = [...lifted, name, createOversizedPod(pod, gap, top, room, texts)];
   }
   return marks;
 }
 
 /** The part between `top` and the gap is hatched, because the node has no CPU for it. */
-function createMisfit(
+function createOversizedPod(
   pod: PicturePod,
   gap: Area,
   top: number,
@@ -132,29 +136,39 @@ function layoutGaps(drawn: DrawnNodes): Mark[] {
   });
 }
 
-/** Judges a victim by kube-scheduler's own choice. A broken budget has a mark of its own. */
+/**
+ * Compares the student's victim with kube-scheduler's. A violated PodDisruptionBudget is marked
+ * elsewhere.
+ */
 function judgeEviction(
   { choice, known, reason }: SchedulerScene['evictions'][number],
   texts: SchedulerLevelTexts,
 ): Remark[] {
   const victim = known.pods.find(({ name }) => name === choice);
-  const better = known.pods.filter(({ name }) => reason.preemption?.victims.includes(name));
-  if (victim === undefined || better.length === 0 || better.includes(victim)) return [];
-  if (better.every(({ priority }) => priority < victim.priority))
+  const schedulerVictims = known.pods.filter(({ name }) =>
+    reason.preemption?.victims.includes(name),
+  );
+  if (victim === undefined || schedulerVictims.length === 0 || schedulerVictims.includes(victim))
+    return [];
+  if (schedulerVictims.every(({ priority }) => priority < victim.priority))
     return [
       { name: choice, text: texts.moreImportant, tone: 'fail' },
-      ...better.map(({ name }): Remark => ({ name, text: texts.lessImportant, tone: 'ok' })),
+      ...schedulerVictims.map(
+        ({ name }): Remark => ({ name, text: texts.lessImportant, tone: 'ok' }),
+      ),
     ];
   const isTooSmall = victim.milliCpu < known.pod.milliCpu;
   return isTooSmall ? [{ name: choice, text: texts.tooSmall, tone: 'fail' }] : [];
 }
 
 function listRemarks({ scene, texts }: DrawnNodes): Remark[] {
-  const intruders = scene.pods.filter((pod) =>
+  const podsWithoutToleration = scene.pods.filter((pod) =>
     scene.nodes.some((node) => node.name === pod.node && !toleratesTaints(pod, node)),
   );
   return [
-    ...intruders.map(({ name }): Remark => ({ name, text: texts.noToleration, tone: 'fail' })),
+    ...podsWithoutToleration.map(
+      ({ name }): Remark => ({ name, text: texts.noToleration, tone: 'fail' }),
+    ),
     ...scene.evictions.flatMap((eviction) => judgeEviction(eviction, texts)),
   ];
 }

@@ -1,4 +1,7 @@
-/** The scheduler's own card: the pod to place, at the scale of the nodes, and the pods after it. */
+/**
+ * Draws the scheduling queue in the levels in which the student plays the scheduler: the pod to
+ * place, whose height shows its CPU request, and the pods that come after it.
+ */
 
 import type { Lang } from '../../../i18n/text';
 import type { PicturePod } from '../../../scenario/levels/roles/scheduler';
@@ -79,7 +82,7 @@ function divideCard(card: Area, wantedPodHeight: number, isNarrow: boolean) {
   const height = card.height - HEADER_HEIGHT - 2 * PADDING;
   if (isNarrow) {
     const pendingX = x + width - PENDING_PLACE.narrowWidth;
-    // A pod that is too tall for the card keeps its area by lying down.
+    // A pod that is too tall for the card is drawn wider instead, so its area still shows its CPU.
     const stretch = Math.max(1, Math.round(wantedPodHeight / height));
     const podWidth = Math.min(stretch * NARROW_POD_WIDTH, pendingX - x);
     const laterX = x + podWidth + PADDING;

@@ -1,4 +1,8 @@
-/** What the scheduler's levels draw. A board and a frame of a film become the same kind of scene. */
+/**
+ * Builds the state that the scheduler levels draw, either from a decision that the student faces
+ * (the "board") or from a frame of the animation after it. `isVeiled` is true until the level ends,
+ * and `isStudents` is false when the real scheduler's moves are shown.
+ */
 
 import type {
   PicturePod,
@@ -16,10 +20,10 @@ export type SchedulerPictureInput = PictureInput<SchedulerBoard, SchedulerReason
 export interface SchedulerScene extends PlacementPicture {
   readonly isStudents: boolean;
   readonly isVeiled: boolean;
-  /** The moves of a film that evicted a pod. */
+  /** The moves so far that evicted a pod. Empty while the student decides. */
   readonly evictions: SchedulerPictureInput['turns'];
   readonly upcoming: SchedulerBoard['upcoming'];
-  /** The cluster at the first decision. A budget keeps the place that its pods had then. */
+  /** The cluster at the first decision, which fixes where a PodDisruptionBudget is drawn. */
   readonly start: PlacementPicture;
   /** Victims that are gone, which the ending shows above their nodes. */
   readonly evicted: readonly PicturePod[];

@@ -1,4 +1,7 @@
-/** Draws the pods whose CPU request is too small for a block of their own. */
+/**
+ * The scheduler's pictures draw a pod as a block whose height is its CPU request. This file draws
+ * the pods whose block would be too thin to see.
+ */
 
 import { shortenPodNames, splitPodName } from '../../../explain/podNames';
 import { type Area, area } from '../../../viz/geometry';
@@ -13,8 +16,8 @@ const GAP = 3;
 const CELL_SIZES = [18, 14, 10, 7, 5];
 
 /**
- * The pods lie at the bottom of `space`, as capsules or else as cells. A gray band behind them is
- * as tall as their requests together.
+ * Puts the pods at the bottom of `space`, as named pills (capsules) or, if those do not fit, as
+ * status icons (cells). A gray band behind them is as tall as their requests together.
  */
 export function layoutSmallPods(
   pods: readonly PodBlock[],

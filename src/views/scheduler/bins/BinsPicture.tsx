@@ -22,7 +22,11 @@ import { getNextPodName, POD_RULES, type PodRule } from './draftPod';
 
 const DEFAULT_CPUS = 2;
 
-/** The nodes as bins, with a pod to add and the scheduler's verdicts on the latest one. */
+/**
+ * The interactive picture of scheduling as bin packing: each node is a bin, filled by its pods' CPU
+ * requests. The user configures a pod (the "draft") and adds it. Each node then shows the
+ * scheduler's verdict: the filter that rejected the node, or its score.
+ */
 export function BinsPicture({ instant, size: box, side, variant }: PanelProps) {
   const { onSelect: inspect } = usePanelSelection(side);
   const lang = useOrreryState(({ view }) => view.lang);
@@ -48,11 +52,11 @@ export function BinsPicture({ instant, size: box, side, variant }: PanelProps) {
   const users = useOrreryState(hasTries) ? readUsersVerdict(instant.objects) : undefined;
   const podNames = cluster.pods.map((pod) => pod.name);
   const name = useOrreryState((state) => getNextPodName(podNames, getUserActions(state)));
-  // A selected pod shows its own verdicts. A caption brings them along, because a query lags.
+  // Show the selected pod's verdicts. Otherwise prefer those in the caption, as the query lags.
   const selectedPod = selection?.startsWith('pod/') ? selection : '';
   const queried = usePanelQuery('schedulingVerdicts', { pod: selectedPod }, side) ?? null;
   const caption = side === 'own' && selectedPod === '' ? shown?.caption : undefined;
-  // The verdicts on a pod of the setup would read as those on the pod to add.
+  // Hide the verdicts for the scenario's initial pods, which would seem to be about the draft.
   const isOfSetup = users !== undefined && !hasActions && selectedPod === '';
   const subject = applyCaption(cluster, isOfSetup ? null : queried, caption);
   const { attempt } = subject;
@@ -85,7 +89,7 @@ export function BinsPicture({ instant, size: box, side, variant }: PanelProps) {
       setRules(rules.includes(rule) ? rules.filter((item) => item !== rule) : [...rules, rule]);
     if (key === 'cpu') setCpus(listClusterCpuChoices(cluster)[index] ?? DEFAULT_CPUS);
     if (key === 'add-pod' && !users) setCpus(getNextDraftCpus(cluster, cpus));
-    // The page follows the next pod that is added, and otherwise stays.
+    // After adding a pod, show the page of nodes where it lands. Other controls keep the page.
     if (key === 'next-nodes') setPagedNode(getNodePage(input).nextNode);
     else setPagedNode(key === 'add-pod' ? null : input.nodeInView);
     setChoosingRule(key === 'rules' && !isChoosingRule);

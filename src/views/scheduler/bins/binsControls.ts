@@ -1,4 +1,7 @@
-/** Lays out the pod to add, with the handles that shape it and the scheduler's strategy. */
+/**
+ * Lays out the controls of the scheduling picture (BinsPicture.tsx): a preview of the pod to add
+ * (the "draft"), its CPU slider and scheduling rules, the Add button, and the scoring strategy.
+ */
 
 import { MILLI_CPU_PER_CPU } from '../../../sim/kube/quantity';
 import { DEFAULT_SCHEDULER } from '../../../sim/scheduler/schedulerConfig';

@@ -1,6 +1,7 @@
 /**
- * Lays out pod placement: the pod to add, the scheduler's queue, a verdict above each node, and the
- * nodes as bins. Lengths are in the kit's units, and the drawing is scaled as a whole.
+ * Lays out the scheduling picture (BinsPicture.tsx): the controls for adding a pod, the scheduler's
+ * queue, each node's filter or score result (its verdict), and the nodes as bins that pods fill.
+ * Lengths are for a font size of 12, and the drawing is scaled as a whole.
  */
 
 import type { Size } from '../../../scenario/panel';
@@ -28,7 +29,7 @@ const MIN_WIDTH = 290;
 const MIN_HEIGHT = { besideControls: 200, belowControls: 300 };
 const MIN_NODE_PITCH = 104;
 const VERDICT_HEIGHT = 20;
-/** A narrower pod is a cell, which has no handle. */
+/** A narrower pod is drawn as a status icon, without a delete button. */
 const MIN_DELETABLE_WIDTH = 40;
 
 /** Type has 12 px on a phone, 14 to 17 px on a laptop, and at least 18 px on a projector. */

@@ -1,4 +1,7 @@
-/** What the bins are drawn from. The cluster comes from the frame, so it never lags behind. */
+/**
+ * The data of the scheduling picture (BinsPicture.tsx), which draws nodes as bins that pods fill.
+ * It is read from the objects on screen instead of queried from the worker, so it never lags.
+ */
 
 import { sum } from 'd3-array';
 import { formatPodName, isSystemId, shortenPodNames } from '../../../explain/podNames';
@@ -27,13 +30,15 @@ export interface BinsCluster {
   readonly pods: readonly PodView[];
   readonly scheduler: Pick<SchedulerView, 'id' | 'queue' | 'strategies'> | undefined;
   readonly reconfigureTarget: string | null;
-  /** No replica leads, which is also so for a while after a start. */
+  /** No scheduler replica is the leader, as is also the case shortly after a start. */
   readonly isSchedulerDown: boolean;
   /** Null leaves out the scheduler's power handle. */
   readonly isSchedulerOff: boolean | null;
 }
 
-/** How much of an attempt is shown, in order. */
+/**
+ * The steps in which a scheduling attempt is shown. In `draft`, the pod is still in the controls.
+ */
 const PHASES = ['draft', 'queue', 'filter', 'score', 'done'] as const;
 export type Phase = (typeof PHASES)[number];
 
@@ -42,12 +47,12 @@ export interface BinsInput {
   readonly attempt: AttemptVerdicts | null;
   readonly phase: Phase;
   readonly draft: DraftPod;
-  /** A plain picture of a cluster with users. It shows them in place of its settings. */
+  /** Whether the application's users are served. If set, this status replaces the settings. */
   readonly users?: UsersVerdict | undefined;
   readonly isChoosingRule: boolean;
   /** A node to keep in view, if not all fit. */
   readonly nodeInView: string;
-  /** In the kit's units. */
+  /** The canvas size before scaling. */
   readonly size: Size;
   readonly lang: Lang;
 }
@@ -106,7 +111,7 @@ export function readCluster(objects: ObjectSource, hidesCauses: boolean): BinsCl
   };
 }
 
-/** After a pod that no node has room for, the next is small, so that it can show something else. */
+/** Returns the CPU request to offer for the next pod: at most 1 if the added pod fits nowhere. */
 export function getNextDraftCpus({ nodes, pods }: BinsCluster, addedCpus: number): number {
   const hasRoom = nodes.some(({ name, milliCpu }) => {
     const used = sum(pods, (pod) => (pod.node === name ? pod.milliCpu : 0));

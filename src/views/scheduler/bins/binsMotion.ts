@@ -1,4 +1,7 @@
-/** An attempt takes a millisecond, so the picture shows its phases while their captions hold. */
+/**
+ * Animates a scheduling attempt in BinsPicture.tsx. An attempt takes about a millisecond, so
+ * simulated time pauses while one caption per phase (queue, filter, score, bind) drives the motion.
+ */
 
 import type { PlacementDetails } from '../../../player/captions/placement/types';
 import type { Caption } from '../../../player/captions/types';
@@ -18,8 +21,8 @@ const PHASES_BY_KIND: Readonly<Record<string, readonly [Phase, Phase]>> = {
 };
 
 /**
- * Chooses the attempt to show. The verdicts on a placed pod stay until the next touch, which may
- * outdate them. An added pod appears with its `queue` caption, in which it leaves the controls.
+ * Chooses the scheduling attempt to show. A placed pod's results stay until the user's next action,
+ * which may outdate them. A newly added pod is hidden until its `queue` caption starts.
  */
 export function applyCaption(
   cluster: BinsCluster,
@@ -42,12 +45,17 @@ export function getCaptionPhases(caption: Caption | undefined): readonly [Phase,
   return PHASES_BY_KIND[caption?.kind ?? ''] ?? ['done', 'done'];
 }
 
-/** The motion ends before the hold does, which leaves time to read the result. */
+/**
+ * Converts a caption's progress to the animation's, which ends earlier to leave time for reading.
+ */
 export function getMotionShare({ holdSeconds }: Caption, progress: number): number {
   return Math.min(1, progress * Math.max(1, holdSeconds / MOTION_SECONDS));
 }
 
-/** Pods travel. A verdict or a line that changes does so at once, and new verdicts come in turn. */
+/**
+ * Interpolates between two layouts; `share` is from 0 to 1. Pods move smoothly, existing node
+ * results (verdicts) and arrows switch at once, and new results appear one after another.
+ */
 export function blendBins(from: readonly Mark[], to: readonly Mark[], share: number): Mark[] {
   const verdicts = to.filter(({ key }) => key.startsWith('verdict/'));
   const timed = to.map((mark): Mark => {
@@ -66,7 +74,7 @@ export function blendBins(from: readonly Mark[], to: readonly Mark[], share: num
   });
 }
 
-/** A pod changes its size on the way, so its other lines have no place. */
+/** Keeps only the name of a moving pod, because its other texts may not fit while it resizes. */
 function keepOnlyName(mark: Mark): Mark {
   const texts = (mark.texts ?? []).slice(0, 1).map((name) => ({ ...name, y: mark.height / 2 }));
   return { ...mark, parts: [], texts };

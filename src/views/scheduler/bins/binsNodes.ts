@@ -1,4 +1,7 @@
-/** Fills the levels' columns with a run's pods, and gives each node its handles. */
+/**
+ * Builds each node of the scheduling picture (BinsPicture.tsx): a column of its pods, a power
+ * button, and two buttons that toggle a sample taint and a sample label.
+ */
 
 import type { PodView } from '../../../sim/apiserver/objectViews';
 import { type Area, area } from '../../../viz/geometry';

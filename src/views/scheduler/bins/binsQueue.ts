@@ -1,4 +1,4 @@
-/** Lays out the scheduler as a band above the nodes, with the pods that wait in it. */
+/** Draws the scheduler's queue of Pending pods, as a band above the nodes in BinsPicture.tsx. */
 
 import type { PodView } from '../../../sim/apiserver/objectViews';
 import { type Area, area, clamp, getCenter } from '../../../viz/geometry';
@@ -25,7 +25,7 @@ const CAUSE_PATTERNS = [
   ['antiAffinity', /anti-affinity/],
 ] as const;
 
-/** The first slot belongs to the pod whose verdicts are shown, even after it has left. */
+/** The first slot is for the pod whose scheduling attempt is shown, even after it is bound. */
 export function layoutQueue(input: BinsInput, band: Area): Mark[] {
   const { cluster, attempt, lang } = input;
   const texts = binsTexts[lang];
@@ -40,7 +40,9 @@ export function layoutQueue(input: BinsInput, band: Area): Mark[] {
   const marks = pods.slice(0, capacity).map((pod, i) => {
     const x = band.x + PADDING + i * pitch;
     const slot = area(x, band.y + PADDING, slotWidth, band.height - 2 * PADDING);
-    return isWaiting(input, pod) ? layoutWaitingPod(input, pod, slot) : layoutLeftSlot(pod, slot);
+    return isWaiting(input, pod)
+      ? layoutWaitingPod(input, pod, slot)
+      : layoutVacatedSlot(pod, slot);
   });
   const at = { x: band.x + PADDING + marks.length * pitch, y: getCenter(band).y };
   const others = pods.slice(capacity).map(({ name }) => name);
@@ -103,7 +105,7 @@ function describeWait(message: string, texts: BinsTexts): string {
   return measureText(text, 12) <= SLOT_WIDTH.min - 10 ? text : reason;
 }
 
-function layoutLeftSlot(pod: PodView, slot: Area): Mark {
+function layoutVacatedSlot(pod: PodView, slot: Area): Mark {
   const text = truncateText(`${getShortName(pod)} → ${pod.node}`, 12, slot.width - 12);
   return createKitMark('label', { id: `left/${pod.id}` }, 'muted', slot, {
     body: { radius: 12, stroke: 'tone', strokeWidth: 1, dash: '1 3' },

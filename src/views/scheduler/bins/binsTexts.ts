@@ -1,4 +1,4 @@
-/** Texts of the picture in which the nodes are bins. */
+/** English and Korean texts of the interactive scheduling picture (BinsPicture.tsx). */
 
 const en = {
   caption: 'A pod to add, the scheduler, and the nodes with their pods',

@@ -1,4 +1,7 @@
-/** Lays out the scheduler's verdict above a node, with the line that leads to it. */
+/**
+ * Draws the scheduler's result (verdict) above a node in BinsPicture.tsx, such as "tainted" or
+ * "fits · score 450", and the arrow to it from the queued pod.
+ */
 
 import { describeRefusal } from '../../../explain/refusalTexts';
 import { MILLI_CPU_PER_CPU } from '../../../sim/kube/quantity';

@@ -1,10 +1,12 @@
-/** The pod that the user is about to add, and the action that adds it. */
+/**
+ * The pod that the user configures in BinsPicture.tsx, and the action that applies its manifest.
+ */
 
 import type { UserAction } from '../../../scenario/types';
 import type { AnyAction } from '../../../sim/cluster/dispatch';
 
 export const DRAFT_APP = 'shop';
-/** What a node's toggles add, and the rules refer to. */
+/** The taint and label that the buttons below a node toggle, and that the pod's rules refer to. */
 export const SAMPLE_TAINT = 'repair:NoSchedule';
 export const SAMPLE_LABEL = 'disk=ssd';
 
@@ -65,7 +67,9 @@ export function createAddAction({ name, cpus, rules }: DraftPod): AnyAction {
   return { do: 'apply', objects: hasPriority ? [PRIORITY_CLASS, pod] : [pod] };
 }
 
-/** The actions count too, because the pod of the last press may not be stored yet. */
+/**
+ * Returns the first free name `shop-N`. Checks `actions` too, as a new pod may not be stored yet.
+ */
 export function getNextPodName(
   podNames: readonly string[],
   actions: readonly UserAction[],

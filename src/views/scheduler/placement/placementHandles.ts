@@ -1,6 +1,6 @@
 /**
- * Puts handles on the nodes and pods of the placement figure, in any of its arrangements. Each
- * takes the first place at which it covers no text, and is left out if there is none.
+ * Adds power buttons to the nodes, and delete buttons to the pods, of the lessons' pod placement
+ * figure. Each button (handle) takes the first position where it covers no text, or is left out.
  */
 
 import { type Area, area, areasOverlap, containsArea } from '../../../viz/geometry';
@@ -50,7 +50,7 @@ function listPowerPlaces(
     { x: right - inset, y: y + height - margin },
     { x: right - inset, y: y + margin + 2 * HANDLE_RADIUS },
   ];
-  // The handles of rows stand in one line beside them, where there is a margin.
+  // If the nodes are stacked as rows, prefer the margin at their right, so the buttons line up.
   const beside = { x: right + inset, y: y + margin };
   const isRow = marks.every((other) => !other.className.includes('kit-node') || other.x === x);
   return (isRow ? [beside, ...centers] : centers).map((center) =>
