@@ -54,5 +54,5 @@ function listCandidates(
   if (checkEngine !== undefined) return [Math.min(checkEngine, last)];
   if (assigned === undefined) return [last, first];
   // Such an assignment may have been set on the first engine with checks; see `dateAssignment`.
-  return [Math.min(last, LAST_UNDATED_ENGINE), first, FIRST_CHECK_ENGINE];
+  return [last, first, FIRST_CHECK_ENGINE].map((engine) => Math.min(engine, LAST_UNDATED_ENGINE));
 }

@@ -38,7 +38,7 @@ function createMembers(changes: Record<string, { raft?: object; [field: string]:
       raft: { role, lead: 'e1', term: 2, applied: 1, config: { voters: VOTERS }, ...raft },
       config: { name, kv: { quota: 10_000 } },
       disk: {},
-      store: { alarms: [] },
+      store: { alarms: [], cluster: { members: {} } },
       ...fields,
     };
     return [`etcd/${name}`, state] as const;
@@ -54,7 +54,7 @@ const askEtcd = (operation: object, at = 0) =>
   ] as const;
 
 const STOPPED = { status: 'stopped' };
-const FULL = { e1: { store: { alarms: ['NOSPACE'] } } };
+const FULL = { e1: { store: { alarms: ['NOSPACE'], cluster: { members: {} } } } };
 
 describe('etcd', () => {
   test('has the members of its newest configuration, learners included', () => {

@@ -53,6 +53,7 @@ function createMachine(name: string, { os, machine, files = {}, ...fields }: Mac
       starts: 1,
       startedAt: 0,
       node: { isRegistered: true },
+      workers: new Map(),
       machine: { offSince: null, pods: new Map(), volumeData: { host }, ...machine },
       os: os && { ...emptyOs, ...os },
       ...fields,

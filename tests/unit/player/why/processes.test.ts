@@ -83,7 +83,9 @@ test('the first stop since the last start is to blame', () => {
 });
 
 test('an etcd member that has never started is not expected to run', () => {
-  const scope = createTestScope({ states: { 'etcd/e1': { starts: 1 }, 'etcd/e2': { starts: 0 } } });
+  const scope = createTestScope({
+    states: { 'etcd/e1': { starts: 1, config: {} }, 'etcd/e2': { starts: 0, config: {} } },
+  });
   expect(listExpected(scope, 'etcd')).toEqual(['etcd/e1']);
   expect(labelProcess(scope, 'etcd/e1').en).toBe('etcd member e1');
 });
@@ -159,7 +161,10 @@ test.each([
   const members = voters.map((name, i) => {
     const raft = { role: i === 0 ? 'leader' : 'follower', applied: 1, config: { voters } };
     const status = i < running ? 'running' : 'stopped';
-    return [`etcd/${name}`, { status, starts: 1, raft, config: { name }, disk: {} }];
+    return [
+      `etcd/${name}`,
+      { status, starts: 1, raft, config: { name }, disk: {}, store: { cluster: {} } },
+    ];
   });
   const finding = checkQuorum(createTestScope({ states: Object.fromEntries(members) }));
   expect(finding?.text.en).toBe(

@@ -32,9 +32,9 @@ test.each([
 });
 
 test.each([
-  ['kubectl wait pod/a --for=condition=Ready --for jsonpath={.x}', [undefined]],
-  ['kubectl wait pod/a --for=create \\\n  --for=condition=Ready', [undefined]],
-  ['kubectl wait pod/a --for=create && kubectl wait pod/a --for=condition=Ready', [undefined, 17]],
+  ['kubectl wait pod/a --for=condition=Ready --for jsonpath={.x}', [20]],
+  ['kubectl wait pod/a --for=create \\\n  --for=condition=Ready', [20]],
+  ['kubectl wait pod/a --for=create && kubectl wait pod/a --for=condition=Ready', [20, 17]],
 ])('in an undated assignment, %j runs with the engines %j', (script, engines) => {
   expect(listCheckEngines({ assigned: {} }, script, [])).toEqual(engines);
 });

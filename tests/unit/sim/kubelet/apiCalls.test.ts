@@ -22,7 +22,14 @@ const LEASE = { spec: {} };
 
 function createContext(): KubeletContext {
   const connection = createConnection(null, ['apiserver/a']);
-  const state = { seed: 1, epoch: 0, spec: { name: 'a' }, node: { lease: LEASE }, connection };
+  const state = {
+    seed: 1,
+    epoch: 0,
+    release: {},
+    spec: { name: 'a' },
+    node: { lease: LEASE },
+    connection,
+  };
   const event = { id: 1, from: 'apiserver/b' };
   return { self: 'kubelet/a', now: 0, event, state, effects: [] } as unknown as KubeletContext;
 }
@@ -179,7 +186,7 @@ test.each([
 ])("a pod's token of %i s has, after %i s, the times %j", (expirationSeconds, seconds, times) => {
   const run = partial<PodRun>({
     now: seconds * 1e6,
-    state: { seed: 1, epoch: 0, spec: { name: 'a' } },
+    state: { seed: 1, epoch: 0, release: {}, spec: { name: 'a' } },
   });
   const snapshot = partial<PodSnapshot>({
     pod: { metadata: { name: 'web', namespace: 'shop', uid: 'u' }, spec: {} },

@@ -19,6 +19,7 @@ import { getMark, readText, readTone } from '../../../support/drawnMarks';
 import { partial } from '../../../support/partial';
 
 const SIZE = { width: 800, height: 500 };
+const ROOM = { near: undefined, within: { x: 0, y: 0, ...SIZE }, taken: [] };
 const createMark = (key: string, x = 0, y = 0, width = 260, height = 100): Mark => ({
   key,
   className: '',
@@ -30,7 +31,7 @@ const createMark = (key: string, x = 0, y = 0, width = 260, height = 100): Mark 
 });
 
 function readChange(removed: readonly string[], added: readonly string[]) {
-  const sheet = layoutChange({ place: '/etc/a.yaml', removed, added }, 0, undefined, [], [], SIZE);
+  const sheet = layoutChange({ place: '/etc/a.yaml', removed, added }, 0, [], ROOM);
   return sheet?.texts?.map(({ text }) => text);
 }
 
@@ -57,11 +58,15 @@ test('a long change shows the last removed lines and the first added ones', () =
 test("a change takes the place of a card that is not needed, but never the API server's", () => {
   const change = { place: 'web', removed: [], added: ['a'] };
   const [server, scheduler] = [createMark('card apiserver'), createMark('card scheduler', 400)];
-  expect(layoutChange(change, 0, server, [server, scheduler], [], SIZE)).toMatchObject({
+  expect(layoutChange(change, 0, [server, scheduler], { ...ROOM, near: server })).toMatchObject({
     x: 400,
     y: 0,
   });
-  const sheet = layoutChange(change, 0, scheduler, [server, scheduler], [scheduler], SIZE);
+  const sheet = layoutChange(change, 0, [server, scheduler], {
+    ...ROOM,
+    near: scheduler,
+    taken: [scheduler],
+  });
   expect(sheet && areasOverlap(sheet, scheduler)).toBe(false);
 });
 
