@@ -54,7 +54,9 @@ function keepOlderBehavior(scenario: Scenario, document: unknown): Scenario {
   const { engine } = Object(document);
   const cluster = withStartEngine(scenario.cluster, findDocumentStart(document));
   const isUndated = engine === undefined && hasUndatedCommands(scenario);
-  const isKubeadmLab = scenario.lab !== undefined && cluster.kube?.controlPlane !== undefined;
+  // Every guide has the same old `engine`, which says nothing about when it was written.
+  const isLab = scenario.lab !== undefined && scenario.lab.parts === undefined;
+  const isKubeadmLab = isLab && cluster.kube?.controlPlane !== undefined;
   const expectsQuickShutdown = isKubeadmLab && !hasCorrection({ engine }, 'serverShutdown');
   const started = {
     ...scenario,

@@ -53,7 +53,6 @@ function createMachine(name: string, { os, machine, files = {}, ...fields }: Mac
       starts: 1,
       startedAt: 0,
       node: { isRegistered: true },
-      workers: new Map(),
       machine: { offSince: null, pods: new Map(), volumeData: { host }, ...machine },
       os: os && { ...emptyOs, ...os },
       ...fields,
@@ -254,7 +253,7 @@ describe('a stopped component', () => {
     staticPods: {},
     starters: { [ENTITY]: 'shell' },
     units: { scheduler: { state: 'inactive' } },
-    daemons: [{ program: 'kube-scheduler', pid: 7, owner, exit: { error } }],
+    daemons: [{ program: 'kube-scheduler', entity: ENTITY, pid: 7, owner, exit: { error } }],
   });
   const UNIT = { kind: 'unit', unit: 'scheduler' };
   const DEPENDENCY = { id: 'api', subject: '', text: { en: '', ko: '' } };
