@@ -16,7 +16,7 @@ export function useFittedText(): RefObject<HTMLDivElement | null> {
     refit();
     const resizes = new ResizeObserver(refit);
     resizes.observe(box, { box: 'border-box' });
-    // A caption changes its text without a render of the frame.
+    // A caption changes its text without rerendering `ActivityFrame`.
     const changes = new window.MutationObserver(refit);
     changes.observe(box, { subtree: true, childList: true, characterData: true });
     document.fonts?.addEventListener('loadingdone', refit);

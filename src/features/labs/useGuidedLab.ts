@@ -27,7 +27,7 @@ export interface GuidedProgress {
   /** The paragraph of the explanation that is shown once the lab is solved. */
   readonly paragraph: number;
   choose(option: number): void;
-  /** Both resolve to false if the press leads out of the lab. */
+  /** `next` and `back` resolve to false if the lab has no further step in that direction. */
   next(): Promise<boolean>;
   back(): Promise<boolean>;
 }
@@ -38,7 +38,7 @@ export function splitParagraphs(text: string): string[] {
 
 const isPlaybackBehind = (state: State): boolean => state.instant.at < getPresentTime(state);
 
-/** Whether the goals are still those from before the latest command or undo. */
+/** Whether the goals have yet to be checked after the latest command or undo. */
 function isChecking({ checklist, judgment, actions, isJudging }: ChecklistState): boolean {
   if (isJudging || checklist === null) return true;
   if (judgment !== null) return false;

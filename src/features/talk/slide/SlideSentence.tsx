@@ -24,7 +24,7 @@ export function SlideSentence({ step, screen, option }: Props): ReactElement {
   const { phase, sentence, notice } = screen;
   const isOpen = isOpenStep(screen);
   const chosen = phase === 'done' ? step.options?.[option ?? -1] : undefined;
-  // The step's sentence describes the picture before the touch, so only its task may stay.
+  // The step's sentence describes the picture before the user acts. Afterwards, show its task.
   const shown = sentence ?? (isOpen ? step.sentence : step.task);
   const isTaskPerformed = shown === step.task && step.options === undefined && phase === 'playing';
   return (

@@ -13,7 +13,7 @@ const RING = { maxWidth: 640, minRoomyWidth: 440, shareBesideLogs: 0.535, margin
 /** The side of a cylinder, and the size of all texts. */
 const SIZES = { roomy: { size: 64, fontSize: 14 }, tight: { size: 52, fontSize: 12 } };
 const LOGS = { narrowShare: 0.34, wideHeight: 190, gap: 8 };
-/** Of more than two peers, the outermost stand lower by this share of the ring's height. */
+/** With more than two peers, the outermost move down this share of the way to the played member. */
 const OUTER_DROP = 0.4;
 
 export interface RaftStage {
