@@ -37,6 +37,11 @@ export const TRAFFIC_TEXTS = {
       `The ports or the traffic policy of Service \`${service}\` let no such request through.`,
       `\`${service}\` 서비스의 포트나 트래픽 정책이 이 요청을 통과시키지 않아요.`,
     ),
+  strayPod: (service: string, pod: string) =>
+    text(
+      `Service \`${service}\` also selects pod \`${pod}\`, which does not listen on its target port.`,
+      `\`${service}\` 서비스가 대상 포트를 열지 않은 \`${pod}\` 파드도 선택해요.`,
+    ),
   staleRules: (node: string, service: string) =>
     text(
       `The rules of kube-proxy on ${node} no longer match the endpoints of Service \`${service}\`.`,

@@ -10,6 +10,7 @@ import { SECOND } from '../../sim/kernel/time';
 import type { ContainerStatus, Pod } from '../../sim/kube/types';
 import { SIGKILL_EXIT_CODE } from '../../sim/kubelet/containerd';
 import type { AfflictBody } from '../../sim/kubelet/types';
+import { findClosestMatch } from '../../sim/text/suggest';
 import { checkApi } from './apiServers';
 import { readLog } from './changeLog';
 import { showObject } from './evidence';
@@ -27,7 +28,7 @@ import {
   suspectSpec,
 } from './podSpecs';
 import { suspectEvent, suspectLoads } from './processChanges';
-import { listConfigurations } from './references';
+import { listConfigurations, listConfigurationUses } from './references';
 import type { Scope } from './scope';
 
 /** From this many restarts on, a container is considered to be in a crash loop. */
@@ -244,6 +245,25 @@ export function suspectProgram(scope: Scope, pod: Pod, blocking?: RegExp, error 
   return { possible, initial: suspectWrongCreation(scope, pod, blocking, error) };
 }
 
+const VARIABLE_NAMES = /\b[A-Z]+(?:_[A-Z\d]+)+\b/g;
+/** Names that differ by more, such as `POSTGRES_DB` and `POSTGRES_USER`, may both be real. */
+const MAX_TYPOS = 2;
+
+/** Returns the writes of a variable whose name is nearly one that the pod's log asks for. */
+function suspectMisspelledVariables(scope: Scope, pod: Pod): ObjectChange[] {
+  const wanted: string[] = readPodLog(scope, pod).flatMap(
+    ({ text }) => text.match(VARIABLE_NAMES) ?? [],
+  );
+  // A key that is selected singly gets its variable's name from the pod, so it may have any name.
+  const wholeSources = listConfigurationUses(pod).filter(({ key }) => key === undefined);
+  const holders = [...listOwners(scope, pod), ...wholeSources.map(({ id }) => id)];
+  return suspectFields(scope, holders, ({ field }) => {
+    const [, name] = /^data\.(.+)/.exec(field) ?? /\.env\[(.+)\]\.name$/.exec(field) ?? [];
+    if (name === undefined || wanted.includes(name)) return false;
+    return findClosestMatch(name, wanted, MAX_TYPOS) !== null;
+  });
+}
+
 /**
  * For a pod that was misconfigured from the start: finds the field, as first created, that best
  * explains the failure.
@@ -257,10 +277,15 @@ function suspectWrongCreation(
   const owners = listOwners(scope, pod);
   const isFileInError = ({ field }: FieldChange) =>
     field.startsWith('data.') && error.includes(`/${field.slice('data.'.length)}`);
+  const configurations = listConfigurations(pod);
+  // The image is the last resort, and only a guess if the user has also supplied its configuration.
+  const isConfigured = suspectFields(scope, configurations, /^data\./).length > 0;
+  const programFields = [/\]\.(command|args)$/, ...(isConfigured ? [] : [/\.image$|\.env\[/])];
   const candidates = [
-    suspectFields(scope, listConfigurations(pod), isFileInError),
+    suspectFields(scope, configurations, isFileInError),
+    error === '' ? [] : suspectMisspelledVariables(scope, pod),
     suspectNamedFields(scope, owners, error),
-    ...(blocking ? [blocking] : [/\]\.(command|args)$/, /\.image$|\.env\[/]).map((fields) =>
+    ...(blocking ? [blocking] : programFields).map((fields) =>
       suspectFields(scope, owners, fields),
     ),
   ];

@@ -11,7 +11,7 @@ import type { KubeObject, Pod, Service } from '../../sim/kube/types';
 import { formatNamespaceFlag, formatObjectName, showObject } from './evidence';
 import { flattenFields } from './fieldBlame';
 import { type Finding, pickLatest } from './finding';
-import { type ObjectChange, suspectFields } from './objectChanges';
+import { isCreation, type ObjectChange, suspectCreation, suspectFields } from './objectChanges';
 import type { Scope } from './scope';
 import { checkVanished } from './vanished';
 
@@ -97,13 +97,34 @@ function describeMissingObject(scope: Scope, id: string, owners: readonly KubeOb
     listSuspects() {
       const deletions = suspectFields(scope, [id]).filter(({ verb }) => verb === 'deleted');
       if (deletions.length > 0) return { certain: pickLatest(deletions) };
-      return (
-        checkVanished(scope, id)?.listSuspects?.() ?? {
-          certain: pickLatest(suspectMentions(scope, owners, name)),
-        }
-      );
+      const vanishing = checkVanished(scope, id)?.listSuspects?.();
+      if (vanishing) return vanishing;
+      const mentions = pickLatest(suspectMentions(scope, owners, name));
+      const misplaced =
+        namesake && mentions.every(isCreation) ? suspectForgottenNamespace(scope, namesake) : [];
+      return { certain: misplaced.length > 0 ? misplaced : mentions };
     },
   };
+}
+
+/** Returns the creation of an object that has landed in `default`, where nothing refers to it. */
+function suspectForgottenNamespace(scope: Scope, object: KubeObject): ObjectChange[] {
+  const { name, namespace } = object.metadata;
+  // A Service can be used from any namespace, so it is the client's address that is wrong.
+  if (namespace !== 'default' || object.kind === 'Service') return [];
+  const neighbors = scope.run.objects.filter(
+    (other) => other !== object && other.metadata.namespace === namespace,
+  );
+  if (suspectMentions(scope, neighbors, name).length > 0) return [];
+  return suspectCreation(scope, object).map((creation) => ({
+    ...creation,
+    change: {
+      place: formatObjectName(object),
+      removed: [],
+      added: [`metadata.namespace: ${namespace}`],
+    },
+    evidence: showObject('get', object, `namespace: ${namespace}`, '-o yaml'),
+  }));
 }
 
 /** Returns a root cause if a Service lacks the port, given by name or number, that `owners` use. */

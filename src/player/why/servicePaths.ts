@@ -24,9 +24,21 @@ export function checkServicePath(scope: Scope, service: Service): Finding[] {
   return collect(
     checkFormerPort(scope, service),
     checkOrphanedEndpoints(scope, service),
-    ...scope.listKubelets().map(({ spec }) => checkRules(scope, spec.name, key)),
+    ...listClientNodes(scope, service).map((node) => checkRules(scope, node, key)),
     key === 'kube-system/kube-dns' && checkLookup(scope, service),
   );
+}
+
+/** Returns all nodes, beginning with the one whose rules routed the Service's latest request. */
+function listClientNodes(scope: Scope, service: Service): string[] {
+  // A request is not recorded under its Service if its node has no rule for the address.
+  const latest = Object.values(readTraffic(scope.world.entities)?.services ?? {})
+    .flatMap(({ requests }) => requests)
+    .filter(({ address }) => address.startsWith(`${service.spec.clusterIP}:`))
+    .sort((a, b) => a.sentAt - b.sentAt)
+    .at(-1);
+  const nodes = scope.listKubelets().map(({ spec }) => spec.name);
+  return latest ? [...new Set([latest.node, ...nodes])] : nodes;
 }
 
 /** Reports if the latest request went to a port that an edit has removed from the Service. */

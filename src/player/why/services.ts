@@ -4,6 +4,7 @@
  */
 
 import { WHY_TEXTS } from '../../explain/why/texts';
+import { TRAFFIC_TEXTS } from '../../explain/why/trafficTexts';
 import {
   resolveEndpointPorts,
   serviceSelectsPod,
@@ -28,7 +29,14 @@ import { checkCloud } from './cloud';
 import { checkController } from './controllers';
 import { checkDeletion } from './deletions';
 import { formatNamespaceFlag, showObject } from './evidence';
-import { collect, createStartSuspect, type Finding, pickLatest, type Suspects } from './finding';
+import {
+  collect,
+  createStartSuspect,
+  type Finding,
+  isWrong,
+  pickLatest,
+  type Suspects,
+} from './finding';
 import { START_PATIENCE_MICROS } from './machines';
 import { isEdit, type ObjectChange, suspectFields } from './objectChanges';
 import { listOwners, suspectSpec } from './podSpecs';
@@ -90,7 +98,7 @@ function checkEndpoints(scope: Scope, service: Service, view: ServiceView): Find
         evidence,
         causes: collect(checkController(scope, 'endpointslice-controller')),
       };
-    return checkTargetPort(scope, service, pods);
+    return checkTargetPort(scope, service, pods) ?? checkStrayPod(scope, service, pods);
   }
   const command = `kubectl get endpointslices -l kubernetes.io/service-name=${name}${formatNamespaceFlag(namespace)}`;
   const finding = {
@@ -214,6 +222,37 @@ function checkTargetPort(scope: Scope, service: Service, pods: readonly Pod[]): 
     text: WHY_TEXTS.wrongTargetPort(service.metadata.name, port),
     evidence,
     listSuspects,
+  };
+}
+
+/** Finds a pod that gets its share of a Service's requests, but alone does not listen for them. */
+function checkStrayPod(scope: Scope, service: Service, pods: readonly Pod[]): Finding | null {
+  if (service.spec.clusterIP === 'None') return null;
+  const stray = pods.find((pod) => {
+    // A pod that lacks a named port is no endpoint for it.
+    const hasAllPorts = resolveEndpointPorts(pod, service).length === service.spec.ports?.length;
+    if (!hasAllPorts || pod.metadata.deletionTimestamp) return false;
+    if (checkTargetPort(scope, service, [pod]) === null) return false;
+    // A rollout in progress may be about to replace the pod.
+    const workloadFinding = scope.check(listOwners(scope, pod).at(-1) ?? pod);
+    return workloadFinding === null || isWrong(workloadFinding);
+  });
+  if (stray === undefined) return null;
+  const subject = getObjectId(service);
+  const selectorKeys = Object.keys(service.spec.selector ?? {});
+  return {
+    id: `stray:${subject}`,
+    subject,
+    text: TRAFFIC_TEXTS.strayPod(service.metadata.name, stray.metadata.name),
+    evidence: showObject('get', stray, 'LABELS', '--show-labels'),
+    listSuspects: () => ({
+      possible: pickLatest([
+        ...suspectFields(scope, [service], /^spec\.selector/),
+        ...suspectFields(scope, listOwners(scope, stray), ({ field }) =>
+          selectorKeys.some((key) => field.endsWith(`metadata.labels.${key}`)),
+        ),
+      ]),
+    }),
   };
 }
 
