@@ -278,8 +278,11 @@ function suspectWrongCreation(
   const isFileInError = ({ field }: FieldChange) =>
     field.startsWith('data.') && error.includes(`/${field.slice('data.'.length)}`);
   const configurations = listConfigurations(pod);
-  // The image is the last resort, and only a guess if the user has also supplied its configuration.
-  const isConfigured = suspectFields(scope, configurations, /^data\./).length > 0;
+  // The image is the last resort, and only a guess if the program asks for a variable that the
+  // user's ConfigMap or Secret may have been meant to supply.
+  const asksForVariable = readPodLog(scope, pod).some(({ text }) => text.match(VARIABLE_NAMES));
+  const isConfigured =
+    asksForVariable && suspectFields(scope, configurations, /^data\./).length > 0;
   const programFields = [/\]\.(command|args)$/, ...(isConfigured ? [] : [/\.image$|\.env\[/])];
   const candidates = [
     suspectFields(scope, configurations, isFileInError),

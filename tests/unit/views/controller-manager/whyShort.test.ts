@@ -148,11 +148,21 @@ describe('the shipped example', () => {
 
   const [target, scaler] = EXAMPLE.objects.slice(-2);
   const alone = { focus: undefined, objects: [target, scaler] };
+  // A pod is set aside only if its first sample began before it was ready.
+  const slowTarget = structuredClone(target);
+  slowTarget.spec.template.spec.containers[0].readinessProbe = {
+    exec: { command: ['true'] },
+    initialDelaySeconds: 2,
+    periodSeconds: 1,
+  };
   // Adding pods does not lower the usage of any of these pods.
   const capped = createRun({
     ...alone,
     cluster: { ...EXAMPLE.cluster, images: { api: { uses: { cpu: '450m' } } } },
-    objects: [target, { ...scaler, spec: { ...scaler.spec, maxReplicas: 6, behavior: undefined } }],
+    objects: [
+      slowTarget,
+      { ...scaler, spec: { ...scaler.spec, maxReplicas: 6, behavior: undefined } },
+    ],
     timeline: [],
   });
 
