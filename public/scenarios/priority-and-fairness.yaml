@@ -111,10 +111,10 @@ lesson:
       - en: A monitoring agent starts on hundreds of nodes, and each one lists thousands of pods.
         ko: 노드 수백 대에서 모니터링 에이전트가 시작되고, 저마다 파드 수천 개의 목록을 요청해요.
       - en: Such a list takes ten seats, so a few fill `workload-low`. The others wait in queues.
-        ko: 이런 요청은 좌석을 10개씩 차지해서 몇 개만으로 `workload-low` 레벨이 가득 차요. 나머지는 큐에서 기다려요.
+        ko: 이런 요청은 좌석을 10개씩 써서 몇 개면 `workload-low` 레벨이 가득 차요. 나머지는 큐에서 기다려요.
         when: { moment: full }
       - en: Every ten seconds, busy levels borrow idle seats. This one now has {seats} in all.
-        ko: 바쁜 레벨은 10초마다 남는 좌석을 빌려요. 이 레벨의 좌석은 이제 {seats}개예요.
+        ko: 바쁜 레벨은 10초마다 남는 좌석을 빌려요. 이제 모두 {seats}개예요.
         when: 21s
   - id: rejected
     stop: { moment: rejected, plus: 100ms }

@@ -1,6 +1,6 @@
 # Scripts that print the same with real etcd and in the simulation. Each runs after `prelude`, in
 # an empty folder. tools/differential/etcd/recordLoopback.ts records `prints` and `recordedWith`.
-recordedWith: 'etcd Version: 3.4.16'
+recordedWith: "etcd Version: 3.4.16"
 prelude: |
   S=http
   url() { echo "$S://127.0.0.1:274${1}0"; }

@@ -61,9 +61,8 @@ test('empty machines show outlines, and no failure', () => {
   ]);
   expect(readTexts(map, 'control plane')).toEqual(['Control plane | 0 of 4 components running']);
   expect(readTexts(map, 'kubelet/node01')).toEqual(['node01', '10.0.0.21 · kubelet not started']);
-  expect(readTexts(machines, 'kit-pod')).toEqual(
-    Array(4).fill(expect.stringMatching(/not started$/)),
-  );
+  const units = ['kubelet | not started · systemd', 'containerd | running · systemd'];
+  expect(readTexts(machines, 'kit-pod')).toEqual([...units, ...units]);
 });
 
 test('an outline fills when its program starts, and the next one names the work that waits', () => {
@@ -81,7 +80,7 @@ test('an outline fills when its program starts, and the next one names the work 
 test('a component that has run and ended is stopped, not an outline', () => {
   const { map, machines } = draw(59);
   expect(readTexts(map, 'status etcd')).toEqual(['Stopped. Nothing can be stored.']);
-  expect(readTexts(machines, 'etcd/')).toContain('etcd | not running');
+  expect(readTexts(machines, 'etcd/')).toContain('etcd | not running · from the shell');
 });
 
 test("etcdctl's write is not drawn on the wire from the API server", () => {
@@ -134,8 +133,7 @@ test('Raft joins no etcd that has never started, and the ssh tag covers no name'
   for (const size of SIZES) {
     const drawing = layoutMachines(buildMachinesModel(objects, model), model, size, { lang: 'en' });
     expect(drawing.marks.filter(({ key }) => key.startsWith('raft'))).toEqual([]);
-    const servers = drawing.marks.filter(({ key }) => key.startsWith('wire apiserver/'));
-    expect(servers.map(({ parts }) => parts?.[0]?.dash)).toEqual(Array(3).fill('2 4'));
+    expect(drawing.marks.filter(({ key }) => key.includes('apiserver/'))).toEqual([]);
     expect(readTexts(drawing, 'ssh')).toHaveLength(1);
     expect(findClashes(drawing)).toEqual([]);
   }
