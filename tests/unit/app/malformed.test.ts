@@ -25,6 +25,7 @@ import { readWindowRole } from '../../../src/features/classroom/windowRole';
 import { resolveLink } from '../../../src/features/links/resolveLink';
 import { restoreAfterReload } from '../../../src/features/links/restoreAfterReload';
 import { createHistory } from '../../../src/player/history';
+import { setSearchListener } from '../../../src/player/searchReports';
 import { MAX_LOADING_SILENCE_MS } from '../../../src/player/watchdog';
 import type { WorkerReply } from '../../../src/player/wire';
 import { createPlayer } from '../../../src/player/workerPlayer';
@@ -332,8 +333,9 @@ describe('messages', () => {
         'postMessage',
         (reply: WorkerReply) => 'progress' in reply || 'isLoading' in reply || onReply(reply),
       );
-      // The worker installs a listener that posts messages, and later test files share the kernel.
+      // The worker installs listeners that post messages, and later test files share their modules.
       onTestFinished(() => setProgressListener(null));
+      onTestFinished(() => setSearchListener(null));
       // With real timers the worker would prefetch all components.
       vi.useFakeTimers({ toFake: ['setTimeout'] });
       await import('../../../src/player/worker');
