@@ -252,7 +252,7 @@ summary:
       ko: 오토스케일러가 있으면 요청이 몰려도 사용자는 모른다.
     correction:
       en: The pods that run must carry it until new ones are ready. A lower target or a higher limit leaves room for that.
-      ko: 새 파드가 준비될 때까지는 지금 있는 파드가 버텨야 해요. 목표를 낮추거나 limit을 높이면 여유가 생겨요.
+      ko: 새 파드가 준비될 때까지는 지금 있는 파드로 버티게 돼요. 목표를 낮추거나 limit을 높이면 여유가 생겨요.
   task:
     text:
       en: The Deployment `shop` has one pod, which uses 100m of CPU. Make it scale by itself, up to six pods, so that each uses about that much.

@@ -285,7 +285,7 @@ summary:
   dial:
     question:
       en: A node is down for 80 seconds. How long must its pod tolerate that to stay?
-      ko: 노드가 80초 동안 멈춰요. 파드가 축출되지 않으려면 얼마나 버텨야 할까요?
+      ko: 노드가 80초 동안 멈춰요. 파드가 축출되지 않으려면 얼마나 버티면 될까요?
     controls:
       - { name: seconds, label: tolerationSeconds, values: [0, 10, 20, 30, 40, 60, 300], start: 0 }
     cluster:

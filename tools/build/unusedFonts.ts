@@ -1,9 +1,12 @@
+/** Ends the range of Hangul in regular expressions, and is in no word. */
+const LAST_SYLLABLE = '힣';
+
 /**
  * Returns the Pretendard subsets that have none of a text's recurring characters. A syllable that
  * occurs once is not worth a subset of 35 KB, and gets the system's font without a network.
  */
 export function listUnusedFonts(css: string, text: string): string[] {
-  const characters = (text.match(/\P{ASCII}/gu) ?? []).join('');
+  const characters = (text.match(/\P{ASCII}/gu) ?? []).join('').replaceAll(LAST_SYLLABLE, '');
   const recurring = [...new Set(characters)].filter(
     (character) => characters.indexOf(character) !== characters.lastIndexOf(character),
   );

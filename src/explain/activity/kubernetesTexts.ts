@@ -146,7 +146,7 @@ export const KUBERNETES_TEXTS = {
   },
   untainted: {
     en: 'removed the taint {taint} from {nodes}.',
-    ko: '{nodes}에서 {taint} 테인트를 없앴어요.',
+    ko: '{nodes}에서 {taint} 테인트를 제거했어요.',
   },
   evictionsStopped: {
     en: 'stopped evicting pods, because too many nodes are not ready: {message}',

@@ -461,7 +461,7 @@ const OBJECT_TEXTS = {
 const VERBS = {
   created: text('created', '만들었어요'),
   changed: text('changed', '바꿨어요'),
-  deleted: text('removed', '없앴어요'),
+  deleted: text('removed', '제거했어요'),
 };
 
 const ORIGIN_TEXTS = {

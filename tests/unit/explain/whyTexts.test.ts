@@ -60,7 +60,7 @@ describe('a sentence of "Why?"', () => {
     [
       origin('scenario', 'deleted', object, 3),
       'The scenario removed `pod/web` at 3 s.',
-      '시나리오가 `pod/web` 오브젝트를 없앴어요',
+      '시나리오가 `pod/web` 오브젝트를 제거했어요',
     ],
     [origin('you', 'acted', object, 3), 'You caused this at 3 s.', '3초에 실행한'],
     [SEARCH_TEXTS.proved(1), 'Replayed without this action, the symptom is gone.', '이 동작을'],
