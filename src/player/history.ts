@@ -273,7 +273,7 @@ export class History {
 
   /**
    * Calls `read`, and meanwhile keeps the discarded events that it computes again. A reader that
-   * visits many moments would otherwise compute the same stretch anew for each of them.
+   * visits many moments would otherwise compute the same events again for each of them.
    */
   withEventsKept<Result>(read: () => Result): Result {
     const { extraBytes } = this.pages;

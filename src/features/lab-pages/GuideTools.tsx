@@ -132,7 +132,7 @@ export function OwnGuideNotice({ opened, onTest }: Props) {
   const guide = useStore(ownCourse)?.guides.find(({ id }) => id === opened.scenario.id);
   const [dismissed, setDismissed] = useState<unknown>(null);
   if (guide === undefined || guide === dismissed) return null;
-  // Whoever opens this course is its student, and the banner is for authors.
+  // Students open this course, and the banner is only for authors.
   if (isHardWay(opened.lab.parts?.map(({ text }) => text.en) ?? [])) return null;
   return (
     <p className="guide-notice">
