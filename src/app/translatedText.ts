@@ -6,6 +6,8 @@
  * one would throw (https://github.com/facebook/react/issues/11538). When React touches such a node,
  * its parent gets React's children back, and the translator translates them again. Nothing is
  * observed, so an untranslated page pays one comparison for each of these calls.
+ *
+ * This reads React's private fields, which any release may change, so package.json pins React.
  */
 
 /** The fields of React's internal tree that are read here. The tests fail if React changes them. */
