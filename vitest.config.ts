@@ -66,6 +66,8 @@ const sharedOptions = {
     // The full run keeps the runs of all lessons with all seeds at once.
     '--max-old-space-size=6144',
     '--enable-source-maps',
+    // Newer Nodes have a `localStorage` of their own, which would hide that of happy-dom.
+    ...('localStorage' in globalThis ? ['--no-experimental-webstorage'] : []),
     `--import=${new URL('./tools/test/registerLoader.mjs', import.meta.url)}`,
   ],
   // The frozen engine is plain JavaScript, and too large to transform.

@@ -1,5 +1,8 @@
 /** Passed to `node --import` to let Node load TypeScript through `typeScriptLoader.mjs`. */
 
-import { register } from 'node:module';
+import nodeModule from 'node:module';
 
-register('./typeScriptLoader.mjs', import.meta.url);
+// Node 26 deprecates `register`, and Node 20 lacks its successor.
+if (Number.parseInt(process.versions.node, 10) >= 26)
+  nodeModule.registerHooks(await import('./typeScriptLoader.mjs'));
+else nodeModule.register('./typeScriptLoader.mjs', import.meta.url);

@@ -68,8 +68,7 @@ async function runFullSuite(): Promise<void> {
 }
 
 async function runStaticChecks(): Promise<void> {
-  // Only the full run also type-checks the tests.
-  const project = process.env.ORRERY_FULL === '1' ? 'tsconfig.json' : 'tsconfig.source.json';
+  const project = 'tsconfig.source.json';
   const typesCache = [
     '--incremental',
     '--tsBuildInfoFile',

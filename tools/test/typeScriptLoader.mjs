@@ -6,16 +6,15 @@
 import { createHash, randomUUID } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
+import { transformSync } from 'rolldown/utils';
 
 const ROOT = new URL('../../', import.meta.url);
 /** Compiled files, one for each source file. `npm ci` empties it, so a new compiler starts afresh. */
 const CACHE = new URL('node_modules/.cache/orrery/compiled/', ROOT);
 /** Part of each compiled file's stamp, so that a change of these files compiles it again. */
-const SETTINGS = ['../../tsconfig.json', './typeScriptLoader.mjs', './objectSpread.mjs']
+const SETTINGS = ['../../tsconfig.json', './typeScriptLoader.mjs']
   .map((path) => hash(readFileSync(new URL(path, import.meta.url), 'utf8')))
   .join();
-/** It is plain JavaScript, but gains from `avoidLeadingSpreads` too. */
-const FROZEN_ENGINE_URL = new URL('tools/engine12/engine12.js', ROOT).href;
 
 /** The second folder supplies the simulation's import `#api-descriptions`. */
 const SOURCE_URLS = ['../../src/', '../build/descriptions/'].map(
@@ -34,8 +33,8 @@ export function resolve(specifier, context, nextResolve) {
 }
 
 /** Every worker loads the whole simulation, so only the first compiles it. */
-export async function load(url, context, nextLoad) {
-  if (!isSourceFile(url) && url !== FROZEN_ENGINE_URL) return nextLoad(url, context);
+export function load(url, context, nextLoad) {
+  if (!isSourceFile(url)) return nextLoad(url, context);
   const path = fileURLToPath(url);
   const text = readFileSync(path, 'utf8');
   const stamp = `/*${hash(SETTINGS + text)}*/`;
@@ -43,18 +42,15 @@ export async function load(url, context, nextLoad) {
   const stored = existsSync(file) ? readFileSync(file, 'utf8') : '';
   if (stored.startsWith(stamp))
     return { format: 'module', source: stored.slice(stamp.length), shortCircuit: true };
-  const source = await compile(text, path);
+  const source = compile(text, path);
   store(file, stamp + source);
   return { format: 'module', source, shortCircuit: true };
 }
 
 /** The source map keeps the line numbers of stack traces right. */
-async function compile(text, path) {
-  const { avoidLeadingSpreads } = await import('./objectSpread.mjs');
-  const source = avoidLeadingSpreads(text, path);
-  if (path.endsWith('.js')) return source;
-  const { transformWithOxc } = await import('vite');
-  const { code, map } = await transformWithOxc(source, path);
+function compile(text, path) {
+  const { code, map, errors } = transformSync(path, text, { sourcemap: true });
+  if (errors.length > 0) throw new SyntaxError(errors.map(({ message }) => message).join('\n'));
   const mapJson = JSON.stringify({ ...map, sourcesContent: undefined });
   const mapUrl = `data:application/json;base64,${Buffer.from(mapJson).toString('base64')}`;
   return `${code}\n//# sourceMappingURL=${mapUrl}`;
