@@ -1,6 +1,6 @@
 apiVersion: orrery/v1
 kind: Scenario
-engine: 21
+engine: 22
 metadata:
   name: try-election
   title: { en: Leader election, ko: 리더 선출 }

@@ -1,6 +1,6 @@
 apiVersion: orrery/v1
 kind: Scenario
-engine: 21
+engine: 22
 metadata:
   name: missing-mount
   title:

@@ -1,6 +1,6 @@
 apiVersion: orrery/v1
 kind: Scenario
-engine: 21
+engine: 22
 metadata:
   name: stateful
   title: { en: StatefulSets, ko: 스테이트풀셋 }

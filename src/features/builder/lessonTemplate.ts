@@ -2,7 +2,7 @@
 
 const en = `apiVersion: orrery/v1
 kind: Scenario
-engine: 21
+engine: 22
 metadata:
   name: my-lesson
   title: The leader stops
