@@ -1,11 +1,10 @@
-# The one run that publishing waits for. Other systems and the audit are in nightly.yml.
+# A push is published once this has passed. Other systems and the audit are in nightly.yml.
 name: CI
 
 on:
   push:
     branches: [main]
   pull_request:
-  # A new fork has no push yet, so its owner starts the first run by hand.
   workflow_dispatch:
 
 permissions:

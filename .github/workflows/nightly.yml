@@ -44,8 +44,8 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        # The oldest version that package.json allows, and the long-term release between it and CI's.
-        node: ["20.19", "22"]
+        # The oldest version that package.json allows, the long-term releases beside CI's, and the newest.
+        node: ["20.19", "22", "26", "latest"]
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6

@@ -1,4 +1,5 @@
-# Publishes each commit of main that has passed CI. First set Settings > Pages > Source to "GitHub Actions".
+# Publishes each commit of main that has passed CI. Run by hand, it publishes without any test.
+# First set Settings > Pages > Source to "GitHub Actions".
 name: Pages
 
 on:
@@ -6,6 +7,7 @@ on:
     workflows: [CI]
     types: [completed]
     branches: [main]
+  workflow_dispatch:
 
 permissions:
   contents: read
@@ -16,7 +18,9 @@ concurrency:
 jobs:
   build:
     # A pull request from a fork's own main branch matches the filter above too.
-    if: github.event.workflow_run.conclusion == 'success' && github.event.workflow_run.event != 'pull_request'
+    if: >-
+      github.event_name == 'workflow_dispatch' ||
+      (github.event.workflow_run.conclusion == 'success' && github.event.workflow_run.event != 'pull_request')
     runs-on: ubuntu-latest
     timeout-minutes: 15
     permissions:
@@ -25,10 +29,10 @@ jobs:
     steps:
       - uses: actions/checkout@v6
         with:
-          ref: ${{ github.event.workflow_run.head_sha }}
+          ref: ${{ github.event.workflow_run.head_sha || github.sha }}
       - uses: actions/setup-node@v6
         with:
-          node-version: 22
+          node-version: 24
           cache: npm
       - id: pages
         uses: actions/configure-pages@v6
