@@ -30,6 +30,10 @@ test('no file has an unfinished-work marker, a type-check escape or a disabled t
   expect(sources.filter((file) => file !== SELF && isMarked(file))).toEqual([]);
 });
 
+test('a test is skipped with a reason, as in tests/support/skipping.ts', () => {
+  expect(sources.filter((file) => /\w\.(runIf|skipIf)\(/.test(read(file)))).toEqual([]);
+});
+
 test('no file has a machine path or a download address', () => {
   const offenders = files
     .filter((file) => file !== SELF && !file.startsWith('tests/conformance/vectors/'))

@@ -13,6 +13,7 @@ import { unpackActions } from '../../src/scenario/unpackBranches';
 import { memoizeByText } from '../../src/sim/kernel/memoize';
 import { parseScenarioOnce } from '../support/parsedScenarios';
 import { readValid } from '../support/personalLabs';
+import { sampleLabProof, sampleTaskProof } from '../support/proofSamples';
 import { readRecorded } from './recorded';
 
 interface Answer {
@@ -66,6 +67,8 @@ async function open({ lab: id, revision, seed, engine }: (typeof RECORDINGS)[num
   const scenario = readValid(withSeed(found?.document ?? expect.fail('no such revision'), seed));
   const { solution = [], alternatives = [] } =
     (found?.revision === current.revision && readValid(withSeed(current.document, seed)).lab) || {};
+  const sampleProof = isShipped ? sampleLabProof : sampleTaskProof;
+  if (sampleProof(id).skip) return { scenario, provenToday: [] };
   const proofs = [solution, ...(isShipped ? alternatives.map(({ actions }) => actions) : [])];
   return { scenario, provenToday: proofs.map((actions) => toComparable(packActions(actions))) };
 }

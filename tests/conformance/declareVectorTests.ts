@@ -1,4 +1,5 @@
 import { afterAll, describe, expect, test } from 'vitest';
+import { skipIf } from '../support/skipping';
 import { findDriver } from './drivers';
 import { loadVectorCases } from './vectorCases';
 
@@ -9,10 +10,12 @@ export function declareVectorTests(files: readonly string[], driver = findDriver
   describe.each(files)('%s', (file) => {
     const { cases, close } = loadVectorCases(file, driver);
     afterAll(close);
-    for (const { id, isSkipped, play } of cases)
-      test.skipIf(isSkipped)(id, { timeout: 60_000 }, async () => {
+    for (const { id, missingFeature, play } of cases) {
+      const options = skipIf(missingFeature !== '', `conformance, without ${missingFeature}`);
+      test(id, { ...options, timeout: 60_000 }, async () => {
         const result = await play();
         expect(result, JSON.stringify(result)).toMatchObject({ id, status: 'passed' });
       });
+    }
   });
 }

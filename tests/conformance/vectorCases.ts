@@ -36,8 +36,8 @@ export function getVectorArea(file: string): string {
 /** One runnable case of a vector file. */
 export interface VectorCase {
   readonly id: string;
-  /** True if the case has no driver or needs a feature that is not modeled. */
-  readonly isSkipped: boolean;
+  /** What the case is skipped for: a driver, or a feature that is not modeled. Empty if it runs. */
+  readonly missingFeature: string;
   readonly play: () => Promise<CaseResult>;
 }
 
@@ -63,7 +63,7 @@ export function loadVectorCases(
   const unreadable = (message: string): VectorCaseList => {
     const id = `${where.file}#0`;
     const play = async (): Promise<CaseResult> => ({ ...where, id, status: 'failed', message });
-    return { cases: [{ id, isSkipped: false, play }], close: async () => {} };
+    return { cases: [{ id, missingFeature: '', play }], close: async () => {} };
   };
   let document: unknown;
   try {
@@ -96,7 +96,7 @@ export function loadVectorCases(
         return { ...where, id, status: 'failed', message: getErrorMessage(error) };
       }
     };
-    return { id, isSkipped: missingFeature !== '', play };
+    return { id, missingFeature, play };
   });
   return { cases, close: async () => driver?.close?.() };
 }

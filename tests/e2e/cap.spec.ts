@@ -3,7 +3,15 @@ import type { Page } from '@playwright/test';
 import type { LaneView } from '../../src/sim/consistency/laneView';
 import type { SimEvent } from '../../src/sim/kernel/types';
 import { createShortLabLink } from './support/links';
-import { expect, expectAccessible, loadNodeModel, open, SIZES, test } from './support/test';
+import {
+  expect,
+  expectAccessible,
+  loadNodeModel,
+  open,
+  SIZES,
+  sampleSize,
+  test,
+} from './support/test';
 import { chooseFromMenu, openFold } from './support/workspace';
 
 const ID = 'cap-side-by-side';
@@ -185,22 +193,27 @@ test('a partition from the menu splits all stores at once, and can be healed', a
 });
 
 for (const { name, width, height } of SIZES) {
-  test(`the consistency lab is accessible and fits at ${name}`, async ({ page }) => {
-    await page.setViewportSize({ width, height });
-    await open(page, `#/s/${ID}?t=22s`);
-    const clients = page.locator('.cap-stores .kit-client');
-    await expect(clients).toHaveCount(4);
-    for (const client of await clients.all()) await expect(client).toBeInViewport({ ratio: 0.99 });
-    await openFold(page, 'How this was measured');
-    await expect(page.locator('.cap-scatter')).toHaveCount(3);
-    await openFold(page, 'Counts and errors');
-    await expect(page.locator('.cap table').last()).toBeVisible();
-    if (name === 'study') await expectAccessible(page);
-    const wide = await page.evaluate(
-      () => document.documentElement.scrollWidth - window.innerWidth,
-    );
-    expect(wide).toBeLessThanOrEqual(0);
-  });
+  test(
+    `the consistency lab is accessible and fits at ${name}`,
+    sampleSize('cap', name),
+    async ({ page }) => {
+      await page.setViewportSize({ width, height });
+      await open(page, `#/s/${ID}?t=22s`);
+      const clients = page.locator('.cap-stores .kit-client');
+      await expect(clients).toHaveCount(4);
+      for (const client of await clients.all())
+        await expect(client).toBeInViewport({ ratio: 0.99 });
+      await openFold(page, 'How this was measured');
+      await expect(page.locator('.cap-scatter')).toHaveCount(3);
+      await openFold(page, 'Counts and errors');
+      await expect(page.locator('.cap table').last()).toBeVisible();
+      if (name === 'study') await expectAccessible(page);
+      const wide = await page.evaluate(
+        () => document.documentElement.scrollWidth - window.innerWidth,
+      );
+      expect(wide).toBeLessThanOrEqual(0);
+    },
+  );
 }
 
 test('at level QUORUM, Cassandra stops answering behind the partition', async ({ page }) => {

@@ -1,7 +1,15 @@
 import type { Page } from '@playwright/test';
 import type { NetworkView } from '../../src/sim/network/types';
 import { createShortLabLink } from './support/links';
-import { expect, expectAccessible, getFingerprint, open, SIZES, test } from './support/test';
+import {
+  expect,
+  expectAccessible,
+  getFingerprint,
+  open,
+  SIZES,
+  sampleSize,
+  test,
+} from './support/test';
 import { chooseFromMenu } from './support/workspace';
 
 /** Before any partition. */
@@ -169,16 +177,20 @@ test('a network preset is applied like any other action', async ({ page }) => {
 });
 
 for (const { name, width, height } of SIZES)
-  test(`the network of a consistency lab fits and is accessible at ${name}`, async ({ page }) => {
-    test.slow();
-    await page.setViewportSize({ width, height });
-    await open(page, `${UNPARTITIONED}${name === 'projector' ? '&theme=projector' : ''}`);
-    await chooseFromMenu(page, 'More', 'Network');
-    await chooseFromMenu(page, 'Break', 'Draw a partition');
-    await expect(page.locator(`${PANEL} .net-tools`)).toBeVisible();
-    if (name !== 'phone') await expectAccessible(page);
-    const wide = await page.evaluate(
-      () => document.documentElement.scrollWidth - window.innerWidth,
-    );
-    expect(wide).toBeLessThanOrEqual(0);
-  });
+  test(
+    `the network of a consistency lab fits and is accessible at ${name}`,
+    sampleSize('consistencyCut', name),
+    async ({ page }) => {
+      test.slow();
+      await page.setViewportSize({ width, height });
+      await open(page, `${UNPARTITIONED}${name === 'projector' ? '&theme=projector' : ''}`);
+      await chooseFromMenu(page, 'More', 'Network');
+      await chooseFromMenu(page, 'Break', 'Draw a partition');
+      await expect(page.locator(`${PANEL} .net-tools`)).toBeVisible();
+      if (name !== 'phone') await expectAccessible(page);
+      const wide = await page.evaluate(
+        () => document.documentElement.scrollWidth - window.innerWidth,
+      );
+      expect(wide).toBeLessThanOrEqual(0);
+    },
+  );

@@ -2,6 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { build } from 'vite';
 import { parse } from 'yaml';
+import { sampleSweep } from '../support/sampleSweep';
 import { expect, loadNodeModel, test } from './support/test';
 import type { TraceRequest } from './support/traces';
 
@@ -59,12 +60,14 @@ async function selectSeeds(document: unknown, bySeed: Record<string, string>) {
   );
 }
 
+const sample = sampleSweep('traces', Object.keys(hashes), 6);
+
 for (const [name, bySeed] of Object.entries(hashes)) {
   // A scenario, or a scenario and one of its own branches.
   const [id = '', branch = 'A'] = name.split(' ');
   const document = () => parse(readFileSync(`public/scenarios/${id}.yaml`, 'utf8'));
 
-  test(`${name}: Chromium's worker produces the same traces as Node`, async () => {
+  test(`${name}: Chromium's worker produces the same traces as Node`, sample(name), async () => {
     const seeds = await selectSeeds(document(), bySeed);
     expect(seeds).not.toHaveLength(0);
     for (const [seed, hash] of seeds)

@@ -7,6 +7,7 @@ import {
   loadNodeModel,
   open,
   SIZES,
+  sampleSize,
   snapshot,
   test,
 } from './support/test';
@@ -256,18 +257,22 @@ test('a link can open the etcd panel for any run', async ({ page }) => {
 });
 
 for (const { name, width, height } of SIZES) {
-  test(`the etcd browser is accessible and nothing is clipped: ${name}`, async ({ page }) => {
-    await page.setViewportSize({ width, height });
-    const theme = name === 'projector' ? '&theme=projector' : '';
-    await open(page, await buildLink(`t=9.5s&free=1${theme}`));
-    await expect(page.locator(`${PANEL} .etcd-key dl`)).toBeVisible();
-    if (name !== 'phone') await expectAccessible(page);
-    const wide = await page.evaluate((selector) => {
-      const panel = document.querySelector(selector);
-      return panel === null || panel.scrollWidth > panel.clientWidth + 1;
-    }, `${PANEL} .etcd`);
-    expect(wide).toBe(false);
-  });
+  test(
+    `the etcd browser is accessible and nothing is clipped: ${name}`,
+    sampleSize('etcd', name),
+    async ({ page }) => {
+      await page.setViewportSize({ width, height });
+      const theme = name === 'projector' ? '&theme=projector' : '';
+      await open(page, await buildLink(`t=9.5s&free=1${theme}`));
+      await expect(page.locator(`${PANEL} .etcd-key dl`)).toBeVisible();
+      if (name !== 'phone') await expectAccessible(page);
+      const wide = await page.evaluate((selector) => {
+        const panel = document.querySelector(selector);
+        return panel === null || panel.scrollWidth > panel.clientWidth + 1;
+      }, `${PANEL} .etcd`);
+      expect(wide).toBe(false);
+    },
+  );
 }
 
 for (const { width, height } of [

@@ -3,6 +3,8 @@ import type { AddressInfo } from 'node:net';
 import type { Page } from '@playwright/test';
 import { addBroker, BROKER_PATH } from '../../src/cli/start';
 import { FIRST_HOUR, LECTURE_CUTS } from '../../src/features/talk/firstHour';
+import { sampleSweep } from '../support/sampleSweep';
+import { FULL_RUN_ONLY } from '../support/skipping';
 import {
   FORWARD,
   isRunningCommand,
@@ -34,55 +36,68 @@ async function expectStep(page: Page, step: string, phase: string): Promise<void
   await expect(frame).toHaveAttribute('data-phase', phase);
 }
 
+/** Divides a play into tests. One without a chapter plays the whole hour. */
+function listStretches({ lang, watches }: { lang: string; watches: boolean }) {
+  if (ONLY_CHAPTER || process.env.ORRERY_FULL === '1')
+    return [{ chapter: ONLY_CHAPTER, options: {} }];
+  const whole = { chapter: undefined, options: FULL_RUN_ONLY };
+  // With motion, the hour takes a quarter of an hour.
+  if (watches) return [{ chapter: 1, options: {} }, whole];
+  if (lang === 'en') return [{ chapter: undefined, options: {} }];
+  const chapters = FIRST_HOUR.chapters.map((_, i) => i + 1);
+  const sample = sampleSweep('first hour', chapters, 3);
+  return [...chapters.map((chapter) => ({ chapter, options: sample(chapter) })), whole];
+}
+
 test.beforeEach(({ context }) => enableSaveData(context));
 
 for (const { viewport, ...habits } of PLAYS)
   test.describe(() => {
     const { lang, hasTouch, watches } = habits;
     test.use({ viewport, hasTouch });
-    // With motion, the hour takes a quarter of an hour.
-    const isSample = watches && process.env.ORRERY_FULL !== '1';
-    const chapter = ONLY_CHAPTER ?? (isSample ? 1 : undefined);
-    test(`the hour ${watches ? 'with motion' : 'in stills'}, in ${lang} at ${viewport.width}x${viewport.height}`, async ({
-      cold: page,
-    }) => {
-      test.setTimeout(watches ? 1_800_000 : 540_000);
-      page.setDefaultTimeout(30_000);
-      if (!watches) await page.emulateMedia({ reducedMotion: 'reduce' });
-      await open(page, `${FIRST_HOUR.link}/${chapter ?? 1}?lang=${lang}`);
-      const student = new Student(page, habits);
-      while (await student.playActivity(chapter));
+    for (const { chapter, options } of listStretches(habits))
+      test(
+        `${chapter ? `part ${chapter} of ` : ''}the hour ${watches ? 'with motion' : 'in stills'}, in ${lang} at ${viewport.width}x${viewport.height}`,
+        options,
+        async ({ cold: page }) => {
+          test.setTimeout(watches ? 1_800_000 : 540_000);
+          page.setDefaultTimeout(30_000);
+          if (!watches) await page.emulateMedia({ reducedMotion: 'reduce' });
+          await open(page, `${FIRST_HOUR.link}/${chapter ?? 1}?lang=${lang}`);
+          const student = new Student(page, habits);
+          while (await student.playActivity(chapter));
 
-      const { longestStretch } = student;
-      const counts = Object.values(student.counts).map((count) => ({
-        ...count,
-        minutes: Number(toMinutes(count).toFixed(1)),
-      }));
-      const sum = (key: keyof (typeof counts)[number]) =>
-        counts.reduce((total, count) => total + count[key], 0);
-      // The count is the test's report.
-      console.table(counts);
-      console.log(
-        `${sum('words')} words; ${sum('inPicture')} of ${sum('decisions')} decisions in the picture`,
-      );
-      expect(student.problems).toEqual([]);
-      expect(longestStretch.words, longestStretch.where).toBeLessThan(2 * WORDS_PER_MINUTE);
-      if (chapter !== undefined) return;
+          const { longestStretch } = student;
+          const counts = Object.values(student.counts).map((count) => ({
+            ...count,
+            minutes: Number(toMinutes(count).toFixed(1)),
+          }));
+          const sum = (key: keyof (typeof counts)[number]) =>
+            counts.reduce((total, count) => total + count[key], 0);
+          // The count is the test's report.
+          console.table(counts);
+          console.log(
+            `${sum('words')} words; ${sum('inPicture')} of ${sum('decisions')} decisions in the picture`,
+          );
+          expect(student.problems).toEqual([]);
+          expect(longestStretch.words, longestStretch.where).toBeLessThan(2 * WORDS_PER_MINUTE);
+          if (chapter !== undefined) return;
 
-      expect(sum('inPicture')).toBeGreaterThanOrEqual(sum('decisions') / 2);
-      expect(sum('words')).toBeLessThanOrEqual(MAX_WORDS);
-      expect(sum('minutes')).toBeLessThanOrEqual(60);
-      // The student has lost two levels once, and begun the outage with a restart.
-      await expect(page.locator('.ending-mistakes')).toContainText(/restart|재시작/i);
-      await expect(page.locator('.ending-mistakes')).toContainText(
-        /kubelet rejected|kubelet.*거[부절]/,
+          expect(sum('inPicture')).toBeGreaterThanOrEqual(sum('decisions') / 2);
+          expect(sum('words')).toBeLessThanOrEqual(MAX_WORDS);
+          expect(sum('minutes')).toBeLessThanOrEqual(60);
+          // The student has lost two levels once, and begun the outage with a restart.
+          await expect(page.locator('.ending-mistakes')).toContainText(/restart|재시작/i);
+          await expect(page.locator('.ending-mistakes')).toContainText(
+            /kubelet rejected|kubelet.*거[부절]/,
+          );
+          await expect(page.locator('.ending-lessons a[href^="#/s/"]')).toHaveCount(3);
+          await expect(page.locator('.ending a[href="#/lab/control-plane-by-hand"]')).toBeVisible();
+          if (lang === 'en')
+            for (const [i, { minutes: listed }] of FIRST_HOUR.chapters.entries())
+              expect(Math.abs((counts[i]?.minutes ?? 0) - listed), `part ${i + 1}`).toBeLessThan(1);
+        },
       );
-      await expect(page.locator('.ending-lessons a[href^="#/s/"]')).toHaveCount(3);
-      await expect(page.locator('.ending a[href="#/lab/control-plane-by-hand"]')).toBeVisible();
-      if (lang === 'en')
-        for (const [i, { minutes: listed }] of FIRST_HOUR.chapters.entries())
-          expect(Math.abs((counts[i]?.minutes ?? 0) - listed), `part ${i + 1}`).toBeLessThan(1);
-    });
   });
 
 // A phone on its side, and the laptop at 200 % zoom. Each plays a slide and the activity after it.

@@ -1,6 +1,7 @@
 /** The four live pictures of the home page. */
 
 import type { Locator, Page } from '@playwright/test';
+import { sampleSweep } from '../support/sampleSweep';
 import { enableSaveData, expect, open, test } from './support/test';
 
 type Input = 'mouse' | 'finger' | 'keyboard';
@@ -70,8 +71,14 @@ async function expectWholeFrame(page: Page): Promise<void> {
   expect(overflows).toEqual([0, 0, 0, 0]);
 }
 
+const sample = sampleSweep(
+  'home visits',
+  VISITS.map(({ width }) => width),
+  2,
+);
+
 for (const { width, height, input, lang } of VISITS)
-  test.describe(`at ${width}×${height}, by ${input}, in ${lang}`, () => {
+  test.describe(`at ${width}×${height}, by ${input}, in ${lang}`, sample(width), () => {
     test.use({ viewport: { width, height }, hasTouch: input === 'finger' });
 
     test('an election, a stale read and a Pending pod take three gestures at most', async ({

@@ -5,6 +5,7 @@ import {
   open,
   SAMPLED_EVENTS,
   SIZES,
+  sampleSize,
   snapshot,
   test,
   waitUntilReady,
@@ -185,50 +186,52 @@ test('while the run plays the chart is not queried on every frame', async ({ col
 });
 
 for (const size of SIZES) {
-  test(`at ${size.width}×${size.height} nothing of the chart overlaps or is cut off`, async ({
-    page,
-  }) => {
-    await page.setViewportSize({ width: size.width, height: size.height });
-    const theme = size.name === 'projector' ? '&theme=projector' : '';
-    await openChart(page, `#/s/minority-leader?t=2.92s&f=etcd/e3${theme}`);
-    await expect(page.locator(`${CHART} svg`)).toBeVisible();
-    const found = await page.locator(CHART).evaluate((figure) => {
-      const outer = figure.closest('[data-panel="inspector"]')?.getBoundingClientRect();
-      const boxes = [
-        ...figure.querySelectorAll(
-          '.state:not(.frame) .body, .transition .is-event, .transition .is-guard',
-        ),
-      ]
-        .map((mark) => ({
-          text: mark.parentElement?.textContent,
-          box: mark.getBoundingClientRect(),
-        }))
-        .filter(({ box }) => box.width > 0);
-      const svg = figure.querySelector('svg')?.getBoundingClientRect();
-      return {
-        cut: boxes.filter(
-          ({ box }) => box.left < (outer?.left ?? 0) || box.right > (outer?.right ?? 0),
-        ),
-        overlaps: boxes.flatMap((a, i) =>
-          boxes
-            .slice(i + 1)
-            .filter(
-              ({ box }) =>
-                a.box.left < box.right - 1 &&
-                box.left < a.box.right - 1 &&
-                a.box.top < box.bottom - 4 &&
-                box.top < a.box.bottom - 4,
-            )
-            .map((b) => `${a.text} / ${b.text}`),
-        ),
-        height: (svg?.height ?? 0) / Number.parseFloat(getComputedStyle(figure).fontSize),
-      };
-    });
-    expect(found.overlaps).toEqual([]);
-    expect(found.cut).toEqual([]);
-    expect(found.height).toBeLessThanOrEqual(240 / 12);
-    if (size.name !== 'phone') await expectAccessible(page);
-  });
+  test(
+    `at ${size.width}×${size.height} nothing of the chart overlaps or is cut off`,
+    sampleSize('inspector', size.name),
+    async ({ page }) => {
+      await page.setViewportSize({ width: size.width, height: size.height });
+      const theme = size.name === 'projector' ? '&theme=projector' : '';
+      await openChart(page, `#/s/minority-leader?t=2.92s&f=etcd/e3${theme}`);
+      await expect(page.locator(`${CHART} svg`)).toBeVisible();
+      const found = await page.locator(CHART).evaluate((figure) => {
+        const outer = figure.closest('[data-panel="inspector"]')?.getBoundingClientRect();
+        const boxes = [
+          ...figure.querySelectorAll(
+            '.state:not(.frame) .body, .transition .is-event, .transition .is-guard',
+          ),
+        ]
+          .map((mark) => ({
+            text: mark.parentElement?.textContent,
+            box: mark.getBoundingClientRect(),
+          }))
+          .filter(({ box }) => box.width > 0);
+        const svg = figure.querySelector('svg')?.getBoundingClientRect();
+        return {
+          cut: boxes.filter(
+            ({ box }) => box.left < (outer?.left ?? 0) || box.right > (outer?.right ?? 0),
+          ),
+          overlaps: boxes.flatMap((a, i) =>
+            boxes
+              .slice(i + 1)
+              .filter(
+                ({ box }) =>
+                  a.box.left < box.right - 1 &&
+                  box.left < a.box.right - 1 &&
+                  a.box.top < box.bottom - 4 &&
+                  box.top < a.box.bottom - 4,
+              )
+              .map((b) => `${a.text} / ${b.text}`),
+          ),
+          height: (svg?.height ?? 0) / Number.parseFloat(getComputedStyle(figure).fontSize),
+        };
+      });
+      expect(found.overlaps).toEqual([]);
+      expect(found.cut).toEqual([]);
+      expect(found.height).toBeLessThanOrEqual(240 / 12);
+      if (size.name !== 'phone') await expectAccessible(page);
+    },
+  );
 }
 
 test("the scheduler's card marks an error in an expression, and restarts it with a valid one", async ({

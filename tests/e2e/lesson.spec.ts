@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { load } from 'js-yaml';
+import { sampleSweep } from '../support/sampleSweep';
 import { linkToButtonLesson } from './support/links';
 import {
   expect,
@@ -38,6 +39,8 @@ const VIEWPORTS = [
     : []),
 ];
 
+const sample = sampleSweep('lesson walks', LESSONS_WITH_SCENES, 6);
+
 // All workers take lessons. One lesson's walks stay in one worker, whose page has its run.
 test.describe(() => {
   test.describe.configure({ mode: 'parallel' });
@@ -50,7 +53,7 @@ function declareWalks(id: string): void {
     for (const lang of isFull ? ['en', 'ko'] : [width === 390 ? 'ko' : 'en'])
       test(
         `${id} fits at ${width}×${height} in every step, ${lang}, ${theme}`,
-        id === 'first-election' && width === 390 ? SMOKE : {},
+        id === 'first-election' && width === 390 ? SMOKE : sample(id),
         async ({ page }) => {
           await page.setViewportSize({ width, height });
           // With reduced motion each step appears at once. Otherwise a key press would finish the

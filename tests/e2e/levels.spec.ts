@@ -3,6 +3,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Locator, Page } from '@playwright/test';
 import { addBroker, BROKER_PATH } from '../../src/cli/start';
+import { sampleSweep } from '../support/sampleSweep';
 import { getLevel as level, playMoves } from './support/level';
 import {
   enableSaveData,
@@ -144,22 +145,31 @@ test.describe('on a touch screen', () => {
   const PHONE = { width: 390, height: 664 };
   test.use({ viewport: PHONE, hasTouch: true });
 
+  const sample = sampleSweep(
+    'level drawings',
+    LEVELS.map(({ id }) => id),
+    6,
+  );
   for (const entry of LEVELS)
-    test(`${entry.id} is solved on its drawing, by touch and with the mouse`, async ({ page }) => {
-      const solution = await readSolution(entry.text);
-      await page.setViewportSize(PHONE);
-      await openLevel(page, entry.id);
-      await playMoves(page, solution, tapLargeTarget);
-      await expectRuleAndStartOver(page);
-      if (FIRST_OF_EACH_ROLE.includes(entry)) {
-        await expectAccessible(page);
-        await playMoves(page, solution, pressByKeyboard);
+    test(
+      `${entry.id} is solved on its drawing, by touch and with the mouse`,
+      sample(entry.id),
+      async ({ page }) => {
+        const solution = await readSolution(entry.text);
+        await page.setViewportSize(PHONE);
+        await openLevel(page, entry.id);
+        await playMoves(page, solution, tapLargeTarget);
         await expectRuleAndStartOver(page);
-      }
-      await page.setViewportSize({ width: 1366, height: 640 });
-      await playMoves(page, solution);
-      await expect(level(page)).toHaveAttribute('data-status', 'solved');
-    });
+        if (FIRST_OF_EACH_ROLE.includes(entry)) {
+          await expectAccessible(page);
+          await playMoves(page, solution, pressByKeyboard);
+          await expectRuleAndStartOver(page);
+        }
+        await page.setViewportSize({ width: 1366, height: 640 });
+        await playMoves(page, solution);
+        await expect(level(page)).toHaveAttribute('data-status', 'solved');
+      },
+    );
 });
 
 test('in a talk, a phone votes on the next move, and follows the move that is made', async ({

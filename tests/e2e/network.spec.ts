@@ -6,6 +6,7 @@ import {
   getFingerprint,
   open,
   SIZES,
+  sampleSize,
   snapshot,
   test,
   waitUntilReady,
@@ -268,7 +269,7 @@ test('lost messages leave a cross where they were dropped', async ({ page }) => 
 });
 
 for (const size of SIZES) {
-  test.describe(`at ${size.width}×${size.height}`, () => {
+  test.describe(`at ${size.width}×${size.height}`, sampleSize('network', size.name), () => {
     test.use({
       viewport: { width: size.width, height: size.height },
       hasTouch: size.name === 'phone',

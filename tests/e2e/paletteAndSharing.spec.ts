@@ -14,6 +14,7 @@ import {
   loadNodeModel,
   open,
   SIZES,
+  sampleSize,
   snapshot,
   test,
   waitUntilReady,
@@ -270,25 +271,32 @@ test.describe('a fingerprint mismatch', () => {
 });
 
 for (const { name, width, height } of SIZES) {
-  test(`the dialogs are accessible in the ${name} layout`, async ({ page }) => {
-    await page.setViewportSize({ width, height });
-    const theme = name === 'projector' ? '&theme=projector' : '';
-    await open(page, `#/s/minority-leader?t=2.92s&lang=${name === 'phone' ? 'ko' : 'en'}${theme}`);
-    for (const [key, ready] of [
-      ['/', '[cmdk-item]'],
-      ['?', '.keys'],
-      ['Alt+l', '.share-url'],
-    ] as const) {
-      await page.keyboard.press(key);
-      await expect(page.locator(ready).first()).toBeVisible();
-      if (name === 'study' || (name === 'projector' && key === 'Alt+l'))
-        await expectAccessible(page);
-      const wide = await page
-        .getByRole('dialog')
-        .evaluate((dialog) => dialog.scrollWidth > dialog.clientWidth);
-      expect(wide).toBe(false);
-      await page.keyboard.press('Escape');
-      await expect(page.getByRole('dialog')).toHaveCount(0);
-    }
-  });
+  test(
+    `the dialogs are accessible in the ${name} layout`,
+    sampleSize('paletteAndSharing', name),
+    async ({ page }) => {
+      await page.setViewportSize({ width, height });
+      const theme = name === 'projector' ? '&theme=projector' : '';
+      await open(
+        page,
+        `#/s/minority-leader?t=2.92s&lang=${name === 'phone' ? 'ko' : 'en'}${theme}`,
+      );
+      for (const [key, ready] of [
+        ['/', '[cmdk-item]'],
+        ['?', '.keys'],
+        ['Alt+l', '.share-url'],
+      ] as const) {
+        await page.keyboard.press(key);
+        await expect(page.locator(ready).first()).toBeVisible();
+        if (name === 'study' || (name === 'projector' && key === 'Alt+l'))
+          await expectAccessible(page);
+        const wide = await page
+          .getByRole('dialog')
+          .evaluate((dialog) => dialog.scrollWidth > dialog.clientWidth);
+        expect(wide).toBe(false);
+        await page.keyboard.press('Escape');
+        await expect(page.getByRole('dialog')).toHaveCount(0);
+      }
+    },
+  );
 }

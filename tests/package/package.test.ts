@@ -168,7 +168,7 @@ describe('the commands in the docs', () => {
   );
 
   test('kubectl explain has descriptions without the client package', async ({ skip }) => {
-    skip(kubectl === null);
+    skip(kubectl === null, 'no kubectl');
     expect((await runCommand('kubectl explain pod.spec.nodeName')).stdout).toContain('scheduled');
   });
 });

@@ -5,8 +5,8 @@ import { stripVTControlCharacters } from 'node:util';
 export interface TestCounts {
   readonly passed: number;
   readonly failed: number;
-  /** Tests that did not run, such as those of the full run. They never count as passed. */
-  readonly skipped?: number;
+  /** The reason of each test that did not run. Those never count as passed. */
+  readonly skipReasons?: readonly string[];
   /** The name and the start of the message of each failed test. */
   readonly failures?: readonly string[];
   /** How long each test file took, by its path. */
@@ -94,14 +94,14 @@ export class Report {
  * systems often keep only the end of a log.
  */
 export function formatTotals(results: readonly SectionResult[]): string {
-  const sum = (key: 'passed' | 'failed' | 'skipped') =>
+  const sum = (key: 'passed' | 'failed') =>
     results.reduce((total, result) => total + (result[key] ?? 0), 0);
   const lines = [
     ...results.flatMap(({ title, failed, failures = [] }) => [
       ...(failed > 0 ? [`${title}: ${failed} failed, see above`] : []),
       ...failures.slice(0, MAX_LISTED_FAILURES).map((failure) => `  ${failure}`),
     ]),
-    ...(sum('skipped') > 0 ? [`${sum('skipped')} skipped`] : []),
+    ...formatSkips(results.flatMap(({ skipReasons = [] }) => skipReasons)),
     `${sum('passed')} passed, ${sum('failed')} failed`,
   ];
   return `\n${lines.join('\n')}\n`;
@@ -113,6 +113,17 @@ export function hasFailed(results: readonly SectionResult[]): boolean {
 
 export function formatFailure(test: string, message = ''): string {
   return `${test}: ${stripVTControlCharacters(message).replace(/\s+/g, ' ').slice(0, 400)}`;
+}
+
+/** Lists each reason with its count, the most frequent first. */
+function formatSkips(reasons: readonly string[]): string[] {
+  if (reasons.length === 0) return [];
+  const counts = new Map<string, number>();
+  for (const reason of reasons.toSorted()) counts.set(reason, (counts.get(reason) ?? 0) + 1);
+  const lines = [...counts]
+    .sort(([, a], [, b]) => b - a)
+    .map(([reason, count]) => `${String(count).padStart(6)}  ${reason}`);
+  return [`${reasons.length} skipped`, ...lines];
 }
 
 function formatSlowestFiles({ fileSeconds = {} }: TestCounts, count: number): string {

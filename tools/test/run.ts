@@ -4,6 +4,7 @@
  */
 
 import { availableParallelism } from 'node:os';
+import { findContentTests } from './contentTests';
 import { formatTotals, hasFailed, Report, type SectionResult } from './report';
 import { forgetResults, readResults, saveResults } from './results';
 import { runCheck, runPlaywright, runVitest, stopRunningSteps } from './steps';
@@ -14,12 +15,14 @@ const SUITES = new Map<string, () => Promise<void>>([
   ['rest', runRemainingSuite],
   ['e2e', runBrowserSuite],
   ['full', runFullSuite],
+  ['one', runContentSuite],
 ]);
 const REST_PARTS = ['knip', 'vitest', 'package', 'browser'];
 /** TypeScript's default. */
 const MAX_TYPE_CHECKERS = 4;
 const USAGE = `usage: tools/test/run.ts quick|e2e|full [PLAYWRIGHT ARGUMENTS]
        tools/test/run.ts rest [${REST_PARTS.join('] [')}]
+       tools/test/run.ts one ID
        tools/test/run.ts totals
 `;
 
@@ -65,6 +68,21 @@ async function runFullSuite(): Promise<void> {
   const allFiles = report.addSection('unit, conformance, compatibility and architecture');
   await Promise.all([packageTests, checks.then(() => runVitest(allFiles, 'all'))]);
   await runBrowserTests('browser', build, suiteArgs);
+}
+
+/** Runs the sweeps for one lesson, lab, level or guide, whether or not their samples have it. */
+async function runContentSuite(): Promise<void> {
+  const id = suiteArgs.join(' ');
+  const tests = findContentTests(id);
+  if (tests === null) {
+    process.stderr.write(
+      `"${id}" is not in public/scenarios, public/labs or public/guides. Give one id, as in: npm run test:one -- taints\n`,
+    );
+    process.exit(2);
+  }
+  process.env.ORRERY_SAMPLE = 'off';
+  await runVitest(report.addSection(id), 'all', tests.vitest);
+  if (tests.playwright) await runBrowserTests('browser', runBuild('--quick'), tests.playwright);
 }
 
 async function runStaticChecks(): Promise<void> {

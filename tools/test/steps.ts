@@ -39,12 +39,16 @@ export async function runCheck(
   return succeeded;
 }
 
-export function runVitest(section: Section, files: FileSet): Promise<void> {
+export function runVitest(
+  section: Section,
+  files: FileSet,
+  args: readonly string[] = [],
+): Promise<void> {
   const resultsFile = join(RESULTS_DIR, `vitest-${files}.json`);
   const reporters = [section.isBrief ? 'minimal' : 'default', './tools/test/vitestReporter.ts'];
   const command: Command = {
     program: 'vitest',
-    args: ['run', ...reporters.map((reporter) => `--reporter=${reporter}`)],
+    args: ['run', ...reporters.map((reporter) => `--reporter=${reporter}`), ...args],
     env: { ORRERY_FILES: files, ORRERY_RESULTS: resultsFile },
   };
   return runTests<TestCounts>(section, command, resultsFile, (counts) => counts);
@@ -69,7 +73,7 @@ export async function runPlaywright(section: Section, args: readonly string[]): 
   await runTests<JSONReport>(section, command, resultsFile, ({ stats, suites }) => ({
     passed: stats.expected,
     failed: stats.unexpected + stats.flaky,
-    skipped: stats.skipped,
+    skipReasons: suites.flatMap(listPlaywrightSkipReasons),
     failures: suites.flatMap(listPlaywrightFailures),
     fileSeconds: Object.fromEntries(suites.map((it) => [`tests/e2e/${it.file}`, sumSeconds(it)])),
   }));
@@ -88,6 +92,14 @@ function listPlaywrightFailures({ specs, suites = [] }: JSONReportSuite): string
       .map(({ results }) => formatFailure(`${file} › ${title}`, results[0]?.error?.message)),
   );
   return [...failures, ...suites.flatMap(listPlaywrightFailures)];
+}
+
+function listPlaywrightSkipReasons({ file, specs, suites = [] }: JSONReportSuite): string[] {
+  const reasons = specs
+    .flatMap(({ tests }) => tests.filter(({ status }) => status === 'skipped'))
+    .map(({ annotations }) => annotations.find(({ type }) => type === 'skip')?.description)
+    .map((reason) => reason ?? `no reason given in tests/e2e/${file}`);
+  return [...reasons, ...suites.flatMap(listPlaywrightSkipReasons)];
 }
 
 export function stopRunningSteps(signal: NodeJS.Signals): void {

@@ -4,22 +4,40 @@
  */
 
 import { writeFileSync } from 'node:fs';
-import type { Reporter, TestModule } from 'vitest/node';
+import type { Reporter, TestCase, TestModule } from 'vitest/node';
 import { formatFailure, type TestCounts } from './report.ts';
+
+declare module 'vitest' {
+  interface TaskMeta {
+    /** Set by tests/support/skipping.ts. */
+    skipReason?: string;
+  }
+}
 
 export default class ResultsReporter implements Reporter {
   onTestRunEnd(modules: readonly TestModule[]): void {
-    const count = (state: 'passed' | 'failed' | 'skipped') =>
-      modules.flatMap(({ children }) => [...children.allTests(state)]).length;
+    const list = (state: 'passed' | 'failed' | 'skipped') =>
+      modules.flatMap(({ children }) => [...children.allTests(state)]);
     const counts: TestCounts = {
-      passed: count('passed'),
-      failed: count('failed'),
-      skipped: count('skipped'),
+      passed: list('passed').length,
+      failed: list('failed').length,
+      skipReasons: list('skipped').filter(isSelected).map(getSkipReason),
       failures: modules.flatMap(listFailures),
       fileSeconds: Object.fromEntries(modules.map((it) => [it.relativeModuleId, getSeconds(it)])),
     };
     writeFileSync(process.env.ORRERY_RESULTS ?? '', JSON.stringify(counts));
   }
+}
+
+/** Vitest also calls a test skipped if its name is not among those that were asked for. */
+function isSelected({ project, fullName }: TestCase): boolean {
+  return project.globalConfig.testNamePattern?.test(fullName.replaceAll(' > ', ' ')) ?? true;
+}
+
+function getSkipReason(test: TestCase): string {
+  const result = test.result();
+  const note = result.state === 'skipped' ? result.note : undefined;
+  return note ?? test.meta().skipReason ?? `no reason given in ${test.module.relativeModuleId}`;
 }
 
 function listFailures(module: TestModule): string[] {

@@ -10,6 +10,8 @@ import {
   type Page,
 } from '@playwright/test';
 import type Axe from 'axe-core';
+import { sampleSweep } from '../../support/sampleSweep';
+import type { SkipOptions } from '../../support/skipping';
 
 interface PageFixtures {
   /** `test.use({ lanesOpen: true })` starts `page` and `reloading` with the timeline's lanes. */
@@ -161,6 +163,12 @@ export const SIZES = [
   { name: 'projector', width: 1024, height: 768 },
   { name: 'phone', width: 390, height: 844 },
 ] as const;
+
+/** Returns test options that play a screen at one of the three `SIZES`. */
+export function sampleSize(screen: string, sizeName: string): SkipOptions {
+  const names: string[] = SIZES.map(({ name }) => name);
+  return sampleSweep(screen, names, names.length)(sizeName);
+}
 
 /**
  * Waits for the test hooks. Scripts load after the document, so a freshly loaded page may not have

@@ -27,6 +27,7 @@ import { DEFAULT_SEARCH_BUDGET } from '../../../src/sim/consistency/checker/sear
 import * as inputLimits from '../../../src/sim/settings/inputLimits';
 import { normalizeLineEnds } from '../../../src/sim/text/decode';
 import { createHistory } from '../../support/components';
+import { FULL_RUN_ONLY, skipIf } from '../../support/skipping';
 
 const MEGABYTE = 2 ** 20;
 const folder = mkdtempSync(join(tmpdir(), 'orrery-'));
@@ -119,9 +120,13 @@ describe('input that is too large', () => {
     expect((await run(['explain', 'web', ...files])).stderr).toContain('has 601 MB, and a dump');
   });
 
-  test.skipIf(process.platform === 'win32')('is not read to its end if it is a stream', () => {
-    expect(() => readBytes('/dev/zero', SIZE_LIMITS.scenario)).toThrow('has more than 2 MB');
-  });
+  test(
+    'is not read to its end if it is a stream',
+    skipIf(process.platform === 'win32', 'Windows has no /dev/zero'),
+    () => {
+      expect(() => readBytes('/dev/zero', SIZE_LIMITS.scenario)).toThrow('has more than 2 MB');
+    },
+  );
 
   test('for the heap names the option that enlarges it', () => {
     expect(() => checkHeap(() => 'reading', 2 ** 40)).toThrow(
@@ -170,15 +175,14 @@ describe('a run', () => {
     },
   );
 
-  test.runIf(process.env.ORRERY_FULL === '1')(
-    'that is too large for the page finishes on the command line',
-    { timeout: 900_000 },
-    async () => {
-      const rollout = readFileSync('tests/unit/cli/limits/rollout-100-nodes.yaml', 'utf8');
-      const { status, stderr } = await run(['-'], rollout);
-      expect([status, stderr]).toEqual([0, expect.stringContaining("the page's memory limit")]);
-    },
-  );
+  test('that is too large for the page finishes on the command line', {
+    ...FULL_RUN_ONLY,
+    timeout: 900_000,
+  }, async () => {
+    const rollout = readFileSync('tests/unit/cli/limits/rollout-100-nodes.yaml', 'utf8');
+    const { status, stderr } = await run(['-'], rollout);
+    expect([status, stderr]).toEqual([0, expect.stringContaining("the page's memory limit")]);
+  });
 });
 
 describe('progress', () => {

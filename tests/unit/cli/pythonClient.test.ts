@@ -7,43 +7,44 @@ import { expect, onTestFinished, test } from 'vitest';
 import { buildKubeconfig } from '../../../src/cli/serve/session';
 import { findPythonClient } from '../../support/kubectl';
 import { openFastSession } from '../../support/serveSession';
+import { skipIfMissing } from '../../support/skipping';
 
-const python = process.env.ORRERY_FULL === '1' ? findPythonClient() : { missing: 'full run only' };
+const python =
+  process.env.ORRERY_FULL === '1' ? findPythonClient() : { missing: 'only in the full run' };
 
-test.skipIf('missing' in python)(
-  'the official Python client sees what it sees on a real 1.34.3',
-  async () => {
-    if ('missing' in python) throw new Error(python.missing);
-    const session = await openFastSession();
-    const folder = mkdtempSync(join(tmpdir(), 'orrery-python-'));
-    onTestFinished(() => {
-      rmSync(folder, { recursive: true });
-      return session.close();
-    });
-    const kubeconfig = join(folder, 'config');
-    writeFileSync(kubeconfig, buildKubeconfig(session));
-    const { stdout } = await promisify(execFile)(
-      python.path,
-      ['tests/unit/cli/pythonClient.py', join(folder, 'discovery.json')],
-      { env: { KUBECONFIG: kubeconfig } },
-    );
-    expect(JSON.parse(stdout)).toEqual({
-      minor: '34',
-      versions: ['v1'],
-      pages: [['a', 'b'], ['c']],
-      watch: ['ADDED a', 'ADDED b', 'ADDED c'],
-      patch: [{ one: '1' }, { two: '1' }],
-      delete: [
-        ['a', 'b', 'c'],
-        [
-          [409, 'Conflict'],
-          [422, 'Invalid'],
-        ],
-        ['a', 'b'],
+test('the official Python client sees what it sees on a real 1.34.3', {
+  ...skipIfMissing(python),
+  timeout: 120_000,
+}, async () => {
+  if ('missing' in python) throw new Error(python.missing);
+  const session = await openFastSession();
+  const folder = mkdtempSync(join(tmpdir(), 'orrery-python-'));
+  onTestFinished(() => {
+    rmSync(folder, { recursive: true });
+    return session.close();
+  });
+  const kubeconfig = join(folder, 'config');
+  writeFileSync(kubeconfig, buildKubeconfig(session));
+  const { stdout } = await promisify(execFile)(
+    python.path,
+    ['tests/unit/cli/pythonClient.py', join(folder, 'discovery.json')],
+    { env: { KUBECONFIG: kubeconfig } },
+  );
+  expect(JSON.parse(stdout)).toEqual({
+    minor: '34',
+    versions: ['v1'],
+    pages: [['a', 'b'], ['c']],
+    watch: ['ADDED a', 'ADDED b', 'ADDED c'],
+    patch: [{ one: '1' }, { two: '1' }],
+    delete: [
+      ['a', 'b', 'c'],
+      [
+        [409, 'Conflict'],
+        [422, 'Invalid'],
       ],
-      resumedWatch: ['MODIFIED a', 'MODIFIED a', 'DELETED c'],
-      dynamic: [{ two: '2' }, { three: '3' }, ['ADDED']],
-    });
-  },
-  120_000,
-);
+      ['a', 'b'],
+    ],
+    resumedWatch: ['MODIFIED a', 'MODIFIED a', 'DELETED c'],
+    dynamic: [{ two: '2' }, { three: '3' }, ['ADDED']],
+  });
+});

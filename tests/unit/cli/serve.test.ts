@@ -17,6 +17,7 @@ import { parseScenario } from '../../../src/scenario/yaml';
 import { loadComponents } from '../../../src/sim/cluster/registry';
 import { runUntil } from '../../../src/sim/kernel/run';
 import { findKubectl } from '../../support/kubectl';
+import { skipIfMissing } from '../../support/skipping';
 
 const document = {
   apiVersion: 'orrery/v1',
@@ -241,7 +242,7 @@ describe('npm run serve', () => {
 
 const kubectl = findKubectl();
 
-describe.skipIf('missing' in kubectl)('a real kubectl', () => {
+describe('a real kubectl', skipIfMissing(kubectl), () => {
   const folder = mkdtempSync(join(tmpdir(), 'orrery-serve-'));
 
   async function run(session: ServeSession, ...args: string[]) {

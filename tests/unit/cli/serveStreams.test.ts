@@ -17,6 +17,7 @@ import { parseScenario } from '../../../src/scenario/yaml';
 import { loadComponents } from '../../../src/sim/cluster/registry';
 import { runUntil } from '../../../src/sim/kernel/run';
 import { findKubectl } from '../../support/kubectl';
+import { skipIfMissing } from '../../support/skipping';
 
 const command = ['sh', '-c', 'echo good morning; sleep 3600'];
 const document = {
@@ -135,7 +136,7 @@ test('a terminal edits lines, and the saved session replays what was typed', asy
 
 const kubectl = findKubectl();
 
-describe.skipIf('missing' in kubectl)('a real kubectl', () => {
+describe('a real kubectl', skipIfMissing(kubectl), () => {
   async function run(args: readonly string[], stdin = '') {
     if ('missing' in kubectl) throw new Error(kubectl.missing);
     const env = { HOME: folder, KUBECONFIG: join(folder, 'config') };

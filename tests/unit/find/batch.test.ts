@@ -14,6 +14,7 @@ import { readDocument } from '../../../src/scenario/read';
 import { actionSchema, FAULT_KINDS, OPTIONAL_RAFT_RULES } from '../../../src/scenario/schema';
 import { formatFingerprint } from '../../../src/sim/kernel/traceDigest';
 import { createHistory } from '../../support/components';
+import { FULL_RUN_ONLY } from '../../support/skipping';
 
 const IS_FULL = process.env.ORRERY_FULL === '1';
 const LONG = { timeout: 900_000 };
@@ -87,38 +88,36 @@ describe('an invariant violation', () => {
     },
   );
 
-  it.runIf(IS_FULL)(
-    'is shrunk to one disabled rule of three, and three members of five',
-    LONG,
-    async () => {
-      const document = { until: '10s', cluster: { etcd: { members: 5 } } };
-      const { best } = await findFirst({
-        goal: 'broken-promise',
-        off: OPTIONAL_RAFT_RULES,
-        document,
-        actions: 8,
-      });
-      expect(Object.keys(best.settings).filter((path) => path.includes('rules'))).toHaveLength(1);
-      expect(best.settings['cluster.etcd.members']).toBe(3);
-      expectShrunk(best);
-    },
-  );
+  it('is shrunk to one disabled rule of three, and three members of five', {
+    ...FULL_RUN_ONLY,
+    ...LONG,
+  }, async () => {
+    const document = { until: '10s', cluster: { etcd: { members: 5 } } };
+    const { best } = await findFirst({
+      goal: 'broken-promise',
+      off: OPTIONAL_RAFT_RULES,
+      document,
+      actions: 8,
+    });
+    expect(Object.keys(best.settings).filter((path) => path.includes('rules'))).toHaveLength(1);
+    expect(best.settings['cluster.etcd.members']).toBe(3);
+    expectShrunk(best);
+  });
 
-  it.runIf(IS_FULL)(
-    'is searched for again when removing actions leaves more than five',
-    LONG,
-    async () => {
-      const job = resolveFindJob({
-        goal: 'broken-promise',
-        off: ['persistBeforeAnswer'],
-        actions: 10,
-        budget: 6_000,
-      });
-      const { best, actionsBefore } = await runBatch(job, 10);
-      expect(actionsBefore).toBeGreaterThan(5);
-      expectShrunk(best);
-    },
-  );
+  it('is searched for again when removing actions leaves more than five', {
+    ...FULL_RUN_ONLY,
+    ...LONG,
+  }, async () => {
+    const job = resolveFindJob({
+      goal: 'broken-promise',
+      off: ['persistBeforeAnswer'],
+      actions: 10,
+      budget: 6_000,
+    });
+    const { best, actionsBefore } = await runBatch(job, 10);
+    expect(actionsBefore).toBeGreaterThan(5);
+    expectShrunk(best);
+  });
 
   it('names the member that voted twice', async () => {
     const { best } = await findFirst({ goal: 'broken-promise', off: ['oneVotePerTerm'] });
@@ -192,7 +191,7 @@ describe('a search', () => {
     expect((await findFirst({ goal, document, budget: 1 })).best.near === 1).toBe(isFound);
   });
 
-  it.runIf(IS_FULL)('counts no pods of another namespace', async () => {
+  it('counts no pods of another namespace', FULL_RUN_ONLY, async () => {
     const { document } = resolveFindJob({ goal: 'stuck-namespace' });
     const [namespace, web] = document.objects as readonly PlainDocument[];
     const objects = [namespace, web, { ...web, metadata: { name: 'web' } }];
@@ -210,7 +209,7 @@ describe('a search', () => {
     expect(kinds('pods.pending > 2')).not.toContain('control-plane');
   });
 
-  it.runIf(IS_FULL).each<[FindRequest, RegExp]>([
+  it.each<[FindRequest, RegExp]>([
     [
       {
         goal: 'two-leaders',
@@ -219,13 +218,17 @@ describe('a search', () => {
       /^e\d$/,
     ],
     [{ goal: 'pending-with-room', kinds: ['control-plane'] }, /^(?!node)/],
-  ])('finds the effect of a control plane fault: %j', LONG, async (request, targetPattern) => {
-    const { best } = await findFirst(request);
-    expect([best.near, best.addedActions]).toMatchObject([
-      1,
-      [{ action: { target: expect.stringMatching(targetPattern) } }],
-    ]);
-  });
+  ])(
+    'finds the effect of a control plane fault: %j',
+    { ...FULL_RUN_ONLY, ...LONG },
+    async (request, targetPattern) => {
+      const { best } = await findFirst(request);
+      expect([best.near, best.addedActions]).toMatchObject([
+        1,
+        [{ action: { target: expect.stringMatching(targetPattern) } }],
+      ]);
+    },
+  );
 
   it("also lists the scenario's own actions that happened before the match", async () => {
     const timeline = [
@@ -287,7 +290,7 @@ describe('a search', () => {
     );
   });
 
-  it.runIf(IS_FULL)('counts the runs that ended early', async () => {
+  it('counts the runs that ended early', FULL_RUN_ONLY, async () => {
     const document = { cluster: { etcd: { heartbeat: '1ms' } } };
     const { failed } = await findFirst({ goal: 'two-leaders', document, until: '5m', budget: 1 });
     expect(failed).toEqual({
@@ -308,7 +311,7 @@ describe('a search', () => {
     expect([isConstant, best.summary.en]).toEqual([false, 'closest moment: etcd.term is 1']);
   });
 
-  it.runIf(IS_FULL)('sees pods end while etcd is down', async () => {
+  it('sees pods end while etcd is down', FULL_RUN_ONLY, async () => {
     const { document } = resolveFindJob({ goal: 'too-many-pods' });
     const timeline = [
       ...(document.timeline as PlainDocument[]),
@@ -427,7 +430,7 @@ it('every predefined goal has an independent check of its match', () => {
   expect(Object.keys(MATCH_CHECKS)).toEqual(PRESET_GOALS.map(({ name }) => name));
 });
 
-describe.runIf(IS_FULL)('a predefined goal', LONG, () => {
+describe('a predefined goal', { ...FULL_RUN_ONLY, ...LONG }, () => {
   it.each(PRESET_GOALS.map(({ name }) => name))(
     '%s finds a match within the default budget',
     async (goal) => {

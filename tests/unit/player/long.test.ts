@@ -7,8 +7,8 @@ import type { Queries, QueryName, RunView, SeekTarget } from '../../../src/playe
 import { readDocument } from '../../../src/scenario/read';
 import type { RunInput } from '../../../src/scenario/types';
 import { getGrowthPerHour, measureHeap } from '../../../tools/bench/memory';
+import { FULL_RUN_ONLY } from '../../support/skipping';
 
-const IS_FULL = process.env.ORRERY_FULL === '1';
 const MINUTE = 60_000_000;
 /** Growth beyond that of the bare simulation. A run that is kept whole exceeds it by about 80. */
 const MAX_EXCESS_MB_PER_HOUR = 6;
@@ -108,7 +108,7 @@ describe('a run that is too long to keep in memory', () => {
     expect(order).toEqual(['event', 'notes']);
   });
 
-  it.runIf(IS_FULL)('finds the same breakpoints and transitions', async () => {
+  it('finds the same breakpoints and transitions', FULL_RUN_ONLY, async () => {
     await seek('end');
     expect(await ask('breaks', { specs: [{ kind: 'leader' }] })).not.toEqual([]);
     await ask('chart', { entity: 'etcd/e1' });
@@ -148,7 +148,7 @@ describe('a run that is too long to keep in memory', () => {
     player.close();
   });
 
-  it.runIf(IS_FULL)('has the same branches', async () => {
+  it('has the same branches', FULL_RUN_ONLY, async () => {
     const action = input.scenario.timeline[0]?.action;
     if (action === undefined) throw new Error('it has a cut');
     await load({ ...input, actions: [{ at: 31 * MINUTE, action }] });
@@ -188,7 +188,7 @@ it('a run of any length stores at most 192 worlds for far seeks', () => {
   expect(stored).toBeLessThanOrEqual(192);
 });
 
-describe.runIf(IS_FULL)('runs of several hours', { timeout: 900_000 }, () => {
+describe('runs of several hours', { ...FULL_RUN_ONLY, timeout: 900_000 }, () => {
   it('of Kubernetes give the same answers after eviction', async () => {
     const { load, seek, ask } = createPlayerPair();
     const scale = {

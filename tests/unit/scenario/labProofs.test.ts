@@ -5,6 +5,7 @@ import { createLabChecker } from '../../../src/scenario/labs/checker';
 import { proveLab } from '../../../src/scenario/labs/proofs';
 import { listProofSeeds } from '../../../src/scenario/labs/seedRanges';
 import { parseLabText, readLabText, SHIPPED_LABS } from '../../support/labs';
+import { sampleLabProof } from '../../support/proofSamples';
 import { findWrongPasses } from './rightMutants';
 
 const IS_FULL = process.env.ORRERY_FULL === '1';
@@ -23,6 +24,7 @@ describe.each(SHIPPED_LABS)('$id', ({ id, text }) => {
 
   test.each(seeds)(
     'doing nothing and wrong fixes fail, and solutions pass, with seed %i',
+    { ...sampleLabProof(id), timeout: 600_000 },
     async (seed) => {
       const scenario = readLabText(text, seed);
       const { lab } = scenario;
@@ -36,6 +38,5 @@ describe.each(SHIPPED_LABS)('$id', ({ id, text }) => {
       if (isNewVariant && IS_FULL && !isLarge)
         expect(await findWrongPasses(id, lab, checker), 'mutants that pass').toEqual([]);
     },
-    600_000,
   );
 });

@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { createLabChecker } from '../../../src/scenario/labs/checker';
 import { listMutants, tryMutants } from '../../../src/scenario/labs/mutants';
 import { readLabText, toLabText } from '../../support/labs';
+import { FULL_RUN_ONLY } from '../../support/skipping';
 import { findWrongPasses } from './rightMutants';
 import { SHIPPED } from './shipped';
 
@@ -62,8 +63,9 @@ test('files are mutated too', () => {
   expect(names).toContain('step 1: pod.yaml: key: disk → diskx');
 });
 
-test.runIf(process.env.ORRERY_FULL === '1').each(TASKS)(
+test.each(TASKS)(
   'each mutant that passes $id is a right answer',
+  { ...FULL_RUN_ONLY, timeout: 600_000 },
   async ({ id, text }) => {
     const variants = new Set<string>();
     const passed: string[] = [];
@@ -75,5 +77,4 @@ test.runIf(process.env.ORRERY_FULL === '1').each(TASKS)(
     }
     expect(passed).toEqual([]);
   },
-  600_000,
 );

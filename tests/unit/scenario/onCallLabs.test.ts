@@ -15,6 +15,7 @@ import { CHART_STYLES } from '../../../src/views/metrics/chartTexts';
 import { createHistory } from '../../support/components';
 import { readLabText, SHIPPED_LABS } from '../../support/labs';
 import { partial } from '../../support/partial';
+import { sampleSweep } from '../../support/sampleSweep';
 
 const ON_CALL = SHIPPED_LABS.filter(({ id }) => id.startsWith('oncall-'));
 const TOP = 'kubectl top pods';
@@ -28,9 +29,17 @@ test('no chart names a command unless its series was read as that command reads 
   expect(Object.values(CHART_STYLES).filter(({ source }) => source.includes(' '))).toEqual([]);
 });
 
-test.each(ON_CALL)(
-  '$id opens on harm, is solved without it, and its charts agree with kubectl',
-  ({ id, text }) => {
+const sample = sampleSweep(
+  'on call',
+  ON_CALL.map(({ id }) => id),
+  3,
+);
+
+for (const { id, text } of ON_CALL)
+  test(`${id} opens on harm, is solved without it, and its charts agree with kubectl`, {
+    ...sample(id),
+    timeout: 60_000,
+  }, () => {
     const scenario = readLabText(text);
     const { start, solution, settle } = scenario.lab;
     const judgedAt = (solution.at(-1)?.at ?? start) + settle;
@@ -67,9 +76,7 @@ test.each(ON_CALL)(
       const current = sumBy(rows, (row) => Number(row[1])) / rows.length;
       expect(listCommandCharts(at)).toMatchObject([{ command: TOP, current }]);
     }
-  },
-  60_000,
-);
+  });
 
 test('in oncall-kubectl-hangs, only the emergency access gets an answer within 20 s', () => {
   const scenario = readLabText(ON_CALL.find(({ id }) => id === 'oncall-kubectl-hangs')?.text ?? '');

@@ -28,6 +28,7 @@ import {
   WIDE_PAPER,
 } from '../../../src/viz/SheetFigure';
 import { getButtons, readButtonLesson } from '../../support/buttonLessons';
+import { FULL_RUN_ONLY } from '../../support/skipping';
 import { getCachedRun, KUBE_SEEDS, SHIPPED } from './shipped';
 
 const components = await loadQueryHandlersForCluster();
@@ -384,7 +385,7 @@ test('bad-tuesday never runs db-0 twice', () => {
 });
 
 // Each case is a separate run.
-test.runIf(process.env.ORRERY_FULL === '1').each([
+test.each([
   [0, 124, /4 Pending .*zone a +etcd leads .*manager works .*zone c ✕ .*Terminating/],
   [1, 124, /^Changes stop(?!.*(Terminating|NotReady)).* Really running 8 web, 1 db /],
   [
@@ -392,6 +393,6 @@ test.runIf(process.env.ORRERY_FULL === '1').each([
     60,
     /6 web, 1 db .* 6 web, 1 db zone a +etcd no leader (apiserver|API) serves manager works (?!.*web ?:1)/,
   ],
-])('bad-tuesday ends as its challenge %i says', (buttonIndex, seconds, picture) => {
+])('bad-tuesday ends as its challenge %i says', FULL_RUN_ONLY, (buttonIndex, seconds, picture) => {
   expect(runChallenge('bad-tuesday', buttonIndex)(seconds)).toMatch(picture);
 });

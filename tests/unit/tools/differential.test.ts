@@ -8,6 +8,7 @@ import { runDifferential } from '../../../tools/differential/differential';
 import { maskOutput, maskValue } from '../../../tools/differential/kubernetes/masks';
 import { Programs } from '../../../tools/differential/programs';
 import type { Target } from '../../../tools/differential/target';
+import { FULL_RUN_ONLY } from '../../support/skipping';
 
 function createFolder(): string {
   const folder = mkdtempSync(join(tmpdir(), 'orrery-differences-'));
@@ -130,7 +131,7 @@ describe('the differential test', () => {
   });
 });
 
-describe.runIf(process.env.ORRERY_FULL === '1')('against a real control plane', () => {
+describe('against a real control plane', FULL_RUN_ONLY, () => {
   test.for([
     ['http', 200, 0.99],
     ['selectors', 300, 0.99],

@@ -10,9 +10,12 @@ function runSections(isBrief: boolean): string {
   const [lint, unit, browser] = ['lint', 'unit', 'browser'].map((it) => report.addSection(it));
   browser?.skip('the build failed');
   unit?.print('expected 1 to be 2\n');
-  unit?.finish({ passed: 8, failed: 1, skipped: 2, failures: ['a.test.ts › adds'] }, 3.4);
+  unit?.finish(
+    { passed: 8, failed: 1, skipReasons: ['no helm', 'too long'], failures: ['a.test.ts › adds'] },
+    3.4,
+  );
   lint?.print('checked 5 files\n');
-  lint?.finish({ passed: 1, failed: 0 }, 1);
+  lint?.finish({ passed: 1, failed: 0, skipReasons: ['too long'] }, 1);
   return output + formatTotals(report.listResults());
 }
 
@@ -24,7 +27,9 @@ expected 1 to be 2
 
 unit: 1 failed, see above
   a.test.ts › adds
-2 skipped
+3 skipped
+     2  too long
+     1  no helm
 9 passed, 1 failed
 `);
 });

@@ -14,8 +14,8 @@ import {
   refuseRequests,
   type SentRequest,
 } from '../../../support/lastingErrors';
+import { FULL_RUN_ONLY } from '../../../support/skipping';
 
-const IS_FULL = process.env.ORRERY_FULL === '1';
 const SEED = Number(process.env.ORRERY_SEED ?? 1);
 
 const NO_ELECTION = { flags: { 'leader-elect': false } };
@@ -157,19 +157,15 @@ describe('components', () => {
   ];
   test.each(cases)('%s answered with %i', checkComponents);
 
-  test.runIf(IS_FULL)(
-    'every kind of request, one at a time',
-    () => {
-      const healthy = startCluster(SEED);
-      work(healthy);
-      const kinds = listRequests(healthy.events)
-        .map(({ kind }) => kind.replace(/.* (LIST|WATCH) .*/, '.* $1 .*'))
-        .map((kind) => kind.replace(/^(namespace-controller DELETE) .*/, '$1 .*'))
-        .filter((kind) => !kind.startsWith('kubectl'));
-      for (const kind of new Set(kinds)) checkComponents(kind, pickCode(kind));
-    },
-    600_000,
-  );
+  test('every kind of request, one at a time', { ...FULL_RUN_ONLY, timeout: 600_000 }, () => {
+    const healthy = startCluster(SEED);
+    work(healthy);
+    const kinds = listRequests(healthy.events)
+      .map(({ kind }) => kind.replace(/.* (LIST|WATCH) .*/, '.* $1 .*'))
+      .map((kind) => kind.replace(/^(namespace-controller DELETE) .*/, '$1 .*'))
+      .filter((kind) => !kind.startsWith('kubectl'));
+    for (const kind of new Set(kinds)) checkComponents(kind, pickCode(kind));
+  });
 
   test('the cloud node controller pauses between conflicts', () => {
     const cluster = new KubeCluster({ cluster: { ...CLUSTER, nodes: 1 }, ready: 0 }).fork();

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { FULL_RUN_ONLY } from '../../../support/skipping';
 import { MANIFESTS, openCluster, PKI, TLS } from './cluster';
 
 const MANIFEST = `${MANIFESTS}/etcd.yaml`;
@@ -68,8 +69,9 @@ test('the directory behind the volume decides the data', async () => {
   expect(run.getValue('raft.violations')).toBe(0);
 });
 
-test.runIf(process.env.ORRERY_FULL === '1')(
+test(
   'a member that lost its data panics until it is removed and added again',
+  FULL_RUN_ONLY,
   async () => {
     const { run, ok } = await openCluster('1.37.0', '3');
     await ok(

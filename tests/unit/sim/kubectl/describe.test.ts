@@ -16,6 +16,7 @@ import {
 import { runConsoleCommand } from '../../../support/console';
 import { KubeCluster } from '../../../support/kubeCluster';
 import { findKubectl } from '../../../support/kubectl';
+import { skipIfMissing } from '../../../support/skipping';
 
 let populatedCluster: KubeCluster;
 
@@ -90,9 +91,10 @@ describe('kubectl describe', () => {
   });
 });
 
-const kubectl = process.env.ORRERY_FULL === '1' ? findKubectl() : { missing: 'it takes long' };
+const kubectl =
+  process.env.ORRERY_FULL === '1' ? findKubectl() : { missing: 'only in the full run' };
 
-describe.skipIf('missing' in kubectl)('compared with a real kubectl', () => {
+describe('compared with a real kubectl', skipIfMissing(kubectl), () => {
   let home = '';
   let servedCluster: KubeCluster;
   const server = createServer(({ url = '', headers }, response) => {

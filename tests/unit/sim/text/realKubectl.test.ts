@@ -10,6 +10,7 @@ import { cleanDocument } from '../../../../src/sim/text/cleanup';
 import { formatYamlError, readYaml } from '../../../../src/sim/text/yamlReader';
 import { formatYaml, UNFOLDED_STYLE } from '../../../../src/sim/text/yamlWriter';
 import { findKubectl } from '../../../support/kubectl';
+import { skipIfMissing } from '../../../support/skipping';
 
 const SCALE = process.env.ORRERY_FULL === '1' ? 20 : 1;
 const sample = <T>(arbitrary: fc.Arbitrary<T>, count: number) =>
@@ -143,7 +144,7 @@ it('reads back whatever it writes, in both styles', () => {
 
 const kubectl = findKubectl();
 
-describe.skipIf('missing' in kubectl)('a real kubectl', () => {
+describe('a real kubectl', skipIfMissing(kubectl), () => {
   const realResults = new Map<string | undefined, unknown>();
   beforeAll(() => {
     const folder = mkdtempSync(join(tmpdir(), 'orrery-yaml-'));
