@@ -53,6 +53,19 @@ async function startHost() {
   return { site, url, close: () => server.close().closeAllConnections() };
 }
 
+/** The characters of the shipped documents, their earlier revisions, and the interface's texts. */
+function collectTextCharacters(): string {
+  const readAll = (folder: string, pattern: RegExp) =>
+    readdirSync(folder, { recursive: true, encoding: 'utf8' })
+      .filter((name) => pattern.test(name))
+      .map((name) => readFileSync(`${folder}/${name}`, 'utf8'));
+  const texts = [
+    ...readAll('public', /^(scenarios|labs|guides|archive)\b.*\.(yaml|md|json)$/),
+    ...readAll('src', /(\bko|texts)\.ts$/i),
+  ];
+  return [...new Set(texts.join(''))].join('');
+}
+
 const getVersion = (page: Page) => page.locator('meta[name="version"]').getAttribute('content');
 
 /** Returns 0 if there is no response. */
@@ -93,7 +106,7 @@ test('installed under any path, the app reloads without a network and survives a
     expect(await fetchStatus(page, rare)).toBe(200);
     expect(site.requested.filter((path) => path === rare)).toHaveLength(1);
     const { usage } = await page.evaluate(() => navigator.storage.estimate());
-    expect(usage).toBeLessThan(8_000_000);
+    expect(usage).toBeLessThan(10_000_000);
   });
 
   await test.step('it reloads without the server', async () => {
@@ -106,6 +119,16 @@ test('installed under any path, the app reloads without a network and survives a
     await chooseMenuItem(page, 'Share');
     await expect(page.getByRole('dialog').getByText('Works offline')).toBeVisible();
     await page.keyboard.press('Escape');
+  });
+
+  await test.step('every character of the texts has its font without the server', async () => {
+    const failed = await page.evaluate(async (text) => {
+      const faces = [...document.fonts];
+      for (const family of new Set(faces.map((face) => face.family.replaceAll('"', ''))))
+        await document.fonts.load(`16px "${family}"`, text).catch(() => null);
+      return faces.filter(({ status }) => status === 'error').map((face) => face.unicodeRange);
+    }, collectTextCharacters());
+    expect(failed).toEqual([]);
   });
 
   await stepInFullRun('a link preview page redirects to its lesson', async () => {

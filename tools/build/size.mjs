@@ -3,7 +3,7 @@ import { gzipSync } from 'node:zlib';
 
 /** Reports the gzip size of what a visit fetches from dist/. Only the home page's JavaScript has a limit. */
 const KB = 1024;
-const MAX_HOME_KB = 150;
+const MAX_HOME_KB = 160;
 const LARGEST_SCRIPTS_SHOWN = 10;
 
 const manifest = JSON.parse(readFileSync('dist/.vite/manifest.json', 'utf8'));

@@ -21,8 +21,6 @@ import { listUnusedFonts } from './unusedFonts.ts';
  * pages are not needed at run time.
  */
 const PRECACHED_ROOT_FILES = /^(?:icon.*|manifest\.webmanifest)$/;
-/** The code font's subsets that neither English nor Korean needs. */
-const OTHER_ALPHABETS = /^jetbrains-mono-(?:cyrillic|greek|latin-ext|vietnamese)/;
 
 /**
  * After the bundle is written, versions the build and writes the service worker, the table of
@@ -61,10 +59,9 @@ export function offlinePlugin(): Plugin {
           names.map((name) => read(`assets/${name}`)).join('');
         const unusedFonts = listUnusedFonts(
           readAll(assets.filter((name) => name.endsWith('.css'))),
-          readAll(scripts),
+          readAll(assets.filter(isScriptOrStyle)),
         );
-        const isPrecached = (name: string) =>
-          !isEngineArchive(name) && !unusedFonts.includes(name) && !OTHER_ALPHABETS.test(name);
+        const isPrecached = (name: string) => !isEngineArchive(name) && !unusedFonts.includes(name);
         const total = (files: typeof sizes) => files.reduce((sum, { kept }) => sum + kept, 0);
         const entries = page.matchAll(/(?:<script|rel="stylesheet")[^>]*"\.\/assets\/([^"]+)"/g);
         const contents: BuildContents = {
