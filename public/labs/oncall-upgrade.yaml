@@ -173,13 +173,13 @@ lab:
         en: The shop stays up when the upgrade is tried again.
         ko: 업그레이드를 다시 시도해도 쇼핑몰이 멈추지 않아요.
       because:
-        en: But in the next upgrade, the descheduler will empty the closed nodes again.
-        ko: 하지만 다음 업그레이드 때도 디스케줄러(descheduler)가 통제된 노드를 비워요.
+        en: In the next upgrade, the descheduler will empty the closed nodes again.
+        ko: 다음 업그레이드 때도 디스케줄러(descheduler)가 통제된 노드를 비워요.
       notes:
         - after: scale shop
           text:
-            en: But the descheduler would remove the extra pods too.
-            ko: 하지만 디스케줄러는 늘린 파드도 모두 축출해요.
+            en: The descheduler would remove the extra pods too.
+            ko: 디스케줄러는 늘린 파드도 모두 축출해요.
       trial: [kubectl cordon -l kubernetes.io/os, { wait: 15s }]
       always: [{ path: endpoints.default/shop.ready, atLeast: 1 }]
   hints:

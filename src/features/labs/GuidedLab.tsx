@@ -139,12 +139,15 @@ function Sentence({ lab, state, progress: { phase, paragraph } }: SentenceProps)
       </p>
     );
   if (phase !== 'choosing') return lab.outage ? <p>{harm}</p> : <StepSentence />;
-  const note = findMistake(lab, state)?.note?.[lang];
+  const mistake = findMistake(lab, state);
+  const note = mistake?.note?.[lang];
+  // A trial runs on a copy, so the picture does not show what its note tells.
+  const status = mistake?.kind === 'trial' ? `${harm} ${texts.trialLeadIn}` : harm;
   // The rest of the task is about commands, which choices in plain words replace.
   const task = lab.outage?.choices ? splitParagraphs(lab.task[lang])[0] : lab.task[lang];
   return (
     <p>
-      <CodeText text={note === undefined ? `${task} ${harm}` : `${harm} ${note}`} />{' '}
+      <CodeText text={note === undefined ? `${task} ${harm}` : `${status} ${note}`} />{' '}
       <strong>{texts.whatToDo}</strong>
     </p>
   );

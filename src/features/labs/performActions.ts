@@ -35,10 +35,18 @@ export function playAftermath(
     const present = getPresentTime(store.getState());
     if (steps.command !== null && isRead(steps.command)) return turn.look({ at: present });
     const judgedAt = Math.max(present, (run?.input.actions.at(-1)?.at ?? 0) + lab.settle);
-    await extendRunPast({ store, session: turn }, judgedAt);
-    movePresent(store, judgedAt);
-    turn.playTimeLapse(judgedAt);
+    await playOnTo({ store, session: turn }, judgedAt);
   });
+}
+
+/** Makes `at` the present, and plays a time-lapse up to it. */
+export async function playOnTo(
+  { store, session }: Pick<Orrery, 'store' | 'session'>,
+  at: number,
+): Promise<void> {
+  await extendRunPast({ store, session }, at);
+  movePresent(store, at);
+  session.playTimeLapse(at);
 }
 
 export async function extendRunPast(

@@ -20,6 +20,7 @@ import { findNextStep, listOffers } from './guidedChoices';
 import { performActions, playAftermath } from './performActions';
 import type { Choice } from './taskInput';
 import type { ChecklistState } from './useChecklist';
+import { useUnplayedAftermath } from './useUnplayedAftermath';
 
 export interface GuidedProgress {
   readonly phase: 'choosing' | 'playing' | 'checking' | 'solved';
@@ -51,6 +52,7 @@ export function useGuidedLab(lab: Lab, state: ChecklistState): GuidedProgress {
   const lang = useOrreryState(({ view }) => view.lang);
   const isPlaying = useOrreryState(isPlaybackBehind);
   const [isSending, setSending] = useState(false);
+  const isAftermathDue = useUnplayedAftermath(lab, state, isSending);
   const [paragraph, setParagraph] = useState(0);
   const offers = listOffers(lab, state, lang);
   const phase = getPhase();
@@ -120,7 +122,7 @@ export function useGuidedLab(lab: Lab, state: ChecklistState): GuidedProgress {
   }
 
   function getPhase(): GuidedProgress['phase'] {
-    if (isSending || isPlaying) return 'playing';
+    if (isSending || isPlaying || isAftermathDue) return 'playing';
     if (isChecking(state)) return 'checking';
     return state.judgment?.passed ? 'solved' : 'choosing';
   }
