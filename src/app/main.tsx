@@ -28,6 +28,7 @@ import {
   INSTRUCTORS_PAGE,
   PENDING_PAGE,
 } from '../store/appLocation';
+import { getHistoryWriter } from '../store/historyWriter';
 import { getHomePicture, getPageName } from '../store/homePictures';
 import { readProgress, writeProgress } from '../store/lessonProgress';
 import { logError } from '../store/logError';
@@ -118,7 +119,8 @@ window.orrery = createTestHooks({
   address,
   startOver() {
     stopAddressSync();
-    window.history.replaceState(null, '', window.location.pathname);
+    getHistoryWriter().reset();
+    getHistoryWriter().replace(window.location.pathname, null);
     resetStore(store, getInitialView(), readProgress());
     resetCount += 1;
     renderApp(resetCount);

@@ -52,3 +52,10 @@ test("the 404 page's content security policy has the hash of its script", () => 
   const [, script = ''] = /<script>([\s\S]*?)<\/script>/.exec(page) ?? [];
   expect(page).toContain(`'sha256-${createHash('sha256').update(script).digest('base64')}'`);
 });
+
+test("only one file writes to the browser's history, whose rate is limited", () => {
+  const writers = sources.filter(
+    (file) => file.startsWith('src/') && /\b(push|replace)State\b/.test(read(file)),
+  );
+  expect(writers).toEqual(['src/store/historyWriter.ts']);
+});

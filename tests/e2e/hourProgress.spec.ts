@@ -55,3 +55,23 @@ test('progress of 1.3.0 and new work outlast Back, Forward, a reload and a secon
   await otherTab.evaluate((link) => location.assign(link), `${FIRST_HOUR.link}/4`);
   await expectTwoVotes(otherTab);
 });
+
+test('a touch that the browser keeps out of its history reaches the address later', async ({
+  cold: page,
+}) => {
+  await enableSaveData(page.context());
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await open(page, FIRST_HOUR.link);
+  await expectScreen(page, { activity: 'slide shop', phase: 'waiting' });
+  await page.evaluate(() => {
+    history.replaceState = () => {
+      throw new DOMException('too many writes', 'SecurityError');
+    };
+  });
+  await page.locator(FORWARD).click();
+  await expectScreen(page, { phase: 'playing' });
+  await skip(page, 'playing');
+  await expectScreen(page, { step: 'delete', phase: 'done' });
+  await page.evaluate(() => Reflect.deleteProperty(history, 'replaceState'));
+  await expect(page).toHaveURL(/slide\/shop\/delete\/./);
+});

@@ -3,6 +3,7 @@ import { useStore } from 'zustand';
 import { Modal } from '../../components/Modal';
 import { useCopy } from '../../hooks/useCopy';
 import { useOrrery } from '../../hooks/useOrrery';
+import { getHistoryWriter } from '../../store/historyWriter';
 import { changeView } from '../../store/store';
 import { QrScreen } from '../share/QrCode';
 import { useClassTexts } from './classTexts';
@@ -69,7 +70,8 @@ function StartClassForm({ room, onClose }: { readonly room: Room; readonly onClo
         setServerConfig(config);
         setBroker(config.broker);
         if (!new URLSearchParams(location.search).has('class')) return;
-        history.replaceState(null, '', `${buildPageUrl({})}${location.hash}`);
+        const writer = getHistoryWriter();
+        writer.replace(`${buildPageUrl({})}${writer.hash}`, null);
         room.lead(config);
       },
       // Without the server's settings, the presenter types the broker's address.

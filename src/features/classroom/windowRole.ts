@@ -2,6 +2,7 @@
 
 import { isRunningTalk, parseStoredTalk } from '../../protocols/talk';
 import type { Theme } from '../../protocols/theme';
+import { getHistoryWriter } from '../../store/historyWriter';
 import type { View } from '../../store/view';
 import { accessTabStorage } from './tabStorage';
 
@@ -24,10 +25,9 @@ export function readWindowRole({ location, history }: Window): Partial<View> {
   const moved = [...hash.matchAll(WINDOW_PARAMS)].map(([, pair]) => pair);
   const query = [search.slice(1), ...moved].filter(Boolean).join('&');
   if (moved.length > 0 || search !== location.search)
-    history.replaceState(
-      null,
-      '',
+    getHistoryWriter({ location, history }).replace(
       `?${query}${hash.replace(WINDOW_PARAMS, '').replace(/[?&]/, '?')}`,
+      null,
     );
   const params = new URLSearchParams(query);
   const mode = params.get('mode');

@@ -6,6 +6,7 @@ import { useCopy } from '../../hooks/useCopy';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { formatRunTime } from '../../player/narration';
 import { ENGINE, formatLink } from '../../protocols/link/link';
+import { getHistoryWriter } from '../../store/historyWriter';
 import { changeView } from '../../store/store';
 import { useLinkUrl } from '../links/sharedLink';
 import { findTexts } from './findTexts';
@@ -47,7 +48,7 @@ export function FoundRun({ match, children }: Props) {
       run?.input.scenario.id === 'found' ? {} : { found: window.location.hash || '#/' };
     changeView(store, { findOpen: false, ledFrom: { ...view.ledFrom, ...returnLink } });
     // Add a history entry, so that Back returns here.
-    if (window.location.hash !== hash) window.history.pushState(null, '', hash);
+    if (window.location.hash !== hash) getHistoryWriter().push(hash);
     await address.open(hash, {});
   }
 

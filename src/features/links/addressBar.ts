@@ -17,6 +17,7 @@ import {
 import type { BranchSet } from '../../store/branches';
 import { getScenarioBranches } from '../../store/branches';
 import { findShownCaption, isCaptionStop, isUntouched, showsCaptions } from '../../store/captions';
+import { getHistoryWriter, type HistoryWindow } from '../../store/historyWriter';
 import { HOME_PICTURES, isUntouchedHome } from '../../store/homePictures';
 import { isLessonTouched } from '../../store/lessonSteps';
 import { logError } from '../../store/logError';
@@ -35,11 +36,8 @@ import type { LiveRun } from './liveRun';
 import { resolveLink } from './resolveLink';
 
 /** The subset of `window` that is used. */
-interface BrowserWindow {
+interface BrowserWindow extends HistoryWindow {
   readonly location: { readonly href: string; hash: string };
-  readonly history: Pick<History, 'pushState' | 'replaceState'> & {
-    readonly state?: { readonly returnTo?: string } | null;
-  };
   addEventListener(type: 'hashchange', listener: () => void): void;
   removeEventListener(type: 'hashchange', listener: () => void): void;
 }
@@ -82,26 +80,28 @@ export function createAddressBar({
   /** The connection to a live run's server. */
   let liveRun: LiveRun | null = null;
 
+  const writer = getHistoryWriter(browserWindow);
   const isEmbed = () => store.getState().view.role === 'embed';
 
   /** During a talk, an entry keeps its `returnTo`. */
-  function writeEntry(method: 'pushState' | 'replaceState', hash: string, returnTo?: string): void {
-    const { history } = browserWindow;
-    const keptState = store.getState().view.talk === null ? null : history.state;
+  function writeEntry(
+    method: 'push' | 'replace' | 'update',
+    hash: string,
+    returnTo?: string,
+  ): void {
+    const keptState = store.getState().view.talk === null ? null : writer.state;
     // An iframe shares its history with the host page, so never push there.
-    history[isEmbed() ? 'replaceState' : method](returnTo ? { returnTo } : keptState, '', hash);
+    const allowed = isEmbed() && method === 'push' ? 'replace' : method;
+    writer[allowed](hash, returnTo ? { returnTo } : keptState);
   }
 
-  async function openCurrentHash(
-    extras: OpenExtras = {},
-    raw = browserWindow.location.hash,
-  ): Promise<void> {
+  async function openCurrentHash(extras: OpenExtras = {}, raw = writer.hash): Promise<void> {
     visit.abort();
     visit = new AbortController();
     const { signal } = visit;
     clearTimeout(timer);
     shouldPush = false;
-    lastHash = browserWindow.location.hash;
+    lastHash = writer.hash;
     isResolving = true;
     const parsed = await parseLink(raw);
     const resolution = await resolveLink(parsed, raw, library)
@@ -234,14 +234,14 @@ export function createAddressBar({
     };
   }
 
-  async function writeHash(method: 'pushState' | 'replaceState'): Promise<void> {
+  async function writeHash(method: 'push' | 'update'): Promise<void> {
     clearTimeout(timer);
     const state = store.getState();
     const result = getStateToWrite(state);
     const momentKey = getMomentKey(state);
     if (isResolving || momentKey === null || momentKey === writtenKey) return;
     if (isUntouchedHome(state)) return;
-    const [{ signal }, hashAtStart] = [visit, browserWindow.location.hash];
+    const [{ signal }, hashAtStart] = [visit, writer.hash];
     const link = await (result === state ? buildFingerprintedLink() : buildLink(result)).catch(
       logError,
     );
@@ -249,7 +249,7 @@ export function createAddressBar({
     const hash = await formatLink(withStepLabel(link, state));
     if (getMomentKey(store.getState()) !== momentKey) return;
     // Do not overwrite a link that was followed meanwhile.
-    if (signal.aborted || hashAtStart !== browserWindow.location.hash) return;
+    if (signal.aborted || hashAtStart !== writer.hash) return;
     writtenKey = momentKey;
     lastHash = hash;
     writeEntry(method, hash);
@@ -263,23 +263,22 @@ export function createAddressBar({
     clearTimeout(timer);
     if (shouldPush) {
       shouldPush = false;
-      void writeHash('pushState');
+      void writeHash('push');
       return;
     }
-    const hashAtChange = browserWindow.location.hash;
+    const hashAtChange = writer.hash;
     timer = setTimeout(() => {
       // A link may just have been followed, with its hashchange event still to come.
-      if (browserWindow.location.hash !== hashAtChange) onChange();
-      else void writeHash('replaceState');
+      if (writer.hash !== hashAtChange) onChange();
+      else void writeHash('update');
     }, WRITE_DEBOUNCE_MS);
   }
 
   return {
     start() {
-      const getReturnTo = () => browserWindow.history.state?.returnTo;
+      const getReturnTo = () => writer.state?.returnTo;
       const onHash = () => {
-        if (browserWindow.location.hash !== lastHash)
-          openPromise = openCurrentHash({}, getReturnTo());
+        if (writer.hash !== lastHash) openPromise = openCurrentHash({}, getReturnTo());
       };
       browserWindow.addEventListener('hashchange', onHash);
       const unsubscribe = store.subscribe(onChange);
@@ -296,8 +295,7 @@ export function createAddressBar({
     },
     async waitUntilOpened() {
       // The hashchange event fires in a separate task.
-      if (browserWindow.location.hash !== lastHash)
-        await new Promise((resolve) => setTimeout(resolve, 0));
+      if (writer.hash !== lastHash) await new Promise((resolve) => setTimeout(resolve, 0));
       // Another link may be followed meanwhile.
       for (let awaited: Promise<void> | undefined; awaited !== openPromise; ) {
         awaited = openPromise;
@@ -305,7 +303,7 @@ export function createAddressBar({
       }
     },
     open(hash, extras) {
-      writeEntry(extras.addsHistoryEntry ? 'pushState' : 'replaceState', hash, extras.returnTo);
+      writeEntry(extras.addsHistoryEntry ? 'push' : 'replace', hash, extras.returnTo);
       openPromise = openCurrentHash(extras).catch((error: unknown) => void logError(error));
       return openPromise;
     },
@@ -327,8 +325,9 @@ export function createAddressBar({
       const isAhead = !isResolving && !this.isUpToDate() && !isReplaying(state.playback);
       if (isAhead && state.playback.state !== 'loading' && state.branches.list.length > 1) {
         const left = await buildLink(state).then(formatLink).catch(logError);
-        if (left !== null) writeEntry('replaceState', left);
+        if (left !== null) writeEntry('update', left);
       }
+      writer.flush();
       browserWindow.location.hash = hash;
     },
     async reseed(seed) {

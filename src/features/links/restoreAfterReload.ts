@@ -3,6 +3,7 @@
 import { formatLink } from '../../protocols/link/link';
 import { adoptGuesses } from '../../store/actions/questions';
 import { parseGuesses } from '../../store/guesses';
+import { getHistoryWriter } from '../../store/historyWriter';
 import { logError } from '../../store/logError';
 import type { AddressBar } from '../../store/services/addressBar';
 import { type StorageKey, type Stored, storageKey } from '../../store/storage/keys';
@@ -32,9 +33,10 @@ export async function reloadAtCurrentMoment(store: Store, address: AddressBar): 
         : ((await address.getMomentLink().catch(logError)) ?? (await buildLink(state)));
     const hash = await formatLink(link);
     const open = DIALOGS.find((name) => state.view[name]);
-    window.history.replaceState(window.history.state, '', hash);
+    getHistoryWriter().replace(hash);
     updateStored(RELOAD_STATE_KEY, () => ({ hash, guesses: state.guesses, open }));
   }
+  getHistoryWriter().flush();
   window.location.reload();
 }
 
@@ -49,7 +51,7 @@ export function restoreAfterReload(store: Store): void {
   ];
   if (saved === null) {
     if (lastPosition !== null && isBackOrReload())
-      window.history.replaceState(window.history.state, '', `#${lastPosition.to}`);
+      getHistoryWriter().replace(`#${lastPosition.to}`);
     return;
   }
   const unsubscribe = store.subscribe(({ run, playback, place }) => {

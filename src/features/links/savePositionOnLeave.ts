@@ -1,5 +1,6 @@
 import { formatLink } from '../../protocols/link/link';
 import { isUntouched } from '../../store/captions';
+import { getHistoryWriter } from '../../store/historyWriter';
 import { logError } from '../../store/logError';
 import { isReplaying } from '../../store/playback';
 import { getRequestedState } from '../../store/requestedState';
@@ -50,7 +51,7 @@ export function savePositionOnLeave(store: Store, address: AddressBar): void {
     // During a replay, the URL has its target, which is where the user wants to be.
     const hasMoved = playback.state === 'playing' && !isUntouched(store.getState());
     const isInUrl = isReplaying(playback) || (address.isUpToDate() && !hasMoved);
-    if (isInUrl || preparedLink === '') return window.location.hash.slice(1);
+    if (isInUrl || preparedLink === '') return getHistoryWriter().hash.slice(1);
     return preparedLink
       .replace(/&k=\d+/, '')
       .replace(/([?&]t=)[^&]*/, `$1${(instant.at / 1e6).toFixed(6)}s`);

@@ -5,6 +5,7 @@
  * sources it needs, and creates its own blobs.
  */
 
+import { getHistoryWriter } from '../../store/historyWriter';
 import {
   type ClassroomFileManifest,
   DEPENDENCY_PATTERN,
@@ -153,7 +154,7 @@ async function startPage({ nonce = '', textContent: loader }: HTMLOrSVGScriptEle
     stylesLoaded.then(() => import(/* @vite-ignore */ `orrery:${name}`));
   Object.assign(window, { orreryFile: { load, address, style } });
 
-  if (location.hash === '' && hash !== '') history.replaceState(null, '', hash);
+  if (location.hash === '' && hash !== '') getHistoryWriter().replace(hash, null);
   style(entries);
   for (const name of entries) if (name.endsWith('.js')) await load(name);
 }

@@ -4,6 +4,7 @@
  * reloads with it.
  */
 
+import { getHistoryWriter } from '../../store/historyWriter';
 import { storageKey } from '../../store/storage/keys';
 import { readStored } from '../../store/storage/storage';
 import { canCacheOffline, getPageVersion } from './pageVersion';
@@ -48,7 +49,7 @@ export function takeUpdateParameter(): void {
   if (version === null) return;
   // A service worker knows only the address at which a tab was opened. The user may have moved on.
   const left = version === FROM_OLD_COPY ? readStored(storageKey('lastPosition')) : undefined;
-  history.replaceState(history.state, '', new URL(left?.hash ?? location.hash, address).href);
+  getHistoryWriter().replace(new URL(left?.hash ?? location.hash, address).href);
 }
 
 /** Returns null without a network, or if something else answers, such as a hotel's login page. */

@@ -14,6 +14,7 @@ import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { encodePayload } from '../../protocols/link/link';
 import type { Talk } from '../../protocols/talk';
 import { TALK_PAGE } from '../../store/appLocation';
+import { getHistoryWriter } from '../../store/historyWriter';
 import { changeView } from '../../store/store';
 import { togglePresenting } from '../../store/view';
 import { LabsBar } from '../labs/LabsBar';
@@ -55,7 +56,7 @@ export default function TalkPlan({ source }: { readonly source: string }) {
   function openPartAt(index: number): void {
     // Opening a part replaces the current history entry, so an entry is added first. The browser's
     // Back button then returns to this page.
-    history.pushState(null, '', location.href);
+    getHistoryWriter().push(location.href);
     if (talk !== null) openPart(orrery, talk, index);
   }
   function replaceDraft(next: Talk): void {

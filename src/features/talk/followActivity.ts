@@ -8,6 +8,7 @@ import { formatLink } from '../../protocols/link/link';
 import { getPartKey, listPartKeys, type RunningTalk, type TalkPart } from '../../protocols/talk';
 import { takeActivityExit } from '../../store/actions/activity';
 import type { Activity } from '../../store/activity';
+import { getHistoryWriter } from '../../store/historyWriter';
 import type { State } from '../../store/store';
 import { readPartWork, recordAnswer, storePartWork } from './playedTalks';
 import { getReturnLink, leftPartLinks, moveInTalk } from './talkNavigation';
@@ -45,11 +46,11 @@ export function followActivity(orrery: Orrery, talk: RunningTalk): () => void {
       seenLink = link;
       // The link also goes into the address bar, for a reload. The history entry tells whether
       // the part is still open, because it changes before the store does.
-      if (history.state?.returnTo === getReturnLink(talk.alone.payload, talk.index))
-        history.replaceState(history.state, '', link);
+      if (getHistoryWriter().state?.returnTo === getReturnLink(talk.alone.payload, talk.index))
+        getHistoryWriter().update(link);
     } else if (isOpen && store.getState().view.role === 'own' && isAddressOf(talkPart)) {
       // A presenter, too, can reload or copy the address.
-      history.replaceState(history.state, '', link);
+      getHistoryWriter().update(link);
     }
     if (isUrgent && isOpen) await saveWork(activity, talkPart, false);
   }
@@ -77,7 +78,7 @@ export function followActivity(orrery: Orrery, talk: RunningTalk): () => void {
 
 /** The address changes before the store does, so it tells first that a slide or lab was left. */
 function isAddressOf({ target }: TalkPart): boolean {
-  return /^#\/(?:talk\/slide|lab)\/([^/?]+)/.exec(location.hash)?.[1] === target;
+  return /^#\/(?:talk\/slide|lab)\/([^/?]+)/.exec(getHistoryWriter().hash)?.[1] === target;
 }
 
 /** The lesson before this part stays open until this part's run has loaded. */

@@ -5,6 +5,7 @@
  */
 
 import { createStore } from 'zustand/vanilla';
+import { getHistoryWriter } from '../historyWriter';
 import { isOffLimits, readItem, removeItem, writeItem } from './areas';
 import {
   type Content,
@@ -19,8 +20,6 @@ import {
 export type UnstoredValue = Stored<'unstored'>[number];
 type ValueId = Pick<UnstoredValue, 'kind' | 'id'>;
 
-/** Safari throws after 100 writes to the history in 30 seconds, and the address bar needs some. */
-const HISTORY_INTERVAL_MS = 1_000;
 const BACKUP_KEY = storageKey('unstored');
 
 /** The keys whose latest write failed. `StorageNotice` is shown while there are any. */
@@ -28,8 +27,6 @@ export const unstoredKeysStore = createStore<Readonly<Record<string, Content>>>(
 
 let values = readBackup();
 let needsHistory = false;
-let historyWrittenAt = Number.NEGATIVE_INFINITY;
-let historyTimer: ReturnType<typeof setTimeout> | undefined;
 
 export function listUnstored(): readonly UnstoredValue[] {
   return values;
@@ -117,31 +114,26 @@ function writeBackup(): void {
     values.length > 0 && ownsSessionStorage() && writeItem(BACKUP_KEY, JSON.stringify(values));
   if (!isStored && ownsSessionStorage()) removeItem(BACKUP_KEY);
   needsHistory = values.length > 0 && !isStored && globalThis.history !== undefined;
-  const delay = needsHistory ? historyWrittenAt + HISTORY_INTERVAL_MS - Date.now() : 0;
-  if (delay <= 0) writeHistoryEntry();
-  else historyTimer ??= setTimeout(writeHistoryEntry, delay);
+  writeHistoryEntry();
 }
 
 function writeHistoryEntry(): void {
-  if (historyTimer !== undefined) clearTimeout(historyTimer);
-  historyTimer = undefined;
   if (globalThis.history === undefined) return;
-  const { unstored, labs, ...others } = history.state ?? {};
+  const { unstored, labs, ...others } = getHistoryWriter().state ?? {};
   if (!needsHistory && unstored === undefined && labs === undefined) return;
-  try {
-    history.replaceState({ ...others, ...(needsHistory && { unstored: values }) }, '');
-    if (needsHistory) historyWrittenAt = Date.now();
-  } catch {
-    // Browsers limit the size and the rate of these writes. The values are still in memory.
-  }
+  getHistoryWriter().update(undefined, { ...others, ...(needsHistory && { unstored: values }) });
 }
 
 // Values restored from the backup after a reload are still unsaved, so warn again.
 for (const value of values) warnAbout(value);
 if (values.length > 0) writeBackup();
 // Navigating or rewriting the URL drops the backup from `history.state`, so write it again.
-for (const type of ['hashchange', 'beforeunload', 'pagehide'])
-  globalThis.window?.addEventListener(type, writeHistoryEntry);
+globalThis.window?.addEventListener('hashchange', writeHistoryEntry);
+for (const type of ['beforeunload', 'pagehide'])
+  globalThis.window?.addEventListener(type, () => {
+    writeHistoryEntry();
+    if (needsHistory) getHistoryWriter().flush();
+  });
 globalThis.window?.addEventListener('beforeunload', (event) => {
   if (hasUnstoredWork()) event.preventDefault();
 });
