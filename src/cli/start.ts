@@ -5,9 +5,10 @@ import { once } from 'node:events';
 import { createServer, type IncomingMessage, type Server } from 'node:http';
 import { type AddressInfo, isIPv6 } from 'node:net';
 import { networkInterfaces } from 'node:os';
+import type { Duplex } from 'node:stream';
 import { Aedes } from 'aedes';
 import { renderUnicodeCompact } from 'uqr';
-import { createWebSocketStream, WebSocketServer } from 'ws';
+import { createWebSocketStream, type WebSocket, WebSocketServer } from 'ws';
 import { generateSecret, getRoomId } from '../protocols/classroom/classProtocol';
 import { loadClassSecret } from './classSecret';
 import { createCommand, parseCommandLine, parseIntegerOption, reportErrors } from './commandLine';
@@ -177,11 +178,25 @@ export async function addBroker(server: Server): Promise<() => Promise<void>> {
       done(/^orrery\/1\/[\da-f]{20}\/\w+$/.test(topic) ? null : new Error('not a class topic')),
   });
   const sockets = new WebSocketServer({ server, path: BROKER_PATH, maxPayload: MAX_MESSAGE_BYTES });
-  sockets.on('connection', (socket, request) =>
-    broker.handle(createWebSocketStream(socket), request),
-  );
+  sockets.on('connection', (socket, request) => broker.handle(createBrokerStream(socket), request));
   return async () => {
     sockets.close();
     await new Promise<void>((done) => broker.close(done));
   };
+}
+
+/**
+ * Aedes expects `read()` to return all that has arrived. Node 26 returns only the first chunk, so
+ * a packet that came in several frames would never be completed.
+ */
+function createBrokerStream(socket: WebSocket): Duplex {
+  const stream = createWebSocketStream(socket);
+  const read = stream.read.bind(stream);
+  stream.read = (size) => {
+    if (typeof size === 'number') return read(size);
+    const chunks: Buffer[] = [];
+    for (let chunk = read(); chunk !== null; chunk = read()) chunks.push(chunk);
+    return chunks.length === 0 ? null : Buffer.concat(chunks);
+  };
+  return stream;
 }
