@@ -7,13 +7,6 @@ import { writeFileSync } from 'node:fs';
 import type { Reporter, TestCase, TestModule } from 'vitest/node';
 import { formatFailure, type TestCounts } from './report.ts';
 
-declare module 'vitest' {
-  interface TaskMeta {
-    /** Set by tests/support/skipping.ts. */
-    skipReason?: string;
-  }
-}
-
 export default class ResultsReporter implements Reporter {
   onTestRunEnd(modules: readonly TestModule[]): void {
     const list = (state: 'passed' | 'failed' | 'skipped') =>
@@ -37,7 +30,9 @@ function isSelected({ project, fullName }: TestCase): boolean {
 function getSkipReason(test: TestCase): string {
   const result = test.result();
   const note = result.state === 'skipped' ? result.note : undefined;
-  return note ?? test.meta().skipReason ?? `no reason given in ${test.module.relativeModuleId}`;
+  // tests/support/skipping.ts sets this field.
+  const { skipReason } = test.meta() as { skipReason?: string };
+  return note ?? skipReason ?? `no reason given in ${test.module.relativeModuleId}`;
 }
 
 function listFailures(module: TestModule): string[] {
