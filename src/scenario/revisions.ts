@@ -30,11 +30,12 @@ export interface Origin {
 }
 
 /**
- * `LESSON_FIELDS` and `VIEW_FIELDS` only explain or present a run, so they are not hashed.
+ * `LESSON_FIELDS` and `VIEW_FIELDS` only explain, present or check a run, so they are not hashed.
  * `LESSON_FIELDS` are also left out of a starting cluster's stored revision.
  */
-const LESSON_FIELDS = ['lesson', 'summary', 'figure', 'expect'];
+const LESSON_FIELDS = ['lesson', 'summary', 'figure'];
 const VIEW_FIELDS = [
+  'expect',
   'metadata',
   'engine',
   'moments',

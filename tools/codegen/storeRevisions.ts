@@ -4,6 +4,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ORRERY_RELEASES } from '../../src/protocols/orreryReleases';
+import { isLabDocument } from '../../src/scenario/labs/seeds';
 import type { StoredRevision } from '../../src/scenario/revisions';
 
 const LIST_FILE = 'tests/compat/releasedRevisions.txt';
@@ -62,8 +63,21 @@ function mergeRevisions(
     isTracked && wasNeverCommitted(root, path, revision);
   for (const entry of stored)
     if (!kept.has(entry.revision) && !isDraft(entry)) kept.set(entry.revision, entry);
-  for (const entry of current) if (!kept.has(entry.revision)) kept.set(entry.revision, entry);
+  for (const entry of current)
+    kept.set(entry.revision, withCurrentChecks(kept.get(entry.revision) ?? entry, entry));
   return [...kept.values()];
+}
+
+/**
+ * Expectations and the moments that they name can change without a new revision. A starting cluster
+ * keeps the last that it had, so that `sim` gives the same verdict once it is superseded.
+ */
+function withCurrentChecks(stored: StoredRevision, current: StoredRevision): StoredRevision {
+  if (isLabDocument(stored.document)) return stored;
+  const { expect, moments } = Object(current.document);
+  // The stored poster may name a moment that has since been removed.
+  const allMoments = moments && { moments: { ...Object(stored.document).moments, ...moments } };
+  return { ...stored, document: { ...stored.document, ...allMoments, expect } };
 }
 
 /** Searches every branch, and the commit that is being merged. False if git fails. */
