@@ -45,3 +45,10 @@ export async function runScript(script: string, args: readonly string[], stdin =
   });
   return { exit, stdout, stderr };
 }
+
+/** `--json` has no moves, so they are read from the numbered lines of the report. */
+export async function replayLevel(link: string) {
+  const { exit, stdout } = await runScript('sim', [link]);
+  const moves = [...stdout.matchAll(/^\d+\. .*?: (\S+)/gm)].map(([, move]) => move).join(' ');
+  return { exit, moves, isWaiting: /^waiting/m.test(stdout) };
+}

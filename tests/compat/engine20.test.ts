@@ -5,7 +5,7 @@ import { buildCourseFiles } from '../../src/cli/courseSite';
 import { processIo } from '../../src/cli/io';
 import { parseProgressFile } from '../../src/features/progress/progressFile';
 import { decodePayload } from '../../src/protocols/link/link';
-import { runScript } from './commandLine';
+import { replayLevel, runScript } from './commandLine';
 import { listKeyPaths, RECORDED_DIR, readRecorded, readRecordedText } from './recorded';
 import { createRecordingMatcher } from './recordingMatcher';
 
@@ -17,13 +17,6 @@ const { localStorage } = readRecorded<{ localStorage: Fields }>('engine-20/stora
 
 const readStored = (key: string) => JSON.parse(String(localStorage[key]));
 const listKeys = (json: string) => listKeyPaths(json).map((path) => path.replaceAll('[].', ''));
-
-/** `--json` has no moves, so they are read from the numbered lines of the report. */
-async function replayLevel(link: string): Promise<Fields> {
-  const { exit, stdout } = await runScript('sim', [link]);
-  const moves = [...stdout.matchAll(/^\d+\. .*?: (\S+)/gm)].map(([, move]) => move).join(' ');
-  return { exit, moves, isWaiting: /^waiting/m.test(stdout) };
-}
 
 async function replayLink(link: string): Promise<Fields> {
   if (link.startsWith('#/lab/be-')) return replayLevel(link);
