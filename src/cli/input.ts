@@ -2,7 +2,12 @@
 
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import type { Route } from '../protocols/link/link';
-import { getAttemptFingerprint, parseLink, RELEASE_130 } from '../protocols/link/link';
+import {
+  getAttemptFingerprint,
+  type LinkProblem,
+  parseLink,
+  RELEASE_130,
+} from '../protocols/link/link';
 import { containsLink } from '../protocols/link/repair';
 import { isBeyondActionLimit } from '../scenario/actionLimit';
 import type { Finding } from '../scenario/findings';
@@ -65,7 +70,7 @@ export async function loadInput(
 ): Promise<LoadedInput> {
   const isFile = source === '-' || existsSync(source);
   if (!isFile && (source.includes('#/') || containsLink(source)))
-    return applyLabSeed(await loadFromLink(source, overrides), overrides.seed);
+    return applyLabSeed(await loadFromLink(source, overrides, io), overrides.seed);
   const load = !isFile ? loadById : isGuidePath(source) ? loadFromGuide : loadFromFile;
   return applyLabSeed(await load(source, overrides, io), overrides.seed);
 }
@@ -178,10 +183,12 @@ function loadFromText(text: string, name: string, overrides: Overrides): LoadedI
   };
 }
 
-async function loadFromLink(source: string, overrides: Overrides): Promise<LoadedInput> {
+async function loadFromLink(source: string, overrides: Overrides, io: Io): Promise<LoadedInput> {
   const { link, problems } = await parseLink(source);
-  if (problems.length > 0)
-    return { errors: problems.map(({ part, message }) => `link, ${part}: ${message}`) };
+  const messages = problems.map(formatLinkProblem);
+  // A cut that is only suspected leaves a link that can run.
+  if (problems.some(({ kind }) => kind !== 'cutShort')) return { errors: messages };
+  for (const message of messages) io.err(`${message}\n`);
   const route =
     link.route.kind === 'custom' && link.view.release === RELEASE_130
       ? { ...link.route, document: withStartOfEngine20(link.route.document) }
@@ -224,13 +231,14 @@ async function loadFromLink(source: string, overrides: Overrides): Promise<Loade
   const original = { source: saved.source, seed, actions, until: linkUntil ?? 0 };
   const hasMoment = eventCount !== undefined || at !== undefined;
   const hasFingerprint = hasMoment && fingerprint !== undefined;
+  const mayHideCut = link.view.actions === undefined && problems.length === 0;
   const isSameRun = overrides.seed === null && overrides.until === null;
   const runDocument = typeof run.source === 'string' ? document : run.source;
   return {
     ...(handedInAt !== undefined && { handedInAt }),
     ...(hasFingerprint &&
       isSameRun && {
-        proof: { eventCount, at, fingerprint, engine, checksums, original, ...attempt },
+        proof: { eventCount, at, fingerprint, engine, checksums, original, mayHideCut, ...attempt },
       }),
     input: createRunInput(
       run.scenario,
@@ -289,6 +297,11 @@ async function loadRouteScenario(
   if (!('scenario' in parsedDocument))
     return { errors: parsedDocument.findings.map(formatLinkFinding) };
   return { scenario: parsedDocument.scenario, document: route.document as object, text: null };
+}
+
+function formatLinkProblem({ kind, part, message }: LinkProblem): string {
+  const hasLostActions = kind === 'truncated' && part === 'a';
+  return `link, ${part}: ${message}${hasLostActions ? ', so its actions are missing; copy it again' : ''}`;
 }
 
 function formatLinkFinding({ path, message, fix }: Finding): string {

@@ -13,6 +13,8 @@ export interface LinkFingerprint extends ProofClaim {
   readonly engine: string | null;
   /** The run as the link has it, before any name is translated. */
   readonly original: ArchivedInput;
+  /** The link has no actions and looks whole, so only a mismatch can show that it was cut. */
+  readonly mayHideCut: boolean;
   /** Set for a link to an attempt at a lab, whose fingerprint the lab's checker computes. */
   readonly attempt?: RunInput;
 }

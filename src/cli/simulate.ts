@@ -13,6 +13,7 @@ import { findLessonWarnings } from '../player/lessonWarnings';
 import { createHeadlessLimits } from '../player/runLimits';
 import { checkExpectations, createBranchLookup, needsBarePackets } from '../player/scenarioChecks';
 import type { QuestionAnswer } from '../player/types';
+import { CUT_SHORT } from '../protocols/link/cutShort';
 import type { Finding } from '../scenario/findings';
 import type { ExpectationResult, Outcome } from '../scenario/outcome';
 import { getOutcome } from '../scenario/outcome';
@@ -107,6 +108,7 @@ export async function simulate(
   const failed = history.failure !== null || isUnmet || proof?.ok === false;
   const hasHint = isUnmet && (await needsBarePackets(scenario));
   const notes = [...options.notes, ...(hasHint ? [BARE_PACKETS_HINT] : [])];
+  if (proof?.ok === false && options.proof?.mayHideCut) notes.push(CUT_SHORT.message);
   const commands = options.stepsLang && describeCommands(history, options.stepsLang);
   if (options.json) {
     const limit = history.limitReport?.limit;

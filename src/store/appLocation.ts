@@ -1,6 +1,6 @@
 /** The current page and its route, as resolved from the URL. */
 
-import type { AssignmentRoute } from '../protocols/link/link';
+import type { AssignmentRoute, LinkProblem } from '../protocols/link/link';
 import type { PanelName } from '../scenario/panels';
 import type { Origin } from '../scenario/revisions';
 
@@ -182,6 +182,8 @@ export interface FingerprintMismatch {
   readonly at: number;
   /** Whether that is the link's `t`. A link may have only an event number. */
   readonly isAtLinkedTime: boolean;
+  /** The link has no actions, so their loss would explain the difference. */
+  readonly mayBeCutShort: boolean;
   /** The link's fingerprint, and the replay's. */
   readonly expected: string;
   readonly actual: string;
@@ -196,7 +198,7 @@ export interface FingerprintMismatch {
 }
 
 export interface LinkNoticeProblem {
-  readonly kind: 'truncated' | 'tampered' | 'oversized' | 'newer' | 'invalid' | 'actionLimit';
+  readonly kind: LinkProblem['kind'] | 'actionLimit';
   /** The link parameter. */
   readonly part: string;
   /** The parser's message, in English. */

@@ -15,6 +15,7 @@ import { computeRevision } from '../../src/scenario/revisions';
 import { gradeFiles } from '../support/grading';
 import { createSolvedHandIn, RESTART_LAB } from '../support/handIns';
 import { parseScenarioOnce } from '../support/parsedScenarios';
+import { runScript } from './commandLine';
 
 const FIX = 'run "npm run revisions", and commit what it writes';
 const released = readFileSync('tests/compat/releasedRevisions.txt', 'utf8').trim().split(/\r?\n/);
@@ -142,4 +143,46 @@ test('a link that names a revision is not taken for one of engine 2', async () =
     findArchivedLesson('first-election', view, null, async () => ({ scenario }));
   expect(await find({ t: 1e6 })).not.toBeNull();
   expect(await find({ t: 1e6, revision: '00000000' })).toBeNull();
+});
+
+test('a link to an earlier revision of a lesson is checked against its expectations', async () => {
+  const crash = '1.i442MYAAHaXkosTiDCWdaqWSxKL01BIlK6W8_JRU3SSl2thYAA';
+  const link = `#/s/autoscaler?e=20&r=954fe482&a=${crash}`;
+  const { exit, stdout } = await runScript('sim', [link, '--json']);
+  const results: { ok: boolean }[] = JSON.parse(stdout).expectations;
+  expect([exit, results.length, results.filter(({ ok }) => !ok).length]).toEqual([1, 6, 5]);
+});
+
+const checkedRevisions = Object.entries(SCENARIO_TEXTS).flatMap(([id, text]) => {
+  const { document: current } = parse(text);
+  return readStoredRevisions(id)
+    .filter(({ document }) => current.expect && !('lab' in document))
+    .map((stored) => ({
+      ...stored,
+      id,
+      current,
+      isCurrent: stored.revision === computeRevision(current),
+    }));
+});
+
+test('the current revisions are stored with their expectations', () => {
+  for (const { id, document, current } of checkedRevisions.filter((it) => it.isCurrent))
+    expect(Object(document).expect, `${id}: ${FIX}`).toEqual(current.expect);
+});
+
+test.each(checkedRevisions.filter((it) => !it.isCurrent))(
+  'revision $revision of $id meets its expectations',
+  async ({ id, revision }) => {
+    const { exit, stdout } = await runScript('sim', [`#/s/${id}?r=${revision}`, '--json']);
+    const results: { ok: boolean }[] = JSON.parse(stdout).expectations;
+    expect(results).not.toEqual([]);
+    expect([exit, results.filter(({ ok }) => !ok)]).toEqual([0, []]);
+  },
+);
+
+test("a script keeps its verdict by pinning a level's revision", async () => {
+  const moves = ['--seed', '1', '--command', 'nothing', 'create-1', 'create-3', 'create-2'];
+  const play = async (level: string) => (await runScript('sim', [level, ...moves])).exit;
+  expect(await play('#/lab/be-controller-count?r=9aa04d78')).toBe(0);
+  expect(await play('be-controller-count')).toBe(1);
 });

@@ -283,12 +283,20 @@ function getExpectedFingerprint({
   fingerprint,
   engine,
   checksums,
+  actions,
   k,
   t,
 }: LinkViewState): OpenRunOptions['expectedFingerprint'] {
   return fingerprint === undefined
     ? null
-    : { fingerprint, engine: engine ?? '', checksums: checksums ?? '', eventCount: k, at: t };
+    : {
+        fingerprint,
+        engine: engine ?? '',
+        checksums: checksums ?? '',
+        eventCount: k,
+        at: t,
+        hasActions: actions !== undefined,
+      };
 }
 
 /**

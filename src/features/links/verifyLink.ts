@@ -1,6 +1,7 @@
 /** Checks that the opened run is at the moment that its link describes. */
 
 import { formatRunTime } from '../../player/narration';
+import { LAST_UNREVISED_ENGINE } from '../../protocols/link/engines';
 import { ENGINE } from '../../protocols/link/link';
 import type { UserAction } from '../../scenario/types';
 import { showLinkNotice } from '../../store/actions/navigation';
@@ -55,9 +56,18 @@ export async function verifyLink(
     isMismatch && checksums !== '' ? await turn.query('checksumMismatch', { checksums }) : null;
   const { place: location } = store.getState();
   if (location.page !== 'stage' || signal.aborted) return;
+  const mayBeCutShort = isMismatch && !expected.hasActions;
+  // A revision runs as it did, so its note does not account for lost actions.
+  const revisionNotice =
+    mayBeCutShort &&
+    Number(expected.engine) > LAST_UNREVISED_ENGINE &&
+    location.notice?.kind === 'version'
+      ? location.notice
+      : null;
+  const shown = revisionNotice ? revisionNotice.also : location.notice;
   // The notice of a damaged or migrated link already explains the difference.
-  if (location.notice !== null && location.notice.kind !== 'adjusted') return;
-  const adjustments = location.notice?.adjustments ?? [];
+  if (shown !== null && shown.kind !== 'adjusted') return;
+  const adjustments = shown?.adjustments ?? [];
   const moved: LinkAdjustment = {
     part: 'k',
     requested: String(linkedEventCount),
@@ -70,6 +80,7 @@ export async function verifyLink(
         localEngine: ENGINE,
         at: instant.at,
         isAtLinkedTime: instant.at === expected.at,
+        mayBeCutShort,
         expected: expected.fingerprint,
         actual: comparison?.found ?? '',
         hasChecksums: checksums !== '',
@@ -77,7 +88,7 @@ export async function verifyLink(
         adjustments,
       }
     : { kind: 'adjusted', adjustments: [...adjustments, moved] };
-  showLinkNotice(store, notice);
+  showLinkNotice(store, revisionNotice ? { ...revisionNotice, also: notice } : notice);
 }
 
 /** Like `verifyLink`, for a link to a whole run. The cursor stays where it is. */
@@ -96,6 +107,7 @@ export async function verifyLaterMoment(
     localEngine: ENGINE,
     at,
     isAtLinkedTime: false,
+    mayBeCutShort: false,
     expected: fingerprint,
     actual,
     hasChecksums: false,

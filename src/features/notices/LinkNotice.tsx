@@ -13,6 +13,7 @@ import {
   type FingerprintMismatch,
   type LinkAdjustment,
   type LinkNoticeData,
+  type LinkNoticeProblem,
 } from '../../store/appLocation';
 import { actionLimitTexts } from './ActionLimitNotice';
 import { VersionNotice } from './VersionNotice';
@@ -51,8 +52,7 @@ function DismissButton() {
 
 function BrokenLinkNotice({ notice }: { notice: Extract<LinkNoticeData, { kind: 'broken' }> }) {
   const translate = useTranslate();
-  const isOpened = useOrreryState(({ place }) => place.page === 'stage' || place.page === 'lab');
-  const lang = useOrreryState(({ view }) => view.lang);
+  const isOpened = useOrreryState(({ place }) => place.page !== 'gallery');
   const [copyStatus, copy] = useCopy();
   return (
     <section className="notice" role="status">
@@ -62,16 +62,7 @@ function BrokenLinkNotice({ notice }: { notice: Extract<LinkNoticeData, { kind: 
       <ul>
         {notice.problems.map((problem) => (
           <li key={`${problem.part} ${problem.detail}`}>
-            {problem.kind === 'actionLimit' ? (
-              actionLimitTexts[lang].cut
-            ) : (
-              <>
-                {translate(`broken.problem.${problem.kind}`, { part: problem.part })}{' '}
-                <span lang="en" className="hint-text">
-                  {problem.detail}
-                </span>
-              </>
-            )}
+            <ProblemMessage problem={problem} />
           </li>
         ))}
       </ul>
@@ -93,6 +84,33 @@ function BrokenLinkNotice({ notice }: { notice: Extract<LinkNoticeData, { kind: 
     </section>
   );
 }
+
+function ProblemMessage({ problem: { kind, part, detail } }: { problem: LinkNoticeProblem }) {
+  const translate = useTranslate();
+  const lang = useOrreryState(({ view }) => view.lang);
+  if (kind === 'actionLimit') return actionLimitTexts[lang].cut;
+  if (kind === 'cutShort') return lostActionTexts[lang].likely;
+  if (kind === 'truncated' && part === 'a') return lostActionTexts[lang].certain;
+  return (
+    <>
+      {translate(`broken.problem.${kind}`, { part })}{' '}
+      <span lang="en" className="hint-text">
+        {detail}
+      </span>
+    </>
+  );
+}
+
+const lostActionTexts: Readonly<Record<Lang, Record<'likely' | 'certain', string>>> = {
+  en: {
+    likely: 'The link may be cut short, so any actions that it had are missing.',
+    certain: 'The link is cut off or damaged, so all of its actions are missing.',
+  },
+  ko: {
+    likely: '링크가 중간에 잘렸을 수 있어요. 동작이 들어 있었다면 모두 빠졌어요.',
+    certain: '링크가 잘렸거나 손상되어 동작이 모두 빠졌어요.',
+  },
+};
 
 function MissingScenarioNotice({
   notice,
@@ -130,7 +148,8 @@ function MissingScenarioNotice({
  */
 function MismatchNotice({ notice }: { notice: FingerprintMismatch }) {
   const { session } = useOrrery();
-  const labels = mismatchTexts[useOrreryState(({ view }) => view.lang)];
+  const lang = useOrreryState(({ view }) => view.lang);
+  const labels = mismatchTexts[lang];
   const [isShown, setShown] = useState(false);
   const { divergence, at, engine, localEngine, isAtLinkedTime, adjustments } = notice;
   const isOtherVersion = engine !== '' && engine !== localEngine;
@@ -145,7 +164,8 @@ function MismatchNotice({ notice }: { notice: FingerprintMismatch }) {
       <p>
         <b>{isOtherVersion ? labels.otherVersion : labels.title}</b>{' '}
         {describeEngine(notice, labels)} {describeMismatch(notice, labels)}{' '}
-        {isAtLinkedTime && labels.sameTime} <ClampMessages clamps={adjustments} />
+        {notice.mayBeCutShort ? lostActionTexts[lang].likely : isAtLinkedTime && labels.sameTime}{' '}
+        <ClampMessages clamps={adjustments} />
       </p>
       {isShown && <MismatchDetails notice={notice} texts={labels} />}
       <p className="buttons">

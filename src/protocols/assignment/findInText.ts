@@ -111,7 +111,7 @@ async function decodeLines(lines: readonly string[]): Promise<Decoded<unknown>> 
     if ('value' in result) return result;
     const { kind } = result.problem;
     if (kind === 'newer' || kind === 'oversized') return { damage: kind };
-    // A cut can leave a length that is invalid in base64, which is reported as tampering.
+    // Invalid characters may come from the text that follows a cut link.
     if (kind === 'tampered' && !result.problem.message.includes('characters'))
       damaged = { damage: kind };
   }

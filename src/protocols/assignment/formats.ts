@@ -94,7 +94,7 @@ export interface LabDocument {
 export type Assignment = v.InferOutput<typeof assignmentSchema>;
 export type HandIn = v.InferOutput<typeof handInSchema>;
 
-export type Damage = Exclude<LinkProblem['kind'], 'invalid'>;
+export type Damage = Exclude<LinkProblem['kind'], 'invalid' | 'cutShort'>;
 /** `student` is the name that a damaged hand-in claims, and `field` its first invalid field. */
 export type Decoded<T> =
   | { readonly value: T }

@@ -3,6 +3,7 @@
  * reproduce it.
  */
 
+import { CUT_SHORT, trimCutQuery } from './cutShort';
 import { decodePayload, encodeCommands, encodePayload, type LinkProblem } from './payload';
 
 export {
@@ -286,7 +287,10 @@ export async function parseLink(text: string): Promise<ParsedLink> {
   const path = queryIndex < 0 ? hash : hash.slice(0, queryIndex);
   const problems: LinkProblem[] = [];
   const route = await parseRoute(path, problems);
-  const params = parseQuery(queryIndex < 0 ? '' : hash.slice(queryIndex + 1));
+  const query = queryIndex < 0 ? '' : hash.slice(queryIndex + 1);
+  const cutQuery = trimCutQuery(route, query, KNOWN_PARAMS);
+  if (cutQuery !== null) problems.push(CUT_SHORT);
+  const params = parseQuery(cutQuery ?? query);
   const written = await parseViewState(params, problems);
   const view = hasOlderCommands(route, written.engine, written.actions)
     ? { release: RELEASE_130, ...written }

@@ -17,7 +17,8 @@ export type DecodeResult = { readonly value: unknown } | { readonly problem: Lin
 
 /** Why a part of a link could not be parsed. */
 export interface LinkProblem {
-  readonly kind: 'truncated' | 'tampered' | 'oversized' | 'newer' | 'invalid';
+  /** `truncated` is a cut within the part, and `cutShort` a likely cut before it. */
+  readonly kind: 'truncated' | 'cutShort' | 'tampered' | 'oversized' | 'newer' | 'invalid';
   /** The part of the link: `payload`, `a`, `t`, … */
   readonly part: string;
   readonly message: string;
@@ -68,11 +69,11 @@ export async function decodePayload(text: string, part: string): Promise<DecodeR
       part,
       `the link was made with a newer version (format ${version})`,
     );
-  const packed = fromBase64Url(encoded);
-  if (packed === null)
+  if (!/^[\w-]*$/.test(encoded))
     return createProblem('tampered', part, 'the link contains invalid characters');
   let bytes: Uint8Array | null;
   try {
+    const packed = fromBase64Url(encoded);
     bytes = coder
       ? coder.expandCommands(packed)
       : await readStream(
@@ -138,12 +139,8 @@ function toBase64Url(bytes: Uint8Array): string {
   return btoa(text).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
 }
 
-function fromBase64Url(text: string): Uint8Array<ArrayBuffer> | null {
-  if (!/^[A-Za-z0-9_-]*$/.test(text)) return null;
-  try {
-    const plain = atob(text.replaceAll('-', '+').replaceAll('_', '/'));
-    return Uint8Array.from(plain, (char) => char.charCodeAt(0));
-  } catch {
-    return null;
-  }
+/** Throws if a cut has left a length that base64 cannot have. */
+function fromBase64Url(text: string): Uint8Array<ArrayBuffer> {
+  const plain = atob(text.replaceAll('-', '+').replaceAll('_', '/'));
+  return Uint8Array.from(plain, (char) => char.charCodeAt(0));
 }

@@ -20,7 +20,7 @@ export function repairLink(text: string): string {
 
 /** Whether pasted text contains an Orrery link. */
 export function containsLink(text: string): boolean {
-  return /^\/(?:[sx]|build|assignment|hand-in|grade|talk)\/./i.test(repairLink(text));
+  return /^\/(?:[sx]|lab|build|assignment|hand-in|grade|talk)\/./i.test(repairLink(text));
 }
 
 /**
@@ -40,9 +40,20 @@ const MAX_SUFFIX_CHARS = 12;
 const MAX_ENCODING_LAYERS = 5;
 const TRACKING_PARAM =
   /^(?:fbclid|gclid|dclid|msclkid|igshid|igsh|mc_[ce]id|twclid|yclid|utm_\w+)=/i;
+/** The first segment of every address. */
+const PAGES =
+  '(?:[sx](?=[/%])|(?:build|why-pending|write-a-lesson|write-a-lab|labs?|levels|exam|course|review|self-test|instructors|hard-way|assign|assignment|hand-in|grade|talk|live)(?![\\w-]))';
+/** Without a `#`, only these can be told from a site's own folders. */
+const BARE_ROUTE =
+  /\/(?:[sx]\/|lab\/[\w-]+\?|talk\/slide\/|(?:build|assignment|hand-in|grade|talk)\/1\.[\w-]{8})/i;
 /** Matches the start of a route, in a fragment or in the path of a URL that lost its `#`. */
-const LINK_START =
-  /\/[sx]\/|(?<=#|%23)\/(?:build|why-pending|write-a-lesson|write-a-lab|labs?|exam|assign|assignment|hand-in|grade|talk)\b/i;
+const LINK_START = new RegExp(
+  `${BARE_ROUTE.source}|(?<=#|%23|%2523)!?(?:/|%(?:25)*2f)${PAGES}`,
+  'i',
+);
+const ROUTE_FRAGMENT = new RegExp(`^!?/?${PAGES}`, 'i');
+/** An encoded `#` or `?`, or an encoded slash that is not within a scenario's id. */
+const ENCODED_SEPARATOR = /%(?:25)*(?:23|3f)|^(?!\/s\/).*%(?:25)*2f/i;
 /** Outlook, Google and similar services wrap the whole URL in a redirect parameter. */
 const REDIRECT_URL = /https?:\/\/[^\s#]{0,1000}?[?&](?:amp;)?\w+=(https?%3a[^\s&#]+)\S*/i;
 
@@ -111,25 +122,43 @@ function stripTrailingJunk(text: string): string {
 }
 
 function extractFragment(text: string): string {
-  const [before = '', ...parts] = text.replace(/:~:.*$/s, '').split('#');
-  const routePart = parts.find((part) => /^!?\/?[sx]\/./i.test(part));
-  if (routePart !== undefined) return decodeIfEncoded(routePart.replace(/^!?\/?/, '/'));
-  // A path without any `#`.
-  if (parts.length === 0 && LINK_START.test(before))
-    return decodeIfEncoded(before.slice(before.search(LINK_START)));
+  const [before = '', ...parts] = text
+    .replace(/:~:.*$/s, '')
+    .replace(/^([^#]*?)%23(?=\/)/, '$1#')
+    .split('#')
+    .flatMap((part) => decodeSeparators(part).split('#'));
+  const routePart = parts.find((part) => ROUTE_FRAGMENT.test(part));
+  if (routePart !== undefined) return routePart.replace(/^!?\/?/, '/');
   const fragment = parts[0] ?? before;
-  // Handles `%23` for `#`, or a whole fragment that was encoded once or twice.
-  let decoded = fragment;
-  for (let layer = 0; layer < MAX_ENCODING_LAYERS && decoded !== safeDecode(decoded); layer += 1) {
-    decoded = safeDecode(decoded);
-    if (LINK_START.test(decoded)) return decoded.slice(decoded.search(LINK_START));
-  }
-  return fragment;
+  return fragment.slice(Math.max(0, fragment.search(BARE_ROUTE)));
 }
 
-/** If the question mark is encoded, everything after it is too. */
-function decodeIfEncoded(fragment: string): string {
-  return !fragment.includes('?') && /%3f/i.test(fragment) ? safeDecode(fragment) : fragment;
+/**
+ * Removes layers of percent-encoding until the separators are plain. It stops there, because the
+ * values have a layer of their own.
+ */
+function decodeSeparators(text: string): string {
+  let decoded = text;
+  for (let layer = 0; layer < MAX_ENCODING_LAYERS; layer += 1) {
+    const [path = ''] = decoded.split('?', 1);
+    const query = decoded.slice(path.length);
+    if (ENCODED_SEPARATOR.test(path)) decoded = decodeLayer(path) + query;
+    else if (isEncodedQuery(path, query)) decoded = path + decodeLayer(query);
+    else break;
+  }
+  return decoded;
+}
+
+/** Whether the query's own `=` is encoded, or a site's query runs on into an encoded fragment. */
+function isEncodedQuery(path: string, query: string): boolean {
+  if (/^\?\w+%(?:25)*3d/i.test(query)) return true;
+  const hasRoute = ROUTE_FRAGMENT.test(path) || (path + query).includes('#');
+  return !hasRoute && /%(?:25)*23%(?:25)*2f/i.test(query);
+}
+
+/** A cut may have left half of an escape at the end. */
+function decodeLayer(text: string): string {
+  return safeDecode(text.replace(/%[\da-f]?$/i, ''));
 }
 
 function safeDecode(text: string): string {

@@ -130,6 +130,8 @@ export interface OpenRunOptions {
 
 export interface ExpectedFingerprint extends ProofClaim {
   readonly engine: string;
+  /** Whether the link has actions of its own. */
+  readonly hasActions: boolean;
 }
 
 export interface LessonSteps {

@@ -88,3 +88,12 @@ test.each([
   store('b');
   expectKept('a', 'b');
 });
+
+test('a revision keeps the last expectations that it had, and the moments that they name', () => {
+  const { root, store, commit } = createCheckout();
+  commit('a', { expect: ['first'], moments: { early: 1 } });
+  commit('a', { expect: ['last'], moments: { late: 2 } });
+  store('b', { expect: ['other'] });
+  const [{ document }] = JSON.parse(readFileSync(join(root, ARCHIVE), 'utf8'));
+  expect(document).toEqual({ expect: ['last'], moments: { early: 1, late: 2 } });
+});

@@ -127,3 +127,42 @@ test('plain text is not taken for a link', () => {
   ])
     expect(containsLink(text)).toBe(false);
 });
+
+describe('every address of the manual is repaired:', () => {
+  const [, payload = ''] = WHOLE.split('&a=');
+  const query = `?seed=1&with=--a%3Db%26c%23/%3F&m=1s&mn=a%252Cb&a=${payload}`;
+  const fragments = [...readFileSync('docs/links.md', 'utf8').matchAll(/^\| `#(\/.+?)`/gm)]
+    .map(([, path = '']) => path.replace('PAYLOAD', payload))
+    .flatMap((path) => [path, path + query]);
+  const site = 'https://orrery.example/course/';
+  const once = (text: string) => encodeURIComponent(text);
+  const twice = (text: string) => once(once(text));
+
+  test.each<[string, (fragment: string) => string]>([
+    ['encoded', (it) => `#${once(it)}`],
+    ['encoded twice', (it) => `${site}#${twice(it)}`],
+    ['encoded after the first slash', (it) => `#/${once(it.slice(1))}`],
+    ['with the query encoded', (it) => `#${it.replace(/\?.*/, once)}`],
+    ['with the query encoded twice', (it) => `#${it.replace(/\?.*/, twice)}`],
+    ['encoded after the question mark', (it) => `#${it.replace(/(?<=\?).*/, once)}`],
+    ['encoded with its site', (it) => twice(`${site}#${it}`)],
+    ["encoded after a window's parameter", (it) => `${site}?mode=embed${once(`#${it}`)}`],
+    ['encoded, with a tracker', (it) => `#${once(it)}?fbclid=a`],
+    ['encoded, in a sentence', (it) => `See <${site}#${twice(it)}|this>, then go on.`],
+    ['with an encoded number sign', (it) => `${site}%23${it}`],
+    ['with two number signs', (it) => `${site}#/#${it}`],
+    ['with an exclamation mark', (it) => `#!${it}`],
+    ['forwarded', (it) => `https://safe.example/?url=${once(`${site}#${it}`)}&data=1`],
+  ])('%s', async (_, mangle) => {
+    expect(fragments).toContain('/levels');
+    for (const fragment of fragments)
+      expect(await parseLink(mangle(fragment)), fragment).toEqual(await parseLink(`#${fragment}`));
+  });
+
+  test('also if it is cut within an escape', async () => {
+    expect(await parseLink('#%2Flab%2Fdrain%3Fseed%3D1%26a%3')).toMatchObject({
+      link: { route: { kind: 'lab', id: 'drain' }, view: { seed: 1 } },
+      problems: [{ kind: 'cutShort' }],
+    });
+  });
+});

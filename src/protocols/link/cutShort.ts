@@ -1,0 +1,39 @@
+/**
+ * Recognizes a link that was cut before its actions, which are its last parameter. A cut that leaves
+ * a valid link to a run shows only when its fingerprint is compared with the replay.
+ */
+
+import type { Route } from './link';
+import type { LinkProblem } from './payload';
+
+export const CUT_SHORT: LinkProblem = {
+  kind: 'cutShort',
+  part: 'a',
+  message: 'the link may be cut short, so any actions that it had are missing; copy it again',
+};
+
+/** The beginning of a value whose length is fixed, or no value at all. */
+const UNFINISHED_VALUE =
+  /^(?:\w+=|h=t[\da-f]{0,7}|r=[\da-f]{1,7}|v=\d+\.?|w=[\da-z]{1,6}(?:~[\w-]{0,47})?)$/;
+/** Engines with one digit had another kind of fingerprint, so this one has lost a digit. */
+const UNFINISHED_ENGINE = /(?:^|&)[ch]=t[^&]+&e=[12]$/;
+
+/** Returns the query without its unfinished parameter, or null if nothing points to a cut. */
+export function trimCutQuery(
+  route: Route,
+  query: string,
+  knownNames: ReadonlySet<string>,
+): string | null {
+  const pairs = query.split('&');
+  const has = (name: string) => pairs.some((pair) => pair.startsWith(`${name}=`));
+  const canHaveActions = 'id' in route || route.kind === 'custom';
+  if (!canHaveActions || query === '' || has('a')) return null;
+  const last = pairs.at(-1) ?? '';
+  const isUnfinished = last.includes('=')
+    ? knownNames.has(last.split('=')[0] ?? '') && UNFINISHED_VALUE.test(last)
+    : [...knownNames].some((name) => name.startsWith(last));
+  if (isUnfinished || UNFINISHED_ENGINE.test(query)) return pairs.slice(0, -1).join('&');
+  const isLab = route.kind === 'custom' ? 'lab' in Object(route.document) : route.kind === 'lab';
+  // These fingerprints are only written beside actions.
+  return has('c') || (isLab && has('h')) ? query : null;
+}
