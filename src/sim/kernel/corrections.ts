@@ -7,6 +7,9 @@
  * Add a row to `CORRECTIONS` only if a saved solution needs it, and check for it with
  * `hasCorrection`. A row about the starting cluster is checked with the cluster's release, which
  * names the engine on which the run started. See docs/saved-work.md.
+ *
+ * A skipped check or another value stays where it applies. An old algorithm goes into its
+ * component's `legacy/NAME.ts`, named after the row, and one file chooses it. See ../README.md.
  */
 
 interface Correction {

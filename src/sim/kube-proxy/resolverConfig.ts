@@ -3,6 +3,7 @@
 import { type CommandOrigin, hasCorrection } from '../kernel/corrections';
 import type { Pod } from '../kube/types';
 import type { KubeletSettings } from '../node/types';
+import { buildLegacyResolverConfig } from './legacy/dnsOptions';
 import type { ResolverConfig } from './types';
 
 export const CLUSTER_DOMAIN = 'cluster.local';
@@ -32,13 +33,9 @@ export function buildResolverConfig(
   dns: KubeletSettings['dns'] | undefined,
   release: CommandOrigin,
 ): ResolverConfig {
-  const merged = mergeDnsConfig(pod, dns);
-  if (hasCorrection(release, 'dnsOptions')) return applyLimits(merged);
-  // Earlier engines also ignored an ndots that was no number.
-  const hasOwnNdots = merged.options?.includes(`ndots:${merged.ndots}`);
-  const policyOnly = { ...pod, spec: { ...pod.spec, dnsConfig: {} } };
-  const { ndots } = hasOwnNdots ? merged : mergeDnsConfig(policyOnly, dns);
-  return { nameservers: merged.nameservers, searches: merged.searches, ndots };
+  return hasCorrection(release, 'dnsOptions')
+    ? applyLimits(mergeDnsConfig(pod, dns))
+    : buildLegacyResolverConfig(pod, (variant) => mergeDnsConfig(variant, dns));
 }
 
 /** Returns the messages of the kubelet's `DNSConfigForming` Events for a pod. */

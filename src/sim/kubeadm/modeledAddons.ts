@@ -5,6 +5,7 @@
 
 import { type CommandOrigin, hasCorrection } from '../kernel/corrections';
 import { AUTOSCALER_EXAMPLE_MANIFEST, AUTOSCALER_EXAMPLE_URL } from './autoscalerExample';
+import { toLegacyMetricsManifest } from './legacy/addonsNeedMachines';
 
 export const POD_NETWORK_PATH = '/opt/pod-network.yaml';
 export const MODELED_REGISTRY = 'orrery.example/';
@@ -123,12 +124,6 @@ export const MINIKUBE_METRICS_MANIFEST = METRICS_SERVER_MANIFEST.replace(
   '$&        - --kubelet-insecure-tls\n',
 );
 
-/** What earlier engines served. The pod's name follows from its template, and saved commands use it. */
-const UNPROBED_METRICS_MANIFEST = METRICS_SERVER_MANIFEST.replace(
-  /^ {8}readinessProbe:\n( {10}.*\n)+/m,
-  '',
-);
-
 /** Matches the installation URLs of Flannel, Calico, Canal and Weave Net. */
 const POD_NETWORK_URL =
   /^https?:\/\/\S*(\/(kube-flannel|calico|canal|weave-daemonset-k8s[\w.-]*)\.ya?ml|weave\.works\/k8s\/net(\?\S*)?)$/;
@@ -154,7 +149,9 @@ export function findModeledAddon(url: string, origin: CommandOrigin = {}): Stand
     };
   if (METRICS_SERVER_URL.test(url))
     return {
-      text: needsMachines ? METRICS_SERVER_MANIFEST : UNPROBED_METRICS_MANIFEST,
+      text: needsMachines
+        ? METRICS_SERVER_MANIFEST
+        : toLegacyMetricsManifest(METRICS_SERVER_MANIFEST),
       notice: describeStandIn('a modeled metrics-server', url),
     };
   if (!POD_NETWORK_URL.test(url)) return undefined;

@@ -258,3 +258,5 @@ export interface KubectlView {
   /** Where the next line runs; absent in the workstation's home folder. */
   readonly location?: ShellLocation | undefined;
 }
+
+export type TypedLine = Omit<Extract<KubectlBody, { type: 'TYPE' }>, 'type'>;

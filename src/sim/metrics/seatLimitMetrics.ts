@@ -4,7 +4,7 @@
  */
 
 import { getGuaranteedSeats } from '../apiserver/fairness/allocation';
-import { sharesSeatsFairly } from '../apiserver/fairness/borrowing';
+import { borrowsSeats } from '../apiserver/fairness/borrowing';
 import type { PriorityLevelState } from '../apiserver/fairness/types';
 import type { ApiServerState } from '../apiserver/types';
 import { type MetricFamily, withSeries } from './series';
@@ -51,7 +51,7 @@ const GAUGES: readonly LevelGauge[] = [
 ];
 
 export function collectSeatLimitMetrics(state: ApiServerState): MetricFamily[] {
-  const levels = sharesSeatsFairly(state) ? state.fairness.levels : [];
+  const levels = borrowsSeats(state) ? state.fairness.levels : [];
   return GAUGES.map(({ name, help, read }) =>
     withSeries(
       { name, help, type: 'gauge', labelNames: ['priority_level'] },

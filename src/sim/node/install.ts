@@ -33,8 +33,8 @@ import { createSystemWorkloads, getReleaseImage } from './addons';
 import { createBareFiles } from './bareMachine';
 import { AGENT_FILES, CNI_FOLDER, CNI_PLUGIN_FOLDER, CNI_PLUGINS } from './cniFiles';
 import { PREPARED_KERNEL_FILES } from './kernelFiles';
+import { toLegacyDisk } from './legacy/debianFiles';
 import { listManifestFiles } from './manifestFiles';
-import { withoutLaterFiles } from './olderFiles';
 import { createProgramFiles } from './programFiles';
 import { CONTAINERD_FILES, createSystemFiles } from './systemFiles';
 import {
@@ -222,6 +222,16 @@ function createPreparedFiles(
   };
 }
 
+function createPreparedDisk(
+  state: KubeletState,
+  cluster: ClusterSpec,
+  machine: MachineSpec,
+): FileTree {
+  const { release } = cluster.kube as KubeSpec;
+  const files = createPreparedFiles(state, cluster, machine);
+  return hasCorrection(release, 'debianFiles') ? files : toLegacyDisk(files, release);
+}
+
 export function installMachine(state: KubeletState, cluster: ClusterSpec): KubeletState {
   const kube = cluster.kube as KubeSpec;
   const { machines = [], age = 0, isEmpty, isBare } = kube.controlPlane ?? {};
@@ -229,7 +239,7 @@ export function installMachine(state: KubeletState, cluster: ClusterSpec): Kubel
   const { role } = machine;
   const installed = isBare
     ? createBareFiles(machine, machines)
-    : withoutLaterFiles(createPreparedFiles(state, cluster, machine), kube.release);
+    : createPreparedDisk(state, cluster, machine);
   const isControlPlane = role === 'control-plane' && !isEmpty;
   const modifiedAt = kube.epoch - age;
   const files = Object.fromEntries(

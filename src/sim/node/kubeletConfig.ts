@@ -33,12 +33,12 @@ import {
   type KubeletFile,
   resolveFields,
 } from './kubeletFields';
-import { configureServer } from './kubeletServer';
+import { configureServer, type ServerInput } from './kubeletServer';
 import { readKubeletSettings, type SettingFields } from './kubeletSettings';
 import { validateKubelet } from './kubeletValidation';
+import { LEGACY_START_RULES } from './legacy/kubeletSettings';
 import { CONTAINERD_SOCKET, checkRuntimeEndpoint } from './runtimeEndpoint';
 import { readServingCertificate, SELF_SIGNED_PATH } from './servingCertificate';
-import { ANY_ADDRESS } from './sockets';
 import type { Daemon, KubeletSettings } from './types';
 
 interface KubeletConfiguration extends SettingFields, Fields {
@@ -65,7 +65,7 @@ const MODELED_FIELDS = `staticPodPath containerRuntimeEndpoint maxPods clusterDN
 const SYSCTL_SETTINGS = ['--allowed-unsafe-sysctls', 'allowedUnsafeSysctls'];
 
 /** Without a file, the kubelet has the lax defaults of its flags (options.go, applyLegacyDefaults). */
-const LEGACY_DEFAULTS: KubeletFile = {
+const FLAG_DEFAULTS: KubeletFile = {
   fields: {
     authentication: { anonymous: { enabled: true }, webhook: { enabled: false } },
     authorization: { mode: 'AlwaysAllow' },
@@ -79,14 +79,25 @@ const EXTERNAL_ONLY_MINOR = 31;
 /** An error with this prefix is no line of klog, and ends the process with 2. */
 export const PANIC = 'panic: ';
 
+const START_RULES = {
+  /** The types of flags for which any value is accepted. */
+  uncheckedTypes: [],
+  checkFieldTypes: (file: KubeletFile): KubeletFile['typeError'] => file.typeError,
+  checkValues,
+  checkMachine,
+  completeSettings,
+} as const;
+
+type StartRules = typeof START_RULES | typeof LEGACY_START_RULES;
+
 /** pkg/kubelet/kubeletconfig/configfiles. */
-function loadFile(path: string, readFile: ReadFile, isStrict: boolean): KubeletFile | Error {
+function loadFile(path: string, readFile: ReadFile, rules: StartRules): KubeletFile | Error {
   const text = readFile(path);
   if (text instanceof Error)
     return new Error(`failed to read kubelet config file "${path}", error: ${text.message}`);
   if (text === '') return new Error(`kubelet config file "${path}" was empty`);
   const file = decodeKubeletFile(text);
-  const error = file instanceof Error ? file.message : isStrict && file.typeError;
+  const error = file instanceof Error ? file.message : rules.checkFieldTypes(file);
   return error ? new Error(`failed to decode: ${error}`) : file;
 }
 
@@ -95,20 +106,20 @@ export function configureKubelet(ctx: MachineContext, daemon: Daemon): string | 
   const { argv, cwd, owner } = daemon;
   const files = getHostFiles(ctx.state);
   const readFile: ReadFile = (path) => readMountedFile(files, path, cwd);
-  const isStrict = hasCorrection(getSystem(ctx), 'kubeletSettings');
-  const uncheckedTypes = isStrict ? [] : (['pairs', 'thresholds'] as const);
+  const rules = hasCorrection(getSystem(ctx), 'kubeletSettings') ? START_RULES : LEGACY_START_RULES;
+  const { uncheckedTypes } = rules;
   const table = getFlagTable('kubelet', getInstalledVersion(ctx), getSystem(ctx));
   const parsed = parseArguments('kubelet', argv.slice(1), { table, uncheckedTypes });
   if (parsed instanceof Error) return `failed to parse kubelet flag: ${parsed.message}`;
   const { flags, operands } = parsed;
   if (operands.length > 0) return `unknown command ${operands[0]}`;
-  const file = flags.config ? loadFile(flags.config, readFile, isStrict) : LEGACY_DEFAULTS;
+  const file = flags.config ? loadFile(flags.config, readFile, rules) : FLAG_DEFAULTS;
   if (file instanceof Error)
     return `failed to load kubelet config file, path: ${flags.config}, error: failed to load Kubelet config file ${flags.config}, error ${file.message}`;
   reportUnknownFields(ctx, daemon, file.unknownFields);
   const config = file.fields as KubeletConfiguration;
   const fields = resolveFields(config, flags);
-  const invalid = checkSettings(ctx, flags, fields, isStrict);
+  const invalid = checkSettings(ctx, flags, fields, rules);
   if (invalid !== null) return invalid;
   const authorityPath =
     flags['client-ca-file'] ?? resolveField(config.authentication?.x509?.clientCAFile, flags, cwd);
@@ -118,12 +129,11 @@ export function configureKubelet(ctx: MachineContext, daemon: Daemon): string | 
   const read = readKubeletSettings(flags, config, authority ?? '', readHostName(files));
   if (read instanceof Error) return read.message;
   const certificatePath = flags['tls-cert-file'] ?? resolveField(config.tlsCertFile, flags, cwd);
-  const serving = readServingCertificate(readFile, certificatePath, fields.serverTLSBootstrap);
   const endpoint = flags['container-runtime-endpoint'] ?? config.containerRuntimeEndpoint;
   const error =
     connectKubelet(ctx, flags, readFile) ??
     checkRuntimeEndpoint(ctx.state, endpoint || `unix://${CONTAINERD_SOCKET}`) ??
-    (isStrict ? checkMachine(ctx, flags, fields) : null);
+    rules.checkMachine(ctx, flags, fields);
   if (error !== null) return `failed to run Kubelet: ${error}`;
   const checksSysctls =
     hasCorrection(getSystem(ctx), 'podRefusals') && hasCorrection(ctx.state.release, 'podRefusals');
@@ -135,16 +145,9 @@ export function configureKubelet(ctx: MachineContext, daemon: Daemon): string | 
   const keyPairPaths = [certificatePath ?? '', keyPath ?? ''] as const;
   const { minor } = getInstalledVersion(ctx);
   const machineAddress = ctx.state.address;
-  const server = configureServer(
-    { fields, keyPairPaths, readFile, machineAddress, minor },
-    read.sockets,
-  );
-  if (isStrict && server instanceof Error) return server.message;
-  // A cloud's machine that started on an earlier engine has the flag in none of its files.
-  const isCloudImplied = ctx.state.isInCloud && !hasCorrection(ctx.state.release, 'machineFiles');
-  const kubelet = isStrict
-    ? { ...read, ...serving, ...server, ...(isCloudImplied && { hasCloudProvider: true }) }
-    : toOlderSettings(ctx, read);
+  const serverInput = { fields, keyPairPaths, readFile, machineAddress, minor };
+  const kubelet = rules.completeSettings(ctx, read, serverInput);
+  if (kubelet instanceof Error) return kubelet.message;
   const servingPath = certificatePath || (fields.serverTLSBootstrap ? '' : SELF_SIGNED_PATH);
   const watchedPaths = {
     authority: authorityPath ? toAbsolutePath(authorityPath, cwd) : '',
@@ -160,20 +163,20 @@ export function configureKubelet(ctx: MachineContext, daemon: Daemon): string | 
   return null;
 }
 
-/**
- * For a kubelet that a saved command has started, the scenario decides the name and the cloud, and
- * the server has its usual socket.
- */
-function toOlderSettings({ state }: MachineContext, read: KubeletSettings): KubeletSettings {
-  const sockets = read.sockets.map((socket) =>
-    socket.isTls ? { ...socket, address: ANY_ADDRESS, port: 10_250 } : socket,
-  );
-  return {
-    ...read,
-    sockets,
-    nodeName: state.spec.name,
-    hasCloudProvider: state.isInCloud === true,
-  };
+/** Adds the settings of the kubelet's server, or returns why that cannot start. */
+function completeSettings(
+  { state }: MachineContext,
+  read: KubeletSettings,
+  input: ServerInput,
+): KubeletSettings | Error {
+  const server = configureServer(input, read.sockets);
+  if (server instanceof Error) return server;
+  const [certificatePath] = input.keyPairPaths;
+  const { readFile, fields } = input;
+  const serving = readServingCertificate(readFile, certificatePath, fields.serverTLSBootstrap);
+  // A cloud's machine that started on an earlier engine has the flag in none of its files.
+  const isCloudImplied = state.isInCloud && !hasCorrection(state.release, 'machineFiles');
+  return { ...read, ...serving, ...server, ...(isCloudImplied && { hasCloudProvider: true }) };
 }
 
 function reportUnknownFields(ctx: MachineContext, daemon: Daemon, paths: readonly string[]): void {
@@ -188,7 +191,7 @@ function checkSettings(
   ctx: MachineContext,
   flags: Flags,
   fields: Fields,
-  isStrict: boolean,
+  rules: StartRules,
 ): string | null {
   const { minor } = getInstalledVersion(ctx);
   const fileGates: Fields = Object(fields.featureGates);
@@ -199,10 +202,13 @@ function checkSettings(
   const fileError = validateFeatureGates(fileGates, minor);
   if (fileError !== '')
     return `${PANIC}failed to merge global and in-flight KubeletConfiguration while setting defaults, error: ${fileError}`;
-  if (!isStrict) return null;
-  if (/^(0+[a-z]*$|-)/.test(flags['log-flush-frequency'] ?? ''))
+  return rules.checkValues({ fields, flags, gates: { ...fileGates, ...flagGates }, minor });
+}
+
+function checkValues(input: Parameters<typeof validateKubelet>[0]): string | null {
+  if (/^(0+[a-z]*$|-)/.test(input.flags['log-flush-frequency'] ?? ''))
     return `${PANIC}non-positive interval for NewTicker`;
-  return validateKubelet({ fields, flags, gates: { ...fileGates, ...flagGates }, minor });
+  return validateKubelet(input);
 }
 
 /** What the kubelet checks once the runtime has answered. */

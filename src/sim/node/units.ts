@@ -19,7 +19,8 @@ import {
   writeJournal,
 } from './context';
 import { findDaemon, signalDaemon, startDaemon } from './daemons';
-import { createProgramFiles, findProgramFile, SHELL_DAEMONS } from './programFiles';
+import { getLegacyProgramFiles } from './legacy/programFiles';
+import { findProgramFile, SHELL_DAEMONS } from './programFiles';
 import type { DaemonExit, Unit, UnitVerb } from './types';
 import { listDependencies, listStartOrder } from './unitDependencies';
 import {
@@ -285,12 +286,9 @@ function execute(ctx: MachineContext, unit: string, { argv, cwd, env }: Service)
   return daemon?.hasEnded ? daemon.exit : undefined;
 }
 
-/** Older commands could link to the installed programs, but neither move nor copy them. */
 function getProgramFiles(ctx: MachineContext): FileTree {
   const files = getHostFiles(ctx.state);
-  if (hasCorrection(getSystem(ctx), 'programFiles')) return files;
-  const links = Object.entries(files).filter(([, { kind }]) => kind === 'link');
-  return { ...Object.fromEntries(links), ...createProgramFiles() };
+  return hasCorrection(getSystem(ctx), 'programFiles') ? files : getLegacyProgramFiles(files);
 }
 
 /** Notices the services whose process has ended. */

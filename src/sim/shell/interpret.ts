@@ -18,6 +18,7 @@ import {
 } from './expand';
 import { expandGlob, FileError, NOT_FOUND, readFile, resolvePath } from './files';
 import { HOST_NAME_PATH } from './hostName';
+import { expandLegacyCommand } from './legacy/bashWords';
 import {
   checkLength,
   getLimits,
@@ -27,7 +28,6 @@ import {
   ShellError,
   UnsimulatedError,
 } from './limits';
-import { expandTypedWords, keepOverwrittenInput } from './olderWords';
 import { compilePattern, escapeRegexp, matchesGlob, translateRegexp } from './patterns';
 import type { Descriptor, NodeFrame, Run, Task } from './state';
 import type { Node, Redirect, SimpleCommand } from './syntax';
@@ -341,6 +341,12 @@ function isTestTrue(
   return evaluateTest(run, task, [read(text), operator, read(right)]);
 }
 
+/** Expands a command's words, and then the targets of its redirections. */
+function expandCommand(node: SimpleCommand, scope: Scope): { argv: string[]; targets: string[] } {
+  const argv = expandFields(node.words, scope);
+  return { argv, targets: node.redirects.map(({ target }) => expandText(target, scope)) };
+}
+
 function startCommand(
   run: Run,
   task: Task,
@@ -349,11 +355,9 @@ function startCommand(
   scope: Scope,
 ): void {
   task.line = task.source === 'terminal' ? task.line : node.line;
-  const isAsInBash = hasCorrection(run.machine, 'bashWords');
-  const fields = isAsInBash ? expandFields(node.words, scope) : expandTypedWords(node, scope);
-  const targets = node.redirects.map(({ target }) => expandText(target, scope));
-  const overwritten = targets.find((_, i) => node.redirects[i]?.operator === '>');
-  const argv = isAsInBash ? fields : keepOverwrittenInput(run, task, fields, overwritten);
+  const { argv, targets } = hasCorrection(run.machine, 'bashWords')
+    ? expandCommand(node, scope)
+    : expandLegacyCommand(node, scope, run, task);
   const before = task.variables;
   const env = Object.fromEntries(
     node.assignments.map(({ name, value }) => {

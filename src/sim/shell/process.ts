@@ -3,6 +3,7 @@
 import { hasCorrection } from '../kernel/corrections';
 import { stepCommand } from './execute';
 import { finish, stepNode } from './interpret';
+import { reportLegacyError } from './legacy/unsetVariables';
 import { CommandError, getLimits, LimitError, ShellError, UnsimulatedError } from './limits';
 import { parseScript } from './parse';
 import { enterHost } from './sessions';
@@ -326,7 +327,14 @@ function writeProgramOutput(run: Run, task: Task, event: ShellEvent & { kind: 'o
     }
 }
 
-const UNSET_HINT = ' is not set; set it with NAME=VALUE, or put the text in single quotes';
+/** Prints the error and sets the status. Returns the task that the error ends. */
+function reportShellError(run: Run, task: Task, message: string): Task {
+  if (task.source === 'terminal' && !hasCorrection(run.machine, 'unsetVariables'))
+    return reportLegacyError(run, task, message);
+  writeShellError(run, task, message);
+  task.status = task.dialect === 'bash' && !isSyntaxError(message) ? 1 : 2;
+  return task;
+}
 
 function stepSafely(run: Run, task: Task): boolean {
   enterHost(run, task.host);
@@ -341,17 +349,9 @@ function stepSafely(run: Run, task: Task): boolean {
         writeShellError(run, task, error.message);
         finish(run, task, frame, error.status);
       } else if (error instanceof ShellError) {
-        const endsLine =
-          !hasCorrection(run.machine, 'unsetVariables') && task.source === 'terminal';
-        writeShellError(
-          run,
-          task,
-          endsLine ? error.message.replace(/: unbound variable$/, UNSET_HINT) : error.message,
-        );
-        task.status = task.dialect === 'bash' && !endsLine && !isSyntaxError(error.message) ? 1 : 2;
+        const failed = reportShellError(run, task, error.message);
         if (isInteractive(task)) unwind(run, task, 1);
-        // A mistake in a pipe or in `$(...)` ends all of such a line.
-        else exitTask(run, (endsLine && run.state.tasks[0]) || task, task.status);
+        else exitTask(run, failed, task.status);
       } else throw error;
     }
   } catch (error) {

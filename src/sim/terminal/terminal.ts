@@ -15,7 +15,7 @@ import type { Status } from '../kube/types';
 import type { NetworkResult } from '../kube-proxy/types';
 import { addModelWarnings } from '../kubectl/cli/modelWarnings';
 import { mentionsOrrery, type WhyBody } from '../kubectl/explainer';
-import type { KubectlBody, RunningCommand } from '../kubectl/types';
+import type { RunningCommand, TypedLine } from '../kubectl/types';
 import type { DaemonOutputBody } from '../node/types';
 import type { KubeSpec } from '../settings/spec';
 import { LimitError, ShellError } from '../shell/limits';
@@ -23,17 +23,15 @@ import { startLineProcess } from '../shell/process';
 import { logOut } from '../shell/sessions';
 import type { Node } from '../shell/syntax';
 import { applyTextEdits, type TextEdit } from '../text/textEdits';
-import { replaceCopiedValues } from './copiedValues';
 import { findFreePid } from './daemons';
 import { isWriteRequest, performEffect, toResult } from './effects';
 import { getLocation } from './hosts';
+import { translateLegacyLine } from './legacy/addonObjects';
 import { appendLog, getHosts, type KubectlContext, Line, saveSession } from './line';
 import { hasCrossedCut } from './lineConnections';
 import { parseLine } from './parseLine';
 import type { LineCallback, ToolCall } from './types';
 import { addFiles, createSession, getTerminalState, resetSession } from './workstation';
-
-type TypedLine = Omit<Extract<KubectlBody, { type: 'TYPE' }>, 'type'>;
 
 export { loadJq } from '../shell/jq/load';
 export { handlePodEtcdTools } from './podEtcdTools';
@@ -50,16 +48,7 @@ function withCurrentValues({ state }: KubectlContext, typed: TypedLine): TypedLi
   const { release, controlPlane } = state.spec as KubeSpec;
   const isShifted =
     !hasCorrection(release, 'addonObjects') && !hasCorrection(typed, 'addonObjects');
-  if (!isShifted || !controlPlane) return typed;
-  const { line, stdin, files } = typed;
-  const replace = (text: string) => replaceCopiedValues(text, state.commands);
-  const newFiles = Object.entries(files ?? {}).map(([path, text]) => [path, replace(text)]);
-  return {
-    ...typed,
-    line: replace(line),
-    ...(stdin !== undefined && { stdin: replace(stdin) }),
-    ...(files !== undefined && { files: Object.fromEntries(newFiles) }),
-  };
+  return isShifted && controlPlane ? translateLegacyLine(typed, state.commands) : typed;
 }
 
 export function startLine(ctx: KubectlContext, written: TypedLine): void {

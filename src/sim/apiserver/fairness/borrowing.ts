@@ -6,7 +6,6 @@
  * timer only while a request waits for a seat, so an idle cluster has no events for it.
  */
 
-import { hasCorrection } from '../../kernel/corrections';
 import { SECOND } from '../../kernel/time';
 import type { Micros } from '../../kernel/types';
 import { setProcessTimer, updateState } from '../../kube/processLifecycle';
@@ -16,6 +15,7 @@ import type { ApiServerState } from '../types';
 import { allocateSeats } from './allocation';
 import { advanceLedger } from './fairQueuing';
 import { addDemand, getOccupancy } from './occupancy';
+import { getSeatRules } from './seatRules';
 import type { DemandMeter, PriorityLevelState, SeatBounds } from './types';
 
 const ADJUSTMENT_PERIOD_MICROS = 10 * SECOND;
@@ -23,9 +23,8 @@ const ADJUSTMENT_PERIOD_MICROS = 10 * SECOND;
 const SMOOTHING = 0.977;
 const TIMER_KEY = 'borrowing';
 
-/** Whether the server borrows seats and queues by virtual time. */
-export function sharesSeatsFairly({ options, release }: ApiServerState): boolean {
-  return options['enable-priority-and-fairness'] && hasCorrection(release, 'fairSeats');
+export function borrowsSeats(state: ApiServerState): boolean {
+  return state.options['enable-priority-and-fairness'] && getSeatRules(state).borrowsSeats;
 }
 
 export function getSeatBounds(
@@ -48,13 +47,13 @@ function getNextAdjustment({ fairness, counters }: ApiServerState): Micros {
 
 /** Makes the adjustments that have become due since the server's last event. */
 export function catchUpOnAdjustments(ctx: ApiServerContext): void {
-  if (ctx.state.fairness.levels.length === 0 || !sharesSeatsFairly(ctx.state)) return;
+  if (ctx.state.fairness.levels.length === 0 || !borrowsSeats(ctx.state)) return;
   while (getNextAdjustment(ctx.state) <= ctx.now) adjustLimits(ctx, getNextAdjustment(ctx.state));
 }
 
 /** Sets the timer for the next adjustment if a request waits for a seat, and cancels it if not. */
 export function scheduleAdjustment(ctx: ApiServerContext): void {
-  if (!sharesSeatsFairly(ctx.state)) return;
+  if (!borrowsSeats(ctx.state)) return;
   const after = getNextAdjustment(ctx.state) - ctx.now;
   if (ctx.state.fairness.isQueuing)
     setProcessTimer(ctx, TIMER_KEY, after, { type: 'ADJUST_SEATS' });

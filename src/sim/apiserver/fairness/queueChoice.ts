@@ -9,7 +9,6 @@ import { sha256Hex } from '../../kernel/sha256';
 import type { Queuing } from '../kinds/flowObjects';
 import { countWaitingCopies } from '../load/seating';
 import type { ApiServerState, InFlightRequest } from '../types';
-import { sharesSeatsFairly } from './borrowing';
 import { getOccupancy } from './occupancy';
 import type { PriorityLevelState, RequestFlow } from './types';
 
@@ -77,12 +76,10 @@ export function rankQueues(
 ): QueueBacklog[] {
   const { queues } = getOccupancy(state.occupancyByLevel, flow.level);
   const hand = dealHand(flow, queuing);
-  const measureListed = (index: number) => measureQueue(queues[index] ?? [], index);
-  if (!sharesSeatsFairly(state)) return hand.map(measureListed).sort((a, b) => a.length - b.length);
   // With request costs, copies also wait in other queues than the one that lists their request.
   const backlogs = state.load
     ? hand.map((index) => measureQueue(listRequests(state, flow.level), index))
-    : hand.map(measureListed);
+    : hand.map((index) => measureQueue(queues[index] ?? [], index));
   return backlogs.sort((a, b) => a.seats - b.seats);
 }
 

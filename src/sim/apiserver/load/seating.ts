@@ -28,11 +28,6 @@ export function countSimultaneousCopies({ cost }: InFlightRequest): number {
   return cost === undefined || cost.isSpread ? 1 : cost.copies;
 }
 
-/** The seats that all copies would need to run at once. */
-export function getSeatDemand({ cost }: InFlightRequest): number {
-  return cost === undefined ? 1 : cost.copies * cost.seats;
-}
-
 /**
  * Whether the priority level has room for one copy of the request. An exempt level (`seats` is
  * null) or an idle level admits a request however many seats it needs (queueset.go,

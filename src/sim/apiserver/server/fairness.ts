@@ -9,13 +9,14 @@ import { addNote, setProcessTimer, updateState } from '../../kube/processLifecyc
 import { formatTimestamp } from '../../kube/time';
 import {
   adjustLimits,
+  borrowsSeats,
   getSeatBounds,
   scheduleAdjustment,
-  sharesSeatsFairly,
 } from '../fairness/borrowing';
-import { advanceLedger, getVirtualFinish } from '../fairness/fairQueuing';
+import { advanceLedger } from '../fairness/fairQueuing';
 import { getOccupancy, updateOccupancy } from '../fairness/occupancy';
-import { hasUnusedSeats, type QueueBacklog, rankQueues } from '../fairness/queueChoice';
+import type { QueueBacklog } from '../fairness/queueChoice';
+import { getSeatRules } from '../fairness/seatRules';
 import type { FairnessState, PriorityLevelState, RequestFlow, SeatBounds } from '../fairness/types';
 import { flowSchemaKind, priorityLevelKind } from '../kinds/flowKinds';
 import {
@@ -30,13 +31,7 @@ import {
 } from '../kinds/flowObjects';
 import { estimateCost } from '../load/estimate';
 import { cancelJob } from '../load/processor';
-import {
-  canTakeSeats,
-  countSimultaneousCopies,
-  getSeatDemand,
-  getSeatsPerCopy,
-  takeSeats,
-} from '../load/seating';
+import { canTakeSeats, countSimultaneousCopies, getSeatsPerCopy, takeSeats } from '../load/seating';
 import type {
   CacheChange,
   InFlightRequest,
@@ -124,7 +119,7 @@ export function syncFlowControl(ctx: ApiServerContext): ApiRequest[] {
       },
     }));
   setFairness(ctx, { schemas, levels });
-  if (sharesSeatsFairly(ctx.state)) adjustLimits(ctx, ctx.now);
+  if (borrowsSeats(ctx.state)) adjustLimits(ctx, ctx.now);
   return all.flatMap((flowObject) =>
     syncDanglingCondition(ctx, flowObject, findLevel(flowObject) === undefined),
   );
@@ -194,11 +189,11 @@ export function runFairnessStage(ctx: ApiServerContext, incoming: InFlightReques
       flight: inFlight,
       reply: rejectTooManyRequests(ctx, flow, 'concurrency-limit', inFlight.cost?.copies),
     };
-  const ranked = rankQueues(ctx.state, flow, level.queuing);
+  const rules = getSeatRules(ctx.state);
+  const ranked = rules.rankQueues(ctx.state, flow, level.queuing);
   const isFull = (ranked[0]?.length ?? 0) >= level.queuing.queueLengthLimit;
   // The copies that return from a turn have had their place in the queue all along.
-  const mayExceedLimit = () =>
-    inFlight.cost?.served || (sharesSeatsFairly(ctx.state) && hasUnusedSeats(ctx.state, level));
+  const mayExceedLimit = () => inFlight.cost?.served || rules.mayOverfillQueue(ctx.state, level);
   if (isFull && !mayExceedLimit())
     return {
       event: 'ANSWERED',
@@ -234,7 +229,7 @@ function takePlaceInQueues(
   return {
     queue: queues[0] ?? 0,
     ...(inFlight.cost && { seatsPerCopy, wantedSeats: copies * seatsPerCopy }),
-    ...(sharesSeatsFairly(state) && { ticket: { queues, arrival: virtualTime } }),
+    ...(getSeatRules(state).issuesTickets && { ticket: { queues, arrival: virtualTime } }),
   };
 }
 
@@ -387,7 +382,8 @@ function seat(ctx: ApiServerContext, inFlight: InFlightRequest): InFlightRequest
   const { taken } = getOccupancy(state.occupancyByLevel, level.name);
   const seated = takeSeats(state, level, taken, inFlight);
   const { flow } = seated;
-  if (!flow || flow.ticket || !level.queuing || !sharesSeatsFairly(state)) return seated;
+  const { issuesTickets, rankQueues } = getSeatRules(state);
+  if (!flow || flow.ticket || !level.queuing || !issuesTickets) return seated;
   if (flow.seats === flow.wantedSeats) return seated;
   // The copies that found no seat wait in the queues while the others run.
   const place = takePlaceInQueues(ctx, level, seated, rankQueues(state, flow, level.queuing));
@@ -465,10 +461,8 @@ function pickQueue({ state }: ApiServerContext, levelName: string) {
     queue: Number(queue),
     head: waiting[0] as InFlightRequest, // empty queues are omitted
   }));
-  // Only work that was saved before the correction `fairSeats` queues without a ledger.
-  const ranks = heads.map(({ head }) =>
-    ledger ? getVirtualFinish(ledger, head) : getSeatDemand(head),
-  );
+  const { rankHead } = getSeatRules(state);
+  const ranks = heads.map(({ head }) => rankHead(head, ledger));
   const bestRank = Math.min(...ranks);
   const best = heads.filter((_, i) => ranks[i] === bestRank);
   const next = best.find(({ queue }) => queue > (lastServed ?? -1)) ?? best[0];

@@ -1,22 +1,16 @@
 /** Formats certificates and requests as `openssl x509 -text` and `openssl req -text` print them. */
 
-import { hasCorrection } from '../../kernel/corrections';
 import { formatDate } from '../../shell/commands/format';
 import type { ToolIo } from '../../terminal/tool';
 import { type Certificate, type Extensions, getKeyBits, type Name } from '../pki/certificates';
 import { getDetails, type SigningRequest } from '../pki/requests';
 import { getModulus, NO_BYTES } from './keys';
+import { getOpensslRules } from './opensslRules';
 
 export const formatTime = (time: number) => formatDate('%b %e %H:%M:%S %Y GMT', time);
 
 export function formatName(name: Name, io: ToolIo): string {
-  const formatAttribute = ([type, value]: Name[number]) => {
-    // OpenSSL 3.5 prints `CN=jane`. Commands that were saved by an older version of the simulator
-    // keep the format of OpenSSL 3.0, `CN = jane`.
-    if (hasCorrection(io, 'openssl35')) return `${type}=${value}`;
-    return `${type} = ${/[,+<>;]/.test(value) ? `"${value}"` : value}`;
-  };
-  return name.map(formatAttribute).join(', ');
+  return name.map(getOpensslRules(io).formatAttribute).join(', ');
 }
 
 const TITLES: Readonly<Record<string, string>> = {
@@ -56,7 +50,7 @@ function formatModulusLines(keyId: string): string[] {
 }
 
 function formatSubject(subject: Name, keyId: string, io: ToolIo): string[] {
-  const numbers = hasCorrection(io, 'openssl35')
+  const numbers = getOpensslRules(io).printsModulus
     ? ['Modulus:', ...indent(formatModulusLines(keyId)), 'Exponent: 65537 (0x10001)']
     : [];
   const key = [`Public-Key: (${getKeyBits(keyId)} bit)`, ...numbers];

@@ -3,7 +3,6 @@
  * creates a certificate instead.
  */
 
-import { hasCorrection } from '../../kernel/corrections';
 import type { StreamInput } from '../../kube/podStreams';
 import type { Program } from '../../kubectl/cli/program';
 import { CommandError, UnsimulatedError } from '../../shell/limits';
@@ -22,6 +21,7 @@ import {
   toAttributes,
 } from './config';
 import { createKey, formatModulus } from './keys';
+import { getOpensslRules } from './opensslRules';
 import { formatName, formatRequestText } from './print';
 import { getKeyIds, loadAuthority, sign, writeCertificate } from './x509';
 
@@ -173,7 +173,7 @@ export const req: OpensslCommand = {
     }
     if (options.has('days'))
       io.err('Warning: Ignoring -days without -x509; not generating a certificate\n');
-    const printResult = hasCorrection(io, 'openssl35') ? io.out : io.err;
+    const printResult = io[getOpensslRules(io).verifyStream];
     if (options.has('verify')) printResult('Certificate request self-signature verify OK\n');
     const parts = [
       options.has('pubkey') && formatPublicKey(request.keyId),

@@ -3,12 +3,12 @@
  * certificate to a self-signed root.
  */
 
-import { hasCorrection } from '../../kernel/corrections';
 import type { ToolIo } from '../../terminal/tool';
 import { type Certificate, hasSigned, maySign, parseCertificates } from '../pki/certificates';
 import { getDetails } from '../pki/requests';
 import { getTime } from '../tools/machine';
 import { fail, loadCertificate, type OpensslCommand, OpensslError } from './command';
+import { getOpensslRules } from './opensslRules';
 import { formatName } from './print';
 
 /** OpenSSL's X509_V_ERR codes. */
@@ -54,7 +54,7 @@ function findProblem(
       certificate,
       isSelfSigned(certificate) ? ERRORS.selfSigned : ERRORS.noIssuer,
     );
-  const checksIssuers = hasCorrection(io, 'openssl35');
+  const { checksIssuers } = getOpensslRules(io);
   if (checksIssuers && !isSelfSigned(top)) return formatError(top, ERRORS.noIssuerOfIssuer);
   // Every issuer must be a CA, unless the certificate is self-signed and is itself in `trusted`.
   const nonCa = !isSelfSigned(certificate) && issuers.find((issuer) => !maySign(issuer));

@@ -1,6 +1,5 @@
 /** `openssl x509`, which prints certificates and signs certificate requests. */
 
-import { hasCorrection } from '../../kernel/corrections';
 import { SECOND } from '../../kernel/time';
 import { getOwn, UnsimulatedError } from '../../shell/limits';
 import {
@@ -27,6 +26,7 @@ import {
 } from './command';
 import { getSetting, type KeyIds, loadConfig, parseSubject, readExtensions } from './config';
 import { formatModulus } from './keys';
+import { getOpensslRules } from './opensslRules';
 import { formatCertificateText, formatExtensions, formatName, formatTime } from './print';
 
 type Printer = (certificate: Certificate, call: Call) => string;
@@ -108,28 +108,19 @@ export function sign(
   const { io, options } = call;
   const days = toNumber(call, options.get('days') ?? DEFAULT_DAYS);
   if (days < -1) fail(`${call.name}: -days parameter arg must be >= -1`);
-  // Commands that were saved by an older version of the simulator behave like OpenSSL 3.0.
-  const isVersion35 = hasCorrection(io, 'openssl35');
-  if (days < 0 && isVersion35) fail('Error: end date before start date');
+  const { minDays, checksIssuers, addKeyIds } = getOpensslRules(io);
+  if (days < minDays) fail('Error: end date before start date');
   if (days > MAX_DAYS) throw new UnsimulatedError('a certificate for more than 100 years');
   const serialOption = options.get('set_serial');
   if (serialOption !== undefined && !/^(\d{1,40}|0x[\da-f]{1,40})$/i.test(serialOption))
     fail(`${call.name}: Can't parse "${serialOption}" as a number`);
   const serialHex = serialOption && BigInt(serialOption).toString(16);
   const notBefore = getTime(io);
-  const hasOtherIssuerKey =
-    authority !== null && (!isVersion35 || authority.keyId !== request.keyId);
-  // If no extensions are given, OpenSSL 3.0 writes a version 1 certificate, which has no key
-  // identifiers.
-  const identifiers = (isVersion35 || Object.keys(extensions).length > 0) && {
-    subjectKeyIdentifier: formatKeyId(request.keyId),
-    ...(hasOtherIssuerKey && { authorityKeyIdentifier: formatKeyId(authority.keyId) }),
-  };
-  if (authority && isVersion35 && !maySign(authority)) io.err(NOT_A_CA_NOTICE);
+  if (authority && checksIssuers && !maySign(authority)) io.err(NOT_A_CA_NOTICE);
   return signRequest(request, authority, {
     notBefore,
     notAfter: notBefore + days * DAY,
-    extensions: { ...extensions, ...identifiers },
+    extensions: addKeyIds(extensions, request.keyId, authority),
     // Pad to an even number of hexadecimal digits, since a serial number consists of whole bytes.
     serial: serialHex?.padStart(serialHex.length + (serialHex.length % 2), '0'),
   });

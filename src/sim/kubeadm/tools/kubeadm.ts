@@ -13,9 +13,9 @@ import { type Command, fail, KubeadmError } from '../commands/command';
 import { CONFIG_COMMANDS } from '../commands/config';
 import { INIT_COMMANDS } from '../commands/init';
 import { JOIN_COMMANDS } from '../commands/join';
-import { olderCertsPhase } from '../commands/olderCerts';
 import { RESET_COMMANDS } from '../commands/reset';
 import { TOKEN_COMMANDS } from '../commands/token';
+import { legacyCertsPhase } from '../legacy/certsPhase';
 import { applyCommand, nodeCommand } from '../upgrade/apply';
 import { planCommand } from '../upgrade/plan';
 import { printLines, readPackages } from './machine';
@@ -96,7 +96,7 @@ function* runCommand(args: readonly string[], io: ToolIo): Program {
   const line = `${words.join(' ')} `;
   const unsimulated = UNSIMULATED.exec(line)?.[0];
   if (unsimulated !== undefined) throw new UnsimulatedError(`kubeadm ${unsimulated}`);
-  const commands = hasCorrection(io, 'certsPhase') ? COMMANDS : [olderCertsPhase, ...COMMANDS];
+  const commands = hasCorrection(io, 'certsPhase') ? COMMANDS : [legacyCertsPhase, ...COMMANDS];
   const command = commands.find(({ name }) => line.startsWith(`${name} `));
   if (command === undefined || args.some((word) => /^(-h|--help|help)$/.test(word))) {
     io.out(command ? formatUsage(command) : listCommands(words));

@@ -1,10 +1,10 @@
 /** `openssl`, with the output of OpenSSL 3.5. */
 
-import { hasCorrection } from '../../kernel/corrections';
 import { getOwn, UnsimulatedError } from '../../shell/limits';
 import type { Tool } from '../../terminal/tool';
 import { type OpensslCommand, OpensslError, parseCall } from '../openssl/command';
 import { KEY_COMMANDS } from '../openssl/keys';
+import { getOpensslRules } from '../openssl/opensslRules';
 import { req } from '../openssl/req';
 import { verify } from '../openssl/verify';
 import { x509 } from '../openssl/x509';
@@ -12,7 +12,7 @@ import { x509 } from '../openssl/x509';
 const version: OpensslCommand = {
   options: '',
   run({ io }) {
-    const version = hasCorrection(io, 'openssl35') ? '3.5.9 29 Sep 2026' : '3.0.19 27 Jan 2026';
+    const { version } = getOpensslRules(io);
     io.out(`OpenSSL ${version} (Library: OpenSSL ${version})\n`);
     return 0;
   },

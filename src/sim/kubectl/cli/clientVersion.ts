@@ -5,8 +5,8 @@
 
 import { hasCorrection } from '../../kernel/corrections';
 import { hasChange, parseVersion, type Version } from '../../kube/release';
-import type { KubectlChange } from '../../kube/releaseChanges';
 import { readMachine } from '../../node/access';
+import { hasLegacyChange } from '../legacy/kubectlRelease';
 import { fatal, type Program, type Shell } from './program';
 
 type Origin = Pick<Shell, 'release' | 'node' | 'env' | 'engine'>;
@@ -19,17 +19,6 @@ export const VERSION_VARIABLE = 'ORRERY_KUBECTL_VERSION';
  * fallback if the cluster's release is unknown.
  */
 const RECORDED_VERSION: Version = { minor: 34, patch: 5 };
-
-/**
- * Commands saved by an earlier version of the simulator (an earlier `engine`) behave like kubectl
- * 1.34, plus these changes from later releases.
- */
-const CHANGES_OF_EARLIER_ENGINES: readonly KubectlChange[] = [
-  'kubectlAutoscaleNamespace',
-  'kubectlContextShorthand',
-  'kubectlStrictExec',
-  'kubectlDrainDryRun',
-];
 
 /**
  * Returns kubectl's version. On a node, this is the version of the installed package. On the
@@ -57,8 +46,7 @@ export function* readClientVersion(origin: Origin): Program<Version> {
  * includes a named behavior change.
  */
 export function* readClientChanges(origin: Origin): Program<Shell['hasChange']> {
-  if (!hasCorrection(origin, 'kubectlRelease'))
-    return (name) => CHANGES_OF_EARLIER_ENGINES.includes(name);
+  if (!hasCorrection(origin, 'kubectlRelease')) return hasLegacyChange;
   const version = yield* readClientVersion(origin);
   return (name) => hasChange(version, name);
 }

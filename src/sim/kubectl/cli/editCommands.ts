@@ -9,6 +9,7 @@ import { formatYamlError, readYaml } from '../../text/yamlReader';
 import { formatYaml } from '../../text/yamlWriter';
 import { withLastApplied } from '../applyTask';
 import { createRequestError } from '../errors';
+import { rebaseLegacyEdit } from '../legacy/exactVersions';
 import { createThreeWayMergePatch } from '../threeWayPatch';
 import { parseYamlDocuments } from './manifestFiles';
 import { fetchNamedObjects } from './patchHelpers';
@@ -150,14 +151,6 @@ function* fetchOriginalVersion(
     : { ...original, apiVersion: kind.apiVersion, kind: kind.kind };
 }
 
-/** Gives an edited text the UID and resourceVersion of the object as it is now. */
-function withIdentityOf(
-  { metadata: { uid, resourceVersion } }: KubeObject,
-  edited: Fields,
-): Fields {
-  return { ...edited, metadata: { ...Object(edited.metadata), uid, resourceVersion } };
-}
-
 function* editObject(
   { env = {}, node = null }: Shell,
   { kind, name, object }: ResourceInfo,
@@ -201,12 +194,11 @@ function* runEdit(shell: Shell): Program {
       `the namespace from the provided object "${metadata.namespace}" does not match the namespace "${info.namespace}". You must pass '--namespace=${metadata.namespace}' to perform this operation.`,
     );
   const original = yield* fetchOriginalVersion(shell, info, metadata.resourceVersion);
-  // A command that an earlier engine saved may name a version that this run numbers differently.
-  const isRenumbered =
-    !hasCorrection(shell, 'exactVersions') &&
-    original.metadata.resourceVersion !== metadata.resourceVersion;
-  const before = stripManagedFields({ ...(isRenumbered ? info.object : original) });
-  const after = stripManagedFields(isRenumbered ? withIdentityOf(info.object, document) : document);
+  const edit = hasCorrection(shell, 'exactVersions')
+    ? { original, document }
+    : rebaseLegacyEdit({ original, document }, info.object);
+  const before = stripManagedFields({ ...edit.original });
+  const after = stripManagedFields(edit.document);
   if (isSameJson(before, after)) return shell.err('Edit cancelled, no changes made.\n');
   const desired = shell.getBool('save-config')
     ? { ...withLastApplied(after as unknown as KubeObject) }

@@ -1,6 +1,7 @@
 import { hasMatch } from '../../apiserver/cel/re2';
 import { hasCorrection } from '../../kernel/corrections';
 import { getBaseName } from '../files';
+import { LEGACY_GREP_RULES } from '../legacy/grepAsOnNodes';
 import { CommandError, UnsimulatedError } from '../limits';
 import {
   compilePattern,
@@ -8,8 +9,6 @@ import {
   listMatches,
   matchesGlob,
   translateRegexp,
-  WORD_EDGES,
-  withoutDigitClass,
 } from '../patterns';
 import {
   addCount,
@@ -20,16 +19,26 @@ import {
   parseCount,
   splitLines,
 } from './filter';
-import { parseOptions } from './options';
+import { type Options, parseOptions } from './options';
+import { getPatternRules } from './patternRules';
 
 const SPEC =
   'i,ignore-case v,invert-match c,count q,quiet,silent n,line-number o,only-matching w,word-regexp x l,files-with-matches h H s a,text I r,R,recursive E,extended-regexp P,perl-regexp F,fixed-strings e,regexp= f,file= m,max-count= A,after-context= B,before-context= C,context= color,colour line-buffered include=';
 
+const GREP_RULES = {
+  /** Printed between the groups of lines that `-A`, `-B` and `-C` show. */
+  groupSeparator: '--\n',
+  takesPerlSyntax: ({ has }: Options): boolean => has('P'),
+  matchesLine: hasMatch,
+  getExitCode: (hasMatched: boolean): number => (hasMatched ? 0 : 1),
+};
+
 export function createGrep(io: FilterIo): Filter {
   const { memory, charge } = io;
-  const isAsOnNodes = hasCorrection(io, 'grepAsOnNodes');
-  const isPosix = hasCorrection(io, 'posixPatterns');
-  const { has, get, getAll, operands } = parseOptions(io, SPEC);
+  const rules = hasCorrection(io, 'grepAsOnNodes') ? GREP_RULES : LEGACY_GREP_RULES;
+  const { splitPatterns, readPattern, toWord, prefersLongest } = getPatternRules(io);
+  const options = parseOptions(io, SPEC);
+  const { has, get, getAll, operands } = options;
   const [patterns, named] =
     has('e') || has('f')
       ? [
@@ -52,26 +61,22 @@ export function createGrep(io: FilterIo): Filter {
   );
   const files = included.length === 0 && found.length > 0 ? ['/dev/null'] : included;
   if (patterns.length === 0 && !has('f')) throw new CommandError('no pattern was given', 2);
-  const sources = patterns
-    .flatMap((text) => (isPosix ? text.split('\n') : text))
-    .map((pattern) =>
-      has('F')
-        ? escapeRegexp(pattern)
-        : has('P') || (has('E') && !isAsOnNodes)
-          ? pattern
-          : translateRegexp(isPosix ? withoutDigitClass(pattern) : pattern, has('E')),
-    );
+  const sources = patterns.flatMap(splitPatterns).map((pattern) => {
+    if (has('F')) return escapeRegexp(pattern);
+    if (rules.takesPerlSyntax(options)) return pattern;
+    return translateRegexp(readPattern(pattern), has('E'));
+  });
   const joined = sources.length === 0 ? '[^\\s\\S]' : sources.join('|');
   const marked = has('P') ? markShownPart(joined) : null;
   const source = marked ?? joined;
-  const bounded = has('x') ? `^(?:${source})$` : has('w') ? toWord(source, isPosix) : source;
+  const bounded = has('x') ? `^(?:${source})$` : has('w') ? toWord(source) : source;
   const steps = compilePattern(has('i') ? `(?i)${bounded}` : bounded, charge, marked !== null);
   const [after = 0, before = 0] = ['A', 'B'].map((key) => parseCount(get(key) ?? get('C') ?? '0'));
   const max = has('m') ? parseCount(get('m') ?? '') : Infinity;
   const printsCount = has('c') && !has('q') && !has('l');
   const showsNames = has('H') || ((files.length > 1 || files[0] !== named[0]) && !has('h'));
   const listParts = (line: string) =>
-    [...listMatches(steps, line, charge, !has('P') && isPosix)]
+    [...listMatches(steps, line, charge, !has('P') && prefersLongest)]
       .map(([from, to, start = from, end = to]) => line.slice(start, end))
       .filter(Boolean);
   return {
@@ -89,7 +94,7 @@ export function createGrep(io: FilterIo): Filter {
         const shown = getCount(memory, 'shown');
         const isApart = shown > 0 ? number > shown + 1 : memory.hasShown === 1;
         memory.hasShown = 1;
-        if (after + before > 0 && isApart && isAsOnNodes) output.push('--\n');
+        if (after + before > 0 && isApart) output.push(rules.groupSeparator);
         const prefix = (name && name + mark) + (has('n') ? number + mark : '');
         for (const part of has('o') ? listParts(line) : [line]) output.push(`${prefix}${part}\n`);
         memory.shown = number;
@@ -97,10 +102,8 @@ export function createGrep(io: FilterIo): Filter {
       const isSilent = has('q') || has('c') || has('l');
       for (const [i, line] of lines.entries()) {
         const number = offset + i + 1;
-        // kubectl pads its columns with spaces.
         const isHit =
-          getCount(memory, 'hits') < max &&
-          hasMatch(steps, isAsOnNodes ? line : line.trimEnd(), charge) !== has('v');
+          getCount(memory, 'hits') < max && rules.matchesLine(steps, line, charge) !== has('v');
         if (isHit) {
           addCount(memory, 'hits');
           memory.hasMatched = 1;
@@ -127,7 +130,7 @@ export function createGrep(io: FilterIo): Filter {
       if (has('q') && memory.hasMatched) delete memory.failure;
       const label = has('H') && hasCorrection(io, 'gnuOutput') ? '(standard input):' : '';
       if (printsCount && files.length === 0) io.out(`${label}${getCount(memory, 'hits')}\n`);
-      return Number(memory.hasMatched === undefined && (isAsOnNodes || !has('c')));
+      return rules.getExitCode(memory.hasMatched !== undefined, options);
     },
   };
 }
@@ -148,9 +151,4 @@ function markShownPart(pattern: string): string | null {
   if (perlOnly.test(marked) || plain.replace(/\\.|\([^()]*\)/g, '').includes('|'))
     throw new UnsimulatedError('this pattern of grep -P');
   return marked;
-}
-
-/** `-w`: no letter may stand next to the match, which need not begin or end with one itself. */
-function toWord(source: string, isPosix: boolean): string {
-  return isPosix ? `${WORD_EDGES.start}(?:${source})${WORD_EDGES.end}` : `\\b(?:${source})\\b`;
 }

@@ -4,17 +4,12 @@ import { hasMatch } from '../../apiserver/cel/re2';
 import { hasCorrection } from '../../kernel/corrections';
 import { FileError } from '../files';
 import { type Charge, CommandError, checkLength, LIMITS, UnsimulatedError } from '../limits';
-import {
-  compilePattern,
-  escapeRegexp,
-  listMatches,
-  translateRegexp,
-  withoutDigitClass,
-} from '../patterns';
+import { compilePattern, escapeRegexp, listMatches, translateRegexp } from '../patterns';
 import type { Memory } from '../state';
 import { addCount, chomp, type Filter, type FilterIo, splitLines } from './filter';
 import { decodeEscapes } from './format';
 import { parseOptions } from './options';
+import { getPatternRules } from './patternRules';
 
 type Pattern = ReturnType<typeof compilePattern>;
 type Address = number | '$' | Pattern;
@@ -42,7 +37,7 @@ interface Substitution {
 
 function parseProgram(program: string, isExtended: boolean, io: FilterIo): SedCommand[] {
   const { charge } = io;
-  const isPosix = hasCorrection(io, 'posixPatterns');
+  const { readPattern, prefersLongest } = getPatternRules(io);
   let at = 0;
   const take = (pattern: RegExp) => {
     pattern.lastIndex = at;
@@ -69,8 +64,7 @@ function parseProgram(program: string, isExtended: boolean, io: FilterIo): SedCo
       delimiter,
       escapeRegexp(delimiter) === delimiter ? delimiter : `[${delimiter}]`,
     );
-    // An empty pattern repeats the one before it.
-    previous = isPosix ? withoutDigitClass(text) || previous : text;
+    previous = readPattern(text, previous);
     return translateRegexp(previous, isExtended);
   };
   const takeAddress = (): Address | undefined => {
@@ -132,7 +126,12 @@ function parseProgram(program: string, isExtended: boolean, io: FilterIo): SedCo
       throw new CommandError('bad option in substitution expression');
     commands.push({
       ...command,
-      substitution: { pattern, replacement, flags, isLongest: isPosix && source.includes('|') },
+      substitution: {
+        pattern,
+        replacement,
+        flags,
+        isLongest: prefersLongest && source.includes('|'),
+      },
     });
   }
   if (blocks.length > 0) throw new CommandError("unmatched `{'");

@@ -1,10 +1,7 @@
-/**
- * `sort` in the C locale. `hasCorrection` is false for a command that was saved by a version of
- * Orrery from before the named fix. Such a command sorts as that version did, so that saved work
- * replays the same way.
- */
+/** `sort` in the C locale. */
 
 import { hasCorrection } from '../../kernel/corrections';
+import { LEGACY_SORT_RULES } from '../legacy/sortKeys';
 import { CommandError, UnsimulatedError } from '../limits';
 import { chomp, type Filter, type FilterIo, joinLines, mapText, splitLines } from './filter';
 import { type Options, parseOptions } from './options';
@@ -47,13 +44,27 @@ interface Row {
   readonly values: readonly SortValue[];
 }
 
+const SORT_RULES = {
+  /** A key with its own modifiers ignores the global ones. */
+  chooseModifiers: (own: string[], global: string[]): string[] => (own.length > 0 ? own : global),
+  /**
+   * Returns how lines with equal keys are ordered: 1 for ascending by the whole line, -1 for
+   * descending, and 0 to keep their input order.
+   */
+  getTieBreakDirection({ has }: Options): number {
+    if (has('s') || has('u')) return 0;
+    return has('r') ? -1 : 1;
+  },
+};
+
 export function createSort(io: FilterIo): Filter {
+  const rules = hasCorrection(io, 'sortKeys') ? SORT_RULES : LEGACY_SORT_RULES;
   const options = parseOptions(io, OPTION_SPEC);
   const { has, get, getAll, operands } = options;
   const separator = get('t');
   // Without `-k`, the key is the whole line.
-  const keys = (has('k') ? getAll('k') : ['1']).map((text) => parseKey(io, text, options));
-  const tieBreakDirection = getTieBreakDirection(io, options, keys);
+  const keys = (has('k') ? getAll('k') : ['1']).map((text) => parseKey(text, options, rules));
+  const tieBreakDirection = rules.getTieBreakDirection(options, keys[0]?.modifiers);
 
   function toRow(line: string): Row {
     io.charge(keys.length * (1 + line.length / CHARS_PER_UNIT));
@@ -92,14 +103,11 @@ export function createSort(io: FilterIo): Filter {
   });
 }
 
-function parseKey(io: FilterIo, text: string, { has }: Options): SortKey {
+function parseKey(text: string, { has }: Options, rules: typeof SORT_RULES): SortKey {
   const { first, last } = KEY_SYNTAX.exec(text)?.groups ?? {};
   if (first === undefined) throw new UnsimulatedError(`sort -k ${text}`);
-  // A key with its own modifiers ignores the global ones. In commands saved before the fix
-  // `sortKeys`, both apply.
   const keyModifiers = MODIFIERS.filter((letter) => text.includes(letter));
-  const ignoresGlobals = keyModifiers.length > 0 && hasCorrection(io, 'sortKeys');
-  const modifiers = new Set([...keyModifiers, ...(ignoresGlobals ? [] : MODIFIERS.filter(has))]);
+  const modifiers = new Set(rules.chooseModifiers(keyModifiers, MODIFIERS.filter(has)));
   const orders = ORDERS.filter((letter) => modifiers.has(letter));
   if (orders.length > 1)
     throw new CommandError(`options '-${orders.join('')}' are incompatible`, EXIT_ERROR);
@@ -108,17 +116,6 @@ function parseKey(io: FilterIo, text: string, { has }: Options): SortKey {
     lastField: last === undefined ? undefined : Number(last),
     modifiers,
   };
-}
-
-/**
- * Returns how lines with equal keys are ordered: 1 for ascending by the whole line, -1 for
- * descending, and 0 to keep their input order.
- */
-function getTieBreakDirection(io: FilterIo, { has }: Options, keys: readonly SortKey[]): number {
-  const isCorrected = hasCorrection(io, 'sortKeys');
-  if (has('s') || (has('u') && isCorrected)) return 0;
-  const isReversed = isCorrected ? has('r') : keys[0]?.modifiers.has('r');
-  return isReversed ? -1 : 1;
 }
 
 function toSortValue(keyText: string, modifiers: ReadonlySet<string>): SortValue {

@@ -5,6 +5,7 @@
  */
 
 import { hasCorrection } from '../../kernel/corrections';
+import { splitLegacyLine } from '../legacy/xargsQuotes';
 import { CHARS_PER_UNIT, CommandError, checkLength } from '../limits';
 import { reap } from '../tasks';
 import type { Context, Outcome } from './context';
@@ -35,9 +36,8 @@ export function xargs(context: Context): Outcome {
   const input = `${memory.input}`;
   checkLength(input.length);
   run.charge(input.length / CHARS_PER_UNIT);
-  // In a command saved by an older version of Orrery, quotes in the input are ordinary characters.
-  const readsQuotes = hasCorrection(run.machine, 'xargsQuotes');
-  const lines = splitInput(input, options, readsQuotes);
+  const split = hasCorrection(run.machine, 'xargsQuotes') ? splitLine : splitLegacyLine;
+  const lines = splitInput(input, options, split);
   const items = options.has('L') ? lines : lines.flat();
   const batchSize = getBatchSize(options, items.length);
   const start = addCount(memory, 'used', batchSize) - batchSize;
@@ -63,7 +63,8 @@ function getBatchSize({ has, get }: Options, itemCount: number): number {
 }
 
 /** Returns the arguments on each line. */
-function splitInput(input: string, { has, get }: Options, readsQuotes: boolean): string[][] {
+function splitInput(input: string, options: Options, split: typeof splitLine): string[][] {
+  const { has, get } = options;
   if (has('0') || has('d')) {
     const items = input.split(decodeEscapes(get('d') ?? '\0'));
     return (items.at(-1) === '' ? items.slice(0, -1) : items).map((item) => [item]);
@@ -71,11 +72,12 @@ function splitInput(input: string, { has, get }: Options, readsQuotes: boolean):
   // With `-L`, a blank at the end of a line continues it.
   const joined = has('L') ? input.replace(/[ \t]\n+/g, ' ') : input;
   const lines = joined.match(/\S.*/g) ?? [];
-  const wordPattern = readsQuotes ? QUOTED_WORD : /\S+/g;
-  return lines.map((line) => {
-    const words = has('I') ? [line] : (line.match(wordPattern) ?? []);
-    return readsQuotes ? words.map(unquote) : words;
-  });
+  return lines.map((line) => split(line, options));
+}
+
+function splitLine(line: string, { has }: Options): string[] {
+  const words = has('I') ? [line] : (line.match(QUOTED_WORD) ?? []);
+  return words.map(unquote);
 }
 
 function unquote(word: string): string {

@@ -8,7 +8,6 @@ import type { RequestOptions } from '../../../../src/sim/kube/client/apiClient';
 import type { Client } from '../../../../src/sim/kubeadm/commands/command';
 import { discover } from '../../../../src/sim/kubeadm/commands/discovery';
 import { checkEtcd, joinEtcd, leaveEtcd } from '../../../../src/sim/kubeadm/commands/etcdMembers';
-import { olderCertsPhase } from '../../../../src/sim/kubeadm/commands/olderCerts';
 import type { NodeContext } from '../../../../src/sim/kubeadm/commands/settings';
 import {
   downloadCertificates,
@@ -17,6 +16,7 @@ import {
 import { getPin } from '../../../../src/sim/kubeadm/commands/token';
 import { DEFAULT_CONFIGURATION } from '../../../../src/sim/kubeadm/init/clusterConfiguration';
 import { ETCD_URLS_ANNOTATION } from '../../../../src/sim/kubeadm/init/manifests';
+import { legacyCertsPhase } from '../../../../src/sim/kubeadm/legacy/certsPhase';
 import { formatKubeconfig } from '../../../../src/sim/kubeadm/pki/certificateFiles';
 import {
   formatCertificate,
@@ -38,7 +38,7 @@ function setUp(texts: Record<string, string> = {}, { minor = 34, args = [] as st
   const bench = new ToolBench(texts);
   const ctx = {
     io: bench.io,
-    options: parseOptions({ name: 'kubeadm', args }, olderCertsPhase.flags),
+    options: parseOptions({ name: 'kubeadm', args }, legacyCertsPhase.flags),
     version: { minor, patch: 0 },
     machine: MACHINES[2],
     node: { ...MACHINES[2], port: 6443 },
@@ -299,7 +299,7 @@ describe("an older engine's certs phase", () => {
 
   function issue(texts: Record<string, string>, line = 'apiserver') {
     const { bench, ctx } = setUp(texts, { args: [...line.split(' '), '--cert-dir=/pki'] });
-    olderCertsPhase.run(ctx);
+    legacyCertsPhase.run(ctx);
     return (name: string) => parseCertificates(bench.io.read(`/pki/${name}.crt`) ?? '')[0];
   }
 

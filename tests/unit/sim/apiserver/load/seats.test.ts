@@ -2,11 +2,11 @@
 
 import { expect, test } from 'vitest';
 import type { PriorityLevelState } from '../../../../../src/sim/apiserver/fairness/types';
+import { LEGACY_SEAT_RULES } from '../../../../../src/sim/apiserver/legacy/fairSeats';
 import { priceCacheFill, priceList } from '../../../../../src/sim/apiserver/load/prices';
 import {
   canTakeSeats,
   countWaitingCopies,
-  getSeatDemand,
   getSeatsPerCopy,
   takeSeats,
 } from '../../../../../src/sim/apiserver/load/seating';
@@ -80,7 +80,7 @@ test('without Priority and Fairness, every request takes one seat', () => {
 });
 
 test('a request needs room for one copy, unless its level is empty', () => {
-  expect(getSeatDemand(REQUEST)).toBe(15);
+  expect(LEGACY_SEAT_RULES.rankHead(REQUEST)).toBe(15);
   expect(canTakeSeats(SERVER, LEVEL, 7, REQUEST)).toBe(true);
   expect(canTakeSeats(SERVER, LEVEL, 8, REQUEST)).toBe(false);
   expect(canTakeSeats(SERVER, { ...LEVEL, seats: 2 }, 0, REQUEST)).toBe(true);

@@ -1,13 +1,10 @@
-/**
- * Keeps work that was saved by an older simulator version (engine) replayable, by removing the
- * default files that later versions added to a machine's disk.
- */
+/** Before engine 20, a machine started with fewer files, and before engine 18 with fewer still. */
 
-import { type CommandOrigin, hasCorrection } from '../kernel/corrections';
-import type { FileTree } from '../shell/types';
+import { type CommandOrigin, hasCorrection } from '../../kernel/corrections';
+import type { FileTree } from '../../shell/types';
 
 /**
- * The paths that each versioned behavior change (see kernel/corrections.ts) added. For example, a
+ * The paths that each correction added. For example, a
  * saved `mkdir /etc/containerd` would fail now that the folder exists. The programs in /usr/bin,
  * /etc/resolv.conf and the host name in /proc stay, because today's tools need them.
  */
@@ -22,11 +19,10 @@ const ADDED_PATHS = [
   ],
 ] as const;
 
-export function withoutLaterFiles(files: FileTree, start: CommandOrigin): FileTree {
+export function toLegacyDisk(files: FileTree, start: CommandOrigin): FileTree {
   const patterns = ADDED_PATHS.flatMap(([name, paths]) =>
     hasCorrection(start, name) ? [] : paths,
   );
-  if (patterns.length === 0) return files;
   return Object.fromEntries(
     Object.entries(files).filter(([path]) => !patterns.some((pattern) => pattern.test(path))),
   );

@@ -1,13 +1,25 @@
-/** How a command gets its words without the correction `bashWords`. */
+/** Before engine 16, the workstation's shell forgave unquoted braces and an overwritten input. */
 
-import { getPlainName } from './aliases';
-import { expandFields, type Scope } from './expand';
-import { findEntry } from './files';
-import type { Run, Task } from './state';
-import type { SimpleCommand } from './syntax';
+import { getPlainName } from '../aliases';
+import { expandFields, expandText, type Scope } from '../expand';
+import { findEntry } from '../files';
+import type { Run, Task } from '../state';
+import type { SimpleCommand } from '../syntax';
+
+export function expandLegacyCommand(
+  node: SimpleCommand,
+  scope: Scope,
+  run: Run,
+  task: Task,
+): { argv: readonly string[]; targets: string[] } {
+  const fields = expandTypedWords(node, scope);
+  const targets = node.redirects.map(({ target }) => expandText(target, scope));
+  const overwritten = targets.find((_, i) => node.redirects[i]?.operator === '>');
+  return { argv: keepOverwrittenInput(run, task, fields, overwritten), targets };
+}
 
 /** Unquoted JSON and JSONPath keep their braces, and kubectl gets a lone `*` as it is. */
-export function expandTypedWords(command: SimpleCommand, scope: Scope): string[] {
+function expandTypedWords(command: SimpleCommand, scope: Scope): string[] {
   const name = getPlainName(command);
   const isKubectl = name === 'kubectl' || name === 'k';
   const glob = (pattern: string) => (isKubectl && pattern === '*' ? [] : scope.glob(pattern));
@@ -18,7 +30,7 @@ export function expandTypedWords(command: SimpleCommand, scope: Scope): string[]
 const OLD_TEXT_PATH = '/dev/fd/10';
 
 /** In `sed s/a/b/ FILE > FILE`, the command still reads the old text. */
-export function keepOverwrittenInput(
+function keepOverwrittenInput(
   run: Run,
   { cwd }: Task,
   argv: readonly string[],

@@ -1,11 +1,10 @@
 /**
- * Keeps old saved terminal commands working when they contain a resourceVersion or etcd lease ID
- * that the user copied from earlier output. On a kubeadm cluster, these numbers have shifted since
- * simulator version (engine) 16, because the cluster now starts with more objects for CoreDNS and
- * kube-proxy. So each copied value is replaced with the value that the replay has printed.
+ * Before engine 17, a kubeadm cluster started with fewer objects for CoreDNS and kube-proxy, so its
+ * resourceVersions and etcd lease IDs were others. Each one that the user copied into a command is
+ * replaced with the value that the replay has printed.
  */
 
-import type { KubectlCommand } from '../kubectl/types';
+import type { KubectlCommand, TypedLine } from '../../kubectl/types';
 
 /** A typed or printed version, with the UID that follows it in YAML and JSON. */
 const VERSION = /(resource-?version\W{1,5})(\d+)(?=(?:\W+uid\W+([\w-]{36}))?)/gi;
@@ -16,8 +15,23 @@ const MAX_SHIFT = 40;
 const LEASE_ID = /\b00[01][0-9a-f]{13}\b/g;
 const GRANTED_LEASE = /(?<=^lease )\w+(?= granted)/gm;
 
-/** `earlier` are the lines before the one that holds `text`. */
-export function replaceCopiedValues(text: string, earlier: readonly KubectlCommand[]): string {
+/** `earlier` are the lines before `typed`. */
+export function translateLegacyLine(
+  typed: TypedLine,
+  earlier: readonly KubectlCommand[],
+): TypedLine {
+  const { line, stdin, files } = typed;
+  const replace = (text: string) => replaceCopiedValues(text, earlier);
+  const newFiles = Object.entries(files ?? {}).map(([path, text]) => [path, replace(text)]);
+  return {
+    ...typed,
+    line: replace(line),
+    ...(stdin !== undefined && { stdin: replace(stdin) }),
+    ...(files !== undefined && { files: Object.fromEntries(newFiles) }),
+  };
+}
+
+function replaceCopiedValues(text: string, earlier: readonly KubectlCommand[]): string {
   if (text.search(VERSION) < 0 && text.search(LEASE_ID) < 0) return text;
   const outputs = earlier.map(({ output }) => output.join('\n'));
   const granted = outputs.flatMap((output) => output.match(GRANTED_LEASE) ?? []);

@@ -1,16 +1,12 @@
-/**
- * A lenient implementation of `kubeadm init phase certs`, for compatibility. It is used only for
- * commands that were saved with older versions of Orrery, which behaved this way (`certsPhase` in
- * kernel/corrections.ts).
- */
+/** Before engine 16, `kubeadm init phase certs` took any flag, and replaced half a key pair. */
 
 import { UnsimulatedError } from '../../shell/limits';
+import { type Command, type Context, fail, getList } from '../commands/command';
 import type { ManagedCertificate } from '../pki/catalog';
 import { getBasePath, isKubeconfig, MANAGED_CERTIFICATES } from '../pki/catalog';
 import { findCertificate, PKI_DIR, toKeyPairFiles } from '../pki/certificateFiles';
 import { issueCertificate, parseKey } from '../pki/certificates';
 import { getTime, writeFiles } from '../tools/machine';
-import { type Command, type Context, fail, getList } from './command';
 
 const KEY_PAIRS = MANAGED_CERTIFICATES.filter(({ name }) => !isKubeconfig(name));
 
@@ -44,7 +40,7 @@ function ensureKeyPair(ctx: Context, { name, authority, getSubject }: ManagedCer
   ctx.print(`[certs] Generating "${label}" certificate and key`);
 }
 
-export const olderCertsPhase: Command = {
+export const legacyCertsPhase: Command = {
   name: 'init phase certs',
   description: 'Issue a certificate whose files are missing',
   operand: 'all|NAME',
