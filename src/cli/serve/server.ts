@@ -73,7 +73,9 @@ export async function createApiPort(deps: ServerDeps): Promise<ApiPort> {
   // ends a watch.
   const secure = createSecureServer({ key, cert, allowHTTP1: true });
   secure.on('request', listener);
-  for (const server of [plain, secure])
+  for (const server of [plain, secure]) {
+    // Newer Nodes decline other upgrades themselves. Node 26 must, as it keeps the body out of `head`.
+    Object.assign(server, { shouldUpgradeCallback: isRemoteCommand });
     server.on('upgrade', (request: IncomingMessage, socket: Socket, head: Buffer) => {
       socket.on('error', () => socket.destroy());
       if (isRemoteCommand(request)) listener(request, createLastResponse(request), head);
@@ -82,6 +84,7 @@ export async function createApiPort(deps: ServerDeps): Promise<ApiPort> {
         plain.emit('connection', socket);
       }
     });
+  }
   const sockets = new Set<Socket>();
   const tcpServer = createTcpServer((socket) => {
     sockets.add(socket);
