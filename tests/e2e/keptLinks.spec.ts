@@ -13,7 +13,11 @@ const findLink = (name: string) => links.find((it) => it.name === name)?.link ??
 test('the first hour, a slide and a lesson open with their work', async ({ cold: page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.addInitScript(
-    ([key = '', value = '']) => localStorage.getItem(key) ?? localStorage.setItem(key, value),
+    ([key = '', value = '']) => {
+      // A blank page has no storage.
+      if (location.protocol !== 'about:' && localStorage.getItem(key) === null)
+        localStorage.setItem(key, value);
+    },
     [PROGRESS_KEY, progress],
   );
   await open(page, '#/talk/first-hour');
