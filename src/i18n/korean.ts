@@ -109,3 +109,8 @@ export function getKoreanReading(text: string): string {
 export function withParticle(word: string, particle: Particle): string {
   return `${word}${pickParticle(getKoreanReading(word), particle)}`;
 }
+
+/** The particle of a template's `{name:을/를}`. An unknown pair gives none. */
+export function chooseParticle(word: string, pair: string): string {
+  return isParticle(pair) ? pickParticle(getKoreanReading(word), pair) : '';
+}

@@ -2,7 +2,7 @@
 
 import type { PanelName } from '../../scenario/panels';
 import type { ClusterSpec } from '../../sim/settings/spec';
-import type { Narrator } from './types';
+import type { Depth, Narrator } from './types';
 
 type NarratorName = 'cluster' | 'election' | 'partition' | 'placement';
 
@@ -21,17 +21,20 @@ export const NARRATORS: Record<NarratorName, () => Promise<Narrator<unknown>>> =
 const loadedNarrators = new Map<unknown, Narrator<unknown>>();
 
 /** A panel without a narrator of its own gets that of the whole cluster. */
-function chooseNarrator(panel: PanelName, { kube, lab }: ClusterSpec): NarratorName {
+function chooseNarrator(panel: PanelName, { kube, lab }: ClusterSpec, depth: Depth): NarratorName {
   if (lab !== null) return 'partition';
-  if (kube === null || panel === 'raft' || panel === 'logs') return 'election';
+  if (kube === null) return 'election';
+  if (depth === 'cluster') return 'cluster';
+  if (panel === 'raft' || panel === 'logs') return 'election';
   return panel === 'placement' || panel === 'scheduler' ? 'placement' : 'cluster';
 }
 
 export async function loadNarrator(
   panel: PanelName,
   cluster: ClusterSpec,
+  depth: Depth = 'component',
 ): Promise<Narrator<unknown>> {
-  const load = NARRATORS[chooseNarrator(panel, cluster)];
+  const load = NARRATORS[chooseNarrator(panel, cluster, depth)];
   const narrator = loadedNarrators.get(load) ?? (await load());
   loadedNarrators.set(load, narrator);
   return narrator;

@@ -18,11 +18,11 @@ const HEARTBEAT_REST_SPEED = 0.1;
 /** `computeUntil` starts simulating in the background. It throws if the run is no longer open. */
 export async function queryCaptions(
   history: History,
-  { panel, after, until }: CaptionRequest,
+  { panel, depth, after, until }: CaptionRequest,
   computeUntil: (at: number) => void,
 ): Promise<CaptionBatch> {
   const { cluster } = history.input.scenario;
-  const narrator = await loadNarrator(panel, cluster);
+  const narrator = await loadNarrator(panel, cluster, depth);
   const { lookaheadMicros, restSpeed = cluster.kube === null ? HEARTBEAT_REST_SPEED : 1 } =
     narrator;
   const log = history.captionLogs.get(narrator) ?? new CaptionLog(narrator);

@@ -3,11 +3,25 @@
  * control the playback speed.
  */
 
+import type { ActorTone } from '../../explain/activity/describeActor';
 import type { LocalizedText } from '../../i18n/text';
 import type { PanelName } from '../../scenario/panels';
 import type { UserAction } from '../../scenario/types';
 import type { RunHistory } from '../../sim/cluster/contract';
 import type { SimEvent } from '../../sim/kernel/types';
+
+/** What a sentence says about the run, as plain data. */
+export interface Claim {
+  /** The subject and the template, such as `election.elected`. */
+  readonly key: string;
+  readonly values: Readonly<Record<string, ClaimValue>>;
+}
+
+/** A number, a name, a name in both languages, a cause or verdict, or a list. */
+export type ClaimValue = number | string | LocalizedText | Claim | readonly ClaimValue[];
+
+/** A run is told across the whole cluster, or inside one component. */
+export type Depth = 'cluster' | 'component';
 
 /** One moment of a run that is worth seeing. It is current until the next one. */
 export interface Caption {
@@ -18,11 +32,14 @@ export interface Caption {
   readonly kind: string;
   /** Without a sentence, the previous one stays, and the caption only changes the pace. */
   readonly sentence?: LocalizedText;
+  /** Every sentence has a claim and an actor. That of an action's own sentence is `user`. */
+  readonly claim?: Claim;
+  readonly actor?: ActorTone | 'user';
   /** The entities that the sentence speaks of, which the picture keeps bright. */
   readonly subjects?: readonly string[];
   /** Plain values for the picture, such as the two ends and the label of a message. */
   readonly details?: Readonly<Record<string, unknown>>;
-  /** The real seconds for which playback freezes when the caption appears. */
+  /** The real seconds for which time stands still while the picture animates. Not reading time. */
   readonly holdSeconds: number;
   /** Simulated seconds per real second after that. `rest` means that the cluster has settled. */
   readonly speed: number | 'rest';
@@ -67,6 +84,8 @@ export interface ShownCaption {
 
 export interface CaptionRequest {
   readonly panel: PanelName;
+  /** By default, a panel that shows one component is told inside it. */
+  readonly depth?: Depth;
   /** The caller has the captions up to this time already. */
   readonly after: number;
   /** The time up to which the run is to be computed and read. */

@@ -7,6 +7,7 @@ import type { LocalRequest } from '../etcd/kv/types';
 import { CONNECTION_LOST, DEADLINE_EXCEEDED, TIMEOUT } from '../etcd/server/errors';
 import { isReadOperation } from '../etcd/server/pendingRequests';
 import type { Operation, RequestBody, ResponseBody } from '../etcd/types';
+import type { NoteData } from '../kernel/noteFields';
 import type { Body, Effect } from '../kernel/types';
 import type { ClientBody, ClientContext, ClientOperation, SettledOutcome } from './types';
 
@@ -139,7 +140,7 @@ export function finishOperation(
 ): void {
   const { client, event, effects } = ctx;
   const { name, loop, every } = client.spec;
-  const data = {
+  const data: NoteData<'answer'> = {
     client: name,
     label: operation.label,
     member: operation.to,

@@ -1,6 +1,7 @@
 /** The clients that are not pods (steady loads and the console), and the record of all requests. */
 
 import { PROVIDER_ID, type ProviderState } from '../cloud-controller-manager/types';
+import type { NoteData } from '../kernel/noteFields';
 import type { Component, CurrentEvent, Effect, Entities } from '../kernel/types';
 import type { KubeletState } from '../kubelet/types';
 import type { NetworkReply } from '../shell/types';
@@ -130,7 +131,12 @@ function failWithoutClient(
   };
   const body: RecordBody = { type: 'RECORD', record };
   return [
-    { kind: 'note', reason: 'requestEnded', about: TRAFFIC_ID, data: { ...record } },
+    {
+      kind: 'note',
+      reason: 'requestEnded',
+      about: TRAFFIC_ID,
+      data: { ...record } satisfies NoteData<'requestEnded'>,
+    },
     { kind: 'call', to: TRAFFIC_ID, body },
   ];
 }

@@ -3,6 +3,7 @@
  */
 
 import { addCause } from '../kernel/effects';
+import type { NoteData } from '../kernel/noteFields';
 import type {
   Component,
   CurrentEvent,
@@ -164,10 +165,10 @@ export function failToStart<S extends FailableProcessState>(
 }
 
 /** Adds a note to the trace. `cause` is an earlier event that the note depends on. */
-export function addNote<S>(
+export function addNote<S, Reason extends string>(
   { self, effects }: EventContext<S>,
-  reason: string,
-  data: Readonly<Record<string, unknown>>,
+  reason: Reason,
+  data: NoteData<Reason>,
   cause?: EventId,
 ): void {
   const about = self.slice(self.indexOf('/') + 1);

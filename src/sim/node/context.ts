@@ -61,7 +61,7 @@ export function noteMachine<R extends keyof MachineNotes>(
 ): void {
   // CoreDNS is told like any other Deployment.
   if ('entity' in data && String(data.entity).startsWith(DNS_ID_PREFIX)) return;
-  addNote(ctx, reason, { node: ctx.state.spec.name, ...data });
+  addNote<typeof ctx.state, string>(ctx, reason, { node: ctx.state.spec.name, ...data });
 }
 
 export function writeHostFiles(ctx: KubeletContext, changes: FileChanges): void {

@@ -9,23 +9,19 @@ import { getEffectiveTimeout } from '../../../sim/apiserver/server/pipeline';
 import type { ApiServerState } from '../../../sim/apiserver/types';
 import { listStates } from '../../../sim/cluster/hosts';
 import { listMembers } from '../../../sim/etcd/members';
-import type { Micros, Note } from '../../../sim/kernel/types';
+import type { Micros } from '../../../sim/kernel/types';
 import { type CandidateState, isLeading } from '../../../sim/kube/client/leaderElection';
 import type { KubectlState } from '../../../sim/kubectl/types';
+import type { TypedNote } from '../notes';
+import type { Line, Wait } from '../story';
+import { createCountdown, createLostMessage, createMessage } from './details';
 import { LABELS } from './labels';
+import type { ClusterTeller } from './memory';
 import { ELECTED, findTimer, getComponent, getPartState, isWorking, type Part } from './parts';
 import { getParts, isApiServing, isAvailable, isUninitialized, type Status } from './status';
-import {
-  createCountdown,
-  createLostMessage,
-  createMessage,
-  type Line,
-  type Teller,
-  type WaitLine,
-} from './story';
 import { NAMES, say } from './texts';
 
-export function readControlPlaneNote(teller: Teller, { reason, data }: Note): void {
+export function readControlPlaneNote(teller: ClusterTeller, { reason, data }: TypedNote): void {
   if (reason !== 'elected' && reason !== 'leaseLost' && reason !== 'role') return;
   const component = getComponent(teller.event.to);
   if (component === undefined || component === 'node') return;
@@ -42,6 +38,7 @@ export function readControlPlaneNote(teller: Teller, { reason, data }: Note): vo
     const sentence = say(isOneOfMany ? 'leasesAcquired' : 'leaseAcquired', { name });
     teller.tell({
       kind: 'leaseAcquired',
+      actor: component,
       ...(teller.isNews(reason) && { sentence }),
       subjects: [component, 'apiserver'],
       details: { message: createMessage(component, 'apiserver', LABELS.takeLease) },
@@ -50,6 +47,7 @@ export function readControlPlaneNote(teller: Teller, { reason, data }: Note): vo
     const others = listCutOffLeaders(teller.status).map((part) => part.component);
     teller.tell({
       kind: reason,
+      actor: component,
       sentence: say(others.length > 0 ? 'leasesLost' : 'leaseLost', { name }),
       subjects: [component, ...others],
       details: { note: { on: component, text: LABELS.leaseLost } },
@@ -57,11 +55,14 @@ export function readControlPlaneNote(teller: Teller, { reason, data }: Note): vo
   }
 }
 
-export function readControlPlaneActivity(teller: Teller, { kind, node = '' }: Activity): void {
+export function readControlPlaneActivity(
+  teller: ClusterTeller,
+  { kind, node = '' }: Activity,
+): void {
   const cloud = 'cloud-controller-manager';
   if (kind === 'commandFailed') {
-    teller.update({ result: 'changeFailed' });
-    if (teller.story.refusal !== null || !teller.isNews(kind)) return;
+    teller.remember({ result: 'changeFailed' });
+    if (teller.memory.refusal !== null || !teller.isNews(kind)) return;
     const { outage } = teller.status;
     teller.tell({
       kind: 'changeFailed',
@@ -85,7 +86,7 @@ export function readControlPlaneActivity(teller: Teller, { kind, node = '' }: Ac
       details: { message: createMessage(cloud, 'apiserver', LABELS.deleteNode(node)) },
     });
   // A newly elected manager also reports existing load balancers, which need no caption.
-  else if (kind === 'balancerCreated' && !teller.story.stagesBefore.includes('loadBalancerReady'))
+  else if (kind === 'balancerCreated' && !teller.memory.stagesBefore.includes('loadBalancerReady'))
     teller.tell({
       kind,
       sentence: say('balancerCreated'),
@@ -120,13 +121,14 @@ function listCutOffLeaders(status: Status): Part[] {
   );
 }
 
-export function findRenewalWait(status: Status): WaitLine | null {
+export function findRenewalWait(status: Status): Wait | null {
   const leaders = listCutOffLeaders(status);
   const component = leaders[0]?.component;
   const until = findTimer(status.world, leaders, /^renewDeadline$/);
   if (component === undefined || component === 'node' || until === undefined) return null;
   return {
     kind: 'awaitLeaseLoss',
+    actor: component,
     sentence: say(leaders.length > 1 ? 'cannotRenewAll' : 'cannotRenew', {
       name: NAMES[component],
     }),
@@ -137,7 +139,7 @@ export function findRenewalWait(status: Status): WaitLine | null {
 }
 
 /** Finds a command whose request the API server has not answered. */
-export function findRequestWait(status: Status): WaitLine | null {
+export function findRequestWait(status: Status): Wait | null {
   const isRunning = listStates<KubectlState>(status.world, 'kubectl').some(({ commands }) =>
     commands.some(({ endedAt, isStreaming }) => endedAt === null && !isStreaming),
   );
@@ -159,7 +161,7 @@ export function findRequestWait(status: Status): WaitLine | null {
 }
 
 /** Returns the wait for etcd to elect a leader, or for the API server to become usable. */
-export function findStorageWait(status: Status): WaitLine | null {
+export function findStorageWait(status: Status): Wait | null {
   const hasLeader = listMembers(status.world).some(
     (member) => member.status === 'running' && member.raft.role === 'leader',
   );
@@ -181,7 +183,7 @@ export function findStorageWait(status: Status): WaitLine | null {
 }
 
 /** Finds the components that run but do not hold their Lease yet. */
-export function findLeaseWait(status: Status): WaitLine | null {
+export function findLeaseWait(status: Status): Wait | null {
   const waiting = ELECTED.filter((component) => {
     const candidates = getParts(status, component).filter(isWorking);
     return candidates.length > 0 && !candidates.some((part) => isLeader(status, part));
@@ -198,6 +200,7 @@ export function findLeaseWait(status: Status): WaitLine | null {
   if (expiry === undefined) return { kind: 'awaitCampaign', subjects: waiting, details };
   return {
     kind: 'awaitLease',
+    actor: first,
     sentence: say(waiting.length > 1 ? 'awaitsLeases' : 'awaitsLease', { name: NAMES[first] }),
     subjects: waiting,
     details,
@@ -206,7 +209,7 @@ export function findLeaseWait(status: Status): WaitLine | null {
 }
 
 /** Finds a static pod of the control plane that has exited, and waits for its kubelet. */
-export function findRestartWait({ waits, parts, hasQuorum }: Status): WaitLine | null {
+export function findRestartWait({ waits, parts, hasQuorum }: Status): Wait | null {
   const wait = waits.find(({ kind }) => kind === 'crashBackoff');
   const component = parts.find(({ name }) => name === wait?.subject)?.component;
   if (!hasQuorum || wait === undefined || component === undefined || component === 'node')

@@ -4,20 +4,15 @@
  */
 
 import type { Activity } from '../../../explain/activity/types';
-import type { Note } from '../../../sim/kernel/types';
 import { isReady } from '../../../sim/kube/conditions';
 import type { Node } from '../../../sim/kube/types';
-import type { RequestRecord } from '../../../sim/kube-proxy/types';
+import type { TypedNote } from '../notes';
+import type { Wait } from '../story';
+import { createCountdown, createLostMessage, createMessage } from './details';
 import { LABELS } from './labels';
+import type { ClusterTeller } from './memory';
 import { getSubject, isWorking, type Part } from './parts';
 import { findNodePart, getParts, getPodId, isAvailable, type Status } from './status';
-import {
-  createCountdown,
-  createLostMessage,
-  createMessage,
-  type Teller,
-  type WaitLine,
-} from './story';
 import { say } from './texts';
 import { findPodIds, rememberLostPod } from './workloads';
 
@@ -28,9 +23,9 @@ export function listLostNodes(status: Status): Part[] {
 }
 
 /** Adds a caption for the first user request that times out because its pod's node is down. */
-export function readFailedRequest(teller: Teller, { reason, data }: Note): void {
+export function readFailedRequest(teller: ClusterTeller, { reason, data }: TypedNote): void {
   if (reason !== 'requestEnded') return;
-  const { source, result, destination } = data as Partial<RequestRecord>;
+  const { source, result, destination } = data;
   if (source !== 'load' || result?.outcome !== 'timeout' || !destination) return;
   if (!teller.isNews(`failed on ${destination.node}`, 1)) return;
   const part = findNodePart(teller.status, destination.node);
@@ -44,7 +39,7 @@ export function readFailedRequest(teller: Teller, { reason, data }: Note): void 
   });
 }
 
-export function readNodeActivity(teller: Teller, activity: Activity): void {
+export function readNodeActivity(teller: ClusterTeller, activity: Activity): void {
   const { kind, node = '', names: [pod = ''] = [], values } = activity;
   const manager = ['controller-manager', 'apiserver'];
   if (kind === 'evicted') rememberLostPod(teller, { name: pod, outcome: 'nodeLossRepaired' });
@@ -82,7 +77,7 @@ export function readNodeActivity(teller: Teller, activity: Activity): void {
  * Whether the pod's node is Ready again. An eviction is also canceled when its pod is deleted, or
  * when the last node fails.
  */
-function isCanceledByReturn({ status }: Teller, name: string): boolean {
+function isCanceledByReturn({ status }: ClusterTeller, name: string): boolean {
   const pod = status.pods.find(({ metadata }) => metadata.name === name);
   return status.nodes.some((node) => node.metadata.name === pod?.spec.nodeName && isReady(node));
 }
@@ -94,7 +89,7 @@ function hasUnreachableTaint({ spec }: Node): boolean {
 }
 
 /** Returns the wait for a running node that is not Ready yet, or is still tainted. */
-export function findReturningNode(status: Status): WaitLine | null {
+export function findReturningNode(status: Status): Wait | null {
   const hasManager = isAvailable(status, 'controller-manager');
   const nodes = new Map(status.nodes.map((node) => [node.metadata.name, node]));
   for (const part of getParts(status, 'node').filter(isWorking)) {
@@ -110,7 +105,7 @@ export function findReturningNode(status: Status): WaitLine | null {
 }
 
 /** Returns the wait until an unreachable node is marked NotReady, or its pods are evicted. */
-export function findNodeWait(status: Status): WaitLine | null {
+export function findNodeWait(status: Status): Wait | null {
   if (!isAvailable(status, 'controller-manager')) return null;
   const wait = status.waits.find(({ kind }) => kind === 'nodeGrace' || kind === 'eviction');
   if (wait?.kind === 'nodeGrace') {

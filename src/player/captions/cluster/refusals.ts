@@ -3,27 +3,31 @@
  * that passed (authentication, authorization, admission), and one for the check that failed.
  */
 
-import type { Note } from '../../../sim/kernel/types';
+import type { TypedNote } from '../notes';
+import type { Ending } from '../story';
+import { createMessage } from './details';
 import { LABELS } from './labels';
-import { createMessage, type Line, SENTENCE_SECONDS, type Teller } from './story';
+import type { ClusterTeller } from './memory';
 import { say } from './texts';
 
 const CHECKS = ['authentication', 'authorization', 'admission'] as const;
+/** A check has no sentence, only a note in the picture. */
+const CHECK_SECONDS = 2;
 
-export function readRefusal(teller: Teller, { reason, data }: Note): void {
-  if (reason !== 'replied' || !String(data.request).startsWith('kubectl/')) return;
+export function readRefusal(teller: ClusterTeller, { reason, data }: TypedNote): void {
+  if (reason !== 'replied' || !data.request.startsWith('kubectl/')) return;
   const failed = CHECKS.find((check) => check === data.stage);
-  const code = Number(data.code);
+  const { code } = data;
   // A request can also time out during a check, which is no refusal.
   if (failed === undefined || code >= 500 || !teller.isNews('refusal', 1)) return;
   const subjects = ['apiserver'];
   const message = createMessage('client', 'apiserver', LABELS.request);
-  teller.tell(teller.story.request ?? { kind: 'request', subjects, details: { message } });
+  teller.tell(teller.memory.request ?? { kind: 'request', subjects, details: { message } });
   for (const check of CHECKS.slice(0, CHECKS.indexOf(failed))) {
     const note = { on: 'apiserver', text: LABELS.passed(LABELS[check]) };
-    teller.tell({ kind: 'checkPassed', subjects, details: { note } }, SENTENCE_SECONDS);
+    teller.tell({ kind: 'checkPassed', subjects, details: { note }, holdSeconds: CHECK_SECONDS });
   }
-  const refusal: Line = {
+  const refusal: Ending = {
     kind: `${failed}Failed`,
     sentence: say(`${failed}Failed`),
     subjects,
@@ -32,5 +36,5 @@ export function readRefusal(teller: Teller, { reason, data }: Note): void {
     },
   };
   teller.tell({ ...refusal, outcomes: ['changeFailed'] });
-  teller.update({ request: null, refusal });
+  teller.remember({ request: null, refusal });
 }

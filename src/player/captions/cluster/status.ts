@@ -17,6 +17,7 @@ import type { Deployment, KubeObject, Node, Pod, Service } from '../../../sim/ku
 import { readTraffic } from '../../../sim/kube-proxy/users';
 import { countMembers } from '../../command-steps/stalls';
 import { parseStoredValue } from '../../writeIndex';
+import { hasNote } from '../notes';
 import { type Component, getPartState, isWorking, listParts, type Part } from './parts';
 
 export interface Status {
@@ -37,9 +38,8 @@ export interface Status {
 /** Whether users are served is decided from the requests of this recent period. */
 export const USERS_WINDOW_MICROS = 3 * SECOND;
 
-/** Reads the world just after an event. */
-export function readStatus(history: RunHistory, { id, at }: SimEvent): Status {
-  const world = history.worldAt(id + 1);
+export function readStatus(history: RunHistory, eventCount: number, at: Micros): Status {
+  const world = history.worldAt(eventCount);
   const parts = listParts(world);
   const { connected, total } = countMembers(world);
   const hasQuorum = connected * 2 > total;
@@ -58,7 +58,7 @@ export function readStatus(history: RunHistory, { id, at }: SimEvent): Status {
     balancers: listStored<Service>(world, 'services/specs').filter(
       ({ spec }) => spec.type === 'LoadBalancer',
     ),
-    waits: listWaits({ history, world, at, eventCount: id + 1 }),
+    waits: listWaits({ history, world, at, eventCount }),
   };
 }
 
@@ -139,8 +139,10 @@ export function hasUsers({ world }: Status): boolean {
   return Object.keys(readTraffic(world.entities)?.loads ?? {}).length > 0;
 }
 
+export type UsersVerdict = 'served' | 'someFail' | 'allFail' | null;
+
 /** How the users' latest requests have ended; null if none has. */
-export function judgeUsers({ world }: Status): 'served' | 'someFail' | 'allFail' | null {
+export function judgeUsers({ world }: Status): UsersVerdict {
   const since: Micros = world.at - USERS_WINDOW_MICROS;
   const outcomes = Object.values(readTraffic(world.entities)?.services ?? {})
     .flatMap(({ requests }) => requests)
@@ -169,4 +171,20 @@ export function listStages(status: Status): string[] {
     usersServed: judgeUsers(status) === 'served',
   };
   return Object.entries(stages).flatMap(([stage, holds]) => (holds ? [stage] : []));
+}
+
+const STATUS_KEY = /^\/registry\/(pods|minions|deployments|services)\//;
+
+/** Whether an event may change the parts or objects of a `Status`. */
+export function mayChangeStatus(event: SimEvent): boolean {
+  return (
+    event.kind === 'action' ||
+    hasNote(
+      event,
+      ({ reason, data }) =>
+        reason === 'elected' ||
+        reason === 'leaseLost' ||
+        (reason === 'stored' && STATUS_KEY.test(data.key)),
+    )
+  );
 }

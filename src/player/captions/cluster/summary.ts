@@ -5,7 +5,10 @@
 
 import type { LocalizedText } from '../../../i18n/text';
 import { isReady } from '../../../sim/kube/conditions';
+import type { Sentence } from '../sentences';
+import type { Ending } from '../story';
 import { LABELS } from './labels';
+import type { ClusterMemory } from './memory';
 import { listLostNodes } from './nodeFailures';
 import { ELECTED, isWorking } from './parts';
 import {
@@ -17,15 +20,14 @@ import {
   judgeUsers,
   type Status,
 } from './status';
-import type { Line, Story } from './story';
 import { NAMES, say } from './texts';
 
 interface Summary {
-  readonly text: LocalizedText;
+  readonly text: Sentence;
   readonly note?: { readonly on: string; readonly text: LocalizedText };
 }
 
-export function summarize(status: Status, result: Story['result']): Line {
+export function summarize(status: Status, result: ClusterMemory['result']): Ending {
   if (!status.parts.some(({ isOn }) => isOn))
     return { kind: 'rest', sentence: say('allOff'), subjects: [] };
   const { text, note } =
@@ -43,7 +45,7 @@ export function summarize(status: Status, result: Story['result']): Line {
   };
 }
 
-function describeOutage(status: Status, result: Story['result']): Summary | null {
+function describeOutage(status: Status, result: ClusterMemory['result']): Summary | null {
   if (status.outage === null) return null;
   const cause = say(status.outage);
   const text = say(result === 'changeFailed' ? 'failedBecause' : 'frozen', { cause });
@@ -74,7 +76,7 @@ function describeStall(status: Status): Summary | null {
   return null;
 }
 
-function describeLostNodes(status: Status, result: Story['result']): Summary | null {
+function describeLostNodes(status: Status, result: ClusterMemory['result']): Summary | null {
   const lost = listLostNodes(status);
   const [first] = lost;
   if (getParts(status, 'node').length > 0 && !isAvailable(status, 'node'))
@@ -103,7 +105,7 @@ function describeMissingComponent(status: Status): Summary | null {
   return null;
 }
 
-function describePods(status: Status, result: Story['result']): Summary {
+function describePods(status: Status, result: ClusterMemory['result']): Summary {
   const { pods } = status;
   const count = countReadyPods(status);
   const { wants, has } = countReplicas(status);
@@ -122,7 +124,7 @@ function describePods(status: Status, result: Story['result']): Summary {
 }
 
 /** After a pod was replaced, adds a note such as "wants 3, has 3" to the controller manager. */
-function withComparison(text: LocalizedText, status: Status, result: Story['result']): Summary {
+function withComparison(text: Sentence, status: Status, result: ClusterMemory['result']): Summary {
   const { wants, has } = countReplicas(status);
   if (result === null || result === 'changeFailed' || wants === 0) return { text };
   return { text, note: { on: 'controller-manager', text: LABELS.compare(wants, has) } };

@@ -1,10 +1,6 @@
-/**
- * The caption templates of the cluster map, in English and Korean. `{name}` inserts a value,
- * `{name:을/를}` adds a Korean particle, and `[one|many]` depends on the value `count`.
- */
+/** The sentences of the cluster map, in English and Korean. */
 
-import { isParticle, withParticle } from '../../../i18n/korean';
-import type { Lang, LocalizedText } from '../../../i18n/text';
+import { defineSentences } from '../sentences';
 
 export const NAMES = {
   etcd: { en: 'etcd', ko: 'etcd' },
@@ -17,7 +13,7 @@ export const NAMES = {
   },
 };
 
-const SENTENCES = {
+export const say = defineSentences('cluster', 'ink', {
   // What the user did.
   switchedOff: { en: 'You switched off {name}.', ko: '{name:을/를} 껐어요.' },
   switchedOn: { en: 'You switched on {name}.', ko: '{name:을/를} 켰어요.' },
@@ -39,42 +35,52 @@ const SENTENCES = {
 
   // From a change to a running pod.
   stored: {
+    actor: 'apiserver',
     en: 'The API server stores the requested change in etcd.',
     ko: 'API 서버가 요청받은 변경을 etcd에 저장해요.',
   },
   tooFew: {
+    actor: 'controller-manager',
     en: 'The ReplicaSet controller wants {wants} and has {has}, so it creates [a pod|{count} pods].',
     ko: '파드가 {wants}개 필요한데 {has}개라서 레플리카셋 컨트롤러가 {count}개를 만들어요.',
   },
   tooMany: {
+    actor: 'controller-manager',
     en: 'The ReplicaSet controller wants {wants} and has {has}, so it deletes [a pod|{count} pods].',
     ko: '파드가 {wants}개 필요한데 {has}개라서 레플리카셋 컨트롤러가 {count}개를 지워요.',
   },
   bound: {
+    actor: 'scheduler',
     en: 'The scheduler picks {node} for the new pod.',
     ko: '스케줄러가 새 파드를 {node}에 배치해요.',
   },
   boundMany: {
+    actor: 'scheduler',
     en: 'The scheduler picks a node for each new pod.',
     ko: '스케줄러가 새 파드마다 노드를 골라요.',
   },
   boundBlindly: {
+    actor: 'scheduler',
     en: 'The scheduler does not know that {node} is unreachable, and places a pod there.',
     ko: '스케줄러는 {node:이/가} 응답하지 않는 것을 모르고 그곳에 파드를 배치해요.',
   },
   unschedulable: {
+    actor: 'scheduler',
     en: 'The scheduler finds no node for a pod, so the pod stays Pending.',
     ko: '스케줄러가 맞는 노드를 찾지 못해서 파드가 Pending 상태로 남아요.',
   },
   started: {
+    actor: 'kubelet',
     en: 'The kubelet on {node} starts the pod’s container.',
     ko: '{node}의 kubelet이 파드의 컨테이너를 시작해요.',
   },
   startedProgram: {
+    actor: 'kubelet',
     en: 'The kubelet on {node} starts {program}.',
     ko: '{node}의 kubelet이 {program} 컨테이너를 시작해요.',
   },
   watchBackoff: {
+    actor: 'apiserver',
     en: 'A watch on the API server broke. Its client sees changes only after the next retry.',
     ko: 'API 서버에 대한 감시가 끊겼어요. 다시 시도한 뒤에야 변경을 알 수 있어요.',
   },
@@ -85,38 +91,47 @@ const SENTENCES = {
     ko: '서비스가 아직 {node}의 파드로 사용자를 보내서 그 요청이 실패해요.',
   },
   awaitsNotReady: {
+    actor: 'controller-manager',
     en: 'No heartbeat arrives from {node}. The controller manager gives it some time.',
     ko: '{node}의 하트비트가 오지 않아요. controller-manager는 조금 더 기다려요.',
   },
   notReady: {
+    actor: 'controller-manager',
     en: 'After {seconds} s without a heartbeat, the controller manager marks {node} NotReady.',
     ko: '하트비트가 {seconds}초 동안 없어서 controller-manager가 {node:을/를} NotReady로 표시해요.',
   },
   endpointRemoved: {
+    actor: 'controller-manager',
     en: 'The Service stops sending requests to the pods of a NotReady node.',
     ko: '서비스가 NotReady 노드의 파드로는 요청을 보내지 않아요.',
   },
   noEndpoints: {
+    actor: 'controller-manager',
     en: 'The Service has no Ready pod left to send requests to.',
     ko: '서비스가 요청을 보낼 Ready 파드가 하나도 없어요.',
   },
   awaitsEviction: {
+    actor: 'controller-manager',
     en: '{node} may recover, so Kubernetes waits before it evicts the pods there.',
     ko: '{node:이/가} 복구될 수도 있어서 파드를 바로 축출하지 않고 기다려요.',
   },
   evicted: {
+    actor: 'controller-manager',
     en: 'The controller manager gives up on {node}, and evicts its pods.',
     ko: 'controller-manager가 더 기다리지 않고 {node}의 파드를 축출해요.',
   },
   evictionCanceled: {
+    actor: 'controller-manager',
     en: 'The node is back in time, so its pods are not evicted.',
     ko: '노드가 제때 돌아와서 파드를 축출하지 않아요.',
   },
   awaitsNode: {
+    actor: 'kubelet',
     en: 'The API server has yet to receive a Ready status from {node}.',
     ko: 'API 서버가 아직 {node}의 Ready 상태를 받지 못했어요.',
   },
   nodeReady: {
+    actor: 'kubelet',
     en: '{node} has reported to the API server, and is Ready.',
     ko: '{node:이/가} API 서버에 상태를 보고해서 Ready가 됐어요.',
   },
@@ -132,6 +147,7 @@ const SENTENCES = {
 
   // The control plane fails and recovers.
   noStorage: {
+    actor: 'apiserver',
     en: '{cause}, so the API server cannot store any change.',
     ko: '{cause} API 서버가 어떤 변경도 저장할 수 없어요.',
   },
@@ -140,23 +156,32 @@ const SENTENCES = {
     ko: '사용자는 여전히 응답을 받아요. 요청이 컨트롤 플레인을 거치지 않기 때문이에요.',
   },
   awaitsResponse: {
+    actor: 'apiserver',
     en: 'Your request hangs while the API server waits for etcd.',
     ko: 'API 서버가 etcd를 기다리는 동안 요청이 멈춰 있어요.',
   },
-  failedBecause: { en: '{cause}, so your request failed.', ko: '{cause} 변경 요청이 실패했어요.' },
+  failedBecause: {
+    actor: 'apiserver',
+    en: '{cause}, so your request failed.',
+    ko: '{cause} 변경 요청이 실패했어요.',
+  },
   changeFailed: {
+    actor: 'apiserver',
     en: 'Your request ended with an error, which the terminal shows.',
     ko: '요청이 오류로 끝났어요. 오류는 터미널에서 볼 수 있어요.',
   },
   authenticationFailed: {
+    actor: 'apiserver',
     en: 'The API server does not know who is asking, and rejects the request.',
     ko: '누가 보냈는지 확인할 수 없어서 API 서버가 요청을 거부해요.',
   },
   authorizationFailed: {
+    actor: 'apiserver',
     en: 'The API server knows the user, who has no permission for this request.',
     ko: '사용자는 확인됐지만 권한이 없어서 API 서버가 요청을 거부해요.',
   },
   admissionFailed: {
+    actor: 'apiserver',
     en: 'The user has permission, but an admission rule rejects this change.',
     ko: '권한은 있지만 어드미션 규칙이 이 변경을 거부해요.',
   },
@@ -177,14 +202,17 @@ const SENTENCES = {
     ko: '컴포넌트들이 차례로 리스를 잃고 종료해요. 다시 시작한 뒤에는 대기해요.',
   },
   etcdLeader: {
+    actor: 'etcd',
     en: 'etcd has elected a leader, and can store changes.',
     ko: 'etcd가 리더를 뽑아서 변경을 저장할 수 있어요.',
   },
   awaitsConnection: {
+    actor: 'apiserver',
     en: 'The API server has yet to connect to etcd. It pauses between attempts.',
     ko: 'API 서버가 아직 etcd에 연결하지 못했어요. 간격을 두고 다시 시도해요.',
   },
   awaitsRestart: {
+    actor: 'kubelet',
     en: '{name} has exited repeatedly, so its kubelet waits before restarting it.',
     ko: '{name:이/가} 거듭 종료돼서 kubelet이 기다렸다가 다시 시작해요.',
   },
@@ -205,14 +233,17 @@ const SENTENCES = {
     ko: '컴포넌트들이 차례로 리스를 얻고 일을 시작해요.',
   },
   nodeInitialized: {
+    actor: 'cloud-controller-manager',
     en: 'The cloud controller manager initializes the nodes, so that they can take pods.',
     ko: 'cloud-controller-manager가 파드를 받을 수 있도록 노드를 초기화해요.',
   },
   machineMissing: {
+    actor: 'cloud-controller-manager',
     en: 'The cloud has no machine for {node}, so the cloud controller manager deletes it.',
     ko: '클라우드에 머신이 없어서 cloud-controller-manager가 {node:을/를} 삭제해요.',
   },
   balancerCreated: {
+    actor: 'cloud-controller-manager',
     en: 'The cloud has created a load balancer, and the Service gets its address.',
     ko: '클라우드가 로드밸런서를 만들었고, 서비스가 그 주소를 받아요.',
   },
@@ -301,22 +332,4 @@ const SENTENCES = {
   served: { en: '{text} Users are served.', ko: '{text} 사용자는 응답을 받아요.' },
   someFail: { en: '{text} Some requests fail.', ko: '{text} 일부 사용자 요청이 실패해요.' },
   allFail: { en: '{text} No user is served.', ko: '{text} 사용자 요청이 모두 실패해요.' },
-};
-
-type Values = Readonly<Record<string, string | number | LocalizedText>>;
-
-export function say(key: keyof typeof SENTENCES, values: Values = {}): LocalizedText {
-  const { en, ko } = SENTENCES[key];
-  // Only an article is capitalized: names such as etcd and node-a keep their spelling.
-  return { en: fill(en, values, 'en').replace(/^the /, 'The '), ko: fill(ko, values, 'ko') };
-}
-
-function fill(template: string, values: Values, lang: Lang): string {
-  return template
-    .replace(/\[([^|]*)\|([^\]]*)\]/g, values.count === 1 ? '$1' : '$2')
-    .replace(/\{(\w+):?([^}]*)\}/g, (_, name: string, particle: string) => {
-      const value = values[name];
-      const text = typeof value === 'object' ? value[lang] : String(value);
-      return isParticle(particle) ? withParticle(text, particle) : text;
-    });
-}
+});

@@ -3,30 +3,35 @@
 import { type Action, describeAction } from '../../../actions/registry';
 import { toPastTense } from '../../../explain/activity/tenses';
 import type { LocalizedText } from '../../../i18n/text';
+import type { Line } from '../story';
+import { createLostMessage, createMessage } from './details';
 import { LABELS } from './labels';
+import type { ClusterTeller } from './memory';
 import { getName, getSubject, type Part } from './parts';
 import { getParts, getPodId, type Status } from './status';
-import { createLostMessage, createMessage, type Line, type Teller } from './story';
 import { NAMES, say } from './texts';
 
 const MAX_PHRASE_LENGTH = 80;
 
 /** Call once the action is fully applied. `before` is the components' and nodes' earlier state. */
-export function tellTouch(teller: Teller, action: Action, before: readonly Part[]): void {
+export function describeTouch(
+  teller: ClusterTeller,
+  action: Action,
+  before: readonly Part[],
+): Line {
   const { status } = teller;
   const request = describeRequest(action, status);
   if (request === null || status.outage !== null) {
     const known =
       request ?? describeSwitch(action, before, status) ?? describeCrash(action, status);
-    teller.tell(known ?? describeOther(action));
-    return;
+    return known ?? describeOther(action);
   }
   // Show the sentence now, but freeze time for the request's animation only once etcd has the
   // change. That way, a quick second click on + scales from the new replica count.
   const { details: _details, ...words } = request;
   const { sentence: _sentence, ...message } = request;
-  teller.tell(words, 0);
-  teller.update({ request: { ...message, kind: 'request' } });
+  teller.remember({ request: { ...message, kind: 'request' } });
+  return { ...words, holdSeconds: 0 };
 }
 
 export function describeOther(action: Action): Line {
@@ -82,11 +87,11 @@ function describeSwitch(action: Action, before: readonly Part[], status: Status)
 }
 
 /** Names parts of one component. All of its instances together have the component's name. */
-function nameParts(parts: readonly Part[], status: Status): LocalizedText | string {
+function nameParts(parts: readonly Part[], status: Status): LocalizedText | string[] {
   const component = parts[0]?.component ?? 'node';
   if (component !== 'node' && parts.length === getParts(status, component).length)
     return NAMES[component];
-  return parts.map(({ name }) => name).join(', ');
+  return parts.map(({ name }) => name);
 }
 
 function describeRequest(action: Action, status: Status): Line | null {

@@ -5,10 +5,14 @@
 
 import type { Activity } from '../../../explain/activity/types';
 import { SECOND } from '../../../sim/kernel/time';
-import type { Micros, Note } from '../../../sim/kernel/types';
+import type { Micros } from '../../../sim/kernel/types';
 import { isReady } from '../../../sim/kube/conditions';
 import type { Pod } from '../../../sim/kube/types';
+import type { TypedNote } from '../notes';
+import type { Wait } from '../story';
+import { createCountdown, createMessage } from './details';
 import { LABELS } from './labels';
+import type { ClusterTeller, LostPod } from './memory';
 import { type Component, findTimer, isWorking } from './parts';
 import {
   countReplicas,
@@ -22,7 +26,6 @@ import {
   isUninitialized,
   type Status,
 } from './status';
-import { createCountdown, createMessage, type LostPod, type Teller, type WaitLine } from './story';
 import { say } from './texts';
 
 const MAX_ANIMATED_BINDINGS = 3;
@@ -30,30 +33,31 @@ const MAX_LOST_PODS = 20;
 /** How long to wait for a pod to start or stop. It exceeds the default grace period of 30 s. */
 const MAX_POD_WAIT_MICROS = 35 * SECOND;
 
-export function readWorkloadNote(teller: Teller, { reason, data }: Note): void {
-  if (reason === 'replied') readReply(teller, data);
-  else if (reason === 'tooFewReplicas' || reason === 'tooManyReplicas')
-    tellComparison(teller, data);
-  else if (reason === 'bound') tellBinding(teller, `pod/${data.pod}`, String(data.node));
+export function readWorkloadNote(teller: ClusterTeller, note: TypedNote): void {
+  if (note.reason === 'replied') readReply(teller, note);
+  else if (note.reason === 'tooFewReplicas' || note.reason === 'tooManyReplicas')
+    tellComparison(teller, note);
+  else if (note.reason === 'bound') tellBinding(teller, `pod/${note.data.pod}`, note.data.node);
 }
 
-export function rememberLostPod(teller: Teller, pod: LostPod): void {
-  const others = teller.story.lostPods.filter(
+export function rememberLostPod(teller: ClusterTeller, pod: LostPod): void {
+  const others = teller.memory.lostPods.filter(
     ({ name, successor }) => name !== pod.name && successor !== pod.name,
   );
-  teller.update({ lostPods: [...others, pod].slice(-MAX_LOST_PODS) });
+  teller.remember({ lostPods: [...others, pod].slice(-MAX_LOST_PODS) });
 }
 
 /** Reads the API server's acceptance of a write from kubectl. */
-function readReply(teller: Teller, { request, method, path, code }: Note['data']): void {
-  if (method === 'GET' || Number(code) >= 300 || !String(request).startsWith('kubectl/')) return;
-  const [, namespace, name] = /\/([^/]+)\/pods\/([^/?]+)/.exec(String(path)) ?? [];
+function readReply(teller: ClusterTeller, { data }: TypedNote<'replied'>): void {
+  const { request, method, path, code } = data;
+  if (method === 'GET' || code >= 300 || !request.startsWith('kubectl/')) return;
+  const [, namespace, name] = /\/([^/]+)\/pods\/([^/?]+)/.exec(path) ?? [];
   const isPodDeletion = method === 'DELETE' && name !== undefined;
   if (isPodDeletion) rememberLostPod(teller, { name, outcome: 'podReplaced' });
   if (!teller.isNews('store')) return;
-  const isTouchOnScreen = teller.story.request !== null && teller.story.wait === null;
-  if (teller.story.request !== null) teller.tell(teller.story.request);
-  teller.update({ request: null });
+  const isTouchOnScreen = teller.memory.request !== null && !teller.story.isWaiting;
+  if (teller.memory.request !== null) teller.tell(teller.memory.request);
+  teller.remember({ request: null });
   teller.tell({
     kind: 'store',
     ...(!isTouchOnScreen && { sentence: say('stored') }),
@@ -62,10 +66,11 @@ function readReply(teller: Teller, { request, method, path, code }: Note['data']
   });
 }
 
-function tellComparison(teller: Teller, data: Note['data']): void {
-  const has = Number(data.has);
-  const wants = Number(data.wants);
-  const key = String(data.replicaSet);
+function tellComparison(
+  teller: ClusterTeller,
+  { reason, data }: TypedNote<'tooFewReplicas' | 'tooManyReplicas'>,
+): void {
+  const { has, wants, replicaSet: key } = data;
   const hasTooFew = has < wants;
   if (key.startsWith('kube-system/') || !teller.isNews(hasTooFew ? 'too few' : 'too many')) return;
   const count = Math.abs(wants - has);
@@ -82,7 +87,7 @@ function tellComparison(teller: Teller, data: Note['data']): void {
     },
   });
   const [namespace] = key.split('/');
-  const surplus = (data.pods ?? []) as readonly string[];
+  const surplus = reason === 'tooManyReplicas' ? data.pods : [];
   const label = hasTooFew ? LABELS.createPods(count) : LABELS.deletePods(count);
   teller.tell({
     kind: hasTooFew ? 'create' : 'delete',
@@ -91,7 +96,7 @@ function tellComparison(teller: Teller, data: Note['data']): void {
   });
 }
 
-function tellBinding(teller: Teller, pod: string, node: string): void {
+function tellBinding(teller: ClusterTeller, pod: string, node: string): void {
   if (pod.startsWith('pod/kube-system/')) return;
   const isFirst = teller.isNews('bind');
   const traveled = teller.story.topics.range('travel/', 'travel0').length;
@@ -114,7 +119,7 @@ function tellBinding(teller: Teller, pod: string, node: string): void {
   });
 }
 
-export function readWorkloadActivity(teller: Teller, activity: Activity): void {
+export function readWorkloadActivity(teller: ClusterTeller, activity: Activity): void {
   const { kind, names: [name = ''] = [], node = '', values, latest } = activity;
   if (kind === 'replicasCreated' || kind === 'statefulPodCreated' || kind === 'daemonsCreated')
     matchSuccessor(teller, String(values?.name), name);
@@ -137,14 +142,16 @@ export function findPodIds({ pods, terminatingPods }: Status, name: string): str
 }
 
 /** Records a new pod as the replacement of a deleted or evicted pod of the same owner. */
-function matchSuccessor(teller: Teller, owner: string, successor: string): void {
-  const { lostPods } = teller.story;
+function matchSuccessor(teller: ClusterTeller, owner: string, successor: string): void {
+  const { lostPods } = teller.memory;
   const lost = lostPods.find((pod) => !pod.successor && pod.name.startsWith(`${owner}-`));
   if (lost === undefined) return;
-  teller.update({ lostPods: lostPods.map((pod) => (pod === lost ? { ...pod, successor } : pod)) });
+  teller.remember({
+    lostPods: lostPods.map((pod) => (pod === lost ? { ...pod, successor } : pod)),
+  });
 }
 
-function tellStart(teller: Teller, name: string, node: string): void {
+function tellStart(teller: ClusterTeller, name: string, node: string): void {
   // A static pod is named after its program and its node.
   const program = name.endsWith(`-${node}`) ? name.slice(0, -node.length - 1) : null;
   if (!teller.isNews(program ? 'start static' : 'start')) return;
@@ -159,11 +166,11 @@ function tellStart(teller: Teller, name: string, node: string): void {
   });
 }
 
-function readReadyPod(teller: Teller, name: string): void {
-  const lost = teller.story.lostPods.find(({ successor }) => successor === name);
+function readReadyPod(teller: ClusterTeller, name: string): void {
+  const lost = teller.memory.lostPods.find(({ successor }) => successor === name);
   if (lost === undefined) return;
-  const lostPods = teller.story.lostPods.filter((pod) => pod !== lost);
-  teller.update({ lostPods, result: lost.outcome });
+  const lostPods = teller.memory.lostPods.filter((pod) => pod !== lost);
+  teller.remember({ lostPods, result: lost.outcome });
   if (!teller.isNews(lost.outcome)) return;
   const pod = teller.status.pods.find(({ metadata }) => metadata.name === name);
   const node = `node/${pod?.spec.nodeName}`;
@@ -176,7 +183,7 @@ function readReadyPod(teller: Teller, name: string): void {
 }
 
 /** Captions a change of a Service's endpoints, but only just after a node became NotReady. */
-function tellEndpoints(teller: Teller, count: number): void {
+function tellEndpoints(teller: ClusterTeller, count: number): void {
   const { story, event } = teller;
   const isRecent = (topic: string) => event.at - (story.topics.get(topic)?.at ?? -SECOND) < SECOND;
   if (!isRecent('notReady') || !teller.isNews('endpoints') || !hasUsers(teller.status)) return;
@@ -189,7 +196,7 @@ function tellEndpoints(teller: Teller, count: number): void {
 }
 
 /** Finds work on the objects that a running component has yet to do. */
-export function findWorkloadWait(status: Status, waited: Micros): WaitLine | null {
+export function findWorkloadWait(status: Status, waited: Micros): Wait | null {
   const { pods, terminatingPods, deployments, nodes, balancers } = status;
   const { wants, has } = countReplicas(status);
   const isRolling = deployments.some(
@@ -215,7 +222,7 @@ export function findWorkloadWait(status: Status, waited: Micros): WaitLine | nul
   return isUnseen || waited < MAX_POD_WAIT_MICROS ? { kind: 'awaitPods', subjects } : null;
 }
 
-function awaitComponent(status: Status, component: Component): WaitLine {
+function awaitComponent(status: Status, component: Component): Wait {
   const parts = getParts(status, component);
   const retryAt = findTimer(status.world, parts, /^relist\/(pods|nodes|replicasets|deployments)/);
   return retryAt === undefined
@@ -223,7 +230,7 @@ function awaitComponent(status: Status, component: Component): WaitLine {
     : awaitRetry([component], retryAt);
 }
 
-function awaitRetry(subjects: readonly string[], until: Micros): WaitLine {
+function awaitRetry(subjects: readonly string[], until: Micros): Wait {
   const countdown = createCountdown(LABELS.untilRetry, until);
   return { kind: 'awaitWatch', sentence: say('watchBackoff'), subjects, countdown };
 }

@@ -3,138 +3,159 @@
  * timeouts, votes, leader changes, and the results of writes.
  */
 
+import { toMemberId } from '../../../sim/etcd/memberId';
 import type { RaftNote } from '../../../sim/etcd/raft/types';
-import type { Note } from '../../../sim/kernel/types';
-import { sentences } from './sentences';
+import type { TypedNote } from '../notes';
+import type { Line } from '../story';
+import type { ElectionTeller, Refusal } from './memory';
+import { say } from './sentences';
 import { findRunning, getTrafficSpeed, type Member, type Traffic } from './situation';
-import { type Line, type Moment, type Refusal, tell } from './story';
 import { isInMinority } from './waits';
 
-/** How long a caption freezes playback. Longer for a candidate, so the user can switch it off. */
-const HOLD_SECONDS = { usual: 0.3, candidacy: 0.7 };
+/** Time stands still for a candidate, so that the user can switch it off. */
+const CANDIDACY_SECONDS = 0.7;
 
-export function readNote(moment: Moment, note: Note): void {
-  if (note.reason === 'answer') readAnswer(moment, note);
-  const member = findRunning(moment.situation, note.about);
-  // The data of a note about a member comes from its Raft node, hence the cast.
-  if (member) readRaftNote(moment, member, note.data as RaftNote);
+export function readNote(teller: ElectionTeller, note: TypedNote): void {
+  if (note.reason === 'answer') readAnswer(teller, note);
+  if (!('kind' in note.data)) return;
+  const member = findRunning(teller.status, note.about);
+  if (member) readRaftNote(teller, member, note.data);
 }
 
-function readRaftNote(moment: Moment, member: Member, note: RaftNote): void {
-  const { story } = moment;
+function readRaftNote(teller: ElectionTeller, member: Member, note: RaftNote): void {
   const { name } = member;
   switch (note.kind) {
     case 'transition':
-      if (note.taken.includes('TIMER_FIRED')) readTimeout(moment, member);
+      if (note.taken.includes('TIMER_FIRED')) readTimeout(teller, member);
       return;
     case 'role':
-      if (note.to === 'leader') readVictory(moment, member, note.causes.length);
-      else if (note.from === 'leader') readStepDown(moment, member, note.because);
+      if (note.to === 'leader') readVictory(teller, member, note.causes.length);
+      else if (note.from === 'leader') readStepDown(teller, member, note.because);
       else if (
         note.from === 'precandidate' &&
         member.role === 'candidate' &&
-        moment.situation.voterCount > 1
+        teller.status.voterCount > 1
       ) {
-        story.campaign = { name, refusals: {} };
+        teller.remember({ campaign: { name, refusals: {} } });
         announce(
-          moment,
-          { kind: 'candidacy', sentence: sentences.candidacy(name, member.term), members: [name] },
+          teller,
+          {
+            kind: 'candidacy',
+            sentence: say('candidacy', { name, term: member.term }),
+            subjects: [toMemberId(name)],
+          },
           'votes',
         );
       }
       return;
     case 'ignored':
       if (note.message.endsWith('Vote') && note.because.includes('was heard'))
-        noteRefusal(moment, note.from, name, 'ignored');
+        noteRefusal(teller, note.from, name, 'ignored');
       return;
     case 'vote':
       if (note.granted) return;
-      if (note.because.includes('is behind')) noteRefusal(moment, note.to, name, 'newerLog');
-      if (note.because.startsWith('voted')) noteRefusal(moment, note.to, name, 'voted');
+      if (note.because.includes('is behind')) noteRefusal(teller, note.to, name, 'newerLog');
+      if (note.because.startsWith('voted')) noteRefusal(teller, note.to, name, 'voted');
       return;
     case 'lead':
-      if (note.to === moment.situation.leader?.name && note.to !== name && story.traffic === null) {
-        const sentence = sentences.rejoins(name, note.to, member.term);
-        announce(moment, { kind: 'rejoined', sentence, members: [name] }, 'entries');
+      if (
+        note.to === teller.status.leader?.name &&
+        note.to !== name &&
+        teller.memory.traffic === null
+      ) {
+        const sentence = say('rejoins', { name, leader: note.to, term: member.term });
+        announce(teller, { kind: 'rejoined', sentence, subjects: [toMemberId(name)] }, 'entries');
       }
       return;
-    case 'truncate':
-      story.result = {
+    case 'truncate': {
+      const result = {
         kind: 'overwritten',
-        sentence: sentences.overwritten(name),
-        members: [name],
-        remarks: { [name]: 'overwritten' },
+        sentence: say('overwritten', { name }),
+        subjects: [toMemberId(name)],
+        details: { remarks: { [name]: 'overwritten' } },
       };
-      announce(moment, { ...story.result, outcomes: ['entryOverwritten'] }, 'entries');
+      teller.remember({ result });
+      announce(teller, { ...result, outcomes: ['entryOverwritten'] }, 'entries');
+    }
   }
 }
 
 /** Shows a caption, and slows playback so that the messages of `traffic` can be seen. */
-function announce(moment: Moment, line: Omit<Line, 'speed'>, traffic: Traffic | null): void {
-  moment.story.traffic = traffic;
-  const speed = (traffic && getTrafficSpeed(moment.situation, traffic)) ?? 0.01;
-  tell(moment, { ...line, speed }, HOLD_SECONDS[line.kind === 'candidacy' ? 'candidacy' : 'usual']);
+function announce(teller: ElectionTeller, line: Line, traffic: Traffic | null): void {
+  teller.remember({ traffic });
+  const speed = (traffic && getTrafficSpeed(teller.status, traffic)) ?? 0.01;
+  teller.tell({
+    ...line,
+    speed,
+    ...(line.kind === 'candidacy' && { holdSeconds: CANDIDACY_SECONDS }),
+  });
 }
 
-function readTimeout(moment: Moment, { name, role, term, reachableVoters }: Member): void {
-  const { story, situation } = moment;
-  const canWin = !situation.leader && reachableVoters >= situation.quorum;
-  const isAwaited = story.shown?.line.countdown?.until === moment.now;
+function readTimeout(teller: ElectionTeller, { name, role, term, reachableVoters }: Member): void {
+  const { status } = teller;
+  const canWin = !status.leader && reachableVoters >= status.quorum;
+  const isAwaited = teller.story.shown.countdown?.until === teller.now;
   if (role === 'leader' || !(canWin || isAwaited)) return;
-  story.hasShownHopelessCampaign ||= !canWin;
-  const rival = story.campaign?.name;
-  if (rival !== undefined && rival !== name && findRunning(situation, rival)) {
+  if (!canWin) teller.remember({ hasShownHopelessCampaign: true });
+  const rival = teller.memory.campaign?.name;
+  if (rival !== undefined && rival !== name && findRunning(status, rival)) {
     announce(
-      moment,
-      { kind: 'rival', sentence: sentences.rival(name, rival), members: [name, rival] },
+      teller,
+      {
+        kind: 'rival',
+        sentence: say('rival', { name, first: rival }),
+        subjects: [name, rival].map(toMemberId),
+      },
       'votes',
     );
     return;
   }
-  story.campaign = { name, refusals: {} };
+  teller.remember({ campaign: { name, refusals: {} } });
   const line =
     role === 'candidate'
-      ? { kind: 'candidacy', sentence: sentences.asksVotes(name, term) }
-      : { kind: 'preVote', sentence: sentences.asksPreVotes(name) };
-  announce(moment, { ...line, members: [name] }, 'votes');
+      ? { kind: 'candidacy', sentence: say('asksVotes', { name, term }) }
+      : { kind: 'preVote', sentence: say('asksPreVotes', { name }) };
+  announce(teller, { ...line, subjects: [toMemberId(name)] }, 'votes');
 }
 
-function readStepDown(moment: Moment, { name, term }: Member, because: string): void {
-  const line = { kind: 'stepDown', members: [name] };
+function readStepDown(teller: ElectionTeller, { name, term }: Member, because: string): void {
+  const line = { kind: 'stepDown', subjects: [toMemberId(name)] };
   if (because.includes('since the last check'))
-    announce(moment, { ...line, sentence: sentences.stepsDown(name) }, moment.story.traffic);
-  else announce(moment, { ...line, sentence: sentences.deposed(name, term) }, 'votes');
+    announce(teller, { ...line, sentence: say('stepsDown', { name }) }, teller.memory.traffic);
+  else announce(teller, { ...line, sentence: say('deposed', { name, term }) }, 'votes');
 }
 
-function readVictory(moment: Moment, { name, term }: Member, votes: number): void {
-  const { story, situation } = moment;
-  const isReplacement = story.lastLeader !== null && story.lastLeader !== name;
-  const sentence = sentences.elected(name, votes, situation.voterCount, term);
-  story.campaign = null;
-  story.lastLeader = name;
-  story.result = { kind: 'elected', sentence, members: [name] };
+function readVictory(teller: ElectionTeller, { name, term }: Member, votes: number): void {
+  const { status } = teller;
+  const isReplacement = teller.memory.lastLeader !== null && teller.memory.lastLeader !== name;
+  const sentence = say('elected', { name, votes, total: status.voterCount, term });
+  teller.remember({ campaign: null, lastLeader: name });
+  const result = { kind: 'elected', sentence, subjects: [toMemberId(name)] };
+  teller.remember({ result });
   announce(
-    moment,
-    { ...story.result, ...(isReplacement && { outcomes: ['leaderReplaced'] }) },
+    teller,
+    { ...result, ...(isReplacement && { outcomes: ['leaderReplaced'] }) },
     'entries',
   );
 }
 
-function noteRefusal({ story }: Moment, asker: string, voter: string, refusal: Refusal): void {
-  if (story.campaign?.name !== asker) return;
-  story.campaign = { name: asker, refusals: { ...story.campaign.refusals, [voter]: refusal } };
+function noteRefusal(teller: ElectionTeller, asker: string, voter: string, refusal: Refusal): void {
+  if (teller.memory.campaign?.name !== asker) return;
+  teller.remember({
+    campaign: { name: asker, refusals: { ...teller.memory.campaign.refusals, [voter]: refusal } },
+  });
 }
 
 /** Says why a campaign whose messages have all arrived has elected nobody. */
-export function explainFailedCampaign(moment: Moment): void {
-  const { story, situation } = moment;
-  const { campaign } = story;
-  story.campaign = null;
-  const asker = campaign && findRunning(situation, campaign.name);
+export function explainFailedCampaign(teller: ElectionTeller): void {
+  const { status } = teller;
+  const { campaign } = teller.memory;
+  teller.remember({ campaign: null });
+  const asker = campaign && findRunning(status, campaign.name);
   if (!campaign || !asker) return;
   const { name, term, votes, reachableVoters } = asker;
   const { refusals } = campaign;
-  const rivals = situation.running.filter(
+  const rivals = status.running.filter(
     (member) => member.role === 'candidate' && member.term === term,
   );
   const listRefusers = (reason: Refusal) =>
@@ -142,38 +163,40 @@ export function explainFailedCampaign(moment: Moment): void {
       .filter((voter) => refusals[voter] === reason)
       .sort();
   const [ignoring, ahead] = [listRefusers('ignored'), listRefusers('newerLog')];
-  let sentence = sentences.tooFewVotes(name, situation.quorum);
-  if (reachableVoters < situation.quorum && votes > 0)
-    sentence = sentences.outOfReach(name, votes, situation.quorum);
+  let sentence = say('tooFewVotes', { name, quorum: status.quorum });
+  if (reachableVoters < status.quorum && votes > 0)
+    sentence = say('outOfReach', { name, votes, quorum: status.quorum });
   else if (rivals.length > 1 && rivals.includes(asker))
-    sentence = sentences.splitVote(rivals.map((rival) => rival.name));
-  else if (ahead.length > 0) sentence = sentences.logBehind(name, ahead);
+    sentence = say('splitVote', { names: rivals.map((rival) => rival.name) });
+  else if (ahead.length > 0) sentence = say('logBehind', { name, voters: ahead });
   else if (ignoring.length > 0)
-    sentence = sentences.tooEarly(name, ignoring, situation.electionTimeout / 1e6);
-  tell(
-    moment,
-    { kind: 'campaignFailed', sentence, members: [name], remarks: refusals, speed: 0.01 },
-    2.5,
-  );
+    sentence = say('tooEarly', { name, voters: ignoring, seconds: status.electionTimeout / 1e6 });
+  teller.tell({
+    kind: 'campaignFailed',
+    sentence,
+    subjects: [toMemberId(name)],
+    details: { remarks: refusals },
+  });
 }
 
-function readAnswer(moment: Moment, { data }: Note): void {
-  const { story, situation, now } = moment;
-  const write = story.writes.find(({ sentAt }) => sentAt === data.sentAt);
+function readAnswer(teller: ElectionTeller, { data }: TypedNote<'answer'>): void {
+  const { status, now } = teller;
+  const write = teller.memory.writes.find(({ sentAt }) => sentAt === data.sentAt);
   if (!write) return;
-  story.writes = story.writes.filter((other) => other !== write);
+  teller.remember({ writes: teller.memory.writes.filter((other) => other !== write) });
   const { entry, member } = write;
   const seconds = Math.round((now - write.sentAt) / 1e5) / 10;
-  let sentence = sentences.writeFailed(entry, String(data.text));
+  let sentence = say('writeFailed', { entry, error: data.text ?? '' });
   let outcomes: string[] = [];
   if (data.outcome === 'ok') {
-    sentence = sentences.committed(entry);
+    sentence = say('committed', { entry });
     outcomes = ['writeCommitted'];
-  } else if (isInMinority(situation, member) && now === write.givesUpAt) {
-    sentence = sentences.gaveUp(entry, member, seconds);
-    const isCutOff = situation.running.some(({ peers }) => !peers.includes(member));
+  } else if (isInMinority(status, member) && now === write.givesUpAt) {
+    sentence = say('gaveUp', { entry, name: member, seconds });
+    const isCutOff = status.running.some(({ peers }) => !peers.includes(member));
     outcomes = isCutOff ? ['minorityWriteFailed'] : [];
   }
-  story.result = { kind: 'answer', sentence, members: [member] };
-  announce(moment, { ...story.result, outcomes }, story.traffic);
+  const result = { kind: 'answer', sentence, subjects: [toMemberId(member)] };
+  teller.remember({ result });
+  announce(teller, { ...result, outcomes }, teller.memory.traffic);
 }

@@ -1,20 +1,6 @@
 /** The caption texts of the Raft election diagram, in English and Korean. */
 
-import { withParticle } from '../../../i18n/korean';
-import type { LocalizedText } from '../../../i18n/text';
-import type { Role } from '../../../sim/etcd/raft/types';
-
-/** A role comes after a name in English, and before it in Korean. */
-const ROLES: Readonly<Record<Role, LocalizedText>> = {
-  leader: { en: ', the leader', ko: '리더 ' },
-  follower: { en: ', a follower', ko: '팔로워 ' },
-  precandidate: { en: ', a pre-candidate', ko: '사전 후보 ' },
-  candidate: { en: ', a candidate', ko: '후보 ' },
-};
-
-function listNames(names: readonly string[]): string {
-  return names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
-}
+import { defineSentences } from '../sentences';
 
 export const countdowns = {
   timer: (name: string) => ({ en: `Timer of ${name}`, ko: `${name}의 타이머` }),
@@ -22,189 +8,198 @@ export const countdowns = {
   client: { en: 'Client timeout', ko: '클라이언트 타임아웃' },
 };
 
-export const sentences = {
-  healthy: (leader: string, count: number) => ({
-    en: `etcd has ${count} members. ${leader} leads, and its heartbeats keep resetting the others’ timers.`,
-    ko: `etcd 멤버 ${count}개 중 ${withParticle(leader, '이/가')} 리더예요. 리더의 하트비트가 다른 멤버의 타이머를 계속 되돌려요.`,
-  }),
-  alone: (name: string) => ({
-    en: `${name} is the only voting member of etcd, so it leads.`,
-    ko: `투표하는 etcd 멤버가 ${name} 하나뿐이라 ${withParticle(name, '이/가')} 리더예요.`,
-  }),
-  majorityLeft: (leader: string, count: number, total: number) => ({
-    en: `${leader} leads with ${count} of ${total} members. That is a majority, so etcd still works.`,
-    ko: `리더 ${withParticle(leader, '을/를')} 포함해 ${total}개 중 ${count}개가 연결돼 있어요. 과반수라서 etcd는 계속 동작해요.`,
-  }),
-  noLeader: () => ({
+export const say = defineSentences('election', 'etcd', {
+  healthy: {
+    en: 'etcd has {count} members. {leader} leads, and its heartbeats keep resetting the others’ timers.',
+    ko: 'etcd 멤버 {count}개 중 {leader:이/가} 리더예요. 리더의 하트비트가 다른 멤버의 타이머를 계속 되돌려요.',
+  },
+  alone: {
+    en: '{name} is the only voting member of etcd, so it leads.',
+    ko: '투표하는 etcd 멤버가 {name} 하나뿐이라 {name:이/가} 리더예요.',
+  },
+  majorityLeft: {
+    en: '{leader} leads with {count} of {total} members. That is a majority, so etcd still works.',
+    ko: '리더 {leader:을/를} 포함해 {total}개 중 {count}개가 연결돼 있어요. 과반수라서 etcd는 계속 동작해요.',
+  },
+  noLeader: {
     en: 'No member leads a majority yet.',
     ko: '아직 과반수를 이끄는 리더가 없어요.',
-  }),
-  noQuorum: (count: number, total: number, quorum: number) => ({
-    en: `With ${count} of ${total} members on, none can get ${quorum} votes, and no write commits. Switch ${quorum - count} back on.`,
-    ko: `${total}개 중 ${count}개만 켜져 있어 ${quorum}표를 모을 수 없고 쓰기도 멈춰요. ${quorum - count}개를 다시 켜 보세요.`,
-  }),
-  splitApart: (quorum: number) => ({
-    en: `No member reaches a majority of ${quorum}, so no write can commit. Heal the wires.`,
-    ko: `어느 멤버도 과반수인 ${quorum}개를 모으지 못해 쓰기를 커밋할 수 없어요. 선을 복구해 보세요.`,
-  }),
-  allOff: (quorum: number) => ({
-    en: `Every member is off. The data is still on disk: switch ${quorum} on to get a leader again.`,
-    ko: `멤버가 모두 꺼졌어요. 데이터는 디스크에 남아 있어요. ${quorum}개를 켜면 다시 리더를 뽑아요.`,
-  }),
-  switchedOff: (name: string, role: Role | undefined) => ({
-    en: `You switched off ${name}${role ? ROLES[role].en : ''}.`,
-    ko: `${role ? ROLES[role].ko : ''}${withParticle(name, '을/를')} 껐어요.`,
-  }),
-  switchedOn: (name: string) => ({
-    en: `You switched on ${name}. It starts from what is on its disk.`,
-    ko: `${withParticle(name, '을/를')} 켰어요. 디스크에 남은 데이터로 시작해요.`,
-  }),
-  cutOff: (name: string, role: Role | undefined) => ({
-    en: `You cut off ${name}${role ? ROLES[role].en : ''}.`,
-    ko: `${role ? ROLES[role].ko : ''}${name}의 연결을 끊었어요.`,
-  }),
-  partitioned: (names: readonly string[]) => ({
-    en: `You cut ${listNames(names)} off from the others.`,
-    ko: `${withParticle(names.join(', '), '와/과')} 나머지 사이의 연결을 끊었어요.`,
-  }),
-  wireCut: (a: string, b: string) => ({
-    en: `You cut the wire from ${a} to ${b}.`,
-    ko: `${a}에서 ${withParticle(b, '으로/로')} 가는 선을 끊었어요.`,
-  }),
-  wireHealed: (a: string, b: string) => ({
-    en: `You healed the wire from ${a} to ${b}.`,
-    ko: `${a}에서 ${withParticle(b, '으로/로')} 가는 선을 복구했어요.`,
-  }),
-  reconnected: (name: string) => ({
-    en: `You healed the wires of ${name}.`,
-    ko: `${name}의 연결을 복구했어요.`,
-  }),
-  healed: () => ({
+  },
+  noQuorum: {
+    en: 'With {count} of {total} members on, none can get {quorum} votes, and no write commits. Switch {missing} back on.',
+    ko: '{total}개 중 {count}개만 켜져 있어 {quorum}표를 모을 수 없고 쓰기도 멈춰요. {missing}개를 다시 켜 보세요.',
+  },
+  splitApart: {
+    en: 'No member reaches a majority of {quorum}, so no write can commit. Heal the wires.',
+    ko: '어느 멤버도 과반수인 {quorum}개를 모으지 못해 쓰기를 커밋할 수 없어요. 선을 복구해 보세요.',
+  },
+  allOff: {
+    en: 'Every member is off. The data is still on disk: switch {quorum} on to get a leader again.',
+    ko: '멤버가 모두 꺼졌어요. 데이터는 디스크에 남아 있어요. {quorum}개를 켜면 다시 리더를 뽑아요.',
+  },
+  switchedOff: {
+    en: 'You switched off {member}.',
+    ko: '{member:을/를} 껐어요.',
+  },
+  switchedOn: {
+    en: 'You switched on {name}. It starts from what is on its disk.',
+    ko: '{name:을/를} 켰어요. 디스크에 남은 데이터로 시작해요.',
+  },
+  cutOff: {
+    en: 'You cut off {member}.',
+    ko: '{member}의 연결을 끊었어요.',
+  },
+  partitioned: {
+    en: 'You cut {names} off from the others.',
+    ko: '{names:와/과} 나머지 사이의 연결을 끊었어요.',
+  },
+  wireCut: {
+    en: 'You cut the wire from {from} to {to}.',
+    ko: '{from}에서 {to:으로/로} 가는 선을 끊었어요.',
+  },
+  wireHealed: {
+    en: 'You healed the wire from {from} to {to}.',
+    ko: '{from}에서 {to:으로/로} 가는 선을 복구했어요.',
+  },
+  reconnected: {
+    en: 'You healed the wires of {name}.',
+    ko: '{name}의 연결을 복구했어요.',
+  },
+  healed: {
     en: 'You healed all wires.',
     ko: '모든 선을 복구했어요.',
-  }),
-  wrote: (entry: string, name: string) => ({
-    en: `You sent the write ${entry} to ${name}.`,
-    ko: `${name}에 ${entry} 쓰기를 보냈어요.`,
-  }),
-  wroteToLeader: (entry: string, name: string) => ({
-    en: `You sent ${entry} to the leader, ${name}. It answers once a majority has stored the entry.`,
-    ko: `리더 ${name}에 ${entry} 쓰기를 보냈어요. 과반수가 저장해야 리더가 응답해요.`,
-  }),
-  timeoutSet: (seconds: number) => ({
-    en: `You set the election timeout to ${seconds} s.`,
-    ko: `선거 타임아웃을 ${seconds}초로 바꿨어요.`,
-  }),
-  timeoutRange: (seconds: number) => ({
-    en: `Each timer now lasts ${seconds} to ${2 * seconds} s. Real etcd needs a restart for this, which is not simulated.`,
-    ko: `이제 타이머는 ${seconds}~${2 * seconds}초예요. 실제 etcd는 재시작해야 하지만 여기서는 생략해요.`,
-  }),
-  acted: (phrase: LocalizedText) => ({
-    en: `Your action: ${phrase.en}.`,
-    ko: `실행한 동작: ${phrase.ko}.`,
-  }),
-  boots: (name: string) => ({
-    en: `The machine ${name} boots. Its kubelet has not started etcd yet.`,
-    ko: `${name} 머신이 부팅 중이에요. kubelet이 아직 etcd를 시작하지 않았어요.`,
-  }),
-  silence: () => ({
+  },
+  wrote: {
+    en: 'You sent the write {entry} to {name}.',
+    ko: '{name}에 {entry} 쓰기를 보냈어요.',
+  },
+  wroteToLeader: {
+    en: 'You sent {entry} to the leader, {name}. It answers once a majority has stored the entry.',
+    ko: '리더 {name}에 {entry} 쓰기를 보냈어요. 과반수가 저장해야 리더가 응답해요.',
+  },
+  timeoutSet: {
+    en: 'You set the election timeout to {seconds} s.',
+    ko: '선거 타임아웃을 {seconds}초로 바꿨어요.',
+  },
+  timeoutRange: {
+    en: 'Each timer now lasts {seconds} to {longest} s. Real etcd needs a restart for this, which is not simulated.',
+    ko: '이제 타이머는 {seconds}~{longest}초예요. 실제 etcd는 재시작해야 하지만 여기서는 생략해요.',
+  },
+  acted: {
+    en: 'Your action: {phrase}.',
+    ko: '실행한 동작: {phrase}.',
+  },
+  boots: {
+    actor: 'kubelet',
+    en: 'The machine {name} boots. Its kubelet has not started etcd yet.',
+    ko: '{name} 머신이 부팅 중이에요. kubelet이 아직 etcd를 시작하지 않았어요.',
+  },
+  silence: {
     en: 'No more heartbeats come, so the timers run down. Each has a random length.',
     ko: '하트비트가 오지 않아 타이머가 줄어요. 타이머 길이는 멤버마다 무작위예요.',
-  }),
-  unheard: (name: string, leader: string) => ({
-    en: `${name} has lost its wire to the leader, ${leader}. Without heartbeats, a timer runs down.`,
-    ko: `${withParticle(name, '와/과')} 리더 ${leader} 사이의 선이 끊겼어요. 하트비트가 없으면 타이머가 줄어요.`,
-  }),
-  stranded: (name: string, count: number, total: number) => ({
-    en: `${name} still acts as leader and accepts writes, but its side has only ${count} of ${total} members.`,
-    ko: `${withParticle(name, '은/는')} 아직 리더로서 쓰기를 받지만, 연결된 멤버는 자신을 포함해 ${total}개 중 ${count}개뿐이에요.`,
-  }),
-  cannotCommit: (name: string, entry: string, count: number, quorum: number) => ({
-    en: `${name} cannot commit ${entry}: ${quorum} members must store it, and its side has only ${count}.`,
-    ko: `${withParticle(name, '은/는')} ${withParticle(entry, '을/를')} 커밋할 수 없어요. 멤버 ${quorum}개가 저장해야 하는데 ${count}개뿐이에요.`,
-  }),
-  twoLeaders: (old: string, leader: string) => ({
-    en: `${old} does not know that ${leader} leads now. Only ${leader} has a majority and can commit.`,
-    ko: `${withParticle(old, '은/는')} 새 리더가 뽑힌 줄 몰라요. 과반수를 가진 ${leader}만 커밋할 수 있어요.`,
-  }),
-  stepsDown: (name: string) => ({
-    en: `No majority answered ${name} for a whole timeout, so it steps down.`,
-    ko: `타임아웃 동안 과반수의 응답을 받지 못해 ${withParticle(name, '이/가')} 리더에서 물러나요.`,
-  }),
-  deposed: (name: string, term: number) => ({
-    en: `${name} sees the newer term ${term}, so it stops leading.`,
-    ko: `${withParticle(name, '이/가')} 더 높은 임기(${term})의 메시지를 받고 리더에서 물러나요.`,
-  }),
-  asksPreVotes: (name: string) => ({
-    en: `The timer of ${name} ran out. It first asks whether the others would vote for it.`,
-    ko: `${name}의 타이머가 끝났어요. 먼저 다른 멤버에게 자신을 뽑아 줄지 물어요.`,
-  }),
-  asksVotes: (name: string, term: number) => ({
-    en: `The timer of ${name} ran out, so it asks for votes in term ${term}.`,
-    ko: `${name}의 타이머가 끝나서 임기 ${term}의 투표를 요청해요.`,
-  }),
-  rival: (name: string, first: string) => ({
-    en: `The timer of ${name} ran out too, so it competes with ${first}.`,
-    ko: `${name}의 타이머도 끝나서 ${withParticle(first, '와/과')} 경쟁해요.`,
-  }),
-  candidacy: (name: string, term: number) => ({
-    en: `A majority would vote for ${name}. It becomes a candidate, and asks for votes in term ${term}.`,
-    ko: `과반수가 뽑아 주겠다고 했어요. ${withParticle(name, '이/가')} 후보가 되어 임기 ${term}의 투표를 요청해요.`,
-  }),
-  elected: (name: string, votes: number, total: number, term: number) => ({
-    en: `${name} won as soon as it had ${votes} of ${total} votes, its own included: a majority. It leads term ${term}.`,
-    ko: `${withParticle(name, '이/가')} 자기 표를 포함해 ${total}표 중 과반수인 ${votes}표를 모은 순간 임기 ${term}의 리더가 됐어요.`,
-  }),
-  tooEarly: (name: string, voters: readonly string[], seconds: number) => ({
-    en: `${listNames(voters)} ignored ${name}: the last heartbeat there was not yet ${seconds} s old.`,
-    ko: `${withParticle(voters.join(', '), '은/는')} 하트비트를 받은 지 ${seconds}초가 안 돼서 ${name}의 요청을 무시했어요.`,
-  }),
-  logBehind: (name: string, voters: readonly string[]) => ({
-    en: `${listNames(voters)} said no, because the log of ${name} is behind.`,
-    ko: `${name}의 로그가 뒤처져 있어서 ${withParticle(voters.join(', '), '이/가')} 거부했어요.`,
-  }),
-  splitVote: (names: readonly string[]) => ({
-    en: `${listNames(names)} split the votes, so none won. New random timers will break the tie.`,
-    ko: `${names.join(', ')}에 표가 갈려 아무도 이기지 못했어요. 새 무작위 타이머로 다시 겨뤄요.`,
-  }),
-  outOfReach: (name: string, votes: number, quorum: number) => ({
-    en: `${name} has only ${votes} of the ${quorum} votes that it needs. It cannot reach enough members.`,
-    ko: `${withParticle(name, '은/는')} 필요한 ${quorum}표 중 ${votes}표만 얻었어요. 연결된 멤버가 모자라요.`,
-  }),
-  tooFewVotes: (name: string, quorum: number) => ({
-    en: `${name} did not get ${quorum} votes this time.`,
-    ko: `${withParticle(name, '은/는')} 이번에 ${quorum}표를 얻지 못했어요.`,
-  }),
-  awaitsLeader: (name: string, leader: string) => ({
-    en: `${name} does not know yet that ${leader} leads. The next message that gets through will tell it.`,
-    ko: `${withParticle(name, '은/는')} ${withParticle(leader, '이/가')} 리더인 줄 아직 몰라요. 리더의 메시지가 도착하면 알게 돼요.`,
-  }),
-  rejoins: (name: string, leader: string, term: number) => ({
-    en: `A message from ${leader}, the leader of term ${term}, reached ${name}. It follows without an election.`,
-    ko: `임기 ${term}의 리더 ${leader}의 메시지가 ${name}에 도착했어요. 선거 없이 팔로워가 돼요.`,
-  }),
-  catchesUp: (name: string, leader: string) => ({
-    en: `${name} catches up with the log of ${leader}.`,
-    ko: `${withParticle(name, '이/가')} ${leader}의 로그를 따라잡아요.`,
-  }),
-  overwritten: (name: string) => ({
-    en: `The leader’s log overwrote what ${name} had stored but never committed.`,
-    ko: `${withParticle(name, '이/가')} 저장만 하고 커밋하지 못한 엔트리를 리더의 로그가 덮어썼어요.`,
-  }),
-  clientWaits: (entry: string, name: string) => ({
-    en: `Your client still waits for ${name} to confirm ${entry}.`,
-    ko: `클라이언트는 아직 ${name}의 ${entry} 쓰기 응답을 기다려요.`,
-  }),
-  committed: (entry: string) => ({
-    en: `A majority stored ${entry}, so it is committed, and your client got OK.`,
-    ko: `과반수가 ${withParticle(entry, '을/를')} 저장해서 커밋됐고, 클라이언트는 OK를 받았어요.`,
-  }),
-  gaveUp: (entry: string, name: string, seconds: number) => ({
-    en: `Your client gave up after ${seconds} s. Without a majority, ${name} could not confirm ${entry}.`,
-    ko: `클라이언트가 ${seconds}초 뒤에 포기했어요. 과반수가 없는 ${withParticle(name, '은/는')} ${withParticle(entry, '을/를')} 확정하지 못했어요.`,
-  }),
-  writeFailed: (entry: string, error: string) => ({
-    en: `Your client got no OK for ${entry}: ${error}.`,
-    ko: `클라이언트가 ${entry} 쓰기에 OK를 받지 못했어요: ${error}.`,
-  }),
-};
+  },
+  unheard: {
+    en: '{name} has lost its wire to the leader, {leader}. Without heartbeats, a timer runs down.',
+    ko: '{name:와/과} 리더 {leader} 사이의 선이 끊겼어요. 하트비트가 없으면 타이머가 줄어요.',
+  },
+  stranded: {
+    en: '{name} still acts as leader and accepts writes, but its side has only {count} of {total} members.',
+    ko: '{name:은/는} 아직 리더로서 쓰기를 받지만, 연결된 멤버는 자신을 포함해 {total}개 중 {count}개뿐이에요.',
+  },
+  cannotCommit: {
+    en: '{name} cannot commit {entry}: {quorum} members must store it, and its side has only {count}.',
+    ko: '{name:은/는} {entry:을/를} 커밋할 수 없어요. 멤버 {quorum}개가 저장해야 하는데 {count}개뿐이에요.',
+  },
+  twoLeaders: {
+    en: '{old} does not know that {leader} leads now. Only {leader} has a majority and can commit.',
+    ko: '{old:은/는} 새 리더가 뽑힌 줄 몰라요. 과반수를 가진 {leader}만 커밋할 수 있어요.',
+  },
+  stepsDown: {
+    en: 'No majority answered {name} for a whole timeout, so it steps down.',
+    ko: '타임아웃 동안 과반수의 응답을 받지 못해 {name:이/가} 리더에서 물러나요.',
+  },
+  deposed: {
+    en: '{name} sees the newer term {term}, so it stops leading.',
+    ko: '{name:이/가} 더 높은 임기({term})의 메시지를 받고 리더에서 물러나요.',
+  },
+  asksPreVotes: {
+    en: 'The timer of {name} ran out. It first asks whether the others would vote for it.',
+    ko: '{name}의 타이머가 끝났어요. 먼저 다른 멤버에게 자신을 뽑아 줄지 물어요.',
+  },
+  asksVotes: {
+    en: 'The timer of {name} ran out, so it asks for votes in term {term}.',
+    ko: '{name}의 타이머가 끝나서 임기 {term}의 투표를 요청해요.',
+  },
+  rival: {
+    en: 'The timer of {name} ran out too, so it competes with {first}.',
+    ko: '{name}의 타이머도 끝나서 {first:와/과} 경쟁해요.',
+  },
+  candidacy: {
+    en: 'A majority would vote for {name}. It becomes a candidate, and asks for votes in term {term}.',
+    ko: '과반수가 뽑아 주겠다고 했어요. {name:이/가} 후보가 되어 임기 {term}의 투표를 요청해요.',
+  },
+  elected: {
+    en: '{name} won as soon as it had {votes} of {total} votes, its own included: a majority. It leads term {term}.',
+    ko: '{name:이/가} 자기 표를 포함해 {total}표 중 과반수인 {votes}표를 모은 순간 임기 {term}의 리더가 됐어요.',
+  },
+  tooEarly: {
+    en: '{voters} ignored {name}: the last heartbeat there was not yet {seconds} s old.',
+    ko: '{voters:은/는} 하트비트를 받은 지 {seconds}초가 안 돼서 {name}의 요청을 무시했어요.',
+  },
+  logBehind: {
+    en: '{voters} said no, because the log of {name} is behind.',
+    ko: '{name}의 로그가 뒤처져 있어서 {voters:이/가} 거부했어요.',
+  },
+  splitVote: {
+    en: '{names} split the votes, so none won. New random timers will break the tie.',
+    ko: '{names}에 표가 갈려 아무도 이기지 못했어요. 새 무작위 타이머로 다시 겨뤄요.',
+  },
+  outOfReach: {
+    en: '{name} has only {votes} of the {quorum} votes that it needs. It cannot reach enough members.',
+    ko: '{name:은/는} 필요한 {quorum}표 중 {votes}표만 얻었어요. 연결된 멤버가 모자라요.',
+  },
+  tooFewVotes: {
+    en: '{name} did not get {quorum} votes this time.',
+    ko: '{name:은/는} 이번에 {quorum}표를 얻지 못했어요.',
+  },
+  awaitsLeader: {
+    en: '{name} does not know yet that {leader} leads. The next message that gets through will tell it.',
+    ko: '{name:은/는} {leader:이/가} 리더인 줄 아직 몰라요. 리더의 메시지가 도착하면 알게 돼요.',
+  },
+  rejoins: {
+    en: 'A message from {leader}, the leader of term {term}, reached {name}. It follows without an election.',
+    ko: '임기 {term}의 리더 {leader}의 메시지가 {name}에 도착했어요. 선거 없이 팔로워가 돼요.',
+  },
+  catchesUp: {
+    en: '{name} catches up with the log of {leader}.',
+    ko: '{name:이/가} {leader}의 로그를 따라잡아요.',
+  },
+  overwritten: {
+    en: 'The leader’s log overwrote what {name} had stored but never committed.',
+    ko: '{name:이/가} 저장만 하고 커밋하지 못한 엔트리를 리더의 로그가 덮어썼어요.',
+  },
+  clientWaits: {
+    actor: 'ink',
+    en: 'Your client still waits for {name} to confirm {entry}.',
+    ko: '클라이언트는 아직 {name}의 {entry} 쓰기 응답을 기다려요.',
+  },
+  committed: {
+    en: 'A majority stored {entry}, so it is committed, and your client got OK.',
+    ko: '과반수가 {entry:을/를} 저장해서 커밋됐고, 클라이언트는 OK를 받았어요.',
+  },
+  gaveUp: {
+    actor: 'ink',
+    en: 'Your client gave up after {seconds} s. Without a majority, {name} could not confirm {entry}.',
+    ko: '클라이언트가 {seconds}초 뒤에 포기했어요. 과반수가 없는 {name:은/는} {entry:을/를} 확정하지 못했어요.',
+  },
+  writeFailed: {
+    actor: 'ink',
+    en: 'Your client got no OK for {entry}: {error}.',
+    ko: '클라이언트가 {entry} 쓰기에 OK를 받지 못했어요: {error}.',
+  },
+  // A member with its role, which other sentences include.
+  leader: { en: '{name}, the leader', ko: '리더 {name}' },
+  follower: { en: '{name}, a follower', ko: '팔로워 {name}' },
+  precandidate: { en: '{name}, a pre-candidate', ko: '사전 후보 {name}' },
+  candidate: { en: '{name}, a candidate', ko: '후보 {name}' },
+});

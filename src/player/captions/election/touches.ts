@@ -4,20 +4,20 @@
  */
 
 import { type Action, describeAction } from '../../../actions/registry';
-import { sentences } from './sentences';
-import { findRunning, readSituation, type Situation } from './situation';
-import { type Line, type Moment, type Story, tell } from './story';
+import { toMemberId } from '../../../sim/etcd/memberId';
+import type { Touch } from '../createNarrator';
+import type { Sentence } from '../sentences';
+import type { Line } from '../story';
+import type { ElectionTeller } from './memory';
+import { say } from './sentences';
+import { findRunning, type Situation } from './situation';
 
 const TOUCH_SECONDS = 0.8;
 
-/** Shows that caption, and records what to follow next: a write, votes or a booting machine. */
-export function acknowledge(moment: Moment, { action, event }: NonNullable<Story['touch']>): void {
-  const { story, situation, now, context } = moment;
-  const before = readSituation(context.history.worldAt(event));
-  story.touch = null;
-  story.touchedAt = now;
-  story.result = null;
-  story.hasShownHopelessCampaign = false;
+/** Also records what to follow next: a write, votes or a booting machine. */
+export function readTouch(teller: ElectionTeller, { action, before }: Touch<Situation>): Line {
+  const { status, now } = teller;
+  teller.remember({ result: null, hasShownHopelessCampaign: false });
   if (action.do === 'put') {
     const member =
       action.member === 'leader' ? (before.leader ?? before.strandedLeader)?.name : undefined;
@@ -27,21 +27,28 @@ export function acknowledge(moment: Moment, { action, event }: NonNullable<Story
       sentAt: now,
       givesUpAt: action.timeout === null ? null : now + action.timeout,
     };
-    story.writes = [...story.writes, write];
-    story.traffic ??= 'entries';
+    teller.remember({ writes: [...teller.memory.writes, write] });
+    teller.remember({ traffic: teller.memory.traffic ?? 'entries' });
   }
-  if (action.do === 'transfer' || action.do === 'crash') story.traffic ??= 'votes';
-  if (action.do === 'crash') story.booting = story.booting.filter((name) => name !== action.target);
-  if (action.do === 'restart' && hasOwnMachine(situation, action.target))
-    story.booting = [...story.booting, action.target];
-  const description = describeTouch(action, before, situation);
-  if (action.do === 'electionTimeout' && situation.leader)
-    story.result = {
-      kind: 'timeout',
-      sentence: sentences.timeoutRange(situation.electionTimeout / 1e6),
-      members: [],
-    };
-  tell(moment, { ...description, kind: 'touch', speed: 0.01 }, TOUCH_SECONDS);
+  if (action.do === 'transfer' || action.do === 'crash')
+    teller.remember({ traffic: teller.memory.traffic ?? 'votes' });
+  if (action.do === 'crash')
+    teller.remember({ booting: teller.memory.booting.filter((name) => name !== action.target) });
+  if (action.do === 'restart' && hasOwnMachine(status, action.target))
+    teller.remember({ booting: [...teller.memory.booting, action.target] });
+  const description = describeTouch(action, before, status);
+  if (action.do === 'electionTimeout' && status.leader)
+    teller.remember({
+      result: {
+        kind: 'timeout',
+        sentence: say('timeoutRange', {
+          seconds: status.electionTimeout / 1e6,
+          longest: (2 * status.electionTimeout) / 1e6,
+        }),
+        subjects: [],
+      },
+    });
+  return { ...description, kind: 'touch', holdSeconds: TOUCH_SECONDS };
 }
 
 function hasOwnMachine({ world }: Situation, name: string): boolean {
@@ -52,53 +59,73 @@ function describeTouch(
   action: Action,
   before: Situation,
   after: Situation,
-): Pick<Line, 'sentence' | 'members'> {
-  const getRole = (name: string) => findRunning(before, name)?.role;
+): Pick<Line, 'sentence' | 'subjects'> {
+  const withRole = (name: string): Sentence | string => {
+    const role = findRunning(before, name)?.role;
+    return role ? say(role, { name }) : name;
+  };
   switch (action.do) {
     case 'crash':
       return {
-        sentence: sentences.switchedOff(action.target, getRole(action.target)),
-        members: [action.target],
+        sentence: say('switchedOff', { member: withRole(action.target) }),
+        subjects: [toMemberId(action.target)],
       };
     case 'restart':
-      return { sentence: sentences.switchedOn(action.target), members: [action.target] };
+      return {
+        sentence: say('switchedOn', { name: action.target }),
+        subjects: [toMemberId(action.target)],
+      };
     case 'isolate':
       return {
-        sentence: sentences.cutOff(action.target, getRole(action.target)),
-        members: [action.target],
+        sentence: say('cutOff', { member: withRole(action.target) }),
+        subjects: [toMemberId(action.target)],
       };
     case 'partition': {
       const [members = []] = action.groups.toSorted((a, b) => a.length - b.length);
-      return { sentence: sentences.partitioned(members), members };
+      return {
+        sentence: say('partitioned', { names: members }),
+        subjects: members.map(toMemberId),
+      };
     }
     case 'cut':
       return {
-        sentence: sentences.wireCut(action.from, action.to),
-        members: [action.from, action.to],
+        sentence: say('wireCut', { from: action.from, to: action.to }),
+        subjects: [action.from, action.to].map(toMemberId),
       };
     case 'reconnect':
       return action.to === null
-        ? { sentence: sentences.reconnected(action.from), members: [action.from] }
+        ? {
+            sentence: say('reconnected', { name: action.from }),
+            subjects: [toMemberId(action.from)],
+          }
         : {
-            sentence: sentences.wireHealed(action.from, action.to),
-            members: [action.from, action.to],
+            sentence: say('wireHealed', { from: action.from, to: action.to }),
+            subjects: [action.from, action.to].map(toMemberId),
           };
     case 'heal':
-      return { sentence: sentences.healed(), members: [] };
+      return { sentence: say('healed'), subjects: [] };
     case 'put': {
       const { key, value, member } = action;
-      const say = member === after.leader?.name ? sentences.wroteToLeader : sentences.wrote;
-      return { sentence: say(`${key}=${value}`, member), members: [member] };
+      const wording = member === after.leader?.name ? 'wroteToLeader' : 'wrote';
+      return {
+        sentence: say(wording, { entry: `${key}=${value}`, name: member }),
+        subjects: [toMemberId(member)],
+      };
     }
     case 'electionTimeout':
-      return { sentence: sentences.timeoutSet(after.electionTimeout / 1e6), members: [] };
+      return {
+        sentence: say('timeoutSet', { seconds: after.electionTimeout / 1e6 }),
+        subjects: [],
+      };
     default:
       return {
-        sentence: sentences.acted({
-          en: describeAction(action, 'en'),
-          ko: describeAction(action, 'ko'),
+        sentence: say('acted', {
+          phrase: {
+            en: describeAction(action, 'en'),
+            ko: describeAction(action, 'ko'),
+          },
         }),
-        members: [],
+        subjects: [],
       };
   }
 }

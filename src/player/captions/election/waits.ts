@@ -4,9 +4,11 @@
  */
 
 import { least } from 'd3-array';
-import { countdowns, sentences } from './sentences';
+import { toMemberId } from '../../../sim/etcd/memberId';
+import type { Ending, Wait } from '../story';
+import type { ElectionTeller } from './memory';
+import { countdowns, say } from './sentences';
 import { findRunning, type Member, type Situation } from './situation';
-import type { Line, Moment } from './story';
 
 /**
  * How many real seconds one election timeout takes to play. With a leader that is cut off, it takes
@@ -20,38 +22,39 @@ const MAX_TIMEOUTS = 20;
 const MAX_BOOT_MICROS = 90_000_000;
 
 /** Returns the caption for the most important wait, or null if the cluster has settled. */
-export function findWait(moment: Moment): Line | null {
-  const { story, situation, now } = moment;
-  const elapsed = now - (story.touchedAt ?? 0);
-  const [booting] = story.booting;
+export function findAwaited(teller: ElectionTeller): Wait | null {
+  const { status, now } = teller;
+  const elapsed = now - Math.max(teller.story.touchedAt, teller.memory.bootedAt);
+  const [booting] = teller.memory.booting;
   const clusterWait =
-    elapsed < MAX_TIMEOUTS * situation.electionTimeout
-      ? (describeStepDownWait(moment) ?? describeTimerWait(moment) ?? describeRejoinWait(moment))
+    elapsed < MAX_TIMEOUTS * status.electionTimeout
+      ? (describeStepDownWait(teller) ?? describeTimerWait(teller) ?? describeRejoinWait(teller))
       : null;
-  const wait = clusterWait ?? describeClientWait(moment);
+  const wait = clusterWait ?? describeClientWait(teller);
   if (wait || booting === undefined || elapsed > MAX_BOOT_MICROS) return wait;
   return {
     kind: 'boot',
-    sentence: sentences.boots(booting),
-    members: [booting],
+    sentence: say('boots', { name: booting }),
+    subjects: [toMemberId(booting)],
     speed: SPEEDS.boot,
   };
 }
 
-function describeStepDownWait({ story, situation }: Moment): Line | null {
-  const { strandedLeader, leader, running, quorum, voterCount, electionTimeout } = situation;
+function describeStepDownWait({ memory, status }: ElectionTeller): Wait | null {
+  const { strandedLeader, leader, running, quorum, voterCount, electionTimeout } = status;
   if (!strandedLeader || strandedLeader.dueAt === null) return null;
   const { name, reachableVoters, peers, dueAt } = strandedLeader;
-  const write = story.writes.findLast(({ member }) => member === name);
+  const write = memory.writes.findLast(({ member }) => member === name);
   const invitesWrite = !write && !leader && peers.length < running.length;
-  let sentence = sentences.stranded(name, reachableVoters, voterCount);
-  if (write) sentence = sentences.cannotCommit(name, write.entry, reachableVoters, quorum);
+  let sentence = say('stranded', { name, count: reachableVoters, total: voterCount });
+  if (write)
+    sentence = say('cannotCommit', { name, entry: write.entry, count: reachableVoters, quorum });
   if (leader && leader.term > strandedLeader.term)
-    sentence = sentences.twoLeaders(name, leader.name);
+    sentence = say('twoLeaders', { old: name, leader: leader.name });
   return {
     kind: 'stranded',
     sentence,
-    members: [name],
+    subjects: [toMemberId(name)],
     speed: electionTimeout / 1e6 / TIMEOUT_SECONDS[invitesWrite ? 'cutOff' : 'usual'],
     countdown: { name: countdowns.stepDown(name), until: dueAt },
   };
@@ -61,31 +64,36 @@ function describeStepDownWait({ story, situation }: Moment): Line | null {
  * Lists the members whose election timeout deserves a countdown. Members that cannot win time out
  * forever, so their election is shown only once.
  */
-function listExpectedCampaigners({ story, situation }: Moment): Member[] {
-  const { running, leader, strandedLeader, quorum } = situation;
+function listExpectedCampaigners({ memory, status }: ElectionTeller): Member[] {
+  const { running, leader, strandedLeader, quorum } = status;
   const voters = running.filter(({ isVoter, role }) => isVoter && role !== 'leader');
   const electable = voters.filter(({ reachableVoters }) => reachableVoters >= quorum);
   if (!leader && electable.length > 0) return electable;
-  if (story.hasShownHopelessCampaign || story.result || story.writes.length > 0 || strandedLeader)
+  if (
+    memory.hasShownHopelessCampaign ||
+    memory.result ||
+    memory.writes.length > 0 ||
+    strandedLeader
+  )
     return [];
   return voters.filter(({ name, role }) => role === 'follower' && !leader?.peers.includes(name));
 }
 
-function describeTimerWait(moment: Moment): Line | null {
-  const { leader, electionTimeout } = moment.situation;
-  const first = least(listExpectedCampaigners(moment), ({ dueAt }) => dueAt);
+function describeTimerWait(teller: ElectionTeller): Wait | null {
+  const { leader, electionTimeout } = teller.status;
+  const first = least(listExpectedCampaigners(teller), ({ dueAt }) => dueAt);
   if (!first || first.dueAt === null) return null;
   return {
     kind: 'silence',
-    sentence: leader ? sentences.unheard(first.name, leader.name) : sentences.silence(),
-    members: leader ? [first.name] : [],
+    sentence: leader ? say('unheard', { name: first.name, leader: leader.name }) : say('silence'),
+    subjects: leader ? [toMemberId(first.name)] : [],
     speed: electionTimeout / 1e6 / TIMEOUT_SECONDS.usual,
     countdown: { name: countdowns.timer(first.name), until: first.dueAt },
   };
 }
 
-function describeRejoinWait({ situation }: Moment): Line | null {
-  const { leader, running } = situation;
+function describeRejoinWait({ status }: ElectionTeller): Wait | null {
+  const { leader, running } = status;
   if (!leader) return null;
   const late = running.find(
     ({ name, lead, commit }) =>
@@ -95,44 +103,52 @@ function describeRejoinWait({ situation }: Moment): Line | null {
   const isFollowing = late.lead === leader.name;
   return {
     kind: isFollowing ? 'catchUp' : 'rejoin',
-    sentence: sentences[isFollowing ? 'catchesUp' : 'awaitsLeader'](late.name, leader.name),
-    members: [late.name],
+    sentence: say(isFollowing ? 'catchesUp' : 'awaitsLeader', {
+      name: late.name,
+      leader: leader.name,
+    }),
+    subjects: [toMemberId(late.name)],
     speed: isFollowing ? SPEEDS.rejoin / 5 : SPEEDS.rejoin,
   };
 }
 
-function describeClientWait({ story }: Moment): Line | null {
-  const [write] = story.writes;
+function describeClientWait({ memory }: ElectionTeller): Wait | null {
+  const [write] = memory.writes;
   if (!write || write.givesUpAt === null) return null;
   return {
     kind: 'clientWait',
-    sentence: sentences.clientWaits(write.entry, write.member),
-    members: [write.member],
+    sentence: say('clientWaits', { entry: write.entry, name: write.member }),
+    subjects: [toMemberId(write.member)],
     speed: SPEEDS.client,
     countdown: { name: countdowns.client, until: write.givesUpAt },
   };
 }
 
-export function summarize(situation: Situation): Line {
-  const { running, leader, quorum, voterCount } = situation;
-  const rest = { kind: 'rest', speed: 'rest', members: [] } as const;
+export function summarize(status: Situation): Ending {
+  const { running, leader, quorum, voterCount } = status;
+  const rest = { kind: 'rest', subjects: [] } as const;
   if (leader) {
     const { name, reachableVoters } = leader;
     if (reachableVoters < voterCount)
-      return { ...rest, sentence: sentences.majorityLeft(name, reachableVoters, voterCount) };
-    if (voterCount === 1) return { ...rest, sentence: sentences.alone(name) };
-    return { ...rest, sentence: sentences.healthy(name, voterCount) };
+      return {
+        ...rest,
+        sentence: say('majorityLeft', { leader: name, count: reachableVoters, total: voterCount }),
+      };
+    if (voterCount === 1) return { ...rest, sentence: say('alone', { name }) };
+    return { ...rest, sentence: say('healthy', { leader: name, count: voterCount }) };
   }
   if (running.some(({ reachableVoters }) => reachableVoters >= quorum))
-    return { ...rest, sentence: sentences.noLeader() };
+    return { ...rest, sentence: say('noLeader') };
   const count = running.filter(({ isVoter }) => isVoter).length;
-  if (count >= quorum) return { ...rest, sentence: sentences.splitApart(quorum) };
+  if (count >= quorum) return { ...rest, sentence: say('splitApart', { quorum }) };
   const sentence =
-    running.length === 0 ? sentences.allOff(quorum) : sentences.noQuorum(count, voterCount, quorum);
+    running.length === 0
+      ? say('allOff', { quorum })
+      : say('noQuorum', { count, total: voterCount, quorum, missing: quorum - count });
   return { ...rest, sentence, outcomes: ['quorumLost'] };
 }
 
-export function isInMinority(situation: Situation, name: string): boolean {
-  const member = findRunning(situation, name);
-  return member !== undefined && member.reachableVoters < situation.quorum;
+export function isInMinority(status: Situation, name: string): boolean {
+  const member = findRunning(status, name);
+  return member !== undefined && member.reachableVoters < status.quorum;
 }

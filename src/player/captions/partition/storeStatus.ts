@@ -4,7 +4,8 @@
  */
 
 import type { LocalizedText } from '../../../i18n/text';
-import type { ClusterWorld } from '../../../sim/cluster/contract';
+import type { RunInput } from '../../../scenario/types';
+import type { ClusterWorld, RunHistory } from '../../../sim/cluster/contract';
 import type { LaneNodeView } from '../../../sim/consistency/laneView';
 import { viewNode } from '../../../sim/consistency/measure/lane';
 import {
@@ -29,7 +30,26 @@ export interface StoreStatus {
   readonly isDivergent: boolean;
 }
 
-export function readStores(world: ClusterWorld, lab: ConsistencySpec, key: string): StoreStatus[] {
+export interface Status {
+  readonly world: ClusterWorld;
+  readonly lab: ConsistencySpec;
+  /** The key of the user's last request. */
+  readonly key: string;
+  readonly stores: readonly StoreStatus[];
+}
+
+export function readStatus(history: RunHistory, eventCount: number, now: Micros): Status {
+  const { lab } = history.runContext.cluster;
+  if (lab === null) throw new Error('The cluster has no replicated stores.');
+  const world = history.worldAt(eventCount);
+  const keys = (history.input as RunInput).actions.flatMap(({ at, action }) =>
+    at <= now && action.do === 'send' ? [action.key] : [],
+  );
+  const key = keys.at(-1) ?? lab.workload.keys[0] ?? 'x';
+  return { world, lab, key, stores: readStores(world, lab, key) };
+}
+
+function readStores(world: ClusterWorld, lab: ConsistencySpec, key: string): StoreStatus[] {
   const areLinked = (a: LaneNodeView, b: LaneNodeView) =>
     !isCutBetween(world.network, a.name, b.name) && !isCutBetween(world.network, b.name, a.name);
   return lab.lanes.map((lane) => {

@@ -4,10 +4,9 @@
  */
 
 import { formatPodName, shortenPodNames } from '../../../explain/podNames';
-import type { Note } from '../../../sim/kernel/types';
 import { type AttemptVerdicts, getVerdictsAtEvent } from '../../../sim/scheduler/verdicts';
 import { listLostNodes } from '../cluster/nodeFailures';
-import { readStatus } from '../cluster/status';
+import type { TypedNote } from '../notes';
 import {
   describeFilter,
   describePending,
@@ -15,97 +14,95 @@ import {
   listRefused,
   wasScored,
 } from './attemptSentences';
-import { type Moment, tell } from './tell';
-import { localize } from './texts';
-import type { PlacementStory } from './types';
+import { getAttemptDetails, type PlacementTeller } from './memory';
+import { say } from './texts';
 
 /** Further pods, such as those of a large Deployment, are scheduled without captions. */
 const MAX_ATTEMPTS_TOLD = 2;
-/** How long to show a phase with a result on each node, which takes extra time to read. */
-const VERDICT_SECONDS = 2.8;
 
-/** Reads a `scheduled` or `unschedulable` note. */
-export function readAttemptEnd(story: PlacementStory, moment: Moment, note: Note): PlacementStory {
+export function readAttemptEnd(
+  teller: PlacementTeller,
+  note: TypedNote<'scheduled' | 'unschedulable'>,
+): void {
+  const { memory, story } = teller;
   const podId = `pod/${note.data.pod}`;
-  const isAdded = podId === story.addedPod;
-  const isPreemptor = story.awaits === 'retry' && podId === story.attempt?.podId;
-  const isBusy = story.addedPod !== null || story.awaits !== null;
-  const hasTurn = isAdded || isPreemptor || (!isBusy && story.attemptsTold < MAX_ATTEMPTS_TOLD);
-  if (!hasTurn) return note.reason === 'scheduled' ? { ...story, hasUntoldPods: true } : story;
-  const verdicts = getVerdictsAtEvent(moment.history, moment.event.id);
-  if (verdicts === null || isRoutineRetry(story, verdicts)) return story;
+  const isAdded = podId === memory.addedPod;
+  const isPreemptor = memory.awaits === 'retry' && podId === memory.attempt?.podId;
+  const isBusy = memory.addedPod !== null || memory.awaits !== null;
+  const hasTurn = isAdded || isPreemptor || (!isBusy && memory.attemptsTold < MAX_ATTEMPTS_TOLD);
+  if (!hasTurn) {
+    if (note.reason === 'scheduled') teller.remember({ hasUntoldPods: true });
+    return;
+  }
+  const verdicts = getVerdictsAtEvent(teller.history, teller.event.id);
+  if (verdicts === null || isRoutineRetry(teller, verdicts)) return;
 
-  const { isRetry } = verdicts;
-  const podName = formatPodName(verdicts.podName, shortenPodNames([verdicts.podName]));
-  const attempt = { ...verdicts, podName };
-  const sentence = localize((texts) => (isRetry ? texts.retried : texts.queued)(podName));
-  const begun = {
-    ...story,
-    attempt,
-    addedPod: null,
-    result: null,
-    attemptsTold: story.attemptsTold + 1,
-  };
-  const queued = tell(begun, moment, {
-    kind: 'queue',
-    ...(isAdded && story.isTouchUnread ? { details: { isAdded } } : { sentence }),
-  });
-  const filtered = tell(queued, moment, {
-    kind: 'filter',
-    sentence: localize((texts) => describeFilter(attempt, texts)),
-    holdSeconds: VERDICT_SECONDS,
-  });
-  return tellChoice(filtered, moment, attempt);
+  const pod = formatPodName(verdicts.podName, shortenPodNames([verdicts.podName]));
+  const attempt = { ...verdicts, podName: pod };
+  teller.remember({ attempt, addedPod: null, result: null, attemptsTold: memory.attemptsTold + 1 });
+  const details = getAttemptDetails(teller);
+  if (isAdded && story.shown.details?.arrivingPod === podId)
+    teller.tell({ kind: 'queue', details: { ...details, isAdded } });
+  else
+    teller.tell({
+      kind: 'queue',
+      details,
+      sentence: say(attempt.isRetry ? 'retried' : 'queued', { pod }),
+    });
+  teller.tell({ kind: 'filter', details, sentence: describeFilter(attempt) });
+  tellChoice(teller, attempt);
 }
 
 /** Whether to skip a failed retry. It gets captions only right after an action that might help. */
-function isRoutineRetry(story: PlacementStory, attempt: AttemptVerdicts): boolean {
+function isRoutineRetry({ memory, story }: PlacementTeller, attempt: AttemptVerdicts): boolean {
   const hasFailedAgain = attempt.isRetry && attempt.node === '' && attempt.preemption === null;
-  return hasFailedAgain && (attempt.isOversized || story.attemptsTold > 0 || story.wait !== null);
+  return hasFailedAgain && (attempt.isOversized || memory.attemptsTold > 0 || story.isWaiting);
 }
 
-function tellChoice(
-  story: PlacementStory,
-  moment: Moment,
-  attempt: AttemptVerdicts,
-): PlacementStory {
-  const { podName, preemption } = attempt;
-  if (preemption !== null)
-    return tell({ ...story, awaits: 'retry' }, moment, {
-      kind: 'preempt',
-      sentence: localize((texts) => texts.preempts(podName, preemption.victims, preemption.node)),
-      holdSeconds: VERDICT_SECONDS,
-      outcomes: ['podPreempted'],
+function tellChoice(teller: PlacementTeller, attempt: AttemptVerdicts): void {
+  const { podName: pod, preemption } = attempt;
+  const details = getAttemptDetails(teller);
+  if (preemption !== null) {
+    const count = preemption.victims.length;
+    const victims = count > 1 ? say('manyPods', { count }) : preemption.victims;
+    const sentence = say('preempts', { pod, victims, node: preemption.node });
+    teller.remember({ awaits: 'retry' });
+    teller.tell({ kind: 'preempt', details, sentence, outcomes: ['podPreempted'] });
+  } else if (attempt.node === '') {
+    const sentence = describePending(attempt);
+    teller.remember({ awaits: null, result: sentence });
+    teller.tell({
+      kind: 'unschedulable',
+      details,
+      sentence,
+      outcomes: listOutcomes('podPending', attempt),
     });
-  if (attempt.node === '') {
-    const sentence = localize((texts) => describePending(attempt, texts));
-    const line = { kind: 'unschedulable', sentence, outcomes: listOutcomes('podPending', attempt) };
-    return tell({ ...story, awaits: null, result: sentence }, moment, line);
+  } else {
+    teller.remember({ awaits: 'binding' });
+    if (wasScored(attempt))
+      teller.tell({ kind: 'score', details, sentence: describeScore(attempt) });
   }
-  if (!wasScored(attempt)) return { ...story, awaits: 'binding' };
-  return tell({ ...story, awaits: 'binding' }, moment, {
-    kind: 'score',
-    sentence: localize((texts) => describeScore(attempt, texts)),
-    holdSeconds: VERDICT_SECONDS,
-  });
 }
 
-/** Reads a `bound` note, at which etcd already has the pod's node. */
-export function readBinding(story: PlacementStory, moment: Moment, note: Note): PlacementStory {
-  const { attempt, addedPod: arrivingPod } = story;
+/** At this note, etcd already has the pod's node. */
+export function readBinding(teller: PlacementTeller, note: TypedNote<'bound'>): void {
+  const { attempt, awaits, addedPod: arrivingPod } = teller.memory;
   // The user has added another pod, which takes over the captions. Still record this placement.
-  if (arrivingPod !== null) {
-    const details = { arrivingPod };
-    moment.add({ kind: 'effect', details, outcomes: ['podPlaced'], holdSeconds: 0, speed: 1 });
-  }
-  if (story.awaits !== 'binding' || attempt?.podId !== `pod/${note.data.pod}`) return story;
-  const { podName, node } = attempt;
-  const lostNodes = listLostNodes(readStatus(moment.history, moment.event));
-  const isLost = lostNodes.some(({ name }) => name === node);
-  return tell({ ...story, awaits: 'start' }, moment, {
+  if (arrivingPod !== null)
+    teller.tell({
+      kind: 'effect',
+      details: { arrivingPod },
+      outcomes: ['podPlaced'],
+      holdSeconds: 0,
+    });
+  if (awaits !== 'binding' || attempt?.podId !== `pod/${note.data.pod}`) return;
+  const { podName: pod, node } = attempt;
+  const isLost = listLostNodes(teller.status).some(({ name }) => name === node);
+  teller.remember({ awaits: 'start' });
+  teller.tell({
     kind: 'bind',
-    sentence: localize((texts) => (isLost ? texts.boundBlindly : texts.bound)(podName, node)),
-    ...(isLost && { holdSeconds: VERDICT_SECONDS }),
+    details: getAttemptDetails(teller),
+    sentence: say(isLost ? 'boundBlindly' : 'bound', { pod, node }),
     outcomes: listOutcomes('podPlaced', attempt),
   });
 }

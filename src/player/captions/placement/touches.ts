@@ -4,59 +4,47 @@
  */
 
 import type { Action } from '../../../actions/registry';
-import type { LocalizedText } from '../../../i18n/text';
 import { sumBy } from '../../../sim/kernel/lists';
 import { MILLI_CPU_PER_CPU, toMilliValue } from '../../../sim/kube/quantity';
-import { getPodId, readStatus, type Status } from '../cluster/status';
-import { NAMES, say } from '../cluster/texts';
+import { getPodId, type Status } from '../cluster/status';
+import { NAMES, say as sayOfCluster } from '../cluster/texts';
 import { describeOther } from '../cluster/touches';
-import { type Moment, QUIET_MICROS, SENTENCE_SECONDS } from './tell';
-import { localize } from './texts';
-import type { PlacementStory } from './types';
+import type { Touch } from '../createNarrator';
+import type { Sentence } from '../sentences';
+import type { Line } from '../story';
+import { EMPTY_MEMORY, type PlacementTeller } from './memory';
+import { say } from './texts';
 
 interface TouchWords {
-  readonly sentence: LocalizedText | undefined;
-  readonly result?: LocalizedText;
+  readonly sentence: Sentence | undefined;
+  readonly result?: Sentence;
   readonly addedPod?: string;
 }
 
-export function beginStory(
-  earlier: PlacementStory | null,
-  action: Action,
-  moment: Moment,
-): PlacementStory {
-  const { event, history, add } = moment;
-  const {
-    sentence,
-    result = null,
-    addedPod = null,
-  } = chooseWords(action, readStatus(history, event));
+export function readTouch(
+  teller: PlacementTeller,
+  { action, before, interrupts }: Touch<Status>,
+): Line {
+  const earlier = interrupts ? teller.memory : EMPTY_MEMORY;
+  const { sentence, result = null, addedPod = null } = chooseWords(action, before);
   // Switching off or on takes effect at once. Other changes must reach etcd first.
   const isImmediate = action.do === 'crash' || action.do === 'restart';
   // A pod whose node is chosen stays in the diagram's queue until the caption of its binding.
-  const attempt = addedPod === null && earlier?.awaits === 'binding' ? earlier.attempt : null;
-  add({
-    kind: 'touch',
-    ...(sentence && { sentence }),
-    ...(addedPod !== null && { details: { arrivingPod: addedPod } }),
-    ...(attempt && { details: { attempt, isBinding: true } }),
-    holdSeconds: isImmediate ? SENTENCE_SECONDS : 0,
-    speed: 1,
-  });
-  return {
-    touchedAt: event.at,
-    toldAt: event.at,
-    reviewAt: event.at + QUIET_MICROS,
-    isTouchUnread: !isImmediate,
-    restartsScheduler:
-      action.do === 'reconfigure' || (earlier?.restartsScheduler === true && !isImmediate),
+  const attempt = addedPod === null && earlier.awaits === 'binding' ? earlier.attempt : null;
+  teller.remember({
+    ...EMPTY_MEMORY,
+    restartsScheduler: action.do === 'reconfigure' || (earlier.restartsScheduler && !isImmediate),
     addedPod,
     attempt,
     awaits: attempt && 'binding',
-    attemptsTold: 0,
-    hasUntoldPods: false,
-    wait: null,
     result,
+  });
+  return {
+    kind: 'touch',
+    sentence,
+    ...(addedPod !== null && { details: { arrivingPod: addedPod } }),
+    ...(attempt && { details: { attempt, isBinding: true } }),
+    ...(!isImmediate && { holdSeconds: 0 }),
   };
 }
 
@@ -65,10 +53,10 @@ function chooseWords(action: Action, status: Status): TouchWords {
   if (action.do === 'crash' || action.do === 'restart') {
     const key = action.do === 'crash' ? 'switchedOff' : 'switchedOn';
     const name = action.target === 'scheduler' ? NAMES.scheduler : action.target;
-    return { sentence: say(key, { name }) };
+    return { sentence: sayOfCluster(key, { name }) };
   }
   if (action.do === 'delete' && action.object.startsWith('pod/'))
-    return { sentence: localize((texts) => texts.deleted(action.object.slice('pod/'.length))) };
+    return { sentence: say('deleted', { pod: action.object.slice('pod/'.length) }) };
   const words =
     describeNewPod(action, status) ?? describeTaintOrLabel(action) ?? describeStrategy(action);
   return words ?? { sentence: describeOther(action).sentence };
@@ -88,7 +76,10 @@ function describeNewPod(action: Action, status: Status): TouchWords | null {
   );
   return {
     addedPod,
-    sentence: localize((texts) => texts.added(name, milliCpu / MILLI_CPU_PER_CPU)),
+    sentence: say(milliCpu === 0 ? 'addedWithoutCpu' : 'added', {
+      pod: String(name),
+      cpus: milliCpu / MILLI_CPU_PER_CPU,
+    }),
   };
 }
 
@@ -100,10 +91,10 @@ function describeTaintOrLabel(action: Action): TouchWords | null {
   } = action;
   const isRemoval = change.endsWith('-');
   if (action.do === 'taint' && !isRemoval && !change.endsWith(':NoSchedule')) return null;
-  const sentence = localize((texts) => {
-    if (action.do === 'taint') return isRemoval ? texts.untainted(node) : texts.tainted(node);
-    return isRemoval ? texts.unlabeled(node) : texts.labeled(node, change);
-  });
+  const sentence =
+    action.do === 'taint'
+      ? say(isRemoval ? 'untainted' : 'tainted', { node })
+      : say(isRemoval ? 'unlabeled' : 'labeled', { node, label: change });
   return { sentence, result: sentence };
 }
 
@@ -111,7 +102,7 @@ function describeStrategy(action: Action): TouchWords | null {
   const strategy = action.do === 'reconfigure' ? action.strategy : undefined;
   if (strategy !== 'LeastAllocated' && strategy !== 'MostAllocated') return null;
   return {
-    sentence: localize((texts) => texts.reconfigured),
-    result: localize((texts) => texts.strategies[strategy]),
+    sentence: say('reconfigured'),
+    result: say(strategy === 'MostAllocated' ? 'packs' : 'spreads'),
   };
 }

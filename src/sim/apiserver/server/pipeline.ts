@@ -7,6 +7,7 @@ import { createRangeRequest } from '../../etcd/mvcc/keys';
 import type { KeyValue, RangeResponse, TxnResponse } from '../../etcd/mvcc/types';
 import type { ResponseBody } from '../../etcd/types';
 import { assert } from '../../kernel/assert';
+import type { ReplyFailure } from '../../kernel/noteFields';
 import { type Draft, extend } from '../../kernel/update';
 import { type ApiRequest, type ApiResponse, isReadMethod } from '../../kube/api';
 import { addNote, setProcessTimer, updateState } from '../../kube/processLifecycle';
@@ -268,7 +269,9 @@ export function sendReply(ctx: ApiServerContext, inFlight: InFlightRequest, outc
   addNote(
     ctx,
     'replied',
-    code < 400 ? note : extend(note, { stage, message: getErrorMessage(body) }),
+    code < 400
+      ? note
+      : extend(note, { stage, message: getErrorMessage(body) } satisfies ReplyFailure),
   );
   auditResponse(ctx, inFlight, outcome);
   // Responses to loopback requests do not cross the network.

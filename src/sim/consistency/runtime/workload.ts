@@ -3,6 +3,7 @@
 import type { EntityStatechart } from '../../cluster/contract';
 import { DEADLINE_EXCEEDED } from '../../etcd/server/errors';
 import { assert, unreachable } from '../../kernel/assert';
+import type { NoteData } from '../../kernel/noteFields';
 import { randomFraction, randomUint32 } from '../../kernel/random';
 import { createChart, setup } from '../../kernel/statechart';
 import type { Component, CurrentEvent, Effect, EntityId, Micros } from '../../kernel/types';
@@ -305,7 +306,7 @@ function finishOperation(
 
 export function createAnswerNote(client: string, record: OperationRecord): Effect {
   const { outcome, error: text, call: sentAt } = record;
-  const data = { client, label: formatRecord(record), outcome, text, sentAt };
+  const data: NoteData<'answer'> = { client, label: formatRecord(record), outcome, text, sentAt };
   return { kind: 'note', reason: 'answer', about: client, data };
 }
 

@@ -3,6 +3,7 @@
  * yields.
  */
 
+import type { NoteData } from '../../kernel/noteFields';
 import type { decide } from '../../kernel/takeover';
 import type { Body, EntityId, EventId, Micros } from '../../kernel/types';
 import type { ApiResult, InformerOptions, RequestOptions } from '../../kube/client/apiClient';
@@ -106,7 +107,11 @@ export interface SyncContext<M = unknown> extends ControllerContext<M> {
     message: string,
   ): void;
   /** Adds a note to the trace. `cause` is an earlier event that led to it. */
-  note(reason: string, data: Readonly<Record<string, unknown>>, cause?: EventId): void;
+  note<Reason extends string>(
+    reason: Reason,
+    data: NoteData<Reason, 'controller'>,
+    cause?: EventId,
+  ): void;
   /** Starts an informer unless one with this name exists. */
   startInformer(name: string, watchSpec: InformerOptions): void;
   /** Requeues the current key with a backoff that grows until a sync succeeds. */

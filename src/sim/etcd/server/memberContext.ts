@@ -1,6 +1,7 @@
 /** A member's step context, its bridge to the Raft node, and its ticker. */
 
 import { keepIf, NONE, withItem } from '../../kernel/lists';
+import type { NoteData } from '../../kernel/noteFields';
 import { randomInteger } from '../../kernel/random';
 import type { Body, CurrentEvent, EventId } from '../../kernel/types';
 import { toMemberId } from '../memberId';
@@ -104,10 +105,10 @@ function emitRaftNote(ctx: MemberContext, note: RaftNote): void {
 }
 
 /** Emits a note from the etcd server rather than from Raft. */
-export function emitServerNote(
+export function emitServerNote<Reason extends string>(
   ctx: MemberContext,
-  reason: string,
-  data: Readonly<Record<string, unknown>>,
+  reason: Reason,
+  data: NoteData<Reason>,
 ): void {
   ctx.effects.push({ kind: 'note', reason, about: ctx.member.config.name, data, causes: NONE });
 }

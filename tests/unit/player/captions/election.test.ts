@@ -37,7 +37,7 @@ test('switching off the leader plays an election that is slow enough to act in',
     'e2 won as soon as it had 3 of 5 votes, its own included: a majority. It leads term 2.',
   );
   expect(outcomes).toEqual(['leaderReplaced']);
-  expect(getSeconds(/touch/)).toBeCloseTo(2);
+  expect(getSeconds(/touch/)).toBeCloseTo(0.8);
   expect(getSeconds(/candidacy/)).toBeGreaterThan(3);
   expect(getSeconds()).toBeLessThan(20);
 });

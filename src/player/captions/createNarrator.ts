@@ -1,0 +1,176 @@
+/** The course of every story: the opening, a touch, its consequences and waits, and the ending. */
+
+import type { Action } from '../../actions/registry';
+import type { Scenario } from '../../scenario/types';
+import type { RunHistory } from '../../sim/cluster/contract';
+import type { EventId, Micros, SimEvent } from '../../sim/kernel/types';
+import { isTypedNote, type TypedNote } from './notes';
+import { type Ending, type Line, NEVER, NO_STORY, type Pace, type Wait } from './story';
+import { type Narration, Teller } from './teller';
+import type { Narrator } from './types';
+
+export interface Touch<Status> {
+  readonly action: Action;
+  readonly event: EventId;
+  readonly before: Status;
+  /** Whether the previous story had not ended yet. */
+  readonly interrupts: boolean;
+}
+
+/** What one picture notices. `Status` is its summary of the world at one moment. */
+export interface Subject<Memory, Status> {
+  readonly pace: Pace;
+  readonly restSpeed?: number;
+  readonly initialMemory: Memory;
+  readStatus(history: RunHistory, eventCount: number, at: Micros): Status;
+  /** Whether a scenario gets no captions at all. */
+  isSilent?(scenario: Scenario): boolean;
+  /** Null if the scenario gets no opening. */
+  getOpeningTime(scenario: Scenario): Micros | null;
+  /** What is said before the first touch; null if there is nothing to say yet. */
+  open(teller: Teller<Memory, Status>): Ending | null;
+  /** Returns the touch's own line. All events of its instant have run, and are read next. */
+  readTouch(teller: Teller<Memory, Status>, touch: Touch<Status>): Line;
+  readNote(teller: Teller<Memory, Status>, note: TypedNote): void;
+  /** Called for every event of a story, after its notes. */
+  readEvent?(teller: Teller<Memory, Status>): void;
+  /** Gets all that `teller.postpone` has collected on a topic. */
+  tellBurst?(teller: Teller<Memory, Status>, topic: string, items: readonly string[]): void;
+  /** Tells what only the status shows. Called when the story is quiet, before `findWait`. */
+  review?(teller: Teller<Memory, Status>): void;
+  /** Null ends the story. */
+  findWait(teller: Teller<Memory, Status>): Wait | null;
+  /** Called again at rest. If the claim has changed, the new sentence replaces the old one. */
+  conclude(teller: Teller<Memory, Status>): Ending;
+  /** Whether the sentence at rest needs checking. Called for every event, so it must be cheap. */
+  mayOutdate(event: SimEvent, memory: Memory): boolean;
+  /** Whether such an event has consequences to tell, so that the story goes on. */
+  resumesStory?(event: SimEvent): boolean;
+}
+
+export function createNarrator<Memory, Status>(
+  subject: Subject<Memory, Status>,
+): Narrator<Narration<Memory>> {
+  return {
+    initialState: { story: NO_STORY, memory: subject.initialMemory },
+    lookaheadMicros: 0,
+    ...(subject.restSpeed !== undefined && { restSpeed: subject.restSpeed }),
+    read(state, event, context) {
+      const { history, userAction } = context;
+      const scenario = history.input.scenario as Scenario;
+      if (subject.isSilent?.(scenario)) return state;
+      if (userAction === null && isRoutine(subject, state, event, scenario)) return state;
+      const readStatus = (): Status => subject.readStatus(history, event.id + 1, event.at);
+      const teller = new Teller(state, event, context, subject.pace, readStatus);
+      if (userAction !== null) {
+        const touch = { action: userAction.action, event: event.id };
+        teller.update({ pendingTouches: [...state.story.pendingTouches, touch] });
+      }
+      advance(subject, teller);
+      const { story, memory } = teller;
+      return story === state.story && memory === state.memory ? state : { story, memory };
+    },
+  };
+}
+
+function isRoutine<M, S>(
+  subject: Subject<M, S>,
+  { story, memory }: Narration<M>,
+  event: SimEvent,
+  scenario: Scenario,
+): boolean {
+  if (story.phase === 'telling' || story.pendingTouches.length > 0) return false;
+  if (story.phase === 'unopened') return event.at < (subject.getOpeningTime(scenario) ?? NEVER);
+  return event.at < story.reviewAt && !subject.mayOutdate(event, memory);
+}
+
+function advance<M, S>(subject: Subject<M, S>, teller: Teller<M, S>): void {
+  const { phase, pendingTouches } = teller.story;
+  if (pendingTouches.length > 0) {
+    if (!endsInstant(teller)) return;
+    tellTouches(subject, teller);
+  } else if (phase === 'ended' && subject.resumesStory?.(teller.event)) {
+    teller.update({ phase: 'telling', reviewAt: teller.now });
+  } else if (phase !== 'telling') {
+    checkAtRest(subject, teller);
+    return;
+  }
+  tellQuietBursts(subject, teller);
+  readEvent(subject, teller);
+  if (isReviewDue(teller)) review(subject, teller);
+}
+
+/** Between two events of one instant, an action or a message may be only half applied. */
+function endsInstant<M, S>({ history, event }: Teller<M, S>): boolean {
+  return history.event(event.id + 1)?.at !== event.at;
+}
+
+function isReviewDue<M, S>(teller: Teller<M, S>): boolean {
+  const { reviewAt, bursts } = teller.story;
+  return teller.now >= reviewAt && bursts.length === 0 && endsInstant(teller);
+}
+
+/** Tells the touches of this instant, and then reads the events that had to wait for them. */
+function tellTouches<M, S>(subject: Subject<M, S>, teller: Teller<M, S>): void {
+  const { history, now, event: last } = teller;
+  const { pendingTouches } = teller.story;
+  for (const touch of pendingTouches) {
+    const before = subject.readStatus(history, touch.event, now);
+    const interrupts = teller.story.phase === 'telling';
+    teller.update({
+      phase: 'telling',
+      pendingTouches: [],
+      touchedAt: now,
+      topics: NO_STORY.topics,
+    });
+    teller.tell({ ...subject.readTouch(teller, { ...touch, before, interrupts }), actor: 'user' });
+  }
+  for (let id = pendingTouches[0]?.event ?? last.id; id < last.id; id += 1) {
+    const event = history.event(id);
+    if (event === undefined) continue;
+    teller.event = event;
+    readEvent(subject, teller);
+  }
+  teller.event = last;
+}
+
+function readEvent<M, S>(subject: Subject<M, S>, teller: Teller<M, S>): void {
+  for (const note of teller.event.notes) if (isTypedNote(note)) subject.readNote(teller, note);
+  subject.readEvent?.(teller);
+}
+
+function tellQuietBursts<M, S>(subject: Subject<M, S>, teller: Teller<M, S>): void {
+  for (;;) {
+    const { bursts } = teller.story;
+    const quiet = bursts.find(({ dueAt }) => dueAt < teller.now);
+    if (quiet === undefined) return;
+    teller.update({ bursts: bursts.filter((burst) => burst !== quiet) });
+    subject.tellBurst?.(teller, quiet.topic, quiet.items);
+  }
+}
+
+function review<M, S>(subject: Subject<M, S>, teller: Teller<M, S>): void {
+  subject.review?.(teller);
+  // A line that was just told may have consequences of its own.
+  if (!isReviewDue(teller)) return;
+  const wait = subject.findWait(teller);
+  if (wait !== null) {
+    teller.showWait(wait);
+    return;
+  }
+  teller.showAtRest(subject.conclude(teller));
+  teller.update({ phase: 'ended', reviewAt: NEVER });
+}
+
+/** Says the opening, or replaces a sentence at rest that no longer holds. Neither has outcomes. */
+function checkAtRest<M, S>(subject: Subject<M, S>, teller: Teller<M, S>): void {
+  const { phase, reviewAt } = teller.story;
+  if (phase === 'unopened') teller.update({ phase: 'opened' });
+  else {
+    if (reviewAt === NEVER) teller.update({ reviewAt: teller.now + subject.pace.quietMicros });
+    if (!isReviewDue(teller)) return;
+  }
+  teller.update({ reviewAt: NEVER });
+  const ending = phase === 'ended' ? subject.conclude(teller) : subject.open(teller);
+  if (ending && teller.hasNewSentence(ending)) teller.showAtRest({ ...ending, outcomes: [] });
+}

@@ -1,0 +1,101 @@
+/** The sentences of the diagram that compares replicated stores, in English and Korean. */
+
+import { defineSentences, SPACE } from '../sentences';
+
+export const say = defineSentences('partition', 'ink', {
+  opening: {
+    en: '{stores} [keeps|each keep] {key} on machines in {sites}.',
+    ko: '{stores:은/는} {sites}의 머신에 {key:을/를} 저장해요.',
+    plural: 'stores',
+  },
+
+  // Phrases that other sentences include.
+  seconds: { en: '{amount}\u00a0s', ko: '{amount}\u00a0s' },
+  milliseconds: { en: '{amount}\u00a0ms', ko: '{amount}\u00a0ms' },
+  inSite: { en: 'In {site}', ko: '{site}에서' },
+  atNode: { en: 'At {node}', ko: '{node}에서' },
+  machines: { en: '{nodes}', ko: '{nodes}', separator: { en: ', ', ko: ', ' } },
+  eachStore: { en: 'each store', ko: '모든 저장소' },
+  immediately: { en: 'immediately', ko: '즉시' },
+  after: { en: 'after {time}', ko: '{time} 만에' },
+  notFound: { en: '“not found”', ko: '빈 값' },
+
+  // What the user did.
+  youRead: { en: '{at}, you ask for {key}.', ko: '{at} {key:을/를} 읽어요.' },
+  youWrote: {
+    en: '{at}, you set {key} to {value}.',
+    ko: '{at} {key:을/를} {value:으로/로} 바꿔요.',
+  },
+  youCut: {
+    en: 'You cut the network between {sides}. That is a partition.',
+    ko: '{sides} 사이의 네트워크를 끊었어요. 이것이 네트워크 분할(partition)이에요.',
+    separator: { en: ' and ', ko: '–' },
+  },
+  youHealed: {
+    en: 'You healed the network. Messages can cross again.',
+    ko: '네트워크를 복구했어요. 메시지가 다시 오갈 수 있어요.',
+  },
+  youMoved: {
+    en: 'You moved {site} {time} away. Read there, and see who waits.',
+    ko: '{site}까지 이제 편도 {time:이에요/예요}. 그곳에서 읽으면 누가 기다릴까요?',
+  },
+  switchedOff: { en: 'You switched off {node}.', ko: '{node:을/를} 껐어요.' },
+  switchedOn: { en: 'You switched on {node}.', ko: '{node:을/를} 켰어요.' },
+  acted: { en: 'Your action: {phrase}.', ko: '실행한 동작: {phrase}.' },
+  allOff: {
+    en: '{touch} All replicas are off. Switch them on: their disks keep the data.',
+    ko: '{touch} 복제본이 모두 꺼졌어요. 데이터는 디스크에 남아 있으니 다시 켜 보세요.',
+  },
+  noMajority: {
+    en: '{touch} {store} has no majority of running, connected replicas.',
+    ko: '{touch} {store:은/는} 켜져 있고 서로 연결된 복제본이 과반수가 안 돼요.',
+  },
+
+  // The responses to a request.
+  answers: { en: '{at}, {answers}', ko: '{at} {answers}', separator: SPACE },
+  answer: { en: '{store} {result}.', ko: '{store:은/는} {result}.' },
+  silent: { en: 'is silent, because {node} is off', ko: '{node:이/가} 꺼져 있어서 응답이 없어요' },
+  awaitsReplicas: { en: 'waits for other replicas', ko: '다른 복제본의 확인을 기다려요' },
+  unanswered: { en: 'has not answered yet', ko: '아직 응답하지 않았어요' },
+  rejects: { en: 'rejects the request', ko: '요청을 거부해요' },
+  returnsError: { en: 'returns an error after {time}', ko: '{time} 뒤에 오류를 돌려줬어요' },
+  timesOut: { en: 'gives no answer in {time}', ko: '{time} 동안 응답하지 않았어요' },
+  saves: { en: 'saves {value} {when}', ko: '{when} {value:을/를} 저장했어요' },
+  says: { en: 'says {value} {when}', ko: '{when} {value:을/를} 돌려줬어요' },
+  stale: {
+    en: 'still says {value}, not {missed}: a stale read',
+    ko: '{missed} 대신 오래된 값(stale) {value:을/를} 돌려줬어요',
+  },
+
+  // What the replicas do.
+  missedWrite: {
+    en: 'The new value {value} is saved, but it has not reached {group}.',
+    ko: '새 값 {value:은/는} 저장됐지만 {group}에는 도착하지 못했어요.',
+  },
+  mustElect: {
+    en: 'The majority of {store} has no leader, and must elect one.',
+    ko: '{store}의 과반수 쪽에 리더가 없어서 새로 선출해야 해요.',
+  },
+  elected: {
+    en: '{leader} now leads {store}, with a majority.',
+    ko: '이제 {leader:이/가} 과반수와 연결된 {store} 리더예요.',
+  },
+  keepsHint: {
+    en: '{store} is still behind. It keeps the missed write as a hint, for its next round.',
+    ko: '{store:은/는} 아직 뒤처져 있어요. 놓친 쓰기를 힌트로 보관했다가 다음 차례에 보내요.',
+  },
+  divergent: {
+    en: 'The replicas of {store} still hold different values.',
+    ko: '{store} 복제본들의 값이 아직 서로 달라요.',
+  },
+  caughtUp: { en: '{store} has caught up: {cause}.', ko: '{store:이/가} 따라잡았어요. {cause}.' },
+  byWrite: { en: 'the missed write has arrived', ko: '놓친 쓰기가 도착했어요' },
+  byHint: { en: 'the hint has delivered the missed write', ko: '놓친 쓰기가 힌트로 전달됐어요' },
+  byLeader: { en: 'its leader has sent what was missing', ko: '리더가 빠진 내용을 보냈어요' },
+  allCaughtUp: {
+    en: 'The replicas have caught up: {times}.',
+    ko: '{times} 만에 따라잡았어요.',
+    separator: { en: ', and ', ko: ', ' },
+  },
+  catchUpTime: { en: '{store} after {time}', ko: '{store:은/는} {time}' },
+});

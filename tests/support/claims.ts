@@ -1,0 +1,136 @@
+/**
+ * Checks what a narrator says after random gestures against the simulated world.
+ * ORRERY_SEQUENCES sets the number of sequences, and ORRERY_SEQUENCE replays one.
+ */
+
+import type { Lang } from '../../src/i18n/text';
+import type { Caption, Claim, ClaimValue } from '../../src/player/captions/types';
+import type { UserAction } from '../../src/scenario/types';
+import type { ClusterWorld } from '../../src/sim/cluster/contract';
+import { bootPicture, type Picture, type PlayedRun, playGestures } from './gestures';
+
+interface ClaimContext extends PlayedRun {
+  readonly caption: Caption;
+  /** The caption's moment. A sentence at rest is checked again, with `isLater`, as it leaves. */
+  readonly at: number;
+  readonly world: ClusterWorld;
+  readonly isLater: boolean;
+  /** The claims that include this one, outermost first. */
+  readonly parents: readonly Claim[];
+}
+
+/** A check fails by throwing, as `expect` does, or by returning false. */
+export interface PictureAdapter extends Picture {
+  /** By a claim's key. Nested claims need checks too. */
+  readonly checks: Readonly<
+    Record<string, (values: Claim['values'], context: ClaimContext) => unknown>
+  >;
+  /** `story` goes from the touch's own sentence to the next ending, and may include later touches. */
+  checkOutcome(touch: UserAction, story: readonly Caption[], run: PlayedRun): unknown;
+}
+
+/** Runs a check, and records its failure under a key. */
+type Verify = (key: string, where: string, check: () => unknown) => void;
+
+/** Returns, for each key that has failed, how often, and the shortest sequence. Expect `{}`. */
+export function findFalseClaims(adapter: PictureAdapter, defaultCount = 3): Record<string, string> {
+  const { ORRERY_SEQUENCE: only, ORRERY_SEQUENCES: count = defaultCount } = process.env;
+  if (!(Number(only ?? count) >= 1)) throw new Error('ORRERY_SEQUENCE(S) must be 1 or more.');
+  const seeds = only ? [Number(only)] : Array.from({ length: Number(count) }, (_, i) => i + 1);
+  const booted = bootPicture(adapter);
+  const failures = new Map<string, string[]>();
+  for (const seed of seeds) {
+    const run = playGestures(adapter, booted, seed);
+    const gestures = run.history.input.actions.map(
+      ({ at, action }) => `${at / 1e6} s ${JSON.stringify(action)}`,
+    );
+    const verify: Verify = (key, where, check) => {
+      try {
+        if (check() === false) throw new Error('The check has failed.');
+      } catch (error) {
+        const report = [where, error, `ORRERY_SEQUENCE=${seed}`, ...gestures].join('\n');
+        failures.set(key, [...(failures.get(key) ?? []), report]);
+      }
+    };
+    checkSentences(adapter, run, verify);
+    checkTouches(adapter, run, verify);
+  }
+  return Object.fromEntries(
+    [...failures].map(([key, reports]) => [
+      key,
+      `${reports.length} times, as at ${reports.sort((a, b) => a.length - b.length)[0]}`,
+    ]),
+  );
+}
+
+function checkSentences({ checks }: PictureAdapter, run: PlayedRun, verify: Verify): void {
+  const { history, captions, until } = run;
+  for (const [index, caption] of captions.entries()) {
+    const { sentence, claim, actor, speed } = caption;
+    if (sentence === undefined) continue;
+    const where = `${caption.at / 1e6} s: ${sentence.en}`;
+    verify('no claim or actor', where, () => Boolean(claim && actor));
+    if (claim === undefined) continue;
+    for (const lang of ['en', 'ko'] as const)
+      for (const word of listWords(claim, lang))
+        verify(`${claim.key} (text)`, `${where} "${word}" in "${sentence[lang]}"`, () =>
+          hasWord(sentence[lang], word),
+        );
+    const moments = [{ at: caption.at, eventCount: caption.eventCount, isLater: false }];
+    const next = captions[index + 1];
+    const leavesAt = (next?.at ?? until) - 1;
+    if (speed === 'rest' && leavesAt > caption.at && (!next || next.actor === 'user'))
+      moments.push({ at: leavesAt, eventCount: history.getEventCountAt(leavesAt), isLater: true });
+    for (const { at, eventCount, isLater } of moments) {
+      const context = { ...run, caption, at, isLater, world: history.worldAt(eventCount) };
+      for (const [{ key, values }, parents] of listClaims(claim, [])) {
+        const check = checks[key];
+        if (check)
+          verify(isLater ? `${key} (later)` : key, where, () =>
+            check(values, { ...context, parents }),
+          );
+        else verify(`${key} (no check)`, where, () => false);
+      }
+    }
+  }
+}
+
+function checkTouches(adapter: PictureAdapter, run: PlayedRun, verify: Verify): void {
+  const { history, captions } = run;
+  for (const touch of history.input.actions) {
+    const [name, where] = [touch.action.do, `${touch.at / 1e6} s`];
+    const start = captions.findIndex(
+      ({ at, actor, sentence }) => at === touch.at && actor === 'user' && sentence,
+    );
+    const end = captions.findIndex(
+      ({ speed, sentence }, index) => index > start && speed === 'rest' && sentence,
+    );
+    verify(`${name} (own sentence)`, where, () => start >= 0);
+    verify(`${name} (ending)`, where, () => end >= 0 && captions.at(-1)?.speed === 'rest');
+    if (start >= 0 && end >= 0)
+      verify(`${name} (outcome)`, where, () =>
+        adapter.checkOutcome(touch, captions.slice(start, end + 1), run),
+      );
+  }
+}
+
+function listClaims(value: ClaimValue, parents: Claim[]): [Claim, Claim[]][] {
+  if (typeof value !== 'object' || 'en' in value) return [];
+  if (!('key' in value)) return value.flatMap((item) => listClaims(item, parents));
+  return [[value, parents], ...listClaims(Object.values(value.values), [...parents, value])];
+}
+
+function listWords(value: ClaimValue, lang: Lang): string[] {
+  if (typeof value !== 'object') return [String(value)];
+  if ('en' in value) return [value[lang]];
+  return ('key' in value ? Object.values(value.values) : value).flatMap((item) =>
+    listWords(item, lang),
+  );
+}
+
+/** The 3 of "e3" or "3.5" is not the number 3. English may say "a pod" for 1. */
+function hasWord(text: string, word: string): boolean {
+  if (['', 'NaN', 'undefined'].includes(word)) return false;
+  const pattern = word === '1' ? '(1|an?|one)' : word.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&');
+  return new RegExp(`(?<![\\w.-])${pattern}(?!\\w|\\.\\d)`, 'i').test(text);
+}

@@ -1,0 +1,129 @@
+/** Plays seeded random gestures on a picture. They come from the handles that its layout draws. */
+
+import type { Action } from '../../src/actions/registry';
+import { CaptionLog } from '../../src/player/captions/captionLog';
+import type { Caption, Narrator } from '../../src/player/captions/types';
+import type { History } from '../../src/player/history';
+import type { RunInput } from '../../src/scenario/types';
+import { getLateJoinersKey } from '../../src/sim/cluster/cluster';
+import { randomFraction } from '../../src/sim/kernel/random';
+import type { Mark } from '../../src/viz/marks';
+import { runTouches } from './captions';
+import { createHistory } from './components';
+
+export interface Picture {
+  /** The name of a shipped scenario, or YAML. */
+  readonly scenario: string;
+  readonly narrator: Narrator<unknown>;
+  /** When the first gesture may come. */
+  readonly startSeconds: number;
+  /** A story must rest within this many simulated seconds. */
+  readonly maxStorySeconds: number;
+  /** The default is 4. */
+  readonly maxGestures?: number;
+  /** The real layout's marks. `random` can choose the view's own state, such as an open menu. */
+  draw(history: History, at: number, random: () => number): readonly Mark[];
+}
+
+export interface PlayedRun {
+  readonly history: History;
+  readonly captions: readonly Caption[];
+  /** The time up to which the run was read, somewhat after its last ending. */
+  readonly until: number;
+}
+
+const QUICK_GAPS = [1, 1_000, 25_000, 300_000];
+const AFTER_REST_MICROS = 4e6;
+const STEP_MICROS = 1e6;
+
+/** Computes the time before the first gesture, which all sequences share. */
+export function bootPicture(picture: Picture): History {
+  const history = runTouches(picture.scenario, [], picture.startSeconds + 1);
+  readUntil(picture, history, picture.startSeconds * 1e6);
+  return history;
+}
+
+function readUntil({ narrator }: Picture, history: History, until: number): Caption[] {
+  while (!history.isComplete && history.computedUntil < until) history.extend(200);
+  const log = history.captionLogs.get(narrator) ?? new CaptionLog(narrator);
+  history.captionLogs.set(narrator, log);
+  log.read(history, until, Number.POSITIVE_INFINITY);
+  return log.list(history, -1);
+}
+
+/** Returns when the story rests, or reaches its `count`th sentence after the touch. */
+function playStory(
+  picture: Picture,
+  history: History,
+  touchedAt: number,
+  count = Infinity,
+): number {
+  const limit = touchedAt + picture.maxStorySeconds * 1e6;
+  for (let until = touchedAt; until < limit; until += STEP_MICROS) {
+    const story = readUntil(picture, history, until).filter(({ at }) => at >= touchedAt);
+    const stop =
+      story.filter(({ sentence }) => sentence)[count] ??
+      story.find(({ speed }) => speed === 'rest');
+    if (stop) return stop.at;
+  }
+  return limit;
+}
+
+/** An action that adds an entity to the first world, such as a client, needs a new run. */
+function branch(history: History, input: RunInput, at: number): History {
+  const getKey = ({ scenario, actions }: RunInput) =>
+    getLateJoinersKey(
+      scenario.cluster,
+      history.modules,
+      [...scenario.timeline, ...actions].map(({ action }) => action),
+    );
+  return getKey(input) === getKey(history.input) ? history.fork(input, at) : createHistory(input);
+}
+
+function listActions({ handle }: Mark): Action[] {
+  if (handle === undefined || (handle.kind === 'button' && handle.isDisabled)) return [];
+  const choices = handle.kind === 'slider' ? handle.options.toSpliced(handle.index, 1) : [handle];
+  return choices.flatMap(({ action }) => (action ? [action as Action] : []));
+}
+
+/** Each gesture comes quickly after the one before, in the middle of its story, or after it. */
+export function playGestures(picture: Picture, booted: History, seed: number): PlayedRun {
+  let draws = 0;
+  const random = () => randomFraction(seed, 'gestures', draws++);
+  const pick = <T>(items: readonly T[]) => items[Math.floor(random() * items.length)] as T;
+  let history = booted;
+  let at = Math.round((picture.startSeconds + random() / 2) * 1e6);
+  let previous = '';
+  const count = 1 + Math.floor(random() * (picture.maxGestures ?? 4));
+  for (let index = 0; index < count; index += 1) {
+    if (index > 0) {
+      const timing = pick(['quick', 'midStory', 'afterRest']);
+      if (timing !== 'quick')
+        at = playStory(picture, history, at, timing === 'midStory' ? pick([1, 2, 3]) : Infinity);
+      at += pick(timing === 'afterRest' ? [300_000, AFTER_REST_MICROS] : QUICK_GAPS);
+    }
+    readUntil(picture, history, at);
+    const handles = picture
+      .draw(history, at - 1, random)
+      .filter((mark) => listActions(mark).length > 0);
+    if (handles.length === 0) throw new Error(`Sequence ${seed}: no handle is drawn at ${at} µs.`);
+    // The kind is chosen first, so that one button is not lost among many switches.
+    const getKind = (mark: Mark) => listActions(mark)[0]?.do;
+    const kind = pick([...new Set(handles.map(getKind))]);
+    const again = random() < 0.25 ? handles.find(({ key }) => key === previous) : undefined;
+    const mark = again ?? pick(handles.filter((other) => getKind(other) === kind));
+    previous = mark.key;
+    const touch = { at, action: pick(listActions(mark)), isTouch: true } as const;
+    const until = at + 2 * (picture.maxStorySeconds * 1e6 + AFTER_REST_MICROS);
+    history = branch(
+      history,
+      { ...history.input, actions: [...history.input.actions, touch], until },
+      at,
+    );
+  }
+  let until = playStory(picture, history, at) + AFTER_REST_MICROS;
+  // A story can resume after its ending.
+  if (readUntil(picture, history, until).at(-1)?.speed !== 'rest')
+    until = playStory(picture, history, until);
+  return { history, captions: readUntil(picture, history, until), until };
+}

@@ -1,0 +1,70 @@
+/** The harness for claims passes true sentences, and finds each kind of fault. */
+
+import { expect, test } from 'vitest';
+import { electionNarrator } from '../../../../src/player/captions/election/narrator';
+import type { Narrator, NarratorContext } from '../../../../src/player/captions/types';
+import { listMembers } from '../../../../src/sim/etcd/members';
+import { observeWorld } from '../../../../src/sim/inspection/observer';
+import { raftTexts } from '../../../../src/views/etcd/raftTexts';
+import { readRaftWorld } from '../../../../src/views/etcd/raftWorld';
+import { layoutStage } from '../../../../src/views/etcd/ring/layoutStage';
+import { area } from '../../../../src/viz/geometry';
+import { findFalseClaims, type PictureAdapter } from '../../../support/claims';
+
+const ring: PictureAdapter = {
+  scenario: 'try-election',
+  narrator: electionNarrator,
+  startSeconds: 3,
+  maxStorySeconds: 110,
+  draw(history, now, random) {
+    const state = history.worldAt(history.getEventCountAt(now));
+    const objects = observeWorld(state, now, (id) => history.event(id), history.runContext);
+    return layoutStage({
+      bounds: area(0, 0, 969, 396),
+      texts: raftTexts.en,
+      reducedMotion: false,
+      isPlain: true,
+      canCut: true,
+      isChoosingWire: random() < 0.3,
+      world: readRaftWorld(objects),
+      now,
+    }).marks;
+  },
+  checks: {
+    'election.healthy': ({ leader }, { world }) =>
+      listMembers(world).some(({ raft }) => raft.id === leader && raft.role === 'leader'),
+    'election.elected': ({ name, term }, { world }) =>
+      listMembers(world).some(({ raft }) => raft.id === name && raft.term === term),
+  },
+  checkOutcome: ({ action }, story) =>
+    action.do !== 'put' || story.some(({ kind }) => kind === 'answer'),
+};
+
+test('true sentences pass, and a key without a check does not', () => {
+  const failures = Object.entries(findFalseClaims(ring, 8));
+  expect(failures.filter(([key]) => !key.endsWith('(no check)'))).toEqual([]);
+  expect(failures[0]?.[1]).toMatch(/ORRERY_SEQUENCE=\d+\n[\d.]+ s \{"do"/);
+});
+
+const claim = { key: 'election.healthy', values: { leader: 'e9' } };
+
+test.each<[string, Partial<Parameters<NarratorContext['add']>[0]>]>([
+  ['election.healthy,', { claim }],
+  ['election.healthy (later)', { claim }],
+  ['election.healthy (text)', { sentence: { en: 'e3 of 5', ko: 'e3 e5' } }],
+  ['(own sentence)', { actor: 'etcd' }],
+  ['(ending)', { speed: 1 }],
+  ['put (outcome)', { kind: 'other' }],
+])('a faulty narrator fails with "%s"', (key, fault) => {
+  const narrator: Narrator<unknown> = {
+    ...ring.narrator,
+    read: (state, event, context) =>
+      ring.narrator.read(state, event, {
+        ...context,
+        add: (caption) => context.add({ ...caption, ...fault }),
+      }),
+  };
+  expect(Object.keys(findFalseClaims({ ...ring, narrator, maxStorySeconds: 6 })).join()).toContain(
+    key,
+  );
+});
