@@ -66,8 +66,8 @@ function isChangeOfLeader({ reason, data }: TypedNote): boolean {
 }
 
 function open(teller: ElectionTeller): Ending | null {
-  // At the first event, the members have yet to start.
-  return teller.event.id === 0 ? null : conclude(teller);
+  // In the first instant, the members are only starting.
+  return teller.now === 0 ? null : conclude(teller);
 }
 
 function readEvent(teller: ElectionTeller): void {
