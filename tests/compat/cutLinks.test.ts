@@ -68,7 +68,7 @@ test.each([
 
 test.each([
   ['in a name', cutBefore(RUN, 'il='), 0],
-  ['in w', cutBefore(RUN, 'IIxDD'), 1],
+  ['in w', cutBefore(RUN, 'IIxDD'), 2],
   ["after a level's fingerprint", cutBefore(LEVEL, '&e='), 1],
   ['in the actions', RUN.slice(0, -9), 2],
 ])('the page and sim report a cut %s', async (_, cut, code) => {
@@ -92,6 +92,7 @@ test.each([
   `${findLink('lesson')}&seed=8`,
   '#/s/first-election?t=2s&e=2',
   '#/s/first-election?t=2s&ref=',
+  '#/s/first-election?m=2s&mn=',
   '#/lab/be-member-vote?t=1s&seed=1',
 ])('%s is not taken for a cut link', async (link) => {
   expect(reportsLoss(await readNotice(link))).toBe(false);

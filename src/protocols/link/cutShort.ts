@@ -12,13 +12,13 @@ export const CUT_SHORT: LinkProblem = {
   message: 'the link may be cut short, so any actions that it had are missing; copy it again',
 };
 
-/** The beginning of a value whose length is fixed, or no value at all. */
+/** The beginning of a value whose length is fixed, or no value, which only `mn` may have. */
 const UNFINISHED_VALUE =
-  /^(?:\w+=|h=t[\da-f]{0,7}|r=[\da-f]{1,7}|v=\d+\.?|w=[\da-z]{1,6}(?:~[\w-]{0,47})?)$/;
+  /^(?:(?!mn)\w+=|h=t[\da-f]{0,7}|r=[\da-f]{1,7}|v=\d+\.?|w=[\da-z]{1,6}(?:~[\w-]{0,47})?)$/;
 /** Engines with one digit had another kind of fingerprint, so this one has lost a digit. */
 const UNFINISHED_ENGINE = /(?:^|&)[ch]=t[^&]+&e=[12]$/;
 
-/** Returns the query without its unfinished parameter, or null if nothing points to a cut. */
+/** Returns the query without an unfinished engine number, or null if nothing points to a cut. */
 export function trimCutQuery(
   route: Route,
   query: string,
@@ -32,7 +32,8 @@ export function trimCutQuery(
   const isUnfinished = last.includes('=')
     ? knownNames.has(last.split('=')[0] ?? '') && UNFINISHED_VALUE.test(last)
     : [...knownNames].some((name) => name.startsWith(last));
-  if (isUnfinished || UNFINISHED_ENGINE.test(query)) return pairs.slice(0, -1).join('&');
+  if (isUnfinished) return query;
+  if (UNFINISHED_ENGINE.test(query)) return pairs.slice(0, -1).join('&');
   const isLab = route.kind === 'custom' ? 'lab' in Object(route.document) : route.kind === 'lab';
   // These fingerprints are only written beside actions.
   return has('c') || (isLab && has('h')) ? query : null;
