@@ -14,7 +14,8 @@ import type { Finding } from '../scenario/findings';
 import { formatGuideProblem, listMainGuides, looksLikeGuide } from '../scenario/guides/types';
 import { withSeed } from '../scenario/labs/seeds';
 import { migrateNames } from '../scenario/migration/migrateNames';
-import { withStartOfEngine20 } from '../scenario/migration/startEngines';
+import { markOlderWork, withStartOfEngine20 } from '../scenario/migration/startEngines';
+import { withLinkEngine } from '../scenario/migration/workEngine';
 import { packActions } from '../scenario/packBranches';
 import { formatPath, readDocument } from '../scenario/read';
 import type { Problem, RunInput, Scenario, UserAction } from '../scenario/types';
@@ -206,12 +207,20 @@ async function loadFromLink(source: string, overrides: Overrides, io: Io): Promi
     scenario: seeded && 'scenario' in seeded ? seeded.scenario : scenario,
     view: link.view,
   };
-  const run = await migrateNames(saved);
+  const translated = await migrateNames(saved);
+  const ownDocument = route.kind === 'custom' ? document : undefined;
+  const run = {
+    ...translated,
+    scenario: withLinkEngine(translated.scenario, link.view, ownDocument),
+  };
+  const { workEngine } = run.scenario;
   const isRenamed = run.source !== saved.source || !isSameJson(run.view.actions, link.view.actions);
   // In a link to an attempt at a lab, `t` is the time at which it was handed in.
   const handedInAt = scenario.lab === undefined ? undefined : link.view.t;
   const { branches, findings } = unpackBranches(
-    run.view.actions,
+    scenario.lab
+      ? markOlderWork(run.view.actions, link.view.engine, ownDocument)
+      : run.view.actions,
     run.scenario,
     link.view.until ?? handedInAt,
     link.view.engine ?? 0,
@@ -260,8 +269,8 @@ async function loadFromLink(source: string, overrides: Overrides, io: Io): Promi
             `the link's fingerprint is not compared, because ${hasMoment ? '--seed or --until changes the run' : 'the link has neither t nor k'}`,
           ]),
     ],
-    document: runDocument,
-    text: migration === null ? current.text : null,
+    document: workEngine === undefined ? runDocument : { ...runDocument, startEngine: workEngine },
+    text: migration === null && workEngine === undefined ? current.text : null,
     formatFinding: formatLinkFinding,
   };
 }

@@ -27,6 +27,7 @@ export async function buildLocalUrl(
   const view = {
     ...(lastAt > scenario.until && { until: lastAt }),
     ...(seed !== scenario.seed && { seed }),
+    ...(scenario.workEngine !== undefined && { engine: ENGINE, startEngine: scenario.workEngine }),
     ...(actions.length > 0 && {
       ...(await fingerprintResult(input, lastAt)),
       // Beside a scenario's own branches, the link must name the branch that holds its actions.

@@ -6,6 +6,7 @@
 import { LabChecker } from '../scenario/labs/checker';
 import { type LevelRun, playLevel } from '../scenario/levels/playLevel';
 import type { LevelPlay } from '../scenario/levels/types';
+import { withWorkEngine } from '../scenario/migration/workEngine';
 import { RecentMap } from '../sim/kernel/recentMap';
 import type { History } from './history';
 import { nextTask } from './nextTask';
@@ -17,9 +18,13 @@ const runs = new RecentMap<string, LevelRun>(MAX_CACHED_RUNS);
 
 export function queryLevel(
   history: History,
-  { scenario, ...request }: Queries['level']['request'],
+  {
+    scenario = history.input.scenario,
+    startEngine = history.cluster.etcd.startEngine,
+    ...request
+  }: Queries['level']['request'],
 ): Promise<LevelPlay> {
-  return playLevel(getLevelRun(history, scenario), request);
+  return playLevel(getLevelRun(history, withWorkEngine(scenario, startEngine)), request);
 }
 
 export function getLevelRun({ input, modules }: History, scenario = input.scenario): LevelRun {

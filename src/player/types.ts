@@ -331,7 +331,13 @@ export interface Queries extends ComponentQueries, CauseQueries, LabQueries {
     response: readonly FeedRow[];
   };
   /** A play of the open level, or of `scenario`, which is that level with a dial turned. */
-  level: { request: LevelRequest & { readonly scenario?: Scenario }; response: LevelPlay };
+  level: {
+    request: LevelRequest & {
+      readonly scenario?: Scenario;
+      readonly startEngine?: number | undefined;
+    };
+    response: LevelPlay;
+  };
   /** The result of playing every block of the guide; null outside a guide. */
   guideReport: { request: Record<string, never>; response: GuideReport | null };
   /** Up to `count` milestones of the computed part of the run. Nothing after `until` counts. */

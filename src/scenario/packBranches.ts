@@ -1,6 +1,7 @@
 import { serializeActionFields } from '../actions/definition';
 import { getActionDefinition } from '../actions/registry';
 import { getOldActionName } from '../protocols/aliases';
+import { findStartEngine } from '../sim/cluster/startEngine';
 import { TOUCH_MARK } from './touch';
 import type { UserAction } from './types';
 
@@ -12,10 +13,14 @@ import type { UserAction } from './types';
 export function packActions(actions: readonly UserAction[]): unknown[] {
   let previousAt = 0;
   return actions.map(({ at, action, isTouch }) => {
+    const startEngine = findStartEngine([action]);
     const packed = [
       at - previousAt,
       getOldActionName(action.do),
-      serializeActionFields(getActionDefinition(action), action),
+      {
+        ...serializeActionFields(getActionDefinition(action), action),
+        ...(startEngine !== undefined && { startEngine }),
+      },
       ...(isTouch ? [TOUCH_MARK] : []),
     ];
     previousAt = at;

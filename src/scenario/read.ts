@@ -23,7 +23,7 @@ import { isLabDocument } from './labs/seeds';
 import { type Choice, chooseBySeed, expandLab, listCoveringChoices } from './labs/variation';
 import { hasUndatedCommands, markScenarioCommands } from './migration/commandEngines';
 import { keepRaftBatching } from './migration/raftBatching';
-import { findDocumentStart } from './migration/startEngines';
+import { findWorkEngine } from './migration/workEngine';
 import { normalizeScenario } from './normalize';
 import { withOlderDefaults } from './olderDocuments';
 import { findKeyConflicts, renameOldKeys, toWrittenFinding } from './oldKeys';
@@ -52,7 +52,7 @@ export function readDocument(value: unknown): ReadResult {
 /** Applies what the document's `engine` asks for. */
 function keepOlderBehavior(scenario: Scenario, document: unknown): Scenario {
   const { engine } = Object(document);
-  const cluster = withStartEngine(scenario.cluster, findDocumentStart(document));
+  const cluster = withStartEngine(scenario.cluster, findWorkEngine({ document }));
   const isUndated = engine === undefined && hasUndatedCommands(scenario);
   // Every guide has the same old `engine`, which says nothing about when it was written.
   const isLab = scenario.lab !== undefined && scenario.lab.parts === undefined;

@@ -38,6 +38,7 @@ const VIEW_FIELDS = [
   'expect',
   'metadata',
   'engine',
+  'startEngine',
   'moments',
   'poster',
   'tries',

@@ -18,7 +18,7 @@ export function getRunCluster(scenario: Scenario, actions: readonly UserAction[]
   const written: ClusterSpec = scenario.expectsQuickShutdown
     ? { ...scenario.cluster, hasQuickShutdown: true }
     : scenario.cluster;
-  const start = withStartEngine(written, findStartEngine(all));
+  const start = withStartEngine(written, findStartEngine(all) ?? written.etcd.startEngine);
   return all.reduce((cluster, action) => {
     if (action.do === 'useKubernetes') return withKubernetes(cluster, action.version);
     return action.do === 'useEtcd' ? withEtcd(cluster, action.version) : cluster;

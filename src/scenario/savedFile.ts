@@ -11,7 +11,7 @@ import type { YamlDocument } from '../sim/text/yamlReader';
 import { formatYaml } from '../sim/text/yamlWriter';
 import { isOlderEngine, isShellAction } from './migration/commandEngines';
 import { getUntranslatedParts, mayNameDrawnValue } from './migration/drawnValues';
-import { findDocumentStart } from './migration/startEngines';
+import { findWorkEngine } from './migration/workEngine';
 import { renameOldKeys } from './oldKeys';
 import type { UserAction } from './types';
 import { parseScenarioFile } from './yaml';
@@ -19,6 +19,8 @@ import { parseScenarioFile } from './yaml';
 interface SaveOptions {
   readonly seed: number;
   readonly actions: readonly UserAction[];
+  /** See `Scenario`. */
+  readonly workEngine?: number | undefined;
   /** Comment lines for the top of the file. */
   readonly comment: string;
   /** Fields in which the run differed from the document: `{ until: '90s' }`. */
@@ -32,7 +34,7 @@ interface SaveOptions {
  */
 export function serializeWithActions(
   source: string | object,
-  { seed, actions, comment, fields = {} }: SaveOptions,
+  { seed, actions, workEngine, comment, fields = {} }: SaveOptions,
 ): string {
   const {
     scenario: document,
@@ -43,8 +45,10 @@ export function serializeWithActions(
     : { scenario: new Document(sortKeys(renameOldKeys(source))), manifests: [], text: '' };
   if (document.get('seed') !== seed) document.set('seed', seed);
   for (const [name, value] of Object.entries(fields)) document.set(name, value);
-  // Commands of the current engine would otherwise take an older document's start away.
-  const startEngine = findDocumentStart(document.toJSON());
+  const startEngine = findWorkEngine({
+    startEngine: findStartEngine(actions.map(({ action }) => action)) ?? workEngine,
+    document: document.toJSON(),
+  });
   // A draft's own timeline may still have an earlier engine's names.
   if (
     !document.has('engine') &&
@@ -59,6 +63,8 @@ export function serializeWithActions(
     for (const action of actions)
       document.addIn(['timeline'], createTimelineNode(document, action, startEngine));
   }
+  if (findWorkEngine({ document: document.toJSON() }) !== startEngine)
+    document.set('startEngine', startEngine ?? Number(ENGINE));
   document.commentBefore = [comment, document.commentBefore]
     .filter((text) => text !== null && text !== undefined && text !== '')
     .join('\n');

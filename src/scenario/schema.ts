@@ -1,6 +1,7 @@
 /** The valibot schema of the scenario format. */
 
 import * as v from 'valibot';
+import { engineFields } from '../actions/commandEngine';
 import { ACTIONS } from '../actions/registry';
 import { getOldActionName, toCurrentEventType } from '../protocols/aliases';
 import { getLaneIds } from '../sim/cluster/entityNames';
@@ -271,10 +272,12 @@ const ACTION_ENTRIES = ACTIONS.flatMap(({ name, fields }) => {
 
 const UNKNOWN_ACTION_FIX = `write one of ${ACTIONS.map(({ name }) => name).join(', ')}`;
 
-/** An action without timing, as stored in links. */
+/** An action without timing, as stored in links. Any of them may name the engine of its work. */
 export const actionSchema = v.variant(
   'do',
-  ACTION_ENTRIES.map((entries) => v.strictObject(entries)),
+  ACTION_ENTRIES.map((entries) =>
+    v.strictObject({ ...entries, startEngine: engineFields.startEngine }),
+  ),
   UNKNOWN_ACTION_FIX,
 );
 
@@ -482,6 +485,8 @@ export const documentSchema = v.strictObject({
   }),
   /** The engine whose generated names, shell and starting cluster the document uses. Saved files have it. */
   engine: v.optional(integer(13, 9_999)),
+  /** The cluster's engine, where `engine` would give another. */
+  startEngine: engineFields.startEngine,
   seed: v.optional(integer(0, 4_294_967_295), 1),
   until: v.optional(
     v.pipe(positiveDuration, v.maxValue(MAX_RUN_MICROS, 'write at most 8784h (one year)')),

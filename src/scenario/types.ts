@@ -70,6 +70,8 @@ export interface Scenario {
   readonly isUndated?: true;
   /** A lab whose setup and `settle` were timed when an API server still ended within a second. */
   readonly expectsQuickShutdown?: boolean;
+  /** The cluster's engine, if saved work chose another than the document. Links and files record it. */
+  readonly workEngine?: number;
   /** The revision of a shipped scenario in the page; see revisions.ts. */
   readonly revision?: string;
 }

@@ -6,7 +6,7 @@ import { ENGINE } from '../protocols/link/link';
 import { MAX_ACTIONS } from './actionLimit';
 import { checkAction, getKnownNames } from './checkTimeline';
 import { type Finding, toFindings } from './findings';
-import { markOlderWork } from './migration/startEngines';
+import { markLinkedCommands } from './migration/startEngines';
 import { getRunEnd } from './runEnd';
 import { actionSchema } from './schema';
 import { hasPackedLength, TOUCH_MARK } from './touch';
@@ -37,7 +37,7 @@ export function unpackBranches(
   engine: string | number = ENGINE,
 ): { readonly branches: readonly UnpackedBranch[]; readonly findings: readonly Finding[] } {
   if (saved === undefined) return { branches: [], findings: [] };
-  const value = markOlderWork(saved, engine, original);
+  const value = markLinkedCommands(saved, engine, original);
   const scenario = { ...original, until: Math.max(original.until, until) };
   const packedBranches = (value as { b?: unknown } | null)?.b;
   if (!Array.isArray(packedBranches)) {

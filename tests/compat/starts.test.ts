@@ -4,7 +4,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 
 import { expect, test } from 'vitest';
 import { EXAMPLES_DIR, listBundledIds } from '../../src/cli/packageFiles';
 import { ENGINE } from '../../src/protocols/link/link';
-import { toStartEngine } from '../../src/scenario/migration/startEngines';
+import { toStartEngine } from '../../src/scenario/migration/workEngine';
 import { parseScenario } from '../../src/scenario/yaml';
 import { withStartEngine } from '../../src/sim/cluster/startEngine';
 import { describeStart } from './describeStart';

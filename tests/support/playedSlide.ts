@@ -27,7 +27,7 @@ export async function openSlide(id: string, path = '') {
     locate: () =>
       `${slide.steps[read().work.index]?.id} ${read().phase} ${read().work.actions.length}`,
     async save(): Promise<string> {
-      const link = await buildSlideLink(id, slide, read().work);
+      const link = await buildSlideLink(id, slide, read().work, app.session);
       return Object(link.route).payload.replace(`slide/${id}/`, '');
     },
   };

@@ -3,6 +3,7 @@
  * simulation, and can switch to the whole cluster.
  */
 
+import { getUserActions } from '../../store/store';
 import '../labs/labs.css';
 import '../labs/task.css';
 import './levels.css';
@@ -60,31 +61,30 @@ export default function LevelWorkspace(props: Props) {
         key={`${opened.key} ${opened.seed}`}
         work={savesWork ? null : (visit?.work ?? replayed ?? NO_WORK)}
         isReady={openLevel !== null}
-        onExplore={(moves) =>
-          setLastVisit({
-            opened,
-            work: { actions: toMoveActions(opened.lab, moves) },
-            isOpen: true,
-          })
-        }
+        onExplore={(work) => setLastVisit({ opened, work, isOpen: true })}
       />
     </LevelContext>
   );
 }
 
-interface LevelRunProps extends Omit<RunningLevelProps, 'run'> {
+interface LevelRunProps extends Omit<RunningLevelProps, 'run' | 'onExplore'> {
+  readonly onExplore: (work: LabWork) => void;
   /** The moves to start from, or null to continue the student's saved work. */
   readonly work: LabWork | null;
   /** Whether the role's drawings have loaded. The simulation starts without waiting for them. */
   readonly isReady: boolean;
 }
 
-function LevelRun({ work, isReady, ...props }: LevelRunProps) {
+function LevelRun({ work, isReady, onExplore, ...props }: LevelRunProps) {
   const run = useLabRun(props.opened, work);
   if (run === null || !isReady) return <div className="labs-workspace" data-busy="true" />;
+  const explore = (moves: readonly string[]): void => {
+    const made = getUserActions(run.orrery.store.getState());
+    onExplore({ actions: toMoveActions(props.opened.lab, moves, made) });
+  };
   return (
     <OrreryContext value={run.orrery}>
-      <RunningLevel {...props} run={run} />
+      <RunningLevel {...props} run={run} onExplore={explore} />
     </OrreryContext>
   );
 }

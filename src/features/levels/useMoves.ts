@@ -8,6 +8,7 @@ import { useOrreryState } from '../../hooks/useOrrery';
 import type { Lab } from '../../scenario/labs/types';
 import { listMoves, toMoveActions } from '../../scenario/levels/moves';
 import type { LevelPlay } from '../../scenario/levels/types';
+import { findStartEngine } from '../../sim/cluster/startEngine';
 import { getRequestedState } from '../../store/requestedState';
 import { isMoveOf } from '../../views/levels/roleView';
 import type { LabRun } from '../labs/labRun';
@@ -32,7 +33,11 @@ export interface Moves {
 
 export function useMoves(lab: Lab, run: Pick<LabRun, 'editActions'>): Moves {
   const actions = useOrreryState((state) => getRequestedState(state).run?.input.actions);
-  const request = useMemo(() => (actions ? { moves: listMoves(actions) } : null), [actions]);
+  const request = useMemo(() => {
+    if (!actions) return null;
+    const startEngine = findStartEngine(actions.map(({ action }) => action));
+    return { moves: listMoves(actions), startEngine };
+  }, [actions]);
   const answer = useLevelQuery(request);
   const play = answer?.play ?? null;
   const isPending = answer === null || answer.request.moves?.join() !== request?.moves.join();
@@ -48,11 +53,13 @@ export function useMoves(lab: Lab, run: Pick<LabRun, 'editActions'>): Moves {
     canUndo: requestedMoves.length > unusedCount,
     move(option) {
       if (!isPending && play?.next?.options.some((listed) => isMoveOf(option, listed)))
-        run.editActions(() => toMoveActions(lab, [...playedMoves, option]));
+        run.editActions((made) => toMoveActions(lab, [...playedMoves, option], made));
     },
     // The edit gets the moves as they are at its turn, so each of several quick presses counts.
     undo: () =>
-      run.editActions((made) => toMoveActions(lab, listMoves(made).slice(0, -1 - unusedCount))),
-    replace: (moves) => run.editActions(() => toMoveActions(lab, moves)),
+      run.editActions((made) =>
+        toMoveActions(lab, listMoves(made).slice(0, -1 - unusedCount), made),
+      ),
+    replace: (moves) => run.editActions((made) => toMoveActions(lab, moves, made)),
   };
 }

@@ -432,6 +432,10 @@ export async function buildLink(state: State): Promise<Link> {
     view: {
       t: instant.at,
       ...(scenario.revision !== undefined && { revision: scenario.revision }),
+      ...(scenario.workEngine !== undefined && {
+        engine: ENGINE,
+        startEngine: scenario.workEngine,
+      }),
       ...(isAtEvent && { k: instant.eventCount }),
       ...(until > 0 && { until }),
       ...commonParams,

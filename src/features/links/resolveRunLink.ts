@@ -7,6 +7,7 @@ import { lazyImport } from '../../hooks/lazyModule';
 import { LAST_UNREVISED_ENGINE } from '../../protocols/link/engines';
 import type { LinkViewState, ParsedLink } from '../../protocols/link/link';
 import {
+  ENGINE,
   getLinkEngine,
   isArchivedEngine,
   isEngine2,
@@ -44,6 +45,7 @@ const loadMigrations = lazyImport(() => import('../../scenario/olderDocuments'))
 const loadBranchReader = lazyImport(() => import('../../scenario/unpackBranches'));
 const loadOlderLinks = lazyImport(() => import('./olderLinks'));
 const loadStartEngines = lazyImport(() => import('../../scenario/migration/startEngines'));
+const loadWorkEngine = lazyImport(() => import('../../scenario/migration/workEngine'));
 const loadLiveRun = lazyImport(() => import('./liveRun'));
 
 /** Whether a link has parameters whose meaning has changed between versions. */
@@ -176,8 +178,21 @@ async function resolveRun(
     hasReferences && isArchivedEngine(view.engine)
       ? await (await loadOlderLinks()).translateTarget(route, scenario, view)
       : { route, scenario, view, note: null };
-  const resolution = await resolveCurrentRun(run.route, run.scenario, run.view, problems, raw);
+  const started = await startOnLinkEngine(run.route, run.scenario, view);
+  const resolution = await resolveCurrentRun(run.route, started, run.view, problems, raw);
   return withVersionNote(resolution, isUnverifiable(view) ? { reason: 'olderLink' } : run.note);
+}
+
+/** The rules for engines are loaded only if the link or its scenario names an earlier one. */
+async function startOnLinkEngine(
+  route: RunRoute,
+  scenario: Scenario,
+  view: LinkViewState,
+): Promise<Scenario> {
+  const { engine = ENGINE, startEngine = scenario.cluster.etcd.startEngine } = view;
+  if (engine === ENGINE && startEngine === undefined) return scenario;
+  const document = 'document' in route ? route.document : undefined;
+  return (await loadWorkEngine()).withLinkEngine(scenario, view, document);
 }
 
 /** Resolves a link that needs no translation from an earlier version of the simulation engine. */

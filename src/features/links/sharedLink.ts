@@ -34,7 +34,7 @@ export function buildSharedLink(
   if (scope === 'run') omitted.push('step', 'stepId', 't', 'focus', 'option');
   // Actions and documents may name what only this engine generates.
   if (route.kind !== 'custom' && (!isSameRun || (scope === 'run' && view.actions === undefined)))
-    omitted.push('engine');
+    omitted.push('engine', 'startEngine');
   if (scope === 'run' && omitted.includes('engine')) omitted.push('revision');
   const kept = { ...view };
   for (const name of omitted) delete kept[name];

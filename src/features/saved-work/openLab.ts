@@ -9,6 +9,7 @@ import { withSeed } from '../../scenario/labs/seeds';
 import type { Lab, LabWork } from '../../scenario/labs/types';
 import { mayPickOtherPod, type SavedRun } from '../../scenario/migration/drawnValues';
 import { markOlderWork } from '../../scenario/migration/startEngines';
+import { findWorkEngine, withWorkEngine } from '../../scenario/migration/workEngine';
 import { packActions } from '../../scenario/packBranches';
 import { readDocument } from '../../scenario/read';
 import type { Scenario, UserAction } from '../../scenario/types';
@@ -59,7 +60,10 @@ export async function openLab(source: LabSource, seed?: number): Promise<OpenLab
   if (typeof document !== 'object' || document === null) return { status: 'missing' };
   const read = readDocument(chosenSeed === undefined ? document : withSeed(document, chosenSeed));
   if ('findings' in read) return { status: 'invalid', findings: read.findings };
-  const { scenario } = read;
+  const scenario = withWorkEngine(
+    read.scenario,
+    findWorkEngine({ document: getOwnDocument(source) }),
+  );
   if (scenario.lab === undefined) return { status: 'missing' };
   const written = { source: source.kind === 'lab' ? source.id : document, scenario, view: {} };
   // The version note `noArchive` reports a failure.
@@ -88,6 +92,10 @@ export async function openLab(source: LabSource, seed?: number): Promise<OpenLab
           : note,
   };
   return needsReopening(opened) ? openLab(source, opened.seed) : { status: 'opened', opened };
+}
+
+function getOwnDocument(source: LabSource): unknown {
+  return source.kind === 'lab' ? undefined : source.document;
 }
 
 function followsOwnWork(source: LabSource): boolean {
@@ -158,7 +166,7 @@ export async function readLabLink(
   const load = isAttempt && isArchivedEngine(view.engine) ? await openLab(source, view.seed) : null;
   const actions =
     load?.status === 'opened' ? await migrateAttempt(load.opened, view) : view.actions;
-  return { source, attempt: markOlderWork(actions, view.engine) };
+  return { source, attempt: markOlderWork(actions, view.engine, getOwnDocument(source)) };
 }
 
 /** Returns the packed actions with the current engine's generated names. */
@@ -220,7 +228,7 @@ export function readSavedAttempt(opened: OpenedLab): Attempt {
   const { actions, at, engine } = readWork(opened.key, opened.seed);
   const { stored, actions: translated } = opened.olderWork;
   const packed = JSON.stringify(actions) === stored ? translated : actions;
-  return readAttempt(opened, markOlderWork(packed, engine), at);
+  return readAttempt(opened, markOlderWork(packed, engine, getOwnDocument(opened.source)), at);
 }
 
 /** Without actions, the link opens the viewer's own work. With them, it replays the attempt. */

@@ -42,7 +42,13 @@ export async function addRunToSource(
   const end = getRunEnd(scenario, actions, until);
   const fields =
     end > scenario.until ? { until: serializeDuration(Math.ceil(end / 1e6) * 1e6) } : {};
-  return serializeWithActions(source, { seed, actions, comment, fields });
+  return serializeWithActions(source, {
+    seed,
+    actions,
+    workEngine: scenario.workEngine,
+    comment,
+    fields,
+  });
 }
 
 /** Links drop comments, so prefer the original text if it is still available and equivalent. */

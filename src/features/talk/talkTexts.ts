@@ -66,6 +66,7 @@ const en = {
   notices: {
     undone: 'Your own change is undone.',
     damaged: 'The link is damaged, so this step starts afresh.',
+    changed: 'This run differs from the one that was saved.',
   },
   right: 'Correct.',
   wrong: 'Not quite.',
@@ -160,6 +161,7 @@ const ko: typeof en = {
   notices: {
     undone: '따로 해 본 것은 되돌렸어요.',
     damaged: '링크가 손상되어 이 단계를 새로 시작해요.',
+    changed: '저장했을 때와 다르게 실행돼요.',
   },
   right: '맞았어요.',
   wrong: '아니에요.',

@@ -4,6 +4,7 @@
  */
 
 import { CUT_SHORT, trimCutQuery } from './cutShort';
+import { ENGINE_OF_170 } from './engines';
 import { decodePayload, encodeCommands, encodePayload, type LinkProblem } from './payload';
 
 export {
@@ -101,6 +102,8 @@ export interface LinkViewState {
   readonly engine?: string;
   /** For a link to a whole run, which opens at its start: the fingerprint of a later moment. */
   readonly check?: LinkCheck;
+  /** The cluster's engine, if the run continues the work of another. */
+  readonly startEngine?: number;
   /** The release of Orrery that made the link, where `engine` does not tell; see `hasOlderCommands`. */
   readonly release?: string;
   /** The revision of the shipped lab or starting cluster. */
@@ -176,6 +179,7 @@ export async function formatLink(
     'e',
     engine ?? (isPlayground && (holdsRun(view) || view.t !== undefined) ? ENGINE : undefined),
   );
+  add('se', view.startEngine?.toString());
   add('v', view.release ?? (hasOlderCommands(route, engine, view.actions) ? '1.4' : undefined));
   add('r', 'id' in route ? view.revision : undefined);
   add('w', view.checksums);
@@ -464,6 +468,11 @@ const LINK_PARAMS: Readonly<Record<string, LinkParam>> = {
     read: (text) => (/^\d{1,3}\.\d{1,3}$/.test(text) ? text : null),
     help: 'write a release such as 1.4',
   },
+  se: {
+    name: 'startEngine',
+    read: (text) => (/^\d{2,4}$/.test(text) && !isArchivedEngine(text) ? Number(text) : null),
+    help: 'write an engine such as 21',
+  },
   e: {
     name: 'engine',
     read: (text) => (/^[\w.-]{1,20}$/.test(text) ? text : null),
@@ -529,11 +538,11 @@ export function isArchivedEngine(engine: string | number = 12): boolean {
 
 /**
  * Whether a link has actions that ran differently when it was made, and no fingerprint to show that they replay
- * alike. Those of the archived engine are compared while they are translated.
+ * alike. Those of the archived engine are compared while they are translated, and work since 1.7.0 keeps its behavior.
  */
 export function isUnverifiable(view: LinkViewState): boolean {
   const { actions, engine, fingerprint, check } = view;
-  const isOlder = !isArchivedEngine(engine) && Number(engine) < Number(ENGINE);
+  const isOlder = !isArchivedEngine(engine) && Number(engine) < ENGINE_OF_170;
   return isOlder && actions !== undefined && !(fingerprint ?? check);
 }
 

@@ -2,15 +2,24 @@
 
 import type { LocalizedText } from '../../i18n/text';
 import { type HandIn, hashLab } from '../../protocols/assignment/formats';
+import { ENGINE_OF_170 } from '../../protocols/link/engines';
 import { ENGINE, formatLink, isArchivedEngine } from '../../protocols/link/link';
-import { findStartEngine, withStartEngine } from '../../sim/cluster/startEngine';
+import { findStartEngine } from '../../sim/cluster/startEngine';
+import { isSameJson } from '../../sim/kernel/json';
 import { MAX_ACTIONS } from '../actionLimit';
 import { splitActions } from '../labs/allowedActions';
 import { createLabChecker } from '../labs/checker';
 import { formatCommand } from '../labs/formatCommand';
 import { listCommands } from '../labs/replay';
+import { isPackedCommand } from '../migration/commandEngines';
 import { migrateNames } from '../migration/migrateNames';
-import { listOlderPrefix, markOlderWork, restoreFirstStart } from '../migration/startEngines';
+import {
+  listOlderPrefix,
+  markOlderWork,
+  replaceEngineOf170,
+  restoreFirstStart,
+} from '../migration/startEngines';
+import { findWorkEngine, withWorkEngine } from '../migration/workEngine';
 import { packActions } from '../packBranches';
 import { readDocument } from '../read';
 import { isUnknownAction, unpackActions } from '../unpackBranches';
@@ -18,6 +27,7 @@ import { ENGINE_OF_130 } from './assignmentDate';
 import {
   type AssignedLab,
   countGoalsMet,
+  countPoints,
   createUngraded,
   getStudentDocument,
   type LabGrade,
@@ -65,11 +75,41 @@ export async function gradeLab(job: LabJob): Promise<LabGrade> {
 
 /** Work that was done on engine 12 is graded by its archive, so it keeps its grade. */
 async function gradeOnOwnEngine(job: LabJob): Promise<LabGrade> {
-  if (job.lab.isPersonal || !isArchivedEngine(job.work.engine)) return replayAsHandedIn(job);
+  if (job.lab.isPersonal || !isArchivedEngine(job.work.engine)) return replayOnBothEngines(job);
   const archive = await import('#engine-12').catch(() => null);
   if (archive === null) return createUngraded(job.lab, 'error', [REASONS.noArchive]);
   const isCurrentCopy = isSameLab(job.lab, job.work);
   return (await archive.gradeLab(job, isCurrentCopy)) ?? replayWork(job);
+}
+
+/**
+ * Release 1.7.0 ran older assignments on its own engine, where the right answer could fail. Such
+ * work gets the better of the two grades.
+ */
+async function replayOnBothEngines(job: LabJob): Promise<LabGrade> {
+  const grade = await replayAsHandedIn(job);
+  const actions = moveToOtherEngine(job);
+  if (actions === null) return grade;
+  // What the student saw on one engine says nothing about the other.
+  const { seen: _, ...work } = job.work;
+  const other = await replayWork({ ...job, work: { ...work, actions, engine: Number(ENGINE) } });
+  if (other.result === 'error' || (grade.result === 'error' && other.result !== 'passed'))
+    return grade;
+  const [points, otherPoints] = [countPoints(grade), countPoints(other)];
+  if (points === otherPoints && grade.result === other.result) return grade;
+  const better = other.result === 'passed' || otherPoints > points ? other : grade;
+  return { ...better, doubt: REASONS.twoEngines(Math.min(points, otherPoints)) };
+}
+
+/** Returns the actions for the second replay, or null if 1.7.0 ran the work as it was set. */
+function moveToOtherEngine({ lab, work }: LabJob): unknown[] | null {
+  if (lab.engine === undefined || lab.engine >= ENGINE_OF_170) return null;
+  const marked = markOlderWork(work.actions, work.engine);
+  const asSet = replaceEngineOf170(marked, lab.engine);
+  if (!isSameJson(asSet, marked)) return asSet;
+  // Older work without a command was judged on the engine of 1.7.0 when it was handed in there.
+  const wasMoved = work.seen?.engine === ENGINE_OF_170 && !work.actions.some(isPackedCommand);
+  return wasMoved ? [...markOlderWork(work.actions, ENGINE_OF_170)] : null;
 }
 
 /**
@@ -130,7 +170,8 @@ async function replayWork({ lab: assigned, seed, work }: LabJob): Promise<LabGra
   if (run?.scenario.lab === undefined) return fail(REASONS.noArchive);
   const { scenario } = run;
   const { lab } = run.scenario;
-  const packed = markOlderWork(work.actions, work.engine);
+  const ownDocument = hasRoute ? undefined : own;
+  const packed = markOlderWork(work.actions, work.engine, ownDocument);
   const unpacked = unpackActions(packed, { ...scenario, until: Number.MAX_SAFE_INTEGER });
   const { accepted: actions } = splitActions(lab, unpacked.actions);
   const lastAt = actions.at(-1)?.at ?? lab.start;
@@ -146,9 +187,9 @@ async function replayWork({ lab: assigned, seed, work }: LabJob): Promise<LabGra
     return lowered === null ? createUngraded(assigned, 'not started', notes) : fail(lowered);
   }
   // The run without any work, to which the goals are compared, needs the same start.
-  const start = findStartEngine(actions.map(({ action }) => action));
-  const cluster = withStartEngine(scenario.cluster, start);
-  const checker = await createLabChecker({ ...scenario, cluster }, scenario.seed, {
+  const startEngine = findStartEngine(actions.map(({ action }) => action));
+  const engine = findWorkEngine({ startEngine, document: ownDocument });
+  const checker = await createLabChecker(withWorkEngine(scenario, engine), scenario.seed, {
     hashesEvents: true,
   });
   const at = Math.min(work.at, lastAt + MAX_WAIT_MINUTES * MINUTE_MICROS);

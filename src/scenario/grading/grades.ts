@@ -3,12 +3,14 @@
 import type { LocalizedText } from '../../i18n/text';
 import { type Assignment, getLabId, type LabDocument } from '../../protocols/assignment/formats';
 import { LAST_UNREVISED_ENGINE } from '../../protocols/link/engines';
+import { ENGINE } from '../../protocols/link/link';
 import { withSeed } from '../labs/seeds';
 import type { Goal } from '../labs/types';
 import { withoutSolution } from '../labs/withoutSolution';
+import { findWorkEngine, toStartEngine } from '../migration/workEngine';
 import { formatPath, readDocument } from '../read';
 import { computeRevision, type Origin } from '../revisions';
-import { dateAssignment, ENGINE_OF_120 } from './assignmentDate';
+import { dateAssignment, ENGINE_OF_120, ENGINE_OF_130 } from './assignmentDate';
 import { getStudentCode, personalizeLab } from './personalLab';
 import type { Sender } from './senders';
 import type { Rejection } from './submissions';
@@ -23,6 +25,8 @@ export interface AssignedLab {
   readonly isPersonal: boolean;
   readonly document: LabDocument;
   readonly revision: string;
+  /** The engine on which the assignment was set. Absent in the first format, which cannot keep it. */
+  readonly engine?: number;
   /** The assignment's engine, if the lab has a shell check that no other engine has run. */
   readonly checkEngine?: number;
   /** The lab has a shell check, and nothing in the assignment tells when it was set. */
@@ -132,6 +136,7 @@ export async function loadAssignedLabs(
       isPersonal,
       document: document as LabDocument,
       revision: computeRevision(document),
+      ...(isPersonal && { engine: setOn ?? ENGINE_OF_130 }),
       ...(hasShellCheck && checkEngine !== undefined && { checkEngine }),
       ...(hasShellCheck && setOn === undefined && { isUndated: true }),
       goals,
@@ -146,13 +151,26 @@ export function getStudentDocument(
     document,
     isShipped,
     isPersonal,
+    engine,
     checkEngine,
-  }: Pick<AssignedLab, 'isShipped' | 'isPersonal' | 'checkEngine'> & { readonly document: object },
+  }: Pick<AssignedLab, 'isShipped' | 'isPersonal' | 'engine' | 'checkEngine'> & {
+    readonly document: object;
+  },
   seed: number,
 ): object {
   if (!isPersonal) return withSeed(document, seed);
   const own = withoutSolution(personalizeLab(document, seed, isShipped));
-  return checkEngine === undefined ? own : { ...own, lab: { ...Object(own).lab, checkEngine } };
+  const start = findWorkEngine({ savedWith: engine, document: isShipped ? undefined : document });
+  const commandEngine = toStartEngine(engine);
+  return {
+    ...own,
+    ...(engine !== undefined && { startEngine: start ?? Number(ENGINE) }),
+    lab: {
+      ...own.lab,
+      ...(commandEngine !== undefined && { commandEngine }),
+      ...(checkEngine !== undefined && { checkEngine }),
+    },
+  };
 }
 
 /** Whether the lab's objects or nodes have other names for each student. A guide's seldom do. */
@@ -178,7 +196,7 @@ export function countGoalsMet(labs: readonly LabGrade[]): number {
 }
 
 /** A lab earns the share of its goals that count. A ticket earns nothing, but is required. */
-function countPoints(lab: LabGrade): number {
+export function countPoints(lab: LabGrade): number {
   if (lab.goals.some(({ isTicket, met }) => isTicket && !met)) return 0;
   const goals = lab.goals.filter(({ isTicket }) => !isTicket);
   return Math.round((10 * POINTS_PER_LAB * countGoalsMet([{ ...lab, goals }])) / goals.length) / 10;

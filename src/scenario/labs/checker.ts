@@ -8,6 +8,7 @@ import { addToDigest, EMPTY_DIGEST, formatFingerprint } from '../../sim/kernel/t
 import type { Micros } from '../../sim/kernel/types';
 import { type LevelProgress, LevelReplayer } from '../levels/levelReplayer';
 import { listMoves } from '../levels/moves';
+import { withWorkEngine } from '../migration/workEngine';
 import { getByPath, getOutcome } from '../outcome';
 import type { RunInput } from '../types';
 import { splitActions } from './allowedActions';
@@ -47,7 +48,7 @@ export class LabChecker {
   constructor(
     readonly input: Pick<RunInput, 'scenario' | 'seed'>,
     private readonly modules: ComponentModules,
-    pause: () => Promise<void> = async () => {},
+    private readonly pause: () => Promise<void> = async () => {},
     /** `computeFingerprint` needs it, except in a level. It slows every replay a little. */
     hashesEvents = false,
   ) {
@@ -62,8 +63,19 @@ export class LabChecker {
     this.levelReplayer = takeover ? new LevelReplayer(this.lab, takeover, this.replayer) : null;
   }
 
+  /** A level replays bare moves, so those of an earlier engine need a checker on its cluster. */
+  forWork(actions: readonly TimedAction[]): LabChecker {
+    const engine = findStartEngine(actions.map(({ action }) => action));
+    if (this.levelReplayer === null || engine === undefined) return this;
+    const scenario = withWorkEngine(this.input.scenario, engine);
+    if (scenario === this.input.scenario) return this;
+    return new LabChecker({ ...this.input, scenario }, this.modules, this.pause);
+  }
+
   /** The final result: lets the cluster settle, reads the goals and plays the trials. */
   async judge(work: LabWork, { stopsAtUnmet = false } = {}): Promise<Checklist> {
+    const checker = this.forWork(work.actions);
+    if (checker !== this) return checker.judge(work);
     const { accepted, refused } = splitActions(this.lab, work.actions);
     if (this.levelReplayer !== null)
       return this.judgeLevel(this.levelReplayer.play(listMoves(accepted)), accepted, refused);
@@ -84,8 +96,9 @@ export class LabChecker {
     at: Micros,
   ): Promise<{ readonly fingerprint: string; readonly eventCount: number }> {
     const { accepted } = splitActions(this.lab, actions);
-    if (this.levelReplayer !== null) {
-      const { steps, state } = await this.levelReplayer.play(listMoves(accepted));
+    const { levelReplayer } = this.forWork(accepted);
+    if (levelReplayer !== null) {
+      const { steps, state } = await levelReplayer.play(listMoves(accepted));
       const digest = steps.reduce((sum, { event }) => addToDigest(sum, event), EMPTY_DIGEST);
       return { fingerprint: formatFingerprint(digest), eventCount: state.world.eventCount };
     }

@@ -4,7 +4,7 @@
  */
 
 import { type Action, dispatchAction } from '../../actions/registry';
-import type { Dispatch } from '../../sim/cluster/dispatch';
+import type { AnyAction, Dispatch } from '../../sim/cluster/dispatch';
 import type { Micros } from '../../sim/kernel/types';
 import type { KubectlCommand } from '../../sim/kubectl/types';
 import { quoteForShell } from '../../sim/text/commandLine';
@@ -138,11 +138,17 @@ export function createDispatch(lab: Lab | undefined, engine?: number): Dispatch 
   return (action, context) => {
     const isSetup = action.do === 'openPart' && action.setup === true;
     const part = isSetup ? lab?.parts?.[Number(action.part) - 1] : undefined;
-    if (part === undefined) return dispatchAction(action, context);
+    if (part === undefined) return dispatchAction(withAssignedEngine(action, lab), context);
     return listSetupActions(part).flatMap((line) =>
       dispatchAction(withLineEngine(line, engine), context),
     );
   };
+}
+
+/** Homework was written for the tools of its day, so a command that is typed later gets those. */
+function withAssignedEngine(action: AnyAction, lab: Lab | undefined): AnyAction {
+  if (lab?.commandEngine === undefined || !('command' in action)) return action;
+  return { ...action, engine: action.engine ?? lab.commandEngine };
 }
 
 /** Returns the setup actions of all parts, so that the tools they use can be loaded in advance. */

@@ -4,6 +4,7 @@
  */
 
 import type { Action } from '../../actions/registry';
+import { findStartEngine } from '../../sim/cluster/startEngine';
 import type { Lab, TimedAction } from '../labs/types';
 
 export function listMoves(actions: readonly { readonly action: Action }[]): string[] {
@@ -13,11 +14,14 @@ export function listMoves(actions: readonly { readonly action: Action }[]): stri
 /**
  * Returns one action per move, all timed at the start of the level. Each decision consumes the next
  * move, so saved moves stay valid if a later version of the simulation reaches the decisions
- * slightly earlier or later.
+ * slightly earlier or later. The moves keep the engine of the `earlier` actions, which they replace.
  */
 export function toMoveActions(
   { start }: Pick<Lab, 'start'>,
   moves: readonly string[],
+  earlier: readonly TimedAction[] = [],
 ): TimedAction[] {
-  return moves.map((choice) => ({ at: start, action: { do: 'move', choice } }));
+  const startEngine = findStartEngine(earlier.map(({ action }) => action));
+  const tag = startEngine !== undefined && { startEngine };
+  return moves.map((choice) => ({ at: start, action: { do: 'move', choice, ...tag } }));
 }

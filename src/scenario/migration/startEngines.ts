@@ -1,60 +1,83 @@
 /**
- * Keeps old saved work replayable. The initial cluster differs between simulator versions
- * (engines), and saved commands may contain values copied from it. This file tags those commands
- * with `startEngine`, the version whose initial cluster they need, which
- * `src/sim/cluster/startEngine.ts` applies. A packed action is `[time, name, fields]`, and 130 in a
- * name means Orrery 1.3.0.
+ * Tags saved actions with `startEngine`, the engine that `findWorkEngine` gives their work, so that
+ * it stays with them when they are continued and saved again. A packed action is
+ * `[time, name, fields]`, and 130 in a name means Orrery 1.3.0.
  */
 
-import { FIRST_COMMAND_ENGINE, getCommandEngine } from '../../actions/commandEngine';
-import { ENGINE, isArchivedEngine } from '../../protocols/link/link';
+import { getCommandEngine } from '../../actions/commandEngine';
+import { ENGINE_OF_170 } from '../../protocols/link/engines';
 import { findStartEngine } from '../../sim/cluster/startEngine';
 import { ENGINE_OF_130 } from '../grading/assignmentDate';
+import { hasPackedLength } from '../touch';
 import type { Scenario } from '../types';
 import {
   isOlderEngine,
   isPackedCommand,
   isShellAction,
   mapPackedLists,
-  markActions,
   markPackedCommands,
 } from './commandEngines';
+import { findTimelineEngine, findWorkEngine, toStartEngine } from './workEngine';
 
 /**
- * Tags saved actions (from a link, lab work or a hand-in) to run with the behavior and initial
- * cluster of `engine`, which saved them. From engine 20 on, a `startEngine` of the scenario itself
- * takes precedence.
+ * Tags the work on a lab, level or slide. Every action gets the tag, so that it survives when any
+ * one is removed. `document` is the lab, unless it is shipped.
  */
-export function markOlderWork<T>(packed: T, engine: string | number = 0, scenario?: Scenario): T {
-  const marked = markPackedCommands(packed, engine);
-  const start = toStartEngine(engine);
-  const hasOwnStart = scenario?.cluster.etcd.startEngine !== undefined;
-  if (start === undefined || (start >= ENGINE_OF_130 && hasOwnStart)) return marked;
+export function markOlderWork<T>(packed: T, savedWith: string | number = 0, document?: unknown): T {
+  if (!isOlderEngine(savedWith)) return packed;
+  return mapPackedLists(markPackedCommands(packed, savedWith), (list) => {
+    const startEngine = findStartMark(list);
+    const start = findWorkEngine({ startEngine, savedWith, document });
+    if (start === undefined) return list;
+    // A command that ran without the tag stays so, because the tag can change the fingerprint.
+    const keepsCommands = startEngine !== undefined || start !== toStartEngine(savedWith);
+    return markStart(list, start, (entry) => !(keepsCommands && isPackedCommand(entry)));
+  });
+}
+
+/** Tags the commands of a link. Its other actions need no tag, because `scenario` has the engine. */
+export function markLinkedCommands<T>(
+  packed: T,
+  savedWith: string | number,
+  scenario: Scenario,
+): T {
+  const marked = markPackedCommands(packed, savedWith);
+  const start = findWorkEngine({ startEngine: scenario.cluster.etcd.startEngine, savedWith });
+  if (start === undefined || start !== toStartEngine(savedWith)) return marked;
   return mapPackedLists(marked, (list) =>
-    findStartMark(list) === undefined ? markStart(list, start) : list,
+    findStartMark(list) === undefined ? markStart(list, start, isPackedCommand) : list,
   );
 }
 
-/**
- * Returns the `startEngine` for work saved by `engine`. It is undefined for the current engine, and
- * for the archived engine, whose values are translated to the current initial cluster.
- */
-export function toStartEngine(engine: string | number = 0): number | undefined {
-  if (!isOlderEngine(engine) || isArchivedEngine(engine)) return undefined;
-  return Math.max(FIRST_COMMAND_ENGINE, Number(engine));
+/** Returns tagged work with `engine` wherever it names that of 1.7.0. */
+export function replaceEngineOf170(list: readonly unknown[], engine: number): unknown[] {
+  return list.map((entry) => {
+    if (!isPackedAction(entry)) return entry;
+    const fields = { ...Object(entry[2]) };
+    for (const key of ['engine', 'startEngine'])
+      if (fields[key] === ENGINE_OF_170) fields[key] = engine;
+    return entry.with(2, fields);
+  });
 }
 
-/** Tags every command, so that the tag survives when any one command is removed. */
-function markStart(list: readonly unknown[], startEngine: number): readonly unknown[] {
+function isPackedAction(entry: unknown): entry is readonly unknown[] {
+  return Array.isArray(entry) && hasPackedLength(entry);
+}
+
+function markStart(
+  list: readonly unknown[],
+  startEngine: number,
+  isWanted: (entry: unknown) => boolean = () => true,
+): readonly unknown[] {
   return list.map((entry) =>
-    isPackedCommand(entry)
-      ? [entry[0], entry[1], { ...Object(entry[2]), startEngine }, ...entry.slice(3)]
+    isPackedAction(entry) && isWanted(entry)
+      ? entry.with(2, { ...Object(entry[2]), startEngine })
       : entry,
   );
 }
 
 function findStartMark(list: readonly unknown[]): number | undefined {
-  return findStartEngine(list.filter(isPackedCommand).map((entry) => Object(entry[2])));
+  return findStartEngine(list.filter(isPackedAction).map((entry) => Object(entry[2])));
 }
 
 function isBefore130(engine: number | undefined): engine is number {
@@ -81,31 +104,16 @@ export function listOlderPrefix(list: readonly unknown[]): unknown[] {
 }
 
 /**
- * Returns the engine whose starting cluster the commands in a document's timeline had, or undefined
- * for the current one. A document without `engine` may be new, and a lab starts as its student's
- * work does.
- */
-export function findDocumentStart(document: unknown): number | undefined {
-  const { engine, lab, timeline } = Object(document);
-  if (lab !== undefined || toStartEngine(engine) === undefined || !Array.isArray(timeline))
-    return undefined;
-  const marked = findStartEngine(timeline.map((entry) => Object(entry)));
-  if (marked !== undefined) return toStartEngine(marked);
-  const commands = timeline.filter((entry) => isShellAction(Object(entry).do));
-  const engines = markActions(commands, engine).map(
-    (command) => getCommandEngine(command) ?? Number(ENGINE),
-  );
-  return toStartEngine(engines.reduce((a, b) => Math.max(a, b), 0));
-}
-
-/**
  * Release 1.3.0 ran every document on the starting cluster of engine 20, and the commands in its
  * links may have copied values from it. Returns the document of such a link with that start.
  */
 export function withStartOfEngine20(document: unknown): unknown {
   const fields = Object(document);
   // The document has not been validated yet.
-  if (typeof fields.engine !== 'number' || findDocumentStart(document) === undefined)
+  if (
+    typeof fields.engine !== 'number' ||
+    toStartEngine(findTimelineEngine(document)) === undefined
+  )
     return document;
   const mark = (entry: object) =>
     isShellAction(Object(entry).do) && 'command' in entry ? { ...entry, startEngine: 20 } : entry;

@@ -4,7 +4,8 @@ import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { parseScenario, runScenario } from '../../../src';
 import { ENGINE } from '../../../src/protocols/link/link';
-import { findDocumentStart, markOlderWork } from '../../../src/scenario/migration/startEngines';
+import { markOlderWork } from '../../../src/scenario/migration/startEngines';
+import { findWorkEngine } from '../../../src/scenario/migration/workEngine';
 import { readDocument } from '../../../src/scenario/read';
 import { getRunCluster } from '../../../src/scenario/runCluster';
 import { serializeWithActions } from '../../../src/scenario/savedFile';
@@ -41,7 +42,7 @@ test.each([
   [{ engine: 16, timeline: [LS], lab: {} }, undefined],
   [{ timeline: [LS] }, undefined],
 ])('the document %j starts as on engine %s', (document, engine) => {
-  expect(findDocumentStart(document)).toBe(engine);
+  expect(findWorkEngine({ document })).toBe(engine);
 });
 
 test('an older document keeps its start when it is saved with a new command', () => {

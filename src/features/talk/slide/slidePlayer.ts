@@ -30,7 +30,13 @@ import {
   showMoment,
   skipToResult,
 } from './slideRun';
-import { type Choices, getFreshWork, type LinkedWork, type SlideWork } from './slideWork';
+import {
+  type Choices,
+  getFreshWork,
+  hasRunChanged,
+  type LinkedWork,
+  type SlideWork,
+} from './slideWork';
 
 /** A step is `asking` for a prediction, or `waiting` for a touch. */
 type SlidePhase = 'loading' | 'asking' | 'waiting' | 'playing' | 'done' | 'detour';
@@ -42,7 +48,7 @@ export interface SlideScreen {
   readonly forward: 'showMe' | 'skip' | 'next' | 'return';
   /** A caption or the step's result, shown instead of the step's opening sentence. */
   readonly sentence: LocalizedText | null;
-  readonly notice: 'undone' | 'damaged' | null;
+  readonly notice: 'undone' | 'damaged' | 'changed' | null;
   readonly changeCount: number;
   /** Input is being processed, so the picture may be ahead of these fields. */
   readonly isBusy: boolean;
@@ -88,6 +94,7 @@ export class SlidePlayer {
       this.leftPhase = 'loading';
       if (isOpen) await showMoment(run, work);
       await run.turn.waitForCaptions();
+      if (await hasRunChanged(run.turn, work)) this.notice = 'changed';
       await catchUp(run, work.index);
       if (work.isDamaged) this.notice = 'damaged';
       if (work.isAnswered) {

@@ -31,7 +31,13 @@ export function useSlideActivity(id: string, player: SlidePlayer, screen: SlideS
           question: isAsking ? toQuestion(getStep(slide, work.index), lang) : null,
           answers: slide.steps.flatMap((step) => toAnswer(step, work.choices[step.id], lang) ?? []),
           changeCount,
-          save: () => buildSlideLink(id, slide, work),
+          save: (options) =>
+            buildSlideLink(
+              id,
+              slide,
+              work,
+              options?.isUrgent ? undefined : player.services.session,
+            ),
           next: () => player.forward({ vote: findClassChoice(store.getState()) }),
           back: () => player.back(),
         },

@@ -139,6 +139,7 @@ function createNodeEntities(
       seed,
       clockOffset: consistency.clocks[name] ?? 0,
       fsync: consistency.fsync,
+      ...(consistency.startEngine !== undefined && { startEngine: consistency.startEngine }),
     }),
   );
   const others = protocol.createOtherEntities?.(setups) ?? [];
