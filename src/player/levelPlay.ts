@@ -1,12 +1,13 @@
 /**
  * Answers the `level` query, which simulates a level with a given list of decisions. The result
- * depends on neither the playback cursor nor the open branch.
+ * does not depend on the playback cursor, and takes only its engine from the open branch.
  */
 
 import { LabChecker } from '../scenario/labs/checker';
 import { type LevelRun, playLevel } from '../scenario/levels/playLevel';
 import type { LevelPlay } from '../scenario/levels/types';
 import { withWorkEngine } from '../scenario/migration/workEngine';
+import { findStartEngine } from '../sim/cluster/startEngine';
 import { RecentMap } from '../sim/kernel/recentMap';
 import type { History } from './history';
 import { nextTask } from './nextTask';
@@ -18,13 +19,11 @@ const runs = new RecentMap<string, LevelRun>(MAX_CACHED_RUNS);
 
 export function queryLevel(
   history: History,
-  {
-    scenario = history.input.scenario,
-    startEngine = history.cluster.etcd.startEngine,
-    ...request
-  }: Queries['level']['request'],
+  { scenario = history.input.scenario, startEngine, ...request }: Queries['level']['request'],
 ): Promise<LevelPlay> {
-  return playLevel(getLevelRun(history, withWorkEngine(scenario, startEngine)), request);
+  const engine = startEngine ?? findStartEngine(history.input.actions.map(({ action }) => action));
+  const started = engine === undefined ? scenario : withWorkEngine(scenario, engine);
+  return playLevel(getLevelRun(history, started), request);
 }
 
 export function getLevelRun({ input, modules }: History, scenario = input.scenario): LevelRun {

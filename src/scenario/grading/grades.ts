@@ -166,7 +166,7 @@ export function getStudentDocument(
     ...own,
     ...(engine !== undefined && { startEngine: start ?? Number(ENGINE) }),
     lab: {
-      ...own.lab,
+      ...Object(own).lab,
       ...(commandEngine !== undefined && { commandEngine }),
       ...(checkEngine !== undefined && { checkEngine }),
     },
