@@ -123,8 +123,5 @@ function buildScript({ scenario, actions }: RunInput, modules: ComponentModules)
 }
 
 function toActionBody(action: Action): { readonly type: 'action'; readonly action: Action } {
-  if (!('startEngine' in action) || 'command' in action) return { type: 'action', action };
-  // The saved run's event had no such tag, and must keep its fingerprint.
-  const { startEngine: _, ...untagged } = Object(action);
-  return { type: 'action', action: untagged };
+  return { type: 'action', action };
 }

@@ -65,14 +65,14 @@ const VOLUME_LAB = {
   },
 };
 
-const GUIDE_LINES = ['ssh cp-1', 'cd /tmp', 'sudo su -', 'touch done'];
+const GUIDE_LINES = ['ssh controlplane', 'cd /tmp', 'sudo su -', 'touch done'];
 const guideText = [
   '# Root',
   '```bash',
   ...GUIDE_LINES,
   '```',
   '```bash check',
-  'ssh cp-1 ls /tmp/done',
+  'ssh controlplane ls /tmp/done',
   '```',
 ].join('\n');
 const [guide] = readGuides(
@@ -131,6 +131,11 @@ test.each([20, 21])(
     ]);
   },
 );
+
+test("a command keeps the assignment's tools once a later release has tagged it", async () => {
+  const actions = GUIDE_LINES.map((command) => [30e6, 'kubectl', { command, engine: 22 }]);
+  expect(await grade(guide?.document, { actions })).toEqual([10, 0]);
+});
 
 test('work that fails on both engines gets no doubt', async () => {
   expect(await grade(PROBED_LAB, { actions: type('ls'), engine: 21, ...sawOn170() })).toEqual([

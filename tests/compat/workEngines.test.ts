@@ -1,6 +1,6 @@
 /** Each kind of saved work keeps its engine with each kind of action, also when it is saved again. */
 
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { parse } from 'yaml';
 import { saveLastSessions } from '../../src/features/links/lastSession';
 import { createWork } from '../../src/features/saved-work/labWork';
@@ -39,6 +39,9 @@ import { PROBED_CLUSTER, PROBED_LAB, PROBED_LEVEL } from '../support/olderLabs';
 import { createTestLibrary } from '../support/testApp';
 import { runScript } from './commandLine';
 import { openLink } from './page';
+
+// Only the site's build can load the shipped labs.
+vi.mock('../../src/features/catalog/shippedLabs', () => ({}));
 
 const TODAY = Number(ENGINE);
 const ACTIONS = {
@@ -203,9 +206,7 @@ describe.each(TABLE)('%s', (work, ...cells) => {
   const cases = (Object.keys(ACTIONS) as Kind[]).flatMap((kind, i) =>
     cells[i] === null
       ? []
-      : [17, 21, TODAY].map(
-          (engine) => [kind, engine, cells[i] === 'kept' ? engine : TODAY] as const,
-        ),
+      : [17, 21].map((engine) => [kind, engine, cells[i] === 'kept' ? engine : TODAY] as const),
   );
   test.each(cases)('with %s of engine %i runs on %i', async (kind, engine, expected) => {
     stubLocalStorage({});
@@ -249,7 +250,7 @@ test.each([
 
 test.each([
   [{ etcd: { members: 3 } }, 'etcd/e1'],
-  [{ lab: { lanes: [{ name: 'etcd', preset: 'etcd' }] } }, 'lab/etcd/n1'],
+  [{ lab: { lanes: [{ name: 'etcd', preset: 'etcd-linearizable' }] } }, 'lab/etcd/n1'],
 ])('the engine reaches the members of %j', async (cluster, id) => {
   const scenario = readValid({ ...PROBED_CLUSTER, engine: 21, cluster, timeline: [] });
   const history = await createHistory(

@@ -4,6 +4,7 @@
  */
 
 import { type Action, dispatchAction } from '../../actions/registry';
+import { ENGINE_OF_170 } from '../../protocols/link/engines';
 import type { AnyAction, Dispatch } from '../../sim/cluster/dispatch';
 import type { Micros } from '../../sim/kernel/types';
 import type { KubectlCommand } from '../../sim/kubectl/types';
@@ -148,7 +149,8 @@ export function createDispatch(lab: Lab | undefined, engine?: number): Dispatch 
 /** Homework was written for the tools of its day, so a command that is typed later gets those. */
 function withAssignedEngine(action: AnyAction, lab: Lab | undefined): AnyAction {
   if (lab?.commandEngine === undefined || !('command' in action)) return action;
-  return { ...action, engine: action.engine ?? lab.commandEngine };
+  // Up to 1.7.0, a command ran with the tools of the release in which it was typed.
+  return Number(action.engine) <= ENGINE_OF_170 ? action : { ...action, engine: lab.commandEngine };
 }
 
 /** Returns the setup actions of all parts, so that the tools they use can be loaded in advance. */

@@ -29,9 +29,9 @@ export function markOlderWork<T>(packed: T, savedWith: string | number = 0, docu
     const startEngine = findStartMark(list);
     const start = findWorkEngine({ startEngine, savedWith, document });
     if (start === undefined) return list;
-    // A command that ran without the tag stays so, because the tag can change the fingerprint.
-    const keepsCommands = startEngine !== undefined || start !== toStartEngine(savedWith);
-    return markStart(list, start, (entry) => !(keepsCommands && isPackedCommand(entry)));
+    // A tag below 20 is hashed, so adding it to continued work would change its fingerprint.
+    const keepsTags = isBefore130(start) && Number(savedWith) >= ENGINE_OF_130;
+    return keepsTags ? list : markStart(list, start);
   });
 }
 
