@@ -55,7 +55,8 @@ function isReadOnly(action: Action, { goals }: Lab): boolean {
 }
 
 function toLine(action: Action): string {
-  return 'command' in action ? String(action.command) : Object.values(action).flat(2).join(' ');
+  const { startEngine: _, ...fields } = Object(action);
+  return 'command' in action ? String(action.command) : Object.values(fields).flat(2).join(' ');
 }
 
 /**
