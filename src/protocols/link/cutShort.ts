@@ -14,7 +14,7 @@ export const CUT_SHORT: LinkProblem = {
 
 /** The beginning of a value whose length is fixed, or no value, which only `mn` may have. */
 const UNFINISHED_VALUE =
-  /^(?:(?!mn)\w+=|h=t[\da-f]{0,7}|r=[\da-f]{1,7}|v=\d+\.?|w=[\da-z]{1,6}(?:~[\w-]{0,47})?)$/;
+  /^(?:(?!mn)\w+=|h=t[\da-f]{0,7}|r=[\da-f]{1,7}|se=\d|v=\d+\.?|w=[\da-z]{1,6}(?:~[\w-]{0,47})?)$/;
 /** Engines with one digit had another kind of fingerprint, so this one has lost a digit. */
 const UNFINISHED_ENGINE = /(?:^|&)[ch]=t[^&]+&e=[12]$/;
 
