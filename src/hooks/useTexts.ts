@@ -5,6 +5,7 @@
 
 import { en, type TextKey } from '../i18n/en';
 import { ko } from '../i18n/ko';
+import { formatTemplate } from '../i18n/template';
 import type { Lang } from '../i18n/text';
 import { useOrreryState } from './useOrrery';
 
@@ -33,10 +34,9 @@ export function useTranslator(lang: Lang): Translate {
   return getTranslator(lang);
 }
 
-/** Creates a function that fills `{{name}}` placeholders. */
+/** Creates a function that fills `{name}` placeholders. */
 export function createTranslator<Key extends string>(
   texts: Readonly<Record<Key, string>>,
 ): Translate<Key> {
-  return (key, values = {}) =>
-    texts[key].replace(/\{\{(\w+)\}\}/g, (_match, name: string) => String(values[name] ?? ''));
+  return (key, values = {}) => formatTemplate(texts[key], values);
 }

@@ -8,6 +8,7 @@ import { modules } from './projectFiles';
 /** Search words are not shown, and include informal names on purpose. */
 const SEARCH_WORD_KEYS = new Set(['keywords', 'aliases']);
 const SEARCH_WORD_FILE = 'src/features/palette/spellings.ts';
+const DOUBLE_BRACES = /\{\{\w+\}\}/;
 
 interface SyntaxNode {
   readonly type?: string;
@@ -27,19 +28,20 @@ function collectStrings(node: unknown, strings: string[] = []): string[] {
   return strings;
 }
 
-/** Removes other braces, such as those of YAML, and writes `{{name}}` as a lesson's placeholder. */
+/** Removes other braces, such as those of YAML. */
 function normalizePlaceholders(text: string): string {
-  return text.replaceAll(/\{(\{\w+\})\}/g, '$1').replaceAll(/\{(?=\w+: )/g, '');
+  return text.replaceAll(/\{(?=\w+: )/g, '');
 }
 
 function findWordingProblems(file: string, source: string): string[] {
   return (
     collectStrings(parseSync(file, source).program)
       // A single lowercase word may be an identifier.
-      .filter((text) => /[가-힣]|^[A-Z][a-z]+$|\S \S/.test(text))
+      .filter((text) => /[가-힣]|^[A-Z][a-z]+$|\S \S|\{\{/.test(text))
       .flatMap((text) =>
         [
           ...findAvoidedWords(text),
+          ...(DOUBLE_BRACES.test(text) ? ['write a placeholder in single braces'] : []),
           ...(/[가-힣]/.test(text) ? findParticleErrors(normalizePlaceholders(text)) : []),
         ].map((problem) => `${file}: ${problem}: ${text}`),
       )
@@ -50,13 +52,14 @@ test('the check finds avoided words and fixed particles in strings and templates
   const source = [
     // biome-ignore lint/suspicious/noTemplateCurlyInString: this is source code.
     'const a = { en: (id) => `${id} hears it`, ko: (id) => `${id}를 멈춰요` };',
-    "const b = { ko: '{{name}}가 라벨', keywords: '라벨 mend', kind: 'refused' }; // nobody",
+    "const b = { ko: '{name}가 라벨', en: '{{count}} pods', keywords: '라벨 mend', kind: 'refused' }; // nobody",
   ].join('\n');
   expect(findWordingProblems('a.ts', source)).toEqual([
     expect.stringContaining('"hears"'),
     expect.stringContaining('"{value}를"'),
     expect.stringContaining('"라벨"'),
     expect.stringContaining('"{name}가"'),
+    expect.stringContaining('single braces'),
   ]);
 });
 

@@ -165,7 +165,7 @@ describe('the screen reader announcement', () => {
 describe('the texts', () => {
   it('have the same placeholders in both languages', () => {
     const getPlaceholders = (text: string) =>
-      [...text.matchAll(/\{\{(\w+)/g)].map((match) => match[1]).sort();
+      [...text.matchAll(/\{(\w+)/g)].map((match) => match[1]).sort();
     const en = { ...pageEn, ...ofCards.en };
     const ko = { ...pageKo, ...ofCards.ko };
     for (const key of Object.keys(en) as (keyof typeof en)[]) {

@@ -62,7 +62,7 @@ function createRun(changes: object) {
       expect(found.links.flatMap(({ lines }) => lines).join('\n')).toContain(words);
       for (const { since } of found.links) expect(since?.at).toBeLessThanOrEqual(at * 1e6);
       for (const { causes } of [texts.en, texts.ko])
-        for (const [, value = ''] of causes[found.cause].matchAll(/\{\{(\w+)/g))
+        for (const [, value = ''] of causes[found.cause].matchAll(/\{(\w+)/g))
           expect(found.values[value]).toBeTruthy();
     },
   };
