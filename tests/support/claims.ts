@@ -1,15 +1,16 @@
 /**
  * Checks what a narrator says after random gestures against the simulated world.
- * ORRERY_SEQUENCES sets the number of sequences, and ORRERY_SEQUENCE replays one.
+ * src/player/captions/README.md lists the environment variables that choose the sequences.
  */
 
+import { appendFileSync } from 'node:fs';
 import type { Lang } from '../../src/i18n/text';
 import type { Caption, Claim, ClaimValue } from '../../src/player/captions/types';
 import type { UserAction } from '../../src/scenario/types';
 import type { ClusterWorld } from '../../src/sim/cluster/contract';
 import { bootPicture, type Picture, type PlayedRun, playGestures } from './gestures';
 
-interface ClaimContext extends PlayedRun {
+export interface ClaimContext extends PlayedRun {
   readonly caption: Caption;
   /** The caption's moment. A sentence at rest is checked again, with `isLater`, as it leaves. */
   readonly at: number;
@@ -36,11 +37,26 @@ type Verify = (key: string, where: string, check: () => unknown) => void;
 export function findFalseClaims(adapter: PictureAdapter, defaultCount = 3): Record<string, string> {
   const { ORRERY_SEQUENCE: only, ORRERY_SEQUENCES: count = defaultCount } = process.env;
   if (!(Number(only ?? count) >= 1)) throw new Error('ORRERY_SEQUENCE(S) must be 1 or more.');
-  const seeds = only ? [Number(only)] : Array.from({ length: Number(count) }, (_, i) => i + 1);
+  const first = Number(only ?? process.env.ORRERY_FIRST_SEQUENCE ?? 1);
+  if (!(first >= 1)) throw new Error('ORRERY_FIRST_SEQUENCE must be 1 or more.');
   const booted = bootPicture(adapter);
+  function* playAll(): Iterable<[string, PlayedRun]> {
+    for (let seed = first; seed < first + (only ? 1 : Number(count)); seed += 1)
+      yield [`ORRERY_SEQUENCE=${seed}`, playGestures(adapter, booted, seed)];
+  }
+  return checkRuns(adapter, playAll());
+}
+
+/** Like `findFalseClaims`, for named runs, such as those of `playPresses`. */
+export function checkRuns(
+  adapter: PictureAdapter,
+  runs: Iterable<readonly [string, PlayedRun]>,
+): Record<string, string> {
   const failures = new Map<string, string[]>();
-  for (const seed of seeds) {
-    const run = playGestures(adapter, booted, seed);
+  for (const [name, run] of runs) {
+    logStory(`# ${name}`);
+    for (const { at, sentence } of run.captions)
+      if (sentence) logStory(`${(at / 1e6).toFixed(3)} ${sentence.en} | ${sentence.ko}`);
     const gestures = run.history.input.actions.map(
       ({ at, action }) => `${at / 1e6} s ${JSON.stringify(action)}`,
     );
@@ -48,7 +64,8 @@ export function findFalseClaims(adapter: PictureAdapter, defaultCount = 3): Reco
       try {
         if (check() === false) throw new Error('The check has failed.');
       } catch (error) {
-        const report = [where, error, `ORRERY_SEQUENCE=${seed}`, ...gestures].join('\n');
+        logStory(`FALSE ${key} at ${where} ${error}`);
+        const report = [where, error, name, ...gestures].join('\n');
         failures.set(key, [...(failures.get(key) ?? []), report]);
       }
     };
@@ -61,6 +78,11 @@ export function findFalseClaims(adapter: PictureAdapter, defaultCount = 3): Reco
       `${reports.length} times, as at ${reports.sort((a, b) => a.length - b.length)[0]}`,
     ]),
   );
+}
+
+function logStory(line: string): void {
+  const file = process.env.ORRERY_STORIES;
+  if (file) appendFileSync(file, `${line}\n`);
 }
 
 function checkSentences({ checks }: PictureAdapter, run: PlayedRun, verify: Verify): void {

@@ -113,14 +113,44 @@ export function playGestures(picture: Picture, booted: History, seed: number): P
     const again = random() < 0.25 ? handles.find(({ key }) => key === previous) : undefined;
     const mark = again ?? pick(handles.filter((other) => getKind(other) === kind));
     previous = mark.key;
-    const touch = { at, action: pick(listActions(mark)), isTouch: true } as const;
-    const until = at + 2 * (picture.maxStorySeconds * 1e6 + AFTER_REST_MICROS);
-    history = branch(
-      history,
-      { ...history.input, actions: [...history.input.actions, touch], until },
-      at,
-    );
+    history = addTouch(picture, history, at, pick(listActions(mark)));
   }
+  return playToEnd(picture, history, at);
+}
+
+/** A second of the run, and an action or the start of the key of a button that is drawn then. */
+export type Press = readonly [seconds: number, handle: string | Action];
+
+export function playPresses(
+  picture: Picture,
+  booted: History,
+  presses: readonly Press[],
+): PlayedRun {
+  let history = booted;
+  let at = 0;
+  for (const [seconds, handle] of presses) {
+    at = Math.round(seconds * 1e6);
+    readUntil(picture, history, at);
+    const [action] =
+      typeof handle === 'string'
+        ? picture
+            .draw(history, at - 1, () => 0.5)
+            .filter(({ key }) => key.startsWith(handle))
+            .flatMap(listActions)
+        : [handle];
+    if (action === undefined) throw new Error(`No handle ${handle} is drawn at ${seconds} s.`);
+    history = addTouch(picture, history, at, action);
+  }
+  return playToEnd(picture, history, at);
+}
+
+function addTouch(picture: Picture, history: History, at: number, action: Action): History {
+  const actions = [...history.input.actions, { at, action, isTouch: true } as const];
+  const until = at + 2 * (picture.maxStorySeconds * 1e6 + AFTER_REST_MICROS);
+  return branch(history, { ...history.input, actions, until }, at);
+}
+
+function playToEnd(picture: Picture, history: History, at: number): PlayedRun {
   let until = playStory(picture, history, at) + AFTER_REST_MICROS;
   // A story can resume after its ending.
   if (readUntil(picture, history, until).at(-1)?.speed !== 'rest')
