@@ -101,7 +101,7 @@ function ProblemMessage({ problem: { kind, part, detail } }: { problem: LinkNoti
   );
 }
 
-const lostActionTexts: Readonly<Record<Lang, Record<'likely' | 'certain', string>>> = {
+export const lostActionTexts: Readonly<Record<Lang, Record<'likely' | 'certain', string>>> = {
   en: {
     likely: 'The link may be cut short, so any actions that it had are missing.',
     certain: 'The link is cut off or damaged, so all of its actions are missing.',

@@ -3,7 +3,6 @@
  * a valid link to a run shows only when its fingerprint is compared with the replay.
  */
 
-import type { Route } from './link';
 import type { LinkProblem } from './payload';
 
 export const CUT_SHORT: LinkProblem = {
@@ -20,7 +19,7 @@ const UNFINISHED_ENGINE = /(?:^|&)[ch]=t[^&]+&e=[12]$/;
 
 /** Returns the query without an unfinished engine number, or null if nothing points to a cut. */
 export function trimCutQuery(
-  route: Route,
+  route: { readonly kind: string; readonly id?: string; readonly document?: unknown },
   query: string,
   knownNames: ReadonlySet<string>,
 ): string | null {
