@@ -14,6 +14,7 @@ import {
 } from '../sim/kubelet/types';
 import { name } from '../sim/settings/valueSchemas';
 import { type ActionScene, type AvailableAction, defineAction } from './definition';
+import { getZonePowerAction } from './powerButtons';
 
 interface ZonePowerFields {
   readonly zone: string;
@@ -27,11 +28,18 @@ const powerLabels = {
 
 const powerAction = defineAction('power', {
   requires: 'kubernetes',
-  description: 'Powers all nodes in a zone off or on.',
+  description: 'Powers all nodes in a zone off or on. `powerCut` is as in `crash`.',
   example: { zone: 'a', to: 'off' },
-  fields: { zone: name, to: v.picklist(['off', 'on'], 'write off or on') },
-  dispatch: ({ zone, to }, context) => {
-    const body = to === 'on' ? { type: 'START' } : { type: 'STOP', signal: 'KILL' };
+  fields: {
+    zone: name,
+    to: v.picklist(['off', 'on'], 'write off or on'),
+    powerCut: v.optional(v.boolean('write true or false')),
+  },
+  dispatch: ({ zone, to, powerCut }, context) => {
+    const body =
+      to === 'on'
+        ? { type: 'START' }
+        : { type: 'STOP', signal: 'KILL', ...(powerCut && { powerCut }) };
     return context.findEntities(/^kubelet\//).flatMap((id) => {
       const { metadata }: Partial<Node> = context.getStoredObject(
         id.replace('kubelet', '/registry/minions'),
@@ -44,7 +52,7 @@ const powerAction = defineAction('power', {
     const available = new Map<string, AvailableAction>();
     const kubelets = entities.filter((item): item is KubeletView => item.kind === 'kubelet');
     for (const { zone, isOff } of kubelets.filter((item) => v.is(name, item.zone))) {
-      const action = { do: 'power', zone, to: isOff ? 'on' : 'off' } as const;
+      const action = getZonePowerAction(zone, isOff);
       const id = `power/${zone}/${action.to}`;
       const paletteLabel = { en: `Turn zone ${zone} ${action.to}`, ko: powerLabels.ko(action) };
       available.set(id, { id, paletteLabel, keywords: 'power outage', action });

@@ -100,22 +100,36 @@ const resume = defineAction('resume', {
 const crash = defineAction('crash', {
   requires: 'process',
   description:
-    'Stops a process: immediately with `KILL`, or after it transfers its leadership with `TERM`.',
+    'Stops a process: immediately with `KILL`, or after it transfers its leadership with `TERM`. What a killed process has sent is still retransmitted; with `powerCut`, it is not.',
   example: { target: 'leader', signal: 'TERM' },
   fields: {
     target: targetSchema,
     signal: v.optional(v.picklist(['KILL', 'TERM'], 'write KILL or TERM'), 'KILL'),
+    powerCut: v.optional(v.boolean('write true or false')),
   },
+  validate: ({ signal, powerCut }) =>
+    powerCut && signal === 'TERM'
+      ? {
+          field: 'powerCut',
+          message: 'a power cut leaves no time to handle TERM',
+          fix: 'remove "signal" or "powerCut"',
+        }
+      : null,
   processes: (action) => [action.target],
-  dispatch: (action, context) =>
-    sendToAll(context.findProcesses(action.target), { type: 'STOP', signal: action.signal }),
+  dispatch: ({ target, signal, powerCut }, context) =>
+    sendToAll(context.findProcesses(target), {
+      type: 'STOP',
+      signal,
+      ...(powerCut && { powerCut }),
+    }),
   phrases: {
     en: ({ target, signal }) =>
       signal === 'KILL' ? `stop ${formatTargetEn(target)}` : `shut ${formatTargetEn(target)} down`,
     ko: ({ target, signal }) =>
       `${formatTargetKo(target)} ${signal === 'KILL' ? '정지' : '정상 종료'}`,
   },
-  label: ({ target, signal }) => `${signal === 'TERM' ? 'stop' : 'kill'} ${target}`,
+  label: ({ target, signal, powerCut }) =>
+    powerCut ? `switch off ${target}` : `${signal === 'TERM' ? 'stop' : 'kill'} ${target}`,
   getAvailable: (scene) => [
     ...buildProcessActions(scene, {
       name: 'stop',

@@ -1,4 +1,5 @@
 import { type RefObject, useEffect, useLayoutEffect, useState } from 'react';
+import { getPowerAction } from '../../actions/powerButtons';
 import { findTermForEntity } from '../../components/glossaryMatching';
 import { describeRefusal } from '../../explain/refusalTexts';
 import { lazyComponent } from '../../hooks/lazyModule';
@@ -104,8 +105,7 @@ export default function LessonCard({ selection, figureRef, size }: Props) {
     `[data-handle="power/${runningMember}"]`,
   );
   function stopMember(target: string): void {
-    const action = { do: 'crash', target, signal: 'KILL' };
-    lessonNavigation.touch(action).catch(logError);
+    lessonNavigation.touch(getPowerAction(target, false)).catch(logError);
   }
   if (answer === undefined) return null;
   const labels = lessonTexts[lang];

@@ -16,7 +16,7 @@ import { createScriptState } from '../kernel/script';
 import type { Component, EntitySlot, PendingEvent } from '../kernel/types';
 import { handleNetworkEvent } from '../network/faults';
 import { createNetworkState, isCut } from '../network/state';
-import { isTimerCurrent, onMessagesSevered, routeMessage } from '../network/transport';
+import { isTimerCurrent, onMessagesSevered, onPowerCut, routeMessage } from '../network/transport';
 import { resolveManagedNames } from '../node/managedNames';
 import type { ClusterSpec } from '../settings/spec';
 import type {
@@ -72,6 +72,7 @@ export function createClusterSystem(
       act: handleNetworkEvent,
       isUndeliverable: isCut,
       onMessagesDropped: onMessagesSevered,
+      onPowerCut,
       hasPendingWake: isTimerCurrent,
     },
     routeAction: (world, body) => {

@@ -81,6 +81,7 @@ const CORRECTIONS = {
   spreadHeartbeats: { engine: 21, reason: 'The heartbeats of all nodes that a worker stands for arrived together.' },
   averagedCpu: { engine: 21, reason: 'metrics-server reported the CPU usage of one instant.' },
   starvedClients: { engine: 21, reason: 'A container that lacked CPU sent its API requests as often as any other.' },
+  retriedReads: { engine: 22, reason: "In a consistency cluster, the user's read from etcd failed if the leader changed meanwhile." },
 } as const satisfies Readonly<Record<string, Correction>>;
 
 /**

@@ -152,6 +152,11 @@ function dispatchEvent<N>(
   if (event.kind === 'action' && event.to === '') return dispatchAction(system, draft, event);
   if (event.to === 'network') return actOnNetwork(system, draft, event);
   const { causes, notes } = runEntity(system, draft, event, pending.key);
+  if (event.kind === 'action' && 'powerCut' in event.body) {
+    const [network, deliveries] = system.network.onPowerCut(draft.network, event);
+    draft.network = network;
+    enqueueDeliveries(draft, deliveries);
+  }
   return toSimEvent(event, collectCauses(event, causes), notes);
 }
 

@@ -133,6 +133,8 @@ export interface Network<N = unknown> {
     event: CurrentEvent,
     dropped: readonly PendingEvent[],
   ): readonly [N, readonly NetworkDelivery[]];
+  /** Follows an action whose body has `powerCut`, once its recipient has stopped. */
+  onPowerCut(net: N, event: CurrentEvent): readonly [N, readonly NetworkDelivery[]];
   /**
    * True if the network's timer for `key` at this time is still live. Otherwise the timer is
    * skipped.

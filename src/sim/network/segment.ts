@@ -110,6 +110,7 @@ function recordLinkUsage(
     cutSince: net.cutSince,
     isClean: net.isClean,
     connections: net.connections,
+    powerCuts: net.powerCuts,
     linkBetween: net.linkBetween,
   };
 }

@@ -2,7 +2,7 @@
 
 import { LinkedMap } from '../kernel/linkedMap';
 import { SortedMap } from '../kernel/sortedMap';
-import type { EntityId } from '../kernel/types';
+import type { EntityId, Micros } from '../kernel/types';
 import { Vector } from '../kernel/vector';
 import type { Connection } from './connection';
 import {
@@ -48,6 +48,8 @@ export interface NetworkState {
    * state.
    */
   readonly connections: LinkedMap<Connection>;
+  /** When each entity last lost power. */
+  readonly powerCuts: Readonly<Record<EntityId, Micros>>;
   /** Host placement never changes, so this is a function, which the state's JSON omits. */
   readonly linkBetween: LinkLookup;
 }
@@ -85,6 +87,7 @@ export function createNetworkState(
     cutSince: null,
     isClean: isClean({ spec, rules, cuts }),
     connections: LinkedMap.empty(),
+    powerCuts: {},
     linkBetween: createLinkLookup(getHost),
   };
 }
@@ -140,4 +143,14 @@ export function isCut(net: NetworkState, from: EntityId, to: EntityId): boolean 
 /** Whether the link from one host to another is cut, by short name. */
 export function isCutBetween(net: NetworkState, from: string, to: string): boolean {
   return net.cuts[getLinkKey(toHostId(from), toHostId(to))] === true;
+}
+
+/** Whether an entity lost power at or after a time. A kubelet stands for its whole machine. */
+export function hasLostPower(net: NetworkState, id: EntityId, since: Micros): boolean {
+  const getHostKey = (entity: EntityId) => net.linkBetween(entity, entity).hostKey;
+  return Object.entries(net.powerCuts).some(
+    ([target, at]) =>
+      at >= since &&
+      (target.startsWith('kubelet/') ? getHostKey(target) === getHostKey(id) : target === id),
+  );
 }

@@ -28,7 +28,7 @@ import {
 } from './connection';
 import { getTypicalLatency } from './latency';
 import { duplicatePacket, isAcknowledged, transmit } from './segment';
-import { getLinkRule, isCut, type NetworkState } from './state';
+import { getLinkRule, hasLostPower, isCut, type NetworkState } from './state';
 import type { ReachableBody, UnreachableBody } from './types';
 
 /**
@@ -390,6 +390,28 @@ export function scheduleRedials(
   return [next, deliveries];
 }
 
+/**
+ * The kernel goes on retransmitting for a killed process, but a power cut empties its buffers. A
+ * connection cannot continue after such a gap, so it breaks.
+ */
+export function onPowerCut(
+  net: NetworkState,
+  { id, at: now, to: target }: CurrentEvent,
+): readonly [NetworkState, readonly NetworkDelivery[]] {
+  let next: NetworkState = { ...net, powerCuts: { ...net.powerCuts, [target]: now } };
+  const deliveries: NetworkDelivery[] = [];
+  for (const [key, { ends, directionStates }] of net.connections)
+    for (const side of [0, 1] as const) {
+      if (directionStates[side] === null || !hasLostPower(next, ends[side], now)) continue;
+      const ctx = openContext(next, key, { now, from: ends[0], to: ends[1], extraCauses: [id] });
+      if (isBroken(ctx)) setDirection(ctx, side, null);
+      else breakConnection(ctx);
+      next = commitContext(ctx, [id]);
+      deliveries.push(...ctx.postings);
+    }
+  return [next, deliveries];
+}
+
 /** Queues in-flight messages that a new partition dropped for retransmission. */
 export function onMessagesSevered(
   net: NetworkState,
@@ -419,6 +441,7 @@ export function onMessagesSevered(
       hasArrived: false,
       waiting: [...lost, ...(direction?.waiting ?? [])],
     });
+    if (hasLostPower(net, from, since)) breakConnection(ctx);
     next = commitContext(ctx, [id]);
     deliveries.push(...ctx.postings);
   }

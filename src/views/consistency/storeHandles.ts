@@ -4,6 +4,7 @@
  */
 
 import { leastIndex } from 'd3-array';
+import { getPowerAction } from '../../actions/powerButtons';
 import type { LaneView } from '../../sim/consistency/laneView';
 import { getTypicalLatency } from '../../sim/network/latency';
 import type { NetworkView } from '../../sim/network/types';
@@ -49,9 +50,7 @@ export function layoutPowerHandles({
     const item = {
       id: getHandleKey(`power/${name}`, lane),
       label: figureTexts.power(name, isOff),
-      action: isOff
-        ? { do: 'restart', target: name }
-        : { do: 'crash', target: name, signal: 'KILL' },
+      action: getPowerAction(name, isOff),
     };
     // Keep the 44-pixel touch area off the node's center, where a tap opens the inspector.
     const center = { x: x + Math.max(r, 23), y: y - r + 0.4 * size };

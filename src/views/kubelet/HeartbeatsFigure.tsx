@@ -1,5 +1,6 @@
 /** Figure and panel that show node heartbeats, taints and evictions over time. */
 
+import { getPowerAction, getZonePowerAction } from '../../actions/powerButtons';
 import './heartbeats.css';
 import { useState } from 'react';
 import type { Action } from '../../actions/registry';
@@ -137,7 +138,7 @@ function getPanelActions(
   const zoneKubelets = kubelets.filter((item) => item.zone === zone);
   if (zone && zoneKubelets.length > 0) {
     const to = zoneKubelets.every(({ isOff }) => isOff) ? 'on' : 'off';
-    return [[labels[to](labels.zone(zone)), { do: 'power', zone, to }]];
+    return [[labels[to](labels.zone(zone)), getZonePowerAction(zone, to === 'on')]];
   }
   const nodes = zones.flatMap((item) => item.nodes);
   const node =
@@ -149,8 +150,8 @@ function getPanelActions(
   const { name: target } = node;
   const actions: (readonly [string, Action])[] = [
     kubelet.status === 'stopped'
-      ? [labels.on(target), { do: 'restart', target }]
-      : [labels.off(target), { do: 'crash', target, signal: 'KILL' }],
+      ? [labels.on(target), getPowerAction(target, true)]
+      : [labels.off(target), getPowerAction(target, false)],
   ];
   const taints = node.taints.find(({ to }) => to === null)?.state ?? '';
   const isOutOfService = taints.includes(OUT_OF_SERVICE_TAINT);

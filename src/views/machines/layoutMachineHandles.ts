@@ -3,12 +3,12 @@
  * is the bar that shows one component. A "parked" manifest was moved out of the manifests folder.
  */
 
+import { getPowerAction } from '../../actions/powerButtons';
 import type { AnyAction } from '../../sim/cluster/dispatch';
 import { getParkedPath } from '../../sim/node/topology';
 import { createRoundHandle } from '../../viz/kit/handle';
 import type { Mark } from '../../viz/marks';
 import { layoutNodePower } from '../map/layoutHandles';
-import { getPowerAction } from '../map/mapActions';
 import type { MachinesContext } from './layoutMachine';
 import type { ComponentSlot, ControlPlaneMachine } from './machinesModel';
 

@@ -3,13 +3,14 @@
  * scissors that cut a connection (wire) to the API server, and delete buttons on pods.
  */
 
+import { getPowerAction } from '../../actions/powerButtons';
 import { MAP_PART_NAMES } from '../../scenario/panel';
 import { type Area, areasOverlap, getRoutePosition, type Point } from '../../viz/geometry';
 import { createRoundHandle } from '../../viz/kit/handle';
 import type { Mark } from '../../viz/marks';
 import { measureText } from '../../viz/text';
 import { DELETE_SPACE } from './layoutPods';
-import { getDeleteAction, getPowerAction, getWireAction } from './mapActions';
+import { getDeleteAction, getWireAction } from './mapActions';
 import { getLayer, type MapContext, POWER_SPACE } from './mapContext';
 import type { MapGeometry } from './mapGeometry';
 import { MAP_COMPONENTS, type MapComponent, type MapLink, type MapNode } from './mapModel';

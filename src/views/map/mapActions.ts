@@ -1,11 +1,7 @@
-/** Builds the simulation actions for the cluster map's buttons: power, cut, delete and scale. */
+/** Builds the simulation actions for the cluster map's buttons: cut, delete and scale. */
 
 import type { AnyAction } from '../../sim/cluster/dispatch';
 import type { MapModel } from './mapModel';
-
-export function getPowerAction(target: string, isOff: boolean): AnyAction {
-  return isOff ? { do: 'restart', target } : { do: 'crash', target, signal: 'KILL' };
-}
 
 /** Cuts or heals the links between `from` and every API server. */
 export function getWireAction({ apiserver }: MapModel, from: string, isCut: boolean): AnyAction {

@@ -1,5 +1,6 @@
 /** The power button and the pod delete button that the scheduler's pictures share. */
 
+import { getPowerAction } from '../../actions/powerButtons';
 import type { Lang } from '../../i18n/text';
 import type { Point } from '../../viz/geometry';
 import { createRoundHandle } from '../../viz/kit/handle';
@@ -9,7 +10,7 @@ export function createPowerHandle(target: string, isOff: boolean, center: Point,
   const labels = isOff
     ? { en: `Switch on ${target}`, ko: `${target} 켜기` }
     : { en: `Switch off ${target}`, ko: `${target} 끄기` };
-  const action = isOff ? { do: 'restart', target } : { do: 'crash', target, signal: 'KILL' };
+  const action = getPowerAction(target, isOff);
   const item = { id: `power/${target}`, label: labels[lang], action };
   return createRoundHandle(isOff ? 'switchOn' : 'switchOff', item, center);
 }

@@ -3,11 +3,12 @@
  * deleting a pod. `outcome` names the caption that shows its result, such as `podReplaced`.
  */
 
+import { getPowerAction } from '../../../actions/powerButtons';
 import type { LocalizedText } from '../../../i18n/text';
 import type { ObjectSource } from '../../../scenario/panel';
 import type { PodView } from '../../../sim/apiserver/objectViews';
 import type { AnyAction } from '../../../sim/cluster/dispatch';
-import { getDeleteAction, getPowerAction, getScaleAction } from '../../../views/map/mapActions';
+import { getDeleteAction, getScaleAction } from '../../../views/map/mapActions';
 import type { Gesture, SlideOption } from './types';
 
 export const POWER_HANDLES = ['crash', 'restart'];
@@ -25,7 +26,9 @@ export function switchOn(target: string, outcome: string): Gesture {
 
 export function switchOff(target: string, outcome: string): Gesture {
   const action = getPowerAction(target, false);
-  return { find: () => ({ handle: `power/${target}`, action }), accepts: action, outcome };
+  // Saved links may have a kill without `powerCut`.
+  const accepts = { do: 'crash', target, signal: 'KILL' };
+  return { find: () => ({ handle: `power/${target}`, action }), accepts, outcome };
 }
 
 export function deleteAnyPod(outcome: string): Gesture {

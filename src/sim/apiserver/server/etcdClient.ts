@@ -6,7 +6,7 @@ import { setValueEncoder } from '../../etcd/ctl/valueEncoder';
 import type { KvRequest, LocalRequest } from '../../etcd/kv/types';
 import { createRangeRequest } from '../../etcd/mvcc/keys';
 import type { KeyValue, TxnRequest } from '../../etcd/mvcc/types';
-import { DEADLINE_EXCEEDED, LEADER_CHANGED, NO_LEADER, TIMEOUT } from '../../etcd/server/errors';
+import { DEADLINE_EXCEEDED, LEADER_CHANGED, UNAVAILABLE_ERRORS } from '../../etcd/server/errors';
 import { isReadOperation } from '../../etcd/server/pendingRequests';
 import type { RequestBody, ResponseBody } from '../../etcd/types';
 import { assert } from '../../kernel/assert';
@@ -179,9 +179,6 @@ function isRetryable({ kv }: EtcdCall): boolean {
     ((kv.op === 'range' || kv.op === 'txn') && isReadOperation({ op: 'kv', kv }))
   );
 }
-
-/** Errors with codes.Unavailable, after which another member may succeed. */
-const UNAVAILABLE_ERRORS = [TIMEOUT, LEADER_CHANGED, NO_LEADER];
 
 /**
  * Removes an answered call from the list. Returns null if nothing is waiting for it or it is being

@@ -3,6 +3,7 @@
 import type { ClusterWorld, EntityStatechart, InitialEntity } from '../../cluster/contract';
 import { AppendList } from '../../kernel/appendList';
 import { assert } from '../../kernel/assert';
+import { hasCorrection } from '../../kernel/corrections';
 import type { Component, Effect, EntityId, Micros } from '../../kernel/types';
 import { getProtocol } from '../protocols';
 import type { ConsistencySpec, LaneSpec, ProtocolSpec } from '../types';
@@ -112,11 +113,19 @@ export function createConsistencyEntities(
 }
 
 /** These do nothing until the user sends a request. */
-export function createUserClients({ lanes, nodes }: ConsistencySpec): InitialEntity[] {
+export function createUserClients({ lanes, nodes, startEngine }: ConsistencySpec): InitialEntity[] {
+  const hasRetries = hasCorrection({ engine: startEngine }, 'retriedReads');
   return lanes.flatMap((lane) =>
     nodes.map((name) => {
       const node = toLaneEntityId(lane.name, name);
-      const state: UserClientState = { lane, node, nodeCount: nodes.length, requests: [] };
+      const retriesReads = hasRetries && lane.preset.startsWith('etcd');
+      const state: UserClientState = {
+        lane,
+        node,
+        nodeCount: nodes.length,
+        retriesReads,
+        requests: [],
+      };
       return { id: toLaneEntityId(lane.name, `u${name.slice(1)}`), state, autoStart: false };
     }),
   );

@@ -3,8 +3,9 @@
  * outcomes. There is one such client per node: `u1` sends to `n1`, and so on.
  */
 
-import { DEADLINE_EXCEEDED } from '../../etcd/server/errors';
-import type { Component, CurrentEvent, EntityId, Micros } from '../../kernel/types';
+import { RETRY_BACKOFF_MICROS } from '../../client/operations';
+import { DEADLINE_EXCEEDED, UNAVAILABLE_ERRORS } from '../../etcd/server/errors';
+import type { Component, CurrentEvent, Effect, EntityId, Micros } from '../../kernel/types';
 import { getRequestOptions } from '../requestOptions';
 import type { LaneSpec } from '../types';
 import {
@@ -29,6 +30,8 @@ export interface UserClientState {
   /** The node that gets the requests. */
   readonly node: EntityId;
   readonly nodeCount: number;
+  /** etcd's client repeats a read after an Unavailable error, but never a write. */
+  readonly retriesReads: boolean;
   /** All requests sent so far, indexed by their `number`. */
   readonly requests: readonly UserRequest[];
 }
@@ -45,6 +48,8 @@ type UserClientBody =
   | LaneResponse
   /** The timer of the request with this ID has run out. */
   | { readonly type: 'GIVE_UP'; readonly id: string }
+  /** The backoff before a retry has passed. */
+  | { readonly type: 'AGAIN'; readonly id: string }
   /** A leaderless store now keeps `n` replicas of each key. */
   | { readonly type: 'QUORUMS'; readonly n: number };
 
@@ -60,7 +65,11 @@ export const userClient: Component<UserClientState> = {
       case 'SEND':
         return sendRequest(state, event, body);
       case 'Response':
-        return finishRequest(state, event, body.id, readResponse(body));
+        return handleResponse(state, event, body);
+      case 'AGAIN': {
+        const request = findPendingRequest(state, event.to, body.id);
+        return [state, request ? [createSendEffect(state, event.to, request)] : []];
+      }
       case 'GIVE_UP':
         return finishRequest(state, event, body.id, TIMED_OUT);
       case 'QUORUMS':
@@ -79,16 +88,13 @@ function sendRequest(
   event: CurrentEvent,
   { operation, option, timeout }: SendBody,
 ): Reaction<UserClientState> {
-  const { lane, node, nodeCount, requests } = state;
+  const { lane, nodeCount, requests } = state;
   const client = event.to;
   const kind = operation.op === 'get' ? 'read' : 'write';
   // Undefined if the user chose no option, or one that this store lacks.
   const level = getRequestOptions(lane, kind, nodeCount)[option];
   const number = requests.length;
   const id = getRequestId(client, number);
-  // `seen` is the highest version that a client has received. It is always 0 here, because this
-  // client keeps no session.
-  const message: LaneRequest = { type: 'Request', id, client, operation, seen: 0, ...level };
   const giveUp: UserClientBody = { type: 'GIVE_UP', id };
   // As in a Jepsen history, `f` is the kind of operation, and `call` and `ret` are its start and
   // end.
@@ -104,10 +110,48 @@ function sendRequest(
   return [
     { ...state, requests: [...requests, request] },
     [
-      { kind: 'send', to: node, body: message },
+      createSendEffect(state, client, request),
       { kind: 'timer', key: id, after: timeout, body: giveUp },
     ],
   ];
+}
+
+function createSendEffect(
+  { lane, node, nodeCount }: UserClientState,
+  client: EntityId,
+  { number, f: kind, operation, option }: UserRequest,
+): Effect {
+  const id = getRequestId(client, number);
+  const level = getRequestOptions(lane, kind, nodeCount)[option];
+  // `seen` is the highest version that a client has received. It is always 0 here, because this
+  // client keeps no session.
+  const message: LaneRequest = { type: 'Request', id, client, operation, seen: 0, ...level };
+  return { kind: 'send', to: node, body: message };
+}
+
+function findPendingRequest(
+  { requests }: UserClientState,
+  client: EntityId,
+  id: string,
+): UserRequest | undefined {
+  return requests.find(
+    (request) => getRequestId(client, request.number) === id && !('outcome' in request),
+  );
+}
+
+function handleResponse(
+  state: UserClientState,
+  event: CurrentEvent,
+  response: LaneResponse,
+): Reaction<UserClientState> {
+  const { id, error } = response;
+  const shouldRetry =
+    state.retriesReads &&
+    findPendingRequest(state, event.to, id)?.f === 'read' &&
+    UNAVAILABLE_ERRORS.some((text) => error.startsWith(text));
+  if (!shouldRetry) return finishRequest(state, event, id, readResponse(response));
+  const body: UserClientBody = { type: 'AGAIN', id };
+  return [state, [{ kind: 'timer', key: `again/${id}`, after: RETRY_BACKOFF_MICROS, body }]];
 }
 
 /** An error counts as `fail` only if the request certainly had no effect. */
@@ -123,9 +167,9 @@ function finishRequest(
   result: Result,
 ): Reaction<UserClientState> {
   const client = event.to;
-  const request = state.requests.find(({ number }) => getRequestId(client, number) === requestId);
+  const request = findPendingRequest(state, client, requestId);
   // A response that comes after the timeout changes nothing.
-  if (request === undefined || 'outcome' in request) return [state, []];
+  if (request === undefined) return [state, []];
   const finished = { ...request, ret: event.at, ended: event.id, ...result };
   return [
     { ...state, requests: state.requests.with(request.number, finished) },

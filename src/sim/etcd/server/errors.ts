@@ -27,6 +27,9 @@ export const REMOVED = 'the member has been permanently removed from the cluster
 export const CONNECTION_LOST =
   'rpc error: code = Unavailable desc = error reading from server: EOF';
 
+/** How the errors with the gRPC code Unavailable begin. */
+export const UNAVAILABLE_ERRORS = [TIMEOUT, LEADER_CHANGED, NO_LEADER];
+
 /** An error with its gRPC code (api/v3rpc/rpctypes/error.go). */
 export interface RpcError {
   readonly grpc: GrpcCode;

@@ -3,6 +3,7 @@
  * on, isolate or reconnect it, and cut or repair one network link (wire).
  */
 
+import { getPowerAction } from '../../../actions/powerButtons';
 import type { Action } from '../../../actions/registry';
 import { getSlotMachine } from '../../../sim/etcd/slots';
 import type { MemberView } from '../../../sim/etcd/viewTypes';
@@ -55,8 +56,8 @@ export function layoutHostHandles(
 
 function createPowerHandle({ texts, fontSize }: HostRing, { name, status }: Host, at: Point): Mark {
   const actions: Record<Host['status'], Action> = {
-    running: { do: 'crash', target: name, signal: 'KILL' },
-    stopped: { do: 'restart', target: name },
+    running: getPowerAction(name, false),
+    stopped: getPowerAction(name, true),
     paused: { do: 'resume', target: name },
   };
   const kind = status === 'running' ? 'switchOff' : 'switchOn';

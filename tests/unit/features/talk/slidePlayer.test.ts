@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
+import { getPowerAction } from '../../../../src/actions/powerButtons';
 import { SLIDES } from '../../../../src/features/talk/story/slides';
 import { encodePayload } from '../../../../src/protocols/link/link';
 import { changeView, select } from '../../../../src/store/store';
-import { getPowerAction } from '../../../../src/views/map/mapActions';
 import { openSlide } from '../../../support/playedSlide';
 
 const switchOff = (target: string) => getPowerAction(target, false);

@@ -1,4 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest';
+import { getPowerAction } from '../../../../src/actions/powerButtons';
 import { resolveCustom } from '../../../../src/features/links/resolveRunLink';
 import { listShopPods } from '../../../../src/features/talk/story/gestures';
 import { findCurrentPartKey } from '../../../../src/features/talk/story/olderParts';
@@ -12,7 +13,6 @@ import type { State } from '../../../../src/store/store';
 import { raftTexts } from '../../../../src/views/etcd/raftTexts';
 import { readRaftWorld } from '../../../../src/views/etcd/raftWorld';
 import { layoutStage } from '../../../../src/views/etcd/ring/layoutStage';
-import { getPowerAction } from '../../../../src/views/map/mapActions';
 import { readUsersVerdict } from '../../../../src/views/usersLine';
 import { openResolvedApp } from '../../../support/playedApp';
 

@@ -25,6 +25,7 @@ function createSystem(
       route: (net) => [net, [{ outcome: 'arrives', after: 10 }]],
       act: (_net, event) => [{ cut: event.body.type === 'cut' }, [], []],
       isUndeliverable: (net) => net.cut,
+      onPowerCut: (net) => [net, []],
       onMessagesDropped: (net) => [net, []],
       hasPendingWake: () => false,
     },

@@ -3,13 +3,13 @@
  * partitions, then CAP and PACELC with etcd and Cassandra. `../types.ts` explains the fields.
  */
 
+import { getPowerAction } from '../../../../actions/powerButtons';
 import { withParticle } from '../../../../i18n/korean';
 import type { LocalizedText } from '../../../../i18n/text';
 import type { ObjectSource } from '../../../../scenario/panel';
 import { VIEWER_CLIENT } from '../../../../sim/client/types';
 import type { MemberView } from '../../../../sim/etcd/viewTypes';
 import { SECOND } from '../../../../sim/kernel/time';
-import { getPowerAction } from '../../../../views/map/mapActions';
 import { POWER_HANDLES, perform, pick } from '../gestures';
 import { REPLICATED_SHOP, SHOP_PRICES, WRITTEN_SHOP } from '../scenarios';
 import type { Gesture, Slide, Touch } from '../types';

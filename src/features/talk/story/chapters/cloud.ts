@@ -46,7 +46,7 @@ export const cloud: Slide = {
         ko: '*클라우드 컨트롤러 매니저*의 노드 컨트롤러가 머신 정보를 확인하고, 라우트 컨트롤러가 노드 간 파드 통신을 연결했어요.',
       },
       commands: [
-        'cloud-controller-manager --cloud-provider=PROVIDER --kubeconfig ~/.kube/config &',
+        'cloud-controller-manager --cloud-provider=PROVIDER \\\n  --cluster-cidr=10.244.0.0/16 --kubeconfig ~/.kube/config &',
       ],
     },
     {
