@@ -3,6 +3,7 @@ import { MAX_SEED } from '../api/arguments';
 import { DEFAULT_RUN_LIMITS } from '../player/runLimits';
 import { findEngineHint } from '../player/undatedCommands';
 import { MAX_ACTIONS } from '../scenario/actionLimit';
+import { attachAppliedFiles } from '../scenario/appliedFiles';
 import { checkAction, getKnownNames } from '../scenario/checkTimeline';
 import { LINE_INTERVAL_MICROS } from '../scenario/labs/readLab';
 import { listProofSeeds } from '../scenario/labs/seedRanges';
@@ -209,7 +210,8 @@ function withCommands(
   const files = Object.entries(lab?.files ?? {}).map(([name, text]) => ({ name, text }));
   const actions = [...earlier];
   for (const [i, command] of commands.entries()) {
-    const action = attachFiles(toLineAction({ ...input, actions }, command), files, actions);
+    const run = { ...input, actions };
+    const action = attachFiles(attachAppliedFiles(toLineAction(run, command), run), files, actions);
     actions.push({ at: from + (i + 1) * LINE_INTERVAL_MICROS, action });
   }
   return { ...input, actions };

@@ -3,35 +3,46 @@
  * show the user what a click would be on a real cluster.
  */
 
+import { CLIENT_TIMEOUT_MICROS } from '../actions/definition';
 import { type Action, getActionDefinition } from '../actions/registry';
-import { findEtcdLane } from '../sim/consistency/types';
+import { findEtcdLane, type LaneSpec } from '../sim/consistency/types';
 import { formatApplyFlags } from '../sim/kubectl/formatCommand';
+import type { ControlPlaneSpec } from '../sim/node/types';
 import { quoteForShell } from '../sim/text/commandLine';
 import type { Scenario } from './types';
 
-/** Returns null for an action that no command performs, such as a power cut. */
+const ETCD_PKI = '/etc/kubernetes/pki/etcd';
+const KUBEADM_TLS_FLAGS = [
+  `--cacert=${ETCD_PKI}/ca.crt`,
+  `--cert=${ETCD_PKI}/server.crt`,
+  `--key=${ETCD_PKI}/server.key`,
+];
+
+/**
+ * Typed in place of the action, the command has the same outcome. Returns null for an action that no
+ * command performs, such as a power cut. `earlier` are the actions before it, which may have
+ * switched a store's read mode.
+ */
 export function getActionCommand(
   action: Action,
   { cluster }: Pick<Scenario, 'cluster'>,
+  earlier: readonly Action[] = [],
 ): string | null {
   switch (action.do) {
     case 'kubectl':
       return action.command;
-    case 'apply': {
-      const { name = 'objects' } = (action.objects.at(-1)?.metadata ?? {}) as { name?: string };
-      return `kubectl apply ${formatApplyFlags(action)}-f ${joinWords(`${name}.yaml`)}`;
-    }
+    case 'apply':
+      return `kubectl apply ${formatApplyFlags(action)}-f ${joinWords(getAppliedFileName(action))}`;
     case 'put':
-      return joinWords('etcdctl', 'put', action.key, action.value);
+      return formatEtcdRequest(action, cluster);
     case 'get':
-      if (action.consistency === 'leader-local') return null;
-      return formatEtcdRead(action.key, action.consistency === 'serializable');
+      return action.consistency === 'leader-local' ? null : formatEtcdRequest(action, cluster);
     case 'send': {
       if (action.line !== undefined) return action.line;
       const lane = cluster.lab && findEtcdLane(cluster.lab);
       if (!lane || action.option !== '' || (action.lane ?? lane.name) !== lane.name) return null;
-      if (action.value !== undefined) return joinWords('etcdctl', 'put', action.key, action.value);
-      return formatEtcdRead(action.key, lane.preset === 'etcd-serializable');
+      const consistency = getReadMode(lane, earlier);
+      return formatEtcdRequest({ ...action, member: action.node, consistency }, cluster);
     }
     case 'editFile':
       if (action.moveTo === undefined) return null;
@@ -48,8 +59,49 @@ export function getActionCommand(
   }
 }
 
-function formatEtcdRead(key: string, isSerializable: boolean): string {
-  return joinWords('etcdctl', 'get', key, ...(isSerializable ? ['--consistency=s'] : []));
+export function getAppliedFileName({ objects }: Extract<Action, { do: 'apply' }>): string {
+  const { name = 'objects' } = (objects.at(-1)?.metadata ?? {}) as { name?: string };
+  return `${name}.yaml`;
+}
+
+function getReadMode({ name, protocol }: LaneSpec, earlier: readonly Action[]): string | undefined {
+  const switched = earlier
+    .filter((action) => action.do === 'reads')
+    .findLast(({ lane }) => lane === name);
+  return switched?.mode ?? (protocol.kind === 'raft' ? protocol.reads : undefined);
+}
+
+/** A write if it has a value, and otherwise a read. */
+interface EtcdRequest {
+  readonly member: string;
+  readonly key: string;
+  readonly value?: string | undefined;
+  readonly consistency?: string | undefined;
+  readonly timeout: number | null;
+}
+
+function formatEtcdRequest(
+  { member, key, value, consistency, timeout }: EtcdRequest,
+  { kube }: Scenario['cluster'],
+): string {
+  const flags = listEndpointFlags(member, kube?.controlPlane);
+  if (value === undefined && consistency === 'serializable') flags.push('--consistency=s');
+  if (timeout !== null && timeout !== CLIENT_TIMEOUT_MICROS)
+    flags.push(`--command-timeout=${timeout / 1e6}s`);
+  const operands = value === undefined ? [key] : [key, value];
+  const looksLikeFlag = operands.some((word) => word.startsWith('-'));
+  const words = looksLikeFlag ? [...flags, '--', ...operands] : [...operands, ...flags];
+  return joinWords('etcdctl', value === undefined ? 'get' : 'put', ...words);
+}
+
+/** The workstation reaches a member by its name. A node needs its address and certificates. */
+function listEndpointFlags(member: string, controlPlane: ControlPlaneSpec | undefined): string[] {
+  if (controlPlane?.terminal === undefined) return [`--endpoints=${member}:2379`];
+  const { machines, externalEtcd, isEmpty } = controlPlane;
+  const host = [...externalEtcd, ...machines].find(({ name }) => name === member);
+  // A hand-built member has the URLs that its user gave it.
+  if (host === undefined) return isEmpty ? [] : [...KUBEADM_TLS_FLAGS];
+  return [`--endpoints=https://${host.address}:2379`, ...KUBEADM_TLS_FLAGS];
 }
 
 /** An action on the whole control plane needs the command on each of its nodes. */

@@ -244,7 +244,8 @@ async function executeLine(orrery: Orrery, line: ConsoleLine, origin: LineOrigin
       : Math.max(blockedUntil, getPresentTime(store.getState()));
   // A lab saves its commands itself.
   if (orrery.labRules === undefined) staleHash = window.location.hash;
-  const output = await performAction(orrery, action, startAt);
+  const withFiles = lineActions.withAppliedFiles(action, store.getState());
+  const output = await performAction(orrery, withFiles, startAt);
   if (consoleStore.getState().enteredLine === origin.entered)
     consoleStore.setState({ enteredLine: null });
   await openEditor(orrery, output);

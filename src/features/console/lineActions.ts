@@ -6,6 +6,7 @@ import * as v from 'valibot';
 import { sendAction } from '../../actions/consistency';
 import { CLIENT_TIMEOUT_MICROS } from '../../actions/definition';
 import type { Action } from '../../actions/registry';
+import { attachAppliedFiles } from '../../scenario/appliedFiles';
 import { checkAction, getKnownNames } from '../../scenario/checkTimeline';
 import type { Finding } from '../../scenario/findings';
 import { createEtcdctlAction } from '../../scenario/typedActions';
@@ -14,6 +15,8 @@ import type { ConsistencySpec } from '../../sim/consistency/types';
 import { withProgramName } from '../../sim/etcd/ctl/commandText';
 import { getNamedMembers, parseCtl } from '../../sim/etcd/ctl/parseCtl';
 import { type CtlProblem, isCtlProblem, problem } from '../../sim/etcd/ctl/types';
+import { getPresentTime } from '../../store/commandSteps';
+import type { State } from '../../store/store';
 import type { ConsoleLine } from './commandLines';
 
 interface LineContext {
@@ -58,6 +61,17 @@ function createAction(
     ...(stdin !== undefined && { stdin }),
     ...(namesMember && { member }),
   };
+}
+
+/** A shown `kubectl apply -f` also works after its touch was undone, or before it on the timeline. */
+export function withAppliedFiles(action: Action, state: State): Action {
+  const { run, branches } = state;
+  if (run === null) return action;
+  const present = getPresentTime(state);
+  const { scenario, actions } = run.input;
+  const undone = branches.future.flatMap(({ edit }) => (edit.kind === 'act' ? edit.actions : []));
+  const earlier = actions.filter(({ at }) => at <= present);
+  return attachAppliedFiles(action, { scenario, actions: earlier }, [...undone, ...actions]);
 }
 
 /** Matches any long flag other than the four that `parseStoreCommand` supports. */

@@ -98,8 +98,8 @@ export const CONSENSUS_TERMS: readonly GlossaryEntry[] = [
   {
     name: { en: 'term', ko: '임기' },
     definition: {
-      en: 'is a numbered period that begins with an election and has at most one leader.',
-      ko: '선거로 시작하는, 번호가 붙은 기간이에요. 한 임기의 리더는 많아야 하나예요.',
+      en: 'is a numbered period that begins with an election and has at most one leader. The pictures start at 1; real etcd’s first election is for term 2.',
+      ko: '선거로 시작하는, 번호가 붙은 기간이에요. 한 임기의 리더는 많아야 하나예요. 그림에서는 1부터 세지만, 실제 etcd의 첫 선거는 임기 2예요.',
     },
     lesson: 'first-election',
     otherMeanings: /the term [“"]|(?:long|short) term|in terms of/i,

@@ -16,6 +16,8 @@ export const cardLabels = {
     'inspector.fields': 'Fields',
     'inspector.state': 'state',
     'inspector.term': 'term',
+    'inspector.firstTerm':
+      'The first leader has term 1, as in the Raft paper. Real etcd uses term 1 to record its members, so its first election is for term 2.',
     'inspector.vote': 'voted for',
     'inspector.commit': 'commit index',
     'inspector.applied': 'applied index',
@@ -98,6 +100,8 @@ export const cardLabels = {
     'inspector.fields': '필드',
     'inspector.state': '상태',
     'inspector.term': '임기',
+    'inspector.firstTerm':
+      '여기서는 Raft 논문처럼 첫 리더의 임기가 1이에요. 실제 etcd는 임기 1에 멤버 목록을 기록해서 첫 선거가 임기 2예요.',
     'inspector.vote': '투표',
     'inspector.commit': '커밋',
     'inspector.applied': '적용',

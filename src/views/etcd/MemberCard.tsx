@@ -89,6 +89,9 @@ function MemberDetails({ member }: { member: MemberView }) {
       )}
       <MemberRoles name={member.name} />
       <Fields rows={fields.slice(0, MAIN_FIELD_COUNT)} />
+      {member.term === 1 && member.lead !== null && (
+        <p className="hint">{t('inspector.firstTerm')}</p>
+      )}
       <Fold title={t('inspector.details')}>
         <Fields rows={fields.slice(MAIN_FIELD_COUNT)} />
         <Ballots member={member} />

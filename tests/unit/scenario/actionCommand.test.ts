@@ -4,10 +4,15 @@ import { type Action, getActionDefinition } from '../../../src/actions/registry'
 import { getActionCommand } from '../../../src/scenario/actionCommand';
 import type { Scenario } from '../../../src/scenario/types';
 
-function getCommand(written: { do: string }, preset = 'etcd-linearizable') {
+function getCommand(written: { do: string }, preset = 'etcd-linearizable', earlier: Action[] = []) {
   const fields = v.parse(v.object(getActionDefinition(written).fields), written);
-  const scenario = { cluster: { lab: { lanes: [{ name: 'first', preset }] } } };
-  return getActionCommand({ ...fields, do: written.do } as Action, scenario as unknown as Scenario);
+  const protocol = { kind: 'raft', reads: preset.split('-')[1] };
+  const scenario = { cluster: { lab: { lanes: [{ name: 'first', preset, protocol }] } } };
+  return getActionCommand(
+    { ...fields, do: written.do } as Action,
+    scenario as unknown as Scenario,
+    earlier,
+  );
 }
 
 const AT_E1 = { client: 'c1', member: 'e1', key: 'x' };
@@ -18,10 +23,20 @@ it.each([
   [{ do: 'scale', object: 'deployment/a', replicas: 4 }, 'kubectl scale deployment a --replicas=4'],
   [{ do: 'taint', node: 'a', changes: ['b:NoSchedule'] }, 'kubectl taint node a b:NoSchedule'],
   [{ do: 'apply', objects: [POD] }, 'kubectl apply -f shop-1.yaml'],
-  [{ do: 'put', ...AT_E1, value: 'a b' }, "etcdctl put x 'a b'"],
-  [{ do: 'get', ...AT_E1, consistency: 'serializable' }, 'etcdctl get x --consistency=s'],
-  [{ do: 'send', node: 'n1', key: 'price', value: '11' }, 'etcdctl put price 11'],
-  [{ do: 'send', node: 'n3', key: 'price' }, 'etcdctl get price'],
+  [{ do: 'put', ...AT_E1, value: 'a b' }, "etcdctl put x 'a b' --endpoints=e1:2379"],
+  [
+    { do: 'put', ...AT_E1, value: '-1', timeout: '500ms' },
+    'etcdctl put --endpoints=e1:2379 --command-timeout=0.5s -- x -1',
+  ],
+  [
+    { do: 'get', ...AT_E1, consistency: 'serializable' },
+    'etcdctl get x --endpoints=e1:2379 --consistency=s',
+  ],
+  [
+    { do: 'send', node: 'n1', key: 'price', value: '11' },
+    'etcdctl put price 11 --endpoints=n1:2379',
+  ],
+  [{ do: 'send', node: 'n3', key: 'price' }, 'etcdctl get price --endpoints=n3:2379'],
   [{ do: 'editFile', node: 'cp-1', path: '/a', moveTo: '/b' }, 'ssh cp-1 sudo mv /a /b'],
   [{ do: 'systemctl', node: 'a', verb: 'stop' }, 'ssh a sudo systemctl stop kubelet'],
   [{ do: 'crash', target: 'e1' }, null],
@@ -34,6 +49,10 @@ it.each([
 
 it('reads as the store of a consistency cluster does', () => {
   const read = { do: 'send', node: 'n1' };
-  expect(getCommand(read, 'etcd-serializable')).toBe('etcdctl get x --consistency=s');
+  expect(getCommand(read, 'etcd-serializable')).toBe(
+    'etcdctl get x --endpoints=n1:2379 --consistency=s',
+  );
+  const switched: Action = { do: 'reads', lane: 'first', mode: 'serializable' };
+  expect(getCommand(read, 'etcd-linearizable', [switched])).toContain('--consistency=s');
   expect(getCommand(read, 'cassandra-one')).toBeNull();
 });

@@ -1,0 +1,170 @@
+// @vitest-environment happy-dom
+
+/** Each kind of handle that a picture draws has the same outcome as its command, typed instead. */
+
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { createWriteAction } from '../../../src/actions/client';
+import type { Action } from '../../../src/actions/registry';
+import { splitCommands } from '../../../src/features/console/commandLines';
+import { submitLines } from '../../../src/features/console/consoleController';
+import { consoleStore } from '../../../src/features/console/consoleStore';
+import { TouchContext } from '../../../src/hooks/touchContext';
+import type { History } from '../../../src/player/history';
+import { getActionCommand } from '../../../src/scenario/actionCommand';
+import type { PanelName } from '../../../src/scenario/panels';
+import type { RunInput } from '../../../src/scenario/types';
+import type { UserClientState } from '../../../src/sim/consistency/runtime/userClient';
+import { getNewestStore, listMembers } from '../../../src/sim/etcd/members';
+import { getKeysAt, toPrefixInterval } from '../../../src/sim/etcd/mvcc/keys';
+import { readValue } from '../../../src/sim/etcd/server/database';
+import { PANEL_LOADERS } from '../../../src/views/panelLoaders';
+import type { Mark } from '../../../src/viz/marks';
+import { prepareHandles } from '../../../src/viz/prepareHandles';
+import { createHistory } from '../../support/components';
+import { WAIT_OPTIONS } from '../../support/mountApp';
+import { renderAlone } from '../../support/renderAlone';
+import { CUT } from '../../support/storeTouches';
+import { startApp, type TestApp } from '../../support/testApp';
+
+const SIZE = vi.hoisted(() => ({ width: 1_200, height: 640 }));
+vi.mock('../../../src/viz/prepareHandles', { spy: true });
+vi.mock('../../../src/hooks/useSize', async (importOriginal) => {
+  const { useRef } = await import('react');
+  return { ...(await importOriginal<object>()), useSize: () => [useRef(null), SIZE] };
+});
+
+const OUTCOME_MICROS = 8e6;
+const isolate = (target: string) => ({ do: 'isolate', target });
+
+/** The last column has the actions that must keep their command. Any others are compared too. */
+const PICTURES: [string, PanelName, number, { do: string }, string[]][] = [
+  ['try-election', 'raft', 3, isolate('e3'), ['put']],
+  ['try-partition', 'cap', 3, CUT, ['send']],
+  ['try-cluster', 'cluster', 22, isolate('node-a'), ['delete', 'scale']],
+  ['try-placement', 'placement', 10, isolate('e1'), ['apply', 'delete', 'label', 'taint']],
+  ['playground', 'machines', 20, isolate('cp-1'), ['editFile']],
+  ['playground', 'raft', 20, isolate('leader'), ['put']],
+  ['two-nodes', 'machines', 20, isolate('controlplane'), ['editFile']],
+  ['two-nodes', 'raft', 20, isolate('controlplane'), ['put']],
+];
+
+const getInput = ({ store }: TestApp) => store.getState().run?.input ?? expect.fail('no run');
+
+function listActions({ handle }: Mark): Action[] {
+  if (handle === undefined || (handle.kind === 'button' && handle.isDisabled)) return [];
+  const choices = handle.kind === 'slider' ? handle.options : [handle];
+  return choices.flatMap(({ action }) => (action ? [action as Action] : []));
+}
+
+/** Returns the first action of each kind of handle that has a command. */
+async function drawHandles(app: TestApp, panel: PanelName): Promise<Action[]> {
+  const { default: Panel } = await PANEL_LOADERS[panel]();
+  const drawn = vi.mocked(prepareHandles).mockClear();
+  renderAlone(
+    <TouchContext value={{ allows: () => true, perform: async () => undefined }}>
+      <Panel
+        instant={app.store.getState().instant}
+        size={SIZE}
+        variant="study"
+        side="own"
+        isHalf={false}
+        differingIds={new Set()}
+      />
+    </TouchContext>,
+    app,
+  );
+  await vi.waitFor(() => expect(drawn).toHaveBeenCalled(), WAIT_OPTIONS);
+  const kinds = new Map<string, Action>();
+  for (const mark of drawn.mock.calls.flatMap(([marks]) => marks))
+    for (const action of listActions(mark)) {
+      const kind = `${mark.key.split('/')[0]} ${action.do}`;
+      if (!kinds.has(kind) && getActionCommand(action, getInput(app).scenario))
+        kinds.set(kind, action);
+    }
+  return [...kinds.values()];
+}
+
+/** What is stored, what runs and what the stores answered, without times and IDs. */
+function readOutcome(past: History, input: RunInput, at: number) {
+  const history = past.fork({ ...input, until: at + OUTCOME_MICROS }, at);
+  while (!history.isComplete && history.computedUntil < at + OUTCOME_MICROS) history.extend(200);
+  const world = history.worldAt(history.getEventCountAt(at + OUTCOME_MICROS));
+  const members = listMembers(world);
+  const store = getNewestStore(members);
+  const stored = store ? [...getKeysAt(store, toPrefixInterval('/registry/'), store.revision)] : [];
+  return {
+    values: members.map((member) => readValue(member.store, 'x')),
+    objects: stored
+      .filter(({ key }) => !/^.registry.(events|leases|masterleases)/.test(key))
+      .map(({ key, value }) => {
+        const { metadata, spec } = JSON.parse(value);
+        const { nodeName, replicas, taints, unschedulable, containers } = spec ?? {};
+        const resources = containers?.[0].resources;
+        return [
+          key,
+          metadata?.labels,
+          !metadata?.deletionTimestamp,
+          { nodeName, replicas, taints, unschedulable, resources },
+        ];
+      }),
+    entities: [...world.entities].flatMap(([id, { state }]) => {
+      if (!/^lab.*\/u\d$/.test(id)) return Object(state).status ? [[id, Object(state).status]] : [];
+      return (state as UserClientState).requests.map((request) => [
+        id,
+        request.operation,
+        'outcome' in request && [request.outcome, request.value, request.error],
+      ]);
+    }),
+  };
+}
+
+async function openPicture(name: string, seconds: number, cut?: { do: string }): Promise<TestApp> {
+  const app = await startApp(`#/s/${name}?t=${seconds}s`, name);
+  onTestFinished(() => app.session.close());
+  await app.session.waitUntilSettled();
+  if (cut) await app.session.act([cut]);
+  app.session.pauseAndSeek({ at: (seconds + 0.25) * 1e6 });
+  await app.session.waitUntilSettled();
+  return app;
+}
+
+async function compare(app: TestApp, actions: readonly Action[], mustChange: boolean) {
+  const { session, store } = app;
+  const { at } = store.getState().instant;
+  const before = getInput(app);
+  const past = createHistory(before);
+  while (!past.isComplete && past.computedUntil < at) past.extend(200);
+  const untouched = readOutcome(past, before, at);
+  async function readAndUndo() {
+    await session.waitUntilSettled();
+    const input = getInput(app);
+    expect(input.actions).toHaveLength(before.actions.length + 1);
+    await session.undo();
+    session.pauseAndSeek({ at });
+    await session.waitUntilSettled();
+    return readOutcome(past, input, at);
+  }
+  for (const action of actions) {
+    const command = getActionCommand(action, before.scenario) ?? '';
+    await session.touch(action);
+    const touched = await readAndUndo();
+    await submitLines(app, splitCommands(command, 'kubectl') ?? []);
+    expect(consoleStore.getState().rejectedLine).toBeNull();
+    expect(await readAndUndo(), command).toEqual(touched);
+    if (mustChange) expect(touched, command).not.toEqual(untouched);
+  }
+}
+
+describe.each(['healthy', 'cut'])('in a %s cluster', (state) => {
+  test.each(PICTURES)('the handles of %s, %s', async (name, panel, seconds, cut, known) => {
+    const app = await openPicture(name, seconds, state === 'cut' ? cut : undefined);
+    const actions = await drawHandles(app, panel);
+    expect(actions.map((action) => action.do)).toEqual(expect.arrayContaining(known));
+    await compare(app, actions, state === 'healthy');
+  });
+
+  test("the palette's write through the leader", async () => {
+    const app = await openPicture('try-election', 3, state === 'cut' ? isolate('e1') : undefined);
+    await compare(app, [createWriteAction('x', '-1').action as Action], true);
+  });
+});
