@@ -29,7 +29,7 @@ const powerLabels = {
 const powerAction = defineAction('power', {
   requires: 'kubernetes',
   description: 'Powers all nodes in a zone off or on. `powerCut` is as in `crash`.',
-  example: { zone: 'a', to: 'off' },
+  example: { zone: 'a', to: 'off', powerCut: true },
   fields: {
     zone: name,
     to: v.picklist(['off', 'on'], 'write off or on'),

@@ -85,6 +85,8 @@ export class StoreRequests {
     else if (isLane) report(request, event, 'operationReceived', { command });
     else report(request, event, 'requestSent', {}, event.from);
     this.requests.push(request);
+    // A retry takes the place of the attempt before it.
+    if (isLane) this.open = this.open.filter((other) => other.id !== id);
     this.open.push(request);
   }
 
