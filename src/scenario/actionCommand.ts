@@ -18,15 +18,21 @@ const KUBEADM_TLS_FLAGS = [
   `--key=${ETCD_PKI}/server.key`,
 ];
 
+interface CommandContext {
+  /** The actions before this one, which may have switched a store's read mode. */
+  readonly earlier?: readonly Action[];
+  /** The member for which `leader` stands. */
+  readonly leader?: string | undefined;
+}
+
 /**
  * Typed in place of the action, the command has the same outcome. Returns null for an action that no
- * command performs, such as a power cut. `earlier` are the actions before it, which may have
- * switched a store's read mode.
+ * command performs, such as a power cut.
  */
 export function getActionCommand(
   action: Action,
   { cluster }: Pick<Scenario, 'cluster'>,
-  earlier: readonly Action[] = [],
+  { earlier = [], leader }: CommandContext = {},
 ): string | null {
   switch (action.do) {
     case 'kubectl':
@@ -34,9 +40,13 @@ export function getActionCommand(
     case 'apply':
       return `kubectl apply ${formatApplyFlags(action)}-f ${joinWords(getAppliedFileName(action))}`;
     case 'put':
-      return formatEtcdRequest(action, cluster);
-    case 'get':
-      return action.consistency === 'leader-local' ? null : formatEtcdRequest(action, cluster);
+    case 'get': {
+      if (action.do === 'get' && action.consistency === 'leader-local') return null;
+      // A hand-built member has the URLs that its user gave it, so its name does not help.
+      const isResolved =
+        action.member === 'leader' && leader && !cluster.kube?.controlPlane?.isEmpty;
+      return formatEtcdRequest(isResolved ? { ...action, member: leader } : action, cluster);
+    }
     case 'send': {
       if (action.line !== undefined) return action.line;
       const lane = cluster.lab && findEtcdLane(cluster.lab);
@@ -96,10 +106,10 @@ function formatEtcdRequest(
 
 /** The workstation reaches a member by its name. A node needs its address and certificates. */
 function listEndpointFlags(member: string, controlPlane: ControlPlaneSpec | undefined): string[] {
-  if (controlPlane?.terminal === undefined) return [`--endpoints=${member}:2379`];
+  if (controlPlane?.terminal === undefined)
+    return member === 'leader' || member === 'follower' ? [] : [`--endpoints=${member}:2379`];
   const { machines, externalEtcd, isEmpty } = controlPlane;
   const host = [...externalEtcd, ...machines].find(({ name }) => name === member);
-  // A hand-built member has the URLs that its user gave it.
   if (host === undefined) return isEmpty ? [] : [...KUBEADM_TLS_FLAGS];
   return [`--endpoints=https://${host.address}:2379`, ...KUBEADM_TLS_FLAGS];
 }

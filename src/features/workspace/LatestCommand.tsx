@@ -1,6 +1,7 @@
 import { type Action, describeAction } from '../../actions/registry';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { getActionCommand } from '../../scenario/actionCommand';
+import { findLeader, getMembers } from '../../store/selectors';
 import { changeView } from '../../store/store';
 import { hasPrompt } from './hasPrompt';
 import { useWorkspaceTexts } from './texts';
@@ -18,8 +19,14 @@ export default function LatestCommand({ hasDock }: { readonly hasDock: boolean }
   const action = useOrreryState(
     ({ run, instant }) => run?.input.actions.findLast(({ at }) => at <= instant.at)?.action,
   );
+  const actions = useOrreryState(({ run }) => run?.input.actions) ?? [];
+  const leader = useOrreryState(({ instant }) =>
+    Object(action).member === 'leader' ? findLeader(getMembers(instant.objects))?.name : undefined,
+  );
   if (action === undefined || scenario === undefined) return null;
-  const command = getActionCommand(action, scenario);
+  const all = actions.map((other) => other.action);
+  const earlier = all.slice(0, all.lastIndexOf(action));
+  const command = getActionCommand(action, scenario, { earlier, leader });
   if (command === null || !hasTerminal) {
     const text = command ?? describeAction(action as Action, lang);
     return (

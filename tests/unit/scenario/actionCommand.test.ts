@@ -11,7 +11,7 @@ function getCommand(written: { do: string }, preset = 'etcd-linearizable', earli
   return getActionCommand(
     { ...fields, do: written.do } as Action,
     scenario as unknown as Scenario,
-    earlier,
+    { earlier },
   );
 }
 

@@ -10,13 +10,14 @@ import { submitLines } from '../../../src/features/console/consoleController';
 import { consoleStore } from '../../../src/features/console/consoleStore';
 import { TouchContext } from '../../../src/hooks/touchContext';
 import type { History } from '../../../src/player/history';
+import { runSideBranch } from '../../../src/player/sideRun';
 import { getActionCommand } from '../../../src/scenario/actionCommand';
 import type { PanelName } from '../../../src/scenario/panels';
-import type { RunInput } from '../../../src/scenario/types';
 import type { UserClientState } from '../../../src/sim/consistency/runtime/userClient';
 import { getNewestStore, listMembers } from '../../../src/sim/etcd/members';
 import { getKeysAt, toPrefixInterval } from '../../../src/sim/etcd/mvcc/keys';
 import { readValue } from '../../../src/sim/etcd/server/database';
+import { findLeader, getMembers } from '../../../src/store/selectors';
 import { PANEL_LOADERS } from '../../../src/views/panelLoaders';
 import type { Mark } from '../../../src/viz/marks';
 import { prepareHandles } from '../../../src/viz/prepareHandles';
@@ -60,7 +61,7 @@ function listActions({ handle }: Mark): Action[] {
 async function drawHandles(app: TestApp, panel: PanelName): Promise<Action[]> {
   const { default: Panel } = await PANEL_LOADERS[panel]();
   const drawn = vi.mocked(prepareHandles).mockClear();
-  renderAlone(
+  const { rerender } = renderAlone(
     <TouchContext value={{ allows: () => true, perform: async () => undefined }}>
       <Panel
         instant={app.store.getState().instant}
@@ -74,6 +75,7 @@ async function drawHandles(app: TestApp, panel: PanelName): Promise<Action[]> {
     app,
   );
   await vi.waitFor(() => expect(drawn).toHaveBeenCalled(), WAIT_OPTIONS);
+  rerender(null);
   const kinds = new Map<string, Action>();
   for (const mark of drawn.mock.calls.flatMap(([marks]) => marks))
     for (const action of listActions(mark)) {
@@ -85,9 +87,9 @@ async function drawHandles(app: TestApp, panel: PanelName): Promise<Action[]> {
 }
 
 /** What is stored, what runs and what the stores answered, without times and IDs. */
-function readOutcome(past: History, input: RunInput, at: number) {
-  const history = past.fork({ ...input, until: at + OUTCOME_MICROS }, at);
-  while (!history.isComplete && history.computedUntil < at + OUTCOME_MICROS) history.extend(200);
+async function readOutcome(past: History, actions: readonly Action[], at: number) {
+  const history = await runSideBranch(past, at, actions, at + OUTCOME_MICROS);
+  expect(history.failure).toBeNull();
   const world = history.worldAt(history.getEventCountAt(at + OUTCOME_MICROS));
   const members = listMembers(world);
   const store = getNewestStore(members);
@@ -130,11 +132,12 @@ async function openPicture(name: string, seconds: number, cut?: { do: string }):
 
 async function compare(app: TestApp, actions: readonly Action[], mustChange: boolean) {
   const { session, store } = app;
-  const { at } = store.getState().instant;
+  const { at, objects } = store.getState().instant;
+  const leader = findLeader(getMembers(objects))?.name;
   const before = getInput(app);
   const past = createHistory(before);
   while (!past.isComplete && past.computedUntil < at) past.extend(200);
-  const untouched = readOutcome(past, before, at);
+  const untouched = mustChange && (await readOutcome(past, [], at));
   async function readAndUndo() {
     await session.waitUntilSettled();
     const input = getInput(app);
@@ -142,10 +145,14 @@ async function compare(app: TestApp, actions: readonly Action[], mustChange: boo
     await session.undo();
     session.pauseAndSeek({ at });
     await session.waitUntilSettled();
-    return readOutcome(past, input, at);
+    return readOutcome(
+      past,
+      input.actions.slice(-1).map(({ action }) => action),
+      at,
+    );
   }
   for (const action of actions) {
-    const command = getActionCommand(action, before.scenario) ?? '';
+    const command = getActionCommand(action, before.scenario, { leader }) ?? '';
     await session.touch(action);
     const touched = await readAndUndo();
     await submitLines(app, splitCommands(command, 'kubectl') ?? []);

@@ -40,7 +40,7 @@ describe.each([
   ])('in %s decides whether %s is heard after a heal', (scenario, host, second, before) => {
     const history = runTouches(scenario, [...before, [second, stop(host)], [second + 0.1, HEAL]], second + 4);
     const late = listEvents(history).filter(({ kind, from, at, body }) =>
-      kind === 'message' && from.endsWith(host) && at > second * 1e6 && !/REACHABLE|Refused/.test(body.type));
+      kind === 'message' && from.endsWith(host) && at > (second + 0.1) * 1e6 && !/REACHABLE|Refused/.test(body.type));
     if (isPowerCut) expect(late).toEqual([]);
     else expect(late).not.toEqual([]);
   });
