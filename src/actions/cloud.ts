@@ -23,6 +23,7 @@ const MACHINE_OPERATION_LABELS = {
   start: ['Start', '시작'],
   delete: ['Delete', '삭제'],
 };
+const PAST_OPERATIONS = { stop: 'stopped', start: 'started', delete: 'deleted' };
 
 const machineAction = defineAction('machine', {
   requires: 'cloud',
@@ -48,7 +49,8 @@ const machineAction = defineAction('machine', {
   },
   phrases: {
     en: ({ target, to }) => `${to} the machine of ${target}`,
-    ko: ({ target, to }) => `${target} 머신 ${MACHINE_OPERATION_LABELS[to][1]}`,
+past: ({ target, to }) => `${PAST_OPERATIONS[to]} the machine of ${target}`,
+ko: ({ target, to }) => `${target} 머신 ${MACHINE_OPERATION_LABELS[to][1]}`,
   },
   getAvailable: (scene) =>
     getProviders(scene)
@@ -94,7 +96,8 @@ const cloudAction = defineAction('cloud', {
   },
   phrases: {
     en: (action) => `set the cloud's ${formatSettingChanges(action)}`,
-    ko: (action) => `클라우드 설정 변경: ${formatSettingChanges(action)}`,
+past: (action) => `set the cloud's ${formatSettingChanges(action)}`,
+ko: (action) => `클라우드 설정 변경: ${formatSettingChanges(action)}`,
   },
   getAvailable: (scene) =>
     getProviders(scene).flatMap(({ terms: { outage, latency, rights, quota }, loadBalancers }) => {

@@ -53,8 +53,8 @@ export interface ActionDefinition<N extends string, F extends v.ObjectEntries> {
   dispatch(action: TypedAction<N, F>, context: ActionContext): readonly AddressedMessage[];
   /** The short, technical label for the timeline. */
   label(action: TypedAction<N, F>): string;
-  /** A short description of the viewer's own action, in each language. */
-  readonly phrases: { readonly [L in keyof LocalizedText]: (action: TypedAction<N, F>) => string };
+  /** A short description of the viewer's own action, in each language. `past` follows "You". */
+  readonly phrases: { readonly [L in keyof ActionPhrase]: (action: TypedAction<N, F>) => string };
   /** The instances of this action that the toolbar and palette show at this instant. */
   getAvailable(scene: ActionScene): readonly AvailableAction[];
 }
@@ -338,5 +338,6 @@ function findSerializer(schema: unknown): Serializer | null {
 /** Describes an action on a target, in each language. */
 export interface ActionPhrase {
   readonly en: (target: string) => string;
+  readonly past: (target: string) => string;
   readonly ko: (target: string) => string;
 }

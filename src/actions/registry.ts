@@ -81,6 +81,11 @@ export function describeAction(action: Action, lang: 'en' | 'ko'): string {
   return getActionDefinition(action).phrases[lang](action);
 }
 
+/** In English, without the subject: "scaled web to 6". */
+export function describePastAction(action: Action): string {
+return getActionDefinition(action).phrases.past(action);
+}
+
 /** Describes the first two actions and counts the rest. */
 export function describeActions(actions: readonly Action[], lang: 'en' | 'ko'): string {
   const descriptions = actions.slice(0, 2).map((action) => describeAction(action, lang));

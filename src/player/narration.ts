@@ -1,6 +1,7 @@
 /** Fills narration templates with facts from the run, and formats times and numbers. */
 
-import { getKoreanReading, isParticle, pickParticle } from '../i18n/korean';
+import { chooseParticle } from '../i18n/korean';
+import { fillTemplate } from '../i18n/template';
 import type { Lang } from '../i18n/text';
 import type { LessonStep, TextVariant } from '../scenario/types';
 import { formatRunTime } from './runTime';
@@ -26,18 +27,15 @@ export type Segment =
    */
   | { readonly kind: 'missing'; readonly name: string };
 
-const PLACEHOLDER_PATTERN = /\{(\w+)(?::([^}]*))?\}|`([^`]+)`/g;
+const CODE_SPAN = /`([^`]+)`/;
 
 export function renderNarration(template: string, facts: Facts, lang: Lang): Segment[] {
-  const segments: Segment[] = [];
-  let end = 0;
-  for (const match of template.matchAll(PLACEHOLDER_PATTERN)) {
-    if (match.index > end) segments.push(textSegment(template.slice(end, match.index)));
-    segments.push(...resolvePlaceholder(match, facts, lang));
-    end = match.index + match[0].length;
-  }
-  if (end < template.length) segments.push(textSegment(template.slice(end)));
-  return segments;
+const values = Object.fromEntries(Object.entries(facts).map(([name, fact]) => [name, formatFact(fact)]));
+// Times and durations end in 초 when read aloud, however they are written.
+const chooseFactParticle = (text: string, pair: string, name: string): string => chooseParticle(isTime(facts[name]) ? '초' : text, pair);
+const options = lang === 'ko' ? { chooseParticle: chooseFactParticle } : {};
+return template.split(CODE_SPAN).flatMap((text, i): Segment[] =>
+i % 2 === 1 ? [{ kind: 'code', text }] : fillTemplate(text, values, options).map((part) => part.kind === 'value' ? { ...part, kind: 'fact' } : part));
 }
 
 /**
@@ -79,24 +77,8 @@ export function toPlainText(segments: readonly Segment[]): string {
   return segments.map((segment) => (segment.kind === 'missing' ? '?' : segment.text)).join('');
 }
 
-function resolvePlaceholder(match: RegExpMatchArray, facts: Facts, lang: Lang): Segment[] {
-  const [, name, suffix, code] = match;
-  if (code !== undefined) return [{ kind: 'code', text: code }];
-  if (name === undefined) return [];
-  const fact = facts[name];
-  if (fact === undefined) return [{ kind: 'missing', name }];
-  const segment: Segment = { kind: 'fact', text: formatFact(fact), name };
-  if (lang === 'en' || suffix === undefined || !isParticle(suffix)) return [segment];
-  return [segment, textSegment(pickParticle(getFactReading(fact), suffix))];
-}
-
-/**
- * Returns the Korean pronunciation that determines the particle. Both ms and s end in 초 when read
- * aloud.
- */
-function getFactReading(fact: FactValue): string {
-  const isTime = fact.kind === 'duration' || fact.kind === 'time';
-  return isTime ? '초' : getKoreanReading(formatFact(fact));
+function isTime(fact: FactValue | undefined): boolean {
+return fact?.kind === 'duration' || fact?.kind === 'time';
 }
 
 function isAbove(fact: FactValue | undefined, limit: number): boolean {
@@ -109,10 +91,6 @@ function isAbove(fact: FactValue | undefined, limit: number): boolean {
     default:
       return false;
   }
-}
-
-function textSegment(value: string): Segment {
-  return { kind: 'text', text: value };
 }
 
 /** Non-breaking spaces, so that a number never wraps. The thin one separates digit groups. */

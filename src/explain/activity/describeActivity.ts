@@ -2,13 +2,13 @@
 
 import { API_STAGE_NAMES } from '../../i18n/apiStages';
 import { capitalize } from '../../i18n/capitalize';
-import { getKoreanReading, isParticle, pickParticle } from '../../i18n/korean';
+import { chooseParticle } from '../../i18n/korean';
 import type { Lang } from '../../i18n/text';
 import type { RequestStage } from '../../sim/apiserver/types';
 import type { LaneSpec } from '../../sim/consistency/types';
 import { formatPodName, type PodName, shortenPodNames } from '../podNames';
 import { type Actor, type ActorTone, describeActor } from './describeActor';
-import { toPastTense } from './tenses';
+import { fillTemplate } from '../../i18n/template';
 import { ACTIVITY_TEXTS } from './texts';
 import type { FeedRow } from './types';
 
@@ -47,7 +47,7 @@ export function collectPodNames(rows: readonly FeedRow[], currentPods: readonly 
 export function describeActivity(row: FeedRow, context: WordingContext): Sentence {
   const { lang, lanes } = context;
   const actor = describeActor(row, lang, lanes);
-  const parts = fillTemplate(ACTIVITY_TEXTS[row.kind][lang], row, actor, context);
+  const parts = fillFromRow(ACTIVITY_TEXTS[row.kind][lang], row, actor, context);
   const joiner = { text: lang === 'ko' ? `${actor.particle} ` : ' ', isCode: false };
   return { actor, parts: [joiner, ...parts] };
 }
@@ -67,17 +67,17 @@ export function formatMilestone(row: FeedRow, context: WordingContext): string {
   );
   if (request !== null) return `${request[1]} ${request[2]}`;
   const template = ACTIVITY_TEXTS[row.kind].milestone?.[lang] ?? '';
-  const label = joinParts(fillTemplate(template, row, describeActor(row, lang, lanes), context));
+  const label = joinParts(fillFromRow(template, row, describeActor(row, lang, lanes), context));
   const isPhrase = row.kind === 'action' && lang === 'en';
   return isPhrase ? capitalize(label) : label;
 }
 
-export function fillTemplate(
+export function fillFromRow(
   template: string,
   row: FeedRow,
   actor: Actor,
   context: WordingContext,
-) {
+): TextPart[] {
   const { lang, podNames } = context;
   const { values, names, nodes, count } = row;
   const isKorean = lang === 'ko';
@@ -110,16 +110,11 @@ export function fillTemplate(
           ? `노드 ${nodes.length}개`
           : `${nodes.length} nodes`,
     phrase: values[lang] ?? shortenCommand(command),
-    did: toPastTense(String(values.en ?? '')),
   };
-  const chosen = template.replace(/\[([^|\]]*)\|([^\]]*)\]/g, count === 1 ? '$1' : '$2');
-  return chosen.split(/(\{[^}]+\})/).flatMap((piece): TextPart[] => {
-    const [, name, particle = ''] = /^\{(\w+):?(.*)\}$/.exec(piece) ?? [];
-    if (name === undefined) return piece === '' ? [] : [{ text: piece, isCode: false }];
-    const value = { text: String(words[name] ?? '?'), isCode: CODE_VALUES.has(name) };
-    if (!isParticle(particle)) return [value];
-    return [value, { text: pickParticle(getKoreanReading(value.text), particle), isCode: false }];
-  });
+return fillTemplate(template, words, { count, chooseParticle }).map((part) => ({
+text: part.kind === 'missing' ? '?' : part.text,
+isCode: part.kind !== 'text' && CODE_VALUES.has(part.name),
+}));
 }
 
 /** Returns `create web` for `kubectl create deployment web --image=nginx`. */

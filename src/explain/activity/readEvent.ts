@@ -58,10 +58,10 @@ function readAction(ctx: ReaderContext): void {
     ctx.report({
       kind: 'action',
       actor,
-      values: { en: `open “${title.en}”`, ko: `“${title.ko}” 열기` },
+      values: { en: `open “${title.en}”`, did: `opened “${title.en}”`, ko: `“${title.ko}” 열기` },
     });
     return;
   }
   const { phrases } = getActionDefinition(action);
-  ctx.report({ kind: 'action', actor, values: { en: phrases.en(action), ko: phrases.ko(action) } });
+  ctx.report({ kind: 'action', actor, values: { en: phrases.en(action), did: phrases.past(action), ko: phrases.ko(action) } });
 }

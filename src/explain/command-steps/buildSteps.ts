@@ -7,7 +7,7 @@ import { foldRounds, isFolded } from './foldRounds';
 import { getWorker, hideCause, selectWork } from './selectWork';
 import { getStepTarget } from './stepTarget';
 import type { CommandStep } from './types';
-import { getComponent, getStepKind, type Work } from './work';
+import { JOINT_KINDS, getComponent, getStepKind, type Work } from './work';
 
 const MAX_STEPS = 9;
 const MAX_PARTS = 5;
@@ -89,7 +89,7 @@ export function buildSteps(all: readonly Work[], options: StepOptions): CommandS
 
 /** What several etcd members do alike is one step. */
 function isJoint({ activity: { kind, actor } }: Work): boolean {
-  return actor.startsWith('etcd/') && /^(preVote|voted|joined|answeredLocally)$/.test(kind);
+  return actor.startsWith('etcd/') && JOINT_KINDS.some((joint) => joint === kind);
 }
 
 function getGroupKey(work: Work): string {

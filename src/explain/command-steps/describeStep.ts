@@ -2,23 +2,20 @@
 
 import type { Lang } from '../../i18n/text';
 import {
-  fillTemplate,
+  fillFromRow,
   formatMilestone,
   joinParts,
   type TextPart,
   type WordingContext,
 } from '../activity/describeActivity';
 import { type ActorTone, describeActor } from '../activity/describeActor';
-import { toPresentTense } from '../activity/tenses';
 import { ACTIVITY_TEXTS } from '../activity/texts';
 import type { FeedRow } from '../activity/types';
 import {
   LINE_TEXTS,
-  NEEDLESS_EVICTION_TEXT,
-  PARTIAL_TEXTS,
-  SCALING_TEXTS,
-  SENTENCE_TEXTS,
+type LineKind,  SENTENCE_TEXTS,
 } from './lineTexts';
+import { PLURAL_PRESENT_TEXTS, PRESENT_TEXTS } from './presentTexts';
 import { STALL_TEXTS, WAIT_TEXTS } from './stallTexts';
 import type { CommandStep } from './types';
 
@@ -66,12 +63,7 @@ export function describeStep(
   const [first] = step.rows;
   // Only the scheduler decides differently for each piece.
   const row = (first.kind === 'bound' && step.parts[part]?.row) || first;
-  const line = describeRows(step.rows, context, (item) => {
-    const template = getLineTemplate(item, lang);
-    return isFuture && !isWholeSentence(item)
-      ? toPresentTense(template, lang, item.actor.includes(','))
-      : template;
-  });
+  const line = describeRows(step.rows, context, (item) => isFuture ? getPresentTemplate(item, lang) : getLineTemplate(item, lang));
   const sentence =
     step.rows.length > 1 && row === first
       ? [...describeRows(step.rows, context, (item) => getLineTemplate(item, lang)), plain('.')]
@@ -80,11 +72,11 @@ export function describeStep(
   const actor = describeActor(row, lang, lanes);
   const template = (LINE_TEXTS[row.kind]?.label ?? ACTIVITY_TEXTS[row.kind].label)?.[lang];
   const label = template
-    ? joinParts(fillTemplate(template, row, actor, context))
+    ? joinParts(fillFromRow(template, row, actor, context))
     : formatMilestone(row, context);
   const isResult = first.kind === 'podsReady' && step.rows.length === 1 && !isPartial(first);
   return {
-    line: isResult ? fillTemplate(PODS_READY[lang], first, actor, context) : line,
+    line: isResult ? fillFromRow(PODS_READY[lang], first, actor, context) : line,
     sentence,
     predicate,
     label: label || (step.kind === 'work' ? actor.shortName : WAITING[lang]),
@@ -122,14 +114,23 @@ function getSentenceTemplate(row: FeedRow, lang: Lang): string {
   return ((values.feasible !== 1 && SENTENCE_TEXTS[kind]) || ACTIVITY_TEXTS[kind])[lang];
 }
 
+function getLineKind(row: FeedRow): LineKind {
+const { kind, values } = row;
+if (isNeedlessEviction(row)) return 'evictionNeedless';
+if (kind === 'scaled' && values.version === 'old') return 'scaledOld';
+if (kind === 'scaled' && values.version === 'new') return 'scaledNew';
+if ((kind === 'bound' || kind === 'started') && isPartial(row)) return `${kind}Some`;
+return kind;
+}
+
 function getLineTemplate(row: FeedRow, lang: Lang): string {
-  const { kind } = row;
-  const { version } = row.values;
-  if (isNeedlessEviction(row)) return NEEDLESS_EVICTION_TEXT[lang];
-  if (kind === 'scaled')
-    return SCALING_TEXTS[version === 'old' || version === 'new' ? version : 'any'][lang];
-  const text = (isPartial(row) && PARTIAL_TEXTS[kind]) || LINE_TEXTS[kind];
-  return text?.[lang] ?? ACTIVITY_TEXTS[kind][lang].replace(/\.( .*)?$/, '');
+return LINE_TEXTS[getLineKind(row)]?.[lang] ?? ACTIVITY_TEXTS[row.kind][lang].replace(/\.( .*)?$/, '');
+}
+
+function getPresentTemplate(row: FeedRow, lang: Lang): string {
+const isPlural = lang === 'en' && row.actor.includes(',');
+const lines = isPlural ? PLURAL_PRESENT_TEXTS : PRESENT_TEXTS[lang];
+return lines[getLineKind(row)] ?? getLineTemplate(row, lang);
 }
 
 /** Joins the rows as clauses, and names each actor once. */
@@ -146,7 +147,7 @@ function describeRows(
       .split(COMPONENT_NAME)
       .flatMap((text, j) =>
         j % 2 === 0
-          ? fillTemplate(text, row, actor, context).map(shortenMessage)
+          ? fillFromRow(text, row, actor, context).map(shortenMessage)
           : { ...plain(text), tone: text.replace('kube-', '') as ActorTone },
       );
     const name = isWholeSentence(row) ? '' : actor.name;

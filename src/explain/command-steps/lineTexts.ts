@@ -2,7 +2,9 @@
 
 import type { ActivityKind, ActivityText } from '../activity/texts';
 
-export const LINE_TEXTS: Readonly<Partial<Record<ActivityKind, ActivityText>>> = {
+export type LineKind = ActivityKind | 'scaledOld' | 'scaledNew' | 'boundSome' | 'startedSome' | 'evictionNeedless';
+
+export const LINE_TEXTS: Readonly<Partial<Record<LineKind, ActivityText>>> = {
   writeCommitted: {
     en: 'committed [it|{count} writes] on {acks} of {total} members, so [the write is|they are] safe',
     ko: '멤버 {total}개 중 {acks}개에 저장해 커밋했어요. 이제 쓰기는 안전해요',
@@ -61,34 +63,27 @@ export const LINE_TEXTS: Readonly<Partial<Record<ActivityKind, ActivityText>>> =
   },
   joined: { en: 'began to serve clients', ko: '클라이언트 요청을 받기 시작했어요' },
   answered: { en: 'received the response', ko: '응답을 받았어요' },
-};
-
-/** A ReplicaSet's name ends in a hash, so a step calls it by its part in the rollout. */
-export const SCALING_TEXTS = {
-  old: {
+// A ReplicaSet's name ends in a hash, so a step calls it by its part in the rollout.
+scaledOld: {
     en: 'scaled the old ReplicaSet from {from} to {to}',
     ko: '이전 레플리카셋을 {from}개에서 {to}개로 줄였어요',
   },
-  new: {
+scaledNew: {
     en: 'scaled the new ReplicaSet from {from} to {to}',
     ko: '새 레플리카셋을 {from}개에서 {to}개로 늘렸어요',
   },
-  any: {
+scaled: {
     en: 'scaled a ReplicaSet of {name} from {from} to {to}',
     ko: '{name}의 레플리카셋을 {from}개에서 {to}개로 조정했어요',
   },
-};
-
-/** For work on only some of a command's pods. */
-export const PARTIAL_TEXTS: typeof LINE_TEXTS = {
-  bound: { en: 'chose nodes for {podCount}', ko: '{podCount}의 노드를 선택했어요' },
-  started: { en: 'started the containers of {podCount}', ko: '{podCount}의 컨테이너를 시작했어요' },
-};
-
-/** The pod was not spared: something else has deleted it first. */
-export const NEEDLESS_EVICTION_TEXT = {
+// For work on only some of a command's pods.
+boundSome: { en: 'chose nodes for {podCount}', ko: '{podCount}의 노드를 선택했어요' },
+  startedSome: { en: 'started the containers of {podCount}', ko: '{podCount}의 컨테이너를 시작했어요' },
+// The pod was not spared: something else has deleted it first.
+evictionNeedless: {
   en: 'dropped its plan to evict {podCount}, which [was|were] already deleted',
   ko: '{pods:이/가} 이미 삭제돼서 축출 계획을 취소했어요',
+},
 };
 
 /** Sentences that say more in a step than in the feed. */

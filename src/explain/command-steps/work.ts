@@ -112,3 +112,6 @@ export function getStepKind({ activity: { kind } }: Work): CommandStepKind {
   if (kind in STALL_TEXTS || STALLS.includes(kind)) return 'stall';
   return REFUSALS.includes(kind) ? 'refusal' : 'work';
 }
+
+/** What several etcd members can do in one step. */
+export const JOINT_KINDS = ['preVote', 'voted', 'joined', 'answeredLocally'] as const;

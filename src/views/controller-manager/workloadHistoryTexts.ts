@@ -1,4 +1,4 @@
-import { createTranslator } from '../../hooks/useTexts';
+import { formatTemplate } from '../../i18n/template';
 import { formatRunTime } from '../../player/narration';
 import type { WorkloadHistory } from '../../sim/controller-manager/view-models/workloadHistory';
 import type { ShortfallView } from '../../sim/controller-manager/view-models/workloads';
@@ -333,7 +333,7 @@ export function describeShortfall(
       (first) => first.toUpperCase(),
     );
   return (
-    createTranslator({ text })('text', values) +
+    formatTemplate(text, values) +
     (retryAt == null
       ? ''
       : ` ${labels[isScheduled(cause) ? 'due' : 'retry'](formatRunTime(retryAt))}`)
@@ -355,6 +355,6 @@ export function formatWorkloadHeadline(
 ): string {
   const text = new Map(Object.entries(labels.limits)).get(scaling?.limit ?? '');
   return shortfall.cause === 'whole' && text !== undefined && scaling?.stabilized != null
-    ? createTranslator({ text })('text', { wish: scaling.stabilized, desired: scaling.desired })
+    ? formatTemplate(text, { wish: scaling.stabilized, desired: scaling.desired })
     : describeShortfall(shortfall, labels);
 }

@@ -75,13 +75,14 @@ describe.each(definitions.map((verb) => [verb.name, verb] as const))(
 
     it('has a description in both languages that names its target', () => {
       const action = parseExample(verb);
-      for (const lang of ['en', 'ko'] as const) {
+      for (const lang of ['en', 'past', 'ko'] as const) {
         const words = getActionDefinition(action).phrases[lang](action);
         expect(words).not.toMatch(/undefined|null|object/);
         // A role such as "leader" is translated, so it is not checked verbatim.
         if ('target' in action && action.target != null && !ROLES.includes(action.target))
           expect(words).toContain(action.target);
       }
+expect(verb.phrases.past(action)).toMatch(/^([a-z]+ed|chose|cut|let|made|ran|read|sent|set|shut|wrote)\b/);
       expect(verb.phrases.ko(action)).toMatch(/[가-힣]/);
       expect(verb.label(action)).not.toMatch(/undefined|null|object/);
     });

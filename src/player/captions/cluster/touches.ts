@@ -1,7 +1,6 @@
 /** The cluster map's first caption after a user's action, such as "You switched off etcd." */
 
-import { type Action, describeAction } from '../../../actions/registry';
-import { toPastTense } from '../../../explain/activity/tenses';
+import { type Action, describeAction, describePastAction } from '../../../actions/registry';
 import type { LocalizedText } from '../../../i18n/text';
 import type { Line } from '../story';
 import { createLostMessage, createMessage } from './details';
@@ -36,7 +35,7 @@ export function describeTouch(
 
 export function describeOther(action: Action): Line {
   const isCommand = action.do === 'kubectl';
-  const en = isCommand ? action.command : toPastTense(describeAction(action, 'en'));
+  const en = isCommand ? action.command : describePastAction(action);
   const ko = isCommand ? action.command : describeAction(action, 'ko');
   const phrase = { en: shorten(en), ko: shorten(ko) };
   return {

@@ -7,7 +7,6 @@ import {
   formatSentence,
 } from '../../../../src/explain/activity/describeActivity';
 import { MILESTONE_RANKS } from '../../../../src/explain/activity/milestones';
-import { toPastTense } from '../../../../src/explain/activity/tenses';
 import { ACTIVITY_TEXTS } from '../../../../src/explain/activity/texts';
 import type { FeedRow } from '../../../../src/explain/activity/types';
 import { createScrubberScale } from '../../../../src/features/timeline/scrubberScale';
@@ -210,17 +209,6 @@ describe('the texts of the feed', () => {
   it('have a label for exactly the kinds that can be milestones', () => {
     const labeled = Object.entries(ACTIVITY_TEXTS).filter(([, { milestone }]) => milestone);
     expect(labeled.map(([kind]) => kind).sort()).toEqual(Object.keys(MILESTONE_RANKS).sort());
-  });
-
-  it('put actions into the past tense', () => {
-    const phrases = ['scale web to 6', 'cut e1', 'drain node-a', 'apply web', 'preVote off at e1'];
-    expect(phrases.map(toPastTense)).toEqual([
-      'scaled web to 6',
-      'cut e1',
-      'drained node-a',
-      'applied web',
-      'turned preVote off at e1',
-    ]);
   });
 });
 
