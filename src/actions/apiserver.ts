@@ -86,9 +86,9 @@ const flagsAction = defineAction('flags', {
   phrases: {
     en: ({ target = 'apiserver', set }) =>
       `restart ${target}${formatFlagChanges(set, (flag) => `no ${flag}`)}`,
-past: ({ target = 'apiserver', set }) =>
+    past: ({ target = 'apiserver', set }) =>
       `restarted ${target}${formatFlagChanges(set, (flag) => `no ${flag}`)}`,
-ko: ({ target = 'apiserver', set }) =>
+    ko: ({ target = 'apiserver', set }) =>
       `${target} 재시작${formatFlagChanges(set, (flag) => `${flag} 없이`)}`,
   },
 });
@@ -112,8 +112,8 @@ const tokensAction = defineAction('tokens', {
     addressToTargets(action, context, { type: 'TOKENS', file: action.file }),
   phrases: {
     en: ({ target = 'apiserver' }) => `edit the token file of ${target}`,
-past: ({ target = 'apiserver' }) => `edited the token file of ${target}`,
-ko: ({ target = 'apiserver' }) => `${target} 토큰 파일 수정`,
+    past: ({ target = 'apiserver' }) => `edited the token file of ${target}`,
+    ko: ({ target = 'apiserver' }) => `${target} 토큰 파일 수정`,
   },
 });
 
@@ -126,8 +126,8 @@ const requestCostsAction = defineAction('requestCosts', {
   dispatch: (_action, context) => turnOnCosts(context),
   phrases: {
     en: () => 'make API requests cost CPU and memory',
-past: () => 'made API requests cost CPU and memory',
-ko: () => 'API 요청에 CPU와 메모리 비용 적용',
+    past: () => 'made API requests cost CPU and memory',
+    ko: () => 'API 요청에 CPU와 메모리 비용 적용',
   },
 });
 

@@ -41,8 +41,8 @@ const put = defineAction('put', {
   label: (action) => `${action.client} put ${action.key}=${action.value} at ${action.member}`,
   phrases: {
     en: (action) => `write ${action.key}=${action.value} at ${formatTargetEn(action.member)}`,
-past: (action) => `wrote ${action.key}=${action.value} at ${formatTargetEn(action.member)}`,
-ko: (action) => `${formatTargetKo(action.member)}에 ${action.key}=${action.value} 쓰기`,
+    past: (action) => `wrote ${action.key}=${action.value} at ${formatTargetEn(action.member)}`,
+    ko: (action) => `${formatTargetKo(action.member)}에 ${action.key}=${action.value} 쓰기`,
   },
 });
 
@@ -71,8 +71,9 @@ const get = defineAction('get', {
     `${client} get ${read} at ${member} (${consistency})`,
   phrases: {
     en: (action) => `read ${action.key} at ${formatTargetEn(action.member)}, ${action.consistency}`,
-past: (action) => `read ${action.key} at ${formatTargetEn(action.member)}, ${action.consistency}`,
-ko: (action) =>
+    past: (action) =>
+      `read ${action.key} at ${formatTargetEn(action.member)}, ${action.consistency}`,
+    ko: (action) =>
       `${formatTargetKo(action.member)}에서 ${action.key} 읽기, ${action.consistency}`,
   },
   getAvailable: ({ lastWrittenKey: lastKey, members }) =>
@@ -111,8 +112,8 @@ const etcdctl = defineAction('etcdctl', {
   label: ({ command }) => formatFirstLine(command),
   phrases: {
     en: ({ command, member }) => `${formatFirstLine(command)} at ${formatTargetEn(member)}`,
-past: ({ command, member }) => `ran ${formatFirstLine(command)} at ${formatTargetEn(member)}`,
-ko: ({ command, member }) => `${formatTargetKo(member)}에서 ${formatFirstLine(command)}`,
+    past: ({ command, member }) => `ran ${formatFirstLine(command)} at ${formatTargetEn(member)}`,
+    ko: ({ command, member }) => `${formatTargetKo(member)}에서 ${formatFirstLine(command)}`,
   },
 });
 
@@ -131,8 +132,8 @@ const quit = defineAction('quit', {
   label: ({ client, signal }) => `${signal === 'INT' ? 'interrupt' : 'kill'} ${client}`,
   phrases: {
     en: ({ client }) => `end the processes of ${client}`,
-past: ({ client }) => `ended the processes of ${client}`,
-ko: ({ client }) => `${client} 프로세스 종료`,
+    past: ({ client }) => `ended the processes of ${client}`,
+    ko: ({ client }) => `${client} 프로세스 종료`,
   },
   getAvailable: (scene) =>
     buildEntityActions(scene.entities.filter(isClient), scene, {

@@ -49,8 +49,8 @@ const machineAction = defineAction('machine', {
   },
   phrases: {
     en: ({ target, to }) => `${to} the machine of ${target}`,
-past: ({ target, to }) => `${PAST_OPERATIONS[to]} the machine of ${target}`,
-ko: ({ target, to }) => `${target} 머신 ${MACHINE_OPERATION_LABELS[to][1]}`,
+    past: ({ target, to }) => `${PAST_OPERATIONS[to]} the machine of ${target}`,
+    ko: ({ target, to }) => `${target} 머신 ${MACHINE_OPERATION_LABELS[to][1]}`,
   },
   getAvailable: (scene) =>
     getProviders(scene)
@@ -96,8 +96,8 @@ const cloudAction = defineAction('cloud', {
   },
   phrases: {
     en: (action) => `set the cloud's ${formatSettingChanges(action)}`,
-past: (action) => `set the cloud's ${formatSettingChanges(action)}`,
-ko: (action) => `클라우드 설정 변경: ${formatSettingChanges(action)}`,
+    past: (action) => `set the cloud's ${formatSettingChanges(action)}`,
+    ko: (action) => `클라우드 설정 변경: ${formatSettingChanges(action)}`,
   },
   getAvailable: (scene) =>
     getProviders(scene).flatMap(({ terms: { outage, latency, rights, quota }, loadBalancers }) => {

@@ -27,8 +27,8 @@ const clients = defineAction('clients', {
   label: ({ every }) => `clients: one op per ${every / 1_000} ms`,
   phrases: {
     en: ({ every }) => `let each client send once in ${every / 1_000} ms`,
-past: ({ every }) => `let each client send once in ${every / 1_000} ms`,
-ko: ({ every }) => `클라이언트 요청 간격 ${every / 1_000} ms`,
+    past: ({ every }) => `let each client send once in ${every / 1_000} ms`,
+    ko: ({ every }) => `클라이언트 요청 간격 ${every / 1_000} ms`,
   },
 });
 
@@ -73,8 +73,8 @@ const reads = defineAction('reads', {
   label: ({ lane, mode }) => `${lane}: ${mode} reads`,
   phrases: {
     en: ({ lane, mode }) => `ask ${lane} for ${mode} reads`,
-past: ({ lane, mode }) => `asked ${lane} for ${mode} reads`,
-ko: ({ lane, mode }) => `${lane} 읽기를 ${withParticle(mode, '으로/로')}`,
+    past: ({ lane, mode }) => `asked ${lane} for ${mode} reads`,
+    ko: ({ lane, mode }) => `${lane} 읽기를 ${withParticle(mode, '으로/로')}`,
   },
 });
 
@@ -108,8 +108,8 @@ const quorums = defineAction('quorums', {
   label: ({ lane, r, w }) => `${lane}: R=${r} W=${w}`,
   phrases: {
     en: ({ lane, r, w }) => `set ${lane} to R=${r} W=${w}`,
-past: ({ lane, r, w }) => `set ${lane} to R=${r} W=${w}`,
-ko: ({ lane, r, w }) => `${lane} 쿼럼 설정 R=${r} W=${w}`,
+    past: ({ lane, r, w }) => `set ${lane} to R=${r} W=${w}`,
+    ko: ({ lane, r, w }) => `${lane} 쿼럼 설정 R=${r} W=${w}`,
   },
 });
 
@@ -131,8 +131,8 @@ const follow = defineAction('follow', {
   label: ({ op }) => `follow a ${op}`,
   phrases: {
     en: ({ op, node }) => `follow the next ${op}${node ? ` at ${node}` : ''}`,
-past: ({ op, node }) => `followed the next ${op}${node ? ` at ${node}` : ''}`,
-ko: ({ op, node }) =>
+    past: ({ op, node }) => `followed the next ${op}${node ? ` at ${node}` : ''}`,
+    ko: ({ op, node }) =>
       `${node ? `${node}의 ` : ''}다음 ${op === 'read' ? '읽기' : '쓰기'} 따라가기`,
   },
 });
@@ -153,8 +153,8 @@ const replicas = defineAction('replicas', {
       .map((to) => ({ to, body: { type: 'QUORUMS', n } })),
   phrases: {
     en: ({ lane, n }) => `set ${lane} to N=${n}`,
-past: ({ lane, n }) => `set ${lane} to N=${n}`,
-ko: ({ lane, n }) => `${lane} 복제본 수 설정 N=${n}`,
+    past: ({ lane, n }) => `set ${lane} to N=${n}`,
+    ko: ({ lane, n }) => `${lane} 복제본 수 설정 N=${n}`,
   },
 });
 
@@ -206,9 +206,9 @@ export const sendAction = defineAction('send', {
   phrases: {
     en: ({ node, key, value, option }) =>
       `${value ? `write ${key}=${value}` : `read ${key}`} at ${node}${option && ` (${option})`}`,
-past: ({ node, key, value, option }) =>
+    past: ({ node, key, value, option }) =>
       `${value ? `wrote ${key}=${value}` : `read ${key}`} at ${node}${option && ` (${option})`}`,
-ko: ({ node, key, value, option }) =>
+    ko: ({ node, key, value, option }) =>
       `${node}에서 ${value ? `${key}=${value} 쓰기` : `${key} 읽기`}${option && `(${option})`}`,
   },
 });
@@ -220,32 +220,34 @@ export const consistencyActions = [clients, reads, quorums, replicas, follow, se
  * descriptions.
  */
 export const LANE_FIRE_EVENTS: Readonly<Record<string, ActionPhrase>> = {
-  GIVE_UP: { en: (target) => `let ${target} give up`,
-past: (target) => `let ${target} give up`,
-ko: (target) => `${target} 대기 중단` },
+  GIVE_UP: {
+    en: (target) => `let ${target} give up`,
+    past: (target) => `let ${target} give up`,
+    ko: (target) => `${target} 대기 중단`,
+  },
   OUT_OF_TIME: {
     en: (target) => `let ${target} run out of time`,
-past: (target) => `let ${target} run out of time`,
-ko: (target) => `${target} 시간 초과`,
+    past: (target) => `let ${target} run out of time`,
+    ko: (target) => `${target} 시간 초과`,
   },
   REPLAY_SENT: {
     en: (target) => `let ${target} hand its hints over`,
-past: (target) => `let ${target} hand its hints over`,
-ko: (target) => `${target} 힌트 넘기기`,
+    past: (target) => `let ${target} hand its hints over`,
+    ko: (target) => `${target} 힌트 넘기기`,
   },
   DIGEST_SENT: {
     en: (target) => `let ${target} compare with the next node`,
-past: (target) => `let ${target} compare with the next node`,
-ko: (target) => `${target} 다음 노드와 비교`,
+    past: (target) => `let ${target} compare with the next node`,
+    ko: (target) => `${target} 다음 노드와 비교`,
   },
   ELECTION_DUE: {
     en: (target) => `let ${target} start an election`,
-past: (target) => `let ${target} start an election`,
-ko: (target) => `${target} 선거 출마`,
+    past: (target) => `let ${target} start an election`,
+    ko: (target) => `${target} 선거 출마`,
   },
   TIMED_OUT: {
     en: (target) => `let ${target} stop waiting for votes`,
-past: (target) => `let ${target} stop waiting for votes`,
-ko: (target) => `${target} 투표 대기 중단`,
+    past: (target) => `let ${target} stop waiting for votes`,
+    ko: (target) => `${target} 투표 대기 중단`,
   },
 };

@@ -39,8 +39,8 @@ const transfer = defineAction('transfer', {
   label: ({ to }) => `move leader to ${to}`,
   phrases: {
     en: ({ to }) => `make ${formatTargetEn(to)} leader`,
-past: ({ to }) => `made ${formatTargetEn(to)} leader`,
-ko: ({ to }) => `${formatTargetKo(to)} 리더 지정`,
+    past: ({ to }) => `made ${formatTargetEn(to)} leader`,
+    ko: ({ to }) => `${formatTargetKo(to)} 리더 지정`,
   },
   getAvailable: (scene) =>
     buildMemberActions(scene, {
@@ -71,8 +71,8 @@ const addMember = defineAction('addMember', {
   ],
   phrases: {
     en: ({ member, learner }) => `add ${learner ? 'learner ' : ''}${member}`,
-past: ({ member, learner }) => `added ${learner ? 'learner ' : ''}${member}`,
-ko: ({ member, learner }) => `${learner ? '러너 ' : ''}${member} 추가`,
+    past: ({ member, learner }) => `added ${learner ? 'learner ' : ''}${member}`,
+    ko: ({ member, learner }) => `${learner ? '러너 ' : ''}${member} 추가`,
   },
   getAvailable: ({ leader, members, nextMemberName }) => {
     const removedMembers = members.filter(
@@ -106,8 +106,8 @@ const removeMember = defineAction('removeMember', {
   label: ({ member }) => `remove ${member}`,
   phrases: {
     en: ({ member }) => `remove ${formatTargetEn(member)}`,
-past: ({ member }) => `removed ${formatTargetEn(member)}`,
-ko: ({ member }) => `${formatTargetKo(member)} 제거`,
+    past: ({ member }) => `removed ${formatTargetEn(member)}`,
+    ko: ({ member }) => `${formatTargetKo(member)} 제거`,
   },
   getAvailable: ({ leader, members }) => {
     const voters = members.filter(({ membership }) => membership === 'voter');
@@ -134,8 +134,8 @@ const promote = defineAction('promote', {
   label: ({ member }) => `promote ${member}`,
   phrases: {
     en: ({ member }) => `promote ${formatTargetEn(member)}`,
-past: ({ member }) => `promoted ${formatTargetEn(member)}`,
-ko: ({ member }) => `${formatTargetKo(member)} 승격`,
+    past: ({ member }) => `promoted ${formatTargetEn(member)}`,
+    ko: ({ member }) => `${formatTargetKo(member)} 승격`,
   },
   getAvailable: ({ leader, members }) =>
     members
@@ -160,9 +160,9 @@ const compact = defineAction('compact', {
   phrases: {
     en: ({ target: member, index }) =>
       `shorten the log of ${formatTargetEn(member)}${index === null ? '' : ` to ${index}`}`,
-past: ({ target: member, index }) =>
+    past: ({ target: member, index }) =>
       `shortened the log of ${formatTargetEn(member)}${index === null ? '' : ` to ${index}`}`,
-ko: ({ target: member, index }) =>
+    ko: ({ target: member, index }) =>
       `${formatTargetKo(member)} 로그 컴팩션${index === null ? '' : ` ${index}`}`,
   },
   getAvailable: (scene) =>
@@ -233,9 +233,9 @@ const set = defineAction('set', {
   phrases: {
     en: ({ rule, to, target: member }) =>
       `${rule} ${to ? 'on' : 'off'}${member === null ? '' : ` at ${formatTargetEn(member)}`}`,
-past: ({ rule, to, target: member }) =>
+    past: ({ rule, to, target: member }) =>
       `turned ${rule} ${to ? 'on' : 'off'}${member === null ? '' : ` at ${formatTargetEn(member)}`}`,
-ko: ({ rule, to, target: member }) =>
+    ko: ({ rule, to, target: member }) =>
       `${member === null ? '' : `${formatTargetKo(member)} `}${rule} ${to ? '켜기' : '끄기'}`,
   },
   getAvailable: ({ invariantStatus }) =>
@@ -272,8 +272,9 @@ const electionTimeout = defineAction('electionTimeout', {
   label: ({ to }) => `election timeout ${serializeDuration(to)}`,
   phrases: {
     en: ({ to }) => `set the election timeout to ${serializeDuration(to)} (restart not simulated)`,
-past: ({ to }) => `set the election timeout to ${serializeDuration(to)} (restart not simulated)`,
-ko: ({ to }) => `선거 타임아웃 ${serializeDuration(to)} 설정(재시작은 생략)`,
+    past: ({ to }) =>
+      `set the election timeout to ${serializeDuration(to)} (restart not simulated)`,
+    ko: ({ to }) => `선거 타임아웃 ${serializeDuration(to)} 설정(재시작은 생략)`,
   },
 });
 
@@ -298,11 +299,11 @@ const slow = defineAction('slow', {
       disk === null
         ? `let the disk of ${formatTargetEn(member)} write as usual`
         : `let each disk write of ${formatTargetEn(member)} take ${serializeDuration(disk)}`,
-past: ({ target: member, disk }) =>
+    past: ({ target: member, disk }) =>
       disk === null
         ? `let the disk of ${formatTargetEn(member)} write as usual`
         : `let each disk write of ${formatTargetEn(member)} take ${serializeDuration(disk)}`,
-ko: ({ target: member, disk }) =>
+    ko: ({ target: member, disk }) =>
       disk === null
         ? `${formatTargetKo(member)} 디스크 원래대로`
         : `${formatTargetKo(member)} 디스크 쓰기마다 ${serializeDuration(disk)}`,
@@ -353,8 +354,8 @@ const wipe = defineAction('wipe', {
   label: (action) => `wipe ${action.target}`,
   phrases: {
     en: (action) => `erase the data of ${formatTargetEn(action.target)}`,
-past: (action) => `erased the data of ${formatTargetEn(action.target)}`,
-ko: (action) => `${formatTargetKo(action.target)} 데이터 삭제`,
+    past: (action) => `erased the data of ${formatTargetEn(action.target)}`,
+    ko: (action) => `${formatTargetKo(action.target)} 데이터 삭제`,
   },
   getAvailable: ({ members }) =>
     members
@@ -399,8 +400,8 @@ const startMember = defineAction('startMember', {
   label: (action) => `start ${action.target} ${formatStartFlag(action)}`,
   phrases: {
     en: (action) => `start ${formatTargetEn(action.target)} with ${formatStartFlag(action)}`,
-past: (action) => `started ${formatTargetEn(action.target)} with ${formatStartFlag(action)}`,
-ko: (action) => `${formatTargetKo(action.target)} 시작, ${formatStartFlag(action)}`,
+    past: (action) => `started ${formatTargetEn(action.target)} with ${formatStartFlag(action)}`,
+    ko: (action) => `${formatTargetKo(action.target)} 시작, ${formatStartFlag(action)}`,
   },
   getAvailable: (scene) =>
     scene.members
@@ -474,22 +475,22 @@ function findTransferObstacle({ leader }: ActionScene): DisabledReason | null {
 export const FIRED_EVENT_LABELS: Readonly<Record<FireableEvent, ActionPhrase>> = {
   TIMER_FIRED: {
     en: (member) => `force the timeout of ${member}`,
-past: (member) => `forced the timeout of ${member}`,
-ko: (member) => `${member} 타임아웃 강제`,
+    past: (member) => `forced the timeout of ${member}`,
+    ko: (member) => `${member} 타임아웃 강제`,
   },
   TIMEOUT_NOW: {
     en: (member) => `let ${member} campaign immediately`,
-past: (member) => `let ${member} campaign immediately`,
-ko: (member) => `${member} 즉시 출마`,
+    past: (member) => `let ${member} campaign immediately`,
+    ko: (member) => `${member} 즉시 출마`,
   },
   QUORUM_CHECKED: {
     en: (member) => `force the quorum check of ${member}`,
-past: (member) => `forced the quorum check of ${member}`,
-ko: (member) => `${member} 쿼럼 확인 강제`,
+    past: (member) => `forced the quorum check of ${member}`,
+    ko: (member) => `${member} 쿼럼 확인 강제`,
   },
   HIGHER_TERM: {
     en: (member) => `show ${member} a higher term`,
-past: (member) => `showed ${member} a higher term`,
-ko: (member) => `${member}에 더 높은 임기`,
+    past: (member) => `showed ${member} a higher term`,
+    ko: (member) => `${member}에 더 높은 임기`,
   },
 };

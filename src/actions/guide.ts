@@ -20,7 +20,9 @@ export const openPartAction = defineAction('openPart', {
     setup: v.optional(v.boolean('write true or false')),
   },
   dispatch: () => [],
-  phrases: { en: ({ part }) => `open part ${part}`,
-past: ({ part }) => `opened part ${part}`,
-ko: ({ part }) => `파트 ${part} 열기` },
+  phrases: {
+    en: ({ part }) => `open part ${part}`,
+    past: ({ part }) => `opened part ${part}`,
+    ko: ({ part }) => `파트 ${part} 열기`,
+  },
 });

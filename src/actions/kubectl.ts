@@ -134,8 +134,8 @@ const apply = defineAction('apply', {
     `kubectl apply ${formatApplyFlags(action)}${formatManifestNames(action.objects)}`,
   phrases: {
     en: ({ objects }) => `apply ${formatManifestNames(objects)}`,
-past: ({ objects }) => `applied ${formatManifestNames(objects)}`,
-ko: ({ objects }) => `${formatManifestNames(objects)} 적용`,
+    past: ({ objects }) => `applied ${formatManifestNames(objects)}`,
+    ko: ({ objects }) => `${formatManifestNames(objects)} 적용`,
   },
   getAvailable: getDeployActions,
 });
@@ -178,8 +178,8 @@ const remove = defineAction('delete', {
     formatCommandLine({ verb: 'delete', object: toObjectSelector(fields), gracePeriod, cascade }),
   phrases: {
     en: (action) => `delete ${formatSelector(action)}`,
-past: (action) => `deleted ${formatSelector(action)}`,
-ko: (action) => `${formatSelector(action)} 삭제`,
+    past: (action) => `deleted ${formatSelector(action)}`,
+    ko: (action) => `${formatSelector(action)} 삭제`,
   },
   getAvailable: (scene) =>
     [...listObjectTargets(scene), ...scene.entities.filter(isStorage).map(toObjectTarget)]
@@ -239,8 +239,8 @@ const scale = defineAction('scale', {
     formatCommandLine({ verb: 'scale', object: toObjectSelector(fields), replicas }),
   phrases: {
     en: (action) => `scale ${formatSelector(action)} to ${action.replicas}`,
-past: (action) => `scaled ${formatSelector(action)} to ${action.replicas}`,
-ko: (action) => `${formatSelector(action)} 레플리카 ${action.replicas}개로`,
+    past: (action) => `scaled ${formatSelector(action)} to ${action.replicas}`,
+    ko: (action) => `${formatSelector(action)} 레플리카 ${action.replicas}개로`,
   },
   getAvailable: (scene) =>
     scene.entities.filter(isScalable).flatMap((view) => {
@@ -301,8 +301,8 @@ const save = defineAction('save', {
     ),
   phrases: {
     en: (action) => `read ${action.object} into ${action.file}`,
-past: (action) => `read ${action.object} into ${action.file}`,
-ko: (action) => `${action.file}에 ${action.object} 받기`,
+    past: (action) => `read ${action.object} into ${action.file}`,
+    ko: (action) => `${action.file}에 ${action.object} 받기`,
   },
 });
 
@@ -317,9 +317,11 @@ const edit = defineAction('edit', {
   },
   dispatch: (action) =>
     runOperation({ verb: 'edit', file: action.file, patch: action.patch }, undefined),
-  phrases: { en: (action) => `edit ${action.file}`,
-past: (action) => `edited ${action.file}`,
-ko: (action) => `${action.file} 고치기` },
+  phrases: {
+    en: (action) => `edit ${action.file}`,
+    past: (action) => `edited ${action.file}`,
+    ko: (action) => `${action.file} 고치기`,
+  },
 });
 
 const replace = defineAction('replace', {
@@ -330,9 +332,11 @@ const replace = defineAction('replace', {
   fields: { file: fileNameSchema, by: identitySchema },
   dispatch: (action) => runOperation({ verb: 'replace', file: action.file }, action.by),
   label: (action) => formatCommandLine({ verb: 'replace', file: action.file }),
-  phrases: { en: (action) => `send ${action.file}`,
-past: (action) => `sent ${action.file}`,
-ko: (action) => `${action.file} 보내기` },
+  phrases: {
+    en: (action) => `send ${action.file}`,
+    past: (action) => `sent ${action.file}`,
+    ko: (action) => `${action.file} 보내기`,
+  },
 });
 
 const KILL_TARGET_HELP = 'write the name of a component or node, or a pod such as pod/web-1';
@@ -378,8 +382,8 @@ const kill = defineAction('kill', {
     `kill ${action.target}${action.container === null ? '' : ` ${action.container}`}`,
   phrases: {
     en: (action) => `stop ${formatTargetEn(action.target)}`,
-past: (action) => `stopped ${formatTargetEn(action.target)}`,
-ko: (action) => `${formatTargetKo(action.target)} 정지`,
+    past: (action) => `stopped ${formatTargetEn(action.target)}`,
+    ko: (action) => `${formatTargetKo(action.target)} 정지`,
   },
   // Offered only for pods; processes have `crash`, which does the same.
   getAvailable: (scene) =>
@@ -482,8 +486,8 @@ const request = defineAction('request', {
   label: ({ method, path }) => `${method} ${path}`,
   phrases: {
     en: ({ method, path }) => `send ${method} ${path}`,
-past: ({ method, path }) => `sent ${method} ${path}`,
-ko: ({ method, path }) => `${method} ${path} 보내기`,
+    past: ({ method, path }) => `sent ${method} ${path}`,
+    ko: ({ method, path }) => `${method} ${path} 보내기`,
   },
 });
 
@@ -500,8 +504,8 @@ const hangup = defineAction('hangup', {
   dispatch: ({ request }) => sendToKubectl({ type: 'HANG_UP', request }),
   phrases: {
     en: ({ request }) => `close request ${request}`,
-past: ({ request }) => `closed request ${request}`,
-ko: ({ request }) => `요청 ${request} 끊기`,
+    past: ({ request }) => `closed request ${request}`,
+    ko: ({ request }) => `요청 ${request} 끊기`,
   },
 });
 
@@ -531,8 +535,8 @@ const flood = defineAction('flood', {
   },
   phrases: {
     en: ({ callers, weight = 1, path }) => `send ${callers * weight} × GET ${path}`,
-past: ({ callers, weight = 1, path }) => `sent ${callers * weight} × GET ${path}`,
-ko: ({ callers, weight = 1, path }) => `GET ${path} ${callers * weight}개 보내기`,
+    past: ({ callers, weight = 1, path }) => `sent ${callers * weight} × GET ${path}`,
+    ko: ({ callers, weight = 1, path }) => `GET ${path} ${callers * weight}개 보내기`,
   },
 });
 
@@ -564,9 +568,11 @@ const consoleLine = defineAction('kubectl', {
       ...(member && { member: context.resolveName(member) }),
     });
   },
-  phrases: { en: ({ command }) => command,
-past: ({ command }) => `ran ${command}`,
-ko: ({ command }) => `${command} 입력` },
+  phrases: {
+    en: ({ command }) => command,
+    past: ({ command }) => `ran ${command}`,
+    ko: ({ command }) => `${command} 입력`,
+  },
 });
 
 const interrupt = defineAction('interrupt', {
@@ -575,9 +581,7 @@ const interrupt = defineAction('interrupt', {
   example: {},
   fields: {},
   dispatch: () => sendToKubectl({ type: 'INTERRUPT' }),
-  phrases: { en: () => 'interrupt',
-past: () => 'interrupted',
-ko: () => '중단' },
+  phrases: { en: () => 'interrupt', past: () => 'interrupted', ko: () => '중단' },
 });
 
 export const kubectlActions = [

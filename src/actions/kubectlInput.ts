@@ -46,13 +46,15 @@ export const inputAction = defineAction('input', {
           ? 'save the file'
           : 'close the editor'
         : (key ?? `type ${text.slice(0, 80).trim()}`),
-past: ({ text = '', key, edits }) =>
+    past: ({ text = '', key, edits }) =>
       edits
         ? edits[0]
           ? 'saved the file'
           : 'closed the editor'
-        : (key ? `pressed ${key}` : `typed ${text.slice(0, 80).trim()}`),
-ko: ({ text = '', key, edits }) =>
+        : key
+          ? `pressed ${key}`
+          : `typed ${text.slice(0, 80).trim()}`,
+    ko: ({ text = '', key, edits }) =>
       edits
         ? edits[0]
           ? '파일 저장'

@@ -31,8 +31,8 @@ const cordon = defineAction('cordon', {
   label: (action) => `kubectl cordon ${action.node}`,
   phrases: {
     en: (action) => `cordon ${action.node}`,
-past: (action) => `cordoned ${action.node}`,
-ko: (action) => `${action.node} 스케줄링 막기`,
+    past: (action) => `cordoned ${action.node}`,
+    ko: (action) => `${action.node} 스케줄링 막기`,
   },
   getAvailable: (scene) =>
     listNodeTargets(scene, false).map((nodeTarget) =>
@@ -61,8 +61,8 @@ const uncordon = defineAction('uncordon', {
   label: (action) => `kubectl uncordon ${action.node}`,
   phrases: {
     en: (action) => `uncordon ${action.node}`,
-past: (action) => `uncordoned ${action.node}`,
-ko: (action) => `${action.node} 스케줄링 풀기`,
+    past: (action) => `uncordoned ${action.node}`,
+    ko: (action) => `${action.node} 스케줄링 풀기`,
   },
   getAvailable: (scene) =>
     listNodeTargets(scene, true).map((nodeTarget) =>
@@ -104,9 +104,11 @@ const drain = defineAction('drain', {
       by,
     ),
   label: (action) => formatCommandLine({ ...action, verb: 'drain' }),
-  phrases: { en: (action) => `drain ${action.node}`,
-past: (action) => `drained ${action.node}`,
-ko: (action) => `${action.node} 비우기` },
+  phrases: {
+    en: (action) => `drain ${action.node}`,
+    past: (action) => `drained ${action.node}`,
+    ko: (action) => `${action.node} 비우기`,
+  },
   getAvailable: (scene) =>
     listNodeTargets(scene).map((nodeTarget) => {
       const { name } = nodeTarget.view;
@@ -154,8 +156,9 @@ function defineNodeMarkAction<const N extends 'label' | 'taint'>(
     label: (action) => formatCommandLine({ ...action, verb: name }),
     phrases: {
       en: (action) => `${name} ${action.node} ${action.changes.join(' ')}`,
-past: (action) => `${name === 'label' ? 'labeled' : 'tainted'} ${action.node} ${action.changes.join(' ')}`,
-ko: (action) => `${action.node} ${ko} ${action.changes.join(' ')}`,
+      past: (action) =>
+        `${name === 'label' ? 'labeled' : 'tainted'} ${action.node} ${action.changes.join(' ')}`,
+      ko: (action) => `${action.node} ${ko} ${action.changes.join(' ')}`,
     },
     getAvailable,
   });

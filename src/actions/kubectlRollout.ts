@@ -66,8 +66,8 @@ const setImage = defineAction('setImage', {
     formatCommandLine({ ...action, verb: 'setImage', object: toObjectSelector(action) }),
   phrases: {
     en: ({ object, image }) => `update ${object} to ${image}`,
-past: ({ object, image }) => `updated ${object} to ${image}`,
-ko: ({ object, image }) => `${object} 새 이미지 ${image}`,
+    past: ({ object, image }) => `updated ${object} to ${image}`,
+    ko: ({ object, image }) => `${object} 새 이미지 ${image}`,
   },
   getAvailable: (scene) =>
     listRolloutTargets(scene).map((workload) => {
@@ -97,9 +97,11 @@ const rollBack = defineAction('rollBack', {
     runOperation({ verb: 'rollBack', object: toObjectSelector(rest), toRevision }, rest.by),
   label: (action) =>
     formatCommandLine({ ...action, verb: 'rollBack', object: toObjectSelector(action) }),
-  phrases: { en: ({ object }) => `roll back ${object}`,
-past: ({ object }) => `rolled back ${object}`,
-ko: ({ object }) => `${object} 롤백` },
+  phrases: {
+    en: ({ object }) => `roll back ${object}`,
+    past: ({ object }) => `rolled back ${object}`,
+    ko: ({ object }) => `${object} 롤백`,
+  },
   getAvailable: (scene) =>
     listRolloutTargets(scene).map((workload) => {
       const command = `kubectl rollout undo ${workload.commandArgs}`;
@@ -154,8 +156,8 @@ const expose = defineAction('expose', {
     formatCommandLine({ ...action, verb: 'expose', object: toObjectSelector(action) }),
   phrases: {
     en: ({ object }) => `expose ${object}`,
-past: ({ object }) => `exposed ${object}`,
-ko: ({ object }) => `${object} 서비스 만들기`,
+    past: ({ object }) => `exposed ${object}`,
+    ko: ({ object }) => `${object} 서비스 만들기`,
   },
   getAvailable: ({ entities }) => {
     const ids = new Set(entities.map(({ id }) => id));

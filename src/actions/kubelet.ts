@@ -23,8 +23,8 @@ interface ZonePowerFields {
 
 const powerLabels = {
   en: ({ zone, to }: ZonePowerFields) => `turn zone ${zone} ${to}`,
-past: ({ zone, to }: ZonePowerFields) => `turned zone ${zone} ${to}`,
-ko: ({ zone, to }: ZonePowerFields) => `${zone} 영역 ${to === 'on' ? '켜기' : '끄기'}`,
+  past: ({ zone, to }: ZonePowerFields) => `turned zone ${zone} ${to}`,
+  ko: ({ zone, to }: ZonePowerFields) => `${zone} 영역 ${to === 'on' ? '켜기' : '끄기'}`,
 };
 
 const powerAction = defineAction('power', {
@@ -103,8 +103,8 @@ const podFaultAction = defineAction('afflict', {
   },
   phrases: {
     en: ({ pod, to }) => `make ${pod} ${faultTexts.en[to]}`,
-past: ({ pod, to }) => `made ${pod} ${faultTexts.en[to]}`,
-ko: ({ pod, to }) => `${pod} ${faultTexts.ko[to]}`,
+    past: ({ pod, to }) => `made ${pod} ${faultTexts.en[to]}`,
+    ko: ({ pod, to }) => `${pod} ${faultTexts.ko[to]}`,
   },
   getAvailable: ({ entities }) =>
     entities
@@ -174,9 +174,9 @@ const fillAction = defineAction('fill', {
   phrases: {
     en: ({ target, what, leaves }) =>
       `${fillTexts.en[leaves === 'all' ? 'free' : 'fill'][what]} of ${target}`,
-past: ({ target, what, leaves }) =>
+    past: ({ target, what, leaves }) =>
       `${leaves === 'all' ? 'freed' : 'filled'} the ${what} of ${target}`,
-ko: ({ target, what, leaves }) =>
+    ko: ({ target, what, leaves }) =>
       `${target} ${fillTexts.ko[leaves === 'all' ? 'free' : 'fill'][what]}`,
   },
 });
@@ -192,8 +192,8 @@ const loadAction = defineAction('load', {
   },
   phrases: {
     en: ({ label, cpu }) => `set the load on ${label} to ${cpu} CPU`,
-past: ({ label, cpu }) => `set the load on ${label} to ${cpu} CPU`,
-ko: ({ label, cpu }) => `${label} 부하 CPU ${cpu}`,
+    past: ({ label, cpu }) => `set the load on ${label} to ${cpu} CPU`,
+    ko: ({ label, cpu }) => `${label} 부하 CPU ${cpu}`,
   },
   getAvailable: (scene) =>
     scene.entities.flatMap((entity) =>

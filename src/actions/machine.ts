@@ -123,9 +123,9 @@ const editFile = defineAction('editFile', {
   phrases: {
     en: ({ node, path, moveTo, remove }) =>
       `${moveTo ? 'move' : remove ? 'remove' : 'edit'} ${path.replace(/.*\//, '')} on ${node}`,
-past: ({ node, path, moveTo, remove }) =>
+    past: ({ node, path, moveTo, remove }) =>
       `${moveTo ? 'moved' : remove ? 'removed' : 'edited'} ${path.replace(/.*\//, '')} on ${node}`,
-ko: ({ node, path, moveTo, remove }) =>
+    ko: ({ node, path, moveTo, remove }) =>
       `${node}의 ${path.replace(/.*\//, '')} ${moveTo ? '이동' : remove ? '삭제' : '수정'}`,
   },
   getAvailable: (scene) => listRunningMachines(scene).flatMap(getManifestActions),
@@ -135,11 +135,11 @@ const VERBS = ['start', 'stop', 'restart', 'enable', 'disable', 'daemon-reload']
 const UNITS = ['kubelet', 'containerd'] as const;
 
 function formatSystemctlCommand({ verb, unit }: { verb: string; unit: string }): string {
-return `systemctl ${verb === 'daemon-reload' ? verb : `${verb} ${unit}`}`;
+  return `systemctl ${verb === 'daemon-reload' ? verb : `${verb} ${unit}`}`;
 }
 
 function formatSystemctl(action: { node: string; verb: string; unit: string }): string {
-return `${action.node}: ${formatSystemctlCommand(action)}`;
+  return `${action.node}: ${formatSystemctlCommand(action)}`;
 }
 
 const systemctl = defineAction('systemctl', {
@@ -158,9 +158,11 @@ const systemctl = defineAction('systemctl', {
       verb === 'daemon-reload' ? { kind: 'daemonReload' } : { kind: 'unit', unit, verb };
     return sendToMachines(node, context, { type: 'MACHINE_CHANGE', changes: [change] });
   },
-  phrases: { en: formatSystemctl,
-past: (action) => `ran ${formatSystemctlCommand(action)} on ${action.node}`,
-ko: (action) => `${formatSystemctl(action)} 실행` },
+  phrases: {
+    en: formatSystemctl,
+    past: (action) => `ran ${formatSystemctlCommand(action)} on ${action.node}`,
+    ko: (action) => `${formatSystemctl(action)} 실행`,
+  },
   getAvailable: (scene) =>
     listRunningMachines(scene).flatMap(({ name: node, units }) =>
       UNITS.map((unit) => {

@@ -22,7 +22,9 @@ export const moveAction = defineAction('move', {
     ),
   },
   dispatch: () => [],
-  phrases: { en: ({ choice }) => `choose ${choice}`,
-past: ({ choice }) => `chose ${choice}`,
-ko: ({ choice }) => `${choice} 선택` },
+  phrases: {
+    en: ({ choice }) => `choose ${choice}`,
+    past: ({ choice }) => `chose ${choice}`,
+    ko: ({ choice }) => `${choice} 선택`,
+  },
 });

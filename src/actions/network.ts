@@ -37,15 +37,15 @@ const partition = defineAction('partition', {
   label: ({ groups }) => `cut ${formatSides(groups)}`,
   phrases: {
     en: ({ groups }) => `cut ${formatSides(groups)}`,
-past: ({ groups }) => `cut ${formatSides(groups)}`,
-ko: ({ groups }) => `네트워크 끊기 ${formatSides(groups)}`,
+    past: ({ groups }) => `cut ${formatSides(groups)}`,
+    ko: ({ groups }) => `네트워크 끊기 ${formatSides(groups)}`,
   },
 });
 
 const zonePhrases = {
   en: ({ zones }: { readonly zones: readonly string[] }) => `cut zone ${zones.join(', ')} off`,
-past: ({ zones }: { readonly zones: readonly string[] }) => `cut zone ${zones.join(', ')} off`,
-ko: ({ zones }: { readonly zones: readonly string[] }) => `${zones.join(', ')} 영역 끊기`,
+  past: ({ zones }: { readonly zones: readonly string[] }) => `cut zone ${zones.join(', ')} off`,
+  ko: ({ zones }: { readonly zones: readonly string[] }) => `${zones.join(', ')} 영역 끊기`,
 };
 
 const cutZones = defineAction('cutZones', {
@@ -91,9 +91,11 @@ const heal = defineAction('heal', {
     toNetworkMessage(action, context),
   ],
   label: () => 'heal',
-  phrases: { en: () => 'heal the network',
-past: () => 'healed the network',
-ko: () => '네트워크 복구' },
+  phrases: {
+    en: () => 'heal the network',
+    past: () => 'healed the network',
+    ko: () => '네트워크 복구',
+  },
   getAvailable: ({ network }) =>
     network !== null && (network.cuts.length > 0 || network.flapping.length > 0)
       ? [
@@ -121,8 +123,8 @@ const cut = defineAction('cut', {
   label: (action) => `cut ${formatLinkEnds(action)}`,
   phrases: {
     en: (action) => `cut ${formatLinkEnds(action)}`,
-past: (action) => `cut ${formatLinkEnds(action)}`,
-ko: (action) => `${formatLinkEnds(action)} 끊기`,
+    past: (action) => `cut ${formatLinkEnds(action)}`,
+    ko: (action) => `${formatLinkEnds(action)} 끊기`,
   },
 });
 
@@ -138,8 +140,8 @@ const isolate = defineAction('isolate', {
   label: (action) => `isolate ${action.target}`,
   phrases: {
     en: (action) => `isolate ${formatTargetEn(action.target)}`,
-past: (action) => `isolated ${formatTargetEn(action.target)}`,
-ko: (action) => `${formatTargetKo(action.target)} 고립`,
+    past: (action) => `isolated ${formatTargetEn(action.target)}`,
+    ko: (action) => `${formatTargetKo(action.target)} 고립`,
   },
   getAvailable: (scene) =>
     buildProcessActions(scene, {
@@ -174,8 +176,8 @@ const reconnect = defineAction('reconnect', {
   label: (action) => `reconnect ${formatLinkEnds(action)}`,
   phrases: {
     en: (action) => `reconnect ${formatLinkEnds(action)}`,
-past: (action) => `reconnected ${formatLinkEnds(action)}`,
-ko: (action) => `${formatLinkEnds(action)} 다시 연결`,
+    past: (action) => `reconnected ${formatLinkEnds(action)}`,
+    ko: (action) => `${formatLinkEnds(action)} 다시 연결`,
   },
   getAvailable: (scene) =>
     buildProcessActions(scene, {
@@ -206,8 +208,8 @@ const link = defineAction('link', {
   label: (action) => `link ${formatLinkEnds(action)}`,
   phrases: {
     en: (action) => `change the link ${formatLinkEnds(action)}`,
-past: (action) => `changed the link ${formatLinkEnds(action)}`,
-ko: (action) => `${formatLinkEnds(action)} 링크 변경`,
+    past: (action) => `changed the link ${formatLinkEnds(action)}`,
+    ko: (action) => `${formatLinkEnds(action)} 링크 변경`,
   },
 });
 
@@ -221,8 +223,8 @@ const relocate = defineAction('relocate', {
   dispatch: (action, context) => [toNetworkMessage(action, context)],
   phrases: {
     en: ({ target, beside }) => `move ${target} to the region of ${beside}`,
-past: ({ target, beside }) => `moved ${target} to the region of ${beside}`,
-ko: ({ target, beside }) => `${withParticle(target, '을/를')} ${beside}의 리전으로 이동`,
+    past: ({ target, beside }) => `moved ${target} to the region of ${beside}`,
+    ko: ({ target, beside }) => `${withParticle(target, '을/를')} ${beside}의 리전으로 이동`,
   },
 });
 
@@ -256,8 +258,9 @@ const distance = defineAction('distance', {
   },
   phrases: {
     en: ({ targets, delay }) => `move ${targets.join(', ')} to a distance of ${delay / 1_000} ms`,
-past: ({ targets, delay }) => `moved ${targets.join(', ')} to a distance of ${delay / 1_000} ms`,
-ko: ({ targets, delay }) => `${targets.join(', ')}까지의 거리를 ${delay / 1_000} ms로 변경`,
+    past: ({ targets, delay }) =>
+      `moved ${targets.join(', ')} to a distance of ${delay / 1_000} ms`,
+    ko: ({ targets, delay }) => `${targets.join(', ')}까지의 거리를 ${delay / 1_000} ms로 변경`,
   },
 });
 
@@ -268,9 +271,11 @@ const network = defineAction('network', {
   fields: linkQualityFields,
   dispatch: (action, context) => [toNetworkMessage(action, context)],
   label: () => 'all links changed',
-  phrases: { en: () => 'change all links',
-past: () => 'changed all links',
-ko: () => '모든 링크 변경' },
+  phrases: {
+    en: () => 'change all links',
+    past: () => 'changed all links',
+    ko: () => '모든 링크 변경',
+  },
 });
 
 const flap = defineAction('flap', {
@@ -298,8 +303,8 @@ const flap = defineAction('flap', {
   label: (action) => `flap ${action.target}`,
   phrases: {
     en: (action) => `let ${formatTargetEn(action.target)} flap`,
-past: (action) => `let ${formatTargetEn(action.target)} flap`,
-ko: (action) => `${formatTargetKo(action.target)} 플래핑`,
+    past: (action) => `let ${formatTargetEn(action.target)} flap`,
+    ko: (action) => `${formatTargetKo(action.target)} 플래핑`,
   },
 });
 

@@ -48,8 +48,8 @@ const restart = defineAction('restart', {
   dispatch: (action, context) => sendToAll(context.findProcesses(action.target), { type: 'START' }),
   phrases: {
     en: (action) => `restart ${formatTargetEn(action.target)}`,
-past: (action) => `restarted ${formatTargetEn(action.target)}`,
-ko: (action) => `${formatTargetKo(action.target)} 재시작`,
+    past: (action) => `restarted ${formatTargetEn(action.target)}`,
+    ko: (action) => `${formatTargetKo(action.target)} 재시작`,
   },
   label: (action) => `restart ${action.target}`,
   getAvailable: (scene) =>
@@ -80,8 +80,8 @@ const resume = defineAction('resume', {
     sendToAll(context.findProcesses(action.target), { type: 'RESUME' }),
   phrases: {
     en: (action) => `resume ${formatTargetEn(action.target)}`,
-past: (action) => `resumed ${formatTargetEn(action.target)}`,
-ko: (action) => `${formatTargetKo(action.target)} 재개`,
+    past: (action) => `resumed ${formatTargetEn(action.target)}`,
+    ko: (action) => `${formatTargetKo(action.target)} 재개`,
   },
   label: (action) => `resume ${action.target}`,
   getAvailable: (scene) =>
@@ -127,9 +127,11 @@ const crash = defineAction('crash', {
   phrases: {
     en: ({ target, signal }) =>
       signal === 'KILL' ? `stop ${formatTargetEn(target)}` : `shut ${formatTargetEn(target)} down`,
-past: ({ target, signal }) =>
-      signal === 'KILL' ? `stopped ${formatTargetEn(target)}` : `shut ${formatTargetEn(target)} down`,
-ko: ({ target, signal }) =>
+    past: ({ target, signal }) =>
+      signal === 'KILL'
+        ? `stopped ${formatTargetEn(target)}`
+        : `shut ${formatTargetEn(target)} down`,
+    ko: ({ target, signal }) =>
       `${formatTargetKo(target)} ${signal === 'KILL' ? '정지' : '정상 종료'}`,
   },
   label: ({ target, signal, powerCut }) =>
@@ -177,8 +179,8 @@ const pause = defineAction('pause', {
   dispatch: (action, context) => sendToAll(context.findProcesses(action.target), { type: 'PAUSE' }),
   phrases: {
     en: (action) => `pause ${formatTargetEn(action.target)}`,
-past: (action) => `paused ${formatTargetEn(action.target)}`,
-ko: (action) => `${formatTargetKo(action.target)} 일시 정지`,
+    past: (action) => `paused ${formatTargetEn(action.target)}`,
+    ko: (action) => `${formatTargetKo(action.target)} 일시 정지`,
   },
   label: (action) => `pause ${action.target}`,
   getAvailable: (scene) =>
@@ -260,9 +262,9 @@ export function defineFireAction(
     phrases: {
       en: ({ target: targetName, event }) =>
         manualEvents[event]?.en(formatTargetEn(targetName)) ?? event,
-past: ({ target: targetName, event }) =>
+      past: ({ target: targetName, event }) =>
         manualEvents[event]?.past(formatTargetEn(targetName)) ?? event,
-ko: ({ target: targetName, event }) =>
+      ko: ({ target: targetName, event }) =>
         manualEvents[event]?.ko(formatTargetKo(targetName)) ?? event,
     },
     getAvailable: (scene) =>

@@ -83,7 +83,7 @@ export function describeAction(action: Action, lang: 'en' | 'ko'): string {
 
 /** In English, without the subject: "scaled web to 6". */
 export function describePastAction(action: Action): string {
-return getActionDefinition(action).phrases.past(action);
+  return getActionDefinition(action).phrases.past(action);
 }
 
 /** Describes the first two actions and counts the rest. */

@@ -33,8 +33,8 @@ const useKubernetes = defineAction('useKubernetes', {
   dispatch: () => [],
   phrases: {
     en: ({ version }) => `Kubernetes ${version}`,
-past: ({ version }) => `switched to Kubernetes ${version}`,
-ko: ({ version }) => `쿠버네티스 ${version}`,
+    past: ({ version }) => `switched to Kubernetes ${version}`,
+    ko: ({ version }) => `쿠버네티스 ${version}`,
   },
 });
 
@@ -54,9 +54,11 @@ const useEtcd = defineAction('useEtcd', {
     ),
   },
   dispatch: () => [],
-  phrases: { en: ({ version }) => `etcd ${version}`,
-past: ({ version }) => `switched to etcd ${version}`,
-ko: ({ version }) => `etcd 버전 ${version}` },
+  phrases: {
+    en: ({ version }) => `etcd ${version}`,
+    past: ({ version }) => `switched to etcd ${version}`,
+    ko: ({ version }) => `etcd 버전 ${version}`,
+  },
 });
 
 export const releaseActions = [useKubernetes, useEtcd] as const;

@@ -64,8 +64,8 @@ const reconfigureAction = defineAction('reconfigure', {
   },
   phrases: {
     en: (action) => `reconfigure ${action.profile ?? action.target}: ${formatChanges(action)}`,
-past: (action) => `reconfigured ${action.profile ?? action.target}: ${formatChanges(action)}`,
-ko: (action) => `${action.profile ?? action.target} 설정 변경: ${formatChanges(action)}`,
+    past: (action) => `reconfigured ${action.profile ?? action.target}: ${formatChanges(action)}`,
+    ko: (action) => `${action.profile ?? action.target} 설정 변경: ${formatChanges(action)}`,
   },
 });
 

@@ -18,11 +18,11 @@ const phrases = {
     rate === 0
       ? `stop the requests to ${service}`
       : `send requests to ${service} (${rate * weight}/s)`,
-past: ({ service, rate, weight = 1 }: LoadPhrase) =>
+  past: ({ service, rate, weight = 1 }: LoadPhrase) =>
     rate === 0
       ? `stopped the requests to ${service}`
       : `sent requests to ${service} (${rate * weight}/s)`,
-ko: ({ service, rate, weight = 1 }: LoadPhrase) =>
+  ko: ({ service, rate, weight = 1 }: LoadPhrase) =>
     rate === 0 ? `${service} 요청 멈추기` : `${service}에 요청 보내기 (초당 ${rate * weight}개)`,
 };
 

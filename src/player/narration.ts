@@ -30,12 +30,22 @@ export type Segment =
 const CODE_SPAN = /`([^`]+)`/;
 
 export function renderNarration(template: string, facts: Facts, lang: Lang): Segment[] {
-const values = Object.fromEntries(Object.entries(facts).map(([name, fact]) => [name, formatFact(fact)]));
-// Times and durations end in 초 when read aloud, however they are written.
-const chooseFactParticle = (text: string, pair: string, name: string): string => chooseParticle(isTime(facts[name]) ? '초' : text, pair);
-const options = lang === 'ko' ? { chooseParticle: chooseFactParticle } : {};
-return template.split(CODE_SPAN).flatMap((text, i): Segment[] =>
-i % 2 === 1 ? [{ kind: 'code', text }] : fillTemplate(text, values, options).map((part) => part.kind === 'value' ? { ...part, kind: 'fact' } : part));
+  const values = Object.fromEntries(
+    Object.entries(facts).map(([name, fact]) => [name, formatFact(fact)]),
+  );
+  // Times and durations end in 초 when read aloud, however they are written.
+  const chooseFactParticle = (text: string, pair: string, name: string): string =>
+    chooseParticle(isTime(facts[name]) ? '초' : text, pair);
+  const options = lang === 'ko' ? { chooseParticle: chooseFactParticle } : {};
+  return template
+    .split(CODE_SPAN)
+    .flatMap((text, i): Segment[] =>
+      i % 2 === 1
+        ? [{ kind: 'code', text }]
+        : fillTemplate(text, values, options).map((part) =>
+            part.kind === 'value' ? { ...part, kind: 'fact' } : part,
+          ),
+    );
 }
 
 /**
@@ -78,7 +88,7 @@ export function toPlainText(segments: readonly Segment[]): string {
 }
 
 function isTime(fact: FactValue | undefined): boolean {
-return fact?.kind === 'duration' || fact?.kind === 'time';
+  return fact?.kind === 'duration' || fact?.kind === 'time';
 }
 
 function isAbove(fact: FactValue | undefined, limit: number): boolean {

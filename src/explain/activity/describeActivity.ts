@@ -3,12 +3,12 @@
 import { API_STAGE_NAMES } from '../../i18n/apiStages';
 import { capitalize } from '../../i18n/capitalize';
 import { chooseParticle } from '../../i18n/korean';
+import { fillTemplate } from '../../i18n/template';
 import type { Lang } from '../../i18n/text';
 import type { RequestStage } from '../../sim/apiserver/types';
 import type { LaneSpec } from '../../sim/consistency/types';
 import { formatPodName, type PodName, shortenPodNames } from '../podNames';
 import { type Actor, type ActorTone, describeActor } from './describeActor';
-import { fillTemplate } from '../../i18n/template';
 import { ACTIVITY_TEXTS } from './texts';
 import type { FeedRow } from './types';
 
@@ -111,10 +111,10 @@ export function fillFromRow(
           : `${nodes.length} nodes`,
     phrase: values[lang] ?? shortenCommand(command),
   };
-return fillTemplate(template, words, { count, chooseParticle }).map((part) => ({
-text: part.kind === 'missing' ? '?' : part.text,
-isCode: part.kind !== 'text' && CODE_VALUES.has(part.name),
-}));
+  return fillTemplate(template, words, { count, chooseParticle }).map((part) => ({
+    text: part.kind === 'missing' ? '?' : part.text,
+    isCode: part.kind !== 'text' && CODE_VALUES.has(part.name),
+  }));
 }
 
 /** Returns `create web` for `kubectl create deployment web --image=nginx`. */

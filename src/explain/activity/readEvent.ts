@@ -63,5 +63,9 @@ function readAction(ctx: ReaderContext): void {
     return;
   }
   const { phrases } = getActionDefinition(action);
-  ctx.report({ kind: 'action', actor, values: { en: phrases.en(action), did: phrases.past(action), ko: phrases.ko(action) } });
+  ctx.report({
+    kind: 'action',
+    actor,
+    values: { en: phrases.en(action), did: phrases.past(action), ko: phrases.ko(action) },
+  });
 }

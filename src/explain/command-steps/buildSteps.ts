@@ -7,7 +7,7 @@ import { foldRounds, isFolded } from './foldRounds';
 import { getWorker, hideCause, selectWork } from './selectWork';
 import { getStepTarget } from './stepTarget';
 import type { CommandStep } from './types';
-import { JOINT_KINDS, getComponent, getStepKind, type Work } from './work';
+import { getComponent, getStepKind, JOINT_KINDS, type Work } from './work';
 
 const MAX_STEPS = 9;
 const MAX_PARTS = 5;

@@ -11,10 +11,7 @@ import {
 import { type ActorTone, describeActor } from '../activity/describeActor';
 import { ACTIVITY_TEXTS } from '../activity/texts';
 import type { FeedRow } from '../activity/types';
-import {
-  LINE_TEXTS,
-type LineKind,  SENTENCE_TEXTS,
-} from './lineTexts';
+import { LINE_TEXTS, type LineKind, SENTENCE_TEXTS } from './lineTexts';
 import { PLURAL_PRESENT_TEXTS, PRESENT_TEXTS } from './presentTexts';
 import { STALL_TEXTS, WAIT_TEXTS } from './stallTexts';
 import type { CommandStep } from './types';
@@ -63,7 +60,9 @@ export function describeStep(
   const [first] = step.rows;
   // Only the scheduler decides differently for each piece.
   const row = (first.kind === 'bound' && step.parts[part]?.row) || first;
-  const line = describeRows(step.rows, context, (item) => isFuture ? getPresentTemplate(item, lang) : getLineTemplate(item, lang));
+  const line = describeRows(step.rows, context, (item) =>
+    isFuture ? getPresentTemplate(item, lang) : getLineTemplate(item, lang),
+  );
   const sentence =
     step.rows.length > 1 && row === first
       ? [...describeRows(step.rows, context, (item) => getLineTemplate(item, lang)), plain('.')]
@@ -115,22 +114,24 @@ function getSentenceTemplate(row: FeedRow, lang: Lang): string {
 }
 
 function getLineKind(row: FeedRow): LineKind {
-const { kind, values } = row;
-if (isNeedlessEviction(row)) return 'evictionNeedless';
-if (kind === 'scaled' && values.version === 'old') return 'scaledOld';
-if (kind === 'scaled' && values.version === 'new') return 'scaledNew';
-if ((kind === 'bound' || kind === 'started') && isPartial(row)) return `${kind}Some`;
-return kind;
+  const { kind, values } = row;
+  if (isNeedlessEviction(row)) return 'evictionNeedless';
+  if (kind === 'scaled' && values.version === 'old') return 'scaledOld';
+  if (kind === 'scaled' && values.version === 'new') return 'scaledNew';
+  if ((kind === 'bound' || kind === 'started') && isPartial(row)) return `${kind}Some`;
+  return kind;
 }
 
 function getLineTemplate(row: FeedRow, lang: Lang): string {
-return LINE_TEXTS[getLineKind(row)]?.[lang] ?? ACTIVITY_TEXTS[row.kind][lang].replace(/\.( .*)?$/, '');
+  return (
+    LINE_TEXTS[getLineKind(row)]?.[lang] ?? ACTIVITY_TEXTS[row.kind][lang].replace(/\.( .*)?$/, '')
+  );
 }
 
 function getPresentTemplate(row: FeedRow, lang: Lang): string {
-const isPlural = lang === 'en' && row.actor.includes(',');
-const lines = isPlural ? PLURAL_PRESENT_TEXTS : PRESENT_TEXTS[lang];
-return lines[getLineKind(row)] ?? getLineTemplate(row, lang);
+  const isPlural = lang === 'en' && row.actor.includes(',');
+  const lines = isPlural ? PLURAL_PRESENT_TEXTS : PRESENT_TEXTS[lang];
+  return lines[getLineKind(row)] ?? getLineTemplate(row, lang);
 }
 
 /** Joins the rows as clauses, and names each actor once. */

@@ -2,7 +2,13 @@
 
 import type { ActivityKind, ActivityText } from '../activity/texts';
 
-export type LineKind = ActivityKind | 'scaledOld' | 'scaledNew' | 'boundSome' | 'startedSome' | 'evictionNeedless';
+export type LineKind =
+  | ActivityKind
+  | 'scaledOld'
+  | 'scaledNew'
+  | 'boundSome'
+  | 'startedSome'
+  | 'evictionNeedless';
 
 export const LINE_TEXTS: Readonly<Partial<Record<LineKind, ActivityText>>> = {
   writeCommitted: {
@@ -63,27 +69,30 @@ export const LINE_TEXTS: Readonly<Partial<Record<LineKind, ActivityText>>> = {
   },
   joined: { en: 'began to serve clients', ko: '클라이언트 요청을 받기 시작했어요' },
   answered: { en: 'received the response', ko: '응답을 받았어요' },
-// A ReplicaSet's name ends in a hash, so a step calls it by its part in the rollout.
-scaledOld: {
+  // A ReplicaSet's name ends in a hash, so a step calls it by its part in the rollout.
+  scaledOld: {
     en: 'scaled the old ReplicaSet from {from} to {to}',
     ko: '이전 레플리카셋을 {from}개에서 {to}개로 줄였어요',
   },
-scaledNew: {
+  scaledNew: {
     en: 'scaled the new ReplicaSet from {from} to {to}',
     ko: '새 레플리카셋을 {from}개에서 {to}개로 늘렸어요',
   },
-scaled: {
+  scaled: {
     en: 'scaled a ReplicaSet of {name} from {from} to {to}',
     ko: '{name}의 레플리카셋을 {from}개에서 {to}개로 조정했어요',
   },
-// For work on only some of a command's pods.
-boundSome: { en: 'chose nodes for {podCount}', ko: '{podCount}의 노드를 선택했어요' },
-  startedSome: { en: 'started the containers of {podCount}', ko: '{podCount}의 컨테이너를 시작했어요' },
-// The pod was not spared: something else has deleted it first.
-evictionNeedless: {
-  en: 'dropped its plan to evict {podCount}, which [was|were] already deleted',
-  ko: '{pods:이/가} 이미 삭제돼서 축출 계획을 취소했어요',
-},
+  // For work on only some of a command's pods.
+  boundSome: { en: 'chose nodes for {podCount}', ko: '{podCount}의 노드를 선택했어요' },
+  startedSome: {
+    en: 'started the containers of {podCount}',
+    ko: '{podCount}의 컨테이너를 시작했어요',
+  },
+  // The pod was not spared: something else has deleted it first.
+  evictionNeedless: {
+    en: 'dropped its plan to evict {podCount}, which [was|were] already deleted',
+    ko: '{pods:이/가} 이미 삭제돼서 축출 계획을 취소했어요',
+  },
 };
 
 /** Sentences that say more in a step than in the feed. */

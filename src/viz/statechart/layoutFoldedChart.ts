@@ -4,7 +4,7 @@
  */
 
 import { type FoldedEdge, getEdgeId } from '../../sim/inspection/foldedChart';
-import { type Area, area, areasOverlap, clamp, getCenter } from '../geometry';
+import { type Area, area, areasOverlap, clamp, getCenter, type Point } from '../geometry';
 import { createKitMark } from '../kit/kitMark';
 import { createArrowMark } from '../kit/link';
 import { fitMarkText, type Mark, markText, type Tone } from '../marks';
@@ -34,11 +34,17 @@ export interface DiagramEdge extends FoldedEdge {
   readonly status: 'lit' | 'taken' | 'idle';
 }
 
+export interface FoldedLayout {
+readonly marks: readonly Mark[];
+/** The line of each arrow, by its edge's ID. */
+readonly routes: Readonly<Record<string, readonly Point[]>>;
+}
+
 /** In pixels: the width of the unpainted stroke that takes an edge's clicks. */
 const TARGET_WIDTH = 32;
 const LINE_HEIGHT = 1.2;
 
-export function layoutFoldedChart(diagram: FoldedDiagram, bounds: Area, fontSize: number): Mark[] {
+export function layoutFoldedChart(diagram: FoldedDiagram, bounds: Area, fontSize: number): FoldedLayout {
   const { tone, states, edges } = diagram;
   const names = states.map(({ name }) => name);
   const grid = placeStates(names, edges, bounds, fontSize);
@@ -57,12 +63,14 @@ export function layoutFoldedChart(diagram: FoldedDiagram, bounds: Area, fontSize
     );
   const labels = routed.flatMap(({ edge, route }) => layoutReason(edge, route, tone, grid));
   const litLabel = labels.find(({ state }) => state === 'lit');
-  return [
+  const marks = [
     ...arrows,
     ...litLine,
     ...labels.filter((label) => label === litLabel || !litLabel || !areasOverlap(label, litLabel)),
     ...states.flatMap((state) => layoutState(state, tone, grid)),
   ];
+const routes = Object.fromEntries(routed.map(({ edge, route }) => [getEdgeId(edge), route.points]));
+return { marks, routes };
 }
 
 function createEdgeMark(edge: DiagramEdge, route: EdgeRoute, tone: Tone, fontSize: number): Mark {

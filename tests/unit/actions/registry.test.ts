@@ -82,7 +82,9 @@ describe.each(definitions.map((verb) => [verb.name, verb] as const))(
         if ('target' in action && action.target != null && !ROLES.includes(action.target))
           expect(words).toContain(action.target);
       }
-expect(verb.phrases.past(action)).toMatch(/^([a-z]+ed|chose|cut|let|made|ran|read|sent|set|shut|wrote)\b/);
+      expect(verb.phrases.past(action)).toMatch(
+        /^([a-z]+ed|chose|cut|let|made|ran|read|sent|set|shut|wrote)\b/,
+      );
       expect(verb.phrases.ko(action)).toMatch(/[가-힣]/);
       expect(verb.label(action)).not.toMatch(/undefined|null|object/);
     });

@@ -12,6 +12,7 @@ import type { Firing } from '../../../sim/inspection/foldedChart';
 import { isCanceled, logError, toError } from '../../../store/logError';
 import { Drawing } from '../../../viz/Drawing';
 import { drawMarks } from '../../../viz/drawMarks';
+import { drawMovingTokens } from './drawMovingTokens';
 import { foldedTexts } from './foldedTexts';
 import {
   describeReason,
@@ -96,7 +97,7 @@ export function FoldedChart({
         className="folded-chart-drawing"
         caption={texts.titles[view.machine][0] ?? ''}
         marks={drawing}
-        draw={drawMarks}
+        draw={isStill ? drawMarks : drawMovingTokens}
         scale={1}
         // An edge is rarely aligned with the center of its state.
         offAxisWeight={0.5}

@@ -19,7 +19,7 @@ import { createKitMark } from '../../../viz/kit/kitMark';
 import { createLabelMark } from '../../../viz/kit/label';
 import { pathData } from '../../../viz/kit/paths';
 import { fitMarkText, type Mark, type Tone } from '../../../viz/marks';
-import { type DiagramEdge, layoutFoldedChart } from '../../../viz/statechart/layoutFoldedChart';
+import { type DiagramEdge, type FoldedLayout, layoutFoldedChart } from '../../../viz/statechart/layoutFoldedChart';
 import { layoutTokens } from '../../../viz/statechart/layoutTokens';
 import { type FoldedTexts, foldedTexts } from './foldedTexts';
 import { type Occupancy, readOccupancy } from './occupancy';
@@ -34,6 +34,12 @@ export interface MachineInput extends Pick<PanelProps, 'size' | 'variant'> {
   readonly hidesConditions?: boolean;
 }
 
+export interface MachineDrawing extends Size, FoldedLayout {
+readonly machine: FoldedChartId;
+readonly occupancy: Occupancy;
+readonly fontSize: number;
+}
+
 /** The entity of the title, which opens the whole statechart. */
 export const WHOLE_MACHINE = 'statechart/whole';
 
@@ -45,7 +51,7 @@ const TONES: Readonly<Record<FoldedChartId, Tone>> = {
 /** In font sizes. A larger box leaves a margin. */
 const MAX_SIZE = { width: 25, height: 38 };
 
-export function layoutMachine(input: MachineInput): Size & { readonly marks: readonly Mark[] } {
+export function layoutMachine(input: MachineInput): MachineDrawing {
   const { view, size } = input;
   const texts = foldedTexts[input.lang];
   const occupancy = readOccupancy(view, input.objects, input.subject);
@@ -64,14 +70,16 @@ export function layoutMachine(input: MachineInput): Size & { readonly marks: rea
     }));
   const edges = view.edges.map((edge) => describeEdge(edge, occupancy, input));
   const tone = isOff ? 'muted' : TONES[view.machine];
+const chart = layoutFoldedChart({ tone, states, edges }, body, fontSize);
   const marks = [
     createTitleMark(texts.titles[view.machine], texts.whole, header, fontSize),
-    ...layoutFoldedChart({ tone, states, edges }, body, fontSize),
+    ...chart.marks,
     ...(hasOff ? layoutOffRow(occupancy, texts, footer, fontSize) : []),
   ];
   // A token animates only if its DOM element is not reordered, so tokens come last, sorted.
   const getOrder = ({ data }: Mark) => (data?.token === undefined ? '' : `token ${data.token}`);
-  return { ...size, marks: marks.sort((a, b) => getOrder(a).localeCompare(getOrder(b))) };
+marks.sort((a, b) => getOrder(a).localeCompare(getOrder(b)));
+return { ...size, marks, routes: chart.routes, machine: view.machine, occupancy, fontSize };
 }
 
 export function describeReason({ reason, values }: Firing, texts: FoldedTexts): string {
@@ -156,7 +164,5 @@ function layoutOffRow(occupancy: Occupancy, texts: FoldedTexts, box: Area, size:
   const height = Math.min(1.8 * size, box.height - 6);
   const row = area(left, y - height / 2, box.x + box.width - 1.45 * size - left, height);
   const tokens = occupancy.tokens.filter(({ state }) => state === 'off');
-  // Stopping is no transition. With a key of its own, the token does not glide through the states.
-  const marks = layoutTokens(tokens, 'off', row, 'muted', size);
-  return [title, ...marks.map((mark) => ({ ...mark, key: `${mark.key} off` }))];
+return [title, ...layoutTokens(tokens, 'off', row, 'muted', size)];
 }
