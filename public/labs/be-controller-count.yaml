@@ -86,7 +86,7 @@ lab:
     decisions: [replicas]
   task:
     en: You are the controller. Keep exactly as many shop pods as are wanted.
-    ko: 컨트롤러가 되어 보세요. 쇼핑몰 파드를 필요한 개수에 정확히 맞추세요.
+    ko: 컨트롤러가 되어 보세요. 쇼핑몰 파드를 의도한 개수에 정확히 맞추세요.
   goals:
     - id: surplus
       text:
@@ -110,7 +110,7 @@ lab:
     - id: needed
       text:
         en: No needed pod deleted.
-        ko: 필요한 파드 유지
+        ko: 의도한 개수 유지
       always:
         - anyOf:
             - { path: events.reasons.SuccessfulDelete, exists: false }
@@ -155,7 +155,7 @@ lab:
         ko: 가장 최근 메시지 말고도 메시지가 더 있었을 수 있어요.
     - text:
         en: Cover the message with your hand. Count your pods, and compare with the number wanted.
-        ko: 메시지를 손으로 가려 보세요. 파드를 세어서 필요한 개수와 비교하세요.
+        ko: 메시지를 손으로 가려 보세요. 파드를 세어서 의도한 개수와 비교하세요.
   cause:
     en: This controller compares what is wanted with what exists. A message just says when to look, so it catches up after missing some. That is called level-triggered.
     ko: 이 컨트롤러는 의도한 상태와 실제 상태를 비교해요. 메시지는 살펴보라는 신호라서 몇 개를 놓쳐도 따라잡아요. 이것을 레벨 트리거(level-triggered) 방식이라고 해요.

@@ -46,7 +46,7 @@ lab:
     decisions: [replicas, expectations]
   task:
     en: You are the ReplicaSet controller, and today news of pods reaches you 3 seconds late. Create exactly the pods that are wanted.
-    ko: 레플리카셋 컨트롤러가 되어 보세요. 오늘은 파드 소식이 3초 늦게 도착해요. 필요한 만큼만 파드를 만드세요.
+    ko: 레플리카셋 컨트롤러가 되어 보세요. 오늘은 파드 소식이 3초 늦게 도착해요. 의도한 만큼만 파드를 만드세요.
   goals:
     - id: surplus
       text:
@@ -63,7 +63,7 @@ lab:
     - id: needed
       text:
         en: No needed pod deleted.
-        ko: 필요한 파드 유지
+        ko: 의도한 개수 유지
       always: [{ path: events.reasons.SuccessfulDelete, exists: false }]
       because:
         en: The ReplicaSet had no pod to spare.

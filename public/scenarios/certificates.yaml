@@ -104,7 +104,7 @@ lesson:
       - en: The pods keep running, but the cluster cannot be changed.
         ko: 파드는 계속 실행되지만 클러스터를 변경할 수 없어요.
       - en: kubectl rejects the server, and the scheduler and the controller manager lose their Leases.
-        ko: kubectl은 서버를 거부하고, 스케줄러와 controller-manager는 리스를 잃어요.
+        ko: kubectl은 서버를 거부하고, 스케줄러와 컨트롤러 매니저는 리스를 잃어요.
     real:
       - { command: kubectl get nodes, fails: true, keep: [Unable to connect] }
   - id: renewal

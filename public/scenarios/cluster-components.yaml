@@ -89,7 +89,7 @@ lesson:
       - { type: ApiRequest, from: controller-manager, label: POST /api/v1/namespaces/default/pods }
     clauses:
       - en: "kube-controller-manager runs controllers: loops that make the cluster match what you asked for."
-        ko: kube-controller-manager는 클러스터를 요청한 상태로 맞추는 컨트롤러들을 실행해요.
+        ko: kube-controller-manager는 클러스터를 의도한 상태로 맞추는 컨트롤러들을 실행해요.
       - en: Here they create the first of two pods. A pod holds the containers of one app instance.
         ko: 여기서는 파드(Pod) 2개 중 첫 번째를 만들어요. 파드는 컨테이너를 실행하는 최소 단위예요.
         when: { moment: created }

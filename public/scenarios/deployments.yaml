@@ -234,7 +234,7 @@ lesson:
         - text: { en: The app is gone permanently, ko: 앱이 완전히 사라져요 }
           because:
             en: The Deployment still exists and still asks for three pods.
-            ko: 디플로이먼트가 남아서 여전히 파드 3개를 요구해요.
+            ko: 디플로이먼트가 남아서 의도한 파드는 여전히 3개예요.
   - id: replicaset-restored
     through: [{ moment: collected }]
     stop: { moment: restored }

@@ -79,7 +79,7 @@ lesson:
     stop: 18s
     clauses:
       - en: One scheduler and one controller manager lead, and the others are on standby.
-        ko: 스케줄러와 controller-manager는 하나씩만 리더이고 나머지는 대기해요.
+        ko: 스케줄러와 컨트롤러 매니저는 하나씩만 리더이고 나머지는 대기해요.
       - en: Each API server uses the etcd member on its own node. This topology is called stacked etcd.
         ko: 각 API 서버는 같은 노드의 etcd 멤버만 사용해요. 이 구성을 중첩된 etcd(stacked etcd)라고 해요.
     real:
@@ -188,7 +188,7 @@ summary:
       ko: 컨트롤 플레인 노드 하나가 리더이고 나머지는 예비 노드다.
     correction:
       en: etcd, the scheduler and the controller manager each elect their own leader, possibly on different nodes. API servers have no leader.
-      ko: etcd, 스케줄러, controller-manager는 리더를 따로 선출하므로 리더가 서로 다른 노드에 있을 수 있어요. API 서버에는 리더가 없어요.
+      ko: etcd, 스케줄러, 컨트롤러 매니저는 리더를 따로 선출하므로 리더가 서로 다른 노드에 있을 수 있어요. API 서버에는 리더가 없어요.
   task:
     text:
       en: "This cluster has external etcd, and cp-3 is off. Take down cp-2 too, with `poweroff` over ssh, and run three pods of `web`."

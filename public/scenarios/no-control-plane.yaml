@@ -203,7 +203,7 @@ lesson:
     facts: { wait: { between: [back, elected] } }
     clauses:
       - en: etcd returns, but requests still fail. The controller manager could not renew its Lease, its right to work, and has restarted.
-        ko: etcd가 돌아와도 요청은 계속 실패해요. controller-manager가 일할 권리인 리스(Lease)를 갱신하지 못해 재시작됐거든요.
+        ko: etcd가 돌아와도 요청은 계속 실패해요. 컨트롤러 매니저가 일할 권리인 리스(Lease)를 갱신하지 못해 재시작됐거든요.
       - en: It waits {wait} for the old Lease to expire.
         ko: 이전 리스가 만료될 때까지 {wait} 동안 기다려요.
         when: { moment: elected }

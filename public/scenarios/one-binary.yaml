@@ -11,7 +11,7 @@ metadata:
     ko: 내장 컨트롤러는 한 프로세스에서 실행돼요. 인스턴스가 여러 개여도 리스를 가진 하나만 동작해요.
   question:
     en: What if the controller manager crashes?
-    ko: controller-manager가 죽으면?
+    ko: 컨트롤러 매니저가 죽으면?
   topic: controllers
   level: 2
   minutes: 3

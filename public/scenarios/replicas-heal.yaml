@@ -110,7 +110,7 @@ lesson:
           if: { at: reveal, path: pods.active, equals: 2 }
           because:
             en: You deleted a pod. The ReplicaSet still asks for three.
-            ko: 파드를 삭제했을 뿐, 레플리카셋은 여전히 3개를 요구해요.
+            ko: 파드를 삭제했을 뿐, 의도한 개수는 여전히 3개예요.
         - text: { en: A new pod with a new name starts, ko: 이름이 다른 새 파드가 생겨요 }
           if: { moment: made }
           because:

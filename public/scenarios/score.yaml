@@ -287,11 +287,11 @@ summary:
       - if: { path: objects.pods.default/model.spec.nodeName, equals: node-1 }
         text:
           en: The emptier node-1 wins, {one} to {two}.
-          ko: 더 빈 node-1이 {one} 대 {two:으로/로} 이겨요.
+          ko: 더 빈 node-1이 {one}점 대 {two}점으로 이겨요.
         from: { en: node-1 wins from here, ko: 여기부터 node-1이 이겨요 }
       - text:
           en: The fuller node-2 has the image and wins, {two} to {one}.
-          ko: 더 찼지만 이미지가 있는 node-2가 {two} 대 {one:으로/로} 이겨요.
+          ko: 더 찼지만 이미지가 있는 node-2가 {two}점 대 {one}점으로 이겨요.
   task:
     text:
       en: "`node-2` is busy, but wins because it already has the image of `model`. Change the scheduler’s weights so that the emptier `node-1` wins. They are in `/etc/kubernetes/scheduler-config.yaml` on `cp-1` (`ssh cp-1`), and the scheduler reads them when it starts."

@@ -508,7 +508,7 @@ export const rollingOut = createObjectProbe<Readonly<Record<string, string>>>(
     ];
     const description = (name: string) => ({
       en: `${name} wants ${replicas} pods, and ${ready.length} run: ${updated} new, ${old} old.${waiting > 0 ? ` Counting the update’s extras, no node takes ${waiting} more.` : ''}`,
-      ko: `${name} 파드는 ${replicas}개가 필요하고 ${ready.length}개(새 버전 ${updated}, 이전 버전 ${old})가 실행 중이에요.${waiting > 0 ? ` 업데이트 여분까지 ${waiting}개는 받아 줄 노드가 없어요.` : ''}`,
+      ko: `의도한 ${name} 파드는 ${replicas}개이고 ${ready.length}개(새 버전 ${updated}, 이전 버전 ${old})가 실행 중이에요.${waiting > 0 ? ` 업데이트 여분까지 ${waiting}개는 받아 줄 노드가 없어요.` : ''}`,
     });
     return { ...toObjectReading(match, description), memory };
   },

@@ -6,13 +6,14 @@ import { findAvoidedWords, findParticleErrors } from '../unit/scenario/lessonRul
 import { modules } from './projectFiles';
 
 /** Search words are not shown, and include informal names on purpose. */
-const SEARCH_WORD_KEYS = new Set(['keywords', 'aliases']);
+const SEARCH_WORD_KEYS = new Set(['keywords', 'aliases', 'STATECHART_TERMS']);
 const SEARCH_WORD_FILE = 'src/features/palette/spellings.ts';
 const DOUBLE_BRACES = /\{\{\w+\}\}/;
 
 interface SyntaxNode {
   readonly type?: string;
   readonly key?: { readonly name?: string };
+  readonly id?: { readonly name?: string } | null;
   readonly value?: unknown;
   readonly quasis?: readonly { readonly value: { readonly raw: string } }[];
 }
@@ -20,8 +21,8 @@ interface SyntaxNode {
 /** Collects the strings and templates below a node. A template's variables become `{value}`. */
 function collectStrings(node: unknown, strings: string[] = []): string[] {
   if (typeof node !== 'object' || node === null) return strings;
-  const { type, key, value, quasis }: SyntaxNode = node;
-  if (SEARCH_WORD_KEYS.has(key?.name ?? '')) return strings;
+  const { type, key, id, value, quasis }: SyntaxNode = node;
+  if (SEARCH_WORD_KEYS.has((key ?? id)?.name ?? '')) return strings;
   if (type === 'Literal' && typeof value === 'string') strings.push(value);
   if (quasis !== undefined) strings.push(quasis.map((part) => part.value.raw).join('{value}'));
   for (const child of Object.values(node)) collectStrings(child, strings);

@@ -51,7 +51,7 @@ export const KUBERNETES_TEXTS = {
   },
   replicasDeleted: {
     en: 'counted too many pods ({has}, not {wants}), so it is deleting {pods}.',
-    ko: '파드가 {has}개인데 {wants}개만 필요해서 {pods:을/를} 삭제해요.',
+    ko: '의도한 파드는 {wants}개인데 {has}개가 있어서 {pods:을/를} 삭제해요.',
     milestone: { en: '{podCount} deleted', ko: '{podCount} 삭제' },
   },
   podsDeleted: {

@@ -31,7 +31,7 @@ export const STATUS_TEXTS = {
       `\`${object}\`의 파드 ${wanted}개 중 ${ready}개가 준비됐고, ${updated}개가 최신이에요.`,
     ),
   wantsNoPods: (object: string) =>
-    text(`\`${object}\` wants no pods.`, `\`${object}\` 오브젝트가 원하는 파드 수가 0이에요.`),
+    text(`\`${object}\` wants no pods.`, `\`${object}\` 오브젝트의 의도한 파드 수가 0이에요.`),
   suspended: (object: string) =>
     text(`\`${object}\` is suspended.`, `\`${object}\` 오브젝트가 일시 중지되어 있어요.`),
   jobRuns: (object: string) =>

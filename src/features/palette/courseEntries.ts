@@ -71,7 +71,7 @@ export function getStatechartEntries(): PaletteEntry[] {
   return STATECHART_PICTURES.map(({ id, en, ko }) => ({
     id: `statechart/${id}`,
     group: 'scenarios',
-    title: { en: `The state machine of ${en}`, ko: `${ko}의 상태 기계` },
+    title: { en: `The state machine of ${en}`, ko: `${ko}의 상태도` },
     detail: {
       en: 'An XState statechart that runs beside its picture.',
       ko: '그림 옆에서 실제로 동작하는 XState 상태도예요.',

@@ -401,7 +401,7 @@ const PROGRAMS = [
   {
     kind: 'controllers',
     flags: MANAGER_FLAGS,
-    detail: { en: 'Option of the controller-manager', ko: 'controller-manager의 옵션' },
+    detail: { en: 'Option of the controller-manager', ko: '컨트롤러 매니저의 옵션' },
   },
 ] as const;
 

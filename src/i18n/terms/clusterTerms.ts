@@ -95,13 +95,13 @@ export const CLUSTER_TERMS: readonly GlossaryEntry[] = [
     aliases: ['kube-scheduler'],
   },
   {
-    name: { en: 'controller-manager', ko: 'controller-manager' },
+    name: { en: 'controller-manager', ko: '컨트롤러 매니저' },
     definition: {
       en: 'runs the built-in controllers in one process.',
       ko: '기본 컨트롤러들을 프로세스 하나로 실행해요.',
     },
     lesson: 'cluster-components',
-    aliases: ['kube-controller-manager', 'controller manager', '컨트롤러 매니저'],
+    aliases: ['kube-controller-manager', 'controller manager'],
   },
   {
     name: { en: 'kubelet', ko: 'kubelet' },

@@ -364,10 +364,10 @@ export const CONSENSUS_TERMS: readonly GlossaryEntry[] = [
     name: { en: 'statechart', ko: '상태도' },
     definition: {
       en: 'draws a state machine: the states that something can be in, and the transitions between them.',
-      ko: '상태 기계가 가질 수 있는 상태와 그 사이의 전이를 그린 그림이에요.',
+      ko: '상태 머신이 가질 수 있는 상태와 그 사이의 전이를 그린 그림이에요.',
     },
     lesson: 'first-election',
-    aliases: ['스테이트차트'],
+    aliases: ['스테이트차트', '상태 차트'],
     otherMeanings: /상태도 /,
   },
 ];

@@ -257,7 +257,7 @@ const ko: CloudTexts = {
   empty: labelWithHint('이 클러스터에는 클라우드가 없어요.', '문서에 cloud: {}를 적으면 생겨요.'),
   hint: '무엇이든 누르면 이유를 알려 줘요. 머신을 누르면 끄거나 지울 수 있어요.',
   cluster: labelWithHint(
-    '클러스터가 원하는 것',
+    '클러스터가 의도한 것',
     'etcd에 있는 오브젝트예요. 기록일 뿐이고 실물은 공급자에 있어요.',
   ),
   provider: '클라우드 공급자',

@@ -265,7 +265,7 @@ export const texts = {
       quota: '{kind} {name}의 생성 요청을 {by} 쿼터가 거부해요',
       webhook: '{kind} {name}의 생성 요청이 {by} 웹훅을 통과하지 못해요',
       refused: '{kind} {name}의 생성 요청을 API 서버가 거부해요',
-      noLeader: '리더인 controller-manager가 없어서 {kind} {name}의 조정이 멈췄어요',
+      noLeader: '리더인 컨트롤러 매니저가 없어서 {kind} {name}의 조정이 멈췄어요',
       switchedOff: '{controller} 컨트롤러가 꺼져 있어서 {kind} {name}의 조정이 멈췄어요',
       syncFails: '{name}에 대한 {controller}의 마지막 시도가 실패했어요',
       behind: '{controller}에서 {name}의 변화를 아직 처리하지 않았어요',
@@ -283,7 +283,7 @@ export const texts = {
       missed: '{name} 크론잡이 시각을 startingDeadlineSeconds보다 오래 놓쳤어요',
       never: '{name} 크론잡의 스케줄에 맞는 시각은 오지 않아요',
       managed: '{name} 잡은 여기에 없는 다른 컨트롤러가 맡아요',
-      whole: '모자란 것이 없어요. 원하는 만큼 파드가 준비됐어요',
+      whole: '모자란 것이 없어요. 의도한 만큼 파드가 준비됐어요',
     },
     rules: {
       predecessor: '{next} 파드는 {before} 파드가 준비돼야 만들어지는데,',

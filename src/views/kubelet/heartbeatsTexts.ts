@@ -150,7 +150,7 @@ export type HeartbeatsTexts = typeof en;
 const ko: HeartbeatsTexts = {
   empty: labelWithHint(
     '노드 컨트롤러가 아는 노드가 없어요.',
-    'kubelet이 노드를 등록하고 controller-manager가 돌면 여기에 나타나요.',
+    'kubelet이 노드를 등록하고 컨트롤러 매니저가 돌면 여기에 나타나요.',
   ),
   hint: '세로줄 하나가 하트비트 하나예요. 무엇이든 누르면 이유가 나와요.',
   seconds: (seconds) => `${seconds}초`,
@@ -259,7 +259,7 @@ const ko: HeartbeatsTexts = {
       '--node-eviction-rate가 파드가 한꺼번에 몰리는 것을 막아요.',
     ),
   },
-  noManager: '리더인 controller-manager가 없어요. 하트비트 확인도, 축출도 하지 않아요.',
+  noManager: '리더인 컨트롤러 매니저가 없어요. 하트비트 확인도, 축출도 하지 않아요.',
   switchedOff: (name) =>
     `${withParticle(name, '이/가')} 꺼져 있어서 하트비트가 끊겨도 축출하지 않아요.`,
   timersRestart: '다시 일하기 시작하면 두 타이머 모두 처음부터 다시 시작해요.',

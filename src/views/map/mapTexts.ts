@@ -265,7 +265,7 @@ const ko: MapTexts = {
     etcd: '상태를 저장해요.',
   },
   plainJobs: {
-    'controller-manager': ['실제 상태를 요청한 상태에 맞춰요.', '요청한 상태를 유지해요.'],
+    'controller-manager': ['실제 상태를 의도한 상태에 맞춰요.', '의도한 상태를 유지해요.'],
     scheduler: ['새 파드마다 노드를 골라요.', '새 파드를 배치해요.'],
     apiserver: ['모든 변경이 이곳을 거쳐요.'],
     'cloud-controller-manager': [
@@ -282,7 +282,7 @@ const ko: MapTexts = {
     decrease: (name) => `${name} 파드 하나 줄이기`,
     increase: (name) => `${name} 파드 하나 늘리기`,
   },
-  askedFor: (name) => ['요청한 개수', `${name} 파드`],
+  askedFor: (name) => ['의도한 개수', `${name} 파드`],
   haveNoNode: () => '노드 없음',
   fromYou: (message) => `나: ${message}`,
   switchedOff: '꺼져 있어요',

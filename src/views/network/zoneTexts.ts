@@ -116,7 +116,7 @@ const ko: ZoneTexts = {
     goOn: [
       '클러스터의 변경은 진행 중',
       '변경 진행 중',
-      'etcd에 과반수를 가진 리더가 있고 controller-manager 하나가 일해요.',
+      'etcd에 과반수를 가진 리더가 있고 컨트롤러 매니저 하나가 일해요.',
     ],
     noLeader: [
       '변경 멈춤: etcd 리더 없음',
@@ -126,7 +126,7 @@ const ko: ZoneTexts = {
     noManager: [
       '변경 멈춤: 일하는 컨트롤러 없음',
       '변경 멈춤',
-      'etcd는 저장할 수 있지만 그것을 보고 움직이는 controller-manager가 없어요.',
+      'etcd는 저장할 수 있지만 그것을 보고 움직이는 컨트롤러 매니저가 없어요.',
     ],
   },
   counted: [

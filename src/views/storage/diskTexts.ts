@@ -245,7 +245,7 @@ export const diskTexts = {
       stranded:
         '디스크를 정상적으로 분리할 수 없어요. 그 노드의 파드가 사라지고 6분 뒤에 강제로 분리해요.',
       listed:
-        'controller-manager가 직접 디스크를 {name} 노드에 연결했어요. 노드의 status에만 적혀 있어요.',
+        '컨트롤러 매니저가 직접 디스크를 {name} 노드에 연결했어요. 노드의 status에만 적혀 있어요.',
       direct: '{name}의 kubelet이 이 볼륨을 마운트했어요. VolumeAttachment는 없어요.',
     },
     finalizerConditions: {

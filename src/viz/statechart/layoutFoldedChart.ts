@@ -35,16 +35,20 @@ export interface DiagramEdge extends FoldedEdge {
 }
 
 export interface FoldedLayout {
-readonly marks: readonly Mark[];
-/** The line of each arrow, by its edge's ID. */
-readonly routes: Readonly<Record<string, readonly Point[]>>;
+  readonly marks: readonly Mark[];
+  /** The line of each arrow, by its edge's ID. */
+  readonly routes: Readonly<Record<string, readonly Point[]>>;
 }
 
 /** In pixels: the width of the unpainted stroke that takes an edge's clicks. */
 const TARGET_WIDTH = 32;
 const LINE_HEIGHT = 1.2;
 
-export function layoutFoldedChart(diagram: FoldedDiagram, bounds: Area, fontSize: number): FoldedLayout {
+export function layoutFoldedChart(
+  diagram: FoldedDiagram,
+  bounds: Area,
+  fontSize: number,
+): FoldedLayout {
   const { tone, states, edges } = diagram;
   const names = states.map(({ name }) => name);
   const grid = placeStates(names, edges, bounds, fontSize);
@@ -69,8 +73,10 @@ export function layoutFoldedChart(diagram: FoldedDiagram, bounds: Area, fontSize
     ...labels.filter((label) => label === litLabel || !litLabel || !areasOverlap(label, litLabel)),
     ...states.flatMap((state) => layoutState(state, tone, grid)),
   ];
-const routes = Object.fromEntries(routed.map(({ edge, route }) => [getEdgeId(edge), route.points]));
-return { marks, routes };
+  const routes = Object.fromEntries(
+    routed.map(({ edge, route }) => [getEdgeId(edge), route.points]),
+  );
+  return { marks, routes };
 }
 
 function createEdgeMark(edge: DiagramEdge, route: EdgeRoute, tone: Tone, fontSize: number): Mark {

@@ -65,7 +65,7 @@ export function layoutTokens(
       },
       texts: name === '' ? [] : [markText(name, width / 2, height / 2, fontSize, style)],
     });
-// In another state it is another mark, so that it never glides across the states between.
-return { ...mark, key: `${mark.key} ${state}`, data: { token: id, 'token-state': state } };
+    // In another state it is another mark, so that it never glides across the states between.
+    return { ...mark, key: `${mark.key} ${state}`, data: { token: id, 'token-state': state } };
   });
 }

@@ -57,7 +57,7 @@ const en: ChartTexts = {
 };
 
 const ko: ChartTexts = {
-  chart: (chartId) => `${chartId} 상태 기계의 상태도`,
+  chart: (chartId) => `${chartId} 상태도`,
   anyState: '모든 상태',
   active: '활성',
   initial: '초기 상태',
@@ -69,7 +69,7 @@ const ko: ChartTexts = {
   takenLast: '마지막 전이',
   takenAt: (time) => `마지막 전이 ${time}:`,
   fire: (event) => `${event} 실행`,
-  showAll: '전체 상태 기계',
+  showAll: '전체 상태도',
   showRelevant: '지금 중요한 것만',
   notFireable: {
     message: '메시지로만 발생해요',
@@ -82,7 +82,7 @@ const ko: ChartTexts = {
   layoutFailed: '상태도를 그리지 못했어요.',
   retry: '다시 시도',
   export: 'XState JSON',
-  exportHint: '이 상태 기계를 XState용 JSON으로 내려받기',
+  exportHint: '이 상태도를 XState용 JSON으로 내려받기',
 };
 
 export const chartTexts: Readonly<Record<'en' | 'ko', ChartTexts>> = { en, ko };

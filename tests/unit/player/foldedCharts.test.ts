@@ -3,7 +3,7 @@ import type { Caption } from '../../../src/player/captions/types';
 import { queryFoldedChart, queryLastFiring } from '../../../src/player/folded-charts/foldedQueries';
 import type { History } from '../../../src/player/history';
 import {
-type Firing,
+  type Firing,
   type FoldedChartId,
   type FoldedChartRequest,
   getEdgeId,
@@ -22,7 +22,11 @@ import {
   holdBack,
 } from '../../../src/views/charts/folded/chartRequest';
 import { foldedTexts } from '../../../src/views/charts/folded/foldedTexts';
-import { describeReason, layoutMachine, type MachineInput } from '../../../src/views/charts/folded/layoutMachine';
+import {
+  describeReason,
+  layoutMachine,
+  type MachineInput,
+} from '../../../src/views/charts/folded/layoutMachine';
 import { readOccupancy } from '../../../src/views/charts/folded/occupancy';
 import { findTokenTrips } from '../../../src/views/charts/folded/tokenTrips';
 import { area, areasOverlap, containsArea, getRoutePosition } from '../../../src/viz/geometry';
@@ -76,26 +80,56 @@ async function showLast(machine: FoldedChartId, edgeId: string) {
 }
 
 /** Returns a function that draws one token after it has gone through the given states. */
-async function createPathDrawer(machine: FoldedChartId, style: Pick<MachineInput, 'size' | 'variant'> = { size: { width: 350, height: 500 }, variant: 'study' }) {
-const { view, objects } = await show({ machine });
-const subject = machine === 'raft' ? 'e2' : (view.path[0]?.subject ?? expect.fail());
-return (way: readonly string[]) => {
-const path = way.map((target, i): Firing => ({ source: way[i - 1] ?? '', target, subject, reason: 'failed', values: [], eventCount: 0, at: 0 }));
-const moved = new Map([...objects].map(([id, object]) => [id, 'role' in object ? ({ ...object, role: way.at(-1) } as typeof object) : object]));
-return layoutMachine({ ...style, view: { ...view, path }, objects: moved, subject, lang: 'en' });
-};
+async function createPathDrawer(
+  machine: FoldedChartId,
+  style: Pick<MachineInput, 'size' | 'variant'> = {
+    size: { width: 350, height: 500 },
+    variant: 'study',
+  },
+) {
+  const { view, objects } = await show({ machine });
+  const subject = machine === 'raft' ? 'e2' : (view.path[0]?.subject ?? expect.fail());
+  return (way: readonly string[]) => {
+    const path = way.map(
+      (target, i): Firing => ({
+        source: way[i - 1] ?? '',
+        target,
+        subject,
+        reason: 'failed',
+        values: [],
+        eventCount: 0,
+        at: 0,
+      }),
+    );
+    const moved = new Map(
+      [...objects].map(([id, object]) => [
+        id,
+        'role' in object ? ({ ...object, role: way.at(-1) } as typeof object) : object,
+      ]),
+    );
+    return layoutMachine({
+      ...style,
+      view: { ...view, path },
+      objects: moved,
+      subject,
+      lang: 'en',
+    });
+  };
 }
 
 test.each([
-['replicaSet', 'compare', 'status', 0],
-['replicaSet', 'compare', 'wait', 0],
-['raft', 'follower', 'candidate', 0],
-['raft', 'follower', 'leader', 0],
-['raft', 'leader', 'follower', 1],
-] as const)('without a recorded path, %s from %s to %s has %i trips', async (machine, from, to, count) => {
-const draw = await createPathDrawer(machine);
-expect(findTokenTrips(draw([from]), draw([to]))).toHaveLength(count);
-});
+  ['replicaSet', 'compare', 'status', 0],
+  ['replicaSet', 'compare', 'wait', 0],
+  ['raft', 'follower', 'candidate', 0],
+  ['raft', 'follower', 'leader', 0],
+  ['raft', 'leader', 'follower', 1],
+] as const)(
+  'without a recorded path, %s from %s to %s has %i trips',
+  async (machine, from, to, count) => {
+    const draw = await createPathDrawer(machine);
+    expect(findTokenTrips(draw([from]), draw([to]))).toHaveLength(count);
+  },
+);
 
 describe.each(MACHINES)('the folded %s statechart', (machine) => {
   test('accounts for every state and transition of its definition, and has words for them', async () => {
@@ -124,33 +158,45 @@ describe.each(MACHINES)('the folded %s statechart', (machine) => {
     [374, 300, 'article', 12],
     [220, 230, 'study', 12],
     [270, 540, 'projector', 18],
-] as const;
+  ] as const;
 
-test.each(sizes)('at %i×%i, a token follows its arrows and touches no other state', async (width, height, variant) => {
-const draw = await createPathDrawer(machine, { size: { width, height }, variant });
-const { edges } = (await show({ machine })).view;
-const ways = edges.flatMap(({ source, target }) => [
-[source, target],
-...edges.filter((next) => next.source === target && next.target !== source).map((next) => [source, target, next.target]),
-]);
-for (const way of ways) {
-const after = draw(way);
-const [{ route, radius } = expect.fail(`no trip for ${way}`)] = findTokenTrips(draw(way.slice(0, 1)), after);
-const touched = new Set<string>();
-const states = after.marks.filter(({ key }) => key.startsWith('state/'));
-const ownMarks = after.marks.filter(({ key }) => way.some((state, i) => key === `state/${state}` || key === `transition/${state}>${way[i + 1]}`));
-for (let step = 0; step <= 300; step += 1) {
-const { x, y } = getRoutePosition(route, step / 300);
-const dot = area(x - radius, y - radius, 2 * radius, 2 * radius);
-for (const state of states) if (areasOverlap(state, dot)) touched.add(state.key);
-if (!ownMarks.some((mark) => areasOverlap(mark, dot))) touched.add('off its arrow');
-if (!containsArea(area(0, 0, width, height), dot)) touched.add('outside');
-}
-expect([...touched]).toEqual(way.map((state) => `state/${state}`));
-}
-});
+  test.each(sizes)(
+    'at %i×%i, a token follows its arrows and touches no other state',
+    async (width, height, variant) => {
+      const draw = await createPathDrawer(machine, { size: { width, height }, variant });
+      const { edges } = (await show({ machine })).view;
+      const ways = edges.flatMap(({ source, target }) => [
+        [source, target],
+        ...edges
+          .filter((next) => next.source === target && next.target !== source)
+          .map((next) => [source, target, next.target]),
+      ]);
+      for (const way of ways) {
+        const after = draw(way);
+        const [{ route, radius } = expect.fail(`no trip for ${way}`)] = findTokenTrips(
+          draw(way.slice(0, 1)),
+          after,
+        );
+        const touched = new Set<string>();
+        const states = after.marks.filter(({ key }) => key.startsWith('state/'));
+        const ownMarks = after.marks.filter(({ key }) =>
+          way.some(
+            (state, i) => key === `state/${state}` || key === `transition/${state}>${way[i + 1]}`,
+          ),
+        );
+        for (let step = 0; step <= 300; step += 1) {
+          const { x, y } = getRoutePosition(route, step / 300);
+          const dot = area(x - radius, y - radius, 2 * radius, 2 * radius);
+          for (const state of states) if (areasOverlap(state, dot)) touched.add(state.key);
+          if (!ownMarks.some((mark) => areasOverlap(mark, dot))) touched.add('off its arrow');
+          if (!containsArea(area(0, 0, width, height), dot)) touched.add('outside');
+        }
+        expect([...touched]).toEqual(way.map((state) => `state/${state}`));
+      }
+    },
+  );
 
-test.each(sizes)('fits %i×%i at each firing', async (width, height, variant, minFontSize) => {
+  test.each(sizes)('fits %i×%i at each firing', async (width, height, variant, minFontSize) => {
     const size = { width, height };
     for (const id of (await show({ machine })).view.edges.map(getEdgeId)) {
       if ((await findLast(machine, id)) === null) continue;

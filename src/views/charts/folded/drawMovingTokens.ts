@@ -33,5 +33,8 @@ function startTrip(svg: SVGSVGElement, badge: Element, { radius, route }: TokenT
     .attr('r', radius)
     .style('fill', getComputedStyle(badge.firstElementChild ?? badge).fill)
     .style('offset-path', `path("M${route.map(({ x, y }) => `${x} ${y}`).join('L')}")`);
-  dot.on('animationend', () => dot.remove());
+  dot.on('animationend', () => {
+    dot.remove();
+    badge.removeAttribute('data-arriving');
+  });
 }

@@ -104,9 +104,9 @@ const en: FoldedTexts = {
 
 const ko: FoldedTexts = {
   titles: {
-    raft: ['각 멤버의 상태 기계', '멤버의 상태 기계', '상태 기계'],
-    replicaSet: ['레플리카셋 컨트롤러의 상태 기계', '레플리카셋 컨트롤러'],
-    scheduling: ['스케줄러의 상태 기계', '스케줄러'],
+    raft: ['각 멤버의 상태도', '멤버의 상태도', '상태도'],
+    replicaSet: ['레플리카셋 컨트롤러의 상태도', '레플리카셋 컨트롤러'],
+    scheduling: ['스케줄러의 상태도', '스케줄러'],
   },
   states: {
     follower: ['리더의 로그를 복제해요. 하트비트를 받을 때마다 타이머를 초기화해요.', '팔로워'],
@@ -167,7 +167,7 @@ const ko: FoldedTexts = {
     keyQueued: () => '확인할 차례가 됨',
     setDeleted: () => '레플리카셋 삭제됨',
     awaitsCache: () => '캐시가 뒤처짐',
-    counted: (wanted, existing) => `목표\u00a0${wanted}, 현재\u00a0${existing}`,
+    counted: (wanted, existing) => `의도\u00a0${wanted}, 현재\u00a0${existing}`,
     written: (successes, calls) => `${successes}/${calls} 성공`,
     reconciled: () => '완료',
     failed: () => '실패, 재시도 예정',
@@ -180,7 +180,7 @@ const ko: FoldedTexts = {
   },
   firedAt: (time, who, reason) => `${time}에 마지막으로 일어났어요. ${who}: ${reason}.`,
   notFired: '아직 일어나지 않았어요.',
-  whole: '전체 상태 기계 열기',
+  whole: '전체 상태도 열기',
   member: '멤버',
   close: '닫기',
 };

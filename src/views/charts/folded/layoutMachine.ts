@@ -19,7 +19,11 @@ import { createKitMark } from '../../../viz/kit/kitMark';
 import { createLabelMark } from '../../../viz/kit/label';
 import { pathData } from '../../../viz/kit/paths';
 import { fitMarkText, type Mark, type Tone } from '../../../viz/marks';
-import { type DiagramEdge, type FoldedLayout, layoutFoldedChart } from '../../../viz/statechart/layoutFoldedChart';
+import {
+  type DiagramEdge,
+  type FoldedLayout,
+  layoutFoldedChart,
+} from '../../../viz/statechart/layoutFoldedChart';
 import { layoutTokens } from '../../../viz/statechart/layoutTokens';
 import { type FoldedTexts, foldedTexts } from './foldedTexts';
 import { type Occupancy, readOccupancy } from './occupancy';
@@ -35,9 +39,9 @@ export interface MachineInput extends Pick<PanelProps, 'size' | 'variant'> {
 }
 
 export interface MachineDrawing extends Size, FoldedLayout {
-readonly machine: FoldedChartId;
-readonly occupancy: Occupancy;
-readonly fontSize: number;
+  readonly machine: FoldedChartId;
+  readonly occupancy: Occupancy;
+  readonly fontSize: number;
 }
 
 /** The entity of the title, which opens the whole statechart. */
@@ -70,7 +74,7 @@ export function layoutMachine(input: MachineInput): MachineDrawing {
     }));
   const edges = view.edges.map((edge) => describeEdge(edge, occupancy, input));
   const tone = isOff ? 'muted' : TONES[view.machine];
-const chart = layoutFoldedChart({ tone, states, edges }, body, fontSize);
+  const chart = layoutFoldedChart({ tone, states, edges }, body, fontSize);
   const marks = [
     createTitleMark(texts.titles[view.machine], texts.whole, header, fontSize),
     ...chart.marks,
@@ -78,8 +82,8 @@ const chart = layoutFoldedChart({ tone, states, edges }, body, fontSize);
   ];
   // A token animates only if its DOM element is not reordered, so tokens come last, sorted.
   const getOrder = ({ data }: Mark) => (data?.token === undefined ? '' : `token ${data.token}`);
-marks.sort((a, b) => getOrder(a).localeCompare(getOrder(b)));
-return { ...size, marks, routes: chart.routes, machine: view.machine, occupancy, fontSize };
+  marks.sort((a, b) => getOrder(a).localeCompare(getOrder(b)));
+  return { ...size, marks, routes: chart.routes, machine: view.machine, occupancy, fontSize };
 }
 
 export function describeReason({ reason, values }: Firing, texts: FoldedTexts): string {
@@ -164,5 +168,5 @@ function layoutOffRow(occupancy: Occupancy, texts: FoldedTexts, box: Area, size:
   const height = Math.min(1.8 * size, box.height - 6);
   const row = area(left, y - height / 2, box.x + box.width - 1.45 * size - left, height);
   const tokens = occupancy.tokens.filter(({ state }) => state === 'off');
-return [title, ...layoutTokens(tokens, 'off', row, 'muted', size)];
+  return [title, ...layoutTokens(tokens, 'off', row, 'muted', size)];
 }

@@ -24,7 +24,9 @@ export function findTokenTrips(before: MachineDrawing, after: MachineDrawing): T
     if (start === undefined || start.key === mark.key) return [];
     const source = String(start.data?.['token-state']);
     const target = String(mark.data['token-state']);
-    const arrows = findEdges(token, { source, target }, after).flatMap((edge) => after.routes[getEdgeId(edge)] ?? []);
+    const arrows = findEdges(token, { source, target }, after).flatMap(
+      (edge) => after.routes[getEdgeId(edge)] ?? [],
+    );
     if (arrows.length === 0) return [];
     const route = [getCenter(start), ...arrows, getCenter(mark)];
     return { token, radius: DOT_RADIUS * after.fontSize, route };
@@ -35,12 +37,19 @@ export function hasSameGrid(before: MachineDrawing, after: MachineDrawing): bool
   return JSON.stringify(before.routes) === JSON.stringify(after.routes);
 }
 
-function findEdges(token: string, move: FoldedEdge, { machine, occupancy }: MachineDrawing): readonly FoldedEdge[] {
-  const path = occupancy.path.filter(({ subject }) => token === subject || token === `pod/${subject}`);
+function findEdges(
+  token: string,
+  move: FoldedEdge,
+  { machine, occupancy }: MachineDrawing,
+): readonly FoldedEdge[] {
+  const path = occupancy.path.filter(
+    ({ subject }) => token === subject || token === `pod/${subject}`,
+  );
   const start = path.findLastIndex(({ source }) => source === move.source);
   if (start >= 0 && path.at(-1)?.target === move.target) return path.slice(start);
   // Members change roles before their path arrives, and several at a time. They take the direct
   // arrow, unless they may have passed through a pre-vote.
-  const mayHavePreVoted = getEdgeId(move) === 'follower>candidate' && occupancy.unusedState === undefined;
+  const mayHavePreVoted =
+    getEdgeId(move) === 'follower>candidate' && occupancy.unusedState === undefined;
   return machine === 'raft' && !mayHavePreVoted ? [move] : [];
 }

@@ -27,10 +27,10 @@ import {
 
 export const sheets: SheetSpec = {
   name: 'managers',
-  caption: { en: 'Two controller-managers and their lease', ko: 'controller-manager 둘과 리스' },
+  caption: { en: 'Two controller-managers and their lease', ko: '컨트롤러 매니저 둘과 리스' },
   empty: {
     en: ['There is no controller-manager.', 'Only a cluster with Kubernetes has one.'],
-    ko: ['controller-manager가 없어요.', '쿠버네티스 클러스터에만 있어요.'],
+    ko: ['컨트롤러 매니저가 없어요.', '쿠버네티스 클러스터에만 있어요.'],
   },
   panelLayers: ['process', 'second', 'lease', 'countdown', 'pods', 'turns'],
   isFluid: true,

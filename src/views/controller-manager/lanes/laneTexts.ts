@@ -63,9 +63,9 @@ const ko: typeof en = {
     paused: ['일시 정지', '아무 일도 하지 않고 시간이 가는 것도 몰라요.'],
   },
   partitioned: ['연결 끊김', 'API 서버에 닿지 못해서 리스를 갱신할 수도, 가져올 수도 없어요.'],
-  renewDeadline: (seconds) => `${seconds} s 뒤 포기`,
-  notRenewedFor: (seconds) => `${seconds} s 동안 갱신 없음`,
-  leaseRemaining: (seconds) => (seconds > 0 ? `${seconds} s 남음` : '만료'),
+  renewDeadline: (seconds) => `${seconds}초 뒤 포기`,
+  notRenewedFor: (seconds) => `${seconds}초 동안 갱신 없음`,
+  leaseRemaining: (seconds) => (seconds > 0 ? `${seconds}초 남음` : '만료'),
   leaseHint: (holder, duration) =>
     `API 서버에 있는 오브젝트예요. 보유자: ${holder || '없음'}. 갱신하면 ${duration} 동안 유효해요. 다른 인스턴스는 갱신을 본 때부터 시간을 재요.`,
   replica: (number) => `인스턴스 ${number}`,

@@ -157,7 +157,7 @@ const ko: ServiceTexts = {
       external: `${detail}의 다른 이름일 뿐이라 엔드포인트가 필요 없어요.`,
       manual: '셀렉터가 없어서 사용자나 다른 컨트롤러가 엔드포인트를 직접 적어요.',
       lags: '목록이 파드보다 늦어요. 컨트롤러가 아직 변경을 적지 않았어요.',
-      noLeader: '목록이 파드보다 늦어요. 리더인 controller-manager가 없어요.',
+      noLeader: '목록이 파드보다 늦어요. 리더인 컨트롤러 매니저가 없어요.',
       switchedOff: '목록이 파드보다 늦어요. endpointslice-controller가 꺼져 있어요.',
       noPods: `같은 네임스페이스에 ${selector.join(', ')} 레이블을 가진 파드가 없어요.`,
       nearMiss: `맞는 파드가 없어요. 가장 가까운 파드는 ${detail} 하나만 어긋나요.`,
@@ -210,7 +210,7 @@ const ko: ServiceTexts = {
     ({
       active: '오브젝트를 담는 폴더예요. 지우면 안에 든 것도 모두 지워져요.',
       gone: '모든 API가 “남은 것이 없다”고 답해서 컨트롤러가 파이널라이저를 제거했어요.',
-      noLeader: '네임스페이스를 비우지 못해요. 리더인 controller-manager가 없어요.',
+      noLeader: '네임스페이스를 비우지 못해요. 리더인 컨트롤러 매니저가 없어요.',
       switchedOff: '네임스페이스를 비우지 못해요. namespace-controller가 꺼져 있어요.',
       silent: `${detail}에서 답이 없어, 거기 남은 것이 있는지 알 수 없어요.`,
       held: `안에 든 것을 파이널라이저가 붙잡고 있어요: ${detail}.`,

@@ -152,7 +152,7 @@ const ko: typeof en = {
   quickRestart: '기본 설정에서는 재시작이 15초 이상 더 걸려요.',
   serverLabel: 'API 서버는 내 변경을 저장하고, 모든 변경 소식을 보내 줘요.',
   nodeLabel: (node) => `${node} 노드는 스케줄러가 배정한 파드를 실행해요.`,
-  wanted: (count) => `필요: ${count}개`,
+  wanted: (count) => `의도: ${count}개`,
   wantedBefore: (count) => `이전 ${count}개`,
   youChange(count) {
     if (count === 0) return '그대로 둬요.';
@@ -171,16 +171,16 @@ const ko: typeof en = {
   countTurns: {
     deleted: '파드가 삭제됐어요.',
     created: '새 파드가 도착했어요.',
-    scaled: '필요한 개수가 바뀌었어요.',
+    scaled: '의도한 개수가 바뀌었어요.',
     restarted: '다시 켜졌는데 메시지는 없어요.',
   },
   stillSees: (count) => `다시 살펴보니 캐시에 파드가 ${count}개 보여요.`,
-  keepCount: '파드를 필요한 개수에 맞추세요.',
+  keepCount: '파드를 의도한 개수에 맞추세요.',
   crashed: '내가 멈춰서 메시지를 모두 놓쳐요.',
   eventLabel: '이벤트가 여러 개 와도 레플리카셋은 워크 큐에 한 번만 들어가요.',
   youSeeCache: '클러스터는 캐시를 통해서만 볼 수 있어요.',
   missing: '부족',
-  wants: (count) => `레플리카셋은 파드 ${count}개를 요구해요.`,
+  wants: (count) => `레플리카셋이 의도한 파드는 ${count}개예요.`,
   change(count) {
     if (count === 0) return '그대로 두기';
     return count > 0 ? `파드 ${count}개 만들기` : `파드 ${-count}개 지우기`;

@@ -143,7 +143,7 @@ const ko: typeof en = {
   choseNone: 'kube-scheduler는 필터를 통과한 노드가 없어서 파드를 Pending으로 뒀을 거예요.',
   filteredOut: (node, reason) => `\`${node}\` 노드는 필터에서 탈락했어요: \`${reason}\`.`,
   outscored: (best, other, plugin) =>
-    `점수가 ${best} 대 ${other}점이었고, \`${plugin}\` 플러그인의 차이가 가장 컸어요.`,
+    `점수가 ${best}점 대 ${other}점이었고, \`${plugin}\` 플러그인의 차이가 가장 컸어요.`,
   pluginAims: {
     NodeResourcesFit: '이 플러그인은 기본 설정에서 여유가 더 많은 노드를 선호해요.',
     PodTopologySpread: '이 플러그인은 같은 종류의 파드가 더 적은 곳을 선호해요.',

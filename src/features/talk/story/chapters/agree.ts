@@ -111,7 +111,7 @@ export const raft: Slide = {
       },
       result: {
         en: 'This *statechart* shows the rules of *Raft*: without a leader, a member holds a trial vote, then the real one. A majority wins.',
-        ko: '이 *상태 차트*가 *Raft*의 규칙이에요. 리더가 없으면 사전 투표와 진짜 투표를 거쳐, 과반수를 얻은 멤버가 이끌어요.',
+        ko: '이 *상태도*가 *Raft*의 규칙이에요. 리더가 없으면 사전 투표와 진짜 투표를 거쳐, 과반수를 얻은 멤버가 이끌어요.',
       },
     },
   ],

@@ -76,7 +76,7 @@ export const build: Slide = {
       id: 'controllers',
       sentence: {
         en: 'Three pods are wanted, and none exists.',
-        ko: '파드 3개가 필요한데 아직 하나도 없어요.',
+        ko: '의도한 파드는 3개인데 아직 하나도 없어요.',
       },
       task: {
         en: 'Switch on the part that creates them.',
@@ -85,7 +85,7 @@ export const build: Slide = {
       gesture: switchOn('controller-manager', 'podsCreated'),
       invitesLate: true,
       captions: {
-        compare: { en: 'Three wanted, none there.', ko: '3개가 필요한데 하나도 없어요.' },
+        compare: { en: 'Three wanted, none there.', ko: '3개를 의도했는데 하나도 없어요.' },
       },
       result: {
         en: 'The *controller manager* created three pods. Until they run, they are only records: *Pending*.',

@@ -25,21 +25,21 @@ export const shop: Slide = {
       id: 'delete',
       sentence: {
         en: 'Three copies of your online shop serve its users.',
-        ko: '내 쇼핑몰 서버 3개가 사용자를 맞고 있어요.',
+        ko: '내 쇼핑몰 앱 3개가 사용자를 맞고 있어요.',
       },
       task: { en: 'Delete one with its ×.', ko: '× 버튼으로 하나를 지워 보세요.' },
       gesture: deleteAnyPod('podReplaced'),
       captions: {
-        touch: { en: 'One copy is going…', ko: '서버 하나가 사라져요…' },
+        touch: { en: 'One copy is going…', ko: '앱 하나가 사라져요…' },
         compare: {
           en: 'Kubernetes counts: one copy is missing.',
           ko: '쿠버네티스가 세어 보니 하나가 모자라요.',
         },
-        bind: { en: 'A new copy gets a machine.', ko: '새 서버가 머신을 배정받아요.' },
+        bind: { en: 'A new copy gets a machine.', ko: '새 앱이 머신을 배정받아요.' },
       },
       result: {
         en: 'Kubernetes replaced it by itself. Each copy is a *pod*, and each machine a *node*.',
-        ko: '쿠버네티스가 알아서 새로 띄웠어요. 이 서버 하나하나가 *파드*, 파드가 도는 머신이 *노드*예요.',
+        ko: '쿠버네티스가 알아서 새로 띄웠어요. 이 앱 하나하나가 *파드*, 파드가 도는 머신이 *노드*예요.',
       },
     },
     {
