@@ -29,7 +29,7 @@ import {
   type ToolbarButton,
   targetSchema,
 } from './definition';
-import { inputAction } from './kubectlInput';
+import { inputAction, interruptAction } from './kubectlInput';
 import { getDeployActions } from './sampleDeployment';
 
 function sendToKubectl(body: KubectlBody): readonly AddressedMessage[] {
@@ -575,18 +575,9 @@ const consoleLine = defineAction('kubectl', {
   },
 });
 
-const interrupt = defineAction('interrupt', {
-  requires: 'kubernetes',
-  description: 'Presses Ctrl+C: ends the console commands that are still running.',
-  example: {},
-  fields: {},
-  dispatch: () => sendToKubectl({ type: 'INTERRUPT' }),
-  phrases: { en: () => 'interrupt', past: () => 'interrupted', ko: () => '중단' },
-});
-
 export const kubectlActions = [
   consoleLine,
-  interrupt,
+  interruptAction,
   inputAction,
   apply,
   remove,

@@ -62,3 +62,12 @@ export const inputAction = defineAction('input', {
         : (key ?? `${text.slice(0, 80).trim()} 입력`),
   },
 });
+
+export const interruptAction = defineAction('interrupt', {
+  requires: 'kubernetes',
+  description: 'Presses Ctrl+C: ends the console commands that are still running.',
+  example: {},
+  fields: {},
+  dispatch: () => [{ to: 'kubectl/kubectl', body: { type: 'INTERRUPT' } }],
+  phrases: { en: () => 'interrupt', past: () => 'interrupted', ko: () => '중단' },
+});
