@@ -68,6 +68,6 @@ export const interruptAction = defineAction('interrupt', {
   description: 'Presses Ctrl+C: ends the console commands that are still running.',
   example: {},
   fields: {},
-  dispatch: () => [{ to: 'kubectl/kubectl', body: { type: 'INTERRUPT' } }],
+  dispatch: () => [{ to: 'kubectl/kubectl', body: { type: 'INTERRUPT' } satisfies KubectlBody }],
   phrases: { en: () => 'interrupt', past: () => 'interrupted', ko: () => '중단' },
 });

@@ -8,7 +8,7 @@ import { modules } from './projectFiles';
 /** Search words are not shown, and include informal names on purpose. */
 const SEARCH_WORD_KEYS = new Set(['keywords', 'aliases', 'STATECHART_TERMS']);
 const SEARCH_WORD_FILE = 'src/features/palette/spellings.ts';
-const DOUBLE_BRACES = /\{\{\w+\}\}/;
+const DOUBLE_BRACES = /\{\{\w+\}\}/g;
 
 interface SyntaxNode {
   readonly type?: string;
@@ -42,7 +42,10 @@ function findWordingProblems(file: string, source: string): string[] {
       .flatMap((text) =>
         [
           ...findAvoidedWords(text),
-          ...(DOUBLE_BRACES.test(text) ? ['write a placeholder in single braces'] : []),
+          // Braces around a template's variable look the same, but not in the source.
+          ...(text.match(DOUBLE_BRACES)?.some((found) => source.includes(found))
+            ? ['write a placeholder in single braces']
+            : []),
           ...(/[가-힣]/.test(text) ? findParticleErrors(normalizePlaceholders(text)) : []),
         ].map((problem) => `${file}: ${problem}: ${text}`),
       )

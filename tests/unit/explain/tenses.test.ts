@@ -48,7 +48,10 @@ test.each([
 });
 
 test.each([
-  [{ do: 'scale', object: 'deployment/web', replicas: 6 }, 'scaled deployment/web to 6'],
+  [
+    { do: 'scale', object: 'deployment/web', selector: '', first: null, replicas: 6 },
+    'scaled deployment/web to 6',
+  ],
   [{ do: 'drain', node: 'node-a' }, 'drained node-a'],
   [{ do: 'useKubernetes', version: '1.34' }, 'switched to Kubernetes 1.34'],
   [{ do: 'machine', target: 'n', to: 'stop' }, 'stopped the machine of n'],
