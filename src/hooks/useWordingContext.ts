@@ -1,6 +1,7 @@
 import { useMemo } from 'react';
 import { collectPodNames, type WordingContext } from '../explain/activity/describeActivity';
 import type { FeedRow } from '../explain/activity/types';
+import type { State } from '../store/store';
 import { useOrrery, useOrreryState } from './useOrrery';
 
 /** Returns what is needed to put `rows` into words. Pods have the short names of the picture. */
@@ -8,9 +9,16 @@ export function useWordingContext(rows: readonly FeedRow[]): WordingContext {
   const { store } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const lanes = useOrreryState(({ run }) => run?.input.scenario.cluster.lab?.lanes);
-  return useMemo(() => {
-    const objects = [...store.getState().instant.objects.values()];
-    const pods = objects.flatMap((object) => (object.kind === 'pod' ? object.name : []));
-    return { lang, lanes: lanes ?? [], podNames: collectPodNames(rows, pods) };
-  }, [store, rows, lang, lanes]);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the context reads both from the store
+  return useMemo(() => getWordingContext(store.getState(), rows), [store, rows, lang, lanes]);
+}
+
+export function getWordingContext(
+  { instant, run, view }: State,
+  rows: readonly FeedRow[],
+): WordingContext {
+  const objects = [...instant.objects.values()];
+  const pods = objects.flatMap((object) => (object.kind === 'pod' ? object.name : []));
+  const lanes = run?.input.scenario.cluster.lab?.lanes ?? [];
+  return { lang: view.lang, lanes, podNames: collectPodNames(rows, pods) };
 }

@@ -12,7 +12,7 @@ interface Position {
 export interface CommandStepStop extends Position {
   readonly index: number;
   readonly part: number;
-  /** Screen seconds for moving here and reading the sentence. */
+  /** Screen seconds for moving here and seeing the result. A long sentence adds to them. */
   readonly seconds: number;
 }
 

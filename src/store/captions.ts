@@ -88,6 +88,16 @@ export function getCaptionIndex(state: CaptionState): number {
   return hold === null ? latest : Math.min(latest, countCaptionsBefore(list, hold) + hold.offset);
 }
 
+/** Returns the index of the latest caption with a sentence, up to the one at the cursor. */
+export function getSentenceIndex(state: CaptionState): number {
+  const current = getCaptionIndex(state);
+  return state.captions.list.findLastIndex(({ sentence }, i) => i <= current && !!sentence);
+}
+
+export function findNextSentence(state: CaptionState): Caption | undefined {
+  return state.captions.list.slice(getCaptionIndex(state) + 1).find(({ sentence }) => sentence);
+}
+
 /** Returns the latest caption up to the current one that matches; null unless captions are shown. */
 export function findShownCaption(
   state: CaptionState,

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import { expect, expectAccessible, open, snapshot, test } from './support/test';
-import { openTab } from './support/workspace';
+import { openTab, showLastStep } from './support/workspace';
 
 const diagram = (page: Page) =>
   page.getByRole('group', { name: /^Sequence diagram|시퀀스 다이어그램/ });
@@ -17,7 +17,7 @@ test('a typed Deployment gets its pods, which can be followed and exported', asy
   await open(page, '#/s/playground?lang=en');
   await page.locator('[data-console] textarea').fill('kubectl create deployment web --image=nginx');
   await page.locator('[data-console] textarea').press('Enter');
-  await page.getByRole('button', { name: 'Skip', exact: true }).click();
+  await showLastStep(page);
   await openTab(page, 'Activity');
   const feed = page.getByRole('list', { name: 'Activity' });
   await expect(feed).toContainText('as Ready', { timeout: 20_000 });

@@ -302,7 +302,7 @@ test('a clicker shows a question before it runs its block, and the answer after 
 test('search finds the Hard Way, and a guide for other machines gets them', async ({ page }) => {
   await open(page, '#/labs');
   await page.keyboard.press('/');
-  await page.getByRole('combobox').fill('hard way');
+  await page.getByRole('dialog').getByRole('combobox').fill('hard way');
   await page.getByRole('option', { name: /Kubernetes the Hard Way/ }).click();
   await expect(page.getByRole('link', { name: 'Download the zip' })).toBeVisible();
   await expectAccessible(page);

@@ -58,7 +58,7 @@ async function holdBack(page: Page, files: string): Promise<() => void> {
 }
 
 async function expectWholeFrame(page: Page): Promise<void> {
-  for (const part of ['.stage-sentence', '.panel-space', '[data-try][aria-current]', '.tl-button'])
+  for (const part of ['.stage-sentence', '.panel-space', '[data-try][aria-current]', '.story-bar'])
     await expect(page.locator(`.home-live ${part}`)).toBeInViewport({ ratio: 0.99 });
   const overflows = await page
     .locator('html, .panel-frame')

@@ -3,7 +3,7 @@
 import type { Page } from '@playwright/test';
 import { turnDial } from './support/dial';
 import { expect, expectAccessible, open, SMOKE, test } from './support/test';
-import { chooseFromMenu, openTab } from './support/workspace';
+import { chooseFromMenu, openTab, showLastStep } from './support/workspace';
 
 const CREATE = 'kubectl create deployment shop --image=nginx:1.27';
 const SCALE = 'kubectl scale deployment shop --replicas=3';
@@ -149,7 +149,7 @@ test(
 test('neither the steps nor the activity say why a pod is Pending', async ({ page }) => {
   await open(page, '#/lab/pending-pods');
   await enter(page, 'kubectl scale deployment orders --replicas=3');
-  await getButton(page, 'Skip').click();
+  await showLastStep(page);
   await expect(page.getByRole('list', { name: 'What this command does' })).toContainText(
     'ReplicaSet',
   );

@@ -1,4 +1,5 @@
 import { expect, expectAccessible, open, test } from './support/test';
+import { showLastStep } from './support/workspace';
 
 const RUN = '#/s/replicas-heal?t=12s&mode=explore';
 
@@ -39,7 +40,7 @@ test("a command's steps stay on the map, and a disc opens its component", async 
   const prompt = page.locator('[data-console] textarea');
   await prompt.fill('kubectl run web --image=nginx');
   await prompt.press('Enter');
-  await page.getByRole('button', { name: 'Skip', exact: true }).click();
+  await showLastStep(page);
   const map = page.locator('.map-drawing');
   await expect(map.locator('.kit-label', { hasText: /^node-/ })).toHaveCount(3);
   await expectAccessible(page);
@@ -48,7 +49,7 @@ test("a command's steps stay on the map, and a disc opens its component", async 
 });
 
 test('three quick presses of + add three pods', async ({ page }) => {
-  await open(page, '#/s/try-cluster');
+  await open(page, '#/s/try-cluster?rate=5');
   const map = page.locator('.map-layers');
   await map.locator('[data-handle="increase/shop"]').click({ clickCount: 3 });
   await expect(map.locator('.kit-pod[aria-label$="Running"]')).toHaveCount(6);

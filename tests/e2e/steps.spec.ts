@@ -72,8 +72,11 @@ test('a phone shows one step, and all of them on request', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await createDeployment(page);
   await expect(card(page).getByRole('listitem')).toHaveCount(1);
-  await page.getByRole('button', { name: /^All \d steps$/ }).click();
-  await expect(card(page).getByRole('listitem').nth(5)).toBeVisible();
+  await page.getByTitle('All steps').click();
+  const list = page.getByRole('list', { name: 'All steps' });
+  await expect(list).toContainText('$ kubectl create deployment');
+  await list.getByRole('button', { name: /^kube-scheduler/ }).click();
+  await expect(currentStep(page)).toContainText('kube-scheduler');
 });
 
 test('the list is one Tab stop, and the prompt says when a command runs', async ({ page }) => {

@@ -1,4 +1,11 @@
-import { expect, getTraceFingerprint, open, snapshot, test } from './support/test';
+import {
+  expect,
+  expectAccessible,
+  getTraceFingerprint,
+  open,
+  snapshot,
+  test,
+} from './support/test';
 
 test('a long wait is a countdown that can be skipped, and survives a reload', async ({
   reloading: page,
@@ -37,4 +44,22 @@ test('a picture with tries is alive, and rests while its page is hidden', async 
   await setHidden(false);
   await expect.poll(getPlayback).toBe('playing');
   await expect(page).toHaveURL(/try-election\?lang=en$/);
+});
+
+test('the bar goes from sentence to sentence, by its buttons, marks and keys', async ({ page }) => {
+  await open(page, '#/s/try-election?lang=en');
+  await page.locator('[data-handle="power/e3"]').click();
+  const sentence = page.locator('.step-caption');
+  const marks = page.getByRole('radiogroup', { name: 'Steps' }).getByRole('radio');
+  await marks.first().click();
+  await expect(sentence).toContainText('You switched off e3');
+  await page.getByRole('button', { name: 'Step forward' }).click();
+  await expect(marks.nth(1)).toBeChecked();
+  await expect(marks.nth(1)).toHaveAccessibleName((await sentence.textContent()) ?? '');
+  await marks.nth(1).press('ArrowLeft');
+  await expect(marks.first()).toBeChecked();
+  await expect(marks.first()).toBeFocused();
+  await page.keyboard.press('<');
+  await expect(page.getByRole('combobox', { name: 'Speed' })).toHaveValue('0.5');
+  await expectAccessible(page);
 });

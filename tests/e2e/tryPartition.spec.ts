@@ -3,7 +3,7 @@ import { expect, open, test } from './support/test';
 test('three quick gestures give a stale read, which PACELC’s table keeps until Undo', async ({
   page,
 }) => {
-  await open(page, '#/s/try-partition');
+  await open(page, '#/s/try-partition?rate=2');
   for (const key of ['cut/sites', 'write', 'read'])
     await page.locator(`[data-handle="${key}"]`).click();
   await expect(page.locator('.cap-stores')).toContainText('stale: 10');
@@ -13,7 +13,7 @@ test('three quick gestures give a stale read, which PACELC’s table keeps until
 });
 
 test('the keyboard moves Frankfurt away, where etcd then waits', async ({ page }) => {
-  await open(page, '#/s/try-partition');
+  await open(page, '#/s/try-partition?rate=5');
   await page.getByRole('slider', { name: 'Distance to Frankfurt' }).press('End');
   await page.locator('[data-handle="read"]').press('Enter');
   await expect(page.locator('[data-case="EC"]')).toContainText('etcd waited 801 ms');

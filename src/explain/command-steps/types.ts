@@ -9,6 +9,8 @@ export interface CommandStepsRequest {
    * action of the user at or before the cursor.
    */
   readonly event?: number;
+  /** A computed time that takes the place of the cursor. */
+  readonly at?: Micros;
   /** Leaves out why something fails or waits. The default is true in a lab. */
   readonly hidesCauses?: boolean;
 }

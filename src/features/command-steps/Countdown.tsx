@@ -8,6 +8,7 @@ import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { Caption } from '../../player/captions/types';
 import { getCountdownCaption, getCurrentCaption, isPacedByCaptions } from '../../store/captions';
 import type { State } from '../../store/store';
+import { getStoryRate } from '../../store/storyRate';
 import { stepsTexts } from './stepsTexts';
 
 /** A shorter wait is counted in tenths of a second. */
@@ -45,7 +46,7 @@ function RunningCountdown({ name, from, until }: RunningProps) {
 function getSpeedUp(state: State): number {
   const speed = getCurrentCaption(state)?.speed;
   const isPaced = isPacedByCaptions(state) && !state.view.reducedMotion;
-  return isPaced && typeof speed === 'number' ? Math.round(speed) : 1;
+  return isPaced && typeof speed === 'number' ? Math.round(speed * getStoryRate(state)) : 1;
 }
 
 function formatClock(micros: number): string {

@@ -37,7 +37,6 @@ export function StepsCard({ command, onFold }: Props) {
     const done = steps.filter(({ eventCount }) => eventCount <= state.instant.eventCount).length;
     return steps[done - 1]?.kind === 'stall' ? done - 1 : done;
   });
-  const [showsAll, setShowsAll] = useState(false);
   const isWaiting = isStalled(command) && index === steps.length - 1;
   const isUnfolding = index < steps.length && !isWaiting;
   const canSkipWait = useOrreryState((state) => isAtLongWait(state, command)) && !isUnfolding;
@@ -47,6 +46,8 @@ export function StepsCard({ command, onFold }: Props) {
     setSkipping(true);
     void player.skipLongWait(command).then(() => setSkipping(false));
   }
+  // The requests to a live run are not the user's actions, so the story's bar has no marks for them.
+  const isLive = useOrreryState(({ run }) => run?.input.now !== undefined);
   const followed = steps.flatMap(({ objects }) => objects).find(canFollow);
   const renderButton = (label: string, onClick: () => void) => (
     <button type="button" onClick={onClick}>
@@ -55,7 +56,7 @@ export function StepsCard({ command, onFold }: Props) {
   );
   return (
     // The sentence above the picture announces each step.
-    <div className={`steps-card ${showsAll ? '' : 'is-brief'}`} aria-live="off">
+    <div className={`steps-card ${onFold ? '' : 'is-brief'}`} aria-live="off">
       <header>
         <b aria-hidden="true">{texts.title}</b>
         {isUnfolding && texts.position(index + 1, steps.length, command.isFinal)}
@@ -73,18 +74,12 @@ export function StepsCard({ command, onFold }: Props) {
         </div>
       )}
       <div className="steps-links">
-        {renderButton(texts.replay, () => player.replay(command))}
+        {isLive && renderButton(texts.replay, () => player.replay(command))}
         {followed !== undefined &&
           orrery.labRules === undefined &&
           renderButton(texts.diagram, () => followObject(orrery.store, followed))}
         {onFold !== undefined && renderButton(texts.fold, onFold)}
-        {onFold === undefined && isUnfolding && renderButton(texts.skip, () => player.skip())}
-      </div>
-      <div className="steps-summary">
-        <Progress tones={steps.map(getStepTone)} current={index} />
-        {renderButton(showsAll ? texts.currentOnly : texts.all(steps.length), () =>
-          setShowsAll(!showsAll),
-        )}
+        {isLive && !onFold && isUnfolding && renderButton(texts.skip, () => player.skip())}
       </div>
     </div>
   );

@@ -29,6 +29,7 @@ import { logError } from '../../store/logError';
 import { closeCommandStep } from '../../store/openCommandStep';
 import type { CommandStepControls, Session } from '../../store/services/session';
 import { getUserActions, type State, type Store } from '../../store/store';
+import { getStoryRate } from '../../store/storyRate';
 import {
   cutAtLongWait,
   cutAtTime,
@@ -38,6 +39,7 @@ import {
   queryLatestSteps,
   queryOutput,
 } from './stepQueries';
+import { getStopSeconds } from './stopSeconds';
 
 /** Simulated typing time, so that the cluster moves on between two reads. */
 const TYPING_MICROS = 2_000_000;
@@ -53,8 +55,8 @@ const STOPPING_ACTIONS: readonly string[] = ['interrupt', 'quit'];
 export class CommandStepPlayer implements CommandStepControls {
   private command: CommandSteps | null = null;
   private stops: readonly CommandStepStop[] = [];
-  /** Where the way to the current stop began, and the screen seconds since. */
-  private way: { readonly from: number; seconds: number } | null = null;
+  /** Where the way to the current stop began, the seconds since, and how many the stop gets. */
+  private way: { readonly from: number; seconds: number; readonly duration: number } | null = null;
   /** Earlier commands whose steps have stalled or were cut short by a later action. */
   private unfinished: readonly CommandSteps[] = [];
   /** The change whose steps were playing when the latest action came, and how far they had got. */
@@ -286,6 +288,34 @@ export class CommandStepPlayer implements CommandStepControls {
     return true;
   }
 
+  /**
+   * Pauses at a step, or with null at the command itself. In the latest command this only looks back,
+   * unless `isRewind` is set.
+   */
+  async showStep(
+    turn: Session,
+    command: CommandSteps,
+    index: number | null,
+    isRewind: boolean,
+  ): Promise<void> {
+    closeCommandStep(this.store);
+    const state = this.store.getState();
+    const stop = listStops(command).findLast((other) => other.index === index);
+    const cursor = stop ?? { at: command.at, eventCount: command.event + 1 };
+    if (isRewind || command.at !== state.run?.input.actions.at(-1)?.at) turn.pauseAndSeek(cursor);
+    else {
+      const end = getEndTime(cutAtLongWait(command, cursor.at + 1));
+      this.setPresent(Math.max(getPresentTime(state), end));
+      turn.look(cursor);
+    }
+    this.show(command);
+    if (stop !== undefined) this.setStop(stop);
+    await turn.waitUntilSettled();
+    // A rewind may ask for the steps again, and several of them can share a cursor.
+    await this.pendingSteps;
+    if (stop !== undefined) this.setStop(stop);
+  }
+
   private lookAtStop(session: Session, stop: CommandStepStop): void {
     void session.enqueue((turn) => {
       turn.look(stop);
@@ -358,15 +388,19 @@ export class CommandStepPlayer implements CommandStepControls {
         ? { at: next }
         : byClock;
     }
-    this.way ??= { from: instant.at, seconds: 0 };
-    this.way.seconds += seconds;
+    this.way ??= {
+      from: instant.at,
+      seconds: 0,
+      duration: getStopSeconds(state, this.stops, stop),
+    };
+    this.way.seconds += seconds * getStoryRate(state);
     if (isBefore(instant, stop)) {
       const cursor = view.reducedMotion
         ? stop
         : getCursorOnWay(this.way.from, stop, this.way.seconds, getVisibleTimes(run.timeline));
       return { ...cursor, at: Math.min(cursor.at, end) };
     }
-    if (this.way.seconds < stop.seconds) return null;
+    if (this.way.seconds < this.way.duration) return null;
     const next = this.stops[this.stops.indexOf(stop) + 1];
     this.setStop(next);
     return next === undefined ? { at: instant.at + 1 } : null;

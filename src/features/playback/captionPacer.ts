@@ -1,7 +1,8 @@
 /**
  * Sets the playback speed after a user's action, so that its effects can be followed. Each caption
  * stops simulated time for a while (a "hold"), then plays at its own speed up to the next caption.
- * The run is "at rest" when there are no more effects to describe.
+ * No sentence is replaced before it is read. The run is "at rest" when there are no more
+ * effects to describe.
  */
 
 import type { Caption } from '../../player/captions/types';
@@ -9,6 +10,7 @@ import type { CursorMove } from '../../player/types';
 import { hasTries } from '../../store/actionSelectors';
 import { holdCaption, holdFirstCaption } from '../../store/actions/captions';
 import {
+  findNextSentence,
   getCaptionHold,
   getCaptionIndex,
   getCountdownCaption,
@@ -18,7 +20,9 @@ import {
 } from '../../store/captions';
 import { canExtendRun } from '../../store/runExtension';
 import type { State, Store } from '../../store/store';
+import { getStoryRate } from '../../store/storyRate';
 import type { CaptionLoader } from './captionLoader';
+import { isRepeatedTouch, ReadingClock } from './readingClock';
 
 /** When playback nears the run's end, the run is extended this far past the time that is needed. */
 export const TOUCH_EXTENSION_MICROS = 30e6;
@@ -32,6 +36,8 @@ const MAX_IDLE_SECONDS = 45;
 const REPLAYED_REST_SECONDS = 3;
 /** With reduced motion, each sentence stays at least this long. */
 const STILL_SECONDS = 3.5;
+/** A replay gives each touch of a burst, except the last, at most this long. */
+const REPEATED_TOUCH_SECONDS = 0.3;
 
 /** Null keeps the current frame. `clock` tells the caller to play at the user's chosen speed. */
 type CaptionMove = CursorMove | 'pause' | 'clock' | null;
@@ -39,6 +45,7 @@ type CaptionMove = CursorMove | 'pause' | 'clock' | null;
 export class CaptionPacer {
   /** The time up to which a skipped countdown runs as fast as it is computed. */
   private skipsUntil = 0;
+  readonly reading = new ReadingClock();
 
   constructor(
     private readonly store: Store,
@@ -58,7 +65,7 @@ export class CaptionPacer {
    * Takes the screen seconds of this frame, and those since playback began. Returns a move that goes
    * no further than `limit`.
    */
-  advance(seconds: number, totalSeconds: number, limit: number): CaptionMove {
+  advance(screenSeconds: number, totalSeconds: number, limit: number): CaptionMove {
     const { store, loader } = this;
     if (loader.hasFailed) return 'clock';
     if (loader.knownUntil < 0 && loader.isLoading) return null;
@@ -66,6 +73,9 @@ export class CaptionPacer {
     if (loader.knownUntil < store.getState().instant.at) return null;
     if (getCountdownCaption(store.getState())?.countdown?.until !== this.skipsUntil)
       this.skipsUntil = 0;
+    const rate = getStoryRate(store.getState());
+    const seconds = screenSeconds * rate;
+    this.reading.advance(seconds);
     const hold = this.advanceHold(seconds);
     if (hold === 'holding') return null;
     const state = store.getState();
@@ -75,11 +85,35 @@ export class CaptionPacer {
     if (isAtRest(state) && nextAction === undefined) {
       const playsAtRest = hasTries(state) && !view.reducedMotion;
       if (!playsAtRest) return hold === 'ended' ? 'pause' : 'clock';
-      if (totalSeconds >= MAX_IDLE_SECONDS) return 'pause';
+      if (totalSeconds * Math.max(1, rate) >= MAX_IDLE_SECONDS) return 'pause';
+    }
+    if (this.getUnreadSeconds(state) > 0) {
+      if (view.reducedMotion || this.waitsForReader(state)) return null;
+      const replacedAt = Math.min(
+        findNextSentence(state)?.at ?? Infinity,
+        nextAction?.at ?? Infinity,
+      );
+      return this.moveOn(state, seconds, Math.min(limit, replacedAt - 1));
     }
     if (view.reducedMotion || (nextAction !== undefined && this.hasRested(state)))
       return this.jumpToNextSentence(state, end);
     return this.moveOn(state, seconds, end);
+  }
+
+  private getUnreadSeconds(state: State): number {
+    return this.skipsUntil > 0 ? 0 : this.reading.getSecondsLeft(state);
+  }
+
+  /**
+   * Whether to stay at the moment that the sentence describes, because what plays until the next one
+   * is too short to read it. A touch must take effect at once, so its sentence waits at its end.
+   */
+  private waitsForReader(state: State): boolean {
+    const captions = state.captions.list.slice(getCaptionIndex(state));
+    const [caption] = captions;
+    if (!caption?.sentence || caption.actor === 'user' || caption.at !== state.instant.at)
+      return false;
+    return getPlayingSeconds(captions, this.loader.knownUntil) < this.getUnreadSeconds(state);
   }
 
   private hasRested(state: State): boolean {
@@ -129,10 +163,14 @@ export class CaptionPacer {
       return 'holding';
     }
     if (hold.progress === 1 && !hasNext) return 'over';
+    if (hold.progress === 0 && caption.sentence) this.reading.start(caption);
     const duration = this.skipsUntil > 0 ? 0 : getHoldSeconds(caption, state);
     const progress = duration === 0 ? 1 : Math.min(1, hold.progress + seconds / duration);
-    if (progress === 1 && hasNext) holdCaption(store, next, 0);
-    else holdCaption(store, caption, progress);
+    const keepsSentence = next?.sentence
+      ? this.getUnreadSeconds(state) > 0
+      : this.waitsForReader(state);
+    if (progress === 1 && hasNext && !keepsSentence) holdCaption(store, next, 0);
+    else if (progress !== hold.progress) holdCaption(store, caption, progress);
     return progress < 1 || hasNext ? 'holding' : 'ended';
   }
 
@@ -169,7 +207,21 @@ export function findNextStop(state: State): Caption | undefined {
   return state.captions.list.slice(getCaptionIndex(state) + 1).find(isCaptionStop);
 }
 
-function getHoldSeconds({ holdSeconds, sentence, speed }: Caption, { view }: State): number {
-  if (!view.reducedMotion) return holdSeconds;
+/** Returns the screen seconds from the end of the first caption's hold to the next sentence. */
+function getPlayingSeconds(captions: readonly Caption[], knownUntil: number): number {
+  let seconds = 0;
+  for (const [index, { at, speed }] of captions.entries()) {
+    if (speed === 'rest') return Number.POSITIVE_INFINITY;
+    const next = captions[index + 1];
+    seconds += Math.max(0, (next?.at ?? knownUntil) - at) / 1e6 / speed;
+    if (next === undefined || next.sentence) break;
+    seconds += next.holdSeconds;
+  }
+  return seconds;
+}
+
+function getHoldSeconds({ holdSeconds, sentence, speed }: Caption, state: State): number {
+  if (isRepeatedTouch(state)) return Math.min(holdSeconds, REPEATED_TOUCH_SECONDS);
+  if (!state.view.reducedMotion) return holdSeconds;
   return sentence === undefined || speed === 'rest' ? 0 : Math.max(holdSeconds, STILL_SECONDS);
 }

@@ -7,7 +7,7 @@ import type { Player } from '../../player/types';
 import { showPlayerFailure } from '../../store/actions/request';
 import { extendLiveRun } from '../../store/actions/run';
 import { isCanceled, logError } from '../../store/logError';
-import type { CommandStepControls, Session } from '../../store/services/session';
+import type { CommandStepControls, Session, StoryStepper } from '../../store/services/session';
 import type { State, Store } from '../../store/store';
 import * as branching from './branching';
 import { CaptionLoader } from './captionLoader';
@@ -34,6 +34,7 @@ interface SessionDeps {
 
 export function createSession({ store, createPlayer, clock, onLessonStop }: SessionDeps): Session {
   let controls: CommandStepControls | null = null;
+  let stepStory: StoryStepper | null = null;
   let isScrubbing = false;
   const extendRun = (until: number): void => void session.setRunEnd(until);
   const captionLoader = new CaptionLoader(store, (name, request) => query(name, request));
@@ -73,6 +74,12 @@ export function createSession({ store, createPlayer, clock, onLessonStop }: Sess
       controls = next;
     },
     setCaptionPanel: (panel) => captionLoader.choosePanel(panel),
+    setCaptionWording(wording) {
+      captions.reading.wording = wording;
+    },
+    setStoryStepper(stepper) {
+      stepStory = stepper;
+    },
     scrubStart() {
       isScrubbing = true;
     },
@@ -146,8 +153,12 @@ export function createSession({ store, createPlayer, clock, onLessonStop }: Sess
       look: (to) => void add((context) => cursor.look(context, to), cursor.getSeekKind(to)),
       pauseAndSeek(to) {
         const move = (context: CommandContext) => cursor.pauseAndSeek(context, to);
-        if (to === 'next') void add(preferCaption(1, move), 'step');
-        else if (to === 'previous') void add(preferCaption(-1, move), 'step');
+        const step = (direction: 1 | -1) => (context: CommandContext) =>
+          stepStory?.(direction, context.session)
+            ? undefined
+            : preferCaption(direction, move)(context);
+        if (to === 'next') void add(step(1), 'step');
+        else if (to === 'previous') void add(step(-1), 'step');
         else void add(move, cursor.getSeekKind(to));
       },
       setRunEnd: (until) =>

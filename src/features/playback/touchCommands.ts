@@ -11,9 +11,8 @@ import type { AnyAction } from '../../sim/cluster/dispatch';
 import { holdCaption, holdFirstCaption } from '../../store/actions/captions';
 import { addActions, insertAction } from '../../store/branches';
 import {
-  getCaptionIndex,
   getCountdownCaption,
-  isCaptionStop,
+  getSentenceIndex,
   isPacedByCaptions,
   isSamePosition,
   showsCaptions,
@@ -100,11 +99,14 @@ async function loadPreviousStop({ store, captions }: CommandContext): Promise<Ca
   await captions.loader.waitUntilLoaded();
   const state = store.getState();
   const { list } = state.captions;
-  const index = getCaptionIndex(state);
+  const index = getSentenceIndex(state);
   const current = list[index];
-  const isAtCurrent = current !== undefined && isSamePosition(current, state.instant);
-  const stop = list.slice(0, isAtCurrent ? index : index + 1).findLast(isCaptionStop);
-  return stop && showsCaptions({ ...state, instant: stop }) ? stop : undefined;
+  if (current === undefined) return undefined;
+  const isShown = (stop: Caption) => showsCaptions({ ...state, instant: stop });
+  const previous = list.slice(0, index).findLast(({ sentence }) => sentence !== undefined);
+  if (previous !== undefined && isShown(previous)) return previous;
+  // The first sentence leads back to its own beginning.
+  return isShown(current) && !isSamePosition(current, state.instant) ? current : undefined;
 }
 
 async function loadNextStop(context: CommandContext): Promise<Caption | undefined> {

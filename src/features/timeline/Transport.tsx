@@ -1,34 +1,34 @@
-/** The bar under the picture: playback, pace, the scrubber and the page's only clock. */
+/** The rows under the picture: the scrubber, the pace and the page's only clock, and the story's bar. */
 
 import './transport.css';
 import type { CSSProperties, ReactNode } from 'react';
 import { lazyComponent } from '../../hooks/lazyModule';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { useSize } from '../../hooks/useSize';
-import { getRateSpeed, PLAYBACK_RATES } from '../../player/playbackRate';
-import { isPlayground } from '../../scenario/runEnd';
 import { showsCharts } from '../../store/panelSelectors';
-import { isPlaying } from '../../store/playback';
-import { changeView, getQuestionHorizon } from '../../store/store';
+import { changeView } from '../../store/store';
 import { findBreakHitAt } from '../../store/timelineMarks';
 import { getAxisScale, getPlotRange } from '../../views/metrics/plotRange';
 import { formatTime } from '../../viz/axis';
-import { IconButton } from './IconButton';
 import { RunScrubber } from './RunScrubber';
 import { formatRate, timelineTexts } from './texts';
 
 const Lanes = lazyComponent(() => import('./Lanes'));
 const RunBand = lazyComponent(() => import('../users/RunBand'));
 
+/** In a narrower box, the story's marks need their row, so the branch goes beside the scrubber. */
+const MIN_WIDE_WIDTH = 700;
+
 interface TransportProps {
-  /** Goes before the time, and `undo` after it. */
+  /** The story's bar, which `branch` and `undo` follow. */
+  readonly bar: ReactNode;
   readonly branch?: ReactNode;
   readonly undo?: ReactNode;
   /** The map needs all of the height, so the Users band appears only with the charts. */
   readonly isLow?: boolean;
 }
 
-export default function Transport({ branch, undo, isLow = false }: TransportProps) {
+export default function Transport({ bar, branch, undo, isLow = false }: TransportProps) {
   const { labRules } = useOrrery();
   const texts = timelineTexts[useOrreryState(({ view }) => view.lang)];
   const hasLanes = useOrreryState(({ view }) => view.lanesOpen || view.marksOpen);
@@ -40,6 +40,8 @@ export default function Transport({ branch, undo, isLow = false }: TransportProp
   const scale = useOrreryState(({ view }) => getAxisScale(width, view.theme));
   const { left, right, isNarrow } = getPlotRange(width, scale);
   const margins = { '--axis-left': `${left}px`, '--axis-right': `${width - right}px` };
+  const isWide = size === null || width >= MIN_WIDE_WIDTH;
+  const chip = <div className="tl-chip">{branch}</div>;
   return (
     <section
       ref={box}
@@ -61,73 +63,26 @@ export default function Transport({ branch, undo, isLow = false }: TransportProp
         </div>
       )}
       <div className={hasBand ? 'tl-bar under-axis' : 'tl-bar'}>
-        <PlaybackButtons />
-        <PaceControls />
-        {!hasBand && <RunScrubber isEven={false} />}
-        <div className="tl-chip">{branch}</div>
-        <Clock />
-        <div className="tl-undo">{undo}</div>
+        <div className="tl-time">
+          {!hasBand && <RunScrubber isEven={false} />}
+          {!isWide && chip}
+          <PaceSwitch />
+          <Clock />
+        </div>
+        <div className="tl-story">
+          {bar}
+          {isWide && chip}
+          {undo}
+        </div>
       </div>
     </section>
   );
 }
 
-function PlaybackButtons() {
-  const { session, labRules } = useOrrery();
-  const texts = timelineTexts[useOrreryState(({ view }) => view.lang)];
-  const icon = useOrreryState(({ playback }) => (isPlaying(playback) ? 'pause' : 'play'));
-  const isAtStart = useOrreryState(({ instant }) =>
-    labRules === undefined
-      ? instant.at <= 0 && instant.eventCount <= 0
-      : instant.at <= labRules.start,
-  );
-  const isAtEnd = useOrreryState(
-    ({ instant: { at, eventCount, end } }) => at >= end.at && eventCount >= end.eventCount,
-  );
-  const isAtQuestion = useOrreryState(
-    (state) => state.instant.at >= (getQuestionHorizon(state) ?? Number.POSITIVE_INFINITY),
-  );
-  // The position on screen is outdated while a command is under way.
-  const acceptsPress = (isDisabled: boolean) => !isDisabled || session.isBusy();
-  // Alt steps through every event, as it does with the arrow keys.
-  const renderStep = (target: 'next' | 'previous', isDisabled: boolean) => (
-    <IconButton
-      name={texts[target]}
-      icon={target}
-      isDisabled={isDisabled}
-      onPress={({ altKey }) =>
-        acceptsPress(isDisabled) && session.pauseAndSeek(altKey ? `${target}Raw` : target)
-      }
-    />
-  );
-  return (
-    <fieldset className="tl-playback" aria-label={texts.transport}>
-      {renderStep('previous', isAtStart)}
-      <IconButton
-        name={isAtQuestion ? texts.answerFirst : texts[icon]}
-        icon={icon}
-        isDisabled={isAtQuestion}
-        onPress={() => acceptsPress(isAtQuestion) && session[icon]()}
-      />
-      {renderStep('next', isAtEnd || isAtQuestion)}
-    </fieldset>
-  );
-}
-
-/** The speed is a native select, which works with any keyboard, touch screen and screen reader. */
-function PaceControls() {
+function PaceSwitch() {
   const { store } = useOrrery();
-  const { lang, pace, rate, compress } = useOrreryState(({ view }) => view);
+  const { lang, pace } = useOrreryState(({ view }) => view);
   const texts = timelineTexts[lang];
-  // In a playground only commands happen, and their steps have no speed.
-  const isAllSteps = useOrreryState(({ run }) => run !== null && isPlayground(run.input.scenario));
-  const rates = [...new Set([...PLAYBACK_RATES, rate])].sort(
-    (a, b) => getRateSpeed(a) - getRateSpeed(b),
-  );
-  function choose(value: string): void {
-    if (value === 'compress') changeView(store, { compress: !compress });
-    else changeView(store, { rate: value === 'events' ? value : Number(value) });
-  }
   return (
     <div className="tl-pace">
       <fieldset aria-label={texts.pace}>
@@ -142,21 +97,6 @@ function PaceControls() {
           </button>
         ))}
       </fieldset>
-      <span className="tl-rate" hidden={pace === 'steps' && isAllSteps}>
-        {rate === 'events' ? texts.byEvents : formatRate(rate)}
-        <select
-          aria-label={texts.rate}
-          value={rate}
-          onChange={({ target }) => choose(target.value)}
-        >
-          {rates.map((option) => (
-            <option key={option} value={option}>
-              {option === 'events' ? texts.byEvents : formatRate(option)}
-            </option>
-          ))}
-          <option value="compress">{compress ? texts.keepIdle : texts.compressIdle}</option>
-        </select>
-      </span>
     </div>
   );
 }

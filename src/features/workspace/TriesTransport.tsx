@@ -1,16 +1,14 @@
 /**
- * The reduced playback bar of a scenario that suggests experiments (`tries`): play or pause, a
- * scrubber, undo, start again, share, and the user's latest command.
+ * The controls of a scenario that suggests experiments (`tries`): the story's bar, undo,
+ * start again, share, and the user's latest command.
  */
 
 import { lazyComponent } from '../../hooks/lazyModule';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { useTranslate } from '../../hooks/useTexts';
-import { isPlaying } from '../../store/playback';
 import { changeView } from '../../store/store';
 import { useCommandStepPlayer } from '../command-steps/useCommandStepPlayer';
-import { IconButton } from '../timeline/IconButton';
-import { TouchScrubber } from '../timeline/TouchScrubber';
+import { StoryBar } from '../story/StoryBar';
 import { timelineTexts } from '../timeline/texts';
 import { hasPrompt } from './hasPrompt';
 import { useWorkspaceTexts } from './texts';
@@ -19,7 +17,7 @@ const LatestCommand = lazyComponent(() => import('./LatestCommand'));
 
 const ICONS = {
   undo: 'M5 1 1 5l4 4M1 5h9a5 5 0 0 1 0 10H5',
-  again: 'M2 2v12M14 2v12L5 8z',
+  again: 'M14 1v4h-4M13.7 5A6.4 6.4 0 1 0 14.3 9',
   share: 'M8 10V1M5 4l3-3 3 3M2 8v7h12V8',
 };
 
@@ -30,7 +28,6 @@ export function TriesTransport({ hasDock }: { readonly hasDock: boolean }) {
   const texts = useWorkspaceTexts();
   const translate = useTranslate();
   const labels = timelineTexts[useOrreryState(({ view }) => view.lang)];
-  const icon = useOrreryState(({ playback }) => (isPlaying(playback) ? 'pause' : 'play'));
   const hasTerminal = useOrreryState(hasPrompt) && hasDock;
   const hasUserActed = useOrreryState(({ run }) => (run?.input.actions.length ?? 0) > 0);
   // Prefer the requested run's history, so that Undo works before the worker has replied.
@@ -45,8 +42,7 @@ export function TriesTransport({ hasDock }: { readonly hasDock: boolean }) {
       data-panel="timeline"
       aria-label={labels.timeline}
     >
-      <IconButton name={labels[icon]} icon={icon} onPress={() => session[icon]()} />
-      <TouchScrubber />
+      <StoryBar />
       <Control
         icon="undo"
         text={texts.undo}

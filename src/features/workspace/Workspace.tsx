@@ -29,6 +29,7 @@ import { useCommandStepPlayer } from '../command-steps/useCommandStepPlayer';
 import { ActionLimitNotice } from '../notices/ActionLimitNotice';
 import { BatchNotice } from '../notices/BatchNotice';
 import { useTouchPlayback } from '../playback/useTouchPlayback';
+import { StoryBar } from '../story/StoryBar';
 import Transport from '../timeline/Transport';
 import { ScaleNote } from '../users/ScaleNote';
 import { Dock, type DockPanels, type DockPlace, type Slide } from './Dock';
@@ -347,7 +348,7 @@ function PanelSwitch() {
 }
 
 /** A command plays step by step only while the controls that can pause it are shown. */
-function StepPlayingTransport(props: ComponentProps<typeof Transport>) {
+function StepPlayingTransport(props: Omit<ComponentProps<typeof Transport>, 'bar'>) {
   useCommandStepPlayer();
-  return <Transport {...props} />;
+  return <Transport {...props} bar={<StoryBar />} />;
 }

@@ -2,7 +2,7 @@
 
 import type { Command } from '../../hooks/keymap';
 import { getNextRate } from '../../player/playbackRate';
-import { getDockTab } from '../../store/actionSelectors';
+import { getDockTab, hasTries } from '../../store/actionSelectors';
 import { explainSelection, listProblems } from '../../store/actions/diagnosis';
 import { toggleBookmarkAt } from '../../store/actions/timeline';
 import { getBranchToCompare } from '../../store/branches';
@@ -38,7 +38,11 @@ const COMMAND_HANDLERS: Readonly<Record<Command, CommandHandler>> = {
   lessonForward: ({ session }) => session.nextLessonStep(),
   start: ({ session }) => session.pauseAndSeek('start'),
   end: ({ session }) => session.pauseAndSeek('end'),
-  slower: createViewCommand(({ rate }) => ({ rate: getNextRate(rate, -1) })),
+  slower({ store }) {
+    const rate = getNextRate(store.getState().view.rate, -1);
+    // A story cannot be played event by event.
+    if (rate !== 'events' || !hasTries(store.getState())) changeView(store, { rate });
+  },
   faster: createViewCommand(({ rate }) => ({ rate: getNextRate(rate, 1) })),
   inspector: ({ store }) =>
     changeView(store, {

@@ -34,9 +34,10 @@ export async function querySteps(
     eventCount,
     onExtended,
   }: Pick<PlayerQueryContext, 'history' | 'eventCount' | 'onExtended'>,
-  { event, hidesCauses = isLab(history) }: CommandStepsRequest,
+  { event, at, hidesCauses = isLab(history) }: CommandStepsRequest,
 ): Promise<CommandSteps | null> {
-  const entry = findCommand(history, eventCount, event);
+  const cursor = at === undefined ? eventCount : history.getEventCountAt(at);
+  const entry = findCommand(history, cursor, event);
   if (entry === undefined || isSecret(entry, hidesCauses)) return null;
   const [latest, cached] = latestTraces.get(history) ?? [];
   const trace =

@@ -3,6 +3,8 @@
  */
 
 import type { Action } from '../../actions/registry';
+import type { LocalizedText } from '../../i18n/text';
+import type { Caption } from '../../player/captions/types';
 import type { BreakSpec, CursorMove, Player, ProofClaim, SeekTarget } from '../../player/types';
 import type { PanelName } from '../../scenario/panels';
 import type { RunInput, UserAction } from '../../scenario/types';
@@ -59,6 +61,9 @@ export interface Session extends LessonSteps, Branching {
   skipCountdown(): void;
   /** Chooses the panel whose captions are played; null for the stage's. */
   setCaptionPanel(panel: PanelName | null): void;
+  /** For a page that shows its own words instead of the captions', so that those get read. */
+  setCaptionWording(wording: CaptionWording | null): void;
+  setStoryStepper(stepper: StoryStepper | null): void;
   seek(target: SeekTarget): void;
   /** A manual seek, which also pauses. */
   pauseAndSeek(target: SeekTarget): void;
@@ -87,6 +92,12 @@ export interface Session extends LessonSteps, Branching {
   waitUntilComputed(): Promise<void>;
   close(): void;
 }
+
+/** Returns the new text that a caption puts on screen, if there is one. */
+export type CaptionWording = (caption: Caption) => LocalizedText | undefined;
+
+/** Gets Next and Previous first. Returns false to leave them to captions, steps or events. */
+export type StoryStepper = (direction: 1 | -1, turn: Session) => boolean;
 
 /** `isAtMoment` is false if the user has not waited for the run to get there. */
 export type ArrivalHandler = (turn: Session, isAtMoment: boolean) => void | Promise<void>;

@@ -55,3 +55,8 @@ export async function holdWorker(page: Page): Promise<() => Promise<unknown>> {
   });
   return () => page.evaluate(() => dispatchEvent(new Event('release')));
 }
+
+/** Skips the steps of the latest command, by pressing the bar's last dot. */
+export async function showLastStep(page: Page): Promise<void> {
+  await page.locator('.story-marks > :last-child:not(:has(.is-action))').click();
+}

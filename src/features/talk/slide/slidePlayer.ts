@@ -107,6 +107,7 @@ export class SlidePlayer {
   close(): void {
     this.unsubscribe?.();
     this.unsubscribe = null;
+    this.services.session.setCaptionWording(null);
     this.services.session.close();
   }
 
@@ -192,6 +193,9 @@ export class SlidePlayer {
     } as const;
     showLabStage(store, place, { rate: this.scenario.rate, dock: null });
     this.screen.setState({ work });
+    session.setCaptionWording(({ kind, sentence }) =>
+      isSameJson(sentence, this.screen.getState().sentence) ? sentence : this.step.captions?.[kind],
+    );
     openRun(session, this.scenario, work);
     this.unsubscribe = store.subscribe(({ selection }, before) => {
       this.followRun();

@@ -15,7 +15,7 @@ import { openPlayedApp } from '../../../support/playedApp';
 const text = (en: string) => ({ en, ko: en });
 const WAIT_MICROS = 100e6;
 
-/** Tells every action in seven seconds: two held sentences, a slow one, and a long wait. */
+/** Tells every action in eight seconds: two held sentences, a slow one, and a long wait. */
 const narrator: Narrator<null> = {
   initialState: null,
   lookaheadMicros: 20_000,
@@ -61,8 +61,8 @@ describe('a touch', () => {
       expect(store.getState().run?.computedUntil).toBeLessThan(touchedAt + WAIT_MICROS);
       const { seconds, sentences } = await playUntil();
       expect(sentences).toEqual(STORY);
-      expect(seconds).toBeGreaterThanOrEqual(7);
-      expect(seconds).toBeLessThan(8.5);
+      expect(seconds).toBeGreaterThanOrEqual(8);
+      expect(seconds).toBeLessThan(9.5);
       expect(store.getState().instant.at).toBe(touchedAt + WAIT_MICROS);
       expect(queries).not.toContain('steps');
     },

@@ -3,6 +3,7 @@
 import { act } from 'react';
 import { expect, test, vi } from 'vitest';
 import { UndoButton } from '../../../../src/features/actions/BranchChip';
+import { StoryBar } from '../../../../src/features/story/StoryBar';
 import { RunScrubber } from '../../../../src/features/timeline/RunScrubber';
 import Transport from '../../../../src/features/timeline/Transport';
 import { renderAlone } from '../../../support/renderAlone';
@@ -39,7 +40,7 @@ test('Previous takes back a Next that has not left the start yet', async () => {
   // The link's moment lies after the events of time zero.
   app.session.pauseAndSeek({ eventCount: 0 });
   await app.session.waitUntilSettled();
-  const { container } = renderAlone(<Transport />, app);
+  const { container } = renderAlone(<Transport bar={<StoryBar />} />, app);
   expect(container.querySelector('.is-previous')?.getAttribute('aria-disabled')).toBe('true');
   const seek = vi.spyOn(app.session, 'pauseAndSeek');
   await act(() => {

@@ -1,6 +1,7 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, it } from 'vitest';
 import { createStore } from 'zustand/vanilla';
+import { StoryBar } from '../../../../src/features/story/StoryBar';
 import { Plot, type PlotProps } from '../../../../src/features/timeline/Plot';
 import { Scrubber, type ScrubberProps } from '../../../../src/features/timeline/Scrubber';
 import Transport from '../../../../src/features/timeline/Transport';
@@ -39,7 +40,7 @@ function render({ eventCount = 413, factor, ...view }: BarState = {}): string {
   }));
   return renderToStaticMarkup(
     <OrreryContext value={{ store, session: {} } as Orrery}>
-      <Transport />
+      <Transport bar={<StoryBar />} />
     </OrreryContext>,
   );
 }

@@ -1,0 +1,27 @@
+/** The bar with which the reader sets the pace, for touches and typed commands alike. */
+
+import './story.css';
+import { type ReactElement, useEffect, useMemo } from 'react';
+import { useStore } from 'zustand';
+import { lazyComponent } from '../../hooks/lazyModule';
+import { useOrrery } from '../../hooks/useOrrery';
+import { PlaybackButtons } from './PlaybackButtons';
+import { SpeedSelect } from './SpeedSelect';
+import { Story } from './story';
+
+// Naming an action needs the actions' definitions, which load after the first picture.
+const StorySteps = lazyComponent(() => import('./StorySteps'));
+
+export function StoryBar(): ReactElement {
+  const { store, session } = useOrrery();
+  const story = useMemo(() => new Story({ store, session }), [store, session]);
+  useEffect(() => story.start(), [story]);
+  const hasMarks = useStore(story.view, ({ marks }) => marks.length > 0);
+  return (
+    <div className="story-bar">
+      <PlaybackButtons />
+      <div className="story-steps">{hasMarks && <StorySteps story={story} />}</div>
+      <SpeedSelect />
+    </div>
+  );
+}
