@@ -12,23 +12,14 @@ import type { Mark } from '../viz/marks';
 import { mapTexts } from './map/mapTexts';
 
 const TONES = { allServed: 'ok', someFail: 'fail', noneServed: 'fail', waiting: 'muted' } as const;
-const JUDGED_REQUESTS = 9;
 const PERSON_WIDTH = 20;
 
 export type UsersVerdict = keyof typeof TONES;
 
-/** Judges the latest requests that have ended. Returns undefined if the run has no users. */
+/** Returns undefined if the run has no users. */
 export function readUsersVerdict(objects: ObjectSource): UsersVerdict | undefined {
   const traffic = [...objects.values()].find((view) => view.kind === 'traffic');
-  const [service] = Object.keys(traffic?.loads ?? {});
-  if (service === undefined) return undefined;
-  const outcomes = (traffic?.services[service]?.requests ?? [])
-    .filter(({ source }) => source === 'load')
-    .flatMap(({ result }) => result?.outcome ?? [])
-    .slice(-JUDGED_REQUESTS);
-  if (outcomes.length === 0) return 'waiting';
-  if (outcomes.every((outcome) => outcome === 'served')) return 'allServed';
-  return outcomes.includes('served') ? 'someFail' : 'noneServed';
+  return Object.values(traffic?.statuses ?? {})[0]?.verdict;
 }
 
 /** `start` is the middle of the line's left end. */

@@ -51,6 +51,8 @@ export type FiringReason =
   | 'setDeleted'
   | 'awaitsCache'
   | 'counted'
+  | 'tooFew'
+  | 'tooMany'
   | 'written'
   | 'reconciled'
   | 'failed'

@@ -1,4 +1,5 @@
 import type { ComponentModule } from '../cluster/contract';
+import { isSameJson } from '../kernel/json';
 import { sumBy } from '../kernel/lists';
 import type { Component } from '../kernel/types';
 import { createConnection } from '../kube/client/apiClient';
@@ -23,6 +24,7 @@ import {
   type TrafficView,
 } from './types';
 import { readUserCounts } from './users';
+import { readUsersStatus } from './usersStatus';
 
 const viewCache = new WeakMap<TrafficState, TrafficView>();
 
@@ -54,12 +56,14 @@ export const kubeProxy: ComponentModule = {
   *view({ world }) {
     const state = world.entities.get(TRAFFIC_ID)?.state as TrafficState;
     if (state === INITIAL_TRAFFIC_STATE) return;
-    const view = viewCache.get(state) ?? {
-      ...state,
-      kind: 'traffic',
-      id: TRAFFIC_ID,
-      name: 'clients',
-    };
+    const statuses = Object.fromEntries(
+      Object.keys(state.loads).map((key) => [key, readUsersStatus(world.entities, key)]),
+    );
+    const cached = viewCache.get(state);
+    const view: TrafficView =
+      cached && isSameJson(cached.statuses, statuses)
+        ? cached
+        : { ...state, statuses, kind: 'traffic', id: TRAFFIC_ID, name: 'clients' };
     viewCache.set(state, view);
     yield [TRAFFIC_ID, view];
   },

@@ -279,9 +279,24 @@ export interface TrafficState {
   readonly services: Readonly<Record<string, ServiceTraffic>>;
 }
 
+export type UsersVerdict = 'allServed' | 'someFail' | 'noneServed' | 'waiting';
+
+/** An endpoint that the Service has dropped, and that the kube-proxy on the node `from` still uses. */
+export interface OldRoute extends Destination {
+  readonly from: string;
+  readonly isRunning: boolean;
+}
+
+export interface UsersStatus {
+  readonly verdict: UsersVerdict;
+  readonly oldRoutes: readonly OldRoute[];
+}
+
 /** In a frame only after the run's first request. */
 export interface TrafficView extends TrafficState {
   readonly kind: 'traffic';
+  /** By the key of each Service that has a load. */
+  readonly statuses: Readonly<Record<string, UsersStatus>>;
   readonly id: string;
   readonly name: string;
 }

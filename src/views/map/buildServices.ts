@@ -58,13 +58,24 @@ function buildUsers(
   const usedServices = keys.map((key): MapService => {
     const id = `service/${key}`;
     const missing = { id, name: key.split('/')[1] ?? key, endpoints: [], endpointCount: 0 };
-    return services.find((service) => service.id === id) ?? missing;
+    const service = services.find((other) => other.id === id) ?? missing;
+    const byPod = new Map(traffic.statuses[key]?.oldRoutes.map((route) => [route.pod, route]));
+    const oldRoutes = [...byPod.values()].map(({ node, pod, isRunning }) => ({
+      node: `kubelet/${node}`,
+      pod: `pod/${pod}`,
+      isRunning,
+    }));
+    return oldRoutes.length === 0 ? service : { ...service, oldRoutes };
   });
   const entries = keys.map((key) => {
     const records = traffic.services[key]?.requests.filter((record) => !isSingle(record)) ?? [];
     return [
       `service/${key}`,
-      { rate: traffic.loads[key]?.rate ?? 0, requests: records.map(toMapRequest) },
+      {
+        rate: traffic.loads[key]?.rate ?? 0,
+        verdict: traffic.statuses[key]?.verdict,
+        requests: records.map(toMapRequest),
+      },
     ];
   });
   return { usedServices, userRequests: Object.fromEntries(entries) };

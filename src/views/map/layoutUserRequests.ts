@@ -1,6 +1,6 @@
 /**
  * Draws the application users' latest requests on the cluster map, as dots that move through the
- * Service along a path (lane) to a pod. A label sums up the visible dots. The motion is slowed down
+ * Service along a path (lane) to a pod. A label gives the users' verdict. The motion is slowed down
  * to be seen: the simulated requests are much faster.
  */
 
@@ -55,7 +55,8 @@ export function layoutUserRequests(
   return assignLayer('nodes', [...lanes, ...layoutPeople(context, place, dots), ...marks]);
 }
 
-function hasDropped({ endpoints, endpointCount }: MapService, pod: string): boolean {
+function hasDropped({ endpoints, endpointCount, oldRoutes }: MapService, pod: string): boolean {
+  if (oldRoutes?.some((route) => route.pod === pod)) return false;
   return endpoints.length === endpointCount && !endpoints.some(({ id }) => id === pod);
 }
 
@@ -140,13 +141,6 @@ function measureRoute(route: readonly Point[]): number {
   }, 0);
 }
 
-function summarize(dots: readonly Dot[]) {
-  const isAnyServed = dots.some(({ request }) => request.outcome === 'served');
-  if (dots.some(({ state }) => state === 'failed')) return isAnyServed ? 'someFail' : 'noneServed';
-  if (dots.some(({ state }) => state === 'waiting')) return isAnyServed ? 'someWait' : 'waiting';
-  return isAnyServed ? 'allServed' : 'waiting';
-}
-
 const SUMMARY_TONES = {
   allServed: 'ok',
   someWait: 'ok',
@@ -162,8 +156,9 @@ function layoutPeople(
   dots: readonly Dot[],
 ): Mark[] {
   const { id } = place.service;
-  const isIdle = dots.length === 0 && !model.userRequests?.[id]?.rate;
-  const summary = isIdle ? 'idle' : summarize(dots);
+  const verdict = model.userRequests?.[id]?.verdict ?? 'idle';
+  const isSlow = verdict === 'allServed' && dots.some(({ state }) => state === 'waiting');
+  const summary = isSlow ? 'someWait' : verdict;
   const tone = SUMMARY_TONES[summary];
   const lines = [texts.users, hidesUserState ? '?' : texts.userStates[summary]];
   const paragraphs = lines.map((line) => [line, 'strong middle tone'] as const);

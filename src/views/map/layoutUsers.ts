@@ -70,7 +70,7 @@ export function layoutUsers(
       id: service.id,
       text: context.isPlain && services.length === 1 ? context.texts.service : service.name,
       label: `Service ${service.name}: ${context.texts.endpoints(service.endpointCount)}`,
-      tone: service.endpointCount === 0 ? 'fail' : 'ink',
+      tone: hasRoute(service) ? 'ink' : 'fail',
       isSolid: true,
     } as const;
     const width = Math.min(MAX_TAG_WIDTH, measureTag(item).width);
@@ -142,7 +142,11 @@ function arrangeColumn(box: Area, tagWidth: number) {
   };
 }
 
-/** The lane of an endpoint whose node is off is broken, until the Service drops the endpoint. */
+function hasRoute({ endpointCount, oldRoutes = [] }: MapService): boolean {
+  return endpointCount > 0 || oldRoutes.some(({ isRunning }) => isRunning);
+}
+
+/** The lane to a node that is off is broken. A lane stays until every kube-proxy has dropped it. */
 function layoutLanes({ model }: MapContext, { service, entrance, getLane }: UsersPlace): Mark[] {
   const endpoints = new Set(service.endpoints.slice(0, MAX_LANES).map(({ id }) => id));
   const open: (readonly Point[])[] = [];
@@ -152,7 +156,11 @@ function layoutLanes({ model }: MapContext, { service, entrance, getLane }: User
       if (node.kubelet === 'off') broken.push(getLane(node.id));
       else open.push(getLane(node.id, pod.id));
     }
-  (service.endpointCount === 0 ? broken : open).push(entrance);
+  for (const { node, pod, isRunning } of service.oldRoutes?.slice(0, MAX_LANES) ?? []) {
+    if (isRunning) open.push(getLane(node, pod));
+    else broken.push(getLane(node));
+  }
+  (hasRoute(service) ? open : broken).push(entrance);
   return [
     createFlowMark({
       id: `${service.id} broken lanes`,

@@ -1,6 +1,7 @@
 /** What the map shows at one instant. It is plain JSON and has no language, size or position. */
 
 import type { Symptom } from '../../explain/why/types';
+import type { UsersVerdict } from '../../sim/kube-proxy/types';
 import type { MemberRole } from '../../viz/kit/member';
 import type { PodItem } from '../../viz/kit/pod';
 import type { StepItem } from '../../viz/kit/step';
@@ -38,7 +39,14 @@ export interface MapModel {
   readonly usedServices?: readonly MapService[];
   /** By Service ID: the users' requests per second, and their latest ones, oldest first. */
   readonly userRequests?: Readonly<
-    Record<string, { readonly rate: number; readonly requests: readonly MapRequest[] }>
+    Record<
+      string,
+      {
+        readonly rate: number;
+        readonly verdict?: UsersVerdict;
+        readonly requests: readonly MapRequest[];
+      }
+    >
   >;
   /** The latest request of a pod or the terminal to each Service, and to any other address. */
   readonly latestRequests?: readonly MapRequest[];
@@ -250,6 +258,12 @@ export interface MapService {
   readonly endpoints: readonly PodItem[];
   /** All ready endpoints, including those that are not pods. */
   readonly endpointCount: number;
+  /** Former endpoints to which some node's kube-proxy still sends users, by the IDs of their marks. */
+  readonly oldRoutes?: readonly {
+    readonly node: string;
+    readonly pod: string;
+    readonly isRunning: boolean;
+  }[];
   /** Set for the type LoadBalancer: whether the cloud has given it an address. */
   readonly hasPublicAddress?: boolean;
   /** The latest one from a pod or the terminal. */

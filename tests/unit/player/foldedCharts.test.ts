@@ -16,6 +16,7 @@ import { EMPTY_INSTANT } from '../../../src/store/instant';
 import { ViewObjects } from '../../../src/store/viewObjects';
 import {
   dropBeforeOpening,
+  dropPartialCounts,
   followCaption,
   followFiring,
   getChangeKey,
@@ -270,6 +271,14 @@ test('the way of a leader that was switched off is no longer lit', async () => {
   const history = runTouches('try-election', [[3, { do: 'crash', target: 'e3' }]], 4);
   const eventCount = history.getEventCountAt(3_100_000);
   expect((await show({ machine: 'raft', subject: 'e3', eventCount }, history)).reasons).toEqual([]);
+});
+
+test('beside a caption that sums up a burst, one reconcile gives no counts', async () => {
+  const { firing } = await showLast('replicaSet', 'compare>create');
+  const caption = { at: 0, eventCount: 0, kind: 'compare', holdSeconds: 1, speed: 1 };
+  const getReason = (isBurst: boolean) =>
+    dropPartialCounts([firing], { ...caption, details: { isBurst } })[0]?.reason;
+  expect([false, true].map(getReason)).toEqual(['counted', 'tooFew']);
 });
 
 test('the controller gives the cause and the counts, in the event that decided', async () => {

@@ -11,9 +11,9 @@ import { listStates } from '../../../sim/cluster/hosts';
 import { listMembers } from '../../../sim/etcd/members';
 import type { Micros } from '../../../sim/kernel/types';
 import { type CandidateState, isLeading } from '../../../sim/kube/client/leaderElection';
-import type { KubectlState } from '../../../sim/kubectl/types';
 import type { TypedNote } from '../notes';
 import type { Line, Wait } from '../story';
+import { tellFailure } from './changes';
 import { createCountdown, createLostMessage, createMessage } from './details';
 import { LABELS } from './labels';
 import type { ClusterTeller } from './memory';
@@ -43,8 +43,11 @@ export function readControlPlaneNote(teller: ClusterTeller, { reason, data }: Ty
       subjects: [component, 'apiserver'],
       details: { message: createMessage(component, 'apiserver', LABELS.takeLease) },
     });
-  } else if (reason === 'leaseLost' && teller.isNews(reason)) {
-    const others = listCutOffLeaders(teller.status).map((part) => part.component);
+  } else if (reason === 'leaseLost') {
+    const { status } = teller;
+    if (!teller.isNews(status.outage === null ? `${reason} ${component}` : reason)) return;
+    const others =
+      status.outage === null ? [] : listCutOffLeaders(status).map((part) => part.component);
     teller.tell({
       kind: reason,
       actor: component,
@@ -60,18 +63,8 @@ export function readControlPlaneActivity(
   { kind, node = '' }: Activity,
 ): void {
   const cloud = 'cloud-controller-manager';
-  if (kind === 'commandFailed') {
-    teller.remember({ result: 'changeFailed' });
-    if (teller.memory.refusal !== null || !teller.isNews(kind)) return;
-    const { outage } = teller.status;
-    teller.tell({
-      kind: 'changeFailed',
-      sentence: outage ? say('failedBecause', { cause: say(outage) }) : say('changeFailed'),
-      subjects: ['you', 'apiserver'],
-      details: { note: { on: 'apiserver', text: LABELS.requestFailed } },
-      outcomes: ['changeFailed'],
-    });
-  } else if (kind === 'nodeInitialized' && teller.isNews(kind))
+  if (kind === 'commandFailed') tellFailure(teller);
+  else if (kind === 'nodeInitialized' && teller.isNews(kind))
     teller.tell({
       kind,
       sentence: say('nodeInitialized'),
@@ -129,7 +122,7 @@ export function findRenewalWait(status: Status): Wait | null {
   return {
     kind: 'awaitLeaseLoss',
     actor: component,
-    sentence: say(leaders.length > 1 ? 'cannotRenewAll' : 'cannotRenew', {
+    sentence: say(leaders.length > 1 && status.outage !== null ? 'cannotRenewAll' : 'cannotRenew', {
       name: NAMES[component],
     }),
     subjects: [...leaders.map((part) => part.component), 'users', 'service'],
@@ -140,8 +133,8 @@ export function findRenewalWait(status: Status): Wait | null {
 
 /** Finds a command whose request the API server has not answered. */
 export function findRequestWait(status: Status): Wait | null {
-  const isRunning = listStates<KubectlState>(status.world, 'kubectl').some(({ commands }) =>
-    commands.some(({ endedAt, isStreaming }) => endedAt === null && !isStreaming),
+  const isRunning = status.commands.some(
+    ({ endedAt, isStreaming }) => endedAt === null && !isStreaming,
   );
   if (!isRunning || status.outage === null) return null;
   const deadlines: Micros[] = listStates<ApiServerState>(status.world, 'apiserver').flatMap(
@@ -180,6 +173,18 @@ export function findStorageWait(status: Status): Wait | null {
   const isPolling = status.world.entities.get('kubectl/kubectl')?.timers.get('ready') !== undefined;
   const canApply = isPolling && status.nodes.length > 0 && !status.nodes.some(isUninitialized);
   return canApply ? { kind: 'awaitWork', subjects: ['apiserver'] } : null;
+}
+
+/** Replaces the sentence of a wait that is over, if nothing else has. */
+export function tellConnection(teller: ClusterTeller): void {
+  if (teller.story.claim?.key !== say('awaitsConnection').claim.key || !isApiServing(teller.status))
+    return;
+  teller.tell({
+    kind: 'connected',
+    sentence: say('connected'),
+    subjects: ['apiserver', 'etcd'],
+    holdSeconds: 0,
+  });
 }
 
 /** Finds the components that run but do not hold their Lease yet. */

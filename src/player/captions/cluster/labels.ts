@@ -21,7 +21,10 @@ export const LABELS = {
   ready: { en: 'Pod is Ready', ko: '파드 Ready' },
   request: { en: 'Request', ko: '요청' },
   heartbeat: { en: 'Heartbeat', ko: '하트비트' },
-  notReady: (node: string) => ({ en: `${node} is NotReady`, ko: `${node} NotReady` }),
+  notReady: (nodes: readonly string[]) =>
+    nodes.length === 1
+      ? { en: `${nodes[0]} is NotReady`, ko: `${nodes[0]} NotReady` }
+      : { en: `${nodes.length} nodes are NotReady`, ko: `노드 ${nodes.length}개 NotReady` },
   evict: { en: 'Evict its pods', ko: '파드 축출' },
   takeLease: { en: 'Take the Lease', ko: '리스 획득' },
   renewLease: { en: 'Renew the Lease', ko: '리스 갱신' },
@@ -32,10 +35,11 @@ export const LABELS = {
   // Status notes inside a component's box.
   compare: (wants: number, has: number) => ({
     en: `wants ${wants}, has ${has}`,
-    ko: `필요 ${wants}, 현재 ${has}`,
+    ko: `의도 ${wants}, 현재 ${has}`,
   }),
   noNodeFits: { en: 'no node fits', ko: '맞는 노드 없음' },
   endpointRemoved: { en: 'reroutes', ko: '경로 변경' },
+  oldRules: { en: 'old rules', ko: '이전 규칙' },
   noHeartbeat: (node: string) => ({ en: `${node}: no heartbeat`, ko: `${node} 하트비트 없음` }),
   noEviction: { en: 'eviction canceled', ko: '축출 취소' },
   waitsFor: (name: string) => ({ en: `waits for ${name}`, ko: `${name} 기다리는 중` }),

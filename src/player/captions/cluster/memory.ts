@@ -1,10 +1,12 @@
 /** What the cluster map's narrator keeps between events. */
 
 import type { TrackedValue } from '../../../explain/activity/types';
-import type { SortedMap } from '../../../sim/kernel/sortedMap';
+import { SortedMap } from '../../../sim/kernel/sortedMap';
 import type { EventId, Micros } from '../../../sim/kernel/types';
+import type { TypedNote } from '../notes';
 import type { Ending, Line } from '../story';
 import type { Teller } from '../teller';
+import type { Component } from './parts';
 import type { Status, UsersVerdict } from './status';
 
 export type ClusterTeller = Teller<ClusterMemory, Status>;
@@ -26,6 +28,61 @@ export interface ClusterMemory {
   readonly lostPods: readonly LostPod[];
   /** The latest result that the closing sentence must not omit. */
   readonly result: LostPod['outcome'] | 'changeFailed' | null;
+  /** What the touches of this story ask about. */
+  readonly questions: readonly Question[];
+  readonly changes: readonly Change[];
+  /** The latest request that has failed, and has not taken effect so far. */
+  readonly failedChange: Change | null;
+  /** A reconcile that is still to be told, with the keys of the pods that existed then. */
+  readonly comparison: { readonly note: ReplicasNote; readonly pods: readonly string[] } | null;
+  /** One entry for each time that a node's pods were evicted. */
+  readonly evictedNodes: readonly string[];
+  /** The nodes that the touches of this story have brought back. */
+  readonly returnedNodes: readonly string[];
+  /** Whether a node has become NotReady, and the effect on the users is still to be told. */
+  readonly isReroutingDue: boolean;
+  /** For how long that node had been silent. */
+  readonly graceSeconds: number;
+  readonly hasToldDeadRoute: boolean;
+  /** The cut-off nodes of which it was told that their deleted pods still run. */
+  readonly nodesWithDeletedPods: readonly string[];
+}
+
+export const INITIAL_MEMORY: ClusterMemory = {
+  touchEvent: 0,
+  request: null,
+  refusal: null,
+  stagesBefore: [],
+  usersAtRest: null,
+  restartsBy: 0,
+  tracked: SortedMap.of(),
+  lostPods: [],
+  result: null,
+  questions: [],
+  changes: [],
+  failedChange: null,
+  comparison: null,
+  evictedNodes: [],
+  returnedNodes: [],
+  isReroutingDue: false,
+  graceSeconds: 0,
+  hasToldDeadRoute: false,
+  nodesWithDeletedPods: [],
+};
+
+/** The loss of a component, a change to the pods, a node's return, or a cluster that cannot store. */
+export type Question = Component | 'pods' | 'return' | 'outage';
+
+export type ReplicasNote = TypedNote<'tooFewReplicas' | 'tooManyReplicas'>;
+
+/** A request to scale a Deployment or, without `replicas`, to delete a pod. */
+export interface Change {
+  /** The index among kubectl's commands. */
+  readonly command: number;
+  readonly key: string;
+  readonly replicas: number | null;
+  /** Of the object, before the request. */
+  readonly generation: number | undefined;
 }
 
 export interface LostPod {

@@ -3,7 +3,6 @@
  * scheduled, started.
  */
 
-import { readStoredObject } from '../../../explain/activity/kubernetesReaders';
 import { readEvent } from '../../../explain/activity/readEvent';
 import type { ReaderContext } from '../../../explain/activity/types';
 import { SortedMap } from '../../../sim/kernel/sortedMap';
@@ -13,44 +12,43 @@ import { createNarrator, type Touch } from '../createNarrator';
 import { hasNote } from '../notes';
 import { getOpeningTime } from '../opening';
 import type { Ending, Line } from '../story';
-import { readControlPlaneActivity, readControlPlaneNote } from './controlPlane';
+import { rememberChange, tellLateChange, tellUnapplied } from './changes';
+import { tellComparison, tellComparisonIfWhole } from './comparison';
+import { readControlPlaneActivity, readControlPlaneNote, tellConnection } from './controlPlane';
 import { MESSAGE_SECONDS } from './details';
-import type { ClusterMemory, ClusterTeller } from './memory';
-import { listLostNodes, readFailedRequest, readNodeActivity } from './nodeFailures';
+import { type ClusterMemory, type ClusterTeller, INITIAL_MEMORY } from './memory';
+import { listLostNodes, readNodeActivity, tellNodes } from './nodeFailures';
 import { isWorking } from './parts';
 import { readRefusal } from './refusals';
 import { conclude, findWait, STEP_SPEED, tellOutage } from './review';
+import { readFailedRequest, tellRouting } from './routing';
 import {
+  countReplicas,
   judgeUsers,
   listStages,
-  listStoredValues,
   mayChangeStatus,
   readStatus,
   type Status,
 } from './status';
 import { summarize } from './summary';
 import { say } from './texts';
-import { describeTouch } from './touches';
+import { describeTouch, rememberQuestions } from './touches';
 import { readWorkloadActivity, readWorkloadNote } from './workloads';
+
+const WORKLOAD_KEY = /^\/registry\/(pods|deployments)\//;
 
 export const clusterNarrator = createNarrator<ClusterMemory, Status>({
   pace: { holdSeconds: MESSAGE_SECONDS, speed: STEP_SPEED, quietMicros: 0.4 * SECOND },
-  initialMemory: {
-    touchEvent: 0,
-    request: null,
-    refusal: null,
-    stagesBefore: [],
-    usersAtRest: null,
-    restartsBy: 0,
-    tracked: SortedMap.of(),
-    lostPods: [],
-    result: null,
-  },
+  initialMemory: INITIAL_MEMORY,
   readStatus,
   getOpeningTime,
   open,
   readTouch,
   readNote(teller, note) {
+    if (note.reason === 'stored' && WORKLOAD_KEY.test(note.data.key)) {
+      tellLateChange(teller);
+      tellComparisonIfWhole(teller);
+    }
     readRefusal(teller, note);
     readWorkloadNote(teller, note);
     readControlPlaneNote(teller, note);
@@ -59,10 +57,19 @@ export const clusterNarrator = createNarrator<ClusterMemory, Status>({
   readEvent(teller) {
     if (teller.event.notes.length > 0) readEvent(createReaderContext(teller));
   },
-  review: tellOutage,
+  tellBurst: (teller, topic, items) =>
+    topic === 'failure' ? tellUnapplied(teller) : tellNodes(teller, topic, items),
+  review(teller) {
+    tellComparison(teller);
+    tellConnection(teller);
+    tellRouting(teller);
+    tellOutage(teller);
+  },
   findWait,
   conclude,
   mayOutdate: (event, memory) => mayChangeStatus(event) || mayChangeUsers(event, memory),
+  // A connection that was cut may stay stalled for long enough to cost a Lease.
+  resumesStory: (event) => hasNote(event, ({ reason }) => reason === 'leaseLost'),
 });
 
 function mayChangeUsers(event: SimEvent, { usersAtRest }: ClusterMemory): boolean {
@@ -97,18 +104,28 @@ function readTouch(
   );
   teller.remember({ touchEvent: event, stagesBefore, request: null, refusal: null, result: null });
   // Requests that fail on a node which was lost earlier do not follow from this touch.
-  for (const { name } of listLostNodes(before)) teller.isNews(`failed on ${name}`);
-  if (!interrupts) {
-    teller.remember({ restartsBy: 0, tracked: SortedMap.of() });
-    // The Activity tab's event readers report only changes, so give them the current endpoints.
-    const silent = { ...createReaderContext(teller), report() {} };
-    for (const [index, { key, value }] of listStoredValues(
-      before.world,
-      'endpointslices',
-    ).entries())
-      readStoredObject({ key, value, type: 'PUT', revision: index + 1 }, silent);
-  }
+  if (judgeUsers(before) !== 'served')
+    for (const { name } of listLostNodes(before)) teller.isNews(`failed on ${name}`);
+  if (!interrupts) forgetStory(teller, before);
+  rememberChange(teller, action, before);
+  rememberQuestions(teller, action, before);
   return describeTouch(teller, action, before.parts);
+}
+
+/** Keeps only what the story that has ended left unfinished. */
+function forgetStory(teller: ClusterTeller, before: Status): void {
+  const { changes, failedChange, lostPods, returnedNodes } = teller.memory;
+  const { wants, has } = countReplicas(before);
+  const isFrozen = before.outage !== null;
+  teller.remember({
+    restartsBy: 0,
+    tracked: SortedMap.of(),
+    questions: [],
+    returnedNodes: isFrozen ? returnedNodes : [],
+    failedChange: isFrozen ? failedChange : null,
+    changes: changes.filter(({ command }) => before.commands[command]?.endedAt === null),
+    lostPods: lostPods.filter(({ successor }) => successor || has < wants),
+  });
 }
 
 /** Lets the Activity tab's event readers report to the story instead. */

@@ -1,19 +1,18 @@
 /**
- * The cluster map's captions for a node that stops sending heartbeats: failed requests, NotReady,
+ * The cluster map's captions for a node that stops sending heartbeats: NotReady,
  * eviction, and the node's recovery.
  */
 
 import type { Activity } from '../../../explain/activity/types';
 import { isReady } from '../../../sim/kube/conditions';
 import type { Node } from '../../../sim/kube/types';
-import type { TypedNote } from '../notes';
 import type { Wait } from '../story';
-import { createCountdown, createLostMessage, createMessage } from './details';
+import { createCountdown, createMessage } from './details';
 import { LABELS } from './labels';
 import type { ClusterTeller } from './memory';
 import { getSubject, isWorking, type Part } from './parts';
-import { findNodePart, getParts, getPodId, isAvailable, type Status } from './status';
-import { say } from './texts';
+import { getParts, getPodId, hasPods, isAvailable, isNodeReady, type Status } from './status';
+import { nameNodes, say } from './texts';
 import { findPodIds, rememberLostPod } from './workloads';
 
 /** The registered nodes that are off or cut off. */
@@ -22,41 +21,26 @@ export function listLostNodes(status: Status): Part[] {
   return getParts(status, 'node').filter((part) => !isWorking(part) && registered.has(part.name));
 }
 
-/** Adds a caption for the first user request that times out because its pod's node is down. */
-export function readFailedRequest(teller: ClusterTeller, { reason, data }: TypedNote): void {
-  if (reason !== 'requestEnded') return;
-  const { source, result, destination } = data;
-  if (source !== 'load' || result?.outcome !== 'timeout' || !destination) return;
-  if (!teller.isNews(`failed on ${destination.node}`, 1)) return;
-  const part = findNodePart(teller.status, destination.node);
-  if (part === undefined || isWorking(part) || !teller.isNews('requestFailed', 1)) return;
-  const node = getSubject(part);
-  teller.tell({
-    kind: 'requestFailed',
-    sentence: say('requestFailed', { node: part.name }),
-    subjects: ['users', 'service', node, `pod/${destination.pod}`],
-    details: { message: createLostMessage('service', node, LABELS.request) },
-  });
+/** The lost nodes that still count as Ready. */
+export function listSilentNodes(status: Status): string[] {
+  return listLostNodes(status)
+    .map(({ name }) => name)
+    .filter((name) => isNodeReady(status, name));
 }
+
+/** The controller manager updates the nodes of one pass within this time of each other. */
+const NODE_BURST_MICROS = 20_000;
+/** Evictions are told before the first of their pods is replaced. */
+const EVICTION_BURST_MICROS = 2_000;
 
 export function readNodeActivity(teller: ClusterTeller, activity: Activity): void {
   const { kind, node = '', names: [pod = ''] = [], values } = activity;
-  const manager = ['controller-manager', 'apiserver'];
   if (kind === 'evicted') rememberLostPod(teller, { name: pod, outcome: 'nodeLossRepaired' });
-  if (kind === 'nodeSilent' && teller.isNews('notReady'))
-    teller.tell({
-      kind: 'notReady',
-      sentence: say('notReady', { node, seconds: Number(values?.seconds) }),
-      subjects: [...manager, `node/${node}`],
-      details: { message: createMessage('controller-manager', 'apiserver', LABELS.notReady(node)) },
-    });
-  else if (kind === 'evicted' && teller.isNews(kind))
-    teller.tell({
-      kind: 'evict',
-      sentence: say('evicted', { node }),
-      subjects: [...manager, `node/${node}`, ...findPodIds(teller.status, pod)],
-      details: { message: createMessage('controller-manager', 'apiserver', LABELS.evict) },
-    });
+  if (kind === 'nodeSilent') {
+    teller.remember({ graceSeconds: Number(values?.seconds) });
+    teller.postpone('notReady', node, NODE_BURST_MICROS);
+  } else if (kind === 'evicted' && teller.isNews(`evicted ${node}`))
+    teller.postpone('evict', node, EVICTION_BURST_MICROS);
   else if (kind === 'evictionCanceled' && isCanceledByReturn(teller, pod) && teller.isNews(kind))
     teller.tell({
       kind,
@@ -64,13 +48,44 @@ export function readNodeActivity(teller: ClusterTeller, activity: Activity): voi
       subjects: ['controller-manager', ...findPodIds(teller.status, pod)],
       details: { note: { on: 'controller-manager', text: LABELS.noEviction } },
     });
-  else if ((kind === 'nodesBack' || kind === 'nodesReady') && teller.isNews('nodeReady'))
+  else if (kind === 'nodesBack' || kind === 'nodesReady')
+    teller.postpone('nodeReady', node, NODE_BURST_MICROS);
+}
+
+/** Tells what has happened to several nodes at once. */
+export function tellNodes(teller: ClusterTeller, kind: string, items: readonly string[]): void {
+  const { status, memory } = teller;
+  const names = [...new Set(items)].sort();
+  const node = nameNodes(names);
+  const subjects = ['apiserver', ...names.map((name) => `node/${name}`)];
+  const manager = 'controller-manager';
+  if (kind === 'notReady') {
+    teller.remember({ isReroutingDue: true });
     teller.tell({
-      kind: 'nodeReady',
-      sentence: say('nodeReady', { node }),
-      subjects: [`node/${node}`, 'apiserver'],
-      details: { message: createMessage(`node/${node}`, 'apiserver', LABELS.heartbeat) },
+      kind,
+      sentence: say('notReady', { node, seconds: memory.graceSeconds }),
+      subjects: [manager, ...subjects],
+      details: { message: createMessage(manager, 'apiserver', LABELS.notReady(names)) },
     });
+  } else if (kind === 'evict') {
+    const pods = status.pods.filter(({ spec }) => names.includes(spec.nodeName ?? ''));
+    teller.remember({ evictedNodes: [...memory.evictedNodes, ...names] });
+    teller.tell({
+      kind,
+      sentence: say('evicted', { node }),
+      subjects: [manager, ...subjects, ...pods.map(getPodId)],
+      details: { message: createMessage(manager, 'apiserver', LABELS.evict) },
+    });
+  } else if (!listLostNodes(status).some(({ name }) => names.includes(name))) {
+    const isAwaited = teller.story.shown.kind === 'awaitNode';
+    if (!teller.isNews(kind) && !isAwaited) return;
+    teller.tell({
+      kind,
+      sentence: say('nodeReady', { node }),
+      subjects,
+      details: { message: createMessage(`node/${names[0]}`, 'apiserver', LABELS.heartbeat) },
+    });
+  }
 }
 
 /**
@@ -109,11 +124,11 @@ export function findNodeWait(status: Status): Wait | null {
   if (!isAvailable(status, 'controller-manager')) return null;
   const wait = status.waits.find(({ kind }) => kind === 'nodeGrace' || kind === 'eviction');
   if (wait?.kind === 'nodeGrace') {
-    const node = `node/${wait.subject}`;
+    const names = [...new Set([wait.subject, ...listSilentNodes(status)])].sort();
     return {
       kind: 'awaitNotReady',
-      sentence: say('awaitsNotReady', { node: wait.subject }),
-      subjects: [node, 'controller-manager', 'users', 'service'],
+      sentence: say('awaitsNotReady', { node: nameNodes(names) }),
+      subjects: [...names.map((name) => `node/${name}`), 'controller-manager', 'users', 'service'],
       details: { note: { on: 'controller-manager', text: LABELS.noHeartbeat(wait.subject) } },
       countdown: createCountdown(LABELS.untilNotReady, wait.until),
     };
@@ -121,10 +136,14 @@ export function findNodeWait(status: Status): Wait | null {
   const pod = status.pods.find(({ metadata }) => metadata.name === wait?.subject);
   if (wait !== undefined && pod !== undefined) {
     const node = pod.spec.nodeName ?? '';
+    const others = listLostNodes(status)
+      .map(({ name }) => name)
+      .filter((name) => !isNodeReady(status, name) && hasPods(status, name));
+    const names = [...new Set([node, ...others])].sort();
     return {
       kind: 'awaitEviction',
-      sentence: say('awaitsEviction', { node }),
-      subjects: [`node/${node}`, getPodId(pod), 'controller-manager'],
+      sentence: say('awaitsEviction', { node: nameNodes(names) }),
+      subjects: [...names.map((name) => `node/${name}`), getPodId(pod), 'controller-manager'],
       details: { note: { on: 'controller-manager', text: LABELS.waitsFor(node) } },
       countdown: createCountdown(LABELS.untilEviction, wait.until),
     };

@@ -5,8 +5,10 @@
  */
 
 import { SECOND } from '../../../sim/kernel/time';
+import { USERS_WINDOW_MICROS } from '../../../sim/kube-proxy/usersStatus';
 import type { Ending, Wait } from '../story';
 import { SHORT_WAIT_MICROS } from '../teller';
+import { listOpenChanges } from './changes';
 import {
   describeStorageOutage,
   findLeaseWait,
@@ -17,10 +19,11 @@ import {
 } from './controlPlane';
 import { MESSAGE_SECONDS } from './details';
 import type { ClusterTeller } from './memory';
-import { findNodeWait, findReturningNode, listLostNodes } from './nodeFailures';
-import { getPodId, hasUsers, judgeUsers, listStages, USERS_WINDOW_MICROS } from './status';
-import { summarize } from './summary';
-import { say } from './texts';
+import { findNodeWait, findReturningNode, listLostNodes, listSilentNodes } from './nodeFailures';
+import { hasDeadRoute, isProxyBehind } from './routing';
+import { getPodId, hasUsers, judgeUsers, listStages } from './status';
+import { listAnswers, listNodesWithDeletedPods } from './summary';
+import { nameNodes, say } from './texts';
 import { findWorkloadWait } from './workloads';
 
 /** A wait without a timer is given up after this time. TCP retransmits at least every 120 s. */
@@ -30,6 +33,8 @@ const SETTLE_MICROS = 3 * SECOND;
 /** After a backoff, the kubelet restarts a container only at its next sync of the pod. */
 const RESTART_SLACK_MICROS = 20 * SECOND;
 const REROUTING_MICROS = 5 * SECOND;
+/** How long to wait for the users' requests to show a change of their routes. */
+const MAX_VERDICT_WAIT_MICROS = 20 * SECOND;
 const REROUTING_SPEED = 8;
 const MAX_STORY_MICROS = 1200 * SECOND;
 const COUNTDOWN_SCREEN_SECONDS = 2.8;
@@ -40,7 +45,26 @@ export function conclude(teller: ClusterTeller): Ending {
   const { status, memory } = teller;
   const outcomes = listStages(status).filter((stage) => !memory.stagesBefore.includes(stage));
   teller.remember({ usersAtRest: judgeUsers(status) });
-  return { ...summarize(status, memory.result), ...memory.refusal, outcomes };
+  const { lines, ending } = listAnswers(status, memory);
+  if (teller.story.phase === 'telling') {
+    tellDeletedPods(teller);
+    for (const line of lines) teller.tell(line);
+  }
+  return { ...ending, ...memory.refusal, outcomes };
+}
+
+function tellDeletedPods(teller: ClusterTeller): void {
+  const nodes = listNodesWithDeletedPods(teller.status);
+  const isKnown = nodes.every((node) => teller.memory.nodesWithDeletedPods.includes(node));
+  teller.remember({ nodesWithDeletedPods: nodes });
+  if (isKnown) return;
+  const subjects = nodes.map((node) => `node/${node}`);
+  teller.tell({
+    kind: 'answer',
+    sentence: say('stillRuns', { node: nameNodes(nodes) }),
+    subjects,
+    holdSeconds: 0,
+  });
 }
 
 /**
@@ -58,7 +82,7 @@ export function tellOutage(teller: ClusterTeller): void {
   const isServed =
     event.at - story.touchedAt >= USERS_WINDOW_MICROS &&
     judgeUsers(status) === 'served' &&
-    !story.topics.has('requestFailed');
+    !hasDeadRoute(status);
   const isAboutRequest = memory.result === 'changeFailed' || findRequestWait(status) !== null;
   if (!isServed || isAboutRequest || !teller.isNews('stillServed', 1)) return;
   teller.tell({
@@ -88,6 +112,7 @@ function findAwaited(teller: ClusterTeller): Wait | null {
     !story.topics.has('requestFailed');
   // The requests that were sent to a dropped endpoint end before the long wait for its eviction.
   const isRerouting =
+    (memory.isReroutingDue && waited < REROUTING_MICROS && listSilentNodes(status).length === 0) ||
     event.at - (story.topics.get('endpoints')?.at ?? -Infinity) < REROUTING_MICROS;
   const recoveries = () => [
     findLeaseWait(status),
@@ -95,12 +120,16 @@ function findAwaited(teller: ClusterTeller): Wait | null {
     findWorkloadWait(status, waited),
     isRerouting && users ? { ...users, kind: 'awaitRerouting' } : null,
     findNodeWait(status),
+    isProxyBehind(status) ? users : null,
   ];
   // A proxy that was cut off or restarted may use old rules for a while.
   const mayRecover =
     !hasFailure && judgeUsers(status) !== 'served' && listStages(status).includes('podsReady');
-  // The last requests that a deleted pod has served must not count in the closing sentence.
-  const isLosingUsers = status.pods.length === 0 && judgeUsers(status) === 'someFail';
+  // The verdict follows a change of the routes only after some requests.
+  const verdict = judgeUsers(status);
+  const isVerdictBehind =
+    waited < MAX_VERDICT_WAIT_MICROS &&
+    (verdict === null || verdict === (hasDeadRoute(status) ? 'served' : 'someFail'));
   const isSettling = memory.refusal === null;
   const candidates = [
     findStorageWait(status),
@@ -108,8 +137,11 @@ function findAwaited(teller: ClusterTeller): Wait | null {
     isUserImpactUnknown ? users : null,
     findRenewalWait(status),
     ...(status.outage === null ? recoveries() : []),
+    listOpenChanges(teller).length > 0
+      ? { kind: 'awaitWork', subjects: ['you', 'apiserver'] }
+      : null,
     waited < MAX_UNTIMED_WAIT_MICROS ? findRestartWait(status) : null,
-    (isSettling && waited < USERS_WINDOW_MICROS) || mayRecover || isLosingUsers ? users : null,
+    (isSettling && waited < USERS_WINDOW_MICROS) || mayRecover || isVerdictBehind ? users : null,
     (isSettling && waited < SETTLE_MICROS) || event.at < memory.restartsBy
       ? { kind: 'settle', subjects: story.subjects }
       : null,
@@ -133,9 +165,12 @@ export function findWait(teller: ClusterTeller): Wait | null {
   const waited = now - story.toldAt;
   if (kind === 'awaitRestart' && countdown)
     teller.remember({ restartsBy: countdown.until + RESTART_SLACK_MICROS });
+  const isLong = (countdown ? countdown.until - now : waited) >= SHORT_WAIT_MICROS;
+  // A wait that another sentence has interrupted goes on without being explained again.
+  const isSaid = isLong && sentence && teller.isNews(JSON.stringify(sentence.claim), 1);
   return {
     ...wait,
-    sentence: countdown || waited >= SHORT_WAIT_MICROS ? sentence : undefined,
+    sentence: isSaid ? sentence : undefined,
     holdSeconds: details?.message ? MESSAGE_SECONDS : 0,
     speed: kind === 'awaitRerouting' ? REROUTING_SPEED : getOpenWaitSpeed(waited / SECOND),
     countdownSeconds: COUNTDOWN_SCREEN_SECONDS,

@@ -5,16 +5,19 @@
 
 import type { ApiServerState } from '../../../sim/apiserver/types';
 import type { ClusterWorld, RunHistory } from '../../../sim/cluster/contract';
+import { listStates } from '../../../sim/cluster/hosts';
 import { listWaits, type Wait } from '../../../sim/controller-manager/view-models/waits';
 import { getNewestStore, listMembers } from '../../../sim/etcd/members';
 import { getKeysAt, toPrefixInterval } from '../../../sim/etcd/mvcc/keys';
 import { sumBy } from '../../../sim/kernel/lists';
-import { SECOND } from '../../../sim/kernel/time';
 import type { Micros, SimEvent } from '../../../sim/kernel/types';
 import { getObjectKey } from '../../../sim/kube/api';
 import { isReady } from '../../../sim/kube/conditions';
 import type { Deployment, KubeObject, Node, Pod, Service } from '../../../sim/kube/types';
+import type { Destination, UsersStatus } from '../../../sim/kube-proxy/types';
 import { readTraffic } from '../../../sim/kube-proxy/users';
+import { listStoredRoutes, readUsersStatus } from '../../../sim/kube-proxy/usersStatus';
+import type { KubectlCommand, KubectlState } from '../../../sim/kubectl/types';
 import { countMembers } from '../../command-steps/stalls';
 import { parseStoredValue } from '../../writeIndex';
 import { hasNote } from '../notes';
@@ -33,10 +36,10 @@ export interface Status {
   readonly deployments: readonly Deployment[];
   readonly balancers: readonly Service[];
   readonly waits: readonly Wait[];
+  readonly commands: readonly KubectlCommand[];
+  /** Of each Service that has a load. */
+  readonly users: readonly UsersStatus[];
 }
-
-/** Whether users are served is decided from the requests of this recent period. */
-export const USERS_WINDOW_MICROS = 3 * SECOND;
 
 export function readStatus(history: RunHistory, eventCount: number, at: Micros): Status {
   const world = history.worldAt(eventCount);
@@ -59,6 +62,8 @@ export function readStatus(history: RunHistory, eventCount: number, at: Micros):
       ({ spec }) => spec.type === 'LoadBalancer',
     ),
     waits: listWaits({ history, world, at, eventCount }),
+    commands: listStates<KubectlState>(world, 'kubectl')[0]?.commands ?? [],
+    users: listUsedServices(world).map((key) => readUsersStatus(world.entities, key)),
   };
 }
 
@@ -70,13 +75,18 @@ function findOutage(parts: readonly Part[], hasQuorum: boolean): Status['outage'
   return members.some(isWorking) ? null : 'etcdCut';
 }
 
-export function listStoredValues(world: ClusterWorld, resource: string) {
+/** A request that cannot reach the API server fails there, whatever the state of etcd. */
+export function findFailureCause(status: Status): Status['outage'] {
+  return isAvailable(status, 'apiserver') ? status.outage : 'apiServerOff';
+}
+
+function listStoredValues(world: ClusterWorld, resource: string) {
   const store = getNewestStore(listMembers(world));
   return store ? getKeysAt(store, toPrefixInterval(`/registry/${resource}/`), store.revision) : [];
 }
 
 /** Lists a resource's objects in etcd, without those of kube-system and malformed values. */
-function listStored<T extends KubeObject>(world: ClusterWorld, resource: string): T[] {
+export function listStored<T extends KubeObject>(world: ClusterWorld, resource: string): T[] {
   return listStoredValues(world, resource)
     .filter(({ key }) => !key.includes('/kube-system/'))
     .map(({ value }) => parseStoredValue(value))
@@ -98,6 +108,14 @@ export function findNodePart(status: Status, name: string | undefined): Part | u
 export function isOnWorkingNode(status: Status, { spec }: Pod): boolean {
   const node = findNodePart(status, spec.nodeName);
   return node !== undefined && isWorking(node);
+}
+
+export function isNodeReady({ nodes }: Status, name: string): boolean {
+  return nodes.some((node) => node.metadata.name === name && isReady(node));
+}
+
+export function hasPods({ pods }: Status, node: string): boolean {
+  return pods.some(({ spec }) => spec.nodeName === node);
 }
 
 export function getPodId(pod: Pod): string {
@@ -135,22 +153,27 @@ export function isApiServing(status: Status): boolean {
   });
 }
 
-export function hasUsers({ world }: Status): boolean {
-  return Object.keys(readTraffic(world.entities)?.loads ?? {}).length > 0;
+function listUsedServices({ entities }: ClusterWorld): string[] {
+  return Object.keys(readTraffic(entities)?.loads ?? {});
+}
+
+export function hasUsers({ users }: Status): boolean {
+  return users.length > 0;
+}
+
+/** The endpoints of the Services that have users. */
+export function listRoutes({ world }: Status): Destination[] {
+  return listUsedServices(world).flatMap((key) => listStoredRoutes(world.entities, key));
 }
 
 export type UsersVerdict = 'served' | 'someFail' | 'allFail' | null;
 
-/** How the users' latest requests have ended; null if none has. */
-export function judgeUsers({ world }: Status): UsersVerdict {
-  const since: Micros = world.at - USERS_WINDOW_MICROS;
-  const outcomes = Object.values(readTraffic(world.entities)?.services ?? {})
-    .flatMap(({ requests }) => requests)
-    .filter(({ source, sentAt }) => source === 'load' && sentAt >= since)
-    .flatMap(({ result }) => result?.outcome ?? []);
-  if (outcomes.length === 0) return null;
-  if (outcomes.every((outcome) => outcome === 'served')) return 'served';
-  return outcomes.includes('served') ? 'someFail' : 'allFail';
+/** Sums up the verdicts that the map shows; null if no request has ended. */
+export function judgeUsers({ users }: Status): UsersVerdict {
+  const verdicts = users.map(({ verdict }) => verdict).filter((verdict) => verdict !== 'waiting');
+  if (verdicts.length === 0) return null;
+  if (verdicts.every((verdict) => verdict === 'allServed')) return 'served';
+  return verdicts.every((verdict) => verdict === 'noneServed') ? 'allFail' : 'someFail';
 }
 
 /**

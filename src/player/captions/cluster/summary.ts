@@ -1,56 +1,111 @@
 /**
- * The cluster map's final caption once the cluster has settled: its most serious remaining problem,
- * if any, and whether users are served.
+ * The cluster map's last captions once the cluster has settled: an answer for everything that the
+ * user has touched, and whether users are served.
  */
 
 import type { LocalizedText } from '../../../i18n/text';
 import { isReady } from '../../../sim/kube/conditions';
+import { isRunning } from '../../../sim/kube-proxy/usersStatus';
 import type { Sentence } from '../sentences';
-import type { Ending } from '../story';
+import type { Ending, Line } from '../story';
 import { LABELS } from './labels';
-import type { ClusterMemory } from './memory';
-import { listLostNodes } from './nodeFailures';
+import { type ClusterMemory, INITIAL_MEMORY, type Question } from './memory';
+import { listLostNodes, listSilentNodes } from './nodeFailures';
 import { ELECTED, isWorking } from './parts';
 import {
   countReadyPods,
   countReplicas,
+  findFailureCause,
   getParts,
+  hasPods,
   isAvailable,
+  isNodeReady,
+  isOnWorkingNode,
   isUninitialized,
   judgeUsers,
   type Status,
 } from './status';
-import { NAMES, say } from './texts';
+import { NAMES, nameNodes, say } from './texts';
 
 interface Summary {
   readonly text: Sentence;
+  readonly answers: readonly Question[];
   readonly note?: { readonly on: string; readonly text: LocalizedText };
 }
 
+/** The cluster's most serious problem, if it has one. */
 export function summarize(status: Status, result: ClusterMemory['result']): Ending {
+  return listAnswers(status, { ...INITIAL_MEMORY, result }).ending;
+}
+
+/** The most serious answer is the ending, and the others lead up to it. */
+export function listAnswers(
+  status: Status,
+  memory: ClusterMemory,
+): { lines: Line[]; ending: Ending } {
   if (!status.parts.some(({ isOn }) => isOn))
-    return { kind: 'rest', sentence: say('allOff'), subjects: [] };
-  const { text, note } =
-    describeOutage(status, result) ??
-    describeStall(status) ??
-    describeLostNodes(status, result) ??
-    describeMissingComponent(status) ??
-    describePods(status, result);
+    return { lines: [], ending: { kind: 'rest', sentence: say('allOff'), subjects: [] } };
+  const pods = describePods(status, memory);
+  const summaries =
+    status.outage === null
+      ? [
+          ...listEmptyNodes(status, memory),
+          ...listStalls(status),
+          ...listNodeLosses(status, memory),
+          ...listMissingComponents(status),
+          pods,
+        ]
+      : listOutages(status, status.outage, memory);
+  const questions: Question[] = ['outage', ...memory.questions];
+  const asked = questions.map((question) =>
+    summaries.find(({ answers }) => answers.includes(question)),
+  );
+  const [{ text, note } = summaries[0] ?? pods, ...others] = summaries.filter((summary) =>
+    asked.includes(summary),
+  );
   const users = judgeUsers(status);
   return {
-    kind: 'rest',
-    sentence: users === null ? text : say(users, { text }),
-    subjects: [],
-    ...(note && { details: { note } }),
+    lines: others
+      .reverse()
+      .map((other) => ({ kind: 'answer', sentence: other.text, holdSeconds: 0 })),
+    ending: {
+      kind: 'rest',
+      sentence: users === null ? text : say(users, { text }),
+      subjects: [],
+      ...(note && { details: { note } }),
+    },
   };
 }
 
-function describeOutage(status: Status, result: ClusterMemory['result']): Summary | null {
-  if (status.outage === null) return null;
-  const cause = say(status.outage);
-  const text = say(result === 'changeFailed' ? 'failedBecause' : 'frozen', { cause });
-  if (!isAvailable(status, 'apiserver')) return { text };
-  return { text, note: { on: 'apiserver', text: LABELS.cannotStore } };
+function listOutages(
+  status: Status,
+  outage: NonNullable<Status['outage']>,
+  { result }: ClusterMemory,
+): Summary[] {
+  const cause = say(outage);
+  const text =
+    result === 'changeFailed'
+      ? say('failedBecause', { cause: say(findFailureCause(status) ?? outage) })
+      : say('frozen', { cause });
+  const note = { on: 'apiserver', text: LABELS.cannotStore };
+  return [
+    { text, answers: ['outage'], ...(isAvailable(status, 'apiserver') && { note }) },
+    ...listUnnoticed(status, cause),
+  ];
+}
+
+function listUnnoticed(status: Status, cause: Sentence): Summary[] {
+  const silent = listSilentNodes(status);
+  const nodes = listLostNodes(status)
+    .map(({ name }) => name)
+    .filter((name) => silent.includes(name) || hasPods(status, name));
+  if (nodes.length === 0) return [];
+  return [
+    {
+      text: say('unnoticed', { cause, node: nameNodes(nodes) }),
+      answers: ['node', 'controller-manager'],
+    },
+  ];
 }
 
 /** Returns "the scheduler is off", or null if the component works or the cluster has none. */
@@ -60,35 +115,75 @@ function describeAbsence(status: Status, component: (typeof ELECTED)[number]) {
   return say(parts.some(({ isOn }) => isOn) ? 'isCut' : 'isOff', { name: NAMES[component] });
 }
 
-/** Describes work that is left undone because its component is missing. */
-function describeStall(status: Status): Summary | null {
+/** Lists the work that is left undone because its component is missing. */
+function listStalls(status: Status): Summary[] {
+  const stalls: Summary[] = [];
   const { wants, has } = countReplicas(status);
   const manager = describeAbsence(status, 'controller-manager');
-  if (manager && wants !== has) return { text: say('uncorrected', { cause: manager, wants, has }) };
+  if (manager && wants !== has)
+    stalls.push({
+      text: say('uncorrected', { cause: manager, wants, has }),
+      answers: ['pods', 'controller-manager'],
+    });
   const count = status.pods.filter(({ spec }) => !spec.nodeName).length;
   const scheduler = describeAbsence(status, 'scheduler');
-  if (scheduler && count > 0) return { text: say('unscheduled', { cause: scheduler, count }) };
+  if (scheduler && count > 0 && status.nodes.some(isReady))
+    stalls.push({
+      text: say('unscheduled', { cause: scheduler, count }),
+      answers: ['pods', 'scheduler'],
+    });
   const cloud = describeAbsence(status, 'cloud-controller-manager');
   if (cloud && status.nodes.some(isUninitialized))
-    return { text: say('uninitialized', { cause: cloud }) };
-  const [lost] = listLostNodes(status);
-  if (manager && lost) return { text: say('unnoticed', { cause: manager, node: lost.name }) };
-  return null;
+    stalls.push({
+      text: say('uninitialized', { cause: cloud }),
+      answers: ['pods', 'cloud-controller-manager'],
+    });
+  return manager ? [...stalls, ...listUnnoticed(status, manager)] : stalls;
 }
 
-function describeLostNodes(status: Status, result: ClusterMemory['result']): Summary | null {
+function listReturnedNodes(status: Status, { returnedNodes }: ClusterMemory): string[] {
+  return returnedNodes.filter((name) => isNodeReady(status, name));
+}
+
+function listEmptyNodes(status: Status, memory: ClusterMemory): Summary[] {
+  const empty = listReturnedNodes(status, memory).filter((name) => !hasPods(status, name));
+  const { length } = status.pods;
+  if (empty.length === 0 || length === 0 || countReadyPods(status) < length) return [];
+  return [{ text: say('staysEmpty', { node: empty }), answers: ['return'] }];
+}
+
+function listNodeLosses(status: Status, { result }: ClusterMemory): Summary[] {
+  const { pods } = status;
   const lost = listLostNodes(status);
   const [first] = lost;
   if (getParts(status, 'node').length > 0 && !isAvailable(status, 'node'))
-    return { text: say(lost.some(({ isOn }) => isOn) ? 'allNodesCut' : 'allNodesOff') };
-  if (first === undefined || countReadyPods(status) < status.pods.length) return null;
+    return [
+      {
+        text: say(lost.some(({ isOn }) => isOn) ? 'allNodesCut' : 'allNodesOff'),
+        answers: ['node'],
+      },
+    ];
+  if (first === undefined || listSilentNodes(status).length > 0) return [];
+  if (!pods.every((pod) => isReady(pod) && isOnWorkingNode(status, pod))) return [];
   const cause =
     lost.length > 1
       ? say('nodesLost', { count: lost.length })
       : say(first.isOn ? 'isCut' : 'isOff', { name: first.name });
-  if (status.pods.length === 0) return { text: say('noPodsThere', { cause }) };
-  const text = say('readyElsewhere', { cause, count: status.pods.length });
-  return withComparison(text, status, result);
+  const text = say(pods.length === 0 ? 'noPodsThere' : 'readyElsewhere', {
+    cause,
+    count: pods.length,
+  });
+  return [withComparison({ text, answers: ['node', 'pods', 'return'] }, status, result)];
+}
+
+/** Only its kubelet can stop a deleted pod. */
+export function listNodesWithDeletedPods(status: Status): string[] {
+  const running = status.terminatingPods.filter(({ metadata, spec, status: { podIP = '' } }) =>
+    isRunning(status.world.entities, { node: spec.nodeName ?? '', pod: metadata.name, ip: podIP }),
+  );
+  return listLostNodes(status)
+    .filter(({ name, isCut }) => isCut && running.some(({ spec }) => spec.nodeName === name))
+    .map(({ name }) => name);
 }
 
 const CONSEQUENCES = {
@@ -97,35 +192,53 @@ const CONSEQUENCES = {
   'cloud-controller-manager': 'noCloud',
 } as const;
 
-function describeMissingComponent(status: Status): Summary | null {
-  for (const component of ELECTED) {
+function listMissingComponents(status: Status): Summary[] {
+  return ELECTED.flatMap((component) => {
     const cause = describeAbsence(status, component);
-    if (cause) return { text: say(CONSEQUENCES[component], { cause }) };
-  }
-  return null;
+    return cause ? [{ text: say(CONSEQUENCES[component], { cause }), answers: [component] }] : [];
+  });
 }
 
-function describePods(status: Status, result: ClusterMemory['result']): Summary {
+function describePods(status: Status, memory: ClusterMemory): Summary {
+  return withComparison(
+    { text: countPods(status, memory), answers: ['pods', 'return'] },
+    status,
+    memory.result,
+  );
+}
+
+function countPods(status: Status, memory: ClusterMemory): Sentence {
   const { pods } = status;
+  const { result, questions, failedChange, evictedNodes } = memory;
   const count = countReadyPods(status);
   const { wants, has } = countReplicas(status);
   const pending = pods.filter(({ spec }) => !spec.nodeName).length;
-  if (result === 'changeFailed') return { text: say('changeFailed') };
-  if (pending > 0) return { text: say('pending', { count: pending }) };
-  if (!pods.every(isReady) || has < wants)
-    return { text: say('partlyReady', { count, total: pods.length + Math.max(0, wants - has) }) };
+  if (result === 'changeFailed' && failedChange === null) return say('changeFailed');
+  if (pending > 0) return say('pending', { count: pending });
+  if (count < pods.length || has < wants)
+    return say('partlyReady', { count, total: pods.length + Math.max(0, wants - has) });
+  if (failedChange !== null) return say('neverApplied', { count });
   const members = getParts(status, 'etcd');
   const running = members.filter(({ isOn }) => isOn).length;
   if (result === null && running < members.length)
-    return { text: say('hasQuorum', { count: running, total: members.length }) };
-  if (count === 0) return { text: say('noPods') };
-  const text = say(result === 'podReplaced' ? 'replaced' : 'ready', { count });
-  return withComparison(text, status, result);
+    return say('hasQuorum', { count: running, total: members.length });
+  const isOnlyDeletion = questions.join() === 'pods' && !memory.changes.at(-1)?.replicas;
+  if (result === 'podReplaced' && isOnlyDeletion) return say('replaced', { count });
+  const spared = listReturnedNodes(status, memory).filter((name) => hasPods(status, name));
+  if (spared.length > 0 && evictedNodes.length === 0)
+    return say('backInTime', { node: spared, count });
+  if (listMissingComponents(status).length > 0) return say('podsReady', { count });
+  return say(count === 0 ? 'noPods' : 'ready', { count });
 }
 
 /** After a pod was replaced, adds a note such as "wants 3, has 3" to the controller manager. */
-function withComparison(text: Sentence, status: Status, result: ClusterMemory['result']): Summary {
+function withComparison(
+  summary: Summary,
+  status: Status,
+  result: ClusterMemory['result'],
+): Summary {
   const { wants, has } = countReplicas(status);
-  if (result === null || result === 'changeFailed' || wants === 0) return { text };
-  return { text, note: { on: 'controller-manager', text: LABELS.compare(wants, has) } };
+  if (result === null || result === 'changeFailed' || wants === 0) return summary;
+  if (!isAvailable(status, 'controller-manager')) return summary;
+  return { ...summary, note: { on: 'controller-manager', text: LABELS.compare(wants, has) } };
 }

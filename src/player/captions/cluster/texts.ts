@@ -1,17 +1,27 @@
 /** The sentences of the cluster map, in English and Korean. */
 
+import type { LocalizedText } from '../../../i18n/text';
 import { defineSentences } from '../sentences';
 
 export const NAMES = {
   etcd: { en: 'etcd', ko: 'etcd' },
   apiserver: { en: 'the API server', ko: 'API 서버' },
   scheduler: { en: 'the scheduler', ko: '스케줄러' },
-  'controller-manager': { en: 'the controller manager', ko: 'controller-manager' },
+  'controller-manager': { en: 'the controller manager', ko: '컨트롤러 매니저' },
   'cloud-controller-manager': {
     en: 'the cloud controller manager',
-    ko: 'cloud-controller-manager',
+    ko: '클라우드 컨트롤러 매니저',
   },
 };
+
+const MAX_NAMED_NODES = 3;
+
+/** One name, a short list, or the number of nodes. */
+export function nameNodes(names: readonly string[]): string | readonly string[] | LocalizedText {
+  const { length, 0: first = '' } = names;
+  if (length > MAX_NAMED_NODES) return { en: `${length} nodes`, ko: `노드 ${length}개` };
+  return length === 1 ? first : names;
+}
 
 export const say = defineSentences('cluster', 'ink', {
   // What the user did.
@@ -42,12 +52,22 @@ export const say = defineSentences('cluster', 'ink', {
   tooFew: {
     actor: 'controller-manager',
     en: 'The ReplicaSet controller wants {wants} and has {has}, so it creates [a pod|{count} pods].',
-    ko: '파드가 {wants}개 필요한데 {has}개라서 레플리카셋 컨트롤러가 {count}개를 만들어요.',
+    ko: '의도한 파드는 {wants}개인데 현재 {has}개라서 레플리카셋 컨트롤러가 {count}개를 만들어요.',
   },
   tooMany: {
     actor: 'controller-manager',
     en: 'The ReplicaSet controller wants {wants} and has {has}, so it deletes [a pod|{count} pods].',
-    ko: '파드가 {wants}개 필요한데 {has}개라서 레플리카셋 컨트롤러가 {count}개를 지워요.',
+    ko: '의도한 파드는 {wants}개인데 현재 {has}개라서 레플리카셋 컨트롤러가 {count}개를 지워요.',
+  },
+  createsLate: {
+    actor: 'controller-manager',
+    en: 'The ReplicaSet controller has not seen your last change yet, and still creates pods.',
+    ko: '레플리카셋 컨트롤러가 마지막 변경을 아직 몰라서 파드를 만들어요.',
+  },
+  deletesLate: {
+    actor: 'controller-manager',
+    en: 'The ReplicaSet controller has not seen your last change yet, and still deletes pods.',
+    ko: '레플리카셋 컨트롤러가 마지막 변경을 아직 몰라서 파드를 지워요.',
   },
   bound: {
     actor: 'scheduler',
@@ -74,6 +94,16 @@ export const say = defineSentences('cluster', 'ink', {
     en: 'The kubelet on {node} starts the pod’s container.',
     ko: '{node}의 kubelet이 파드의 컨테이너를 시작해요.',
   },
+  startedMany: {
+    actor: 'kubelet',
+    en: 'Each new pod is started by the kubelet on its node.',
+    ko: '새 파드마다 그 노드의 kubelet이 컨테이너를 시작해요.',
+  },
+  restarted: {
+    actor: 'kubelet',
+    en: 'The kubelet on {node} starts a stopped container again.',
+    ko: '{node}의 kubelet이 멈춘 컨테이너를 다시 시작해요.',
+  },
   startedProgram: {
     actor: 'kubelet',
     en: 'The kubelet on {node} starts {program}.',
@@ -87,23 +117,36 @@ export const say = defineSentences('cluster', 'ink', {
 
   // A node fails.
   requestFailed: {
-    en: 'The Service still sends users to the pod on {node}, and their requests fail.',
+    en: 'The Service still sends users to {node}, and their requests fail.',
     ko: '서비스가 아직 {node}의 파드로 사용자를 보내서 그 요청이 실패해요.',
   },
   awaitsNotReady: {
     actor: 'controller-manager',
-    en: 'No heartbeat arrives from {node}. The controller manager gives it some time.',
-    ko: '{node}의 하트비트가 오지 않아요. controller-manager는 조금 더 기다려요.',
+    en: 'No heartbeat arrives from {node}. The controller manager waits a while.',
+    ko: '{node}의 하트비트가 오지 않아요. 컨트롤러 매니저는 조금 더 기다려요.',
   },
   notReady: {
     actor: 'controller-manager',
     en: 'After {seconds} s without a heartbeat, the controller manager marks {node} NotReady.',
-    ko: '하트비트가 {seconds}초 동안 없어서 controller-manager가 {node:을/를} NotReady로 표시해요.',
+    ko: '하트비트가 {seconds}초 동안 없어서 컨트롤러 매니저가 {node:을/를} NotReady로 표시해요.',
   },
   endpointRemoved: {
     actor: 'controller-manager',
     en: 'The Service stops sending requests to the pods of a NotReady node.',
     ko: '서비스가 NotReady 노드의 파드로는 요청을 보내지 않아요.',
+  },
+  keepsOldRules: {
+    en: 'The Service drops the NotReady pods, but kube-proxy on {node} misses that and still uses them.',
+    ko: '서비스에서 NotReady 파드가 빠졌지만, {node}의 kube-proxy는 이를 모르고 계속 요청을 보내요.',
+  },
+  failsOnOldRules: {
+    en: 'kube-proxy on {node} has old rules, and sends users to a pod that no longer runs.',
+    ko: '{node}의 kube-proxy가 이전 규칙대로 이미 멈춘 파드에 요청을 보내요.',
+  },
+  stillRuns: {
+    actor: 'kubelet',
+    en: 'Deleted pods still run on {node}: the order to stop cannot get there.',
+    ko: '삭제된 파드가 {node}에서는 아직 실행 중이에요. 멈추라는 지시가 닿지 않아요.',
   },
   noEndpoints: {
     actor: 'controller-manager',
@@ -117,8 +160,8 @@ export const say = defineSentences('cluster', 'ink', {
   },
   evicted: {
     actor: 'controller-manager',
-    en: 'The controller manager gives up on {node}, and evicts its pods.',
-    ko: 'controller-manager가 더 기다리지 않고 {node}의 파드를 축출해요.',
+    en: 'The controller manager gives up on {node}, and evicts the pods there.',
+    ko: '컨트롤러 매니저가 더 기다리지 않고 {node}의 파드를 축출해요.',
   },
   evictionCanceled: {
     actor: 'controller-manager',
@@ -132,7 +175,7 @@ export const say = defineSentences('cluster', 'ink', {
   },
   nodeReady: {
     actor: 'kubelet',
-    en: '{node} has reported to the API server, and is Ready.',
+    en: 'The API server has received a Ready status from {node}.',
     ko: '{node:이/가} API 서버에 상태를 보고해서 Ready가 됐어요.',
   },
 
@@ -164,6 +207,16 @@ export const say = defineSentences('cluster', 'ink', {
     actor: 'apiserver',
     en: '{cause}, so your request failed.',
     ko: '{cause} 변경 요청이 실패했어요.',
+  },
+  notApplied: {
+    actor: 'apiserver',
+    en: 'Your request ends with an error, and the change is not stored.',
+    ko: '요청이 오류로 끝났고, 변경은 저장되지 않았어요.',
+  },
+  appliedAnyway: {
+    actor: 'etcd',
+    en: 'Your request ended with an error, but etcd has stored the change anyway.',
+    ko: '요청은 오류로 끝났지만, 변경은 etcd에 저장됐어요.',
   },
   changeFailed: {
     actor: 'apiserver',
@@ -211,6 +264,11 @@ export const say = defineSentences('cluster', 'ink', {
     en: 'The API server has yet to connect to etcd. It pauses between attempts.',
     ko: 'API 서버가 아직 etcd에 연결하지 못했어요. 간격을 두고 다시 시도해요.',
   },
+  connected: {
+    actor: 'apiserver',
+    en: 'The API server has connected to etcd.',
+    ko: 'API 서버가 etcd에 연결됐어요.',
+  },
   awaitsRestart: {
     actor: 'kubelet',
     en: '{name} has exited repeatedly, so its kubelet waits before restarting it.',
@@ -235,12 +293,12 @@ export const say = defineSentences('cluster', 'ink', {
   nodeInitialized: {
     actor: 'cloud-controller-manager',
     en: 'The cloud controller manager initializes the nodes, so that they can take pods.',
-    ko: 'cloud-controller-manager가 파드를 받을 수 있도록 노드를 초기화해요.',
+    ko: '클라우드 컨트롤러 매니저가 파드를 받을 수 있도록 노드를 초기화해요.',
   },
   machineMissing: {
     actor: 'cloud-controller-manager',
     en: 'The cloud has no machine for {node}, so the cloud controller manager deletes it.',
-    ko: '클라우드에 머신이 없어서 cloud-controller-manager가 {node:을/를} 삭제해요.',
+    ko: '클라우드에 머신이 없어서 클라우드 컨트롤러 매니저가 {node:을/를} 삭제해요.',
   },
   balancerCreated: {
     actor: 'cloud-controller-manager',
@@ -291,7 +349,24 @@ export const say = defineSentences('cluster', 'ink', {
   },
   readyElsewhere: {
     en: '{cause}, and {count} [pod is|pods are] Ready elsewhere.',
-    ko: '{cause} 남은 노드에서만 파드 {count}개가 실행 중이에요.',
+    ko: '{cause} 다른 노드에서 파드 {count}개가 Ready 상태예요.',
+  },
+  staysEmpty: {
+    plural: 'node',
+    en: 'Running pods do not move to a node that comes back, so {node} [stays|stay] empty.',
+    ko: '실행 중인 파드는 돌아온 노드로 옮겨 가지 않아서 {node:은/는} 비어 있어요.',
+  },
+  backInTime: {
+    en: '{node} came back before any eviction, and {count} [pod is|pods are] Ready.',
+    ko: '{node:이/가} 축출 전에 돌아왔고, 파드 {count}개가 Ready 상태예요.',
+  },
+  neverApplied: {
+    en: 'Your failed request was never applied, and {count} [pod is|pods are] Ready.',
+    ko: '실패한 요청은 끝내 반영되지 않았고, 파드 {count}개가 Ready 상태예요.',
+  },
+  podsReady: {
+    en: '{count} [pod is|pods are] Ready.',
+    ko: '파드 {count}개가 Ready 상태예요.',
   },
   noManager: {
     en: '{cause}, so a lost pod would not be replaced.',

@@ -5,8 +5,8 @@ import type { LocalizedText } from '../../../i18n/text';
 import type { Line } from '../story';
 import { createLostMessage, createMessage } from './details';
 import { LABELS } from './labels';
-import type { ClusterTeller } from './memory';
-import { getName, getSubject, type Part } from './parts';
+import type { ClusterTeller, Question } from './memory';
+import { getName, getSubject, isWorking, type Part } from './parts';
 import { getParts, getPodId, type Status } from './status';
 import { NAMES, say } from './texts';
 
@@ -31,6 +31,28 @@ export function describeTouch(
   const { sentence: _sentence, ...message } = request;
   teller.remember({ request: { ...message, kind: 'request' } });
   return { ...words, holdSeconds: 0 };
+}
+
+/** Records what the story's ending must answer. */
+export function rememberQuestions(teller: ClusterTeller, action: Action, before: Status): void {
+  const { status, memory } = teller;
+  const worked = new Set(before.parts.filter(isWorking).map(({ id }) => id));
+  const changed = status.parts.filter((part) =>
+    before.parts.some(
+      ({ id, isOn, isCut }) => id === part.id && (isOn !== part.isOn || isCut !== part.isCut),
+    ),
+  );
+  const questions = changed.map(
+    (part): Question => (part.component === 'node' && isWorking(part) ? 'return' : part.component),
+  );
+  if (['delete', 'scale', 'kubectl'].includes(action.do)) questions.push('pods');
+  const returnedNodes = getParts(status, 'node')
+    .filter(
+      (part) =>
+        isWorking(part) && (!worked.has(part.id) || memory.returnedNodes.includes(part.name)),
+    )
+    .map(({ name }) => name);
+  teller.remember({ questions: [...memory.questions, ...questions], returnedNodes });
 }
 
 export function describeOther(action: Action): Line {

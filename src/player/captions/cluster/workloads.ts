@@ -9,7 +9,10 @@ import type { Micros } from '../../../sim/kernel/types';
 import { isReady } from '../../../sim/kube/conditions';
 import type { Pod } from '../../../sim/kube/types';
 import type { TypedNote } from '../notes';
+import type { Sentence } from '../sentences';
 import type { Wait } from '../story';
+import { listOpenChanges } from './changes';
+import { readComparison, tellComparison } from './comparison';
 import { createCountdown, createMessage } from './details';
 import { LABELS } from './labels';
 import type { ClusterTeller, LostPod } from './memory';
@@ -20,7 +23,6 @@ import {
   getParts,
   getPodId,
   hasAddress,
-  hasUsers,
   isAvailable,
   isOnWorkingNode,
   isUninitialized,
@@ -36,7 +38,7 @@ const MAX_POD_WAIT_MICROS = 35 * SECOND;
 export function readWorkloadNote(teller: ClusterTeller, note: TypedNote): void {
   if (note.reason === 'replied') readReply(teller, note);
   else if (note.reason === 'tooFewReplicas' || note.reason === 'tooManyReplicas')
-    tellComparison(teller, note);
+    readComparison(teller, note);
   else if (note.reason === 'bound') tellBinding(teller, `pod/${note.data.pod}`, note.data.node);
 }
 
@@ -54,50 +56,24 @@ function readReply(teller: ClusterTeller, { data }: TypedNote<'replied'>): void 
   const [, namespace, name] = /\/([^/]+)\/pods\/([^/?]+)/.exec(path) ?? [];
   const isPodDeletion = method === 'DELETE' && name !== undefined;
   if (isPodDeletion) rememberLostPod(teller, { name, outcome: 'podReplaced' });
+  if (teller.memory.failedChange) teller.remember({ failedChange: null, result: null });
   if (!teller.isNews('store')) return;
   const isTouchOnScreen = teller.memory.request !== null && !teller.story.isWaiting;
+  // Without a controller, storing is all that happens.
+  const isSaid = !isTouchOnScreen || !isAvailable(teller.status, 'controller-manager');
   if (teller.memory.request !== null) teller.tell(teller.memory.request);
   teller.remember({ request: null });
   teller.tell({
     kind: 'store',
-    ...(!isTouchOnScreen && { sentence: say('stored') }),
+    ...(isSaid && { sentence: say('stored') }),
     subjects: ['apiserver', 'etcd', ...(isPodDeletion ? [`pod/${namespace}/${name}`] : [])],
     details: { message: createMessage('apiserver', 'etcd', LABELS.store) },
   });
 }
 
-function tellComparison(
-  teller: ClusterTeller,
-  { reason, data }: TypedNote<'tooFewReplicas' | 'tooManyReplicas'>,
-): void {
-  const { has, wants, replicaSet: key } = data;
-  const hasTooFew = has < wants;
-  if (key.startsWith('kube-system/') || !teller.isNews(hasTooFew ? 'too few' : 'too many')) return;
-  const count = Math.abs(wants - has);
-  const subjects = ['controller-manager', 'apiserver'];
-  const note = { on: 'controller-manager', text: LABELS.compare(wants, has) };
-  const details = { controller: data.controller, key, note };
-  teller.tell({
-    kind: 'compare',
-    sentence: say(hasTooFew ? 'tooFew' : 'tooMany', { wants, has, count }),
-    subjects,
-    details: {
-      ...details,
-      message: createMessage('apiserver', 'controller-manager', LABELS.changed),
-    },
-  });
-  const [namespace] = key.split('/');
-  const surplus = reason === 'tooManyReplicas' ? data.pods : [];
-  const label = hasTooFew ? LABELS.createPods(count) : LABELS.deletePods(count);
-  teller.tell({
-    kind: hasTooFew ? 'create' : 'delete',
-    subjects: [...subjects, ...surplus.map((name) => `pod/${namespace}/${name}`)],
-    details: { ...details, message: createMessage('controller-manager', 'apiserver', label) },
-  });
-}
-
 function tellBinding(teller: ClusterTeller, pod: string, node: string): void {
   if (pod.startsWith('pod/kube-system/')) return;
+  tellComparison(teller);
   const isFirst = teller.isNews('bind');
   const traveled = teller.story.topics.range('travel/', 'travel0').length;
   if (!isFirst && traveled >= MAX_ANIMATED_BINDINGS) return;
@@ -107,7 +83,13 @@ function tellBinding(teller: ClusterTeller, pod: string, node: string): void {
   const isNodeUnreachable = part !== undefined && !isWorking(part);
   const { wants, has } = countReplicas(status);
   const isOneOfMany =
-    has < wants || status.pods.filter((other) => other.status.phase === 'Pending').length > 1;
+    has < wants ||
+    listOpenChanges(teller).some(({ replicas }) => Number(replicas) > has) ||
+    status.pods.filter(
+      (other) =>
+        other.status.phase === 'Pending' &&
+        (!other.spec.nodeName || isOnWorkingNode(status, other)),
+    ).length > 1;
   const usual = isOneOfMany ? 'boundMany' : 'bound';
   teller.tell({
     kind: 'bind',
@@ -120,12 +102,11 @@ function tellBinding(teller: ClusterTeller, pod: string, node: string): void {
 }
 
 export function readWorkloadActivity(teller: ClusterTeller, activity: Activity): void {
-  const { kind, names: [name = ''] = [], node = '', values, latest } = activity;
+  const { kind, names: [name = ''] = [], node = '', values } = activity;
   if (kind === 'replicasCreated' || kind === 'statefulPodCreated' || kind === 'daemonsCreated')
     matchSuccessor(teller, String(values?.name), name);
   else if (kind === 'started') tellStart(teller, name, node);
   else if (kind === 'podsReady') readReadyPod(teller, name);
-  else if (kind === 'endpoints') tellEndpoints(teller, Number(latest?.ready));
   else if (kind === 'unschedulable' && teller.isNews(kind, 1))
     teller.tell({
       kind,
@@ -158,12 +139,23 @@ function tellStart(teller: ClusterTeller, name: string, node: string): void {
   const isNewlyBound = program === null && teller.story.topics.has('bind');
   teller.tell({
     kind: 'start',
-    sentence: program ? say('startedProgram', { node, program }) : say('started', { node }),
+    sentence: program
+      ? say('startedProgram', { node, program })
+      : describeStart(teller.status, name, node),
     subjects: [`node/${node}`, ...findPodIds(teller.status, name)],
     ...(isNewlyBound && {
       details: { message: createMessage('apiserver', `node/${node}`, LABELS.runPod) },
     }),
   });
+}
+
+function describeStart(status: Status, name: string, node: string): Sentence {
+  const pod = status.pods.find(({ metadata }) => metadata.name === name);
+  if (pod?.status.phase === 'Running') return say('restarted', { node });
+  const starting = status.pods.filter(
+    (other) => other.status.phase === 'Pending' && isOnWorkingNode(status, other),
+  );
+  return say(starting.length > 1 ? 'startedMany' : 'started', { node });
 }
 
 function readReadyPod(teller: ClusterTeller, name: string): void {
@@ -179,19 +171,6 @@ function readReadyPod(teller: ClusterTeller, name: string): void {
     subjects: [node, 'apiserver', ...findPodIds(teller.status, name)],
     details: { message: createMessage(node, 'apiserver', LABELS.ready) },
     outcomes: [lost.outcome],
-  });
-}
-
-/** Captions a change of a Service's endpoints, but only just after a node became NotReady. */
-function tellEndpoints(teller: ClusterTeller, count: number): void {
-  const { story, event } = teller;
-  const isRecent = (topic: string) => event.at - (story.topics.get(topic)?.at ?? -SECOND) < SECOND;
-  if (!isRecent('notReady') || !teller.isNews('endpoints') || !hasUsers(teller.status)) return;
-  teller.tell({
-    kind: 'endpoints',
-    sentence: say(count === 0 ? 'noEndpoints' : 'endpointRemoved'),
-    subjects: ['service', 'users'],
-    ...(count > 0 && { details: { note: { on: 'service', text: LABELS.endpointRemoved } } }),
   });
 }
 
@@ -224,7 +203,10 @@ export function findWorkloadWait(status: Status, waited: Micros): Wait | null {
 
 function awaitComponent(status: Status, component: Component): Wait {
   const parts = getParts(status, component);
-  const retryAt = findTimer(status.world, parts, /^relist\/(pods|nodes|replicasets|deployments)/);
+  // A scheduler starts only when all of its caches are filled.
+  const keys =
+    component === 'scheduler' ? /^relist\// : /^relist\/(pods|nodes|replicasets|deployments)/;
+  const retryAt = findTimer(status.world, parts, keys);
   return retryAt === undefined
     ? { kind: 'awaitWork', subjects: [component] }
     : awaitRetry([component], retryAt);

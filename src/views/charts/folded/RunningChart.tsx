@@ -13,6 +13,7 @@ import { hasTries } from '../../../store/actionSelectors';
 import type { State } from '../../../store/store';
 import {
   dropBeforeOpening,
+  dropPartialCounts,
   followCaption,
   followFiring,
   getChangeKey,
@@ -74,7 +75,11 @@ export function RunningChart(props: RunningChartProps): ReactElement {
     <FoldedChart
       view={{
         ...view,
-        path: dropBeforeOpening(holdBack(view.path, instant.at, focus), instant.at, openingAt),
+        path: dropBeforeOpening(
+          holdBack(dropPartialCounts(view.path, caption), instant.at, focus),
+          instant.at,
+          openingAt,
+        ),
       }}
       objects={instant.objects}
       subject={machine === 'raft' ? member : focus?.subject}

@@ -46,6 +46,19 @@ export function holdBack(
   return cutPath(past, focus?.upTo);
 }
 
+/** A caption that sums up several reconciles has other counts than the one that the chart shows. */
+export function dropPartialCounts(
+  path: readonly Firing[],
+  caption: Caption | undefined,
+): readonly Firing[] {
+  if (!caption?.details?.isBurst) return path;
+  return path.map((firing) => {
+    const [wanted, existing] = firing.values;
+    if (firing.reason !== 'counted' || wanted === existing) return firing;
+    return { ...firing, reason: Number(wanted) > Number(existing) ? 'tooFew' : 'tooMany' };
+  });
+}
+
 /** Leaves out what fired before a picture opened, unless the user has gone back to that time. */
 export function dropBeforeOpening(
   path: readonly Firing[],

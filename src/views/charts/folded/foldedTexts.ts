@@ -86,6 +86,8 @@ const en: FoldedTexts = {
     counted: (wanted, existing) => `wants\u00a0${wanted}, has\u00a0${existing}`,
     written: (successes, calls) => `${successes} of ${calls} done`,
     reconciled: () => 'done',
+    tooFew: () => 'too few pods',
+    tooMany: () => 'too many pods',
     failed: () => 'failed, will retry',
     attempt: (number) => (number === '1' ? 'its turn came' : `attempt ${number}`),
     filtered: (fitting, nodes) =>
@@ -170,6 +172,8 @@ const ko: FoldedTexts = {
     counted: (wanted, existing) => `의도\u00a0${wanted}, 현재\u00a0${existing}`,
     written: (successes, calls) => `${successes}/${calls} 성공`,
     reconciled: () => '완료',
+    tooFew: () => '파드 부족',
+    tooMany: () => '파드 초과',
     failed: () => '실패, 재시도 예정',
     attempt: (number) => (number === '1' ? '차례가 됨' : `${number}번째 시도`),
     filtered: (fitting, nodes) => `${nodes}개 중 ${fitting}개\u00a0통과`,

@@ -103,7 +103,7 @@ describe('the captions of the map', () => {
     expect(rests.map(({ sentence }) => sentence?.en)).toEqual([
       'etcd is off, so nothing can change until it is back. Users are served.',
       'etcd is off, so your request failed. Users are served.',
-      'The control plane works, and 3 pods are Ready. Users are served.',
+      'Your failed request was never applied, and 3 pods are Ready. Users are served.',
     ]);
     expect(outcomes).toEqual(['servedWithoutEtcd', 'changeFailed', 'etcdServing', 'apiServing']);
     expect(getError('awaitLeaseLoss', 'leaseLost')).toBeLessThan(0.1);

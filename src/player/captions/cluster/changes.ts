@@ -1,0 +1,94 @@
+/**
+ * Follows the user's requests to scale or to delete a pod. An error does not say whether a request
+ * took effect, so the caption looks that up in etcd.
+ */
+
+import type { Action } from '../../../actions/registry';
+import { getObjectKey } from '../../../sim/kube/api';
+import type { Sentence } from '../sentences';
+import { LABELS } from './labels';
+import type { Change, ClusterTeller } from './memory';
+import { getName } from './parts';
+import { findFailureCause, type Status } from './status';
+import { say } from './texts';
+
+/** etcd commits a write that it has received within this time. */
+const COMMIT_MICROS = 50_000;
+
+export function rememberChange(teller: ClusterTeller, action: Action, before: Status): void {
+  if (action.do !== 'delete' && action.do !== 'scale') return;
+  const key = `${action.namespace || 'default'}/${getName(action.object)}`;
+  const replicas = action.do === 'scale' ? action.replicas : null;
+  const objects = replicas === null ? before.pods : before.deployments;
+  const object = objects.find((other) => getObjectKey(other) === key);
+  if (object === undefined) return;
+  const { generation } = object.metadata;
+  const change = { command: before.commands.length, key, replicas, generation };
+  teller.remember({ changes: [...teller.memory.changes, change] });
+}
+
+function isApplied({ pods, deployments }: Status, { key, replicas, generation }: Change): boolean {
+  if (replicas === null) return !pods.some((pod) => getObjectKey(pod) === key);
+  const stored = deployments.find((deployment) => getObjectKey(deployment) === key);
+  return stored?.spec.replicas === replicas && stored.metadata.generation !== generation;
+}
+
+/** The requests that kubectl still works on. A deletion counts only until it is stored. */
+export function listOpenChanges({ memory, status }: ClusterTeller): Change[] {
+  return memory.changes.filter(
+    (change) =>
+      status.commands[change.command]?.endedAt === null &&
+      (change.replicas !== null || !isApplied(status, change)),
+  );
+}
+
+/** Call when kubectl has printed an error. */
+export function tellFailure(teller: ClusterTeller): void {
+  const { status, memory, now } = teller;
+  const change = memory.changes.find(({ command }) => status.commands[command]?.endedAt === now);
+  if (change && isApplied(status, change)) {
+    tellApplied(teller);
+    return;
+  }
+  teller.remember({ result: 'changeFailed' });
+  if (memory.refusal !== null) return;
+  teller.remember({ failedChange: change ?? null });
+  if (!teller.isNews('commandFailed')) return;
+  const cause = findFailureCause(status);
+  if (!change)
+    tellError(teller, cause ? say('failedBecause', { cause: say(cause) }) : say('changeFailed'));
+  else if (status.hasQuorum) teller.postpone('failure', change.key, COMMIT_MICROS);
+  else tellUnapplied(teller);
+}
+
+export function tellUnapplied(teller: ClusterTeller): void {
+  if (teller.memory.failedChange !== null) tellError(teller, say('notApplied'));
+}
+
+function tellError(teller: ClusterTeller, sentence: Sentence): void {
+  teller.tell({
+    kind: 'changeFailed',
+    sentence,
+    subjects: ['you', 'apiserver'],
+    details: { note: { on: 'apiserver', text: LABELS.requestFailed } },
+    outcomes: ['changeFailed'],
+  });
+}
+
+/** A write that was on its way, or in etcd's log, can still be committed after its request has failed. */
+export function tellLateChange(teller: ClusterTeller): void {
+  const { failedChange } = teller.memory;
+  if (failedChange === null || !isApplied(teller.status, failedChange)) return;
+  const isRepeated = teller.memory.changes.some(
+    ({ key, command }) => key === failedChange.key && command > failedChange.command,
+  );
+  const isLostAnyway = teller.memory.lostPods.some(
+    ({ name }) => name === getName(failedChange.key),
+  );
+  if (!isRepeated && !isLostAnyway) tellApplied(teller);
+  teller.remember({ failedChange: null, result: null });
+}
+
+function tellApplied(teller: ClusterTeller): void {
+  teller.tell({ kind: 'changeApplied', sentence: say('appliedAnyway'), subjects: ['you', 'etcd'] });
+}

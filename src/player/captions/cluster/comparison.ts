@@ -1,0 +1,102 @@
+/**
+ * The cluster map's caption for the ReplicaSet controller. It begins to reconcile at the first of
+ * several changes, and needs more passes for the rest. The caption tells them as one, with the
+ * numbers that the map shows.
+ */
+
+import { getObjectKey } from '../../../sim/kube/api';
+import type { Pod, ReplicaSet } from '../../../sim/kube/types';
+import { listOpenChanges } from './changes';
+import { createMessage } from './details';
+import { LABELS } from './labels';
+import type { ClusterTeller, ReplicasNote } from './memory';
+import { listStored, type Status } from './status';
+import { say } from './texts';
+
+export function readComparison(teller: ClusterTeller, note: ReplicasNote): void {
+  const { replicaSet } = note.data;
+  if (replicaSet.startsWith('kube-system/')) return;
+  // Each node's eviction is a burst of its own.
+  if (!teller.isNews(`${note.reason} ${teller.memory.evictedNodes.length}`)) return;
+  tellComparison(teller);
+  const pods = listOwnedPods(teller.status, replicaSet).map(getObjectKey);
+  teller.remember({ comparison: { note, pods } });
+  tellComparisonIfWhole(teller);
+}
+
+function listOwnedPods({ pods }: Status, replicaSet: string): Pod[] {
+  return pods.filter(
+    ({ metadata }) => `${metadata.namespace}/${metadata.ownerReferences?.[0]?.name}` === replicaSet,
+  );
+}
+
+/** Waits for the deletions that are on their way to etcd. */
+export function tellComparisonIfWhole(teller: ClusterTeller): void {
+  const { comparison, evictedNodes } = teller.memory;
+  if (comparison === null) return;
+  const deleted = listOpenChanges(teller).map(({ key }) => key);
+  const isLeaving = (pod: Pod) =>
+    deleted.includes(getObjectKey(pod)) ||
+    evictedNodes.some(
+      (node) => node === pod.spec.nodeName && teller.story.topics.has(`evicted ${node}`),
+    );
+  if (!listOwnedPods(teller.status, comparison.note.data.replicaSet).some(isLeaving))
+    tellComparison(teller);
+}
+
+/** Outside a rollout, a ReplicaSet is about to get all the replicas that its Deployment is asked for. */
+function countWanted(teller: ClusterTeller, { data }: ReplicasNote): number {
+  const { world, deployments } = teller.status;
+  const set = listStored<ReplicaSet>(world, 'replicasets').find(
+    (other) => getObjectKey(other) === data.replicaSet,
+  );
+  const owner = deployments.find(
+    ({ metadata }) => metadata.uid === set?.metadata.ownerReferences?.[0]?.uid,
+  );
+  const total = Number(set?.metadata.annotations?.['deployment.kubernetes.io/desired-replicas']);
+  if (owner === undefined || total !== set?.spec.replicas) return data.wants;
+  const asked = listOpenChanges(teller).findLast(({ key }) => key === getObjectKey(owner));
+  return asked?.replicas ?? owner.spec.replicas ?? data.wants;
+}
+
+/** Tells the comparison that is still untold, if there is one. */
+export function tellComparison(teller: ClusterTeller): void {
+  if (teller.memory.comparison === null) return;
+  const { note, pods } = teller.memory.comparison;
+  teller.remember({ comparison: null });
+  const { controller, replicaSet: key } = note.data;
+  const hasTooFew = note.reason === 'tooFewReplicas';
+  const wants = countWanted(teller, note);
+  const live = new Set(teller.status.pods.map(getObjectKey));
+  const has = pods.filter((pod) => live.has(pod)).length;
+  const isOutdated = hasTooFew ? has >= wants : has <= wants;
+  const count = Math.abs(isOutdated ? note.data.wants - note.data.has : wants - has);
+  const subjects = ['controller-manager', 'apiserver'];
+  const details = {
+    controller,
+    key,
+    ...(!isOutdated && {
+      note: { on: 'controller-manager', text: LABELS.compare(wants, has) },
+      isBurst: wants !== note.data.wants || has !== note.data.has,
+    }),
+  };
+  teller.tell({
+    kind: 'compare',
+    sentence: isOutdated
+      ? say(hasTooFew ? 'createsLate' : 'deletesLate')
+      : say(hasTooFew ? 'tooFew' : 'tooMany', { wants, has, count }),
+    subjects,
+    details: {
+      ...details,
+      message: createMessage('apiserver', 'controller-manager', LABELS.changed),
+    },
+  });
+  const [namespace] = key.split('/');
+  const surplus = note.reason === 'tooManyReplicas' ? note.data.pods : [];
+  const label = hasTooFew ? LABELS.createPods(count) : LABELS.deletePods(count);
+  teller.tell({
+    kind: hasTooFew ? 'create' : 'delete',
+    subjects: [...subjects, ...surplus.map((name) => `pod/${namespace}/${name}`)],
+    details: { ...details, message: createMessage('controller-manager', 'apiserver', label) },
+  });
+}

@@ -1,0 +1,104 @@
+/**
+ * The cluster map's captions for where the users' requests go. Each node's kube-proxy routes them by
+ * the endpoints that it has last received, so one that is cut off keeps its old rules.
+ */
+
+import { getObjectKey } from '../../../sim/kube/api';
+import { isReady } from '../../../sim/kube/conditions';
+import type { OldRoute } from '../../../sim/kube-proxy/types';
+import { isRunning } from '../../../sim/kube-proxy/usersStatus';
+import type { TypedNote } from '../notes';
+import type { Line } from '../story';
+import { createLostMessage } from './details';
+import { LABELS } from './labels';
+import type { ClusterTeller } from './memory';
+import { listSilentNodes } from './nodeFailures';
+import { getSubject, isWorking } from './parts';
+import { findNodePart, hasUsers, listRoutes, type Status } from './status';
+import { nameNodes, say } from './texts';
+
+/** Adds a caption for the first user request that times out because its pod's node is down. */
+export function readFailedRequest(teller: ClusterTeller, { reason, data }: TypedNote): void {
+  if (reason !== 'requestEnded') return;
+  const { source, result, destination } = data;
+  if (source !== 'load' || result?.outcome !== 'timeout' || !destination) return;
+  if (!teller.isNews(`failed on ${destination.node}`, 1)) return;
+  const part = findNodePart(teller.status, destination.node);
+  const isListed = listRoutes(teller.status).some(({ pod }) => pod === destination.pod);
+  if (!part || isWorking(part) || !isListed || !teller.isNews('requestFailed', 1)) return;
+  const node = getSubject(part);
+  teller.tell({
+    kind: 'requestFailed',
+    sentence: say('requestFailed', { node: part.name }),
+    subjects: ['users', 'service', node, `pod/${destination.pod}`],
+    details: { message: createLostMessage('service', node, LABELS.request) },
+  });
+}
+
+function listOldRoutes({ users }: Status): OldRoute[] {
+  return users.flatMap(({ oldRoutes }) => oldRoutes);
+}
+
+/** Whether some request is bound to fail, even if none has yet. */
+export function hasDeadRoute(status: Status): boolean {
+  return [...listRoutes(status), ...listOldRoutes(status)].some(
+    (route) => !isRunning(status.world.entities, route),
+  );
+}
+
+/** Whether a kube-proxy that can reach the API server has yet to replace its old rules. */
+export function isProxyBehind(status: Status): boolean {
+  const behind = listOldRoutes(status).flatMap(({ from }) => findNodePart(status, from) ?? []);
+  return behind.some(isWorking);
+}
+
+export function tellRouting(teller: ClusterTeller): void {
+  const { status, memory } = teller;
+  if (!hasUsers(status)) return;
+  if (memory.isReroutingDue) tellRerouting(teller);
+  const dead = listOldRoutes(status).filter((route) => !route.isRunning);
+  const isFailing = status.users.some(({ verdict }) => verdict !== 'allServed');
+  if (dead.length === 0 && memory.hasToldDeadRoute) teller.remember({ hasToldDeadRoute: false });
+  if (dead.length === 0 || !isFailing || memory.hasToldDeadRoute) return;
+  teller.remember({ hasToldDeadRoute: true });
+  teller.tell(describeOldRules('failsOnOldRules', dead));
+}
+
+/** Waits until all silent nodes are NotReady, and the Service has dropped their pods. */
+function tellRerouting(teller: ClusterTeller): void {
+  const { status } = teller;
+  const nodes = status.nodes.filter((node) => !isReady(node)).map(({ metadata }) => metadata.name);
+  const routes = listRoutes(status);
+  if (listSilentNodes(status).length > 0 || routes.some(({ node }) => nodes.includes(node))) return;
+  teller.remember({ isReroutingDue: false });
+  const dropped = status.pods
+    .filter((pod) => pod.status.podIP && nodes.includes(pod.spec.nodeName ?? ''))
+    .map(getObjectKey);
+  if (dropped.length === 0 || !teller.isNews('endpoints')) return;
+  const old = listOldRoutes(status);
+  const kept = old.filter(({ pod }) => dropped.includes(pod));
+  if (kept.length > 0) teller.tell(describeOldRules('keepsOldRules', kept));
+  else if (old.length === 0)
+    teller.tell({
+      kind: 'endpoints',
+      sentence: say(routes.length === 0 ? 'noEndpoints' : 'endpointRemoved'),
+      subjects: ['service', 'users'],
+      ...(routes.length > 0 && {
+        details: { note: { on: 'service', text: LABELS.endpointRemoved } },
+      }),
+    });
+}
+
+function describeOldRules(
+  key: 'keepsOldRules' | 'failsOnOldRules',
+  routes: readonly OldRoute[],
+): Line {
+  const nodes = [...new Set(routes.map(({ from }) => from))];
+  const on = nodes.length === 1 ? `node/${nodes[0]}` : 'service';
+  return {
+    kind: 'oldRules',
+    sentence: say(key, { node: nameNodes(nodes) }),
+    subjects: ['service', 'users', ...nodes.map((node) => `node/${node}`)],
+    details: { note: { on, text: LABELS.oldRules } },
+  };
+}

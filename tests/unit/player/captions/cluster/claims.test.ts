@@ -1,0 +1,104 @@
+import { expect, test } from 'vitest';
+import { checkRuns, findFalseClaims } from '../../../../support/claims';
+import { bootPicture, type Press, playPresses } from '../../../../support/gestures';
+import { clusterPicture } from './picture';
+
+const NODES = ['node-a', 'node-b', 'node-c'];
+const PARTS = ['etcd', 'apiserver', 'controller-manager', 'scheduler', 'cloud', ...NODES];
+const booted = bootPicture(clusterPicture);
+
+/** Presses that are a millisecond apart. */
+const at = (second: number, ...handles: string[]) =>
+  handles.map((handle, i): Press => [second + i / 1000, handle]);
+const plus = (count: number): string[] => Array(count).fill('increase/');
+const power = (...parts: string[]) => parts.map((part) => `power/${part}`);
+
+test.each<[string, Press[][], RegExp]>([
+  ['nine quick presses of +', [at(22, ...plus(9))], /wants 12 and has 3, so it creates 9 pods/],
+  [
+    'a node with four pods dies',
+    [at(22, ...plus(9)), at(30, 'power/node-c')],
+    /wants 12 and has 8, so it creates 4 pods/,
+  ],
+  [
+    'delete, node off and +',
+    [at(22, 'delete/', 'power/node-b', 'increase/')],
+    /wants 4 and has 2, so it creates 2 pods/,
+  ],
+  [
+    'all nodes are cut off',
+    [at(22, ...NODES.map((node) => `cut/${node}`))],
+    /kube-proxy on node-a, node-b and node-c.*Users are served\.$/,
+  ],
+  ['one node is cut off', [at(22, 'cut/node-a')], /kube-proxy on node-a.*still run/],
+  [
+    'a cut-off node misses a deletion',
+    [at(22, 'cut/node-c', 'delete/')],
+    /no longer runs.*Some requests fail\.$/,
+  ],
+  [
+    'everything is switched off and on',
+    [at(22, ...power(...PARTS)), at(30, ...power(...PARTS))],
+    /Users are served\.$/,
+  ],
+  [
+    'two nodes die and return',
+    [
+      at(22, ...plus(3)),
+      at(30, ...power('node-a', 'node-b')),
+      at(420, ...power('node-a', 'node-b')),
+    ],
+    /wants 6 and has 4.*do not move.*node-a and node-b stay empty/,
+  ],
+  [
+    'the controller manager catches up',
+    [at(22, 'power/controller-manager', 'delete/', ...plus(2)), at(50, 'power/controller-manager')],
+    /stores.*stays at 2 instead of 5.*wants 5 and has 2.*5 pods are Ready/,
+  ],
+  [
+    'a request times out, and is lost',
+    [at(22, 'power/etcd', 'increase/'), at(100, 'power/etcd')],
+    /is not stored.*never applied/,
+  ],
+  [
+    'a request fails after its write',
+    [at(22, 'cut/node-a', 'delete/'), at(23, 'power/apiserver')],
+    /stored the change anyway.*nothing can change/,
+  ],
+  [
+    'two components are switched off',
+    [at(22, ...power('scheduler', 'cloud'), 'decrease/')],
+    /2 pods are Ready.*no load balancer.*would get no node/,
+  ],
+])(
+  'the story is true and complete when %s',
+  (name, presses, answer) => {
+    const run = playPresses(clusterPicture, booted, presses.flat());
+    expect(checkRuns(clusterPicture, [[name, run]])).toEqual({});
+    expect(run.captions.flatMap(({ sentence }) => sentence?.en ?? []).join(' ')).toMatch(answer);
+  },
+  60_000,
+);
+
+test.each(['power/apiserver', 'power/etcd', 'cut/etcd'])(
+  'a write that %s interrupts is told as etcd has it',
+  (handle) => {
+    const runs = [18, 22].map((millis) => {
+      const presses = [
+        ...at(22, 'increase/'),
+        ...at(22 + millis / 1000, handle),
+        ...at(100, handle),
+      ];
+      return [
+        `${handle} after ${millis} ms`,
+        playPresses(clusterPicture, booted, presses),
+      ] as const;
+    });
+    expect(checkRuns(clusterPicture, runs)).toEqual({});
+  },
+  60_000,
+);
+
+test('random gestures get true sentences, and their outcomes', () => {
+  expect(findFalseClaims(clusterPicture)).toEqual({});
+}, 3_600_000);

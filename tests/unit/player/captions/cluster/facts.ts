@@ -1,0 +1,130 @@
+/** What the map shows, and what the run has recorded, at a sentence. Uses no code of the narrator. */
+
+import type { ClaimValue } from '../../../../../src/player/captions/types';
+import type { History } from '../../../../../src/player/history';
+import type { ClusterWorld } from '../../../../../src/sim/cluster/contract';
+import { observeWorld } from '../../../../../src/sim/inspection/observer';
+import type { Deployment } from '../../../../../src/sim/kube/types';
+import { listHosts } from '../../../../../src/sim/kube-proxy/hostLookup';
+import { getNodeCache, listStoredObjects } from '../../../../../src/sim/kube-proxy/serviceCache';
+import type { KubectlCommand } from '../../../../../src/sim/kubectl/types';
+import { buildMapModel } from '../../../../../src/views/map/buildMapModel';
+import { layoutMap } from '../../../../../src/views/map/layoutMap';
+import { layoutMotion } from '../../../../../src/views/map/layoutMotion';
+import type { ClaimContext } from '../../../../support/claims';
+
+export const ELECTED = ['controller-manager', 'scheduler', 'cloud-controller-manager'];
+const ENTITY_KINDS: Record<string, string> = {
+  'controller-manager': 'controllers',
+  'cloud-controller-manager': 'cloud',
+};
+
+export function drawMap(history: History, world: ClusterWorld, now: number) {
+  const objects = observeWorld(world, now, (id) => history.event(id), history.runContext);
+  const model = buildMapModel(objects);
+  const layout = layoutMap(model, { width: 760, height: 400 }, { lang: 'en', isPlain: true });
+  const marks = [...layout.marks, ...layoutMotion(layout, model, { now, travelMicros: 1 })];
+  return { views: [...objects.values()], model, marks };
+}
+
+/** The names in a value, as actions spell them. */
+export function toTargets(value: ClaimValue | undefined): string[] {
+  return [value].flat().map((name) =>
+    String(Object(name).en ?? name)
+      .replace('the ', '')
+      .replace('API server', 'apiserver')
+      .replaceAll(' ', '-'),
+  );
+}
+
+export type Facts = ReturnType<typeof readFacts>;
+
+export function readFacts({ history, world, at }: Pick<ClaimContext, 'history' | 'world' | 'at'>) {
+  const { views, model, marks } = drawMap(history, world, at);
+  const touches = history.input.actions.filter((touch) => touch.at <= at);
+  const actions = touches.map(({ action }) => Object(action));
+  const nextTouchAt = history.input.actions[touches.length]?.at ?? Infinity;
+  const allPods = views.filter((view) => view.kind === 'pod');
+  const pods = allPods.filter(({ isEnding }) => !isEnding);
+  const nodes = model.nodes.map(({ name }) => name);
+  const isOff = (name: string) => actions.findLast(({ target }) => target === name)?.do === 'crash';
+  const isCut = (name: string) => actions.findLast(({ from }) => from === name)?.do === 'cut';
+  const works = (name: string) => !isOff(name) && !isCut(name);
+  const readState = (id: string) => Object(world.entities.get(id)?.state);
+  const readElection = (name: string) =>
+    readState(`${ENTITY_KINDS[name] ?? name}/${name}`).election;
+
+  /** The data of the notes between two offsets in seconds, up to the next touch. */
+  function listNotes(reason: string, from: number, to = 0) {
+    const end = history.getEventCountAt(
+      Math.min(at + to * 1e6, nextTouchAt - 1, history.computedUntil),
+    );
+    const found = [];
+    for (let id = history.getEventCountAt(Math.max(0, at + from * 1e6 - 1)); id < end; id += 1) {
+      const event = history.event(id);
+      for (const note of event?.notes ?? [])
+        if (note.reason === reason)
+          found.push({ ...Object(note.data), by: event?.to.split('/')[1] });
+    }
+    return found;
+  }
+
+  /** The pods that a node's kube-proxy knows as ready. */
+  function listRules(node: string): string[] {
+    const { slices } = getNodeCache(readState(`kube-proxy/${node}`));
+    return slices
+      .flatMap(({ endpoints }) => endpoints ?? [])
+      .flatMap(({ conditions, targetRef }) => (conditions?.ready && targetRef?.name) || []);
+  }
+
+  const commands: readonly KubectlCommand[] = readState('kubectl/kubectl').commands;
+  const deployment = listStoredObjects<Deployment>(world.entities, 'deployments')[0];
+  const listTexts = (end: string) =>
+    marks.find(({ key }) => key.endsWith(end))?.texts?.map(({ text }) => text);
+  return {
+    at,
+    views,
+    actions,
+    allPods,
+    pods,
+    nodes,
+    commands,
+    isOff,
+    isCut,
+    works,
+    readState,
+    readElection,
+    listNotes,
+    listRules,
+    touch: touches.at(-1)?.at === at ? actions.at(-1) : undefined,
+    secondsUntilTouch: (nextTouchAt - at) / 1e6,
+    canStore: works('etcd') && works('apiserver'),
+    readyPods: pods.filter(({ isReady, node }) => isReady && !isOff(node)),
+    unboundPods: pods.filter(({ node }) => node === ''),
+    lostNodes: nodes.filter((node) => !works(node)),
+    replicas: deployment?.spec.replicas,
+    endpoints: model.usedServices?.[0]?.endpoints.map(({ id }) => id.split('/')[2]) ?? [],
+    shownReplicas: Number(listTexts('replicas count')?.[0]),
+    shownUsers: listTexts(' users')?.slice(1).join(' '),
+    /** The green lanes from the Service to a pod. One more leads from the users to the Service. */
+    shownLanes:
+      (marks.find(({ key }) => key.endsWith('shop lanes'))?.parts?.[0]?.path.match(/M/g)?.length ??
+        1) - 1,
+    isReady: (node: string) =>
+      model.nodes.some(({ name, condition }) => name === node && condition === 'ready'),
+    hasPods: (name: string) => pods.some(({ node }) => node === name),
+    leads: (name: string) => !isOff(name) && readElection(name).chart.value === 'leading',
+    runs: (pod: string) =>
+      listHosts(world.entities).some(
+        ({ spec, machine }) =>
+          !isOff(spec.name) &&
+          [...machine.pods.values()].some(
+            ({ name, containers }) => name === pod && containers.some(({ end }) => !end),
+          ),
+      ),
+    hasTimer: (start: string) =>
+      [...world.entities.values()].some(({ timers }) =>
+        [...timers.keys()].some((key) => key.startsWith(start)),
+      ),
+  };
+}
