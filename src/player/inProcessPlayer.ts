@@ -14,6 +14,7 @@ import { BranchCache, type PlayerQueryContext } from './branchCache';
 import { loadNarrator } from './captions/narrators';
 import type { EventPacer } from './eventPacer';
 import { toEventView } from './eventView';
+import { findCalmEnd } from './findCalmEnd';
 import type { HeadStart } from './headStart';
 import { type History, ReadInterruptedError } from './history';
 import type { LazyQueryName } from './lazyQueries';
@@ -233,10 +234,12 @@ export class InProcessPlayer implements Player {
     if (typeof to === 'object' && 'screenMillis' in to) return this.advancePaced(run, to);
     this.pacer = null;
     const target = run.resolveTarget(to, this.cursor) ?? run.furthestPosition;
-    return this.buildFrame(
+    const frame = this.buildFrame(
       target.at <= within ? target : run.resolveTarget({ at: within }, target),
       false,
     );
+    const findsCalmEnd = typeof to === 'object' && 'findsCalmEnd' in to;
+    return findsCalmEnd ? { ...frame, calmUntil: findCalmEnd(run.history, frame) } : frame;
   }
 
   async query<Q extends QueryName>(

@@ -48,6 +48,8 @@ export interface Frame {
   readonly event: EventView | null;
   /** Set if an assertion or a limit stopped the run. The run ends at the last good event. */
   readonly failure: RunFailure | null;
+  /** After a `CalmAdvance`: the time before which no user's request begins or ends. */
+  readonly calmUntil?: number;
 }
 
 export interface RunFailure {
@@ -82,8 +84,13 @@ export interface PacedAdvance {
   readonly screenMillis: number;
   readonly until: number;
 }
+/** Moves to a time, and asks for the frame's `calmUntil`. */
+interface CalmAdvance {
+  readonly at: number;
+  readonly findsCalmEnd: true;
+}
 /** `computed` goes as far towards the target at which the run was opened as is known by now. */
-export type CursorMove = SeekTarget | PacedAdvance | 'computed';
+export type CursorMove = SeekTarget | PacedAdvance | CalmAdvance | 'computed';
 
 /** Values of the lesson's named facts, e.g. `{ wait: { kind: 'duration', micros: 1088000 } }`. */
 export type FactValue =

@@ -80,30 +80,6 @@ export function CaptionedDrawing({
   );
 }
 
-/** A second drawing for what moves over the first. Its marks answer only to the pointer. */
-export function Overlay({
-  className,
-  marks,
-  scale,
-  onSelect,
-}: Omit<DrawingProps<Canvas>, 'caption' | 'draw'>) {
-  const svg = useRef<SVGSVGElement>(null);
-  useLayoutEffect(() => {
-    if (svg.current !== null) drawMarks(svg.current, marks);
-  }, [marks]);
-  return (
-    <svg
-      ref={svg}
-      className={className}
-      aria-hidden="true"
-      width={marks.width * scale}
-      height={marks.height * scale}
-      viewBox={`0 0 ${marks.width} ${marks.height}`}
-      onClick={({ target }) => onSelect(findMark(target)?.dataset.entity ?? null)}
-    />
-  );
-}
-
 /**
  * One Tab stop per drawing: arrows move to the nearest mark in that direction, Enter or Space
  * selects, and Escape leaves. Marks are the buttons with `data-entity`. In-flight messages are
@@ -178,6 +154,6 @@ function queryMarks(svg: SVGSVGElement | null): SVGGElement[] {
   return svg === null ? [] : [...svg.querySelectorAll<SVGGElement>('[data-entity][role="button"]')];
 }
 
-function findMark(target: EventTarget): SVGGElement | null {
+export function findMark(target: EventTarget): SVGGElement | null {
   return target instanceof Element ? target.closest<SVGGElement>('g[data-entity]') : null;
 }

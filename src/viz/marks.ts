@@ -45,9 +45,20 @@ export interface Mark extends Area {
   readonly waypoints?: readonly Area[];
   /** A new mark travels to its place from this center, instead of fading in. */
   readonly origin?: Point;
+  /** Where the mark is at other times too, so that it can move on without another layout. */
+  readonly journey?: Journey;
   readonly opacity?: number;
   /** `data-` attributes, such as `state`. A mark keeps the same names for as long as it exists. */
   readonly data?: Readonly<Record<string, string>>;
+}
+
+/** Times are virtual microseconds. */
+export interface Journey {
+  readonly id: string;
+  readonly startAt: number;
+  readonly duration: number;
+  /** The mark's center at rising shares of the duration, from 0 to 1. It moves evenly between. */
+  readonly stops: readonly (Point & { readonly share: number })[];
 }
 
 export type Handle = ButtonHandle | SliderHandle;

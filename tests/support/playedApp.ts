@@ -39,6 +39,7 @@ export async function openResolvedApp(
   };
   let onFrame: ((millis: number) => void) | null = null;
   let millis = 0;
+  let alarm: { at: number; callback: () => void } | null = null;
   const session = createSession({
     store,
     createPlayer: () => player,
@@ -49,6 +50,15 @@ export async function openResolvedApp(
       },
       cancel() {
         onFrame = null;
+      },
+      timer: {
+        now: () => millis,
+        wait(duration, callback) {
+          alarm = { at: millis + duration, callback };
+          return () => {
+            alarm = null;
+          };
+        },
       },
     },
     onLessonStop: () => undefined,
@@ -74,6 +84,10 @@ export async function openResolvedApp(
       if (isDone(state) || state.request.playing === null)
         return { seconds: (frame * FRAME_MS) / 1_000, sentences };
       millis += FRAME_MS;
+      if (alarm !== null && alarm.at <= millis) {
+        alarm.callback();
+        alarm = null;
+      }
       onFrame?.(millis);
     }
     throw new Error('playback does not end');

@@ -20,7 +20,7 @@ const TIMEOUT_MS = 60_000;
  * it has been painted in its other state. A picture takes that state from the simulated process.
  * Passed as a string, because tsx would inject helpers that the page does not have.
  */
-const PRESS_SCRIPT = `window.pressPower = async (name) => {
+export const PRESS_SCRIPT = `window.pressPower = async (name) => {
   const find = () => document.querySelector('[data-handle^="power/"][data-handle*="' + name + '"]');
   while (find() === null) await new Promise(requestAnimationFrame);
   const label = find().ariaLabel;

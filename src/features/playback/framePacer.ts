@@ -16,6 +16,8 @@ import type { CommandStepControls } from '../../store/services/session';
 import { getQuestionHorizon, type State, type Store } from '../../store/store';
 import { getNextBreakTime } from '../../store/timelineMarks';
 import type { CaptionPacer } from './captionPacer';
+import { Coasting, stopCoasting } from './coasting';
+import type { Timer } from './drawingLoop';
 
 export interface FramePacer {
   /**
@@ -23,12 +25,15 @@ export interface FramePacer {
    * way. Returns the next frame's move, or null to hold still.
    */
   tick(seconds: number, isAdvancing: boolean): CursorMove | null;
+  /** For how long after the last tick no other is needed. */
+  getIdleSeconds(): number;
   /** Shows the frame that a move has led to, and pauses if playback ends there. */
   showFrame(frame: Frame): void;
 }
 
 interface FramePacerDeps {
   readonly store: Store;
+  readonly timer: Timer | undefined;
   /** Whether the picture must hold still, so that a command finds the moment that the user saw. */
   readonly isHeld: () => boolean;
   readonly getCommandStepControls: () => CommandStepControls | null;
@@ -56,11 +61,17 @@ export function createFramePacer(deps: FramePacerDeps): FramePacer {
   /** In a crowded view, every other animation frame is left to the browser. */
   let skipsFrame = false;
   const meter = createRateMeter();
+  const coasting = new Coasting(store, deps.timer);
 
   function tick(elapsed: number, isAdvancing: boolean): CursorMove | null {
     const state = store.getState();
     const { request, view } = state;
-    if (request.playing === null || request.target !== null || deps.isHeld()) return null;
+    const sleptSeconds = coasting.idleSeconds;
+    coasting.idleSeconds = 0;
+    if (request.playing === null || request.target !== null || deps.isHeld()) {
+      stopCoasting(store);
+      return null;
+    }
     if (request.playing !== measured) {
       measured = request.playing;
       meter.reset();
@@ -74,7 +85,10 @@ export function createFramePacer(deps: FramePacerDeps): FramePacer {
     if (isAdvancing || pendingSeconds < minFrameSeconds) return null;
     skipsFrame = !skipsFrame && isCrowded(state);
     if (skipsFrame) return null;
-    const playedSeconds = Math.min(pendingSeconds, minFrameSeconds + MAX_TICK_SECONDS);
+    const playedSeconds = Math.min(
+      pendingSeconds,
+      minFrameSeconds + sleptSeconds + MAX_TICK_SECONDS,
+    );
     showAchievedRate(store, meter.record(pendingSeconds, playedSeconds));
     pendingSeconds = 0;
     return chooseMove(state, playedSeconds);
@@ -101,11 +115,18 @@ export function createFramePacer(deps: FramePacerDeps): FramePacer {
     }
     if (isPacedByCaptions(state)) {
       const move = deps.captions.advance(playedSeconds, totalSeconds, goal);
+      if (move !== 'pause' && move !== 'clock')
+        return coasting.advance(
+          move,
+          playedSeconds,
+          Math.min(goal, deps.captions.loader.knownUntil),
+        );
+      const toPicture = stopCoasting(store);
+      if (toPicture !== null) return toPicture;
       if (move === 'pause') {
         requestPause(store);
         return null;
       }
-      if (move !== 'clock') return move;
       if (extendNearEnd(state)) return null;
       // The clock hurries through the gaps between events, so it needs the whole run.
       deps.captions.loader.request(goal);
@@ -139,7 +160,9 @@ export function createFramePacer(deps: FramePacerDeps): FramePacer {
 
   return {
     tick,
+    getIdleSeconds: () => coasting.idleSeconds,
     showFrame(frame) {
+      coasting.recordFrame(frame);
       const state = store.getState();
       const { playing, target } = state.request;
       if (playing === null || target !== null) return showFrame(store, frame);

@@ -138,6 +138,7 @@ export function createRunLoop(deps: RunLoopDeps): RunLoop {
       const move = pacer.tick(seconds, isAdvancing());
       // Choosing a move can itself end playback.
       if (move !== null && !playback.signal.aborted) void advance(move, playback.signal);
+      if (pacer.getIdleSeconds() > 0) ticks.sleep(pacer.getIdleSeconds());
     });
     ticks.start();
     return () => {

@@ -12,6 +12,7 @@ import type { State, Store } from '../../store/store';
 import * as branching from './branching';
 import { CaptionLoader } from './captionLoader';
 import { CaptionPacer } from './captionPacer';
+import { requestShownFrame, stopCoasting } from './coasting';
 import type { CommandContext } from './commandContext';
 import { type CommandKind, CommandQueue } from './commandQueue';
 import { compareWith, createComparisonSync } from './comparison';
@@ -45,6 +46,7 @@ export function createSession({ store, createPlayer, clock, onLessonStop }: Sess
     clock,
     pacer: createFramePacer({
       store,
+      timer: clock.timer,
       isHeld: () => isScrubbing || !root.isIdle,
       getCommandStepControls: () => controls,
       captions,
@@ -122,6 +124,8 @@ export function createSession({ store, createPlayer, clock, onLessonStop }: Sess
   function bindCommands(queue: CommandQueue): Session {
     const { signal } = queue;
     function add<T>(run: (context: CommandContext) => T | Promise<T>, kind?: CommandKind) {
+      if (queue === root && kind !== 'open' && stopCoasting(store) !== null)
+        void queue.add(() => requestShownFrame(store));
       return queue.add((turn) => run(createContext(turn)), kind);
     }
     function replaceRun(run: (context: CommandContext) => Promise<void>): Promise<void> {
@@ -172,7 +176,8 @@ export function createSession({ store, createPlayer, clock, onLessonStop }: Sess
       playNextCommandStep: () => controls?.step(1, bindCommands(queue)) ?? false,
       act: (actions, continuesBranch) =>
         add((context) => branching.act(context, actions, continuesBranch)),
-      touch: (action) => add((context) => touch(context, action)),
+      // A touch needs only the time on screen, so it does not wait for that time's frame.
+      touch: (action) => queue.add((turn) => touch(createContext(turn), action)),
       stepByCaption: (direction) => add((context) => stepByCaption(context, direction), 'step'),
       skipCountdown: () => void add(skipCountdown),
       actAtStart: (actions) => add((context) => branching.actAtStart(context, actions)),

@@ -17,6 +17,7 @@ import {
   isSamePosition,
   showsCaptions,
 } from '../../store/captions';
+import { getCoastClock } from '../../store/coastClock';
 import { isCatchingUp } from '../../store/commandSteps';
 import { canExtendRun } from '../../store/runExtension';
 import type { State } from '../../store/store';
@@ -36,7 +37,8 @@ import { isRunUsable, pause, play, seek } from './cursorCommands';
 export async function touch(context: CommandContext, action: AnyAction): Promise<void> {
   const { store, loop } = context;
   const state = store.getState();
-  const { run, branches, instant } = state;
+  const { run, branches } = state;
+  const instant = { ...state.instant, at: getCoastClock(store).time };
   if (run === null || !isRunUsable(state)) return;
   // A live run cannot be extended, so it has no time for captions.
   if (run.input.now !== undefined) return act(context, [action]);

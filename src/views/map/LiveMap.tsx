@@ -6,15 +6,17 @@ import { TouchContext } from '../../hooks/touchContext';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { PanelProps } from '../../hooks/viewProps';
 import { MAP_PART_NAMES, type Size } from '../../scenario/panel';
-import { Drawing, Overlay } from '../../viz/Drawing';
+import { Drawing } from '../../viz/Drawing';
 import { drawMarks } from '../../viz/drawMarks';
 import { isEqual } from '../../viz/equality';
 import { areasOverlap } from '../../viz/geometry';
 import { highlightMarks, type Mark } from '../../viz/marks';
 import { layoutMap, type MapLayout } from './layoutMap';
 import { layoutAllUsers, layoutMotion, listTravelingPods } from './layoutMotion';
+import { listShownRequests } from './layoutRequests';
 import { isUnfolding } from './layoutSteps';
 import { listUserAreas } from './layoutUsers';
+import { MapOverlay } from './MapOverlay';
 import { getMaxMapScale, isTallMap } from './mapGeometry';
 import { MAP_COMPONENTS, type MapModel } from './mapModel';
 import { mapTexts } from './mapTexts';
@@ -117,6 +119,15 @@ export function LiveMap(props: LiveMapProps) {
     }),
     [layout, captioned, selection, differingIds, addChain],
   );
+  const playsAtRest = rate > 0 && !reducedMotion && caption?.caption.speed === 'rest';
+  const isCalm =
+    isPlain && playsAtRest && !addChain && listShownRequests(model, clock.now).length === 0;
+  function layoutAfter(micros: number): Mark[] {
+    const later = { ...clock, now: clock.now + micros, hasJourneys: isCalm };
+    return addChain
+      ? keepOffCauses(layoutAllUsers(layout, model, later), still.marks)
+      : layoutMotion(layout, model, later);
+  }
   return (
     <div className="map-layers">
       <StillDrawing
@@ -127,17 +138,7 @@ export function LiveMap(props: LiveMapProps) {
         scale={scale}
         onSelect={onSelect}
       />
-      <Overlay
-        className="map-overlay"
-        marks={{
-          ...canvas,
-          marks: addChain
-            ? keepOffCauses(layoutAllUsers(layout, model, clock), still.marks)
-            : layoutMotion(layout, model, clock),
-        }}
-        scale={scale}
-        onSelect={onSelect}
-      />
+      <MapOverlay {...{ canvas, scale, layoutAfter, isCalm, onSelect }} />
     </div>
   );
 }

@@ -5,7 +5,7 @@ import { createArrowMark } from '../../viz/kit/link';
 import { createMessageMark, measureMessage } from '../../viz/kit/message';
 import { assignLayer, type Mark } from '../../viz/marks';
 import type { MapClock, MapContext } from './mapContext';
-import type { MapRequest } from './mapModel';
+import type { MapModel, MapRequest } from './mapModel';
 
 /** How long the path of a request stays after it ended, in virtual microseconds. */
 const LINGER_MICROS = 2_000_000;
@@ -24,6 +24,12 @@ export function describeRequest(
   return texts.request(target, status === 0 ? texts.outcomes[outcome] : String(status));
 }
 
+export function listShownRequests({ latestRequests = [] }: MapModel, now: number): MapRequest[] {
+  return latestRequests
+    .filter(({ endedAt }) => endedAt === null || now - endedAt < LINGER_MICROS)
+    .slice(0, MAX_PATHS);
+}
+
 function isServed({ outcome }: MapRequest): boolean {
   return outcome === 'served';
 }
@@ -39,9 +45,7 @@ export function layoutRequestPaths(
   { now, travelMicros, reducedMotion }: MapClock,
 ): Mark[] {
   const { model, texts } = context;
-  const requests = (model.latestRequests ?? [])
-    .filter(({ endedAt }) => endedAt === null || now - endedAt < LINGER_MICROS)
-    .slice(0, MAX_PATHS);
+  const requests = listShownRequests(model, now);
   if (requests.length === 0) return [];
   const byKey = new Map(marks.map((mark) => [mark.key, mark]));
   const paths = requests.flatMap((request) => {

@@ -12,7 +12,7 @@ import {
   type RequestState,
 } from '../../viz/kit/flow';
 import { createNoteMark } from '../../viz/kit/note';
-import { assignLayer, type Mark } from '../../viz/marks';
+import { assignLayer, type Journey, type Mark } from '../../viz/marks';
 import { describeRequest, isFailed } from './layoutRequests';
 import { LANE_WIDTH, type UsersPlace } from './layoutUsers';
 import type { MapClock, MapContext } from './mapContext';
@@ -37,6 +37,7 @@ interface Dot {
   readonly at: Point;
   /** The lane on which the request has stopped. */
   readonly lane?: readonly Point[];
+  readonly journey?: Journey;
 }
 
 export function layoutUserRequests(
@@ -46,10 +47,15 @@ export function layoutUserRequests(
 ): Mark[] {
   const { id } = place.service;
   const dots = placeDots(context, place, clock);
-  const marks = dots.map(({ request, state, at }, i) => {
+  const marks = dots.map(({ request, state, at, journey }, i) => {
     // Keyed by place, so that a new request reuses the elements of an old one.
     const item = { id: `${id} request ${i}`, entity: request.entity };
-    return createRequestMark({ ...item, label: describeRequest(context, request) }, state, at);
+    const mark = createRequestMark(
+      { ...item, label: describeRequest(context, request) },
+      state,
+      at,
+    );
+    return journey ? { ...mark, journey } : mark;
   });
   const lanes = context.layers ? [] : layoutDroppedLanes(place.service, dots);
   return assignLayer('nodes', [...lanes, ...layoutPeople(context, place, dots), ...marks]);
@@ -114,12 +120,14 @@ function placeDots({ model }: MapContext, place: UsersPlace, clock: MapClock): D
     // A dot must not arrive at a pod that has stopped serving since it answered.
     if (hasDropped(service, pod) || offNodes.includes(node)) continue;
     const lane = getLane(node, pod);
-    const share =
-      clock.reducedMotion || clock.isFast
-        ? STATIC_DOT_POSITIONS[takeNextIndex(pod)]
-        : Math.min(1, progress);
-    if (share !== undefined)
-      dots.push({ request, state, at: getTravelPosition(entrance, lane, share) });
+    const isStatic = clock.reducedMotion || clock.isFast;
+    const share = isStatic ? STATIC_DOT_POSITIONS[takeNextIndex(pod)] : Math.min(1, progress);
+    if (share === undefined) continue;
+    const dot = { request, state, at: getTravelPosition(entrance, lane, share) };
+    if (clock.hasJourneys && !isStatic) {
+      const stops = listStops(entrance, lane);
+      dots.push({ ...dot, journey: { id: request.id, startAt: sentAt, duration, stops } });
+    } else dots.push(dot);
   }
   return dots;
 }
@@ -132,6 +140,19 @@ function getTravelPosition(
   if (lane.length === 0) return getRoutePosition(entrance, share);
   if (share < ENTRANCE_SHARE) return getRoutePosition(entrance, share / ENTRANCE_SHARE);
   return getRoutePosition(lane, (share - ENTRANCE_SHARE) / (1 - ENTRANCE_SHARE));
+}
+
+/** The corners of the way that `getTravelPosition` goes. */
+function listStops(entrance: readonly Point[], lane: readonly Point[]): Journey['stops'] {
+  const spread = (route: readonly Point[], from: number, to: number) => {
+    const length = measureRoute(route) || 1;
+    return route.map(({ x, y }, i) => {
+      const fraction = measureRoute(route.slice(0, i + 1)) / length;
+      return { x, y, share: from + (to - from) * fraction };
+    });
+  };
+  if (lane.length === 0) return spread(entrance, 0, 1);
+  return [...spread(entrance, 0, ENTRANCE_SHARE), ...spread(lane, ENTRANCE_SHARE, 1)];
 }
 
 function measureRoute(route: readonly Point[]): number {

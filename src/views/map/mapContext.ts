@@ -45,6 +45,8 @@ export interface MapClock {
   readonly reducedMotion?: boolean;
   /** Time passes too fast to follow a request, so the users' dots rest. */
   readonly isFast?: boolean;
+  /** Gives each traveling dot its `journey`. */
+  readonly hasJourneys?: boolean;
   readonly caption?: ShownCaption | null;
 }
 

@@ -44,6 +44,10 @@ export function createRequestMark(item: KitItem, state: RequestState, { x, y }: 
   return mark.target ? { ...mark, target: { ...mark.target, isPointerOnly: true } } : mark;
 }
 
+export function isRequestMark({ className }: Mark): boolean {
+  return className.includes(' kit-request ');
+}
+
 const PERSON_PATH = buildCircle({ x: 9.5, y: 5.5 }, 5.5) + pathData`M0 23a9.5 10 0 0 1 19 0z`;
 
 export function createPersonMark(item: KitItem, tone: Tone, { x, y }: Point): Mark {

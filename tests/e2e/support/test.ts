@@ -261,13 +261,17 @@ export async function expectAccessible(page: Page): Promise<void> {
   const violations = await page.evaluate(async (values) => {
     const { axe } = window as unknown as { axe: typeof Axe };
     // Content that appears or moves during the check would be missed or measured against the wrong
-    // background.
+    // background. The users' dots never rest, and are hidden from the check.
+    const isDot = (node: Node | null) => node instanceof Element && !!node.closest('.map-sprites');
     for (let attempt = 1; ; attempt += 1) {
       await new Promise((resolve) => setTimeout(resolve, 150));
-      await Promise.allSettled(document.getAnimations().map(({ finished }) => finished));
+      const animations = document
+        .getAnimations()
+        .filter(({ effect }) => !isDot((effect as KeyframeEffect).target));
+      await Promise.allSettled(animations.map(({ finished }) => finished));
       let hasChanged = false;
-      const observer = new MutationObserver(() => {
-        hasChanged = true;
+      const observer = new MutationObserver((records) => {
+        hasChanged ||= records.some(({ target }) => !isDot(target));
       });
       observer.observe(document.body, { childList: true, subtree: true });
       const found = await axe.run({

@@ -221,6 +221,22 @@ describe('users', () => {
     expect(list(map, 'kit-request tone-ok')).toEqual([]);
   });
 
+  test("a dot's journey passes the places that later layouts give it", () => {
+    const drawDots = (at: number) =>
+      list(draw(calm, at / 1e6, { hasJourneys: true }), 'kit-request');
+    const { id, startAt, duration, stops } = drawDots(22.1e6)[0]?.journey ?? expect.fail();
+    expect([stops[0]?.share, stops.at(-1)?.share]).toEqual([0, 1]);
+    // The first stops include the jump across the Service.
+    const onLane = stops.slice(3, -1);
+    expect(onLane.length).toBeGreaterThan(10);
+    for (const { x, y, share } of onLane) {
+      const dots = drawDots(startAt + share * duration);
+      const dot = dots.find(({ journey }) => journey?.id === id) ?? expect.fail();
+      expect(dot.x + dot.width / 2).toBeCloseTo(x);
+      expect(dot.y + dot.height / 2).toBeCloseTo(y);
+    }
+  });
+
   test('dots move with time, except with reduced motion or at high speed', () => {
     const doesMove = (clock: Partial<MapClock>) => {
       const [a, b] = [25.05, 25.1].map((second) => list(draw(calm, second, clock), 'kit-request'));
