@@ -9,7 +9,17 @@ import { getObjectKey } from '../kube/api';
 import { getSchedulerBeforeEvent, reviewAttemptAtEvent } from './review';
 import type { NodeReview, NodeScore, PluginRefusal, SchedulingReview } from './types';
 
-export type RefusalCause = 'cpu' | 'taint' | 'notReady' | 'label' | 'antiAffinity' | 'other';
+export const NOT_READY_TAINT = /\/(not-ready|unreachable)/;
+
+/** `reserved`: the CPU is free, but kept for a pod that has preempted others there. */
+export type RefusalCause =
+  | 'cpu'
+  | 'reserved'
+  | 'taint'
+  | 'notReady'
+  | 'label'
+  | 'antiAffinity'
+  | 'other';
 
 export interface NodeVerdict {
   readonly node: string;
@@ -59,7 +69,7 @@ export function getVerdictsAtEvent(history: RunHistory, event: number): AttemptV
     isRetry: (pod.status?.conditions ?? []).some(({ reason }) => reason === 'Unschedulable'),
     verdicts: nodes
       .filter(({ wasAsked, refusals }) => wasAsked || refusals.length > 0)
-      .map(toVerdict)
+      .map((item) => toVerdict(item, milliCpu))
       .sort((a, b) => (a.node < b.node ? -1 : 1)),
     remedies: node === '' ? listRemedies(history, event, review) : [],
     node,
@@ -74,25 +84,37 @@ export function getVerdictsAtEvent(history: RunHistory, event: number): AttemptV
 function listRemedies(history: RunHistory, event: number, review: SchedulingReview): Remedy[] {
   const snapshot = getSchedulerBeforeEvent(history, event)?.cycle?.snapshot;
   const requests = Object.entries(review.requests);
-  return review.nodes.flatMap(({ name, allocatable, refusals: [refusal, ...others] }) => {
+  return review.nodes.flatMap((node) => {
+    const {
+      name,
+      allocatable,
+      refusals: [refusal, ...others],
+    } = node;
     if (refusal === undefined || others.length > 0) return [];
     if (requests.some(([resource, amount]) => amount > (allocatable[resource] ?? 0))) return [];
     // TaintToleration reports only the first taint, so a second one may be in the way too.
     const taints = snapshot?.nodes.get(name)?.node?.spec.taints ?? [];
     const hasSeveralTaints = new Set(taints.map(({ key }) => key)).size > 1;
     if (refusal.plugin === 'TaintToleration' && hasSeveralTaints) return [];
-    return [{ node: name, cause: getCause(refusal) }];
+    return [{ node: name, cause: getCause(refusal, node, review.requests.cpu ?? 0) }];
   });
 }
 
-function toVerdict({ name, refusals: [refusal], score }: NodeReview): NodeVerdict {
-  return { node: name, refusal: refusal ? { ...refusal, cause: getCause(refusal) } : null, score };
+function toVerdict(node: NodeReview, milliCpu: number): NodeVerdict {
+  const [first] = node.refusals;
+  const refusal = first ? { ...first, cause: getCause(first, node, milliCpu) } : null;
+  return { node: node.name, refusal, score: node.score };
 }
 
-function getCause({ plugin, reasons, operands: [operand] }: PluginRefusal): RefusalCause {
-  if (plugin === 'NodeResourcesFit' && operand?.resource === 'cpu') return 'cpu';
+function getCause(
+  { plugin, reasons, operands: [operand] }: PluginRefusal,
+  { requested, allocatable }: NodeReview,
+  milliCpu: number,
+): RefusalCause {
+  if (plugin === 'NodeResourcesFit' && operand?.resource === 'cpu')
+    return (requested.cpu ?? 0) + milliCpu > (allocatable.cpu ?? 0) ? 'cpu' : 'reserved';
   if (plugin === 'TaintToleration')
-    return /\/(not-ready|unreachable)/.test(String(operand?.taint)) ? 'notReady' : 'taint';
+    return NOT_READY_TAINT.test(String(operand?.taint)) ? 'notReady' : 'taint';
   if (plugin === 'NodeAffinity') return 'label';
   return reasons[0]?.includes('anti-affinity') ? 'antiAffinity' : 'other';
 }

@@ -3,10 +3,16 @@
  * chosen node scored highest, or why the pod stays Pending.
  */
 
+import { formatPodName, shortenPodNames } from '../../../explain/podNames';
+import { sumBy } from '../../../sim/kernel/lists';
 import { MILLI_CPU_PER_CPU } from '../../../sim/kube/quantity';
-import type { PluginScore } from '../../../sim/scheduler/types';
+import { getPodRequests } from '../../../sim/scheduler/framework/podRequests';
+import type { Snapshot } from '../../../sim/scheduler/types';
 import type { AttemptVerdicts, RefusalCause } from '../../../sim/scheduler/verdicts';
+import { isWorking } from '../cluster/parts';
+import { findNodePart, type Status } from '../cluster/status';
 import type { Sentence } from '../sentences';
+import { listAdvantages, type TaintEffect } from './causes';
 import { say } from './texts';
 
 /** The reasons for which a node is filtered out, with the easiest for the user to fix first. */
@@ -14,24 +20,19 @@ const CAUSES: readonly RefusalCause[] = [
   'taint',
   'label',
   'cpu',
+  'reserved',
   'antiAffinity',
   'notReady',
   'other',
 ];
 const MAX_CAUSES_TOLD = 3;
-const ADVANTAGES = [
-  'LeastAllocated',
-  'MostAllocated',
-  'NodeAffinity',
-  'ImageLocality',
-  'NodeResourcesBalancedAllocation',
-  'PodTopologySpread',
-  'InterPodAffinity',
-  'TaintToleration',
-] as const;
 
-function nameNodes(names: readonly string[]): Sentence | readonly string[] {
+export function nameNodes(names: readonly string[]): Sentence | readonly string[] {
   return names.length > 2 ? say('manyNodes', { count: names.length }) : names;
+}
+
+export function namePod(name: string): string {
+  return formatPodName(name, shortenPodNames([name]));
 }
 
 export function listRefused({ verdicts }: AttemptVerdicts, cause: RefusalCause): string[] {
@@ -46,7 +47,8 @@ export function describeFilter(attempt: AttemptVerdicts): Sentence {
   const { verdicts, podName, milliCpu } = attempt;
   const fitting = verdicts.filter(({ refusal }) => refusal === null).map(({ node }) => node);
   if (verdicts.length === 0) return say('noNodes');
-  if (fitting.length === verdicts.length) return say('fitsAll', { pod: podName });
+  if (fitting.length === verdicts.length && fitting.length > 1)
+    return say('fitsAll', { pod: podName });
   if (listRefused(attempt, 'cpu').length === verdicts.length)
     return say('noRoom', { cpus: milliCpu / MILLI_CPU_PER_CPU });
   const sentences = listCauses(attempt)
@@ -56,8 +58,7 @@ export function describeFilter(attempt: AttemptVerdicts): Sentence {
   return say('filtered', { verdicts: sentences });
 }
 
-/** Names the plugin in which the winner is furthest ahead of the second node. */
-export function describeScore(attempt: AttemptVerdicts): Sentence {
+export function describeScore(attempt: AttemptVerdicts, snapshot: Snapshot): Sentence {
   const { verdicts, tied, node } = attempt;
   const [best, second] = verdicts
     .flatMap(({ score }) => score ?? [])
@@ -65,38 +66,68 @@ export function describeScore(attempt: AttemptVerdicts): Sentence {
   if (best === undefined || second === undefined) return say('fitsOn', { nodes: [node] });
   if (tied.length > 1)
     return say('tie', { nodes: nameNodes(tied.toSorted()), total: best.total, node });
-  const getLead = ({ plugin, score, weight }: PluginScore) =>
-    weight * (score - (second.plugins.find((other) => other.plugin === plugin)?.score ?? 0));
-  const [decisive] = best.plugins.toSorted((a, b) => getLead(b) - getLead(a));
-  const plugin = decisive?.plugin ?? '';
-  const advantage = ADVANTAGES.find(
-    (name) => name === (decisive?.operands?.[0]?.strategy ?? plugin),
+  const scores = { node, best: best.total, second: second.total };
+  const advantages = listAdvantages(best, second, snapshot);
+  if (advantages[0]?.cause === 'defaults') return say('winsByDefaults', scores);
+  const why = advantages.flatMap(({ cause, plugin }) =>
+    cause === 'defaults' ? [] : say(cause, { plugin }),
   );
-  const why = say(advantage ?? 'otherAdvantage', { plugin });
-  return say('wins', { node, why, best: best.total, second: second.total });
+  return say('wins', { ...scores, why });
 }
 
-export function describePending(attempt: AttemptVerdicts): Sentence {
-  return say('pending', { pod: attempt.podName, remedy: describeRemedy(attempt) });
+export function describePending(attempt: AttemptVerdicts, status: Status): Sentence {
+  return say('pending', { pod: attempt.podName, remedy: describeRemedy(attempt, status) });
 }
 
-function describeRemedy({ verdicts, isOversized, remedies }: AttemptVerdicts): Sentence {
-  if (verdicts.length === 0) return say('notReadyRemedy');
-  if (isOversized) return say('oversized');
-  const [easiest] = CAUSES.flatMap((cause) => remedies.filter((remedy) => remedy.cause === cause));
-  return easiest ? say(`${easiest.cause}Remedy`, { node: easiest.node }) : say('otherRemedy');
+function describeRemedy(attempt: AttemptVerdicts, status: Status): Sentence {
+  if (attempt.verdicts.length === 0) return say('notReadyRemedy');
+  if (attempt.isOversized) return say('oversized');
+  // The scheduler may not know yet that a node is lost, but no change there would start the pod.
+  const remedies = attempt.remedies.filter(({ node, cause }) => {
+    const part = findNodePart(status, node);
+    return cause === 'notReady' || part === undefined || isWorking(part);
+  });
+  const freeing = remedies.find(
+    ({ node, cause }) => cause === 'cpu' && willHaveRoom(attempt, node, status),
+  );
+  if (freeing) return say('heldByTerminating', { node: freeing.node });
+  for (const cause of CAUSES) {
+    const node = remedies.find((remedy) => remedy.cause === cause)?.node;
+    if (node && cause !== 'reserved') return say(`${cause}Remedy`, { node });
+  }
+  return say('otherRemedy');
+}
+
+/** Whether the pod fits once the node's Terminating pods are gone. */
+function willHaveRoom(
+  { verdicts, milliCpu }: AttemptVerdicts,
+  node: string,
+  status: Status,
+): boolean {
+  const { allocatable, used } =
+    verdicts.find((item) => item.node === node)?.refusal?.operands[0] ?? {};
+  const leaving = status.terminatingPods.filter(({ spec }) => spec.nodeName === node);
+  const freed = sumBy(leaving, (pod) => getPodRequests(pod).requests.cpu ?? 0);
+  return Number(used) - freed + milliCpu <= Number(allocatable);
 }
 
 export function wasScored({ verdicts }: AttemptVerdicts): boolean {
   return verdicts.some(({ score }) => score !== null);
 }
 
-export function describeRunning(attempt: AttemptVerdicts): Sentence {
-  const scored = attempt.tied.length > 1 ? 'runsOnTied' : 'runsOnBest';
-  const runs = say(wasScored(attempt) ? scored : 'runsOnOnly', {
-    pod: attempt.podName,
-    node: attempt.node,
-  });
-  const tainted = listRefused(attempt, 'taint');
-  return tainted.length === 0 ? runs : say('keptOff', { runs, nodes: nameNodes(tainted) });
+/** Says why the pod runs where it does. Null if the search ended at the first node that fit. */
+export function describeRunning(
+  attempt: AttemptVerdicts,
+  snapshot: Snapshot,
+  { winners }: TaintEffect,
+): Sentence | null {
+  const { podName: pod, node, verdicts, tied } = attempt;
+  if (!wasScored(attempt) && verdicts.length < snapshot.order.length) return null;
+  const scored = tied.length > 1 ? 'runsOnTied' : 'runsOnBest';
+  const runs = say(wasScored(attempt) ? scored : 'runsOnOnly', { pod, node });
+  if (winners.length > 0) return say('keptOff', { runs, nodes: nameNodes(winners) });
+  const taints = snapshot.nodes.get(node)?.node?.spec.taints ?? [];
+  return taints.some(({ effect }) => effect !== 'PreferNoSchedule')
+    ? say('tolerates', { runs })
+    : runs;
 }

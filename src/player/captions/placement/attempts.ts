@@ -3,18 +3,25 @@
  * An attempt takes about a millisecond, so the captions before binding are all added at its end.
  */
 
-import { formatPodName, shortenPodNames } from '../../../explain/podNames';
+import { isSameJson } from '../../../sim/kernel/json';
+import type { Pod } from '../../../sim/kube/types';
+import { getSchedulerBeforeEvent } from '../../../sim/scheduler/review';
+import type { Snapshot } from '../../../sim/scheduler/types';
 import { type AttemptVerdicts, getVerdictsAtEvent } from '../../../sim/scheduler/verdicts';
 import { listLostNodes } from '../cluster/nodeFailures';
+import type { Status } from '../cluster/status';
 import type { TypedNote } from '../notes';
 import {
   describeFilter,
   describePending,
+  describeRunning,
   describeScore,
   listRefused,
+  namePod,
   wasScored,
 } from './attemptSentences';
-import { getAttemptDetails, type PlacementTeller } from './memory';
+import { findTaintEffect, type TaintEffect } from './causes';
+import { ask, getAttemptDetails, type PlacementTeller } from './memory';
 import { say } from './texts';
 
 /** Further pods, such as those of a large Deployment, are scheduled without captions. */
@@ -27,19 +34,39 @@ export function readAttemptEnd(
   const { memory, story } = teller;
   const podId = `pod/${note.data.pod}`;
   const isAdded = podId === memory.addedPod;
-  const isPreemptor = memory.awaits === 'retry' && podId === memory.attempt?.podId;
+  const isFollowed = memory.awaits !== null && podId === memory.attempt?.podId;
   const isBusy = memory.addedPod !== null || memory.awaits !== null;
-  const hasTurn = isAdded || isPreemptor || (!isBusy && memory.attemptsTold < MAX_ATTEMPTS_TOLD);
-  if (!hasTurn) {
-    if (note.reason === 'scheduled') teller.remember({ hasUntoldPods: true });
+  const hasTurn = isAdded || isFollowed || (!isBusy && memory.attemptsTold < MAX_ATTEMPTS_TOLD);
+  if (note.reason === 'scheduled' || !story.isWaiting) ask(teller, { kind: 'newPod', name: podId });
+  if (!hasTurn) return;
+  const verdicts = getVerdictsAtEvent(teller.history, teller.event.id);
+  const scheduler = getSchedulerBeforeEvent(teller.history, teller.event.id);
+  if (verdicts === null || !scheduler?.cycle) return;
+  const { snapshot, queued } = scheduler.cycle;
+  const pod = namePod(verdicts.podName);
+  const attempt = { ...verdicts, podName: pod };
+  if (isRoutineRetry(teller, attempt, queued.pod)) {
+    if (podId === memory.attempt?.podId && !isFollowed) teller.remember({ attempt, result: null });
     return;
   }
-  const verdicts = getVerdictsAtEvent(teller.history, teller.event.id);
-  if (verdicts === null || isRoutineRetry(teller, verdicts)) return;
 
-  const pod = formatPodName(verdicts.podName, shortenPodNames([verdicts.podName]));
-  const attempt = { ...verdicts, podName: pod };
-  teller.remember({ attempt, addedPod: null, result: null, attemptsTold: memory.attemptsTold + 1 });
+  const taints = findTaintEffect(attempt, scheduler);
+  const outcomes = [attempt.node === '' ? 'podPending' : 'podPlaced'];
+  if (taints.hasExcludedNode) outcomes.push('taintAvoided');
+  ask(teller, { kind: 'newPod', name: podId });
+  teller.remember({
+    attempt,
+    outcomes,
+    addedPod: null,
+    awaits: null,
+    result: null,
+    attemptsTold: memory.attemptsTold + 1,
+  });
+  if (!isAsDrawn(snapshot, teller.status)) {
+    skipAttempt(teller, attempt);
+    return;
+  }
+  dropAnsweredQuestions(teller, attempt);
   const details = getAttemptDetails(teller);
   if (isAdded && story.shown.details?.arrivingPod === podId)
     teller.tell({ kind: 'queue', details: { ...details, isAdded } });
@@ -50,16 +77,74 @@ export function readAttemptEnd(
       sentence: say(attempt.isRetry ? 'retried' : 'queued', { pod }),
     });
   teller.tell({ kind: 'filter', details, sentence: describeFilter(attempt) });
-  tellChoice(teller, attempt);
+  tellChoice(teller, attempt, snapshot, taints);
+}
+
+/**
+ * Whether the scheduler sees the nodes as the picture draws them. It counts a pod before its
+ * binding is stored, and learns of other changes a moment late.
+ */
+function isAsDrawn(snapshot: Snapshot, { nodes, pods, terminatingPods }: Status): boolean {
+  const placed = new Set(
+    [...pods, ...terminatingPods]
+      .filter(({ spec }) => spec.nodeName)
+      .map(({ metadata }) => metadata.uid),
+  );
+  const isDrawn = ({ metadata }: Pod): boolean =>
+    metadata.namespace === 'kube-system' || placed.has(metadata.uid);
+  return nodes.every(({ metadata, spec }) => {
+    const seen = snapshot.nodes.get(metadata.name);
+    if (!seen?.node) return true;
+    return (
+      isSameJson(seen.node.metadata.labels, metadata.labels) &&
+      isSameJson(seen.node.spec.taints ?? [], spec.taints ?? []) &&
+      seen.pods.every(isDrawn)
+    );
+  });
+}
+
+/** Leaves out verdicts that the picture would contradict. The ending says where the pod went. */
+function skipAttempt(teller: PlacementTeller, { preemption }: AttemptVerdicts): void {
+  const waiting = teller.status.pods.filter(({ spec }) => !spec.nodeName);
+  teller.remember({ attempt: null });
+  teller.tell({
+    kind: 'effect',
+    sentence: waiting.length > 1 ? say('oneAtATime') : undefined,
+    outcomes: preemption ? ['podPreempted'] : teller.memory.outcomes,
+    holdSeconds: 0,
+  });
+}
+
+/** A taint that rejects the pod, or a label that lets a waiting pod in, has shown what it does. */
+function dropAnsweredQuestions(teller: PlacementTeller, attempt: AttemptVerdicts): void {
+  const questions = teller.memory.questions.filter(({ kind, name }) => {
+    if (kind === 'schedulerPower') return false;
+    if (kind === 'label') return !(attempt.isRetry && name === attempt.node);
+    return kind !== 'taint' || !listRefused(attempt, 'taint').includes(name);
+  });
+  teller.remember({ questions });
 }
 
 /** Whether to skip a failed retry. It gets captions only right after an action that might help. */
-function isRoutineRetry({ memory, story }: PlacementTeller, attempt: AttemptVerdicts): boolean {
+function isRoutineRetry(
+  { memory, story }: PlacementTeller,
+  attempt: AttemptVerdicts,
+  pod: Pod,
+): boolean {
   const hasFailedAgain = attempt.isRetry && attempt.node === '' && attempt.preemption === null;
-  return hasFailedAgain && (attempt.isOversized || memory.attemptsTold > 0 || story.isWaiting);
+  const awaitsVictims = Boolean(pod.status?.nominatedNodeName);
+  return (
+    hasFailedAgain &&
+    (awaitsVictims || attempt.isOversized || memory.attemptsTold > 0 || story.isWaiting)
+  );
 }
 
-function tellChoice(teller: PlacementTeller, attempt: AttemptVerdicts): void {
+function tellChoice(
+  teller: PlacementTeller,
+  attempt: AttemptVerdicts,
+  snapshot: Snapshot,
+  taints: TaintEffect,
+): void {
   const { podName: pod, preemption } = attempt;
   const details = getAttemptDetails(teller);
   if (preemption !== null) {
@@ -69,18 +154,18 @@ function tellChoice(teller: PlacementTeller, attempt: AttemptVerdicts): void {
     teller.remember({ awaits: 'retry' });
     teller.tell({ kind: 'preempt', details, sentence, outcomes: ['podPreempted'] });
   } else if (attempt.node === '') {
-    const sentence = describePending(attempt);
-    teller.remember({ awaits: null, result: sentence });
+    const sentence = describePending(attempt, teller.status);
+    teller.remember({ result: sentence });
     teller.tell({
       kind: 'unschedulable',
       details,
       sentence,
-      outcomes: listOutcomes('podPending', attempt),
+      outcomes: teller.memory.outcomes,
     });
   } else {
-    teller.remember({ awaits: 'binding' });
+    teller.remember({ awaits: 'binding', result: describeRunning(attempt, snapshot, taints) });
     if (wasScored(attempt))
-      teller.tell({ kind: 'score', details, sentence: describeScore(attempt) });
+      teller.tell({ kind: 'score', details, sentence: describeScore(attempt, snapshot) });
   }
 }
 
@@ -103,12 +188,6 @@ export function readBinding(teller: PlacementTeller, note: TypedNote<'bound'>): 
     kind: 'bind',
     details: getAttemptDetails(teller),
     sentence: say(isLost ? 'boundBlindly' : 'bound', { pod, node }),
-    outcomes: listOutcomes('podPlaced', attempt),
+    outcomes: teller.memory.outcomes,
   });
-}
-
-/** A taint has kept a pod off only if the pod is not too large for every node anyway. */
-function listOutcomes(outcome: string, attempt: AttemptVerdicts): string[] {
-  const isKeptOff = listRefused(attempt, 'taint').length > 0 && !attempt.isOversized;
-  return isKeptOff ? [outcome, 'taintAvoided'] : [outcome];
 }

@@ -3,7 +3,7 @@
  * action, the captions follow one pod at a time from the queue to its node.
  */
 
-import type { Node, Pod } from '../../../sim/kube/types';
+import type { Pod } from '../../../sim/kube/types';
 import { parseStoredValue } from '../../writeIndex';
 import { mayChangeStatus, readStatus, type Status } from '../cluster/status';
 import { say as sayOfCluster } from '../cluster/texts';
@@ -11,12 +11,16 @@ import { createNarrator } from '../createNarrator';
 import type { TypedNote } from '../notes';
 import { getOpeningTime } from '../opening';
 import { readAttemptEnd, readBinding } from './attempts';
-import { EMPTY_MEMORY, type PlacementMemory, type PlacementTeller } from './memory';
-import { conclude, findWait, QUIET_MICROS } from './review';
+import {
+  ask,
+  EMPTY_MEMORY,
+  type PlacementMemory,
+  type PlacementTeller,
+  toRemovalQuestion,
+} from './memory';
+import { conclude, findWait, QUIET_MICROS, tellNotReady } from './review';
 import { say } from './texts';
 import { readTouch } from './touches';
-
-const DRAWN_OBJECT_KEY = /^\/registry\/(pods|minions)\//;
 
 export const placementNarrator = createNarrator<PlacementMemory, Status>({
   pace: { holdSeconds: 1.1, speed: 1, quietMicros: QUIET_MICROS },
@@ -28,6 +32,7 @@ export const placementNarrator = createNarrator<PlacementMemory, Status>({
   open: () => ({ kind: 'opening', sentence: say('opening') }),
   readTouch,
   readNote,
+  review: tellNotReady,
   findWait,
   conclude,
   mayOutdate: mayChangeStatus,
@@ -37,31 +42,25 @@ function readNote(teller: PlacementTeller, note: TypedNote): void {
   if (note.reason === 'scheduled' || note.reason === 'unschedulable') readAttemptEnd(teller, note);
   else if (note.reason === 'bound') readBinding(teller, note);
   else if (note.reason === 'stored') readWrite(teller, note.data.key, note.data.value);
-  else if (note.reason === 'printed' && note.data.isError)
-    teller.remember({ addedPod: null, result: sayOfCluster('changeFailed') });
+  else if (note.reason === 'printed' && note.data.isError) {
+    teller.remember({ addedPod: null });
+    ask(teller, { kind: 'failure', name: '' });
+  }
 }
 
-/** Captions a change of a pod or node once etcd stores it, since the diagram draws etcd's data. */
+/** Notices a pod's eviction once etcd stores it, since the diagram draws etcd's data. */
 function readWrite(teller: PlacementTeller, key: string, value: string): void {
+  if (!key.startsWith('/registry/pods/') || !value.includes('"deletionTimestamp"')) return;
+  const pod = parseStoredValue(value) as Partial<Pod>;
+  const reason = pod.status?.conditions?.find(({ type }) => type === 'DisruptionTarget')?.reason;
   const { story, memory, now } = teller;
-  if (!story.isWaiting || !DRAWN_OBJECT_KEY.test(key)) return;
-  const { metadata, spec } = parseStoredValue(value) as Partial<
-    Pick<Node, 'spec'> & Omit<Pod, 'kind'>
-  >;
-  const isUnreachable = spec?.taints?.some((taint) => taint.key.endsWith('/unreachable'));
-  if (story.shown.kind === 'awaitNotReady' && isUnreachable) {
-    const sentence = say('notReady', { node: metadata?.name ?? '' });
-    teller.remember({ attempt: null, result: sentence });
-    teller.tell({ kind: 'notReady', sentence });
-  } else if (
-    story.shown.kind === 'awaitEviction' &&
-    now >= memory.dueAt &&
-    metadata?.deletionTimestamp
-  ) {
+  if (reason === 'PreemptionByScheduler' && pod.metadata)
+    ask(teller, toRemovalQuestion(pod as Pod));
+  else if (story.isWaiting && story.shown.kind === 'awaitEviction' && now >= memory.dueAt) {
     teller.remember({ attempt: null });
     teller.tell({
       kind: 'evict',
-      sentence: sayOfCluster('evicted', { node: spec?.nodeName ?? '' }),
+      sentence: sayOfCluster('evicted', { node: pod.spec?.nodeName ?? '' }),
     });
   }
 }

@@ -8,22 +8,20 @@ import { isLeading } from '../../../sim/kube/client/leaderElection';
 import { isReady } from '../../../sim/kube/conditions';
 import { getSchedulerStates } from '../../../sim/scheduler/review';
 import { findLeaseWait, findRestartWait } from '../cluster/controlPlane';
-import { findNodeWait, findReturningNode } from '../cluster/nodeFailures';
-import { getName } from '../cluster/parts';
-import {
-  countReadyPods,
-  getParts,
-  getPodId,
-  isAvailable,
-  isOnWorkingNode,
-  type Status,
-} from '../cluster/status';
+import { findNodeWait, findReturningNode, listLostNodes } from '../cluster/nodeFailures';
+import { getParts, getPodId, isAvailable, isOnWorkingNode, type Status } from '../cluster/status';
 import { summarize } from '../cluster/summary';
 import type { Sentence } from '../sentences';
 import type { Ending, Wait } from '../story';
 import { SHORT_WAIT_MICROS } from '../teller';
-import { describeRunning } from './attemptSentences';
-import { getAttemptDetails, type PlacementMemory, type PlacementTeller } from './memory';
+import { countPods, describeLostNodes, listAnswers, listLostNames } from './answers';
+import { nameNodes } from './attemptSentences';
+import {
+  getAttemptDetails,
+  type PlacementMemory,
+  type PlacementTeller,
+  type Question,
+} from './memory';
 import { say } from './texts';
 
 /** A wait without a timer is given up after this time, which outlasts a pod's grace period. */
@@ -38,6 +36,20 @@ const FAST_SPEED = 8;
  */
 const COUNTDOWN_SCREEN_SECONDS = { notReady: 7, other: 3 };
 
+/** Tells of all nodes that the controller manager has marked NotReady since the last review. */
+export function tellNotReady(teller: PlacementTeller): void {
+  const { status, memory } = teller;
+  const marked = listLostNames(status, 'NotReady').filter((name) =>
+    memory.readyNodes.includes(name),
+  );
+  if (marked.length === 0) return;
+  teller.remember({
+    attempt: null,
+    readyNodes: memory.readyNodes.filter((name) => !marked.includes(name)),
+  });
+  teller.tell({ kind: 'notReady', sentence: say('notReady', { nodes: nameNodes(marked) }) });
+}
+
 export function findWait(teller: PlacementTeller): Wait | null {
   const { status, story, now } = teller;
   // An added pod that the scheduler has not taken up must appear anyway.
@@ -45,30 +57,58 @@ export function findWait(teller: PlacementTeller): Wait | null {
   const canChange = status.outage === null && now - story.touchedAt < MAX_STORY_MICROS;
   const mayKeepWaiting = canChange && getWaitedTime(teller) < MAX_UNTIMED_WAIT_MICROS;
   const recovery = canChange ? (findLeaseWait(status) ?? findRestartWait(status)) : null;
-  if (recovery?.countdown) return countDown(teller, recovery, teller.memory.result);
+  if (recovery?.countdown) return countDown(teller, recovery);
   if (mayKeepWaiting && isSettling(teller.memory, status)) return keepWaiting(teller);
 
-  const started = describeStart(teller.memory, status);
-  teller.remember({ addedPod: null, awaits: null, result: started ?? teller.memory.result });
+  teller.remember({ addedPod: null, awaits: null });
+  forgetOutdatedAttempt(teller);
   const awaited = canChange ? findNodeWait(status) : null;
   if (awaited === null || !(awaited.countdown || mayKeepWaiting)) return null;
-  if (started)
-    teller.tell({ kind: 'started', sentence: started, details: getAttemptDetails(teller) });
-  if (started || !awaited.countdown) return keepWaiting(teller);
-  return countDown(teller, rewordWait(awaited, status), null);
+
+  // The other answers do not wait minutes for a lost node.
+  const open = listLostNodeQuestions(teller.memory, status);
+  if (open.length < teller.memory.questions.length) {
+    tellAnswers(teller, listAnswers(teller.memory, status));
+    teller.remember({ questions: open });
+    return keepWaiting(teller);
+  }
+  return awaited.countdown ? countDown(teller, rewordWait(awaited, status)) : keepWaiting(teller);
 }
 
 export function conclude(teller: PlacementTeller): Ending {
-  const { status, story, memory } = teller;
-  const pod = status.pods.find((item) => getPodId(item) === memory.attempt?.podId);
-  const hasPodMoved =
-    memory.attempt !== null && (pod && (pod.spec.nodeName ?? '')) !== memory.attempt.node;
-  if (story.phase === 'ended' && hasPodMoved) teller.remember({ attempt: null, result: null });
-  return {
-    kind: 'rest',
-    sentence: describeFinalState(teller.memory, status),
-    details: getAttemptDetails(teller),
-  };
+  forgetOutdatedAttempt(teller);
+  const answers = listFinalAnswers(teller.memory, teller.status);
+  const sentence = answers.pop() ?? countPods(teller.status);
+  if (teller.story.phase === 'telling') tellAnswers(teller, answers);
+  return { kind: 'rest', sentence, details: getAttemptDetails(teller) };
+}
+
+function listFinalAnswers(memory: PlacementMemory, status: Status): Sentence[] {
+  const lacksPart =
+    getParts(status, 'node').length === 0 || getParts(status, 'scheduler').length === 0;
+  if (status.outage !== null || lacksPart) return [summarize(status, null).sentence];
+  const answers = listAnswers(memory, status);
+  if (areAllOff(status)) return [...answers, say('allOff')];
+  const isAboutLostNodes = answers.length === 0 || listLostNodeQuestions(memory, status).length > 0;
+  return isAboutLostNodes ? [...answers, ...describeLostNodes(status)] : answers;
+}
+
+function listLostNodeQuestions({ questions }: PlacementMemory, status: Status): Question[] {
+  const lost = new Set(listLostNodes(status).map(({ name }) => name));
+  return questions.filter(({ kind, name }) => kind === 'nodePower' && lost.has(name));
+}
+
+function tellAnswers(teller: PlacementTeller, answers: readonly Sentence[]): void {
+  for (const sentence of answers)
+    teller.tell({ kind: 'answer', sentence, details: getAttemptDetails(teller), holdSeconds: 0 });
+}
+
+/** The verdicts leave the picture once their pod is gone, or is not where they put it. */
+function forgetOutdatedAttempt(teller: PlacementTeller): void {
+  const { attempt } = teller.memory;
+  const pod = teller.status.pods.find((item) => getPodId(item) === attempt?.podId);
+  if (pod === undefined || (pod.spec.nodeName ?? '') !== attempt?.node)
+    teller.remember({ attempt: null, result: null });
 }
 
 /** The time since the latest line, or since the end of a countdown after it. */
@@ -113,20 +153,15 @@ function areAllOff(status: Status): boolean {
 function rewordWait(awaited: Wait, status: Status): Wait {
   if (areAllOff(status)) return { ...awaited, sentence: say('allOff') };
   if (awaited.kind !== 'awaitNotReady') return awaited;
-  const node = getName(awaited.subjects?.[0] ?? '');
-  return { ...awaited, sentence: say('unnoticed', { node }) };
+  const nodes = listLostNames(status, 'Ready');
+  const sentence = nodes.length > 0 ? say('unnoticed', { nodes: nameNodes(nodes) }) : undefined;
+  return { ...awaited, sentence };
 }
 
-/** `result` is what remains to be said after a long countdown. */
-function countDown(
-  teller: PlacementTeller,
-  { kind, countdown, sentence }: Wait,
-  result: Sentence | null,
-): Wait {
+function countDown(teller: PlacementTeller, { kind, countdown, sentence }: Wait): Wait {
   const dueAt = Math.max(teller.now, countdown?.until ?? 0);
   teller.remember({ dueAt });
-  if (dueAt - teller.now >= SHORT_WAIT_MICROS)
-    teller.remember({ result, attemptsTold: 0, hasUntoldPods: false });
+  if (dueAt - teller.now >= SHORT_WAIT_MICROS) teller.remember({ attemptsTold: 0 });
   return {
     kind,
     countdown,
@@ -136,32 +171,4 @@ function countDown(
     countdownSeconds: COUNTDOWN_SCREEN_SECONDS[kind === 'awaitNotReady' ? 'notReady' : 'other'],
     reviewAt: dueAt + QUIET_MICROS,
   };
-}
-
-/** Says what has become of the pod that was bound. */
-function describeStart({ attempt, awaits }: PlacementMemory, status: Status): Sentence | null {
-  const pod = status.pods.find((item) => getPodId(item) === attempt?.podId);
-  if (awaits !== 'start' || attempt === null || pod === undefined) return null;
-  if (isReady(pod)) return describeRunning(attempt);
-  if (isOnWorkingNode(status, pod)) return null;
-  return say('cannotStart', { pod: attempt.podName, node: attempt.node });
-}
-
-function describeFinalState(
-  { result, hasUntoldPods, attempt }: PlacementMemory,
-  status: Status,
-): Sentence {
-  const nodes = getParts(status, 'node');
-  if (status.outage !== null || !isAvailable(status, 'scheduler') || nodes.length === 0)
-    return summarize(status, null).sentence;
-  if (areAllOff(status)) return say('allOff');
-  if (result !== null && (!hasUntoldPods || attempt?.node === '')) return result;
-  const stuckOn = status.terminatingPods.find((pod) => !isOnWorkingNode(status, pod))?.spec
-    .nodeName;
-  if (stuckOn) return say('stuck', { node: stuckOn });
-  const pending = status.pods.filter((pod) => pod.status.phase === 'Pending');
-  return say('summary', {
-    count: countReadyPods(status),
-    pending: say(pending.length === 0 ? 'nonePending' : 'somePending', { count: pending.length }),
-  });
 }

@@ -20,8 +20,8 @@ export const say = defineSentences('placement', 'scheduler', {
   },
   deleted: { en: 'You deleted {pod}.', ko: '{pod} 파드를 삭제했어요.' },
   tainted: {
-    en: 'You tainted {node}. Its pods stay, but new ones must tolerate the taint.',
-    ko: '{node}에 테인트를 추가했어요. 기존 파드는 남지만 새 파드는 톨러레이션이 필요해요.',
+    en: 'You tainted {node}.',
+    ko: '{node}에 테인트를 추가했어요.',
   },
   untainted: { en: 'You removed a taint from {node}.', ko: '{node}에서 테인트를 제거했어요.' },
   labeled: {
@@ -30,8 +30,49 @@ export const say = defineSentences('placement', 'scheduler', {
   },
   unlabeled: { en: 'You removed a label from {node}.', ko: '{node}에서 레이블을 제거했어요.' },
   reconfigured: {
-    en: 'You changed how the scheduler scores nodes. It restarts to read the change.',
-    ko: '스코어링 방식을 바꿨어요. 스케줄러가 설정을 읽으려고 재시작해요.',
+    en: 'You changed how the scheduler scores nodes. That takes a restart.',
+    ko: '스코어링 방식을 바꿨어요. 스케줄러가 재시작하면서 적용돼요.',
+  },
+
+  // What has come of a change.
+  keepsPods: {
+    en: 'A new pod must tolerate the taint to get onto {nodes}. Running pods stay.',
+    ko: '새 파드는 톨러레이션이 있어야 {nodes} 노드에 들어가요. 실행 중인 파드는 그대로예요.',
+  },
+  taintGone: {
+    en: 'The taint is gone from {nodes}, but running pods do not move there.',
+    ko: '{nodes} 노드의 테인트가 없어져도 실행 중인 파드는 옮겨 가지 않아요.',
+  },
+  labelsMoveNothing: {
+    en: 'The scheduler checks labels only when it places a pod, so no running pod moves.',
+    ko: '스케줄러는 파드를 배치할 때만 레이블을 봐요. 실행 중인 파드는 옮기지 않아요.',
+  },
+  nodeBack: {
+    en: '{nodes} [is|are] on again, but running pods stay where they are.',
+    ko: '{nodes} 노드가 다시 켜져도 실행 중인 파드는 자리를 옮기지 않아요.',
+    plural: 'nodes',
+  },
+  schedulerBack: {
+    en: 'The scheduler works again. It looks only at pods without a node.',
+    ko: '스케줄러가 다시 동작해요. 노드가 없는 파드만 배치해요.',
+  },
+  gone: {
+    actor: 'ink',
+    en: '{pods} [is|are] gone.',
+    ko: '{pods} 파드가 사라졌어요.',
+    plural: 'pods',
+  },
+  notReplaced: {
+    actor: 'ink',
+    en: '{pods} [is|are] gone. No controller owned [it|them], so nothing replaces [it|them].',
+    ko: '{pods} 파드가 사라졌어요. 관리하는 컨트롤러가 없어서 다시 생기지 않아요.',
+    plural: 'pods',
+  },
+  terminating: {
+    actor: 'ink',
+    en: '{pods} [stays|stay] Terminating until {node} is back.',
+    ko: '{pods} 파드는 {node} 노드가 돌아올 때까지 Terminating 상태로 남아요.',
+    plural: 'pods',
   },
   spreads: {
     en: 'The scheduler now spreads: emptier nodes score higher. Running pods stay.',
@@ -50,6 +91,15 @@ export const say = defineSentences('placement', 'scheduler', {
   retried: {
     en: '{pod} is still waiting, and the scheduler tries again.',
     ko: '스케줄러가 기다리던 {pod} 파드의 노드를 다시 찾아요.',
+  },
+  oneAtATime: {
+    en: 'Several pods need a node. The scheduler takes them one at a time.',
+    ko: '노드가 필요한 파드가 여러 개예요. 스케줄러는 하나씩 차례로 처리해요.',
+  },
+  reservedRefusal: {
+    en: '{nodes} [is|are] reserved for a waiting pod.',
+    ko: '{nodes} 노드는 대기 중인 파드가 예약했어요.',
+    plural: 'nodes',
   },
   cpuRefusal: {
     en: '{nodes} [has|have] no room.',
@@ -101,7 +151,12 @@ export const say = defineSentences('placement', 'scheduler', {
   fitsOn: { en: 'The pod fits on {nodes}.', ko: '{nodes} 노드에는 들어갈 수 있어요.' },
   wins: {
     en: '{node} {why}, so it scores highest: {best} against {second}.',
-    ko: '{node} 노드는 {why} {best} 대 {second}점으로 앞서요.',
+    ko: '{node} 노드는 {why} {best}점 대 {second}점으로 앞서요.',
+    separator: { en: ' and ', ko: ', 또 ' },
+  },
+  winsByDefaults: {
+    en: 'Scoring counts a default for each missing CPU or memory request, so {node} wins: {best} against {second}.',
+    ko: 'CPU나 메모리 요청량이 없는 파드는 기본값으로 계산해서 {node} 노드가 {best}점 대 {second}점으로 앞서요.',
   },
   tie: {
     en: '{nodes} tie at {total}, so the scheduler picks {node} at random.',
@@ -119,6 +174,14 @@ export const say = defineSentences('placement', 'scheduler', {
   // Why a node wins: by the plugin that decided, or by the strategy of NodeResourcesFit.
   LeastAllocated: { en: 'is emptier', ko: '여유가 더 많아서' },
   MostAllocated: { en: 'is fuller', ko: '더 많이 차 있어서' },
+  moreMemoryFree: {
+    en: 'has more of its memory free',
+    ko: '메모리 여유가 더 많아서',
+  },
+  lessMemoryFree: {
+    en: 'has less of its memory free',
+    ko: '메모리가 더 많이 차 있어서',
+  },
   NodeAffinity: { en: 'has the preferred label', ko: '선호하는 레이블이 있어서' },
   ImageLocality: { en: 'already has the image', ko: '이미지가 이미 있어서' },
   NodeResourcesBalancedAllocation: {
@@ -137,6 +200,19 @@ export const say = defineSentences('placement', 'scheduler', {
   pending: {
     en: '{pod} fits nowhere, so it stays Pending. {remedy}',
     ko: '{pod} 파드는 맞는 노드가 없어서 Pending 상태로 남아요. {remedy}',
+  },
+  stillPending: {
+    en: '{pods} [fits|fit] nowhere, and [stays|stay] Pending.',
+    ko: '{pods} 파드는 맞는 노드가 없어서 계속 Pending 상태예요.',
+    plural: 'pods',
+  },
+  untried: {
+    en: '{cause}, so nothing tries to place the {count} Pending [pod|pods].',
+    ko: '{cause} Pending 상태인 파드 {count}개는 배치 시도 없이 기다리기만 해요.',
+  },
+  heldByTerminating: {
+    en: 'Terminating pods still hold CPU on {node}.',
+    ko: '종료 중인 파드가 아직 {node}의 CPU를 차지하고 있어요.',
   },
   cpuRemedy: {
     en: 'Delete pods to make room on {node}.',
@@ -157,6 +233,21 @@ export const say = defineSentences('placement', 'scheduler', {
     en: 'It is larger than any node: try a smaller pod.',
     ko: '어느 노드보다도 크니 더 작은 파드를 추가해 보세요.',
   },
+  running: {
+    actor: 'kubelet',
+    en: '{pods}.',
+    ko: '{pods} 실행돼요.',
+  },
+  runsOn: {
+    en: '{pod} runs on {node}',
+    ko: '{pod} 파드는 {node}에서',
+  },
+  takesWholeNode: {
+    actor: 'kubelet',
+    en: '{pod} runs on {node}, with all {cpus} [CPU|CPUs]. On a real node, system pods usually leave too little for that.',
+    ko: '{pod} 파드가 {node}의 CPU {cpus}개를 다 차지해요. 실제 노드에는 보통 시스템 파드 몫이 있어서 못 들어가요.',
+    plural: 'cpus',
+  },
   runsOnOnly: {
     actor: 'kubelet',
     en: '{pod} runs on {node}, the only node where it fit.',
@@ -174,17 +265,25 @@ export const say = defineSentences('placement', 'scheduler', {
   },
   cannotStart: {
     actor: 'kubelet',
-    en: '{pod} stays Pending on {node}, because no kubelet there can start it.',
-    ko: '{node}의 kubelet이 시작해 주지 못해서 {pod} 파드는 Pending 상태로 남아요.',
+    en: '{pods} [stays|stay] Pending on {node}, because no kubelet there can start [it|them].',
+    ko: '{node}의 kubelet이 시작해 주지 못해서 {pods} 파드는 Pending 상태로 남아요.',
+    plural: 'pods',
+  },
+  stopped: {
+    actor: 'ink',
+    en: '{pods} stopped when {node} went off.',
+    ko: '{node} 노드가 꺼지면서 {pods} 파드도 멈췄어요.',
   },
   unnoticed: {
-    en: 'Until {node} is marked NotReady, the scheduler does not know that it is unreachable.',
-    ko: '{node} 노드가 NotReady로 표시될 때까지 스케줄러는 장애를 알지 못해요.',
+    en: 'Until {nodes} [is|are] marked NotReady, the scheduler does not know that [it is|they are] unreachable.',
+    ko: '{nodes} 노드가 NotReady로 표시될 때까지 스케줄러는 장애를 알지 못해요.',
+    plural: 'nodes',
   },
   notReady: {
     actor: 'controller-manager',
-    en: '{node} is now marked NotReady, so it gets no new pods.',
-    ko: '{node} 노드가 NotReady로 표시돼서 이제 새 파드를 받지 않아요.',
+    en: '{nodes} [is|are] now marked NotReady, so [it gets|they get] no new pods.',
+    ko: '{nodes} 노드가 NotReady로 표시돼서 이제 새 파드를 받지 않아요.',
+    plural: 'nodes',
   },
   allOff: {
     actor: 'ink',
@@ -193,8 +292,14 @@ export const say = defineSentences('placement', 'scheduler', {
   },
   stuck: {
     actor: 'ink',
-    en: 'Pods on {node} stay Terminating until it is back. Only a controller would replace them.',
-    ko: '{node}의 파드는 노드가 돌아올 때까지 Terminating 상태예요. 컨트롤러가 있어야 대체돼요.',
+    en: 'Pods on {nodes} stay Terminating until the [node is|nodes are] back. Only a controller would replace them.',
+    ko: '{nodes} 노드가 돌아올 때까지 그곳의 파드는 Terminating 상태예요. 컨트롤러가 있어야 대체돼요.',
+    plural: 'nodes',
+  },
+  tolerates: {
+    actor: 'kubelet',
+    en: '{runs} It tolerates the taint there.',
+    ko: '{runs} 톨러레이션이 있어서 테인트에 막히지 않았어요.',
   },
   keptOff: {
     actor: 'kubelet',

@@ -5,19 +5,26 @@
 
 import type { Action } from '../../../actions/registry';
 import { sumBy } from '../../../sim/kernel/lists';
+import { isReady } from '../../../sim/kube/conditions';
 import { MILLI_CPU_PER_CPU, toMilliValue } from '../../../sim/kube/quantity';
-import { getPodId, type Status } from '../cluster/status';
+import { findNodePart, getPodId, isAvailable, type Status } from '../cluster/status';
 import { NAMES, say as sayOfCluster } from '../cluster/texts';
 import { describeOther } from '../cluster/touches';
 import type { Touch } from '../createNarrator';
 import type { Sentence } from '../sentences';
 import type { Line } from '../story';
-import { EMPTY_MEMORY, type PlacementTeller } from './memory';
+import {
+  ask,
+  EMPTY_MEMORY,
+  type PlacementTeller,
+  type Question,
+  toRemovalQuestion,
+} from './memory';
 import { say } from './texts';
 
 interface TouchWords {
   readonly sentence: Sentence | undefined;
-  readonly result?: Sentence;
+  readonly questions?: readonly Question[];
   readonly addedPod?: string;
 }
 
@@ -26,19 +33,25 @@ export function readTouch(
   { action, before, interrupts }: Touch<Status>,
 ): Line {
   const earlier = interrupts ? teller.memory : EMPTY_MEMORY;
-  const { sentence, result = null, addedPod = null } = chooseWords(action, before);
+  const { sentence, questions = [], addedPod = null } = chooseWords(action, before);
   // Switching off or on takes effect at once. Other changes must reach etcd first.
   const isImmediate = action.do === 'crash' || action.do === 'restart';
   // A pod whose node is chosen stays in the diagram's queue until the caption of its binding.
   const attempt = addedPod === null && earlier.awaits === 'binding' ? earlier.attempt : null;
   teller.remember({
     ...EMPTY_MEMORY,
-    restartsScheduler: action.do === 'reconfigure' || (earlier.restartsScheduler && !isImmediate),
+    questions: earlier.questions,
+    readyNodes: before.nodes.filter(isReady).map(({ metadata }) => metadata.name),
+    restartsScheduler:
+      (action.do === 'reconfigure' && isAvailable(before, 'scheduler')) ||
+      (earlier.restartsScheduler && !isImmediate),
     addedPod,
     attempt,
     awaits: attempt && 'binding',
-    result,
+    outcomes: earlier.outcomes,
+    result: attempt && earlier.result,
   });
+  for (const question of questions) ask(teller, question);
   return {
     kind: 'touch',
     sentence,
@@ -53,13 +66,28 @@ function chooseWords(action: Action, status: Status): TouchWords {
   if (action.do === 'crash' || action.do === 'restart') {
     const key = action.do === 'crash' ? 'switchedOff' : 'switchedOn';
     const name = action.target === 'scheduler' ? NAMES.scheduler : action.target;
-    return { sentence: sayOfCluster(key, { name }) };
+    return {
+      sentence: sayOfCluster(key, { name }),
+      questions: listPowerQuestions(action.target, status),
+    };
   }
-  if (action.do === 'delete' && action.object.startsWith('pod/'))
-    return { sentence: say('deleted', { pod: action.object.slice('pod/'.length) }) };
+  if (action.do === 'delete' && action.object.startsWith('pod/')) {
+    const name = action.object.slice('pod/'.length);
+    const pods = [...status.pods, ...status.terminatingPods].filter(
+      (pod) => getPodId(pod) === `pod/${action.namespace}/${name}`,
+    );
+    return { sentence: say('deleted', { pod: name }), questions: pods.map(toRemovalQuestion) };
+  }
   const words =
     describeNewPod(action, status) ?? describeTaintOrLabel(action) ?? describeStrategy(action);
   return words ?? { sentence: describeOther(action).sentence };
+}
+
+function listPowerQuestions(name: string, status: Status): Question[] {
+  if (name === 'scheduler') return [{ kind: 'schedulerPower', name }];
+  if (findNodePart(status, name) === undefined) return [];
+  const leaving = status.terminatingPods.filter(({ spec }) => spec.nodeName === name);
+  return [...leaving.map(toRemovalQuestion), { kind: 'nodePower', name }];
 }
 
 /** A manifest is not validated yet, so any of its fields may be missing. */
@@ -76,6 +104,7 @@ function describeNewPod(action: Action, status: Status): TouchWords | null {
   );
   return {
     addedPod,
+    questions: [{ kind: 'newPod', name: addedPod }],
     sentence: say(milliCpu === 0 ? 'addedWithoutCpu' : 'added', {
       pod: String(name),
       cpus: milliCpu / MILLI_CPU_PER_CPU,
@@ -95,7 +124,9 @@ function describeTaintOrLabel(action: Action): TouchWords | null {
     action.do === 'taint'
       ? say(isRemoval ? 'untainted' : 'tainted', { node })
       : say(isRemoval ? 'unlabeled' : 'labeled', { node, label: change });
-  return { sentence, result: sentence };
+  if (action.do === 'label') return { sentence, questions: [{ kind: 'label', name: node }] };
+  const [key = ''] = change.split(/[=:]|-$/);
+  return { sentence, questions: [{ kind: 'taint', name: node, key }] };
 }
 
 function describeStrategy(action: Action): TouchWords | null {
@@ -103,6 +134,6 @@ function describeStrategy(action: Action): TouchWords | null {
   if (strategy !== 'LeastAllocated' && strategy !== 'MostAllocated') return null;
   return {
     sentence: say('reconfigured'),
-    result: say(strategy === 'MostAllocated' ? 'packs' : 'spreads'),
+    questions: [{ kind: 'strategy', name: strategy }],
   };
 }

@@ -43,6 +43,7 @@ const en = {
   fits: 'fits',
   causes: {
     cpu: 'no room',
+    reserved: 'reserved',
     taint: 'tainted',
     notReady: 'NotReady',
     label: 'no label',
@@ -96,6 +97,7 @@ const ko: BinsTexts = {
   fits: '배치 가능',
   causes: {
     cpu: '자리 없음',
+    reserved: '예약됨',
     taint: '테인트 있음',
     notReady: 'NotReady',
     label: '레이블 없음',

@@ -51,6 +51,8 @@ test.each<[string, Action[], string[]]>([
   ['shop-1 is still waiting', [add(1, 4), remove('cache-1')], ['podPlaced']],
   ['No node has 4 CPUs free', [add(1, 1), add(2, 4), remove('shop-1')], ['podPending']],
   ['A taint kept it off node-c', [taint('node-c'), add(1, 2)], ['podPlaced', 'taintAvoided']],
+  ['node-a is tainted', [taint('node-a'), add(1, 2)], ['podPlaced']],
+  ['It tolerates the taint there', [taint('node-c'), add(1, 1, 'tolerations')], ['podPlaced']],
   ['runs on node-c', [taint('node-c'), add(1, 2, 'tolerations')], ['podPlaced']],
   ['node-b and node-c lack the label', [label('node-a'), add(1, 1, 'nodeSelector')], ['podPlaced']],
   ['node-a has the preferred label', [label('node-a'), add(1, 1, 'nodeAffinity')], ['podPlaced']],
