@@ -1,0 +1,45 @@
+import { expect, test } from 'vitest';
+import type { Action } from '../../../../../src/actions/registry';
+import { createAddAction, type PodRule } from '../../../../../src/views/scheduler/bins/draftPod';
+import { checkRuns, findFalseClaims } from '../../../../support/claims';
+import { bootPicture, type Press, playPresses } from '../../../../support/gestures';
+import { bins } from './bins';
+
+const booted = bootPicture(bins);
+const add = (number: number, cpus: number, ...rules: PodRule[]) =>
+  createAddAction({ name: `shop-${number}`, cpus, rules }) as Action;
+const withMemory = add(1, 1);
+Object(withMemory).objects[0].spec.containers[0].resources.requests.memory = '1Gi';
+
+// Each row has words of the story, the seconds between its presses, and the presses.
+test.each<[string, number, Press[1][]]>([
+  ['node-a is tainted', 5, ['taint/node-a', add(1, 2)]],
+  ['node-b is tainted', 5, ['taint/node-b', add(1, 2)]],
+  ['A taint kept it off node-c', 0.3, ['taint/node-c', add(1, 2)]],
+  ['a default for each missing', 5, [add(1, 0), add(2, 1), add(3, 1)]],
+  ['more of its memory free', 5, [withMemory, add(2, 1)]],
+  ['preferred label and is emptier', 1, ['label/node-c', add(1, 1, 'nodeAffinity')]],
+  ['system pods usually', 5, ['delete/cache-3', add(1, 4)]],
+  ['still hold CPU on node-a', 0.3, ['delete/cache-1', add(1, 4)]],
+  ['running pods stay where they are', 60, ['power/node-a', 'power/node-a']],
+  ['cache-1 is gone', 360, ['power/node-a', 'power/node-a']],
+  ['shop-1 runs on node-c and shop-2 runs on node-b', 0.001, [add(1, 2), add(2, 2), add(3, 2)]],
+  ['8 pods run', 0.1, [1, 2, 3, 4, 5].map((number) => add(number, 1))],
+  ['node-c is reserved', 0.1, [add(1, 4, 'priorityClassName'), add(2, 1)]],
+  ['cache-3 is gone', 0, [add(1, 4, 'priorityClassName')]],
+  ['node-b and node-c are now marked', 0.3, ['power/node-b', 'power/node-c', add(1, 4)]],
+  ['shop-1 stopped', 1.2, [add(1, 2), add(2, 2), 'power/node-c']],
+  ['scheduler works again', 1, ['power/scheduler', 'delete/cache-2', 'power/scheduler']],
+])('a true story says "%s"', (words, gap, handles) => {
+  const run = playPresses(
+    bins,
+    booted,
+    handles.map((handle, i) => [10 + i * gap, handle]),
+  );
+  expect(checkRuns(bins, [[words, run]])).toEqual({});
+  expect(run.captions.map(({ sentence }) => sentence?.en).join('\n')).toContain(words);
+});
+
+test('after random gestures, every sentence is true and every touch gets its outcome', () => {
+  expect(findFalseClaims(bins, 8)).toEqual({});
+}, 600_000);
