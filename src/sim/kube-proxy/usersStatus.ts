@@ -65,10 +65,7 @@ function getRoutedAddress({ destination, result }: RequestRecord): string | unde
 }
 
 /** Whether a container runs behind the address. An address that is no pod's is assumed to work. */
-export function isRunning(
-  entities: Entities,
-  { node, pod, ip }: Omit<Destination, 'port'>,
-): boolean {
+export function isRunning(entities: Entities, { node, pod, ip }: Destination): boolean {
   if (pod === '') return true;
   const host = findHost(entities, node);
   if (host === undefined || !isPoweredOn(host)) return false;

@@ -20,7 +20,7 @@ import {
 import { MESSAGE_SECONDS } from './details';
 import type { ClusterTeller } from './memory';
 import { findNodeWait, findReturningNode, listLostNodes, listSilentNodes } from './nodeFailures';
-import { hasDeadRoute, isProxyBehind } from './routing';
+import { hasDeadRoute, isDeletedPodListed, isProxyBehind } from './routing';
 import { getPodId, hasUsers, judgeUsers, listStages } from './status';
 import { listAnswers, listNodesWithDeletedPods } from './summary';
 import { nameNodes, say } from './texts';
@@ -124,7 +124,10 @@ function findAwaited(teller: ClusterTeller): Wait | null {
   ];
   // A proxy that was cut off or restarted may use old rules for a while.
   const mayRecover =
-    !hasFailure && judgeUsers(status) !== 'served' && listStages(status).includes('podsReady');
+    !hasFailure &&
+    !isDeletedPodListed(status) &&
+    judgeUsers(status) !== 'served' &&
+    listStages(status).includes('podsReady');
   // The verdict follows a change of the routes only after some requests.
   const verdict = judgeUsers(status);
   const isVerdictBehind =

@@ -14,7 +14,7 @@ import { LABELS } from './labels';
 import type { ClusterTeller } from './memory';
 import { listSilentNodes } from './nodeFailures';
 import { getSubject, isWorking } from './parts';
-import { findNodePart, hasUsers, listRoutes, type Status } from './status';
+import { findNodePart, hasUsers, isAvailable, listRoutes, type Status } from './status';
 import { nameNodes, say } from './texts';
 
 /** Adds a caption for the first user request that times out because its pod's node is down. */
@@ -52,16 +52,26 @@ export function isProxyBehind(status: Status): boolean {
   return behind.some(isWorking);
 }
 
+/** Only the controller manager removes an endpoint, so without it one outlives its pod. */
+export function isDeletedPodListed(status: Status): boolean {
+  if (isAvailable(status, 'controller-manager')) return false;
+  const pods = new Set([...status.pods, ...status.terminatingPods].map(getObjectKey));
+  return listRoutes(status).some(({ pod }) => pod !== '' && !pods.has(pod));
+}
+
 export function tellRouting(teller: ClusterTeller): void {
   const { status, memory } = teller;
   if (!hasUsers(status)) return;
   if (memory.isReroutingDue) tellRerouting(teller);
   const dead = listOldRoutes(status).filter((route) => !route.isRunning);
   const isFailing = status.users.some(({ verdict }) => verdict !== 'allServed');
-  if (dead.length === 0 && memory.hasToldDeadRoute) teller.remember({ hasToldDeadRoute: false });
-  if (dead.length === 0 || !isFailing || memory.hasToldDeadRoute) return;
+  const isDead = dead.length > 0 || isDeletedPodListed(status);
+  if (!isDead && memory.hasToldDeadRoute) teller.remember({ hasToldDeadRoute: false });
+  if (!isDead || !isFailing || memory.hasToldDeadRoute) return;
   teller.remember({ hasToldDeadRoute: true });
-  teller.tell(describeOldRules('failsOnOldRules', dead));
+  const subjects = ['service', 'users', 'controller-manager'];
+  if (dead.length > 0) teller.tell(describeOldRules('failsOnOldRules', dead));
+  else teller.tell({ kind: 'stillListed', sentence: say('stillListed'), subjects, holdSeconds: 0 });
 }
 
 /** Waits until all silent nodes are NotReady, and the Service has dropped their pods. */

@@ -5,7 +5,7 @@
 
 import type { LocalizedText } from '../../../i18n/text';
 import { isReady } from '../../../sim/kube/conditions';
-import { isRunning } from '../../../sim/kube-proxy/usersStatus';
+import { findHost } from '../../../sim/kube-proxy/hostLookup';
 import type { Sentence } from '../sentences';
 import type { Ending, Line } from '../story';
 import { LABELS } from './labels';
@@ -178,11 +178,12 @@ function listNodeLosses(status: Status, { result }: ClusterMemory): Summary[] {
 
 /** Only its kubelet can stop a deleted pod. */
 export function listNodesWithDeletedPods(status: Status): string[] {
-  const running = status.terminatingPods.filter(({ metadata, spec, status: { podIP = '' } }) =>
-    isRunning(status.world.entities, { node: spec.nodeName ?? '', pod: metadata.name, ip: podIP }),
-  );
+  const running = status.terminatingPods.filter(({ metadata: { uid = '' }, spec }) => {
+    const host = findHost(status.world.entities, spec.nodeName ?? '');
+    return host?.machine.pods.get(uid)?.containers.some(({ end }) => !end);
+  });
   return listLostNodes(status)
-    .filter(({ name, isCut }) => isCut && running.some(({ spec }) => spec.nodeName === name))
+    .filter(({ name, isOn }) => isOn && running.some(({ spec }) => spec.nodeName === name))
     .map(({ name }) => name);
 }
 

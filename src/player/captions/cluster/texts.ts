@@ -127,8 +127,8 @@ export const say = defineSentences('cluster', 'ink', {
   },
   notReady: {
     actor: 'controller-manager',
-    en: 'After {seconds} s without a heartbeat, the controller manager marks {node} NotReady.',
-    ko: '하트비트가 {seconds}초 동안 없어서 컨트롤러 매니저가 {node:을/를} NotReady로 표시해요.',
+    en: 'After waiting {seconds} s for a heartbeat, the controller manager marks {node} NotReady.',
+    ko: '{seconds}초를 기다려도 하트비트가 없어서 컨트롤러 매니저가 {node:을/를} NotReady로 표시해요.',
   },
   endpointRemoved: {
     actor: 'controller-manager',
@@ -142,6 +142,10 @@ export const say = defineSentences('cluster', 'ink', {
   failsOnOldRules: {
     en: 'kube-proxy on {node} has old rules, and sends users to a pod that no longer runs.',
     ko: '{node}의 kube-proxy가 이전 규칙대로 이미 멈춘 파드에 요청을 보내요.',
+  },
+  stillListed: {
+    en: 'No controller removes the deleted pod from the Service, so requests to it fail.',
+    ko: '삭제된 파드를 서비스에서 빼 줄 컨트롤러가 없어서 그 파드로 가는 요청이 실패해요.',
   },
   stillRuns: {
     actor: 'kubelet',

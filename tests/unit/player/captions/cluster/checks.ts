@@ -179,6 +179,10 @@ const CHECKS: Record<string, Check> = {
         listOldRules(name, f).some((pod) => isOnNotReadyNode(pod, f)) &&
         f.shownLanes >= listOldRules(name, f).filter(f.runs).length,
     ),
+  stillListed: (_, f) =>
+    !f.works('controller-manager') &&
+    f.shownUsers !== 'all served' &&
+    f.nodes.flatMap(f.listRules).some((pod) => !f.allPods.some(({ name }) => name === pod)),
   failsOnOldRules: ({ node }, f) => all(node, (name) => !listOldRules(name, f).every(f.runs)),
   awaitsEviction: ({ node }, f) =>
     f.leads('controller-manager') && all(node, (name) => !f.isReady(name) && f.hasPods(name)),

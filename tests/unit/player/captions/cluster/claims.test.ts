@@ -53,7 +53,7 @@ test.each<[string, Press[][], RegExp]>([
   [
     'the controller manager catches up',
     [at(22, 'power/controller-manager', 'delete/', ...plus(2)), at(50, 'power/controller-manager')],
-    /stores.*stays at 2 instead of 5.*wants 5 and has 2.*5 pods are Ready/,
+    /stores.*No controller removes.*stays at 2 instead of 5.*wants 5 and has 2.*5 pods are Ready/,
   ],
   [
     'a request times out, and is lost',
