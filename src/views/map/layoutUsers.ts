@@ -50,11 +50,14 @@ export function pickUsedServices(
   { users, isTall }: UsersGeometry,
 ): MapService[] {
   if (users === null) return [];
-  const awaited = model.services.filter(({ id }) => awaitedServices.includes(id));
-  const byId = new Map([...(model.usedServices ?? []), ...awaited].map((item) => [item.id, item]));
-  if (byId.size === 0 && isPlain) return model.services.slice(0, 1);
+  const used = model.usedServices ?? [];
+  const awaited = model.services.filter(
+    ({ id }) => awaitedServices.includes(id) && !used.some((other) => other.id === id),
+  );
+  const services = [...used, ...awaited];
+  if (services.length === 0 && isPlain) return model.services.slice(0, 1);
   const capacity = isTall ? users.width / MIN_PLACE.width : users.height / MIN_PLACE.height;
-  return [...byId.values()].slice(0, Math.max(1, Math.floor(capacity)));
+  return services.slice(0, Math.max(1, Math.floor(capacity)));
 }
 
 export function layoutUsers(

@@ -104,11 +104,10 @@ function describeOldRules(
   routes: readonly OldRoute[],
 ): Line {
   const nodes = [...new Set(routes.map(({ from }) => from))];
-  const on = nodes.length === 1 ? `node/${nodes[0]}` : 'service';
   return {
     kind: 'oldRules',
     sentence: say(key, { node: nameNodes(nodes) }),
     subjects: ['service', 'users', ...nodes.map((node) => `node/${node}`)],
-    details: { note: { on, text: LABELS.oldRules } },
+    details: { note: { on: 'service', text: LABELS.oldRules } },
   };
 }

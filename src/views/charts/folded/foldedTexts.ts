@@ -86,8 +86,8 @@ const en: FoldedTexts = {
     counted: (wanted, existing) => `wants\u00a0${wanted}, has\u00a0${existing}`,
     written: (successes, calls) => `${successes} of ${calls} done`,
     reconciled: () => 'done',
-    tooFew: () => 'too few pods',
-    tooMany: () => 'too many pods',
+    tooFew: () => 'too few',
+    tooMany: () => 'too many',
     failed: () => 'failed, will retry',
     attempt: (number) => (number === '1' ? 'its turn came' : `attempt ${number}`),
     filtered: (fitting, nodes) =>

@@ -177,7 +177,8 @@ const CHECKS: Record<string, Check> = {
       node,
       (name) =>
         listOldRules(name, f).some((pod) => isOnNotReadyNode(pod, f)) &&
-        f.shownLanes >= listOldRules(name, f).filter(f.runs).length,
+        f.shownLanes >=
+          [...f.endpoints, ...listOldRules(name, f)].filter((pod) => f.runs(String(pod))).length,
     ),
   stillListed: (_, f) =>
     !f.works('controller-manager') &&

@@ -22,7 +22,11 @@ const ENTITY_KINDS: Record<string, string> = {
 export function drawMap(history: History, world: ClusterWorld, now: number) {
   const objects = observeWorld(world, now, (id) => history.event(id), history.runContext);
   const model = buildMapModel(objects);
-  const layout = layoutMap(model, { width: 760, height: 400 }, { lang: 'en', isPlain: true });
+  const layout = layoutMap(
+    model,
+    { width: 760, height: 400 },
+    { lang: 'en', isPlain: true, awaitedServices: ['service/default/shop'] },
+  );
   const marks = [...layout.marks, ...layoutMotion(layout, model, { now, travelMicros: 1 })];
   return { views: [...objects.values()], model, marks };
 }
