@@ -68,7 +68,10 @@ test.each([false, true])(
 test('an action after a rewind starts a branch there', async () => {
   const { store, session, type, watch } = await openTerminal();
   await type(CREATE);
+  // The first three sentences take longer to read than their motion lasts.
   await watch(8.5);
+  expect(store.getState().steps.index).toBeLessThan(3);
+  while (store.getState().steps.index < 3) await watch(1);
   session.pauseAndSeek('previous');
   await session.waitUntilSettled();
   const { at } = store.getState().instant;
