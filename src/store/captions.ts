@@ -94,6 +94,17 @@ export function getSentenceIndex(state: CaptionState): number {
   return state.captions.list.findLastIndex(({ sentence }, i) => i <= current && !!sentence);
 }
 
+/** Whether a caption puts another sentence on screen. An ending may only repeat the one before it. */
+export function isNewSentence(
+  { sentence, actor }: Caption,
+  index: number,
+  list: readonly Caption[],
+): boolean {
+  if (sentence === undefined) return false;
+  const previous = list.slice(0, index).findLast((other) => other.sentence);
+  return actor === 'user' || previous?.sentence?.en !== sentence.en;
+}
+
 export function findNextSentence(state: CaptionState): Caption | undefined {
   return state.captions.list.slice(getCaptionIndex(state) + 1).find(({ sentence }) => sentence);
 }

@@ -95,7 +95,7 @@ test('a link to the placement view opens the nodes with their pods', async ({ pa
 });
 
 test('a pod becomes Pending by keyboard, and its verdicts say why', async ({ page }) => {
-  await open(page, '#/s/try-placement?lang=en');
+  await open(page, '#/s/try-placement?lang=en&rate=2');
   await page.getByRole('slider', { name: 'It requests' }).press('End');
   await page.keyboard.press('Tab');
   await page.keyboard.press('Enter');

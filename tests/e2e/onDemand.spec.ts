@@ -58,7 +58,7 @@ test('a command sends under 200 KB, and the rest of the run comes when it is wan
     return bytes;
   }
   await page.addInitScript(watchWorkers);
-  await page.goto('/#/s/playground');
+  await page.goto('/#/s/playground?rate=2');
   await prompt.waitFor();
   expect(await enter('kubectl create cm a')).toBeLessThan(200_000);
   expect(await enter('kubectl create cm b')).toBeLessThan(200_000);

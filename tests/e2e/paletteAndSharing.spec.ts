@@ -86,7 +86,7 @@ test.describe('the palette', () => {
   });
 
   test('acts on a member, and then offers the actions that apply next', async ({ page }) => {
-    await open(page, '#/s/minority-leader?t=3.5s');
+    await open(page, '#/s/minority-leader?t=3.5s&rate=5');
     await runPaletteEntry(page, 'crash e3', 'action/crash/e3');
     await expect.poll(async () => (await snapshot(page)).playback).toBe('paused');
     await page.keyboard.press('ArrowRight');

@@ -38,7 +38,7 @@ test('the charts share the scrubber’s axis, move the cursor, and are in the li
 
 test('one item of the Change menu starts traffic in an empty cluster', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  await open(page, '#/s/playground?lang=en');
+  await open(page, '#/s/playground?lang=en&rate=5');
   await expect(band(page)).toHaveCount(0);
   await chooseFromMenu(page, 'Change', 'Send requests to a new app');
   await expect(band(page).locator('[data-state="served"]').first()).toBeVisible();

@@ -11,8 +11,9 @@ import type { AnyAction } from '../../sim/cluster/dispatch';
 import { holdCaption, holdFirstCaption } from '../../store/actions/captions';
 import { addActions, insertAction } from '../../store/branches';
 import {
+  getCaptionIndex,
   getCountdownCaption,
-  getSentenceIndex,
+  isNewSentence,
   isPacedByCaptions,
   isSamePosition,
   showsCaptions,
@@ -101,11 +102,11 @@ async function loadPreviousStop({ store, captions }: CommandContext): Promise<Ca
   await captions.loader.waitUntilLoaded();
   const state = store.getState();
   const { list } = state.captions;
-  const index = getSentenceIndex(state);
+  const index = list.slice(0, getCaptionIndex(state) + 1).findLastIndex(isNewSentence);
   const current = list[index];
   if (current === undefined) return undefined;
   const isShown = (stop: Caption) => showsCaptions({ ...state, instant: stop });
-  const previous = list.slice(0, index).findLast(({ sentence }) => sentence !== undefined);
+  const previous = list.slice(0, index).findLast(isNewSentence);
   if (previous !== undefined && isShown(previous)) return previous;
   // The first sentence leads back to its own beginning.
   return isShown(current) && !isSamePosition(current, state.instant) ? current : undefined;

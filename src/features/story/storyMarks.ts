@@ -8,7 +8,7 @@ import type { CommandStep, CommandSteps } from '../../explain/command-steps/type
 import type { LocalizedText } from '../../i18n/text';
 import type { Caption } from '../../player/captions/types';
 import type { UserAction } from '../../scenario/types';
-import { getCaptionIndex } from '../../store/captions';
+import { getCaptionIndex, isNewSentence } from '../../store/captions';
 import { getStepTone } from '../../store/commandSteps';
 import type { State } from '../../store/store';
 
@@ -46,11 +46,13 @@ function listCaptionMarks(
   until: number,
   captions: readonly Caption[],
 ): StoryMark[] {
-  return captions.flatMap(({ at, sentence, actor = 'ink' }, index): StoryMark[] =>
-    sentence !== undefined && at >= action.at && at < until
+  return captions.flatMap((caption, index): StoryMark[] => {
+    const { at, sentence, actor = 'ink' } = caption;
+    if (sentence === undefined || at < action.at || at >= until) return [];
+    return isNewSentence(caption, index, captions)
       ? [{ kind: 'caption', action, actor, index, sentence }]
-      : [],
-  );
+      : [];
+  });
 }
 
 function listStepMarks(

@@ -62,7 +62,7 @@ export default function Transport({ bar, branch, undo, isLow = false }: Transpor
           <RunScrubber isEven />
         </div>
       )}
-      <div className={hasBand ? 'tl-bar under-axis' : 'tl-bar'}>
+      <div className={hasBand ? 'tl-bar under-axis' : 'tl-bar'} data-low={isLow || undefined}>
         <div className="tl-time">
           {!hasBand && <RunScrubber isEven={false} />}
           {!isWide && chip}

@@ -3,6 +3,7 @@ import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { getActionCommand } from '../../scenario/actionCommand';
 import { findLeader, getMembers } from '../../store/selectors';
 import { changeView } from '../../store/store';
+import { WholeWords } from '../timeline/SentenceText';
 import { hasPrompt } from './hasPrompt';
 import { useWorkspaceTexts } from './texts';
 
@@ -31,7 +32,13 @@ export default function LatestCommand({ hasDock }: { readonly hasDock: boolean }
     const text = command ?? describeAction(action as Action, lang);
     return (
       <p className={command === null ? 'latest-command in-words' : 'latest-command'} title={text}>
-        {command === null ? text : <code>$ {command}</code>}
+        {command === null ? (
+          text
+        ) : (
+          <code>
+            $ <WholeWords text={command} />
+          </code>
+        )}
       </p>
     );
   }
@@ -42,7 +49,9 @@ export default function LatestCommand({ hasDock }: { readonly hasDock: boolean }
       title={`${texts.openTerminal}: ${command}`}
       onClick={() => changeView(store, { dock: 'terminal', maximized: false })}
     >
-      <code>$ {command}</code>
+      <code>
+        $ <WholeWords text={command} />
+      </code>
     </button>
   );
 }

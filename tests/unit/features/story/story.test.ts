@@ -1,5 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { Story } from '../../../../src/features/story/story';
+import { listStoryMarks } from '../../../../src/features/story/storyMarks';
 import { getReadingSeconds } from '../../../../src/i18n/readingTime';
 import { NARRATORS } from '../../../../src/player/captions/narrators';
 import type { Narrator } from '../../../../src/player/captions/types';
@@ -128,6 +129,19 @@ describe('the marks', () => {
     await expectVisits(indexes.slice(1), () => session.pauseAndSeek('next'));
     const jumps = indexes.flatMap((index) => [0, index]);
     await expectVisits(jumps, (index) => story.show(marks[index] ?? expect.fail()));
+  });
+
+  it('leave out an ending that repeats the sentence before it', () => {
+    const captions = ['wrote', 'committed', 'committed'].map((en, i) => ({
+      ...{ at: i + 1, eventCount: i, kind: en, holdSeconds: 0, speed: 1 },
+      sentence: { en, ko: en },
+    }));
+    const marks = listStoryMarks(
+      [{ at: 1, action: crash('e1'), isTouch: true }],
+      captions,
+      new Map(),
+    );
+    expect(marks).toMatchObject([{ kind: 'action' }, { index: 0 }, { index: 1 }]);
   });
 
   it('get the steps of a command that has not been watched', async () => {
