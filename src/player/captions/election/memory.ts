@@ -3,17 +3,34 @@
 import type { Micros } from '../../../sim/kernel/types';
 import type { Ending } from '../story';
 import type { Teller } from '../teller';
+import type { Fate, SentWrite } from '../writeFate';
 import type { Situation, Traffic } from './situation';
 
 /** Why a member did not support a campaign. */
 export type Refusal = 'ignored' | 'newerLog' | 'voted';
 
-interface Write {
+export interface Write extends SentWrite {
+  readonly client: string;
   /** Such as `x=1`. */
   readonly entry: string;
   readonly member: string;
   readonly sentAt: Micros;
   readonly givesUpAt: Micros | null;
+}
+
+export interface Answer {
+  readonly write: Write;
+  readonly wording: 'committed' | 'gaveUp' | 'writeFailed';
+  readonly seconds: number;
+  readonly error: string;
+}
+
+/** A write that got no OK. */
+interface Unconfirmed {
+  readonly write: Write;
+  readonly fate: Fate;
+  /** Whether an earlier story has ended with it still open. */
+  readonly isOld: boolean;
 }
 
 export type ElectionTeller = Teller<ElectionMemory, Situation>;
@@ -29,9 +46,19 @@ export interface ElectionMemory {
   /** A campaign that cannot win repeats forever, and is shown once for each touch. */
   readonly hasShownHopelessCampaign: boolean;
   readonly lastLeader: string | null;
+  /** The member that led before the last election. */
+  readonly formerLeader: string | null;
+  /** Members that have found the leader, while others have yet to. */
+  readonly rejoined: readonly string[];
   /** Members that were switched on, but whose machines still boot. */
   readonly booting: readonly string[];
+  /** The writes for which the client still waits. */
   readonly writes: readonly Write[];
+  /** If the user has done more than write in this story, an OK is not its whole answer. */
+  readonly hasOnlyWritten: boolean;
+  /** The answers that have not been told yet. */
+  readonly answers: readonly Answer[];
+  readonly unconfirmed: readonly Unconfirmed[];
   /** The result of the user's latest action, shown once the cluster has settled. */
   readonly result: Ending | null;
 }

@@ -9,11 +9,14 @@ import type { SimEvent } from '../../../sim/kernel/types';
 import { createNarrator } from '../createNarrator';
 import { hasNote, type TypedNote } from '../notes';
 import type { Ending, Wait } from '../story';
+import { mayChangeFate } from '../writeFate';
+import { conclude } from './ending';
 import type { ElectionMemory, ElectionTeller } from './memory';
 import { explainFailedCampaign, readNote } from './notes';
 import { findRunning, getTrafficSpeed, readSituation, type Situation } from './situation';
 import { readTouch } from './touches';
-import { findAwaited, summarize } from './waits';
+import { findAwaited } from './waits';
+import { tellAnswers } from './writes';
 
 /** During a wait, the members' state is read this often, and at each of the trace notes below. */
 const CHECK_MICROS = 100_000;
@@ -38,7 +41,12 @@ export const electionNarrator = createNarrator<ElectionMemory, Situation>({
     hasShownHopelessCampaign: false,
     lastLeader: null,
     booting: [],
+    formerLeader: null,
+    rejoined: [],
     writes: [],
+    hasOnlyWritten: true,
+    answers: [],
+    unconfirmed: [],
     result: null,
   },
   readStatus: (history, eventCount) => readSituation(history.worldAt(eventCount)),
@@ -53,9 +61,14 @@ export const electionNarrator = createNarrator<ElectionMemory, Situation>({
     return wait && { ...wait, reviewAt: teller.now + CHECK_MICROS };
   },
   conclude,
-  mayOutdate: (event) => isActionOnMembers(event) || hasNote(event, isChangeOfLeader),
+  mayOutdate,
   resumesStory: (event) => event.kind !== 'action' && hasNote(event, isChangeOfLeader),
 });
+
+function mayOutdate(event: SimEvent, { unconfirmed }: ElectionMemory): boolean {
+  if (isActionOnMembers(event) || hasNote(event, isChangeOfLeader)) return true;
+  return unconfirmed.some(({ fate }) => fate.verdict === 'open') && mayChangeFate(event);
+}
 
 function isActionOnMembers({ kind, to }: SimEvent): boolean {
   return kind === 'action' && (isMemberId(to) || to === 'network');
@@ -87,6 +100,7 @@ function review(teller: ElectionTeller): void {
     teller.remember({ traffic: null });
     explainFailedCampaign(teller);
   }
+  tellAnswers(teller);
   const booting = memory.booting.filter((name) => !findRunning(status, name));
   if (booting.length < memory.booting.length) teller.remember({ booting, bootedAt: now });
 }
@@ -114,15 +128,6 @@ function keepSentence({ story: { shown } }: ElectionTeller, wait: Wait | null): 
   if (wait === null) return null;
   const { kind, countdown, speed } = wait;
   const isExplained = ['silence', 'stranded'].includes(kind) && LASTING_KINDS.has(shown.kind);
-  const isMinor = kind === 'catchUp' && !shown.countdown;
+  const isMinor = kind === 'catchUp' && !shown.countdown && shown.kind !== 'rejoin';
   return isExplained || isMinor ? { ...shown, countdown, ...(speed && { speed }) } : wait;
-}
-
-function conclude(teller: ElectionTeller): Ending {
-  const { status } = teller;
-  const { result, lastLeader } = teller.memory;
-  const isResultCurrent = status.leader !== undefined || result?.kind === 'answer';
-  // Whatever disturbs the members after this also outdates the result.
-  teller.remember({ booting: [], result: null, lastLeader: status.leader?.name ?? lastLeader });
-  return { ...summarize(status), ...(isResultCurrent && result) };
 }

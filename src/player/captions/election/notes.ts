@@ -1,19 +1,16 @@
 /**
  * Turns the trace notes of etcd members and clients into the election diagram's captions: election
- * timeouts, votes, leader changes, and the results of writes.
+ * timeouts, votes and leader changes.
  */
 
 import { toMemberId } from '../../../sim/etcd/memberId';
 import type { RaftNote } from '../../../sim/etcd/raft/types';
 import type { TypedNote } from '../notes';
-import type { Line } from '../story';
+import { announce } from './announce';
 import type { ElectionTeller, Refusal } from './memory';
 import { say } from './sentences';
-import { findRunning, getTrafficSpeed, type Member, type Traffic } from './situation';
-import { isInMinority } from './waits';
-
-/** Time stands still for a candidate, so that the user can switch it off. */
-const CANDIDACY_SECONDS = 0.7;
+import { findRunning, listUnaware, type Member } from './situation';
+import { readAnswer } from './writes';
 
 export function readNote(teller: ElectionTeller, note: TypedNote): void {
   if (note.reason === 'answer') readAnswer(teller, note);
@@ -58,47 +55,57 @@ function readRaftNote(teller: ElectionTeller, member: Member, note: RaftNote): v
       if (note.because.startsWith('voted')) noteRefusal(teller, note.to, name, 'voted');
       return;
     case 'lead':
-      if (
-        note.to === teller.status.leader?.name &&
-        note.to !== name &&
-        teller.memory.traffic === null
-      ) {
-        const sentence = say('rejoins', { name, leader: note.to, term: member.term });
-        announce(teller, { kind: 'rejoined', sentence, subjects: [toMemberId(name)] }, 'entries');
-      }
+      if (note.to === teller.status.leader?.name && note.to !== name)
+        readRejoin(teller, member, note.to);
       return;
-    case 'truncate': {
-      const result = {
-        kind: 'overwritten',
-        sentence: say('overwritten', { name }),
-        subjects: [toMemberId(name)],
-        details: { remarks: { [name]: 'overwritten' } },
-      };
-      teller.remember({ result });
-      announce(teller, { ...result, outcomes: ['entryOverwritten'] }, 'entries');
-    }
+    case 'truncate':
+      readOverwrite(teller, name);
   }
 }
 
-/** Shows a caption, and slows playback so that the messages of `traffic` can be seen. */
-function announce(teller: ElectionTeller, line: Line, traffic: Traffic | null): void {
-  teller.remember({ traffic });
-  const speed = (traffic && getTrafficSpeed(teller.status, traffic)) ?? 0.01;
-  teller.tell({
-    ...line,
-    speed,
-    ...(line.kind === 'candidacy' && { holdSeconds: CANDIDACY_SECONDS }),
-  });
+function readOverwrite(teller: ElectionTeller, name: string): void {
+  const { result: earlier } = teller.memory;
+  const others = earlier?.kind === 'overwritten' ? earlier.details?.remarks : undefined;
+  const remarks = { ...(others ?? {}), [name]: 'overwritten' };
+  const names = Object.keys(remarks).sort();
+  const result = {
+    kind: 'overwritten',
+    sentence: say('overwritten', { names }),
+    subjects: names.map(toMemberId),
+    details: { remarks },
+  };
+  teller.remember({ result });
+  announce(teller, { ...result, outcomes: ['entryOverwritten'] }, 'entries');
 }
 
-function readTimeout(teller: ElectionTeller, { name, role, term, reachableVoters }: Member): void {
+/** Members that return together are told together, when the last has found the leader. */
+function readRejoin(teller: ElectionTeller, { name, term }: Member, leader: string): void {
+  const { traffic, rejoined, campaign } = teller.memory;
+  const wasCampaigning = campaign?.name === name;
+  if (wasCampaigning) teller.remember({ campaign: null });
+  else if (traffic !== null && rejoined.length === 0) return;
+  const names = [...new Set([...rejoined, name])].sort();
+  if (listUnaware(teller.status).length > 0) {
+    teller.remember({ rejoined: names });
+    return;
+  }
+  teller.remember({ rejoined: [] });
+  const sentence = say('rejoins', { names, leader, term });
+  announce(teller, { kind: 'rejoined', sentence, subjects: names.map(toMemberId) }, 'entries');
+}
+
+function readTimeout(teller: ElectionTeller, member: Member): void {
+  const { name, role, term, peers, reachableVoters } = member;
   const { status } = teller;
   const canWin = !status.leader && reachableVoters >= status.quorum;
   const isAwaited = teller.story.shown.countdown?.until === teller.now;
   if (role === 'leader' || !(canWin || isAwaited)) return;
   if (!canWin) teller.remember({ hasShownHopelessCampaign: true });
   const rival = teller.memory.campaign?.name;
-  if (rival !== undefined && rival !== name && findRunning(status, rival)) {
+  const isRivalNear = rival !== undefined && rival !== name && peers.includes(rival);
+  if (isRivalNear && findRunning(status, rival)?.role !== 'follower') {
+    // A third timer adds nothing to the story.
+    if (teller.story.shown.kind === 'rival') return;
     announce(
       teller,
       {
@@ -129,7 +136,12 @@ function readVictory(teller: ElectionTeller, { name, term }: Member, votes: numb
   const { status } = teller;
   const isReplacement = teller.memory.lastLeader !== null && teller.memory.lastLeader !== name;
   const sentence = say('elected', { name, votes, total: status.voterCount, term });
-  teller.remember({ campaign: null, lastLeader: name });
+  teller.remember({
+    campaign: null,
+    rejoined: [],
+    formerLeader: teller.memory.lastLeader,
+    lastLeader: name,
+  });
   const result = { kind: 'elected', sentence, subjects: [toMemberId(name)] };
   teller.remember({ result });
   announce(
@@ -156,20 +168,23 @@ export function explainFailedCampaign(teller: ElectionTeller): void {
   const { name, term, votes, reachableVoters } = asker;
   const { refusals } = campaign;
   const rivals = status.running.filter(
-    (member) => member.role === 'candidate' && member.term === term,
+    (member) =>
+      member.role === 'candidate' && member.term === term && asker.peers.includes(member.name),
   );
   const listRefusers = (reason: Refusal) =>
     Object.keys(refusals)
       .filter((voter) => refusals[voter] === reason)
       .sort();
   const [ignoring, ahead] = [listRefusers('ignored'), listRefusers('newerLog')];
+  const areDecisive = (voters: readonly string[]): boolean =>
+    voters.length > 0 && reachableVoters - voters.length < status.quorum;
   let sentence = say('tooFewVotes', { name, quorum: status.quorum });
   if (reachableVoters < status.quorum && votes > 0)
     sentence = say('outOfReach', { name, votes, quorum: status.quorum });
   else if (rivals.length > 1 && rivals.includes(asker))
     sentence = say('splitVote', { names: rivals.map((rival) => rival.name) });
-  else if (ahead.length > 0) sentence = say('logBehind', { name, voters: ahead });
-  else if (ignoring.length > 0)
+  else if (areDecisive(ahead)) sentence = say('logBehind', { name, voters: ahead });
+  else if (areDecisive(ignoring))
     sentence = say('tooEarly', { name, voters: ignoring, seconds: status.electionTimeout / 1e6 });
   teller.tell({
     kind: 'campaignFailed',
@@ -177,26 +192,4 @@ export function explainFailedCampaign(teller: ElectionTeller): void {
     subjects: [toMemberId(name)],
     details: { remarks: refusals },
   });
-}
-
-function readAnswer(teller: ElectionTeller, { data }: TypedNote<'answer'>): void {
-  const { status, now } = teller;
-  const write = teller.memory.writes.find(({ sentAt }) => sentAt === data.sentAt);
-  if (!write) return;
-  teller.remember({ writes: teller.memory.writes.filter((other) => other !== write) });
-  const { entry, member } = write;
-  const seconds = Math.round((now - write.sentAt) / 1e5) / 10;
-  let sentence = say('writeFailed', { entry, error: data.text ?? '' });
-  let outcomes: string[] = [];
-  if (data.outcome === 'ok') {
-    sentence = say('committed', { entry });
-    outcomes = ['writeCommitted'];
-  } else if (isInMinority(status, member) && now === write.givesUpAt) {
-    sentence = say('gaveUp', { entry, name: member, seconds });
-    const isCutOff = status.running.some(({ peers }) => !peers.includes(member));
-    outcomes = isCutOff ? ['minorityWriteFailed'] : [];
-  }
-  const result = { kind: 'answer', sentence, subjects: [toMemberId(member)] };
-  teller.remember({ result });
-  announce(teller, { ...result, outcomes }, teller.memory.traffic);
 }

@@ -1,6 +1,6 @@
 /** The caption texts of the Raft election diagram, in English and Korean. */
 
-import { defineSentences } from '../sentences';
+import { defineSentences, SPACE } from '../sentences';
 
 export const countdowns = {
   timer: (name: string) => ({ en: `Timer of ${name}`, ko: `${name}의 타이머` }),
@@ -12,6 +12,14 @@ export const say = defineSentences('election', 'etcd', {
   healthy: {
     en: 'etcd has {count} members. {leader} leads, and its heartbeats keep resetting the others’ timers.',
     ko: 'etcd 멤버 {count}개 중 {leader:이/가} 리더예요. 리더의 하트비트가 다른 멤버의 타이머를 계속 되돌려요.',
+  },
+  spareWire: {
+    en: '{leader} still reaches every member, so etcd works as before. Followers need each other only to vote.',
+    ko: '{leader:이/가} 모든 멤버와 연결돼 있어 etcd는 그대로 동작해요. 팔로워 사이의 선은 선거 때만 필요해요.',
+  },
+  unaware: {
+    en: '{leader} now leads the majority. {old} no longer leads, and cannot hear its successor.',
+    ko: '이제 {leader:이/가} 과반수를 이끌어요. 리더였던 {old:은/는} 새 리더의 메시지를 받지 못해요.',
   },
   alone: {
     en: '{name} is the only voting member of etcd, so it leads.',
@@ -34,8 +42,8 @@ export const say = defineSentences('election', 'etcd', {
     ko: '어느 멤버도 과반수인 {quorum}개를 모으지 못해 쓰기를 커밋할 수 없어요. 선을 복구해 보세요.',
   },
   allOff: {
-    en: 'Every member is off. The data is still on disk: switch {quorum} on to get a leader again.',
-    ko: '멤버가 모두 꺼졌어요. 데이터는 디스크에 남아 있어요. {quorum}개를 켜면 다시 리더를 뽑아요.',
+    en: 'Every member is off. The data is still on disk: switch {quorum} on.',
+    ko: '멤버가 모두 꺼졌어요. 데이터는 디스크에 남아 있어요. {quorum}개를 다시 켜 보세요.',
   },
   switchedOff: {
     en: 'You switched off {member}.',
@@ -107,8 +115,8 @@ export const say = defineSentences('election', 'etcd', {
     ko: '{name:은/는} 아직 리더로서 쓰기를 받지만, 연결된 멤버는 자신을 포함해 {total}개 중 {count}개뿐이에요.',
   },
   cannotCommit: {
-    en: '{name} cannot commit {entry}: {quorum} members must store it, and its side has only {count}.',
-    ko: '{name:은/는} {entry:을/를} 커밋할 수 없어요. 멤버 {quorum}개가 저장해야 하는데 {count}개뿐이에요.',
+    en: '{name} cannot commit {entry}: {quorum} members must confirm it, and its side has only {count}.',
+    ko: '{name:은/는} {entry:을/를} 커밋할 수 없어요. 멤버 {quorum}개가 확인해야 하는데 연결된 멤버는 {count}개뿐이에요.',
   },
   twoLeaders: {
     en: '{old} does not know that {leader} leads now. Only {leader} has a majority and can commit.',
@@ -159,43 +167,89 @@ export const say = defineSentences('election', 'etcd', {
     ko: '{name:은/는} 필요한 {quorum}표 중 {votes}표만 얻었어요. 연결된 멤버가 모자라요.',
   },
   tooFewVotes: {
-    en: '{name} did not get {quorum} votes this time.',
-    ko: '{name:은/는} 이번에 {quorum}표를 얻지 못했어요.',
+    en: '{name} is still short of {quorum} votes.',
+    ko: '{name:은/는} 아직 {quorum}표를 모으지 못했어요.',
   },
   awaitsLeader: {
     en: '{name} does not know yet that {leader} leads. The next message that gets through will tell it.',
     ko: '{name:은/는} {leader:이/가} 리더인 줄 아직 몰라요. 리더의 메시지가 도착하면 알게 돼요.',
   },
+  someAwaitLeader: {
+    en: 'Not every member knows yet that {leader} leads. Its messages must get through first.',
+    ko: '{leader:이/가} 리더인 줄 아직 모르는 멤버가 있어요. 리더의 메시지가 도착해야 알 수 있어요.',
+  },
+  outdated: {
+    en: '{leader} still acts as leader, but {name} is already in the newer term {term}.',
+    ko: '{leader:은/는} 아직 리더로 동작하지만 {name:은/는} 이미 더 높은 임기({term})에 있어요.',
+  },
+  awaitsRetry: {
+    en: 'Some messages to or from {leader} did not get through. TCP will try again.',
+    ko: '{leader:이/가} 주고받던 메시지 일부가 전달되지 못했어요. TCP가 곧 다시 시도해요.',
+  },
   rejoins: {
-    en: 'A message from {leader}, the leader of term {term}, reached {name}. It follows without an election.',
-    ko: '임기 {term}의 리더 {leader}의 메시지가 {name}에 도착했어요. 선거 없이 팔로워가 돼요.',
+    en: 'A message from {leader}, the leader of term {term}, reached {names}. [It follows|They follow] without a new election.',
+    ko: '임기 {term}의 리더 {leader}의 메시지가 {names}에 도착했어요. 새 선거 없이 이 리더를 따라요.',
+    plural: 'names',
   },
   catchesUp: {
-    en: '{name} catches up with the log of {leader}.',
-    ko: '{name:이/가} {leader}의 로그를 따라잡아요.',
+    en: '{leader} brings the members that it reaches up to date.',
+    ko: '{leader:이/가} 연결된 멤버의 로그를 최신 상태로 맞춰요.',
   },
   overwritten: {
-    en: 'The leader’s log overwrote what {name} had stored but never committed.',
-    ko: '{name:이/가} 저장만 하고 커밋하지 못한 엔트리를 리더의 로그가 덮어썼어요.',
+    en: 'The leader’s log overwrote what {names} had stored but never committed.',
+    ko: '{names:이/가} 저장만 하고 커밋하지 못한 엔트리를 리더의 로그가 덮어썼어요.',
   },
   clientWaits: {
+    en: 'Your client still waits for an answer from {name}.',
+    ko: '클라이언트는 아직 {name}의 응답을 기다려요.',
     actor: 'ink',
-    en: 'Your client still waits for {name} to confirm {entry}.',
-    ko: '클라이언트는 아직 {name}의 {entry} 쓰기 응답을 기다려요.',
   },
   committed: {
-    en: 'A majority stored {entry}, so it is committed, and your client got OK.',
-    ko: '과반수가 {entry:을/를} 저장해서 커밋됐고, 클라이언트는 OK를 받았어요.',
+    en: 'A majority stored {entries}, so [it is|they are] committed, and your client got OK.',
+    ko: '과반수가 {entries:을/를} 저장해서 커밋됐고, 클라이언트는 OK를 받았어요.',
+    plural: 'entries',
   },
   gaveUp: {
     actor: 'ink',
-    en: 'Your client gave up after {seconds} s. Without a majority, {name} could not confirm {entry}.',
-    ko: '클라이언트가 {seconds}초 뒤에 포기했어요. 과반수가 없는 {name:은/는} {entry:을/를} 확정하지 못했어요.',
+    en: 'Your client gave up after {seconds} s. Without a majority, {name} could not confirm {entries}.',
+    ko: '클라이언트가 {seconds}초 뒤에 포기했어요. 과반수가 없는 {name:은/는} {entries:을/를} 확정하지 못했어요.',
   },
   writeFailed: {
     actor: 'ink',
-    en: 'Your client got no OK for {entry}: {error}.',
-    ko: '클라이언트가 {entry} 쓰기에 OK를 받지 못했어요: {error}.',
+    en: 'Your client got no OK for {entries}: {error}.',
+    ko: '클라이언트가 {entries} 쓰기에 OK를 받지 못했어요: {error}.',
+  },
+  // What became of writes that got no OK.
+  fates: { en: '{fates}', ko: '{fates}', separator: SPACE },
+  fatesWithoutLeader: {
+    en: 'No member leads a majority. {fates}',
+    ko: '과반수를 이끄는 리더가 없어요. {fates}',
+    separator: SPACE,
+  },
+  committedAnyway: {
+    en: '{entries} [is|are] committed after all. A write without an OK can still succeed.',
+    ko: '{entries:은/는} 결국 커밋됐어요. OK를 받지 못한 쓰기도 성공할 수 있어요.',
+    plural: 'entries',
+  },
+  undecided: {
+    en: '{entries} [is|are] stored on {holders}, and may still commit later.',
+    ko: '{entries:은/는} {holders}에 저장돼 있어서 나중에 커밋될 수도 있어요.',
+    plural: 'entries',
+  },
+  onItsWay: {
+    en: '{entries} [is|are] still on the way, and may commit later.',
+    ko: '{entries:은/는} 아직 전달 중이라 나중에 커밋될 수도 있어요.',
+    plural: 'entries',
+  },
+  leftBehind: {
+    en: '{entries} [is|are] lost: [it is|they are] only on {holders}, and the majority has moved on without [it|them].',
+    ko: '{entries:은/는} 유실됐어요. {holders}에만 남아 있고, 과반수는 이 쓰기 없이 로그를 이어 갔어요.',
+    plural: 'entries',
+  },
+  lost: {
+    en: '{entries} [is|are] lost: no member has [it|them].',
+    ko: '{entries:은/는} 유실됐어요. 어느 멤버의 로그에도 없어요.',
+    plural: 'entries',
   },
   // A member with its role, which other sentences include.
   leader: { en: '{name}, the leader', ko: '리더 {name}' },

@@ -5,19 +5,27 @@
 
 import { VIEWER_CLIENT } from '../../../sim/client/types';
 import type { ClusterWorld } from '../../../sim/cluster/contract';
-import { findMostAdvancedMember, isMemberId, listMembers } from '../../../sim/etcd/members';
+import {
+  findMostAdvancedMember,
+  isMemberId,
+  listMembers,
+  toMemberId,
+} from '../../../sim/etcd/members';
 import { getQuorumSize } from '../../../sim/etcd/raft/commit';
 import { isMember } from '../../../sim/etcd/raft/configuration';
+import { lastIndex } from '../../../sim/etcd/raft/log';
 import { lacksQuorum } from '../../../sim/etcd/raft/roles';
 import type { RaftState } from '../../../sim/etcd/raft/types';
 import { getTickTime } from '../../../sim/etcd/server/memberContext';
 import type { MemberState } from '../../../sim/etcd/types';
 import type { DroppedBody } from '../../../sim/kernel/effects';
 import type { Micros, PendingEvent } from '../../../sim/kernel/types';
+import { getConnectionKey } from '../../../sim/network/connection';
 import { isCutBetween } from '../../../sim/network/state';
 
 export interface Member extends Pick<RaftState, 'role' | 'term' | 'lead' | 'commit'> {
   readonly name: string;
+  readonly lastIndex: number;
   readonly isVoter: boolean;
   /** The member itself, and the running members that it reaches in both directions. */
   readonly peers: readonly string[];
@@ -64,6 +72,7 @@ export function readSituation(world: ClusterWorld): Situation {
       lead,
       commit,
       peers,
+      lastIndex: lastIndex(state.raft.log),
       isVoter: voters.includes(name),
       reachableVoters: peers.filter((peer) => voters.includes(peer)).length,
       votes: Object.values(votes).filter(({ granted }) => granted).length,
@@ -94,6 +103,19 @@ function getDueTime(state: MemberState): Micros | null {
 
 export function findRunning({ running }: Situation, name: string): Member | undefined {
   return running.find((member) => member.name === name);
+}
+
+/** The members that have a wire to the leader, but do not follow it yet. */
+export function listUnaware({ running, leader }: Situation): Member[] {
+  return running.filter(({ name, lead }) => leader?.peers.includes(name) && lead !== leader.name);
+}
+
+/** After a wire is healed, its messages still wait until TCP retransmits or reconnects. */
+export function awaitsRetry({ world }: Situation, a: string, b: string): boolean {
+  const connection = world.network.connections.get(getConnectionKey(toMemberId(a), toMemberId(b)));
+  if (connection === undefined) return false;
+  const { chart, directionStates } = connection;
+  return chart.value === 'broken' || directionStates.some((direction) => direction?.waiting.length);
 }
 
 /** Which Raft messages the current caption is about. Other messages do not slow playback. */

@@ -4,10 +4,11 @@
  */
 
 import { type Action, describeAction } from '../../../actions/registry';
-import { toMemberId } from '../../../sim/etcd/memberId';
+import { listMembers, toMemberId } from '../../../sim/etcd/members';
 import type { Touch } from '../createNarrator';
 import type { Sentence } from '../sentences';
 import type { Line } from '../story';
+import { getCommitIndex } from '../writeFate';
 import type { ElectionTeller } from './memory';
 import { say } from './sentences';
 import { findRunning, type Situation } from './situation';
@@ -15,13 +16,25 @@ import { findRunning, type Situation } from './situation';
 const TOUCH_SECONDS = 0.8;
 
 /** Also records what to follow next: a write, votes or a booting machine. */
-export function readTouch(teller: ElectionTeller, { action, before }: Touch<Situation>): Line {
+export function readTouch(
+  teller: ElectionTeller,
+  { action, before, interrupts }: Touch<Situation>,
+): Line {
   const { status, now } = teller;
-  teller.remember({ result: null, hasShownHopelessCampaign: false });
+  const hasOnlyWritten = action.do === 'put' && (!interrupts || teller.memory.hasOnlyWritten);
+  teller.remember({ hasOnlyWritten, result: null, rejoined: [], hasShownHopelessCampaign: false });
+  if (!interrupts) {
+    const open = teller.memory.unconfirmed.filter(({ fate }) => fate.verdict === 'open');
+    teller.remember({ unconfirmed: open.map((write) => ({ ...write, isOld: true })) });
+  }
   if (action.do === 'put') {
     const member =
       action.member === 'leader' ? (before.leader ?? before.strandedLeader)?.name : undefined;
     const write = {
+      client: action.client,
+      key: action.key,
+      value: action.value,
+      afterIndex: getCommitIndex(listMembers(before.world)),
       entry: `${action.key}=${action.value}`,
       member: member ?? action.member,
       sentAt: now,
@@ -37,7 +50,11 @@ export function readTouch(teller: ElectionTeller, { action, before }: Touch<Situ
   if (action.do === 'restart' && hasOwnMachine(status, action.target))
     teller.remember({ booting: [...teller.memory.booting, action.target] });
   const description = describeTouch(action, before, status);
-  if (action.do === 'electionTimeout' && status.leader)
+  const { campaign } = teller.memory;
+  // The new timeout does not explain refusals under the old one.
+  if (action.do === 'electionTimeout' && campaign)
+    teller.remember({ campaign: { ...campaign, refusals: {} } });
+  if (action.do === 'electionTimeout' && status.leader && !interrupts)
     teller.remember({
       result: {
         kind: 'timeout',

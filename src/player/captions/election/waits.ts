@@ -1,14 +1,15 @@
 /**
  * The election's captions for the times when no vote or entry is in flight: what the cluster is
- * waiting for, such as a timer, and the summary once it has settled.
+ * waiting for, such as a timer.
  */
 
 import { least } from 'd3-array';
 import { toMemberId } from '../../../sim/etcd/memberId';
-import type { Ending, Wait } from '../story';
+import type { Wait } from '../story';
 import type { ElectionTeller } from './memory';
 import { countdowns, say } from './sentences';
-import { findRunning, type Member, type Situation } from './situation';
+import { awaitsRetry, listUnaware, type Member } from './situation';
+import { readFate } from './writes';
 
 /**
  * How many real seconds one election timeout takes to play. With a leader that is cut off, it takes
@@ -28,7 +29,10 @@ export function findAwaited(teller: ElectionTeller): Wait | null {
   const [booting] = teller.memory.booting;
   const clusterWait =
     elapsed < MAX_TIMEOUTS * status.electionTimeout
-      ? (describeStepDownWait(teller) ?? describeTimerWait(teller) ?? describeRejoinWait(teller))
+      ? (describeStepDownWait(teller) ??
+        describeTimerWait(teller) ??
+        describeRejoinWait(teller) ??
+        describeCatchUpWait(teller))
       : null;
   const wait = clusterWait ?? describeClientWait(teller);
   if (wait || booting === undefined || elapsed > MAX_BOOT_MICROS) return wait;
@@ -44,7 +48,9 @@ function describeStepDownWait({ memory, status }: ElectionTeller): Wait | null {
   const { strandedLeader, leader, running, quorum, voterCount, electionTimeout } = status;
   if (!strandedLeader || strandedLeader.dueAt === null) return null;
   const { name, reachableVoters, peers, dueAt } = strandedLeader;
-  const write = memory.writes.findLast(({ member }) => member === name);
+  const write = memory.writes.findLast(
+    (sent) => sent.member === name && readFate(sent, status).verdict !== 'committed',
+  );
   const invitesWrite = !write && !leader && peers.length < running.length;
   let sentence = say('stranded', { name, count: reachableVoters, total: voterCount });
   if (write)
@@ -73,6 +79,7 @@ function listExpectedCampaigners({ memory, status }: ElectionTeller): Member[] {
     memory.hasShownHopelessCampaign ||
     memory.result ||
     memory.writes.length > 0 ||
+    memory.unconfirmed.some(({ isOld }) => !isOld) ||
     strandedLeader
   )
     return [];
@@ -92,23 +99,42 @@ function describeTimerWait(teller: ElectionTeller): Wait | null {
   };
 }
 
-function describeRejoinWait({ status }: ElectionTeller): Wait | null {
-  const { leader, running } = status;
+function describeRejoinWait({ status, memory }: ElectionTeller): Wait | null {
+  const { leader } = status;
   if (!leader) return null;
-  const late = running.find(
-    ({ name, lead, commit }) =>
-      leader.peers.includes(name) && (lead !== leader.name || commit < leader.commit),
-  );
-  if (!late) return null;
-  const isFollowing = late.lead === leader.name;
+  const wait = { kind: 'rejoin', speed: SPEEDS.rejoin };
+  const unaware = listUnaware(status);
+  const ahead = unaware.find(({ term }) => term > leader.term);
+  const late = ahead ?? unaware[0];
+  if (!late) {
+    const isStalled = leader.peers.some((peer) => awaitsRetry(status, leader.name, peer));
+    return isStalled
+      ? { ...wait, sentence: say('awaitsRetry', { leader: leader.name }), subjects: [] }
+      : null;
+  }
+  const usual = unaware.length + memory.rejoined.length > 1 ? 'someAwaitLeader' : 'awaitsLeader';
   return {
-    kind: isFollowing ? 'catchUp' : 'rejoin',
-    sentence: say(isFollowing ? 'catchesUp' : 'awaitsLeader', {
+    ...wait,
+    sentence: say(ahead ? 'outdated' : usual, {
       name: late.name,
+      term: late.term,
       leader: leader.name,
     }),
-    subjects: [toMemberId(late.name)],
-    speed: isFollowing ? SPEEDS.rejoin / 5 : SPEEDS.rejoin,
+    subjects: unaware.map(({ name }) => toMemberId(name)),
+  };
+}
+
+function describeCatchUpWait({ status: { leader, running } }: ElectionTeller): Wait | null {
+  if (!leader) return null;
+  const isBehind = running.some(
+    ({ name, commit }) => leader.peers.includes(name) && commit < leader.lastIndex,
+  );
+  if (!isBehind) return null;
+  return {
+    kind: 'catchUp',
+    sentence: say('catchesUp', { leader: leader.name }),
+    subjects: [],
+    speed: SPEEDS.rejoin / 5,
   };
 }
 
@@ -117,38 +143,9 @@ function describeClientWait({ memory }: ElectionTeller): Wait | null {
   if (!write || write.givesUpAt === null) return null;
   return {
     kind: 'clientWait',
-    sentence: say('clientWaits', { entry: write.entry, name: write.member }),
+    sentence: say('clientWaits', { name: write.member }),
     subjects: [toMemberId(write.member)],
     speed: SPEEDS.client,
     countdown: { name: countdowns.client, until: write.givesUpAt },
   };
-}
-
-export function summarize(status: Situation): Ending {
-  const { running, leader, quorum, voterCount } = status;
-  const rest = { kind: 'rest', subjects: [] } as const;
-  if (leader) {
-    const { name, reachableVoters } = leader;
-    if (reachableVoters < voterCount)
-      return {
-        ...rest,
-        sentence: say('majorityLeft', { leader: name, count: reachableVoters, total: voterCount }),
-      };
-    if (voterCount === 1) return { ...rest, sentence: say('alone', { name }) };
-    return { ...rest, sentence: say('healthy', { leader: name, count: voterCount }) };
-  }
-  if (running.some(({ reachableVoters }) => reachableVoters >= quorum))
-    return { ...rest, sentence: say('noLeader') };
-  const count = running.filter(({ isVoter }) => isVoter).length;
-  if (count >= quorum) return { ...rest, sentence: say('splitApart', { quorum }) };
-  const sentence =
-    running.length === 0
-      ? say('allOff', { quorum })
-      : say('noQuorum', { count, total: voterCount, quorum, missing: quorum - count });
-  return { ...rest, sentence, outcomes: ['quorumLost'] };
-}
-
-export function isInMinority(status: Situation, name: string): boolean {
-  const member = findRunning(status, name);
-  return member !== undefined && member.reachableVoters < status.quorum;
 }

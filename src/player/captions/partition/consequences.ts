@@ -1,27 +1,30 @@
 /**
  * Adds the captions for the consequences of a user's action (a touch) on replicated stores:
- * responses to requests, leader elections, and replicas that catch up after a partition.
+ * leader elections, and replicas that catch up after a partition.
  */
 
 import type { Action } from '../../../actions/registry';
-import { judgeRead } from '../../../sim/consistency/measure/evidence';
-import { viewSentRequests } from '../../../sim/consistency/measure/witnesses';
 import { carriesValue } from '../../../sim/consistency/tellingMessages';
 import { isMeasuredKey } from '../../../sim/consistency/types';
-import type { Micros } from '../../../sim/kernel/types';
 import type { Touch } from '../createNarrator';
+import type { Sentence } from '../sentences';
 import type { Line } from '../story';
+import { getCommitIndex } from '../writeFate';
+import { isUndecided } from './fates';
 import { EMPTY_MEMORY, getDetails, type PartitionTeller } from './memory';
+import { describeCatchUps, describeElection, describeOutage, describeTouch } from './sentences';
 import {
-  describeAnswers,
-  describeCatchUp,
-  describeCatchUps,
-  describeElection,
-  describeTouch,
-} from './sentences';
-import { getValuesByNode, type Status } from './storeStatus';
+  getValuesByNode,
+  hasEqualReplicas,
+  isOff,
+  listRaftMembers,
+  type Status,
+  type StoreStatus,
+} from './storeStatus';
+import { say } from './texts';
 
 const REPAIRS = ['heal', 'reconnect', 'restart', 'resume'];
+const FAULTS_AND_REPAIRS = ['partition', 'isolate', 'crash', 'pause', ...REPAIRS];
 /** The real seconds in which the picture shows a request. A read also comes back in them. */
 const REQUEST_SECONDS = { write: 0.8, read: 2 };
 
@@ -30,29 +33,40 @@ export function readTouch(
   { action, before, interrupts }: Touch<Status>,
 ): Line {
   const { stores, lab } = teller.status;
-  const { hasMovedSite, lostMessages } = teller.memory;
-  const sentence = describeTouch(action, stores, lab);
+  const { hasMovedSite, lostMessages, unconfirmed } = teller.memory;
+  const own = describeTouch(action, lab);
+  const outage = FAULTS_AND_REPAIRS.includes(action.do) ? describeOutage(stores) : null;
+  const sentence = outage ? say('several', { sentences: [own, outage] }) : own;
+  const isOwnAnswer = outage !== null || (!interrupts && !FAULTS_AND_REPAIRS.includes(action.do));
+  const open = unconfirmed.filter(isUndecided).map((write) => ({ ...write, isOld: true }));
   const isRead = action.do === 'send' && action.value === undefined;
   teller.remember({
-    ...(!interrupts && EMPTY_MEMORY),
+    ...(!interrupts && { ...EMPTY_MEMORY, unconfirmed: open }),
     hasMovedSite: hasMovedSite || action.do === 'distance',
     // A lost write explains the read that follows it.
     lostMessages: isRead ? lostMessages.filter(carriesValue) : [],
     firstFlights: {},
-    valuesAtTouch: getValuesByNode(stores),
     caughtUpAfter: {},
-    result: sentence,
+    result: isOwnAnswer ? sentence : null,
     savedValue: null,
   });
   rememberLagging(teller, action);
   if (action.do !== 'send') return { kind: 'touch', sentence, details: getDetails(teller) };
-  const { asked, written, untold } = teller.memory;
-  const { now } = teller;
-  teller.remember({
-    asked: [...asked, now],
-    written: isRead ? written : [...written, now],
-    untold: [...untold, now],
-  });
+  const request = {
+    sentAt: teller.now,
+    node: action.node,
+    key: action.key,
+    value: action.value ?? null,
+    offStores: stores.filter((store) => isOff(store, action.node)).map(({ lane }) => lane.name),
+    commitIndexes: Object.fromEntries(
+      stores.map((store) => [
+        store.lane.name,
+        getCommitIndex(listRaftMembers(before.world, store)),
+      ]),
+    ),
+  };
+  const { requests, untold } = teller.memory;
+  teller.remember({ requests: [...requests, request], untold: [...untold, request.sentAt] });
   return {
     kind: 'request',
     sentence,
@@ -68,40 +82,18 @@ function rememberLagging(teller: PartitionTeller, action: Action): void {
     .filter(({ isDivergent }) => isDivergent && !isMeasuredKey(lab, key))
     .map(({ lane }) => lane.name);
   if (REPAIRS.includes(action.do)) {
-    teller.remember({ repairedAt: teller.now, lagging: divergent, hinted: [], catchUps: [] });
+    teller.remember({
+      repairedAt: teller.now,
+      valuesAtRepair: getValuesByNode(stores),
+      lagging: divergent,
+      hinted: [],
+      catchUps: [],
+    });
     return;
   }
   // A replica that this touch has cut off or stopped has not caught up.
   const lagging = teller.memory.lagging.filter((name) => divergent.includes(name));
   if (lagging.length < teller.memory.lagging.length) teller.remember({ lagging, catchUps: [] });
-}
-
-/** Tells where the request that was sent at `sentAt` now stands in every store. */
-export function tellAnswers(teller: PartitionTeller, sentAt: Micros): void {
-  const { history, story, memory } = teller;
-  const { world, lab, stores } = teller.status;
-  const requests = stores.flatMap((store) => {
-    const sent = viewSentRequests(world, lab, store.lane, world.at, history.runContext.cuts);
-    const request = sent.findLast(({ askedAt, heard }) => (heard?.sentAt ?? askedAt) === sentAt);
-    return request === undefined ? [] : [{ store, request, sent }];
-  });
-  const first = requests[0]?.request;
-  if (first === undefined) return;
-  const outcomes: string[] = [];
-  if (requests.some(({ request }) => request.heard?.missed && request.side !== ''))
-    outcomes.push('staleRead');
-  if (
-    memory.hasMovedSite &&
-    requests.some(
-      ({ store, request, sent }) => judgeRead(history, store.lane, request, sent) === 'EC',
-    )
-  )
-    outcomes.push('distancePaid');
-  const result = describeAnswers(requests, first.node, lab);
-  teller.tell({ kind: 'answer', sentence: result, outcomes, details: getDetails(teller) });
-  const isSaved = requests.every(({ request }) => request.heard?.outcome === 'ok');
-  const isLatest = sentAt === story.touchedAt && requests.length === stores.length;
-  teller.remember({ result, savedValue: isSaved && isLatest ? first.written : null });
 }
 
 export function tellElections(teller: PartitionTeller): void {
@@ -110,7 +102,7 @@ export function tellElections(teller: PartitionTeller): void {
     const wasElecting = teller.memory.electing.includes(store.lane.name);
     if (wasElecting ? store.leader === null : !store.needsElection) continue;
     const result = describeElection(store);
-    teller.remember({ result });
+    if (wasElecting) teller.remember({ result });
     teller.tell({ kind: 'election', sentence: result, details: getDetails(teller) });
   }
   const electing = stores.filter(({ needsElection }) => needsElection).map(({ lane }) => lane.name);
@@ -126,14 +118,37 @@ export function tellCatchUps(teller: PartitionTeller): void {
     const after = now - (memory.repairedAt ?? 0);
     const catchUps = [...memory.catchUps, { store: store.name, after }];
     const caughtUpAfter = { ...memory.caughtUpAfter };
-    for (const { id, values } of store.nodes)
-      if (values.join() !== memory.valuesAtTouch[id]?.join()) caughtUpAfter[id] = after;
-    teller.remember({ lagging, catchUps, caughtUpAfter, result: describeCatchUps(catchUps) });
+    const changed = store.nodes.filter(
+      ({ id, values }) => values.join() !== memory.valuesAtRepair[id]?.join(),
+    );
+    for (const { id } of changed) caughtUpAfter[id] = after;
+    const nodes = changed.map((node) => node.name);
+    const result = describeCatchUps(catchUps, teller.status.stores);
+    teller.remember({ lagging, catchUps, caughtUpAfter, result });
     teller.tell({
       kind: 'caughtUp',
-      sentence: describeCatchUp(store, memory.hinted.includes(name)),
+      sentence: say(hasEqualReplicas(store) ? 'caughtUp' : 'partlyCaughtUp', {
+        store: store.name,
+        nodes,
+        cause: explainCatchUp(teller, store, changed),
+      }),
       details: getDetails(teller),
       outcomes: lagging.length === 0 ? ['caughtUp'] : [],
     });
   }
+}
+
+function explainCatchUp(
+  { memory }: PartitionTeller,
+  { lane }: StoreStatus,
+  changed: StoreStatus['nodes'],
+): Sentence {
+  const isReplaced = memory.requests.some(
+    ({ sentAt, value }) =>
+      sentAt > (memory.repairedAt ?? 0) && changed.some(({ values }) => values.join() === value),
+  );
+  if (isReplaced) return say('byNewerWrite');
+  if (lane.protocol.kind === 'raft')
+    return say(changed.some(({ leads }) => leads) ? 'byCommit' : 'byLeader');
+  return say(memory.hinted.includes(lane.name) ? 'byHint' : 'byWrite');
 }

@@ -8,21 +8,24 @@ import { hasWorkload } from '../../../sim/consistency/types';
 import { toPastMessageView } from '../../../sim/inspection/observer';
 import type { SimEvent } from '../../../sim/kernel/types';
 import { createNarrator } from '../createNarrator';
-import { hasNote, type TypedNote } from '../notes';
-import type { Ending, Wait } from '../story';
-import { readTouch, tellAnswers, tellCatchUps, tellElections } from './consequences';
+import type { TypedNote } from '../notes';
+import type { Wait } from '../story';
+import { mayChangeFate } from '../writeFate';
+import { tellAnswers } from './answers';
+import { readTouch, tellCatchUps, tellElections } from './consequences';
+import { conclude } from './ending';
+import { updateFates } from './fates';
 import { EMPTY_MEMORY, getDetails, type PartitionMemory, type PartitionTeller } from './memory';
 import { findStoreWait, followMessages } from './pace';
-import { describeMissedWrite, describeOpening } from './sentences';
-import { readStatus, type Status } from './storeStatus';
-import { say } from './texts';
+import { describeOpening } from './sentences';
+import { getLaneName, readStatus, type Status } from './storeStatus';
 
 /** Background clients cause many events, so the stores' state is then read only this often. */
 const WORKLOAD_LOOK_MICROS = 100_000;
 /** The names of the clients that send the user's requests start with this. */
 const USER_CLIENT_PREFIX = 'u';
 /** The events at which a replica can get a write that it has missed. */
-const CATCH_UP_EVENTS: ReadonlySet<string> = new Set(['HINT', 'DISK', 'SYNCED']);
+const CATCH_UP_EVENTS: ReadonlySet<string> = new Set(['PUT', 'REPAIR', 'HINT', 'DISK', 'SYNCED']);
 
 export const partitionNarrator = createNarrator<PartitionMemory, Status>({
   pace: { holdSeconds: 1, speed: 1, quietMicros: 0 },
@@ -44,9 +47,17 @@ export const partitionNarrator = createNarrator<PartitionMemory, Status>({
 });
 
 function readNote(teller: PartitionTeller, { reason, data }: TypedNote): void {
-  const { asked, untold } = teller.memory;
+  const { requests, untold, unconfirmed } = teller.memory;
   if (reason !== 'answer' || !data.client.startsWith(USER_CLIENT_PREFIX)) return;
-  if (asked.includes(data.sentAt)) teller.remember({ untold: [...untold, data.sentAt] });
+  const request = requests.find(({ sentAt }) => sentAt === data.sentAt);
+  if (request === undefined) return;
+  teller.remember({ untold: [...untold, data.sentAt] });
+  const { key, value, offStores, commitIndexes } = request;
+  if (value === null || data.outcome === 'ok') return;
+  const lane = getLaneName(teller.event.to);
+  const wasRefused = data.outcome === 'fail' || offStores.includes(lane);
+  const write = { lane, key, value, wasRefused, afterIndex: commitIndexes[lane] ?? 0 };
+  teller.remember({ unconfirmed: [...unconfirmed, { ...write, verdict: 'open', isOld: false }] });
 }
 
 function readEvent(teller: PartitionTeller): void {
@@ -54,13 +65,13 @@ function readEvent(teller: PartitionTeller): void {
   const { hinted, untold } = teller.memory;
   if (kind === 'dropped') rememberLoss(teller);
   if (kind === 'message' && body.type === 'HINT')
-    teller.remember({ hinted: [...hinted, to.split('/')[1] ?? ''] });
+    teller.remember({ hinted: [...hinted, getLaneName(to)] });
   if (untold.length > 0) teller.requestReview();
 }
 
 function rememberLoss(teller: PartitionTeller): void {
-  const { asked, lostMessages } = teller.memory;
-  if (asked.length === 0 || teller.history.runContext.cluster.lab?.sites === undefined) return;
+  const { requests, lostMessages } = teller.memory;
+  if (requests.length === 0 || teller.history.runContext.cluster.lab?.sites === undefined) return;
   const flight = toPastMessageView(teller.event);
   if (flight?.dropped?.reason !== 'cut') return;
   const isOfRequest = carriesValue(flight) || flight.type === 'ReadIndex';
@@ -71,11 +82,8 @@ function rememberLoss(teller: PartitionTeller): void {
 function review(teller: PartitionTeller): void {
   tellElections(teller);
   tellCatchUps(teller);
-  const untold = [...new Set(teller.memory.untold)];
-  const writes = untold.filter((sentAt) => teller.memory.written.includes(sentAt));
-  const traveling = writes.length > 0 && followMessages(teller) !== null ? writes : [];
-  for (const sentAt of untold) if (!traveling.includes(sentAt)) tellAnswers(teller, sentAt);
-  teller.remember({ untold: traveling });
+  tellAnswers(teller);
+  updateFates(teller);
 }
 
 function findWait(teller: PartitionTeller): Wait | null {
@@ -86,24 +94,9 @@ function findWait(teller: PartitionTeller): Wait | null {
   return wait && { ...wait, details: getDetails(teller), reviewAt: isBusy ? later : teller.now };
 }
 
-function conclude(teller: PartitionTeller): Ending {
-  const { stores, lab, key } = teller.status;
-  const { lagging, savedValue, result } = teller.memory;
-  const behind = stores.find(({ lane, isDivergent }) => isDivergent && lagging.includes(lane.name));
-  const missed = savedValue === null ? null : describeMissedWrite(savedValue, stores, lab);
-  // A value that has arrived everywhere is not missing when a later write replaces it.
-  if (missed === null) teller.remember({ savedValue: null });
-  const sentence = behind
-    ? say('divergent', { store: behind.name })
-    : (missed ?? result ?? describeOpening(stores, lab, key));
-  return { kind: 'rest', sentence, details: getDetails(teller) };
-}
-
-function mayOutdate(event: SimEvent, { lagging, savedValue }: PartitionMemory): boolean {
-  if (lagging.length === 0 && savedValue === null) return false;
+function mayOutdate(event: SimEvent, { mayChange }: PartitionMemory): boolean {
   return (
     event.kind === 'action' ||
-    CATCH_UP_EVENTS.has(event.body.type) ||
-    hasNote(event, ({ reason }) => reason === 'stored')
+    (mayChange && (CATCH_UP_EVENTS.has(event.body.type) || mayChangeFate(event)))
   );
 }

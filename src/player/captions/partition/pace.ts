@@ -15,7 +15,14 @@ import type { FlightView } from '../../../sim/network/types';
 import type { Wait } from '../story';
 import type { PartitionMemory, PartitionTeller } from './memory';
 import { COUNTDOWNS } from './sentences';
-import { findTimer, type Status } from './storeStatus';
+import {
+  findTimer,
+  getLaneName,
+  isDiskBusy,
+  listRaftMembers,
+  type Status,
+  type StoreStatus,
+} from './storeStatus';
 import { say } from './texts';
 
 const SECOND = 1_000_000;
@@ -52,7 +59,7 @@ export function followMessages(teller: PartitionTeller): Wait | null {
 
 function getScreenSeconds(flight: FlightView, { lagging }: PartitionMemory): number {
   if (isNearMessage(flight)) return SCREEN_SECONDS.nearMessage;
-  const isCatchingUp = carriesValue(flight) && lagging.includes(flight.from.split('/')[1] ?? '');
+  const isCatchingUp = carriesValue(flight) && lagging.includes(getLaneName(flight.from));
   return isCatchingUp ? SCREEN_SECONDS.missedWrite : SCREEN_SECONDS.farMessage;
 }
 
@@ -72,7 +79,7 @@ function listDrawnFlights(status: Status): FlightView[] {
   if (lab.sites === undefined || hasWorkload(lab)) return [];
   return [...listInFlightMessages(world)]
     .filter((flight) =>
-      isTellingMessage(flight, findClientTimeout(status, flight.from.split('/')[1]) !== null),
+      isTellingMessage(flight, findClientTimeout(status, getLaneName(flight.from)) !== null),
     )
     .filter((flight) => !isSecondaryMessage(flight, isLost(flight, status)));
 }
@@ -85,12 +92,12 @@ export function findStoreWait(teller: PartitionTeller): Wait | null {
   const nextTimer = findTimer(world, () => true);
   if (nextTimer === null) return null;
   const timeout = findClientTimeout(status);
-  const isDiskBusy = findTimer(world, (_, type) => type === 'DISK' || type === 'SYNCED') !== null;
   if (timeout !== null) {
-    const isBrief = isDiskBusy && waited < MIN_WAIT_MICROS;
+    const isBrief = isDiskBusy(status) && waited < MIN_WAIT_MICROS;
     return isBrief ? wait : { ...wait, countdown: { name: COUNTDOWNS.timeout, until: timeout } };
   }
   if (!mayKeepWaiting(teller)) return null;
+  if (memory.electing.length > 0) return wait;
   const lagging = stores.filter(({ lane }) => memory.lagging.includes(lane.name));
   const [last] = lagging;
   if (last !== undefined && lagging.length === 1) {
@@ -99,7 +106,7 @@ export function findStoreWait(teller: PartitionTeller): Wait | null {
       world,
       (entity, type) => type === 'REPLAY_DUE' && entity.startsWith(prefix),
     );
-    if (until !== null && !isDiskBusy) {
+    if (until !== null && !isDiskBusy(status)) {
       const speed = Math.max(1, (until - story.touchedAt) / SECOND / SCREEN_SECONDS.longestWait);
       return {
         kind: 'hints',
@@ -109,7 +116,24 @@ export function findStoreWait(teller: PartitionTeller): Wait | null {
       };
     }
   }
-  if (last !== undefined || memory.electing.length > 0) return wait;
-  const isSpreading = memory.savedValue !== null && stores.some(({ isDivergent }) => isDivergent);
+  if (last !== undefined) return wait;
+  if (stores.some((store) => isDeciding(teller, store))) return wait;
+  const isSpreading =
+    (memory.savedValue !== null || memory.result === null) &&
+    stores.some(({ isDivergent }) => isDivergent);
   return (isSpreading || hasWorkload(status.lab)) && waited < WORKLOAD_MICROS ? wait : null;
+}
+
+/** Whether a write without an OK is about to be decided, or has yet to reach all replicas. */
+function isDeciding({ memory, status }: PartitionTeller, store: StoreStatus): boolean {
+  const writes = memory.unconfirmed.filter(({ lane }) => lane === store.lane.name);
+  if (writes.some(({ verdict }) => verdict === 'committed') && store.isDivergent) return true;
+  if (!writes.some(({ verdict }) => verdict === 'open')) return false;
+  // Without a majority, a request is decided only by expiring at the member that holds it.
+  return (
+    store.quorum.length > 0 ||
+    listRaftMembers(status.world, store).some(({ waiting }) =>
+      waiting.some(({ stage }) => stage === 'blocked'),
+    )
+  );
 }

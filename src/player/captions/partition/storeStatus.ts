@@ -3,6 +3,7 @@
  * nodes have a quorum, which one leads, and whether the replicas disagree about a key.
  */
 
+import { greatest } from 'd3-array';
 import type { LocalizedText } from '../../../i18n/text';
 import type { RunInput } from '../../../scenario/types';
 import type { ClusterWorld, RunHistory } from '../../../sim/cluster/contract';
@@ -14,6 +15,7 @@ import {
   isElectedByMajority,
   type LaneSpec,
 } from '../../../sim/consistency/types';
+import type { MemberState } from '../../../sim/etcd/types';
 import type { Micros } from '../../../sim/kernel/types';
 import { isCutBetween } from '../../../sim/network/state';
 
@@ -58,7 +60,8 @@ function readStores(world: ClusterWorld, lab: ConsistencySpec, key: string): Sto
     const quorum = running.filter(
       (a) => 2 * running.filter((b) => areLinked(a, b)).length > nodes.length,
     );
-    const leader = quorum.find(({ leads }) => leads)?.name ?? null;
+    const leaders = quorum.filter(({ leads }) => leads);
+    const leader = greatest(leaders, ({ term }) => term ?? 0)?.name ?? null;
     const replicas = running.filter(holdsReplica);
     return {
       lane,
@@ -80,6 +83,29 @@ export function getValuesByNode(stores: readonly StoreStatus[]): Record<string, 
   );
 }
 
+/** The store of an entity such as `lab/etcd/n1`. */
+export function getLaneName(entity: string): string {
+  return entity.split('/')[1] ?? '';
+}
+
+export function isOff({ nodes }: StoreStatus, node: string): boolean {
+  return nodes.some(({ name, status }) => name === node && status === 'stopped');
+}
+
+/** Unlike `isDivergent`, this also looks at replicas that are off or cut off. */
+export function hasEqualReplicas({ nodes }: StoreStatus): boolean {
+  return new Set(nodes.filter(holdsReplica).map(({ values }) => values.join())).size <= 1;
+}
+
+/** Empty for a store that does not use Raft. */
+export function listRaftMembers(world: ClusterWorld, { lane, nodes }: StoreStatus): MemberState[] {
+  if (lane.protocol.kind !== 'raft') return [];
+  return nodes.flatMap(
+    ({ id }) =>
+      (world.entities.get(id)?.state as { member: MemberState } | undefined)?.member ?? [],
+  );
+}
+
 export function holdsReplica({ owns, role }: LaneNodeView): boolean {
   return owns !== false && role !== 'gateway';
 }
@@ -94,4 +120,8 @@ export function findTimer(
     .filter(({ to, key, seq }) => world.entities.get(to)?.timers.get(key) === seq)
     .map(({ at }) => at);
   return times.length === 0 ? null : Math.min(...times);
+}
+
+export function isDiskBusy({ world }: Status): boolean {
+  return findTimer(world, (_, type) => type === 'DISK' || type === 'SYNCED') !== null;
 }

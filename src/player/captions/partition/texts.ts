@@ -10,7 +10,7 @@ export const say = defineSentences('partition', 'ink', {
   },
 
   // Phrases that other sentences include.
-  seconds: { en: '{amount}\u00a0s', ko: '{amount}\u00a0s' },
+  seconds: { en: '{amount}\u00a0s', ko: '{amount}초' },
   milliseconds: { en: '{amount}\u00a0ms', ko: '{amount}\u00a0ms' },
   inSite: { en: 'In {site}', ko: '{site}에서' },
   atNode: { en: 'At {node}', ko: '{node}에서' },
@@ -42,29 +42,84 @@ export const say = defineSentences('partition', 'ink', {
   switchedOff: { en: 'You switched off {node}.', ko: '{node:을/를} 껐어요.' },
   switchedOn: { en: 'You switched on {node}.', ko: '{node:을/를} 켰어요.' },
   acted: { en: 'Your action: {phrase}.', ko: '실행한 동작: {phrase}.' },
+
+  // How the stores stand.
+  several: { en: '{sentences}', ko: '{sentences}', separator: SPACE },
+  majorityLeft: {
+    en: '{store} can work on {nodes} alone: they are a majority.',
+    ko: '{store:은/는} 과반수인 {nodes}만으로도 동작할 수 있어요.',
+  },
+  agree: {
+    en: 'Within each store, all replicas hold the same value. There is nothing to catch up on.',
+    ko: '저장소마다 복제본의 값이 모두 같아요. 따라잡을 내용이 없어요.',
+  },
+  tryRequests: {
+    en: 'Write and read, to see how the stores answer now.',
+    ko: '쓰고 읽으면서 저장소가 이제 어떻게 응답하는지 살펴보세요.',
+  },
   allOff: {
-    en: '{touch} All replicas are off. Switch them on: their disks keep the data.',
-    ko: '{touch} 복제본이 모두 꺼졌어요. 데이터는 디스크에 남아 있으니 다시 켜 보세요.',
+    en: 'All replicas are off. Switch them on: their disks keep the data.',
+    ko: '복제본이 모두 꺼졌어요. 데이터는 디스크에 남아 있으니 다시 켜 보세요.',
   },
   noMajority: {
-    en: '{touch} {store} has no majority of running, connected replicas.',
-    ko: '{touch} {store:은/는} 켜져 있고 서로 연결된 복제본이 과반수가 안 돼요.',
+    en: '{store} has no majority of running, connected replicas.',
+    ko: '{store:은/는} 켜져 있고 서로 연결된 복제본이 과반수가 안 돼요.',
   },
 
   // The responses to a request.
   answers: { en: '{at}, {answers}', ko: '{at} {answers}', separator: SPACE },
   answer: { en: '{store} {result}.', ko: '{store:은/는} {result}.' },
+  repeated: {
+    en: '{answers} {count} requests ended this way.',
+    ko: '{answers} 요청 {count}개가 이렇게 끝났어요.',
+  },
+  earlier: { en: 'An earlier request: {answers}', ko: '앞서 보낸 요청: {answers}' },
   silent: { en: 'is silent, because {node} is off', ko: '{node:이/가} 꺼져 있어서 응답이 없어요' },
   awaitsReplicas: { en: 'waits for other replicas', ko: '다른 복제본의 확인을 기다려요' },
   unanswered: { en: 'has not answered yet', ko: '아직 응답하지 않았어요' },
   rejects: { en: 'rejects the request', ko: '요청을 거부해요' },
   returnsError: { en: 'returns an error after {time}', ko: '{time} 뒤에 오류를 돌려줬어요' },
+  leaderChanged: {
+    en: 'returns “leader changed” after {time}: ask again',
+    ko: '{time} 뒤에 “leader changed” 오류를 돌려줬으니 다시 요청해야 해요',
+  },
   timesOut: { en: 'gives no answer in {time}', ko: '{time} 동안 응답하지 않았어요' },
   saves: { en: 'saves {value} {when}', ko: '{when} {value:을/를} 저장했어요' },
   says: { en: 'says {value} {when}', ko: '{when} {value:을/를} 돌려줬어요' },
+  said: { en: 'had said {value} {when}', ko: '앞서 {when} {value:을/를} 돌려줬어요' },
+  wasStale: {
+    en: 'had said {value}, not {missed}: a stale read',
+    ko: '앞서 {missed} 대신 오래된 값(stale) {value:을/를} 돌려줬어요',
+  },
   stale: {
     en: 'still says {value}, not {missed}: a stale read',
     ko: '{missed} 대신 오래된 값(stale) {value:을/를} 돌려줬어요',
+  },
+
+  // What became of writes that got no OK.
+  committed: {
+    en: '{stores} committed {values} after all. A write without an OK can still succeed.',
+    ko: '{stores:은/는} 결국 {values:을/를} 커밋했어요. OK를 받지 못한 쓰기도 성공할 수 있어요.',
+  },
+  open: {
+    en: 'In {stores}, the [write|writes] of {values} got no OK, but may still commit later.',
+    ko: '{stores}에 보낸 {values} 쓰기는 OK를 받지 못했지만 나중에 커밋될 수도 있어요.',
+    plural: 'values',
+  },
+  lost: {
+    en: 'In {stores}, the [write|writes] of {values} got no OK, and [is|are] lost.',
+    ko: '{stores}에 보낸 {values} 쓰기는 OK를 받지 못했고 유실됐어요.',
+    plural: 'values',
+  },
+  kept: {
+    en: '{stores} gave no OK for {values}, but a replica stored [it|them] anyway.',
+    ko: '{stores:은/는} {values} 쓰기에 OK를 주지 않았지만 값을 저장한 복제본이 있어요.',
+    plural: 'values',
+  },
+  absent: {
+    en: '{stores} gave no OK for {values}, and no replica shows [it|them] now.',
+    ko: '{stores:은/는} {values} 쓰기에 OK를 주지 않았고, 지금은 이 값을 가진 복제본이 없어요.',
+    plural: 'values',
   },
 
   // What the replicas do.
@@ -89,12 +144,30 @@ export const say = defineSentences('partition', 'ink', {
     ko: '{store} 복제본들의 값이 아직 서로 달라요.',
   },
   caughtUp: { en: '{store} has caught up: {cause}.', ko: '{store:이/가} 따라잡았어요. {cause}.' },
+  partlyCaughtUp: {
+    en: 'In {store}, {nodes} [has|have] caught up: {cause}.',
+    ko: '{store}의 {nodes:이/가} 따라잡았어요. {cause}.',
+    plural: 'nodes',
+  },
+  byNewerWrite: {
+    en: 'your newer write has replaced the old value',
+    ko: '새 쓰기가 오래된 값을 덮어썼어요',
+  },
+  byCommit: {
+    en: 'its leader has committed what was in its log',
+    ko: '리더가 로그에 있던 쓰기를 커밋했어요',
+  },
   byWrite: { en: 'the missed write has arrived', ko: '놓친 쓰기가 도착했어요' },
   byHint: { en: 'the hint has delivered the missed write', ko: '놓친 쓰기가 힌트로 전달됐어요' },
   byLeader: { en: 'its leader has sent what was missing', ko: '리더가 빠진 내용을 보냈어요' },
   allCaughtUp: {
     en: 'The replicas have caught up: {times}.',
     ko: '{times} 만에 따라잡았어요.',
+    separator: { en: ', and ', ko: ', ' },
+  },
+  reachableCaughtUp: {
+    en: 'Some replicas have caught up: {times}. Not all have the newest value yet.',
+    ko: '일부 복제본이 {times} 만에 따라잡았어요. 아직 최신 값이 없는 복제본도 있어요.',
     separator: { en: ', and ', ko: ', ' },
   },
   catchUpTime: { en: '{store} after {time}', ko: '{store:은/는} {time}' },

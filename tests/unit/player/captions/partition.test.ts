@@ -126,7 +126,7 @@ test('a read is stale without a cut while the write still travels', () => {
     ],
     5,
   );
-  expect(sentences.at(-1)).toMatch(/etcd says 11 .* Cassandra still says 10/);
+  expect(sentences.at(-1)).toMatch(/etcd says 11 .* Cassandra had said 10, not 11: a stale read/);
   expect(outcomes).toEqual([]);
 });
 
@@ -269,7 +269,7 @@ test.each(Object.entries(SOURCES))(
           const results = sent.map(({ heard }) => heard);
           if (speed === 'rest') expect(results).not.toContain(null);
           const [, value, missed = null] =
-            find('STORE (?:still says|says|saves) (\\d+)(?:, not (\\d+))?') ?? [];
+            find('STORE (?:still says|had said|says|saves) (\\d+)(?:, not (\\d+))?') ?? [];
           if (value)
             expect(results).toContainEqual(
               expect.objectContaining({ outcome: 'ok', value, missed }),

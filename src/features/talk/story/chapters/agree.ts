@@ -203,7 +203,7 @@ export const partition: Slide = {
         { text: { en: 'It is erased', ko: '지워져요' }, isRight: true },
         {
           text: { en: 'Everyone gets it', ko: '모두에게 전달돼요' },
-          because: { en: 'It was never committed.', ko: '커밋된 적이 없어요.' },
+          because: { en: 'The new leader lacks it.', ko: '새 리더에게는 없어요.' },
         },
       ],
       gesture: perform({ do: 'heal' }, 'entryOverwritten'),

@@ -1,0 +1,303 @@
+/** What each sentence about the ring of five members means, as a test of the simulated world. */
+
+import { listMembers } from '../../../../../src/sim/etcd/members';
+import type { MemberState } from '../../../../../src/sim/etcd/types';
+import type { ClaimContext } from '../../../../support/claims';
+import {
+  areLinked,
+  type Check,
+  couldWinWith,
+  defineChecks,
+  findEntry,
+  getLogRank,
+  getWorldAt,
+  isCommitted,
+  isInNetwork,
+  isLastTouch,
+  listEventsSince,
+  listTouches,
+  repairAll,
+} from '../replicaFacts';
+
+const NAMES = ['e1', 'e2', 'e3', 'e4', 'e5'];
+const QUORUM = 3;
+/** Longer than a round of votes or the interval of heartbeats. */
+const ROUND_MICROS = 150_000;
+
+type Moment = Pick<ClaimContext, 'world'>;
+const getMember = ({ world }: Moment, name: string) =>
+  world.entities.get(`etcd/${name}`)?.state as MemberState;
+const getRaft = (run: Moment, name: string) => getMember(run, name).raft;
+const listOn = (run: Moment) => NAMES.filter((name) => getMember(run, name).status === 'running');
+const listSide = (run: Moment, name: string) =>
+  listOn(run).filter((other) => areLinked(run.world, name, other));
+const getRole = (run: Moment, name: string) =>
+  listOn(run).includes(name) ? getRaft(run, name).role : 'off';
+const leads = (run: Moment, name: string) => getRole(run, name) === 'leader';
+const leadsMajority = (run: Moment, name: string) =>
+  leads(run, name) && listSide(run, name).length >= QUORUM;
+const hasLeader = (run: Moment) => NAMES.some((name) => leadsMajority(run, name));
+const countVotes = (run: Moment, name: string) =>
+  Object.values(getRaft(run, name).votes).filter(({ granted }) => granted).length;
+const getTimeout = (run: Moment) =>
+  getRaft(run, 'e1').options.electionTick * getMember(run, 'e1').config.tick;
+const getBefore = (run: ClaimContext) => ({ world: getWorldAt(run, run.caption.at - 1) });
+const getValue = (entry: string) => entry.slice('x='.length);
+const listHolders = (run: Moment, entry: string) =>
+  NAMES.filter((name) => findEntry(getMember(run, name), getValue(entry)));
+const hasCommitted = ({ world }: Moment, entry: string) =>
+  isCommitted(listMembers(world), getValue(entry));
+const isWhole = (run: Moment) => NAMES.every((a) => NAMES.every((b) => areLinked(run.world, a, b)));
+
+const isStalled = ({ world }: Moment, a: string, b: string) =>
+  [...world.network.connections].some(
+    ([, { ends, chart, directionStates }]) =>
+      ends.every((end) => end === `etcd/${a}` || end === `etcd/${b}`) &&
+      (chart.value === 'broken' || JSON.stringify(directionStates).includes('"body"')),
+  );
+
+/** The members that follow the leader, and get its messages. */
+const countLed = (run: Moment, leader: string) =>
+  listSide(run, leader).filter(
+    (name) =>
+      leads(run, leader) && getRaft(run, name).lead === leader && !isStalled(run, leader, name),
+  ).length;
+
+const listNotes = (run: ClaimContext, reason: string, about: string, micros = run.caption.at) =>
+  listEventsSince(run, run.caption.at - micros).flatMap(({ at, notes }) =>
+    notes
+      .filter((note) => note.reason === reason && note.about === about)
+      .map(({ data }) => ({ ...Object(data), at })),
+  );
+
+const listWrites = (run: ClaimContext) =>
+  listTouches(run).flatMap(({ at, action }) =>
+    action.do === 'put'
+      ? {
+          ...action,
+          answer: listNotes(run, 'answer', action.client).find(({ sentAt }) => sentAt === at),
+        }
+      : [],
+  );
+const findWrite = (run: ClaimContext, entry: string) =>
+  listWrites(run).find(({ value }) => value === getValue(entry));
+
+const hasTimedOut = (run: ClaimContext, name: string) =>
+  listNotes(run, 'transition', name, 0).some(({ taken }) => taken.includes('TIMER_FIRED'));
+
+/** Without these voters, the members that it reaches are no majority. With them, they are. */
+const areDecisive = (run: Moment, name: string, voters: string[]) =>
+  listSide(run, name).length >= QUORUM &&
+  listSide(run, name).filter((other) => !voters.includes(other)).length < QUORUM;
+
+const hadRole =
+  (role: string): Check =>
+  ({ name }, run) =>
+    getRole(getBefore(run), name) === role;
+
+/** Checks each of `entries`, none of which may have got an OK. */
+const withoutOk =
+  (check: Check): Check =>
+  (values, run) =>
+    values.entries.every((entry: string) => {
+      const { answer, member } = findWrite(run, entry) ?? {};
+      return answer && answer.outcome !== 'ok' && check({ ...values, entry, answer, member }, run);
+    });
+
+const isLost = withoutOk(
+  ({ entry, holders = [] }, run) =>
+    listHolders(run, entry).join() === holders.join() &&
+    !couldWinWith(listMembers(run.world), getValue(entry)) &&
+    !hasCommitted({ world: repairAll(run, listMembers(run.world)) }, entry),
+);
+
+export const ELECTION_CHECKS = defineChecks('election', {
+  healthy: ({ leader, count }, run) => {
+    // The opening appears as the first leader wins, with its first messages on their way.
+    const isOpening = listTouches(run).length === 0 && !run.isLater;
+    const world = isOpening ? getWorldAt(run, run.at + ROUND_MICROS) : run.world;
+    return count === 5 && countLed({ world }, leader) === 5 && isWhole(run);
+  },
+  spareWire: ({ leader }, run) => countLed(run, leader) === 5 && !isWhole(run),
+  alone: ({ name }, run) => getRaft(run, name).config.voters.join() === name,
+  majorityLeft: ({ leader, count, total }, run) =>
+    total === 5 && count >= QUORUM && countLed(run, leader) === count,
+  unaware: ({ leader, old }, run) =>
+    countLed(run, leader) >= QUORUM &&
+    !areLinked(run.world, leader, old) &&
+    getRaft(run, old).lead === null &&
+    listNotes(run, 'role', old).some(({ to }) => to === 'leader'),
+  noLeader: (_, run) => !hasLeader(run),
+  noQuorum: ({ count, total, quorum, missing }, run) =>
+    listOn(run).length === count &&
+    total === 5 &&
+    quorum === QUORUM &&
+    missing > 0 &&
+    count + missing === QUORUM,
+  splitApart: ({ quorum }, run) =>
+    quorum === QUORUM &&
+    listOn(run).length >= QUORUM &&
+    listOn(run).every((name) => listSide(run, name).length < QUORUM),
+  allOff: ({ quorum }, run) => quorum === QUORUM && listOn(run).length === 0,
+
+  switchedOff: ({ member }, run) =>
+    isLastTouch(run, { do: 'crash', target: member.values.name }) &&
+    getRole(run, member.values.name) === 'off',
+  switchedOn: ({ name }, run) =>
+    isLastTouch(run, { do: 'restart', target: name }) && listOn(run).includes(name),
+  cutOff: ({ member }, run) =>
+    isLastTouch(run, { do: 'isolate', target: member.values?.name ?? member }),
+  partitioned: ({ names }, run) =>
+    NAMES.every(
+      (a) => names.includes(a) || names.every((b: string) => !areLinked(run.world, a, b)),
+    ),
+  wireCut: ({ from, to }, run) =>
+    isLastTouch(run, { do: 'cut', from, to }) && !areLinked(run.world, from, to),
+  wireHealed: ({ from, to }, run) =>
+    isLastTouch(run, { do: 'reconnect', from, to }) && areLinked(run.world, from, to),
+  reconnected: ({ name }, run) => NAMES.every((other) => areLinked(run.world, name, other)),
+  healed: (_, run) => isWhole(run),
+  wrote: ({ entry, name }, run) => isLastTouch(run, { member: name, value: getValue(entry) }),
+  wroteToLeader: ({ entry, name }, run) =>
+    isLastTouch(run, { member: name, value: getValue(entry) }) && leads(run, name),
+  timeoutSet: ({ seconds }, run) =>
+    isLastTouch(run, { to: seconds * 1e6 }) && getTimeout(run) === seconds * 1e6,
+  timeoutRange: ({ seconds, longest }, run) =>
+    listOn(run)
+      .map(
+        (name) => (getRaft(run, name).randomizedTimeout * getMember(run, name).config.tick) / 1e6,
+      )
+      .every((length) => length >= seconds && length <= longest),
+  // Every handle has a sentence of its own.
+  acted: () => false,
+  boots: ({ name }, run) =>
+    run.world.entities.get(`kubelet/${name}`) && getRole(run, name) === 'off',
+  leader: hadRole('leader'),
+  follower: hadRole('follower'),
+  precandidate: hadRole('precandidate'),
+  candidate: hadRole('candidate'),
+
+  silence: (_, run) => !NAMES.some((name) => leads(run, name)),
+  unheard: ({ name, leader }, run) =>
+    leads(run, leader) && listOn(run).includes(name) && !areLinked(run.world, name, leader),
+  stranded: ({ name, count, total }, run) =>
+    leads(run, name) && listSide(run, name).length === count && count < QUORUM && total === 5,
+  cannotCommit: ({ name, entry, count, quorum }, run) =>
+    leads(run, name) &&
+    listSide(run, name).length === count &&
+    count < quorum &&
+    quorum === QUORUM &&
+    !hasCommitted(run, entry),
+  twoLeaders: ({ old, leader }, run) =>
+    leads(run, old) &&
+    !leadsMajority(run, old) &&
+    leadsMajority(run, leader) &&
+    getRaft(run, old).term < getRaft(run, leader).term,
+  outdated: ({ leader, name, term }, run) =>
+    leads(run, leader) && getRaft(run, name).term === term && term > getRaft(run, leader).term,
+  stepsDown: ({ name }, run) =>
+    leads(getBefore(run), name) &&
+    !leads(run, name) &&
+    listNotes(run, 'quorumCheck', name, 0).some(({ passed }) => !passed),
+  deposed: ({ name, term }, run) =>
+    leads(getBefore(run), name) &&
+    !leads(run, name) &&
+    getRaft(run, name).term === term &&
+    getRaft(getBefore(run), name).term < term,
+  asksPreVotes: ({ name }, run) => hasTimedOut(run, name) && getRole(run, name) === 'precandidate',
+  asksVotes: ({ name, term }, run) =>
+    hasTimedOut(run, name) &&
+    getRole(run, name) === 'candidate' &&
+    getRaft(run, name).term === term,
+  rival: ({ name, first }, run) =>
+    hasTimedOut(run, name) &&
+    getRole(run, first).endsWith('candidate') &&
+    listSide(run, first).some((voter) => areLinked(run.world, name, voter)),
+  candidacy: ({ name, term }, run) =>
+    getRole(run, name) === 'candidate' &&
+    getRaft(run, name).term === term &&
+    countVotes(getBefore(run), name) === QUORUM - 1,
+  elected: ({ name, votes, total, term }, run) =>
+    leads(run, name) && getRaft(run, name).term === term && total === 5 && votes === QUORUM,
+  tooEarly: ({ name, voters, seconds }, run) =>
+    getTimeout(run) === seconds * 1e6 &&
+    areDecisive(run, name, voters) &&
+    voters.every((voter: string) =>
+      listNotes(run, 'ignored', voter, ROUND_MICROS).some(({ from }) => from === name),
+    ),
+  logBehind: ({ name, voters }, run) =>
+    areDecisive(run, name, voters) &&
+    voters.every(
+      (voter: string) => getLogRank(getMember(run, voter)) > getLogRank(getMember(run, name)),
+    ),
+  splitVote: ({ names }, run) =>
+    names.length > 1 &&
+    !hasLeader(run) &&
+    names.every(
+      (name: string) =>
+        getRole(run, name) === 'candidate' &&
+        getRaft(run, name).term === getRaft(run, names[0]).term,
+    ),
+  outOfReach: ({ name, votes, quorum }, run) =>
+    quorum === QUORUM && countVotes(run, name) === votes && listSide(run, name).length < QUORUM,
+  tooFewVotes: ({ name, quorum }, run) =>
+    quorum === QUORUM && getRaft(run, name).lead === null && countVotes(run, name) < QUORUM,
+  awaitsLeader: ({ name, leader }, run) =>
+    leadsMajority(run, leader) &&
+    getRaft(run, name).lead !== leader &&
+    getRaft(run, name).term <= getRaft(run, leader).term,
+  someAwaitLeader: ({ leader }, run) =>
+    leadsMajority(run, leader) &&
+    listSide(run, leader).some((name) => getRaft(run, name).lead !== leader),
+  awaitsRetry: ({ leader }, run) =>
+    listSide(run, leader).some((name) => isStalled(run, leader, name)),
+  rejoins: ({ names, leader, term }, run) =>
+    leads(run, leader) &&
+    names.every(
+      (name: string) => getRaft(run, name).lead === leader && getRaft(run, name).term === term,
+    ),
+  catchesUp: ({ leader }, run) =>
+    leadsMajority(run, leader) &&
+    listSide(run, leader).some((name) =>
+      [...getRaft(run, leader).log.entries].some(({ index }) => index > getRaft(run, name).commit),
+    ),
+  overwritten: ({ names }, run) =>
+    names.every((name: string) => {
+      const { at } = listNotes(run, 'truncate', name).at(-1);
+      const { log, commit } = getRaft({ world: getWorldAt(run, at - 1) }, name);
+      const gone = [...log.entries].filter(
+        ({ term }, i) => getRaft(run, name).log.entries.at(i)?.term !== term,
+      );
+      return gone.length > 0 && gone.every(({ index }) => index > commit);
+    }),
+
+  clientWaits: ({ name }, run) =>
+    listWrites(run).some(({ member, answer }) => member === name && !answer),
+  committed: ({ entries }, run) =>
+    entries.every(
+      (entry: string) =>
+        findWrite(run, entry)?.answer.outcome === 'ok' && listHolders(run, entry).length >= QUORUM,
+    ),
+  gaveUp: withoutOk(
+    ({ answer, member, name, seconds }, run) =>
+      member === name &&
+      answer.at - answer.sentAt === seconds * 1e6 &&
+      listSide({ world: getWorldAt(run, answer.at) }, name).length < QUORUM,
+  ),
+  writeFailed: withoutOk(({ answer, error }) => answer.text === error),
+  fates: (_, run) => hasLeader(run),
+  fatesWithoutLeader: (_, run) => !hasLeader(run),
+  committedAnyway: withoutOk(({ entry }, run) => hasCommitted(run, entry)),
+  undecided: withoutOk(
+    ({ entry, holders }, run) =>
+      listHolders(run, entry).join() === holders.join() &&
+      !hasCommitted(run, entry) &&
+      couldWinWith(listMembers(run.world), getValue(entry)),
+  ),
+  onItsWay: withoutOk(
+    ({ entry }, run) =>
+      listHolders(run, entry).length === 0 && isInNetwork(run.world, getValue(entry)),
+  ),
+  leftBehind: isLost,
+  lost: isLost,
+});

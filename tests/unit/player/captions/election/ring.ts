@@ -1,0 +1,66 @@
+/** The ring of `try-election`, for the harness of claims. */
+
+import { expect } from 'vitest';
+import { electionNarrator } from '../../../../../src/player/captions/election/narrator';
+import { listMembers } from '../../../../../src/sim/etcd/members';
+import { observeWorld } from '../../../../../src/sim/inspection/observer';
+import { raftTexts } from '../../../../../src/views/etcd/raftTexts';
+import { readRaftWorld } from '../../../../../src/views/etcd/raftWorld';
+import { layoutStage } from '../../../../../src/views/etcd/ring/layoutStage';
+import { area } from '../../../../../src/viz/geometry';
+import type { PictureAdapter } from '../../../../support/claims';
+import { isCommitted, listAllClaims } from '../replicaFacts';
+import { ELECTION_CHECKS } from './checks';
+
+const VERDICTS = /\.(committed|committedAnyway|undecided|onItsWay|leftBehind|lost)$/;
+const OUTAGES = /\.(noLeader|noQuorum|splitApart|allOff|fatesWithoutLeader)$/;
+
+export const RING: PictureAdapter = {
+  scenario: 'try-election',
+  narrator: electionNarrator,
+  startSeconds: 3,
+  maxStorySeconds: 110,
+  maxGestures: 8,
+  draw(history, now, random) {
+    const state = history.worldAt(history.getEventCountAt(now));
+    const objects = observeWorld(state, now, (id) => history.event(id), history.runContext);
+    return layoutStage({
+      bounds: area(0, 0, 969, 396),
+      texts: raftTexts.en,
+      reducedMotion: false,
+      isPlain: true,
+      canCut: true,
+      isChoosingWire: random() < 0.3,
+      world: readRaftWorld(objects),
+      now,
+    }).marks;
+  },
+  checks: ELECTION_CHECKS,
+  checkOutcome({ action }, story, { history, captions, until }) {
+    const [before, after] = [story[0], story.at(-1)].map(
+      (caption) =>
+        listMembers(history.worldAt(caption?.eventCount ?? 0))
+          .filter(({ status, raft }) => status === 'running' && raft.role === 'leader')
+          .sort((a, b) => b.raft.term - a.raft.term)[0]?.raft,
+    );
+    const ending = story.at(-1)?.claim?.key ?? '';
+    expect(OUTAGES.test(ending), 'the ending says whether etcd works').toBe(!after);
+    if (action.do !== 'electionTimeout') expect(ending).not.toBe('election.timeoutRange');
+    if (action.do !== 'put') expect(ending).not.toBe('election.committed');
+    if (after && after.term !== before?.term)
+      expect(listAllClaims(story)).toContainEqual({
+        key: 'election.elected',
+        values: expect.objectContaining({ name: after.id, term: after.term }),
+      });
+    if (action.do !== 'put') return;
+    const findVerdict = (told: typeof story) =>
+      listAllClaims(told).findLast(
+        ({ key, values }) =>
+          VERDICTS.test(key) && (values.entries as string[]).includes(`x=${action.value}`),
+      )?.key;
+    expect(story.map(({ kind }) => kind)).toContain('answer');
+    expect(findVerdict(story), 'what became of the write').toBeDefined();
+    const members = listMembers(history.worldAt(history.getEventCountAt(until)));
+    if (isCommitted(members, action.value)) expect(findVerdict(captions)).toContain('committed');
+  },
+};
