@@ -1,35 +1,14 @@
 /** The harness for claims passes true sentences, and finds each kind of fault. */
 
 import { expect, test } from 'vitest';
-import { electionNarrator } from '../../../../src/player/captions/election/narrator';
 import type { Narrator, NarratorContext } from '../../../../src/player/captions/types';
 import { listMembers } from '../../../../src/sim/etcd/members';
-import { observeWorld } from '../../../../src/sim/inspection/observer';
-import { raftTexts } from '../../../../src/views/etcd/raftTexts';
-import { readRaftWorld } from '../../../../src/views/etcd/raftWorld';
-import { layoutStage } from '../../../../src/views/etcd/ring/layoutStage';
-import { area } from '../../../../src/viz/geometry';
 import { findFalseClaims, type PictureAdapter } from '../../../support/claims';
+import { RING } from './election/ring';
 
 const ring: PictureAdapter = {
-  scenario: 'try-election',
-  narrator: electionNarrator,
-  startSeconds: 3,
-  maxStorySeconds: 110,
-  draw(history, now, random) {
-    const state = history.worldAt(history.getEventCountAt(now));
-    const objects = observeWorld(state, now, (id) => history.event(id), history.runContext);
-    return layoutStage({
-      bounds: area(0, 0, 969, 396),
-      texts: raftTexts.en,
-      reducedMotion: false,
-      isPlain: true,
-      canCut: true,
-      isChoosingWire: random() < 0.3,
-      world: readRaftWorld(objects),
-      now,
-    }).marks;
-  },
+  ...RING,
+  maxGestures: 4,
   checks: {
     'election.healthy': ({ leader }, { world }) =>
       listMembers(world).some(({ raft }) => raft.id === leader && raft.role === 'leader'),

@@ -12,7 +12,7 @@ const ONLY_COPY: Press[] = [
   [3.1, 'cut/e3'],
   [3.2, 'write'],
 ];
-const AGAIN = {
+const WRITE = {
   do: 'put',
   client: 'you',
   member: 'e3',
@@ -23,6 +23,11 @@ const AGAIN = {
 
 test.each<[string, Press[], string]>([
   ['a write without a quorum', WITHOUT_QUORUM, 'x=1 is stored on e3 and e5, and may still commit'],
+  [
+    'TCP still holds it',
+    quickly('cut/e1', { ...WRITE, member: 'e1', timeout: 5e5 }),
+    'x=1 is still on the way',
+  ],
   ['the quorum returns', [...WITHOUT_QUORUM, [9, 'power/e1']], 'x=1 is committed after all'],
   ['the quorum stays away', [...WITHOUT_QUORUM, [9, 'power/e5']], 'With 1 of 5 members on'],
   [
@@ -97,9 +102,9 @@ test.each<[string, Press[], string]>([
 
 test('an equal write that committed earlier does not count for a lost one', () => {
   const { captions } = playPresses(RING, booted, [
-    [3.1, AGAIN],
+    [3.1, WRITE],
     [4, 'cut/e3'],
-    [4.1, AGAIN],
+    [4.1, WRITE],
   ]);
   expect(captions.at(-1)?.sentence?.en).toContain('x=1 is lost');
 });

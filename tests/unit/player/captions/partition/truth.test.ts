@@ -37,6 +37,16 @@ test.each<[string, Press[], string]>([
     quickly('write', 'power/n1'),
     'etcd committed 11 after all',
   ],
+  [
+    'a read outlasts the next one',
+    [...quickly('power/n3', 'read'), [4, 'power/n3'], [6, 'read']],
+    'An earlier request',
+  ],
+  [
+    'Frankfurt stays behind',
+    [...quickly('power/n2', 'cut', 'write'), [3.2, 'power/n2'], [4, 'read']],
+    'Not all have the newest value',
+  ],
   ['a cut', quickly('cut'), 'etcd can work on n1 and n2 alone'],
   ['a cut in which nothing is missed', quickly('cut', 'cut'), 'nothing to catch up on'],
   ['a write across a heal', [...HEALED, [8.5, 'write']], 'caught up'],
