@@ -18,7 +18,7 @@ export const say = defineSentences('election', 'etcd', {
     ko: '{leader:이/가} 모든 멤버와 연결돼 있어 etcd는 그대로 동작해요. 팔로워 사이의 선은 선거 때만 필요해요.',
   },
   unaware: {
-    en: '{leader} now leads the majority. {old} no longer leads, and cannot hear its successor.',
+    en: '{leader} now leads the majority. {old} no longer leads, and gets no message from its successor.',
     ko: '이제 {leader:이/가} 과반수를 이끌어요. 리더였던 {old:은/는} 새 리더의 메시지를 받지 못해요.',
   },
   alone: {

@@ -27,14 +27,15 @@ export function findAwaited(teller: ElectionTeller): Wait | null {
   const { status, now } = teller;
   const elapsed = now - Math.max(teller.story.touchedAt, teller.memory.bootedAt);
   const [booting] = teller.memory.booting;
-  const clusterWait =
+  // Kubernetes writes all the time, so catching up would keep interrupting the client's countdown.
+  const wait =
     elapsed < MAX_TIMEOUTS * status.electionTimeout
       ? (describeStepDownWait(teller) ??
         describeTimerWait(teller) ??
         describeRejoinWait(teller) ??
+        describeClientWait(teller) ??
         describeCatchUpWait(teller))
-      : null;
-  const wait = clusterWait ?? describeClientWait(teller);
+      : describeClientWait(teller);
   if (wait || booting === undefined || elapsed > MAX_BOOT_MICROS) return wait;
   return {
     kind: 'boot',
@@ -124,11 +125,11 @@ function describeRejoinWait({ status, memory }: ElectionTeller): Wait | null {
   };
 }
 
-function describeCatchUpWait({ status: { leader, running } }: ElectionTeller): Wait | null {
+function describeCatchUpWait({ status: { leader, running }, memory }: ElectionTeller): Wait | null {
   if (!leader) return null;
-  const isBehind = running.some(
-    ({ name, commit }) => leader.peers.includes(name) && commit < leader.lastIndex,
-  );
+  const hasOpenWrite = memory.unconfirmed.some(({ fate }) => fate.verdict === 'open');
+  const goal = hasOpenWrite ? leader.lastIndex : leader.commit;
+  const isBehind = running.some(({ name, commit }) => leader.peers.includes(name) && commit < goal);
   if (!isBehind) return null;
   return {
     kind: 'catchUp',

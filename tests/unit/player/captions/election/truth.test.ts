@@ -59,7 +59,7 @@ test.each<[string, Press[], string]>([
     [...ONLY_COPY, [3.415, { do: 'crash', target: 'e3', signal: 'KILL' }], [3.6, { do: 'heal' }]],
     'x=1 is committed after all',
   ],
-  ['the leader is cut off', quickly('cut/e3'), 'e3 no longer leads, and cannot hear its successor'],
+  ['the leader is cut off', quickly('cut/e3'), 'e3 no longer leads'],
   [
     'a short cut',
     [
