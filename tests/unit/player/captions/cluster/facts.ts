@@ -127,8 +127,8 @@ export function readFacts({ history, world, at }: Pick<ClaimContext, 'history' |
           ),
       ),
     hasTimer: (start: string) =>
-      [...world.entities.values()].some(({ timers }) =>
-        [...timers.keys()].some((key) => key.startsWith(start)),
+      [...world.entities.keys()].some((id) =>
+        [...(world.entities.get(id)?.timers.keys() ?? [])].some((key) => key.startsWith(start)),
       ),
   };
 }
