@@ -186,3 +186,12 @@ test("a script keeps its verdict by pinning a level's revision", async () => {
   expect(await play('#/lab/be-controller-count?r=9aa04d78')).toBe(0);
   expect(await play('be-controller-count')).toBe(1);
 });
+
+test.each([
+  ['', undefined],
+  ['&e=20', 20],
+])('a pinned lab has the engine of its link, not of its revision: "%s"', async (query, engine) => {
+  const link = `#/lab/be-controller-count?r=9aa04d78${query}`;
+  const { input } = Object(await loadInput(link, { seed: null, until: null }));
+  expect(input.scenario.cluster.etcd.startEngine).toBe(engine);
+});

@@ -81,7 +81,7 @@ export function withLinkEngine(
   { engine: savedWith, startEngine }: LinkViewState,
   document: unknown,
 ): Scenario {
-  if (startEngine === undefined && isArchivedEngine(savedWith)) return scenario;
+  if (startEngine === undefined && isArchivedEngine(savedWith) && !scenario.lab) return scenario;
   const engine = findWorkEngine({ startEngine, savedWith, document });
   const started = withWorkEngine(scenario, engine);
   // A lesson's own commands ran with that engine too. Lower numbers would change the fingerprint.
