@@ -77,6 +77,37 @@ test.each([
   expect([exit, stderr]).toEqual([code, expect.stringMatching(/cut .*actions.* are missing/)]);
 });
 
+test('an attempt without a fingerprint reports every cut from its engine on', async () => {
+  const link = LEVEL.replace(/&h=\w+/, '');
+  expect((await parseLink(link)).problems).toEqual([]);
+  for (const cut of listCuts(link, '&e'))
+    expect((await parseLink(cut)).problems.some(isLoss), cut).toBe(true);
+});
+
+test('half of the number 15 is reported without a fingerprint', async () => {
+  const { link, problems } = await parseLink('#/s/playground?t=10s&e=1');
+  expect([link.view.engine, problems.some(isLoss)]).toEqual([undefined, true]);
+});
+
+test.each<[string, (link: string) => string]>([
+  ['&amp;, then encoded', (link) => encodeURIComponent(link.replaceAll('&', '&amp;'))],
+  ['&#38;, then encoded', (link) => encodeURIComponent(link.replaceAll('&', '&#38;'))],
+  ['&#038;', (link) => link.replaceAll('&', '&#038;')],
+  ['&amp%3B', (link) => link.replaceAll('&', '&amp%3B')],
+  ['%26', (link) => link.replaceAll('&', '%26')],
+  ["Markdown's escapes", (link) => link.replace(/[_~&-]/g, '\\$&')],
+  ['a final slash', (link) => `${link}/`],
+])('a whole link with %s loses nothing', async (_, mangle) => {
+  for (const link of [RUN, LEVEL, '#/s/rollout?t=1s&with=--a%3Db%26c%3Dd-'])
+    expect(await parseLink(mangle(link))).toEqual(await parseLink(link));
+});
+
+test('an ampersand within a value stays there', async () => {
+  expect((await parseLink('#/s/rollout?with=--a%26t%3D1')).link.view).toEqual({
+    option: '--a&t=1',
+  });
+});
+
 test('half of the number 21 is not taken for engine 2', async () => {
   expect((await parseLink(cutBefore(RUN, '1&r='))).link.view.engine).toBeUndefined();
 });

@@ -14,8 +14,8 @@ export const CUT_SHORT: LinkProblem = {
 /** The beginning of a value whose length is fixed, or no value, which only `mn` may have. */
 const UNFINISHED_VALUE =
   /^(?:(?!mn)\w+=|h=t[\da-f]{0,7}|r=[\da-f]{1,7}|se=\d|v=\d+\.?|w=[\da-z]{1,6}(?:~[\w-]{0,47})?)$/;
-/** Engines with one digit had another kind of fingerprint, so this one has lost a digit. */
-const UNFINISHED_ENGINE = /(?:^|&)[ch]=t[^&]+&e=[12]$/;
+/** Engine 1 was never released, and engine 2 had another kind of fingerprint. */
+const UNFINISHED_ENGINE = /(?:^|&)(?:e=1|[ch]=t[^&]+&e=2)$/;
 
 /** Returns the query without an unfinished engine number, or null if nothing points to a cut. */
 export function trimCutQuery(
@@ -34,6 +34,7 @@ export function trimCutQuery(
   if (isUnfinished) return query;
   if (UNFINISHED_ENGINE.test(query)) return pairs.slice(0, -1).join('&');
   const isLab = route.kind === 'custom' ? 'lab' in Object(route.document) : route.kind === 'lab';
-  // These fingerprints are only written beside actions.
-  return has('c') || (isLab && has('h')) ? query : null;
+  // These parameters are only written beside actions. An attempt may lack its fingerprint.
+  const isAttempt = isLab && (has('h') || (has('seed') && has('e')));
+  return has('c') || isAttempt ? query : null;
 }

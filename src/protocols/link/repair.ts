@@ -10,9 +10,8 @@ export function repairLink(text: string): string {
     stripMarkup(unwrapLines(stripHtmlEntities(unescapeText(text)))),
   );
   const fragment = extractFragment(cleaned);
-  // A second question mark comes from a service that appended its own parameters.
   const queryStart = fragment.indexOf('?') + 1;
-  const query = queryStart === 0 ? '' : fragment.slice(queryStart).replaceAll('?', '&');
+  const query = queryStart === 0 ? '' : restoreAmpersands(fragment.slice(queryStart));
   const pairs = query.split('&').filter((pair) => pair !== '' && !TRACKING_PARAM.test(pair));
   const path = queryStart === 0 ? fragment : fragment.slice(0, queryStart - 1);
   return pairs.length === 0 ? path : `${path}?${pairs.join('&')}`;
@@ -33,11 +32,12 @@ const INVISIBLE_CHARS =
  * the link.
  */
 const TRAILING_JUNK =
-  /(?:[\s.,;:!'"”’»>\]}、。…*~`）」』]|(?<=\w)\/|%(?:3cbr\/?%3e|20|22|3e|60|e2%80%(?:9[9d]|a6)|c2%bb|ef%bc%89|e3%80%8[12df]))$/i;
+  /(?:[\s.,;:!'"”’»>\]}、。…*~`）」』]|(?<=[\w-])\/|%(?:3cbr\/?%3e|20|22|3e|60|e2%80%(?:9[9d]|a6)|c2%bb|ef%bc%89|e3%80%8[12df]))$/i;
 const HANGUL_SYLLABLE = /(?:[가-힣]|%e[a-d]%[89ab][\da-f]%[89ab][\da-f])$/i;
 /** The two patterns above read at most this many characters from the end. */
 const MAX_SUFFIX_CHARS = 12;
 const MAX_ENCODING_LAYERS = 5;
+const ESCAPED_AMPERSAND = /&(?:amp;|#0*38;|#x0*26;)+/gi;
 const TRACKING_PARAM =
   /^(?:fbclid|gclid|dclid|msclkid|igshid|igsh|mc_[ce]id|twclid|yclid|utm_\w+)=/i;
 /** The first segment of every address. */
@@ -57,11 +57,14 @@ const ENCODED_SEPARATOR = /%(?:25)*(?:23|3f)|^(?!\/s\/).*%(?:25)*2f/i;
 /** Outlook, Google and similar services wrap the whole URL in a redirect parameter. */
 const REDIRECT_URL = /https?:\/\/[^\s#]{0,1000}?[?&](?:amp;)?\w+=(https?%3a[^\s&#]+)\S*/i;
 
-/** Unwraps a redirect URL, undoes JSON string escapes, and removes invisible characters. */
+/** Unwraps a redirect URL, undoes JSON and Markdown escapes, and removes invisible characters. */
 function unescapeText(text: string): string {
   const inner = safeDecode(REDIRECT_URL.exec(text)?.[1] ?? '');
   const link = LINK_START.test(inner) && !/#\/./.test(text) ? inner : text;
-  return link.replace(INVISIBLE_CHARS, '').replaceAll('\\u0026', '&').replaceAll('\\/', '/');
+  return link
+    .replace(INVISIBLE_CHARS, '')
+    .replaceAll('\\u0026', '&')
+    .replace(/\\([/_~&-])/g, '$1');
 }
 
 /**
@@ -76,7 +79,7 @@ function stripMarkup(text: string): string {
 /** Undoes an HTML editor's `&amp;`, even if it was applied twice. */
 function stripHtmlEntities(text: string): string {
   return text
-    .replace(/&(?:amp;|#38;|#x26;)+/gi, '&')
+    .replace(ESCAPED_AMPERSAND, '&')
     .replace(/&(?:lt|gt|quot|apos|nbsp|#\d+|#x[\da-f]+);/gi, ' ')
     .replace(/&amp$/i, '');
 }
@@ -156,9 +159,17 @@ function isEncodedQuery(path: string, query: string): boolean {
   return !hasRoute && /%(?:25)*23%(?:25)*2f/i.test(query);
 }
 
-/** A cut may have left half of an escape at the end. */
+/** A cut may have left half of an escape at the end, and the layer may have hidden `&amp;`. */
 function decodeLayer(text: string): string {
-  return safeDecode(text.replace(/%[\da-f]?$/i, ''));
+  return safeDecode(text.replace(/%[\da-f]?$/i, '')).replace(ESCAPED_AMPERSAND, '&');
+}
+
+/**
+ * A second question mark comes from a service that appended its own parameters. `%26` before a
+ * plain `=` is no part of a value, where both would be encoded.
+ */
+function restoreAmpersands(query: string): string {
+  return query.replace(/\?|(?:&|%(?:25)*26)(?:amp(?:;|%3b))*(?=\w+=)/gi, '&');
 }
 
 function safeDecode(text: string): string {
