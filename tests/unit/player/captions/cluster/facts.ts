@@ -127,8 +127,9 @@ export function readFacts({ history, world, at }: Pick<ClaimContext, 'history' |
           ),
       ),
     hasTimer: (start: string) =>
-      [...world.entities.keys()].some((id) =>
-        [...(world.entities.get(id)?.timers.keys() ?? [])].some((key) => key.startsWith(start)),
+      [...world.queue.items()].some(
+        ({ to, key, seq }) =>
+          key.startsWith(start) && world.entities.get(to)?.timers.get(key) === seq,
       ),
   };
 }
