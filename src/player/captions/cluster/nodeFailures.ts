@@ -133,16 +133,21 @@ export function findNodeWait(status: Status): Wait | null {
       countdown: createCountdown(LABELS.untilNotReady, wait.until),
     };
   }
-  const pod = status.pods.find(({ metadata }) => metadata.name === wait?.subject);
-  if (wait !== undefined && pod !== undefined) {
-    const node = pod.spec.nodeName ?? '';
-    const others = listLostNodes(status)
-      .map(({ name }) => name)
-      .filter((name) => !isNodeReady(status, name) && hasPods(status, name));
-    const names = [...new Set([node, ...others])].sort();
+  // A pod that was deleted on a lost node has an eviction timer too, which may be the first.
+  const pod = [...status.pods, ...status.terminatingPods].find(
+    ({ metadata }) => metadata.name === wait?.subject,
+  );
+  const notReady = listLostNodes(status)
+    .map(({ name }) => name)
+    .filter((name) => !isNodeReady(status, name));
+  const names = [...new Set([pod?.spec.nodeName ?? '', ...notReady])].filter((name) =>
+    hasPods(status, name),
+  );
+  const [node] = names;
+  if (wait !== undefined && pod !== undefined && node !== undefined) {
     return {
       kind: 'awaitEviction',
-      sentence: say('awaitsEviction', { node: nameNodes(names) }),
+      sentence: say('awaitsEviction', { node: nameNodes(names.toSorted()) }),
       subjects: [...names.map((name) => `node/${name}`), getPodId(pod), 'controller-manager'],
       details: { note: { on: 'controller-manager', text: LABELS.waitsFor(node) } },
       countdown: createCountdown(LABELS.untilEviction, wait.until),
@@ -155,5 +160,7 @@ export function findNodeWait(status: Status): Wait | null {
   );
   if (untainted !== undefined && status.nodes.some(isReady))
     return { kind: 'awaitTaint', subjects: [`node/${untainted.metadata.name}`] };
-  return wait === undefined ? null : { kind: 'awaitWork', subjects: ['controller-manager'] };
+  return wait === undefined || pod !== undefined
+    ? null
+    : { kind: 'awaitWork', subjects: ['controller-manager'] };
 }

@@ -57,6 +57,14 @@ export function listAnswers(
         ]
       : listOutages(status, status.outage, memory);
   const questions: Question[] = ['outage', ...memory.questions];
+  // Pods that a lost node has left unfinished are part of its answer.
+  if (
+    questions.includes('node') &&
+    isAvailable(status, 'node') &&
+    countReadyPods(status) < status.pods.length &&
+    listSilentNodes(status).length === 0
+  )
+    questions.push('pods');
   const asked = questions.map((question) =>
     summaries.find(({ answers }) => answers.includes(question)),
   );
@@ -123,14 +131,14 @@ function listStalls(status: Status): Summary[] {
   if (manager && wants !== has)
     stalls.push({
       text: say('uncorrected', { cause: manager, wants, has }),
-      answers: ['pods', 'controller-manager'],
+      answers: ['pods', 'return', 'controller-manager'],
     });
   const count = status.pods.filter(({ spec }) => !spec.nodeName).length;
   const scheduler = describeAbsence(status, 'scheduler');
   if (scheduler && count > 0 && status.nodes.some(isReady))
     stalls.push({
       text: say('unscheduled', { cause: scheduler, count }),
-      answers: ['pods', 'scheduler'],
+      answers: ['pods', 'return', 'scheduler'],
     });
   const cloud = describeAbsence(status, 'cloud-controller-manager');
   if (cloud && status.nodes.some(isUninitialized))
@@ -164,11 +172,12 @@ function listNodeLosses(status: Status, { result }: ClusterMemory): Summary[] {
       },
     ];
   if (first === undefined || listSilentNodes(status).length > 0) return [];
-  if (!pods.every((pod) => isReady(pod) && isOnWorkingNode(status, pod))) return [];
   const cause =
     lost.length > 1
       ? say('nodesLost', { count: lost.length })
       : say(first.isOn ? 'isCut' : 'isOff', { name: first.name });
+  if (!pods.every((pod) => isReady(pod) && isOnWorkingNode(status, pod)))
+    return [{ text: say('noPodsThere', { cause }), answers: ['node'] }];
   const text = say(pods.length === 0 ? 'noPodsThere' : 'readyElsewhere', {
     cause,
     count: pods.length,

@@ -263,7 +263,7 @@ const CHECKS: Record<string, Check> = {
   allNodesOff: (_, f) => f.nodes.every(f.isOff) && f.listNotes('evicted', 0, 3).length === 0,
   allNodesCut: (_, f) =>
     !f.nodes.some(f.works) && f.nodes.some(f.isCut) && f.listNotes('evicted', 0, 3).length === 0,
-  noPodsThere: (_, f) => f.pods.length === 0 && !f.lostNodes.some(f.isReady),
+  noPodsThere: (_, f) => f.lostNodes.length > 0 && !f.lostNodes.some(f.isReady),
   readyElsewhere: ({ count }, f) => count === f.readyPods.length && !f.lostNodes.some(f.hasPods),
   stillRuns: ({ node }, f) =>
     all(

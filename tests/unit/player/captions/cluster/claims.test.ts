@@ -70,6 +70,16 @@ test.each<[string, Press[][], RegExp]>([
     [at(22, ...power('scheduler', 'cloud'), 'decrease/')],
     /2 pods are Ready.*no load balancer.*would get no node/,
   ],
+  [
+    'a lost node holds a deleted pod',
+    [at(22, ...plus(3)), at(30, 'cut/node-a', 'delete/')],
+    /gives up on node-a.*6 pods are Ready elsewhere/,
+  ],
+  [
+    'a node dies without a scheduler',
+    [at(22, ...power('scheduler', 'node-a'))],
+    /no new pod goes there.*1 pod stays Pending/,
+  ],
 ])(
   'the story is true and complete when %s',
   (name, presses, answer) => {
