@@ -67,7 +67,7 @@ test("the level query plays the run's seed, and the request's scenario if it has
   const request = { moves: null };
   const plays = new Set<string>();
   for (const [seed, requested] of [[1], [2], [2, other]] as const) {
-    const history = { input: { scenario, seed }, modules } as History;
+    const history = { input: { scenario, seed, actions: [] }, modules } as unknown as History;
     const play = await queryLevel(history, {
       ...request,
       ...(requested && { scenario: requested }),
