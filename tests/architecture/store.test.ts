@@ -9,6 +9,7 @@ const SMALL_STORES = [
   'consoleStore',
   'findStore',
   'handedGuide',
+  'markStore',
   'offlineStatusStore',
   'ownCourse',
   'playbackStore',

@@ -16,7 +16,7 @@ export function StoryBar(): ReactElement {
   const { store, session } = useOrrery();
   const story = useMemo(() => new Story({ store, session }), [store, session]);
   useEffect(() => story.start(), [story]);
-  const hasMarks = useStore(story.view, ({ marks }) => marks.length > 0);
+  const hasMarks = useStore(story.markStore, ({ marks }) => marks.length > 0);
   return (
     <div className="story-bar">
       <PlaybackButtons />

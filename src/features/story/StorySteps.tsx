@@ -17,7 +17,7 @@ const PRELOADED_COMMANDS = 3;
 const PRELOAD_DELAY_MS = 600;
 
 export default function StorySteps({ story }: { readonly story: Story }): ReactElement {
-  const { marks, current } = useStore(story.view);
+  const { marks, current } = useStore(story.markStore);
   const context = useWordingContext(
     useMemo(() => marks.flatMap((mark) => (mark.kind === 'step' ? mark.step.rows : [])), [marks]),
   );

@@ -22,7 +22,10 @@ interface StoryView {
 
 export class Story {
   /** Changes with the sentence, not with each frame. */
-  readonly view: StoreApi<StoryView> = createStore<StoryView>(() => ({ marks: [], current: -1 }));
+  readonly markStore: StoreApi<StoryView> = createStore<StoryView>(() => ({
+    marks: [],
+    current: -1,
+  }));
   /** The steps of typed commands, by the time of their action. The store has only one command's. */
   private readonly commands = new Map<number, CommandSteps>();
   private seen: State | null = null;
@@ -80,12 +83,12 @@ export class Story {
 
   private updateView(hasNewMarks: boolean): void {
     const state = this.services.store.getState();
-    const shown = this.view.getState();
+    const shown = this.markStore.getState();
     const marks = hasNewMarks
       ? listStoryMarks(getUserActions(state), state.captions.list, this.commands)
       : shown.marks;
     const current = findCurrentMark(marks, state);
-    if (hasNewMarks || current !== shown.current) this.view.setState({ marks, current });
+    if (hasNewMarks || current !== shown.current) this.markStore.setState({ marks, current });
   }
 
   /** Captions and a command's steps each step among themselves. This joins them up. */
@@ -93,7 +96,7 @@ export class Story {
     const state = this.services.store.getState();
     // A scenario's own events lie between the actions, and are worth stepping through.
     if (!hasTries(state) && !(state.run && isPlayground(state.run.input.scenario))) return false;
-    const { marks, current } = this.view.getState();
+    const { marks, current } = this.markStore.getState();
     const from = marks[current];
     // A first step that is the action's own event has no earlier moment for the action's mark.
     const isAtAction =

@@ -38,7 +38,7 @@ async function openStory(query = '') {
   const app = await openPlayedApp(`#/s/try-election${query}`);
   const story = new Story(app);
   story.start();
-  return { ...app, story, getView: story.view.getState };
+  return { ...app, story, getView: story.markStore.getState };
 }
 
 /** A touch, a command with steps, and another touch. */
@@ -159,7 +159,7 @@ describe('the marks', () => {
     await session.touch(crash('e1'));
     await playUntil(says(NOTICED));
     let changeCount = 0;
-    story.view.subscribe(() => {
+    story.markStore.subscribe(() => {
       changeCount += 1;
     });
     await playUntil(says('result'));
