@@ -137,6 +137,13 @@ test("a command keeps the assignment's tools once a later release has tagged it"
   expect(await grade(guide?.document, { actions })).toEqual([10, 0]);
 });
 
+test('work of 1.7.0 that passes on neither engine gets the better partial grade', async () => {
+  const unmet = { id: 'two', text: 'Two are ready.', expect: [{ path: 'pods.ready', equals: 2 }] };
+  const goals = [...PROBED_LAB.lab.goals, unmet];
+  const document = { ...PROBED_LAB, lab: { ...PROBED_LAB.lab, goals } };
+  expect(await grade(document, { actions: RESTART, engine: 21, ...sawOn170() })).toEqual([5, 1]);
+});
+
 test('work that fails on both engines gets no doubt', async () => {
   expect(await grade(PROBED_LAB, { actions: type('ls'), engine: 21, ...sawOn170() })).toEqual([
     0, 0,

@@ -28,6 +28,11 @@ test.each<[string, Press[], string]>([
     quickly('cut/e1', { ...WRITE, member: 'e1', timeout: 5e5 }),
     'x=1 is still on the way',
   ],
+  [
+    'the client gives up just before the commit',
+    quickly({ ...WRITE, timeout: 2e4 }),
+    'x=1 is committed after all',
+  ],
   ['the quorum returns', [...WITHOUT_QUORUM, [9, 'power/e1']], 'x=1 is committed after all'],
   ['the quorum stays away', [...WITHOUT_QUORUM, [9, 'power/e5']], 'With 1 of 5 members on'],
   [
