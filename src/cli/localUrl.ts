@@ -27,6 +27,8 @@ export async function buildLocalUrl(
   const view = {
     ...(lastAt > scenario.until && { until: lastAt }),
     ...(seed !== scenario.seed && { seed }),
+    // A document need not name its engine. On a lab, the engine alone would pass for a cut attempt.
+    ...(route.kind === 'custom' && scenario.lab === undefined && { engine: ENGINE }),
     ...(scenario.workEngine !== undefined && { engine: ENGINE, startEngine: scenario.workEngine }),
     ...(actions.length > 0 && {
       ...(await fingerprintResult(input, lastAt)),

@@ -8,7 +8,7 @@ import { listDoubts, sumPoints } from '../../src/scenario/grading/grades';
 import { readGuides } from '../../src/scenario/guides/readGuides';
 import { computeRevision } from '../../src/scenario/revisions';
 import { gradeFiles } from '../support/grading';
-import { PROBED_LAB } from '../support/olderLabs';
+import { PROBED_CLUSTER, PROBED_LAB } from '../support/olderLabs';
 import { runScript } from './commandLine';
 
 const TODAY = Number(ENGINE);
@@ -81,10 +81,10 @@ const [guide] = readGuides(
 ).guides;
 
 /** Returns the points and the number of doubts. An assignment of 1.3.0 names no engine. */
-async function grade(document: unknown, work: object, setOn?: number) {
+async function grade(document: unknown, work: object, setOn?: number, version = 2) {
   const lab = Object(document);
   const { engine: _, ...undated } = createAssignment({ id: 'a', title: 'A', labs: [lab] });
-  const assignment = { ...undated, ...(setOn && { engine: setOn }) };
+  const assignment = { ...undated, version, ...(setOn && { engine: setOn }) };
   const handIn = createHandIn(assignment, 's1', [
     {
       lab: lab.metadata.name,
@@ -142,6 +142,20 @@ test('work of 1.7.0 that passes on neither engine gets the better partial grade'
   const goals = [...PROBED_LAB.lab.goals, unmet];
   const document = { ...PROBED_LAB, lab: { ...PROBED_LAB.lab, goals } };
   expect(await grade(document, { actions: RESTART, engine: 21, ...sawOn170() })).toEqual([5, 1]);
+});
+
+test.each([21, TODAY])(
+  'work of engine %i on an assignment of the first format is also replayed on engine 20',
+  async (engine) => {
+    const { engine: _, ...undated } = PROBED_LAB;
+    expect(await grade(undated, { actions: RESTART, engine }, undefined, 1)).toEqual([10, 1]);
+  },
+);
+
+test('the link to a document without actions names its engine', async () => {
+  const { engine: _, ...undated } = PROBED_CLUSTER;
+  const { stdout } = await runScript('sim', ['-', '--link'], Buffer.from(JSON.stringify(undated)));
+  expect(stdout).toContain(`e=${ENGINE}`);
 });
 
 test('work that fails on both engines gets no doubt', async () => {

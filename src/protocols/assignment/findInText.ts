@@ -73,8 +73,10 @@ function findPayloads(text: string, routes: string): string[][] {
     // Redirects, HTML and JSON each escape a slash in their own way.
     .replace(/%(?:25){0,3}2f|&#x2f;|&#0?47;|&sol;|\\\//gi, '/')
     .replace(/%(?:25){0,3}2d|&#x2d;|&#0?45;/gi, '-')
-    // Break opportunities, and the soft line breaks of quoted-printable mail.
-    .replace(/<wbr ?\/?>|&shy;|&#8203;|[\u00ad\u200b-\u200f\u2060\ufeff]|=\n/gi, '');
+    .replace(/%(?:25){0,3}2e/gi, '.')
+    .replace(/%(?:25){0,3}5f/gi, '_')
+    // Break opportunities, encoded line breaks, and the soft ones of quoted-printable mail.
+    .replace(/<wbr ?\/?>|&shy;|&#8203;|[\u00ad\u200b-\u200f\u2060\ufeff]|%0[ad]|=\n/gi, '');
   const start = new RegExp(
     `(?:#|%23)/(?:${routes})/|/(?:${routes})/(?=\\d{1,6}\\.[\\w-]{8})`,
     'gi',

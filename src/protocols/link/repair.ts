@@ -9,11 +9,12 @@ export function repairLink(text: string): string {
   const cleaned = stripTrailingJunk(
     stripMarkup(unwrapLines(stripHtmlEntities(unescapeText(text)))),
   );
-  const fragment = extractFragment(cleaned);
+  // Parameters that were appended to an address without a query begin with `&`.
+  const fragment = extractFragment(cleaned).replace(/^([^?&]*)&(?=\w+=)/, '$1?');
   const queryStart = fragment.indexOf('?') + 1;
   const query = queryStart === 0 ? '' : restoreAmpersands(fragment.slice(queryStart));
   const pairs = query.split('&').filter((pair) => pair !== '' && !TRACKING_PARAM.test(pair));
-  const path = queryStart === 0 ? fragment : fragment.slice(0, queryStart - 1);
+  const path = repairPath(queryStart === 0 ? fragment : fragment.slice(0, queryStart - 1));
   return pairs.length === 0 ? path : `${path}?${pairs.join('&')}`;
 }
 
@@ -23,10 +24,11 @@ export function containsLink(text: string): boolean {
 }
 
 /**
- * Soft hyphens, joiners, direction marks and byte order marks, both literal and percent-encoded.
+ * Soft hyphens, joiners, direction marks and byte order marks, both literal and percent-encoded,
+ * and encoded line breaks.
  */
 const INVISIBLE_CHARS =
-  /[\u00ad\u200b-\u200f\u202a-\u202e\u2060-\u2064\ufeff]|%(?:c2%ad|e2%80%(?:8[b-f]|a[a-e])|e2%81%a[0-4]|ef%bb%bf)/gi;
+  /[\u00ad\u200b-\u200f\u202a-\u202e\u2060-\u2064\ufeff]|%(?:0[ad]|c2%ad|e2%80%(?:8[b-f]|a[a-e])|e2%81%a[0-4]|ef%bb%bf)/gi;
 /**
  * Trailing punctuation and brackets from the surrounding text. `…` marks where a program truncated
  * the link.
@@ -57,14 +59,26 @@ const ENCODED_SEPARATOR = /%(?:25)*(?:23|3f)|^(?!\/s\/).*%(?:25)*2f/i;
 /** Outlook, Google and similar services wrap the whole URL in a redirect parameter. */
 const REDIRECT_URL = /https?:\/\/[^\s#]{0,1000}?[?&](?:amp;)?\w+=(https?%3a[^\s&#]+)\S*/i;
 
-/** Unwraps a redirect URL, undoes JSON and Markdown escapes, and removes invisible characters. */
+/** The parameters whose values are a user's own text, in which `&` and `=` are encoded. */
+const TEXT_PARAM = /^(?:mn|with)=/;
+
+/** Unwraps redirect URLs, undoes JSON and Markdown escapes, and removes invisible characters. */
 function unescapeText(text: string): string {
-  const inner = safeDecode(REDIRECT_URL.exec(text)?.[1] ?? '');
-  const link = LINK_START.test(inner) && !/#\/./.test(text) ? inner : text;
-  return link
+  return unwrapRedirects(text)
     .replace(INVISIBLE_CHARS, '')
     .replaceAll('\\u0026', '&')
     .replace(/\\([/_~&-])/g, '$1');
+}
+
+/** A link that was forwarded twice has one redirect inside another. */
+function unwrapRedirects(text: string): string {
+  let link = text;
+  for (let layer = 0; layer < MAX_ENCODING_LAYERS && !/#\/./.test(link); layer += 1) {
+    const inner = safeDecode(REDIRECT_URL.exec(link)?.[1] ?? '');
+    if (!LINK_START.test(inner) && !/#\/|%23%2f/i.test(inner)) break;
+    link = inner;
+  }
+  return link;
 }
 
 /**
@@ -136,6 +150,13 @@ function extractFragment(text: string): string {
   return fragment.slice(Math.max(0, fragment.search(BARE_ROUTE)));
 }
 
+/** Some encoders escape the characters that need no escape, and hide a trailing slash or dot. */
+function repairPath(path: string): string {
+  return path
+    .replace(/%(?:25)*(2d|2e|5f|7e)/gi, (_, code: string) => decodeURIComponent(`%${code}`))
+    .replace(/(?<=[\w-])[./]$/, '');
+}
+
 /**
  * Removes layers of percent-encoding until the separators are plain. It stops there, because the
  * values have a layer of their own.
@@ -166,10 +187,14 @@ function decodeLayer(text: string): string {
 
 /**
  * A second question mark comes from a service that appended its own parameters. `%26` before a
- * plain `=` is no part of a value, where both would be encoded.
+ * plain `=` is no part of a value, where both would be encoded. Only a user's text has the two.
  */
 function restoreAmpersands(query: string): string {
-  return query.replace(/\?|(?:&|%(?:25)*26)(?:amp(?:;|%3b))*(?=\w+=)/gi, '&');
+  return query
+    .replace(/\?|(?:&|%(?:25)*26)(?:amp(?:;|%3b))*(?=\w+=)/gi, '&')
+    .split('&')
+    .map((pair) => (TEXT_PARAM.test(pair) ? pair : pair.replace(/%26\w+%3d.*/i, decodeLayer)))
+    .join('&');
 }
 
 function safeDecode(text: string): string {

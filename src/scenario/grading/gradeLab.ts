@@ -83,12 +83,12 @@ async function gradeOnOwnEngine(job: LabJob): Promise<LabGrade> {
 }
 
 /**
- * Release 1.7.0 ran older assignments on its own engine, where the right answer could fail. Such
- * work gets the better of the two grades.
+ * Release 1.7.0 ran older assignments on its own engine, where the right answer could fail, and
+ * every release does that with the first format. Such work gets the better of the two grades.
  */
 async function replayOnBothEngines(job: LabJob): Promise<LabGrade> {
   const grade = await replayAsHandedIn(job);
-  const actions = moveToOtherEngine(job);
+  const actions = job.lab.isPersonal ? moveToOtherEngine(job) : moveToEngineOf130(job, grade);
   if (actions === null) return grade;
   // What the student saw on one engine says nothing about the other.
   const { seen: _, ...work } = job.work;
@@ -110,6 +110,12 @@ function moveToOtherEngine({ lab, work }: LabJob): unknown[] | null {
   // Older work without a command was judged on the engine of 1.7.0 when it was handed in there.
   const wasMoved = work.seen?.engine === ENGINE_OF_170 && !work.actions.some(isPackedCommand);
   return wasMoved ? [...markOlderWork(work.actions, ENGINE_OF_170)] : null;
+}
+
+/** Returns the actions for a second replay on an assignment of the first format, if one can help. */
+function moveToEngineOf130({ work }: LabJob, { result }: LabGrade): unknown[] | null {
+  if (result !== 'not passed' || (work.engine ?? 0) <= ENGINE_OF_130) return null;
+  return markOlderWork(replaceEngineOf170(work.actions, ENGINE_OF_130), ENGINE_OF_130);
 }
 
 /**

@@ -131,8 +131,8 @@ export const REASONS = {
     ko: '학생이 쓴 Orrery 1.3.0과 똑같이 채점했지만, 1.2.0의 도구로는 검사를 더 많이 통과해요. 1.3.0 이전에 낸 과제라면 풀이를 열어 보고 점수를 직접 입력하세요',
   },
   twoEngines: (otherPoints: number) => ({
-    en: `Orrery 1.7.0 ran this lab differently from the release in which it was set, so the work was replayed on both; the better grade counts, and the other is ${otherPoints} of 10`,
-    ko: `Orrery 1.7.0은 이 실습을 과제를 낸 릴리스와 다르게 실행해서, 풀이를 양쪽에서 다시 실행했어요. 더 높은 점수를 반영했고, 다른 쪽은 10점 만점에 ${otherPoints}점이에요`,
+    en: `a later Orrery ran this lab differently from how it was set, so the work was replayed both ways; the better grade counts, and the other is ${otherPoints} of 10`,
+    ko: `이후 버전의 Orrery가 이 실습을 과제를 낼 때와 다르게 실행해서, 풀이를 양쪽에서 다시 실행했어요. 더 높은 점수를 반영했고, 다른 쪽은 10점 만점에 ${otherPoints}점이에요`,
   }),
   movedStart: {
     en: 'graded on the cluster to which Orrery 1.3.0 moved this work, but it meets more goals on the cluster on which it began; open the attempt if the student disagrees',

@@ -53,6 +53,8 @@ describe('a file', () => {
     ['with a Korean particle', `${link}입니다`],
     ['with a wrapped and quoted link', `> ${wrap('\n> ')}\n> Minsu`],
     ['in quoted-printable', wrap('=\r\n') ?? ''],
+    ['with dots and underscores encoded', link.replaceAll('.', '%2E').replaceAll('_', '%5F')],
+    ['with encoded line breaks', wrap('%0D%0A') ?? ''],
     ['with an Internet shortcut', `[InternetShortcut]\r\nURL=${link}\r\nIconIndex=0`],
     ['in HTML with a shortened label', `<p><a href="${link}">${link.slice(0, 70)}…</a></p>`],
     ['in HTML with escapes', link.replaceAll('/', '&#x2F;').replace(/.{30}$/, '<wbr>$&')],

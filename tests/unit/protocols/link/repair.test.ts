@@ -137,6 +137,9 @@ describe('every address of the manual is repaired:', () => {
   const site = 'https://orrery.example/course/';
   const once = (text: string) => encodeURIComponent(text);
   const twice = (text: string) => once(once(text));
+  const forward = (url: string) => `https://safe.example/?url=${once(url)}&data=1`;
+  const encodeMarks = (text: string) =>
+    text.replace(/[-._]/g, (mark) => `%${mark.charCodeAt(0).toString(16)}`);
 
   test.each<[string, (fragment: string) => string]>([
     ['encoded', (it) => `#${once(it)}`],
@@ -153,6 +156,12 @@ describe('every address of the manual is repaired:', () => {
     ['with two number signs', (it) => `${site}#/#${it}`],
     ['with an exclamation mark', (it) => `#!${it}`],
     ['forwarded', (it) => `https://safe.example/?url=${once(`${site}#${it}`)}&data=1`],
+    ['forwarded twice', (it) => forward(forward(`${site}#${it}`))],
+    ['with hyphens and dots encoded', (it) => `#${it.replace(/^[^?]*/, encodeMarks)}`],
+    ['with a tracker after an ampersand', (it) => `#${it}&fbclid=a`],
+    ['encoded from the first ampersand', (it) => `#${it.replace(/&.*/, once)}`],
+    ['with an encoded line break', (it) => `#${it.slice(0, 5)}%0D%0A${it.slice(5)}%0A`],
+    ['encoded, with a slash behind its path', (it) => `#${once(it.replace(/^[^?]*/, '$&/'))}`],
   ])('%s', async (_, mangle) => {
     expect(fragments).toContain('/levels');
     for (const fragment of fragments)
