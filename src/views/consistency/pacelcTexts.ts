@@ -23,7 +23,7 @@ const en = {
     whileCut: 'Heal the network, and read again.',
     lesson: 'Consistency costs time.',
   },
-  switchOn: 'Switch every replica on first.',
+  switchOn: 'To compare, switch every replica on.',
   wait: 'Read, and wait for the timeout.',
   choices: { PA: 'Availability', PC: 'Consistency', EL: 'low Latency', EC: 'Consistency' },
   /** What a case means, until a read has shown it. */
@@ -55,7 +55,7 @@ const ko: typeof en = {
     whileCut: '복구하고 다시 읽어 보세요.',
     lesson: '일관성에는 시간이 들어요.',
   },
-  switchOn: '먼저 복제본을 모두 켜세요.',
+  switchOn: '비교하려면 복제본을 모두 켜세요.',
   wait: '읽고 타임아웃을 기다려 보세요.',
   choices: { PA: '가용성(A)', PC: '일관성(C)', EL: '낮은 지연(L)', EC: '일관성(C)' },
   questions: {

@@ -348,8 +348,8 @@ export const say = defineSentences('cluster', 'ink', {
     ko: '응답하는 노드가 없으면 파드를 축출하지 않아요. 하나를 다시 연결해 보세요.',
   },
   noPodsThere: {
-    en: '{cause}, so no new pod goes there.',
-    ko: '{cause} 그곳에는 새 파드를 배치하지 않아요.',
+    en: '{cause}, and a node that is NotReady gets no new pods.',
+    ko: '{cause} NotReady 상태예요. NotReady 노드에는 새 파드를 배치하지 않아요.',
   },
   readyElsewhere: {
     en: '{cause}, and {count} [pod is|pods are] Ready elsewhere.',

@@ -21,6 +21,9 @@ export function conclude(teller: ElectionTeller): Ending {
   const old = findRunning(status, teller.memory.formerLeader ?? '');
   if (result.kind === 'elected' && old?.lead === null && !leader.peers.includes(old.name))
     return { ...summary, sentence: say('unaware', { old: old.name, leader: leader.name }) };
+  const names = status.running.map(({ name }) => name).filter((it) => !leader.peers.includes(it));
+  if (result.kind === 'elected' && names.length > 0)
+    return { ...summary, sentence: say('leftOut', { names, leader: leader.name }) };
   return result;
 }
 

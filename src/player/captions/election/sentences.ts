@@ -21,6 +21,11 @@ export const say = defineSentences('election', 'etcd', {
     en: '{leader} now leads the majority. {old} no longer leads, and gets no message from its successor.',
     ko: '이제 {leader:이/가} 과반수를 이끌어요. 리더였던 {old:은/는} 새 리더의 메시지를 받지 못해요.',
   },
+  leftOut: {
+    en: '{leader} now leads the majority. {names} [is|are] cut off from it, and [gets|get] no new entries.',
+    ko: '이제 {leader:이/가} 과반수를 이끌어요. 리더와 연결이 끊긴 {names:은/는} 새 엔트리를 받지 못해요.',
+    plural: 'names',
+  },
   alone: {
     en: '{name} is the only voting member of etcd, so it leads.',
     ko: '투표하는 etcd 멤버가 {name} 하나뿐이라 {name:이/가} 리더예요.',

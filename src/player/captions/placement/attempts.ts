@@ -9,7 +9,7 @@ import { getSchedulerBeforeEvent } from '../../../sim/scheduler/review';
 import type { Snapshot } from '../../../sim/scheduler/types';
 import { type AttemptVerdicts, getVerdictsAtEvent } from '../../../sim/scheduler/verdicts';
 import { listLostNodes } from '../cluster/nodeFailures';
-import type { Status } from '../cluster/status';
+import { getParts, getPodId, type Status } from '../cluster/status';
 import type { TypedNote } from '../notes';
 import {
   describeFilter,
@@ -167,6 +167,21 @@ function tellChoice(
     if (wasScored(attempt))
       teller.tell({ kind: 'score', details, sentence: describeScore(attempt, snapshot) });
   }
+}
+
+/** A scheduler that has stopped gets no response, and so notes no binding. */
+export function readStoredBinding(teller: PlacementTeller, pod: Pod): void {
+  const podId = getPodId(pod);
+  const isAwaited = teller.memory.questions.some(({ name }) => name === podId);
+  if (!isAwaited || getParts(teller.status, 'scheduler').some(({ isOn }) => isOn)) return;
+  if (!teller.isNews(`bound ${podId}`, 1)) return;
+  const values = { pod: namePod(pod.metadata.name), node: pod.spec.nodeName ?? '' };
+  teller.remember({ attempt: null, awaits: 'start' });
+  teller.tell({
+    kind: 'effect',
+    sentence: say('boundBeforeStop', values),
+    outcomes: ['podPlaced'],
+  });
 }
 
 /** At this note, etcd already has the pod's node. */

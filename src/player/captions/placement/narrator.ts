@@ -10,7 +10,7 @@ import { say as sayOfCluster } from '../cluster/texts';
 import { createNarrator } from '../createNarrator';
 import type { TypedNote } from '../notes';
 import { getOpeningTime } from '../opening';
-import { readAttemptEnd, readBinding } from './attempts';
+import { readAttemptEnd, readBinding, readStoredBinding } from './attempts';
 import {
   ask,
   EMPTY_MEMORY,
@@ -48,10 +48,15 @@ function readNote(teller: PlacementTeller, note: TypedNote): void {
   }
 }
 
-/** Notices a pod's eviction once etcd stores it, since the diagram draws etcd's data. */
+/** Notices a change to a pod once etcd stores it, since the diagram draws etcd's data. */
 function readWrite(teller: PlacementTeller, key: string, value: string): void {
-  if (!key.startsWith('/registry/pods/') || !value.includes('"deletionTimestamp"')) return;
-  const pod = parseStoredValue(value) as Partial<Pod>;
+  if (!key.startsWith('/registry/pods/')) return;
+  if (value.includes('"deletionTimestamp"')) readEviction(teller, parseStoredValue(value) as Pod);
+  else if (value.includes('"nodeName"') && !value.includes('"startTime"'))
+    readStoredBinding(teller, parseStoredValue(value) as Pod);
+}
+
+function readEviction(teller: PlacementTeller, pod: Partial<Pod>): void {
   const reason = pod.status?.conditions?.find(({ type }) => type === 'DisruptionTarget')?.reason;
   const { story, memory, now } = teller;
   if (reason === 'PreemptionByScheduler' && pod.metadata)

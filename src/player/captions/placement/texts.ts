@@ -166,6 +166,10 @@ export const say = defineSentences('placement', 'scheduler', {
     en: 'The scheduler binds {pod} to {node}.',
     ko: '스케줄러가 {pod} 파드를 {node}에 바인딩해요.',
   },
+  boundBeforeStop: {
+    en: 'The scheduler sent its choice before it stopped, so {pod} is still bound to {node}.',
+    ko: '스케줄러가 멈추기 전에 결정을 보내 둬서 {pod} 파드는 {node}에 바인딩돼요.',
+  },
   boundBlindly: {
     en: 'The scheduler does not know that {node} is unreachable, and binds {pod} to it.',
     ko: '스케줄러는 {node} 노드가 응답하지 않는 것을 모르고 {pod} 파드를 바인딩해요.',

@@ -37,7 +37,12 @@ export function readTouch(
   // Switching off or on takes effect at once. Other changes must reach etcd first.
   const isImmediate = action.do === 'crash' || action.do === 'restart';
   // A pod whose node is chosen stays in the diagram's queue until the caption of its binding.
-  const attempt = addedPod === null && earlier.awaits === 'binding' ? earlier.attempt : null;
+  const chosen = addedPod === null && earlier.awaits === 'binding' ? earlier.attempt : null;
+  // The touch may outdate the verdicts on the other nodes.
+  const attempt = chosen && {
+    ...chosen,
+    verdicts: chosen.verdicts.filter(({ node }) => node === chosen.node),
+  };
   teller.remember({
     ...EMPTY_MEMORY,
     questions: earlier.questions,

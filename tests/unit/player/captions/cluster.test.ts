@@ -69,7 +69,7 @@ describe('the captions of the map', () => {
       metadata: { name: empty, title: Empty }
       cluster: { nodes: 2, etcd: { members: 1 } }`;
     const { sentences } = narrate([[6, off('node-a')]], 60, source);
-    expect(sentences.at(-1)).toBe('node-a is off, so no new pod goes there.');
+    expect(sentences.at(-1)).toBe('node-a is off, and a node that is NotReady gets no new pods.');
   });
 
   it('count down to NotReady and to the eviction', () => {

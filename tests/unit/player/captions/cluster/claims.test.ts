@@ -78,7 +78,7 @@ test.each<[string, Press[][], RegExp]>([
   [
     'a node dies without a scheduler',
     [at(22, ...power('scheduler', 'node-a'))],
-    /no new pod goes there.*1 pod stays Pending/,
+    /NotReady gets no new pods.*1 pod stays Pending/,
   ],
 ])(
   'the story is true and complete when %s',

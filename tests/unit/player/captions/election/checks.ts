@@ -127,6 +127,11 @@ export const ELECTION_CHECKS = defineChecks('election', {
     !areLinked(run.world, leader, old) &&
     getRaft(run, old).lead === null &&
     listNotes(run, 'role', old).some(({ to }) => to === 'leader'),
+  leftOut: ({ leader, names }, run) =>
+    countLed(run, leader) >= QUORUM &&
+    listOn(run)
+      .filter((name) => !areLinked(run.world, leader, name))
+      .join() === names.join(),
   noLeader: (_, run) => !hasLeader(run),
   noQuorum: ({ count, total, quorum, missing }, run) =>
     listOn(run).length === count &&

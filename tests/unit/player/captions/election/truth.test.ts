@@ -64,6 +64,7 @@ test.each<[string, Press[], string]>([
     [...ONLY_COPY, [3.415, { do: 'crash', target: 'e3', signal: 'KILL' }], [3.6, { do: 'heal' }]],
     'x=1 is committed after all',
   ],
+  ['a follower misses an election', quickly('cut/e1', 'power/e3'), 'e1 is cut off from it'],
   ['the leader is cut off', quickly('cut/e3'), 'e3 no longer leads'],
   [
     'a short cut',

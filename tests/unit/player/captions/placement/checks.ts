@@ -206,6 +206,8 @@ const CHECKS: Record<string, Check> = {
       ),
   ),
   bound: ({ pod, node }, { getPod, isOn }) => getPod(pod).spec.nodeName === node && isOn(node),
+  boundBeforeStop: ({ pod, node }, { getPod, scheduler }) =>
+    getPod(pod).spec.nodeName === node && scheduler.status !== 'running',
   boundBlindly: ({ pod, node }, { getPod, isOn }) =>
     getPod(pod).spec.nodeName === node && !isOn(node),
 

@@ -40,6 +40,21 @@ test.each<[string, number, Press[1][]]>([
   expect(run.captions.map(({ sentence }) => sentence?.en).join('\n')).toContain(words);
 });
 
+test('a binding that outlives its scheduler is told, and outdated verdicts are not drawn', () => {
+  const { captions } = playPresses(bins, booted, [[10, add(1, 2)]]);
+  const chosenAt = (captions.find(({ kind }) => kind === 'score')?.at ?? 0) / 1e6;
+  const run = playPresses(bins, booted, [
+    [10, add(1, 2)],
+    [chosenAt + 0.0001, 'power/scheduler'],
+  ]);
+  expect(checkRuns(bins, [['stopped', run]])).toEqual({});
+  expect(run.captions.map(({ sentence }) => sentence?.en).join('\n')).toContain(
+    'before it stopped, so shop-1 is still bound to node-c',
+  );
+  const touch = run.captions.findLast(({ actor }) => actor === 'user');
+  expect(touch?.details).toMatchObject({ attempt: { verdicts: [{ node: 'node-c' }] } });
+});
+
 test('after random gestures, every sentence is true and every touch gets its outcome', () => {
   expect(findFalseClaims(bins, 8)).toEqual({});
 }, 600_000);
