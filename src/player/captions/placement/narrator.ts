@@ -51,9 +51,10 @@ function readNote(teller: PlacementTeller, note: TypedNote): void {
 /** Notices a change to a pod once etcd stores it, since the diagram draws etcd's data. */
 function readWrite(teller: PlacementTeller, key: string, value: string): void {
   if (!key.startsWith('/registry/pods/')) return;
-  if (value.includes('"deletionTimestamp"')) readEviction(teller, parseStoredValue(value) as Pod);
+  const parse = (): Partial<Pod> => parseStoredValue(value);
+  if (value.includes('"deletionTimestamp"')) readEviction(teller, parse());
   else if (value.includes('"nodeName"') && !value.includes('"startTime"'))
-    readStoredBinding(teller, parseStoredValue(value) as Pod);
+    readStoredBinding(teller, parse() as Pod);
 }
 
 function readEviction(teller: PlacementTeller, pod: Partial<Pod>): void {
