@@ -111,14 +111,16 @@ function findAwaited(teller: ClusterTeller): Wait | null {
     event.at - story.touchedAt < USERS_WINDOW_MICROS &&
     !story.topics.has('requestFailed');
   // The requests that were sent to a dropped endpoint end before the long wait for its eviction.
-  const isRerouting =
-    (memory.isReroutingDue && waited < REROUTING_MICROS && listSilentNodes(status).length === 0) ||
-    event.at - (story.topics.get('endpoints')?.at ?? -Infinity) < REROUTING_MICROS;
+  const reroutedAt = (story.topics.get('endpoints')?.at ?? -Infinity) + REROUTING_MICROS;
+  const isReroutingDue =
+    memory.isReroutingDue && waited < REROUTING_MICROS && listSilentNodes(status).length === 0;
+  const rerouting = users && { ...users, kind: 'awaitRerouting' };
   const recoveries = () => [
     findLeaseWait(status),
     findReturningNode(status),
     findWorkloadWait(status, waited),
-    isRerouting && users ? { ...users, kind: 'awaitRerouting' } : null,
+    isReroutingDue ? rerouting : null,
+    rerouting && event.at < reroutedAt ? { ...rerouting, reviewAt: reroutedAt } : null,
     findNodeWait(status),
     isProxyBehind(status) ? users : null,
   ];

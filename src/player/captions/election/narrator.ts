@@ -88,6 +88,7 @@ function readEvent(teller: ElectionTeller): void {
   const isTraffic = memory.traffic !== null && (isMemberId(event.from) || isMemberId(event.to));
   if (
     isTraffic ||
+    mayChangeFate(event) ||
     isActionOnMembers(event) ||
     hasNote(event, ({ reason }) => STATE_CHANGE_NOTES.has(reason))
   )
