@@ -148,7 +148,7 @@ describe('the marks', () => {
     const app = await openMixedStory();
     const late = new Story(app);
     late.start();
-    const listKinds = ({ view }: Story) => view.getState().marks.map(({ kind }) => kind);
+    const listKinds = ({ markStore }: Story) => markStore.getState().marks.map(({ kind }) => kind);
     expect(listKinds(late)).not.toContain('step');
     await late.loadCommands(1, new AbortController().signal);
     expect(listKinds(late)).toEqual(listKinds(app.story));
