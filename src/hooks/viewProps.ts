@@ -24,6 +24,9 @@ export interface PanelProps {
 /** The panel that the map shows in its open card. Null where nothing can open, as in an export. */
 export const MapInsideContext = createContext<ReactNode>(null);
 
+/** Inside an opened component's frame: the size of its smallest labels, in pixels. */
+export const OpenedFontSizeContext = createContext<number | null>(null);
+
 /** What follows a card's heading: the inspector puts its "Why?" there. */
 export const CardCausesContext = createContext<ReactNode>(null);
 

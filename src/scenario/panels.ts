@@ -297,6 +297,7 @@ const schedulerBoardPanel = definePanel({
 /** The nodes as bins, with a pod to add. A lesson with the placement figure keeps that figure. */
 const placementPanel = definePanel({
   name: 'placement',
+  inside: 'scheduler',
   title: { en: 'Placement', ko: '배치' },
   minSize: { width: 340, height: 200 },
   figure: 'placement',

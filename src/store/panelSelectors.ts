@@ -4,6 +4,7 @@
 
 import type { MapPart, Panel } from '../scenario/panel';
 import { findPanel, PANELS, type PanelName } from '../scenario/panels';
+import type { Scenario } from '../scenario/types';
 import type { ClusterSpec } from '../sim/settings/spec';
 import type { LoadedRun } from './loadedRun';
 import type { State, Store } from './store';
@@ -12,6 +13,11 @@ type PanelState = Pick<State, 'place' | 'run' | 'view'>;
 
 /** The panels on which a partition can be drawn. */
 const CUTTABLE_PANELS: readonly string[] = ['raft', 'cap', 'network'];
+
+/** The components that open into a picture. Their other tabs are behind Details. */
+export const COMPONENT_PICTURES = { etcd: 'raft', scheduler: 'placement' } as const;
+
+export type PicturedComponent = keyof typeof COMPONENT_PICTURES;
 
 function findAvailable(names: readonly PanelName[], cluster: ClusterSpec): Panel<PanelName>[] {
   return names
@@ -73,9 +79,8 @@ function chooseStagePanel(
 export function listSwitchPanels(state: PanelState): readonly Panel<PanelName>[] {
   const shown = getStagePanel(state);
   if (state.run === null || shown === null || getOpenMapPanel(state) !== null) return [];
-  const { cluster, panels, lab, lesson } = state.run.input.scenario;
-  const besideMap: PanelName[] =
-    lab || lesson.length > 0 ? ['machines'] : ['machines', 'placement'];
+  const { cluster, panels, lab } = state.run.input.scenario;
+  const besideMap: PanelName[] = ['machines'];
   if (lab && hasStageToItself(state, 'raft')) besideMap.push('raft');
   // The ring and the stores draw their own links.
   const listed = hasMap(state) ? besideMap : panels.filter((name) => name !== 'network');
@@ -94,15 +99,37 @@ export function hasStageToItself({ run }: Pick<State, 'run'>, name: PanelName): 
 
 /** The panel in the map's open card, or null if no card is open. */
 export function getOpenMapPanel(state: PanelState): Panel | null {
-  const { place } = state;
+  const { place, run } = state;
   if (!hasMap(state) || (place.page === 'stage' && place.showsPicture === true)) return null;
   const main = getStagePanel(state);
-  if (main !== null && hasStageToItself(state, main.name)) return null;
-  return main?.inside === undefined ? null : main;
+  if (main === null || run === null || hasStageToItself(state, main.name)) return null;
+  return isMapTab(main, run.input.scenario) ? main : null;
 }
 
-export function listMapTabs(part: MapPart, cluster: ClusterSpec): Panel<PanelName>[] {
-  return PANELS.filter(({ inside, isAvailable }) => inside === part && isAvailable(cluster));
+/** A lab's scheduler opens on its decision, and a lesson with the placement figure keeps that. */
+function isMapTab({ name, inside }: Panel, { lab, figure }: Scenario): boolean {
+  return inside !== undefined && (name !== 'placement' || (!lab && figure !== 'placement'));
+}
+
+/** The part of the map that is open. A lab has none, because the small map would reveal causes. */
+export function getOpenedPart(state: PanelState): MapPart | null {
+  return state.run?.input.scenario.lab ? null : (getOpenMapPanel(state)?.inside ?? null);
+}
+
+/** The open component, if it shows its picture rather than its details. */
+export function getPicturedComponent(state: PanelState): PicturedComponent | null {
+  const part = getOpenedPart(state);
+  if (part !== 'etcd' && part !== 'scheduler') return null;
+  return getStagePanel(state)?.name === COMPONENT_PICTURES[part] ? part : null;
+}
+
+/** A component's picture comes first. */
+export function listMapTabs(part: MapPart, scenario: Scenario): Panel<PanelName>[] {
+  const isPicture = ({ name }: Panel) => Object.values<string>(COMPONENT_PICTURES).includes(name);
+  return PANELS.filter(
+    (panel) =>
+      panel.inside === part && panel.isAvailable(scenario.cluster) && isMapTab(panel, scenario),
+  ).sort((a, b) => Number(isPicture(b)) - Number(isPicture(a)));
 }
 
 /** Puts a panel on the stage, at its first tab. `cluster` closes the open card. */
@@ -111,7 +138,9 @@ export function showMainPanel(store: Store, name: PanelName, showsPicture = fals
     const { place } = state;
     if (place.page !== 'stage') return state;
     const view = { ...state.view, followed: '', tab: '' };
-    return { place: { ...place, panels: [name], showsPicture }, view };
+    // The home page's own address cannot name a panel.
+    const { isHome: _, ...page } = place;
+    return { place: { ...page, panels: [name], showsPicture }, view };
   });
 }
 
@@ -130,7 +159,7 @@ export function closeCharts(store: Store): void {
 
 /** Opens a part of the map at its first tab. */
 export function openMapPart(store: Store, part: MapPart): void {
-  const cluster = store.getState().run?.input.scenario.cluster;
-  const [first] = cluster === undefined ? [] : listMapTabs(part, cluster);
+  const scenario = store.getState().run?.input.scenario;
+  const [first] = scenario === undefined ? [] : listMapTabs(part, scenario);
   if (first !== undefined) showMainPanel(store, first.name);
 }

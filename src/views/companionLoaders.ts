@@ -4,13 +4,16 @@ import type { PanelLoader } from './panelLoaders';
 
 const loadCharts = lazyImport(() => import('./charts/folded/RunningChart'));
 
+/** A slide speaks of the ReplicaSet controller's statechart, whoever acts. */
+export const loadControllerChart: PanelLoader = async () => ({
+  default: (await loadCharts()).ControllerChart,
+});
+
 /** Lazy loaders for the side panel (a statechart or a table) that accompanies each main panel. */
 export const COMPANION_LOADERS: Partial<Record<PanelName, PanelLoader>> = {
   cap: lazyImport(() => import('./consistency/PacelcTable')),
   raft: async () => ({ default: (await loadCharts()).MemberChart }),
-  cluster: async () => ({
-    default: (await loadCharts()).ControllerChart,
-  }),
+  cluster: lazyImport(() => import('./charts/folded/StoryChart')),
   placement: async () => ({
     default: (await loadCharts()).SchedulerChart,
   }),

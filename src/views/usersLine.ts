@@ -28,9 +28,11 @@ export function layoutUsersLine(
   start: Point,
   lang: Lang,
   fontSize?: number,
+  isBrief = false,
 ): Mark[] {
   const tone = TONES[verdict];
-  const text = `${mapTexts[lang].users} ${mapTexts[lang].userStates[verdict]}`;
+  const state = mapTexts[lang].userStates[verdict];
+  const text = isBrief ? state : `${mapTexts[lang].users} ${state}`;
   const label = { id: 'users', text, style: 'strong tone', tone };
   return [
     createPersonMark({ id: 'user' }, tone, { x: start.x + PERSON_WIDTH / 2, y: start.y }),

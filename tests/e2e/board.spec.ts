@@ -57,6 +57,7 @@ test('the scheduler board explains a decision, by pointer and by keyboard', asyn
     await button('Close kube-scheduler').click();
     await expect(page.locator('#stage [data-panel]')).toHaveAttribute('data-panel', 'cluster');
     await page.locator('[data-entity="open/scheduler"]').press('Enter');
+    await page.getByRole('button', { name: 'Details' }).click();
     await expect(page.getByRole('combobox', { name: 'Pod' })).toHaveValue('default/db-2');
   });
 });

@@ -12,6 +12,10 @@ test('a component takes the stage by click, key and link, and Esc goes back', as
 
   const scheduler = map.getByRole('button', { name: /^Open kube-scheduler/ });
   await scheduler.click({ position: { x: 20, y: 15 } });
+  await expect(map.locator('.opened .bins')).toBeVisible();
+  await expect(page).toHaveURL(/p=placement/);
+  await expectAccessible(page);
+  await page.getByRole('button', { name: 'Details' }).click();
   await expect(map.locator('.map-card [data-panel="scheduler"] .board')).toBeVisible();
   await expect(page).toHaveURL(/p=scheduler/);
   await expect(map.getByRole('button', { name: /^Open etcd/ })).toHaveCount(0);

@@ -70,7 +70,7 @@ export async function renderFirstPicture(scenario: Scenario): Promise<RenderedPi
 
 function drawMap(model: MapModel, now: number, size: Size, lang: Lang): string {
   const { scale, canvas } = fitPlainMap(size, false);
-  const layout = layoutMap(model, canvas, { lang, isPlain: true });
+  const layout = layoutMap(model, canvas, { lang, isPlain: true, canOpen: true });
   const marks = prepareHandles(
     [...layout.marks, ...layoutMotion(layout, model, { now, travelMicros: 1 })],
     { allows: () => true, targetSize: TARGET_PIXELS / scale, invitedKey: null, moved: null },

@@ -21,7 +21,7 @@ import { getHistoryWriter, type HistoryWindow } from '../../store/historyWriter'
 import { HOME_PICTURES, isUntouchedHome } from '../../store/homePictures';
 import { isLessonTouched } from '../../store/lessonSteps';
 import { logError } from '../../store/logError';
-import { getListedPanels } from '../../store/panelSelectors';
+import { getListedPanels, showMainPanel } from '../../store/panelSelectors';
 import { isReplaying } from '../../store/playback';
 import { getRequestedState } from '../../store/requestedState';
 import { formatSelection } from '../../store/selection';
@@ -33,6 +33,7 @@ import { type State, type Store, select } from '../../store/store';
 import { getStepLabels } from '../playback/trackSegments';
 import { formatPanelNames, type LinkResolution, withVersionNote } from './linkResolution';
 import type { LiveRun } from './liveRun';
+import { closesPart, hasOpenedPart } from './openedEntry';
 import { resolveLink } from './resolveLink';
 
 /** The subset of `window` that is used. */
@@ -77,6 +78,8 @@ export function createAddressBar({
   let writtenKey: string | null = null;
   /** Whether the next paused moment gets its own history entry. */
   let shouldPush = false;
+  /** The hash of the entry before the one that opening a component has added. */
+  let closedHash: string | null = null;
   /** The connection to a live run's server. */
   let liveRun: LiveRun | null = null;
 
@@ -101,6 +104,7 @@ export function createAddressBar({
     const { signal } = visit;
     clearTimeout(timer);
     shouldPush = false;
+    closedHash = null;
     lastHash = writer.hash;
     isResolving = true;
     const parsed = await parseLink(raw);
@@ -255,7 +259,32 @@ export function createAddressBar({
     writeEntry(method, hash);
   }
 
+  /** Opening and closing again and again adds one entry in all. */
+  async function addOpenedEntry(state: State): Promise<void> {
+    const { signal } = visit;
+    const hash = await buildLink(getStateToWrite(state)).then(formatLink).catch(logError);
+    if (hash === null || signal.aborted || closedHash !== null) return;
+    closedHash = writer.hash;
+    lastHash = hash;
+    writeEntry('push', hash);
+    writtenKey = null;
+    onChange();
+  }
+
+  function onHashChange(): void {
+    if (writer.hash === lastHash) return;
+    if (!closesPart(store.getState(), writer.hash, closedHash)) {
+      openPromise = openCurrentHash({}, writer.state?.returnTo);
+      return;
+    }
+    closedHash = null;
+    lastHash = writer.hash;
+    writtenKey = null;
+    showMainPanel(store, 'cluster');
+  }
+
   function onChange(state = store.getState(), before?: State): void {
+    if (before && hasOpenedPart(state, before)) void addOpenedEntry(state);
     const momentKey = getMomentKey(state);
     if (momentKey === null || momentKey === writtenKey) return;
     // The frames of a command's steps must not put the write off.
@@ -276,17 +305,13 @@ export function createAddressBar({
 
   return {
     start() {
-      const getReturnTo = () => writer.state?.returnTo;
-      const onHash = () => {
-        if (writer.hash !== lastHash) openPromise = openCurrentHash({}, getReturnTo());
-      };
-      browserWindow.addEventListener('hashchange', onHash);
+      browserWindow.addEventListener('hashchange', onHashChange);
       const unsubscribe = store.subscribe(onChange);
       // After a reload, the tab still has its talk, and the URL has the latest work.
       const hasTalk = store.getState().view.talk !== null;
-      openPromise = openCurrentHash({}, hasTalk ? undefined : getReturnTo());
+      openPromise = openCurrentHash({}, hasTalk ? undefined : writer.state?.returnTo);
       return () => {
-        browserWindow.removeEventListener('hashchange', onHash);
+        browserWindow.removeEventListener('hashchange', onHashChange);
         unsubscribe();
         clearTimeout(timer);
         // A link that is still loading must not open afterwards.

@@ -11,7 +11,7 @@ import { isMadeForTouch } from '../../scenario/touch';
 import type { RunInput } from '../../scenario/types';
 import { dropCaptionsFrom, replaceCaptions, setCaptionsAside } from '../../store/actions/captions';
 import { logError } from '../../store/logError';
-import { getStagePanel } from '../../store/panelSelectors';
+import { getOpenedPart, getStagePanel } from '../../store/panelSelectors';
 import type { State, Store } from '../../store/store';
 
 /**
@@ -116,7 +116,9 @@ export class CaptionLoader {
     const isCurrent = () =>
       source === this.source && store.getState().runId === runId && !store.getState().request.run;
     const after = source.readUntil - this.lookaheadMicros;
-    const batch = await this.query('captions', { panel: source.panel, after, until }).catch(
+    const isOpened = this.chosenPanel === null && getOpenedPart(store.getState()) !== null;
+    const depth = isOpened ? 'opened' : 'component';
+    const batch = await this.query('captions', { panel: source.panel, depth, after, until }).catch(
       (error: unknown) => (isCurrent() ? logError(error) : null),
     );
     if (isCurrent()) {

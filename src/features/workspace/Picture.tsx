@@ -8,8 +8,13 @@ import { useOrreryState } from '../../hooks/useOrrery';
 import { useSize } from '../../hooks/useSize';
 import { MapInsideContext, type PanelProps } from '../../hooks/viewProps';
 import { findPanel, type PanelName } from '../../scenario/panels';
-import { getOpenMapPanel, getStagePanel, hasStageToItself } from '../../store/panelSelectors';
-import { COMPANION_LOADERS } from '../../views/companionLoaders';
+import {
+  getOpenMapPanel,
+  getPicturedComponent,
+  getStagePanel,
+  hasStageToItself,
+} from '../../store/panelSelectors';
+import { COMPANION_LOADERS, loadControllerChart } from '../../views/companionLoaders';
 import { getLoadedPanel, loadPanelComponent } from '../../views/panelCache';
 import { PANEL_LOADERS, type PanelLoader } from '../../views/panelLoaders';
 import { CaptionProvider } from '../playback/CaptionProvider';
@@ -44,10 +49,16 @@ export function Picture({ isBare = false, touch, isMuted, ...rest }: PictureProp
   );
 }
 
+interface CompanionProps extends Pick<PanelProps, 'variant'> {
+  /** The map's statechart does not follow the story. */
+  readonly isFixed?: boolean;
+}
+
 /** Draws what stands beside the stage's panel, if it has such a companion. */
-export function Companion({ variant }: Pick<PanelProps, 'variant'>) {
+export function Companion({ variant, isFixed = false }: CompanionProps) {
   const name = useOrreryState((state) => getStagePanel(state)?.name);
-  const loader = name && COMPANION_LOADERS[name];
+  const loader =
+    name && (isFixed && name === 'cluster' ? loadControllerChart : COMPANION_LOADERS[name]);
   return loader && <CompanionFrame key={name} loader={loader} variant={variant} />;
 }
 
@@ -87,7 +98,9 @@ function PanelFrame({ name, ...props }: Omit<NamedPanelProps, 'size'>) {
   const { side } = props;
   const [ref, size] = useSize<HTMLDivElement>();
   const panel = findPanel(name);
-  const fitsAnyBox = useOrreryState((state) => hasStageToItself(state, name));
+  const fitsAnyBox = useOrreryState(
+    (state) => hasStageToItself(state, name) || getPicturedComponent(state) !== null,
+  );
   return (
     <div
       ref={panel?.isScrollable ? ref : null}

@@ -1,7 +1,10 @@
 import { useShallow } from 'zustand/react/shallow';
 import { useOrreryState } from '../../hooks/useOrrery';
+import type { Scenario } from '../../scenario/types';
 import { hasReachedOutcome } from '../../store/captions';
+import { getOpenedPart } from '../../store/panelSelectors';
 import type { State } from '../../store/store';
+import { COMPONENT_TRIES } from './componentTries';
 import { TryList } from './TryList';
 
 /**
@@ -9,12 +12,19 @@ import { TryList } from './TryList';
  * once its outcome has occurred, as of the current playback position.
  */
 export function Tries() {
-  const scenario = useOrreryState(({ run }) => run?.input.scenario);
+  const scenario = useOrreryState(getSuggestions);
   const outcomes = useOrreryState(useShallow(listReachedOutcomes));
   return scenario && <TryList scenario={scenario} outcomes={outcomes} />;
 }
 
+function getSuggestions(state: State): Pick<Scenario, 'tries' | 'relatedLesson'> | undefined {
+  const part = getOpenedPart(state);
+  return part === 'etcd' || part === 'scheduler'
+    ? COMPONENT_TRIES[part]
+    : state.run?.input.scenario;
+}
+
 function listReachedOutcomes(state: State): string[] {
-  const tries = state.run?.input.scenario.tries ?? [];
+  const tries = getSuggestions(state)?.tries ?? [];
   return tries.map(({ outcome }) => outcome).filter((name) => hasReachedOutcome(state, name));
 }

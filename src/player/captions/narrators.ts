@@ -1,16 +1,18 @@
 /** Chooses the caption generator (narrator) for a panel, and imports it on first use. */
 
-import type { PanelName } from '../../scenario/panels';
+import { findPanel, type PanelName } from '../../scenario/panels';
 import type { ClusterSpec } from '../../sim/settings/spec';
 import type { Depth, Narrator } from './types';
 
-type NarratorName = 'cluster' | 'election' | 'partition' | 'placement';
+type NarratorName = 'cluster' | 'election' | 'etcd' | 'partition' | 'placement';
 
 export const NARRATORS: Record<NarratorName, () => Promise<Narrator<unknown>>> = {
   // The map.
   cluster: async () => (await import('./cluster/narrator')).clusterNarrator,
   // The ring of etcd's members.
   election: async () => (await import('./election/narrator')).electionNarrator,
+  // That ring, opened on the map.
+  etcd: async () => (await import('./etcd/narrator')).etcdNarrator,
   // The stores of a consistency cluster.
   partition: async () => (await import('./partition/narrator')).partitionNarrator,
   // The nodes that the scheduler fills.
@@ -25,6 +27,7 @@ function chooseNarrator(panel: PanelName, { kube, lab }: ClusterSpec, depth: Dep
   if (lab !== null) return 'partition';
   if (kube === null) return 'election';
   if (depth === 'cluster') return 'cluster';
+  if (depth === 'opened' && findPanel(panel)?.inside === 'etcd') return 'etcd';
   if (panel === 'raft' || panel === 'logs') return 'election';
   return panel === 'placement' || panel === 'scheduler' ? 'placement' : 'cluster';
 }

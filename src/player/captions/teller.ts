@@ -85,6 +85,19 @@ export class Teller<Memory, Status> {
     this.update({ bursts: index < 0 ? [...bursts, burst] : bursts.with(index, burst) });
   }
 
+  /** Lets another subject go on with the story. Its memory and status are these under `key`. */
+  delegate<Key extends keyof Memory & keyof Status, Result>(
+    { key, pace }: { readonly key: Key; readonly pace: Pace },
+    run: (teller: Teller<Memory[Key], Status[Key]>) => Result,
+  ): Result {
+    const narration = { story: this.story, memory: this.memory[key] };
+    const other = new Teller(narration, this.event, this.context, pace, () => this.status[key]);
+    const result = run(other);
+    this.story = other.story;
+    if (other.memory !== narration.memory) this.memory = { ...this.memory, [key]: other.memory };
+    return result;
+  }
+
   /** Has the story reviewed at the end of this instant. */
   requestReview(): void {
     this.update({ reviewAt: this.now });

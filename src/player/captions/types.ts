@@ -20,8 +20,11 @@ export interface Claim {
 /** A number, a name, a name in both languages, a cause or verdict, or a list. */
 export type ClaimValue = number | string | LocalizedText | Claim | readonly ClaimValue[];
 
-/** A run is told across the whole cluster, or inside one component. */
-export type Depth = 'cluster' | 'component';
+/**
+ * A run is told across the whole cluster, or inside one component: alone, or `opened` on the map,
+ * with the rest of the cluster in view.
+ */
+export type Depth = 'cluster' | 'component' | 'opened';
 
 /** One moment of a run that is worth seeing. It is current until the next one. */
 export interface Caption {

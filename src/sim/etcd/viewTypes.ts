@@ -10,6 +10,8 @@ export interface LogCell {
   readonly kind: 'empty' | 'write' | 'config';
   /** The entry's content, such as `x=1` or `add e4`; '' for an empty entry. */
   readonly label: string;
+  /** Set by a picture on the write that its caption follows. */
+  readonly isFollowed?: boolean;
 }
 
 /** The state that a member's shape shows. Stopped and paused take precedence over the role. */

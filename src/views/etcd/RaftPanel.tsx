@@ -6,7 +6,8 @@ import { CaptionContext } from '../../hooks/captionContext';
 import { lazyComponent } from '../../hooks/lazyModule';
 import { useAllowsAction, useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { usePanelSelection } from '../../hooks/usePanelSelection';
-import type { PanelProps } from '../../hooks/viewProps';
+import { OpenedFontSizeContext, type PanelProps } from '../../hooks/viewProps';
+import type { WriteDetails } from '../../player/captions/etcd/memory';
 import type { InvariantStatusView } from '../../sim/etcd/viewTypes';
 import { isControlPlaneName } from '../../sim/node/topology';
 import { hasTries } from '../../store/actionSelectors';
@@ -19,6 +20,7 @@ import { getRingAriaLabel } from './memberDescription';
 import type { RaftTexts } from './raftTexts';
 import { raftTexts } from './raftTexts';
 import { readRaftWorld } from './raftWorld';
+import { findApiServer, labelWrite } from './ring/apiServer';
 import { WIRES_HANDLE } from './ring/controls';
 import { layoutStage } from './ring/layoutStage';
 import type { RingInput } from './ring/ringContext';
@@ -40,6 +42,7 @@ export default function RaftPanel(props: PanelProps) {
   const canCut = useCanCut(side) && allowsAction('cut');
   const [isChoosingWire, setChoosingWire] = useState(false);
   const caption = useContext(CaptionContext)?.caption;
+  const minFontSize = useContext(OpenedFontSizeContext) ?? undefined;
   const texts = raftTexts[lang];
   const start = useOrrery().labRules?.start;
   const world = useMemo(() => {
@@ -52,10 +55,14 @@ export default function RaftPanel(props: PanelProps) {
     ({ name, status, isEmpty }) => isControlPlaneName(name) && status === 'stopped' && isEmpty,
   );
   if (isUnfounded) return hasMachines && <MachinesPanel {...props} />;
-  const verdict = isPlain ? readUsersVerdict(instant.objects) : undefined;
+  const isOpened = minFontSize !== undefined;
+  const verdict = isPlain && !isOpened ? readUsersVerdict(instant.objects) : undefined;
   const layout = layoutStage({
     users: verdict && { verdict, lang },
-    ...{ world, texts, reducedMotion, differingIds, selection, canCut, isChoosingWire, isPlain },
+    world: isOpened ? labelWrite(world, caption?.details?.write as WriteDetails) : world,
+    apiServer: isOpened ? findApiServer(instant.objects) : undefined,
+    minFontSize,
+    ...{ texts, reducedMotion, differingIds, selection, canCut, isChoosingWire, isPlain },
     subjects: caption?.subjects,
     remarks: caption?.details?.remarks as RingInput['remarks'],
     now: instant.at,

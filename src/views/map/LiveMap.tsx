@@ -48,7 +48,7 @@ const API_CLIENTS = ['controller-manager', 'scheduler', 'cloud-controller-manage
 const StillDrawing = memo(Drawing<MapLayout>);
 
 export function LiveMap(props: LiveMapProps) {
-  const { instant, model, selection, differingIds, onSelect } = props;
+  const { instant, model, selection, differingIds, canOpen, onSelect } = props;
   const { labRules } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const reducedMotion = useOrreryState(({ view }) => view.reducedMotion);
@@ -67,7 +67,6 @@ export function LiveMap(props: LiveMapProps) {
   const clock = { now: instant.at, travelMicros, reducedMotion, isFast, caption };
   const hasTries = useOrreryState(({ run }) => run?.input.scenario.tries !== undefined);
   const isPlain = props.isPlain ?? hasTries;
-  const canOpen = props.canOpen && !isPlain;
   const cannotScale = !useContext(TouchContext)?.allows({ do: 'scale' });
   const awaitedServices = useAwaitedServices();
   const selectedWorkload = model.workloads?.find(({ id }) => id === selection)?.id;

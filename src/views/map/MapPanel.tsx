@@ -1,18 +1,21 @@
 /** The map as a panel. An open component takes its place. */
 
 import './map.css';
-import { useCallback, useContext, useEffect, useRef } from 'react';
+import { useCallback, useContext, useEffect, useRef, useState } from 'react';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { usePanelSelection } from '../../hooks/usePanelSelection';
+import { getLayoutRect } from '../../hooks/useSize';
 import { MapInsideContext, type PanelProps } from '../../hooks/viewProps';
 import type { MapPart } from '../../scenario/panel';
 import { pointAtLink } from '../../store/actions/diagnosis';
 import { openCommandStep } from '../../store/openCommandStep';
-import { getOpenMapPanel, openMapPart } from '../../store/panelSelectors';
+import { getOpenMapPanel, getPicturedComponent, openMapPart } from '../../store/panelSelectors';
 import { select } from '../../store/store';
+import { type Area, area } from '../../viz/geometry';
 import { LiveMap } from './LiveMap';
 import { MAP_COMPONENTS } from './mapModel';
 import { OpenCard } from './OpenCard';
+import { OpenedComponent } from './opened/OpenedComponent';
 import { useMapModel } from './useMapModel';
 import { useOpenNode } from './useOpenNode';
 
@@ -22,6 +25,11 @@ export default function MapPanel(props: PanelProps) {
   const inside = useContext(MapInsideContext);
   const panel = useOrreryState((state) => (inside === null ? null : getOpenMapPanel(state)));
   const part = panel?.inside ?? null;
+  const pictured = useOrreryState((state) =>
+    inside === null ? null : getPicturedComponent(state),
+  );
+  const [origin, setOrigin] = useState<Area | null>(null);
+  if (origin !== null && part !== null && pictured === null) setOrigin(null);
   const { selection, onSelect } = usePanelSelection(side);
   const model = useMapModel(instant.objects, side);
   const node = useOpenNode([...model.nodes, ...(model.controlPlaneNodes ?? [])]);
@@ -33,10 +41,11 @@ export default function MapPanel(props: PanelProps) {
       if (prefix === 'cause') return pointAtLink(orrery.store, Number(name));
       const target = [...MAP_COMPONENTS, 'node' as const].find((candidate) => candidate === name);
       if (prefix !== 'open' || target === undefined) return onSelect(id);
+      setOrigin(measureOpener(rootRef.current, `open/${target}`));
       openMapPart(orrery.store, target);
       if (target === 'node') select(orrery.store, { kind: 'entity', id: `kubelet/${nodeName}` });
     },
-    [orrery, onSelect],
+    [orrery, onSelect, rootRef],
   );
   return (
     <div
@@ -46,7 +55,16 @@ export default function MapPanel(props: PanelProps) {
       data-figure="cluster"
       data-open={part ?? undefined}
     >
-      {panel && part ? (
+      {pictured ? (
+        <OpenedComponent
+          key={pictured}
+          {...{ instant, size, variant, side, model, origin }}
+          component={pictured}
+          onSelect={handleSelect}
+        >
+          {inside}
+        </OpenedComponent>
+      ) : panel && part ? (
         <OpenCard
           key={part}
           part={part}
@@ -68,6 +86,14 @@ export default function MapPanel(props: PanelProps) {
       )}
     </div>
   );
+}
+
+/** Returns the box of the mark that opens a part, within the map. */
+function measureOpener(root: HTMLElement | null, entity: string): Area | null {
+  const opener = root?.querySelector(`[data-entity="${entity}"]`);
+  if (!root || !opener) return null;
+  const [map, { x, y, width, height }] = [getLayoutRect(root), getLayoutRect(opener)];
+  return area(x - map.x, y - map.y, width, height);
 }
 
 /** When a card closes with the focus in it, the focus goes to the mark that opens it. */

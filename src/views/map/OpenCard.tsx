@@ -26,10 +26,10 @@ interface OpenCardProps {
 export function OpenCard({ part, panel, model, node, onSelect, children }: OpenCardProps) {
   const { store } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
-  const cluster = useOrreryState(({ run }) => run?.input.scenario.cluster);
+  const scenario = useOrreryState(({ run }) => run?.input.scenario);
   const texts = mapTexts[lang];
   const name = part === 'node' ? (node?.name ?? texts.workerNodes) : MAP_PART_NAMES[part];
-  const tabs = (cluster ? listMapTabs(part, cluster) : []).flatMap((item) =>
+  const tabs = (scenario ? listMapTabs(part, scenario) : []).flatMap((item) =>
     [{ title: item.tabTitle ?? item.title, values: [''] }, ...(item.tabs ?? [])].map((tab) => ({
       ...tab,
       name: item.name,

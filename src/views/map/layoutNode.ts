@@ -176,7 +176,7 @@ function computeMarks(context: MapContext, node: MapNode, bounds: Area, isActive
   let right = content.x + content.width;
   // Beside a single row of pods, the icon must leave room for a capsule.
   const hasIconRoom = content.height >= 20 && content.width >= (content.height >= 48 ? 96 : 124);
-  if (canOpen && hasIconRoom && id.startsWith('kubelet/')) {
+  if (canOpen && !context.isPlain && hasIconRoom && id.startsWith('kubelet/')) {
     const target = { id: `open/node/${name}`, label: texts.open(name) };
     const parts = createIcon('expand', { x: 12, y: 12 }, 5.5);
     marks.push(

@@ -7,6 +7,7 @@
 import { MAP_PART_NAMES } from '../../scenario/panel';
 import { type Area, area } from '../../viz/geometry';
 import { createComponentMark } from '../../viz/kit/component';
+import { createIcon } from '../../viz/kit/icons';
 import { createLabelMark } from '../../viz/kit/label';
 import { createMemberMark } from '../../viz/kit/member';
 import { createNoteMark } from '../../viz/kit/note';
@@ -25,6 +26,9 @@ const MIN_THREE_ROW_HEIGHT = 88;
 /** From this width on, the row of unscheduled pods reserves room for its explanatory note. */
 const MIN_NOTED_ROW_WIDTH = 260;
 const MIN_MEMBER_HEIGHT = 24;
+/** From this height on, the icon that says that a press opens the card fits below the power button. */
+const MIN_HEIGHT_FOR_ICON = 44;
+const ICON_SPACE = 14;
 
 export function layoutPlainCard(
   context: MapContext,
@@ -36,8 +40,9 @@ export function layoutPlainCard(
   const { active, power } = model[component];
   const name = MAP_PART_NAMES[component];
   const isOff = active === null || (power === 'off' && !model.isBeforeStart);
-  const label = `${name}. ${texts.jobs[component]} ${status.candidates[0]}`;
-  const card = createComponentMark(
+  const canOpen = context.canOpen === true && active !== null;
+  const label = `${canOpen ? texts.open(name) : name}. ${texts.jobs[component]} ${status.candidates[0]}`;
+  const box = createComponentMark(
     {
       id: `card ${component}`,
       name,
@@ -46,10 +51,15 @@ export function layoutPlainCard(
       isCompact: true,
       isPlain: true,
       iconInset: POWER_SPACE,
-      ...(active && { entity: active.id, label }),
+      ...(active && { entity: canOpen ? `open/${component}` : active.id, label }),
     },
     bounds,
   );
+  const hasIcon = canOpen && bounds.height >= MIN_HEIGHT_FOR_ICON;
+  const corner = { x: bounds.width - 15, y: bounds.height - 11 };
+  const card = hasIcon
+    ? { ...box, parts: [...(box.parts ?? []), ...createIcon('expand', corner, 4.5)] }
+    : box;
   const isUrgent = isOff || status.isFailure || status.isWaiting;
   const jobs = component === 'etcd' ? [] : texts.plainJobs[component];
   const style = status.isFailure ? 'no' : 'quiet';
@@ -57,7 +67,7 @@ export function layoutPlainCard(
     isUrgent
       ? layoutSentence(`status ${component}`, status.candidates, style, row)
       : layoutSentence(`job ${component}`, jobs, style, row);
-  const body = getBody(bounds);
+  const body = getBody({ ...bounds, width: bounds.width - (hasIcon ? ICON_SPACE : 0) });
   if (component === 'apiserver') {
     const isHeaderTaken = bounds.height < MIN_THREE_ROW_HEIGHT && model.scheduler.pending[0];
     return isHeaderTaken
@@ -102,7 +112,7 @@ function layoutSentence(
   return [];
 }
 
-function layoutMembers({ model, texts }: MapContext, box: Area): Mark[] {
+function layoutMembers({ model, texts, canOpen }: MapContext, box: Area): Mark[] {
   const { instances } = model.etcd;
   const pitch = Math.min(48, box.width / instances.length);
   const height = Math.min(40, box.height - 6, pitch + 2);
@@ -112,6 +122,7 @@ function layoutMembers({ model, texts }: MapContext, box: Area): Mark[] {
     createMemberMark(
       {
         id,
+        ...(canOpen && { entity: 'open/etcd' }),
         name: measureText(name, 12, 'strong') + 4 <= width ? name : '',
         role: model.isBeforeStart ? 'follower' : role,
         label: `etcd ${name}: ${texts.roles[role]}`,

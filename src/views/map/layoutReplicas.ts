@@ -20,17 +20,20 @@ const BUTTON_OFFSET = 25;
 /** What the name and the icons take of a detailed card's header. */
 const HEADER_MARGINS = { left: 124, right: 62 };
 
-/** Shows the selected workload, or else the first workload that can be scaled. */
+/** The selected workload, or else the first that can be scaled. */
+export function findScalableWorkload(context: MapContext): MapWorkload | undefined {
+  const scalable = context.model.workloads?.filter(({ asked }) => asked !== undefined) ?? [];
+  return scalable.find(({ id }) => id === context.selectedWorkload) ?? scalable[0];
+}
+
 export function layoutReplicas(
   context: MapContext,
   card: Area,
   cardMarks: readonly Mark[],
 ): Mark[] {
-  const { model, isPlain, selectedWorkload } = context;
-  const scalable = model.workloads?.filter(({ asked }) => asked !== undefined) ?? [];
-  const workload = scalable.find(({ id }) => id === selectedWorkload) ?? scalable[0];
+  const workload = findScalableWorkload(context);
   if (workload === undefined) return [];
-  if (isPlain) return layoutStepper(context, workload, getReplicasRow(card));
+  if (context.isPlain) return layoutStepper(context, workload, getReplicasRow(card));
   if (context.cannotScale) return [];
   const { left, right } = HEADER_MARGINS;
   const header = area(card.x + left, card.y + 5, card.width - left - right, 20);
@@ -44,7 +47,7 @@ export function layoutReplicas(
 /** The room for the number where its buttons are not drawn. */
 const COUNT_WIDTH = 24;
 
-function layoutStepper(context: MapContext, workload: MapWorkload, row: Area): Mark[] {
+export function layoutStepper(context: MapContext, workload: MapWorkload, row: Area): Mark[] {
   const { texts, isPlain } = context;
   const { id, name, asked = 0 } = workload;
   const stepperWidth = context.cannotScale ? COUNT_WIDTH : STEPPER_WIDTH;

@@ -1,8 +1,8 @@
 /** A stored object: a sheet with a folded corner. The sheet is the record in etcd, not the thing. */
 
 import type { Area } from '../geometry';
-import { type Mark, markText, type Tone } from '../marks';
-import { truncateEnd, truncateText } from '../text';
+import { type Mark, type MarkPart, markText, type Tone } from '../marks';
+import { measureText, truncateEnd, truncateText } from '../text';
 import { BASE_FONT_SIZE, createKitMark, type KitItem } from './kitMark';
 import { pathData } from './paths';
 
@@ -26,26 +26,13 @@ export function createStoredObjectMark(
   bounds: Area,
   fontSize = BASE_FONT_SIZE,
 ): Mark {
-  const { lines = [], state = 'stored' } = object;
+  const { lines = [] } = object;
   const { width, height } = bounds;
   const unit = fontSize / BASE_FONT_SIZE;
   const [fold, left] = [11 * unit, 9 * unit];
   const textWidth = width - 2 * left;
-  const isEmphasized = object.tone !== undefined || state === 'failed';
-  const outline = {
-    stroke: state === 'failed' ? 'fail' : 'tone',
-    strokeWidth: (isEmphasized ? 1.8 : 1.1) * unit,
-    ...(state === 'missing' && { dash: '4 3' }),
-  } as const;
   return createKitMark('object', object, object.tone ?? 'muted', bounds, {
-    parts: [
-      {
-        ...outline,
-        path: pathData`M0 0H${width - fold}l${fold} ${fold}V${height}H0z`,
-        ...(state !== 'missing' && { fill: 'card' }),
-      },
-      { ...outline, path: pathData`M${width - fold} 0v${fold}h${fold}` },
-    ],
+    parts: createSheetParts(object, bounds, fold, unit),
     texts: [
       markText(
         truncateEnd(object.kind, fontSize, textWidth - fold / 2),
@@ -74,4 +61,50 @@ export function createStoredObjectMark(
         ),
     ],
   });
+}
+
+interface StoredKeyItem extends KitItem, Pick<StoredObjectItem, 'name' | 'tone'> {
+  /** A word or two of the object. */
+  readonly value: string;
+}
+
+/** The same sheet in one line, as a key and its value. */
+export function createStoredKeyMark(item: StoredKeyItem, bounds: Area): Mark {
+  const [left, right, y] = [7, bounds.width - 10, bounds.height / 2];
+  const value = truncateEnd(item.value, BASE_FONT_SIZE, bounds.width / 2.6, 'strong');
+  const space = right - left - measureText(value, BASE_FONT_SIZE, 'strong') - 4;
+  return createKitMark('object', item, item.tone ?? 'muted', bounds, {
+    parts: createSheetParts(item, bounds, 7, 1),
+    texts: [
+      markText(
+        truncateText(item.name, BASE_FONT_SIZE, space, 'mono'),
+        left,
+        y,
+        BASE_FONT_SIZE,
+        'mono',
+      ),
+      markText(value, right, y, BASE_FONT_SIZE, 'strong right'),
+    ].filter(({ text }) => text !== ''),
+  });
+}
+
+function createSheetParts(
+  { tone, state }: Pick<StoredObjectItem, 'tone' | 'state'>,
+  { width, height }: Area,
+  fold: number,
+  unit: number,
+): MarkPart[] {
+  const outline = {
+    stroke: state === 'failed' ? 'fail' : 'tone',
+    strokeWidth: (tone !== undefined || state === 'failed' ? 1.8 : 1.1) * unit,
+    ...(state === 'missing' && { dash: '4 3' }),
+  } as const;
+  return [
+    {
+      ...outline,
+      path: pathData`M0 0H${width - fold}l${fold} ${fold}V${height}H0z`,
+      ...(state !== 'missing' && { fill: 'card' }),
+    },
+    { ...outline, path: pathData`M${width - fold} 0v${fold}h${fold}` },
+  ];
 }

@@ -86,7 +86,7 @@ export function SlidePicture({ player, screen, variant, children }: Props): Reac
         )}
         {children}
       </div>
-      {isReady && step.hasCompanion && <Companion variant={variant} />}
+      {isReady && step.hasCompanion && <Companion variant={variant} isFixed />}
       {(hasFailed || hasSelection) && (
         <div className="slide-card" data-corner={cardCorner}>
           {hasFailed ? <RunFailure /> : <Card />}

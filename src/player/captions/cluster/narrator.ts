@@ -8,7 +8,7 @@ import type { ReaderContext } from '../../../explain/activity/types';
 import { SortedMap } from '../../../sim/kernel/sortedMap';
 import { SECOND } from '../../../sim/kernel/time';
 import type { SimEvent } from '../../../sim/kernel/types';
-import { createNarrator, type Touch } from '../createNarrator';
+import { createNarrator, type Subject, type Touch } from '../createNarrator';
 import { hasNote } from '../notes';
 import { getOpeningTime } from '../opening';
 import type { Ending, Line } from '../story';
@@ -37,7 +37,7 @@ import { readWorkloadActivity, readWorkloadNote } from './workloads';
 
 const WORKLOAD_KEY = /^\/registry\/(pods|deployments)\//;
 
-export const clusterNarrator = createNarrator<ClusterMemory, Status>({
+export const clusterSubject = {
   pace: { holdSeconds: MESSAGE_SECONDS, speed: STEP_SPEED, quietMicros: 0.4 * SECOND },
   initialMemory: INITIAL_MEMORY,
   readStatus,
@@ -70,7 +70,9 @@ export const clusterNarrator = createNarrator<ClusterMemory, Status>({
   mayOutdate: (event, memory) => mayChangeStatus(event) || mayChangeUsers(event, memory),
   // A connection that was cut may stay stalled for long enough to cost a Lease.
   resumesStory: (event) => hasNote(event, ({ reason }) => reason === 'leaseLost'),
-});
+} satisfies Subject<ClusterMemory, Status>;
+
+export const clusterNarrator = createNarrator<ClusterMemory, Status>(clusterSubject);
 
 function mayChangeUsers(event: SimEvent, { usersAtRest }: ClusterMemory): boolean {
   return hasNote(

@@ -6,7 +6,7 @@
 
 import { isMemberId } from '../../../sim/etcd/members';
 import type { SimEvent } from '../../../sim/kernel/types';
-import { createNarrator } from '../createNarrator';
+import { createNarrator, type Subject } from '../createNarrator';
 import { hasNote, type TypedNote } from '../notes';
 import type { Ending, Wait } from '../story';
 import { mayChangeFate } from '../writeFate';
@@ -31,7 +31,7 @@ const MAX_ENTRIES_SECONDS = { write: 8, other: 2.2 };
 /** Captions of these kinds stay on screen during the next countdown, because they explain it. */
 const LASTING_KINDS: ReadonlySet<string> = new Set(['campaignFailed', 'stepDown']);
 
-export const electionNarrator = createNarrator<ElectionMemory, Situation>({
+export const electionSubject = {
   pace: { holdSeconds: 0.3, speed: 0.01, quietMicros: 0 },
   restSpeed: 0.1,
   initialMemory: {
@@ -63,7 +63,9 @@ export const electionNarrator = createNarrator<ElectionMemory, Situation>({
   conclude,
   mayOutdate,
   resumesStory: (event) => event.kind !== 'action' && hasNote(event, isChangeOfLeader),
-});
+} satisfies Subject<ElectionMemory, Situation>;
+
+export const electionNarrator = createNarrator<ElectionMemory, Situation>(electionSubject);
 
 function mayOutdate(event: SimEvent, { unconfirmed }: ElectionMemory): boolean {
   if (isActionOnMembers(event) || hasNote(event, isChangeOfLeader)) return true;

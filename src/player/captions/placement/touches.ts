@@ -7,6 +7,7 @@ import type { Action } from '../../../actions/registry';
 import { sumBy } from '../../../sim/kernel/lists';
 import { isReady } from '../../../sim/kube/conditions';
 import { MILLI_CPU_PER_CPU, toMilliValue } from '../../../sim/kube/quantity';
+import { getName } from '../cluster/parts';
 import { findNodePart, getPodId, isAvailable, type Status } from '../cluster/status';
 import { NAMES, say as sayOfCluster } from '../cluster/texts';
 import { describeOther } from '../cluster/touches';
@@ -82,6 +83,10 @@ function chooseWords(action: Action, status: Status): TouchWords {
       (pod) => getPodId(pod) === `pod/${action.namespace}/${name}`,
     );
     return { sentence: say('deleted', { pod: name }), questions: pods.map(toRemovalQuestion) };
+  }
+  if (action.do === 'scale') {
+    const values = { name: getName(action.object), count: action.replicas };
+    return { sentence: sayOfCluster('youScaled', values) };
   }
   const words =
     describeNewPod(action, status) ?? describeTaintOrLabel(action) ?? describeStrategy(action);

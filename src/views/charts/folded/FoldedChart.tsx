@@ -19,6 +19,7 @@ import {
   getFontSize,
   layoutMachine,
   type MachineInput,
+  PIN,
   WHOLE_MACHINE,
 } from './layoutMachine';
 import { getShortName, readOccupancy } from './occupancy';
@@ -31,6 +32,7 @@ interface FoldedChartProps extends Omit<MachineInput, 'lang'> {
   /** Disables explanations while a lesson asks a question, because they could reveal the answer. */
   readonly isAsking?: boolean;
   readonly onOpenWhole?: () => void;
+  readonly onPin?: (() => void) | undefined;
 }
 
 interface Choice {
@@ -43,9 +45,10 @@ interface Choice {
 export function FoldedChart({
   onChooseEdge,
   onOpenWhole,
+  onPin,
   ...input
 }: FoldedChartProps): ReactElement {
-  const { view, size, variant, hidesConditions, isAsking } = input;
+  const { view, size, variant, hidesConditions, isAsking, isPinned } = input;
   const lang = useOrreryState((state) => state.view.lang);
   const isStill = useOrreryState((state) => state.view.reducedMotion);
   const texts = foldedTexts[lang];
@@ -57,11 +60,12 @@ export function FoldedChart({
   // biome-ignore lint/correctness/useExhaustiveDependencies: the objects change with every frame, and `occupancy` is all that the layout reads from them.
   const drawing = useMemo(
     () => layoutMachine({ ...input, lang }),
-    [occupancy, view.machine, size.width, size.height, variant, hidesConditions, lang],
+    [occupancy, view.machine, size.width, size.height, variant, hidesConditions, isPinned, lang],
   );
 
   async function choose(entity: string | null): Promise<void> {
     if (entity === null || isAsking) return;
+    if (entity === PIN) return onPin?.();
     if (entity === WHOLE_MACHINE) {
       onOpenWhole?.();
       return setWholeOpen(true);

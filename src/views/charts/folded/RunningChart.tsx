@@ -25,6 +25,9 @@ interface RunningChartProps extends Pick<PanelProps, 'instant' | 'size' | 'varia
   readonly machine: FoldedChartId;
   /** The only member to show. */
   readonly member?: string;
+  /** See `MachineInput`. */
+  readonly isPinned?: boolean | undefined;
+  readonly onPin?: () => void;
 }
 
 /**
@@ -85,6 +88,8 @@ export function RunningChart(props: RunningChartProps): ReactElement {
       subject={machine === 'raft' ? member : focus?.subject}
       size={size}
       variant={variant}
+      isPinned={props.isPinned}
+      onPin={props.onPin}
       onChooseEdge={goToLastFiring}
     />
   );

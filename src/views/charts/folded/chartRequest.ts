@@ -16,6 +16,20 @@ type Focus = Omit<FoldedChartRequest, 'machine'>;
 
 export const REPLICA_SET_CONTROLLER = 'replicaset-controller';
 
+const COMPONENT_MACHINES: ReadonlyMap<string | undefined, FoldedChartId> = new Map([
+  ['etcd', 'raft'],
+  ['scheduler', 'scheduling'],
+  ['controller-manager', 'replicaSet'],
+]);
+
+/** Returns the statechart of whoever acts in a sentence of the map, or of what the user touched. */
+export function getCaptionMachine({ actor, subjects, details }: Caption): FoldedChartId | null {
+  if (actor === 'user') return COMPONENT_MACHINES.get(subjects?.[0]) ?? null;
+  // The manager's other controllers have no folded statechart.
+  if (actor === 'controller-manager' && details?.controller !== REPLICA_SET_CONTROLLER) return null;
+  return COMPONENT_MACHINES.get(actor) ?? null;
+}
+
 /**
  * Returns the query that stops the path at the state that a caption describes, even if the
  * simulation left that state within the same event. Null if the caption is about something else.
@@ -25,7 +39,9 @@ export function followCaption(machine: FoldedChartId, caption: Caption | undefin
   const { kind, eventCount, details = {} } = caption;
   if (machine === 'replicaSet' && details.controller !== REPLICA_SET_CONTROLLER) return null;
   const subject = machine === 'scheduling' ? details.pod : details.key;
-  return typeof subject === 'string' ? { subject, eventCount, upTo: kind } : null;
+  if (typeof subject !== 'string') return null;
+  // The map's captions name a pod by its ID.
+  return { subject: subject.replace(/^pod\/(?=.+\/)/, ''), eventCount, upTo: kind };
 }
 
 export function followFiring({ subject, eventCount, target }: Firing): Focus {

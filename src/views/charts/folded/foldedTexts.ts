@@ -16,6 +16,8 @@ export interface FoldedTexts {
   readonly whole: string;
   readonly member: string;
   readonly close: string;
+  readonly pin: string;
+  readonly unpin: string;
 }
 
 const en: FoldedTexts = {
@@ -102,6 +104,8 @@ const en: FoldedTexts = {
   whole: 'Open the whole state machine',
   member: 'Member',
   close: 'Close',
+  pin: 'Keep this statechart in view',
+  unpin: 'Let the statechart follow the story',
 };
 
 const ko: FoldedTexts = {
@@ -187,6 +191,8 @@ const ko: FoldedTexts = {
   whole: '전체 상태도 열기',
   member: '멤버',
   close: '닫기',
+  pin: '이 상태도 고정하기',
+  unpin: '상태도가 진행을 따라가게 하기',
 };
 
 export const foldedTexts: Readonly<Record<Lang, FoldedTexts>> = { en, ko };

@@ -36,6 +36,8 @@ export interface MachineInput extends Pick<PanelProps, 'size' | 'variant'> {
   readonly subject?: string | undefined;
   /** Hides the conditions of transitions not yet taken, because a lesson may ask for them. */
   readonly hidesConditions?: boolean;
+  /** If set, the title has a button that keeps this statechart in place of the next actor's. */
+  readonly isPinned?: boolean | undefined;
 }
 
 export interface MachineDrawing extends Size, FoldedLayout {
@@ -46,6 +48,7 @@ export interface MachineDrawing extends Size, FoldedLayout {
 
 /** The entity of the title, which opens the whole statechart. */
 export const WHOLE_MACHINE = 'statechart/whole';
+export const PIN = 'statechart/pin';
 
 const TONES: Readonly<Record<FoldedChartId, Tone>> = {
   raft: 'etcd',
@@ -75,8 +78,12 @@ export function layoutMachine(input: MachineInput): MachineDrawing {
   const edges = view.edges.map((edge) => describeEdge(edge, occupancy, input));
   const tone = isOff ? 'muted' : TONES[view.machine];
   const chart = layoutFoldedChart({ tone, states, edges }, body, fontSize);
+  const pin =
+    input.isPinned === undefined ? [] : [createPinMark(input.isPinned, texts, header, fontSize)];
+  const title = { ...header, width: header.width - (pin[0]?.width ?? 0) };
   const marks = [
-    createTitleMark(texts.titles[view.machine], texts.whole, header, fontSize),
+    createTitleMark(texts.titles[view.machine], texts.whole, title, fontSize),
+    ...pin,
     ...chart.marks,
     ...(hasOff ? layoutOffRow(occupancy, texts, footer, fontSize) : []),
   ];
@@ -140,6 +147,20 @@ function describeEdge(edge: FoldedEdge, occupancy: Occupancy, input: MachineInpu
   if (firing !== path.at(-1)) return { ...edge, label, text: reason, status: 'taken' };
   const text = input.view.machine === 'raft' ? `${firing.subject}: ${reason}` : reason;
   return { ...edge, label, text, status: 'lit' };
+}
+
+function createPinMark(isPinned: boolean, texts: FoldedTexts, header: Area, size: number): Mark {
+  const width = 2.1 * size;
+  const [x, y, u] = [width - 0.6 * size, header.height / 2, size / 14];
+  const head = pathData`M${x - 3 * u} ${y - 7 * u}h${6 * u}l${-u} ${5 * u}l${3 * u} ${4 * u}h${-10 * u}l${3 * u} ${-4 * u}z`;
+  const item = { id: PIN, label: isPinned ? texts.unpin : texts.pin };
+  const box = { ...header, x: header.x + header.width - width, width };
+  return createKitMark('title', item, isPinned ? 'ink' : 'muted', box, {
+    parts: [
+      { path: head, stroke: 'tone', strokeWidth: 1.4, ...(isPinned && { fill: 'tone' }) },
+      { path: pathData`M${x} ${y + 2 * u}v${5 * u}`, stroke: 'tone', strokeWidth: 1.4 },
+    ],
+  });
 }
 
 function createTitleMark(titles: readonly string[], label: string, box: Area, size: number): Mark {

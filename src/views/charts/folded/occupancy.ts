@@ -3,6 +3,7 @@
  * leader". Each becomes a token: a name badge drawn inside that state.
  */
 
+import { formatPodName, shortenPodNames } from '../../../explain/podNames';
 import type { PanelProps } from '../../../hooks/viewProps';
 import type { Firing, FoldedChartView } from '../../../sim/inspection/foldedChart';
 import { getMembers } from '../../../store/selectors';
@@ -91,6 +92,11 @@ function readPods({ path }: FoldedChartView, objects: Objects, subject?: string)
     for (const { pod } of subject === undefined ? bindings : [])
       if (pod !== moving) states.set(pod, 'bind');
   }
-  const tokens = [...states].map(([id, state]) => ({ id, name: getShortName(id), state }));
+  const shortNames = shortenPodNames([...states.keys()].map(getShortName));
+  const tokens = [...states].map(([id, state]) => ({
+    id,
+    name: formatPodName(getShortName(id), shortNames),
+    state,
+  }));
   return { tokens, path: shownPath };
 }

@@ -8,7 +8,7 @@ import { type Area, area, areasOverlap, containsArea, type Point } from '../../.
 import { centerArea } from '../ringGeometry';
 import { CAPTION_LINE_HEIGHT, type CaptionArea } from './captions';
 import { placeOnRing } from './partition';
-import type { RingContext, RingInput } from './ringContext';
+import { isSparse, type RingContext, type RingInput } from './ringContext';
 
 /** The parts to draw. `details` adds every member's role, and labels on important messages. */
 const LAYERS: ReadonlySet<string> = new Set(['members', 'timers', 'clients', 'details']);
@@ -26,8 +26,8 @@ type Sizes = ReturnType<typeof getSizes>;
 export function arrangeStage(input: Omit<RingInput, 'show'>) {
   const { world, users } = input;
   const bounds = { ...input.bounds, height: input.bounds.height - (users ? USERS_HEIGHT : 0) };
-  const isSparse = users !== undefined && world.members.length <= 3;
-  const sizes = getSizes(bounds, world.members.length, input.isProjector === true, isSparse);
+  const count = world.members.length;
+  const sizes = getSizes(bounds, count, input, isSparse(input) && count <= 3);
   const { fontSize, reach, margin } = sizes;
   const { center, axes, hosts } = placeOnRing(world.members, getRingArea(bounds, sizes));
   const discs = hosts.map((host) => centerArea(host, 1.7 * reach));
@@ -48,23 +48,28 @@ export function arrangeStage(input: Omit<RingInput, 'show'>) {
   return { context, axes, margin, captionAreas: captionAreas ?? [] };
 }
 
-/** A sparse ring has few members and no settings, so its members can be larger. */
-function getSizes({ width, height }: Area, count: number, isProjector: boolean, isSparse: boolean) {
+/** A roomy ring has few members and no settings, so its members can be larger. */
+function getSizes(
+  { width, height }: Area,
+  count: number,
+  { isProjector, minFontSize }: Pick<RingInput, 'isProjector' | 'minFontSize'>,
+  isRoomy: boolean,
+) {
   const projected = isProjector ? Math.min(18, width / 30, height / 20) : 0;
-  const smallest = (width >= 640 || isSparse) && height >= 300 ? 14 : 12;
+  const smallest = minFontSize ?? ((width >= 640 || isRoomy) && height >= 300 ? 14 : 12);
   const fontSize = Math.floor(Math.max(smallest, projected, Math.min(20, width / 63, height / 24)));
   /** A narrow picture has its captions above and below the members. */
-  const isUpright = width < (isSparse ? 40 : 56) * fontSize && height > 0.6 * width;
-  const roomyReach = isSparse
+  const isUpright = width < (isRoomy ? 40 : 56) * fontSize && height > 0.6 * width;
+  const roomyReach = isRoomy
     ? Math.min(4 * fontSize, height / (isUpright ? 8.5 : 6.5), width / (isUpright ? 9 : 14))
     : Math.min(3.3 * fontSize, height / (isUpright ? 12 : 8.8), width / 13);
   const reach = Math.max(17, roomyReach / Math.max(1, count / 5.5));
-  const uprightShare = isSparse ? 0.34 : 0.3;
+  const uprightShare = isRoomy ? 0.34 : 0.3;
   return {
     fontSize,
     reach,
     isUpright,
-    hasUpperCaptionsBeside: !isUpright || isSparse,
+    hasUpperCaptionsBeside: !isUpright || isRoomy,
     hasLowerCaptionsBeside: !isUpright || (count === 5 && width > 38 * fontSize),
     margin: Math.min(fontSize, width / 55, height / 30),
     /** From a member's center to a caption beside it, which clears the handles. */

@@ -12,8 +12,8 @@ import { assignLayer, type Mark } from '../../../viz/marks';
 import { measureText } from '../../../viz/text';
 import { getAppearanceLabel, getMemberAppearance } from '../memberDescription';
 import { findStepDown, formatWholeMillis, getShownName, reachesQuorum } from '../raftWorld';
-import type { RingContext } from './ringContext';
-import { findShownReplication, listShownEntries, SHORT_WRITE } from './routineEntries';
+import { isSparse, type RingContext } from './ringContext';
+import { findShownReplication, isNamedEntry, listShownEntries } from './routineEntries';
 
 /** In font sizes. */
 export const CAPTION_LINE_HEIGHT = 1.55;
@@ -58,7 +58,7 @@ export function layoutCaption(context: RingContext, member: MemberView, box: Cap
     appearance: getMemberAppearance(member),
     activity: isPlain && activity.isSteady ? null : activity,
     logEnd,
-    hasLogLine: logEnd.length > 0 || !context.users,
+    hasLogLine: logEnd.length > 0 || !isSparse(context),
   };
   return layoutLines(facts, box, { fontSize, texts });
 }
@@ -115,7 +115,7 @@ function layoutLogEnd(
   width: number,
 ): Mark[] {
   const cells = logEnd.map((cell) => {
-    const text = SHORT_WRITE.test(cell.label) ? cell.label : String(cell.index);
+    const text = isNamedEntry(cell) ? cell.label : String(cell.index);
     return { ...cell, text, width: measureText(text, fontSize, 'mono') + 0.8 * fontSize };
   });
   if (cells.length === 0) return [];
@@ -187,7 +187,7 @@ function describeActivity(context: RingContext, member: MemberView): Activity {
   }
   if (member.slowDisk !== null) return { text: texts.slowDisk(formatWholeMillis(member.slowDisk)) };
   const replication = findShownReplication(context);
-  if (!context.users && replication?.reached.includes(name))
+  if (!isSparse(context) && replication?.reached.includes(name))
     return replication.confirmed.includes(name)
       ? { text: texts.activity.confirmed(replication.index), tone: 'etcd' }
       : { text: texts.activity.unconfirmed(replication.index) };
@@ -199,7 +199,7 @@ function describeLeader(context: RingContext, member: MemberView): Activity {
   const { activity } = context.texts;
   const pending = listShownEntries(context, member).findLast(({ index }) => index > member.commit);
   if (pending && !reachesQuorum(world, member.name)) {
-    const entry = SHORT_WRITE.test(pending.label) ? pending.label : `${pending.index}`;
+    const entry = isNamedEntry(pending) ? pending.label : `${pending.index}`;
     return { text: activity.cannotCommit(entry), tone: 'fail' };
   }
   const stepDownAt = findStepDown(world, member);

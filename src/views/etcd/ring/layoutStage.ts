@@ -20,6 +20,7 @@ import { layoutUsersLine } from '../../usersLine';
 import type { RaftTexts } from '../raftTexts';
 import { countActiveVoters } from '../raftWorld';
 import { centerArea, getDistance } from '../ringGeometry';
+import { layoutApiServerWire, listApiServerTags } from './apiServer';
 import { arrangeStage, USERS_HEIGHT } from './arrangeStage';
 import { layoutCaption } from './captions';
 import { layoutClients, sampleLine } from './clients';
@@ -45,7 +46,7 @@ import {
   findBorders,
   layoutBorders,
 } from './partition';
-import type { PlacedMember, RingContext, RingInput } from './ringContext';
+import { isSparse, type PlacedMember, type RingContext, type RingInput } from './ringContext';
 import { findShownReplication } from './routineEntries';
 import { layoutViewerWire } from './viewerWire';
 
@@ -82,11 +83,11 @@ export function layoutStage(input: StageInput) {
   const space = createFreeSpace(bounds, [...discs, ...captionAreas, ...handles, ...users]);
 
   // The controls are placed first, so that nothing that happens in the run moves them.
-  const hasWires = input.canCut === true && members.length > 1 && !input.users;
+  const hasWires = input.canCut === true && members.length > 1 && !isSparse(input);
   const writeButtons = space.placeFirst(listWriteButtons(context, margin));
   const controls = [
     ...writeButtons,
-    ...(input.users ? [] : space.placeFirst(listTimeoutSliders(context, margin))),
+    ...(isSparse(input) ? [] : space.placeFirst(listTimeoutSliders(context, margin))),
     ...(hasWires
       ? space.placeFirst(listWireButtons(context, margin, input.isChoosingWire === true))
       : []),
@@ -94,6 +95,7 @@ export function layoutStage(input: StageInput) {
   const viewer = writeButtons.flatMap((button) =>
     space.placeFirst(listViewerTerminals(context, button)),
   );
+  const server = space.placeFirst(listApiServerTags(context, margin));
   const borders = findBorders(members, world.network, bounds);
   const borderMarks = layoutBorders(borders, texts.partition, fontSize);
   const borderName = space.placeFirst(borderMarks.slice(1));
@@ -119,7 +121,7 @@ export function layoutStage(input: StageInput) {
     (terminal) =>
       layoutViewerWire(context, terminal, [...captionAreas, ...handles, ...counts]) ?? [],
   );
-  const ends = [...discs, ...terminals, ...viewerWires.map(({ port }) => port)];
+  const ends = [...discs, ...server, ...terminals, ...viewerWires.map(({ port }) => port)];
   const messages = layoutMessages(
     context,
     new Map<string, Area>(ends.map((end) => [end.key, end])),
@@ -132,6 +134,7 @@ export function layoutStage(input: StageInput) {
     ...layoutStageLinks(hosts, network, fontSize, texts.link),
     ...borderMarks.slice(0, 1),
     ...clients.links,
+    ...server.flatMap((tag) => layoutApiServerWire(context, tag)),
     ...viewerWires.map(({ arrow }) => arrow),
     ...messages.trails,
     ...assignLayer('members', [
@@ -140,7 +143,7 @@ export function layoutStage(input: StageInput) {
       ...handles,
       ...layoutWireHandles(ring, (link) => input.isChoosingWire || link === input.selection),
     ]),
-    ...assignLayer('clients', terminals),
+    ...assignLayer('clients', [...server, ...terminals]),
     ...assignLayer('majority', counts),
     ...borderName,
     ...notes,
@@ -229,7 +232,7 @@ function layoutCount(
   const names = side.map(({ name }) => name);
   const total = members.filter(({ membership }) => membership === 'voter').length;
   // Without a partition, the count that matters during a write is that of the disks.
-  const write = borders.length === 0 && !context.users ? findShownReplication(context) : null;
+  const write = borders.length === 0 && !isSparse(context) ? findShownReplication(context) : null;
   const count = write?.confirmed.length ?? countActiveVoters(members, names);
   const hasQuorum = 2 * count > total;
   const short = texts.countOfTotal(count, total);

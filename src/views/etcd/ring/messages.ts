@@ -108,6 +108,8 @@ export function layoutMessages(
       ...marks.slice(-1).map((mark) => (isFaint ? { ...mark, opacity: ROUTINE_OPACITY } : mark)),
     );
   }
+  // A message without words must not cover one that has some.
+  tags.sort((a, b) => Number(Boolean(a.texts?.length)) - Number(Boolean(b.texts?.length)));
   return { trails: trails.map(toPointerOnly), tags: tags.map(toPointerOnly) };
 }
 

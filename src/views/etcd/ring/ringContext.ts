@@ -13,6 +13,14 @@ import { centerArea, getPointBetween, getRingPosition } from '../ringGeometry';
 
 type Remark = keyof RaftTexts['remarks'];
 
+export interface RingApiServer {
+  readonly id: string;
+  readonly name: string;
+  /** The member that it talks to. */
+  readonly endpoint: string;
+  readonly isRunning: boolean;
+}
+
 export interface RingInput
   extends Pick<FigureProps, 'bounds' | 'show' | 'allLayers' | 'reducedMotion'>,
     Partial<Pick<FigureProps, 'arrivedMessages' | 'titles' | 'selection'>> {
@@ -25,7 +33,10 @@ export interface RingInput
   readonly remarks?: Readonly<Record<string, Remark>> | undefined;
   /** A first picture has no frame, no legend and no routine remarks. */
   readonly isPlain?: boolean;
-  /** A plain ring over a cluster with users. It shows them, and hides Kubernetes' own writes. */
+  /** Set if the ring is opened on the map. */
+  readonly apiServer?: RingApiServer | undefined;
+  readonly minFontSize?: number | undefined;
+  /** A plain ring over a cluster with users shows them, unless a small map does. */
   readonly users?: { readonly verdict: UsersVerdict; readonly lang: Lang } | undefined;
   readonly isProjector?: boolean;
   readonly leases?: LeasesView | undefined;
@@ -61,6 +72,11 @@ export const ROW_PITCH = 1.85;
 /** The height of the terminal above the ring in a membership lesson, in font sizes. */
 const OPERATOR_HEIGHT = 6.4;
 const MEMBERSHIP_SLOTS = 4;
+
+/** A plain ring in a Kubernetes cluster hides the settings and Kubernetes' own writes. */
+export function isSparse(input: Pick<RingInput, 'users' | 'isPlain' | 'apiServer'>): boolean {
+  return input.users !== undefined || (input.isPlain === true && input.apiServer !== undefined);
+}
 
 export function createRingContext(input: RingInput): RingContext {
   const { world, bounds, show, allLayers } = input;

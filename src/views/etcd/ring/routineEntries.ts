@@ -3,19 +3,21 @@
  * entry, which the captions never mention, and Kubernetes' own background writes.
  */
 
-import type { MemberView } from '../../../sim/etcd/viewTypes';
+import type { LogCell, MemberView } from '../../../sim/etcd/viewTypes';
 import { findReplication, getLeaders } from '../raftWorld';
-import type { RingContext } from './ringContext';
+import { isSparse, type RingContext } from './ringContext';
 
 /** A write such as `x=1` is shown as it is, and any other entry by its index. */
-export const SHORT_WRITE = /^.{1,5}$/;
+const SHORT_WRITE = /^.{1,5}$/;
 
-/**
- * `users` is set if etcd backs a cluster that serves an application. Kubernetes then writes all the
- * time, so only short manual writes such as `x=1` are shown.
- */
-export function listShownEntries({ users }: RingContext, { log }: MemberView): MemberView['log'] {
-  return users ? log.filter(({ label }) => SHORT_WRITE.test(label) && label.includes('=')) : log;
+export function isNamedEntry({ label, isFollowed }: LogCell): boolean {
+  return isFollowed === true || SHORT_WRITE.test(label);
+}
+
+/** Kubernetes writes all the time, so a sparse ring shows only the user's writes, such as `x=1`. */
+export function listShownEntries(context: RingContext, { log }: MemberView): MemberView['log'] {
+  if (!isSparse(context)) return log;
+  return log.filter((cell) => cell.isFollowed || (isNamedEntry(cell) && cell.label.includes('=')));
 }
 
 export function isRoutineEntry(
@@ -23,8 +25,8 @@ export function isRoutineEntry(
   holder: MemberView | undefined,
   index: number,
 ): boolean {
-  const { show, isPlain, subjects, users } = context;
-  if (users && holder)
+  const { show, isPlain, subjects } = context;
+  if (isSparse(context) && holder)
     return !listShownEntries(context, holder).some((cell) => cell.index === index);
   const isNarrated = show.has('details') && (isPlain === true || subjects !== undefined);
   return isNarrated && holder?.log.find((cell) => cell.index === index)?.kind === 'empty';

@@ -4,7 +4,11 @@ import { CaptionContext } from '../../../hooks/captionContext';
 import { usePanelQuery } from '../../../hooks/queryHooks';
 import { useOrreryState } from '../../../hooks/useOrrery';
 import { usePanelSelection } from '../../../hooks/usePanelSelection';
-import { HidesCausesContext, type PanelProps } from '../../../hooks/viewProps';
+import {
+  HidesCausesContext,
+  OpenedFontSizeContext,
+  type PanelProps,
+} from '../../../hooks/viewProps';
 import { isSameJson } from '../../../sim/kernel/json';
 import { hasTries } from '../../../store/actionSelectors';
 import { getUserActions } from '../../../store/store';
@@ -49,7 +53,10 @@ export function BinsPicture({ instant, size: box, side, variant }: PanelProps) {
   }, [hasActions]);
 
   const cluster = readCluster(instant.objects, hidesCauses);
-  const users = useOrreryState(hasTries) ? readUsersVerdict(instant.objects) : undefined;
+  const minFontSize = useContext(OpenedFontSizeContext);
+  const verdict = useOrreryState(hasTries) ? readUsersVerdict(instant.objects) : undefined;
+  // An opened scheduler has its users on the small map.
+  const users = minFontSize === null ? verdict : undefined;
   const podNames = cluster.pods.map((pod) => pod.name);
   const name = useOrreryState((state) => getNextPodName(podNames, getUserActions(state)));
   // Show the selected pod's verdicts. Otherwise prefer those in the caption, as the query lags.
@@ -57,11 +64,11 @@ export function BinsPicture({ instant, size: box, side, variant }: PanelProps) {
   const queried = usePanelQuery('schedulingVerdicts', { pod: selectedPod }, side) ?? null;
   const caption = side === 'own' && selectedPod === '' ? shown?.caption : undefined;
   // Hide the verdicts for the scenario's initial pods, which would seem to be about the draft.
-  const isOfSetup = users !== undefined && !hasActions && selectedPod === '';
+  const isOfSetup = verdict !== undefined && !hasActions && selectedPod === '';
   const subject = applyCaption(cluster, isOfSetup ? null : queried, caption);
   const { attempt } = subject;
   const [fromPhase, phase] = getCaptionPhases(caption);
-  const { scale, size } = fitBins(box, variant === 'projector');
+  const { scale, size } = fitBins(box, variant === 'projector', minFontSize);
   const input = useStableValue<BinsInput>({
     ...subject,
     phase,

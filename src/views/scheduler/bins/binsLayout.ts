@@ -7,6 +7,7 @@
 import type { Size } from '../../../scenario/panel';
 import { type Area, area, clamp, getCenter } from '../../../viz/geometry';
 import { createButtonHandle, measureButton } from '../../../viz/kit/handle';
+import { BASE_FONT_SIZE } from '../../../viz/kit/kitMark';
 import { createLabelMark } from '../../../viz/kit/label';
 import type { Mark } from '../../../viz/marks';
 import { layoutNodeColumns } from '../../levels/scheduler/layoutNodeColumns';
@@ -41,8 +42,12 @@ function getScale({ width, height }: Size, isProjector: boolean): number {
 }
 
 /** Returns the scale of the drawing in a box, and the size of its canvas. */
-export function fitBins(box: Size, isProjector: boolean): { scale: number; size: Size } {
-  const scale = getScale(box, isProjector);
+export function fitBins(
+  box: Size,
+  isProjector: boolean,
+  minFontSize: number | null = null,
+): { scale: number; size: Size } {
+  const scale = Math.max(getScale(box, isProjector), (minFontSize ?? 0) / BASE_FONT_SIZE);
   const width = Math.max(MIN_WIDTH, box.width / scale);
   const minHeight = MIN_HEIGHT[width >= MIN_WIDTH_FOR_SIDE ? 'besideControls' : 'belowControls'];
   const height = Math.max(minHeight, box.height / scale);

@@ -201,6 +201,8 @@ const CHECKS: Record<string, Check> = {
   nodeReady: ({ node }, f) => all(node, (name) => f.works(name) && f.isReady(name)),
 
   etcdOff: (_, f) => f.isOff('etcd'),
+  noQuorum: (_, f) => !f.hasQuorum && f.running.length > 0,
+  hasQuorum: ({ count, total }, f) => f.canStore && count === f.running.length && total === 3,
   etcdCut: (_, f) => f.isCut('etcd'),
   apiServerOff: (_, f) => f.isOff('apiserver'),
   isOff: ({ name }, f) => all(name, f.isOff),

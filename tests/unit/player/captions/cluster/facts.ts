@@ -3,6 +3,7 @@
 import type { ClaimValue } from '../../../../../src/player/captions/types';
 import type { History } from '../../../../../src/player/history';
 import type { ClusterWorld } from '../../../../../src/sim/cluster/contract';
+import { listMembers } from '../../../../../src/sim/etcd/members';
 import { observeWorld } from '../../../../../src/sim/inspection/observer';
 import type { Deployment } from '../../../../../src/sim/kube/types';
 import { listHosts } from '../../../../../src/sim/kube-proxy/hostLookup';
@@ -12,6 +13,7 @@ import { buildMapModel } from '../../../../../src/views/map/buildMapModel';
 import { layoutMap } from '../../../../../src/views/map/layoutMap';
 import { layoutMotion } from '../../../../../src/views/map/layoutMotion';
 import type { ClaimContext } from '../../../../support/claims';
+import { areLinked } from '../replicaFacts';
 
 export const ELECTED = ['controller-manager', 'scheduler', 'cloud-controller-manager'];
 const ENTITY_KINDS: Record<string, string> = {
@@ -51,9 +53,17 @@ export function readFacts({ history, world, at }: Pick<ClaimContext, 'history' |
   const allPods = views.filter((view) => view.kind === 'pod');
   const pods = allPods.filter(({ isEnding }) => !isEnding);
   const nodes = model.nodes.map(({ name }) => name);
-  const isOff = (name: string) => actions.findLast(({ target }) => target === name)?.do === 'crash';
+  const members = listMembers(world);
+  const running = members.filter(({ status }) => status === 'running').map(({ raft }) => raft.id);
+  const hasQuorum = running.some(
+    (a) => 2 * running.filter((b) => areLinked(world, a, b)).length > members.length,
+  );
+  const isOff = (name: string) =>
+    name === 'etcd'
+      ? running.length === 0
+      : actions.findLast(({ target }) => target === name)?.do === 'crash';
   const isCut = (name: string) => actions.findLast(({ from }) => from === name)?.do === 'cut';
-  const works = (name: string) => !isOff(name) && !isCut(name);
+  const works = (name: string) => !isOff(name) && !isCut(name) && (name !== 'etcd' || hasQuorum);
   const readState = (id: string) => Object(world.entities.get(id)?.state);
   const readElection = (name: string) =>
     readState(`${ENTITY_KINDS[name] ?? name}/${name}`).election;
@@ -93,6 +103,8 @@ export function readFacts({ history, world, at }: Pick<ClaimContext, 'history' |
     pods,
     nodes,
     commands,
+    running,
+    hasQuorum,
     isOff,
     isCut,
     works,

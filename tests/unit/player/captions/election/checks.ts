@@ -1,4 +1,4 @@
-/** What each sentence about the ring of five members means, as a test of the simulated world. */
+/** What each sentence about the ring means, as a test of the simulated world. */
 
 import { listMembers } from '../../../../../src/sim/etcd/members';
 import type { MemberState } from '../../../../../src/sim/etcd/types';
@@ -19,24 +19,28 @@ import {
   repairAll,
 } from '../replicaFacts';
 
-const NAMES = ['e1', 'e2', 'e3', 'e4', 'e5'];
-const QUORUM = 3;
 /** Longer than a round of votes or the interval of heartbeats. */
 const ROUND_MICROS = 150_000;
 
 type Moment = Pick<ClaimContext, 'world'>;
 const getMember = ({ world }: Moment, name: string) =>
   world.entities.get(`etcd/${name}`)?.state as MemberState;
+const listVoters = ({ world }: Moment) =>
+  listMembers(world)
+    .toSorted((a, b) => b.raft.commit - a.raft.commit)[0]
+    .raft.config.voters.toSorted();
+const getQuorum = (run: Moment) => Math.floor(listVoters(run).length / 2) + 1;
 const getRaft = (run: Moment, name: string) => getMember(run, name).raft;
-const listOn = (run: Moment) => NAMES.filter((name) => getMember(run, name).status === 'running');
+const listOn = (run: Moment) =>
+  listVoters(run).filter((name) => getMember(run, name).status === 'running');
 const listSide = (run: Moment, name: string) =>
   listOn(run).filter((other) => areLinked(run.world, name, other));
 const getRole = (run: Moment, name: string) =>
   listOn(run).includes(name) ? getRaft(run, name).role : 'off';
 const leads = (run: Moment, name: string) => getRole(run, name) === 'leader';
 const leadsMajority = (run: Moment, name: string) =>
-  leads(run, name) && listSide(run, name).length >= QUORUM;
-const hasLeader = (run: Moment) => NAMES.some((name) => leadsMajority(run, name));
+  leads(run, name) && listSide(run, name).length >= getQuorum(run);
+const hasLeader = (run: Moment) => listVoters(run).some((name) => leadsMajority(run, name));
 const countVotes = (run: Moment, name: string) =>
   Object.values(getRaft(run, name).votes).filter(({ granted }) => granted).length;
 const getTimeout = (run: Moment) =>
@@ -44,10 +48,11 @@ const getTimeout = (run: Moment) =>
 const getBefore = (run: ClaimContext) => ({ world: getWorldAt(run, run.caption.at - 1) });
 const getValue = (entry: string) => entry.slice('x='.length);
 const listHolders = (run: Moment, entry: string) =>
-  NAMES.filter((name) => findEntry(getMember(run, name), getValue(entry)));
+  listVoters(run).filter((name) => findEntry(getMember(run, name), getValue(entry)));
 const hasCommitted = ({ world }: Moment, entry: string) =>
   isCommitted(listMembers(world), getValue(entry));
-const isWhole = (run: Moment) => NAMES.every((a) => NAMES.every((b) => areLinked(run.world, a, b)));
+const isWhole = (run: Moment) =>
+  listVoters(run).every((a) => listVoters(run).every((b) => areLinked(run.world, a, b)));
 
 const isStalled = ({ world }: Moment, a: string, b: string) =>
   [...world.network.connections].some(
@@ -87,8 +92,8 @@ const hasTimedOut = (run: ClaimContext, name: string) =>
 
 /** Without these voters, the members that it reaches are no majority. With them, they are. */
 const areDecisive = (run: Moment, name: string, voters: string[]) =>
-  listSide(run, name).length >= QUORUM &&
-  listSide(run, name).filter((other) => !voters.includes(other)).length < QUORUM;
+  listSide(run, name).length >= getQuorum(run) &&
+  listSide(run, name).filter((other) => !voters.includes(other)).length < getQuorum(run);
 
 const hadRole =
   (role: string): Check =>
@@ -116,34 +121,38 @@ export const ELECTION_CHECKS = defineChecks('election', {
     // The opening appears as the first leader wins, with its first messages on their way.
     const isOpening = listTouches(run).length === 0 && !run.isLater;
     const world = isOpening ? getWorldAt(run, run.at + ROUND_MICROS) : run.world;
-    return count === 5 && countLed({ world }, leader) === 5 && isWhole(run);
+    return (
+      count === listVoters(run).length &&
+      countLed({ world }, leader) === listVoters(run).length &&
+      isWhole(run)
+    );
   },
-  spareWire: ({ leader }, run) => countLed(run, leader) === 5 && !isWhole(run),
+  spareWire: ({ leader }, run) => countLed(run, leader) === listVoters(run).length && !isWhole(run),
   alone: ({ name }, run) => getRaft(run, name).config.voters.join() === name,
   majorityLeft: ({ leader, count, total }, run) =>
-    total === 5 && count >= QUORUM && countLed(run, leader) === count,
+    total === listVoters(run).length && count >= getQuorum(run) && countLed(run, leader) === count,
   unaware: ({ leader, old }, run) =>
-    countLed(run, leader) >= QUORUM &&
+    countLed(run, leader) >= getQuorum(run) &&
     !areLinked(run.world, leader, old) &&
     getRaft(run, old).lead === null &&
     listNotes(run, 'role', old).some(({ to }) => to === 'leader'),
   leftOut: ({ leader, names }, run) =>
-    countLed(run, leader) >= QUORUM &&
+    countLed(run, leader) >= getQuorum(run) &&
     listOn(run)
       .filter((name) => !areLinked(run.world, leader, name))
       .join() === names.join(),
   noLeader: (_, run) => !hasLeader(run),
   noQuorum: ({ count, total, quorum, missing }, run) =>
     listOn(run).length === count &&
-    total === 5 &&
-    quorum === QUORUM &&
+    total === listVoters(run).length &&
+    quorum === getQuorum(run) &&
     missing > 0 &&
-    count + missing === QUORUM,
+    count + missing === getQuorum(run),
   splitApart: ({ quorum }, run) =>
-    quorum === QUORUM &&
-    listOn(run).length >= QUORUM &&
-    listOn(run).every((name) => listSide(run, name).length < QUORUM),
-  allOff: ({ quorum }, run) => quorum === QUORUM && listOn(run).length === 0,
+    quorum === getQuorum(run) &&
+    listOn(run).length >= getQuorum(run) &&
+    listOn(run).every((name) => listSide(run, name).length < getQuorum(run)),
+  allOff: ({ quorum }, run) => quorum === getQuorum(run) && listOn(run).length === 0,
 
   switchedOff: ({ member }, run) =>
     isLastTouch(run, { do: 'crash', target: member.values.name }) &&
@@ -153,14 +162,15 @@ export const ELECTION_CHECKS = defineChecks('election', {
   cutOff: ({ member }, run) =>
     isLastTouch(run, { do: 'isolate', target: member.values?.name ?? member }),
   partitioned: ({ names }, run) =>
-    NAMES.every(
+    listVoters(run).every(
       (a) => names.includes(a) || names.every((b: string) => !areLinked(run.world, a, b)),
     ),
   wireCut: ({ from, to }, run) =>
     isLastTouch(run, { do: 'cut', from, to }) && !areLinked(run.world, from, to),
   wireHealed: ({ from, to }, run) =>
     isLastTouch(run, { do: 'reconnect', from, to }) && areLinked(run.world, from, to),
-  reconnected: ({ name }, run) => NAMES.every((other) => areLinked(run.world, name, other)),
+  reconnected: ({ name }, run) =>
+    listVoters(run).every((other) => areLinked(run.world, name, other)),
   healed: (_, run) => isWhole(run),
   wrote: ({ entry, name }, run) => isLastTouch(run, { member: name, value: getValue(entry) }),
   wroteToLeader: ({ entry, name }, run) =>
@@ -182,16 +192,19 @@ export const ELECTION_CHECKS = defineChecks('election', {
   precandidate: hadRole('precandidate'),
   candidate: hadRole('candidate'),
 
-  silence: (_, run) => !NAMES.some((name) => leads(run, name)),
+  silence: (_, run) => !listVoters(run).some((name) => leads(run, name)),
   unheard: ({ name, leader }, run) =>
     leads(run, leader) && listOn(run).includes(name) && !areLinked(run.world, name, leader),
   stranded: ({ name, count, total }, run) =>
-    leads(run, name) && listSide(run, name).length === count && count < QUORUM && total === 5,
+    leads(run, name) &&
+    listSide(run, name).length === count &&
+    count < getQuorum(run) &&
+    total === listVoters(run).length,
   cannotCommit: ({ name, entry, count, quorum }, run) =>
     leads(run, name) &&
     listSide(run, name).length === count &&
     count < quorum &&
-    quorum === QUORUM &&
+    quorum === getQuorum(run) &&
     !hasCommitted(run, entry),
   twoLeaders: ({ old, leader }, run) =>
     leads(run, old) &&
@@ -221,9 +234,12 @@ export const ELECTION_CHECKS = defineChecks('election', {
   candidacy: ({ name, term }, run) =>
     getRole(run, name) === 'candidate' &&
     getRaft(run, name).term === term &&
-    countVotes(getBefore(run), name) === QUORUM - 1,
+    countVotes(getBefore(run), name) === getQuorum(run) - 1,
   elected: ({ name, votes, total, term }, run) =>
-    leads(run, name) && getRaft(run, name).term === term && total === 5 && votes === QUORUM,
+    leads(run, name) &&
+    getRaft(run, name).term === term &&
+    total === listVoters(run).length &&
+    votes === getQuorum(run),
   tooEarly: ({ name, voters, seconds }, run) =>
     getTimeout(run) === seconds * 1e6 &&
     areDecisive(run, name, voters) &&
@@ -244,9 +260,13 @@ export const ELECTION_CHECKS = defineChecks('election', {
         getRaft(run, name).term === getRaft(run, names[0]).term,
     ),
   outOfReach: ({ name, votes, quorum }, run) =>
-    quorum === QUORUM && countVotes(run, name) === votes && listSide(run, name).length < QUORUM,
+    quorum === getQuorum(run) &&
+    countVotes(run, name) === votes &&
+    listSide(run, name).length < getQuorum(run),
   tooFewVotes: ({ name, quorum }, run) =>
-    quorum === QUORUM && getRaft(run, name).lead === null && countVotes(run, name) < QUORUM,
+    quorum === getQuorum(run) &&
+    getRaft(run, name).lead === null &&
+    countVotes(run, name) < getQuorum(run),
   awaitsLeader: ({ name, leader }, run) =>
     leadsMajority(run, leader) &&
     getRaft(run, name).lead !== leader &&
@@ -281,13 +301,14 @@ export const ELECTION_CHECKS = defineChecks('election', {
   committed: ({ entries }, run) =>
     entries.every(
       (entry: string) =>
-        findWrite(run, entry)?.answer.outcome === 'ok' && listHolders(run, entry).length >= QUORUM,
+        findWrite(run, entry)?.answer.outcome === 'ok' &&
+        listHolders(run, entry).length >= getQuorum(run),
     ),
   gaveUp: withoutOk(
     ({ answer, member, name, seconds }, run) =>
       member === name &&
       answer.at - answer.sentAt === seconds * 1e6 &&
-      listSide({ world: getWorldAt(run, answer.at) }, name).length < QUORUM,
+      listSide({ world: getWorldAt(run, answer.at) }, name).length < getQuorum(run),
   ),
   writeFailed: withoutOk(({ answer, error }) => answer.text === error),
   fates: (_, run) => hasLeader(run),

@@ -1,0 +1,69 @@
+/** The API server as a client of the opened ring, and the one write that a caption follows. */
+
+import type { WriteDetails } from '../../../player/captions/etcd/memory';
+import type { FlightView } from '../../../sim/network/types';
+import { type Area, getCenter } from '../../../viz/geometry';
+import { createLinkMark } from '../../../viz/kit/link';
+import { createTagMark, measureTag } from '../../../viz/kit/tag';
+import type { Mark } from '../../../viz/marks';
+import { isWireCut, type ObjectSource, type RaftWorld } from '../raftWorld';
+import { getDistance, getPointBetween } from '../ringGeometry';
+import type { RingApiServer, RingContext } from './ringContext';
+
+/** Of several API servers, only the first that runs is drawn. */
+export function findApiServer(objects: ObjectSource): RingApiServer | undefined {
+  const servers = [...objects.values()].filter((view) => view.kind === 'apiserver');
+  const server = servers.find(({ status }) => status === 'running') ?? servers[0];
+  if (server === undefined) return undefined;
+  const { id, name, endpoint, status } = server;
+  return { id, name, endpoint, isRunning: status === 'running' };
+}
+
+/** Names the followed write in the logs and on the wires. Kubernetes' other traffic gets no words. */
+export function labelWrite(world: RaftWorld, write: WriteDetails | undefined): RaftWorld {
+  const relabel = (flight: FlightView): FlightView => {
+    const isTxn = flight.label.startsWith('txn ');
+    if (isTxn && flight.cause === write?.sentIn) return { ...flight, label: write.label };
+    const isOfServer = [flight.from, flight.to].some((id) => id.startsWith('apiserver/'));
+    return isTxn || isOfServer || flight.type === 'ReadIndex' ? { ...flight, label: '' } : flight;
+  };
+  return {
+    ...world,
+    inFlightMessages: world.inFlightMessages.map(relabel),
+    members: world.members.map((member) => {
+      if (write?.index === undefined) return member;
+      const log = member.log.map((cell) =>
+        cell.index === write.index ? { ...cell, label: write.label, isFollowed: true } : cell,
+      );
+      return { ...member, log };
+    }),
+  };
+}
+
+/** The places for the API server, best first. The small map is to its left. */
+export function* listApiServerTags(context: RingContext, margin: number): Generator<Mark> {
+  const { apiServer, bounds, fontSize, texts } = context;
+  if (apiServer === undefined) return;
+  const tone = apiServer.isRunning ? 'apiserver' : 'muted';
+  const item = { id: apiServer.id, text: texts.apiServer, label: texts.apiServer, tone } as const;
+  const { width } = measureTag({ ...item, isSolid: true }, fontSize);
+  const places = [
+    ...[0.36, 0.3, 0.44, 0.24].map((share) => ({ x: margin, y: share * bounds.height })),
+    { x: bounds.width - margin - width, y: margin },
+  ];
+  for (const at of places) yield createTagMark({ ...item, isSolid: true }, at, fontSize);
+}
+
+export function layoutApiServerWire(
+  { apiServer, members, world, reach, fontSize }: RingContext,
+  tag: Area,
+): Mark[] {
+  const member = members.find(({ name }) => name === apiServer?.endpoint);
+  if (!apiServer || !member) return [];
+  const start = getCenter(tag);
+  const end = getPointBetween(member, start, reach / getDistance(member, start));
+  const isUp = apiServer.isRunning && member.status === 'running';
+  const isCut = isWireCut(world.network, apiServer.name, member.name);
+  const state = isCut ? 'cut' : isUp ? 'healthy' : 'unused';
+  return [createLinkMark({ id: `${apiServer.id} wire`, route: [start, end], state }, fontSize)];
+}

@@ -1,0 +1,138 @@
+/** A component that has grown into its picture, beside the rest of the running cluster. */
+
+import './opened.css';
+import { type CSSProperties, type ReactNode, useContext, useEffect, useRef, useState } from 'react';
+import { CaptionContext } from '../../../hooks/captionContext';
+import { TouchContext } from '../../../hooks/touchContext';
+import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
+import { OpenedFontSizeContext, type PanelProps } from '../../../hooks/viewProps';
+import { MAP_PART_NAMES } from '../../../scenario/panel';
+import { type PicturedComponent, showMainPanel } from '../../../store/panelSelectors';
+import { Drawing } from '../../../viz/Drawing';
+import { drawMarks } from '../../../viz/drawMarks';
+import type { Area } from '../../../viz/geometry';
+import { BASE_FONT_SIZE } from '../../../viz/kit/kitMark';
+import type { MapModel } from '../mapModel';
+import { arrangeOpened } from './arrangeOpened';
+import { layoutSmallMap, layoutSmallMapRequests } from './layoutSmallMap';
+import { openedTexts } from './openedTexts';
+import { StoredKeys } from './StoredKeys';
+
+interface Props extends Pick<PanelProps, 'instant' | 'size' | 'variant' | 'side'> {
+  readonly component: PicturedComponent;
+  readonly model: MapModel;
+  /** The box that was pressed, from which the frame grows. Null if a link has opened it. */
+  readonly origin: Area | null;
+  readonly onSelect: (id: string | null) => void;
+  readonly children: ReactNode;
+}
+
+/** The tab that Details opens. */
+const FIRST_DETAILS = { etcd: 'logs', scheduler: 'scheduler' } as const;
+
+export function OpenedComponent(props: Props) {
+  const { component, model, origin, instant, side, onSelect } = props;
+  const { store } = useOrrery();
+  const lang = useOrreryState(({ view }) => view.lang);
+  const isStill = useOrreryState(({ view }) => view.reducedMotion);
+  const caption = useContext(CaptionContext)?.caption;
+  const cannotScale = !useContext(TouchContext)?.allows({ do: 'scale' });
+  const [wantsKeys, setWantsKeys] = useState(false);
+  const texts = openedTexts[lang];
+  const areas = arrangeOpened(component, props.size, props.variant);
+  const { fontSize, isRow, header } = areas;
+  const scale = fontSize / BASE_FONT_SIZE;
+  const size = { width: areas.smallMap.width / scale, height: areas.smallMap.height / scale };
+  const small = layoutSmallMap({
+    model,
+    opened: component,
+    size,
+    isRow,
+    lang,
+    cannotScale,
+    caption,
+  });
+  const requests = isStill ? [] : layoutSmallMapRequests(model, small, instant.at);
+  const foldsKeys = component === 'etcd' && areas.keys === null;
+  const keys = foldsKeys && wantsKeys ? areas.picture : areas.keys;
+  const name = MAP_PART_NAMES[component];
+  const back = useRef<HTMLButtonElement>(null);
+  useEffect(() => {
+    // The mark that had the focus is gone. A component that a link opens leaves the focus alone.
+    if (origin !== null && document.activeElement === document.body)
+      back.current?.parentElement?.focus({ preventScroll: true });
+  }, [origin]);
+  return (
+    <section
+      className={`opened tone-${component}`}
+      style={{ fontSize }}
+      aria-label={name}
+      tabIndex={-1}
+      data-grows={(origin !== null && !isStill) || undefined}
+    >
+      <button
+        ref={back}
+        type="button"
+        className="btn"
+        style={place(areas.back)}
+        aria-label={texts.back}
+        onClick={() => showMainPanel(store, 'cluster')}
+      >
+        ← {isRow ? texts.shortBack : texts.back}
+      </button>
+      <div style={place(areas.smallMap)}>
+        <Drawing
+          className="map-drawing"
+          caption={texts.smallMap}
+          marks={{ ...size, marks: [...small.marks, ...requests] }}
+          draw={drawMarks}
+          scale={scale}
+          onSelect={onSelect}
+        />
+      </div>
+      <div className="opened-frame" style={{ ...place(areas.frame), ...toOriginStyle(origin) }} />
+      {header && (
+        <header style={{ ...place(header), width: areas.details.x - header.x }}>
+          <h2 translate="no">{name}</h2>
+          {foldsKeys && (
+            <button
+              type="button"
+              className="opened-link"
+              aria-pressed={wantsKeys}
+              onClick={() => setWantsKeys(!wantsKeys)}
+            >
+              {texts.keys}
+            </button>
+          )}
+        </header>
+      )}
+      <button
+        type="button"
+        className="opened-link"
+        style={place(areas.details)}
+        onClick={() => showMainPanel(store, FIRST_DETAILS[component])}
+      >
+        {texts.details}
+      </button>
+      {keys !== areas.picture && (
+        <div className="opened-picture" style={place(areas.picture)}>
+          <OpenedFontSizeContext value={fontSize}>{props.children}</OpenedFontSizeContext>
+        </div>
+      )}
+      {keys && (
+        <div className="opened-keys" style={place(keys)}>
+          <StoredKeys {...{ instant, side, scale, onSelect }} size={keys} />
+        </div>
+      )}
+    </section>
+  );
+}
+
+function place({ x, y, width, height }: Area): CSSProperties {
+  return { left: x, top: y, width, height };
+}
+
+function toOriginStyle(origin: Area | null): CSSProperties {
+  const lengths = Object.entries(origin ?? {});
+  return Object.fromEntries(lengths.map(([name, length]) => [`--from-${name}`, `${length}px`]));
+}

@@ -1,0 +1,274 @@
+/**
+ * The rest of the cluster beside an opened component: the other components, the workload, its nodes
+ * and its users. Lengths are for a font size of 12. A lower map leaves out its first rows.
+ */
+
+import type { Lang } from '../../../i18n/text';
+import type { Caption } from '../../../player/captions/types';
+import { MAP_PART_NAMES, type Size } from '../../../scenario/panel';
+import { getColumn } from '../../../viz/arrange';
+import { type Area, area, getCenter, getRoutePosition, type Point } from '../../../viz/geometry';
+import { createFlowMark, createRequestMark } from '../../../viz/kit/flow';
+import { createHalo, createKitMark } from '../../../viz/kit/kitMark';
+import { createLabelMark } from '../../../viz/kit/label';
+import { createLinkMark } from '../../../viz/kit/link';
+import { createNodeMark } from '../../../viz/kit/node';
+import { type Mark, markText } from '../../../viz/marks';
+import { measureText, truncateText } from '../../../viz/text';
+import { layoutUsersLine } from '../../usersLine';
+import { layoutPods } from '../layoutPods';
+import { findScalableWorkload, layoutStepper } from '../layoutReplicas';
+import { isFailed } from '../layoutRequests';
+import type { MapContext } from '../mapContext';
+import type { MapComponent, MapModel, MapNode } from '../mapModel';
+import { mapTexts } from '../mapTexts';
+import { openedTexts } from './openedTexts';
+
+export interface SmallMapInput {
+  readonly model: MapModel;
+  readonly opened: MapComponent;
+  readonly size: Size;
+  readonly isRow: boolean;
+  readonly lang: Lang;
+  readonly cannotScale: boolean;
+  readonly caption?: Pick<Caption, 'kind' | 'subjects'> | undefined;
+}
+
+export interface SmallMap {
+  readonly marks: readonly Mark[];
+  /** The users' way to each node, by the ID of its kubelet. */
+  readonly lanes: ReadonlyMap<string, readonly Point[]>;
+}
+
+const CHIP = { height: 26, gap: 11 };
+const ROW_HEIGHTS = { components: 3 * CHIP.height + 2 * CHIP.gap, status: 24, workload: 28 };
+const NODE = { height: 40, gap: 4, columns: 3, maxCount: 6 };
+const USERS = { laneHeight: 26, height: 26 };
+const MAX_ROW_GAP = 32;
+/** A user's request is stretched to this time, so that it can be seen. */
+const TRAVEL_MICROS = 900_000;
+
+export function layoutSmallMap(input: SmallMapInput): SmallMap {
+  const { model, size, lang } = input;
+  const context: MapContext = { ...input, texts: mapTexts[lang], isPlain: true };
+  const workload = findScalableWorkload(context);
+  const verdict = Object.values(model.userRequests ?? {})[0]?.verdict;
+  if (input.isRow) {
+    const middle = size.height / 2;
+    const stepper = workload ? layoutStepper(context, workload, area(0, middle, 124, 0)) : [];
+    const start = Math.max(0, ...stepper.map(({ x, width }) => x + width)) + 8;
+    const users = verdict ? layoutUsersLine(verdict, { x: start, y: middle }, lang, 12, true) : [];
+    const fitting = users.filter(({ x, width }) => x + width <= size.width);
+    return { marks: [...stepper, ...fitting], lanes: new Map() };
+  }
+  const nodeRows = model.nodes.length > NODE.maxCount ? 1 : countRows(model.nodes.length);
+  const rows = stackRows(size, [
+    ROW_HEIGHTS.components,
+    ROW_HEIGHTS.status,
+    nodeRows * (NODE.height + NODE.gap) + (verdict ? USERS.laneHeight : 0),
+    ROW_HEIGHTS.workload,
+    verdict ? USERS.height : 0,
+  ]);
+  const nodes = rows.nodes ? layoutNodes(input, rows.nodes) : [];
+  const users = verdict && { x: 0, y: getCenter(rows.users).y };
+  const usersLine = users ? centerMarks(layoutUsersLine(verdict, users, lang), size.width) : [];
+  const lanes = findLanes(model, nodes, nodeRows === 1 && users ? rows.users : null);
+  const marks = [
+    ...(rows.components ? layoutComponents(input, rows.components) : []),
+    ...(rows.status ? layoutStatus(input, rows.status) : []),
+    ...(workload ? centerMarks(layoutStepper(context, workload, rows.workload), size.width) : []),
+    createFlowMark({ id: 'lanes', routes: listServingLanes(model, lanes), tone: 'ok', width: 7 }),
+    ...nodes,
+    ...usersLine,
+  ];
+  return { marks: marks.map((mark) => (isSubject(input, mark) ? addHalo(mark) : mark)), lanes };
+}
+
+function countRows(nodeCount: number): number {
+  return Math.ceil(nodeCount / NODE.columns);
+}
+
+/** The heights come in the order in which their rows are left out. The last two always stay. */
+function stackRows({ width, height }: Size, heights: readonly number[]) {
+  const sumFrom = (first: number) => heights.slice(first).reduce((a, b) => a + b, 0);
+  const first = [0, 1, 2].find((index) => sumFrom(index) <= height) ?? 3;
+  const gap = Math.min(MAX_ROW_GAP, Math.max(0, (height - sumFrom(first)) / 3));
+  let y = 0;
+  const take = (index: number, gapAfter: number): Area => {
+    const row = area(0, y, width, heights[index] ?? 0);
+    y += row.height + gapAfter;
+    return row;
+  };
+  return {
+    components: first === 0 ? take(0, gap) : null,
+    status: first <= 1 ? take(1, gap / 2) : null,
+    workload: take(3, gap),
+    nodes: first <= 2 ? take(2, 0) : null,
+    users: take(4, 0),
+  };
+}
+
+function centerMarks(marks: readonly Mark[], width: number): Mark[] {
+  const left = Math.min(...marks.map(({ x }) => x));
+  const shift = (width - left - Math.max(...marks.map((mark) => mark.x + mark.width))) / 2;
+  return marks.map((mark) => ({ ...mark, x: mark.x + shift }));
+}
+
+function layoutComponents(input: SmallMapInput, box: Area): Mark[] {
+  const getRow = (i: number) => ({
+    ...box,
+    y: box.y + i * (CHIP.height + CHIP.gap),
+    height: CHIP.height,
+  });
+  const server = getRow(1);
+  const places: readonly (readonly [MapComponent, Area])[] = [
+    ['controller-manager', getColumn(getRow(0), 0, 2, 5)],
+    ['scheduler', getColumn(getRow(0), 1, 2, 5)],
+    ['cloud-controller-manager', getColumn(getRow(2), 0, 2, 5)],
+    ['etcd', getColumn(getRow(2), 1, 2, 5)],
+  ];
+  const present = places.filter(([component]) => input.model[component].active !== null);
+  const wires = present.map(([component, place]) => {
+    const { x } = getCenter(place);
+    const y = Math.min(place.y, server.y) + CHIP.height;
+    const state = input.model[component].link.isCut ? 'cut' : 'healthy';
+    const route = [y, y + CHIP.gap].map((end) => ({ x, y: end }));
+    return createLinkMark({ id: `wire ${component}`, route, state }, 8);
+  });
+  const chips = [...present, ['apiserver', server] as const].map(([component, place]) =>
+    createChip(input, component, place),
+  );
+  return [...wires, ...chips];
+}
+
+/** A component's box at its smallest. It is solid while it is open, and dashed while it is down. */
+function createChip(input: SmallMapInput, component: MapComponent, box: Area): Mark {
+  const { model, lang, opened } = input;
+  const texts = mapTexts[lang];
+  const isDown = model[component].instances.every(({ status }) => status !== 'running');
+  const isOpen = component === opened;
+  const name = MAP_PART_NAMES[component];
+  const label = `${isOpen ? name : texts.open(name)}${isDown ? `: ${texts.off}` : ''}`;
+  const item = { id: component, entity: `open/${component}`, label };
+  const style = `strong middle ${isOpen ? 'inverse' : isDown ? 'quiet' : 'tone'}`;
+  const text = openedTexts[lang].shortNames[component];
+  return createKitMark('component', item, component, box, {
+    body: {
+      radius: 6,
+      fill: isOpen ? 'tone' : isDown ? 'panel' : 'card',
+      stroke: isDown ? 'fail' : 'tone',
+      strokeWidth: 1.3,
+      ...(isDown && { dash: '5 4' }),
+    },
+    texts: [markText(text, box.width / 2, box.height / 2, 12, style)],
+  });
+}
+
+/** Says that the user's change waits, or else shows the pods that have no node. */
+function layoutStatus({ model, lang, caption }: SmallMapInput, row: Area): Mark[] {
+  const texts = openedTexts[lang];
+  const center = getCenter(row);
+  if (caption?.kind === 'awaitResponse')
+    return [
+      createLabelMark({ id: 'waits', text: texts.changeWaits, style: 'strong middle no' }, center),
+    ];
+  if (model.scheduler.pending.length === 0) return [];
+  const item = { id: 'no node', text: texts.withoutNode, style: 'quiet' };
+  const label = createLabelMark(item, { ...center, x: 0 });
+  const x = label.width + 6;
+  return [label, ...layoutCells(model.scheduler.pending, { ...row, x, width: row.width - x })];
+}
+
+/** Below this width, `layoutPods` draws cells instead of capsules. */
+const MAX_CELLS_WIDTH = 90;
+
+function layoutCells(pods: MapModel['scheduler']['pending'], box: Area): Mark[] {
+  return layoutPods(pods, { ...box, width: Math.min(box.width, MAX_CELLS_WIDTH) });
+}
+
+function layoutNodes({ model, lang }: SmallMapInput, box: Area): Mark[] {
+  const { nodes } = model;
+  if (nodes.length <= NODE.maxCount)
+    return nodes.flatMap((node, i) => {
+      const y = box.y + Math.floor(i / NODE.columns) * (NODE.height + NODE.gap);
+      const row = { ...box, y, height: NODE.height };
+      const columns = Math.min(nodes.length, NODE.columns);
+      return layoutNode(node, getColumn(row, i % NODE.columns, columns, NODE.gap), lang);
+    });
+  const all = { id: 'nodes', name: openedTexts[lang].nodeCount(nodes.length) };
+  const pods = nodes.flatMap((node) => node.pods);
+  return layoutBox(all, pods, { ...box, height: NODE.height });
+}
+
+function layoutNode(node: MapNode, box: Area, lang: Lang): Mark[] {
+  const { id, name, kubelet, condition, pods } = node;
+  const label = `${name}: ${mapTexts[lang].states[kubelet]}`;
+  const isNotReady = condition !== 'ready' || kubelet !== 'running';
+  return layoutBox({ id, name, label, isNotReady }, pods, box);
+}
+
+function layoutBox(
+  item: Parameters<typeof createNodeMark>[0],
+  pods: MapNode['pods'],
+  box: Area,
+): Mark[] {
+  const style = measureText(item.name, 12, 'strong') + 4 <= box.width ? 'strong middle' : 'middle';
+  const name = truncateText(item.name, 12, box.width - 4, style);
+  const mark = {
+    ...createNodeMark(item, box),
+    texts: [markText(name, box.width / 2, 11, 12, style)],
+  };
+  return [mark, ...layoutCells(pods, area(box.x + 4, box.y + 21, box.width - 8, 16))];
+}
+
+function findLanes(model: MapModel, marks: readonly Mark[], users: Area | null): SmallMap['lanes'] {
+  const start = users && { x: getCenter(users).x, y: users.y };
+  return new Map(
+    model.nodes.flatMap(({ id }) => {
+      const box = marks.find(({ key }) => key === id);
+      if (!box || !start) return [];
+      const end = { x: getCenter(box).x, y: box.y + box.height };
+      const turns = [start, end].map(({ x }) => ({ x, y: (start.y + end.y) / 2 }));
+      return [[id, [start, ...turns, end]] as const];
+    }),
+  );
+}
+
+/** The lanes to the nodes that have an endpoint, or that old rules of a kube-proxy still name. */
+function listServingLanes(model: MapModel, lanes: SmallMap['lanes']): (readonly Point[])[] {
+  const { endpoints = [], oldRoutes = [] } = model.usedServices?.[0] ?? {};
+  return model.nodes.flatMap(({ id, pods, kubelet }) => {
+    const lane = lanes.get(id);
+    const isUsed =
+      pods.some((pod) => endpoints.some((endpoint) => endpoint.id === pod.id)) ||
+      oldRoutes.some(({ node, isRunning }) => isRunning && node === id);
+    return lane && isUsed && kubelet !== 'off' ? [lane] : [];
+  });
+}
+
+function isSubject({ caption }: SmallMapInput, { key }: Mark): boolean {
+  return caption?.subjects?.includes(key.replace(/^kubelet\//, 'node/')) === true;
+}
+
+function addHalo(mark: Mark): Mark {
+  const [glow] = createHalo(mark, mark.body?.radius ?? mark.height / 2);
+  return glow ? { ...mark, parts: [glow, ...(mark.parts ?? [])] } : mark;
+}
+
+/** Each dot is a real request. One that has failed stays at the end of its lane. */
+export function layoutSmallMapRequests(
+  { userRequests = {} }: MapModel,
+  { lanes }: SmallMap,
+  now: number,
+): Mark[] {
+  const recent = (Object.values(userRequests)[0]?.requests ?? []).filter(
+    ({ sentAt, endedAt }) => now - (endedAt ?? sentAt) < TRAVEL_MICROS,
+  );
+  return recent.flatMap((request, i) => {
+    const lane = lanes.get(request.node);
+    if (lane === undefined) return [];
+    const share = isFailed(request) ? 0.85 : Math.min(1, (now - request.sentAt) / TRAVEL_MICROS);
+    const state = isFailed(request) ? 'failed' : 'served';
+    return createRequestMark({ id: `request ${i}` }, state, getRoutePosition(lane, share));
+  });
+}

@@ -1,0 +1,115 @@
+import { expect, test } from 'vitest';
+import { checkRuns, findFalseClaims } from '../../../../support/claims';
+import { bootPicture, type Press, playPresses } from '../../../../support/gestures';
+import { findClashes, LANGS, readTexts } from '../../../views/map/mapChecks';
+import { drawOpenedEtcd, OPENED_ETCD } from './opened';
+
+const booted = bootPicture(OPENED_ETCD);
+const play = (...presses: Press[]) => playPresses(OPENED_ETCD, booted, presses);
+const PLUS: Press = [22.2, 'increase/'];
+const WITHOUT_QUORUM: Press[] = [
+  [22.2, 'power/e2'],
+  [22.3, 'power/e3'],
+  [26, 'increase/'],
+];
+
+test.each<[string, Press[], RegExp, string[]]>([
+  [
+    'a write arrives, is copied, commits and changes a key',
+    [PLUS],
+    /sends the change to e1.*passes the write to the leader, e3.*sends out copies.*key of shop changes.*4 pods are Ready/,
+    ['scaleCommitted'],
+  ],
+  [
+    'a pod is deleted on the map',
+    [
+      [
+        22.2,
+        {
+          do: 'delete',
+          object: 'pod/shop-7d9d84bf75-zntsm',
+          namespace: 'default',
+          selector: '',
+          first: null,
+          gracePeriod: null,
+        },
+      ],
+    ],
+    /write to the key of shop-…sm.*committed.*wants 3 and has 2/,
+    [],
+  ],
+  [
+    'the leader is off',
+    [
+      [22.2, 'power/e3'],
+      [32, 'increase/'],
+    ],
+    /e2 won.*2 of its 3 members.*The leader, e2, adds/,
+    ['leaderReplaced', 'scaleCommitted'],
+  ],
+  [
+    'the quorum is lost, and returns',
+    [...WITHOUT_QUORUM, [100, 'power/e2']],
+    /Your request hangs.*not stored.*e1 won.*never applied/,
+    ['changeAwaitsQuorum', 'etcdServing'],
+  ],
+  ['a key is written', [[22.2, 'write']], /x=1, so it is committed, and your client got OK\.$/, []],
+])('the story is true and complete when %s', (name, presses, words, outcomes) => {
+  const run = play(...presses);
+  expect(checkRuns(OPENED_ETCD, [[name, run]])).toEqual({});
+  expect(run.captions.flatMap(({ sentence }) => sentence?.en ?? []).join(' ')).toMatch(words);
+  expect(run.captions.flatMap((caption) => caption.outcomes ?? [])).toEqual(
+    expect.arrayContaining(outcomes),
+  );
+});
+
+test('the picture shows the write where each sentence says that it is', () => {
+  const { history, captions } = play(PLUS);
+  const shown = captions
+    .filter(({ claim }) => claim?.key.startsWith('etcd.') && claim.key !== 'etcd.opening')
+    .map((caption) => {
+      const { ring, keys } = drawOpenedEtcd(history, caption.at, undefined, caption);
+      const count = (part: string) =>
+        readTexts(ring, part).filter((text) => text.includes('shop=4')).length;
+      return [count('kit-message'), count('etcd/'), readTexts(keys, 'deployment/')[0]];
+    });
+  expect(shown).toEqual([
+    [1, 0, 'deployments/…/shop | wants 3'],
+    [1, 0, 'deployments/…/shop | wants 3'],
+    [2, 1, 'deployments/…/shop | wants 3'],
+    [0, 3, 'deployments/…/shop | wants 4'],
+  ]);
+});
+
+// The picture's box on the home page, and its smallest label.
+test.each([
+  [1026, 556, 'study', 14],
+  [969, 396, 'study', 14],
+  [708, 546, 'study', 14],
+  [708, 520, 'projector', 18],
+  [374, 382, 'article', 12],
+  [592, 230, 'study', 12],
+] as const)(
+  'at %ix%i (%s), every frame fits, in letters of %i px',
+  (width, height, variant, least) => {
+    const many = Array.from({ length: 9 }, (_, i): Press => [22.2 + i / 1e3, 'increase/']);
+    for (const { history, captions } of [play(...many), play(...WITHOUT_QUORUM)])
+      for (const caption of captions.filter(({ at, sentence }) => at > 22e6 && sentence))
+        for (const lang of LANGS) {
+          const view = { size: { width, height }, variant, lang };
+          const drawings = Object.values(drawOpenedEtcd(history, caption.at, view, caption));
+          for (const drawing of drawings) {
+            const marks = drawing.marks.filter(
+              ({ className }) => !className.includes('kit-message'),
+            );
+            expect(findClashes({ ...drawing, marks }), caption.sentence?.en).toEqual([]);
+            const sizes = marks.flatMap(({ texts = [] }) => texts.map(({ size }) => size));
+            expect(Math.min(...sizes) * drawing.scale).toBeGreaterThanOrEqual(least - 0.01);
+          }
+        }
+  },
+);
+
+test('random gestures in the opened etcd get true sentences, and their outcomes', () => {
+  expect(findFalseClaims(OPENED_ETCD)).toEqual({});
+}, 3_600_000);
