@@ -1,10 +1,13 @@
 /** Connects a panel to the selection in the store. */
 
-import { useCallback } from 'react';
+import { createContext, useCallback, useContext } from 'react';
 import { formatSelection, parseSelection } from '../store/selection';
 import { changeView, select } from '../store/store';
 import { useOrrery, useOrreryState } from './useOrrery';
 import type { BranchSide } from './viewProps';
+
+/** True in a picture that shows a pressed thing's card, which in turn leads to Inspect. */
+export const HasThingCardsContext = createContext(false);
 
 interface PanelSelection {
   /** For example `etcd/e1` or `event/118`. Null if nothing is selected. */
@@ -18,6 +21,7 @@ interface PanelSelection {
 export function usePanelSelection(side: BranchSide): PanelSelection {
   const { store } = useOrrery();
   const selection = useOrreryState((state) => formatSelection(state.selection));
+  const hasCards = useContext(HasThingCardsContext);
   const onSelect = useCallback(
     (name: string | null) => {
       const nextSelection = parseSelection(name);
@@ -25,9 +29,9 @@ export function usePanelSelection(side: BranchSide): PanelSelection {
       // name in both.
       if (side === 'other' && nextSelection?.kind === 'event') return;
       select(store, nextSelection);
-      changeView(store, { hint: false, ...(name !== null && { dock: 'inspect' }) });
+      changeView(store, { hint: false, ...(name !== null && !hasCards && { dock: 'inspect' }) });
     },
-    [store, side],
+    [store, side, hasCards],
   );
   return { selection, onSelect };
 }

@@ -190,3 +190,12 @@ function findPendingEntry(
 export function getOpeningKey({ linkCount, run }: State): string {
   return `${linkCount} ${run?.input.scenario.id} ${run?.input.seed}`;
 }
+
+/** Leaves out the processes that no member counts: those that were removed, or refused. */
+export function listCountedMembers(members: readonly MemberView[]): readonly MemberView[] {
+  const names = members.flatMap(({ progress }) => progress.map(({ name }) => name));
+  const counted = members.filter(
+    ({ name, membership }) => membership !== 'none' || names.includes(name),
+  );
+  return counted.length === members.length || counted.length === 0 ? members : counted;
+}

@@ -143,6 +143,7 @@ test('on a phone, a pod in a bin is inspected, and stays in view', async ({ page
   await open(page, '#/s/try-placement?lang=en');
   const pod = page.locator('#stage [data-entity="pod/default/cache-2"]');
   await pod.click();
+  await page.locator('.thing-card').getByRole('button', { name: 'Details' }).click();
   await expect(page.getByRole('tabpanel', { name: 'Inspect' })).toContainText('cache-2');
   await expect(pod).toBeInViewport({ ratio: 0.9 });
 });
@@ -152,6 +153,7 @@ test('the address changes only after a touch, and Back returns to the touched ta
 }) => {
   await open(page, '#/');
   await page.locator('.home-live .kit-pod[data-entity]').first().click();
+  await page.locator('.thing-card').getByRole('button', { name: 'Details' }).click();
   await expect(page.getByRole('tabpanel', { name: 'Inspect' })).toBeVisible();
   await page.getByRole('button', { name: 'Close the dock' }).click();
   await expect(page.locator('#dock')).toBeHidden();

@@ -7,6 +7,7 @@ import type { History } from '../../src/player/history';
 import type { RunInput } from '../../src/scenario/types';
 import { getLateJoinersKey } from '../../src/sim/cluster/cluster';
 import { randomFraction } from '../../src/sim/kernel/random';
+import { describeThing } from '../../src/views/things/describeThing';
 import type { Mark } from '../../src/viz/marks';
 import { runTouches } from './captions';
 import { createHistory } from './components';
@@ -84,6 +85,20 @@ function listActions({ handle }: Mark): Action[] {
   if (handle === undefined || (handle.kind === 'button' && handle.isDisabled)) return [];
   const choices = handle.kind === 'slider' ? handle.options.toSpliced(handle.index, 1) : [handle];
   return choices.flatMap(({ action }) => (action ? [action as Action] : []));
+}
+
+/** The buttons on the cards of a picture's things, as if they were drawn in it. */
+export function listCardHandles(marks: readonly Mark[], objects, history: History): Mark[] {
+  const context = { objects, cluster: history.input.scenario.cluster, lang: 'en' } as const;
+  return marks.flatMap((mark) =>
+    ((mark.target && describeThing(mark.target.entity, context))?.handles ?? []).map(
+      ({ id, text, action }) => ({
+        ...mark,
+        key: id,
+        handle: { kind: 'button', label: text, action },
+      }),
+    ),
+  );
 }
 
 /** Each gesture comes quickly after the one before, in the middle of its story, or after it. */

@@ -9,6 +9,7 @@ import { lazyComponent } from '../../hooks/lazyModule';
 import { chooseVariant, getWindowSize } from '../../hooks/pageLayout';
 import { InvitedHandleContext } from '../../hooks/touchContext';
 import { RenderSlotContext, useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { HasThingCardsContext } from '../../hooks/usePanelSelection';
 import { useSize } from '../../hooks/useSize';
 import { useTranslate } from '../../hooks/useTexts';
 import type { LayoutVariant } from '../../scenario/panel';
@@ -23,6 +24,7 @@ import {
   showMainPanel,
   showsCharts,
 } from '../../store/panelSelectors';
+import { formatSelection } from '../../store/selection';
 import { getQuestionHorizon } from '../../store/store';
 import StepSentence from '../command-steps/StepSentence';
 import { useCommandStepPlayer } from '../command-steps/useCommandStepPlayer';
@@ -51,6 +53,7 @@ const LatestCommand = lazyComponent(() => import('./LatestCommand'));
 const FollowView = lazyComponent(() => import('../follow/FollowView'));
 const CompareView = lazyComponent(() => import('./CompareView'));
 const ProblemCount = lazyComponent(() => import('../why/ProblemCount'));
+const ThingCard = lazyComponent(() => import('./ThingCard'));
 const RunFailure = lazyComponent(() => import('./RunFailure'));
 const RunNotices = lazyComponent(() => import('./RunNotices'));
 
@@ -170,6 +173,8 @@ export function Workspace(props: WorkspaceProps) {
   );
   const isCompanionOnStage = hasRoomBeside || hasRoomBelow;
   const isCompanionInDock = !isCompanionOnStage && hasStatechart && dockPlace === 'side';
+  // An embedded page has no dock for a card's details.
+  const hasCards = showsTries && isMaximized && !compact && isSinglePicture;
   const Main = isNested ? 'div' : 'main';
   return (
     <RenderSlotContext value="page">
@@ -203,7 +208,10 @@ export function Workspace(props: WorkspaceProps) {
                 // The picture redraws every frame, while the rest of the page may take turns.
                 <RenderSlotContext value={null}>
                   <InvitedHandleContext value={invitedHandle}>
-                    <StageContent variant={variant} isBare={isBare} />
+                    <HasThingCardsContext value={hasCards}>
+                      <StageContent variant={variant} isBare={isBare} />
+                    </HasThingCardsContext>
+                    {hasCards && <SelectedThing />}
                   </InvitedHandleContext>
                 </RenderSlotContext>
               ) : (
@@ -270,6 +278,11 @@ function StageContent({ variant, isBare }: { variant: LayoutVariant; isBare: boo
   const picture = <Picture variant={variant} isBare={isBare} />;
   if (isSplit) return <CompareView variant={variant} fallback={picture} />;
   return followed === '' ? picture : <FollowView key={followed} id={followed} layout={variant} />;
+}
+
+function SelectedThing() {
+  const id = useOrreryState(({ selection }) => formatSelection(selection));
+  return id !== null && <ThingCard key={id} id={id} />;
 }
 
 function StageNotices({ children }: { readonly children: ReactNode }) {

@@ -45,7 +45,7 @@ export interface Subject<Memory, Status> {
   /** Whether the sentence at rest needs checking. Called for every event, so it must be cheap. */
   mayOutdate(event: SimEvent, memory: Memory): boolean;
   /** Whether such an event has consequences to tell, so that the story goes on. */
-  resumesStory?(event: SimEvent): boolean;
+  resumesStory?(event: SimEvent, teller: Teller<Memory, Status>): boolean;
 }
 
 export function createNarrator<Memory, Status>(
@@ -89,7 +89,7 @@ function advance<M, S>(subject: Subject<M, S>, teller: Teller<M, S>): void {
   if (pendingTouches.length > 0) {
     if (!endsInstant(teller)) return;
     tellTouches(subject, teller);
-  } else if (phase === 'ended' && subject.resumesStory?.(teller.event)) {
+  } else if (phase === 'ended' && subject.resumesStory?.(teller.event, teller)) {
     teller.update({ phase: 'telling', reviewAt: teller.now });
   } else if (phase !== 'telling') {
     checkAtRest(subject, teller);

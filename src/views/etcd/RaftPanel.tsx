@@ -19,7 +19,7 @@ import { readUsersVerdict } from '../usersLine';
 import { getRingAriaLabel } from './memberDescription';
 import type { RaftTexts } from './raftTexts';
 import { raftTexts } from './raftTexts';
-import { readRaftWorld } from './raftWorld';
+import { readRaftWorld, withoutOutsiders } from './raftWorld';
 import { findApiServer, labelWrite } from './ring/apiServer';
 import { WIRES_HANDLE } from './ring/controls';
 import { layoutStage } from './ring/layoutStage';
@@ -47,10 +47,10 @@ export default function RaftPanel(props: PanelProps) {
   const start = useOrrery().labRules?.start;
   const world = useMemo(() => {
     const whole = readRaftWorld(instant.objects);
-    if (start === undefined) return whole;
+    if (start === undefined) return isPlain ? withoutOutsiders(whole) : whole;
     const clients = whole.clients.map((client) => hideEarlierOperations(client, start));
     return { ...whole, clients: clients.filter(({ operations }) => operations.length > 0) };
-  }, [instant.objects, start]);
+  }, [instant.objects, start, isPlain]);
   const isUnfounded = world.members.every(
     ({ name, status, isEmpty }) => isControlPlaneName(name) && status === 'stopped' && isEmpty,
   );

@@ -2,6 +2,7 @@ import type { ClientView } from '../../sim/client/types';
 import type { ElectionView, InvariantStatusView, MemberView } from '../../sim/etcd/viewTypes';
 import type { ViewObject } from '../../sim/inspection/viewObject';
 import type { FlightView, NetworkView } from '../../sim/network/types';
+import { listCountedMembers } from '../../store/selectors';
 
 /** The objects of a frame that the Raft panel draws, grouped and sorted. */
 export interface RaftWorld {
@@ -56,6 +57,11 @@ export function readRaftWorld(
     invariantStatus,
     election,
   };
+}
+
+export function withoutOutsiders(world: RaftWorld): RaftWorld {
+  const members = listCountedMembers(world.members);
+  return members === world.members ? world : { ...world, members };
 }
 
 /** Returns the name that texts use for the member with this `name`. */

@@ -4,6 +4,7 @@ import type { Ending } from '../story';
 import type { ElectionTeller } from './memory';
 import { say } from './sentences';
 import { findRunning, type Member, type Situation } from './situation';
+import { describeSlowEnding } from './slowNetwork';
 import { describeFates, updateFates } from './writes';
 
 export function conclude(teller: ElectionTeller): Ending {
@@ -17,6 +18,8 @@ export function conclude(teller: ElectionTeller): Ending {
   const fates = describeFates(teller);
   if (fates.length > 0)
     return { ...summary, sentence: say(leader ? 'fates' : 'fatesWithoutLeader', { fates }) };
+  const slow = describeSlowEnding(status);
+  if (slow) return { ...summary, sentence: slow };
   if (!leader || !result) return summary;
   const old = findRunning(status, teller.memory.formerLeader ?? '');
   if (result.kind === 'elected' && old?.lead === null && !leader.peers.includes(old.name))

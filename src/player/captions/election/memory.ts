@@ -18,6 +18,16 @@ export interface Write extends SentWrite {
   readonly givesUpAt: Micros | null;
 }
 
+export interface Read extends Pick<Write, 'client' | 'key' | 'member' | 'sentAt' | 'givesUpAt'> {
+  readonly isSerializable: boolean;
+}
+
+export interface MembershipChange {
+  readonly name: string;
+  readonly isAddition: boolean;
+  readonly askedAt: Micros;
+}
+
 export interface Answer {
   readonly write: Write;
   readonly wording: 'committed' | 'gaveUp' | 'writeFailed';
@@ -54,8 +64,15 @@ export interface ElectionMemory {
   readonly booting: readonly string[];
   /** The writes for which the client still waits. */
   readonly writes: readonly Write[];
-  /** If the user has done more than write in this story, an OK is not its whole answer. */
-  readonly hasOnlyWritten: boolean;
+  readonly reads: readonly Read[];
+  /** The requests to add or remove a member that have no outcome yet. */
+  readonly changes: readonly MembershipChange[];
+  /** Until when time passes quickly after a refusal, so that the user can ask again. */
+  readonly healthyAt: Micros;
+  /** When the last message that was sent over slow wires will have been answered. */
+  readonly drainedAt: Micros;
+  /** If the user has done more than write and read in this story, an OK is not its whole answer. */
+  readonly hasOnlyAsked: boolean;
   /** The answers that have not been told yet. */
   readonly answers: readonly Answer[];
   readonly unconfirmed: readonly Unconfirmed[];

@@ -11,9 +11,11 @@ import { hasNote, type TypedNote } from '../notes';
 import type { Ending, Wait } from '../story';
 import { mayChangeFate } from '../writeFate';
 import { conclude } from './ending';
+import { findMembershipWait, readRefusal, tellChanges } from './membership';
 import type { ElectionMemory, ElectionTeller } from './memory';
 import { explainFailedCampaign, readNote } from './notes';
 import { findRunning, getTrafficSpeed, readSituation, type Situation } from './situation';
+import { isSlow } from './slowNetwork';
 import { readTouch } from './touches';
 import { findAwaited } from './waits';
 import { tellAnswers } from './writes';
@@ -44,7 +46,11 @@ export const electionSubject = {
     formerLeader: null,
     rejoined: [],
     writes: [],
-    hasOnlyWritten: true,
+    reads: [],
+    changes: [],
+    healthyAt: 0,
+    drainedAt: 0,
+    hasOnlyAsked: true,
     answers: [],
     unconfirmed: [],
     result: null,
@@ -57,18 +63,23 @@ export const electionSubject = {
   readEvent,
   review,
   findWait(teller) {
-    const wait = followTraffic(teller) ?? keepSentence(teller, findAwaited(teller));
+    const wait =
+      followTraffic(teller) ??
+      keepSentence(teller, findAwaited(teller)) ??
+      findMembershipWait(teller);
     return wait && { ...wait, reviewAt: teller.now + CHECK_MICROS };
   },
   conclude,
   mayOutdate,
-  resumesStory: (event) => event.kind !== 'action' && hasNote(event, isChangeOfLeader),
+  resumesStory: (event, teller) =>
+    event.kind !== 'action' && hasNote(event, isChangeOfLeader) && !isSlow(teller),
 } satisfies Subject<ElectionMemory, Situation>;
 
 export const electionNarrator = createNarrator<ElectionMemory, Situation>(electionSubject);
 
 function mayOutdate(event: SimEvent, { unconfirmed }: ElectionMemory): boolean {
   if (isActionOnMembers(event) || hasNote(event, isChangeOfLeader)) return true;
+  if (event.notes.some(({ reason }) => reason === 'config')) return true;
   return unconfirmed.some(({ fate }) => fate.verdict === 'open') && mayChangeFate(event);
 }
 
@@ -86,6 +97,7 @@ function open(teller: ElectionTeller): Ending | null {
 }
 
 function readEvent(teller: ElectionTeller): void {
+  readRefusal(teller);
   const { event, memory } = teller;
   const isTraffic = memory.traffic !== null && (isMemberId(event.from) || isMemberId(event.to));
   if (
@@ -99,11 +111,13 @@ function readEvent(teller: ElectionTeller): void {
 
 function review(teller: ElectionTeller): void {
   const { memory, status, now } = teller;
-  if (memory.traffic !== null && followTraffic(teller) === null) {
+  if (isSlow(teller)) teller.remember({ traffic: null, campaign: null });
+  else if (memory.traffic !== null && followTraffic(teller) === null) {
     teller.remember({ traffic: null });
     explainFailedCampaign(teller);
   }
   tellAnswers(teller);
+  tellChanges(teller);
   const booting = memory.booting.filter((name) => !findRunning(status, name));
   if (booting.length < memory.booting.length) teller.remember({ booting, bootedAt: now });
 }
@@ -116,8 +130,10 @@ function followTraffic({
   playedSeconds,
 }: ElectionTeller): Wait | null {
   if (memory.traffic === null) return null;
-  const canWriteCommit = memory.writes.some(({ member }) => status.leader?.peers.includes(member));
-  const limit = canWriteCommit ? MAX_ENTRIES_SECONDS.write : MAX_ENTRIES_SECONDS.other;
+  const canBeAnswered = [...memory.writes, ...memory.reads].some(({ member }) =>
+    status.leader?.peers.includes(member),
+  );
+  const limit = canBeAnswered ? MAX_ENTRIES_SECONDS.write : MAX_ENTRIES_SECONDS.other;
   if (memory.campaign === null && playedSeconds > limit) return null;
   const speed = getTrafficSpeed(status, memory.traffic);
   if (speed === null) return null;

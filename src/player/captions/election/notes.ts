@@ -8,15 +8,21 @@ import type { RaftNote } from '../../../sim/etcd/raft/types';
 import type { TypedNote } from '../notes';
 import { announce } from './announce';
 import type { ElectionTeller, Refusal } from './memory';
+import { readReadAnswer } from './reads';
 import { say } from './sentences';
 import { findRunning, listUnaware, type Member } from './situation';
+import { isSlow } from './slowNetwork';
 import { readAnswer } from './writes';
 
 export function readNote(teller: ElectionTeller, note: TypedNote): void {
-  if (note.reason === 'answer') readAnswer(teller, note);
+  if (note.reason === 'answer') {
+    readAnswer(teller, note);
+    readReadAnswer(teller, note);
+  }
   if (!('kind' in note.data)) return;
   const member = findRunning(teller.status, note.about);
-  if (member) readRaftNote(teller, member, note.data);
+  const isOfLeader = note.reason === 'role' && [note.data.from, note.data.to].includes('leader');
+  if (member && (isOfLeader || !isSlow(teller))) readRaftNote(teller, member, note.data);
 }
 
 function readRaftNote(teller: ElectionTeller, member: Member, note: RaftNote): void {
@@ -31,6 +37,8 @@ function readRaftNote(teller: ElectionTeller, member: Member, note: RaftNote): v
       else if (
         note.from === 'precandidate' &&
         member.role === 'candidate' &&
+        // Once pre-vote is off, its timer makes it a candidate, without anybody's answer.
+        note.causes.length > 0 &&
         teller.status.voterCount > 1
       ) {
         teller.remember({ campaign: { name, refusals: {} } });
@@ -132,10 +140,10 @@ function readStepDown(teller: ElectionTeller, { name, term }: Member, because: s
   else announce(teller, { ...line, sentence: say('deposed', { name, term }) }, 'votes');
 }
 
-function readVictory(teller: ElectionTeller, { name, term }: Member, votes: number): void {
-  const { status } = teller;
+function readVictory(teller: ElectionTeller, member: Member, votes: number): void {
+  const { name, term, knownVoters } = member;
   const isReplacement = teller.memory.lastLeader !== null && teller.memory.lastLeader !== name;
-  const sentence = say('elected', { name, votes, total: status.voterCount, term });
+  const sentence = say('elected', { name, votes, total: knownVoters, term });
   teller.remember({
     campaign: null,
     rejoined: [],

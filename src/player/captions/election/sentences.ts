@@ -5,6 +5,8 @@ import { defineSentences, SPACE } from '../sentences';
 export const countdowns = {
   timer: (name: string) => ({ en: `Timer of ${name}`, ko: `${name}의 타이머` }),
   stepDown: (name: string) => ({ en: `Quorum check of ${name}`, ko: `${name}의 쿼럼 확인` }),
+  health: { en: 'Until you can ask again', ko: '다시 요청하기까지' },
+  slowWires: { en: 'Watching the slow wires', ko: '느린 선 지켜보기' },
   client: { en: 'Client timeout', ko: '클라이언트 타임아웃' },
 };
 
@@ -97,6 +99,42 @@ export const say = defineSentences('election', 'etcd', {
   timeoutRange: {
     en: 'Each timer now lasts {seconds} to {longest} s. Real etcd needs a restart for this, which is not simulated.',
     ko: '이제 타이머는 {seconds}~{longest}초예요. 실제 etcd는 재시작해야 하지만 여기서는 생략해요.',
+  },
+  read: {
+    en: 'You asked {name} for {key}. By default, it must first check that its copy is current.',
+    ko: '{name}에서 {key:을/를} 읽어요. 기본 읽기는 사본이 최신인지 먼저 확인해요.',
+  },
+  readOwnCopy: {
+    en: 'You asked {name} for its own copy of {key}: a serializable read.',
+    ko: '{name}에 있는 {key}의 사본을 그대로 읽어요. serializable 읽기예요.',
+  },
+  addMember: {
+    en: 'You asked etcd to add {name}. A change of members is a write like any other.',
+    ko: '{name:을/를} 추가하도록 요청했어요. 멤버 변경도 하나의 쓰기예요.',
+  },
+  removeMember: {
+    en: 'You asked etcd to remove {name}. A change of members is a write like any other.',
+    ko: '{name:을/를} 제거하도록 요청했어요. 멤버 변경도 하나의 쓰기예요.',
+  },
+  preVoteOff: {
+    en: 'You turned off pre-vote. Real etcd needs a restart for this, which is not simulated.',
+    ko: '사전 투표를 껐어요. 실제 etcd는 재시작해야 하지만 여기서는 생략해요.',
+  },
+  preVoteOn: {
+    en: 'You turned on pre-vote. Real etcd needs a restart for this, which is not simulated.',
+    ko: '사전 투표를 켰어요. 실제 etcd는 재시작해야 하지만 여기서는 생략해요.',
+  },
+  withoutPreVote: {
+    en: 'A member whose timer runs out now starts a new term immediately. Cut a follower off, and heal it.',
+    ko: '이제 타이머가 끝난 멤버는 곧바로 새 임기를 시작해요. 팔로워를 끊었다가 복구해 보세요.',
+  },
+  withPreVote: {
+    en: 'A member now starts a new term only if a majority would vote for it.',
+    ko: '이제 멤버는 과반수가 뽑아 주겠다고 해야 새 임기를 시작해요.',
+  },
+  delaySet: {
+    en: 'You changed the wires: a message now takes at least {millis} ms.',
+    ko: '선을 바꿨어요. 이제 메시지가 가는 데 {millis} ms 이상 걸려요.',
   },
   acted: {
     en: 'Your action: {phrase}.',
@@ -223,6 +261,65 @@ export const say = defineSentences('election', 'etcd', {
     actor: 'ink',
     en: 'Your client got no OK for {entries}: {error}.',
     ko: '클라이언트가 {entries} 쓰기에 OK를 받지 못했어요: {error}.',
+  },
+  readConfirmed: {
+    en: '{name} answers {answer}. A majority has confirmed the leader, so the answer was current.',
+    ko: '{name}의 답은 ‘{answer}’. 과반수가 리더를 확인해 줘서 최신 값이에요.',
+  },
+  readLocally: {
+    en: '{name} answers {answer} from its own copy. It asked no other member, so such an answer can be stale.',
+    ko: '{name}의 답은 ‘{answer}’. 아무에게도 묻지 않고 자기 사본을 읽어서 오래된 값일 수도 있어요.',
+  },
+  readStale: {
+    en: '{name} answers {answer} from its own copy. That is stale: {current} is committed.',
+    ko: '{name}의 답은 ‘{answer}’. 오래된 사본이에요. 이미 {current:이/가} 커밋됐어요.',
+  },
+  noValue: { en: '“no {key}”', ko: '{key} 없음' },
+  readUnconfirmed: {
+    actor: 'ink',
+    en: 'Your read failed. Without a majority, {name} cannot know whether its copy is current.',
+    ko: '읽기에 실패했어요. 과반수가 없는 {name:은/는} 자기 사본이 최신인지 알 수 없어요.',
+  },
+  readFailed: {
+    actor: 'ink',
+    en: 'Your read at {name} failed: {error}.',
+    ko: '{name}에서 읽기에 실패했어요: {error}.',
+  },
+  added: {
+    en: '{name} is a member now. With {total} members, a majority is {quorum}.',
+    ko: '{name:이/가} 멤버가 됐어요. 멤버가 {total}개이니 과반수는 {quorum}개예요.',
+  },
+  removed: {
+    en: '{name} is no longer a member. With {total} members, a majority is {quorum}.',
+    ko: '{name:은/는} 이제 멤버가 아니에요. 멤버가 {total}개이니 과반수는 {quorum}개예요.',
+  },
+  unhealthy: {
+    en: 'etcd rejects the change of {name}: “unhealthy cluster”. Enough members must have been connected for {seconds} s.',
+    ko: 'etcd가 {name} 변경을 거부해요(unhealthy cluster). 충분한 멤버가 {seconds}초 이상 연결돼 있어야 해요.',
+  },
+  changeRefused: {
+    en: 'etcd rejects the change of {name}: {error}.',
+    ko: 'etcd가 {name} 변경을 거부해요: {error}.',
+  },
+  changeOpen: {
+    en: 'The change of {name} has not taken effect.',
+    ko: '{name} 변경은 반영되지 않았어요.',
+  },
+  slowAnswers: {
+    en: 'An answer takes {roundTrip} s to come back, and the timers run out after {seconds} to {longest} s.',
+    ko: '응답이 돌아오는 데 {roundTrip}초가 걸리고, 타이머는 {seconds}~{longest}초면 끝나요.',
+  },
+  draining: {
+    en: 'The messages that were sent over the slow wires must arrive first.',
+    ko: '선이 느릴 때 보낸 메시지가 먼저 도착해야 해요.',
+  },
+  tooSlow: {
+    en: 'Votes take {roundTrip} s, but no timer lasts over {longest} s, so every election fails. Writes stall, and committed data stays safe.',
+    ko: '표가 오는 데 {roundTrip}초가 걸리는데 타이머는 길어야 {longest}초라 선거가 계속 실패해요. 쓰기는 멈추지만 커밋된 데이터는 안전해요.',
+  },
+  leadsSlowly: {
+    en: '{leader} leads for now. Over these wires, a write takes at least {roundTrip} s to commit.',
+    ko: '지금은 {leader:이/가} 리더예요. 이 선으로는 쓰기를 커밋하는 데 {roundTrip}초 이상 걸려요.',
   },
   // What became of writes that got no OK.
   fates: { en: '{fates}', ko: '{fates}', separator: SPACE },

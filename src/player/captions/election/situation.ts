@@ -21,7 +21,7 @@ import type { MemberState } from '../../../sim/etcd/types';
 import type { DroppedBody } from '../../../sim/kernel/effects';
 import type { Micros, PendingEvent } from '../../../sim/kernel/types';
 import { getConnectionKey } from '../../../sim/network/connection';
-import { isCutBetween } from '../../../sim/network/state';
+import { getRuleBetweenHosts, isCutBetween } from '../../../sim/network/state';
 
 export interface Member extends Pick<RaftState, 'role' | 'term' | 'lead' | 'commit'> {
   readonly name: string;
@@ -31,6 +31,8 @@ export interface Member extends Pick<RaftState, 'role' | 'term' | 'lead' | 'comm
   readonly peers: readonly string[];
   readonly reachableVoters: number;
   readonly votes: number;
+  /** The voters of its own configuration, which lags behind while a change is on its way. */
+  readonly knownVoters: number;
   /** When its election timer runs out, or when a leader that gets no more answers steps down. */
   readonly dueAt: Micros | null;
   /** When its disk finishes the current write. */
@@ -40,9 +42,12 @@ export interface Member extends Pick<RaftState, 'role' | 'term' | 'lead' | 'comm
 export interface Situation {
   readonly world: ClusterWorld;
   readonly running: readonly Member[];
+  readonly voters: readonly string[];
   readonly voterCount: number;
   readonly quorum: number;
   readonly electionTimeout: Micros;
+  /** The least time that a message takes from one member to another. */
+  readonly delay: Micros;
   /** The leader that can commit. */
   readonly leader: Member | undefined;
   /** A leader that reaches no majority, and has not noticed yet. */
@@ -76,6 +81,7 @@ export function readSituation(world: ClusterWorld): Situation {
       isVoter: voters.includes(name),
       reachableVoters: peers.filter((peer) => voters.includes(peer)).length,
       votes: Object.values(votes).filter(({ granted }) => granted).length,
+      knownVoters: state.raft.config.voters.length,
       dueAt: getDueTime(state),
       syncedAt: state.sync?.doneAt ?? null,
     };
@@ -84,12 +90,26 @@ export function readSituation(world: ClusterWorld): Situation {
   return {
     world,
     running,
+    voters,
     voterCount: voters.length,
+    delay: getLeastDelay(world, voters),
     quorum,
     electionTimeout: reference ? reference.raft.options.electionTick * reference.config.tick : 0,
     leader: leaders.find(({ reachableVoters }) => reachableVoters >= quorum),
     strandedLeader: leaders.find(({ reachableVoters }) => reachableVoters < quorum),
   };
+}
+
+function getLeastDelay({ network }: ClusterWorld, voters: readonly string[]): Micros {
+  const delays = voters.flatMap((from) =>
+    voters
+      .filter((to) => to !== from)
+      .map((to) => {
+        const { latency } = getRuleBetweenHosts(network, from, to);
+        return 'value' in latency ? latency.value : 'min' in latency ? latency.min : 0;
+      }),
+  );
+  return delays.length > 0 ? Math.min(...delays) : 0;
 }
 
 function getDueTime(state: MemberState): Micros | null {
@@ -119,14 +139,15 @@ export function awaitsRetry({ world }: Situation, a: string, b: string): boolean
 }
 
 /** Which Raft messages the current caption is about. Other messages do not slow playback. */
-export type Traffic = 'votes' | 'entries';
+export type Traffic = 'votes' | 'entries' | 'reads';
 
 const MESSAGE_TYPES: Readonly<Record<Traffic, readonly string[]>> = {
   votes: ['PreVote', 'PreVoteResp', 'Vote', 'VoteResp', 'TimeoutNow'],
   entries: ['App', 'AppResp', 'Prop', 'Snap'],
+  reads: ['ReadIndex', 'Heartbeat', 'HeartbeatResp', 'ReadIndexResp'],
 };
 /** The screen seconds in which a message crosses the picture. */
-const MESSAGE_SECONDS = { votes: 1.1, entries: 0.75 };
+const MESSAGE_SECONDS = { votes: 1.1, entries: 0.75, reads: 0.75 };
 /** The screen seconds of a write to disk. */
 const DISK_SECONDS = 0.2;
 

@@ -14,6 +14,8 @@ import { say } from './sentences';
 import { findRunning, type Situation } from './situation';
 
 const TOUCH_SECONDS = 0.8;
+/** A connection delivers in order, so a slow message holds up the fast ones behind it. */
+const DRAINED_DELAYS = 1.1;
 
 /** Also records what to follow next: a write, votes or a booting machine. */
 export function readTouch(
@@ -21,27 +23,24 @@ export function readTouch(
   { action, before, interrupts }: Touch<Situation>,
 ): Line {
   const { status, now } = teller;
-  const hasOnlyWritten = action.do === 'put' && (!interrupts || teller.memory.hasOnlyWritten);
-  teller.remember({ hasOnlyWritten, result: null, rejoined: [], hasShownHopelessCampaign: false });
+  const isRequest = action.do === 'put' || action.do === 'get';
+  const hasOnlyAsked = isRequest && (!interrupts || teller.memory.hasOnlyAsked);
+  teller.remember({ hasOnlyAsked, result: null, rejoined: [], hasShownHopelessCampaign: false });
   if (!interrupts) {
     const open = teller.memory.unconfirmed.filter(({ fate }) => fate.verdict === 'open');
     teller.remember({ unconfirmed: open.map((write) => ({ ...write, isOld: true })) });
   }
-  if (action.do === 'put') {
-    const member =
-      action.member === 'leader' ? (before.leader ?? before.strandedLeader)?.name : undefined;
-    const write = {
-      client: action.client,
-      key: action.key,
-      value: action.value,
-      afterIndex: getCommitIndex(listMembers(before.world)),
-      entry: `${action.key}=${action.value}`,
-      member: member ?? action.member,
-      sentAt: now,
-      givesUpAt: action.timeout === null ? null : now + action.timeout,
-    };
-    teller.remember({ writes: [...teller.memory.writes, write] });
-    teller.remember({ traffic: teller.memory.traffic ?? 'entries' });
+  if (isRequest) rememberRequest(teller, action, before);
+  if (action.do === 'addMember' || action.do === 'removeMember') {
+    const change = { name: action.member, isAddition: action.do === 'addMember', askedAt: now };
+    const { changes, traffic } = teller.memory;
+    teller.remember({ changes: [...changes, change], traffic: traffic ?? 'entries' });
+  }
+  if (action.do === 'network' && status.delay < before.delay)
+    teller.remember({ drainedAt: now + DRAINED_DELAYS * before.delay });
+  if (action.do === 'set' && action.rule === 'preVote' && action.target === null && !interrupts) {
+    const sentence = say(action.to ? 'withPreVote' : 'withoutPreVote');
+    teller.remember({ result: { kind: 'preVoteRule', sentence, subjects: [] } });
   }
   if (action.do === 'transfer' || action.do === 'crash')
     teller.remember({ traffic: teller.memory.traffic ?? 'votes' });
@@ -66,6 +65,34 @@ export function readTouch(
       },
     });
   return { ...description, kind: 'touch', holdSeconds: TOUCH_SECONDS };
+}
+
+function rememberRequest(
+  teller: ElectionTeller,
+  action: Extract<Action, { do: 'put' | 'get' }>,
+  before: Situation,
+): void {
+  const { memory, now } = teller;
+  const leader = action.member === 'leader' ? (before.leader ?? before.strandedLeader) : undefined;
+  const request = {
+    client: action.client,
+    key: action.key,
+    member: leader?.name ?? action.member,
+    sentAt: now,
+    givesUpAt: action.timeout === null ? null : now + action.timeout,
+  };
+  if (action.do === 'get') {
+    const read = { ...request, isSerializable: action.consistency !== 'linearizable' };
+    teller.remember({ reads: [...memory.reads, read], traffic: memory.traffic ?? 'reads' });
+    return;
+  }
+  const write = {
+    ...request,
+    value: action.value,
+    afterIndex: getCommitIndex(listMembers(before.world)),
+    entry: `${action.key}=${action.value}`,
+  };
+  teller.remember({ writes: [...memory.writes, write], traffic: memory.traffic ?? 'entries' });
 }
 
 function hasOwnMachine({ world }: Situation, name: string): boolean {
@@ -129,20 +156,35 @@ function describeTouch(
         subjects: [toMemberId(member)],
       };
     }
+    case 'get':
+      return {
+        sentence: say(action.consistency === 'linearizable' ? 'read' : 'readOwnCopy', {
+          key: action.key,
+          name: action.member,
+        }),
+        subjects: [toMemberId(action.member)],
+      };
+    case 'addMember':
+    case 'removeMember':
+      return {
+        sentence: say(action.do, { name: action.member }),
+        subjects: [toMemberId(action.member)],
+      };
     case 'electionTimeout':
       return {
         sentence: say('timeoutSet', { seconds: after.electionTimeout / 1e6 }),
         subjects: [],
       };
     default:
-      return {
-        sentence: say('acted', {
-          phrase: {
-            en: describeAction(action, 'en'),
-            ko: describeAction(action, 'ko'),
-          },
-        }),
-        subjects: [],
-      };
+      return { sentence: describeSetting(action, after), subjects: [] };
   }
+}
+
+function describeSetting(action: Action, { delay }: Situation): Sentence {
+  if (action.do === 'network' && action.latency !== undefined)
+    return say('delaySet', { millis: delay / 1e3 });
+  if (action.do === 'set' && action.rule === 'preVote' && action.target === null)
+    return say(action.to ? 'preVoteOn' : 'preVoteOff');
+  const phrase = { en: describeAction(action, 'en'), ko: describeAction(action, 'ko') };
+  return say('acted', { phrase });
 }

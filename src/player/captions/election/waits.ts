@@ -9,6 +9,7 @@ import type { Wait } from '../story';
 import type { ElectionTeller } from './memory';
 import { countdowns, say } from './sentences';
 import { awaitsRetry, listUnaware, type Member } from './situation';
+import { findSlowWait, isSlow } from './slowNetwork';
 import { readFate } from './writes';
 
 /**
@@ -24,6 +25,7 @@ const MAX_BOOT_MICROS = 90_000_000;
 
 /** Returns the caption for the most important wait, or null if the cluster has settled. */
 export function findAwaited(teller: ElectionTeller): Wait | null {
+  if (isSlow(teller)) return findSlowWait(teller) ?? describeClientWait(teller);
   const { status, now } = teller;
   const elapsed = now - Math.max(teller.story.touchedAt, teller.memory.bootedAt);
   const [booting] = teller.memory.booting;
@@ -79,7 +81,7 @@ function listExpectedCampaigners({ memory, status }: ElectionTeller): Member[] {
   if (
     memory.hasShownHopelessCampaign ||
     memory.result ||
-    memory.writes.length > 0 ||
+    memory.writes.length + memory.reads.length > 0 ||
     memory.unconfirmed.some(({ isOld }) => !isOld) ||
     strandedLeader
   )
@@ -140,13 +142,13 @@ function describeCatchUpWait({ status: { leader, running }, memory }: ElectionTe
 }
 
 function describeClientWait({ memory }: ElectionTeller): Wait | null {
-  const [write] = memory.writes;
-  if (!write || write.givesUpAt === null) return null;
+  const [request] = [...memory.writes, ...memory.reads];
+  if (!request || request.givesUpAt === null) return null;
   return {
     kind: 'clientWait',
-    sentence: say('clientWaits', { name: write.member }),
-    subjects: [toMemberId(write.member)],
+    sentence: say('clientWaits', { name: request.member }),
+    subjects: [toMemberId(request.member)],
     speed: SPEEDS.client,
-    countdown: { name: countdowns.client, until: write.givesUpAt },
+    countdown: { name: countdowns.client, until: request.givesUpAt },
   };
 }

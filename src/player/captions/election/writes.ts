@@ -58,7 +58,7 @@ export function tellAnswers(teller: ElectionTeller): void {
       ),
       subjects: [toMemberId(first.write.member)],
     };
-    if (teller.memory.hasOnlyWritten) teller.remember({ result });
+    if (teller.memory.hasOnlyAsked) teller.remember({ result });
     announce(teller, { ...result, outcomes: listOutcomes(first, teller.status) }, traffic);
   }
 }

@@ -17,7 +17,7 @@ import type { EtcdMemory, EtcdStatus, EtcdTeller } from './memory';
 import { say } from './texts';
 
 /** These actions concern the members alone. */
-const LOCAL_ACTIONS: readonly string[] = ['put', 'electionTimeout', 'transfer'];
+const LOCAL_ACTIONS: readonly string[] = ['put', 'get', 'set', 'electionTimeout', 'transfer'];
 
 const cluster = { key: 'cluster', ...clusterSubject } as const;
 const election = { key: 'election', ...electionSubject } as const;
@@ -73,7 +73,9 @@ export const etcdNarrator = createNarrator<EtcdMemory, EtcdStatus>({
   mayOutdate: (event, memory) =>
     election.mayOutdate(event, memory.election) ||
     (memory.concernsCluster && cluster.mayOutdate(event, memory.cluster)),
-  resumesStory: (event) => election.resumesStory(event) || cluster.resumesStory(event),
+  resumesStory: (event, teller) =>
+    teller.delegate(election, (own) => election.resumesStory(event, own)) ||
+    cluster.resumesStory(event),
 });
 
 function open(teller: EtcdTeller): Ending | null {

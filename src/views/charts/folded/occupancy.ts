@@ -6,7 +6,7 @@
 import { formatPodName, shortenPodNames } from '../../../explain/podNames';
 import type { PanelProps } from '../../../hooks/viewProps';
 import type { Firing, FoldedChartView } from '../../../sim/inspection/foldedChart';
-import { getMembers } from '../../../store/selectors';
+import { getMembers, listCountedMembers } from '../../../store/selectors';
 import type { Token } from '../../../viz/statechart/layoutTokens';
 
 type Objects = PanelProps['instant']['objects'];
@@ -38,14 +38,15 @@ export function getShortName(key: string): string {
 }
 
 function readMembers({ path }: FoldedChartView, objects: Objects, only?: string): Occupancy {
-  const tokens = getMembers(objects)
-    .filter(({ name }) => only === undefined || name === only)
-    .map(({ name, role, status }) => ({
-      id: name,
-      name,
-      state: status === 'stopped' ? 'off' : role,
-      isInactive: status !== 'running',
-    }));
+  const all = getMembers(objects);
+  const members =
+    only === undefined ? listCountedMembers(all) : all.filter(({ name }) => name === only);
+  const tokens = members.map(({ name, role, status }) => ({
+    id: name,
+    name,
+    state: status === 'stopped' ? 'off' : role,
+    isInactive: status !== 'running',
+  }));
   const last = path.at(-1);
   const role = tokens.find(({ id }) => id === last?.subject)?.state ?? 'off';
   // Stopping and restarting are no transitions, but they end the member's path.

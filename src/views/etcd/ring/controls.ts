@@ -5,7 +5,6 @@
  */
 
 import type { Action } from '../../../actions/registry';
-import { VIEWER_CLIENT } from '../../../sim/client/types';
 import type { MemberView } from '../../../sim/etcd/viewTypes';
 import { SECOND } from '../../../sim/kernel/time';
 import { memoizeByValue } from '../../../viz/equality';
@@ -18,20 +17,14 @@ import { measureText } from '../../../viz/text';
 import { getLeaders, getShownName, isCutOff, type RaftWorld } from '../raftWorld';
 import { describeLatest } from './clients';
 import type { RingContext } from './ringContext';
+import { createWriteAction, findViewer } from './viewerActions';
 
-const VIEWER_ID = `client/${VIEWER_CLIENT}`;
 /** The key of the button that shows scissors on every link between members. */
 export const WIRES_HANDLE = 'wires';
-/** The default of etcdctl's --command-timeout. */
-const COMMAND_TIMEOUT = 5 * SECOND;
 const ELECTION_TIMEOUTS = [0.5, 1, 2, 3, 5].map((seconds) => seconds * SECOND);
 
 const layoutButton = memoizeByValue(createButtonHandle);
 const layoutSlider = memoizeByValue(createSliderHandle);
-
-function findViewer({ clients }: RaftWorld) {
-  return clients.find(({ id }) => id === VIEWER_ID);
-}
 
 /** A client does not know that its leader is cut off, so it tries that member before another. */
 function findWriteTarget(world: RaftWorld): MemberView | undefined {
@@ -51,17 +44,7 @@ export function listWriteButtons({ world, texts, fontSize }: RingContext, margin
   const target = findWriteTarget(world);
   // An action can name only the members that the scenario declares.
   const member = target?.givenName ? 'leader' : (target?.name ?? '');
-  const { counts = {}, operations = [] } = findViewer(world) ?? {};
-  const answered = Object.values<number>(counts).reduce((sum, count) => sum + count, 0);
-  const waiting = operations.filter(({ outcome }) => outcome === 'waiting').length;
-  const action: Action = {
-    do: 'put',
-    client: VIEWER_CLIENT,
-    member,
-    key: 'x',
-    value: String(answered + waiting + 1),
-    timeout: COMMAND_TIMEOUT,
-  };
+  const action = createWriteAction(world, member);
   const item = { id: 'write', text: texts.handles.write, label: texts.handles.write, action };
   const { width, height } = measureButton(item, fontSize);
   return [layoutButton(item, area(margin, margin, width, height), fontSize)];

@@ -7,6 +7,7 @@ import { VIEWER_CLIENT } from '../../../sim/client/types';
 import { showMainPanel } from '../../../store/panelSelectors';
 import { Drawing } from '../../../viz/Drawing';
 import { drawMarks } from '../../../viz/drawMarks';
+import { VIEWER_KEY } from '../../etcd/ring/viewerActions';
 import { type KeyRow, layoutKeys, listKeyRows } from './layoutKeys';
 import { openedTexts } from './openedTexts';
 
@@ -14,9 +15,6 @@ interface Props extends Pick<PanelProps, 'instant' | 'size' | 'side'> {
   readonly scale: number;
   readonly onSelect: (id: string | null) => void;
 }
-
-/** The key that the ring's button writes. */
-const VIEWER_KEY = 'x';
 
 /** Lists what etcd stores. Until the user has written a key, it needs no query. */
 export function StoredKeys(props: Props) {

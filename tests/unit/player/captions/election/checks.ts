@@ -87,6 +87,31 @@ const listWrites = (run: ClaimContext) =>
 const findWrite = (run: ClaimContext, entry: string) =>
   listWrites(run).find(({ value }) => value === getValue(entry));
 
+const listReads = (run: ClaimContext, name: string, consistency: string) =>
+  listTouches(run)
+    .filter(
+      ({ action }) =>
+        action.do === 'get' && action.member === name && action.consistency === consistency,
+    )
+    .flatMap(({ at }) => listNotes(run, 'answer', 'you').filter(({ sentAt }) => sentAt === at));
+const hasRead = (run: ClaimContext, name: string, consistency: string, answer: unknown) =>
+  listReads(run, name, consistency).some(
+    ({ outcome, text }) =>
+      outcome === 'ok' && text === (typeof answer === 'string' ? getValue(answer) : ''),
+  );
+
+const hasPreVote = (run: Moment) => listOn(run).every((name) => getRaft(run, name).options.preVote);
+/** The handle sets one delay for all wires. Without it, they take 10 ms or more. */
+const getDelay = (run: ClaimContext) => {
+  const { latency } = Object(
+    listTouches(run).findLast(({ action }) => action.do === 'network')?.action,
+  );
+  return latency?.value ?? 10_000;
+};
+const isRefused = (run: ClaimContext, name: string, error: string) =>
+  isLastTouch(run, { member: name }) &&
+  listEventsSince(run, run.at).some(({ notes }) => notes.some(({ data }) => data.error === error));
+
 const hasTimedOut = (run: ClaimContext, name: string) =>
   listNotes(run, 'transition', name, 0).some(({ taken }) => taken.includes('TIMER_FIRED'));
 
@@ -183,6 +208,59 @@ export const ELECTION_CHECKS = defineChecks('election', {
         (name) => (getRaft(run, name).randomizedTimeout * getMember(run, name).config.tick) / 1e6,
       )
       .every((length) => length >= seconds && length <= longest),
+  read: ({ name, key }, run) =>
+    isLastTouch(run, { member: name, key, consistency: 'linearizable' }),
+  readOwnCopy: ({ name, key }, run) =>
+    isLastTouch(run, { member: name, key, consistency: 'serializable' }),
+  addMember: ({ name }, run) => isLastTouch(run, { do: 'addMember', member: name }),
+  removeMember: ({ name }, run) => isLastTouch(run, { do: 'removeMember', member: name }),
+  preVoteOff: (_, run) => !hasPreVote(run),
+  preVoteOn: (_, run) => hasPreVote(run),
+  withoutPreVote: (_, run) => !hasPreVote(run),
+  withPreVote: (_, run) => hasPreVote(run),
+  delaySet: ({ millis }, run) => getDelay(run) === millis * 1e3,
+  slowAnswers: ({ roundTrip, seconds, longest }, run) =>
+    roundTrip * 1e6 === 2 * getDelay(run) &&
+    seconds * 1e6 === getTimeout(run) &&
+    longest === 2 * seconds,
+  draining: (_, run) =>
+    listTouches(run).filter(({ action }) => action.do === 'network').length > 1 &&
+    getDelay(run) < 1e5,
+  tooSlow: ({ roundTrip, longest }, run) =>
+    roundTrip * 1e6 === 2 * getDelay(run) &&
+    longest * 1e6 === 2 * getTimeout(run) &&
+    roundTrip >= longest &&
+    !hasLeader(run),
+  leadsSlowly: ({ leader, roundTrip }, run) =>
+    leadsMajority(run, leader) && roundTrip * 1e6 === 2 * getDelay(run),
+  added: ({ name, total, quorum }, run) =>
+    listVoters(run).includes(name) && total === listVoters(run).length && quorum === getQuorum(run),
+  removed: ({ name, total, quorum }, run) =>
+    !listVoters(run).includes(name) &&
+    total === listVoters(run).length &&
+    quorum === getQuorum(run),
+  unhealthy: ({ name }, run) => isRefused(run, name, 'etcdserver: unhealthy cluster'),
+  changeRefused: ({ name, error }, run) => isRefused(run, name, error),
+  changeOpen: ({ name }, run) =>
+    listVoters(run).includes(name) ===
+    (listTouches(run).findLast(
+      ({ action }) => Object(action).member === name && action.do.endsWith('Member'),
+    )?.action.do ===
+      'removeMember'),
+  readConfirmed: ({ name, answer }, run) => hasRead(run, name, 'linearizable', answer),
+  readLocally: ({ name, answer }, run) => hasRead(run, name, 'serializable', answer),
+  readStale: ({ name, answer, current }, run) =>
+    hasRead(run, name, 'serializable', answer) && answer !== current && hasCommitted(run, current),
+  noValue: ({ key }) => key === 'x',
+  readUnconfirmed: ({ name }, run) =>
+    listReads(run, name, 'linearizable').some(
+      ({ outcome, at }) =>
+        outcome !== 'ok' && listSide({ world: getWorldAt(run, at) }, name).length < getQuorum(run),
+    ),
+  readFailed: ({ name, error }, run) =>
+    listNotes(run, 'answer', 'you').some(
+      ({ member, text, label }) => member === `etcd/${name}` && text === error && label === 'get x',
+    ),
   // Every handle has a sentence of its own.
   acted: () => false,
   boots: ({ name }, run) =>
@@ -235,11 +313,16 @@ export const ELECTION_CHECKS = defineChecks('election', {
     getRole(run, name) === 'candidate' &&
     getRaft(run, name).term === term &&
     countVotes(getBefore(run), name) === getQuorum(run) - 1,
-  elected: ({ name, votes, total, term }, run) =>
-    leads(run, name) &&
-    getRaft(run, name).term === term &&
-    total === listVoters(run).length &&
-    votes === getQuorum(run),
+  elected: ({ name, votes, total, term }, run) => {
+    // The new leader may since have committed a change of the membership.
+    const { at } = listNotes(run, 'role', name).findLast(({ to }) => to === 'leader');
+    return (
+      leads(run, name) &&
+      getRaft(run, name).term === term &&
+      total === getRaft({ world: getWorldAt(run, at) }, name).config.voters.length &&
+      votes === Math.floor(total / 2) + 1
+    );
+  },
   tooEarly: ({ name, voters, seconds }, run) =>
     getTimeout(run) === seconds * 1e6 &&
     areDecisive(run, name, voters) &&
@@ -297,7 +380,12 @@ export const ELECTION_CHECKS = defineChecks('election', {
     }),
 
   clientWaits: ({ name }, run) =>
-    listWrites(run).some(({ member, answer }) => member === name && !answer),
+    listTouches(run).some(
+      ({ at, action }) =>
+        (action.do === 'put' || action.do === 'get') &&
+        action.member === name &&
+        !listNotes(run, 'answer', action.client).some(({ sentAt }) => sentAt === at),
+    ),
   committed: ({ entries }, run) =>
     entries.every(
       (entry: string) =>

@@ -5,15 +5,16 @@ import { electionNarrator } from '../../../../../src/player/captions/election/na
 import { listMembers } from '../../../../../src/sim/etcd/members';
 import { observeWorld } from '../../../../../src/sim/inspection/observer';
 import { raftTexts } from '../../../../../src/views/etcd/raftTexts';
-import { readRaftWorld } from '../../../../../src/views/etcd/raftWorld';
+import { readRaftWorld, withoutOutsiders } from '../../../../../src/views/etcd/raftWorld';
 import { layoutStage } from '../../../../../src/views/etcd/ring/layoutStage';
 import { area } from '../../../../../src/viz/geometry';
 import type { PictureAdapter } from '../../../../support/claims';
+import { listCardHandles } from '../../../../support/gestures';
 import { isCommitted, listAllClaims } from '../replicaFacts';
 import { ELECTION_CHECKS } from './checks';
 
 const VERDICTS = /\.(committed|committedAnyway|undecided|onItsWay|leftBehind|lost)$/;
-const OUTAGES = /\.(noLeader|noQuorum|splitApart|allOff|fatesWithoutLeader)$/;
+const OUTAGES = /\.(noLeader|tooSlow|noQuorum|splitApart|allOff|fatesWithoutLeader)$/;
 
 export const RING: PictureAdapter = {
   scenario: 'try-election',
@@ -24,16 +25,17 @@ export const RING: PictureAdapter = {
   draw(history, now, random) {
     const state = history.worldAt(history.getEventCountAt(now));
     const objects = observeWorld(state, now, (id) => history.event(id), history.runContext);
-    return layoutStage({
+    const { marks } = layoutStage({
       bounds: area(0, 0, 969, 396),
       texts: raftTexts.en,
       reducedMotion: false,
       isPlain: true,
       canCut: true,
       isChoosingWire: random() < 0.3,
-      world: readRaftWorld(objects),
+      world: withoutOutsiders(readRaftWorld(objects)),
       now,
-    }).marks;
+    });
+    return random() < 0.6 ? [...marks, ...listCardHandles(marks, objects, history)] : marks;
   },
   checks: ELECTION_CHECKS,
   checkOutcome({ action }, story, { history, captions, until }) {
@@ -46,7 +48,10 @@ export const RING: PictureAdapter = {
     const ending = story.at(-1)?.claim?.key ?? '';
     expect(OUTAGES.test(ending), 'the ending says whether etcd works').toBe(!after);
     if (action.do !== 'electionTimeout') expect(ending).not.toBe('election.timeoutRange');
-    if (action.do !== 'put') expect(ending).not.toBe('election.committed');
+    if (action.do !== 'put' && action.do !== 'get') expect(ending).not.toBe('election.committed');
+    const kinds = story.map(({ kind }) => kind);
+    if (action.do === 'get') expect(kinds).toContain('read');
+    if (action.do.endsWith('Member')) expect(kinds).toContain('membership');
     if (after && after.term !== before?.term)
       expect(listAllClaims(story)).toContainEqual({
         key: 'election.elected',

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import type { Action } from '../../../../../src/actions/registry';
 import { checkRuns, findFalseClaims } from '../../../../support/claims';
 import { bootPicture, type Press, playPresses } from '../../../../support/gestures';
 import { withoutSliders } from '../replicaFacts';
@@ -104,6 +105,87 @@ test.each<[string, Press[], string]>([
   const run = playPresses(RING, booted, presses);
   expect(checkRuns(RING, [[name, run]])).toEqual({});
   expect(run.captions.at(-1)?.sentence?.en).toContain(ending);
+});
+
+const get = (member: string, consistency: string) =>
+  ({ do: 'get', client: 'you', member, key: 'x', consistency, timeout: 5e6 }) as Action;
+const PRE_VOTE_OFF = { do: 'set', rule: 'preVote', to: false, target: null } as const;
+const SLOW = { do: 'network', latency: { kind: 'constant', value: 1.5e6 } } as const;
+const ADD = { do: 'addMember', member: 'e6', learner: false } as const;
+const NO_QUORUM: Press[] = [
+  [3.1, 'write'],
+  [4, 'power/e1'],
+  [4.1, 'power/e2'],
+  [4.2, 'power/e4'],
+];
+
+test.each<[string, Press[], RegExp]>([
+  [
+    'the network is slower than the timers',
+    [[3.1, SLOW]],
+    /steps down.*every election fails\. Writes stall, and committed data stays safe\.$/,
+  ],
+  [
+    'a follower returns with pre-vote',
+    [
+      [3.1, 'cut/e1'],
+      [20, 'cut/e1'],
+    ],
+    /reached e1\. It follows without a new election\./,
+  ],
+  [
+    'a follower returns without pre-vote',
+    [
+      [3.1, PRE_VOTE_OFF],
+      [3.2, 'cut/e1'],
+      [6, 'write'],
+      [20, 'cut/e1'],
+    ],
+    /e3 sees the newer term.* e[2-5] won/,
+  ],
+  [
+    'a default read has no quorum',
+    [...NO_QUORUM, [8, get('e5', 'linearizable')]],
+    /Your read failed\. Without a majority, e5 cannot know/,
+  ],
+  [
+    'a serializable read has no quorum',
+    [...NO_QUORUM, [8, get('e5', 'serializable')]],
+    /e5 answers x=1 from its own copy\. It asked no other member/,
+  ],
+  [
+    'a cut-off copy is read',
+    [
+      [3.1, 'write'],
+      [4, 'cut/e1'],
+      [7, 'write'],
+      [8, get('e1', 'serializable')],
+    ],
+    /e1 answers x=1 from its own copy\. That is stale: x=2 is committed\.$/,
+  ],
+  [
+    'a follower is read',
+    [
+      [3.1, 'write'],
+      [4, get('e1', 'linearizable')],
+    ],
+    /e1 answers x=1\. A majority has confirmed/,
+  ],
+  ['a member is added too early', [[3.1, ADD]], /rejects the change of e6: “unhealthy cluster”/],
+  [
+    'a member is added',
+    [[7, ADD]],
+    /e6 is a member now\. With 6 members, a majority is 4\..*etcd has 6 members/,
+  ],
+  [
+    'the leader is removed',
+    [[7, { do: 'removeMember', member: 'e3' }]],
+    /With 4 members, a majority is 3\..*e2 won/,
+  ],
+])('%s: the story is true, and has the answer', (name, presses, answer) => {
+  const run = playPresses(RING, booted, presses);
+  expect(checkRuns(RING, [[name, run]])).toEqual({});
+  expect(run.captions.flatMap(({ sentence }) => sentence?.en ?? []).join(' ')).toMatch(answer);
 });
 
 test('an equal write that committed earlier does not count for a lost one', () => {

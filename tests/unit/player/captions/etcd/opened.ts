@@ -14,6 +14,7 @@ import { arrangeOpened } from '../../../../../src/views/map/opened/arrangeOpened
 import { layoutKeys, listKeyRows } from '../../../../../src/views/map/opened/layoutKeys';
 import { layoutSmallMap } from '../../../../../src/views/map/opened/layoutSmallMap';
 import type { ClaimContext, PictureAdapter } from '../../../../support/claims';
+import { listCardHandles } from '../../../../support/gestures';
 import { CLUSTER_CHECKS } from '../cluster/checks';
 import { ELECTION_CHECKS } from '../election/checks';
 import { defineChecks, listAllClaims } from '../replicaFacts';
@@ -96,19 +97,23 @@ export const OPENED_ETCD: PictureAdapter = {
   maxStorySeconds: 300,
   draw(history, now) {
     const { ring, small } = drawOpenedEtcd(history, now);
-    return [...ring.marks, ...small.marks];
+    const world = history.worldAt(history.getEventCountAt(now));
+    const objects = observeWorld(world, now, (id) => history.event(id), history.runContext);
+    const marks = [...ring.marks, ...small.marks];
+    return [...marks, ...listCardHandles(marks, objects, history)];
   },
   checks: { ...CLUSTER_CHECKS, ...ELECTION_CHECKS, ...ETCD_CHECKS },
   checkOutcome({ action }, story) {
     const told = listAllClaims(story).map(({ key }) => key);
     const expectTold = (keys: RegExp) => expect(told.join(' ')).toMatch(keys);
+    if (action.do === 'get')
+      return expectTold(/election\.read(Confirmed|Locally|Stale|Unconfirmed|Failed)/);
+    if (action.do === 'set') return expectTold(/election\.preVoteO/);
     if (action.do === 'put')
       return expectTold(/election\.(committed|undecided|onItsWay|leftBehind|lost)/);
     expectTold(/cluster\.(served|someFail|allFail)/);
     if ('object' in action)
-      expectTold(
-        /etcd\.committed|cluster\.(notApplied|appliedAnyway|changeFailed)/,
-      );
+      expectTold(/etcd\.committed|cluster\.(notApplied|appliedAnyway|changeFailed)/);
     else
       expectTold(
         /election\.(elected|healthy|majorityLeft|noQuorum|splitApart|allOff|fates|rejoins|unaware|leftOut|overwritten)/,

@@ -15,6 +15,10 @@ export const sum = (numbers: number[]) => numbers.reduce((a, b) => a + b, 0);
 export const isReady = ({ status }: Pod | Node) =>
   (status?.conditions ?? []).some(({ type, status }) => type === 'Ready' && status === 'True');
 
+/** A generated name is told without its middle, as in `shop-…sm`. */
+export const isNamed = (name: unknown, told: unknown) =>
+  new RegExp(`^${String(told).replace('…', '.*')}$`).test(String(name));
+
 function listStored<T>(world: ClusterWorld, prefix: string): T[] {
   const store = getNewestStore(listMembers(world));
   const keys = store ? getKeysAt(store, toPrefixInterval(prefix), store.revision) : [];
@@ -28,7 +32,7 @@ export function readFacts(world: ClusterWorld) {
   const nodes = listStored<Node>(world, '/registry/minions/');
   const scheduler = world.entities.get('scheduler/scheduler')?.state as SchedulerState;
   // A check that reads a missing object throws, and so fails.
-  const getPod = (name: unknown) => pods.find(({ metadata }) => metadata.name === name) as Pod;
+  const getPod = (name: unknown) => pods.find(({ metadata }) => isNamed(metadata.name, name)) as Pod;
   const getNode = (name: unknown) => nodes.find(({ metadata }) => metadata.name === name) as Node;
   const listOn = (node: unknown) => pods.filter(({ spec }) => spec.nodeName === node);
   const getFree = (node: unknown) => NODE_CPUS - sum(listOn(node).map(getCpus));
@@ -94,7 +98,7 @@ export function readAttempt(history: History, eventCount: number, name?: unknown
     const note = history
       .event(id)
       ?.notes.find(({ reason }) => /^(un)?schedul(ed|able)$/.test(reason));
-    if (!note || (name && note.data.pod !== `default/${name}`)) continue;
+    if (!note || (name && !isNamed(note.data.pod, `default/${name}`))) continue;
     const facts = readFacts(history.worldAt(id + 1));
     const { bindings, queue } = facts.scheduler;
     const queued = [

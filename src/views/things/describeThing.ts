@@ -1,0 +1,55 @@
+/** Says in plain words what a thing in a picture is. Its raw fields are in the inspector. */
+
+import type { Action } from '../../actions/registry';
+import { formatPodName, shortenPodNames } from '../../explain/podNames';
+import type { PodView } from '../../sim/apiserver/objectViews';
+import { getStoreName } from '../../sim/consistency/types';
+import { getDeleteAction } from '../map/mapActions';
+import { describeMember, describeWire } from './etcdThings';
+import type { Thing, ThingContext } from './thing';
+import { thingTexts } from './thingTexts';
+
+/** Returns null for what has no plain description, such as a message. */
+export function describeThing(id: string, context: ThingContext): Thing | null {
+  const { objects, lang } = context;
+  const texts = thingTexts[lang];
+  if (id.startsWith('link/')) return describeWire(id, context);
+  const view = objects.get(id.replace(/^node\//, 'kubelet/'));
+  if (view?.kind === 'member') return describeMember(view, context);
+  if (view?.kind === 'pod') return describePod(view, context);
+  if (view?.kind === 'kubelet')
+    return { name: texts.node(view.name), sentence: view.isOff ? texts.nodeOff : texts.nodeJob };
+  if (view?.kind === 'listed' && view.type === 'Service')
+    return { name: texts.service(view.name), sentence: texts.serviceJob };
+  if (view?.kind === 'workload' && view.type === 'Deployment')
+    return { name: texts.deployment(view.name), sentence: texts.deploymentJob(view.wanted) };
+  return describeStore(id, context);
+}
+
+function describePod(pod: PodView, { lang }: ThingContext): Thing {
+  const texts = thingTexts[lang];
+  const placed = pod.isReady ? 'ready' : 'notReady';
+  const state = pod.isEnding ? 'ending' : pod.node === '' ? 'unbound' : placed;
+  const action = getDeleteAction(pod.id) as Action;
+  return {
+    name: texts.pod(formatPodName(pod.name, shortenPodNames([pod.name]))),
+    sentence: texts.podStates[state](pod.node),
+    handles: pod.isEnding ? [] : [{ id: `remove/${pod.name}`, text: texts.deletePod, action }],
+  };
+}
+
+function describeStore(id: string, { objects, lang }: ThingContext): Thing | null {
+  const texts = thingTexts[lang];
+  const lanes = [...objects.values()].filter((view) => view.kind === 'lane');
+  for (const lane of lanes) {
+    if (lane.id === id)
+      return { name: lane.title[lang], sentence: texts.storeJob(lane.nodes.length) };
+    const node = lane.nodes.find((other) => other.id === id);
+    if (node === undefined) continue;
+    return {
+      name: texts.replica(node.name, getStoreName(lane, lanes, lang)),
+      sentence: node.status === 'running' ? texts.replicaJob : texts.roles[node.status],
+    };
+  }
+  return null;
+}

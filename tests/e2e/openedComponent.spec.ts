@@ -1,0 +1,65 @@
+/** A component of the home page's cluster opens in place, and a pressed thing shows its card. */
+
+import type { Page } from '@playwright/test';
+import { expect, open, test } from './support/test';
+
+const find = (page: Page, selector: string) => page.locator(`.home-live ${selector}`).first();
+const getHandle = (page: Page, key: string) => find(page, `[data-handle="${key}"]`);
+
+async function openComponent(page: Page, name: string): Promise<void> {
+  await find(page, `[data-entity="open/${name}"]`).click({ position: { x: 20, y: 14 } });
+  await expect(page.locator('.opened-frame')).toBeVisible();
+}
+
+async function stepUntil(page: Page, words: string): Promise<void> {
+  async function step(): Promise<string | null> {
+    await page.locator('#stage').press('ArrowRight');
+    return page.locator('.home-live').textContent();
+  }
+  await expect.poll(step, { intervals: [100] }).toContain(words);
+}
+
+test('in the opened etcd, + on the shop changes a key, and the link opens there', async ({
+  page,
+}) => {
+  await open(page, '#/?lang=en');
+  await openComponent(page, 'etcd');
+  await expect(page.locator('.opened-keys')).toContainText('wants 3');
+  await getHandle(page, 'increase/shop').click();
+  await stepUntil(page, 'wants 4');
+  await expect(page).toHaveURL(/p=raft/);
+  await page.reload();
+  await expect(page.locator('.opened-keys')).toContainText('wants 4');
+});
+
+test('Escape and Back close a component, and the run keeps its touches', async ({ page }) => {
+  await open(page, '#/?lang=en');
+  await getHandle(page, 'increase/shop').click();
+  const command = page.locator('.latest-command');
+  for (const close of [() => page.keyboard.press('Escape'), () => page.goBack()]) {
+    await openComponent(page, 'scheduler');
+    await expect(page).toHaveURL(/p=placement/);
+    await close();
+    await expect(page.locator('.opened-frame')).toBeHidden();
+    await expect(page).not.toHaveURL(/p=placement/);
+    await expect(command).toContainText('--replicas=4');
+  }
+});
+
+test('a member is read from its card with the keyboard, and Escape closes only the card', async ({
+  page,
+}) => {
+  await open(page, '#/?lang=en');
+  await openComponent(page, 'etcd');
+  const card = page.getByRole('region', { name: 'e2, a member of etcd' });
+  const member = find(page, '.kit-member[data-entity="etcd/e2"]');
+  await member.click();
+  await expect(card).toBeInViewport({ ratio: 1 });
+  await page.keyboard.press('Escape');
+  await expect(card).toBeHidden();
+  await expect(page.locator('.opened-frame')).toBeVisible();
+  await member.click();
+  await card.getByRole('button', { name: 'Read here' }).press('Enter');
+  await expect(card).toBeHidden();
+  await stepUntil(page, 'A majority has confirmed the leader');
+});
