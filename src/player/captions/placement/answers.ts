@@ -41,7 +41,7 @@ function listAsked({ questions }: PlacementMemory, wanted: Question['kind']): st
 }
 
 function sayOfNodes(
-  key: 'keepsPods' | 'taintGone' | 'nodeBack' | 'notReady' | 'stuck',
+  key: 'keepsPods' | 'taintGone' | 'nodeBack' | 'notReady' | 'stuck' | 'oldPodsStuck',
   names: readonly string[],
 ): Sentence[] {
   return names.length === 0 ? [] : [say(key, { nodes: nameNodes(names.toSorted()) })];
@@ -115,8 +115,9 @@ function describeScheduler(memory: PlacementMemory, status: Status): Sentence[] 
 
 function describeNewPods(memory: PlacementMemory, status: Status): Sentence[] {
   const ids = listAsked(memory, 'newPod');
-  if (ids.length > MAX_PODS_NAMED) return [countPods(status)];
   const pods = status.pods.filter((pod) => ids.includes(getPodId(pod)));
+  const hasOnlyShrunk = pods.length === 0 && listAsked(memory, 'scale').length > 0;
+  if (ids.length > MAX_PODS_NAMED || hasOnlyShrunk) return [countPods(status)];
   const isOff = ({ spec }: Pod): boolean => findNodePart(status, spec.nodeName)?.isOn === false;
   const isPending = (pod: Pod): boolean => pod.status.phase === 'Pending';
   const running = pods.filter((pod) => isReady(pod) && !isOff(pod));
@@ -181,8 +182,9 @@ export function describeLostNodes(status: Status): Sentence[] {
   const stuck = lost.filter((name) =>
     status.terminatingPods.some(({ spec }) => spec.nodeName === name),
   );
+  const hasOwner = status.terminatingPods.some(({ metadata }) => metadata.ownerReferences?.length);
   return stuck.length > 0
-    ? sayOfNodes('stuck', stuck)
+    ? sayOfNodes(hasOwner ? 'oldPodsStuck' : 'stuck', stuck)
     : sayOfNodes('notReady', listLostNames(status, 'NotReady'));
 }
 

@@ -10,9 +10,10 @@ import type { PlacementDetails } from './types';
 
 export type PlacementTeller = Teller<PlacementMemory, Status>;
 
-/** What a story still has to answer. `name` is a pod's ID, a node's name, or a scoring strategy. */
+/** What a story still has to answer. `name` is a pod's ID, a scoring strategy, or another name. */
 export type Question = { readonly name: string } & (
   | { readonly kind: 'newPod' | 'label' | 'nodePower' | 'schedulerPower' | 'strategy' | 'failure' }
+  | { readonly kind: 'scale' }
   | { readonly kind: 'taint'; readonly key: string }
   | { readonly kind: 'removedPod'; readonly pod: Pod }
 );

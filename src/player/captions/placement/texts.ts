@@ -294,6 +294,11 @@ export const say = defineSentences('placement', 'scheduler', {
     en: 'All nodes are off, so no pod runs. Switch one on.',
     ko: '노드가 모두 꺼져서 실행 중인 파드가 없어요. 노드를 하나 켜 보세요.',
   },
+  oldPodsStuck: {
+    actor: 'ink',
+    en: 'The old pods on {nodes} stay Terminating until the [node is|nodes are] back.',
+    ko: '{nodes} 노드가 돌아올 때까지 그곳의 이전 파드는 Terminating 상태예요.',
+  },
   stuck: {
     actor: 'ink',
     en: 'Pods on {nodes} stay Terminating until the [node is|nodes are] back. Only a controller would replace them.',

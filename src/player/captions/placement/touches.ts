@@ -14,6 +14,7 @@ import { describeOther } from '../cluster/touches';
 import type { Touch } from '../createNarrator';
 import type { Sentence } from '../sentences';
 import type { Line } from '../story';
+import { namePod } from './attemptSentences';
 import {
   ask,
   EMPTY_MEMORY,
@@ -82,11 +83,13 @@ function chooseWords(action: Action, status: Status): TouchWords {
     const pods = [...status.pods, ...status.terminatingPods].filter(
       (pod) => getPodId(pod) === `pod/${action.namespace}/${name}`,
     );
-    return { sentence: say('deleted', { pod: name }), questions: pods.map(toRemovalQuestion) };
+    const sentence = say('deleted', { pod: namePod(name) });
+    return { sentence, questions: pods.map(toRemovalQuestion) };
   }
   if (action.do === 'scale') {
     const values = { name: getName(action.object), count: action.replicas };
-    return { sentence: sayOfCluster('youScaled', values) };
+    const questions = [{ kind: 'scale', name: values.name }] as const;
+    return { sentence: sayOfCluster('youScaled', values), questions };
   }
   const words =
     describeNewPod(action, status) ?? describeTaintOrLabel(action) ?? describeStrategy(action);

@@ -69,7 +69,11 @@ export const bins: PictureAdapter = {
         return says(end.runs(pod) ? `${name} runs on` : `${name}.* (Pending on|stopped|runs on)`);
       }
       case 'delete':
-        return says(`${action.object.slice('pod/'.length)}.* (gone|Terminating)`);
+        return says(
+          `${action.object.slice('pod/'.length).replace(/-\w+-\w{3}/, '-…')}.* (gone|Terminating)`,
+        );
+      case 'scale':
+        return says('runs on|Pending|stopped|scheduler is off|All nodes are off');
       case 'taint':
         return told.some(
           (text) =>

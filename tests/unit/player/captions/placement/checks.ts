@@ -2,7 +2,7 @@
 
 import type { Claim, ClaimValue } from '../../../../../src/player/captions/types';
 import type { PictureAdapter } from '../../../../support/claims';
-import { getCpus, isReady, NODE_CPUS, NODES, readAttempt, readFacts, sum } from './facts';
+import { getCpus, isNamed, isReady, NODE_CPUS, NODES, readAttempt, readFacts, sum } from './facts';
 
 type Context = Parameters<PictureAdapter['checks'][string]>[1];
 type Facts = ReturnType<typeof readFacts>;
@@ -99,6 +99,10 @@ const fitsNowhere: Check = ({ pod, pods = pod }, { getPod, listFitting }) =>
   all(pods, (name) => !getPod(name).spec.nodeName && listFitting(getPod(name)).length === 0);
 const isGone: Check = ({ pods }, { getPod }) => all(pods, (name) => getPod(name) === undefined);
 
+const areStuck: Check = ({ nodes }, { isOn, listOn }) =>
+  toNodes(nodes).join() === NODES.filter((name) => !isOn(name) && listOn(name).length > 0).join() &&
+  all(toNodes(nodes), (name) => listOn(name).every(({ metadata }) => metadata.deletionTimestamp));
+
 /** No pod has changed its node since the first touch. */
 const noneMoved: Check = (_, { getPod }, { history }) =>
   readFacts(history.worldAt(history.getEventCountAt(history.input.actions[0]?.at ?? 0))).pods.every(
@@ -109,7 +113,7 @@ const CHECKS: Record<string, Check> = {
   opening: (_, { scheduler }) => scheduler.status === 'running',
   added: checkAdded,
   addedWithoutCpu: checkAdded,
-  deleted: ({ pod }, _, context) => getAction(context).object === `pod/${pod}`,
+  deleted: ({ pod }, _, context) => isNamed(getAction(context).object, `pod/${pod}`),
   tainted: checkChange('repair:NoSchedule'),
   untainted: checkChange('repair:NoSchedule-'),
   labeled: checkChange('disk=ssd'),
@@ -282,8 +286,9 @@ const CHECKS: Record<string, Check> = {
       (name) => getPod(name).spec.nodeName === node && getPod(name).status.phase === 'Running',
     ),
   gone: isGone,
-  notReplaced: both(isGone, (_, { pods }) =>
-    pods.every(({ metadata }) => !metadata.ownerReferences),
+  notReplaced: both(isGone, ({ pods }) =>
+    // Only a controller's pods have generated names.
+    all(pods, (name) => !String(name).includes('…')),
   ),
   terminating: ({ pods, node }, { getPod, isOn }) =>
     !isOn(node) &&
@@ -315,10 +320,10 @@ const CHECKS: Record<string, Check> = {
       (name) => !isReady(getNode(name)) && listTaints(name).some((key) => key !== 'repair'),
     ),
   allOff: (_, { isOn }) => !NODES.some(isOn),
-  stuck: ({ nodes }, { isOn, listOn }) =>
-    toNodes(nodes).join() ===
-      NODES.filter((name) => !isOn(name) && listOn(name).length > 0).join() &&
-    all(toNodes(nodes), (name) => listOn(name).every(({ metadata }) => metadata.deletionTimestamp)),
+  oldPodsStuck: areStuck,
+  stuck: both(areStuck, ({ nodes }, { listOn }) =>
+    all(toNodes(nodes), (name) => listOn(name).every(({ metadata }) => !metadata.ownerReferences)),
+  ),
   summary: ({ count }, { pods, runs }) => pods.filter(runs).length === count,
   nonePending: (_, now) => countPending(now) === 0,
   somePending: ({ count }, now) => countPending(now) === count,

@@ -32,7 +32,8 @@ export function readFacts(world: ClusterWorld) {
   const nodes = listStored<Node>(world, '/registry/minions/');
   const scheduler = world.entities.get('scheduler/scheduler')?.state as SchedulerState;
   // A check that reads a missing object throws, and so fails.
-  const getPod = (name: unknown) => pods.find(({ metadata }) => isNamed(metadata.name, name)) as Pod;
+  const getPod = (name: unknown) =>
+    pods.find(({ metadata }) => isNamed(metadata.name, name)) as Pod;
   const getNode = (name: unknown) => nodes.find(({ metadata }) => metadata.name === name) as Node;
   const listOn = (node: unknown) => pods.filter(({ spec }) => spec.nodeName === node);
   const getFree = (node: unknown) => NODE_CPUS - sum(listOn(node).map(getCpus));
@@ -62,7 +63,7 @@ export function readFacts(world: ClusterWorld) {
       // The rule of a pod on the node keeps new pods away too.
       antiAffinity: [...listOn(node), ...nominated].some(
         ({ metadata, spec }) =>
-          metadata.labels?.run === 'shop' &&
+          Object.values(metadata.labels ?? {}).includes('shop') &&
           (affinity?.podAntiAffinity || spec.affinity?.podAntiAffinity),
       ),
     };
