@@ -89,7 +89,9 @@ function listActions({ handle }: Mark): Action[] {
 
 /** The buttons on the cards of a picture's things, as if they were drawn in it. */
 export function listCardHandles(marks: readonly Mark[], objects, history: History): Mark[] {
-  const context = { objects, cluster: history.input.scenario.cluster, lang: 'en' } as const;
+  const { cluster } = history.input.scenario;
+  const isPlacement = marks.some(({ key }) => key === 'add-pod');
+  const context = { objects, cluster, lang: 'en', isPlacement } as const;
   return marks.flatMap((mark) =>
     ((mark.target && describeThing(mark.target.entity, context))?.handles ?? []).map(
       ({ id, text, action }) => ({

@@ -5,6 +5,7 @@ import { useEffect, useLayoutEffect, useRef } from 'react';
 import { useSessionTouch } from '../../hooks/touchContext';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { getLayoutRect } from '../../hooks/useSize';
+import { getStagePanel } from '../../store/panelSelectors';
 import { formatSelection } from '../../store/selection';
 import { changeView, type State, select } from '../../store/store';
 import { describeThing } from '../../views/things/describeThing';
@@ -14,11 +15,13 @@ import { area, areasOverlap, clamp } from '../../viz/geometry';
 
 const MARGIN = 8;
 
-function describeSelection({ selection, instant, run, view }: State): Thing | null {
+function describeSelection(state: State): Thing | null {
+  const { selection, instant, run, view } = state;
   const id = formatSelection(selection);
   if (id === null || run === null) return null;
   const { cluster } = run.input.scenario;
-  return describeThing(id, { objects: instant.objects, cluster, lang: view.lang });
+  const isPlacement = getStagePanel(state)?.name === 'placement';
+  return describeThing(id, { objects: instant.objects, cluster, lang: view.lang, isPlacement });
 }
 
 export default function ThingCard({ id }: { readonly id: string }) {

@@ -16,6 +16,7 @@ export type RefusalCause =
   | 'cpu'
   | 'reserved'
   | 'taint'
+  | 'cordon'
   | 'notReady'
   | 'label'
   | 'antiAffinity'
@@ -85,18 +86,18 @@ function listRemedies(history: RunHistory, event: number, review: SchedulingRevi
   const snapshot = getSchedulerBeforeEvent(history, event)?.cycle?.snapshot;
   const requests = Object.entries(review.requests);
   return review.nodes.flatMap((node) => {
-    const {
-      name,
-      allocatable,
-      refusals: [refusal, ...others],
-    } = node;
-    if (refusal === undefined || others.length > 0) return [];
+    const { name, allocatable, refusals } = node;
+    // A cordon is rejected twice: as a field, and as a taint.
+    const causes = refusals.map((refusal) => getCause(refusal, node, review.requests.cpu ?? 0));
+    const [cause] = causes;
+    if (cause === undefined || (causes.length > 1 && causes.some((other) => other !== 'cordon')))
+      return [];
     if (requests.some(([resource, amount]) => amount > (allocatable[resource] ?? 0))) return [];
     // TaintToleration reports only the first taint, so a second one may be in the way too.
     const taints = snapshot?.nodes.get(name)?.node?.spec.taints ?? [];
     const hasSeveralTaints = new Set(taints.map(({ key }) => key)).size > 1;
-    if (refusal.plugin === 'TaintToleration' && hasSeveralTaints) return [];
-    return [{ node: name, cause: getCause(refusal, node, review.requests.cpu ?? 0) }];
+    if (refusals.some(({ plugin }) => plugin === 'TaintToleration') && hasSeveralTaints) return [];
+    return [{ node: name, cause }];
   });
 }
 
@@ -113,6 +114,9 @@ function getCause(
 ): RefusalCause {
   if (plugin === 'NodeResourcesFit' && operand?.resource === 'cpu')
     return (requested.cpu ?? 0) + milliCpu > (allocatable.cpu ?? 0) ? 'cpu' : 'reserved';
+  // A cordon's taint outlasts it by a moment.
+  if (plugin === 'NodeUnschedulable' || String(operand?.taint).includes('/unschedulable'))
+    return 'cordon';
   if (plugin === 'TaintToleration')
     return NOT_READY_TAINT.test(String(operand?.taint)) ? 'notReady' : 'taint';
   if (plugin === 'NodeAffinity') return 'label';

@@ -6,6 +6,7 @@ import type { PodView } from '../../sim/apiserver/objectViews';
 import { getStoreName } from '../../sim/consistency/types';
 import { getDeleteAction } from '../map/mapActions';
 import { describeMember, describeWire } from './etcdThings';
+import { describeNode } from './nodeThing';
 import type { Thing, ThingContext } from './thing';
 import { thingTexts } from './thingTexts';
 
@@ -17,8 +18,7 @@ export function describeThing(id: string, context: ThingContext): Thing | null {
   const view = objects.get(id.replace(/^node\//, 'kubelet/'));
   if (view?.kind === 'member') return describeMember(view, context);
   if (view?.kind === 'pod') return describePod(view, context);
-  if (view?.kind === 'kubelet')
-    return { name: texts.node(view.name), sentence: view.isOff ? texts.nodeOff : texts.nodeJob };
+  if (view?.kind === 'kubelet') return describeNode(view.name, view.isOff, context);
   if (view?.kind === 'listed' && view.type === 'Service')
     return { name: texts.service(view.name), sentence: texts.serviceJob };
   if (view?.kind === 'workload' && view.type === 'Deployment')

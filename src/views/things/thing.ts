@@ -21,4 +21,6 @@ export interface ThingContext {
   readonly objects: PanelProps['instant']['objects'];
   readonly cluster: Scenario['cluster'];
   readonly lang: Lang;
+  /** The picture is the scheduler's, which alone shows and tells what a node's handles do. */
+  readonly isPlacement?: boolean;
 }

@@ -23,6 +23,16 @@ import { nameNodes, namePod } from './attemptSentences';
 import { MAX_PODS_NAMED, type PlacementMemory, type Question } from './memory';
 import { say } from './texts';
 
+const NODE_ANSWERS = [
+  'keepsPods',
+  'evictsPods',
+  'taintGone',
+  'closed',
+  'emptied',
+  'reopened',
+] as const;
+type NodeAnswer = (typeof NODE_ANSWERS)[number];
+
 /** The most important answer comes last. Lost nodes take longer: see `describeLostNodes`. */
 export function listAnswers(memory: PlacementMemory, status: Status): Sentence[] {
   const hasFailed = listAsked(memory, 'failure').length > 0;
@@ -41,7 +51,7 @@ function listAsked({ questions }: PlacementMemory, wanted: Question['kind']): st
 }
 
 function sayOfNodes(
-  key: 'keepsPods' | 'taintGone' | 'nodeBack' | 'notReady' | 'stuck' | 'oldPodsStuck',
+  key: NodeAnswer | 'nodeBack' | 'notReady' | 'stuck' | 'oldPodsStuck',
   names: readonly string[],
 ): Sentence[] {
   return names.length === 0 ? [] : [say(key, { nodes: nameNodes(names.toSorted()) })];
@@ -80,24 +90,32 @@ function describeRemovedPods({ questions }: PlacementMemory, status: Status): Se
 }
 
 function describeNodeChanges(memory: PlacementMemory, status: Status): Sentence[] {
-  const tainted: string[] = [];
-  const untainted: string[] = [];
-  let hasLabelChange = false;
-  for (const question of memory.questions) {
-    const node = status.nodes.find(({ metadata }) => metadata.name === question.name);
-    if (node && question.kind === 'label') hasLabelChange = true;
-    if (node && question.kind === 'taint') {
-      const hasTaint = node.spec.taints?.some(({ key }) => key === question.key);
-      (hasTaint ? tainted : untainted).push(question.name);
-    }
-  }
+  const labeled = listAsked(memory, 'label');
+  const hasLabelChange = status.nodes.some(({ metadata }) => labeled.includes(metadata.name));
+  const listNodes = (answer: NodeAnswer): string[] => {
+    const answered = memory.questions.filter((item) => findNodeAnswer(item, status) === answer);
+    return [...new Set(answered.map(({ name }) => name))];
+  };
   const back = listAsked(memory, 'nodePower').filter((name) => findNodePart(status, name)?.isOn);
   return [
     ...(hasLabelChange ? [say('labelsMoveNothing')] : []),
-    ...sayOfNodes('keepsPods', tainted),
-    ...sayOfNodes('taintGone', untainted),
+    ...NODE_ANSWERS.flatMap((answer) => sayOfNodes(answer, listNodes(answer))),
     ...sayOfNodes('nodeBack', back),
   ];
+}
+
+function findNodeAnswer(question: Question, status: Status): NodeAnswer | null {
+  const { spec } = status.nodes.find(({ metadata }) => metadata.name === question.name) ?? {};
+  if (spec === undefined) return null;
+  if (question.kind === 'taint') {
+    const taints = (spec.taints ?? []).filter(({ key }) => key === question.key);
+    if (taints.length === 0) return 'taintGone';
+    return taints.some(({ effect }) => effect === 'NoExecute') ? 'evictsPods' : 'keepsPods';
+  }
+  if (question.kind !== 'cordon' && question.kind !== 'drain') return null;
+  if (!spec.unschedulable) return 'reopened';
+  const pods = [...status.pods, ...status.terminatingPods];
+  return pods.some((pod) => pod.spec.nodeName === question.name) ? 'closed' : 'emptied';
 }
 
 function describeScheduler(memory: PlacementMemory, status: Status): Sentence[] {

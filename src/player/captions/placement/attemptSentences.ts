@@ -17,6 +17,7 @@ import { say } from './texts';
 
 /** The reasons for which a node is filtered out, with the easiest for the user to fix first. */
 const CAUSES: readonly RefusalCause[] = [
+  'cordon',
   'taint',
   'label',
   'cpu',

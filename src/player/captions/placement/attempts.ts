@@ -97,6 +97,7 @@ function isAsDrawn(snapshot: Snapshot, { nodes, pods, terminatingPods }: Status)
     if (!seen?.node) return true;
     return (
       isSameJson(seen.node.metadata.labels, metadata.labels) &&
+      Boolean(seen.node.spec.unschedulable) === Boolean(spec.unschedulable) &&
       isSameJson(seen.node.spec.taints ?? [], spec.taints ?? []) &&
       seen.pods.every(isDrawn)
     );

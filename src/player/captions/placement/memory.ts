@@ -13,7 +13,7 @@ export type PlacementTeller = Teller<PlacementMemory, Status>;
 /** What a story still has to answer. `name` is a pod's ID, a scoring strategy, or another name. */
 export type Question = { readonly name: string } & (
   | { readonly kind: 'newPod' | 'label' | 'nodePower' | 'schedulerPower' | 'strategy' | 'failure' }
-  | { readonly kind: 'scale' }
+  | { readonly kind: 'scale' | 'cordon' | 'drain' }
   | { readonly kind: 'taint'; readonly key: string }
   | { readonly kind: 'removedPod'; readonly pod: Pod }
 );

@@ -60,9 +60,14 @@ function readWrite(teller: PlacementTeller, key: string, value: string): void {
 function readEviction(teller: PlacementTeller, pod: Partial<Pod>): void {
   const reason = pod.status?.conditions?.find(({ type }) => type === 'DisruptionTarget')?.reason;
   const { story, memory, now } = teller;
-  if (reason === 'PreemptionByScheduler' && pod.metadata)
+  const isOfLostNode =
+    story.isWaiting && story.shown.kind === 'awaitEviction' && now >= memory.dueAt;
+  const isOfTouch = memory.questions.some(
+    ({ kind, name }) => (kind === 'drain' || kind === 'taint') && name === pod.spec?.nodeName,
+  );
+  if (pod.metadata && (reason === 'PreemptionByScheduler' || (isOfTouch && !isOfLostNode)))
     ask(teller, toRemovalQuestion(pod as Pod));
-  else if (story.isWaiting && story.shown.kind === 'awaitEviction' && now >= memory.dueAt) {
+  else if (isOfLostNode) {
     teller.remember({ attempt: null });
     teller.tell({
       kind: 'evict',

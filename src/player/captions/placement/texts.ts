@@ -23,6 +23,16 @@ export const say = defineSentences('placement', 'scheduler', {
     en: 'You tainted {node}.',
     ko: '{node}에 테인트를 추가했어요.',
   },
+  taintedToEvict: {
+    en: 'You tainted {node} with NoExecute, which also concerns running pods.',
+    ko: '{node}에 NoExecute 테인트를 추가했어요. 실행 중인 파드에도 적용돼요.',
+  },
+  cordoned: { en: 'You cordoned {node}.', ko: '{node}의 스케줄링을 막았어요.' },
+  uncordoned: { en: 'You uncordoned {node}.', ko: '{node}의 스케줄링을 풀었어요.' },
+  drained: {
+    en: 'You asked to drain {node}: kubectl cordons it, and evicts its pods.',
+    ko: '{node} 비우기를 요청했어요. kubectl이 스케줄링을 막고 파드를 축출해요.',
+  },
   untainted: { en: 'You removed a taint from {node}.', ko: '{node}에서 테인트를 제거했어요.' },
   labeled: {
     en: 'You labeled {node} with {label}. A pod’s rule can now ask for that label.',
@@ -38,6 +48,25 @@ export const say = defineSentences('placement', 'scheduler', {
   keepsPods: {
     en: 'A new pod must tolerate the taint to get onto {nodes}. Running pods stay.',
     ko: '새 파드는 톨러레이션이 있어야 {nodes} 노드에 들어가요. 실행 중인 파드는 그대로예요.',
+  },
+  evictsPods: {
+    en: 'A pod must now tolerate the taint to get onto {nodes}, and also to stay there.',
+    ko: '이제 톨러레이션이 있어야 {nodes} 노드에 들어가고, 그곳에 남을 수도 있어요.',
+  },
+  closed: {
+    en: '{nodes} [takes|take] no new pods. A cordon itself evicts none.',
+    ko: '{nodes} 노드는 새 파드를 받지 않아요. 스케줄링을 막는 것만으로는 축출하지 않아요.',
+    plural: 'nodes',
+  },
+  emptied: {
+    en: '{nodes} [is|are] cordoned and empty, and [takes|take] no new pods.',
+    ko: '{nodes} 노드는 비어 있고, 스케줄링이 막혀서 새 파드도 받지 않아요.',
+    plural: 'nodes',
+  },
+  reopened: {
+    en: '{nodes} [is|are] no longer cordoned, but running pods do not move there.',
+    ko: '{nodes} 노드의 스케줄링이 풀려도 실행 중인 파드는 그곳으로 옮기지 않아요.',
+    plural: 'nodes',
   },
   taintGone: {
     en: 'The taint is gone from {nodes}, but running pods do not move there.',
@@ -104,6 +133,11 @@ export const say = defineSentences('placement', 'scheduler', {
   cpuRefusal: {
     en: '{nodes} [has|have] no room.',
     ko: '{nodes} 노드에는 자리가 없어요.',
+    plural: 'nodes',
+  },
+  cordonRefusal: {
+    en: '{nodes} [is|are] cordoned.',
+    ko: '{nodes} 노드는 스케줄링이 막혀 있어요.',
     plural: 'nodes',
   },
   taintRefusal: {
@@ -222,6 +256,7 @@ export const say = defineSentences('placement', 'scheduler', {
     en: 'Delete pods to make room on {node}.',
     ko: '{node}의 파드를 삭제해 자리를 만들어 보세요.',
   },
+  cordonRemedy: { en: 'Try uncordoning {node}.', ko: '{node}의 스케줄링을 풀어 보세요.' },
   taintRemedy: {
     en: 'Try removing the taint from {node}.',
     ko: '{node}의 테인트를 제거해 보세요.',

@@ -91,6 +91,11 @@ function chooseWords(action: Action, status: Status): TouchWords {
     const questions = [{ kind: 'scale', name: values.name }] as const;
     return { sentence: sayOfCluster('youScaled', values), questions };
   }
+  if (action.do === 'cordon' || action.do === 'uncordon' || action.do === 'drain') {
+    const kind = action.do === 'drain' ? 'drain' : 'cordon';
+    const sentence = say(`${action.do}ed`, { node: action.node });
+    return { sentence, questions: [{ kind, name: action.node }] };
+  }
   const words =
     describeNewPod(action, status) ?? describeTaintOrLabel(action) ?? describeStrategy(action);
   return words ?? { sentence: describeOther(action).sentence };
@@ -132,10 +137,11 @@ function describeTaintOrLabel(action: Action): TouchWords | null {
     changes: [change = ''],
   } = action;
   const isRemoval = change.endsWith('-');
-  if (action.do === 'taint' && !isRemoval && !change.endsWith(':NoSchedule')) return null;
+  if (action.do === 'taint' && !isRemoval && !/:No(Schedule|Execute)$/.test(change)) return null;
+  const tainted = change.endsWith(':NoExecute') ? 'taintedToEvict' : 'tainted';
   const sentence =
     action.do === 'taint'
-      ? say(isRemoval ? 'untainted' : 'tainted', { node })
+      ? say(isRemoval ? 'untainted' : tainted, { node })
       : say(isRemoval ? 'unlabeled' : 'labeled', { node, label: change });
   if (action.do === 'label') return { sentence, questions: [{ kind: 'label', name: node }] };
   const [key = ''] = change.split(/[=:]|-$/);

@@ -21,6 +21,7 @@ import type { DraftPod } from './draftPod';
 
 export interface BinNode extends PictureNode {
   readonly ownLabels: readonly string[];
+  readonly isCordoned: boolean;
   readonly hasPowerHandle: boolean;
 }
 
@@ -80,11 +81,12 @@ export function readCluster(objects: ObjectSource, hidesCauses: boolean): BinsCl
   const isOffByName = new Map(kubelets.map(({ name, isOff }) => [name, isOff]));
   const nodes = views
     .filter((view) => view.kind === 'node')
-    .map(({ name, taints, isReady, allocatable, ownLabels = [] }) => ({
+    .map(({ name, taints, isReady, isCordoned, allocatable, ownLabels = [] }) => ({
       name,
       zone: '',
       taints,
       isReady,
+      isCordoned,
       ownLabels,
       milliCpu: toMilliValue(allocatable.cpu ?? '0'),
       isOff: isOffByName.get(name) === true,

@@ -1,6 +1,6 @@
 /**
  * Builds each node of the scheduling picture (BinsPicture.tsx): a column of its pods, a power
- * button, and two buttons that toggle a sample taint and a sample label.
+ * button, and two buttons that toggle a sample taint and a sample label. A cordon takes their place.
  */
 
 import type { PodView } from '../../../sim/apiserver/objectViews';
@@ -72,7 +72,15 @@ export function layoutNodeHandles(
       area(row.x + i * (width + TOGGLE_GAP), row.y, width, row.height),
     ),
   );
-  const shownToggles = users ? [] : toggles;
+  const uncordon = {
+    id: `uncordon/${name}`,
+    isSolid: true,
+    text: texts.cordoned,
+    label: `${texts.cordoned}: ${texts.uncordon(name)}`,
+    action: { do: 'uncordon', node: name },
+  };
+  const buttons = node.isCordoned ? [createButtonHandle(uncordon, row)] : toggles;
+  const shownToggles = users ? [] : buttons;
   if (!node.hasPowerHandle) return shownToggles;
   const corner = { x: box.x + box.width - POWER_INSET, y: box.y + POWER_INSET };
   return [createPowerHandle(name, isOff, corner, lang), ...shownToggles];

@@ -48,7 +48,8 @@ const POD_ANTI_AFFINITY = {
     (matchLabels) => ({ topologyKey: 'kubernetes.io/hostname', labelSelector: { matchLabels } }),
   ),
 };
-const TOLERATION = { key: 'repair', operator: 'Exists', effect: 'NoSchedule' };
+/** Without an effect, it tolerates NoExecute too. */
+const TOLERATION = { key: 'repair', operator: 'Exists' };
 
 export function createAddAction({ name, cpus, rules }: DraftPod): AnyAction {
   const hasPriority = rules.includes('priorityClassName');

@@ -7,6 +7,7 @@ import { layoutBins } from '../../../../../src/views/scheduler/bins/binsLayout';
 import { readCluster } from '../../../../../src/views/scheduler/bins/binsModel';
 import { getNextPodName, POD_RULES } from '../../../../../src/views/scheduler/bins/draftPod';
 import type { PictureAdapter } from '../../../../support/claims';
+import { listCardHandles } from '../../../../support/gestures';
 import { CLUSTER_CHECKS } from '../cluster/checks';
 import { placementChecks } from './checks';
 import { readFacts } from './facts';
@@ -44,8 +45,11 @@ export const bins: PictureAdapter = {
       size: { width: 730, height: 350 },
       lang: 'en',
     });
+    const cards = listCardHandles(marks, views, history).filter(
+      ({ key }) => !key.startsWith('remove/'),
+    );
     // Most sentences are about an added pod, so that button is pressed more often than the others.
-    return random() < 0.35 ? marks.filter(({ key }) => key === 'add-pod') : marks;
+    return random() < 0.35 ? marks.filter(({ key }) => key === 'add-pod') : [...marks, ...cards];
   },
 
   checkOutcome({ action }, story, { history }) {
@@ -79,6 +83,10 @@ export const bins: PictureAdapter = {
           (text) =>
             text.includes('taint') && (text.includes(action.node) || text.includes('3 nodes')),
         );
+      case 'cordon':
+      case 'uncordon':
+      case 'drain':
+        return says(`(${action.node}|3 nodes).* (no new pods|no longer cordoned)`);
       case 'label':
         return says('label') || helpsPod;
       case 'reconfigure':

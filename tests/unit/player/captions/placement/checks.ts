@@ -39,6 +39,14 @@ function checkChange(change: string): Check {
     label === change;
 }
 
+const checkVerb =
+  (verb: string): Check =>
+  ({ node }, _, context) =>
+    getAction(context).do === verb && getAction(context).node === node;
+
+const hasEffect = ({ spec }, effect: string) =>
+  spec.taints.some((taint) => taint.key === 'repair' && taint.effect === effect);
+
 const checkRefusal = (cause: string) =>
   inAttempt(({ nodes }, { pod, listObstacles }) =>
     all(toNodes(nodes), (node) => listObstacles(pod, node).includes(cause)),
@@ -115,7 +123,12 @@ const CHECKS: Record<string, Check> = {
   addedWithoutCpu: checkAdded,
   deleted: ({ pod }, _, context) => isNamed(getAction(context).object, `pod/${pod}`),
   tainted: checkChange('repair:NoSchedule'),
-  untainted: checkChange('repair:NoSchedule-'),
+  taintedToEvict: checkChange('repair:NoExecute'),
+  untainted: (...args) =>
+    ['NoSchedule', 'NoExecute'].some((effect) => checkChange(`repair:${effect}-`)(...args)),
+  cordoned: checkVerb('cordon'),
+  uncordoned: checkVerb('uncordon'),
+  drained: checkVerb('drain'),
   labeled: checkChange('disk=ssd'),
   unlabeled: checkChange('disk-'),
   reconfigured: (_, { scheduler }, context) => {
@@ -140,6 +153,7 @@ const CHECKS: Record<string, Check> = {
   manyPods: inAttempt(({ count }, { record }) => record.preemption?.victims.length === count),
   cpuRefusal: checkRefusal('cpu'),
   reservedRefusal: checkRefusal('reserved'),
+  cordonRefusal: checkRefusal('cordon'),
   taintRefusal: checkRefusal('taint'),
   notReadyRefusal: checkRefusal('notReady'),
   labelRefusal: checkRefusal('label'),
@@ -220,6 +234,7 @@ const CHECKS: Record<string, Check> = {
   untried: ({ count }, { scheduler, pods }) =>
     scheduler.status !== 'running' && pods.filter(({ spec }) => !spec.nodeName).length === count,
   cpuRemedy: checkRemedy('cpu'),
+  cordonRemedy: checkRemedy('cordon'),
   taintRemedy: checkRemedy('taint'),
   labelRemedy: checkRemedy('label'),
   antiAffinityRemedy: checkRemedy('antiAffinity'),
@@ -256,11 +271,18 @@ const CHECKS: Record<string, Check> = {
     ({ pod, cpus }, { getPod }) => cpus === NODE_CPUS && getCpus(getPod(pod)) === cpus,
   ),
   keptOff: ({ runs, nodes }, _, context) => {
-    const { pod, record, packs, getFree, hasLabel, listObstacles } = getAttempt(
+    const { pod, record, packs, getFree, hasLabel, listObstacles, listOn } = getAttempt(
       context,
       Object(runs).values.pod,
     );
+    // By default, a controller's pods are spread over the nodes.
+    const countSiblings = (node: unknown) =>
+      listOn(node).filter(
+        ({ metadata }) =>
+          pod.metadata.ownerReferences && metadata.ownerReferences && !metadata.deletionTimestamp,
+      ).length;
     const getAppeal = (node: unknown) =>
+      -10 * countSiblings(node) +
       (pod.spec.affinity?.nodeAffinity && hasLabel(node) ? 100 : 0) +
       (packs ? -1 : 1) * getFree(node);
     return all(
@@ -297,8 +319,28 @@ const CHECKS: Record<string, Check> = {
       (name) => getPod(name).spec.nodeName === node && getPod(name).metadata.deletionTimestamp,
     ),
 
-  keepsPods: both(noneMoved, ({ nodes }, { listTaints }) =>
-    all(toNodes(nodes), (node) => listTaints(node).includes('repair')),
+  keepsPods: both(noneMoved, ({ nodes }, { getNode }) =>
+    all(
+      toNodes(nodes),
+      (node) => hasEffect(getNode(node), 'NoSchedule') && !hasEffect(getNode(node), 'NoExecute'),
+    ),
+  ),
+  evictsPods: ({ nodes }, { getNode, listOn }) =>
+    all(
+      toNodes(nodes),
+      (node) =>
+        hasEffect(getNode(node), 'NoExecute') &&
+        listOn(node).every(
+          ({ metadata, spec }) =>
+            metadata.deletionTimestamp || spec.tolerations?.some(({ key }) => key === 'repair'),
+        ),
+    ),
+  closed: ({ nodes }, { getNode }) =>
+    all(toNodes(nodes), (node) => getNode(node).spec.unschedulable),
+  emptied: ({ nodes }, { getNode, listOn }) =>
+    all(toNodes(nodes), (node) => getNode(node).spec.unschedulable && listOn(node).length === 0),
+  reopened: both(noneMoved, ({ nodes }, { getNode }) =>
+    all(toNodes(nodes), (node) => !getNode(node).spec.unschedulable),
   ),
   taintGone: both(noneMoved, ({ nodes }, { listTaints }) =>
     all(toNodes(nodes), (node) => !listTaints(node).includes('repair')),
@@ -317,7 +359,9 @@ const CHECKS: Record<string, Check> = {
   notReady: ({ nodes }, { getNode, listTaints }) =>
     all(
       toNodes(nodes),
-      (name) => !isReady(getNode(name)) && listTaints(name).some((key) => key !== 'repair'),
+      (name) =>
+        !isReady(getNode(name)) &&
+        listTaints(name).some((key) => /not-ready|unreachable/.test(key)),
     ),
   allOff: (_, { isOn }) => !NODES.some(isOn),
   oldPodsStuck: areStuck,

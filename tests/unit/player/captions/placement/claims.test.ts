@@ -29,6 +29,14 @@ test.each<[string, number, Press[1][]]>([
   ['cache-3 is gone', 0, [add(1, 4, 'priorityClassName')]],
   ['node-b and node-c are now marked', 0.3, ['power/node-b', 'power/node-c', add(1, 4)]],
   ['shop-1 stopped', 1.2, [add(1, 2), add(2, 2), 'power/node-c']],
+  ['A cordon itself evicts none', 0, ['cordon/node-c']],
+  ['node-c is cordoned. The pod fits', 2, ['cordon/node-c', add(1, 1)]],
+  ['Try uncordoning node-c', 2, ['cordon/node-c', add(1, 3)]],
+  ['running pods do not move there', 3, ['drain/node-c', 'uncordon/node-c']],
+  ['cache-3 is gone. No controller owned it', 0, ['drain/node-c']],
+  ['and also to stay there', 3, [add(1, 3, 'tolerations'), 'evict/node-c']],
+  // The drain waits for a pod that no kubelet stops, and must not hold up the next touch.
+  ['shop-1 runs on node-b', 0.2, ['drain/node-c', 'power/node-c', add(1, 2)]],
   ['scheduler works again', 1, ['power/scheduler', 'delete/cache-2', 'power/scheduler']],
 ])('a true story says "%s"', (words, gap, handles) => {
   const run = playPresses(

@@ -54,9 +54,15 @@ export function readFacts(world: ClusterWorld) {
     );
     const spare = getFree(node) - getCpus(pod);
     const obstacles = {
-      taint:
-        listTaints(node).includes('repair') && !tolerations.some(({ key }) => key === 'repair'),
-      notReady: listTaints(node).some((key) => key !== 'repair'),
+      taint: (getNode(node).spec.taints ?? []).some(
+        ({ key, effect }) =>
+          key === 'repair' &&
+          !tolerations.some((own) => own.key === key && (own.effect ?? effect) === effect),
+      ),
+      cordon:
+        getNode(node).spec.unschedulable ||
+        listTaints(node).some((key) => key.endsWith('/unschedulable')),
+      notReady: listTaints(node).some((key) => /not-ready|unreachable/.test(key)),
       label: nodeSelector && !hasLabel(node),
       cpu: spare < 0,
       reserved: getCpus(pod) > 0 && spare >= 0 && spare < sum(nominated.map(getCpus)),
