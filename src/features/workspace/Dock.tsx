@@ -97,7 +97,9 @@ export function Dock(props: DockProps) {
       terminal.current?.parentElement?.scrollIntoView({ block: 'nearest' });
   }, [inspected, place]);
   // An optional sheet opens over the lower part of the picture, where the inspected thing may be.
-  const selected = useOrreryState(({ selection }) => formatSelection(selection));
+  const selected = useOrreryState(({ view, selection }) =>
+    view.dock === null ? null : formatSelection(selection),
+  );
   useEffect(() => {
     if (selected === null || !isOptional || place !== 'sheet') return;
     const mark = document.querySelector(`#stage [data-entity="${CSS.escape(selected)}"]`);
