@@ -76,7 +76,7 @@ test(
 test('a scheduler message pasted into the search leads to its explanation', async ({ page }) => {
   await open(page, '#/?lang=ko&theme=dark');
   await page.locator('.home-search').click();
-  await page.getByRole('combobox').fill(EXAMPLE_FAILED_MESSAGE);
+  await page.getByRole('dialog').getByRole('combobox').fill(EXAMPLE_FAILED_MESSAGE);
   await page.getByRole('option', { name: /Pending일까요/ }).click();
   await expect(page.locator('.wp-funnel b')).toHaveText(['25', '24', '17', '9', '2', '0']);
   await expectAccessible(page);
