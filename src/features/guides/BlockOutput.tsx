@@ -16,7 +16,7 @@ import { IsColumnContext } from '../workspace/labColumn';
 import { useGuideTexts } from './guideTexts';
 import type { PartFlow } from './usePartFlow';
 
-interface BlockOutputs {
+export interface BlockOutputs {
   readonly entries: ReadonlyMap<CodeBlock, readonly TranscriptEntry[]>;
   /** The event of the command that ran last. */
   readonly latestEvent: number;

@@ -106,7 +106,7 @@ export default function GuidePane({ opened, rules, hasTitle, state, slide, child
   // A last part without commands is only a summary, so `result` is rendered above its text.
   const isEnding = isLast && number > 1 && blocks.every(({ guideLines }) => !guideLines[0]);
   const outputs = useBlockOutputs(flow);
-  const newText = useNewText(root, flow, number, outputs?.latestEvent);
+  const newText = useNewText(root, flow, number, outputs);
   const [ballot, showVotes] = [useBallot(rules), useShowVotes()];
   function onAnswer(question: GuideQuestion, option: number): void {
     if (ballot !== null) {

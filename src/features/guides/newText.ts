@@ -3,6 +3,7 @@
  */
 
 import { type RefObject, useLayoutEffect, useRef } from 'react';
+import type { BlockOutputs } from './BlockOutput';
 import type { PartFlow } from './usePartFlow';
 
 /** The gap above the new text after scrolling, in pixels. */
@@ -16,7 +17,7 @@ export function useNewText(
   root: RefObject<HTMLElement | null>,
   flow: PartFlow,
   part: number,
-  latestOutput?: number,
+  outputs: BlockOutputs | null,
 ) {
   const { shownCount, tried } = flow.progress;
   const { openQuestion } = flow;
@@ -38,12 +39,16 @@ export function useNewText(
     unread.current = (before.wasAsking && verdict) || elements[before.elementCount] || null;
     if (unread.current) scrollToText(unread.current);
   }, [root, part, shownCount, tryCount, openQuestion?.line]);
-  // Where outputs stand in the text, the reader goes on from the latest.
+  const latest = [...(outputs?.entries.values() ?? [])]
+    .flat()
+    .find(({ event }) => event === outputs?.latestEvent);
+  // Where outputs stand in the text, the reader goes on from the latest. Its lines may arrive after
+  // the block is done, and push the next question down.
   // biome-ignore lint/correctness/useExhaustiveDependencies: these values stand for what is shown
   useLayoutEffect(() => {
     const output = root.current?.querySelector('.guide-output[data-latest]');
     if (output) scrollToText(output);
-  }, [root, latestOutput, flow.isBusy, tryCount]);
+  }, [root, latest?.event, latest?.isRunning, flow.isBusy, tryCount]);
   return {
     hasUnread: () => unread.current !== null,
     showUnread(): void {
