@@ -7,6 +7,8 @@ import { getMarkKey, type StoryMark } from './storyMarks';
 
 /** The marks drawn on each side of the current one. A lab can have thousands. */
 const MAX_NEIGHBORS = 80;
+/** No mark takes more pixels than this in story.css. */
+const MAX_MARK_WIDTH = 48;
 
 export interface MarksProps {
   readonly marks: readonly StoryMark[];
@@ -18,8 +20,9 @@ export interface MarksProps {
 
 export function MarkRow({ marks, current, label, getText, onChoose }: MarksProps): ReactElement {
   const [row, size] = useSize<HTMLDivElement>();
+  const isCrowded = size !== null && marks.length * MAX_MARK_WIDTH > size.width;
   // biome-ignore lint/correctness/useExhaustiveDependencies: each of these moves the current mark
-  useEffect(() => revealCurrent(row.current), [row, size, current, marks.length]);
+  useEffect(() => revealCurrent(row.current, isCrowded), [row, size, current, marks.length]);
   const first = Math.max(0, current - MAX_NEIGHBORS);
   return (
     <div ref={row} className="story-marks" role="radiogroup" aria-label={label}>
@@ -73,9 +76,10 @@ function pressNeighbor(event: KeyboardEvent<HTMLElement>): void {
 }
 
 /** Unlike `scrollIntoView`, this never scrolls the page, or the host of an embedded one. */
-function revealCurrent(row: HTMLElement | null): void {
+function revealCurrent(row: HTMLElement | null, isCrowded: boolean): void {
   const mark = row?.querySelector<HTMLElement>('[tabindex="0"]');
   if (!row || !mark) return;
   if (row.querySelector(':focus') !== null) mark.focus({ preventScroll: true });
-  row.scrollLeft = mark.offsetLeft - (row.clientWidth - mark.offsetWidth) / 2;
+  // Measuring lays out the whole page, which would delay a touch's first frame.
+  if (isCrowded) row.scrollLeft = mark.offsetLeft - (row.clientWidth - mark.offsetWidth) / 2;
 }

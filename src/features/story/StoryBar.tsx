@@ -1,7 +1,7 @@
 /** The bar with which the reader sets the pace, for touches and typed commands alike. */
 
 import './story.css';
-import { type ReactElement, useEffect, useMemo } from 'react';
+import { type ReactElement, useDeferredValue, useEffect, useMemo } from 'react';
 import { useStore } from 'zustand';
 import { lazyComponent } from '../../hooks/lazyModule';
 import { useOrrery } from '../../hooks/useOrrery';
@@ -16,7 +16,8 @@ export function StoryBar(): ReactElement {
   const { store, session } = useOrrery();
   const story = useMemo(() => new Story({ store, session }), [store, session]);
   useEffect(() => story.start(), [story]);
-  const hasMarks = useStore(story.markStore, ({ marks }) => marks.length > 0);
+  // The picture answers the first touch before the marks appear.
+  const hasMarks = useDeferredValue(useStore(story.markStore, ({ marks }) => marks.length > 0));
   return (
     <div className="story-bar">
       <PlaybackButtons />
