@@ -43,7 +43,6 @@ test.each<[string, Partial<Parameters<NarratorContext['add']>[0]>]>([
         add: (caption) => context.add({ ...caption, ...fault }),
       }),
   };
-  expect(Object.keys(findFalseClaims({ ...ring, narrator, maxStorySeconds: 6 })).join()).toContain(
-    key,
-  );
+  const failures = findFalseClaims({ ...ring, narrator, maxStorySeconds: 6 }, 8);
+  expect(Object.keys(failures).join()).toContain(key);
 });
