@@ -333,6 +333,7 @@ export const say = defineSentences('placement', 'scheduler', {
     actor: 'ink',
     en: 'The old pods on {nodes} stay Terminating until the [node is|nodes are] back.',
     ko: '{nodes} 노드가 돌아올 때까지 그곳의 이전 파드는 Terminating 상태예요.',
+    plural: 'nodes',
   },
   stuck: {
     actor: 'ink',
