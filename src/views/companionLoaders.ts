@@ -4,7 +4,7 @@ import type { PanelLoader } from './panelLoaders';
 
 const loadCharts = lazyImport(() => import('./charts/folded/RunningChart'));
 
-/** A slide speaks of the ReplicaSet controller's statechart, whoever acts. */
+/** A slide speaks of the ReplicaSet controller's statechart, so it does not follow the story. */
 export const loadControllerChart: PanelLoader = async () => ({
   default: (await loadCharts()).ControllerChart,
 });

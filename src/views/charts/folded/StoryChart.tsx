@@ -1,4 +1,4 @@
-/** The statechart beside the map. It is that of whoever acts in the story, unless one is pinned. */
+/** The statechart beside the map: that of the component that acts, unless one is pinned. */
 
 import { type ReactElement, useState } from 'react';
 import { useOrreryState } from '../../../hooks/useOrrery';

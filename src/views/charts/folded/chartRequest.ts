@@ -22,7 +22,7 @@ const COMPONENT_MACHINES: ReadonlyMap<string | undefined, FoldedChartId> = new M
   ['controller-manager', 'replicaSet'],
 ]);
 
-/** Returns the statechart of whoever acts in a sentence of the map, or of what the user touched. */
+/** Returns the statechart of the actor of a sentence on the map, or of what the user touched. */
 export function getCaptionMachine({ actor, subjects, details }: Caption): FoldedChartId | null {
   if (actor === 'user') return COMPONENT_MACHINES.get(subjects?.[0]) ?? null;
   // The manager's other controllers have no folded statechart.
