@@ -11,7 +11,7 @@ const en = {
   rules: {
     nodeSelector: 'Only disk=ssd',
     nodeAffinity: 'Prefer disk=ssd',
-    podAntiAffinity: 'Away from shop',
+    podAntiAffinity: 'Away from shop-N',
     tolerations: 'Tolerate the taint',
     priorityClassName: 'High priority',
   },
@@ -70,7 +70,7 @@ const ko: BinsTexts = {
   rules: {
     nodeSelector: 'disk=ssd 필수',
     nodeAffinity: 'disk=ssd 선호',
-    podAntiAffinity: 'shop 파드 피하기',
+    podAntiAffinity: 'shop-N 피하기',
     tolerations: '테인트 허용',
     priorityClassName: '높은 우선순위',
   },

@@ -43,10 +43,9 @@ const NODE_AFFINITY = {
 /** `kubectl run` labels its pods with `run`. A Service for `app: shop` does not select them. */
 const LABELS = { run: DRAFT_APP };
 const POD_ANTI_AFFINITY = {
-  // The shop's Deployment labels its pods with `app`.
-  requiredDuringSchedulingIgnoredDuringExecution: [LABELS, { app: DRAFT_APP }].map(
-    (matchLabels) => ({ topologyKey: 'kubernetes.io/hostname', labelSelector: { matchLabels } }),
-  ),
+  requiredDuringSchedulingIgnoredDuringExecution: [
+    { topologyKey: 'kubernetes.io/hostname', labelSelector: { matchLabels: LABELS } },
+  ],
 };
 /** Without an effect, it tolerates NoExecute too. */
 const TOLERATION = { key: 'repair', operator: 'Exists' };

@@ -69,7 +69,7 @@ export function readFacts(world: ClusterWorld) {
       // The rule of a pod on the node keeps new pods away too.
       antiAffinity: [...listOn(node), ...nominated].some(
         ({ metadata, spec }) =>
-          Object.values(metadata.labels ?? {}).includes('shop') &&
+          [metadata, pod.metadata].every(({ labels }) => labels?.run === 'shop') &&
           (affinity?.podAntiAffinity || spec.affinity?.podAntiAffinity),
       ),
     };
