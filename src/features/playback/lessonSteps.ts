@@ -70,7 +70,13 @@ function navigate(
     if (context.controls?.step(direction, session)) return;
     const stops = getGenericStops(store.getState());
     const { run } = store.getState();
-    if (stops === null || run?.input.scenario.cluster.kube == null) return goToStop(context, stops);
+    if (stops === null || run === null) return goToStop(context, stops);
+    if (run.input.scenario.cluster.kube == null) {
+      if (direction < 0 || isNextStopKnown(store.getState())) return goToStop(context, stops);
+      return computeNextStop(context).then(() => {
+        if (!turn.signal.aborted) goToStop(context, getGenericStops(store.getState()));
+      });
+    }
     return (
       import('./clusterStops')
         .then(({ findClusterStops }) => findClusterStops(context, stops, direction > 0))
@@ -81,6 +87,25 @@ function navigate(
         })
     );
   });
+}
+
+/** Whether computing more of the run cannot move the next generic stop. A live run has no more. */
+function isNextStopKnown(state: State): boolean {
+  const { run, instant } = state;
+  if (run === null || run.isComplete || run.input.now !== undefined) return true;
+  const stop = getGenericStops(state)?.find((at) => at > instant.at) ?? instant.end.at;
+  return stop + instant.end.at / MAX_STOPS_PER_RUN <= run.computedUntil;
+}
+
+/** Computes a slice at a time, so that a slow device stops where a fast one does. */
+async function computeNextStop({ store, session }: CommandContext): Promise<void> {
+  const { run, instant } = store.getState();
+  const slice = Math.ceil(instant.end.at / MAX_STOPS_PER_RUN);
+  let until = run?.computedUntil ?? 0;
+  while (until <= instant.end.at && !isNextStopKnown(store.getState())) {
+    until += Math.max(1, slice);
+    await session.query('compute', { until }).catch(logError);
+  }
 }
 
 function goToNextStop(context: CommandContext, stops: readonly number[] | null): void {

@@ -18,7 +18,7 @@ import {
 import type { Instant } from '../../store/instant';
 import { isFulfilled, type RequestedRun, type RequestedTarget } from '../../store/request';
 import { getTimeToCompute } from '../../store/seekTime';
-import { getQuestionHorizon, type State, type Store } from '../../store/store';
+import { getQuestionHorizon, isGuided, type State, type Store } from '../../store/store';
 import { createDrawingLoop, type FrameClock } from './drawingLoop';
 import type { FramePacer } from './framePacer';
 import { createRunMachine } from './runMachine';
@@ -31,7 +31,7 @@ export interface RunLoop {
   isStill(): boolean;
   /**
    * Cancels a seek that is still waiting for the run to be computed. If another seek replaces it,
-   * its target counts as viewed, as it would on a faster device.
+   * its target counts as viewed, as it would on a faster device. Among questions, none is replaced.
    */
   stopWaiting(isReplaced: boolean): void;
   /** Whether a target has been given up since a run or branch was last opened. */
@@ -194,6 +194,7 @@ export function createRunLoop(deps: RunLoopDeps): RunLoop {
     stopWaiting(isReplaced) {
       const { run, target, failure } = getRequest();
       if (run !== null || failure !== null || target?.ahead == null) return;
+      if (isReplaced && hasQuestions(store.getState())) return;
       hasStoppedWaiting = true;
       if (isReplaced) seenUntil = Math.max(seenUntil, target.ahead);
       // A stored picture shows the target, and must give way to where the cursor really is.
@@ -229,6 +230,11 @@ function getEventType({ request, run }: State, before: State) {
 function getMissingTime(state: State): number | null {
   const { target } = state.request;
   return target && getTimeToCompute(state, target.to, getSeekLimit(state, target));
+}
+
+/** A question stops a seek that starts before it, so the next seek depends on where this one ends. */
+function hasQuestions(state: State): boolean {
+  return isGuided(state) && !!state.run?.input.scenario.lesson.some(({ ask }) => ask !== null);
 }
 
 function getSeekLimit(state: State, { isOpening }: RequestedTarget): number | undefined {

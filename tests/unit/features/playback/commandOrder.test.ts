@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { describe, expect, test } from 'vitest';
+import { afterEach, describe, expect, test } from 'vitest';
 import type { Action } from '../../../../src/actions/registry';
 import { getCommandStepPlayer } from '../../../../src/features/command-steps/useCommandStepPlayer';
 import { resolveLink } from '../../../../src/features/links/resolveLink';
@@ -124,17 +124,27 @@ const anyCommand = fc.oneof(
   call('goToLessonStep', fc.nat(4)),
 );
 
+/** The player budgets its work by this clock, so a real one would make the test depend on the load. */
+function fakeDeviceClock(millisPerReading: number) {
+  let now = 0;
+  performance.now = () => (now += millisPerReading);
+}
+afterEach(() => void Reflect.deleteProperty(performance, 'now'));
+
 test('random commands under random delays end as they do for a patient user', async () => {
   const property = fc.asyncProperty(
     fc.record({
       commands: fc.array(fc.tuple(anyCommand, fc.nat(4)), { minLength: 2, maxLength: 12 }),
       delays: fc.array(fc.nat(6), { minLength: 1, maxLength: 20 }),
+      // A slow device answers before it has computed the whole run.
+      millisPerReading: fc.constantFrom(0, 0, 5, 40),
       showsSteps: fc.boolean(),
       // Without `free`, the lesson's questions stop the cursor.
       query: fc.constantFrom('t=2s&free=1', 't=0s', 't=4s'),
     }),
-    async ({ commands, delays, ...options }) => {
+    async ({ commands, delays, millisPerReading, ...options }) => {
       async function run(isPatient: boolean) {
+        fakeDeviceClock(isPatient ? 0 : millisPerReading);
         let count = 0;
         const getDelay = () => (isPatient ? 0 : delays[count++ % delays.length]);
         const { store, session, wait, describeResult } = await start({ ...options, getDelay });
@@ -151,8 +161,26 @@ test('random commands under random delays end as they do for a patient user', as
       expect(await run(false)).toEqual(await run(true));
     },
   );
-  await fc.assert(property, { numRuns: process.env.ORRERY_FULL === '1' ? 500 : 50 });
-}, 200_000);
+  const onSlowDevice = (query: string, millisPerReading: number, ...commands: Command[]) => [
+    {
+      commands: commands.map((command) => [command, 0]),
+      ...{ delays: [0], millisPerReading, showsSteps: false, query },
+    },
+  ];
+  const examples = [
+    // A seek before a link's time is reached must not stop at a question before that time.
+    onSlowDevice('t=4s', 40, (session) => session.seek({ at: 1e6 })),
+    // Next must not take the uncomputed part of a branch for one without events.
+    onSlowDevice(
+      't=2s&free=1',
+      5,
+      (session) => session.act([crash('e1')]),
+      (session) => session.dropBranch('A'),
+      (session) => session.nextLessonStep(),
+    ),
+  ];
+  await fc.assert(property, { examples, numRuns: process.env.ORRERY_FULL === '1' ? 500 : 50 });
+});
 
 test('a seek while a branch reopens takes the cursor there, on that branch', async () => {
   const { store, session, wait } = await start();
