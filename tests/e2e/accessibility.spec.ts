@@ -1,6 +1,8 @@
 /** Checks the documented accessibility guarantees and presentation mode. */
 
+import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
+import { load } from 'js-yaml';
 import { encode } from 'uqr';
 import {
   expect,
@@ -72,6 +74,7 @@ for (const id of isFull ? pickLessonPerFigure() : ['first-election'])
     page,
   }) => {
     await openWithReducedMotion(page, `#/s/${id}?lang=en`);
+    const { lesson } = load(readFileSync(`public/scenarios/${id}.yaml`, 'utf8'));
     const spoken = page.locator('[data-spoken]');
     await expect(spoken).toContainText('In the picture: ');
     const announced = await recordAnnouncements(page);
@@ -83,19 +86,32 @@ for (const id of isFull ? pickLessonPerFigure() : ['first-election'])
       await expect(page.locator('.steps .again')).toHaveAccessibleName('Play again');
       // Every control in the figure has an accessible name.
       expect(await page.getByRole('main').ariaSnapshot()).not.toMatch(/- (button|group)(:|$)/m);
-      if ((await page.getByRole('button', { name: 'Show me' }).count()) > 0) {
+      const [ask, gesture] = [lesson[step - 1].ask, lesson[step]?.gesture];
+      if (ask) {
         await expect(spoken).toContainText(/You can answer 1: .+ 2: /);
         await tabTo(page, '[data-option]');
         await press(page, 'Enter');
         answers += 1;
-        await expect(page.locator('.steps .next')).toBeFocused();
-        await expect(sentence).toBeVisible();
+      }
+      if (gesture) {
+        await expect(page.locator('[data-echo]')).toContainText(gesture.say.en.replaceAll('`', ''));
+        const handles = page.locator('[data-gesture]:enabled');
+        await expect(handles.first()).toBeVisible();
+        for (let left = await handles.count(); left > 0; left -= 1) {
+          await tabTo(page, '[data-gesture]:enabled');
+          await press(page, 'Enter');
+        }
+      }
+      if (ask || gesture) await expect(page.locator('.steps .next')).toBeFocused();
+      else await press(page, 'ArrowRight');
+      await expect(sentence).toBeVisible();
+      if (ask) {
         await expect(spoken).toContainText(/^(Right|Wrong)\. .*your guess/);
         const isRight = await page
           .locator('.option.correct em, .earlier-guess [data-right="true"]')
           .count();
         await expect(spoken).toContainText(isRight > 0 ? 'Right. ' : 'Wrong. ');
-      } else await press(page, 'ArrowRight');
+      }
       sentences.push(((await sentence.textContent()) ?? '').replace(/\s+/g, ' ').trim());
       await expect(page.locator('[data-echo]')).toContainText(sentences.at(-1)?.slice(0, 30) ?? '');
     }

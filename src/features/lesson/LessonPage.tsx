@@ -135,8 +135,11 @@ export function LessonFrame({ aside }: { readonly aside?: ReactNode }) {
       currentTarget
         .querySelector<HTMLElement>('[data-frame="picture"]')
         ?.focus({ preventScroll: true });
-    // A chosen option is disabled, so move the focus to Next.
-    else if (target instanceof Element && target.matches('[data-option]:focus'))
+    // A chosen option and a used handle are disabled, so move the focus to Next.
+    else if (
+      target instanceof Element &&
+      target.matches(':is([data-option], [data-gesture]):focus')
+    )
       document.querySelector<HTMLElement>('.steps .next')?.focus();
   }
 
