@@ -6,6 +6,7 @@ import { useTranslator } from '../../hooks/useTexts';
 import type { Lang, LocalizedText } from '../../i18n/text';
 import { type Facts, renderNarration, type Segment } from '../../player/narration';
 import { getSecondLang } from '../../store/view';
+import { getTermSuffix, splitAtUnbroken } from './lineBreaks';
 
 interface SentenceProps {
   readonly segments: readonly Segment[];
@@ -85,26 +86,15 @@ export function InlineNarration({ segments, lang }: SentenceProps) {
   );
 }
 
-/**
- * Returns the period or Korean particle after a term. A term is a button, so the browser could
- * otherwise break the line before it.
- */
-function getTermSuffix(segments: readonly Segment[], index: number): string {
-  const next = segments[index + 1];
-  return segments[index]?.kind === 'term' && next?.kind === 'text'
-    ? (next.text.split(/\s/)[0] ?? '')
-    : '';
-}
-
-/** Prevents line breaks within names such as node-2, and between a bracket and its Korean particle. */
 function NoBreakText({ text }: { readonly text: string }) {
-  const match = /[a-z]+-[a-z]?\d+[가-힣]*|\w\)[가-힣]+/.exec(text);
-  if (match === null) return text;
-  return (
-    <>
-      {text.slice(0, match.index)}
-      <span className="nowrap">{match[0]}</span>
-      <NoBreakText text={text.slice(match.index + match[0].length)} />
-    </>
+  return splitAtUnbroken(text).map((piece, index) =>
+    index % 2 === 0 ? (
+      piece
+    ) : (
+      // biome-ignore lint/suspicious/noArrayIndexKey: the pieces of a text are never reordered
+      <span key={index} className="nowrap">
+        {piece}
+      </span>
+    ),
   );
 }

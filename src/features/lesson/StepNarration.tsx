@@ -140,15 +140,19 @@ function useLessonCaptions(): readonly Caption[] {
       segments: renderNarration(text, facts ?? {}, textLang),
       isBold,
     });
-    const steps = lesson.map((step, index) => {
+    const steps = lesson.flatMap((step, index) => {
       const facts = played?.steps[index]?.facts ?? {};
-      const question = getFigureQuestion(step)?.question ?? lesson[index + 1]?.gesture?.say;
-      return listLangs(step.say[0]?.text).map((textLang) => {
-        const clauses = renderClauses(lesson, index, facts, textLang, topic ?? 'etcd');
-        const segments = clauses.flatMap((clause) => [...clause, SPACE]);
-        const asked = question ? [render(question[textLang], facts, textLang, true)] : [];
-        return { lang: textLang, lines: [{ segments, isBold: false }, ...asked] };
-      });
+      // A gesture's prompt takes the line of the question, so each has its own caption.
+      const prompts = [getFigureQuestion(step)?.question, lesson[index + 1]?.gesture?.say];
+      const shown = prompts.some(Boolean) ? prompts.filter(Boolean) : [undefined];
+      return shown.map((prompt) =>
+        listLangs(step.say[0]?.text).map((textLang) => {
+          const clauses = renderClauses(lesson, index, facts, textLang, topic ?? 'etcd');
+          const segments = clauses.flatMap((clause) => [...clause, SPACE]);
+          const asked = prompt ? [render(prompt[textLang], facts, textLang, true)] : [];
+          return { lang: textLang, lines: [{ segments, isBold: false }, ...asked] };
+        }),
+      );
     });
     const takeaway = listLangs(summary?.takeaway).map((textLang) => ({
       lang: textLang,

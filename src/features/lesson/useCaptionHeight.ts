@@ -3,6 +3,7 @@
 import { type RefObject, useLayoutEffect } from 'react';
 import type { Lang } from '../../i18n/text';
 import type { Segment } from '../../player/narration';
+import { getTermSuffix, splitAtUnbroken } from './lineBreaks';
 
 /** One paragraph for each language that is shown. */
 export type Caption = readonly {
@@ -99,7 +100,7 @@ function createCopy(box: HTMLElement, caption: Caption): HTMLElement {
       const line = createElement(isBold ? 'b' : 'div', {
         className: isBold ? 'step-question' : '',
       });
-      line.append(...segments.map(createSegment));
+      line.append(...segments.flatMap(createSegment));
       paragraph.append(line);
     }
     copy.append(paragraph);
@@ -107,14 +108,33 @@ function createCopy(box: HTMLElement, caption: Caption): HTMLElement {
   return copy;
 }
 
-/** Creates an element for `segment` that wraps in the same way as in `InlineNarration`. */
-function createSegment(segment: Segment): HTMLElement {
-  const textContent = segment.kind === 'missing' ? '…' : segment.text;
-  const isUnbroken = segment.kind === 'fact' || segment.kind === 'term';
-  return createElement(segment.kind === 'code' ? 'code' : 'span', {
-    textContent,
-    className: isUnbroken ? 'nowrap' : '',
-  });
+/** Creates the nodes for a segment, which wrap in the same way as in `InlineNarration`. */
+function createSegment(
+  segment: Segment,
+  index: number,
+  all: readonly Segment[],
+): (Node | string)[] {
+  const createUnbroken = (...children: (Node | string)[]) => {
+    const span = createElement('span', { className: 'nowrap' });
+    span.append(...children);
+    return span;
+  };
+  switch (segment.kind) {
+    case 'missing':
+      return ['…'];
+    case 'code':
+      return [createElement('code', { textContent: segment.text })];
+    case 'fact':
+      return [createUnbroken(segment.text)];
+    case 'term': {
+      const button = createElement('button', { className: 'term', textContent: segment.text });
+      return [createUnbroken(button, getTermSuffix(all, index))];
+    }
+    case 'text':
+      return splitAtUnbroken(segment.text.slice(getTermSuffix(all, index - 1).length)).map(
+        (piece, i) => (i % 2 === 0 ? piece : createUnbroken(piece)),
+      );
+  }
 }
 
 function createElement(tag: string, properties: Partial<HTMLElement>): HTMLElement {
