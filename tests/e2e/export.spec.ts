@@ -240,6 +240,7 @@ if (isFull) {
     cap: 'cap-side-by-side',
     reconcile: 'rollout',
     'cloud-reconcile': 'cloud',
+    provider: 'cloud',
     attempts: 'rollout',
     charts: 'rollout',
   };

@@ -1,5 +1,6 @@
 /** The export section of the Share dialog. */
 
+import { isPlaying } from '../../store/playback';
 import './exportList.css';
 import { Fragment, type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import { useAsync } from '../../hooks/useAsync';
@@ -56,7 +57,9 @@ export default function ExportList({ isVideoOnly = false }: { readonly isVideoOn
     ? [video.target]
     : [
         ...(step === null
-          ? parts.flatMap((part) => getPanelTargets(part, lang, heading))
+          ? parts.flatMap((part) =>
+              getPanelTargets(part, lang, heading, isPlaying(store.getState().playback)),
+            )
           : getLessonTargets(orrery, { script: getScript, lang, step, hasNumbers })),
         ...(step === null && cluster.kube != null ? getClusterTargets(orrery, lang) : []),
         // A story's videos have a page of their own.

@@ -23,14 +23,16 @@ const MOTION_SECONDS = 0.7;
 /** A larger sheet would not fit a canvas. */
 const MAX_STILLS = 78;
 
-function toFileName(title: string): string {
+function shortenToFileName(title: string): string {
   return (title.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? []).slice(0, 6).join('-').slice(0, 40);
 }
 
 export default function StoryExport({ story, url, name }: StoryExportProps): ReactElement {
   const orrery = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
-  const id = useOrreryState(({ run, story }) => toFileName(story.title) || run?.input.scenario.id);
+  const id = useOrreryState(
+    ({ run, story }) => shortenToFileName(story.title) || run?.input.scenario.id,
+  );
   const labels = exportTexts[lang];
   const { sentencesPending } = useShareTexts();
   const job = useExportJob(2);

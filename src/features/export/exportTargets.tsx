@@ -138,6 +138,7 @@ export function getPanelTargets(
   panelElement: HTMLElement,
   lang: Lang,
   heading: string,
+  isPlaying: boolean,
 ): ExportTarget[] {
   const labels = exportTexts[lang];
   const { panel, side } = panelElement.dataset;
@@ -151,7 +152,9 @@ export function getPanelTargets(
   const isSlide = definition !== null && !definition.isScrollable;
   const files = {
     ...createImageExporters(() =>
-      withExportLayout(panelElement, isSlide, () => captureSvgImage(panelElement, title, heading)),
+      withExportLayout(panelElement, { isSlide, isPlaying }, () =>
+        captureSvgImage(panelElement, title, heading),
+      ),
     ),
     ...(visibleTables.length === 0 && createTableExporters(async () => readMarkRows(panelElement))),
   };
@@ -238,7 +241,7 @@ export function getRunTargets({ store, session }: Orrery, lang: Lang): ExportTar
  */
 async function withExportLayout<T>(
   panelElement: HTMLElement,
-  isSlide: boolean,
+  { isSlide, isPlaying }: { readonly isSlide: boolean; readonly isPlaying: boolean },
   capture: () => Promise<T>,
 ): Promise<T> {
   panelElement.dataset.posed = isSlide ? 'slide' : '';
@@ -248,7 +251,7 @@ async function withExportLayout<T>(
       !isSlide || Number(panelElement.dataset.width) === panelElement.clientWidth;
     for (let waitedFrames = 0; !isDrawn() && waitedFrames < 300; waitedFrames += 1)
       await waitForFrames(1);
-    await waitUntilLaidOut(panelElement);
+    await waitUntilLaidOut(panelElement, MAX_LAYOUT_FRAMES[isPlaying ? 'playing' : 'paused']);
     await Promise.allSettled(
       panelElement
         .getAnimations({ subtree: true })
@@ -260,20 +263,23 @@ async function withExportLayout<T>(
   }
 }
 
-/** Ends the wait for a panel that keeps changing, as during playback. */
-const MAX_LAYOUT_FRAMES = 30;
+/**
+ * Ends the wait for a panel that keeps changing. A paused one comes to rest, but a request may first
+ * have to pass all gates of the API server.
+ */
+const MAX_LAYOUT_FRAMES = { playing: 30, paused: 300 };
 
 /**
  * Waits until an element is unchanged for two frames. A panel inside the map learns its new size
  * only in the frame after the map is redrawn, and React renders it in a task after that frame.
  */
-async function waitUntilLaidOut(element: HTMLElement): Promise<void> {
+async function waitUntilLaidOut(element: HTMLElement, maxFrames: number): Promise<void> {
   let quietFrames = 0;
   const observer = new MutationObserver(() => {
     quietFrames = -1;
   });
   observer.observe(element, { subtree: true, childList: true, attributes: true });
-  for (let frame = 0; quietFrames < 2 && frame < MAX_LAYOUT_FRAMES; frame += 1) {
+  for (let frame = 0; quietFrames < 2 && frame < maxFrames; frame += 1) {
     await waitForFrames(1);
     await nextTask();
     quietFrames += 1;

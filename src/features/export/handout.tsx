@@ -211,6 +211,8 @@ async function renderPanels(script: LessonScript, job: ExportJob, prefix: string
           </div>,
         ),
       );
+      // A figure may begin empty. The clause then goes with the next picture.
+      if (!frame.isOver && !capture.marks.includes('<text')) continue;
       for (const [family, chars] of capture.charsByFont)
         charsByFont.set(family, (charsByFont.get(family) ?? '') + chars);
       const marks = capture.marks.replace(/<[^>]*>/g, (startTag) =>
