@@ -66,7 +66,7 @@ export const raft: Slide = {
     {
       id: 'election',
       sentence: {
-        en: 'etcd now runs as three copies, its members. One leads.',
+        en: 'etcd now has three copies, its members. One leads.',
         ko: '이제 etcd는 복제본(멤버) 3개로 돌고, 그중 하나가 이끌어요.',
       },
       task: { en: 'Switch it off.', ko: '그 멤버를 꺼 보세요.' },
@@ -110,7 +110,7 @@ export const raft: Slide = {
         candidacy: { en: 'Then the real vote.', ko: '그다음이 진짜 투표예요.' },
       },
       result: {
-        en: 'This *statechart* shows the rules of *Raft*: without a leader, a member holds a trial vote, then the real one. A majority wins.',
+        en: 'This *statechart* shows *Raft*’s rules: no leader means a trial vote, then the real one. A majority wins.',
         ko: '이 *상태도*가 *Raft*의 규칙이에요. 리더가 없으면 사전 투표와 진짜 투표를 거쳐, 과반수를 얻은 멤버가 이끌어요.',
       },
     },
@@ -126,7 +126,7 @@ export const commit: Slide = {
     {
       id: 'write',
       sentence: {
-        en: 'Every change to the cluster is a write to etcd. Your shop’s orders live elsewhere.',
+        en: 'Every change to the cluster is an etcd write. Your shop’s orders live elsewhere.',
         ko: '클러스터가 바뀔 때마다 etcd에 써요. 쇼핑몰 주문은 다른 곳에 저장돼요.',
       },
       task: { en: 'Write a key.', ko: '키를 하나 써 보세요.' },
@@ -137,7 +137,7 @@ export const commit: Slide = {
       },
       captions: {
         touch: {
-          en: 'The leader passes it on before it answers.',
+          en: 'The leader passes it on before answering.',
           ko: '리더는 응답하기 전에 다른 멤버에게 전달해요.',
         },
       },
@@ -169,7 +169,7 @@ export const partition: Slide = {
         pauses: true,
       },
       result: {
-        en: 'All three run, but the two sides cannot talk: a *network partition*.',
+        en: 'All three run, but the sides cannot talk: a *network partition*.',
         ko: '셋 다 켜져 있지만 양쪽이 서로 통신하지 못해요. 이것이 *네트워크 분할*이에요.',
       },
     },
@@ -187,7 +187,7 @@ export const partition: Slide = {
           en: 'It stores x=2, but cannot pass it on.',
           ko: 'x=2를 저장하지만 전달하지는 못해요.',
         },
-        candidacy: { en: 'The other two hold an election.', ko: '나머지 둘은 선거를 치러요.' },
+        candidacy: { en: 'The others hold an election.', ko: '나머지 둘은 선거를 치러요.' },
         clientWait: { en: 'You are still waiting.', ko: '응답은 아직 오지 않아요.' },
       },
       result: (objects) => ({
@@ -251,7 +251,7 @@ export const pacelc: Slide = {
     {
       id: 'stale',
       sentence: {
-        en: 'Suppose that etcd and another database, Cassandra, held your prices. Frankfurt is cut off.',
+        en: 'Suppose etcd and another database, Cassandra, held your prices. Frankfurt is cut off.',
         ko: '가격을 etcd와 다른 DB인 Cassandra에 둔다고 해요. 프랑크푸르트가 끊겼어요.',
       },
       task: { en: 'Which still answers there?', ko: '어느 복제본이 응답할까요?' },
@@ -326,7 +326,7 @@ export const pacelc: Slide = {
     {
       id: 'raise',
       sentence: {
-        en: 'Both were right this time. So why wait?',
+        en: 'Both were right this time. Why wait?',
         ko: '이번에는 둘 다 맞았어요. 그럼 왜 기다릴까요?',
       },
       task: { en: 'Raise the price.', ko: '가격을 올려 보세요.' },
@@ -337,14 +337,14 @@ export const pacelc: Slide = {
         pauses: true,
       },
       result: {
-        en: 'The new price, 12, has yet to reach Frankfurt. We stop the clock.',
+        en: 'The new price, 12, has not reached Frankfurt. We stop the clock.',
         ko: '새 가격 12는 아직 프랑크푸르트에 닿지 않았어요. 여기서 시계를 멈춰요.',
       },
     },
     {
       id: 'trade',
       sentence: {
-        en: 'Nothing is broken, only far away.',
+        en: 'Nothing is broken, only distant.',
         ko: '고장 난 것은 없고, 멀리 있을 뿐이에요.',
       },
       task: { en: 'Read the price now.', ko: '지금 가격을 읽어 보세요.' },

@@ -37,13 +37,13 @@ export const build: Slide = {
     {
       id: 'etcd',
       sentence: {
-        en: 'Now build that cluster yourself. First, it needs storage.',
+        en: 'Now build that cluster. First, it needs storage.',
         ko: '이제 클러스터를 직접 만들어요. 먼저 기록을 보관할 곳이 필요해요.',
       },
       task: { en: 'Switch on etcd.', ko: 'etcd를 켜 보세요.' },
       gesture: switchOn('etcd', 'rest'),
       result: {
-        en: '*etcd* is a key-value database. It keeps the cluster’s whole state, so back it up.',
+        en: '*etcd*, a key-value database, keeps the cluster’s whole state. Back it up.',
         ko: '*etcd*는 키-값 데이터베이스예요. 클러스터의 모든 상태가 여기에 있어서 꼭 백업해야 해요.',
       },
       commands: ['etcd &'],
@@ -55,14 +55,14 @@ export const build: Slide = {
         ko: 'kubectl 명령으로 파드 3개를 요청했지만 받아 줄 곳이 없어요.',
       },
       task: {
-        en: 'Switch on the part that all wires lead to.',
+        en: 'Switch on what all wires lead to.',
         ko: '모든 선이 모이는 컴포넌트를 켜 보세요.',
       },
       gesture: switchOn('apiserver', 'deploymentStored'),
       invitesLate: true,
       captions: {
         touch: {
-          en: 'The nodes register, and your request arrives.',
+          en: 'Nodes register, and your request arrives.',
           ko: '노드가 등록되고, 내 요청도 도착해요.',
         },
       },
@@ -75,11 +75,11 @@ export const build: Slide = {
     {
       id: 'controllers',
       sentence: {
-        en: 'Three pods are wanted, and none exists.',
+        en: 'Three pods are wanted. None exists.',
         ko: '의도한 파드는 3개인데 아직 하나도 없어요.',
       },
       task: {
-        en: 'Switch on the part that creates them.',
+        en: 'Switch on what creates them.',
         ko: '파드를 만드는 컴포넌트를 켜 보세요.',
       },
       gesture: switchOn('controller-manager', 'podsCreated'),
@@ -100,19 +100,19 @@ export const build: Slide = {
         ko: '파드가 들어갈 노드를 아무도 고르지 않았어요.',
       },
       task: {
-        en: 'Switch on the part that chooses nodes.',
+        en: 'Switch on what chooses nodes.',
         ko: '노드를 고르는 컴포넌트를 켜 보세요.',
       },
       gesture: switchOn('scheduler', 'usersServed'),
       invitesLate: true,
       captions: {
         touch: {
-          en: 'Watch where the scheduler’s messages go.',
+          en: 'Follow the scheduler’s messages.',
           ko: '메시지가 어디로 가는지 잘 보세요.',
         },
       },
       result: {
-        en: 'The *scheduler* chose the nodes, and their kubelets started the pods. Your shop is open!',
+        en: 'The *scheduler* chose nodes, and their kubelets started the pods. Your shop is open!',
         ko: '*스케줄러*가 노드를 고르고, 각 노드의 kubelet이 파드를 실행했어요. 쇼핑몰이 열렸어요!',
       },
       commands: ['kube-scheduler --kubeconfig ~/.kube/config &'],
@@ -142,7 +142,7 @@ export const build: Slide = {
         { ...API_SERVER, isRight: true },
       ],
       result: {
-        en: 'The API server: these parts talk only through its REST API. Without it, nothing can be changed.',
+        en: 'The API server: these parts talk only through its REST API. Without it, nothing can change.',
         ko: '컨트롤러, 스케줄러, kubelet 모두 API 서버의 REST API를 써요. 이것이 멈추면 아무것도 바꿀 수 없어요.',
       },
     },
@@ -195,7 +195,7 @@ export const gate: Slide = {
       id: 'intern',
       inside: 'apiserver',
       sentence: {
-        en: 'Your intern, who may only read, tries the same.',
+        en: 'Your intern, who may only read, tries too.',
         ko: '이번에는 읽기 권한만 있는 인턴이 같은 요청을 보내요.',
       },
       task: { en: 'Does authentication stop them?', ko: '인증에서 막힐까요?' },
@@ -228,7 +228,7 @@ export const gate: Slide = {
         touch: { en: 'Count the checks.', ko: '검사가 몇 번인지 세어 보세요.' },
       },
       result: {
-        en: 'Last, *admission* may adjust or reject the change itself. What passes every gate goes to etcd.',
+        en: 'Last, *admission* may adjust or reject the change itself. What passes every gate reaches etcd.',
         ko: '마지막으로 *어드미션*이 변경 내용을 보고 고치거나 거부해요. 관문을 모두 통과해야 etcd에 저장돼요.',
       },
     },

@@ -26,7 +26,7 @@ export const cloud: Slide = {
       id: 'start',
       inside: 'cloud-controller-manager',
       sentence: {
-        en: 'Your shop moves to a cloud, but the rented nodes take no pods.',
+        en: 'Your shop moves to a cloud, but its nodes take no pods.',
         ko: '쇼핑몰을 클라우드로 옮겼는데, 빌린 노드가 파드를 받지 않아요.',
       },
       task: { en: 'Switch on what is missing.', ko: '빠진 컴포넌트를 켜 보세요.' },
@@ -53,7 +53,7 @@ export const cloud: Slide = {
     {
       id: 'provider',
       sentence: {
-        en: 'One part is needed only in a cloud, and differs for each provider.',
+        en: 'One part exists only in clouds, and differs by provider.',
         ko: '클라우드에서만 필요하고, 공급자마다 다른 컴포넌트가 있어요.',
       },
       task: { en: 'Which one?', ko: '무엇일까요?' },
@@ -95,12 +95,12 @@ export const silentNode: Slide = {
       gesture: { ...switchOff('node-c', 'awaitEviction'), pauses: true },
       captions: {
         requestFailed: {
-          en: 'Some users are still sent there.',
+          en: 'Some users still go there.',
           ko: '일부 사용자가 아직 그 노드로 가요.',
         },
         endpoints: { en: 'Now the Service avoids it.', ko: '이제 서비스가 그 노드를 피해요.' },
         awaitNotReady: {
-          en: 'Dead, or just slow? The cluster waits.',
+          en: 'Dead, or slow? The cluster waits.',
           ko: '죽은 걸까요, 느린 걸까요? 클러스터는 일단 기다려요.',
         },
       },
@@ -117,7 +117,7 @@ export const silentNode: Slide = {
         ko: '이번에는 공급자가 그 머신을 폐기해요.',
       },
       task: {
-        en: 'Who can find out that waiting is pointless?',
+        en: 'Who can tell that waiting is pointless?',
         ko: '기다려도 소용없다는 것을 누가 알아낼까요?',
       },
       options: [
@@ -131,7 +131,7 @@ export const silentNode: Slide = {
         {
           ...API_SERVER,
           because: {
-            en: 'The API server does not call the cloud.',
+            en: 'The API server never calls the cloud.',
             ko: 'API 서버는 클라우드에 묻지 않아요.',
           },
         },

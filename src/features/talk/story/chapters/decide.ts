@@ -39,18 +39,18 @@ export const controller: Slide = {
       id: 'compare',
       inside: 'controller-manager',
       sentence: {
-        en: 'How does the controller manager know what to do?',
+        en: 'How does the controller manager decide?',
         ko: '컨트롤러 매니저는 할 일을 어떻게 알까요?',
       },
       task: { en: 'Press +, and watch.', ko: '+ 버튼을 누르고 지켜보세요.' },
       gesture: scaleShop('increase', 4, 'create'),
       captions: {
         compare: {
-          en: 'It is notified of the change, and counts: one too few.',
+          en: 'It is notified, and counts: one too few.',
           ko: '변경 알림을 받고 세어 보니 하나가 모자라요.',
         },
         bind: {
-          en: 'Its work is done. Others take over.',
+          en: 'Done. Others take over.',
           ko: '제 할 일은 끝났어요. 나머지는 다른 컴포넌트의 몫이에요.',
         },
       },
@@ -73,14 +73,14 @@ export const controller: Slide = {
       ],
       gesture: CRASH_ON_NODE_B,
       result: {
-        en: 'The node’s kubelet restarted it, in the same pod.',
+        en: 'The kubelet restarted it, in the same pod.',
         ko: '그 노드의 kubelet이 같은 파드 안에서 다시 실행했어요.',
       },
     },
     {
       id: 'off',
       sentence: {
-        en: 'Who needs the controller manager, then?',
+        en: 'Who needs the controller manager?',
         ko: '그럼 컨트롤러 매니저는 없어도 될까요?',
       },
       task: { en: 'Switch it off.', ko: '직접 꺼 보세요.' },
@@ -96,7 +96,7 @@ export const controller: Slide = {
       task: { en: 'Delete a pod.', ko: '파드를 하나 지워 보세요.' },
       gesture: deleteAnyPod('rest'),
       result: {
-        en: 'No controller replaces the pod, or removes it from the Service, so requests fail. Now you are the controller.',
+        en: 'No controller replaces the pod or updates the Service, so requests fail. Now you are the controller.',
         ko: '파드를 새로 만들거나 서비스에서 빼 줄 컨트롤러가 없어서 요청이 실패해요. 이제 직접 맡아 보세요.',
       },
     },
@@ -117,7 +117,7 @@ export const scheduler: Slide = {
     {
       id: 'best',
       sentence: {
-        en: 'Each node has 4 CPUs. A new pod asks for 2.',
+        en: 'Each node has 4 CPUs. A new pod requests 2.',
         ko: '노드마다 CPU가 4개 있고, 새 파드는 2개가 필요해요.',
       },
       task: { en: 'Which node gets it?', ko: '어느 노드로 갈까요?' },
@@ -135,7 +135,7 @@ export const scheduler: Slide = {
       gesture: addPod('shop-1', 2, 'score'),
       captions: {
         filter: { en: 'Where does it fit?', ko: '들어갈 수 있는 곳은 어디일까요?' },
-        score: { en: 'Which of those is best?', ko: '그중 어디가 가장 좋을까요?' },
+        score: { en: 'Which is best?', ko: '그중 어디가 가장 좋을까요?' },
       },
       result: {
         en: 'The scheduler *filters* out unfit nodes, then *scores* the rest. node-c had the most room, which by default scores best.',
@@ -154,7 +154,7 @@ export const scheduler: Slide = {
         },
       },
       result: {
-        en: 'Only node-b had room for the pod’s CPU *request*. Recording that choice is called *binding*.',
+        en: 'Only node-b could meet the pod’s CPU *request*. Recording that choice is *binding*.',
         ko: '파드가 달라는 CPU, 즉 *요청량*이 들어갈 노드는 하나뿐이었어요. 고른 노드를 기록하는 일이 *바인딩*이에요.',
       },
     },
@@ -164,7 +164,7 @@ export const scheduler: Slide = {
         en: 'Two CPUs are left, on different nodes.',
         ko: 'CPU가 2개 남았지만 서로 다른 노드에 있어요.',
       },
-      task: { en: 'Add one more pod.', ko: '하나 더 추가해 보세요.' },
+      task: { en: 'Add one more.', ko: '하나 더 추가해 보세요.' },
       gesture: addPod('shop-3', 2, 'podPending'),
       result: {
         en: 'A pod cannot be split. It stays Pending until a node has room. Now you schedule.',

@@ -32,7 +32,7 @@ export const shop: Slide = {
       captions: {
         touch: { en: 'One copy is going…', ko: '앱 하나가 사라져요…' },
         compare: {
-          en: 'Kubernetes counts: one copy is missing.',
+          en: 'Kubernetes counts: one is missing.',
           ko: '쿠버네티스가 세어 보니 하나가 모자라요.',
         },
         bind: { en: 'A new copy gets a machine.', ko: '새 앱이 머신을 배정받아요.' },
@@ -56,7 +56,7 @@ export const shop: Slide = {
         },
       },
       result: {
-        en: 'The four colored boxes, the *control plane*, decided. The node’s agent, its *kubelet*, started the pod’s container.',
+        en: 'The four colored boxes, the *control plane*, decided. The node’s agent, its *kubelet*, started the container.',
         ko: '결정은 색깔 있는 상자 4개, 즉 *컨트롤 플레인*이 했어요. 파드의 컨테이너는 노드의 *kubelet*이 실행했어요.',
       },
     },
@@ -69,7 +69,7 @@ export const shop: Slide = {
         {
           ...API_SERVER,
           because: {
-            en: 'Shoppers do not talk to the control plane.',
+            en: 'Shoppers never reach the control plane.',
             ko: '사용자는 컨트롤 플레인에 접속하지 않아요.',
           },
         },

@@ -28,7 +28,7 @@ export const onCall: Slide = {
     {
       id: 'etcd-off',
       sentence: {
-        en: 'node-c is back, and you are on call. All of etcd is about to fail.',
+        en: 'node-c is back. You are on call, and all of etcd fails next.',
         ko: 'node-c를 새로 마련했고, 오늘 밤은 내가 당번이에요. 곧 etcd가 모두 멈춰요.',
       },
       task: { en: 'Are users still served?', ko: '쇼핑몰은 어떻게 될까요?' },
@@ -42,23 +42,23 @@ export const onCall: Slide = {
       gesture: { ...switchOff('etcd', 'servedWithoutEtcd'), pauses: true },
       captions: {
         noStorage: {
-          en: 'Nothing can be stored. Now look at the users.',
+          en: 'Nothing can be stored. Watch the users.',
           ko: '아무것도 저장할 수 없어요. 사용자 쪽을 보세요.',
         },
       },
       result: {
-        en: 'Pods keep running. Users reach them by network rules that *kube-proxy* has already written on each node.',
+        en: 'Pods keep running. Users reach them by network rules that *kube-proxy* left on each node.',
         ko: '파드는 계속 돌아요. 사용자는 *kube-proxy*가 노드마다 미리 써 둔 네트워크 규칙을 따라 파드에 닿아요.',
       },
     },
     {
       id: 'node-off',
-      sentence: { en: 'So can you go back to sleep?', ko: '그럼 다시 자도 될까요?' },
+      sentence: { en: 'Can you sleep now?', ko: '그럼 다시 자도 될까요?' },
       task: { en: 'Switch off node-a.', ko: 'node-a를 꺼 보세요.' },
       gesture: switchOff('node-a', 'requestFailed'),
       captions: {
         awaitLeaseLoss: {
-          en: 'Controllers and scheduler work only while they renew a lock in etcd. Now they cannot.',
+          en: 'Controllers and scheduler must keep renewing a lock in etcd. Now they cannot.',
           ko: '컨트롤러와 스케줄러는 etcd에 저장된 잠금을 갱신해야 일할 수 있는데, 지금은 못 해요.',
         },
         requestFailed: {
@@ -78,14 +78,14 @@ export const onCall: Slide = {
         ko: 'node-a는 오늘 밤 안에 고칠 수 없어요.',
       },
       task: {
-        en: 'Switch on the part that every repair needs.',
+        en: 'Switch on what every repair needs.',
         ko: '복구에 꼭 필요한 컴포넌트를 켜 보세요.',
       },
       gesture: { ...switchOn('etcd', 'awaitEviction'), pauses: true },
       invitesLate: true,
       captions: {
         touch: {
-          en: 'The components need their Leases back.',
+          en: 'Components need their Leases back.',
           ko: '컴포넌트들이 리스부터 다시 얻어야 해요.',
         },
         awaitNotReady: {
@@ -126,13 +126,13 @@ export const outage: Slide = {
       ],
       gesture: perform({ do: 'kubectl', command: 'kubectl cordon node-a node-b' }, 'rest'),
       result: {
-        en: 'A closed, or *cordoned*, node keeps its pods. The scheduler just avoids it.',
+        en: 'A closed, or *cordoned*, node keeps its pods. The scheduler avoids it.',
         ko: '닫힌 노드, 즉 *통제(cordon)*된 노드의 파드는 그대로예요. 스케줄러가 그 노드를 피할 뿐이에요.',
       },
     },
     {
       id: 'evict',
-      sentence: { en: 'Now the pod on node-a has to leave.', ko: '이제 node-a의 파드를 내보내요.' },
+      sentence: { en: 'Now node-a’s pod must leave.', ko: '이제 node-a의 파드를 내보내요.' },
       task: { en: 'Where does its replacement start?', ko: '새 파드는 어디에서 뜰까요?' },
       options: [
         {
@@ -153,14 +153,14 @@ export const outage: Slide = {
         },
       },
       result: {
-        en: 'The pod was *evicted*, and replaced on node-c. An add-on, the *descheduler*, can evict automatically.',
+        en: 'The pod was *evicted*, and replaced on node-c. The *descheduler* add-on can evict automatically.',
         ko: '파드가 *축출*되고 node-c에 새로 떴어요. 축출을 자동으로 하는 도구가 *디스케줄러*예요.',
       },
     },
     {
       id: 'all',
       sentence: {
-        en: 'Now node-c is closed too, and every pod is evicted, as a descheduler would do.',
+        en: 'node-c is closed too, and every pod is evicted, as a descheduler would.',
         ko: '이제 node-c도 닫고, 디스케줄러가 하듯이 파드를 모두 축출해요.',
       },
       task: { en: 'Where do they start?', ko: '새 파드는 어디에서 뜰까요?' },
@@ -168,12 +168,12 @@ export const outage: Slide = {
         { text: { en: 'Nowhere', ko: '어디에도 못 떠요' }, isRight: true },
         {
           text: { en: 'On node-a', ko: 'node-a에서 떠요' },
-          because: { en: 'It is empty, but still closed.', ko: '비어 있지만 여전히 닫혀 있어요.' },
+          because: { en: 'It is empty, but closed.', ko: '비어 있지만 여전히 닫혀 있어요.' },
         },
       ],
       gesture: perform({ do: 'kubectl', command: DRAIN_THE_REST }, 'rest'),
       result: {
-        en: 'No node is open, so the new pods stay Pending, and no user is served. Your phone rings.',
+        en: 'No node is open, so new pods stay Pending, and nobody is served. Your phone rings.',
         ko: '열린 노드가 없어서 새 파드는 Pending으로 남고, 요청이 모두 실패해요. 그때 전화가 울려요.',
       },
     },
@@ -189,19 +189,19 @@ export const morning: Slide = {
     {
       id: 'missing',
       sentence: {
-        en: 'Morning. Your shop runs again. A friend’s cluster has the same parts, but its new pods get no node.',
+        en: 'Morning. Your shop runs again. In a friend’s cluster, new pods get no node.',
         ko: '아침이에요. 내 쇼핑몰은 정상인데, 구성이 같은 친구네 클러스터에서는 파드가 생기기만 하고 노드를 받지 못한대요.',
       },
       task: { en: 'Where should they look?', ko: '어디를 살펴볼까요?' },
       options: [
         {
           ...CONTROLLERS,
-          because: { en: 'The controller has created the pods.', ko: '파드는 이미 만들어졌어요.' },
+          because: { en: 'The controller created the pods.', ko: '파드는 이미 만들어졌어요.' },
         },
         { ...SCHEDULER, isRight: true },
         {
           ...API_SERVER,
-          because: { en: 'The API server has stored the pods.', ko: '파드는 이미 저장됐어요.' },
+          because: { en: 'The API server stored the pods.', ko: '파드는 이미 저장됐어요.' },
         },
       ],
       result: {
