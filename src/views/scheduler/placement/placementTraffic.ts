@@ -10,6 +10,9 @@ import type { Mark } from '../../../viz/marks';
 import { isHostOff, type PlacementContext } from './placementContext';
 import { buildPodItem } from './placementItems';
 
+/** What the label below a route needs of the field's height. */
+const LABEL_ROOM = 26;
+
 /** A route goes down from the client, across, and up to its peer. It shows the last round trip. */
 export function layoutTraffic(
   ctx: PlacementContext,
@@ -34,7 +37,8 @@ export function layoutTraffic(
     const top = from.y + from.height;
     // A longer route runs lower and ends further out, so that routes do not cross.
     const reach = Math.abs(to.x - from.x) / field.width;
-    const y = top + (field.y + field.height - top) * Math.min(0.72, 0.04 + reach);
+    const room = field.y + field.height - top;
+    const y = top + Math.min(room * Math.min(0.72, 0.04 + reach), Math.max(4, room - LABEL_ROOM));
     const start = from.x + from.width / 2;
     const end = to.x + to.width * reach;
     const route = [
