@@ -95,7 +95,9 @@ const DEMAND_FIELDS =
 /** Matches the taints that Kubernetes adds for a node's condition, such as `not-ready`. */
 const CONDITION_TAINT = /^node\.(cloudprovider\.)?kubernetes\.io\/(?!unschedulable)/;
 const CORDON: Taint = { key: 'node.kubernetes.io/unschedulable', effect: 'NoSchedule' };
-const PLACEMENT_FIELDS = /nodeSelector|nodeAffinity|tolerations/;
+/** Leaves out the two tolerations that admission gives to every pod. */
+const PLACEMENT_FIELDS =
+  /nodeSelector|nodeAffinity|tolerations(?!\[node\.kubernetes\.io\/(not-ready|unreachable)\])/;
 /**
  * Matches the scheduler's reasons that concern taints, cordons and labels, rather than capacity.
  */

@@ -2,7 +2,7 @@
 
 import { WHY_TEXTS } from '../../explain/why/texts';
 import type { LocalizedText } from '../../i18n/text';
-import type { Node, Pod } from '../../sim/kube/types';
+import type { Node, Pod, Toleration } from '../../sim/kube/types';
 import { podToleratesTaint } from '../../sim/scheduler/framework/taints';
 import type { Suspect } from './finding';
 import { isCreation, suspectFields } from './objectChanges';
@@ -16,15 +16,12 @@ interface Mismatch {
   readonly suspects: readonly Suspect[];
 }
 
-function formatTaint({
+/** A toleration may lack any part. */
+function formatTaintOrToleration({
   key,
   value,
   effect,
-}: {
-  key?: string;
-  value?: string;
-  effect?: string;
-}): string {
+}: Pick<Toleration, 'key' | 'value' | 'effect'>): string {
   return `${key}${value ? `=${value}` : ''}${effect ? `:${effect}` : ''}`;
 }
 
@@ -43,9 +40,9 @@ export function findTolerationMismatch(
       // The tolerations that admission adds to every pod are nobody's mistake.
       if (taint.key.startsWith('node.kubernetes.io/')) continue;
       const text = WHY_TEXTS.otherToleration(
-        formatTaint(toleration),
+        formatTaintOrToleration(toleration),
         metadata.name,
-        formatTaint(taint),
+        formatTaintOrToleration(taint),
       );
       return { text, suspects };
     }
