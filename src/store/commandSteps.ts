@@ -37,14 +37,6 @@ export const NO_COMMAND_PLAYBACK: CommandPlayback = {
   opened: null,
 };
 
-export function getCurrentCommandStep({
-  steps,
-}: {
-  readonly steps: CommandPlayback;
-}): CommandStep | null {
-  return steps.command?.steps[steps.index] ?? null;
-}
-
 export function getStepState(index: number, current: number): 'done' | 'current' | 'ahead' {
   return index < current ? 'done' : index === current ? 'current' : 'ahead';
 }

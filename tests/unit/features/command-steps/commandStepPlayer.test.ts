@@ -1,10 +1,12 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { consoleStore } from '../../../../src/features/console/consoleStore';
-import { getCurrentCommandStep, getPresentTime } from '../../../../src/store/commandSteps';
+import { getPresentTime } from '../../../../src/store/commandSteps';
 import { openCommandStep } from '../../../../src/store/openCommandStep';
 import type { View } from '../../../../src/store/view';
 import { startApp } from '../../../support/testApp';
 import { openTerminal } from '../../../support/testTerminal';
+
+const getCurrentCommandStep = ({ steps }) => steps.command?.steps[steps.index];
 
 afterEach(() => vi.unstubAllGlobals());
 
