@@ -155,7 +155,7 @@ if (FULL) {
     await button(page, 'Cancel').click();
     await expect(findStatus(page)).toContainText('Canceled after');
     await expect.poll(countFindWorkers).toBe(0);
-    await button(page, 'Continue').click();
+    await page.getByRole('dialog').getByRole('button', { name: 'Continue', exact: true }).click();
     await expect.poll(countFindWorkers).toBeGreaterThan(0);
     await page.keyboard.press('Escape');
     await expect.poll(countFindWorkers).toBe(0);

@@ -161,8 +161,8 @@ async function playLevel(tab: Tab, id: string): Promise<void> {
     await tab.find(`${handle}, .level svg [data-pick="${move}"]`);
     if (!(await tab.has(handle))) await tab.click(`.level svg [data-pick="${move}"]`);
     await tab.click(handle);
-    await tab.find(`.level[data-moves="${index + 1}"][data-phase="film"]`);
-    await tab.press('1');
+    // The film is not skipped: if it had just ended, the key would make the next move.
+    await tab.find(`.level[data-moves="${index + 1}"]`);
   }
   await tab.find('.level[data-status="solved"]');
 }
