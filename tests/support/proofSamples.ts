@@ -7,5 +7,5 @@ import { sampleSweep } from './sampleSweep';
 const LAB_IDS = SHIPPED_LABS.map(({ id }) => id);
 const LESSON_IDS = readdirSync('public/scenarios').map((file) => file.replace('.yaml', ''));
 
-export const sampleLabProof = sampleSweep('lab proofs', LAB_IDS, 6);
+export const sampleLabProof = sampleSweep('lab proofs', LAB_IDS, 12);
 export const sampleTaskProof = sampleSweep('task proofs', LESSON_IDS, 6);

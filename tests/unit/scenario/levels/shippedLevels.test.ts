@@ -26,7 +26,7 @@ const CANVASES = Object.values(MIN_CANVASES);
 const sample = sampleSweep(
   'levels',
   SHIPPED_LEVELS.map(({ id }) => id),
-  3,
+  6,
 );
 
 const countTo = (last: number) => Array.from({ length: last }, (_, i) => i + 1);
