@@ -173,7 +173,7 @@ export const outage: Slide = {
       ],
       gesture: perform({ do: 'kubectl', command: DRAIN_THE_REST }, 'rest'),
       result: {
-        en: 'No node is open, so new pods stay Pending, and nobody is served. Your phone rings.',
+        en: 'No node is open, so new pods stay Pending, and no user is served. Your phone rings.',
         ko: '열린 노드가 없어서 새 파드는 Pending으로 남고, 요청이 모두 실패해요. 그때 전화가 울려요.',
       },
     },
