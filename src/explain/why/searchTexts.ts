@@ -36,6 +36,11 @@ export const SEARCH_TEXTS = {
       `The symptom needs the action at ${seconds} s.`,
       `${seconds}초의 동작이 없으면 증상도 없어요.`,
     ),
+  side: (seconds: number) =>
+    text(
+      `The action at ${seconds} s is one side of a mismatch.`,
+      `${seconds}초의 동작은 서로 맞지 않는 두 쪽 중 하나예요.`,
+    ),
   proved: (count: number) =>
     text(
       `Replayed without ${count === 1 ? 'this action' : 'these actions'}, the symptom is gone.`,
@@ -70,7 +75,7 @@ export const SEARCH_TEXTS = {
   },
   mismatch: (numbers: readonly number[]) =>
     text(
-      `Links ${numbers.join(', ')} do not match. No replay can tell which of them is the mistake.`,
+      `Links ${numbers.join(' and ')} do not match. No replay can tell which of them is the mistake.`,
       `${numbers.join(', ')}번이 서로 맞지 않아요. 어느 쪽이 실수인지는 다시 실행해도 알 수 없어요.`,
     ),
   withDeletion: (result: LocalizedText) =>

@@ -13,7 +13,7 @@ import { showObject } from './evidence';
 import { collect, type Finding, isWrong, pickLatest, type Suspects } from './finding';
 import { isEdit, listWriteEvents, type ObjectChange, suspectFields } from './objectChanges';
 import { checkDenial, parseDenial } from './permissions';
-import { escapePattern, suspectNamedFields } from './podSpecs';
+import { escapePattern, suspectNamedFields, suspectOmission } from './podSpecs';
 import { checkReference } from './references';
 import type { Scope } from './scope';
 import { checkService } from './services';
@@ -161,7 +161,15 @@ function checkPolicyRejection(
   if (mayBeLifted) return null;
   const decidingFields = kind === 'ResourceQuota' ? matchQuotaFields(message) : policyFields;
   const listWorkloadEdits = () => suspectFields(scope, owners, workloadFields).filter(isEdit);
-  return describePolicy(scope, policy, decidingFields, listWorkloadEdits);
+  const finding = describePolicy(scope, policy, decidingFields, listWorkloadEdits);
+  const [, omitted] = /must specify ((?:requests|limits)\.[\w-]+)/.exec(message) ?? [];
+  if (omitted === undefined) return finding;
+  // The quota may be meant, and the workload's missing request or limit the mistake.
+  const listSuspects = (): Suspects => ({
+    ...finding.listSuspects?.(),
+    otherSide: suspectOmission(scope, owners, `resources.${omitted}`),
+  });
+  return { ...finding, listSuspects };
 }
 
 /**

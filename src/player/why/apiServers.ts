@@ -18,6 +18,7 @@ import { getNameFromId } from './ids';
 import { findLogLine } from './logs';
 import { findCuts } from './network';
 import { describeProgram, suspectByError, suspectExpiry, suspectInputs } from './processChanges';
+import { checkStartsOf, suspectMismatchedStarts } from './programs';
 import type { Scope } from './scope';
 
 export function checkApiServer(scope: Scope, entity: string): Finding | null {
@@ -48,7 +49,7 @@ const ETCD_CLIENT_PORT = 2379;
 const FIRST_SERVER_ERROR_CODE = 500;
 
 /** Checks that an API server can use etcd. */
-function checkStorage(scope: Scope, entity: string): Finding | null {
+export function checkStorage(scope: Scope, entity: string): Finding | null {
   const state = scope.getState<ApiServerState>(entity) as ApiServerState;
   const isRunning = state.status === 'running';
   const members = listEtcdMembers(scope);
@@ -78,11 +79,13 @@ function checkStorage(scope: Scope, entity: string): Finding | null {
     ...(reason && { quote: reason.replace(/"$/, '') }),
   };
   const listSuspects = (): Suspects => {
-    if (members.length === 0 && scope.kube?.controlPlane?.isBare)
+    if (members.length === 0 && isEtcdLeftOut(scope))
       return { certain: [createStartSuspect(entity, BARE_MACHINE_TEXTS.etcdNotStarted())] };
-    return suspectEtcdConnection(scope, [entity, ...endpoints], error);
+    return suspectEtcdConnection(scope, entity, endpoints, error);
   };
   if (endpoints.length === 0 && removals.length > 0) return { ...finding, causes: removals };
+  const failedStarts = members.length === 0 ? checkStartsOf(scope, 'etcd') : [];
+  if (failedStarts.length > 0) return { ...finding, causes: failedStarts };
   // A server with a wrong etcd address would fail even if etcd were healthy, so its configuration
   // is suspected in addition to the causes.
   const isMisdirected =
@@ -105,11 +108,26 @@ function checkStorage(scope: Scope, entity: string): Finding | null {
   return { ...finding, listSuspects };
 }
 
+/** Whether it is up to the user to start etcd, and nothing has tried to. */
+function isEtcdLeftOut(scope: Scope): boolean {
+  const { isBare, isEmpty } = scope.kube?.controlPlane ?? {};
+  const wasTried = scope
+    .listKubelets()
+    .some(({ os }) => os?.daemons.some(({ program }) => program === 'etcd'));
+  return Boolean(isBare || (isEmpty && !wasTried));
+}
+
 /**
  * Lists the suspects for a failed connection to etcd: expired certificates, or else changed flags
- * and files. `ends` are the API server and the members that it dials.
+ * and files. `members` are those that the API server dials.
  */
-function suspectEtcdConnection(scope: Scope, ends: readonly string[], error: string): Suspects {
+function suspectEtcdConnection(
+  scope: Scope,
+  server: string,
+  members: readonly string[],
+  error: string,
+): Suspects {
+  const ends = [server, ...members];
   const suspectEtcdCertificates = (entity: string) => {
     const program = describeProgram(scope, entity);
     if (program === null) return [];
@@ -120,10 +138,12 @@ function suspectEtcdConnection(scope: Scope, ends: readonly string[], error: str
     ? ends.flatMap(suspectEtcdCertificates)
     : [];
   if (expired.length > 0) return { certain: expired };
-  return suspectByError(
-    ends.flatMap((entity) => suspectInputs(scope, entity)),
-    error,
-  );
+  const changes = ends.flatMap((entity) => suspectInputs(scope, entity));
+  // A rejected certificate may be wrong itself, so it says nothing about the command lines.
+  const starts = /x509|bad certificate/.test(error)
+    ? {}
+    : suspectMismatchedStarts(scope, server, members);
+  return { ...starts, ...suspectByError(changes, error) };
 }
 
 /**

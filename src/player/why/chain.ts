@@ -162,6 +162,8 @@ function describeEnd(scope: Scope, end: End) {
   if (proof === 'trigger') return { ...base, text: SEARCH_TEXTS.trigger(seconds), origin };
   if (proof === 'necessary' && change === undefined)
     return { ...base, text: SEARCH_TEXTS.needed(seconds), origin };
+  if (end.isSide && change === undefined)
+    return { ...base, text: SEARCH_TEXTS.side(seconds), origin };
   const text = WHY_TEXTS.origin(origin.actor, verb, change, seconds);
   return { ...base, text: end.isHidden ? WHY_TEXTS.hiddenFault(text) : text, origin };
 }

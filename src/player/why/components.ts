@@ -340,10 +340,18 @@ function checkManifest(scope: Scope, kubelet: KubeletState, entity: string): Fin
       ...base,
       text: WHY_TEXTS.manifestMissing(program),
       evidence: { command: `ls ${path}`, node, shows: 'No such file' },
-      listSuspects: () => ({
+      listSuspects() {
+        const [removal] = pickLatest(listChanges());
+        if (removal === undefined) return {};
+        // The removal may be meant, and the mistake that the file came back to another folder.
+        const isNamesake = (other: string) => other !== path && other.endsWith(`/${program}.yaml`);
+        const otherSide = suspectFiles(scope, node, isNamesake).filter(
+          ({ verb, event, action }) =>
+            verb === 'created' && event > removal.event && action !== removal.action,
+        );
         // The finding's own evidence already shows that the file is missing.
-        certain: pickLatest(listChanges()).map((change) => ({ ...change, evidence: undefined })),
-      }),
+        return { certain: [{ ...removal, evidence: undefined }], otherSide };
+      },
     };
   return { ...base, ...describeInvalidManifest(scope, kubelet, invalid) };
 }

@@ -14,6 +14,7 @@ import { findClosestMatch } from '../../sim/text/suggest';
 import { checkApi } from './apiServers';
 import { readLog } from './changeLog';
 import { showObject } from './evidence';
+import { flattenFields } from './fieldBlame';
 import { collect, type Finding, type Suspects, sortLatestFirst } from './finding';
 import { type PodLogLine, readPodLog } from './logs';
 import { checkNode } from './nodes';
@@ -249,14 +250,20 @@ const VARIABLE_NAMES = /\b[A-Z]+(?:_[A-Z\d]+)+\b/g;
 /** Names that differ by more, such as `POSTGRES_DB` and `POSTGRES_USER`, may both be real. */
 const MAX_TYPOS = 2;
 
+/**
+ * Returns the IDs of the ConfigMaps and Secrets whose keys name a pod's variables or files. A key
+ * that is selected singly gets that name from the pod, so it may have any name itself.
+ */
+function listWholeSources(pod: Pod): string[] {
+  return listConfigurationUses(pod).flatMap(({ id, key }) => (key === undefined ? id : []));
+}
+
 /** Returns the writes of a variable whose name is nearly one that the pod's log asks for. */
 function suspectMisspelledVariables(scope: Scope, pod: Pod): ObjectChange[] {
   const wanted: string[] = readPodLog(scope, pod).flatMap(
     ({ text }) => text.match(VARIABLE_NAMES) ?? [],
   );
-  // A key that is selected singly gets its variable's name from the pod, so it may have any name.
-  const wholeSources = listConfigurationUses(pod).filter(({ key }) => key === undefined);
-  const holders = [...listOwners(scope, pod), ...wholeSources.map(({ id }) => id)];
+  const holders = [...listOwners(scope, pod), ...listWholeSources(pod)];
   return suspectFields(scope, holders, ({ field }) => {
     const [, name] = /^data\.(.+)/.exec(field) ?? /\.env\[(.+)\]\.name$/.exec(field) ?? [];
     if (name === undefined || wanted.includes(name)) return false;
@@ -290,17 +297,25 @@ function suspectWrongField(
   if (misspelled.length > 0) return misspelled;
   // A program that asks for a variable has started, so its image is right.
   const [variable] = readPodLog(scope, pod).flatMap(({ text }) => text.match(VARIABLE_NAMES) ?? []);
-  const isConfigured = suspectFields(scope, listConfigurations(pod), /^data\./).length > 0;
   const lastResort = [/\]\.(command|args)$/, ...(variable ? [] : [/\.image$/])];
   const candidates = [
     suspectQuotedFiles(scope, pod, error),
     suspectNamedFields(scope, owners, error, PROGRAM_FIELDS),
     ...(blocking ? [blocking] : lastResort).map((fields) => suspectFields(scope, owners, fields)),
-    variable && !isConfigured && !blocking
-      ? suspectOmission(scope, owners, `env[${variable}]`)
-      : [],
   ];
-  return (
-    candidates.map((changes) => changes.filter(isCreation)).find(({ length }) => length > 0) ?? []
-  );
+  const created = candidates
+    .map((changes) => changes.filter(isCreation))
+    .find(({ length }) => length > 0);
+  return created ?? (variable && !blocking ? suspectVariable(scope, pod, variable) : []);
+}
+
+/** Returns the write of a variable that the program asks for, or the creation that left it out. */
+function suspectVariable(scope: Scope, pod: Pod, variable: string): ObjectChange[] {
+  const owners = listOwners(scope, pod);
+  const field = `env[${variable}]`;
+  if ([...flattenFields(pod.spec).keys()].some((path) => path.includes(field)))
+    return suspectFields(scope, owners, new RegExp(escapePattern(field)));
+  // It may be meant to come from a ConfigMap or a Secret that the pod reads as a whole.
+  const mayBeElsewhere = suspectFields(scope, listWholeSources(pod), /^data\./).length > 0;
+  return mayBeElsewhere ? [] : suspectOmission(scope, owners, field);
 }

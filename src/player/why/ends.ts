@@ -68,19 +68,15 @@ export function listEnds(root: Finding, blamer: Blamer): End[] {
   const necessary = (isMismatch ? proved : blamer.necessary).map((it) =>
     toEnd(root, it, 'necessary'),
   );
-  if (necessary.length > 0) {
-    const observed = otherSide.map((suspect): End => ({ ...suspect, proof: 'observed' }));
-    return [...necessary, ...observed, ...triggers];
-  }
+  if (necessary.length > 0) return [...necessary, ...otherSide.map(toSide), ...triggers];
   if (proved.length > 0) return [...listProvedEnds(root, proved, blamer.goal.roots), ...triggers];
   if (!blamer.isFinished) return listUnprovedEnds(root);
   const observed = listObservedEnds(root, blamer);
   if (otherSide.length === 0 || observed.length === 0) return [...observed, ...triggers];
-  const sides = [...observed, ...otherSide].map(
-    (suspect): End => ({ ...suspect, proof: 'observed', isSide: true }),
-  );
-  return [...sides, ...triggers];
+  return [...[...observed, ...otherSide].map(toSide), ...triggers];
 }
+
+const toSide = (suspect: Suspect): End => ({ ...suspect, proof: 'observed', isSide: true });
 
 /**
  * Assigns proved actions to a root cause: those that its own check suspected, or else those that no

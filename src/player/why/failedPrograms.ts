@@ -3,8 +3,10 @@
 import { getEntityKind } from '../../sim/cluster/hosts';
 import type { KubeletState } from '../../sim/kubelet/types';
 import { COMPONENT_NAMES } from '../../sim/node/topology';
+import type { Daemon } from '../../sim/node/types';
+import { checkStorage } from './apiServers';
 import { listExpected } from './components';
-import { collect, type Finding } from './finding';
+import { collect, type Finding, isWrong } from './finding';
 import { checkUnit, findUnitError, readUnit } from './machines';
 import { checkFailedStart, DEPENDENT_EXIT, listLatestStarts } from './programs';
 import type { Scope } from './scope';
@@ -40,7 +42,17 @@ function checkFailedStarts(scope: Scope, machine: KubeletState): (Finding | null
     entity !== '' && listExpected(scope, getEntityKind(entity)).includes(entity);
   return listLatestStarts(machine)
     .filter(({ entity, exit }) => !(DEPENDENT_EXIT.test(exit?.error ?? '') && isComponent(entity)))
-    .map((daemon) => checkFailedStart(scope, machine, daemon));
+    .map((daemon) => addStorageCause(scope, daemon, checkFailedStart(scope, machine, daemon)));
+}
+
+/** An API server's last words are only a timeout. Its log says why it could not reach etcd. */
+function addStorageCause(scope: Scope, daemon: Daemon, finding: Finding | null): Finding | null {
+  const hasTimedOut =
+    daemon.program === 'kube-apiserver' && DEPENDENT_EXIT.test(daemon.exit?.error ?? '');
+  const storage = hasTimedOut && daemon.entity !== '' ? checkStorage(scope, daemon.entity) : null;
+  if (finding === null || !isWrong(storage)) return finding;
+  const { listSuspects: _, ...symptom } = finding;
+  return { ...symptom, causes: [storage] };
 }
 
 /** Checks the units that have failed or wait for a restart. */

@@ -13,6 +13,7 @@ import type { PodDisruptionBudget } from '../../sim/kube/types';
 import { findCertificate } from '../../sim/kubeadm/pki/certificateFiles';
 import { readTextFile } from '../../sim/kubelet/runtime/fileSystem';
 import { API_SERVER_PORT } from '../../sim/node/topology';
+import type { Daemon } from '../../sim/node/types';
 import type { FileTree } from '../../sim/shell/types';
 import { checkRejection } from './admission';
 import { listOverloads } from './apiLoad';
@@ -41,6 +42,7 @@ import { findCuts } from './network';
 import { checkKubelet } from './nodes';
 import { suspectFields } from './objectChanges';
 import { isStillDenied, parseDenial, suspectPermissions } from './permissions';
+import { checkStartsOf, readFlag } from './programs';
 import type { Scope } from './scope';
 
 const KUBECTL = 'kubectl/kubectl';
@@ -280,7 +282,14 @@ function checkEtcdCall(scope: Scope, message: string): (Finding | null)[] {
     message.includes(getNameFromId(member)),
   );
   const quorum = checkQuorum(scope);
-  return quorum ? [quorum] : members.map((member) => checkMember(scope, member));
+  if (quorum) return [quorum];
+  const ports: string[] = message.match(/:\d{4,5}\b/g) ?? [];
+  const wouldServe = ({ argv }: Daemon) =>
+    ports.some((port) => readFlag(argv, 'listen-client-urls')?.includes(port));
+  return [
+    ...members.map((member) => checkMember(scope, member)),
+    ...checkStartsOf(scope, 'etcd', wouldServe),
+  ];
 }
 
 /** Finds the PodDisruptionBudget that has refused an eviction. */

@@ -10,7 +10,8 @@ import { findLatestContainer } from '../../sim/kubelet/containerd';
 import { readContainerLog } from '../../sim/kubelet/runtime/containerLogs';
 import type { KubeletState, RuntimeContainer } from '../../sim/kubelet/types';
 import { parseProgramId } from '../../sim/node/topology';
-import { showObject } from './evidence';
+import { quoteIfNeeded, showObject } from './evidence';
+import { getFiles } from './fileChanges';
 import { getNameFromId } from './ids';
 import type { Scope } from './scope';
 
@@ -86,9 +87,12 @@ export function findLogLine(
   const container = containers.findLast((watched) => watched.entity === entity);
   if (container) return findContainerLine(scope, kubelet, container.uid, container, matches);
   const { owner, startedAt } = daemons.findLast((daemon) => daemon.entity === entity) ?? {};
-  return owner?.kind === 'unit'
-    ? findJournalLine(kubelet, owner.unit, matches, startedAt)
-    : undefined;
+  if (owner?.kind === 'unit') return findJournalLine(kubelet, owner.unit, matches, startedAt);
+  // A program from a shell leaves a log only if its output was sent to a file.
+  if (typeof owner?.stderr !== 'object') return undefined;
+  const [node, { path }] = [kubelet.spec.name, owner.stderr];
+  const line = getFiles(scope, node)[path]?.text?.split('\n').findLast(matches);
+  return line === undefined ? undefined : toLogLine(line, `cat ${quoteIfNeeded(path)}`, node);
 }
 
 export interface PodLogLine extends LogLine {

@@ -98,7 +98,7 @@ export function suspectOmission(
     owners
       .flatMap((owner) => suspectCreation(scope, owner))
       // A field that the creation did set was removed later.
-      .filter(({ after }) => !flattenFields(after).has(field))
+      .filter(({ after }) => ![...flattenFields(after).keys()].some((path) => path.includes(field)))
       .map((creation) => ({
         ...creation,
         change: {

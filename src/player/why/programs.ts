@@ -92,11 +92,9 @@ function findRestart(scope: Scope, machine: KubeletState, daemon: Daemon): Resta
 }
 
 export function listRestarts(scope: Scope): Restart[] {
-  return scope
-    .listKubelets()
-    .flatMap((machine) =>
-      listLatestStarts(machine).flatMap((daemon) => findRestart(scope, machine, daemon) ?? []),
-    );
+  return listAllStarts(scope).flatMap(
+    ({ machine, daemon }) => findRestart(scope, machine, daemon) ?? [],
+  );
 }
 
 /** Whether a file only holds the output of a program, as `e.log` does after `etcd > e.log &`. */
@@ -124,6 +122,9 @@ export function suspectStart(
   const start = suspectEvent(scope, findEvents(scope, machine, daemon).start, subject);
   if (isInnocent) return suspectByError(files, error);
   const { certain = [], possible = [] } = suspectByError(files, error);
+  // Whatever holds the port may be meant, and this command line the mistake.
+  if (error.includes('address already in use'))
+    return { certain, possible, initial: start, otherSide: start };
   // A file that the program rejects as a whole may be a good file in the wrong flag.
   const wholeFiles = certain.filter(
     ({ verb, change }) => verb === 'created' && !change?.added.length,
@@ -134,15 +135,49 @@ export function suspectStart(
   return { certain: isFlagsFile ? [...certain, ...start] : certain, possible, initial: start };
 }
 
+/** Returns the latest start of each program from a shell, on all machines. */
+function listAllStarts(scope: Scope): { machine: KubeletState; daemon: Daemon }[] {
+  return scope
+    .listKubelets()
+    .flatMap((machine) => listLatestStarts(machine).map((daemon) => ({ machine, daemon })));
+}
+
+/**
+ * If a client from a shell has never reached its servers although they run, returns its command
+ * line and theirs as the two sides of a mismatch.
+ */
+export function suspectMismatchedStarts(
+  scope: Scope,
+  client: string,
+  servers: readonly string[],
+): Suspects {
+  const starts = listAllStarts(scope);
+  const own = starts.find(({ daemon }) => daemon.entity === client);
+  const others = starts.filter(({ daemon }) => servers.includes(daemon.entity) && !daemon.hasEnded);
+  if (!own || others.length === 0 || findRestart(scope, own.machine, own.daemon)) return {};
+  const suspect = ({ machine, daemon }: typeof own): Suspect[] =>
+    suspectEvent(scope, findEvents(scope, machine, daemon).start, daemon.entity);
+  return { initial: suspect(own), otherSide: others.flatMap(suspect) };
+}
+
+/** Returns a finding for each instance of a program whose latest start from a shell has failed. */
+export function checkStartsOf(
+  scope: Scope,
+  program: Daemon['program'],
+  matches: (daemon: Daemon) => boolean = () => true,
+): Finding[] {
+  return listAllStarts(scope)
+    .filter(({ daemon }) => daemon.program === program && matches(daemon))
+    .flatMap(({ machine, daemon }) => checkFailedStart(scope, machine, daemon) ?? []);
+}
+
 /** Returns the commands that have last started a program with a flag. */
 export function suspectStartsWith(scope: Scope, flag: string): Suspect[] {
-  return scope.listKubelets().flatMap((machine) =>
-    listLatestStarts(machine).flatMap((daemon) => {
-      if (readFlag(daemon.argv, flag) === undefined) return [];
-      const { start } = findEvents(scope, machine, daemon);
-      return suspectEvent(scope, start, `machine/${machine.spec.name}`);
-    }),
-  );
+  return listAllStarts(scope).flatMap(({ machine, daemon }) => {
+    if (readFlag(daemon.argv, flag) === undefined) return [];
+    const { start } = findEvents(scope, machine, daemon);
+    return suspectEvent(scope, start, `machine/${machine.spec.name}`);
+  });
 }
 
 /** Builds the root cause for a program from a shell that has ended with an error. */

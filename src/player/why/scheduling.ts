@@ -8,6 +8,7 @@ import { WHY_TEXTS } from '../../explain/why/texts';
 import { getObjectId } from '../../sim/controller-manager/view-models/ownerChain';
 import { SECOND } from '../../sim/kernel/time';
 import type { Node, Pod, Taint } from '../../sim/kube/types';
+import { CONTROL_PLANE_ROLE } from '../../sim/node/topology';
 import { getNodeAllocatable, getPodRequests } from '../../sim/scheduler/framework/podRequests';
 import { podToleratesTaint } from '../../sim/scheduler/framework/taints';
 import { matchesRequiredNodeAffinity } from '../../sim/scheduler/plugins/nodeAffinity';
@@ -27,11 +28,11 @@ import {
   type ObjectChange,
   suspectFields,
 } from './objectChanges';
+import { findTolerationMismatch, suspectSimilarLabels } from './placementMismatches';
 import { escapePattern, getPodFindingId, listOwners, suspectSpec } from './podSpecs';
 import { suspectInputs } from './processChanges';
 import { findCrashedScheduler } from './schedulerPods';
 import type { Scope } from './scope';
-import { findTolerationMismatch } from './tolerations';
 
 /** The scheduler's longest backoff. */
 const RETRY_MICROS = 10 * SECOND;
@@ -120,7 +121,9 @@ interface Candidate {
  * had from the start.
  */
 function listCandidates(scope: Scope, pod: Pod): Candidate[] {
-  return scope.listObjects<Node>('Node').flatMap((node) => {
+  const nodes = scope.listObjects<Node>('Node');
+  const hasWorkers = nodes.some(({ metadata }) => !(CONTROL_PLANE_ROLE in (metadata.labels ?? {})));
+  return nodes.flatMap((node) => {
     if (!matchesRequiredNodeAffinity(pod, node)) return [];
     // A cordon is read from `spec.unschedulable`, because a controller adds its taint only later.
     const otherTaints = (node.spec?.taints ?? []).filter(({ key }) => key !== CORDON.key);
@@ -133,9 +136,10 @@ function listCandidates(scope: Scope, pod: Pod): Candidate[] {
         key === CORDON.key ? 'unschedulable' : `taints\\[${escapePattern(key)}\\]`,
       )
       .map((field) => suspectFields(scope, [node], new RegExp(`^spec\\.${field}`)));
-    // A taint that no action added is intentional, like the control plane's, so the node is no
-    // candidate.
-    if (barriers.some((changes) => changes.length === 0)) return [];
+    // A taint that no action added is intentional, and so is the one with which `kubeadm init`
+    // leaves pods to the workers. Such a node is no candidate.
+    const isReserved = hasWorkers && taints.some(({ key }) => key === CONTROL_PLANE_ROLE);
+    if (isReserved || barriers.some((changes) => changes.length === 0)) return [];
     return { node, isOpen: taints.length === 0, barriers: barriers.flat() };
   });
 }
@@ -352,7 +356,12 @@ function suspectPlacement(scope: Scope, pod: Pod): Suspects {
     .filter((change) => change.event > lastPlacementEdit && wasSelected(change))
     .map((change) => narrowChange(change, labelFields));
   const losses = [...suspectFields(scope, wasSelected, labelFields), ...reverts];
-  if (losses.length === 0) return suspectSpec(scope, owners, PLACEMENT_FIELDS);
+  if (losses.length === 0) {
+    const suspects = suspectSpec(scope, owners, PLACEMENT_FIELDS);
+    // An edit of the selector is tested by a replay instead.
+    const isAsCreated = suspects.certain?.every(isCreation);
+    return isAsCreated ? { ...suspects, otherSide: suspectSimilarLabels(scope, pod) } : suspects;
+  }
   // If all of those nodes are also tainted or cordoned, restoring the label would not be enough, so
   // the taints and cordons are blamed too.
   const formerNodes = listCandidates(scope, withoutSelectors(pod)).filter(({ node }) =>

@@ -1,11 +1,12 @@
-/** Finds a toleration that was meant for a taint, but does not match it. */
+/** Finds a toleration or a selector that was meant for a node, but does not match it. */
 
 import { WHY_TEXTS } from '../../explain/why/texts';
 import type { LocalizedText } from '../../i18n/text';
 import type { Node, Pod, Toleration } from '../../sim/kube/types';
 import { podToleratesTaint } from '../../sim/scheduler/framework/taints';
+import { findClosestMatch } from '../../sim/text/suggest';
 import type { Suspect } from './finding';
-import { isCreation, suspectFields } from './objectChanges';
+import { isCreation, isEdit, suspectFields } from './objectChanges';
 import { escapePattern, listOwners } from './podSpecs';
 import type { Scope } from './scope';
 
@@ -47,4 +48,17 @@ export function findTolerationMismatch(
       return { text, suspects };
     }
   return undefined;
+}
+
+const MAX_TYPOS = 2;
+
+/** Returns the edits that gave a node a label which nearly matches the pod's `nodeSelector`. */
+export function suspectSimilarLabels(scope: Scope, pod: Pod): Suspect[] {
+  const wanted = Object.entries(pod.spec.nodeSelector ?? {}).map((pair) => pair.join('='));
+  return suspectFields(scope, scope.listObjects('Node'), ({ field, after }) => {
+    const [, key] = /^metadata\.labels\.(.+)/.exec(field) ?? [];
+    const label = `${key}=${after}`;
+    if (key === undefined || after === undefined || wanted.includes(label)) return false;
+    return findClosestMatch(label, wanted, MAX_TYPOS) !== null;
+  }).filter(isEdit);
 }
