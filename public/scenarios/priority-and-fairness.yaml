@@ -202,7 +202,7 @@ summary:
     text:
       en: The agent fills `workload-low`, and `ci` has to wait. Keep `agent:1`, but make it list only its own node's pods. Its variable `SELECTOR` filters the list by a field, and `NODE_NAME` holds the node's name.
       ko: 에이전트가 `workload-low` 레벨을 채워서 `ci` 계정이 기다려요. `agent:1` 이미지는 그대로 두고 자기 노드의 파드만 요청하게 하세요. `SELECTOR` 변수는 목록을 거르는 필드 셀렉터이고, `NODE_NAME` 변수에는 노드 이름이 있어요.
-    start: 16s
+    start: 18s
     settle: 20s
     goals:
       - id: quick

@@ -120,3 +120,9 @@ test.each([
   const text = readFileSync('public/scenarios/first-election.yaml', 'utf8');
   expect(parseScenario(text.replace(right, wrong))).toMatchObject({ problems: [{ path }] });
 });
+
+test('the task on fairness starts when `ci` already has to wait', async () => {
+  const { scenario, lab } = readTask('priority-and-fairness');
+  const { goals } = await (await createLabChecker(scenario)).preview([], lab.start);
+  expect(goals.map(({ status }) => status)).toEqual(['unmet', 'met', 'unmet']);
+});
