@@ -22,6 +22,9 @@ function isInstalled(engine: Engine): boolean {
   return missing === '';
 }
 
+// This file runs last, and would otherwise leave all workers but one idle.
+test.describe.configure({ mode: 'parallel' });
+
 let runningDriver: Driver | undefined;
 // A hook also runs after a timeout or an interrupt.
 test.afterEach(async () => {

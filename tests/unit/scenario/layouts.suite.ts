@@ -3,8 +3,9 @@
  * The browser tests measure real text and the HTML around the figure.
  */
 
+import { setImmediate } from 'node:timers/promises';
 import { createElement } from 'react';
-import { describe, expect, test } from 'vitest';
+import { afterEach, describe, expect, test } from 'vitest';
 import {
   getFigureVariant,
   hasUsersBand,
@@ -99,6 +100,10 @@ async function readSteps(
 }
 
 describe('lesson layouts', () => {
+  // happy-dom holds elements in WeakRefs, which keep them until the event loop turns. Vitest does
+  // not turn it between tests, and all drawings together do not fit in memory.
+  afterEach(() => setImmediate());
+
   const cases = LESSONS.flatMap(({ id }) =>
     Object.keys(SCREENS).map((screen) => `${id} on a ${screen}`),
   );
