@@ -31,8 +31,12 @@ const FILES = listTestFiles(process.env.ORRERY_FILES ?? 'all');
 /**
  * Test files that replace or reload modules get a process of their own. In a shared one, a mock
  * would miss the modules that earlier files have loaded, and a reset would discard their cached runs.
+ * So do files that measure the heap, which would count what other files have left in it.
  */
-const ISOLATED_FILES = filterByContent(FILES, /\bvi\.(?:mock|doMock|resetModules)\(/);
+const ISOLATED_FILES = filterByContent(
+  FILES,
+  /\b(?:vi\.(?:mock|doMock|resetModules)|measureHeap)\(/,
+);
 const SHARING_FILES = FILES.filter((file) => !ISOLATED_FILES.includes(file));
 /** Test files that need a DOM. Vitest restarts a worker whenever the environment changes. */
 const DOM_FILES = filterByContent(SHARING_FILES, /@vitest-environment/);
