@@ -47,11 +47,10 @@ test('a failed command leads back to the edit, and a branch without that edit is
   await expect(page.getByRole('button', { name: 'Back to your run' })).toBeVisible();
   await expect.poll(async () => (await snapshot(page)).at).toBe(askedAt);
   await expect(page.getByRole('heading', { name: 'No problem found' })).toBeVisible();
-  await openTab(page, 'Terminal');
-  await expect(page.locator('.tty-entry').last()).toContainText('No resources found');
-
   await page.setViewportSize({ width: 1024, height: 768 });
   await expect(page.getByRole('tab', { name: 'Why' })).toBeInViewport({ ratio: 1 });
+  await openTab(page, 'Terminal');
+  await expect(page.locator('.tty-entry').last()).toContainText('No resources found');
 });
 
 test('a lab withholds the causes until the student gives up', async ({ page }) => {
