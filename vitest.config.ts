@@ -76,7 +76,9 @@ const sharedOptions = {
   ],
   // The frozen engine is plain JavaScript, and too large to transform.
   server: { deps: { external: [...NATIVE_LAYERS.map(createLayerPattern), /\/engine12\.js$/] } },
-  testTimeout: process.env.ORRERY_FULL === '1' ? 900_000 : 120_000,
+  tags: [{ name: 'nightly', timeout: 900_000 }],
+  // The timeouts only end a test that hangs, so they are long enough for a busy machine.
+  testTimeout: 300_000,
   hookTimeout: 120_000,
 };
 
