@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { load } from 'js-yaml';
 import { encode } from 'uqr';
+import { nightlyUnless } from '../support/nightly';
 import {
   expect,
   expectAccessible,
@@ -15,13 +16,12 @@ import {
 } from './support/test';
 import { chooseFromMenu } from './support/workspace';
 
-const isFull = process.env.ORRERY_FULL === '1';
 const LESSON = '#/s/minority-leader?step=3&e=8';
 const ETCD = '#/s/minority-leader?t=1s&p=raft';
 const KUBERNETES = '#/s/apply-journey?t=20s';
 const LAB = '#/s/cap-side-by-side?t=3s';
-const EXPLORED = isFull ? [ETCD, KUBERNETES, LAB] : [ETCD];
-const PAGES = [LESSON, ...EXPLORED, ...(isFull ? ['#/', '#/build'] : [])];
+const EXPLORED = [ETCD, KUBERNETES, LAB];
+const PAGES = [LESSON, ...EXPLORED, '#/', '#/build'];
 
 async function openWithReducedMotion(page: Page, hash: string): Promise<void> {
   await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -69,65 +69,71 @@ async function recordAnnouncements(page: Page): Promise<() => Promise<readonly s
   return () => handle.jsonValue();
 }
 
-for (const id of isFull ? pickLessonPerFigure() : ['first-election'])
-  test(`1.1.1, 2.1.1, 2.3.3, 4.1.3: ${id} can be completed with keyboard and screen reader, without motion`, async ({
-    page,
-  }) => {
-    await openWithReducedMotion(page, `#/s/${id}?lang=en`);
-    const { lesson } = load(readFileSync(`public/scenarios/${id}.yaml`, 'utf8'));
-    const spoken = page.locator('[data-spoken]');
-    await expect(spoken).toContainText('In the picture: ');
-    const announced = await recordAnnouncements(page);
-    const sentences: string[] = [];
-    let answers = 0;
-    for (let step = 1; (await page.locator('.lesson-summary').count()) === 0; step += 1) {
-      const sentence = page.locator(`.step-text p[data-step="${step + 1}"]`);
-      expect(await page.evaluate(() => document.getAnimations().length)).toBe(0);
-      await expect(page.locator('.steps .again')).toHaveAccessibleName('Play again');
-      // Every control in the figure has an accessible name.
-      expect(await page.getByRole('main').ariaSnapshot()).not.toMatch(/- (button|group)(:|$)/m);
-      const [ask, gesture] = [lesson[step - 1].ask, lesson[step]?.gesture];
-      if (ask) {
-        await expect(spoken).toContainText(/You can answer 1: .+ 2: /);
-        await tabTo(page, '[data-option]');
-        await press(page, 'Enter');
-        answers += 1;
-      }
-      if (gesture) {
-        await expect(page.locator('[data-echo]')).toContainText(gesture.say.en.replaceAll('`', ''));
-        const handles = page.locator('[data-gesture]:enabled');
-        await expect(handles.first()).toBeVisible();
-        for (let left = await handles.count(); left > 0; left -= 1) {
-          await tabTo(page, '[data-gesture]:enabled');
+for (const id of new Set(['first-election', ...pickLessonPerFigure()]))
+  test(
+    `1.1.1, 2.1.1, 2.3.3, 4.1.3: ${id} can be completed with keyboard and screen reader, without motion`,
+    nightlyUnless(id === 'first-election'),
+    async ({ page }) => {
+      await openWithReducedMotion(page, `#/s/${id}?lang=en`);
+      const { lesson } = load(readFileSync(`public/scenarios/${id}.yaml`, 'utf8'));
+      const spoken = page.locator('[data-spoken]');
+      await expect(spoken).toContainText('In the picture: ');
+      const announced = await recordAnnouncements(page);
+      const sentences: string[] = [];
+      let answers = 0;
+      for (let step = 1; (await page.locator('.lesson-summary').count()) === 0; step += 1) {
+        const sentence = page.locator(`.step-text p[data-step="${step + 1}"]`);
+        expect(await page.evaluate(() => document.getAnimations().length)).toBe(0);
+        await expect(page.locator('.steps .again')).toHaveAccessibleName('Play again');
+        // Every control in the figure has an accessible name.
+        expect(await page.getByRole('main').ariaSnapshot()).not.toMatch(/- (button|group)(:|$)/m);
+        const [ask, gesture] = [lesson[step - 1].ask, lesson[step]?.gesture];
+        if (ask) {
+          await expect(spoken).toContainText(/You can answer 1: .+ 2: /);
+          await tabTo(page, '[data-option]');
           await press(page, 'Enter');
+          answers += 1;
         }
+        if (gesture) {
+          await expect(page.locator('[data-echo]')).toContainText(
+            gesture.say.en.replaceAll('`', ''),
+          );
+          const handles = page.locator('[data-gesture]:enabled');
+          await expect(handles.first()).toBeVisible();
+          for (let left = await handles.count(); left > 0; left -= 1) {
+            await tabTo(page, '[data-gesture]:enabled');
+            await press(page, 'Enter');
+          }
+        }
+        if (ask || gesture) await expect(page.locator('.steps .next')).toBeFocused();
+        else await press(page, 'ArrowRight');
+        await expect(sentence).toBeVisible();
+        if (ask) {
+          await expect(spoken).toContainText(/^(Right|Wrong)\. .*your guess/);
+          const isRight = await page
+            .locator('.option.correct em, .earlier-guess [data-right="true"]')
+            .count();
+          await expect(spoken).toContainText(isRight > 0 ? 'Right. ' : 'Wrong. ');
+        }
+        sentences.push(((await sentence.textContent()) ?? '').replace(/\s+/g, ' ').trim());
+        await expect(page.locator('[data-echo]')).toContainText(
+          sentences.at(-1)?.slice(0, 30) ?? '',
+        );
       }
-      if (ask || gesture) await expect(page.locator('.steps .next')).toBeFocused();
-      else await press(page, 'ArrowRight');
-      await expect(sentence).toBeVisible();
-      if (ask) {
-        await expect(spoken).toContainText(/^(Right|Wrong)\. .*your guess/);
-        const isRight = await page
-          .locator('.option.correct em, .earlier-guess [data-right="true"]')
-          .count();
-        await expect(spoken).toContainText(isRight > 0 ? 'Right. ' : 'Wrong. ');
-      }
-      sentences.push(((await sentence.textContent()) ?? '').replace(/\s+/g, ' ').trim());
-      await expect(page.locator('[data-echo]')).toContainText(sentences.at(-1)?.slice(0, 30) ?? '');
-    }
-    const all = await announced();
-    // A question starts on its own line, which is announced as a space.
-    const tight = (text: string) => text.replaceAll(' ', '');
-    for (const item of sentences)
-      expect(all.filter((text) => tight(text).includes(tight(item)))).toHaveLength(1);
-    expect(all).not.toContain('(torn)');
-    expect(answers).toBeGreaterThan(0);
-    expect(all.filter((text) => /^(Right|Wrong)\./.test(text))).toHaveLength(answers);
-    await expect(
-      page.getByRole('main').getByRole('heading', { name: 'Try it yourself' }),
-    ).toBeVisible();
-    await expect(spoken).toContainText('Try it yourself');
-  });
+      const all = await announced();
+      // A question starts on its own line, which is announced as a space.
+      const tight = (text: string) => text.replaceAll(' ', '');
+      for (const item of sentences)
+        expect(all.filter((text) => tight(text).includes(tight(item)))).toHaveLength(1);
+      expect(all).not.toContain('(torn)');
+      expect(answers).toBeGreaterThan(0);
+      expect(all.filter((text) => /^(Right|Wrong)\./.test(text))).toHaveLength(answers);
+      await expect(
+        page.getByRole('main').getByRole('heading', { name: 'Try it yourself' }),
+      ).toBeVisible();
+      await expect(spoken).toContainText('Try it yourself');
+    },
+  );
 
 test('2.2.2, 4.1.3: a scene can be paused, and its sentence and question are each announced once', async ({
   page,
@@ -177,48 +183,54 @@ for (const hash of EXPLORED)
   });
 
 for (const hash of PAGES) {
-  test(`2.1.2, 2.4.3, 2.4.7, 2.4.11: Tab cycles through ${hash} once, and the focus is always visible`, async ({
-    page,
-  }) => {
-    await openWithReducedMotion(page, hash);
-    await page.locator('.skip').first().focus();
-    const faults: string[] = [];
-    for (let presses = 0; ; presses += 1) {
-      expect(presses, 'the focus is trapped').toBeLessThan(150);
-      await page.keyboard.press('Tab');
-      const fault = await page.evaluate(findFocusProblem);
-      if (fault === null) break;
-      if (fault !== '') faults.push(fault);
-    }
-    expect(faults).toEqual([]);
-  });
+  // Explore has the same controls around every cluster.
+  const options = nightlyUnless(hash !== KUBERNETES && hash !== LAB);
+  test(
+    `2.1.2, 2.4.3, 2.4.7, 2.4.11: Tab cycles through ${hash} once, and the focus is always visible`,
+    options,
+    async ({ page }) => {
+      await openWithReducedMotion(page, hash);
+      await page.locator('.skip').first().focus();
+      const faults: string[] = [];
+      for (let presses = 0; ; presses += 1) {
+        expect(presses, 'the focus is trapped').toBeLessThan(150);
+        await page.keyboard.press('Tab');
+        const fault = await page.evaluate(findFocusProblem);
+        if (fault === null) break;
+        if (fault !== '') faults.push(fault);
+      }
+      expect(faults).toEqual([]);
+    },
+  );
 
-  test(`1.4.4, 1.4.10, 1.4.12, 3.1.1, 3.1.2, 3.2.6: ${hash} supports text spacing and 320 px, and marks its languages`, async ({
-    page,
-  }) => {
-    await openWithReducedMotion(page, `${hash}${hash.includes('?') ? '&' : '?'}lang=en`);
-    await expect(page.locator('html')).toHaveAttribute('lang', 'en');
-    expect(await page.evaluate(findUnmarkedKorean)).toEqual([]);
-    const [before, after] = await page.evaluate(findClippedText);
-    expect(after.filter((words) => !before.includes(words))).toEqual([]);
-    // 200 % and 400 % of a window of 1280×1024.
-    for (const width of [640, 320]) {
-      await page.setViewportSize({ width, height: 0.8 * width });
-      await waitUntilReady(page);
-      expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(width);
-      if (hash !== LESSON) continue;
-      // The slide's own scaling does not undo the browser zoom.
-      expect(
-        await page
-          .locator('.step-text')
-          .evaluate((text: HTMLElement) => text.getBoundingClientRect().width / text.offsetWidth),
-      ).toBe(1);
-      await page.getByRole('button', { name: 'Show me' }).click({ trial: true });
-    }
-    await page.keyboard.press('?');
-    const help = page.getByRole('dialog', { name: 'Keyboard' });
-    expect(await help.evaluate((item) => item.scrollWidth - item.clientWidth)).toBe(0);
-  });
+  test(
+    `1.4.4, 1.4.10, 1.4.12, 3.1.1, 3.1.2, 3.2.6: ${hash} supports text spacing and 320 px, and marks its languages`,
+    options,
+    async ({ page }) => {
+      await openWithReducedMotion(page, `${hash}${hash.includes('?') ? '&' : '?'}lang=en`);
+      await expect(page.locator('html')).toHaveAttribute('lang', 'en');
+      expect(await page.evaluate(findUnmarkedKorean)).toEqual([]);
+      const [before, after] = await page.evaluate(findClippedText);
+      expect(after.filter((words) => !before.includes(words))).toEqual([]);
+      // 200 % and 400 % of a window of 1280×1024.
+      for (const width of [640, 320]) {
+        await page.setViewportSize({ width, height: 0.8 * width });
+        await waitUntilReady(page);
+        expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(width);
+        if (hash !== LESSON) continue;
+        // The slide's own scaling does not undo the browser zoom.
+        expect(
+          await page
+            .locator('.step-text')
+            .evaluate((text: HTMLElement) => text.getBoundingClientRect().width / text.offsetWidth),
+        ).toBe(1);
+        await page.getByRole('button', { name: 'Show me' }).click({ trial: true });
+      }
+      await page.keyboard.press('?');
+      const help = page.getByRole('dialog', { name: 'Keyboard' });
+      expect(await help.evaluate((item) => item.scrollWidth - item.clientWidth)).toBe(0);
+    },
+  );
 }
 
 /**
@@ -396,64 +408,68 @@ test('2.3.3: without motion Explore outlines what has changed, and plays in stil
   expect(second - first).toBeGreaterThanOrEqual(250_000);
 });
 
-for (const [width, height] of isFull
-  ? ([
-      [1920, 1080],
-      [1440, 900],
-      [1024, 768],
-    ] as const)
-  : ([[1920, 1080]] as const))
-  test(`1.4.4: at 200 % of ${width}×${height} sentence, options and buttons are twice as large`, async ({
-    page,
-  }) => {
-    await page.setViewportSize({ width, height });
-    await openWithReducedMotion(page, `${LESSON}&lang=en`);
-    await expect(page.locator('[data-option]').first()).toBeVisible();
-    const getFontSizes = () =>
-      page.locator('.step-text p, .option, .steps .btn, .header h1').evaluateAll((all) =>
-        all.map((item) => {
-          const lesson = item.closest<HTMLElement>('.lesson-page') ?? document.body;
-          const scale = lesson.getBoundingClientRect().width / lesson.offsetWidth;
-          return Number.parseFloat(getComputedStyle(item).fontSize) * Number(scale.toFixed(2));
-        }),
-      );
-    const before = await getFontSizes();
-    // Emulates Chromium's zoom: half the inner size in pixels, and the same outer size.
-    const undo = await page.evaluateHandle(() => {
-      const real = Object.getOwnPropertyDescriptors(window);
-      Object.assign(window, { outerWidth, outerHeight });
-      return () =>
-        void Object.defineProperties(window, {
-          outerWidth: real.outerWidth,
-          outerHeight: real.outerHeight,
-        });
-    });
-    await page.setViewportSize({ width: width / 2, height: height / 2 });
-    await waitUntilReady(page);
-    expect(await getFontSizes()).toEqual(before);
-    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(width / 2);
-    await undo.evaluate((restore) => restore());
-  });
+for (const [width, height] of [
+  [1920, 1080],
+  [1440, 900],
+  [1024, 768],
+] as const)
+  test(
+    `1.4.4: at 200 % of ${width}×${height} sentence, options and buttons are twice as large`,
+    nightlyUnless(width === 1920),
+    async ({ page }) => {
+      await page.setViewportSize({ width, height });
+      await openWithReducedMotion(page, `${LESSON}&lang=en`);
+      await expect(page.locator('[data-option]').first()).toBeVisible();
+      const getFontSizes = () =>
+        page.locator('.step-text p, .option, .steps .btn, .header h1').evaluateAll((all) =>
+          all.map((item) => {
+            const lesson = item.closest<HTMLElement>('.lesson-page') ?? document.body;
+            const scale = lesson.getBoundingClientRect().width / lesson.offsetWidth;
+            return Number.parseFloat(getComputedStyle(item).fontSize) * Number(scale.toFixed(2));
+          }),
+        );
+      const before = await getFontSizes();
+      // Emulates Chromium's zoom: half the inner size in pixels, and the same outer size.
+      const undo = await page.evaluateHandle(() => {
+        const real = Object.getOwnPropertyDescriptors(window);
+        Object.assign(window, { outerWidth, outerHeight });
+        return () =>
+          void Object.defineProperties(window, {
+            outerWidth: real.outerWidth,
+            outerHeight: real.outerHeight,
+          });
+      });
+      await page.setViewportSize({ width: width / 2, height: height / 2 });
+      await waitUntilReady(page);
+      expect(await getFontSizes()).toEqual(before);
+      expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(width / 2);
+      await undo.evaluate((restore) => restore());
+    },
+  );
 
-for (const id of isFull ? pickLessonPerFigure() : ['minority-leader'])
-  test(`1.4.10: at 320 px the options of ${id} do not cover its figure`, async ({ page }) => {
-    await page.setViewportSize({ width: 320, height: 256 });
-    await openWithReducedMotion(page, `#/s/${id}?lang=en`);
-    const asks = page.locator('.track button:has(em)').first();
-    await asks.dispatchEvent('click');
-    await expect(page.locator('[data-spoken]')).toContainText('You can answer');
-    const covered = await page.evaluate(() => {
-      const top = document.querySelector('.options')?.getBoundingClientRect().top ?? 0;
-      return [...document.querySelectorAll('.picture svg :is(text, .body)')]
-        .filter(
-          (item) =>
-            item.checkVisibility({ opacityProperty: true }) &&
-            item.getBoundingClientRect().bottom > top,
-        )
-        .map((item) => item.textContent);
-    });
-    expect(covered).toEqual([]);
-  });
+for (const id of new Set(['minority-leader', ...pickLessonPerFigure()]))
+  test(
+    `1.4.10: at 320 px the options of ${id} do not cover its figure`,
+    nightlyUnless(id === 'minority-leader'),
+    async ({ page }) => {
+      await page.setViewportSize({ width: 320, height: 256 });
+      await openWithReducedMotion(page, `#/s/${id}?lang=en`);
+      const asks = page.locator('.track button:has(em)').first();
+      await asks.dispatchEvent('click');
+      await expect(page.locator('[data-spoken]')).toContainText('You can answer');
+      const covered = await page.evaluate(() => {
+        const top = document.querySelector('.options')?.getBoundingClientRect().top ?? 0;
+        return [...document.querySelectorAll('.picture svg :is(text, .body)')]
+          .filter(
+            (item) =>
+              item.checkVisibility({ opacityProperty: true }) &&
+              item.getBoundingClientRect().bottom > top,
+          )
+          .map((item) => item.textContent);
+      });
+      expect(covered).toEqual([]);
+    },
+  );
 
 test('1.4.10: a phone with a short window shows the sentence and every option at once', async ({
   page,
@@ -473,18 +489,19 @@ test('1.4.10: a phone with a short window shows the sentence and every option at
   expect(await edge('.step-text', 'top')).toBeGreaterThanOrEqual(0);
 });
 
-// Only Kubernetes runs have such panels, and they are slow to compute.
-for (const panel of isFull ? ['scheduler', 'heartbeats'] : [])
-  test(`1.1.1: T shows a generated table for ${panel}, which has none of its own`, async ({
-    page,
-  }) => {
-    await open(page, `#/s/apply-journey?t=20s&p=${panel}&free=1&lang=en`);
-    await press(page, 'Alt+t');
-    const twin = page.locator(`[data-panel="${panel}"] .mark-tables`);
-    await expect(twin.getByRole('rowheader').first()).toBeVisible();
-    await twin.getByRole('button', { name: 'show the picture' }).click();
-    await expect(page.locator('[data-twinned]')).toHaveCount(0);
-  });
+for (const panel of ['scheduler', 'heartbeats'])
+  test(
+    `1.1.1: T shows a generated table for ${panel}, which has none of its own`,
+    nightlyUnless(panel === 'scheduler'),
+    async ({ page }) => {
+      await open(page, `#/s/apply-journey?t=20s&p=${panel}&free=1&lang=en`);
+      await press(page, 'Alt+t');
+      const twin = page.locator(`[data-panel="${panel}"] .mark-tables`);
+      await expect(twin.getByRole('rowheader').first()).toBeVisible();
+      await twin.getByRole('button', { name: 'show the picture' }).click();
+      await expect(page.locator('[data-twinned]')).toHaveCount(0);
+    },
+  );
 
 test('2.3.1: heartbeats that would flash are drawn as a steady bar until the run pauses', async ({
   page,
@@ -540,7 +557,7 @@ function groupStatesByAppearance(): Record<string, string[]> {
 test('1.4.1: marks in different states differ in more than color', async ({ page }) => {
   const states = new Set<string>();
   const divided = '#/s/minority-leader?t=3s&p=raft,network&free=1';
-  for (const hash of isFull ? [divided, '#/s/cap-side-by-side?t=6s&free=1'] : [divided]) {
+  for (const hash of [divided, '#/s/cap-side-by-side?t=6s&free=1']) {
     await open(page, `${hash}&lang=en`);
     await expect(
       page.locator(`#stage svg [data-state${hash === divided ? '="cut"' : ''}]`).first(),
@@ -615,39 +632,46 @@ test.describe('in presentation mode', () => {
   });
 
   for (const hash of EXPLORED)
-    test(`at 1024×768 ${hash} keeps its panel height through questions and branches, and compares two branches`, async ({
-      page,
-    }) => {
-      await page.setViewportSize({ width: 1024, height: 768 });
-      await openWithReducedMotion(page, `${hash.replace(/t=\w+/, 't=1s')}&theme=projector&lang=en`);
-      const height = () => page.locator('#stage').evaluate((stage) => stage.clientHeight);
-      const before = await height();
-      for (
-        let presses = 0;
-        (await page.locator('.question .choices').count()) === 0;
-        presses += 1
-      ) {
-        expect(presses).toBeLessThan(8);
-        await press(page, 'PageDown');
-      }
-      expect(await height()).toBe(before);
-      await press(page, '1');
-      expect(await height()).toBe(before);
-      if (hash === LAB) {
-        await chooseFromMenu(page, 'Break', 'Partition the network', /n1 \| n2 n3 n4 n5/);
-      } else {
-        await page.keyboard.press('/');
-        await page.getByRole('dialog').getByRole('combobox').fill('stop e1');
-        await press(page, 'Enter');
-      }
-      await expect(page.getByTitle('Branches')).toBeVisible();
-      expect(await height()).toBe(before);
-      await press(page, 'Alt+d');
-      await expect(page.locator('.compare')).toHaveAttribute('data-split', 'both');
-      for (const side of ['own', 'other'])
-        await expect(page.locator(`[data-panel][data-side="${side}"] svg`).first()).toBeInViewport({
-          ratio: 0.95,
-        });
-      expect(await height()).toBe(before);
-    });
+    test(
+      `at 1024×768 ${hash} keeps its panel height through questions and branches, and compares two branches`,
+      nightlyUnless(hash === ETCD),
+      async ({ page }) => {
+        await page.setViewportSize({ width: 1024, height: 768 });
+        await openWithReducedMotion(
+          page,
+          `${hash.replace(/t=\w+/, 't=1s')}&theme=projector&lang=en`,
+        );
+        const height = () => page.locator('#stage').evaluate((stage) => stage.clientHeight);
+        const before = await height();
+        for (
+          let presses = 0;
+          (await page.locator('.question .choices').count()) === 0;
+          presses += 1
+        ) {
+          expect(presses).toBeLessThan(8);
+          await press(page, 'PageDown');
+        }
+        expect(await height()).toBe(before);
+        await press(page, '1');
+        expect(await height()).toBe(before);
+        if (hash === LAB) {
+          await chooseFromMenu(page, 'Break', 'Partition the network', /n1 \| n2 n3 n4 n5/);
+        } else {
+          await page.keyboard.press('/');
+          await page.getByRole('dialog').getByRole('combobox').fill('stop e1');
+          await press(page, 'Enter');
+        }
+        await expect(page.getByTitle('Branches')).toBeVisible();
+        expect(await height()).toBe(before);
+        await press(page, 'Alt+d');
+        await expect(page.locator('.compare')).toHaveAttribute('data-split', 'both');
+        for (const side of ['own', 'other'])
+          await expect(
+            page.locator(`[data-panel][data-side="${side}"] svg`).first(),
+          ).toBeInViewport({
+            ratio: 0.95,
+          });
+        expect(await height()).toBe(before);
+      },
+    );
 });

@@ -1,9 +1,8 @@
 import type { Page } from '@playwright/test';
 import { formatLink } from '../../src/protocols/link/link';
 import { BOARD_SCENARIO } from '../support/boardScenario';
+import { nightlyUnless } from '../support/nightly';
 import { expect, expectAccessible, open, snapshot, test } from './support/test';
-
-const FULL = process.env.ORRERY_FULL === '1';
 
 async function openBoard(page: Page, theme: 'light' | 'dark' | 'projector'): Promise<void> {
   const route = { kind: 'custom', document: BOARD_SCENARIO } as const;
@@ -62,23 +61,27 @@ test('the scheduler board explains a decision, by pointer and by keyboard', asyn
   });
 });
 
-for (const theme of FULL ? (['light', 'dark', 'projector'] as const) : [])
-  test(`every view of the board is accessible: ${theme}`, async ({ page }) => {
-    test.slow();
-    await openBoard(page, theme);
-    const views = {
-      Decision: '[data-entity=phase-Filter]',
-      Filters: '.ng-matrix',
-      Topology: '.board-tree',
-      Scoring: '.ng-brief',
-      Profiles: '.board-both',
-    };
-    for (const [name, view] of Object.entries(views)) {
-      await page.getByRole('button', { name, exact: true }).click();
-      await page.locator(view).press('ArrowDown');
-      await expectAccessible(page);
-    }
-  });
+for (const theme of ['light', 'dark', 'projector'] as const)
+  test(
+    `every view of the board is accessible: ${theme}`,
+    nightlyUnless(theme === 'dark'),
+    async ({ page }) => {
+      test.slow();
+      await openBoard(page, theme);
+      const views = {
+        Decision: '[data-entity=phase-Filter]',
+        Filters: '.ng-matrix',
+        Topology: '.board-tree',
+        Scoring: '.ng-brief',
+        Profiles: '.board-both',
+      };
+      for (const [name, view] of Object.entries(views)) {
+        await page.getByRole('button', { name, exact: true }).click();
+        await page.locator(view).press('ArrowDown');
+        await expectAccessible(page);
+      }
+    },
+  );
 
 test('a typed scoring rule survives switching to the queue tab', async ({ page }) => {
   await open(page, '#/s/score?t=10s&free=1&tab=scoring&lang=en');

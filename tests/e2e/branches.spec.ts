@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { formatLink } from '../../src/protocols/link/link';
+import { nightlyUnless } from '../support/nightly';
 import {
   expect,
   expectAccessible,
@@ -342,18 +343,22 @@ for (const [width, height, theme] of [
   [1024, 768, 'projector'],
   [390, 844, 'light'],
 ] as const) {
-  test(`the forms for etcd are accessible at ${width}×${height}, ${theme}`, async ({ page }) => {
-    await page.setViewportSize({ width, height });
-    await open(page, `#/s/minority-leader?t=2.92s&lang=ko&theme=${theme}`);
-    await clickAction(page, 'stop');
-    // All sheets use the same controls, so each theme checks one sheet, and only one theme checks
-    // them all.
-    for (const name of theme === 'dark' ? ['쓰기', '읽기', '멤버', '규칙'] : ['쓰기']) {
-      await page.keyboard.press('Alt+c');
-      await page.getByTitle('뒤로', { exact: true }).click();
-      await page.locator('.cluster-menu').getByRole('button', { name, exact: true }).click();
-      await expectAccessible(page);
-      await page.keyboard.press('Escape');
-    }
-  });
+  test(
+    `the forms for etcd are accessible at ${width}×${height}, ${theme}`,
+    nightlyUnless(theme === 'dark'),
+    async ({ page }) => {
+      await page.setViewportSize({ width, height });
+      await open(page, `#/s/minority-leader?t=2.92s&lang=ko&theme=${theme}`);
+      await clickAction(page, 'stop');
+      // All sheets use the same controls, so each theme checks one sheet, and only one theme checks
+      // them all.
+      for (const name of theme === 'dark' ? ['쓰기', '읽기', '멤버', '규칙'] : ['쓰기']) {
+        await page.keyboard.press('Alt+c');
+        await page.getByTitle('뒤로', { exact: true }).click();
+        await page.locator('.cluster-menu').getByRole('button', { name, exact: true }).click();
+        await expectAccessible(page);
+        await page.keyboard.press('Escape');
+      }
+    },
+  );
 }

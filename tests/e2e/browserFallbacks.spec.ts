@@ -1,6 +1,7 @@
 /** What Safari and iOS need, with their behavior emulated in Chromium, and the scaled layouts. */
 
 import type { Locator } from '@playwright/test';
+import { nightlyUnless } from '../support/nightly';
 import { expect, open, SIZES, test, waitUntilReady } from './support/test';
 
 const LESSON = '#/s/minority-leader?lang=en';
@@ -94,31 +95,33 @@ test.describe('with touch', () => {
   });
 
   for (const { name, width, height } of SIZES)
-    test(`a long press opens the menu of a node without a contextmenu event (${name})`, async ({
-      page,
-    }) => {
-      await page.setViewportSize({ width, height });
-      await open(page, CLUSTER);
-      // The listener for long presses loads with the menus, which a phone hides.
-      await expect(page.locator('.menu > summary[title="Break"]')).toBeAttached();
-      const label = page.locator('.map-drawing [data-entity="kubelet/node-a"] text').first();
-      await label.scrollIntoViewIfNeeded();
-      const node = await getBox(label);
-      const touch = await page.context().newCDPSession(page);
-      const removeListener = await page.evaluateHandle(() => {
-        const swallow = (event: Event) => event.stopImmediatePropagation();
-        document.addEventListener('contextmenu', swallow, true);
-        return () => document.removeEventListener('contextmenu', swallow, true);
-      });
-      await touch.send('Input.dispatchTouchEvent', {
-        type: 'touchStart',
-        touchPoints: [{ x: node.x + 4, y: node.y + 4 }],
-      });
-      const menu = page.locator('[data-menu="kubelet/node-a"]');
-      await expect(menu).toBeVisible();
-      await touch.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
-      await removeListener.evaluate((remove) => remove());
-      await menu.getByRole('button', { name: 'Cordon' }).tap();
-      await expect(page.locator('[data-command]').last()).toContainText('kubectl cordon node-a');
-    });
+    test(
+      `a long press opens the menu of a node without a contextmenu event (${name})`,
+      nightlyUnless(name === 'phone'),
+      async ({ page }) => {
+        await page.setViewportSize({ width, height });
+        await open(page, CLUSTER);
+        // The listener for long presses loads with the menus, which a phone hides.
+        await expect(page.locator('.menu > summary[title="Break"]')).toBeAttached();
+        const label = page.locator('.map-drawing [data-entity="kubelet/node-a"] text').first();
+        await label.scrollIntoViewIfNeeded();
+        const node = await getBox(label);
+        const touch = await page.context().newCDPSession(page);
+        const removeListener = await page.evaluateHandle(() => {
+          const swallow = (event: Event) => event.stopImmediatePropagation();
+          document.addEventListener('contextmenu', swallow, true);
+          return () => document.removeEventListener('contextmenu', swallow, true);
+        });
+        await touch.send('Input.dispatchTouchEvent', {
+          type: 'touchStart',
+          touchPoints: [{ x: node.x + 4, y: node.y + 4 }],
+        });
+        const menu = page.locator('[data-menu="kubelet/node-a"]');
+        await expect(menu).toBeVisible();
+        await touch.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+        await removeListener.evaluate((remove) => remove());
+        await menu.getByRole('button', { name: 'Cordon' }).tap();
+        await expect(page.locator('[data-command]').last()).toContainText('kubectl cordon node-a');
+      },
+    );
 });

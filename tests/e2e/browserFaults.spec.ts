@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { chromium, type Page } from '@playwright/test';
 import { listPagePackages } from '../../tools/build/viteLicenses';
+import { nightlyUnless } from '../support/nightly';
 import {
   enableSaveData,
   expect,
@@ -57,105 +58,102 @@ const FAULTS = {
   },
 };
 
-const isFull = process.env.ORRERY_FULL === '1';
+for (const fault of ['full', 'denied'] as const)
+  test(
+    `when storage is ${fault}, notes, progress and drafts warn, stay in memory, and can be downloaded`,
+    nightlyUnless(fault === 'denied'),
+    async ({ cold: page, context }) => {
+      await enableSaveData(context);
+      await page.emulateMedia({ reducedMotion: 'reduce' });
+      await page.addInitScript(FAULTS[fault]);
+      await page.goto('/?mode=speaker&room=a#/s/minority-leader?lang=en');
+      const note = page.getByRole('textbox', { name: /Your own note/ });
+      await note.fill('Ask the back row.');
+      await expect(page.getByRole('alert')).toHaveText(/storage is full or (blocked|denied)/);
+      await note.press('PageDown');
+      await expect(note).toHaveValue('');
+      await note.fill('Then wait.');
+      await expect(page.getByRole('alert')).toHaveCount(1);
+      await note.press('PageUp');
+      await expect(note).toHaveValue('Ask the back row.');
+      expect(await warnsOnUnload(page)).toBe(true);
+      expect(await downloadText(page, 'Download it')).toBe(
+        '# minority-leader.1\nAsk the back row.\n\n# minority-leader.2\nThen wait.\n',
+      );
+      expect(await warnsOnUnload(page)).toBe(false);
 
-for (const fault of isFull ? (['full', 'denied'] as const) : (['denied'] as const))
-  test(`when storage is ${fault}, notes, progress and drafts warn, stay in memory, and can be downloaded`, async ({
-    cold: page,
-    context,
-  }) => {
-    await enableSaveData(context);
-    await page.emulateMedia({ reducedMotion: 'reduce' });
-    await page.addInitScript(FAULTS[fault]);
-    await page.goto('/?mode=speaker&room=a#/s/minority-leader?lang=en');
-    const note = page.getByRole('textbox', { name: /Your own note/ });
-    await note.fill('Ask the back row.');
-    await expect(page.getByRole('alert')).toHaveText(/storage is full or (blocked|denied)/);
-    await note.press('PageDown');
-    await expect(note).toHaveValue('');
-    await note.fill('Then wait.');
-    await expect(page.getByRole('alert')).toHaveCount(1);
-    await note.press('PageUp');
-    await expect(note).toHaveValue('Ask the back row.');
-    expect(await warnsOnUnload(page)).toBe(true);
-    expect(await downloadText(page, 'Download it')).toBe(
-      '# minority-leader.1\nAsk the back row.\n\n# minority-leader.2\nThen wait.\n',
-    );
-    expect(await warnsOnUnload(page)).toBe(false);
-
-    await open(page, '#/s/minority-leader?step=2&e=8&lang=en');
-    await go(page, '#/');
-    await expect(page.getByRole('alert')).toContainText('last until this page is closed');
-    await go(page, '#/build');
-    await editor(page).press('ControlOrMeta+a');
-    await page.keyboard.insertText('# mine');
-    await expect(page.locator('.bd-alerts')).toHaveText(/^Not saved: my-cluster/);
-    await expect(page.locator('.storage-notice')).toContainText('work is lost');
-    await go(page, '#/');
-    await expect(page.locator('.home-tabs')).toBeVisible();
-    expect(await warnsOnUnload(page)).toBe(true);
-    await go(page, '#/build');
-    expect(await downloadText(page, 'Download')).toBe('# mine');
-  });
-
-if (isFull)
-  test('a scoring rule that cannot be stored shows a warning and survives closing its form', async ({
-    page,
-  }) => {
-    await open(page, '#/s/score?t=10s&free=1&tab=scoring&lang=en');
-    const rule = page.locator('[data-form="scoring"] textarea');
-    const written = await rule.inputValue();
-    await page.evaluate(FAULTS.full);
-    await rule.fill('42');
-    for (const name of ['Queue', 'Scoring'])
-      await page.getByRole('button', { name, exact: true }).click();
-    await expect(rule).toHaveValue('42');
-    await expect(page.getByRole('alert')).toHaveText(/storage is full or (blocked|denied)/);
-    expect(await warnsOnUnload(page)).toBe(true);
-    await rule.fill(written);
-    await expect(page.getByRole('alert')).toHaveCount(0);
-    expect(await warnsOnUnload(page)).toBe(false);
-  });
-
-if (isFull)
-  test("two tabs do not overwrite each other's progress, preferences and drafts", async ({
-    reloading: one,
-  }) => {
-    const other = await one.context().newPage();
-    // This tab gets no storage events, like a tab that the browser has frozen.
-    await other.addInitScript(() =>
-      addEventListener('storage', (event) => event.stopImmediatePropagation()),
-    );
-    await open(other, '#/');
-    await open(one, '#/s/first-election?step=2&e=8');
-    await one.keyboard.press('m');
-    await open(other, '#/s/minority-leader?step=3&e=8');
-    await other.keyboard.press('?');
-    await other.getByRole('switch').click();
-    await open(other, '#/build');
-    await expect(editor(other)).toBeVisible();
-    await open(one, '#/build');
-    const stored = (key: string) =>
-      other.evaluate((name) => localStorage.getItem(name), `orrery.${key}`);
-    for (const [page, text] of [
-      [one, '# one'],
-      [other, '# other'],
-    ] as const) {
+      await open(page, '#/s/minority-leader?step=2&e=8&lang=en');
+      await go(page, '#/');
+      await expect(page.getByRole('alert')).toContainText('last until this page is closed');
+      await go(page, '#/build');
       await editor(page).press('ControlOrMeta+a');
-      await page.keyboard.insertText(text);
-      await expect.poll(() => stored('draft/my-cluster')).toBe(text);
-    }
-    expect(await stored('draft/my-cluster-2')).toBe('# one');
-    expect(JSON.parse((await stored('lessons')) ?? '')).toMatchObject([
-      { lesson: 'first-election', step: 1 },
-      { lesson: 'minority-leader', step: 2 },
-    ]);
-    expect(JSON.parse((await stored('preferences')) ?? '')).toMatchObject({
-      reducedMotion: true,
-      letterKeys: false,
-    });
-    await other.close();
+      await page.keyboard.insertText('# mine');
+      await expect(page.locator('.bd-alerts')).toHaveText(/^Not saved: my-cluster/);
+      await expect(page.locator('.storage-notice')).toContainText('work is lost');
+      await go(page, '#/');
+      await expect(page.locator('.home-tabs')).toBeVisible();
+      expect(await warnsOnUnload(page)).toBe(true);
+      await go(page, '#/build');
+      expect(await downloadText(page, 'Download')).toBe('# mine');
+    },
+  );
+
+test('a scoring rule that cannot be stored shows a warning and survives closing its form', async ({
+  page,
+}) => {
+  await open(page, '#/s/score?t=10s&free=1&tab=scoring&lang=en');
+  const rule = page.locator('[data-form="scoring"] textarea');
+  const written = await rule.inputValue();
+  await page.evaluate(FAULTS.full);
+  await rule.fill('42');
+  for (const name of ['Queue', 'Scoring'])
+    await page.getByRole('button', { name, exact: true }).click();
+  await expect(rule).toHaveValue('42');
+  await expect(page.getByRole('alert')).toHaveText(/storage is full or (blocked|denied)/);
+  expect(await warnsOnUnload(page)).toBe(true);
+  await rule.fill(written);
+  await expect(page.getByRole('alert')).toHaveCount(0);
+  expect(await warnsOnUnload(page)).toBe(false);
+});
+
+test("two tabs do not overwrite each other's progress, preferences and drafts", async ({
+  reloading: one,
+}) => {
+  const other = await one.context().newPage();
+  // This tab gets no storage events, like a tab that the browser has frozen.
+  await other.addInitScript(() =>
+    addEventListener('storage', (event) => event.stopImmediatePropagation()),
+  );
+  await open(other, '#/');
+  await open(one, '#/s/first-election?step=2&e=8');
+  await one.keyboard.press('m');
+  await open(other, '#/s/minority-leader?step=3&e=8');
+  await other.keyboard.press('?');
+  await other.getByRole('switch').click();
+  await open(other, '#/build');
+  await expect(editor(other)).toBeVisible();
+  await open(one, '#/build');
+  const stored = (key: string) =>
+    other.evaluate((name) => localStorage.getItem(name), `orrery.${key}`);
+  for (const [page, text] of [
+    [one, '# one'],
+    [other, '# other'],
+  ] as const) {
+    await editor(page).press('ControlOrMeta+a');
+    await page.keyboard.insertText(text);
+    await expect.poll(() => stored('draft/my-cluster')).toBe(text);
+  }
+  expect(await stored('draft/my-cluster-2')).toBe('# one');
+  expect(JSON.parse((await stored('lessons')) ?? '')).toMatchObject([
+    { lesson: 'first-election', step: 1 },
+    { lesson: 'minority-leader', step: 2 },
+  ]);
+  expect(JSON.parse((await stored('preferences')) ?? '')).toMatchObject({
+    reducedMotion: true,
+    letterKeys: false,
   });
+  await other.close();
+});
 
 function setHidden(page: Page, hidden: boolean): Promise<void> {
   return page.evaluate(async (value) => {
@@ -237,32 +235,31 @@ test('Back restores them also if the URL was written too late for the history', 
   expect(await snapshot(page)).toMatchObject({ at, branch: 'B', playback: 'paused' });
 });
 
-if (isFull)
-  test('Back to a page in the back/forward cache reuses it, and its worker still plays', async ({
-    baseURL,
-    launchOptions,
-  }) => {
-    const browser = await chromium.launch({
-      ...launchOptions,
-      // The headless shell enables the cache only on request.
-      args: [...(launchOptions.args ?? []), '--enable-bfcache'],
-      ignoreDefaultArgs: ['--disable-back-forward-cache'],
-    });
-    try {
-      const context = await browser.newContext({ baseURL: baseURL ?? '' });
-      await enableSaveData(context);
-      const page = await context.newPage();
-      const at = await leaveAndReturn(page);
-      expect(await page.evaluate(() => 'isOld' in window)).toBe(true);
-      const back = await snapshot(page);
-      expect(back).toMatchObject({ branch: 'B', playback: 'paused' });
-      // One frame may have been in flight: at most a tenth of a second at this rate.
-      expect(Math.abs(back.at - at)).toBeLessThanOrEqual(10_000);
-      await play(page);
-    } finally {
-      await browser.close();
-    }
+test('Back to a page in the back/forward cache reuses it, and its worker still plays', async ({
+  baseURL,
+  launchOptions,
+}) => {
+  const browser = await chromium.launch({
+    ...launchOptions,
+    // The headless shell enables the cache only on request.
+    args: [...(launchOptions.args ?? []), '--enable-bfcache'],
+    ignoreDefaultArgs: ['--disable-back-forward-cache'],
   });
+  try {
+    const context = await browser.newContext({ baseURL: baseURL ?? '' });
+    await enableSaveData(context);
+    const page = await context.newPage();
+    const at = await leaveAndReturn(page);
+    expect(await page.evaluate(() => 'isOld' in window)).toBe(true);
+    const back = await snapshot(page);
+    expect(back).toMatchObject({ branch: 'B', playback: 'paused' });
+    // One frame may have been in flight: at most a tenth of a second at this rate.
+    expect(Math.abs(back.at - at)).toBeLessThanOrEqual(10_000);
+    await play(page);
+  } finally {
+    await browser.close();
+  }
+});
 
 test('the licenses of everything bundled are reachable from home and from help', async ({
   page,
@@ -278,7 +275,7 @@ test('the licenses of everything bundled are reachable from home and from help',
   expect(expected.filter((name) => !listed.includes(name))).toEqual([]);
   await dialog.getByText('elkjs', { exact: true }).click();
   await expect(dialog.locator('[open] pre')).toContainText('Eclipse Public License');
-  if (isFull) await expectAccessible(page);
+  await expectAccessible(page);
   await page.keyboard.press('Escape');
   await open(page, '#/?lang=ko');
   await page.keyboard.press('?');

@@ -2,16 +2,9 @@ import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import type { LaneView } from '../../src/sim/consistency/laneView';
 import type { SimEvent } from '../../src/sim/kernel/types';
+import { nightlyUnless } from '../support/nightly';
 import { createShortLabLink } from './support/links';
-import {
-  expect,
-  expectAccessible,
-  loadNodeModel,
-  open,
-  SIZES,
-  sampleSize,
-  test,
-} from './support/test';
+import { expect, expectAccessible, loadNodeModel, open, SIZES, test } from './support/test';
 import { chooseFromMenu, openFold } from './support/workspace';
 
 const ID = 'cap-side-by-side';
@@ -195,7 +188,7 @@ test('a partition from the menu splits all stores at once, and can be healed', a
 for (const { name, width, height } of SIZES) {
   test(
     `the consistency lab is accessible and fits at ${name}`,
-    sampleSize('cap', name),
+    nightlyUnless(name === 'study'),
     async ({ page }) => {
       await page.setViewportSize({ width, height });
       await open(page, `#/s/${ID}?t=22s`);

@@ -1,15 +1,8 @@
 import type { Page } from '@playwright/test';
 import type { NetworkView } from '../../src/sim/network/types';
+import { nightlyUnless } from '../support/nightly';
 import { createShortLabLink } from './support/links';
-import {
-  expect,
-  expectAccessible,
-  getFingerprint,
-  open,
-  SIZES,
-  sampleSize,
-  test,
-} from './support/test';
+import { expect, expectAccessible, getFingerprint, open, SIZES, test } from './support/test';
 import { chooseFromMenu } from './support/workspace';
 
 /** Before any partition. */
@@ -179,7 +172,7 @@ test('a network preset is applied like any other action', async ({ page }) => {
 for (const { name, width, height } of SIZES)
   test(
     `the network of a consistency lab fits and is accessible at ${name}`,
-    sampleSize('consistencyCut', name),
+    nightlyUnless(name === 'projector'),
     async ({ page }) => {
       test.slow();
       await page.setViewportSize({ width, height });

@@ -1,11 +1,11 @@
 import type { Page } from '@playwright/test';
+import { nightlyUnless } from '../support/nightly';
 import {
   expect,
   expectAccessible,
   open,
   SAMPLED_EVENTS,
   SIZES,
-  sampleSize,
   snapshot,
   test,
 } from './support/test';
@@ -119,21 +119,17 @@ test('firing a transition creates a branch, and one that cannot be fired says wh
 });
 
 for (const { name, width, height } of SIZES)
-  test(
-    `a node's card fits at ${name}`,
-    sampleSize('consistencyInspector', name),
-    async ({ page }) => {
-      test.slow();
-      await page.setViewportSize({ width, height });
-      const theme = name === 'projector' ? '&theme=projector' : '';
-      await open(page, `#/s/${ID}?t=12s&free=1${theme}`);
-      await page.locator('.cap-stores [data-entity="lab/etcd/n1"]').dispatchEvent('click');
-      await expect(page.locator(CARD)).toHaveAttribute('data-entity', 'lab/etcd/n1');
-      if (name === 'study') await expect.poll(() => activeStates(page)).toHaveLength(1);
-      if (name !== 'phone') await expectAccessible(page);
-      const wide = await page.evaluate(
-        () => document.documentElement.scrollWidth - window.innerWidth,
-      );
-      expect(wide).toBeLessThanOrEqual(0);
-    },
-  );
+  test(`a node's card fits at ${name}`, nightlyUnless(name === 'study'), async ({ page }) => {
+    test.slow();
+    await page.setViewportSize({ width, height });
+    const theme = name === 'projector' ? '&theme=projector' : '';
+    await open(page, `#/s/${ID}?t=12s&free=1${theme}`);
+    await page.locator('.cap-stores [data-entity="lab/etcd/n1"]').dispatchEvent('click');
+    await expect(page.locator(CARD)).toHaveAttribute('data-entity', 'lab/etcd/n1');
+    if (name === 'study') await expect.poll(() => activeStates(page)).toHaveLength(1);
+    if (name !== 'phone') await expectAccessible(page);
+    const wide = await page.evaluate(
+      () => document.documentElement.scrollWidth - window.innerWidth,
+    );
+    expect(wide).toBeLessThanOrEqual(0);
+  });

@@ -97,7 +97,7 @@ test("etcdctl shows the scenario's commands, watch events, and a refusal", async
   await expect(watch).toHaveText('PUT color green ^C');
   await type(page, 'get a --endpoints e9');
   await expect(page.locator('[data-refused]')).toContainText('there is no member e9');
-  if (process.env.ORRERY_FULL === '1') await expectAccessible(page);
+  await expectAccessible(page);
   await field(page).press('ArrowUp');
   await expect(field(page)).toHaveValue('get a --endpoints e9');
   await field(page).press('Control+l');

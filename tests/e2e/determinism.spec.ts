@@ -1,9 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { build } from 'vite';
 import { parse } from 'yaml';
-import { sampleSweep } from '../support/sampleSweep';
-import { expect, loadNodeModel, test } from './support/test';
+import { nightlyUnless } from '../support/nightly';
+import { expect, test } from './support/test';
 import type { TraceRequest } from './support/traces';
 
 /**
@@ -20,6 +19,7 @@ const worker = `/assets/${readdirSync('dist/assets').find((name) => /^worker-.*\
 
 let blankPage: Page;
 test.beforeAll(async ({ browser, baseURL }) => {
+  const { build } = await import('vite');
   const built = await build({
     configFile: false,
     logLevel: 'silent',
@@ -49,40 +49,26 @@ function hashInBrowser(request: TraceRequest): Promise<string> {
   );
 }
 
-/** Selects one seed for a lab or a whole cluster, and all three in the full run. */
-async function selectSeeds(document: unknown, bySeed: Record<string, string>) {
-  const read = (await loadNodeModel()).readDocument(document);
-  if (!('scenario' in read)) return [];
-  const { cluster, seed: scenarioSeed } = read.scenario;
-  const only = cluster.kube !== null ? 42 : cluster.lab !== null ? scenarioSeed : null;
-  return Object.entries(bySeed).filter(
-    ([seed]) => process.env.ORRERY_FULL === '1' || only === null || Number(seed) === only,
-  );
-}
-
-const sample = sampleSweep('traces', Object.keys(hashes), 6);
+/** One scenario for each kind of cluster: etcd, replicated stores, Kubernetes, and machines. */
+const ONE_OF_EACH_KIND = ['minority-leader', 'cap-side-by-side', 'replicas-heal', 'static-pods'];
+const SEED_IN_CI = '42';
 
 for (const [name, bySeed] of Object.entries(hashes)) {
   // A scenario, or a scenario and one of its own branches.
   const [id = '', branch = 'A'] = name.split(' ');
   const document = () => parse(readFileSync(`public/scenarios/${id}.yaml`, 'utf8'));
 
-  test(`${name}: Chromium's worker produces the same traces as Node`, sample(name), async () => {
-    const seeds = await selectSeeds(document(), bySeed);
-    expect(seeds).not.toHaveLength(0);
-    for (const [seed, hash] of seeds)
-      expect(
-        await hashInBrowser({ document: document(), seed: Number(seed), branch, worker }),
-      ).toBe(hash);
-  });
+  for (const [seed, hash] of Object.entries(bySeed)) {
+    const options = nightlyUnless(ONE_OF_EACH_KIND.includes(id) && seed === SEED_IN_CI);
+    const run = { seed: Number(seed), branch };
 
-  if (['minority-leader', 'first-election'].includes(name))
-    test(`${name}: Chromium's page produces the same traces as Node`, async () => {
-      const seeds = await selectSeeds(document(), bySeed);
-      expect(seeds.map(([seed]) => seed)).toEqual(['1', '7', '42']);
-      for (const [seed, hash] of seeds)
-        expect(
-          await hashInBrowser({ document: document(), seed: Number(seed), branch, worker: null }),
-        ).toBe(hash);
+    test(`${name}, seed ${seed}: Chromium's worker produces Node's trace`, options, async () => {
+      expect(await hashInBrowser({ ...run, document: document(), worker })).toBe(hash);
     });
+
+    if (['minority-leader', 'first-election'].includes(name))
+      test(`${name}, seed ${seed}: Chromium's page produces Node's trace`, options, async () => {
+        expect(await hashInBrowser({ ...run, document: document(), worker: null })).toBe(hash);
+      });
+  }
 }

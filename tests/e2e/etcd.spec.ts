@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { formatLink } from '../../src/protocols/link/link';
+import { nightlyUnless } from '../support/nightly';
 import { STORE_SCENARIO } from './support/storeDocument';
 import {
   expect,
@@ -7,7 +8,6 @@ import {
   loadNodeModel,
   open,
   SIZES,
-  sampleSize,
   snapshot,
   test,
 } from './support/test';
@@ -259,7 +259,7 @@ test('a link can open the etcd panel for any run', async ({ page }) => {
 for (const { name, width, height } of SIZES) {
   test(
     `the etcd browser is accessible and nothing is clipped: ${name}`,
-    sampleSize('etcd', name),
+    nightlyUnless(name === 'projector'),
     async ({ page }) => {
       await page.setViewportSize({ width, height });
       const theme = name === 'projector' ? '&theme=projector' : '';
@@ -280,13 +280,18 @@ for (const { width, height } of [
   { width: 700, height: 400 },
   { width: 400, height: 300 },
 ])
-  test(`every member of the ring is in view at ${width}×${height}`, async ({ page }) => {
-    await page.setViewportSize({ width, height });
-    await open(page, `${height > 400 ? '' : '?mode=embed'}#/s/minority-leader?t=2.92s&free=1`);
-    const members = page.locator('.raft-ring .kit-member');
-    await expect(members).toHaveCount(5);
-    for (const member of await members.all()) await expect(member).toBeInViewport({ ratio: 0.99 });
-  });
+  test(
+    `every member of the ring is in view at ${width}×${height}`,
+    nightlyUnless(width <= 400),
+    async ({ page }) => {
+      await page.setViewportSize({ width, height });
+      await open(page, `${height > 400 ? '' : '?mode=embed'}#/s/minority-leader?t=2.92s&free=1`);
+      const members = page.locator('.raft-ring .kit-member');
+      await expect(members).toHaveCount(5);
+      for (const member of await members.all())
+        await expect(member).toBeInViewport({ ratio: 0.99 });
+    },
+  );
 
 for (const [id, menu, ...names] of [
   ['first-election', 'Break', 'Partition the network', 'e1 e2 |'],

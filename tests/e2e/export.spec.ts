@@ -1,10 +1,11 @@
-/** Handouts, pictures, tables and videos. The full run covers every figure and every panel. */
+/** Handouts, pictures, tables and videos. */
 
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { ALL_FORMATS, BufferSource, EncodedPacketSink, Input } from 'mediabunny';
 import { FIGURES } from '../../src/scenario/figures';
 import { PANELS } from '../../src/scenario/panels';
+import { NIGHTLY, nightlyUnless } from '../support/nightly';
 import {
   expect,
   expectAccessible,
@@ -14,8 +15,6 @@ import {
   test,
   waitUntilReady,
 } from './support/test';
-
-const isFull = process.env.ORRERY_FULL === '1';
 
 async function openExportList(page: Page): Promise<void> {
   if ((await page.locator('html').getAttribute('data-page')) === 'lesson') {
@@ -140,7 +139,7 @@ test('a handout puts answers on the page after their questions, in print and as 
   expect(await printed).toBe(true);
   await expect(page.getByRole('dialog')).toContainText('print dialog');
   // Letter is shorter: the second question and its stills get a page of their own there.
-  for (const [format, pages] of Object.entries(isFull ? { A4: 5, Letter: 6 } : { A4: 5 })) {
+  for (const [format, pages] of Object.entries({ A4: 5, Letter: 6 })) {
     const pdf = (await page.pdf({ format })).toString('latin1');
     expect(pdf.match(/\/Type \/Page\b/g), format).toHaveLength(pages);
   }
@@ -149,8 +148,7 @@ test('a handout puts answers on the page after their questions, in print and as 
 });
 
 test('a video has duration × rate frames, and a GIF lasts as long', async ({ page }) => {
-  // Outside the full run, this uses a step without motion, so only one picture is drawn.
-  await open(page, `#/s/minority-leader?step=${isFull ? 8 : 9}&e=8`);
+  await open(page, '#/s/minority-leader?step=8&e=8');
   await openExportList(page);
   const seconds = await readStatedSeconds(page);
   await expectCompleteVideo(await downloadFile(page, 'Video: WebM'), seconds);
@@ -168,7 +166,7 @@ test('canceling a video keeps the position and the guess', async ({ page }) => {
   await openExportList(page);
   await page.getByLabel('What the video shows').selectOption('1');
   await expect(page.getByRole('dialog')).toContainText('A GIF holds only the first 10 s.');
-  if (isFull) await expectAccessible(page);
+  await expectAccessible(page);
   const getViewState = async () => [
     await snapshot(page),
     await page.locator('.options').textContent(),
@@ -202,23 +200,24 @@ test('Explore is recorded to the end of its run without moving the cursor; witho
   await encoder.evaluate((VideoEncoder) => void Object.assign(window, { VideoEncoder }));
 });
 
-if (isFull)
-  test("the scheduler's scores can be exported while its board is closed", async ({ page }) => {
-    await open(page, '#/s/score?mode=explore&t=30s&p=cluster');
-    await openExportList(page);
-    const [best] = JSON.parse((await downloadFile(page, /^Scheduler: .*JSON$/)).toString());
-    expect(best).toMatchObject({ pod: 'model', node: 'node-1', total: 586, chosen: true });
-    await expect(page.locator('[data-panel="scheduler"]')).toHaveCount(0);
-  });
+test("the scheduler's scores can be exported while its board is closed", async ({ page }) => {
+  await open(page, '#/s/score?mode=explore&t=30s&p=cluster');
+  await openExportList(page);
+  const [best] = JSON.parse((await downloadFile(page, /^Scheduler: .*JSON$/)).toString());
+  expect(best).toMatchObject({ pod: 'model', node: 'node-1', total: 586, chosen: true });
+  await expect(page.locator('[data-panel="scheduler"]')).toHaveCount(0);
+});
 
-if (isFull) {
-  const lessons = pickLessonPerFigure();
-  const readScenario = (id: string) => readFileSync(`public/scenarios/${id}.yaml`, 'utf8');
-  const findLessonWithFigure = (figure: string) =>
-    lessons.find((id) => readScenario(id).includes(`\nfigure: ${figure}\n`));
+const lessons = pickLessonPerFigure();
+const readScenario = (id: string) => readFileSync(`public/scenarios/${id}.yaml`, 'utf8');
+const findLessonWithFigure = (figure: string) =>
+  lessons.find((id) => readScenario(id).includes(`\nfigure: ${figure}\n`));
 
-  for (const { name } of FIGURES.filter((figure) => findLessonWithFigure(figure.name)))
-    test(`the figure ${name} exports a handout, a picture and a table`, async ({ page }) => {
+for (const { name } of FIGURES.filter((figure) => findLessonWithFigure(figure.name)))
+  test(
+    `the figure ${name} exports a handout, a picture and a table`,
+    nightlyUnless(name === 'replicas'),
+    async ({ page }) => {
       await open(page, `#/s/${findLessonWithFigure(name)}?step=2&e=8`);
       await openExportList(page);
       await expectFourFiles(page);
@@ -229,23 +228,27 @@ if (isFull) {
         [],
       );
       expect(file.match(/class="right"/g)?.length).toBe(file.match(/class="question"/g)?.length);
-    });
+    },
+  );
 
-  /** Scenarios for the panels that no lesson's figure leads to, unless a plain cluster will do. */
-  const RUNS: Readonly<Record<string, string>> = {
-    raft: 'minority-leader',
-    network: 'minority-leader',
-    etcd: 'revisions-watch',
-    latency: 'minority-leader',
-    cap: 'cap-side-by-side',
-    reconcile: 'rollout',
-    'cloud-reconcile': 'cloud',
-    provider: 'cloud',
-    attempts: 'rollout',
-    charts: 'rollout',
-  };
-  for (const { name, figure } of PANELS)
-    test(`the panel ${name} exports a picture and a table`, async ({ page }) => {
+/** Scenarios for the panels that no lesson's figure leads to, unless a plain cluster will do. */
+const RUNS: Readonly<Record<string, string>> = {
+  raft: 'minority-leader',
+  network: 'minority-leader',
+  etcd: 'revisions-watch',
+  latency: 'minority-leader',
+  cap: 'cap-side-by-side',
+  reconcile: 'rollout',
+  'cloud-reconcile': 'cloud',
+  provider: 'cloud',
+  attempts: 'rollout',
+  charts: 'rollout',
+};
+for (const { name, figure } of PANELS)
+  test(
+    `the panel ${name} exports a picture and a table`,
+    nightlyUnless(name === 'etcd'),
+    async ({ page }) => {
       await open(
         page,
         `#/s/${RUNS[name] ?? findLessonWithFigure(figure ?? 'replicas')}?mode=explore&free=1&p=${name}`,
@@ -254,9 +257,13 @@ if (isFull) {
       await expect(page.locator(`.panel-space[data-panel="${name}"] > *`).first()).toBeVisible();
       await openExportList(page);
       await expectFourFiles(page);
-    });
+    },
+  );
 
-  test('a whole lesson is one video, and its GIF ends after ten seconds', async ({ page }) => {
+test(
+  'a whole lesson is one video, and its GIF ends after ten seconds',
+  NIGHTLY,
+  async ({ page }) => {
     test.slow();
     await open(page, '#/s/minority-leader');
     await openExportList(page);
@@ -266,17 +273,16 @@ if (isFull) {
     await expectCompleteVideo(await downloadFile(page, 'Video: WebM'), seconds);
     const delays = readGifDelays(await downloadFile(page, 'Video: GIF'));
     expect(delays.reduce((sum, item) => sum + item)).toBe(1000);
-  });
-}
+  },
+);
 
-if (isFull)
-  test('a cluster without pods exports a table with only its header', async ({ page }) => {
-    await open(page, '#/s/playground?lang=en&t=10s&e=13');
-    await openExportList(page);
-    const downloadLines = async (name: RegExp) =>
-      (await downloadFile(page, name)).toString().trim().split('\r\n');
-    expect(await downloadLines(/pods.*: CSV$/i)).toEqual([
-      'namespace,pod,node,phase,ready,cpu requested (cores),memory requested (MiB),priority,image,labels',
-    ]);
-    expect((await downloadLines(/nodes.*: CSV$/i))[1]).toMatch(/^node-a,zone-a,true,0,0,0,\d/);
-  });
+test('a cluster without pods exports a table with only its header', async ({ page }) => {
+  await open(page, '#/s/playground?lang=en&t=10s&e=13');
+  await openExportList(page);
+  const downloadLines = async (name: RegExp) =>
+    (await downloadFile(page, name)).toString().trim().split('\r\n');
+  expect(await downloadLines(/pods.*: CSV$/i)).toEqual([
+    'namespace,pod,node,phase,ready,cpu requested (cores),memory requested (MiB),priority,image,labels',
+  ]);
+  expect((await downloadLines(/nodes.*: CSV$/i))[1]).toMatch(/^node-a,zone-a,true,0,0,0,\d/);
+});

@@ -3,8 +3,7 @@ import type { AddressInfo } from 'node:net';
 import type { Page } from '@playwright/test';
 import { addBroker, BROKER_PATH } from '../../src/cli/start';
 import { FIRST_HOUR, LECTURE_CUTS } from '../../src/features/talk/firstHour';
-import { sampleSweep } from '../support/sampleSweep';
-import { FULL_RUN_ONLY } from '../support/skipping';
+import { NIGHTLY, nightlyUnless } from '../support/nightly';
 import {
   FORWARD,
   isRunningCommand,
@@ -38,15 +37,13 @@ async function expectStep(page: Page, step: string, phase: string): Promise<void
 
 /** Divides a play into tests. One without a chapter plays the whole hour. */
 function listStretches({ lang, watches }: { lang: string; watches: boolean }) {
-  if (ONLY_CHAPTER || process.env.ORRERY_FULL === '1')
-    return [{ chapter: ONLY_CHAPTER, options: {} }];
-  const whole = { chapter: undefined, options: FULL_RUN_ONLY };
-  // With motion, the hour takes a quarter of an hour.
-  if (watches) return [{ chapter: 1, options: {} }, whole];
-  if (lang === 'en') return [{ chapter: undefined, options: {} }];
-  const chapters = FIRST_HOUR.chapters.map((_, i) => i + 1);
-  const sample = sampleSweep('first hour', chapters, 3);
-  return [...chapters.map((chapter) => ({ chapter, options: sample(chapter) })), whole];
+  if (ONLY_CHAPTER || (lang === 'en' && !watches)) return [{ chapter: ONLY_CHAPTER, options: {} }];
+  if (!watches)
+    return [
+      { chapter: 4, options: {} },
+      { chapter: undefined, options: NIGHTLY },
+    ];
+  return FIRST_HOUR.chapters.map((_, i) => ({ chapter: i + 1, options: nightlyUnless(i === 0) }));
 }
 
 test.beforeEach(({ context }) => enableSaveData(context));
@@ -60,7 +57,7 @@ for (const { viewport, ...habits } of PLAYS)
         `${chapter ? `part ${chapter} of ` : ''}the hour ${watches ? 'with motion' : 'in stills'}, in ${lang} at ${viewport.width}x${viewport.height}`,
         options,
         async ({ cold: page }) => {
-          test.setTimeout(watches ? 1_800_000 : 540_000);
+          test.setTimeout(540_000);
           page.setDefaultTimeout(30_000);
           if (!watches) await page.emulateMedia({ reducedMotion: 'reduce' });
           await open(page, `${FIRST_HOUR.link}/${chapter ?? 1}?lang=${lang}`);
@@ -105,17 +102,19 @@ for (const { slide, ...size } of [
   { width: 844, height: 340, slide: 'raft' },
   { width: 683, height: 320, slide: 'outage' },
 ])
-  test(`a low window of ${size.width}x${size.height} has every target in view`, async ({
-    page,
-  }) => {
-    await page.setViewportSize(size);
-    await page.emulateMedia({ reducedMotion: 'reduce' });
-    await open(page, `#/talk/slide/${slide}?lang=en`);
-    const student = new Student(page);
-    await student.playActivity();
-    await student.playActivity();
-    expect(student.problems).toEqual([]);
-  });
+  test(
+    `a low window of ${size.width}x${size.height} has every target in view`,
+    nightlyUnless(slide === 'raft'),
+    async ({ page }) => {
+      await page.setViewportSize(size);
+      await page.emulateMedia({ reducedMotion: 'reduce' });
+      await open(page, `#/talk/slide/${slide}?lang=en`);
+      const student = new Student(page);
+      await student.playActivity();
+      await student.playActivity();
+      expect(student.problems).toEqual([]);
+    },
+  );
 
 test('a wrong touch has its result, and the student goes on, also after a reload', async ({
   reloading: page,

@@ -1,13 +1,11 @@
-/**
- * Measures WCAG 2.3.1. Thirty screenshots take seconds, so these tests are only in the full run.
- */
+/** Measures WCAG 2.3.1. */
 
+import { nightlyUnless } from '../support/nightly';
 import { FLASH_LIMIT, FRAMES, measureFlashingArea } from './support/flashes';
 import { expect, open, pickLessonPerFigure, snapshot, test } from './support/test';
 
 const HIGHEST_RATE = 100;
 
-test.skip(process.env.ORRERY_FULL !== '1', 'only in the full run');
 test.use({ viewport: { width: 1024, height: 768 } });
 
 for (const [side, every, area] of [
@@ -40,22 +38,24 @@ for (const [theme, ids] of [
   ['light', ['stale-read', 'sloppy-quorum']],
 ] as const)
   for (const id of ids)
-    test(`2.3.1: ${id} (${theme}) flashes in less than WCAG's area at the highest rate`, async ({
-      page,
-    }) => {
-      await open(page, `#/s/${id}?t=0s&free=1&theme=${theme}`);
-      // A shorter run is spread over the whole second. The step is not a multiple of the heartbeat
-      // interval, which would look static.
-      const span = Math.min((await snapshot(page)).end.at, HIGHEST_RATE * 1e6) * 0.987;
-      const area = await measureFlashingArea(page, (frame) =>
-        page.evaluate(
-          async (at) => {
-            await window.orrery?.seek({ at });
-            await window.orrery?.settled();
-          },
-          Math.floor((span * frame) / (FRAMES - 1)),
-        ),
-      );
-      test.info().annotations.push({ type: 'flashing pixels', description: String(area) });
-      expect(area).toBeLessThan(FLASH_LIMIT);
-    });
+    test(
+      `2.3.1: ${id} (${theme}) flashes in less than WCAG's area at the highest rate`,
+      nightlyUnless(theme === 'light' && id === 'stale-read'),
+      async ({ page }) => {
+        await open(page, `#/s/${id}?t=0s&free=1&theme=${theme}`);
+        // A shorter run is spread over the whole second. The step is not a multiple of the heartbeat
+        // interval, which would look static.
+        const span = Math.min((await snapshot(page)).end.at, HIGHEST_RATE * 1e6) * 0.987;
+        const area = await measureFlashingArea(page, (frame) =>
+          page.evaluate(
+            async (at) => {
+              await window.orrery?.seek({ at });
+              await window.orrery?.settled();
+            },
+            Math.floor((span * frame) / (FRAMES - 1)),
+          ),
+        );
+        test.info().annotations.push({ type: 'flashing pixels', description: String(area) });
+        expect(area).toBeLessThan(FLASH_LIMIT);
+      },
+    );

@@ -1,18 +1,18 @@
 /** The four live pictures of the home page. */
 
 import type { Locator, Page } from '@playwright/test';
-import { sampleSweep } from '../support/sampleSweep';
+import { nightlyUnless } from '../support/nightly';
 import { enableSaveData, expect, open, test } from './support/test';
 
 type Input = 'mouse' | 'finger' | 'keyboard';
 
 /** Each size once, and each input and language at least once. */
 const VISITS = [
-  { width: 1440, height: 800, input: 'mouse', lang: 'en' },
-  { width: 1366, height: 640, input: 'keyboard', lang: 'ko' },
-  { width: 1024, height: 768, input: 'mouse', lang: 'ko' },
-  { width: 390, height: 664, input: 'finger', lang: 'ko' },
-  { width: 844, height: 340, input: 'finger', lang: 'en' },
+  { width: 1440, height: 800, input: 'mouse', lang: 'en', runsInCi: false },
+  { width: 1366, height: 640, input: 'keyboard', lang: 'ko', runsInCi: true },
+  { width: 1024, height: 768, input: 'mouse', lang: 'ko', runsInCi: false },
+  { width: 390, height: 664, input: 'finger', lang: 'ko', runsInCi: true },
+  { width: 844, height: 340, input: 'finger', lang: 'en', runsInCi: false },
 ] as const;
 
 const JOURNEYS = [
@@ -71,14 +71,8 @@ async function expectWholeFrame(page: Page): Promise<void> {
   expect(overflows).toEqual([0, 0, 0, 0]);
 }
 
-const sample = sampleSweep(
-  'home visits',
-  VISITS.map(({ width }) => width),
-  2,
-);
-
-for (const { width, height, input, lang } of VISITS)
-  test.describe(`at ${width}×${height}, by ${input}, in ${lang}`, sample(width), () => {
+for (const { width, height, input, lang, runsInCi } of VISITS)
+  test.describe(`at ${width}×${height}, by ${input}, in ${lang}`, nightlyUnless(runsInCi), () => {
     test.use({ viewport: { width, height }, hasTouch: input === 'finger' });
 
     test('an election, a stale read and a Pending pod take three gestures at most', async ({

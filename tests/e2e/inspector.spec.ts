@@ -1,11 +1,11 @@
 import type { Page } from '@playwright/test';
+import { nightlyUnless } from '../support/nightly';
 import {
   expect,
   expectAccessible,
   open,
   SAMPLED_EVENTS,
   SIZES,
-  sampleSize,
   snapshot,
   test,
   waitUntilReady,
@@ -188,7 +188,7 @@ test('while the run plays the chart is not queried on every frame', async ({ col
 for (const size of SIZES) {
   test(
     `at ${size.width}×${size.height} nothing of the chart overlaps or is cut off`,
-    sampleSize('inspector', size.name),
+    nightlyUnless(size.name === 'study'),
     async ({ page }) => {
       await page.setViewportSize({ width: size.width, height: size.height });
       const theme = size.name === 'projector' ? '&theme=projector' : '';

@@ -1,9 +1,10 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { load } from 'js-yaml';
-import { sampleSweep } from '../support/sampleSweep';
+import { nightlyUnless } from '../support/nightly';
 import { linkToButtonLesson } from './support/links';
 import { findPageProblems } from './support/pageShapes';
+import { pickByName } from './support/pickByName';
 import {
   expect,
   expectAccessible,
@@ -27,21 +28,16 @@ const LESSONS_WITH_SCENES = readdirSync('public/scenarios')
   .map(({ name }) => name.slice(0, -'.yaml'.length))
   .sort();
 
-const isFull = process.env.ORRERY_FULL === '1';
 const VIEWPORTS = [
   { width: 1366, height: 640, theme: 'light' },
   { width: 390, height: 664, theme: 'light' },
-  ...(isFull
-    ? [
-        { width: 1440, height: 900, theme: 'light' },
-        { width: 1024, height: 768, theme: 'projector' },
-        // Every larger projector is this one, scaled up.
-        { width: 1366, height: 768, theme: 'projector' },
-      ]
-    : []),
+  { width: 1440, height: 900, theme: 'light' },
+  { width: 1024, height: 768, theme: 'projector' },
+  // Every larger projector is this one, scaled up.
+  { width: 1366, height: 768, theme: 'projector' },
 ];
 
-const sample = sampleSweep('lesson walks', LESSONS_WITH_SCENES, 6);
+const WALKS = VIEWPORTS.flatMap((viewport) => ['en', 'ko'].map((lang) => ({ ...viewport, lang })));
 
 // All workers take lessons. One lesson's walks stay in one worker, whose page has its run.
 test.describe(() => {
@@ -51,47 +47,49 @@ test.describe(() => {
 
 function declareWalks(id: string): void {
   test.describe.configure({ mode: 'default' });
-  for (const { width, height, theme } of VIEWPORTS)
-    for (const lang of isFull ? ['en', 'ko'] : [width === 390 ? 'ko' : 'en'])
-      test(
-        `${id} fits at ${width}×${height} in every step, ${lang}, ${theme}`,
-        id === 'first-election' && width === 390 ? SMOKE : sample(id),
-        async ({ page }) => {
-          await page.setViewportSize({ width, height });
-          // With reduced motion each step appears at once. Otherwise a key press would finish the
-          // animation and not advance.
-          await reduceMotion(page);
-          await open(page, `#/s/${id}?lang=${lang}&theme=${theme}`);
-          await expect(page.locator('.picture [data-entity]').first()).toBeAttached();
-          const keys = getStepKeys(id);
-          const { lesson } = load(readFileSync(`public/scenarios/${id}.yaml`, 'utf8'));
-          const minFontSize = theme === 'projector' ? 18 : width < 640 ? 12 : 14;
-          const faults: string[] = [];
-          const heights = new Set<number>();
-          for (let step = 1; ; step += 1) {
-            const key = keys[step - 1] ?? 'PageDown';
-            const awaited =
-              key !== 'PageDown'
-                ? '[data-option]:enabled'
-                : Number(keys[step - 2]) > 0
-                  ? '.option.correct .verdict'
-                  : null;
-            const height = await page.evaluate(waitForStep, { step, awaited, last: keys.length });
-            const place = height === null ? 'end' : `step ${step}`;
-            for (const fault of await findLayoutProblems(page, height === null ? 0 : minFontSize))
-              faults.push(`${place}: ${fault}`);
-            if (height === null) break;
-            expect(step).toBeLessThanOrEqual(20);
-            heights.add(height);
-            await page.keyboard.press(key);
-            if (key !== 'PageDown' && lesson[step]?.gesture)
-              await page.locator('[data-gesture]').click();
-          }
-          if (theme === 'projector' && heights.size > 1)
-            faults.push(`the figure area changes height: ${[...heights]}`);
-          expect(faults).toEqual([]);
-        },
-      );
+  for (const walk of WALKS) {
+    const { width, height, theme, lang } = walk;
+    const runsInCi = walk === pickByName(id, WALKS);
+    test(
+      `${id} fits at ${width}×${height} in every step, ${lang}, ${theme}`,
+      id === 'first-election' && runsInCi ? SMOKE : nightlyUnless(runsInCi),
+      async ({ page }) => {
+        await page.setViewportSize({ width, height });
+        // With reduced motion each step appears at once. Otherwise a key press would finish the
+        // animation and not advance.
+        await reduceMotion(page);
+        await open(page, `#/s/${id}?lang=${lang}&theme=${theme}`);
+        await expect(page.locator('.picture [data-entity]').first()).toBeAttached();
+        const keys = getStepKeys(id);
+        const { lesson } = load(readFileSync(`public/scenarios/${id}.yaml`, 'utf8'));
+        const minFontSize = theme === 'projector' ? 18 : width < 640 ? 12 : 14;
+        const faults: string[] = [];
+        const heights = new Set<number>();
+        for (let step = 1; ; step += 1) {
+          const key = keys[step - 1] ?? 'PageDown';
+          const awaited =
+            key !== 'PageDown'
+              ? '[data-option]:enabled'
+              : Number(keys[step - 2]) > 0
+                ? '.option.correct .verdict'
+                : null;
+          const height = await page.evaluate(waitForStep, { step, awaited, last: keys.length });
+          const place = height === null ? 'end' : `step ${step}`;
+          for (const fault of await findLayoutProblems(page, height === null ? 0 : minFontSize))
+            faults.push(`${place}: ${fault}`);
+          if (height === null) break;
+          expect(step).toBeLessThanOrEqual(20);
+          heights.add(height);
+          await page.keyboard.press(key);
+          if (key !== 'PageDown' && lesson[step]?.gesture)
+            await page.locator('[data-gesture]').click();
+        }
+        if (theme === 'projector' && heights.size > 1)
+          faults.push(`the figure area changes height: ${[...heights]}`);
+        expect(faults).toEqual([]);
+      },
+    );
+  }
 }
 
 /**
@@ -424,26 +422,30 @@ for (const [id, lang, width, height] of [
   ['cluster-components', 'ko', 390, 844],
   ['replicas-heal', 'en', 1024, 768],
 ] as const)
-  test(`the figure of ${id} holds still at ${width}×${height}`, async ({ page }) => {
-    await page.setViewportSize({ width, height });
-    await reduceMotion(page);
-    await open(page, `#/s/${id}?lang=${lang}`);
-    const places = new Set<string>();
-    for (let step = 1; step <= 6; step += 1) {
-      await expect(sentence(page)).toHaveAttribute('data-step', String(step));
-      const drawing = page.locator('.picture svg').first();
-      await expect(drawing).toBeVisible();
-      await page.evaluate(() => document.fonts.ready);
-      // The figure follows the narration's height a frame later.
-      await waitUntilReady(page);
-      places.add(JSON.stringify(await drawing.boundingBox()));
-      const [text, header] = [sentence(page), page.locator('.header')];
-      const [textBox, headerBox] = [await text.boundingBox(), await header.boundingBox()];
-      expect(textBox?.y).toBeGreaterThanOrEqual(Number(headerBox?.height) + 6);
-      await next(page).click();
-    }
-    expect([...places]).toHaveLength(1);
-  });
+  test(
+    `the figure of ${id} holds still at ${width}×${height}`,
+    nightlyUnless(width === 1366),
+    async ({ page }) => {
+      await page.setViewportSize({ width, height });
+      await reduceMotion(page);
+      await open(page, `#/s/${id}?lang=${lang}`);
+      const places = new Set<string>();
+      for (let step = 1; step <= 6; step += 1) {
+        await expect(sentence(page)).toHaveAttribute('data-step', String(step));
+        const drawing = page.locator('.picture svg').first();
+        await expect(drawing).toBeVisible();
+        await page.evaluate(() => document.fonts.ready);
+        // The figure follows the narration's height a frame later.
+        await waitUntilReady(page);
+        places.add(JSON.stringify(await drawing.boundingBox()));
+        const [text, header] = [sentence(page), page.locator('.header')];
+        const [textBox, headerBox] = [await text.boundingBox(), await header.boundingBox()];
+        expect(textBox?.y).toBeGreaterThanOrEqual(Number(headerBox?.height) + 6);
+        await next(page).click();
+      }
+      expect([...places]).toHaveLength(1);
+    },
+  );
 
 test('"In a real cluster" is folded on a phone', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });

@@ -3,8 +3,9 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Locator, Page } from '@playwright/test';
 import { addBroker, BROKER_PATH } from '../../src/cli/start';
-import { sampleSweep } from '../support/sampleSweep';
+import { nightlyUnless } from '../support/nightly';
 import { getLevel as level, playMoves } from './support/level';
+import { pickByName } from './support/pickByName';
 import {
   enableSaveData,
   expect,
@@ -145,31 +146,43 @@ test.describe('on a touch screen', () => {
   const PHONE = { width: 390, height: 664 };
   test.use({ viewport: PHONE, hasTouch: true });
 
-  const sample = sampleSweep(
-    'level drawings',
-    LEVELS.map(({ id }) => id),
-    6,
-  );
-  for (const entry of LEVELS)
+  for (const entry of LEVELS) {
+    const { id, text } = entry;
+    const inputInCi = FIRST_OF_EACH_ROLE.includes(entry)
+      ? 'keyboard'
+      : pickByName(id, ['touch', 'mouse']);
+
     test(
-      `${entry.id} is solved on its drawing, by touch and with the mouse`,
-      sample(entry.id),
+      `${id} is solved on its drawing by touch`,
+      nightlyUnless(inputInCi === 'touch'),
       async ({ page }) => {
-        const solution = await readSolution(entry.text);
-        await page.setViewportSize(PHONE);
-        await openLevel(page, entry.id);
-        await playMoves(page, solution, tapLargeTarget);
+        await openLevel(page, id);
+        await playMoves(page, await readSolution(text), tapLargeTarget);
         await expectRuleAndStartOver(page);
-        if (FIRST_OF_EACH_ROLE.includes(entry)) {
-          await expectAccessible(page);
-          await playMoves(page, solution, pressByKeyboard);
-          await expectRuleAndStartOver(page);
-        }
+      },
+    );
+
+    test(
+      `${id} is solved on its drawing with the mouse`,
+      nightlyUnless(inputInCi === 'mouse'),
+      async ({ page }) => {
         await page.setViewportSize({ width: 1366, height: 640 });
-        await playMoves(page, solution);
+        await openLevel(page, id);
+        await playMoves(page, await readSolution(text));
         await expect(level(page)).toHaveAttribute('data-status', 'solved');
       },
     );
+
+    if (inputInCi === 'keyboard')
+      test(`${id} is accessible, and is solved by keyboard`, async ({ page }) => {
+        await openLevel(page, id);
+        await expectAccessible(page);
+        const solution = await readSolution(text);
+        await playMoves(page, solution, pressByKeyboard);
+        await expectRuleAndStartOver(page);
+        await playMoves(page, solution.slice(0, 1), tapLargeTarget);
+      });
+  }
 });
 
 test('in a talk, a phone votes on the next move, and follows the move that is made', async ({

@@ -38,7 +38,7 @@ test('a typo saved with Vim on a node unfolds into a crash loop, whose log names
   await expect(page.locator('.machine-file')).toContainText('--leader-elects=true');
   await page.locator('g[data-entity="container/cp-1/kube-scheduler"]').press('Enter');
   await expect(page.locator('[data-log]')).toContainText('unknown flag: --leader-elects');
-  if (process.env.ORRERY_FULL === '1') await expectAccessible(page);
+  await expectAccessible(page);
 });
 
 test('Tab indents, a mistake is explained, and nano saves what :q! left unsaved', async ({

@@ -9,7 +9,6 @@ import { expect, open, snapshot, test } from './support/test';
  * page and tests.
  */
 interface LessonDocument {
-  readonly figure?: string;
   readonly cluster?: { readonly lab?: object };
   readonly lesson: readonly { readonly ask?: { readonly kind: string } }[];
 }
@@ -19,12 +18,10 @@ const LESSONS = ['public/scenarios', OLDER]
   .flatMap((folder) => readdirSync(folder).map((name) => `${folder}/${name}`))
   .filter((name) => name.endsWith('.yaml'))
   .sort()
-  .map((name) => ({
-    name,
-    document: parse(readFileSync(name, 'utf8')) as LessonDocument,
-  }))
-  .filter(({ document }) => document.figure === undefined)
-  .map(({ name, document }) => {
+  .map((name) => ({ name, text: readFileSync(name, 'utf8') }))
+  .filter(({ text }) => !/^figure:/m.test(text))
+  .map(({ name, text }) => {
+    const document = parse(text) as LessonDocument;
     const kinds = document.lesson.flatMap(({ ask }) => (ask === undefined ? [] : [ask.kind]));
     if (document.cluster?.lab !== undefined) kinds.push('laboratory');
     const id = name.slice(name.lastIndexOf('/') + 1, -'.yaml'.length);

@@ -1,12 +1,12 @@
 import type { Page } from '@playwright/test';
 import type { NetworkView } from '../../src/sim/network/types';
+import { nightlyUnless } from '../support/nightly';
 import {
   expect,
   expectAccessible,
   getFingerprint,
   open,
   SIZES,
-  sampleSize,
   snapshot,
   test,
   waitUntilReady,
@@ -269,7 +269,7 @@ test('lost messages leave a cross where they were dropped', async ({ page }) => 
 });
 
 for (const size of SIZES) {
-  test.describe(`at ${size.width}×${size.height}`, sampleSize('network', size.name), () => {
+  test.describe(`at ${size.width}×${size.height}`, nightlyUnless(size.name !== 'projector'), () => {
     test.use({
       viewport: { width: size.width, height: size.height },
       hasTouch: size.name === 'phone',

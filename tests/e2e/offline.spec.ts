@@ -1,3 +1,5 @@
+/** The app reloads without a network, and the classroom file runs. Both fetch the whole build. */
+
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -6,7 +8,6 @@ import type { Page } from '@playwright/test';
 import sirv from 'sirv';
 import { createQuestionLink } from './support/links';
 import {
-  enableSaveData,
   expect,
   expectAccessible,
   getFingerprint,
@@ -16,16 +17,6 @@ import {
   waitUntilReady,
 } from './support/test';
 import { chooseFromMenu, openTab } from './support/workspace';
-
-/**
- * Checks that the app reloads without a network and that the classroom file runs. Both fetch the
- * whole build, which is expensive.
- */
-const FULL = process.env.ORRERY_FULL === '1';
-
-async function stepInFullRun(title: string, step: () => Promise<void>): Promise<void> {
-  if (FULL) await test.step(title, step);
-}
 
 /**
  * Serves `dist` under a sub-path with caching disabled. It records the requested paths and can
@@ -133,7 +124,7 @@ test('installed under any path, the app reloads without a network and survives a
     expect(failed).toEqual([]);
   });
 
-  await stepInFullRun('a link preview page redirects to its lesson', async () => {
+  await test.step('a link preview page redirects to its lesson', async () => {
     await page.goto(`${url}s/split-vote/?step=2`);
     await waitUntilReady(page);
     await expect(page).toHaveURL(`${url}#/s/split-vote?step=2`);
@@ -147,7 +138,7 @@ test('installed under any path, the app reloads without a network and survives a
   const version = String(await getVersion(page));
   const notice = page.getByText('A new version is ready.');
 
-  await stepInFullRun('a new version is announced only after the presentation ends', async () => {
+  await test.step('a new version is announced only after the presentation ends', async () => {
     await chooseMenuItem(page, 'Present');
     const readAsNextVersion = (file: string) =>
       readFileSync(`dist/${file}`, 'utf8').replaceAll(version, 'next');
@@ -168,24 +159,21 @@ test('installed under any path, the app reloads without a network and survives a
     await expect(notice).toBeVisible();
   });
 
-  await stepInFullRun(
-    'the new version opens at the same instant, and another tab keeps the old files',
-    async () => {
-      const old = await context.newPage();
-      await old.goto(`${url}#/`);
-      await page.bringToFront();
-      const before = await getFingerprint(page);
-      await Promise.all([page.waitForEvent('load'), page.getByText('Reload here').click()]);
-      await waitUntilReady(page);
-      expect([await getVersion(page), await getFingerprint(page)]).toEqual(['next', before]);
-      await openDialog(page);
-      await expect(page.getByText(/^Ready for offline use/)).toBeVisible();
-      expect([await getVersion(old), await fetchStatus(old, rare)]).toEqual([version, 200]);
-      await old.close();
-      await page.reload();
-      await expect.poll(() => fetchStatus(page, rare)).toBe(404);
-    },
-  );
+  await test.step('the new version opens at the same instant, and another tab keeps the old files', async () => {
+    const old = await context.newPage();
+    await old.goto(`${url}#/`);
+    await page.bringToFront();
+    const before = await getFingerprint(page);
+    await Promise.all([page.waitForEvent('load'), page.getByText('Reload here').click()]);
+    await waitUntilReady(page);
+    expect([await getVersion(page), await getFingerprint(page)]).toEqual(['next', before]);
+    await openDialog(page);
+    await expect(page.getByText(/^Ready for offline use/)).toBeVisible();
+    expect([await getVersion(old), await fetchStatus(old, rare)]).toEqual([version, 200]);
+    await old.close();
+    await page.reload();
+    await expect.poll(() => fetchStatus(page, rare)).toBe(404);
+  });
 
   await test.step('an unknown lab is opened in the version that the server has', async () => {
     site.isUp = true;
@@ -241,7 +229,7 @@ test('the classroom file runs from disk without any request and matches the site
   const served = await getRunHashes(page);
   await openDialog(page);
 
-  await stepInFullRun('the download can be canceled, and reports a failure', async () => {
+  await test.step('the download can be canceled, and reports a failure', async () => {
     const button = (name: string) => page.getByRole('button', { name, exact: true });
     await page.route('**/assets/**', () => undefined);
     await button('Download').click();
@@ -258,7 +246,6 @@ test('the classroom file runs from disk without any request and matches the site
   const address = await download(page, info.outputPath('for class.html'));
 
   const context = await browser.newContext({ offline: true, reducedMotion: 'reduce' });
-  if (!FULL) await enableSaveData(context);
   const unexpected: string[] = [];
   context.on('request', (request) => {
     const url = request.url();
@@ -280,22 +267,19 @@ test('the classroom file runs from disk without any request and matches the site
     )
     .toBeGreaterThan(0);
 
-  await stepInFullRun(
-    'shared links point to the site, and a notice says that phones cannot follow',
-    async () => {
-      await file.getByTitle('More', { exact: true }).click();
-      await file.getByRole('button', { name: 'Share' }).click();
-      await expect(file.locator('.share-url textarea')).toHaveValue(
-        new RegExp(`^${baseURL}/s/node-selector/`),
-      );
-      await file.keyboard.press('Escape');
-      await file.keyboard.press('Shift+S');
-      await expect(file.getByText('Phones cannot follow the classroom file')).toBeVisible();
-      await file.keyboard.press('Escape');
-    },
-  );
+  await test.step('shared links point to the site, and a notice says that phones cannot follow', async () => {
+    await file.getByTitle('More', { exact: true }).click();
+    await file.getByRole('button', { name: 'Share' }).click();
+    await expect(file.locator('.share-url textarea')).toHaveValue(
+      new RegExp(`^${baseURL}/s/node-selector/`),
+    );
+    await file.keyboard.press('Escape');
+    await file.keyboard.press('Shift+S');
+    await expect(file.getByText('Phones cannot follow the classroom file')).toBeVisible();
+    await file.keyboard.press('Escape');
+  });
 
-  await stepInFullRun('the speaker view mirrors and controls the lesson', async () => {
+  await test.step('the speaker view mirrors and controls the lesson', async () => {
     await file.goto(`${address}#/s/node-selector?step=2`);
     await expect(file.locator('.frame-footer .place')).toHaveText(/^2 of/);
     const [speaker] = await Promise.all([context.waitForEvent('page'), file.keyboard.press('s')]);
@@ -306,7 +290,7 @@ test('the classroom file runs from disk without any request and matches the site
     await speaker.close();
   });
 
-  await stepInFullRun('Explore opens, and its console runs kubectl', async () => {
+  await test.step('Explore opens, and its console runs kubectl', async () => {
     await file.keyboard.press('e');
     await waitUntilReady(file);
     await openTab(file, 'Terminal');
@@ -315,7 +299,7 @@ test('the classroom file runs from disk without any request and matches the site
     await expect(file.locator('[data-output]').last()).toContainText('Ready');
   });
 
-  await stepInFullRun('a search runs in its own workers', async () => {
+  await test.step('a search runs in its own workers', async () => {
     await chooseFromMenu(file, 'More', 'Find a run');
     await file.getByRole('dialog').getByRole('button', { name: 'Search', exact: true }).click();
     await file.getByRole('link', { name: 'Open at that instant' }).click({ timeout: 60_000 });
@@ -340,14 +324,14 @@ test('the classroom file runs from disk without any request and matches the site
     expect(refused).toEqual(['connect-src', 'script-src-elem']);
   });
 
-  await stepInFullRun('a truncated file reports that it is incomplete', async () => {
+  await test.step('a truncated file reports that it is incomplete', async () => {
     const cut = info.outputPath('cut.html');
     writeFileSync(cut, readFileSync(new URL(address)).subarray(0, 100_000));
     await file.goto(pathToFileURL(cut).href);
     await expect(file.getByRole('alert')).toContainText('this file is incomplete');
   });
 
-  await stepInFullRun('the file can hold a custom scenario', async () => {
+  await test.step('the file can hold a custom scenario', async () => {
     await open(page, await createQuestionLink());
     await openDialog(page);
     await file.goto(await download(page, info.outputPath('own.html')));

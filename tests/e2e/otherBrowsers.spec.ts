@@ -1,10 +1,11 @@
-/** Journeys in Firefox and WebKitGTK, in the full run only. Screenshots go to test-results. */
+/** Journeys in Firefox and WebKitGTK. Screenshots go to test-results. */
 
 import { readFileSync } from 'node:fs';
 import { expect as baseExpect, test } from '@playwright/test';
+import { NIGHTLY } from '../support/nightly';
 import { Tab } from './support/driverTab';
 import { loadNodeModel } from './support/test';
-import { type Driver, ENGINES, type Engine, findMissingPackages } from './support/webDriver';
+import { type Driver, ENGINES, findMissingPackages } from './support/webDriver';
 
 const hashes: Record<string, Record<string, string>> = JSON.parse(
   readFileSync('tests/unit/scenario/hashes.json', 'utf8'),
@@ -14,15 +15,6 @@ const ESCAPE = '\uE00C';
 const ENTER = '\uE006';
 const ARROW_RIGHT = '\uE014';
 
-function isInstalled(engine: Engine): boolean {
-  const missing = findMissingPackages(engine).join(' ');
-  // Playwright's workers load this file too; one message is enough.
-  if (missing !== '' && process.env.TEST_WORKER_INDEX === undefined)
-    process.stderr.write(`${engine.name} is not tested. To test it: apt-get install ${missing}\n`);
-  return missing === '';
-}
-
-// This file runs last, and would otherwise leave all workers but one idle.
 test.describe.configure({ mode: 'parallel' });
 
 let runningDriver: Driver | undefined;
@@ -49,9 +41,11 @@ const JOURNEYS = {
   'plays a chapter': playChapter,
 };
 
-for (const engine of process.env.ORRERY_FULL === '1' ? ENGINES.filter(isInstalled) : [])
+for (const engine of ENGINES)
   for (const [title, journey] of Object.entries(JOURNEYS))
-    test(`${engine.name} ${title}`, async ({ baseURL }) => {
+    test(`${engine.name} ${title}`, NIGHTLY, async ({ baseURL }) => {
+      const missing = findMissingPackages(engine).join(' ');
+      test.skip(missing !== '', `${engine.name} is not installed (apt-get install ${missing})`);
       test.setTimeout(600_000);
       const driver = await engine.start();
       runningDriver = driver;

@@ -6,6 +6,7 @@
 import { readFileSync } from 'node:fs';
 import type { Browser, Page } from '@playwright/test';
 import { ENGINE } from '../../src/protocols/link/link';
+import { nightlyUnless } from '../support/nightly';
 import {
   enableSaveData,
   expect,
@@ -14,7 +15,6 @@ import {
   loadNodeModel,
   open,
   SIZES,
-  sampleSize,
   snapshot,
   test,
   waitUntilReady,
@@ -283,7 +283,7 @@ test.describe('a fingerprint mismatch', () => {
 for (const { name, width, height } of SIZES) {
   test(
     `the dialogs are accessible in the ${name} layout`,
-    sampleSize('paletteAndSharing', name),
+    nightlyUnless(name === 'study'),
     async ({ page }) => {
       await page.setViewportSize({ width, height });
       const theme = name === 'projector' ? '&theme=projector' : '';

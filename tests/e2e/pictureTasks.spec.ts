@@ -2,16 +2,12 @@
 
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
-import { parse } from 'yaml';
+import { load } from 'js-yaml';
+import { nightlyUnless } from '../support/nightly';
 import { turnDial } from './support/dial';
 import { expect, open, test } from './support/test';
 
-const IS_FULL = process.env.ORRERY_FULL === '1';
-
-/**
- * The tasks of the Raft and the CAP chapter. The full run solves all by mouse, and the first five
- * of each by touch. Any other run solves the second and fifth by mouse, and the first by touch.
- */
+/** The tasks of the Raft and the CAP chapter. */
 const CHAPTERS = [
   `first-election quorum-loss figure-8 break-raft minority-leader own-term disturbing-rejoin
    etcd-backup log-replication replace-member slow-disk split-vote stale-read`,
@@ -31,6 +27,22 @@ const MENU_ITEMS: Readonly<Record<string, RegExp>> = {
   relocate: /region/,
   send: /^Write/,
 };
+
+function readTask(id: string): { draft?: string; solution: (Step | string)[] } {
+  return load(readFileSync(`public/scenarios/${id}.yaml`, 'utf8')).summary.task;
+}
+
+const getControl = (step: Step | string) =>
+  typeof step === 'string' || step.command || step.line ? 'terminal' : step.do;
+
+/** Node proves every task. What the browser adds is the controls with which they are solved. */
+const FIRST_OF_EACH_CONTROL = new Set(
+  new Map(
+    CHAPTERS.flat()
+      .toReversed()
+      .flatMap((id) => readTask(id).solution.map((step) => [getControl(step), id] as const)),
+  ).values(),
+);
 
 const getMember = (page: Page, name = '') =>
   page.locator(`#stage .kit-member[data-entity$="/${name}"]`).first();
@@ -62,11 +74,11 @@ async function perform(page: Page, step: Step, press: Press): Promise<void> {
 }
 
 async function solve(page: Page, id: string, press: Press): Promise<void> {
-  const { task } = parse(readFileSync(`public/scenarios/${id}.yaml`, 'utf8')).summary;
+  const task = readTask(id);
   expect(task.draft).toBeUndefined();
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await open(page, `#/lab/${id}?lang=en`);
-  for (const [i, step] of (task.solution as (Step | string)[]).entries()) {
+  for (const [i, step] of task.solution.entries()) {
     await perform(page, typeof step === 'string' ? { line: step } : step, press);
     await expect(page.locator('.tty-entry').nth(i)).toBeAttached();
   }
@@ -76,8 +88,10 @@ async function solve(page: Page, id: string, press: Press): Promise<void> {
 test.describe('on a laptop', () => {
   test.use({ viewport: { width: 1366, height: 768 } });
 
-  for (const id of CHAPTERS.flatMap((ids) => (IS_FULL ? ids : [ids[1] ?? '', ids[4] ?? ''])))
-    test(`${id} is solved by mouse`, ({ page }) => solve(page, id, (target) => target.click()));
+  for (const id of CHAPTERS.flat())
+    test(`${id} is solved by mouse`, nightlyUnless(FIRST_OF_EACH_CONTROL.has(id)), ({ page }) =>
+      solve(page, id, (target) => target.click()),
+    );
 
   test('cap-dynamodb is solved by keyboard', ({ page }) =>
     solve(page, 'cap-dynamodb', (target) => target.press('Space')));
@@ -113,6 +127,8 @@ test.describe('on a laptop', () => {
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
 
-  for (const id of CHAPTERS.flatMap((ids) => ids.slice(0, IS_FULL ? 5 : 1)))
-    test(`${id} is solved by touch`, ({ page }) => solve(page, id, (target) => target.tap()));
+  for (const id of CHAPTERS.flatMap((ids) => ids.slice(0, 5)))
+    test(`${id} is solved by touch`, nightlyUnless(id === 'cap-side-by-side'), ({ page }) =>
+      solve(page, id, (target) => target.tap()),
+    );
 });

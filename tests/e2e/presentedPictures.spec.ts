@@ -1,5 +1,6 @@
 /** The home page's pictures on a small projector. */
 
+import { nightlyUnless } from '../support/nightly';
 import { expect, open, test } from './support/test';
 
 const MIN_FONT_PIXELS = 18;
@@ -29,23 +30,28 @@ function listSmallTexts(minPixels: number): string[] {
 test.use({ viewport: { width: 1024, height: 768 } });
 
 for (const lang of ['en', 'ko'])
-  test(`no text is under 18 px at any sentence of a story, in ${lang}`, async ({ page }) => {
-    await page.emulateMedia({ reducedMotion: 'reduce' });
-    const smallTexts = new Set<string>();
-    async function measure(): Promise<void> {
-      for (const text of await page.evaluate(listSmallTexts, MIN_FONT_PIXELS)) smallTexts.add(text);
-    }
-    async function step(outcome: string): Promise<string | null> {
-      await page.locator('#stage').press('ArrowRight');
-      const isDone = await page.locator(`[data-try="${outcome}"]`).getAttribute('data-done');
-      await measure();
-      return isDone;
-    }
-    for (const { picture, handles, outcome } of STORIES) {
-      await open(page, `#/s/${picture}?theme=projector&lang=${lang}`);
-      await measure();
-      for (const key of handles) await page.locator(`[data-handle="${key}"]`).click();
-      await expect.poll(() => step(outcome), { intervals: [50], timeout: 20_000 }).toBe('true');
-    }
-    expect([...smallTexts]).toEqual([]);
-  });
+  test(
+    `no text is under 18 px at any sentence of a story, in ${lang}`,
+    nightlyUnless(lang === 'en'),
+    async ({ page }) => {
+      await page.emulateMedia({ reducedMotion: 'reduce' });
+      const smallTexts = new Set<string>();
+      async function measure(): Promise<void> {
+        for (const text of await page.evaluate(listSmallTexts, MIN_FONT_PIXELS))
+          smallTexts.add(text);
+      }
+      async function step(outcome: string): Promise<string | null> {
+        await page.locator('#stage').press('ArrowRight');
+        const isDone = await page.locator(`[data-try="${outcome}"]`).getAttribute('data-done');
+        await measure();
+        return isDone;
+      }
+      for (const { picture, handles, outcome } of STORIES) {
+        await open(page, `#/s/${picture}?theme=projector&lang=${lang}`);
+        await measure();
+        for (const key of handles) await page.locator(`[data-handle="${key}"]`).click();
+        await expect.poll(() => step(outcome), { intervals: [50], timeout: 20_000 }).toBe('true');
+      }
+      expect([...smallTexts]).toEqual([]);
+    },
+  );

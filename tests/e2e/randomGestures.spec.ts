@@ -1,10 +1,14 @@
 import type { Page } from '@playwright/test';
-import { sampleSweep } from '../support/sampleSweep';
+import { nightlyUnless } from '../support/nightly';
+import { getSeed } from '../support/seeds';
 import { expect, getTraceFingerprint, open, snapshot, test } from './support/test';
 
-const IS_FULL = process.env.ORRERY_FULL === '1';
-const GESTURES = IS_FULL ? 300 : 15;
-const SEED = Number(process.env.ORRERY_SEED ?? 1);
+/** Unless the gestures overlap, the seed decides the moment of each. */
+const PLAYS = [
+  { count: 15, overlaps: false },
+  { count: 300, overlaps: true },
+];
+const SEED = getSeed();
 
 function createRandom(seed: number) {
   let state = seed;
@@ -53,33 +57,32 @@ function countActions(page: Page): Promise<number> {
 }
 
 const PICTURES = ['cluster', 'election', 'partition', 'placement'];
-const sample = sampleSweep('gestures', PICTURES, 2);
 
 for (const picture of PICTURES)
-  test(
-    `random gestures on try-${picture} give no error, and their link replays alike`,
-    sample(picture),
-    async ({ page, cold }) => {
-      test.slow(IS_FULL);
-      const random = createRandom(SEED);
-      await open(page, `#/s/try-${picture}`);
-      await page.evaluate(() => window.orrery?.seek('poster'));
-      for (let i = 0; i < GESTURES; i += 1) {
-        const { at } = await snapshot(page);
-        await makeGesture(page, random);
-        // Waits and rewinds, which would take too long in real time.
-        const isJump = random() < 0.15;
-        const micros = Math.round(isJump ? (random() - 0.1) * 8e6 : random() * 0.2e6);
-        // The seed decides every moment, except in the full run, whose gestures overlap.
-        if (isJump || !IS_FULL) await seek(page, { at: Math.max(1e6, at + micros) });
-      }
-      await seek(page, 'end');
-      await expect(page.locator('.panel-failed')).toHaveCount(0);
-      expect(await countActions(page)).toBeGreaterThan(GESTURES / 5);
-      const fingerprint = await getTraceFingerprint(page);
-      await expect(page).toHaveURL(new RegExp(`h=${fingerprint}`));
-      await open(cold, new URL(page.url()).hash);
-      expect(await getTraceFingerprint(cold)).toBe(fingerprint);
-      expect(await countActions(cold)).toBe(await countActions(page));
-    },
-  );
+  for (const { count, overlaps } of PLAYS)
+    test(
+      `${count} random gestures on try-${picture} give no error, and their link replays alike`,
+      nightlyUnless(!overlaps),
+      async ({ page, cold }) => {
+        test.slow(overlaps);
+        const random = createRandom(SEED);
+        await open(page, `#/s/try-${picture}`);
+        await page.evaluate(() => window.orrery?.seek('poster'));
+        for (let i = 0; i < count; i += 1) {
+          const { at } = await snapshot(page);
+          await makeGesture(page, random);
+          // Waits and rewinds, which would take too long in real time.
+          const isJump = random() < 0.15;
+          const micros = Math.round(isJump ? (random() - 0.1) * 8e6 : random() * 0.2e6);
+          if (isJump || !overlaps) await seek(page, { at: Math.max(1e6, at + micros) });
+        }
+        await seek(page, 'end');
+        await expect(page.locator('.panel-failed')).toHaveCount(0);
+        expect(await countActions(page)).toBeGreaterThan(count / 5);
+        const fingerprint = await getTraceFingerprint(page);
+        await expect(page).toHaveURL(new RegExp(`h=${fingerprint}`));
+        await open(cold, new URL(page.url()).hash);
+        expect(await getTraceFingerprint(cold)).toBe(fingerprint);
+        expect(await countActions(cold)).toBe(await countActions(page));
+      },
+    );

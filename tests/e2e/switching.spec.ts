@@ -3,10 +3,8 @@
 import type { Page } from '@playwright/test';
 import type { WorkerRequest } from '../../src/player/wire';
 import { randomUint32 } from '../../src/sim/kernel/random';
+import { listSeeds } from '../support/seeds';
 import { enableSaveData, expect, open, test, waitUntilReady } from './support/test';
-
-const FIRST_SEED = Number(process.env.ORRERY_SEED ?? 1);
-const SEED_COUNT = process.env.ORRERY_FULL === '1' ? 8 : 1;
 
 /** The first of each pair needs code that the second does not, so it can be overtaken. */
 const LABS = ['#/lab/crashing-scheduler', '#/lab/first-deployment'];
@@ -53,7 +51,7 @@ async function expectOpen(page: Page, hash: string): Promise<void> {
   expect(page.url()).toContain(hash);
 }
 
-for (let seed = FIRST_SEED; seed < FIRST_SEED + SEED_COUNT; seed += 1)
+for (const seed of listSeeds(1))
   for (const [slow = '', last = ''] of [LABS, RUNS])
     test(`${last} opens when it is chosen last, with seed ${seed}`, async ({ cold: page }) => {
       let drawCount = 0;

@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test';
+import { nightlyUnless } from '../support/nightly';
 import { createQuestionLink, encodeSampleActions } from './support/links';
 import { expect, expectAccessible, open, snapshot, test, waitUntilReady } from './support/test';
 import { openTab } from './support/workspace';
@@ -293,24 +294,28 @@ for (const [name, size, theme] of [
   ['projector', { width: 1024, height: 768 }, '&theme=projector'],
   ['phone', { width: 390, height: 844 }, '&theme=dark&lang=ko'],
 ] as const) {
-  test.describe(`in the ${name} layout, bookmarks and conditions`, () => {
-    test.use({ viewport: size });
-    test('can be reached and are accessible', async ({ page }) => {
-      await open(
-        page,
-        `#/s/minority-leader?t=2.5s&m=1s,2s${theme}&a=${await encodeSampleActions()}`,
-      );
-      if (name === 'phone') {
-        await page.getByRole('tab', { name: '활동' }).click();
-        await page.getByRole('button', { name: '책갈피와 멈출 조건' }).click();
-      } else await page.keyboard.press('Alt+Shift+B');
-      await expect(page.getByRole('dialog')).toBeVisible();
-      await expect(flags(page).filter({ visible: true })).toHaveCount(name === 'phone' ? 0 : 2);
-      await expectAccessible(page);
-      const wide = await page.evaluate(
-        () => document.documentElement.scrollWidth > window.innerWidth,
-      );
-      expect(wide).toBe(false);
-    });
-  });
+  test.describe(
+    `in the ${name} layout, bookmarks and conditions`,
+    nightlyUnless(name !== 'projector'),
+    () => {
+      test.use({ viewport: size });
+      test('can be reached and are accessible', async ({ page }) => {
+        await open(
+          page,
+          `#/s/minority-leader?t=2.5s&m=1s,2s${theme}&a=${await encodeSampleActions()}`,
+        );
+        if (name === 'phone') {
+          await page.getByRole('tab', { name: '활동' }).click();
+          await page.getByRole('button', { name: '책갈피와 멈출 조건' }).click();
+        } else await page.keyboard.press('Alt+Shift+B');
+        await expect(page.getByRole('dialog')).toBeVisible();
+        await expect(flags(page).filter({ visible: true })).toHaveCount(name === 'phone' ? 0 : 2);
+        await expectAccessible(page);
+        const wide = await page.evaluate(
+          () => document.documentElement.scrollWidth > window.innerWidth,
+        );
+        expect(wide).toBe(false);
+      });
+    },
+  );
 }

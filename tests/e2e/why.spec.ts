@@ -33,7 +33,7 @@ test('a failed command leads back to the edit, and a branch without that edit is
   await expect(page.locator('.map-drawing')).toContainText('+ https://127.0.0.1:2380');
   await discs.last().press('Enter');
   await expect(links.last()).toBeFocused();
-  if (process.env.ORRERY_FULL === '1') await expectAccessible(page);
+  await expectAccessible(page);
 
   await links.last().locator('.cause-evidence').click();
   await expect(prompt(page)).toHaveValue(/^ssh controlplane /);

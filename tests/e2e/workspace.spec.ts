@@ -1,3 +1,4 @@
+import { nightlyUnless } from '../support/nightly';
 import {
   expect,
   expectAccessible,
@@ -16,7 +17,7 @@ import { chooseFromMenu, openTab } from './support/workspace';
 const LINKS = ['minority-leader?t=2.92s', 'first-election?t=0.912s'];
 
 for (const size of SIZES) {
-  test.describe(`at ${size.width}×${size.height}`, () => {
+  test.describe(`at ${size.width}×${size.height}`, nightlyUnless(size.name === 'study'), () => {
     test.use({ viewport: { width: size.width, height: size.height } });
     const theme = size.name === 'projector' ? '&theme=projector' : '';
 

@@ -10,13 +10,8 @@ import {
   type Page,
 } from '@playwright/test';
 import type Axe from 'axe-core';
-import { sampleSweep } from '../../support/sampleSweep';
-import type { SkipOptions } from '../../support/skipping';
-import { findSkipReason } from './longJourneys';
 
 interface PageFixtures {
-  /** Skips a long journey that is not in the sample, before any page opens. */
-  readonly sampling: undefined;
   /** `test.use({ lanesOpen: true })` starts `page` and `reloading` with the timeline's lanes. */
   readonly lanesOpen: boolean;
   /** A page that is already loaded and has been reset since the previous test. See `WarmPage`. */
@@ -28,15 +23,6 @@ interface PageFixtures {
 }
 
 export const test = base.extend<PageFixtures, { warm: WarmPage }>({
-  sampling: [
-    // biome-ignore lint/correctness/noEmptyPattern: Playwright reads the needed fixtures from it.
-    async ({}, use, testInfo) => {
-      const reason = findSkipReason(testInfo.titlePath);
-      testInfo.skip(reason !== null, reason ?? '');
-      await use(undefined);
-    },
-    { auto: true },
-  ],
   lanesOpen: [false, { option: true }],
   warm: [
     async ({ browser }, use) => {
@@ -176,12 +162,6 @@ export const SIZES = [
   { name: 'phone', width: 390, height: 844 },
 ] as const;
 
-/** Returns test options that play a screen at one of the three `SIZES`. */
-export function sampleSize(screen: string, sizeName: string): SkipOptions {
-  const names: string[] = SIZES.map(({ name }) => name);
-  return sampleSweep(screen, names, names.length)(sizeName);
-}
-
 /**
  * Waits for the test hooks. Scripts load after the document, so a freshly loaded page may not have
  * them yet.
@@ -260,7 +240,7 @@ export function pickLessonPerFigure(): readonly string[] {
 }
 
 /** The number of events at which a chart is compared with its state machine. */
-export const SAMPLED_EVENTS = process.env.ORRERY_FULL === '1' ? 30 : 10;
+export const SAMPLED_EVENTS = 10;
 
 const WCAG_TAGS = ['wcag2a', 'wcag2aa', 'wcag21aa', 'wcag22aa'];
 
