@@ -7,6 +7,7 @@ import { licensesPlugins } from './tools/build/viteLicenses.ts';
 import { notFoundPlugin } from './tools/build/viteNotFound.ts';
 import { offlinePlugin } from './tools/build/viteOffline.ts';
 import { precomputePlugin } from './tools/build/vitePrecompute.ts';
+import { publicFilesPlugin } from './tools/build/vitePublicFiles.ts';
 import { scenarioPlugins } from './tools/build/viteScenarios.ts';
 import { workerEntryPlugin } from './tools/build/viteWorkerEntry.ts';
 
@@ -86,6 +87,7 @@ export default defineConfig({
     data,
     engine12.link,
     engine12.copy,
+    publicFilesPlugin(),
     notFoundPlugin(),
     licenses.page,
     contentSecurityPolicy(),
