@@ -63,6 +63,7 @@ class SlowFirstSequencer extends BaseSequencer {
 }
 
 const sharedOptions = {
+  setupFiles: ['tests/setup/rotation.ts', 'tests/setup/properties.ts'],
   // The files of a worker share loaded modules, optimized code and cached runs.
   isolate: false,
   execArgv: [
@@ -93,7 +94,7 @@ export default defineConfig({
           ...sharedOptions,
           name: 'node',
           include: SHARING_FILES.filter((file) => !DOM_FILES.includes(file)),
-          setupFiles: ['tests/setup/properties.ts', 'tests/setup/determinismGuard.ts'],
+          setupFiles: [...sharedOptions.setupFiles, 'tests/setup/determinismGuard.ts'],
         },
       },
       {
@@ -101,7 +102,6 @@ export default defineConfig({
           ...sharedOptions,
           name: 'dom',
           include: DOM_FILES,
-          setupFiles: ['tests/setup/properties.ts'],
         },
       },
       { test: { ...sharedOptions, name: 'isolated', include: ISOLATED_FILES, isolate: true } },

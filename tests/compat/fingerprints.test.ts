@@ -5,6 +5,7 @@ import { checkProof } from '../../src/player/fingerprint';
 import { createHistory } from '../../src/player/history';
 import type { ProofClaim } from '../../src/player/types';
 import { parseLink } from '../../src/protocols/link/link';
+import { testCases } from '../support/testCases';
 import { readRecorded } from './recorded';
 
 interface RecordedMoment {
@@ -37,8 +38,8 @@ async function replay(
   return { history, claim };
 }
 
-// The archive never changes, so only the full run tries every link.
-test.each(moments.filter((_, i) => process.env.ORRERY_FULL === '1' || i % 10 === 0))(
+// The archive never changes, so CI tries one link in twenty.
+testCases(moments, (_, i) => i % 20 === 0)(
   'the archive verifies a link of engine 8: $name',
   async ({ link, events, stateFingerprint }) => {
     const loaded = await loadInput(

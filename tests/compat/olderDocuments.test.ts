@@ -1,13 +1,14 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { loadInput } from '../../src/cli/input';
 import { collectRunWarnings } from '../../src/features/notices/collectWarnings';
 import { readDocument } from '../../src/scenario/read';
+import { testCases } from '../support/testCases';
 import { runScript } from './commandLine';
 import { ENGINE_2, linkToDocument, readDocumentFile } from './engine2';
 import { openLink } from './page';
 
-const IS_FULL = process.env.ORRERY_FULL === '1';
 const FIGURE_8 = 'public/archive/figure-8.yaml';
 const simulateDocument = (document: object, ...args: string[]) =>
   runScript('sim', ['-', ...args], Buffer.from(JSON.stringify(document)));
@@ -32,17 +33,18 @@ test('the documents of engine 2 are unchanged', () => {
     expect(createHash('sha256').update(readFileSync(file)).digest('hex'), file).toBe(sha256);
 });
 
-// Outside the full run, this checks the documents that need a migration or once got a false warning.
-test.each(
-  ENGINE_2.documents.filter(
-    ({ file }) => IS_FULL || /figure-8|minority-leader|v1-2026|v1-questions/.test(file),
-  ),
+test.each(ENGINE_2.documents)('$file is read', async ({ file }) => {
+  expect(await loadInput(file, { seed: null, until: null })).toHaveProperty('input');
+});
+
+// CI replays the documents that need a migration or once got a false warning.
+testCases(ENGINE_2.documents, ({ file }) =>
+  /figure-8|minority-leader|v1-2026|v1-questions/.test(file),
 )(
   '$file passes without a warning and has its old answers',
   async ({ file, end, expectations, answers }) => {
     const document = readDocumentFile(file);
-    const links = [await linkToDocument(document, { engine: '2' })];
-    if (IS_FULL || file === FIGURE_8) links.push(await linkToDocument(document));
+    const links = [await linkToDocument(document, { engine: '2' }), await linkToDocument(document)];
     for (const source of [file, ...links]) {
       const { exit, stdout, stderr } = await runScript('sim', [source, '--json']);
       expect([exit, stderr]).toEqual([0, '']);

@@ -6,11 +6,11 @@ import { encodePayload, parseLink } from '../../src/protocols/link/link';
 import { listNumberedSteps } from '../../src/protocols/link/stepIds';
 import { ARCHIVED_STEP_COUNTS } from '../../src/scenario/archive';
 import { createTestLibrary } from '../support/testApp';
+import { testCases } from '../support/testCases';
 import { runScript } from './commandLine';
 import { ENGINE_2, readDocumentFile } from './engine2';
 import { followLink, openLink } from './page';
 
-const IS_FULL = process.env.ORRERY_FULL === '1';
 const library = createTestLibrary(...ARCHIVED_STEP_COUNTS.keys());
 const resolve = async (hash: string) => resolveLink(await parseLink(hash), hash, library);
 const ARCHIVED = { kind: 'version', note: { reason: 'archivedLesson' }, also: null };
@@ -33,9 +33,14 @@ test('the archive has every lesson of engine 2', () => {
   expect(new Map(lessons.map(({ id, stops }) => [id, stops.length]))).toEqual(ARCHIVED_STEP_COUNTS);
 });
 
-test.each(lessons)('every old step of $id opens, or is one click away', async ({ id, stops }) => {
-  // Each link parses the archived lesson again, so only the full run tries more than the last step.
-  for (const step of stops.map((_, i) => i + 1).slice(IS_FULL ? 0 : -1)) {
+const oldSteps = lessons.flatMap(({ id, stops }) =>
+  stops.map((_, i) => ({ id, step: i + 1, isLast: i === stops.length - 1 })),
+);
+
+// Each link parses the archived lesson again, so CI tries only the last step.
+testCases(oldSteps, ({ isLast }) => isLast)(
+  'the old step $step of $id opens, or is one click away',
+  async ({ id, step }) => {
     let resolution = await resolve(`#/s/${id}?step=${step}&lang=ko`);
     if (step <= listNumberedSteps(id).length) {
       const otherLink = `#/s/${id}?step=${step}&lang=ko&e=2`;
@@ -53,8 +58,8 @@ test.each(lessons)('every old step of $id opens, or is one click away', async ({
         moment: { lessonStep: step - 1 },
       },
     });
-  }
-});
+  },
+);
 
 test.each(lessons)('a plain link opens the current lesson $id', async ({ id }) => {
   expect((await resolve(`#/s/${id}`)).place).toMatchObject({
@@ -105,20 +110,21 @@ test('a time, client or action that only the archived lesson has opens it', asyn
   expect((await resolve('#/s/figure-8?t=99s')).place.notice?.kind).toBe('adjusted');
 });
 
-test.each(
-  ENGINE_2.links.filter(({ name, link }) => link.includes('&e=2') && (IS_FULL || name !== 'lab')),
-)('the link "$name" opens at its time with its branches, and says so', async (recorded) => {
-  const { run, instant, branches, comparedBranch, notice } = await open(recorded.link);
-  expect(recorded).toMatchObject({
-    scenario: run?.input.scenario.id,
-    seed: run?.input.seed,
-    at: instant.at,
-    branch: branches.current,
-    actions: branches.list.map(({ actions }) => actions.length),
-    beside: comparedBranch?.name ?? null,
-  });
-  expect(notice).toMatchObject({ kind: 'version', also: null });
-});
+test.each(ENGINE_2.links.filter(({ link }) => link.includes('&e=2')))(
+  'the link "$name" opens at its time with its branches, and says so',
+  async (recorded) => {
+    const { run, instant, branches, comparedBranch, notice } = await open(recorded.link);
+    expect(recorded).toMatchObject({
+      scenario: run?.input.scenario.id,
+      seed: run?.input.seed,
+      at: instant.at,
+      branch: branches.current,
+      actions: branches.list.map(({ actions }) => actions.length),
+      beside: comparedBranch?.name ?? null,
+    });
+    expect(notice).toMatchObject({ kind: 'version', also: null });
+  },
+);
 
 const [eventLink] = await followLink('#/s/first-election?k=40');
 const { t } = (await parseLink(eventLink)).link.view;

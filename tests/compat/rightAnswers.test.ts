@@ -4,17 +4,15 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { loadShippedLab } from '../../src/cli/grade';
 import { readStoredRevisions } from '../../src/cli/olderInput';
-import { createLabChecker, type LabChecker } from '../../src/scenario/labs/checker';
+import { createLabChecker } from '../../src/scenario/labs/checker';
 import { withSeed } from '../../src/scenario/labs/seeds';
 import { markOlderWork } from '../../src/scenario/migration/startEngines';
-import { packActions } from '../../src/scenario/packBranches';
 import { findRevision, toStoredRevision } from '../../src/scenario/revisions';
 import { unpackActions } from '../../src/scenario/unpackBranches';
 import { memoizeByText } from '../../src/sim/kernel/memoize';
+import { nightlyUnless } from '../support/nightly';
 import { parseScenarioOnce } from '../support/parsedScenarios';
 import { readValid } from '../support/personalLabs';
-import { sampleLabProof, sampleTaskProof } from '../support/proofSamples';
-import { sampleSweep } from '../support/sampleSweep';
 import { readRecorded } from './recorded';
 
 interface Answer {
@@ -33,9 +31,8 @@ interface Recording {
   answers: Answer[];
 }
 
-const IS_FULL = process.env.ORRERY_FULL === '1';
-
-const RECORDINGS = [15, 17].flatMap((engine) =>
+const ENGINES = [15, 17];
+const RECORDINGS = ENGINES.flatMap((engine) =>
   readRecorded<Recording[]>(`engine-${engine}/right-answers.json`).map((it) => ({ ...it, engine })),
 );
 
@@ -47,60 +44,46 @@ function readTask(lesson: string): object {
 }
 
 /** Several recordings are of each lab, and reading one takes as long as a short replay. */
-const loadCurrent = memoizeByText(async (id) => {
-  const shipped = await loadShippedLab(id);
-  return { isShipped: shipped !== null, current: toStoredRevision(shipped ?? readTask(id)) };
-});
+const loadCurrent = memoizeByText(async (id) =>
+  toStoredRevision((await loadShippedLab(id)) ?? readTask(id)),
+);
 
-/** Packed actions as text, without the engine that has saved them. */
-const toComparable = (packed: unknown) =>
-  JSON.stringify(packed, (key, value) => (key === 'engine' ? undefined : value));
+/** A lesson's task, a lab and a guide. CI replays the first recording of each, for each engine. */
+const REPLAYED_IN_CI = ['taints', 'pending-pods', 'new-user'].flatMap((id) =>
+  ENGINES.map((engine) => RECORDINGS.find((it) => it.lab === id && it.engine === engine)),
+);
 
-/**
- * Opens the revision that was recorded. `provenToday` has the answers that labProofs and lessonTasks
- * already play on that revision, which only the full run plays again.
- */
-async function open({ lab: id, revision, seed, engine }: (typeof RECORDINGS)[number]) {
-  const { isShipped, current } = await loadCurrent(id);
-  const found = await findRevision(current, { revision, engine }, async () =>
+/** Opens the revision that was recorded, and reads the actions of its answers. */
+async function open({ lab: id, revision, seed, engine, answers }: (typeof RECORDINGS)[number]) {
+  const found = await findRevision(await loadCurrent(id), { revision, engine }, async () =>
     readStoredRevisions(id),
   );
   const scenario = readValid(withSeed(found?.document ?? expect.fail('no such revision'), seed));
-  const { solution = [], alternatives = [] } =
-    (found?.revision === current.revision && readValid(withSeed(current.document, seed)).lab) || {};
-  const sampleProof = isShipped ? sampleLabProof : sampleTaskProof;
-  if (sampleProof(id).skip) return { scenario, provenToday: [] };
-  const proofs = [solution, ...(isShipped ? alternatives.map(({ actions }) => actions) : [])];
-  return { scenario, provenToday: proofs.map((actions) => toComparable(packActions(actions))) };
+  const endless = { ...scenario, until: Number.MAX_SAFE_INTEGER };
+  return {
+    scenario,
+    answers: answers.map((answer) => ({
+      ...answer,
+      ...unpackActions(markOlderWork(answer.actions, engine), endless),
+    })),
+  };
 }
 
-const nameRecording = ({ lab, seed, engine }: (typeof RECORDINGS)[number]) =>
-  `${lab} ${seed} ${engine}`;
-const sampleRecording = sampleSweep('right answers', RECORDINGS.map(nameRecording), 3);
-
 describe.each(RECORDINGS)('$lab with seed $seed, of engine $engine', (recording) => {
-  const options = { timeout: 600_000, ...sampleRecording(nameRecording(recording)) };
+  test('its revision and its answers are read', async () => {
+    const { answers } = await open(recording);
+    expect(answers.flatMap(({ findings }) => findings)).toEqual([]);
+  });
 
-  test('its right answers pass', options, async () => {
-    const { scenario, provenToday } = await open(recording);
-    const answers = recording.answers.filter(
-      ({ kind, actions }) =>
-        IS_FULL || (kind !== 'mutant' && !provenToday.includes(toComparable(actions))),
-    );
-    let checker: LabChecker | undefined;
-    for (const { name, actions: packed, at = 0, part } of answers) {
-      const { actions, findings } = unpackActions(markOlderWork(packed, recording.engine), {
-        ...scenario,
-        until: Number.MAX_SAFE_INTEGER,
-      });
-      checker ??= await createLabChecker(scenario);
+  test('its right answers pass', nightlyUnless(REPLAYED_IN_CI.includes(recording)), async () => {
+    const { scenario, answers } = await open(recording);
+    const checker = await createLabChecker(scenario);
+    for (const { name, actions, at = 0, part } of answers) {
       const { goals, failure } = await checker.judge({ actions, at });
       const missed = goals
         .filter((_, i) => part === undefined || scenario.lab?.goals[i]?.part === part)
         .flatMap(({ id, status }) => (status === 'met' ? [] : id));
-      expect
-        .soft({ findings, failure, missed }, name)
-        .toEqual({ findings: [], failure: null, missed: [] });
+      expect.soft({ failure, missed }, name).toEqual({ failure: null, missed: [] });
     }
   });
 });

@@ -5,6 +5,7 @@ import { expect, test } from 'vitest';
 import { FLAG_TABLES } from '../../src/sim/control-plane/flags/flagTables';
 import type { KubeletState } from '../../src/sim/kubelet/types';
 import { ControlPlane, getManifestPath, type ManifestChange } from '../support/controlPlane';
+import { testCases } from '../support/testCases';
 
 interface Answer {
   readonly command: string;
@@ -34,13 +35,10 @@ interface Fault {
 
 const read = (name: string) =>
   JSON.parse(readFileSync(`tests/conformance/control-plane/${name}.json`, 'utf8'));
-const FAULTS: readonly Fault[] = [
-  ...read('faults'),
-  ...read('healthy'),
-  ...read('more-faults').filter(
-    (_: Fault, i: number) => process.env.ORRERY_FULL === '1' || i % 8 === 0,
-  ),
-];
+const MORE_FAULTS: readonly Fault[] = read('more-faults');
+const FAULTS: readonly Fault[] = [...read('faults'), ...read('healthy'), ...MORE_FAULTS];
+const runsInCi = (fault: Fault) =>
+  !MORE_FAULTS.includes(fault) || MORE_FAULTS.indexOf(fault) % 8 === 0;
 const SERVER = 'kube-apiserver';
 
 const moveAway = (component: string) => (plane: ControlPlane) =>
@@ -188,7 +186,10 @@ function checkExit(plane: ControlPlane, fault: Fault, since: number): void {
   );
 }
 
-test.each(FAULTS.filter(({ component }) => component !== 'kubelet'))('$id', (fault) => {
+testCases(
+  FAULTS.filter(({ component }) => component !== 'kubelet'),
+  runsInCi,
+)('$id', (fault) => {
   const plane = new ControlPlane();
   const component = fault.component === 'kubectl' ? SERVER : fault.component;
   const hasExit = fault.exitCode !== null;
@@ -217,7 +218,10 @@ test.each(FAULTS.filter(({ component }) => component !== 'kubelet'))('$id', (fau
   checkAnswers(plane, fault.afterApiserverRestart);
 });
 
-test.each(FAULTS.filter(({ component }) => component === 'kubelet'))('$id', (fault) => {
+testCases(
+  FAULTS.filter(({ component }) => component === 'kubelet'),
+  runsInCi,
+)('$id', (fault) => {
   const plane = new ControlPlane();
   const flags = Object.entries(fault.change.set ?? {}).map(([name, value]) => `--${name}=${value}`);
   plane.run(`sed -i 's|ARGS="|&${flags.join(' ')} |' /var/lib/kubelet/kubeadm-flags.env`);

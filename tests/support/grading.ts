@@ -28,6 +28,7 @@ export async function gradeFiles(
   assignment: Assignment,
   files: Files,
   labs = loadLabs(assignment),
+  grade = gradeLab,
 ) {
   const loaded = await labs;
   if ('problem' in loaded) throw new Error(loaded.problem.en);
@@ -41,7 +42,7 @@ export async function gradeFiles(
   const rows = await gradeSubmissions(assignment, loaded.labs, submissions, {
     size: 1,
     timeoutSeconds: 600,
-    createWorker: () => ({ grade: gradeLab, close() {} }),
+    createWorker: () => ({ grade, close() {} }),
   });
   return { assignment, labs: loaded.labs, rows, worksheet, site: 'https://example.org/' };
 }

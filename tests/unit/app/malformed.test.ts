@@ -47,10 +47,11 @@ import { markLessonStep, readProgress, writeProgress } from '../../../src/store/
 import { readPreferences } from '../../../src/store/preferences';
 import { createOrreryStore } from '../../../src/store/store';
 import { damagedJson, damagedText, damagedValue } from '../../support/mutate';
+import { countRuns } from '../../support/seeds';
 import { createTestLibrary, openApp, readScenarioFile } from '../../support/testApp';
 import { node, parseDumpText, pod } from '../explain/dumps';
 
-const TOTAL_INPUTS = process.env.ORRERY_FULL === '1' ? 10_000 : 300;
+const TOTAL_INPUTS = countRuns(300);
 
 /**
  * `use` returns whether it accepted the input. Both outcomes must occur; otherwise the damage is

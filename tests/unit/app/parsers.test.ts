@@ -11,8 +11,9 @@ import { parseCronSchedule } from '../../../src/sim/kube/cron';
 import { type ParserTarget, runWithWatchdog } from '../../../tools/fuzz/parsers/check';
 import { runLineAlone } from '../../../tools/fuzz/parsers/shellLine';
 import { PARSER_TARGETS } from '../../../tools/fuzz/parsers/targets';
+import { countRuns } from '../../support/seeds';
 
-const RUNS = process.env.ORRERY_FULL === '1' ? 5_000 : 60;
+const RUNS = countRuns(60);
 /** Ends a hang, which would otherwise block the whole test run. It does not measure speed. */
 const WATCHDOG_MS = 30_000;
 

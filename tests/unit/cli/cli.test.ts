@@ -11,6 +11,7 @@ import { createFiftyActions } from '../../../tools/bench/link';
 import { playWorld } from '../../../tools/fuzz/raft';
 import { runConformance } from '../../conformance/command';
 import { BOARD_SCENARIO } from '../../support/boardScenario';
+import { listSeeds } from '../../support/seeds';
 
 /**
  * Runs a command in this process and returns its output and exit code. Spawning a process would
@@ -295,10 +296,10 @@ test('as a process, a command reads standard input, prints its output and sets i
 });
 
 describe('random worlds', () => {
-  const worlds = process.env.ORRERY_FULL === '1' ? 1_000 : 15;
+  const seeds = listSeeds(15);
 
-  test(`${worlds} worlds of 20 s each violate no invariant`, async () => {
-    for (let seed = 1; seed <= worlds; seed += 1) {
+  test(`${seeds.length} worlds of 20 s each violate no invariant`, async () => {
+    for (const seed of seeds) {
       const { violations, failure } = await playWorld(seed, 'none');
       expect({ seed, violations, failure }).toEqual({ seed, violations: [], failure: null });
     }

@@ -11,8 +11,9 @@ import {
   OTHER_OBJECTS,
   oneOfWords,
 } from '../../support/kubectlLines';
+import { countRuns } from '../../support/seeds';
 
-const RUNS = process.env.ORRERY_FULL === '1' ? 5_000 : 450;
+const RUNS = countRuns(450);
 
 function listPaths(value: unknown): string[][] {
   if (typeof value !== 'object' || value === null) return [];

@@ -21,7 +21,7 @@ import { formatLink } from '../../../src/protocols/link/link';
 import type { Pod } from '../../../src/sim/kube/types';
 import { V8_FLAGS } from '../../../tools/test/v8Flags';
 import { KubeCluster } from '../../support/kubeCluster';
-import { FULL_RUN_ONLY } from '../../support/skipping';
+import { NIGHTLY } from '../../support/nightly';
 
 async function run(command: CliCommand, args: readonly string[], isTerminal = false) {
   const output = { stdout: '', stderr: '' };
@@ -303,7 +303,7 @@ test('the Job manifest passes strict validation and creates a pod for each of fo
     expect(resolveFindJob(request).batchSizes.length).toBeGreaterThan(3);
 });
 
-describe('in real processes and threads', FULL_RUN_ONLY, () => {
+describe('in real processes and threads', NIGHTLY, () => {
   const NODE = ['node', ...V8_FLAGS, 'bin/orrery.js', 'find'];
   /** `signal` is sent as soon as the process has printed something. */
   function spawnCommand([program = '', ...args]: readonly string[], signal?: NodeJS.Signals) {

@@ -1,14 +1,15 @@
 import { basename } from 'node:path';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { declareVectorTests } from '../../conformance/declareVectorTests';
 import { isSameOutput } from '../../conformance/drivers/kubectl/compare';
 import { listVectorFiles } from '../../conformance/vectorCases';
+import { nightlyUnless } from '../../support/nightly';
 
 /**
  * A real kubectl command takes 0.1 s or more, so CI uses only these files, which
  * together cover everything.
  */
-const DAILY = [
+const FILES_IN_CI = [
   'describe-deployment',
   'apply-create-change',
   'discovery',
@@ -31,8 +32,7 @@ test('output comparison ignores nondeterministic order and padding, and nothing 
   expect(isSameOutput(head, head.replace('STATUS ', 'STATUS'), 'exact')).toBe(false);
 });
 
-declareVectorTests(
-  listVectorFiles('tests/conformance/vectors/kubectl').filter(
-    (file) => process.env.ORRERY_FULL === '1' || DAILY.includes(basename(file)),
-  ),
-);
+for (const file of listVectorFiles('tests/conformance/vectors/kubectl'))
+  describe(basename(file, '.json'), nightlyUnless(FILES_IN_CI.includes(basename(file))), () =>
+    declareVectorTests([file]),
+  );

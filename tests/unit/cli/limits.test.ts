@@ -27,7 +27,8 @@ import { DEFAULT_SEARCH_BUDGET } from '../../../src/sim/consistency/checker/sear
 import * as inputLimits from '../../../src/sim/settings/inputLimits';
 import { normalizeLineEnds } from '../../../src/sim/text/decode';
 import { createHistory } from '../../support/components';
-import { FULL_RUN_ONLY, skipIf } from '../../support/skipping';
+import { NIGHTLY } from '../../support/nightly';
+import { skipIf } from '../../support/skipping';
 
 const MEGABYTE = 2 ** 20;
 const folder = mkdtempSync(join(tmpdir(), 'orrery-'));
@@ -175,10 +176,7 @@ describe('a run', () => {
     },
   );
 
-  test('that is too large for the page finishes on the command line', {
-    ...FULL_RUN_ONLY,
-    timeout: 900_000,
-  }, async () => {
+  test('that is too large for the page finishes on the command line', NIGHTLY, async () => {
     const rollout = readFileSync('tests/unit/cli/limits/rollout-100-nodes.yaml', 'utf8');
     const { status, stderr } = await run(['-'], rollout);
     expect([status, stderr]).toEqual([0, expect.stringContaining("the page's memory limit")]);

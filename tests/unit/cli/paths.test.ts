@@ -10,7 +10,6 @@ import {
   formatSimCommand,
   quoteShellWord,
 } from '../../../src/cli/paths';
-import { FULL_RUN_ONLY } from '../../support/skipping';
 
 const checkout = process.cwd();
 const folder = realpathSync(mkdtempSync(join(tmpdir(), 'orrery-')));
@@ -43,7 +42,7 @@ describe("the caller's folder", () => {
     expect(getEnteredFolder(script, packageDir, cwd)).toBeNull();
   });
 
-  test('is read and written under npm --prefix', FULL_RUN_ONLY, () => {
+  test('is read and written under npm --prefix', () => {
     copyFileSync('public/scenarios/first-election.yaml', join(folder, 'mine.yaml'));
     const args = ['--prefix', checkout, 'run', 'sim', '--', 'mine.yaml', '--trace', 'trace.jsonl'];
     expect(spawnSync('npm', args, { cwd: folder }).status).toBe(0);

@@ -6,17 +6,12 @@ import { promisify } from 'node:util';
 import { expect, onTestFinished, test } from 'vitest';
 import { buildKubeconfig } from '../../../src/cli/serve/session';
 import { findPythonClient } from '../../support/kubectl';
+import { NIGHTLY } from '../../support/nightly';
 import { openFastSession } from '../../support/serveSession';
-import { skipIfMissing } from '../../support/skipping';
 
-const python =
-  process.env.ORRERY_FULL === '1' ? findPythonClient() : { missing: 'only in the full run' };
-
-test('the official Python client sees what it sees on a real 1.34.3', {
-  ...skipIfMissing(python),
-  timeout: 120_000,
-}, async () => {
-  if ('missing' in python) throw new Error(python.missing);
+test('the official Python client sees what it sees on a real 1.34.3', NIGHTLY, async ({ skip }) => {
+  const python = findPythonClient();
+  if ('missing' in python) return skip(python.missing);
   const session = await openFastSession();
   const folder = mkdtempSync(join(tmpdir(), 'orrery-python-'));
   onTestFinished(() => {

@@ -14,6 +14,7 @@ import { parseScenario } from '../../../src/scenario/yaml';
 import { loadComponents } from '../../../src/sim/cluster/registry';
 import { runUntil } from '../../../src/sim/kernel/run';
 import { MAX_SCENARIO_BYTES } from '../../../src/sim/settings/inputLimits';
+import { countRuns } from '../../support/seeds';
 
 const SOURCE = {
   apiVersion: 'orrery/v1',
@@ -113,7 +114,7 @@ test('a saved session replays the same run, whatever was in flight at its end', 
         ],
       ],
     ],
-    numRuns: process.env.ORRERY_FULL === '1' ? 100 : 4,
+    numRuns: countRuns(4),
   });
 });
 

@@ -27,6 +27,7 @@ import { validatePodSpec } from '../../../src/sim/apiserver/kinds/podRules';
 import { reviewScheduling } from '../../../src/sim/scheduler/review';
 import { KubeCluster, webDeployment } from '../../support/kubeCluster';
 import { type SchedulerWorld, schedulerWorlds } from '../../support/schedulerWorlds';
+import { countRuns } from '../../support/seeds';
 import { createDump, diagnosePod, getDumpPod, node, parseDumpText, pod } from './dumps';
 
 const HOST = 'kubernetes.io/hostname';
@@ -372,12 +373,11 @@ describe('the full simulation agrees with the diagnosis', () => {
     return createDump([...objects, first]);
   }
 
-  const isFull = process.env.ORRERY_FULL === '1';
   test('in random worlds', () => {
     const property = fc.property(schedulerWorlds, (world) =>
       expectSame(buildSettledDump(world), world.pods[0]?.metadata.name ?? ''),
     );
-    fc.assert(property, { numRuns: isFull ? 100 : 4, endOnFailure: true });
+    fc.assert(property, { numRuns: countRuns(4), endOnFailure: true });
   });
 
   test('with volumes, devices, long names and a node that is down', () => {
@@ -385,7 +385,7 @@ describe('the full simulation agrees with the diagnosis', () => {
       taints: [{ key: 'node.kubernetes.io/unreachable', effect: 'NoSchedule' }],
     });
     expectSame(createDump([down, ...pinned]), 'web');
-    if (isFull) expectSame(parseDumpText(createExampleDump()), 'search-2');
+    expectSame(parseDumpText(createExampleDump()), 'search-2');
     const limits = { 'nvidia.com/gpu': 1 };
     expectSame(
       createDump([

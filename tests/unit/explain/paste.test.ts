@@ -6,6 +6,7 @@ import { expect, test } from 'vitest';
 import { runExplainCommand } from '../../../src/cli/explain';
 import { formatPasteHeadline } from '../../../src/explain/pending/paste/describePaste';
 import { answerPaste } from '../../../src/explain/pending/paste/pasteAnswer';
+import { countRuns, getSeed } from '../../support/seeds';
 import { parseDumpText } from './dumps';
 import { DESCRIBED_NODES, DESCRIBED_POD, PASTE_CASES, TABLE_HEAD } from './pasteCases';
 
@@ -137,7 +138,7 @@ test('the JSON has the fields of the last message and an entry for each pod', ()
 });
 
 const SAMPLES = CASES.map(([, { text }]) => text);
-const FUZZ = { seed: 35, numRuns: process.env.ORRERY_FULL ? 10_000 : 120 };
+const FUZZ = { seed: getSeed(35), numRuns: countRuns(120) };
 
 test('an unknown warning is shown and changes the exit code, wherever it is in a table', () => {
   const tables = SAMPLES.filter((text) => text.startsWith(TABLE_HEAD));

@@ -14,10 +14,8 @@ import { readDocument } from '../../../src/scenario/read';
 import { actionSchema, FAULT_KINDS, OPTIONAL_RAFT_RULES } from '../../../src/scenario/schema';
 import { formatFingerprint } from '../../../src/sim/kernel/traceDigest';
 import { createHistory } from '../../support/components';
-import { FULL_RUN_ONLY } from '../../support/skipping';
-
-const IS_FULL = process.env.ORRERY_FULL === '1';
-const LONG = { timeout: 900_000 };
+import { NIGHTLY } from '../../support/nightly';
+import { testCases } from '../../support/testCases';
 
 /**
  * Returns the first match with the number of runs up to it, or the last report if there is none.
@@ -72,9 +70,8 @@ describe('an invariant violation', () => {
   const asks = OPTIONAL_RAFT_RULES.flatMap((rule) =>
     [1, 2, 3].map((seed) => [rule, seed] as const),
   );
-  it.each(IS_FULL ? asks : [['oneVotePerTerm', 1] as const])(
+  testCases(asks, ([rule, seed]) => rule === 'oneVotePerTerm' && seed === 1)(
     'is found within 2,000 runs without %s, and shrunk (seed %i)',
-    LONG,
     async (rule, seed) => {
       const { best, runs } = await findFirst({
         goal: 'broken-promise',
@@ -88,10 +85,7 @@ describe('an invariant violation', () => {
     },
   );
 
-  it('is shrunk to one disabled rule of three, and three members of five', {
-    ...FULL_RUN_ONLY,
-    ...LONG,
-  }, async () => {
+  it('is shrunk to one disabled rule of three, and three members of five', NIGHTLY, async () => {
     const document = { until: '10s', cluster: { etcd: { members: 5 } } };
     const { best } = await findFirst({
       goal: 'broken-promise',
@@ -104,10 +98,7 @@ describe('an invariant violation', () => {
     expectShrunk(best);
   });
 
-  it('is searched for again when removing actions leaves more than five', {
-    ...FULL_RUN_ONLY,
-    ...LONG,
-  }, async () => {
+  it('is searched for again when removing actions leaves more than five', NIGHTLY, async () => {
     const job = resolveFindJob({
       goal: 'broken-promise',
       off: ['persistBeforeAnswer'],
@@ -191,7 +182,7 @@ describe('a search', () => {
     expect((await findFirst({ goal, document, budget: 1 })).best.near === 1).toBe(isFound);
   });
 
-  it('counts no pods of another namespace', FULL_RUN_ONLY, async () => {
+  it('counts no pods of another namespace', NIGHTLY, async () => {
     const { document } = resolveFindJob({ goal: 'stuck-namespace' });
     const [namespace, web] = document.objects as readonly PlainDocument[];
     const objects = [namespace, web, { ...web, metadata: { name: 'web' } }];
@@ -218,17 +209,13 @@ describe('a search', () => {
       /^e\d$/,
     ],
     [{ goal: 'pending-with-room', kinds: ['control-plane'] }, /^(?!node)/],
-  ])(
-    'finds the effect of a control plane fault: %j',
-    { ...FULL_RUN_ONLY, ...LONG },
-    async (request, targetPattern) => {
-      const { best } = await findFirst(request);
-      expect([best.near, best.addedActions]).toMatchObject([
-        1,
-        [{ action: { target: expect.stringMatching(targetPattern) } }],
-      ]);
-    },
-  );
+  ])('finds the effect of a control plane fault: %j', NIGHTLY, async (request, targetPattern) => {
+    const { best } = await findFirst(request);
+    expect([best.near, best.addedActions]).toMatchObject([
+      1,
+      [{ action: { target: expect.stringMatching(targetPattern) } }],
+    ]);
+  });
 
   it("also lists the scenario's own actions that happened before the match", async () => {
     const timeline = [
@@ -290,7 +277,7 @@ describe('a search', () => {
     );
   });
 
-  it('counts the runs that ended early', FULL_RUN_ONLY, async () => {
+  it('counts the runs that ended early', NIGHTLY, async () => {
     const document = { cluster: { etcd: { heartbeat: '1ms' } } };
     const { failed } = await findFirst({ goal: 'two-leaders', document, until: '5m', budget: 1 });
     expect(failed).toEqual({
@@ -311,7 +298,7 @@ describe('a search', () => {
     expect([isConstant, best.summary.en]).toEqual([false, 'closest moment: etcd.term is 1']);
   });
 
-  it('sees pods end while etcd is down', FULL_RUN_ONLY, async () => {
+  it('sees pods end while etcd is down', NIGHTLY, async () => {
     const { document } = resolveFindJob({ goal: 'too-many-pods' });
     const timeline = [
       ...(document.timeline as PlainDocument[]),
@@ -369,17 +356,23 @@ describe('a search', () => {
       });
   });
 
-  it("accepts the search in each lesson's summary", LONG, async () => {
-    const lessonRequests = listBundledIds().flatMap((id) => {
+  const listLessonRequests = () =>
+    listBundledIds().flatMap((id) => {
       const text = readFileSync(`public/scenarios/${id}.yaml`, 'utf8');
       return text.includes('\n  find:') ? parse(text).summary.find : [];
     });
+
+  it("accepts the search in each lesson's summary", () => {
+    const lessonRequests = listLessonRequests();
     expect(lessonRequests.length).toBeGreaterThan(2);
     for (const ask of lessonRequests) {
       expect(resolveFindJob(ask).goal.presets).toHaveLength(1);
-      // A lesson that searches in a plain cluster promises a match.
-      if (IS_FULL && !ask.here) expect((await findFirst(ask)).best.near, ask.goal).toBe(1);
     }
+  });
+
+  it('finds the match that a lesson promises in a plain cluster', NIGHTLY, async () => {
+    for (const ask of listLessonRequests().filter(({ here }) => !here))
+      expect((await findFirst(ask)).best.near, ask.goal).toBe(1);
   });
 
   it('reads a label within a path', () => {
@@ -430,20 +423,21 @@ it('every predefined goal has an independent check of its match', () => {
   expect(Object.keys(MATCH_CHECKS)).toEqual(PRESET_GOALS.map(({ name }) => name));
 });
 
-describe('a predefined goal', { ...FULL_RUN_ONLY, ...LONG }, () => {
-  it.each(PRESET_GOALS.map(({ name }) => name))(
-    '%s finds a match within the default budget',
-    async (goal) => {
-      const off = /promise|lost/.test(goal) ? (['persistBeforeAnswer'] as const) : [];
-      const { best } = await findFirst({ goal, off });
-      expect(best.near).toBe(1);
-      const { at } = replay(best.document);
-      expect(MATCH_CHECKS[goal]?.((path) => at(best.eventCount, path), best)).toBe(true);
-    },
-  );
+describe('a predefined goal', () => {
+  testCases(
+    PRESET_GOALS.map(({ name }) => name),
+    (_, i) => i === 0,
+  )('%s finds a match within the default budget', async (goal) => {
+    const off = /promise|lost/.test(goal) ? (['persistBeforeAnswer'] as const) : [];
+    const { best } = await findFirst({ goal, off });
+    expect(best.near).toBe(1);
+    const { at } = replay(best.document);
+    expect(MATCH_CHECKS[goal]?.((path) => at(best.eventCount, path), best)).toBe(true);
+  });
 
   it.each<FindRequest>([{ goal: 'lost-write' }, { goal: 'stale-read', settings: {} }])(
     "finds nothing where etcd's guarantees hold: %j",
+    NIGHTLY,
     async (ask) => {
       expect((await findFirst(ask)).best.near).toBeLessThan(1);
     },

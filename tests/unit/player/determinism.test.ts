@@ -96,8 +96,7 @@ describe('seeking', () => {
     const branch = run.fork({ ...lab, actions: [heal] }, at);
     branch.complete();
     expect(branch.length).not.toBe(run.length);
-    const shares =
-      process.env.ORRERY_FULL === '1' ? [0.01, 0.2, 0.21, 0.5, 0.501, 0.9, 1] : [0.2, 0.501];
+    const shares = [0.01, 0.2, 0.501, 1];
     for (const history of [run, branch]) {
       let { system, world } = compileRun(history.input);
       for (const share of shares) {

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { getGrowthPerHour, measureHeap } from '../../../tools/bench/memory';
-import { FULL_RUN_ONLY } from '../../support/skipping';
+import { NIGHTLY } from '../../support/nightly';
 
 /** Growth beyond that of the bare simulation. A run that is kept whole exceeds it by about 80. */
 const MAX_EXCESS_MB_PER_HOUR = 6;
 
-describe('runs of several hours', { ...FULL_RUN_ONLY, timeout: 900_000 }, () => {
+describe('runs of several hours', NIGHTLY, () => {
   /** Growth is in megabytes per hour. A run that is kept whole takes 71 and 89. */
   it('of etcd at 100× take no more memory for eight hours than for two', async () => {
     const weights = await measureHeap('etcd', 8);

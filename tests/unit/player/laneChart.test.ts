@@ -6,6 +6,7 @@ import { parseScenario } from '../../../src/scenario/yaml';
 import type { ChartView } from '../../../src/sim/cluster/contract';
 import type { LaneView } from '../../../src/sim/consistency/laneView';
 import { randomInteger } from '../../../src/sim/kernel/random';
+import { countRuns } from '../../support/seeds';
 
 /** One lane for each protocol, and for each state machine that a protocol has. */
 const LANES: Readonly<Record<string, string>> = {
@@ -60,7 +61,7 @@ timeline:
 }
 
 const SEED = 11;
-const EVENTS = process.env.ORRERY_FULL === '1' ? 30 : 8;
+const EVENTS = countRuns(8);
 async function loadPlayer(
   lane: string,
   actions: readonly UserAction[] = [],

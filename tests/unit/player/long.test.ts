@@ -6,7 +6,7 @@ import { DEFAULT_RUN_LIMITS, getRetention } from '../../../src/player/runLimits'
 import type { Queries, QueryName, RunView, SeekTarget } from '../../../src/player/types';
 import { readDocument } from '../../../src/scenario/read';
 import type { RunInput } from '../../../src/scenario/types';
-import { FULL_RUN_ONLY } from '../../support/skipping';
+import { NIGHTLY } from '../../support/nightly';
 
 const MINUTE = 60_000_000;
 
@@ -105,7 +105,7 @@ describe('a run that is too long to keep in memory', () => {
     expect(order).toEqual(['event', 'notes']);
   });
 
-  it('finds the same breakpoints and transitions', FULL_RUN_ONLY, async () => {
+  it('finds the same breakpoints and transitions', NIGHTLY, async () => {
     await seek('end');
     expect(await ask('breaks', { specs: [{ kind: 'leader' }] })).not.toEqual([]);
     await ask('chart', { entity: 'etcd/e1' });
@@ -145,7 +145,7 @@ describe('a run that is too long to keep in memory', () => {
     player.close();
   });
 
-  it('has the same branches', FULL_RUN_ONLY, async () => {
+  it('has the same branches', NIGHTLY, async () => {
     const action = input.scenario.timeline[0]?.action;
     if (action === undefined) throw new Error('it has a cut');
     await load({ ...input, actions: [{ at: 31 * MINUTE, action }] });
@@ -185,7 +185,7 @@ it('a run of any length stores at most 192 worlds for far seeks', () => {
   expect(stored).toBeLessThanOrEqual(192);
 });
 
-describe('runs of several hours', { ...FULL_RUN_ONLY, timeout: 900_000 }, () => {
+describe('runs of several hours', NIGHTLY, () => {
   it('of Kubernetes give the same answers after eviction', async () => {
     const { load, seek, ask } = createPlayerPair();
     const scale = {

@@ -19,6 +19,7 @@ import { listStoredStarts, planStart } from '../../../tools/build/precomputedFil
 import { storeStart as storePlannedStart } from '../../../tools/build/storeStart';
 import { createHistory, getComponentModules } from '../../support/components';
 import { parseScenarioOnce } from '../../support/parsedScenarios';
+import { testCases } from '../../support/testCases';
 
 function readExample(id: string, extraYaml = ''): Scenario {
   const parsed = parseScenarioOnce(readFileSync(`public/examples/${id}.yaml`, 'utf8') + extraYaml);
@@ -164,15 +165,9 @@ describe('an on-call lab', () => {
     }
   });
 
-  // The build fails for a lab that cannot be stored, so the ordinary run compares two.
-  const compared =
-    process.env.ORRERY_FULL === '1'
-      ? planned
-      : planned.filter(({ name }) => /rush|some-fail/.test(name));
-
-  test.each(compared)(
+  // The build fails for a lab that cannot be stored, so CI compares two.
+  testCases(planned, ({ name }) => /rush|some-fail/.test(name))(
     '$scenario.id continues from it as if it had computed it',
-    { timeout: 120_000 },
     async (plan) => {
       const { scenario: whole, until } = plan;
       const load = createLoader({ ...plan, bytes: await storePlannedStart(plan) });

@@ -11,7 +11,6 @@ import {
   turnDial,
 } from '../../../src/scenario/dials';
 import { parseScenario } from '../../../src/scenario/yaml';
-import { sampleSweep } from '../../support/sampleSweep';
 import { findAvoidedWords, findParticleErrors } from './lessonRules';
 
 const EXAMPLE = readFileSync('tests/unit/scenario/fixtures/v1-dial.yaml', 'utf8');
@@ -107,9 +106,8 @@ describe('the shipped dials', () => {
     expect(byChapter.filter((ids) => ids.length === 0)).toEqual([]);
   });
 
-  const sample = sampleSweep('dials', byChapter.flat(), 3);
   for (const id of byChapter.flat())
-    test(`${id} flips where its rule says`, { ...sample(id), timeout: 60_000 }, async () => {
+    test(`${id} flips where its rule says`, async () => {
       const { dial, input } = load(readLesson(id));
       const marks: string[] = [];
       for (const [i, sweep] of listDialSweeps(dial, getStartSetting(dial)).entries()) {

@@ -1,41 +1,42 @@
 /** For one lab, `npm run sim -- ID --prove` checks the same and says more. */
 
-import { describe, expect, test } from 'vitest';
+import { describe, expect } from 'vitest';
 import { createLabChecker } from '../../../src/scenario/labs/checker';
 import { proveLab } from '../../../src/scenario/labs/proofs';
-import { listProofSeeds } from '../../../src/scenario/labs/seedRanges';
+import { FIRST_HARD_SEED, listProofSeeds } from '../../../src/scenario/labs/seedRanges';
 import { parseLabText, readLabText, SHIPPED_LABS } from '../../support/labs';
-import { sampleLabProof } from '../../support/proofSamples';
+import { testCases } from '../../support/testCases';
 import { findWrongPasses } from './rightMutants';
 
-const IS_FULL = process.env.ORRERY_FULL === '1';
-/** A lab with more seeds than this is sampled outside the full run, and gets no mutants. */
-const USUAL_SEED_COUNT = 5;
+/** A lab with more variants than this gets no mutants. */
+const MAX_MUTATED_VARIANTS = 5;
 
 describe.each(SHIPPED_LABS)('$id', ({ id, text }) => {
   const document = parseLabText(text);
   const variantCount = document.lab.variants?.length || 1;
-  const allSeeds = listProofSeeds(document);
-  const isLarge = allSeeds.length > USUAL_SEED_COUNT;
-  const usualSeeds = isLarge ? [...allSeeds.slice(0, 2), ...allSeeds.slice(-1)] : allSeeds;
-  // Traffic makes a run several times as costly, so the full run has the other seeds and the wait.
-  const isBrief = document.lab.outage !== undefined && !IS_FULL;
-  const seeds = IS_FULL ? allSeeds : isBrief ? allSeeds.slice(0, 1) : usualSeeds;
+  const seeds = listProofSeeds(document);
 
-  test.each(seeds)(
+  async function prove(seed: number, { isPatient = false } = {}) {
+    const scenario = readLabText(text, seed);
+    const checker = await createLabChecker(scenario);
+    const proofs = await proveLab(scenario.lab, checker, isPatient);
+    expect(proofs.flatMap(({ name, problem }) => (problem ? `${name}: ${problem}` : []))).toEqual(
+      [],
+    );
+    return { lab: scenario.lab, checker };
+  }
+
+  testCases(seeds, (seed) => seed <= variantCount || seed === FIRST_HARD_SEED)(
     'doing nothing and wrong fixes fail, and solutions pass, with seed %i',
-    { ...sampleLabProof(id), timeout: 600_000 },
+    (seed) => prove(seed),
+  );
+
+  testCases(seeds.slice(0, variantCount), (seed) => id === 'pending-pods' && seed === 1)(
+    'waiting fails, and so do mutants of the solution, with seed %i',
     async (seed) => {
-      const scenario = readLabText(text, seed);
-      const { lab } = scenario;
-      const isNewVariant = seed <= variantCount;
-      const checker = await createLabChecker(scenario);
-      const proofs = await proveLab(lab, checker, isNewVariant && !isBrief);
-      expect(proofs.flatMap(({ name, problem }) => (problem ? `${name}: ${problem}` : []))).toEqual(
-        [],
-      );
+      const { lab, checker } = await prove(seed, { isPatient: true });
       // A mutant continues from the solution's run, at the command that it changes.
-      if (isNewVariant && IS_FULL && !isLarge)
+      if (variantCount <= MAX_MUTATED_VARIANTS)
         expect(await findWrongPasses(id, lab, checker), 'mutants that pass').toEqual([]);
     },
   );

@@ -6,11 +6,8 @@ import { createLabChecker } from '../../../src/scenario/labs/checker';
 import { proveLab } from '../../../src/scenario/labs/proofs';
 import { readDocument } from '../../../src/scenario/read';
 import { parseScenario } from '../../../src/scenario/yaml';
-import { sampleTaskProof } from '../../support/proofSamples';
-import { FULL_RUN_ONLY } from '../../support/skipping';
+import { nightlyUnless } from '../../support/nightly';
 import { SHIPPED } from './shipped';
-
-const IS_FULL = process.env.ORRERY_FULL === '1';
 
 function readTask(id: string) {
   const read = readDocument(SHIPPED.find((lesson) => lesson.id === id)?.summary?.task?.document);
@@ -18,58 +15,50 @@ function readTask(id: string) {
   return { scenario: read.scenario, lab: read.scenario.lab };
 }
 
-describe.each(SHIPPED.map(({ id }) => id))('the task of %s', { timeout: 60_000 }, (id) => {
+describe.each(SHIPPED.map(({ id }) => id))('the task of %s', (id) => {
+  test('fails without work, passes with the solution, and gives a mistake its reason', async () => {
+    const { scenario, lab } = readTask(id);
+    expect(lab.wrong.length).toBeGreaterThan(0);
+    const proofs = await proveLab(lab, await createLabChecker(scenario), false);
+    for (const { name, problem, checklist } of proofs) {
+      expect(problem, name).toBeNull();
+      const failed = (checklist?.goals ?? []).flatMap(({ checks }) =>
+        checks.filter(({ ok }) => !ok),
+      );
+      for (const { en, ko } of failed.map(describeFound))
+        expect(en + ko).not.toMatch(/undefined|NaN/);
+    }
+    const reasons = lab.goals.flatMap(
+      ({ because, notes = [] }) => because ?? notes.map(({ text }) => text),
+    );
+    for (const { ko } of reasons) expect(ko).toMatch(/[가-힣]/);
+    const mistake = proofs.find(({ name }) => name.startsWith('wrong'))?.checklist?.goals;
+    expect(
+      mistake?.some(({ status, note }, i) => status === 'unmet' && (note ?? lab.goals[i]?.because)),
+    ).toBe(true);
+
+    const choices = listChoices(lab, 1);
+    expect(choices.length).toBeGreaterThan(1);
+    // What a phone offers can also be written, and the draft is not yet the solution.
+    const read = (text: string) => readDraft(text, lab, { scenario, actions: [] });
+    if (lab.draft === undefined) return;
+    for (const { action, text } of choices)
+      if (!action.do.endsWith('ctl')) expect(read(text)).toEqual({ action });
+    expect(read(lab.draft)).toHaveProperty('action');
+    expect(read(lab.draft)).not.toEqual({ action: lab.solution.at(-1)?.action });
+  });
+
   test(
-    'fails without work, passes with the solution, and gives a mistake its reason',
-    sampleTaskProof(id),
+    'is the same task after the student has looked around',
+    nightlyUnless(id === 'taints'),
     async () => {
       const { scenario, lab } = readTask(id);
-      const wrong = IS_FULL ? lab.wrong : lab.wrong.slice(0, 1);
-      const alternatives = IS_FULL ? lab.alternatives : [];
-      expect(wrong.length).toBeGreaterThan(0);
-      const proofs = await proveLab(
-        { ...lab, wrong, alternatives },
-        await createLabChecker(scenario),
-        false,
-      );
-      for (const { name, problem, checklist } of proofs) {
-        expect(problem, name).toBeNull();
-        const failed = (checklist?.goals ?? []).flatMap(({ checks }) =>
-          checks.filter(({ ok }) => !ok),
-        );
-        for (const { en, ko } of failed.map(describeFound))
-          expect(en + ko).not.toMatch(/undefined|NaN/);
-      }
-      const reasons = lab.goals.flatMap(
-        ({ because, notes = [] }) => because ?? notes.map(({ text }) => text),
-      );
-      for (const { ko } of reasons) expect(ko).toMatch(/[가-힣]/);
-      const mistake = proofs.find(({ name }) => name.startsWith('wrong'))?.checklist?.goals;
-      expect(
-        mistake?.some(
-          ({ status, note }, i) => status === 'unmet' && (note ?? lab.goals[i]?.because),
-        ),
-      ).toBe(true);
-
-      const choices = listChoices(lab, 1);
-      expect(choices.length).toBeGreaterThan(1);
-      // What a phone offers can also be written, and the draft is not yet the solution.
-      const read = (text: string) => readDraft(text, lab, { scenario, actions: [] });
-      if (lab.draft === undefined) return;
-      for (const { action, text } of choices)
-        if (!action.do.endsWith('ctl')) expect(read(text)).toEqual({ action });
-      expect(read(lab.draft)).toHaveProperty('action');
-      expect(read(lab.draft)).not.toEqual({ action: lab.solution.at(-1)?.action });
+      const checker = await createLabChecker(scenario);
+      const actions = lab.solution.map(({ at, action }) => ({ at: at + 17_345_000, action }));
+      expect((await checker.judge({ actions })).passed).toBe(true);
+      expect((await checker.judge({ actions: [], at: lab.start + 60e6 })).passed).toBe(false);
     },
   );
-
-  test('is the same task after the student has looked around', FULL_RUN_ONLY, async () => {
-    const { scenario, lab } = readTask(id);
-    const checker = await createLabChecker(scenario);
-    const actions = lab.solution.map(({ at, action }) => ({ at: at + 17_345_000, action }));
-    expect((await checker.judge({ actions })).passed).toBe(true);
-    expect((await checker.judge({ actions: [], at: lab.start + 60e6 })).passed).toBe(false);
-  });
 });
 
 test.each([

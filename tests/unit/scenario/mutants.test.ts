@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { createLabChecker } from '../../../src/scenario/labs/checker';
 import { listMutants, tryMutants } from '../../../src/scenario/labs/mutants';
 import { readLabText, toLabText } from '../../support/labs';
-import { FULL_RUN_ONLY } from '../../support/skipping';
+import { testCases } from '../../support/testCases';
 import { findWrongPasses } from './rightMutants';
 import { SHIPPED } from './shipped';
 
@@ -63,9 +63,8 @@ test('files are mutated too', () => {
   expect(names).toContain('step 1: pod.yaml: key: disk → diskx');
 });
 
-test.each(TASKS)(
+testCases(TASKS, ({ id }) => id === 'taints')(
   'each mutant that passes $id is a right answer',
-  { ...FULL_RUN_ONLY, timeout: 600_000 },
   async ({ id, text }) => {
     const variants = new Set<string>();
     const passed: string[] = [];

@@ -15,7 +15,6 @@ import { CHART_STYLES } from '../../../src/views/metrics/chartTexts';
 import { createHistory } from '../../support/components';
 import { readLabText, SHIPPED_LABS } from '../../support/labs';
 import { partial } from '../../support/partial';
-import { sampleSweep } from '../../support/sampleSweep';
 
 const ON_CALL = SHIPPED_LABS.filter(({ id }) => id.startsWith('oncall-'));
 const TOP = 'kubectl top pods';
@@ -29,17 +28,8 @@ test('no chart names a command unless its series was read as that command reads 
   expect(Object.values(CHART_STYLES).filter(({ source }) => source.includes(' '))).toEqual([]);
 });
 
-const sample = sampleSweep(
-  'on call',
-  ON_CALL.map(({ id }) => id),
-  3,
-);
-
 for (const { id, text } of ON_CALL)
-  test(`${id} opens on harm, is solved without it, and its charts agree with kubectl`, {
-    ...sample(id),
-    timeout: 60_000,
-  }, () => {
+  test(`${id} opens on harm, is solved without it, and its charts agree with kubectl`, () => {
     const scenario = readLabText(text);
     const { start, solution, settle } = scenario.lab;
     const judgedAt = (solution.at(-1)?.at ?? start) + settle;

@@ -5,8 +5,8 @@ import { getStudentDocument } from '../../../src/scenario/grading/grades';
 import { withoutSolution } from '../../../src/scenario/labs/withoutSolution';
 import { RESTART_LAB } from '../../support/handIns';
 import { LAB_TEMPLATE, parseLabText, SHIPPED_LABS } from '../../support/labs';
+import { nightlyUnless } from '../../support/nightly';
 import { judgeOwnAndCopied, listVariantSeeds, readValid } from '../../support/personalLabs';
-import { FULL_RUN_ONLY } from '../../support/skipping';
 
 describe.each(SHIPPED_LABS)('$id', ({ id, text }) => {
   const document = parseLabText(text);
@@ -21,17 +21,17 @@ describe.each(SHIPPED_LABS)('$id', ({ id, text }) => {
     });
   });
 
-  const options = id === 'pending-pods' ? {} : FULL_RUN_ONLY;
-  test("in every variant, the student's own solution passes and a classmate's fails", {
-    ...options,
-    timeout: 900_000,
-  }, async () => {
-    for (const seed of listVariantSeeds(document))
-      expect(await judgeOwnAndCopied(document, seed)).toEqual({
-        unmetByOwn: [],
-        copyPasses: false,
-      });
-  });
+  test(
+    "in every variant, the student's own solution passes and a classmate's fails",
+    nightlyUnless(id === 'pending-pods'),
+    async () => {
+      for (const seed of listVariantSeeds(document))
+        expect(await judgeOwnAndCopied(document, seed)).toEqual({
+          unmetByOwn: [],
+          copyPasses: false,
+        });
+    },
+  );
 });
 
 test("an instructor's lab is the same for a student whether or not it was stripped before", () => {

@@ -16,6 +16,7 @@ import { readDocument } from '../../../src/scenario/read';
 import { createHistory } from '../../support/components';
 import { findFailedProofs, readLabText } from '../../support/labs';
 import { readValid } from '../../support/personalLabs';
+import { testCases } from '../../support/testCases';
 import { WhyRun } from '../../support/whyRuns';
 
 const TEXT = readFileSync('public/labs/random-fault.yaml', 'utf8');
@@ -114,20 +115,25 @@ test.each([
 );
 
 /** With seed 27, a correct later command is as necessary for the symptom as the fault is. */
-const CHAIN_SEEDS = process.env.ORRERY_FULL === '1' ? countFrom(1, variants.length) : [1, 2, 27];
+const SEEDS_IN_CI = [1, 2, 27];
 
-test.each(CHAIN_SEEDS)('the chain ends at the fault of seed %i', { timeout: 60_000 }, (seed) => {
-  const scenario = readLabText(TEXT, seed);
-  const now = scenario.lab.start;
-  const run = new WhyRun(createHistory({ scenario, seed, actions: [], now })).wait(0);
-  const chains = listProblems(run.scope).map(({ id }) => explainSubjects(run.scope, [id]));
-  const blamed = new Set(chains.flatMap(({ actions }) => actions.map(({ at }) => `${at / 1e6}s`)));
-  const [fault] = variants[choose(seed).variant]?.timeline ?? [];
-  const necessary = chains
-    .flatMap(({ links }) => links)
-    .flatMap(({ origin }) => (origin?.proof === 'necessary' ? `${origin.at / 1e6}s` : []));
-  // If no replay can choose, nothing is blamed, and the fault is the first action shown.
-  const named = blamed.size > 0 ? [...blamed] : necessary.slice(0, 1);
-  expect(named, scenario.lab.variant).toEqual([fault?.at]);
-  if (seed === 27) expect([blamed.size, new Set(necessary).size]).toEqual([0, 2]);
-});
+testCases(countFrom(1, variants.length), (seed) => SEEDS_IN_CI.includes(seed))(
+  'the chain ends at the fault of seed %i',
+  (seed) => {
+    const scenario = readLabText(TEXT, seed);
+    const now = scenario.lab.start;
+    const run = new WhyRun(createHistory({ scenario, seed, actions: [], now })).wait(0);
+    const chains = listProblems(run.scope).map(({ id }) => explainSubjects(run.scope, [id]));
+    const blamed = new Set(
+      chains.flatMap(({ actions }) => actions.map(({ at }) => `${at / 1e6}s`)),
+    );
+    const [fault] = variants[choose(seed).variant]?.timeline ?? [];
+    const necessary = chains
+      .flatMap(({ links }) => links)
+      .flatMap(({ origin }) => (origin?.proof === 'necessary' ? `${origin.at / 1e6}s` : []));
+    // If no replay can choose, nothing is blamed, and the fault is the first action shown.
+    const named = blamed.size > 0 ? [...blamed] : necessary.slice(0, 1);
+    expect(named, scenario.lab.variant).toEqual([fault?.at]);
+    if (seed === 27) expect([blamed.size, new Set(necessary).size]).toEqual([0, 2]);
+  },
+);

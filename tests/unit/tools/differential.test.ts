@@ -8,7 +8,7 @@ import { runDifferential } from '../../../tools/differential/differential';
 import { maskOutput, maskValue } from '../../../tools/differential/kubernetes/masks';
 import { Programs } from '../../../tools/differential/programs';
 import type { Target } from '../../../tools/differential/target';
-import { FULL_RUN_ONLY } from '../../support/skipping';
+import { NIGHTLY } from '../../support/nightly';
 
 function createFolder(): string {
   const folder = mkdtempSync(join(tmpdir(), 'orrery-differences-'));
@@ -131,7 +131,7 @@ describe('the differential test', () => {
   });
 });
 
-describe('against a real control plane', FULL_RUN_ONLY, () => {
+describe('against a real control plane', NIGHTLY, () => {
   test.for([
     ['http', 200, 0.99],
     ['selectors', 300, 0.99],

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { formatTotals, hasFailed, Report } from '../../../tools/test/report';
+import { formatTimes, formatTotals, hasFailed, Report } from '../../../tools/test/report';
 import { readResults } from '../../../tools/test/results';
 
 function runSections(isBrief: boolean): string {
@@ -52,6 +52,14 @@ test('a section lists its slowest files, slowest first', () => {
      3.0 s  d.test.ts
      0.5 s  a.test.ts
 `);
+});
+
+test('the times name each section that has run', () => {
+  const report = new Report(false, () => {});
+  report.addSection('lint').finish({ passed: 1, failed: 0 }, 7.2);
+  report.addSection('unit').finish({ passed: 1, failed: 0 }, 119.6);
+  report.addSection('browser').skip('the build failed');
+  expect(formatTimes(report.listResults())).toBe('\n         7 s  lint\n   2 min 0 s  unit\n');
 });
 
 test('a suite that left no results fails the totals', () => {

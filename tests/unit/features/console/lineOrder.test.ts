@@ -5,6 +5,7 @@ import { nextTask } from '../../../../src/player/nextTask';
 import { changeRequest } from '../../../../src/store/actions/request';
 import { getPresentTime } from '../../../../src/store/commandSteps';
 import { createDelayedPlayer } from '../../../support/delayedPlayer';
+import { countRuns } from '../../../support/seeds';
 import { openTerminal } from '../../../support/testTerminal';
 
 afterEach(() => vi.unstubAllGlobals());
@@ -49,7 +50,7 @@ test('random lines and commands in a playground end as they do for a patient use
       expect(await run(false)).toEqual(await run(true));
     },
   );
-  const numRuns = process.env.ORRERY_FULL === '1' ? 30 : 4;
+  const numRuns = countRuns(4);
   await fc.assert(property, { numRuns, endOnFailure: true });
 }, 200_000);
 

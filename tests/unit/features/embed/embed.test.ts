@@ -9,9 +9,10 @@ import {
   parseEmbedOptions,
   parseHostCommand,
 } from '../../../../src/protocols/embed/hostProtocol';
+import { countRuns } from '../../../support/seeds';
 
 const REFERENCE = readFileSync('docs/embedding.md', 'utf8');
-const numRuns = process.env.ORRERY_FULL === '1' ? 10_000 : 400;
+const numRuns = countRuns(400);
 
 describe('a command from the host page', () => {
   test('is documented in the reference, and each example parses', () => {

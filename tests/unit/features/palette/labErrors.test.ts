@@ -9,6 +9,7 @@ import { ERROR_WORD } from '../../../../src/features/palette/answers/errorSearch
 import { hasHardSetting, listProofSeeds } from '../../../../src/scenario/labs/seedRanges';
 import recorded from '../../../../tools/build/labErrors.json' with { type: 'json' };
 import { readLabText } from '../../../support/labs';
+import { testCases } from '../../../support/testCases';
 
 /** The commands with which a student first looks around. */
 const LOOKS = [
@@ -83,14 +84,18 @@ async function listErrors(id: string): Promise<string[]> {
   return [...counts].sort(([, a], [, b]) => b - a).map(([message]) => message);
 }
 
-test('the recorded facts of the labs hold their error messages', async () => {
-  const ids = readdirSync('public/labs').map((file) => file.replace('.yaml', ''));
-  const { UPDATE, ORRERY_FULL } = process.env;
+const IDS = readdirSync('public/labs').map((file) => file.replace('.yaml', ''));
+
+test('the recorded facts cover every lab', async () => {
+  if (!process.env.UPDATE) return expect(Object.keys(recorded)).toEqual(IDS);
   const found: Record<string, string[]> = {};
-  for (const id of UPDATE || ORRERY_FULL ? ids : ['etcd-out-of-space'])
-    found[id] = await listErrors(id);
-  if (UPDATE)
-    return writeFileSync('tools/build/labErrors.json', `${JSON.stringify(found, null, 2)}\n`);
-  expect(Object.keys(recorded)).toEqual(ids);
-  expect(recorded).toMatchObject(found);
+  for (const id of IDS) found[id] = await listErrors(id);
+  writeFileSync('tools/build/labErrors.json', `${JSON.stringify(found, null, 2)}\n`);
 }, 900_000);
+
+testCases(IDS, (id) => id === 'etcd-out-of-space')(
+  'search knows the error messages of %s',
+  async (id) => {
+    expect(recorded[id]).toEqual(await listErrors(id));
+  },
+);

@@ -11,6 +11,7 @@ import { getRequestedState } from '../../../../src/store/requestedState';
 import type { Session } from '../../../../src/store/services/session';
 import { createOrreryStore, type Store, select } from '../../../../src/store/store';
 import { createDelayedPlayer } from '../../../support/delayedPlayer';
+import { countRuns } from '../../../support/seeds';
 import { createTestLibrary } from '../../../support/testApp';
 
 type Command = (session: Session, store: Store) => unknown;
@@ -179,7 +180,7 @@ test('random commands under random delays end as they do for a patient user', as
       (session) => session.nextLessonStep(),
     ),
   ];
-  await fc.assert(property, { examples, numRuns: process.env.ORRERY_FULL === '1' ? 500 : 50 });
+  await fc.assert(property, { examples, numRuns: countRuns(50) });
 });
 
 test('a seek while a branch reopens takes the cursor there, on that branch', async () => {

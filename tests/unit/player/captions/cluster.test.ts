@@ -6,6 +6,7 @@ import { randomUint32 } from '../../../../src/sim/kernel/random';
 import type { ProcessState } from '../../../../src/sim/kube/processLifecycle';
 import { readUserCounts } from '../../../../src/sim/kube-proxy/users';
 import { listCaptions, listScreenSeconds, runTouches } from '../../../support/captions';
+import { listSeeds } from '../../../support/seeds';
 
 type Touch = Parameters<typeof runTouches>[1][number];
 
@@ -192,7 +193,7 @@ function expectTrue(history: History, { at, eventCount, sentence }: Caption): vo
   );
 }
 
-const SEEDS = Array.from({ length: process.env.ORRERY_FULL === '1' ? 20 : 2 }, (_, seed) => seed);
+const SEEDS = listSeeds(2, 0);
 
 it.each(SEEDS)('overlapping touches get true sentences, and end at rest (seed %i)', (seed) => {
   const touches = createTouches(seed);

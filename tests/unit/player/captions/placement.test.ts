@@ -10,6 +10,7 @@ import {
   type PodRule,
 } from '../../../../src/views/scheduler/bins/draftPod';
 import { listCaptions, listScreenSeconds, runTouches } from '../../../support/captions';
+import { listSeeds } from '../../../support/seeds';
 
 type Action = Record<string, unknown>;
 
@@ -136,7 +137,7 @@ test('a scheduler that is a static pod is awaited until it packs', () => {
 });
 
 const NODES = ['node-a', 'node-b', 'node-c'];
-const SEEDS = Array.from({ length: process.env.ORRERY_FULL === '1' ? 12 : 2 }, (_, i) => i + 1);
+const SEEDS = listSeeds(2);
 
 function createRandomTouches(seed: number): [number, Action][] {
   let draws = 0;

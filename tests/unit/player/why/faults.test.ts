@@ -1,24 +1,17 @@
 /** A fault hides among harmless commands and a repaired fault. ORRERY_SEED chooses other ones. */
 
-import { expect, test } from 'vitest';
+import { expect } from 'vitest';
 import { formatChain } from '../../../../src/explain/why/formatAnswers';
 import { formatEvidence } from '../../../../src/player/why/evidence';
 import { listProblems } from '../../../../src/player/why/problems';
 import { explainSubjects } from '../../../../src/player/why/subjects';
 import { randomInteger } from '../../../../src/sim/kernel/random';
 import { FAULTS, type Fault, HARMLESS, REPAIRED } from '../../../support/faultCatalog';
+import { getSeed } from '../../../support/seeds';
+import { testCases } from '../../../support/testCases';
 import { WhyRun } from '../../../support/whyRuns';
 
-const IS_FULL = process.env.ORRERY_FULL === '1';
-const FIRST_SEED = Number(process.env.ORRERY_SEED ?? 1);
-const SEEDS = IS_FULL ? [0, 1, 2].map((i) => FIRST_SEED + i) : [FIRST_SEED];
-/** The full run tries every fault. Any other tries every sixth, which the seed chooses. */
-const CASES = SEEDS.flatMap((seed) =>
-  FAULTS.filter((_, i) => IS_FULL || (i + seed) % 6 === 0).map((fault) => ({
-    ...fault,
-    seed,
-  })),
-);
+const CASES = FAULTS.map((fault) => ({ ...fault, seed: getSeed() }));
 
 /** Returns the run, the times of the fault's steps, and those of the steps that prepare it or bring it out. */
 function hideFault(fault: Fault, seed: number) {
@@ -50,40 +43,43 @@ function hideFault(fault: Fault, seed: number) {
   return { run: run.wait(60), times, otherTimes };
 }
 
-test.each(CASES)('the chain of $id ends at it, with seed $seed', { timeout: 60_000 }, (fault) => {
-  const { run, times, otherTimes } = hideFault(fault, fault.seed);
-  const problems = listProblems(run.scope);
-  const chains = problems.map(({ id }) => explainSubjects(run.scope, [id]));
-  const links = chains.flatMap((chain) => chain.links);
-  const printed = chains.map((chain) => formatChain('', chain, formatEvidence, 'en')).join('\n');
-  // Where no replay can choose, the fault is shown beside such a step.
-  const necessary = links.flatMap(({ origin }) =>
-    origin?.kind === 'action' && origin.proof === 'necessary' && !otherTimes.includes(origin.at)
-      ? origin
-      : [],
-  );
-  const actions = [...chains.flatMap((chain) => chain.actions), ...necessary];
-  expect(
-    [...new Set(actions.map(({ at }) => at))].sort((a, b) => a - b),
-    printed,
-  ).toEqual(times);
-  expect
-    .soft(
-      chains.map(({ verdict }) => verdict),
+testCases(CASES, ({ seed }, i) => (i + seed) % 6 === 0)(
+  'the chain of $id ends at it, with seed $seed',
+  (fault) => {
+    const { run, times, otherTimes } = hideFault(fault, fault.seed);
+    const problems = listProblems(run.scope);
+    const chains = problems.map(({ id }) => explainSubjects(run.scope, [id]));
+    const links = chains.flatMap((chain) => chain.links);
+    const printed = chains.map((chain) => formatChain('', chain, formatEvidence, 'en')).join('\n');
+    // Where no replay can choose, the fault is shown beside such a step.
+    const necessary = links.flatMap(({ origin }) =>
+      origin?.kind === 'action' && origin.proof === 'necessary' && !otherTimes.includes(origin.at)
+        ? origin
+        : [],
+    );
+    const actions = [...chains.flatMap((chain) => chain.actions), ...necessary];
+    expect(
+      [...new Set(actions.map(({ at }) => at))].sort((a, b) => a - b),
       printed,
-    )
-    .toEqual(chains.map(() => 'explained'));
-  expect.soft(problems.length, printed).toBeLessThanOrEqual(fault.steps.length);
-  expect
-    .soft(links.map(({ text, quote }) => `${text.en} ${quote}`).join('\n'))
-    .toMatch(fault.explanation);
-  for (const { evidence } of links)
-    if (evidence)
-      expect
-        .soft(run.fork().type(formatEvidence(evidence)), evidence.command)
-        .toContain(evidence.shows);
-  // Only an object that was created wrong has no replay in which it works.
-  for (const { origin, text } of links)
-    if (origin?.kind === 'action' && !text.en.startsWith('You created'))
-      expect(origin.proof, printed).toMatch(/^(proved|necessary|trigger)$/);
-});
+    ).toEqual(times);
+    expect
+      .soft(
+        chains.map(({ verdict }) => verdict),
+        printed,
+      )
+      .toEqual(chains.map(() => 'explained'));
+    expect.soft(problems.length, printed).toBeLessThanOrEqual(fault.steps.length);
+    expect
+      .soft(links.map(({ text, quote }) => `${text.en} ${quote}`).join('\n'))
+      .toMatch(fault.explanation);
+    for (const { evidence } of links)
+      if (evidence)
+        expect
+          .soft(run.fork().type(formatEvidence(evidence)), evidence.command)
+          .toContain(evidence.shows);
+    // Only an object that was created wrong has no replay in which it works.
+    for (const { origin, text } of links)
+      if (origin?.kind === 'action' && !text.en.startsWith('You created'))
+        expect(origin.proof, printed).toMatch(/^(proved|necessary|trigger)$/);
+  },
+);

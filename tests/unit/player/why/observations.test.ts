@@ -8,6 +8,7 @@ import { resolveName } from '../../../../src/player/why/names';
 import { explainSubjects } from '../../../../src/player/why/subjects';
 import { memoizeByIdentity } from '../../../../src/sim/kernel/memoize';
 import { CLUSTERS } from '../../../support/faultCatalog';
+import { testCases } from '../../../support/testCases';
 import { WhyRun } from '../../../support/whyRuns';
 
 const MANAGED = { nodes: 2, metrics: true, storage: 'local' };
@@ -25,8 +26,7 @@ const HISTORIES = ['observations', 'reports']
   .map((block) => {
     const [title = '', ...lines] = block.trim().split('\n');
     return { title, lines };
-  })
-  .filter(({ title }) => process.env.ORRERY_FULL === '1' || !title.includes('[full]'));
+  });
 
 function expectAnswer(
   run: WhyRun,
@@ -65,7 +65,7 @@ function expectAnswer(
       expect.soft(trial.type(formatEvidence(evidence)), evidence.command).toContain(evidence.shows);
 }
 
-test.each(HISTORIES)('$title', { timeout: 60_000 }, ({ title, lines }) => {
+testCases(HISTORIES, ({ title }) => !title.includes('[nightly]'))('$title', ({ title, lines }) => {
   const ofMachines = title.includes('[empty]') ? EMPTY : CLUSTERS.kubeadm;
   const run = boot(/\[(kubeadm|empty)\]/.test(title) ? ofMachines : MANAGED).fork();
   const mistakes: string[] = [];

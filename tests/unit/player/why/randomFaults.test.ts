@@ -1,6 +1,6 @@
 /**
  * One random fault hides among harmless commands. If it costs a success, "Why?" must name it or
- * admit that it cannot. ORRERY_FAULTS sets the number of cases, and ORRERY_SEED the first one.
+ * admit that it cannot. ORRERY_FAULTS sets the number of cases, and ORRERY_SEED chooses other ones.
  */
 
 import { afterAll, expect, test } from 'vitest';
@@ -9,10 +9,10 @@ import { explainSubjects } from '../../../../src/player/why/subjects';
 import { memoizeByIdentity } from '../../../../src/sim/kernel/memoize';
 import { randomInteger } from '../../../../src/sim/kernel/random';
 import { drawFileFault, drawObjectFault, type PickRandom } from '../../../support/randomFaults';
+import { listSeeds } from '../../../support/seeds';
 import { WhyRun } from '../../../support/whyRuns';
 import { type Goal, SETUPS, type Setup } from '../../../support/workingSetups';
 
-const FIRST_SEED = Number(process.env.ORRERY_SEED ?? 0);
 const COUNT = Number(process.env.ORRERY_FAULTS ?? 4);
 /** Long enough for a node to become NotReady, and for a CronJob to run. */
 const EFFECT_SECONDS = 75;
@@ -68,7 +68,7 @@ afterAll(() => {
   else expect(totals.named, 'the usual cases must include a real fault').toBeGreaterThan(0);
 });
 
-const SEEDS = Array.from({ length: COUNT }, (_, i) => FIRST_SEED + i);
+const SEEDS = listSeeds(COUNT, 0);
 
 test.each(SEEDS)('random fault %i is named, or no command is', { timeout: 120_000 }, (seed) => {
   let draws = 0;

@@ -6,7 +6,6 @@ import { parseGuideText } from '../../../../src/scenario/guides/markdown';
 import { listCodeBlocks, listQuestions } from '../../../../src/scenario/guides/questions';
 import { rehearseGuide } from '../../../../src/scenario/guides/rehearse';
 import { createLabChecker } from '../../../../src/scenario/labs/checker';
-import { sampleSweep } from '../../../support/sampleSweep';
 import { toScenario } from './support';
 
 const IDS = listShippedGuides();
@@ -49,11 +48,8 @@ test.each(IDS)('%s has a prediction, a command to complete, and an ending', (id)
   expect(listCodeBlocks(parseGuideText(parts.at(-1)?.text.en ?? ''))).toEqual([]);
 });
 
-const sample = sampleSweep('guides', IDS, 3);
-
 for (const id of IDS)
   test(`${id} runs to the end, and each check fails before its part's commands and passes after them`, {
-    ...sample(id),
     timeout: TIMEOUT_MS,
   }, async () => {
     const scenario = toScenario(readShippedGuide(id));

@@ -4,7 +4,6 @@ import { expect, test } from 'vitest';
 import { listMoves } from '../../../../src/scenario/levels/moves';
 import { SHIPPED_LEVELS } from '../../../support/labs';
 import { openLevel } from '../../../support/levels';
-import { sampleSweep } from '../../../support/sampleSweep';
 
 const count = (moves, pattern) => moves.filter((move) => pattern.test(move)).length;
 const sumChanges = (moves) => moves.reduce((sum, move) => sum + Number(move.split('-')[1] ?? 0), 0);
@@ -38,10 +37,9 @@ async function listWins(level, moves = []): Promise<string[][]> {
 }
 
 const IDS = SHIPPED_LEVELS.map(({ id }) => id);
-const sample = sampleSweep('level search', IDS, 6);
 
 for (const id of IDS)
-  test(`every short win of ${id} keeps its rule`, sample(id), async () => {
+  test(`every short win of ${id} keeps its rule`, async () => {
     const level = await openLevel(id);
     const solution = listMoves(level.lab.solution);
     const wins = await listWins(level);

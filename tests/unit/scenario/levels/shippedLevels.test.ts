@@ -1,4 +1,4 @@
-/** What every level must hold to. `-t be-scheduler` selects a role, and `ORRERY_FULL=1` adds seeds. */
+/** What every level must hold to. `-t be-scheduler` selects a role. */
 
 import { readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
@@ -15,19 +15,13 @@ import { ROLE_LOADERS } from '../../../../src/views/levels/roleLoaders';
 import { findMarkProblems } from '../../../support/geometry';
 import { readLabText, SHIPPED_LEVELS } from '../../../support/labs';
 import { openLevel, playWith } from '../../../support/levels';
-import { sampleSweep } from '../../../support/sampleSweep';
+import { testCases } from '../../../support/testCases';
 import { findAvoidedWords, findParticleErrors } from '../lessonRules';
 
-const IS_FULL = process.env.ORRERY_FULL === '1';
-const RANDOM_TRIES = IS_FULL ? 100 : 30;
+const RANDOM_TRIES = 30;
+const NIGHTLY_SEEDS = 20;
 const LESSON_IDS = readdirSync('public/scenarios').map((file) => file.replace('.yaml', ''));
 const CANVASES = Object.values(MIN_CANVASES);
-
-const sample = sampleSweep(
-  'levels',
-  SHIPPED_LEVELS.map(({ id }) => id),
-  6,
-);
 
 const countTo = (last: number) => Array.from({ length: last }, (_, i) => i + 1);
 
@@ -45,7 +39,8 @@ function findProblems(marks, canvas): string[] {
 describe.each(SHIPPED_LEVELS)('$id', ({ id, text }) => {
   const { lab, ...scenario } = readLabText(text);
   const variantCount = new Set(countTo(5).map((seed) => readLabText(text, seed).lab.variant)).size;
-  const seeds = countTo(IS_FULL ? 20 : Math.max(2, variantCount));
+  const seeds = countTo(Math.max(2, variantCount));
+  const testSeeds = testCases(countTo(NIGHTLY_SEEDS), (seed) => seed <= variantCount);
 
   test('is short, has both languages, and belongs to a lesson', () => {
     expect(scenario.id).toBe(id);
@@ -78,29 +73,25 @@ describe.each(SHIPPED_LEVELS)('$id', ({ id, text }) => {
     expect(new Set(setups).size).toBeGreaterThan(1);
   });
 
-  test.each(seeds)(
-    'copying the component gives its very trace, with seed %i',
-    sample(id),
-    async (seed) => {
-      const level = await openLevel(id, seed);
-      const { first, turns } = await level.replayer.playComponent();
-      const choices = turns.map(({ componentChoice }) => componentChoice);
-      const copied = await level.replayer.play(choices);
-      expect(copied.turns.map(({ move }) => move)).toEqual(choices);
-      expect(copied.next).toBeNull();
+  testSeeds('copying the component gives its very trace, with seed %i', async (seed) => {
+    const level = await openLevel(id, seed);
+    const { first, turns } = await level.replayer.playComponent();
+    const choices = turns.map(({ componentChoice }) => componentChoice);
+    const copied = await level.replayer.play(choices);
+    expect(copied.turns.map(({ move }) => move)).toEqual(choices);
+    expect(copied.next).toBeNull();
 
-      const { takeover, ...withoutTakeover } = level.lab;
-      const input = { scenario: { ...level.scenario, lab: withoutTakeover }, seed, actions: [] };
-      const { system } = compileRun(input, level.modules, first.world);
-      let digest = EMPTY_DIGEST;
-      runUntil(system, first.world, { at: takeover?.end ?? 0 }, (event) => {
-        digest = addToDigest(digest, event);
-      });
-      expect(copied.steps.map(({ event }) => event).reduce(addToDigest, EMPTY_DIGEST)).toBe(digest);
-    },
-  );
+    const { takeover, ...withoutTakeover } = level.lab;
+    const input = { scenario: { ...level.scenario, lab: withoutTakeover }, seed, actions: [] };
+    const { system } = compileRun(input, level.modules, first.world);
+    let digest = EMPTY_DIGEST;
+    runUntil(system, first.world, { at: takeover?.end ?? 0 }, (event) => {
+      digest = addToDigest(digest, event);
+    });
+    expect(copied.steps.map(({ event }) => event).reduce(addToDigest, EMPTY_DIGEST)).toBe(digest);
+  });
 
-  test.each(seeds)('solutions pass and wrong plays fail, with seed %i', async (seed) => {
+  testSeeds('solutions pass and wrong plays fail, with seed %i', async (seed) => {
     const level = await openLevel(id, seed);
     const proofs = await proveLab(level.lab, level.checker, false);
     expect(proofs.flatMap(({ name, problem }) => (problem ? `${name}: ${problem}` : []))).toEqual(
@@ -114,71 +105,55 @@ describe.each(SHIPPED_LEVELS)('$id', ({ id, text }) => {
     expect((await level.checker.judge({ actions: withoutLastMove })).passed).toBe(false);
   });
 
-  test.each([0, -1])(
-    'always taking option %i fails with some seed',
-    sample(id),
-    async (position) => {
-      const choose = (options: readonly string[]) => options.at(position) ?? '';
-      let isLost = false;
-      for (const seed of seeds)
-        isLost ||= !(await playWith(await openLevel(id, seed), choose)).passed;
-      expect(isLost).toBe(true);
-    },
-  );
+  test.each([0, -1])('always taking option %i fails with some seed', async (position) => {
+    const choose = (options: readonly string[]) => options.at(position) ?? '';
+    let isLost = false;
+    for (const seed of seeds)
+      isLost ||= !(await playWith(await openLevel(id, seed), choose)).passed;
+    expect(isLost).toBe(true);
+  });
 
-  test(
-    'random play passes at most one try in five, or one in two in the first level of a role',
-    sample(id),
-    async () => {
-      let passed = 0;
-      for (const attempt of countTo(RANDOM_TRIES)) {
-        const level = await openLevel(id, 1 + (attempt % Math.max(1, variantCount)));
-        const choose = (options: readonly string[], index: number) =>
-          options[randomUint32(attempt, 'random play', index) % options.length] ?? '';
-        if ((await playWith(level, choose)).passed) passed += 1;
-      }
-      if (IS_FULL) process.stdout.write(`${id}: ${passed} of ${RANDOM_TRIES} random plays pass\n`);
-      const isFirstOfRole = lab.order === 1;
-      expect(passed / RANDOM_TRIES).toBeLessThanOrEqual(isFirstOfRole ? 0.5 : 0.2);
-    },
-  );
+  test('random play passes at most one try in five, or one in two in the first level of a role', async () => {
+    let passed = 0;
+    for (const attempt of countTo(RANDOM_TRIES)) {
+      const level = await openLevel(id, 1 + (attempt % Math.max(1, variantCount)));
+      const choose = (options: readonly string[], index: number) =>
+        options[randomUint32(attempt, 'random play', index) % options.length] ?? '';
+      if ((await playWith(level, choose)).passed) passed += 1;
+    }
+    const isFirstOfRole = lab.order === 1;
+    expect(passed / RANDOM_TRIES).toBeLessThanOrEqual(isFirstOfRole ? 0.5 : 0.2);
+  });
 
-  test(
-    'each move of the solution changes the picture before the next question',
-    sample(id),
-    async () => {
-      const level = await openLevel(id);
-      const view = await ROLE_LOADERS[level.lab.takeover?.role ?? 'scheduler']();
-      const context = { lang: 'en', scenario: level.scenario } as const;
-      const moves = listMoves(level.lab.solution);
-      for (const count of countTo(moves.length)) {
-        const { next, turns: earlier, frames } = await level.play(moves.slice(0, count - 1));
-        const turn = next ?? expect.fail('the level ends before its solution');
-        const input = { ...context, turn, earlier, chosen: null, picture: frames.at(-1)?.picture };
-        const film = buildMoveFilm({
-          view,
-          context,
-          play: await level.play(moves.slice(0, count)),
-        });
-        for (const canvas of CANVASES) {
-          // It is not enough that the handles vanish.
-          const board = view
-            .layoutBoard({ ...input, canvas })
-            .marks.filter(({ handle }) => !handle);
-          const known = new Set(board.map((mark) => describeLook([mark])));
-          const shown = film.flatMap((shot) => shot.layout(canvas));
-          expect(
-            shown.some((mark) => !known.has(describeLook([mark]))),
-            `move ${count}`,
-          ).toBe(true);
-        }
+  test('each move of the solution changes the picture before the next question', async () => {
+    const level = await openLevel(id);
+    const view = await ROLE_LOADERS[level.lab.takeover?.role ?? 'scheduler']();
+    const context = { lang: 'en', scenario: level.scenario } as const;
+    const moves = listMoves(level.lab.solution);
+    for (const count of countTo(moves.length)) {
+      const { next, turns: earlier, frames } = await level.play(moves.slice(0, count - 1));
+      const turn = next ?? expect.fail('the level ends before its solution');
+      const input = { ...context, turn, earlier, chosen: null, picture: frames.at(-1)?.picture };
+      const film = buildMoveFilm({
+        view,
+        context,
+        play: await level.play(moves.slice(0, count)),
+      });
+      for (const canvas of CANVASES) {
+        // It is not enough that the handles vanish.
+        const board = view.layoutBoard({ ...input, canvas }).marks.filter(({ handle }) => !handle);
+        const known = new Set(board.map((mark) => describeLook([mark])));
+        const shown = film.flatMap((shot) => shot.layout(canvas));
+        expect(
+          shown.some((mark) => !known.has(describeLook([mark]))),
+          `move ${count}`,
+        ).toBe(true);
       }
-    },
-  );
+    }
+  });
 
   test.each(['en', 'ko'] as const)(
     'every option is on its board, and all is legible in %s',
-    sample(id),
     async (lang) => {
       const level = await openLevel(id);
       const view = await ROLE_LOADERS[level.lab.takeover?.role ?? 'scheduler']();

@@ -7,6 +7,7 @@ import type { ConnectedState } from '../../../../src/sim/kube/client/apiClient';
 import { listCached } from '../../../../src/sim/kube/client/informer';
 import type { ConfigMap, KubeList, KubeObject, Pod, Status } from '../../../../src/sim/kube/types';
 import { KubeCluster } from '../../../support/kubeCluster';
+import { listSeeds } from '../../../support/seeds';
 
 const pods = '/api/v1/namespaces/default/pods';
 const maps = '/api/v1/namespaces/default/configmaps';
@@ -298,7 +299,7 @@ describe('a watcher', () => {
     expect(all).toEqual(['ADDED a', 'ADDED b', 'ADDED c']);
   });
 
-  it.each(process.env.ORRERY_FULL === '1' ? [1, 2, 3] : [1])(
+  it.each(listSeeds(1))(
     'receives each change once and in order, whichever etcd member dies (seed %i)',
     (seed) => {
       const cluster = createIdleCluster({ seed });

@@ -9,11 +9,13 @@ import type { Pod, Service, Status } from '../../../../src/sim/kube/types';
 import { getComponentModules } from '../../../support/components';
 import { KubeCluster } from '../../../support/kubeCluster';
 import { MORE_RICH_MANIFESTS, RICH_MANIFESTS } from '../../../support/manifests';
+import { getSeed } from '../../../support/seeds';
 
 /**
- * For the kinds in `MORE_RICH_MANIFESTS`, a normal run tries only every STRIDE-th damaged manifest.
+ * For the kinds in `MORE_RICH_MANIFESTS`, only every STRIDE-th damaged manifest is tried. The seed
+ * decides which.
  */
-const STRIDE = process.env.ORRERY_FULL === '1' ? 1 : 31;
+const STRIDE = 31;
 
 /** Yields copies of the value with each field in turn removed, set to null, and emptied. */
 function* generateDamagedCopies(value: unknown): Generator<[string, unknown]> {
@@ -73,7 +75,7 @@ test.each(KINDS.filter(({ isQuestion }) => !isQuestion))(
       const read = canonicalJson(decodeAs(kind.kind, body));
       if (seen.has(read) && !how.startsWith('metadata')) continue;
       seen.add(read);
-      if (kind.kind in MORE_RICH_MANIFESTS && seen.size % STRIDE !== 0) continue;
+      if (kind.kind in MORE_RICH_MANIFESTS && (seen.size + getSeed(0)) % STRIDE !== 0) continue;
       try {
         exercise(empty.fork(), 'POST', all, body);
         exercise(

@@ -12,11 +12,12 @@ import type { ApiRequest, ApiResponse, ApiWatch } from '../../../../src/sim/kube
 import type { ConfigMap } from '../../../../src/sim/kube/types';
 import { createClientCertificate } from '../../../../src/sim/settings/spec';
 import { KubeCluster } from '../../../support/kubeCluster';
+import { listSeeds } from '../../../support/seeds';
 
 const MAPS = '/api/v1/namespaces/default/configmaps';
 const NAMES = ['a', 'b'];
 const ROUNDS = 16;
-const SEEDS = Array.from({ length: process.env.ORRERY_FULL === '1' ? 100 : 3 }, (_, n) => n + 1);
+const SEEDS = listSeeds(3);
 
 type WriteRequest = Pick<ApiRequest, 'method' | 'path' | 'body' | 'headers'>;
 

@@ -14,9 +14,10 @@ import type { KubeObject, Status } from '../../../../src/sim/kube/types';
 import { getComponentModules } from '../../../support/components';
 import { KubeCluster } from '../../../support/kubeCluster';
 import { getRichManifest } from '../../../support/manifests';
+import { countRuns, getSeed } from '../../../support/seeds';
 
-const REQUESTS = process.env.ORRERY_FULL === '1' ? 10_000 : 500;
-const SEED = Number(process.env.ORRERY_SEED ?? 20_260_101);
+const REQUESTS = countRuns(500);
+const SEED = getSeed(20_260_101);
 
 let [stream, randomCount] = ['', 0];
 const randomBelow = (bound: number) =>

@@ -19,6 +19,7 @@ import { fromBytes, toBytes } from '../../../../src/sim/text/bytes';
 import { getComponentModules } from '../../../support/components';
 import { runConsoleCommand } from '../../../support/console';
 import { batchJob, KubeCluster, webDeployment } from '../../../support/kubeCluster';
+import { countRuns, getSeed } from '../../../support/seeds';
 import recorded from './recorded/storage.json' with { type: 'json' };
 
 const SECRET = '/registry/secrets/default/db';
@@ -261,8 +262,8 @@ test('no value under /registry makes the simulation throw', { timeout: 300_000 }
       cluster.runFor(12);
     }),
     {
-      seed: 1,
-      numRuns: process.env.ORRERY_FULL === '1' ? 300 : 12,
+      seed: getSeed(),
+      numRuns: countRuns(12),
       endOnFailure: true,
     },
   );
@@ -296,6 +297,6 @@ test('a value that is joined from shared pieces has the text of the whole object
         JSON.stringify({ ...object, metadata }),
       );
     }),
-    { seed: 1, numRuns: 300 },
+    { seed: getSeed(), numRuns: 300 },
   );
 });

@@ -33,8 +33,9 @@ import {
   type FaultKind,
 } from '../../../support/faultInjection';
 import { KubeCluster, webDeployment } from '../../../support/kubeCluster';
+import { listSeeds } from '../../../support/seeds';
 
-const WORLDS = process.env.ORRERY_FULL === '1' ? 60 : 1;
+const SEEDS = listSeeds(1);
 const HOLD = 'example.org/hold';
 const GATE = 'example.org/gate';
 
@@ -382,7 +383,7 @@ function runWorld(seed: number): Set<string> {
   return checker.covered;
 }
 
-test.each(Array.from({ length: WORLDS }, (_, i) => i + 1))(
+test.each(SEEDS)(
   'world %i: finalized objects are removed, a volume has one claim, only ready pods are served, and owned objects are kept',
   (seed) => {
     const met = runWorld(seed);

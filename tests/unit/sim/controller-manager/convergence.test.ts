@@ -20,6 +20,7 @@ import {
   reconnectAction,
 } from '../../../support/faultInjection';
 import { batchJob, KubeCluster, webDeployment } from '../../../support/kubeCluster';
+import { countRuns } from '../../../support/seeds';
 
 const REPLICAS = 3;
 const MAX_PODS = REPLICAS + 1;
@@ -134,7 +135,7 @@ function runRolloutWithFaults(
   until(() => isDone(cluster, 'v2', workload), 400);
 }
 
-const RUNS = process.env.ORRERY_FULL === '1' ? 500 : 8;
+const RUNS = countRuns(8);
 const TEST_TIMEOUT_MS = 1_000_000;
 
 it(
@@ -156,7 +157,7 @@ it(
     const property = fc.property(fc.nat(1_000), faults, (seed, all) =>
       runRolloutWithFaults(seed, all, 'StatefulSet'),
     );
-    fc.assert(property, { numRuns: process.env.ORRERY_FULL === '1' ? 60 : 3 });
+    fc.assert(property, { numRuns: countRuns(3) });
   },
   TEST_TIMEOUT_MS,
 );
@@ -251,7 +252,7 @@ it(
   () => {
     const faults = fc.array(fault, { minLength: 4, maxLength: 10 });
     fc.assert(fc.property(fc.nat(1_000), faults, runJobWithFaults), {
-      numRuns: process.env.ORRERY_FULL === '1' ? 60 : 1,
+      numRuns: countRuns(1),
     });
   },
   TEST_TIMEOUT_MS,

@@ -17,6 +17,7 @@ import { isLeading } from '../../../../src/sim/kube/client/leaderElection';
 import { isReady } from '../../../../src/sim/kube/conditions';
 import type { KubeEvent, Pod } from '../../../../src/sim/kube/types';
 import { KubeCluster, webDeployment } from '../../../support/kubeCluster';
+import { listSeeds } from '../../../support/seeds';
 
 const MANAGER = 'controllers/controller-manager';
 const RELEASE = { minor: 34, patch: 3, featureGates: {} };
@@ -364,33 +365,29 @@ describe('two managers', () => {
         item.status === 'running' && (isLeading(item) || item.controllers.keys().length > 0),
     );
 
-  it.each(Array.from({ length: process.env.ORRERY_FULL ? 40 : 1 }, (_, i) => i + 1))(
-    'are never both active under random faults, seed %i',
-    (seed) => {
-      const cluster = deployWeb(createManagerPair(SHORT_LEASE, seed), 1);
-      let randomCount = 0;
-      const randomBelow = (bound: number) =>
-        randomInteger(seed, 'faults', randomCount++, { min: 0, max: bound - 1 });
-      const watch = (end: number) =>
-        cluster.runUntilTrue(() => {
-          if (getActiveManagers(cluster).length > 1)
-            throw new Error(`both work at ${cluster.now} s`);
-          return cluster.now > end;
-        });
-      for (let round = 0; round < 10; round += 1) {
-        const target =
-          ['apiserver', 'e1'][randomBelow(8)] ??
-          getActiveManagers(cluster)[0]?.name ??
-          'controller-manager-1';
-        const isCut = randomBelow(3) > 0;
-        cluster.runAction({ do: isCut ? 'isolate' : 'crash', target, signal: 'KILL' });
-        watch(cluster.now + randomBelow(90) / 10);
-        cluster.runAction(isCut ? { do: 'heal' } : { do: 'restart', target });
-        watch(cluster.now + randomBelow(60) / 10);
-      }
-      expect(findManagerNotes(cluster, 'elected').length).toBeGreaterThan(2);
-    },
-  );
+  it.each(listSeeds(1))('are never both active under random faults, seed %i', (seed) => {
+    const cluster = deployWeb(createManagerPair(SHORT_LEASE, seed), 1);
+    let randomCount = 0;
+    const randomBelow = (bound: number) =>
+      randomInteger(seed, 'faults', randomCount++, { min: 0, max: bound - 1 });
+    const watch = (end: number) =>
+      cluster.runUntilTrue(() => {
+        if (getActiveManagers(cluster).length > 1) throw new Error(`both work at ${cluster.now} s`);
+        return cluster.now > end;
+      });
+    for (let round = 0; round < 10; round += 1) {
+      const target =
+        ['apiserver', 'e1'][randomBelow(8)] ??
+        getActiveManagers(cluster)[0]?.name ??
+        'controller-manager-1';
+      const isCut = randomBelow(3) > 0;
+      cluster.runAction({ do: isCut ? 'isolate' : 'crash', target, signal: 'KILL' });
+      watch(cluster.now + randomBelow(90) / 10);
+      cluster.runAction(isCut ? { do: 'heal' } : { do: 'restart', target });
+      watch(cluster.now + randomBelow(60) / 10);
+    }
+    expect(findManagerNotes(cluster, 'elected').length).toBeGreaterThan(2);
+  });
 
   it('both create the missing pod with --leader-elect=false', () => {
     const cluster = deployWeb(createManagerPair({ 'leader-elect': 'false' }), 1);

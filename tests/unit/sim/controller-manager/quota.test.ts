@@ -4,6 +4,7 @@ import type { ApiRequest } from '../../../../src/sim/kube/api';
 import type { ResourceQuota } from '../../../../src/sim/kube/quotas';
 import type { Deployment, KubeEvent, Status } from '../../../../src/sim/kube/types';
 import { KubeCluster, webDeployment } from '../../../support/kubeCluster';
+import { listSeeds } from '../../../support/seeds';
 
 const DEFAULT_NAMESPACE_PATH = '/api/v1/namespaces/default';
 const MERGE = { 'content-type': 'application/merge-patch+json' };
@@ -106,7 +107,7 @@ describe('concurrent creates', () => {
 
   test('never exceed a quota, whichever servers they go through', { timeout: 120_000 }, () => {
     const limited = withQuotas({ count: { pods: 6 }, size: { cpu: '1' } });
-    for (let seed = 1; seed <= (process.env.ORRERY_FULL ? 300 : 6); seed += 1) {
+    for (const seed of listSeeds(6)) {
       let randomCount = 0;
       const randomUpTo = (max: number) =>
         randomInteger(seed, 'race', randomCount++, { min: 0, max });

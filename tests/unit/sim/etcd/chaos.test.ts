@@ -1,11 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { checkHistory } from '../../../../src/sim/consistency/checker/checkHistory';
+import { listSeeds } from '../../../support/seeds';
 import { createChaosDocument, runChaos, serializeStore } from './chaos';
 
-const SEEDS = process.env.ORRERY_FULL === '1' ? 300 : 12;
+const SEEDS = listSeeds(12);
 
 describe('etcd while members crash and partitions come and go', () => {
-  it.each(Array.from({ length: SEEDS }, (_, i) => i + 1))(
+  it.each(SEEDS)(
     'stays linearizable, converges and delivers every watch event, seed %i',
     (seed) => {
       const { ops, watchEvents, canceled, members, divergences } = runChaos(seed);

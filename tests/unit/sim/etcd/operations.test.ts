@@ -7,6 +7,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { validateCtlCommand } from '../../../../src/sim/etcd/ctl/parseCtl';
 import { runEtcdScenario } from '../../../support/etcdScenario';
+import { countRuns } from '../../../support/seeds';
 
 const at = (seconds: number, action: object) => ({
   at: `${Math.round(seconds * 1000)}ms`,
@@ -651,7 +652,7 @@ test('any sequence of operator actions runs without error and gets readable labe
         expect(labels.join('\n')).not.toMatch(/undefined|\[object|MsgDial/);
       },
     ),
-    { numRuns: process.env.ORRERY_FULL === '1' ? 3_000 : 25 },
+    { numRuns: countRuns(25) },
   );
 }, 600_000);
 

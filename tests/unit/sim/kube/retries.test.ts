@@ -14,9 +14,10 @@ import {
   refuseRequests,
   type SentRequest,
 } from '../../../support/lastingErrors';
-import { FULL_RUN_ONLY } from '../../../support/skipping';
+import { NIGHTLY } from '../../../support/nightly';
+import { getSeed } from '../../../support/seeds';
 
-const SEED = Number(process.env.ORRERY_SEED ?? 1);
+const SEED = getSeed();
 
 const NO_ELECTION = { flags: { 'leader-elect': false } };
 const CLUSTER = {
@@ -157,7 +158,7 @@ describe('components', () => {
   ];
   test.each(cases)('%s answered with %i', checkComponents);
 
-  test('every kind of request, one at a time', { ...FULL_RUN_ONLY, timeout: 600_000 }, () => {
+  test('every kind of request, one at a time', NIGHTLY, () => {
     const healthy = startCluster(SEED);
     work(healthy);
     const kinds = listRequests(healthy.events)

@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { FULL_RUN_ONLY } from '../../../support/skipping';
 import { MANIFESTS, openCluster, PKI, TLS } from './cluster';
 
 const MANIFEST = `${MANIFESTS}/etcd.yaml`;
@@ -69,21 +68,15 @@ test('the directory behind the volume decides the data', async () => {
   expect(run.getValue('raft.violations')).toBe(0);
 });
 
-test(
-  'a member that lost its data panics until it is removed and added again',
-  FULL_RUN_ONLY,
-  async () => {
-    const { run, ok } = await openCluster('1.37.0', '3');
-    await ok(
-      `ssh cp-3 'mv ${MANIFEST} .; sleep 5; rm -r /var/lib/etcd; cp etcd.yaml ${MANIFEST}; sleep 8'`,
-    );
-    expect(await ok(`ssh cp-3 '${LOG}'`)).toContain('is out of range');
-    await ok(`ssh cp-3 'rm ${MANIFEST}; sleep 2; rm -r /var/lib/etcd'`);
-    await ok(
-      `etcdctl ${TLS} member remove $(etcdctl ${TLS} member list | grep cp-3 | cut -d, -f1)`,
-    );
-    await ok(`etcdctl ${TLS} member add cp-3 --peer-urls=https://10.0.0.13:2380`);
-    await ok(`ssh cp-3 cp etcd.yaml ${MANIFEST}; sleep 8`);
-    expect(run.getValue('etcd.members.cp-3.serving')).toBe(true);
-  },
-);
+test('a member that lost its data panics until it is removed and added again', async () => {
+  const { run, ok } = await openCluster('1.37.0', '3');
+  await ok(
+    `ssh cp-3 'mv ${MANIFEST} .; sleep 5; rm -r /var/lib/etcd; cp etcd.yaml ${MANIFEST}; sleep 8'`,
+  );
+  expect(await ok(`ssh cp-3 '${LOG}'`)).toContain('is out of range');
+  await ok(`ssh cp-3 'rm ${MANIFEST}; sleep 2; rm -r /var/lib/etcd'`);
+  await ok(`etcdctl ${TLS} member remove $(etcdctl ${TLS} member list | grep cp-3 | cut -d, -f1)`);
+  await ok(`etcdctl ${TLS} member add cp-3 --peer-urls=https://10.0.0.13:2380`);
+  await ok(`ssh cp-3 cp etcd.yaml ${MANIFEST}; sleep 8`);
+  expect(run.getValue('etcd.members.cp-3.serving')).toBe(true);
+});

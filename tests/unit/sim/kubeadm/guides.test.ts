@@ -5,6 +5,7 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { testCases } from '../../../support/testCases';
 import { MANIFESTS, openScenario, PKI, TLS } from './cluster';
 
 const PLAYGROUND = readFileSync('public/examples/playground.yaml', 'utf8');
@@ -50,7 +51,7 @@ test('Certificate Management with kubeadm: check and renew', async () => {
   expect(getResult()).toEqual({ commands: 4, failed: {} });
 });
 
-test.each(['1.37.0', ...(process.env.ORRERY_FULL === '1' ? ['1.36.3'] : [])])(
+testCases(['1.37.0', '1.36.3'], (_, i) => i === 0)(
   'Upgrading kubeadm clusters: from %s',
   async (from) => {
     const { run, ok, follow, getResult } = await openGuide(

@@ -16,6 +16,7 @@ import {
 import { runConsoleCommand } from '../../../support/console';
 import { KubeCluster } from '../../../support/kubeCluster';
 import { findKubectl } from '../../../support/kubectl';
+import { NIGHTLY } from '../../../support/nightly';
 import { skipIfMissing } from '../../../support/skipping';
 
 let populatedCluster: KubeCluster;
@@ -91,10 +92,9 @@ describe('kubectl describe', () => {
   });
 });
 
-const kubectl =
-  process.env.ORRERY_FULL === '1' ? findKubectl() : { missing: 'only in the full run' };
+const kubectl = findKubectl();
 
-describe('compared with a real kubectl', skipIfMissing(kubectl), () => {
+describe('compared with a real kubectl', { ...skipIfMissing(kubectl), ...NIGHTLY }, () => {
   let home = '';
   let servedCluster: KubeCluster;
   const server = createServer(({ url = '', headers }, response) => {

@@ -3,8 +3,9 @@ import { randomInteger } from '../../../../src/sim/kernel/random';
 import type { Pod } from '../../../../src/sim/kube/types';
 import type { KubeletState } from '../../../../src/sim/kubelet/types';
 import { KubeCluster } from '../../../support/kubeCluster';
+import { listSeeds } from '../../../support/seeds';
 
-const SEEDS = process.env.ORRERY_FULL === '1' ? 100 : 3;
+const SEEDS = listSeeds(3);
 const PODS = '/api/v1/namespaces/default/pods';
 const NODES = ['node-a', 'node-b'];
 const KUBELETS = NODES.map((name) => `kubelet/${name}`);
@@ -80,7 +81,7 @@ function getKubeletState({ world }: KubeCluster, kubelet: string): KubeletState 
   return (slot as NonNullable<typeof slot>).state as KubeletState;
 }
 
-test.each(Array.from({ length: SEEDS }, (_, i) => i + 1))(
+test.each(SEEDS)(
   'after random faults every pod runs and its status is up to date (seed %i)',
   (seed) => {
     const cluster = runRandomFaults(seed);

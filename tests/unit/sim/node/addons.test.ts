@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { countRuns } from '../../../support/seeds';
 import { FETCH_WEB, openNodeShell, START_WEB } from './nodeShell';
 
 /** What a real component restores, apart from the bootstrap roles at a server's start. */
@@ -30,15 +31,15 @@ test('a deleted object returns only if a real component restores it', () => {
     expect(sh(`${kubectl} delete ${name}; sleep 65`)).toContain('deleted');
     expect(count() === before, name).toBe(RESTORED.some((pattern) => pattern.test(name)));
   };
-  if (process.env.ORRERY_FULL) objects.forEach(check);
-  else
-    fc.assert(
-      fc.property(
-        fc.constantFrom(...objects.filter(({ name }) => !name.includes('/system:'))),
-        check,
-      ),
-      { numRuns: 8 },
-    );
+  // The built-in roles and their bindings are many and alike, so they are drawn less often.
+  const anyObject = fc.oneof(
+    {
+      weight: 4,
+      arbitrary: fc.constantFrom(...objects.filter(({ name }) => !name.includes('/system:'))),
+    },
+    { weight: 1, arbitrary: fc.constantFrom(...objects) },
+  );
+  fc.assert(fc.property(anyObject, check), { numRuns: countRuns(8) });
 }, 600_000);
 
 test('what was installed once stays deleted, until kubeadm installs it again', () => {

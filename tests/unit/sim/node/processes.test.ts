@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import type { KubeletState } from '../../../../src/sim/kubelet/types';
 import { readKubelet } from '../../../../src/sim/node/access';
 import { buildMachineView } from '../../../../src/sim/node/machineView';
+import { countRuns } from '../../../support/seeds';
 import { ETCD_TLS } from '../terminal/session';
 import { openNodeShell, START_WEB } from './nodeShell';
 
@@ -50,7 +51,7 @@ test('after any stops and starts, all ways of asking agree on what runs', () => 
       }
     },
   );
-  fc.assert(property, { numRuns: process.env.ORRERY_FULL ? 100 : 6 });
+  fc.assert(property, { numRuns: countRuns(6) });
 });
 
 // A line on cp-1, and part of what it prints. nodeShell.ts explains `flag` and `$M`.

@@ -13,6 +13,7 @@ import type { KubeEvent, Node, Pod } from '../../../../src/sim/kube/types';
 import type { KubeletState } from '../../../../src/sim/kubelet/types';
 import { PROVISIONERS } from '../../../../src/sim/storage/types';
 import { KubeCluster } from '../../../support/kubeCluster';
+import { listSeeds } from '../../../support/seeds';
 
 const HERE = '/api/v1/namespaces/default';
 const MERGE = { 'content-type': 'application/merge-patch+json' };
@@ -266,7 +267,7 @@ test('a pod created while its disk is being detached waits for the next attach',
   expect(running(cluster)).toEqual(['b']);
 });
 
-const SEEDS = Array.from({ length: process.env.ORRERY_FULL ? 40 : 1 }, (_, i) => i + 1);
+const SEEDS = listSeeds(1);
 
 test.each(SEEDS)(
   'under random faults (seed %i) no volume has two claims or two nodes, and everything can be deleted at the end',

@@ -5,9 +5,10 @@ import { expect, test } from 'vitest';
 import { listCommandNames } from '../../../../src/sim/terminal/parseLine';
 import { TOOLS } from '../../../../src/sim/terminal/tools';
 import { junk, mostly, oneOfWords } from '../../../support/kubectlLines';
+import { countRuns, getSeed } from '../../../support/seeds';
 import { bootCluster, ETCD_TLS, openSession } from './session';
 
-const RUNS = process.env.ORRERY_FULL === '1' ? 2_500 : 100;
+const RUNS = countRuns(100);
 
 const path =
   oneOfWords(`. .. / - a a/b '' ~ * ~/.kube/config ~/.kube/listeners /dev/null /dev/urandom
@@ -85,7 +86,7 @@ test.each([
       }
       expect(getState().commands.filter(({ endedAt }) => endedAt === null)).toEqual([]);
     });
-    fc.assert(property, { seed: 1, numRuns: RUNS });
+    fc.assert(property, { seed: getSeed(), numRuns: RUNS });
   },
   300_000,
 );

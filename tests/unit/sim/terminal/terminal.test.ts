@@ -2,9 +2,9 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { runScenario } from '../../../../src/api/runScenario';
 import { parseScenario } from '../../../../src/api/scenarios';
-
 import { getCompletions } from '../../../../src/player/completion';
 import { applyTextEdits, findTextEdits } from '../../../../src/sim/text/textEdits';
+import { getSeed } from '../../../support/seeds';
 import { bootCluster, ETCD_TLS, openSession } from './session';
 
 const MANIFESTS = '/etc/kubernetes/manifests';
@@ -182,7 +182,7 @@ describe('the editor', () => {
     const text = fc.string({ unit: fc.constantFrom('a', 'b', '\n', 'a\n'), maxLength: 20 });
     fc.assert(
       fc.property(text, text, (a, b) => applyTextEdits(a, findTextEdits(a, b)) === b),
-      { seed: 1, numRuns: 2_000 },
+      { seed: getSeed(), numRuns: 2_000 },
     );
     const edits = findTextEdits('a\nb\n', 'a\nb\nc\n');
     expect(applyTextEdits('new\na\nb\n', edits)).toBe('new\na\nb\nc\n');

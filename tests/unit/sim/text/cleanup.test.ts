@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { cleanDocument, cleanOutput, findCurlyQuotes } from '../../../../src/sim/text/cleanup';
 import { decodeText } from '../../../../src/sim/text/decode';
 import { createLineIndex, readYamlDocuments } from '../../../../src/sim/text/yamlReader';
+import { getSeed } from '../../../support/seeds';
 
 const CLEAN = `apiVersion: v1
 kind: ConfigMap
@@ -115,7 +116,9 @@ describe('cleanDocument', () => {
       '<<',
     ];
     const texts = fc.array(fc.constantFrom(...parts), { maxLength: 40, size: 'max' });
-    for (const raw of fc.sample(texts, { seed: 35, numRuns: 500 }).map((all) => all.join(''))) {
+    for (const raw of fc
+      .sample(texts, { seed: getSeed(35), numRuns: 500 })
+      .map((all) => all.join(''))) {
       expect(cleanDocument(raw).split('\n').length, raw).toBe(raw.split('\n').length);
       for (const result of read(raw)) expect(Object(result).message ?? '').not.toMatch(/undefined/);
     }

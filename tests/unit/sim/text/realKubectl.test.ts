@@ -10,11 +10,11 @@ import { cleanDocument } from '../../../../src/sim/text/cleanup';
 import { formatYamlError, readYaml } from '../../../../src/sim/text/yamlReader';
 import { formatYaml, UNFOLDED_STYLE } from '../../../../src/sim/text/yamlWriter';
 import { findKubectl } from '../../../support/kubectl';
+import { countRuns, getSeed } from '../../../support/seeds';
 import { skipIfMissing } from '../../../support/skipping';
 
-const SCALE = process.env.ORRERY_FULL === '1' ? 20 : 1;
 const sample = <T>(arbitrary: fc.Arbitrary<T>, count: number) =>
-  fc.sample(arbitrary, { seed: 35, numRuns: count * SCALE });
+  fc.sample(arbitrary, { seed: getSeed(35), numRuns: countRuns(count) });
 const joinParts = (parts: readonly string[], maxLength: number) =>
   fc.array(fc.constantFrom(...parts), { minLength: 1, maxLength }).map((items) => items.join(''));
 

@@ -1,16 +1,17 @@
 import { describe, expect, test } from 'vitest';
 import { compareCheckers } from '../../../../../tools/fuzz/checker';
+import { listSeeds } from '../../../../support/seeds';
 
 const PARTS = 10;
-const seeds = process.env.ORRERY_FULL === '1' ? 100_000 : 2_000;
+const seeds = listSeeds(2_000);
 
-describe(`on ${seeds} seeds of random histories`, () => {
+describe(`on ${seeds.length} seeds of random histories`, () => {
   test.each(Array.from({ length: PARTS }, (_, i) => i + 1))(
     'enumeration, search, zones and the incremental checkers agree, part %i',
     (part) => {
-      const size = seeds / PARTS;
+      const size = seeds.length / PARTS;
       let violated = 0;
-      for (let seed = (part - 1) * size + 1; seed <= part * size; seed += 1) {
+      for (const seed of seeds.slice((part - 1) * size, part * size)) {
         const compared = compareCheckers(seed);
         if (compared.violated) violated += 1;
         expect({ seed, ...compared }).toMatchObject({ seed, disagreement: null });

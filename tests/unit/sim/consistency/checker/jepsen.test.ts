@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { checkHistory } from '../../../../../src/sim/consistency/checker/checkHistory';
 import { readEdnForm } from '../../../../../src/sim/consistency/checker/edn';
 import { parseHistoryFile } from '../../../../../src/sim/consistency/checker/parseHistory';
+import { countRuns, getSeed } from '../../../../support/seeds';
 
 type Entry = readonly [process: number | string, type: string, f: string, value: string];
 
@@ -175,7 +176,7 @@ test('a damaged history is read or refused with a position, and never throws', (
       if ('problems' in parsed) expect(parsed.problems[0]?.path).toMatch(/^line \d+, column \d+$/);
       else for (const history of parsed.histories) checkHistory(history);
     }),
-    { seed: 1, numRuns: process.env.ORRERY_FULL === '1' ? 50_000 : 500 },
+    { seed: getSeed(), numRuns: countRuns(500) },
   );
   expect(outcomes.size).toBe(2);
 });

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { runUntil } from '../../../../../src/sim/kernel/run';
 import { compileRun } from '../../../../support/components';
+import { listSeeds } from '../../../../support/seeds';
 import { createEtcdScenario, findLeader, getMembers, measureFailover, median } from './failovers';
 
-/** Checks the timing statistics of Raft failover. The full run uses a thousand seeds for each. */
-const isFullRun = process.env.ORRERY_FULL === '1';
-const seeds = Array.from({ length: isFullRun ? 1_000 : 200 }, (_, i) => i + 1);
-const fewer = seeds.slice(0, isFullRun ? 200 : 40);
+/** Checks the timing statistics of Raft failover. */
+const seeds = listSeeds(200);
+const fewer = listSeeds(40);
 
 describe.each([
   { size: 3, low: 1.05, high: 1.35 },

@@ -12,6 +12,7 @@ import { layoutRing } from '../../../../../src/views/etcd/ring/layoutRing';
 import { area, containsArea, getCenter } from '../../../../../src/viz/geometry';
 import type { Mark } from '../../../../../src/viz/marks';
 import { findMarkProblems } from '../../../../support/geometry';
+import { testCases } from '../../../../support/testCases';
 import { getCachedRun, SHIPPED } from '../../../scenario/shipped';
 import { getText } from '../marks';
 import { NOW, WORLDS } from './worlds';
@@ -93,27 +94,26 @@ function getEntries(id: string, step: number, stage = DESKTOP): string[] {
   );
 }
 
-/** The most crowded lessons; the full run checks all. */
-const CHECKED = LESSONS.filter(
-  ({ id }) =>
-    process.env.ORRERY_FULL === '1' || ['minority-leader', 'own-term', 'split'].includes(id),
-);
+const MOST_CROWDED = ['minority-leader', 'own-term', 'split'];
 
-test.each(CHECKED)('every step of $id fits its stage without overlap', ({ id, lesson }) => {
-  const stages = [DESKTOP, PHONE, createStage(1_180, 350), createStage(992, 440, true)];
-  const faults = lesson.flatMap((_, i) => {
-    const layout = openCommandStep(id, i + 1);
-    return stages.flatMap((stage) =>
-      (['en', 'ko'] as const).flatMap((lang) =>
-        findMarkProblems({ ...stage.bounds, marks: layout(stage, lang) }).map(
-          (fault) =>
-            `step ${i + 1}, ${stage.bounds.width}x${stage.bounds.height}, ${lang}: ${fault}`,
+testCases(LESSONS, ({ id }) => MOST_CROWDED.includes(id))(
+  'every step of $id fits its stage without overlap',
+  ({ id, lesson }) => {
+    const stages = [DESKTOP, PHONE, createStage(1_180, 350), createStage(992, 440, true)];
+    const faults = lesson.flatMap((_, i) => {
+      const layout = openCommandStep(id, i + 1);
+      return stages.flatMap((stage) =>
+        (['en', 'ko'] as const).flatMap((lang) =>
+          findMarkProblems({ ...stage.bounds, marks: layout(stage, lang) }).map(
+            (fault) =>
+              `step ${i + 1}, ${stage.bounds.width}x${stage.bounds.height}, ${lang}: ${fault}`,
+          ),
         ),
-      ),
-    );
-  });
-  expect(faults).toEqual([]);
-});
+      );
+    });
+    expect(faults).toEqual([]);
+  },
+);
 
 describe('the row of votes', () => {
   test("starts with the candidate's own vote, and includes late votes", () => {
