@@ -15,10 +15,13 @@ export interface TestCounts {
 
 export interface SectionResult extends TestCounts {
   readonly title: string;
+  /** Missing if the section was skipped. */
+  readonly seconds?: number | undefined;
 }
 
 /** The output and the result of one step. */
 export interface Section {
+  readonly title: string;
   /** Whether only failures are of interest. */
   readonly isBrief: boolean;
   print(text: string): void;
@@ -32,6 +35,7 @@ interface SectionState {
   pendingOutput: string;
   /** Null while the step is running. */
   counts: TestCounts | null;
+  seconds?: number | undefined;
 }
 
 const MAX_LISTED_FAILURES = 10;
@@ -63,20 +67,24 @@ export class Report {
     };
     if (!isBrief) show(`\n— ${title}\n`);
     return {
+      title,
       isBrief,
       print(text) {
         if (isBrief) heldOutput += text;
         else show(text);
       },
-      finish: (counts, seconds) => close(counts, formatResult(title, counts, seconds)),
+      finish(counts, seconds) {
+        state.seconds = seconds;
+        close(counts, formatResult(title, counts, seconds));
+      },
       skip: (reason) => close({ passed: 0, failed: 0 }, `- ${title}: skipped, because ${reason}`),
     };
   }
 
   listResults(): SectionResult[] {
-    return this.sections.map(({ title, counts }) => {
+    return this.sections.map(({ title, counts, seconds }) => {
       if (counts === null) throw new Error(`the section "${title}" has not finished`);
-      return { title, ...counts };
+      return { title, seconds, ...counts };
     });
   }
 
@@ -105,6 +113,19 @@ export function formatTotals(results: readonly SectionResult[]): string {
     `${sum('passed')} passed, ${sum('failed')} failed`,
   ];
   return `\n${lines.join('\n')}\n`;
+}
+
+/** Sections overlap, so their times add up to more than the run's. */
+export function formatTimes(results: readonly SectionResult[]): string {
+  const lines = results.flatMap(({ title, seconds }) =>
+    seconds === undefined ? [] : `${formatDuration(seconds).padStart(12)}  ${title}\n`,
+  );
+  return `\n${lines.join('')}`;
+}
+
+export function formatDuration(exactSeconds: number): string {
+  const seconds = Math.round(exactSeconds);
+  return seconds < 60 ? `${seconds} s` : `${Math.floor(seconds / 60)} min ${seconds % 60} s`;
 }
 
 export function hasFailed(results: readonly SectionResult[]): boolean {

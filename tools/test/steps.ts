@@ -1,7 +1,7 @@
 /** Runs checks and test runners as child processes, and counts their results. */
 
 import { type ChildProcess, spawn } from 'node:child_process';
-import { mkdirSync, readFileSync, rmSync } from 'node:fs';
+import { createWriteStream, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { JSONReport, JSONReportSuite } from '@playwright/test/reporter';
 import { findChromium } from './chromium';
@@ -11,11 +11,13 @@ import { RESULTS_DIR } from './results';
 import type { FileSet } from './testFiles';
 import { V8_FLAGS } from './v8Flags';
 
+/** Environment variables that are added to those of this process. */
+export type Environment = Readonly<Record<string, string>>;
+
 interface Command {
   readonly program: Program;
   readonly args: readonly string[];
-  /** Environment variables that are added to those of this process. */
-  readonly env?: Readonly<Record<string, string>>;
+  readonly env?: Environment;
 }
 
 interface Ending {
@@ -25,6 +27,8 @@ interface Ending {
 
 const ONE_PASSED: TestCounts = { passed: 1, failed: 0 };
 const ONE_FAILED: TestCounts = { passed: 0, failed: 1 };
+
+const OUTPUT_DIR = 'test-results';
 
 const runningChildren = new Set<ChildProcess>();
 
@@ -43,19 +47,24 @@ export function runVitest(
   section: Section,
   files: FileSet,
   args: readonly string[] = [],
+  env: Environment = {},
 ): Promise<void> {
   const resultsFile = join(RESULTS_DIR, `vitest-${files}.json`);
   const reporters = [section.isBrief ? 'minimal' : 'default', './tools/test/vitestReporter.ts'];
   const command: Command = {
     program: 'vitest',
     args: ['run', ...reporters.map((reporter) => `--reporter=${reporter}`), ...args],
-    env: { ORRERY_FILES: files, ORRERY_RESULTS: resultsFile },
+    env: { ...env, ORRERY_FILES: files, ORRERY_RESULTS: resultsFile },
   };
   return runTests<TestCounts>(section, command, resultsFile, (counts) => counts);
 }
 
 /** Runs browser tests against the build in `dist`. A missing browser is a failure. */
-export async function runPlaywright(section: Section, args: readonly string[]): Promise<void> {
+export async function runPlaywright(
+  section: Section,
+  args: readonly string[],
+  env: Environment,
+): Promise<void> {
   if (findChromium({ mayInstall: true }) === null) {
     section.print(
       'The browser tests need Chromium or Chrome: install the package "chromium" or set CHROME_PATH.\n',
@@ -66,8 +75,13 @@ export async function runPlaywright(section: Section, args: readonly string[]): 
   const resultsFile = join(RESULTS_DIR, 'playwright.json');
   const command: Command = {
     program: 'playwright',
-    args: ['test', `--reporter=${section.isBrief ? 'dot' : 'list'},json`, ...args],
-    env: { PLAYWRIGHT_JSON_OUTPUT_NAME: resultsFile },
+    args: [
+      'test',
+      `--reporter=${section.isBrief ? 'dot' : 'list'},json`,
+      `--output=${getOutputPath(section)}`,
+      ...args,
+    ],
+    env: { ...env, PLAYWRIGHT_JSON_OUTPUT_NAME: resultsFile },
   };
   // A test that passes only on retry is a failure.
   await runTests<JSONReport>(section, command, resultsFile, ({ stats, suites }) => ({
@@ -128,21 +142,32 @@ async function runTests<Results>(
   }
 }
 
-/** Runs a command, and prints its output to the section. */
+/** Each section has its own, because Playwright begins by emptying its output folder. */
+function getOutputPath({ title }: Section): string {
+  return join(OUTPUT_DIR, title.replace(/ \(.*/, '').replace(/\W+/g, '-'));
+}
+
+/** Runs a command, and prints its output to the section and to its log file. */
 function runCommand(section: Section, { program, args, env }: Command): Promise<Ending> {
   const start = performance.now();
+  mkdirSync(OUTPUT_DIR, { recursive: true });
+  const log = createWriteStream(`${getOutputPath(section)}.log`);
   const child = spawn(process.execPath, [...V8_FLAGS, ...toNodeArguments(program, args)], {
     stdio: ['ignore', 'pipe', 'pipe'],
     env: { ...process.env, ...(process.stdout.isTTY && { FORCE_COLOR: '1' }), ...env },
   });
   runningChildren.add(child);
   for (const stream of [child.stdout, child.stderr])
-    stream.setEncoding('utf8').on('data', section.print);
+    stream.setEncoding('utf8').on('data', (text: string) => {
+      section.print(text);
+      log.write(text);
+    });
   // Node also emits `close` after a failure to start.
   child.on('error', (error) => section.print(`${program}: ${error.message}\n`));
   return new Promise((done) => {
     child.on('close', (code, signal) => {
       runningChildren.delete(child);
+      log.end();
       if (signal !== null) section.print(`${program} was killed by ${signal}\n`);
       done({ succeeded: code === 0, seconds: (performance.now() - start) / 1_000 });
     });

@@ -1,6 +1,7 @@
 /** Divides the test files among the suites. Each Vitest file is in exactly one of the three sets. */
 
 import { readdirSync, readFileSync } from 'node:fs';
+import { posix } from 'node:path';
 
 /** `all` is `fast` and `slow`. The package's tests need the whole build, so they run only by name. */
 export type FileSet = 'fast' | 'slow' | 'package' | 'all';
@@ -25,9 +26,46 @@ export function listTestFiles(set: string): string[] {
 
 /** The browser files that may tag a test `@smoke`. Playwright compiles every file that it is given. */
 export function listJourneyFiles(): string[] {
-  return FILES.filter(
-    (file) => /\.spec\.tsx?$/.test(file) && /smoke/i.test(readFileSync(file, 'utf8')),
+  return FILES.filter((file) => isBrowserFile(file) && /smoke/i.test(readFileSync(file, 'utf8')));
+}
+
+export function isBrowserFile(file: string): boolean {
+  return /\.spec\.tsx?$/.test(file);
+}
+
+/** Whether a test file replays what users of earlier releases keep. */
+export function isOldWork(file: string): boolean {
+  return file.startsWith('tests/compat/') || file === 'tests/e2e/compat.spec.ts';
+}
+
+export function listOldWorkFiles(): string[] {
+  return listRunnableFiles().filter(isOldWork);
+}
+
+/** Lists the test files that import one of these files or packages, also through other test code. */
+export function listFilesImporting(...modules: string[]): string[] {
+  const imports = FILES.filter((file) => /\.tsx?$/.test(file)).map((file) => ({
+    file,
+    imported: listImports(file),
+  }));
+  const importers = new Set(modules);
+  // The loop also visits what it adds to the set.
+  for (const module of importers) {
+    const specifier = module.replace(/(\/index)?\.tsx?$/, '');
+    for (const { file, imported } of imports) if (imported.includes(specifier)) importers.add(file);
+  }
+  return listRunnableFiles().filter((file) => importers.has(file));
+}
+
+function listImports(file: string): string[] {
+  const matches = readFileSync(file, 'utf8').matchAll(/\b(?:from|import) '([^']+)';$/gm);
+  return [...matches].map(([, specifier = '']) =>
+    specifier.startsWith('.') ? posix.join(posix.dirname(file), specifier) : specifier,
   );
+}
+
+function listRunnableFiles(): string[] {
+  return [...listTestFiles('all'), ...FILES.filter(isBrowserFile)];
 }
 
 function getSet(file: string): FileSet {

@@ -25,9 +25,11 @@ export default class ResultsReporter implements Reporter {
   }
 }
 
-/** Vitest also calls a test skipped if its name is not among those that were asked for. */
-function isSelected({ project, fullName }: TestCase): boolean {
-  return project.globalConfig.testNamePattern?.test(fullName.replaceAll(' > ', ' ')) ?? true;
+/** Vitest also calls a test skipped if its name or tag is not among those that were asked for. */
+function isSelected({ project, fullName, tags }: TestCase): boolean {
+  const { tagsFilter = [], testNamePattern } = project.globalConfig;
+  if (!tagsFilter.every((tag) => tags.includes(tag))) return false;
+  return testNamePattern?.test(fullName.replaceAll(' > ', ' ')) ?? true;
 }
 
 function getSkipReason(test: TestCase): string {
