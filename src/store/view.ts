@@ -106,6 +106,8 @@ export interface View {
   readonly pageForAll: string;
   /** A presenter controls navigation in this window. */
   readonly isLed: boolean;
+  /** The page that embeds this one has stopped the run, so it does not start by itself. */
+  readonly isPausedByHost: boolean;
   /** In presentation mode, the theme to restore afterward; otherwise null. */
   readonly presenting: Theme | null;
   /** Whether the full-screen QR code is shown. */
@@ -235,6 +237,7 @@ export const DEFAULT_VIEW: View = {
   classroom: null,
   pageForAll: '',
   isLed: false,
+  isPausedByHost: false,
   presenting: null,
   qrOpen: false,
   ledFrom: {},

@@ -17,6 +17,7 @@ import { buildLink } from '../links/buildLink';
 import { withFingerprint } from '../links/withFingerprint';
 import { switchToLesson } from '../playback/switchMode';
 import { getPreferredHeight } from './fitToFrame';
+import { getFramePlayback, isResting } from './framePlayback';
 import { createHostChannel, pickCommandId } from './hostChannel';
 
 const SECOND_MICROS = 1_000_000;
@@ -39,7 +40,7 @@ function getPosition(store: Store) {
       step,
       at: instant.at,
       k: instant.eventCount,
-      playing: isPlaying(playback),
+      playing: isPlaying(playback) || isResting(store),
     };
   }
   const playbackState = getOpenLesson(store.getState())?.lessonPlayback.playbackStore.getState();
@@ -94,7 +95,9 @@ const NO_RUN_ERROR: HostCommandError = {
 };
 
 /** Connects a lesson or a run to the host page. Returns a disconnect function. */
-export function connectHost({ store, session, address }: Orrery, origin: string): () => void {
+export function connectHost(orrery: Orrery, origin: string): () => void {
+  const { store, session, address } = orrery;
+  const playback = getFramePlayback(orrery);
   const channel = createHostChannel(origin);
   const { post } = channel;
 
@@ -153,12 +156,15 @@ export function connectHost({ store, session, address }: Orrery, origin: string)
     const { steps, scenario, playing } = position;
     switch (command.type) {
       case 'play':
+        playback.yieldToHost('play');
         if (!playing) (lessonContext?.lessonPlayback.toggle ?? turn.play)();
         return;
       case 'pause':
+        playback.yieldToHost('pause');
         (lessonContext?.lessonPlayback ?? turn).pause();
         return;
       case 'step':
+        playback.yieldToHost('step');
         if (command.by === 1) (lessonContext?.lessonNavigation.next ?? turn.nextLessonStep)();
         else (lessonContext?.lessonNavigation.back ?? turn.previousLessonStep)();
         return;
@@ -167,11 +173,15 @@ export function connectHost({ store, session, address }: Orrery, origin: string)
           const end = scenario.until / SECOND_MICROS;
           if (command.t > end)
             return { path: 't', message: 'the run is over by then', remedy: `write 0 to ${end}` };
+          playback.yieldToHost('seek');
           await seekTime(turn, () => Math.round(command.t * SECOND_MICROS));
         } else if (command.step > steps) {
           const remedy = steps === 0 ? 'seek by t' : `write 1 to ${steps}`;
           return { path: 'step', message: 'there is no such step', remedy };
-        } else await seekStep(turn, command.step - 1);
+        } else {
+          playback.yieldToHost('seek');
+          await seekStep(turn, command.step - 1);
+        }
         return;
       }
       case 'setLang':

@@ -45,7 +45,7 @@ function shouldAutoplay(state: State): boolean {
   // The poster is the scenario's default opening time. A precomputed first frame shows that time,
   // and has no `openingCursor`.
   const isAtPoster = instant.at === (run?.lesson.openingCursor?.at ?? instant.at);
-  const isIndependent = view.role === 'own' || view.role === 'embed';
+  const isIndependent = view.role === 'own' || (view.role === 'embed' && !view.isPausedByHost);
   return isUntouched(state) && isAtPoster && isIndependent && !view.reducedMotion;
 }
 
@@ -56,7 +56,7 @@ function resumeWhenShown(store: Store, session: Session): () => void {
     const state = store.getState();
     // A class is not paused.
     if (!showsCaptions(state) || state.view.classroom !== null) return;
-    if (!document.hidden && wasPlaying) session.playOn();
+    if (!document.hidden && wasPlaying && !state.view.isPausedByHost) session.playOn();
     wasPlaying = document.hidden && state.request.playing !== null;
   }
   // A capturing listener comes before the one that pauses.

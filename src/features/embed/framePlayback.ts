@@ -1,0 +1,102 @@
+/**
+ * Settles who decides whether an embedded run plays. The host's last command holds in and out of
+ * view. Any other playback rests while the frame is out of view, and the host is not told of that.
+ */
+
+import type { Orrery } from '../../hooks/useOrrery';
+import { changeRequest } from '../../store/actions/request';
+import { changeStory } from '../../store/actions/sharedStory';
+import type { RunRequest } from '../../store/request';
+import type { Session } from '../../store/services/session';
+import { changeView, type State, type Store } from '../../store/store';
+import { requestPause } from '../playback/framePacer';
+
+const playbacks = new WeakMap<Store, FramePlayback>();
+
+export function getFramePlayback({ store, session }: Orrery): FramePlayback {
+  const playback = playbacks.get(store) ?? new FramePlayback(store, session);
+  playbacks.set(store, playback);
+  return playback;
+}
+
+/** Whether the run is paused only because the frame is out of view. */
+export function isResting(store: Store): boolean {
+  return playbacks.get(store)?.isResting ?? false;
+}
+
+class FramePlayback {
+  private isInView = true;
+  private isPlayedByHost = false;
+  private isRestQueued = false;
+  /** The playback that rests, with the time at which it is to stop. */
+  private interrupted: RunRequest['playing'] = null;
+
+  constructor(
+    private readonly store: Store,
+    private readonly session: Session,
+  ) {
+    // The store's own `before` skips a state when a subscriber makes another update.
+    let seen = store.getState();
+    store.subscribe(() => {
+      const before = seen;
+      seen = store.getState();
+      this.onChange(seen, before);
+    });
+  }
+
+  get isResting(): boolean {
+    return this.interrupted !== null;
+  }
+
+  setInView(isInView: boolean): void {
+    this.isInView = isInView;
+    if (!isInView) this.queueRest();
+    else if (this.isResting) void this.session.enqueue(() => this.wake());
+  }
+
+  /** Call it in the command's turn, before the command, which then finds the run as if in view. */
+  yieldToHost(command: 'play' | 'pause' | 'step' | 'seek'): void {
+    const { store } = this;
+    this.isPlayedByHost = command === 'play' || command === 'step';
+    this.wake();
+    if (store.getState().story.isWaiting) changeStory(store, { isWaiting: false });
+    // A step that plays clears this again.
+    changeView(store, { isPausedByHost: command !== 'play' });
+  }
+
+  private onChange(state: State, before: State): void {
+    // Another address has taken the cursor away from what rests.
+    if ((state.request.target?.to ?? 'here') !== 'here') this.interrupted = null;
+    const hasStarted = state.request.playing !== null && before.request.playing === null;
+    const isOtherScenario = state.run?.input.scenario.id !== before.run?.input.scenario.id;
+    if (isOtherScenario) this.isPlayedByHost = false;
+    if (state.view.isPausedByHost && (hasStarted || isOtherScenario))
+      changeView(this.store, { isPausedByHost: false });
+    // A picture that plays by itself may begin after the frame has been found out of view.
+    this.queueRest();
+  }
+
+  private shouldRest(): boolean {
+    return !this.isInView && !this.isPlayedByHost && this.store.getState().request.playing !== null;
+  }
+
+  private queueRest(): void {
+    if (this.isRestQueued || !this.shouldRest()) return;
+    this.isRestQueued = true;
+    void this.session
+      .enqueue(() => {
+        // A command of the host may have come first.
+        if (!this.shouldRest()) return;
+        this.interrupted = this.store.getState().request.playing;
+        requestPause(this.store);
+      })
+      .finally(() => {
+        this.isRestQueued = false;
+      });
+  }
+
+  private wake(): void {
+    if (this.interrupted !== null) changeRequest(this.store, { playing: this.interrupted });
+    this.interrupted = null;
+  }
+}
