@@ -89,6 +89,8 @@ export function toLinkStory(
 export function fromLinkStory(story: LinkStory, { list, current }: BranchSet): SharedStory {
   const { title, notes, views, branch = current, actionCount, isOwn } = story;
   const actions = (list.find(({ name }) => name === branch)?.actions ?? []).slice(0, actionCount);
+  // A cut link has lost the actions that the notes are about. They must not pass for the receiver's.
+  if (!isOwn && actions.length === 0) return { ...NO_STORY, title, actions };
   const isReceived = !isOwn && actions.some(({ at }) => at > 0);
   return { title, notes, views, actions, isReceived, isWaiting: false };
 }

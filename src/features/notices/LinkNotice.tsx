@@ -91,9 +91,12 @@ function ProblemMessage({ problem: { kind, part, detail } }: { problem: LinkNoti
   if (kind === 'actionLimit') return actionLimitTexts[lang].cut;
   if (kind === 'cutShort') return lostActionTexts[lang].likely;
   if (kind === 'truncated' && part === 'a') return lostActionTexts[lang].certain;
+  const message = translate(`broken.problem.${kind}`, { part });
+  // The detail of any other kind is the command line's wording of the same message.
+  if (kind !== 'invalid') return message;
   return (
     <>
-      {translate(`broken.problem.${kind}`, { part })}{' '}
+      {message}{' '}
       <span lang="en" className="hint-text">
         {detail}
       </span>
