@@ -57,7 +57,13 @@ export function Home({ picture }: { readonly picture: HomePicture }) {
         {isPresenting ? (
           <ExitButton />
         ) : (
-          renderResumeLink({ className: 'home-hour', isMain: true, children: <FirstHourLink /> })
+          <nav aria-label={translate('home.learn')}>
+            {renderResumeLink({
+              className: 'home-hour',
+              isMain: true,
+              children: <FirstHourLink />,
+            })}
+          </nav>
         )}
       </div>
       <Notice />

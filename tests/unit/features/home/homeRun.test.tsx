@@ -55,6 +55,6 @@ test.each([
     '#/s/try-election',
     'try-election',
   );
-  expect((await find('.home-hour')).textContent).toContain(label);
+  expect((await find('nav[aria-label] > .home-hour')).textContent).toContain(label);
   expect((await find('[data-try][aria-current]')).dataset.try).toBe('leaderReplaced');
 });
