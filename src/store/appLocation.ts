@@ -157,6 +157,7 @@ export interface VersionNote {
   readonly reason:
     | 'ambiguousStep'
     | 'archivedLesson'
+    | 'revisedLesson'
     | 'noArchive'
     | 'otherPod'
     | 'newPlayground'

@@ -4,6 +4,8 @@
  */
 
 import type { StoredRevision } from '../../scenario/revisions';
+import type { Scenario } from '../../scenario/types';
+import type { Library } from '../../store/services/library';
 
 const loaders = import.meta.glob<readonly StoredRevision[]>(
   '../../../public/archive/*.revisions.json',
@@ -13,4 +15,14 @@ const loaders = import.meta.glob<readonly StoredRevision[]>(
 export async function loadStoredRevisions(id: string): Promise<readonly StoredRevision[]> {
   const load = loaders[`../../../public/archive/${id}.revisions.json`];
   return load === undefined ? [] : load();
+}
+
+/** Returns the document of a shipped scenario that runs in an earlier revision, or else null. */
+export async function loadEarlierDocument(
+  { id, revision }: Scenario,
+  library: Library,
+): Promise<object | null> {
+  if (revision === undefined || revision === (await library.find(id))?.revision) return null;
+  const stored = await loadStoredRevisions(id);
+  return stored.find((entry) => entry.revision === revision)?.document ?? null;
 }

@@ -5,6 +5,7 @@ import { type Command, findRunCommand, useKeyboard } from '../../hooks/keymap';
 import { lazyComponent } from '../../hooks/lazyModule';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { useTranslate } from '../../hooks/useTexts';
+import { hasTries } from '../../store/actionSelectors';
 import { BUILDER_PAGE } from '../../store/appLocation';
 import { hasScenes } from '../../store/lessonSteps';
 import { getSecondLang } from '../../store/view';
@@ -36,6 +37,8 @@ export default function RunPage() {
   const otherLang = useOrreryState(({ view }) => getSecondLang(view, title));
   const isCustom = useOrreryState(({ place }) => 'route' in place && place.route.kind === 'custom');
   const isDraft = useOrreryState(({ view }) => isCustom && view.built === view.source);
+  // The bar under a picture with tries has the button. A talk's menu keeps its entry.
+  const hasShareBelow = useOrreryState((state) => hasTries(state) && state.view.talk === null);
   const isWhatIf = useOrreryState(({ view }) => view.whatIf !== null);
   const isChallenge = useOrreryState(
     ({ place, run }) =>
@@ -58,6 +61,7 @@ export default function RunPage() {
         }
         back={isDraft ? { href: BUILDER_PAGE.link, text: BUILDER_PAGE.title[lang] } : undefined}
         more={<RunMenu />}
+        share={hasShareBelow ? null : undefined}
       >
         <ClusterChip />
         <ReturnButton />

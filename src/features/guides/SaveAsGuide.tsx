@@ -6,6 +6,7 @@ import { type Orrery, useOrrery } from '../../hooks/useOrrery';
 import { renameOldKeys } from '../../scenario/oldKeys';
 import { getRunCluster } from '../../scenario/runCluster';
 import { SECOND } from '../../sim/kernel/time';
+import { loadEarlierDocument } from '../catalog/storedRevisions';
 import { listRunReleases } from '../releases/runReleases';
 import { useWorkspaceTexts } from '../workspace/texts';
 import { writeGuide } from './writeGuide';
@@ -37,7 +38,7 @@ export default function SaveAsGuide() {
   );
 }
 
-async function recordGuide({ store, session }: Orrery): Promise<string> {
+async function recordGuide({ store, session, library }: Orrery): Promise<string> {
   await session.waitUntilSettled();
   await session.waitUntilComputed();
   const { run, place, view, instant } = store.getState();
@@ -46,10 +47,12 @@ async function recordGuide({ store, session }: Orrery): Promise<string> {
   // Actions at time zero only select the Kubernetes release, which is written as `kubeVersion`.
   const actions = run.input.actions.filter(({ at }) => at > 0);
   const [release] = listRunReleases(getRunCluster(scenario, run.input.actions));
-  const sourceFields =
+  const document =
     place.route.kind === 'scenario'
-      ? { cluster: place.route.id }
-      : renameOldKeys(Object(place.route.document));
+      ? await loadEarlierDocument(scenario, library)
+      : place.route.document;
+  const sourceFields =
+    document === null ? { cluster: scenario.id } : renameOldKeys(Object(document));
   // If the scenario has scripted events, the guide starts at the time of the user's first action.
   const start = Math.min(Math.floor((actions[0]?.at ?? 0) / SECOND), START_SECONDS.max);
   const settings = {

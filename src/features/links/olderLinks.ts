@@ -4,6 +4,7 @@
  */
 
 import { migrateInWorker } from '../../player/workerJobs';
+import { LAST_UNREVISED_ENGINE } from '../../protocols/link/engines';
 import { ENGINE_2, formatLink, getLinkEngine, type LinkViewState } from '../../protocols/link/link';
 import {
   findLinkedStepId,
@@ -22,6 +23,7 @@ import { findRevision } from '../../scenario/revisions';
 import { listStepIds } from '../../scenario/stepIds';
 import type { Scenario } from '../../scenario/types';
 import type { RunRoute, VersionNote } from '../../store/appLocation';
+import { HOME_PICTURES } from '../../store/homePictures';
 import type { Library } from '../../store/services/library';
 import { loadStoredRevisions } from '../catalog/storedRevisions';
 
@@ -93,14 +95,15 @@ async function findRevisedTarget(
   // The archive of engine 12 has one revision of each scenario, and the playground had several.
   if (id === 'playground')
     return { route: { kind: 'custom', document }, scenario, view, note: null };
+  // The home page finds its tab by the route, so later links name the id and the revision too.
+  if (HOME_PICTURES.some((picture) => picture === id))
+    return { route, scenario: { ...scenario, revision: found.revision }, view, note: null };
+  const target = { route, scenario, view, revised: document };
+  // Only a lesson loses something, its steps. Whether the run differs is for `verifyLink` to say.
+  if (current.lesson.length === 0) return { ...target, note: null };
   const otherLink = await formatLink({ route, view: pickLangAndTheme(view) });
-  return {
-    route,
-    scenario,
-    view,
-    note: { reason: 'archivedLesson', otherLink },
-    revised: document,
-  };
+  const reason = origin.engine > LAST_UNREVISED_ENGINE ? 'revisedLesson' : 'archivedLesson';
+  return { ...target, note: { reason, otherLink } };
 }
 
 /** Translates generated names. Rejects if the link has actions and the archive cannot be fetched. */

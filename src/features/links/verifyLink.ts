@@ -57,13 +57,13 @@ export async function verifyLink(
   const { place: location } = store.getState();
   if (location.page !== 'stage' || signal.aborted) return;
   const mayBeCutShort = isMismatch && !expected.hasActions;
-  // A revision runs as it did, so its note does not account for lost actions.
+  // No note about a revision accounts for lost actions.
   const revisionNotice =
     mayBeCutShort &&
     Number(expected.engine) > LAST_UNREVISED_ENGINE &&
     location.notice?.kind === 'version'
       ? location.notice
-      : null;
+      : findRevisedLessonNotice(location.notice);
   const shown = revisionNotice ? revisionNotice.also : location.notice;
   // The notice of a damaged or migrated link already explains the difference.
   if (shown !== null && shown.kind !== 'adjusted') return;
@@ -100,8 +100,10 @@ export async function verifyLaterMoment(
   const actual = await turn.query('runFingerprint', { actions, at, eventCount });
   const { place } = store.getState();
   if (actual === null || actual === fingerprint || signal.aborted) return;
-  if (place.page !== 'stage' || place.notice !== null) return;
-  showLinkNotice(store, {
+  if (place.page !== 'stage') return;
+  const revisionNotice = findRevisedLessonNotice(place.notice);
+  if ((revisionNotice ? revisionNotice.also : place.notice) !== null) return;
+  const notice: LinkNoticeData = {
     kind: 'mismatch',
     engine,
     localEngine: ENGINE,
@@ -113,5 +115,13 @@ export async function verifyLaterMoment(
     hasChecksums: false,
     divergence: null,
     adjustments: [],
-  });
+  };
+  showLinkNotice(store, revisionNotice ? { ...revisionNotice, also: notice } : notice);
+}
+
+/** This notice says nothing about the run, so a difference is reported beside it. */
+function findRevisedLessonNotice(
+  notice: LinkNoticeData | null,
+): Extract<LinkNoticeData, { kind: 'version' }> | null {
+  return notice?.kind === 'version' && notice.note.reason === 'revisedLesson' ? notice : null;
 }

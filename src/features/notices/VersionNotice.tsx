@@ -56,6 +56,10 @@ export const versionTexts: Readonly<
       text: 'This link was made for an earlier version of the lesson, which is shown here. The simulation has changed since, so details may differ.',
       otherLabel: 'Open the current lesson',
     },
+    revisedLesson: {
+      text: 'This link was made for an earlier version of the lesson. Its cluster is shown here, without the steps.',
+      otherLabel: 'Open the current lesson',
+    },
     olderLink: {
       text: 'This link was made with an earlier version of Orrery. The simulation has changed since, so details may differ.',
     },
@@ -93,6 +97,10 @@ export const versionTexts: Readonly<
     },
     archivedLesson: {
       text: '레슨의 이전 버전에서 만든 링크라서 그 버전을 보여 줘요. 그 뒤로 시뮬레이션이 바뀌어 세부 내용은 다를 수 있어요.',
+      otherLabel: '현재 레슨 열기',
+    },
+    revisedLesson: {
+      text: '레슨의 이전 버전에서 만든 링크예요. 그 버전의 클러스터를 단계 없이 보여 줘요.',
       otherLabel: '현재 레슨 열기',
     },
     olderLink: {

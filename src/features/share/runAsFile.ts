@@ -9,6 +9,7 @@ import { serializeDuration } from '../../sim/settings/valueSchemas';
 import { BUILDER_PAGE } from '../../store/appLocation';
 import type { Library } from '../../store/services/library';
 import { changeView, type Store } from '../../store/store';
+import { loadEarlierDocument } from '../catalog/storedRevisions';
 import type { StoryLesson } from './storyLesson';
 import { shareTexts } from './texts';
 
@@ -28,7 +29,8 @@ export async function exportRunAsYaml(
   const { route } = place;
   const source =
     route.kind === 'scenario'
-      ? await library.loadText(route.id)
+      ? ((await loadEarlierDocument(run.input.scenario, library)) ??
+        (await library.loadText(route.id)))
       : await getOriginalSource(route.document as object, view.source);
   if (source === null) throw new Error(`there is no scenario ${run.input.scenario.id}`);
   const input = { ...run.input, ...(!withChanges && { actions: [] }) };
