@@ -35,6 +35,17 @@ test.each(links.filter(({ paths }) => paths))(
   },
 );
 
+test('a story keeps the components that its sender opened', async () => {
+  const { link } = links.find(({ name }) => name === 'components') ?? expect.fail('no link');
+  const { story } = (await parseLink(link)).link.view;
+  expect(story?.views.map(({ at, panel }) => `${at / 1e6} ${panel}`)).toEqual([
+    '0 loops',
+    '45 placement',
+    '48 gates',
+    '54 provider',
+  ]);
+});
+
 test('a link to a moment keeps its time, touches and open component', async () => {
   const { link } = links.find(({ name }) => name === 'moment') ?? expect.fail('no link');
   const { store, session } = await openLink(link, createTestLibrary('try-cluster'));

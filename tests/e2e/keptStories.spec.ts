@@ -41,7 +41,8 @@ test("a story keeps the sender's words, and opens etcd", async ({ page }) => {
   await page.getByRole('button', { name: 'Surely' }).click();
   await expectTexts(page, TITLE);
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
-  await seek(page, 26e6);
+  await seek(page, 26e6 - 1);
+  await page.keyboard.press('ArrowRight');
   await expectTexts(page, 'Mind the term & the votes.');
   await expect(getHandle(page, 'cut/e3')).toBeVisible();
 });
