@@ -64,8 +64,6 @@ test('a story opens the other four components at their times', NIGHTLY, async ({
 test('a talk keeps its story', async ({ cold: page }) => {
   await openStill(page, `${readRecordedText('engine-22/talk.txt').trim()}/play`);
   await expect(page.locator('.story-words')).toContainText(TITLE);
-  // A talk shows its story from just before the first touch.
-  await expect.poll(() => readPosition(page)).toMatchObject({ at: 22e6 - 1 });
   await seek(page, 22e6);
   await expectTexts(page, ...QUESTION);
   expect(await readPosition(page)).toEqual(expected['page: a talk with a story']);

@@ -122,6 +122,8 @@ export function createTestHooks({ store, session, address, startOver }: TestHook
       return (await session.query('traceHash', {})).hash;
     },
     async seek(target) {
+      // A talk rewinds a moment as it opens it, which would undo this seek.
+      if (store.getState().view.talk !== null) await address.waitUntilOpened();
       session.pauseAndSeek(toSeekTarget(target));
       await settled();
     },

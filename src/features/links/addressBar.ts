@@ -93,9 +93,9 @@ export function createAddressBar({
     },
     open(hash, extras) {
       writeEntry(extras.addsHistoryEntry ? 'push' : 'replace', hash, extras.returnTo);
-      openPromise = openCurrentHash(context, extras).catch(
-        (error: unknown) => void logError(error),
-      );
+      openPromise = openCurrentHash(context, extras)
+        .then(extras.afterOpen)
+        .catch((error: unknown) => void logError(error));
       return openPromise;
     },
     openHomeRun: () => openHomeRun(context),

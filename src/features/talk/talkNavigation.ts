@@ -52,18 +52,19 @@ export function openPart(
   const presented = isAtEnd ? leftPartLinks.get(part) : undefined;
   const left = alone ? readPartWork(alone.name, listPartKeys(talk)[index] ?? '') : presented;
   const isOpenAlready = orrery.store.getState().view.talk?.index === index;
+  if (part.kind === 'moment') rewinding.add(running);
   const opened = orrery.address.open(link ?? left ?? getPartLink(part, isAtEnd), {
     view: { talk: running, whatIf: null },
     ...(alone && {
       returnTo: getReturnLink(alone.payload, index),
       addsHistoryEntry: !replacesEntry && !isOpenAlready,
     }),
+    ...(part.kind === 'moment' && {
+      // A moment that cannot be rewound shows its result.
+      afterOpen: () => rewindMoment(orrery, running, isAtEnd).catch(() => undefined),
+    }),
   });
-  if (part.kind !== 'moment') return;
-  rewinding.add(running);
-  // A moment that cannot be rewound shows its result.
-  const finish = () => rewinding.delete(running);
-  void opened.then(() => rewindMoment(orrery, running, isAtEnd)).then(finish, finish);
+  void opened.then(() => rewinding.delete(running));
 }
 
 async function rewindMoment(orrery: Orrery, talk: RunningTalk, isAtEnd: boolean): Promise<void> {

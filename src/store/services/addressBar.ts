@@ -42,6 +42,8 @@ export interface OpenExtras {
    * URL of its lesson or lab, which would open outside the talk.
    */
   readonly returnTo?: string;
+  /** Moves on from the link's moment. The link counts as opened only after it. */
+  readonly afterOpen?: () => Promise<void>;
   /** The lesson step from which Explore was entered. */
   readonly fromLessonStep?: number | undefined;
 }
