@@ -11,6 +11,8 @@ const FILES = readdirSync('tests', { recursive: true, encoding: 'utf8' }).map(
 );
 const TEST_FILES = FILES.filter((file) => /\.test\.tsx?$/.test(file));
 
+const OLD_WORK_JOURNEYS = ['tests/e2e/compat.spec.ts', 'tests/e2e/keptStories.spec.ts'];
+
 /** The files that `npm test` leaves out, slowest first. */
 export const SLOW_FILES: readonly string[] = readFileSync('tests/slowFiles.txt', 'utf8')
   .split(/\r?\n/)
@@ -35,7 +37,7 @@ export function isBrowserFile(file: string): boolean {
 
 /** Whether a test file replays what users of earlier releases keep. */
 export function isOldWork(file: string): boolean {
-  return file.startsWith('tests/compat/') || file === 'tests/e2e/compat.spec.ts';
+  return file.startsWith('tests/compat/') || OLD_WORK_JOURNEYS.includes(file);
 }
 
 export function listOldWorkFiles(): string[] {

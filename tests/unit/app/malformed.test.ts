@@ -1,7 +1,4 @@
-/**
- * Damaged links, files and messages: 10,000 in the full run, otherwise 300. Each must be accepted
- * or rejected with a message.
- */
+/** Damaged links, files and messages. Each must be accepted or rejected with a message. */
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { createServer } from 'node:http';

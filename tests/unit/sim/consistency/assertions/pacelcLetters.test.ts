@@ -96,8 +96,8 @@ describe.each(Object.entries(SIDES))('the PACELC letters in %s', (_name, sides) 
   it.each(GROUPS.map((group) => [group.map(({ id }) => id).join(', '), group] as const))(
     'never claim availability below 99 %% or consistency with violations: %s',
     (_ids, group) => {
-      // The letters do not depend on randomness, so one seed is enough outside the full run.
-      for (const seed of SEEDS.slice(0, SEEDS.length > 2 ? undefined : 1)) {
+      // The letters do not depend on randomness, so one seed is enough.
+      for (const seed of SEEDS.slice(0, 1)) {
         const views = sampleLaneViews(group, sides, seed);
         expect(views.length).toBe(SAMPLE_SECONDS.length * group.length);
         expect(views.filter(({ letters }) => letters.partition !== null).length).toBeGreaterThan(
