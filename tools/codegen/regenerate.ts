@@ -30,7 +30,7 @@ const isAccepted = args.includes('--accept');
 function run(program: Program, ...programArgs: string[]): number {
   const env = {
     ...process.env,
-    ORRERY_FULL: '1',
+    ORRERY_NIGHTLY: '1',
     UPDATE: '1',
     ORRERY_ACCEPT: isAccepted ? '1' : '',
   };

@@ -1,11 +1,9 @@
 /** Each shipped gesture stands for an action of its step, and its things are drawn when it is asked for. */
 
-import { createElement } from 'react';
 import { expect, test } from 'vitest';
 import { getChapterLessons, LESSON_PATH } from '../../../src/features/catalog/lessonPath';
 import { resolveMoment } from '../../../src/player/lessonResolver';
-import { FIGURE_LOADERS } from '../../../src/views/figureLoaders';
-import { renderInNode } from '../../support/renderInNode';
+import { drawLesson } from './drawLesson';
 import { getCachedRun, SHIPPED } from './shipped';
 import { getFinalFrame } from './shippedScenes';
 
@@ -14,25 +12,8 @@ const GESTURES = SHIPPED.flatMap((scenario) =>
     gesture ? { name: `${scenario.id}, ${id}`, scenario, gesture, index } : [],
   ),
 );
-const FIGURES = {};
-for (const { scenario } of GESTURES)
-  FIGURES[scenario.figure] ??= (await FIGURE_LOADERS[scenario.figure]()).default;
 
-function listDrawnEntities(scenario, index, size) {
-  const props = {
-    instant: getFinalFrame(scenario, index),
-    ...{ size, bounds: { x: 0, y: 0, ...size }, variant: size.width < 500 ? 'phone' : 'study' },
-    show: new Set(scenario.lesson[index].scene.show),
-    allLayers: new Set(scenario.lesson.flatMap(({ scene }) => scene.show)),
-    ...{ arrivedMessages: [], reducedMotion: true, selection: null, onSelect() {} },
-    ...{ lang: 'en', titles: scenario.titles, isAsking: scenario.lesson[index].ask !== null },
-  };
-  return renderInNode(createElement(FIGURES[scenario.figure], props), (container) =>
-    [...container.querySelectorAll('[data-entity]')].map((it) => it.getAttribute('data-entity')),
-  );
-}
-
-test.each(GESTURES)('the gesture of $name', ({ scenario, gesture, index }) => {
+test.each(GESTURES)('the gesture of $name', async ({ scenario, gesture, index }) => {
   const { history } = getCachedRun(scenario, scenario.seed);
   const [from, to] = [index - 1, index].map((i) => resolveMoment(history, scenario.lesson[i].stop));
   const isInStep = ({ name, at }) => {
@@ -43,11 +24,8 @@ test.each(GESTURES)('the gesture of $name', ({ scenario, gesture, index }) => {
   const released = scenario.timeline.filter((it) => it.action.do === gesture.do && isInStep(it));
   expect(released).not.toEqual([]);
   if (gesture.things.length === 0) return;
-  for (const size of [
-    { width: 800, height: 408 },
-    { width: 374, height: 342 },
-  ])
-    expect(listDrawnEntities(scenario, index - 1, size)).toEqual(
+  for (const screen of ['laptop', 'phone'] as const)
+    expect((await drawLesson(scenario, screen, 'en'))[index - 1].entities).toEqual(
       expect.arrayContaining([...gesture.things]),
     );
   const deleted =

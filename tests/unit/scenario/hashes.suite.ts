@@ -3,7 +3,8 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { History } from '../../../src/player/history';
 import { createTraceSerializer } from '../../../src/sim/kernel/json';
-import { getBranchLetters, getCachedRun, getTestSeeds, SEEDS, SHIPPED } from './shipped';
+import { testEveryRun } from './everyRun';
+import { getBranchLetters, getCachedRun, SEEDS, SHIPPED } from './shipped';
 
 const FILE = 'tests/unit/scenario/hashes.json';
 const UPDATE_HINT = `The traces of shipped scenarios have changed. Links that carry a fingerprint will say so to their readers.
@@ -23,28 +24,39 @@ function hashTrace(history: History): string {
 
 const getRunName = (id: string, letter: string) => (letter === 'A' ? id : `${id} ${letter}`);
 
-test('every shipped scenario leaves the trace whose hash is committed', () => {
-  const hashes = Object.fromEntries(
-    SHIPPED.flatMap((scenario) =>
-      getBranchLetters(scenario).map((letter) => [
-        getRunName(scenario.id, letter),
-        Object.fromEntries(
-          getTestSeeds(scenario)
-            .filter((seed) => SEEDS.includes(seed))
-            .map((seed) => {
-              const history = getCachedRun(scenario, seed).branchOf(letter);
-              return [seed, history === null ? '' : hashTrace(history)];
-            }),
-        ),
+const readHashes = () => JSON.parse(readFileSync(FILE, 'utf8'));
+
+const RUNS = SHIPPED.flatMap((scenario) =>
+  getBranchLetters(scenario).map((letter) => ({
+    name: getRunName(scenario.id, letter),
+    scenario,
+    letter,
+  })),
+);
+
+function renewHashes(): void {
+  const hashes = RUNS.map(({ name, scenario, letter }) => [
+    name,
+    Object.fromEntries(
+      [...new Set([...SEEDS, scenario.seed])].map((seed) => [
+        seed,
+        hashTrace(getCachedRun(scenario, seed).branchOf(letter)),
       ]),
     ),
+  ]);
+  writeFileSync(FILE, `${JSON.stringify(Object.fromEntries(hashes), null, 2)}\n`);
+}
+
+test('the list of shipped traces has every scenario and branch', () => {
+  if (process.env.UPDATE === '1') renewHashes();
+  expect(RUNS.map(({ name }) => name).sort(), UPDATE_HINT).toEqual(
+    Object.keys(readHashes()).sort(),
   );
-  if (process.env.UPDATE === '1') writeFileSync(FILE, `${JSON.stringify(hashes, null, 2)}\n`);
-  const committed = JSON.parse(readFileSync(FILE, 'utf8'));
-  const names = SHIPPED.flatMap((scenario) =>
-    getBranchLetters(scenario).map((letter) => getRunName(scenario.id, letter)),
-  );
-  expect(names.sort(), UPDATE_HINT).toEqual(Object.keys(committed).sort());
-  // Only the full run plays every seed of every scenario; those that ran must match.
-  expect(committed, UPDATE_HINT).toMatchObject(hashes);
 }, 900_000);
+
+testEveryRun('leaves the trace whose hash is committed', ({ scenario, seed, branchOf }) => {
+  for (const letter of getBranchLetters(scenario))
+    expect(hashTrace(branchOf(letter)), UPDATE_HINT).toBe(
+      readHashes()[getRunName(scenario.id, letter)]?.[seed],
+    );
+});

@@ -3,37 +3,26 @@
  * The browser tests measure real text and the HTML around the figure.
  */
 
-import { setImmediate } from 'node:timers/promises';
-import { createElement } from 'react';
-import { afterEach, describe, expect, test } from 'vitest';
-import {
-  getFigureVariant,
-  hasUsersBand,
-  layoutLesson,
-} from '../../../src/features/lesson/lessonLayout';
-import { findFigure } from '../../../src/scenario/figures';
-import type { Scenario } from '../../../src/scenario/types';
-import { FIGURE_LOADERS } from '../../../src/views/figureLoaders';
-import { MIN_LABEL_SIZES } from '../../../src/viz/labelSize';
+import { describe, expect, test } from 'vitest';
+import { listLabels } from '../../recordings/support/readThings';
+import { nightlyUnless } from '../../support/nightly';
 import { renderInNode } from '../../support/renderInNode';
-import { sampleSweep } from '../../support/sampleSweep';
 import { findSvgProblems } from '../../support/svgShapes';
+import { type DrawnStep, drawLesson } from './drawLesson';
 import { SHIPPED } from './shipped';
-import { getFinalFrame } from './shippedScenes';
 
-/**
- * The picture's size in windows of 390×664, 1366×640 and, presented, 1024×768. The browser's lesson
- * walks check that the page gives it that much.
- */
-const SCREENS = {
-  phone: { width: 370, height: 328 },
-  laptop: { width: 1_180, height: 348 },
-  projector: { width: 992, height: 452 },
-};
-const BAND_HEIGHT = 44;
-const SCALE_NOTE_HEIGHT = 22;
-
-const LESSONS = SHIPPED.filter(({ figure }) => figure !== null);
+/** A lesson's recording draws these anyway. */
+const RECORDED_LAYOUTS = [
+  ['laptop', 'en'],
+  ['phone', 'en'],
+] as const;
+/** In CI, the lessons of one figure take these in turn. */
+const OTHER_LAYOUTS = [
+  ['projector', 'ko'],
+  ['phone', 'ko'],
+  ['projector', 'en'],
+  ['laptop', 'ko'],
+] as const;
 
 /** What a step's sentence is about, and its picture must therefore show. */
 const SUBJECTS: Readonly<Record<string, RegExp>> = {
@@ -57,75 +46,44 @@ const GIVEAWAYS: Readonly<Record<string, RegExp>> = {
   'upgrades/node-version': /v1\.36/,
 };
 
-function findTextProblems(container: Element, step: string): string[] {
-  const text = [...container.querySelectorAll('text')].map((item) => item.textContent).join('\n');
+function findTextProblems({ figure }: DrawnStep, step: string): string[] {
+  const text = listLabels(figure).join('\n');
   return [
     ...(SUBJECTS[step]?.test(text) === false ? [`${SUBJECTS[step]} is not drawn`] : []),
     ...(GIVEAWAYS[step]?.test(text) ? [`${GIVEAWAYS[step]} gives the answer away`] : []),
   ];
 }
 
-async function readSteps(
-  scenario: Scenario,
-  screen: string,
-  lang: 'en' | 'ko',
-  read,
-): Promise<string[]> {
-  const figure = findFigure(scenario.figure ?? '') ?? expect.fail('the lesson has no figure');
-  const { default: Figure } = await FIGURE_LOADERS[figure.name]();
-  const allLayers = new Set(scenario.lesson.flatMap(({ scene }) => scene?.show ?? []));
-  const isPresented = screen === 'projector';
-  const { width, height } = SCREENS[screen];
-  const below =
-    (hasUsersBand(scenario) ? BAND_HEIGHT : 0) +
-    (scenario.cluster.kube?.standsFor ? SCALE_NOTE_HEIGHT : 0);
-  const { size, bounds } = layoutLesson({ width, height: height - below }, scenario, isPresented);
-  const variant = getFigureVariant(width, isPresented);
-  return scenario.lesson.flatMap(({ id, scene }, index) => {
-    const frame = getFinalFrame(scenario, index);
-    const element = createElement(Figure, {
-      ...{ size, bounds, variant, allLayers, lang },
-      instant: frame,
-      show: new Set(scene?.show),
-      arrivedMessages: frame.arrivedMessages,
-      titles: scenario.titles,
-      reducedMotion: true,
-      selection: null,
-      onSelect: () => undefined,
-    });
-    return renderInNode(element, (container) =>
-      read(container, { size, variant, step: `${scenario.id}/${id}` }),
-    ).map((problem) => `${lang}, step ${index + 1}: ${problem}`);
-  });
-}
-
 describe('lesson layouts', () => {
-  // happy-dom holds elements in WeakRefs, which keep them until the event loop turns. Vitest does
-  // not turn it between tests, and all drawings together do not fit in memory.
-  afterEach(() => setImmediate());
-
-  const cases = LESSONS.flatMap(({ id }) =>
-    Object.keys(SCREENS).map((screen) => `${id} on a ${screen}`),
-  );
-  const sample = sampleSweep('lesson layouts', cases, 3);
-  for (const scenario of LESSONS)
-    for (const screen of Object.keys(SCREENS)) {
-      const name = `${scenario.id} on a ${screen}`;
-      test(`${name} is legible and fits in every step`, sample(name), async () => {
-        for (const lang of ['en', 'ko'] as const)
-          expect(
-            await readSteps(scenario, screen, lang, (container, { size, variant }) =>
-              findSvgProblems(container, size, MIN_LABEL_SIZES[variant]),
-            ),
-          ).toEqual([]);
-      });
+  for (const scenario of SHIPPED) {
+    const turn = SHIPPED.filter(({ figure }) => figure === scenario.figure).indexOf(scenario);
+    const inCi = [...RECORDED_LAYOUTS, OTHER_LAYOUTS[turn % OTHER_LAYOUTS.length]];
+    const others = OTHER_LAYOUTS.filter((layout) => !inCi.includes(layout));
+    for (const layouts of [inCi, others]) {
+      const names = layouts.map(([screen, lang]) => `${screen} (${lang})`).join(', ');
+      test(
+        `${scenario.id} is legible and fits: ${names}`,
+        nightlyUnless(layouts === inCi),
+        async () => {
+          const problems: string[] = [];
+          for (const [screen, lang] of layouts)
+            for (const [i, step] of (await drawLesson(scenario, screen, lang)).entries())
+              problems.push(
+                ...step.problems.map((it) => `${screen}, ${lang}, step ${i + 1}: ${it}`),
+              );
+          expect(problems).toEqual([]);
+        },
+      );
     }
+  }
 
   const described = Object.keys({ ...SUBJECTS, ...GIVEAWAYS }).map((step) => step.split('/')[0]);
   test.each([...new Set(described)])('%s shows its subjects, and no answer', async (id) => {
-    const scenario = LESSONS.find((lesson) => lesson.id === id) ?? expect.fail(`there is no ${id}`);
-    const read = (container, { step }) => findTextProblems(container, step);
-    expect(await readSteps(scenario, 'laptop', 'en', read)).toEqual([]);
+    const scenario = SHIPPED.find((lesson) => lesson.id === id) ?? expect.fail(`there is no ${id}`);
+    const steps = await drawLesson(scenario, 'laptop', 'en');
+    expect(
+      scenario.lesson.flatMap((step, i) => findTextProblems(steps[i], `${id}/${step.id}`)),
+    ).toEqual([]);
   });
 
   test('the check measures a label as it is on the screen', () => {

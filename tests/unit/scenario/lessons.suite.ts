@@ -14,10 +14,10 @@ import { findMatchingVariant, renderNarration } from '../../../src/player/narrat
 import type { FactValue } from '../../../src/player/types';
 import { checkExpectation, getOutcome } from '../../../src/scenario/outcome';
 import type { TextVariant } from '../../../src/scenario/types';
+import { testEveryRun } from './everyRun';
 import {
   getBranchLetters,
   getCachedRun,
-  getTestSeeds,
   OLDER_LESSONS,
   SEEDS,
   SHIPPED,
@@ -26,12 +26,11 @@ import {
 
 type Facts = Readonly<Record<string, FactValue>>;
 
-const RUNS = [
-  ...SHIPPED.flatMap((scenario) =>
-    getTestSeeds(scenario).map((seed) => [scenario.id, seed, scenario] as const),
-  ),
-  ...OLDER_LESSONS.map((scenario) => [`older ${scenario.id}`, scenario.seed, scenario] as const),
-];
+function testEveryLesson(title: string, check: (run: ShippedRun) => void): void {
+  testEveryRun(title, check);
+  for (const scenario of OLDER_LESSONS)
+    test(`older ${scenario.id} ${title}`, () => check(getCachedRun(scenario, scenario.seed)));
+}
 
 function findMissingFacts(text: LocalizedText | null | undefined, facts: Facts): string[] {
   if (text == null) return [];
@@ -50,67 +49,67 @@ function findMissingInVariant(variants: readonly TextVariant[], facts: Facts): s
 const resolveLessonSteps = ({ scenario, history, branchOf }: ShippedRun) =>
   scenario.lesson.map((step) => resolveLessonStep(history, branchOf, step));
 
-describe.each(RUNS)('%s with seed %i', (_id, seed, scenario) => {
-  test('meets every expectation, in every branch', () => {
-    const { history, branchOf } = getCachedRun(scenario, seed);
-    expect(history.failure).toBeNull();
-    for (const expectation of scenario.expect) {
-      const run = branchOf(expectation.branch) ?? history;
-      const moment =
-        expectation.at === 'end' ? { eventCount: run.length } : resolveMoment(run, expectation.at);
-      const outcome =
-        moment === null
-          ? null
-          : getOutcome(
-              run.worldAt(moment.eventCount),
-              run.runContext,
-              'at' in moment ? moment.at : run.getTimeAfterEvents(moment.eventCount),
-            );
-      expect(checkExpectation(expectation, outcome), JSON.stringify(expectation)).toMatchObject({
-        ok: true,
-      });
-    }
-  });
-
-  test('has a stop for every step, each later than the last, and has a poster', () => {
-    const cached = getCachedRun(scenario, seed);
-    const stops = resolveLessonSteps(cached).map(({ at }) => at ?? Number.NaN);
-    expect(stops).not.toContain(Number.NaN);
-    expect(stops).toEqual([...new Set(stops)].sort((a, b) => a - b));
-    expect(resolveMoment(cached.history, scenario.poster)?.eventCount ?? 0).toBeGreaterThan(0);
-  });
-
-  test('has those stops on every other branch too', () => {
-    const { branchOf } = getCachedRun(scenario, seed);
-    for (const letter of getBranchLetters(scenario)) {
-      const history = branchOf(letter);
-      if (history === null) throw new Error(`no branch ${letter}`);
-      const stops = scenario.lesson.map((step) => resolveMoment(history, step.stop)?.at ?? -1);
-      expect(stops, letter).toEqual([...new Set(stops)].sort((a, b) => a - b));
-      expect(stops[0], letter).toBeGreaterThanOrEqual(0);
-    }
-  });
-
-  test('has every number that its narration needs, in both languages', () => {
-    const steps = resolveLessonSteps(getCachedRun(scenario, seed));
-    const missing = scenario.lesson.flatMap(({ say, ask }, i) => {
-      const facts = steps[i]?.facts ?? {};
-      const options = ask !== null && 'options' in ask ? ask.options : [];
-      return [
-        ...findMissingInVariant(say, facts),
-        ...findMissingFacts(ask?.question, facts),
-        ...options.flatMap(({ text }) => findMissingFacts(text, facts)),
-      ];
+testEveryLesson('meets every expectation, in every branch', ({ scenario, history, branchOf }) => {
+  expect(history.failure).toBeNull();
+  for (const expectation of scenario.expect) {
+    const run = branchOf(expectation.branch) ?? history;
+    const moment =
+      expectation.at === 'end' ? { eventCount: run.length } : resolveMoment(run, expectation.at);
+    const outcome =
+      moment === null
+        ? null
+        : getOutcome(
+            run.worldAt(moment.eventCount),
+            run.runContext,
+            'at' in moment ? moment.at : run.getTimeAfterEvents(moment.eventCount),
+          );
+    expect(checkExpectation(expectation, outcome), JSON.stringify(expectation)).toMatchObject({
+      ok: true,
     });
-    expect(missing).toEqual([]);
-  });
+  }
+});
 
-  test('answers and explains every question, and reveals no answer before it is asked', () => {
-    const cached = getCachedRun(scenario, seed);
-    const steps = resolveLessonSteps(cached);
+testEveryLesson('has a stop for every step, each later than the last, and has a poster', (run) => {
+  const { scenario } = run;
+  const stops = resolveLessonSteps(run).map(({ at }) => at ?? Number.NaN);
+  expect(stops).not.toContain(Number.NaN);
+  expect(stops).toEqual([...new Set(stops)].sort((a, b) => a - b));
+  expect(resolveMoment(run.history, scenario.poster)?.eventCount ?? 0).toBeGreaterThan(0);
+});
+
+testEveryLesson('has those stops on every other branch too', (run) => {
+  const { branchOf, scenario } = run;
+  for (const letter of getBranchLetters(scenario)) {
+    const history = branchOf(letter);
+    if (history === null) throw new Error(`no branch ${letter}`);
+    const stops = scenario.lesson.map((step) => resolveMoment(history, step.stop)?.at ?? -1);
+    expect(stops, letter).toEqual([...new Set(stops)].sort((a, b) => a - b));
+    expect(stops[0], letter).toBeGreaterThanOrEqual(0);
+  }
+});
+
+testEveryLesson('has every number that its narration needs, in both languages', (run) => {
+  const steps = resolveLessonSteps(run);
+  const missing = run.scenario.lesson.flatMap(({ say, ask }, i) => {
+    const facts = steps[i]?.facts ?? {};
+    const options = ask !== null && 'options' in ask ? ask.options : [];
+    return [
+      ...findMissingInVariant(say, facts),
+      ...findMissingFacts(ask?.question, facts),
+      ...options.flatMap(({ text }) => findMissingFacts(text, facts)),
+    ];
+  });
+  expect(missing).toEqual([]);
+});
+
+testEveryLesson(
+  'answers and explains every question, and reveals no answer before it is asked',
+  (run) => {
+    const { scenario } = run;
+    const steps = resolveLessonSteps(run);
     scenario.lesson.forEach((step, i) => {
       if (step.ask === null) return;
-      const answer = resolveAnswer(cached.history, cached.branchOf, scenario.lesson, i);
+      const answer = resolveAnswer(run.history, run.branchOf, scenario.lesson, i);
       if (answer === null) throw new Error(`the question of step ${i + 1} has no answer`);
       // In a lesson with scenes, the next scene is the explanation.
       if (step.scene === null)
@@ -129,8 +128,8 @@ describe.each(RUNS)('%s with seed %i', (_id, seed, scenario) => {
       const reveal = step.ask.reveal === null ? steps[i + 1]?.at : steps[i]?.reveal;
       expect(reveal ?? -1).toBeGreaterThanOrEqual(steps[i]?.at ?? Number.NaN);
     });
-  });
-});
+  },
+);
 
 test('a client that a lesson mentions by name has a title in both languages', () => {
   const without = SHIPPED.flatMap(({ id, cluster, lesson, titles }) => {
@@ -164,7 +163,7 @@ describe('questions', () => {
 
   test('vary the position of the correct option', () => {
     const places = SHIPPED.flatMap((scenario) => {
-      const { history, branchOf } = getCachedRun(scenario, 42);
+      const { history, branchOf } = getCachedRun(scenario, scenario.seed);
       return resolveAllAnswers(history, branchOf, scenario).flatMap(({ answer }) =>
         answer?.kind === 'choice' ? [answer.option] : [],
       );
@@ -178,7 +177,7 @@ describe('questions', () => {
 
   test('about order do not list their items in the correct order', () => {
     for (const scenario of [...SHIPPED, ...OLDER_LESSONS]) {
-      const { history, branchOf } = getCachedRun(scenario, 42);
+      const { history, branchOf } = getCachedRun(scenario, scenario.seed);
       for (const { answer } of resolveAllAnswers(history, branchOf, scenario))
         if (answer?.kind === 'order')
           expect(answer.order, scenario.id).not.toEqual([...answer.order].sort((a, b) => a - b));

@@ -14,16 +14,10 @@ import type { LessonStep } from '../../../src/scenario/types';
 import { sheets as replicas } from '../../../src/views/controller-manager/objects/ReplicasFigure';
 import { readWorkloadViews } from '../../../src/views/controller-manager/workloadViews';
 import { getVisibleMarks } from '../../../src/viz/SheetFigure';
+import { testEveryRun } from './everyRun';
 import { findLiteralNumbers } from './lessonRules';
-import { getCachedRun, getTestSeeds, SHIPPED } from './shipped';
+import { SEEDS, SHIPPED } from './shipped';
 import { getFinalFrame, getScene } from './shippedScenes';
-
-const LESSONS = SHIPPED.filter(({ figure }) => figure !== null);
-const STEPS = LESSONS.flatMap((scenario) =>
-  getTestSeeds(scenario).flatMap((seed) =>
-    scenario.lesson.map((step, index) => [scenario.id, seed, index + 1, scenario, step] as const),
-  ),
-);
 
 function createFilm(scene: LessonScene, step: LessonStep): ScenePlayback {
   return new ScenePlayback(
@@ -53,68 +47,58 @@ function findTextProblems(
   });
 }
 
-describe.each(STEPS)('%s with seed %i, step %i', (_id, seed, number, scenario, step) => {
-  test('reaches the moments of its clauses, in their order', () => {
-    const { points, clausePoints, clauseTimes } = getScene(scenario, seed, number - 1);
-    const awaited = (step.scene?.clauses ?? []).flatMap(({ when }, i) =>
-      when === null ? [] : [i],
-    );
-    for (const i of awaited) {
-      expect(clauseTimes[i], `clause ${i + 1}`).toBeGreaterThanOrEqual(points[0]?.at ?? Number.NaN);
-      expect(clauseTimes[i], `clause ${i + 1}`).toBeLessThanOrEqual(
-        points.at(-1)?.at ?? Number.NaN,
-      );
-    }
-    const order = awaited.map((i) => clausePoints[i] ?? Number.NaN);
-    expect(order).toEqual([...order].sort((a, b) => a - b));
-  });
-
-  test('lasts from two to six seconds, or does not move at all', () => {
-    const { timing } = createFilm(getScene(scenario, seed, number - 1), step);
-    if (timing.isStatic) return;
-    expect(timing.totalMillis).toBeGreaterThanOrEqual(2_000);
-    expect(timing.totalMillis).toBeLessThanOrEqual(6_000);
-  });
-
-  test('shows the messages that it follows, and has revealed every clause at its end', () => {
-    const scene = getScene(scenario, seed, number - 1);
-    const seen = new Set<string>(scene.messages.map(({ view }) => view.type));
-    for (const { type } of step.scene?.fly ?? []) expect([...seen]).toContain(type);
+testEveryRun('has scenes that reach their clauses and messages in two to six seconds', (run) => {
+  for (const [index, step] of run.scenario.lesson.entries()) {
+    const scene = getScene(run.scenario, run.seed, index);
+    expectClausesInOrder(scene, step);
     const film = createFilm(scene, step);
-    expect(film.getFrame(film.timing.totalMillis).shownClauses).toBe(scene.clausePoints.length);
-  });
-
-  test('is narrated in both languages, with numbers from the run', () => {
-    const { history, branchOf } = getCachedRun(scenario, seed);
-    const { facts } = resolveLessonStep(history, branchOf, step);
-    const clauses = step.scene?.clauses ?? [];
-    expect(clauses).not.toEqual([]);
-    for (const { say } of clauses) {
-      const narration = findMatchingVariant(say, facts);
-      expect(narration).not.toBeNull();
-      if (narration !== null) expect(findTextProblems(narration.text, facts)).toEqual([]);
+    const { isStatic, totalMillis } = film.timing;
+    if (!isStatic) {
+      expect(totalMillis, step.id).toBeGreaterThanOrEqual(2_000);
+      expect(totalMillis, step.id).toBeLessThanOrEqual(6_000);
     }
-  });
+    const seen = scene.messages.map(({ view }) => view.type);
+    for (const { type } of step.scene?.fly ?? []) expect(seen, step.id).toContain(type);
+    expect(film.getFrame(totalMillis).shownClauses, step.id).toBe(scene.clausePoints.length);
+  }
 });
 
-test.each(LESSONS.map((scenario) => [scenario.id, scenario] as const))(
-  '%s ends with a summary in both languages',
-  (_id, scenario) => {
-    const { summary } = scenario;
-    if (summary === null) throw new Error('there is no summary');
-    for (const seed of getTestSeeds(scenario)) {
-      const { history, branchOf } = getCachedRun(scenario, seed);
-      const facts = resolveFacts(history, branchOf, summary.facts);
-      for (const text of [summary.takeaway, summary.card ?? summary.takeaway])
-        expect(findTextProblems(text, facts)).toEqual([]);
+function expectClausesInOrder(scene: LessonScene, step: LessonStep): void {
+  const { points, clausePoints, clauseTimes } = scene;
+  const awaited = (step.scene?.clauses ?? []).flatMap(({ when }, i) => (when === null ? [] : [i]));
+  for (const i of awaited) {
+    const where = `${step.id}, clause ${i + 1}`;
+    expect(clauseTimes[i], where).toBeGreaterThanOrEqual(points[0]?.at ?? Number.NaN);
+    expect(clauseTimes[i], where).toBeLessThanOrEqual(points.at(-1)?.at ?? Number.NaN);
+  }
+  const order = awaited.map((i) => clausePoints[i] ?? Number.NaN);
+  expect(order, step.id).toEqual([...order].sort((a, b) => a - b));
+}
+
+testEveryRun('is narrated in both languages, with numbers from the run', (run) => {
+  for (const step of run.scenario.lesson) {
+    const { facts } = resolveLessonStep(run.history, run.branchOf, step);
+    const clauses = step.scene?.clauses ?? [];
+    expect(clauses, step.id).not.toEqual([]);
+    for (const { say } of clauses) {
+      const { text } =
+        findMatchingVariant(say, facts) ?? expect.fail(`${step.id}: no variant fits`);
+      expect(findTextProblems(text, facts), step.id).toEqual([]);
     }
-  },
-);
+  }
+});
+
+testEveryRun('ends with a summary in both languages', ({ scenario, history, branchOf }) => {
+  const summary = scenario.summary ?? expect.fail('there is no summary');
+  const facts = resolveFacts(history, branchOf, summary.facts);
+  for (const text of [summary.takeaway, summary.card ?? summary.takeaway])
+    expect(findTextProblems(text, facts)).toEqual([]);
+});
 
 test('votes travel and are counted for two and a half seconds', () => {
   const scenario = SHIPPED.find(({ id }) => id === 'first-election');
   if (scenario === undefined) throw new Error('first-election has no scenes');
-  for (const seed of getTestSeeds(scenario)) {
+  for (const seed of SEEDS) {
     const counted = scenario.lesson.findIndex(
       ({ scene }) => scene?.fly.some(({ type }) => type === 'VoteResp') === true,
     );

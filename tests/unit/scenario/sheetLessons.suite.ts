@@ -23,8 +23,8 @@ import * as zones from '../../../src/views/network/ZonesFigure';
 import * as disks from '../../../src/views/storage/DisksFigure';
 import { getVisibleMarks, type SheetSpec } from '../../../src/viz/SheetFigure';
 import { getButtons, readButtonLesson } from '../../support/buttonLessons';
-import { FULL_RUN_ONLY } from '../../support/skipping';
-import { getCachedRun, KUBE_SEEDS, SHIPPED } from './shipped';
+import { nightlyUnless } from '../../support/nightly';
+import { getCachedRun, SEEDS, SHIPPED } from './shipped';
 
 const NARROW = { width: 358, height: 336 };
 const WIDE = { width: 780, height: 420 };
@@ -107,6 +107,14 @@ function getStepTexts(id: string, seed: number): string[] {
   });
 }
 
+/** Checks the figure's text at the end of each step, with every seed. */
+function testStepTexts(id: string, title: string, check: (texts: string[]) => void): void {
+  for (const seed of SEEDS)
+    test(`${id} ${title}, seed ${seed}`, nightlyUnless(seed === getLesson(id).seed), () =>
+      check(getStepTexts(id, seed)),
+    );
+}
+
 /**
  * Presses a challenge button and returns a function that gives the figure's text a number of
  * seconds later.
@@ -119,8 +127,8 @@ function runChallenge(id: string, buttonIndex = 0): (seconds: number) => string 
   return (seconds) => getFigureText(history, (at ?? 0) + seconds * 1_000_000);
 }
 
-test.each(KUBE_SEEDS)('two-writers shows two versions and both changes, seed %i', (seed) => {
-  const [read = '', , asked, refused, , both] = getStepTexts('two-writers', seed);
+testStepTexts('two-writers', 'shows two versions and both changes', (texts) => {
+  const [read = '', , asked, refused, , both] = texts;
   expect(new Set(read.match(/resourceVersion \d+/g)).size).toBe(1);
   expect(asked).not.toMatch(/≠|rejected/);
   expect(refused).toMatch(/≠ rejected: 409 Conflict .* Operation cannot .* try again$/);
@@ -133,8 +141,8 @@ test('two-writers loses Bob’s change to a copy without a version', () => {
   );
 });
 
-test.each(KUBE_SEEDS)('zero-of-three hides the reason until after the guess, seed %i', (seed) => {
-  const [, , asked, refused, , fixed] = getStepTexts('zero-of-three', seed);
+testStepTexts('zero-of-three', 'hides the reason until after the guess', (texts) => {
+  const [, , asked, refused, , fixed] = texts;
   expect(asked).toMatch(/0\/3 .* from 0 to 3 .* ReplicaSet \S+ \? Pods \? Nodes \?$/);
   expect(refused).toMatch(/FailedCreate Error creating: .* requests.memory for: nginx no pod/);
   expect(fixed).toMatch(/3\/3 ready cpu 100m, memory 64Mi .* ReplicaSet \S+ 3\/3 .* 300m of 1/);
@@ -147,22 +155,19 @@ test('zero-of-three waits for the next retry after the quota is deleted', () => 
   expect(after(12)).toMatch(/3\/3 ready no resource requests .*(web \w\w ){3}(node-\w ?){3}$/);
 });
 
-test.each(KUBE_SEEDS)(
-  'work-queue shows one key for five changes, then the backoff steps, seed %i',
-  (seed) => {
-    const [waits, asked, once, again, failed, thrice, back] = getStepTexts('work-queue', seed);
-    expect(waits).toMatch(/MODIFIED web adds default\/web Work queue web Reconcile blog/);
-    expect(asked).toMatch(/5 changes Work queue \? Reconcile web .* 3 desired, 2 in the cache/);
-    expect(once).toMatch(/Cache web: 8 desired .*5 changes .* Work queue web Reconcile web/);
-    expect(again).toMatch(/Work queue empty Reconcile web .* 8 desired, 3 in the cache/);
-    expect(failed).toMatch(/Down.* Work queue web in 5\sms/);
-    expect(thrice).toMatch(/web in 20\sms 5\sms → 10\sms → 20\sms/);
-    expect(back).toMatch(/stored now .* 9 desired .* Work queue empty Reconcile idle/);
-  },
-);
+testStepTexts('work-queue', 'shows one key for five changes, then the backoff steps', (texts) => {
+  const [waits, asked, once, again, failed, thrice, back] = texts;
+  expect(waits).toMatch(/MODIFIED web adds default\/web Work queue web Reconcile blog/);
+  expect(asked).toMatch(/5 changes Work queue \? Reconcile web .* 3 desired, 2 in the cache/);
+  expect(once).toMatch(/Cache web: 8 desired .*5 changes .* Work queue web Reconcile web/);
+  expect(again).toMatch(/Work queue empty Reconcile web .* 8 desired, 3 in the cache/);
+  expect(failed).toMatch(/Down.* Work queue web in 5\sms/);
+  expect(thrice).toMatch(/web in 20\sms 5\sms → 10\sms → 20\sms/);
+  expect(back).toMatch(/stored now .* 9 desired .* Work queue empty Reconcile idle/);
+});
 
-test.each(KUBE_SEEDS)('one-binary shows the gap only after the guess, seed %i', (seed) => {
-  const [, both, asked, taken, , options] = getStepTexts('one-binary', seed);
+testStepTexts('one-binary', 'shows the gap only after the guess', (texts) => {
+  const [, both, asked, taken, , options] = texts;
   expect(both).toMatch(/Instance 1 leader .* Instance 2 standby .* Lease Instance 1 15 s left/);
   expect(asked).toMatch(/Instance 1 stopped .* Lease Instance 1 (web \S+ Running ){2}missing$/);
   expect(taken).toMatch(
@@ -190,13 +195,11 @@ test('stateful reveals no answer early, and has the old disk under each new pod 
   expect([back, grown, lost].map((item) => item.split('new, empty').length - 1)).toEqual([0, 0, 1]);
 });
 
-test.each(KUBE_SEEDS)(
-  'node-dies shows neither delay nor the outcome for db-0 before the guess, seed %i',
-  (seed) => {
-    const [, asked, noticed, tainted, , replaced, again, stuck, freed] = getStepTexts(
-      'node-dies',
-      seed,
-    );
+testStepTexts(
+  'node-dies',
+  'shows neither delay nor the outcome for db-0 before the guess',
+  (texts) => {
+    const [, asked, noticed, tainted, , replaced, again, stuck, freed] = texts;
     expect(asked).toMatch(
       /1 min 30 s node-1 silent for \d+ s node-2 web \S+ counts as ready node-3$/,
     );
@@ -231,25 +234,17 @@ test('node-dies draws each new pod under the node that it is on', () => {
   expect(downwards.join(', ')).toBe('node-1, new pod on node-1, node-2, node-3, new pod on node-3');
 });
 
-test.each(KUBE_SEEDS)(
-  'quiet-controllers shows the unavailable API only after the guess, seed %i',
-  (seed) => {
-    const [made, ready, asked, silent, behind, said, gone] = getStepTexts(
-      'quiet-controllers',
-      seed,
-    );
-    expect(made).toMatch(/team Active ServiceAccount default/);
-    expect(ready).toMatch(/selector: app=web Pods web-1 ready web-2 ready db app=db not selected/);
-    expect(ready).toMatch(/EndpointSlice 2 of 2 ready ([\d.]+ ready ){2}/);
-    expect(asked).toBe('Namespace team Terminating 40 s since it was deleted');
-    expect(silent).toMatch(/(nothing left.*){4} metrics.k8s.io no response 40/);
-    expect(behind).toContain('metrics-server no endpoints');
-    expect(said).toMatch(
-      /Discovery failed for some groups, 1 failing: .* metrics.k8s.io\/v1beta1$/,
-    );
-    expect(gone).toMatch(/APIs nothing left gone$/);
-  },
-);
+testStepTexts('quiet-controllers', 'shows the unavailable API only after the guess', (texts) => {
+  const [made, ready, asked, silent, behind, said, gone] = texts;
+  expect(made).toMatch(/team Active ServiceAccount default/);
+  expect(ready).toMatch(/selector: app=web Pods web-1 ready web-2 ready db app=db not selected/);
+  expect(ready).toMatch(/EndpointSlice 2 of 2 ready ([\d.]+ ready ){2}/);
+  expect(asked).toBe('Namespace team Terminating 40 s since it was deleted');
+  expect(silent).toMatch(/(nothing left.*){4} metrics.k8s.io no response 40/);
+  expect(behind).toContain('metrics-server no endpoints');
+  expect(said).toMatch(/Discovery failed for some groups, 1 failing: .* metrics.k8s.io\/v1beta1$/);
+  expect(gone).toMatch(/APIs nothing left gone$/);
+});
 
 test('quiet-controllers has deleted the namespace by the time that its second button says so', () => {
   const { after = 0 } = getButtons('quiet-controllers')[1] ?? {};
@@ -337,8 +332,8 @@ test('cloud-load-balancers shows the targets only after the guess', () => {
   expect(balanced).toMatch(/shop · 203.0.113.10 .* EnsureLoadBalancer shop 203.0.113.10$/);
 });
 
-test.each(KUBE_SEEDS)('cloud keeps node-3 until after the guess, seed %i', (seed) => {
-  const [, , , found, asked, deleted, back] = getStepTexts('cloud', seed);
+testStepTexts('cloud', 'keeps node-3 until after the guess', (texts) => {
+  const [, , , found, asked, deleted, back] = texts;
   expect(found).toMatch(/node-3 NotReady .* InstanceExists node-3 true: it exists$/);
   expect(asked).toMatch(/hidden .* node-3 NotReady .* false: no such machine$/);
   expect(deleted).toMatch(/hidden .* node-3 Node deleted .* DeletingNode: Deleting node node-3/);
@@ -352,11 +347,8 @@ test('cloud notices a deleted machine only after the grace period, and does not 
   expect(runChallenge('cloud', 1)(5)).toMatch(/denied .* node-3 NotReady .* the account may not/);
 });
 
-test.each(KUBE_SEEDS)('bad-tuesday shows what runs only after the guesses, seed %i', (seed) => {
-  const [, asked, stopped, taken, sent, uncertain, truth, healed] = getStepTexts(
-    'bad-tuesday',
-    seed,
-  );
+testStepTexts('bad-tuesday', 'shows what runs only after the guesses', (texts) => {
+  const [, asked, stopped, taken, sent, uncertain, truth, healed] = texts;
   expect(asked).toMatch(/^zone a cut off etcd leads (apiserver|API) serves manager works /);
   expect(asked).not.toMatch(/Changes|no leader|isolated/);
   expect(stopped).toMatch(/^Changes stop: etcd has no leader /);
@@ -393,6 +385,6 @@ test.each([
     60,
     /6 web, 1 db .* 6 web, 1 db zone a +etcd no leader (apiserver|API) serves manager works (?!.*web ?:1)/,
   ],
-])('bad-tuesday ends as its challenge %i says', FULL_RUN_ONLY, (buttonIndex, seconds, picture) => {
+])('bad-tuesday ends as its challenge %i says', (buttonIndex, seconds, picture) => {
   expect(runChallenge('bad-tuesday', buttonIndex)(seconds)).toMatch(picture);
 });

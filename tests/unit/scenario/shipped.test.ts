@@ -9,12 +9,15 @@ import './sheetLessons.suite';
 import './fluidFigures.suite';
 import './breakLessons.suite';
 import './scenes.suite';
+import '../../recordings/lessons.suite';
 import './gestures.suite';
 import './layouts.suite';
 import './zoneLessons.suite';
 import '../views/consistency/lessonFigure.suite';
 import '../views/map/lessonMap.suite';
 import { afterAll } from 'vitest';
+import { testOtherSeeds } from './everyRun';
 import { evictShippedRuns } from './shipped';
 
+testOtherSeeds();
 afterAll(evictShippedRuns);

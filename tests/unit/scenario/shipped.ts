@@ -31,16 +31,6 @@ export const OLDER_LESSONS = readScenarios('tests/unit/scenario/older');
 
 /** The seeds that every scenario must work with, besides its own. */
 export const SEEDS = [1, 7, 42];
-/** Seeds for a test of one Kubernetes lesson. Only the full run adds to the lessons' own. */
-export const KUBE_SEEDS = process.env.ORRERY_FULL === '1' ? SEEDS : [42];
-/**
- * Lab and Kubernetes runs are long, so they get only their own seed, except in `npm run
- * test:full`.
- */
-export function getTestSeeds({ seed, cluster }: Scenario): number[] {
-  if (isLong(cluster) && process.env.ORRERY_FULL !== '1') return [seed];
-  return [...new Set([seed, ...SEEDS])].sort((a, b) => a - b);
-}
 
 const isLong = ({ lab, kube }: Scenario['cluster']) => lab !== null || kube !== null;
 

@@ -1,5 +1,6 @@
 /** The scenes of shipped lessons, built once for all suites. */
 
+import { groups } from 'd3-array';
 import { figureHandlers } from '../../../src/player/charts/chartQueries';
 import type { History } from '../../../src/player/history';
 import { buildScene } from '../../../src/player/scene';
@@ -12,14 +13,15 @@ import { getCachedRun } from './shipped';
 
 const components = [...(await loadQueryHandlersForCluster()), figureHandlers];
 
-/** Caches the last scene, because consecutive tests use the same one. */
-let latest: { readonly key: string; readonly scene: LessonScene } | null = null;
+/** What the suites share of a scene. Whole scenes would take too much memory. */
+interface SceneEnd {
+  readonly frame: SceneFrame;
+  readonly messageTypes: readonly string[];
+}
 
-const getFinalFrames = memoizeByIdentity((_: History) => new Map<number, SceneFrame>());
+const getSceneEnds = memoizeByIdentity((_: History) => new Map<number, SceneEnd>());
 
 export function getScene(scenario: Scenario, seed: number, index: number): LessonScene {
-  const key = `${scenario.id} ${seed} ${index}`;
-  if (latest?.key === key) return latest.scene;
   const { history, branchOf } = getCachedRun(scenario, seed);
   const place = {
     history,
@@ -31,19 +33,30 @@ export function getScene(scenario: Scenario, seed: number, index: number): Lesso
   };
   const scene = buildScene(place, index, components);
   if (scene === null) throw new Error(`step ${index + 1} of ${scenario.id} has no scene`);
-  latest = { key, scene };
-  if (seed === scenario.seed) getFinalFrames(history).set(index, toFinalFrame(scene));
+  if (seed === scenario.seed) getSceneEnds(history).set(index, toSceneEnd(scene));
   return scene;
 }
 
 /** Gets the end of a step with the lesson's own seed. */
 export function getFinalFrame(scenario: Scenario, index: number): SceneFrame {
-  const { history } = getCachedRun(scenario, scenario.seed);
-  return (
-    getFinalFrames(history).get(index) ?? toFinalFrame(getScene(scenario, scenario.seed, index))
+  return getSceneEnd(scenario, index).frame;
+}
+
+/** Lists the types of the messages that travel in a step, such as `Vote ×4`. */
+export function getFollowedMessages(scenario: Scenario, index: number): string[] {
+  return groups(getSceneEnd(scenario, index).messageTypes, (type) => type).map(
+    ([type, { length }]) => (length > 1 ? `${type} ×${length}` : type),
   );
 }
 
-function toFinalFrame(scene: LessonScene): SceneFrame {
-  return new ScenePlayback(scene, 0).getFrame(Number.POSITIVE_INFINITY);
+function getSceneEnd(scenario: Scenario, index: number): SceneEnd {
+  const { history } = getCachedRun(scenario, scenario.seed);
+  return getSceneEnds(history).get(index) ?? toSceneEnd(getScene(scenario, scenario.seed, index));
+}
+
+function toSceneEnd(scene: LessonScene): SceneEnd {
+  return {
+    frame: new ScenePlayback(scene, 0).getFrame(Number.POSITIVE_INFINITY),
+    messageTypes: scene.messages.map(({ view }) => view.type),
+  };
 }

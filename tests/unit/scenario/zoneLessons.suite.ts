@@ -4,20 +4,15 @@
  */
 
 import { expect, test } from 'vitest';
-import { BranchCache } from '../../../src/player/branchCache';
 import { resolveAnswer, resolveMoment } from '../../../src/player/lessonResolver';
-import { buildScene } from '../../../src/player/scene';
 import { ScenePlayback } from '../../../src/player/sceneTiming';
 import { getByPath, getOutcome } from '../../../src/scenario/outcome';
 import type { Scenario, UserAction } from '../../../src/scenario/types';
-import { loadQueryHandlersForCluster } from '../../../src/sim/cluster/registry';
 import { layoutPlacement } from '../../../src/views/scheduler/placement/placementLayout';
 import { getButtons } from '../../support/buttonLessons';
-import { getComponentModules } from '../../support/components';
 import { getPlacementMarks, getPlacementText } from '../../support/placementText';
 import { getCachedRun, SHIPPED } from './shipped';
-
-const components = await loadQueryHandlersForCluster();
+import { getScene } from './shippedScenes';
 
 function getLessonRun(id: string) {
   const scenario =
@@ -26,11 +21,7 @@ function getLessonRun(id: string) {
 }
 
 function runToEnd(scenario: Scenario, actions: readonly UserAction[] = []) {
-  const run = new BranchCache(
-    scenario,
-    scenario.seed,
-    getComponentModules(scenario.cluster),
-  ).getComplete(actions);
+  const run = getCachedRun(scenario, scenario.seed).runs.getComplete(actions);
   return { ...getOutcome(run.worldAt(run.length), run.runContext), picture: getPlacementText(run) };
 }
 
@@ -89,19 +80,8 @@ const DESKTOP = { x: 0, y: 0, width: 620, height: 390 };
 
 /** `number` is counted from 1. */
 function createStepLayout(id: string, number: number) {
-  const { scenario, history, branchOf } = getLessonRun(id);
-  const place = {
-    history,
-    getPresetBranch: branchOf,
-    world: history.worldAt(0),
-    at: 0,
-    eventCount: 0,
-    branch: () => history,
-  };
-  const film = new ScenePlayback(
-    buildScene(place, number - 1, components) ?? expect.fail('no scene'),
-    0,
-  );
+  const { scenario, seed } = getLessonRun(id);
+  const film = new ScenePlayback(getScene(scenario, seed, number - 1), 0);
   const shows = scenario.lesson.map(({ scene }) => scene?.show ?? []);
   const layers = { show: new Set(shows[number - 1]), allLayers: new Set(shows.flat()) };
   return (size = DESKTOP, millis = Number.POSITIVE_INFINITY) =>
@@ -147,9 +127,8 @@ test('the correct zone to guess is the one that the filter rejects', () => {
 });
 
 test('the filter result of a node that is off is below its tag', () => {
-  const { scenario } = getLessonRun('zone-spread');
+  const { runs } = getLessonRun('zone-spread');
   const [button] = getButtons('zone-spread');
-  const runs = new BranchCache(scenario, scenario.seed, getComponentModules(scenario.cluster));
   const marks = getPlacementMarks(
     runs.getComplete(button?.actions.map((action) => ({ at: button.at ?? 0, action })) ?? []),
   );

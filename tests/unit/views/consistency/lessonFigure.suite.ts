@@ -2,34 +2,17 @@
 
 import { groups } from 'd3-array';
 import { expect, test } from 'vitest';
-import { buildScene } from '../../../../src/player/scene';
-import { ScenePlayback } from '../../../../src/player/sceneTiming';
-import { loadQueryHandlersForCluster } from '../../../../src/sim/cluster/registry';
 import { getCapLabel, getPacelcClass } from '../../../../src/views/consistency/figureCaptions';
 import { STORE_FIGURE_TEXTS } from '../../../../src/views/consistency/figureTexts';
 import { readConsistencyObjects } from '../../../../src/views/consistency/laneSummary';
 import { layoutStores } from '../../../../src/views/consistency/storesLayout';
-import { getCachedRun, SHIPPED } from '../../scenario/shipped';
-
-const components = await loadQueryHandlersForCluster();
+import { SHIPPED } from '../../scenario/shipped';
+import { getFinalFrame } from '../../scenario/shippedScenes';
 
 /** `number` is counted from 1. */
 function layoutStepEnd(id: string, number: number, name: string) {
   const scenario = SHIPPED.find((item) => item.id === id) ?? expect.fail(`there is no ${id}`);
-  const { history, branchOf } = getCachedRun(scenario, scenario.seed);
-  const world = history.worldAt(0);
-  const place = {
-    history,
-    getPresetBranch: branchOf,
-    world,
-    at: 0,
-    eventCount: 0,
-    branch: () => history,
-  };
-  const scene = buildScene(place, number - 1, components) ?? expect.fail('there is no scene');
-  const { objects, at, arrivedMessages } = new ScenePlayback(scene, 0).getFrame(
-    Number.POSITIVE_INFINITY,
-  );
+  const { objects, at, arrivedMessages } = getFinalFrame(scenario, number - 1);
   const { lanes } = readConsistencyObjects(objects);
   const lane = lanes.find((item) => item.name === name) ?? expect.fail(`there is no ${name}`);
   const { marks } = layoutStores({

@@ -1,34 +1,20 @@
-import { beforeAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import type { Lang } from '../../../../src/i18n/text';
-import { InProcessPlayer } from '../../../../src/player/inProcessPlayer';
-import { ScenePlayback } from '../../../../src/player/sceneTiming';
 import type { Size } from '../../../../src/scenario/panel';
 import { buildMapModel } from '../../../../src/views/map/buildMapModel';
 import { layoutMap, type MapLayout } from '../../../../src/views/map/layoutMap';
 import { findMarkProblems } from '../../../support/geometry';
 import { SHIPPED } from '../../scenario/shipped';
+import { getFinalFrame } from '../../scenario/shippedScenes';
 import { LANGS, readTexts } from './mapChecks';
 
 type Layout = (step: number, size?: Size, lang?: Lang) => MapLayout;
 
-/** Plays a lesson before the tests. The result lays out the end of one of its steps. */
+/** The result lays out the end of one of the lesson's steps. */
 function prepareLesson(id: string): Layout {
   const scenario = SHIPPED.find((item) => item.id === id) ?? expect.fail('no lesson');
-  const scenes: ScenePlayback[] = [];
-  beforeAll(async () => {
-    const player = new InProcessPlayer();
-    await player.load({ scenario, seed: scenario.seed, actions: [] });
-    for (const step of scenario.lesson.keys())
-      scenes.push(
-        new ScenePlayback(
-          (await player.query('scene', { lessonStep: step })) ?? expect.fail('no scene'),
-          0,
-        ),
-      );
-  }, 60_000);
   return (step, size = { width: 900, height: 410 }, lang = 'en') => {
-    const { objects } =
-      scenes[step - 1]?.getFrame(Number.POSITIVE_INFINITY) ?? expect.fail('no step');
+    const { objects } = getFinalFrame(scenario, step - 1);
     const layers = new Set(scenario.lesson[step - 1]?.scene?.show);
     return layoutMap(buildMapModel(objects), size, { lang, layers });
   };
