@@ -3,7 +3,6 @@
  * src/player/captions/README.md lists the environment variables that choose the sequences.
  */
 
-import { appendFileSync } from 'node:fs';
 import type { Lang } from '../../src/i18n/text';
 import type { Caption, Claim, ClaimValue } from '../../src/player/captions/types';
 import type { LayoutVariant, Size } from '../../src/scenario/panel';
@@ -83,9 +82,6 @@ export function checkRuns(
 ): Record<string, string> {
   const failures = new Map<string, string[]>();
   for (const [name, run] of runs) {
-    logStory(`# ${name}`);
-    for (const { at, sentence } of run.captions)
-      if (sentence) logStory(`${(at / 1e6).toFixed(3)} ${sentence.en} | ${sentence.ko}`);
     const gestures = run.history.input.actions.map(
       ({ at, action }) => `${at / 1e6} s ${JSON.stringify(action)}`,
     );
@@ -93,7 +89,6 @@ export function checkRuns(
       try {
         if (check() === false) throw new Error('The check has failed.');
       } catch (error) {
-        logStory(`FALSE ${key} at ${where} ${error}`);
         const report = [where, error, name, ...gestures].join('\n');
         failures.set(key, [...(failures.get(key) ?? []), report]);
       }
@@ -108,11 +103,6 @@ export function checkRuns(
       `${reports.length} times, as at ${reports.sort((a, b) => a.length - b.length)[0]}`,
     ]),
   );
-}
-
-function logStory(line: string): void {
-  const file = process.env.ORRERY_STORIES;
-  if (file) appendFileSync(file, `${line}\n`);
 }
 
 function checkSentences({ checks }: PictureAdapter, run: PlayedRun, verify: Verify): void {

@@ -9,7 +9,7 @@ import { nextTask } from '../../src/player/nextTask';
 import type { RunLimits } from '../../src/player/runLimits';
 import { parseLink } from '../../src/protocols/link/link';
 import { getCaptionSentence } from '../../src/store/captions';
-import { createOrreryStore, type State } from '../../src/store/store';
+import { createOrreryStore, type State, type Store } from '../../src/store/store';
 import { createTestLibrary } from './testApp';
 
 const FRAME_MS = 100;
@@ -27,6 +27,15 @@ export async function openResolvedApp(
 ) {
   if (openOptions === null) throw new Error(`no run opens: ${JSON.stringify(place.notice)}`);
   const store = createOrreryStore(view);
+  const app = createPlayedSession(store, limits);
+  store.setState({ place });
+  getCommandStepPlayer(app).start();
+  await app.session.open(openOptions);
+  await app.settle();
+  return app;
+}
+
+export function createPlayedSession(store: Store, limits?: RunLimits) {
   const player = new InProcessPlayer(limits);
   const queries: string[] = [];
   const pending = new Set<Promise<unknown>>();
@@ -93,9 +102,5 @@ export async function openResolvedApp(
     throw new Error('playback does not end');
   }
 
-  store.setState({ place });
-  getCommandStepPlayer({ store, session }).start();
-  await session.open(openOptions);
-  await settle();
   return { store, session, queries, settle, playUntil };
 }

@@ -49,20 +49,27 @@ function formatChanges(
     const old = earlier.get(thing);
     if (old === undefined) return formatThing(thing, '+', indent);
     const inner = formatChanges(old.children, thing.children, `${indent}  `);
-    if (old.line !== thing.line) return [`~ ${indent}${thing.line}`, ...inner];
+    if (old.line !== thing.line) return [`~ ${indent}${formatChangedLine(old, thing)}`, ...inner];
     return inner.length === 0 ? [] : [`  ${indent}${identify(old)}`, ...inner];
   });
   return countRepeats([...removed, ...others]);
 }
 
-/** Finds each thing's earlier self: one with the same line, or else the only one with its name. */
+/** Repeats what a screen reader says only if that has changed, or is all that names the thing. */
+function formatChangedLine(old: Thing, { line, spoken, labels }: Thing): string {
+  if (spoken !== old.spoken) return spoken === '' ? `${line} —` : line;
+  return labels.length === 0 ? line : line.slice(0, line.length - spoken.length);
+}
+
+/** Finds each thing's earlier self: one with the same line, or else with the same name. */
 function pairThings(before: readonly Thing[], after: readonly Thing[]): Map<Thing, Thing> {
   const pairs = new Map<Thing, Thing>();
   const unpaired = new Set(before);
   const hasSameLine = (a: Thing, b: Thing) => a.line === b.line;
   const hasSameName = (a: Thing, b: Thing) =>
     a.name === b.name && before.every(({ name, line }) => name !== a.name || line === a.line);
-  for (const isSame of [hasSameLine, hasSameName])
+  const areBothPictures = (a: Thing, b: Thing) => a.name === 'picture' && b.name === 'picture';
+  for (const isSame of [hasSameLine, hasSameName, areBothPictures])
     for (const thing of after.filter((other) => !pairs.has(other))) {
       const old = [...unpaired].find((other) => isSame(other, thing));
       if (old === undefined) continue;

@@ -9,6 +9,8 @@ export interface Thing {
   readonly name: string;
   /** The name, the other labels, the look, and what a screen reader says. */
   readonly line: string;
+  /** The end of `line`, from its dash on. */
+  readonly spoken: string;
   readonly labels: readonly string[];
   readonly children: Thing[];
 }
@@ -57,17 +59,16 @@ export function listLabels(things: readonly Thing[]): string[] {
 }
 
 function readDrawing(svg: Element): Thing[] {
-  const name = svg.closest('[data-statechart]') ? 'statechart' : 'picture';
-  const drawing = { ...createThing(name, [], [], readName(svg)), name };
-  const marks = [...svg.querySelectorAll('.marks > g')].filter(
-    (mark) => mark.getAttribute('opacity') !== '0',
-  );
+  const drawing = createDrawing(svg);
+  const marks = [...svg.querySelectorAll('.marks > g')].filter(isDrawn);
   const roundHandles = marks.filter((mark) => mark.hasAttribute('data-handle') && !readText(mark));
   const containers: { thing: Thing; box: Area }[] = [];
   for (const mark of marks.filter((other) => !roundHandles.includes(other))) {
     const kind = readKind(mark);
     const labels = [...mark.querySelectorAll('text')].map(readText).filter(Boolean);
-    const thing = createThing(kind, labels, describeLook(mark), readName(mark));
+    // A component's name counts watches and revisions, which change at every stop.
+    const spoken = kind === 'component' && labels.length > 0 ? '' : readName(mark);
+    const thing = createThing(kind, labels, describeLook(mark), spoken);
     const box = readBox(mark);
     const holder = UNCONTAINED.test(kind)
       ? undefined
@@ -77,6 +78,20 @@ function readDrawing(svg: Element): Thing[] {
   }
   drawing.children.push(...joinHandles(roundHandles));
   return marks.length === 0 ? [] : [drawing];
+}
+
+function createDrawing(svg: Element): Thing {
+  const title = readName(svg);
+  if (svg.closest('[data-statechart]')) return createThing('statechart', [title]);
+  return title
+    ? { ...createThing('picture', [], [], title), name: 'picture' }
+    : createThing('overlay', []);
+}
+
+/** A line of traffic that nothing takes is a mark with empty paths. */
+function isDrawn(mark: Element): boolean {
+  if (mark.getAttribute('opacity') === '0') return false;
+  return readKind(mark) !== 'flow' || [...mark.children].some((shape) => shape.getAttribute('d'));
 }
 
 /** Handles with one verb and one look share a line: `handle — Cut {e1, e2} off`. */
@@ -116,6 +131,7 @@ function createThing(kind: string, labels: string[], look: string[] = [], spoken
       .join(' ')
       .trim(),
     line: unseen ? `${line} — ${unseen}` : line,
+    spoken: unseen && ` — ${unseen}`,
     labels,
     children: [],
   };
@@ -138,12 +154,12 @@ function describeLook(group: Element): string[] {
   const [kind, ...classes] = listClasses(group);
   return [
     ...classes.filter((name) => name !== 'ink' && name !== USUAL_TONES[kind]),
-    group.getAttribute('data-state'),
+    group.getAttribute('data-state') !== 'idle' && group.getAttribute('data-state'),
     group.getAttribute('aria-valuetext'),
     /\bbody fill-tone\b/.test(paints) && 'solid',
     [...group.children].some((shape) => shape.hasAttribute('stroke-dasharray')) && 'dashed',
     /-fail\b|\bis-no\b/.test(paints) && 'fail',
-    hasHalo(group) && 'halo',
+    kind !== 'flow' && hasHalo(group) && 'halo',
     Number(group.getAttribute('opacity') ?? 1) < 1 && 'faded',
     ...listStates(group),
   ].filter((word): word is string => Boolean(word));

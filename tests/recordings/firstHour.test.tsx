@@ -1,0 +1,129 @@
+// @vitest-environment happy-dom
+
+/** Goes through each part of the first hour as a clicker does, and records every screen. */
+
+import type { ReactNode } from 'react';
+import { afterEach, expect, test, vi } from 'vitest';
+import { LabWorkspace } from '../../src/features/lab-pages/LabWorkspace';
+import { getLabServices } from '../../src/features/labs/labRun';
+import { openLab } from '../../src/features/saved-work/openLab';
+import Ending from '../../src/features/talk/Ending';
+import SlidePage from '../../src/features/talk/slide/SlidePage';
+import { SLIDES } from '../../src/features/talk/story/slides';
+import { ENDING } from '../../src/features/talk/story/story';
+import { useTalkLab } from '../../src/features/talk/useTalkLab';
+import type { TalkPart } from '../../src/protocols/talk';
+import type { Size } from '../../src/scenario/panel';
+import type { Question } from '../../src/store/activity';
+import { getCaptionIndex } from '../../src/store/captions';
+import { changeView, createOrreryStore } from '../../src/store/store';
+import { createPlayedSession } from '../support/playedApp';
+import { startApp } from '../support/testApp';
+import { expectRecording } from './support/expectRecording';
+import { formatStops, type Stop } from './support/formatStops';
+import { HOUR_PARTS } from './support/hourParts';
+import { mountPage } from './support/mountPage';
+
+// The real module needs the build's plugin for YAML files.
+vi.mock('../../src/features/catalog/shippedLabs', async () => {
+  const { readFileSync } = await import('node:fs');
+  const { parse } = await import('yaml');
+  const load = async (id: string) => ({
+    document: parse(readFileSync(`public/labs/${id}.yaml`, 'utf8')),
+    revision: 'current',
+  });
+  return {
+    ...(await import('../support/labEntries')),
+    loadCurrentRevision: load,
+    loadRevision: load,
+  };
+});
+
+const MAX_SCREENS = 200;
+/** In a window of 1366×640. */
+const PICTURE = { width: 1_180, height: 385 };
+const COMPANION = { width: 378, margin: 8 };
+
+afterEach(() => localStorage.clear());
+
+for (const [index, part] of HOUR_PARTS.entries())
+  test(`${part.target} matches its recording`, async () => {
+    const { services, run } = await startHour(index);
+    const { title, ui } = await loadPart(part);
+    const page = await mountPage(ui, services, run, measure);
+    const stops: Stop[] = [];
+    for (let count = 0, hasMore = true; hasMore; count += 1) {
+      expect(count, 'the part does not end').toBeLessThan(MAX_SCREENS);
+      const { activity } = services.store.getState();
+      const {
+        slideStep,
+        moves,
+        phase = 'end',
+      } = page.container.querySelector('.activity-frame').dataset;
+      const stop = {
+        title: [slideStep, moves && `move ${moves}`, phase].filter(Boolean).join(', '),
+        sentences: [
+          ...page.read('[data-frame=sentence]').map(({ labels }) => labels.join(' ')),
+          ...listOptions(activity.question),
+        ],
+        things: page.read('[data-frame=picture], [data-frame=output]'),
+      };
+      if (phase !== 'playing' || stop.sentences[0] !== stops.at(-1)?.sentences[0]) stops.push(stop);
+      const shown = run.store.getState();
+      if (slideStep && phase === 'playing' && shown.request.playing !== null)
+        await page.perform(() =>
+          run.playUntil((state) => getCaptionIndex(state) !== getCaptionIndex(shown)),
+        );
+      else hasMore = await page.perform(() => activity.next());
+    }
+    expectRecording('first-hour', part.target, formatStops(title, stops));
+  });
+
+class IdleWorker extends EventTarget {
+  postMessage(): void {}
+  terminate(): void {}
+}
+
+/** A part's session would use a Web Worker, so it is replaced by one that simulates in process. */
+async function startHour(index: number) {
+  const services = await startApp('#/labs');
+  const alone = { name: 'first-hour', payload: 'first-hour' };
+  const talk = { version: 1, title: '', parts: HOUR_PARTS, index, alone } as const;
+  changeView(services.store, { reducedMotion: true, talk });
+  vi.stubGlobal('Worker', IdleWorker);
+  const run = createPlayedSession(createOrreryStore(services.store.getState().view));
+  Object.assign(getLabServices(services), { store: run.store, session: run.session });
+  return { services, run };
+}
+
+async function loadPart({
+  kind,
+  target,
+  seed,
+}: TalkPart): Promise<{ title: string; ui: ReactNode }> {
+  if (target === ENDING.target) return { title: 'The ending', ui: <Ending /> };
+  if (kind === 'slide') {
+    const slide = SLIDES[target];
+    return { title: slide.title.en, ui: <SlidePage id={target} slide={slide} path="" /> };
+  }
+  const { opened } = await openLab({ kind: 'lab', id: target }, seed);
+  return { title: opened.scenario.title.en, ui: <TalkLab opened={opened} /> };
+}
+
+function TalkLab({ opened }) {
+  return <LabWorkspace opened={useTalkLab(opened)} mode="talk" hasTitle={false} />;
+}
+
+function measure(element: Element): Size {
+  const { width, margin } = COMPANION;
+  if (element.closest('.stage-companion')) return { width, height: PICTURE.height - 2 * margin };
+  const hasCompanion = element.closest('.slide-stage')?.querySelector('.stage-companion');
+  return hasCompanion ? { ...PICTURE, width: PICTURE.width - width - margin } : PICTURE;
+}
+
+function listOptions(question: Question | null): string[] {
+  return (question?.options ?? []).flatMap((option, i) => [
+    `  [${i === question.answer ? 'x' : ' '}] ${option}`,
+    ...(question.reasons?.[i] ? [`      ${question.reasons[i]}`] : []),
+  ]);
+}

@@ -1,0 +1,54 @@
+// @vitest-environment happy-dom
+
+/** Opens each shipped story from its link, and records the home picture at every sentence. */
+
+import { expect, test } from 'vitest';
+import { formatStoryLink } from '../../src/features/palette/stories/shippedStory';
+import { SHIPPED_STORIES } from '../../src/features/palette/stories/stories';
+import { getStory } from '../../src/features/story/story';
+import { loadStoryMarks } from '../../src/features/story/useWholeStory';
+import { Workspace } from '../../src/features/workspace/Workspace';
+import type { Size } from '../../src/scenario/panel';
+import { changeView } from '../../src/store/store';
+import { openPlayedApp } from '../support/playedApp';
+import { expectRecording } from './support/expectRecording';
+import { formatStops, type Stop } from './support/formatStops';
+import { mountPage } from './support/mountPage';
+
+/** The home page in a window of 1440×800. */
+function measure(element: Element): Size {
+  if (element.closest('.stage-companion')) return { width: 380, height: 556 };
+  if (element.closest('.stage-picture')) return { width: 1_026, height: 556 };
+  return { width: 1_440, height: 750 };
+}
+
+for (const shipped of SHIPPED_STORIES)
+  test(`${shipped.id} matches its recording`, async () => {
+    const app = await openPlayedApp(await formatStoryLink(shipped, 'en'));
+    changeView(app.store, { reducedMotion: true });
+    const page = await mountPage(<Workspace triesId={shipped.scenario} />, app, app, measure);
+    const readStop = (title: string): Stop => ({
+      title,
+      sentences: page.read('.stage-sentence').map(({ labels }) => labels.join(' ')),
+      things: page.read('.stage-row'),
+    });
+    const stops = [readStop('Start')];
+
+    // The story's bar has a sentence's mark only once the run has been there.
+    const allMarks = await page.perform(async () => {
+      const loaded = await loadStoryMarks(app, new AbortController().signal);
+      app.session.pauseAndSeek({ at: loaded.at(-1).at });
+      await app.session.waitForCaptions();
+      return loaded;
+    });
+    const story = getStory(app);
+    const marks = story.markStore.getState().marks.slice(0, allMarks.length);
+    expect(marks.map(({ at }) => at)).toEqual(allMarks.map(({ at }) => at));
+    for (const mark of marks) {
+      await page.perform(() => story.show(mark));
+      stops.push(
+        readStop(`${(mark.at / 1e6).toFixed(1)} s${mark.actor === 'ink' ? '' : `, ${mark.actor}`}`),
+      );
+    }
+    expectRecording('stories', shipped.id, formatStops(shipped.question.en, stops));
+  });
