@@ -12,17 +12,19 @@ import SlidePage from '../../src/features/talk/slide/SlidePage';
 import { SLIDES } from '../../src/features/talk/story/slides';
 import { ENDING } from '../../src/features/talk/story/story';
 import { useTalkLab } from '../../src/features/talk/useTalkLab';
+import type { Orrery } from '../../src/hooks/useOrrery';
 import type { TalkPart } from '../../src/protocols/talk';
 import type { Size } from '../../src/scenario/panel';
 import type { Question } from '../../src/store/activity';
 import { getCaptionIndex } from '../../src/store/captions';
-import { changeView, createOrreryStore } from '../../src/store/store';
+import { changeView, createOrreryStore, type Store } from '../../src/store/store';
 import { createPlayedSession } from '../support/playedApp';
 import { startApp } from '../support/testApp';
 import { expectRecording } from './support/expectRecording';
 import { formatStops, type Stop } from './support/formatStops';
 import { HOUR_PARTS } from './support/hourParts';
 import { mountPage } from './support/mountPage';
+import { listLabels } from './support/readThings';
 
 // The real module needs the build's plugin for YAML files.
 vi.mock('../../src/features/catalog/shippedLabs', async () => {
@@ -39,38 +41,41 @@ vi.mock('../../src/features/catalog/shippedLabs', async () => {
   };
 });
 
+// An outage's trial plays on a copy, which would use a Web Worker.
+vi.mock('../../src/features/labs/labRun', async (importOriginal) => ({
+  ...(await importOriginal()),
+  createNestedServices: startRun,
+}));
+
 const MAX_SCREENS = 200;
 /** In a window of 1366×640. */
 const PICTURE = { width: 1_180, height: 385 };
 const COMPANION = { width: 378, margin: 8 };
 
-afterEach(() => localStorage.clear());
+/** The open part's simulations: its own, and perhaps a trial. */
+const runs: ReturnType<typeof createPlayedSession>[] = [];
+
+afterEach(() => {
+  localStorage.clear();
+  runs.length = 0;
+});
 
 for (const [index, part] of HOUR_PARTS.entries())
   test(`${part.target} matches its recording`, async () => {
-    const { services, run } = await startHour(index);
+    const services = await startHour(index);
     const { title, ui } = await loadPart(part);
-    const page = await mountPage(ui, services, run, measure);
+    const page = await mountPage(ui, services, runs, measure);
     const stops: Stop[] = [];
     for (let count = 0, hasMore = true; hasMore; count += 1) {
       expect(count, 'the part does not end').toBeLessThan(MAX_SCREENS);
       const { activity } = services.store.getState();
-      const {
-        slideStep,
-        moves,
-        phase = 'end',
-      } = page.container.querySelector('.activity-frame').dataset;
-      const stop = {
-        title: [slideStep, moves && `move ${moves}`, phase].filter(Boolean).join(', '),
-        sentences: [
-          ...page.read('[data-frame=sentence]').map(({ labels }) => labels.join(' ')),
-          ...listOptions(activity.question),
-        ],
-        things: page.read('[data-frame=picture], [data-frame=output]'),
-      };
+      const { slideStep, phase } = page.container.querySelector('.activity-frame').dataset;
+      const stop = readStop(page, activity.question);
       if (phase !== 'playing' || stop.sentences[0] !== stops.at(-1)?.sentences[0]) stops.push(stop);
+      const [run, trial] = runs;
       const shown = run.store.getState();
-      if (slideStep && phase === 'playing' && shown.request.playing !== null)
+      if (trial?.store.getState().request.playing) await page.perform(() => trial.playUntil());
+      else if (slideStep && phase === 'playing' && shown.request.playing !== null)
         await page.perform(() =>
           run.playUntil((state) => getCaptionIndex(state) !== getCaptionIndex(shown)),
         );
@@ -78,6 +83,28 @@ for (const [index, part] of HOUR_PARTS.entries())
     }
     expectRecording('first-hour', part.target, formatStops(title, stops));
   });
+
+function readStop({ container, read }, question: Question | null): Stop {
+  const { slideStep, moves, phase = 'end' } = container.querySelector('.activity-frame').dataset;
+  // A level's goals seldom change, so they are listed with its picture.
+  const goals = listLabels(read('.level-goals'));
+  return {
+    title: [slideStep, moves && `move ${moves}`, phase].filter(Boolean).join(', '),
+    sentences: [
+      ...read('[data-frame=sentence]')
+        .filter(({ labels }) => !goals.includes(labels[0]))
+        .map(({ labels }) => labels.join(' ')),
+      ...(phase === 'film' ? [] : listOptions(question)),
+    ],
+    things: read('.level-goals, [data-frame=picture], [data-frame=output]'),
+  };
+}
+
+function startRun(page: Store): Pick<Orrery, 'store' | 'session'> {
+  const run = createPlayedSession(createOrreryStore(page.getState().view));
+  runs.push(run);
+  return { store: run.store, session: run.session };
+}
 
 class IdleWorker extends EventTarget {
   postMessage(): void {}
@@ -91,9 +118,8 @@ async function startHour(index: number) {
   const talk = { version: 1, title: '', parts: HOUR_PARTS, index, alone } as const;
   changeView(services.store, { reducedMotion: true, talk });
   vi.stubGlobal('Worker', IdleWorker);
-  const run = createPlayedSession(createOrreryStore(services.store.getState().view));
-  Object.assign(getLabServices(services), { store: run.store, session: run.session });
-  return { services, run };
+  Object.assign(getLabServices(services), startRun(services.store));
+  return services;
 }
 
 async function loadPart({

@@ -14,6 +14,7 @@ import { openPlayedApp } from '../support/playedApp';
 import { expectRecording } from './support/expectRecording';
 import { formatStops, type Stop } from './support/formatStops';
 import { mountPage } from './support/mountPage';
+import { listLabels } from './support/readThings';
 
 /** The home page in a window of 1440×800. */
 function measure(element: Element): Size {
@@ -26,10 +27,13 @@ for (const shipped of SHIPPED_STORIES)
   test(`${shipped.id} matches its recording`, async () => {
     const app = await openPlayedApp(await formatStoryLink(shipped, 'en'));
     changeView(app.store, { reducedMotion: true });
-    const page = await mountPage(<Workspace triesId={shipped.scenario} />, app, app, measure);
-    const readStop = (title: string): Stop => ({
+    const page = await mountPage(<Workspace triesId={shipped.scenario} />, app, [app], measure);
+    const readStop = (title: string, korean?: string): Stop => ({
       title,
-      sentences: page.read('.stage-sentence').map(({ labels }) => labels.join(' ')),
+      sentences: [
+        listLabels(page.read('.stage-sentence')).join(' · '),
+        ...(korean ? [korean] : []),
+      ],
       things: page.read('.stage-row'),
     });
     const stops = [readStop('Start')];
@@ -46,9 +50,8 @@ for (const shipped of SHIPPED_STORIES)
     expect(marks.map(({ at }) => at)).toEqual(allMarks.map(({ at }) => at));
     for (const mark of marks) {
       await page.perform(() => story.show(mark));
-      stops.push(
-        readStop(`${(mark.at / 1e6).toFixed(1)} s${mark.actor === 'ink' ? '' : `, ${mark.actor}`}`),
-      );
+      const actor = mark.actor === 'ink' ? '' : `, ${mark.actor}`;
+      stops.push(readStop(`${(mark.at / 1e6).toFixed(1)} s${actor}`, mark.sentence?.ko));
     }
     expectRecording('stories', shipped.id, formatStops(shipped.question.en, stops));
   });

@@ -1,5 +1,6 @@
 /** Mounts a page on a laptop, where no time passes unless the test plays it. Needs happy-dom. */
 
+import { sum } from 'd3-array';
 import { act, Profiler, type ReactNode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { expect, onTestFinished, vi } from 'vitest';
@@ -14,11 +15,11 @@ type Measure = (element: Element) => Size;
 
 const MAX_SETTLING_ROUNDS = 100;
 
-/** `run` is the simulation that the page shows. */
+/** `runs` are the simulations that the page shows. The list may grow. */
 export async function mountPage(
   ui: ReactNode,
   services: Orrery,
-  run: ReturnType<typeof createPlayedSession>,
+  runs: readonly ReturnType<typeof createPlayedSession>[],
   measure: Measure,
 ) {
   vi.stubGlobal('IS_REACT_ACT_ENVIRONMENT', true);
@@ -30,11 +31,12 @@ export async function mountPage(
   onTestFinished(async () => {
     await act(async () => root.unmount());
     container.remove();
-    run.session.close();
+    for (const run of runs) run.session.close();
     vi.useRealTimers();
     vi.unstubAllGlobals();
   });
 
+  const countQueries = () => sum(runs, ({ queries }) => queries.length);
   let renderCount = 0;
   function countRender(): void {
     renderCount += 1;
@@ -44,16 +46,16 @@ export async function mountPage(
   async function perform<T>(command: () => T | Promise<T>): Promise<T> {
     const result = await act(async () => command());
     for (let round = 0; round < MAX_SETTLING_ROUNDS; round += 1) {
-      const [seenRenderCount, queryCount] = [renderCount, run.queries.length];
+      const [seenRenderCount, queryCount] = [renderCount, countQueries()];
       await act(async () => {
         reportSizes();
         await vi.dynamicImportSettled();
-        await run.settle();
+        for (const run of runs) await run.settle();
         vi.runOnlyPendingTimers();
       });
       expect(errors).toEqual([]);
       const isWaiting =
-        isAnyComponentLoading() || vi.getTimerCount() > 0 || run.queries.length > queryCount;
+        isAnyComponentLoading() || vi.getTimerCount() > 0 || countQueries() > queryCount;
       if (!isWaiting && renderCount === seenRenderCount) return result;
     }
     throw new Error(`The page does not come to rest: ${container.textContent}`);
