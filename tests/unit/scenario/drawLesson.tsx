@@ -43,6 +43,7 @@ export interface DrawnStep {
   readonly figure: readonly Thing[];
   readonly statechart: readonly Thing[];
   readonly entities: readonly (string | null)[];
+  readonly handles: readonly (string | null)[];
   /** What the geometry checker finds in the figure. */
   readonly problems: readonly string[];
 }
@@ -88,9 +89,8 @@ async function drawSteps(scenario: Scenario, screen: Screen, lang: Lang): Promis
     return {
       ...renderInNode(figure, (container) => ({
         figure: readThings(container),
-        entities: [...container.querySelectorAll('[data-entity]')].map((mark) =>
-          mark.getAttribute('data-entity'),
-        ),
+        entities: listValues(container, 'data-entity'),
+        handles: listValues(container, 'data-handle'),
         problems: findSvgProblems(container, size, MIN_LABEL_SIZES[variant]),
       })),
       statechart: chart ? renderInNode(provideStep(scenario, index, lang, chart), readThings) : [],
@@ -100,6 +100,12 @@ async function drawSteps(scenario: Scenario, screen: Screen, lang: Lang): Promis
   // not turn it between tests, and all drawings together do not fit in memory.
   await setImmediate();
   return steps;
+}
+
+function listValues(container: Element, attribute: string): (string | null)[] {
+  return [...container.querySelectorAll(`[${attribute}]`)].map((mark) =>
+    mark.getAttribute(attribute),
+  );
 }
 
 /** Gives `children` the little that a statechart reads of the lesson page's state. */

@@ -13,10 +13,7 @@ const GESTURES = SHIPPED.flatMap((scenario) =>
   ),
 );
 
-/** A known fault: the phone's figure lacks the pod, so the page offers a plain button. */
-const NOT_ON_A_PHONE = ['score, weight-tripled'];
-
-test.each(GESTURES)('the gesture of $name', async ({ name, scenario, gesture, index }) => {
+test.each(GESTURES)('the gesture of $name', async ({ scenario, gesture, index }) => {
   const { history } = getCachedRun(scenario, scenario.seed);
   const [from, to] = [index - 1, index].map((i) => resolveMoment(history, scenario.lesson[i].stop));
   const isInStep = ({ name, at }) => {
@@ -27,10 +24,16 @@ test.each(GESTURES)('the gesture of $name', async ({ name, scenario, gesture, in
   const released = scenario.timeline.filter((it) => it.action.do === gesture.do && isInStep(it));
   expect(released).not.toEqual([]);
   if (gesture.things.length === 0) return;
-  for (const screen of NOT_ON_A_PHONE.includes(name) ? ['laptop'] : ['laptop', 'phone'])
-    expect((await drawLesson(scenario, screen, 'en'))[index - 1].entities).toEqual(
-      expect.arrayContaining([...gesture.things]),
-    );
+  for (const screen of ['laptop', 'phone'] as const) {
+    const { entities, handles } = (await drawLesson(scenario, screen, 'en'))[index - 1];
+    // The page puts a gesture on the figure's own handle for it, or else on the thing.
+    const hasPlace = (id: string) =>
+      handles.includes(`${gesture.do}/${id.split('/').at(-1)}`) || entities.includes(id);
+    expect(
+      gesture.things.filter((id) => !hasPlace(id)),
+      screen,
+    ).toEqual([]);
+  }
   const deleted =
     gesture.do === 'delete' ? gesture.things.filter((id) => id.startsWith('pod/')) : [];
   for (const id of deleted) {

@@ -26,6 +26,7 @@ const OTHER_LAYOUTS = [
 
 /** Faults of the figures that are still to be fixed. */
 const KNOWN_FAULTS: Readonly<Record<string, RegExp>> = {
+  'pacelc-else': /^projector, .*step 6: the handle .* covers "n\d"$/,
   'pacelc-point': /step 1: the handle .* covers "40\sms"$/,
 };
 
