@@ -9,6 +9,20 @@ process.env.ORRERY_PORT ??= String(await findFreePort());
 // Playwright's workers load this file too, and inherit the port through the environment.
 const port = process.env.ORRERY_PORT;
 
+/**
+ * As in tools/test/v8Flags.ts: with no idle core, only very hot code is worth optimizing, and
+ * memory is cheaper than collecting it or compiling a function again.
+ */
+const JS_FLAGS = [
+  '--invocation-count-for-maglev=2000',
+  '--no-maglev-inlining',
+  '--invocation-count-for-turbofan=100000',
+  '--no-flush-bytecode',
+  '--single-threaded-gc',
+  '--min-semi-space-size=16',
+  '--initial-old-space-size=256',
+];
+
 export default defineConfig({
   testDir: 'tests/e2e',
   // Tests in one file mostly open the same run, which their shared page has already computed.
@@ -28,6 +42,8 @@ export default defineConfig({
     serviceWorkers: 'block',
     // Otherwise the server would compress every file again for each first visit.
     extraHTTPHeaders: { 'Accept-Encoding': 'identity' },
+    actionTimeout: 90_000,
+    screenshot: 'only-on-failure',
     launchOptions: {
       ...(executablePath === null ? {} : { executablePath }),
       args: [
@@ -38,8 +54,7 @@ export default defineConfig({
         '--disable-sync',
         '--no-first-run',
         '--font-render-hinting=none',
-        // As in tools/test/v8Flags.ts: with no idle core, only very hot code is worth optimizing.
-        '--js-flags=--invocation-count-for-turbofan=30000 --single-threaded-gc --min-semi-space-size=16',
+        `--js-flags=${JS_FLAGS.join(' ')}`,
       ],
     },
   },

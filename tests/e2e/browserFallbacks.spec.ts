@@ -2,7 +2,7 @@
 
 import type { Locator } from '@playwright/test';
 import { nightlyUnless } from '../support/nightly';
-import { expect, open, SIZES, test, waitUntilReady } from './support/test';
+import { expect, open, SIZES, test } from './support/test';
 
 const LESSON = '#/s/minority-leader?lang=en';
 const CLUSTER = '#/s/replicas-heal?t=12s&mode=explore&lang=en';
@@ -14,7 +14,7 @@ async function getBox(locator: Locator) {
 }
 
 test('the Enter that ends a composition submits nothing, and a long line grows without field-sizing', async ({
-  reloading: page,
+  page,
 }) => {
   await open(page, CLUSTER);
   await page.keyboard.press('`');
@@ -26,18 +26,18 @@ test('the Enter that ends a composition submits nothing, and a long line grows w
   await field.press('Enter');
   await expect(field).toHaveValue('');
 
-  await field.evaluate((element) => {
+  const undo = await field.evaluateHandle((element) => {
     element.style.setProperty('field-sizing', 'fixed');
+    const { supports } = CSS;
     CSS.supports = () => false;
+    return () => void Object.assign(CSS, { supports });
   });
   const { height } = await getBox(field);
   await field.fill('word '.repeat(100));
   expect((await getBox(field)).height).toBeGreaterThan(1.9 * height);
   await field.fill('word');
   expect((await getBox(field)).height).toBe(height);
-  await page.reload();
-  // The next test cannot reset a page that is still loading.
-  await waitUntilReady(page);
+  await undo.evaluate((restore) => restore());
 });
 
 test('on an enlarged page, a definition opens below its term and dialogs fit the window', async ({

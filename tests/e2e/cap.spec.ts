@@ -4,7 +4,15 @@ import type { LaneView } from '../../src/sim/consistency/laneView';
 import type { SimEvent } from '../../src/sim/kernel/types';
 import { nightlyUnless } from '../support/nightly';
 import { createShortLabLink } from './support/links';
-import { expect, expectAccessible, loadNodeModel, open, SIZES, test } from './support/test';
+import {
+  expect,
+  expectAccessible,
+  loadNodeModel,
+  open,
+  openAsNewVisitor,
+  SIZES,
+  test,
+} from './support/test';
 import { chooseFromMenu, openFold } from './support/workspace';
 
 const ID = 'cap-side-by-side';
@@ -116,7 +124,7 @@ const SCENARIO_ELSE = 'pacelc-else';
 const READS = '[data-dial="reads majority"] input';
 
 test('the request rate and the read mode can be changed, and the link keeps both', async ({
-  reloading: page,
+  page,
 }) => {
   await open(page, `#/s/${SCENARIO_ELSE}?t=4s&free=1`);
   const before = await getLane(page, 'majority');
@@ -146,8 +154,7 @@ test('the request rate and the read mode can be changed, and the link keeps both
   // The link is updated a moment later.
   await expect.poll(hashNow).not.toBe(withReads);
   const hash = hashNow();
-  await page.goto('about:blank');
-  await open(page, hash);
+  await openAsNewVisitor(page, `/${hash}`);
   expect(await getLane(page, 'majority')).toEqual(after);
   await chooseFromMenu(page, 'Cluster settings');
   await expect(page.locator(READS)).toHaveAttribute('aria-valuetext', 'serializable');
@@ -217,7 +224,7 @@ test('at level QUORUM, Cassandra stops answering behind the partition', async ({
   await expect(title).toHaveAccessibleName(/R=3 W=3, consistent: CP/);
 });
 
-test('a 400×300 frame shows every node of both stores', async ({ page }) => {
+test('a 400×300 frame shows every node of both stores', async ({ cold: page }) => {
   await page.setViewportSize({ width: 400, height: 300 });
   await open(page, `?mode=embed#/s/${ID}?t=2s&free=1`);
   const nodes = page.locator('.cap-stores .kit-member');

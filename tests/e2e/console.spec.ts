@@ -6,6 +6,7 @@ import {
   getTraceFingerprint,
   loadNodeModel,
   open,
+  openAsNewVisitor,
   snapshot,
   test,
   waitUntilReady,
@@ -111,7 +112,7 @@ test('explain loads the descriptions of fields', async ({ page }) => {
 });
 
 test('a shell in a container takes lines at its own prompt, and replays from the link', async ({
-  reloading: page,
+  page,
 }) => {
   await open(page, '#/s/playground?lang=en');
   const prompt = page.locator('.tty-prompt');
@@ -122,8 +123,7 @@ test('a shell in a container takes lines at its own prompt, and replays from the
 
   await showResult(page);
   await expect(page).toHaveURL(new RegExp(`h=${await getTraceFingerprint(page)}`));
-  await page.reload();
-  await waitUntilReady(page);
+  await openAsNewVisitor(page, page.url());
   await expect(outputs(page).last()).toContainText('/tmp # cat a\nhi\n');
   await field(page).press('Control+d');
   await expect(outputs(page).last()).toContainText('pod "box" deleted from default namespace');

@@ -1,13 +1,14 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { parse } from 'yaml';
-import { nightlyUnless } from '../support/nightly';
+import { NIGHTLY } from '../support/nightly';
 import { expect, test } from './support/test';
 import type { TraceRequest } from './support/traces';
 
 /**
  * The same input gives the same trace in Node and in Chromium, both in a page and in the shipped
- * worker. All runs use one blank page, because the UI is not under test.
+ * worker. All runs use one blank page, because the UI is not under test. In CI, each lesson's
+ * walk compares the trace of its own seed.
  */
 test.describe.configure({ mode: 'default' });
 
@@ -49,25 +50,20 @@ function hashInBrowser(request: TraceRequest): Promise<string> {
   );
 }
 
-/** One scenario for each kind of cluster: etcd, replicated stores, Kubernetes, and machines. */
-const ONE_OF_EACH_KIND = ['minority-leader', 'cap-side-by-side', 'replicas-heal', 'static-pods'];
-const SEED_IN_CI = '42';
-
 for (const [name, bySeed] of Object.entries(hashes)) {
   // A scenario, or a scenario and one of its own branches.
   const [id = '', branch = 'A'] = name.split(' ');
   const document = () => parse(readFileSync(`public/scenarios/${id}.yaml`, 'utf8'));
 
   for (const [seed, hash] of Object.entries(bySeed)) {
-    const options = nightlyUnless(ONE_OF_EACH_KIND.includes(id) && seed === SEED_IN_CI);
     const run = { seed: Number(seed), branch };
 
-    test(`${name}, seed ${seed}: Chromium's worker produces Node's trace`, options, async () => {
+    test(`${name}, seed ${seed}: Chromium's worker produces Node's trace`, NIGHTLY, async () => {
       expect(await hashInBrowser({ ...run, document: document(), worker })).toBe(hash);
     });
 
     if (['minority-leader', 'first-election'].includes(name))
-      test(`${name}, seed ${seed}: Chromium's page produces Node's trace`, options, async () => {
+      test(`${name}, seed ${seed}: Chromium's page produces Node's trace`, NIGHTLY, async () => {
         expect(await hashInBrowser({ ...run, document: document(), worker: null })).toBe(hash);
       });
   }

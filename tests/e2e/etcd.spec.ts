@@ -275,21 +275,33 @@ for (const { name, width, height } of SIZES) {
   );
 }
 
+async function expectWholeRing(page: Page, query = ''): Promise<void> {
+  await open(page, `${query}#/s/minority-leader?t=2.92s&free=1`);
+  const members = page.locator('.raft-ring .kit-member');
+  await expect(members).toHaveCount(5);
+  for (const member of await members.all()) await expect(member).toBeInViewport({ ratio: 0.99 });
+}
+
+for (const { name, width, height } of SIZES)
+  test(
+    `every member of the ring is in view at ${width}×${height}`,
+    nightlyUnless(name === 'phone'),
+    async ({ page }) => {
+      await page.setViewportSize({ width, height });
+      await expectWholeRing(page);
+    },
+  );
+
 for (const { width, height } of [
-  ...SIZES,
   { width: 700, height: 400 },
   { width: 400, height: 300 },
 ])
   test(
-    `every member of the ring is in view at ${width}×${height}`,
-    nightlyUnless(width <= 400),
-    async ({ page }) => {
-      await page.setViewportSize({ width, height });
-      await open(page, `${height > 400 ? '' : '?mode=embed'}#/s/minority-leader?t=2.92s&free=1`);
-      const members = page.locator('.raft-ring .kit-member');
-      await expect(members).toHaveCount(5);
-      for (const member of await members.all())
-        await expect(member).toBeInViewport({ ratio: 0.99 });
+    `every member of the ring is in view in a frame of ${width}×${height}`,
+    nightlyUnless(width === 400),
+    async ({ cold }) => {
+      await cold.setViewportSize({ width, height });
+      await expectWholeRing(cold, '?mode=embed');
     },
   );
 

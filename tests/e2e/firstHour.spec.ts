@@ -4,6 +4,7 @@ import type { Page } from '@playwright/test';
 import { addBroker, BROKER_PATH } from '../../src/cli/start';
 import { FIRST_HOUR, LECTURE_CUTS } from '../../src/features/talk/firstHour';
 import { NIGHTLY, nightlyUnless } from '../support/nightly';
+import { speedUpMotion } from './support/fastClock';
 import {
   FORWARD,
   isRunningCommand,
@@ -15,7 +16,7 @@ import {
   waitForScreen,
 } from './support/hour';
 import { listHiddenParts, listSmallLabels } from './support/hourScreen';
-import { enableSaveData, expect, expectAccessible, open, test } from './support/test';
+import { enableSaveData, expect, expectAccessible, open, reduceMotion, test } from './support/test';
 
 /** ORRERY_HOUR_CHAPTER=4 plays only that chapter, in place of the whole hour or lecture. */
 const ONLY_CHAPTER = Number(process.env.ORRERY_HOUR_CHAPTER) || undefined;
@@ -40,13 +41,11 @@ function listStretches({ lang, watches }: { lang: string; watches: boolean }) {
   if (ONLY_CHAPTER || (lang === 'en' && !watches)) return [{ chapter: ONLY_CHAPTER, options: {} }];
   if (!watches)
     return [
-      { chapter: 4, options: {} },
+      { chapter: 1, options: {} },
       { chapter: undefined, options: NIGHTLY },
     ];
   return FIRST_HOUR.chapters.map((_, i) => ({ chapter: i + 1, options: nightlyUnless(i === 0) }));
 }
-
-test.beforeEach(({ context }) => enableSaveData(context));
 
 for (const { viewport, ...habits } of PLAYS)
   test.describe(() => {
@@ -56,10 +55,9 @@ for (const { viewport, ...habits } of PLAYS)
       test(
         `${chapter ? `part ${chapter} of ` : ''}the hour ${watches ? 'with motion' : 'in stills'}, in ${lang} at ${viewport.width}x${viewport.height}`,
         options,
-        async ({ cold: page }) => {
+        async ({ page }) => {
           test.setTimeout(540_000);
-          page.setDefaultTimeout(30_000);
-          if (!watches) await page.emulateMedia({ reducedMotion: 'reduce' });
+          await (watches ? speedUpMotion(page) : reduceMotion(page));
           await open(page, `${FIRST_HOUR.link}/${chapter ?? 1}?lang=${lang}`);
           const student = new Student(page, habits);
           while (await student.playActivity(chapter));
@@ -161,7 +159,7 @@ test('a wrong touch has its result, and the student goes on, also after a reload
 });
 
 test('a student shares a part, stops in a level, continues there, and goes on after losing it', async ({
-  cold: page,
+  reloading: page,
 }) => {
   const level = page.locator('[data-busy="false"] .level');
   const readOwnWork = () =>
@@ -208,7 +206,7 @@ test('a student shares a part, stops in a level, continues there, and goes on af
 });
 
 test('the 50-minute lecture is three clicks from home, and a clicker plays all of it', async ({
-  cold: page,
+  page,
 }) => {
   test.slow();
   await page.setViewportSize({ width: 1024, height: 768 });
@@ -259,6 +257,7 @@ test('phones vote on a slide and on a move, the speaker has notes, and the click
   cold: wall,
   context,
 }) => {
+  await enableSaveData(context);
   const server = createServer();
   const endBroker = await addBroker(server);
   await new Promise<void>((done) => server.listen(0, '127.0.0.1', done));

@@ -106,7 +106,7 @@ test('a handout runs in parts, keeps its work, is tested and becomes homework', 
   await expect(page.locator('.labs-results')).toContainText('1 of 2');
 });
 
-test('in a talk, the clicker turns the parts and plays each command', async ({ cold: page }) => {
+test('in a talk, the clicker turns the parts and plays each command', async ({ page }) => {
   await page.setViewportSize({ width: 1024, height: 768 });
   await choose(page, { 'week3.md': HANDOUT });
   await page.locator('.guide').waitFor();
@@ -220,9 +220,7 @@ test('a session with an edit and a fault is saved as a guide that runs', async (
   await expect(page.getByRole('dialog').getByRole('status')).toHaveAttribute('data-ok', 'true');
 });
 
-test('a command of one word stays on one line, and an & stays with its word', async ({
-  cold: page,
-}) => {
+test('a command of one word stays on one line, and an & stays with its word', async ({ page }) => {
   const blocks = ['kube-apiserver', 'etcd > etcd.log 2>&1 &'].map((line) => fence('bash', line));
   await choose(page, { 'a.md': `# A\n\n${blocks.join('\n\n')}\n` });
   const words = page.locator('.guide-word');
@@ -234,7 +232,7 @@ test('a command of one word stays on one line, and an & stays with its word', as
 test(
   'a guide wraps code between flags, and its map shows a component that has stopped',
   SMOKE,
-  async ({ cold: page }) => {
+  async ({ page }) => {
     const flags = Array.from({ length: 12 }, (_, i) => `--embed-certs-${'x'.repeat(i)}`).join(' ');
     const stop = fence('yaml action', '- { do: crash, target: scheduler }');
     await choose(page, { 'a.md': `# A\n\n${stop}\n\n${fence('text', flags)}\n` });
@@ -278,7 +276,7 @@ test('a guide asks before it tells, runs a wrong command, and remembers the answ
 });
 
 test('a clicker shows a question before it runs its block, and the answer after it', async ({
-  cold: page,
+  page,
 }) => {
   await page.setViewportSize({ width: 1024, height: 768 });
   await open(page, '#/lab/control-plane-by-hand?lang=en');

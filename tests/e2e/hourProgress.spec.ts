@@ -57,9 +57,8 @@ test('progress of 1.3.0 and new work outlast Back, Forward, a reload and a secon
 });
 
 test('a touch that the browser keeps out of its history reaches the address later', async ({
-  cold: page,
+  page,
 }) => {
-  await enableSaveData(page.context());
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await open(page, FIRST_HOUR.link);
   await expectScreen(page, { activity: 'slide shop', phase: 'waiting' });

@@ -28,6 +28,9 @@ const LESSONS_WITH_SCENES = readdirSync('public/scenarios')
   .map(({ name }) => name.slice(0, -'.yaml'.length))
   .sort();
 
+/** Each run's trace in Node, by scenario and seed. Chromium's worker must produce the same. */
+const NODE_HASHES = JSON.parse(readFileSync('tests/unit/scenario/hashes.json', 'utf8'));
+
 const VIEWPORTS = [
   { width: 1366, height: 640, theme: 'light' },
   { width: 390, height: 664, theme: 'light' },
@@ -61,7 +64,9 @@ function declareWalks(id: string): void {
         await open(page, `#/s/${id}?lang=${lang}&theme=${theme}`);
         await expect(page.locator('.picture [data-entity]').first()).toBeAttached();
         const keys = getStepKeys(id);
-        const { lesson } = load(readFileSync(`public/scenarios/${id}.yaml`, 'utf8'));
+        const { lesson, seed } = load(readFileSync(`public/scenarios/${id}.yaml`, 'utf8'));
+        if (runsInCi)
+          expect(await page.evaluate(() => window.orrery?.traceHash())).toBe(NODE_HASHES[id][seed]);
         const minFontSize = theme === 'projector' ? 18 : width < 640 ? 12 : 14;
         const faults: string[] = [];
         const heights = new Set<number>();

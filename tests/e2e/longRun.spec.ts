@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import type { Page, Worker } from '@playwright/test';
 import { parse } from 'yaml';
 import { formatLink } from '../../src/protocols/link/link';
+import { nightlyUnless } from '../support/nightly';
 import { expect, open, snapshot, test, waitForHooks } from './support/test';
 
 /** Twenty simulated minutes under load: a few hundred thousand events. */
@@ -48,15 +49,19 @@ test('a long run can be viewed while it is computed, and abandoned for another o
 });
 
 for (const name of ['heartbeat-1us', 'client-1us']) {
-  test(`an oversized run names the setting that causes it: ${name}`, async ({ page }) => {
-    const document = parse(readFileSync(`tests/unit/player/tooLarge/${name}.yaml`, 'utf8'));
-    await openWithoutWaiting(page, await linkTo(document));
-    const notice = page.locator('[data-excess]');
-    await expect(notice).toContainText('each 1\u00a0µs makes', { timeout: 30_000 });
-    await expect(notice).toContainText('the limit of');
-    await page.keyboard.press('End');
-    await expect.poll(async () => (await snapshot(page)).playback).toBe('atEnd');
-  });
+  test(
+    `an oversized run names the setting that causes it: ${name}`,
+    nightlyUnless(name === 'heartbeat-1us'),
+    async ({ page }) => {
+      const document = parse(readFileSync(`tests/unit/player/tooLarge/${name}.yaml`, 'utf8'));
+      await openWithoutWaiting(page, await linkTo(document));
+      const notice = page.locator('[data-excess]');
+      await expect(notice).toContainText('each 1\u00a0µs makes', { timeout: 30_000 });
+      await expect(notice).toContainText('the limit of');
+      await page.keyboard.press('End');
+      await expect.poll(async () => (await snapshot(page)).playback).toBe('atEnd');
+    },
+  );
 }
 
 /** Each fault strikes at the worker's next reply, so it always comes before the answer. */

@@ -6,10 +6,10 @@ import {
   expectAccessible,
   getFingerprint,
   open,
+  openAsNewVisitor,
   SIZES,
   snapshot,
   test,
-  waitUntilReady,
 } from './support/test';
 import { chooseFromMenu } from './support/workspace';
 
@@ -126,7 +126,7 @@ test('a line on the canvas or the ring, a lasso, taps and keys create the same p
   expect(await getCutResult(page)).toEqual(byLine);
 });
 
-test('a partition can be undone, redone and shared in a link', async ({ reloading: page }) => {
+test('a partition can be undone, redone and shared in a link', async ({ page }) => {
   await open(page, UNPARTITIONED);
   const before = await getFingerprint(page);
   await cutByKeys(page);
@@ -143,9 +143,7 @@ test('a partition can be undone, redone and shared in a link', async ({ reloadin
   expect(await getFingerprint(page)).toBe(before);
   await page.keyboard.press('Control+Shift+z');
   await expect.poll(() => getFingerprint(page)).toBe(cut);
-  await page.goto('about:blank');
-  await page.goto(link);
-  await waitUntilReady(page);
+  await openAsNewVisitor(page, link);
   expect(await sides(page)).toEqual(TWO_AND_THREE);
 });
 
@@ -186,7 +184,7 @@ test('a preset is one undo step, and a healed network stays healed', async ({ pa
   });
 });
 
-test('edits in the link table become an action in the URL', async ({ reloading: page }) => {
+test('edits in the link table become an action in the URL', async ({ page }) => {
   await openCutting(page);
   await page.keyboard.press('Escape');
   await page.getByRole('button', { name: 'Individual links' }).click();
@@ -208,8 +206,7 @@ test('edits in the link table become an action in the URL', async ({ reloading: 
   const expected = { loss: 0.25, cuts: [{ from: 'e3', to: 'e1' }] };
   await expect.poll(changed).toEqual(expected);
   await getLinkActions(page);
-  await page.reload();
-  await waitUntilReady(page);
+  await openAsNewVisitor(page, page.url());
   expect(await changed()).toEqual(expected);
 });
 

@@ -14,6 +14,7 @@ import {
   getFingerprint,
   loadNodeModel,
   open,
+  openAsNewVisitor,
   SIZES,
   snapshot,
   test,
@@ -162,7 +163,7 @@ test.describe('sharing', () => {
     await other.context().close();
   });
 
-  test("a link without the user's changes opens the unmodified run", async ({ page, browser }) => {
+  test("a link without the user's changes opens the unmodified run", async ({ page }) => {
     await open(page, '#/s/minority-leader?t=3.5s');
     await runPaletteEntry(page, 'crash e3', 'action/crash/e3');
     await page.keyboard.press('Alt+l');
@@ -174,9 +175,8 @@ test.describe('sharing', () => {
     await expect(link).not.toHaveValue(/^$|[?&](a|h|w)=/);
     const url = await link.inputValue();
     expect(url).not.toMatch(/[?&](a|h|w)=/);
-    const other = await openInNewContext(browser, url);
-    await expect(other.locator('.notice')).toHaveText([]);
-    await other.context().close();
+    await openAsNewVisitor(page, url);
+    await expect(page.locator('.notice')).toHaveText([]);
   });
 
   test('a short link has a QR code, and a long one says why it has none', async ({ page }) => {
@@ -228,13 +228,10 @@ test.describe('sharing', () => {
 });
 
 test.describe('a fingerprint mismatch', () => {
-  test('is reported, and explained when only the fingerprint differs', async ({
-    reloading: page,
-  }) => {
+  test('is reported, and explained when only the fingerprint differs', async ({ page }) => {
     await open(page, '#/s/minority-leader?t=4.1s');
     const link = await copyLink(page);
-    await page.goto('about:blank');
-    await page.goto(link.replace(/h=t[0-9a-f]{8}/, 'h=t00000000'));
+    await openAsNewVisitor(page, link.replace(/h=t[0-9a-f]{8}/, 'h=t00000000'));
     const notice = page.locator('[data-notice="mismatch"]');
     await expect(notice).toContainText(
       `This link was made with engine ${ENGINE}, as it runs here.`,
@@ -246,7 +243,7 @@ test.describe('a fingerprint mismatch', () => {
     await expect(notice).toHaveCount(0);
   });
 
-  test('leads to where the replay diverges from the recorded run', async ({ reloading: page }) => {
+  test('leads to where the replay diverges from the recorded run', async ({ page }) => {
     await open(page, '#/s/minority-leader?t=4.1s');
     const link = await copyLink(page);
     // Alters the second half of the recorded hashes, as a changed rule in a newer engine would.
@@ -254,8 +251,7 @@ test.describe('a fingerprint mismatch', () => {
       .replace(/h=t[0-9a-f]{8}/, 'h=t00000000')
       .replace(/e=[\w.]+/, 'e=1')
       .replace(/(w=[^&~]+~[\w-]{24})[\w-]{24}/, `$1${'A'.repeat(24)}`);
-    await page.goto('about:blank');
-    await page.goto(changed);
+    await openAsNewVisitor(page, changed);
     const notice = page.locator('[data-notice="mismatch"]');
     await expect(notice).toContainText('This link was made with engine 1.');
     const reportedTime = /differs from t = (\d+\.\d{3})/.exec(
@@ -272,11 +268,10 @@ test.describe('a fingerprint mismatch', () => {
     expect((await snapshot(page)).at).toBeGreaterThan(at);
   });
 
-  test('is not reported for an unmodified link', async ({ page, browser }) => {
+  test('is not reported for an unmodified link', async ({ page }) => {
     await open(page, '#/s/first-election?t=1s&seed=3');
-    const other = await openInNewContext(browser, await copyLink(page));
-    await expect(other.locator('.notice')).toHaveText([]);
-    await other.context().close();
+    await openAsNewVisitor(page, await copyLink(page));
+    await expect(page.locator('.notice')).toHaveText([]);
   });
 });
 

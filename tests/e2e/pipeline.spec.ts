@@ -1,8 +1,8 @@
-import { expect, expectAccessible, open, test } from './support/test';
+import { expect, expectAccessible, open, openAsNewVisitor, test } from './support/test';
 import { chooseFromMenu } from './support/workspace';
 
 test('a request sent from the panel shows why it is rejected, and succeeds with another flag', async ({
-  reloading: page,
+  page,
 }) => {
   await open(page, '#/s/rejected?t=17s&lang=en');
   const panel = page.locator('.pipeline');
@@ -25,7 +25,7 @@ test('a request sent from the panel shows why it is rejected, and succeeds with 
   await panel.getByRole('button', { name: 'Other requests' }).click();
   await panel.getByRole('button', { name: /^401/ }).click();
   await expect(page).toHaveURL(/req=.*with=/);
-  await page.reload();
+  await openAsNewVisitor(page, page.url());
   await expect(verdicts).toHaveText(['401 Unauthorized', '401 Unauthorized']);
 });
 

@@ -63,7 +63,7 @@ for (const picture of PICTURES)
     test(
       `${count} random gestures on try-${picture} give no error, and their link replays alike`,
       nightlyUnless(!overlaps),
-      async ({ page, cold }) => {
+      async ({ page, reloading: other }) => {
         test.slow(overlaps);
         const random = createRandom(SEED);
         await open(page, `#/s/try-${picture}`);
@@ -81,8 +81,8 @@ for (const picture of PICTURES)
         expect(await countActions(page)).toBeGreaterThan(count / 5);
         const fingerprint = await getTraceFingerprint(page);
         await expect(page).toHaveURL(new RegExp(`h=${fingerprint}`));
-        await open(cold, new URL(page.url()).hash);
-        expect(await getTraceFingerprint(cold)).toBe(fingerprint);
-        expect(await countActions(cold)).toBe(await countActions(page));
+        await open(other, new URL(page.url()).hash);
+        expect(await getTraceFingerprint(other)).toBe(fingerprint);
+        expect(await countActions(other)).toBe(await countActions(page));
       },
     );

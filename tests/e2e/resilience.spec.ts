@@ -1,12 +1,12 @@
 import { readdirSync } from 'node:fs';
 import { expect, type Page, type Route, test } from '@playwright/test';
 import { createOlderLessonLink } from './support/links';
-import { open, snapshot, waitUntilReady } from './support/test';
+import { open, snapshot, waitUntilReady, test as warmTest } from './support/test';
 import { chooseFromMenu } from './support/workspace';
 
 /**
  * No failure takes down the whole page. Requests fail on purpose here and log console errors, so
- * these tests do not check the console.
+ * the tests on a page of their own do not check the console.
  */
 const failed = (page: Page) => page.locator('[data-part="failed"]');
 const answered = (page: Page) => page.locator('.question:is(.answered, .pinned)');
@@ -222,41 +222,42 @@ test('links that lost their "#" still open', async ({ page }) => {
   await expect(page).toHaveTitle(/Pending/);
 });
 
-test('a dropped file with an error shows its position, a valid one opens, and Back returns', async ({
-  page,
-}) => {
-  await open(page, '#/s/first-election?free=1');
-  const drop = (name: string, text: string) =>
-    page.evaluate(
-      ([file = '', content = '']) => {
-        const dataTransfer = new DataTransfer();
-        dataTransfer.items.add(new File([content], file));
-        document.body.dispatchEvent(
-          new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }),
-        );
-      },
-      [name, text],
-    );
-  const head = 'apiVersion: orrery/v1\nkind: Scenario\nmetadata:\n  name: mine\n';
-  await drop('mine.yaml', `${head}  title: Raft: the basics\n`);
-  const dialog = page.getByRole('dialog');
-  await expect(dialog).toContainText('mine.yaml cannot be opened yet');
-  await expect(dialog).toContainText('Line 5, column 10');
-  expect(page.url()).toContain('#/s/first-election');
-  const lesson = 'lesson:\n  - { stop: 5s, say: One }\n  - { stop: 2s, say: Two }\n';
-  await dialog.getByRole('textbox').fill(`${head}  title: "Raft: the basics"\n${lesson}`);
-  await dialog.getByRole('button', { name: 'Open', exact: true }).click();
-  await expect(page).toHaveTitle(/Raft: the basics/);
-  await expect(page.locator('[data-notice="doubts"]')).toContainText('8:13 lesson[1].stop');
-  await chooseFromMenu(page, 'More', 'Edit');
-  await expect(page.locator('.bd-problems li')).toHaveText([/^Line 8step 2 stops no later/]);
-  await page.goBack();
-  await expect(page).toHaveTitle(/Raft: the basics/);
-  await page.goBack();
-  await expect(page).toHaveTitle(/Raft leader election/);
-});
+warmTest(
+  'a dropped file with an error shows its position, a valid one opens, and Back returns',
+  async ({ page }) => {
+    await open(page, '#/s/first-election?free=1');
+    const drop = (name: string, text: string) =>
+      page.evaluate(
+        ([file = '', content = '']) => {
+          const dataTransfer = new DataTransfer();
+          dataTransfer.items.add(new File([content], file));
+          document.body.dispatchEvent(
+            new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }),
+          );
+        },
+        [name, text],
+      );
+    const head = 'apiVersion: orrery/v1\nkind: Scenario\nmetadata:\n  name: mine\n';
+    await drop('mine.yaml', `${head}  title: Raft: the basics\n`);
+    const dialog = page.getByRole('dialog');
+    await expect(dialog).toContainText('mine.yaml cannot be opened yet');
+    await expect(dialog).toContainText('Line 5, column 10');
+    expect(page.url()).toContain('#/s/first-election');
+    const lesson = 'lesson:\n  - { stop: 5s, say: One }\n  - { stop: 2s, say: Two }\n';
+    await dialog.getByRole('textbox').fill(`${head}  title: "Raft: the basics"\n${lesson}`);
+    await dialog.getByRole('button', { name: 'Open', exact: true }).click();
+    await expect(page).toHaveTitle(/Raft: the basics/);
+    await expect(page.locator('[data-notice="doubts"]')).toContainText('8:13 lesson[1].stop');
+    await chooseFromMenu(page, 'More', 'Edit');
+    await expect(page.locator('.bd-problems li')).toHaveText([/^Line 8step 2 stops no later/]);
+    await page.goBack();
+    await expect(page).toHaveTitle(/Raft: the basics/);
+    await page.goBack();
+    await expect(page).toHaveTitle(/Raft leader election/);
+  },
+);
 
-test('in a 700×400 frame a member is visible', async ({ page }) => {
+warmTest('in a 700×400 frame a member is visible', async ({ page }) => {
   await page.setViewportSize({ width: 700, height: 400 });
   await open(page, `${await createOlderLessonLink('split-vote')}?step=4`);
   const member = page.locator('[data-figure="ring"] [data-entity="etcd/e1"]').first();

@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { encodePayload } from '../../src/protocols/link/link';
+import { speedUpMotion } from './support/fastClock';
 import { expect, open, test } from './support/test';
 
 const WINDOWS = [
@@ -48,6 +49,7 @@ for (const { revision, commands, choiceCount } of [
   test(`a resumed outage recovers, names its trial, and shows all ${choiceCount} choices`, async ({
     page,
   }) => {
+    await speedUpMotion(page);
     await resume(page, revision, commands);
     const sentence = page.locator('[data-frame="sentence"] p');
     await expect(sentence).toContainText('A test on a copy of the cluster failed:');

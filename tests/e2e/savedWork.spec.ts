@@ -69,7 +69,7 @@ const listIdleActions = (count: number, from: number) =>
   Array.from({ length: count }, (_, i) => [i === 0 ? from : 1, 'interrupt', {}]);
 
 test('a second tab replaces no session, and a continued one stays one session', async ({
-  reloading: page,
+  page,
 }) => {
   await open(page, CLUSTER);
   for (const line of ['echo one', 'echo two']) await runLine(page, line);
@@ -155,7 +155,7 @@ test('Hand in waits for the lines that are still to run', async ({ page }) => {
   await expect(page.locator('.labs-results li > span')).toHaveText(['Passed'], SLOW);
 });
 
-test('a second tab erases no written answer', async ({ reloading: page }) => {
+test('a second tab erases no written answer', async ({ page }) => {
   const labs = ['first-deployment', 'dedicated-node'];
   const assignment = createAssignment({ id: '0123456789ab', title: 'W', labs, question: 'Why?' });
   const tab = await openFrozenTab(page);
@@ -177,7 +177,7 @@ test('a second tab erases no written answer', async ({ reloading: page }) => {
   await tab.close();
 });
 
-test('an open hand-in follows the work of a second tab', async ({ reloading: page }) => {
+test('an open hand-in follows the work of a second tab', async ({ page }) => {
   const labs = ['first-deployment'];
   const assignment = createAssignment({ id: '0123456789ac', title: 'W', labs });
   const tab = await page.context().newPage();
@@ -222,7 +222,7 @@ const LEVEL = '#/lab/be-member-vote?lang=en';
 const getLevel = (page: Page) => page.locator('[data-moves]');
 
 test('moves that a second tab replaces are kept as a copy, which restores them', async ({
-  reloading: page,
+  page,
 }) => {
   const tab = await openFrozenTab(page);
   for (const each of [page, tab]) {

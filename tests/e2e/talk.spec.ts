@@ -12,7 +12,7 @@ test('the first hour begins with a slide, whose touch leads on', SMOKE, async ({
 });
 
 test('a talk is built, printed, and played from its link with a clicker', async ({
-  cold: page,
+  reloading: page,
 }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await open(page, '#/talk?lang=en');
@@ -64,7 +64,7 @@ test('a talk is built, printed, and played from its link with a clicker', async 
 });
 
 test('a what-if on a pod or a command unfolds into steps, and the clicker returns', async ({
-  cold: page,
+  page,
 }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await open(page, '#/s/replicas-heal?s=summary&theme=projector&lang=en');
@@ -96,9 +96,7 @@ test('a what-if on a pod or a command unfolds into steps, and the clicker return
   await expect(page.locator('.lesson-summary')).toBeVisible();
 });
 
-test('a moment that is added while its command runs opens at the first step', async ({
-  cold: page,
-}) => {
+test('a moment that is added while its command runs opens at the first step', async ({ page }) => {
   const command = 'kubectl create deployment web --image=nginx';
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await open(page, '#/s/playground?lang=en');
@@ -112,7 +110,7 @@ test('a moment that is added while its command runs opens at the first step', as
 });
 
 test('the clicker plays each command of a demonstration, which a small projector can read', async ({
-  cold: page,
+  page,
 }) => {
   const commands = ['kubectl create deployment web --image=nginx --replicas=9', 'kubectl get pods'];
   await page.emulateMedia({ reducedMotion: 'reduce' });

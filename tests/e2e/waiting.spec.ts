@@ -18,7 +18,7 @@ test('a line shows while the worker is silent, and Ctrl+C stops it', async ({ pa
   expect((await snapshot(page)).end.at).toBeLessThan(3_000e6);
 });
 
-test('work survives a reload and a closed tab', async ({ reloading: page }) => {
+test('work survives a reload and a closed tab', async ({ cold: page }) => {
   test.slow();
   await open(page, PLAYGROUND);
   await enterLine(page, CREATE);

@@ -40,10 +40,12 @@ export const test = base.extend<PageFixtures, { warm: WarmPage }>({
       lanesOpen,
     );
     await expectNoErrors(page, baseURL ?? '', () => use(page));
+    await release(page);
   },
   reloading: async ({ warm, viewport, baseURL, lanesOpen }, use) => {
     const page = await warm.reset(baseURL ?? '', viewport ?? SIZES[0], 'reloading', lanesOpen);
     await expectNoErrors(page, baseURL ?? '', () => use(page));
+    await release(page);
   },
   cold: async ({ context, baseURL }, use) => {
     const page = await context.newPage();
@@ -55,7 +57,7 @@ export { expect };
 /** Tags the journeys that `npm test` runs, one for each kind of page. */
 export const SMOKE = { tag: '@smoke' };
 
-/** Emulates the Save-Data setting, so that a short-lived page does not prefetch the whole build. */
+/** Emulates the Save-Data setting, so that a presenter's page does not prefetch the whole build. */
 export async function enableSaveData(context: BrowserContext): Promise<void> {
   await context.addInitScript(() => {
     Object.defineProperty(navigator, 'connection', { value: { saveData: true } });
@@ -102,7 +104,8 @@ class WarmPage {
     );
     if (!loadedUrl.startsWith(baseURL) || /^[^#]*\?|mode=embed/.test(loadedUrl)) {
       await page.goto('about:blank');
-      await page.goto('/#/');
+      // The home page would start a cluster.
+      await page.goto('/#/course');
       await waitForHooks(page);
     }
     // The previous test may have ended during a reload.
@@ -127,11 +130,21 @@ class WarmPage {
       hasTouch: purpose === 'touch',
       serviceWorkers: 'block',
     });
-    if (purpose === 'reloading') await enableSaveData(context);
+    await enableSaveData(context);
     const page = await context.newPage();
     this.pages.set(purpose, page);
     return page;
   }
+}
+
+async function release(page: Page): Promise<void> {
+  // Playwright's error context describes the first page that closes, or else the oldest one.
+  if (test.info().errors.length > 0) return page.context().close();
+  // A run that was left playing would take CPU from the tests on other pages.
+  await page.evaluate(() => {
+    dispatchEvent(new Event('real-time'));
+    return window.orrery?.reset();
+  });
 }
 
 /**
@@ -153,7 +166,7 @@ async function expectNoErrors(page: Page, origin: string, run: () => Promise<voi
   await run();
   // The next test adds its own listeners.
   for (const event of ['console', 'pageerror', 'request'] as const) page.removeAllListeners(event);
-  expect(problems).toEqual([]);
+  expect.soft(problems).toEqual([]);
 }
 
 export const SIZES = [
@@ -194,6 +207,13 @@ export async function waitUntilReady(page: Page): Promise<void> {
 
 export async function open(page: Page, hash: string): Promise<void> {
   await page.goto(`/${hash}`);
+  await waitUntilReady(page);
+}
+
+/** Shows what a link alone restores, at a fraction of a reload's cost. Storage is emptied too. */
+export async function openAsNewVisitor(page: Page, url: string): Promise<void> {
+  await page.evaluate(() => window.orrery?.reset());
+  await page.goto(url);
   await waitUntilReady(page);
 }
 
