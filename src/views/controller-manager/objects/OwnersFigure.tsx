@@ -9,6 +9,7 @@ import { SECOND } from '../../../sim/kernel/time';
 import type { NoteItem } from '../../../viz/kit/note';
 import type { SheetItem } from '../../../viz/kit/storedObject';
 import type { Mark } from '../../../viz/marks';
+import type { Omissions } from '../../../viz/omissions';
 import { SheetFigure, type SheetInput, SheetPanel, type SheetSpec } from '../../../viz/SheetFigure';
 import { describePodSummaries } from '../workloadViews';
 import { type Chain, type ChainLevel, layoutChain } from './layoutChain';
@@ -68,7 +69,27 @@ function layoutOwners(input: SheetInput): Mark[] {
     };
   });
   const pods = show.has('pods') ? describeOwnedPods(context) : describeUnknownPods(context);
-  return layoutChain({ levels, ...pods, quota: describeQuota(context) }, input);
+  const omissions = listOmissions(context);
+  return layoutChain({ levels, ...pods, quota: describeQuota(context), omissions }, input);
+}
+
+function listOmissions({ view, show, isNarrow }: Context): Omissions {
+  const { owners, previous, quotas } = view;
+  // An earlier owner matters while some of the pods are its own.
+  const earlier = previous?.ready && !show.has('images') ? [previous] : [];
+  const limits = quotas.flatMap(({ name, hard }, i) =>
+    Object.keys(hard)
+      .slice(i === 0 ? getMaxLimits(isNarrow) : 0)
+      .map((resource) => `${name} ${resource}`),
+  );
+  return {
+    owners: show.has('chain') ? [...owners.slice(1, -1), ...earlier].map(({ name }) => name) : [],
+    limits: show.has('quota') ? limits : [],
+  };
+}
+
+function getMaxLimits(isNarrow: boolean): number {
+  return isNarrow ? 2 : 4;
 }
 
 function toSheet(context: Context, owner: OwnerView, depth: number): SheetItem {
@@ -130,7 +151,7 @@ function describeOwnedPods({ view, show, lang }: Context): Pods {
     label: texts.neverStored,
   }));
   const names = [...new Set(pods.map(({ node }) => node))].filter((name) => name !== '');
-  const nodes = names.toSorted().map((name) => ({ id: `node/${name}`, name, label: name }));
+  const nodes = names.map((name) => ({ id: `node/${name}`, name, label: name }));
   return { pods, gaps, nodes };
 }
 
@@ -148,7 +169,7 @@ function describeQuota({ view, show, lang, isNarrow }: Context): SheetItem | und
   const [quota] = view.quotas;
   if (quota === undefined || !show.has('quota')) return undefined;
   const usage = Object.entries(quota.hard)
-    .slice(0, 2)
+    .slice(0, getMaxLimits(isNarrow))
     .flatMap(([name, hard]) => {
       const amount = texts.usage(quota.used[name] ?? '?', hard);
       return isNarrow ? [`${name}:`, amount] : `${name}: ${amount}`;

@@ -49,7 +49,9 @@ function layoutReplicas(input: SheetInput): Mark[] {
   const shownPods = show.has('pods') ? pods : [];
   const gapCount = show.has('pods') ? Math.min(MAX_GAPS, wants - has) : 0;
   const gap = { entity: 'gap', variant: 'empty', isRound: true, label: labels.missing } as const;
+  const others = sets.filter((other) => other !== set && other.wanted > 0);
   const chain: Chain = {
+    omissions: { owners: show.has('wanted') ? others.map(({ name }) => name) : [] },
     levels:
       sheet && show.has('wanted')
         ? [{ controller: show.has('controller') ? 'replicaSet' : null, sheets: [sheet] }]

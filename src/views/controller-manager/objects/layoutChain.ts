@@ -16,11 +16,17 @@ import { createNoteMark, type NoteItem } from '../../../viz/kit/note';
 import { createPodMark, measurePod, type PodItem } from '../../../viz/kit/pod';
 import { createSheetMark, type SheetItem } from '../../../viz/kit/storedObject';
 import type { Mark } from '../../../viz/marks';
+import { layoutWithOmissions, type Omissions, type PartialLayout } from '../../../viz/omissions';
 import { nameLayers, type SheetInput } from '../../../viz/SheetFigure';
-import { layoutPods } from '../../map/layoutPods';
 import { openedTexts } from '../../map/opened/openedTexts';
 import { findManager, layoutController } from './layoutController';
 import { createControllerArrow, createOwnerLine } from './layoutObjects';
+import {
+  layoutNumberedPods,
+  layoutPodGrid,
+  layoutPodsInNodes,
+  measureNodeWidth,
+} from './layoutPodGrid';
 
 export interface Chain {
   /** From the top owner down. */
@@ -32,6 +38,8 @@ export interface Chain {
   /** Stands for the nodes until the lesson reveals them. */
   readonly unknownNodes?: BoxItem | undefined;
   readonly quota?: SheetItem | undefined;
+  /** What the figure has left out of the chain. */
+  readonly omissions: Omissions;
 }
 
 export interface ChainLevel {
@@ -50,26 +58,93 @@ const MAX_POD_WIDTH = 132;
 const GAP = 6;
 /** The room for an owner's line, from the most to the least. */
 const ROW_GAPS = [34, 26, 18, 12, 8];
+const GRID_GAP = 14;
+/** The lines from more numbered pods to their nodes would cross too often. */
+const MAX_NUMBERED_IN_ROW = 6;
+
+/** The owners' part of the picture, and the room that it leaves. */
+interface Owners {
+  readonly marks: readonly Mark[];
+  /** Where the line to the pods begins. */
+  readonly port: Area | null;
+  readonly underOwner: Area;
+  readonly underAll: Area;
+}
 
 export function layoutChain(unsorted: Chain, input: SheetInput): Mark[] {
-  // In the order of their nodes, so that no lines cross.
-  const pods = unsorted.pods.toSorted((a, b) => compareNodes(a.node, b.node));
-  const chain = { ...unsorted, pods };
-  const { height } = getFluidSize(input);
-  const getBottom = (marks: readonly Mark[]) => Math.max(...marks.map((it) => it.y + it.height));
-  // With less room the rows move closer, and then the nodes are left out.
-  const attempts = [
-    ...ROW_GAPS.map((gap) => () => layoutRows(chain, input, gap)),
-    () => layoutRows({ ...chain, nodes: [], unknownNodes: undefined }, input, GAP),
-  ];
-  let marks: Mark[] = [];
-  for (const attempt of attempts) {
-    marks = attempt();
-    if (getBottom(marks) <= height) break;
+  const chain = sortChain(unsorted);
+  const layout = ({ height }: Area): PartialLayout => {
+    const marks = layoutWithRow(chain, input, height) ?? layoutWithGrid(chain, input, height);
+    const offset = Math.max(0, Math.min(20, (height - getBottom(marks)) / 2));
+    return {
+      marks: marks.map((mark) => ({ ...mark, y: mark.y + offset })),
+      omissions: findOmissions(chain, marks),
+    };
+  };
+  const marks = layoutWithOmissions(layout, { x: 0, y: 0, ...getFluidSize(input) }, input.lang);
+  return nameLayers(marks, LAYERS, input.show);
+}
+
+function getBottom(marks: readonly Mark[]): number {
+  return Math.max(0, ...marks.map((mark) => mark.y + mark.height));
+}
+
+/** Whether the pods have ordinals, as a StatefulSet's do. A generated suffix has five characters. */
+function isNumbered({ pods }: Chain): boolean {
+  return pods.length > 0 && pods.every(({ id }) => /-\d{1,4}$/.test(id));
+}
+
+/** Pods follow their nodes, so that no lines cross. Numbered pods lead, and their nodes follow. */
+function sortChain(chain: Chain): Chain {
+  const nodes = chain.nodes.toSorted((a, b) => compareNodes(a.name, b.name));
+  if (!isNumbered(chain))
+    return { ...chain, nodes, pods: chain.pods.toSorted((a, b) => compareNodes(a.node, b.node)) };
+  const pods = chain.pods.toSorted((a, b) => a.id.localeCompare(b.id, 'en', { numeric: true }));
+  const order = [...pods.map(({ node }) => node), ...nodes.map(({ name }) => name)];
+  return {
+    ...chain,
+    pods,
+    nodes: nodes.sort((a, b) => order.indexOf(a.name) - order.indexOf(b.name)),
+  };
+}
+
+function findOmissions(
+  { levels, pods, nodes, omissions }: Chain,
+  marks: readonly Mark[],
+): Omissions {
+  const entities = new Set(marks.map(({ target }) => target?.entity));
+  const words = new Set(marks.flatMap(({ texts = [] }) => texts.map(({ text }) => text)));
+  const listAbsent = (items: readonly { readonly id: string }[]) =>
+    items.filter(({ id }) => !entities.has(id)).map(({ id }) => id.slice(id.lastIndexOf('/') + 1));
+  return {
+    ...omissions,
+    owners: [...(omissions.owners ?? []), ...listAbsent(levels.flatMap(({ sheets }) => sheets))],
+    pods: listAbsent(pods),
+    nodes: listAbsent(nodes.filter(({ name }) => !words.has(name))),
+  };
+}
+
+/** One row of pods with lines to a row of nodes, or null if that does not fit. */
+function layoutWithRow(chain: Chain, input: SheetInput, height: number): Mark[] | null {
+  if (isNumbered(chain) && chain.pods.length > MAX_NUMBERED_IN_ROW) return null;
+  for (const gap of ROW_GAPS) {
+    const { marks, port, underOwner, underAll } = layoutOwners(chain, input, gap);
+    const row = (input.isNarrow ? [underAll] : [underOwner, underAll]).find((it) =>
+      fitsRow(chain, it),
+    );
+    if (row === undefined) return null;
+    const all = [...marks, ...layoutPodRow(chain, row, port, gap)];
+    if (getBottom(all) <= height) return all;
   }
-  const offset = Math.max(0, Math.min(20, (height - getBottom(marks)) / 2));
-  const centered = marks.map((mark) => ({ ...mark, y: mark.y + offset }));
-  return nameLayers(centered, LAYERS, input.show);
+  return null;
+}
+
+function layoutWithGrid(chain: Chain, input: SheetInput, height: number): Mark[] {
+  const { marks, port, underAll } = layoutOwners(chain, input, GRID_GAP);
+  const layoutWithNodes = isNumbered(chain) ? layoutNumberedPods : layoutPodsInNodes;
+  const layout = chain.nodes.length > 0 ? layoutWithNodes : layoutPodGrid;
+  const grid = layout(chain, { ...underAll, height: height - underAll.y }, input.lang);
+  return [...marks, ...(port && grid.length > 0 ? [createBracket(port, grid)] : []), ...grid];
 }
 
 /** A pod without a node comes last. */
@@ -77,7 +152,7 @@ function compareNodes(a: string, b: string): number {
   return Number(a === '') - Number(b === '') || a.localeCompare(b, 'en', { numeric: true });
 }
 
-function layoutRows(chain: Chain, input: SheetInput, gap: number): Mark[] {
+function layoutOwners(chain: Chain, input: SheetInput, gap: number): Owners {
   const { width, height } = getFluidSize(input);
   const { isNarrow, instant, lang } = input;
   const { objects } = instant;
@@ -110,14 +185,10 @@ function layoutRows(chain: Chain, input: SheetInput, gap: number): Mark[] {
   const quota = chain.quota && createQuota(chain.quota, area(0, frameBottom + GAP, column, 0));
   const note = chain.levels.at(-1)?.note;
   const underOwner = area(left, y, note && owner ? owner.x + owner.width - left : room, 0);
-  const isCrowded = !note && placePods(chain, underOwner)?.at(-1)?.y !== y;
-  // Pods that need the whole width begin under all else.
-  const leftBottom = quota ? quota.y + quota.height : frameBottom;
-  const podsArea =
-    isNarrow || isCrowded ? area(0, Math.max(y, leftBottom + 2 * GAP), width, 0) : underOwner;
-  const below = layoutPodRows(chain, podsArea, owner && getPort(owner, isNarrow), gap);
   const frame = hasFrame ? [createManagerFrame(input, area(0, 0, column, frameBottom))] : [];
-  return [...frame, ...lines, ...things, ...below, ...(quota ? [quota] : [])];
+  const marks = [...frame, ...lines, ...things, ...(quota ? [quota] : [])];
+  const underAll = area(0, Math.max(y, getBottom(marks) + 2 * GAP), width, 0);
+  return { marks, port: owner && getPort(owner, isNarrow), underOwner, underAll };
 }
 
 /** On a phone an owner's line runs down its left edge, past its note. */
@@ -160,26 +231,20 @@ function layoutLevel({ sheets, note }: ChainLevel, row: Area, isNarrow: boolean)
   return { sheets: marks, note: note && createNoteMark(note, place) };
 }
 
-function layoutPodRows(chain: Chain, row: Area, owner: Area | null, gap: number): Mark[] {
+function layoutPodRow(chain: Chain, row: Area, owner: Area | null, gap: number): Mark[] {
   const { pods, gaps, nodes, unknownNodes } = chain;
   const places = placePods(chain, row);
-  const marks = places
-    ? [
-        ...pods.map((pod, i) =>
-          createPodMark(pod, places[i] ?? row, getPodOptions(pod, places[i])),
-        ),
-        ...gaps.map((item, i) => createBoxMark(item, places[pods.length + i] ?? row)),
-      ]
-    : layoutPods(pods, { ...row, height: 44 }, { prefersNames: true });
+  const marks = [
+    ...pods.map((pod, i) => createPodMark(pod, places[i] ?? row, getPodOptions(pod, places[i]))),
+    ...gaps.map((item, i) => createBoxMark(item, places[pods.length + i] ?? row)),
+  ];
   const [first] = marks;
-  if (first === undefined) return [];
-  const firstRow = marks.filter(({ y }) => y === first.y);
-  const links = owner ? [createBranches('owns pods', owner, firstRow)] : [];
-  const bottom = Math.max(...marks.map((mark) => mark.y + mark.height));
+  const links = owner && first ? [createBranches('owns pods', owner, marks)] : [];
   const podsWidth = Math.max(...marks.map((mark) => mark.x + mark.width)) - row.x;
-  const nodesWidth = Math.min(row.width, Math.max(podsWidth, nodes.length * 80));
-  const nodesRow = area(row.x, bottom + gap, nodesWidth, NODE_HEIGHT);
-  if (unknownNodes) {
+  const nodePitch = Math.max(80, measureNodeWidth(nodes) + GAP);
+  const nodesWidth = Math.min(row.width, Math.max(podsWidth, nodes.length * nodePitch));
+  const nodesRow = area(row.x, first ? getBottom(marks) + gap : row.y, nodesWidth, NODE_HEIGHT);
+  if (unknownNodes && first) {
     const box = { ...nodesRow, width: first.width };
     return [
       ...links,
@@ -188,9 +253,6 @@ function layoutPodRows(chain: Chain, row: Area, owner: Area | null, gap: number)
       createBoxMark(unknownNodes, box),
     ];
   }
-  // Lines from a second row would cross the first.
-  if (firstRow.length < marks.length || nodesRow.width < 56 * nodes.length)
-    return [...links, ...marks];
   const hosts = nodes.map((node, i) =>
     createNodeMark(node, getColumn(nodesRow, i, nodes.length, GAP)),
   );
@@ -210,28 +272,50 @@ function getPodOptions({ status }: PodItem, place: Area | undefined) {
   return { size: status ? 'large' : 'medium', width: place?.width ?? MAX_POD_WIDTH } as const;
 }
 
-/** Returns a place for each pod and each gap in up to two rows, or null if they do not fit. */
-function placePods({ pods, gaps }: Chain, row: Area): Area[] | null {
-  const count = pods.length + gaps.length;
-  const sizes = pods.map((pod) => measurePod(pod, { size: pod.status ? 'large' : 'medium' }));
-  // A large pod gives up its margins first.
-  const needed = Math.max(52, ...sizes.map(({ width }, i) => width - (pods[i]?.status ? 8 : 0)));
-  const height = Math.max(24, ...sizes.map((size) => size.height));
-  const capacity = Math.floor((row.width + 4) / (needed + 4));
-  if (count > 2 * capacity) return null;
-  const columns = count > capacity ? Math.ceil(count / 2) : count;
-  const width = Math.min(row.width, columns * (Math.max(needed, MAX_POD_WIDTH, row.width / 4) + 4));
-  return Array.from({ length: count }, (_, i) => {
-    const y = row.y + Math.floor(i / columns) * (height + 4);
-    return getColumn(area(row.x, y, width, height), i % columns, columns, 4);
+/** The size that holds any of the pods. */
+function measurePlace({ pods }: Chain) {
+  const sizes = pods.map((pod) => {
+    if (!pod.status) return measurePod(pod);
+    const { width, height } = measurePod(pod, { size: 'large' });
+    // A status may take some of the margins, but a name may not.
+    const named = measurePod({ ...pod, status: '' }, { size: 'large' });
+    return { width: Math.max(width - 8, named.width), height };
   });
+  return {
+    width: Math.max(52, ...sizes.map(({ width }) => width)),
+    height: Math.max(24, ...sizes.map(({ height }) => height)),
+  };
+}
+
+function fitsRow(chain: Chain, { width }: Area): boolean {
+  const { pods, gaps, nodes } = chain;
+  return (
+    (pods.length + gaps.length) * (measurePlace(chain).width + 4) <= width + 4 &&
+    nodes.length * (measureNodeWidth(nodes) + GAP) <= width + GAP
+  );
+}
+
+/** Returns a place for each pod and each gap. */
+function placePods(chain: Chain, row: Area): Area[] {
+  const count = chain.pods.length + chain.gaps.length;
+  const { width: needed, height } = measurePlace(chain);
+  const width = Math.min(row.width, count * (Math.max(needed, MAX_POD_WIDTH, row.width / 4) + 4));
+  return Array.from({ length: count }, (_, i) => getColumn({ ...row, width, height }, i, count, 4));
+}
+
+/** The owner's line spans a grid without touching it, because the owner has no nodes. */
+function createBracket(owner: Area, grid: readonly Area[]): Mark {
+  const y = Math.min(...grid.map((mark) => mark.y)) - 2;
+  const edges = grid.flatMap(({ x, width }) => [x, x + width]);
+  const ends = [Math.min(...edges), Math.max(...edges)].map((x) => area(x, y, 0, 0));
+  return createBranches('owns grid', owner, ends, 5);
 }
 
 /** One line leaves the owner, and branches to each of its pods. */
-function createBranches(id: string, owner: Area, pods: readonly Area[]): Mark {
+function createBranches(id: string, owner: Area, pods: readonly Area[], length = 8): Mark {
   const start = { x: getCenter(owner).x, y: owner.y + owner.height };
   const top = pods[0]?.y ?? start.y;
-  const y = top - Math.min(8, (top - start.y) / 2);
+  const y = top - Math.min(length, (top - start.y) / 2);
   const teeth = pods.map(getCenter).flatMap(({ x }) => [y, top, y].map((it) => ({ x, y: it })));
   return createLinkMark({ id, route: [start, { ...start, y }, ...teeth] });
 }

@@ -1,0 +1,195 @@
+/** The pods of a chain that are too many for one row: inside their nodes, or in a plain grid. */
+
+import type { Lang } from '../../../i18n/text';
+import { getColumn, getRow } from '../../../viz/arrange';
+import { type Area, area } from '../../../viz/geometry';
+import { createBoxMark } from '../../../viz/kit/box';
+import { BASE_FONT_SIZE } from '../../../viz/kit/kitMark';
+import { createLabelMark } from '../../../viz/kit/label';
+import { createNodeMark, type NodeItem } from '../../../viz/kit/node';
+import { createPodMark, measurePod, type PodItem } from '../../../viz/kit/pod';
+import { type Mark, markText } from '../../../viz/marks';
+import { keepHighest } from '../../../viz/omissions';
+import { measureText } from '../../../viz/text';
+import type { Chain } from './layoutChain';
+import { objectsTexts } from './objectsTexts';
+
+type Group = Pick<Chain, 'pods' | 'gaps'> & { readonly node?: NodeItem };
+
+/** All pods of a picture have the same form. */
+interface Form {
+  readonly size: 'large' | 'medium' | 'small' | 'cell';
+  readonly width: number;
+  readonly height: number;
+  readonly isSuffixOnly?: boolean;
+}
+
+const SMALLEST: Form = { size: 'cell', width: 10, height: 10 };
+const [GAP, POD_GAP, PADDING, HEADER_HEIGHT, TALLY_HEIGHT] = [6, 3, 5, 27, 19];
+const MIN_NODE_HEIGHT = HEADER_HEIGHT + SMALLEST.height + PADDING;
+/** A longer name is shortened. */
+const [MAX_NODE_WIDTH, MAX_POD_WIDTH] = [150, 300];
+
+/** Pods without a node, and the places of missing ones, share a last box. */
+export function layoutPodsInNodes(chain: Chain, bounds: Area, lang: Lang): Mark[] {
+  const all = groupByNode(chain);
+  const { noNode } = objectsTexts[lang];
+  const rowCount = Math.floor(
+    (leaveTallyRoom(chain, bounds).height + GAP) / (MIN_NODE_HEIGHT + GAP),
+  );
+  const capacity = Math.floor((bounds.width + GAP) / (measureNodeWidth(chain.nodes) + GAP));
+  const groups = keepHighest(all, rowCount * capacity, ({ node, pods }) =>
+    node?.isNotReady || pods.some(isAmiss) ? 2 : Math.min(1, pods.length),
+  );
+  if (groups.length === 0) return layoutPodGrid(chain, bounds, lang);
+  const most = Math.max(1, ...groups.map(({ pods, gaps }) => pods.length + gaps.length));
+  const arrange = (form: Form, rows: number) => {
+    const room = form.size === 'large' ? bounds : leaveTallyRoom(chain, bounds);
+    const columns = Math.ceil(groups.length / rows);
+    const { width, height } = getRow(getColumn(room, 0, columns, GAP), 0, rows, GAP);
+    return {
+      form,
+      columns,
+      inside: area(0, 0, width - 2 * PADDING, height - HEADER_HEIGHT - PADDING),
+    };
+  };
+  const leastRows = Math.ceil(groups.length / capacity);
+  // One more row has wider nodes, which may hold larger pods.
+  const { form, columns, inside } =
+    listForms(chain)
+      .flatMap((it) => [arrange(it, leastRows), arrange(it, leastRows + 1)])
+      .find((it) => countPlaces(it.form, it.inside) >= most) ?? arrange(SMALLEST, leastRows);
+  const needed = Math.ceil(most / countColumns(form, inside)) * (form.height + POD_GAP) - POD_GAP;
+  const height = HEADER_HEIGHT + Math.min(needed, inside.height) + PADDING;
+  const [hosts, pods]: [Mark[], Mark[]] = [[], []];
+  for (const [i, group] of groups.entries()) {
+    const y = bounds.y + Math.floor(i / columns) * (height + GAP);
+    const box = getColumn({ ...bounds, y, height }, i % columns, columns, GAP);
+    hosts.push(
+      group.node
+        ? createNodeMark(group.node, box)
+        : {
+            ...createBoxMark({ id: 'no node', variant: 'empty', label: noNode.label }, box),
+            texts: [markText(noNode.text, 8, 16, BASE_FONT_SIZE, 'quiet')],
+          },
+    );
+    pods.push(...fillGrid(group, form, { ...inside, x: box.x + PADDING, y: y + HEADER_HEIGHT }));
+  }
+  const marks = [...hosts, ...pods];
+  return form.size === 'large' ? marks : addTally(marks, chain, bounds, lang);
+}
+
+export function layoutPodGrid(chain: Chain, bounds: Area, lang: Lang): Mark[] {
+  const count = chain.pods.length + chain.gaps.length;
+  const getRoom = ({ size }: Form) => (size === 'large' ? bounds : leaveTallyRoom(chain, bounds));
+  const form = listForms(chain).find((it) => countPlaces(it, getRoom(it)) >= count) ?? SMALLEST;
+  const marks = fillGrid(chain, form, getRoom(form));
+  return form.size === 'large' ? marks : addTally(marks, chain, bounds, lang);
+}
+
+/** Numbered pods keep their order, so each names its node on its second line. */
+export function layoutNumberedPods(chain: Chain, bounds: Area, lang: Lang): Mark[] {
+  const pods = chain.pods.map((pod) => ({
+    ...pod,
+    status: pod.node || objectsTexts[lang].noNode.text,
+  }));
+  const group = { ...chain, pods };
+  const marks = fillGrid(group, measureForm(group, 'large'), leaveTallyRoom(chain, bounds));
+  return addTally(marks, chain, bounds, lang);
+}
+
+/** The least width at which every node shows its name. */
+export function measureNodeWidth(nodes: readonly NodeItem[]): number {
+  const widths = nodes.map(({ name }) => measureText(name, 13, 'strong') + 19);
+  return Math.min(MAX_NODE_WIDTH, Math.max(62, ...widths));
+}
+
+function groupByNode({ nodes, pods, gaps }: Chain): Group[] {
+  const unplaced = pods.filter((pod) => !nodes.some(({ name }) => name === pod.node));
+  return [
+    ...nodes.map((node) => ({ node, pods: pods.filter((it) => it.node === node.name), gaps: [] })),
+    ...(unplaced.length + gaps.length > 0 ? [{ pods: unplaced, gaps }] : []),
+  ];
+}
+
+function isAmiss({ state }: PodItem): boolean {
+  return state !== 'ready';
+}
+
+function hasStatuses({ pods }: Group): boolean {
+  return pods.some(({ status }) => status);
+}
+
+/** From the largest to the smallest. */
+function listForms(group: Group): Form[] {
+  const suffixes = { ...group, pods: group.pods.map(toSuffixOnly) };
+  return [
+    ...(hasStatuses(group) ? [measureForm(group, 'large')] : []),
+    measureForm(group, 'medium'),
+    measureForm(group, 'small'),
+    { ...measureForm(suffixes, 'small'), isSuffixOnly: true },
+    { size: 'cell', width: 15, height: 15 },
+  ];
+}
+
+function toSuffixOnly<Pod extends PodItem>(pod: Pod): Pod {
+  return pod.suffix === '' ? pod : { ...pod, workload: '' };
+}
+
+function measureForm({ pods, gaps }: Group, size: Form['size']): Form {
+  const sizes = [
+    ...pods.map((pod) => measurePod(pod, { size })),
+    ...gaps.map(({ text = '' }) => ({ width: measureText(text, BASE_FONT_SIZE) + 14, height: 19 })),
+  ];
+  return {
+    size,
+    width: Math.min(MAX_POD_WIDTH, Math.max(0, ...sizes.map(({ width }) => width))),
+    height: Math.max(0, ...sizes.map(({ height }) => height)),
+  };
+}
+
+function countColumns(form: Form, { width }: Area): number {
+  return Math.floor((width + POD_GAP) / (form.width + POD_GAP));
+}
+
+function countPlaces(form: Form, bounds: Area): number {
+  const rows = Math.floor((bounds.height + POD_GAP) / (form.height + POD_GAP));
+  return Math.max(0, rows) * countColumns(form, bounds);
+}
+
+/** If not all fit, the pods that are not ready are kept. */
+function fillGrid(group: Group, form: Form, bounds: Area): Mark[] {
+  const [columns, places] = [countColumns(form, bounds), countPlaces(form, bounds)];
+  const getPlace = (i: number): Area =>
+    area(
+      bounds.x + (i % columns) * (form.width + POD_GAP),
+      bounds.y + Math.floor(i / columns) * (form.height + POD_GAP),
+      form.width,
+      form.height,
+    );
+  const pods = keepHighest(group.pods, places, (pod) => Number(isAmiss(pod)));
+  // The owner's sheet counts the missing pods in any case.
+  const gaps = group.gaps.slice(0, places - pods.length);
+  return [
+    ...pods.map((pod, i) =>
+      createPodMark(form.isSuffixOnly ? toSuffixOnly(pod) : pod, getPlace(i), form),
+    ),
+    ...gaps.map((gap, i) => createBoxMark(gap, getPlace(pods.length + i))),
+  ];
+}
+
+function leaveTallyRoom(chain: Chain, bounds: Area): Area {
+  return hasStatuses(chain) ? { ...bounds, height: bounds.height - TALLY_HEIGHT } : bounds;
+}
+
+/** Sums up the phases, labels or images for which the pods themselves have no line. */
+function addTally(marks: Mark[], { pods }: Chain, bounds: Area, lang: Lang): Mark[] {
+  const counts = new Map<string, number>();
+  for (const { status } of pods) if (status) counts.set(status, (counts.get(status) ?? 0) + 1);
+  if (counts.size === 0 || marks.length === 0) return marks;
+  const text = [...counts].map((pair) => objectsTexts[lang].tally(...pair)).join(' · ');
+  const bottom = Math.max(...marks.map((mark) => mark.y + mark.height));
+  const at = { x: bounds.x, y: bottom + TALLY_HEIGHT / 2 + 1 };
+  const item = { id: 'pod tally', text, label: text };
+  return [...marks, createLabelMark(item, at, BASE_FONT_SIZE, bounds.width)];
+}

@@ -1,0 +1,97 @@
+/** The line under a figure that counts what its layers ask for, and what it has no room to draw. */
+
+import type { Lang } from '../i18n/text';
+import type { Area } from './geometry';
+import { BASE_FONT_SIZE } from './kit/kitMark';
+import { createNoteMark } from './kit/note';
+import type { Mark } from './marks';
+import { measureText } from './text';
+
+const NOUNS = {
+  owners: { en: 'owner', ko: '소유자' },
+  nodes: { en: 'node', ko: '노드' },
+  pods: { en: 'pod', ko: '파드' },
+  waiting: { en: 'waiting pod', ko: '대기 중인 파드' },
+  labels: { en: 'label', ko: '레이블' },
+  taints: { en: 'taint', ko: '테인트' },
+  verdicts: { en: 'filter result', ko: '필터 결과' },
+  scores: { en: 'score', ko: '점수' },
+  limits: { en: 'quota limit', ko: '쿼터 한도' },
+  balancers: { en: 'load balancer', ko: '로드밸런서' },
+  disks: { en: 'disk', ko: '디스크' },
+  calls: { en: 'call', ko: '호출' },
+  bindings: { en: 'binding', ko: '바인딩' },
+  roles: { en: 'Role', ko: '롤' },
+  tokens: { en: 'token', ko: '토큰' },
+  clients: { en: 'client', ko: '클라이언트' },
+  keys: { en: 'key', ko: '키' },
+} as const;
+
+type Kind = keyof typeof NOUNS;
+
+/** By kind, the names of the things that are left out. */
+export type Omissions = Readonly<Partial<Record<Kind, readonly string[]>>>;
+
+export interface PartialLayout {
+  readonly marks: readonly Mark[];
+  readonly omissions: Omissions;
+}
+
+const TEXTS = {
+  en: {
+    title: 'Not shown:',
+    why: 'The picture has no room for:',
+    count: (noun: string, count: number) => `${count} ${noun}${count === 1 ? '' : 's'}`,
+  },
+  ko: {
+    title: '생략:',
+    why: '자리가 없어서 그리지 않았어요:',
+    count: (noun: string, count: number) => `${noun} ${count}개`,
+  },
+};
+const MAX_NAMES = 6;
+
+/** If `layout` leaves something out, it is repeated in a lower area, above the line that says so. */
+export function layoutWithOmissions(
+  layout: (bounds: Area) => PartialLayout,
+  bounds: Area,
+  lang: Lang,
+  fontSize = BASE_FONT_SIZE,
+): Mark[] {
+  const layoutAbove = (reserved: number): Mark[] => {
+    const { marks, omissions } = layout({ ...bounds, height: bounds.height - reserved });
+    const note = createOmissionsMark(omissions, bounds, lang, fontSize);
+    if (note === undefined) return [...marks];
+    if (note.height > reserved) return layoutAbove(note.height + 2);
+    return [...marks, { ...note, y: bounds.y + bounds.height - note.height }];
+  };
+  return layoutAbove(0);
+}
+
+/** A click on the line names the things. */
+export function createOmissionsMark(
+  omissions: Omissions,
+  bounds: Area,
+  lang: Lang,
+  fontSize = BASE_FONT_SIZE,
+): Mark | undefined {
+  const texts = TEXTS[lang];
+  const groups = (Object.keys(NOUNS) as Kind[]).flatMap((kind) => {
+    const names = omissions[kind] ?? [];
+    if (names.length === 0) return [];
+    const list = names.slice(0, MAX_NAMES).join(', ') + (names.length > MAX_NAMES ? ', …' : '');
+    return { count: texts.count(NOUNS[kind][lang], names.length), list };
+  });
+  if (groups.length === 0) return undefined;
+  const text = `${texts.title} ${groups.map(({ count }) => count).join(', ')}`;
+  const label = `${texts.why} ${groups.map(({ count, list }) => `${count} (${list})`).join(', ')}`;
+  const item = { id: 'omissions', label, paragraphs: [[text, 'quiet']] as const };
+  const width = Math.min(bounds.width, measureText(text, fontSize) + 1);
+  return createNoteMark(item, { ...bounds, width }, fontSize);
+}
+
+/** Keeps the `count` items of the highest rank, in their order. */
+export function keepHighest<T>(items: readonly T[], count: number, rank: (item: T) => number): T[] {
+  const kept = new Set(items.toSorted((a, b) => rank(b) - rank(a)).slice(0, Math.max(0, count)));
+  return items.filter((item) => kept.has(item));
+}
