@@ -10,17 +10,26 @@ import { type CloudResourceType, PROVIDER_ID } from '../../../sim/cloud-controll
 import { SECOND } from '../../../sim/kernel/time';
 import { getColumn, getRow } from '../../../viz/arrange';
 import { getFluidSize } from '../../../viz/fluidCanvas';
-import { type Area, area } from '../../../viz/geometry';
+import { type Area, area, clamp } from '../../../viz/geometry';
 import { createBoxMark } from '../../../viz/kit/box';
 import { createOpenedFrameMark } from '../../../viz/kit/component';
 import { createNoteMark } from '../../../viz/kit/note';
 import type { Mark } from '../../../viz/marks';
+import {
+  keepHighest,
+  layoutWithOmissions,
+  type Omissions,
+  type PartialLayout,
+} from '../../../viz/omissions';
 import { nameLayers, type SheetInput } from '../../../viz/SheetFigure';
 import { layoutController } from '../../controller-manager/objects/layoutController';
 import { type CallInput, findCall, layoutCall } from '../cloudCalls';
 import { itemExists } from '../cloudItems';
 import { type CloudTexts, cloudTexts } from '../cloudTexts';
+import type { Disk } from './layoutDisks';
 import { layoutProvider, type PlaceLesson } from './layoutPlace';
+
+type Pair = ResourceBand['pairs'][number];
 
 /** In the order in which their resources stand in the provider's place. */
 const CONTROLLERS: readonly (readonly [ControllerId, CloudResourceType])[] = [
@@ -31,29 +40,42 @@ const CONTROLLERS: readonly (readonly [ControllerId, CloudResourceType])[] = [
 const COLUMN_WIDTH = 200;
 const [TITLE_HEIGHT, CALL_HEIGHT, DRIVER_HEIGHT, GAP] = [26, 26, 24, 6];
 const MAX_CARD_HEIGHT = 46;
+/** What the calls leave to the manager and the provider. */
+const MIN_BODY_HEIGHT = { wide: 146, narrow: 228 };
 const EVENT_VISIBLE_MICROS = 20 * SECOND;
 const ACTIVE_MICROS = 4 * SECOND;
 
 export function layoutCloudFigure(input: SheetInput): Mark[] {
+  const canvas = { x: 0, y: 0, ...getFluidSize(input) };
+  return layoutWithOmissions((bounds) => layoutCloud(input, bounds), canvas, input.lang);
+}
+
+function layoutCloud(input: SheetInput, { width, height }: Area): PartialLayout {
   const { instant, show, lang, isNarrow } = input;
   const { objects, at } = instant;
   const [view, provider] = [objects.get('cloud'), objects.get(PROVIDER_ID)];
-  if (view?.kind !== 'border' || provider?.kind !== 'provider') return [];
-  const { width, height } = getFluidSize(input);
+  if (view?.kind !== 'border' || provider?.kind !== 'provider') return { marks: [], omissions: {} };
   const labels = cloudTexts[lang];
   const inFlightMessages = [...objects.values()].filter((item) => item.kind === 'flight');
   const calls: CallInput = { at, inFlightMessages, show, labels, isNarrow };
   const shown = view.bands.filter(({ resourceType }) => show.has(resourceType));
-  const called = show.has('calls')
+  const wanted = show.has('calls')
     ? shown.filter(({ last }) => last !== null)
     : show.has('call')
       ? shown.slice(-1)
       : [];
   const event = layoutEvent(view, input);
-  // A lesson keeps one line for its call, so that the picture stays in place between steps.
-  const footHeight = Math.max(1, called.length) * CALL_HEIGHT + (event?.height ?? 0) + 2;
-  const body = area(0, 0, width, height - footHeight);
   const driverHeight = show.has('volumes') ? DRIVER_HEIGHT + GAP : 0;
+  const available = height - (event?.height ?? 0) - 2;
+  const spare = available - driverHeight - MIN_BODY_HEIGHT[isNarrow ? 'narrow' : 'wide'];
+  const called = keepHighest(
+    wanted,
+    Math.floor(spare / CALL_HEIGHT),
+    (band) => -(findCall(calls, band)?.age ?? at),
+  );
+  // A lesson keeps one line for its call, so that the picture stays in place between steps.
+  const callsHeight = Math.max(called.length * CALL_HEIGHT, clamp(spare, 0, CALL_HEIGHT));
+  const body = area(0, 0, width, available - callsHeight);
   const frame = isNarrow
     ? area(0, 0, width, TITLE_HEIGHT + 44)
     : area(0, 0, COLUMN_WIDTH, body.height - driverHeight);
@@ -77,10 +99,28 @@ export function layoutCloudFigure(input: SheetInput): Mark[] {
     ...(event ? [{ ...event, y: height - event.height }] : []),
   ];
   const explanations = listExplanations(view, labels);
-  return nameLayers(marks, { kubelet: 'machines', route: 'routes' }, show).map((mark) => {
-    const label = explanations.get(mark.key);
-    return label && mark.target ? { ...mark, target: { ...mark.target, label } } : mark;
-  });
+  const explained = nameLayers(marks, { kubelet: 'machines', route: 'routes' }, show).map(
+    (mark) => {
+      const label = explanations.get(mark.key);
+      return label && mark.target ? { ...mark, target: { ...mark.target, label } } : mark;
+    },
+  );
+  const uncalled = wanted.filter((band) => band.last !== null && !called.includes(band));
+  const omissions = {
+    ...findOmittedResources(shown, marks),
+    calls: uncalled.map(({ resourceType }) => labels.resourceTypes[resourceType]),
+  };
+  return { marks: explained, omissions };
+}
+
+/** The provider's title counts the machines, and a route is drawn with its machine. */
+function findOmittedResources(bands: readonly ResourceBand[], marks: readonly Mark[]): Omissions {
+  const keys = new Set(marks.map(({ key }) => key));
+  const listAbsent = (type: CloudResourceType) =>
+    (findBand({ bands }, type)?.pairs ?? [])
+      .filter((pair) => pair.some(itemExists) && !keys.has(getMarkKey(type, pair)))
+      .map(([{ name }]) => name);
+  return { balancers: listAbsent('loadBalancers'), disks: listAbsent('volumes') };
 }
 
 function layoutEvent({ latestEvent }: CloudView, input: SheetInput): Mark | undefined {
@@ -129,13 +169,17 @@ function createDriver(view: CloudView, labels: CloudTexts, box: Area): Mark {
   return createBoxMark({ id: 'driver', text, label, details, variant, tone: 'ink' }, box);
 }
 
-function findBand({ bands }: CloudView, type: CloudResourceType): ResourceBand | undefined {
+function findBand(
+  { bands }: Pick<CloudView, 'bands'>,
+  type: CloudResourceType,
+): ResourceBand | undefined {
   return bands.find(({ resourceType }) => resourceType === type);
 }
 
 function toLesson(view: CloudView, show: ReadonlySet<string>, labels: CloudTexts): PlaceLesson {
   return {
     show,
+    disks: show.has('volumes') ? listDisks(view, labels) : [],
     notice: describeNotice(view, show, labels),
     describeNode(name) {
       const pairs = findBand(view, 'machines')?.pairs;
@@ -177,20 +221,37 @@ function describeNotice(
   return isSlow ? [labels.providerExplanation, ...labels.slow(terms.latency / SECOND)] : [];
 }
 
-/** By the key of a mark: what the cluster and the provider have of that thing. */
+/** The claims that still wait come first. */
+function listDisks(view: CloudView, labels: CloudTexts): Disk[] {
+  const disks = (findBand(view, 'volumes')?.pairs ?? []).map(([claim, disk]) => ({
+    claim: itemExists(claim) ? claim.name : '',
+    attachedTo: disk.facts[1] ?? '',
+    isMissing: !itemExists(disk),
+    label: explainPair([claim, disk], labels),
+  }));
+  return disks.sort((a, b) => Number(b.isMissing) - Number(a.isMissing));
+}
+
+/** By the key of a mark. Disks bring their own, because one mark may stand for several. */
 function listExplanations(view: CloudView, labels: CloudTexts): Map<string, string> {
-  const explanations = view.bands.flatMap(({ resourceType, pairs }) =>
-    pairs.map((pair) => {
-      const [{ id, name }, { facts }] = pair;
-      const key = {
-        machines: `kubelet/${name}`,
-        routes: `route/${name}`,
-        loadBalancers: id,
-        volumes: `disk/${facts[1] || 'loose'}`,
-      }[resourceType];
-      const sentences = pair.map((item) => labels.states[item.state](item.name, ...item.facts)[0]);
-      return [key, sentences.join(' ')] as const;
-    }),
-  );
+  const explanations = view.bands
+    .filter(({ resourceType }) => resourceType !== 'volumes')
+    .flatMap(({ resourceType, pairs }) =>
+      pairs.map((pair) => [getMarkKey(resourceType, pair), explainPair(pair, labels)] as const),
+    );
   return new Map([['provider', labels.providerExplanation], ...explanations]);
+}
+
+/** What the cluster and the provider have of one thing. */
+function explainPair(pair: Pair, labels: CloudTexts): string {
+  return pair.map((item) => labels.states[item.state](item.name, ...item.facts)[0]).join(' ');
+}
+
+function getMarkKey(type: CloudResourceType, [{ id, name }, { facts }]: Pair): string {
+  return {
+    machines: `kubelet/${name}`,
+    routes: `route/${name}`,
+    loadBalancers: id,
+    volumes: `disk/${facts[1] || 'loose'}`,
+  }[type];
 }

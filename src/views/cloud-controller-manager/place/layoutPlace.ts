@@ -39,11 +39,14 @@ import { createLinkMark } from '../../../viz/kit/link';
 import { createNodeMark } from '../../../viz/kit/node';
 import { createTagMark, measureTag } from '../../../viz/kit/tag';
 import { type Mark, markText } from '../../../viz/marks';
+import { keepHighest } from '../../../viz/omissions';
 import { measureText } from '../../../viz/text';
 import { layoutController } from '../../controller-manager/objects/layoutController';
 import { listUserPods } from '../../controller-manager/objects/objectRows';
 import { layoutPods } from '../../map/layoutPods';
 import { getFrameInsets, isWide } from '../../map/opened/frameInsets';
+import { chooseFitting } from './chooseFitting';
+import { type Disk, describeAttachedDisks, layoutLooseDisks } from './layoutDisks';
 import { placeTexts } from './placeTexts';
 
 export interface PlaceInput {
@@ -62,6 +65,7 @@ export interface PlaceInput {
 export interface PlaceLesson {
   /** The kinds of resources to draw. */
   readonly show: ReadonlySet<string>;
+  readonly disks: readonly Disk[];
   /** A fault or limit of the account, in place of the outage's switch. */
   readonly notice: readonly string[];
   /** What the cluster knows of a machine, from the longest wording to the shortest. */
@@ -79,6 +83,10 @@ const BUTTON_HEIGHT = 28;
 const BALANCER_HEIGHT = 22;
 const MIN_MACHINE_PITCH = 56;
 const MIN_BALANCER_WIDTH = 80;
+const MIN_DISK_WIDTH = 104;
+const MAX_BOX_WIDTH = 230;
+/** In a lower place, the disks that are on no machine share the load balancers' row. */
+const MIN_HEIGHT_FOR_DISK_ROW = 200;
 /** A user's request is stretched to this time, so that it can be seen. */
 const TRAVEL_MICROS = 900_000;
 
@@ -101,8 +109,22 @@ export function layoutPlace(input: PlaceInput): Mark[] {
   return [...layoutProvider(input, provider, place), ...cards];
 }
 
-function chooseFitting(texts: readonly string[], width: number, style = ''): string {
-  return texts.find((text) => measureText(text, 12, style) <= width) ?? texts.at(-1) ?? '';
+function listDisks({ lesson, lang }: ProviderInput, { volumes }: ProviderView): readonly Disk[] {
+  if (lesson) return lesson.disks;
+  const { diskName, looseDisk } = placeTexts[lang];
+  return volumes.map(({ attachedTo }) => ({
+    attachedTo,
+    claim: '',
+    isMissing: false,
+    label: attachedTo ? diskName : looseDisk,
+  }));
+}
+
+/** Centers `count` boxes in a row. */
+function placeBoxes(row: Area, count: number): Area[] {
+  const width = Math.min(row.width, count * MAX_BOX_WIDTH);
+  const middle = { ...row, x: row.x + (row.width - width) / 2, width };
+  return Array.from({ length: count }, (_, i) => getColumn(middle, i, count, 6));
 }
 
 export function layoutProvider(input: ProviderInput, provider: ProviderView, place: Area): Mark[] {
@@ -115,7 +137,18 @@ export function layoutProvider(input: ProviderInput, provider: ProviderView, pla
   const buttons = area(inner.x, inner.y + inner.height - buttonHeight, inner.width, buttonHeight);
   const routeHeight = has('routes') ? (isLow ? 20 : 32) : 2;
   const balancersY = place.y + (isLow ? 3 : lesson ? 30 : 40);
-  const free = buttons.y - routeHeight - balancersY - BALANCER_HEIGHT;
+  const loose = listDisks(input, provider).filter(({ attachedTo }) => attachedTo === '');
+  const hasDiskRow =
+    lesson !== undefined &&
+    has('loadBalancers') &&
+    loose.length > 1 &&
+    place.height >= MIN_HEIGHT_FOR_DISK_ROW;
+  const diskRow = area(inner.x, buttons.y - BALANCER_HEIGHT - 2, inner.width, BALANCER_HEIGHT);
+  const diskCount = hasDiskRow
+    ? Math.min(loose.length, Math.floor(inner.width / MIN_DISK_WIDTH))
+    : 0;
+  const free =
+    (hasDiskRow ? diskRow.y - 4 : buttons.y) - routeHeight - balancersY - BALANCER_HEIGHT;
   const hasTopRow = has('loadBalancers') || has('volumes');
   const laneHeight = hasTopRow
     ? clamp(free - 70, 8, 70)
@@ -170,7 +203,15 @@ export function layoutProvider(input: ProviderInput, provider: ProviderView, pla
     ...(input.isBare
       ? []
       : [outageLabel, createSwitchHandle(outage, provider.terms.outage, switchAt)]),
-    ...layoutBalancers(input, provider, balancers, machines, !isLow && !lesson),
+    ...layoutBalancers(
+      input,
+      provider,
+      balancers,
+      machines,
+      hasDiskRow ? [] : loose,
+      !isLow && !lesson,
+    ),
+    ...layoutLooseDisks(loose, placeBoxes(diskRow, diskCount), input.lang),
     ...(has('routes') ? layoutRoutes(input, provider, machines, routeHeight) : []),
     ...machines.flatMap(({ machine, box }) => layoutMachine(input, provider, machine, box)),
     ...(input.isBare ? [] : layoutButtons(input, buttons)),
@@ -179,10 +220,8 @@ export function layoutProvider(input: ProviderInput, provider: ProviderView, pla
 
 /** If not all fit, those that do not run are kept. A deleted machine leaves a gap. */
 function chooseMachines(machines: readonly CloudMachine[], width: number): CloudMachine[] {
-  const kept = machines
-    .toSorted((a, b) => Number(a.state === 'running') - Number(b.state === 'running'))
-    .slice(0, Math.floor((width + 5) / MIN_MACHINE_PITCH));
-  return machines.filter((machine) => kept.includes(machine));
+  const capacity = Math.floor((width + 5) / MIN_MACHINE_PITCH);
+  return keepHighest(machines, capacity, ({ state }) => Number(state !== 'running'));
 }
 
 function layoutNotice({ notice }: PlaceLesson, place: Area, titleWidth: number): Mark[] {
@@ -200,27 +239,29 @@ function layoutBalancers(
   provider: ProviderView,
   row: Area,
   machines: Machines,
+  disks: readonly Disk[],
   showsUsers: boolean,
 ): Mark[] {
   const { objects, lang, lesson } = input;
   const texts = placeTexts[lang];
   const traffic = [...objects.values()].find((view) => view.kind === 'traffic');
-  const services = [...objects.values()]
+  const all = [...objects.values()]
     .filter((view) => view.kind === 'listed')
     .filter(
       ({ type, gist }) =>
         type === 'Service' && ['LoadBalancer', '<pending>', 'Terminating'].includes(gist),
     )
-    .filter(() => lesson?.show.has('loadBalancers') ?? true)
-    .slice(-Math.floor(row.width / MIN_BALANCER_WIDTH));
-  const showsDisks = lesson?.show.has('volumes') ?? true;
-  const loose = Number(showsDisks && provider.volumes.some(({ attachedTo }) => attachedTo === ''));
-  const count = services.length + loose;
-  const width = Math.min(row.width, count * 230);
-  const getBox = (i: number) =>
-    getColumn({ ...row, x: row.x + (row.width - width) / 2, width }, i, count, 6);
+    .filter(() => lesson?.show.has('loadBalancers') ?? true);
+  // A lesson counts the Services that it leaves out, so it can spare a whole place for the disks.
+  const capacity =
+    Math.floor(row.width / MIN_BALANCER_WIDTH) - (lesson && disks.length > 0 ? 1 : 0);
+  const services = keepHighest(all, Math.max(1, capacity), (service) =>
+    service.gist === 'LoadBalancer' ? all.indexOf(service) : all.length,
+  );
+  const diskCapacity = Math.max(1, Math.floor(row.width / MIN_DISK_WIDTH) - services.length);
+  const boxes = placeBoxes(row, services.length + Math.min(disks.length, diskCapacity));
   const marks = services.flatMap(({ id, name, namespace, gist }, i) => {
-    const box = getBox(i);
+    const box = boxes[i] ?? row;
     const key = `${namespace}/${name}`;
     const balancer = provider.loadBalancers.find(({ service }) => service === key);
     const usual = balancer ? texts.balancer(name, balancer.ip) : texts.pending(name);
@@ -277,16 +318,7 @@ function layoutBalancers(
       mark,
     ];
   });
-  if (loose === 0) return marks;
-  const box = getBox(services.length);
-  const text = chooseFitting([texts.looseDisk, texts.disk], box.width - 14);
-  return [
-    ...marks,
-    createBoxMark(
-      { id: 'disk/loose', label: texts.looseDisk, text, variant: 'plain', tone: 'ink' },
-      box,
-    ),
-  ];
+  return [...marks, ...layoutLooseDisks(disks, boxes.slice(services.length), lang)];
 }
 
 /** A line under the machines stands for the provider's network. A route joins a machine to it. */
@@ -327,11 +359,12 @@ function layoutRoutes(
 }
 
 function layoutMachine(
-  { objects, lang, lesson }: ProviderInput,
-  { volumes }: ProviderView,
+  input: ProviderInput,
+  provider: ProviderView,
   { name, state }: CloudMachine,
   box: Area,
 ): Mark[] {
+  const { objects, lang, lesson } = input;
   const texts = placeTexts[lang];
   const item = {
     id: `kubelet/${name}`,
@@ -375,22 +408,17 @@ function layoutMachine(
     state === 'running'
       ? all.flatMap(({ id, node }) => (node === name && items.get(id)) || [])
       : [];
-  const disk = { id: `disk/${name}`, text: texts.disk, label: texts.diskName, isSolid: true };
-  const hasDisk =
-    (lesson?.show.has('volumes') ?? true) && volumes.some(({ attachedTo }) => attachedTo === name);
-  const diskHeight = hasDisk ? measureTag(disk).height + 2 : 0;
-  const podsHeight = box.height - podsTop - 4 - diskHeight;
+  const disks = describeAttachedDisks(listDisks(input, provider), name, box.width - 6, lang);
+  const tag =
+    disks &&
+    createTagMark(disks, { x: box.x + 4, y: box.y + box.height - measureTag(disks).height - 3 });
+  const inside = area(box.x + 4, box.y + podsTop, box.width - 8, box.height - podsTop - 7);
+  const podsArea = tag ? leaveRoomForTag(inside, tag) : inside;
   const action = { do: 'machine', target: name, to: 'delete' };
   return [
     { ...shape, texts: [title, ...status] },
-    ...(podsHeight >= 8
-      ? layoutPods(pods, area(box.x + 4, box.y + podsTop, box.width - 8, podsHeight - 3), {
-          prefersNames: box.width >= 76,
-        })
-      : []),
-    ...(hasDisk
-      ? [createTagMark(disk, { x: box.x + 4, y: box.y + box.height - diskHeight - 1 })]
-      : []),
+    ...(podsArea.height >= 5 ? layoutPods(pods, podsArea, { prefersNames: box.width >= 76 }) : []),
+    ...(tag ? [tag] : []),
     ...(canDelete
       ? [
           createRoundHandle(
@@ -401,6 +429,18 @@ function layoutMachine(
         ]
       : []),
   ];
+}
+
+/** The pods stand above the disks' tag, or beside it in a low machine. */
+function leaveRoomForTag(inside: Area, tag: Area): Area {
+  const above = { ...inside, height: inside.height - tag.height - 2 };
+  if (above.height >= 8) return above;
+  return area(
+    tag.x + tag.width + 3,
+    tag.y,
+    Math.max(0, inside.width - tag.width - 3),
+    tag.height - 4,
+  );
 }
 
 function layoutButtons({ objects, lang }: PlaceInput, row: Area): Mark[] {
