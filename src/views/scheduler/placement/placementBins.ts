@@ -11,6 +11,7 @@ import { createLabelMark } from '../../../viz/kit/label';
 import { createArrowMark } from '../../../viz/kit/link';
 import { measureTag, type TagItem } from '../../../viz/kit/tag';
 import { type Mark, markText } from '../../../viz/marks';
+import { keepHighest } from '../../../viz/omissions';
 import { truncateEnd } from '../../../viz/text';
 import { layoutNodeColumns, type NodeColumn } from '../columns/layoutNodeColumns';
 import { createPodBlockMark, DELETE_SPACE, type PodBlock } from '../columns/podBlock';
@@ -172,8 +173,7 @@ function layoutQueue(ctx: PlacementContext, band: Area): { marks: Mark[]; port: 
   const capacity = Math.max(1, Math.floor(room / SLOT_WIDTH.min));
   // The pods that have left make room first.
   const rank = (item: PlacementPod) => Number(item === ctx.subject) + Number(isUnscheduled(item));
-  const kept = all.toSorted((a, b) => rank(b) - rank(a)).slice(0, capacity);
-  const pods = all.filter((item) => kept.includes(item));
+  const pods = keepHighest(all, capacity, rank);
   const pitch = Math.min(ctx.isNarrow ? SLOT_WIDTH.underRule : SLOT_WIDTH.max, room / pods.length);
   const start = band.x + padding + getLeaning(ctx) * (room - pitch * pods.length);
   const slots = pods.map((_, i) =>

@@ -3,7 +3,7 @@
 import { ZONE_LABEL } from '../../../sim/kubelet/types';
 import { podToleratesTaint } from '../../../sim/scheduler/framework/taints';
 import type { PlacementNode, PlacementPod } from '../../../sim/scheduler/placementView';
-import { type Area, area } from '../../../viz/geometry';
+import { type Area, area, clamp } from '../../../viz/geometry';
 import { createFrameMark } from '../../../viz/kit/component';
 import { getWorkloadTone } from '../../../viz/kit/describePods';
 import { createLabelMark } from '../../../viz/kit/label';
@@ -40,6 +40,7 @@ interface Domain extends Area {
 }
 
 const ZONE_HEADER_HEIGHT = 28;
+const CELL_SIZES = [16, 12, 8];
 const COUNT_HEIGHT = 22;
 
 export function layoutColumns(ctx: PlacementContext, space: Area): Mark[] {
@@ -67,12 +68,15 @@ export function layoutColumns(ctx: PlacementContext, space: Area): Mark[] {
   const waiting = Array.from({ length: count }, (_, i) => i).filter(
     (i) => !podAreas.has(pods[i]?.id ?? ''),
   );
-  const columns = isNarrow ? Math.max(4, waiting.length) : waiting.length > 7 ? 2 : 1;
+  const rows = isNarrow ? 1 : Math.max(1, Math.floor((lobby.height - 71) / 29));
+  const least = isNarrow ? 4 : waiting.length > 7 ? 2 : 1;
+  const columns = clamp(Math.ceil(waiting.length / rows), least, Math.floor(lobby.width / 16));
   const pitch = Math.min(112, (lobby.width + 2) / columns);
   const podMarks = Array.from({ length: count }, (_, i) => {
     const placed = pods[i];
     // The first pod to leave is last in line, so that no other has to move up.
     const place = waiting.length - 1 - waiting.indexOf(i);
+    if (waiting.includes(i) && place >= rows * columns) return [];
     const y = lobby.y + (isNarrow ? 50 : 76) + Math.floor(place / columns) * 29;
     const slot =
       podAreas.get(placed?.id ?? '') ?? area(lobby.x + (place % columns) * pitch, y, pitch - 2, 24);
@@ -87,7 +91,7 @@ export function layoutColumns(ctx: PlacementContext, space: Area): Mark[] {
     ...domains.flatMap((domain) => (spread ? layoutCount(ctx, domain, spread) : [])),
     ...rules,
     ...layoutTraffic(ctx, podAreas, field),
-    ...podMarks,
+    ...podMarks.flat(),
     ...layoutFirstRejection(ctx, domains),
   ];
 }
@@ -180,7 +184,20 @@ function stackPods(
     const pitch = available >= 51 && box.width >= 128 ? 51 : Math.min(29, available + 8);
     const height = pitch > 29 ? 46 : Math.min(24, pitch - 2);
     const left = inset + (buildNodeItem(ctx, box.node).isClosed ? 8 : 0);
+    // A stack that would reach the node's name becomes rows of cells.
+    const isTall = depth * pitch > box.height - 26;
+    const room = { width: box.width - left - inset, height: box.height - 34 };
+    const cell =
+      CELL_SIZES.find(
+        (it) => Math.floor(room.width / it) * Math.floor(room.height / it) >= depth,
+      ) ?? 4;
+    const columns = Math.max(1, Math.floor(room.width / cell));
     for (const [i, { id }] of stack.entries()) {
+      if (isTall) {
+        const top = box.y + box.height - 6 - (Math.floor(i / columns) + 1) * cell;
+        areas.set(id, area(box.x + left + (i % columns) * cell, top, cell, cell));
+        continue;
+      }
       const y = box.y + box.height - 6 - height - i * pitch;
       areas.set(id, area(box.x + left, y, box.width - left - inset, height));
     }

@@ -6,9 +6,11 @@ import type { Lang } from '../../../i18n/text';
 import { withoutCordonTaint } from '../../../sim/scheduler/distinctRefusals';
 import type { PlacementNode } from '../../../sim/scheduler/placementView';
 import type { NodeReview, PluginRefusal } from '../../../sim/scheduler/types';
+import { addTexts } from '../../../viz/arrange';
 import type { Area } from '../../../viz/geometry';
 import { BASE_FONT_SIZE } from '../../../viz/kit/kitMark';
 import { createLabelMark } from '../../../viz/kit/label';
+import { createNoteMark } from '../../../viz/kit/note';
 import { createTagMark, measureTag, type TagItem } from '../../../viz/kit/tag';
 import type { Mark, Tone } from '../../../viz/marks';
 import { getScoreName } from '../decision/decisionTexts';
@@ -93,6 +95,7 @@ export function layoutVerdict(ctx: PlacementContext, node: PlacementNode, box: A
     isSolid: true,
     tone: icon === 'cross' ? 'fail' : isChosen(ctx, node) ? 'scheduler' : 'muted',
   };
+  if (measureTag(tag).width > box.width + 0.5) return [createTwoLineTag(tag, box)];
   const hasIcon = measureTag({ ...tag, icon }).width <= box.width;
   const note = { id: `${id} ${detail}`, layer: 'verdicts', text: detail, style: 'middle quiet' };
   const below = { x: box.x + box.width / 2, y: box.y + 29 };
@@ -100,6 +103,15 @@ export function layoutVerdict(ctx: PlacementContext, node: PlacementNode, box: A
     centerTag(hasIcon ? { ...tag, icon } : tag),
     ...(detail === '' ? [] : [createLabelMark(note, below, BASE_FONT_SIZE, box.width)]),
   ];
+}
+
+/** A result that is wider than its node takes the detail's line too. A click still gives the detail. */
+function createTwoLineTag(tag: TagItem, box: Area): Mark {
+  const paragraphs = [[tag.text, 'middle inverse strong']] as const;
+  const inside = { x: box.x + 2, y: box.y + 2, width: box.width - 4, height: 32 };
+  const words = createNoteMark({ id: tag.id, paragraphs }, inside);
+  const shape = createTagMark({ ...tag, text: '' }, box);
+  return addTexts({ ...shape, width: box.width, height: words.height + 4 }, words);
 }
 
 /** Whether the step shows that the node gets the pod. */

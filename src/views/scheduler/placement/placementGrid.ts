@@ -7,16 +7,29 @@ import { BASE_FONT_SIZE } from '../../../viz/kit/kitMark';
 import { createLabelMark } from '../../../viz/kit/label';
 import { createNodeMark, getNodeContentArea } from '../../../viz/kit/node';
 import { createPodMark, measurePod } from '../../../viz/kit/pod';
+import { createTagMark } from '../../../viz/kit/tag';
 import type { Mark } from '../../../viz/marks';
+import { keepHighest } from '../../../viz/omissions';
 import { measureText } from '../../../viz/text';
 import { isUnscheduled, listNodePods, type PlacementContext } from './placementContext';
 import { getRevealSpan, layoutFilterResultInside } from './placementFilterResults';
-import { buildNodeItem, buildPodItem, layoutVacatedSlot } from './placementItems';
+import {
+  buildNodeItem,
+  buildNodeTags,
+  buildPodItem,
+  CELL_PITCH,
+  layoutCells,
+  layoutVacatedSlot,
+} from './placementItems';
 import { layoutGroupNotes } from './placementRules';
 import { formatCpu } from './placementTexts';
 
 const GAP = 6;
 const MIN_HEIGHT_FOR_FACTS = 74;
+const TAG_PITCH = 22;
+const MIN_GROUP_WIDTH = 84;
+/** The end of a card's first line is for its power button. */
+const POWER_SPACE = 22;
 const NEW_POD_WIDTH = 132;
 
 interface NodeBox extends Area {
@@ -32,10 +45,11 @@ export function layoutGrid(ctx: PlacementContext, space: Area): Mark[] {
     : [lobby.marks.some(({ layer }) => show.has(layer)) ? sideWidth + 8 : 0, 0];
   const field = area(space.x + left, space.y + top, space.width - left, space.height - top);
   const boxes = arrangeAsGrid(ctx, field);
+  const cards = boxes.map((box, i) => layoutCard(ctx, box, getRevealSpan(i, boxes.length)));
   return [
-    ...boxes.flatMap((box, i) => layoutCard(ctx, box, getRevealSpan(i, boxes.length))),
+    ...cards.flatMap(({ marks }) => marks),
     ...lobby.marks,
-    ...boxes.flatMap((box) => layoutPodsInHeader(ctx, box, listShownPods(ctx, box.node))),
+    ...cards.flatMap(({ pods }) => pods),
   ];
 }
 
@@ -60,12 +74,22 @@ function arrangeAsGrid({ nodes }: PlacementContext, field: Area): NodeBox[] {
 function layoutCard(ctx: PlacementContext, box: NodeBox, timeSpan: readonly [number, number]) {
   const { kubelet, ...item } = buildNodeItem(ctx, box.node);
   const inside = { ...getNodeContentArea(item, box), y: box.y + 24, height: box.height - 30 };
-  const marks = [
-    createNodeMark(item, box),
-    ...layoutFilterResultInside(ctx, box.node, inside),
-    ...layoutFacts(ctx, box, inside),
-  ];
-  return marks.map((mark) => ({ ...mark, timeSpan }));
+  const isShown = ({ layer }: Mark) => ctx.show.has(layer);
+  const result = layoutFilterResultInside(ctx, box.node, inside).filter(isShown);
+  const facts = layoutFacts(ctx, box, inside).filter(isShown);
+  const top = Math.max(inside.y + 4, ...result.map(({ y, height }) => y + height + 1));
+  const bottom = facts[0]?.y ?? box.y + box.height - 2;
+  const tags = buildNodeTags(ctx, box.node)
+    .slice(0, Math.max(0, (bottom - top) / TAG_PITCH))
+    .map(({ icon, isCode, ...tag }, i) =>
+      createTagMark(tag, { x: inside.x, y: top + i * TAG_PITCH }, BASE_FONT_SIZE, inside.width),
+    );
+  const freeTop = top + tags.length * TAG_PITCH;
+  const marks = [createNodeMark(item, box), ...result, ...facts, ...tags];
+  return {
+    marks: marks.map((mark) => ({ ...mark, timeSpan })),
+    pods: layoutCardPods(ctx, box, { ...inside, y: freeTop, height: bottom - freeTop }),
+  };
 }
 
 /** A card has no room for its pods, so its last line says what the filters will look at. */
@@ -96,8 +120,9 @@ function listShownPods(ctx: PlacementContext, node: PlacementNode): PlacementPod
   );
 }
 
-function layoutPodsInHeader(ctx: PlacementContext, box: NodeBox, placed: PlacementPod[]): Mark[] {
-  const pods = placed.map((item) => buildPodItem(ctx, item));
+/** The pods stand beside the node's name, and continue in the `free` part of its card. */
+function layoutCardPods(ctx: PlacementContext, box: NodeBox, free: Area): Mark[] {
+  const pods = listShownPods(ctx, box.node).map((item) => buildPodItem(ctx, item));
   const start =
     (buildNodeItem(ctx, box.node).isClosed ? 26 : 18) + measureText(box.node.name, 13, 'strong');
   const space = box.width - start - 4;
@@ -106,15 +131,14 @@ function layoutPodsInHeader(ctx: PlacementContext, box: NodeBox, placed: Placeme
     const y = box.y + Math.min(4, (box.height - 24) / 2);
     return [createPodMark(first, { x: box.x + start, y })];
   }
-  return pods
-    .slice(0, Math.max(1, space / 15))
-    .map((pod, i) =>
-      createPodMark(
-        pod,
-        { x: box.x + Math.min(start, box.width - 18) + i * 15, y: box.y + 9 },
-        { size: 'cell', width: 14 },
-      ),
-    );
+  const header = area(
+    box.x + Math.min(start, box.width - 18),
+    box.y + 9,
+    Math.max(CELL_PITCH, space - POWER_SPACE),
+    CELL_PITCH,
+  );
+  const inHeader = layoutCells(pods, header);
+  return [...inHeader, ...layoutCells(pods.slice(inHeader.length), free)];
 }
 
 interface Lobby {
@@ -124,12 +148,15 @@ interface Lobby {
 
 /** Centers the new pods beside the nodes. */
 function layoutLobbyBeside(ctx: PlacementContext, space: Area, width: number): Lobby {
+  // The pods that have left make room first.
+  const rank = (item: PlacementPod) => Number(item === ctx.subject) + Number(isUnscheduled(item));
+  const kept = keepHighest(ctx.podGroups.flat(), Math.floor(space.height / (24 + GAP)), rank);
   const stack = (top: number): Lobby => {
     const marks: Mark[] = [];
     let y = top;
     const isLarge = ctx.podGroups.flat().length <= 3;
     for (const group of ctx.podGroups) {
-      for (const item of group) {
+      for (const item of group.filter((pod) => kept.includes(pod))) {
         const slot = area(space.x, y, NEW_POD_WIDTH, isLarge ? 46 : 24);
         if (y + slot.height > top + space.height) continue;
         marks.push(layoutSlot(ctx, item, slot));
@@ -149,7 +176,9 @@ function layoutLobbyAbove(ctx: PlacementContext, space: Area): Lobby {
   const { podGroups, subject } = ctx;
   const hasSubject = (pods: readonly PlacementPod[]) =>
     Number(pods.some((item) => item === subject));
-  const groups = podGroups.toSorted((a, b) => hasSubject(b) - hasSubject(a));
+  const groups = podGroups
+    .toSorted((a, b) => hasSubject(b) - hasSubject(a))
+    .slice(0, space.width / MIN_GROUP_WIDTH);
   const width = space.width / groups.length;
   const marks = groups.flatMap((group, i) => {
     const x = space.x + i * width;
@@ -162,15 +191,19 @@ function layoutLobbyAbove(ctx: PlacementContext, space: Area): Lobby {
       Math.min(NEW_POD_WIDTH, width - GAP),
       isAlone || ctx.show.has('priorities') ? 46 : 24,
     );
-    const cells = others
-      .slice(0, 3)
-      .map((pod, j) =>
-        createPodMark(
-          buildPodItem(ctx, pod),
-          { x: x + slot.width + 2, y: space.y + j * 15 },
-          { size: 'cell', width: 14 },
-        ),
-      );
+    const hasNotes = layoutGroupNotes(ctx, group, space, width).some(({ layer }) =>
+      ctx.show.has(layer),
+    );
+    const rest = width - slot.width - 2;
+    const cells = layoutCells(
+      others.map((pod) => buildPodItem(ctx, pod)),
+      area(
+        x + slot.width + 2,
+        space.y,
+        hasNotes ? Math.min(CELL_PITCH, rest) : rest,
+        3 * CELL_PITCH,
+      ),
+    );
     const indent = isAlone ? slot.width + (cells.length > 0 ? 22 : 10) : 14;
     const at = { x: x + indent, y: space.y + (isAlone ? 2 : slot.height + 3) };
     return [

@@ -178,6 +178,21 @@ export function layoutNodeLine(ctx: PlacementContext, width: number, fontSize: n
   ];
 }
 
+export const CELL_PITCH = 15;
+
+/** Draws as many pods as fit, each as an icon. */
+export function layoutCells(pods: readonly PodItem[], { x, y, width, height }: Area): Mark[] {
+  const count = (length: number) => Math.max(0, Math.floor(length / CELL_PITCH));
+  const columns = count(width);
+  return pods.slice(0, columns * count(height)).map((pod, i) => {
+    const at = { x: x + (i % columns) * CELL_PITCH, y: y + Math.floor(i / columns) * CELL_PITCH };
+    return createPodMark(pod, at, { size: 'cell', width: CELL_PITCH - 1 });
+  });
+}
+
+/** A narrower capsule has no room for a name. */
+export const MIN_CAPSULE_WIDTH = 62;
+
 /** The dotted outline of a new pod that has left for its node. */
 export function layoutVacatedSlot(ctx: PlacementContext, item: PlacementPod, slot: Area): Mark {
   const pod = buildPodItem(ctx, item);

@@ -3,6 +3,7 @@
 import { type Area, area } from '../../../viz/geometry';
 import { createLabelMark } from '../../../viz/kit/label';
 import { highlightMarks, type Mark } from '../../../viz/marks';
+import { layoutWithOmissions, type PartialLayout } from '../../../viz/omissions';
 import { fitsBins, layoutBins } from './placementBins';
 import { layoutColumns } from './placementColumns';
 import {
@@ -15,6 +16,7 @@ import { layoutGrid } from './placementGrid';
 import { layoutHandles } from './placementHandles';
 import { describeElapsedTime } from './placementItems';
 import { layoutMemory } from './placementMemory';
+import { findOmissions } from './placementOmissions';
 import { layoutSchedulers } from './placementSchedulers';
 import { layoutUsage } from './placementUsage';
 
@@ -24,8 +26,12 @@ export function layoutPlacement(input: PlacementInput): readonly Mark[] {
   const inside = area(bounds.x + 1, bounds.y + 6, bounds.width - 2, bounds.height - 8);
   const arrange = chooseArrangement(ctx, inside);
   const footer = layoutFooter(ctx, inside);
+  const layout = (space: Area): PartialLayout => {
+    const marks = arrange(ctx, space);
+    return { marks, omissions: findOmissions(ctx, marks) };
+  };
   const marks = [
-    ...arrange(ctx, { ...inside, height: inside.height - footer.height }),
+    ...layoutWithOmissions(layout, { ...inside, height: inside.height - footer.height }, ctx.lang),
     ...footer.marks,
     ...(arrange === layoutBins ? [] : layoutElapsedTime(ctx, inside)),
   ].filter(({ layer }) => layer === '' || show.has(layer));

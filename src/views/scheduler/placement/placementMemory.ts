@@ -12,6 +12,7 @@ import { createBarParts, createNodeMark } from '../../../viz/kit/node';
 import { buildRect } from '../../../viz/kit/paths';
 import { createPodMark } from '../../../viz/kit/pod';
 import type { Mark } from '../../../viz/marks';
+import { keepHighest } from '../../../viz/omissions';
 import {
   compareByAge,
   hasTerminated,
@@ -35,6 +36,7 @@ const ROW = {
 const LAYER = 'memory';
 
 const MEBIBYTE = 2 ** 20;
+const MIN_ROW_HEIGHT = { narrow: 34, wide: 25 };
 const MAX_ROW_HEIGHT = { narrow: 46, wide: 36 };
 const GAP = { belowTotals: 6, belowRows: 4, afterPod: 6, beforeBar: 8 };
 /** The height of the title above each of the two total bars. */
@@ -59,10 +61,15 @@ export function layoutMemory(ctx: PlacementContext, space: Area): Mark[] {
   const omitted = podsOnNode
     .filter(hasTerminated)
     .slice(0, Math.max(0, podsOnNode.length - ROW.maxCount));
-  const pods = podsOnNode.filter((item) => !omitted.includes(item));
   const rowsTop = HEADER_HEIGHT + 2 * TOTAL.height + GAP.belowTotals;
-  const rowCount = Math.max(ROW.maxCount, pods.length);
   const freeHeight = space.height - rowsTop - PADDING;
+  const capacity = Math.floor(freeHeight / MIN_ROW_HEIGHT[ctx.isNarrow ? 'narrow' : 'wide']) - 1;
+  const pods = keepHighest(
+    podsOnNode.filter((item) => !omitted.includes(item)),
+    Math.max(ROW.maxCount, capacity),
+    (item) => getUsedBytes(node, item),
+  );
+  const rowCount = Math.max(ROW.maxCount, pods.length);
   const rowHeight = Math.min(
     ctx.isNarrow ? MAX_ROW_HEIGHT.narrow : MAX_ROW_HEIGHT.wide,
     freeHeight / (rowCount + 1),

@@ -1,14 +1,21 @@
 /** The arrangement for several schedulers: pods above the scheduler that they name, nodes below. */
 
 import type { PlacementPod } from '../../../sim/scheduler/placementView';
-import { type Area, area } from '../../../viz/geometry';
+import { type Area, area, clamp } from '../../../viz/geometry';
 import { createComponentMark, createStageMark } from '../../../viz/kit/component';
 import { createArrowMark } from '../../../viz/kit/link';
 import { createNodeMark, getNodeContentArea } from '../../../viz/kit/node';
 import { createPodMark, measurePod } from '../../../viz/kit/pod';
 import type { Mark } from '../../../viz/marks';
 import { isUnscheduled, listNodePods, type PlacementContext } from './placementContext';
-import { buildNodeItem, buildPodItem, buildRequestBar, layoutNote } from './placementItems';
+import {
+  buildNodeItem,
+  buildPodItem,
+  buildRequestBar,
+  layoutCells,
+  layoutNote,
+  MIN_CAPSULE_WIDTH,
+} from './placementItems';
 
 /** The last column is for names that match no scheduler. */
 export function layoutSchedulers(ctx: PlacementContext, space: Area): Mark[] {
@@ -86,6 +93,11 @@ export function layoutSchedulers(ctx: PlacementContext, space: Area): Mark[] {
       }),
     );
     const placed = listNodePods(ctx, node);
+    if ((inside.width + 4) / placed.length - 4 < MIN_CAPSULE_WIDTH || inside.height < 16) {
+      const items = placed.map((entry) => buildPodItem(ctx, entry));
+      podMarks.push(...layoutCells(items, { ...inside, height: box.y + box.height - inside.y }));
+      continue;
+    }
     const needed = placed.reduce(
       (sum, entry) => sum + measurePod(buildPodItem(ctx, entry), { size }).width + 4,
       -4,
@@ -114,9 +126,12 @@ export function layoutSchedulers(ctx: PlacementContext, space: Area): Mark[] {
   for (const item of waiting) {
     const { schedulerName: name = '' } = item.pod.spec;
     const { x, width } = getCard(name);
+    // The first pod of a column stands for the others, which are cells beside it.
+    const [first, ...others] = waiting.filter(({ pod }) => getCard(pod.spec.schedulerName).x === x);
+    if (item !== first) continue;
     const pod = createPodMark(
       buildPodItem(ctx, item),
-      { x, y: space.y + (isNarrow ? 42 : 0) },
+      { x, y: isNarrow ? clamp(getCard(name).y - 58, space.y, space.y + 42) : space.y },
       { size, width: Math.min(132, width) },
     );
     const field = {
@@ -131,6 +146,10 @@ export function layoutSchedulers(ctx: PlacementContext, space: Area): Mark[] {
     podMarks.push(
       layoutNote({ ...field, tone: 'scheduler' }, { x, y: pod.y + pod.height + 4 }, width),
       pod,
+      ...layoutCells(
+        others.map((other) => buildPodItem(ctx, other)),
+        area(x + pod.width + 4, pod.y + 4, width - pod.width - 4, pod.height - 4),
+      ),
     );
     if (names.includes(name)) continue;
     if (!marks.some(({ key }) => key === `desk-${name}`)) marks.push(createScheduler(name));

@@ -11,7 +11,14 @@ import { buildRect } from '../../../viz/kit/paths';
 import { createPodMark, measurePod } from '../../../viz/kit/pod';
 import type { Mark, MarkPart } from '../../../viz/marks';
 import { isUnscheduled, listNodePods, type PlacementContext } from './placementContext';
-import { buildNodeItem, buildPodItem, describeNode, layoutNote } from './placementItems';
+import {
+  buildNodeItem,
+  buildPodItem,
+  describeNode,
+  layoutCells,
+  layoutNote,
+  MIN_CAPSULE_WIDTH,
+} from './placementItems';
 import { formatCpu } from './placementTexts';
 
 const PADDING = 10;
@@ -83,6 +90,12 @@ export function layoutUsage(ctx: PlacementContext, space: Area): Mark[] {
   const widths = pods.map(({ item }) =>
     Math.min(measurePod(item, { size }).width, usedBar.width / pods.length - 4),
   );
+  const podsY = requestBar.y + barHeight + 8;
+  const isCrowded = usedBar.width / pods.length - 4 < MIN_CAPSULE_WIDTH;
+  if (isCrowded) {
+    const items = pods.map(({ item }) => ({ ...item, layer: 'pods' }));
+    marks.push(...layoutCells(items, { ...usedBar, y: podsY, height: box.y + box.height - podsY }));
+  }
   let nextX = requestBar.x;
   for (const [i, { item, name, request, used }] of pods.entries()) {
     const start = requestBar.x + sum('request', i) * unit;
@@ -102,12 +115,11 @@ export function layoutUsage(ctx: PlacementContext, space: Area): Mark[] {
         { ...at, width: used * unit },
         { body: { radius: 0, fill: 'tone' } },
       ),
-      createPodMark(
-        { ...item, layer: 'pods' },
-        { x, y: requestBar.y + barHeight + 8 },
-        { size, width: widths[i] ?? 0 },
-      ),
     );
+    if (!isCrowded)
+      marks.push(
+        createPodMark({ ...item, layer: 'pods' }, { x, y: podsY }, { size, width: widths[i] ?? 0 }),
+      );
   }
   const limited = listNodePods(ctx, node).findLast((item) => getCpuLimit(item) > 0);
   if (limited !== undefined && pending.length < 2) {
@@ -116,10 +128,12 @@ export function layoutUsage(ctx: PlacementContext, space: Area): Mark[] {
     const item = { id: 'limit', layer: 'pods', text, label: labels.usageHints.limit };
     marks.push(createLabelMark(item, { x: box.x, y: box.y - 14 }, 12, space.width));
   }
-  for (const [i, item] of pending.slice(0, 2).entries()) {
+  const shown = pending.slice(0, 2);
+  const tooLarge = shown.find(({ requests }) => sum('request') + (requests.cpu ?? 0) > total);
+  for (const [i, item] of shown.entries()) {
     marks.push(...layoutNewPod(ctx, item, node, { ...space, y: space.y + i * 52 }));
     const request = item.requests.cpu ?? 0;
-    if (sum('request') + request <= total) continue;
+    if (item !== tooLarge) continue;
     const x = requestBar.x + sum('request') * unit;
     const width = Math.min(request * unit, space.x + space.width - x);
     const { workload } = buildPodItem(ctx, item);

@@ -1,0 +1,42 @@
+/** Compares what a step's layers ask for with what an arrangement has drawn. */
+
+import type { PlacementPod } from '../../../sim/scheduler/placementView';
+import type { Mark } from '../../../viz/marks';
+import type { Omissions } from '../../../viz/omissions';
+import { hasTerminated, isUnscheduled, type PlacementContext } from './placementContext';
+import { buildNodeItem, buildNodeTags, buildPodItem } from './placementItems';
+
+export function findOmissions(ctx: PlacementContext, marks: readonly Mark[]): Omissions {
+  const { show, nodes, review, subject } = ctx;
+  const drawn = new Set(marks.flatMap(({ key, target }) => [key, target?.entity ?? key]));
+  const lacks = (layer: string) => show.has(layer) && !marks.some((mark) => mark.layer === layer);
+  const pods = ctx.pods.filter((item) => {
+    const { id, entity = id } = buildPodItem(ctx, item);
+    return !hasTerminated(item) && !drawn.has(id) && !drawn.has(entity);
+  });
+  const getName = ({ pod }: PlacementPod) => pod.metadata.name;
+  // A node that is off shows only that.
+  const running = nodes.filter(
+    (node) => drawn.has(node.id) && !buildNodeItem(ctx, node).isNotReady,
+  );
+  const listTags = (...layers: string[]) =>
+    running.flatMap((node) =>
+      buildNodeTags(ctx, node)
+        .filter(({ id, layer = '' }) => layers.includes(layer) && !drawn.has(id))
+        .map(({ text }) => `${node.name} ${text}`),
+    );
+  const reviewed = review?.nodes ?? [];
+  const lacksVerdicts = subject && isUnscheduled(subject) && !show.has('rope') && lacks('verdicts');
+  const lacksScores = show.has('rope') && ['room', 'sums'].some(lacks);
+  return {
+    nodes: show.has('nodes')
+      ? nodes.filter(({ id }) => !drawn.has(id)).map(({ name }) => name)
+      : [],
+    pods: show.has('pods') ? pods.filter((item) => !isUnscheduled(item)).map(getName) : [],
+    waiting: show.has('waiting') ? pods.filter(isUnscheduled).map(getName) : [],
+    labels: listTags('labels'),
+    taints: listTags('taints', 'soft'),
+    verdicts: lacksVerdicts ? reviewed.map(({ name }) => name) : [],
+    scores: lacksScores ? reviewed.filter(({ score }) => score).map(({ name }) => name) : [],
+  };
+}
