@@ -111,7 +111,6 @@ export function buildGateView(moment: QueryContext): GateView | null {
 function listAccounts(server: ApiServerState): GateView['accounts'] {
   return listCachedObjects<Pod>(server, 'pods')
     .filter(({ metadata }) => metadata.namespace !== 'kube-system')
-    .slice(0, 2)
     .map(({ metadata, spec }) => ({
       pod: metadata.name,
       account: spec.serviceAccountName ?? '',

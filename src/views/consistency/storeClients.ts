@@ -1,7 +1,7 @@
 /** A store's clients, each with its wire and its latest result. */
 
 import type { ReaderView } from '../../sim/consistency/laneView';
-import { area, type Point } from '../../viz/geometry';
+import { type Area, area, type Point } from '../../viz/geometry';
 import { createClientMark } from '../../viz/kit/component';
 import { createLabelMark } from '../../viz/kit/label';
 import { createLinkMark } from '../../viz/kit/link';
@@ -39,7 +39,7 @@ export function layoutClient(
     bounds.width / 3,
     measureText(`$ ${name}`, fontSize, 'mono') + 1.5 * fontSize,
   );
-  const isLeft = node === nodes[0] || node.x < bounds.x + bounds.width / 2;
+  const isLeft = isClientLeft(reader, nodes, bounds);
   const inward = isLeft ? 1 : -1;
   const port = { x: node.x - inward * r, y: node.y };
   const wireX = node.x - inward * Math.min(3.8 * fontSize, 0.62 * store.geometry.slotWidth);
@@ -107,4 +107,12 @@ export function layoutClient(
       bounds.width / 2,
     ),
   ]);
+}
+
+export function isClientLeft(
+  reader: ReaderView,
+  nodes: StoreContext['geometry']['nodes'],
+  { x, width }: Area,
+): boolean {
+  return nodes.some((node, i) => node.name === reader.node && (i === 0 || node.x < x + width / 2));
 }

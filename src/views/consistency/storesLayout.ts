@@ -1,7 +1,7 @@
 /** The picture of the consistency cluster's stores: as rows, or else as ovals side by side. */
 
 import type { FigureProps } from '../../hooks/viewProps';
-import type { LaneView } from '../../sim/consistency/laneView';
+import type { LaneView, ReaderView } from '../../sim/consistency/laneView';
 import { area, type Point } from '../../viz/geometry';
 import { createLabelMark } from '../../viz/kit/label';
 import { createTagMark, measureTag } from '../../viz/kit/tag';
@@ -12,7 +12,7 @@ import { getCapLabel } from './figureCaptions';
 import { layoutLatencies, layoutMessages } from './figureMessages';
 import { readConsistencyObjects } from './laneSummary';
 import { layoutSites, type SiteGestures } from './sitesLayout';
-import { layoutClient } from './storeClients';
+import { isClientLeft, layoutClient } from './storeClients';
 import { groupNodes, placeNodes, placeStores } from './storeGeometry';
 import { layoutCutHandle, layoutPowerHandles } from './storeHandles';
 import {
@@ -53,24 +53,55 @@ export function layoutStores(input: FigureInput & SiteGestures & Pick<FigureProp
   // Distances need a plane, and each node's clock more width than a narrow row has.
   const needsOvals =
     input.show.has('places') || (input.show.has('clocks') && rows?.form === 'narrow');
-  const isOval = rows === null || (needsOvals && ovals.scale === 1);
+  // At the end of a wide row, an inner node's client would seem to belong to the outer node.
+  const hasInnerClient = lanes.some((lane) => listClients(input, lane).inner.length > 0);
+  const isOval =
+    rows === null ||
+    (needsOvals && ovals.scale === 1) ||
+    (hasInnerClient && rows.form !== 'narrow');
   const { cells, fontSize, scale } = isOval ? ovals : { ...rows, scale: 1 };
   const marks = lanes.flatMap((lane, i) => {
     const bounds = cells[i] ?? input.bounds;
     const show = new Set([...input.show, 'headings']);
     if (!isOval || !show.has('values') || bounds.height > 19 * fontSize || show.has('clocks'))
       show.add('remarks');
-    const nodes = groupNodes(lane).flat();
-    const readers = [...new Set([nodes[0], nodes.at(-1)])].flatMap((node) => {
-      const reader = objects.get(`${lane.id}/c${node?.name.slice(1)}`);
-      // Lessons about distance follow the reader that is far from the leader.
-      const isNear = show.has('places') && node?.leads;
-      return reader?.kind === 'reader' && (reader.writes || !isNear) ? reader : [];
-    });
-    const store = { ...input, lane, readers, fontSize, bounds, show };
-    return layoutStore(store, isOval ? undefined : rows.form).marks;
+    const store = { ...input, lane, readers: [], fontSize, bounds, show };
+    const row = isOval ? undefined : rows.form;
+    return layoutStore({ ...store, readers: chooseClients(store, row) }, row).marks;
   });
   return { marks, scale };
+}
+
+/** `outer` are the first and last nodes' clients. `inner` can fill a layer that those leave empty. */
+function listClients({ show, instant }: FigureInput, lane: LaneView) {
+  const nodes = groupNodes(lane).flat();
+  const all = nodes.flatMap((node) => {
+    const reader = instant.objects.get(`${lane.id}/c${node.name.slice(1)}`);
+    // Lessons about distance follow the reader that is far from the leader.
+    const isNear = show.has('places') && node.leads;
+    return reader?.kind === 'reader' && (reader.writes || !isNear) ? reader : [];
+  });
+  const outer = all.filter(({ node }) => node === nodes[0]?.name || node === nodes.at(-1)?.name);
+  const inner = all.filter(
+    (client) => isAskedFor(client, show) && !outer.some(({ writes }) => writes === client.writes),
+  );
+  return { outer, inner };
+}
+
+function isAskedFor({ writes }: ReaderView, show: ReadonlySet<string>): boolean {
+  return show.has(writes ? 'writers' : 'readers');
+}
+
+/** A store has room for one client in each half. */
+function chooseClients(input: StoreInput, row: RowForm | undefined): ReaderView[] {
+  const { outer, inner } = listClients(input, input.lane);
+  if (inner.length === 0) return outer;
+  const { geometry } = row ? placeNodesInRow(input, row) : placeOval(input);
+  const isLeft = (client: ReaderView) => isClientLeft(client, geometry.nodes, input.bounds);
+  const shown = outer.filter((client) => isAskedFor(client, input.show));
+  // A layer's only client comes before another layer's second.
+  const ranked = [...shown.slice(0, 1), ...inner, ...shown.slice(1)];
+  return [true, false].flatMap((side) => ranked.find((client) => isLeft(client) === side) ?? []);
 }
 
 function fitOvals(

@@ -4,11 +4,13 @@ import { CaptionContext } from '../../hooks/captionContext';
 import type { FigureProps, NumbersTableBuilder } from '../../hooks/viewProps';
 import { Drawing } from '../../viz/Drawing';
 import { drawMarks } from '../../viz/drawMarks';
+import { getMinLabelSize } from '../../viz/labelSize';
 import { highlightMarks } from '../../viz/marks';
+import { layoutWithOmissions } from '../../viz/omissions';
 import { getAppearanceLabel, getMemberAppearance, getRingAriaLabel } from './memberDescription';
 import { raftTexts } from './raftTexts';
 import { readRaftWorld } from './raftWorld';
-import { layoutRing } from './ring/layoutRing';
+import { layoutRingFigure } from './ring/layoutRingFigure';
 
 /** The Raft ring as a lesson figure. */
 export default function RingFigure(props: FigureProps) {
@@ -17,7 +19,7 @@ export default function RingFigure(props: FigureProps) {
   const world = readRaftWorld(instant.objects, (id) => titles[id]?.[lang]);
   const subjects = useContext(CaptionContext)?.caption.subjects;
   const leases = instant.objects.get('leases');
-  const { marks } = layoutRing({
+  const input = {
     ...props,
     world,
     texts,
@@ -25,7 +27,13 @@ export default function RingFigure(props: FigureProps) {
     now: instant.at,
     isProjector: variant === 'projector',
     leases: leases?.kind === 'leases' ? leases : undefined,
-  });
+  };
+  const marks = layoutWithOmissions(
+    (bounds) => layoutRingFigure({ ...input, bounds }),
+    props.bounds,
+    lang,
+    getMinLabelSize(props.bounds, variant),
+  );
   return (
     <div className="raft ring-figure">
       <Drawing

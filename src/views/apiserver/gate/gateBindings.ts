@@ -5,15 +5,21 @@ import { getColumn, routeBetween } from '../../../viz/arrange';
 import { type Area, clamp } from '../../../viz/geometry';
 import { createArrowMark } from '../../../viz/kit/link';
 import { createStoredObjectMark, measureStoredObjectHeight } from '../../../viz/kit/storedObject';
-import { assignLayer, type Mark } from '../../../viz/marks';
+import { assignLayer } from '../../../viz/marks';
+import type { PartialLayout } from '../../../viz/omissions';
 
 const MAX_ROWS = 2;
 const ROW_GAP = 3;
+/** The line that counts the other bindings, with its gap. */
+const OMISSIONS_HEIGHT = 22;
 
 /** Draws the latest bindings: as many as fit, and at least one. */
-export function layoutBindings({ grants }: GateView, bounds: Area): Mark[] {
+export function layoutBindings({ grants }: GateView, bounds: Area): PartialLayout {
   const height = measureStoredObjectHeight(1);
-  const rows = clamp(Math.floor((bounds.height + ROW_GAP) / (height + ROW_GAP)), 1, MAX_ROWS);
+  const countRows = (room: number) =>
+    clamp(Math.floor((room + ROW_GAP) / (height + ROW_GAP)), 1, MAX_ROWS);
+  const fitsAll = grants.length <= countRows(bounds.height);
+  const rows = countRows(bounds.height - (fitsAll ? 0 : OMISSIONS_HEIGHT));
   const marks = grants.slice(-rows).flatMap(({ subject, binding, role }, i) => {
     const row = { ...bounds, y: bounds.y + i * (height + ROW_GAP), height };
     const extra = binding?.kind === 'ClusterRoleBinding' ? 16 : 0;
@@ -34,5 +40,10 @@ export function layoutBindings({ grants }: GateView, bounds: Area): Mark[] {
       return [sheet, createArrowMark({ id: `to ${id}`, route, tone: 'muted' })];
     });
   });
-  return assignLayer('bindings', marks);
+  const earlier = grants.slice(0, -rows);
+  const omissions = {
+    bindings: earlier.flatMap(({ binding }) => binding?.name ?? []),
+    roles: earlier.flatMap(({ binding, role }) => (role && !binding ? role.name : [])),
+  };
+  return { marks: assignLayer('bindings', marks), omissions };
 }

@@ -12,6 +12,7 @@ import type { Lang } from '../../../i18n/text';
 import type { GateView } from '../../../sim/apiserver/gateView';
 import type { RequestTrace } from '../../../sim/apiserver/traceBuilder';
 import type { ListingItem, ListingRow } from '../../../viz/kit/listing';
+import type { Omissions } from '../../../viz/omissions';
 import { describeAuthorizerDecisions, type GateTexts, gateTexts } from './gateTexts';
 
 interface EvidenceOptions {
@@ -33,6 +34,7 @@ const MAX_RULES = 3;
 const MAX_OBJECT_LINES = 400;
 const MAX_LABEL_CHARS = 400;
 const MAX_TOKEN_LINES = 3;
+const MAX_ACCOUNTS = 2;
 
 const toCode = (text: string): ListingRow => ({ text, style: 'mono' });
 export const toError = (text: string): ListingRow => ({ text, style: 'no', tone: 'fail' });
@@ -275,7 +277,7 @@ export function describeContext(
       label: texts.fileDescription,
       rows: toRows('file', '', tokenLines),
     },
-    ...accounts.map(
+    ...accounts.slice(0, MAX_ACCOUNTS).map(
       ({ pod, account, path }): ListingItem => ({
         id: `account-${pod}`,
         layer: 'accounts',
@@ -287,4 +289,15 @@ export function describeContext(
       }),
     ),
   ].filter((item) => item.rows.length > 0 && show.has(item.layer ?? ''));
+}
+
+/** What `describeContext` leaves out. */
+export function listContextOmissions(
+  { tokens, accounts }: GateView,
+  show: ReadonlySet<string>,
+): Omissions {
+  return {
+    tokens: show.has('file') ? tokens.slice(0, -MAX_TOKEN_LINES).map(({ user }) => user) : [],
+    pods: show.has('accounts') ? accounts.slice(MAX_ACCOUNTS).map(({ pod }) => pod) : [],
+  };
 }

@@ -16,12 +16,19 @@ import { createLabelMark } from '../../../viz/kit/label';
 import { createListingMarks, type ListingItem } from '../../../viz/kit/listing';
 import { createNoteMark } from '../../../viz/kit/note';
 import { assignLayer, type Mark } from '../../../viz/marks';
+import { createOmissionsMark } from '../../../viz/omissions';
 import { layoutCompactRoad } from '../road/layoutRoad';
 import { countPassedGates, describeTracedRequest, nameSender } from '../road/roadRequest';
 import { roadTexts } from '../road/roadTexts';
 import { createRequestBar, createResponseMark } from './exchangeMarks';
 import { layoutBindings } from './gateBindings';
-import { chooseStage, describeContext, describeEvidence, toError } from './gateEvidence';
+import {
+  chooseStage,
+  describeContext,
+  describeEvidence,
+  listContextOmissions,
+  toError,
+} from './gateEvidence';
 import { getVisibleFlags, layoutFlags } from './gateFlags';
 import { gateTexts } from './gateTexts';
 
@@ -45,13 +52,17 @@ const ROAD_HEIGHTS = { wide: [152, 200], narrow: [176, 320] } as const;
 /** The room for the server's name, and for the response. */
 const BAR_INSETS = { left: 176, right: 224 };
 const [MIN_EVIDENCE_HEIGHT, MIN_REQUEST_HEIGHT] = [72, 120];
+const [MAX_STACKED_FLAGS, MIN_FLAG_WIDTH, EVIDENCE_UNDER_FLAGS] = [3, 210, 100];
 const MANIFEST_PATH = '/etc/kubernetes/manifests/kube-apiserver.yaml';
 
 export function layoutGateFigure(input: GateFigureInput): Size & { readonly marks: Mark[] } {
   const { gate, trace, show, lang, width, height } = input;
   if (!show.has('stations') && trace === null) return layoutAllFlags(input);
   const isNarrow = width < MIN_WIDE_INSIDE;
-  const isAlone = trace === null && layoutContext(input, area(0, 0, width, height)).length === 0;
+  const isAlone =
+    trace === null &&
+    !hasManyFlags(input) &&
+    layoutContext(input, area(0, 0, width, height)).length === 0;
   const roadHeight = ROAD_HEIGHTS[isNarrow ? 'narrow' : 'wide'][isAlone ? 1 : 0];
   // A wide frame has the request's line beside its title.
   const barHeight = trace !== null && isNarrow ? BAR_HEIGHT + 4 : 0;
@@ -59,7 +70,18 @@ export function layoutGateFigure(input: GateFigureInput): Size & { readonly mark
   const bar = isNarrow
     ? area(0, 0, width, BAR_HEIGHT)
     : area(BAR_INSETS.left, 4, width - BAR_INSETS.left - BAR_INSETS.right, BAR_HEIGHT);
-  const below = area(0, top + roadHeight + GAP, width, height - top - roadHeight - GAP);
+  const underRoad = area(0, top + roadHeight + GAP, width, 0);
+  const flags = hasManyFlags(input)
+    ? layoutFlagRows(input, underRoad, isNarrow ? 2 : Math.floor(width / MIN_FLAG_WIDTH))
+    : [];
+  const y = getBottom(flags, underRoad.y);
+  // The picture shrinks before many flags push the evidence out.
+  const below = area(
+    0,
+    y,
+    width,
+    Math.max(height - y, flags.length > 0 ? EVIDENCE_UNDER_FLAGS : 0),
+  );
   const steps = listReachedStages(input);
   const marks = [
     ...layoutServer(input, steps, { width, height: roadHeight }, isAlone).map((mark) => ({
@@ -67,6 +89,7 @@ export function layoutGateFigure(input: GateFigureInput): Size & { readonly mark
       y: mark.y + top,
     })),
     ...(trace ? [createRequestBar(trace, gate, lang, bar)] : []),
+    ...flags,
     ...layoutBelow(input, steps, below),
   ];
   return { width, marks, height: Math.max(height, ...marks.map((mark) => mark.y + mark.height)) };
@@ -157,20 +180,32 @@ function getBottom(marks: readonly Mark[], top: number): number {
   return Math.max(top, ...marks.map((mark) => mark.y + mark.height + GAP));
 }
 
+/** Many flags take the whole width, because their stack would shrink the picture. */
+function hasManyFlags({ show, gate, canGrow }: GateFigureInput): boolean {
+  return !canGrow && getVisibleFlags(show, gate).length > MAX_STACKED_FLAGS;
+}
+
+function layoutFlagRows({ gate, show, lang }: GateFigureInput, at: Area, columns: number): Mark[] {
+  const height = Math.ceil(getVisibleFlags(show, gate).length / columns) * FLAG_PITCH - 4;
+  return layoutFlags({ gate, show, texts: gateTexts[lang] }, { ...at, height }, columns);
+}
+
 /** Stacks a step's flags, bindings and stored objects. */
-function layoutContext({ gate, show, lang, canGrow }: GateFigureInput, bounds: Area): Mark[] {
+function layoutContext(input: GateFigureInput, bounds: Area): Mark[] {
+  const { gate, show, lang, canGrow } = input;
   const texts = gateTexts[lang];
   const marks: Mark[] = [];
   const getNext = (height: number): Area => ({ ...bounds, height, y: getBottom(marks, bounds.y) });
   const addListing = (item: ListingItem) =>
     marks.push(...createListingMarks(item, getNext(Number.POSITIVE_INFINITY), texts.moreLines));
-  const flagsHeight = getVisibleFlags(show, gate).length * FLAG_PITCH - 4;
-  marks.push(...layoutFlags({ gate, show, texts }, getNext(flagsHeight), 1));
-  if (show.has('bindings')) {
-    const room = canGrow ? Number.POSITIVE_INFINITY : bounds.y + bounds.height - getNext(0).y;
-    marks.push(...layoutBindings(gate, getNext(room)));
-  }
+  if (!hasManyFlags(input)) marks.push(...layoutFlagRows(input, bounds, 1));
+  const room = canGrow ? Number.POSITIVE_INFINITY : bounds.y + bounds.height - getNext(0).y;
+  const bindings = show.has('bindings') ? layoutBindings(gate, getNext(room)) : undefined;
+  marks.push(...(bindings?.marks ?? []));
   for (const item of describeContext(gate, show, texts)) addListing(item);
+  const omissions = { ...bindings?.omissions, ...listContextOmissions(gate, show) };
+  const note = createOmissionsMark(omissions, getNext(Number.POSITIVE_INFINITY), lang);
+  if (note) marks.push(note);
   if (gate.failure !== '')
     addListing({ id: 'failure', title: texts.failed, rows: [toError(gate.failure)] });
   return marks;

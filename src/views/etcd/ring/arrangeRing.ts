@@ -95,11 +95,11 @@ function placeStageCaptions(
 
 /** A lesson's caption has room for the role, and for the entries of any of its steps. */
 function placeLessonCaptions(
-  { members, center, everShows, fontSize }: RingContext,
+  { members, center, everShows, fontSize, maxKeys }: RingContext,
   bounds: Area,
   sizes: Sizes,
 ): CaptionArea[] {
-  const lines = 1 + (countEntryRows(everShows) * ROW_PITCH) / CAPTION_LINE_HEIGHT;
+  const lines = 1 + (countEntryRows(everShows, maxKeys) * ROW_PITCH) / CAPTION_LINE_HEIGHT;
   const { usual, long, longKey } = LESSON_CAPTION_WIDTHS;
   return members.map((member, i) => {
     // One member shows a long key in full.

@@ -12,7 +12,7 @@ import { measureText, wrapText } from '../../../viz/text';
 import { centerArea, getDistance, getPointBetween } from '../../hosts/ringGeometry';
 import { formatWholeMillis } from '../raftWorld';
 import { isLost } from './entries';
-import type { RingContext } from './ringContext';
+import type { RingContext, RingInput } from './ringContext';
 
 const MAX_PANEL_CLIENTS = 4;
 /** In font sizes, as in the kit's terminal. */
@@ -119,7 +119,7 @@ export function layoutClients(context: RingContext, obstacles: readonly Area[]) 
 }
 
 /** A lesson's clients appear with their first request, and later ones avoid earlier ones. */
-function listClients({ world, show, titles }: RingContext): readonly ClientView[] {
+export function listClients({ world, show, titles }: RingInput): readonly ClientView[] {
   if (!show.has('clients')) return [];
   if (show.has('details'))
     return world.clients

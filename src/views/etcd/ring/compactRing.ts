@@ -35,7 +35,7 @@ export function arrangeCompactRing(
   );
   const size = Math.min(4.6 * fontSize, Math.max(3.8 * fontSize, 4.2 * shortSide));
   const reach = (everShows('timers') ? 0.8 : 0.56) * size;
-  const stackHeight = countEntryRows(everShows) * ROW_PITCH * fontSize;
+  const stackHeight = countEntryRows(everShows, input.maxKeys) * ROW_PITCH * fontSize;
 
   const unitRing = Array.from({ length: count }, (_, i) =>
     getRingPosition({ x: 0, y: 0 }, { x: 1, y: 1 }, i, count),

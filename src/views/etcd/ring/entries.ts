@@ -11,7 +11,9 @@ import { measureText, truncateText } from '../../../viz/text';
 import type { RaftWorld } from '../raftWorld';
 import { CAPTION_LINE_HEIGHT, type CaptionArea } from './captions';
 import { hasStackAbove } from './compactRing';
-import { type PlacedMember, type RingContext, ROW_PITCH } from './ringContext';
+import { type PlacedMember, type RingContext, type RingInput, ROW_PITCH } from './ringContext';
+
+export const MAX_KEYS = 2;
 
 interface Entry {
   readonly text: string;
@@ -82,6 +84,24 @@ export function layoutEntries(
   return show.has('disks') ? [...marks, layoutDisk(context, member, getLeft, getY(0))] : marks;
 }
 
+/** The entries of a member's log that the lesson's clients have written. */
+function listWrites({ world, show }: RingInput, member: MemberView): LogCell[] {
+  const written = new Set(
+    world.clients.flatMap(({ operations }) =>
+      operations.slice(show.has('latest') ? -1 : 0).map(({ label }) => label),
+    ),
+  );
+  return member.log.filter(({ label }) => written.has(`put ${label}`));
+}
+
+export function listWrittenKeys(input: RingInput, member: MemberView): string[] {
+  return [...new Set(listWrites(input, member).map(getKey))];
+}
+
+function getKey({ label }: LogCell): string {
+  return label.slice(0, label.indexOf('='));
+}
+
 /** Shortens `/registry/pods/default/pay=Running` to `…/pay=Running` if it does not fit. */
 export function shortenKey(text: string, fontSize: number, width: number): string {
   if (measureText(text, fontSize, 'mono') <= width) return text;
@@ -102,25 +122,21 @@ function listRows(context: RingContext, member: MemberView): Entry[][] {
     const keys = leases?.byMember[member.name]?.find(({ id }) => id === first?.id)?.keys ?? [];
     return [keys.slice(0, 1).map((text) => ({ text, isCommitted: true }))];
   }
-  const written = new Set(
-    world.clients.flatMap(({ operations }) =>
-      operations.slice(show.has('latest') ? -1 : 0).map(({ label }) => label),
-    ),
-  );
-  const writes = member.log.filter(({ label }) => written.has(`put ${label}`));
+  const writes = listWrites(context, member);
   const toEntry = (cell: LogCell, text = cell.label) => ({
     cell,
     text,
     isCommitted: isCommittedAnywhere(cell, world),
   });
   if (show.has('values')) {
-    // For the two latest keys: the committed value, and any uncommitted one after it.
-    const getKey = ({ label }: LogCell) => label.slice(0, label.indexOf('='));
-    return [...new Set(writes.map(getKey))].slice(-2).map((key) => {
-      const versions = writes.filter((cell) => getKey(cell) === key).map((cell) => toEntry(cell));
-      const committed = versions.filter(({ isCommitted }) => isCommitted).slice(-1);
-      return [...committed, ...versions.filter(({ isCommitted }) => !isCommitted)].slice(-2);
-    });
+    // For the latest keys: the committed value, and any uncommitted one after it.
+    return listWrittenKeys(context, member)
+      .slice(-(context.maxKeys ?? MAX_KEYS))
+      .map((key) => {
+        const versions = writes.filter((cell) => getKey(cell) === key).map((cell) => toEntry(cell));
+        const committed = versions.filter(({ isCommitted }) => isCommitted).slice(-1);
+        return [...committed, ...versions.filter(({ isCommitted }) => !isCommitted)].slice(-2);
+      });
   }
   if (show.has('logs')) return [writes.slice(-2).map((cell) => toOwnEntry(cell, cell.label))];
   const latest = writes.at(-1);

@@ -26,6 +26,8 @@ export interface RingApiServer {
 export interface RingInput
   extends Pick<FigureProps, 'bounds' | 'show' | 'allLayers' | 'reducedMotion'>,
     Partial<Pick<FigureProps, 'arrivedMessages' | 'titles' | 'selection'>> {
+  /** With `values`, how many of its latest keys a member shows. */
+  readonly maxKeys?: number;
   readonly world: RaftWorld;
   readonly now: number;
   readonly texts: RaftTexts;
@@ -108,10 +110,10 @@ export function countSlots({ members }: RaftWorld, everShows: RingContext['everS
 }
 
 /** The most rows of entries, with the disk, that a member has in any step. */
-export function countEntryRows(everShows: RingContext['everShows']): number {
+export function countEntryRows(everShows: RingContext['everShows'], maxKeys = 1): number {
   return [
     ['values', 'logs', 'entries', 'leases'].some(everShows),
-    everShows('copies') && everShows('values'),
+    (everShows('copies') || maxKeys > 1) && everShows('values'),
     everShows('empty'),
     everShows('disks'),
   ].filter(Boolean).length;

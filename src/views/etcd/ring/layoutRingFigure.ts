@@ -1,0 +1,32 @@
+/** A lesson's ring, with the keys and clients for which it has no room. */
+
+import { areasOverlap, containsArea } from '../../../viz/geometry';
+import type { Mark } from '../../../viz/marks';
+import type { PartialLayout } from '../../../viz/omissions';
+import { listClients } from './clients';
+import { listWrittenKeys, MAX_KEYS } from './entries';
+import { layoutRing } from './layoutRing';
+import type { RingInput } from './ringContext';
+
+export function layoutRingFigure(input: RingInput, maxKeys = MAX_KEYS): PartialLayout {
+  const { show, world } = input;
+  const showsKeys = show.has('values') && !show.has('leases');
+  const keysByMember = showsKeys ? world.members.map((it) => listWrittenKeys(input, it)) : [];
+  const keyRows = Math.min(maxKeys, Math.max(1, ...keysByMember.map(({ length }) => length)));
+  const { marks } = layoutRing({ ...input, maxKeys: keyRows });
+  if (keyRows > 1 && !entriesFit(marks, input)) return layoutRingFigure(input, keyRows - 1);
+  const clients = listClients(input).filter(({ id }) => !marks.some(({ key }) => key === id));
+  const keys = new Set(keysByMember.flatMap((own) => own.slice(0, -maxKeys)));
+  return { marks, omissions: { keys: [...keys], clients: clients.map(({ name }) => name) } };
+}
+
+function entriesFit(marks: readonly Mark[], { bounds, world }: RingInput): boolean {
+  const entries = marks.filter(({ key }) => key.includes(' entry '));
+  const ids = [...world.members, ...world.clients].map(({ id }) => id);
+  const taken = [...entries, ...marks.filter(({ key }) => ids.includes(key))];
+  return entries.every(
+    (entry) =>
+      containsArea(bounds, entry) &&
+      taken.every((other) => entry.key.startsWith(other.key) || !areasOverlap(other, entry)),
+  );
+}
