@@ -1,0 +1,161 @@
+/** At any size, what a figure draws and what it says it leaves out add up to what there is. */
+
+import { setImmediate } from 'node:timers/promises';
+import { afterEach, expect, test } from 'vitest';
+import { contains } from '../../../support/geometry';
+import { nightlyUnless } from '../../../support/nightly';
+import {
+  apply,
+  createWorkload,
+  listNames,
+  playCloud,
+  playGate,
+  playGrowth,
+  playSteps,
+  playWrites,
+  type Stop,
+} from './lessonRuns';
+import { countOmitted, drawStop, listKind, type Picture, readPods } from './picture';
+
+// happy-dom keeps its elements until the event loop turns.
+afterEach(() => setImmediate());
+
+/** Returns the English pictures of a laptop and a phone, after checking their geometry and a Korean one's. */
+async function drawChecked(stop: Stop, show: string[], figure?: string): Promise<Picture[]> {
+  const pictures = [];
+  for (const [screen, lang] of [
+    ['laptop', 'en'],
+    ['phone', 'en'],
+    ['phone', 'ko'],
+  ]) {
+    const picture = await drawStop(stop, { screen, lang, show, figure });
+    expect.soft(picture.problems, `${show} on a ${screen}, ${lang}`).toEqual([]);
+    if (lang === 'en') pictures.push(picture);
+  }
+  return pictures;
+}
+
+function countAll(picture: Picture, kind: string): number {
+  return listKind(picture, kind).length + countOmitted(picture, kind);
+}
+
+function listEntities({ things }: Picture, prefix: string) {
+  return things.filter(({ entity }) => entity.startsWith(prefix));
+}
+
+for (const nodes of [1, 2, 3, 4, 5, 6, 7]) {
+  const counts = [0, 4, 9, 22];
+
+  test(`a chain accounts for its pods on ${nodes} nodes`, nightlyUnless(nodes === 7), async () => {
+    for (const [i, stop] of playGrowth('owners', nodes, counts).entries()) {
+      for (const picture of await drawChecked(stop, ['owner', 'chain', 'pods', 'news', 'images'])) {
+        expect(countAll(picture, 'pod')).toBe(counts[i]);
+        expect(countAll(picture, 'node')).toBe(Math.min(nodes, counts[i]));
+      }
+      for (const picture of await drawChecked(stop, ['wanted', 'nodes', 'pods'], 'replicas')) {
+        const [pods, hosts] = [listKind(picture, 'pod'), listKind(picture, 'node')];
+        expect([pods.length, hosts.length]).toEqual([counts[i], nodes]);
+        // Fewer pods may stand in a row above their nodes.
+        if (counts[i] < 9) continue;
+        expect(pods.map((pod) => hosts.find((host) => contains(host, pod))?.text ?? '')).toEqual(
+          pods.map(({ entity }) => stop.frame.objects.get(entity).node),
+        );
+      }
+      for (const picture of await drawChecked(stop, ['wanted', 'pods'], 'replicas'))
+        expect(listKind(picture, 'pod')).toHaveLength(counts[i]);
+    }
+  });
+
+  test(
+    `placement accounts for ${nodes} full nodes and a queue`,
+    nightlyUnless(nodes === 4),
+    async () => {
+      const pods = 6 * nodes + 12;
+      const [stop] = playGrowth('placement', nodes, [pods]);
+      for (const layer of ['message', 'zones', 'use', 'memory', 'schedulers'])
+        for (const picture of await drawChecked(stop, [
+          'nodes',
+          'waiting',
+          'pods',
+          'verdicts',
+          layer,
+        ])) {
+          expect(countAll(picture, 'pod') + countOmitted(picture, 'waiting pod'), layer).toBe(pods);
+          expect(countAll(picture, 'node'), layer).toBe(nodes);
+          expect(picture.text, layer).toMatch(/Insufficient cpu|filter result/);
+        }
+    },
+  );
+
+  test(
+    `the cloud accounts for ${nodes + 4} Services and claims`,
+    nightlyUnless(nodes === 3),
+    async () => {
+      const show = ['machines', 'routes', 'loadBalancers', 'volumes', 'calls'];
+      for (const picture of await drawChecked(playCloud(nodes, nodes + 4), show)) {
+        const balancers = listEntities(picture, 'service/').length;
+        expect(balancers + countOmitted(picture, 'load balancer')).toBe(nodes + 4);
+        const disks = listEntities(picture, 'disk/').map(({ text }) =>
+          Number(/^[+×]?(\d+)/.exec(text)?.[1] ?? 1),
+        );
+        expect(disks.reduce((sum, count) => sum + count, countOmitted(picture, 'disk'))).toBe(
+          nodes + 4,
+        );
+      }
+    },
+  );
+
+  test(`a ring of ${nodes} accounts for four keys`, nightlyUnless(nodes === 3), async () => {
+    for (const picture of await drawChecked(playWrites(nodes, 4), [
+      'members',
+      'clients',
+      'values',
+    ])) {
+      expect(new Set(picture.text.match(/c\d=v/g)).size + countOmitted(picture, 'key')).toBe(4);
+      expect(listEntities(picture, 'client/')).toHaveLength(4);
+    }
+  });
+}
+
+test('a ring of three has room for two keys', async () => {
+  for (const { text } of await drawChecked(playWrites(3, 2), ['members', 'clients', 'values']))
+    expect(text.match(/c\d=v/g)).toHaveLength(6);
+});
+
+test('many pods of a StatefulSet read in order, each with its node', async () => {
+  const spec = { replicas: 12, serviceName: 'db', podManagementPolicy: 'Parallel' };
+  const [stop] = playSteps('owners', { nodes: 3 }, [
+    [apply(createWorkload('StatefulSet', 'db', spec))],
+  ]);
+  const expected = listNames('db-', 12).map(
+    (name) => `${name} ${stop.frame.objects.get(`pod/default/${name}`).node}`,
+  );
+  for (const picture of await drawChecked(stop, ['owner', 'chain', 'pods']))
+    expect(readPods(picture)).toEqual(expected);
+});
+
+test('a grid of nodes accounts for their labels', async () => {
+  const labels = { disk: 'ssd', rack: 'r1', team: 'a' };
+  const nodes = listNames('n', 5).map((name) => ({ name, labels }));
+  const [stop] = playSteps('placement', { nodes }, [[]], 1);
+  for (const picture of await drawChecked(stop, ['nodes', 'labels'])) {
+    expect(picture.text).toContain('disk: ssd');
+    expect(listKind(picture, 'tag').length + countOmitted(picture, 'label')).toBe(15);
+  }
+});
+
+test('the gate counts further bindings and pods, and names them on a click', async () => {
+  const stop = playGate(5);
+  for (const picture of await drawChecked(stop, ['stations', 'request', 'bindings']))
+    expect(listEntities(picture, 'grant-').length / 3 + countOmitted(picture, 'binding')).toBe(5);
+  const viewing = { screen: 'desktop', show: ['stations', 'accounts'] };
+  expect(listEntities(await drawStop(stop, { ...viewing, lang: 'en' }), 'omissions')).toMatchObject(
+    [
+      {
+        text: 'Not shown: 3 pods',
+        label: 'The picture has no room for: 3 pods (dev2, dev3, dev4)',
+      },
+    ],
+  );
+  expect((await drawStop(stop, { ...viewing, lang: 'ko' })).text).toContain('생략: 파드 3개');
+});
