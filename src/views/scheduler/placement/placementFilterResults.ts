@@ -95,18 +95,20 @@ export function layoutVerdict(ctx: PlacementContext, node: PlacementNode, box: A
     isSolid: true,
     tone: icon === 'cross' ? 'fail' : isChosen(ctx, node) ? 'scheduler' : 'muted',
   };
-  if (measureTag(tag).width > box.width + 0.5) return [createTwoLineTag(tag, box)];
+  const wrapped = measureTag(tag).width > box.width + 0.5 ? createWrappedTag(tag, box) : undefined;
+  // A second line takes the detail's place. A click still gives the detail.
+  if (wrapped?.texts?.[1]) return [wrapped];
   const hasIcon = measureTag({ ...tag, icon }).width <= box.width;
   const note = { id: `${id} ${detail}`, layer: 'verdicts', text: detail, style: 'middle quiet' };
   const below = { x: box.x + box.width / 2, y: box.y + 29 };
   return [
-    centerTag(hasIcon ? { ...tag, icon } : tag),
+    wrapped ?? centerTag(hasIcon ? { ...tag, icon } : tag),
     ...(detail === '' ? [] : [createLabelMark(note, below, BASE_FONT_SIZE, box.width)]),
   ];
 }
 
-/** A result that is wider than its node takes the detail's line too. A click still gives the detail. */
-function createTwoLineTag(tag: TagItem, box: Area): Mark {
+/** A result that is wider than its node gives up its margins, and then takes a second line. */
+function createWrappedTag(tag: TagItem, box: Area): Mark {
   const paragraphs = [[tag.text, 'middle inverse strong']] as const;
   const inside = { x: box.x + 2, y: box.y + 2, width: box.width - 4, height: 32 };
   const words = createNoteMark({ id: tag.id, paragraphs }, inside);
