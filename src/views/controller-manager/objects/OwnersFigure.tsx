@@ -12,7 +12,8 @@ import type { Mark } from '../../../viz/marks';
 import type { Omissions } from '../../../viz/omissions';
 import { SheetFigure, type SheetInput, SheetPanel, type SheetSpec } from '../../../viz/SheetFigure';
 import { describePodSummaries } from '../workloadViews';
-import { type Chain, type ChainLevel, layoutChain } from './layoutChain';
+import type { Chain, ChainLevel } from './chain';
+import { layoutChain } from './layoutChain';
 import { ownersTexts } from './ownersTexts';
 
 export const sheets: SheetSpec = {

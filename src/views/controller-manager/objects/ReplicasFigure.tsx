@@ -9,7 +9,8 @@ import type { Mark } from '../../../viz/marks';
 import { SheetFigure, type SheetInput } from '../../../viz/SheetFigure';
 import { texts } from '../workloadTexts';
 import { readWorkloadViews } from '../workloadViews';
-import { type Chain, layoutChain } from './layoutChain';
+import type { Chain } from './chain';
+import { layoutChain } from './layoutChain';
 import { objectsTexts } from './objectsTexts';
 
 export const sheets = { minNarrowHeight: 290, layout: layoutReplicas } as const;

@@ -3,22 +3,22 @@
  * pods, each owner beside its controller. A lesson adds fields, Events, nodes and a quota.
  */
 
-import type { ControllerId } from '../../../actions/controllerSwitches';
 import { MAP_PART_NAMES } from '../../../scenario/panel';
 import { getColumn } from '../../../viz/arrange';
 import { getFluidSize } from '../../../viz/fluidCanvas';
 import { type Area, area, getCenter } from '../../../viz/geometry';
-import { type BoxItem, createBoxMark } from '../../../viz/kit/box';
+import { createBoxMark } from '../../../viz/kit/box';
 import { createOpenedFrameMark } from '../../../viz/kit/component';
 import { createLinkMark } from '../../../viz/kit/link';
-import { createNodeMark, type NodeItem } from '../../../viz/kit/node';
-import { createNoteMark, type NoteItem } from '../../../viz/kit/note';
+import { createNodeMark } from '../../../viz/kit/node';
+import { createNoteMark } from '../../../viz/kit/note';
 import { createPodMark, measurePod, type PodItem } from '../../../viz/kit/pod';
 import { createSheetMark, type SheetItem } from '../../../viz/kit/storedObject';
 import type { Mark } from '../../../viz/marks';
 import { layoutWithOmissions, type Omissions, type PartialLayout } from '../../../viz/omissions';
 import { nameLayers, type SheetInput } from '../../../viz/SheetFigure';
 import { openedTexts } from '../../map/opened/openedTexts';
+import type { Chain, ChainLevel } from './chain';
 import { findManager, layoutController } from './layoutController';
 import { createControllerArrow, createOwnerLine } from './layoutObjects';
 import {
@@ -27,28 +27,6 @@ import {
   layoutPodsInNodes,
   measureNodeWidth,
 } from './layoutPodGrid';
-
-export interface Chain {
-  /** From the top owner down. */
-  readonly levels: readonly ChainLevel[];
-  readonly pods: readonly (PodItem & { readonly node: string })[];
-  /** The places of pods that are wanted and do not exist, or that the lesson has not revealed. */
-  readonly gaps: readonly BoxItem[];
-  readonly nodes: readonly NodeItem[];
-  /** Stands for the nodes until the lesson reveals them. */
-  readonly unknownNodes?: BoxItem | undefined;
-  readonly quota?: SheetItem | undefined;
-  /** What the figure has left out of the chain. */
-  readonly omissions: Omissions;
-}
-
-export interface ChainLevel {
-  readonly controller: ControllerId | null;
-  /** The last one owns the next level. Those before it are earlier versions. */
-  readonly sheets: readonly SheetItem[];
-  /** Such as the owner's latest Event. */
-  readonly note?: NoteItem | undefined;
-}
 
 const LAYERS = { pod: 'pods', node: 'nodes', kubelet: 'nodes', deployment: 'owner' };
 const COLUMN = { wide: 196, narrow: 116 };

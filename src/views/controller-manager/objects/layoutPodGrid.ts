@@ -11,7 +11,7 @@ import { createPodMark, measurePod, type PodItem } from '../../../viz/kit/pod';
 import { type Mark, markText } from '../../../viz/marks';
 import { keepHighest } from '../../../viz/omissions';
 import { measureText } from '../../../viz/text';
-import type { Chain } from './layoutChain';
+import type { Chain } from './chain';
 import { objectsTexts } from './objectsTexts';
 
 type Group = Pick<Chain, 'pods' | 'gaps'> & { readonly node?: NodeItem };

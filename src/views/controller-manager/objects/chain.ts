@@ -1,0 +1,31 @@
+/** What the figures `replicas` and `owners` ask to have drawn. */
+
+import type { ControllerId } from '../../../actions/controllerSwitches';
+import type { BoxItem } from '../../../viz/kit/box';
+import type { NodeItem } from '../../../viz/kit/node';
+import type { NoteItem } from '../../../viz/kit/note';
+import type { PodItem } from '../../../viz/kit/pod';
+import type { SheetItem } from '../../../viz/kit/storedObject';
+import type { Omissions } from '../../../viz/omissions';
+
+export interface Chain {
+  /** From the top owner down. */
+  readonly levels: readonly ChainLevel[];
+  readonly pods: readonly (PodItem & { readonly node: string })[];
+  /** The places of pods that are wanted and do not exist, or that the lesson has not revealed. */
+  readonly gaps: readonly BoxItem[];
+  readonly nodes: readonly NodeItem[];
+  /** Stands for the nodes until the lesson reveals them. */
+  readonly unknownNodes?: BoxItem | undefined;
+  readonly quota?: SheetItem | undefined;
+  /** What the figure has left out of the chain. */
+  readonly omissions: Omissions;
+}
+
+export interface ChainLevel {
+  readonly controller: ControllerId | null;
+  /** The last one owns the next level. Those before it are earlier versions. */
+  readonly sheets: readonly SheetItem[];
+  /** Such as the owner's latest Event. */
+  readonly note?: NoteItem | undefined;
+}
