@@ -16,6 +16,7 @@ import { createTagMark, measureTag } from '../../viz/kit/tag';
 import type { Mark } from '../../viz/marks';
 import { formatSpan } from './laneSummary';
 import { getLinkRoute, getWireRoute } from './storeGeometry';
+import { layoutPowerHandles } from './storeHandles';
 import { getStoreTone, type StoreContext } from './storeMarks';
 
 /** Position of a message on its route when animation is off. */
@@ -186,7 +187,7 @@ export function layoutLatencies(store: StoreContext, obstacles: readonly Mark[])
     const { x, y } = getRoutePosition(wire, fractions.at(-1) ?? 0.5);
     return createTagMark(tag, { x: x - width / 2, y: y - height / 2 + shift }, fontSize);
   };
-  const trips = new Map<string, Mark[]>();
+  const trips = new Map<string, [arrow: Mark, time: Mark]>();
   for (const { from, to, sentAt, dueAt } of show.has('times') ? arrivedMessages : []) {
     const [a, b] = [from, to].map((id) => nodes.find((node) => node.id === id));
     if (!a || !b || findGapFractions([a, b], store).length === 0) continue;
@@ -196,8 +197,11 @@ export function layoutLatencies(store: StoreContext, obstacles: readonly Mark[])
     const arrow = createArrowMark({ id, route, tone: getStoreTone(lane) }, 1.3 * fontSize);
     trips.set(id, [arrow, createTime(`${id} time`, dueAt - sentAt, route, shift)]);
   }
-  if (trips.size > 0)
-    return [0, 1].flatMap((i) => [...trips.values()].flatMap((trip) => trip[i] ?? []));
+  if (trips.size > 0) {
+    const arrows = [...trips.values()].map(([arrow]) => arrow);
+    const times = [...trips.values()].map(([, time]) => time);
+    return [...arrows, ...moveBelow(times, layoutPowerHandles(store))];
+  }
   const labels: Mark[] = [];
   for (const [i, left] of plates.entries())
     for (const [k, right] of plates.slice(i + 1).entries()) {
@@ -215,6 +219,16 @@ export function layoutLatencies(store: StoreContext, obstacles: readonly Mark[])
       if (![...obstacles, ...labels].some((mark) => areasOverlap(mark, label))) labels.push(label);
     }
   return labels;
+}
+
+/** Moves the labels down together, past the handles that would cover one of them. */
+function moveBelow(labels: readonly Mark[], handles: readonly Mark[]): Mark[] {
+  const distances = labels.flatMap((label) =>
+    handles
+      .filter((handle) => areasOverlap(handle, label))
+      .map(({ y, height }) => y + height - label.y),
+  );
+  return labels.map((label) => ({ ...label, y: label.y + Math.max(0, ...distances) }));
 }
 
 /** Returns a message's label in the lesson's terms; '' draws a small pointer. */

@@ -13,11 +13,13 @@ import {
   type ButtonItem,
   createButtonHandle,
   createRoundHandle,
+  HANDLE_RADIUS,
   measureButton,
 } from '../../viz/kit/handle';
 import { BASE_FONT_SIZE } from '../../viz/kit/kitMark';
 import { createSliderHandle, SLIDER_HEIGHT } from '../../viz/kit/slider';
 import type { Mark, SliderOption } from '../../viz/marks';
+import { measureText } from '../../viz/text';
 import type { StoreFigureTexts } from './figureTexts';
 import type { StoreContext } from './storeMarks';
 
@@ -54,7 +56,12 @@ export function layoutPowerHandles({
     };
     // Keep the 44-pixel touch area off the node's center, where a tap opens the inspector.
     // A node with its value above it has the button lower.
-    const center = { x: x + Math.max(r, 23), y: y - (outward < 0 ? 0.4 * r : r - 0.4 * size) };
+    const pastName =
+      measureText(name, fontSize, 'strong') / 2 + (HANDLE_RADIUS * size) / BASE_FONT_SIZE;
+    const center = {
+      x: x + Math.max(r, 23, pastName),
+      y: y - (outward < 0 ? 0.4 * r : r - 0.4 * size),
+    };
     return createRoundHandle(isOff ? 'switchOn' : 'switchOff', item, center, size);
   });
 }

@@ -24,12 +24,6 @@ const OTHER_LAYOUTS = [
   ['laptop', 'ko'],
 ] as const;
 
-/** Faults of the figures that are still to be fixed. */
-const KNOWN_FAULTS: Readonly<Record<string, RegExp>> = {
-  'pacelc-else': /^projector, .*step 6: the handle .* covers "n\d"$/,
-  'pacelc-point': /step 1: the handle .* covers "40\sms"$/,
-};
-
 /** What a step's sentence is about, and its picture must therefore show. */
 const SUBJECTS: Readonly<Record<string, RegExp>> = {
   'static-pods/mirror-pod': /new mirror pod/,
@@ -77,7 +71,7 @@ describe('lesson layouts', () => {
               problems.push(
                 ...step.problems.map((it) => `${screen}, ${lang}, step ${i + 1}: ${it}`),
               );
-          expect(problems.filter((it) => !KNOWN_FAULTS[scenario.id]?.test(it))).toEqual([]);
+          expect(problems).toEqual([]);
         },
       );
     }
