@@ -24,10 +24,7 @@ test(`a source file of more than ${MAX_LINES} lines says in its first comment wh
 test('no file has an unfinished-work marker, a type-check escape or a disabled test', () => {
   const marker =
     /\b(TODO|FIXME|XXX|HACK)\b|@ts-(ignore|nocheck)|dangerouslySetInnerHTML|\b(it|test|describe)\.(skip|only|todo)\b/;
-  // Playwright counts the tests of the full run as skipped only if they are declared this way.
-  const fullRunOnly = "test.skip(process.env.ORRERY_FULL !== '1', 'only in the full run');";
-  const isMarked = (file: string) => marker.test(read(file).replaceAll(fullRunOnly, ''));
-  expect(sources.filter((file) => file !== SELF && isMarked(file))).toEqual([]);
+  expect(sources.filter((file) => file !== SELF && marker.test(read(file)))).toEqual([]);
 });
 
 test('a test is skipped with a reason, as in tests/support/skipping.ts', () => {

@@ -11,6 +11,7 @@ import type { ClusterWorld } from '../../src/sim/cluster/contract';
 import { observeWorld } from '../../src/sim/inspection/observer';
 import { type Drawn, findMarkProblems } from './geometry';
 import { bootPicture, type Picture, type PlayedRun, playGestures } from './gestures';
+import { listSeeds } from './seeds';
 
 export interface ClaimContext extends PlayedRun {
   readonly caption: Caption;
@@ -65,11 +66,9 @@ type Verify = (key: string, where: string, check: () => unknown) => void;
 export function findFalseClaims(adapter: PictureAdapter, defaultCount = 3): Record<string, string> {
   const { ORRERY_SEQUENCE: only, ORRERY_SEQUENCES: count = defaultCount } = process.env;
   if (!(Number(only ?? count) >= 1)) throw new Error('ORRERY_SEQUENCE(S) must be 1 or more.');
-  const first = Number(only ?? process.env.ORRERY_FIRST_SEQUENCE ?? 1);
-  if (!(first >= 1)) throw new Error('ORRERY_FIRST_SEQUENCE must be 1 or more.');
   const booted = bootPicture(adapter);
   function* playAll(): Iterable<[string, PlayedRun]> {
-    for (let seed = first; seed < first + (only ? 1 : Number(count)); seed += 1)
+    for (const seed of only ? [Number(only)] : listSeeds(Number(count)))
       yield [`ORRERY_SEQUENCE=${seed}`, playGestures(adapter, booted, seed)];
   }
   return checkRuns(adapter, playAll());

@@ -16,8 +16,6 @@ export function skipIf(isSkipped: boolean, reason: string): SkipOptions {
   };
 }
 
-export const FULL_RUN_ONLY = skipIf(process.env.ORRERY_FULL !== '1', 'only in the full run');
-
 /** Takes the result of a search for a real program, such as `findKubectl()`. */
 export function skipIfMissing(program: { path: string } | { missing: string }): SkipOptions {
   return 'missing' in program ? skipIf(true, program.missing) : {};
