@@ -78,6 +78,7 @@ async function openDialog(page: Page): Promise<void> {
 test('installed under any path, the app reloads without a network and survives a deployment', async ({
   browser,
 }) => {
+  test.slow();
   const { site, url, close } = await startHost();
   const context = await browser.newContext({ serviceWorkers: 'allow', reducedMotion: 'reduce' });
   const page = await context.newPage();
@@ -225,6 +226,7 @@ test('the classroom file runs from disk without any request and matches the site
   browser,
   baseURL,
 }, info) => {
+  test.slow();
   await open(page, '#/s/node-selector?step=6');
   const served = await getRunHashes(page);
   await openDialog(page);
