@@ -44,7 +44,7 @@ export interface DrawnStep {
   readonly statechart: readonly Thing[];
   readonly entities: readonly (string | null)[];
   readonly handles: readonly (string | null)[];
-  /** What the geometry checker finds in the figure. */
+  /** What is wrong with the figure's geometry or texts. */
   readonly problems: readonly string[];
 }
 
@@ -91,7 +91,10 @@ async function drawSteps(scenario: Scenario, screen: Screen, lang: Lang): Promis
         figure: readThings(container),
         entities: listValues(container, 'data-entity'),
         handles: listValues(container, 'data-handle'),
-        problems: findSvgProblems(container, size, MIN_LABEL_SIZES[variant]),
+        problems: [
+          ...findSvgProblems(container, size, MIN_LABEL_SIZES[variant]),
+          ...findMissingValues(container),
+        ],
       })),
       statechart: chart ? renderInNode(provideStep(scenario, index, lang, chart), readThings) : [],
     };
@@ -100,6 +103,14 @@ async function drawSteps(scenario: Scenario, screen: Screen, lang: Lang): Promis
   // not turn it between tests, and all drawings together do not fit in memory.
   await setImmediate();
   return steps;
+}
+
+/** Only English is recorded, so this is what finds a value that a Korean text has lost. */
+function findMissingValues(container: Element): string[] {
+  const labels = [...container.querySelectorAll('text')].map(({ textContent }) => textContent);
+  return [...labels, ...listValues(container, 'aria-label')]
+    .filter((text) => /\b(null|undefined|NaN)\b|\[object/.test(text))
+    .map((text) => `"${text}" lacks a value`);
 }
 
 function listValues(container: Element, attribute: string): (string | null)[] {

@@ -61,6 +61,15 @@ describe("the panel's text", () => {
     expect(text).toContain('no error; a side cannot know that it is behind');
   });
 
+  test('marks only the counts of stale reads as suspect', () => {
+    const rows = render()
+      .split('<tr')
+      .filter((row) => row.includes('<td class="suspect"'));
+    expect(new Set(rows.map((row) => /data-count="(\w+)"/.exec(row)?.[1]))).toEqual(
+      new Set(['stale']),
+    );
+  });
+
   test('says the same in Korean, and leaves errors and settings as they are', () => {
     const text = toText(render({ lang: 'ko' }));
     expect(text).toContain('선형화 불가 w 435 완료 19 ms 뒤에 r 434 시작');
