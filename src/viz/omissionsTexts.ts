@@ -3,6 +3,7 @@
 export const NOUNS = {
   owners: { en: 'owner', ko: '소유자' },
   nodes: { en: 'node', ko: '노드' },
+  nodeNames: { en: 'node name', ko: '노드 이름' },
   pods: { en: 'pod', ko: '파드' },
   waiting: { en: 'waiting pod', ko: '대기 중인 파드' },
   labels: { en: 'label', ko: '레이블' },
@@ -18,6 +19,8 @@ export const NOUNS = {
   tokens: { en: 'token', ko: '토큰' },
   clients: { en: 'client', ko: '클라이언트' },
   keys: { en: 'key', ko: '키' },
+  writes: { en: 'earlier write', ko: '이전 쓰기' },
+  details: { en: 'request detail', ko: '요청 세부 정보' },
 } as const;
 
 export const omissionsTexts = {

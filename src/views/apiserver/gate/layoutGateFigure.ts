@@ -154,25 +154,34 @@ function layoutBelow(input: GateFigureInput, steps: readonly StageFinding[], bou
   const { trace, show, lang, selection, position, canGrow } = input;
   const isNarrow = bounds.width < MIN_WIDE_INSIDE;
   const share = isNarrow || trace === null ? 1 : show.has('bindings') ? 0.58 : 0.4;
-  const context = layoutContext(input, { ...bounds, width: share * bounds.width });
+  const contextArea = { ...bounds, width: share * bounds.width };
+  const context = layoutContext(input, contextArea);
   if (trace === null) return context;
   const x = isNarrow || context.length === 0 ? 0 : share * bounds.width + GAP;
   const y = isNarrow ? getBottom(context, bounds.y) : bounds.y;
   const space = bounds.y + bounds.height - y;
   // Of a request as it was sent, one detail says more than its first lines.
   const minHeight = trace.stage === null ? MIN_REQUEST_HEIGHT : MIN_EVIDENCE_HEIGHT;
-  if (space < minHeight && !canGrow) {
-    const text = trace.detail || (trace.token && `token: ${trace.token}`);
-    const item = { id: 'detail', label: text, paragraphs: [[text, 'mono']] as const };
-    const note = createNoteMark(item, area(x, y, bounds.width - x, space));
-    return note.height > 0 ? [...context, note] : context;
-  }
   const chosen =
     position === undefined
       ? chooseStage(trace, steps, selection, show)
       : steps.findLast(({ outcome }) => outcome !== 'ahead');
   const box = area(x, y, bounds.width - x, canGrow ? Number.POSITIVE_INFINITY : space);
   const evidence = describeEvidence(trace, chosen, { ...input, isFlat: !canGrow });
+  if (space < minHeight && !canGrow) {
+    // Evidence that the viewer asks for takes the place of the context.
+    if (/^(sender$|station-)/.test(selection ?? '') && bounds.height >= MIN_EVIDENCE_HEIGHT)
+      return createListingMarks(evidence, bounds, gateTexts[lang].moreLines);
+    const text = trace.detail || (trace.token && `token: ${trace.token}`);
+    const item = { id: 'detail', label: text, paragraphs: [[text, 'mono']] as const };
+    const note = createNoteMark(item, box);
+    if (note.height > 0) return [...context, note];
+    // Bindings and tokens are evidence themselves.
+    const isReplaced = (show.has('bindings') || show.has('file')) && !show.has('filled');
+    if (isReplaced || chosen === undefined) return context;
+    const details = evidence.rows.map((row) => row.text.trim());
+    return layoutContext(input, contextArea, details);
+  }
   return [...context, ...createListingMarks(evidence, box, gateTexts[lang].moreLines)];
 }
 
@@ -190,8 +199,12 @@ function layoutFlagRows({ gate, show, lang }: GateFigureInput, at: Area, columns
   return layoutFlags({ gate, show, texts: gateTexts[lang] }, { ...at, height }, columns);
 }
 
-/** Stacks a step's flags, bindings and stored objects. */
-function layoutContext(input: GateFigureInput, bounds: Area): Mark[] {
+/** Stacks a step's flags, bindings and stored objects. `details` are rows of evidence without room. */
+function layoutContext(
+  input: GateFigureInput,
+  bounds: Area,
+  details: readonly string[] = [],
+): Mark[] {
   const { gate, show, lang, canGrow } = input;
   const texts = gateTexts[lang];
   const marks: Mark[] = [];
@@ -203,7 +216,7 @@ function layoutContext(input: GateFigureInput, bounds: Area): Mark[] {
   const bindings = show.has('bindings') ? layoutBindings(gate, getNext(room)) : undefined;
   marks.push(...(bindings?.marks ?? []));
   for (const item of describeContext(gate, show, texts)) addListing(item);
-  const omissions = { ...bindings?.omissions, ...listContextOmissions(gate, show) };
+  const omissions = { ...bindings?.omissions, ...listContextOmissions(gate, show), details };
   const note = createOmissionsMark(omissions, getNext(Number.POSITIVE_INFINITY), lang);
   if (note) marks.push(note);
   if (gate.failure !== '')

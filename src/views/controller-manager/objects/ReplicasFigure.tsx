@@ -21,8 +21,12 @@ export default function ReplicasFigure(props: FigureProps): ReactElement {
   return <SheetFigure {...props} sheets={{ ...sheets, caption: { en: caption, ko: caption } }} />;
 }
 
+type Labels = PodView['labels'];
+
 /** More places than this would say nothing that the count does not. */
 const MAX_GAPS = 3;
+/** The ReplicaSet's name already ends in this label's value. */
+const TEMPLATE_HASH = 'pod-template-hash';
 
 function layoutReplicas(input: SheetInput): Mark[] {
   const { show, lang } = input;
@@ -34,13 +38,15 @@ function layoutReplicas(input: SheetInput): Mark[] {
     (pod) => !pod.isEnding && selector.every(([key, value]) => pod.labels[key] === value),
   ).length;
   const wants = set?.wanted ?? 0;
+  const firstKey = selector.find(([key]) => key !== TEMPLATE_HASH)?.[0];
+  const listLabels = (own: Labels) => (show.has('labels') ? formatLabels(own, firstKey) : []);
   const sheet = set && {
     id: set.id,
     label: `${labels.desiredHint(set.name, wants)} ${labels.tallyHint(has)}`,
     lines: [
       `ReplicaSet ${set.name}`,
       objectsTexts[lang].counts(wants, has)[0] ?? '',
-      show.has('labels') ? `selector: ${formatFirstLabel(set.selector)}` : '',
+      show.has('labels') ? `selector: ${listLabels(set.selector)[0] ?? ''}` : '',
     ],
     tone:
       has < wants || (has > wants && show.has('surplus')) ? ('fail' as const) : ('muted' as const),
@@ -51,15 +57,22 @@ function layoutReplicas(input: SheetInput): Mark[] {
   const gapCount = show.has('pods') ? Math.min(MAX_GAPS, wants - has) : 0;
   const gap = { entity: 'gap', variant: 'empty', isRound: true, label: labels.missing } as const;
   const others = sets.filter((other) => other !== set && other.wanted > 0);
+  const furtherLabels = [
+    ...(set && show.has('wanted') ? [set.selector] : []),
+    ...shownPods.map((pod) => pod.labels),
+  ].flatMap((own) => listLabels(own).slice(1));
   const chain: Chain = {
-    omissions: { owners: show.has('wanted') ? others.map(({ name }) => name) : [] },
+    omissions: {
+      owners: show.has('wanted') ? others.map(({ name }) => name) : [],
+      labels: [...new Set(furtherLabels)],
+    },
     levels:
       sheet && show.has('wanted')
         ? [{ controller: show.has('controller') ? 'replicaSet' : null, sheets: [sheet] }]
         : [],
     pods: shownPods.flatMap((pod) => {
       const item = items.get(pod.id);
-      return item ? { ...addStatus(item, pod, show.has('labels')), node: pod.node } : [];
+      return item ? { ...addStatus(item, pod, listLabels(pod.labels)[0]), node: pod.node } : [];
     }),
     gaps: Array.from({ length: Math.max(0, gapCount) }, (_, i) => ({
       ...gap,
@@ -77,11 +90,15 @@ function layoutReplicas(input: SheetInput): Mark[] {
 }
 
 /** Shows the phase, as `kubectl describe pod` does, or the label where the lesson is about it. */
-function addStatus(item: PodItem, pod: PodView, showsLabel: boolean): PodItem {
+function addStatus(item: PodItem, pod: PodView, label: string | undefined): PodItem {
   if (item.state === 'failing' || pod.isEnding) return item;
-  return { ...item, status: (showsLabel && formatFirstLabel(pod.labels)) || pod.phase };
+  return { ...item, status: label ?? pod.phase };
 }
 
-function formatFirstLabel(labels: Readonly<Record<string, string>>): string {
-  return Object.entries(labels)[0]?.join('=') ?? '';
+/** `firstKey` leads, so that a pod's label can be compared with the selector's. */
+function formatLabels(labels: Labels, firstKey: string | undefined): string[] {
+  return Object.entries(labels)
+    .filter(([key]) => key !== TEMPLATE_HASH)
+    .sort(([a], [b]) => Number(b === firstKey) - Number(a === firstKey))
+    .map((pair) => pair.join('='));
 }

@@ -14,6 +14,7 @@ import { hasStackAbove } from './compactRing';
 import { type PlacedMember, type RingContext, type RingInput, ROW_PITCH } from './ringContext';
 
 export const MAX_KEYS = 2;
+const MAX_LOG_WRITES = 2;
 
 interface Entry {
   readonly text: string;
@@ -98,6 +99,14 @@ export function listWrittenKeys(input: RingInput, member: MemberView): string[] 
   return [...new Set(listWrites(input, member).map(getKey))];
 }
 
+/** The writes that precede the drawn end of some member's log. */
+export function listEarlierWrites(input: RingInput): string[] {
+  const { show, world } = input;
+  if (!show.has('logs') || show.has('values') || show.has('leases')) return [];
+  const cells = world.members.flatMap((it) => listWrites(input, it).slice(0, -MAX_LOG_WRITES));
+  return [...new Map(cells.map(({ index, term, label }) => [`${index} ${term}`, label])).values()];
+}
+
 function getKey({ label }: LogCell): string {
   return label.slice(0, label.indexOf('='));
 }
@@ -138,7 +147,8 @@ function listRows(context: RingContext, member: MemberView): Entry[][] {
         return [...committed, ...versions.filter(({ isCommitted }) => !isCommitted)].slice(-2);
       });
   }
-  if (show.has('logs')) return [writes.slice(-2).map((cell) => toOwnEntry(cell, cell.label))];
+  if (show.has('logs'))
+    return [writes.slice(-MAX_LOG_WRITES).map((cell) => toOwnEntry(cell, cell.label))];
   const latest = writes.at(-1);
   if (!show.has('entries') || latest === undefined) return [];
   const empty = member.log.find(({ kind, index }) => kind === 'empty' && index > latest.index);

@@ -1,10 +1,10 @@
-/** A lesson's ring, with the keys and clients for which it has no room. */
+/** A lesson's ring, with the keys, writes and clients for which it has no room. */
 
 import { areasOverlap, containsArea } from '../../../viz/geometry';
 import type { Mark } from '../../../viz/marks';
 import type { PartialLayout } from '../../../viz/omissions';
 import { listClients } from './clients';
-import { listWrittenKeys, MAX_KEYS } from './entries';
+import { listEarlierWrites, listWrittenKeys, MAX_KEYS } from './entries';
 import { layoutRing } from './layoutRing';
 import type { RingInput } from './ringContext';
 
@@ -17,7 +17,14 @@ export function layoutRingFigure(input: RingInput, maxKeys = MAX_KEYS): PartialL
   if (keyRows > 1 && !entriesFit(marks, input)) return layoutRingFigure(input, keyRows - 1);
   const clients = listClients(input).filter(({ id }) => !marks.some(({ key }) => key === id));
   const keys = new Set(keysByMember.flatMap((own) => own.slice(0, -maxKeys)));
-  return { marks, omissions: { keys: [...keys], clients: clients.map(({ name }) => name) } };
+  return {
+    marks,
+    omissions: {
+      keys: [...keys],
+      writes: listEarlierWrites(input),
+      clients: clients.map(({ name }) => name),
+    },
+  };
 }
 
 function entriesFit(marks: readonly Mark[], { bounds, world }: RingInput): boolean {

@@ -52,8 +52,8 @@ export function layoutSmallPods(
 
 function toPodItems(pods: readonly PodBlock[]): PodItem[] {
   const shortNames = shortenPodNames(pods.map(({ name }) => name));
-  return pods.map(({ name, id = getPodKey(name), label, state }) => {
+  return pods.map(({ name, id = getPodKey(name), entity = id, label, state }) => {
     const { workload, suffix } = shortNames.get(name) ?? splitPodName(name);
-    return { id, label, state, workload, suffix, tone: getWorkloadTone(workload) };
+    return { id, entity, label, state, workload, suffix, tone: getWorkloadTone(workload) };
   });
 }

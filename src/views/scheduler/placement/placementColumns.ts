@@ -7,7 +7,6 @@ import { type Area, area, clamp } from '../../../viz/geometry';
 import { createFrameMark } from '../../../viz/kit/component';
 import { getWorkloadTone } from '../../../viz/kit/describePods';
 import { createLabelMark } from '../../../viz/kit/label';
-import { createNodeMark } from '../../../viz/kit/node';
 import type { Paragraph } from '../../../viz/kit/note';
 import { createPodMark, measurePod, type PodItem } from '../../../viz/kit/pod';
 import { createTagMark, measureTag, type TagItem } from '../../../viz/kit/tag';
@@ -26,6 +25,7 @@ import {
   buildNodeItem,
   buildNodeTags,
   buildPodItem,
+  createNamedNodeMark,
   describeNode,
   layoutNote,
 } from './placementItems';
@@ -230,7 +230,7 @@ function layoutDomain(ctx: PlacementContext, domain: Domain): Mark[] {
     const { label, ...item } = buildNodeItem(ctx, node);
     // Without the `nodes` layer a node is part of its zone, which takes the clicks.
     const target = allLayers.has('nodes') && label ? { label } : { layer: 'zones' };
-    const marks = [createNodeMark({ ...item, ...target }, box)];
+    const marks = [createNamedNodeMark({ ...item, ...target }, box)];
     const indent = item.isClosed ? 14 : 8;
     const inside = area(box.x + indent, box.y + 28, box.width - indent - 3, 0);
     const free = labels.free(formatCpu((node.allocatable.cpu ?? 0) - (node.requested.cpu ?? 0)));

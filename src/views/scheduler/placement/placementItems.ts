@@ -89,6 +89,22 @@ export function buildNodeItem(ctx: PlacementContext, node: PlacementNode): NodeI
   };
 }
 
+/** The room for the name in a node that is too narrow for the kit's header. */
+export const NARROW_HEADER_HEIGHT = 24;
+const MIN_HEADER_WIDTH = 64;
+
+/** A narrow node gives its whole width to its name, and has none if even its end does not fit. */
+export function createNamedNodeMark(item: NodeItem, box: Area): Mark {
+  const mark = createNodeMark(item, box);
+  const hasHeader = box.width >= MIN_HEADER_WIDTH || mark.texts?.[0]?.text === item.name;
+  if (hasHeader || box.height < NARROW_HEADER_HEIGHT) return mark;
+  const stripe = item.isClosed ? 8 : 0;
+  const room = box.width - stripe - 2;
+  const name = truncateText(item.name, 12, room);
+  const text = markText(name, (box.width + stripe) / 2, 16, 12, 'middle');
+  return { ...mark, texts: measureText(name, 12) <= room ? [text] : [] };
+}
+
 export function buildRequestBar(
   ctx: PlacementContext,
   node: PlacementNode,

@@ -25,6 +25,9 @@ export function findOmissions(ctx: PlacementContext, marks: readonly Mark[]): Om
         .filter(({ id, layer = '' }) => layers.includes(layer) && !drawn.has(id))
         .map(({ text }) => `${node.name} ${text}`),
     );
+  const unnamed = nodes.filter(({ id }) =>
+    marks.some(({ key, layer, texts }) => key === id && show.has(layer) && texts?.length === 0),
+  );
   const reviewed = review?.nodes ?? [];
   const lacksVerdicts = subject && isUnscheduled(subject) && !show.has('rope') && lacks('verdicts');
   const lacksScores = show.has('rope') && ['room', 'sums'].some(lacks);
@@ -32,6 +35,7 @@ export function findOmissions(ctx: PlacementContext, marks: readonly Mark[]): Om
     nodes: show.has('nodes')
       ? nodes.filter(({ id }) => !drawn.has(id)).map(({ name }) => name)
       : [],
+    nodeNames: unnamed.map(({ name }) => name),
     pods: show.has('pods') ? pods.filter((item) => !isUnscheduled(item)).map(getName) : [],
     waiting: show.has('waiting') ? pods.filter(isUnscheduled).map(getName) : [],
     labels: listTags('labels'),

@@ -4,7 +4,7 @@ import type { PlacementPod } from '../../../sim/scheduler/placementView';
 import { type Area, area, clamp } from '../../../viz/geometry';
 import { createComponentMark, createStageMark } from '../../../viz/kit/component';
 import { createArrowMark } from '../../../viz/kit/link';
-import { createNodeMark, getNodeContentArea } from '../../../viz/kit/node';
+import { getNodeContentArea } from '../../../viz/kit/node';
 import { createPodMark, measurePod } from '../../../viz/kit/pod';
 import type { Mark } from '../../../viz/marks';
 import { isUnscheduled, listNodePods, type PlacementContext } from './placementContext';
@@ -12,9 +12,11 @@ import {
   buildNodeItem,
   buildPodItem,
   buildRequestBar,
+  createNamedNodeMark,
   layoutCells,
   layoutNote,
   MIN_CAPSULE_WIDTH,
+  NARROW_HEADER_HEIGHT,
 } from './placementItems';
 
 /** The last column is for names that match no scheduler. */
@@ -71,12 +73,14 @@ export function layoutSchedulers(ctx: PlacementContext, space: Area): Mark[] {
   for (const [i, node] of nodes.entries()) {
     const box = area(space.x + i * nodePitch, nodesY, nodePitch - gap, nodeHeight);
     const item = { ...buildNodeItem(ctx, node), requests: buildRequestBar(ctx, node) };
-    const inside = getNodeContentArea(item, box);
+    const content = getNodeContentArea(item, box);
+    const top = Math.max(content.y, box.y + NARROW_HEADER_HEIGHT);
+    const inside = { ...content, y: top, height: content.y + content.height - top };
     const rejected = pods.filter(
       ({ pod }) => pod.spec.nodeName === node.name && pod.status.phase === 'Failed',
     );
     marks.push(
-      createNodeMark(item, box),
+      createNamedNodeMark(item, box),
       ...rejected.map(({ id, pod: { metadata, status } }, j) => {
         const text = `✕ ${metadata.name}: ${status.reason ?? status.phase}`;
         return layoutNote(

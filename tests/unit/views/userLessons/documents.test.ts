@@ -1,6 +1,7 @@
 /** Lessons of one step, written for 1.7.0. Each still shows what its layers ask for. */
 
 import { expect, test } from 'vitest';
+import { findingTexts } from '../../../../src/explain/request/findingTexts';
 import { playDocument } from './lessonRuns';
 import { drawStop, listKind, type Picture, readPods, SCREENS } from './picture';
 
@@ -56,7 +57,10 @@ const CHECKS: Record<string, (picture: Picture, isPhone: boolean) => void> = {
     expect(count(picture, 'Insufficient cpu')).toBe(8);
   },
   place2: (picture) => expectShown(picture, { node: 2, pod: 9 }, 'frontend', 'cache'),
-  gate(picture) {
+  gate(picture, isPhone) {
+    expect(picture.text).toContain(
+      isPhone ? 'Not shown: 2 request details' : findingTexts.en.whyRejected,
+    );
     expectShown(picture, {}, 'Authorization', 'jane', '403 Forbidden', 'RBAC');
     expect(picture.things.filter(({ entity }) => entity.startsWith('switch-'))).toHaveLength(7);
   },
@@ -77,20 +81,33 @@ const CHECKS: Record<string, (picture: Picture, isPhone: boolean) => void> = {
   },
 };
 
-/** These shrink their type to keep seven flags or three stores whole. */
-const SHRINKING = ['gate', 'stores'];
+/**
+ * Seven flags or three stores stay whole in smaller type, as docs/scenario/figures.md says.
+ * These are their smallest labels, rounded down to half a pixel.
+ */
+const SHRUNK_LABEL_SIZES = {
+  gate: { laptop: 12, phone: 8.5, projector: 14 },
+  stores: { laptop: 12, phone: 5.5, projector: 13 },
+};
 
 test.each(Object.keys(CHECKS))('%s shows its layers, and fits every screen', async (name) => {
   const stop = playDocument(name);
   for (const screen of Object.keys(SCREENS))
     for (const lang of ['en', 'ko']) {
-      const picture = await drawStop(stop, { screen, lang });
-      const mayShrink = SHRINKING.includes(name) && screen !== 'desktop';
-      const problems = picture.problems.filter((it) => !(mayShrink && it.includes('has only')));
-      expect.soft(problems, `${screen}, ${lang}`).toEqual([]);
+      const minLabelSize = SHRUNK_LABEL_SIZES[name]?.[screen];
+      const picture = await drawStop(stop, { screen, lang, minLabelSize });
+      expect.soft(picture.problems, `${screen}, ${lang}`).toEqual([]);
       expect
         .soft(/Not shown|생략/.test(picture.text), `${screen}: ${picture.text}`)
-        .toBe(name === 'own-cron');
+        .toBe(name === 'own-cron' || (name === 'gate' && screen === 'phone'));
       if (lang === 'en') CHECKS[name](picture, screen === 'phone');
     }
+});
+
+test.each(Object.keys(SHRUNK_LABEL_SIZES))('%s shrinks its type on small screens', async (name) => {
+  const stop = playDocument(name);
+  for (const [screen, size] of Object.entries<number>(SHRUNK_LABEL_SIZES[name])) {
+    const { problems } = await drawStop(stop, { screen, lang: 'en', minLabelSize: size + 0.5 });
+    expect(problems.join(), screen).toContain('has only');
+  }
 });

@@ -44,7 +44,7 @@ export function playSteps(figure: string, cluster: object, steps: object[][], se
     kind: 'Scenario',
     metadata: { name: 'own', title: 'Own' },
     until: `${getStart(steps.length)}s`,
-    cluster: { etcd: { members: 1 }, ...cluster },
+    cluster: 'lab' in cluster ? cluster : { etcd: { members: 1 }, ...cluster },
     timeline: steps.flatMap((actions, i) =>
       actions.map((it) => ({ at: `${getStart(i)}s`, ...it })),
     ),

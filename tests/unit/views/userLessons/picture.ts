@@ -24,6 +24,9 @@ interface Viewing {
   /** Replace the lesson's own. */
   readonly show?: readonly string[];
   readonly figure?: string;
+  readonly selection?: string;
+  /** In pixels. Replaces the screen's own. */
+  readonly minLabelSize?: number;
 }
 
 interface Thing extends Area {
@@ -54,13 +57,13 @@ export async function drawStop({ scenario, frame }: Stop, viewing: Viewing): Pro
     arrivedMessages: frame.arrivedMessages,
     titles: scenario.titles,
     reducedMotion: true,
-    selection: null,
+    selection: viewing.selection ?? null,
     onSelect: () => undefined,
   });
   return renderInNode(element, (container) => ({
     things: [...container.querySelectorAll('.marks > g')].map(readThing),
     text: readText(container),
-    problems: findSvgProblems(container, size, MIN_LABEL_SIZES[variant]),
+    problems: findSvgProblems(container, size, viewing.minLabelSize ?? MIN_LABEL_SIZES[variant]),
   }));
 }
 

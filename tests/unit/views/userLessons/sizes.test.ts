@@ -6,6 +6,7 @@ import { contains } from '../../../support/geometry';
 import { nightlyUnless } from '../../../support/nightly';
 import {
   apply,
+  createObject,
   createWorkload,
   listNames,
   playCloud,
@@ -158,4 +159,64 @@ test('the gate counts further bindings and pods, and names them on a click', asy
     ],
   );
   expect((await drawStop(stop, { ...viewing, lang: 'ko' })).text).toContain('생략: 파드 3개');
+});
+
+test('a ring counts the writes before the last two of its logs', async () => {
+  for (const picture of await drawChecked(playWrites(3, 5), ['members', 'logs'])) {
+    expect(new Set(picture.text.match(/c\d=v/g)).size).toBe(2);
+    expect(countOmitted(picture, 'earlier write')).toBe(3);
+  }
+});
+
+test('a pod shows the label that selects it, and the others are counted', async () => {
+  const template = {
+    metadata: { labels: { access: 'open', app: 'web', tier: 'front' } },
+    spec: { containers: [{ name: 'c', image: 'nginx' }] },
+  };
+  const set = createWorkload('ReplicaSet', 'web', { replicas: 2, template });
+  const [stop] = playSteps('replicas', { nodes: 1 }, [[apply(set)]]);
+  for (const picture of await drawChecked(stop, ['wanted', 'pods', 'labels'])) {
+    expect(readPods(picture).filter((text) => text.includes('app=web'))).toHaveLength(2);
+    expect(listEntities(picture, 'omissions')[0].label).toContain(
+      '2 labels (access=open, tier=front)',
+    );
+  }
+});
+
+test.each([7, 16])('placement names %i narrow nodes, or counts the names', async (nodes) => {
+  const [stop] = playGrowth('placement', nodes, [7]);
+  for (const layer of ['zones', 'schedulers'])
+    for (const picture of await drawChecked(stop, ['nodes', 'pods', layer])) {
+      const named = listKind(picture, 'node').filter(({ text }) => text !== '');
+      expect(named.length + countOmitted(picture, 'node name'), layer).toBe(nodes);
+      if (nodes === 7) expect(new Set(picture.text.match(/node-[a-g]/g)).size, layer).toBe(7);
+    }
+});
+
+test('a click on a pod too small for a block selects that pod', async () => {
+  const pod = createObject('Pod', 'tiny', { containers: [{ name: 'c', image: 'nginx' }] });
+  const [stop] = playSteps('placement', { nodes: 2 }, [[apply(pod)]]);
+  for (const picture of await drawChecked(stop, ['nodes', 'pods']))
+    expect(listKind(picture, 'pod').map(({ entity }) => entity)).toEqual(['pod/default/tiny']);
+});
+
+test('a full gate counts its evidence, and shows it for a selected stage', async () => {
+  const stop = playGate(5);
+  const viewing = { screen: 'phone', lang: 'en', show: ['stations', 'request', 'bindings'] };
+  expect(countOmitted(await drawStop(stop, viewing), 'request detail')).toBe(0);
+  const filled = await drawStop(stop, { ...viewing, show: [...viewing.show, 'filled'] });
+  expect(countOmitted(filled, 'request detail')).toBeGreaterThan(0);
+  const selected = await drawStop(stop, { ...viewing, selection: 'station-authorization' });
+  expect(listEntities(selected, 'evidence-')).not.toEqual([]);
+  expect(selected.problems).toEqual([]);
+});
+
+test('of five readers, a store draws the one at each end', async () => {
+  const lanes = [{ name: 'a', preset: 'cassandra-one' }];
+  const workload = { every: '1s', readers: ['n1', 'n2', 'n3', 'n4', 'n5'] };
+  const [stop] = playSteps('stores', { lab: { nodes: 5, lanes, workload } }, [[]], 1);
+  for (const { things } of await drawChecked(stop, ['readers'])) {
+    const readers = things.filter(({ text }) => text.includes('get x'));
+    expect(readers.map(({ label }) => label.match(/n\d/)[0])).toEqual(['n1', 'n5']);
+  }
 });
