@@ -74,6 +74,8 @@ export interface Scenario {
   readonly workEngine?: number;
   /** The revision of a shipped scenario in the page; see revisions.ts. */
   readonly revision?: string;
+  /** Set if the scenario's id alone now opens another revision. */
+  readonly isEarlierRevision?: true;
 }
 
 /** One thing to try on a scenario's picture. */

@@ -4,6 +4,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
 import { readStoredRevisions } from '../../src/cli/olderInput';
 import { resolveLink } from '../../src/features/links/resolveLink';
+import { buildSharedLink } from '../../src/features/links/sharedLink';
 import { exportRunAsYaml } from '../../src/features/share/runAsFile';
 import { formatLink, parseLink } from '../../src/protocols/link/link';
 import { getHomePicture, HOME_PICTURES } from '../../src/store/homePictures';
@@ -36,8 +37,11 @@ test.each(['try-cluster', 'try-placement'])(
   async (id) => {
     const first = await open(findLink(id));
     await first.session.touch({ do: 'crash', target: 'e1', signal: 'KILL' });
-    const again = await open(await formatLink(await first.address.getMomentLink()));
-    for (const { store, getNotice } of [first, again]) {
+    const moment = await first.address.getMomentLink();
+    const again = await open(await formatLink(moment));
+    const untouchedRun = { scope: 'run', includesChanges: false, lang: null, theme: null } as const;
+    const untouched = await open(await formatLink(buildSharedLink(moment, untouchedRun)));
+    for (const { store, getNotice } of [first, again, untouched]) {
       expect([getHomePicture(store.getState()), getNotice()]).toEqual([id, null]);
       const file = parse(await exportRunAsYaml(store, library, true));
       expect(file.cluster.nodes).toBe(3);

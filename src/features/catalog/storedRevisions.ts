@@ -5,7 +5,6 @@
 
 import type { StoredRevision } from '../../scenario/revisions';
 import type { Scenario } from '../../scenario/types';
-import type { Library } from '../../store/services/library';
 
 const loaders = import.meta.glob<readonly StoredRevision[]>(
   '../../../public/archive/*.revisions.json',
@@ -18,11 +17,12 @@ export async function loadStoredRevisions(id: string): Promise<readonly StoredRe
 }
 
 /** Returns the document of a shipped scenario that runs in an earlier revision, or else null. */
-export async function loadEarlierDocument(
-  { id, revision }: Scenario,
-  library: Library,
-): Promise<object | null> {
-  if (revision === undefined || revision === (await library.find(id))?.revision) return null;
+export async function loadEarlierDocument({
+  id,
+  revision,
+  isEarlierRevision,
+}: Scenario): Promise<object | null> {
+  if (!isEarlierRevision) return null;
   const stored = await loadStoredRevisions(id);
   return stored.find((entry) => entry.revision === revision)?.document ?? null;
 }

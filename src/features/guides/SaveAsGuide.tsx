@@ -38,7 +38,7 @@ export default function SaveAsGuide() {
   );
 }
 
-async function recordGuide({ store, session, library }: Orrery): Promise<string> {
+async function recordGuide({ store, session }: Orrery): Promise<string> {
   await session.waitUntilSettled();
   await session.waitUntilComputed();
   const { run, place, view, instant } = store.getState();
@@ -48,9 +48,7 @@ async function recordGuide({ store, session, library }: Orrery): Promise<string>
   const actions = run.input.actions.filter(({ at }) => at > 0);
   const [release] = listRunReleases(getRunCluster(scenario, run.input.actions));
   const document =
-    place.route.kind === 'scenario'
-      ? await loadEarlierDocument(scenario, library)
-      : place.route.document;
+    place.route.kind === 'scenario' ? await loadEarlierDocument(scenario) : place.route.document;
   const sourceFields =
     document === null ? { cluster: scenario.id } : renameOldKeys(Object(document));
   // If the scenario has scripted events, the guide starts at the time of the user's first action.

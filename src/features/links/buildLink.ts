@@ -66,6 +66,7 @@ export async function buildLink(state: State): Promise<Link> {
   );
   return {
     route: place.route,
+    ...(scenario.isEarlierRevision && { needsRevision: true }),
     view: {
       t: instant.at,
       ...(scenario.revision !== undefined && { revision: scenario.revision }),

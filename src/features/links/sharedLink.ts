@@ -20,7 +20,7 @@ interface ShareOptions {
 
 /** The first argument is the complete link to the moment, with its fingerprint. */
 export function buildSharedLink(
-  { route, view }: Link,
+  { route, view, needsRevision }: Link,
   { scope, includesChanges, lang, theme }: ShareOptions,
 ): Link {
   // Without the actions it is a different run, with other event numbers and fingerprints.
@@ -33,7 +33,8 @@ export function buildSharedLink(
   if (!isSameRun || scope === 'run') omitted.push('request', 'k', 'fingerprint', 'checksums');
   if (scope === 'run') omitted.push('step', 'stepId', 't', 'focus', 'option', 'story');
   // Actions and documents may name what only this engine generates.
-  if (route.kind !== 'custom' && (!isSameRun || (scope === 'run' && view.actions === undefined)))
+  const isCurrentScenario = route.kind !== 'custom' && !needsRevision;
+  if (isCurrentScenario && (!isSameRun || (scope === 'run' && view.actions === undefined)))
     omitted.push('engine', 'startEngine');
   if (scope === 'run' && omitted.includes('engine')) omitted.push('revision');
   const kept = { ...view };

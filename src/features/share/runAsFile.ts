@@ -29,8 +29,7 @@ export async function exportRunAsYaml(
   const { route } = place;
   const source =
     route.kind === 'scenario'
-      ? ((await loadEarlierDocument(run.input.scenario, library)) ??
-        (await library.loadText(route.id)))
+      ? ((await loadEarlierDocument(run.input.scenario)) ?? (await library.loadText(route.id)))
       : await getOriginalSource(route.document as object, view.source);
   if (source === null) throw new Error(`there is no scenario ${run.input.scenario.id}`);
   const input = { ...run.input, ...(!withChanges && { actions: [] }) };

@@ -21,6 +21,8 @@ export interface Link {
   readonly view: LinkViewState;
   /** Parameters that this version does not know, kept verbatim. Absent if there are none. */
   readonly others?: Readonly<Record<string, string>>;
+  /** Set if the route would open another cluster without `view.revision`. It is not in the URL. */
+  readonly needsRevision?: true;
 }
 export type Route =
   | { readonly kind: 'home' }
