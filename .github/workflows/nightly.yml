@@ -57,6 +57,8 @@ jobs:
     steps:
       - uses: actions/checkout@v7
       - run: apt-get update && apt-get install -y --no-install-recommends firefox-esr webkit2gtk-driver xvfb xauth
+      # The tests would skip a browser that is not on the PATH.
+      - run: which firefox-esr WebKitWebDriver xvfb-run
       - run: npm ci
       - run: npm run build
       - run: npx --no-install playwright test otherBrowsers --workers=1

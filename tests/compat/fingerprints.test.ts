@@ -38,6 +38,10 @@ async function replay(
   return { history, claim };
 }
 
+test.each(moments)('a link of engine 8 is read: $name', async ({ link }) => {
+  expect(await loadInput(link, { seed: null, until: null })).toHaveProperty('input');
+});
+
 // The archive never changes, so CI tries one link in twenty.
 testCases(moments, (_, i) => i % 20 === 0)(
   'the archive verifies a link of engine 8: $name',

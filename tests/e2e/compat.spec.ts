@@ -3,8 +3,9 @@
 import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { type Page, test as plainTest } from '@playwright/test';
+import type { Page } from '@playwright/test';
 import { listKeyPaths, RECORDED_DIR, readRecorded, readRecordedText } from '../compat/recorded';
+import { plainTest } from './support/plainTest';
 import { expect, open, test } from './support/test';
 
 type Fields = Record<string, unknown>;

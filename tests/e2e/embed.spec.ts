@@ -1,8 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { type Page, test as plainTest } from '@playwright/test';
+import type { Page } from '@playwright/test';
 import sirv from 'sirv';
+import { plainTest } from './support/plainTest';
 import { expect, open, SMOKE, test } from './support/test';
 
 /**

@@ -8,7 +8,7 @@ type Input = 'mouse' | 'finger' | 'keyboard';
 
 /** Each size once, and each input and language at least once. */
 const VISITS = [
-  { width: 1440, height: 800, input: 'mouse', lang: 'en', runsInCi: false },
+  { width: 1440, height: 800, input: 'mouse', lang: 'en', runsInCi: true },
   { width: 1366, height: 640, input: 'keyboard', lang: 'ko', runsInCi: true },
   { width: 1024, height: 768, input: 'mouse', lang: 'ko', runsInCi: false },
   { width: 390, height: 664, input: 'finger', lang: 'ko', runsInCi: true },

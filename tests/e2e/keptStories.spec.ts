@@ -4,7 +4,6 @@ import type { Page } from '@playwright/test';
 import { parse } from 'yaml';
 import { encodePayload } from '../../src/protocols/link/payload';
 import { readRecorded, readRecordedText } from '../compat/recorded';
-import { NIGHTLY } from '../support/nightly';
 import { expect, open, test } from './support/test';
 
 const TITLE = 'Who leads <next>? 다음 리더';
@@ -47,7 +46,7 @@ test("a story keeps the sender's words, and opens etcd", async ({ page }) => {
   await expect(getHandle(page, 'cut/e3')).toBeVisible();
 });
 
-test('a story opens the other four components at their times', NIGHTLY, async ({ page }) => {
+test('a story opens the other four components at their times', async ({ page }) => {
   await openStill(page, findLink('components'));
   for (const [at, handle] of [
     [43e6, 'leave/replicaSet'],

@@ -1,9 +1,10 @@
 /** Journeys in Firefox and WebKitGTK. Screenshots go to test-results. */
 
 import { readFileSync } from 'node:fs';
-import { expect as baseExpect, test } from '@playwright/test';
+import { expect as baseExpect } from '@playwright/test';
 import { NIGHTLY } from '../support/nightly';
 import { Tab } from './support/driverTab';
+import { plainTest as test } from './support/plainTest';
 import { loadNodeModel } from './support/test';
 import { type Driver, ENGINES, findMissingPackages } from './support/webDriver';
 
@@ -43,9 +44,9 @@ const JOURNEYS = {
 
 for (const engine of ENGINES)
   for (const [title, journey] of Object.entries(JOURNEYS))
-    test(`${engine.name} ${title}`, NIGHTLY, async ({ baseURL }) => {
+    test(`${engine.name} ${title}`, NIGHTLY, async ({ baseURL }, testInfo) => {
       const missing = findMissingPackages(engine).join(' ');
-      test.skip(missing !== '', `${engine.name} is not installed (apt-get install ${missing})`);
+      testInfo.skip(missing !== '', `${engine.name} is not installed (apt-get install ${missing})`);
       test.setTimeout(600_000);
       const driver = await engine.start();
       runningDriver = driver;

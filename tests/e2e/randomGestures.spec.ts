@@ -65,7 +65,8 @@ for (const picture of PICTURES)
       nightlyUnless(!overlaps),
       async ({ page, reloading: other }) => {
         test.slow(overlaps);
-        const random = createRandom(SEED);
+        // A long play waits for its turn, which then is its seed.
+        const random = createRandom(Number((overlaps && process.env.ORRERY_TURN) || SEED));
         await open(page, `#/s/try-${picture}`);
         await page.evaluate(() => window.orrery?.seek('poster'));
         for (let i = 0; i < count; i += 1) {

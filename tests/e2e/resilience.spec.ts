@@ -1,6 +1,7 @@
 import { readdirSync } from 'node:fs';
-import { expect, type Page, type Route, test } from '@playwright/test';
+import { expect, type Page, type Route } from '@playwright/test';
 import { createOlderLessonLink } from './support/links';
+import { plainTest as test } from './support/plainTest';
 import { open, snapshot, waitUntilReady, test as warmTest } from './support/test';
 import { chooseFromMenu } from './support/workspace';
 

@@ -4,6 +4,8 @@ import { createHash } from 'node:crypto';
 
 /** So many consecutive nights run every nightly test once. */
 export const NIGHTLY_TURNS = 7;
+/** A commit plays one in so many of the rotating journeys. */
+export const COMMIT_TURNS = 4;
 
 /** A test's turn depends only on its name, so adding a test moves no other. */
 export function hasTurn(name: string, turns: number, turn = process.env.ORRERY_TURN): boolean {

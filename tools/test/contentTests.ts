@@ -25,6 +25,6 @@ export function findContentTests(id: string): ContentTests | null {
   if (existsSync(`public/guides/${id}`)) return { vitest: inNode('guides/shipped') };
   if (!existsSync(`public/labs/${id}.yaml`)) return null;
   return id.startsWith('be-')
-    ? { vitest: inNode('shippedLevels'), playwright: inBrowser('levels.spec') }
+    ? { vitest: inNode('shippedLevels', 'levelSearch'), playwright: inBrowser('levels.spec') }
     : { vitest: inNode(...LAB_FILES) };
 }

@@ -2,14 +2,9 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import {
-  type Browser,
-  type BrowserContext,
-  test as base,
-  expect,
-  type Page,
-} from '@playwright/test';
+import { type Browser, type BrowserContext, expect, type Page } from '@playwright/test';
 import type Axe from 'axe-core';
+import { plainTest } from './plainTest';
 
 interface PageFixtures {
   /** `test.use({ lanesOpen: true })` starts `page` and `reloading` with the timeline's lanes. */
@@ -22,7 +17,7 @@ interface PageFixtures {
   readonly cold: Page;
 }
 
-export const test = base.extend<PageFixtures, { warm: WarmPage }>({
+export const test = plainTest.extend<PageFixtures, { warm: WarmPage }>({
   lanesOpen: [false, { option: true }],
   warm: [
     async ({ browser }, use) => {

@@ -51,6 +51,7 @@ test('old work runs whole every night, and the other cases take turns', () => {
     env: { ORRERY_NIGHTLY: '1', ORRERY_TURN: '' },
   });
   expect(oldWork.files).toContain('tests/compat/allLabs.test.ts');
+  expect(cases.isTaggedOnly).toBe(true);
   expect(cases.env).toMatchObject({ ORRERY_NIGHTLY: '1', ORRERY_TURN: '20820' });
   expect(cases.files).toContain('tests/unit/scenario/labProofs.test.ts');
   expect(cases.files.filter((file) => oldWork.files.includes(file))).toEqual([]);

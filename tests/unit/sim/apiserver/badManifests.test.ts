@@ -9,12 +9,9 @@ import type { Pod, Service, Status } from '../../../../src/sim/kube/types';
 import { getComponentModules } from '../../../support/components';
 import { KubeCluster } from '../../../support/kubeCluster';
 import { MORE_RICH_MANIFESTS, RICH_MANIFESTS } from '../../../support/manifests';
-import { getSeed } from '../../../support/seeds';
+import { testCases } from '../../../support/testCases';
 
-/**
- * For the kinds in `MORE_RICH_MANIFESTS`, only every STRIDE-th damaged manifest is tried. The seed
- * decides which.
- */
+/** For the kinds in `MORE_RICH_MANIFESTS`, CI tries only every STRIDE-th damaged manifest. */
 const STRIDE = 31;
 
 /** Yields copies of the value with each field in turn removed, set to null, and emptied. */
@@ -36,9 +33,17 @@ const empty = new KubeCluster({ cluster: { nodes: 2, etcd: { members: 1 } }, rea
 const watched = { cluster: empty.spec, modules: getComponentModules(empty.spec), cuts: [] };
 const TABLE = { accept: 'application/json;as=Table;v=v1;g=meta.k8s.io' };
 
-test.each(KINDS.filter(({ isQuestion }) => !isQuestion))(
-  'no damaged $kind makes a component throw, on create or on update',
-  (kind) => {
+const CASES = KINDS.filter(({ isQuestion }) => !isQuestion).flatMap((kind) =>
+  (kind.kind in MORE_RICH_MANIFESTS ? [STRIDE, 1] : [1]).map((stride, i) => ({
+    kind,
+    stride,
+    runsInCi: i === 0,
+  })),
+);
+
+testCases(CASES, ({ runsInCi }) => runsInCi)(
+  'no damaged $kind.kind makes a component throw, on create or on update (1 in $stride)',
+  ({ kind, stride }) => {
     const rich = {
       metadata: { name: 'x' },
       ...(RICH_MANIFESTS[kind.kind] ??
@@ -75,7 +80,7 @@ test.each(KINDS.filter(({ isQuestion }) => !isQuestion))(
       const read = canonicalJson(decodeAs(kind.kind, body));
       if (seen.has(read) && !how.startsWith('metadata')) continue;
       seen.add(read);
-      if (kind.kind in MORE_RICH_MANIFESTS && (seen.size + getSeed(0)) % STRIDE !== 0) continue;
+      if (seen.size % stride !== 0) continue;
       try {
         exercise(empty.fork(), 'POST', all, body);
         exercise(
@@ -90,7 +95,6 @@ test.each(KINDS.filter(({ isQuestion }) => !isQuestion))(
     }
     expect(thrown).toEqual([]);
   },
-  60_000,
 );
 
 const HERE = '/api/v1/namespaces/default';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { countRuns } from '../../../support/seeds';
+import { testCases } from '../../../support/testCases';
 import { FETCH_WEB, openNodeShell, START_WEB } from './nodeShell';
 
 /** What a real component restores, apart from the bootstrap roles at a server's start. */
@@ -13,34 +13,31 @@ const RESTORED = [
 const KINDS =
   'all,cm,sa,controllerrevision,endpointslice,lease,role,rolebinding,sc,clusterrole,clusterrolebinding,flowschema';
 
-test('a deleted object returns only if a real component restores it', () => {
-  const objects = ['kube-system', 'kube-public', 'default'].flatMap((namespace) =>
-    openNodeShell()
-      .sh(
-        `kubectl get ${namespace === 'kube-system' ? KINDS : 'cm,sa,svc,role,rolebinding'} -n ${namespace} -o name 2>/dev/null`,
-      )
-      .split('\n')
-      .filter((name) => /^\S+\/\S+$/.test(name) && !name.endsWith('cluster-admin'))
-      .map((name) => ({ namespace, name })),
-  );
-  const check = ({ namespace, name }: (typeof objects)[number]) => {
-    const { sh } = openNodeShell();
-    const kubectl = `kubectl --kubeconfig /etc/kubernetes/super-admin.conf -n ${namespace}`;
-    const count = () => sh(`${kubectl} get ${name.split('/')[0]} -o name 2>/dev/null | wc -l`);
-    const before = count();
-    expect(sh(`${kubectl} delete ${name}; sleep 65`)).toContain('deleted');
-    expect(count() === before, name).toBe(RESTORED.some((pattern) => pattern.test(name)));
-  };
-  // The built-in roles and their bindings are many and alike, so they are drawn less often.
-  const anyObject = fc.oneof(
-    {
-      weight: 4,
-      arbitrary: fc.constantFrom(...objects.filter(({ name }) => !name.includes('/system:'))),
-    },
-    { weight: 1, arbitrary: fc.constantFrom(...objects) },
-  );
-  fc.assert(fc.property(anyObject, check), { numRuns: countRuns(8) });
-}, 600_000);
+testCases(['a few', 'all'], (tried) => tried !== 'all')(
+  'a deleted object returns only if a real component restores it: %s',
+  (tried) => {
+    const objects = ['kube-system', 'kube-public', 'default'].flatMap((namespace) =>
+      openNodeShell()
+        .sh(
+          `kubectl get ${namespace === 'kube-system' ? KINDS : 'cm,sa,svc,role,rolebinding'} -n ${namespace} -o name 2>/dev/null`,
+        )
+        .split('\n')
+        .filter((name) => /^\S+\/\S+$/.test(name) && !name.endsWith('cluster-admin'))
+        .map((name) => ({ namespace, name })),
+    );
+    const check = ({ namespace, name }: (typeof objects)[number]) => {
+      const { sh } = openNodeShell();
+      const kubectl = `kubectl --kubeconfig /etc/kubernetes/super-admin.conf -n ${namespace}`;
+      const count = () => sh(`${kubectl} get ${name.split('/')[0]} -o name 2>/dev/null | wc -l`);
+      const before = count();
+      expect(sh(`${kubectl} delete ${name}; sleep 65`)).toContain('deleted');
+      expect(count() === before, name).toBe(RESTORED.some((pattern) => pattern.test(name)));
+    };
+    const anyObject = fc.constantFrom(...objects.filter(({ name }) => !name.includes('/system:')));
+    if (tried === 'all') objects.forEach(check);
+    else fc.assert(fc.property(anyObject, check), { numRuns: 8 });
+  },
+);
 
 test('what was installed once stays deleted, until kubeadm installs it again', () => {
   const { sh } = openNodeShell();

@@ -94,7 +94,7 @@ export function listKind({ things }: Picture, kind: string): Thing[] {
 /** The number that an English picture says it leaves out, such as 2 for `node`. */
 export function countOmitted({ things }: Picture, noun: string): number {
   const line = things.find(({ entity }) => entity === 'omissions')?.text ?? '';
-  return Number(new RegExp(`(\\d+) ${noun}`).exec(line)?.[1] ?? 0);
+  return Number(new RegExp(`(\\d+) ${noun}s?(,|$)`).exec(line)?.[1] ?? 0);
 }
 
 /** The pods' names, row by row. */
