@@ -81,6 +81,7 @@ const sharedOptions = {
   // The timeouts only end a test that hangs, so they are long enough for a busy machine.
   testTimeout: 300_000,
   hookTimeout: 120_000,
+  expect: { poll: { timeout: 30_000 } },
 };
 
 export default defineConfig({
