@@ -1,5 +1,6 @@
 /** The pods of a chain that are too many for one row: inside their nodes, or in a plain grid. */
 
+import { range, sum } from 'd3-array';
 import type { Lang } from '../../../i18n/text';
 import { getColumn, getRow } from '../../../viz/arrange';
 import { type Area, area } from '../../../viz/geometry';
@@ -24,6 +25,14 @@ interface Form {
   readonly isSuffixOnly?: boolean;
 }
 
+interface Arrangement {
+  readonly form: Form;
+  readonly columns: number;
+  /** Of each row of nodes. */
+  readonly heights: readonly number[];
+  readonly holdsAll: boolean;
+}
+
 const SMALLEST: Form = { size: 'cell', width: 10, height: 10 };
 const [GAP, POD_GAP, PADDING, HEADER_HEIGHT, TALLY_HEIGHT] = [6, 3, 5, 27, 19];
 const MIN_NODE_HEIGHT = HEADER_HEIGHT + SMALLEST.height + PADDING;
@@ -42,29 +51,24 @@ export function layoutPodsInNodes(chain: Chain, bounds: Area, lang: Lang): Mark[
     node?.isNotReady || pods.some(isAmiss) ? 2 : Math.min(1, pods.length),
   );
   if (groups.length === 0) return layoutPodGrid(chain, bounds, lang);
-  const most = Math.max(1, ...groups.map(({ pods, gaps }) => pods.length + gaps.length));
-  const arrange = (form: Form, rows: number) => {
-    const room = form.size === 'large' ? bounds : leaveTallyRoom(chain, bounds);
-    const columns = Math.ceil(groups.length / rows);
-    const { width, height } = getRow(getColumn(room, 0, columns, GAP), 0, rows, GAP);
-    return {
+  const arrange = (form: Form, rows: number): Arrangement =>
+    arrangeNodes(
+      groups,
       form,
-      columns,
-      inside: area(0, 0, width - 2 * PADDING, height - HEADER_HEIGHT - PADDING),
-    };
-  };
+      rows,
+      form.size === 'large' ? bounds : leaveTallyRoom(chain, bounds),
+    );
   const leastRows = Math.ceil(groups.length / capacity);
   // One more row has wider nodes, which may hold larger pods.
-  const { form, columns, inside } =
+  const { form, columns, heights } =
     listForms(chain)
       .flatMap((it) => [arrange(it, leastRows), arrange(it, leastRows + 1)])
-      .find((it) => countPlaces(it.form, it.inside) >= most) ?? arrange(SMALLEST, leastRows);
-  const needed = Math.ceil(most / countColumns(form, inside)) * (form.height + POD_GAP) - POD_GAP;
-  const height = HEADER_HEIGHT + Math.min(needed, inside.height) + PADDING;
+      .find(({ holdsAll }) => holdsAll) ?? arrange(SMALLEST, leastRows);
   const [hosts, pods]: [Mark[], Mark[]] = [[], []];
   for (const [i, group] of groups.entries()) {
-    const y = bounds.y + Math.floor(i / columns) * (height + GAP);
-    const box = getColumn({ ...bounds, y, height }, i % columns, columns, GAP);
+    const row = Math.floor(i / columns);
+    const y = bounds.y + sum(heights.slice(0, row)) + row * GAP;
+    const box = getColumn({ ...bounds, y, height: heights[row] ?? 0 }, i % columns, columns, GAP);
     hosts.push(
       group.node
         ? createNodeMark(group.node, box)
@@ -73,10 +77,38 @@ export function layoutPodsInNodes(chain: Chain, bounds: Area, lang: Lang): Mark[
             texts: [markText(noNode.text, 8, 16, BASE_FONT_SIZE, 'quiet')],
           },
     );
-    pods.push(...fillGrid(group, form, { ...inside, x: box.x + PADDING, y: y + HEADER_HEIGHT }));
+    pods.push(...fillGrid(group, form, getInside(box)));
   }
   const marks = [...hosts, ...pods];
   return form.size === 'large' ? marks : addTally(marks, chain, bounds, lang);
+}
+
+/** The rows are equally high, unless all pods fit only if each row takes no more than it needs. */
+function arrangeNodes(groups: readonly Group[], form: Form, rows: number, room: Area): Arrangement {
+  const columns = Math.ceil(groups.length / rows);
+  const box = getRow(getColumn(room, 0, columns, GAP), 0, rows, GAP);
+  const needed = range(0, groups.length, columns).map((first) => {
+    const counts = groups
+      .slice(first, first + columns)
+      .map(({ pods, gaps }) => pods.length + gaps.length);
+    const lines = Math.ceil(Math.max(1, ...counts) / countColumns(form, getInside(box)));
+    return HEADER_HEIGHT + lines * (form.height + POD_GAP) - POD_GAP + PADDING;
+  });
+  const holdsAll = sum(needed) + (needed.length - 1) * GAP <= room.height;
+  const highest = Math.max(...needed);
+  const heights =
+    holdsAll && highest > box.height ? needed : needed.map(() => Math.min(highest, box.height));
+  return { form, columns, heights, holdsAll };
+}
+
+/** The part of a node that holds its pods. */
+function getInside({ x, y, width, height }: Area): Area {
+  return area(
+    x + PADDING,
+    y + HEADER_HEIGHT,
+    width - 2 * PADDING,
+    height - HEADER_HEIGHT - PADDING,
+  );
 }
 
 export function layoutPodGrid(chain: Chain, bounds: Area, lang: Lang): Mark[] {
