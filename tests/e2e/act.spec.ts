@@ -1,36 +1,39 @@
+import { ROTATING } from './support/plainTest';
 import { expect, expectAccessible, open, snapshot, test } from './support/test';
 import { chooseFromMenu } from './support/workspace';
 
 const SLOW = { timeout: 60_000 };
 
-test('in the playground, the pod of a stopped node is replaced within a few clicks', async ({
-  reloading: page,
-}) => {
-  test.slow();
-  await open(page, '#/s/playground?lang=en');
-  await page.getByRole('button', { name: 'Real time' }).click();
-  await chooseFromMenu(page, 'Change', 'Deploy an app');
-  await expect(page.getByRole('button', { name: /^Open .*3 pods desired, 3 ready/ })).toBeVisible(
-    SLOW,
-  );
-  await chooseFromMenu(page, 'Break', 'Stop a node', 'node-a');
-  await chooseFromMenu(page, 'Change', /^Skip to NotReady \(0:\d\d\)$/);
-  await chooseFromMenu(page, 'Change');
-  await page.getByRole('button', { name: /^Skip to the eviction \(\d:\d\d\)$/ }).click(SLOW);
-  await expect(page.getByRole('button', { name: /^Open .*3 pods desired, 3 ready/ })).toBeVisible(
-    SLOW,
-  );
+test(
+  'in the playground, the pod of a stopped node is replaced within a few clicks',
+  ROTATING,
+  async ({ reloading: page }) => {
+    test.slow();
+    await open(page, '#/s/playground?lang=en');
+    await page.getByRole('button', { name: 'Real time' }).click();
+    await chooseFromMenu(page, 'Change', 'Deploy an app');
+    await expect(page.getByRole('button', { name: /^Open .*3 pods desired, 3 ready/ })).toBeVisible(
+      SLOW,
+    );
+    await chooseFromMenu(page, 'Break', 'Stop a node', 'node-a');
+    await chooseFromMenu(page, 'Change', /^Skip to NotReady \(0:\d\d\)$/);
+    await chooseFromMenu(page, 'Change');
+    await page.getByRole('button', { name: /^Skip to the eviction \(\d:\d\d\)$/ }).click(SLOW);
+    await expect(page.getByRole('button', { name: /^Open .*3 pods desired, 3 ready/ })).toBeVisible(
+      SLOW,
+    );
 
-  await page.getByRole('button', { name: 'Pause', exact: true }).click();
-  await expect(page).toHaveURL(/t=3\d\d.*until=/);
-  const { at } = await snapshot(page);
-  await page.reload();
-  await expect(page.getByRole('button', { name: /^Open .*3 pods desired, 3 ready/ })).toBeVisible(
-    SLOW,
-  );
-  await expect.poll(async () => (await snapshot(page)).at, SLOW).toBe(at);
-  await expect(page.locator('.notice')).toHaveCount(0);
-});
+    await page.getByRole('button', { name: 'Pause', exact: true }).click();
+    await expect(page).toHaveURL(/t=3\d\d.*until=/);
+    const { at } = await snapshot(page);
+    await page.reload();
+    await expect(page.getByRole('button', { name: /^Open .*3 pods desired, 3 ready/ })).toBeVisible(
+      SLOW,
+    );
+    await expect.poll(async () => (await snapshot(page)).at, SLOW).toBe(at);
+    await expect(page.locator('.notice')).toHaveCount(0);
+  },
+);
 
 test('the menus work with the keyboard alone', async ({ page }) => {
   await open(page, '#/s/playground?lang=en');

@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test';
+import { ROTATING } from './support/plainTest';
 import {
   expect,
   expectAccessible,
@@ -43,35 +44,37 @@ async function requestStatus(path: string): Promise<{ reason: string; message: s
   return (answer.body as unknown as { body: { reason: string; message: string } }).body;
 }
 
-test('commands stay on one branch, extend the run, and replay from the link', async ({
-  reloading: page,
-}) => {
-  await open(page, '#/s/playground?lang=en&t=55s');
-  await expect(page.locator('.tty-empty')).toContainText('kubectl create deployment');
-  await type(page, 'kubectl create deployment web --image=nginx\nsleep 8\nkubectl get pod nope');
-  await field(page).fill('kubectl get po w');
-  await field(page).press('Tab');
-  await expect(field(page)).toHaveValue(/^kubectl get po web-\w+-\w+ $/);
-  await field(page).press('Enter');
-  await expect(outputs(page).last()).toContainText('Running');
-  await expect(page.locator('[data-changed="true"]')).toHaveCount(1);
-  expect(await snapshot(page)).toMatchObject({ branches: [{}, { name: 'B', actions: 4 }] });
+test(
+  'commands stay on one branch, extend the run, and replay from the link',
+  ROTATING,
+  async ({ reloading: page }) => {
+    await open(page, '#/s/playground?lang=en&t=55s');
+    await expect(page.locator('.tty-empty')).toContainText('kubectl create deployment');
+    await type(page, 'kubectl create deployment web --image=nginx\nsleep 8\nkubectl get pod nope');
+    await field(page).fill('kubectl get po w');
+    await field(page).press('Tab');
+    await expect(field(page)).toHaveValue(/^kubectl get po web-\w+-\w+ $/);
+    await field(page).press('Enter');
+    await expect(outputs(page).last()).toContainText('Running');
+    await expect(page.locator('[data-changed="true"]')).toHaveCount(1);
+    expect(await snapshot(page)).toMatchObject({ branches: [{}, { name: 'B', actions: 4 }] });
 
-  const { reason, message } = await requestStatus('/api/v1/namespaces/default/pods/nope');
-  await expect(outputs(page).nth(2)).toHaveText(`Error from server (${reason}): ${message}`);
+    const { reason, message } = await requestStatus('/api/v1/namespaces/default/pods/nope');
+    await expect(outputs(page).nth(2)).toHaveText(`Error from server (${reason}): ${message}`);
 
-  await showResult(page);
-  await expect(page).toHaveURL(/t=65\.\d+s/);
-  const before = [await getFingerprint(page), await outputs(page).allTextContents()] as const;
-  await expect(page).toHaveURL(new RegExp(`h=${await getTraceFingerprint(page)}`));
-  await page.reload();
-  await waitUntilReady(page);
-  await expect(outputs(page)).toHaveText(before[1]);
-  expect(await getFingerprint(page)).toBe(before[0]);
+    await showResult(page);
+    await expect(page).toHaveURL(/t=65\.\d+s/);
+    const before = [await getFingerprint(page), await outputs(page).allTextContents()] as const;
+    await expect(page).toHaveURL(new RegExp(`h=${await getTraceFingerprint(page)}`));
+    await page.reload();
+    await waitUntilReady(page);
+    await expect(outputs(page)).toHaveText(before[1]);
+    expect(await getFingerprint(page)).toBe(before[0]);
 
-  await page.locator('[data-changed]').nth(1).click();
-  await expect(outputs(page)).toHaveCount(2);
-});
+    await page.locator('[data-changed]').nth(1).click();
+    await expect(outputs(page)).toHaveCount(2);
+  },
+);
 
 test('a command waits for the previous one, and is refused if that never ends', async ({
   page,

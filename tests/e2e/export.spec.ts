@@ -6,6 +6,7 @@ import { ALL_FORMATS, BufferSource, EncodedPacketSink, Input } from 'mediabunny'
 import { FIGURES } from '../../src/scenario/figures';
 import { PANELS } from '../../src/scenario/panels';
 import { nightlyUnless } from '../support/nightly';
+import { ROTATING } from './support/plainTest';
 import {
   expect,
   expectAccessible,
@@ -260,17 +261,21 @@ for (const { name, figure } of PANELS)
     },
   );
 
-test('a whole lesson is one video, and its GIF ends after ten seconds', async ({ page }) => {
-  test.slow();
-  await open(page, '#/s/minority-leader');
-  await openExportList(page);
-  await page.getByLabel('What the video shows').selectOption('1');
-  const seconds = await readStatedSeconds(page);
-  expect(seconds).toBeGreaterThan(30);
-  await expectCompleteVideo(await downloadFile(page, 'Video: WebM'), seconds);
-  const delays = readGifDelays(await downloadFile(page, 'Video: GIF'));
-  expect(delays.reduce((sum, item) => sum + item)).toBe(1000);
-});
+test(
+  'a whole lesson is one video, and its GIF ends after ten seconds',
+  ROTATING,
+  async ({ page }) => {
+    test.slow();
+    await open(page, '#/s/minority-leader');
+    await openExportList(page);
+    await page.getByLabel('What the video shows').selectOption('1');
+    const seconds = await readStatedSeconds(page);
+    expect(seconds).toBeGreaterThan(30);
+    await expectCompleteVideo(await downloadFile(page, 'Video: WebM'), seconds);
+    const delays = readGifDelays(await downloadFile(page, 'Video: GIF'));
+    expect(delays.reduce((sum, item) => sum + item)).toBe(1000);
+  },
+);
 
 test('a cluster without pods exports a table with only its header', async ({ page }) => {
   await open(page, '#/s/playground?lang=en&t=10s&e=13');

@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { linkToButtonLesson } from './support/links';
+import { ROTATING } from './support/plainTest';
 import {
   expect,
   expectAccessible,
@@ -128,62 +129,65 @@ test("a rollout match is narrated in its lesson's figure, and leads back to the 
   await expect(page).toHaveURL(/break-rollout\?n=8/);
 });
 
-test("a lesson's search can be canceled, reports no match, and finds one with a rule off", async ({
-  page,
-}) => {
-  // Two of its searches may take 45 s each.
-  test.slow();
-  await open(page, '#/s/own-term?step=9');
-  // Workers of the previous test may still be shutting down, so only new ones are counted.
-  const earlierWorkers = new Set(page.workers());
-  const countFindWorkers = () =>
-    page
-      .workers()
-      .filter((worker) => !earlierWorkers.has(worker) && worker.url().includes('/worker-')).length;
-  await button(page, 'Let Orrery search').click();
-  await expect(page.getByLabel('As text')).toHaveValue('broken-promise');
-  await page.getByText('What may vary').click();
-  await expect(page.getByLabel('this scenario')).toBeChecked();
-  await page.getByLabel('runs at most').fill('1000000');
-  await button(page, 'Search').click();
-  await expect(page.locator('.search-progress')).toHaveText(/^[1-9].* of 1\s000\s000 runs/);
-  await button(page, 'Cancel').click();
-  await expect(findStatus(page)).toContainText('Canceled after');
-  await expect.poll(countFindWorkers).toBe(0);
-  await page.getByRole('dialog').getByRole('button', { name: 'Continue', exact: true }).click();
-  await expect.poll(countFindWorkers).toBeGreaterThan(0);
-  await page.keyboard.press('Escape');
-  await expect.poll(countFindWorkers).toBe(0);
+test(
+  "a lesson's search can be canceled, reports no match, and finds one with a rule off",
+  ROTATING,
+  async ({ page }) => {
+    // Two of its searches may take 45 s each.
+    test.slow();
+    await open(page, '#/s/own-term?step=9');
+    // Workers of the previous test may still be shutting down, so only new ones are counted.
+    const earlierWorkers = new Set(page.workers());
+    const countFindWorkers = () =>
+      page
+        .workers()
+        .filter((worker) => !earlierWorkers.has(worker) && worker.url().includes('/worker-'))
+        .length;
+    await button(page, 'Let Orrery search').click();
+    await expect(page.getByLabel('As text')).toHaveValue('broken-promise');
+    await page.getByText('What may vary').click();
+    await expect(page.getByLabel('this scenario')).toBeChecked();
+    await page.getByLabel('runs at most').fill('1000000');
+    await button(page, 'Search').click();
+    await expect(page.locator('.search-progress')).toHaveText(/^[1-9].* of 1\s000\s000 runs/);
+    await button(page, 'Cancel').click();
+    await expect(findStatus(page)).toContainText('Canceled after');
+    await expect.poll(countFindWorkers).toBe(0);
+    await page.getByRole('dialog').getByRole('button', { name: 'Continue', exact: true }).click();
+    await expect.poll(countFindWorkers).toBeGreaterThan(0);
+    await page.keyboard.press('Escape');
+    await expect.poll(countFindWorkers).toBe(0);
 
-  await button(page, 'Let Orrery search').click();
-  await page.getByText('What may vary').click();
-  await page.getByLabel('runs at most').fill('10');
-  await button(page, 'Search').click();
-  await expect(findStatus(page)).toHaveText(
-    /None in 10 runs. That does not prove it impossible. Each run was 4s of etcd alone.*This run came closest/,
-  );
-  await expectAccessible(page);
-  await button(page, 'Continue to 50 runs').click();
-  await expect(findStatus(page)).toContainText('None in 50 runs');
-  await openFound(page);
-  await expect(page.getByRole('heading', { level: 1 })).toContainText('Not found');
+    await button(page, 'Let Orrery search').click();
+    await page.getByText('What may vary').click();
+    await page.getByLabel('runs at most').fill('10');
+    await button(page, 'Search').click();
+    await expect(findStatus(page)).toHaveText(
+      /None in 10 runs. That does not prove it impossible. Each run was 4s of etcd alone.*This run came closest/,
+    );
+    await expectAccessible(page);
+    await button(page, 'Continue to 50 runs').click();
+    await expect(findStatus(page)).toContainText('None in 50 runs');
+    await openFound(page);
+    await expect(page.getByRole('heading', { level: 1 })).toContainText('Not found');
 
-  await chooseFromMenu(page, 'More', 'Find a run');
-  await expect(findStatus(page)).toContainText('None in 50 runs');
-  await page.getByText('What may vary').click();
-  await page.getByLabel('a plain cluster').check();
-  await page.getByLabel('runs at most').fill('');
-  await page.getByLabel('A member votes at most once').check();
-  await button(page, 'Search').click();
-  await expect(findStatus(page)).toContainText('Found after', { timeout: 45_000 });
-  await button(page, 'Look for another').click();
-  await expect(findStatus(page)).toContainText('Another one', { timeout: 45_000 });
-  await openFound(page);
-  await expect(page.getByText(/is broken/).first()).toBeVisible();
-  await page.goBack();
-  await page.goBack();
-  await expect(button(page, 'Let Orrery search')).toBeVisible();
-});
+    await chooseFromMenu(page, 'More', 'Find a run');
+    await expect(findStatus(page)).toContainText('None in 50 runs');
+    await page.getByText('What may vary').click();
+    await page.getByLabel('a plain cluster').check();
+    await page.getByLabel('runs at most').fill('');
+    await page.getByLabel('A member votes at most once').check();
+    await button(page, 'Search').click();
+    await expect(findStatus(page)).toContainText('Found after', { timeout: 45_000 });
+    await button(page, 'Look for another').click();
+    await expect(findStatus(page)).toContainText('Another one', { timeout: 45_000 });
+    await openFound(page);
+    await expect(page.getByText(/is broken/).first()).toBeVisible();
+    await page.goBack();
+    await page.goBack();
+    await expect(button(page, 'Let Orrery search')).toBeVisible();
+  },
+);
 
 test("a custom goal is built from the run's paths, and its errors are explained", async ({
   page,

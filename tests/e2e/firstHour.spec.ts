@@ -16,6 +16,7 @@ import {
   waitForScreen,
 } from './support/hour';
 import { listHiddenParts, listSmallLabels } from './support/hourScreen';
+import { ROTATING } from './support/plainTest';
 import { enableSaveData, expect, expectAccessible, open, reduceMotion, test } from './support/test';
 
 /** ORRERY_HOUR_CHAPTER=4 plays only that chapter, in place of the whole hour or lecture. */
@@ -205,126 +206,129 @@ test('a student shares a part, stops in a level, continues there, and goes on af
   await expect(page.locator('.talk-menu')).toHaveCount(0);
 });
 
-test('the 50-minute lecture is three clicks from home, and a clicker plays all of it', async ({
-  page,
-}) => {
-  test.slow();
-  await page.setViewportSize({ width: 1024, height: 768 });
-  await page.emulateMedia({ reducedMotion: 'reduce' });
-  await open(page, '#/?lang=en');
-  await page.getByRole('link', { name: 'For instructors' }).click();
-  await page.locator(`a[href="${LECTURE_CUTS[0].link}"]`).click();
-  await expect(page.locator('output')).toHaveText('50 min');
-  const partCount = await page.locator('.talk-parts li').count();
-  await page.getByRole('button', { name: 'Present', exact: true }).click();
-  await expect(page.locator('html')).toHaveAttribute('data-clicker');
-  const menu = page.locator('.talk-menu summary');
-  let screen = await waitForScreen(page);
-  if (ONLY_CHAPTER !== undefined && ONLY_CHAPTER > 1) {
-    await menu.click();
-    await page.getByRole('button', { name: new RegExp(`^${ONLY_CHAPTER}\\. `) }).click();
-    screen = await waitForScreen(page, screen);
-  }
-
-  const shown = new Set<string>();
-  const solved = new Set<string>();
-  const problems = new Set<string>();
-  while (screen.activity !== 'slide ending') {
-    const { activity, step, phase } = screen;
-    if (!shown.has(activity)) {
-      if (ONLY_CHAPTER && !(await menu.textContent())?.includes(`Part ${ONLY_CHAPTER}`)) break;
-      shown.add(activity);
-      await page.keyboard.press('.');
-      await expect(page.locator('.blackout')).toBeVisible();
-      await page.keyboard.press('.');
-      await expect(page.locator('.blackout')).toHaveCount(0);
+test(
+  'the 50-minute lecture is three clicks from home, and a clicker plays all of it',
+  ROTATING,
+  async ({ page }) => {
+    test.slow();
+    await page.setViewportSize({ width: 1024, height: 768 });
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await open(page, '#/?lang=en');
+    await page.getByRole('link', { name: 'For instructors' }).click();
+    await page.locator(`a[href="${LECTURE_CUTS[0].link}"]`).click();
+    await expect(page.locator('output')).toHaveText('50 min');
+    const partCount = await page.locator('.talk-parts li').count();
+    await page.getByRole('button', { name: 'Present', exact: true }).click();
+    await expect(page.locator('html')).toHaveAttribute('data-clicker');
+    const menu = page.locator('.talk-menu summary');
+    let screen = await waitForScreen(page);
+    if (ONLY_CHAPTER !== undefined && ONLY_CHAPTER > 1) {
+      await menu.click();
+      await page.getByRole('button', { name: new RegExp(`^${ONLY_CHAPTER}\\. `) }).click();
+      screen = await waitForScreen(page, screen);
     }
-    expect(['detour', 'lost'], `${activity} ${step}`).not.toContain(phase);
-    if (phase === 'rule' || phase === 'solved') solved.add(activity);
-    const smallLabels = await page.evaluate(listSmallLabels, MIN_WALL_LABEL_PIXELS);
-    for (const problem of [...smallLabels, ...(await page.evaluate(listHiddenParts))])
-      problems.add(`${activity}: ${problem}`);
-    if (phase !== 'playing') await saveScreen(page, `${activity} ${step} ${phase}`);
-    if (!isRunningCommand(screen)) await page.keyboard.press('PageDown');
-    screen = await waitForScreen(page, screen);
-  }
-  expect([...problems]).toEqual([]);
-  expect([...solved]).toEqual([...shown].filter((activity) => activity.startsWith('lab')));
-  if (ONLY_CHAPTER === undefined) expect(shown.size + 1).toBe(partCount);
-});
 
-test('phones vote on a slide and on a move, the speaker has notes, and the clicker plays the vote', async ({
-  cold: wall,
-  context,
-}) => {
-  await enableSaveData(context);
-  const server = createServer();
-  const endBroker = await addBroker(server);
-  await new Promise<void>((done) => server.listen(0, '127.0.0.1', done));
-  const { port } = server.address() as AddressInfo;
-  await wall.setViewportSize({ width: 1024, height: 768 });
-  await open(wall, `${LECTURE_CUTS[1].link}?lang=en`);
-  await wall.emulateMedia({ reducedMotion: 'reduce' });
-  await wall.getByRole('button', { name: /^The scheduler filters/ }).click();
-  await expectStep(wall, 'best', 'asking');
-  await wall.keyboard.press('Shift+S');
-  await wall.getByLabel('Address of an MQTT broker').fill(`ws://127.0.0.1:${port}${BROKER_PATH}`);
-  await wall.keyboard.press('Enter');
-  const join = await wall.locator('[data-join]').textContent();
-  await wall.keyboard.press('Escape');
-  const phone = await context.newPage();
-  await phone.setViewportSize({ width: 390, height: 664 });
-  await phone.goto(join ?? '');
-  await phone.getByRole('button', { name: 'Follow', exact: true }).click();
-  await phone.locator('[data-option="1"] b').click();
-  await expect(wall.locator('.class-count')).toHaveText('1 of 1 have answered');
-  await expectStep(phone, 'best', 'asking');
-  await saveScreen(phone, 'vote');
+    const shown = new Set<string>();
+    const solved = new Set<string>();
+    const problems = new Set<string>();
+    while (screen.activity !== 'slide ending') {
+      const { activity, step, phase } = screen;
+      if (!shown.has(activity)) {
+        if (ONLY_CHAPTER && !(await menu.textContent())?.includes(`Part ${ONLY_CHAPTER}`)) break;
+        shown.add(activity);
+        await page.keyboard.press('.');
+        await expect(page.locator('.blackout')).toBeVisible();
+        await page.keyboard.press('.');
+        await expect(page.locator('.blackout')).toHaveCount(0);
+      }
+      expect(['detour', 'lost'], `${activity} ${step}`).not.toContain(phase);
+      if (phase === 'rule' || phase === 'solved') solved.add(activity);
+      const smallLabels = await page.evaluate(listSmallLabels, MIN_WALL_LABEL_PIXELS);
+      for (const problem of [...smallLabels, ...(await page.evaluate(listHiddenParts))])
+        problems.add(`${activity}: ${problem}`);
+      if (phase !== 'playing') await saveScreen(page, `${activity} ${step} ${phase}`);
+      if (!isRunningCommand(screen)) await page.keyboard.press('PageDown');
+      screen = await waitForScreen(page, screen);
+    }
+    expect([...problems]).toEqual([]);
+    expect([...solved]).toEqual([...shown].filter((activity) => activity.startsWith('lab')));
+    if (ONLY_CHAPTER === undefined) expect(shown.size + 1).toBe(partCount);
+  },
+);
 
-  // The lecturer touches something else, and the next press returns to the question.
-  await wall.locator('[data-handle^="delete/"]').first().click();
-  await expectStep(phone, 'best', 'detour');
-  await wall.keyboard.press('PageDown');
-  await expectStep(phone, 'best', 'asking');
+test(
+  'phones vote on a slide and on a move, the speaker has notes, and the clicker plays the vote',
+  ROTATING,
+  async ({ cold: wall, context }) => {
+    await enableSaveData(context);
+    const server = createServer();
+    const endBroker = await addBroker(server);
+    await new Promise<void>((done) => server.listen(0, '127.0.0.1', done));
+    const { port } = server.address() as AddressInfo;
+    await wall.setViewportSize({ width: 1024, height: 768 });
+    await open(wall, `${LECTURE_CUTS[1].link}?lang=en`);
+    await wall.emulateMedia({ reducedMotion: 'reduce' });
+    await wall.getByRole('button', { name: /^The scheduler filters/ }).click();
+    await expectStep(wall, 'best', 'asking');
+    await wall.keyboard.press('Shift+S');
+    await wall.getByLabel('Address of an MQTT broker').fill(`ws://127.0.0.1:${port}${BROKER_PATH}`);
+    await wall.keyboard.press('Enter');
+    const join = await wall.locator('[data-join]').textContent();
+    await wall.keyboard.press('Escape');
+    const phone = await context.newPage();
+    await phone.setViewportSize({ width: 390, height: 664 });
+    await phone.goto(join ?? '');
+    await phone.getByRole('button', { name: 'Follow', exact: true }).click();
+    await phone.locator('[data-option="1"] b').click();
+    await expect(wall.locator('.class-count')).toHaveText('1 of 1 have answered');
+    await expectStep(phone, 'best', 'asking');
+    await saveScreen(phone, 'vote');
 
-  const opening = context.waitForEvent('page');
-  await wall.keyboard.press('s');
-  const speaker = await opening;
-  await expect(speaker.locator('.speaker-notes p')).toHaveText([/^Filtering says/, /^Next: ./]);
-  await expect(speaker.locator('.vote[data-right="true"]')).toContainText('node-c');
-  await expect(speaker.frameLocator('iframe').locator('[data-option="2"]')).toBeVisible();
-  await expect(speaker.locator('html')).toHaveAttribute('data-clicker');
-  await saveScreen(speaker, 'speaker');
-  // Playwright's click does not allow for the frame's CSS `scale`.
-  await speaker.frameLocator('iframe').locator('[data-handle="power/scheduler"]').press('Enter');
-  await expectStep(wall, 'best', 'detour');
-  await speaker.keyboard.press('PageDown');
-  await expect(speaker.frameLocator('iframe').locator('[data-phase="asking"]')).toBeVisible();
-  await expectStep(wall, 'best', 'asking');
-  await speaker.keyboard.press('PageDown');
-  await expectStep(wall, 'best', 'playing');
-  await speaker.close();
-  await skip(wall, 'playing');
-  await expect(getSentence(wall)).toContainText('node-b came second');
-  await expect(getSentence(phone)).toContainText('scores');
+    // The lecturer touches something else, and the next press returns to the question.
+    await wall.locator('[data-handle^="delete/"]').first().click();
+    await expectStep(phone, 'best', 'detour');
+    await wall.keyboard.press('PageDown');
+    await expectStep(phone, 'best', 'asking');
 
-  const level = wall.locator('[data-busy="false"] .level');
-  await wall.locator('.talk-menu summary').click();
-  await wall.getByRole('button', { name: 'Skip this activity' }).click();
-  await expect(level).toHaveAttribute('data-moves', '0');
-  // The real scheduler would not choose this node.
-  await phone.locator('[data-handle][data-move="node-a"]').click();
-  await expect(wall.locator('.class-count')).toHaveText('1 of 1 have answered');
-  await wall.keyboard.press('PageDown');
-  await expect(level).toHaveAttribute('data-status', 'lost');
-  // PageUp takes the move back, and then returns to the slide as it was left.
-  await wall.keyboard.press('PageUp');
-  await expect(level).toHaveAttribute('data-moves', '0');
-  await wall.keyboard.press('PageUp');
-  await expectStep(wall, 'best', 'done');
-  await wall.keyboard.press('PageUp');
-  await expectStep(phone, 'best', 'asking');
-  await phone.close();
-  await endBroker();
-  server.close();
-});
+    const opening = context.waitForEvent('page');
+    await wall.keyboard.press('s');
+    const speaker = await opening;
+    await expect(speaker.locator('.speaker-notes p')).toHaveText([/^Filtering says/, /^Next: ./]);
+    await expect(speaker.locator('.vote[data-right="true"]')).toContainText('node-c');
+    await expect(speaker.frameLocator('iframe').locator('[data-option="2"]')).toBeVisible();
+    await expect(speaker.locator('html')).toHaveAttribute('data-clicker');
+    await saveScreen(speaker, 'speaker');
+    // Playwright's click does not allow for the frame's CSS `scale`.
+    await speaker.frameLocator('iframe').locator('[data-handle="power/scheduler"]').press('Enter');
+    await expectStep(wall, 'best', 'detour');
+    await speaker.keyboard.press('PageDown');
+    await expect(speaker.frameLocator('iframe').locator('[data-phase="asking"]')).toBeVisible();
+    await expectStep(wall, 'best', 'asking');
+    await speaker.keyboard.press('PageDown');
+    await expectStep(wall, 'best', 'playing');
+    await speaker.close();
+    await skip(wall, 'playing');
+    await expect(getSentence(wall)).toContainText('node-b came second');
+    await expect(getSentence(phone)).toContainText('scores');
+
+    const level = wall.locator('[data-busy="false"] .level');
+    await wall.locator('.talk-menu summary').click();
+    await wall.getByRole('button', { name: 'Skip this activity' }).click();
+    await expect(level).toHaveAttribute('data-moves', '0');
+    // The real scheduler would not choose this node.
+    await phone.locator('[data-handle][data-move="node-a"]').click();
+    await expect(wall.locator('.class-count')).toHaveText('1 of 1 have answered');
+    await wall.keyboard.press('PageDown');
+    await expect(level).toHaveAttribute('data-status', 'lost');
+    // PageUp takes the move back, and then returns to the slide as it was left.
+    await wall.keyboard.press('PageUp');
+    await expect(level).toHaveAttribute('data-moves', '0');
+    await wall.keyboard.press('PageUp');
+    await expectStep(wall, 'best', 'done');
+    await wall.keyboard.press('PageUp');
+    await expectStep(phone, 'best', 'asking');
+    await phone.close();
+    await endBroker();
+    server.close();
+  },
+);

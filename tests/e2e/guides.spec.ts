@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { strToU8, zipSync } from 'fflate';
+import { ROTATING } from './support/plainTest';
 import { expect, expectAccessible, open, SMOKE, test } from './support/test';
 import { chooseFromMenu } from './support/workspace';
 
@@ -57,54 +58,56 @@ async function choose(page: Page, files: Readonly<Record<string, string | Uint8A
 
 const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
 
-test('a handout runs in parts, keeps its work, is tested and becomes homework', async ({
-  reloading: page,
-}) => {
-  await choose(page, { 'week3.md': HANDOUT, 'dot.svg': DOT });
-  const [pane, goal] = [page.locator('.guide'), page.locator('[data-goal]')];
-  await expect(pane).toContainText('Part 1 of 3');
-  await expect(goal).toHaveAttribute('data-status', 'unmet');
-  await goal.locator('summary').click();
-  await expect(goal).toContainText('deployments.apps "web" not found');
-  await pane.getByRole('button', { name: 'Run: kubectl get nodes' }).click();
-  await press(page, 'Run');
-  await expect(page.locator('.tty-entry')).toHaveText([/node01/, /deployment.apps\/web created/]);
-  await expect(goal).toHaveAttribute('data-status', 'met');
-  await page.locator('.header-more summary').click();
-  await page.getByRole('button', { name: 'Test every command' }).first().click();
-  await expect(page.getByRole('dialog').locator('li')).toHaveText([/week3.md:50.*Failed/]);
-  await expect(page.locator('.guide-report-summary')).toContainText('Checks: 2 of 2 passed.');
-  await expectAccessible(page);
-  await page.keyboard.press('Escape');
+test(
+  'a handout runs in parts, keeps its work, is tested and becomes homework',
+  ROTATING,
+  async ({ reloading: page }) => {
+    await choose(page, { 'week3.md': HANDOUT, 'dot.svg': DOT });
+    const [pane, goal] = [page.locator('.guide'), page.locator('[data-goal]')];
+    await expect(pane).toContainText('Part 1 of 3');
+    await expect(goal).toHaveAttribute('data-status', 'unmet');
+    await goal.locator('summary').click();
+    await expect(goal).toContainText('deployments.apps "web" not found');
+    await pane.getByRole('button', { name: 'Run: kubectl get nodes' }).click();
+    await press(page, 'Run');
+    await expect(page.locator('.tty-entry')).toHaveText([/node01/, /deployment.apps\/web created/]);
+    await expect(goal).toHaveAttribute('data-status', 'met');
+    await page.locator('.header-more summary').click();
+    await page.getByRole('button', { name: 'Test every command' }).first().click();
+    await expect(page.getByRole('dialog').locator('li')).toHaveText([/week3.md:50.*Failed/]);
+    await expect(page.locator('.guide-report-summary')).toContainText('Checks: 2 of 2 passed.');
+    await expectAccessible(page);
+    await page.keyboard.press('Escape');
 
-  await press(page, 'Next');
-  await expect(pane.getByRole('img', { name: 'A dot' })).toBeVisible();
-  await expect(goal).toHaveAttribute('data-status', 'unmet');
-  await expectAccessible(page);
-  await page.reload();
-  await expect(pane).toContainText('Part 2 of 3');
-  await pane.getByText('Solution').click();
-  await press(page, 'Run');
-  await expect(goal).toHaveAttribute('data-status', 'met');
-  await press(page, 'Next');
-  await expect(pane).toContainText('Every check has passed.');
+    await press(page, 'Next');
+    await expect(pane.getByRole('img', { name: 'A dot' })).toBeVisible();
+    await expect(goal).toHaveAttribute('data-status', 'unmet');
+    await expectAccessible(page);
+    await page.reload();
+    await expect(pane).toContainText('Part 2 of 3');
+    await pane.getByText('Solution').click();
+    await press(page, 'Run');
+    await expect(goal).toHaveAttribute('data-status', 'met');
+    await press(page, 'Next');
+    await expect(pane).toContainText('Every check has passed.');
 
-  await chooseFromMenu(page, 'More', 'Set as homework');
-  await expect(page.getByRole('checkbox', { name: /^Who creates/ })).toBeChecked();
-  await page.locator('form button[type=submit]').click();
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(/^Who creates/);
-  await expect(page.getByText('All students get the same names')).toBeVisible();
-  await page.goto(`/${await page.locator('a[href^="#/assignment/"]').getAttribute('href')}`);
-  await page.getByRole('textbox').fill('s1');
-  await page.keyboard.press('Enter');
-  await press(page, 'Run');
-  await press(page, 'Next');
-  await expect(pane).toContainText('Part 2 of 3');
-  await expect(pane).not.toContainText('Solution');
-  await expect(goal).toHaveAttribute('data-status', 'unmet');
-  await press(page, 'Hand in');
-  await expect(page.locator('.labs-results')).toContainText('1 of 2');
-});
+    await chooseFromMenu(page, 'More', 'Set as homework');
+    await expect(page.getByRole('checkbox', { name: /^Who creates/ })).toBeChecked();
+    await page.locator('form button[type=submit]').click();
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText(/^Who creates/);
+    await expect(page.getByText('All students get the same names')).toBeVisible();
+    await page.goto(`/${await page.locator('a[href^="#/assignment/"]').getAttribute('href')}`);
+    await page.getByRole('textbox').fill('s1');
+    await page.keyboard.press('Enter');
+    await press(page, 'Run');
+    await press(page, 'Next');
+    await expect(pane).toContainText('Part 2 of 3');
+    await expect(pane).not.toContainText('Solution');
+    await expect(goal).toHaveAttribute('data-status', 'unmet');
+    await press(page, 'Hand in');
+    await expect(page.locator('.labs-results')).toContainText('1 of 2');
+  },
+);
 
 test('in a talk, the clicker turns the parts and plays each command', async ({ page }) => {
   await page.setViewportSize({ width: 1024, height: 768 });

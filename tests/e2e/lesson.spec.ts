@@ -5,6 +5,7 @@ import { nightlyUnless } from '../support/nightly';
 import { linkToButtonLesson } from './support/links';
 import { findPageProblems } from './support/pageShapes';
 import { pickByName } from './support/pickByName';
+import { ROTATING } from './support/plainTest';
 import {
   expect,
   expectAccessible,
@@ -474,7 +475,7 @@ test('a pod in the figure can be the answer, and a wrong pod gets its own explan
   await expect(page.locator('.option.incorrect')).toContainText('mail has a higher priority');
 });
 
-test('a challenge offers Play after an action while paused', async ({ page }) => {
+test('a challenge offers Play after an action while paused', ROTATING, async ({ page }) => {
   await open(page, `${await linkToButtonLesson('first-election')}?step=8&lang=en`);
   await expect(page.locator('.summary-task')).toBeVisible();
   await chooseFromMenu(page, 'More', 'Explore');
@@ -487,21 +488,25 @@ test('a challenge offers Play after an action while paused', async ({ page }) =>
   await expect(play).toBeHidden();
 });
 
-test('figure and board show that a kubelet has rejected the pod of a challenge', async ({
-  page,
-}) => {
-  await open(page, `${await linkToButtonLesson('custom-scheduler')}?step=6&lang=en`);
-  await expect(page.locator('.summary-task')).toBeVisible();
-  await chooseFromMenu(page, 'More', 'Explore');
-  await page.getByRole('button', { name: 'Give each scheduler a pod' }).click();
-  await expect(page.locator('[data-panel="placement"]')).toContainText('OutOfcpu');
-  await expect(page.locator('[data-own-run]')).toContainText('The kubelet rejects the second pod');
-  await chooseFromMenu(page, 'More', 'Components');
-  await page.locator('[data-entity="open/scheduler"]').press('Enter');
-  await expect(page.locator('.board')).toContainText('OutOfcpu');
-  await chooseFromMenu(page, 'More', 'Lesson picture');
-  await expect(page.locator('.panel-space')).toHaveAttribute('data-panel', 'placement');
-});
+test(
+  'figure and board show that a kubelet has rejected the pod of a challenge',
+  ROTATING,
+  async ({ page }) => {
+    await open(page, `${await linkToButtonLesson('custom-scheduler')}?step=6&lang=en`);
+    await expect(page.locator('.summary-task')).toBeVisible();
+    await chooseFromMenu(page, 'More', 'Explore');
+    await page.getByRole('button', { name: 'Give each scheduler a pod' }).click();
+    await expect(page.locator('[data-panel="placement"]')).toContainText('OutOfcpu');
+    await expect(page.locator('[data-own-run]')).toContainText(
+      'The kubelet rejects the second pod',
+    );
+    await chooseFromMenu(page, 'More', 'Components');
+    await page.locator('[data-entity="open/scheduler"]').press('Enter');
+    await expect(page.locator('.board')).toContainText('OutOfcpu');
+    await chooseFromMenu(page, 'More', 'Lesson picture');
+    await expect(page.locator('.panel-space')).toHaveAttribute('data-panel', 'placement');
+  },
+);
 
 test('V shows the numbers behind the figure, Esc closes them, and a question hides them', async ({
   page,

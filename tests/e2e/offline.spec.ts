@@ -7,6 +7,7 @@ import { pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
 import sirv from 'sirv';
 import { createQuestionLink } from './support/links';
+import { ROTATING } from './support/plainTest';
 import {
   expect,
   expectAccessible,
@@ -75,118 +76,120 @@ async function openDialog(page: Page): Promise<void> {
   await page.getByRole('button', { name: 'Download for classroom' }).click();
 }
 
-test('installed under any path, the app reloads without a network and survives a deployment', async ({
-  browser,
-}) => {
-  test.slow();
-  const { site, url, close } = await startHost();
-  const context = await browser.newContext({ serviceWorkers: 'allow', reducedMotion: 'reduce' });
-  const page = await context.newPage();
-  const errors: string[] = [];
-  page.on('pageerror', ({ message }) => errors.push(message));
-  await page.goto(`${url}#/s/first-election?step=2`);
-  await waitUntilReady(page);
-  // No page requests this file before a statechart is shown.
-  const rare = `assets/${readdirSync('dist/assets').find((name) => name.startsWith('elk-worker'))}`;
-
-  await test.step('the app is installable, and each cached file was fetched once', async () => {
-    await openDialog(page);
-    await expect(page.getByText(/^Ready for offline use/)).toBeVisible({ timeout: 90_000 });
-    const session = await context.newCDPSession(page);
-    const { installabilityErrors } = await session.send('Page.getInstallabilityErrors');
-    expect(installabilityErrors.filter(({ errorId }) => errorId !== 'in-incognito')).toEqual([]);
-    expect((await session.send('Page.getAppManifest')).errors).toEqual([]);
-    expect(await fetchStatus(page, rare)).toBe(200);
-    expect(site.requested.filter((path) => path === rare)).toHaveLength(1);
-    const { usage } = await page.evaluate(() => navigator.storage.estimate());
-    expect(usage).toBeLessThan(10_000_000);
-  });
-
-  await test.step('it reloads without the server', async () => {
-    const served = await getFingerprint(page);
-    site.isUp = false;
-    await page.reload();
+test(
+  'installed under any path, the app reloads without a network and survives a deployment',
+  ROTATING,
+  async ({ browser }) => {
+    test.slow();
+    const { site, url, close } = await startHost();
+    const context = await browser.newContext({ serviceWorkers: 'allow', reducedMotion: 'reduce' });
+    const page = await context.newPage();
+    const errors: string[] = [];
+    page.on('pageerror', ({ message }) => errors.push(message));
+    await page.goto(`${url}#/s/first-election?step=2`);
     await waitUntilReady(page);
-    expect(await getFingerprint(page)).toBe(served);
-    expect(await fetchStatus(page, 'class.json')).toBe(0);
-    await chooseMenuItem(page, 'Share');
-    await page.getByRole('button', { name: 'Files' }).click();
-    await expect(page.getByRole('dialog').getByText('Works offline')).toBeVisible();
-    await page.keyboard.press('Escape');
-  });
+    // No page requests this file before a statechart is shown.
+    const rare = `assets/${readdirSync('dist/assets').find((name) => name.startsWith('elk-worker'))}`;
 
-  await test.step('every character of the texts has its font without the server', async () => {
-    const failed = await page.evaluate(async (text) => {
-      const faces = [...document.fonts];
-      for (const family of new Set(faces.map((face) => face.family.replaceAll('"', ''))))
-        await document.fonts.load(`16px "${family}"`, text).catch(() => null);
-      return faces.filter(({ status }) => status === 'error').map((face) => face.unicodeRange);
-    }, collectTextCharacters());
-    expect(failed).toEqual([]);
-  });
+    await test.step('the app is installable, and each cached file was fetched once', async () => {
+      await openDialog(page);
+      await expect(page.getByText(/^Ready for offline use/)).toBeVisible({ timeout: 90_000 });
+      const session = await context.newCDPSession(page);
+      const { installabilityErrors } = await session.send('Page.getInstallabilityErrors');
+      expect(installabilityErrors.filter(({ errorId }) => errorId !== 'in-incognito')).toEqual([]);
+      expect((await session.send('Page.getAppManifest')).errors).toEqual([]);
+      expect(await fetchStatus(page, rare)).toBe(200);
+      expect(site.requested.filter((path) => path === rare)).toHaveLength(1);
+      const { usage } = await page.evaluate(() => navigator.storage.estimate());
+      expect(usage).toBeLessThan(10_000_000);
+    });
 
-  await test.step('a link preview page redirects to its lesson', async () => {
-    await page.goto(`${url}s/split-vote/?step=2`);
-    await waitUntilReady(page);
-    await expect(page).toHaveURL(`${url}#/s/split-vote?step=2`);
-    await expect(page.locator('.lesson-figure svg').first()).toBeVisible();
-    // The notice about this older link's step number takes precedence over that of a new version.
-    await page.getByRole('button', { name: 'Hide', exact: true }).click();
-    site.isUp = true;
-    expect(await fetchStatus(page, 'class.json')).toBe(200);
-  });
+    await test.step('it reloads without the server', async () => {
+      const served = await getFingerprint(page);
+      site.isUp = false;
+      await page.reload();
+      await waitUntilReady(page);
+      expect(await getFingerprint(page)).toBe(served);
+      expect(await fetchStatus(page, 'class.json')).toBe(0);
+      await chooseMenuItem(page, 'Share');
+      await page.getByRole('button', { name: 'Files' }).click();
+      await expect(page.getByRole('dialog').getByText('Works offline')).toBeVisible();
+      await page.keyboard.press('Escape');
+    });
 
-  const version = String(await getVersion(page));
-  const notice = page.getByText('A new version is ready.');
+    await test.step('every character of the texts has its font without the server', async () => {
+      const failed = await page.evaluate(async (text) => {
+        const faces = [...document.fonts];
+        for (const family of new Set(faces.map((face) => face.family.replaceAll('"', ''))))
+          await document.fonts.load(`16px "${family}"`, text).catch(() => null);
+        return faces.filter(({ status }) => status === 'error').map((face) => face.unicodeRange);
+      }, collectTextCharacters());
+      expect(failed).toEqual([]);
+    });
 
-  await test.step('a new version is announced only after the presentation ends', async () => {
-    await chooseMenuItem(page, 'Present');
-    const readAsNextVersion = (file: string) =>
-      readFileSync(`dist/${file}`, 'utf8').replaceAll(version, 'next');
-    site.changed = new Map([
-      ['', readAsNextVersion('index.html')],
-      ['sw.js', readAsNextVersion('sw.js').replace(`{"url":"${rare}","revision":null},`, '')],
-      ['offline-next.json', readAsNextVersion(`offline-${version}.json`)],
-      [rare, null],
-    ]);
-    site.requested = [];
-    await page.evaluate(async () => void (await (await navigator.serviceWorker.ready).update()));
-    await expect
-      .poll(() => snapshot(page), { timeout: 90_000 })
-      .toMatchObject({ view: { hasNewVersion: true } });
-    expect(site.requested.filter((path) => /^assets\/.*(?<!json)$/.test(path))).toEqual([]);
-    await expect(notice).toHaveCount(0);
-    await page.keyboard.press('Escape');
-    await expect(notice).toBeVisible();
-  });
+    await test.step('a link preview page redirects to its lesson', async () => {
+      await page.goto(`${url}s/split-vote/?step=2`);
+      await waitUntilReady(page);
+      await expect(page).toHaveURL(`${url}#/s/split-vote?step=2`);
+      await expect(page.locator('.lesson-figure svg').first()).toBeVisible();
+      // The notice about this older link's step number takes precedence over that of a new version.
+      await page.getByRole('button', { name: 'Hide', exact: true }).click();
+      site.isUp = true;
+      expect(await fetchStatus(page, 'class.json')).toBe(200);
+    });
 
-  await test.step('the new version opens at the same instant, and another tab keeps the old files', async () => {
-    const old = await context.newPage();
-    await old.goto(`${url}#/`);
-    await page.bringToFront();
-    const before = await getFingerprint(page);
-    await Promise.all([page.waitForEvent('load'), page.getByText('Reload here').click()]);
-    await waitUntilReady(page);
-    expect([await getVersion(page), await getFingerprint(page)]).toEqual(['next', before]);
-    await openDialog(page);
-    await expect(page.getByText(/^Ready for offline use/)).toBeVisible();
-    expect([await getVersion(old), await fetchStatus(old, rare)]).toEqual([version, 200]);
-    await old.close();
-    await page.reload();
-    await expect.poll(() => fetchStatus(page, rare)).toBe(404);
-  });
+    const version = String(await getVersion(page));
+    const notice = page.getByText('A new version is ready.');
 
-  await test.step('an unknown lab is opened in the version that the server has', async () => {
-    site.isUp = true;
-    site.changed.set('', readFileSync('dist/index.html', 'utf8').replaceAll(version, 'later'));
-    await Promise.all([page.waitForEvent('load'), page.goto(`${url}#/lab/added-later`)]);
-    await expect(page.getByRole('alert')).toContainText('added-later');
-    expect([await getVersion(page), page.url()]).toEqual(['later', `${url}#/lab/added-later`]);
-  });
-  expect(errors).toEqual([]);
-  await context.close();
-  close();
-});
+    await test.step('a new version is announced only after the presentation ends', async () => {
+      await chooseMenuItem(page, 'Present');
+      const readAsNextVersion = (file: string) =>
+        readFileSync(`dist/${file}`, 'utf8').replaceAll(version, 'next');
+      site.changed = new Map([
+        ['', readAsNextVersion('index.html')],
+        ['sw.js', readAsNextVersion('sw.js').replace(`{"url":"${rare}","revision":null},`, '')],
+        ['offline-next.json', readAsNextVersion(`offline-${version}.json`)],
+        [rare, null],
+      ]);
+      site.requested = [];
+      await page.evaluate(async () => void (await (await navigator.serviceWorker.ready).update()));
+      await expect
+        .poll(() => snapshot(page), { timeout: 90_000 })
+        .toMatchObject({ view: { hasNewVersion: true } });
+      expect(site.requested.filter((path) => /^assets\/.*(?<!json)$/.test(path))).toEqual([]);
+      await expect(notice).toHaveCount(0);
+      await page.keyboard.press('Escape');
+      await expect(notice).toBeVisible();
+    });
+
+    await test.step('the new version opens at the same instant, and another tab keeps the old files', async () => {
+      const old = await context.newPage();
+      await old.goto(`${url}#/`);
+      await page.bringToFront();
+      const before = await getFingerprint(page);
+      await Promise.all([page.waitForEvent('load'), page.getByText('Reload here').click()]);
+      await waitUntilReady(page);
+      expect([await getVersion(page), await getFingerprint(page)]).toEqual(['next', before]);
+      await openDialog(page);
+      await expect(page.getByText(/^Ready for offline use/)).toBeVisible();
+      expect([await getVersion(old), await fetchStatus(old, rare)]).toEqual([version, 200]);
+      await old.close();
+      await page.reload();
+      await expect.poll(() => fetchStatus(page, rare)).toBe(404);
+    });
+
+    await test.step('an unknown lab is opened in the version that the server has', async () => {
+      site.isUp = true;
+      site.changed.set('', readFileSync('dist/index.html', 'utf8').replaceAll(version, 'later'));
+      await Promise.all([page.waitForEvent('load'), page.goto(`${url}#/lab/added-later`)]);
+      await expect(page.getByRole('alert')).toContainText('added-later');
+      expect([await getVersion(page), page.url()]).toEqual(['later', `${url}#/lab/added-later`]);
+    });
+    expect(errors).toEqual([]);
+    await context.close();
+    close();
+  },
+);
 
 /** Presses Next, or "Show me" at a question, until the lesson has ended. */
 async function playToEnd(page: Page): Promise<void> {
@@ -221,125 +224,125 @@ async function download(page: Page, path: string): Promise<string> {
   return pathToFileURL(path).href;
 }
 
-test('the classroom file runs from disk without any request and matches the site', async ({
-  page,
-  browser,
-  baseURL,
-}, info) => {
-  test.slow();
-  await open(page, '#/s/node-selector?step=6');
-  const served = await getRunHashes(page);
-  await openDialog(page);
-
-  await test.step('the download can be canceled, and reports a failure', async () => {
-    const button = (name: string) => page.getByRole('button', { name, exact: true });
-    await page.route('**/assets/**', () => undefined);
-    await button('Download').click();
-    await expect(page.getByRole('progressbar')).toBeVisible();
-    await expectAccessible(page);
-    await button('Cancel').click();
-    await expect(page.getByText('Canceled.')).toBeVisible();
-    await page.unrouteAll();
-    await page.route('**/offline-*.json', (route) => route.fulfill({ body: '<!doctype html>' }));
-    await button('Download').click();
-    await expect(page.getByText('A part could not be fetched')).toBeVisible();
-    await page.unrouteAll();
-  });
-  const address = await download(page, info.outputPath('for class.html'));
-
-  const context = await browser.newContext({ offline: true, reducedMotion: 'reduce' });
-  const unexpected: string[] = [];
-  context.on('request', (request) => {
-    const url = request.url();
-    if (!/^(?:blob|data):/.test(url) && !url.startsWith(address)) unexpected.push(url);
-  });
-  context.on('console', (message) => unexpected.push(message.text()));
-  context.on('weberror', (error) => unexpected.push(error.error().message));
-  const file = await context.newPage();
-  await file.goto(address);
-  await waitUntilReady(file);
-  expect(await snapshot(file)).toMatchObject({ page: 'lesson', scenario: 'node-selector' });
-  await playToEnd(file);
-  expect(await getRunHashes(file)).toEqual(served);
-  await expect
-    .poll(() =>
-      file.evaluate(() =>
-        document.fonts.load('1em "Pretendard Variable"', '한').then(({ length }) => length),
-      ),
-    )
-    .toBeGreaterThan(0);
-
-  await test.step('shared links point to the site, and a notice says that phones cannot follow', async () => {
-    await file.getByTitle('More', { exact: true }).click();
-    await file.getByRole('button', { name: 'Share' }).click();
-    await expect(file.locator('.share-url textarea')).toHaveValue(
-      new RegExp(`^${baseURL}/s/node-selector/`),
-    );
-    await file.keyboard.press('Escape');
-    await file.keyboard.press('Shift+S');
-    await expect(file.getByText('Phones cannot follow the classroom file')).toBeVisible();
-    await file.keyboard.press('Escape');
-  });
-
-  await test.step('the speaker view mirrors and controls the lesson', async () => {
-    await file.goto(`${address}#/s/node-selector?step=2`);
-    await expect(file.locator('.frame-footer .place')).toHaveText(/^2 of/);
-    const [speaker] = await Promise.all([context.waitForEvent('page'), file.keyboard.press('s')]);
-    const mirror = speaker.frameLocator('iframe').locator('.step-text p');
-    await expect(mirror).toHaveAttribute('data-step', '2', { timeout: 90_000 });
-    await speaker.keyboard.press('PageUp');
-    await expect(file.locator('.frame-footer .place')).toHaveText(/^1 of/);
-    await speaker.close();
-  });
-
-  await test.step('Explore opens, and its console runs kubectl', async () => {
-    await file.keyboard.press('e');
-    await waitUntilReady(file);
-    await openTab(file, 'Terminal');
-    await file.locator('[data-console] textarea').fill('kubectl get nodes');
-    await file.keyboard.press('Enter');
-    await expect(file.locator('[data-output]').last()).toContainText('Ready');
-  });
-
-  await test.step('a search runs in its own workers', async () => {
-    await chooseFromMenu(file, 'More', 'Find a run');
-    await file.getByRole('dialog').getByRole('button', { name: 'Search', exact: true }).click();
-    await file.getByRole('link', { name: 'Open at that instant' }).click({ timeout: 60_000 });
-    await expect(file.getByRole('heading', { level: 1 })).toContainText(
-      'two members are leader at the same time',
-    );
-  });
-  expect(unexpected).toEqual([]);
-
-  await test.step('its Content Security Policy blocks requests and injected scripts, even with its nonce', async () => {
-    const refused = await file.evaluate(async (siteUrl) => {
-      const seen: string[] = [];
-      document.addEventListener('securitypolicyviolation', (event) =>
-        seen.push(event.effectiveDirective),
-      );
-      const { nonce } = document.querySelector('script') ?? {};
-      document.head.append(Object.assign(document.createElement('script'), { nonce, text: '1' }));
-      await fetch(siteUrl).catch(() => undefined);
-      while (seen.length < 2) await new Promise((resolve) => setTimeout(resolve, 10));
-      return seen.sort();
-    }, `${baseURL}/`);
-    expect(refused).toEqual(['connect-src', 'script-src-elem']);
-  });
-
-  await test.step('a truncated file reports that it is incomplete', async () => {
-    const cut = info.outputPath('cut.html');
-    writeFileSync(cut, readFileSync(new URL(address)).subarray(0, 100_000));
-    await file.goto(pathToFileURL(cut).href);
-    await expect(file.getByRole('alert')).toContainText('this file is incomplete');
-  });
-
-  await test.step('the file can hold a custom scenario', async () => {
-    await open(page, await createQuestionLink());
+test(
+  'the classroom file runs from disk without any request and matches the site',
+  ROTATING,
+  async ({ page, browser, baseURL }, info) => {
+    test.slow();
+    await open(page, '#/s/node-selector?step=6');
+    const served = await getRunHashes(page);
     await openDialog(page);
-    await file.goto(await download(page, info.outputPath('own.html')));
+
+    await test.step('the download can be canceled, and reports a failure', async () => {
+      const button = (name: string) => page.getByRole('button', { name, exact: true });
+      await page.route('**/assets/**', () => undefined);
+      await button('Download').click();
+      await expect(page.getByRole('progressbar')).toBeVisible();
+      await expectAccessible(page);
+      await button('Cancel').click();
+      await expect(page.getByText('Canceled.')).toBeVisible();
+      await page.unrouteAll();
+      await page.route('**/offline-*.json', (route) => route.fulfill({ body: '<!doctype html>' }));
+      await button('Download').click();
+      await expect(page.getByText('A part could not be fetched')).toBeVisible();
+      await page.unrouteAll();
+    });
+    const address = await download(page, info.outputPath('for class.html'));
+
+    const context = await browser.newContext({ offline: true, reducedMotion: 'reduce' });
+    const unexpected: string[] = [];
+    context.on('request', (request) => {
+      const url = request.url();
+      if (!/^(?:blob|data):/.test(url) && !url.startsWith(address)) unexpected.push(url);
+    });
+    context.on('console', (message) => unexpected.push(message.text()));
+    context.on('weberror', (error) => unexpected.push(error.error().message));
+    const file = await context.newPage();
+    await file.goto(address);
     await waitUntilReady(file);
-    expect(file.url()).toContain('#/x/');
-    expect(await getFingerprint(file)).toBe(await getFingerprint(page));
-  });
-  await context.close();
-});
+    expect(await snapshot(file)).toMatchObject({ page: 'lesson', scenario: 'node-selector' });
+    await playToEnd(file);
+    expect(await getRunHashes(file)).toEqual(served);
+    await expect
+      .poll(() =>
+        file.evaluate(() =>
+          document.fonts.load('1em "Pretendard Variable"', '한').then(({ length }) => length),
+        ),
+      )
+      .toBeGreaterThan(0);
+
+    await test.step('shared links point to the site, and a notice says that phones cannot follow', async () => {
+      await file.getByTitle('More', { exact: true }).click();
+      await file.getByRole('button', { name: 'Share' }).click();
+      await expect(file.locator('.share-url textarea')).toHaveValue(
+        new RegExp(`^${baseURL}/s/node-selector/`),
+      );
+      await file.keyboard.press('Escape');
+      await file.keyboard.press('Shift+S');
+      await expect(file.getByText('Phones cannot follow the classroom file')).toBeVisible();
+      await file.keyboard.press('Escape');
+    });
+
+    await test.step('the speaker view mirrors and controls the lesson', async () => {
+      await file.goto(`${address}#/s/node-selector?step=2`);
+      await expect(file.locator('.frame-footer .place')).toHaveText(/^2 of/);
+      const [speaker] = await Promise.all([context.waitForEvent('page'), file.keyboard.press('s')]);
+      const mirror = speaker.frameLocator('iframe').locator('.step-text p');
+      await expect(mirror).toHaveAttribute('data-step', '2', { timeout: 90_000 });
+      await speaker.keyboard.press('PageUp');
+      await expect(file.locator('.frame-footer .place')).toHaveText(/^1 of/);
+      await speaker.close();
+    });
+
+    await test.step('Explore opens, and its console runs kubectl', async () => {
+      await file.keyboard.press('e');
+      await waitUntilReady(file);
+      await openTab(file, 'Terminal');
+      await file.locator('[data-console] textarea').fill('kubectl get nodes');
+      await file.keyboard.press('Enter');
+      await expect(file.locator('[data-output]').last()).toContainText('Ready');
+    });
+
+    await test.step('a search runs in its own workers', async () => {
+      await chooseFromMenu(file, 'More', 'Find a run');
+      await file.getByRole('dialog').getByRole('button', { name: 'Search', exact: true }).click();
+      await file.getByRole('link', { name: 'Open at that instant' }).click({ timeout: 60_000 });
+      await expect(file.getByRole('heading', { level: 1 })).toContainText(
+        'two members are leader at the same time',
+      );
+    });
+    expect(unexpected).toEqual([]);
+
+    await test.step('its Content Security Policy blocks requests and injected scripts, even with its nonce', async () => {
+      const refused = await file.evaluate(async (siteUrl) => {
+        const seen: string[] = [];
+        document.addEventListener('securitypolicyviolation', (event) =>
+          seen.push(event.effectiveDirective),
+        );
+        const { nonce } = document.querySelector('script') ?? {};
+        document.head.append(Object.assign(document.createElement('script'), { nonce, text: '1' }));
+        await fetch(siteUrl).catch(() => undefined);
+        while (seen.length < 2) await new Promise((resolve) => setTimeout(resolve, 10));
+        return seen.sort();
+      }, `${baseURL}/`);
+      expect(refused).toEqual(['connect-src', 'script-src-elem']);
+    });
+
+    await test.step('a truncated file reports that it is incomplete', async () => {
+      const cut = info.outputPath('cut.html');
+      writeFileSync(cut, readFileSync(new URL(address)).subarray(0, 100_000));
+      await file.goto(pathToFileURL(cut).href);
+      await expect(file.getByRole('alert')).toContainText('this file is incomplete');
+    });
+
+    await test.step('the file can hold a custom scenario', async () => {
+      await open(page, await createQuestionLink());
+      await openDialog(page);
+      await file.goto(await download(page, info.outputPath('own.html')));
+      await waitUntilReady(file);
+      expect(file.url()).toContain('#/x/');
+      expect(await getFingerprint(file)).toBe(await getFingerprint(page));
+    });
+    await context.close();
+  },
+);

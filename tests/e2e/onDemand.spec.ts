@@ -1,6 +1,7 @@
 /** What the worker computes and sends for a command. `waitUntilReady` would ask for the whole run. */
 
 import type { Page } from '@playwright/test';
+import { ROTATING } from './support/plainTest';
 import { expect, snapshot, test } from './support/test';
 
 /** Runs in the page. Counts what the workers send, as JSON, and the calls that await an answer. */
@@ -42,31 +43,33 @@ async function countBytes(page: Page): Promise<number> {
   return bytes;
 }
 
-test('a command sends under 200 KB, and the rest of the run comes when it is wanted', async ({
-  cold: page,
-}) => {
-  const prompt = page.locator('[data-console] textarea');
-  async function enter(command: string): Promise<number> {
-    const before = await countBytes(page);
-    await prompt.fill(command);
-    await prompt.press('Enter');
-    await expect(page.locator(`[data-command="${command}"] [data-output]`)).toContainText(
-      'created',
-    );
-    const bytes = (await countBytes(page)) - before;
-    test.info().annotations.push({ type: 'bytes', description: `${command}: ${bytes}` });
-    return bytes;
-  }
-  await page.addInitScript(watchWorkers);
-  await page.goto('/#/s/playground?rate=2');
-  await prompt.waitFor();
-  expect(await enter('kubectl create cm a')).toBeLessThan(200_000);
-  expect(await enter('kubectl create cm b')).toBeLessThan(200_000);
-  await expect(page.locator('.tl-track-computing')).toHaveCount(0);
+test(
+  'a command sends under 200 KB, and the rest of the run comes when it is wanted',
+  ROTATING,
+  async ({ cold: page }) => {
+    const prompt = page.locator('[data-console] textarea');
+    async function enter(command: string): Promise<number> {
+      const before = await countBytes(page);
+      await prompt.fill(command);
+      await prompt.press('Enter');
+      await expect(page.locator(`[data-command="${command}"] [data-output]`)).toContainText(
+        'created',
+      );
+      const bytes = (await countBytes(page)) - before;
+      test.info().annotations.push({ type: 'bytes', description: `${command}: ${bytes}` });
+      return bytes;
+    }
+    await page.addInitScript(watchWorkers);
+    await page.goto('/#/s/playground?rate=2');
+    await prompt.waitFor();
+    expect(await enter('kubectl create cm a')).toBeLessThan(200_000);
+    expect(await enter('kubectl create cm b')).toBeLessThan(200_000);
+    await expect(page.locator('.tl-track-computing')).toHaveCount(0);
 
-  const { at, end } = await snapshot(page);
-  expect(end.at).toBeGreaterThan(at + 55e6);
-  await page.getByRole('slider').last().press('End');
-  await expect.poll(async () => (await snapshot(page)).at).toBe(end.at);
-  expect((await snapshot(page)).end.step).toBeGreaterThan(end.step + 1_000);
-});
+    const { at, end } = await snapshot(page);
+    expect(end.at).toBeGreaterThan(at + 55e6);
+    await page.getByRole('slider').last().press('End');
+    await expect.poll(async () => (await snapshot(page)).at).toBe(end.at);
+    expect((await snapshot(page)).end.step).toBeGreaterThan(end.step + 1_000);
+  },
+);

@@ -1,7 +1,8 @@
 /** A guide in a small window. Playwright scrolls before a click, so each press first checks the view. */
 
 import type { Locator } from '@playwright/test';
-import { nightlyUnless } from '../support/nightly';
+import { NIGHTLY } from '../support/nightly';
+import { ROTATING } from './support/plainTest';
 import { expect, open, test } from './support/test';
 
 /** `maxScrolls` limits the presses on "Choose to continue" before an action is in view. */
@@ -36,7 +37,7 @@ for (const { width, height, lang, hasTouch, maxScrolls } of WINDOWS)
     test.use({ viewport: { width, height }, hasTouch });
     test(
       `at ${width}×${height}, a guide shows each question and each output with the map`,
-      nightlyUnless(width === 390),
+      width === 390 ? ROTATING : NIGHTLY,
       async ({ page }) => {
         test.slow();
         await page.emulateMedia({ reducedMotion: 'reduce' });

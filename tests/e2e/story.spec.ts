@@ -5,6 +5,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Browser, Page } from '@playwright/test';
 import { addBroker, BROKER_PATH } from '../../src/cli/start';
+import { ROTATING } from './support/plainTest';
 import {
   enableSaveData,
   expect,
@@ -68,104 +69,106 @@ async function listen(server): Promise<number> {
   return (server.address() as AddressInfo).port;
 }
 
-test('a story with a question plays on a phone and in a frame, and a class votes on it', async ({
-  cold: page,
-  context,
-  browser,
-}) => {
-  await enableSaveData(context);
-  await page.setViewportSize({ width: 1024, height: 768 });
-  await makeStory(page);
+test(
+  'a story with a question plays on a phone and in a frame, and a class votes on it',
+  ROTATING,
+  async ({ cold: page, context, browser }) => {
+    await enableSaveData(context);
+    await page.setViewportSize({ width: 1024, height: 768 });
+    await makeStory(page);
 
-  await test.step('too long a note is refused, and a reload loses none', async () => {
-    const field = page.getByLabel('Question', { exact: true });
-    await field.fill('x'.repeat(141));
-    await expect(page.getByRole('alert')).toContainText('At most 140 characters');
-    await expect(field).toHaveValue(QUESTION);
-    await expectAccessible(page);
-    await page.reload();
-    await waitUntilReady(page);
-    await openShare(page);
-    await expect(field).toHaveValue(QUESTION);
-    await expect(page.getByLabel('Option 2')).toHaveValue('No');
-  });
-  const link = await readLink(page);
-
-  await test.step('a phone plays it, takes over, and returns', async () => {
-    const phone = await openFreshPage(browser, 390, 664);
-    await phone.goto(link);
-    await expect(words(phone)).toContainText(`The sender asks ${QUESTION}`);
-    await expect(button(phone, 'Play')).toBeVisible();
-    await expect(button(phone, 'No')).toBeInViewport({ ratio: 1 });
-    await button(phone, 'Yes').tap();
-    await expect(words(phone)).toContainText(`${TITLE} You chose “Yes”.`);
-    await press(phone, 'power/e1');
-    await expect(words(phone)).toContainText('You have taken over.');
-    await button(phone, 'Back to the story').tap();
-    await expect(words(phone)).toContainText(QUESTION);
-    await expect(sentence(phone)).toContainText('You switched off e3');
-    await expect(phone.locator('.notice')).toHaveCount(0);
-    await phone.context().close();
-  });
-
-  await test.step('a frame fits a narrow column, and rests out of view', async () => {
-    await button(page, 'Embed').click();
-    const tag = await page.getByLabel('For a page’s HTML').inputValue();
-    await button(page, 'Back').click();
-    const host = createServer((_, response) => {
-      response.setHeader('Content-Type', 'text/html; charset=utf-8');
-      response.end(`<main style="width: 700px; height: 4000px">${tag}</main>`);
+    await test.step('too long a note is refused, and a reload loses none', async () => {
+      const field = page.getByLabel('Question', { exact: true });
+      await field.fill('x'.repeat(141));
+      await expect(page.getByRole('alert')).toContainText('At most 140 characters');
+      await expect(field).toHaveValue(QUESTION);
+      await expectAccessible(page);
+      await page.reload();
+      await waitUntilReady(page);
+      await openShare(page);
+      await expect(field).toHaveValue(QUESTION);
+      await expect(page.getByLabel('Option 2')).toHaveValue('No');
     });
-    const blog = await openFreshPage(browser, 1200, 800);
-    await blog.goto(`http://127.0.0.1:${await listen(host)}/`);
-    await expect(blog.locator('iframe')).toHaveAttribute('title', TITLE);
-    expect((await blog.locator('iframe').boundingBox())?.width).toBe(700);
-    const frame = blog.frameLocator('iframe');
-    await expect(words(frame)).toContainText(QUESTION);
-    await button(frame, 'No').click();
-    await expect(button(frame, 'Pause')).toBeVisible();
-    await blog.evaluate(() => scrollTo(0, 2000));
-    await expect(button(frame, 'Play')).toBeAttached();
-    await blog.evaluate(() => scrollTo(0, 0));
-    await expect(sentence(frame)).toContainText(/timer|won/);
-    await blog.context().close();
-    host.close();
-  });
+    const link = await readLink(page);
 
-  await test.step('in a talk, the clicker plays it and a phone votes', async () => {
-    const server = createServer();
-    const endBroker = await addBroker(server);
-    const port = await listen(server);
-    await button(page.getByRole('dialog'), 'Add to talk').click();
-    await button(page.getByRole('dialog'), 'Added. Open the talk').click();
-    await button(page, 'Present').click();
-    await expect(words(page)).toBeVisible();
-    await page.keyboard.press('Shift+S');
-    await page.getByLabel('Address of an MQTT broker').fill(`ws://127.0.0.1:${port}${BROKER_PATH}`);
-    await page.keyboard.press('Enter');
-    const join = await page.locator('[data-join]').textContent();
-    await page.keyboard.press('Escape');
-    const phone = await openFreshPage(browser, 390, 664);
-    await phone.goto(join ?? '');
-    await button(phone, 'Follow').click();
-    await expect(words(page)).toContainText(TITLE);
-    await page.keyboard.press('PageDown');
-    await expect(words(page)).toContainText(QUESTION);
-    await button(phone, 'No').tap();
-    await expect(page.locator('.class-count')).toHaveText('1 of 1 have answered');
-    await page.keyboard.press('Alt+h');
-    await expect(page.locator('.vote-chart tbody tr').nth(1)).toContainText('100%');
-    await button(page, /^Hide/).click();
-    // The question stays for the next sentence, which is about the same moment.
-    await page.keyboard.press('PageDown');
-    await expect(sentence(page)).not.toContainText('You switched off');
-    await page.keyboard.press('PageDown');
-    for (const screen of [page, phone]) await expect(words(screen)).not.toContainText(QUESTION);
-    await phone.context().close();
-    await endBroker();
-    server.close();
-  });
-});
+    await test.step('a phone plays it, takes over, and returns', async () => {
+      const phone = await openFreshPage(browser, 390, 664);
+      await phone.goto(link);
+      await expect(words(phone)).toContainText(`The sender asks ${QUESTION}`);
+      await expect(button(phone, 'Play')).toBeVisible();
+      await expect(button(phone, 'No')).toBeInViewport({ ratio: 1 });
+      await button(phone, 'Yes').tap();
+      await expect(words(phone)).toContainText(`${TITLE} You chose “Yes”.`);
+      await press(phone, 'power/e1');
+      await expect(words(phone)).toContainText('You have taken over.');
+      await button(phone, 'Back to the story').tap();
+      await expect(words(phone)).toContainText(QUESTION);
+      await expect(sentence(phone)).toContainText('You switched off e3');
+      await expect(phone.locator('.notice')).toHaveCount(0);
+      await phone.context().close();
+    });
+
+    await test.step('a frame fits a narrow column, and rests out of view', async () => {
+      await button(page, 'Embed').click();
+      const tag = await page.getByLabel('For a page’s HTML').inputValue();
+      await button(page, 'Back').click();
+      const host = createServer((_, response) => {
+        response.setHeader('Content-Type', 'text/html; charset=utf-8');
+        response.end(`<main style="width: 700px; height: 4000px">${tag}</main>`);
+      });
+      const blog = await openFreshPage(browser, 1200, 800);
+      await blog.goto(`http://127.0.0.1:${await listen(host)}/`);
+      await expect(blog.locator('iframe')).toHaveAttribute('title', TITLE);
+      expect((await blog.locator('iframe').boundingBox())?.width).toBe(700);
+      const frame = blog.frameLocator('iframe');
+      await expect(words(frame)).toContainText(QUESTION);
+      await button(frame, 'No').click();
+      await expect(button(frame, 'Pause')).toBeVisible();
+      await blog.evaluate(() => scrollTo(0, 2000));
+      await expect(button(frame, 'Play')).toBeAttached();
+      await blog.evaluate(() => scrollTo(0, 0));
+      await expect(sentence(frame)).toContainText(/timer|won/);
+      await blog.context().close();
+      host.close();
+    });
+
+    await test.step('in a talk, the clicker plays it and a phone votes', async () => {
+      const server = createServer();
+      const endBroker = await addBroker(server);
+      const port = await listen(server);
+      await button(page.getByRole('dialog'), 'Add to talk').click();
+      await button(page.getByRole('dialog'), 'Added. Open the talk').click();
+      await button(page, 'Present').click();
+      await expect(words(page)).toBeVisible();
+      await page.keyboard.press('Shift+S');
+      await page
+        .getByLabel('Address of an MQTT broker')
+        .fill(`ws://127.0.0.1:${port}${BROKER_PATH}`);
+      await page.keyboard.press('Enter');
+      const join = await page.locator('[data-join]').textContent();
+      await page.keyboard.press('Escape');
+      const phone = await openFreshPage(browser, 390, 664);
+      await phone.goto(join ?? '');
+      await button(phone, 'Follow').click();
+      await expect(words(page)).toContainText(TITLE);
+      await page.keyboard.press('PageDown');
+      await expect(words(page)).toContainText(QUESTION);
+      await button(phone, 'No').tap();
+      await expect(page.locator('.class-count')).toHaveText('1 of 1 have answered');
+      await page.keyboard.press('Alt+h');
+      await expect(page.locator('.vote-chart tbody tr').nth(1)).toContainText('100%');
+      await button(page, /^Hide/).click();
+      // The question stays for the next sentence, which is about the same moment.
+      await page.keyboard.press('PageDown');
+      await expect(sentence(page)).not.toContainText('You switched off');
+      await page.keyboard.press('PageDown');
+      for (const screen of [page, phone]) await expect(words(screen)).not.toContainText(QUESTION);
+      await phone.context().close();
+      await endBroker();
+      server.close();
+    });
+  },
+);
 
 test('a story opens and closes components as its sender did, and a fork keeps its words', async ({
   page,

@@ -1,3 +1,4 @@
+import { ROTATING } from './support/plainTest';
 import { expect, open, snapshot, test } from './support/test';
 import { enterLine, holdWorker } from './support/workspace';
 
@@ -18,7 +19,7 @@ test('a line shows while the worker is silent, and Ctrl+C stops it', async ({ pa
   expect((await snapshot(page)).end.at).toBeLessThan(3_000e6);
 });
 
-test('work survives a reload and a closed tab', async ({ cold: page }) => {
+test('work survives a reload and a closed tab', ROTATING, async ({ cold: page }) => {
   test.slow();
   await open(page, PLAYGROUND);
   await enterLine(page, CREATE);

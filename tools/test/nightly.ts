@@ -35,7 +35,10 @@ export function planNight(night: string): Readonly<Record<string, NightlyPart>> 
     },
     cases: {
       title: `nightly cases (ORRERY_NIGHTLY=1 ORRERY_TURN=${night})`,
-      files: listFilesImporting('tests/support/nightly.ts').filter((file) => !isOldWork(file)),
+      files: listFilesImporting(
+        'tests/support/nightly.ts',
+        'tests/e2e/support/plainTest.ts',
+      ).filter((file) => !isOldWork(file)),
       isTaggedOnly: true,
       env: { ...usualEnv, ORRERY_NIGHTLY: '1', ORRERY_TURN: night },
     },
@@ -52,7 +55,10 @@ export async function runNightlySuite(report: Report, partNames: readonly string
     await runVitest(report.addSection(title), 'all', args, env);
   }
   for (const { title, files, isTaggedOnly, env } of parts) {
-    const args = [...files.filter(isBrowserFile), ...(isTaggedOnly ? ['--grep=@nightly'] : [])];
+    const args = [
+      ...files.filter(isBrowserFile),
+      ...(isTaggedOnly ? ['--grep=@nightly|@rotating'] : []),
+    ];
     await runBrowserTests(report, `browser: ${title}`, build, args, env);
   }
 }

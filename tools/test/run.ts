@@ -3,6 +3,7 @@
  * argument names the suite. See tests/README.md.
  */
 
+import { spawnSync } from 'node:child_process';
 import { findContentTests } from './contentTests';
 import { NIGHTLY_PARTS, runNightlySuite } from './nightly';
 import {
@@ -70,8 +71,18 @@ async function runRemainingSuite(
     has('package') && runPackageTests(build),
     has('vitest') && runVitest(report.addSection('slow files'), 'slow'),
   ]);
-  if (has('browser'))
-    await runBrowserTests(report, 'browser', build, ['--grep-invert=@smoke', ...browserArgs]);
+  if (!has('browser')) return;
+  const args = ['--grep-invert=@smoke', ...browserArgs];
+  const turn = process.env.ORRERY_TURN ?? findCommitTurn();
+  await runBrowserTests(report, `browser (ORRERY_TURN=${turn})`, build, args, {
+    ORRERY_TURN: turn,
+  });
+}
+
+/** Selects the rotating journeys. Outside a Git checkout it is empty, and all of them run. */
+function findCommitTurn(): string {
+  const { status, stdout } = spawnSync('git', ['rev-parse', 'HEAD'], { encoding: 'utf8' });
+  return status === 0 ? `${Number.parseInt(stdout.slice(0, 2), 16)}` : '';
 }
 
 /** Runs CI's suites, and then the nightly job. */
