@@ -64,7 +64,7 @@ export function openPart(
       afterOpen: () => rewindMoment(orrery, running, isAtEnd).catch(() => undefined),
     }),
   });
-  void opened.then(() => rewinding.delete(running));
+  if (part.kind === 'moment') void opened.then(() => rewinding.delete(running));
 }
 
 async function rewindMoment(orrery: Orrery, talk: RunningTalk, isAtEnd: boolean): Promise<void> {
