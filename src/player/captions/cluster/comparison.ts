@@ -70,7 +70,9 @@ export function tellComparison(teller: ClusterTeller): void {
   const hasTooFew = note.reason === 'tooFewReplicas';
   const wants = countWanted(teller, note);
   const live = new Set(teller.status.pods.map(getObjectKey));
-  const has = pods.filter((pod) => live.has(pod)).length;
+  const shown = listOwnedPods(teller.status, key).length;
+  // The first pass may have stored a replacement while a later deletion was on its way.
+  const has = hasTooFew && shown < wants ? shown : pods.filter((pod) => live.has(pod)).length;
   const isOutdated = hasTooFew ? has >= wants : has <= wants;
   const count = Math.abs(isOutdated ? note.data.wants - note.data.has : wants - has);
   const subjects = ['controller-manager', 'apiserver'];

@@ -68,11 +68,9 @@ function tellBurst(teller: PartitionTeller, burst: readonly Progress[], isLatest
   const { request, responses } = last;
   let sentence = describeAnswers(last, teller.status);
   if (burst.length > 1) sentence = say('repeated', { answers: sentence, count: burst.length });
-  const isOvertaken =
-    request.value === null &&
-    teller.memory.requests.some(
-      ({ node, sentAt }) => node === request.node && sentAt > request.sentAt,
-    );
+  const isOvertaken = teller.memory.requests.some(
+    ({ node, sentAt }) => node === request.node && sentAt > request.sentAt,
+  );
   if (!isLatest || isOvertaken) sentence = say('earlier', { answers: sentence });
   const outcomes = listOutcomes(
     teller,

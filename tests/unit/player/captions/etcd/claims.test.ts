@@ -106,6 +106,21 @@ test('the picture shows the write where each sentence says that it is', () => {
   ]);
 });
 
+test('a replacement that is stored with a second deletion is counted', () => {
+  const deletion = {
+    do: 'delete',
+    namespace: 'default',
+    selector: '',
+    first: null,
+    gracePeriod: null,
+  };
+  const run = play(
+    [22.447_545, { ...deletion, object: 'pod/shop-6b77cd899b-h8jm5' }],
+    [22.473_442, { ...deletion, object: 'pod/shop-6b77cd899b-848pk' }],
+  );
+  expect(checkRuns(OPENED_ETCD, [['two deletions', run]])).toEqual({});
+});
+
 test('the keys and the small map have room for many pods', () => {
   const many = Array.from({ length: 9 }, (_, i): Press => [22.2 + i / 1e3, 'increase/']);
   expect(checkRuns(OPENED_ETCD, [['many', play(...many)]])).toEqual({});

@@ -120,6 +120,18 @@ test('a read across a heal gets the new price from etcd', () => {
   );
 });
 
+test('a write that a read at its node has overtaken is told as an earlier request', () => {
+  const read = { do: 'send', node: 'n2', key: 'price', option: '', timeout: 5e6 };
+  const run = playPresses(SITES, booted, [
+    [3.4, { ...read, value: '11' }],
+    [3.400_002, read],
+  ]);
+  expect(checkRuns(SITES, [['a write and a read', run]])).toEqual({});
+  expect(run.captions.map(({ sentence }) => sentence?.en).join()).toContain(
+    'An earlier request: At n2, etcd saves 11',
+  );
+});
+
 test('Korean counts seconds in 초', () => {
   const { captions } = playPresses(SITES, booted, quickly('cut', 'read'));
   expect(captions.at(-1)?.sentence?.ko).toContain('5초 동안');
