@@ -1,26 +1,26 @@
 /** Actions that change the flags of an API server or controller manager, and the token file. */
 
 import * as v from 'valibot';
+import type { Body } from '../sim/base/kernel/types';
+import { formatSuggestion } from '../sim/base/text/suggest';
+import { CLOUD_ONLY_FLAGS } from '../sim/control-plane/cloud-controller-manager/schema';
+import { CLOUD_MANAGER } from '../sim/control-plane/cloud-controller-manager/types';
 import {
   auditPolicySchema,
   FLAG_NAMES,
   type FlagChanges,
   flagChangesSchema,
   tokenFileSchema,
-} from '../sim/apiserver/commandLine';
-import { CLOUD_ONLY_FLAGS } from '../sim/cloud-controller-manager/schema';
-import { CLOUD_MANAGER } from '../sim/cloud-controller-manager/types';
-import type { ActionContext } from '../sim/cluster/dispatch';
+} from '../sim/kube/config/commandLine';
 import {
   CONTROLLER_MANAGER,
   MANAGER_FLAGS,
   type TargetedAction,
   targetsManager,
-} from '../sim/controller-manager/flagNames';
-import type { Body } from '../sim/kernel/types';
-import type { KubeSpec } from '../sim/settings/spec';
-import { name } from '../sim/settings/valueSchemas';
-import { formatSuggestion } from '../sim/text/suggest';
+} from '../sim/kube/config/managerFlagNames';
+import type { KubeSpec } from '../sim/kube/config/spec';
+import { name } from '../sim/kube/config/valueSchemas';
+import type { ActionContext } from '../sim/kube/contract/dispatch';
 import { defineAction } from './definition';
 
 function validateServerTarget(

@@ -1,10 +1,10 @@
 /** Client actions: send one request, run an etcdctl command, or end all running processes. */
 
 import * as v from 'valibot';
-import { type ClientBody, type ClientView, VIEWER_CLIENT } from '../sim/client/types';
-import type { ActionContext } from '../sim/cluster/dispatch';
-import { withProgramName } from '../sim/etcd/ctl/commandText';
-import type { Operation } from '../sim/etcd/types';
+import { withProgramName } from '../sim/clients/etcdctl/ctl/commandText';
+import { type ClientBody, type ClientView, VIEWER_CLIENT } from '../sim/clients/etcdctl/types';
+import type { Operation } from '../sim/control-plane/etcd/types';
+import type { ActionContext } from '../sim/kube/contract/dispatch';
 import { engineFields } from './commandEngine';
 import {
   type AvailableAction,

@@ -1,10 +1,16 @@
 /** Actions that change machines and settings at the provider, without the cluster's knowledge. */
 
 import type { LocalizedText } from '../i18n/text';
-import { choiceSchema, providerSettingFields } from '../sim/cloud-controller-manager/schema';
-import { PROVIDER_ID, type ProviderView } from '../sim/cloud-controller-manager/types';
-import type { AnyAction } from '../sim/cluster/dispatch';
-import { name, serializeDuration } from '../sim/settings/valueSchemas';
+import {
+  choiceSchema,
+  providerSettingFields,
+} from '../sim/control-plane/cloud-controller-manager/schema';
+import {
+  PROVIDER_ID,
+  type ProviderView,
+} from '../sim/control-plane/cloud-controller-manager/types';
+import { name, serializeDuration } from '../sim/kube/config/valueSchemas';
+import type { AnyAction } from '../sim/kube/contract/dispatch';
 import { type ActionScene, type AvailableAction, defineAction } from './definition';
 
 const getProviders = ({ entities }: ActionScene) =>

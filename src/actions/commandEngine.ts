@@ -6,7 +6,7 @@
  */
 
 import * as v from 'valibot';
-import { integer } from '../sim/settings/valueSchemas';
+import { integer } from '../sim/kube/config/valueSchemas';
 
 /**
  * The lowest valid value of `engine`. Commands from even older versions run with this version's

@@ -3,10 +3,10 @@
 import * as v from 'valibot';
 import { withParticle } from '../i18n/korean';
 import type { Lang } from '../i18n/text';
-import { getRequestOptions } from '../sim/consistency/requestOptions';
-import { getReadModes, isMeasuredKey, READ_MODES } from '../sim/consistency/types';
-import { integer, name, positiveDuration } from '../sim/settings/valueSchemas';
-import { formatSuggestion } from '../sim/text/suggest';
+import { formatSuggestion } from '../sim/base/text/suggest';
+import { getRequestOptions } from '../sim/databases/requestOptions';
+import { getReadModes, isMeasuredKey, READ_MODES } from '../sim/databases/types';
+import { integer, name, positiveDuration } from '../sim/kube/config/valueSchemas';
 import type { ActionPhrase } from './definition';
 import { defineAction } from './definition';
 import { findStoreChoice, getChoiceTitle, STORE_CHOICES } from './storeChoices';

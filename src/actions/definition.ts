@@ -1,18 +1,18 @@
 import * as v from 'valibot';
 import type { LocalizedText } from '../i18n/text';
+import type { EntityId } from '../sim/base/kernel/types';
+import type { NetworkView } from '../sim/base/network/types';
+import type { InvariantStatusView, MemberView } from '../sim/control-plane/etcd/viewTypes';
+import type { ConsistencySpec } from '../sim/databases/types';
+import type { KubeSpec } from '../sim/kube/config/spec';
+import { parseComponentId } from '../sim/kube/config/topology';
+import { durationOrNone, name } from '../sim/kube/config/valueSchemas';
 import type {
   ActionContext,
   ActionValidationError,
   AddressedMessage,
   AnyAction,
-} from '../sim/cluster/dispatch';
-import type { ConsistencySpec } from '../sim/consistency/types';
-import type { InvariantStatusView, MemberView } from '../sim/etcd/viewTypes';
-import type { EntityId } from '../sim/kernel/types';
-import type { NetworkView } from '../sim/network/types';
-import { parseComponentId } from '../sim/node/topology';
-import type { KubeSpec } from '../sim/settings/spec';
-import { durationOrNone, name } from '../sim/settings/valueSchemas';
+} from '../sim/kube/contract/dispatch';
 
 /**
  * Defines one kind of action: its requirements, its field schemas, the messages that it sends, its

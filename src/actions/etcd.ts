@@ -2,16 +2,16 @@
 
 import * as v from 'valibot';
 import { withParticle } from '../i18n/korean';
-import type { ActionContext } from '../sim/cluster/dispatch';
-import type { MemberRequest } from '../sim/etcd/kv/types';
-import { toMemberId } from '../sim/etcd/members';
-import type { FireableEvent, MemberBody, RuleName } from '../sim/etcd/types';
+import { toMemberId } from '../sim/control-plane/etcd/members';
+import type { FireableEvent, MemberBody, RuleName } from '../sim/control-plane/etcd/types';
 import {
   integer,
   parseDuration,
   positiveDuration,
   serializeDuration,
-} from '../sim/settings/valueSchemas';
+} from '../sim/kube/config/valueSchemas';
+import type { ActionContext } from '../sim/kube/contract/dispatch';
+import type { MemberRequest } from '../sim/kube/etcd-api/requests';
 import type { ActionPhrase } from './definition';
 import {
   type ActionScene,

@@ -5,7 +5,7 @@
  */
 
 import * as v from 'valibot';
-import { integer } from '../sim/settings/valueSchemas';
+import { integer } from '../sim/kube/config/valueSchemas';
 import { defineAction } from './definition';
 
 const MAX_PART_NUMBER = 1_000;

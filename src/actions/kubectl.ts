@@ -1,22 +1,26 @@
 /** Actions on a Kubernetes cluster that go through its API server, like any client's. */
 
 import * as v from 'valibot';
-import type { ListedObjectView, ObjectView, WorkloadView } from '../sim/apiserver/objectViews';
-import type { AddressedMessage } from '../sim/cluster/dispatch';
-import { METHODS } from '../sim/kube/api';
-import type { Pod } from '../sim/kube/types';
-import { formatApplyFlags, formatCommandLine, STDIN } from '../sim/kubectl/formatCommand';
-import { lowercaseHeaders, withIdentity } from '../sim/kubectl/identity';
-import { identitySchema, MAX_HEADER_CHARS, manifests } from '../sim/kubectl/schema';
+import { formatApplyFlags, formatCommandLine, STDIN } from '../sim/clients/kubectl/formatCommand';
+import { lowercaseHeaders, withIdentity } from '../sim/clients/kubectl/identity';
+import { identitySchema, MAX_HEADER_CHARS, manifests } from '../sim/clients/kubectl/schema';
 import type {
   ClientIdentity,
   KubectlBody,
   KubectlOperation,
   Manifest,
   ObjectSelector,
-} from '../sim/kubectl/types';
-import { MAX_SCALE_REPLICAS } from '../sim/settings/inputLimits';
-import { integer } from '../sim/settings/valueSchemas';
+} from '../sim/clients/kubectl/types';
+import type {
+  ListedObjectView,
+  ObjectView,
+  WorkloadView,
+} from '../sim/cluster/inspection/apiserver/objectViews';
+import { METHODS } from '../sim/kube/api/api';
+import type { Pod } from '../sim/kube/api/types';
+import { MAX_SCALE_REPLICAS } from '../sim/kube/config/inputLimits';
+import { integer } from '../sim/kube/config/valueSchemas';
+import type { AddressedMessage } from '../sim/kube/contract/dispatch';
 import { turnOnCosts } from './apiserver';
 import { engineFields, getCommandEngine } from './commandEngine';
 import {

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import type { StreamInput } from '../sim/kube/podStreams';
-import type { KubectlBody } from '../sim/kubectl/types';
+import type { KubectlBody } from '../sim/clients/kubectl/types';
+import type { StreamInput } from '../sim/kube/api/podStreams';
 import { defineAction } from './definition';
 
 const linesSchema = v.pipe(v.string('write whole lines'), v.maxLength(4_000_000));

@@ -1,10 +1,10 @@
 /** kubectl actions on nodes: cordon, uncordon, drain, label and taint. */
 
 import * as v from 'valibot';
-import type { NodeView } from '../sim/apiserver/objectViews';
-import { formatCommandLine } from '../sim/kubectl/formatCommand';
-import { identitySchema } from '../sim/kubectl/schema';
-import { integer } from '../sim/settings/valueSchemas';
+import { formatCommandLine } from '../sim/clients/kubectl/formatCommand';
+import { identitySchema } from '../sim/clients/kubectl/schema';
+import type { NodeView } from '../sim/cluster/inspection/apiserver/objectViews';
+import { integer } from '../sim/kube/config/valueSchemas';
 import { type ActionScene, type AvailableAction, defineAction } from './definition';
 import { createObjectAction, runOperation, toObjectTarget } from './kubectl';
 

@@ -1,12 +1,15 @@
 /** Actions that start a rollout, undo it, and expose its pods with a Service. */
 
 import * as v from 'valibot';
-import type { ListedObjectView, WorkloadView } from '../sim/apiserver/objectViews';
-import { PROVIDER_ID } from '../sim/cloud-controller-manager/types';
-import { formatCommandLine } from '../sim/kubectl/formatCommand';
-import { identitySchema } from '../sim/kubectl/schema';
-import type { ObjectSelector } from '../sim/kubectl/types';
-import { integer } from '../sim/settings/valueSchemas';
+import { formatCommandLine } from '../sim/clients/kubectl/formatCommand';
+import { identitySchema } from '../sim/clients/kubectl/schema';
+import type { ObjectSelector } from '../sim/clients/kubectl/types';
+import type {
+  ListedObjectView,
+  WorkloadView,
+} from '../sim/cluster/inspection/apiserver/objectViews';
+import { PROVIDER_ID } from '../sim/control-plane/cloud-controller-manager/types';
+import { integer } from '../sim/kube/config/valueSchemas';
 import { type ActionScene, defineAction } from './definition';
 import { createObjectAction, objectSelectorFields, runOperation, toObjectTarget } from './kubectl';
 

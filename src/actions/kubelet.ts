@@ -1,18 +1,22 @@
 /** Actions on hosts and on the programs that run on them. */
 
 import * as v from 'valibot';
-import type { ListedObjectView, PodView, WorkloadView } from '../sim/apiserver/objectViews';
-import { toMilliValue } from '../sim/kube/quantity';
-import type { Node, Pod } from '../sim/kube/types';
-import { label, quantity } from '../sim/kubelet/schema';
+import type {
+  ListedObjectView,
+  PodView,
+  WorkloadView,
+} from '../sim/cluster/inspection/apiserver/objectViews';
+import { toMilliValue } from '../sim/kube/api/quantity';
+import type { Node, Pod } from '../sim/kube/api/types';
+import { name } from '../sim/kube/config/valueSchemas';
 import {
   type KubeletView,
   type Load,
   type NodePodView,
   POD_FAULTS,
   ZONE_LABEL,
-} from '../sim/kubelet/types';
-import { name } from '../sim/settings/valueSchemas';
+} from '../sim/nodes/host/kubeletTypes';
+import { label, quantity } from '../sim/nodes/kubelet/schema';
 import { type ActionScene, type AvailableAction, defineAction } from './definition';
 import { getZonePowerAction } from './powerButtons';
 

@@ -1,12 +1,12 @@
 /** Actions on the files and units of a kubeadm cluster's machines. */
 
 import * as v from 'valibot';
-import type { ActionContext, ActionValidationError } from '../sim/cluster/dispatch';
-import { CONTROL_PLANE_NAME, getParkedPath, MANIFESTS_FOLDER } from '../sim/node/topology';
-import type { MachineChange, MachineView } from '../sim/node/types';
-import type { KubeSpec } from '../sim/settings/spec';
-import { name } from '../sim/settings/valueSchemas';
-import { formatSuggestion } from '../sim/text/suggest';
+import { formatSuggestion } from '../sim/base/text/suggest';
+import type { KubeSpec } from '../sim/kube/config/spec';
+import { CONTROL_PLANE_NAME, getParkedPath, MANIFESTS_FOLDER } from '../sim/kube/config/topology';
+import { name } from '../sim/kube/config/valueSchemas';
+import type { ActionContext, ActionValidationError } from '../sim/kube/contract/dispatch';
+import type { MachineChange, MachineView } from '../sim/nodes/host/machineTypes';
 import {
   type ActionScene,
   type AvailableAction,

@@ -2,10 +2,10 @@
 
 import * as v from 'valibot';
 import { withParticle } from '../i18n/korean';
-import type { ActionContext } from '../sim/cluster/dispatch';
-import { FLAPPER_ID, type FlapperBody } from '../sim/network/flapper';
-import type { NetworkAction } from '../sim/network/types';
-import { linkFields, linkQualityFields, positiveDuration } from '../sim/settings/valueSchemas';
+import { FLAPPER_ID, type FlapperBody } from '../sim/base/network/flapper';
+import type { NetworkAction } from '../sim/base/network/types';
+import { linkFields, linkQualityFields, positiveDuration } from '../sim/kube/config/valueSchemas';
+import type { ActionContext } from '../sim/kube/contract/dispatch';
 import {
   type ActionScene,
   buildProcessActions,

@@ -2,11 +2,11 @@
 
 import * as v from 'valibot';
 import { withParticle } from '../i18n/korean';
-import { getEntityKind } from '../sim/cluster/hosts';
-import { parseActorAddress } from '../sim/consistency/runtime/actor';
-import type { ConsistencySpec } from '../sim/consistency/types';
-import type { MemberView } from '../sim/etcd/viewTypes';
-import { formatSuggestion } from '../sim/text/suggest';
+import { formatSuggestion } from '../sim/base/text/suggest';
+import { getEntityKind } from '../sim/cluster/inspection/hosts';
+import type { MemberView } from '../sim/control-plane/etcd/viewTypes';
+import { parseActorAddress } from '../sim/databases/runtime/actor';
+import type { ConsistencySpec } from '../sim/databases/types';
 import {
   type ActionPhrase,
   buildMemberActions,

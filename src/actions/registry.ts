@@ -1,7 +1,7 @@
 /** Registry of all actions, with the functions that look them up, dispatch and describe them. */
 
-import type { Dispatch } from '../sim/cluster/dispatch';
-import { assert } from '../sim/kernel/assert';
+import { assert } from '../sim/base/kernel/assert';
+import type { Dispatch } from '../sim/kube/contract/dispatch';
 import { apiserverActions } from './apiserver';
 import { clientActions } from './client';
 import { cloudActions } from './cloud';

@@ -1,9 +1,14 @@
 /** Actions that select a run's releases. `scenario/runCluster.ts` applies them before it starts. */
 
 import * as v from 'valibot';
-import { NEWEST_ETCD_MINOR, parseEtcdVersion } from '../sim/etcd/release';
-import { isNewerThanKnown, NEWEST_VERSION, OLDEST_MINOR, parseVersion } from '../sim/kube/release';
-import { LAST_IN_TREE_MINOR } from '../sim/storage/types';
+import {
+  isNewerThanKnown,
+  NEWEST_VERSION,
+  OLDEST_MINOR,
+  parseVersion,
+} from '../sim/kube/api/release';
+import { NEWEST_ETCD_MINOR, parseEtcdVersion } from '../sim/kube/etcd-api/release';
+import { LAST_IN_TREE_MINOR } from '../sim/nodes/storage/types';
 import { defineAction } from './definition';
 
 const KUBERNETES_HELP = `write a release from "1.${OLDEST_MINOR}" to "1.${NEWEST_VERSION.minor}", in quotation marks`;

@@ -1,20 +1,20 @@
 /** The `reconfigure` action of the scheduler. */
 
 import * as v from 'valibot';
-import { CONTROL_PLANE_NAME } from '../sim/node/topology';
+import { formatSuggestion } from '../sim/base/text/suggest';
 import {
   applyProfileChanges,
   getPluginNamesForPoint,
   validateProfile,
-} from '../sim/scheduler/profileConfig';
+} from '../sim/control-plane/scheduler/profileConfig';
 import {
   getSchedulerName,
   type ProfileChanges,
   SCORING_STRATEGIES,
-} from '../sim/scheduler/schedulerConfig';
-import { expressionSchema, MAX_PLUGIN_WEIGHT } from '../sim/scheduler/scoringLimits';
-import { integer, name } from '../sim/settings/valueSchemas';
-import { formatSuggestion } from '../sim/text/suggest';
+} from '../sim/control-plane/scheduler/schedulerConfig';
+import { expressionSchema, MAX_PLUGIN_WEIGHT } from '../sim/kube/config/scoringLimits';
+import { CONTROL_PLANE_NAME } from '../sim/kube/config/topology';
+import { integer, name } from '../sim/kube/config/valueSchemas';
 import { defineAction } from './definition';
 
 const reconfigureAction = defineAction('reconfigure', {

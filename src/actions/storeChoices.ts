@@ -1,8 +1,8 @@
 /** The stores that a lane can be switched to in the picture: each a product with its main setting. */
 
 import type { LocalizedText } from '../i18n/text';
-import { STORE_PRESETS } from '../sim/consistency/presets';
-import type { ConsistencySpec, LaneSpec, ProtocolSpec } from '../sim/consistency/types';
+import { STORE_PRESETS } from '../sim/databases/presets';
+import type { ConsistencySpec, LaneSpec, ProtocolSpec } from '../sim/databases/types';
 
 export interface StoreChoice {
   readonly id: string;

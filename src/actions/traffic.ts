@@ -1,9 +1,9 @@
 /** The steady load of requests on a Service. */
 
 import * as v from 'valibot';
-import type { ListedObjectView } from '../sim/apiserver/objectViews';
-import { type LoadBody, TRAFFIC_ID, type TrafficView } from '../sim/kube-proxy/types';
-import { integer, name } from '../sim/settings/valueSchemas';
+import type { ListedObjectView } from '../sim/cluster/inspection/apiserver/objectViews';
+import { integer, name } from '../sim/kube/config/valueSchemas';
+import { type LoadBody, TRAFFIC_ID, type TrafficView } from '../sim/nodes/host/serviceTypes';
 import { type AvailableAction, defineAction } from './definition';
 
 export const DEFAULT_RATE = 5;

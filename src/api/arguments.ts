@@ -2,8 +2,8 @@
 
 import { MAX_RUN_MICROS } from '../scenario/schema';
 import type { Scenario as ParsedScenario } from '../scenario/types';
-import type { Micros } from '../sim/kernel/types';
-import { parseDuration } from '../sim/settings/valueSchemas';
+import type { Micros } from '../sim/base/kernel/types';
+import { parseDuration } from '../sim/kube/config/valueSchemas';
 import { OrreryError } from './error';
 import type { Duration, Problem, Scenario } from './types';
 

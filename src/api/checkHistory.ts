@@ -1,6 +1,6 @@
-import { checkKeys } from '../sim/consistency/checker/checkHistory';
-import { parseHistories, parseHistoryFile } from '../sim/consistency/checker/parseHistory';
-import { DEFAULT_SEARCH_BUDGET } from '../sim/consistency/checker/search';
+import { checkKeys } from '../sim/databases/checker/checkHistory';
+import { parseHistories, parseHistoryFile } from '../sim/databases/checker/parseHistory';
+import { DEFAULT_SEARCH_BUDGET } from '../sim/databases/checker/search';
 import { checkInteger, toProblem } from './arguments';
 import { OrreryError } from './error';
 import type { HistoryOptions, HistoryResult } from './types';

@@ -1,11 +1,11 @@
 import { getByPath } from '../scenario/outcome';
-import { KINDS } from '../sim/apiserver/kinds';
-import { listRegistryEntries } from '../sim/apiserver/objectViews';
-import { decodeStoredObject } from '../sim/apiserver/server/etcdClient';
-import type { ClusterWorld } from '../sim/cluster/contract';
-import { getNewestStore, listMembers } from '../sim/etcd/members';
-import { matchKindName } from '../sim/kubectl/resourceLookup';
-import { formatSuggestion } from '../sim/text/suggest';
+import { formatSuggestion } from '../sim/base/text/suggest';
+import { matchKindName } from '../sim/clients/kubectl/resourceLookup';
+import { listRegistryEntries } from '../sim/cluster/inspection/apiserver/objectViews';
+import { KINDS } from '../sim/control-plane/apiserver/kinds';
+import { decodeStoredObject } from '../sim/control-plane/apiserver/server/etcdClient';
+import { getNewestStore, listMembers } from '../sim/control-plane/etcd/members';
+import type { ClusterWorld } from '../sim/kube/contract/contract';
 import { OrreryError } from './error';
 import type { KubernetesObject, ObjectFilter } from './types';
 

@@ -4,10 +4,10 @@ import {
   checkHistory,
   getMaxStaleness,
   type HistoryCheckResult,
-} from '../sim/consistency/checker/checkHistory';
-import { EdnError, readEdnForm } from '../sim/consistency/checker/edn';
-import { parseHistoryFile } from '../sim/consistency/checker/parseHistory';
-import { DEFAULT_SEARCH_BUDGET } from '../sim/consistency/checker/search';
+} from '../sim/databases/checker/checkHistory';
+import { EdnError, readEdnForm } from '../sim/databases/checker/edn';
+import { parseHistoryFile } from '../sim/databases/checker/parseHistory';
+import { DEFAULT_SEARCH_BUDGET } from '../sim/databases/checker/search';
 import type {
   Certificate,
   KeyCheckResult,
@@ -15,7 +15,7 @@ import type {
   LinearizationPoint,
   OperationHistory,
   RegisterValue,
-} from '../sim/consistency/checker/types';
+} from '../sim/databases/checker/types';
 import { createCommand, parseCommandLine, parseIntegerOption, reportErrors } from './commandLine';
 import { RefusalError, UsageError } from './errors';
 import { type Io, readTextInput } from './io';

@@ -3,7 +3,7 @@
 import { EVENTS_PER_PAGE } from '../player/eventPages';
 import type { History } from '../player/history';
 import { DEFAULT_RUN_LIMITS, exceedsMemoryLimit, type RunLimits } from '../player/runLimits';
-import type { SimEvent } from '../sim/kernel/types';
+import type { SimEvent } from '../sim/base/kernel/types';
 import type { Io } from './io';
 import { checkHeap } from './limits';
 import { createProgress, formatPercent, formatRoughDuration } from './progress';

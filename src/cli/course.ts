@@ -19,8 +19,8 @@ import {
   type GuideProblem,
   MARKDOWN_PATH,
 } from '../scenario/guides/types';
-import { decodeText } from '../sim/text/decode';
-import { readYaml } from '../sim/text/yamlReader';
+import { decodeText } from '../sim/base/text/decode';
+import { readYaml } from '../sim/base/text/yamlReader';
 import { RefusalError } from './errors';
 import { EXAMPLES_DIR, listBundledIds } from './packageFiles';
 

@@ -3,7 +3,7 @@
 import type { History } from '../player/history';
 import { getEtcdctlEntries } from '../player/transcript';
 import type { TranscriptEntry } from '../player/types';
-import { VIEWER_CLIENT } from '../sim/client/types';
+import { VIEWER_CLIENT } from '../sim/clients/etcdctl/types';
 
 const MAX_COMMANDS_PER_CLIENT = 50;
 const MAX_OUTPUT_LINES = 40;

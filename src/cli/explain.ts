@@ -31,9 +31,9 @@ import { pendingTexts } from '../explain/pending/pendingTexts';
 import { computeReplicaFit, type ReplicaFit } from '../explain/pending/remedies';
 import type { SuggestedFix } from '../explain/pending/suggestedFix';
 import { describeRefusal } from '../explain/refusalTexts';
-import { getObjectKey } from '../sim/kube/api';
-import { formatReleaseVersion, type Release } from '../sim/kube/release';
-import type { Pod } from '../sim/kube/types';
+import { getObjectKey } from '../sim/kube/api/api';
+import { formatReleaseVersion, type Release } from '../sim/kube/api/release';
+import type { Pod } from '../sim/kube/api/types';
 import { collect, createCommand, parseCommandLine, reportErrors } from './commandLine';
 import { UsageError } from './errors';
 import {

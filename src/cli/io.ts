@@ -1,7 +1,7 @@
 import { isAscii } from 'node:buffer';
 import { readFileSync } from 'node:fs';
-import { formatMegabytes } from '../sim/settings/inputLimits';
-import { decodeText, formatEncodingGuess } from '../sim/text/decode';
+import { decodeText, formatEncodingGuess } from '../sim/base/text/decode';
+import { formatMegabytes } from '../sim/kube/config/inputLimits';
 import { checkHeap, readBytes, type SizeLimit } from './limits';
 
 /** A command's input and output streams, so that tests can call it without a process. */

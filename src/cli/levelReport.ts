@@ -7,7 +7,7 @@ import type { LabChecker } from '../scenario/labs/checker';
 import { listMoves } from '../scenario/levels/moves';
 import { playLevel } from '../scenario/levels/playLevel';
 import type { RunInput } from '../scenario/types';
-import { loadComponents } from '../sim/cluster/registry';
+import { loadComponents } from '../sim/cluster/assembly/registry';
 
 /**
  * Returns lines that list each move with the requests that it caused, then the first move that

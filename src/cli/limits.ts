@@ -9,7 +9,7 @@ import {
   MAX_HISTORY_BYTES,
   MAX_SCENARIO_BYTES,
   MAX_SESSION_BYTES,
-} from '../sim/settings/inputLimits';
+} from '../sim/kube/config/inputLimits';
 import { RefusalError } from './errors';
 
 export interface SizeLimit {

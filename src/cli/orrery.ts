@@ -1,6 +1,6 @@
 /** Chooses the command. Each one is loaded only when it runs, which keeps `--version` fast. */
 
-import { findClosestMatch } from '../sim/text/suggest';
+import { findClosestMatch } from '../sim/base/text/suggest';
 import { createCommand, parseCommandLine, reportErrors } from './commandLine';
 import { UsageError } from './errors';
 import type { CliCommand, Io } from './io';

@@ -2,7 +2,7 @@
 
 import { accessSync, constants, existsSync, realpathSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { quoteForShell } from '../sim/text/commandLine';
+import { quoteForShell } from '../sim/base/text/commandLine';
 import { UsageError } from './errors';
 import { isInstalled, PACKAGE_DIR } from './packageFiles';
 

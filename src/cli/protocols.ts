@@ -4,8 +4,8 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { History } from '../player/history';
 import { ENGINE } from '../protocols/link/link';
-import { type LaneReport, reportLanes } from '../sim/consistency/measure/report';
-import { formatRecordedHistory } from '../sim/consistency/queries';
+import { type LaneReport, reportLanes } from '../sim/databases/measure/report';
+import { formatRecordedHistory } from '../sim/databases/queries';
 
 interface ProtocolReport extends LaneReport {
   /** The file that the history was written to; null if none was requested. */

@@ -1,7 +1,11 @@
 /** `orrery statechart`, which prints the simulation's statecharts for XState. */
 
-import { findStatechart, formatStatechart, STATECHARTS } from '../sim/inspection/statecharts';
-import { findClosestMatch } from '../sim/text/suggest';
+import { findClosestMatch } from '../sim/base/text/suggest';
+import {
+  findStatechart,
+  formatStatechart,
+  STATECHARTS,
+} from '../sim/cluster/inspection/statecharts';
 import { createCommand, parseCommandLine, reportErrors } from './commandLine';
 import { UsageError } from './errors';
 import type { Io } from './io';

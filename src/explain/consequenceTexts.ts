@@ -7,7 +7,7 @@ import type {
   FactKind,
   FactSummary,
   ValueSample,
-} from '../sim/controller-manager/view-models/consequences';
+} from '../sim/cluster/inspection/controller-manager/consequences';
 
 /** The sentences that describe a consequence; '' if it consists only of actions. */
 export function describeConsequence({ summaries }: Consequence, lang: Lang): string {

@@ -1,6 +1,6 @@
 /** The short names that pods have in sentences and pictures. */
 
-import { CONTROL_PLANE_NAME } from '../sim/node/topology';
+import { CONTROL_PLANE_NAME } from '../sim/kube/config/topology';
 
 const MIN_SUFFIX_CHARS = 2;
 

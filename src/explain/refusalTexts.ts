@@ -4,8 +4,8 @@
  */
 
 import type { Lang } from '../i18n/text';
-import type { ExplanationValues, FilterRefusal } from '../sim/inspection/explanation';
-import type { ByPlugin } from '../sim/scheduler/plugins';
+import type { ByPlugin } from '../sim/control-plane/scheduler/plugins';
+import type { ExplanationValues, FilterRefusal } from '../sim/kube/contract/explanation';
 
 /**
  * Returns a text such as `cpu: wants 1500m, 800m free`, or the plugin's own reasons if its operands

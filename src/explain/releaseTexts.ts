@@ -1,6 +1,6 @@
 /** What each difference between releases means, in English and Korean. */
 
-import type { ChangeName } from '../sim/kube/releaseChanges';
+import type { ChangeName } from '../sim/kube/api/releaseChanges';
 
 // biome-ignore format: a table
 export const CHANGE_TEXTS: Readonly<Record<ChangeName, { readonly en: string; readonly ko: string }>> = {

@@ -1,7 +1,7 @@
 /** Suggests the word that a failed console line probably meant. */
 
 import type { Lang } from '../i18n/text';
-import { findClosestMatch } from '../sim/text/suggest';
+import { findClosestMatch } from '../sim/base/text/suggest';
 
 const MISTAKES = [
   [/^sh: (\S{4,40}): command not found/m, 'kubectl etcdctl etcdutl'],

@@ -1,9 +1,9 @@
 /** Translations of the warnings about fields that the simulation does not model. */
 
 import type { Lang } from '../i18n/text';
-import type { InertKind } from '../sim/apiserver/objectViews';
-import { formatReleaseVersion, NEWEST_VERSION } from '../sim/kube/release';
-import { CRD_KIND, type GapTranslations } from '../sim/settings/unmodeled';
+import { CRD_KIND, type GapTranslations } from '../sim/clients/unmodeled/unmodeled';
+import type { InertKind } from '../sim/cluster/inspection/apiserver/objectViews';
+import { formatReleaseVersion, NEWEST_VERSION } from '../sim/kube/api/release';
 
 const INERT_KIND_FIXES_KO: Readonly<Record<InertKind, string>> = {
   Ingress: '실제로는 인그레스 컨트롤러가 이것을 보고 요청을 보내요',

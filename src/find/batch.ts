@@ -7,9 +7,9 @@ import { compileRun } from '../scenario/compile';
 import { getOutcome } from '../scenario/outcome';
 import { readDocument } from '../scenario/read';
 import type { Scenario } from '../scenario/types';
-import type { ComponentModules } from '../sim/cluster/contract';
-import { loadComponents } from '../sim/cluster/registry';
-import { randomInteger } from '../sim/kernel/random';
+import { randomInteger } from '../sim/base/kernel/random';
+import { loadComponents } from '../sim/cluster/assembly/registry';
+import type { ComponentModules } from '../sim/kube/contract/contract';
 import { FAULTS, type FaultDefinition, getAvailableFaults } from './faults';
 import {
   generateSimplerPlans,

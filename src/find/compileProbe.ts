@@ -7,8 +7,8 @@ import {
   type PathReader,
   toNumber,
 } from '../scenario/outcome';
-import { assert } from '../sim/kernel/assert';
-import type { Micros } from '../sim/kernel/types';
+import { assert } from '../sim/base/kernel/assert';
+import type { Micros } from '../sim/base/kernel/types';
 import type { Criterion } from './grammar';
 import type { Probe } from './probes';
 import * as probes from './probes';

@@ -4,12 +4,12 @@
  */
 
 import { getOutcome } from '../scenario/outcome';
-import type { ObjectOutcome } from '../sim/apiserver/objectOutcome';
-import type { ClusterWorld, RunContext } from '../sim/cluster/contract';
-import { getVisibleHosts } from '../sim/cluster/hosts';
-import { getShortName } from '../sim/inspection/explanation';
-import type { SimEvent } from '../sim/kernel/types';
-import type { Deployment, KubeObject, Pod } from '../sim/kube/types';
+import type { SimEvent } from '../sim/base/kernel/types';
+import type { ObjectOutcome } from '../sim/cluster/inspection/apiserver/objectOutcome';
+import { getVisibleHosts } from '../sim/cluster/inspection/hosts';
+import type { Deployment, KubeObject, Pod } from '../sim/kube/api/types';
+import type { ClusterWorld, RunContext } from '../sim/kube/contract/contract';
+import { getShortName } from '../sim/kube/contract/explanation';
 import type { FaultKind, PlainDocument } from './goals';
 
 /** The possible targets of a fault. */

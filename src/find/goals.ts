@@ -2,7 +2,7 @@
 
 import type { LocalizedText } from '../i18n/text';
 import type { FindSpec } from '../scenario/types';
-import type { ClusterSpec } from '../sim/settings/spec';
+import type { ClusterSpec } from '../sim/kube/config/spec';
 
 /** A scenario document, or a part of one, before parsing. */
 export type PlainDocument = Readonly<Record<string, unknown>>;

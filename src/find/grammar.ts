@@ -3,10 +3,10 @@
  */
 
 import type { LocalizedText } from '../i18n/text';
-import { needsKubernetes } from '../sim/cluster/entityNames';
-import type { Micros } from '../sim/kernel/types';
-import { parseDuration } from '../sim/settings/valueSchemas';
-import { findClosestMatch, formatSuggestion } from '../sim/text/suggest';
+import type { Micros } from '../sim/base/kernel/types';
+import { findClosestMatch, formatSuggestion } from '../sim/base/text/suggest';
+import { needsKubernetes } from '../sim/cluster/assembly/entityNames';
+import { parseDuration } from '../sim/kube/config/valueSchemas';
 import {
   ETCD_DOMAIN,
   type FindDomain,

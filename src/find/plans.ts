@@ -1,7 +1,7 @@
 /** Identifies, modifies and simplifies fault plans. */
 
 import { getByPath } from '../scenario/outcome';
-import { canonicalJson } from '../sim/kernel/json';
+import { canonicalJson } from '../sim/base/kernel/json';
 import { getAvailableFaults } from './faults';
 import type { FindJob } from './request';
 import type { PlannedFault, RunPlan, Trial } from './trials';

@@ -5,24 +5,24 @@
 
 import type { LocalizedText } from '../i18n/text';
 import { getOutcome } from '../scenario/outcome';
-import type { ClientState } from '../sim/client/types';
-import type { ClusterWorld, RunContext } from '../sim/cluster/contract';
-import { listMembers } from '../sim/etcd/members';
-import { formatEntry } from '../sim/etcd/observer';
-import { getQuorumSize } from '../sim/etcd/raft/commit';
-import type { RaftInvariantState, Violation } from '../sim/etcd/raft/invariants';
-import { getTermAt, isUpToDate, lastIndex, lastTerm } from '../sim/etcd/raft/log';
-import type { RaftLog } from '../sim/etcd/raft/types';
-import type { MemberState } from '../sim/etcd/types';
-import { getShortName } from '../sim/inspection/explanation';
-import type { Micros, SimEvent } from '../sim/kernel/types';
-import { getObjectKey } from '../sim/kube/api';
-import { isReady } from '../sim/kube/conditions';
-import { selectorMatches } from '../sim/kube/labelSelectors';
-import type { Deployment, KubeObject, Node, Pod } from '../sim/kube/types';
-import type { KubeletState } from '../sim/kubelet/types';
-import { isCutBetween } from '../sim/network/state';
-import { getNodeAllocatable, getPodRequests } from '../sim/scheduler/framework/podRequests';
+import type { Micros, SimEvent } from '../sim/base/kernel/types';
+import { isCutBetween } from '../sim/base/network/state';
+import type { ClientState } from '../sim/clients/etcdctl/types';
+import { listMembers } from '../sim/control-plane/etcd/members';
+import { formatEntry } from '../sim/control-plane/etcd/observer';
+import { getQuorumSize } from '../sim/control-plane/etcd/raft/commit';
+import type { RaftInvariantState, Violation } from '../sim/control-plane/etcd/raft/invariants';
+import { getTermAt, isUpToDate, lastIndex, lastTerm } from '../sim/control-plane/etcd/raft/log';
+import type { RaftLog } from '../sim/control-plane/etcd/raft/types';
+import type { MemberState } from '../sim/control-plane/etcd/types';
+import { getObjectKey } from '../sim/kube/api/api';
+import { isReady } from '../sim/kube/api/conditions';
+import { getNodeAllocatable, getPodRequests } from '../sim/kube/api/helpers/podRequests';
+import { selectorMatches } from '../sim/kube/api/labelSelectors';
+import type { Deployment, KubeObject, Node, Pod } from '../sim/kube/api/types';
+import type { ClusterWorld, RunContext } from '../sim/kube/contract/contract';
+import { getShortName } from '../sim/kube/contract/explanation';
+import type { KubeletState } from '../sim/nodes/host/kubeletTypes';
 import { STEADY_CLIENTS } from './goals';
 
 /** A probe's result after one event. */

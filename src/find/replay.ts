@@ -3,11 +3,11 @@
 import type { Lang, LocalizedText } from '../i18n/text';
 import { compileRun } from '../scenario/compile';
 import { getByPath } from '../scenario/outcome';
-import type { ComponentModules } from '../sim/cluster/contract';
-import { runUntil } from '../sim/kernel/run';
-import { addToDigest, EMPTY_DIGEST, formatFingerprint } from '../sim/kernel/traceDigest';
-import type { Micros } from '../sim/kernel/types';
-import { serializeDuration } from '../sim/settings/valueSchemas';
+import { runUntil } from '../sim/base/kernel/run';
+import { addToDigest, EMPTY_DIGEST, formatFingerprint } from '../sim/base/kernel/traceDigest';
+import type { Micros } from '../sim/base/kernel/types';
+import { serializeDuration } from '../sim/kube/config/valueSchemas';
+import type { ComponentModules } from '../sim/kube/contract/contract';
 import type { PlainDocument, PresetGoal } from './goals';
 import { buildPlanDocument, type FindJob, parseScenarioOrThrow } from './request';
 import {

@@ -6,10 +6,10 @@ import { getAllByPath, getByPath } from '../scenario/outcome';
 import { formatPath, readDocument } from '../scenario/read';
 import { FAULT_KINDS, FIND_LIMITS } from '../scenario/schema';
 import type { FindSpec, Scenario } from '../scenario/types';
-import { listEventTypes, needsKubernetes } from '../sim/cluster/entityNames';
-import type { ClusterSpec } from '../sim/settings/spec';
-import { serializeDuration } from '../sim/settings/valueSchemas';
-import { findClosestMatch } from '../sim/text/suggest';
+import { findClosestMatch } from '../sim/base/text/suggest';
+import { listEventTypes, needsKubernetes } from '../sim/cluster/assembly/entityNames';
+import type { ClusterSpec } from '../sim/kube/config/spec';
+import { serializeDuration } from '../sim/kube/config/valueSchemas';
 import { getAvailableFaults } from './faults';
 import {
   type FaultKind,

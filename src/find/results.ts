@@ -9,8 +9,8 @@ import type { Lang, LocalizedText } from '../i18n/text';
 import { ENGINE, type Link } from '../protocols/link/link';
 import { OPTIONAL_RAFT_RULES } from '../scenario/schema';
 import type { UserAction } from '../scenario/types';
-import type { Micros } from '../sim/kernel/types';
-import { serializeDuration } from '../sim/settings/valueSchemas';
+import type { Micros } from '../sim/base/kernel/types';
+import { serializeDuration } from '../sim/kube/config/valueSchemas';
 import { NOT_IN_ETCD, type PlainDocument } from './goals';
 import type { FindJob } from './request';
 

@@ -6,15 +6,15 @@ import type { LocalizedText } from '../i18n/text';
 import { compileRun, withExtraAction } from '../scenario/compile';
 import { actionSchema } from '../scenario/schema';
 import type { Scenario } from '../scenario/types';
+import { deliverNextEvent, ModelError } from '../sim/base/kernel/deliver';
+import type { Micros, SimEvent } from '../sim/base/kernel/types';
+import { serializeDuration } from '../sim/kube/config/valueSchemas';
 import type {
   ClusterSystem,
   ClusterWorld,
   ComponentModules,
   RunContext,
-} from '../sim/cluster/contract';
-import { deliverNextEvent, ModelError } from '../sim/kernel/deliver';
-import type { Micros, SimEvent } from '../sim/kernel/types';
-import { serializeDuration } from '../sim/settings/valueSchemas';
+} from '../sim/kube/contract/contract';
 import { compileProbe, type PathProbeMemory } from './compileProbe';
 import { createFaultEntry, detectTrigger, type FaultDefinition } from './faults';
 import type { PlainDocument } from './goals';

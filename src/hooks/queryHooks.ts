@@ -2,7 +2,7 @@
 
 import { useMemo } from 'react';
 import type { Queries, QueryName } from '../player/types';
-import type { ChartView } from '../sim/cluster/contract';
+import type { ChartView } from '../sim/kube/contract/contract';
 import { useOrreryState } from './useOrrery';
 import { useRunQuery } from './useRunQuery';
 import type { BranchSide } from './viewProps';

@@ -4,7 +4,7 @@
  */
 
 import { createContext, useMemo } from 'react';
-import type { AnyAction } from '../sim/cluster/dispatch';
+import type { AnyAction } from '../sim/kube/contract/dispatch';
 import { useOrrery } from './useOrrery';
 
 export interface TouchControls {

@@ -1,6 +1,6 @@
 import { useEffect, useEffectEvent, useRef, useState } from 'react';
 import type { Queries, QueryName } from '../player/types';
-import { isSameJson } from '../sim/kernel/json';
+import { isSameJson } from '../sim/base/kernel/json';
 import { isCanceled, logError, toError } from '../store/logError';
 import type { State } from '../store/store';
 import type { AsyncResult } from './useAsync';

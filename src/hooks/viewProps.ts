@@ -3,8 +3,8 @@
 import { createContext, type ReactNode } from 'react';
 import type { LocalizedText } from '../i18n/text';
 import type { LayoutVariant, ObjectSource, Size } from '../scenario/panel';
-import type { ViewObject } from '../sim/inspection/viewObject';
-import type { FlightView } from '../sim/network/types';
+import type { FlightView } from '../sim/base/network/types';
+import type { ViewObject } from '../sim/cluster/inspection/viewObject';
 import type { PicturedComponent } from '../store/panelSelectors';
 
 /** Props that Explore passes to every panel. Panels read everything else from the store. */

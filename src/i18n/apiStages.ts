@@ -1,6 +1,6 @@
 /** The names of the API server's stages. Every picture and sentence takes them from here. */
 
-import type { RequestStage } from '../sim/apiserver/types';
+import type { RequestStage } from '../sim/control-plane/apiserver/types';
 import type { Lang } from './text';
 
 export const API_STAGE_NAMES: Readonly<Record<Lang, Readonly<Record<RequestStage, string>>>> = {

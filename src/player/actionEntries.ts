@@ -2,13 +2,13 @@
 
 import { type Action, describeAction } from '../actions/registry';
 import { getConsoleTool } from '../scenario/runEnd';
-import { VIEWER_CLIENT } from '../sim/client/types';
-import type { ActionBody } from '../sim/cluster/contract';
-import type { LaneResponse } from '../sim/consistency/runtime/protocol';
-import { type ConsistencySpec, findEtcdLane } from '../sim/consistency/types';
-import { createRunIndex } from '../sim/inspection/eventIndex';
-import type { ScriptBody } from '../sim/kernel/script';
-import type { SimEvent } from '../sim/kernel/types';
+import type { ScriptBody } from '../sim/base/kernel/script';
+import type { SimEvent } from '../sim/base/kernel/types';
+import { VIEWER_CLIENT } from '../sim/clients/etcdctl/types';
+import type { LaneResponse } from '../sim/databases/runtime/protocol';
+import { type ConsistencySpec, findEtcdLane } from '../sim/databases/types';
+import type { ActionBody } from '../sim/kube/contract/contract';
+import { createRunIndex } from '../sim/kube/contract/eventIndex';
 import { continuesCommand, getClientName } from './command-steps/findCommand';
 import { toEventView } from './eventView';
 import type { History } from './history';

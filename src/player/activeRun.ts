@@ -6,12 +6,12 @@
 import { isPlayground } from '../scenario/runEnd';
 import { isMadeForTouch } from '../scenario/touch';
 import type { MomentRef, RunInput, UserAction } from '../scenario/types';
-import type { TimelineView } from '../sim/cluster/contract';
-import { toMemberId } from '../sim/etcd/members';
-import { memoizeByIdentity } from '../sim/kernel/memoize';
-import { SECOND } from '../sim/kernel/time';
-import type { Micros, SimEvent } from '../sim/kernel/types';
-import { readTraffic } from '../sim/kube-proxy/users';
+import { memoizeByIdentity } from '../sim/base/kernel/memoize';
+import { SECOND } from '../sim/base/kernel/time';
+import type { Micros, SimEvent } from '../sim/base/kernel/types';
+import { toMemberId } from '../sim/control-plane/etcd/members';
+import type { TimelineView } from '../sim/kube/contract/contract';
+import { readTraffic } from '../sim/nodes/kube-proxy/users';
 import type { BranchCache } from './branchCache';
 import { startsTraffic } from './charts/sampleLog';
 import { hasSteadyTraffic } from './charts/userTotals';

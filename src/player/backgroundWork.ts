@@ -3,7 +3,7 @@
  * answered, and reports the progress to the page.
  */
 
-import type { Micros } from '../sim/kernel/types';
+import type { Micros } from '../sim/base/kernel/types';
 import type { ActiveRun } from './activeRun';
 import { nextTask } from './nextTask';
 import type { RunView, SeekTarget } from './types';

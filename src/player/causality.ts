@@ -1,7 +1,7 @@
 /** Builds causal chains by walking the direct causes that every event records. */
 
-import type { CausalChainView, EventView } from '../sim/cluster/contract';
-import type { SimEvent } from '../sim/kernel/types';
+import type { SimEvent } from '../sim/base/kernel/types';
+import type { CausalChainView, EventView } from '../sim/kube/contract/contract';
 import { toEventView } from './eventView';
 import type { History } from './history';
 

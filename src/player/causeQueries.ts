@@ -8,7 +8,7 @@ import type { FeedRow } from '../explain/feed/types';
 import type { Changes, FieldWrites, ObjectLife } from '../explain/follow/types';
 import type { Chain, Problem, SearchProgress } from '../explain/why/types';
 import type { UserAction } from '../scenario/types';
-import type { ChartsView } from '../sim/inspection/chartsView';
+import type { ChartsView } from '../sim/kube/contract/chartsView';
 import type { CaptionBatch, CaptionRequest } from './captions/types';
 import type { ChartsRequest } from './charts/chartsRequest';
 

@@ -3,21 +3,21 @@
  * does not affect the run.
  */
 
-import { KINDS } from '../sim/apiserver/kinds';
-import { listStoredObjects } from '../sim/apiserver/objectViews';
-import type { ClusterWorld } from '../sim/cluster/contract';
-import { CTL_COMMANDS } from '../sim/etcd/ctl/commands';
-import { getNewestStore, listMembers } from '../sim/etcd/members';
-import { getKeysAt, toPrefixInterval } from '../sim/etcd/mvcc/keys';
-import { hasChange } from '../sim/kube/release';
-import type { KubectlChange } from '../sim/kube/releaseChanges';
-import { GLOBAL_FLAGS, mergeFlags } from '../sim/kubectl/cli/commandLine';
-import { KUBECTL_COMMANDS } from '../sim/kubectl/cli/kubectlCommands';
-import { withLaterFlags } from '../sim/kubectl/cli/laterFlags';
-import { findCommand } from '../sim/kubectl/cli/runKubectl';
-import { matchKindName } from '../sim/kubectl/resourceLookup';
-import { getOwn } from '../sim/shell/limits';
-import { type PromptState, readPromptState } from '../sim/terminal/completion';
+import { CTL_COMMANDS } from '../sim/clients/etcdctl/ctl/commands';
+import { GLOBAL_FLAGS, mergeFlags } from '../sim/clients/kubectl/cli/commandLine';
+import { KUBECTL_COMMANDS } from '../sim/clients/kubectl/cli/kubectlCommands';
+import { withLaterFlags } from '../sim/clients/kubectl/cli/laterFlags';
+import { findCommand } from '../sim/clients/kubectl/cli/runKubectl';
+import { matchKindName } from '../sim/clients/kubectl/resourceLookup';
+import { listStoredObjects } from '../sim/cluster/inspection/apiserver/objectViews';
+import { KINDS } from '../sim/control-plane/apiserver/kinds';
+import { getNewestStore, listMembers } from '../sim/control-plane/etcd/members';
+import { hasChange } from '../sim/kube/api/release';
+import type { KubectlChange } from '../sim/kube/api/releaseChanges';
+import type { ClusterWorld } from '../sim/kube/contract/contract';
+import { getKeysAt, toPrefixInterval } from '../sim/kube/etcd-api/keys';
+import { type PromptState, readPromptState } from '../sim/machines/terminal/completion';
+import { getOwn } from '../sim/nodes/shell/limits';
 import type { Queries } from './types';
 
 /** Returns sorted completions for the last word of `before`. */

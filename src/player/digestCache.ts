@@ -1,4 +1,4 @@
-import { addToDigest, EMPTY_DIGEST } from '../sim/kernel/traceDigest';
+import { addToDigest, EMPTY_DIGEST } from '../sim/base/kernel/traceDigest';
 import { EVENTS_PER_PAGE, type EventPages } from './eventPages';
 
 /** Keeps the trace digest at the start of each page, so that a fingerprint reads at most one page again. */

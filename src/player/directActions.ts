@@ -3,9 +3,9 @@
  * the action's delivery, and the requests and responses of the client that runs it.
  */
 
-import type { ActionBody } from '../sim/cluster/contract';
-import type { ScriptBody } from '../sim/kernel/script';
-import type { EventId, SimEvent } from '../sim/kernel/types';
+import type { ScriptBody } from '../sim/base/kernel/script';
+import type { EventId, SimEvent } from '../sim/base/kernel/types';
+import type { ActionBody } from '../sim/kube/contract/contract';
 import { createSparseIndex } from './sparseIndex';
 
 /**

@@ -1,7 +1,7 @@
-import type { EventView } from '../sim/cluster/contract';
-import { drawsMessages, toPastMessageView } from '../sim/inspection/observer';
-import type { ViewObject } from '../sim/inspection/viewObject';
-import type { FlightView } from '../sim/network/types';
+import type { FlightView } from '../sim/base/network/types';
+import { drawsMessages, toPastMessageView } from '../sim/cluster/assembly/observer';
+import type { ViewObject } from '../sim/cluster/inspection/viewObject';
+import type { EventView } from '../sim/kube/contract/contract';
 import type { RunPosition } from './activeRun';
 import type { History } from './history';
 import { indexByPoints, placeFlight } from './scene';

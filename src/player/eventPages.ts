@@ -1,7 +1,7 @@
 /** Paged storage of a run's events and checkpoints. */
 
-import type { ClusterWorld } from '../sim/cluster/contract';
-import type { Micros, SimEvent } from '../sim/kernel/types';
+import type { Micros, SimEvent } from '../sim/base/kernel/types';
+import type { ClusterWorld } from '../sim/kube/contract/contract';
 import { estimateEventBytes, type Retention } from './runLimits';
 import type { StoredStart } from './stored-start/storedStart';
 

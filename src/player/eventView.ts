@@ -1,9 +1,9 @@
 import { getActionDefinition } from '../actions/registry';
-import type { ActionBody, EventDescription, EventView } from '../sim/cluster/contract';
-import { getEntityKind } from '../sim/cluster/hosts';
-import { getObserver } from '../sim/inspection/observer';
-import type { ScriptBody } from '../sim/kernel/script';
-import type { SimEvent } from '../sim/kernel/types';
+import type { ScriptBody } from '../sim/base/kernel/script';
+import type { SimEvent } from '../sim/base/kernel/types';
+import { getObserver } from '../sim/cluster/assembly/observer';
+import { getEntityKind } from '../sim/cluster/inspection/hosts';
+import type { ActionBody, EventDescription, EventView } from '../sim/kube/contract/contract';
 
 /** Describes a trace event for the timeline. */
 export function toEventView(event: SimEvent): EventView {

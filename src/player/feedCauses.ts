@@ -2,10 +2,10 @@
 
 import { CAUSE_RULES, type CauseRule } from '../explain/feed/causeRules';
 import type { FeedEntry, FeedItem } from '../explain/feed/types';
-import { getEntityKind } from '../sim/cluster/hosts';
-import type { SimEvent } from '../sim/kernel/types';
-import type { ApiRequest, ApiWatch } from '../sim/kube/api';
-import { isControlPlaneName } from '../sim/node/topology';
+import type { SimEvent } from '../sim/base/kernel/types';
+import { getEntityKind } from '../sim/cluster/inspection/hosts';
+import type { ApiRequest, ApiWatch } from '../sim/kube/api/api';
+import { isControlPlaneName } from '../sim/kube/config/topology';
 import { getAction } from './directActions';
 import type { History } from './history';
 import { findApiRequest, getWriteIndex, walkCauses } from './writeIndex';

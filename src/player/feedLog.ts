@@ -14,9 +14,9 @@ import type {
   TrackedValue,
 } from '../explain/feed/types';
 import type { RunInput } from '../scenario/types';
-import type { ClusterWorld } from '../sim/cluster/contract';
-import type { Micros, SimEvent } from '../sim/kernel/types';
-import type { KubectlState } from '../sim/kubectl/types';
+import type { Micros, SimEvent } from '../sim/base/kernel/types';
+import type { KubectlState } from '../sim/clients/kubectl/types';
+import type { ClusterWorld } from '../sim/kube/contract/contract';
 
 /** A burst ends after a pause of this length, or once it has lasted `MAX_BURST_MICROS`. */
 const MAX_PAUSE_MICROS = 1_000_000;

@@ -2,33 +2,36 @@
 
 import type { FeedEntry } from '../explain/feed/types';
 import type { FieldLine, FieldWrite, FieldWrites } from '../explain/follow/types';
-import { getCardId } from '../sim/apiserver/apiChanges';
-import { findKindByEtcdKey } from '../sim/apiserver/kinds';
+import { isSameJson } from '../sim/base/kernel/json';
+import { SECOND } from '../sim/base/kernel/time';
+import type { Micros, SimEvent } from '../sim/base/kernel/types';
+import { formatYaml } from '../sim/base/text/yamlWriter';
+import { getCardId } from '../sim/cluster/inspection/apiserver/apiChanges';
+import { listRegistryEntries } from '../sim/cluster/inspection/apiserver/objectViews';
+import { getEntityKind } from '../sim/cluster/inspection/hosts';
+import { findKindByEtcdKey } from '../sim/control-plane/apiserver/kinds';
 import {
   type CustomResourceDefinition,
   crdKind,
   getCustomKinds,
-} from '../sim/apiserver/kinds/crdKind';
-import { listObjectFields, type ObjectField } from '../sim/apiserver/managed-fields/objectFields';
+} from '../sim/control-plane/apiserver/kinds/crdKind';
+import {
+  listObjectFields,
+  type ObjectField,
+} from '../sim/control-plane/apiserver/managed-fields/objectFields';
 import {
   ANY_SHAPE,
   getCustomShape,
   getShape,
   type Shape,
-} from '../sim/apiserver/managed-fields/shapes';
-import { listRegistryEntries } from '../sim/apiserver/objectViews';
-import { decodeStoredObject } from '../sim/apiserver/server/etcdClient';
-import { parseRequestInfo } from '../sim/apiserver/server/requestInfo';
-import { getEntityKind } from '../sim/cluster/hosts';
-import { getNewestStore, listMembers } from '../sim/etcd/members';
-import { getLatestVersion } from '../sim/etcd/mvcc/keys';
-import type { KeyValue } from '../sim/etcd/mvcc/types';
-import { isSameJson } from '../sim/kernel/json';
-import { SECOND } from '../sim/kernel/time';
-import type { Micros, SimEvent } from '../sim/kernel/types';
-import { type ApiRequest, type ApiResponse, isReadMethod } from '../sim/kube/api';
-import type { KubeObject } from '../sim/kube/types';
-import { formatYaml } from '../sim/text/yamlWriter';
+} from '../sim/control-plane/apiserver/managed-fields/shapes';
+import { decodeStoredObject } from '../sim/control-plane/apiserver/server/etcdClient';
+import { parseRequestInfo } from '../sim/control-plane/apiserver/server/requestInfo';
+import { getNewestStore, listMembers } from '../sim/control-plane/etcd/members';
+import { type ApiRequest, type ApiResponse, isReadMethod } from '../sim/kube/api/api';
+import type { KubeObject } from '../sim/kube/api/types';
+import { getLatestVersion } from '../sim/kube/etcd-api/keys';
+import type { KeyValue } from '../sim/kube/etcd-api/types';
 import type { PlayerQueryContext } from './branchCache';
 import { getAction } from './directActions';
 import { findActionEntry } from './findAction';

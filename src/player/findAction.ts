@@ -5,8 +5,8 @@
  */
 
 import type { FeedEntry, FeedRow } from '../explain/feed/types';
-import { memoizeByIdentity } from '../sim/kernel/memoize';
-import type { EventId, SimEvent } from '../sim/kernel/types';
+import { memoizeByIdentity } from '../sim/base/kernel/memoize';
+import type { EventId, SimEvent } from '../sim/base/kernel/types';
 import { CommandTrace } from './command-steps/commandTrace';
 import { iterateCommands } from './command-steps/findCommand';
 import { WAIT_MICROS } from './command-steps/traceLimits';

@@ -1,7 +1,7 @@
 /** Finds out how long a picture at rest can do without a new frame. */
 
-import type { Micros } from '../sim/kernel/types';
-import { PROXY_ID_PREFIX, TRAFFIC_ID } from '../sim/kube-proxy/types';
+import type { Micros } from '../sim/base/kernel/types';
+import { PROXY_ID_PREFIX, TRAFFIC_ID } from '../sim/nodes/host/serviceTypes';
 import type { RunPosition } from './activeRun';
 import type { History } from './history';
 

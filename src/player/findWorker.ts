@@ -5,8 +5,8 @@ import { type FindProblem, FindRequestError } from '../find/grammar';
 import { type FindRequest, resolveFindJob } from '../find/request';
 import { compileRun } from '../scenario/compile';
 import { getOutcome } from '../scenario/outcome';
-import { loadComponents } from '../sim/cluster/registry';
-import { runUntil } from '../sim/kernel/run';
+import { runUntil } from '../sim/base/kernel/run';
+import { loadComponents } from '../sim/cluster/assembly/registry';
 
 /** Progress of a batch: the runs used from its budget, and whether it is shrinking a match. */
 export interface FindProgress {

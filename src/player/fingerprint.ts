@@ -1,9 +1,9 @@
 /** Computes the fingerprint that a link carries as `h=`, and checks a link against a replay. */
 
-import type { ClusterWorld } from '../sim/cluster/contract';
-import { canonicalJson } from '../sim/kernel/json';
-import { createLineHasher } from '../sim/kernel/sha256';
-import { formatFingerprint } from '../sim/kernel/traceDigest';
+import { canonicalJson } from '../sim/base/kernel/json';
+import { createLineHasher } from '../sim/base/kernel/sha256';
+import { formatFingerprint } from '../sim/base/kernel/traceDigest';
+import type { ClusterWorld } from '../sim/kube/contract/contract';
 import type { History } from './history';
 import { nextTask } from './nextTask';
 import { encodeTraceChecksums } from './traceChecksums';

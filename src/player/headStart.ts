@@ -1,6 +1,6 @@
 import type { RunInput } from '../scenario/types';
-import type { FoldedChartView } from '../sim/inspection/foldedChart';
-import { isSameJson } from '../sim/kernel/json';
+import { isSameJson } from '../sim/base/kernel/json';
+import type { FoldedChartView } from '../sim/kube/contract/foldedChart';
 import type { CaptionBatch } from './captions/types';
 import type { Frame, LessonScene, Player, Queries, RunView } from './types';
 

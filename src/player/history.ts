@@ -5,6 +5,13 @@ import { mayChangePartition, updatePartitions } from '../scenario/partitions';
 import { getRunCluster } from '../scenario/runCluster';
 import { getRunEnd } from '../scenario/runEnd';
 import type { RunInput, UserAction } from '../scenario/types';
+import { getNextEventTime, ModelError } from '../sim/base/kernel/deliver';
+import { reportProgress } from '../sim/base/kernel/progress';
+import { runUntil, type StopCondition } from '../sim/base/kernel/run';
+import type { CurrentEvent, Micros, SimEvent } from '../sim/base/kernel/types';
+import type { WhyAnswer } from '../sim/clients/kubectl/explainer';
+import { loadComponents } from '../sim/cluster/assembly/registry';
+import type { ClusterSpec } from '../sim/kube/config/spec';
 import type {
   ClusterSystem,
   ClusterWorld,
@@ -16,15 +23,8 @@ import type {
   RunContext,
   TimelineView,
   TransitionRecorder,
-} from '../sim/cluster/contract';
-import { loadComponents } from '../sim/cluster/registry';
-import { inheritRunIndexes } from '../sim/inspection/eventIndex';
-import { getNextEventTime, ModelError } from '../sim/kernel/deliver';
-import { reportProgress } from '../sim/kernel/progress';
-import { runUntil, type StopCondition } from '../sim/kernel/run';
-import type { CurrentEvent, Micros, SimEvent } from '../sim/kernel/types';
-import type { WhyAnswer } from '../sim/kubectl/explainer';
-import type { ClusterSpec } from '../sim/settings/spec';
+} from '../sim/kube/contract/contract';
+import { inheritRunIndexes } from '../sim/kube/contract/eventIndex';
 import type { CaptionLog } from './captions/captionLog';
 import { SampleLog, showsSamples } from './charts/sampleLog';
 import { DigestCache } from './digestCache';

@@ -1,6 +1,6 @@
 /** Runs the history checker in a worker. */
 
-import type { CheckProgress, CheckRequest } from '../sim/consistency/checker/incrementalChecker';
+import type { CheckProgress, CheckRequest } from '../sim/databases/checker/incrementalChecker';
 import { createSpareWorker } from './spareWorker';
 
 const spareWorker = createSpareWorker(

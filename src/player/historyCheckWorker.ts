@@ -1,6 +1,6 @@
-import { checkHistoryForReport } from '../sim/consistency/checker/checkHistory';
-import type { CheckProgress, CheckRequest } from '../sim/consistency/checker/incrementalChecker';
-import { parseHistoryFile } from '../sim/consistency/checker/parseHistory';
+import { checkHistoryForReport } from '../sim/databases/checker/checkHistory';
+import type { CheckProgress, CheckRequest } from '../sim/databases/checker/incrementalChecker';
+import { parseHistoryFile } from '../sim/databases/checker/parseHistory';
 
 /** A worker that checks the histories of one file in turn. To cancel, terminate it. */
 addEventListener('message', ({ data }: MessageEvent<CheckRequest>) => {

@@ -3,11 +3,11 @@
 import { PANEL_MACHINES } from '../scenario/panelMachines';
 import { isMadeForTouch } from '../scenario/touch';
 import type { RunInput, UserAction } from '../scenario/types';
-import type { ClusterWorld } from '../sim/cluster/contract';
-import { loadComponents } from '../sim/cluster/registry';
-import { observeWorld } from '../sim/inspection/observer';
-import type { ViewObject } from '../sim/inspection/viewObject';
-import { isSameJson } from '../sim/kernel/json';
+import { isSameJson } from '../sim/base/kernel/json';
+import { observeWorld } from '../sim/cluster/assembly/observer';
+import { loadComponents } from '../sim/cluster/assembly/registry';
+import type { ViewObject } from '../sim/cluster/inspection/viewObject';
+import type { ClusterWorld } from '../sim/kube/contract/contract';
 import { ActiveRun, BreakpointScanner, type RunPosition } from './activeRun';
 import { BackgroundWork } from './backgroundWork';
 import { BranchCache, type PlayerQueryContext } from './branchCache';

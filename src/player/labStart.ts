@@ -3,8 +3,8 @@
  * it would reveal the fault that the student has to find.
  */
 
-import { SECOND } from '../sim/kernel/time';
-import type { Micros } from '../sim/kernel/types';
+import { SECOND } from '../sim/base/kernel/time';
+import type { Micros } from '../sim/base/kernel/types';
 import type { History } from './history';
 
 /** Time for the writes of an action to be stored. */

@@ -3,6 +3,18 @@
  * hashes. Loaded with the first such query, so that a first visit does not wait for them.
  */
 
+import { assert } from '../sim/base/kernel/assert';
+import type { DroppedBody } from '../sim/base/kernel/effects';
+import { canonicalJson } from '../sim/base/kernel/json';
+import type { ScriptBody } from '../sim/base/kernel/script';
+import { createLineHasher } from '../sim/base/kernel/sha256';
+import type { Body, SimEvent } from '../sim/base/kernel/types';
+import {
+  type AnyExplanation,
+  loadQueryHandlersForCluster,
+  type QueryMap,
+} from '../sim/cluster/assembly/registry';
+import { getEntityKind } from '../sim/cluster/inspection/hosts';
 import type {
   ChartTransitionView,
   ChartView,
@@ -10,22 +22,10 @@ import type {
   QueryContext,
   QueryHandlers,
   StatechartActor,
-} from '../sim/cluster/contract';
-import { getEntityKind } from '../sim/cluster/hosts';
-import {
-  type AnyExplanation,
-  loadQueryHandlersForCluster,
-  type QueryMap,
-} from '../sim/cluster/registry';
-import { createRunIndex } from '../sim/inspection/eventIndex';
-import { createExplanation, getShortName } from '../sim/inspection/explanation';
-import { assert } from '../sim/kernel/assert';
-import type { DroppedBody } from '../sim/kernel/effects';
-import { canonicalJson } from '../sim/kernel/json';
-import type { ScriptBody } from '../sim/kernel/script';
-import { createLineHasher } from '../sim/kernel/sha256';
-import type { Body, SimEvent } from '../sim/kernel/types';
-import { resolveManagedId } from '../sim/node/managedNames';
+} from '../sim/kube/contract/contract';
+import { createRunIndex } from '../sim/kube/contract/eventIndex';
+import { createExplanation, getShortName } from '../sim/kube/contract/explanation';
+import { resolveManagedId } from '../sim/machines/os/managedNames';
 import type { PlayerQueryContext } from './branchCache';
 import { getBranchPointTime } from './branchPoint';
 import { buildCausalChain } from './causality';
@@ -202,7 +202,7 @@ const playerQueryHandlers: {
   lastFiring: queryLastFiring,
   async statechart(_context, shape) {
     const { findStatechartOfShape, formatStatechart } = await import(
-      '../sim/inspection/statecharts'
+      '../sim/cluster/inspection/statecharts'
     );
     const chart = findStatechartOfShape(shape);
     return chart === undefined ? null : { name: chart.id, json: formatStatechart(chart) };

@@ -1,7 +1,7 @@
 import type { DocumentPath } from '../scenario/findings';
 import { getAllByPath, getByPath, getOutcome } from '../scenario/outcome';
 import type { LessonStep, MomentRef, RunTest, Scenario } from '../scenario/types';
-import { formatSuggestion } from '../sim/text/suggest';
+import { formatSuggestion } from '../sim/base/text/suggest';
 import type { BranchLookup } from './branchCache';
 import type { History } from './history';
 import {

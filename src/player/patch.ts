@@ -1,6 +1,6 @@
 /** A diff of a plain JSON value, so that a large value need not be resent for a small change. */
 
-import type { ViewObject } from '../sim/inspection/viewObject';
+import type { ViewObject } from '../sim/cluster/inspection/viewObject';
 
 export type Patch =
   /** A replacement value. */

@@ -1,7 +1,10 @@
 /** Writes a scheduler's settings as the file that kube-scheduler reads with `--config`. */
 
-import { DEFAULT_CONFIGURATION, getSchedulerName } from '../sim/scheduler/schedulerConfig';
-import type { SchedulerState } from '../sim/scheduler/types';
+import {
+  DEFAULT_CONFIGURATION,
+  getSchedulerName,
+} from '../sim/control-plane/scheduler/schedulerConfig';
+import type { SchedulerState } from '../sim/control-plane/scheduler/types';
 import type { History } from './history';
 
 /** Leaves out the settings that have their default. Undefined if no scheduler has the profile. */

@@ -4,11 +4,11 @@
  */
 
 import type { RealItem } from '../scenario/types';
-import { STORE_PRESETS } from '../sim/consistency/presets';
-import { toLaneEntityId } from '../sim/consistency/runtime/protocol';
-import type { LaneClientState, OperationRecord } from '../sim/consistency/runtime/workloadTypes';
-import type { LaneSpec } from '../sim/consistency/types';
-import { serializeDuration } from '../sim/settings/valueSchemas';
+import { STORE_PRESETS } from '../sim/databases/presets';
+import { toLaneEntityId } from '../sim/databases/runtime/protocol';
+import type { LaneClientState, OperationRecord } from '../sim/databases/runtime/workloadTypes';
+import type { LaneSpec } from '../sim/databases/types';
+import { serializeDuration } from '../sim/kube/config/valueSchemas';
 import type { History } from './history';
 import { formatFactDuration } from './narration';
 

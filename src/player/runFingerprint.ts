@@ -4,7 +4,7 @@
  * before `at`, or the query is abandoned.
  */
 
-import { isSameJson } from '../sim/kernel/json';
+import { isSameJson } from '../sim/base/kernel/json';
 import type { PlayerQueryContext } from './branchCache';
 import { computeFingerprint } from './fingerprint';
 import { nextTask } from './nextTask';

@@ -4,12 +4,12 @@
  */
 
 import type { Scenario } from '../scenario/types';
-import { parseRequestInfo } from '../sim/apiserver/server/requestInfo';
-import { RUN_LIMITS } from '../sim/cluster/cluster';
-import type { ClusterWorld } from '../sim/cluster/contract';
-import type { RequestBody } from '../sim/etcd/types';
-import type { SimEvent } from '../sim/kernel/types';
-import type { ApiRequest } from '../sim/kube/api';
+import type { SimEvent } from '../sim/base/kernel/types';
+import { RUN_LIMITS } from '../sim/cluster/assembly/cluster';
+import { parseRequestInfo } from '../sim/control-plane/apiserver/server/requestInfo';
+import type { RequestBody } from '../sim/control-plane/etcd/types';
+import type { ApiRequest } from '../sim/kube/api/api';
+import type { ClusterWorld } from '../sim/kube/contract/contract';
 
 export interface RunLimits {
   readonly eventsPerInstant: number;

@@ -2,7 +2,7 @@
 
 import { checkExpectation, type ExpectationResult, getOutcome } from '../scenario/outcome';
 import type { Scenario } from '../scenario/types';
-import { loadComponents } from '../sim/cluster/registry';
+import { loadComponents } from '../sim/cluster/assembly/registry';
 import { BranchCache, type BranchLookup } from './branchCache';
 import type { History } from './history';
 import { findLessonGaps } from './lessonGaps';

@@ -5,10 +5,10 @@
 
 import { findFigure } from '../scenario/figures';
 import type { FlightPattern, LessonStep, MomentRef, Scenario } from '../scenario/types';
-import type { QueryContext, QueryHandlers } from '../sim/cluster/contract';
-import { observeWorld, toPastMessageView } from '../sim/inspection/observer';
-import type { ViewObject } from '../sim/inspection/viewObject';
-import type { FlightView } from '../sim/network/types';
+import type { FlightView } from '../sim/base/network/types';
+import { observeWorld, toPastMessageView } from '../sim/cluster/assembly/observer';
+import type { ViewObject } from '../sim/cluster/inspection/viewObject';
+import type { QueryContext, QueryHandlers } from '../sim/kube/contract/contract';
 import type { PlayerQueryContext } from './branchCache';
 import { loadStatechartHandlers } from './folded-charts/foldedQueries';
 import type { History } from './history';

@@ -1,7 +1,7 @@
 /** Maps a lesson scene from virtual time to screen time, and plays it. */
 
-import type { ViewObject } from '../sim/inspection/viewObject';
-import type { FlightView } from '../sim/network/types';
+import type { FlightView } from '../sim/base/network/types';
+import type { ViewObject } from '../sim/cluster/inspection/viewObject';
 import { applyPatch } from './patch';
 import type { LessonScene, SceneFlight, ScenePoint } from './types';
 

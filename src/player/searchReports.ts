@@ -3,7 +3,7 @@
  * simulated event, so the run itself shows no progress meanwhile.
  */
 
-import type { Micros } from '../sim/kernel/types';
+import type { Micros } from '../sim/base/kernel/types';
 import type { CommandSearch } from './types';
 import type { Budget, Work } from './why/budget';
 

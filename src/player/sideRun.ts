@@ -1,6 +1,6 @@
 import type { UserAction } from '../scenario/types';
-import { getLateJoinersKey } from '../sim/cluster/cluster';
-import type { Micros } from '../sim/kernel/types';
+import type { Micros } from '../sim/base/kernel/types';
+import { getLateJoinersKey } from '../sim/cluster/assembly/cluster';
 import { History } from './history';
 
 /**

@@ -3,8 +3,8 @@
  * it does not have to scan all events again.
  */
 
-import { createRunIndex } from '../sim/inspection/eventIndex';
-import type { SimEvent } from '../sim/kernel/types';
+import type { SimEvent } from '../sim/base/kernel/types';
+import { createRunIndex } from '../sim/kube/contract/eventIndex';
 
 interface SparseIndex<State> {
   readonly events: SimEvent[];

@@ -1,14 +1,14 @@
 /** Builds a run's timeline view incrementally. */
 
+import type { Micros, SimEvent } from '../sim/base/kernel/types';
+import { parseMemberName } from '../sim/control-plane/etcd/members';
 import type {
   EventShape,
   EventView,
   LeaderBandView,
   PartitionInterval,
   TimelineView,
-} from '../sim/cluster/contract';
-import { parseMemberName } from '../sim/etcd/members';
-import type { Micros, SimEvent } from '../sim/kernel/types';
+} from '../sim/kube/contract/contract';
 import { EVENTS_PER_PAGE } from './eventPages';
 import { toEventView } from './eventView';
 

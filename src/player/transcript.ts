@@ -3,26 +3,30 @@
  */
 
 import { isSetupLine } from '../scenario/labs/setupLine';
-import { type ClientBody, type ClientState, VIEWER_CLIENT } from '../sim/client/types';
-import { ETCDUTL_ADVICE } from '../sim/etcd/ctl/commands';
-import { hasWritten, RESTART_REMARK, withProgramName } from '../sim/etcd/ctl/commandText';
-import { parseCtl } from '../sim/etcd/ctl/parseCtl';
-import type { PrintOptions } from '../sim/etcd/ctl/printResponse';
-import { printWatchResponse } from '../sim/etcd/ctl/printWatch';
+import type { SimEvent } from '../sim/base/kernel/types';
+import { getTypographyRemarks, removePrompt } from '../sim/base/text/commandLine';
+import { ETCDUTL_ADVICE } from '../sim/clients/etcdctl/ctl/commands';
+import {
+  hasWritten,
+  RESTART_REMARK,
+  withProgramName,
+} from '../sim/clients/etcdctl/ctl/commandText';
+import { parseCtl } from '../sim/clients/etcdctl/ctl/parseCtl';
+import type { PrintOptions } from '../sim/clients/etcdctl/ctl/printResponse';
+import { printWatchResponse } from '../sim/clients/etcdctl/ctl/printWatch';
 import {
   formatCtlCall,
   OLD_DIRECTORY_REMARK,
   REJECTED_COMMAND_LABEL,
-} from '../sim/etcd/ctl/programs';
-import { isCtlProblem } from '../sim/etcd/ctl/types';
-import type { WatchResponseBody } from '../sim/etcd/kv/types';
-import { toMemberId } from '../sim/etcd/members';
-import type { MemberState } from '../sim/etcd/types';
-import { createRunIndex } from '../sim/inspection/eventIndex';
-import type { SimEvent } from '../sim/kernel/types';
-import type { KubectlBody, KubectlState, OutputChunk } from '../sim/kubectl/types';
-import type { Session } from '../sim/shell/state';
-import { getTypographyRemarks, removePrompt } from '../sim/text/commandLine';
+} from '../sim/clients/etcdctl/ctl/programs';
+import { isCtlProblem } from '../sim/clients/etcdctl/ctl/types';
+import { type ClientBody, type ClientState, VIEWER_CLIENT } from '../sim/clients/etcdctl/types';
+import type { KubectlBody, KubectlState, OutputChunk } from '../sim/clients/kubectl/types';
+import { toMemberId } from '../sim/control-plane/etcd/members';
+import type { MemberState } from '../sim/control-plane/etcd/types';
+import { createRunIndex } from '../sim/kube/contract/eventIndex';
+import type { WatchResponseBody } from '../sim/kube/etcd-api/requests';
+import type { Session } from '../sim/nodes/shell/state';
 import { getActionEntries } from './actionEntries';
 import type { PlayerQueryContext } from './branchCache';
 import { isCommandBoundary } from './eventPages';

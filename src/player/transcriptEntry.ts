@@ -1,4 +1,4 @@
-import type { EditorRequest } from '../sim/kubectl/types';
+import type { EditorRequest } from '../sim/clients/kubectl/types';
 
 export type ConsoleTool = 'kubectl' | 'etcdctl';
 

@@ -12,20 +12,20 @@ import type { LevelRequest } from '../scenario/levels/playLevel';
 import type { LevelPlay } from '../scenario/levels/types';
 import type { ExpectationResult } from '../scenario/outcome';
 import type { RunInput, Scenario, UserAction } from '../scenario/types';
+import type { ChartShape } from '../sim/base/kernel/chartShape';
+import type { Note } from '../sim/base/kernel/types';
+import type { FlightView } from '../sim/base/network/types';
+import type { AnyExplanation, QueryMap } from '../sim/cluster/assembly/registry';
+import type { ViewObject } from '../sim/cluster/inspection/viewObject';
 import type {
   CausalChainView,
   ChartView,
   EventView,
   RefusedInput,
   TimelineView,
-} from '../sim/cluster/contract';
-import type { AnyExplanation, QueryMap } from '../sim/cluster/registry';
-import type { Explanation } from '../sim/inspection/explanation';
-import type { Firing, FoldedChartRequest, FoldedChartView } from '../sim/inspection/foldedChart';
-import type { ViewObject } from '../sim/inspection/viewObject';
-import type { ChartShape } from '../sim/kernel/chartShape';
-import type { Note } from '../sim/kernel/types';
-import type { FlightView } from '../sim/network/types';
+} from '../sim/kube/contract/contract';
+import type { Explanation } from '../sim/kube/contract/explanation';
+import type { Firing, FoldedChartRequest, FoldedChartView } from '../sim/kube/contract/foldedChart';
 import type { CauseQueries } from './causeQueries';
 import type { LabQueries } from './labQueries';
 import type { Change } from './patch';

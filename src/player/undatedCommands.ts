@@ -10,15 +10,15 @@ import { createFinding, type Finding } from '../scenario/findings';
 import { listCommands } from '../scenario/labs/replay';
 import { isShellAction, withoutDefaultEngine } from '../scenario/migration/commandEngines';
 import type { RunInput, Scenario } from '../scenario/types';
-import { listRegistryEntries } from '../sim/apiserver/objectViews';
-import { decodeStoredObject } from '../sim/apiserver/server/etcdClient';
-import type { ClusterRun, ClusterWorld } from '../sim/cluster/contract';
-import { loadComponents } from '../sim/cluster/registry';
-import { getNewestStore, listMembers } from '../sim/etcd/members';
-import { isSameJson } from '../sim/kernel/json';
-import { runUntil } from '../sim/kernel/run';
-import { SECOND } from '../sim/kernel/time';
-import type { Micros } from '../sim/kernel/types';
+import { isSameJson } from '../sim/base/kernel/json';
+import { runUntil } from '../sim/base/kernel/run';
+import { SECOND } from '../sim/base/kernel/time';
+import type { Micros } from '../sim/base/kernel/types';
+import { loadComponents } from '../sim/cluster/assembly/registry';
+import { listRegistryEntries } from '../sim/cluster/inspection/apiserver/objectViews';
+import { decodeStoredObject } from '../sim/control-plane/apiserver/server/etcdClient';
+import { getNewestStore, listMembers } from '../sim/control-plane/etcd/members';
+import type { ClusterRun, ClusterWorld } from '../sim/kube/contract/contract';
 import { nextTask } from './nextTask';
 
 /** Bounds each of the two runs to about a second. */

@@ -1,10 +1,10 @@
 /** The scenes of an attempt at a lesson's task: with its action, and as in the lesson. */
 
 import type { FlightPattern, MomentRef } from '../scenario/types';
-import type { QueryHandlers } from '../sim/cluster/contract';
-import { observeWorld } from '../sim/inspection/observer';
-import type { ScriptBody } from '../sim/kernel/script';
-import type { SimEvent } from '../sim/kernel/types';
+import type { ScriptBody } from '../sim/base/kernel/script';
+import type { SimEvent } from '../sim/base/kernel/types';
+import { observeWorld } from '../sim/cluster/assembly/observer';
+import type { QueryHandlers } from '../sim/kube/contract/contract';
 import { playAttempt } from './attempt';
 import type { PlayerQueryContext } from './branchCache';
 import type { History } from './history';

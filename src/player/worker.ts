@@ -1,8 +1,8 @@
 import { isPlayground } from '../scenario/runEnd';
 import type { Scenario } from '../scenario/types';
-import { COMPONENTS, loadQueryHandlersForCluster } from '../sim/cluster/registry';
-import { setProgressListener } from '../sim/kernel/progress';
-import type { ClusterSpec } from '../sim/settings/spec';
+import { setProgressListener } from '../sim/base/kernel/progress';
+import { COMPONENTS, loadQueryHandlersForCluster } from '../sim/cluster/assembly/registry';
+import type { ClusterSpec } from '../sim/kube/config/spec';
 import { NARRATORS } from './captions/narrators';
 import { createHeartbeat } from './heartbeat';
 import { InProcessPlayer } from './inProcessPlayer';
@@ -128,7 +128,7 @@ function prefetchConsole(scenario: Scenario): void {
   if (!isPlayground(scenario)) return;
   void Promise.allSettled([
     prefetchQueries(scenario.cluster),
-    import('../sim/terminal/terminal'),
+    import('../sim/machines/terminal/terminal'),
     import('./transcript'),
   ]);
 }
@@ -186,14 +186,14 @@ async function prefetchModules(): Promise<void> {
     import('./why/terminal'),
     import('../scenario/guides/rehearse'),
     import('../scenario/grading/gradeLab'),
-    import('../sim/inspection/statecharts'),
-    import('../sim/kubectl/cli/editorQueries'),
-    import('../sim/scheduler/boardQueries'),
-    import('../sim/scheduler/framework/cel'),
+    import('../sim/cluster/inspection/statecharts'),
+    import('../sim/cluster/inspection/kubectl/editorQueries'),
+    import('../sim/cluster/inspection/scheduler/boardQueries'),
+    import('../sim/control-plane/scheduler/framework/cel'),
     import('../protocols/link/commandCoder'),
-    import('../sim/apiserver/cel/programs'),
-    import('../sim/apiserver/cel/ruleDefinitions'),
-    import('../sim/apiserver/cel/validationRules'),
+    import('../sim/control-plane/apiserver/cel/programs'),
+    import('../sim/control-plane/apiserver/cel/ruleDefinitions'),
+    import('../sim/control-plane/apiserver/cel/validationRules'),
   ]);
 }
 

@@ -1,11 +1,11 @@
 /** Indexes etcd's writes, and walks the recorded causes from one API request to the next. */
 
-import { getEntityKind } from '../sim/cluster/hosts';
-import { createRunIndex } from '../sim/inspection/eventIndex';
-import { isJsonObject } from '../sim/kernel/json';
-import { memoizeByIdentity } from '../sim/kernel/memoize';
-import type { Micros, Note, SimEvent } from '../sim/kernel/types';
-import type { ApiRequest, ApiResponse, ApiWatch } from '../sim/kube/api';
+import { isJsonObject } from '../sim/base/kernel/json';
+import { memoizeByIdentity } from '../sim/base/kernel/memoize';
+import type { Micros, Note, SimEvent } from '../sim/base/kernel/types';
+import { getEntityKind } from '../sim/cluster/inspection/hosts';
+import type { ApiRequest, ApiResponse, ApiWatch } from '../sim/kube/api/api';
+import { createRunIndex } from '../sim/kube/contract/eventIndex';
 import type { History } from './history';
 
 /** One write to a pod or a workload. Its value stays in the event's note. */

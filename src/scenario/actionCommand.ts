@@ -5,10 +5,10 @@
 
 import { CLIENT_TIMEOUT_MICROS } from '../actions/definition';
 import { type Action, getActionDefinition } from '../actions/registry';
-import { findEtcdLane, type LaneSpec } from '../sim/consistency/types';
-import { formatApplyFlags } from '../sim/kubectl/formatCommand';
-import type { ControlPlaneSpec } from '../sim/node/types';
-import { quoteForShell } from '../sim/text/commandLine';
+import { quoteForShell } from '../sim/base/text/commandLine';
+import { formatApplyFlags } from '../sim/clients/kubectl/formatCommand';
+import { findEtcdLane, type LaneSpec } from '../sim/databases/types';
+import type { ControlPlaneSpec } from '../sim/nodes/host/machineTypes';
 import { applyStoreChoices } from './runStores';
 import type { Scenario } from './types';
 

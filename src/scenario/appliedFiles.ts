@@ -1,7 +1,7 @@
 /** The files behind `apply` actions, whose command is shown as `kubectl apply -f NAME.yaml`. */
 
 import type { Action } from '../actions/registry';
-import { formatYaml } from '../sim/text/yamlWriter';
+import { formatYaml } from '../sim/base/text/yamlWriter';
 import { getAppliedFileName } from './actionCommand';
 import type { RunInput, UserAction } from './types';
 

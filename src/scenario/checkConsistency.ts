@@ -1,8 +1,8 @@
-import { STORE_PRESETS } from '../sim/consistency/presets';
-import type { RawConsistency } from '../sim/consistency/schema';
-import { READ_MODES } from '../sim/consistency/types';
-import { parseDuration } from '../sim/settings/valueSchemas';
-import { formatSuggestion } from '../sim/text/suggest';
+import { formatSuggestion } from '../sim/base/text/suggest';
+import { STORE_PRESETS } from '../sim/databases/presets';
+import type { RawConsistency } from '../sim/databases/schema';
+import { READ_MODES } from '../sim/databases/types';
+import { parseDuration } from '../sim/kube/config/valueSchemas';
 import { createFinding, type Finding } from './findings';
 
 /**

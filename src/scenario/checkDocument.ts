@@ -1,13 +1,13 @@
-import type { Condition } from '../sim/cluster/contract';
+import { formatSuggestion } from '../sim/base/text/suggest';
 import {
   getClusterLanes,
   listEntityIds,
   listEventTypes,
   listHostNames,
   listParticipantNames,
-} from '../sim/cluster/entityNames';
-import { getAddedMembers } from '../sim/etcd/metadata';
-import { formatSuggestion } from '../sim/text/suggest';
+} from '../sim/cluster/assembly/entityNames';
+import { getAddedMembers } from '../sim/control-plane/etcd/metadata';
+import type { Condition } from '../sim/kube/contract/contract';
 import { ATTEMPT_MOMENTS } from './attempts';
 import { checkLesson } from './checkLesson';
 import {

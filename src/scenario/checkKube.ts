@@ -1,13 +1,17 @@
 /** Checks of a scenario's Kubernetes settings that the schema cannot express. */
 
-import { listEntityIds, listHostNames } from '../sim/cluster/entityNames';
-import { asFields } from '../sim/kernel/json';
-import { MAX_WORKER_MACHINES } from '../sim/node/schema';
-import { getControlPlaneName } from '../sim/node/topology';
-import { validateSchedulers } from '../sim/scheduler/schema';
-import { kubernetesFields, kubeSettingsFields, toClusterSpec } from '../sim/settings/schema';
-import type { ClusterSpec } from '../sim/settings/spec';
-import { isLocalDriver, LAST_IN_TREE_MINOR } from '../sim/storage/types';
+import { asFields } from '../sim/base/kernel/json';
+import { listEntityIds, listHostNames } from '../sim/cluster/assembly/entityNames';
+import {
+  kubernetesFields,
+  kubeSettingsFields,
+  toClusterSpec,
+} from '../sim/cluster/settings/schema';
+import { validateSchedulers } from '../sim/control-plane/scheduler/schema';
+import type { ClusterSpec } from '../sim/kube/config/spec';
+import { getControlPlaneName } from '../sim/kube/config/topology';
+import { MAX_WORKER_MACHINES } from '../sim/machines/os/schema';
+import { isLocalDriver, LAST_IN_TREE_MINOR } from '../sim/nodes/storage/types';
 import { createFinding, type DocumentPath, type Finding } from './findings';
 import type { RawDocument } from './schema';
 

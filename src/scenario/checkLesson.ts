@@ -1,5 +1,5 @@
 import type { LocalizedText } from '../i18n/text';
-import { formatSuggestion } from '../sim/text/suggest';
+import { formatSuggestion } from '../sim/base/text/suggest';
 import { isAttempt, type SummaryButton } from './attempts';
 import { checkGestures } from './checkGestures';
 import { checkRealItems } from './checkRealItems';

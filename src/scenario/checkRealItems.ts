@@ -1,7 +1,7 @@
 /** Checks a lesson's "In a real cluster" items as far as that is possible without a run. */
 
-import { getSchedulerName } from '../sim/scheduler/schedulerConfig';
-import { formatSuggestion } from '../sim/text/suggest';
+import { formatSuggestion } from '../sim/base/text/suggest';
+import { getSchedulerName } from '../sim/control-plane/scheduler/schedulerConfig';
 import { createFinding, type DocumentPath, type Finding } from './findings';
 import type { RealItem, Scenario } from './types';
 

@@ -1,15 +1,15 @@
 /** Compiles a scenario into a simulation system and its initial world. */
 
 import type { Action } from '../actions/registry';
-import { createClusterSystem, createInitialWorld } from '../sim/cluster/cluster';
+import { type ExplainedRun, withExplainer } from '../sim/clients/kubectl/explainer';
+import { createClusterSystem, createInitialWorld } from '../sim/cluster/assembly/cluster';
 import type {
   ClusterRun,
   ClusterScript,
   ClusterSystem,
   ClusterWorld,
   ComponentModules,
-} from '../sim/cluster/contract';
-import { type ExplainedRun, withExplainer } from '../sim/kubectl/explainer';
+} from '../sim/kube/contract/contract';
 import { compileCondition } from './conditions';
 import { createDispatch, listHiddenActions, withLineEngine } from './labs/parts';
 import { listMoves } from './levels/moves';

@@ -2,8 +2,8 @@
 
 import * as v from 'valibot';
 import { toCurrentEventPattern } from '../protocols/aliases';
-import { getStaticEntityKinds } from '../sim/cluster/entityNames';
-import { duration, integer, name, optionalName } from '../sim/settings/valueSchemas';
+import { getStaticEntityKinds } from '../sim/cluster/assembly/entityNames';
+import { duration, integer, name, optionalName } from '../sim/kube/config/valueSchemas';
 import { expectationFields, hasComparison, path } from './comparisonSchema';
 
 const MAX_LOG_INDEX = 1_000_000_000;

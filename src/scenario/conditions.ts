@@ -1,11 +1,16 @@
-import { parseRequestInfo } from '../sim/apiserver/server/requestInfo';
-import type { ClusterWorld, Condition, EventPattern, RunContext } from '../sim/cluster/contract';
-import { findMember, listMembers } from '../sim/etcd/members';
-import { formatEntry } from '../sim/etcd/observer';
-import { getQuorumSize } from '../sim/etcd/raft/commit';
-import { observeWorld } from '../sim/inspection/observer';
-import type { SimEvent } from '../sim/kernel/types';
-import type { ApiRequest } from '../sim/kube/api';
+import type { SimEvent } from '../sim/base/kernel/types';
+import { observeWorld } from '../sim/cluster/assembly/observer';
+import { parseRequestInfo } from '../sim/control-plane/apiserver/server/requestInfo';
+import { findMember, listMembers } from '../sim/control-plane/etcd/members';
+import { formatEntry } from '../sim/control-plane/etcd/observer';
+import { getQuorumSize } from '../sim/control-plane/etcd/raft/commit';
+import type { ApiRequest } from '../sim/kube/api/api';
+import type {
+  ClusterWorld,
+  Condition,
+  EventPattern,
+  RunContext,
+} from '../sim/kube/contract/contract';
 import type { PathCheck } from './labs/types';
 import { createPathReader, getByPath, matchesCheck } from './outcome';
 

@@ -6,7 +6,7 @@
  */
 
 import type { LocalizedText } from '../i18n/text';
-import { isJsonObject } from '../sim/kernel/json';
+import { isJsonObject } from '../sim/base/kernel/json';
 import { createFinding, type DocumentPath, type Finding } from './findings';
 
 type Fields = Readonly<Record<string, unknown>>;

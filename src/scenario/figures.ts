@@ -1,8 +1,8 @@
 /** Definitions of the lesson figures and their layers. The components are in `src/views`. */
 
-import { FLAG_NAMES } from '../sim/apiserver/flagNames';
-import { CHART_NAMES } from '../sim/inspection/chartNames';
-import type { FoldedChartId } from '../sim/inspection/foldedChart';
+import { FLAG_NAMES } from '../sim/kube/config/flagNames';
+import { CHART_NAMES } from '../sim/kube/contract/chartNames';
+import type { FoldedChartId } from '../sim/kube/contract/foldedChart';
 
 /**
  * A drawing used by lessons. It is the panel's drawing with fewer layers: Explore shows them all, a

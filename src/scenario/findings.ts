@@ -1,7 +1,7 @@
 /** Converts valibot issues into findings with plain messages and fixes. */
 
 import * as v from 'valibot';
-import { findClosestMatch, formatSuggestion } from '../sim/text/suggest';
+import { findClosestMatch, formatSuggestion } from '../sim/base/text/suggest';
 
 export type DocumentPath = readonly (string | number)[];
 

@@ -1,7 +1,7 @@
 /** Converts a schema-validated document into a complete `Scenario`. */
 
-import { getClusterLanes, getLaneIds } from '../sim/cluster/entityNames';
-import { toClusterSpec } from '../sim/settings/schema';
+import { getClusterLanes, getLaneIds } from '../sim/cluster/assembly/entityNames';
+import { toClusterSpec } from '../sim/cluster/settings/schema';
 import { findFigure } from './figures';
 import { isOlderDocument } from './olderDocuments';
 import type { RawDocument } from './schema';

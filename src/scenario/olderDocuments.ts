@@ -3,7 +3,7 @@
  * packet, and judged a question's options at the end of the run. See docs/saved-work.md.
  */
 
-import { isJsonObject } from '../sim/kernel/json';
+import { isJsonObject } from '../sim/base/kernel/json';
 
 type Fields = Readonly<Record<string, unknown>>;
 

@@ -1,13 +1,13 @@
 import { equalsExpected } from '../protocols/aliases';
-import type { ObjectOutcome } from '../sim/apiserver/objectOutcome';
-import type { ClientOutcome } from '../sim/client/observer';
-import type { ClusterWorld, ComponentModule, RunContext } from '../sim/cluster/contract';
-import type { LaneOutcome } from '../sim/consistency/measure/laneOutcome';
-import type { EtcdOutcome } from '../sim/etcd/component';
-import type { SimEvent } from '../sim/kernel/types';
-import { parseQuantityNanos } from '../sim/kube/quantity';
-import type { KubectlOutcome } from '../sim/kubectl/observer';
-import { findClosestMatch } from '../sim/text/suggest';
+import type { SimEvent } from '../sim/base/kernel/types';
+import { findClosestMatch } from '../sim/base/text/suggest';
+import type { ClientOutcome } from '../sim/clients/etcdctl/observer';
+import type { KubectlOutcome } from '../sim/clients/kubectl/observer';
+import type { ObjectOutcome } from '../sim/cluster/inspection/apiserver/objectOutcome';
+import type { EtcdOutcome } from '../sim/control-plane/etcd/component';
+import type { LaneOutcome } from '../sim/databases/measure/laneOutcome';
+import { parseQuantityNanos } from '../sim/kube/api/quantity';
+import type { ClusterWorld, ComponentModule, RunContext } from '../sim/kube/contract/contract';
 import type { PathCheck } from './labs/types';
 
 /**

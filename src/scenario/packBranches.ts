@@ -1,7 +1,7 @@
 import { serializeActionFields } from '../actions/definition';
 import { getActionDefinition } from '../actions/registry';
 import { getOldActionName } from '../protocols/aliases';
-import { findStartEngine } from '../sim/cluster/startEngine';
+import { findStartEngine } from '../sim/cluster/assembly/startEngine';
 import { TOUCH_MARK } from './touch';
 import type { UserAction } from './types';
 

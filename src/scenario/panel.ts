@@ -1,6 +1,6 @@
 import type { LocalizedText } from '../i18n/text';
-import type { ViewObject } from '../sim/inspection/viewObject';
-import type { ClusterSpec } from '../sim/settings/spec';
+import type { ViewObject } from '../sim/cluster/inspection/viewObject';
+import type { ClusterSpec } from '../sim/kube/config/spec';
 
 /**
  * A picture that the stage can show. Panels are defined in `panels.ts`, and

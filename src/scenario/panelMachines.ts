@@ -1,4 +1,4 @@
-import type { FoldedChartId } from '../sim/inspection/foldedChart';
+import type { FoldedChartId } from '../sim/kube/contract/foldedChart';
 import type { PanelName } from './panels';
 
 /** For each panel that has one, the state machine whose simplified chart is shown beside it. */

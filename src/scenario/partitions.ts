@@ -1,9 +1,9 @@
 /** Tracks the network partitions of a run. */
 
-import type { ClusterWorld, PartitionInterval, RunContext } from '../sim/cluster/contract';
-import { getVisibleHosts } from '../sim/cluster/hosts';
-import type { SimEvent } from '../sim/kernel/types';
-import { toNetworkView } from '../sim/network/observer';
+import type { SimEvent } from '../sim/base/kernel/types';
+import { toNetworkView } from '../sim/cluster/assembly/network/observer';
+import { getVisibleHosts } from '../sim/cluster/inspection/hosts';
+import type { ClusterWorld, PartitionInterval, RunContext } from '../sim/kube/contract/contract';
 
 /** The network's own timers never change a partition. */
 export function mayChangePartition({ to, kind }: SimEvent): boolean {

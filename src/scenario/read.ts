@@ -1,8 +1,8 @@
 /** Validates a parsed document and converts it to a scenario. */
 
 import * as v from 'valibot';
-import { withStartEngine } from '../sim/cluster/startEngine';
-import { hasCorrection } from '../sim/kernel/corrections';
+import { hasCorrection } from '../sim/base/kernel/corrections';
+import { withStartEngine } from '../sim/cluster/assembly/startEngine';
 import { checkConsistency } from './checkConsistency';
 import { checkScenario } from './checkDocument';
 import { checkKube, explainUnknownComponent } from './checkKube';

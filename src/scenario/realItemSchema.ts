@@ -4,7 +4,7 @@
  */
 
 import * as v from 'valibot';
-import { bilingual, integer, name, positiveDuration } from '../sim/settings/valueSchemas';
+import { bilingual, integer, name, positiveDuration } from '../sim/kube/config/valueSchemas';
 
 const textList = (example: string) =>
   v.pipe(

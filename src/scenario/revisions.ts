@@ -5,8 +5,8 @@
  */
 
 import { LAST_UNREVISED_ENGINE } from '../protocols/link/engines';
-import { isJsonObject } from '../sim/kernel/json';
-import { sha256Hex } from '../sim/kernel/sha256';
+import { isJsonObject } from '../sim/base/kernel/json';
+import { sha256Hex } from '../sim/base/kernel/sha256';
 import { isLabDocument } from './labs/seeds';
 
 /** An entry of `public/archive/ID.revisions.json`, which lists revisions oldest first. */

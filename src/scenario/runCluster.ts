@@ -1,15 +1,15 @@
 /** Applies a branch's choice of releases and stores, and the engine of older work, to a scenario's cluster. */
 
-import { findStartEngine, withStartEngine } from '../sim/cluster/startEngine';
+import { findStartEngine, withStartEngine } from '../sim/cluster/assembly/startEngine';
+import { parseVersion } from '../sim/kube/api/release';
+import type { ClusterSpec } from '../sim/kube/config/spec';
 import {
   getDefaultSnapshotCount,
   getEtcdRelease,
   hasEtcdChange,
   parseEtcdVersion,
   toEtcdRelease,
-} from '../sim/etcd/release';
-import { parseVersion } from '../sim/kube/release';
-import type { ClusterSpec } from '../sim/settings/spec';
+} from '../sim/kube/etcd-api/release';
 import { applyStoreChoices } from './runStores';
 import type { Scenario, UserAction } from './types';
 

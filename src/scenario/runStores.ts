@@ -2,8 +2,8 @@
 
 import type { Action } from '../actions/registry';
 import { withFirstLeader, withStore } from '../actions/storeChoices';
-import type { ConsistencySpec } from '../sim/consistency/types';
-import { memoizeByIdentity } from '../sim/kernel/memoize';
+import { memoizeByIdentity } from '../sim/base/kernel/memoize';
+import type { ConsistencySpec } from '../sim/databases/types';
 import type { RunInput } from './types';
 
 /** Of several choices for one lane, the last counts. */

@@ -5,10 +5,10 @@ import { FIRST_COMMAND_ENGINE, getCommandEngine } from '../actions/commandEngine
 import { serializeActionFields } from '../actions/definition';
 import { getActionDefinition } from '../actions/registry';
 import { ENGINE } from '../protocols/link/link';
-import { findStartEngine } from '../sim/cluster/startEngine';
-import { serializeDuration } from '../sim/settings/valueSchemas';
-import type { YamlDocument } from '../sim/text/yamlReader';
-import { formatYaml } from '../sim/text/yamlWriter';
+import type { YamlDocument } from '../sim/base/text/yamlReader';
+import { formatYaml } from '../sim/base/text/yamlWriter';
+import { findStartEngine } from '../sim/cluster/assembly/startEngine';
+import { serializeDuration } from '../sim/kube/config/valueSchemas';
 import { isOlderEngine, isShellAction } from './migration/commandEngines';
 import { getUntranslatedParts, mayNameDrawnValue } from './migration/drawnValues';
 import { findWorkEngine } from './migration/workEngine';

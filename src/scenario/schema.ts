@@ -4,10 +4,9 @@ import * as v from 'valibot';
 import { engineFields } from '../actions/commandEngine';
 import { ACTIONS } from '../actions/registry';
 import { getOldActionName, toCurrentEventType } from '../protocols/aliases';
-import { getLaneIds } from '../sim/cluster/entityNames';
-import { etcdVersionSchema } from '../sim/etcd/schema';
-import { CHART_NAMES, MAX_CHARTS } from '../sim/inspection/chartNames';
-import { clusterSchema, kubernetesFields } from '../sim/settings/schema';
+import { getLaneIds } from '../sim/cluster/assembly/entityNames';
+import { clusterSchema, kubernetesFields } from '../sim/cluster/settings/schema';
+import { etcdVersionSchema } from '../sim/control-plane/etcd/schema';
 import {
   bilingual,
   duration,
@@ -17,7 +16,8 @@ import {
   positiveDuration,
   serializeDuration,
   signedDuration,
-} from '../sim/settings/valueSchemas';
+} from '../sim/kube/config/valueSchemas';
+import { CHART_NAMES, MAX_CHARTS } from '../sim/kube/contract/chartNames';
 import {
   comparisons,
   expectationFields,

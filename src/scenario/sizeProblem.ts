@@ -1,4 +1,4 @@
-import { formatMegabytes, MAX_SCENARIO_BYTES } from '../sim/settings/inputLimits';
+import { formatMegabytes, MAX_SCENARIO_BYTES } from '../sim/kube/config/inputLimits';
 import type { Problem } from './types';
 
 /** The problem of a scenario file that is too large. It needs no parser, so the file is not read. */

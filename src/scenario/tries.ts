@@ -5,8 +5,8 @@
  */
 
 import * as v from 'valibot';
-import type { ClusterSpec } from '../sim/settings/spec';
-import { bilingual } from '../sim/settings/valueSchemas';
+import type { ClusterSpec } from '../sim/kube/config/spec';
+import { bilingual } from '../sim/kube/config/valueSchemas';
 import { createFinding, type Finding } from './findings';
 
 /** The outcomes that the captions of each picture report (see player/captions). */

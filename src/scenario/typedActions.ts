@@ -2,7 +2,7 @@
 
 import { CLIENT_TIMEOUT_MICROS } from '../actions/definition';
 import type { Action } from '../actions/registry';
-import { VIEWER_CLIENT } from '../sim/client/types';
+import { VIEWER_CLIENT } from '../sim/clients/etcdctl/types';
 import type { UserAction } from './types';
 
 export function createEtcdctlAction(line: string, member: string): Action {

@@ -15,12 +15,16 @@ import {
   visit,
   type YAMLError,
 } from 'yaml';
-import { KINDS } from '../sim/apiserver/kinds';
-import { isSavedSession, MAX_SCENARIO_BYTES, MAX_SESSION_BYTES } from '../sim/settings/inputLimits';
-import { cleanDocument, findHtmlEntity } from '../sim/text/cleanup';
-import { findCommandNamespaces, withDefaultNamespace } from '../sim/text/hereDocuments';
-import { findRepeatedKeys, type YamlPosition } from '../sim/text/yamlPositions';
-import { readYamlDocuments, type YamlDocument } from '../sim/text/yamlReader';
+import { cleanDocument, findHtmlEntity } from '../sim/base/text/cleanup';
+import { findCommandNamespaces, withDefaultNamespace } from '../sim/base/text/hereDocuments';
+import { findRepeatedKeys, type YamlPosition } from '../sim/base/text/yamlPositions';
+import { readYamlDocuments, type YamlDocument } from '../sim/base/text/yamlReader';
+import { KINDS } from '../sim/control-plane/apiserver/kinds';
+import {
+  isSavedSession,
+  MAX_SCENARIO_BYTES,
+  MAX_SESSION_BYTES,
+} from '../sim/kube/config/inputLimits';
 import type { Finding } from './findings';
 import { toWrittenPath } from './oldKeys';
 import { formatPath, readDocument } from './read';

@@ -4,7 +4,7 @@
  */
 
 import type { Queries } from '../player/types';
-import type { ViewObject } from '../sim/inspection/viewObject';
+import type { ViewObject } from '../sim/cluster/inspection/viewObject';
 import { ViewObjects } from './viewObjects';
 
 export interface ComparedBranch {

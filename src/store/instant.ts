@@ -2,8 +2,8 @@
 
 import { applyPatch, type Change } from '../player/patch';
 import type { Frame, RunFailure, RunView } from '../player/types';
-import type { EventView } from '../sim/cluster/contract';
-import type { ViewObject } from '../sim/inspection/viewObject';
+import type { ViewObject } from '../sim/cluster/inspection/viewObject';
+import type { EventView } from '../sim/kube/contract/contract';
 import { ViewObjects } from './viewObjects';
 
 export interface Instant {

@@ -2,7 +2,7 @@
 
 import type { Queries, RunView } from '../player/types';
 import type { RunInput } from '../scenario/types';
-import type { TimelineView } from '../sim/cluster/contract';
+import type { TimelineView } from '../sim/kube/contract/contract';
 
 export type ResolvedLesson = Queries['lesson']['response'];
 

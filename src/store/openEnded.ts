@@ -2,7 +2,7 @@
 
 import { isPlayground } from '../scenario/runEnd';
 import type { RunInput } from '../scenario/types';
-import { isSameJson } from '../sim/kernel/json';
+import { isSameJson } from '../sim/base/kernel/json';
 import { canExtendRun } from './runExtension';
 import type { State } from './store';
 

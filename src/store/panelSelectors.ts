@@ -5,7 +5,7 @@
 import type { MapPart, Panel } from '../scenario/panel';
 import { findPanel, PANELS, type PanelName } from '../scenario/panels';
 import type { Scenario } from '../scenario/types';
-import type { ClusterSpec } from '../sim/settings/spec';
+import type { ClusterSpec } from '../sim/kube/config/spec';
 import type { LoadedRun } from './loadedRun';
 import type { State, Store } from './store';
 

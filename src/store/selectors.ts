@@ -1,11 +1,11 @@
 /** Small selectors that read objects and events from an instant. */
 
 import type { ActionScene, EntityView } from '../actions/definition';
-import type { ClientView } from '../sim/client/types';
-import type { EventView, TimelineView } from '../sim/cluster/contract';
-import type { MemberView } from '../sim/etcd/viewTypes';
-import type { ViewObject } from '../sim/inspection/viewObject';
-import type { NetworkView } from '../sim/network/types';
+import type { NetworkView } from '../sim/base/network/types';
+import type { ClientView } from '../sim/clients/etcdctl/types';
+import type { ViewObject } from '../sim/cluster/inspection/viewObject';
+import type { MemberView } from '../sim/control-plane/etcd/viewTypes';
+import type { EventView, TimelineView } from '../sim/kube/contract/contract';
 import type { Instant } from './instant';
 import type { State } from './store';
 

@@ -7,8 +7,8 @@ import type { Lang } from '../i18n/text';
 import type { PlaybackRate } from '../player/playbackRate';
 import type { RunningTalk } from '../protocols/talk';
 import type { Theme } from '../protocols/theme';
-import type { AnyAction } from '../sim/cluster/dispatch';
-import type { EditorRequest } from '../sim/kubectl/types';
+import type { EditorRequest } from '../sim/clients/kubectl/types';
+import type { AnyAction } from '../sim/kube/contract/dispatch';
 import type { Pace } from './commandSteps';
 
 /** `why` is there only while it is open or has a question. */

@@ -3,7 +3,7 @@
  * tens of objects, rarely hundreds, so the page needs no persistent tree.
  */
 
-import type { ViewObject } from '../sim/inspection/viewObject';
+import type { ViewObject } from '../sim/cluster/inspection/viewObject';
 
 export class ViewObjects implements Iterable<readonly [string, ViewObject]> {
   private constructor(private readonly map: ReadonlyMap<string, ViewObject>) {}

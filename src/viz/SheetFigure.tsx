@@ -4,7 +4,7 @@ import { usePanelQuery } from '../hooks/queryHooks';
 import { useOrrery, useOrreryState } from '../hooks/useOrrery';
 import type { FigureProps, PanelProps } from '../hooks/viewProps';
 import type { Size } from '../scenario/panel';
-import type { ViewObject } from '../sim/inspection/viewObject';
+import type { ViewObject } from '../sim/cluster/inspection/viewObject';
 import { focusWorkload } from '../store/actions/focus';
 import { findLessonStepAt } from '../store/lessonSteps';
 import { findRootWorkload } from '../store/selectors';

@@ -1,6 +1,6 @@
 /** The mark model that layouts produce and `drawMarks` renders, with its basic constructors. */
 
-import type { AnyAction } from '../sim/cluster/dispatch';
+import type { AnyAction } from '../sim/kube/contract/dispatch';
 import type { Area, Point } from './geometry';
 import { measureText } from './text';
 

@@ -4,7 +4,7 @@
  * maps pointer positions and keys to handles and slider options.
  */
 
-import type { AnyAction } from '../sim/cluster/dispatch';
+import type { AnyAction } from '../sim/kube/contract/dispatch';
 import { area, type Point } from './geometry';
 import { buildOutline, buildRect } from './kit/paths';
 import { moveSliderThumb } from './kit/slider';

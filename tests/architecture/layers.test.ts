@@ -33,7 +33,7 @@ const PACKAGE_LAYERS = ['api', 'cli'];
 
 /** The simulation's statecharts, and the page's loop. */
 const XSTATE_FILES = [
-  'src/sim/kernel/statechart.ts',
+  'src/sim/base/kernel/statechart.ts',
   'src/features/playback/runMachine.ts',
   'src/features/playback/runLoop.ts',
 ];
@@ -86,7 +86,7 @@ describe('layers', () => {
     ['src/sim/a.ts', "import { a } from 'react';"],
     ['src/sim/a.ts', "import 'd3-selection';"],
     ['src/sim/a.ts', "import { a } from 'node:fs';"],
-    ['src/sim/etcd/raft/a.ts', "import { a } from 'xstate';"],
+    ['src/sim/control-plane/etcd/raft/a.ts', "import { a } from 'xstate';"],
     ['src/scenario/a.ts', "const a = () => import('../views/etcd/RaftPanel');"],
     ['src/player/a.ts', "import { a } from 'zustand';"],
     ['src/store/a.ts', "import { a } from 'react';"],

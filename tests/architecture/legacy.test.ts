@@ -10,7 +10,7 @@ const legacyFiles = [...modules].filter(([file]) => /^src\/sim\/(.*\/)?(legacy|o
 
 describe.each(legacyFiles)('%s', (file, text) => {
   test("is in its component's legacy folder, and its exports say so", () => {
-    expect(file).toMatch(/^src\/sim\/[\w-]+\/legacy\/\w+\.ts$/);
+    expect(file).toMatch(/^src\/sim\/[\w-]+\/[\w-]+\/legacy\/\w+\.ts$/);
     const exported = text.match(/^export \S+ \w+/gm);
     expect(exported?.filter((name) => !/legacy/i.test(name))).toEqual([]);
   });

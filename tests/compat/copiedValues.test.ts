@@ -7,7 +7,7 @@ import { listKnownPoints } from '../../src/scenario/grading/chooseRows';
 import { listDoubts, listReasons } from '../../src/scenario/grading/grades';
 import { markPackedCommands } from '../../src/scenario/migration/commandEngines';
 import { markOlderWork } from '../../src/scenario/migration/startEngines';
-import { sha256Hex } from '../../src/sim/kernel/sha256';
+import { sha256Hex } from '../../src/sim/base/kernel/sha256';
 import { gradeFiles } from '../support/grading';
 import { runScript } from './commandLine';
 import { readRecorded } from './recorded';

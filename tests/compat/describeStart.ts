@@ -2,16 +2,16 @@
 
 import { compileRun } from '../../src/scenario/compile';
 import type { RunInput } from '../../src/scenario/types';
-import { listRegistryEntries } from '../../src/sim/apiserver/objectViews';
-import { decodeStoredObject } from '../../src/sim/apiserver/server/etcdClient';
-import { loadComponents } from '../../src/sim/cluster/registry';
-import { getNewestStore, listMembers } from '../../src/sim/etcd/members';
-import { canonicalJson } from '../../src/sim/kernel/json';
-import { runUntil } from '../../src/sim/kernel/run';
-import { sha256Hex } from '../../src/sim/kernel/sha256';
-import type { KubeletState } from '../../src/sim/kubelet/types';
-import { getHostFiles } from '../../src/sim/node/access';
-import { listHostProcesses } from '../../src/sim/node/processTable';
+import { canonicalJson } from '../../src/sim/base/kernel/json';
+import { runUntil } from '../../src/sim/base/kernel/run';
+import { sha256Hex } from '../../src/sim/base/kernel/sha256';
+import { loadComponents } from '../../src/sim/cluster/assembly/registry';
+import { listRegistryEntries } from '../../src/sim/cluster/inspection/apiserver/objectViews';
+import { decodeStoredObject } from '../../src/sim/control-plane/apiserver/server/etcdClient';
+import { getNewestStore, listMembers } from '../../src/sim/control-plane/etcd/members';
+import { getHostFiles } from '../../src/sim/nodes/host/access';
+import type { KubeletState } from '../../src/sim/nodes/host/kubeletTypes';
+import { listHostProcesses } from '../../src/sim/nodes/host/processTable';
 
 /** The nodes are ready, and a guide's student begins. */
 const START_MICROS = 15_000_000;

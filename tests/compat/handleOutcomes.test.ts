@@ -1,9 +1,9 @@
 /** The same touches, as engines 21 and 22 saved them. Each link keeps its own outcome. */
 
 import { expect, test } from 'vitest';
-import type { UserClientState } from '../../src/sim/consistency/runtime/userClient';
-import { listMembers } from '../../src/sim/etcd/members';
-import { readValue } from '../../src/sim/etcd/server/database';
+import { listMembers } from '../../src/sim/control-plane/etcd/members';
+import { readValue } from '../../src/sim/control-plane/etcd/server/database';
+import type { UserClientState } from '../../src/sim/databases/runtime/userClient';
 import { createHistory } from '../support/components';
 import { openApp } from '../support/testApp';
 

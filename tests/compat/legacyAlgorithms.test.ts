@@ -1,8 +1,8 @@
 /** Rules in the simulation's legacy folders, each beside the rule that replaced it. */
 
 import { expect, test } from 'vitest';
-import { findModeledAddon } from '../../src/sim/kubeadm/modeledAddons';
-import { bootCluster } from '../unit/sim/node/machineCluster';
+import { findModeledAddon } from '../../src/sim/clients/unmodeled/modeledAddons';
+import { bootCluster } from '../unit/sim/machines/os/machineCluster';
 
 async function createTerminal(cluster: string) {
   const { run, act } = await bootCluster(cluster);

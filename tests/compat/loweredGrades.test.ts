@@ -12,7 +12,7 @@ import { listKnownPoints } from '../../src/scenario/grading/chooseRows';
 import { listReasons } from '../../src/scenario/grading/grades';
 import { formatGradesCsv, formatGradesJson } from '../../src/scenario/grading/gradeTable';
 import { findLoweredGrade, toSeenResult } from '../../src/scenario/grading/olderWork';
-import type { KubectlCommand } from '../../src/sim/kubectl/types';
+import type { KubectlCommand } from '../../src/sim/clients/kubectl/types';
 import { gradeFiles } from '../support/grading';
 
 type Work = Partial<HandIn['labs'][number]>;

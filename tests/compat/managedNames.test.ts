@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { loadScenario, runScenario } from '../../src';
-import { resolveManagedId } from '../../src/sim/node/managedNames';
-import { compileControlPlaneSpec } from '../../src/sim/node/schema';
+import { resolveManagedId } from '../../src/sim/machines/os/managedNames';
+import { compileControlPlaneSpec } from '../../src/sim/machines/os/schema';
 
 test.each([
   ['etcd/e2', 'etcd/cp-2'],

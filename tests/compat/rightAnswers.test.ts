@@ -9,7 +9,7 @@ import { withSeed } from '../../src/scenario/labs/seeds';
 import { markOlderWork } from '../../src/scenario/migration/startEngines';
 import { findRevision, toStoredRevision } from '../../src/scenario/revisions';
 import { unpackActions } from '../../src/scenario/unpackBranches';
-import { memoizeByText } from '../../src/sim/kernel/memoize';
+import { memoizeByText } from '../../src/sim/base/kernel/memoize';
 import { nightlyUnless } from '../support/nightly';
 import { parseScenarioOnce } from '../support/parsedScenarios';
 import { readValid } from '../support/personalLabs';

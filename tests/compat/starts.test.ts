@@ -6,7 +6,7 @@ import { EXAMPLES_DIR, listBundledIds } from '../../src/cli/packageFiles';
 import { ENGINE } from '../../src/protocols/link/link';
 import { toStartEngine } from '../../src/scenario/migration/workEngine';
 import { parseScenario } from '../../src/scenario/yaml';
-import { withStartEngine } from '../../src/sim/cluster/startEngine';
+import { withStartEngine } from '../../src/sim/cluster/assembly/startEngine';
 import { describeStart } from './describeStart';
 import { RECORDED_DIR } from './recorded';
 

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { runConsoleCommand } from '../support/console';
-import { openEmptyMachines } from '../unit/sim/node/nodeShell';
+import { openEmptyMachines } from '../unit/sim/machines/os/nodeShell';
 import steps from './control-plane/by-hand.json';
 import identities from './control-plane/by-hand-identities.json';
 import restarts from './control-plane/by-hand-restarts.json';

@@ -2,8 +2,8 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { FLAG_TABLES } from '../../src/sim/control-plane/flags/flagTables';
-import type { KubeletState } from '../../src/sim/kubelet/types';
+import { FLAG_TABLES } from '../../src/sim/machines/programs/flags/flagTables';
+import type { KubeletState } from '../../src/sim/nodes/host/kubeletTypes';
 import { ControlPlane, getManifestPath, type ManifestChange } from '../support/controlPlane';
 import { testCases } from '../support/testCases';
 

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { randomInteger } from '../../src/sim/kernel/random';
+import { randomInteger } from '../../src/sim/base/kernel/random';
 import { raftDriver } from './drivers/raft';
 import { listVectorFiles } from './vectorCases';
 

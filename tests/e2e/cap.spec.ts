@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import type { LaneView } from '../../src/sim/consistency/laneView';
-import type { SimEvent } from '../../src/sim/kernel/types';
+import type { SimEvent } from '../../src/sim/base/kernel/types';
+import type { LaneView } from '../../src/sim/databases/laneView';
 import { nightlyUnless } from '../support/nightly';
 import { createShortLabLink } from './support/links';
 import {

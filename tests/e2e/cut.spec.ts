@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { encodePayload } from '../../src/protocols/link/link';
-import type { MemberView } from '../../src/sim/etcd/viewTypes';
-import type { ViewObject } from '../../src/sim/inspection/viewObject';
+import type { ViewObject } from '../../src/sim/cluster/inspection/viewObject';
+import type { MemberView } from '../../src/sim/control-plane/etcd/viewTypes';
 import { expect, open, test } from './support/test';
 
 /** Five members and an empty timeline: the test performs every action. */

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import type { NetworkView } from '../../src/sim/network/types';
+import type { NetworkView } from '../../src/sim/base/network/types';
 import { nightlyUnless } from '../support/nightly';
 import {
   expect,

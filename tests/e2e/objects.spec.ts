@@ -167,7 +167,7 @@ test('the valid objects of dropped files are applied; one is edited from its car
 
 test('a manifest pasted with a fence and no-break spaces is applied', async ({ page }) => {
   await open(page, '#/s/playground?t=12s');
-  const manifest = readFileSync('tests/unit/sim/text/files/manifest-nbsp.yaml', 'utf8');
+  const manifest = readFileSync('tests/unit/sim/base/text/files/manifest-nbsp.yaml', 'utf8');
   await page.evaluate((text) => {
     const clipboardData = new DataTransfer();
     clipboardData.setData('text/plain', text);

@@ -2,7 +2,7 @@
 
 import type { Page } from '@playwright/test';
 import type { WorkerRequest } from '../../src/player/wire';
-import { randomUint32 } from '../../src/sim/kernel/random';
+import { randomUint32 } from '../../src/sim/base/kernel/random';
 import { listSeeds } from '../support/seeds';
 import { enableSaveData, expect, open, test, waitUntilReady } from './support/test';
 

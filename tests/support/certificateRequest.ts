@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { SIGNERS } from '../../src/sim/kube/certificates';
+import { SIGNERS } from '../../src/sim/kube/api/certificates';
 
 /** Made with `openssl req`: the user jane in dev and ops, a kubelet, and a kubelet with addresses. */
 export const REQUESTS: Record<'jane' | 'node' | 'serving', string> = JSON.parse(

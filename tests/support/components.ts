@@ -3,19 +3,23 @@ import { History } from '../../src/player/history';
 import type { RunLimits } from '../../src/player/runLimits';
 import { compileRun as compile } from '../../src/scenario/compile';
 import type { RunInput, Scenario } from '../../src/scenario/types';
-import { loadAdmissionCel } from '../../src/sim/apiserver/cel';
-import { loadRealValues } from '../../src/sim/apiserver/server/etcdClient';
-import { loadEtcdctl } from '../../src/sim/client/client';
-import type { ClusterRun, ComponentModules, RunContext } from '../../src/sim/cluster/contract';
-import { COMPONENTS } from '../../src/sim/cluster/registry';
-import { loadConsole } from '../../src/sim/kubectl/kubectl';
-import { loadCel } from '../../src/sim/scheduler/plugins/expression';
+import { loadEtcdctl } from '../../src/sim/clients/etcdctl/client';
+import { loadConsole } from '../../src/sim/clients/kubectl/kubectl';
+import { COMPONENTS } from '../../src/sim/cluster/assembly/registry';
 import {
   kubernetesFields,
   clusterSchema as schema,
   toClusterSpec,
-} from '../../src/sim/settings/schema';
-import type { ClusterSpec } from '../../src/sim/settings/spec';
+} from '../../src/sim/cluster/settings/schema';
+import { loadAdmissionCel } from '../../src/sim/control-plane/apiserver/cel';
+import { loadRealValues } from '../../src/sim/control-plane/apiserver/server/etcdClient';
+import { loadCel } from '../../src/sim/control-plane/scheduler/plugins/expression';
+import type { ClusterSpec } from '../../src/sim/kube/config/spec';
+import type {
+  ClusterRun,
+  ComponentModules,
+  RunContext,
+} from '../../src/sim/kube/contract/contract';
 
 // Loads all component modules when this file is imported, so that tests can build worlds
 // synchronously.

@@ -1,4 +1,4 @@
-import type { KubectlState } from '../../src/sim/kubectl/types';
+import type { KubectlState } from '../../src/sim/clients/kubectl/types';
 import type { KubeCluster } from './kubeCluster';
 
 /** Runs a command line in a cluster's console and waits until it exits, for at most `seconds`. */

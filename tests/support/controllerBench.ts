@@ -1,26 +1,23 @@
 /** Runs one controller without a cluster: the test fills its caches and sees what a sync sends. */
 import { expect, test } from 'vitest';
-import { KINDS } from '../../src/sim/apiserver/kinds';
-import {
-  type ManagerFlags,
-  parseManagerFlags,
-} from '../../src/sim/controller-manager/managerFlags';
-import { RESOURCES, updateOwnerIndex } from '../../src/sim/controller-manager/runtime/caches';
+import { applyMergePatch } from '../../src/sim/base/kernel/json';
+import { OrderedMap } from '../../src/sim/base/kernel/orderedMap';
+import { SortedMap } from '../../src/sim/base/kernel/sortedMap';
+import { decide } from '../../src/sim/base/kernel/takeover';
+import { KINDS } from '../../src/sim/control-plane/apiserver/kinds';
+import { getObjectKey } from '../../src/sim/kube/api/api';
+import type { KubeObject } from '../../src/sim/kube/api/types';
+import type { Informer, RequestOptions } from '../../src/sim/kube/client/apiClient';
+import type { InformerChange } from '../../src/sim/kube/client/informer';
+import { type ManagerFlags, parseManagerFlags } from '../../src/sim/kube/config/managerFlags';
+import { RESOURCES, updateOwnerIndex } from '../../src/sim/kube/controller-runtime/caches';
 import type {
   Controller,
   SyncContext,
   SyncEffect,
   SyncTask,
-} from '../../src/sim/controller-manager/runtime/controller';
-import type { Caches } from '../../src/sim/controller-manager/types';
-import { applyMergePatch } from '../../src/sim/kernel/json';
-import { OrderedMap } from '../../src/sim/kernel/orderedMap';
-import { SortedMap } from '../../src/sim/kernel/sortedMap';
-import { decide } from '../../src/sim/kernel/takeover';
-import { getObjectKey } from '../../src/sim/kube/api';
-import type { Informer, RequestOptions } from '../../src/sim/kube/client/apiClient';
-import type { InformerChange } from '../../src/sim/kube/client/informer';
-import type { KubeObject } from '../../src/sim/kube/types';
+} from '../../src/sim/kube/controller-runtime/controller';
+import type { Caches } from '../../src/sim/kube/controller-runtime/types';
 import { EPOCH, RELEASE } from './kubeObjects';
 
 /** What a sync did. A request is named like `PUT pods/a/status`, a call to the cloud by its name. */

@@ -1,8 +1,8 @@
 import { toEventView } from '../../src/player/eventView';
 import { getOutcome } from '../../src/scenario/outcome';
 import { readDocument } from '../../src/scenario/read';
-import { runUntil } from '../../src/sim/kernel/run';
-import type { SimEvent } from '../../src/sim/kernel/types';
+import { runUntil } from '../../src/sim/base/kernel/run';
+import type { SimEvent } from '../../src/sim/base/kernel/types';
 import { compileRun, createWatched } from './components';
 
 interface EtcdScenarioOptions {

@@ -1,7 +1,7 @@
 /** Made-up events, for the functions that read a run without simulating one. */
 
 import type { History } from '../../src/player/history';
-import type { SimEvent } from '../../src/sim/kernel/types';
+import type { SimEvent } from '../../src/sim/base/kernel/types';
 
 type EventFields = Partial<Omit<SimEvent, 'body' | 'notes'>> & {
   readonly body?: { readonly type: string; readonly [field: string]: unknown };

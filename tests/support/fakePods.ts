@@ -3,9 +3,9 @@
  * client `c1`.
  */
 
-import { KINDS } from '../../src/sim/apiserver/kinds';
-import type { TxnRequest } from '../../src/sim/etcd/mvcc/types';
-import type { KubeObject, Pod } from '../../src/sim/kube/types';
+import { KINDS } from '../../src/sim/control-plane/apiserver/kinds';
+import type { KubeObject, Pod } from '../../src/sim/kube/api/types';
+import type { TxnRequest } from '../../src/sim/kube/etcd-api/types';
 import type { KubeCluster } from './kubeCluster';
 
 /**

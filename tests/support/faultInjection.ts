@@ -1,6 +1,6 @@
 /** Injects random faults into a whole cluster. */
 
-import type { AnyAction } from '../../src/sim/cluster/dispatch';
+import type { AnyAction } from '../../src/sim/kube/contract/dispatch';
 import type { KubeCluster } from './kubeCluster';
 
 /** Has two API servers, so that one can lag behind the other. */

@@ -11,8 +11,8 @@ import type {
   RunView,
 } from '../../src/player/types';
 import type { RunInput } from '../../src/scenario/types';
-import type { EventView, TimelineView } from '../../src/sim/cluster/contract';
-import type { ViewObject } from '../../src/sim/inspection/viewObject';
+import type { ViewObject } from '../../src/sim/cluster/inspection/viewObject';
+import type { EventView, TimelineView } from '../../src/sim/kube/contract/contract';
 import { createMemberView } from './memberView';
 
 export const second = 1_000_000;

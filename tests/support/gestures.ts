@@ -6,8 +6,8 @@ import type { Caption, Narrator } from '../../src/player/captions/types';
 import type { History } from '../../src/player/history';
 import { isStoreChoice } from '../../src/scenario/startActions';
 import type { RunInput } from '../../src/scenario/types';
-import { getLateJoinersKey } from '../../src/sim/cluster/cluster';
-import { randomFraction } from '../../src/sim/kernel/random';
+import { randomFraction } from '../../src/sim/base/kernel/random';
+import { getLateJoinersKey } from '../../src/sim/cluster/assembly/cluster';
 import {
   addActionsAtStart,
   getCurrentBranch,

@@ -2,20 +2,24 @@
 
 import { getActionDefinition } from '../../src/actions/registry';
 import { readDocument } from '../../src/scenario/read';
-import { decodeStoredObject } from '../../src/sim/apiserver/server/etcdClient';
-import type { AnyAction } from '../../src/sim/cluster/dispatch';
-import { getProcessKinds } from '../../src/sim/cluster/entityNames';
-import { createActionContext } from '../../src/sim/cluster/hosts';
-import { listMembers } from '../../src/sim/etcd/members';
-import { getKeysAt, toPrefixInterval } from '../../src/sim/etcd/mvcc/keys';
-import { deliverNextEvent } from '../../src/sim/kernel/deliver';
-import type { Component, SimEvent } from '../../src/sim/kernel/types';
-import type { ApiResponse } from '../../src/sim/kube/api';
+import { deliverNextEvent } from '../../src/sim/base/kernel/deliver';
+import type { Component, SimEvent } from '../../src/sim/base/kernel/types';
+import { withIdentity } from '../../src/sim/clients/kubectl/identity';
+import type {
+  ClientIdentity,
+  KubectlState,
+  RunningCommand,
+} from '../../src/sim/clients/kubectl/types';
+import { getProcessKinds } from '../../src/sim/cluster/assembly/entityNames';
+import { createActionContext } from '../../src/sim/cluster/inspection/hosts';
+import { decodeStoredObject } from '../../src/sim/control-plane/apiserver/server/etcdClient';
+import { listMembers } from '../../src/sim/control-plane/etcd/members';
+import type { ApiResponse } from '../../src/sim/kube/api/api';
+import type { KubeObject, Status } from '../../src/sim/kube/api/types';
 import type { RequestOptions } from '../../src/sim/kube/client/apiClient';
-import type { KubeObject, Status } from '../../src/sim/kube/types';
-import { withIdentity } from '../../src/sim/kubectl/identity';
-import type { ClientIdentity, KubectlState, RunningCommand } from '../../src/sim/kubectl/types';
-import type { ClusterSpec } from '../../src/sim/settings/spec';
+import type { ClusterSpec } from '../../src/sim/kube/config/spec';
+import type { AnyAction } from '../../src/sim/kube/contract/dispatch';
+import { getKeysAt, toPrefixInterval } from '../../src/sim/kube/etcd-api/keys';
 import { compileRun, getComponentModules } from './components';
 
 const SECOND = 1_000_000;

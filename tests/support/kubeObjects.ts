@@ -1,10 +1,11 @@
 /** Builds objects as the API server stores them, for tests that call rules directly. */
-import { KINDS } from '../../src/sim/apiserver/kinds';
-import { newControllerRef } from '../../src/sim/controller-manager/runtime/controllerRef';
-import { applyMergePatch } from '../../src/sim/kernel/json';
-import type { Release } from '../../src/sim/kube/release';
-import { formatTimestamp, parseTime } from '../../src/sim/kube/time';
-import type { KubeObject, Node, Pod } from '../../src/sim/kube/types';
+
+import { applyMergePatch } from '../../src/sim/base/kernel/json';
+import { KINDS } from '../../src/sim/control-plane/apiserver/kinds';
+import type { Release } from '../../src/sim/kube/api/release';
+import { formatTimestamp, parseTime } from '../../src/sim/kube/api/time';
+import type { KubeObject, Node, Pod } from '../../src/sim/kube/api/types';
+import { newControllerRef } from '../../src/sim/kube/controller-runtime/controllerRef';
 
 export const EPOCH = parseTime('2026-01-01T12:00:00Z');
 export const RELEASE: Release = { minor: 34, patch: 9, featureGates: {} };

@@ -1,9 +1,9 @@
 /** Generates kubectl command lines from the commands' definitions, and the objects that they name. */
 
 import fc from 'fast-check';
-import { GLOBAL_FLAGS } from '../../src/sim/kubectl/cli/commandLine';
-import { KUBECTL_COMMANDS } from '../../src/sim/kubectl/cli/kubectlCommands';
-import type { KubectlCommand } from '../../src/sim/kubectl/cli/program';
+import { GLOBAL_FLAGS } from '../../src/sim/clients/kubectl/cli/commandLine';
+import { KUBECTL_COMMANDS } from '../../src/sim/clients/kubectl/cli/kubectlCommands';
+import type { KubectlCommand } from '../../src/sim/clients/kubectl/cli/program';
 import { batchJob, webAutoscaler, webDeployment } from './kubeCluster';
 
 const { selector, template } = webDeployment(1).spec;

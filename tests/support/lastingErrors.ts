@@ -1,7 +1,7 @@
 /** Makes a cluster's API servers answer some requests with an error, for as long as it runs. */
 
-import type { SimEvent } from '../../src/sim/kernel/types';
-import type { ApiRequest, ApiResponse } from '../../src/sim/kube/api';
+import type { SimEvent } from '../../src/sim/base/kernel/types';
+import type { ApiRequest, ApiResponse } from '../../src/sim/kube/api/api';
 import type { KubeCluster } from './kubeCluster';
 
 const REASONS = { 403: 'Forbidden', 409: 'Conflict', 429: 'TooManyRequests', 500: 'InternalError' };

@@ -3,7 +3,7 @@
 import { createLabChecker } from '../../src/scenario/labs/checker';
 import { toMoveActions } from '../../src/scenario/levels/moves';
 import { playLevel } from '../../src/scenario/levels/playLevel';
-import { loadComponents } from '../../src/sim/cluster/registry';
+import { loadComponents } from '../../src/sim/cluster/assembly/registry';
 import { readLabText, SHIPPED_LEVELS } from './labs';
 
 /** By the level's id and seed, such as `be-member-vote 1`. */

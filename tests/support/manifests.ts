@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { parse } from 'yaml';
-import type { Kind } from '../../src/sim/apiserver/kinds/kind';
-import type { KubeObject } from '../../src/sim/kube/types';
+import type { Kind } from '../../src/sim/control-plane/apiserver/kinds/kind';
+import type { KubeObject } from '../../src/sim/kube/api/types';
 
 const SELECTOR = '{matchLabels: {a: b}, matchExpressions: [{key: a, operator: In, values: [b]}]}';
 const WORKLOAD = `replicas: 1, minReadySeconds: 1, selector: {matchExpressions: [{key: a, operator: NotIn, values: [c]}]},
@@ -85,7 +85,7 @@ Pod:
 `);
 
 export const MORE_RICH_MANIFESTS: typeof RICH_MANIFESTS = parse(
-  readFileSync('tests/unit/sim/apiserver/richKinds.yaml', 'utf8'),
+  readFileSync('tests/unit/sim/control-plane/apiserver/richKinds.yaml', 'utf8'),
 );
 
 export function getRichManifest({ kind }: Kind): KubeObject {

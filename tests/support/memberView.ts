@@ -1,4 +1,4 @@
-import type { MemberView } from '../../src/sim/etcd/viewTypes';
+import type { MemberView } from '../../src/sim/control-plane/etcd/viewTypes';
 
 /** Builds a fixed etcd member view. This is the only test code that lists all of its fields. */
 export function createMemberView(name: string, changes: Partial<MemberView> = {}): MemberView {

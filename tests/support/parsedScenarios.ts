@@ -1,5 +1,5 @@
 import { parseScenario } from '../../src/scenario/yaml';
-import { memoizeByText } from '../../src/sim/kernel/memoize';
+import { memoizeByText } from '../../src/sim/base/kernel/memoize';
 
 /** Many test files read the same shipped documents. They must not change the result. */
 export const parseScenarioOnce = memoizeByText(parseScenario);

@@ -1,7 +1,7 @@
 import type { History } from '../../src/player/history';
 import { createFigureViewBuilder } from '../../src/player/scene';
-import { observeWorld } from '../../src/sim/inspection/observer';
-import { queryHandlers } from '../../src/sim/scheduler/queries';
+import { observeWorld } from '../../src/sim/cluster/assembly/observer';
+import { queryHandlers } from '../../src/sim/cluster/inspection/scheduler/queries';
 import { getLiveLayers } from '../../src/views/scheduler/placement/LessonPlacement';
 import { layoutPlacement } from '../../src/views/scheduler/placement/placementLayout';
 

@@ -1,6 +1,6 @@
 /** Closed formulas that the simulated stores are compared with. */
 
-import type { QuorumSize } from '../../src/sim/consistency/quorums';
+import type { QuorumSize } from '../../src/sim/databases/quorums';
 
 /**
  * Probability that a read misses all of the last `versions` writes, if quorums are chosen uniformly

@@ -2,8 +2,8 @@
 
 import { getFiles } from '../../src/player/why/fileChanges';
 import type { Scope } from '../../src/player/why/scope';
-import type { KubeObject } from '../../src/sim/kube/types';
-import { quoteForShell } from '../../src/sim/text/commandLine';
+import { quoteForShell } from '../../src/sim/base/text/commandLine';
+import type { KubeObject } from '../../src/sim/kube/api/types';
 
 /** Returns a random item. */
 export type PickRandom = <T>(items: readonly T[]) => T;

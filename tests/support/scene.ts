@@ -4,7 +4,7 @@
  */
 
 import type { LessonScene, SceneFlight } from '../../src/player/types';
-import type { FlightView } from '../../src/sim/network/types';
+import type { FlightView } from '../../src/sim/base/network/types';
 
 export interface TestMessage {
   readonly start: number;

@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import type { KubeObject, Node, Pod } from '../../src/sim/kube/types';
+import type { KubeObject, Node, Pod } from '../../src/sim/kube/api/types';
 
 /**
  * A small, crowded cluster for scheduler property tests. It has few labels and sizes, so that rules

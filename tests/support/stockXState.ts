@@ -1,5 +1,5 @@
 import { createActor, createMachine } from 'xstate';
-import { findStatechart, formatStatechart } from '../../src/sim/inspection/statecharts';
+import { findStatechart, formatStatechart } from '../../src/sim/cluster/inspection/statecharts';
 
 /** Loads a statechart's exported JSON into stock XState, and starts it. */
 export function startExportedChart(id: string, answer: (guard: string) => boolean) {

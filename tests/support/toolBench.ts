@@ -1,10 +1,10 @@
 /** Runs a tool of the terminal against files in memory, without a shell or a cluster. */
 
-import type { Entities } from '../../src/sim/kernel/types';
-import type { Program, ProgramEffect } from '../../src/sim/kubectl/cli/program';
-import type { RequestResult } from '../../src/sim/kubectl/types';
-import type { FileEntry, NextCommand } from '../../src/sim/shell/types';
-import type { ToolIo } from '../../src/sim/terminal/tool';
+import type { Entities } from '../../src/sim/base/kernel/types';
+import type { Program, ProgramEffect } from '../../src/sim/clients/kubectl/cli/program';
+import type { RequestResult } from '../../src/sim/clients/kubectl/types';
+import type { ToolIo } from '../../src/sim/machines/tool/tool';
+import type { FileEntry, NextCommand } from '../../src/sim/nodes/shell/types';
 
 /** Builds the simulation's entities from the parts of their states that a test needs, by ID. */
 export function toEntities(states: Readonly<Record<string, object>>): Entities {

@@ -9,8 +9,8 @@ import { createScope } from '../../src/player/why/symptoms';
 import { listCommands } from '../../src/scenario/labs/replay';
 import { readDocument } from '../../src/scenario/read';
 import { actionSchema } from '../../src/scenario/schema';
-import { loadComponents } from '../../src/sim/cluster/registry';
-import { SECOND } from '../../src/sim/kernel/time';
+import { SECOND } from '../../src/sim/base/kernel/time';
+import { loadComponents } from '../../src/sim/cluster/assembly/registry';
 import { createHistory, EMPTY_CLUSTER_SPEC } from './components';
 import { CLUSTERS, type Step, WORKLOADS } from './faultCatalog';
 

@@ -5,10 +5,10 @@ import { collect, type Finding, type Suspect, type Suspects } from '../../src/pl
 import type { RecentEvents } from '../../src/player/why/recentEvents';
 import type { Scope } from '../../src/player/why/scope';
 import { createScope, iterateFindings } from '../../src/player/why/symptoms';
-import { getObjectId } from '../../src/sim/controller-manager/view-models/ownerChain';
-import { SECOND } from '../../src/sim/kernel/time';
-import { formatTimestamp } from '../../src/sim/kube/time';
-import type { KubeObject } from '../../src/sim/kube/types';
+import { SECOND } from '../../src/sim/base/kernel/time';
+import { getObjectId } from '../../src/sim/cluster/inspection/controller-manager/ownerChain';
+import { formatTimestamp } from '../../src/sim/kube/api/time';
+import type { KubeObject } from '../../src/sim/kube/api/types';
 import { createEventHistory } from './events';
 
 type EventList = Parameters<typeof createEventHistory>[0][number][];

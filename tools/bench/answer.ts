@@ -4,7 +4,7 @@ import { availableParallelism, loadavg } from 'node:os';
 import type { Browser } from '@playwright/test';
 import { ENGINE, formatLink } from '../../src/protocols/link/link';
 import { packActions } from '../../src/scenario/packBranches';
-import { SECOND } from '../../src/sim/kernel/time';
+import { SECOND } from '../../src/sim/base/kernel/time';
 import { VIEWPORT, withBrowserHarness } from './browser';
 import { type BenchResults, quantile, roundTo } from './measure';
 import { FIRST_PICTURE_SCRIPT, WINDOW_SETTLE_MS } from './open';

@@ -3,12 +3,16 @@
 import { compileRun } from '../../src/scenario/compile';
 import { readDocument } from '../../src/scenario/read';
 import type { Scenario } from '../../src/scenario/types';
-import type { ClusterSystem, ClusterWorld, ComponentModules } from '../../src/sim/cluster/contract';
-import { loadComponents } from '../../src/sim/cluster/registry';
-import { runUntil } from '../../src/sim/kernel/run';
-import type { Body, EntityId } from '../../src/sim/kernel/types';
-import type { ApiRequest, ApiResponse, ApiWatch } from '../../src/sim/kube/api';
-import { createClientCertificate } from '../../src/sim/settings/spec';
+import { runUntil } from '../../src/sim/base/kernel/run';
+import type { Body, EntityId } from '../../src/sim/base/kernel/types';
+import { loadComponents } from '../../src/sim/cluster/assembly/registry';
+import type { ApiRequest, ApiResponse, ApiWatch } from '../../src/sim/kube/api/api';
+import { createClientCertificate } from '../../src/sim/kube/config/spec';
+import type {
+  ClusterSystem,
+  ClusterWorld,
+  ComponentModules,
+} from '../../src/sim/kube/contract/contract';
 import { type BenchResults, measureCpuSeconds, quantile, roundTo } from './measure';
 import { measureComputerSpeed } from './raft';
 

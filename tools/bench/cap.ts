@@ -2,7 +2,7 @@
 
 import { createHistory } from '../../src/player/history';
 import { readDocument } from '../../src/scenario/read';
-import { observeWorld } from '../../src/sim/inspection/observer';
+import { observeWorld } from '../../src/sim/cluster/assembly/observer';
 import { type BenchResults, measureCpuSeconds, roundTo } from './measure';
 import { measureComputerSpeed } from './raft';
 

@@ -1,18 +1,18 @@
 /** Benchmark of the linearizability checker. */
 
 import { readdirSync, readFileSync } from 'node:fs';
-import { checkHistory, checkKeys } from '../../src/sim/consistency/checker/checkHistory';
+import { randomFraction, randomInteger } from '../../src/sim/base/kernel/random';
+import { checkHistory, checkKeys } from '../../src/sim/databases/checker/checkHistory';
 import {
   createIncrementalState,
   observeOperations,
-} from '../../src/sim/consistency/checker/incrementalChecker';
-import { parseHistories } from '../../src/sim/consistency/checker/parseHistory';
+} from '../../src/sim/databases/checker/incrementalChecker';
+import { parseHistories } from '../../src/sim/databases/checker/parseHistory';
 import type {
   HistoryOperation,
   OperationHistory,
   RegisterValue,
-} from '../../src/sim/consistency/checker/types';
-import { randomFraction, randomInteger } from '../../src/sim/kernel/random';
+} from '../../src/sim/databases/checker/types';
 import { type BenchResults, measureCpuSeconds, roundTo } from './measure';
 
 const VECTORS_DIR = 'tests/conformance/vectors/consistency';

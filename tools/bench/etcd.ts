@@ -2,13 +2,13 @@
 
 import { compileRun } from '../../src/scenario/compile';
 import { readDocument } from '../../src/scenario/read';
-import type { ClusterRun, ClusterSystem, ClusterWorld } from '../../src/sim/cluster/contract';
-import { loadComponents } from '../../src/sim/cluster/registry';
-import { createPutRequest } from '../../src/sim/etcd/kv/apply';
-import { createRangeRequest, rangeKeys, toPrefixInterval } from '../../src/sim/etcd/mvcc/keys';
-import type { MemberState, Operation } from '../../src/sim/etcd/types';
-import { deliverNextEvent } from '../../src/sim/kernel/deliver';
-import type { Body } from '../../src/sim/kernel/types';
+import { deliverNextEvent } from '../../src/sim/base/kernel/deliver';
+import type { Body } from '../../src/sim/base/kernel/types';
+import { loadComponents } from '../../src/sim/cluster/assembly/registry';
+import { createPutRequest } from '../../src/sim/control-plane/etcd/kv/apply';
+import type { MemberState, Operation } from '../../src/sim/control-plane/etcd/types';
+import type { ClusterRun, ClusterSystem, ClusterWorld } from '../../src/sim/kube/contract/contract';
+import { createRangeRequest, rangeKeys, toPrefixInterval } from '../../src/sim/kube/etcd-api/keys';
 import { type BenchResults, measureCpuSeconds, quantile, roundTo } from './measure';
 import { measureComputerSpeed } from './raft';
 

@@ -2,11 +2,11 @@
 
 import { groups, sum } from 'd3-array';
 import { compileRun } from '../../src/scenario/compile';
-import { loadComponents } from '../../src/sim/cluster/registry';
-import { deliverNextEvent } from '../../src/sim/kernel/deliver';
-import type { EventId, SimEvent } from '../../src/sim/kernel/types';
-import type { ApiRequest } from '../../src/sim/kube/api';
-import { isWatch, parseRequestUrl } from '../../src/sim/kube/requestUrl';
+import { deliverNextEvent } from '../../src/sim/base/kernel/deliver';
+import type { EventId, SimEvent } from '../../src/sim/base/kernel/types';
+import { loadComponents } from '../../src/sim/cluster/assembly/registry';
+import type { ApiRequest } from '../../src/sim/kube/api/api';
+import { isWatch, parseRequestUrl } from '../../src/sim/kube/api/requestUrl';
 import { createDeployment, createScenario, NEW_IMAGE, OLD_IMAGE } from './kubernetes';
 import { type BenchResults, roundTo } from './measure';
 

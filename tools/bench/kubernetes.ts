@@ -7,11 +7,11 @@ import { compileRun } from '../../src/scenario/compile';
 import { readDocument } from '../../src/scenario/read';
 import type { Scenario } from '../../src/scenario/types';
 import { parseScenario } from '../../src/scenario/yaml';
-import { loadComponents } from '../../src/sim/cluster/registry';
-import { deliverNextEvent } from '../../src/sim/kernel/deliver';
-import type { SimEvent } from '../../src/sim/kernel/types';
-import type { ApiWatch } from '../../src/sim/kube/api';
-import type { Deployment } from '../../src/sim/kube/types';
+import { deliverNextEvent } from '../../src/sim/base/kernel/deliver';
+import type { SimEvent } from '../../src/sim/base/kernel/types';
+import { loadComponents } from '../../src/sim/cluster/assembly/registry';
+import type { ApiWatch } from '../../src/sim/kube/api/api';
+import type { Deployment } from '../../src/sim/kube/api/types';
 import { type BenchResults, measureCpuSeconds, quantile, roundTo } from './measure';
 import { measureComputerSpeed } from './raft';
 

@@ -6,7 +6,7 @@ import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { parse } from 'yaml';
 import type { Io } from '../../src/cli/io';
-import { parseDuration } from '../../src/sim/settings/valueSchemas';
+import { parseDuration } from '../../src/sim/kube/config/valueSchemas';
 import { checkOutSources } from './compare';
 import {
   type BenchResults,

@@ -10,8 +10,8 @@ import { RunViewDecoder, RunViewEncoder } from '../../src/player/wire';
 import { compileRun } from '../../src/scenario/compile';
 import { readDocument } from '../../src/scenario/read';
 import type { RunInput } from '../../src/scenario/types';
-import { loadComponents } from '../../src/sim/cluster/registry';
-import { runUntil } from '../../src/sim/kernel/run';
+import { runUntil } from '../../src/sim/base/kernel/run';
+import { loadComponents } from '../../src/sim/cluster/assembly/registry';
 import { type BenchResults, BenchUsageError, roundTo } from './measure';
 
 const HOUR = 3_600_000_000;

@@ -1,7 +1,7 @@
 /** Compares the wait after a reload of a long session with that of a new one, in one browser. */
 
 import type { Page } from '@playwright/test';
-import { SECOND } from '../../src/sim/kernel/time';
+import { SECOND } from '../../src/sim/base/kernel/time';
 import { withBrowserHarness } from './browser';
 import { type BenchResults, quantile, roundTo } from './measure';
 

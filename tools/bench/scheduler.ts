@@ -1,32 +1,38 @@
 /** Benchmark of the scheduler. */
 
-import { assert } from '../../src/sim/kernel/assert';
-import { getObjectKey } from '../../src/sim/kube/api';
-import type { ApiResult } from '../../src/sim/kube/client/apiClient';
-import type { Node, Pod } from '../../src/sim/kube/types';
-import { scheduler } from '../../src/sim/scheduler/component';
+import { assert } from '../../src/sim/base/kernel/assert';
+import {
+  buildSnapshotFromObjects,
+  reviewScheduling,
+} from '../../src/sim/cluster/inspection/scheduler/review';
+import { scheduler } from '../../src/sim/control-plane/scheduler/component';
 import {
   findFeasibleNodes,
   runPostFilter,
   scoreNodes,
-} from '../../src/sim/scheduler/framework/algorithm';
-import { confirmBinding, handleBindingResponse } from '../../src/sim/scheduler/framework/binding';
-import { advanceCycle, beginCycle } from '../../src/sim/scheduler/framework/cycle';
+} from '../../src/sim/control-plane/scheduler/framework/algorithm';
+import {
+  confirmBinding,
+  handleBindingResponse,
+} from '../../src/sim/control-plane/scheduler/framework/binding';
+import { advanceCycle, beginCycle } from '../../src/sim/control-plane/scheduler/framework/cycle';
 import {
   buildNodeCache,
   createSnapshot,
   dropPod,
   placePod,
-} from '../../src/sim/scheduler/framework/nodeCache';
-import { buildProfile } from '../../src/sim/scheduler/framework/profile';
+} from '../../src/sim/control-plane/scheduler/framework/nodeCache';
+import { buildProfile } from '../../src/sim/control-plane/scheduler/framework/profile';
 import {
   getQueueClock,
   type SchedulerContext,
   updateSchedulerState,
-} from '../../src/sim/scheduler/framework/schedulerContext';
-import { addPod, popPod } from '../../src/sim/scheduler/framework/schedulingQueue';
-import { buildSnapshotFromObjects, reviewScheduling } from '../../src/sim/scheduler/review';
-import type { NodeCache, SchedulerState } from '../../src/sim/scheduler/types';
+} from '../../src/sim/control-plane/scheduler/framework/schedulerContext';
+import { addPod, popPod } from '../../src/sim/control-plane/scheduler/framework/schedulingQueue';
+import type { NodeCache, SchedulerState } from '../../src/sim/control-plane/scheduler/types';
+import { getObjectKey } from '../../src/sim/kube/api/api';
+import type { Node, Pod } from '../../src/sim/kube/api/types';
+import type { ApiResult } from '../../src/sim/kube/client/apiClient';
 import { createIdleScenario } from './kubernetes';
 import { type BenchResults, measureCpuSeconds, quantile, roundTo } from './measure';
 import { measureComputerSpeed } from './raft';

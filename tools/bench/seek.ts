@@ -1,5 +1,5 @@
 import { createHistory } from '../../src/player/history';
-import { randomInteger } from '../../src/sim/kernel/random';
+import { randomInteger } from '../../src/sim/base/kernel/random';
 import { type BenchResults, measureCpuSeconds, quantile, roundTo } from './measure';
 import { createWorkloadW } from './workload';
 

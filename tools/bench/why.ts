@@ -7,7 +7,7 @@ import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Chain } from '../../src/explain/why/types';
-import { SECOND } from '../../src/sim/kernel/time';
+import { SECOND } from '../../src/sim/base/kernel/time';
 import {
   type BenchResults,
   BenchUsageError,

@@ -10,8 +10,8 @@ import { History } from '../../src/player/history';
 import { type SceneFrame, ScenePlayback } from '../../src/player/sceneTiming';
 import { type FigureName, findFigure } from '../../src/scenario/figures';
 import type { Scenario } from '../../src/scenario/types';
-import { loadComponents } from '../../src/sim/cluster/registry';
-import { observeWorld } from '../../src/sim/inspection/observer';
+import { observeWorld } from '../../src/sim/cluster/assembly/observer';
+import { loadComponents } from '../../src/sim/cluster/assembly/registry';
 import { FIGURE_LOADERS } from '../../src/views/figureLoaders';
 import { toStaticMarkup, withDom } from './staticDom';
 

@@ -8,7 +8,7 @@ import { resolveAnswer, resolveFacts } from '../../src/player/lessonResolver';
 import type { Facts } from '../../src/player/narration';
 import type { QuestionAnswer } from '../../src/player/types';
 import type { Scenario } from '../../src/scenario/types';
-import { loadComponents } from '../../src/sim/cluster/registry';
+import { loadComponents } from '../../src/sim/cluster/assembly/registry';
 
 /**
  * The values that a lesson's sentences take from its run. The build runs only the first two steps,

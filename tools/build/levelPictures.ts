@@ -5,7 +5,7 @@ import type { Lang } from '../../src/i18n/text';
 import { LabChecker } from '../../src/scenario/labs/checker';
 import { playLevel } from '../../src/scenario/levels/playLevel';
 import type { Scenario } from '../../src/scenario/types';
-import { loadComponents } from '../../src/sim/cluster/registry';
+import { loadComponents } from '../../src/sim/cluster/assembly/registry';
 import { MIN_CANVASES } from '../../src/views/levels/levelCanvas';
 import { ROLE_LOADERS } from '../../src/views/levels/roleLoaders';
 

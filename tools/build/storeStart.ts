@@ -9,10 +9,10 @@ import { encodeGraph } from '../../src/player/stored-start/objectGraph';
 import { getRunLateJoiners, type StoredStart } from '../../src/player/stored-start/storedStart';
 import { createVocabulary } from '../../src/player/stored-start/vocabulary';
 import { compileRun } from '../../src/scenario/compile';
-import { loadComponents } from '../../src/sim/cluster/registry';
-import { runUntil } from '../../src/sim/kernel/run';
-import { addToDigest, EMPTY_DIGEST } from '../../src/sim/kernel/traceDigest';
-import type { SimEvent } from '../../src/sim/kernel/types';
+import { runUntil } from '../../src/sim/base/kernel/run';
+import { addToDigest, EMPTY_DIGEST } from '../../src/sim/base/kernel/traceDigest';
+import type { SimEvent } from '../../src/sim/base/kernel/types';
+import { loadComponents } from '../../src/sim/cluster/assembly/registry';
 import type { PlannedStart } from './precomputedFiles';
 
 /** Throws if the simulation's state holds anything that could not be restored. */

@@ -46,7 +46,7 @@ const PAGE_GROUPS: readonly ChunkGroup[] = [
       'src/viz/SheetFigure.tsx',
       'src/viz/svg.ts',
       // Otherwise the next group takes it, and every run waits for that figure.
-      'src/sim/kernel/lists.ts',
+      'src/sim/base/kernel/lists.ts',
     ],
   },
   // The only figure that is made of many small modules which Explore's panels import too.
@@ -77,29 +77,29 @@ const PAGE_GROUPS: readonly ChunkGroup[] = [
 /** A worker cannot preload, so every level of static imports between its files costs a round trip. */
 const WORKER_GROUPS: readonly ChunkGroup[] = [
   // Clusters and consistency clusters both run etcd members.
-  { name: 'etcd', paths: ['src/sim/etcd/component.ts'] },
+  { name: 'etcd', paths: ['src/sim/control-plane/etcd/component.ts'] },
   // What the first picture of every lesson needs.
   {
     name: 'queries',
     paths: [
       'src/player/lazyQueries.ts',
       'src/player/eventPacer.ts',
-      'src/sim/network/component.ts',
-      'src/sim/etcd/queries.ts',
+      'src/sim/cluster/assembly/network/component.ts',
+      'src/sim/cluster/inspection/etcd/queries.ts',
     ],
   },
   {
     name: 'lab',
-    paths: ['src/sim/consistency/component.ts', 'src/sim/consistency/queries.ts'],
+    paths: ['src/sim/databases/component.ts', 'src/sim/databases/queries.ts'],
   },
   {
     name: 'kubernetes',
     paths: [
-      'src/sim/apiserver/component.ts',
-      'src/sim/scheduler/component.ts',
-      'src/sim/controller-manager/component.ts',
-      'src/sim/kubelet/component.ts',
-      'src/sim/kubectl/component.ts',
+      'src/sim/control-plane/apiserver/component.ts',
+      'src/sim/control-plane/scheduler/component.ts',
+      'src/sim/control-plane/controller-manager/component.ts',
+      'src/sim/nodes/kubelet/component.ts',
+      'src/sim/clients/kubectl/component.ts',
     ],
   },
 ];

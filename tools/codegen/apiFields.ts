@@ -12,10 +12,10 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import * as client from '@kubernetes/client-node';
-import { KIND_VERSIONS } from '../../src/sim/apiserver/kinds/index.ts';
+import { KIND_VERSIONS } from '../../src/sim/control-plane/apiserver/kinds/index.ts';
 import { listClientModelNames } from '../build/descriptions/clientModels.ts';
 
-const OUTPUT_FILE = 'src/sim/apiserver/fields.json';
+const OUTPUT_FILE = 'src/sim/control-plane/apiserver/fields.json';
 
 /** Request bodies and versions that are needed in addition to the served kinds. */
 const EXTRA_MODELS = ['V1DeleteOptions', 'V1Scale', 'V1Eviction', 'AuthenticationV1TokenRequest'];

@@ -6,7 +6,7 @@
  */
 
 import { readFileSync, writeFileSync } from 'node:fs';
-import type { PolicyRule, Role, RoleBinding } from '../../src/sim/kube/rbac';
+import type { PolicyRule, Role, RoleBinding } from '../../src/sim/kube/api/rbac';
 
 const BOOTSTRAP_LABEL = 'kubernetes.io/bootstrapping';
 const { items } = JSON.parse(readFileSync(0, 'utf8')) as { items: (Role & RoleBinding)[] };
@@ -53,6 +53,6 @@ const formatEntries = (table: object) =>
     .map(([key, value]) => `"${key}":${JSON.stringify(value)}`)
     .join(',\n');
 writeFileSync(
-  new URL('../../src/sim/apiserver/bootstrapPolicy.json', import.meta.url),
+  new URL('../../src/sim/control-plane/apiserver/bootstrapPolicy.json', import.meta.url),
   `{"roles":{\n${formatEntries(roles)}\n},"bindings":{\n${formatEntries(bindings)}\n}}\n`,
 );

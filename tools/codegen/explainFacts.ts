@@ -9,10 +9,10 @@
  */
 import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
-import fields from '../../src/sim/apiserver/fields.json' with { type: 'json' };
-import { KIND_VERSIONS } from '../../src/sim/apiserver/kinds/index.ts';
+import fields from '../../src/sim/control-plane/apiserver/fields.json' with { type: 'json' };
+import { KIND_VERSIONS } from '../../src/sim/control-plane/apiserver/kinds/index.ts';
 
-const OUTPUT_FILE = 'src/sim/kubectl/cli/explainFacts.json';
+const OUTPUT_FILE = 'src/sim/clients/kubectl/cli/explainFacts.json';
 
 interface Schema {
   readonly $ref?: string;

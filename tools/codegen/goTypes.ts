@@ -14,8 +14,8 @@
  */
 import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
-import { KIND_VERSIONS } from '../../src/sim/apiserver/kinds/index.ts';
-import { API_TYPES } from '../../src/sim/apiserver/server/decoding.ts';
+import { KIND_VERSIONS } from '../../src/sim/control-plane/apiserver/kinds/index.ts';
+import { API_TYPES } from '../../src/sim/control-plane/apiserver/server/decoding.ts';
 
 /** Request bodies that are needed in addition to the served kinds. */
 const EXTRA_TYPES = [
@@ -345,7 +345,7 @@ function formatInternalFields(struct: number): string[] {
 
 for (const [group, names] of Object.entries(INTERNAL_ROOTS))
   for (const name of names.split(' ')) addInternalType(findStruct(`apis/${group}/${name}`));
-writeTypes('src/sim/apiserver/internalTypes.json', Object.entries(internalTypes));
+writeTypes('src/sim/control-plane/apiserver/internalTypes.json', Object.entries(internalTypes));
 
 const roots = [
   ...KIND_VERSIONS.map(({ apiVersion, kind, type }) => ({ path: `${apiVersion}/${kind}`, type })),
@@ -356,13 +356,13 @@ for (const { path, type } of roots) {
   if (!path.startsWith('apiextensions')) addMessage(findStruct(path));
   addMergeRules(type, findStruct(path));
 }
-writeTypes('src/sim/apiserver/goStructs.json', Object.entries(goStructs));
-writeTypes('src/sim/apiserver/storage/protobuf.json', Object.entries(messages));
+writeTypes('src/sim/control-plane/apiserver/goStructs.json', Object.entries(goStructs));
+writeTypes('src/sim/control-plane/apiserver/storage/protobuf.json', Object.entries(messages));
 writeTypes(
-  'src/sim/apiserver/merging.json',
+  'src/sim/control-plane/apiserver/merging.json',
   Object.entries(merging).filter(([, marks]) => Object.keys(marks).length > 0),
 );
-writeTypes('src/sim/kubectl/cli/fieldOrder.json', Object.entries(fieldOrder));
+writeTypes('src/sim/clients/kubectl/cli/fieldOrder.json', Object.entries(fieldOrder));
 
 /** One type per line keeps the diff between releases readable. */
 function writeTypes(target: string, types: readonly [string, unknown][]): void {

@@ -8,9 +8,9 @@
  */
 import { writeFileSync } from 'node:fs';
 import type { ColumnFacts } from '../../src/cli/serve/columnDescriptions.ts';
-import { KINDS } from '../../src/sim/apiserver/kinds/index.ts';
-import type { Table } from '../../src/sim/apiserver/server/table.ts';
-import { buildApiPath } from '../../src/sim/kube/api.ts';
+import { KINDS } from '../../src/sim/control-plane/apiserver/kinds/index.ts';
+import type { Table } from '../../src/sim/control-plane/apiserver/server/table.ts';
+import { buildApiPath } from '../../src/sim/kube/api/api.ts';
 import { API_DESCRIPTIONS } from '../build/descriptions/apiDescriptions.ts';
 import { startControlPlane } from '../differential/kubernetes/controlPlane.ts';
 import { Programs } from '../differential/programs.ts';

@@ -1,4 +1,4 @@
-// Writes src/sim/kube/timeZones.json from a compiled time zone database: node tools/codegen/timeZones.mjs FOLDER
+// Writes src/sim/kube/api/timeZones.json from a compiled time zone database: node tools/codegen/timeZones.mjs FOLDER
 import { readFileSync, writeFileSync } from 'node:fs';
 
 const readLines = (name) =>
@@ -14,4 +14,4 @@ for (const [kind, zone, alias] of readLines('tzdata.zi').map((line) => line.spli
   zones[rule] = [...(zones[rule] ?? []), kind === 'Z' ? zone : alias];
 }
 for (const rule in zones) zones[rule] = zones[rule].sort().join(' ');
-writeFileSync('src/sim/kube/timeZones.json', `${JSON.stringify(zones, null, 2)}\n`);
+writeFileSync('src/sim/kube/api/timeZones.json', `${JSON.stringify(zones, null, 2)}\n`);

@@ -1,6 +1,6 @@
 /** Plays a sequence on both sides, finds the steps that differ, and shrinks a difference. */
 
-import { canonicalJson } from '../../src/sim/kernel/json';
+import { canonicalJson } from '../../src/sim/base/kernel/json';
 import type { PlayedStep, Sequence, Target } from './target';
 
 /** The first place at which two masked outcomes differ. */

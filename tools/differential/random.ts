@@ -1,4 +1,4 @@
-import { randomFraction } from '../../src/sim/kernel/random';
+import { randomFraction } from '../../src/sim/base/kernel/random';
 
 /** The random choices of one generated sequence. */
 export class Random {

@@ -3,7 +3,7 @@ import type { ProofClaim } from '../../src/player/types';
 import type { LabJob } from '../../src/scenario/grading/gradeLab';
 import type { LabGrade } from '../../src/scenario/grading/grades';
 import type { Outcome } from '../../src/scenario/outcome';
-import type { KubeObject } from '../../src/sim/kube/types';
+import type { KubeObject } from '../../src/sim/kube/api/types';
 
 export interface ArchivedInput {
   /** A document, or the id of a lesson, example or lab that engine 12 shipped. */

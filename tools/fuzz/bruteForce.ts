@@ -1,9 +1,9 @@
-import { getEndTime, getRelevantOps, groupByKey } from '../../src/sim/consistency/checker/encoding';
+import { getEndTime, getRelevantOps, groupByKey } from '../../src/sim/databases/checker/encoding';
 import type {
   HistoryOperation,
   OperationHistory,
   RegisterValue,
-} from '../../src/sim/consistency/checker/types';
+} from '../../src/sim/databases/checker/types';
 
 /**
  * Reference checkers that try every order of the operations, without memoization or shortcuts, so

@@ -1,15 +1,15 @@
 /** Cross-checks the consistency checkers against each other on random histories. */
 
-import { checkHistory } from '../../src/sim/consistency/checker/checkHistory';
+import { checkHistory } from '../../src/sim/databases/checker/checkHistory';
 import {
   createIncrementalState,
   observeOperations,
-} from '../../src/sim/consistency/checker/incrementalChecker';
+} from '../../src/sim/databases/checker/incrementalChecker';
 import type {
   HistoryOperation,
   KeyCheckResult,
   OperationHistory,
-} from '../../src/sim/consistency/checker/types';
+} from '../../src/sim/databases/checker/types';
 import { isLinearizable, isSequential } from './bruteForce';
 import { createHistoryRandom, randomHistory } from './randomHistory';
 import { checkSequential } from './sequential';

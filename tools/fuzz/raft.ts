@@ -1,10 +1,13 @@
 /** Runs one random Raft world for the fuzzer. */
 
 import { compileRun } from '../../src/scenario/compile';
-import { loadComponents } from '../../src/sim/cluster/registry';
-import type { RaftInvariantState, Violation } from '../../src/sim/etcd/raft/invariants';
-import { ModelError } from '../../src/sim/kernel/deliver';
-import { runUntil } from '../../src/sim/kernel/run';
+import { ModelError } from '../../src/sim/base/kernel/deliver';
+import { runUntil } from '../../src/sim/base/kernel/run';
+import { loadComponents } from '../../src/sim/cluster/assembly/registry';
+import type {
+  RaftInvariantState,
+  Violation,
+} from '../../src/sim/control-plane/etcd/raft/invariants';
 import { type DisabledRule, type NetworkMode, randomScenario } from './randomWorld';
 
 interface WorldResult {

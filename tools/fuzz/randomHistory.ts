@@ -1,11 +1,11 @@
 /** Generates random register histories for fuzzing the consistency checkers. */
 
+import { randomFraction, randomInteger } from '../../src/sim/base/kernel/random';
 import type {
   HistoryOperation,
   OperationHistory,
   RegisterValue,
-} from '../../src/sim/consistency/checker/types';
-import { randomFraction, randomInteger } from '../../src/sim/kernel/random';
+} from '../../src/sim/databases/checker/types';
 
 interface HistoryShape {
   readonly opsMax: number;

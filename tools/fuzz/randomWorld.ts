@@ -1,8 +1,8 @@
 import type { Action } from '../../src/actions/registry';
 import { readDocument } from '../../src/scenario/read';
 import type { Scenario, TimelineEntry } from '../../src/scenario/types';
-import type { EtcdSpec } from '../../src/sim/etcd/types';
-import { randomFraction, randomInteger } from '../../src/sim/kernel/random';
+import { randomFraction, randomInteger } from '../../src/sim/base/kernel/random';
+import type { EtcdSpec } from '../../src/sim/control-plane/etcd/types';
 
 /**
  * Generates random worlds for Raft: seeded scenarios with crashes, partitions, loss, reordering,

@@ -4,7 +4,7 @@ import {
   type EncodedOp,
   encodeHistory,
   getRelevantOps,
-} from '../../src/sim/consistency/checker/encoding';
+} from '../../src/sim/databases/checker/encoding';
 import {
   DEFAULT_SEARCH_BUDGET,
   exploreOrders,
@@ -12,8 +12,8 @@ import {
   packNumbers,
   runSlices,
   splitByOptional,
-} from '../../src/sim/consistency/checker/search';
-import type { Linearizability, OperationHistory } from '../../src/sim/consistency/checker/types';
+} from '../../src/sim/databases/checker/search';
+import type { Linearizability, OperationHistory } from '../../src/sim/databases/checker/types';
 
 interface SequentialCheckResult {
   readonly sequential: Linearizability;

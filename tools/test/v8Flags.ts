@@ -1,7 +1,7 @@
 import { OPTIMIZER_FLAGS } from '../../src/cli/v8Flags.ts';
 
 /**
- * V8 flags that lower the total CPU time of the tests, by about 15 % for tests/unit/sim/kubelet. By
+ * V8 flags that lower the total CPU time of the tests, by about 15 % for tests/unit/sim/nodes/kubelet. By
  * default V8 optimizes and collects garbage on extra threads, which does not help when every core is
  * busy. A large young generation suits the simulation, which allocates a new world for each event.
  */

@@ -7,7 +7,7 @@ import { useChangeOutlines } from '../../hooks/useChangeOutlines';
 import { useOrrery } from '../../hooks/useOrrery';
 import { type Translate, useTranslate } from '../../hooks/useTexts';
 import { formatRunTime } from '../../player/narration';
-import type { EventShape, EventView } from '../../sim/cluster/contract';
+import type { EventShape, EventView } from '../../sim/kube/contract/contract';
 import { showsCaptions } from '../../store/captions';
 import { stripBackticks } from '../../store/diagnosis';
 import { findLessonStepAt } from '../../store/lessonSteps';

@@ -3,7 +3,7 @@
 import { isAnyComponentLoading, lazyImport } from '../../hooks/lazyModule';
 import { nextTask } from '../../player/nextTask';
 import type { Queries, SeekTarget } from '../../player/types';
-import type { CausalChainView } from '../../sim/cluster/contract';
+import type { CausalChainView } from '../../sim/kube/contract/contract';
 import { getDockTab, isDockClosed } from '../../store/actionSelectors';
 import { getPageName } from '../../store/homePictures';
 import { getStagePanel } from '../../store/panelSelectors';

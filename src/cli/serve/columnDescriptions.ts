@@ -1,8 +1,8 @@
 /** The documentation of built-in table columns, which kubectl does not print. */
 
-import type { Table } from '../../sim/apiserver/server/table';
-import { parseRequestUrl } from '../../sim/kube/requestUrl';
-import { getDescription } from '../../sim/kubectl/cli/descriptions';
+import { getDescription } from '../../sim/clients/kubectl/cli/descriptions';
+import type { Table } from '../../sim/control-plane/apiserver/server/table';
+import { parseRequestUrl } from '../../sim/kube/api/requestUrl';
 import columns from './columns.json' with { type: 'json' };
 
 /** A column is described by its own text, or by the description of a field, as in `Secret.type`. */

@@ -1,4 +1,4 @@
-import type { StreamInput } from '../../sim/kube/podStreams';
+import type { StreamInput } from '../../sim/kube/api/podStreams';
 
 /** Linux keeps at most this much of a line (N_TTY_BUF_SIZE). */
 const MAX_LINE_CHARS = 4_095;

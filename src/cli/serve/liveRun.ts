@@ -4,12 +4,16 @@ import '../../player/explainer';
 import type { Action } from '../../actions/registry';
 import { compileRun, withExtraAction } from '../../scenario/compile';
 import type { RunInput, UserAction } from '../../scenario/types';
-import type { ClusterSystem, ClusterWorld, ComponentModules } from '../../sim/cluster/contract';
-import { getNextEventTime } from '../../sim/kernel/deliver';
-import { runUntil } from '../../sim/kernel/run';
-import type { Micros, SimEvent } from '../../sim/kernel/types';
-import type { ApiResponse, ApiWatch } from '../../sim/kube/api';
-import { type ApiStream, isStreamStart, type StreamInput } from '../../sim/kube/podStreams';
+import { getNextEventTime } from '../../sim/base/kernel/deliver';
+import { runUntil } from '../../sim/base/kernel/run';
+import type { Micros, SimEvent } from '../../sim/base/kernel/types';
+import type { ApiResponse, ApiWatch } from '../../sim/kube/api/api';
+import { type ApiStream, isStreamStart, type StreamInput } from '../../sim/kube/api/podStreams';
+import type {
+  ClusterSystem,
+  ClusterWorld,
+  ComponentModules,
+} from '../../sim/kube/contract/contract';
 
 /** Receives the simulated response to an HTTP request. */
 export interface Responder {

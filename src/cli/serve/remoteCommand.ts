@@ -6,8 +6,8 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { StringDecoder } from 'node:string_decoder';
 import { type WebSocket, WebSocketServer } from 'ws';
-import type { StreamEnd, StreamInput } from '../../sim/kube/podStreams';
-import { parseBoolParam, parseRequestUrl } from '../../sim/kube/requestUrl';
+import type { StreamEnd, StreamInput } from '../../sim/kube/api/podStreams';
+import { parseBoolParam, parseRequestUrl } from '../../sim/kube/api/requestUrl';
 import { createLineEditor } from './lineEditor';
 import type { Exchange, LiveRun, Responder } from './liveRun';
 import type { Pacer } from './pacer';

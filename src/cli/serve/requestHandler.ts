@@ -5,23 +5,29 @@
 
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { Http2ServerResponse } from 'node:http2';
-import { parseBody } from '../../sim/apiserver/server/bodyText';
+import { loadApiDescriptions } from '../../sim/clients/kubectl/cli/descriptions';
+import { addModelWarnings } from '../../sim/clients/kubectl/cli/modelWarnings';
+import { withRemovedApiPaths } from '../../sim/clients/kubectl/cli/removedApis';
+import { parseBody } from '../../sim/control-plane/apiserver/server/bodyText';
 import {
   JSON_TYPE,
   negotiateOutput,
   PROTOBUF_TYPE,
   parseContentType,
   YAML_TYPE,
-} from '../../sim/apiserver/server/mediaTypes';
-import { getTypeMetaError } from '../../sim/apiserver/server/requestOptions';
-import { createFailureStatus, METHOD_NOT_ALLOWED_STATUS } from '../../sim/apiserver/server/status';
-import { decodeProtobuf, UnreadableBodyError } from '../../sim/apiserver/storage/protobuf';
-import { type ApiResponse, type ApiWatch, METHODS, type Method } from '../../sim/kube/api';
-import { CONTROL_PLANE_HEADER } from '../../sim/kube/podStreams';
-import { parseRequestUrl } from '../../sim/kube/requestUrl';
-import { loadApiDescriptions } from '../../sim/kubectl/cli/descriptions';
-import { addModelWarnings } from '../../sim/kubectl/cli/modelWarnings';
-import { withRemovedApiPaths } from '../../sim/kubectl/cli/removedApis';
+} from '../../sim/control-plane/apiserver/server/mediaTypes';
+import { getTypeMetaError } from '../../sim/control-plane/apiserver/server/requestOptions';
+import {
+  createFailureStatus,
+  METHOD_NOT_ALLOWED_STATUS,
+} from '../../sim/control-plane/apiserver/server/status';
+import {
+  decodeProtobuf,
+  UnreadableBodyError,
+} from '../../sim/control-plane/apiserver/storage/protobuf';
+import { type ApiResponse, type ApiWatch, METHODS, type Method } from '../../sim/kube/api/api';
+import { CONTROL_PLANE_HEADER } from '../../sim/kube/api/podStreams';
+import { parseRequestUrl } from '../../sim/kube/api/requestUrl';
 import type { Exchange, LiveRun, Responder } from './liveRun';
 import { toSavableBody } from './sessionFile';
 import { type ClientIdentity, sealResponseToken, unsealRequestToken } from './tokens';

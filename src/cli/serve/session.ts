@@ -1,9 +1,9 @@
 import { randomBytes } from 'node:crypto';
 import { readDocument } from '../../scenario/read';
 import type { UserAction } from '../../scenario/types';
-import { loadAdmissionCel } from '../../sim/apiserver/cel';
-import { loadComponents } from '../../sim/cluster/registry';
-import { formatYaml } from '../../sim/text/yamlWriter';
+import { formatYaml } from '../../sim/base/text/yamlWriter';
+import { loadComponents } from '../../sim/cluster/assembly/registry';
+import { loadAdmissionCel } from '../../sim/control-plane/apiserver/cel';
 import { LiveRun } from './liveRun';
 import type { Pacer } from './pacer';
 import { createRunBroadcaster } from './runBroadcaster';

@@ -1,7 +1,7 @@
 import { canHoldRequestBody, readDocument } from '../../scenario/read';
 import { serializeWithActions } from '../../scenario/savedFile';
-import { SESSION_COMMENT } from '../../sim/settings/inputLimits';
-import { serializeDuration } from '../../sim/settings/valueSchemas';
+import { SESSION_COMMENT } from '../../sim/kube/config/inputLimits';
+import { serializeDuration } from '../../sim/kube/config/valueSchemas';
 import type { LiveRun } from './liveRun';
 
 /**

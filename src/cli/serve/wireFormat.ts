@@ -1,18 +1,18 @@
 /** Writes the simulated server's responses as the bytes that a real server sends. */
 
 import type { IncomingMessage } from 'node:http';
-import { toGoJson } from '../../sim/apiserver/server/encoding';
+import { formatYaml } from '../../sim/base/text/yamlWriter';
+import { withDescriptions } from '../../sim/clients/kubectl/cli/descriptions';
+import { toGoJson } from '../../sim/control-plane/apiserver/server/encoding';
 import {
   DEFAULT_OUTPUT,
   isPrettyPrint,
   JSON_TYPE,
   negotiateOutput,
   YAML_TYPE,
-} from '../../sim/apiserver/server/mediaTypes';
-import { OPENAPI_V2_PROTOBUF_TYPE } from '../../sim/apiserver/server/openapiV2';
-import type { ApiResponse } from '../../sim/kube/api';
-import { withDescriptions } from '../../sim/kubectl/cli/descriptions';
-import { formatYaml } from '../../sim/text/yamlWriter';
+} from '../../sim/control-plane/apiserver/server/mediaTypes';
+import { OPENAPI_V2_PROTOBUF_TYPE } from '../../sim/control-plane/apiserver/server/openapiV2';
+import type { ApiResponse } from '../../sim/kube/api/api';
 import { withColumnDescriptions } from './columnDescriptions';
 import { encodeOpenApiV2 } from './openApiProtobuf';
 

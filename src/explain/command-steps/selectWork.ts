@@ -1,6 +1,6 @@
 /** Leaves out work that other work already tells, and in a lab what would give the fault away. */
 
-import { isMirrorPod } from '../../sim/kube/pods';
+import { isMirrorPod } from '../../sim/kube/api/pods';
 import type { FeedItemKind } from '../feed/texts';
 import { getComponent, getStepKind, type Work } from './work';
 

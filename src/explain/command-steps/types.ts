@@ -1,6 +1,6 @@
 /** The steps of a command or action, as data without words. */
 
-import type { Micros } from '../../sim/kernel/types';
+import type { Micros } from '../../sim/base/kernel/types';
 import type { FeedRow } from '../feed/types';
 
 export interface CommandStepsRequest {

@@ -1,8 +1,8 @@
 /** A piece of work that follows from a command. Steps are groups of such pieces. */
 
-import { getEntityKind } from '../../sim/cluster/hosts';
-import type { Micros, SimEvent } from '../../sim/kernel/types';
-import type { KubeObject } from '../../sim/kube/types';
+import type { Micros, SimEvent } from '../../sim/base/kernel/types';
+import { getEntityKind } from '../../sim/cluster/inspection/hosts';
+import type { KubeObject } from '../../sim/kube/api/types';
 import type { FeedItemKind } from '../feed/texts';
 import type { FeedEntry, FeedItem } from '../feed/types';
 import { STALL_TEXTS, WAIT_TEXTS } from './stallTexts';

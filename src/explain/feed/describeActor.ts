@@ -2,8 +2,8 @@
 
 import { withParticle } from '../../i18n/korean';
 import type { Lang } from '../../i18n/text';
-import type { LaneSpec } from '../../sim/consistency/types';
-import { findControlPlaneName } from '../../sim/node/topology';
+import type { LaneSpec } from '../../sim/databases/types';
+import { findControlPlaneName } from '../../sim/kube/config/topology';
 import { formatMemberNames } from './memberNames';
 import type { FeedRow } from './types';
 

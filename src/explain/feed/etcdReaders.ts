@@ -1,6 +1,6 @@
 /** Reads what etcd's members and clients, and the stores of a consistency cluster, have done. */
 
-import type { Note } from '../../sim/kernel/types';
+import type { Note } from '../../sim/base/kernel/types';
 import { MEMBER_NAMES_TOPIC } from './memberNames';
 import type { FeedItemKind } from './texts';
 import type { FeedItem, NoteReader, ReaderContext } from './types';

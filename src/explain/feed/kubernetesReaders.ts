@@ -1,9 +1,9 @@
 /** Reads the decisions of the Kubernetes components from their notes and from etcd's writes. */
 
-import type { Note } from '../../sim/kernel/types';
-import type { ApiRequest } from '../../sim/kube/api';
-import type { KubeEvent } from '../../sim/kube/types';
-import type { RequestRecord } from '../../sim/kube-proxy/types';
+import type { Note } from '../../sim/base/kernel/types';
+import type { ApiRequest } from '../../sim/kube/api/api';
+import type { KubeEvent } from '../../sim/kube/api/types';
+import type { RequestRecord } from '../../sim/nodes/host/serviceTypes';
 import type { FeedItemKind } from './texts';
 import type { FeedItem, FeedValues, NoteReader, ReaderContext } from './types';
 

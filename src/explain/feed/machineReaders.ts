@@ -1,7 +1,7 @@
 /** Reads what happens on the machines of a kubeadm cluster. */
 
-import { findControlPlaneName } from '../../sim/node/topology';
-import type { MachineNotes } from '../../sim/node/types';
+import { findControlPlaneName } from '../../sim/kube/config/topology';
+import type { MachineNotes } from '../../sim/nodes/host/machineTypes';
 import { isSystemName } from '../podNames';
 import { MACHINE_TEXTS } from './machineTexts';
 import type { FeedItem, FeedValues, NoteReader, ReaderContext } from './types';

@@ -1,6 +1,6 @@
 /**
  * Replaces the simulator's internal ids of etcd members ("slots", such as `etcd-2@node01`; see
- * sim/etcd/slots.ts) with the names that the user gave the members, for the Activity tab.
+ * etcdSlots.ts) with the names that the user gave the members, for the Activity tab.
  */
 
 import type { FeedRow } from './types';

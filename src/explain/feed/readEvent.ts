@@ -1,11 +1,11 @@
 /** Finds the feed items in an event: an action, or the decisions in its notes. */
 
 import { getActionDefinition } from '../../actions/registry';
-import type { ActionBody } from '../../sim/cluster/contract';
-import { getEntityKind } from '../../sim/cluster/hosts';
-import type { ScriptBody } from '../../sim/kernel/script';
-import type { ApiRequest } from '../../sim/kube/api';
-import { getFirstLine } from '../../sim/text/commandLine';
+import type { ScriptBody } from '../../sim/base/kernel/script';
+import { getFirstLine } from '../../sim/base/text/commandLine';
+import { getEntityKind } from '../../sim/cluster/inspection/hosts';
+import type { ApiRequest } from '../../sim/kube/api/api';
+import type { ActionBody } from '../../sim/kube/contract/contract';
 import { ETCD_READERS, LANE_READERS } from './etcdReaders';
 import { KUBEADM_READERS } from './kubeadmReaders';
 import { KUBERNETES_READERS, readStoredObject, readWarningEvent } from './kubernetesReaders';

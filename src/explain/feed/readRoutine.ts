@@ -1,7 +1,7 @@
 /** Finds heartbeats, lease renewals and retries, which the feed shows only on request. */
 
-import type { SimEvent } from '../../sim/kernel/types';
-import type { ApiRequest } from '../../sim/kube/api';
+import type { SimEvent } from '../../sim/base/kernel/types';
+import type { ApiRequest } from '../../sim/kube/api/api';
 import type { FeedItem } from './types';
 
 export function readRoutineFeedItem({ kind, body, from, to, notes }: SimEvent): FeedItem | null {

@@ -1,6 +1,6 @@
 /** What the activity feed knows about a run: who did what, as data without words. */
 
-import type { Micros, Note, SimEvent } from '../../sim/kernel/types';
+import type { Micros, Note, SimEvent } from '../../sim/base/kernel/types';
 import type { FeedItemKind } from './texts';
 
 export type FeedValues = Readonly<Record<string, string | number>>;

@@ -1,7 +1,7 @@
 /** The difference between two versions of an object, as the YAML lines that changed. */
 
-import { isJsonObject, isSameJson } from '../../sim/kernel/json';
-import { formatYaml, UNFOLDED_STYLE } from '../../sim/text/yamlWriter';
+import { isJsonObject, isSameJson } from '../../sim/base/kernel/json';
+import { formatYaml, UNFOLDED_STYLE } from '../../sim/base/text/yamlWriter';
 
 type Fields = Readonly<Record<string, unknown>>;
 

@@ -1,6 +1,6 @@
 /** The life of an object, the writes behind its fields, and what has changed, as data without words. */
 
-import type { Micros } from '../../sim/kernel/types';
+import type { Micros } from '../../sim/base/kernel/types';
 import type { FeedRow } from '../feed/types';
 
 export interface ObjectName {

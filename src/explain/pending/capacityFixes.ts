@@ -1,11 +1,11 @@
 /** Suggests fixes for a pod that needs a port, resources or a volume that a node cannot provide. */
 
-import type { ExplanationValues } from '../../sim/inspection/explanation';
-import { toMilliValue, toWholeUnits } from '../../sim/kube/quantity';
-import type { Pod, Resources } from '../../sim/kube/types';
-import { getPodPriority, withoutPod } from '../../sim/scheduler/framework/nodeCache';
-import { getPodRequests, isScalarResource } from '../../sim/scheduler/framework/podRequests';
-import type { Snapshot } from '../../sim/scheduler/types';
+import { getPodPriority, withoutPod } from '../../sim/control-plane/scheduler/framework/nodeCache';
+import type { Snapshot } from '../../sim/control-plane/scheduler/types';
+import { getPodRequests, isScalarResource } from '../../sim/kube/api/helpers/podRequests';
+import { toMilliValue, toWholeUnits } from '../../sim/kube/api/quantity';
+import type { Pod, Resources } from '../../sim/kube/api/types';
+import type { ExplanationValues } from '../../sim/kube/contract/explanation';
 import { formatResourceAmount } from '../refusalTexts';
 import { applyEditsToObject, createEdit, type FieldPath, formatKubectlCommand } from './edits';
 import { isDescribed } from './paste/describedObjects';

@@ -1,8 +1,16 @@
 /** Finds a cause that affects all nodes alike. */
 
-import type { ExplanationValues } from '../../sim/inspection/explanation';
-import { selectorMatches, toRequirements } from '../../sim/kube/labelSelectors';
-import { toMilliValue } from '../../sim/kube/quantity';
+import { findClosestMatch } from '../../sim/base/text/suggest';
+import { createNodeFilter } from '../../sim/control-plane/scheduler/framework/algorithm';
+import { findUntoleratedTaint } from '../../sim/control-plane/scheduler/plugins/taintToleration';
+import type {
+  NodeInfo,
+  NodeReview,
+  PluginRefusal,
+  SchedulingReview,
+} from '../../sim/control-plane/scheduler/types';
+import { selectorMatches, toRequirements } from '../../sim/kube/api/labelSelectors';
+import { toMilliValue } from '../../sim/kube/api/quantity';
 import {
   findDefaultClassName,
   getExplicitStorageClass,
@@ -10,17 +18,9 @@ import {
   type PersistentVolume,
   type PersistentVolumeClaim,
   type StorageClass,
-} from '../../sim/kube/storage';
-import type { Pod } from '../../sim/kube/types';
-import { createNodeFilter } from '../../sim/scheduler/framework/algorithm';
-import { findUntoleratedTaint } from '../../sim/scheduler/plugins/taintToleration';
-import type {
-  NodeInfo,
-  NodeReview,
-  PluginRefusal,
-  SchedulingReview,
-} from '../../sim/scheduler/types';
-import { findClosestMatch } from '../../sim/text/suggest';
+} from '../../sim/kube/api/storage';
+import type { Pod } from '../../sim/kube/api/types';
+import type { ExplanationValues } from '../../sim/kube/contract/explanation';
 import { formatResourceAmount, shortenLabelKey } from '../refusalTexts';
 import { getContainersWithPaths, getDaemonPodNode } from './capacityFixes';
 import { type Dump, filterByKind, isKindComplete } from './dump';

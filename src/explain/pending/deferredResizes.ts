@@ -1,9 +1,9 @@
 /** Finds the deferred resizes that take up what a pod lacks on a node. */
 
-import { getObjectKey } from '../../sim/kube/api';
-import type { Pod } from '../../sim/kube/types';
-import { getPodRequests } from '../../sim/scheduler/framework/podRequests';
-import type { SchedulingReview, Snapshot } from '../../sim/scheduler/types';
+import type { SchedulingReview, Snapshot } from '../../sim/control-plane/scheduler/types';
+import { getObjectKey } from '../../sim/kube/api/api';
+import { getPodRequests } from '../../sim/kube/api/helpers/podRequests';
+import type { Pod } from '../../sim/kube/api/types';
 
 /** Amounts are in millicores or bytes. */
 export interface DeferredResize {

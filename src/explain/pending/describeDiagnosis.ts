@@ -1,7 +1,7 @@
 /** Chooses and fills in the sentences of `pendingTexts.ts` for a diagnosis. */
 
-import type { ExplanationValues, FilterRefusal } from '../../sim/inspection/explanation';
-import { getObjectKey } from '../../sim/kube/api';
+import { getObjectKey } from '../../sim/kube/api/api';
+import type { ExplanationValues, FilterRefusal } from '../../sim/kube/contract/explanation';
 import { formatResourceAmount } from '../refusalTexts';
 import type { Diagnosis } from './diagnosis';
 import type { DumpGap } from './dumpGaps';

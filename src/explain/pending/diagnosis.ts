@@ -1,21 +1,24 @@
 /** Diagnoses why a pod in a cluster dump is pending. */
 
-import { getObjectKey } from '../../sim/kube/api';
-import { DEFAULT_VERSION, type Release } from '../../sim/kube/release';
+import { findClosestMatch } from '../../sim/base/text/suggest';
+import {
+  buildSnapshotFromObjects,
+  reviewScheduling,
+} from '../../sim/cluster/inspection/scheduler/review';
+import { findFeasibleNodes } from '../../sim/control-plane/scheduler/framework/algorithm';
+import { joinMessageParts } from '../../sim/control-plane/scheduler/framework/fitError';
+import { getPodPriority } from '../../sim/control-plane/scheduler/framework/nodeCache';
+import { buildProfile } from '../../sim/control-plane/scheduler/framework/profile';
+import type { SchedulingReview, Snapshot } from '../../sim/control-plane/scheduler/types';
+import { getObjectKey } from '../../sim/kube/api/api';
+import { DEFAULT_VERSION, type Release } from '../../sim/kube/api/release';
 import {
   getPodClaims,
   type PersistentVolumeClaim,
   SELECTED_NODE_ANNOTATION,
-} from '../../sim/kube/storage';
-import { parseTime } from '../../sim/kube/time';
-import type { Node, Pod } from '../../sim/kube/types';
-import { findFeasibleNodes } from '../../sim/scheduler/framework/algorithm';
-import { joinMessageParts } from '../../sim/scheduler/framework/fitError';
-import { getPodPriority } from '../../sim/scheduler/framework/nodeCache';
-import { buildProfile } from '../../sim/scheduler/framework/profile';
-import { buildSnapshotFromObjects, reviewScheduling } from '../../sim/scheduler/review';
-import type { SchedulingReview, Snapshot } from '../../sim/scheduler/types';
-import { findClosestMatch } from '../../sim/text/suggest';
+} from '../../sim/kube/api/storage';
+import { parseTime } from '../../sim/kube/api/time';
+import type { Node, Pod } from '../../sim/kube/api/types';
 import { getDaemonPodNode } from './capacityFixes';
 import {
   type CommonCause,

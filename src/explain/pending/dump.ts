@@ -1,27 +1,31 @@
 /** Reads a cluster dump from a user's files. */
 
 import * as v from 'valibot';
-import { KINDS } from '../../sim/apiserver/kinds';
-import { podKind } from '../../sim/apiserver/kinds/podKind';
-import { SYSTEM_PRIORITY_CLASSES } from '../../sim/apiserver/kinds/priorityClassKind';
-import { decodeAs } from '../../sim/apiserver/server/decoding';
-import { restoreLaterFields } from '../../sim/apiserver/server/laterFields';
-import { getObjectKey } from '../../sim/kube/api';
-import { parseVersion, type Release } from '../../sim/kube/release';
-import {
-  findDefaultClassName,
-  getExplicitStorageClass,
-  type PersistentVolumeClaim,
-} from '../../sim/kube/storage';
-import type { KubeObject, Node, Pod, PodTemplate, PriorityClass } from '../../sim/kube/types';
+import { cleanOutput } from '../../sim/base/text/cleanup';
+import { findCommandNamespaces, withDefaultNamespace } from '../../sim/base/text/hereDocuments';
+import { KINDS } from '../../sim/control-plane/apiserver/kinds';
+import { podKind } from '../../sim/control-plane/apiserver/kinds/podKind';
+import { SYSTEM_PRIORITY_CLASSES } from '../../sim/control-plane/apiserver/kinds/priorityClassKind';
+import { decodeAs } from '../../sim/control-plane/apiserver/server/decoding';
+import { restoreLaterFields } from '../../sim/control-plane/apiserver/server/laterFields';
 import {
   EXPRESSION_PLUGIN,
   getScoreExpression,
   type ProfileConfig,
-} from '../../sim/scheduler/schedulerConfig';
-import { compileSchedulerSpec, scheduler, validateSchedulers } from '../../sim/scheduler/schema';
-import { cleanOutput } from '../../sim/text/cleanup';
-import { findCommandNamespaces, withDefaultNamespace } from '../../sim/text/hereDocuments';
+} from '../../sim/control-plane/scheduler/schedulerConfig';
+import {
+  compileSchedulerSpec,
+  scheduler,
+  validateSchedulers,
+} from '../../sim/control-plane/scheduler/schema';
+import { getObjectKey } from '../../sim/kube/api/api';
+import { parseVersion, type Release } from '../../sim/kube/api/release';
+import {
+  findDefaultClassName,
+  getExplicitStorageClass,
+  type PersistentVolumeClaim,
+} from '../../sim/kube/api/storage';
+import type { KubeObject, Node, Pod, PodTemplate, PriorityClass } from '../../sim/kube/api/types';
 import {
   createFault,
   type DumpFault,

@@ -1,11 +1,15 @@
 /** Names the field at fault in a dump that was typed, or that passed through a word processor. */
 
-import { API_TYPES, type DecodeResult, decodeAs } from '../../sim/apiserver/server/decoding';
-import { restoreLaterFields } from '../../sim/apiserver/server/laterFields';
-import { checkLabelValue, checkQualifiedName } from '../../sim/kube/nameRules';
-import { getQuantityError } from '../../sim/kube/quantity';
-import type { KubeObject, Pod } from '../../sim/kube/types';
-import { formatCurlyQuotes } from '../../sim/text/cleanup';
+import { formatCurlyQuotes } from '../../sim/base/text/cleanup';
+import {
+  API_TYPES,
+  type DecodeResult,
+  decodeAs,
+} from '../../sim/control-plane/apiserver/server/decoding';
+import { restoreLaterFields } from '../../sim/control-plane/apiserver/server/laterFields';
+import { checkLabelValue, checkQualifiedName } from '../../sim/kube/api/nameRules';
+import { getQuantityError } from '../../sim/kube/api/quantity';
+import type { KubeObject, Pod } from '../../sim/kube/api/types';
 
 export interface DumpFault {
   readonly message: string;

@@ -3,17 +3,20 @@
  * without it.
  */
 
-import { getObjectKey } from '../../sim/kube/api';
-import { getRequiredFeatures } from '../../sim/kube/declaredFeatures';
-import { isFeatureEnabled, isNewerThanKnown } from '../../sim/kube/release';
+import {
+  DEFAULT_SCHEDULER,
+  getSchedulerName,
+} from '../../sim/control-plane/scheduler/schedulerConfig';
+import type { SchedulingReview } from '../../sim/control-plane/scheduler/types';
+import { getObjectKey } from '../../sim/kube/api/api';
+import { getRequiredFeatures } from '../../sim/kube/api/declaredFeatures';
+import { isFeatureEnabled, isNewerThanKnown } from '../../sim/kube/api/release';
 import {
   getStorageClassName,
   type PersistentVolumeClaim,
   type StorageClass,
-} from '../../sim/kube/storage';
-import type { Node, Pod } from '../../sim/kube/types';
-import { DEFAULT_SCHEDULER, getSchedulerName } from '../../sim/scheduler/schedulerConfig';
-import type { SchedulingReview } from '../../sim/scheduler/types';
+} from '../../sim/kube/api/storage';
+import type { Node, Pod } from '../../sim/kube/api/types';
 import { getVolumeClaimName } from './capacityFixes';
 import {
   type Dump,

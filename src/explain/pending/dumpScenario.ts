@@ -4,11 +4,20 @@
  * image or annotation.
  */
 
-import { SYSTEM_PRIORITY_CLASSES } from '../../sim/apiserver/kinds/priorityClassKind';
-import { getObjectKey } from '../../sim/kube/api';
-import { toWholeUnits } from '../../sim/kube/quantity';
-import { formatReleaseVersion, OLDEST_MINOR, type Release } from '../../sim/kube/release';
-import type { PersistentVolume, PersistentVolumeClaim, StorageClass } from '../../sim/kube/storage';
+import { SYSTEM_PRIORITY_CLASSES } from '../../sim/control-plane/apiserver/kinds/priorityClassKind';
+import { UNSCHEDULABLE_TAINT } from '../../sim/control-plane/scheduler/plugins/nodeUnschedulable';
+import {
+  DEFAULT_SCHEDULER,
+  getSchedulerName,
+} from '../../sim/control-plane/scheduler/schedulerConfig';
+import { getObjectKey } from '../../sim/kube/api/api';
+import { toWholeUnits } from '../../sim/kube/api/quantity';
+import { formatReleaseVersion, OLDEST_MINOR, type Release } from '../../sim/kube/api/release';
+import type {
+  PersistentVolume,
+  PersistentVolumeClaim,
+  StorageClass,
+} from '../../sim/kube/api/storage';
 import type {
   Container,
   KubeObject,
@@ -16,9 +25,7 @@ import type {
   Pod,
   PodDisruptionBudget,
   Taint,
-} from '../../sim/kube/types';
-import { UNSCHEDULABLE_TAINT } from '../../sim/scheduler/plugins/nodeUnschedulable';
-import { DEFAULT_SCHEDULER, getSchedulerName } from '../../sim/scheduler/schedulerConfig';
+} from '../../sim/kube/api/types';
 import { getVolumeClaimName } from './capacityFixes';
 import { type Dump, filterByKind } from './dump';
 import { withoutUncheckableVolumes } from './dumpGaps';

@@ -4,10 +4,10 @@
  * be reported.
  */
 
-import { isPromptOrFence } from '../../sim/text/cleanup';
-import { findFieldOffset } from '../../sim/text/yamlPositions';
-import { readYaml, readYamlDocuments } from '../../sim/text/yamlReader';
-import { formatYaml, UNFOLDED_STYLE } from '../../sim/text/yamlWriter';
+import { isPromptOrFence } from '../../sim/base/text/cleanup';
+import { findFieldOffset } from '../../sim/base/text/yamlPositions';
+import { readYaml, readYamlDocuments } from '../../sim/base/text/yamlReader';
+import { formatYaml, UNFOLDED_STYLE } from '../../sim/base/text/yamlWriter';
 
 /** `at` is the offset where the chunk starts, or where it fails to parse. */
 export type DumpChunk =

@@ -1,8 +1,8 @@
 /** Edits to Kubernetes objects that can be displayed and applied. */
 
-import { getObjectKey } from '../../sim/kube/api';
-import type { KubeObject } from '../../sim/kube/types';
-import { quoteForShell } from '../../sim/text/commandLine';
+import { quoteForShell } from '../../sim/base/text/commandLine';
+import { getObjectKey } from '../../sim/kube/api/api';
+import type { KubeObject } from '../../sim/kube/api/types';
 import { toYamlLines } from './dumpText';
 
 /** A change to one field of one object. */

@@ -3,12 +3,12 @@
  * run again afterward to verify it.
  */
 
-import { isSameJson } from '../../sim/kernel/json';
-import { getObjectKey } from '../../sim/kube/api';
-import { selectorMatches } from '../../sim/kube/labelSelectors';
-import { hasChange } from '../../sim/kube/release';
-import type { Pod, PodAffinityTerm } from '../../sim/kube/types';
-import type { ByPlugin } from '../../sim/scheduler/plugins';
+import { isSameJson } from '../../sim/base/kernel/json';
+import type { ByPlugin } from '../../sim/control-plane/scheduler/plugins';
+import { getObjectKey } from '../../sim/kube/api/api';
+import { selectorMatches } from '../../sim/kube/api/labelSelectors';
+import { hasChange } from '../../sim/kube/api/release';
+import type { Pod, PodAffinityTerm } from '../../sim/kube/api/types';
 import { shortenLabelKey } from '../refusalTexts';
 import {
   getPlacedPods,

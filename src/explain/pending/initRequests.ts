@@ -1,5 +1,5 @@
-import type { Container, Pod } from '../../sim/kube/types';
-import { getPodRequests } from '../../sim/scheduler/framework/podRequests';
+import { getPodRequests } from '../../sim/kube/api/helpers/podRequests';
+import type { Container, Pod } from '../../sim/kube/api/types';
 
 /**
  * Returns the init container that determines the pod's request for a resource, with that request

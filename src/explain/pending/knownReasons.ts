@@ -5,8 +5,8 @@
  * unschedule_info.go; Coscheduling in scheduler-plugins; the cluster autoscaler's skippedreasons.go.
  */
 
-import type { ByPlugin } from '../../sim/scheduler/plugins';
-import { getPluginNamesForPoint } from '../../sim/scheduler/profileConfig';
+import type { ByPlugin } from '../../sim/control-plane/scheduler/plugins';
+import { getPluginNamesForPoint } from '../../sim/control-plane/scheduler/profileConfig';
 
 const STAGE_BY_PLUGIN = {
   NodeUnschedulable: 'open',

@@ -1,12 +1,12 @@
 /** Suggests fixes for a node that rejects a pod because of a cordon, a taint or its labels. */
 
-import { isRequirementMet } from '../../sim/kube/labelSelectors';
-import type { Node, Pod, Requirement, Taint } from '../../sim/kube/types';
-import { getPodRequests } from '../../sim/scheduler/framework/podRequests';
-import { UNSCHEDULABLE_TAINT } from '../../sim/scheduler/plugins/nodeUnschedulable';
-import { findUntoleratedTaint } from '../../sim/scheduler/plugins/taintToleration';
-import type { NodeInfo, Snapshot } from '../../sim/scheduler/types';
-import { findClosestMatch } from '../../sim/text/suggest';
+import { findClosestMatch } from '../../sim/base/text/suggest';
+import { UNSCHEDULABLE_TAINT } from '../../sim/control-plane/scheduler/plugins/nodeUnschedulable';
+import { findUntoleratedTaint } from '../../sim/control-plane/scheduler/plugins/taintToleration';
+import type { NodeInfo, Snapshot } from '../../sim/control-plane/scheduler/types';
+import { getPodRequests } from '../../sim/kube/api/helpers/podRequests';
+import { isRequirementMet } from '../../sim/kube/api/labelSelectors';
+import type { Node, Pod, Requirement, Taint } from '../../sim/kube/api/types';
 import { shortenLabelKey } from '../refusalTexts';
 import { createEdit, type FieldEdit, type FieldPath, formatKubectlCommand } from './edits';
 import { recognizeReason } from './failedMessage';

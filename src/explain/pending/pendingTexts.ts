@@ -1,7 +1,7 @@
 /** Sentences that describe a pending pod's diagnosis, shared by the page and the command line. */
 
-import type { ExplanationValues } from '../../sim/inspection/explanation';
-import { NEWEST_VERSION } from '../../sim/kube/release';
+import { NEWEST_VERSION } from '../../sim/kube/api/release';
+import type { ExplanationValues } from '../../sim/kube/contract/explanation';
 import type { CommonCause } from './commonCause';
 import type { Diagnosis } from './diagnosis';
 import type { DumpGap } from './dumpGaps';

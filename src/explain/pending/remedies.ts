@@ -3,15 +3,13 @@
  * replicas of the pod.
  */
 
-import { getObjectKey } from '../../sim/kube/api';
-import type { Release } from '../../sim/kube/release';
-import type { Pod } from '../../sim/kube/types';
+import { reviewScheduling } from '../../sim/cluster/inspection/scheduler/review';
 import {
   createNodeFilter,
   type Profile,
   runPreFilterPlugins,
-} from '../../sim/scheduler/framework/algorithm';
-import { joinMessageParts } from '../../sim/scheduler/framework/fitError';
+} from '../../sim/control-plane/scheduler/framework/algorithm';
+import { joinMessageParts } from '../../sim/control-plane/scheduler/framework/fitError';
 import {
   createSnapshot,
   dropPod,
@@ -19,15 +17,17 @@ import {
   placePod,
   putNode,
   withoutPod,
-} from '../../sim/scheduler/framework/nodeCache';
-import { reviewScheduling } from '../../sim/scheduler/review';
+} from '../../sim/control-plane/scheduler/framework/nodeCache';
 import type {
   NodeCache,
   NodeInfo,
   PluginRefusal,
   SchedulingReview,
   Snapshot,
-} from '../../sim/scheduler/types';
+} from '../../sim/control-plane/scheduler/types';
+import { getObjectKey } from '../../sim/kube/api/api';
+import type { Release } from '../../sim/kube/api/release';
+import type { Pod } from '../../sim/kube/api/types';
 import { getDaemonPodNode } from './capacityFixes';
 import type { ProgressTask } from './dump';
 import { applyEditsToObject, type FieldEdit } from './edits';

@@ -1,9 +1,9 @@
 /** The type of a suggested fix, and what all fix suggesters share. */
 
-import type { ExplanationValues } from '../../sim/inspection/explanation';
-import type { Release } from '../../sim/kube/release';
-import type { Node, Pod } from '../../sim/kube/types';
-import type { NodeInfo, PluginRefusal, Snapshot } from '../../sim/scheduler/types';
+import type { NodeInfo, PluginRefusal, Snapshot } from '../../sim/control-plane/scheduler/types';
+import type { Release } from '../../sim/kube/api/release';
+import type { Node, Pod } from '../../sim/kube/api/types';
+import type { ExplanationValues } from '../../sim/kube/contract/explanation';
 import { type FieldEdit, formatEditsAsDiff } from './edits';
 
 /**

@@ -1,7 +1,7 @@
 /** The texts of the attach/detach controller's and the CSI attacher's reconciles. */
 
-import type { attachDetachChart } from '../../sim/storage/attachDetach';
-import type { attacherChart } from '../../sim/storage/attacher';
+import type { attachDetachChart } from '../../sim/nodes/storage/attachDetach';
+import type { attacherChart } from '../../sim/nodes/storage/attacher';
 import { IS_PASS_COMPLETE, IS_PERIODIC, READ_CACHE, TAKE_KEY } from './commonTexts';
 import type { ReconcileTexts } from './types';
 

@@ -1,6 +1,6 @@
 /** The texts of the signing controller's reconcile. */
 
-import type { signingChart } from '../../sim/controller-manager/controllers/certificates';
+import type { signingChart } from '../../sim/control-plane/controller-manager/controllers/certificates';
 import { READ_CACHE } from './commonTexts';
 import type { ReconcileTexts } from './types';
 

@@ -3,8 +3,8 @@
 import type {
   cloudNodeChart,
   cloudNodeLifecycleChart,
-} from '../../sim/cloud-controller-manager/cloudNodeControllers';
-import type { routeChart } from '../../sim/cloud-controller-manager/routeController';
+} from '../../sim/control-plane/cloud-controller-manager/cloudNodeControllers';
+import type { routeChart } from '../../sim/control-plane/cloud-controller-manager/routeController';
 import { HAS_FAILED, IS_PASS_COMPLETE, IS_PERIODIC, TAKE_KEY } from './commonTexts';
 import type { ReconcileTexts } from './types';
 

@@ -1,6 +1,6 @@
 /** The texts of the Deployment's reconcile. */
 
-import type { deploymentChart } from '../../sim/controller-manager/controllers/deployment/chart';
+import type { deploymentChart } from '../../sim/control-plane/controller-manager/controllers/deployment/chart';
 import { describeDeletion, ONLY_STATUS, READ_CACHE } from './commonTexts';
 import type { ReconcileTexts } from './types';
 

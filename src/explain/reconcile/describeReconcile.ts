@@ -1,7 +1,7 @@
 /** Puts the states and guards of the controllers' reconcile statecharts into words. */
 
 import type { Lang } from '../../i18n/text';
-import type { EvaluatedGuard } from '../../sim/controller-manager/runtime/reconcileRecord';
+import type { EvaluatedGuard } from '../../sim/kube/controller-runtime/reconcileRecord';
 import { attachDetachTexts, attacherTexts } from './attachmentTexts';
 import { signingTexts } from './certificateTexts';
 import { cloudNodeLifecycleTexts, cloudNodeTexts, routeTexts } from './cloudTexts';

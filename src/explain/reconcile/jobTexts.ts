@@ -1,7 +1,7 @@
 /** The texts of the Job's and the CronJob's reconciles. */
 
-import type { cronJobChart } from '../../sim/controller-manager/controllers/cronjob';
-import type { jobChart } from '../../sim/controller-manager/controllers/job/chart';
+import type { cronJobChart } from '../../sim/control-plane/controller-manager/controllers/cronjob';
+import type { jobChart } from '../../sim/control-plane/controller-manager/controllers/job/chart';
 import {
   AWAITS_EXPECTATIONS,
   describeDeletion,

@@ -1,8 +1,8 @@
 /** The texts of the Namespace, ServiceAccount and garbage collector reconciles. */
 
-import type { serviceAccountChart } from '../../sim/controller-manager/controllers/accounts';
-import type { garbageCollectorChart } from '../../sim/controller-manager/controllers/garbageCollector';
-import type { namespaceChart } from '../../sim/controller-manager/controllers/namespace';
+import type { serviceAccountChart } from '../../sim/control-plane/controller-manager/controllers/accounts';
+import type { garbageCollectorChart } from '../../sim/control-plane/controller-manager/controllers/garbageCollector';
+import type { namespaceChart } from '../../sim/control-plane/controller-manager/controllers/namespace';
 import { describeDeletion, READ_CACHE } from './commonTexts';
 import type { ReconcileTexts } from './types';
 

@@ -3,7 +3,7 @@
  * from reflector to worker, and the reasons why a reconcile can be delayed.
  */
 
-import type { Obstacle } from '../../sim/controller-manager/view-models/loopDelays';
+import type { Obstacle } from '../../sim/cluster/inspection/controller-manager/loopDelays';
 
 export type LoopPart = 'reflector' | 'fifo' | 'cache' | 'handler' | 'queue' | 'worker';
 type PartText = readonly [name: string, job: string, why: string];

@@ -1,6 +1,6 @@
 /** The texts of the node lifecycle controller's reconcile. */
 
-import type { nodeLifecycleChart } from '../../sim/controller-manager/controllers/nodeLifecycle/chart';
+import type { nodeLifecycleChart } from '../../sim/control-plane/controller-manager/controllers/nodeLifecycle/chart';
 import { IS_PERIODIC, TAKE_KEY } from './commonTexts';
 import type { ReconcileTexts } from './types';
 

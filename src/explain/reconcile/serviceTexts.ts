@@ -1,8 +1,8 @@
 /** The texts of the Endpoints, EndpointSlice and load balancer reconciles. */
 
-import type { loadBalancerChart } from '../../sim/cloud-controller-manager/serviceController';
-import type { endpointSliceChart } from '../../sim/controller-manager/controllers/endpoints/endpointSlices';
-import type { endpointsChart } from '../../sim/controller-manager/controllers/endpoints/endpoints';
+import type { loadBalancerChart } from '../../sim/control-plane/cloud-controller-manager/serviceController';
+import type { endpointSliceChart } from '../../sim/control-plane/controller-manager/controllers/endpoints/endpointSlices';
+import type { endpointsChart } from '../../sim/control-plane/controller-manager/controllers/endpoints/endpoints';
 import { READ_CACHE, TAKE_KEY } from './commonTexts';
 import type { GuardText, ReconcileTexts } from './types';
 

@@ -1,6 +1,6 @@
 /** The texts of the StatefulSet's reconcile. */
 
-import type { statefulSetChart } from '../../sim/controller-manager/controllers/statefulset/chart';
+import type { statefulSetChart } from '../../sim/control-plane/controller-manager/controllers/statefulset/chart';
 import {
   describeDeletion,
   HAS_FAILED,

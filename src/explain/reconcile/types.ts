@@ -1,6 +1,6 @@
 /** The texts of a reconcile statechart. The compiler checks them against its states and guards. */
 
-import type { GuardValues } from '../../sim/controller-manager/runtime/reconcileRecord';
+import type { GuardValues } from '../../sim/kube/controller-runtime/reconcileRecord';
 
 export type TextPair = readonly [en: string, ko: string];
 

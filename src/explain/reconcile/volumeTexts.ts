@@ -3,8 +3,8 @@
 import type {
   claimChart,
   volumeChart,
-} from '../../sim/controller-manager/controllers/persistentVolume/chart';
-import type { protectionChart } from '../../sim/controller-manager/controllers/storageProtection';
+} from '../../sim/control-plane/controller-manager/controllers/persistentVolume/chart';
+import type { protectionChart } from '../../sim/control-plane/controller-manager/controllers/storageProtection';
 import { describeDeletion, READ_CACHE } from './commonTexts';
 import type { ReconcileTexts, TextPair } from './types';
 

@@ -1,7 +1,7 @@
 /** The texts of the ReplicaSet's and the DaemonSet's reconciles. */
 
-import type { daemonSetChart } from '../../sim/controller-manager/controllers/daemonset';
-import type { replicaSetChart } from '../../sim/controller-manager/controllers/replicaSet';
+import type { daemonSetChart } from '../../sim/control-plane/controller-manager/controllers/daemonset';
+import type { replicaSetChart } from '../../sim/control-plane/controller-manager/controllers/replicaSet';
 import {
   AWAITS_EXPECTATIONS,
   describeDeletion,

@@ -1,6 +1,6 @@
 /** English and Korean sentences that describe the result of each API server stage for a request. */
 
-import type { RequestTrace } from '../../sim/apiserver/traceBuilder';
+import type { RequestTrace } from '../../sim/cluster/inspection/apiserver/traceBuilder';
 
 const en = {
   handler: 'Resource handler',

@@ -4,10 +4,14 @@
  */
 
 import type { Lang } from '../../i18n/text';
-import type { RequestTrace } from '../../sim/apiserver/traceBuilder';
-import { SECOND } from '../../sim/kernel/time';
-import { isLegacyToken, type LegacyClaims, type TokenClaims } from '../../sim/kube/accountTokens';
-import { formatTimestamp } from '../../sim/kube/time';
+import { SECOND } from '../../sim/base/kernel/time';
+import type { RequestTrace } from '../../sim/cluster/inspection/apiserver/traceBuilder';
+import {
+  isLegacyToken,
+  type LegacyClaims,
+  type TokenClaims,
+} from '../../sim/kube/api/accountTokens';
+import { formatTimestamp } from '../../sim/kube/api/time';
 
 type Meaning = keyof typeof en.meanings;
 

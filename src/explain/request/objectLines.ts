@@ -3,8 +3,8 @@
  * admission plugin or other stage of the API server that last changed the field.
  */
 
-import type { RequestTrace } from '../../sim/apiserver/traceBuilder';
-import { isSameJson } from '../../sim/kernel/json';
+import { isSameJson } from '../../sim/base/kernel/json';
+import type { RequestTrace } from '../../sim/cluster/inspection/apiserver/traceBuilder';
 
 export interface ObjectVersion {
   /** The author of this version, such as an admission plugin, or '' for the baseline version. */

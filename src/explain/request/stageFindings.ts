@@ -5,7 +5,11 @@
 
 import { API_STAGE_NAMES } from '../../i18n/apiStages';
 import type { Lang } from '../../i18n/text';
-import type { RequestTrace, StageOutcome, TraceStage } from '../../sim/apiserver/traceBuilder';
+import type {
+  RequestTrace,
+  StageOutcome,
+  TraceStage,
+} from '../../sim/cluster/inspection/apiserver/traceBuilder';
 import { type FindingTexts, findingTexts } from './findingTexts';
 
 export interface StageFinding {

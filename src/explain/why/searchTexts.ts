@@ -4,8 +4,8 @@
  */
 
 import type { LocalizedText } from '../../i18n/text';
-import { SECOND } from '../../sim/kernel/time';
-import type { Micros } from '../../sim/kernel/types';
+import { SECOND } from '../../sim/base/kernel/time';
+import type { Micros } from '../../sim/base/kernel/types';
 
 const text = (en: string, ko: string): LocalizedText => ({ en, ko });
 

@@ -4,7 +4,7 @@
  */
 
 import type { LocalizedText } from '../../i18n/text';
-import type { Micros } from '../../sim/kernel/types';
+import type { Micros } from '../../sim/base/kernel/types';
 
 /**
  * The ID of what a symptom or cause is about: a process (`apiserver/kube-apiserver-cp-1`,

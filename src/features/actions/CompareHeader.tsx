@@ -2,7 +2,7 @@
 
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { formatRunTime } from '../../player/narration';
-import type { EventView } from '../../sim/cluster/contract';
+import type { EventView } from '../../sim/kube/contract/contract';
 import type { Branch } from '../../store/branches';
 import type { ComparedBranch } from '../../store/comparedBranch';
 import { getQuestionHorizon } from '../../store/store';

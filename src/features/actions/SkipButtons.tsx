@@ -5,7 +5,7 @@ import { useIsPaused } from '../../hooks/queryHooks';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { useRunQuery } from '../../hooks/useRunQuery';
 import type { LocalizedText } from '../../i18n/text';
-import type { WaitKind } from '../../sim/controller-manager/view-models/waits';
+import type { WaitKind } from '../../sim/cluster/inspection/controller-manager/waits';
 import { canExtendRun } from '../../store/runExtension';
 import { getQuestionHorizon } from '../../store/store';
 

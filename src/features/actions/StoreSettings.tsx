@@ -10,9 +10,9 @@ import { useRef } from 'react';
 import type { Action } from '../../actions/registry';
 import { Dial } from '../../components/Dial';
 import { useAllowsAction, useOrrery, useOrreryState } from '../../hooks/useOrrery';
-import type { LaneView } from '../../sim/consistency/laneView';
-import { getRequestOptions } from '../../sim/consistency/requestOptions';
-import { getReadModes } from '../../sim/consistency/types';
+import type { LaneView } from '../../sim/databases/laneView';
+import { getRequestOptions } from '../../sim/databases/requestOptions';
+import { getReadModes } from '../../sim/databases/types';
 import { findOverlapMarks } from '../../views/consistency/overlapMarks';
 import { clampQuorum, type Quorum } from '../../views/consistency/pbsEstimate';
 

@@ -3,7 +3,7 @@ import { useId, useState } from 'react';
 import { CLIENT_TIMEOUT_MICROS } from '../../actions/definition';
 import type { Action } from '../../actions/registry';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
-import { VIEWER_CLIENT } from '../../sim/client/types';
+import { VIEWER_CLIENT } from '../../sim/clients/etcdctl/types';
 import { getActionObstacle } from '../../store/actionSelectors';
 import { actionTexts } from './texts';
 import { useMemberNames, useTargetMember } from './useTarget';

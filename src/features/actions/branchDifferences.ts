@@ -1,5 +1,5 @@
 import type { Lang } from '../../i18n/text';
-import type { ViewObject } from '../../sim/inspection/viewObject';
+import type { ViewObject } from '../../sim/cluster/inspection/viewObject';
 import type { ViewObjects } from '../../store/viewObjects';
 import { branchTexts } from './branchTexts';
 

@@ -4,7 +4,7 @@ import { type Action, describeActions } from '../../actions/registry';
 import { withParticle } from '../../i18n/korean';
 import type { Lang } from '../../i18n/text';
 import type { RunInput, Scenario, UserAction } from '../../scenario/types';
-import { canonicalJson, isSameJson } from '../../sim/kernel/json';
+import { canonicalJson, isSameJson } from '../../sim/base/kernel/json';
 import type { Branch, BranchEdit } from '../../store/branches';
 import type { State } from '../../store/store';
 

@@ -1,5 +1,5 @@
 import type { LocalizedText } from '../../i18n/text';
-import type { AnyAction } from '../../sim/cluster/dispatch';
+import type { AnyAction } from '../../sim/kube/contract/dispatch';
 import type { Session } from '../../store/services/session';
 import type { MenuItemName } from './menuItems';
 

@@ -6,9 +6,9 @@
 import { CLIENT_TIMEOUT_MICROS } from '../../actions/definition';
 import type { Action } from '../../actions/registry';
 import type { LocalizedText } from '../../i18n/text';
-import type { LaneView } from '../../sim/consistency/laneView';
-import { getRequestOptions } from '../../sim/consistency/requestOptions';
-import { type ConsistencySpec, isMeasuredKey } from '../../sim/consistency/types';
+import type { LaneView } from '../../sim/databases/laneView';
+import { getRequestOptions } from '../../sim/databases/requestOptions';
+import { type ConsistencySpec, isMeasuredKey } from '../../sim/databases/types';
 import { findNetwork } from '../../store/selectors';
 import type { ViewObjects } from '../../store/viewObjects';
 import type { Choice } from './choice';

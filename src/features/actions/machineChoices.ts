@@ -1,7 +1,7 @@
 /** On a kubeadm cluster, a component stays stopped only if its manifest is moved away. */
 
 import type { AvailableAction } from '../../actions/definition';
-import { COMPONENT_NAMES, getComponentId } from '../../sim/node/topology';
+import { COMPONENT_NAMES, getComponentId } from '../../sim/kube/config/topology';
 import type { Choice } from './choice';
 import { MENU_ITEMS } from './menuItems';
 

@@ -2,7 +2,7 @@
 
 import { RULE_TEXTS } from '../../i18n/ruleTexts';
 import type { Lang } from '../../i18n/text';
-import type { Consistency, RuleName } from '../../sim/etcd/types';
+import type { Consistency, RuleName } from '../../sim/control-plane/etcd/types';
 import type { ActionObstacle } from '../../store/actionSelectors';
 
 interface ActionTexts {

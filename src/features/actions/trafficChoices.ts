@@ -1,7 +1,7 @@
 /** Menu items that create a Service and start sending traffic to it, in a cluster that has none. */
 
 import { DEFAULT_RATE } from '../../actions/traffic';
-import type { AnyAction } from '../../sim/cluster/dispatch';
+import type { AnyAction } from '../../sim/kube/contract/dispatch';
 import type { Choice } from './choice';
 import { MENU_ITEMS } from './menuItems';
 

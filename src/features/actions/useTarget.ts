@@ -1,7 +1,7 @@
 /** Hooks that pick the member to which etcd's forms send a request. */
 
 import { useOrreryState } from '../../hooks/useOrrery';
-import type { MemberView } from '../../sim/etcd/viewTypes';
+import type { MemberView } from '../../sim/control-plane/etcd/viewTypes';
 import { findLeader, findMember, getMembers } from '../../store/selectors';
 import type { State } from '../../store/store';
 

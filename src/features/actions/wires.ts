@@ -1,8 +1,8 @@
 /** Choices that cut and reconnect wires. A wire is all links between two components. */
 
 import type { ActionScene, EntityView } from '../../actions/definition';
-import type { NetworkView } from '../../sim/network/types';
-import { getProcessHost } from '../../sim/node/topology';
+import type { NetworkView } from '../../sim/base/network/types';
+import { getProcessHost } from '../../sim/kube/config/topology';
 import type { Choice } from './choice';
 
 const OFFICIAL_NAMES: Readonly<Record<string, string>> = {

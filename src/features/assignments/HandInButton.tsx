@@ -6,7 +6,7 @@
 import { useEffectEvent, useState } from 'react';
 import { useAsync } from '../../hooks/useAsync';
 import { type Orrery, useOrrery } from '../../hooks/useOrrery';
-import { SECOND } from '../../sim/kernel/time';
+import { SECOND } from '../../sim/base/kernel/time';
 import { getPresentTime } from '../../store/commandSteps';
 import { advanceTime, isBlocking, listPendingLines } from '../console/consoleController';
 import { consoleStore } from '../console/consoleStore';

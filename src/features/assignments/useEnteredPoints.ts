@@ -4,7 +4,7 @@ import { useMemo } from 'react';
 import { useStored } from '../../hooks/useStored';
 import { type GradeRow, parsePoints } from '../../scenario/grading/grades';
 import { getSenderId } from '../../scenario/grading/senders';
-import { sha256Hex } from '../../sim/kernel/sha256';
+import { sha256Hex } from '../../sim/base/kernel/sha256';
 import { storageKey } from '../../store/storage/keys';
 import type { OpenedAssignment } from './openAssignment';
 

@@ -1,6 +1,6 @@
 /** The scenario builder page. */
 
-import { decodeBlob } from '../../sim/text/decode';
+import { decodeBlob } from '../../sim/base/text/decode';
 import '../../styles/home.css';
 import '../../styles/homeBreakpoints.css';
 import './builder.css';
@@ -15,7 +15,7 @@ import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { formatLink, type LinkViewState } from '../../protocols/link/link';
 import type { Problem } from '../../scenario/types';
 import { locateFindings, parseScenario } from '../../scenario/yaml';
-import { MAX_SCENARIO_BYTES } from '../../sim/settings/inputLimits';
+import { MAX_SCENARIO_BYTES } from '../../sim/kube/config/inputLimits';
 import { BUILDER_PAGE, NEW_LESSON_PAGE } from '../../store/appLocation';
 import { subscribeToStorage } from '../../store/storage/storage';
 import { changeView } from '../../store/store';

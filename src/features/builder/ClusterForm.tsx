@@ -4,9 +4,9 @@ import { createContext, useContext, useId, useRef, useState } from 'react';
 import { useOrreryState } from '../../hooks/useOrrery';
 import { formatPath } from '../../scenario/read';
 import type { Problem } from '../../scenario/types';
-import { isJsonObject } from '../../sim/kernel/json';
-import { formatReleaseVersion, NEWEST_VERSION } from '../../sim/kube/release';
-import { getDefaultNodeName } from '../../sim/kubelet/schema';
+import { isJsonObject } from '../../sim/base/kernel/json';
+import { formatReleaseVersion, NEWEST_VERSION } from '../../sim/kube/api/release';
+import { getDefaultNodeName } from '../../sim/nodes/kubelet/schema';
 import { useBuilderTexts } from './builderTexts';
 import { type DraftChange, FIELD_FORMATS, getValueAtPath, type KeyPath } from './draftText';
 

@@ -1,6 +1,6 @@
 import type { Scenario } from '../../scenario/types';
-import { toMilliValue, toWholeUnits } from '../../sim/kube/quantity';
-import { type KubeletSpec, ZONE_LABEL } from '../../sim/kubelet/types';
+import { toMilliValue, toWholeUnits } from '../../sim/kube/api/quantity';
+import { type KubeletSpec, ZONE_LABEL } from '../../sim/nodes/host/kubeletTypes';
 import { useBuilderTexts } from './builderTexts';
 
 const MAX_DRAWN_NODES = 24;

@@ -2,7 +2,7 @@
 
 import { useOrreryState } from '../../hooks/useOrrery';
 import { ENGINE } from '../../protocols/link/link';
-import { formatReleaseVersion, NEWEST_VERSION } from '../../sim/kube/release';
+import { formatReleaseVersion, NEWEST_VERSION } from '../../sim/kube/api/release';
 import { LESSON_TEMPLATE } from './lessonTemplate';
 
 const createBlankScenario = (title: string, comment: string) => `apiVersion: orrery/v1

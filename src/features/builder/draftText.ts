@@ -11,8 +11,8 @@ import {
   visit,
 } from 'yaml';
 import { OLD_SUMMARY_KEY } from '../../protocols/aliases';
-import { isJsonObject } from '../../sim/kernel/json';
-import { cleanAndKeepNamespaces } from '../../sim/text/hereDocuments';
+import { isJsonObject } from '../../sim/base/kernel/json';
+import { cleanAndKeepNamespaces } from '../../sim/base/text/hereDocuments';
 
 export type KeyPath = readonly (string | number)[];
 /** A value of undefined removes the field, so that its default applies. */

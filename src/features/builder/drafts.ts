@@ -6,7 +6,7 @@
 
 import { create } from 'zustand';
 import type { RunInput } from '../../scenario/types';
-import { cleanAndKeepNamespaces } from '../../sim/text/hereDocuments';
+import { cleanAndKeepNamespaces } from '../../sim/base/text/hereDocuments';
 import { storageKey } from '../../store/storage/keys';
 import { listStored, readStored, replaceStored, updateStored } from '../../store/storage/storage';
 import { findUnstored } from '../../store/storage/unstored';

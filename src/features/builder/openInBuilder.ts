@@ -1,7 +1,7 @@
 import { renameOldKeys } from '../../scenario/oldKeys';
 import { serializeWithActions } from '../../scenario/savedFile';
 import { parseScenario } from '../../scenario/yaml';
-import { isJsonObject } from '../../sim/kernel/json';
+import { isJsonObject } from '../../sim/base/kernel/json';
 import { BUILDER_PAGE } from '../../store/appLocation';
 import { changeView, type Store } from '../../store/store';
 import { reloadDrafts, useDrafts } from './drafts';

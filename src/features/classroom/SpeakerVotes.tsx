@@ -11,7 +11,7 @@ import { useRunQuery } from '../../hooks/useRunQuery';
 import { findMatchingVariant } from '../../player/narration';
 import type { QuestionAnswer } from '../../player/types';
 import type { Guess } from '../../protocols/guess';
-import { sumBy } from '../../sim/kernel/lists';
+import { sumBy } from '../../sim/base/kernel/lists';
 import { isCorrectGuess } from '../../store/guesses';
 import {
   countVotes,

@@ -15,7 +15,7 @@ import { advanceTimeLapse } from '../../player/playbackRate';
 import type { CursorMove } from '../../player/types';
 import { FIRST_OUTPUT_MICROS, getConsoleTool } from '../../scenario/runEnd';
 import type { UserAction } from '../../scenario/types';
-import type { AnyAction } from '../../sim/cluster/dispatch';
+import type { AnyAction } from '../../sim/kube/contract/dispatch';
 import { showCommandProgress } from '../../store/actions/commandSteps';
 import {
   type CommandPlayback,

@@ -4,8 +4,8 @@
  */
 
 import type { Lang } from '../../i18n/text';
-import { sumBy } from '../../sim/kernel/lists';
-import { TRAFFIC_ID } from '../../sim/kube-proxy/types';
+import { sumBy } from '../../sim/base/kernel/lists';
+import { TRAFFIC_ID } from '../../sim/nodes/host/serviceTypes';
 import type { Instant } from '../../store/instant';
 import { harmTexts } from './stepsTexts';
 

@@ -6,7 +6,7 @@ import { useFieldHeight } from '../../hooks/useFieldHeight';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { ConsoleTool, TranscriptEntry } from '../../player/types';
 import { isPlayground } from '../../scenario/runEnd';
-import { isEtcdCommandLine } from '../../sim/etcd/ctl/commandText';
+import { isEtcdCommandLine } from '../../sim/clients/etcdctl/ctl/commandText';
 import { getPresentTime } from '../../store/commandSteps';
 import { logError } from '../../store/logError';
 import { isPlaying, isReplaying } from '../../store/playback';

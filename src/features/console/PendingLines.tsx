@@ -9,7 +9,7 @@ import { useOrreryState } from '../../hooks/useOrrery';
 import type { TranscriptEntry } from '../../player/types';
 import { isSetupLine } from '../../scenario/labs/setupLine';
 import type { UserAction } from '../../scenario/types';
-import { withProgramName } from '../../sim/etcd/ctl/commandText';
+import { withProgramName } from '../../sim/clients/etcdctl/ctl/commandText';
 import { isReplaying } from '../../store/playback';
 import { consoleStore } from './consoleStore';
 import { CommandText } from './TranscriptItem';

@@ -1,6 +1,6 @@
 /** The terminal: commands and actions with their output and steps, and a prompt. */
 
-import { getFirstNode } from '../../sim/node/topology';
+import { getFirstNode } from '../../sim/kube/config/topology';
 import './terminal.css';
 import { type MouseEvent, useContext, useEffect, useLayoutEffect, useRef } from 'react';
 import { useStore } from 'zustand';

@@ -3,7 +3,7 @@
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { useOrreryState } from '../../hooks/useOrrery';
-import { SECOND } from '../../sim/kernel/time';
+import { SECOND } from '../../sim/base/kernel/time';
 import { isReplaying } from '../../store/playback';
 import { findRunning } from './consoleController';
 import { consoleStore } from './consoleStore';

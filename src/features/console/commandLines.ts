@@ -1,15 +1,15 @@
 /** Splits the console's input into commands. The shell's parser says where each one ends. */
 
 import type { ConsoleTool } from '../../player/types';
-import { isEtcdCommandLine, withProgramName } from '../../sim/etcd/ctl/commandText';
-import { getPlainName } from '../../sim/shell/aliases';
+import { removePrompt, removeRootPrompts } from '../../sim/base/text/commandLine';
+import { isEtcdCommandLine, withProgramName } from '../../sim/clients/etcdctl/ctl/commandText';
+import { getPlainName } from '../../sim/nodes/shell/aliases';
 import {
   getOnlyItem,
   takeCommand,
   trimAfterBackslash,
   tryParse,
-} from '../../sim/shell/takeCommand';
-import { removePrompt, removeRootPrompts } from '../../sim/text/commandLine';
+} from '../../sim/nodes/shell/takeCommand';
 
 export interface ConsoleLine {
   readonly tool: ConsoleTool;

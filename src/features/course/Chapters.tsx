@@ -2,7 +2,7 @@
 
 import type { ReactElement } from 'react';
 import { useOrreryState } from '../../hooks/useOrrery';
-import { sumBy } from '../../sim/kernel/lists';
+import { sumBy } from '../../sim/base/kernel/lists';
 import { COURSE_PAGE } from '../../store/appLocation';
 import type { DescribedStop } from '../catalog/describeStop';
 import type { HomeChapter } from '../catalog/homeChapters';

@@ -8,7 +8,7 @@ import { useEffect, useRef } from 'react';
 import { lazyComponent } from '../../hooks/lazyModule';
 import { getWindowSize } from '../../hooks/pageLayout';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
-import { sumBy } from '../../sim/kernel/lists';
+import { sumBy } from '../../sim/base/kernel/lists';
 import { COURSE_PAGE } from '../../store/appLocation';
 import type { CatalogEntry } from '../../store/services/library';
 import {

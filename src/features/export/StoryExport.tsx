@@ -4,7 +4,7 @@ import { type ReactElement, useState } from 'react';
 import { useCopy } from '../../hooks/useCopy';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { getReadingSeconds } from '../../i18n/readingTime';
-import { sumBy } from '../../sim/kernel/lists';
+import { sumBy } from '../../sim/base/kernel/lists';
 import { toPng } from '../../viz/capture/domToSvg';
 import { toMarkdownImage } from '../share/markup';
 import type { StoryExportProps } from '../share/ShareDialog';

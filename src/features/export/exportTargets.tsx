@@ -5,7 +5,7 @@ import type { Orrery } from '../../hooks/useOrrery';
 import type { Lang } from '../../i18n/text';
 import { nextTask } from '../../player/nextTask';
 import { findPanel } from '../../scenario/panels';
-import { toCsv } from '../../sim/text/csv';
+import { toCsv } from '../../sim/base/text/csv';
 import { NUMBERS_LOADERS } from '../../views/figureLoaders';
 import { captureSvgImage, type SvgImage, toPng } from '../../viz/capture/domToSvg';
 import { getOpenLesson } from '../lesson/lessonContext';

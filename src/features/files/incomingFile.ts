@@ -1,4 +1,4 @@
-import { decodeBlob } from '../../sim/text/decode';
+import { decodeBlob } from '../../sim/base/text/decode';
 import type { IncomingInput } from '../../store/view';
 
 /** No scenario or manifest is larger, even in UTF-16. */

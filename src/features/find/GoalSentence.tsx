@@ -13,7 +13,7 @@ import type { FindJob } from '../../find/request';
 import { useOrreryState } from '../../hooks/useOrrery';
 import type { WorkerReply, WorkerRequest } from '../../player/wire';
 import { createWorker } from '../../player/workerPlayer';
-import { listEventTypes } from '../../sim/cluster/entityNames';
+import { listEventTypes } from '../../sim/cluster/assembly/entityNames';
 import { buildSentence, type GoalSentenceValues, parseSentence, TRIVIAL_GOAL } from './findForm';
 import { findTexts } from './findTexts';
 

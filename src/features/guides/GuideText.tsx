@@ -6,7 +6,7 @@ import { useCopy } from '../../hooks/useCopy';
 import { useOrreryState } from '../../hooks/useOrrery';
 import { BLANK } from '../../scenario/guides/questions';
 import type { CodeBlock, GuideNode } from '../../scenario/guides/types';
-import { SECOND } from '../../sim/kernel/time';
+import { SECOND } from '../../sim/base/kernel/time';
 import { BlockOutput } from './BlockOutput';
 import { GuideWidget } from './GuideWidget';
 import { GuideLinks } from './guideLinks';

@@ -5,7 +5,7 @@ import { saveFile } from '../../components/saveFile';
 import { type Orrery, useOrrery } from '../../hooks/useOrrery';
 import { renameOldKeys } from '../../scenario/oldKeys';
 import { getRunCluster } from '../../scenario/runCluster';
-import { SECOND } from '../../sim/kernel/time';
+import { SECOND } from '../../sim/base/kernel/time';
 import { loadEarlierDocument } from '../catalog/storedRevisions';
 import { listRunReleases } from '../releases/runReleases';
 import { useWorkspaceTexts } from '../workspace/texts';

@@ -11,7 +11,7 @@ import type { CodeBlock, GuideLine, GuideNode, GuideQuestion } from '../../scena
 import { getOpenPart, turnToPart } from '../../scenario/labs/parts';
 import type { Lab } from '../../scenario/labs/types';
 import type { UserAction } from '../../scenario/types';
-import { SECOND } from '../../sim/kernel/time';
+import { SECOND } from '../../sim/base/kernel/time';
 import { getPresentTime } from '../../store/commandSteps';
 import { changeView } from '../../store/store';
 import {

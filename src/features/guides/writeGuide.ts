@@ -8,9 +8,9 @@ import { type Action, describeAction, getActionDefinition } from '../../actions/
 import type { Lang } from '../../i18n/text';
 import type { TranscriptEntry } from '../../player/types';
 import type { UserAction } from '../../scenario/types';
-import { withProgramName } from '../../sim/etcd/ctl/commandText';
-import { SECOND } from '../../sim/kernel/time';
-import { formatYaml } from '../../sim/text/yamlWriter';
+import { SECOND } from '../../sim/base/kernel/time';
+import { formatYaml } from '../../sim/base/text/yamlWriter';
+import { withProgramName } from '../../sim/clients/etcdctl/ctl/commandText';
 import { guideTexts } from './guideTexts';
 
 /** A shorter gap between two commands is taken for typing time, and is not recorded as a wait. */

@@ -5,7 +5,7 @@ import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { useRunQuery } from '../../hooks/useRunQuery';
 import { formatRunTime } from '../../player/narration';
 import type { Queries } from '../../player/types';
-import type { EventView } from '../../sim/cluster/contract';
+import type { EventView } from '../../sim/kube/contract/contract';
 import { useCardTranslate } from '../../views/cards/cardLabels';
 import { CardHead, EntityLinks, EventLinks, Fold } from '../../views/cards/cardParts';
 import { cardTexts } from '../../views/cards/cardTexts';

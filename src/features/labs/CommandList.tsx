@@ -3,7 +3,7 @@ import { type Action, getActionDefinition } from '../../actions/registry';
 import { useOrreryState } from '../../hooks/useOrrery';
 import { formatCommand } from '../../scenario/labs/formatCommand';
 import type { TimedAction } from '../../scenario/labs/types';
-import { formatYaml } from '../../sim/text/yamlWriter';
+import { formatYaml } from '../../sim/base/text/yamlWriter';
 import { useLabTexts } from './labTexts';
 
 /** Keeps a line from breaking at the hyphens of a flag. */

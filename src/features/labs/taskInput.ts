@@ -11,7 +11,7 @@ import { formatCommand } from '../../scenario/labs/formatCommand';
 import type { Lab } from '../../scenario/labs/types';
 import { actionSchema } from '../../scenario/schema';
 import type { RunInput } from '../../scenario/types';
-import { randomUint32 } from '../../sim/kernel/random';
+import { randomUint32 } from '../../sim/base/kernel/random';
 
 export interface Choice {
   readonly action: Action;

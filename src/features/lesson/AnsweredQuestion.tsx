@@ -11,7 +11,7 @@ import {
 import type { QuestionAnswer } from '../../player/types';
 import type { Guess } from '../../protocols/guess';
 import type { LessonQuestion } from '../../scenario/types';
-import { parseMemberName } from '../../sim/etcd/members';
+import { parseMemberName } from '../../sim/control-plane/etcd/members';
 import { isCorrectGuess } from '../../store/guesses';
 import { type ExploreQuestion, fetchAnswer, questionTexts, resetQuestion } from './questionState';
 import { Sentence, Sentences } from './Sentence';

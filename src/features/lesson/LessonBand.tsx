@@ -6,8 +6,8 @@
 import { sum } from 'd3-array';
 import type { CSSProperties } from 'react';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
-import type { ChartsView } from '../../sim/inspection/chartsView';
-import { SECOND } from '../../sim/kernel/time';
+import { SECOND } from '../../sim/base/kernel/time';
+import type { ChartsView } from '../../sim/kube/contract/chartsView';
 import { select } from '../../store/store';
 import { getTimeAxis } from '../../views/kubelet/heartbeatsAxis';
 import { useChartsView } from '../../views/metrics/useChartsView';

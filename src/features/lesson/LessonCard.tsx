@@ -7,7 +7,7 @@ import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { useRunQuery } from '../../hooks/useRunQuery';
 import type { Queries } from '../../player/types';
 import type { Size } from '../../scenario/panel';
-import type { ExplanationValues } from '../../sim/inspection/explanation';
+import type { ExplanationValues } from '../../sim/kube/contract/explanation';
 import { getActionObstacle } from '../../store/actionSelectors';
 import { logError } from '../../store/logError';
 import { findClient, getLastOperationSelection, getMembers } from '../../store/selectors';

@@ -8,7 +8,7 @@ import type { ReactElement } from 'react';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { SceneFrame } from '../../player/sceneTiming';
 import type { LessonStep } from '../../scenario/types';
-import { cutPath, type Firing, type FoldedChartView } from '../../sim/inspection/foldedChart';
+import { cutPath, type Firing, type FoldedChartView } from '../../sim/kube/contract/foldedChart';
 import { FoldedChart } from '../../views/charts/folded/FoldedChart';
 import { RunningChart } from '../../views/charts/folded/RunningChart';
 import { MIN_CHART_HEIGHT, StateRow } from '../../views/charts/folded/StateRow';

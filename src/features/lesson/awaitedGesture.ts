@@ -5,7 +5,7 @@
 
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { StepGesture } from '../../scenario/types';
-import type { AnyAction } from '../../sim/cluster/dispatch';
+import type { AnyAction } from '../../sim/kube/contract/dispatch';
 import { acceptsAction } from '../activity/acceptsAction';
 import { getFigureQuestion } from '../playback/trackSegments';
 import { useLessonPlaybackState } from './lessonContext';

@@ -7,7 +7,7 @@ import type { Orrery } from '../../hooks/useOrrery';
 import type { SceneFrame } from '../../player/sceneTiming';
 import type { FigureName } from '../../scenario/figures';
 import type { PanelName } from '../../scenario/panels';
-import type { AnyAction } from '../../sim/cluster/dispatch';
+import type { AnyAction } from '../../sim/kube/contract/dispatch';
 import { requestRun } from '../../store/actions/request';
 import { dropBranch, getCurrentBranch } from '../../store/branches';
 import { isLessonTouched } from '../../store/lessonSteps';

@@ -2,7 +2,7 @@ import type { StoreApi } from 'zustand/vanilla';
 import { lazyImport } from '../../hooks/lazyModule';
 import type { Orrery } from '../../hooks/useOrrery';
 import type { Guess } from '../../protocols/guess';
-import type { AnyAction } from '../../sim/cluster/dispatch';
+import type { AnyAction } from '../../sim/kube/contract/dispatch';
 import { requestActivityExit } from '../../store/actions/activity';
 import { turnToLessonStep } from '../../store/actions/navigation';
 import { adoptGuesses, recordGuess, skipPassedQuestions } from '../../store/actions/questions';

@@ -6,7 +6,7 @@
 import { useEffect } from 'react';
 import { usePageStore } from '../../hooks/useOrrery';
 import type { LevelPlay } from '../../scenario/levels/types';
-import { randomUint32 } from '../../sim/kernel/random';
+import { randomUint32 } from '../../sim/base/kernel/random';
 import { type Answer, formatPosition, LEVEL_ANSWER_ID, type Question } from '../../store/activity';
 import { changeView } from '../../store/store';
 import { findClassChoice } from '../activity/poll';

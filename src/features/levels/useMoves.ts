@@ -8,7 +8,7 @@ import { useOrreryState } from '../../hooks/useOrrery';
 import type { Lab } from '../../scenario/labs/types';
 import { listMoves, toMoveActions } from '../../scenario/levels/moves';
 import type { LevelPlay } from '../../scenario/levels/types';
-import { findStartEngine } from '../../sim/cluster/startEngine';
+import { findStartEngine } from '../../sim/cluster/assembly/startEngine';
 import { getRequestedState } from '../../store/requestedState';
 import { isMoveOf } from '../../views/levels/roleView';
 import type { LabRun } from '../labs/labRun';

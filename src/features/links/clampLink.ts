@@ -61,7 +61,7 @@ export async function clampLinkView(
   if (focus !== undefined) {
     const spec = scenario.cluster.kube?.controlPlane;
     const id = spec
-      ? (await import('../../sim/node/managedNames')).resolveManagedId(focus, spec)
+      ? (await import('../../sim/machines/os/managedNames')).resolveManagedId(focus, spec)
       : focus;
     if (await entityMayExist(id, scenario, forest)) clamped.focus = id;
     else addClamp('f', focus.replace(/^\w+\//, ''), '');
@@ -85,7 +85,7 @@ async function entityMayExist(
   { list }: BranchSet,
 ): Promise<boolean> {
   const { listEntityIds, listIdleEntityIds, getStaticEntityKinds } = await import(
-    '../../sim/cluster/entityNames'
+    '../../sim/cluster/assembly/entityNames'
   );
   const [kind = '', name = ''] = focus.split('/');
   const allActions = [...timeline, ...list.flatMap(({ actions }) => actions)].map(

@@ -4,8 +4,8 @@
  */
 
 import { formatLink, type Link } from '../../protocols/link/link';
-import { isJsonObject } from '../../sim/kernel/json';
-import { randomUint32 } from '../../sim/kernel/random';
+import { isJsonObject } from '../../sim/base/kernel/json';
+import { randomUint32 } from '../../sim/base/kernel/random';
 import type { Branch } from '../../store/branches';
 import { getPresentTime } from '../../store/commandSteps';
 import { logError } from '../../store/logError';

@@ -5,7 +5,7 @@
 
 import type { LinkCheck, LinkViewState } from '../../protocols/link/link';
 import { findPanel, type PanelName } from '../../scenario/panels';
-import { findClosestMatch } from '../../sim/text/suggest';
+import { findClosestMatch } from '../../sim/base/text/suggest';
 import type {
   AppLocation,
   LinkNoticeData,

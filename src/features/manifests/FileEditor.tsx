@@ -3,7 +3,7 @@
 import { type RefObject, useDeferredValue, useEffect, useMemo, useRef, useState } from 'react';
 import YamlEditor, { type YamlEditorHandle } from '../../components/YamlEditor';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
-import type { EditorRequest } from '../../sim/kubectl/types';
+import type { EditorRequest } from '../../sim/clients/kubectl/types';
 import { findSyntaxErrors } from './documents';
 import { Findings, toCodeProblem } from './Findings';
 import { getCompletions } from './fieldHelp';

@@ -3,15 +3,19 @@
  * back to lines.
  */
 
-import { isJsonObject } from '../../sim/kernel/json';
-import type { DryRunOutcome } from '../../sim/kubectl/cli/editorQueries';
-import type { Manifest } from '../../sim/kubectl/types';
-import { cleanDocument, findCurlyQuotes, formatCurlyQuotes } from '../../sim/text/cleanup';
-import { decodeBlob, type EncodingGuess, formatEncodingGuess } from '../../sim/text/decode';
-import { findCommandNamespaces, withDefaultNamespace } from '../../sim/text/hereDocuments';
-import type { YamlPosition } from '../../sim/text/yamlPositions';
-import { createLineIndex, formatYamlError, readYamlDocuments } from '../../sim/text/yamlReader';
-import { formatYaml } from '../../sim/text/yamlWriter';
+import { isJsonObject } from '../../sim/base/kernel/json';
+import { cleanDocument, findCurlyQuotes, formatCurlyQuotes } from '../../sim/base/text/cleanup';
+import { decodeBlob, type EncodingGuess, formatEncodingGuess } from '../../sim/base/text/decode';
+import { findCommandNamespaces, withDefaultNamespace } from '../../sim/base/text/hereDocuments';
+import type { YamlPosition } from '../../sim/base/text/yamlPositions';
+import {
+  createLineIndex,
+  formatYamlError,
+  readYamlDocuments,
+} from '../../sim/base/text/yamlReader';
+import { formatYaml } from '../../sim/base/text/yamlWriter';
+import type { Manifest } from '../../sim/clients/kubectl/types';
+import type { DryRunOutcome } from '../../sim/cluster/inspection/kubectl/editorQueries';
 import { getEntryPath, getFile, listFolder } from '../files/fileEntries';
 
 export interface ManifestFile {

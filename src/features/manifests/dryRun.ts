@@ -11,7 +11,7 @@ import type {
   DryRunOutcome,
   DryRunRequest,
   DryRunResult,
-} from '../../sim/kubectl/cli/editorQueries';
+} from '../../sim/cluster/inspection/kubectl/editorQueries';
 import {
   getManifestFindings,
   type ManifestDocument,

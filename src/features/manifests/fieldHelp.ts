@@ -4,7 +4,7 @@
  */
 
 import type { Completions, HoverInfo } from '../../components/YamlEditor';
-import type { FieldTable } from '../../sim/kubectl/cli/editorQueries';
+import type { FieldTable } from '../../sim/cluster/inspection/kubectl/editorQueries';
 
 /** Matches the indentation, including list dashes, and a key. */
 const LINE_PATTERN = /^((?: *- )* *)(?:([\w./-]+):(?: +|$))?/;

@@ -6,7 +6,7 @@ import { findLessonGaps } from '../../player/lessonGaps';
 import type { LessonWarning, Player } from '../../player/types';
 import type { Scenario } from '../../scenario/types';
 import { findScenarioWarnings } from '../../scenario/warnings';
-import { findUnmodeledSettings } from '../../sim/settings/unmodeled';
+import { findUnmodeledSettings } from '../../sim/clients/unmodeled/unmodeled';
 import type { LoadedRun } from '../../store/loadedRun';
 import { logError } from '../../store/logError';
 

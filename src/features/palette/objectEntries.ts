@@ -2,16 +2,16 @@
 
 import type { ActionScene, EntityView } from '../../actions/definition';
 import type { LocalizedText } from '../../i18n/text';
+import type { EntityId } from '../../sim/base/kernel/types';
 import type {
   ListedObjectView,
   NodeView,
   ObjectView,
   PodView,
   WorkloadView,
-} from '../../sim/apiserver/objectViews';
-import type { MemberView } from '../../sim/etcd/viewTypes';
-import type { ViewObject } from '../../sim/inspection/viewObject';
-import type { EntityId } from '../../sim/kernel/types';
+} from '../../sim/cluster/inspection/apiserver/objectViews';
+import type { ViewObject } from '../../sim/cluster/inspection/viewObject';
+import type { MemberView } from '../../sim/control-plane/etcd/viewTypes';
 import { describeMemberRole } from '../../views/etcd/memberDescription';
 
 /** Palette entries for all visible objects. */

@@ -5,7 +5,7 @@ import { Modal } from '../../components/Modal';
 import type { DumpScenarioResult } from '../../explain/pending/dumpScenario';
 import { lazyImport } from '../../hooks/lazyModule';
 import { formatLink } from '../../protocols/link/link';
-import { CURRENT_VERSIONS, formatReleaseVersion } from '../../sim/kube/release';
+import { CURRENT_VERSIONS, formatReleaseVersion } from '../../sim/kube/api/release';
 import type { DumpSummary } from './dumpWorker';
 import { usePendingStore } from './pendingStore';
 import { FileButton } from './pendingWidgets';

@@ -17,7 +17,7 @@ import { recognizeReason } from '../../explain/pending/failedMessage';
 import { explainReason } from '../../explain/pending/knownReasons';
 import type { Remedy } from '../../explain/pending/remedies';
 import type { SuggestedFix } from '../../explain/pending/suggestedFix';
-import type { MessageFragment, MessageParts } from '../../sim/scheduler/types';
+import type { MessageFragment, MessageParts } from '../../sim/control-plane/scheduler/types';
 import {
   FailedMessage,
   fragmentCountsNode,

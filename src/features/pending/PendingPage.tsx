@@ -1,4 +1,4 @@
-import { decodeBlob } from '../../sim/text/decode';
+import { decodeBlob } from '../../sim/base/text/decode';
 import '../../styles/home.css';
 import '../../styles/homeBreakpoints.css';
 import './pending.css';
@@ -10,7 +10,7 @@ import {
 import { createExampleDump, EXAMPLE_FAILED_MESSAGE } from '../../explain/pending/exampleDump';
 import { formatPasteHeadline } from '../../explain/pending/paste/describePaste';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
-import { formatMegabytes, MAX_DUMP_BYTES } from '../../sim/settings/inputLimits';
+import { formatMegabytes, MAX_DUMP_BYTES } from '../../sim/kube/config/inputLimits';
 import { PENDING_PAGE } from '../../store/appLocation';
 import { changeView } from '../../store/store';
 import { Notice } from '../notices/Notice';

@@ -22,8 +22,8 @@ import { buildScenarioFromDump, type DumpScenarioResult } from '../../explain/pe
 import { isDescribed } from '../../explain/pending/paste/describedObjects';
 import { answerPaste, type PasteAnswer } from '../../explain/pending/paste/pasteAnswer';
 import { computeReplicaFit, type ReplicaFit } from '../../explain/pending/remedies';
-import { formatReleaseVersion } from '../../sim/kube/release';
-import { decodeBlob } from '../../sim/text/decode';
+import { decodeBlob } from '../../sim/base/text/decode';
+import { formatReleaseVersion } from '../../sim/kube/api/release';
 
 export type DumpRequest =
   | { readonly type: 'read'; readonly files: readonly File[] }

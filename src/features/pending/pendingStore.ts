@@ -1,6 +1,6 @@
 import { createStore, useStore } from 'zustand';
 import { type Orrery, useOrrery } from '../../hooks/useOrrery';
-import { MAX_DUMP_BYTES } from '../../sim/settings/inputLimits';
+import { MAX_DUMP_BYTES } from '../../sim/kube/config/inputLimits';
 import type { DumpRequest, DumpResults } from './dumpWorker';
 
 /** The Pending tool's state. It is kept only in memory, and survives a visit to Explore. */

@@ -4,7 +4,7 @@ import type { Action } from '../../actions/registry';
 import type { BreakSpec } from '../../player/types';
 import { isStoreChoice } from '../../scenario/startActions';
 import type { UserAction } from '../../scenario/types';
-import type { AnyAction } from '../../sim/cluster/dispatch';
+import type { AnyAction } from '../../sim/kube/contract/dispatch';
 import { countFreeActions, getActionObstacle } from '../../store/actionSelectors';
 import { closeComparison, commitBranchEdit, labelBranch } from '../../store/actions/branches';
 import { recordSkip } from '../../store/actions/questions';

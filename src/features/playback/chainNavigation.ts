@@ -1,6 +1,6 @@
 /** Moves the selection along an event's causal chain. */
 
-import type { CausalChainView } from '../../sim/cluster/contract';
+import type { CausalChainView } from '../../sim/kube/contract/contract';
 import { countEventsUntil } from '../../store/loadedRun';
 import { formatSelection } from '../../store/selection';
 import { findEventById } from '../../store/selectors';

@@ -8,7 +8,7 @@ import type { Action } from '../../actions/registry';
 import type { Caption } from '../../player/captions/types';
 import { isStoreChoice } from '../../scenario/startActions';
 import type { UserAction } from '../../scenario/types';
-import type { AnyAction } from '../../sim/cluster/dispatch';
+import type { AnyAction } from '../../sim/kube/contract/dispatch';
 import { holdCaption, holdFirstCaption } from '../../store/actions/captions';
 import {
   addActions,

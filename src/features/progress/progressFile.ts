@@ -1,7 +1,7 @@
 /** The file that carries the progress in lessons and labs between browsers. See docs/saved-work.md for its format. */
 
 import type { LocalizedText } from '../../i18n/text';
-import { isJsonObject } from '../../sim/kernel/json';
+import { isJsonObject } from '../../sim/base/kernel/json';
 import { findVisit, type LessonProgress, type LessonVisit } from '../../store/lessonProgress';
 import { findInvalidWorkField, type SavedWork, toSavedWork } from '../saved-work/labWork';
 import { type PlayedTalks, parsePlayedTalks } from '../talk/playedTalks';

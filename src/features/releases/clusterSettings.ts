@@ -1,7 +1,7 @@
 /** Writes a cluster's release, size and provider into a scenario document. */
 
 import { renameOldKeys } from '../../scenario/oldKeys';
-import { getDefaultNodeName } from '../../sim/kubelet/schema';
+import { getDefaultNodeName } from '../../sim/nodes/kubelet/schema';
 import type { ClusterSettings } from './runReleases';
 
 interface WrittenNode {

@@ -1,19 +1,19 @@
 /** The releases that a run can switch to, and what differs between two of them. */
 
 import {
-  type EtcdChange,
-  type EtcdRelease,
-  formatEtcdVersion,
-  hasEtcdChange,
-} from '../../sim/etcd/release';
-import {
   CURRENT_VERSIONS,
   formatReleaseVersion,
   hasChange,
   parseVersion,
-} from '../../sim/kube/release';
-import { CHANGE_NAMES, type ChangeName } from '../../sim/kube/releaseChanges';
-import type { ClusterSpec } from '../../sim/settings/spec';
+} from '../../sim/kube/api/release';
+import { CHANGE_NAMES, type ChangeName } from '../../sim/kube/api/releaseChanges';
+import type { ClusterSpec } from '../../sim/kube/config/spec';
+import {
+  type EtcdChange,
+  type EtcdRelease,
+  formatEtcdVersion,
+  hasEtcdChange,
+} from '../../sim/kube/etcd-api/release';
 import type { RunRelease } from './runReleases';
 
 export interface ReleaseDifference {

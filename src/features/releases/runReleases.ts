@@ -1,6 +1,6 @@
-import { formatEtcdVersion, getEtcdRelease } from '../../sim/etcd/release';
-import { formatReleaseVersion } from '../../sim/kube/release';
-import type { ClusterSpec } from '../../sim/settings/spec';
+import { formatReleaseVersion } from '../../sim/kube/api/release';
+import type { ClusterSpec } from '../../sim/kube/config/spec';
+import { formatEtcdVersion, getEtcdRelease } from '../../sim/kube/etcd-api/release';
 
 export interface RunRelease {
   readonly program: 'kubernetes' | 'etcd';

@@ -5,7 +5,7 @@
  */
 
 import { computeRevision } from '../../scenario/revisions';
-import { randomUint32 } from '../../sim/kernel/random';
+import { randomUint32 } from '../../sim/base/kernel/random';
 import { type Stored, storageKey } from '../../store/storage/keys';
 import { listIds, listStored, readStored, updateStored } from '../../store/storage/storage';
 

@@ -5,7 +5,7 @@ import type { Orrery } from '../../hooks/useOrrery';
 import type { Lang } from '../../i18n/text';
 import { getRunEnd } from '../../scenario/runEnd';
 import type { RunInput } from '../../scenario/types';
-import { serializeDuration } from '../../sim/settings/valueSchemas';
+import { serializeDuration } from '../../sim/kube/config/valueSchemas';
 import { BUILDER_PAGE } from '../../store/appLocation';
 import type { Library } from '../../store/services/library';
 import { changeView, type Store } from '../../store/store';

@@ -4,7 +4,7 @@ import type { Orrery } from '../../hooks/useOrrery';
 import { getWordingContext } from '../../hooks/useWordingContext';
 import type { Lang, LocalizedText } from '../../i18n/text';
 import type { StoryNote, StoryView } from '../../protocols/link/story';
-import { serializeDuration } from '../../sim/settings/valueSchemas';
+import { serializeDuration } from '../../sim/kube/config/valueSchemas';
 import { findViewIndex } from '../../store/sharedStory';
 import { describeMark } from '../story/describeMark';
 import { findNoteMark } from '../story/storyNotes';

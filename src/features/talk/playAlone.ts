@@ -2,7 +2,7 @@
 
 import type { Orrery } from '../../hooks/useOrrery';
 import { getPartKey, type Talk } from '../../protocols/talk';
-import { randomUint32 } from '../../sim/kernel/random';
+import { randomUint32 } from '../../sim/base/kernel/random';
 import { findFurthestIndex, migrateFurthestPart } from './furthestPart';
 import { ENDING, findShippedTalk } from './story/story';
 import { findChapterIndex, isEnding, listChapters } from './talkChapters';

@@ -11,7 +11,7 @@ import {
 import { getPointerPosition, useSize } from '../../hooks/useSize';
 import type { Lang } from '../../i18n/text';
 import type { SeekTarget } from '../../player/types';
-import type { EventView, TimelineView } from '../../sim/cluster/contract';
+import type { EventView, TimelineView } from '../../sim/kube/contract/contract';
 import { Canvas, LaneLabels, Playhead, PreviewRing } from './Canvas';
 import { drawGhosts } from './drawGhosts';
 import { drawTimeline } from './drawTimeline';

@@ -2,7 +2,7 @@
 
 import { type Selection, select } from 'd3-selection';
 import type { Lang } from '../../i18n/text';
-import type { EventShape } from '../../sim/cluster/contract';
+import type { EventShape } from '../../sim/kube/contract/contract';
 import { formatTime } from '../../viz/axis';
 import { setAttrs, setTexts } from '../../viz/svg';
 import { timelineTexts } from './texts';

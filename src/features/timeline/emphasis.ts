@@ -1,6 +1,6 @@
 /** Highlights a causal chain or search matches on the timeline, and dims the other marks. */
 import { select } from 'd3-selection';
-import type { EventView } from '../../sim/cluster/contract';
+import type { EventView } from '../../sim/kube/contract/contract';
 import { setAttrs } from '../../viz/svg';
 import { getMarkPath, roundPixel, selectLayer } from './drawTimeline';
 import type { TimelineMark } from './thinMarks';

@@ -5,7 +5,7 @@
 
 import { group, least } from 'd3-array';
 import type { TimeAxis } from '../../player/playbackRate';
-import type { EventShape, EventView, TimelineView } from '../../sim/cluster/contract';
+import type { EventShape, EventView, TimelineView } from '../../sim/kube/contract/contract';
 import { truncateEnd } from '../../viz/text';
 import { SHAPE_PRIORITY } from './thinMarks';
 

@@ -5,7 +5,7 @@
 
 import type { Lang } from '../../i18n/text';
 import type { TimeAxis } from '../../player/playbackRate';
-import type { LeaderBandView, TimelineView } from '../../sim/cluster/contract';
+import type { LeaderBandView, TimelineView } from '../../sim/kube/contract/contract';
 import { measureText } from '../../viz/text';
 import { formatDuration, timelineTexts } from './texts';
 

@@ -2,7 +2,7 @@
  * Decides which marks are drawn. Where marks overlap, the more important one absorbs the others.
  */
 import { group as groupBy, max } from 'd3-array';
-import type { EventShape, EventView } from '../../sim/cluster/contract';
+import type { EventShape, EventView } from '../../sim/kube/contract/contract';
 
 export interface TimelineMark {
   /** Stable as long as the event keeps its own mark. */

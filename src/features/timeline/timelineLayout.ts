@@ -11,7 +11,7 @@ import {
   MIN_FOLDED_GAP_MICROS,
   type TimeAxis,
 } from '../../player/playbackRate';
-import type { EventView, TimelineView } from '../../sim/cluster/contract';
+import type { EventView, TimelineView } from '../../sim/kube/contract/contract';
 import { formatTick, getMultiples, getRoundStep } from '../../viz/axis';
 import { measureText } from '../../viz/text';
 import {

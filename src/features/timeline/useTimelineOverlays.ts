@@ -8,7 +8,7 @@ import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { getBranchPointTime } from '../../player/branchPoint';
 import type { ResolvedLessonStep } from '../../player/types';
 import type { LessonStep } from '../../scenario/types';
-import type { EventView, TimelineView } from '../../sim/cluster/contract';
+import type { EventView, TimelineView } from '../../sim/kube/contract/contract';
 import { type Branch, type Branches, getCurrentBranch } from '../../store/branches';
 import type { Guesses } from '../../store/guesses';
 import { getQuestionHorizon } from '../../store/store';

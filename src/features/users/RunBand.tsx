@@ -4,7 +4,7 @@
  */
 
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
-import type { FailedRequest } from '../../sim/inspection/chartsView';
+import type { FailedRequest } from '../../sim/kube/contract/chartsView';
 import { askWhy, askWhyOnceDiagnosed } from '../../store/actions/diagnosis';
 import { closeCharts, showMainPanel, showsCharts } from '../../store/panelSelectors';
 import { chartTexts } from '../../views/metrics/chartTexts';

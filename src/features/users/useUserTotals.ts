@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import { useOrreryState } from '../../hooks/useOrrery';
 import { countUsers, type UserTotals } from '../../player/charts/userTotals';
-import { TRAFFIC_ID } from '../../sim/kube-proxy/types';
+import { TRAFFIC_ID } from '../../sim/nodes/host/serviceTypes';
 
 /** Returns the totals of the simulated users' requests, up to the playback cursor. */
 export function useUserTotals(): UserTotals {

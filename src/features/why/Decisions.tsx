@@ -7,7 +7,7 @@ import { type ReactNode, useState } from 'react';
 import { useIsPaused, useKubeObject } from '../../hooks/queryHooks';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { Queries } from '../../player/types';
-import type { Pod } from '../../sim/kube/types';
+import type { Pod } from '../../sim/kube/api/types';
 import { explainEvent } from '../../store/actions/diagnosis';
 import { getReasonSign } from '../../views/cards/reasonSign';
 import { whyTexts } from '../../views/cards/whyTexts';

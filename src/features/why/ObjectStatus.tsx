@@ -7,8 +7,8 @@ import type { ReactNode } from 'react';
 import { lazyComponent } from '../../hooks/lazyModule';
 import { usePanelQuery } from '../../hooks/queryHooks';
 import { useOrreryState } from '../../hooks/useOrrery';
-import { WORKLOAD_ID_PATTERN } from '../../sim/apiserver/metadata';
-import { SECOND } from '../../sim/kernel/time';
+import { SECOND } from '../../sim/base/kernel/time';
+import { WORKLOAD_ID_PATTERN } from '../../sim/control-plane/apiserver/metadata';
 import { DeleteButton } from '../../views/controller-manager/services/DeleteButton';
 import { texts as serviceTexts } from '../../views/controller-manager/services/serviceTexts';
 import {

@@ -5,9 +5,9 @@
  */
 
 import type { TranscriptEntry } from '../../player/types';
-import type { ViewObject } from '../../sim/inspection/viewObject';
-import { canonicalJson } from '../../sim/kernel/json';
-import { randomUint32 } from '../../sim/kernel/random';
+import { canonicalJson } from '../../sim/base/kernel/json';
+import { randomUint32 } from '../../sim/base/kernel/random';
+import type { ViewObject } from '../../sim/cluster/inspection/viewObject';
 import type { Instant } from '../../store/instant';
 import { storageKey } from '../../store/storage/keys';
 import { readStored, updateStored } from '../../store/storage/storage';

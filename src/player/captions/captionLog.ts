@@ -5,10 +5,10 @@
  */
 
 import type { UserAction } from '../../scenario/types';
-import type { ActionBody, RunHistory } from '../../sim/cluster/contract';
-import { isSameJson } from '../../sim/kernel/json';
-import type { ScriptBody } from '../../sim/kernel/script';
-import type { Micros, SimEvent } from '../../sim/kernel/types';
+import { isSameJson } from '../../sim/base/kernel/json';
+import type { ScriptBody } from '../../sim/base/kernel/script';
+import type { Micros, SimEvent } from '../../sim/base/kernel/types';
+import type { ActionBody, RunHistory } from '../../sim/kube/contract/contract';
 import type { Caption, Narrator, NarratorContext } from './types';
 
 /** A branch reads again at most this many recent events of its parent. */

@@ -3,7 +3,7 @@
  * word. The cluster's subject tells the rest, such as a node's loss and what the users notice.
  */
 
-import { SECOND } from '../../sim/kernel/time';
+import { SECOND } from '../../sim/base/kernel/time';
 import type { ClusterMemory } from './cluster/memory';
 import { clusterSubject } from './cluster/narrator';
 import type { Status } from './cluster/status';

@@ -3,8 +3,8 @@
 import type { Action } from '../../actions/registry';
 import { isStoreChoice } from '../../scenario/startActions';
 import type { Scenario } from '../../scenario/types';
-import type { RunHistory } from '../../sim/cluster/contract';
-import type { EventId, Micros, SimEvent } from '../../sim/kernel/types';
+import type { EventId, Micros, SimEvent } from '../../sim/base/kernel/types';
+import type { RunHistory } from '../../sim/kube/contract/contract';
 import { isTypedNote, type TypedNote } from './notes';
 import { type Ending, type Line, NEVER, NO_STORY, type Pace, type Wait } from './story';
 import { type Narration, Teller } from './teller';

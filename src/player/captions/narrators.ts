@@ -1,7 +1,7 @@
 /** Chooses the caption generator (narrator) for a panel, and imports it on first use. */
 
 import { findPanel, type PanelName } from '../../scenario/panels';
-import type { ClusterSpec } from '../../sim/settings/spec';
+import type { ClusterSpec } from '../../sim/kube/config/spec';
 import type { Depth, Narrator } from './types';
 
 type NarratorName =

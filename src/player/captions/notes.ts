@@ -1,8 +1,8 @@
 /** The notes that narrators read, as a union that narrows by `reason`. */
 
-import type { RaftNote } from '../../sim/etcd/raft/types';
-import type { NoteFields } from '../../sim/kernel/noteFields';
-import type { Note, SimEvent } from '../../sim/kernel/types';
+import type { NoteFields } from '../../sim/base/kernel/noteFields';
+import type { Note, SimEvent } from '../../sim/base/kernel/types';
+import type { RaftNote } from '../../sim/control-plane/etcd/raft/types';
 
 const RAFT_REASONS = ['ignored', 'lead', 'role', 'transition', 'truncate', 'vote'] as const;
 

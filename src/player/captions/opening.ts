@@ -1,8 +1,8 @@
 /** When to show a Kubernetes scenario's introductory caption, before the user has acted. */
 
 import type { Scenario } from '../../scenario/types';
-import { SECOND } from '../../sim/kernel/time';
-import type { Micros } from '../../sim/kernel/types';
+import { SECOND } from '../../sim/base/kernel/time';
+import type { Micros } from '../../sim/base/kernel/types';
 
 /**
  * Captions can be added only at events. Starting this long before `poster`, the time at which the

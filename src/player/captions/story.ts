@@ -1,8 +1,8 @@
 /** What all narrators keep and say. A story lasts from a user's action (a touch) to its ending. */
 
 import type { Action } from '../../actions/registry';
-import { SortedMap } from '../../sim/kernel/sortedMap';
-import type { EventId, Micros } from '../../sim/kernel/types';
+import { SortedMap } from '../../sim/base/kernel/sortedMap';
+import type { EventId, Micros } from '../../sim/base/kernel/types';
 import type { Sentence } from './sentences';
 import type { Caption, Claim } from './types';
 

@@ -1,9 +1,9 @@
 /** Turns a subject's lines and waits into captions, and leaves out what is on screen already. */
 
-import type { RunHistory } from '../../sim/cluster/contract';
-import { isSameJson } from '../../sim/kernel/json';
-import { SECOND } from '../../sim/kernel/time';
-import type { Micros, SimEvent } from '../../sim/kernel/types';
+import { isSameJson } from '../../sim/base/kernel/json';
+import { SECOND } from '../../sim/base/kernel/time';
+import type { Micros, SimEvent } from '../../sim/base/kernel/types';
+import type { RunHistory } from '../../sim/kube/contract/contract';
 import type { Ending, Line, Pace, Story, Wait } from './story';
 import type { Caption, NarratorContext } from './types';
 

@@ -7,8 +7,8 @@ import type { ActorTone } from '../../explain/feed/describeActor';
 import type { LocalizedText } from '../../i18n/text';
 import type { PanelName } from '../../scenario/panels';
 import type { UserAction } from '../../scenario/types';
-import type { RunHistory } from '../../sim/cluster/contract';
-import type { SimEvent } from '../../sim/kernel/types';
+import type { SimEvent } from '../../sim/base/kernel/types';
+import type { RunHistory } from '../../sim/kube/contract/contract';
 
 /** What a sentence says about the run, as plain data. */
 export interface Claim {

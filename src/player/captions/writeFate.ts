@@ -1,10 +1,15 @@
 /** Finds out what became of a write to etcd that got no OK. Its client cannot know. */
 
-import type { ClusterWorld } from '../../sim/cluster/contract';
-import { firstIndex, getTermAt, lastIndex, sliceEntries } from '../../sim/etcd/raft/log';
-import type { Entry, Message, RaftState } from '../../sim/etcd/raft/types';
-import type { LogCommand, MemberState, Operation } from '../../sim/etcd/types';
-import type { Body, SimEvent } from '../../sim/kernel/types';
+import type { Body, SimEvent } from '../../sim/base/kernel/types';
+import {
+  firstIndex,
+  getTermAt,
+  lastIndex,
+  sliceEntries,
+} from '../../sim/control-plane/etcd/raft/log';
+import type { Entry, Message, RaftState } from '../../sim/control-plane/etcd/raft/types';
+import type { LogCommand, MemberState, Operation } from '../../sim/control-plane/etcd/types';
+import type { ClusterWorld } from '../../sim/kube/contract/contract';
 
 export interface SentWrite {
   readonly key: string;

@@ -4,13 +4,13 @@
  */
 
 import { type Action, describeAction } from '../../actions/registry';
-import type { ActionBody, QueryHandlers } from '../../sim/cluster/contract';
-import { CHART_NAMES, type ChartName } from '../../sim/inspection/chartNames';
-import type { ChartCommand, ChartsView } from '../../sim/inspection/chartsView';
-import { createRunIndex } from '../../sim/inspection/eventIndex';
-import type { ScriptBody } from '../../sim/kernel/script';
-import type { Micros, SimEvent } from '../../sim/kernel/types';
-import { getFirstLine } from '../../sim/text/commandLine';
+import type { ScriptBody } from '../../sim/base/kernel/script';
+import type { Micros, SimEvent } from '../../sim/base/kernel/types';
+import { getFirstLine } from '../../sim/base/text/commandLine';
+import { CHART_NAMES, type ChartName } from '../../sim/kube/contract/chartNames';
+import type { ChartCommand, ChartsView } from '../../sim/kube/contract/chartsView';
+import type { ActionBody, QueryHandlers } from '../../sim/kube/contract/contract';
+import { createRunIndex } from '../../sim/kube/contract/eventIndex';
 import type { PlayerQueryContext } from '../branchCache';
 import { getAction } from '../directActions';
 import type { History } from '../history';

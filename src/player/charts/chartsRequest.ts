@@ -1,6 +1,6 @@
 import type { UserAction } from '../../scenario/types';
-import type { ChartName } from '../../sim/inspection/chartNames';
-import type { Micros } from '../../sim/kernel/types';
+import type { Micros } from '../../sim/base/kernel/types';
+import type { ChartName } from '../../sim/kube/contract/chartNames';
 
 /**
  * The request of the `charts` query, which the charts and the Users band (the strip of served and

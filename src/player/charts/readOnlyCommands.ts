@@ -1,6 +1,6 @@
 /** Recognizes shell commands that change nothing, which get no marker on the charts. */
 
-import { removeComments } from '../../sim/text/commandLine';
+import { removeComments } from '../../sim/base/text/commandLine';
 
 const KUBECTL_READ = /^(kubectl|k)( -n \S+)? (get|describe|logs|top|explain|events|auth)\b/;
 /** Programs that only wait, or print what they read. */

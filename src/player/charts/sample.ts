@@ -3,22 +3,22 @@
  * world).
  */
 
-import type { ApiServerState } from '../../sim/apiserver/types';
-import type { ClusterWorld } from '../../sim/cluster/contract';
-import { listStates } from '../../sim/cluster/hosts';
-import { sumBy } from '../../sim/kernel/lists';
-import type { Entities, Micros } from '../../sim/kernel/types';
-import { getObjectKey } from '../../sim/kube/api';
-import { SAMPLE_TTL_MICROS } from '../../sim/kube/autoscalers';
-import { selectorMatches } from '../../sim/kube/labelSelectors';
-import { toMilliValue } from '../../sim/kube/quantity';
-import { toRunMicros } from '../../sim/kube/time';
-import type { Deployment, Labels, Pod } from '../../sim/kube/types';
-import { isPoweredOn, listHosts } from '../../sim/kube-proxy/hostLookup';
-import { listStoredObjects, readStoredServices } from '../../sim/kube-proxy/serviceCache';
-import { readTraffic } from '../../sim/kube-proxy/users';
-import { computePodCpu, getPodMemoryBytes } from '../../sim/kubelet/usage';
-import { readSignals, type Signals } from '../../sim/metrics/signals';
+import { sumBy } from '../../sim/base/kernel/lists';
+import type { Entities, Micros } from '../../sim/base/kernel/types';
+import { listStates } from '../../sim/cluster/inspection/hosts';
+import { readSignals, type Signals } from '../../sim/cluster/inspection/metrics/signals';
+import type { ApiServerState } from '../../sim/control-plane/apiserver/types';
+import { getObjectKey } from '../../sim/kube/api/api';
+import { SAMPLE_TTL_MICROS } from '../../sim/kube/api/autoscalers';
+import { selectorMatches } from '../../sim/kube/api/labelSelectors';
+import { toMilliValue } from '../../sim/kube/api/quantity';
+import { toRunMicros } from '../../sim/kube/api/time';
+import type { Deployment, Labels, Pod } from '../../sim/kube/api/types';
+import type { ClusterWorld } from '../../sim/kube/contract/contract';
+import { isPoweredOn, listHosts } from '../../sim/nodes/host/hostLookup';
+import { listStoredObjects, readStoredServices } from '../../sim/nodes/host/serviceCache';
+import { readTraffic } from '../../sim/nodes/kube-proxy/users';
+import { computePodCpu, getPodMemoryBytes } from '../../sim/nodes/kubelet/usage';
 import { countUsers, type UserTotals } from './userTotals';
 
 export const DNS_WORKLOAD = 'deployment/kube-system/coredns';

@@ -4,9 +4,9 @@
  */
 
 import type { RunInput } from '../../scenario/types';
-import type { ClusterWorld } from '../../sim/cluster/contract';
-import { SECOND } from '../../sim/kernel/time';
-import type { Micros } from '../../sim/kernel/types';
+import { SECOND } from '../../sim/base/kernel/time';
+import type { Micros } from '../../sim/base/kernel/types';
+import type { ClusterWorld } from '../../sim/kube/contract/contract';
 import type { StoredStart } from '../stored-start/storedStart';
 import type { Sample } from './sample';
 

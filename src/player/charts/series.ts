@@ -3,10 +3,8 @@
  * that are worth drawing.
  */
 
-import { CHART_NAMES, type ChartName, MAX_CHARTS } from '../../sim/inspection/chartNames';
-import type { ChartSeries, UsersSeries } from '../../sim/inspection/chartsView';
-import { sumBy } from '../../sim/kernel/lists';
-import { SECOND } from '../../sim/kernel/time';
+import { sumBy } from '../../sim/base/kernel/lists';
+import { SECOND } from '../../sim/base/kernel/time';
 import {
   type Distribution,
   estimateQuantile,
@@ -14,7 +12,9 @@ import {
   mergeDistributions,
   REQUEST_BOUNDS,
   subtractDistribution,
-} from '../../sim/metrics/distribution';
+} from '../../sim/kube/component-base/metrics/distribution';
+import { CHART_NAMES, type ChartName, MAX_CHARTS } from '../../sim/kube/contract/chartNames';
+import type { ChartSeries, UsersSeries } from '../../sim/kube/contract/chartsView';
 import { DNS_WORKLOAD, type Sample, type WorkloadSample } from './sample';
 
 /** Rates, percentages and percentiles are computed over a window of at least this length. */

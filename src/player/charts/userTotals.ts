@@ -3,8 +3,12 @@
  * Users band (the strip that shows these counts).
  */
 
-import type { FailedRequest } from '../../sim/inspection/chartsView';
-import type { RequestRecord, ServiceTraffic, TrafficState } from '../../sim/kube-proxy/types';
+import type { FailedRequest } from '../../sim/kube/contract/chartsView';
+import type {
+  RequestRecord,
+  ServiceTraffic,
+  TrafficState,
+} from '../../sim/nodes/host/serviceTypes';
 
 /** Fewer requests than this, such as a student's `curl`, are not considered steady traffic. */
 const MIN_POD_REQUESTS = 10;

@@ -3,11 +3,11 @@
 import { createWork, type Work } from '../../explain/command-steps/work';
 import { FAULTS, REPAIRS } from '../../explain/feed/causeRules';
 import type { FeedItem } from '../../explain/feed/types';
-import type { ClusterWorld } from '../../sim/cluster/contract';
-import { getEntityKind } from '../../sim/cluster/hosts';
-import type { Micros, Note, SimEvent } from '../../sim/kernel/types';
-import type { ProcessState } from '../../sim/kube/processLifecycle';
-import type { RequestRecord } from '../../sim/kube-proxy/types';
+import type { Micros, Note, SimEvent } from '../../sim/base/kernel/types';
+import { getEntityKind } from '../../sim/cluster/inspection/hosts';
+import type { ProcessState } from '../../sim/kube/api/processLifecycle';
+import type { ClusterWorld } from '../../sim/kube/contract/contract';
+import type { RequestRecord } from '../../sim/nodes/host/serviceTypes';
 import { getAction } from '../directActions';
 import type { History } from '../history';
 import { countMembers, findOutage } from './stalls';

@@ -5,13 +5,13 @@
  */
 
 import type { Reconcile } from '../../explain/command-steps/work';
-import type { ClusterWorld } from '../../sim/cluster/contract';
-import { getEntityKind } from '../../sim/cluster/hosts';
-import { isSameJson } from '../../sim/kernel/json';
-import type { Micros, SimEvent } from '../../sim/kernel/types';
-import type { ApiResponse, ApiWatch } from '../../sim/kube/api';
-import { isReady } from '../../sim/kube/conditions';
-import type { KubeObject, Node, Pod } from '../../sim/kube/types';
+import { isSameJson } from '../../sim/base/kernel/json';
+import type { Micros, SimEvent } from '../../sim/base/kernel/types';
+import { getEntityKind } from '../../sim/cluster/inspection/hosts';
+import type { ApiResponse, ApiWatch } from '../../sim/kube/api/api';
+import { isReady } from '../../sim/kube/api/conditions';
+import type { KubeObject, Node, Pod } from '../../sim/kube/api/types';
+import type { ClusterWorld } from '../../sim/kube/contract/contract';
 import type { History } from '../history';
 import { Obstacles } from './obstacles';
 import { type ApiCall, isUserCall, type ObjectWrite, StorageLog } from './storageLog';

@@ -9,7 +9,7 @@ import type {
 import { toRow } from '../../explain/feed/rows';
 import type { FeedEntry, FeedRow } from '../../explain/feed/types';
 import { hasCausesToFind } from '../../scenario/labs/parts';
-import type { SimEvent } from '../../sim/kernel/types';
+import type { SimEvent } from '../../sim/base/kernel/types';
 import type { PlayerQueryContext } from '../branchCache';
 import type { History } from '../history';
 import { nextTask } from '../nextTask';

@@ -1,7 +1,7 @@
 /** Finds the actions that start commands. A real client's command is a series of requests. */
 
 import type { FeedEntry } from '../../explain/feed/types';
-import type { SimEvent } from '../../sim/kernel/types';
+import type { SimEvent } from '../../sim/base/kernel/types';
 import { getAction } from '../directActions';
 import type { History } from '../history';
 

@@ -6,9 +6,9 @@
 
 import type { Work } from '../../explain/command-steps/work';
 import type { FeedItem } from '../../explain/feed/types';
-import { SECOND } from '../../sim/kernel/time';
-import type { Micros, SimEvent } from '../../sim/kernel/types';
-import type { KubeObject, Lease } from '../../sim/kube/types';
+import { SECOND } from '../../sim/base/kernel/time';
+import type { Micros, SimEvent } from '../../sim/base/kernel/types';
+import type { KubeObject, Lease } from '../../sim/kube/api/types';
 import { readWrite } from './apiWork';
 import { isUserCall, type ObjectWrite } from './storageLog';
 

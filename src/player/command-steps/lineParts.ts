@@ -5,8 +5,8 @@
 
 import { getComponent, type Work } from '../../explain/command-steps/work';
 import type { FeedEntry } from '../../explain/feed/types';
-import type { EventId } from '../../sim/kernel/types';
-import type { KubectlState } from '../../sim/kubectl/types';
+import type { EventId } from '../../sim/base/kernel/types';
+import type { KubectlState } from '../../sim/clients/kubectl/types';
 import { getAction } from '../directActions';
 import type { History } from '../history';
 

@@ -9,9 +9,9 @@ import { isMachineFeedItem } from '../../explain/feed/machineReaders';
 import type { FeedItemKind } from '../../explain/feed/texts';
 import type { FeedItem } from '../../explain/feed/types';
 import { isSystemName } from '../../explain/podNames';
-import { getEntityKind } from '../../sim/cluster/hosts';
-import type { SimEvent } from '../../sim/kernel/types';
-import { parseComponentId } from '../../sim/node/topology';
+import type { SimEvent } from '../../sim/base/kernel/types';
+import { getEntityKind } from '../../sim/cluster/inspection/hosts';
+import { parseComponentId } from '../../sim/kube/config/topology';
 import type { History } from '../history';
 import { countMembers, findOutage } from './stalls';
 

@@ -7,7 +7,7 @@
 
 import { createWork, type Work } from '../../explain/command-steps/work';
 import type { FeedEntry } from '../../explain/feed/types';
-import type { Micros, SimEvent } from '../../sim/kernel/types';
+import type { Micros, SimEvent } from '../../sim/base/kernel/types';
 import type { History } from '../history';
 import {
   getCreationOwner,

@@ -3,12 +3,12 @@
  * a reliable record of these, because the event recorder merges and drops repeated Events.
  */
 
-import { parseRequestInfo } from '../../sim/apiserver/server/requestInfo';
-import { createRunIndex } from '../../sim/inspection/eventIndex';
-import { SECOND } from '../../sim/kernel/time';
-import type { EventId, Micros, SimEvent } from '../../sim/kernel/types';
-import type { ApiRequest } from '../../sim/kube/api';
-import type { KubeObject } from '../../sim/kube/types';
+import { SECOND } from '../../sim/base/kernel/time';
+import type { EventId, Micros, SimEvent } from '../../sim/base/kernel/types';
+import { parseRequestInfo } from '../../sim/control-plane/apiserver/server/requestInfo';
+import type { ApiRequest } from '../../sim/kube/api/api';
+import type { KubeObject } from '../../sim/kube/api/types';
+import { createRunIndex } from '../../sim/kube/contract/eventIndex';
 import type { History } from '../history';
 
 export interface RejectedCreation {

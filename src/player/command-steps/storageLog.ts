@@ -1,15 +1,15 @@
 /** Pairs the API requests since a command with the writes to etcd that they made. */
 
 import type { Reconcile } from '../../explain/command-steps/work';
-import { parseRequestInfo } from '../../sim/apiserver/server/requestInfo';
-import type { RequestInfo } from '../../sim/apiserver/types';
-import type { ClusterWorld } from '../../sim/cluster/contract';
-import { getNewestStore, listMembers } from '../../sim/etcd/members';
-import { getLatestVersion } from '../../sim/etcd/mvcc/keys';
-import type { RequestBody } from '../../sim/etcd/types';
-import type { SimEvent } from '../../sim/kernel/types';
-import type { ApiRequest } from '../../sim/kube/api';
-import type { KubeObject } from '../../sim/kube/types';
+import type { SimEvent } from '../../sim/base/kernel/types';
+import { parseRequestInfo } from '../../sim/control-plane/apiserver/server/requestInfo';
+import type { RequestInfo } from '../../sim/control-plane/apiserver/types';
+import { getNewestStore, listMembers } from '../../sim/control-plane/etcd/members';
+import type { RequestBody } from '../../sim/control-plane/etcd/types';
+import type { ApiRequest } from '../../sim/kube/api/api';
+import type { KubeObject } from '../../sim/kube/api/types';
+import type { ClusterWorld } from '../../sim/kube/contract/contract';
+import { getLatestVersion } from '../../sim/kube/etcd-api/keys';
 import { parseStoredValue } from '../writeIndex';
 
 export interface ApiCall {

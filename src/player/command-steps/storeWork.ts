@@ -7,7 +7,7 @@ import { createWork, type Work } from '../../explain/command-steps/work';
 import { shorten } from '../../explain/feed/etcdReaders';
 import type { FeedItemKind } from '../../explain/feed/texts';
 import type { FeedValues } from '../../explain/feed/types';
-import type { Note, SimEvent } from '../../sim/kernel/types';
+import type { Note, SimEvent } from '../../sim/base/kernel/types';
 
 interface StoreRequest {
   readonly id: string;

@@ -1,6 +1,6 @@
 /** Limits on how far the effects of a command are traced, in simulated time and in events. */
 
-import { SECOND } from '../../sim/kernel/time';
+import { SECOND } from '../../sim/base/kernel/time';
 
 /** Effects and status writes that do not wait for a timer happen within this time. */
 export const TRAILING_MICROS = 1.5 * SECOND;

@@ -3,21 +3,21 @@
 import {
   cloudNodeChart,
   cloudNodeLifecycleChart,
-} from '../../sim/cloud-controller-manager/cloudNodeControllers';
-import { routeChart } from '../../sim/cloud-controller-manager/routeController';
-import { loadBalancerChart } from '../../sim/cloud-controller-manager/serviceController';
-import { serviceAccountChart } from '../../sim/controller-manager/controllers/accounts';
-import { cronJobChart } from '../../sim/controller-manager/controllers/cronjob';
-import { deploymentChart } from '../../sim/controller-manager/controllers/deployment/chart';
-import { endpointSliceChart } from '../../sim/controller-manager/controllers/endpoints/endpointSlices';
-import { garbageCollectorChart } from '../../sim/controller-manager/controllers/garbageCollector';
-import { jobChart } from '../../sim/controller-manager/controllers/job/chart';
-import { namespaceChart } from '../../sim/controller-manager/controllers/namespace';
-import { nodeLifecycleChart } from '../../sim/controller-manager/controllers/nodeLifecycle/chart';
-import { claimChart } from '../../sim/controller-manager/controllers/persistentVolume/chart';
-import { statefulSetChart } from '../../sim/controller-manager/controllers/statefulset/chart';
-import { protectionChart } from '../../sim/controller-manager/controllers/storageProtection';
-import type { ReconcileChartId } from '../../sim/inspection/foldedChart';
+} from '../../sim/control-plane/cloud-controller-manager/cloudNodeControllers';
+import { routeChart } from '../../sim/control-plane/cloud-controller-manager/routeController';
+import { loadBalancerChart } from '../../sim/control-plane/cloud-controller-manager/serviceController';
+import { serviceAccountChart } from '../../sim/control-plane/controller-manager/controllers/accounts';
+import { cronJobChart } from '../../sim/control-plane/controller-manager/controllers/cronjob';
+import { deploymentChart } from '../../sim/control-plane/controller-manager/controllers/deployment/chart';
+import { endpointSliceChart } from '../../sim/control-plane/controller-manager/controllers/endpoints/endpointSlices';
+import { garbageCollectorChart } from '../../sim/control-plane/controller-manager/controllers/garbageCollector';
+import { jobChart } from '../../sim/control-plane/controller-manager/controllers/job/chart';
+import { namespaceChart } from '../../sim/control-plane/controller-manager/controllers/namespace';
+import { nodeLifecycleChart } from '../../sim/control-plane/controller-manager/controllers/nodeLifecycle/chart';
+import { claimChart } from '../../sim/control-plane/controller-manager/controllers/persistentVolume/chart';
+import { statefulSetChart } from '../../sim/control-plane/controller-manager/controllers/statefulset/chart';
+import { protectionChart } from '../../sim/control-plane/controller-manager/controllers/storageProtection';
+import type { ReconcileChartId } from '../../sim/kube/contract/foldedChart';
 import type { FoldedChart } from './foldChart';
 import { createReconcileChart } from './reconcileChart';
 import { createReplicasChart } from './replicaSet';

@@ -3,14 +3,14 @@
  * tag merge into one state. A `Firing` is one occasion on which a transition was taken.
  */
 
-import type { RunHistory } from '../../sim/cluster/contract';
+import { getChartShape } from '../../sim/base/kernel/chartShape';
+import type { RunHistory } from '../../sim/kube/contract/contract';
 import {
   type Firing,
   type FoldedEdge,
   type FoldedShape,
   getEdgeId,
-} from '../../sim/inspection/foldedChart';
-import { getChartShape } from '../../sim/kernel/chartShape';
+} from '../../sim/kube/contract/foldedChart';
 
 type ChartDefinition = Parameters<typeof getChartShape>[0];
 

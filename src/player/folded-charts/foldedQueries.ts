@@ -3,7 +3,7 @@
  * path most recently taken, and when a given transition last fired.
  */
 
-import type { QueryContext, QueryHandlers } from '../../sim/cluster/contract';
+import type { QueryContext, QueryHandlers } from '../../sim/kube/contract/contract';
 import {
   cutPath,
   type Firing,
@@ -11,7 +11,7 @@ import {
   type FoldedChartId,
   type FoldedChartRequest,
   type FoldedChartView,
-} from '../../sim/inspection/foldedChart';
+} from '../../sim/kube/contract/foldedChart';
 import type { FiringScope, FoldedChart } from './foldChart';
 
 /** Imported separately, so that an etcd-only run loads no Kubernetes code. */

@@ -3,9 +3,9 @@
  * records its transitions as notes on trace events, as Raft and the scheduler do.
  */
 
-import { createRunIndex } from '../../sim/inspection/eventIndex';
-import { type Firing, type FoldedShape, getEdgeId } from '../../sim/inspection/foldedChart';
-import type { SimEvent } from '../../sim/kernel/types';
+import type { SimEvent } from '../../sim/base/kernel/types';
+import { createRunIndex } from '../../sim/kube/contract/eventIndex';
+import { type Firing, type FoldedShape, getEdgeId } from '../../sim/kube/contract/foldedChart';
 import type { FiringScope, FoldedChart } from './foldChart';
 
 export type NotedFiring = Omit<Firing, 'at' | 'eventCount'>;

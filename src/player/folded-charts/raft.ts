@@ -3,11 +3,11 @@
  * each etcd member became a follower, pre-candidate, candidate or leader.
  */
 
-import { MANUAL_REASON } from '../../sim/etcd/raft/campaign';
-import { roleChart } from '../../sim/etcd/raft/roles';
-import type { Firing } from '../../sim/inspection/foldedChart';
-import { getChartShape } from '../../sim/kernel/chartShape';
-import type { Note, SimEvent } from '../../sim/kernel/types';
+import { getChartShape } from '../../sim/base/kernel/chartShape';
+import type { Note, SimEvent } from '../../sim/base/kernel/types';
+import { MANUAL_REASON } from '../../sim/control-plane/etcd/raft/campaign';
+import { roleChart } from '../../sim/control-plane/etcd/raft/roles';
+import type { Firing } from '../../sim/kube/contract/foldedChart';
 import { type FoldedChart, foldChart } from './foldChart';
 import { createNotedChart, type NotedFiring, readShare } from './notedChart';
 

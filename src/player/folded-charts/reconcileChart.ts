@@ -3,19 +3,19 @@
  * reconcile visited, so its events are simulated again to find the transitions taken (firings).
  */
 
-import type { RunHistory } from '../../sim/cluster/contract';
-import type { SyncBody } from '../../sim/controller-manager/runtime/controller';
-import type { ReconcileChart } from '../../sim/controller-manager/runtime/reconcileChart';
+import type { EventId, Micros } from '../../sim/base/kernel/types';
+import { getReconcileRecords } from '../../sim/cluster/inspection/controller-manager/reconcileRecords';
+import type { ApiWatch } from '../../sim/kube/api/api';
+import type { RunHistory } from '../../sim/kube/contract/contract';
+import { createRunIndex } from '../../sim/kube/contract/eventIndex';
+import { type Firing, type FiringReason, getEdgeId } from '../../sim/kube/contract/foldedChart';
+import type { SyncBody } from '../../sim/kube/controller-runtime/controller';
+import type { ReconcileChart } from '../../sim/kube/controller-runtime/reconcileChart';
 import type {
   ReconcileRecord,
   RecordedCall,
   StateVisit,
-} from '../../sim/controller-manager/runtime/reconcileRecord';
-import { getReconcileRecords } from '../../sim/controller-manager/view-models/reconcileRecords';
-import { createRunIndex } from '../../sim/inspection/eventIndex';
-import { type Firing, type FiringReason, getEdgeId } from '../../sim/inspection/foldedChart';
-import type { EventId, Micros } from '../../sim/kernel/types';
-import type { ApiWatch } from '../../sim/kube/api';
+} from '../../sim/kube/controller-runtime/reconcileRecord';
 import { nextTask } from '../nextTask';
 import { type FiringScope, type FoldedChart, foldChart, getFoldedState } from './foldChart';
 

@@ -1,9 +1,9 @@
 /** The simplified statechart of the ReplicaSet controller, which the replication controller shares. */
 
-import { replicaSetChart } from '../../sim/controller-manager/controllers/replicaSet';
-import type { StateVisit } from '../../sim/controller-manager/runtime/reconcileRecord';
-import type { Firing, FiringReason } from '../../sim/inspection/foldedChart';
-import type { ApiWatch } from '../../sim/kube/api';
+import { replicaSetChart } from '../../sim/control-plane/controller-manager/controllers/replicaSet';
+import type { ApiWatch } from '../../sim/kube/api/api';
+import type { Firing, FiringReason } from '../../sim/kube/contract/foldedChart';
+import type { StateVisit } from '../../sim/kube/controller-runtime/reconcileRecord';
 import { type FoldedChart, getFoldedState } from './foldChart';
 import { countSuccesses, createReconcileChart } from './reconcileChart';
 

@@ -1,10 +1,13 @@
 /** The simplified statechart of a request in the API server, read from that request's trace. */
 
-import { getRequestTrace, listArrivedRequests } from '../../sim/apiserver/requestTraces';
-import { requestChart } from '../../sim/apiserver/server/requestChart';
-import { type Firing, getEdgeId } from '../../sim/inspection/foldedChart';
-import type { SimEvent } from '../../sim/kernel/types';
-import type { ApiRequest } from '../../sim/kube/api';
+import type { SimEvent } from '../../sim/base/kernel/types';
+import {
+  getRequestTrace,
+  listArrivedRequests,
+} from '../../sim/cluster/inspection/apiserver/requestTraces';
+import { requestChart } from '../../sim/control-plane/apiserver/server/requestChart';
+import type { ApiRequest } from '../../sim/kube/api/api';
+import { type Firing, getEdgeId } from '../../sim/kube/contract/foldedChart';
 import { type FiringScope, type FoldedChart, foldChart, getFoldedState } from './foldChart';
 
 const { definition } = requestChart;

@@ -3,9 +3,9 @@
  * diagram. Reads from the trace which transitions each pod took, and why.
  */
 
-import type { Firing, FoldedEdge } from '../../sim/inspection/foldedChart';
-import type { Note, SimEvent } from '../../sim/kernel/types';
-import { attemptChart } from '../../sim/scheduler/framework/attemptChart';
+import type { Note, SimEvent } from '../../sim/base/kernel/types';
+import { attemptChart } from '../../sim/control-plane/scheduler/framework/attemptChart';
+import type { Firing, FoldedEdge } from '../../sim/kube/contract/foldedChart';
 import { type FoldedChart, foldChart, getFoldedState } from './foldChart';
 import { createNotedChart, type NotedFiring, readShare } from './notedChart';
 

@@ -3,7 +3,7 @@
  * The files are in the same directory as the worker's script.
  */
 
-import type { Micros } from '../../sim/kernel/types';
+import type { Micros } from '../../sim/base/kernel/types';
 
 export interface StoredStartFile {
   /** Identifies the runs that can use the file (see `getStartKey`). */

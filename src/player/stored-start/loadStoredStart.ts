@@ -4,10 +4,10 @@
  */
 
 import type { RunInput } from '../../scenario/types';
-import { getEntityHost } from '../../sim/cluster/hosts';
-import { loadComponents } from '../../sim/cluster/registry';
-import { createLinkLookup } from '../../sim/network/links';
-import type { ClusterSpec } from '../../sim/settings/spec';
+import { createLinkLookup } from '../../sim/base/network/links';
+import { loadComponents } from '../../sim/cluster/assembly/registry';
+import { getEntityHost } from '../../sim/cluster/inspection/hosts';
+import type { ClusterSpec } from '../../sim/kube/config/spec';
 import type { StoredStartFile } from './builtFiles';
 import { decodeGraph, type EncodedGraph } from './objectGraph';
 import { getStartKey, type StoredStart } from './storedStart';

@@ -7,10 +7,10 @@
 import { listRunActions } from '../../scenario/compile';
 import { getRunCluster } from '../../scenario/runCluster';
 import type { RunInput } from '../../scenario/types';
-import { getLateJoinersKey } from '../../sim/cluster/cluster';
-import type { ClusterWorld, ComponentModules } from '../../sim/cluster/contract';
-import { sha256Hex } from '../../sim/kernel/sha256';
-import type { Micros, SimEvent } from '../../sim/kernel/types';
+import { sha256Hex } from '../../sim/base/kernel/sha256';
+import type { Micros, SimEvent } from '../../sim/base/kernel/types';
+import { getLateJoinersKey } from '../../sim/cluster/assembly/cluster';
+import type { ClusterWorld, ComponentModules } from '../../sim/kube/contract/contract';
 import type { Sample } from '../charts/sample';
 
 export interface StoredStart {

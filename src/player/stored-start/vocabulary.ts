@@ -4,18 +4,18 @@
  * neither plain data nor listed here.
  */
 
-import { KIND_VERSIONS } from '../../sim/apiserver/kinds';
-import { StoredChange } from '../../sim/apiserver/server/storedChange';
-import { KeyHistory } from '../../sim/etcd/mvcc/keys';
-import { AppendList } from '../../sim/kernel/appendList';
-import { FixedKeyMap } from '../../sim/kernel/fixedKeyMap';
-import { Heap } from '../../sim/kernel/heap';
-import { LargeLinkedMap, LinkedMap } from '../../sim/kernel/linkedMap';
-import { OrderedMap } from '../../sim/kernel/orderedMap';
-import { SortedMap } from '../../sim/kernel/sortedMap';
-import { Vector } from '../../sim/kernel/vector';
-import { INITIAL_TRAFFIC_STATE } from '../../sim/kube-proxy/traffic';
-import type { LinkLookup } from '../../sim/network/links';
+import { AppendList } from '../../sim/base/kernel/appendList';
+import { FixedKeyMap } from '../../sim/base/kernel/fixedKeyMap';
+import { Heap } from '../../sim/base/kernel/heap';
+import { LargeLinkedMap, LinkedMap } from '../../sim/base/kernel/linkedMap';
+import { OrderedMap } from '../../sim/base/kernel/orderedMap';
+import { SortedMap } from '../../sim/base/kernel/sortedMap';
+import { Vector } from '../../sim/base/kernel/vector';
+import type { LinkLookup } from '../../sim/base/network/links';
+import { KIND_VERSIONS } from '../../sim/control-plane/apiserver/kinds';
+import { StoredChange } from '../../sim/control-plane/apiserver/server/storedChange';
+import { KeyHistory } from '../../sim/kube/etcd-api/keys';
+import { INITIAL_TRAFFIC_STATE } from '../../sim/nodes/kube-proxy/traffic';
 import type { GraphVocabulary } from './objectGraph';
 
 /**

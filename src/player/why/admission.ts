@@ -4,9 +4,9 @@
  */
 
 import { WHY_TEXTS } from '../../explain/why/texts';
-import { getObjectId } from '../../sim/controller-manager/view-models/ownerChain';
-import type { EventId } from '../../sim/kernel/types';
-import type { KubeObject, Service } from '../../sim/kube/types';
+import type { EventId } from '../../sim/base/kernel/types';
+import { getObjectId } from '../../sim/cluster/inspection/controller-manager/ownerChain';
+import type { KubeObject, Service } from '../../sim/kube/api/types';
 import { checkApi } from './apiServers';
 import { checkController } from './controllers';
 import { showObject } from './evidence';

@@ -5,14 +5,14 @@
  */
 
 import { LOAD_TEXTS } from '../../explain/why/loadTexts';
-import { findHeaviestClient } from '../../sim/apiserver/load/demands';
-import type { ClientDemand, ServerLoad } from '../../sim/apiserver/load/types';
-import type { ApiServerState } from '../../sim/apiserver/types';
-import { getObjectId } from '../../sim/controller-manager/view-models/ownerChain';
-import { SECOND } from '../../sim/kernel/time';
-import type { Micros } from '../../sim/kernel/types';
-import { getPodComponent } from '../../sim/node/staticPods';
-import { parseProgramId } from '../../sim/node/topology';
+import { SECOND } from '../../sim/base/kernel/time';
+import type { Micros } from '../../sim/base/kernel/types';
+import { getObjectId } from '../../sim/cluster/inspection/controller-manager/ownerChain';
+import { findHeaviestClient } from '../../sim/control-plane/apiserver/load/demands';
+import type { ClientDemand, ServerLoad } from '../../sim/control-plane/apiserver/load/types';
+import type { ApiServerState } from '../../sim/control-plane/apiserver/types';
+import { parseProgramId } from '../../sim/kube/config/topology';
+import { getPodComponent } from '../../sim/machines/os/staticPods';
 import { readLog } from './changeLog';
 import { labelProcess, listExpected } from './components';
 import { formatObjectName, showObject } from './evidence';

@@ -5,12 +5,12 @@
  */
 
 import { BARE_MACHINE_TEXTS as TEXTS } from '../../explain/why/bareMachineTexts';
-import { EMPTY_ATTRIBUTES } from '../../sim/apiserver/auth/rbacAuthorizer';
-import { getNodeName } from '../../sim/kubelet/kubeletContext';
-import type { KubeletState } from '../../sim/kubelet/types';
-import { getHostFiles } from '../../sim/node/access';
-import { readNetworkConfig } from '../../sim/node/cniFiles';
-import { hasRoute, ROUTES_PATH } from '../../sim/node/routes';
+import { EMPTY_ATTRIBUTES } from '../../sim/control-plane/apiserver/auth/rbacAuthorizer';
+import { getHostFiles } from '../../sim/nodes/host/access';
+import { readNetworkConfig } from '../../sim/nodes/host/cniFiles';
+import { getNodeName } from '../../sim/nodes/host/kubeletContext';
+import type { KubeletState } from '../../sim/nodes/host/kubeletTypes';
+import { hasRoute, ROUTES_PATH } from '../../sim/nodes/host/routes';
 import { suspectFiles } from './fileChanges';
 import { collect, createStartSuspect, type Finding, pickLatest } from './finding';
 import { type Denial, formatResource, suspectPermissions } from './permissions';

@@ -4,7 +4,7 @@
  */
 
 import type { SearchProgress } from '../../explain/why/types';
-import type { EventId } from '../../sim/kernel/types';
+import type { EventId } from '../../sim/base/kernel/types';
 import { EVENTS_PER_PAGE } from '../eventPages';
 import { ReadInterruptedError } from '../history';
 

@@ -4,12 +4,12 @@
  */
 
 import type { Action } from '../../actions/registry';
-import { isSameJson } from '../../sim/kernel/json';
-import { memoizeByIdentity } from '../../sim/kernel/memoize';
-import type { ScriptBody } from '../../sim/kernel/script';
-import type { EventId, Micros, SimEvent } from '../../sim/kernel/types';
-import type { KubectlCommand, KubectlState } from '../../sim/kubectl/types';
-import { getTerminalState } from '../../sim/terminal/workstation';
+import { isSameJson } from '../../sim/base/kernel/json';
+import { memoizeByIdentity } from '../../sim/base/kernel/memoize';
+import type { ScriptBody } from '../../sim/base/kernel/script';
+import type { EventId, Micros, SimEvent } from '../../sim/base/kernel/types';
+import type { KubectlCommand, KubectlState } from '../../sim/clients/kubectl/types';
+import { getTerminalState } from '../../sim/machines/terminal/workstation';
 import { getAction } from '../directActions';
 import { createSparseIndex } from '../sparseIndex';
 import { isUserFile, suspectFiles } from './fileChanges';

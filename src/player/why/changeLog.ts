@@ -4,13 +4,13 @@
  * `finding.ts`.
  */
 
-import { findKindByEtcdKey } from '../../sim/apiserver/kinds';
-import { parseRequestInfo } from '../../sim/apiserver/server/requestInfo';
-import type { RequestBody } from '../../sim/etcd/types';
-import { SECOND } from '../../sim/kernel/time';
-import type { EventId, Micros, Note, SimEvent } from '../../sim/kernel/types';
-import type { ApiRequest } from '../../sim/kube/api';
-import type { KubeObject } from '../../sim/kube/types';
+import { SECOND } from '../../sim/base/kernel/time';
+import type { EventId, Micros, Note, SimEvent } from '../../sim/base/kernel/types';
+import { findKindByEtcdKey } from '../../sim/control-plane/apiserver/kinds';
+import { parseRequestInfo } from '../../sim/control-plane/apiserver/server/requestInfo';
+import type { RequestBody } from '../../sim/control-plane/etcd/types';
+import type { ApiRequest } from '../../sim/kube/api/api';
+import type { KubeObject } from '../../sim/kube/api/types';
 import { createSparseIndex } from '../sparseIndex';
 import type { Scope } from './scope';
 

@@ -5,13 +5,13 @@
  */
 
 import { WHY_TEXTS } from '../../explain/why/texts';
-import type { ApiServerState } from '../../sim/apiserver/types';
-import type { ControllersState } from '../../sim/controller-manager/types';
-import { SECOND } from '../../sim/kernel/time';
+import { SECOND } from '../../sim/base/kernel/time';
+import type { ApiServerState } from '../../sim/control-plane/apiserver/types';
+import type { Lease } from '../../sim/kube/api/types';
 import type { ConnectedState } from '../../sim/kube/client/apiClient';
 import { type CandidateState, isLeading } from '../../sim/kube/client/leaderElection';
-import type { Lease } from '../../sim/kube/types';
-import { API_SERVER_PORT } from '../../sim/node/topology';
+import { API_SERVER_PORT } from '../../sim/kube/config/topology';
+import type { ControllersState } from '../../sim/kube/controller-runtime/types';
 import { checkAdmittance, checkApiServer, getMessageCore, listServers } from './apiServers';
 import { checkProcess, getProgramName, labelProcess, listExpected } from './components';
 import { checkSpace } from './etcd';

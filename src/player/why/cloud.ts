@@ -4,14 +4,14 @@
  */
 
 import { WHY_TEXTS } from '../../explain/why/texts';
-import { isCloudControllerEnabled } from '../../sim/cloud-controller-manager/cloudFlags';
+import { isCloudControllerEnabled } from '../../sim/control-plane/cloud-controller-manager/cloudFlags';
 import {
   CLOUD_MANAGER,
   type CloudResourceType,
   PROVIDER_ID,
   type ProviderState,
-} from '../../sim/cloud-controller-manager/types';
-import type { ControllersState } from '../../sim/controller-manager/types';
+} from '../../sim/control-plane/cloud-controller-manager/types';
+import type { ControllersState } from '../../sim/kube/controller-runtime/types';
 import { checkLeader } from './clients';
 import { createStartSuspect, type Finding, type Suspects } from './finding';
 import { findCuts } from './network';

@@ -3,10 +3,10 @@
  * example, a `kubectl rollout status` that timed out leads to a check of its Deployment.
  */
 
-import { KINDS } from '../../sim/apiserver/kinds';
-import { getObjectId } from '../../sim/controller-manager/view-models/ownerChain';
-import type { KubeObject, Service } from '../../sim/kube/types';
-import { matchKindName } from '../../sim/kubectl/resourceLookup';
+import { matchKindName } from '../../sim/clients/kubectl/resourceLookup';
+import { getObjectId } from '../../sim/cluster/inspection/controller-manager/ownerChain';
+import { KINDS } from '../../sim/control-plane/apiserver/kinds';
+import type { KubeObject, Service } from '../../sim/kube/api/types';
 import { collect, type Finding } from './finding';
 import { checkObjectInDepth } from './objects';
 import type { Scope } from './scope';

@@ -5,8 +5,8 @@
 
 import type { Action } from '../../actions/registry';
 import { formatCommand } from '../../scenario/labs/formatCommand';
-import type { Micros } from '../../sim/kernel/types';
-import type { KubectlCommand, KubectlState } from '../../sim/kubectl/types';
+import type { Micros } from '../../sim/base/kernel/types';
+import type { KubectlCommand, KubectlState } from '../../sim/clients/kubectl/types';
 import { getAction } from '../directActions';
 import { readLog } from './changeLog';
 import type { Scope } from './scope';

@@ -3,8 +3,8 @@
  * of any kind is healthy.
  */
 
-import { SECOND } from '../../sim/kernel/time';
-import type { Condition, KubeEvent, KubeObject } from '../../sim/kube/types';
+import { SECOND } from '../../sim/base/kernel/time';
+import type { Condition, KubeEvent, KubeObject } from '../../sim/kube/api/types';
 import type { Scope } from './scope';
 
 /** The types of condition that report trouble by being True. */

@@ -4,7 +4,7 @@
  */
 
 import { WHY_TEXTS } from '../../explain/why/texts';
-import { isControllerDisabled } from '../../sim/controller-manager/view-models/workloads';
+import { isControllerDisabled } from '../../sim/cluster/inspection/controller-manager/workloads';
 import { checkApi } from './apiServers';
 import { checkLeader } from './clients';
 import { listExpected } from './components';

@@ -4,13 +4,13 @@
  */
 
 import { WHY_TEXTS } from '../../explain/why/texts';
-import { getObjectId } from '../../sim/controller-manager/view-models/ownerChain';
-import { formatExitState } from '../../sim/controller-manager/view-models/podShortfall';
-import { SECOND } from '../../sim/kernel/time';
-import type { ContainerStatus, Pod } from '../../sim/kube/types';
-import { SIGKILL_EXIT_CODE } from '../../sim/kubelet/containerd';
-import type { AfflictBody } from '../../sim/kubelet/types';
-import { findClosestMatch } from '../../sim/text/suggest';
+import { SECOND } from '../../sim/base/kernel/time';
+import { findClosestMatch } from '../../sim/base/text/suggest';
+import { getObjectId } from '../../sim/cluster/inspection/controller-manager/ownerChain';
+import { formatExitState } from '../../sim/cluster/inspection/controller-manager/podShortfall';
+import type { ContainerStatus, Pod } from '../../sim/kube/api/types';
+import { SIGKILL_EXIT_CODE } from '../../sim/nodes/host/containerd';
+import type { AfflictBody } from '../../sim/nodes/host/kubeletTypes';
 import { checkApi } from './apiServers';
 import { readLog } from './changeLog';
 import { showObject } from './evidence';

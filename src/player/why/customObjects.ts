@@ -3,14 +3,14 @@
  * `scope.run` indexes only built-in kinds.
  */
 
-import { getCardId } from '../../sim/apiserver/apiChanges';
-import { findKindByEtcdKey, KIND_VERSIONS, KINDS } from '../../sim/apiserver/kinds';
-import { listRegistryEntries } from '../../sim/apiserver/objectViews';
-import { decodeStoredObject } from '../../sim/apiserver/server/etcdClient';
-import { getObjectId } from '../../sim/controller-manager/view-models/ownerChain';
-import { getNewestStore, listMembers } from '../../sim/etcd/members';
-import { memoizeByIdentity } from '../../sim/kernel/memoize';
-import type { KubeObject } from '../../sim/kube/types';
+import { memoizeByIdentity } from '../../sim/base/kernel/memoize';
+import { getCardId } from '../../sim/cluster/inspection/apiserver/apiChanges';
+import { listRegistryEntries } from '../../sim/cluster/inspection/apiserver/objectViews';
+import { getObjectId } from '../../sim/cluster/inspection/controller-manager/ownerChain';
+import { findKindByEtcdKey, KIND_VERSIONS, KINDS } from '../../sim/control-plane/apiserver/kinds';
+import { decodeStoredObject } from '../../sim/control-plane/apiserver/server/etcdClient';
+import { getNewestStore, listMembers } from '../../sim/control-plane/etcd/members';
+import type { KubeObject } from '../../sim/kube/api/types';
 import type { Scope } from './scope';
 
 const mapByCardId = memoizeByIdentity((scope: Scope): Map<string, KubeObject> => {

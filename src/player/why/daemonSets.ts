@@ -4,10 +4,10 @@
  */
 
 import { DEPENDENCY_TEXTS } from '../../explain/why/dependencyTexts';
-import { getObjectId } from '../../sim/controller-manager/view-models/ownerChain';
-import type { DaemonSet, Node, Pod } from '../../sim/kube/types';
-import { podToleratesTaint } from '../../sim/scheduler/framework/taints';
-import { matchesRequiredNodeAffinity } from '../../sim/scheduler/plugins/nodeAffinity';
+import { getObjectId } from '../../sim/cluster/inspection/controller-manager/ownerChain';
+import { matchesRequiredNodeAffinity } from '../../sim/control-plane/scheduler/plugins/nodeAffinity';
+import { podToleratesTaint } from '../../sim/kube/api/helpers/taints';
+import type { DaemonSet, Node, Pod } from '../../sim/kube/api/types';
 import { showObject } from './evidence';
 import { type Finding, pickLatest } from './finding';
 import { listObjectChanges, type ObjectChange } from './objectChanges';

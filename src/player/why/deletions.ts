@@ -4,10 +4,10 @@
  */
 
 import { WHY_TEXTS } from '../../explain/why/texts';
-import { getObjectId } from '../../sim/controller-manager/view-models/ownerChain';
-import { SECOND } from '../../sim/kernel/time';
-import { getPodClaims } from '../../sim/kube/storage';
-import type { KubeObject, Pod } from '../../sim/kube/types';
+import { SECOND } from '../../sim/base/kernel/time';
+import { getObjectId } from '../../sim/cluster/inspection/controller-manager/ownerChain';
+import { getPodClaims } from '../../sim/kube/api/storage';
+import type { KubeObject, Pod } from '../../sim/kube/api/types';
 import { checkCloud } from './cloud';
 import { checkController } from './controllers';
 import { showObject } from './evidence';

@@ -4,16 +4,16 @@
  */
 
 import { DEPENDENCY_TEXTS as TEXTS } from '../../explain/why/dependencyTexts';
-import { getObjectId } from '../../sim/controller-manager/view-models/ownerChain';
-import { selectorMatches } from '../../sim/kube/labelSelectors';
-import type { RoleBinding } from '../../sim/kube/rbac';
+import { getObjectId } from '../../sim/cluster/inspection/controller-manager/ownerChain';
+import { selectorMatches } from '../../sim/kube/api/labelSelectors';
+import type { RoleBinding } from '../../sim/kube/api/rbac';
 import type {
   DaemonSet,
   KubeObject,
   Pod,
   PodDisruptionBudget,
   Service,
-} from '../../sim/kube/types';
+} from '../../sim/kube/api/types';
 import { hasCondition, isFailing, listConditions } from './conditions';
 import { checkController } from './controllers';
 import { findObject, isCustomObject } from './customObjects';

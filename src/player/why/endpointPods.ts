@@ -6,13 +6,13 @@
 
 import { LOAD_TEXTS } from '../../explain/why/loadTexts';
 import { TRAFFIC_TEXTS } from '../../explain/why/trafficTexts';
-import { getShortName } from '../../sim/inspection/explanation';
-import { SECOND } from '../../sim/kernel/time';
-import type { Pod } from '../../sim/kube/types';
-import type { ConnectionFailure, Destination } from '../../sim/kube-proxy/types';
-import { isRunning } from '../../sim/kubelet/containerd';
-import { isHung } from '../../sim/kubelet/containerPrograms';
-import { isListening } from '../../sim/kubelet/podNetwork';
+import { SECOND } from '../../sim/base/kernel/time';
+import type { Pod } from '../../sim/kube/api/types';
+import { getShortName } from '../../sim/kube/contract/explanation';
+import { isRunning } from '../../sim/nodes/host/containerd';
+import { isHung } from '../../sim/nodes/host/containerPrograms';
+import { isListening } from '../../sim/nodes/host/podNetwork';
+import type { ConnectionFailure, Destination } from '../../sim/nodes/host/serviceTypes';
 import { listOverloads } from './apiLoad';
 import { checkApi } from './apiServers';
 import { checkController } from './controllers';

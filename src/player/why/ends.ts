@@ -5,8 +5,8 @@
  */
 
 import type { ActionOrigin } from '../../explain/why/types';
-import { memoizeByIdentity } from '../../sim/kernel/memoize';
-import { SECOND } from '../../sim/kernel/time';
+import { memoizeByIdentity } from '../../sim/base/kernel/memoize';
+import { SECOND } from '../../sim/base/kernel/time';
 import type { Blamer } from './blame';
 import { type Candidate, isAuthorOf } from './candidates';
 import type { Finding, Suspect, Suspects } from './finding';

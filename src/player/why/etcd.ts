@@ -4,10 +4,14 @@
  */
 
 import { WHY_TEXTS } from '../../explain/why/texts';
-import { findMostAdvancedMember, listMembers, toMemberId } from '../../sim/etcd/members';
-import { findShownCluster } from '../../sim/etcd/shownMembers';
-import type { MemberState, RequestBody } from '../../sim/etcd/types';
-import { SECOND } from '../../sim/kernel/time';
+import { SECOND } from '../../sim/base/kernel/time';
+import {
+  findMostAdvancedMember,
+  listMembers,
+  toMemberId,
+} from '../../sim/control-plane/etcd/members';
+import { findShownCluster } from '../../sim/control-plane/etcd/shownMembers';
+import type { MemberState, RequestBody } from '../../sim/control-plane/etcd/types';
 import { readLog } from './changeLog';
 import { checkProcess, labelProcess, listExpected } from './components';
 import { checkPeerConnection, checkUnstartedFounder } from './etcdPeers';

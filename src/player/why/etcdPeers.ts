@@ -5,11 +5,11 @@
 
 import { joinSentences } from '../../explain/why/statusTexts';
 import { WHY_TEXTS } from '../../explain/why/texts';
-import { listMembers, toMemberId } from '../../sim/etcd/members';
-import { findConnectionError } from '../../sim/etcd/peers/transport';
-import { findShownCluster } from '../../sim/etcd/shownMembers';
-import { getSlotMachine } from '../../sim/etcd/slots';
-import type { MemberState } from '../../sim/etcd/types';
+import { listMembers, toMemberId } from '../../sim/control-plane/etcd/members';
+import { findShownCluster } from '../../sim/control-plane/etcd/shownMembers';
+import type { MemberState } from '../../sim/control-plane/etcd/types';
+import { getSlotMachine } from '../../sim/kube/config/etcdSlots';
+import { findConnectionError } from '../../sim/machines/programs/etcd/peers/transport';
 import { createStartSuspect, type Finding, type Suspects } from './finding';
 import { getNameFromId } from './ids';
 import { findLogLine } from './logs';

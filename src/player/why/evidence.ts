@@ -4,9 +4,9 @@
  */
 
 import type { Evidence } from '../../explain/why/types';
+import { quoteForShell } from '../../sim/base/text/commandLine';
+import type { KubeObject } from '../../sim/kube/api/types';
 import type { CandidateState } from '../../sim/kube/client/leaderElection';
-import type { KubeObject } from '../../sim/kube/types';
-import { quoteForShell } from '../../sim/text/commandLine';
 import { getNameFromId } from './ids';
 import type { Scope } from './scope';
 

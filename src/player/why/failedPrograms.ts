@@ -1,9 +1,9 @@
 /** Lists the units and the programs from a shell that have failed, on every kind of machine. */
 
-import { getEntityKind } from '../../sim/cluster/hosts';
-import type { KubeletState } from '../../sim/kubelet/types';
-import { COMPONENT_NAMES } from '../../sim/node/topology';
-import type { Daemon } from '../../sim/node/types';
+import { getEntityKind } from '../../sim/cluster/inspection/hosts';
+import { COMPONENT_NAMES } from '../../sim/kube/config/topology';
+import type { KubeletState } from '../../sim/nodes/host/kubeletTypes';
+import type { Daemon } from '../../sim/nodes/host/machineTypes';
 import { checkStorage } from './apiServers';
 import { listExpected } from './components';
 import { collect, type Finding, isWrong } from './finding';

@@ -3,7 +3,7 @@
  * the "Why?" diagnosis, whose terms are defined in `finding.ts`.
  */
 
-import type { EventId } from '../../sim/kernel/types';
+import type { EventId } from '../../sim/base/kernel/types';
 
 /**
  * An object, a file or a process's settings as a map from field to value. Null if it does not

@@ -4,13 +4,13 @@
  */
 
 import type { Evidence } from '../../explain/why/types';
-import { memoizeByIdentity } from '../../sim/kernel/memoize';
-import type { EventId } from '../../sim/kernel/types';
-import type { KubectlState } from '../../sim/kubectl/types';
-import type { KubeletState } from '../../sim/kubelet/types';
-import { getHostFiles } from '../../sim/node/access';
-import type { FileEntry, FileTree } from '../../sim/shell/types';
-import { getTerminalState } from '../../sim/terminal/workstation';
+import { memoizeByIdentity } from '../../sim/base/kernel/memoize';
+import type { EventId } from '../../sim/base/kernel/types';
+import type { KubectlState } from '../../sim/clients/kubectl/types';
+import { getTerminalState } from '../../sim/machines/terminal/workstation';
+import { getHostFiles } from '../../sim/nodes/host/access';
+import type { KubeletState } from '../../sim/nodes/host/kubeletTypes';
+import type { FileEntry, FileTree } from '../../sim/nodes/shell/types';
 import { findAction } from '../findAction';
 import type { History } from '../history';
 import { readLog } from './changeLog';

@@ -17,7 +17,7 @@
 
 import type { Change, Evidence, Link, Subject } from '../../explain/why/types';
 import type { LocalizedText } from '../../i18n/text';
-import type { EventId, SimEvent } from '../../sim/kernel/types';
+import type { EventId, SimEvent } from '../../sim/base/kernel/types';
 
 export interface Finding extends Pick<Link, 'text' | 'subject' | 'peer'> {
   /**

@@ -3,8 +3,8 @@
  * replays the run without a suspected action, and tests this goal in the replay.
  */
 
-import type { Micros } from '../../sim/kernel/types';
-import type { KubeletState } from '../../sim/kubelet/types';
+import type { Micros } from '../../sim/base/kernel/types';
+import type { KubeletState } from '../../sim/nodes/host/kubeletTypes';
 import { findCommand } from './commands';
 import { listExpected } from './components';
 import { findObject } from './customObjects';

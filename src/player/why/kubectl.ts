@@ -5,16 +5,16 @@
 
 import { DEPENDENCY_TEXTS } from '../../explain/why/dependencyTexts';
 import { WHY_TEXTS } from '../../explain/why/texts';
-import { parseServerUrl } from '../../sim/control-plane/connect';
-import { loadKubeconfig } from '../../sim/control-plane/kubeconfig';
-import { getObjectId } from '../../sim/controller-manager/view-models/ownerChain';
-import { selectorMatches } from '../../sim/kube/labelSelectors';
-import type { PodDisruptionBudget } from '../../sim/kube/types';
-import { findCertificate } from '../../sim/kubeadm/pki/certificateFiles';
-import { readTextFile } from '../../sim/kubelet/runtime/fileSystem';
-import { API_SERVER_PORT } from '../../sim/node/topology';
-import type { Daemon } from '../../sim/node/types';
-import type { FileTree } from '../../sim/shell/types';
+import { getObjectId } from '../../sim/cluster/inspection/controller-manager/ownerChain';
+import { selectorMatches } from '../../sim/kube/api/labelSelectors';
+import type { PodDisruptionBudget } from '../../sim/kube/api/types';
+import { loadKubeconfig } from '../../sim/kube/component-base/kubeconfig';
+import { API_SERVER_PORT } from '../../sim/kube/config/topology';
+import { findCertificate } from '../../sim/machines/install/pki/certificateFiles';
+import { parseServerUrl } from '../../sim/nodes/dial/connect';
+import type { Daemon } from '../../sim/nodes/host/machineTypes';
+import { readTextFile } from '../../sim/nodes/kubelet/runtime/fileSystem';
+import type { FileTree } from '../../sim/nodes/shell/types';
 import { checkRejection } from './admission';
 import { listOverloads } from './apiLoad';
 import { checkApi } from './apiServers';

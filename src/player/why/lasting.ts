@@ -3,9 +3,12 @@
  * as a Pending claim, becomes a root cause once it has made no progress for too long.
  */
 
-import { getObjectId, isWorkload } from '../../sim/controller-manager/view-models/ownerChain';
-import { SECOND } from '../../sim/kernel/time';
-import type { KubeObject } from '../../sim/kube/types';
+import { SECOND } from '../../sim/base/kernel/time';
+import {
+  getObjectId,
+  isWorkload,
+} from '../../sim/cluster/inspection/controller-manager/ownerChain';
+import type { KubeObject } from '../../sim/kube/api/types';
 import { readLog } from './changeLog';
 import { isFailing, listConditions } from './conditions';
 import { type Finding, listRoots } from './finding';

@@ -4,12 +4,12 @@
  */
 
 import type { Evidence } from '../../explain/why/types';
-import type { Micros } from '../../sim/kernel/types';
-import type { Pod } from '../../sim/kube/types';
-import { findLatestContainer } from '../../sim/kubelet/containerd';
-import { readContainerLog } from '../../sim/kubelet/runtime/containerLogs';
-import type { KubeletState, RuntimeContainer } from '../../sim/kubelet/types';
-import { parseProgramId } from '../../sim/node/topology';
+import type { Micros } from '../../sim/base/kernel/types';
+import type { Pod } from '../../sim/kube/api/types';
+import { parseProgramId } from '../../sim/kube/config/topology';
+import { findLatestContainer } from '../../sim/nodes/host/containerd';
+import type { KubeletState, RuntimeContainer } from '../../sim/nodes/host/kubeletTypes';
+import { readContainerLog } from '../../sim/nodes/kubelet/runtime/containerLogs';
 import { quoteIfNeeded, showObject } from './evidence';
 import { getFiles } from './fileChanges';
 import { getNameFromId } from './ids';

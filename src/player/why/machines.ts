@@ -5,13 +5,13 @@
 
 import { WHY_TEXTS } from '../../explain/why/texts';
 import type { LocalizedText } from '../../i18n/text';
-import { SECOND } from '../../sim/kernel/time';
-import { getObjectKey } from '../../sim/kube/api';
-import { findLatestContainer, isRunning, SIGKILL_EXIT_CODE } from '../../sim/kubelet/containerd';
-import type { KubeletState } from '../../sim/kubelet/types';
-import { getHostFiles } from '../../sim/node/access';
-import type { StaticPodSource, Unit } from '../../sim/node/types';
-import { findJobError, findLoadError } from '../../sim/node/unitLoading';
+import { SECOND } from '../../sim/base/kernel/time';
+import { getObjectKey } from '../../sim/kube/api/api';
+import { findJobError, findLoadError } from '../../sim/machines/os/unitLoading';
+import { getHostFiles } from '../../sim/nodes/host/access';
+import { findLatestContainer, isRunning, SIGKILL_EXIT_CODE } from '../../sim/nodes/host/containerd';
+import type { KubeletState } from '../../sim/nodes/host/kubeletTypes';
+import type { StaticPodSource, Unit } from '../../sim/nodes/host/machineTypes';
 import { readLog } from './changeLog';
 import { showHeartbeat } from './evidence';
 import { listFileWrites } from './fileChanges';

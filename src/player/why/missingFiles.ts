@@ -6,9 +6,9 @@
 import { DEPENDENCY_TEXTS as TEXTS } from '../../explain/why/dependencyTexts';
 import { joinSentences } from '../../explain/why/statusTexts';
 import type { LocalizedText } from '../../i18n/text';
-import { toAbsolutePath } from '../../sim/control-plane/startup';
-import type { SimEvent } from '../../sim/kernel/types';
-import { HOME } from '../../sim/shell/sessions';
+import type { SimEvent } from '../../sim/base/kernel/types';
+import { toAbsolutePath } from '../../sim/machines/programs/startup';
+import { HOME } from '../../sim/nodes/shell/sessions';
 import { listActionEvents } from './candidates';
 import type { Command } from './commands';
 import { listCommands } from './commands';

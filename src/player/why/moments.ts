@@ -4,7 +4,7 @@
  */
 
 import type { Action } from '../../actions/registry';
-import type { Micros, SimEvent } from '../../sim/kernel/types';
+import type { Micros, SimEvent } from '../../sim/base/kernel/types';
 import { getAction } from '../directActions';
 import type { History } from '../history';
 import { type Budget, readInSlices, type Work } from './budget';

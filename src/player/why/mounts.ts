@@ -2,8 +2,8 @@
 
 import { WHY_TEXTS } from '../../explain/why/texts';
 import type { LocalizedText } from '../../i18n/text';
-import { getPodComponent } from '../../sim/node/staticPods';
-import { parseProgramId } from '../../sim/node/topology';
+import { parseProgramId } from '../../sim/kube/config/topology';
+import { getPodComponent } from '../../sim/machines/os/staticPods';
 import { getFiles } from './fileChanges';
 import type { Scope } from './scope';
 

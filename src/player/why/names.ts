@@ -3,9 +3,9 @@
  * processes or findings to explain.
  */
 
-import { KINDS } from '../../sim/apiserver/kinds';
-import { getObjectId } from '../../sim/controller-manager/view-models/ownerChain';
-import { matchKindName } from '../../sim/kubectl/resourceLookup';
+import { matchKindName } from '../../sim/clients/kubectl/resourceLookup';
+import { getObjectId } from '../../sim/cluster/inspection/controller-manager/ownerChain';
+import { KINDS } from '../../sim/control-plane/apiserver/kinds';
 import { readLog } from './changeLog';
 import { findCommand } from './commands';
 import { listExpected } from './components';

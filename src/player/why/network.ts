@@ -4,8 +4,8 @@
  */
 
 import { WHY_TEXTS } from '../../explain/why/texts';
-import { memoizeByIdentity } from '../../sim/kernel/memoize';
-import type { EventId } from '../../sim/kernel/types';
+import { memoizeByIdentity } from '../../sim/base/kernel/memoize';
+import type { EventId } from '../../sim/base/kernel/types';
 import { findAction } from '../findAction';
 import type { History } from '../history';
 import { readLog } from './changeLog';

@@ -4,13 +4,13 @@
  */
 
 import { WHY_TEXTS } from '../../explain/why/texts';
-import { UNINITIALIZED_TAINT } from '../../sim/cloud-controller-manager/types';
-import { findCondition } from '../../sim/controller-manager/view-models/shortfallEvidence';
-import { SECOND } from '../../sim/kernel/time';
-import { isReady } from '../../sim/kube/conditions';
-import type { DaemonSet, Node, Pod } from '../../sim/kube/types';
-import { isNetworkAgent } from '../../sim/kubelet/networkAgent';
-import { IP_FORWARD_PATH } from '../../sim/node/kernelFiles';
+import { SECOND } from '../../sim/base/kernel/time';
+import { findCondition } from '../../sim/cluster/inspection/controller-manager/shortfallEvidence';
+import { UNINITIALIZED_TAINT } from '../../sim/control-plane/cloud-controller-manager/types';
+import { isReady } from '../../sim/kube/api/conditions';
+import type { DaemonSet, Node, Pod } from '../../sim/kube/api/types';
+import { IP_FORWARD_PATH } from '../../sim/nodes/host/kernelFiles';
+import { isNetworkAgent } from '../../sim/nodes/kubelet/networkAgent';
 import { checkAccess } from './clients';
 import { checkCloud } from './cloud';
 import { listEtcdMembers } from './etcd';

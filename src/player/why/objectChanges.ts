@@ -4,10 +4,10 @@
  */
 
 import type { Evidence } from '../../explain/why/types';
-import { getObjectId } from '../../sim/controller-manager/view-models/ownerChain';
-import { memoizeByIdentity } from '../../sim/kernel/memoize';
-import type { SimEvent } from '../../sim/kernel/types';
-import type { KubeObject } from '../../sim/kube/types';
+import { memoizeByIdentity } from '../../sim/base/kernel/memoize';
+import type { SimEvent } from '../../sim/base/kernel/types';
+import { getObjectId } from '../../sim/cluster/inspection/controller-manager/ownerChain';
+import type { KubeObject } from '../../sim/kube/api/types';
 import { findAction } from '../findAction';
 import { parseStoredValue } from '../writeIndex';
 import { readLog, type UserWrite } from './changeLog';

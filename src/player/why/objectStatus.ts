@@ -6,16 +6,16 @@
 
 import { joinSentences, STATUS_TEXTS as TEXTS } from '../../explain/why/statusTexts';
 import { WHY_TEXTS } from '../../explain/why/texts';
-import { buildServiceView } from '../../sim/controller-manager/view-models/serviceViews';
-import { isReady } from '../../sim/kube/conditions';
-import type { PersistentVolume, PersistentVolumeClaim } from '../../sim/kube/storage';
+import { buildServiceView } from '../../sim/cluster/inspection/controller-manager/serviceViews';
+import { isReady } from '../../sim/kube/api/conditions';
+import type { PersistentVolume, PersistentVolumeClaim } from '../../sim/kube/api/storage';
 import type {
   Condition,
   KubeObject,
   Node,
   PodDisruptionBudget,
   Service,
-} from '../../sim/kube/types';
+} from '../../sim/kube/api/types';
 import {
   findCurrentWarning,
   hasCondition,

@@ -4,11 +4,14 @@
  */
 
 import { DEPENDENCY_TEXTS } from '../../explain/why/dependencyTexts';
-import { getObjectId, isWorkload } from '../../sim/controller-manager/view-models/ownerChain';
-import type { KubeObject, Pod, Service } from '../../sim/kube/types';
-import { isStaticPod } from '../../sim/kubelet/mirrorPod';
-import { getPodComponent } from '../../sim/node/staticPods';
-import { getComponentId } from '../../sim/node/topology';
+import {
+  getObjectId,
+  isWorkload,
+} from '../../sim/cluster/inspection/controller-manager/ownerChain';
+import type { KubeObject, Pod, Service } from '../../sim/kube/api/types';
+import { getComponentId } from '../../sim/kube/config/topology';
+import { getPodComponent } from '../../sim/machines/os/staticPods';
+import { isStaticPod } from '../../sim/nodes/kubelet/mirrorPod';
 import { checkWebhook, type WebhookConfiguration } from './admission';
 import { checkApiServer } from './apiServers';
 import { checkReplica } from './clients';

@@ -8,10 +8,10 @@ import {
   anyRuleAllows,
   authorizeRbac,
   EMPTY_ATTRIBUTES,
-} from '../../sim/apiserver/auth/rbacAuthorizer';
-import type { ApiServerState, AuthorizerAttributes } from '../../sim/apiserver/types';
-import type { Role, RoleBinding } from '../../sim/kube/rbac';
-import type { KubeObject } from '../../sim/kube/types';
+} from '../../sim/control-plane/apiserver/auth/rbacAuthorizer';
+import type { ApiServerState, AuthorizerAttributes } from '../../sim/control-plane/apiserver/types';
+import type { Role, RoleBinding } from '../../sim/kube/api/rbac';
+import type { KubeObject } from '../../sim/kube/api/types';
 import { listExpected } from './components';
 import { formatNamespaceFlag, quoteIfNeeded } from './evidence';
 import type { Finding } from './finding';

@@ -2,9 +2,9 @@
 
 import { WHY_TEXTS } from '../../explain/why/texts';
 import type { LocalizedText } from '../../i18n/text';
-import type { Node, Pod, Toleration } from '../../sim/kube/types';
-import { podToleratesTaint } from '../../sim/scheduler/framework/taints';
-import { findClosestMatch } from '../../sim/text/suggest';
+import { findClosestMatch } from '../../sim/base/text/suggest';
+import { podToleratesTaint } from '../../sim/kube/api/helpers/taints';
+import type { Node, Pod, Toleration } from '../../sim/kube/api/types';
 import type { Suspect } from './finding';
 import { isCreation, isEdit, suspectFields } from './objectChanges';
 import { escapePattern, listOwners } from './podSpecs';

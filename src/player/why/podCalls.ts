@@ -4,15 +4,15 @@
  */
 
 import { DEPENDENCY_TEXTS } from '../../explain/why/dependencyTexts';
-import { getObjectId } from '../../sim/controller-manager/view-models/ownerChain';
-import { getShortName } from '../../sim/inspection/explanation';
-import { SECOND } from '../../sim/kernel/time';
-import type { Micros } from '../../sim/kernel/types';
-import { getObjectKey } from '../../sim/kube/api';
-import type { KubeObject, Pod, Service } from '../../sim/kube/types';
-import type { RequestRecord } from '../../sim/kube-proxy/types';
-import { readTraffic } from '../../sim/kube-proxy/users';
-import { findImageSpec } from '../../sim/kubelet/imageRegistry';
+import { SECOND } from '../../sim/base/kernel/time';
+import type { Micros } from '../../sim/base/kernel/types';
+import { getObjectId } from '../../sim/cluster/inspection/controller-manager/ownerChain';
+import { getObjectKey } from '../../sim/kube/api/api';
+import type { KubeObject, Pod, Service } from '../../sim/kube/api/types';
+import { getShortName } from '../../sim/kube/contract/explanation';
+import { findImageSpec } from '../../sim/nodes/host/imageRegistry';
+import type { RequestRecord } from '../../sim/nodes/host/serviceTypes';
+import { readTraffic } from '../../sim/nodes/kube-proxy/users';
 import { listOverloads } from './apiLoad';
 import { checkApi } from './apiServers';
 import { collect, type Finding, isWrong } from './finding';

@@ -4,7 +4,7 @@
  * for that reason alone.
  */
 
-import type { Pod } from '../../sim/kube/types';
+import type { Pod } from '../../sim/kube/api/types';
 import { getPodFindingId } from './podSpecs';
 import type { Scope } from './scope';
 

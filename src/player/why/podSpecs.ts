@@ -3,9 +3,9 @@
  * of the "Why?" diagnosis, whose terms are defined in `finding.ts`.
  */
 
-import { getControllerRef } from '../../sim/controller-manager/runtime/caches';
-import { getObjectId } from '../../sim/controller-manager/view-models/ownerChain';
-import type { KubeObject } from '../../sim/kube/types';
+import { getObjectId } from '../../sim/cluster/inspection/controller-manager/ownerChain';
+import type { KubeObject } from '../../sim/kube/api/types';
+import { getControllerRef } from '../../sim/kube/controller-runtime/caches';
 import { formatObjectName, showObject } from './evidence';
 import { flattenFields } from './fieldBlame';
 import { type Suspects, sortLatestFirst } from './finding';

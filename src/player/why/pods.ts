@@ -2,13 +2,13 @@
 
 import { DEPENDENCY_TEXTS } from '../../explain/why/dependencyTexts';
 import { WHY_TEXTS } from '../../explain/why/texts';
-import { getObjectId } from '../../sim/controller-manager/view-models/ownerChain';
-import type { Shortfall } from '../../sim/controller-manager/view-models/shortfallEvidence';
-import { SECOND } from '../../sim/kernel/time';
-import { getPodClaims } from '../../sim/kube/storage';
-import type { Pod } from '../../sim/kube/types';
-import { findPullError } from '../../sim/kubelet/containerStart';
-import { normalizeImageReference } from '../../sim/kubelet/imageRegistry';
+import { SECOND } from '../../sim/base/kernel/time';
+import { getObjectId } from '../../sim/cluster/inspection/controller-manager/ownerChain';
+import type { Shortfall } from '../../sim/cluster/inspection/controller-manager/shortfallEvidence';
+import { getPodClaims } from '../../sim/kube/api/storage';
+import type { Pod } from '../../sim/kube/api/types';
+import { normalizeImageReference } from '../../sim/nodes/host/imageRegistry';
+import { findPullError } from '../../sim/nodes/kubelet/containerStart';
 import { checkApi } from './apiServers';
 import {
   describeCrash,

@@ -4,7 +4,7 @@
  */
 
 import type { Problem, Symptom } from '../../explain/why/types';
-import { memoizeByIdentity } from '../../sim/kernel/memoize';
+import { memoizeByIdentity } from '../../sim/base/kernel/memoize';
 import { type Finding, isWrong, listRoots } from './finding';
 import type { Scope } from './scope';
 import { iterateFindings, listSymptoms } from './symptoms';

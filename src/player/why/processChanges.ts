@@ -5,14 +5,14 @@
 
 import { WHY_TEXTS } from '../../explain/why/texts';
 import type { Subject } from '../../explain/why/types';
-import { memoizeByIdentity } from '../../sim/kernel/memoize';
-import type { EventId, SimEvent } from '../../sim/kernel/types';
-import { type LoadBody, TRAFFIC_ID } from '../../sim/kube-proxy/types';
-import { readTraffic } from '../../sim/kube-proxy/users';
-import { findCertificate } from '../../sim/kubeadm/pki/certificateFiles';
-import { getPodComponent } from '../../sim/node/staticPods';
-import { MANIFESTS_FOLDER, parseProgramId } from '../../sim/node/topology';
-import type { Daemon } from '../../sim/node/types';
+import { memoizeByIdentity } from '../../sim/base/kernel/memoize';
+import type { EventId, SimEvent } from '../../sim/base/kernel/types';
+import { MANIFESTS_FOLDER, parseProgramId } from '../../sim/kube/config/topology';
+import { findCertificate } from '../../sim/machines/install/pki/certificateFiles';
+import { getPodComponent } from '../../sim/machines/os/staticPods';
+import type { Daemon } from '../../sim/nodes/host/machineTypes';
+import { type LoadBody, TRAFFIC_ID } from '../../sim/nodes/host/serviceTypes';
+import { readTraffic } from '../../sim/nodes/kube-proxy/users';
 import { findAction } from '../findAction';
 import { readLog } from './changeLog';
 import { flattenFields, formatChanges, type LastingWrite, listLastingWrites } from './fieldBlame';

@@ -4,10 +4,10 @@
  */
 
 import { BARE_MACHINE_TEXTS as TEXTS } from '../../explain/why/bareMachineTexts';
-import { isSameJson } from '../../sim/kernel/json';
-import type { SimEvent } from '../../sim/kernel/types';
-import type { KubeletState } from '../../sim/kubelet/types';
-import type { Daemon } from '../../sim/node/types';
+import { isSameJson } from '../../sim/base/kernel/json';
+import type { SimEvent } from '../../sim/base/kernel/types';
+import type { KubeletState } from '../../sim/nodes/host/kubeletTypes';
+import type { Daemon } from '../../sim/nodes/host/machineTypes';
 import { findAction } from '../findAction';
 import { readLog } from './changeLog';
 import type { Finding, Suspect, Suspects } from './finding';

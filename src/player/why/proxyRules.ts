@@ -2,10 +2,14 @@
 
 import { WHY_TEXTS } from '../../explain/why/texts';
 import { TRAFFIC_TEXTS } from '../../explain/why/trafficTexts';
-import { getShortName } from '../../sim/inspection/explanation';
-import { filterUsable, listEndpoints, listTcpPorts } from '../../sim/kube-proxy/rules';
-import { findService, readRules, readStoredServices } from '../../sim/kube-proxy/serviceCache';
-import { PROXY_ID_PREFIX, type ProxyState, type ServiceCache } from '../../sim/kube-proxy/types';
+import { getShortName } from '../../sim/kube/contract/explanation';
+import { filterUsable, listEndpoints, listTcpPorts } from '../../sim/nodes/dial/rules';
+import { findService, readRules, readStoredServices } from '../../sim/nodes/host/serviceCache';
+import {
+  PROXY_ID_PREFIX,
+  type ProxyState,
+  type ServiceCache,
+} from '../../sim/nodes/host/serviceTypes';
 import { checkAccess } from './clients';
 import { collect, type Finding, isWrong, sortLatestFirst } from './finding';
 import { isEdit, suspectFields } from './objectChanges';

@@ -3,9 +3,9 @@
  * gives one subject's observed links, and `whySearch` finds their cause by replay.
  */
 
-import { findLastSyncNote } from '../../sim/controller-manager/view-models/workloads';
-import { memoizeByIdentity } from '../../sim/kernel/memoize';
-import type { Micros } from '../../sim/kernel/types';
+import { memoizeByIdentity } from '../../sim/base/kernel/memoize';
+import type { Micros } from '../../sim/base/kernel/types';
+import { findLastSyncNote } from '../../sim/cluster/inspection/controller-manager/workloads';
 import { findDirectAction } from '../directActions';
 import type { History } from '../history';
 import type { Queries } from '../types';

@@ -3,11 +3,11 @@
  * the "Why?" diagnosis, whose terms are defined in `finding.ts`.
  */
 
-import { parseRequestInfo } from '../../sim/apiserver/server/requestInfo';
-import { SECOND } from '../../sim/kernel/time';
-import type { EntityId, EventId, Micros, SimEvent } from '../../sim/kernel/types';
-import type { ApiRequest, ApiResponse } from '../../sim/kube/api';
-import type { Status } from '../../sim/kube/types';
+import { SECOND } from '../../sim/base/kernel/time';
+import type { EntityId, EventId, Micros, SimEvent } from '../../sim/base/kernel/types';
+import { parseRequestInfo } from '../../sim/control-plane/apiserver/server/requestInfo';
+import type { ApiRequest, ApiResponse } from '../../sim/kube/api/api';
+import type { Status } from '../../sim/kube/api/types';
 import type { History } from '../history';
 
 /**

@@ -6,9 +6,9 @@
 import { DEPENDENCY_TEXTS } from '../../explain/why/dependencyTexts';
 import { joinSentences } from '../../explain/why/statusTexts';
 import { WHY_TEXTS } from '../../explain/why/texts';
-import { getObjectId } from '../../sim/controller-manager/view-models/ownerChain';
-import type { KubeObject, Pod, Service } from '../../sim/kube/types';
-import { findClosestMatch } from '../../sim/text/suggest';
+import { findClosestMatch } from '../../sim/base/text/suggest';
+import { getObjectId } from '../../sim/cluster/inspection/controller-manager/ownerChain';
+import type { KubeObject, Pod, Service } from '../../sim/kube/api/types';
 import { formatNamespaceFlag, formatObjectName, showObject } from './evidence';
 import { flattenFields } from './fieldBlame';
 import { type Finding, pickLatest } from './finding';

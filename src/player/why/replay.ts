@@ -5,7 +5,7 @@
 
 import type { Action } from '../../actions/registry';
 import type { UserAction } from '../../scenario/types';
-import type { Micros, SimEvent } from '../../sim/kernel/types';
+import type { Micros, SimEvent } from '../../sim/base/kernel/types';
 import { getAction } from '../directActions';
 import { History } from '../history';
 import { type LinePart, replacePart } from './lineParts';

@@ -5,7 +5,7 @@
  */
 
 import type { Action } from '../../actions/registry';
-import { getControllerRef } from '../../sim/controller-manager/runtime/caches';
+import { getControllerRef } from '../../sim/kube/controller-runtime/caches';
 import type { Candidate } from './candidates';
 import type { Suspect } from './finding';
 import { mayChangeSomething, splitLine } from './lineParts';

@@ -1,6 +1,6 @@
 /** Finds the pod that was meant to run an additional scheduler. */
 
-import type { Pod } from '../../sim/kube/types';
+import type { Pod } from '../../sim/kube/api/types';
 import { type Finding, isWrong } from './finding';
 import { escapePattern, listOwners } from './podSpecs';
 import { listConfigurations } from './references';

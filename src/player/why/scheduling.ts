@@ -5,15 +5,15 @@
 
 import { joinSentences } from '../../explain/why/statusTexts';
 import { WHY_TEXTS } from '../../explain/why/texts';
-import { getObjectId } from '../../sim/controller-manager/view-models/ownerChain';
-import { SECOND } from '../../sim/kernel/time';
-import type { Node, Pod, Taint } from '../../sim/kube/types';
-import { CONTROL_PLANE_ROLE } from '../../sim/node/topology';
-import { getNodeAllocatable, getPodRequests } from '../../sim/scheduler/framework/podRequests';
-import { podToleratesTaint } from '../../sim/scheduler/framework/taints';
-import { matchesRequiredNodeAffinity } from '../../sim/scheduler/plugins/nodeAffinity';
-import { getSchedulerName } from '../../sim/scheduler/schedulerConfig';
-import type { SchedulerState } from '../../sim/scheduler/types';
+import { SECOND } from '../../sim/base/kernel/time';
+import { getObjectId } from '../../sim/cluster/inspection/controller-manager/ownerChain';
+import { matchesRequiredNodeAffinity } from '../../sim/control-plane/scheduler/plugins/nodeAffinity';
+import { getSchedulerName } from '../../sim/control-plane/scheduler/schedulerConfig';
+import type { SchedulerState } from '../../sim/control-plane/scheduler/types';
+import { getNodeAllocatable, getPodRequests } from '../../sim/kube/api/helpers/podRequests';
+import { podToleratesTaint } from '../../sim/kube/api/helpers/taints';
+import type { Node, Pod, Taint } from '../../sim/kube/api/types';
+import { CONTROL_PLANE_ROLE } from '../../sim/kube/config/topology';
 import { checkApi } from './apiServers';
 import { checkLeader } from './clients';
 import { listExpected } from './components';

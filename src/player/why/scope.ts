@@ -3,17 +3,17 @@
  * moment of a run, and the run's history. It also caches the checks' results for that moment.
  */
 
-import type { ClusterWorld, QueryContext } from '../../sim/cluster/contract';
-import { listStates } from '../../sim/cluster/hosts';
+import type { EventId, Micros } from '../../sim/base/kernel/types';
 import {
   getRunSnapshot,
   type RunSnapshot,
-} from '../../sim/controller-manager/view-models/workloads';
-import type { EventId, Micros } from '../../sim/kernel/types';
-import { toRunMicros } from '../../sim/kube/time';
-import type { KubeObject } from '../../sim/kube/types';
-import type { KubeletState } from '../../sim/kubelet/types';
-import type { KubeSpec } from '../../sim/settings/spec';
+} from '../../sim/cluster/inspection/controller-manager/workloads';
+import { listStates } from '../../sim/cluster/inspection/hosts';
+import { toRunMicros } from '../../sim/kube/api/time';
+import type { KubeObject } from '../../sim/kube/api/types';
+import type { KubeSpec } from '../../sim/kube/config/spec';
+import type { ClusterWorld, QueryContext } from '../../sim/kube/contract/contract';
+import type { KubeletState } from '../../sim/nodes/host/kubeletTypes';
 import type { History } from '../history';
 import type { Finding } from './finding';
 import { type RecentEvents, readRecentEvents } from './recentEvents';

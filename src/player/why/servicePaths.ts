@@ -4,13 +4,13 @@
  */
 
 import { DEPENDENCY_TEXTS as TEXTS } from '../../explain/why/dependencyTexts';
-import { getObjectId } from '../../sim/controller-manager/view-models/ownerChain';
-import { buildServiceView } from '../../sim/controller-manager/view-models/serviceViews';
-import { lookUpDns } from '../../sim/dial/names';
-import { getObjectKey } from '../../sim/kube/api';
-import type { Pod, Service } from '../../sim/kube/types';
-import { CLUSTER_DOMAIN } from '../../sim/kube-proxy/resolverConfig';
-import { readTraffic } from '../../sim/kube-proxy/users';
+import { getObjectId } from '../../sim/cluster/inspection/controller-manager/ownerChain';
+import { buildServiceView } from '../../sim/cluster/inspection/controller-manager/serviceViews';
+import { getObjectKey } from '../../sim/kube/api/api';
+import type { Pod, Service } from '../../sim/kube/api/types';
+import { lookUpDns } from '../../sim/nodes/dial/names';
+import { CLUSTER_DOMAIN } from '../../sim/nodes/host/resolverConfig';
+import { readTraffic } from '../../sim/nodes/kube-proxy/users';
 import { showObject } from './evidence';
 import { collect, type Finding } from './finding';
 import { suspectFields } from './objectChanges';

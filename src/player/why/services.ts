@@ -5,26 +5,26 @@
 
 import { WHY_TEXTS } from '../../explain/why/texts';
 import { TRAFFIC_TEXTS } from '../../explain/why/trafficTexts';
-import {
-  resolveEndpointPorts,
-  serviceSelectsPod,
-} from '../../sim/controller-manager/controllers/endpoints/shared';
+import { SECOND } from '../../sim/base/kernel/time';
 import {
   getObjectId,
   isWorkload,
   type WorkloadObject,
-} from '../../sim/controller-manager/view-models/ownerChain';
+} from '../../sim/cluster/inspection/controller-manager/ownerChain';
 import {
   buildServiceView,
   type ServiceView,
-} from '../../sim/controller-manager/view-models/serviceViews';
-import { findCondition } from '../../sim/controller-manager/view-models/shortfallEvidence';
-import { SECOND } from '../../sim/kernel/time';
-import { isReady } from '../../sim/kube/conditions';
-import { selectorMatches } from '../../sim/kube/labelSelectors';
-import type { KubeObject, Labels, Pod, Service } from '../../sim/kube/types';
-import { isRunning } from '../../sim/kubelet/containerd';
-import type { ContainerProgram } from '../../sim/kubelet/types';
+} from '../../sim/cluster/inspection/controller-manager/serviceViews';
+import { findCondition } from '../../sim/cluster/inspection/controller-manager/shortfallEvidence';
+import {
+  resolveEndpointPorts,
+  serviceSelectsPod,
+} from '../../sim/control-plane/controller-manager/controllers/endpoints/shared';
+import { isReady } from '../../sim/kube/api/conditions';
+import { selectorMatches } from '../../sim/kube/api/labelSelectors';
+import type { KubeObject, Labels, Pod, Service } from '../../sim/kube/api/types';
+import { isRunning } from '../../sim/nodes/host/containerd';
+import type { ContainerProgram } from '../../sim/nodes/host/kubeletTypes';
 import { checkCloud } from './cloud';
 import { checkController } from './controllers';
 import { checkDeletion } from './deletions';

@@ -3,7 +3,7 @@
  * object, a process or a machine.
  */
 
-import type { KubeObject } from '../../sim/kube/types';
+import type { KubeObject } from '../../sim/kube/api/types';
 import { findObject, isCustomObject } from './customObjects';
 import { collect, type Finding, isWrong, listRoots } from './finding';
 import { getNameFromId } from './ids';

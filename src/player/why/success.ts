@@ -8,12 +8,12 @@ import { joinSentences, STATUS_TEXTS as TEXTS } from '../../explain/why/statusTe
 import { WHY_TEXTS } from '../../explain/why/texts';
 import { TRAFFIC_TEXTS } from '../../explain/why/trafficTexts';
 import type { Chain } from '../../explain/why/types';
-import { getObjectId } from '../../sim/controller-manager/view-models/ownerChain';
-import { getShortName } from '../../sim/inspection/explanation';
-import type { ProcessState } from '../../sim/kube/processLifecycle';
-import { getPodClaims } from '../../sim/kube/storage';
-import type { KubeObject, Pod } from '../../sim/kube/types';
-import { getUserOutcome, readTraffic } from '../../sim/kube-proxy/users';
+import { getObjectId } from '../../sim/cluster/inspection/controller-manager/ownerChain';
+import type { ProcessState } from '../../sim/kube/api/processLifecycle';
+import { getPodClaims } from '../../sim/kube/api/storage';
+import type { KubeObject, Pod } from '../../sim/kube/api/types';
+import { getShortName } from '../../sim/kube/contract/explanation';
+import { getUserOutcome, readTraffic } from '../../sim/nodes/kube-proxy/users';
 import { labelProcess } from './components';
 import { findCurrentWarning, hasCondition } from './conditions';
 import { findObject } from './customObjects';

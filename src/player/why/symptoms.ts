@@ -4,11 +4,11 @@
  */
 
 import { WHY_TEXTS } from '../../explain/why/texts';
-import { getControllerRef } from '../../sim/controller-manager/runtime/caches';
-import { memoizeByIdentity } from '../../sim/kernel/memoize';
-import type { EventId, Micros } from '../../sim/kernel/types';
-import type { ProcessState } from '../../sim/kube/processLifecycle';
-import type { KubeObject } from '../../sim/kube/types';
+import { memoizeByIdentity } from '../../sim/base/kernel/memoize';
+import type { EventId, Micros } from '../../sim/base/kernel/types';
+import type { ProcessState } from '../../sim/kube/api/processLifecycle';
+import type { KubeObject } from '../../sim/kube/api/types';
+import { getControllerRef } from '../../sim/kube/controller-runtime/caches';
 import type { History } from '../history';
 import { listOverloads } from './apiLoad';
 import { checkAdmittance, checkApi, checkApiServer } from './apiServers';

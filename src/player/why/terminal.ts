@@ -5,9 +5,9 @@
 
 import { formatChain, formatProblems, TERMINAL_TEXTS } from '../../explain/why/formatAnswers';
 import type { RunInput } from '../../scenario/types';
-import { memoizeByIdentity } from '../../sim/kernel/memoize';
-import type { CurrentEvent } from '../../sim/kernel/types';
-import type { ExplainedRun, WhyAnswer, WhyQuestion } from '../../sim/kubectl/explainer';
+import { memoizeByIdentity } from '../../sim/base/kernel/memoize';
+import type { CurrentEvent } from '../../sim/base/kernel/types';
+import type { ExplainedRun, WhyAnswer, WhyQuestion } from '../../sim/clients/kubectl/explainer';
 import { History } from '../history';
 import { finishWork, readInSlices } from './budget';
 import { formatEvidence } from './evidence';

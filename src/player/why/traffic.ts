@@ -5,11 +5,11 @@
  */
 
 import { TRAFFIC_TEXTS } from '../../explain/why/trafficTexts';
-import { getShortName } from '../../sim/inspection/explanation';
-import { SECOND } from '../../sim/kernel/time';
-import type { Pod, Service } from '../../sim/kube/types';
-import type { Attempt, ConnectionFailure } from '../../sim/kube-proxy/types';
-import { readTraffic } from '../../sim/kube-proxy/users';
+import { SECOND } from '../../sim/base/kernel/time';
+import type { Pod, Service } from '../../sim/kube/api/types';
+import { getShortName } from '../../sim/kube/contract/explanation';
+import type { Attempt, ConnectionFailure } from '../../sim/nodes/host/serviceTypes';
+import { readTraffic } from '../../sim/nodes/kube-proxy/users';
 import { checkAccess } from './clients';
 import { checkEndpointPod, checkOverload } from './endpointPods';
 import { showObject } from './evidence';

@@ -3,8 +3,8 @@
  * checks whether the symptom is fixed. To save work, it checks the state at only a few times.
  */
 
-import { SECOND } from '../../sim/kernel/time';
-import type { Micros } from '../../sim/kernel/types';
+import { SECOND } from '../../sim/base/kernel/time';
+import type { Micros } from '../../sim/base/kernel/types';
 import { readInSlices, type Work } from './budget';
 import type { Candidate } from './candidates';
 import { listCommands } from './commands';

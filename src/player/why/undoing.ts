@@ -4,7 +4,7 @@
  */
 
 import type { Action } from '../../actions/registry';
-import type { EventId, SimEvent } from '../../sim/kernel/types';
+import type { EventId, SimEvent } from '../../sim/base/kernel/types';
 import { findDirectAction } from '../directActions';
 import type { Candidate } from './candidates';
 import { readLog } from './changeLog';

@@ -5,12 +5,12 @@
 
 import { DEPENDENCY_TEXTS as TEXTS } from '../../explain/why/dependencyTexts';
 import { joinSentences } from '../../explain/why/statusTexts';
-import { listRegistryEntries } from '../../sim/apiserver/objectViews';
-import { getObjectId } from '../../sim/controller-manager/view-models/ownerChain';
-import { getNewestStore, listMembers } from '../../sim/etcd/members';
-import { SECOND } from '../../sim/kernel/time';
-import type { EventId, Micros } from '../../sim/kernel/types';
-import type { KubeObject } from '../../sim/kube/types';
+import { SECOND } from '../../sim/base/kernel/time';
+import type { EventId, Micros } from '../../sim/base/kernel/types';
+import { listRegistryEntries } from '../../sim/cluster/inspection/apiserver/objectViews';
+import { getObjectId } from '../../sim/cluster/inspection/controller-manager/ownerChain';
+import { getNewestStore, listMembers } from '../../sim/control-plane/etcd/members';
+import type { KubeObject } from '../../sim/kube/api/types';
 import { parseStoredValue } from '../writeIndex';
 import { readLog } from './changeLog';
 import { findObject } from './customObjects';

@@ -4,13 +4,13 @@ import { joinSentences, STATUS_TEXTS as TEXTS } from '../../explain/why/statusTe
 import { WHY_TEXTS } from '../../explain/why/texts';
 import type { Success } from '../../explain/why/types';
 import type { LocalizedText } from '../../i18n/text';
+import { SECOND } from '../../sim/base/kernel/time';
 import {
   getReplicaCounts,
   type WorkloadObject,
-} from '../../sim/controller-manager/view-models/ownerChain';
-import { SECOND } from '../../sim/kernel/time';
-import { isReady } from '../../sim/kube/conditions';
-import type { Pod } from '../../sim/kube/types';
+} from '../../sim/cluster/inspection/controller-manager/ownerChain';
+import { isReady } from '../../sim/kube/api/conditions';
+import type { Pod } from '../../sim/kube/api/types';
 import { hasCondition } from './conditions';
 import { formatObjectName } from './evidence';
 import type { Scope } from './scope';

@@ -5,24 +5,24 @@
 
 import { DEPENDENCY_TEXTS } from '../../explain/why/dependencyTexts';
 import { WHY_TEXTS } from '../../explain/why/texts';
-import { isPodActive } from '../../sim/controller-manager/runtime/pods';
+import { SECOND } from '../../sim/base/kernel/time';
+import type { Note } from '../../sim/base/kernel/types';
 import {
   getObjectId,
   getReplicaCounts,
   type WorkloadObject,
-} from '../../sim/controller-manager/view-models/ownerChain';
-import { diagnosePod } from '../../sim/controller-manager/view-models/podShortfall';
-import { diagnoseWorkload } from '../../sim/controller-manager/view-models/shortfall';
-import type { Shortfall } from '../../sim/controller-manager/view-models/shortfallEvidence';
+} from '../../sim/cluster/inspection/controller-manager/ownerChain';
+import { diagnosePod } from '../../sim/cluster/inspection/controller-manager/podShortfall';
+import { diagnoseWorkload } from '../../sim/cluster/inspection/controller-manager/shortfall';
+import type { Shortfall } from '../../sim/cluster/inspection/controller-manager/shortfallEvidence';
 import {
   blameDisabledController,
   findLastSyncNote,
-} from '../../sim/controller-manager/view-models/workloads';
-import { SECOND } from '../../sim/kernel/time';
-import type { Note } from '../../sim/kernel/types';
-import { getObjectKey } from '../../sim/kube/api';
-import { isReady } from '../../sim/kube/conditions';
-import type { KubeObject, Pod } from '../../sim/kube/types';
+} from '../../sim/cluster/inspection/controller-manager/workloads';
+import { getObjectKey } from '../../sim/kube/api/api';
+import { isReady } from '../../sim/kube/api/conditions';
+import type { KubeObject, Pod } from '../../sim/kube/api/types';
+import { isPodActive } from '../../sim/kube/controller-runtime/pods';
 import { checkRejection } from './admission';
 import { checkController } from './controllers';
 import { findRestartLoop, listStatuses } from './crashes';

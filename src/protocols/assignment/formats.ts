@@ -1,7 +1,7 @@
 /** Assignments and hand-ins, as links and files hold them. See docs/assignments.md. */
 
 import * as v from 'valibot';
-import { sha256Hex } from '../../sim/kernel/sha256';
+import { sha256Hex } from '../../sim/base/kernel/sha256';
 import { ENGINE, type LinkProblem } from '../link/link';
 import { findVersionOfEngine, ORRERY_VERSION } from '../orreryReleases';
 

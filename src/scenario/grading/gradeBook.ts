@@ -1,7 +1,7 @@
 /** Writes points in the forms that grade books import. See docs/assignments.md. */
 
 import type { LocalizedText } from '../../i18n/text';
-import { toCsv } from '../../sim/text/csv';
+import { toCsv } from '../../sim/base/text/csv';
 import { readDocument } from '../read';
 import { chooseRows, getName, type LeftOut, mayHoldWork } from './chooseRows';
 import { BOOK_TEXTS } from './gradeBookTexts';

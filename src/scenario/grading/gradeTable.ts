@@ -1,7 +1,7 @@
 /** Writes grades as CSV and JSON. Both are in English, so that scripts can rely on them. */
 
 import type { Assignment } from '../../protocols/assignment/formats';
-import { toCsv } from '../../sim/text/csv';
+import { toCsv } from '../../sim/base/text/csv';
 import { getTotal, listKnownPoints, listNotes, listReasonsAndNotes } from './chooseRows';
 import {
   type AssignedLab,

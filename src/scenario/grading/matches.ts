@@ -2,7 +2,7 @@
 
 import type { LocalizedText } from '../../i18n/text';
 import { getStudentKey, type HandIn } from '../../protocols/assignment/formats';
-import { groupByKey } from '../../sim/kernel/lists';
+import { groupByKey } from '../../sim/base/kernel/lists';
 import type { AssignedLab, GradeRow, LabGrade } from './grades';
 import { getStudentCode } from './personalLab';
 import { REASONS } from './reasons';

@@ -3,7 +3,7 @@
  * Hand-ins are replayed against it, so other rules need another version of the assignment format.
  */
 
-import { randomUint32 } from '../../sim/kernel/random';
+import { randomUint32 } from '../../sim/base/kernel/random';
 import { combineVariants, listPairs } from '../labs/faultPairs';
 import { hasHardSetting, isHardSeed } from '../labs/seedRanges';
 import {

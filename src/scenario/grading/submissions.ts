@@ -4,7 +4,7 @@ import Papa from 'papaparse';
 import type { LocalizedText } from '../../i18n/text';
 import { containsFile, findHandIns, getFileKind } from '../../protocols/assignment/findInText';
 import { cleanName, type Damage, type HandIn } from '../../protocols/assignment/formats';
-import { decodeText } from '../../sim/text/decode';
+import { decodeText } from '../../sim/base/text/decode';
 import { readDocumentText, readSheets } from './officeFiles';
 import { describeDamage, MAX_FILE_MEGABYTES, REASONS } from './reasons';
 import { findSenderInRow, findSenders, isInMoodleSubmission, type Sender } from './senders';

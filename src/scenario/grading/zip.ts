@@ -1,7 +1,7 @@
 /** Unpacks zip archives within limits. The layout is that of PKWARE's APPNOTE.TXT, section 4.3. */
 
 import { Inflate } from 'fflate';
-import { decodeText } from '../../sim/text/decode';
+import { decodeText } from '../../sim/base/text/decode';
 
 export const MEGABYTE = 1024 * 1024;
 /** `megabytes` is what an archive may unpack beyond its own size. */

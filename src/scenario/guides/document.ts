@@ -3,10 +3,10 @@
  * guide's sections become `lab.parts`, and its check scripts become `lab.goals`.
  */
 
-import { isJsonObject } from '../../sim/kernel/json';
-import { parseDuration } from '../../sim/settings/valueSchemas';
-import { quoteForShell } from '../../sim/text/commandLine';
-import { formatSuggestion } from '../../sim/text/suggest';
+import { isJsonObject } from '../../sim/base/kernel/json';
+import { quoteForShell } from '../../sim/base/text/commandLine';
+import { formatSuggestion } from '../../sim/base/text/suggest';
+import { parseDuration } from '../../sim/kube/config/valueSchemas';
 import type { Finding } from '../findings';
 import type { Source } from '../labs/types';
 import { formatPath, readDocument } from '../read';

@@ -3,7 +3,7 @@
  * internet, so each URL is served from a file that was opened with the guide.
  */
 
-import { isJsonObject } from '../../sim/kernel/json';
+import { isJsonObject } from '../../sim/base/kernel/json';
 import type { Source } from '../labs/types';
 import { type Draft, type DraftPart, HOME, joinTexts } from './draft';
 import type { Folder } from './folder';

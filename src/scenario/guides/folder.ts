@@ -3,7 +3,7 @@
  * that is read, and collects that guide's warnings and pictures.
  */
 
-import { decodeText, formatEncodingGuess } from '../../sim/text/decode';
+import { decodeText, formatEncodingGuess } from '../../sim/base/text/decode';
 import type { Picture, Source } from '../labs/types';
 import { FILE_LIMITS } from './files';
 import { getBaseName, joinInside, resolveReference } from './paths';

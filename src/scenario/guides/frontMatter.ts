@@ -1,6 +1,6 @@
 /** Reads the YAML between two `---` lines at the top of a Markdown file. */
 
-import { createLineIndex, readYaml } from '../../sim/text/yamlReader';
+import { createLineIndex, readYaml } from '../../sim/base/text/yamlReader';
 import type { Source } from '../labs/types';
 import { GuideError } from './types';
 

@@ -6,9 +6,9 @@
 
 import * as v from 'valibot';
 import type { Action } from '../../actions/registry';
-import { takeCommand, trimAfterBackslash } from '../../sim/shell/takeCommand';
-import { removeComments } from '../../sim/text/commandLine';
-import { readYaml } from '../../sim/text/yamlReader';
+import { removeComments } from '../../sim/base/text/commandLine';
+import { readYaml } from '../../sim/base/text/yamlReader';
+import { takeCommand, trimAfterBackslash } from '../../sim/nodes/shell/takeCommand';
 import { toFindings } from '../findings';
 import { waitSchema } from '../labs/schema';
 import { actionSchema } from '../schema';

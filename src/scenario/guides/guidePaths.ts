@@ -1,6 +1,6 @@
 /** Decides which of the opened files are guides, sorts them, and assigns their ids. */
 
-import { sha256Hex } from '../../sim/kernel/sha256';
+import { sha256Hex } from '../../sim/base/kernel/sha256';
 import { type Files, Folder } from './folder';
 import { SITE_FRAGMENT } from './hugo/siteFiles';
 import { hasShortcodes } from './hugo/syntax';

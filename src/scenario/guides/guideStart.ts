@@ -4,7 +4,7 @@
  * work needs the cluster that it began on put back.
  */
 
-import { isJsonObject } from '../../sim/kernel/json';
+import { isJsonObject } from '../../sim/base/kernel/json';
 
 type Fields = Readonly<Record<string, unknown>>;
 

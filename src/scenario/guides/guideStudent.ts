@@ -4,10 +4,10 @@
  */
 
 import type { Action } from '../../actions/registry';
-import { SECOND } from '../../sim/kernel/time';
-import type { Micros } from '../../sim/kernel/types';
-import type { RunningCommand } from '../../sim/kubectl/types';
-import { takeCommand } from '../../sim/shell/takeCommand';
+import { SECOND } from '../../sim/base/kernel/time';
+import type { Micros } from '../../sim/base/kernel/types';
+import type { RunningCommand } from '../../sim/clients/kubectl/types';
+import { takeCommand } from '../../sim/nodes/shell/takeCommand';
 import { MAX_ACTIONS } from '../actionLimit';
 import { type LabReplayer, listCommands, type ReplayState } from '../labs/replay';
 import type { TimedAction } from '../labs/types';

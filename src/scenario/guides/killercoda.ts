@@ -2,8 +2,8 @@
 
 import picomatch from 'picomatch/posix.js';
 import * as v from 'valibot';
-import { quoteForShell } from '../../sim/text/commandLine';
-import { createLineIndex } from '../../sim/text/yamlReader';
+import { quoteForShell } from '../../sim/base/text/commandLine';
+import { createLineIndex } from '../../sim/base/text/yamlReader';
 import type { Script, Source } from '../labs/types';
 import { type Draft, type DraftPart, HOME, type MachineFile } from './draft';
 import type { Folder } from './folder';

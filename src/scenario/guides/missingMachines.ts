@@ -3,9 +3,9 @@
  * alternative scenario with bare machines (no Kubernetes installed) of those names.
  */
 
-import { HOSTS_PATH } from '../../sim/dial/hostsFile';
-import { FIRST_NODE_NAMES } from '../../sim/node/topology';
-import type { MachineSpec } from '../../sim/node/types';
+import { HOSTS_PATH } from '../../sim/base/network/hostsFile';
+import { FIRST_NODE_NAMES } from '../../sim/kube/config/topology';
+import type { MachineSpec } from '../../sim/nodes/host/machineTypes';
 import type { LabPart, Source } from '../labs/types';
 import { readDocument } from '../read';
 import type { Scenario } from '../types';

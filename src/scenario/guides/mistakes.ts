@@ -3,9 +3,9 @@
  * its author intended.
  */
 
-import { getLiteral, type Node } from '../../sim/shell/syntax';
-import { tryParse } from '../../sim/shell/takeCommand';
-import { findClosestMatch } from '../../sim/text/suggest';
+import { findClosestMatch } from '../../sim/base/text/suggest';
+import { getLiteral, type Node } from '../../sim/nodes/shell/syntax';
+import { tryParse } from '../../sim/nodes/shell/takeCommand';
 import type { Script, Source } from '../labs/types';
 import type { Folder } from './folder';
 import { listGuideLines } from './guideLines';

@@ -3,7 +3,7 @@
  * `rehearse.ts` produces when it tests a guide.
  */
 
-import type { RunningCommand } from '../../sim/kubectl/types';
+import type { RunningCommand } from '../../sim/clients/kubectl/types';
 import type { GoalResult } from '../labs/types';
 import type { ReportEntry } from './types';
 

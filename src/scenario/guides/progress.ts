@@ -5,7 +5,7 @@
  */
 
 import type { Action } from '../../actions/registry';
-import { takeCommand } from '../../sim/shell/takeCommand';
+import { takeCommand } from '../../sim/nodes/shell/takeCommand';
 import type { TimedAction } from '../labs/types';
 import { listCodeBlocks, listOtherTabBlocks, listQuestions, listRecoveryBlocks } from './questions';
 import type { CodeBlock, GuideLine, GuideNode, GuideQuestion } from './types';

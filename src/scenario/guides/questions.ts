@@ -4,7 +4,7 @@
  * numbered list of options, and a `<details>` element (a "fold") with the answer.
  */
 
-import { formatSuggestion } from '../../sim/text/suggest';
+import { formatSuggestion } from '../../sim/base/text/suggest';
 import { SOLUTION_WORD } from './outline';
 import type {
   CodeBlock,

@@ -5,8 +5,8 @@
  */
 
 import type { Action } from '../../actions/registry';
-import { loadComponents } from '../../sim/cluster/registry';
-import type { RunningCommand } from '../../sim/kubectl/types';
+import type { RunningCommand } from '../../sim/clients/kubectl/types';
+import { loadComponents } from '../../sim/cluster/assembly/registry';
 import { checkAction, getKnownNames } from '../checkTimeline';
 import { LabChecker } from '../labs/checker';
 import { listSetupActions, turnToPart } from '../labs/parts';

@@ -3,7 +3,7 @@
  * default.
  */
 
-import { NEWEST_VERSION, OLDEST_MINOR } from '../../sim/kube/release';
+import { NEWEST_VERSION, OLDEST_MINOR } from '../../sim/kube/api/release';
 import { type Draft, joinTexts } from './draft';
 import type { Folder } from './folder';
 import { listCloneUrls } from './repository';

@@ -3,7 +3,7 @@
  * so the clone is served from the folder that the user opened.
  */
 
-import { parseCloneUrl, type Repository, toFileUrl } from '../../sim/text/repositoryUrl';
+import { parseCloneUrl, type Repository, toFileUrl } from '../../sim/base/text/repositoryUrl';
 import { type Draft, joinTexts } from './draft';
 import type { Folder } from './folder';
 import { MARKDOWN_PATH } from './types';

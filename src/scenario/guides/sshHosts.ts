@@ -1,7 +1,7 @@
 /** Finds the hosts that a shell command reaches with ssh, scp or their relatives, without running it. */
 
-import { parseScript } from '../../sim/shell/parse';
-import type { Node, SimpleCommand, Word, WordPart } from '../../sim/shell/syntax';
+import { parseScript } from '../../sim/nodes/shell/parse';
+import type { Node, SimpleCommand, Word, WordPart } from '../../sim/nodes/shell/syntax';
 
 /** Every value that each shell variable is known to take. A loop or an array gives several. */
 export type KnownVariables = Map<string, readonly string[]>;

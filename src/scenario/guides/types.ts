@@ -5,7 +5,7 @@
 
 import type { Action } from '../../actions/registry';
 import type { LocalizedText } from '../../i18n/text';
-import type { Micros } from '../../sim/kernel/types';
+import type { Micros } from '../../sim/base/kernel/types';
 import type { Source, TimedAction } from '../labs/types';
 import type { Widget } from './widgets';
 

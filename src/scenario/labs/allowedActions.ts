@@ -1,7 +1,7 @@
 /** Decides which actions a student may use in a lab. */
 
 import type { Action, ActionName } from '../../actions/registry';
-import { runsEtcdctl } from '../../sim/etcd/ctl/commandText';
+import { runsEtcdctl } from '../../sim/clients/etcdctl/ctl/commandText';
 import type { Lab, RefusedAction, TimedAction } from './types';
 
 /** What an administrator can do through the Kubernetes API. Everything else is a simulator power. */

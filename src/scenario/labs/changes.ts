@@ -4,7 +4,7 @@
  * `gained` (exactly the given items were added to a list).
  */
 
-import type { KubeObject, Node } from '../../sim/kube/types';
+import type { KubeObject, Node } from '../../sim/kube/api/types';
 import { checkExpectation, getAllByPath, getByPath, toDottedPath } from '../outcome';
 import type { Change, CheckResult, ValueCheck } from './types';
 

@@ -1,11 +1,11 @@
 /** Checks a student's work on a lab. The page, the command line and the tests all use it. */
 
-import type { ClusterWorld, ComponentModules, RunContext } from '../../sim/cluster/contract';
-import { loadComponents } from '../../sim/cluster/registry';
-import { findStartEngine } from '../../sim/cluster/startEngine';
-import { assert } from '../../sim/kernel/assert';
-import { addToDigest, EMPTY_DIGEST, formatFingerprint } from '../../sim/kernel/traceDigest';
-import type { Micros } from '../../sim/kernel/types';
+import { assert } from '../../sim/base/kernel/assert';
+import { addToDigest, EMPTY_DIGEST, formatFingerprint } from '../../sim/base/kernel/traceDigest';
+import type { Micros } from '../../sim/base/kernel/types';
+import { loadComponents } from '../../sim/cluster/assembly/registry';
+import { findStartEngine } from '../../sim/cluster/assembly/startEngine';
+import type { ClusterWorld, ComponentModules, RunContext } from '../../sim/kube/contract/contract';
 import { type LevelProgress, LevelReplayer } from '../levels/levelReplayer';
 import { listMoves } from '../levels/moves';
 import { withWorkEngine } from '../migration/workEngine';

@@ -4,8 +4,8 @@
  */
 
 import type { LocalizedText } from '../../i18n/text';
-import { applyMergePatch } from '../../sim/kernel/json';
-import { randomUint32 } from '../../sim/kernel/random';
+import { applyMergePatch } from '../../sim/base/kernel/json';
+import { randomUint32 } from '../../sim/base/kernel/random';
 import type { WrittenPart } from './withoutSolution';
 
 interface Grouped {

@@ -1,6 +1,6 @@
 import { type Action, describeAction } from '../../actions/registry';
 import type { Lang } from '../../i18n/text';
-import { withProgramName } from '../../sim/etcd/ctl/commandText';
+import { withProgramName } from '../../sim/clients/etcdctl/ctl/commandText';
 
 /** Returns a console line as it is typed, and describes any other action. */
 export function formatCommand(action: Action, lang: Lang): string {

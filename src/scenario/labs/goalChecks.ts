@@ -1,7 +1,7 @@
 /** Evaluates the expectations of goals against a world. */
 
-import type { ClusterWorld, RunContext } from '../../sim/cluster/contract';
-import type { Micros, SimEvent } from '../../sim/kernel/types';
+import type { Micros, SimEvent } from '../../sim/base/kernel/types';
+import type { ClusterWorld, RunContext } from '../../sim/kube/contract/contract';
 import {
   checkExpectation,
   createPathReader,

@@ -1,6 +1,6 @@
 /** A lesson's task is a small guided lab on the lesson's cluster. */
 
-import { serializeDuration } from '../../sim/settings/valueSchemas';
+import { serializeDuration } from '../../sim/kube/config/valueSchemas';
 import type { DocumentPath } from '../findings';
 import type { RawDocument } from '../schema';
 import type { RawTask } from './schema';

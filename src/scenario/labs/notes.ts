@@ -4,8 +4,8 @@
  */
 
 import type { Action } from '../../actions/registry';
-import type { Micros } from '../../sim/kernel/types';
-import type { KubectlState } from '../../sim/kubectl/types';
+import type { Micros } from '../../sim/base/kernel/types';
+import type { KubectlState } from '../../sim/clients/kubectl/types';
 import { evaluateChecks, listAlternatives } from './goalChecks';
 import type { Goal, GoalResult, Lab, TimedAction } from './types';
 

@@ -5,10 +5,10 @@
 
 import { type Action, dispatchAction } from '../../actions/registry';
 import { ENGINE_OF_170 } from '../../protocols/link/engines';
-import type { AnyAction, Dispatch } from '../../sim/cluster/dispatch';
-import type { Micros } from '../../sim/kernel/types';
-import type { KubectlCommand } from '../../sim/kubectl/types';
-import { quoteForShell } from '../../sim/text/commandLine';
+import type { Micros } from '../../sim/base/kernel/types';
+import { quoteForShell } from '../../sim/base/text/commandLine';
+import type { KubectlCommand } from '../../sim/clients/kubectl/types';
+import type { AnyAction, Dispatch } from '../../sim/kube/contract/dispatch';
 import { isSetupLine, SETUP_PREFIX } from './setupLine';
 import type { Lab, LabPart, TimedAction } from './types';
 

@@ -3,7 +3,7 @@
  * schema validation cannot detect.
  */
 
-import { serializeDuration } from '../../sim/settings/valueSchemas';
+import { serializeDuration } from '../../sim/kube/config/valueSchemas';
 import { createFinding, type DocumentPath, type Finding } from '../findings';
 import type { Scenario } from '../types';
 import type { RawLab } from './schema';

@@ -1,12 +1,12 @@
 /** Replays actions on a lab's cluster while watching its constraints. It keeps no events. */
 
-import { getLateJoinersKey } from '../../sim/cluster/cluster';
-import type { ClusterWorld, ComponentModules, RunContext } from '../../sim/cluster/contract';
-import { loadComponents } from '../../sim/cluster/registry';
-import { runUntil } from '../../sim/kernel/run';
-import { addToDigest, EMPTY_DIGEST } from '../../sim/kernel/traceDigest';
-import type { Micros, SimEvent } from '../../sim/kernel/types';
-import type { KubectlState } from '../../sim/kubectl/types';
+import { runUntil } from '../../sim/base/kernel/run';
+import { addToDigest, EMPTY_DIGEST } from '../../sim/base/kernel/traceDigest';
+import type { Micros, SimEvent } from '../../sim/base/kernel/types';
+import type { KubectlState } from '../../sim/clients/kubectl/types';
+import { getLateJoinersKey } from '../../sim/cluster/assembly/cluster';
+import { loadComponents } from '../../sim/cluster/assembly/registry';
+import type { ClusterWorld, ComponentModules, RunContext } from '../../sim/kube/contract/contract';
 import { compileRun } from '../compile';
 import { getOutcome } from '../outcome';
 import { mayChangePartition, updatePartitions } from '../partitions';

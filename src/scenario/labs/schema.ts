@@ -7,7 +7,7 @@ import {
   integer,
   name,
   positiveDuration,
-} from '../../sim/settings/valueSchemas';
+} from '../../sim/kube/config/valueSchemas';
 import { expectationFields, hasComparison, MISSING_COMPARISON_FIX } from '../comparisonSchema';
 import { takeoverSchema } from '../levels/schema';
 

@@ -3,8 +3,8 @@
  * engine is a version of the simulation. Tools such as kubectl are stricter in later engines.
  */
 
-import { SECOND } from '../../sim/kernel/time';
-import { quoteForShell } from '../../sim/text/commandLine';
+import { SECOND } from '../../sim/base/kernel/time';
+import { quoteForShell } from '../../sim/base/text/commandLine';
 import { listCheckEngines } from './checkEngines';
 import { type LabReplayer, listCommands, type ReplayState } from './replay';
 import type { GoalResult, Lab, TimedAction } from './types';

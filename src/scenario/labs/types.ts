@@ -2,7 +2,7 @@
 
 import type { Action, ActionName } from '../../actions/registry';
 import type { LocalizedText } from '../../i18n/text';
-import type { Micros } from '../../sim/kernel/types';
+import type { Micros } from '../../sim/base/kernel/types';
 import type { Level, Role } from '../levels/level';
 
 /** The `lab` section after the seed has chosen the variant and the variables. */

@@ -1,8 +1,8 @@
 /** Applies a seed's choices, a variant and the values of variables, to a lab's document. */
 
-import { applyMergePatch, asFields, isJsonObject } from '../../sim/kernel/json';
-import { randomUint32 } from '../../sim/kernel/random';
-import { formatSuggestion } from '../../sim/text/suggest';
+import { applyMergePatch, asFields, isJsonObject } from '../../sim/base/kernel/json';
+import { randomUint32 } from '../../sim/base/kernel/random';
+import { formatSuggestion } from '../../sim/base/text/suggest';
 import { createFinding, type DocumentPath, type Finding } from '../findings';
 import { combineVariants, listPairs, scramble } from './faultPairs';
 import type { Variation } from './schema';

@@ -1,7 +1,7 @@
 /** The types of levels: what a lab's `takeover` section becomes once it is read. */
 
 import type { LocalizedText } from '../../i18n/text';
-import type { Micros, Takeover } from '../../sim/kernel/types';
+import type { Micros, Takeover } from '../../sim/base/kernel/types';
 
 /** The components that a student can play, in teaching order. `member` is an etcd member. */
 export const ROLES = ['scheduler', 'controller', 'member', 'replica', 'apiserver'] as const;

@@ -3,7 +3,7 @@
  * one list of moves. A play stops at the first decision without a move, or at the end of the level.
  */
 
-import type { Micros, Turn } from '../../sim/kernel/types';
+import type { Micros, Turn } from '../../sim/base/kernel/types';
 import type { LabReplayer, ReplayState, RunStep } from '../labs/replay';
 import type { Lab, TimedAction } from '../labs/types';
 import type { Level } from './level';

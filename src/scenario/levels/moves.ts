@@ -4,7 +4,7 @@
  */
 
 import type { Action } from '../../actions/registry';
-import { findStartEngine } from '../../sim/cluster/startEngine';
+import { findStartEngine } from '../../sim/cluster/assembly/startEngine';
 import type { Lab, TimedAction } from '../labs/types';
 
 export function listMoves(actions: readonly { readonly action: Action }[]): string[] {

@@ -4,9 +4,9 @@
  * of the cluster's true state, as a series of snapshots called pictures.
  */
 
-import type { ComponentModules } from '../../sim/cluster/contract';
-import { assert } from '../../sim/kernel/assert';
-import type { Micros, SimEvent, Turn } from '../../sim/kernel/types';
+import { assert } from '../../sim/base/kernel/assert';
+import type { Micros, SimEvent, Turn } from '../../sim/base/kernel/types';
+import type { ComponentModules } from '../../sim/kube/contract/contract';
 import type { LabChecker } from '../labs/checker';
 import type { RunStep } from '../labs/replay';
 import type { Checklist, Lab, TimedAction } from '../labs/types';

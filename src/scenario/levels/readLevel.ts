@@ -3,8 +3,8 @@
  * schema validation cannot detect.
  */
 
-import { randomUint32 } from '../../sim/kernel/random';
-import { formatSuggestion } from '../../sim/text/suggest';
+import { randomUint32 } from '../../sim/base/kernel/random';
+import { formatSuggestion } from '../../sim/base/text/suggest';
 import { createFinding, type DocumentPath, type Finding } from '../findings';
 import type { RawLab } from '../labs/schema';
 import type { Scenario } from '../types';

@@ -5,7 +5,7 @@
  */
 
 import * as v from 'valibot';
-import { bilingual, duration } from '../../sim/settings/valueSchemas';
+import { bilingual, duration } from '../../sim/kube/config/valueSchemas';
 import { ROLES } from './level';
 
 const MAX_DIALS = 2;

@@ -5,8 +5,8 @@
  * pictures, as frames, that is shown after the moves.
  */
 
-import type { ClusterWorld, RunContext } from '../../sim/cluster/contract';
-import type { Micros, SimEvent, Turn } from '../../sim/kernel/types';
+import type { Micros, SimEvent, Turn } from '../../sim/base/kernel/types';
+import type { ClusterWorld, RunContext } from '../../sim/kube/contract/contract';
 import type { Checklist } from '../labs/types';
 import type { Scenario } from '../types';
 

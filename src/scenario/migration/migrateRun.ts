@@ -6,12 +6,12 @@
 import { openRun } from '#engine-12';
 import { FIRST_COMMAND_ENGINE } from '../../actions/commandEngine';
 import { isArchivedEngine, type LinkViewState } from '../../protocols/link/link';
-import { listRegistryEntries } from '../../sim/apiserver/objectViews';
-import { decodeStoredObject } from '../../sim/apiserver/server/etcdClient';
-import { loadComponents } from '../../sim/cluster/registry';
-import { getNewestStore, listMembers } from '../../sim/etcd/members';
-import { runUntil } from '../../sim/kernel/run';
-import { parseDuration } from '../../sim/settings/valueSchemas';
+import { runUntil } from '../../sim/base/kernel/run';
+import { loadComponents } from '../../sim/cluster/assembly/registry';
+import { listRegistryEntries } from '../../sim/cluster/inspection/apiserver/objectViews';
+import { decodeStoredObject } from '../../sim/control-plane/apiserver/server/etcdClient';
+import { getNewestStore, listMembers } from '../../sim/control-plane/etcd/members';
+import { parseDuration } from '../../sim/kube/config/valueSchemas';
 import { compileRun } from '../compile';
 import { withSeed } from '../labs/seeds';
 import { getOutcome } from '../outcome';

@@ -1,8 +1,8 @@
 /** Finds the current run's counterparts of the values that engine 12 drew. */
 
 import type { ArchivedRun } from '#engine-12';
-import { groupByKey } from '../../sim/kernel/lists';
-import type { KubeObject } from '../../sim/kube/types';
+import { groupByKey } from '../../sim/base/kernel/lists';
+import type { KubeObject } from '../../sim/kube/api/types';
 import { getAllByPath, getByPath } from '../outcome';
 import { PRINTED_PATTERN, TOKEN_PATTERN } from './drawnValues';
 

@@ -6,7 +6,7 @@
 
 import { getCommandEngine } from '../../actions/commandEngine';
 import { ENGINE_OF_170 } from '../../protocols/link/engines';
-import { findStartEngine } from '../../sim/cluster/startEngine';
+import { findStartEngine } from '../../sim/cluster/assembly/startEngine';
 import { ENGINE_OF_130 } from '../grading/assignmentDate';
 import { hasPackedLength } from '../touch';
 import type { Scenario } from '../types';

@@ -6,7 +6,7 @@
 import { FIRST_COMMAND_ENGINE, getCommandEngine } from '../../actions/commandEngine';
 import { ENGINE_OF_170 } from '../../protocols/link/engines';
 import { ENGINE, isArchivedEngine, type LinkViewState } from '../../protocols/link/link';
-import { findStartEngine, withStartEngine } from '../../sim/cluster/startEngine';
+import { findStartEngine, withStartEngine } from '../../sim/cluster/assembly/startEngine';
 import { ENGINE_OF_130 } from '../grading/assignmentDate';
 import type { Scenario } from '../types';
 import { isOlderEngine, isShellAction, markActions, markScenarioCommands } from './commandEngines';

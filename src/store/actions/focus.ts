@@ -3,7 +3,7 @@
  * causes, and the workload (such as a Deployment) whose details are drawn.
  */
 
-import type { CausalChainView } from '../../sim/cluster/contract';
+import type { CausalChainView } from '../../sim/kube/contract/contract';
 import type { Store } from '../store';
 
 export function showCausalChain(store: Store, chain: CausalChainView | null): void {

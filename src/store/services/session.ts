@@ -8,7 +8,7 @@ import type { Caption } from '../../player/captions/types';
 import type { BreakSpec, CursorMove, Player, ProofClaim, SeekTarget } from '../../player/types';
 import type { PanelName } from '../../scenario/panels';
 import type { RunInput, UserAction } from '../../scenario/types';
-import type { AnyAction } from '../../sim/cluster/dispatch';
+import type { AnyAction } from '../../sim/kube/contract/dispatch';
 import type { Branches, BranchSet, Cursor } from '../branches';
 import type { Instant } from '../instant';
 import type { Selection } from '../selection';

@@ -3,7 +3,7 @@
  * the key first, so that a tab never overwrites what it has not seen.
  */
 
-import { randomUint32 } from '../../sim/kernel/random';
+import { randomUint32 } from '../../sim/base/kernel/random';
 import { askToPersist, clearAreas, listItemNames, readItem, removeItem, writeItem } from './areas';
 import {
   decode,

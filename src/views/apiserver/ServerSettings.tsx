@@ -9,6 +9,7 @@ import { TableHead } from '../../components/TableHead';
 import { useIsPaused } from '../../hooks/queryHooks';
 import { useAllowsAction, useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { formatRunTime } from '../../player/narration';
+import type { ApiServerView } from '../../sim/control-plane/apiserver/types';
 import {
   AUDIT_FILE_FLAGS,
   AUDIT_LEVELS,
@@ -17,8 +18,7 @@ import {
   type FlagChanges,
   type Flags,
   TOKEN_FILE_FLAGS,
-} from '../../sim/apiserver/commandLine';
-import type { ApiServerView } from '../../sim/apiserver/types';
+} from '../../sim/kube/config/commandLine';
 import { getActionObstacle } from '../../store/actionSelectors';
 import { type FlagDescription, getFlagDescription } from './flagTexts';
 import './serverSettings.css';

@@ -1,8 +1,8 @@
 /** Descriptions of kube-apiserver's flags in both languages. */
 
 import type { LocalizedText } from '../../i18n/text';
-import type { FlagName, Flags } from '../../sim/apiserver/commandLine';
-import { FLAGS, hasAlwaysAllow } from '../../sim/apiserver/flags';
+import type { FlagName, Flags } from '../../sim/kube/config/commandLine';
+import { FLAGS, hasAlwaysAllow } from '../../sim/kube/config/flags';
 
 export interface FlagDescription {
   /** The value used when the flag is not on the command line. */

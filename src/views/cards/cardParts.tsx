@@ -8,8 +8,8 @@ import { useAllowsAction, useOrrery, useOrreryState } from '../../hooks/useOrrer
 import { useRunQuery } from '../../hooks/useRunQuery';
 import { CardCausesContext } from '../../hooks/viewProps';
 import { formatRunTime } from '../../player/narration';
-import type { ChartTransitionView, ChartView, EventView } from '../../sim/cluster/contract';
-import type { ViewObject } from '../../sim/inspection/viewObject';
+import type { ViewObject } from '../../sim/cluster/inspection/viewObject';
+import type { ChartTransitionView, ChartView, EventView } from '../../sim/kube/contract/contract';
 import { findTrouble } from '../../store/diagnosis';
 import { getRecentEvents } from '../../store/selectors';
 import { select } from '../../store/store';

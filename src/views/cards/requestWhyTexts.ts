@@ -1,8 +1,8 @@
 /** Why a request to a Service or a pod ended as it did. The Korean puts no particle after a name. */
 
 import type { Lang } from '../../i18n/text';
-import type { ExplanationValues } from '../../sim/inspection/explanation';
-import type { RequestSentence } from '../../sim/kube-proxy/queries';
+import type { ExplanationValues } from '../../sim/kube/contract/explanation';
+import type { RequestSentence } from '../../sim/nodes/kube-proxy/queries';
 
 type Sentences = Readonly<Record<RequestSentence, (v: ExplanationValues) => string>>;
 

@@ -3,7 +3,7 @@
 import type { ReactElement } from 'react';
 import { saveFile } from '../../components/saveFile';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
-import type { ChartShape } from '../../sim/kernel/chartShape';
+import type { ChartShape } from '../../sim/base/kernel/chartShape';
 import { chartTexts } from '../../viz/statechart/texts';
 
 export function ExportButton({

@@ -6,7 +6,7 @@ import { usePanelQuery } from '../../hooks/queryHooks';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { useSize } from '../../hooks/useSize';
 import type { PanelProps } from '../../hooks/viewProps';
-import type { ChartPathRequest, ChartPathView } from '../../sim/inspection/chartPathView';
+import type { ChartPathRequest, ChartPathView } from '../../sim/cluster/inspection/chartPathView';
 import { formatSelection } from '../../store/selection';
 import { changeView } from '../../store/store';
 import { Drawing } from '../../viz/Drawing';

@@ -7,11 +7,11 @@ import {
 } from '../../explain/reconcile/describeReconcile';
 import type { GuardText } from '../../explain/reconcile/types';
 import type { Lang } from '../../i18n/text';
+import type { ChartPathView } from '../../sim/cluster/inspection/chartPathView';
 import type {
   EvaluatedGuard,
   RecordedCall,
-} from '../../sim/controller-manager/runtime/reconcileRecord';
-import type { ChartPathView } from '../../sim/inspection/chartPathView';
+} from '../../sim/kube/controller-runtime/reconcileRecord';
 import type { Tone } from '../../viz/marks';
 import type { PathCall, PathChart, PathExit, PathState } from '../../viz/statechart/pathChart';
 import { getPassKind, type PathTexts, pathTexts } from './pathTexts';

@@ -1,6 +1,6 @@
 /** The strip above a chart: the informer cache, and the queue that it feeds. */
 
-import type { ChartPathView, QueueSummary } from '../../sim/inspection/chartPathView';
+import type { ChartPathView, QueueSummary } from '../../sim/cluster/inspection/chartPathView';
 import { getColumn } from '../../viz/arrange';
 import { type Area, area, getLowestEdge } from '../../viz/geometry';
 import { getWorkloadTone, shortenPodNames } from '../../viz/kit/describePods';

@@ -3,7 +3,7 @@
 import { getReconcileName } from '../../explain/reconcile/describeReconcile';
 import type { Lang } from '../../i18n/text';
 import { formatRunTime } from '../../player/narration';
-import type { ChartPathView } from '../../sim/inspection/chartPathView';
+import type { ChartPathView } from '../../sim/cluster/inspection/chartPathView';
 import { getLowestEdge } from '../../viz/geometry';
 import { createLabelMark } from '../../viz/kit/label';
 import { assignLayer, type Mark, type Tone } from '../../viz/marks';

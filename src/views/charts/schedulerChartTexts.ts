@@ -1,7 +1,7 @@
 /** The texts of the states and guards of the scheduler's two statecharts. */
 
 import type { GuardText, StateText } from '../../explain/reconcile/types';
-import type { GUARD_VALUES } from '../../sim/scheduler/guardValues';
+import type { GUARD_VALUES } from '../../sim/cluster/inspection/scheduler/guardValues';
 
 /** Extension points and sub-queues keep the scheduler's own names. */
 const named = (name: string, en: string, ko: string): StateText => [

@@ -1,7 +1,7 @@
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { Lang } from '../../i18n/text';
 import { formatRunTime } from '../../player/narration';
-import type { ClientView, OperationView, RunningView } from '../../sim/client/types';
+import type { ClientView, OperationView, RunningView } from '../../sim/clients/etcdctl/types';
 import { findClient } from '../../store/selectors';
 import { useCardTranslate } from '../cards/cardLabels';
 import { CardHead, RecentEvents } from '../cards/cardParts';

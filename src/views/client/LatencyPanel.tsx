@@ -15,7 +15,7 @@ import type {
   OperationOutcome,
   SentRequest,
   SettledOutcome,
-} from '../../sim/client/types';
+} from '../../sim/clients/etcdctl/types';
 import { getOpeningKey } from '../../store/selectors';
 import { Drawing } from '../../viz/Drawing';
 import { drawMarks } from '../../viz/drawMarks';

@@ -1,4 +1,4 @@
-import type { ClientView } from '../../sim/client/types';
+import type { ClientView } from '../../sim/clients/etcdctl/types';
 
 /** Removes the operations from before `start`, which in a lab have set up the fault. */
 export function hideEarlierOperations(client: ClientView, start = 0): ClientView {

@@ -10,7 +10,7 @@ import type {
   CompletedRequest,
   OperationOutcome,
   SentRequest,
-} from '../../sim/client/types';
+} from '../../sim/clients/etcdctl/types';
 import { getTimeTicks } from '../../viz/axis';
 import { area, type Point } from '../../viz/geometry';
 import { createIcon } from '../../viz/kit/icons';

@@ -2,7 +2,11 @@
 
 import type { Lang } from '../../i18n/text';
 import { formatFactDuration, formatRunTime } from '../../player/narration';
-import type { CompletedRequest, OperationOutcome, SentRequest } from '../../sim/client/types';
+import type {
+  CompletedRequest,
+  OperationOutcome,
+  SentRequest,
+} from '../../sim/clients/etcdctl/types';
 
 export interface LatencyTexts {
   readonly title: string;

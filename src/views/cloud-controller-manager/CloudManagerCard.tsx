@@ -1,8 +1,8 @@
 /** The inspector card of a cloud-controller-manager, with descriptions of its flags. */
 
-import { CLOUD_FLAG_PARSERS } from '../../sim/cloud-controller-manager/cloudFlags';
-import { CLOUD_FLAGS } from '../../sim/cloud-controller-manager/schema';
-import { CLOUD_MANAGER } from '../../sim/cloud-controller-manager/types';
+import { CLOUD_FLAG_PARSERS } from '../../sim/control-plane/cloud-controller-manager/cloudFlags';
+import { CLOUD_FLAGS } from '../../sim/control-plane/cloud-controller-manager/schema';
+import { CLOUD_MANAGER } from '../../sim/control-plane/cloud-controller-manager/types';
 import { ManagerCard } from '../controller-manager/ControllersCard';
 
 const FLAG_DESCRIPTIONS = {

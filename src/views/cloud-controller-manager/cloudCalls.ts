@@ -1,9 +1,15 @@
 /** Draws the latest call to the cloud provider about one kind of resource, and its response. */
 
-import type { CallExchange, ResourceBand } from '../../sim/cloud-controller-manager/queries';
-import { type CloudCallName, getCallResourceType } from '../../sim/cloud-controller-manager/types';
-import { SECOND } from '../../sim/kernel/time';
-import type { FlightView } from '../../sim/network/types';
+import { SECOND } from '../../sim/base/kernel/time';
+import type { FlightView } from '../../sim/base/network/types';
+import type {
+  CallExchange,
+  ResourceBand,
+} from '../../sim/cluster/inspection/cloud-controller-manager/queries';
+import {
+  type CloudCallName,
+  getCallResourceType,
+} from '../../sim/control-plane/cloud-controller-manager/types';
 import type { Area } from '../../viz/geometry';
 import { clamp } from '../../viz/geometry';
 import { createLabelMark } from '../../viz/kit/label';

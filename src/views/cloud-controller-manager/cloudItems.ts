@@ -1,4 +1,7 @@
-import type { CloudItem, CloudItemState } from '../../sim/cloud-controller-manager/queries';
+import type {
+  CloudItem,
+  CloudItemState,
+} from '../../sim/cluster/inspection/cloud-controller-manager/queries';
 
 /** The states of a place that holds nothing. */
 const ABSENT_STATES: readonly CloudItemState[] = [

@@ -1,7 +1,7 @@
 /** Texts of the cloud figure, panel and cards. */
 
-import type { CloudItemState } from '../../sim/cloud-controller-manager/queries';
-import type { CloudCallName } from '../../sim/cloud-controller-manager/types';
+import type { CloudItemState } from '../../sim/cluster/inspection/cloud-controller-manager/queries';
+import type { CloudCallName } from '../../sim/control-plane/cloud-controller-manager/types';
 
 /** A short name such as `a` needs the word before it, and `zone-a` does not. */
 const formatZone = (word: string, zone: string) => (/zone/i.test(zone) ? zone : `${word} ${zone}`);

@@ -1,18 +1,18 @@
 /** Form that checks an uploaded history file for linearizability. */
 
-import { decodeBlob } from '../../sim/text/decode';
+import { decodeBlob } from '../../sim/base/text/decode';
 import './checkHistory.css';
 import { type DragEvent, useEffect, useId, useRef, useState } from 'react';
-import { type CheckedHistory, getMaxStaleness } from '../../sim/consistency/checker/checkHistory';
-import type { CheckProgress, CheckRequest } from '../../sim/consistency/checker/incrementalChecker';
-import type { HistoryProblem } from '../../sim/consistency/checker/parseHistory';
+import { type CheckedHistory, getMaxStaleness } from '../../sim/databases/checker/checkHistory';
+import type { CheckProgress, CheckRequest } from '../../sim/databases/checker/incrementalChecker';
+import type { HistoryProblem } from '../../sim/databases/checker/parseHistory';
 import type {
   ClusterEvidence,
   HistoryOperation,
   KeyCheckResult,
   RegisterValue,
-} from '../../sim/consistency/checker/types';
-import { formatMegabytes, MAX_HISTORY_BYTES } from '../../sim/settings/inputLimits';
+} from '../../sim/databases/checker/types';
+import { formatMegabytes, MAX_HISTORY_BYTES } from '../../sim/kube/config/inputLimits';
 import type { Lang } from './consistencyTexts';
 import { formatCount } from './laneSummary';
 

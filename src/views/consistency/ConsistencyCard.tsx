@@ -5,14 +5,14 @@ import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { useRunQuery } from '../../hooks/useRunQuery';
 import type { Translate } from '../../hooks/useTexts';
 import { formatFactDuration, formatRunTime } from '../../player/narration';
-import type { ChartField } from '../../sim/cluster/contract';
 import type {
   LaneClientView,
   LaneNodeView,
   LaneOperationView,
   LaneView,
-} from '../../sim/consistency/laneView';
-import type { LaneActorView } from '../../sim/consistency/queries';
+} from '../../sim/databases/laneView';
+import type { LaneActorView } from '../../sim/databases/queries';
+import type { ChartField } from '../../sim/kube/contract/contract';
 import { select } from '../../store/store';
 import { type CardLabelKey, useCardTranslate } from '../cards/cardLabels';
 import {

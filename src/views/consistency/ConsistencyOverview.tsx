@@ -10,7 +10,7 @@ import { lazyComponent, lazyImport } from '../../hooks/lazyModule';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { usePanelSelection } from '../../hooks/usePanelSelection';
 import { useSize } from '../../hooks/useSize';
-import type { CheckProgress, CheckRequest } from '../../sim/consistency/checker/incrementalChecker';
+import type { CheckProgress, CheckRequest } from '../../sim/databases/checker/incrementalChecker';
 import { CardHead, Fold } from '../cards/cardParts';
 import { consistencyTexts } from './consistencyTexts';
 import { getPacelcClass } from './figureCaptions';

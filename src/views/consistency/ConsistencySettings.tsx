@@ -5,9 +5,9 @@ import type { Action } from '../../actions/registry';
 import { Dial, type DialStop } from '../../components/Dial';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { Lang } from '../../i18n/text';
-import type { LaneView } from '../../sim/consistency/laneView';
-import { getReadModes } from '../../sim/consistency/types';
-import { getTypicalLatency } from '../../sim/network/latency';
+import { getTypicalLatency } from '../../sim/base/network/latency';
+import type { LaneView } from '../../sim/databases/laneView';
+import { getReadModes } from '../../sim/databases/types';
 import { readConsistencyObjects } from './laneSummary';
 import { findOverlapMarks } from './overlapMarks';
 

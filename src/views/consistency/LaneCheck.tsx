@@ -2,7 +2,7 @@
 
 import { TableHead } from '../../components/TableHead';
 import { formatRunTime } from '../../player/narration';
-import type { LaneView } from '../../sim/consistency/laneView';
+import type { LaneView } from '../../sim/databases/laneView';
 import { Drawing } from '../../viz/Drawing';
 import { drawMarks } from '../../viz/drawMarks';
 import { getSharedSpan, layoutClients } from './clientsLayout';

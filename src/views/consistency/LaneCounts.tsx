@@ -1,7 +1,7 @@
 /** What one store's clients got, by side of the partition. */
 
 import { TableHead } from '../../components/TableHead';
-import type { LaneNodeView, LaneView, TallyRow } from '../../sim/consistency/laneView';
+import type { LaneNodeView, LaneView, TallyRow } from '../../sim/databases/laneView';
 import type { ConsistencyTexts, Lang } from './consistencyTexts';
 import {
   countAnsweredReads,

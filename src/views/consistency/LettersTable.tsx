@@ -1,6 +1,6 @@
 import './lettersTable.css';
 import { type ReactNode, useId, useState } from 'react';
-import type { LaneView } from '../../sim/consistency/laneView';
+import type { LaneView } from '../../sim/databases/laneView';
 import type { ConsistencyTexts, Lang } from './consistencyTexts';
 import { getLetterRows } from './laneSummary';
 

@@ -3,7 +3,7 @@ import { useIsPaused } from '../../hooks/queryHooks';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { useRunQuery } from '../../hooks/useRunQuery';
 import { formatFactDuration, formatRunTime } from '../../player/narration';
-import type { ActorLink, OperationDetails } from '../../sim/consistency/queries';
+import type { ActorLink, OperationDetails } from '../../sim/databases/queries';
 import { select } from '../../store/store';
 import { useCardTranslate } from '../cards/cardLabels';
 import { Fields } from '../cards/cardParts';

@@ -1,7 +1,7 @@
 /** The PACELC plane of the consistency cluster. */
 
 import { TableHead } from '../../components/TableHead';
-import type { LaneView } from '../../sim/consistency/laneView';
+import type { LaneView } from '../../sim/databases/laneView';
 import { Drawing } from '../../viz/Drawing';
 import { drawMarks } from '../../viz/drawMarks';
 import { area } from '../../viz/geometry';

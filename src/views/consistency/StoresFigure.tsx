@@ -1,6 +1,6 @@
 import type { FigureProps, NumbersTableBuilder } from '../../hooks/viewProps';
 import { formatFactDuration } from '../../player/narration';
-import type { LaneView } from '../../sim/consistency/laneView';
+import type { LaneView } from '../../sim/databases/laneView';
 import { Drawing } from '../../viz/Drawing';
 import { drawMarks } from '../../viz/drawMarks';
 import { area } from '../../viz/geometry';

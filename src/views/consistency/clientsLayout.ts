@@ -2,7 +2,7 @@
 
 import { scaleLinear } from 'd3-scale';
 import { formatRunTime } from '../../player/narration';
-import type { LaneOperationView, LaneView } from '../../sim/consistency/laneView';
+import type { LaneOperationView, LaneView } from '../../sim/databases/laneView';
 import { getTimeTicks } from '../../viz/axis';
 import { area } from '../../viz/geometry';
 import { createAxisMark } from '../../viz/kit/axis';

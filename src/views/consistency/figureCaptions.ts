@@ -3,7 +3,7 @@
  * run.
  */
 
-import type { LaneView, ReaderView } from '../../sim/consistency/laneView';
+import type { LaneView, ReaderView } from '../../sim/databases/laneView';
 import type { StoreFigureTexts } from './figureTexts';
 import { formatCount, formatSpan } from './laneSummary';
 

@@ -1,13 +1,13 @@
 /** The messages of one store, and the latencies between its regions. */
 
 import { least } from 'd3-array';
+import { getTypicalLatency } from '../../sim/base/network/latency';
+import type { FlightView } from '../../sim/base/network/types';
 import {
   isConfirmation,
   isSecondaryMessage,
   isTellingMessage,
-} from '../../sim/consistency/tellingMessages';
-import { getTypicalLatency } from '../../sim/network/latency';
-import type { FlightView } from '../../sim/network/types';
+} from '../../sim/databases/tellingMessages';
 import { areasOverlap, getRoutePosition, type Point } from '../../viz/geometry';
 import { createLabelMark } from '../../viz/kit/label';
 import { createArrowMark } from '../../viz/kit/link';

@@ -2,14 +2,14 @@
 
 import { capitalize } from '../../i18n/capitalize';
 import { formatGroupedNumber, formatRunTime } from '../../player/narration';
+import type { NetworkView } from '../../sim/base/network/types';
 import type {
   LaneLetters,
   LaneOperationView,
   LaneView,
   TallyRow,
-} from '../../sim/consistency/laneView';
-import type { ProtocolSpec } from '../../sim/consistency/types';
-import type { NetworkView } from '../../sim/network/types';
+} from '../../sim/databases/laneView';
+import type { ProtocolSpec } from '../../sim/databases/types';
 import type { ObjectSource } from '../etcd/raftWorld';
 import type { ConsistencyTexts, LetterTexts } from './consistencyTexts';
 

@@ -1,7 +1,7 @@
 /** Queries, latency presets and chart layout of the quorum explorer. */
 
 import { scaleLinear } from 'd3-scale';
-import type { LegDistribution, PbsSetting } from '../../sim/consistency/quorums';
+import type { LegDistribution, PbsSetting } from '../../sim/databases/quorums';
 import { getPercentTicks, getUnitTicks } from '../../viz/axis';
 import { type Area, area } from '../../viz/geometry';
 import { createKitMark } from '../../viz/kit/kitMark';

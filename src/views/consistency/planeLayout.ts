@@ -2,7 +2,7 @@
 
 import { range } from 'd3-array';
 import { scaleLinear, scaleLog } from 'd3-scale';
-import type { LaneView, PacelcPoint } from '../../sim/consistency/laneView';
+import type { LaneView, PacelcPoint } from '../../sim/databases/laneView';
 import { getPercentTicks } from '../../viz/axis';
 import { type Area, area, getCenter, getRoutePosition, type Point } from '../../viz/geometry';
 import { createArrowMark, createLinkMark } from '../../viz/kit/link';

@@ -3,7 +3,7 @@
  * else totals for the store's simulated clients.
  */
 
-import type { LaneView, SentRequest, TallyRow } from '../../sim/consistency/laneView';
+import type { LaneView, SentRequest, TallyRow } from '../../sim/databases/laneView';
 import { type Area, area } from '../../viz/geometry';
 import { createKitMark } from '../../viz/kit/kitMark';
 import { fitMarkText, type Mark, type Tone } from '../../viz/marks';

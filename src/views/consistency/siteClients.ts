@@ -4,7 +4,7 @@
  * is written and read, and a request's `heard` is the response that the client received.
  */
 
-import type { SentRequest } from '../../sim/consistency/laneView';
+import type { SentRequest } from '../../sim/databases/laneView';
 import { type Area, area, getRoutePosition } from '../../viz/geometry';
 import { createClientMark } from '../../viz/kit/component';
 import { createPersonMark } from '../../viz/kit/flow';

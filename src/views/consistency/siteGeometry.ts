@@ -5,7 +5,7 @@
  */
 
 import { range } from 'd3-array';
-import type { LaneView, Site } from '../../sim/consistency/laneView';
+import type { LaneView, Site } from '../../sim/databases/laneView';
 import { type Area, area } from '../../viz/geometry';
 import type { StoreGeometry } from './storeGeometry';
 

@@ -4,9 +4,9 @@
  */
 
 import type { Reconciliation, StoreDetails } from '../../player/captions/partition/details';
-import type { LaneNodeView, LaneView } from '../../sim/consistency/laneView';
-import type { PacelcEvidence } from '../../sim/consistency/measure/evidence';
-import { isElectedByMajority } from '../../sim/consistency/types';
+import type { LaneNodeView, LaneView } from '../../sim/databases/laneView';
+import type { PacelcEvidence } from '../../sim/databases/measure/evidence';
+import { isElectedByMajority } from '../../sim/databases/types';
 import { type Area, areasOverlap, type Point } from '../../viz/geometry';
 import { createLabelMark } from '../../viz/kit/label';
 import { buildArrowHead } from '../../viz/kit/paths';

@@ -7,8 +7,8 @@
 import type { FigureProps } from '../../hooks/viewProps';
 import type { StoreDetails } from '../../player/captions/partition/details';
 import type { ShownCaption } from '../../player/captions/types';
-import type { LaneView } from '../../sim/consistency/laneView';
-import type { PacelcEvidence } from '../../sim/consistency/measure/evidence';
+import type { LaneView } from '../../sim/databases/laneView';
+import type { PacelcEvidence } from '../../sim/databases/measure/evidence';
 import { area, areasOverlap } from '../../viz/geometry';
 import { createButtonHandle, measureButton } from '../../viz/kit/handle';
 import { BASE_FONT_SIZE, createKitMark } from '../../viz/kit/kitMark';

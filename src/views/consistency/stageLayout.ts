@@ -1,7 +1,7 @@
 /** The stores as they fill the stage: each drawn as in a lesson, above its results. */
 
 import type { FigureProps } from '../../hooks/viewProps';
-import type { LaneView, ReaderView } from '../../sim/consistency/laneView';
+import type { LaneView, ReaderView } from '../../sim/databases/laneView';
 import { area } from '../../viz/geometry';
 import type { HostLayout } from '../hosts/cutGeometry';
 import { consistencyTexts } from './consistencyTexts';

@@ -1,6 +1,6 @@
 /** A store's clients, each with its wire and its latest result. */
 
-import type { ReaderView } from '../../sim/consistency/laneView';
+import type { ReaderView } from '../../sim/databases/laneView';
 import { type Area, area, type Point } from '../../viz/geometry';
 import { createClientMark } from '../../viz/kit/component';
 import { createLabelMark } from '../../viz/kit/label';

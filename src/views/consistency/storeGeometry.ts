@@ -1,7 +1,7 @@
 /** Where the stores go in a picture, and the nodes in a store. */
 
 import { greatest, groups, range, sum } from 'd3-array';
-import type { LaneNodeView, LaneView } from '../../sim/consistency/laneView';
+import type { LaneNodeView, LaneView } from '../../sim/databases/laneView';
 import { type Area, area, type Point } from '../../viz/geometry';
 
 /** A node with the center of its cylinder. */

@@ -5,9 +5,9 @@
 
 import { leastIndex } from 'd3-array';
 import { getPowerAction } from '../../actions/powerButtons';
-import type { LaneView } from '../../sim/consistency/laneView';
-import { getTypicalLatency } from '../../sim/network/latency';
-import type { NetworkView } from '../../sim/network/types';
+import { getTypicalLatency } from '../../sim/base/network/latency';
+import type { NetworkView } from '../../sim/base/network/types';
+import type { LaneView } from '../../sim/databases/laneView';
 import type { Area } from '../../viz/geometry';
 import {
   type ButtonItem,

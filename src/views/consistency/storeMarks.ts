@@ -1,8 +1,8 @@
 /** What all parts of a store's picture share. */
 
 import type { FigureProps } from '../../hooks/viewProps';
-import type { LaneNodeView, LaneView, ReaderView } from '../../sim/consistency/laneView';
-import type { NetworkView } from '../../sim/network/types';
+import type { NetworkView } from '../../sim/base/network/types';
+import type { LaneNodeView, LaneView, ReaderView } from '../../sim/databases/laneView';
 import type { Point } from '../../viz/geometry';
 import { createLabelMark, type LabelItem } from '../../viz/kit/label';
 import type { MemberRole } from '../../viz/kit/member';

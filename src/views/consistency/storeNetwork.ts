@@ -4,8 +4,8 @@
  * layers.
  */
 
-import { isConfirmation } from '../../sim/consistency/tellingMessages';
-import { isElectedByMajority } from '../../sim/consistency/types';
+import { isConfirmation } from '../../sim/databases/tellingMessages';
+import { isElectedByMajority } from '../../sim/databases/types';
 import { type Area, area } from '../../viz/geometry';
 import { createKitMark } from '../../viz/kit/kitMark';
 import { createLabelMark } from '../../viz/kit/label';

@@ -4,7 +4,7 @@
  */
 
 import { pairs, range } from 'd3-array';
-import type { LaneView } from '../../sim/consistency/laneView';
+import type { LaneView } from '../../sim/databases/laneView';
 import { type Area, area } from '../../viz/geometry';
 import { groupNodes } from './storeGeometry';
 import type { StoreContext, StoreInput } from './storeMarks';

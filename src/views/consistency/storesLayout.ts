@@ -1,7 +1,7 @@
 /** The picture of the consistency cluster's stores: as rows, or else as ovals side by side. */
 
 import type { FigureProps } from '../../hooks/viewProps';
-import type { LaneView, ReaderView } from '../../sim/consistency/laneView';
+import type { LaneView, ReaderView } from '../../sim/databases/laneView';
 import { area, type Point } from '../../viz/geometry';
 import { createLabelMark } from '../../viz/kit/label';
 import { createTagMark, measureTag } from '../../viz/kit/tag';

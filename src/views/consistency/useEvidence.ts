@@ -2,8 +2,8 @@ import { useContext } from 'react';
 import { CaptionContext } from '../../hooks/captionContext';
 import { useOrreryState } from '../../hooks/useOrrery';
 import { useRunQuery } from '../../hooks/useRunQuery';
-import type { LaneView } from '../../sim/consistency/laneView';
-import type { PacelcEvidence } from '../../sim/consistency/measure/evidence';
+import type { LaneView } from '../../sim/databases/laneView';
+import type { PacelcEvidence } from '../../sim/databases/measure/evidence';
 import { findTravelingRequest } from './sitesLayout';
 
 /**

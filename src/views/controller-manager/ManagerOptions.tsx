@@ -2,11 +2,11 @@
 
 import { useOrreryState } from '../../hooks/useOrrery';
 import { getRunCluster } from '../../scenario/runCluster';
-import type { Flags } from '../../sim/apiserver/commandLine';
-import { parseBool } from '../../sim/apiserver/flags';
-import { MANAGER_FLAGS, type ManagerFlag } from '../../sim/controller-manager/flagNames';
-import { getManagerFlagDefault } from '../../sim/controller-manager/managerFlags';
-import type { ControllersView } from '../../sim/controller-manager/types';
+import type { Flags } from '../../sim/kube/config/commandLine';
+import { parseBool } from '../../sim/kube/config/flags';
+import { MANAGER_FLAGS, type ManagerFlag } from '../../sim/kube/config/managerFlagNames';
+import { getManagerFlagDefault } from '../../sim/kube/config/managerFlags';
+import type { ControllersView } from '../../sim/kube/controller-runtime/types';
 import { getCurrentBranch } from '../../store/branches';
 import type { FlagDescription } from '../apiserver/flagTexts';
 import { FlagSettings, StartupFailure } from '../apiserver/ServerSettings';

@@ -4,9 +4,9 @@
  */
 
 import type { FigureProps } from '../../hooks/viewProps';
-import type { PodView } from '../../sim/apiserver/objectViews';
-import { getRolloutLimits } from '../../sim/kube/fenceposts';
-import { toMilliValue } from '../../sim/kube/quantity';
+import type { PodView } from '../../sim/cluster/inspection/apiserver/objectViews';
+import { getRolloutLimits } from '../../sim/kube/api/fenceposts';
+import { toMilliValue } from '../../sim/kube/api/quantity';
 import { getRow } from '../../viz/arrange';
 import { getFluidSize, LOW_NARROW_HEIGHT } from '../../viz/fluidCanvas';
 import { type Area, area, getCenter } from '../../viz/geometry';

@@ -3,7 +3,7 @@
 import type {
   CronJobStart,
   CronJobTimeline,
-} from '../../sim/controller-manager/view-models/jobsView';
+} from '../../sim/cluster/inspection/controller-manager/jobsView';
 import { addTexts, connectAreas, getRow } from '../../viz/arrange';
 import { type Area, area } from '../../viz/geometry';
 import { createBoxMark } from '../../viz/kit/box';

@@ -1,8 +1,11 @@
 /** Layout of a Job's attempts: a staircase of pods along a time axis. Each step is a backoff. */
 
 import type { Size } from '../../scenario/panel';
-import type { JobsView, WorkloadTimeline } from '../../sim/controller-manager/view-models/jobsView';
-import { SECOND } from '../../sim/kernel/time';
+import { SECOND } from '../../sim/base/kernel/time';
+import type {
+  JobsView,
+  WorkloadTimeline,
+} from '../../sim/cluster/inspection/controller-manager/jobsView';
 import { getTimeTicks } from '../../viz/axis';
 import { type Area, area } from '../../viz/geometry';
 import { createAxisMark } from '../../viz/kit/axis';

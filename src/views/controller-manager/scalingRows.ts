@@ -1,7 +1,7 @@
 /** The rows of an autoscaler's calculation in the workload panel. */
 
-import type { MetricMean } from '../../sim/controller-manager/autoscaling';
-import type { ScalingView } from '../../sim/controller-manager/view-models/workloadHistory';
+import type { ScalingView } from '../../sim/cluster/inspection/controller-manager/workloadHistory';
+import type { MetricMean } from '../../sim/control-plane/controller-manager/autoscaling';
 import type { WorkloadHistoryTexts } from './workloadHistoryTexts';
 
 /** Formats an amount given in milli-units. */

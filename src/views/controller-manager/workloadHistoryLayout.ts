@@ -2,14 +2,14 @@
 
 import { formatRunTime } from '../../player/narration';
 import type { Size } from '../../scenario/panel';
-import type { TemplateRevision } from '../../sim/controller-manager/view-models/podHistories';
+import type { TemplateRevision } from '../../sim/cluster/inspection/controller-manager/podHistories';
 import type {
   PodCountSample,
   PodGroup,
   PodRow,
   ScalingView,
   WorkloadHistory,
-} from '../../sim/controller-manager/view-models/workloadHistory';
+} from '../../sim/cluster/inspection/controller-manager/workloadHistory';
 import { getTimeTicks } from '../../viz/axis';
 import { type Area, area } from '../../viz/geometry';
 import { createAxisMark } from '../../viz/kit/axis';

@@ -1,7 +1,7 @@
 import { formatTemplate } from '../../i18n/template';
 import { formatRunTime } from '../../player/narration';
-import type { WorkloadHistory } from '../../sim/controller-manager/view-models/workloadHistory';
-import type { ShortfallView } from '../../sim/controller-manager/view-models/workloads';
+import type { WorkloadHistory } from '../../sim/cluster/inspection/controller-manager/workloadHistory';
+import type { ShortfallView } from '../../sim/cluster/inspection/controller-manager/workloads';
 import { texts as workloadTexts } from './workloadTexts';
 
 /**

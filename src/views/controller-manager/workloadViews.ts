@@ -1,7 +1,7 @@
 /** Reads what the workload figures draw from a frame or a view model. */
 
 import type { ObjectSource } from '../../scenario/panel';
-import type { PodView } from '../../sim/apiserver/objectViews';
+import type { PodView } from '../../sim/cluster/inspection/apiserver/objectViews';
 import { getPodState, getWorkloadTone, shortenPodNames } from '../../viz/kit/describePods';
 import type { PodItem } from '../../viz/kit/pod';
 

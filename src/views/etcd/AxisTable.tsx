@@ -1,5 +1,5 @@
 import { TableHead } from '../../components/TableHead';
-import type { EtcdView } from '../../sim/etcd/storeViews';
+import type { EtcdView } from '../../sim/cluster/inspection/etcd/storeViews';
 import { describeWatchProgress } from './axisLayout';
 import { formatThousands } from './formatStore';
 import type { StoreTexts } from './storeTexts';

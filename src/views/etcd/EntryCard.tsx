@@ -1,5 +1,5 @@
 import { useOrreryState } from '../../hooks/useOrrery';
-import type { LogCell, MemberView } from '../../sim/etcd/viewTypes';
+import type { LogCell, MemberView } from '../../sim/control-plane/etcd/viewTypes';
 import { getMajority, getMembers, getVoters } from '../../store/selectors';
 import { useCardTranslate } from '../cards/cardLabels';
 import { CardHead, Fields } from '../cards/cardParts';

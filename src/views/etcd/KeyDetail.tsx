@@ -4,7 +4,7 @@ import './store.css';
 import { memo, useState } from 'react';
 import { TableHead } from '../../components/TableHead';
 import { useAsync } from '../../hooks/useAsync';
-import type { KeyHistoryView, KeyView } from '../../sim/etcd/storeViews';
+import type { KeyHistoryView, KeyView } from '../../sim/cluster/inspection/etcd/storeViews';
 import {
   decodeAsText,
   formatLeaseId,

@@ -2,7 +2,7 @@
 
 import './store.css';
 import { type FocusEvent, type KeyboardEvent, memo, useMemo, useRef, useState } from 'react';
-import type { EtcdView } from '../../sim/etcd/storeViews';
+import type { EtcdView } from '../../sim/cluster/inspection/etcd/storeViews';
 import { formatThousands, formatValuePreview } from './formatStore';
 import type { StoreTexts } from './storeTexts';
 import { buildTreeRows, type TreeRow } from './treeRows';

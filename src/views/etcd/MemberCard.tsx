@@ -7,7 +7,7 @@ import { useRunQuery } from '../../hooks/useRunQuery';
 import { useSize } from '../../hooks/useSize';
 import type { Translate } from '../../hooks/useTexts';
 import { formatFactDuration, formatRunTime } from '../../player/narration';
-import type { MemberView } from '../../sim/etcd/viewTypes';
+import type { MemberView } from '../../sim/control-plane/etcd/viewTypes';
 import { findMember, findNetwork, getMembers } from '../../store/selectors';
 import { type CardLabelKey, useCardTranslate } from '../cards/cardLabels';
 import {

@@ -1,5 +1,5 @@
 import { useLayoutEffect, useRef } from 'react';
-import type { MemberAppearance } from '../../sim/etcd/viewTypes';
+import type { MemberAppearance } from '../../sim/control-plane/etcd/viewTypes';
 import { drawMarks } from '../../viz/drawMarks';
 import { area } from '../../viz/geometry';
 import { createCylinder } from './cylinder';

@@ -3,7 +3,7 @@
 import './store.css';
 import type { KeyboardEvent } from 'react';
 import { memo, useMemo } from 'react';
-import type { EtcdView, StoreView } from '../../sim/etcd/storeViews';
+import type { EtcdView, StoreView } from '../../sim/cluster/inspection/etcd/storeViews';
 import { Drawing } from '../../viz/Drawing';
 import { drawMarks } from '../../viz/drawMarks';
 import { layoutRevisionAxis } from './axisLayout';

@@ -5,7 +5,12 @@ import './store.css';
 import { type CSSProperties, memo, useCallback, useRef, useState } from 'react';
 import { TableHead } from '../../components/TableHead';
 import { lazyComponent } from '../../hooks/lazyModule';
-import type { EtcdView, KeyView, LeaseView, StoreView } from '../../sim/etcd/storeViews';
+import type {
+  EtcdView,
+  KeyView,
+  LeaseView,
+  StoreView,
+} from '../../sim/cluster/inspection/etcd/storeViews';
 import { formatByteSize, formatLeaseId, formatShare, formatThousands } from './formatStore';
 import { KeyDetail, type QueryKey, type ToYaml } from './KeyDetail';
 import { KeyTree } from './KeyTree';

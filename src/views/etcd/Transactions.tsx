@@ -2,7 +2,7 @@
 
 import './store.css';
 import { memo, useState } from 'react';
-import type { TxnView } from '../../sim/etcd/storeViews';
+import type { TxnView } from '../../sim/cluster/inspection/etcd/storeViews';
 import { formatStoreTime, formatThousands } from './formatStore';
 import type { StoreTexts } from './storeTexts';
 

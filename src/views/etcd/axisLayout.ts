@@ -1,7 +1,12 @@
 /** The store panel's revision axis, with one lane for each watch. */
 
 import { scaleLinear } from 'd3-scale';
-import type { EtcdView, StoreView, WatchView, WriteView } from '../../sim/etcd/storeViews';
+import type {
+  EtcdView,
+  StoreView,
+  WatchView,
+  WriteView,
+} from '../../sim/cluster/inspection/etcd/storeViews';
 import { getMultiples, getRoundStep } from '../../viz/axis';
 import { type Area, area } from '../../viz/geometry';
 import { createAxisMark } from '../../viz/kit/axis';

@@ -1,4 +1,4 @@
-import type { MemberAppearance } from '../../sim/etcd/viewTypes';
+import type { MemberAppearance } from '../../sim/control-plane/etcd/viewTypes';
 import type { Area } from '../../viz/geometry';
 import { createIcon } from '../../viz/kit/icons';
 import { createMemberMark, type MemberItem, type MemberRole } from '../../viz/kit/member';

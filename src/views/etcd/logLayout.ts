@@ -1,6 +1,6 @@
 /** The members' logs, aligned by index, with the commit line through all rows. */
 
-import type { MemberView } from '../../sim/etcd/viewTypes';
+import type { MemberView } from '../../sim/control-plane/etcd/viewTypes';
 import { area, type Point } from '../../viz/geometry';
 import { createIcon } from '../../viz/kit/icons';
 import { createKitMark } from '../../viz/kit/kitMark';

@@ -1,8 +1,8 @@
 /** Describes the state of a member, and of the whole ring. */
 
 import type { LocalizedText } from '../../i18n/text';
-import type { MemberAppearance, MemberView } from '../../sim/etcd/viewTypes';
-import type { NetworkView } from '../../sim/network/types';
+import type { NetworkView } from '../../sim/base/network/types';
+import type { MemberAppearance, MemberView } from '../../sim/control-plane/etcd/viewTypes';
 import type { RaftTexts } from './raftTexts';
 import { getLeaders, type RaftWorld } from './raftWorld';
 

@@ -1,7 +1,11 @@
-import type { ClientView } from '../../sim/client/types';
-import type { ElectionView, InvariantStatusView, MemberView } from '../../sim/etcd/viewTypes';
-import type { ViewObject } from '../../sim/inspection/viewObject';
-import type { FlightView, NetworkView } from '../../sim/network/types';
+import type { FlightView, NetworkView } from '../../sim/base/network/types';
+import type { ClientView } from '../../sim/clients/etcdctl/types';
+import type { ViewObject } from '../../sim/cluster/inspection/viewObject';
+import type {
+  ElectionView,
+  InvariantStatusView,
+  MemberView,
+} from '../../sim/control-plane/etcd/viewTypes';
 import { listCountedMembers } from '../../store/selectors';
 
 /** The objects of a frame that the Raft panel draws, grouped and sorted. */

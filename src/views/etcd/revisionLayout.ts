@@ -6,8 +6,8 @@
 
 import { scaleLinear } from 'd3-scale';
 import type { FigureProps } from '../../hooks/viewProps';
-import type { RevisionsView, WatchView } from '../../sim/etcd/storeViews';
-import type { FlightView } from '../../sim/network/types';
+import type { FlightView } from '../../sim/base/network/types';
+import type { RevisionsView, WatchView } from '../../sim/cluster/inspection/etcd/storeViews';
 import { area, type Point } from '../../viz/geometry';
 import { createAxisMark } from '../../viz/kit/axis';
 import { createClientMark, createComponentMark } from '../../viz/kit/component';

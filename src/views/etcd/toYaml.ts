@@ -1,4 +1,4 @@
-import { formatYaml, UNFOLDED_STYLE } from '../../sim/text/yamlWriter';
+import { formatYaml, UNFOLDED_STYLE } from '../../sim/base/text/yamlWriter';
 
 /** Formats an object as YAML without folding long lines. */
 export function toYaml(value: object): string {

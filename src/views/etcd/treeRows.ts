@@ -1,6 +1,6 @@
 /** Builds the rows of the etcd browser's key tree. */
 
-import type { KeyView } from '../../sim/etcd/storeViews';
+import type { KeyView } from '../../sim/cluster/inspection/etcd/storeViews';
 
 /** A row of the key tree. The kind `gone` is a key deleted at the shown revision. */
 export interface TreeRow {

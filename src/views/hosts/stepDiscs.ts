@@ -2,7 +2,7 @@
 
 import { least, range } from 'd3-array';
 import type { Size } from '../../scenario/panel';
-import { findControlPlaneName } from '../../sim/node/topology';
+import { findControlPlaneName } from '../../sim/kube/config/topology';
 import { type CommandPlayback, getStepState, getStepTone } from '../../store/commandSteps';
 import { areasOverlap, containsArea } from '../../viz/geometry';
 import { createStepMark, STEP_RING_RADIUS } from '../../viz/kit/step';

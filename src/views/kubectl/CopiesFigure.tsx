@@ -5,7 +5,11 @@
 
 import type { FigureProps, PanelProps } from '../../hooks/viewProps';
 import { capitalize } from '../../i18n/capitalize';
-import type { ComparedFields, CopiesView, FileCopy } from '../../sim/kubectl/queries';
+import type {
+  ComparedFields,
+  CopiesView,
+  FileCopy,
+} from '../../sim/cluster/inspection/kubectl/queries';
 import { routeBetween } from '../../viz/arrange';
 import { getFluidSize } from '../../viz/fluidCanvas';
 import { type Area, area, getRoutePosition } from '../../viz/geometry';

@@ -4,7 +4,7 @@
  */
 
 import type { FigureProps } from '../../hooks/viewProps';
-import type { FieldsView, OwnedField } from '../../sim/kubectl/fieldsView';
+import type { FieldsView, OwnedField } from '../../sim/cluster/inspection/kubectl/fieldsView';
 import { getFluidSize } from '../../viz/fluidCanvas';
 import { type Area, area } from '../../viz/geometry';
 import { type BoxItem, createBoxMark } from '../../viz/kit/box';

@@ -1,7 +1,7 @@
 import { faultTexts, fillTexts } from '../../actions/kubelet';
 import type { Action } from '../../actions/registry';
 import { useAllowsAction, useOrrery, useOrreryState } from '../../hooks/useOrrery';
-import { POD_FAULTS } from '../../sim/kubelet/types';
+import { POD_FAULTS } from '../../sim/nodes/host/kubeletTypes';
 import { getActionObstacle } from '../../store/actionSelectors';
 
 /**

@@ -8,7 +8,7 @@ import type { Action } from '../../actions/registry';
 import { usePanelQuery } from '../../hooks/queryHooks';
 import { useAllowsAction, useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { FigureProps, PanelProps } from '../../hooks/viewProps';
-import type { HeartbeatsView } from '../../sim/controller-manager/view-models/heartbeatsView';
+import type { HeartbeatsView } from '../../sim/cluster/inspection/controller-manager/heartbeatsView';
 import { getActionObstacle } from '../../store/actionSelectors';
 import { select } from '../../store/store';
 import { Drawing } from '../../viz/Drawing';

@@ -6,7 +6,7 @@
 import type {
   HeartbeatsView,
   StateInterval,
-} from '../../sim/controller-manager/view-models/heartbeatsView';
+} from '../../sim/cluster/inspection/controller-manager/heartbeatsView';
 
 /** Axis length and tick step in seconds. There are few, so that the scale rarely changes. */
 const TIME_SCALES = [

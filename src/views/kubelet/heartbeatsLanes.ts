@@ -5,7 +5,7 @@ import type {
   NodeStrip,
   PodStrip,
   StateInterval,
-} from '../../sim/controller-manager/view-models/heartbeatsView';
+} from '../../sim/cluster/inspection/controller-manager/heartbeatsView';
 import type { Area } from '../../viz/geometry';
 import { type BoxItem, createBoxMark } from '../../viz/kit/box';
 import { getWorkloadTone, type PodName } from '../../viz/kit/describePods';

@@ -8,7 +8,7 @@ import type {
   HeartbeatsView,
   NodeStrip,
   ZoneStrip,
-} from '../../sim/controller-manager/view-models/heartbeatsView';
+} from '../../sim/cluster/inspection/controller-manager/heartbeatsView';
 import { getMultiples } from '../../viz/axis';
 import { type Area, area } from '../../viz/geometry';
 import { createAxisMark } from '../../viz/kit/axis';

@@ -3,7 +3,7 @@
  * such as granting a vote. A "pick" only selects something for a move, such as a replica to ask.
  */
 
-import type { Turn } from '../../sim/kernel/types';
+import type { Turn } from '../../sim/base/kernel/types';
 import { type Area, area, type Point } from '../../viz/geometry';
 import { createIcon, type IconName } from '../../viz/kit/icons';
 import { BASE_FONT_SIZE, createKitMark } from '../../viz/kit/kitMark';

@@ -13,7 +13,7 @@ import type { LevelRequest } from '../../scenario/levels/playLevel';
 import type { PlayedTurn } from '../../scenario/levels/types';
 import type { Size } from '../../scenario/panel';
 import type { Scenario } from '../../scenario/types';
-import type { Turn } from '../../sim/kernel/types';
+import type { Turn } from '../../sim/base/kernel/types';
 import type { Mark, Tone } from '../../viz/marks';
 
 /**

@@ -5,7 +5,7 @@
  */
 
 import type { Lang } from '../../i18n/text';
-import type { Turn } from '../../sim/kernel/types';
+import type { Turn } from '../../sim/base/kernel/types';
 import type { Point } from '../../viz/geometry';
 import { createMessageMark, type MessageItem } from '../../viz/kit/message';
 import { createTagMark, measureTag, type TagItem } from '../../viz/kit/tag';

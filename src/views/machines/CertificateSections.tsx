@@ -3,8 +3,8 @@
 import { useIsPaused } from '../../hooks/queryHooks';
 import { useOrreryState } from '../../hooks/useOrrery';
 import { useRunQuery } from '../../hooks/useRunQuery';
-import { formatTimestamp } from '../../sim/kube/time';
-import type { Identity } from '../../sim/node/types';
+import { formatTimestamp } from '../../sim/kube/api/time';
+import type { Identity } from '../../sim/nodes/host/machineTypes';
 import { EntityLink, Fields } from '../cards/cardParts';
 import { machinesTexts } from './machinesTexts';
 import { getIdentityFileId, groupBySigner, isSelfSigned } from './signers';

@@ -3,7 +3,11 @@
  * Each process or static pod on a machine becomes a capsule: a rounded bar with its name and state.
  */
 
-import type { MachineContents, MachineProcess, MachineView } from '../../sim/node/types';
+import type {
+  MachineContents,
+  MachineProcess,
+  MachineView,
+} from '../../sim/nodes/host/machineTypes';
 import type { PodItem } from '../../viz/kit/pod';
 import type { MapModel, MapNode } from '../map/mapModel';
 import {

@@ -1,6 +1,6 @@
 /** Draws the certificates on the first control plane node's disk, with their remaining validity. */
 
-import { SECOND } from '../../sim/kernel/time';
+import { SECOND } from '../../sim/base/kernel/time';
 import { getColumn } from '../../viz/arrange';
 import { type Area, area } from '../../viz/geometry';
 import { createFrameMark } from '../../viz/kit/component';

@@ -4,8 +4,8 @@
  */
 
 import { getPowerAction } from '../../actions/powerButtons';
-import type { AnyAction } from '../../sim/cluster/dispatch';
-import { getParkedPath } from '../../sim/node/topology';
+import { getParkedPath } from '../../sim/kube/config/topology';
+import type { AnyAction } from '../../sim/kube/contract/dispatch';
 import { createRoundHandle } from '../../viz/kit/handle';
 import type { Mark } from '../../viz/marks';
 import { layoutNodePower } from '../map/layoutHandles';

@@ -1,6 +1,6 @@
 /** Groups a machine's certificates by who signed them. */
 
-import type { Identity } from '../../sim/node/types';
+import type { Identity } from '../../sim/nodes/host/machineTypes';
 
 export interface Signer {
   readonly name: string;

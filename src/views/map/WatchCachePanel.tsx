@@ -4,7 +4,7 @@ import './map.css';
 import { TableHead } from '../../components/TableHead';
 import { useOrreryState } from '../../hooks/useOrrery';
 import type { PanelProps } from '../../hooks/viewProps';
-import type { ApiServerView } from '../../sim/apiserver/types';
+import type { ApiServerView } from '../../sim/control-plane/apiserver/types';
 import { findWire } from './buildMessages';
 
 export const watchCacheTexts = {

@@ -4,8 +4,8 @@
  */
 
 import { MAP_PART_NAMES } from '../../scenario/panel';
-import type { KubectlView } from '../../sim/kubectl/types';
-import type { MachineView } from '../../sim/node/types';
+import type { KubectlView } from '../../sim/clients/kubectl/types';
+import type { MachineView } from '../../sim/nodes/host/machineTypes';
 import type { MapComponent, MapProcess } from './mapModel';
 
 export function findPower(

@@ -4,7 +4,7 @@
  */
 
 import { greatest, rollup, sum } from 'd3-array';
-import type { ApiServerView } from '../../sim/apiserver/types';
+import type { ApiServerView } from '../../sim/control-plane/apiserver/types';
 import { findWire } from './buildMessages';
 import type { PodIndex } from './buildNodes';
 import type { MapFlood } from './mapModel';

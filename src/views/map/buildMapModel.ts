@@ -2,15 +2,15 @@
 
 import { isSystemId } from '../../explain/podNames';
 import type { ObjectSource } from '../../scenario/panel';
-import type { RequestStage } from '../../sim/apiserver/types';
-import type { ProviderView } from '../../sim/cloud-controller-manager/types';
-import type { ControllersView } from '../../sim/controller-manager/types';
-import type { MemberView } from '../../sim/etcd/viewTypes';
-import type { ViewObject } from '../../sim/inspection/viewObject';
-import type { FlightView, NetworkView } from '../../sim/network/types';
-import { getExtraSchedulerNode } from '../../sim/node/extraSchedulers';
-import { getProcessHost } from '../../sim/node/topology';
-import type { SchedulerView } from '../../sim/scheduler/types';
+import type { FlightView, NetworkView } from '../../sim/base/network/types';
+import type { ViewObject } from '../../sim/cluster/inspection/viewObject';
+import type { RequestStage } from '../../sim/control-plane/apiserver/types';
+import type { ProviderView } from '../../sim/control-plane/cloud-controller-manager/types';
+import type { MemberView } from '../../sim/control-plane/etcd/viewTypes';
+import type { SchedulerView } from '../../sim/control-plane/scheduler/types';
+import { getExtraSchedulerNode } from '../../sim/kube/config/extraSchedulers';
+import { getProcessHost } from '../../sim/kube/config/topology';
+import type { ControllersView } from '../../sim/kube/controller-runtime/types';
 import { findLeader } from '../../store/selectors';
 import { getPodState } from '../../viz/kit/describePods';
 import type { MemberRole } from '../../viz/kit/member';

@@ -1,6 +1,6 @@
 /** Turns requests and messages in flight into the few words that the map has room for. */
 
-import type { FlightView } from '../../sim/network/types';
+import type { FlightView } from '../../sim/base/network/types';
 import type { PodItem } from '../../viz/kit/pod';
 import type { MapMessage, MapWire, MapWrite } from './mapModel';
 

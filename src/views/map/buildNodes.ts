@@ -1,8 +1,12 @@
 /** Builds the map's pods and nodes. Unchanged ones keep their identity, so they are not redrawn. */
 
-import type { NodeView, PodView, WorkloadView } from '../../sim/apiserver/objectViews';
-import { toMilliValue } from '../../sim/kube/quantity';
-import type { KubeletView } from '../../sim/kubelet/types';
+import type {
+  NodeView,
+  PodView,
+  WorkloadView,
+} from '../../sim/cluster/inspection/apiserver/objectViews';
+import { toMilliValue } from '../../sim/kube/api/quantity';
+import type { KubeletView } from '../../sim/nodes/host/kubeletTypes';
 import { describePods } from '../../viz/kit/describePods';
 import type { MapLink, MapNode, MapPod } from './mapModel';
 

@@ -1,7 +1,7 @@
 /** The map's Services, and the requests that pods and other clients have sent. */
 
-import type { ListedObjectView } from '../../sim/apiserver/objectViews';
-import type { RequestRecord, TrafficView } from '../../sim/kube-proxy/types';
+import type { ListedObjectView } from '../../sim/cluster/inspection/apiserver/objectViews';
+import type { RequestRecord, TrafficView } from '../../sim/nodes/host/serviceTypes';
 import type { PodIndex } from './buildNodes';
 import type { MapModel, MapRequest, MapService } from './mapModel';
 

@@ -5,10 +5,10 @@ import type { CommandStep, CommandStepComponent } from '../../explain/command-st
 import { getEntityComponent } from '../../explain/command-steps/work';
 import { describeActor } from '../../explain/feed/describeActor';
 import type { WordingContext } from '../../explain/feed/describeFeedItem';
-import type { RequestStage } from '../../sim/apiserver/types';
-import { TRAFFIC_ID } from '../../sim/kube-proxy/types';
-import { parseComponentId } from '../../sim/node/topology';
-import { getPackedItem, type MatrixView } from '../../sim/scheduler/matrixView';
+import { getPackedItem, type MatrixView } from '../../sim/cluster/inspection/scheduler/matrixView';
+import type { RequestStage } from '../../sim/control-plane/apiserver/types';
+import { parseComponentId } from '../../sim/kube/config/topology';
+import { TRAFFIC_ID } from '../../sim/nodes/host/serviceTypes';
 import { type CommandPlayback, getStepState, getStepTone } from '../../store/commandSteps';
 import { getWorkloadTone } from '../../viz/kit/describePods';
 import { SHOWN_STAGES } from './buildMapModel';

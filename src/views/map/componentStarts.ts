@@ -3,7 +3,7 @@
  * cluster on empty machines. An entity is the ID of one instance of a component.
  */
 
-import type { MachineComponentView, MachineView } from '../../sim/node/types';
+import type { MachineComponentView, MachineView } from '../../sim/nodes/host/machineTypes';
 import type { MapProcess } from './mapModel';
 
 export interface ComponentStarts {

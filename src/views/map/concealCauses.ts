@@ -1,5 +1,5 @@
-import type { KubectlView } from '../../sim/kubectl/types';
-import { COMPONENT_NAMES } from '../../sim/node/topology';
+import type { KubectlView } from '../../sim/clients/kubectl/types';
+import { COMPONENT_NAMES } from '../../sim/kube/config/topology';
 import type { MapModel, MapNode } from './mapModel';
 
 /**

@@ -3,7 +3,7 @@
  * API server's box on the cluster map.
  */
 
-import { MAX_SCALE_REPLICAS } from '../../sim/settings/inputLimits';
+import { MAX_SCALE_REPLICAS } from '../../sim/kube/config/inputLimits';
 import { type Area, area, areasOverlap, getCenter } from '../../viz/geometry';
 import { createRoundHandle } from '../../viz/kit/handle';
 import { createLabelMark } from '../../viz/kit/label';

@@ -1,6 +1,6 @@
 /** Builds the simulation actions for the cluster map's buttons: cut, delete and scale. */
 
-import type { AnyAction } from '../../sim/cluster/dispatch';
+import type { AnyAction } from '../../sim/kube/contract/dispatch';
 import type { MapModel } from './mapModel';
 
 /** Cuts or heals the links between `from` and every API server. */

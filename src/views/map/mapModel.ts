@@ -1,7 +1,7 @@
 /** What the map shows at one instant. It is plain JSON and has no language, size or position. */
 
 import type { Symptom } from '../../explain/why/types';
-import type { UsersVerdict } from '../../sim/kube-proxy/types';
+import type { UsersVerdict } from '../../sim/nodes/host/serviceTypes';
 import type { MemberRole } from '../../viz/kit/member';
 import type { PodItem } from '../../viz/kit/pod';
 import type { StepItem } from '../../viz/kit/step';

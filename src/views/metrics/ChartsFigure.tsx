@@ -1,7 +1,7 @@
 /** Metric charts in a lesson. `show` names the charts, which are drawn up to the current time. */
 
 import type { FigureProps } from '../../hooks/viewProps';
-import { MAX_CHARTS } from '../../sim/inspection/chartNames';
+import { MAX_CHARTS } from '../../sim/kube/contract/chartNames';
 import { placeOnStage } from '../../viz/arrange';
 import { Drawing } from '../../viz/Drawing';
 import { drawMarks } from '../../viz/drawMarks';

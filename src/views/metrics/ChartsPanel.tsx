@@ -5,7 +5,7 @@ import { type PointerEvent, useRef } from 'react';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { getPointerPosition } from '../../hooks/useSize';
 import type { PanelProps } from '../../hooks/viewProps';
-import type { ChartSeries } from '../../sim/inspection/chartsView';
+import type { ChartSeries } from '../../sim/kube/contract/chartsView';
 import { askWhy, askWhyOnceDiagnosed } from '../../store/actions/diagnosis';
 import { parseSelection } from '../../store/selection';
 import { select } from '../../store/store';

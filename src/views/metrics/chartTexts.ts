@@ -1,8 +1,8 @@
 /** The texts of the metric charts and of the strip of users' requests, and their number formats. */
 
 import type { Lang, LocalizedText } from '../../i18n/text';
-import type { ChartName } from '../../sim/inspection/chartNames';
-import { memoizeByText } from '../../sim/kernel/memoize';
+import { memoizeByText } from '../../sim/base/kernel/memoize';
+import type { ChartName } from '../../sim/kube/contract/chartNames';
 import type { Tone } from '../../viz/marks';
 
 export type Unit = 'percent' | 'rate' | 'seconds' | 'bytes' | 'milliCpu' | 'count';

@@ -6,8 +6,8 @@
 import { sum } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
 import type { Lang } from '../../i18n/text';
-import type { ChartsView, FailedRequest } from '../../sim/inspection/chartsView';
-import { SECOND } from '../../sim/kernel/time';
+import { SECOND } from '../../sim/base/kernel/time';
+import type { ChartsView, FailedRequest } from '../../sim/kube/contract/chartsView';
 import { area } from '../../viz/geometry';
 import { createKitMark } from '../../viz/kit/kitMark';
 import { buildRect, pathData } from '../../viz/kit/paths';

@@ -5,7 +5,7 @@
 
 import { scaleLinear } from 'd3-scale';
 import type { Lang } from '../../i18n/text';
-import type { ChartSeries, ChartsView } from '../../sim/inspection/chartsView';
+import type { ChartSeries, ChartsView } from '../../sim/kube/contract/chartsView';
 import { getTimeTicks } from '../../viz/axis';
 import { type Area, area, type Point } from '../../viz/geometry';
 import { createAxisMark } from '../../viz/kit/axis';

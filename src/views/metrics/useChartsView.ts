@@ -5,8 +5,8 @@
 import { useIsPaused, useOtherBranch } from '../../hooks/queryHooks';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { useRunQuery } from '../../hooks/useRunQuery';
-import type { ChartName } from '../../sim/inspection/chartNames';
-import type { ChartsView } from '../../sim/inspection/chartsView';
+import type { ChartName } from '../../sim/kube/contract/chartNames';
+import type { ChartsView } from '../../sim/kube/contract/chartsView';
 import type { State } from '../../store/store';
 import { chartTexts } from './chartTexts';
 

@@ -1,5 +1,5 @@
 import { useAllowsAction, useOrrery, useOrreryState } from '../../hooks/useOrrery';
-import type { LinkView } from '../../sim/network/types';
+import type { LinkView } from '../../sim/base/network/types';
 import { findNetwork } from '../../store/selectors';
 import { useCardTranslate } from '../cards/cardLabels';
 import { CardHead, Fields } from '../cards/cardParts';

@@ -1,7 +1,7 @@
 import './network.css';
 import { type FormEvent, useEffect, useRef, useState } from 'react';
 import type { Action } from '../../actions/registry';
-import type { LinkView } from '../../sim/network/types';
+import type { LinkView } from '../../sim/base/network/types';
 import type { EditorColumn, NetworkTexts } from '../hosts/networkTexts';
 import {
   ALL_LINKS_ROW,

@@ -8,7 +8,7 @@ import { TableHead } from '../../components/TableHead';
 import { useAllowsAction, useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { usePanelSelection } from '../../hooks/usePanelSelection';
 import type { PanelProps } from '../../hooks/viewProps';
-import type { NetworkView } from '../../sim/network/types';
+import type { NetworkView } from '../../sim/base/network/types';
 import { raftTexts } from '../etcd/raftTexts';
 import { HostPicture } from '../hosts/HostPicture';
 import { type NetworkTexts, texts as networkTexts } from '../hosts/networkTexts';

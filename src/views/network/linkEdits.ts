@@ -1,7 +1,7 @@
 /** Converts between the link editor's text fields and network actions. */
 
 import type { Action } from '../../actions/registry';
-import type { LinkQuality, LinkView } from '../../sim/network/types';
+import type { LinkQuality, LinkView } from '../../sim/base/network/types';
 import type { EditorColumn, FieldErrorKind } from '../hosts/networkTexts';
 
 /** An invalid field and its position. */

@@ -3,7 +3,7 @@
  * both languages.
  */
 
-import type { LatencyModel, LinkView, NetworkView } from '../../sim/network/types';
+import type { LatencyModel, LinkView, NetworkView } from '../../sim/base/network/types';
 import type { NetworkTexts } from '../hosts/networkTexts';
 
 /** A non-breaking space keeps a number with its unit. */

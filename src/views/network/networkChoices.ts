@@ -3,7 +3,7 @@
 import type { Action } from '../../actions/registry';
 import type { Lang, LocalizedText } from '../../i18n/text';
 import type { ObjectSource } from '../../scenario/panel';
-import type { LaneView } from '../../sim/consistency/laneView';
+import type { LaneView } from '../../sim/databases/laneView';
 import { getLeaders, readRaftWorld } from '../etcd/raftWorld';
 import { texts } from '../hosts/networkTexts';
 import { describePreset, FLAP_PERIOD_MICROS, getPresetActions, PRESETS } from './presets';

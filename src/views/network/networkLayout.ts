@@ -1,10 +1,10 @@
 /** The network panel's drawing: the hosts on a ring, in the Raft ring's order, and their links. */
 
 import type { ProcessView } from '../../actions/definition';
-import type { LaneView } from '../../sim/consistency/laneView';
-import type { MemberView } from '../../sim/etcd/viewTypes';
-import type { ViewObject } from '../../sim/inspection/viewObject';
-import type { LinkView, NetworkView } from '../../sim/network/types';
+import type { LinkView, NetworkView } from '../../sim/base/network/types';
+import type { ViewObject } from '../../sim/cluster/inspection/viewObject';
+import type { MemberView } from '../../sim/control-plane/etcd/viewTypes';
+import type { LaneView } from '../../sim/databases/laneView';
 import { area, getCenter, type Point } from '../../viz/geometry';
 import { createStageMark } from '../../viz/kit/component';
 import { createIcon } from '../../viz/kit/icons';

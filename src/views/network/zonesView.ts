@@ -2,10 +2,10 @@
 
 import { isSystemId } from '../../explain/podNames';
 import type { ObjectSource } from '../../scenario/panel';
-import type { NodeView, PodView } from '../../sim/apiserver/objectViews';
-import { getQuorumSize } from '../../sim/etcd/raft/commit';
-import type { ViewObject } from '../../sim/inspection/viewObject';
-import { getProcessHost } from '../../sim/node/topology';
+import type { NodeView, PodView } from '../../sim/cluster/inspection/apiserver/objectViews';
+import type { ViewObject } from '../../sim/cluster/inspection/viewObject';
+import { getQuorumSize } from '../../sim/control-plane/etcd/raft/commit';
+import { getProcessHost } from '../../sim/kube/config/topology';
 
 /**
  * A frame's objects by zone: which components lead and are reachable, and which pods really run

@@ -5,10 +5,11 @@ import { lazyComponent } from '../../hooks/lazyModule';
 import { useKubeObject } from '../../hooks/queryHooks';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { formatRunTime } from '../../player/narration';
-import type { PodView, WorkloadView } from '../../sim/apiserver/objectViews';
-import type { ObjectDetails, RecordedEvent } from '../../sim/apiserver/queries';
-import type { ViewObject } from '../../sim/inspection/viewObject';
-import { getPodClaims } from '../../sim/kube/storage';
+import { findUnmodeledFields } from '../../sim/clients/unmodeled/unmodeled';
+import type { PodView, WorkloadView } from '../../sim/cluster/inspection/apiserver/objectViews';
+import type { ObjectDetails, RecordedEvent } from '../../sim/cluster/inspection/apiserver/queries';
+import type { ViewObject } from '../../sim/cluster/inspection/viewObject';
+import { getPodClaims } from '../../sim/kube/api/storage';
 import type {
   Condition,
   ContainerStatus,
@@ -16,9 +17,8 @@ import type {
   Node,
   Pod,
   PodDisruptionBudget,
-} from '../../sim/kube/types';
-import type { KubeletView } from '../../sim/kubelet/types';
-import { findUnmodeledFields } from '../../sim/settings/unmodeled';
+} from '../../sim/kube/api/types';
+import type { KubeletView } from '../../sim/nodes/host/kubeletTypes';
 import { tryOpenKubectlEdit } from '../../store/kubectlEdit';
 import { changeView, select } from '../../store/store';
 import { useCardTranslate } from '../cards/cardLabels';

@@ -4,9 +4,9 @@ import { type ReactNode, useState } from 'react';
 import { useKubeObject } from '../../hooks/queryHooks';
 import { useOrreryState } from '../../hooks/useOrrery';
 import { formatRunTime } from '../../player/narration';
-import { getShortName } from '../../sim/inspection/explanation';
-import { getSchedulerName } from '../../sim/scheduler/schedulerConfig';
-import type { QueuePart, SchedulerView } from '../../sim/scheduler/types';
+import { getSchedulerName } from '../../sim/control-plane/scheduler/schedulerConfig';
+import type { QueuePart, SchedulerView } from '../../sim/control-plane/scheduler/types';
+import { getShortName } from '../../sim/kube/contract/explanation';
 import { EntityLink, Fields, ProcessCard } from '../cards/cardParts';
 import { ScoringForm } from './ScoringForm';
 

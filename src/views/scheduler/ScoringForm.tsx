@@ -4,8 +4,11 @@ import { type FormEvent, type ReactNode, useEffect, useId, useState } from 'reac
 import { Dial } from '../../components/Dial';
 import { lazyImport } from '../../hooks/lazyModule';
 import { useAllowsAction, useOrrery, useOrreryState } from '../../hooks/useOrrery';
-import type { ExpressionError } from '../../sim/scheduler/framework/cel';
-import { applyProfileChanges, getEnabledPlugins } from '../../sim/scheduler/profileConfig';
+import type { ExpressionError } from '../../sim/control-plane/scheduler/framework/cel';
+import {
+  applyProfileChanges,
+  getEnabledPlugins,
+} from '../../sim/control-plane/scheduler/profileConfig';
 import {
   EXPRESSION_PLUGIN,
   getSchedulerName,
@@ -13,8 +16,8 @@ import {
   getScoringStrategy,
   type ProfileConfig,
   SCORING_STRATEGIES,
-} from '../../sim/scheduler/schedulerConfig';
-import { MAX_EXPRESSION_CHARS, MAX_PLUGIN_WEIGHT } from '../../sim/scheduler/scoringLimits';
+} from '../../sim/control-plane/scheduler/schedulerConfig';
+import { MAX_EXPRESSION_CHARS, MAX_PLUGIN_WEIGHT } from '../../sim/kube/config/scoringLimits';
 import { getActionObstacle } from '../../store/actionSelectors';
 import './scoringForm.css';
 import { NotStoredWarning } from '../../components/NotStoredWarning';
@@ -167,12 +170,12 @@ function ProfileForm({ target, profile, preview }: FormProps) {
 
 type ExpressionValidation = ExpressionError | 'sound' | 'awaited' | 'unfetched';
 
-const loadCel = lazyImport(() => import('../../sim/scheduler/framework/cel'));
+const loadCel = lazyImport(() => import('../../sim/control-plane/scheduler/framework/cel'));
 
 /** Lazy-loads the CEL compiler, and retries on each keystroke if loading failed. */
 function useExpressionValidation(source: string): ExpressionValidation {
   const [library, setLibrary] = useState<
-    typeof import('../../sim/scheduler/framework/cel') | 'awaited' | 'unfetched'
+    typeof import('../../sim/control-plane/scheduler/framework/cel') | 'awaited' | 'unfetched'
   >('awaited');
   useEffect(() => {
     loadCel().then(setLibrary, () => source !== '' && setLibrary('unfetched'));

@@ -1,7 +1,7 @@
 /** Names a filter's rejection in two or three words. */
 
 import type { Lang } from '../../i18n/text';
-import type { PluginRefusal } from '../../sim/scheduler/types';
+import type { PluginRefusal } from '../../sim/control-plane/scheduler/types';
 
 const TITLES: Readonly<Record<string, Readonly<Record<Lang, string>>>> = {
   NodeUnschedulable: { en: 'Cordoned', ko: '통제 상태' },

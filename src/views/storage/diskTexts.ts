@@ -2,8 +2,8 @@
 
 import { createTranslator } from '../../hooks/useTexts';
 import { withParticle } from '../../i18n/korean';
-import type { VolumeRejection } from '../../sim/kube/storage';
-import type { DiskItem, FinalizerHold } from '../../sim/storage/disksView';
+import type { DiskItem, FinalizerHold } from '../../sim/cluster/inspection/storage/disksView';
+import type { VolumeRejection } from '../../sim/kube/api/storage';
 
 export type DiskTexts = (typeof diskTexts)['en'];
 

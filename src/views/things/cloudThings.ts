@@ -2,7 +2,7 @@
 
 import { getPowerAction } from '../../actions/powerButtons';
 import { createDeleteAction } from '../../actions/sampleObjects';
-import { PROVIDER_ID } from '../../sim/cloud-controller-manager/types';
+import { PROVIDER_ID } from '../../sim/control-plane/cloud-controller-manager/types';
 import type { Thing, ThingContext, ThingHandle } from '../cards/thing';
 import { placeTexts } from '../cloud-controller-manager/place/placeTexts';
 import { createDrainAction } from './nodeThing';

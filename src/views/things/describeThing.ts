@@ -2,7 +2,7 @@
 
 import type { Action } from '../../actions/registry';
 import { formatPodName, shortenPodNames } from '../../explain/podNames';
-import type { PodView } from '../../sim/apiserver/objectViews';
+import type { PodView } from '../../sim/cluster/inspection/apiserver/objectViews';
 import type { Thing, ThingContext } from '../cards/thing';
 import { getDeleteAction } from '../map/mapActions';
 import { describeCloudThing } from './cloudThings';

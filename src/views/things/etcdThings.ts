@@ -3,8 +3,8 @@
 import type { Action } from '../../actions/registry';
 import { formatFactDuration } from '../../player/narration';
 import { MAX_MEMBERS } from '../../scenario/checkDocument';
-import type { MemberView } from '../../sim/etcd/viewTypes';
-import type { LatencyModel } from '../../sim/network/types';
+import type { LatencyModel } from '../../sim/base/network/types';
+import type { MemberView } from '../../sim/control-plane/etcd/viewTypes';
 import type { Thing, ThingContext, ThingHandle } from '../cards/thing';
 import { getMemberAppearance } from '../etcd/memberDescription';
 import { isWireCut, type RaftWorld, readRaftWorld } from '../etcd/raftWorld';

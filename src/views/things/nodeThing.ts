@@ -2,7 +2,7 @@
 
 import { getPowerAction } from '../../actions/powerButtons';
 import type { Action } from '../../actions/registry';
-import type { NodeView } from '../../sim/apiserver/objectViews';
+import type { NodeView } from '../../sim/cluster/inspection/apiserver/objectViews';
 import type { Thing, ThingChoice, ThingContext, ThingHandle } from '../cards/thing';
 import { SAMPLE_LABEL, SAMPLE_TAINT_KEY, toggleSampleLabel } from '../scheduler/bins/draftPod';
 import { thingTexts } from './thingTexts';

@@ -7,7 +7,11 @@ import {
   nameController,
 } from '../../actions/controllerSwitches';
 import { createDeleteAction, createLabelAction } from '../../actions/sampleObjects';
-import type { ListedObjectView, PodView, WorkloadView } from '../../sim/apiserver/objectViews';
+import type {
+  ListedObjectView,
+  PodView,
+  WorkloadView,
+} from '../../sim/cluster/inspection/apiserver/objectViews';
 import { controllerJobTexts } from '../cards/controllerJobTexts';
 import type { Thing, ThingContext, ThingHandle } from '../cards/thing';
 import { findManager } from '../controller-manager/objects/layoutController';

@@ -2,8 +2,8 @@
 
 import type { Action } from '../../actions/registry';
 import { findStoreChoice, STORE_CHOICES, type StoreChoice } from '../../actions/storeChoices';
-import type { LaneNodeView, LaneView } from '../../sim/consistency/laneView';
-import { getStoreName } from '../../sim/consistency/types';
+import type { LaneNodeView, LaneView } from '../../sim/databases/laneView';
+import { getStoreName } from '../../sim/databases/types';
 import type { Thing, ThingChoice, ThingContext, ThingHandle } from '../cards/thing';
 import { STORE_FIGURE_TEXTS } from '../consistency/figureTexts';
 import { readConsistencyObjects } from '../consistency/laneSummary';

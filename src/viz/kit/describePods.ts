@@ -1,8 +1,8 @@
 /** Gives each pod the short name, color and state that it has in every picture. */
 
 import { shortenPodNames, splitPodName } from '../../explain/podNames';
-import type { PodView } from '../../sim/apiserver/objectViews';
-import type { Pod } from '../../sim/kube/types';
+import type { PodView } from '../../sim/cluster/inspection/apiserver/objectViews';
+import type { Pod } from '../../sim/kube/api/types';
 import type { Tone } from '../marks';
 import type { PodItem, PodState } from './pod';
 

@@ -3,7 +3,7 @@
  * carry a simulation action, which useHandles.ts performs on a click.
  */
 
-import type { AnyAction } from '../../sim/cluster/dispatch';
+import type { AnyAction } from '../../sim/kube/contract/dispatch';
 import { type Area, area, type Point } from '../geometry';
 import { type Mark, markText } from '../marks';
 import { measureText, truncateText } from '../text';

@@ -3,7 +3,7 @@
  * can have a short text (a tag) at its right end.
  */
 
-import { sumBy } from '../../sim/kernel/lists';
+import { sumBy } from '../../sim/base/kernel/lists';
 import { type Area, area } from '../geometry';
 import { type Mark, markText, type Tone } from '../marks';
 import { measureText, truncateEnd } from '../text';

@@ -16,7 +16,7 @@ import {
 } from 'react';
 import { lazyImport } from '../../hooks/lazyModule';
 import { useAsync } from '../../hooks/useAsync';
-import type { ChartView } from '../../sim/cluster/contract';
+import type { ChartView } from '../../sim/kube/contract/contract';
 import { formatTime } from '../axis';
 import { Drawing } from '../Drawing';
 import { drawMarks } from '../drawMarks';

@@ -1,7 +1,7 @@
 /** Lays out a statechart with ELK, trying several configurations and keeping the best fit. */
 
 import type { ElkExtendedEdge, ElkNode, LayoutOptions } from 'elkjs/lib/elk-api';
-import type { ChartView } from '../../sim/cluster/contract';
+import type { ChartView } from '../../sim/kube/contract/contract';
 import {
   type ChartArrangement,
   type ChartShape,

@@ -3,7 +3,7 @@
  * layout.
  */
 
-import type { ChartStateView, ChartView } from '../../sim/cluster/contract';
+import type { ChartStateView, ChartView } from '../../sim/kube/contract/contract';
 import { measureText } from '../text';
 import { wrapReason } from './chartStatus';
 

@@ -1,6 +1,10 @@
 /** Derives the classes and labels of a statechart's states and transitions at one instant. */
 
-import type { ChartStateView, ChartTransitionView, ChartView } from '../../sim/cluster/contract';
+import type {
+  ChartStateView,
+  ChartTransitionView,
+  ChartView,
+} from '../../sim/kube/contract/contract';
 import type { ChartTexts } from './texts';
 
 /**

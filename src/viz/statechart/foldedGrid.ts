@@ -3,7 +3,7 @@
  * them. Arrows that skip rows mostly run along the left or right margin, called a rail.
  */
 
-import type { FoldedEdge } from '../../sim/inspection/foldedChart';
+import type { FoldedEdge } from '../../sim/kube/contract/foldedChart';
 import { type Area, area, getCenter, type Point } from '../geometry';
 
 export interface Grid {

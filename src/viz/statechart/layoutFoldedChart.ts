@@ -3,7 +3,7 @@
  * in that state, such as etcd members. Each arrow is labeled with why the transition happens.
  */
 
-import { type FoldedEdge, getEdgeId } from '../../sim/inspection/foldedChart';
+import { type FoldedEdge, getEdgeId } from '../../sim/kube/contract/foldedChart';
 import { type Area, area, areasOverlap, clamp, getCenter, type Point } from '../geometry';
 import { createKitMark } from '../kit/kitMark';
 import { createArrowMark } from '../kit/link';

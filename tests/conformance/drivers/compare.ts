@@ -1,6 +1,6 @@
 /** Comparisons of expected and actual values, shared by the conformance drivers. */
 
-import { canonicalJson } from '../../../src/sim/kernel/json';
+import { canonicalJson } from '../../../src/sim/base/kernel/json';
 import type { CaseFailure } from './types';
 
 /**

@@ -1,9 +1,9 @@
 /** Conformance driver for the seats and the memory of a list. */
 
-import { priceList } from '../../../src/sim/apiserver/load/prices';
-import { capSeats, estimateListSeats } from '../../../src/sim/apiserver/load/seats';
-import { parseRequestInfo } from '../../../src/sim/apiserver/server/requestInfo';
-import { DEFAULT_VERSION, hasChange, parseVersion } from '../../../src/sim/kube/release';
+import { priceList } from '../../../src/sim/control-plane/apiserver/load/prices';
+import { capSeats, estimateListSeats } from '../../../src/sim/control-plane/apiserver/load/seats';
+import { parseRequestInfo } from '../../../src/sim/control-plane/apiserver/server/requestInfo';
+import { DEFAULT_VERSION, hasChange, parseVersion } from '../../../src/sim/kube/api/release';
 import { compareExactly } from './compare';
 import type { Driver } from './types';
 

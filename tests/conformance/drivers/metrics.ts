@@ -1,12 +1,12 @@
 /** Conformance driver for the metrics and the fairness dumps. */
 
 import { createResponder } from '../../../src/cli/serve/requestHandler';
-import type { ApiResponse, Method } from '../../../src/sim/kube/api';
-import { withIdentity } from '../../../src/sim/kubectl/identity';
-import type { ClientIdentity } from '../../../src/sim/kubectl/types';
+import { withIdentity } from '../../../src/sim/clients/kubectl/identity';
+import type { ClientIdentity } from '../../../src/sim/clients/kubectl/types';
+import type { ApiResponse, Method } from '../../../src/sim/kube/api/api';
 import { KubeCluster } from '../../support/kubeCluster';
 import { getIncrease } from '../../support/scrape';
-import { openNodeShell } from '../../unit/sim/node/nodeShell';
+import { openNodeShell } from '../../unit/sim/machines/os/nodeShell';
 import { compareExactly } from './compare';
 import { listCostDriver } from './listCost';
 import type { CaseFailure, Driver } from './types';

@@ -1,10 +1,7 @@
 /** Conformance driver for the scheduler's plugins, preemption and scheduling cycle. */
 
-import { OrderedMap } from '../../../src/sim/kernel/orderedMap';
-import { SortedMap } from '../../../src/sim/kernel/sortedMap';
-import { getObjectKey } from '../../../src/sim/kube/api';
-import type { Release } from '../../../src/sim/kube/release';
-import type { KubeObject, LabelSelector, Node, Pod } from '../../../src/sim/kube/types';
+import { OrderedMap } from '../../../src/sim/base/kernel/orderedMap';
+import { SortedMap } from '../../../src/sim/base/kernel/sortedMap';
 import {
   createNodeFilter,
   findFeasibleNodes,
@@ -12,30 +9,36 @@ import {
   runPostFilter,
   runPreEnqueuePlugins,
   scoreNodes,
-} from '../../../src/sim/scheduler/framework/algorithm';
-import { joinMessageParts } from '../../../src/sim/scheduler/framework/fitError';
-import type { PluginFactory } from '../../../src/sim/scheduler/framework/framework';
+} from '../../../src/sim/control-plane/scheduler/framework/algorithm';
+import { joinMessageParts } from '../../../src/sim/control-plane/scheduler/framework/fitError';
+import type { PluginFactory } from '../../../src/sim/control-plane/scheduler/framework/framework';
 import {
   createSnapshot,
   EMPTY_NODE_CACHE,
   placePod,
   putNode,
-} from '../../../src/sim/scheduler/framework/nodeCache';
-import { buildProfile, type EnabledPlugin } from '../../../src/sim/scheduler/framework/profile';
-import { PLUGINS } from '../../../src/sim/scheduler/plugins';
+} from '../../../src/sim/control-plane/scheduler/framework/nodeCache';
+import {
+  buildProfile,
+  type EnabledPlugin,
+} from '../../../src/sim/control-plane/scheduler/framework/profile';
+import { PLUGINS } from '../../../src/sim/control-plane/scheduler/plugins';
 import {
   defaultPreemption,
   findCandidates,
   getIneligibilityReason,
   pickOneNodeForPreemption,
-} from '../../../src/sim/scheduler/plugins/defaultPreemption';
+} from '../../../src/sim/control-plane/scheduler/plugins/defaultPreemption';
 import type {
   NodeInfo,
   NodeRefusal,
   PreemptionCandidate,
   SchedulingAttempt,
   Snapshot,
-} from '../../../src/sim/scheduler/types';
+} from '../../../src/sim/control-plane/scheduler/types';
+import { getObjectKey } from '../../../src/sim/kube/api/api';
+import type { Release } from '../../../src/sim/kube/api/release';
+import type { KubeObject, LabelSelector, Node, Pod } from '../../../src/sim/kube/api/types';
 import { compareLoosely } from './compare';
 import type { CaseFailure, Driver } from './types';
 

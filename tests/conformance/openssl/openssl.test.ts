@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { openSession } from '../../unit/sim/terminal/session';
+import { openSession } from '../../unit/sim/machines/terminal/session';
 
 interface Step {
   readonly command: string;

@@ -3,7 +3,7 @@ import { type Action, getAvailableActions } from '../../../src/actions/registry'
 import { InProcessPlayer } from '../../../src/player/inProcessPlayer';
 import type { Scenario } from '../../../src/scenario/types';
 import { parseScenario } from '../../../src/scenario/yaml';
-import type { ViewObject } from '../../../src/sim/inspection/viewObject';
+import type { ViewObject } from '../../../src/sim/cluster/inspection/viewObject';
 import { buildActionScene } from '../../../src/store/selectors';
 import { readScenarioFile } from '../../support/testApp';
 

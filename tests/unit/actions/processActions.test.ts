@@ -2,9 +2,9 @@ import { expect, it } from 'vitest';
 import type { ActionScene, ProcessView } from '../../../src/actions/definition';
 import { getActionDefinition, getAvailableActions } from '../../../src/actions/registry';
 import { checkAction } from '../../../src/scenario/checkTimeline';
-import type { ClusterWorld } from '../../../src/sim/cluster/contract';
-import { createActionContext } from '../../../src/sim/cluster/hosts';
-import { FixedKeyMap } from '../../../src/sim/kernel/fixedKeyMap';
+import { FixedKeyMap } from '../../../src/sim/base/kernel/fixedKeyMap';
+import { createActionContext } from '../../../src/sim/cluster/inspection/hosts';
+import type { ClusterWorld } from '../../../src/sim/kube/contract/contract';
 
 /** A component that declares its processes is stopped and started like any other. */
 const slot = { state: {}, timers: new Map() };

@@ -9,7 +9,7 @@ import { readDocument } from '../../../src/scenario/read';
 import { actionSchema } from '../../../src/scenario/schema';
 import type { Scenario } from '../../../src/scenario/types';
 import { unpackActions } from '../../../src/scenario/unpackBranches';
-import { getClusterLanes, getLaneIds } from '../../../src/sim/cluster/entityNames';
+import { getClusterLanes, getLaneIds } from '../../../src/sim/cluster/assembly/entityNames';
 import { createHistory } from '../../support/components';
 
 /**

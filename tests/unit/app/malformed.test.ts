@@ -36,9 +36,9 @@ import {
 import { encodePayload, parseLink } from '../../../src/protocols/link/link';
 import type { Scenario } from '../../../src/scenario/types';
 import { parseScenario } from '../../../src/scenario/yaml';
-import { checkHistoryForReport } from '../../../src/sim/consistency/checker/checkHistory';
-import { parseHistoryFile } from '../../../src/sim/consistency/checker/parseHistory';
-import { setProgressListener } from '../../../src/sim/kernel/progress';
+import { setProgressListener } from '../../../src/sim/base/kernel/progress';
+import { checkHistoryForReport } from '../../../src/sim/databases/checker/checkHistory';
+import { parseHistoryFile } from '../../../src/sim/databases/checker/parseHistory';
 import { isCorrectGuess } from '../../../src/store/guesses';
 import { markLessonStep, readProgress, writeProgress } from '../../../src/store/lessonProgress';
 import { readPreferences } from '../../../src/store/preferences';

@@ -4,7 +4,7 @@
  */
 
 import { expect, test } from 'vitest';
-import type { Deployment, Pod } from '../../../src/sim/kube/types';
+import type { Deployment, Pod } from '../../../src/sim/kube/api/types';
 import { runConsoleCommand } from '../../support/console';
 import { KubeCluster, webDeployment } from '../../support/kubeCluster';
 

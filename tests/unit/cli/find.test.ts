@@ -18,7 +18,7 @@ import { type BatchReport, runBatch } from '../../../src/find/batch';
 import { PRESET_GOALS } from '../../../src/find/goals';
 import { type FindRequest, resolveFindJob } from '../../../src/find/request';
 import { formatLink } from '../../../src/protocols/link/link';
-import type { Pod } from '../../../src/sim/kube/types';
+import type { Pod } from '../../../src/sim/kube/api/types';
 import { V8_FLAGS } from '../../../tools/test/v8Flags';
 import { KubeCluster } from '../../support/kubeCluster';
 import { NIGHTLY } from '../../support/nightly';

@@ -12,8 +12,8 @@ import { buildKubeconfig, openSession } from '../../../src/cli/serve/session';
 import { serializeSession } from '../../../src/cli/serve/sessionFile';
 import { compileRun } from '../../../src/scenario/compile';
 import { parseScenario } from '../../../src/scenario/yaml';
-import { loadComponents } from '../../../src/sim/cluster/registry';
-import { runUntil } from '../../../src/sim/kernel/run';
+import { runUntil } from '../../../src/sim/base/kernel/run';
+import { loadComponents } from '../../../src/sim/cluster/assembly/registry';
 import { findControllerManager, findKubectl, findScheduler } from '../../support/kubectl';
 import { NIGHTLY } from '../../support/nightly';
 

@@ -14,8 +14,8 @@ import { compileRun } from '../../../src/scenario/compile';
 import { serializeWithActions } from '../../../src/scenario/savedFile';
 import type { LiveUpdate } from '../../../src/scenario/types';
 import { parseScenario } from '../../../src/scenario/yaml';
-import { loadComponents } from '../../../src/sim/cluster/registry';
-import { runUntil } from '../../../src/sim/kernel/run';
+import { runUntil } from '../../../src/sim/base/kernel/run';
+import { loadComponents } from '../../../src/sim/cluster/assembly/registry';
 import { findKubectl } from '../../support/kubectl';
 import { skipIfMissing } from '../../support/skipping';
 

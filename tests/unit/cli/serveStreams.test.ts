@@ -14,8 +14,8 @@ import { buildKubeconfig, openSession, type ServeSession } from '../../../src/cl
 import { serializeSession } from '../../../src/cli/serve/sessionFile';
 import { compileRun } from '../../../src/scenario/compile';
 import { parseScenario } from '../../../src/scenario/yaml';
-import { loadComponents } from '../../../src/sim/cluster/registry';
-import { runUntil } from '../../../src/sim/kernel/run';
+import { runUntil } from '../../../src/sim/base/kernel/run';
+import { loadComponents } from '../../../src/sim/cluster/assembly/registry';
 import { findKubectl } from '../../support/kubectl';
 import { skipIfMissing } from '../../support/skipping';
 

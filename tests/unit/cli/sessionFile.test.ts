@@ -11,9 +11,9 @@ import { compileRun } from '../../../src/scenario/compile';
 import { readDocument } from '../../../src/scenario/read';
 import type { Scenario } from '../../../src/scenario/types';
 import { parseScenario } from '../../../src/scenario/yaml';
-import { loadComponents } from '../../../src/sim/cluster/registry';
-import { runUntil } from '../../../src/sim/kernel/run';
-import { MAX_SCENARIO_BYTES } from '../../../src/sim/settings/inputLimits';
+import { runUntil } from '../../../src/sim/base/kernel/run';
+import { loadComponents } from '../../../src/sim/cluster/assembly/registry';
+import { MAX_SCENARIO_BYTES } from '../../../src/sim/kube/config/inputLimits';
 import { countRuns } from '../../support/seeds';
 
 const SOURCE = {

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { toWireBody } from '../../../src/cli/serve/wireFormat';
-import { KINDS } from '../../../src/sim/apiserver/kinds';
-import type { Table } from '../../../src/sim/apiserver/server/table';
-import { buildApiPath } from '../../../src/sim/kube/api';
-import { loadApiDescriptions } from '../../../src/sim/kubectl/cli/descriptions';
+import { loadApiDescriptions } from '../../../src/sim/clients/kubectl/cli/descriptions';
+import { KINDS } from '../../../src/sim/control-plane/apiserver/kinds';
+import type { Table } from '../../../src/sim/control-plane/apiserver/server/table';
+import { buildApiPath } from '../../../src/sim/kube/api/api';
 import { KubeCluster } from '../../support/kubeCluster';
 
 const cluster = new KubeCluster({ cluster: { nodes: [], etcd: { members: 1 } }, ready: 4 });

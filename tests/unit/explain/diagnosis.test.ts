@@ -23,8 +23,8 @@ import {
   EXAMPLE_FAILED_MESSAGE,
 } from '../../../src/explain/pending/exampleDump';
 import { computeReplicaFit } from '../../../src/explain/pending/remedies';
-import { validatePodSpec } from '../../../src/sim/apiserver/kinds/podRules';
-import { reviewScheduling } from '../../../src/sim/scheduler/review';
+import { reviewScheduling } from '../../../src/sim/cluster/inspection/scheduler/review';
+import { validatePodSpec } from '../../../src/sim/control-plane/apiserver/kinds/podRules';
 import { KubeCluster, webDeployment } from '../../support/kubeCluster';
 import { type SchedulerWorld, schedulerWorlds } from '../../support/schedulerWorlds';
 import { countRuns } from '../../support/seeds';

@@ -8,7 +8,7 @@ import {
 } from '../../../src/explain/pending/diagnosis';
 import { buildScenarioFromDump } from '../../../src/explain/pending/dumpScenario';
 import { toYamlLines } from '../../../src/explain/pending/dumpText';
-import { decodeText } from '../../../src/sim/text/decode';
+import { decodeText } from '../../../src/sim/base/text/decode';
 import { createLargeDump } from '../../../tools/bench/largeDump';
 import { createDump, node, parseDumpText, pod } from './dumps';
 

@@ -2,7 +2,7 @@
 
 import { diagnose, findPod } from '../../../src/explain/pending/diagnosis';
 import { type Dump, readDump, runToCompletion } from '../../../src/explain/pending/dump';
-import type { Pod } from '../../../src/sim/kube/types';
+import type { Pod } from '../../../src/sim/kube/api/types';
 
 export const parseDumpText = (text: string) => runToCompletion(readDump([{ name: 'dump', text }]));
 export const createDump = (objects: readonly unknown[]) => parseDumpText(JSON.stringify(objects));

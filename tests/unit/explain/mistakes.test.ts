@@ -5,9 +5,9 @@ import { runExplainCommand } from '../../../src/cli/explain';
 import { formatPasteHeadline } from '../../../src/explain/pending/paste/describePaste';
 import { answerPaste } from '../../../src/explain/pending/paste/pasteAnswer';
 import { parseScenario } from '../../../src/scenario/yaml';
-import { cleanDocument } from '../../../src/sim/text/cleanup';
-import { cleanAndKeepNamespaces } from '../../../src/sim/text/hereDocuments';
-import { readYamlDocuments } from '../../../src/sim/text/yamlReader';
+import { cleanDocument } from '../../../src/sim/base/text/cleanup';
+import { cleanAndKeepNamespaces } from '../../../src/sim/base/text/hereDocuments';
+import { readYamlDocuments } from '../../../src/sim/base/text/yamlReader';
 import { parseDumpText } from './dumps';
 
 function explain(text: string, args = ['-']) {

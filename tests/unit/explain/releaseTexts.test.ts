@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { CHANGE_TEXTS } from '../../../src/explain/releaseTexts';
-import { CHANGE_NAMES, RELEASE_CHANGES } from '../../../src/sim/kube/releaseChanges';
+import { CHANGE_NAMES, RELEASE_CHANGES } from '../../../src/sim/kube/api/releaseChanges';
 
 const PAGE = 'docs/releases.md';
 

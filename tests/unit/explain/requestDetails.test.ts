@@ -5,7 +5,7 @@ import { findingTexts } from '../../../src/explain/request/findingTexts';
 import { describeIdentity } from '../../../src/explain/request/identityLines';
 import { listObjectLines, listVersions } from '../../../src/explain/request/objectLines';
 import { listStageFindings } from '../../../src/explain/request/stageFindings';
-import type { RequestTrace } from '../../../src/sim/apiserver/traceBuilder';
+import type { RequestTrace } from '../../../src/sim/cluster/inspection/apiserver/traceBuilder';
 
 function createTrace(fields: object): RequestTrace {
   const request = { user: 'ann', verb: 'create', resource: 'pods', namespace: 'shop' };

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { listStageFindings } from '../../../src/explain/request/stageFindings';
-import type { RequestTrace } from '../../../src/sim/apiserver/traceBuilder';
+import type { RequestTrace } from '../../../src/sim/cluster/inspection/apiserver/traceBuilder';
 
 const CREATION = {
   user: 'ann',

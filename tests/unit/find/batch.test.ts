@@ -12,7 +12,7 @@ import type { FindResult } from '../../../src/find/results';
 import { getByPath, getOutcome } from '../../../src/scenario/outcome';
 import { readDocument } from '../../../src/scenario/read';
 import { actionSchema, FAULT_KINDS, OPTIONAL_RAFT_RULES } from '../../../src/scenario/schema';
-import { formatFingerprint } from '../../../src/sim/kernel/traceDigest';
+import { formatFingerprint } from '../../../src/sim/base/kernel/traceDigest';
 import { createHistory } from '../../support/components';
 import { NIGHTLY } from '../../support/nightly';
 import { testCases } from '../../support/testCases';

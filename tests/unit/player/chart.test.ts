@@ -3,8 +3,8 @@ import { describe, expect, test } from 'vitest';
 import { InProcessPlayer } from '../../../src/player/inProcessPlayer';
 import type { Scenario, UserAction } from '../../../src/scenario/types';
 import { parseScenario } from '../../../src/scenario/yaml';
-import type { ChartView } from '../../../src/sim/cluster/contract';
-import { FIREABLE_EVENTS } from '../../../src/sim/etcd/types';
+import { FIREABLE_EVENTS } from '../../../src/sim/control-plane/etcd/types';
+import type { ChartView } from '../../../src/sim/kube/contract/contract';
 
 const text = readFileSync(
   new URL('../../../public/scenarios/minority-leader.yaml', import.meta.url),

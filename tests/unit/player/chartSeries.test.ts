@@ -3,9 +3,9 @@ import { DNS_WORKLOAD, type Sample } from '../../../src/player/charts/sample';
 import { buildSeries, buildUsersSeries, chooseCharts } from '../../../src/player/charts/series';
 import { countUsers, hasSteadyTraffic } from '../../../src/player/charts/userTotals';
 import { formatRunTime } from '../../../src/player/runTime';
-import type { ChartName } from '../../../src/sim/inspection/chartNames';
-import { SECOND } from '../../../src/sim/kernel/time';
-import type { TrafficState } from '../../../src/sim/kube-proxy/types';
+import { SECOND } from '../../../src/sim/base/kernel/time';
+import type { ChartName } from '../../../src/sim/kube/contract/chartNames';
+import type { TrafficState } from '../../../src/sim/nodes/host/serviceTypes';
 
 const server = (fields: object) => ({
   name: 'a',

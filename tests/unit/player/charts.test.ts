@@ -4,8 +4,8 @@ import { createHistory } from '../../../src/player/history';
 import { InProcessPlayer } from '../../../src/player/inProcessPlayer';
 import { readDocument } from '../../../src/scenario/read';
 import type { Scenario, UserAction } from '../../../src/scenario/types';
-import type { ClusterWorld } from '../../../src/sim/cluster/contract';
-import type { ChartsView } from '../../../src/sim/inspection/chartsView';
+import type { ChartsView } from '../../../src/sim/kube/contract/chartsView';
+import type { ClusterWorld } from '../../../src/sim/kube/contract/contract';
 import { layoutBand, listBars } from '../../../src/views/metrics/layoutBand';
 import { layoutCharts } from '../../../src/views/metrics/layoutCharts';
 

@@ -14,9 +14,9 @@ import { findDirectAction } from '../../../src/player/directActions';
 import type { History } from '../../../src/player/history';
 import { findLabStart } from '../../../src/player/labStart';
 import { createSparseIndex } from '../../../src/player/sparseIndex';
-import { inheritRunIndexes } from '../../../src/sim/inspection/eventIndex';
-import { SECOND } from '../../../src/sim/kernel/time';
-import type { KubeObject } from '../../../src/sim/kube/types';
+import { SECOND } from '../../../src/sim/base/kernel/time';
+import type { KubeObject } from '../../../src/sim/kube/api/types';
+import { inheritRunIndexes } from '../../../src/sim/kube/contract/eventIndex';
 import { createEvent, createEventHistory } from '../../support/events';
 import { partial } from '../../support/partial';
 

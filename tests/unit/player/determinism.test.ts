@@ -6,8 +6,8 @@ import { InProcessPlayer } from '../../../src/player/inProcessPlayer';
 import { checkExpectation, getOutcome } from '../../../src/scenario/outcome';
 import type { Scenario, UserAction } from '../../../src/scenario/types';
 import { parseScenario } from '../../../src/scenario/yaml';
-import { canonicalJson } from '../../../src/sim/kernel/json';
-import { runUntil } from '../../../src/sim/kernel/run';
+import { canonicalJson } from '../../../src/sim/base/kernel/json';
+import { runUntil } from '../../../src/sim/base/kernel/run';
 import { compileRun, createHistory } from '../../support/components';
 
 const crash: Action = { do: 'crash', target: 'e4', signal: 'KILL' };

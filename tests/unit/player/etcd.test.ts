@@ -2,7 +2,7 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { InProcessPlayer } from '../../../src/player/inProcessPlayer';
 import { readDocument } from '../../../src/scenario/read';
 import type { Scenario } from '../../../src/scenario/types';
-import type { EtcdView } from '../../../src/sim/etcd/storeViews';
+import type { EtcdView } from '../../../src/sim/cluster/inspection/etcd/storeViews';
 import { STORE_SCENARIO } from '../../e2e/support/storeDocument';
 
 const second = 1_000_000;

@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import { InProcessPlayer } from '../../../src/player/inProcessPlayer';
 import type { CursorMove } from '../../../src/player/types';
-import type { FlightView } from '../../../src/sim/network/types';
+import type { FlightView } from '../../../src/sim/base/network/types';
 import { applyFrame, EMPTY_INSTANT, type Instant } from '../../../src/store/instant';
 import { SHIPPED } from '../scenario/shipped';
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { EVENTS_PER_PAGE, EventPages } from '../../../src/player/eventPages';
-import type { ClusterWorld } from '../../../src/sim/cluster/contract';
-import type { SimEvent } from '../../../src/sim/kernel/types';
+import type { SimEvent } from '../../../src/sim/base/kernel/types';
+import type { ClusterWorld } from '../../../src/sim/kube/contract/contract';
 
 /** The pages read only a world's position. */
 const createWorld = (eventCount: number) => ({ eventCount, at: eventCount }) as ClusterWorld;

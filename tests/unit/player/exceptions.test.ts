@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { BranchCache } from '../../../src/player/branchCache';
 import { readDocument } from '../../../src/scenario/read';
 import type { UserAction } from '../../../src/scenario/types';
-import type { ComponentModule } from '../../../src/sim/cluster/contract';
+import type { ComponentModule } from '../../../src/sim/kube/contract/contract';
 import { getComponentModules } from '../../support/components';
 
 const HEAD = { apiVersion: 'orrery/v1', kind: 'Scenario', metadata: { name: 'a', title: 'A' } };

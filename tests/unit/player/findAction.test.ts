@@ -13,7 +13,7 @@ import {
   findActionEntry,
   listFeedItemCauses,
 } from '../../../src/player/findAction';
-import { SECOND } from '../../../src/sim/kernel/time';
+import { SECOND } from '../../../src/sim/base/kernel/time';
 import { WhyRun } from '../../support/whyRuns';
 
 const started = WhyRun.boot({ cluster: { nodes: 1, images: { slow: { ready: '8s' } } } }, 6);

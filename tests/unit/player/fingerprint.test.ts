@@ -1,9 +1,13 @@
 import { expect, test } from 'vitest';
 import { computeFingerprint } from '../../../src/player/fingerprint';
 import type { UserAction } from '../../../src/scenario/types';
-import { canonicalJson } from '../../../src/sim/kernel/json';
-import { addToDigest, EMPTY_DIGEST, formatFingerprint } from '../../../src/sim/kernel/traceDigest';
-import type { SimEvent } from '../../../src/sim/kernel/types';
+import { canonicalJson } from '../../../src/sim/base/kernel/json';
+import {
+  addToDigest,
+  EMPTY_DIGEST,
+  formatFingerprint,
+} from '../../../src/sim/base/kernel/traceDigest';
+import type { SimEvent } from '../../../src/sim/base/kernel/types';
 import { createHistory } from '../../support/components';
 import { SHIPPED } from '../scenario/shipped';
 

@@ -2,16 +2,16 @@ import { describe, expect, test } from 'vitest';
 import type { Caption } from '../../../src/player/captions/types';
 import { queryFoldedChart, queryLastFiring } from '../../../src/player/folded-charts/foldedQueries';
 import type { History } from '../../../src/player/history';
+import { getChartShape } from '../../../src/sim/base/kernel/chartShape';
+import { observeWorld } from '../../../src/sim/cluster/assembly/observer';
+import { getPodPasses } from '../../../src/sim/cluster/inspection/scheduler/podPasses';
+import { findStatechart } from '../../../src/sim/cluster/inspection/statecharts';
 import {
   type Firing,
   type FoldedChartId,
   type FoldedChartRequest,
   getEdgeId,
-} from '../../../src/sim/inspection/foldedChart';
-import { observeWorld } from '../../../src/sim/inspection/observer';
-import { findStatechart } from '../../../src/sim/inspection/statecharts';
-import { getChartShape } from '../../../src/sim/kernel/chartShape';
-import { getPodPasses } from '../../../src/sim/scheduler/podPasses';
+} from '../../../src/sim/kube/contract/foldedChart';
 import { EMPTY_INSTANT } from '../../../src/store/instant';
 import { ViewObjects } from '../../../src/store/viewObjects';
 import {

@@ -3,9 +3,9 @@ import type { Action } from '../../../src/actions/registry';
 import { InProcessPlayer } from '../../../src/player/inProcessPlayer';
 import type { Scenario, UserAction } from '../../../src/scenario/types';
 import { parseScenario } from '../../../src/scenario/yaml';
-import type { ChartView } from '../../../src/sim/cluster/contract';
-import type { LaneView } from '../../../src/sim/consistency/laneView';
-import { randomInteger } from '../../../src/sim/kernel/random';
+import { randomInteger } from '../../../src/sim/base/kernel/random';
+import type { LaneView } from '../../../src/sim/databases/laneView';
+import type { ChartView } from '../../../src/sim/kube/contract/contract';
 import { countRuns } from '../../support/seeds';
 
 /** One lane for each protocol, and for each state machine that a protocol has. */

@@ -16,8 +16,8 @@ import type {
   StorageLog,
 } from '../../../src/player/command-steps/storageLog';
 import { findDirectAction } from '../../../src/player/directActions';
-import { SECOND } from '../../../src/sim/kernel/time';
-import type { KubeObject } from '../../../src/sim/kube/types';
+import { SECOND } from '../../../src/sim/base/kernel/time';
+import type { KubeObject } from '../../../src/sim/kube/api/types';
 import { createEvent, createEventHistory } from '../../support/events';
 
 const USER = 'kubectl/kubectl';

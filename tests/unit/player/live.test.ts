@@ -7,7 +7,7 @@ import { nextTask } from '../../../src/player/nextTask';
 import type { RunView } from '../../../src/player/types';
 import { readDocument } from '../../../src/scenario/read';
 import type { UserAction } from '../../../src/scenario/types';
-import { findLastNotedEvent } from '../../../src/sim/inspection/eventIndex';
+import { findLastNotedEvent } from '../../../src/sim/kube/contract/eventIndex';
 import { createHistory } from '../../support/components';
 
 const SECOND = 1_000_000;

@@ -6,11 +6,11 @@ import { findFieldWrites } from '../../../src/player/fieldWrites';
 import type { History } from '../../../src/player/history';
 import type { Queries } from '../../../src/player/types';
 import { readDocument } from '../../../src/scenario/read';
-import { getCardId } from '../../../src/sim/apiserver/apiChanges';
-import { listRegistryEntries } from '../../../src/sim/apiserver/objectViews';
-import { decodeStoredObject } from '../../../src/sim/apiserver/server/etcdClient';
-import { getNewestStore, listMembers } from '../../../src/sim/etcd/members';
-import { formatYaml } from '../../../src/sim/text/yamlWriter';
+import { formatYaml } from '../../../src/sim/base/text/yamlWriter';
+import { getCardId } from '../../../src/sim/cluster/inspection/apiserver/apiChanges';
+import { listRegistryEntries } from '../../../src/sim/cluster/inspection/apiserver/objectViews';
+import { decodeStoredObject } from '../../../src/sim/control-plane/apiserver/server/etcdClient';
+import { getNewestStore, listMembers } from '../../../src/sim/control-plane/etcd/members';
 import { createHistory } from '../../support/components';
 import { getMoment, runCommands, SMALL_CLUSTER } from '../../support/stepRuns';
 

@@ -4,8 +4,8 @@ import { nextTask } from '../../../src/player/nextTask';
 import type { OpenOptions, QueryName, RunView } from '../../../src/player/types';
 import { readDocument } from '../../../src/scenario/read';
 import type { RunInput, UserAction } from '../../../src/scenario/types';
-import { setProgressListener } from '../../../src/sim/kernel/progress';
-import { SECOND } from '../../../src/sim/kernel/time';
+import { setProgressListener } from '../../../src/sim/base/kernel/progress';
+import { SECOND } from '../../../src/sim/base/kernel/time';
 import { createHistory } from '../../support/components';
 
 function createInput(actions: UserAction[] = [], extra: object = {}): RunInput {

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { BranchCache } from '../../../src/player/branchCache';
 import type { UserAction } from '../../../src/scenario/types';
 import { parseScenario } from '../../../src/scenario/yaml';
-import { loadComponents } from '../../../src/sim/cluster/registry';
+import { loadComponents } from '../../../src/sim/cluster/assembly/registry';
 import { addActions, addActionsAtStart, INITIAL_BRANCHES } from '../../../src/store/branches';
 
 const useKubernetes = (version: string) => ({ do: 'useKubernetes', version }) as const;

@@ -11,7 +11,7 @@ import type { Level } from '../../../src/scenario/levels/level';
 import { LevelReplayer } from '../../../src/scenario/levels/levelReplayer';
 import { playLevel } from '../../../src/scenario/levels/playLevel';
 import { parseScenario } from '../../../src/scenario/yaml';
-import { SECOND } from '../../../src/sim/kernel/time';
+import { SECOND } from '../../../src/sim/base/kernel/time';
 import { openLevel } from '../../support/levels';
 import { partial } from '../../support/partial';
 

@@ -5,7 +5,7 @@ import type { CommandStep } from '../../../src/explain/command-steps/types';
 import { joinParts } from '../../../src/explain/feed/describeFeedItem';
 import { listCommandSteps, querySteps } from '../../../src/player/command-steps/commandSteps';
 import type { History } from '../../../src/player/history';
-import type { SimEvent } from '../../../src/sim/kernel/types';
+import type { SimEvent } from '../../../src/sim/base/kernel/types';
 import { createHistory } from '../../support/components';
 import { runCommands, SMALL_CLUSTER, STEP_RUNS } from '../../support/stepRuns';
 

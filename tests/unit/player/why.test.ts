@@ -4,7 +4,7 @@ import type { Action } from '../../../src/actions/registry';
 import { InProcessPlayer } from '../../../src/player/inProcessPlayer';
 import type { UserAction } from '../../../src/scenario/types';
 import { parseScenario } from '../../../src/scenario/yaml';
-import type { EventView } from '../../../src/sim/cluster/contract';
+import type { EventView } from '../../../src/sim/kube/contract/contract';
 
 const parsed = parseScenario(readFileSync('public/scenarios/minority-leader.yaml', 'utf8'));
 if (!('scenario' in parsed)) throw new Error('the scenario is valid');

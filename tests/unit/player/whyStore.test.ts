@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { InProcessPlayer } from '../../../src/player/inProcessPlayer';
 import { parseScenario } from '../../../src/scenario/yaml';
-import type { EventView } from '../../../src/sim/cluster/contract';
+import type { EventView } from '../../../src/sim/kube/contract/contract';
 import { whyTexts } from '../../../src/views/cards/whyTexts';
 
 async function loadRun(file: string) {

@@ -3,8 +3,8 @@
 import { expect, test } from 'vitest';
 import { getKnownNames } from '../../../src/scenario/checkTimeline';
 import { readDocument } from '../../../src/scenario/read';
-import type { AnyAction } from '../../../src/sim/cluster/dispatch';
-import { resolveGroupNames } from '../../../src/sim/cluster/groupNames';
+import { resolveGroupNames } from '../../../src/sim/cluster/assembly/groupNames';
+import type { AnyAction } from '../../../src/sim/kube/contract/dispatch';
 
 const DOCUMENT = { apiVersion: 'orrery/v1', kind: 'Scenario', metadata: { name: 'a', title: 'A' } };
 

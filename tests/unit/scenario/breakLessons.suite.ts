@@ -6,7 +6,7 @@
 import { expect, test } from 'vitest';
 import { resolveMoment } from '../../../src/player/lessonResolver';
 import { getByPath, getOutcome } from '../../../src/scenario/outcome';
-import { observeWorld } from '../../../src/sim/inspection/observer';
+import { observeWorld } from '../../../src/sim/cluster/assembly/observer';
 import { sheets as rollout } from '../../../src/views/controller-manager/RolloutFigure';
 import { getVisibleMarks } from '../../../src/viz/SheetFigure';
 import { getButtons } from '../../support/buttonLessons';

@@ -6,8 +6,8 @@ import {
   listEntityIds,
   listEventTypes,
   listIdleEntityIds,
-} from '../../../src/sim/cluster/entityNames';
-import { getEntityKind } from '../../../src/sim/cluster/hosts';
+} from '../../../src/sim/cluster/assembly/entityNames';
+import { getEntityKind } from '../../../src/sim/cluster/inspection/hosts';
 import { getBranchLetters, getCachedRun, SHIPPED } from './shipped';
 
 describe('the declarations of components', () => {

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { History } from '../../../src/player/history';
-import { createTraceSerializer } from '../../../src/sim/kernel/json';
+import { createTraceSerializer } from '../../../src/sim/base/kernel/json';
 import { testEveryRun } from './everyRun';
 import { getBranchLetters, getCachedRun, SEEDS, SHIPPED } from './shipped';
 

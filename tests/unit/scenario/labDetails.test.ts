@@ -14,7 +14,7 @@ import {
 } from '../../../src/scenario/labs/parts';
 import { hasHardSetting, listProofSeeds } from '../../../src/scenario/labs/seedRanges';
 import type { Goal, Lab, LabPart, TimedAction } from '../../../src/scenario/labs/types';
-import type { RunningCommand } from '../../../src/sim/kubectl/types';
+import type { RunningCommand } from '../../../src/sim/clients/kubectl/types';
 
 const createLab = (fields: object) => ({ goals: [], ...fields }) as unknown as Lab;
 const toActions = (...actions: object[]) =>

@@ -14,8 +14,8 @@ import { markPackedCommands } from '../../../src/scenario/migration/commandEngin
 import { keepRaftBatching } from '../../../src/scenario/migration/raftBatching';
 import { attachFiles, createEtcdctlAction } from '../../../src/scenario/typedActions';
 import type { Scenario } from '../../../src/scenario/types';
-import type { Turn } from '../../../src/sim/kernel/types';
-import type { KubectlState } from '../../../src/sim/kubectl/types';
+import type { Turn } from '../../../src/sim/base/kernel/types';
+import type { KubectlState } from '../../../src/sim/clients/kubectl/types';
 import { createEvent } from '../../support/events';
 
 describe('a comparison with the start of the work', () => {

@@ -13,7 +13,7 @@ import type { Lab, LabPart, TimedAction } from '../../../src/scenario/labs/types
 import { findRevision, type Origin } from '../../../src/scenario/revisions';
 import { isReleaseAction } from '../../../src/scenario/startActions';
 import type { Scenario } from '../../../src/scenario/types';
-import type { KubectlCommand } from '../../../src/sim/kubectl/types';
+import type { KubectlCommand } from '../../../src/sim/clients/kubectl/types';
 import { partial } from '../../support/partial';
 
 describe("a part's setup", () => {

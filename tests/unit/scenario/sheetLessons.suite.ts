@@ -9,8 +9,8 @@ import { computeLeaderStretches } from '../../../src/features/timeline/leaderBan
 import type { History } from '../../../src/player/history';
 import { resolveFacts, resolveMoment } from '../../../src/player/lessonResolver';
 import { createFigureViewBuilder } from '../../../src/player/scene';
-import { loadQueryHandlersForCluster } from '../../../src/sim/cluster/registry';
-import { observeWorld, toPastMessageView } from '../../../src/sim/inspection/observer';
+import { observeWorld, toPastMessageView } from '../../../src/sim/cluster/assembly/observer';
+import { loadQueryHandlersForCluster } from '../../../src/sim/cluster/assembly/registry';
 import * as cloud from '../../../src/views/cloud-controller-manager/CloudFigure';
 import * as jobs from '../../../src/views/controller-manager/JobsFigure';
 import * as managers from '../../../src/views/controller-manager/lanes/ManagersFigure';

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import type { LabReplayer, ReplayState } from '../../../src/scenario/labs/replay';
 import { runShellCheck } from '../../../src/scenario/labs/shellCheck';
 import type { TimedAction } from '../../../src/scenario/labs/types';
-import type { KubectlCommand } from '../../../src/sim/kubectl/types';
+import type { KubectlCommand } from '../../../src/sim/clients/kubectl/types';
 import { partial } from '../../support/partial';
 
 /** `ending` is how the check's command ends. Also returns the action that has started it. */

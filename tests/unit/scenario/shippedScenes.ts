@@ -7,8 +7,8 @@ import { buildScene } from '../../../src/player/scene';
 import { type SceneFrame, ScenePlayback } from '../../../src/player/sceneTiming';
 import type { LessonScene } from '../../../src/player/types';
 import type { Scenario } from '../../../src/scenario/types';
-import { loadQueryHandlersForCluster } from '../../../src/sim/cluster/registry';
-import { memoizeByIdentity } from '../../../src/sim/kernel/memoize';
+import { memoizeByIdentity } from '../../../src/sim/base/kernel/memoize';
+import { loadQueryHandlersForCluster } from '../../../src/sim/cluster/assembly/registry';
 import { getCachedRun } from './shipped';
 
 const components = [...(await loadQueryHandlersForCluster()), figureHandlers];

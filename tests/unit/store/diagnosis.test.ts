@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Problem } from '../../../src/explain/why/types';
-import type { ViewObject } from '../../../src/sim/inspection/viewObject';
+import type { ViewObject } from '../../../src/sim/cluster/inspection/viewObject';
 import { INITIAL_BRANCHES } from '../../../src/store/branches';
 import { findTrouble } from '../../../src/store/diagnosis';
 import { addReplayBranch } from '../../../src/store/replayBranch';

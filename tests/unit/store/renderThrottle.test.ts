@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { InvariantStatusView } from '../../../src/sim/etcd/viewTypes';
+import type { InvariantStatusView } from '../../../src/sim/control-plane/etcd/viewTypes';
 import { EMPTY_INSTANT } from '../../../src/store/instant';
 import { getRenderSlot, isCrowded } from '../../../src/store/renderThrottle';
 import { ViewObjects } from '../../../src/store/viewObjects';

@@ -40,7 +40,7 @@ describe('the hashes of the sources', () => {
   const getHashes = () => [hashEngine(root), hashDrawing(root), hashSite(root)];
 
   test.each([
-    ['src/sim/etcd/raft.ts', [true, true, true]],
+    ['src/sim/control-plane/etcd/raft.ts', [true, true, true]],
     ['src/new-layer/file.ts', [true, true, true]],
     ['tools/build/storeStart.ts', [true, true, true]],
     ['package-lock.json', [true, true, true]],

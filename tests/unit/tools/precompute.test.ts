@@ -84,7 +84,7 @@ test('the cache follows a changed scenario and a changed engine, and survives da
   expectAllNew(first, second);
 
   // With ticks of 100 s, nobody has campaigned yet.
-  edit('src/sim/etcd/schema.ts', 'tick: 100_000,', 'tick: 100_000_000,');
+  edit('src/sim/control-plane/etcd/schema.ts', 'tick: 100_000,', 'tick: 100_000_000,');
   expectAllNew(second, precompute());
   expect(listCache()).toHaveLength(3);
 }, 240_000);

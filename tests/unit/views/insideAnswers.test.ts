@@ -2,8 +2,8 @@
 
 import { expect, test } from 'vitest';
 import { listStageFindings } from '../../../src/explain/request/stageFindings';
-import { queryPipeline } from '../../../src/sim/apiserver/requestTraces';
-import { buildLoopView } from '../../../src/sim/controller-manager/view-models/loopView';
+import { queryPipeline } from '../../../src/sim/cluster/inspection/apiserver/requestTraces';
+import { buildLoopView } from '../../../src/sim/cluster/inspection/controller-manager/loopView';
 import { describeEvidence } from '../../../src/views/apiserver/gate/gateEvidence';
 import { layoutLoop } from '../../../src/views/controller-manager/loop/loopLayout';
 import { getMoment, runCommands, SMALL_CLUSTER } from '../../support/stepRuns';

@@ -5,22 +5,28 @@
 
 import { getTransferables } from '../../../src/player/wire';
 import { readDocument } from '../../../src/scenario/read';
-import { randomInteger } from '../../../src/sim/kernel/random';
-import type { Node, Pod } from '../../../src/sim/kube/types';
-import { buildBoard } from '../../../src/sim/scheduler/boardQueries';
-import { scheduler as schedulerModule } from '../../../src/sim/scheduler/component';
+import { randomInteger } from '../../../src/sim/base/kernel/random';
+import { buildBoard } from '../../../src/sim/cluster/inspection/scheduler/boardQueries';
+import {
+  buildMatrixView,
+  ZONE_LABEL,
+} from '../../../src/sim/cluster/inspection/scheduler/matrixView';
+import {
+  buildProfilesView,
+  buildTopologyView,
+} from '../../../src/sim/cluster/inspection/scheduler/nodeViews';
+import { reviewScheduling } from '../../../src/sim/cluster/inspection/scheduler/review';
+import { scheduler as schedulerModule } from '../../../src/sim/control-plane/scheduler/component';
 import {
   createSnapshot,
   EMPTY_NODE_CACHE,
   placePod,
   putNode,
-} from '../../../src/sim/scheduler/framework/nodeCache';
-import { getProfileForPod } from '../../../src/sim/scheduler/framework/profile';
-import { addPod } from '../../../src/sim/scheduler/framework/schedulingQueue';
-import { buildMatrixView, ZONE_LABEL } from '../../../src/sim/scheduler/matrixView';
-import { buildProfilesView, buildTopologyView } from '../../../src/sim/scheduler/nodeViews';
-import { reviewScheduling } from '../../../src/sim/scheduler/review';
-import type { NodeCache, SchedulerState } from '../../../src/sim/scheduler/types';
+} from '../../../src/sim/control-plane/scheduler/framework/nodeCache';
+import { getProfileForPod } from '../../../src/sim/control-plane/scheduler/framework/profile';
+import { addPod } from '../../../src/sim/control-plane/scheduler/framework/schedulingQueue';
+import type { NodeCache, SchedulerState } from '../../../src/sim/control-plane/scheduler/types';
+import type { Node, Pod } from '../../../src/sim/kube/api/types';
 
 const NODE_COUNT = 5_000;
 const POD_COUNT = 30_000;

@@ -7,9 +7,9 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
-import { API_TYPES } from '../../../src/sim/apiserver/server/decoding';
-import type { ApiDescriptions } from '../../../src/sim/kubectl/cli/descriptions';
-import facts from '../../../src/sim/kubectl/cli/explainFacts.json' with { type: 'json' };
+import type { ApiDescriptions } from '../../../src/sim/clients/kubectl/cli/descriptions';
+import facts from '../../../src/sim/clients/kubectl/cli/explainFacts.json' with { type: 'json' };
+import { API_TYPES } from '../../../src/sim/control-plane/apiserver/server/decoding';
 import { listClientModelNames } from './clientModels';
 import { readModelDescriptions } from './modelDescriptions';
 

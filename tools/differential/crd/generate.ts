@@ -1,6 +1,6 @@
 /** Generates CustomResourceDefinitions, and objects for them. */
 
-import type { CrdSchema } from '../../../src/sim/apiserver/kinds/schemaRules';
+import type { CrdSchema } from '../../../src/sim/control-plane/apiserver/kinds/schemaRules';
 import type { HttpStep } from '../http/step';
 import { applyEdits, generateEdits } from '../kubernetes/edits';
 import { GENERATED_GROUP } from '../kubernetes/masks';

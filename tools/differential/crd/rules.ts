@@ -1,6 +1,6 @@
 /** CEL rules for a generated schema, from cheap to far over the budget. */
 
-import type { CrdSchema } from '../../../src/sim/apiserver/kinds/schemaRules';
+import type { CrdSchema } from '../../../src/sim/control-plane/apiserver/kinds/schemaRules';
 import type { Random } from '../random';
 
 /** `@` stands for the value. */

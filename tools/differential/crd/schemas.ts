@@ -1,7 +1,7 @@
 /** Generates structural schemas, mistakes in them, and values that nearly fit them. */
 
 import { parse } from 'yaml';
-import type { CrdSchema } from '../../../src/sim/apiserver/kinds/schemaRules';
+import type { CrdSchema } from '../../../src/sim/control-plane/apiserver/kinds/schemaRules';
 import type { Random } from '../random';
 import { FORMAT_SAMPLES, generateText } from './formats';
 import { generateRule, ODD_RULES } from './rules';

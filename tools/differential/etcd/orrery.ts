@@ -1,9 +1,9 @@
 /** Orrery's side of the etcdctl target. */
 
-import { parseCtl } from '../../../src/sim/etcd/ctl/parseCtl';
-import { printWatchResponse } from '../../../src/sim/etcd/ctl/printWatch';
-import { isCtlProblem } from '../../../src/sim/etcd/ctl/types';
-import type { WatchResponseBody } from '../../../src/sim/etcd/kv/types';
+import { parseCtl } from '../../../src/sim/clients/etcdctl/ctl/parseCtl';
+import { printWatchResponse } from '../../../src/sim/clients/etcdctl/ctl/printWatch';
+import { isCtlProblem } from '../../../src/sim/clients/etcdctl/ctl/types';
+import type { WatchResponseBody } from '../../../src/sim/kube/etcd-api/requests';
 import { EtcdVectorCluster } from '../../../tests/conformance/drivers/etcdKv/cluster';
 import { COMMAND_LIMIT_SECONDS, type CtlOutcome, type EtcdSide, quoteArgs } from './session';
 

@@ -9,7 +9,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseDocument } from 'yaml';
 
-const CASES_FILE = 'tests/unit/sim/etcd/loopbackCases.yaml';
+const CASES_FILE = 'tests/unit/sim/machines/programs/etcd/loopbackCases.yaml';
 const STOP_MEMBERS_AT_EXIT = "trap 'kill -9 $(jobs -rp); wait' EXIT\n";
 const SCRIPT_TIMEOUT_MS = 120_000;
 

@@ -1,8 +1,8 @@
 /** Picks one flag of a component or one field of the kubelet's file, and a valid or mistaken value. */
 
-import { FLAG_TABLES } from '../../../src/sim/control-plane/flags/flagTables';
-import type { FlagType } from '../../../src/sim/control-plane/flags/flagTypes';
-import { SIMPLE_FIELDS } from '../../../src/sim/node/kubeletFields';
+import { SIMPLE_FIELDS } from '../../../src/sim/machines/os/kubeletFields';
+import { FLAG_TABLES } from '../../../src/sim/machines/programs/flags/flagTables';
+import type { FlagType } from '../../../src/sim/machines/programs/flags/flagTypes';
 import type { Random } from '../random';
 
 const COMPONENTS = [

@@ -1,7 +1,7 @@
 /** Generates sequences of valid and mistaken API requests about a few sample objects. */
 
 import { parse, stringify } from 'yaml';
-import { buildApiPath } from '../../../src/sim/kube/api';
+import { buildApiPath } from '../../../src/sim/kube/api/api';
 import { applyEdits, generateEdits, generateStatusEdit } from '../kubernetes/edits';
 import { findSample, pickSample, type Sample } from '../kubernetes/manifests';
 import { generatePatch } from '../kubernetes/patches';

@@ -1,6 +1,6 @@
 /** A step of the HTTP target, and how it is played against one server. */
 
-import type { KubeList, KubeObject } from '../../../src/sim/kube/types';
+import type { KubeList, KubeObject } from '../../../src/sim/kube/api/types';
 import type { ApiClient, RawRequest, RawResponse } from '../kubernetes/apiClient';
 import { applyEdits, type Edit } from '../kubernetes/edits';
 

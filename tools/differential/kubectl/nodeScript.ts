@@ -1,6 +1,6 @@
 /** Plays the nodes through the API alone. The same script serves the real cluster and Orrery. */
 
-import type { KubeList, Pod } from '../../../src/sim/kube/types';
+import type { KubeList, Pod } from '../../../src/sim/kube/api/types';
 import type { RawRequest, RawResponse } from '../kubernetes/apiClient';
 
 export type Send = (request: RawRequest) => Promise<Pick<RawResponse, 'code' | 'body'>>;

@@ -1,9 +1,9 @@
-import { toGoJson } from '../../../src/sim/apiserver/server/encoding';
-import type { ApiServerState } from '../../../src/sim/apiserver/types';
-import type { Method } from '../../../src/sim/kube/api';
-import { formatTimestamp } from '../../../src/sim/kube/time';
-import { VERSION_VARIABLE } from '../../../src/sim/kubectl/cli/clientVersion';
-import { loadApiDescriptions } from '../../../src/sim/kubectl/cli/descriptions';
+import { VERSION_VARIABLE } from '../../../src/sim/clients/kubectl/cli/clientVersion';
+import { loadApiDescriptions } from '../../../src/sim/clients/kubectl/cli/descriptions';
+import { toGoJson } from '../../../src/sim/control-plane/apiserver/server/encoding';
+import type { ApiServerState } from '../../../src/sim/control-plane/apiserver/types';
+import type { Method } from '../../../src/sim/kube/api/api';
+import { formatTimestamp } from '../../../src/sim/kube/api/time';
 import { KubeCluster } from '../../../tests/support/kubeCluster';
 import { SHARED_FLAGS } from '../kubernetes/controlPlane';
 import { MANAGER_FLAGS, NodeScript, type Send } from './nodeScript';

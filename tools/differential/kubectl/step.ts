@@ -1,8 +1,8 @@
 /** A step of the kubectl target, and the objects that it leaves. */
 
 import { quoteShellWord } from '../../../src/cli/paths';
-import { findKindByEtcdKey } from '../../../src/sim/apiserver/kinds';
-import { buildApiPath } from '../../../src/sim/kube/api';
+import { findKindByEtcdKey } from '../../../src/sim/control-plane/apiserver/kinds';
+import { buildApiPath } from '../../../src/sim/kube/api/api';
 import { maskOutput, maskSettledObjects, UNCOMPARED_KEYS } from '../kubernetes/masks';
 import type { Send } from './nodeScript';
 

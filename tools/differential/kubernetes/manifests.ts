@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { parse } from 'yaml';
-import { KIND_VERSIONS } from '../../../src/sim/apiserver/kinds';
+import { KIND_VERSIONS } from '../../../src/sim/control-plane/apiserver/kinds';
 import type { Random } from '../random';
 
 export interface Manifest {

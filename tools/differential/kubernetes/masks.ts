@@ -3,9 +3,9 @@
  * tools/README.md lists those that hide a difference between it and Orrery.
  */
 
-import { canonicalJson } from '../../../src/sim/kernel/json';
-import { memoizeByIdentity } from '../../../src/sim/kernel/memoize';
-import type { KubeObject } from '../../../src/sim/kube/types';
+import { canonicalJson } from '../../../src/sim/base/kernel/json';
+import { memoizeByIdentity } from '../../../src/sim/base/kernel/memoize';
+import type { KubeObject } from '../../../src/sim/kube/api/types';
 
 interface TextMask {
   readonly reason: string;

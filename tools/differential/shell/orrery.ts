@@ -1,11 +1,11 @@
 /** Runs a line in the workstation's shell, without a cluster. */
 
-import { SIMULATED_TOOLS } from '../../../src/sim/shell/execute';
-import { loadJq } from '../../../src/sim/shell/jq/load';
-import { parseScript } from '../../../src/sim/shell/parse';
-import { advanceProcess, startLineProcess } from '../../../src/sim/shell/process';
-import { createLogin, HOME } from '../../../src/sim/shell/sessions';
-import type { Machine } from '../../../src/sim/shell/types';
+import { SIMULATED_TOOLS } from '../../../src/sim/nodes/shell/execute';
+import { loadJq } from '../../../src/sim/nodes/shell/jq/load';
+import { parseScript } from '../../../src/sim/nodes/shell/parse';
+import { advanceProcess, startLineProcess } from '../../../src/sim/nodes/shell/process';
+import { createLogin, HOME } from '../../../src/sim/nodes/shell/sessions';
+import type { Machine } from '../../../src/sim/nodes/shell/types';
 import { FILES } from './files';
 
 export interface ShellOutcome {

@@ -1,6 +1,6 @@
 /** Grammars of the languages that Orrery parses, with the edge cases of each. */
 
-import { CTL_COMMANDS } from '../../../src/sim/etcd/ctl/commands';
+import { CTL_COMMANDS } from '../../../src/sim/clients/etcdctl/ctl/commands';
 import { type Grammar, NUMBERS, ODD_NAMES, words } from './generators';
 
 export const SHELL: Grammar = {

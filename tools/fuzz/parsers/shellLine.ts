@@ -1,9 +1,9 @@
-import { SIMULATED_TOOLS } from '../../../src/sim/shell/execute';
-import { LimitError, ShellError } from '../../../src/sim/shell/limits';
-import { advanceProcess, startLineProcess } from '../../../src/sim/shell/process';
-import type { FileTree, Machine } from '../../../src/sim/shell/types';
-import { parseLine } from '../../../src/sim/terminal/parseLine';
-import { createSession } from '../../../src/sim/terminal/workstation';
+import { parseLine } from '../../../src/sim/machines/terminal/parseLine';
+import { createSession } from '../../../src/sim/machines/terminal/workstation';
+import { SIMULATED_TOOLS } from '../../../src/sim/nodes/shell/execute';
+import { LimitError, ShellError } from '../../../src/sim/nodes/shell/limits';
+import { advanceProcess, startLineProcess } from '../../../src/sim/nodes/shell/process';
+import type { FileTree, Machine } from '../../../src/sim/nodes/shell/types';
 
 /** Runs a line of the terminal without a cluster, until it ends or waits. */
 export function runLineAlone(line: string, files: FileTree, stdin = '') {

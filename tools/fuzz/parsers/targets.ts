@@ -10,23 +10,23 @@ import { parseLink } from '../../../src/protocols/link/link';
 import { repairLink } from '../../../src/protocols/link/repair';
 import { readDocument } from '../../../src/scenario/read';
 import { unpackBranches } from '../../../src/scenario/unpackBranches';
-import { parseGoDuration } from '../../../src/sim/apiserver/flags';
-import { parseCronJobSchedule } from '../../../src/sim/controller-manager/controllers/cronjob/schedule';
-import { validateCtlCommand } from '../../../src/sim/etcd/ctl/parseCtl';
-import {
-  canonicalizeQuantity,
-  getQuantityError,
-  parseQuantityNanos,
-} from '../../../src/sim/kube/quantity';
-import { parseGoTemplate } from '../../../src/sim/kubectl/cli/goTemplate';
-import { parseDuration } from '../../../src/sim/settings/valueSchemas';
 import {
   evaluateJsonPath,
   findByJsonPath,
   formatJsonPathResults,
   parseJsonPath,
-} from '../../../src/sim/text/jsonPath';
-import { MAX_TEMPLATE_CHARS, TemplateError } from '../../../src/sim/text/templateRun';
+} from '../../../src/sim/base/text/jsonPath';
+import { MAX_TEMPLATE_CHARS, TemplateError } from '../../../src/sim/base/text/templateRun';
+import { validateCtlCommand } from '../../../src/sim/clients/etcdctl/ctl/parseCtl';
+import { parseGoTemplate } from '../../../src/sim/clients/kubectl/cli/goTemplate';
+import { parseCronJobSchedule } from '../../../src/sim/control-plane/controller-manager/controllers/cronjob/schedule';
+import {
+  canonicalizeQuantity,
+  getQuantityError,
+  parseQuantityNanos,
+} from '../../../src/sim/kube/api/quantity';
+import { parseGoDuration } from '../../../src/sim/kube/config/flags';
+import { parseDuration } from '../../../src/sim/kube/config/valueSchemas';
 import { KubeCluster, webDeployment } from '../../../tests/support/kubeCluster';
 import { CLUSTER_OBJECTS, kubectlLine } from '../../../tests/support/kubectlLines';
 import { damagedJson } from '../../../tests/support/mutate';

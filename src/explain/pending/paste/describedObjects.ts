@@ -3,8 +3,8 @@
  * The layout is that of describeNode and describePod in k8s.io/kubectl/pkg/describe.
  */
 
-import { toMilliValue, toWholeUnits } from '../../../sim/kube/quantity';
-import type { KubeObject } from '../../../sim/kube/types';
+import { toMilliValue, toWholeUnits } from '../../../sim/kube/api/quantity';
+import type { KubeObject } from '../../../sim/kube/api/types';
 import { isDescriptionStart, splitRows, type TextSegment } from './eventRows';
 
 const DESCRIBED_ANNOTATION = 'orrery/described';

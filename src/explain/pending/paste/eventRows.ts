@@ -1,7 +1,7 @@
 /** Splits pasted terminal output into rows: events, pod statuses, log lines and bare messages. */
 
-import { parseTime } from '../../../sim/kube/time';
-import { cleanProse, isPromptOrFence } from '../../../sim/text/cleanup';
+import { cleanProse, isPromptOrFence } from '../../../sim/base/text/cleanup';
+import { parseTime } from '../../../sim/kube/api/time';
 import { unescapePastedText } from '../failedMessage';
 import { type EventRow, type ObjectName, type RowBase, toObjectName, UNNAMED } from './eventRow';
 import { isLogLine, parseLogLine } from './logLines';

@@ -1,7 +1,7 @@
 /** Turns Event objects and the status of pods into rows. */
 
-import { parseTime } from '../../../sim/kube/time';
-import type { Pod } from '../../../sim/kube/types';
+import { parseTime } from '../../../sim/kube/api/time';
+import type { Pod } from '../../../sim/kube/api/types';
 import { isDescribed } from './describedObjects';
 import { type EventRow, toObjectName } from './eventRow';
 

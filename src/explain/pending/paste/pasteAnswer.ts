@@ -1,10 +1,10 @@
 /** Everything that is said about a paste that is not checked against a cluster. */
 
-import { getObjectKey } from '../../../sim/kube/api';
-import { toMilliValue, toWholeUnits } from '../../../sim/kube/quantity';
-import { getPodClaims } from '../../../sim/kube/storage';
-import type { Node, Pod } from '../../../sim/kube/types';
-import { getPodRequests } from '../../../sim/scheduler/framework/podRequests';
+import { getObjectKey } from '../../../sim/kube/api/api';
+import { getPodRequests } from '../../../sim/kube/api/helpers/podRequests';
+import { toMilliValue, toWholeUnits } from '../../../sim/kube/api/quantity';
+import { getPodClaims } from '../../../sim/kube/api/storage';
+import type { Node, Pod } from '../../../sim/kube/api/types';
 import { formatResourceAmount } from '../../refusalTexts';
 import { type Dump, type DumpProblem, filterByKind } from '../dump';
 import { isDescribed } from './describedObjects';

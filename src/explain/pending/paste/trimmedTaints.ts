@@ -1,8 +1,8 @@
 /** Compares tolerations with taints in descriptions that are too short to be read as objects. */
 
-import type { Taint, Toleration } from '../../../sim/kube/types';
-import { toleratesTaint } from '../../../sim/scheduler/framework/taints';
-import { cleanProse, isPromptOrFence } from '../../../sim/text/cleanup';
+import { cleanProse, isPromptOrFence } from '../../../sim/base/text/cleanup';
+import { toleratesTaint } from '../../../sim/kube/api/helpers/taints';
+import type { Taint, Toleration } from '../../../sim/kube/api/types';
 import { parseTaint, parseToleration } from './describedObjects';
 import { type EventRow, toObjectName } from './eventRow';
 import { DESCRIBED_BY_COMMAND, isDescriptionStart } from './eventRows';

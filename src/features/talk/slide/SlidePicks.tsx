@@ -14,7 +14,7 @@ import {
 import { QuestionOptions } from '../../../components/QuestionOptions';
 import { useOrreryState } from '../../../hooks/useOrrery';
 import { getLayoutRect, getPointerPosition } from '../../../hooks/useSize';
-import { isSameJson } from '../../../sim/kernel/json';
+import { isSameJson } from '../../../sim/base/kernel/json';
 import { type Area, area, containsPoint } from '../../../viz/geometry';
 import type { SlideOption } from '../story/types';
 

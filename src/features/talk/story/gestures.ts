@@ -6,8 +6,8 @@
 import { getPowerAction } from '../../../actions/powerButtons';
 import type { LocalizedText } from '../../../i18n/text';
 import type { ObjectSource } from '../../../scenario/panel';
-import type { PodView } from '../../../sim/apiserver/objectViews';
-import type { AnyAction } from '../../../sim/cluster/dispatch';
+import type { PodView } from '../../../sim/cluster/inspection/apiserver/objectViews';
+import type { AnyAction } from '../../../sim/kube/contract/dispatch';
 import { getDeleteAction, getScaleAction } from '../../../views/map/mapActions';
 import type { Gesture, SlideOption } from './types';
 

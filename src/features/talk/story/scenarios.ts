@@ -3,7 +3,7 @@
  * Deployment and Service named `shop`.
  */
 
-import { VIEWER_CLIENT } from '../../../sim/client/types';
+import { VIEWER_CLIENT } from '../../../sim/clients/etcdctl/types';
 import type { Slide } from './types';
 
 type Document = Slide['scenario'];

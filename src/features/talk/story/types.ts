@@ -6,7 +6,7 @@
 import type { LocalizedText } from '../../../i18n/text';
 import type { ObjectSource } from '../../../scenario/panel';
 import type { PanelName } from '../../../scenario/panels';
-import type { AnyAction } from '../../../sim/cluster/dispatch';
+import type { AnyAction } from '../../../sim/kube/contract/dispatch';
 import type { PicturedComponent } from '../../../store/panelSelectors';
 
 export interface Slide {

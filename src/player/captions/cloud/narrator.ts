@@ -8,7 +8,10 @@ import {
 } from '../../../actions/controllerSwitches';
 import type { Action } from '../../../actions/registry';
 import { findSample } from '../../../actions/sampleObjects';
-import type { CloudCallName, CloudReply } from '../../../sim/cloud-controller-manager/types';
+import type {
+  CloudCallName,
+  CloudReply,
+} from '../../../sim/control-plane/cloud-controller-manager/types';
 import { getName } from '../cluster/parts';
 import {
   getProvider,

@@ -1,8 +1,8 @@
 /** Finds what the cloud's controllers have yet to do, by comparing the cluster with its provider. */
 
 import type { ControllerId } from '../../../actions/controllerSwitches';
-import { getObjectKey } from '../../../sim/kube/api';
-import { isReady } from '../../../sim/kube/conditions';
+import { getObjectKey } from '../../../sim/kube/api/api';
+import { isReady } from '../../../sim/kube/api/conditions';
 import { getProvider, hasAddress, isUninitialized, type Status } from '../cluster/status';
 import type { Sentence } from '../sentences';
 import { say } from './texts';

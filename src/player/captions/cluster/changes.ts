@@ -4,7 +4,7 @@
  */
 
 import type { Action } from '../../../actions/registry';
-import { getObjectKey } from '../../../sim/kube/api';
+import { getObjectKey } from '../../../sim/kube/api/api';
 import type { Sentence } from '../sentences';
 import { LABELS } from './labels';
 import type { Change, ClusterTeller } from './memory';

@@ -4,8 +4,8 @@
  * numbers that the map shows.
  */
 
-import { getObjectKey } from '../../../sim/kube/api';
-import type { Pod, ReplicaSet } from '../../../sim/kube/types';
+import { getObjectKey } from '../../../sim/kube/api/api';
+import type { Pod, ReplicaSet } from '../../../sim/kube/api/types';
 import { listOpenChanges } from './changes';
 import { createMessage } from './details';
 import { LABELS } from './labels';

@@ -5,11 +5,11 @@
  */
 
 import type { FeedItem } from '../../../explain/feed/types';
-import { getEffectiveTimeout } from '../../../sim/apiserver/server/pipeline';
-import type { ApiServerState } from '../../../sim/apiserver/types';
-import { listStates } from '../../../sim/cluster/hosts';
-import { listMembers } from '../../../sim/etcd/members';
-import type { Micros } from '../../../sim/kernel/types';
+import type { Micros } from '../../../sim/base/kernel/types';
+import { listStates } from '../../../sim/cluster/inspection/hosts';
+import { getEffectiveTimeout } from '../../../sim/control-plane/apiserver/server/pipeline';
+import type { ApiServerState } from '../../../sim/control-plane/apiserver/types';
+import { listMembers } from '../../../sim/control-plane/etcd/members';
 import { type CandidateState, isLeading } from '../../../sim/kube/client/leaderElection';
 import type { TypedNote } from '../notes';
 import type { Line, Wait } from '../story';

@@ -1,7 +1,7 @@
 /** The messages and countdowns that the cluster map draws with a caption. */
 
 import type { LocalizedText } from '../../../i18n/text';
-import type { Micros } from '../../../sim/kernel/types';
+import type { Micros } from '../../../sim/base/kernel/types';
 import type { Wait } from '../story';
 
 /** The real seconds in which a message crosses the map. */

@@ -1,8 +1,8 @@
 /** What the cluster map's narrator keeps between events. */
 
 import type { TrackedValue } from '../../../explain/feed/types';
-import { SortedMap } from '../../../sim/kernel/sortedMap';
-import type { EventId, Micros } from '../../../sim/kernel/types';
+import { SortedMap } from '../../../sim/base/kernel/sortedMap';
+import type { EventId, Micros } from '../../../sim/base/kernel/types';
 import type { TypedNote } from '../notes';
 import type { Ending, Line } from '../story';
 import type { Teller } from '../teller';

@@ -5,9 +5,9 @@
 
 import { readEvent } from '../../../explain/feed/readEvent';
 import type { ReaderContext } from '../../../explain/feed/types';
-import { SortedMap } from '../../../sim/kernel/sortedMap';
-import { SECOND } from '../../../sim/kernel/time';
-import type { SimEvent } from '../../../sim/kernel/types';
+import { SortedMap } from '../../../sim/base/kernel/sortedMap';
+import { SECOND } from '../../../sim/base/kernel/time';
+import type { SimEvent } from '../../../sim/base/kernel/types';
 import { createNarrator, type Subject, type Touch } from '../createNarrator';
 import { hasNote } from '../notes';
 import { getOpeningTime } from '../opening';

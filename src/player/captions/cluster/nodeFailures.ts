@@ -4,8 +4,8 @@
  */
 
 import type { FeedItem } from '../../../explain/feed/types';
-import { isReady } from '../../../sim/kube/conditions';
-import type { Node } from '../../../sim/kube/types';
+import { isReady } from '../../../sim/kube/api/conditions';
+import type { Node } from '../../../sim/kube/api/types';
 import type { Wait } from '../story';
 import { createCountdown, createMessage } from './details';
 import { LABELS } from './labels';

@@ -3,16 +3,16 @@
  * connected. The cluster map's captions are based on this list.
  */
 
-import type { ClusterWorld } from '../../../sim/cluster/contract';
-import { getEntityKind } from '../../../sim/cluster/hosts';
-import { findMostAdvancedMember, listMembers } from '../../../sim/etcd/members';
-import { isMember } from '../../../sim/etcd/raft/configuration';
-import type { RaftState } from '../../../sim/etcd/raft/types';
-import type { EntityId, Micros } from '../../../sim/kernel/types';
-import type { ProcessState } from '../../../sim/kube/processLifecycle';
-import type { KubeletState } from '../../../sim/kubelet/types';
-import { isCut } from '../../../sim/network/state';
-import { isUnusedOnSpare } from '../../../sim/node/topology';
+import type { EntityId, Micros } from '../../../sim/base/kernel/types';
+import { isCut } from '../../../sim/base/network/state';
+import { getEntityKind } from '../../../sim/cluster/inspection/hosts';
+import { findMostAdvancedMember, listMembers } from '../../../sim/control-plane/etcd/members';
+import { isMember } from '../../../sim/control-plane/etcd/raft/configuration';
+import type { RaftState } from '../../../sim/control-plane/etcd/raft/types';
+import type { ProcessState } from '../../../sim/kube/api/processLifecycle';
+import { isUnusedOnSpare } from '../../../sim/kube/config/topology';
+import type { ClusterWorld } from '../../../sim/kube/contract/contract';
+import type { KubeletState } from '../../../sim/nodes/host/kubeletTypes';
 
 const COMPONENTS_BY_KIND = {
   etcd: 'etcd',

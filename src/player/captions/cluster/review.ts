@@ -4,8 +4,8 @@
  * Otherwise a final summary is shown.
  */
 
-import { SECOND } from '../../../sim/kernel/time';
-import { USERS_WINDOW_MICROS } from '../../../sim/kube-proxy/usersStatus';
+import { SECOND } from '../../../sim/base/kernel/time';
+import { USERS_WINDOW_MICROS } from '../../../sim/nodes/kube-proxy/usersStatus';
 import type { Ending, Wait } from '../story';
 import { SHORT_WAIT_MICROS } from '../teller';
 import { listOpenChanges } from './changes';

@@ -1,9 +1,9 @@
 /** Whether CPU is what keeps a pod Pending. The scheduler's last message may be outdated. */
 
-import { sumBy } from '../../../sim/kernel/lists';
-import { toMilliValue } from '../../../sim/kube/quantity';
-import type { Node, Pod } from '../../../sim/kube/types';
-import { getPodRequests } from '../../../sim/scheduler/framework/podRequests';
+import { sumBy } from '../../../sim/base/kernel/lists';
+import { getPodRequests } from '../../../sim/kube/api/helpers/podRequests';
+import { toMilliValue } from '../../../sim/kube/api/quantity';
+import type { Node, Pod } from '../../../sim/kube/api/types';
 import type { Status } from './status';
 
 /** The nodes that no taint or cordon closes. */

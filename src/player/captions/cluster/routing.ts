@@ -3,12 +3,12 @@
  * the endpoints that it has last received, so one that is cut off keeps its old rules.
  */
 
-import { SECOND } from '../../../sim/kernel/time';
-import type { Micros } from '../../../sim/kernel/types';
-import { getObjectKey } from '../../../sim/kube/api';
-import { isReady } from '../../../sim/kube/conditions';
-import type { OldRoute } from '../../../sim/kube-proxy/types';
-import { isRunning } from '../../../sim/kube-proxy/usersStatus';
+import { SECOND } from '../../../sim/base/kernel/time';
+import type { Micros } from '../../../sim/base/kernel/types';
+import { getObjectKey } from '../../../sim/kube/api/api';
+import { isReady } from '../../../sim/kube/api/conditions';
+import type { OldRoute } from '../../../sim/nodes/host/serviceTypes';
+import { isRunning } from '../../../sim/nodes/kube-proxy/usersStatus';
 import type { TypedNote } from '../notes';
 import type { Line } from '../story';
 import { createLostMessage } from './details';

@@ -4,23 +4,26 @@
  */
 
 import { CONTROLLERS, type ControllerId, isLeftOut } from '../../../actions/controllerSwitches';
-import type { ApiServerState } from '../../../sim/apiserver/types';
-import { PROVIDER_ID, type ProviderState } from '../../../sim/cloud-controller-manager/types';
-import type { ClusterWorld, RunHistory } from '../../../sim/cluster/contract';
-import { listStates } from '../../../sim/cluster/hosts';
-import type { ControllersState } from '../../../sim/controller-manager/types';
-import { listWaits, type Wait } from '../../../sim/controller-manager/view-models/waits';
-import { getNewestStore, listMembers } from '../../../sim/etcd/members';
-import { getKeysAt, toPrefixInterval } from '../../../sim/etcd/mvcc/keys';
-import { sumBy } from '../../../sim/kernel/lists';
-import type { Micros, SimEvent } from '../../../sim/kernel/types';
-import { getObjectKey } from '../../../sim/kube/api';
-import { isReady } from '../../../sim/kube/conditions';
-import type { Deployment, KubeObject, Node, Pod, Service } from '../../../sim/kube/types';
-import type { Destination, UsersStatus } from '../../../sim/kube-proxy/types';
-import { readTraffic } from '../../../sim/kube-proxy/users';
-import { listStoredRoutes, readUsersStatus } from '../../../sim/kube-proxy/usersStatus';
-import type { KubectlCommand, KubectlState } from '../../../sim/kubectl/types';
+import { sumBy } from '../../../sim/base/kernel/lists';
+import type { Micros, SimEvent } from '../../../sim/base/kernel/types';
+import type { KubectlCommand, KubectlState } from '../../../sim/clients/kubectl/types';
+import { listWaits, type Wait } from '../../../sim/cluster/inspection/controller-manager/waits';
+import { listStates } from '../../../sim/cluster/inspection/hosts';
+import type { ApiServerState } from '../../../sim/control-plane/apiserver/types';
+import {
+  PROVIDER_ID,
+  type ProviderState,
+} from '../../../sim/control-plane/cloud-controller-manager/types';
+import { getNewestStore, listMembers } from '../../../sim/control-plane/etcd/members';
+import { getObjectKey } from '../../../sim/kube/api/api';
+import { isReady } from '../../../sim/kube/api/conditions';
+import type { Deployment, KubeObject, Node, Pod, Service } from '../../../sim/kube/api/types';
+import type { ClusterWorld, RunHistory } from '../../../sim/kube/contract/contract';
+import type { ControllersState } from '../../../sim/kube/controller-runtime/types';
+import { getKeysAt, toPrefixInterval } from '../../../sim/kube/etcd-api/keys';
+import type { Destination, UsersStatus } from '../../../sim/nodes/host/serviceTypes';
+import { readTraffic } from '../../../sim/nodes/kube-proxy/users';
+import { listStoredRoutes, readUsersStatus } from '../../../sim/nodes/kube-proxy/usersStatus';
 import { countMembers } from '../../command-steps/stalls';
 import { parseStoredValue } from '../../writeIndex';
 import { readSituation } from '../election/situation';

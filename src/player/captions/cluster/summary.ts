@@ -5,8 +5,8 @@
 
 import { CONTROLLER_IDS } from '../../../actions/controllerSwitches';
 import type { LocalizedText } from '../../../i18n/text';
-import { isReady } from '../../../sim/kube/conditions';
-import { findHost } from '../../../sim/kube-proxy/hostLookup';
+import { isReady } from '../../../sim/kube/api/conditions';
+import { findHost } from '../../../sim/nodes/host/hostLookup';
 import type { Sentence } from '../sentences';
 import type { Ending, Line } from '../story';
 import { LABELS } from './labels';

@@ -5,11 +5,11 @@
 
 import { nameController } from '../../../actions/controllerSwitches';
 import type { FeedItem } from '../../../explain/feed/types';
-import { SECOND } from '../../../sim/kernel/time';
-import type { Micros } from '../../../sim/kernel/types';
-import { isReady } from '../../../sim/kube/conditions';
-import type { Pod } from '../../../sim/kube/types';
-import { getSchedulerStates } from '../../../sim/scheduler/review';
+import { SECOND } from '../../../sim/base/kernel/time';
+import type { Micros } from '../../../sim/base/kernel/types';
+import { getSchedulerStates } from '../../../sim/cluster/inspection/scheduler/review';
+import { isReady } from '../../../sim/kube/api/conditions';
+import type { Pod } from '../../../sim/kube/api/types';
 import type { TypedNote } from '../notes';
 import type { Sentence } from '../sentences';
 import type { Wait } from '../story';

@@ -1,7 +1,7 @@
 /** Tells what becomes of the user's request to add or to remove a member. */
 
-import { toMemberId } from '../../../sim/etcd/memberId';
-import { SECOND } from '../../../sim/kernel/time';
+import { SECOND } from '../../../sim/base/kernel/time';
+import { toMemberId } from '../../../sim/kube/etcd-api/memberId';
 import type { Sentence } from '../sentences';
 import type { Wait } from '../story';
 import { announce } from './announce';

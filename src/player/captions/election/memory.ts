@@ -1,6 +1,6 @@
 /** What the election's narrator keeps between events. */
 
-import type { Micros } from '../../../sim/kernel/types';
+import type { Micros } from '../../../sim/base/kernel/types';
 import type { Ending } from '../story';
 import type { Teller } from '../teller';
 import type { Fate, SentWrite } from '../writeFate';

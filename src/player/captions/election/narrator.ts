@@ -4,8 +4,8 @@
  * next timeout. It ends with a summary once the etcd cluster has settled.
  */
 
-import { isMemberId } from '../../../sim/etcd/members';
-import type { SimEvent } from '../../../sim/kernel/types';
+import type { SimEvent } from '../../../sim/base/kernel/types';
+import { isMemberId } from '../../../sim/control-plane/etcd/members';
 import { createNarrator, type Subject } from '../createNarrator';
 import { hasNote, type TypedNote } from '../notes';
 import type { Ending, Wait } from '../story';

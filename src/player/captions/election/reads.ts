@@ -5,8 +5,8 @@ import {
   findMostAdvancedMember,
   listMembers,
   toMemberId,
-} from '../../../sim/etcd/members';
-import { readValue } from '../../../sim/etcd/server/database';
+} from '../../../sim/control-plane/etcd/members';
+import { readValue } from '../../../sim/control-plane/etcd/server/database';
 import type { TypedNote } from '../notes';
 import type { Sentence } from '../sentences';
 import { announce } from './announce';

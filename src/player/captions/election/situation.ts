@@ -3,25 +3,25 @@
  * reachable peers, the leader, and the playback speed that makes messages in flight visible.
  */
 
-import { VIEWER_CLIENT } from '../../../sim/client/types';
-import type { ClusterWorld } from '../../../sim/cluster/contract';
+import type { DroppedBody } from '../../../sim/base/kernel/effects';
+import type { Micros, PendingEvent } from '../../../sim/base/kernel/types';
+import { getConnectionKey } from '../../../sim/base/network/connection';
+import { getRuleBetweenHosts, isCutBetween } from '../../../sim/base/network/state';
+import { VIEWER_CLIENT } from '../../../sim/clients/etcdctl/types';
 import {
   findMostAdvancedMember,
   isMemberId,
   listMembers,
   toMemberId,
-} from '../../../sim/etcd/members';
-import { getQuorumSize } from '../../../sim/etcd/raft/commit';
-import { isMember } from '../../../sim/etcd/raft/configuration';
-import { lastIndex } from '../../../sim/etcd/raft/log';
-import { lacksQuorum } from '../../../sim/etcd/raft/roles';
-import type { RaftState } from '../../../sim/etcd/raft/types';
-import { getTickTime } from '../../../sim/etcd/server/memberContext';
-import type { MemberState } from '../../../sim/etcd/types';
-import type { DroppedBody } from '../../../sim/kernel/effects';
-import type { Micros, PendingEvent } from '../../../sim/kernel/types';
-import { getConnectionKey } from '../../../sim/network/connection';
-import { getRuleBetweenHosts, isCutBetween } from '../../../sim/network/state';
+} from '../../../sim/control-plane/etcd/members';
+import { getQuorumSize } from '../../../sim/control-plane/etcd/raft/commit';
+import { isMember } from '../../../sim/control-plane/etcd/raft/configuration';
+import { lastIndex } from '../../../sim/control-plane/etcd/raft/log';
+import { lacksQuorum } from '../../../sim/control-plane/etcd/raft/roles';
+import type { RaftState } from '../../../sim/control-plane/etcd/raft/types';
+import { getTickTime } from '../../../sim/control-plane/etcd/server/memberContext';
+import type { MemberState } from '../../../sim/control-plane/etcd/types';
+import type { ClusterWorld } from '../../../sim/kube/contract/contract';
 
 export interface Member extends Pick<RaftState, 'role' | 'term' | 'lead' | 'commit'> {
   readonly name: string;

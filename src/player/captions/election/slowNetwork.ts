@@ -3,7 +3,7 @@
  * overlap without end, so they are played for a while and summed up, instead of told one by one.
  */
 
-import { SECOND } from '../../../sim/kernel/time';
+import { SECOND } from '../../../sim/base/kernel/time';
 import type { Sentence } from '../sentences';
 import type { Wait } from '../story';
 import type { ElectionTeller } from './memory';

@@ -4,7 +4,7 @@
  */
 
 import { type Action, describeAction } from '../../../actions/registry';
-import { listMembers, toMemberId } from '../../../sim/etcd/members';
+import { listMembers, toMemberId } from '../../../sim/control-plane/etcd/members';
 import type { Touch } from '../createNarrator';
 import type { Sentence } from '../sentences';
 import type { Line } from '../story';

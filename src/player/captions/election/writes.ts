@@ -1,8 +1,8 @@
 /** Tells what the user's client hears about its writes, and what becomes of those without an OK. */
 
 import { groups } from 'd3-array';
-import { listMembers, toMemberId } from '../../../sim/etcd/members';
-import { SECOND } from '../../../sim/kernel/time';
+import { SECOND } from '../../../sim/base/kernel/time';
+import { listMembers, toMemberId } from '../../../sim/control-plane/etcd/members';
 import type { TypedNote } from '../notes';
 import type { Sentence } from '../sentences';
 import { type Fate, findFate } from '../writeFate';

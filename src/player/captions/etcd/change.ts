@@ -2,11 +2,11 @@
 
 import type { Action } from '../../../actions/registry';
 import { formatPodName, shortenPodNames } from '../../../explain/podNames';
-import { findMember, isMemberId, toMemberId } from '../../../sim/etcd/members';
-import { toLogCommand } from '../../../sim/etcd/server/database';
-import type { RequestBody } from '../../../sim/etcd/types';
-import type { PendingEvent } from '../../../sim/kernel/types';
-import { getObjectKey } from '../../../sim/kube/api';
+import type { PendingEvent } from '../../../sim/base/kernel/types';
+import { findMember, isMemberId, toMemberId } from '../../../sim/control-plane/etcd/members';
+import { toLogCommand } from '../../../sim/control-plane/etcd/server/database';
+import type { RequestBody } from '../../../sim/control-plane/etcd/types';
+import { getObjectKey } from '../../../sim/kube/api/api';
 import { parseStoredValue } from '../../writeIndex';
 import { getName } from '../cluster/parts';
 import { getTrafficSpeed } from '../election/situation';

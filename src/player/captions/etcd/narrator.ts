@@ -4,7 +4,7 @@
  */
 
 import type { Action } from '../../../actions/registry';
-import { findMember } from '../../../sim/etcd/members';
+import { findMember } from '../../../sim/control-plane/etcd/members';
 import { clusterSubject } from '../cluster/narrator';
 import type { Status } from '../cluster/status';
 import { createNarrator, type Touch } from '../createNarrator';

@@ -1,7 +1,7 @@
 /** What the narrator of the opened API server keeps, and what it tells the picture. */
 
 import type { Gate, Sender } from '../../../actions/gateActions';
-import type { ApiRequest } from '../../../sim/kube/api';
+import type { ApiRequest } from '../../../sim/kube/api/api';
 import type { Status } from '../cluster/status';
 import type { Ending } from '../story';
 import type { Teller } from '../teller';

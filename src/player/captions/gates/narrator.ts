@@ -2,7 +2,7 @@
 
 import { findRuleSwitch, findSampleRequest } from '../../../actions/gateActions';
 import type { Action } from '../../../actions/registry';
-import type { ApiRequest } from '../../../sim/kube/api';
+import type { ApiRequest } from '../../../sim/kube/api/api';
 import { countReplicas, isApiServing, isQuotaFull, type Status } from '../cluster/status';
 import { createInsideNarrator } from '../createInsideNarrator';
 import type { Touch } from '../createNarrator';

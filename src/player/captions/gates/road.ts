@@ -1,10 +1,13 @@
 /** Follows a request from gate to gate, by the trace of what the API server did with it. */
 
 import { BOB, GATES, type Gate } from '../../../actions/gateActions';
-import { getApiServerState, getRequestTrace } from '../../../sim/apiserver/requestTraces';
-import type { RequestTrace } from '../../../sim/apiserver/traceBuilder';
-import type { ApiRequest } from '../../../sim/kube/api';
-import type { Pod } from '../../../sim/kube/types';
+import {
+  getApiServerState,
+  getRequestTrace,
+} from '../../../sim/cluster/inspection/apiserver/requestTraces';
+import type { RequestTrace } from '../../../sim/cluster/inspection/apiserver/traceBuilder';
+import type { ApiRequest } from '../../../sim/kube/api/api';
+import type { Pod } from '../../../sim/kube/api/types';
 import { getComponent } from '../cluster/parts';
 import { NAMES } from '../cluster/texts';
 import type { Sentence } from '../sentences';

@@ -6,8 +6,8 @@ import {
   type ListedObjectView,
   type ObjectView,
   type PodView,
-} from '../../../sim/apiserver/objectViews';
-import { listUnlistedIds } from '../../../sim/apiserver/unlistedObjects';
+} from '../../../sim/cluster/inspection/apiserver/objectViews';
+import { listUnlistedIds } from '../../../sim/cluster/inspection/apiserver/unlistedObjects';
 import { listSilentNodes } from '../cluster/nodeFailures';
 import type { Status } from '../cluster/status';
 import type { Sentence } from '../sentences';

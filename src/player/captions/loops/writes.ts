@@ -5,8 +5,8 @@
 
 import type { ControllerId } from '../../../actions/controllerSwitches';
 import { PUBLIC_SERVICE_NAME } from '../../../actions/sampleObjects';
-import type { ApiRequest } from '../../../sim/kube/api';
-import type { EndpointSlice } from '../../../sim/kube/endpoints';
+import type { ApiRequest } from '../../../sim/kube/api/api';
+import type { EndpointSlice } from '../../../sim/kube/api/endpoints';
 import type { Status } from '../cluster/status';
 import type { TypedNote } from '../notes';
 import type { Sentence } from '../sentences';

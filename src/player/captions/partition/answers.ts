@@ -1,11 +1,11 @@
 /** Tells how each store responds to the user's requests. Quick repeats are told together. */
 
 import { groups } from 'd3-array';
-import type { SentRequest } from '../../../sim/consistency/laneView';
-import { judgeRead } from '../../../sim/consistency/measure/evidence';
-import { viewSentRequests } from '../../../sim/consistency/measure/witnesses';
-import type { UserClientState } from '../../../sim/consistency/runtime/userClient';
-import { LEADER_CHANGED } from '../../../sim/etcd/server/errors';
+import type { SentRequest } from '../../../sim/databases/laneView';
+import { judgeRead } from '../../../sim/databases/measure/evidence';
+import { viewSentRequests } from '../../../sim/databases/measure/witnesses';
+import type { UserClientState } from '../../../sim/databases/runtime/userClient';
+import { LEADER_CHANGED } from '../../../sim/kube/etcd-api/errors';
 import type { Sentence } from '../sentences';
 import { getDetails, type PartitionTeller, type Request } from './memory';
 import { followMessages } from './pace';

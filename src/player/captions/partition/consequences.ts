@@ -4,8 +4,8 @@
  */
 
 import type { Action } from '../../../actions/registry';
-import { carriesValue } from '../../../sim/consistency/tellingMessages';
-import { isMeasuredKey } from '../../../sim/consistency/types';
+import { carriesValue } from '../../../sim/databases/tellingMessages';
+import { isMeasuredKey } from '../../../sim/databases/types';
 import type { Touch } from '../createNarrator';
 import type { Sentence } from '../sentences';
 import type { Line } from '../story';

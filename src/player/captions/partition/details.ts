@@ -3,8 +3,8 @@
  * diagram sees only the current state, so facts about earlier events come from here.
  */
 
-import type { Micros } from '../../../sim/kernel/types';
-import type { FlightView } from '../../../sim/network/types';
+import type { Micros } from '../../../sim/base/kernel/types';
+import type { FlightView } from '../../../sim/base/network/types';
 
 /** The first two records are keyed by a replica's node ID. */
 export type StoreDetails = {

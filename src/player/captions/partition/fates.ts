@@ -1,8 +1,8 @@
 /** Says what has become of the user's writes for which a store gave no OK. */
 
 import { groups } from 'd3-array';
-import { viewNode } from '../../../sim/consistency/measure/lane';
-import { toLaneEntityId } from '../../../sim/consistency/runtime/protocol';
+import { viewNode } from '../../../sim/databases/measure/lane';
+import { toLaneEntityId } from '../../../sim/databases/runtime/protocol';
 import type { Sentence } from '../sentences';
 import { findFate } from '../writeFate';
 import type { PartitionTeller, Unconfirmed } from './memory';

@@ -1,7 +1,7 @@
 /** What the narrator of replicated stores keeps between events. */
 
-import type { Micros } from '../../../sim/kernel/types';
-import type { FlightView } from '../../../sim/network/types';
+import type { Micros } from '../../../sim/base/kernel/types';
+import type { FlightView } from '../../../sim/base/network/types';
 import type { Sentence } from '../sentences';
 import type { Teller } from '../teller';
 import type { Fate, SentWrite } from '../writeFate';

@@ -3,10 +3,10 @@
  * Cassandra, in a network partition.
  */
 
-import { carriesValue } from '../../../sim/consistency/tellingMessages';
-import { hasWorkload } from '../../../sim/consistency/types';
-import { toPastMessageView } from '../../../sim/inspection/observer';
-import type { SimEvent } from '../../../sim/kernel/types';
+import type { SimEvent } from '../../../sim/base/kernel/types';
+import { toPastMessageView } from '../../../sim/cluster/assembly/observer';
+import { carriesValue } from '../../../sim/databases/tellingMessages';
+import { hasWorkload } from '../../../sim/databases/types';
 import { createNarrator } from '../createNarrator';
 import type { TypedNote } from '../notes';
 import type { Wait } from '../story';

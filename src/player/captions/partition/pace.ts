@@ -3,16 +3,16 @@
  * and fast while the stores wait for a timeout or for a replica to catch up.
  */
 
+import type { Micros } from '../../../sim/base/kernel/types';
+import type { FlightView } from '../../../sim/base/network/types';
+import { listInFlightMessages } from '../../../sim/cluster/assembly/observer';
 import {
   carriesValue,
   isNearMessage,
   isSecondaryMessage,
   isTellingMessage,
-} from '../../../sim/consistency/tellingMessages';
-import { hasFailover, hasWorkload, type LaneSpec } from '../../../sim/consistency/types';
-import { listInFlightMessages } from '../../../sim/inspection/observer';
-import type { Micros } from '../../../sim/kernel/types';
-import type { FlightView } from '../../../sim/network/types';
+} from '../../../sim/databases/tellingMessages';
+import { hasFailover, hasWorkload, type LaneSpec } from '../../../sim/databases/types';
 import type { Wait } from '../story';
 import type { PartitionMemory, PartitionTeller } from './memory';
 import { COUNTDOWNS, getFailoverDelay } from './sentences';

@@ -1,8 +1,8 @@
 /** Tells what a store does with writes that its replicas disagree on: it loses them, or keeps both. */
 
-import { viewSentRequests } from '../../../sim/consistency/measure/witnesses';
-import type { PrimaryNode } from '../../../sim/consistency/protocols/primary/types';
-import type { ProcessState } from '../../../sim/consistency/runtime/lifecycle';
+import { viewSentRequests } from '../../../sim/databases/measure/witnesses';
+import type { PrimaryNode } from '../../../sim/databases/protocols/primary/types';
+import type { ProcessState } from '../../../sim/databases/runtime/lifecycle';
 import type { Sentence } from '../sentences';
 import type { Reconciliation } from './details';
 import { getDetails, type PartitionTeller } from './memory';

@@ -2,15 +2,15 @@
 
 import { type Action, describeAction } from '../../../actions/registry';
 import type { LocalizedText } from '../../../i18n/text';
-import type { ClusterWorld } from '../../../sim/cluster/contract';
+import type { Micros } from '../../../sim/base/kernel/types';
+import { isCutBetween } from '../../../sim/base/network/state';
 import {
   type ConsistencySpec,
   hasFailover,
   isElectedByMajority,
   type LaneSpec,
-} from '../../../sim/consistency/types';
-import type { Micros } from '../../../sim/kernel/types';
-import { isCutBetween } from '../../../sim/network/state';
+} from '../../../sim/databases/types';
+import type { ClusterWorld } from '../../../sim/kube/contract/contract';
 import type { Sentence } from '../sentences';
 import { hasEqualReplicas, holdsReplica, type StoreStatus } from './storeStatus';
 import { say } from './texts';

@@ -6,18 +6,18 @@
 import { greatest } from 'd3-array';
 import type { LocalizedText } from '../../../i18n/text';
 import type { RunInput } from '../../../scenario/types';
-import type { ClusterWorld, RunHistory } from '../../../sim/cluster/contract';
-import type { LaneNodeView } from '../../../sim/consistency/laneView';
-import { viewNode } from '../../../sim/consistency/measure/lane';
+import type { Micros } from '../../../sim/base/kernel/types';
+import { isCutBetween } from '../../../sim/base/network/state';
+import type { MemberState } from '../../../sim/control-plane/etcd/types';
+import type { LaneNodeView } from '../../../sim/databases/laneView';
+import { viewNode } from '../../../sim/databases/measure/lane';
 import {
   type ConsistencySpec,
   getStoreName,
   hasFailover,
   type LaneSpec,
-} from '../../../sim/consistency/types';
-import type { MemberState } from '../../../sim/etcd/types';
-import type { Micros } from '../../../sim/kernel/types';
-import { isCutBetween } from '../../../sim/network/state';
+} from '../../../sim/databases/types';
+import type { ClusterWorld, RunHistory } from '../../../sim/kube/contract/contract';
 
 export interface StoreStatus {
   readonly lane: LaneSpec;

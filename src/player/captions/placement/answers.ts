@@ -3,10 +3,10 @@
  * answer false. Questions of one kind share a sentence.
  */
 
-import { isReady } from '../../../sim/kube/conditions';
-import { MILLI_CPU_PER_CPU, toMilliValue } from '../../../sim/kube/quantity';
-import type { Pod } from '../../../sim/kube/types';
-import { getPodRequests } from '../../../sim/scheduler/framework/podRequests';
+import { isReady } from '../../../sim/kube/api/conditions';
+import { getPodRequests } from '../../../sim/kube/api/helpers/podRequests';
+import { MILLI_CPU_PER_CPU, toMilliValue } from '../../../sim/kube/api/quantity';
+import type { Pod } from '../../../sim/kube/api/types';
 import { listLostNodes } from '../cluster/nodeFailures';
 import {
   countReadyPods,

@@ -4,11 +4,14 @@
  */
 
 import { formatPodName, shortenPodNames } from '../../../explain/podNames';
-import { sumBy } from '../../../sim/kernel/lists';
-import { MILLI_CPU_PER_CPU } from '../../../sim/kube/quantity';
-import { getPodRequests } from '../../../sim/scheduler/framework/podRequests';
-import type { Snapshot } from '../../../sim/scheduler/types';
-import type { AttemptVerdicts, RefusalCause } from '../../../sim/scheduler/verdicts';
+import { sumBy } from '../../../sim/base/kernel/lists';
+import type {
+  AttemptVerdicts,
+  RefusalCause,
+} from '../../../sim/cluster/inspection/scheduler/verdicts';
+import type { Snapshot } from '../../../sim/control-plane/scheduler/types';
+import { getPodRequests } from '../../../sim/kube/api/helpers/podRequests';
+import { MILLI_CPU_PER_CPU } from '../../../sim/kube/api/quantity';
 import { isWorking } from '../cluster/parts';
 import { findNodePart, type Status } from '../cluster/status';
 import type { Sentence } from '../sentences';

@@ -3,11 +3,14 @@
  * An attempt takes about a millisecond, so the captions before binding are all added at its end.
  */
 
-import { isSameJson } from '../../../sim/kernel/json';
-import type { Pod } from '../../../sim/kube/types';
-import { getSchedulerBeforeEvent } from '../../../sim/scheduler/review';
-import type { Snapshot } from '../../../sim/scheduler/types';
-import { type AttemptVerdicts, getVerdictsAtEvent } from '../../../sim/scheduler/verdicts';
+import { isSameJson } from '../../../sim/base/kernel/json';
+import { getSchedulerBeforeEvent } from '../../../sim/cluster/inspection/scheduler/review';
+import {
+  type AttemptVerdicts,
+  getVerdictsAtEvent,
+} from '../../../sim/cluster/inspection/scheduler/verdicts';
+import type { Snapshot } from '../../../sim/control-plane/scheduler/types';
+import type { Pod } from '../../../sim/kube/api/types';
 import { listLostNodes } from '../cluster/nodeFailures';
 import { getParts, getPodId, type Status } from '../cluster/status';
 import type { TypedNote } from '../notes';

@@ -1,15 +1,18 @@
 /** Finds what made the difference in a scheduling attempt, so that no other cause is named. */
 
-import { sumBy } from '../../../sim/kernel/lists';
-import { getProfileForPod } from '../../../sim/scheduler/framework/profile';
-import { reviewScheduling } from '../../../sim/scheduler/review';
+import { sumBy } from '../../../sim/base/kernel/lists';
+import { reviewScheduling } from '../../../sim/cluster/inspection/scheduler/review';
+import {
+  type AttemptVerdicts,
+  NOT_READY_TAINT,
+} from '../../../sim/cluster/inspection/scheduler/verdicts';
+import { getProfileForPod } from '../../../sim/control-plane/scheduler/framework/profile';
 import type {
   NodeScore,
   PluginScore,
   SchedulerState,
   Snapshot,
-} from '../../../sim/scheduler/types';
-import { type AttemptVerdicts, NOT_READY_TAINT } from '../../../sim/scheduler/verdicts';
+} from '../../../sim/control-plane/scheduler/types';
 
 /** What the attempt would have found if the pod had tolerated the taints that rejected it. */
 export interface TaintEffect {

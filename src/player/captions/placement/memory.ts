@@ -1,8 +1,8 @@
 /** What the placement's narrator keeps between events. */
 
-import type { Micros } from '../../../sim/kernel/types';
-import type { Pod } from '../../../sim/kube/types';
-import type { AttemptVerdicts } from '../../../sim/scheduler/verdicts';
+import type { Micros } from '../../../sim/base/kernel/types';
+import type { AttemptVerdicts } from '../../../sim/cluster/inspection/scheduler/verdicts';
+import type { Pod } from '../../../sim/kube/api/types';
 import { getPodId, type Status } from '../cluster/status';
 import type { Sentence } from '../sentences';
 import type { Teller } from '../teller';

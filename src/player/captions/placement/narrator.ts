@@ -3,7 +3,7 @@
  * action, the captions follow one pod at a time from the queue to its node.
  */
 
-import type { Pod } from '../../../sim/kube/types';
+import type { Pod } from '../../../sim/kube/api/types';
 import { parseStoredValue } from '../../writeIndex';
 import { mayChangeStatus, readStatus, type Status } from '../cluster/status';
 import { nameNodes, say as sayOfCluster } from '../cluster/texts';

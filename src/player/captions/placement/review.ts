@@ -3,10 +3,10 @@
  * for a pod or the scheduler, count down to a timeout, or show the final summary.
  */
 
-import { SECOND } from '../../../sim/kernel/time';
+import { SECOND } from '../../../sim/base/kernel/time';
+import { getSchedulerStates } from '../../../sim/cluster/inspection/scheduler/review';
+import { isReady } from '../../../sim/kube/api/conditions';
 import { isLeading } from '../../../sim/kube/client/leaderElection';
-import { isReady } from '../../../sim/kube/conditions';
-import { getSchedulerStates } from '../../../sim/scheduler/review';
 import { findLeaseWait, findRestartWait } from '../cluster/controlPlane';
 import { findNodeWait, findReturningNode, listLostNodes } from '../cluster/nodeFailures';
 import { isVerdictBehind } from '../cluster/routing';

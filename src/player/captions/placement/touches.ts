@@ -5,9 +5,9 @@
 
 import type { Action } from '../../../actions/registry';
 import { formatResourceAmount } from '../../../explain/refusalTexts';
-import { sumBy } from '../../../sim/kernel/lists';
-import { isReady } from '../../../sim/kube/conditions';
-import { MILLI_CPU_PER_CPU, toMilliValue, toWholeUnits } from '../../../sim/kube/quantity';
+import { sumBy } from '../../../sim/base/kernel/lists';
+import { isReady } from '../../../sim/kube/api/conditions';
+import { MILLI_CPU_PER_CPU, toMilliValue, toWholeUnits } from '../../../sim/kube/api/quantity';
 import { findAddedNode, getName } from '../cluster/parts';
 import { findNodePart, getPodId, isAvailable, type Status } from '../cluster/status';
 import { NAMES, say as sayOfCluster } from '../cluster/texts';

@@ -1,4 +1,4 @@
-import type { AttemptVerdicts } from '../../../sim/scheduler/verdicts';
+import type { AttemptVerdicts } from '../../../sim/cluster/inspection/scheduler/verdicts';
 
 /** The data that a caption passes to the diagram in which the scheduler places pods on nodes. */
 export type PlacementDetails = {

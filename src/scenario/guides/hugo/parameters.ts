@@ -3,7 +3,7 @@
  * a Kubernetes version relative to the current one, which here is the one that Orrery runs.
  */
 
-import { NEWEST_VERSION } from '../../../sim/kube/release';
+import { NEWEST_VERSION } from '../../../sim/kube/api/release';
 import type { Folder } from '../folder';
 import { type Settings, splitFrontMatter } from '../frontMatter';
 import { getFolder } from '../paths';

@@ -2,8 +2,8 @@
  * Finds the API request that resulted from a student's decision in a level, and its response code.
  */
 
-import type { SimEvent, Turn } from '../../../sim/kernel/types';
-import type { ApiRequest, ApiResponse } from '../../../sim/kube/api';
+import type { SimEvent, Turn } from '../../../sim/base/kernel/types';
+import type { ApiRequest, ApiResponse } from '../../../sim/kube/api/api';
 
 /**
  * Returns a one-item list that summarizes the first matching request from the turn's process, as in

@@ -3,15 +3,18 @@
  * student makes the decisions of kube-apiserver.
  */
 
+import type { SimEvent, Turn } from '../../../sim/base/kernel/types';
 import type {
   AdmissionKnowledge,
   AdmissionReason,
-} from '../../../sim/apiserver/admission/takenOver';
-import type { AccessKnowledge, AccessReason } from '../../../sim/apiserver/auth/takenOver';
-import type { UpdateKnowledge } from '../../../sim/apiserver/server/takenOver';
-import type { SimEvent, Turn } from '../../../sim/kernel/types';
-import type { ApiRequest, ApiResponse } from '../../../sim/kube/api';
-import type { KubeObject, Pod } from '../../../sim/kube/types';
+} from '../../../sim/control-plane/apiserver/admission/takenOver';
+import type {
+  AccessKnowledge,
+  AccessReason,
+} from '../../../sim/control-plane/apiserver/auth/takenOver';
+import type { UpdateKnowledge } from '../../../sim/control-plane/apiserver/server/takenOver';
+import type { ApiRequest, ApiResponse } from '../../../sim/kube/api/api';
+import type { KubeObject, Pod } from '../../../sim/kube/api/types';
 import type { RoleObserver } from '../types';
 import { findApiRequest } from './apiRequests';
 

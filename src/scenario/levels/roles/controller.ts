@@ -3,33 +3,36 @@
  * makes the decisions of a controller.
  */
 
-import { buildPodView, type PodView } from '../../../sim/apiserver/objectViews';
-import type { InstanceReply, NodeKnowledge } from '../../../sim/cloud-controller-manager/takenOver';
+import type { SimEvent, Turn } from '../../../sim/base/kernel/types';
+import { buildPodView, type PodView } from '../../../sim/cluster/inspection/apiserver/objectViews';
+import type {
+  InstanceReply,
+  NodeKnowledge,
+} from '../../../sim/control-plane/cloud-controller-manager/takenOver';
 import {
   type CloudMachine,
   type CloudReply,
   PROVIDER_ID,
   type ProviderState,
-} from '../../../sim/cloud-controller-manager/types';
-import type { ClusterWorld } from '../../../sim/cluster/contract';
-import { compareByCreationTime } from '../../../sim/controller-manager/controllers/deployment/rollout';
+} from '../../../sim/control-plane/cloud-controller-manager/types';
+import { compareByCreationTime } from '../../../sim/control-plane/controller-manager/controllers/deployment/rollout';
 import type {
   RolloutKnowledge,
   RolloutReason,
-} from '../../../sim/controller-manager/controllers/deployment/takenOver';
+} from '../../../sim/control-plane/controller-manager/controllers/deployment/takenOver';
 import type {
   PodCountKnowledge,
   PodCountReason,
-} from '../../../sim/controller-manager/controllers/takenOver';
-import { toCountChange } from '../../../sim/controller-manager/moves';
-import { getControllerRef } from '../../../sim/controller-manager/runtime/caches';
-import { isPodActive } from '../../../sim/controller-manager/runtime/pods';
-import type { ControllersState } from '../../../sim/controller-manager/types';
-import type { SimEvent, Turn } from '../../../sim/kernel/types';
-import type { ApiRequest } from '../../../sim/kube/api';
-import { isReady } from '../../../sim/kube/conditions';
-import type { Deployment, Node, Pod, ReplicaSet } from '../../../sim/kube/types';
-import type { KubeletState } from '../../../sim/kubelet/types';
+} from '../../../sim/control-plane/controller-manager/controllers/takenOver';
+import { toCountChange } from '../../../sim/control-plane/controller-manager/moves';
+import type { ApiRequest } from '../../../sim/kube/api/api';
+import { isReady } from '../../../sim/kube/api/conditions';
+import type { Deployment, Node, Pod, ReplicaSet } from '../../../sim/kube/api/types';
+import type { ClusterWorld } from '../../../sim/kube/contract/contract';
+import { getControllerRef } from '../../../sim/kube/controller-runtime/caches';
+import { isPodActive } from '../../../sim/kube/controller-runtime/pods';
+import type { ControllersState } from '../../../sim/kube/controller-runtime/types';
+import type { KubeletState } from '../../../sim/nodes/host/kubeletTypes';
 import { getOutcome } from '../../outcome';
 import type { Scenario } from '../../types';
 import type { ObserverContext, RoleObserver } from '../types';

@@ -4,10 +4,10 @@
  * restart).
  */
 
-import type { DelayedWatch } from '../../../sim/controller-manager/runtime/watchDelay';
-import type { SimEvent } from '../../../sim/kernel/types';
-import type { ApiRequest, ApiWatch } from '../../../sim/kube/api';
-import type { ReplicaSet } from '../../../sim/kube/types';
+import type { SimEvent } from '../../../sim/base/kernel/types';
+import type { ApiRequest, ApiWatch } from '../../../sim/kube/api/api';
+import type { ReplicaSet } from '../../../sim/kube/api/types';
+import type { DelayedWatch } from '../../../sim/kube/controller-runtime/watchDelay';
 import type { Scenario } from '../../types';
 
 export type CountNews =

@@ -3,15 +3,18 @@
  * the student makes the decisions of an etcd member.
  */
 
-import type { ClientOperation, ClientState } from '../../../sim/client/types';
-import type { ClusterWorld } from '../../../sim/cluster/contract';
-import { listMembers, parseMemberName } from '../../../sim/etcd/members';
-import { lastIndex, lastTerm } from '../../../sim/etcd/raft/log';
-import type { MemberKnowledge, PendingQuorum } from '../../../sim/etcd/raft/takenOver';
-import type { Entry, Message } from '../../../sim/etcd/raft/types';
-import type { MemberState, ResponseBody } from '../../../sim/etcd/types';
-import type { SimEvent, Turn } from '../../../sim/kernel/types';
-import { isCutBetween } from '../../../sim/network/state';
+import type { SimEvent, Turn } from '../../../sim/base/kernel/types';
+import { isCutBetween } from '../../../sim/base/network/state';
+import type { ClientOperation, ClientState } from '../../../sim/clients/etcdctl/types';
+import { listMembers, parseMemberName } from '../../../sim/control-plane/etcd/members';
+import { lastIndex, lastTerm } from '../../../sim/control-plane/etcd/raft/log';
+import type {
+  MemberKnowledge,
+  PendingQuorum,
+} from '../../../sim/control-plane/etcd/raft/takenOver';
+import type { Entry, Message } from '../../../sim/control-plane/etcd/raft/types';
+import type { MemberState, ResponseBody } from '../../../sim/control-plane/etcd/types';
+import type { ClusterWorld } from '../../../sim/kube/contract/contract';
 import type { Scenario } from '../../types';
 import type { ObserverContext, RoleObserver } from '../types';
 import {

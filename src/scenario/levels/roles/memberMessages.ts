@@ -3,11 +3,11 @@
  * the members, and leaves out routine heartbeats.
  */
 
-import type { ClusterWorld } from '../../../sim/cluster/contract';
-import type { MemberKnowledge } from '../../../sim/etcd/raft/takenOver';
-import type { Entry, Message } from '../../../sim/etcd/raft/types';
-import { toLogCommand } from '../../../sim/etcd/server/database';
-import type { SimEvent } from '../../../sim/kernel/types';
+import type { SimEvent } from '../../../sim/base/kernel/types';
+import type { MemberKnowledge } from '../../../sim/control-plane/etcd/raft/takenOver';
+import type { Entry, Message } from '../../../sim/control-plane/etcd/raft/types';
+import { toLogCommand } from '../../../sim/control-plane/etcd/server/database';
+import type { ClusterWorld } from '../../../sim/kube/contract/contract';
 import { listSentMessages } from './sentMessages';
 
 export interface PictureMessage {

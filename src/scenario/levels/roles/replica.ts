@@ -4,26 +4,26 @@
  * of the same store under different conditions.
  */
 
-import type { ClusterWorld } from '../../../sim/cluster/contract';
-import { viewSentRequests } from '../../../sim/consistency/measure/witnesses';
-import { getVersionValues } from '../../../sim/consistency/protocols/leaderless/rules';
+import { assert } from '../../../sim/base/kernel/assert';
+import type { Micros, SimEvent, Turn } from '../../../sim/base/kernel/types';
+import { getTypicalLatency } from '../../../sim/base/network/latency';
+import { getLinkRule } from '../../../sim/base/network/state';
+import { viewSentRequests } from '../../../sim/databases/measure/witnesses';
+import { getVersionValues } from '../../../sim/databases/protocols/leaderless/rules';
 import {
   countResponses,
   type ReplicaKnowledge,
   type ReplicaReason,
-} from '../../../sim/consistency/protocols/leaderless/takenOver';
-import type { LeaderlessBody } from '../../../sim/consistency/protocols/leaderless/types';
-import { getLaneProtocol } from '../../../sim/consistency/runtime/lanes';
+} from '../../../sim/databases/protocols/leaderless/takenOver';
+import type { LeaderlessBody } from '../../../sim/databases/protocols/leaderless/types';
+import { getLaneProtocol } from '../../../sim/databases/runtime/lanes';
 import {
   getShortName,
   type LaneResponse,
   toLaneEntityId,
-} from '../../../sim/consistency/runtime/protocol';
-import type { ConsistencySpec, LaneSpec } from '../../../sim/consistency/types';
-import { assert } from '../../../sim/kernel/assert';
-import type { Micros, SimEvent, Turn } from '../../../sim/kernel/types';
-import { getTypicalLatency } from '../../../sim/network/latency';
-import { getLinkRule } from '../../../sim/network/state';
+} from '../../../sim/databases/runtime/protocol';
+import type { ConsistencySpec, LaneSpec } from '../../../sim/databases/types';
+import type { ClusterWorld } from '../../../sim/kube/contract/contract';
 import type { Scenario } from '../../types';
 import type { ObserverContext, RoleObserver } from '../types';
 import { findReadNeeds, isHarmful, type ReadNeeds, type ReadResult } from './readNeeds';

@@ -3,20 +3,23 @@
  * decisions of kube-scheduler.
  */
 
-import { buildPodView, type PodView } from '../../../sim/apiserver/objectViews';
-import type { ClusterWorld } from '../../../sim/cluster/contract';
-import { sumBy } from '../../../sim/kernel/lists';
-import type { Turn } from '../../../sim/kernel/types';
-import { isConditionTrue } from '../../../sim/kube/conditions';
-import { matchesRequirements, toRequirements } from '../../../sim/kube/labelSelectors';
-import type { Node, Pod, PodDisruptionBudget } from '../../../sim/kube/types';
-import { TRAFFIC_ID } from '../../../sim/kube-proxy/types';
-import type { KubeletView } from '../../../sim/kubelet/types';
-import { getNodeAllocatable, getPodRequests } from '../../../sim/scheduler/framework/podRequests';
-import { rankNodes } from '../../../sim/scheduler/framework/ranking';
-import type { SchedulerKnowledge } from '../../../sim/scheduler/framework/takenOver';
-import { LEAVE_PENDING } from '../../../sim/scheduler/moves';
-import type { PreemptionTieBreaker, SchedulingAttempt } from '../../../sim/scheduler/types';
+import { sumBy } from '../../../sim/base/kernel/lists';
+import type { Turn } from '../../../sim/base/kernel/types';
+import { buildPodView, type PodView } from '../../../sim/cluster/inspection/apiserver/objectViews';
+import { rankNodes } from '../../../sim/control-plane/scheduler/framework/ranking';
+import type { SchedulerKnowledge } from '../../../sim/control-plane/scheduler/framework/takenOver';
+import { LEAVE_PENDING } from '../../../sim/control-plane/scheduler/moves';
+import type {
+  PreemptionTieBreaker,
+  SchedulingAttempt,
+} from '../../../sim/control-plane/scheduler/types';
+import { isConditionTrue } from '../../../sim/kube/api/conditions';
+import { getNodeAllocatable, getPodRequests } from '../../../sim/kube/api/helpers/podRequests';
+import { matchesRequirements, toRequirements } from '../../../sim/kube/api/labelSelectors';
+import type { Node, Pod, PodDisruptionBudget } from '../../../sim/kube/api/types';
+import type { ClusterWorld } from '../../../sim/kube/contract/contract';
+import type { KubeletView } from '../../../sim/nodes/host/kubeletTypes';
+import { TRAFFIC_ID } from '../../../sim/nodes/host/serviceTypes';
 import { getOutcome } from '../../outcome';
 import type { Scenario } from '../../types';
 import type { ObserverContext, RoleObserver } from '../types';

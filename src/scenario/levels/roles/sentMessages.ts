@@ -2,8 +2,8 @@
  * Lists the messages that a simulated process has sent, including those that the network dropped.
  */
 
-import type { DroppedBody } from '../../../sim/kernel/effects';
-import type { EntityId, SimEvent } from '../../../sim/kernel/types';
+import type { DroppedBody } from '../../../sim/base/kernel/effects';
+import type { EntityId, SimEvent } from '../../../sim/base/kernel/types';
 
 export function listSentMessages(
   sender: EntityId,

@@ -1,7 +1,7 @@
 /** Summarizes whether the recent simulated requests to a level's Service succeeded. */
 
-import type { ClusterWorld } from '../../../sim/cluster/contract';
-import { readTraffic } from '../../../sim/kube-proxy/users';
+import type { ClusterWorld } from '../../../sim/kube/contract/contract';
+import { readTraffic } from '../../../sim/nodes/kube-proxy/users';
 
 export type UsersState = 'allServed' | 'someFail' | 'noneServed' | 'waiting';
 

@@ -1,13 +1,10 @@
 /** The API client of a simulated process: connections, requests, timeouts and retries. */
 
-import { OrderedMap } from '../../kernel/orderedMap';
-import type { SortedMap } from '../../kernel/sortedMap';
-import type { ChartState } from '../../kernel/statechart';
-import type { Body, EntityId, EventId, Micros } from '../../kernel/types';
-import type { AllFields, Draft } from '../../kernel/update';
-import { addToCounter, type SeriesList } from '../../metrics/series';
-import { withJoinedServers } from '../../node/loadBalancer';
-import { parseComponentId } from '../../node/topology';
+import { OrderedMap } from '../../base/kernel/orderedMap';
+import type { SortedMap } from '../../base/kernel/sortedMap';
+import type { ChartState } from '../../base/kernel/statechart';
+import type { Body, EntityId, EventId, Micros } from '../../base/kernel/types';
+import type { AllFields, Draft } from '../../base/kernel/update';
 import type {
   ApiClientMessage,
   ApiEndpoint,
@@ -17,11 +14,14 @@ import type {
   Credentials,
   Method,
   Resource,
-} from '../api';
-import { type ApiStreamInput, isStreamStart, type StreamInput } from '../podStreams';
-import type { EventContext, ProcessState } from '../processLifecycle';
-import { setProcessTimer, updateState } from '../processLifecycle';
-import type { KubeObject, Status } from '../types';
+} from '../api/api';
+import { type ApiStreamInput, isStreamStart, type StreamInput } from '../api/podStreams';
+import type { EventContext, ProcessState } from '../api/processLifecycle';
+import { setProcessTimer, updateState } from '../api/processLifecycle';
+import type { KubeObject, Status } from '../api/types';
+import { addToCounter, type SeriesList } from '../component-base/metrics/series';
+import { parseComponentId } from '../config/topology';
+import { withJoinedServers } from './loadBalancer';
 import { formatRequestError, toGenericStatus } from './requestErrors';
 
 /** A process's connection to the API server (client-go rest), with its pending requests. */

@@ -1,14 +1,14 @@
 /** Informers: caches that list and watch the API server, as client-go's reflector does. */
 
-import { randomFraction } from '../../kernel/random';
-import { SortedMap } from '../../kernel/sortedMap';
-import { createChart, setup } from '../../kernel/statechart';
-import type { Body } from '../../kernel/types';
-import type { AllFields, Draft } from '../../kernel/update';
-import { type ApiWatch, buildApiPath, getObjectKey } from '../api';
-import type { EventContext } from '../processLifecycle';
-import { addNote, setProcessTimer } from '../processLifecycle';
-import type { KubeList, KubeObject, Status } from '../types';
+import { randomFraction } from '../../base/kernel/random';
+import { SortedMap } from '../../base/kernel/sortedMap';
+import { createChart, setup } from '../../base/kernel/statechart';
+import type { Body } from '../../base/kernel/types';
+import type { AllFields, Draft } from '../../base/kernel/update';
+import { type ApiWatch, buildApiPath, getObjectKey } from '../api/api';
+import type { EventContext } from '../api/processLifecycle';
+import { addNote, setProcessTimer } from '../api/processLifecycle';
+import type { KubeList, KubeObject, Status } from '../api/types';
 import {
   type ApiResult,
   type ConnectedState,

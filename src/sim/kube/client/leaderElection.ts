@@ -1,12 +1,12 @@
-import { randomFraction, randomUint32 } from '../../kernel/random';
-import { type ChartState, createChart, setup } from '../../kernel/statechart';
-import type { Body, Micros } from '../../kernel/types';
-import { defineUpdate } from '../../kernel/update';
-import { buildApiPath } from '../api';
-import type { EventContext } from '../processLifecycle';
-import { addNote, exitProcess, setProcessTimer, updateState } from '../processLifecycle';
-import { formatMicroTime } from '../time';
-import type { Lease } from '../types';
+import { randomFraction, randomUint32 } from '../../base/kernel/random';
+import { type ChartState, createChart, setup } from '../../base/kernel/statechart';
+import type { Body, Micros } from '../../base/kernel/types';
+import { defineUpdate } from '../../base/kernel/update';
+import { buildApiPath } from '../api/api';
+import type { EventContext } from '../api/processLifecycle';
+import { addNote, exitProcess, setProcessTimer, updateState } from '../api/processLifecycle';
+import { formatMicroTime } from '../api/time';
+import type { Lease } from '../api/types';
 import { type ApiResult, sendRequest } from './apiClient';
 import { type RecordingState, recordEvent } from './recorder';
 

@@ -1,11 +1,11 @@
-import { randomFraction } from '../../kernel/random';
-import { SortedMap } from '../../kernel/sortedMap';
-import type { Body, Micros } from '../../kernel/types';
-import type { AllFields } from '../../kernel/update';
-import { buildApiPath, type Credentials } from '../api';
-import { type EventContext, updateState } from '../processLifecycle';
-import { formatTimestamp } from '../time';
-import type { KubeEvent, KubeObject, ObjectReference } from '../types';
+import { randomFraction } from '../../base/kernel/random';
+import { SortedMap } from '../../base/kernel/sortedMap';
+import type { Body, Micros } from '../../base/kernel/types';
+import type { AllFields } from '../../base/kernel/update';
+import { buildApiPath, type Credentials } from '../api/api';
+import { type EventContext, updateState } from '../api/processLifecycle';
+import { formatTimestamp } from '../api/time';
+import type { KubeEvent, KubeObject, ObjectReference } from '../api/types';
 import {
   type ApiResult,
   type ConnectedState,

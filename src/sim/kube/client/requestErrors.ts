@@ -1,7 +1,7 @@
 /** The errors that client-go words itself. */
 
-import type { ApiRequest } from '../api';
-import type { Status } from '../types';
+import type { ApiRequest } from '../api/api';
+import type { Status } from '../api/types';
 
 /** Like Go's url.Error. */
 export function formatRequestError({ method, path, endpoint }: ApiRequest, why: string): string {

@@ -1,6 +1,6 @@
-import { SortedMap } from '../../kernel/sortedMap';
-import type { Micros } from '../../kernel/types';
-import { defineUpdate } from '../../kernel/update';
+import { SortedMap } from '../../base/kernel/sortedMap';
+import type { Micros } from '../../base/kernel/types';
+import { defineUpdate } from '../../base/kernel/update';
 
 /**
  * A queue of object keys to sync (client-go util/workqueue). A key is queued at most once, however

@@ -3,8 +3,12 @@
  * and its seats (its share of the server's concurrency). Below are the CPU, watch cache and etcd.
  */
 
-import type { FairnessView, FlowView, LevelView } from '../../../sim/apiserver/fairnessView';
-import { sumBy } from '../../../sim/kernel/lists';
+import { sumBy } from '../../../sim/base/kernel/lists';
+import type {
+  FairnessView,
+  FlowView,
+  LevelView,
+} from '../../../sim/cluster/inspection/apiserver/fairnessView';
 import { type Area, area, clamp } from '../../../viz/geometry';
 import { createBoxMark } from '../../../viz/kit/box';
 import { BASE_FONT_SIZE, createKitMark } from '../../../viz/kit/kitMark';

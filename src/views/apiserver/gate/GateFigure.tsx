@@ -3,7 +3,7 @@
 import '../../../viz/sheetFigure.css';
 import { useMemo } from 'react';
 import type { FigureProps } from '../../../hooks/viewProps';
-import type { RequestTrace } from '../../../sim/apiserver/traceBuilder';
+import type { RequestTrace } from '../../../sim/cluster/inspection/apiserver/traceBuilder';
 import { placeOnStage } from '../../../viz/arrange';
 import { Drawing } from '../../../viz/Drawing';
 import { drawMarks } from '../../../viz/drawMarks';

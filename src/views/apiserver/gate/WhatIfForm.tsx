@@ -3,10 +3,10 @@
 import { useState } from 'react';
 import type { Action } from '../../../actions/registry';
 import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
-import type { RequestChoices } from '../../../sim/apiserver/gateView';
-import type { RequestTrace } from '../../../sim/apiserver/traceBuilder';
-import { buildApiPath } from '../../../sim/kube/api';
-import type { ClientIdentity } from '../../../sim/kubectl/types';
+import type { ClientIdentity } from '../../../sim/clients/kubectl/types';
+import type { RequestChoices } from '../../../sim/cluster/inspection/apiserver/gateView';
+import type { RequestTrace } from '../../../sim/cluster/inspection/apiserver/traceBuilder';
+import { buildApiPath } from '../../../sim/kube/api/api';
 import { getActionObstacle } from '../../../store/actionSelectors';
 import type { GateTexts } from './gateTexts';
 

@@ -1,8 +1,8 @@
 /** A request as it was sent, and its response. */
 
 import type { Lang } from '../../../i18n/text';
-import type { GateView } from '../../../sim/apiserver/gateView';
-import type { RequestTrace } from '../../../sim/apiserver/traceBuilder';
+import type { GateView } from '../../../sim/cluster/inspection/apiserver/gateView';
+import type { RequestTrace } from '../../../sim/cluster/inspection/apiserver/traceBuilder';
 import type { Area, Point } from '../../../viz/geometry';
 import { createBoxMark } from '../../../viz/kit/box';
 import { createLabelMark } from '../../../viz/kit/label';

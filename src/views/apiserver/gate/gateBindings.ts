@@ -1,6 +1,6 @@
 /** The RBAC objects in the gate figure: a row for each binding, between its subject and its role. */
 
-import type { GateView } from '../../../sim/apiserver/gateView';
+import type { GateView } from '../../../sim/cluster/inspection/apiserver/gateView';
 import { getColumn, routeBetween } from '../../../viz/arrange';
 import { type Area, clamp } from '../../../viz/geometry';
 import { createArrowMark } from '../../../viz/kit/link';

@@ -1,7 +1,7 @@
 /** Which flags and layers the gate figure shows, and the marks of the flags. */
 
-import { FLAG_NAMES, type FlagName } from '../../../sim/apiserver/commandLine';
-import type { GateView } from '../../../sim/apiserver/gateView';
+import type { GateView } from '../../../sim/cluster/inspection/apiserver/gateView';
+import { FLAG_NAMES, type FlagName } from '../../../sim/kube/config/commandLine';
 import { getColumn, getRow } from '../../../viz/arrange';
 import type { Area } from '../../../viz/geometry';
 import { createBoxMark } from '../../../viz/kit/box';

@@ -1,7 +1,11 @@
 /** Texts of the request pipeline. Server output is never translated. */
 
-import { FLAG_NAMES, type FlagName } from '../../../sim/apiserver/commandLine';
-import type { RequestTrace, StageOutcome, TraceStage } from '../../../sim/apiserver/traceBuilder';
+import type {
+  RequestTrace,
+  StageOutcome,
+  TraceStage,
+} from '../../../sim/cluster/inspection/apiserver/traceBuilder';
+import { FLAG_NAMES, type FlagName } from '../../../sim/kube/config/commandLine';
 import { getFlagDescription } from '../flagTexts';
 
 /** The flags that the lesson features. The one that names a file is placed next to that file. */

@@ -4,7 +4,7 @@ import { BOB, findRuleSwitch, type Gate, RULE_OBJECTS } from '../../../actions/g
 import { getManifestTarget } from '../../../actions/sampleObjects';
 import type { PanelProps } from '../../../hooks/viewProps';
 import type { UserAction } from '../../../scenario/types';
-import type { ApiServerView } from '../../../sim/apiserver/types';
+import type { ApiServerView } from '../../../sim/control-plane/apiserver/types';
 
 type Objects = PanelProps['instant']['objects'];
 

@@ -3,8 +3,8 @@
 import { GATES } from '../../../actions/gateActions';
 import type { Lang } from '../../../i18n/text';
 import type { RoadDetails } from '../../../player/captions/gates/memory';
-import type { GateView } from '../../../sim/apiserver/gateView';
-import type { RequestTrace } from '../../../sim/apiserver/traceBuilder';
+import type { GateView } from '../../../sim/cluster/inspection/apiserver/gateView';
+import type { RequestTrace } from '../../../sim/cluster/inspection/apiserver/traceBuilder';
 import { formatStatusCode, gateTexts } from '../gate/gateTexts';
 import { roadTexts } from './roadTexts';
 

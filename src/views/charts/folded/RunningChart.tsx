@@ -8,7 +8,7 @@ import { CaptionContext } from '../../../hooks/captionContext';
 import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
 import { useRunQuery } from '../../../hooks/useRunQuery';
 import type { PanelProps } from '../../../hooks/viewProps';
-import type { Firing, FoldedChartId } from '../../../sim/inspection/foldedChart';
+import type { Firing, FoldedChartId } from '../../../sim/kube/contract/foldedChart';
 import { hasTries } from '../../../store/actionSelectors';
 import type { State } from '../../../store/store';
 import {

@@ -4,7 +4,7 @@ import { type ReactElement, useState } from 'react';
 import { useOrreryState } from '../../../hooks/useOrrery';
 import type { PanelProps } from '../../../hooks/viewProps';
 import type { Caption } from '../../../player/captions/types';
-import type { FoldedChartId } from '../../../sim/inspection/foldedChart';
+import type { FoldedChartId } from '../../../sim/kube/contract/foldedChart';
 import { findShownCaption } from '../../../store/captions';
 import { getCaptionMachine, getControllerMachine } from './chartRequest';
 import { RunningChart } from './RunningChart';

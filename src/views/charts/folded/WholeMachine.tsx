@@ -11,7 +11,7 @@ import { useChart, useIsPaused } from '../../../hooks/queryHooks';
 import { useOrreryState } from '../../../hooks/useOrrery';
 import { useSize } from '../../../hooks/useSize';
 import type { LayoutVariant } from '../../../scenario/panel';
-import type { FoldedChartId } from '../../../sim/inspection/foldedChart';
+import type { FoldedChartId } from '../../../sim/kube/contract/foldedChart';
 import { getMembers } from '../../../store/selectors';
 import { PathPanel } from '../PathPanel';
 import { foldedTexts } from './foldedTexts';

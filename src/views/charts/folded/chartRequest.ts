@@ -11,7 +11,7 @@ import {
   type FoldedChartId,
   type FoldedChartRequest,
   type ReconcileChartId,
-} from '../../../sim/inspection/foldedChart';
+} from '../../../sim/kube/contract/foldedChart';
 import { findShownCaption } from '../../../store/captions';
 import type { Instant } from '../../../store/instant';
 import type { State } from '../../../store/store';

@@ -1,7 +1,7 @@
 /** English and Korean texts of the simplified statecharts of Raft, ReplicaSets and scheduling. */
 
 import type { Lang } from '../../../i18n/text';
-import type { FiringReason } from '../../../sim/inspection/foldedChart';
+import type { FiringReason } from '../../../sim/kube/contract/foldedChart';
 
 export interface FoldedTexts {
   /** From the longest to the shortest. */

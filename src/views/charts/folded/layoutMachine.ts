@@ -14,7 +14,7 @@ import {
   type FoldedChartView,
   type FoldedEdge,
   getEdgeId,
-} from '../../../sim/inspection/foldedChart';
+} from '../../../sim/kube/contract/foldedChart';
 import { type Area, area, getCenter } from '../../../viz/geometry';
 import { createKitMark } from '../../../viz/kit/kitMark';
 import { createLabelMark } from '../../../viz/kit/label';

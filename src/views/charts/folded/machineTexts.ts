@@ -2,7 +2,7 @@
 
 import { nameController } from '../../../actions/controllerSwitches';
 import type { Lang } from '../../../i18n/text';
-import type { FoldedChartId } from '../../../sim/inspection/foldedChart';
+import type { FoldedChartId } from '../../../sim/kube/contract/foldedChart';
 import { controllerJobTexts } from '../../cards/controllerJobTexts';
 import { type FoldedTexts, foldedTexts } from './foldedTexts';
 

@@ -10,7 +10,7 @@ import type {
   Firing,
   FoldedChartView,
   ReconcileChartId,
-} from '../../../sim/inspection/foldedChart';
+} from '../../../sim/kube/contract/foldedChart';
 import { getMembers, listCountedMembers } from '../../../store/selectors';
 import type { Token } from '../../../viz/statechart/layoutTokens';
 

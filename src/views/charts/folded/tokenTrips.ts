@@ -1,6 +1,6 @@
 /** Finds the way of each token that is in another state than in the previous drawing. */
 
-import { type FoldedEdge, getEdgeId } from '../../../sim/inspection/foldedChart';
+import { type FoldedEdge, getEdgeId } from '../../../sim/kube/contract/foldedChart';
 import { getCenter, type Point } from '../../../viz/geometry';
 import type { MachineDrawing } from './layoutMachine';
 

@@ -5,9 +5,15 @@
 
 import type { ControllerId } from '../../../actions/controllerSwitches';
 import { MAP_PART_NAMES } from '../../../scenario/panel';
-import type { CloudView, ResourceBand } from '../../../sim/cloud-controller-manager/queries';
-import { type CloudResourceType, PROVIDER_ID } from '../../../sim/cloud-controller-manager/types';
-import { SECOND } from '../../../sim/kernel/time';
+import { SECOND } from '../../../sim/base/kernel/time';
+import type {
+  CloudView,
+  ResourceBand,
+} from '../../../sim/cluster/inspection/cloud-controller-manager/queries';
+import {
+  type CloudResourceType,
+  PROVIDER_ID,
+} from '../../../sim/control-plane/cloud-controller-manager/types';
 import { getColumn, getRow } from '../../../viz/arrange';
 import { getFluidSize } from '../../../viz/fluidCanvas';
 import { type Area, area, clamp } from '../../../viz/geometry';

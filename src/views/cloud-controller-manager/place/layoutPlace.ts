@@ -13,7 +13,7 @@ import {
   type CloudMachine,
   PROVIDER_ID,
   type ProviderView,
-} from '../../../sim/cloud-controller-manager/types';
+} from '../../../sim/control-plane/cloud-controller-manager/types';
 import { getColumn } from '../../../viz/arrange';
 import {
   type Area,

@@ -2,7 +2,7 @@
 
 import type { FigureProps, PanelProps } from '../../../hooks/viewProps';
 import { formatFactDuration } from '../../../player/narration';
-import type { ManagersView } from '../../../sim/controller-manager/view-models/laneViews';
+import type { ManagersView } from '../../../sim/cluster/inspection/controller-manager/laneViews';
 import { getColumn, getRow, routeBetween } from '../../../viz/arrange';
 import { getFluidSize } from '../../../viz/fluidCanvas';
 import { type Area, area } from '../../../viz/geometry';

@@ -4,7 +4,7 @@ import { formatFactDuration } from '../../../player/narration';
 import type {
   LanesView,
   ManagerReplicaView,
-} from '../../../sim/controller-manager/view-models/laneViews';
+} from '../../../sim/cluster/inspection/controller-manager/laneViews';
 
 /** A label and the explanation shown when it is clicked. */
 type ExplainedLabel = readonly [name: string, why: string];

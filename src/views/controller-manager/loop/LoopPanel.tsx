@@ -8,9 +8,9 @@ import { useAllowsAction, useOrrery, useOrreryState } from '../../../hooks/useOr
 import { useSize } from '../../../hooks/useSize';
 import { HidesCausesContext, type PanelProps } from '../../../hooks/viewProps';
 import { formatFactDuration, formatRunTime } from '../../../player/narration';
-import type { ManagerReplicaView } from '../../../sim/controller-manager/view-models/laneViews';
-import type { Obstacle } from '../../../sim/controller-manager/view-models/loopDelays';
-import type { LoopView } from '../../../sim/controller-manager/view-models/loopView';
+import type { ManagerReplicaView } from '../../../sim/cluster/inspection/controller-manager/laneViews';
+import type { Obstacle } from '../../../sim/cluster/inspection/controller-manager/loopDelays';
+import type { LoopView } from '../../../sim/cluster/inspection/controller-manager/loopView';
 import { showMainPanel } from '../../../store/panelSelectors';
 import { Drawing } from '../../../viz/Drawing';
 import { drawMarks } from '../../../viz/drawMarks';

@@ -8,7 +8,10 @@ import { getGuardLabel } from '../../../explain/reconcile/describeReconcile';
 import type { LoopPart, LoopTexts } from '../../../explain/reconcile/loopTexts';
 import type { Lang } from '../../../i18n/text';
 import { formatFactDuration } from '../../../player/narration';
-import type { LoopInput, LoopView } from '../../../sim/controller-manager/view-models/loopView';
+import type {
+  LoopInput,
+  LoopView,
+} from '../../../sim/cluster/inspection/controller-manager/loopView';
 import type { Area } from '../../../viz/geometry';
 import { describePods } from '../../../viz/kit/describePods';
 import { createLabelMark } from '../../../viz/kit/label';

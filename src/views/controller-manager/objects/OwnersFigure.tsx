@@ -3,9 +3,9 @@
 import type { ReactElement } from 'react';
 import type { ControllerId } from '../../../actions/controllerSwitches';
 import type { FigureProps, PanelProps } from '../../../hooks/viewProps';
-import type { OwnersView } from '../../../sim/controller-manager/queries';
-import type { OwnerView } from '../../../sim/controller-manager/view-models/ownerChain';
-import { SECOND } from '../../../sim/kernel/time';
+import { SECOND } from '../../../sim/base/kernel/time';
+import type { OwnerView } from '../../../sim/cluster/inspection/controller-manager/ownerChain';
+import type { OwnersView } from '../../../sim/cluster/inspection/controller-manager/queries';
 import type { NoteItem } from '../../../viz/kit/note';
 import type { SheetItem } from '../../../viz/kit/storedObject';
 import type { Mark } from '../../../viz/marks';

@@ -2,7 +2,7 @@
 
 import type { ReactElement } from 'react';
 import type { FigureProps } from '../../../hooks/viewProps';
-import type { PodView } from '../../../sim/apiserver/objectViews';
+import type { PodView } from '../../../sim/cluster/inspection/apiserver/objectViews';
 import { describePods } from '../../../viz/kit/describePods';
 import type { PodItem } from '../../../viz/kit/pod';
 import type { Mark } from '../../../viz/marks';

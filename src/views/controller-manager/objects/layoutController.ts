@@ -9,8 +9,8 @@ import {
 } from '../../../actions/controllerSwitches';
 import type { PanelProps } from '../../../hooks/viewProps';
 import type { Lang } from '../../../i18n/text';
-import type { ControllersView } from '../../../sim/controller-manager/types';
-import { sumBy } from '../../../sim/kernel/lists';
+import { sumBy } from '../../../sim/base/kernel/lists';
+import type { ControllersView } from '../../../sim/kube/controller-runtime/types';
 import type { Area } from '../../../viz/geometry';
 import { createRoundHandle } from '../../../viz/kit/handle';
 import { createHalo, createKitMark } from '../../../viz/kit/kitMark';

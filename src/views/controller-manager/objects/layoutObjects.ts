@@ -9,7 +9,7 @@ import {
 import type { PanelProps } from '../../../hooks/viewProps';
 import type { Lang } from '../../../i18n/text';
 import type { Size } from '../../../scenario/panel';
-import type { PodView } from '../../../sim/apiserver/objectViews';
+import type { PodView } from '../../../sim/cluster/inspection/apiserver/objectViews';
 import { getColumn, routeBetween } from '../../../viz/arrange';
 import { type Area, area, getCenter } from '../../../viz/geometry';
 import { createBoxMark } from '../../../viz/kit/box';

@@ -8,7 +8,11 @@ import type { SampleName } from '../../../actions/sampleObjects';
 import type { PanelProps } from '../../../hooks/viewProps';
 import type { Lang } from '../../../i18n/text';
 import type { Caption } from '../../../player/captions/types';
-import type { ListedObjectView, PodView, WorkloadView } from '../../../sim/apiserver/objectViews';
+import type {
+  ListedObjectView,
+  PodView,
+  WorkloadView,
+} from '../../../sim/cluster/inspection/apiserver/objectViews';
 import { objectsTexts } from './objectsTexts';
 
 type Objects = PanelProps['instant']['objects'];

@@ -2,7 +2,7 @@
 
 import { BROKEN_IMAGE } from '../../../actions/sampleObjects';
 import type { Lang } from '../../../i18n/text';
-import type { WorkloadView } from '../../../sim/apiserver/objectViews';
+import type { WorkloadView } from '../../../sim/cluster/inspection/apiserver/objectViews';
 import type { ThingHandle } from '../../cards/thing';
 import { objectsTexts } from './objectsTexts';
 

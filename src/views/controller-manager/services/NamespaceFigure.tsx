@@ -1,8 +1,8 @@
 /** Figure that shows a namespace, its contents, and what delays its deletion. */
 
 import type { FigureProps, PanelProps } from '../../../hooks/viewProps';
-import type { NamespaceView } from '../../../sim/controller-manager/view-models/serviceViews';
-import { SECOND } from '../../../sim/kernel/time';
+import { SECOND } from '../../../sim/base/kernel/time';
+import type { NamespaceView } from '../../../sim/cluster/inspection/controller-manager/serviceViews';
 import { connectAreas, getRow } from '../../../viz/arrange';
 import { getFluidSize } from '../../../viz/fluidCanvas';
 import { type Area, area, getCenter } from '../../../viz/geometry';

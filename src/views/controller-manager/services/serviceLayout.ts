@@ -6,7 +6,7 @@
 import type {
   ServiceBackend,
   ServiceView,
-} from '../../../sim/controller-manager/view-models/serviceViews';
+} from '../../../sim/cluster/inspection/controller-manager/serviceViews';
 import { addTexts, connectAreas, getColumn } from '../../../viz/arrange';
 import { type Area, area, getCenter } from '../../../viz/geometry';
 import { createBoxMark } from '../../../viz/kit/box';

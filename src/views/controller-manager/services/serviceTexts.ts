@@ -3,7 +3,7 @@
 import type {
   NamespaceView,
   ServiceView,
-} from '../../../sim/controller-manager/view-models/serviceViews';
+} from '../../../sim/cluster/inspection/controller-manager/serviceViews';
 
 const en = {
   caption: 'From a Service’s selector to its endpoints',

@@ -1,7 +1,7 @@
 /** The API server as a client of the opened ring, and the one write that a caption follows. */
 
 import type { WriteDetails } from '../../../player/captions/etcd/memory';
-import type { FlightView } from '../../../sim/network/types';
+import type { FlightView } from '../../../sim/base/network/types';
 import { type Area, getCenter } from '../../../viz/geometry';
 import { createLinkMark } from '../../../viz/kit/link';
 import { createTagMark, measureTag } from '../../../viz/kit/tag';

@@ -2,8 +2,8 @@
 
 import { sum } from 'd3-array';
 import { capitalize } from '../../../i18n/capitalize';
-import { getQuorumSize } from '../../../sim/etcd/raft/commit';
-import type { MemberAppearance, MemberView } from '../../../sim/etcd/viewTypes';
+import { getQuorumSize } from '../../../sim/control-plane/etcd/raft/commit';
+import type { MemberAppearance, MemberView } from '../../../sim/control-plane/etcd/viewTypes';
 import { memoizeByValue } from '../../../viz/equality';
 import { type Area, area } from '../../../viz/geometry';
 import { createLabelMark } from '../../../viz/kit/label';

@@ -1,7 +1,7 @@
 /** The ring's clients: terminals at the edge of the picture, each with its latest response. */
 
 import { formatFactDuration } from '../../../player/narration';
-import type { ClientView } from '../../../sim/client/types';
+import type { ClientView } from '../../../sim/clients/etcdctl/types';
 import { type Area, area, areasOverlap, getCenter, type Point } from '../../../viz/geometry';
 import { createClientMark } from '../../../viz/kit/component';
 import { createIcon } from '../../../viz/kit/icons';

@@ -5,8 +5,8 @@
  */
 
 import type { Action } from '../../../actions/registry';
-import type { MemberView } from '../../../sim/etcd/viewTypes';
-import { SECOND } from '../../../sim/kernel/time';
+import { SECOND } from '../../../sim/base/kernel/time';
+import type { MemberView } from '../../../sim/control-plane/etcd/viewTypes';
 import { memoizeByValue } from '../../../viz/equality';
 import { type Area, area } from '../../../viz/geometry';
 import { createClientMark } from '../../../viz/kit/component';

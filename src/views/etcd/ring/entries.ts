@@ -1,7 +1,7 @@
 /** What a member holds: values by key, the end of its log, leased keys and its disk. */
 
 import { formatFactDuration } from '../../../player/narration';
-import type { LogCell, MemberView } from '../../../sim/etcd/viewTypes';
+import type { LogCell, MemberView } from '../../../sim/control-plane/etcd/viewTypes';
 import { area } from '../../../viz/geometry';
 import { createStageMark } from '../../../viz/kit/component';
 import { createLogEntryMark, measureLogEntry } from '../../../viz/kit/member';

@@ -5,8 +5,8 @@
 
 import { getPowerAction } from '../../../actions/powerButtons';
 import type { Action } from '../../../actions/registry';
-import { getSlotMachine } from '../../../sim/etcd/slots';
-import type { MemberView } from '../../../sim/etcd/viewTypes';
+import type { MemberView } from '../../../sim/control-plane/etcd/viewTypes';
+import { getSlotMachine } from '../../../sim/kube/config/etcdSlots';
 import { type Area, getCenter, type Point } from '../../../viz/geometry';
 import { createRoundHandle } from '../../../viz/kit/handle';
 import type { Mark } from '../../../viz/marks';

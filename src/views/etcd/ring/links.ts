@@ -1,6 +1,6 @@
 /** The links between hosts on a ring. The network panel shares them. */
 
-import type { MemberView } from '../../../sim/etcd/viewTypes';
+import type { MemberView } from '../../../sim/control-plane/etcd/viewTypes';
 import { getBounds, getRoutePosition, type Point } from '../../../viz/geometry';
 import { createKitMark, type KitItem } from '../../../viz/kit/kitMark';
 import { createLinkMark } from '../../../viz/kit/link';

@@ -1,6 +1,6 @@
 /** A member of the ring: its cylinder and its timers. */
 
-import type { MemberAppearance, MemberView } from '../../../sim/etcd/viewTypes';
+import type { MemberAppearance, MemberView } from '../../../sim/control-plane/etcd/viewTypes';
 import { memoizeByValue } from '../../../viz/equality';
 import { type Mark, type MarkPart, markText } from '../../../viz/marks';
 import { buildArcPath } from '../../../viz/svg';

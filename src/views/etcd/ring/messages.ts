@@ -1,6 +1,6 @@
 /** Messages in flight, as the kit's tags on their links. */
 
-import type { FlightView } from '../../../sim/network/types';
+import type { FlightView } from '../../../sim/base/network/types';
 import {
   type Area,
   area,

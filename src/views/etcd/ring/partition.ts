@@ -1,7 +1,7 @@
 /** The stage's ring: where its hosts are, and the red borders of a partition between them. */
 
 import { greatest, least, pairs } from 'd3-array';
-import type { NetworkView } from '../../../sim/network/types';
+import type { NetworkView } from '../../../sim/base/network/types';
 import { type Area, area, getCenter, type Point } from '../../../viz/geometry';
 import { createFrameMark } from '../../../viz/kit/component';
 import { createKitMark } from '../../../viz/kit/kitMark';

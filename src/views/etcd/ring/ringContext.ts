@@ -2,9 +2,9 @@
 
 import type { FigureProps } from '../../../hooks/viewProps';
 import type { Lang } from '../../../i18n/text';
-import type { LeasesView } from '../../../sim/etcd/storeViews';
-import type { MemberView } from '../../../sim/etcd/viewTypes';
-import type { LinkView } from '../../../sim/network/types';
+import type { LinkView } from '../../../sim/base/network/types';
+import type { LeasesView } from '../../../sim/cluster/inspection/etcd/storeViews';
+import type { MemberView } from '../../../sim/control-plane/etcd/viewTypes';
 import type { Area, Point } from '../../../viz/geometry';
 import type { Mark } from '../../../viz/marks';
 import { getPointBetween } from '../../hosts/ringGeometry';

@@ -3,7 +3,7 @@
  * entry, which the captions never mention, and Kubernetes' own background writes.
  */
 
-import type { LogCell, MemberView } from '../../../sim/etcd/viewTypes';
+import type { LogCell, MemberView } from '../../../sim/control-plane/etcd/viewTypes';
 import { findReplication, getLeaders } from '../raftWorld';
 import { isSparse, type RingContext } from './ringContext';
 

@@ -1,8 +1,8 @@
 /** The requests that the user (the "viewer") sends from the ring. All are about one key. */
 
 import type { Action } from '../../../actions/registry';
-import { type ClientView, VIEWER_CLIENT, VIEWER_KEY } from '../../../sim/client/types';
-import { SECOND } from '../../../sim/kernel/time';
+import { SECOND } from '../../../sim/base/kernel/time';
+import { type ClientView, VIEWER_CLIENT, VIEWER_KEY } from '../../../sim/clients/etcdctl/types';
 import type { RaftWorld } from '../raftWorld';
 
 /** The default of etcdctl's --command-timeout. */

@@ -15,10 +15,13 @@ import type {
 } from '../../../scenario/levels/roles/controller';
 import type { PlayedTurn } from '../../../scenario/levels/types';
 import type { Scenario } from '../../../scenario/types';
-import type { NodeMove } from '../../../sim/cloud-controller-manager/takenOver';
-import { type RolloutMove, toCountChange } from '../../../sim/controller-manager/moves';
-import { sumBy } from '../../../sim/kernel/lists';
-import type { Turn } from '../../../sim/kernel/types';
+import { sumBy } from '../../../sim/base/kernel/lists';
+import type { Turn } from '../../../sim/base/kernel/types';
+import type { NodeMove } from '../../../sim/control-plane/cloud-controller-manager/takenOver';
+import {
+  type RolloutMove,
+  toCountChange,
+} from '../../../sim/control-plane/controller-manager/moves';
 import type { Mark } from '../../../viz/marks';
 import type { FilmContext, RoleContext, RoleView } from '../roleView';
 import { narrowScene, type Scene, toBoardScene, toFilmScene } from '../scene';

@@ -4,7 +4,11 @@
  */
 
 import type { CountBoard, CountPicture, ShownPod } from '../../../scenario/levels/roles/controller';
-import { toCountChange, toCountMove, toDeleteMove } from '../../../sim/controller-manager/moves';
+import {
+  toCountChange,
+  toCountMove,
+  toDeleteMove,
+} from '../../../sim/control-plane/controller-manager/moves';
 import { getColumn, getRow } from '../../../viz/arrange';
 import { type Area, area, getCenter, type Point } from '../../../viz/geometry';
 import { createBoxMark } from '../../../viz/kit/box';

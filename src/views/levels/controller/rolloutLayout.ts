@@ -4,7 +4,7 @@
  */
 
 import type { RolloutBoard, RolloutPicture } from '../../../scenario/levels/roles/controller';
-import type { RolloutReason } from '../../../sim/controller-manager/controllers/deployment/takenOver';
+import type { RolloutReason } from '../../../sim/control-plane/controller-manager/controllers/deployment/takenOver';
 import { getRow } from '../../../viz/arrange';
 import { type Area, area, getCenter, type Point } from '../../../viz/geometry';
 import { createComponentMark } from '../../../viz/kit/component';

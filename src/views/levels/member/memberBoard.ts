@@ -4,8 +4,12 @@
  */
 
 import type { MemberBoard, RaftPicture } from '../../../scenario/levels/roles/member';
-import type { MemberReason, PendingQuorum, PendingVote } from '../../../sim/etcd/raft/takenOver';
-import type { Turn } from '../../../sim/kernel/types';
+import type { Turn } from '../../../sim/base/kernel/types';
+import type {
+  MemberReason,
+  PendingQuorum,
+  PendingVote,
+} from '../../../sim/control-plane/etcd/raft/takenOver';
 import { area, getCenter } from '../../../viz/geometry';
 import { createKitMark } from '../../../viz/kit/kitMark';
 import { createMessageMark, measureMessage } from '../../../viz/kit/message';

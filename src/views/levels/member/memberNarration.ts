@@ -5,7 +5,7 @@
  */
 
 import type { MemberBoard, RaftPicture } from '../../../scenario/levels/roles/member';
-import type { MemberReason } from '../../../sim/etcd/raft/takenOver';
+import type { MemberReason } from '../../../sim/control-plane/etcd/raft/takenOver';
 import type { FilmContext } from '../roleView';
 import { type MemberLevelTexts, memberLevelTexts } from './memberTexts';
 import {

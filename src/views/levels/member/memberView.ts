@@ -6,7 +6,7 @@
 
 import type { MemberBoard, RaftPicture } from '../../../scenario/levels/roles/member';
 import type { PlayedTurn } from '../../../scenario/levels/types';
-import type { MemberReason, PendingVote } from '../../../sim/etcd/raft/takenOver';
+import type { MemberReason, PendingVote } from '../../../sim/control-plane/etcd/raft/takenOver';
 import type { RoleContext, RoleView } from '../roleView';
 import { layoutMemberBoard } from './memberBoard';
 import { describeRaftPicture } from './memberNarration';

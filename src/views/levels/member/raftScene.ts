@@ -13,7 +13,7 @@ import type {
 } from '../../../scenario/levels/roles/member';
 import type { PictureMessage } from '../../../scenario/levels/roles/memberMessages';
 import type { Scenario } from '../../../scenario/types';
-import type { PendingVote } from '../../../sim/etcd/raft/takenOver';
+import type { PendingVote } from '../../../sim/control-plane/etcd/raft/takenOver';
 
 export interface SceneMember extends Omit<PictureMember, 'role'> {
   readonly role: PictureMember['role'] | 'unknown';

@@ -4,12 +4,12 @@
  */
 
 import type { PictureRead, ReplicaPicture } from '../../../scenario/levels/roles/replica';
+import type { Turn } from '../../../sim/base/kernel/types';
 import {
   countResponses,
   type ReplicaKnowledge,
   type ReplicaReason,
-} from '../../../sim/consistency/protocols/leaderless/takenOver';
-import type { Turn } from '../../../sim/kernel/types';
+} from '../../../sim/databases/protocols/leaderless/takenOver';
 import { getColumn, getRow } from '../../../viz/arrange';
 import { area } from '../../../viz/geometry';
 import { createBoxMark } from '../../../viz/kit/box';

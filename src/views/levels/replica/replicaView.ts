@@ -13,7 +13,7 @@ import {
   countResponses,
   type ReplicaKnowledge,
   type ReplicaReason,
-} from '../../../sim/consistency/protocols/leaderless/takenOver';
+} from '../../../sim/databases/protocols/leaderless/takenOver';
 import type { FilmContext, Price, RoleContext, RoleView } from '../roleView';
 import {
   isReadVeiled,

@@ -5,8 +5,8 @@
  */
 
 import type { PictureNode, PicturePod } from '../../../scenario/levels/roles/scheduler';
-import { sumBy } from '../../../sim/kernel/lists';
-import { MILLI_CPU_PER_CPU } from '../../../sim/kube/quantity';
+import { sumBy } from '../../../sim/base/kernel/lists';
+import { MILLI_CPU_PER_CPU } from '../../../sim/kube/api/quantity';
 import { type Area, area } from '../../../viz/geometry';
 import { createBoxMark } from '../../../viz/kit/box';
 import { createLabelMark } from '../../../viz/kit/label';

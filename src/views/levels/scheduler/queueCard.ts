@@ -5,7 +5,7 @@
 
 import type { Lang } from '../../../i18n/text';
 import type { PicturePod } from '../../../scenario/levels/roles/scheduler';
-import { MILLI_CPU_PER_CPU } from '../../../sim/kube/quantity';
+import { MILLI_CPU_PER_CPU } from '../../../sim/kube/api/quantity';
 import { type Area, area, clamp, getCenter } from '../../../viz/geometry';
 import { createComponentMark } from '../../../viz/kit/component';
 import { createLabelMark } from '../../../viz/kit/label';

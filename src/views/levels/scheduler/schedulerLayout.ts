@@ -2,8 +2,8 @@
 
 import type { Lang } from '../../../i18n/text';
 import type { PicturePod, PlacementPicture } from '../../../scenario/levels/roles/scheduler';
-import { MILLI_CPU_PER_CPU } from '../../../sim/kube/quantity';
-import { LEAVE_PENDING } from '../../../sim/scheduler/moves';
+import { LEAVE_PENDING } from '../../../sim/control-plane/scheduler/moves';
+import { MILLI_CPU_PER_CPU } from '../../../sim/kube/api/quantity';
 import { type Area, area, getCenter } from '../../../viz/geometry';
 import { createRoundHandle } from '../../../viz/kit/handle';
 import { createKitMark } from '../../../viz/kit/kitMark';

@@ -10,8 +10,8 @@ import type {
   SchedulerBoard,
   SchedulerReason,
 } from '../../../scenario/levels/roles/scheduler';
-import { sumBy } from '../../../sim/kernel/lists';
-import { LEAVE_PENDING } from '../../../sim/scheduler/moves';
+import { sumBy } from '../../../sim/base/kernel/lists';
+import { LEAVE_PENDING } from '../../../sim/control-plane/scheduler/moves';
 import type { BoardInput, PictureInput } from '../roleView';
 
 export type SchedulerBoardInput = BoardInput<SchedulerBoard, SchedulerReason, PlacementPicture>;

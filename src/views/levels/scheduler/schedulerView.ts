@@ -11,7 +11,7 @@ import type {
   SchedulerReason,
 } from '../../../scenario/levels/roles/scheduler';
 import type { PlayedTurn } from '../../../scenario/levels/types';
-import { LEAVE_PENDING } from '../../../sim/scheduler/moves';
+import { LEAVE_PENDING } from '../../../sim/control-plane/scheduler/moves';
 import { getPlainName } from '../../scheduler/columns/podBlock';
 import {
   type SchedulerLevelTexts,

@@ -1,6 +1,6 @@
 /** etcd: its members and the tails of their logs. In a lesson, also the stored objects. */
 
-import { getControlPlaneNumber, isControlPlaneName } from '../../../sim/node/topology';
+import { getControlPlaneNumber, isControlPlaneName } from '../../../sim/kube/config/topology';
 import { type Area, area } from '../../../viz/geometry';
 import { createLabelMark } from '../../../viz/kit/label';
 import { createLogEntryMark, createMemberMark, measureLogEntry } from '../../../viz/kit/member';

@@ -3,7 +3,7 @@ import { CaptionContext } from '../../../hooks/captionContext';
 import { usePanelQuery } from '../../../hooks/queryHooks';
 import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
 import type { PanelProps } from '../../../hooks/viewProps';
-import { VIEWER_CLIENT, VIEWER_KEY } from '../../../sim/client/types';
+import { VIEWER_CLIENT, VIEWER_KEY } from '../../../sim/clients/etcdctl/types';
 import { showMainPanel } from '../../../store/panelSelectors';
 import { Drawing } from '../../../viz/Drawing';
 import { drawMarks } from '../../../viz/drawMarks';

@@ -10,7 +10,7 @@ import {
   OpenedFontSizeContext,
   type PanelProps,
 } from '../../../hooks/viewProps';
-import { isSameJson } from '../../../sim/kernel/json';
+import { isSameJson } from '../../../sim/base/kernel/json';
 import { hasTries } from '../../../store/actionSelectors';
 import { getUserActions } from '../../../store/store';
 import { Drawing } from '../../../viz/Drawing';

@@ -1,7 +1,7 @@
 /** The scores of one scheduling attempt, unfolded into the points that each plugin gave each node. */
 
 import type { Lang } from '../../../i18n/text';
-import type { NodeScore } from '../../../sim/scheduler/types';
+import type { NodeScore } from '../../../sim/control-plane/scheduler/types';
 import { PLUGIN_TEXTS } from '../board/matrixTexts';
 import { MAX_NODE_SCORE } from '../placement/placementFilterResults';
 import { binsTexts } from './binsTexts';

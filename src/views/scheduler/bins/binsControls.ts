@@ -3,8 +3,8 @@
  * (the "draft"), its CPU slider and scheduling rules, the Add button, and the scoring strategy.
  */
 
-import { MILLI_CPU_PER_CPU } from '../../../sim/kube/quantity';
-import { DEFAULT_SCHEDULER } from '../../../sim/scheduler/schedulerConfig';
+import { DEFAULT_SCHEDULER } from '../../../sim/control-plane/scheduler/schedulerConfig';
+import { MILLI_CPU_PER_CPU } from '../../../sim/kube/api/quantity';
 import { getColumn } from '../../../viz/arrange';
 import { type Area, area } from '../../../viz/geometry';
 import { createButtonHandle } from '../../../viz/kit/handle';

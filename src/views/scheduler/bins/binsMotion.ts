@@ -5,7 +5,7 @@
 
 import type { PlacementDetails } from '../../../player/captions/placement/types';
 import type { Caption } from '../../../player/captions/types';
-import type { AttemptVerdicts } from '../../../sim/scheduler/verdicts';
+import type { AttemptVerdicts } from '../../../sim/cluster/inspection/scheduler/verdicts';
 import { interpolateMarks } from '../../../viz/interpolateMarks';
 import type { Mark } from '../../../viz/marks';
 import type { BinsCluster, BinsInput, Phase } from './binsModel';

@@ -5,7 +5,7 @@
 
 import { sum } from 'd3-array';
 import type { Lang } from '../../../i18n/text';
-import type { PodView } from '../../../sim/apiserver/objectViews';
+import type { PodView } from '../../../sim/cluster/inspection/apiserver/objectViews';
 import { type Area, area, getCenter } from '../../../viz/geometry';
 import { createButtonHandle } from '../../../viz/kit/handle';
 import type { Mark } from '../../../viz/marks';

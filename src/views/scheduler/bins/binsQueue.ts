@@ -1,6 +1,6 @@
 /** Draws the scheduler's queue of Pending pods, as a band above the nodes in BinsPicture.tsx. */
 
-import type { PodView } from '../../../sim/apiserver/objectViews';
+import type { PodView } from '../../../sim/cluster/inspection/apiserver/objectViews';
 import { type Area, area, clamp, getCenter } from '../../../viz/geometry';
 import { createKitMark } from '../../../viz/kit/kitMark';
 import { createLabelMark } from '../../../viz/kit/label';

@@ -4,8 +4,8 @@
  */
 
 import { describeRefusal } from '../../../explain/refusalTexts';
-import { MILLI_CPU_PER_CPU } from '../../../sim/kube/quantity';
-import type { NodeVerdict, RefusalCause } from '../../../sim/scheduler/verdicts';
+import type { NodeVerdict, RefusalCause } from '../../../sim/cluster/inspection/scheduler/verdicts';
+import { MILLI_CPU_PER_CPU } from '../../../sim/kube/api/quantity';
 import { type Area, getCenter, type Point } from '../../../viz/geometry';
 import { createArrowMark } from '../../../viz/kit/link';
 import { createTagMark, measureTag, type TagItem } from '../../../viz/kit/tag';

@@ -7,10 +7,13 @@ import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
 import type { BranchSide, PanelProps } from '../../../hooks/viewProps';
 import type { Lang } from '../../../i18n/text';
 import { formatRunTime } from '../../../player/narration';
-import { getObjectKey } from '../../../sim/kube/api';
-import type { Pod } from '../../../sim/kube/types';
-import type { AttemptRef, SchedulingBoard } from '../../../sim/scheduler/boardQueries';
-import { getSchedulerName } from '../../../sim/scheduler/schedulerConfig';
+import type {
+  AttemptRef,
+  SchedulingBoard,
+} from '../../../sim/cluster/inspection/scheduler/boardQueries';
+import { getSchedulerName } from '../../../sim/control-plane/scheduler/schedulerConfig';
+import { getObjectKey } from '../../../sim/kube/api/api';
+import type { Pod } from '../../../sim/kube/api/types';
 import { formatSelection } from '../../../store/selection';
 import { changeView, select } from '../../../store/store';
 import { DecisionTab } from '../decision/DecisionTab';

@@ -10,8 +10,11 @@ import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
 import { getPageScale } from '../../../hooks/useSize';
 import type { BranchSide } from '../../../hooks/viewProps';
 import type { Lang } from '../../../i18n/text';
-import { unpackMessageParts } from '../../../sim/scheduler/matrixView';
-import { getSchedulerName, type ProfileConfig } from '../../../sim/scheduler/schedulerConfig';
+import { unpackMessageParts } from '../../../sim/cluster/inspection/scheduler/matrixView';
+import {
+  getSchedulerName,
+  type ProfileConfig,
+} from '../../../sim/control-plane/scheduler/schedulerConfig';
 import { select } from '../../../store/store';
 import { ScoringForm } from '../ScoringForm';
 import { boardTexts } from './boardTexts';

@@ -2,7 +2,7 @@
 
 import './filterResults.css';
 import { useMemo, useState } from 'react';
-import type { MessageFragment, MessageParts } from '../../../sim/scheduler/types';
+import type { MessageFragment, MessageParts } from '../../../sim/control-plane/scheduler/types';
 
 /**
  * Links a message with a view of its nodes: a fragment highlights the nodes that it counts, and a

@@ -8,8 +8,8 @@ import {
   type MatrixRow,
   type MatrixView,
   unpackNames,
-} from '../../../sim/scheduler/matrixView';
-import type { SchedulingReview } from '../../../sim/scheduler/types';
+} from '../../../sim/cluster/inspection/scheduler/matrixView';
+import type { SchedulingReview } from '../../../sim/control-plane/scheduler/types';
 import { CellExplanation } from './CellExplanation';
 import { fragmentCountsNode, type MessageHighlight } from './FailedMessage';
 import { MatrixLegend } from './MatrixLegend';

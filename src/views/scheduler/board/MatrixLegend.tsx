@@ -1,7 +1,10 @@
 /** The legend of the matrix's filter results, with the buttons that choose and order its rows. */
 
 import type { Lang } from '../../../i18n/text';
-import type { FilterOutcome, MatrixView } from '../../../sim/scheduler/matrixView';
+import type {
+  FilterOutcome,
+  MatrixView,
+} from '../../../sim/cluster/inspection/scheduler/matrixView';
 import { matrixTexts } from './matrixTexts';
 import type { MatrixRows } from './useMatrixRows';
 

@@ -3,9 +3,9 @@
 import { memo, useState } from 'react';
 import { describeRefusal } from '../../../explain/refusalTexts';
 import type { Lang } from '../../../i18n/text';
-import { getPackedItem } from '../../../sim/scheduler/matrixView';
-import type { ProfilesView } from '../../../sim/scheduler/nodeViews';
-import type { NodeReview } from '../../../sim/scheduler/types';
+import { getPackedItem } from '../../../sim/cluster/inspection/scheduler/matrixView';
+import type { ProfilesView } from '../../../sim/cluster/inspection/scheduler/nodeViews';
+import type { NodeReview } from '../../../sim/control-plane/scheduler/types';
 import { boardTexts } from './boardTexts';
 import { matrixTexts } from './matrixTexts';
 import {

@@ -3,13 +3,13 @@
 import { memo, type ReactNode } from 'react';
 import { describeRefusal } from '../../../explain/refusalTexts';
 import type { Lang } from '../../../i18n/text';
-import { getObjectKey } from '../../../sim/kube/api';
 import type {
   QueueLane,
   SchedulingBoard,
   TruncatedList,
   WaitingPod,
-} from '../../../sim/scheduler/boardQueries';
+} from '../../../sim/cluster/inspection/scheduler/boardQueries';
+import { getObjectKey } from '../../../sim/kube/api/api';
 import { PodChip } from '../../../viz/PodChip';
 import { createPodDescriber } from './boardPods';
 import { boardTexts, formatPodName } from './boardTexts';

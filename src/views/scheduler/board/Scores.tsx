@@ -5,7 +5,7 @@
 
 import { formatResourceAmount, shortenLabelKey } from '../../../explain/refusalTexts';
 import type { Lang } from '../../../i18n/text';
-import type { NodeScore, PluginScore } from '../../../sim/scheduler/types';
+import type { NodeScore, PluginScore } from '../../../sim/control-plane/scheduler/types';
 import { matrixTexts, PLUGIN_TEXTS } from './matrixTexts';
 
 interface ScoreProps {

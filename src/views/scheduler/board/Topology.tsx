@@ -3,8 +3,11 @@
 import { memo, useState } from 'react';
 import { describeRefusal, shortenLabelKey } from '../../../explain/refusalTexts';
 import type { Lang } from '../../../i18n/text';
-import { getPackedItem } from '../../../sim/scheduler/matrixView';
-import type { TopologyBranch, TopologyView } from '../../../sim/scheduler/nodeViews';
+import { getPackedItem } from '../../../sim/cluster/inspection/scheduler/matrixView';
+import type {
+  TopologyBranch,
+  TopologyView,
+} from '../../../sim/cluster/inspection/scheduler/nodeViews';
 import { boardTexts } from './boardTexts';
 import {
   type GridCursor,

@@ -1,8 +1,8 @@
 /** The kit's items for pods that the board knows only by key. */
 
-import { getObjectKey } from '../../../sim/kube/api';
-import type { Pod } from '../../../sim/kube/types';
-import type { SchedulingBoard } from '../../../sim/scheduler/boardQueries';
+import type { SchedulingBoard } from '../../../sim/cluster/inspection/scheduler/boardQueries';
+import { getObjectKey } from '../../../sim/kube/api/api';
+import type { Pod } from '../../../sim/kube/api/types';
 import { getStoredPodState, getWorkloadTone, shortenPodNames } from '../../../viz/kit/describePods';
 import type { PodItem } from '../../../viz/kit/pod';
 import { formatPodName } from './boardTexts';

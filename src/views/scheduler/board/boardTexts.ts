@@ -1,6 +1,6 @@
 /** Texts of the scheduler board. */
 
-import type { MatrixView } from '../../../sim/scheduler/matrixView';
+import type { MatrixView } from '../../../sim/cluster/inspection/scheduler/matrixView';
 
 /** Omits the default namespace, as kubectl does. */
 export function formatPodName(key: string): string {

@@ -2,13 +2,13 @@
 
 import { describeRefusal, formatResourceAmount, refusalTexts } from '../../../explain/refusalTexts';
 import type { Lang } from '../../../i18n/text';
-import { withoutCordonTaint } from '../../../sim/scheduler/distinctRefusals';
+import { withoutCordonTaint } from '../../../sim/cluster/inspection/scheduler/distinctRefusals';
 import {
   type FilterOutcome,
   getFilterOutcome,
   type MatrixRow,
   type MatrixView,
-} from '../../../sim/scheduler/matrixView';
+} from '../../../sim/cluster/inspection/scheduler/matrixView';
 import { matrixTexts, PLUGIN_TEXTS } from './matrixTexts';
 
 export interface RowProps {

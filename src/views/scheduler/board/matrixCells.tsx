@@ -6,7 +6,7 @@ import {
   getFilterOutcome,
   type MatrixRow,
   type MatrixView,
-} from '../../../sim/scheduler/matrixView';
+} from '../../../sim/cluster/inspection/scheduler/matrixView';
 import { isTied, type RowProps } from './describeMatrix';
 import { getFragmentLetter } from './FailedMessage';
 import { matrixTexts } from './matrixTexts';

@@ -1,7 +1,7 @@
 /** Which nodes the matrix lists, and in which order. */
 
 import { useMemo, useState } from 'react';
-import { type MatrixView, unpackNames } from '../../../sim/scheduler/matrixView';
+import { type MatrixView, unpackNames } from '../../../sim/cluster/inspection/scheduler/matrixView';
 import { fragmentCountsNode, type MessageHighlight } from './FailedMessage';
 import { MAX_UNVIRTUALIZED_ROWS } from './NodeGrid';
 

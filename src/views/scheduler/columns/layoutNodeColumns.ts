@@ -1,8 +1,8 @@
 /** Draws each node as a column, with its pods stacked in it as blocks sized by CPU request. */
 
 import type { PictureNode } from '../../../scenario/levels/roles/scheduler';
-import { sumBy } from '../../../sim/kernel/lists';
-import { MILLI_CPU_PER_CPU } from '../../../sim/kube/quantity';
+import { sumBy } from '../../../sim/base/kernel/lists';
+import { MILLI_CPU_PER_CPU } from '../../../sim/kube/api/quantity';
 import { type Area, area, clamp } from '../../../viz/geometry';
 import { createFrameMark } from '../../../viz/kit/component';
 import { createNodeMark } from '../../../viz/kit/node';

@@ -1,6 +1,6 @@
 /** Texts for the node columns, and for the levels in which the student plays kube-scheduler. */
 
-import type { PreemptionTieBreaker } from '../../../sim/scheduler/types';
+import type { PreemptionTieBreaker } from '../../../sim/control-plane/scheduler/types';
 
 type TieBreakerTexts = Readonly<Record<PreemptionTieBreaker | 'only', string>>;
 

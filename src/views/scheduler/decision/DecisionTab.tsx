@@ -9,7 +9,7 @@ import { useIsPaused } from '../../../hooks/queryHooks';
 import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
 import { useSize } from '../../../hooks/useSize';
 import type { PanelProps } from '../../../hooks/viewProps';
-import type { AttemptRef } from '../../../sim/scheduler/boardQueries';
+import type { AttemptRef } from '../../../sim/cluster/inspection/scheduler/boardQueries';
 import { select } from '../../../store/store';
 import { Drawing } from '../../../viz/Drawing';
 import { drawMarks } from '../../../viz/drawMarks';

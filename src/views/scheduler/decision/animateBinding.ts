@@ -1,6 +1,6 @@
 /** Animates the pod to its chosen node, in the drawing of a scheduling attempt, while it binds. */
 
-import type { AttemptRef } from '../../../sim/scheduler/boardQueries';
+import type { AttemptRef } from '../../../sim/cluster/inspection/scheduler/boardQueries';
 import { interpolateMarks } from '../../../viz/interpolateMarks';
 import type { Mark } from '../../../viz/marks';
 import { type DecisionInput, layoutDecision } from './layoutDecision';

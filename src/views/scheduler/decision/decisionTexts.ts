@@ -1,7 +1,7 @@
 /** English and Korean texts for the drawing of a scheduling attempt. */
 
 import type { Lang } from '../../../i18n/text';
-import type { PluginScore } from '../../../sim/scheduler/types';
+import type { PluginScore } from '../../../sim/control-plane/scheduler/types';
 import { PLUGIN_TEXTS } from '../board/matrixTexts';
 
 /**

@@ -6,10 +6,17 @@
 import { describeRefusal } from '../../../explain/refusalTexts';
 import type { Lang } from '../../../i18n/text';
 import { formatRunTime } from '../../../player/narration';
-import { sumBy } from '../../../sim/kernel/lists';
-import type { AttemptRef, SchedulingBoard } from '../../../sim/scheduler/boardQueries';
-import { getPackedItem, type MatrixRow, type MatrixView } from '../../../sim/scheduler/matrixView';
-import type { NodeScore, PluginScore } from '../../../sim/scheduler/types';
+import { sumBy } from '../../../sim/base/kernel/lists';
+import type {
+  AttemptRef,
+  SchedulingBoard,
+} from '../../../sim/cluster/inspection/scheduler/boardQueries';
+import {
+  getPackedItem,
+  type MatrixRow,
+  type MatrixView,
+} from '../../../sim/cluster/inspection/scheduler/matrixView';
+import type { NodeScore, PluginScore } from '../../../sim/control-plane/scheduler/types';
 import { describeRow } from '../board/describeMatrix';
 import { matrixTexts } from '../board/matrixTexts';
 import { formatScoreFormula } from '../board/Scores';

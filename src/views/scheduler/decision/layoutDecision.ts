@@ -5,8 +5,8 @@
  */
 
 import type { Size } from '../../../scenario/panel';
-import { sumBy } from '../../../sim/kernel/lists';
-import { MILLI_CPU_PER_CPU } from '../../../sim/kube/quantity';
+import { sumBy } from '../../../sim/base/kernel/lists';
+import { MILLI_CPU_PER_CPU } from '../../../sim/kube/api/quantity';
 import { addTexts } from '../../../viz/arrange';
 import { type Area, area, clamp, getLowestEdge, type Point } from '../../../viz/geometry';
 import { createBoxMark } from '../../../viz/kit/box';

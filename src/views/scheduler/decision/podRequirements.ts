@@ -2,16 +2,16 @@
 
 import { formatResourceAmount, refusalTexts, shortenLabelKey } from '../../../explain/refusalTexts';
 import type { Lang } from '../../../i18n/text';
-import { toRequirements } from '../../../sim/kube/labelSelectors';
+import type { ByPlugin } from '../../../sim/control-plane/scheduler/plugins';
+import { getPodRequests } from '../../../sim/kube/api/helpers/podRequests';
+import { toRequirements } from '../../../sim/kube/api/labelSelectors';
 import type {
   NodeSelectorTerm,
   Pod,
   PodAffinity,
   PodAffinityTerm,
   Requirement,
-} from '../../../sim/kube/types';
-import { getPodRequests } from '../../../sim/scheduler/framework/podRequests';
-import type { ByPlugin } from '../../../sim/scheduler/plugins';
+} from '../../../sim/kube/api/types';
 import type { Paragraph } from '../../../viz/kit/note';
 import { boardTexts } from '../board/boardTexts';
 import { decisionTexts } from './decisionTexts';

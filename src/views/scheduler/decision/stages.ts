@@ -3,8 +3,11 @@
  */
 
 import type { Lang } from '../../../i18n/text';
-import { getPackedItem, type MatrixView } from '../../../sim/scheduler/matrixView';
-import type { NodeScore, PluginScore } from '../../../sim/scheduler/types';
+import {
+  getPackedItem,
+  type MatrixView,
+} from '../../../sim/cluster/inspection/scheduler/matrixView';
+import type { NodeScore, PluginScore } from '../../../sim/control-plane/scheduler/types';
 import { addTexts, connectAreas, getColumn } from '../../../viz/arrange';
 import { type Area, area } from '../../../viz/geometry';
 import { createKitMark } from '../../../viz/kit/kitMark';

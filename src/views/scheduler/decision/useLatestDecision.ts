@@ -3,8 +3,11 @@
 import { useState } from 'react';
 import { usePanelQuery } from '../../../hooks/queryHooks';
 import type { BranchSide } from '../../../hooks/viewProps';
-import { getObjectKey } from '../../../sim/kube/api';
-import type { AttemptRef, SchedulingBoard } from '../../../sim/scheduler/boardQueries';
+import type {
+  AttemptRef,
+  SchedulingBoard,
+} from '../../../sim/cluster/inspection/scheduler/boardQueries';
+import { getObjectKey } from '../../../sim/kube/api/api';
 import type { Decision } from './describeAttempt';
 
 interface LatestDecision {

@@ -3,7 +3,10 @@
  * and the nodes as bins that pods fill by their CPU requests.
  */
 
-import type { PlacementNode, PlacementPod } from '../../../sim/scheduler/placementView';
+import type {
+  PlacementNode,
+  PlacementPod,
+} from '../../../sim/cluster/inspection/scheduler/placementView';
 import { getColumn } from '../../../viz/arrange';
 import { type Area, area, clamp, getCenter, type Point } from '../../../viz/geometry';
 import { BASE_FONT_SIZE, createKitMark } from '../../../viz/kit/kitMark';

@@ -1,8 +1,11 @@
 /** The arrangement for zones and spread constraints: nodes are columns in which pods stack up. */
 
-import { ZONE_LABEL } from '../../../sim/kubelet/types';
-import { podToleratesTaint } from '../../../sim/scheduler/framework/taints';
-import type { PlacementNode, PlacementPod } from '../../../sim/scheduler/placementView';
+import type {
+  PlacementNode,
+  PlacementPod,
+} from '../../../sim/cluster/inspection/scheduler/placementView';
+import { podToleratesTaint } from '../../../sim/kube/api/helpers/taints';
+import { ZONE_LABEL } from '../../../sim/nodes/host/kubeletTypes';
 import { type Area, area, clamp } from '../../../viz/geometry';
 import { createFrameMark } from '../../../viz/kit/component';
 import { getWorkloadTone } from '../../../viz/kit/describePods';

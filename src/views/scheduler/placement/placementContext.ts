@@ -5,13 +5,13 @@
 
 import type { FigureProps } from '../../../hooks/viewProps';
 import type { LayoutVariant } from '../../../scenario/panel';
-import type { KubeletView } from '../../../sim/kubelet/types';
 import type {
   PlacementNode,
   PlacementPod,
   PlacementView,
-} from '../../../sim/scheduler/placementView';
-import type { NodeReview, SchedulingReview } from '../../../sim/scheduler/types';
+} from '../../../sim/cluster/inspection/scheduler/placementView';
+import type { NodeReview, SchedulingReview } from '../../../sim/control-plane/scheduler/types';
+import type { KubeletView } from '../../../sim/nodes/host/kubeletTypes';
 import type { Area } from '../../../viz/geometry';
 import { type PodName, shortenPodNames } from '../../../viz/kit/describePods';
 import { chooseScale } from '../../../viz/labelSize';

@@ -3,9 +3,9 @@
 import { describeRefusal, shortenLabelKey } from '../../../explain/refusalTexts';
 import type { NumbersTableBuilder } from '../../../hooks/viewProps';
 import type { Lang } from '../../../i18n/text';
-import { withoutCordonTaint } from '../../../sim/scheduler/distinctRefusals';
-import type { PlacementNode } from '../../../sim/scheduler/placementView';
-import type { NodeReview, PluginRefusal } from '../../../sim/scheduler/types';
+import { withoutCordonTaint } from '../../../sim/cluster/inspection/scheduler/distinctRefusals';
+import type { PlacementNode } from '../../../sim/cluster/inspection/scheduler/placementView';
+import type { NodeReview, PluginRefusal } from '../../../sim/control-plane/scheduler/types';
 import { addTexts } from '../../../viz/arrange';
 import type { Area } from '../../../viz/geometry';
 import { BASE_FONT_SIZE } from '../../../viz/kit/kitMark';

@@ -1,6 +1,6 @@
 /** Lays out the verbatim text below the nodes: kubectl output, the pod's Event, or a field name. */
 
-import type { MessageParts } from '../../../sim/scheduler/types';
+import type { MessageParts } from '../../../sim/control-plane/scheduler/types';
 import type { Area } from '../../../viz/geometry';
 import { BASE_FONT_SIZE } from '../../../viz/kit/kitMark';
 import { createLabelMark } from '../../../viz/kit/label';

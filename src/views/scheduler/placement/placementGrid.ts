@@ -1,7 +1,10 @@
 /** The compact arrangement for many nodes: new pods at the left or top, and a grid of nodes. */
 
 import { shortenLabelKey } from '../../../explain/refusalTexts';
-import type { PlacementNode, PlacementPod } from '../../../sim/scheduler/placementView';
+import type {
+  PlacementNode,
+  PlacementPod,
+} from '../../../sim/cluster/inspection/scheduler/placementView';
 import { type Area, area } from '../../../viz/geometry';
 import { BASE_FONT_SIZE } from '../../../viz/kit/kitMark';
 import { createLabelMark } from '../../../viz/kit/label';

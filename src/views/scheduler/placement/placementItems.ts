@@ -1,9 +1,12 @@
 /** Turns the figure's pods, nodes, labels and taints into items of the kit. */
 
 import { describeRefusal, shortenLabelKey } from '../../../explain/refusalTexts';
-import { withoutCordonTaint } from '../../../sim/scheduler/distinctRefusals';
-import type { PlacementNode, PlacementPod } from '../../../sim/scheduler/placementView';
-import type { NodeReview } from '../../../sim/scheduler/types';
+import { withoutCordonTaint } from '../../../sim/cluster/inspection/scheduler/distinctRefusals';
+import type {
+  PlacementNode,
+  PlacementPod,
+} from '../../../sim/cluster/inspection/scheduler/placementView';
+import type { NodeReview } from '../../../sim/control-plane/scheduler/types';
 import type { Area, Point } from '../../../viz/geometry';
 import { getStoredPodState, getWorkloadTone } from '../../../viz/kit/describePods';
 import { createKitMark } from '../../../viz/kit/kitMark';

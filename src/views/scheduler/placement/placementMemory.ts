@@ -3,8 +3,11 @@
  * and the sum of requests, on which the scheduler bases placement. Each pod has a row below them.
  */
 
-import { sumBy } from '../../../sim/kernel/lists';
-import type { PlacementNode, PlacementPod } from '../../../sim/scheduler/placementView';
+import { sumBy } from '../../../sim/base/kernel/lists';
+import type {
+  PlacementNode,
+  PlacementPod,
+} from '../../../sim/cluster/inspection/scheduler/placementView';
 import { type Area, area } from '../../../viz/geometry';
 import { createKitMark } from '../../../viz/kit/kitMark';
 import { createLabelMark } from '../../../viz/kit/label';

@@ -1,6 +1,6 @@
 /** Compares what a step's layers ask for with what an arrangement has drawn. */
 
-import type { PlacementPod } from '../../../sim/scheduler/placementView';
+import type { PlacementPod } from '../../../sim/cluster/inspection/scheduler/placementView';
 import type { Mark } from '../../../viz/marks';
 import type { Omissions } from '../../../viz/omissions';
 import { hasTerminated, isUnscheduled, type PlacementContext } from './placementContext';

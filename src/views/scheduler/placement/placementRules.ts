@@ -1,7 +1,7 @@
 /** What a new pod asks of a node, as text beside the pod. */
 
 import { formatResourceAmount } from '../../../explain/refusalTexts';
-import type { PlacementPod } from '../../../sim/scheduler/placementView';
+import type { PlacementPod } from '../../../sim/cluster/inspection/scheduler/placementView';
 import type { Point } from '../../../viz/geometry';
 import type { Paragraph } from '../../../viz/kit/note';
 import type { Mark } from '../../../viz/marks';

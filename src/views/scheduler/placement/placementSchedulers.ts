@@ -1,6 +1,6 @@
 /** The arrangement for several schedulers: pods above the scheduler that they name, nodes below. */
 
-import type { PlacementPod } from '../../../sim/scheduler/placementView';
+import type { PlacementPod } from '../../../sim/cluster/inspection/scheduler/placementView';
 import { type Area, area, clamp } from '../../../viz/geometry';
 import { createComponentMark, createStageMark } from '../../../viz/kit/component';
 import { createArrowMark } from '../../../viz/kit/link';

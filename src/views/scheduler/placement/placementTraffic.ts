@@ -1,7 +1,7 @@
 /** Requests between pods, on routes below their nodes. */
 
 import { formatFactDuration } from '../../../player/narration';
-import { getShortName } from '../../../sim/inspection/explanation';
+import { getShortName } from '../../../sim/kube/contract/explanation';
 import { type Area, getRoutePosition } from '../../../viz/geometry';
 import { createLabelMark } from '../../../viz/kit/label';
 import { createLinkMark } from '../../../viz/kit/link';

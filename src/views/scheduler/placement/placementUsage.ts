@@ -1,8 +1,11 @@
 /** The arrangement that shows the first node's CPU twice on one scale: as used and as requested. */
 
-import { sumBy } from '../../../sim/kernel/lists';
-import { toMilliValue } from '../../../sim/kube/quantity';
-import type { PlacementNode, PlacementPod } from '../../../sim/scheduler/placementView';
+import { sumBy } from '../../../sim/base/kernel/lists';
+import type {
+  PlacementNode,
+  PlacementPod,
+} from '../../../sim/cluster/inspection/scheduler/placementView';
+import { toMilliValue } from '../../../sim/kube/api/quantity';
 import { type Area, area } from '../../../viz/geometry';
 import { createKitMark } from '../../../viz/kit/kitMark';
 import { createLabelMark } from '../../../viz/kit/label';

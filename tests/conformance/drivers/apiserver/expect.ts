@@ -1,8 +1,8 @@
 /** Compares an API server response with the `expect` block of a vector. */
 
-import type { ApiResponse, WatchedChange } from '../../../../src/sim/kube/api';
-import { DEFAULT_VERSION } from '../../../../src/sim/kube/release';
-import type { KubeList, KubeObject, Status } from '../../../../src/sim/kube/types';
+import type { ApiResponse, WatchedChange } from '../../../../src/sim/kube/api/api';
+import { DEFAULT_VERSION } from '../../../../src/sim/kube/api/release';
+import type { KubeList, KubeObject, Status } from '../../../../src/sim/kube/api/types';
 import { getPath } from '../compare';
 import type { CaseFailure } from '../types';
 

@@ -1,9 +1,9 @@
 /** Conformance driver for the API server. */
 
-import { KINDS } from '../../../../src/sim/apiserver/kinds';
-import type { ApiWatch, Method } from '../../../../src/sim/kube/api';
-import { buildApiPath } from '../../../../src/sim/kube/api';
-import type { KubeList, KubeObject } from '../../../../src/sim/kube/types';
+import { KINDS } from '../../../../src/sim/control-plane/apiserver/kinds';
+import type { ApiWatch, Method } from '../../../../src/sim/kube/api/api';
+import { buildApiPath } from '../../../../src/sim/kube/api/api';
+import type { KubeList, KubeObject } from '../../../../src/sim/kube/api/types';
 import { KubeCluster } from '../../../support/kubeCluster';
 import type { CaseFailure, Driver } from '../types';
 import {

@@ -3,7 +3,7 @@ import {
   type LegDistribution,
   type PbsSetting,
   samplePbs,
-} from '../../../../src/sim/consistency/quorums';
+} from '../../../../src/sim/databases/quorums';
 import { getAckLatency, getMissProbability } from '../../../support/quorumFormulas';
 import type { CaseFailure, Driver } from '../types';
 

@@ -1,6 +1,6 @@
-import { checkHistory } from '../../../../src/sim/consistency/checker/checkHistory';
-import { parseHistories } from '../../../../src/sim/consistency/checker/parseHistory';
-import type { OperationHistory } from '../../../../src/sim/consistency/checker/types';
+import { checkHistory } from '../../../../src/sim/databases/checker/checkHistory';
+import { parseHistories } from '../../../../src/sim/databases/checker/parseHistory';
+import type { OperationHistory } from '../../../../src/sim/databases/checker/types';
 import { checkSequential as judgeSequential } from '../../../../tools/fuzz/sequential';
 import { compareLoosely } from '../compare';
 import type { CaseFailure, Driver } from '../types';

@@ -1,20 +1,20 @@
 /** A test cluster that runs selected controllers step by step, for the controller vectors. */
 
-import { PROVIDER_ID } from '../../../../src/sim/cloud-controller-manager/types';
-import { getReadyCondition } from '../../../../src/sim/controller-manager/controllers/nodeLifecycle/sync';
-import { PERIODIC_KEY } from '../../../../src/sim/controller-manager/runtime/controller';
-import { STRATEGIC_PATCH_HEADERS } from '../../../../src/sim/controller-manager/runtime/controllerRef';
-import { IDLE_WORKER } from '../../../../src/sim/controller-manager/runtime/syncRunner';
+import { OrderedMap } from '../../../../src/sim/base/kernel/orderedMap';
+import { PROVIDER_ID } from '../../../../src/sim/control-plane/cloud-controller-manager/types';
+import { getReadyCondition } from '../../../../src/sim/control-plane/controller-manager/controllers/nodeLifecycle/sync';
+import { listMembers } from '../../../../src/sim/control-plane/etcd/members';
+import { getObjectKey } from '../../../../src/sim/kube/api/api';
+import { formatMicroTime, formatTimestamp, parseTime } from '../../../../src/sim/kube/api/time';
+import type { KubeObject, Lease, Node, Pod, Status } from '../../../../src/sim/kube/api/types';
+import { addKey } from '../../../../src/sim/kube/client/workqueue';
+import { PERIODIC_KEY } from '../../../../src/sim/kube/controller-runtime/controller';
+import { STRATEGIC_PATCH_HEADERS } from '../../../../src/sim/kube/controller-runtime/controllerRef';
+import { IDLE_WORKER } from '../../../../src/sim/kube/controller-runtime/syncRunner';
 import type {
   ControllerState,
   ControllersState,
-} from '../../../../src/sim/controller-manager/types';
-import { listMembers } from '../../../../src/sim/etcd/members';
-import { OrderedMap } from '../../../../src/sim/kernel/orderedMap';
-import { getObjectKey } from '../../../../src/sim/kube/api';
-import { addKey } from '../../../../src/sim/kube/client/workqueue';
-import { formatMicroTime, formatTimestamp, parseTime } from '../../../../src/sim/kube/time';
-import type { KubeObject, Lease, Node, Pod, Status } from '../../../../src/sim/kube/types';
+} from '../../../../src/sim/kube/controller-runtime/types';
 import { advancePods, writeStored } from '../../../support/fakePods';
 import { KubeCluster } from '../../../support/kubeCluster';
 import type { FakeCloud } from './fakeCloud';

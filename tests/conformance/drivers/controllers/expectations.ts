@@ -1,10 +1,10 @@
 /** Checks the `then` of a reconcile case. */
 
-import type { NodeLifecycleMemory } from '../../../../src/sim/controller-manager/controllers/nodeLifecycle/sync';
-import { canonicalJson } from '../../../../src/sim/kernel/json';
-import { isReady } from '../../../../src/sim/kube/conditions';
-import type { CronJob } from '../../../../src/sim/kube/jobs';
-import type { KubeEvent, Node, Pod, ReplicaSet } from '../../../../src/sim/kube/types';
+import { canonicalJson } from '../../../../src/sim/base/kernel/json';
+import type { NodeLifecycleMemory } from '../../../../src/sim/control-plane/controller-manager/controllers/nodeLifecycle/sync';
+import { isReady } from '../../../../src/sim/kube/api/conditions';
+import type { CronJob } from '../../../../src/sim/kube/api/jobs';
+import type { KubeEvent, Node, Pod, ReplicaSet } from '../../../../src/sim/kube/api/types';
 import { compareLoosely } from '../compare';
 import type { CaseFailure } from '../types';
 import type { ControllerHarness } from './controllerHarness';

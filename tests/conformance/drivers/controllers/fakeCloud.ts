@@ -1,10 +1,10 @@
+import { canonicalJson, isSameJson } from '../../../../src/sim/base/kernel/json';
+import type { Component } from '../../../../src/sim/base/kernel/types';
 import type {
   CloudCall,
   CloudMachine,
   CloudRoute,
-} from '../../../../src/sim/cloud-controller-manager/types';
-import { canonicalJson, isSameJson } from '../../../../src/sim/kernel/json';
-import type { Component } from '../../../../src/sim/kernel/types';
+} from '../../../../src/sim/control-plane/cloud-controller-manager/types';
 import { compareLoosely } from '../compare';
 import type { CaseFailure } from '../types';
 

@@ -1,7 +1,7 @@
 /** Writes the `given.objects` of a reconcile case straight into etcd. */
 
-import { formatTimestamp, parseTime } from '../../../../src/sim/kube/time';
-import type { KubeObject, Pod } from '../../../../src/sim/kube/types';
+import { formatTimestamp, parseTime } from '../../../../src/sim/kube/api/time';
+import type { KubeObject, Pod } from '../../../../src/sim/kube/api/types';
 import { writeStored } from '../../../support/fakePods';
 import type { KubeCluster } from '../../../support/kubeCluster';
 import { findKind } from './refs';

@@ -1,7 +1,7 @@
 /** The matchers of `then.objects`. */
 
-import { canonicalJson } from '../../../../src/sim/kernel/json';
-import type { KubeObject, Pod } from '../../../../src/sim/kube/types';
+import { canonicalJson } from '../../../../src/sim/base/kernel/json';
+import type { KubeObject, Pod } from '../../../../src/sim/kube/api/types';
 import { getPath } from '../compare';
 import type { CaseFailure } from '../types';
 import type { ControllerHarness } from './controllerHarness';

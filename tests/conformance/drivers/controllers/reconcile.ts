@@ -1,6 +1,6 @@
 /** Runs the steps of the controller vectors' reconcile cases. */
 
-import type { KubeObject, Service } from '../../../../src/sim/kube/types';
+import type { KubeObject, Service } from '../../../../src/sim/kube/api/types';
 import type { CaseFailure } from '../types';
 import { ControllerHarness, type PodsBecome } from './controllerHarness';
 import { type Duration, parseMicros, SECOND } from './durations';

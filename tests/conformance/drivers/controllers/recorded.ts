@@ -3,7 +3,7 @@
  * 1.20.
  */
 
-import type { PersistentVolumeClaim } from '../../../../src/sim/kube/storage';
+import type { PersistentVolumeClaim } from '../../../../src/sim/kube/api/storage';
 import type {
   Deployment,
   KubeEvent,
@@ -11,7 +11,7 @@ import type {
   Node,
   Pod,
   ReplicaSet,
-} from '../../../../src/sim/kube/types';
+} from '../../../../src/sim/kube/api/types';
 import { compareLoosely } from '../compare';
 import type { CaseFailure, Driver } from '../types';
 import { ControllerHarness } from './controllerHarness';

@@ -1,9 +1,9 @@
 /** Checks the Job and CronJob controllers against the recorded runs. */
 
-import { parseUnixSeconds } from '../../../../src/sim/controller-manager/controllers/cronjob/schedule';
-import type { BatchJob } from '../../../../src/sim/kube/jobs';
-import { formatTimestamp, parseTime } from '../../../../src/sim/kube/time';
-import type { KubeEvent, Pod } from '../../../../src/sim/kube/types';
+import { parseUnixSeconds } from '../../../../src/sim/control-plane/controller-manager/controllers/cronjob/schedule';
+import type { BatchJob } from '../../../../src/sim/kube/api/jobs';
+import { formatTimestamp, parseTime } from '../../../../src/sim/kube/api/time';
+import type { KubeEvent, Pod } from '../../../../src/sim/kube/api/types';
 import { writeStored } from '../../../support/fakePods';
 import { batchJob, KubeCluster } from '../../../support/kubeCluster';
 import recording from '../../vectors/controllers/recorded-traces-134.json';

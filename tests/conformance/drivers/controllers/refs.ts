@@ -1,9 +1,9 @@
 /** References to objects as the vectors write them: `Pod default/web-0` or `Node n1`. */
 
-import { KINDS } from '../../../../src/sim/apiserver/kinds';
-import type { Kind } from '../../../../src/sim/apiserver/kinds/kind';
-import { buildApiPath, getObjectKey } from '../../../../src/sim/kube/api';
-import type { KubeObject } from '../../../../src/sim/kube/types';
+import { KINDS } from '../../../../src/sim/control-plane/apiserver/kinds';
+import type { Kind } from '../../../../src/sim/control-plane/apiserver/kinds/kind';
+import { buildApiPath, getObjectKey } from '../../../../src/sim/kube/api/api';
+import type { KubeObject } from '../../../../src/sim/kube/api/types';
 
 export function getObjectRef(object: KubeObject): string {
   return `${object.kind} ${getObjectKey(object)}`;

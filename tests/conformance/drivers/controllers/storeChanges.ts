@@ -1,8 +1,8 @@
 /** Turns etcd's history into the creations, updates and deletions that the vectors count. */
 
-import { KINDS } from '../../../../src/sim/apiserver/kinds';
-import type { KeyChange } from '../../../../src/sim/etcd/mvcc/types';
-import type { KubeObject } from '../../../../src/sim/kube/types';
+import { KINDS } from '../../../../src/sim/control-plane/apiserver/kinds';
+import type { KubeObject } from '../../../../src/sim/kube/api/types';
+import type { KeyChange } from '../../../../src/sim/kube/etcd-api/types';
 import { getObjectRef } from './refs';
 
 /** One change in the store, in the vectors' terms. */

@@ -1,13 +1,20 @@
 import { dispatchAction } from '../../../../src/actions/registry';
 import { readDocument } from '../../../../src/scenario/read';
-import type { ClientState } from '../../../../src/sim/client/types';
-import { createClusterSystem, createInitialWorld } from '../../../../src/sim/cluster/cluster';
-import type { ClusterWorld } from '../../../../src/sim/cluster/contract';
-import type { WatchResponseBody } from '../../../../src/sim/etcd/kv/types';
-import { findMember } from '../../../../src/sim/etcd/members';
-import type { MemberState, Operation, ResponseBody } from '../../../../src/sim/etcd/types';
-import { deliverNextEvent } from '../../../../src/sim/kernel/deliver';
-import type { Body, SimEvent } from '../../../../src/sim/kernel/types';
+import { deliverNextEvent } from '../../../../src/sim/base/kernel/deliver';
+import type { Body, SimEvent } from '../../../../src/sim/base/kernel/types';
+import type { ClientState } from '../../../../src/sim/clients/etcdctl/types';
+import {
+  createClusterSystem,
+  createInitialWorld,
+} from '../../../../src/sim/cluster/assembly/cluster';
+import { findMember } from '../../../../src/sim/control-plane/etcd/members';
+import type {
+  MemberState,
+  Operation,
+  ResponseBody,
+} from '../../../../src/sim/control-plane/etcd/types';
+import type { ClusterWorld } from '../../../../src/sim/kube/contract/contract';
+import type { WatchResponseBody } from '../../../../src/sim/kube/etcd-api/requests';
 import { getComponentModules } from '../../../support/components';
 
 const SECOND = 1_000_000;

@@ -1,9 +1,13 @@
 /** Converts the operations of the etcd-kv vectors to simulated etcd requests. */
 
-import { hashPassword } from '../../../../src/sim/etcd/kv/passwordDigest';
-import type { KvRequest, LocalRequest, Permission } from '../../../../src/sim/etcd/kv/types';
-import { toPrefixInterval } from '../../../../src/sim/etcd/mvcc/keys';
-import type { Compare, KeyInterval, TxnOp } from '../../../../src/sim/etcd/mvcc/types';
+import { hashPassword } from '../../../../src/sim/control-plane/etcd/kv/passwordDigest';
+import { toPrefixInterval } from '../../../../src/sim/kube/etcd-api/keys';
+import type {
+  KvRequest,
+  LocalRequest,
+  Permission,
+} from '../../../../src/sim/kube/etcd-api/requests';
+import type { Compare, KeyInterval, TxnOp } from '../../../../src/sim/kube/etcd-api/types';
 
 /** An operation as the vectors write it; see their README. */
 export interface VectorOp {

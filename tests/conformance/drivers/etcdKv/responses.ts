@@ -1,9 +1,9 @@
 /** Converts simulated etcd responses to the format of the etcd-kv vectors. */
 
-import type { WatchResponseBody } from '../../../../src/sim/etcd/kv/types';
-import type { KeyValue, TxnOpResponse } from '../../../../src/sim/etcd/mvcc/types';
-import type { GrpcCode } from '../../../../src/sim/etcd/server/errors';
-import type { ResponseBody } from '../../../../src/sim/etcd/types';
+import type { ResponseBody } from '../../../../src/sim/control-plane/etcd/types';
+import type { GrpcCode } from '../../../../src/sim/kube/etcd-api/errors';
+import type { WatchResponseBody } from '../../../../src/sim/kube/etcd-api/requests';
+import type { KeyValue, TxnOpResponse } from '../../../../src/sim/kube/etcd-api/types';
 
 type VectorResponse = Record<string, unknown>;
 

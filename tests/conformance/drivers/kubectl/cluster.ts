@@ -1,8 +1,8 @@
 /** The simulated cluster of a recording: its scenario, and access to its objects. */
 
 import type { LiveRun } from '../../../../src/cli/serve/liveRun';
-import type { ApiServerState } from '../../../../src/sim/apiserver/types';
-import type { KubeObject, Node } from '../../../../src/sim/kube/types';
+import type { ApiServerState } from '../../../../src/sim/control-plane/apiserver/types';
+import type { KubeObject, Node } from '../../../../src/sim/kube/api/types';
 import { parsePlayed } from './prose';
 import type { Recording } from './recording';
 

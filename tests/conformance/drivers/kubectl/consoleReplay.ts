@@ -2,7 +2,7 @@
 
 import { LiveRun } from '../../../../src/cli/serve/liveRun';
 import { readDocument } from '../../../../src/scenario/read';
-import type { KubectlState } from '../../../../src/sim/kubectl/types';
+import type { KubectlState } from '../../../../src/sim/clients/kubectl/types';
 import { getComponentModules } from '../../../support/components';
 import { buildScenarioDocument } from './cluster';
 import { OnDemandPace, TIME_STEP } from './pace';

@@ -1,8 +1,8 @@
 /** The script that played the nodes in the kubectl recordings. It acts through the API alone. */
 
 import type { LiveRun } from '../../../../src/cli/serve/liveRun';
-import { formatTimestamp } from '../../../../src/sim/kube/time';
-import type { Node, Pod } from '../../../../src/sim/kube/types';
+import { formatTimestamp } from '../../../../src/sim/kube/api/time';
+import type { Node, Pod } from '../../../../src/sim/kube/api/types';
 import { getApiServerState, listCachedObjects } from './cluster';
 import { type PodTiming, USUAL_TIMING } from './prose';
 import { SECOND } from './recording';

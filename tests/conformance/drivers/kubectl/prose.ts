@@ -1,8 +1,8 @@
 /** Reads the two fields of a recording that are prose: `wait` and `played`. */
 
-import { KINDS } from '../../../../src/sim/apiserver/kinds';
-import type { Kind } from '../../../../src/sim/apiserver/kinds/kind';
-import type { Condition, KubeObject, Pod } from '../../../../src/sim/kube/types';
+import { KINDS } from '../../../../src/sim/control-plane/apiserver/kinds';
+import type { Kind } from '../../../../src/sim/control-plane/apiserver/kinds/kind';
+import type { Condition, KubeObject, Pod } from '../../../../src/sim/kube/api/types';
 import { SECOND } from './recording';
 
 const NUMBER_WORDS = 'zero one two three four five six seven eight nine ten'.split(' ');

@@ -1,6 +1,6 @@
 /** The format of a recorded kubectl session, as the vectors' README defines it. */
 
-import type { KubeObject } from '../../../../src/sim/kube/types';
+import type { KubeObject } from '../../../../src/sim/kube/api/types';
 
 export const SECOND = 1_000_000;
 

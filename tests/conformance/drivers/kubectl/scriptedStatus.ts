@@ -4,7 +4,7 @@
  */
 
 import { createHash } from 'node:crypto';
-import type { Container, Node, Pod } from '../../../../src/sim/kube/types';
+import type { Container, Node, Pod } from '../../../../src/sim/kube/api/types';
 
 const NODE_CONDITIONS = [
   ['MemoryPressure', 'False', 'KubeletHasSufficientMemory', 'has sufficient memory available'],

@@ -1,9 +1,9 @@
 /** Creates the objects that exist at the start of a recording. */
 
 import type { LiveRun } from '../../../../src/cli/serve/liveRun';
-import { KINDS } from '../../../../src/sim/apiserver/kinds';
-import { buildApiPath } from '../../../../src/sim/kube/api';
-import type { KubeObject, Status } from '../../../../src/sim/kube/types';
+import { KINDS } from '../../../../src/sim/control-plane/apiserver/kinds';
+import { buildApiPath } from '../../../../src/sim/kube/api/api';
+import type { KubeObject, Status } from '../../../../src/sim/kube/api/types';
 import type { OnDemandPace } from './pace';
 import { SECOND } from './recording';
 

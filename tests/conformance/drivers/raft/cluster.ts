@@ -1,16 +1,17 @@
-import { EMPTY_CONFIGURATION } from '../../../../src/sim/etcd/raft/configuration';
+import { AppendList } from '../../../../src/sim/base/kernel/appendList';
+import { EMPTY_CONFIGURATION } from '../../../../src/sim/control-plane/etcd/raft/configuration';
 import {
   checkInvariants,
   createInvariantState,
   type RaftInvariantState,
-} from '../../../../src/sim/etcd/raft/invariants';
+} from '../../../../src/sim/control-plane/etcd/raft/invariants';
 import {
   createRaft,
   getEntriesToApply,
   hasReady,
   step,
   takeReady,
-} from '../../../../src/sim/etcd/raft/raft';
+} from '../../../../src/sim/control-plane/etcd/raft/raft';
 import {
   compareIds,
   type Message,
@@ -18,8 +19,7 @@ import {
   type RaftOptions,
   type RaftRefusal,
   type RaftState,
-} from '../../../../src/sim/etcd/raft/types';
-import { AppendList } from '../../../../src/sim/kernel/appendList';
+} from '../../../../src/sim/control-plane/etcd/raft/types';
 import { type JsonObject, parseConfiguration, parseEntry } from './format';
 
 /**

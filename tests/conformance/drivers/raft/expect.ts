@@ -1,7 +1,7 @@
-import { lastIndex } from '../../../../src/sim/etcd/raft/log';
-import { isPaused } from '../../../../src/sim/etcd/raft/replicate';
-import type { MemberId, RaftState } from '../../../../src/sim/etcd/raft/types';
-import { canonicalJson } from '../../../../src/sim/kernel/json';
+import { canonicalJson } from '../../../../src/sim/base/kernel/json';
+import { lastIndex } from '../../../../src/sim/control-plane/etcd/raft/log';
+import { isPaused } from '../../../../src/sim/control-plane/etcd/raft/replicate';
+import type { MemberId, RaftState } from '../../../../src/sim/control-plane/etcd/raft/types';
 import { compareLoosely, omitZeroValues } from '../compare';
 import type { CaseFailure } from '../types';
 import { getNode, type VectorCluster } from './cluster';

@@ -10,7 +10,7 @@ import type {
   Message,
   MessageType,
   SingleChange,
-} from '../../../../src/sim/etcd/raft/types';
+} from '../../../../src/sim/control-plane/etcd/raft/types';
 import { omitZeroValues } from '../compare';
 
 export type JsonObject = Record<string, unknown>;

@@ -1,11 +1,14 @@
-import { getCommittedIndex, getVoteResult } from '../../../../src/sim/etcd/raft/commit';
+import {
+  getCommittedIndex,
+  getVoteResult,
+} from '../../../../src/sim/control-plane/etcd/raft/commit';
 import {
   applySimpleChange,
   EMPTY_CONFIGURATION,
   enterJoint,
   leaveJoint,
   type TrackerConfig,
-} from '../../../../src/sim/etcd/raft/configuration';
+} from '../../../../src/sim/control-plane/etcd/raft/configuration';
 import { compareLoosely } from '../compare';
 import type { CaseFailure, Driver } from '../types';
 import { createCluster } from './cluster';

@@ -1,4 +1,8 @@
-import type { ConfChange, Message, RaftInput } from '../../../../src/sim/etcd/raft/types';
+import type {
+  ConfChange,
+  Message,
+  RaftInput,
+} from '../../../../src/sim/control-plane/etcd/raft/types';
 import {
   applyInput,
   deliverMessage,

@@ -10,7 +10,7 @@ import { InProcessPlayer } from '../../../../src/player/inProcessPlayer';
 import { formatLink, parseLink } from '../../../../src/protocols/link/link';
 import { readDocument } from '../../../../src/scenario/read';
 import { unpackBranches } from '../../../../src/scenario/unpackBranches';
-import type { WaitKind } from '../../../../src/sim/controller-manager/view-models/waits';
+import type { WaitKind } from '../../../../src/sim/cluster/inspection/controller-manager/waits';
 import { getInitialBranchSet } from '../../../../src/store/branches';
 import { createOrreryStore } from '../../../../src/store/store';
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { type Connectivity, getConnectivity } from '../../../../src/actions/network';
 import { getAvailableActions } from '../../../../src/actions/registry';
-import type { MemberView } from '../../../../src/sim/etcd/viewTypes';
-import type { LinkView, NetworkView } from '../../../../src/sim/network/types';
+import type { LinkView, NetworkView } from '../../../../src/sim/base/network/types';
+import type { MemberView } from '../../../../src/sim/control-plane/etcd/viewTypes';
 import { findLeader, getNextMemberName } from '../../../../src/store/selectors';
 import { createMemberView } from '../../../support/memberView';
 

@@ -4,7 +4,7 @@ import { act } from 'react';
 import { expect, test, vi } from 'vitest';
 import { StoreSettings } from '../../../../src/features/actions/StoreSettings';
 import type { LabRules, Orrery } from '../../../../src/hooks/useOrrery';
-import type { LaneView } from '../../../../src/sim/consistency/laneView';
+import type { LaneView } from '../../../../src/sim/databases/laneView';
 import { createOrreryStore, type State } from '../../../../src/store/store';
 import { partial } from '../../../support/partial';
 import { renderAlone } from '../../../support/renderAlone';

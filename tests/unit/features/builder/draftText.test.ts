@@ -6,7 +6,7 @@ import {
   parseDraft,
 } from '../../../../src/features/builder/draftText';
 import { formatLink, parseLink } from '../../../../src/protocols/link/link';
-import { toCsv } from '../../../../src/sim/text/csv';
+import { toCsv } from '../../../../src/sim/base/text/csv';
 
 const MANIFEST = '---\n# theirs\nkind:   Secret\nmode: 0755\n';
 const TEXT = `# head

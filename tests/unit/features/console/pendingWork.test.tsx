@@ -7,7 +7,7 @@ import { PendingLines } from '../../../../src/features/console/PendingLines';
 import { useShellPrompt } from '../../../../src/features/console/useShellPrompt';
 import { WorkProgress } from '../../../../src/features/console/WorkProgress';
 import type { TranscriptEntry } from '../../../../src/player/types';
-import { SECOND } from '../../../../src/sim/kernel/time';
+import { SECOND } from '../../../../src/sim/base/kernel/time';
 import { createOrreryStore, type State } from '../../../../src/store/store';
 import { partial } from '../../../support/partial';
 import { renderAlone, renderHook } from '../../../support/renderAlone';

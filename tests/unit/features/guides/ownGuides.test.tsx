@@ -21,7 +21,7 @@ import { summarizeReport } from '../../../../src/scenario/guides/reportSummary';
 import type { Course, ReportEntry } from '../../../../src/scenario/guides/types';
 import { readDocument } from '../../../../src/scenario/read';
 import type { Scenario, UserAction } from '../../../../src/scenario/types';
-import { SECOND } from '../../../../src/sim/kernel/time';
+import { SECOND } from '../../../../src/sim/base/kernel/time';
 import { createOrreryStore, type State } from '../../../../src/store/store';
 import type { IncomingInput } from '../../../../src/store/view';
 import { captureDownloads, findControl, press, waitUntil } from '../../../support/controls';

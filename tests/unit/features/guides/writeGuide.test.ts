@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { writeGuide } from '../../../../src/features/guides/writeGuide';
 import type { TranscriptEntry } from '../../../../src/player/types';
 import type { UserAction } from '../../../../src/scenario/types';
-import { SECOND } from '../../../../src/sim/kernel/time';
+import { SECOND } from '../../../../src/sim/base/kernel/time';
 import { partial } from '../../../support/partial';
 
 const type = (second: number, command: string, fields: object = {}): UserAction => ({

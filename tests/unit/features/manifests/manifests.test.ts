@@ -5,7 +5,7 @@ import {
   parseManifestDocuments,
 } from '../../../../src/features/manifests/documents';
 import { getCompletions, getHoverInfo } from '../../../../src/features/manifests/fieldHelp';
-import type { DryRunRequest } from '../../../../src/sim/kubectl/cli/editorQueries';
+import type { DryRunRequest } from '../../../../src/sim/cluster/inspection/kubectl/editorQueries';
 import { tryOpenKubectlEdit } from '../../../../src/store/kubectlEdit';
 import { createOrreryStore } from '../../../../src/store/store';
 import { DEFAULT_VIEW } from '../../../../src/store/view';

@@ -6,7 +6,7 @@ import {
   rememberOwnDocument,
 } from '../../../../src/features/saved-work/ownWorkKeys';
 import { updateWork } from '../../../../src/features/saved-work/savedWork';
-import { randomUint32 } from '../../../../src/sim/kernel/random';
+import { randomUint32 } from '../../../../src/sim/base/kernel/random';
 import { readOnlyGuide } from '../../scenario/guides/support';
 
 const TEXT = '# Pods\n\n## One\n\nCraete a pod.\n\nThen wait.\n\n~~~sh\nls\n~~~\n\n## Two\n\nDone.';

@@ -6,8 +6,8 @@ import { findCurrentPartKey } from '../../../../src/features/talk/story/olderPar
 import { SLIDES } from '../../../../src/features/talk/story/slides';
 import { judgeStep } from '../../../../src/features/talk/story/stepRules';
 import { findStoryPart, listFindings } from '../../../../src/features/talk/story/story';
-import { VIEWER_CLIENT } from '../../../../src/sim/client/types';
-import type { AnyAction } from '../../../../src/sim/cluster/dispatch';
+import { VIEWER_CLIENT } from '../../../../src/sim/clients/etcdctl/types';
+import type { AnyAction } from '../../../../src/sim/kube/contract/dispatch';
 import { getCurrentCaption } from '../../../../src/store/captions';
 import type { State } from '../../../../src/store/store';
 import { raftTexts } from '../../../../src/views/etcd/raftTexts';

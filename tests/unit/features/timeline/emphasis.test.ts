@@ -5,7 +5,7 @@ import {
   type TimelineLayoutInput,
 } from '../../../../src/features/timeline/timelineLayout';
 import { zoomAround } from '../../../../src/features/timeline/zoom';
-import type { EventView, TimelineView } from '../../../../src/sim/cluster/contract';
+import type { EventView, TimelineView } from '../../../../src/sim/kube/contract/contract';
 
 const event = (id: number, at: number, more: Partial<EventView> = {}): EventView => ({
   id,

@@ -1,6 +1,10 @@
 /** Timeline fixtures. */
 
-import type { EventShape, EventView, TimelineView } from '../../../../src/sim/cluster/contract';
+import type {
+  EventShape,
+  EventView,
+  TimelineView,
+} from '../../../../src/sim/kube/contract/contract';
 
 type Row = readonly [millis: number, lane: EventView['lane'], shape: EventShape, label: string];
 

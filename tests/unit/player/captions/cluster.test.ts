@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest';
 import { clusterNarrator } from '../../../../src/player/captions/cluster/narrator';
 import type { Caption } from '../../../../src/player/captions/types';
 import type { History } from '../../../../src/player/history';
-import { randomUint32 } from '../../../../src/sim/kernel/random';
-import type { ProcessState } from '../../../../src/sim/kube/processLifecycle';
-import { readUserCounts } from '../../../../src/sim/kube-proxy/users';
+import { randomUint32 } from '../../../../src/sim/base/kernel/random';
+import type { ProcessState } from '../../../../src/sim/kube/api/processLifecycle';
+import { readUserCounts } from '../../../../src/sim/nodes/kube-proxy/users';
 import { listCaptions, listScreenSeconds, runTouches } from '../../../support/captions';
 import { listSeeds } from '../../../support/seeds';
 

@@ -5,7 +5,7 @@ import { clusterNarrator } from '../../../../src/player/captions/cluster/narrato
 import { createNarrator, type Subject } from '../../../../src/player/captions/createNarrator';
 import { loadNarrator } from '../../../../src/player/captions/narrators';
 import { defineSentences } from '../../../../src/player/captions/sentences';
-import { listMembers } from '../../../../src/sim/etcd/members';
+import { listMembers } from '../../../../src/sim/control-plane/etcd/members';
 import { listCaptions, runTouches } from '../../../support/captions';
 
 const say = defineSentences('test', 'etcd', {

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { electionNarrator } from '../../../../src/player/captions/election/narrator';
 import type { Caption } from '../../../../src/player/captions/types';
-import { listMembers } from '../../../../src/sim/etcd/members';
-import type { MemberState } from '../../../../src/sim/etcd/types';
-import { randomInteger } from '../../../../src/sim/kernel/random';
+import { randomInteger } from '../../../../src/sim/base/kernel/random';
+import { listMembers } from '../../../../src/sim/control-plane/etcd/members';
+import type { MemberState } from '../../../../src/sim/control-plane/etcd/types';
 import { listCaptions, listScreenSeconds, runTouches } from '../../../support/captions';
 
 type Touches = Parameters<typeof runTouches>[1];

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { placementNarrator } from '../../../../src/player/captions/placement/narrator';
 import type { Caption } from '../../../../src/player/captions/types';
-import { observeWorld } from '../../../../src/sim/inspection/observer';
-import { randomInteger } from '../../../../src/sim/kernel/random';
+import { randomInteger } from '../../../../src/sim/base/kernel/random';
+import { observeWorld } from '../../../../src/sim/cluster/assembly/observer';
 import { readCluster } from '../../../../src/views/scheduler/bins/binsModel';
 import {
   createAddAction,

@@ -2,9 +2,9 @@
 
 import type { Action } from '../../../../src/actions/registry';
 import type { Caption, Claim } from '../../../../src/player/captions/types';
-import type { ClusterWorld } from '../../../../src/sim/cluster/contract';
-import type { MemberState } from '../../../../src/sim/etcd/types';
-import { isCutBetween } from '../../../../src/sim/network/state';
+import { isCutBetween } from '../../../../src/sim/base/network/state';
+import type { MemberState } from '../../../../src/sim/control-plane/etcd/types';
+import type { ClusterWorld } from '../../../../src/sim/kube/contract/contract';
 import type { ClaimContext, PictureAdapter } from '../../../support/claims';
 
 // biome-ignore lint/suspicious/noExplicitAny: each key has values of its own.

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { listProblems } from '../../../../src/player/why/problems';
 import { explainSubjects } from '../../../../src/player/why/subjects';
-import { SECOND } from '../../../../src/sim/kernel/time';
+import { SECOND } from '../../../../src/sim/base/kernel/time';
 import { WhyRun } from '../../../support/whyRuns';
 
 /** Plays a lab's outage until its work begins. */

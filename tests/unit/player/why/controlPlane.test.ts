@@ -14,7 +14,7 @@ import {
 } from '../../../../src/player/why/etcd';
 import { isWrong } from '../../../../src/player/why/finding';
 import type { RequestFailure } from '../../../../src/player/why/recentEvents';
-import { SECOND } from '../../../../src/sim/kernel/time';
+import { SECOND } from '../../../../src/sim/base/kernel/time';
 import {
   createObject,
   createTestScope,

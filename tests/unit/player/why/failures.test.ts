@@ -6,8 +6,8 @@ import { checkEndpointPod, checkOverload } from '../../../../src/player/why/endp
 import { checkCommand, checkKubeletRequest } from '../../../../src/player/why/kubectl';
 import { explainSubjects } from '../../../../src/player/why/subjects';
 import { listFailingLoads } from '../../../../src/player/why/traffic';
-import { SECOND } from '../../../../src/sim/kernel/time';
-import { type Destination, TRAFFIC_ID } from '../../../../src/sim/kube-proxy/types';
+import { SECOND } from '../../../../src/sim/base/kernel/time';
+import { type Destination, TRAFFIC_ID } from '../../../../src/sim/nodes/host/serviceTypes';
 import { partial } from '../../../support/partial';
 import {
   createObject,

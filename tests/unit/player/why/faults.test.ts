@@ -5,7 +5,7 @@ import { formatChain } from '../../../../src/explain/why/formatAnswers';
 import { formatEvidence } from '../../../../src/player/why/evidence';
 import { listProblems } from '../../../../src/player/why/problems';
 import { explainSubjects } from '../../../../src/player/why/subjects';
-import { randomInteger } from '../../../../src/sim/kernel/random';
+import { randomInteger } from '../../../../src/sim/base/kernel/random';
 import { FAULTS, type Fault, HARMLESS, REPAIRED } from '../../../support/faultCatalog';
 import { getSeed } from '../../../support/seeds';
 import { testCases } from '../../../support/testCases';

@@ -5,7 +5,7 @@ import { checkProcess, checkStaticPods } from '../../../../src/player/why/compon
 import { type Finding, isWrong, listRoots } from '../../../../src/player/why/finding';
 import { checkKubeconfig } from '../../../../src/player/why/kubectl';
 import { listFailingLoads } from '../../../../src/player/why/traffic';
-import { SECOND } from '../../../../src/sim/kernel/time';
+import { SECOND } from '../../../../src/sim/base/kernel/time';
 import { WhyRun } from '../../../support/whyRuns';
 import { listFindingIds } from '../../../support/whyScope';
 

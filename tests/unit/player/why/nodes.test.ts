@@ -18,10 +18,10 @@ import {
 } from '../../../../src/player/why/machines';
 import { checkNode } from '../../../../src/player/why/nodes';
 import { explainSubjects } from '../../../../src/player/why/subjects';
-import { SECOND } from '../../../../src/sim/kernel/time';
-import type { KubeletState } from '../../../../src/sim/kubelet/types';
-import { formatRoutes, parseAddress, ROUTES_PATH } from '../../../../src/sim/node/routes';
-import type { StaticPodSource } from '../../../../src/sim/node/types';
+import { SECOND } from '../../../../src/sim/base/kernel/time';
+import type { KubeletState } from '../../../../src/sim/nodes/host/kubeletTypes';
+import type { StaticPodSource } from '../../../../src/sim/nodes/host/machineTypes';
+import { formatRoutes, parseAddress, ROUTES_PATH } from '../../../../src/sim/nodes/host/routes';
 import { partial } from '../../../support/partial';
 import {
   createObject,

@@ -6,7 +6,7 @@ import { setSearchListener } from '../../../../src/player/searchReports';
 import { formatEvidence } from '../../../../src/player/why/evidence';
 import { resolveName } from '../../../../src/player/why/names';
 import { explainSubjects } from '../../../../src/player/why/subjects';
-import { memoizeByIdentity } from '../../../../src/sim/kernel/memoize';
+import { memoizeByIdentity } from '../../../../src/sim/base/kernel/memoize';
 import { CLUSTERS } from '../../../support/faultCatalog';
 import { testCases } from '../../../support/testCases';
 import { WhyRun } from '../../../support/whyRuns';

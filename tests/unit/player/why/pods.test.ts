@@ -9,8 +9,8 @@ import {
 import { isWrong } from '../../../../src/player/why/finding';
 import { getPodFindingId, suspectSpec } from '../../../../src/player/why/podSpecs';
 import { checkPodCause } from '../../../../src/player/why/pods';
-import type { Shortfall } from '../../../../src/sim/controller-manager/view-models/shortfallEvidence';
-import type { Pod } from '../../../../src/sim/kube/types';
+import type { Shortfall } from '../../../../src/sim/cluster/inspection/controller-manager/shortfallEvidence';
+import type { Pod } from '../../../../src/sim/kube/api/types';
 import { partial } from '../../../support/partial';
 import {
   createObject,

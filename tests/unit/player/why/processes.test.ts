@@ -19,7 +19,7 @@ import { checkPower, checkUnit } from '../../../../src/player/why/machines';
 import { resolveName } from '../../../../src/player/why/names';
 import { suspectStop } from '../../../../src/player/why/processChanges';
 import { suspectStartsWith } from '../../../../src/player/why/programs';
-import { SECOND } from '../../../../src/sim/kernel/time';
+import { SECOND } from '../../../../src/sim/base/kernel/time';
 import { partial } from '../../../support/partial';
 import {
   createObject,

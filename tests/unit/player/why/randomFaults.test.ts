@@ -6,8 +6,8 @@
 import { afterAll, expect, test } from 'vitest';
 import { resolveName } from '../../../../src/player/why/names';
 import { explainSubjects } from '../../../../src/player/why/subjects';
-import { memoizeByIdentity } from '../../../../src/sim/kernel/memoize';
-import { randomInteger } from '../../../../src/sim/kernel/random';
+import { memoizeByIdentity } from '../../../../src/sim/base/kernel/memoize';
+import { randomInteger } from '../../../../src/sim/base/kernel/random';
 import { drawFileFault, drawObjectFault, type PickRandom } from '../../../support/randomFaults';
 import { listSeeds } from '../../../support/seeds';
 import { WhyRun } from '../../../support/whyRuns';

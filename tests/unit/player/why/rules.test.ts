@@ -21,9 +21,9 @@ import { type SettingChange, suspectByError } from '../../../../src/player/why/p
 import { readRecentEvents } from '../../../../src/player/why/recentEvents';
 import { listConfigurations } from '../../../../src/player/why/references';
 import type { Scope } from '../../../../src/player/why/scope';
-import { SECOND } from '../../../../src/sim/kernel/time';
-import type { KubeObject, Pod } from '../../../../src/sim/kube/types';
-import type { KubeletState } from '../../../../src/sim/kubelet/types';
+import { SECOND } from '../../../../src/sim/base/kernel/time';
+import type { KubeObject, Pod } from '../../../../src/sim/kube/api/types';
+import type { KubeletState } from '../../../../src/sim/nodes/host/kubeletTypes';
 import { createEvent, createEventHistory } from '../../../support/events';
 
 const text = (en: string) => ({ en, ko: en });

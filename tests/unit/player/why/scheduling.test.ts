@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { isWrong } from '../../../../src/player/why/finding';
 import { checkScheduler, checkUnschedulable } from '../../../../src/player/why/scheduling';
-import type { Pod } from '../../../../src/sim/kube/types';
+import type { Pod } from '../../../../src/sim/kube/api/types';
 import {
   createObject,
   createTestScope,

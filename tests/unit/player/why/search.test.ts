@@ -5,7 +5,7 @@ import { History } from '../../../../src/player/history';
 import { createHeadlessLimits } from '../../../../src/player/runLimits';
 import { setSearchListener } from '../../../../src/player/searchReports';
 import { mayChangeSomething, splitLine } from '../../../../src/player/why/lineParts';
-import { setProgressListener } from '../../../../src/sim/kernel/progress';
+import { setProgressListener } from '../../../../src/sim/base/kernel/progress';
 import { WhyRun } from '../../../support/whyRuns';
 
 const images = {

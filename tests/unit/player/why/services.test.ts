@@ -5,7 +5,7 @@ import { checkDeletion } from '../../../../src/player/why/deletions';
 import { isWrong } from '../../../../src/player/why/finding';
 import { checkApiService, checkService } from '../../../../src/player/why/services';
 import { checkClaim, checkVolumes } from '../../../../src/player/why/storage';
-import type { Pod, Service } from '../../../../src/sim/kube/types';
+import type { Pod, Service } from '../../../../src/sim/kube/api/types';
 import {
   createObject,
   createTestScope,

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { listProblems } from '../../../../src/player/why/problems';
 import { explainSubjects } from '../../../../src/player/why/subjects';
-import { SECOND } from '../../../../src/sim/kernel/time';
+import { SECOND } from '../../../../src/sim/base/kernel/time';
 import type { Step } from '../../../support/faultCatalog';
 import { WhyRun } from '../../../support/whyRuns';
 

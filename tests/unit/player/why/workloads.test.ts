@@ -5,8 +5,8 @@ import { checkController } from '../../../../src/player/why/controllers';
 import { isWrong } from '../../../../src/player/why/finding';
 import { listSymptoms } from '../../../../src/player/why/symptoms';
 import { checkPod, checkWorkload } from '../../../../src/player/why/workloads';
-import { buildObjectIndex } from '../../../../src/sim/controller-manager/view-models/ownerChain';
-import type { KubeObject, Pod } from '../../../../src/sim/kube/types';
+import { buildObjectIndex } from '../../../../src/sim/cluster/inspection/controller-manager/ownerChain';
+import type { KubeObject, Pod } from '../../../../src/sim/kube/api/types';
 import {
   createObject,
   createTestScope,

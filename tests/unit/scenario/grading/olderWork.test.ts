@@ -6,7 +6,7 @@ import { ENGINE } from '../../../../src/protocols/link/link';
 import { BOOK_TEXTS } from '../../../../src/scenario/grading/gradeBookTexts';
 import { findLoweredGrade, listTypedLines } from '../../../../src/scenario/grading/olderWork';
 import type { TimedAction } from '../../../../src/scenario/labs/types';
-import type { KubectlCommand } from '../../../../src/sim/kubectl/types';
+import type { KubectlCommand } from '../../../../src/sim/clients/kubectl/types';
 import { partial } from '../../../support/partial';
 
 type Work = HandIn['labs'][number];

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { parseScenario, runScenario } from '../../../../src';
 import { loadInput } from '../../../../src/cli/input';
 import { compileRun } from '../../../../src/scenario/compile';
-import { loadComponents } from '../../../../src/sim/cluster/registry';
-import { runUntil } from '../../../../src/sim/kernel/run';
+import { runUntil } from '../../../../src/sim/base/kernel/run';
+import { loadComponents } from '../../../../src/sim/cluster/assembly/registry';
 import { judgePart, listCommands } from './attempts';
 
 const BY_HAND = 'control-plane-by-hand';

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { rehearseGuide } from '../../../../src/scenario/guides/rehearse';
-import { SECOND } from '../../../../src/sim/kernel/time';
+import { SECOND } from '../../../../src/sim/base/kernel/time';
 import { readOnlyGuide } from './support';
 
 const block = (lines: string, mark = '') => `~~~sh ${mark}\n${lines}\n~~~\n`;

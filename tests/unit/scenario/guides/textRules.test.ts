@@ -14,7 +14,7 @@ import {
   formatWidgetTags,
   readWidget,
 } from '../../../../src/scenario/guides/widgets';
-import type { RunningCommand } from '../../../../src/sim/kubectl/types';
+import type { RunningCommand } from '../../../../src/sim/clients/kubectl/types';
 import { partial } from '../../../support/partial';
 
 test.each([

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { compileRun } from '../../../../src/scenario/compile';
 import { toMoveActions } from '../../../../src/scenario/levels/moves';
 import type { CountPicture } from '../../../../src/scenario/levels/roles/controller';
-import { runUntil } from '../../../../src/sim/kernel/run';
+import { runUntil } from '../../../../src/sim/base/kernel/run';
 import { openLevel } from '../../../support/levels';
 
 test('a sync that is replayed after a rewind repeats the move of the student', async () => {

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { getByPath, getOutcome } from '../../../../src/scenario/outcome';
-import { SECOND } from '../../../../src/sim/kernel/time';
+import { SECOND } from '../../../../src/sim/base/kernel/time';
 import { openLevelText } from '../../../support/levels';
 
 type Edit = readonly [string | RegExp, string];

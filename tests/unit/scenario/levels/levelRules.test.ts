@@ -12,8 +12,8 @@ import { schedulerRoleObserver } from '../../../../src/scenario/levels/roles/sch
 import type { RawTakeover } from '../../../../src/scenario/levels/schema';
 import type { ObserverContext } from '../../../../src/scenario/levels/types';
 import type { Scenario } from '../../../../src/scenario/types';
-import type { ClusterWorld } from '../../../../src/sim/cluster/contract';
-import type { SimEvent, Turn } from '../../../../src/sim/kernel/types';
+import type { SimEvent, Turn } from '../../../../src/sim/base/kernel/types';
+import type { ClusterWorld } from '../../../../src/sim/kube/contract/contract';
 import { createEvent } from '../../../support/events';
 import { partial } from '../../../support/partial';
 

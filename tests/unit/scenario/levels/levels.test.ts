@@ -8,7 +8,7 @@ import { listMoves, toMoveActions } from '../../../../src/scenario/levels/moves'
 import { playLevel } from '../../../../src/scenario/levels/playLevel';
 import { readDocument } from '../../../../src/scenario/read';
 import { computeRevision } from '../../../../src/scenario/revisions';
-import { decide, reactUnderTakeover } from '../../../../src/sim/kernel/takeover';
+import { decide, reactUnderTakeover } from '../../../../src/sim/base/kernel/takeover';
 import { gradeFiles } from '../../../support/grading';
 import { createSolvedHandIn } from '../../../support/handIns';
 import { toLabText } from '../../../support/labs';

@@ -23,8 +23,8 @@ import {
 } from '../../../../src/scenario/levels/roles/scheduler';
 import type { Frame } from '../../../../src/scenario/levels/types';
 import type { Scenario } from '../../../../src/scenario/types';
-import { SECOND } from '../../../../src/sim/kernel/time';
-import type { SimEvent, Turn } from '../../../../src/sim/kernel/types';
+import { SECOND } from '../../../../src/sim/base/kernel/time';
+import type { SimEvent, Turn } from '../../../../src/sim/base/kernel/types';
 import { createEvent } from '../../../support/events';
 import { openLevel } from '../../../support/levels';
 import { partial } from '../../../support/partial';

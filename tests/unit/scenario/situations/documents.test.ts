@@ -7,7 +7,7 @@ import { findLessonWarnings } from '../../../../src/player/lessonWarnings';
 import type { Scenario } from '../../../../src/scenario/types';
 import { findScenarioWarnings } from '../../../../src/scenario/warnings';
 import { locateFindings, parseScenario } from '../../../../src/scenario/yaml';
-import { findUnmodeledSettings } from '../../../../src/sim/settings/unmodeled';
+import { findUnmodeledSettings } from '../../../../src/sim/clients/unmodeled/unmodeled';
 import { getCachedRun, SHIPPED } from '../shipped';
 
 /** Tests the messages for scenario files with typical authoring mistakes. */

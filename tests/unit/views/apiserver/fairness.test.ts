@@ -1,5 +1,8 @@
 import { expect, test } from 'vitest';
-import type { FairnessView, LevelView } from '../../../../src/sim/apiserver/fairnessView';
+import type {
+  FairnessView,
+  LevelView,
+} from '../../../../src/sim/cluster/inspection/apiserver/fairnessView';
 import { layoutFairness } from '../../../../src/views/apiserver/fairness/fairnessLayout';
 import { getMark, hasMark, readText, readTone } from '../../../support/drawnMarks';
 

@@ -2,10 +2,16 @@ import { describe, expect, test } from 'vitest';
 import type { Action } from '../../../../src/actions/registry';
 import type { History } from '../../../../src/player/history';
 import { resolveMoment } from '../../../../src/player/lessonResolver';
-import { buildGateView, getRequestChoices } from '../../../../src/sim/apiserver/gateView';
-import { type PipelineQuery, queryPipeline } from '../../../../src/sim/apiserver/requestTraces';
-import type { RequestTrace } from '../../../../src/sim/apiserver/traceBuilder';
-import type { QueryContext } from '../../../../src/sim/cluster/contract';
+import {
+  buildGateView,
+  getRequestChoices,
+} from '../../../../src/sim/cluster/inspection/apiserver/gateView';
+import {
+  type PipelineQuery,
+  queryPipeline,
+} from '../../../../src/sim/cluster/inspection/apiserver/requestTraces';
+import type { RequestTrace } from '../../../../src/sim/cluster/inspection/apiserver/traceBuilder';
+import type { QueryContext } from '../../../../src/sim/kube/contract/contract';
 import { advanceRequest, fitGate } from '../../../../src/views/apiserver/gate/GateFigure';
 import {
   describeAuthorizerDecisions,

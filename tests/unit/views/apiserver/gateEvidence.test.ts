@@ -3,8 +3,8 @@
 import { expect, test } from 'vitest';
 import { findingTexts } from '../../../../src/explain/request/findingTexts';
 import type { StageFinding } from '../../../../src/explain/request/stageFindings';
-import type { GateView } from '../../../../src/sim/apiserver/gateView';
-import type { RequestTrace } from '../../../../src/sim/apiserver/traceBuilder';
+import type { GateView } from '../../../../src/sim/cluster/inspection/apiserver/gateView';
+import type { RequestTrace } from '../../../../src/sim/cluster/inspection/apiserver/traceBuilder';
 import {
   describeContext,
   describeEvidence,

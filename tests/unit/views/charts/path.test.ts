@@ -1,8 +1,8 @@
 import { afterAll, expect, it } from 'vitest';
-import type { ChartPathView } from '../../../../src/sim/inspection/chartPathView';
-import { RECONCILE_CHARTS } from '../../../../src/sim/inspection/reconcileCharts';
-import { attemptChart } from '../../../../src/sim/scheduler/framework/attemptChart';
-import { queueChart } from '../../../../src/sim/scheduler/framework/queueChart';
+import type { ChartPathView } from '../../../../src/sim/cluster/inspection/chartPathView';
+import { RECONCILE_CHARTS } from '../../../../src/sim/cluster/inspection/reconcileCharts';
+import { attemptChart } from '../../../../src/sim/control-plane/scheduler/framework/attemptChart';
+import { queueChart } from '../../../../src/sim/control-plane/scheduler/framework/queueChart';
 import { buildPathChart } from '../../../../src/views/charts/buildPathChart';
 import { layoutPath } from '../../../../src/views/charts/layoutPath';
 import { area, areasOverlap, containsArea } from '../../../../src/viz/geometry';

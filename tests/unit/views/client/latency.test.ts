@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { ClientView, CompletedRequest } from '../../../../src/sim/client/types';
+import type { ClientView, CompletedRequest } from '../../../../src/sim/clients/etcdctl/types';
 import { getRequestsAt, layoutLatency } from '../../../../src/views/client/latencyLayout';
 import { latencyTexts } from '../../../../src/views/client/latencyTexts';
 import { drawMarks } from '../../../../src/viz/drawMarks';

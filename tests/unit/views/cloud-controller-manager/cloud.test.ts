@@ -6,8 +6,8 @@
 import { expect, test } from 'vitest';
 import { BranchCache } from '../../../../src/player/branchCache';
 import { readDocument } from '../../../../src/scenario/read';
-import { buildCloudView } from '../../../../src/sim/cloud-controller-manager/queries';
-import { observeWorld } from '../../../../src/sim/inspection/observer';
+import { observeWorld } from '../../../../src/sim/cluster/assembly/observer';
+import { buildCloudView } from '../../../../src/sim/cluster/inspection/cloud-controller-manager/queries';
 import { getCloudTable, sheets } from '../../../../src/views/cloud-controller-manager/CloudFigure';
 import { getComponentModules } from '../../../support/components';
 

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { describeCloudMessage } from '../../../../src/sim/cloud-controller-manager/observer';
+import type { FlightView } from '../../../../src/sim/base/network/types';
 import type {
   CallExchange,
   ResourceBand,
-} from '../../../../src/sim/cloud-controller-manager/queries';
-import type { FlightView } from '../../../../src/sim/network/types';
+} from '../../../../src/sim/cluster/inspection/cloud-controller-manager/queries';
+import { describeCloudMessage } from '../../../../src/sim/control-plane/cloud-controller-manager/observer';
 import {
   type CallInput,
   describeCall,

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { LaneView } from '../../../../src/sim/consistency/laneView';
+import type { LaneView } from '../../../../src/sim/databases/laneView';
 import { capIndexTexts, layoutCapIndex } from '../../../../src/views/consistency/capIndexLayout';
 import { getSharedSpan, layoutClients } from '../../../../src/views/consistency/clientsLayout';
 import { consistencyTexts } from '../../../../src/views/consistency/consistencyTexts';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { LaneLetters } from '../../../../src/sim/consistency/laneView';
+import type { LaneLetters } from '../../../../src/sim/databases/laneView';
 import { consistencyTexts } from '../../../../src/views/consistency/consistencyTexts';
 import {
   formatPercent,

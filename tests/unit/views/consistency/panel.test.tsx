@@ -2,7 +2,7 @@ import { act } from 'react';
 import { createRoot, type Root } from 'react-dom/client';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import type { LaneView } from '../../../../src/sim/consistency/laneView';
+import type { LaneView } from '../../../../src/sim/databases/laneView';
 import CapIndex from '../../../../src/views/consistency/CapIndex';
 import { consistencyTexts, type Lang } from '../../../../src/views/consistency/consistencyTexts';
 import { LaneCheck } from '../../../../src/views/consistency/LaneCheck';

@@ -1,7 +1,7 @@
 import { act } from 'react';
 import { createRoot } from 'react-dom/client';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { getFractionAtMost, samplePbs } from '../../../../src/sim/consistency/quorums';
+import { getFractionAtMost, samplePbs } from '../../../../src/sim/databases/quorums';
 import PbsExplorer from '../../../../src/views/consistency/PbsExplorer';
 import {
   clampQuorum,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { LaneView, SentRequest, TallyRow } from '../../../../src/sim/consistency/laneView';
+import type { LaneView, SentRequest, TallyRow } from '../../../../src/sim/databases/laneView';
 import { STORE_FIGURE_TEXTS } from '../../../../src/views/consistency/figureTexts';
 import { findOverlapMarks } from '../../../../src/views/consistency/overlapMarks';
 import { describeRequest, describeRow } from '../../../../src/views/consistency/resultCards';

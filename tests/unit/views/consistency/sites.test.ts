@@ -2,8 +2,8 @@
 
 import { expect, test } from 'vitest';
 import { partitionNarrator } from '../../../../src/player/captions/partition/narrator';
-import { listEvidence } from '../../../../src/sim/consistency/measure/evidence';
-import { observeWorld } from '../../../../src/sim/inspection/observer';
+import { observeWorld } from '../../../../src/sim/cluster/assembly/observer';
+import { listEvidence } from '../../../../src/sim/databases/measure/evidence';
 import { layoutStage } from '../../../../src/views/consistency/stageLayout';
 import { area } from '../../../../src/viz/geometry';
 import { listCaptions, runTouches } from '../../../support/captions';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { LaneView } from '../../../../src/sim/consistency/laneView';
+import type { LaneView } from '../../../../src/sim/databases/laneView';
 import { getPacelcClass } from '../../../../src/views/consistency/figureCaptions';
 import { readConsistencyObjects } from '../../../../src/views/consistency/laneSummary';
 import { layoutStage } from '../../../../src/views/consistency/stageLayout';

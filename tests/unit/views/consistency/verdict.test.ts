@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { STORE_PRESETS } from '../../../../src/sim/consistency/presets';
+import { STORE_PRESETS } from '../../../../src/sim/databases/presets';
 import { consistencyTexts } from '../../../../src/views/consistency/consistencyTexts';
 import {
   describeConfiguration,

@@ -8,7 +8,7 @@ import type {
   LaneOperationView,
   LaneView,
   TallyRow,
-} from '../../../../src/sim/consistency/laneView';
+} from '../../../../src/sim/databases/laneView';
 
 const SECOND = 1_000_000;
 const MILLI = 1_000;

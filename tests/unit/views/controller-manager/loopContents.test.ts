@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { loopTexts } from '../../../../src/explain/reconcile/loopTexts';
 import { formatFactDuration } from '../../../../src/player/narration';
-import type { LoopView } from '../../../../src/sim/controller-manager/view-models/loopView';
+import type { LoopView } from '../../../../src/sim/cluster/inspection/controller-manager/loopView';
 import {
   type LoopContext,
   layoutContents,

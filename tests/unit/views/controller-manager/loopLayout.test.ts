@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { loopTexts } from '../../../../src/explain/reconcile/loopTexts';
-import type { LoopView } from '../../../../src/sim/controller-manager/view-models/loopView';
+import type { LoopView } from '../../../../src/sim/cluster/inspection/controller-manager/loopView';
 import { layoutLoop } from '../../../../src/views/controller-manager/loop/loopLayout';
 import { areasOverlap, containsArea } from '../../../../src/viz/geometry';
 import { getMark, hasMark, readStyles, readText, readTone } from '../../../support/drawnMarks';

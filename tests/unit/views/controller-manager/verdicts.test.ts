@@ -2,10 +2,10 @@
 
 import { expect, test } from 'vitest';
 import { readDocument } from '../../../../src/scenario/read';
-import { queryHandlers } from '../../../../src/sim/apiserver/queries';
-import { buildHeartbeatsView } from '../../../../src/sim/controller-manager/view-models/heartbeatsView';
-import { explainShortfall } from '../../../../src/sim/controller-manager/view-models/workloads';
-import { queryHandlers as kubelet } from '../../../../src/sim/kubelet/queries';
+import { queryHandlers } from '../../../../src/sim/cluster/inspection/apiserver/queries';
+import { buildHeartbeatsView } from '../../../../src/sim/cluster/inspection/controller-manager/heartbeatsView';
+import { explainShortfall } from '../../../../src/sim/cluster/inspection/controller-manager/workloads';
+import { queryHandlers as kubelet } from '../../../../src/sim/cluster/inspection/kubelet/queries';
 import { summarizeHealth } from '../../../../src/views/objects/ObjectCard';
 import { objectCardTexts } from '../../../../src/views/objects/objectTexts';
 import { webDeployment } from '../../../support/kubeCluster';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { EtcdView } from '../../../../src/sim/etcd/storeViews';
+import type { EtcdView } from '../../../../src/sim/cluster/inspection/etcd/storeViews';
 import {
   AXIS_PADDING,
   createRevisionScale,

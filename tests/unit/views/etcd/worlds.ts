@@ -1,6 +1,10 @@
 /** Fixtures for the etcd browser. */
 
-import type { EtcdView, KeyView, StoreView } from '../../../../src/sim/etcd/storeViews';
+import type {
+  EtcdView,
+  KeyView,
+  StoreView,
+} from '../../../../src/sim/cluster/inspection/etcd/storeViews';
 
 export function createKeyView(
   name: string,

@@ -1,7 +1,10 @@
 /** The figure of an object's fields and their managers, drawn from given data. */
 
 import { expect, test } from 'vitest';
-import type { FieldsView, OwnedField } from '../../../../src/sim/kubectl/fieldsView';
+import type {
+  FieldsView,
+  OwnedField,
+} from '../../../../src/sim/cluster/inspection/kubectl/fieldsView';
 import { sheets } from '../../../../src/views/kubectl/FieldsFigure';
 import type { SheetInput } from '../../../../src/viz/SheetFigure';
 import { getMark, hasMark, readText, readTone } from '../../../support/drawnMarks';

@@ -7,7 +7,7 @@ import { expect, test } from 'vitest';
 import { BranchCache } from '../../../../src/player/branchCache';
 import { findFigure } from '../../../../src/scenario/figures';
 import { readDocument } from '../../../../src/scenario/read';
-import { buildHeartbeatsView } from '../../../../src/sim/controller-manager/view-models/heartbeatsView';
+import { buildHeartbeatsView } from '../../../../src/sim/cluster/inspection/controller-manager/heartbeatsView';
 import { layoutHeartbeats } from '../../../../src/views/kubelet/heartbeatsLayout';
 import { texts } from '../../../../src/views/kubelet/heartbeatsTexts';
 import { getComponentModules } from '../../../support/components';

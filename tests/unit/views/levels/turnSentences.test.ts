@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import type { PlayedTurn } from '../../../../src/scenario/levels/types';
-import { LEAVE_PENDING } from '../../../../src/sim/scheduler/moves';
+import { LEAVE_PENDING } from '../../../../src/sim/control-plane/scheduler/moves';
 import { apiServerView } from '../../../../src/views/levels/apiserver/apiServerView';
 import { controllerView } from '../../../../src/views/levels/controller/controllerView';
 import { memberView } from '../../../../src/views/levels/member/memberView';

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { Lang } from '../../../../src/i18n/text';
 import type { History } from '../../../../src/player/history';
-import { observeWorld } from '../../../../src/sim/inspection/observer';
+import { observeWorld } from '../../../../src/sim/cluster/assembly/observer';
 import { layoutMachines } from '../../../../src/views/machines/layoutMachines';
 import { buildMachinesModel } from '../../../../src/views/machines/machinesModel';
 import { buildMapModel } from '../../../../src/views/map/buildMapModel';
@@ -10,7 +10,7 @@ import { findMarkProblems } from '../../../support/geometry';
 import { type Command, getMoment, runCommands } from '../../../support/stepRuns';
 import { LANGS, readTexts } from '../map/mapChecks';
 
-const SCRIPT = readFileSync('tests/unit/sim/node/bareMachines.sh', 'utf8');
+const SCRIPT = readFileSync('tests/unit/sim/machines/os/bareMachines.sh', 'utf8');
 const [, DOWNLOAD = '', CREDENTIALS = '', ...PROGRAMS] = SCRIPT.split(/^## .*\n/m);
 const STAGE = { width: 690, height: 590 };
 const SIZES = [

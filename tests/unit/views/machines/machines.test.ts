@@ -3,7 +3,7 @@ import { describeStep } from '../../../../src/explain/command-steps/describeStep
 import { joinParts } from '../../../../src/explain/feed/describeFeedItem';
 import { listCommandSteps, querySteps } from '../../../../src/player/command-steps/commandSteps';
 import type { History } from '../../../../src/player/history';
-import { observeWorld } from '../../../../src/sim/inspection/observer';
+import { observeWorld } from '../../../../src/sim/cluster/assembly/observer';
 import { getComponentRole } from '../../../../src/views/machines/capsules';
 import { layoutMachines } from '../../../../src/views/machines/layoutMachines';
 import { buildMachinesModel } from '../../../../src/views/machines/machinesModel';

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { listProblems } from '../../../../src/player/why/problems';
-import { observeWorld } from '../../../../src/sim/inspection/observer';
+import { observeWorld } from '../../../../src/sim/cluster/assembly/observer';
 import { getReasonSign } from '../../../../src/views/cards/reasonSign';
 import { layoutMachines } from '../../../../src/views/machines/layoutMachines';
 import { buildMachinesModel } from '../../../../src/views/machines/machinesModel';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { observeWorld } from '../../../../src/sim/inspection/observer';
+import { observeWorld } from '../../../../src/sim/cluster/assembly/observer';
 import { buildMapModel } from '../../../../src/views/map/buildMapModel';
 import { layoutMap } from '../../../../src/views/map/layoutMap';
 import { runCommands } from '../../../support/stepRuns';

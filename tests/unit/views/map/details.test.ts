@@ -1,7 +1,10 @@
 /** The small layouts on the map and on the Machines view, from given data. */
 
 import { expect, test } from 'vitest';
-import type { MachineComponentView, MachineView } from '../../../../src/sim/node/types';
+import type {
+  MachineComponentView,
+  MachineView,
+} from '../../../../src/sim/nodes/host/machineTypes';
 import { layoutCertificates } from '../../../../src/views/machines/layoutCertificates';
 import type { MachinesContext } from '../../../../src/views/machines/layoutMachine';
 import { layoutMirrorPods } from '../../../../src/views/machines/layoutMirrorPods';

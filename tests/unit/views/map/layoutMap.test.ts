@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { observeWorld } from '../../../../src/sim/inspection/observer';
+import { observeWorld } from '../../../../src/sim/cluster/assembly/observer';
 import { buildMapModel } from '../../../../src/views/map/buildMapModel';
 import { parseWrite } from '../../../../src/views/map/buildMessages';
 import { concealCauses } from '../../../../src/views/map/concealCauses';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { listCommandSteps } from '../../../../src/player/command-steps/commandSteps';
 import type { History } from '../../../../src/player/history';
-import { observeWorld } from '../../../../src/sim/inspection/observer';
+import { observeWorld } from '../../../../src/sim/cluster/assembly/observer';
 import { layoutMachines } from '../../../../src/views/machines/layoutMachines';
 import { buildMachinesModel } from '../../../../src/views/machines/machinesModel';
 import { buildMapModel } from '../../../../src/views/map/buildMapModel';

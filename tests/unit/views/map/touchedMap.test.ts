@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import type { Caption } from '../../../../src/player/captions/types';
 import type { History } from '../../../../src/player/history';
-import { observeWorld } from '../../../../src/sim/inspection/observer';
+import { observeWorld } from '../../../../src/sim/cluster/assembly/observer';
 import { layoutMachines } from '../../../../src/views/machines/layoutMachines';
 import { buildMachinesModel } from '../../../../src/views/machines/machinesModel';
 import { buildMapModel } from '../../../../src/views/map/buildMapModel';

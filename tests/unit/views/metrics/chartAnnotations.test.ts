@@ -1,7 +1,7 @@
 /** What the charts show besides their own line: commands, the exact value and a compared run. */
 
 import { expect, test } from 'vitest';
-import type { ChartSeries, ChartsView } from '../../../../src/sim/inspection/chartsView';
+import type { ChartSeries, ChartsView } from '../../../../src/sim/kube/contract/chartsView';
 import { CHART_STYLES } from '../../../../src/views/metrics/chartTexts';
 import { type BandBar, layoutBand } from '../../../../src/views/metrics/layoutBand';
 import { type ChartsInput, layoutCharts } from '../../../../src/views/metrics/layoutCharts';

@@ -1,7 +1,7 @@
 /** The charts and the Users band, drawn from given samples. */
 
 import { describe, expect, test } from 'vitest';
-import type { ChartSeries, ChartsView } from '../../../../src/sim/inspection/chartsView';
+import type { ChartSeries, ChartsView } from '../../../../src/sim/kube/contract/chartsView';
 import { formatValue } from '../../../../src/views/metrics/chartTexts';
 import {
   type BandBar,

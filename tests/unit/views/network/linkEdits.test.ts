@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { LinkView } from '../../../../src/sim/network/types';
+import type { LinkView } from '../../../../src/sim/base/network/types';
 import {
   getCommonFields,
   type LinkEdits,

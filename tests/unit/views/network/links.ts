@@ -1,4 +1,4 @@
-import type { LinkView } from '../../../../src/sim/network/types';
+import type { LinkView } from '../../../../src/sim/base/network/types';
 
 /**
  * Creates every directed link among the members. Links are healthy except for the overrides, keyed

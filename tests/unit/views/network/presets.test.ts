@@ -4,7 +4,7 @@ import type { Action } from '../../../../src/actions/registry';
 import { InProcessPlayer } from '../../../../src/player/inProcessPlayer';
 import type { UserAction } from '../../../../src/scenario/types';
 import { parseScenario } from '../../../../src/scenario/yaml';
-import type { NetworkView } from '../../../../src/sim/network/types';
+import type { NetworkView } from '../../../../src/sim/base/network/types';
 import { type PresetName, texts } from '../../../../src/views/hosts/networkTexts';
 import { buildSummaryRows } from '../../../../src/views/network/linkFormat';
 import { formatNetworkStatus } from '../../../../src/views/network/NetworkPanel';

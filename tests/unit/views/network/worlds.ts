@@ -1,4 +1,4 @@
-import type { LinkView, NetworkView } from '../../../../src/sim/network/types';
+import type { LinkView, NetworkView } from '../../../../src/sim/base/network/types';
 import { readRaftWorld } from '../../../../src/views/etcd/raftWorld';
 import type { Point } from '../../../../src/viz/geometry';
 import { WORLDS as RAFT } from '../etcd/raft/worlds';

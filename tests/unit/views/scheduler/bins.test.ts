@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { History } from '../../../../src/player/history';
-import { observeWorld } from '../../../../src/sim/inspection/observer';
-import { queryLatestVerdicts } from '../../../../src/sim/scheduler/verdicts';
+import { observeWorld } from '../../../../src/sim/cluster/assembly/observer';
+import { queryLatestVerdicts } from '../../../../src/sim/cluster/inspection/scheduler/verdicts';
 import { fitBins, getNodePage, layoutBins } from '../../../../src/views/scheduler/bins/binsLayout';
 import {
   type BinsInput,

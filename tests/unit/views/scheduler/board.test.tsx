@@ -7,25 +7,28 @@ import { formatResourceAmount } from '../../../../src/explain/refusalTexts';
 import { type Orrery, OrreryContext } from '../../../../src/hooks/useOrrery';
 import { InProcessPlayer } from '../../../../src/player/inProcessPlayer';
 import { readDocument } from '../../../../src/scenario/read';
-import { sumBy } from '../../../../src/sim/kernel/lists';
-import { toMilliValue, toWholeUnits } from '../../../../src/sim/kube/quantity';
-import type { KubeObject, Pod } from '../../../../src/sim/kube/types';
-import { findFeasibleNodes } from '../../../../src/sim/scheduler/framework/algorithm';
-import { buildProfile } from '../../../../src/sim/scheduler/framework/profile';
+import { sumBy } from '../../../../src/sim/base/kernel/lists';
 import {
   buildMatrixView,
   getFilterOutcome,
   getPackedItem,
   type PackedList,
-} from '../../../../src/sim/scheduler/matrixView';
+} from '../../../../src/sim/cluster/inspection/scheduler/matrixView';
 import {
   buildProfilesView,
   buildTopologyView,
   type SchedulingInput,
-} from '../../../../src/sim/scheduler/nodeViews';
-import { applyProfileChanges } from '../../../../src/sim/scheduler/profileConfig';
-import { buildSnapshotFromObjects, reviewScheduling } from '../../../../src/sim/scheduler/review';
-import type { SchedulingReview } from '../../../../src/sim/scheduler/types';
+} from '../../../../src/sim/cluster/inspection/scheduler/nodeViews';
+import {
+  buildSnapshotFromObjects,
+  reviewScheduling,
+} from '../../../../src/sim/cluster/inspection/scheduler/review';
+import { findFeasibleNodes } from '../../../../src/sim/control-plane/scheduler/framework/algorithm';
+import { buildProfile } from '../../../../src/sim/control-plane/scheduler/framework/profile';
+import { applyProfileChanges } from '../../../../src/sim/control-plane/scheduler/profileConfig';
+import type { SchedulingReview } from '../../../../src/sim/control-plane/scheduler/types';
+import { toMilliValue, toWholeUnits } from '../../../../src/sim/kube/api/quantity';
+import type { KubeObject, Pod } from '../../../../src/sim/kube/api/types';
 import { createOrreryStore } from '../../../../src/store/store';
 import { describeCell } from '../../../../src/views/scheduler/board/describeMatrix';
 import {

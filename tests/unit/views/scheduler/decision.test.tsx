@@ -1,9 +1,12 @@
 // @vitest-environment happy-dom
 
 import { expect, test } from 'vitest';
-import type { AttemptRef, SchedulingBoard } from '../../../../src/sim/scheduler/boardQueries';
-import type { MatrixView } from '../../../../src/sim/scheduler/matrixView';
-import type { NodeScore } from '../../../../src/sim/scheduler/types';
+import type {
+  AttemptRef,
+  SchedulingBoard,
+} from '../../../../src/sim/cluster/inspection/scheduler/boardQueries';
+import type { MatrixView } from '../../../../src/sim/cluster/inspection/scheduler/matrixView';
+import type { NodeScore } from '../../../../src/sim/control-plane/scheduler/types';
 import { getBindingProgress } from '../../../../src/views/scheduler/decision/animateBinding';
 import {
   type Decision,

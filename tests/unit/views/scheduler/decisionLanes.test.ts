@@ -1,7 +1,10 @@
 /** The stages and the nodes' lanes in the picture of a scheduling attempt, from given results. */
 
 import { describe, expect, test } from 'vitest';
-import { type MatrixView, packList } from '../../../../src/sim/scheduler/matrixView';
+import {
+  type MatrixView,
+  packList,
+} from '../../../../src/sim/cluster/inspection/scheduler/matrixView';
 import {
   type Decision,
   describeStages,

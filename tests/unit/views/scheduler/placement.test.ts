@@ -4,7 +4,7 @@ import { resolveAnswer } from '../../../../src/player/lessonResolver';
 import { buildScene } from '../../../../src/player/scene';
 import { ScenePlayback } from '../../../../src/player/sceneTiming';
 import { getByPath, getOutcome } from '../../../../src/scenario/outcome';
-import { queryHandlers } from '../../../../src/sim/scheduler/queries';
+import { queryHandlers } from '../../../../src/sim/cluster/inspection/scheduler/queries';
 import {
   getPlacementScale,
   type PlacementInput,

@@ -2,7 +2,10 @@ import { describe, expect, test } from 'vitest';
 import type { Action } from '../../../../src/actions/registry';
 import { BranchCache } from '../../../../src/player/branchCache';
 import { readDocument } from '../../../../src/scenario/read';
-import { buildDisksView, type DiskRow } from '../../../../src/sim/storage/disksView';
+import {
+  buildDisksView,
+  type DiskRow,
+} from '../../../../src/sim/cluster/inspection/storage/disksView';
 import { sheets } from '../../../../src/views/storage/DisksFigure';
 import { createDeleteAction, filterRows } from '../../../../src/views/storage/DisksPanel';
 import { layoutDisks } from '../../../../src/views/storage/disksLayout';

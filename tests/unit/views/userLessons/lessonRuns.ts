@@ -6,7 +6,7 @@ import { buildScene } from '../../../../src/player/scene';
 import { type SceneFrame, ScenePlayback } from '../../../../src/player/sceneTiming';
 import { readDocument } from '../../../../src/scenario/read';
 import type { Scenario } from '../../../../src/scenario/types';
-import { loadQueryHandlersForCluster } from '../../../../src/sim/cluster/registry';
+import { loadQueryHandlersForCluster } from '../../../../src/sim/cluster/assembly/registry';
 import { getComponentModules } from '../../../support/components';
 
 export interface Stop {

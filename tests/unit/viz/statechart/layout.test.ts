@@ -1,18 +1,15 @@
 import ELK, { type ElkNode } from 'elkjs/lib/elk.bundled.js';
 import { describe, expect, it } from 'vitest';
-import type { ChartView } from '../../../../src/sim/cluster/contract';
-import * as leaderless from '../../../../src/sim/consistency/protocols/leaderless/rules';
-import { operationChart } from '../../../../src/sim/consistency/protocols/leaderless/rules';
-import { multiMasterChart } from '../../../../src/sim/consistency/protocols/multiMaster/node';
-import {
-  replicaChart,
-  sentinelChart,
-} from '../../../../src/sim/consistency/protocols/primary/rules';
-import * as twoPhase from '../../../../src/sim/consistency/protocols/primary2pc/rules';
-import { timelineChart } from '../../../../src/sim/consistency/protocols/recordTimeline';
-import { singleChart } from '../../../../src/sim/consistency/protocols/single';
-import { clientChart } from '../../../../src/sim/consistency/runtime/workload';
-import { getChartShape } from '../../../../src/sim/kernel/chartShape';
+import { getChartShape } from '../../../../src/sim/base/kernel/chartShape';
+import * as leaderless from '../../../../src/sim/databases/protocols/leaderless/rules';
+import { operationChart } from '../../../../src/sim/databases/protocols/leaderless/rules';
+import { multiMasterChart } from '../../../../src/sim/databases/protocols/multiMaster/node';
+import { replicaChart, sentinelChart } from '../../../../src/sim/databases/protocols/primary/rules';
+import * as twoPhase from '../../../../src/sim/databases/protocols/primary2pc/rules';
+import { timelineChart } from '../../../../src/sim/databases/protocols/recordTimeline';
+import { singleChart } from '../../../../src/sim/databases/protocols/single';
+import { clientChart } from '../../../../src/sim/databases/runtime/workload';
+import type { ChartView } from '../../../../src/sim/kube/contract/contract';
 import {
   type ChartMarks,
   getLayoutKey,

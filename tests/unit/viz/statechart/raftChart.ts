@@ -1,6 +1,6 @@
 /** Statechart fixtures for the chart tests. */
 
-import type { ChartTransitionView, ChartView } from '../../../../src/sim/cluster/contract';
+import type { ChartTransitionView, ChartView } from '../../../../src/sim/kube/contract/contract';
 
 /** The transitions of the Raft role statechart: source, event, guard, target, fireable. */
 const RULES: readonly (readonly [string, string, string, string, boolean])[] = [

@@ -1,12 +1,12 @@
 /** Runs the HorizontalPodAutoscaler vectors through the controller's sync function. */
 
-import type { AutoscalerStates } from '../../../../../src/sim/controller-manager/autoscaling';
-import { autoscalerController } from '../../../../../src/sim/controller-manager/controllers/podautoscaler';
-import type { SyncContext } from '../../../../../src/sim/controller-manager/runtime/controller';
-import { OrderedMap } from '../../../../../src/sim/kernel/orderedMap';
-import { SortedMap } from '../../../../../src/sim/kernel/sortedMap';
-import type { Autoscaler } from '../../../../../src/sim/kube/autoscalers';
-import { formatTimestamp } from '../../../../../src/sim/kube/time';
+import { OrderedMap } from '../../../../../src/sim/base/kernel/orderedMap';
+import { SortedMap } from '../../../../../src/sim/base/kernel/sortedMap';
+import type { AutoscalerStates } from '../../../../../src/sim/control-plane/controller-manager/autoscaling';
+import { autoscalerController } from '../../../../../src/sim/control-plane/controller-manager/controllers/podautoscaler';
+import type { Autoscaler } from '../../../../../src/sim/kube/api/autoscalers';
+import { formatTimestamp } from '../../../../../src/sim/kube/api/time';
+import type { SyncContext } from '../../../../../src/sim/kube/controller-runtime/controller';
 import { DEFAULT_FLAGS } from './inputs';
 
 interface AutoscalerInput {

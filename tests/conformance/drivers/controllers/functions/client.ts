@@ -1,6 +1,7 @@
 /** The function cases of client-go's work queue and leader election. */
 
-import { validateLeaseTimes } from '../../../../../src/sim/controller-manager/managerFlags';
+import { parseTime } from '../../../../../src/sim/kube/api/time';
+import type { Lease } from '../../../../../src/sim/kube/api/types';
 import { buildLeaseRecord } from '../../../../../src/sim/kube/client/leaderElection';
 import {
   addKey,
@@ -12,8 +13,7 @@ import {
   recordFailure,
   takeKey,
 } from '../../../../../src/sim/kube/client/workqueue';
-import { parseTime } from '../../../../../src/sim/kube/time';
-import type { Lease } from '../../../../../src/sim/kube/types';
+import { validateLeaseTimes } from '../../../../../src/sim/kube/config/managerFlags';
 import { type Duration, formatMicros, parseMicros, SECOND } from '../durations';
 
 type LimiterInput = Readonly<Record<string, unknown>>;

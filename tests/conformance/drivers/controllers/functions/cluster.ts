@@ -3,25 +3,25 @@
 import {
   needsCleanup,
   needsUpdate,
-} from '../../../../../src/sim/cloud-controller-manager/serviceController';
-import { updateDeletionConditions } from '../../../../../src/sim/controller-manager/controllers/namespace';
+} from '../../../../../src/sim/control-plane/cloud-controller-manager/serviceController';
+import { updateDeletionConditions } from '../../../../../src/sim/control-plane/controller-manager/controllers/namespace';
 import {
   computeZoneState,
   getDesiredNoScheduleTaints,
   getEvictionLimits,
   getEvictionRate,
-} from '../../../../../src/sim/controller-manager/controllers/nodeLifecycle/sync';
-import { findBestMatchForClaim } from '../../../../../src/sim/controller-manager/controllers/persistentVolume/sync';
+} from '../../../../../src/sim/control-plane/controller-manager/controllers/nodeLifecycle/sync';
+import { findBestMatchForClaim } from '../../../../../src/sim/control-plane/controller-manager/controllers/persistentVolume/sync';
 import {
   getMinTolerationSeconds,
   getNoExecuteTaints,
-} from '../../../../../src/sim/controller-manager/controllers/taintEviction';
+} from '../../../../../src/sim/control-plane/controller-manager/controllers/taintEviction';
 import {
   hasAccessModes,
   type PersistentVolume,
   type PersistentVolumeClaim,
-} from '../../../../../src/sim/kube/storage';
-import type { Condition, Node, Service, Taint } from '../../../../../src/sim/kube/types';
+} from '../../../../../src/sim/kube/api/storage';
+import type { Condition, Node, Service, Taint } from '../../../../../src/sim/kube/api/types';
 import { DEFAULT_FLAGS, SOME_TIME } from './inputs';
 
 type Fields = Readonly<Record<string, unknown>>;

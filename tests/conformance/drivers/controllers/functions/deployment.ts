@@ -9,12 +9,12 @@ import {
   isDeploymentComplete,
   isProgressing,
   isTimedOut,
-} from '../../../../../src/sim/controller-manager/controllers/deployment/progress';
+} from '../../../../../src/sim/control-plane/controller-manager/controllers/deployment/progress';
 import {
   areTemplatesEqual,
   getReplicaSetsToCleanUp,
   withReplicasAnnotations,
-} from '../../../../../src/sim/controller-manager/controllers/deployment/revisions';
+} from '../../../../../src/sim/control-plane/controller-manager/controllers/deployment/revisions';
 import {
   areOldPodsRunning,
   getMaxUnavailable,
@@ -26,8 +26,13 @@ import {
   planScaling,
   planUnhealthyCleanup,
   resolveFenceposts,
-} from '../../../../../src/sim/controller-manager/controllers/deployment/rollout';
-import type { Deployment, Pod, PodTemplate, ReplicaSet } from '../../../../../src/sim/kube/types';
+} from '../../../../../src/sim/control-plane/controller-manager/controllers/deployment/rollout';
+import type {
+  Deployment,
+  Pod,
+  PodTemplate,
+  ReplicaSet,
+} from '../../../../../src/sim/kube/api/types';
 import { SECOND } from '../durations';
 import { clockAt, SOME_TIME } from './inputs';
 

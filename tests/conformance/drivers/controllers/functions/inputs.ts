@@ -1,11 +1,11 @@
 /** Builds the arguments that several function cases share. */
 
+import { parseTime } from '../../../../../src/sim/kube/api/time';
+import type { Pod } from '../../../../../src/sim/kube/api/types';
 import {
   type ManagerFlags,
   parseManagerFlags,
-} from '../../../../../src/sim/controller-manager/managerFlags';
-import { parseTime } from '../../../../../src/sim/kube/time';
-import type { Pod } from '../../../../../src/sim/kube/types';
+} from '../../../../../src/sim/kube/config/managerFlags';
 
 /** Stands for a time that a case leaves out because it does not matter. */
 export const SOME_TIME = '2024-01-01T00:00:00Z';

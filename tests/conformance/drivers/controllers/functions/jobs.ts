@@ -4,17 +4,17 @@ import {
   getJobsBeyondHistoryLimit,
   getScheduledJobName,
   MAX_MISSED_SCHEDULES,
-} from '../../../../../src/sim/controller-manager/controllers/cronjob';
+} from '../../../../../src/sim/control-plane/controller-manager/controllers/cronjob';
 import {
   formatZonedTime,
   getMostRecentScheduleTime,
   parseCronJobSchedule,
   parseUnixSeconds,
-} from '../../../../../src/sim/controller-manager/controllers/cronjob/schedule';
-import { summarizeJobPods } from '../../../../../src/sim/controller-manager/controllers/job/podSummary';
-import * as job from '../../../../../src/sim/controller-manager/controllers/job/rules';
-import { getRemainingTtl } from '../../../../../src/sim/controller-manager/controllers/ttlAfterFinished';
-import type { CronJob } from '../../../../../src/sim/kube/jobs';
+} from '../../../../../src/sim/control-plane/controller-manager/controllers/cronjob/schedule';
+import { summarizeJobPods } from '../../../../../src/sim/control-plane/controller-manager/controllers/job/podSummary';
+import * as job from '../../../../../src/sim/control-plane/controller-manager/controllers/job/rules';
+import { getRemainingTtl } from '../../../../../src/sim/control-plane/controller-manager/controllers/ttlAfterFinished';
+import type { CronJob } from '../../../../../src/sim/kube/api/jobs';
 import { SECOND } from '../durations';
 
 /** An `index` of "-" means that the pod lacks the annotation. */

@@ -1,27 +1,29 @@
 /** The function cases of the controllers that manage or list pods. */
 
+import { SortedMap } from '../../../../../src/sim/base/kernel/sortedMap';
 import {
   checkNodeFit,
   countUnavailableNodes,
   resolveDaemonUpdateLimits,
-} from '../../../../../src/sim/controller-manager/controllers/daemonset/planning';
-import { packEndpoints } from '../../../../../src/sim/controller-manager/controllers/endpoints/endpointSlices';
-import { shouldPodBeInEndpoints } from '../../../../../src/sim/controller-manager/controllers/endpoints/shared';
-import { compareActivePods } from '../../../../../src/sim/controller-manager/controllers/job/rules';
-import { getExcessTerminatedPods } from '../../../../../src/sim/controller-manager/controllers/podGc';
+} from '../../../../../src/sim/control-plane/controller-manager/controllers/daemonset/planning';
+import { packEndpoints } from '../../../../../src/sim/control-plane/controller-manager/controllers/endpoints/endpointSlices';
+import { shouldPodBeInEndpoints } from '../../../../../src/sim/control-plane/controller-manager/controllers/endpoints/shared';
+import { compareActivePods } from '../../../../../src/sim/control-plane/controller-manager/controllers/job/rules';
+import { getExcessTerminatedPods } from '../../../../../src/sim/control-plane/controller-manager/controllers/podGc';
 import {
   compareForDeletion,
   getPodsToDelete,
   rankPodsByNodeDensity,
-} from '../../../../../src/sim/controller-manager/controllers/replicaSet';
+} from '../../../../../src/sim/control-plane/controller-manager/controllers/replicaSet';
 import {
   getParentNameAndOrdinal,
   getStatefulClaimName,
-} from '../../../../../src/sim/controller-manager/controllers/statefulset/podControl';
+} from '../../../../../src/sim/control-plane/controller-manager/controllers/statefulset/podControl';
+import type { DaemonSet, Node, Pod } from '../../../../../src/sim/kube/api/types';
 import {
   runConcurrently,
   type SyncTask,
-} from '../../../../../src/sim/controller-manager/runtime/controller';
+} from '../../../../../src/sim/kube/controller-runtime/controller';
 import {
   areExpectationsSatisfied,
   EXPECTATIONS_TIMEOUT_MICROS,
@@ -29,9 +31,7 @@ import {
   isPodActive,
   lowerExpectations,
   slowStartBatch,
-} from '../../../../../src/sim/controller-manager/runtime/pods';
-import { SortedMap } from '../../../../../src/sim/kernel/sortedMap';
-import type { DaemonSet, Node, Pod } from '../../../../../src/sim/kube/types';
+} from '../../../../../src/sim/kube/controller-runtime/pods';
 import { type Duration, parseMicros } from '../durations';
 import { clockAt, completePod, getNames, SOME_TIME } from './inputs';
 

@@ -2,13 +2,13 @@
 
 import type { ClaimValue } from '../../../../../src/player/captions/types';
 import type { History } from '../../../../../src/player/history';
-import type { ClusterWorld } from '../../../../../src/sim/cluster/contract';
-import { listMembers } from '../../../../../src/sim/etcd/members';
-import { observeWorld } from '../../../../../src/sim/inspection/observer';
-import type { Deployment } from '../../../../../src/sim/kube/types';
-import { listHosts } from '../../../../../src/sim/kube-proxy/hostLookup';
-import { getNodeCache, listStoredObjects } from '../../../../../src/sim/kube-proxy/serviceCache';
-import type { KubectlCommand } from '../../../../../src/sim/kubectl/types';
+import type { KubectlCommand } from '../../../../../src/sim/clients/kubectl/types';
+import { observeWorld } from '../../../../../src/sim/cluster/assembly/observer';
+import { listMembers } from '../../../../../src/sim/control-plane/etcd/members';
+import type { Deployment } from '../../../../../src/sim/kube/api/types';
+import type { ClusterWorld } from '../../../../../src/sim/kube/contract/contract';
+import { listHosts } from '../../../../../src/sim/nodes/host/hostLookup';
+import { getNodeCache, listStoredObjects } from '../../../../../src/sim/nodes/host/serviceCache';
 import { buildMapModel } from '../../../../../src/views/map/buildMapModel';
 import { layoutMap } from '../../../../../src/views/map/layoutMap';
 import { layoutMotion } from '../../../../../src/views/map/layoutMotion';

@@ -1,7 +1,7 @@
 /** What each sentence about the ring means, as a test of the simulated world. */
 
-import { listMembers } from '../../../../../src/sim/etcd/members';
-import type { MemberState } from '../../../../../src/sim/etcd/types';
+import { listMembers } from '../../../../../src/sim/control-plane/etcd/members';
+import type { MemberState } from '../../../../../src/sim/control-plane/etcd/types';
 import type { ClaimContext } from '../../../../support/claims';
 import {
   areLinked,

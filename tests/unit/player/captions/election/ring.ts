@@ -2,8 +2,8 @@
 
 import { expect } from 'vitest';
 import { electionNarrator } from '../../../../../src/player/captions/election/narrator';
-import { listMembers } from '../../../../../src/sim/etcd/members';
-import { observeWorld } from '../../../../../src/sim/inspection/observer';
+import { observeWorld } from '../../../../../src/sim/cluster/assembly/observer';
+import { listMembers } from '../../../../../src/sim/control-plane/etcd/members';
 import { raftTexts } from '../../../../../src/views/etcd/raftTexts';
 import { readRaftWorld, withoutOutsiders } from '../../../../../src/views/etcd/raftWorld';
 import { layoutStage } from '../../../../../src/views/etcd/ring/layoutRing';

@@ -3,8 +3,8 @@
 import { expect } from 'vitest';
 import { etcdNarrator } from '../../../../../src/player/captions/etcd/narrator';
 import type { History } from '../../../../../src/player/history';
-import { listMembers } from '../../../../../src/sim/etcd/members';
-import { observeWorld } from '../../../../../src/sim/inspection/observer';
+import { observeWorld } from '../../../../../src/sim/cluster/assembly/observer';
+import { listMembers } from '../../../../../src/sim/control-plane/etcd/members';
 import { raftTexts } from '../../../../../src/views/etcd/raftTexts';
 import { readRaftWorld, withoutOutsiders } from '../../../../../src/views/etcd/raftWorld';
 import { findApiServer, labelWrite } from '../../../../../src/views/etcd/ring/apiServer';

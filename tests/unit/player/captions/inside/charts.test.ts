@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { queryFoldedChart } from '../../../../../src/player/folded-charts/foldedQueries';
-import { observeWorld } from '../../../../../src/sim/inspection/observer';
+import { observeWorld } from '../../../../../src/sim/cluster/assembly/observer';
 import {
   followCaption,
   getControllerMachine,

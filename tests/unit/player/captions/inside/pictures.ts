@@ -5,7 +5,7 @@ import { createApplyAction, SAMPLE_OBJECTS } from '../../../../../src/actions/sa
 import { cloudNarrator } from '../../../../../src/player/captions/cloud/narrator';
 import { gatesNarrator } from '../../../../../src/player/captions/gates/narrator';
 import { loopsNarrator } from '../../../../../src/player/captions/loops/narrator';
-import { observeWorld } from '../../../../../src/sim/inspection/observer';
+import { observeWorld } from '../../../../../src/sim/cluster/assembly/observer';
 import { COMPONENT_PICTURES } from '../../../../../src/store/panelSelectors';
 import { layoutRoad } from '../../../../../src/views/apiserver/road/layoutRoad';
 import { describeToldRequest } from '../../../../../src/views/apiserver/road/roadRequest';

@@ -1,10 +1,10 @@
 /** What each sentence about two stores at two sites means, as a test of the world. */
 
 import type { Claim } from '../../../../../src/player/captions/types';
-import type { ClusterWorld } from '../../../../../src/sim/cluster/contract';
-import type { OperationRecord } from '../../../../../src/sim/consistency/runtime/workloadTypes';
-import type { MemberState } from '../../../../../src/sim/etcd/types';
-import { observeWorld } from '../../../../../src/sim/inspection/observer';
+import { observeWorld } from '../../../../../src/sim/cluster/assembly/observer';
+import type { MemberState } from '../../../../../src/sim/control-plane/etcd/types';
+import type { OperationRecord } from '../../../../../src/sim/databases/runtime/workloadTypes';
+import type { ClusterWorld } from '../../../../../src/sim/kube/contract/contract';
 import { readConsistencyObjects } from '../../../../../src/views/consistency/laneSummary';
 import type { ClaimContext } from '../../../../support/claims';
 import {

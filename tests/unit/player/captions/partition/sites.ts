@@ -5,7 +5,7 @@ import { expect } from 'vitest';
 import { partitionNarrator } from '../../../../../src/player/captions/partition/narrator';
 import type { Caption } from '../../../../../src/player/captions/types';
 import type { History } from '../../../../../src/player/history';
-import { observeWorld } from '../../../../../src/sim/inspection/observer';
+import { observeWorld } from '../../../../../src/sim/cluster/assembly/observer';
 import { layoutStage } from '../../../../../src/views/consistency/stageLayout';
 import type { PictureAdapter } from '../../../../support/claims';
 import { listCardHandles } from '../../../../support/gestures';

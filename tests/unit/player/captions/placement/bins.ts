@@ -2,7 +2,7 @@
 
 import { placementNarrator } from '../../../../../src/player/captions/placement/narrator';
 import type { Size } from '../../../../../src/scenario/panel';
-import { observeWorld } from '../../../../../src/sim/inspection/observer';
+import { observeWorld } from '../../../../../src/sim/cluster/assembly/observer';
 import {
   listClusterCpuChoices,
   listMemoryChoices,

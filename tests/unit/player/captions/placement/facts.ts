@@ -1,11 +1,11 @@
 /** Reads the world for the checks, and works out for itself where a pod fits. */
 
 import type { History } from '../../../../../src/player/history';
-import type { ClusterWorld } from '../../../../../src/sim/cluster/contract';
-import { getNewestStore, listMembers } from '../../../../../src/sim/etcd/members';
-import { getKeysAt, toPrefixInterval } from '../../../../../src/sim/etcd/mvcc/keys';
-import type { Node, Pod } from '../../../../../src/sim/kube/types';
-import type { SchedulerState } from '../../../../../src/sim/scheduler/types';
+import { getNewestStore, listMembers } from '../../../../../src/sim/control-plane/etcd/members';
+import type { SchedulerState } from '../../../../../src/sim/control-plane/scheduler/types';
+import type { Node, Pod } from '../../../../../src/sim/kube/api/types';
+import type { ClusterWorld } from '../../../../../src/sim/kube/contract/contract';
+import { getKeysAt, toPrefixInterval } from '../../../../../src/sim/kube/etcd-api/keys';
 
 export const NODE_CPUS = 4;
 export const NODE_GIBIBYTES = 8;

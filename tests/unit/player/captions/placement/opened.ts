@@ -1,6 +1,6 @@
 /** The scheduler, opened on the map of `try-cluster`: its bins hold the shop's own pods. */
 
-import { observeWorld } from '../../../../../src/sim/inspection/observer';
+import { observeWorld } from '../../../../../src/sim/cluster/assembly/observer';
 import { buildMapModel } from '../../../../../src/views/map/buildMapModel';
 import { arrangeOpened } from '../../../../../src/views/map/opened/arrangeOpened';
 import { layoutSmallMap } from '../../../../../src/views/map/opened/layoutSmallMap';

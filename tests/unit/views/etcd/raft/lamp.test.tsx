@@ -1,6 +1,6 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
-import type { InvariantStatusView } from '../../../../../src/sim/etcd/viewTypes';
+import type { InvariantStatusView } from '../../../../../src/sim/control-plane/etcd/viewTypes';
 import { summarizeLogs } from '../../../../../src/views/etcd/LogPanel';
 import { summarizeRing } from '../../../../../src/views/etcd/memberDescription';
 import { InvariantIndicator } from '../../../../../src/views/etcd/RaftPanel';

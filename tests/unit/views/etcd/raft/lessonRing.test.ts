@@ -5,7 +5,7 @@ import { getFigureBounds, layoutSummary } from '../../../../../src/features/less
 import { buildScene } from '../../../../../src/player/scene';
 import { LEAD_IN_MS, ScenePlayback } from '../../../../../src/player/sceneTiming';
 import { parseScenario } from '../../../../../src/scenario/yaml';
-import { loadQueryHandlersForCluster } from '../../../../../src/sim/cluster/registry';
+import { loadQueryHandlersForCluster } from '../../../../../src/sim/cluster/assembly/registry';
 import { raftTexts } from '../../../../../src/views/etcd/raftTexts';
 import { readRaftWorld } from '../../../../../src/views/etcd/raftWorld';
 import { layoutRing } from '../../../../../src/views/etcd/ring/layoutRing';

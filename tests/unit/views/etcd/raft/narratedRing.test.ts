@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { History } from '../../../../../src/player/history';
-import { observeWorld } from '../../../../../src/sim/inspection/observer';
+import { observeWorld } from '../../../../../src/sim/cluster/assembly/observer';
 import { raftTexts } from '../../../../../src/views/etcd/raftTexts';
 import { readRaftWorld } from '../../../../../src/views/etcd/raftWorld';
 import { layoutStage } from '../../../../../src/views/etcd/ring/layoutRing';

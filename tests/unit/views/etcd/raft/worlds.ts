@@ -1,7 +1,7 @@
-import type { ClientView } from '../../../../../src/sim/client/types';
-import type { LogCell, MemberView } from '../../../../../src/sim/etcd/viewTypes';
-import type { ViewObject } from '../../../../../src/sim/inspection/viewObject';
-import type { FlightView, NetworkView } from '../../../../../src/sim/network/types';
+import type { FlightView, NetworkView } from '../../../../../src/sim/base/network/types';
+import type { ClientView } from '../../../../../src/sim/clients/etcdctl/types';
+import type { ViewObject } from '../../../../../src/sim/cluster/inspection/viewObject';
+import type { LogCell, MemberView } from '../../../../../src/sim/control-plane/etcd/viewTypes';
 import { createMemberView as shared } from '../../../../support/memberView';
 
 /** Small fixed worlds for the reference pictures. Times in microseconds; now = 4.106 s. */

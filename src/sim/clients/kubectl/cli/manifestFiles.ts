@@ -1,0 +1,77 @@
+/** Finds and parses the console's manifest files. */
+
+import { onOlderStart } from '../../../base/kernel/corrections';
+import { isJsonObject } from '../../../base/kernel/json';
+import { cleanDocument, findCurlyQuotes, formatCurlyQuotes } from '../../../base/text/cleanup';
+import { createLineIndex, formatYamlError, readYamlDocuments } from '../../../base/text/yamlReader';
+import { findModeledAddon } from '../../unmodeled/modeledAddons';
+import type { Manifest } from '../types';
+import { failNotModeled, fatal, type Shell } from './program';
+
+/** Resolves `.` and `..`. The working directory is ''. */
+export function normalizePath(path: string): string {
+  const parts: string[] = [];
+  for (const part of path.split('/'))
+    if (part === '..' && parts.length > 0 && parts.at(-1) !== '..') parts.pop();
+    else if (part !== '' && part !== '.') parts.push(part);
+  return `${path.startsWith('/') ? '/' : ''}${parts.join('/')}`;
+}
+
+export function expandFilePath(shell: Shell, path: string): string[] {
+  if (findModeledAddon(path) !== undefined) return [path];
+  if (/^https?:/.test(path) && shell.read(path) === undefined)
+    failNotModeled(
+      'fetching a file: no request leaves this page',
+      /\/(k8s|kubernetes)\.io\/examples\//.test(path)
+        ? "download it and drop it here, or open a guide together with the site's folder examples"
+        : 'download it, and drop it here',
+    );
+  if (path === '-' || shell.read(path) !== undefined) return [path];
+  const folder = path.replace(/^\.(\/|$)/, '').replace(/([^/])$/, '$1/');
+  const folderFiles = shell
+    .files(folder)
+    .map((name) => folder + name)
+    .filter((name) => /\.(json|ya?ml)$/.test(name));
+  if (folderFiles.length === 0) fatal(`the path "${path}" does not exist`);
+  return folderFiles.filter(
+    (name) => shell.getBool('recursive') || !name.slice(folder.length).includes('/'),
+  );
+}
+
+/** Reads a path that `expandFilePath` has returned. */
+export function readManifestText(shell: Shell, path: string): string {
+  const text = shell.read(path);
+  const substitute = findModeledAddon(path, onOlderStart(shell, shell.release));
+  if (text !== undefined || substitute === undefined) return text ?? '';
+  shell.err(`Warning: Orrery: ${substitute.notice}\n`);
+  return substitute.text;
+}
+
+export function parseYamlDocuments(shell: Shell, file: string, raw: string): Manifest[] {
+  const text = cleanDocument(raw);
+  const warn = (line: number, message: string) =>
+    shell.err(`Warning: Orrery: ${file}, line ${line}: ${message}\n`);
+  const [curly] = findCurlyQuotes(text);
+  if (curly !== undefined) warn(curly.line, formatCurlyQuotes(curly.text));
+  const manifests: Manifest[] = [];
+  // kubectl stops reading after a broken document, and after one without kind or apiVersion.
+  for (const document of readYamlDocuments(text)) {
+    const fail = (message: string) =>
+      shell.fail(`error parsing ${file}: error converting YAML to JSON: ${message}`);
+    if ('error' in document) {
+      const { hint, offset } = document.error;
+      if (hint !== '' && curly === undefined) warn(createLineIndex(text)(offset).line, hint);
+      fail(formatYamlError(document.error, text));
+      break;
+    }
+    const { value } = document;
+    if (!isJsonObject(value)) {
+      fail('yaml: a document must be a mapping');
+      break;
+    }
+    const isList = String(value.kind).endsWith('List') && Array.isArray(value.items);
+    manifests.push(...(isList ? (value.items as unknown[]).filter(isJsonObject) : [value]));
+    if (!value.kind || !value.apiVersion) break;
+  }
+  return manifests;
+}

@@ -1,0 +1,191 @@
+import type { Note, SimEvent } from '../../../base/kernel/types';
+import {
+  parseCronJobSchedule,
+  parseUnixSeconds,
+} from '../../../control-plane/controller-manager/controllers/cronjob/schedule';
+import { getNewestStore, listMembers } from '../../../control-plane/etcd/members';
+import { getObjectKey } from '../../../kube/api/api';
+import { type BatchJob, type CronJob, getJobFinishedCondition } from '../../../kube/api/jobs';
+import type { KubeEvent, KubeObject, Pod } from '../../../kube/api/types';
+import type { QueryContext } from '../../../kube/contract/contract';
+import { createRunIndex } from '../../../kube/contract/eventIndex';
+import { getControllerRef } from '../../../kube/controller-runtime/caches';
+import { listStoredObjects } from '../apiserver/objectViews';
+
+/**
+ * View model of the `jobs` figure: the first Deployment, Job and CronJob that has no owner. Times
+ * are Unix seconds.
+ */
+export interface JobsView {
+  readonly kind: 'jobs';
+  readonly now: number;
+  /** Whether no API server is running. */
+  readonly isOff: boolean;
+  readonly deployment: WorkloadTimeline | null;
+  readonly job: WorkloadTimeline | null;
+  readonly cron: CronJobTimeline | null;
+}
+
+export interface WorkloadTimeline {
+  readonly id: string;
+  readonly name: string;
+  readonly since: number;
+  /** For a Job: `Complete`, `Failed` or '', followed by its failure count and its backoffLimit. */
+  readonly end: string;
+  readonly failed: number;
+  readonly limit: number;
+  /** Oldest first. */
+  readonly pods: readonly {
+    readonly id: string;
+    readonly name: string;
+    readonly phase: string;
+    readonly from: number;
+    readonly to: number;
+  }[];
+}
+
+export interface CronJobTimeline {
+  readonly id: string;
+  readonly name: string;
+  readonly schedule: string;
+  readonly deadline: number | null;
+  /** The full hour at which the figure starts. */
+  readonly since: number;
+  /** Includes Jobs that have since been deleted. */
+  readonly started: readonly CronJobStart[];
+  /** Ranges of minutes that were due but have no Job. No range crosses an hour. */
+  readonly missed: readonly { readonly from: number; readonly minutes: number }[];
+  readonly warning: Pick<KubeEvent, 'reason' | 'message'> | null;
+}
+
+/** Data of a `cronStarted` note. `missed` includes the start's own scheduled time. */
+export interface CronJobStart {
+  readonly job: string;
+  readonly due: number;
+  readonly missed: number;
+  /** Delay after the scheduled time, in whole seconds. */
+  readonly late: number;
+}
+
+const HOUR_SECONDS = 3_600;
+/** Enough for an evening, a night and a morning. */
+const MAX_HOURS_SHOWN = 16;
+
+export function buildJobsView(moment: QueryContext): JobsView | null {
+  const { world, history, at } = moment;
+  const objects = listStoredObjects(getNewestStore(listMembers(world)));
+  const now = ((history.runContext.cluster.kube?.epoch ?? 0) + at) / 1e6;
+  const [deployment, job, cron] = ['Deployment', 'Job', 'CronJob'].map((kind) =>
+    objects.find((object) => object.kind === kind && getControllerRef(object) === null),
+  );
+  if (job === undefined && cron === undefined) return null;
+  return {
+    kind: 'jobs',
+    now,
+    isOff: ![...world.entities].some(
+      ([id, { state }]) => id.startsWith('apiserver/') && Object(state).status === 'running',
+    ),
+    deployment: deployment ? buildWorkloadTimeline(deployment, objects, now) : null,
+    job: job ? buildWorkloadTimeline(job, objects, now) : null,
+    cron: cron ? buildCronJobTimeline(cron as CronJob, objects, now, moment) : null,
+  };
+}
+
+function getIdAndName(object: KubeObject) {
+  return { id: `${object.kind.toLowerCase()}/${getObjectKey(object)}`, name: object.metadata.name };
+}
+
+function buildWorkloadTimeline(
+  owner: KubeObject,
+  objects: readonly KubeObject[],
+  now: number,
+): WorkloadTimeline {
+  const job = owner.kind === 'Job' ? (owner as BatchJob) : null;
+  const getDescendantPods = ({ metadata }: KubeObject): Pod[] =>
+    objects
+      .filter((object) => getControllerRef(object)?.uid === metadata.uid)
+      .flatMap((object) => (object.kind === 'Pod' ? (object as Pod) : getDescendantPods(object)));
+  const pods = getDescendantPods(owner).map((pod) => {
+    const finishedAt = pod.status.containerStatuses?.[0]?.state.terminated?.finishedAt;
+    const from = parseUnixSeconds(pod.metadata.creationTimestamp);
+    return {
+      ...getIdAndName(pod),
+      phase: pod.status.phase ?? '',
+      from,
+      to: finishedAt ? parseUnixSeconds(finishedAt) : now,
+    };
+  });
+  return {
+    ...getIdAndName(owner),
+    since: parseUnixSeconds(owner.metadata.creationTimestamp),
+    end: (job && getJobFinishedCondition(job)?.type) ?? '',
+    failed: job?.status.failed ?? 0,
+    limit: job?.spec.backoffLimit ?? 0,
+    pods: pods.sort((a, b) => a.from - b.from),
+  };
+}
+
+/**
+ * Indexed because every frame queries it, and a simulated night has hundreds of thousands of
+ * events.
+ */
+const getCronJobStarts = createRunIndex(
+  () => [] as (Pick<SimEvent, 'id' | 'at'> & Pick<Note, 'data'>)[],
+  (starts, { id, at, notes }) => {
+    for (const { reason, data } of notes)
+      if (reason === 'cronStarted') starts.push({ id, at, data });
+  },
+);
+
+function buildCronJobTimeline(
+  cron: CronJob,
+  objects: readonly KubeObject[],
+  now: number,
+  { history, eventCount, at }: QueryContext,
+): CronJobTimeline {
+  const created = parseUnixSeconds(cron.metadata.creationTimestamp);
+  const since =
+    Math.max(
+      Math.floor(created / HOUR_SECONDS),
+      Math.floor(now / HOUR_SECONDS) - MAX_HOURS_SHOWN + 1,
+    ) * HOUR_SECONDS;
+  const started = getCronJobStarts(history)
+    .filter(
+      ({ id, data }) =>
+        id < eventCount && data.cronjob === getObjectKey(cron) && Number(data.due) >= since,
+    )
+    .map(
+      ({ data, at: startedAt }): CronJobStart => ({
+        job: String(data.job),
+        due: Number(data.due),
+        missed: Number(data.missed),
+        late: Math.floor(now - (at - startedAt) / 1e6 - Number(data.due)),
+      }),
+    );
+  const parsed = parseCronJobSchedule(cron.spec);
+  const next = typeof parsed === 'string' ? () => Infinity : parsed;
+  const coveredMinutes = new Set(started.map(({ due }) => due - (due % 60)));
+  const missed: { from: number; minutes: number }[] = [];
+  // A Job created within a second counts as on time.
+  for (let due = next(Math.max(created, since - 1)); due <= now - 1; due = next(due)) {
+    const from = due - (due % 60);
+    if (coveredMinutes.has(from)) continue;
+    coveredMinutes.add(from);
+    const last = missed.at(-1);
+    if (last && from % HOUR_SECONDS > 0 && last.from + last.minutes * 60 === from)
+      last.minutes += 1;
+    else missed.push({ from, minutes: 1 });
+  }
+  const warning = (objects.filter(({ kind }) => kind === 'Event') as KubeEvent[]).findLast(
+    ({ type, involvedObject }) => type === 'Warning' && involvedObject.uid === cron.metadata.uid,
+  );
+  return {
+    ...getIdAndName(cron),
+    schedule: cron.spec.schedule,
+    deadline: cron.spec.startingDeadlineSeconds ?? null,
+    since,
+    started,
+    missed,
+    warning: warning ? { reason: warning.reason, message: warning.message } : null,
+  };
+}

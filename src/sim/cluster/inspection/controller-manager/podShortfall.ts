@@ -1,0 +1,237 @@
+/** Finds why a pod is not ready, from its scheduling, its volumes and its containers. */
+
+import { isReady } from '../../../kube/api/conditions';
+import {
+  getPodClaims,
+  getUniqueVolumeName,
+  type PersistentVolume,
+  type PersistentVolumeClaim,
+  type VolumeAttachment,
+} from '../../../kube/api/storage';
+import { toRunMicros } from '../../../kube/api/time';
+import type { KubeEvent, Node, Pod } from '../../../kube/api/types';
+import { getTimeUntilAvailable, isPodActive } from '../../../kube/controller-runtime/pods';
+import { getObjectId, type WorkloadObject } from './ownerChain';
+import {
+  appendEvidence,
+  conditionEvidence,
+  createEvidence,
+  createShortfall,
+  type DiagnosisScope,
+  finalizerEvidence,
+  findCondition,
+  POD_CAUSES,
+  prependEvidence,
+  type Shortfall,
+  type ShortfallCause,
+} from './shortfallEvidence';
+
+/** Returns null if all pods are available. */
+export function diagnosePods(
+  scope: DiagnosisScope,
+  owner: WorkloadObject,
+  pods: readonly Pod[],
+): Shortfall | null {
+  const diagnoses = pods
+    .filter(
+      (pod) =>
+        !isPodActive(pod) ||
+        getTimeUntilAvailable(pod, owner.spec?.minReadySeconds ?? 0, scope) !== 0,
+    )
+    .map((pod) => ({ id: getObjectId(pod), diagnosis: diagnosePod(scope, pod) }));
+  const byCause = POD_CAUSES.flatMap((cause) => {
+    const sameCause = diagnoses.filter(({ diagnosis }) => diagnosis.cause === cause);
+    return sameCause.slice(0, 1).map((item) => ({ ...item, count: sameCause.length }));
+  });
+  if (byCause[0] === undefined) return null;
+  const troubles = byCause.map(({ id, count, diagnosis: { cause, values } }) => ({
+    id,
+    count,
+    cause,
+    values,
+  }));
+  return { ...prependEvidence([createEvidence(owner)], byCause[0].diagnosis), podCauses: troubles };
+}
+
+export function diagnosePod(scope: DiagnosisScope, pod: Pod): Shortfall {
+  const { nodeName = '', readinessGates = [] } = pod.spec;
+  const node = scope.get<Node>(`node/${nodeName}`);
+  const events = scope.getEvents(pod);
+  const findLastEvent = (pattern: RegExp) =>
+    events.findLast(({ reason, message }) => pattern.test(`${reason} ${message}`));
+  const createPodShortfall = (
+    cause: ShortfallCause,
+    event?: KubeEvent,
+    getMessage?: (version: Pod) => string,
+  ) => createShortfall(cause, { ...createEvidence(pod, getMessage), event }, { node: nodeName });
+  if (nodeName !== '' && !(node && isReady(node) && scope.isKubeletRunning(nodeName)))
+    return appendEvidence(
+      createPodShortfall(pod.metadata.deletionTimestamp ? 'unconfirmed' : 'nodeSilent'),
+      node ? [conditionEvidence(node, 'Ready')] : [],
+    );
+  if (!isPodActive(pod))
+    return createPodShortfall(
+      'ending',
+      findLastEvent(/^Killing/),
+      finalizerEvidence(pod).getMessage as (version: Pod) => string,
+    );
+  if (nodeName === '') return diagnoseUnscheduledPod(scope, pod);
+  if (isReady(pod)) return createPodShortfall('warming');
+  const waitingMessage = formatWaitingState(pod);
+  if (/^\w*Image/.test(waitingMessage))
+    return createPodShortfall('image', findLastEvent(/^Failed Failed to pull/), formatWaitingState);
+  if (/^CreateContainer/.test(waitingMessage))
+    return createPodShortfall('config', undefined, formatWaitingState);
+  const [ended, survivor] = findOutlivedContainer(pod);
+  if (ended && survivor)
+    return createShortfall('outlived', createEvidence(pod), {
+      container: ended.name,
+      by: survivor.name,
+    });
+  const unready = getUnreadyContainers(pod);
+  const wasKilled = findLastEvent(/^Killing .* failed \w+ probe/) !== undefined;
+  // A container killed by a probe may be running again. It counts as recovered once it has run
+  // twice as long as last time.
+  const isDown = unready.some(({ state, lastState: { terminated: end } }) => {
+    if (!state.running) return state.terminated ?? end;
+    if (!wasKilled || !end?.startedAt || !end.finishedAt) return false;
+    const ended = toRunMicros(scope.epoch, end.finishedAt);
+    const startedAt = toRunMicros(scope.epoch, state.running.startedAt);
+    return scope.now - startedAt < 2 * (ended - toRunMicros(scope.epoch, end.startedAt));
+  });
+  if (isDown) {
+    if (formatExitState(pod).includes('OOMKilled'))
+      return createPodShortfall('outOfMemory', findLastEvent(/^BackOff/), formatExitState);
+    if (wasKilled)
+      return createPodShortfall(
+        'killedByProbe',
+        findLastEvent(/^Unhealthy (Liveness|Startup)/),
+        formatExitState,
+      );
+    return createPodShortfall('crashes', findLastEvent(/^BackOff/), formatExitState);
+  }
+  const probe = findLastEvent(/^Unhealthy/);
+  if (probe && unready.some(({ state }) => state.running))
+    return createPodShortfall('probe', probe);
+  const disk =
+    node && diagnoseVolumeAttachment(scope, pod, node, findLastEvent(/^FailedAttachVolume/));
+  if (disk) return disk;
+  if (events.at(-1)?.reason === 'FailedMount') return createPodShortfall('mount', events.at(-1));
+  if (readinessGates.length > 0 && findCondition(pod, 'ContainersReady')?.status === 'True')
+    return createShortfall('readinessGate', conditionEvidence(pod, 'Ready'));
+  const init = pod.status.initContainerStatuses?.find(
+    ({ state, ready }) => state.running && !ready,
+  );
+  if (init) return createShortfall('initializing', createEvidence(pod), { container: init.name });
+  return createPodShortfall('starting', events.at(-1));
+}
+
+/** Returns a container that has terminated permanently, and one that keeps the pod running. */
+function findOutlivedContainer({ spec: { restartPolicy = 'Always' }, status }: Pod) {
+  const statuses = restartPolicy === 'Always' ? [] : (status.containerStatuses ?? []);
+  return [
+    statuses.find(
+      ({ state: { terminated: end } }) => end && (restartPolicy === 'Never' || !end.exitCode),
+    ),
+    statuses.find(({ state }) => state.running),
+  ] as const;
+}
+
+/** Returns null if the pod is not waiting for a volume to attach. */
+function diagnoseVolumeAttachment(
+  scope: DiagnosisScope,
+  pod: Pod,
+  node: Node,
+  event?: KubeEvent,
+): Shortfall | null {
+  for (const { key, name: by } of getPodClaims(pod)) {
+    const name = scope.get<PersistentVolumeClaim>(`persistentvolumeclaim/${key}`)?.spec.volumeName;
+    const volume = scope.get<PersistentVolume>(`persistentvolume/${name}`);
+    const uniqueVolumeName = volume ? getUniqueVolumeName(volume) : '';
+    const isAttachedTo = ({ status }: Node) =>
+      status.volumesAttached?.some((item) => item.name === uniqueVolumeName);
+    if (uniqueVolumeName === '' || isAttachedTo(node)) continue;
+    const attachments = (scope.objects as VolumeAttachment[]).filter(
+      ({ kind, spec }) => kind === 'VolumeAttachment' && spec.source.persistentVolumeName === name,
+    );
+    const holder = (scope.objects as Node[]).find(
+      (item) => item.kind === 'Node' && isAttachedTo(item),
+    );
+    // A volume that nothing attaches is not waited for.
+    if (
+      !holder &&
+      attachments.length === 0 &&
+      !node.status.volumesInUse?.includes(uniqueVolumeName)
+    )
+      continue;
+    const ownAttachment = attachments.find(({ spec }) => spec.nodeName === pod.spec.nodeName);
+    const attachment = ownAttachment ?? attachments[0];
+    const attachedNode = attachment?.spec.nodeName ?? (holder ?? node).metadata.name;
+    const cause = attachedNode === pod.spec.nodeName ? 'attaching' : 'diskHeld';
+    const moreEvidence =
+      holder && !ownAttachment
+        ? createEvidence(holder, (item) =>
+            isAttachedTo(item) ? `volumesAttached: ${uniqueVolumeName}` : '',
+          )
+        : attachment &&
+          createEvidence(
+            attachment,
+            ({ status }) =>
+              (status?.detachError ?? status?.attachError)?.message ??
+              `attached: ${status?.attached}`,
+          );
+    return appendEvidence(
+      createShortfall(cause, { ...createEvidence(pod), event }, { by, node: attachedNode }),
+      moreEvidence ? [moreEvidence] : [],
+    );
+  }
+  return null;
+}
+
+function diagnoseUnscheduledPod(scope: DiagnosisScope, pod: Pod): Shortfall {
+  const scheduledCondition = findCondition(pod, 'PodScheduled');
+  const evidence = conditionEvidence(pod, 'PodScheduled');
+  if (pod.spec.schedulingGates?.length) return createShortfall('gated', evidence);
+  // A claim that waits for its first consumer is not the cause if the pod fits on no node.
+  for (const { key, name: by } of getPodClaims(pod)) {
+    const claim = scope.get<PersistentVolumeClaim>(`persistentvolumeclaim/${key}`);
+    if (claim === undefined) return createShortfall('claimMissing', evidence, { by });
+    const isBlamed =
+      scheduledCondition === undefined
+        ? claim.metadata.annotations?.['volume.kubernetes.io/selected-node']
+        : /volume/i.test(scheduledCondition.message ?? '');
+    if (claim.status?.phase === 'Bound' || !isBlamed) continue;
+    // Prefer the failure to the uninformative "Provisioning" Event that follows it.
+    const events = scope.getEvents(claim);
+    const event = events.findLast(({ reason }) => reason === 'ProvisioningFailed') ?? events.at(-1);
+    return appendEvidence(createShortfall('claimUnbound', evidence, { by }), [
+      { ...createEvidence(claim), event },
+    ]);
+  }
+  const isRefused =
+    scheduledCondition?.status === 'False' && scheduledCondition.reason !== 'SchedulingGated';
+  return createShortfall(isRefused ? 'unschedulable' : 'unjudged', evidence, {
+    by: pod.spec.schedulerName ?? '',
+  });
+}
+
+function getUnreadyContainers({ status, spec }: Pod) {
+  return [...(status.initContainerStatuses ?? []), ...(status.containerStatuses ?? [])].filter(
+    ({ ready, state }) =>
+      !ready && (spec.restartPolicy === 'Always' || state.terminated?.exitCode !== 0),
+  );
+}
+
+function formatWaitingState(pod: Pod): string {
+  const waiting = getUnreadyContainers(pod).find(({ state }) => state.waiting?.message)?.state
+    .waiting;
+  return waiting ? `${waiting.reason}: ${waiting.message}` : '';
+}
+
+/** Formats the exit state as `kubectl describe` does. */
+export function formatExitState(pod: Pod): string {
+  const [end] = getUnreadyContainers(pod).flatMap(
+    ({ state, lastState }) => state.terminated ?? lastState.terminated ?? [],
+  );
+  return pod.status.message ?? (end ? `Reason: ${end.reason}, Exit Code: ${end.exitCode}` : '');
+}

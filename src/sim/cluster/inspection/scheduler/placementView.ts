@@ -1,0 +1,199 @@
+import type { Micros } from '../../../base/kernel/types';
+import { getNewestStore, listMembers } from '../../../control-plane/etcd/members';
+import type { ResourceAmounts, SchedulingReview } from '../../../control-plane/scheduler/types';
+import { getObjectKey } from '../../../kube/api/api';
+import { getPodRequests } from '../../../kube/api/helpers/podRequests';
+import { toWholeUnits } from '../../../kube/api/quantity';
+import { toRunMicros } from '../../../kube/api/time';
+import type { Deployment, KubeEvent, Node, Pod } from '../../../kube/api/types';
+import type { QueryContext } from '../../../kube/contract/contract';
+import { createRunIndex } from '../../../kube/contract/eventIndex';
+import type { KubeletState } from '../../../nodes/host/kubeletTypes';
+import { getPodMemoryBytes } from '../../../nodes/kubelet/usage';
+import { listStoredObjects } from '../apiserver/objectViews';
+import { buildSnapshotFromObjects } from './review';
+
+/**
+ * View model of the placement figure: the nodes and pods in etcd, and the scheduler's decisions
+ * about them.
+ */
+export interface PlacementView {
+  readonly kind: 'placement';
+  readonly id: 'placement';
+  /** Sorted by name. */
+  readonly nodes: readonly PlacementNode[];
+  /** In the order in which they were scheduled, followed by unscheduled pods, oldest first. */
+  readonly pods: readonly PlacementPod[];
+  readonly deployments: readonly Deployment[];
+  /** The lesson's first attempt that found no node, even if its pod is gone, or null. */
+  readonly firstRefusal: SchedulingReview | null;
+}
+export interface PlacementNode {
+  /** For example `node/node-1`. */
+  readonly id: string;
+  readonly name: string;
+  readonly node: Node;
+  readonly allocatable: ResourceAmounts;
+  readonly requested: ResourceAmounts;
+  /** Absent if the Node has no machine. */
+  readonly memory?: NodeMemory | undefined;
+}
+/** What a node's kubelet measures. */
+interface NodeMemory {
+  readonly capacityBytes: number;
+  /** It evicts if less than this is available. */
+  readonly thresholdBytes: number;
+  /** Bytes by the pod's UID. */
+  readonly usedByPod: Readonly<Record<string, number>>;
+}
+export interface PlacementPod {
+  /** For example `pod/default/web`. */
+  readonly id: string;
+  readonly pod: Pod;
+  readonly requests: ResourceAmounts;
+  /** Has the whole-second precision of object timestamps. */
+  readonly createdAt: Micros;
+  /** The pod had no node when the lesson began. */
+  readonly isNew: boolean;
+  /** The pod's latest attempt and the event in which it ended, or null and -1. */
+  readonly review: SchedulingReview | null;
+  readonly decisionEvent: number;
+  /** Time that the pod has left on its node, or null if no timer is running. */
+  readonly countdown: Countdown | null;
+  /** Reasons of the pod's Events. */
+  readonly events: readonly string[];
+}
+interface Countdown {
+  readonly kind: 'grace' | 'toleration';
+  readonly seconds: number;
+  readonly until: Micros;
+}
+
+interface IndexedNote {
+  readonly event: number;
+  readonly at: Micros;
+  /** Delay of a scheduled eviction. */
+  readonly seconds: unknown;
+}
+
+const NOTE_TOPICS: Readonly<Record<string, string>> = {
+  scheduled: 'search',
+  unschedulable: 'search',
+  evictionPlanned: 'eviction',
+  evictionCancelled: 'eviction',
+};
+
+/** Notes by topic and pod, from any process. */
+const getNoteIndex = createRunIndex(
+  () => new Map<string, IndexedNote[]>(),
+  (index, { id, at, notes }) => {
+    for (const { reason, data } of notes) {
+      if (NOTE_TOPICS[reason] === undefined) continue;
+      const key = `${NOTE_TOPICS[reason]} ${data.pod}`;
+      index.set(key, [...(index.get(key) ?? []), { event: id, at, seconds: data.seconds }]);
+    }
+  },
+);
+
+const getUnschedulableEvents = createRunIndex(
+  (): number[] => [],
+  (events, { id, notes }) => {
+    if (notes.some(({ reason }) => reason === 'unschedulable')) events.push(id);
+  },
+);
+
+interface PlacementSources {
+  /** Number of events delivered before the lesson began. */
+  readonly since: number;
+  readonly epoch: Micros;
+  readonly reviewAt: (event: number) => SchedulingReview | null;
+}
+
+export function buildPlacementView(
+  { history, world, eventCount }: QueryContext,
+  { since, epoch, reviewAt }: PlacementSources,
+): PlacementView {
+  const stored = listStoredObjects(getNewestStore(listMembers(world)));
+  const findLatestNote = (topic: string, pod: Pod) =>
+    getNoteIndex(history)
+      .get(`${topic} ${getObjectKey(pod)}`)
+      ?.findLast(({ event }) => event < eventCount);
+  const events = stored.filter((object): object is KubeEvent => object.kind === 'Event');
+  const firstRefusalEvent = getUnschedulableEvents(history).find(
+    (event) => event >= since && event < eventCount,
+  );
+  const pods = stored
+    .filter((object): object is Pod => object.kind === 'Pod')
+    .map((pod): PlacementPod => {
+      const event = findLatestNote('search', pod)?.event ?? -1;
+      const latestReview = event < 0 ? null : reviewAt(event);
+      // An earlier pod may have had the same name.
+      const review = latestReview?.pod.metadata.uid === pod.metadata.uid ? latestReview : null;
+      const decisionEvent = review === null ? -1 : event;
+      return {
+        id: `pod/${getObjectKey(pod)}`,
+        pod,
+        requests: getPodRequests(pod).requests,
+        createdAt: toRunMicros(epoch, pod.metadata.creationTimestamp),
+        isNew: !pod.spec.nodeName || decisionEvent >= since,
+        review,
+        decisionEvent,
+        countdown: getCountdown(pod, epoch, findLatestNote('eviction', pod)),
+        events: events
+          .filter(({ involvedObject }) => involvedObject.uid === pod.metadata.uid)
+          .map(({ reason }) => reason),
+      };
+    });
+  const rank = ({ pod, decisionEvent }: PlacementPod) =>
+    pod.spec.nodeName ? decisionEvent : eventCount;
+  return {
+    kind: 'placement',
+    id: 'placement',
+    nodes: [...buildSnapshotFromObjects(stored).nodes.values()].flatMap(
+      ({ name, node, allocatable, requested }) =>
+        node === null
+          ? []
+          : {
+              id: `node/${name}`,
+              name,
+              node,
+              allocatable,
+              requested,
+              memory: readMemory(world, name),
+            },
+    ),
+    pods: pods.sort((a, b) => rank(a) - rank(b) || a.createdAt - b.createdAt),
+    deployments: stored.filter((object): object is Deployment => object.kind === 'Deployment'),
+    firstRefusal: firstRefusalEvent === undefined ? null : reviewAt(firstRefusalEvent),
+  };
+}
+
+function readMemory({ entities, at }: QueryContext['world'], node: string): NodeMemory | undefined {
+  const kubelet = entities.get(`kubelet/${node}`)?.state as KubeletState | undefined;
+  if (kubelet === undefined) return undefined;
+  const { spec, machine } = kubelet;
+  const thresholds = spec.eviction.thresholds.filter(({ resource }) => resource === 'memory');
+  return {
+    capacityBytes: toWholeUnits(spec.capacity.memory),
+    thresholdBytes: Math.max(0, ...thresholds.map(({ bytes }) => bytes)),
+    usedByPod: Object.fromEntries(
+      [...machine.pods.values()].map((pod) => [pod.uid, getPodMemoryBytes(machine, pod, at)]),
+    ),
+  };
+}
+
+function getCountdown(
+  { metadata }: Pod,
+  epoch: Micros,
+  eviction: IndexedNote | undefined,
+): Countdown | null {
+  const { deletionTimestamp, deletionGracePeriodSeconds: seconds = 0 } = metadata;
+  if (deletionTimestamp !== undefined)
+    return { kind: 'grace', seconds, until: toRunMicros(epoch, deletionTimestamp) };
+  if (typeof eviction?.seconds !== 'number') return null;
+  return {
+    kind: 'toleration',
+    seconds: eviction.seconds,
+    until: eviction.at + eviction.seconds * 1_000_000,
+  };
+}

@@ -1,0 +1,595 @@
+import type { Manifest } from '../../../clients/kubectl/types';
+import { getObjectKey } from '../../../kube/api/api';
+import { isReady } from '../../../kube/api/conditions';
+import { isPodTerminal } from '../../../kube/api/pods';
+import {
+  type PersistentVolumeClaim as Claim,
+  findVolumeMismatch,
+  getCsiDriverName,
+  getPodClaims,
+  getStorageClassName,
+  getUniqueVolumeName,
+  getVolumeRejection,
+  isVolumeBoundToClaim,
+  PROTECTION_FINALIZERS,
+  SELECTED_NODE_ANNOTATION,
+  type StorageClass,
+  type PersistentVolume as Volume,
+  type VolumeAttachment,
+  type VolumeRejection,
+} from '../../../kube/api/storage';
+import { toRunMicros } from '../../../kube/api/time';
+import type { KubeEvent, KubeObject, Node, Pod, StatefulSet } from '../../../kube/api/types';
+import type { QueryContext } from '../../../kube/contract/contract';
+import type { KubeletState } from '../../../nodes/host/kubeletTypes';
+import { describeClaimSpec, describeVolumeSpec } from '../../../nodes/storage/diskSpecs';
+import {
+  getObjectId,
+  getPlainEventMessage,
+  getStatefulPodNames,
+} from '../controller-manager/ownerChain';
+import { getStatusSummary } from '../controller-manager/shortfall';
+import {
+  getRunSnapshot,
+  isControllerDisabled,
+  type RunSnapshot,
+} from '../controller-manager/workloads';
+
+/** View model of the `disks` figure and of the storage section on object cards, built from etcd. */
+export interface DisksView {
+  readonly kind: 'disks';
+  /** The first StatefulSet that has claim templates. */
+  readonly set: DiskItem | null;
+  readonly rows: readonly DiskRow[];
+}
+
+/** There is one row per claim that exists or is referenced, and one per volume without a claim. */
+export interface DiskRow {
+  readonly key: string;
+  readonly pods: readonly DiskItem[];
+  readonly claims: readonly DiskItem[];
+  readonly volumes: readonly DiskItem[];
+  /**
+   * Attachments, named after their nodes, or the nodes themselves if a volume needs no attachment.
+   */
+  readonly nodes: readonly DiskItem[];
+  /** A volume that the row's claim would bind to. */
+  readonly remedy?: Manifest;
+}
+
+export interface DiskItem extends DiskDiagnosis {
+  readonly id: string;
+  readonly name: string;
+  /** The status as kubectl prints it; '' = the object does not exist. */
+  readonly status: string;
+  readonly isReady?: boolean;
+  /**
+   * For a node: `off` if its machine is powered off or gone, `silent` if only its kubelet is
+   * unreachable. For a volume: `fresh` if it was just provisioned to replace another.
+   */
+  readonly news?: 'off' | 'silent' | 'fresh';
+  /** A pod's address, a claim's size and access modes, or a volume's capacity and reclaim policy. */
+  readonly spec?: string;
+  /** What must match between a claim and its volume: size and access modes, then the class. */
+  readonly criteria?: readonly string[];
+  /** Whole seconds since creation, and since deletion. */
+  readonly age: number;
+  readonly deletedFor?: number;
+  readonly holds: readonly FinalizerHold[];
+}
+
+interface DiskDiagnosis {
+  readonly cause: (typeof NORMAL_CAUSES)[number] | TroubleCause;
+  /** The object or component that the cause refers to. */
+  readonly by?: string | undefined;
+  /** The related Event or error message. */
+  readonly verbatimMessage?: string | undefined;
+  /** The component that must act next, if it is not running. */
+  readonly stoppedComponent?: string;
+  /** The number of volumes that a claim rejects, by reason. */
+  readonly rejectedVolumes?: Partial<Record<VolumeRejection, number>>;
+  /** True if the cause is shown as a note under the row. */
+  readonly isTrouble?: boolean;
+}
+
+export interface FinalizerHold {
+  readonly finalizer: string;
+  readonly until: 'unused' | 'unbound' | 'unattached' | 'detached' | 'destroyed' | 'removed';
+  /** Names of the objects that still block the release. */
+  readonly by: string;
+  /** The controller that would remove the finalizer, if it is not running. */
+  readonly stoppedComponent: string;
+}
+
+/** Causes that are healthy, transient, or just the consequence of a neighbor's trouble. */
+const NORMAL_CAUSES = [
+  'set',
+  'unborn',
+  'uses',
+  'ending',
+  'ended',
+  'awaitsClaim',
+  'awaitsNode',
+  'awaitsDisk',
+  'starting',
+  'bound',
+  'kept',
+  'free',
+  'reserved',
+  'retains',
+  'deletes',
+  'attaching',
+  'attached',
+  'detaching',
+  'direct',
+  'listed',
+] as const;
+
+type TroubleCause =
+  | 'unplaced'
+  | 'elsewhere'
+  | 'unmounted'
+  | 'missing'
+  | 'lost'
+  | 'off'
+  | 'named'
+  | 'found'
+  | 'consumer'
+  | 'noClass'
+  | 'noVolume'
+  | 'ordered'
+  | 'declined'
+  | 'released'
+  | 'doomed'
+  | 'failed'
+  | 'attachFails'
+  | 'detachFails'
+  | 'stranded';
+
+/** Limits the rows for pods that a StatefulSet has not created yet. */
+const MAX_FUTURE_PODS = 3;
+/** How long a disk is labeled as new. */
+const FRESH_DISK_SECONDS = 300;
+
+export function buildDisksView(moment: QueryContext): DisksView | null {
+  const run = getRunSnapshot(moment);
+  const listByKind = <O extends KubeObject>(kind: O['kind']) =>
+    run.objects.filter((object): object is O => object.kind === kind);
+  const volumes = listByKind<Volume>('PersistentVolume');
+  const attachments = listByKind<VolumeAttachment>('VolumeAttachment');
+  const podsByClaim = new Map(
+    listByKind('PersistentVolumeClaim').map((object) => [getObjectKey(object), [] as Pod[]]),
+  );
+  for (const pod of listByKind<Pod>('Pod'))
+    for (const key of new Set(getPodClaims(pod).map((reference) => reference.key)))
+      podsByClaim.set(key, [...(podsByClaim.get(key) ?? []), pod]);
+  const unclaimedVolumes = new Set(volumes);
+  const sharedObjects = { run, volumes, attachments, nodes: listByKind<Node>('Node') };
+  const claimRows = [...podsByClaim].map(([key, pods]) => {
+    const claim = run.get<Claim>(`persistentvolumeclaim/${key}`);
+    const volume = volumes.find(
+      (object) =>
+        claim &&
+        isVolumeBoundToClaim(object, claim) &&
+        (claim.spec.volumeName || getObjectKey(object)) === getObjectKey(object),
+    );
+    if (volume) unclaimedVolumes.delete(volume);
+    return buildRow({ ...sharedObjects, key, pods, claim, volume });
+  });
+  const sets = listByKind<StatefulSet>('StatefulSet').filter(
+    ({ spec }) => spec.volumeClaimTemplates?.[0],
+  );
+  const futureRows = sets.flatMap((set) =>
+    buildFutureRows(set)
+      .filter(({ key }) => !podsByClaim.has(key))
+      .slice(0, MAX_FUTURE_PODS),
+  );
+  const rows = [
+    ...sortRows([...claimRows, ...futureRows]),
+    ...sortRows(
+      [...unclaimedVolumes].map((volume) =>
+        buildRow({
+          ...sharedObjects,
+          key: getObjectKey(volume),
+          pods: [],
+          claim: undefined,
+          volume,
+        }),
+      ),
+    ),
+  ];
+  const set = sets[0] ? toDiskItem(run, sets[0], { cause: 'set' }) : null;
+  return rows.length === 0 ? null : { kind: 'disks', set, rows };
+}
+
+/** Returns the rows that a StatefulSet's pods will have. */
+function buildFutureRows(set: StatefulSet): DiskRow[] {
+  const { namespace, name: by } = set.metadata;
+  return getStatefulPodNames(set).map((name) => ({
+    key: `${namespace}/${set.spec.volumeClaimTemplates?.[0]?.metadata.name}-${name}`,
+    pods: [createMissingItem(`pod/${namespace}/${name}`, { cause: 'unborn', by })],
+    claims: [],
+    volumes: [],
+    nodes: [],
+  }));
+}
+
+/** Sorts db-2 before db-10. */
+function sortRows(rows: DiskRow[]): DiskRow[] {
+  const getSortKey = ({ key }: DiskRow) =>
+    key.replace(/\d+$/, (digits) => digits.padStart(12, '0'));
+  return rows.sort((a, b) => (getSortKey(a) < getSortKey(b) ? -1 : 1));
+}
+
+/** The objects of one row, and the cluster's objects for lookups. */
+interface RowContext {
+  readonly run: RunSnapshot;
+  readonly volumes: readonly Volume[];
+  readonly attachments: readonly VolumeAttachment[];
+  readonly nodes: readonly Node[];
+  readonly key: string;
+  readonly pods: readonly Pod[];
+  readonly claim: Claim | undefined;
+  readonly volume: Volume | undefined;
+}
+
+function buildRow(context: RowContext): DiskRow {
+  const { run, key, pods, claim, volume } = context;
+  const toItemWithHolds = (object: KubeObject, diagnosis: DiskDiagnosis): DiskItem => ({
+    ...toDiskItem(run, object, diagnosis),
+    holds: (object.metadata.finalizers ?? []).map((item) => describeHold(context, object, item)),
+    ...(object === claim && describeClaimSpec(claim)),
+    ...(object === volume && describeVolumeSpec(volume)),
+  });
+  const claims = claim
+    ? [toItemWithHolds(claim, diagnoseClaim(context, claim))]
+    : volume
+      ? []
+      : [createMissingItem(`persistentvolumeclaim/${key}`, { cause: 'missing', isTrouble: true })];
+  const attachmentItems = getVolumeAttachments(context).map((item) => {
+    const diagnosis = diagnoseAttachment(context, item);
+    const isAttached = item.status?.attached === true;
+    const status = isTerminating(item) ? 'detaching' : isAttached ? 'attached' : 'attaching';
+    return { ...toItemWithHolds(item, diagnosis), name: item.spec.nodeName, status };
+  });
+  const hosts = pods.filter(({ status }) => status.phase === 'Running').map(getNodeName);
+  const listingNodeItems = getNodesListingDisk(context).map((node) => ({
+    ...createMissingItem(getObjectId(node), { cause: 'listed' }),
+    status: 'attached',
+  }));
+  const mountingNodeItems = [...new Set(volume ? hosts : [])].map((name) => ({
+    ...createMissingItem(`node/${name}`, { cause: 'direct' }),
+    status: 'mounted',
+  }));
+  const needsVolume = ['named', 'noClass', 'noVolume', 'ordered', 'declined'].includes(
+    claims[0]?.cause ?? '',
+  );
+  const remedy = claim && needsVolume && buildVolumeForClaim(run, claim);
+  return {
+    key,
+    pods: pods.map((pod) => ({
+      ...toDiskItem(run, pod, diagnosePod(context, pod)),
+      isReady: isReady(pod),
+      ...(pod.status.podIP && { spec: `IP ${pod.status.podIP}` }),
+    })),
+    claims,
+    volumes: (volume ? [toItemWithHolds(volume, diagnoseVolume(run, volume))] : []).map((item) =>
+      isFresh(context, item) ? { ...item, news: 'fresh' } : item,
+    ),
+    nodes: (
+      [attachmentItems, listingNodeItems].find(({ length }) => length > 0) ?? mountingNodeItems
+    ).map((item) => ({
+      ...item,
+      ...getNodeNews(run, item.name),
+    })),
+    ...(remedy && { remedy }),
+  };
+}
+
+/**
+ * True if the volume was just provisioned for a claim whose predecessor of the same name had
+ * another volume.
+ */
+function isFresh({ run, claim }: RowContext, { name, age }: DiskItem): boolean {
+  if (!claim || name !== `pvc-${claim.metadata.uid}` || age >= FRESH_DISK_SECONDS) return false;
+  return run
+    .getVersions(getObjectId(claim))
+    .some(({ object }) => ((object as Claim | null)?.spec.volumeName || name) !== name);
+}
+
+function getNodeNews(run: RunSnapshot, name: string): Pick<DiskItem, 'news'> {
+  const kubelet = run.queryContext.world.entities.get(`kubelet/${name}`)?.state as
+    | KubeletState
+    | undefined;
+  if (kubelet && kubelet.machine.offSince !== null) return { news: 'off' };
+  const ready = run
+    .get<Node>(`node/${name}`)
+    ?.status?.conditions?.find(({ type }) => type === 'Ready');
+  return !run.isKubeletRunning(name) || ready?.status === 'Unknown' ? { news: 'silent' } : {};
+}
+
+function toDiskItem(
+  { epoch, now }: RunSnapshot,
+  object: KubeObject,
+  diagnosis: DiskDiagnosis,
+): DiskItem {
+  const { name, creationTimestamp, deletionTimestamp } = object.metadata;
+  const secondsSince = (time: string) =>
+    Math.max(0, Math.floor((now - toRunMicros(epoch, time)) / 1e6));
+  return {
+    ...diagnosis,
+    isTrouble:
+      Boolean(diagnosis.stoppedComponent) ||
+      !NORMAL_CAUSES.some((cause) => cause === diagnosis.cause),
+    id: getObjectId(object),
+    name,
+    status: deletionTimestamp ? 'Terminating' : getStatusSummary(object),
+    age: secondsSince(creationTimestamp),
+    ...(deletionTimestamp && { deletedFor: secondsSince(deletionTimestamp) }),
+    holds: [],
+  };
+}
+
+function createMissingItem(id: string, diagnosis: DiskDiagnosis): DiskItem {
+  return {
+    ...diagnosis,
+    id,
+    name: id.slice(id.lastIndexOf('/') + 1),
+    status: '',
+    age: 0,
+    holds: [],
+  };
+}
+
+function diagnosePod(context: RowContext, pod: Pod): DiskDiagnosis {
+  const { run, claim, volume } = context;
+  const by = context.key.split('/')[1];
+  if (isTerminating(pod)) return { cause: 'ending', by };
+  if (isPodTerminal(pod)) return { cause: 'ended', by };
+  if (pod.status.phase === 'Running') return { cause: 'uses', by };
+  const schedulingMessage = pod.status.conditions?.find(
+    ({ type }) => type === 'PodScheduled',
+  )?.message;
+  // If the claim is waiting for the pod's node, the pod is not waiting for the claim.
+  if (
+    !claim ||
+    (claim.status?.phase !== 'Bound' && diagnoseClaim(context, claim).cause !== 'consumer')
+  )
+    return { cause: 'awaitsClaim', by };
+  if (getNodeName(pod) === '')
+    return {
+      cause: schedulingMessage ? 'unplaced' : 'awaitsNode',
+      verbatimMessage: schedulingMessage,
+    };
+  const attachments = getVolumeAttachments(context);
+  const localAttachment = attachments.find(({ spec }) => spec.nodeName === getNodeName(pod));
+  const lastEvent = run.getEvents(pod).at(-1);
+  const message = /^Failed(Mount|Attach)/.test(lastEvent?.reason ?? '')
+    ? formatEvent(lastEvent)
+    : undefined;
+  const isShared = volume?.spec.accessModes?.some((mode) => mode.endsWith('Many'));
+  const hosts = [
+    ...attachments.map(({ spec }) => spec.nodeName),
+    ...getNodesListingDisk(context).map(getObjectKey),
+  ];
+  const attacher = 'persistentvolume-attach-detach-controller';
+  const stoppedName =
+    volume && getUniqueVolumeName(volume) && isControllerDisabled(run, attacher) ? attacher : '';
+  if (hosts.length > 0 && !hosts.includes(getNodeName(pod)) && !isShared)
+    return {
+      cause: 'elsewhere',
+      by: hosts[0],
+      verbatimMessage: message,
+      ...(stoppedName && { stoppedComponent: stoppedName }),
+    };
+  if (stoppedName && !hosts.includes(getNodeName(pod)))
+    return {
+      cause: 'awaitsDisk',
+      by: getNodeName(pod),
+      verbatimMessage: message,
+      stoppedComponent: stoppedName,
+    };
+  if (localAttachment && (!localAttachment.status?.attached || isTerminating(localAttachment)))
+    return { cause: 'awaitsDisk', by: getNodeName(pod), verbatimMessage: message };
+  return {
+    cause: message ? 'unmounted' : 'starting',
+    by: getNodeName(pod),
+    verbatimMessage: message,
+  };
+}
+
+/** The checks are in the order of the binder's. */
+function diagnoseClaim({ run, pods, volumes }: RowContext, claim: Claim): DiskDiagnosis {
+  const { volumeName } = claim.spec;
+  const events = run.getEvents(claim);
+  const eventText = formatEvent(events.findLast(({ type }) => type === 'Warning') ?? events.at(-1));
+  if (claim.status?.phase === 'Bound') return { cause: pods.length > 0 ? 'bound' : 'kept' };
+  if (claim.status?.phase === 'Lost')
+    return { cause: 'lost', by: volumeName, verbatimMessage: eventText };
+  const binder = getStoppedControllerName(run, 'persistentvolume-binder-controller');
+  if (binder !== '') return { cause: 'off', by: binder };
+  if (volumeName) {
+    const volume = run.get<Volume>(`persistentvolume/${volumeName}`);
+    return volume &&
+      (isVolumeBoundToClaim(volume, claim) ||
+        !(volume.spec.claimRef || findVolumeMismatch(volume, claim)))
+      ? { cause: 'found', by: volumeName }
+      : { cause: 'named', by: volumeName, verbatimMessage: eventText };
+  }
+  const rejectionCounts: Partial<Record<VolumeRejection, number>> = {};
+  const matchingVolumes = volumes.filter((volume) => {
+    const rejection = getVolumeRejection(volume, claim);
+    if (rejection !== null) rejectionCounts[rejection] = (rejectionCounts[rejection] ?? 0) + 1;
+    return rejection === null;
+  });
+  const storageClass = run.get<StorageClass>(`storageclass/${getStorageClassName(claim)}`);
+  const isDelayed = storageClass?.volumeBindingMode === 'WaitForFirstConsumer';
+  if (matchingVolumes.some((volume) => !isDelayed || isVolumeBoundToClaim(volume, claim)))
+    return { cause: 'found' };
+  const isProvisioned =
+    storageClass !== undefined && !getCsiDriverName(storageClass).startsWith('kubernetes.io/');
+  const provisionerName =
+    claim.metadata.annotations?.['volume.beta.kubernetes.io/storage-provisioner'];
+  if (
+    isDelayed &&
+    !claim.metadata.annotations?.[SELECTED_NODE_ANNOTATION] &&
+    (isProvisioned || matchingVolumes.length > 0)
+  )
+    return { cause: 'consumer', by: getStorageClassName(claim), verbatimMessage: eventText };
+  const hasFailed = events.some(({ message }) => message?.startsWith('failed to provision'));
+  if (isProvisioned)
+    return {
+      cause: hasFailed ? 'declined' : 'ordered',
+      by: provisionerName ?? storageClass.provisioner,
+      verbatimMessage: eventText,
+      stoppedComponent: getStoppedSidecarName(run, 'provisioner'),
+    };
+  return {
+    cause: getStorageClassName(claim) && !storageClass ? 'noClass' : 'noVolume',
+    by: getStorageClassName(claim),
+    verbatimMessage: eventText,
+    rejectedVolumes: rejectionCounts,
+  };
+}
+
+function diagnoseVolume(run: RunSnapshot, volume: Volume): DiskDiagnosis {
+  const { spec, status } = volume;
+  const by = spec.claimRef?.name;
+  const hasDeletePolicy = spec.persistentVolumeReclaimPolicy === 'Delete';
+  switch (status?.phase) {
+    case 'Bound':
+      return { cause: hasDeletePolicy ? 'deletes' : 'retains', by };
+    case 'Released':
+      return {
+        cause: hasDeletePolicy ? 'doomed' : 'released',
+        by,
+        verbatimMessage: formatEvent(run.getEvents(volume).at(-1)),
+      };
+    case 'Failed':
+      return { cause: 'failed', by, verbatimMessage: status.message };
+    default:
+      return { cause: by ? 'reserved' : 'free', by };
+  }
+}
+
+function diagnoseAttachment({ run }: RowContext, attachment: VolumeAttachment): DiskDiagnosis {
+  const { spec, status } = attachment;
+  const by = spec.attacher;
+  const stoppedName = getStoppedSidecarName(run, 'attacher');
+  const message = (isTerminating(attachment) ? status?.detachError : status?.attachError)?.message;
+  if (isTerminating(attachment))
+    return {
+      cause: message ? 'detachFails' : 'detaching',
+      by,
+      verbatimMessage: message,
+      stoppedComponent: stoppedName,
+    };
+  if (!status?.attached)
+    return {
+      cause: message ? 'attachFails' : 'attaching',
+      by,
+      verbatimMessage: message,
+      stoppedComponent: stoppedName,
+    };
+  return { cause: run.isKubeletRunning(spec.nodeName) ? 'attached' : 'stranded', by };
+}
+
+function describeHold(context: RowContext, { kind }: KubeObject, finalizer: string): FinalizerHold {
+  const { run, pods, volume } = context;
+  const createHold = (
+    until: FinalizerHold['until'],
+    names: readonly string[] = [],
+    stoppedName = '',
+  ) => ({
+    finalizer,
+    until,
+    by: names.slice(0, 3).join(', ') + (names.length > 3 ? ` +${names.length - 3}` : ''),
+    stoppedComponent: stoppedName,
+  });
+  const protector = getStoppedControllerName(run, `${kind.toLowerCase()}-protection-controller`);
+  if (finalizer === PROTECTION_FINALIZERS.PersistentVolumeClaim)
+    return createHold(
+      'unused',
+      pods.filter(getNodeName).map(({ metadata }) => metadata.name),
+      protector,
+    );
+  if (finalizer === PROTECTION_FINALIZERS.PersistentVolume)
+    return createHold(
+      'unbound',
+      volume?.status?.phase === 'Bound' ? [volume.spec.claimRef?.name ?? ''] : [],
+      protector,
+    );
+  if (finalizer.startsWith('external-attacher/'))
+    return kind === 'VolumeAttachment'
+      ? createHold('detached', [], getStoppedSidecarName(run, 'attacher'))
+      : createHold(
+          'unattached',
+          getVolumeAttachments(context).map(({ spec }) => spec.nodeName),
+          getStoppedSidecarName(run, 'attacher'),
+        );
+  return finalizer.startsWith('external-provisioner.')
+    ? createHold('destroyed', [], getStoppedSidecarName(run, 'provisioner'))
+    : createHold('removed');
+}
+
+/**
+ * Builds a hostPath volume that is reserved for the claim, so that the binder cannot give it to
+ * another.
+ */
+function buildVolumeForClaim(run: RunSnapshot, claim: Claim): Manifest | null {
+  const { namespace, name: claimName } = claim.metadata;
+  const { volumeName, volumeMode, accessModes, resources, volumeAttributesClassName } = claim.spec;
+  const isTaken = (name: string) => run.get(`persistentvolume/${name}`) !== undefined;
+  if (volumeMode === 'Block' || isTerminating(claim) || (volumeName && isTaken(volumeName)))
+    return null;
+  let name = volumeName || `pv-${claimName}`;
+  for (let i = 2; isTaken(name); i += 1) name = `pv${i}-${claimName}`;
+  return {
+    apiVersion: 'v1',
+    kind: 'PersistentVolume',
+    metadata: { name },
+    spec: {
+      accessModes,
+      capacity: { storage: resources?.requests?.storage },
+      storageClassName: getStorageClassName(claim),
+      ...(volumeAttributesClassName && { volumeAttributesClassName }),
+      claimRef: { namespace, name: claimName },
+      hostPath: { path: `/mnt/${name}`, type: 'DirectoryOrCreate' },
+    },
+  };
+}
+
+function getVolumeAttachments({ attachments, volume }: RowContext): VolumeAttachment[] {
+  return attachments.filter(
+    ({ spec }) => volume && spec.source.persistentVolumeName === volume.metadata.name,
+  );
+}
+
+/** An in-tree disk has no VolumeAttachment. Only the node's status lists it. */
+function getNodesListingDisk({ nodes, volume }: RowContext): Node[] {
+  const disk = volume && !volume.spec.csi && getUniqueVolumeName(volume);
+  return disk
+    ? nodes.filter(({ status }) => status?.volumesAttached?.some(({ name }) => name === disk))
+    : [];
+}
+
+function getStoppedControllerName({ leader }: RunSnapshot, controller: string): string {
+  return leader?.controllers.get(controller) === undefined ? controller : '';
+}
+
+function getStoppedSidecarName({ queryContext: { world } }: RunSnapshot, sidecar: string): string {
+  const { status = 'running' } = Object(world.entities.get(`storage/${sidecar}`)?.state);
+  return status === 'running' ? '' : sidecar;
+}
+
+function getNodeName({ spec }: Pod): string {
+  return spec.nodeName ?? '';
+}
+
+function isTerminating({ metadata }: KubeObject): boolean {
+  return metadata.deletionTimestamp !== undefined;
+}
+
+function formatEvent(event: KubeEvent | undefined): string | undefined {
+  return event && `${event.reason}: ${getPlainEventMessage(event)}`;
+}

@@ -1,6 +1,0 @@
-import { sha256Hex } from '../../kernel/sha256';
-
-/** Only a password's digest enters the log. Real etcd uses bcrypt. */
-export function hashPassword(password: string): string {
-  return sha256Hex(`etcd ${password}`);
-}

@@ -1,0 +1,59 @@
+import type { Micros, Note } from '../../base/kernel/types';
+import { findKindByResource } from '../../control-plane/apiserver/kinds/index';
+import { formatMicroTime } from '../api/time';
+import type { ApiConnection } from '../client/apiClient';
+
+/**
+ * Completes a line such as `I server.go:150] Version: v1.34.3` with the time, counted from 1970, and
+ * the process ID. Any other line stays as it is.
+ */
+export function stampLine(line: string, date: Micros, pid = 1): string {
+  if (!/^[IWEF] /.test(line)) return line;
+  const time = formatMicroTime(date, 0);
+  return `${line[0]}${time.slice(5, 7)}${time.slice(8, 10)} ${time.slice(11, -1)} ${String(pid).padStart(7)}${line.slice(1)}`;
+}
+
+/** The Go type of an informer's objects, such as `*v1.Pod`. */
+export function getWatchedType({ informers }: ApiConnection, informer: unknown): string {
+  const { apiVersion = '', resource = '' } = informers.get(String(informer)) ?? {};
+  const kind = findKindByResource(apiVersion, resource)?.kind ?? 'PartialObjectMetadata';
+  return `*${apiVersion.split('/').at(-1)}.${kind}`;
+}
+
+/** client-go's line for the note `listFailed`. */
+export function formatWatchFailure(
+  connection: ApiConnection,
+  data: Note['data'],
+  address?: string,
+): string {
+  const type = getWatchedType(connection, data.informer);
+  const error = JSON.stringify(`failed to list ${type}: ${withServerAddress(data.error, address)}`);
+  return `E reflector.go:205] "Failed to watch" err=${error} logger="UnhandledError" reflector="k8s.io/client-go/informers/factory.go:160" type="${type}"`;
+}
+
+/** One of klog's structured lines. `head` is the severity and the place, such as `E run.go:72`. */
+export function formatStructured(head: string, message: string, values: Note['data'] = {}): string {
+  const pairs = Object.entries(values).map(([key, value]) => ` ${key}=${JSON.stringify(value)}`);
+  return `${head}] "${message}"${pairs.join('')}`;
+}
+
+/** apimachinery's HandleError. */
+export function formatUnhandled(place: string, err: string): string {
+  return formatStructured(`E ${place}`, 'Unhandled Error', { err, logger: 'UnhandledError' });
+}
+
+/** client-go's line for an Event that was not written. */
+export function formatEventFailure({ code, error: err }: Note['data']): string {
+  return code === 0
+    ? formatStructured('E event.go:368', 'Unable to write event (may retry after sleeping)', {
+        err,
+      })
+    : formatStructured('E event.go:359', 'Server rejected event (will not retry!)', { err });
+}
+
+/** A client without a kubeconfig has no address in its errors. In a pod it dials the Service `kubernetes`. */
+export function withServerAddress(error: unknown, address = '10.96.0.1:443'): string {
+  return String(error)
+    .replace(/^(\w+ ")\//, `$1https://${address}/`)
+    .replace('dial tcp:', `dial tcp ${address}:`);
+}

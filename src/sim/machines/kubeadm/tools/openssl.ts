@@ -1,0 +1,46 @@
+/** `openssl`, with the output of OpenSSL 3.5. */
+
+import { getOwn, UnsimulatedError } from '../../../nodes/shell/limits';
+import type { Tool } from '../../tool/tool';
+import { type OpensslCommand, OpensslError, parseCall } from '../openssl/command';
+import { KEY_COMMANDS } from '../openssl/keys';
+import { getOpensslRules } from '../openssl/opensslRules';
+import { req } from '../openssl/req';
+import { verify } from '../openssl/verify';
+import { x509 } from '../openssl/x509';
+
+const version: OpensslCommand = {
+  options: '',
+  run({ io }) {
+    const { version } = getOpensslRules(io);
+    io.out(`OpenSSL ${version} (Library: OpenSSL ${version})\n`);
+    return 0;
+  },
+};
+
+const COMMANDS: Readonly<Record<string, OpensslCommand>> = {
+  ...KEY_COMMANDS,
+  req,
+  x509,
+  verify,
+  version,
+};
+
+export const openssl: Tool = {
+  name: 'openssl',
+  description: 'Make and read keys, requests and certificates',
+  subcommands: Object.keys(COMMANDS),
+  *run([name = 'without a command', ...args], io) {
+    const command = getOwn(COMMANDS, name);
+    if (command === undefined)
+      throw new UnsimulatedError(`openssl ${name}`, `try ${Object.keys(COMMANDS).join(', ')}`);
+    try {
+      const result = command.run(parseCall(name, command, args, io));
+      return typeof result === 'number' ? result : yield* result;
+    } catch (error) {
+      if (!(error instanceof OpensslError)) throw error;
+      io.err(`${error.message}\n`);
+      return 1;
+    }
+  },
+};

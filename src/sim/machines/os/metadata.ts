@@ -1,0 +1,27 @@
+import type { ComponentMetadata } from '../../kube/contract/contract';
+import type { MachineNotes } from '../../nodes/host/machineTypes';
+
+export const MACHINE_NOTES: readonly (keyof MachineNotes)[] = [
+  'filesChanged',
+  'manifestSeen',
+  'containerStarted',
+  'containerReady',
+  'containerStopped',
+  'containerExited',
+  'containerBackOff',
+  'unitChanged',
+  'processStarted',
+  'processEnded',
+  'powerChanged',
+];
+
+export const machineMetadata: ComponentMetadata = {
+  // A stacked member has its node's name, so actions address it by its pod's.
+  processes: {
+    etcd: ({ kube, etcd }) =>
+      kube?.controlPlane?.externalEtcd.length === 0
+        ? etcd.members.map((name) => `etcd-${name}`)
+        : [],
+  },
+  eventTypes: MACHINE_NOTES,
+};

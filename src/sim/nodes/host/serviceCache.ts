@@ -1,0 +1,73 @@
+/** The Services and EndpointSlices that a node knows, and those that etcd holds. */
+
+import type { Entities } from '../../base/kernel/types';
+import {
+  decodeStoredObject,
+  holdsValidObject,
+} from '../../control-plane/apiserver/server/etcdClient';
+import { getNewestStore, listMembers } from '../../control-plane/etcd/members';
+import { getObjectKey } from '../../kube/api/api';
+import { type EndpointSlice, SERVICE_NAME_LABEL } from '../../kube/api/endpoints';
+import type { KubeObject, Service } from '../../kube/api/types';
+import { listCached } from '../../kube/client/informer';
+import { getKeysAt, type Mvcc, toPrefixInterval } from '../../kube/etcd-api/keys';
+import type { ProxyState, ServiceCache } from './serviceTypes';
+
+export const EMPTY_CACHE: ServiceCache = { services: [], slices: [] };
+
+const storedCaches = new WeakMap<Mvcc['keys'], ServiceCache>();
+
+/** `prefix` is the objects' folder in `/registry`. */
+export function listStoredObjects<O extends KubeObject>(entities: Entities, prefix: string): O[] {
+  const store = getNewestStore(listMembers({ entities }));
+  if (store === null) return [];
+  return getKeysAt(store, toPrefixInterval(`/registry/${prefix}/`), store.revision)
+    .filter(holdsValidObject)
+    .map((kv) => decodeStoredObject(kv) as O);
+}
+
+export function readStoredServices(entities: Entities): ServiceCache {
+  const store = getNewestStore(listMembers({ entities }));
+  if (store === null) return EMPTY_CACHE;
+
+  const cache = storedCaches.get(store.keys) ?? {
+    services: listStoredObjects<Service>(entities, 'services/specs'),
+    slices: listStoredObjects<EndpointSlice>(entities, 'endpointslices'),
+  };
+  storedCaches.set(store.keys, cache);
+  return cache;
+}
+
+export function getNodeCache(state: ProxyState): ServiceCache {
+  const { informers } = state.connection;
+  const { services, slices } = state.initialCache;
+  return {
+    services: informers.get('services')?.hasSynced ? listCached(state, 'services') : services,
+    slices: informers.get('endpointslices')?.hasSynced
+      ? listCached(state, 'endpointslices')
+      : slices,
+  };
+}
+
+/** Like `getNodeCache`, but also for a node that has not begun to watch. */
+export function readRules(state: ProxyState, entities: Entities): ServiceCache {
+  return state.boot === 0 && !state.isFrozen ? readStoredServices(entities) : getNodeCache(state);
+}
+
+export const SERVICE_INFORMERS = {
+  services: { apiVersion: 'v1', resource: 'services', query: '' },
+  endpointslices: { apiVersion: 'discovery.k8s.io/v1', resource: 'endpointslices', query: '' },
+};
+
+export function findService({ services }: ServiceCache, key: string): Service | undefined {
+  return services.find((service) => getObjectKey(service) === key);
+}
+
+export function listSlices({ slices }: ServiceCache, { metadata }: Service): EndpointSlice[] {
+  return slices.filter(
+    (slice) =>
+      slice.addressType === 'IPv4' &&
+      slice.metadata.namespace === metadata.namespace &&
+      slice.metadata.labels?.[SERVICE_NAME_LABEL] === metadata.name,
+  );
+}

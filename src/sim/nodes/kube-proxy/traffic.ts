@@ -1,0 +1,265 @@
+/** The clients that are not pods (steady loads and the console), and the record of all requests. */
+
+import type { NoteData } from '../../base/kernel/noteFields';
+import type { Component, CurrentEvent, Effect, Entities } from '../../base/kernel/types';
+import {
+  PROVIDER_ID,
+  type ProviderState,
+} from '../../control-plane/cloud-controller-manager/types';
+import { admitsSource, filterUsable, listEndpoints, listTcpPorts } from '../dial/rules';
+import { findAddress, findHost, isPoweredOn, listHosts } from '../host/hostLookup';
+import type { KubeletState } from '../host/kubeletTypes';
+import { OUTSIDE_ADDRESS } from '../host/resolverConfig';
+import { findService, readStoredServices } from '../host/serviceCache';
+import {
+  type ConnectionRequest,
+  type HostStatus,
+  type LoadBody,
+  type NetworkResult,
+  PROXY_ID_PREFIX,
+  type ProxyState,
+  type RequestCounts,
+  type RequestRecord,
+  type SendRequestBody,
+  TRAFFIC_ID,
+  type TrafficState,
+} from '../host/serviceTypes';
+import type { NetworkReply } from '../shell/types';
+import { withUserRequest } from './users';
+
+export interface RecordBody {
+  readonly type: 'RECORD';
+  readonly record: RequestRecord;
+}
+
+interface LoadTimer {
+  readonly type: 'NEXT_REQUEST';
+  readonly service: string;
+  readonly count: number;
+}
+
+export const INITIAL_TRAFFIC_STATE: TrafficState = { loads: {}, services: {} };
+export const NO_REQUESTS: RequestCounts = { served: 0, refused: 0, timeout: 0, error: 0 };
+
+const LOAD_TIMEOUT_MICROS = 1_000_000;
+const MAX_RECORDS_PER_SERVICE = 40;
+/** A load uses only this many nodes, because each one starts two watches. */
+const MAX_CLIENT_NODES = 10;
+
+export const trafficComponent: Component<TrafficState> = {
+  react: (state, event, entities) => {
+    const body = event.body as LoadBody | LoadTimer | RecordBody | SendRequestBody;
+    // Only the kernel calls this component.
+    const world = entities as Entities;
+    switch (body.type) {
+      case 'SET_TRAFFIC':
+        return setLoad(state, body);
+      case 'NEXT_REQUEST':
+        return [state, sendLoadRequest(state, body, world, event)];
+      case 'RECORD':
+        return [withRecord(state, body.record), []];
+      default:
+        return [state, enterCluster(body, world, event.id)];
+    }
+  },
+};
+
+function setLoad(state: TrafficState, load: LoadBody): [TrafficState, Effect[]] {
+  const { service, rate } = load;
+  const { [service]: _replaced, ...others } = state.loads;
+  if (rate === 0) return [{ ...state, loads: others }, [{ kind: 'cancel', key: service }]];
+  const body: LoadTimer = { type: 'NEXT_REQUEST', service, count: 0 };
+  return [
+    { ...state, loads: { ...others, [service]: load } },
+    [{ kind: 'timer', key: service, after: 0, body }],
+  ];
+}
+
+function sendLoadRequest(
+  { loads }: TrafficState,
+  timer: LoadTimer,
+  entities: Entities,
+  event: CurrentEvent,
+): Effect[] {
+  const { service, count } = timer;
+  const { rate, weight = 1, port, path, from } = loads[service] as LoadBody; // Stopping a load cancels its timer.
+  const next: LoadTimer = { ...timer, count: count + 1 };
+  const effects: Effect[] = [
+    { kind: 'timer', key: service, after: Math.round(1_000_000 / rate), body: next },
+  ];
+  const flow = { key: service, perSecond: rate * weight };
+  const source = { kind: 'load', service, weight, flow } as const;
+  const entrances = from === '' ? listPublicEntrances(entities, service, port) : null;
+  if (entrances !== null) {
+    const entrance = entrances[count % entrances.length];
+    if (entrance === undefined)
+      return [...effects, ...failWithoutClient(timer, from, weight, entities, event)];
+    const request = createGetRequest(entrance.host.address, entrance.nodePort, path);
+    const body = { type: 'SEND_REQUEST', source: { ...source, isPublic: true }, request } as const;
+    return [...effects, callProxy(entrance.host.spec.name, body)];
+  }
+  const powered = listHosts(entities).filter(
+    (host) => isPoweredOn(host) && (from === '' || host.spec.name === from),
+  );
+  const joined = powered.filter((host) => hasJoined(entities, host));
+  const hosts = (joined.length > 0 ? joined : powered).slice(0, MAX_CLIENT_NODES);
+  const client = hosts[count % hosts.length];
+  if (client === undefined)
+    return [...effects, ...failWithoutClient(timer, from, weight, entities, event)];
+  const host = service.split('/').reverse().join('.');
+  const request = createGetRequest(host, port, path);
+  return [...effects, callProxy(client.spec.name, { type: 'SEND_REQUEST', source, request })];
+}
+
+/** The node ports to which a Service's load balancer sends its users; null if they need none. */
+function listPublicEntrances(entities: Entities, key: string, port: number) {
+  const provider = entities.get(PROVIDER_ID)?.state as ProviderState | undefined;
+  if (!provider?.carriesTraffic) return null;
+  const balancer = provider.loadBalancers.find(({ service }) => service === key);
+  if (balancer === undefined)
+    return findService(readStoredServices(entities), key)?.spec.type === 'LoadBalancer' ? [] : null;
+  const { nodePort } = balancer.ports.find((it) => port === 0 || it.port === port) ?? {};
+  return balancer.hosts.flatMap((node) => {
+    const host = findHost(entities, node);
+    return host && nodePort && isHealthyBackend(entities, host, key) ? { host, nodePort } : [];
+  });
+}
+
+/** A spare machine has no Service rules, so users do not enter through it until it is a node. */
+function hasJoined(entities: Entities, { spec, node }: KubeletState): boolean {
+  const proxy = entities.get(PROXY_ID_PREFIX + spec.name)?.state as ProxyState | undefined;
+  const hasProxyNeverRun = proxy?.isFrozen === true && proxy.boot === 0;
+  return node.isRegistered || !hasProxyNeverRun;
+}
+
+/** Users do not stop asking because the nodes through which they enter are off. */
+function failWithoutClient(
+  { service, count }: LoadTimer,
+  from: string,
+  weight: number,
+  entities: Entities,
+  { id: event, at }: CurrentEvent,
+): Effect[] {
+  const node = from || (listHosts(entities)[0]?.spec.name ?? '');
+  const failure = { reason: 'hostOff', machine: node } as const;
+  const record: RequestRecord = {
+    id: `${service}#${count}@${event}`,
+    source: 'load',
+    client: '',
+    node,
+    service,
+    address: service,
+    destination: null,
+    sentAt: at,
+    ...(weight > 1 && { weight }),
+    event,
+    result: { outcome: 'timeout', reason: 'hostOff', failure, status: 0, at },
+  };
+  const body: RecordBody = { type: 'RECORD', record };
+  return [
+    {
+      kind: 'note',
+      reason: 'requestEnded',
+      about: TRAFFIC_ID,
+      data: { ...record } satisfies NoteData<'requestEnded'>,
+    },
+    { kind: 'call', to: TRAFFIC_ID, body },
+  ];
+}
+
+export function createGetRequest(host: string, port: number, path: string): ConnectionRequest {
+  const client = { userAgent: 'Go-http-client/1.1', timeout: LOAD_TIMEOUT_MICROS };
+  return {
+    kind: 'http',
+    method: 'GET',
+    host,
+    port,
+    path,
+    hostHeader: host,
+    isTls: false,
+    ...client,
+  };
+}
+
+function callProxy(node: string, body: SendRequestBody): Effect {
+  return { kind: 'call', to: `${PROXY_ID_PREFIX}${node}`, body };
+}
+
+/**
+ * The console's machine has routes only to nodes and load balancers, and a tunnel only to pods. Any
+ * other address gets the reply `unsimulated`, for which the console has its own words.
+ */
+function enterCluster(body: SendRequestBody, entities: Entities, requestIndex: number): Effect[] {
+  const { source, callback } = body;
+  if (body.request.kind === 'hosts') {
+    const statuses = listHosts(entities).map((host): HostStatus => {
+      const isOn = isPoweredOn(host);
+      return { name: host.spec.name, isOn, hasKubelet: isOn && host.status !== 'stopped' };
+    });
+    const reply = { kind: 'response', status: 200, body: JSON.stringify(statuses) } as const;
+    return callback === undefined ? [] : [sendResult(callback, reply)];
+  }
+  if (source.kind === 'node') {
+    if (isPoweredOn(findHost(entities, source.node))) return [callProxy(source.node, body)];
+    return callback === undefined ? [] : [sendResult(callback, { kind: 'timeout' })];
+  }
+  const request = body.request as ConnectionRequest; // The console's machine resolves no names.
+  const owner = findAddress(entities, request.host, request.port);
+  if (owner !== null && (owner.pod === '' || source.kind === 'tunnel'))
+    return [callProxy(owner.node, body)];
+  const provider = entities.get(PROVIDER_ID)?.state as ProviderState | undefined;
+  const balancer = provider?.loadBalancers.find(({ ip }) => ip === request.host);
+  const nodePort = balancer?.ports.find(({ port }) => port === request.port)?.nodePort;
+  const hosts = (balancer?.hosts ?? []).flatMap((node) => findHost(entities, node) ?? []);
+  const healthy = hosts.filter((host) => isHealthyBackend(entities, host, balancer?.service ?? ''));
+  const backends = healthy.length > 0 ? healthy : hosts;
+  const backend = backends[requestIndex % backends.length];
+  if (backend !== undefined && nodePort !== undefined) {
+    const service = findService(readStoredServices(entities), balancer?.service ?? '');
+    // The node's rules for the balancer's own address drop a client that is not admitted.
+    const isDropped = service !== undefined && !admitsSource(service, OUTSIDE_ADDRESS);
+    const forwarded = isDropped ? request : { ...request, host: backend.address, port: nodePort };
+    return [callProxy(backend.spec.name, { ...body, request: forwarded })];
+  }
+  if (callback === undefined) return [];
+  return [
+    sendResult(callback, balancer ? { kind: 'refused' } : { kind: 'unsimulated', reason: '' }),
+  ];
+}
+
+export function sendResult(
+  { to, token }: NonNullable<SendRequestBody['callback']>,
+  reply: NetworkReply,
+): Effect {
+  const body: NetworkResult = { type: 'NetworkResult', token, reply };
+  return { kind: 'send', to, body };
+}
+
+/** With `externalTrafficPolicy: Local`, a node without an endpoint fails the health check. */
+function isHealthyBackend(entities: Entities, host: KubeletState, key: string): boolean {
+  const cache = readStoredServices(entities);
+  const service = findService(cache, key);
+  return (
+    isPoweredOn(host) &&
+    (service?.spec.externalTrafficPolicy !== 'Local' ||
+      listTcpPorts(service)
+        .flatMap((port) => filterUsable(listEndpoints(cache, service, port)))
+        .some(({ node }) => node === host.spec.name))
+  );
+}
+
+function withRecord(state: TrafficState, record: RequestRecord): TrafficState {
+  const { service, result, id, source, weight = 1 } = record;
+  const { counts = NO_REQUESTS, requests = [], users } = state.services[service] ?? {};
+  const index = requests.findLastIndex((other) => other.id === id);
+  const traffic = {
+    counts:
+      result === null ? counts : { ...counts, [result.outcome]: counts[result.outcome] + weight },
+    users: result !== null && source === 'load' ? withUserRequest(users, record, result) : users,
+    requests:
+      index >= 0
+        ? requests.with(index, record)
+        : [...requests, record].slice(-MAX_RECORDS_PER_SERVICE),
+  };
+  return { ...state, services: { ...state.services, [service]: traffic } };
+}

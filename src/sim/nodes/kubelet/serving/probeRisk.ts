@@ -1,0 +1,26 @@
+/**
+ * To save events, the kubelet skips probes that can only succeed. This file finds the containers
+ * whose HTTP probes must all be sent, because their answers depend on load or on other Services.
+ */
+
+import { hasCorrection } from '../../../base/kernel/corrections';
+import type { Micros } from '../../../base/kernel/types';
+import { getImageProgram } from '../../host/componentImages';
+import type { KubeletState, RuntimeContainer } from '../../host/kubeletTypes';
+import { isCongested } from '../../host/serving/demand';
+import { getContainerSpec } from '../runtime/podRun';
+
+/** Whether a container has an HTTP probe that may fail without any change to its program. */
+export function mayFailHttpProbes(
+  { release }: KubeletState,
+  container: RuntimeContainer,
+  now: Micros,
+): boolean {
+  const { perRequest } = container.program.uses;
+  if (perRequest === undefined || !hasCorrection(release, 'probesAsRequests')) return false;
+  // A simulated component, such as CoreDNS, answers its probes by itself.
+  if (getImageProgram(container.image) !== '') return false;
+  const { livenessProbe, readinessProbe } = getContainerSpec(container);
+  if (!livenessProbe?.httpGet && !readinessProbe?.httpGet) return false;
+  return perRequest.calls.some(({ isOptional }) => !isOptional) || isCongested(container, now);
+}

@@ -1,0 +1,71 @@
+/** Types of the storage component. */
+
+import type { SortedMap } from '../../base/kernel/sortedMap';
+import type { Micros } from '../../base/kernel/types';
+import type { PersistentVolume } from '../../kube/api/storage';
+
+/**
+ * Provisioner names by driver: local folders, the same under the name of Rancher's provisioner, the
+ * cloud's CSI driver, or the controller manager itself.
+ */
+export const PROVISIONERS = {
+  local: 'orrery.example/local-path',
+  'local-path': 'rancher.io/local-path',
+  csi: 'disk.csi.orrery.example',
+  'in-tree': 'kubernetes.io/gce-pd',
+} as const;
+
+/** Whether a driver's volumes are directories on a node, rather than disks of the cloud. */
+export function isLocalDriver(driver: StorageSpec['driver']): driver is 'local' | 'local-path' {
+  return driver === 'local' || driver === 'local-path';
+}
+
+export function isLocalProvisioner(name: string | undefined): boolean {
+  return name === PROVISIONERS.local || name === PROVISIONERS['local-path'];
+}
+
+/** The driver, and the settings of the default class. */
+export interface StorageSpec {
+  readonly driver: keyof typeof PROVISIONERS;
+  readonly volumeBindingMode: 'Immediate' | 'WaitForFirstConsumer';
+  readonly reclaimPolicy: 'Delete' | 'Retain';
+}
+
+/** View model of `storage/provisioner` or `storage/attacher`. */
+export interface StorageView {
+  readonly kind: 'storage';
+  readonly id: string;
+  readonly name: string;
+  readonly status: 'running' | 'stopped' | 'paused';
+  /** The provisioner name that storage classes use. */
+  readonly driver: string;
+}
+
+/**
+ * The attach/detach controller's actual state, by `getUniqueVolumeName`. It keeps the volume, which
+ * may be deleted before its disk is detached.
+ */
+export type AttachmentStates = SortedMap<{
+  readonly volume: PersistentVolume;
+  readonly nodes: SortedMap<AttachmentState>;
+}>;
+
+/** The state of one disk on one node. */
+export interface AttachmentState {
+  /** The attachment status; `uncertain` after a failed operation. */
+  readonly attachStatus: 'absent' | 'uncertain' | 'attached';
+  readonly attachOperationInProgress: 'attach' | 'detach' | null;
+  /**
+   * When the current operation times out, or when the failed one is retried. `failed` holds that
+   * operation and its backoff.
+   */
+  readonly until: Micros;
+  readonly failed: { readonly operation: 'attach' | 'detach'; readonly wait: Micros } | null;
+  /** Since when no pod on the node has needed the disk; null = one does. */
+  readonly detachRequestedAt: Micros | null;
+  readonly isMounted: boolean;
+  readonly isMultiAttachReported: boolean;
+}
+
+/** The last Kubernetes minor release whose in-tree cloud disks are simulated. */
+export const LAST_IN_TREE_MINOR = 22;

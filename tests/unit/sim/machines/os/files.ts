@@ -1,0 +1,5 @@
+import type { FileTree } from '../../../../../src/sim/nodes/shell/types';
+
+/** Builds a machine's files from their texts, by path. */
+export const toFiles = (texts: Readonly<Record<string, string>>): FileTree =>
+  Object.fromEntries(Object.entries(texts).map(([path, text]) => [path, { kind: 'file', text }]));

@@ -1,5 +1,0 @@
-import type { FileTree } from '../../../../src/sim/shell/types';
-
-/** Builds a machine's files from their texts, by path. */
-export const toFiles = (texts: Readonly<Record<string, string>>): FileTree =>
-  Object.fromEntries(Object.entries(texts).map(([path, text]) => [path, { kind: 'file', text }]));
