@@ -43,7 +43,6 @@ export interface DrawnStep {
   readonly figure: readonly Thing[];
   readonly statechart: readonly Thing[];
   readonly entities: readonly (string | null)[];
-  readonly handles: readonly (string | null)[];
   /** What is wrong with the figure's geometry or texts. */
   readonly problems: readonly string[];
 }
@@ -90,7 +89,6 @@ async function drawSteps(scenario: Scenario, screen: Screen, lang: Lang): Promis
       ...renderInNode(figure, (container) => ({
         figure: readThings(container),
         entities: listValues(container, 'data-entity'),
-        handles: listValues(container, 'data-handle'),
         problems: [
           ...findSvgProblems(container, size, MIN_LABEL_SIZES[variant]),
           ...findMissingValues(container),

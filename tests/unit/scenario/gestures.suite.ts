@@ -25,12 +25,9 @@ test.each(GESTURES)('the gesture of $name', async ({ scenario, gesture, index })
   expect(released).not.toEqual([]);
   if (gesture.things.length === 0) return;
   for (const screen of ['laptop', 'phone'] as const) {
-    const { entities, handles } = (await drawLesson(scenario, screen, 'en'))[index - 1];
-    // The page puts a gesture on the figure's own handle for it, or else on the thing.
-    const hasPlace = (id: string) =>
-      handles.includes(`${gesture.do}/${id.split('/').at(-1)}`) || entities.includes(id);
+    const { entities } = (await drawLesson(scenario, screen, 'en'))[index - 1];
     expect(
-      gesture.things.filter((id) => !hasPlace(id)),
+      gesture.things.filter((id) => !entities.includes(id)),
       screen,
     ).toEqual([]);
   }
