@@ -14,7 +14,7 @@ export type RowForm = 'wide' | 'narrow';
 
 const MAX_NODES = 5;
 const MAX_FONT_SIZE = 20;
-const MIN_SIZES = { wide: { width: 50, height: 11.5 }, narrow: { width: 28, height: 13.3 } };
+const MIN_SIZES = { wide: { width: 50, height: 11.5 }, narrow: { width: 28, height: 13 } };
 const MAX_SIZE = { width: 72, height: 17 };
 const HEIGHTS = { title: 1.9, heading: 1.85, labels: 2.75, foot: 3.9 };
 const PLATE_GAP = 1.4;
@@ -22,9 +22,14 @@ const PLATE_GAP = 1.4;
 const MARGINS = { wide: 12.4, narrow: 3.3, aboard: 7.4 };
 
 /** Returns null if the stores or their nodes are too many for rows. */
-export function fitRows(lanes: readonly LaneView[], bounds: Area, least: number) {
+export function fitRows(
+  lanes: readonly LaneView[],
+  bounds: Area,
+  least: number,
+  isPadded: boolean,
+) {
   if (lanes.length === 0 || lanes.some(({ nodes }) => nodes.length > MAX_NODES)) return null;
-  const padding = bounds.width > 600 ? 6 : 0;
+  const padding = isPadded ? 6 : 0;
   const room = (bounds.height - 2 * padding) / lanes.length;
   const getFitting = (form: RowForm) =>
     Math.min(bounds.width / MIN_SIZES[form].width, room / MIN_SIZES[form].height);

@@ -1,5 +1,6 @@
 /** The picture of the consistency cluster's stores: as rows, or else as ovals side by side. */
 
+import { min } from 'd3-array';
 import type { FigureProps } from '../../hooks/viewProps';
 import type { LaneView, ReaderView } from '../../sim/databases/laneView';
 import { area, type Point } from '../../viz/geometry';
@@ -7,6 +8,7 @@ import { createLabelMark } from '../../viz/kit/label';
 import { createTagMark, measureTag } from '../../viz/kit/tag';
 import { getMinLabelSize } from '../../viz/labelSize';
 import { assignLayer, type Mark } from '../../viz/marks';
+import { createOmissionsMark } from '../../viz/omissions';
 import { measureText } from '../../viz/text';
 import { getCapLabel } from './figureCaptions';
 import { layoutLatencies, layoutMessages } from './figureMessages';
@@ -41,15 +43,66 @@ export function isShown({ protocol, order }: LaneView, show: ReadonlySet<string>
 export const STORE_WIDTH = 30;
 export const HEIGHTS = { title: 2.1, heading: 1.6, labels: 2.8, nodes: 4.8, foot: 4.2 };
 
+/** The line that counts the clients without room, in font sizes. */
+const OMISSIONS_HEIGHT = 1.3;
+
+type StoresInput = FigureInput & SiteGestures & Pick<FigureProps, 'variant' | 'allLayers'>;
+
 /** The lesson figure. `scale` is below 1 if the stores do not fit with the smallest type. */
-export function layoutStores(input: FigureInput & SiteGestures & Pick<FigureProps, 'variant'>) {
-  const { objects } = input.instant;
-  const lanes = readConsistencyObjects(objects).lanes.filter((lane) => isShown(lane, input.show));
+export function layoutStores(input: StoresInput) {
+  const { instant, show, allLayers, bounds, variant, lang } = input;
+  const lanes = readConsistencyObjects(instant.objects).lanes.filter((lane) => isShown(lane, show));
+  const least = getMinLabelSize(bounds, variant);
+  const isPadded = bounds.width > 600;
+  // Every step keeps room for the line, so that the stores do not move when it appears.
+  const clientLayers = ['readers', 'writers'].filter((layer) => allLayers?.has(layer));
+  const fullest = { ...input, show: new Set([...show, ...clientLayers]) };
+  if (
+    listOmittedClients(fullest, lanes, layoutLanes(fullest, lanes, least, isPadded).marks)
+      .length === 0
+  )
+    return layoutLanes(input, lanes, least, isPadded);
+  // The line takes the padding's room, so that the nodes keep their size.
+  const above = { ...bounds, height: bounds.height - OMISSIONS_HEIGHT * least };
+  const { marks, scale } = layoutLanes({ ...input, bounds: above }, lanes, least, false);
+  const left = min(marks, ({ x }) => x) ?? 0;
+  const line = area(left, (above.y + above.height) / scale, bounds.width / scale, Infinity);
+  const clients = listOmittedClients(input, lanes, marks);
+  const note = createOmissionsMark({ clients }, line, lang, least / scale);
+  return { marks: note ? [...marks, note] : marks, scale };
+}
+
+/** Names each client that a layer asks for and that has no mark, by its node and its store. */
+function listOmittedClients(
+  { instant, show, lang }: FigureInput,
+  lanes: readonly LaneView[],
+  marks: readonly Mark[],
+): string[] {
+  const drawn = new Set(marks.map(({ key }) => key));
+  return lanes.flatMap((lane) =>
+    lane.nodes
+      .flatMap(({ name }) => findClient(instant, lane, name) ?? [])
+      .filter((client) => isAskedFor(client, show) && !drawn.has(client.id))
+      .map(({ node }) => `${node} · ${lane.title[lang]}`),
+  );
+}
+
+/** The node's client, if it only reads or only writes. */
+function findClient({ objects }: FigureInput['instant'], lane: LaneView, node: string) {
+  const client = objects.get(`${lane.id}/c${node.slice(1)}`);
+  return client?.kind === 'reader' ? client : undefined;
+}
+
+function layoutLanes(
+  input: StoresInput,
+  lanes: readonly LaneView[],
+  least: number,
+  isPadded: boolean,
+) {
   const sites = layoutSites(input, lanes);
   if (sites !== null) return { marks: sites.marks, scale: 1 };
-  const least = getMinLabelSize(input.bounds, input.variant);
-  const ovals = fitOvals(lanes.length, input, least);
-  const rows = fitRows(lanes, input.bounds, least);
+  const ovals = fitOvals(lanes.length, input, least, isPadded);
+  const rows = fitRows(lanes, input.bounds, least, isPadded);
   // Distances need a plane, and each node's clock more width than a narrow row has.
   const needsOvals =
     input.show.has('places') || (input.show.has('clocks') && rows?.form === 'narrow');
@@ -76,10 +129,10 @@ export function layoutStores(input: FigureInput & SiteGestures & Pick<FigureProp
 function listClients({ show, instant }: FigureInput, lane: LaneView) {
   const nodes = groupNodes(lane).flat();
   const all = nodes.flatMap((node) => {
-    const reader = instant.objects.get(`${lane.id}/c${node.name.slice(1)}`);
+    const client = findClient(instant, lane, node.name);
     // Lessons about distance follow the reader that is far from the leader.
     const isNear = show.has('places') && node.leads;
-    return reader?.kind === 'reader' && (reader.writes || !isNear) ? reader : [];
+    return client && (client.writes || !isNear) ? client : [];
   });
   const outer = all.filter(({ node }) => node === nodes[0]?.name || node === nodes.at(-1)?.name);
   const inner = all.filter(
@@ -108,8 +161,9 @@ function fitOvals(
   count: number,
   { bounds, variant }: Pick<FigureProps, 'bounds' | 'variant'>,
   least: number,
+  isPadded: boolean,
 ) {
-  const padding = bounds.width > 600 ? 12 : 0;
+  const padding = isPadded ? 12 : 0;
   const whole = { ...bounds, y: bounds.y + padding, height: bounds.height - 1.5 * padding };
   const { cells } = placeStores(count, whole, STORE_WIDTH, 21);
   const { width, height } = cells[0] ?? whole;

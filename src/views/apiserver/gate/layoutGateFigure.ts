@@ -49,6 +49,8 @@ export interface GateFigureInput extends Size {
 const [BAR_HEIGHT, FLAG_PITCH, GAP] = [22, 40, 6];
 /** With a lesson's objects or evidence under it, and without. */
 const ROAD_HEIGHTS = { wide: [152, 200], narrow: [176, 320] } as const;
+/** A narrow road gives up this much of its height before the picture's labels shrink. */
+const MAX_ROAD_CUT = 22;
 /** The room for the server's name, and for the response. */
 const BAR_INSETS = { left: 176, right: 224 };
 const [MIN_EVIDENCE_HEIGHT, MIN_REQUEST_HEIGHT] = [72, 120];
@@ -56,14 +58,26 @@ const [MAX_STACKED_FLAGS, MIN_FLAG_WIDTH, EVIDENCE_UNDER_FLAGS] = [3, 210, 100];
 const MANIFEST_PATH = '/etc/kubernetes/manifests/kube-apiserver.yaml';
 
 export function layoutGateFigure(input: GateFigureInput): Size & { readonly marks: Mark[] } {
-  const { gate, trace, show, lang, width, height } = input;
+  const { trace, show, width, height, canGrow } = input;
   if (!show.has('stations') && trace === null) return layoutAllFlags(input);
+  const layout = layoutWithRoad(input, 0);
+  const excess = layout.height - height;
+  if (excess <= 0 || canGrow || width >= MIN_WIDE_INSIDE) return layout;
+  return layoutWithRoad(input, Math.min(excess, MAX_ROAD_CUT));
+}
+
+/** With `roadCut`, the road is that much shorter, and what is under it moves up. */
+function layoutWithRoad(
+  input: GateFigureInput,
+  roadCut: number,
+): Size & { readonly marks: Mark[] } {
+  const { gate, trace, lang, width, height } = input;
   const isNarrow = width < MIN_WIDE_INSIDE;
   const isAlone =
     trace === null &&
     !hasManyFlags(input) &&
     layoutContext(input, area(0, 0, width, height)).length === 0;
-  const roadHeight = ROAD_HEIGHTS[isNarrow ? 'narrow' : 'wide'][isAlone ? 1 : 0];
+  const roadHeight = ROAD_HEIGHTS[isNarrow ? 'narrow' : 'wide'][isAlone ? 1 : 0] - roadCut;
   // A wide frame has the request's line beside its title.
   const barHeight = trace !== null && isNarrow ? BAR_HEIGHT + 4 : 0;
   const top = isAlone ? Math.max(0, height - roadHeight) / 2 : barHeight;
@@ -80,7 +94,7 @@ export function layoutGateFigure(input: GateFigureInput): Size & { readonly mark
     0,
     y,
     width,
-    Math.max(height - y, flags.length > 0 ? EVIDENCE_UNDER_FLAGS : 0),
+    Math.max(height - roadCut - y, flags.length > 0 ? EVIDENCE_UNDER_FLAGS : 0),
   );
   const steps = listReachedStages(input);
   const marks = [
@@ -172,17 +186,18 @@ function layoutBelow(input: GateFigureInput, steps: readonly StageFinding[], bou
     // Evidence that the viewer asks for takes the place of the context.
     if (/^(sender$|station-)/.test(selection ?? '') && bounds.height >= MIN_EVIDENCE_HEIGHT)
       return createListingMarks(evidence, bounds, gateTexts[lang].moreLines);
-    const text = trace.detail || (trace.token && `token: ${trace.token}`);
-    const item = { id: 'detail', label: text, paragraphs: [[text, 'mono']] as const };
-    const note = createNoteMark(item, box);
-    if (note.height > 0) return [...context, note];
-    // Bindings and tokens are evidence themselves.
-    const isReplaced = (show.has('bindings') || show.has('file')) && !show.has('filled');
-    if (isReplaced || chosen === undefined) return context;
-    const details = evidence.rows.map((row) => row.text.trim());
-    return layoutContext(input, contextArea, details);
+    const main = trace.detail || (trace.token && `token: ${trace.token}`);
+    const detail = createDetailNote(main, box);
+    const rows = evidence.rows.map(({ text }) => text.trim());
+    const omitted = rows.filter((text) => detail.height === 0 || text !== main);
+    return layoutContext(input, contextArea, { detail, omitted });
   }
   return [...context, ...createListingMarks(evidence, box, gateTexts[lang].moreLines)];
+}
+
+/** Its height is 0 if there is no text, or no room for a line. */
+function createDetailNote(text: string, box: Area): Mark {
+  return createNoteMark({ id: 'detail', label: text, paragraphs: [[text, 'mono']] }, box);
 }
 
 function getBottom(marks: readonly Mark[], top: number): number {
@@ -199,12 +214,14 @@ function layoutFlagRows({ gate, show, lang }: GateFigureInput, at: Area, columns
   return layoutFlags({ gate, show, texts: gateTexts[lang] }, { ...at, height }, columns);
 }
 
-/** Stacks a step's flags, bindings and stored objects. `details` are rows of evidence without room. */
-function layoutContext(
-  input: GateFigureInput,
-  bounds: Area,
-  details: readonly string[] = [],
-): Mark[] {
+/** What stands for the evidence where its panel has no room. */
+interface FoldedEvidence {
+  readonly detail: Mark;
+  readonly omitted: readonly string[];
+}
+
+/** Stacks a step's flags, bindings and stored objects. */
+function layoutContext(input: GateFigureInput, bounds: Area, evidence?: FoldedEvidence): Mark[] {
   const { gate, show, lang, canGrow } = input;
   const texts = gateTexts[lang];
   const marks: Mark[] = [];
@@ -216,6 +233,8 @@ function layoutContext(
   const bindings = show.has('bindings') ? layoutBindings(gate, getNext(room)) : undefined;
   marks.push(...(bindings?.marks ?? []));
   for (const item of describeContext(gate, show, texts)) addListing(item);
+  if (evidence?.detail.height) marks.push({ ...evidence.detail, y: getNext(0).y });
+  const details = evidence?.omitted ?? [];
   const omissions = { ...bindings?.omissions, ...listContextOmissions(gate, show), details };
   const note = createOmissionsMark(omissions, getNext(Number.POSITIVE_INFINITY), lang);
   if (note) marks.push(note);

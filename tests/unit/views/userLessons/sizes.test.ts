@@ -203,20 +203,56 @@ test('a click on a pod too small for a block selects that pod', async () => {
 test('a full gate counts its evidence, and shows it for a selected stage', async () => {
   const stop = playGate(5);
   const viewing = { screen: 'phone', lang: 'en', show: ['stations', 'request', 'bindings'] };
-  expect(countOmitted(await drawStop(stop, viewing), 'request detail')).toBe(0);
-  const filled = await drawStop(stop, { ...viewing, show: [...viewing.show, 'filled'] });
-  expect(countOmitted(filled, 'request detail')).toBeGreaterThan(0);
+  for (const layers of [['bindings'], ['bindings', 'filled'], ['file', 'token-auth-file']]) {
+    const [laptop, phone] = await drawChecked(stop, ['stations', 'request', ...layers]);
+    for (const picture of [laptop, phone])
+      expect(countOmitted(picture, 'request detail') > 0, `${layers}`).toBe(
+        listEntities(picture, 'evidence-').length === 0,
+      );
+  }
+  expect(countOmitted(await drawStop(stop, viewing), 'request detail')).toBeGreaterThan(0);
   const selected = await drawStop(stop, { ...viewing, selection: 'station-authorization' });
   expect(listEntities(selected, 'evidence-')).not.toEqual([]);
   expect(selected.problems).toEqual([]);
 });
 
-test('of five readers, a store draws the one at each end', async () => {
-  const lanes = [{ name: 'a', preset: 'cassandra-one' }];
-  const workload = { every: '1s', readers: ['n1', 'n2', 'n3', 'n4', 'n5'] };
-  const [stop] = playSteps('stores', { lab: { nodes: 5, lanes, workload } }, [[]], 1);
-  for (const { things } of await drawChecked(stop, ['readers'])) {
-    const readers = things.filter(({ text }) => text.includes('get x'));
+function playStores(laneCount: number, nodes: number, workload: object, more = {}): Stop {
+  const lanes = listNames('a', laneCount).map((name) => ({ name, preset: 'cassandra-one' }));
+  const lab = { nodes, lanes, workload: { every: '1s', ...workload }, ...more };
+  return playSteps('stores', { lab }, [[]], 1)[0];
+}
+
+test('of five readers, a store draws the one at each end, and names the others', async () => {
+  const stop = playStores(1, 5, { readers: ['n1', 'n2', 'n3', 'n4', 'n5'] });
+  for (const picture of await drawChecked(stop, ['readers'])) {
+    const readers = picture.things.filter(({ text }) => text.includes('get x'));
     expect(readers.map(({ label }) => label.match(/n\d/)[0])).toEqual(['n1', 'n5']);
+    expect(listEntities(picture, 'omissions')[0].label.match(/n\d/g)).toEqual(['n2', 'n3', 'n4']);
   }
+});
+
+test.each([
+  [1, 7],
+  [2, 3],
+  [2, 5],
+])('%i stores of %i nodes account for the clients of each layer', async (lanes, nodes) => {
+  const stop = playStores(lanes, nodes, { reads: 0, readers: ['n2'] });
+  for (const [layers, clients] of [
+    [[], 0],
+    [['readers'], 1],
+    [['writers'], nodes - 1],
+    [['readers', 'writers'], nodes],
+  ])
+    for (const picture of await drawChecked(stop, ['names', 'values', 'answers', ...layers]))
+      expect(countAll(picture, 'client'), `${layers}`).toBe(lanes * clients);
+});
+
+test('two sites with a workload account for an inner reader', async () => {
+  const sites = [
+    { en: 'Seoul', ko: '서울' },
+    { en: 'Paris', ko: '파리' },
+  ];
+  const stop = playStores(1, 3, { readers: ['n2'] }, { sites, regions: [['n1', 'n2'], ['n3']] });
+  for (const picture of await drawChecked(stop, ['readers']))
+    expect(countAll(picture, 'client')).toBe(1);
 });
