@@ -10,8 +10,8 @@ export const INSPECTOR_CARDS: Readonly<
   Record<string, () => Promise<{ readonly default: ComponentType<{ readonly id: string }> }>>
 > = {
   etcd: () => import('./etcd/MemberCard'),
-  client: () => import('./client/ClientCard'),
-  lab: () => import('./consistency/ConsistencyCard'),
+  client: () => import('./etcd-client/ClientCard'),
+  lab: () => import('./databases/ConsistencyCard'),
   link: () => import('./network/LinkCard'),
   apiserver: () => import('./apiserver/ApiServerCard'),
   scheduler: () => import('./scheduler/SchedulerCard'),

@@ -11,7 +11,7 @@ export const loadControllerChart: PanelLoader = async () => ({
 
 /** Lazy loaders for the side panel (a statechart or a table) that accompanies each main panel. */
 export const COMPANION_LOADERS: Partial<Record<PanelName, PanelLoader>> = {
-  cap: lazyImport(() => import('./consistency/PacelcTable')),
+  cap: lazyImport(() => import('./databases/PacelcTable')),
   raft: async () => ({ default: (await loadCharts()).MemberChart }),
   cluster: lazyImport(() => import('./charts/folded/StoryChart')),
   gates: async () => ({ default: (await loadCharts()).RequestChart }),

@@ -87,7 +87,7 @@ describe('layers', () => {
     ['src/sim/a.ts', "import 'd3-selection';"],
     ['src/sim/a.ts', "import { a } from 'node:fs';"],
     ['src/sim/control-plane/etcd/raft/a.ts', "import { a } from 'xstate';"],
-    ['src/scenario/a.ts', "const a = () => import('../views/etcd/RaftPanel');"],
+    ['src/scenario/a.ts', "const a = () => import('../views/etcd/ring/EtcdRingPanel');"],
     ['src/player/a.ts', "import { a } from 'zustand';"],
     ['src/store/a.ts', "import { a } from 'react';"],
     ['src/views/a.ts', "export { a } from '../app/App';"],

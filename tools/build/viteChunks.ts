@@ -50,7 +50,7 @@ const PAGE_GROUPS: readonly ChunkGroup[] = [
     ],
   },
   // The only figure that is made of many small modules which Explore's panels import too.
-  { name: 'RingFigure', paths: ['src/views/etcd/RingFigure.tsx'] },
+  { name: 'RingFigure', paths: ['src/views/etcd/ring/EtcdRingFigure.tsx'] },
   // What the home page shares with the course's pages.
   {
     name: 'contents',

@@ -13,8 +13,8 @@ import { useAllowsAction, useOrrery, useOrreryState } from '../../hooks/useOrrer
 import type { LaneView } from '../../sim/databases/laneView';
 import { getRequestOptions } from '../../sim/databases/requestOptions';
 import { getReadModes } from '../../sim/databases/types';
-import { findOverlapMarks } from '../../views/consistency/overlapMarks';
-import { clampQuorum, type Quorum } from '../../views/consistency/pbsEstimate';
+import { findOverlapMarks } from '../../views/databases/overlapMarks';
+import { clampQuorum, type Quorum } from '../../views/databases/pbsEstimate';
 
 interface StoreSettingsProps {
   readonly lane: LaneView;

@@ -12,7 +12,7 @@ import { cardTexts } from '../../views/cards/cardTexts';
 import { selectVisibleChain } from '../playback/chainNavigation';
 
 // Loaded when the first consistency cluster event is shown.
-const OperationSection = lazyComponent(() => import('../../views/consistency/OperationSection'));
+const OperationSection = lazyComponent(() => import('../../views/databases/OperationSection'));
 
 /** Shows an event's raw body and the decisions that it led to. */
 export default function EventCard({ id }: { id: number }) {

@@ -22,7 +22,7 @@ const EntityActions = lazyComponent(() => import('../actions/EntityActions'));
 const CauseSummary = lazyComponent(() => import('../why/CauseSummary'));
 const EventCard = lazyComponent(() => import('./EventCard'));
 const ConsistencyOverview = lazyComponent(
-  () => import('../../views/consistency/ConsistencyOverview'),
+  () => import('../../views/databases/ConsistencyOverview'),
 );
 const MemberList = lazyComponent(() => import('../../views/etcd/MemberList'));
 

@@ -5,7 +5,7 @@ import type { Lab } from '../../scenario/labs/types';
 import { hasMap } from '../../store/panelSelectors';
 import { findNetwork } from '../../store/selectors';
 import { changeView } from '../../store/store';
-import { readConsistencyObjects } from '../../views/consistency/laneSummary';
+import { readConsistencyObjects } from '../../views/databases/laneSummary';
 import { ContextMenu } from '../actions/ContextMenu';
 import { StoreSettings } from '../actions/StoreSettings';
 import { performActions } from './performActions';

@@ -10,7 +10,7 @@ import { listRunReleases, readClusterSettings } from './runReleases';
 import { releaseTexts } from './texts';
 
 const ConsistencySettings = lazyComponent(
-  () => import('../../views/consistency/ConsistencySettings'),
+  () => import('../../views/databases/ConsistencySettings'),
 );
 const ClusterSettingsForm = lazyComponent(() => import('./ClusterSettingsForm'));
 const ReleaseDialog = lazyComponent(() => import('./ReleaseDialog'));

@@ -9,8 +9,8 @@ import { getStagePanel } from '../../store/panelSelectors';
 import { formatSelection } from '../../store/selection';
 import { changeView, type State, select } from '../../store/store';
 import type { Thing, ThingChoice } from '../../views/cards/thing';
+import { thingTexts } from '../../views/cards/thingTexts';
 import { describeThing } from '../../views/things/describeThing';
-import { thingTexts } from '../../views/things/thingTexts';
 import { area, areasOverlap, clamp } from '../../viz/geometry';
 
 const MARGIN = 8;

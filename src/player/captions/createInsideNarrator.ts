@@ -4,10 +4,10 @@
  */
 
 import { SECOND } from '../../sim/base/kernel/time';
-import type { ClusterMemory } from './cluster/memory';
-import { clusterSubject } from './cluster/narrator';
-import type { Status } from './cluster/status';
 import { createNarrator, type Touch } from './createNarrator';
+import type { ClusterMemory } from './map/memory';
+import { clusterSubject } from './map/narrator';
+import type { Status } from './map/status';
 import type { TypedNote } from './notes';
 import type { Sentence } from './sentences';
 import type { Ending, Line, Wait } from './story';

@@ -16,19 +16,19 @@ type NarratorName =
 
 export const NARRATORS: Record<NarratorName, () => Promise<Narrator<unknown>>> = {
   // The map.
-  cluster: async () => (await import('./cluster/narrator')).clusterNarrator,
+  cluster: async () => (await import('./map/narrator')).clusterNarrator,
   // The ring of etcd's members.
-  election: async () => (await import('./election/narrator')).electionNarrator,
+  election: async () => (await import('./etcd/ring/narrator')).electionNarrator,
   // That ring, opened on the map.
-  etcd: async () => (await import('./etcd/narrator')).etcdNarrator,
+  etcd: async () => (await import('./etcd/opened-ring/narrator')).etcdNarrator,
   // The other components, opened on the map.
-  gates: async () => (await import('./gates/narrator')).gatesNarrator,
-  loops: async () => (await import('./loops/narrator')).loopsNarrator,
-  cloud: async () => (await import('./cloud/narrator')).cloudNarrator,
+  gates: async () => (await import('./apiserver/gates/narrator')).gatesNarrator,
+  loops: async () => (await import('./controller-manager/objects/narrator')).loopsNarrator,
+  cloud: async () => (await import('./cloud-controller-manager/provider/narrator')).cloudNarrator,
   // The stores of a consistency cluster.
-  partition: async () => (await import('./partition/narrator')).partitionNarrator,
+  partition: async () => (await import('./databases/stores/narrator')).partitionNarrator,
   // The nodes that the scheduler fills.
-  placement: async () => (await import('./placement/narrator')).placementNarrator,
+  placement: async () => (await import('./scheduler/bins/narrator')).placementNarrator,
 };
 
 /** A cache, because even a repeated `import()` would delay each query by an event loop turn. */

@@ -6,8 +6,8 @@ import { Drawing } from '../../viz/Drawing';
 import { drawMarks } from '../../viz/drawMarks';
 import { getMinLabelSize } from '../../viz/labelSize';
 import { highlightMarks } from '../../viz/marks';
-import { createPlacementContext } from '../scheduler/placement/placementContext';
-import { layoutNodeLine } from '../scheduler/placement/placementItems';
+import { createPlacementContext } from '../scheduler/lesson-placement/placementContext';
+import { layoutNodeLine } from '../scheduler/lesson-placement/placementItems';
 import { getChartName, layoutPath } from './layoutPath';
 import { pathTexts } from './pathTexts';
 

@@ -3,20 +3,20 @@
 import type { Action } from '../../actions/registry';
 import { formatPodName, shortenPodNames } from '../../explain/podNames';
 import type { PodView } from '../../sim/cluster/inspection/apiserver/objectViews';
+import { describeGate } from '../apiserver/gates/apiServerGatesCards';
 import type { Thing, ThingContext } from '../cards/thing';
-import { getDeleteAction } from '../map/mapActions';
-import { describeCloudThing } from './cloudThings';
-import { describeMember, describeWire } from './etcdThings';
-import { describeGate } from './gateThings';
-import { describeNode } from './nodeThing';
+import { thingTexts } from '../cards/thingTexts';
+import { describeCloudThing } from '../cloud-controller-manager/provider/cloudProviderCards';
 import {
   describeController,
   describeObject,
   describeServiceAccount,
   listPodHandles,
-} from './objectThings';
-import { describeStore } from './storeThings';
-import { thingTexts } from './thingTexts';
+} from '../controller-manager/objects/controllerObjectsCards';
+import { describeStore } from '../databases/stores/databaseStoresCards';
+import { describeMember, describeWire } from '../etcd/ring/etcdRingCards';
+import { getDeleteAction } from '../map/mapActions';
+import { describeNode } from '../scheduler/bins/schedulerBinsCards';
 
 /** Returns null for what has no plain description, such as a message. */
 export function describeThing(id: string, context: ThingContext): Thing | null {

@@ -18,7 +18,7 @@ import { changeView, getQuestionHorizon, isGuided, type State } from '../../../s
 import { getSecondLang } from '../../../src/store/view';
 import { raftTexts } from '../../../src/views/etcd/raftTexts';
 import { readRaftWorld } from '../../../src/views/etcd/raftWorld';
-import { layoutStage } from '../../../src/views/etcd/ring/layoutRing';
+import { layoutStage } from '../../../src/views/etcd/ring/layoutEtcdRing';
 import { findMarkProblems } from '../../support/geometry';
 import { openApp } from '../../support/testApp';
 import { getText } from '../views/etcd/marks';

@@ -11,12 +11,12 @@ import { resolveFacts, resolveMoment } from '../../../src/player/lessonResolver'
 import { createFigureViewBuilder } from '../../../src/player/scene';
 import { observeWorld, toPastMessageView } from '../../../src/sim/cluster/assembly/observer';
 import { loadQueryHandlersForCluster } from '../../../src/sim/cluster/assembly/registry';
-import * as cloud from '../../../src/views/cloud-controller-manager/CloudFigure';
+import * as cloud from '../../../src/views/cloud-controller-manager/provider/CloudProviderFigure';
 import * as jobs from '../../../src/views/controller-manager/JobsFigure';
-import * as managers from '../../../src/views/controller-manager/lanes/ManagersFigure';
-import { layoutLoop } from '../../../src/views/controller-manager/loop/loopLayout';
+import * as managers from '../../../src/views/controller-manager/leader-election/ManagersFigure';
 import * as owners from '../../../src/views/controller-manager/objects/OwnersFigure';
 import * as namespace from '../../../src/views/controller-manager/services/NamespaceFigure';
+import { layoutLoop } from '../../../src/views/controller-manager/work-queue/layoutWorkQueue';
 import * as copies from '../../../src/views/kubectl/CopiesFigure';
 import * as heartbeats from '../../../src/views/kubelet/HeartbeatsFigure';
 import * as zones from '../../../src/views/network/ZonesFigure';

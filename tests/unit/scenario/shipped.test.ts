@@ -13,7 +13,7 @@ import '../../recordings/lessons.suite';
 import './gestures.suite';
 import './layouts.suite';
 import './zoneLessons.suite';
-import '../views/consistency/lessonFigure.suite';
+import '../views/databases/stores/lessonFigure.suite';
 import '../views/map/lessonMap.suite';
 import { afterAll } from 'vitest';
 import { testOtherSeeds } from './everyRun';

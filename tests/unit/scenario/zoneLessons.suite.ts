@@ -8,7 +8,7 @@ import { resolveAnswer, resolveMoment } from '../../../src/player/lessonResolver
 import { ScenePlayback } from '../../../src/player/sceneTiming';
 import { getByPath, getOutcome } from '../../../src/scenario/outcome';
 import type { Scenario, UserAction } from '../../../src/scenario/types';
-import { layoutPlacement } from '../../../src/views/scheduler/placement/placementLayout';
+import { layoutPlacement } from '../../../src/views/scheduler/lesson-placement/placementLayout';
 import { getButtons } from '../../support/buttonLessons';
 import { getPlacementMarks, getPlacementText } from '../../support/placementText';
 import { getCachedRun, SHIPPED } from './shipped';

@@ -6,8 +6,8 @@ import { apiServerLevelTexts } from '../../../src/views/levels/apiserver/apiServ
 import { controllerLevelTexts } from '../../../src/views/levels/controller/controllerTexts';
 import { memberLevelTexts } from '../../../src/views/levels/member/memberTexts';
 import { replicaLevelTexts } from '../../../src/views/levels/replica/replicaTexts';
-import { schedulerLevelTexts } from '../../../src/views/scheduler/columns/schedulerTexts';
 import { decisionTexts } from '../../../src/views/scheduler/decision/decisionTexts';
+import { schedulerLevelTexts } from '../../../src/views/scheduler/node-columns/schedulerTexts';
 
 test.each([
   [0, 'Do nothing', '그대로 두기'],

@@ -8,10 +8,10 @@ import { TouchContext, useSessionTouch } from '../../../src/hooks/touchContext';
 import type { LabRules, Orrery } from '../../../src/hooks/useOrrery';
 import type { FigureProps, PanelProps } from '../../../src/hooks/viewProps';
 import { createOrreryStore, type State } from '../../../src/store/store';
-import ConsistencyPanel from '../../../src/views/consistency/ConsistencyPanel';
 import ControllerFigure, {
   QueueFigure,
-} from '../../../src/views/controller-manager/loop/LoopFigure';
+} from '../../../src/views/controller-manager/work-queue/WorkQueueFigure';
+import ConsistencyPanel from '../../../src/views/databases/stores/DatabaseStoresPanel';
 import { useChainLayer } from '../../../src/views/map/useChainLayer';
 import { area } from '../../../src/viz/geometry';
 import { createKitMark } from '../../../src/viz/kit/kitMark';
@@ -19,7 +19,7 @@ import { readText } from '../../support/drawnMarks';
 import { WAIT_OPTIONS } from '../../support/mountApp';
 import { partial } from '../../support/partial';
 import { renderAlone, renderHook } from '../../support/renderAlone';
-import { ETCD_LANE } from './consistency/worlds';
+import { ETCD_LANE } from './databases/worlds';
 
 describe("a controller's loop", () => {
   const createLoop = (name: string, dueAt: number | null) => ({

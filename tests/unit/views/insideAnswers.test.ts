@@ -4,8 +4,8 @@ import { expect, test } from 'vitest';
 import { listStageFindings } from '../../../src/explain/request/stageFindings';
 import { queryPipeline } from '../../../src/sim/cluster/inspection/apiserver/requestTraces';
 import { buildLoopView } from '../../../src/sim/cluster/inspection/controller-manager/loopView';
-import { describeEvidence } from '../../../src/views/apiserver/gate/gateEvidence';
-import { layoutLoop } from '../../../src/views/controller-manager/loop/loopLayout';
+import { describeEvidence } from '../../../src/views/apiserver/request-details/stageEvidence';
+import { layoutLoop } from '../../../src/views/controller-manager/work-queue/layoutWorkQueue';
 import { getMoment, runCommands, SMALL_CLUSTER } from '../../support/stepRuns';
 
 /** A kubectl command, a stage of the API server, and what the panel says at that stage. */

@@ -20,7 +20,7 @@ import { nameLayers, type SheetInput } from '../../../viz/SheetFigure';
 import { openedTexts } from '../../map/opened/openedTexts';
 import type { Chain, ChainLevel } from './chain';
 import { findManager, layoutController } from './layoutController';
-import { createControllerArrow, createOwnerLine } from './layoutObjects';
+import { createControllerArrow, createOwnerLine } from './layoutControllerObjects';
 import {
   layoutNumberedPods,
   layoutPodGrid,

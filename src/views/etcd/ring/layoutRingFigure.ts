@@ -5,7 +5,7 @@ import type { Mark } from '../../../viz/marks';
 import type { PartialLayout } from '../../../viz/omissions';
 import { listClients } from './clients';
 import { listEarlierWrites, listWrittenKeys, MAX_KEYS } from './entries';
-import { layoutRing } from './layoutRing';
+import { layoutRing } from './layoutEtcdRing';
 import type { RingInput } from './ringContext';
 
 export function layoutRingFigure(input: RingInput, maxKeys = MAX_KEYS): PartialLayout {

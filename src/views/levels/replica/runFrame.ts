@@ -8,7 +8,7 @@ import { createLinkMark } from '../../../viz/kit/link';
 import { createLogEntryMark, createMemberMark, measureLogEntry } from '../../../viz/kit/member';
 import { createMessageMark } from '../../../viz/kit/message';
 import type { Mark } from '../../../viz/marks';
-import { createCutLine } from '../../consistency/storeNetwork';
+import { createCutLine } from '../../databases/stores/storeNetwork';
 import { layoutStoreUsers } from '../storeUsers';
 import { layoutOcean, layoutStopwatch, layoutWrite } from './oceanRace';
 import { layoutReadSet, layoutWriteSet } from './quorumSets';

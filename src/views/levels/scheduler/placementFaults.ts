@@ -12,9 +12,9 @@ import { createBoxMark } from '../../../viz/kit/box';
 import { createLabelMark } from '../../../viz/kit/label';
 import { buildHatch, pathData } from '../../../viz/kit/paths';
 import { type Mark, markText } from '../../../viz/marks';
-import { getPodSpace } from '../../scheduler/columns/layoutNodeColumns';
-import { createPodBlockMark, getPodKey, toLevelBlock } from '../../scheduler/columns/podBlock';
-import type { SchedulerLevelTexts } from '../../scheduler/columns/schedulerTexts';
+import { getPodSpace } from '../../scheduler/node-columns/layoutNodeColumns';
+import { createPodBlockMark, getPodKey, toLevelBlock } from '../../scheduler/node-columns/podBlock';
+import type { SchedulerLevelTexts } from '../../scheduler/node-columns/schedulerTexts';
 import { isMisfit, type SchedulerScene } from './schedulerScene';
 
 const FONT_SIZE = 12;

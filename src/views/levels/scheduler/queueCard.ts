@@ -11,11 +11,15 @@ import { createComponentMark } from '../../../viz/kit/component';
 import { createLabelMark } from '../../../viz/kit/label';
 import { createNoteMark } from '../../../viz/kit/note';
 import type { Mark } from '../../../viz/marks';
-import { createPodBlockMark, type PodBlock, toLevelBlock } from '../../scheduler/columns/podBlock';
+import {
+  createPodBlockMark,
+  type PodBlock,
+  toLevelBlock,
+} from '../../scheduler/node-columns/podBlock';
 import {
   type SchedulerLevelTexts,
   schedulerLevelTexts,
-} from '../../scheduler/columns/schedulerTexts';
+} from '../../scheduler/node-columns/schedulerTexts';
 import type { SchedulerScene } from './schedulerScene';
 
 const HEADER_HEIGHT = 30;

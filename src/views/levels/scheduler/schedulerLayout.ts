@@ -9,17 +9,17 @@ import { createRoundHandle } from '../../../viz/kit/handle';
 import { createKitMark } from '../../../viz/kit/kitMark';
 import { createTagMark, measureTag } from '../../../viz/kit/tag';
 import type { Mark } from '../../../viz/marks';
-import { layoutNodeColumns, type NodeColumn } from '../../scheduler/columns/layoutNodeColumns';
+import { layoutNodeColumns, type NodeColumn } from '../../scheduler/node-columns/layoutNodeColumns';
 import {
   createPodBlockMark,
   getPodKey,
   type PodBlock,
   toLevelBlock,
-} from '../../scheduler/columns/podBlock';
+} from '../../scheduler/node-columns/podBlock';
 import {
   type SchedulerLevelTexts,
   schedulerLevelTexts,
-} from '../../scheduler/columns/schedulerTexts';
+} from '../../scheduler/node-columns/schedulerTexts';
 import { asMoveTarget, createMoveHandle } from '../moveHandles';
 import type { Board, LevelCanvas } from '../roleView';
 import { layoutLevelUsers, USERS_SIZE } from '../users';

@@ -12,12 +12,12 @@ import type {
 } from '../../../scenario/levels/roles/scheduler';
 import type { PlayedTurn } from '../../../scenario/levels/types';
 import { LEAVE_PENDING } from '../../../sim/control-plane/scheduler/moves';
-import { getPlainName } from '../../scheduler/columns/podBlock';
+import { formatCpu } from '../../scheduler/lesson-placement/placementTexts';
+import { getPlainName } from '../../scheduler/node-columns/podBlock';
 import {
   type SchedulerLevelTexts,
   schedulerLevelTexts,
-} from '../../scheduler/columns/schedulerTexts';
-import { formatCpu } from '../../scheduler/placement/placementTexts';
+} from '../../scheduler/node-columns/schedulerTexts';
 import type { FilmContext, Price, RoleContext, RoleView } from '../roleView';
 import { layoutSchedulerBoard, layoutSchedulerPicture } from './schedulerLayout';
 

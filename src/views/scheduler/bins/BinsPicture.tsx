@@ -20,11 +20,11 @@ import { highlightMarks } from '../../../viz/marks';
 import type { HandleEvent } from '../../../viz/useHandles';
 import { readUsersVerdict } from '../../map/usersLine';
 import { listClusterCpuChoices, listMemoryChoices } from './binsControls';
-import { fitBins, getNodePage, layoutBins } from './binsLayout';
 import { type BinsInput, getNextDraftCpus, hasReached, readCluster } from './binsModel';
 import { applyCaption, blendBins, getCaptionPhases, getMotionShare } from './binsMotion';
 import { binsTexts } from './binsTexts';
 import { getNextPodName, POD_RULES, type PodRule } from './draftPod';
+import { fitBins, getNodePage, layoutBins } from './layoutSchedulerBins';
 import { ScoreTable } from './ScoreTable';
 
 const DEFAULT_CPUS = 2;

@@ -16,8 +16,8 @@ import type { SchedulerView } from '../../../sim/control-plane/scheduler/types';
 import { MILLI_CPU_PER_CPU, toMilliValue, toWholeUnits } from '../../../sim/kube/api/quantity';
 import { CONTROL_PLANE_NAME } from '../../../sim/kube/config/topology';
 import type { UsersVerdict } from '../../map/usersLine';
-import { DELETE_SPACE, type PodBlock, toPodBlock } from '../columns/podBlock';
-import { schedulerLevelTexts } from '../columns/schedulerTexts';
+import { DELETE_SPACE, type PodBlock, toPodBlock } from '../node-columns/podBlock';
+import { schedulerLevelTexts } from '../node-columns/schedulerTexts';
 import type { DraftPod } from './draftPod';
 
 export interface BinNode extends PictureNode {

@@ -3,7 +3,7 @@
  * simulated time pauses while one caption per phase (queue, filter, score, bind) drives the motion.
  */
 
-import type { PlacementDetails } from '../../../player/captions/placement/types';
+import type { PlacementDetails } from '../../../player/captions/scheduler/bins/types';
 import type { Caption } from '../../../player/captions/types';
 import type { AttemptVerdicts } from '../../../sim/cluster/inspection/scheduler/verdicts';
 import { interpolateMarks } from '../../../viz/interpolateMarks';

@@ -7,8 +7,8 @@ import { createLabelMark } from '../../../viz/kit/label';
 import { type Mark, markText } from '../../../viz/marks';
 import { measureText, truncateText } from '../../../viz/text';
 import { createPowerHandle } from '../clusterHandles';
-import { createPodBlockMark } from '../columns/podBlock';
-import { schedulerLevelTexts } from '../columns/schedulerTexts';
+import { createPodBlockMark } from '../node-columns/podBlock';
+import { schedulerLevelTexts } from '../node-columns/schedulerTexts';
 import { type BinsInput, getShortName, isWaiting, toBlock } from './binsModel';
 import { type BinsTexts, binsTexts } from './binsTexts';
 

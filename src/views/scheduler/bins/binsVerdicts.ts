@@ -10,7 +10,7 @@ import { type Area, getCenter, type Point } from '../../../viz/geometry';
 import { createArrowMark } from '../../../viz/kit/link';
 import { createTagMark, measureTag, type TagItem } from '../../../viz/kit/tag';
 import type { Mark } from '../../../viz/marks';
-import { formatGibibytes } from '../columns/memoryGauge';
+import { formatGibibytes } from '../node-columns/memoryGauge';
 import { summarizeRefusal } from '../summarizeRefusal';
 import { type BinsInput, hasReached } from './binsModel';
 import { binsTexts } from './binsTexts';

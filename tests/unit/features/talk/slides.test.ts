@@ -12,7 +12,7 @@ import { getCurrentCaption } from '../../../../src/store/captions';
 import type { State } from '../../../../src/store/store';
 import { raftTexts } from '../../../../src/views/etcd/raftTexts';
 import { readRaftWorld } from '../../../../src/views/etcd/raftWorld';
-import { layoutStage } from '../../../../src/views/etcd/ring/layoutRing';
+import { layoutStage } from '../../../../src/views/etcd/ring/layoutEtcdRing';
 import { buildMapModel } from '../../../../src/views/map/buildMapModel';
 import { readUsersVerdict } from '../../../../src/views/map/usersLine';
 import { openResolvedApp } from '../../../support/playedApp';

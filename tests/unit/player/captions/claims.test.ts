@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import type { Narrator, NarratorContext } from '../../../../src/player/captions/types';
 import { listMembers } from '../../../../src/sim/control-plane/etcd/members';
 import { findFalseClaims, type PictureAdapter } from '../../../support/claims';
-import { RING } from './election/ring';
+import { RING } from './etcd/ring/picture';
 
 const ring: PictureAdapter = {
   ...RING,

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { chooseParticle } from '../../../../src/i18n/korean';
 import { fillTemplate, formatTemplate } from '../../../../src/i18n/template';
-import { clusterNarrator } from '../../../../src/player/captions/cluster/narrator';
 import { createNarrator, type Subject } from '../../../../src/player/captions/createNarrator';
+import { clusterNarrator } from '../../../../src/player/captions/map/narrator';
 import { loadNarrator } from '../../../../src/player/captions/narrators';
 import { defineSentences } from '../../../../src/player/captions/sentences';
 import { listMembers } from '../../../../src/sim/control-plane/etcd/members';

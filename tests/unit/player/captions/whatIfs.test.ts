@@ -6,14 +6,14 @@ import { SHIPPED_STORIES } from '../../../../src/features/palette/stories/storie
 import { COMPONENT_TRIES } from '../../../../src/features/workspace/componentTries';
 import { checkRuns } from '../../../support/claims';
 import { bootPicture, listActions, playPresses } from '../../../support/gestures';
-import { clusterPicture } from './cluster/picture';
-import { RING } from './election/ring';
-import { OPENED_ETCD } from './etcd/opened';
+import { SITES } from './databases/stores/picture';
+import { OPENED_ETCD } from './etcd/opened-ring/picture';
+import { RING } from './etcd/ring/picture';
 import { CLOUD, GATES, LOOPS } from './inside/pictures';
-import { SITES } from './partition/sites';
-import { bins } from './placement/bins';
-import { readFacts } from './placement/facts';
-import { OPENED_SCHEDULER } from './placement/opened';
+import { clusterPicture } from './map/picture';
+import { readFacts } from './scheduler/bins/facts';
+import { OPENED_SCHEDULER } from './scheduler/bins/opened';
+import { bins } from './scheduler/bins/picture';
 
 const PICTURES = {
   'try-cluster': clusterPicture,

@@ -2,9 +2,9 @@
 
 import { describe, expect, test } from 'vitest';
 import type { PictureNode, PicturePod } from '../../../../src/scenario/levels/roles/scheduler';
-import { layoutNodeColumns } from '../../../../src/views/scheduler/columns/layoutNodeColumns';
-import { toPodBlock } from '../../../../src/views/scheduler/columns/podBlock';
-import { schedulerLevelTexts } from '../../../../src/views/scheduler/columns/schedulerTexts';
+import { layoutNodeColumns } from '../../../../src/views/scheduler/node-columns/layoutNodeColumns';
+import { toPodBlock } from '../../../../src/views/scheduler/node-columns/podBlock';
+import { schedulerLevelTexts } from '../../../../src/views/scheduler/node-columns/schedulerTexts';
 import { area, containsArea } from '../../../../src/viz/geometry';
 import { getMark } from '../../../support/drawnMarks';
 import { partial } from '../../../support/partial';

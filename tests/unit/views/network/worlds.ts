@@ -1,7 +1,7 @@
 import type { LinkView, NetworkView } from '../../../../src/sim/base/network/types';
 import { readRaftWorld } from '../../../../src/views/etcd/raftWorld';
 import type { Point } from '../../../../src/viz/geometry';
-import { WORLDS as RAFT } from '../etcd/raft/worlds';
+import { WORLDS as RAFT } from '../etcd/ring/worlds';
 import { createLinkViews } from './links';
 
 /** Small fixed networks for the reference pictures. */

@@ -1,8 +1,8 @@
 /** What a reader understands by the sentences inside the API server, the controllers and the cloud. */
 
 import type { ClaimContext, PictureAdapter } from '../../../../support/claims';
-import { CLUSTER_CHECKS } from '../cluster/checks';
-import { ELECTED, readFacts, toTargets } from '../cluster/facts';
+import { CLUSTER_CHECKS } from '../map/checks';
+import { ELECTED, readFacts, toTargets } from '../map/facts';
 
 const SINCE_START = -1e4;
 const CONTROLLER_FLAGS = {

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { createApplyAction, createDeleteAction } from '../../../../../src/actions/sampleObjects';
 import { bootPicture, playPresses } from '../../../../support/gestures';
-import { readFacts } from '../cluster/facts';
+import { readFacts } from '../map/facts';
 import { CLOUD, LOOPS } from './pictures';
 
 const booted = bootPicture(LOOPS);

@@ -2,16 +2,16 @@
 
 import { ASKS, createRequestAction, SENDERS } from '../../../../../src/actions/gateActions';
 import { createApplyAction, SAMPLE_OBJECTS } from '../../../../../src/actions/sampleObjects';
-import { cloudNarrator } from '../../../../../src/player/captions/cloud/narrator';
-import { gatesNarrator } from '../../../../../src/player/captions/gates/narrator';
-import { loopsNarrator } from '../../../../../src/player/captions/loops/narrator';
+import { gatesNarrator } from '../../../../../src/player/captions/apiserver/gates/narrator';
+import { cloudNarrator } from '../../../../../src/player/captions/cloud-controller-manager/provider/narrator';
+import { loopsNarrator } from '../../../../../src/player/captions/controller-manager/objects/narrator';
 import { observeWorld } from '../../../../../src/sim/cluster/assembly/observer';
 import { COMPONENT_PICTURES } from '../../../../../src/store/panelSelectors';
-import { layoutRoad } from '../../../../../src/views/apiserver/road/layoutRoad';
-import { describeToldRequest } from '../../../../../src/views/apiserver/road/roadRequest';
+import { describeToldRequest } from '../../../../../src/views/apiserver/gates/gatesRequest';
+import { layoutRoad } from '../../../../../src/views/apiserver/gates/layoutApiServerGates';
 import { getCaptionController } from '../../../../../src/views/charts/folded/chartRequest';
-import { layoutPlace } from '../../../../../src/views/cloud-controller-manager/place/layoutPlace';
-import { layoutObjects } from '../../../../../src/views/controller-manager/objects/layoutObjects';
+import { layoutPlace } from '../../../../../src/views/cloud-controller-manager/provider/layoutCloudProvider';
+import { layoutObjects } from '../../../../../src/views/controller-manager/objects/layoutControllerObjects';
 import {
   FAMILIES,
   getCaptionFamily,

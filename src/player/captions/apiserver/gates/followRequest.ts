@@ -1,0 +1,177 @@
+/** Follows a request from gate to gate, by the trace of what the API server did with it. */
+
+import { BOB, GATES, type Gate } from '../../../../actions/gateActions';
+import {
+  getApiServerState,
+  getRequestTrace,
+} from '../../../../sim/cluster/inspection/apiserver/requestTraces';
+import type { RequestTrace } from '../../../../sim/cluster/inspection/apiserver/traceBuilder';
+import type { ApiRequest } from '../../../../sim/kube/api/api';
+import type { Pod } from '../../../../sim/kube/api/types';
+import { getComponent } from '../../map/parts';
+import { NAMES } from '../../map/texts';
+import type { Sentence } from '../../sentences';
+import type { Line } from '../../story';
+import type { GatesTeller, RoadDetails } from './memory';
+import { say } from './texts';
+
+/** The real seconds in which a request moves on by one gate. */
+const STEP_SECONDS = 0.7;
+const QUICK_STEP_SECONDS = 0.35;
+const WATCHERS = ['scheduler', 'controller-manager'] as const;
+/** The folded statechart's state for each gate, and after them. */
+const CHART_STATES = ['authenticate', 'authorize', 'admit', 'admit', 'admit', 'store', 'store'];
+
+export function follow(
+  teller: GatesTeller,
+  request: ApiRequest,
+  start: Pick<RoadDetails, 'sender' | 'subject'>,
+  sentence?: Sentence,
+): void {
+  const road = {
+    ...start,
+    ...{ id: request.id, passed: 0, from: -1, user: '', gained: '', refusal: '', watchers: [] },
+  };
+  teller.remember({ followed: [...teller.memory.followed, { request, road }] });
+  teller.tell(createLine(road, sentence));
+}
+
+function createLine(road: RoadDetails, sentence: Sentence | undefined, state = road.passed): Line {
+  return {
+    kind: CHART_STATES[state] ?? 'store',
+    sentence,
+    subjects: ['apiserver', ...road.watchers],
+    details: { road, request: road.id },
+    holdSeconds: sentence || road.sender !== 'controller' ? STEP_SECONDS : QUICK_STEP_SECONDS,
+  };
+}
+
+/** Tells what the current event has done with the followed requests. */
+export function advance(teller: GatesTeller): void {
+  const { history, event, now: at } = teller;
+  for (const item of teller.memory.followed) {
+    const moment = { history, world: teller.status.world, at, eventCount: event.id + 1 };
+    const trace = getRequestTrace(moment, item.request);
+    const road = passGates(teller, item.road, trace);
+    const others = teller.memory.followed.filter((other) => other !== item);
+    const isOver = trace.response !== null || trace.loss !== undefined;
+    teller.remember({ followed: isOver ? others : [...others, { ...item, road }] });
+    if (isOver) tellEnd(teller, road, trace);
+  }
+}
+
+function passGates(teller: GatesTeller, start: RoadDetails, trace: RequestTrace): RoadDetails {
+  let road = start;
+  for (const gate of GATES.slice(road.passed)) {
+    const outcome = trace.steps.find(({ stage }) => stage === gate)?.outcome;
+    if (outcome !== 'passed' && outcome !== 'idle') break;
+    road = {
+      ...road,
+      from: road.passed,
+      passed: road.passed + 1,
+      user: trace.user.replace(/^system:(serviceaccount:.*:)?/, ''),
+      ...(gate === 'mutation' && { gained: describeGains(trace)?.field ?? '' }),
+    };
+    const isSaid = road.sender !== 'controller' && road.subject !== 'Scale';
+    const sentence = isSaid ? describePass(gate, trace) : undefined;
+    // A sentence is news only once, so that a second request is quick.
+    const isNew = sentence && teller.isNews(JSON.stringify(sentence.claim), 1);
+    teller.tell(createLine(road, isNew ? sentence : undefined, road.from));
+  }
+  return road;
+}
+
+function describePass(gate: Gate, trace: RequestTrace): Sentence | undefined {
+  const { token, certificate, user, decisions } = trace;
+  if (gate === 'authentication') {
+    if (token !== '') return say('byToken', { user });
+    return certificate === '' ? say('asAnonymous') : say('byCertificate', { user });
+  }
+  if (gate === 'mutation') return describeGains(trace)?.sentence;
+  if (gate !== 'authorization' || certificate !== '') return undefined;
+  return say(decisions.at(-1)?.mode === 'AlwaysAllow' ? 'alwaysAllowed' : 'byRole', { user });
+}
+
+function describeGains({ verb, resource, mutations }: RequestTrace) {
+  if (verb !== 'create' || resource !== 'pods') return undefined;
+  const find = (plugin: string) => mutations.find(({ by }) => by === plugin)?.object as Pod;
+  const cpu = find('LimitRanger')?.spec.containers[0]?.resources?.requests?.cpu;
+  if (cpu) return { field: `cpu: ${cpu}`, sentence: say('gainsCpu', { cpu }) };
+  const account = find('ServiceAccount')?.spec.serviceAccountName;
+  return account
+    ? { field: 'ServiceAccount', sentence: say('gainsDefaults', { account }) }
+    : undefined;
+}
+
+function tellEnd(teller: GatesTeller, before: RoadDetails, trace: RequestTrace): void {
+  const { response, origin } = trace;
+  const isAccepted = response !== null && response.code < 400;
+  const isWrite = before.subject !== 'PodList';
+  const road: RoadDetails = {
+    ...before,
+    from: before.passed,
+    ...(isAccepted
+      ? { passed: GATES.length + 1, watchers: isWrite ? listWatchers(teller, trace) : [] }
+      : { refusal: response ? `${response.code} ${response.reason}`.trim() : '' }),
+  };
+  const sentence = isAccepted ? describeSuccess(road) : describeRefusal(teller, road, trace);
+  const isOfUser = road.sender !== 'controller';
+  const line = {
+    ...createLine(road, isOfUser || !isAccepted ? sentence : undefined),
+    outcomes: listOutcomes(road, isAccepted),
+  };
+  teller.tell(line);
+  const isAnswer = isOfUser && road.subject !== 'Scale' && !(isAccepted && isWrite);
+  const cors = origin && response && say(response.isCorsAllowed ? 'corsAllowed' : 'corsBlocked');
+  if (cors)
+    teller.tell({
+      ...line,
+      details: { road: { ...road, from: road.passed }, request: road.id },
+      sentence: cors,
+    });
+  if (isOfUser)
+    teller.remember({ answer: isAnswer ? { kind: 'rest', sentence: cors || sentence } : null });
+}
+
+function listOutcomes({ sender, subject, refusal }: RoadDetails, isAccepted: boolean): string[] {
+  if (sender === 'controller') return refusal === '' ? [] : ['controllerRefused'];
+  if (sender !== 'bob' || subject !== 'Pod') return [];
+  return isAccepted ? ['bobAsked', 'bobStored'] : ['bobAsked'];
+}
+
+/** A kubelet watches only its own node's pods, so it hears nothing of a new one. */
+function listWatchers({ status, event }: GatesTeller, { resource }: RequestTrace): string[] {
+  const [watched] = resource.split('/');
+  const components = [...getApiServerState(status.world, event.to).watchers.values()]
+    .flat()
+    .filter(({ info }) => info.resource === watched)
+    .map(({ client }) => getComponent(client));
+  return WATCHERS.filter((component) => components.includes(component));
+}
+
+function describeSuccess({ subject, watchers }: RoadDetails): Sentence {
+  if (subject === 'PodList') return say('read');
+  const names = WATCHERS.filter((name) => watchers.includes(name)).map((name) => NAMES[name]);
+  return names.length === 0 ? say('storedUnwatched') : say('stored', { watchers: names });
+}
+
+function describeRefusal(
+  { status, memory }: GatesTeller,
+  { sender }: RoadDetails,
+  trace: RequestTrace,
+): Sentence {
+  const { response, stage, user, token, rejectedBy: plugin } = trace;
+  if (response === null) return say('noResponse');
+  const { code, message } = response;
+  if (code >= 500) return say(status.hasQuorum ? 'failed' : 'failedWithoutEtcd', { code });
+  if (stage === 'authentication') return say(token === '' ? 'noAnonymous' : 'unknownToken');
+  const isGivenRole =
+    user === BOB.user && memory.rule?.gate === 'authorization' && memory.rule.turnsOn;
+  if (stage === 'authorization') return isGivenRole ? say('roleNotRead') : say('noRole', { user });
+  if (stage === 'validation' && code === 422)
+    return say(message.includes('disallowed by cluster policy') ? 'noPrivileged' : 'invalid');
+  const [, used, limit] = /used: pods=(\d+), limited: pods=(\d+)/.exec(message) ?? [];
+  if (used && limit)
+    return say(sender === 'controller' ? 'quotaStopsController' : 'overQuota', { used, limit });
+  return plugin === '' ? say('failed', { code }) : say('pluginRefuses', { plugin, code });
+}

@@ -1,0 +1,210 @@
+/** Tells a cluster's run from inside its cloud controller manager, by the calls that the provider answers. */
+
+import {
+  CONTROLLER_IDS,
+  CONTROLLERS,
+  type ControllerId,
+  nameController,
+} from '../../../../actions/controllerSwitches';
+import type { Action } from '../../../../actions/registry';
+import { findSample } from '../../../../actions/sampleObjects';
+import type {
+  CloudCallName,
+  CloudReply,
+} from '../../../../sim/control-plane/cloud-controller-manager/types';
+import { describeControllerSwitch } from '../../controller-manager/objects/switches';
+import { say as sayOfLoops } from '../../controller-manager/objects/texts';
+import { readWrite, tellWrite, type WritesMemory } from '../../controller-manager/objects/writes';
+import { createInsideNarrator } from '../../createInsideNarrator';
+import type { Touch } from '../../createNarrator';
+import { getName } from '../../map/parts';
+import {
+  getProvider,
+  hasUsers,
+  isAvailable,
+  isControllerLeftOut,
+  type Status,
+} from '../../map/status';
+import { NAMES, say as sayOfCluster } from '../../map/texts';
+import type { TypedNote } from '../../notes';
+import type { Sentence } from '../../sentences';
+import type { Ending, Line, Wait } from '../../story';
+import type { Teller } from '../../teller';
+import { listOpenWork } from './openWork';
+import { say } from './texts';
+
+interface CloudMemory extends WritesMemory {
+  readonly touches: readonly Action[];
+  /** The Services that had a load balancer before the story. A new leader ensures them again. */
+  readonly balanced: readonly string[];
+}
+
+type CloudTeller = Teller<CloudMemory, Status>;
+
+const MANAGER = 'cloud-controller-manager';
+
+export const cloudNarrator = createInsideNarrator<CloudMemory>({
+  initialMemory: { writes: [], endpointCount: 0, touches: [], balanced: [] },
+  opening: say('opening'),
+  readTouch,
+  readNote,
+  readEvent(teller) {
+    const { body, kind } = teller.event;
+    if (body.type === 'CloudReply' && kind !== 'dropped') readReply(teller, body as CloudReply);
+    else if (Object(Object(body).credentials).account === 'pod-garbage-collector')
+      readWrite(teller);
+  },
+  findWait,
+  listAnswers,
+});
+
+function readTouch(
+  teller: CloudTeller,
+  { action, before, interrupts }: Touch<Status>,
+): Line | null {
+  teller.remember({
+    touches: [...(interrupts ? teller.memory.touches : []), action],
+    balanced: getProvider(before)?.loadBalancers.map(({ service }) => service) ?? [],
+  });
+  const sentence = describeTouch(action);
+  const subjects = action.do === 'machine' ? [`node/${action.target}`] : [];
+  return sentence
+    ? { kind: 'touch', sentence, subjects, holdSeconds: 0 }
+    : describeControllerSwitch(action, before, teller.status);
+}
+
+function describeTouch(action: Action): Sentence | null {
+  const sample = findSample(action);
+  if (sample === 'publicService') return say('youPublish');
+  if (sample === 'podWithDisk') return say('youAddDisk');
+  if (action.do === 'machine' && action.to === 'delete')
+    return say('youDeleteMachine', { node: action.target });
+  if (action.do === 'cloud' && action.outage !== undefined)
+    return say(action.outage ? 'youStartOutage' : 'youEndOutage');
+  if (action.do === 'drain') return say('youDrain', { node: action.node });
+  if (action.do !== 'delete' || !action.object.startsWith('service/')) return null;
+  return say('youDeleteService', { name: getName(action.object) });
+}
+
+function readNote(teller: CloudTeller, note: TypedNote): boolean {
+  if (note.reason !== 'replied') return false;
+  tellWrite(teller, note);
+  const { request, path, code } = note.data;
+  return request.startsWith('kubectl/') && code < 300 && /\/(services|statefulsets)/.test(path);
+}
+
+function getCaller(call: CloudCallName): ControllerId | null {
+  if (call.includes('Volume')) return null;
+  if (call.includes('Route')) return 'route';
+  return call.includes('Instance') ? 'cloudNode' : 'service';
+}
+
+function readReply(teller: CloudTeller, reply: CloudReply): void {
+  const loop = getCaller(reply.call);
+  // A periodic call that fails is news only if there is work behind it.
+  const isRoutine =
+    reply.code === 503 &&
+    !listOpenWork(teller.status).some(({ controller }) => controller === loop);
+  const sentence =
+    reply.code === 503 && reply.call === 'InstanceExists'
+      ? say('cannotLearn', { node: reply.about })
+      : reply.code === 503 && !isRoutine
+        ? say('unavailable', { name: loop ? nameController(loop) : say('driver') })
+        : reply.error === ''
+          ? describeReply(teller, reply)
+          : null;
+  if (sentence === null || !teller.isNews(JSON.stringify(sentence.claim), 1)) return;
+  const subjects = [MANAGER, `node/${reply.about}`];
+  teller.tell({ kind: 'act', sentence, subjects, details: { loop, call: reply.call } });
+}
+
+function describeReply({ memory, status }: CloudTeller, reply: CloudReply): Sentence | null {
+  const { call, about, said } = reply;
+  const provider = getProvider(status);
+  const name = getName(about);
+  switch (call) {
+    case 'CreateRoute':
+      return say('routeCreated', { node: about });
+    case 'DeleteRoute':
+      return say('routeDeleted', { node: about });
+    case 'InstanceShutdown':
+      return said === 'true' ? say('onlyStopped', { node: about }) : null;
+    case 'EnsureLoadBalancer':
+      return memory.balanced.includes(about) ? null : say('balancerCreated', { name, ip: said });
+    case 'UpdateLoadBalancer': {
+      const hosts = provider?.loadBalancers.find(({ service }) => service === about)?.hosts;
+      return hosts ? say('balancerUpdated', { count: hosts.length }) : null;
+    }
+    case 'EnsureLoadBalancerDeleted':
+      return say('balancerDeleted', { name });
+    case 'CreateVolume':
+      return say('diskCreated');
+    case 'ControllerPublishVolume': {
+      const node = provider?.volumes.find((volume) => volume.name === about)?.attachedTo;
+      return node ? say('diskAttached', { node }) : null;
+    }
+    case 'ControllerUnpublishVolume':
+      return say('diskDetached');
+    default:
+      return null;
+  }
+}
+
+/** Returns why a controller of the cloud cannot work, or null if it can. */
+function findObstacle(status: Status, controller: ControllerId | null): Sentence | null {
+  if (controller !== null && !isAvailable(status, MANAGER))
+    return sayOfCluster('isOff', { name: NAMES[MANAGER] });
+  if (controller !== null && isControllerLeftOut(status, controller))
+    return sayOfCluster('isLeftOut', { name: nameController(controller) });
+  return getProvider(status)?.terms.outage ? say('hasOutage') : null;
+}
+
+function findWait({ status }: CloudTeller): Wait | null {
+  const canGoOn = listOpenWork(status).some(({ controller }) => !findObstacle(status, controller));
+  return canGoOn ? { kind: 'awaitWork', subjects: [MANAGER] } : null;
+}
+
+function listAnswers({ status, memory }: CloudTeller): Ending[] {
+  const provider = getProvider(status);
+  if (status.outage !== null || provider === undefined) return [];
+  const toEnding = (sentence: Sentence, loop: ControllerId | null, outcomes: string[] = []) => ({
+    kind: 'rest',
+    sentence,
+    details: { loop },
+    outcomes,
+  });
+  const stalls = listOpenWork(status).flatMap(({ controller, undone }) => {
+    const cause = findObstacle(status, controller);
+    const isTry = undone.claim.key === 'cloud.staysPending' && provider.terms.outage;
+    const outcomes = isTry ? ['pendingInOutage'] : [];
+    return cause ? toEnding(say('stalls', { cause, undone }), controller, outcomes) : [];
+  });
+  if (stalls.length > 0) return stalls;
+  if (
+    provider.carriesTraffic &&
+    hasUsers(status) &&
+    !status.balancers.some(({ metadata }) => metadata.name === 'shop')
+  )
+    return [toEnding(say('noEntrance'), 'service')];
+  if (provider.terms.outage) return [toEnding(say('outageUnnoticed'), null)];
+  const nodes = status.nodes.map(({ metadata }) => metadata.name);
+  const answers = memory.touches.flatMap((action) => {
+    const node = action.do === 'addNode' || action.do === 'machine' ? action.target : '';
+    const state = provider.machines.find(({ name }) => name === node)?.state;
+    if (state === 'deleted' && !nodes.includes(node))
+      return toEnding(say('machineGone', { node }), 'cloudNode', ['machineGone']);
+    const hasRoute = provider.routes.some(({ targetNode }) => targetNode === node);
+    if (state === 'running' && hasRoute && nodes.includes(node))
+      return toEnding(say('machineJoined', { node }), 'route', ['machineJoined']);
+    return [];
+  });
+  const leftOut = CONTROLLER_IDS.filter(
+    (id) => CONTROLLERS[id].manager === MANAGER && isControllerLeftOut(status, id),
+  );
+  const isSwitch = memory.touches.some((action) => action.do === 'flags');
+  if (!isSwitch || leftOut.length === 0 || !isAvailable(status, MANAGER)) return answers;
+  return [
+    ...answers,
+    toEnding(sayOfLoops('notMissed', { names: leftOut.map(nameController) }), leftOut[0] ?? null),
+  ];
+}

@@ -1,0 +1,132 @@
+/** The sentences of the opened cloud controller manager, in English and Korean. */
+
+import { defineSentences } from '../../sentences';
+
+export const say = defineSentences('cloud', 'cloud-controller-manager', {
+  opening: {
+    en: 'These controllers keep the provider’s load balancers and routes in step with the cluster’s Services and Nodes.',
+    ko: '이 컨트롤러들은 공급자의 로드밸런서와 라우트를 클러스터의 서비스와 노드에 맞춰요.',
+  },
+
+  // What the user did.
+  youPublish: {
+    en: 'You add the Service outlet, of the type LoadBalancer.',
+    ko: 'LoadBalancer 타입의 outlet 서비스를 추가했어요.',
+  },
+  youAddDisk: {
+    en: 'You add a StatefulSet, whose pod claims a disk.',
+    ko: '파드가 디스크를 요청하는 스테이트풀셋을 추가했어요.',
+  },
+  youDeleteMachine: {
+    en: 'You delete the machine of {node} at the provider. The cluster is not told.',
+    ko: '공급자 쪽에서 {node}의 머신을 삭제했어요. 클러스터는 이를 몰라요.',
+  },
+  youStartOutage: {
+    en: 'You start an outage: the provider’s API answers every call with 503.',
+    ko: '장애를 일으켰어요. 공급자의 API가 모든 호출에 503으로 응답해요.',
+  },
+  youEndOutage: { en: 'You end the provider’s outage.', ko: '공급자의 장애를 끝냈어요.' },
+  youDrain: {
+    en: 'You drain {node}, so its pods must go elsewhere.',
+    ko: '{node:을/를} 비워요. 그 파드는 다른 곳에서 새로 만들어져야 해요.',
+  },
+  youDeleteService: {
+    en: 'You ask to delete the Service {name}.',
+    ko: '{name} 서비스 삭제를 요청했어요.',
+  },
+
+  // What the provider has answered.
+  routeCreated: {
+    en: '{node} had no route, so the route controller has the provider create one to its pods.',
+    ko: '{node}에 라우트가 없어서 라우트 컨트롤러가 그 파드로 가는 라우트를 공급자에 만들어요.',
+  },
+  routeDeleted: {
+    en: 'The route to {node} leads to no machine of the cluster, so the route controller has it deleted.',
+    ko: '{node} 쪽 라우트가 클러스터의 머신에 닿지 않아서 라우트 컨트롤러가 지워요.',
+  },
+  onlyStopped: {
+    en: 'The provider says that {node} is only stopped, so the cloud node controller keeps its Node.',
+    ko: '공급자가 {node:은/는} 멈췄을 뿐이라고 답해서 클라우드 노드 컨트롤러가 노드를 남겨 둬요.',
+  },
+  balancerCreated: {
+    en: 'The service controller has the provider create a load balancer for {name}, at {ip}.',
+    ko: '서비스 컨트롤러의 요청으로 공급자가 {name}의 로드밸런서를 {ip} 주소에 만들어요.',
+  },
+  balancerUpdated: {
+    en: 'The nodes have changed, so the service controller gives the load balancer its {count} [machine|machines].',
+    ko: '노드가 바뀌어서 서비스 컨트롤러가 로드밸런서에 머신 {count}대를 알려 줘요.',
+  },
+  balancerDeleted: {
+    en: 'The service controller has the load balancer of {name} deleted. Only then may the Service go.',
+    ko: '서비스 컨트롤러가 {name}의 로드밸런서를 지워요. 그래야 서비스도 사라질 수 있어요.',
+  },
+  diskCreated: {
+    en: 'The CSI driver has the provider create a disk. Disks are no longer this manager’s job.',
+    ko: 'CSI 드라이버의 요청으로 공급자가 디스크를 만들어요. 디스크는 이제 이 매니저의 일이 아니에요.',
+  },
+  diskAttached: {
+    en: 'The CSI driver has the disk attached to {node}, so that its pod can start there.',
+    ko: '파드가 시작할 수 있도록 CSI 드라이버가 디스크를 {node}에 연결해요.',
+  },
+  diskDetached: {
+    en: 'The CSI driver has the disk detached. It keeps its data.',
+    ko: 'CSI 드라이버가 디스크를 분리해요. 데이터는 그대로 남아요.',
+  },
+  driver: { en: 'the CSI driver', ko: 'CSI 드라이버' },
+  cannotLearn: {
+    en: 'The provider answers 503, so the cluster cannot learn whether the machine of {node} still exists.',
+    ko: '공급자가 503으로 응답해서 {node}의 머신이 아직 있는지 클러스터가 알 수 없어요.',
+  },
+  unavailable: {
+    en: '{name} calls the provider, gets 503, and will try again.',
+    ko: '{name:이/가} 공급자를 호출했다가 503 응답을 받아요. 나중에 다시 시도해요.',
+  },
+
+  // What stays undone.
+  stalls: { en: '{cause}, so {undone}.', ko: '{cause} {undone}.' },
+  hasOutage: { en: 'the provider’s API is down', ko: '공급자의 API에 장애가 나서' },
+  nodeStays: {
+    en: 'the Node {node} outlives its machine',
+    ko: '머신이 없는데도 {node} 노드가 남아 있어요',
+  },
+  staysUninitialized: {
+    en: '{node} keeps the taint uninitialized, and takes no pods',
+    ko: '{node}에 uninitialized 테인트가 남아 파드를 받지 못해요',
+  },
+  hasNoRoute: {
+    en: '{node} has no route, and other nodes cannot reach a pod there',
+    ko: '{node}에 라우트가 없어요. 다른 노드에서는 그곳의 파드에 닿지 못해요',
+  },
+  routeStays: { en: 'the route to {node} stays', ko: '{node} 쪽 라우트가 남아 있어요' },
+  staysPending: {
+    en: 'the address of {name} stays <pending>',
+    ko: '{name}의 주소가 <pending> 상태로 남아요',
+  },
+  balancerStays: {
+    en: 'the deleted Service {name} stays, held by its finalizer',
+    ko: '삭제한 {name} 서비스가 파이널라이저에 걸려 남아 있어요',
+  },
+  hostsOutdated: {
+    en: 'the load balancer of {name} keeps its old list of machines',
+    ko: '{name}의 로드밸런서가 예전 머신 목록을 그대로 써요',
+  },
+  awaitsDisk: { en: '{name} waits for its disk', ko: '{name} 파드가 디스크를 기다려요' },
+
+  // Endings.
+  outageUnnoticed: {
+    en: 'What the provider has already made keeps working. Only changes must wait.',
+    ko: '공급자가 이미 만들어 둔 것은 계속 동작해요. 변경만 기다려야 해요.',
+  },
+  noEntrance: {
+    en: 'Without its Service, the shop has no load balancer, so its users have no way in.',
+    ko: '서비스가 없으면 shop의 로드밸런서도 없어서 사용자가 들어올 길이 없어요.',
+  },
+  machineGone: {
+    en: 'The cluster has forgotten {node}. A stopped machine would have kept its Node.',
+    ko: '클러스터에서 {node:이/가} 사라졌어요. 멈추기만 한 머신이었다면 노드는 남았을 거예요.',
+  },
+  machineJoined: {
+    en: '{node} is a Node with a route. Running pods do not move there.',
+    ko: '{node:은/는} 라우트가 있는 노드가 됐어요. 실행 중인 파드가 옮겨 가지는 않아요.',
+  },
+});

@@ -1,0 +1,123 @@
+/** Tells a cluster's run from inside its controller manager: which controller does what, and why. */
+
+import type { Action } from '../../../../actions/registry';
+import { findLabelChange, findSample } from '../../../../actions/sampleObjects';
+import { createInsideNarrator } from '../../createInsideNarrator';
+import type { Touch } from '../../createNarrator';
+import { createCountdown } from '../../map/details';
+import { getName } from '../../map/parts';
+import { isAvailable, isControllerLeftOut, listRoutes, type Status } from '../../map/status';
+import type { TypedNote } from '../../notes';
+import type { Sentence } from '../../sentences';
+import type { Line, Wait } from '../../story';
+import type { Teller } from '../../teller';
+import { listAnswers } from './answers';
+import { listOpenWork, readObjects } from './openWork';
+import { describeControllerSwitch, describeOnlyManagerStop } from './switches';
+import { say, UNTIL_NEXT_RUN } from './texts';
+import { readWrite, tellWrite, type WritesMemory } from './writes';
+
+interface LoopsMemory extends WritesMemory {
+  /** What the story's touches have done, which its ending answers. */
+  readonly touches: readonly Action[];
+}
+
+type LoopsTeller = Teller<LoopsMemory, Status>;
+
+export const loopsNarrator = createInsideNarrator<LoopsMemory>({
+  initialMemory: { writes: [], endpointCount: 0, touches: [] },
+  opening: say('opening'),
+  readTouch,
+  readNote,
+  readEvent(teller) {
+    readWrite(teller);
+    for (const { reason, data } of teller.event.notes)
+      if (reason === 'scaled') tellScaling(teller, Number(data.from), Number(data.to));
+  },
+  findWait,
+  listAnswers: ({ status, memory, story }) =>
+    listAnswers(status, memory.touches, story.topics.has('loops.createsJobPod')),
+});
+
+function readTouch(
+  teller: LoopsTeller,
+  { action, before, interrupts }: Touch<Status>,
+): Line | null {
+  const touches = [...(interrupts ? teller.memory.touches : []), action];
+  teller.remember({ touches, endpointCount: listRoutes(before).length });
+  return (
+    describeControllerSwitch(action, before, teller.status) ??
+    describeOnlyManagerStop(action, before) ??
+    describeChange(action)
+  );
+}
+
+function describeChange(action: Action): Line | null {
+  const toLine = (sentence: Sentence, about: string): Line => ({
+    kind: 'touch',
+    sentence,
+    subjects: [about],
+    holdSeconds: 0,
+  });
+  const sample = findSample(action);
+  if (sample && action.do === 'apply') {
+    const { kind = '', metadata } = Object(action.objects.at(-1));
+    const about = `${kind.toLowerCase()}/default/${metadata.name}`;
+    return toLine(
+      say(sample === 'claim' ? 'youAddClaim' : 'youAdd', { kind, name: metadata.name }),
+      about,
+    );
+  }
+  const label = findLabelChange(action);
+  if (label) return toLine(say(label.app ? 'youLabel' : 'youUnlabel'), `pod/default/${label.pod}`);
+  if (action.do === 'kill' && action.target.startsWith('pod/'))
+    return toLine(say('youCrash'), `pod/default/${getName(action.target)}`);
+  if (action.do !== 'setImage' && action.do !== 'rollBack' && action.do !== 'delete') return null;
+  const about = action.object.replace('/', `/${action.namespace}/`);
+  if (action.do === 'setImage') return toLine(say('youRelease', { image: action.image }), about);
+  if (action.do === 'rollBack') return toLine(say('youRollBack'), about);
+  if (action.gracePeriod === 0) return toLine(say('youForce'), about);
+  return about.startsWith('pod/')
+    ? null
+    : toLine(say('youDelete', { object: action.object }), about);
+}
+
+function readNote(teller: LoopsTeller, note: TypedNote): boolean {
+  if (note.reason !== 'replied') return false;
+  tellWrite(teller, note);
+  // The picture shows the stored change. The cluster's subject follows only scaling and pods.
+  return (
+    note.data.request.startsWith('kubectl/') &&
+    note.data.code < 300 &&
+    !/\/scale/.test(note.data.path) &&
+    !(note.data.method === 'DELETE' && note.data.path.includes('/pods/'))
+  );
+}
+
+/** A rollout has many steps. The first up and the first down show how it works. */
+function tellScaling(teller: LoopsTeller, from: number, to: number): void {
+  if (teller.story.claim?.key === 'loops.createsSet' || !teller.isNews(`scaled ${to > from}`, 1))
+    return;
+  teller.tell({
+    kind: 'act',
+    sentence: say('scalesSet', { from, to }),
+    subjects: ['controller-manager'],
+    details: { loop: 'deployment' },
+  });
+}
+
+function findWait({ status }: LoopsTeller): Wait | null {
+  if (!isAvailable(status, 'controller-manager')) return null;
+  const work = listOpenWork(status, readObjects(status)).find(
+    ({ controller }) => !isControllerLeftOut(status, controller),
+  );
+  if (work === undefined) return null;
+  const due = work.controller === 'cronJob' && status.waits.find(({ kind }) => kind === 'cronJob');
+  if (!due) return { kind: 'awaitWork', subjects: ['controller-manager'] };
+  return {
+    kind: 'awaitSchedule',
+    sentence: say('awaitsSchedule'),
+    details: { loop: 'cronJob' },
+    countdown: createCountdown(UNTIL_NEXT_RUN, due.until),
+  };
+}

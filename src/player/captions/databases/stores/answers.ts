@@ -1,0 +1,160 @@
+/** Tells how each store responds to the user's requests. Quick repeats are told together. */
+
+import { groups } from 'd3-array';
+import type { SentRequest } from '../../../../sim/databases/laneView';
+import { judgeRead } from '../../../../sim/databases/measure/evidence';
+import { viewSentRequests } from '../../../../sim/databases/measure/witnesses';
+import type { UserClientState } from '../../../../sim/databases/runtime/userClient';
+import { LEADER_CHANGED } from '../../../../sim/kube/etcd-api/errors';
+import type { Sentence } from '../../sentences';
+import { getDetails, type PartitionTeller, type Request } from './memory';
+import { followMessages } from './pace';
+import { describeTime, nameLocation } from './sentences';
+import { isDiskBusy, isOff, listRaftMembers, type Status, type StoreStatus } from './storeStatus';
+import { say } from './texts';
+
+/** Where a request stands in one store. `sent` has all of the user's requests to that store. */
+interface Response {
+  readonly store: StoreStatus;
+  readonly view: SentRequest;
+  readonly sent: readonly SentRequest[];
+  readonly result: Sentence;
+}
+
+interface Progress {
+  readonly request: Request;
+  readonly responses: readonly Response[];
+}
+
+export function tellAnswers(teller: PartitionTeller): void {
+  const { requests, untold } = teller.memory;
+  const getSeries = ({ node, key, value }: Request): string => [node, key, value === null].join();
+  for (const [, series] of groups(requests, getSeries))
+    if (series.some(({ sentAt }) => untold.includes(sentAt))) tellSeries(teller, series);
+}
+
+/** The picture shows only a client's latest request, so the earlier ones wait until that ends. */
+function tellSeries(teller: PartitionTeller, series: readonly Request[]): void {
+  const last = series.at(-1);
+  if (!last || (last.value !== null && followMessages(teller) !== null)) return;
+  const isUntold = ({ sentAt }: Request): boolean => teller.memory.untold.includes(sentAt);
+  const latest = readProgress(teller, last);
+  if (last.value !== null && !hasEnded(latest) && isDiskBusy(teller.status)) return;
+  const earlier = (hasEnded(latest) ? series.slice(0, -1) : [])
+    .filter(isUntold)
+    .map((request) => readProgress(teller, request))
+    .filter(hasEnded);
+  const bursts = groups(isUntold(last) ? [...earlier, latest] : earlier, getResultKey)
+    .map(([, burst]) => burst)
+    .sort((a, b) => Number(a.includes(latest)) - Number(b.includes(latest)));
+  for (const burst of bursts) tellBurst(teller, burst, burst.includes(latest));
+}
+
+function hasEnded({ responses }: Progress): boolean {
+  return responses.every(({ view }) => view.heard !== null);
+}
+
+function getResultKey({ responses }: Progress): string {
+  return responses
+    .map(({ result, view }) => [result.claim.key, view.writes || view.heard?.value])
+    .join();
+}
+
+function tellBurst(teller: PartitionTeller, burst: readonly Progress[], isLatest: boolean): void {
+  const times = burst.map(({ request }) => request.sentAt);
+  teller.remember({ untold: teller.memory.untold.filter((sentAt) => !times.includes(sentAt)) });
+  const last = burst.at(-1);
+  if (!last || last.responses.length === 0) return;
+  const { request, responses } = last;
+  let sentence = describeAnswers(last, teller.status);
+  if (burst.length > 1) sentence = say('repeated', { answers: sentence, count: burst.length });
+  const isOvertaken = teller.memory.requests.some(
+    ({ node, sentAt }) => node === request.node && sentAt > request.sentAt,
+  );
+  if (!isLatest || isOvertaken) sentence = say('earlier', { answers: sentence });
+  const outcomes = listOutcomes(
+    teller,
+    burst.flatMap((progress) => progress.responses),
+  );
+  teller.tell({ kind: 'answer', sentence, outcomes, details: getDetails(teller) });
+  const saved = responses.filter(({ view }) => view.heard?.outcome === 'ok');
+  const isSaved = isLatest && saved.length === teller.status.stores.length;
+  const isLastRequest = request === teller.memory.requests.at(-1);
+  teller.remember({
+    result: sentence,
+    savedValue: isSaved && isLastRequest ? request.value : null,
+  });
+}
+
+function listOutcomes(
+  { history, memory }: PartitionTeller,
+  responses: readonly Response[],
+): string[] {
+  const isStale = responses.some(({ view }) => view.heard?.missed && view.side !== '');
+  const hasPaid =
+    memory.hasMovedSite &&
+    responses.some(({ store, view, sent }) => judgeRead(history, store.lane, view, sent) === 'EC');
+  return [...(isStale ? ['staleRead'] : []), ...(hasPaid ? ['distancePaid'] : [])];
+}
+
+function readProgress({ status, history }: PartitionTeller, request: Request): Progress {
+  const { world, lab, stores } = status;
+  const responses = stores.flatMap((store) => {
+    const sent = viewSentRequests(world, lab, store.lane, world.at, history.runContext.cuts);
+    const view = sent.findLast(
+      ({ askedAt, heard, node }) =>
+        (heard?.sentAt ?? askedAt) === request.sentAt && node === request.node,
+    );
+    return view
+      ? [{ store, view, sent, result: describeResult(request, view, store, status) }]
+      : [];
+  });
+  return { request, responses };
+}
+
+/** Identical results become "each store …". */
+function describeAnswers({ request, responses }: Progress, { lab }: Status): Sentence {
+  const results = responses.map(({ store, result }) => ({ store: store.name, result }));
+  const [first, ...others] = results;
+  const areAlike =
+    first && others.length > 0 && others.every(({ result }) => result.en === first.result.en);
+  const told = areAlike ? [{ ...first, store: say('eachStore') }] : results;
+  return say('answers', {
+    at: nameLocation(request.node, lab),
+    answers: told.map((answer) => say('answer', answer)),
+  });
+}
+
+function describeResult(
+  { node, sentAt, offStores }: Request,
+  { id, heard, writes, hasError }: SentRequest,
+  store: StoreStatus,
+  { world }: Status,
+): Sentence {
+  const hasStayedOff = offStores.includes(store.lane.name) && isOff(store, node);
+  if (hasStayedOff && heard?.outcome !== 'ok' && !hasError) return say('silent', { node });
+  if (heard === null) {
+    const member = listRaftMembers(world, store).find(({ raft }) => raft.id === node);
+    const isAtWork = member?.waiting.some(({ client, since }) => client === id && since >= sentAt);
+    return say(isAtWork ? 'awaitsReplicas' : 'unanswered');
+  }
+  const time = describeTime(heard.took);
+  if (heard.outcome === 'fail') return say('rejects');
+  if (hasError) {
+    const client = world.entities.get(id)?.state as UserClientState;
+    const record = client.requests.find(({ call }) => call === sentAt);
+    const isByElection = record && 'error' in record && record.error === LEADER_CHANGED;
+    return say(isByElection ? 'leaderChanged' : 'returnsError', { time });
+  }
+  if (heard.outcome !== 'ok') return say('timesOut', { time });
+  const when = heard.took === 0 ? say('immediately') : say('after', { time });
+  const value = heard.value ?? say('notFound');
+  if (writes) return say('saves', { value, when });
+  // The replica may have caught up while the other store kept the client waiting.
+  const shown = store.nodes.find(({ name }) => name === node)?.values ?? [];
+  const isPast =
+    sentAt + heard.took < world.at && shown.length > 0 && shown.join('|') !== heard.value;
+  return heard.missed === null
+    ? say(isPast ? 'said' : 'says', { value, when })
+    : say(isPast ? 'wasStale' : 'stale', { value, missed: heard.missed });
+}

@@ -1,0 +1,190 @@
+/**
+ * Adds the captions for the consequences of a user's action (a touch) on replicated stores:
+ * leader elections, and replicas that catch up after a partition.
+ */
+
+import type { Action } from '../../../../actions/registry';
+import { carriesValue } from '../../../../sim/databases/tellingMessages';
+import { isMeasuredKey } from '../../../../sim/databases/types';
+import type { Touch } from '../../createNarrator';
+import type { Sentence } from '../../sentences';
+import type { Line } from '../../story';
+import { getCommitIndex } from '../../writeFate';
+import { isUndecided } from './fates';
+import { EMPTY_MEMORY, getDetails, type PartitionTeller } from './memory';
+import { rememberReplaced, tellConflict } from './reconciliation';
+import {
+  describeCatchUps,
+  describeElection,
+  describeFixedPrimary,
+  describeOutage,
+  describeTouch,
+} from './sentences';
+import {
+  getValuesByNode,
+  hasEqualReplicas,
+  isOff,
+  listRaftMembers,
+  type Status,
+  type StoreStatus,
+} from './storeStatus';
+import { say } from './texts';
+
+const REPAIRS = ['heal', 'reconnect', 'restart', 'resume'];
+const FAULTS_AND_REPAIRS = ['partition', 'isolate', 'crash', 'pause', ...REPAIRS];
+/** The real seconds in which the picture shows a request. A read also comes back in them. */
+const REQUEST_SECONDS = { write: 0.8, read: 2 };
+
+export function readTouch(
+  teller: PartitionTeller,
+  { action, before, interrupts }: Touch<Status>,
+): Line {
+  const { stores, lab } = teller.status;
+  const { hasMovedSite, lostMessages, unconfirmed, replaced } = teller.memory;
+  const own = describeTouch(action, lab);
+  const outage = FAULTS_AND_REPAIRS.includes(action.do) ? describeOutage(stores) : null;
+  const sentence = outage ? say('several', { sentences: [own, outage] }) : own;
+  const isOwnAnswer = outage !== null || (!interrupts && !FAULTS_AND_REPAIRS.includes(action.do));
+  const open = unconfirmed.filter(isUndecided).map((write) => ({ ...write, isOld: true }));
+  const isFault = FAULTS_AND_REPAIRS.includes(action.do) && !REPAIRS.includes(action.do);
+  const isRead = action.do === 'send' && action.value === undefined;
+  teller.remember({
+    ...(!interrupts && { ...EMPTY_MEMORY, replaced, unconfirmed: open }),
+    hasMovedSite: hasMovedSite || action.do === 'distance',
+    // A lost write explains the read that follows it.
+    lostMessages: isRead ? lostMessages.filter(carriesValue) : [],
+    firstFlights: {},
+    caughtUpAfter: {},
+    reconciled: {},
+    lostPrimaries: stores
+      .filter((store) => isFault && describeFixedPrimary(store, teller.status.world))
+      .map(({ lane }) => lane.name),
+    stranded: stores.flatMap(({ stranded }) => stranded?.id ?? []),
+    result: isOwnAnswer ? (outage ?? own) : null,
+    savedValue: null,
+  });
+  rememberLagging(teller, action);
+  if (action.do !== 'send') return { kind: 'touch', sentence, details: getDetails(teller) };
+  if (action.value !== undefined)
+    rememberReplaced(teller, { node: action.node, value: action.value }, before);
+  const request = {
+    sentAt: teller.now,
+    node: action.node,
+    key: action.key,
+    value: action.value ?? null,
+    offStores: stores.filter((store) => isOff(store, action.node)).map(({ lane }) => lane.name),
+    commitIndexes: Object.fromEntries(
+      stores.map((store) => [
+        store.lane.name,
+        getCommitIndex(listRaftMembers(before.world, store)),
+      ]),
+    ),
+  };
+  const { requests, untold } = teller.memory;
+  teller.remember({ requests: [...requests, request], untold: [...untold, request.sentAt] });
+  return {
+    kind: 'request',
+    sentence,
+    details: { ...getDetails(teller), valuesBefore: getValuesByNode(before.stores) },
+    holdSeconds: REQUEST_SECONDS[isRead ? 'read' : 'write'],
+  };
+}
+
+function rememberLagging(teller: PartitionTeller, action: Action): void {
+  const { stores, lab, key } = teller.status;
+  // The replicas of a key that a workload writes never stay equal.
+  const divergent = stores
+    .filter(({ isDivergent }) => isDivergent && !isMeasuredKey(lab, key))
+    .map(({ lane }) => lane.name);
+  if (REPAIRS.includes(action.do)) {
+    teller.remember({
+      repairedAt: teller.now,
+      valuesAtRepair: getValuesByNode(stores),
+      lagging: divergent,
+      hinted: [],
+      catchUps: [],
+    });
+    return;
+  }
+  // A replica that this touch has cut off or stopped has not caught up.
+  const lagging = teller.memory.lagging.filter((name) => divergent.includes(name));
+  if (lagging.length < teller.memory.lagging.length) teller.remember({ lagging, catchUps: [] });
+}
+
+/** Tells of a leader that has given up because it reaches no majority. */
+export function tellStepDowns(teller: PartitionTeller): void {
+  const { stores } = teller.status;
+  for (const { name: store, nodes, quorum } of stores) {
+    const former = nodes.find(({ id }) => teller.memory.stranded.includes(id));
+    if (former?.status !== 'running' || former.leads || quorum.includes(former.name)) continue;
+    const sentence = say('stepsDown', { store, node: former.name });
+    teller.tell({ kind: 'election', sentence, details: getDetails(teller) });
+  }
+  teller.remember({ stranded: stores.flatMap(({ stranded }) => stranded?.id ?? []) });
+}
+
+export function tellElections(teller: PartitionTeller): void {
+  const { stores, world } = teller.status;
+  for (const store of stores) {
+    const fixed =
+      teller.memory.lostPrimaries.includes(store.lane.name) && describeFixedPrimary(store, world);
+    if (fixed) teller.tell({ kind: 'election', sentence: fixed, details: getDetails(teller) });
+    const wasElecting = teller.memory.electing.includes(store.lane.name);
+    if (wasElecting ? store.leader === null : !store.needsElection) continue;
+    const result = describeElection(store);
+    if (wasElecting) teller.remember({ result });
+    teller.tell({ kind: 'election', sentence: result, details: getDetails(teller) });
+  }
+  const electing = stores.filter(({ needsElection }) => needsElection).map(({ lane }) => lane.name);
+  teller.remember({ electing, lostPrimaries: [] });
+}
+
+export function tellCatchUps(teller: PartitionTeller): void {
+  for (const store of teller.status.stores) {
+    const { memory, now } = teller;
+    const { name } = store.lane;
+    if (store.isDivergent || !memory.lagging.includes(name)) continue;
+    const lagging = memory.lagging.filter((other) => other !== name);
+    const after = now - (memory.repairedAt ?? 0);
+    const catchUps = [...memory.catchUps, { store: store.name, after }];
+    const caughtUpAfter = { ...memory.caughtUpAfter };
+    const changed = store.nodes.filter(
+      ({ id, values }) => values.join() !== memory.valuesAtRepair[id]?.join(),
+    );
+    for (const { id } of changed) caughtUpAfter[id] = after;
+    const nodes = changed.map((node) => node.name);
+    const result = describeCatchUps(catchUps, teller.status.stores);
+    teller.remember({ lagging, catchUps, caughtUpAfter, result });
+    const outcomes = lagging.length === 0 ? ['caughtUp'] : [];
+    if (name in memory.reconciled || tellConflict(teller, store)) {
+      teller.tell({ kind: 'caughtUp', details: getDetails(teller), outcomes, holdSeconds: 0 });
+      continue;
+    }
+    teller.tell({
+      kind: 'caughtUp',
+      sentence: say(hasEqualReplicas(store) ? 'caughtUp' : 'partlyCaughtUp', {
+        store: store.name,
+        nodes,
+        cause: explainCatchUp(teller, store, changed),
+      }),
+      details: getDetails(teller),
+      outcomes,
+    });
+  }
+}
+
+function explainCatchUp(
+  { memory }: PartitionTeller,
+  { lane }: StoreStatus,
+  changed: StoreStatus['nodes'],
+): Sentence {
+  const isReplaced = memory.requests.some(
+    ({ sentAt, value }) =>
+      sentAt > (memory.repairedAt ?? 0) && changed.some(({ values }) => values.join() === value),
+  );
+  if (isReplaced) return say('byNewerWrite');
+  if (lane.protocol.kind === 'raft')
+    return say(changed.some(({ leads }) => leads) ? 'byCommit' : 'byLeader');
+  if (lane.protocol.kind === 'primary') return say('byPrimary');
+  return say(memory.hinted.includes(lane.name) ? 'byHint' : 'byWrite');
+}

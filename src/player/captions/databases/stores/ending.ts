@@ -1,0 +1,52 @@
+/** Chooses the sentence that stays on the diagram of replicated stores once they have settled. */
+
+import { isElectedByMajority, isMeasuredKey } from '../../../../sim/databases/types';
+import type { Sentence } from '../../sentences';
+import type { Ending } from '../../story';
+import { describeFates, isUndecided, updateFates } from './fates';
+import { getDetails, type PartitionTeller } from './memory';
+import { describeDoomedWrite } from './reconciliation';
+import { describeFixedPrimary, describeMissedWrite, describeOutage } from './sentences';
+import { hasEqualReplicas, type Status } from './storeStatus';
+import { say } from './texts';
+
+export function conclude(teller: PartitionTeller): Ending {
+  updateFates(teller);
+  const { stores, lab, key } = teller.status;
+  const { lagging, savedValue, result, unconfirmed } = teller.memory;
+  const divergent = stores.filter(({ isDivergent }) => isDivergent && !isMeasuredKey(lab, key));
+  const behind = divergent.find(({ lane }) => result === null || lagging.includes(lane.name));
+  const missed = savedValue === null ? null : describeMissedWrite(savedValue, stores, lab);
+  // A value that has arrived everywhere is not missing when a later write replaces it.
+  if (missed === null) teller.remember({ savedValue: null });
+  teller.remember({ mayChange: Boolean(behind ?? missed) || unconfirmed.some(isUndecided) });
+  // The answer to a read stays, also if a write is at risk.
+  const isAboutWrites = teller.memory.requests.at(-1)?.value !== null;
+  const reconciled = [
+    ...Object.values(teller.memory.reconciled).map(({ sentence }) => sentence),
+    ...(isAboutWrites ? stores.flatMap((store) => describeDoomedWrite(store, teller.status)) : []),
+  ];
+  const fates = describeFates(teller);
+  // Each was told when it happened, and the ending has room for two sentences.
+  const sentences = [...reconciled.slice(fates.length > 0 ? -1 : 0), ...fates];
+  if (behind) sentences.push(say('divergent', { store: behind.name }));
+  const news = sentences.length > 1 ? say('several', { sentences }) : sentences[0];
+  const sentence = news ?? missed ?? result ?? summarize(teller.status);
+  return { kind: 'rest', sentence, details: getDetails(teller) };
+}
+
+/** The answer to a touch after which the stores had nothing to do. */
+function summarize({ stores, lab, key, world }: Status): Sentence {
+  const outage = describeOutage(stores);
+  if (outage) return outage;
+  const [fixed] = stores.flatMap((store) => describeFixedPrimary(store, world) ?? []);
+  if (fixed) return fixed;
+  const reduced = stores.find(
+    ({ lane, quorum, nodes }) => isElectedByMajority(lane.protocol) && quorum.length < nodes.length,
+  );
+  if (reduced) return say('majorityLeft', { store: reduced.name, nodes: reduced.quorum });
+  if (isMeasuredKey(lab, key)) return say('tryRequests');
+  const unequal = stores.find((store) => !hasEqualReplicas(store));
+  if (unequal) return say('divergent', { store: unequal.name });
+  return say(world.network.cutSince === null ? 'agree' : 'tryRequests');
+}

@@ -1,0 +1,105 @@
+/** Tells what a store does with writes that its replicas disagree on: it loses them, or keeps both. */
+
+import { viewSentRequests } from '../../../../sim/databases/measure/witnesses';
+import type { PrimaryNode } from '../../../../sim/databases/protocols/primary/types';
+import type { ProcessState } from '../../../../sim/databases/runtime/lifecycle';
+import type { Sentence } from '../../sentences';
+import type { Reconciliation } from './details';
+import { getDetails, type PartitionTeller } from './memory';
+import { getLaneName, type Status, type StoreStatus } from './storeStatus';
+import { say } from './texts';
+
+/** Records what a write replaces in each store. A value that it has not seen may conflict with it. */
+export function rememberReplaced(
+  teller: PartitionTeller,
+  { node, value }: { readonly node: string; readonly value: string },
+  before: Status,
+): void {
+  const entries = before.stores.map(({ lane, nodes }) => [
+    `${lane.name}/${value}`,
+    nodes.find(({ name }) => name === node)?.values ?? [],
+  ]);
+  teller.remember({ replaced: { ...teller.memory.replaced, ...Object.fromEntries(entries) } });
+}
+
+/** A former primary drops the part of its log that its successor does not have. */
+export function readRollback(teller: PartitionTeller): void {
+  const { notes, to } = teller.event;
+  const note = notes.find(({ reason }) => reason === 'rolledBack');
+  if (note === undefined) return;
+  const { world, lab, stores } = teller.status;
+  const store = stores.find(({ lane }) => lane.name === getLaneName(to));
+  if (store === undefined) return;
+  const sent = viewSentRequests(world, lab, store.lane, teller.now, []);
+  const writes = sent.filter(({ written }) => (note.data.values as unknown[]).includes(written));
+  const saved = writes.filter(({ heard }) => heard?.outcome === 'ok');
+  const values = (saved.length > 0 ? saved : writes).flatMap(({ written }) => written ?? []);
+  if (values.length === 0) return;
+  const isRolledBack = ({ lane, value }: { lane: string; value: string }): boolean =>
+    lane === store.lane.name && writes.some(({ written }) => written === value);
+  teller.remember({ unconfirmed: teller.memory.unconfirmed.filter((it) => !isRolledBack(it)) });
+  const words = { store: store.name, node: note.about, values };
+  const sentence = say(saved.length > 0 ? 'rolledBack' : 'rolledBackWithoutOk', words);
+  tell(teller, store, { kind: 'rolledBack', values }, sentence);
+}
+
+/** Names a write with an OK that only a replaced primary has. */
+export function describeDoomedWrite(store: StoreStatus, { world, lab }: Status): Sentence[] {
+  const { lane, nodes, leader, quorum } = store;
+  if (lane.protocol.kind !== 'primary' || leader === null) return [];
+  const primary = world.entities.get(nodes.find(({ name }) => name === leader)?.id ?? '');
+  if (primary === undefined) return [];
+  const entries = [...(primary.state as ProcessState<PrimaryNode>).inner.log.entries];
+  const saved = viewSentRequests(world, lab, lane, world.at, []).filter(
+    ({ heard }) => heard?.outcome === 'ok',
+  );
+  return nodes.flatMap(({ name: node, values: [value] }) => {
+    if (value === undefined || quorum.includes(node)) return [];
+    const isDoomed =
+      saved.some(({ written }) => written === value) &&
+      !entries.some((entry) => entry.value === value);
+    return isDoomed ? say('doomed', { store: store.name, node, value, leader }) : [];
+  });
+}
+
+/** Call when a store's replicas have come to agree. Returns whether there was a conflict to tell. */
+export function tellConflict(teller: PartitionTeller, store: StoreStatus): boolean {
+  const { lane, name, nodes } = store;
+  const { protocol } = lane;
+  if (protocol.kind !== 'leaderless' && protocol.kind !== 'multiMaster') return false;
+  const { valuesAtRepair, replaced } = teller.memory;
+  const changed = nodes.filter(
+    ({ id, status, values }) =>
+      status === 'running' && values.join() !== valuesAtRepair[id]?.join(),
+  );
+  const kept = changed[0]?.values ?? [];
+  if (kept.length > 1) {
+    const sentence = say('siblings', { store: name, values: kept });
+    tell(teller, store, { kind: 'siblings', values: kept }, sentence);
+    return true;
+  }
+  const [winner] = kept;
+  // Iterating over a set also visits what is added to it meanwhile.
+  const seen = new Set(kept);
+  for (const value of seen)
+    for (const older of replaced[`${lane.name}/${value}`] ?? []) seen.add(older);
+  const held = new Set(changed.flatMap(({ id }) => valuesAtRepair[id] ?? []));
+  const values = [...held].filter(
+    (value) => !seen.has(value) && `${lane.name}/${value}` in replaced,
+  );
+  if (winner === undefined || values.length === 0) return false;
+  const kind = 'merge' in protocol && protocol.merge === 'revTree' ? 'conflict' : 'dropped';
+  tell(teller, store, { kind, values }, say(kind, { store: name, winner, values }));
+  return true;
+}
+
+function tell(
+  teller: PartitionTeller,
+  { lane }: StoreStatus,
+  reconciliation: Reconciliation,
+  sentence: Sentence,
+): void {
+  const reconciled = { ...teller.memory.reconciled, [lane.name]: { ...reconciliation, sentence } };
+  teller.remember({ reconciled, result: sentence });
+  teller.tell({ kind: 'reconciled', sentence, details: getDetails(teller) });
+}

@@ -1,0 +1,168 @@
+/** Chooses the sentences of the diagram that compares replicated stores. */
+
+import { type Action, describeAction } from '../../../../actions/registry';
+import type { LocalizedText } from '../../../../i18n/text';
+import type { Micros } from '../../../../sim/base/kernel/types';
+import { isCutBetween } from '../../../../sim/base/network/state';
+import {
+  type ConsistencySpec,
+  hasFailover,
+  isElectedByMajority,
+  type LaneSpec,
+} from '../../../../sim/databases/types';
+import type { ClusterWorld } from '../../../../sim/kube/contract/contract';
+import type { Sentence } from '../../sentences';
+import { hasEqualReplicas, holdsReplica, type StoreStatus } from './storeStatus';
+import { say } from './texts';
+
+export interface CatchUp {
+  readonly store: LocalizedText;
+  readonly after: Micros;
+}
+
+export const COUNTDOWNS = {
+  timeout: { en: 'Client timeout', ko: '클라이언트 타임아웃' },
+  hints: { en: 'Next round of hints', ko: '다음 힌트 전달' },
+};
+
+export function describeTime(micros: Micros): Sentence {
+  if (micros >= 1_000_000) return say('seconds', { amount: Math.round(micros / 100_000) / 10 });
+  return say('milliseconds', {
+    amount: micros < 10_000 ? Math.round(micros / 100) / 10 : Math.round(micros / 1_000),
+  });
+}
+
+/** Returns a site's name if `nodes` are exactly its machines, or else the machines' names. */
+function nameGroup(
+  nodes: readonly string[],
+  { regions, sites }: ConsistencySpec,
+): LocalizedText | Sentence {
+  return (
+    sites?.[regions.findIndex((region) => region.join() === nodes.join())] ??
+    say('machines', { nodes })
+  );
+}
+
+export function nameLocation(node: string, { regions, sites }: ConsistencySpec): Sentence {
+  const site = sites?.[regions.findIndex((region) => region.includes(node))];
+  // The picture's buttons use a site's first machine.
+  const isFirst = regions.some(([first]) => first === node);
+  return site && isFirst ? say('inSite', { site }) : say('atNode', { node });
+}
+
+function nameKey(key: string): LocalizedText {
+  return key === 'price' ? { en: 'the price', ko: '가격' } : { en: key, ko: key };
+}
+
+export function describeOpening(
+  stores: readonly StoreStatus[],
+  lab: ConsistencySpec,
+  key: string,
+): Sentence {
+  const isSingle = stores.some(({ lane }) => lane.protocol.kind === 'single');
+  return say(isSingle ? 'openingWithClients' : 'opening', {
+    stores: stores.map(({ name }) => name),
+    key: nameKey(key),
+    sites: lab.sites ?? [],
+  });
+}
+
+export function describeTouch(action: Action, lab: ConsistencySpec): Sentence {
+  switch (action.do) {
+    case 'send': {
+      const [at, key] = [nameLocation(action.node, lab), nameKey(action.key)];
+      const { value } = action;
+      return value === undefined
+        ? say('youRead', { at, key })
+        : say('youWrote', { at, key, value });
+    }
+    case 'partition':
+      return say('youCut', { sides: action.groups.map((group) => nameGroup(group, lab)) });
+    case 'heal':
+      return say('youHealed');
+    case 'distance':
+      return say('youMoved', {
+        site: nameGroup(action.targets, lab),
+        time: describeTime(action.delay),
+      });
+    case 'crash':
+      return say('switchedOff', { node: action.target });
+    case 'restart':
+      return say('switchedOn', { node: action.target });
+    default:
+      return say('acted', {
+        phrase: { en: describeAction(action, 'en'), ko: describeAction(action, 'ko') },
+      });
+  }
+}
+
+export function describeOutage(stores: readonly StoreStatus[]): Sentence | null {
+  if (stores.every(({ nodes }) => nodes.every(({ status }) => status === 'stopped')))
+    return say('allOff');
+  const stuck = stores.find(
+    ({ lane, quorum }) => isElectedByMajority(lane.protocol) && quorum.length === 0,
+  );
+  return stuck ? say('noMajority', { store: stuck.name }) : null;
+}
+
+/** Names the machines that a saved write has reached in no store; null if there are none. */
+export function describeMissedWrite(
+  value: string,
+  stores: readonly StoreStatus[],
+  lab: ConsistencySpec,
+): Sentence | null {
+  const lacksValue = (name: string) =>
+    stores.every(({ nodes }) =>
+      nodes.some(
+        (node) => node.name === name && holdsReplica(node) && !node.values.includes(value),
+      ),
+    );
+  const missed = lab.nodes.filter(lacksValue);
+  if (missed.length === 0) return null;
+  return say('missedWrite', { value, group: nameGroup(missed, lab) });
+}
+
+/** How long the others let a primary be silent before they replace it. */
+export function getFailoverDelay({ protocol }: LaneSpec): Micros {
+  if (protocol.kind !== 'primary') return 0;
+  return protocol.failover === 'sentinel' ? protocol.downAfter : protocol.election;
+}
+
+export function describeElection({ name: store, lane, leader, stranded }: StoreStatus): Sentence {
+  if (lane.protocol.kind !== 'primary')
+    return leader === null ? say('mustElect', { store }) : say('elected', { store, leader });
+  const time = describeTime(getFailoverDelay(lane));
+  if (stranded === null)
+    return leader === null
+      ? say('mustPromote', { store, time })
+      : say('promoted', { store, leader });
+  return leader === null
+    ? say('stillPrimary', { store, node: stranded.name, time })
+    : say('twoPrimaries', { store, node: stranded.name, leader });
+}
+
+/** Names the one node that can write in a store without failover, if some machine cannot reach it. */
+export function describeFixedPrimary(
+  { lane, name: store, nodes }: StoreStatus,
+  world: ClusterWorld,
+): Sentence | null {
+  const { protocol } = lane;
+  if (hasFailover(protocol) || (protocol.kind !== 'primary' && protocol.kind !== 'single'))
+    return null;
+  const primary = nodes.find(({ name }) => name === (lane.firstLeader ?? nodes[0]?.name));
+  if (primary === undefined) return null;
+  const isLost = nodes.some(({ name }) => isCutBetween(world.network, name, primary.name));
+  return isLost || primary.status !== 'running'
+    ? say('onlyPrimary', { store, node: primary.name })
+    : null;
+}
+
+export function describeCatchUps(
+  catchUps: readonly CatchUp[],
+  stores: readonly StoreStatus[],
+): Sentence {
+  const times = catchUps.map(({ store, after }) =>
+    say('catchUpTime', { store, time: describeTime(after) }),
+  );
+  return say(stores.every(hasEqualReplicas) ? 'allCaughtUp' : 'reachableCaughtUp', { times });
+}

@@ -1,0 +1,185 @@
+/** Follows a user's change through etcd: it arrives, is copied, commits and changes a key. */
+
+import type { Action } from '../../../../actions/registry';
+import { formatPodName, shortenPodNames } from '../../../../explain/podNames';
+import type { PendingEvent } from '../../../../sim/base/kernel/types';
+import { findMember, isMemberId, toMemberId } from '../../../../sim/control-plane/etcd/members';
+import { toLogCommand } from '../../../../sim/control-plane/etcd/server/database';
+import type { RequestBody } from '../../../../sim/control-plane/etcd/types';
+import { getObjectKey } from '../../../../sim/kube/api/api';
+import { parseStoredValue } from '../../../writeIndex';
+import { getName } from '../../map/parts';
+import type { TypedNote } from '../../notes';
+import type { Sentence } from '../../sentences';
+import type { Wait } from '../../story';
+import { getTrafficSpeed } from '../ring/situation';
+import type { EtcdTeller, FollowedChange, WriteDetails } from './memory';
+import { say } from './texts';
+
+/** The screen seconds in which the write crosses the picture. */
+const MESSAGE_SECONDS = 1.3;
+/** Kubernetes writes all the time, so slow motion ends after this long without a next step. */
+const MAX_STEP_SECONDS = 5;
+const COMMIT_SECONDS = 1.5;
+
+/** A write that is already under way keeps the captions. */
+export function followChange(teller: EtcdTeller, action: Action): void {
+  if ((action.do !== 'scale' && action.do !== 'delete') || teller.memory.change?.write) return;
+  const replicas = action.do === 'scale' ? action.replicas : null;
+  const kind = replicas === null ? 'pod' : 'deployment';
+  if (!action.object.startsWith(`${kind}/`)) return;
+  const name = getName(action.object);
+  const path = `${action.namespace || 'default'}/${name}`;
+  teller.remember({
+    change: {
+      id: `${kind}/${path}`,
+      name: replicas === null ? formatPodName(name, shortenPodNames([name])) : name,
+      key: `/registry/${kind}s/${path}`,
+      replicas,
+    },
+  });
+}
+
+export function readChangeEvent(teller: EtcdTeller): void {
+  const { change } = teller.memory;
+  const { to, kind, body } = teller.event;
+  if (change === null) return;
+  if (change.write === undefined) {
+    const mayWrite = ['ApiRequest', 'Response'].includes(body.type) && to.startsWith('apiserver/');
+    if (mayWrite) readSending(teller, change);
+  } else if (isMemberId(to) && kind === 'message' && change.index === undefined)
+    readArrival(teller, change);
+  // Slow motion must end with the write's last message.
+  if (teller.story.shown.kind === 'write') teller.requestReview();
+}
+
+/** Returns the value that an operation or a log entry gives the key: null for none, or undefined. */
+function findValue(data: unknown, key: string): string | null | undefined {
+  const command = toLogCommand(data);
+  const request = command?.op === 'kv' && command.kv.op === 'txn' ? command.kv.success[0] : null;
+  if (request?.op === 'put' && request.key === key) return request.value;
+  return request?.op === 'delete' && request.key === key ? null : undefined;
+}
+
+/** The messages that the current event has sent. */
+function listSent({ status, event }: EtcdTeller): PendingEvent[] {
+  return [...status.election.world.queue.items()].filter(
+    ({ kind, from, sentAt }) => kind === 'message' && from === event.to && sentAt === event.at,
+  );
+}
+
+function readSending(teller: EtcdTeller, change: FollowedChange): void {
+  for (const message of listSent(teller)) {
+    if (message.body.type !== 'Request') continue;
+    const value = findValue((message.body as RequestBody).operation, change.key);
+    if (value === undefined || !isUsersWrite(teller, change, value)) continue;
+    const member = getName(message.to);
+    teller.remember({ change: { ...change, write: { member, value } } });
+    tellStep(
+      teller,
+      say('sent', { member, name: change.name }),
+      ['apiserver', message.to],
+      message,
+    );
+    return;
+  }
+}
+
+/** Controllers and kubelets write to the same keys, but change only the status. */
+function isUsersWrite(
+  { status }: EtcdTeller,
+  { id, replicas }: FollowedChange,
+  value: string | null,
+): boolean {
+  const { pods, deployments } = status.cluster;
+  if (replicas === null)
+    return (
+      (value === null || value.includes('"deletionTimestamp"')) &&
+      pods.some((pod) => `pod/${getObjectKey(pod)}` === id)
+    );
+  const stored = deployments.find((other) => `deployment/${getObjectKey(other)}` === id);
+  const { spec } = parseStoredValue(value ?? '{}');
+  return Object(spec).replicas === replicas && stored?.spec.replicas !== replicas;
+}
+
+function readArrival(teller: EtcdTeller, change: FollowedChange): void {
+  const { event, status } = teller;
+  const { operation, entries = [] } = event.body as Partial<RequestBody> & {
+    readonly entries?: readonly { readonly data?: unknown }[];
+  };
+  const isWrite = (data: unknown): boolean => findValue(data, change.key) === change.write?.value;
+  if (!isWrite(operation) && !entries.some(({ data }) => isWrite(data))) return;
+  const member = getName(event.to);
+  const raft = findMember(status.election.world, member)?.raft;
+  const findSent = (type: string) => listSent(teller).find(({ body }) => body.type === type);
+  if (raft?.role === 'leader') {
+    const entry = [...raft.log.entries].findLast(({ data }) => isWrite(data));
+    if (entry === undefined) return;
+    const copy = findSent('App');
+    teller.remember({ change: { ...change, index: entry.index } });
+    tellStep(teller, say(copy ? 'copied' : 'appended', { leader: member }), [event.to], copy);
+    return;
+  }
+  const proposal = findSent('Prop');
+  if (proposal === undefined) return;
+  const sentence = say('forwarded', { member, leader: getName(proposal.to) });
+  tellStep(teller, sentence, [event.to, proposal.to], proposal);
+}
+
+function tellStep(
+  teller: EtcdTeller,
+  sentence: Sentence,
+  subjects: readonly string[],
+  message: PendingEvent | undefined,
+): void {
+  const micros = message ? Math.max(1, message.at - message.sentAt) : 1_000;
+  teller.tell({
+    kind: 'write',
+    sentence,
+    subjects,
+    details: { write: describeWrite(teller) },
+    holdSeconds: 0,
+    speed: micros / 1e6 / MESSAGE_SECONDS,
+  });
+}
+
+function describeWrite({ memory: { change }, event }: EtcdTeller): WriteDetails {
+  const label = change?.replicas == null ? 'delete' : `${change.name}=${change.replicas}`;
+  return { label, sentIn: event.id, index: change?.index };
+}
+
+/** The leader applies a write first, as soon as it is committed. */
+export function readStored(teller: EtcdTeller, { data }: TypedNote<'stored'>): void {
+  const { change } = teller.memory;
+  if (change?.write === undefined || data.key !== change.key) return;
+  const isCommitted = change.write.value === null || change.write.value === data.value;
+  if (isCommitted)
+    teller.tell({
+      kind: 'writeCommitted',
+      sentence: say('committed', { name: change.name }),
+      subjects: [change.id],
+      details: { write: describeWrite(teller) },
+      outcomes: change.replicas === null ? [] : ['scaleCommitted'],
+      holdSeconds: COMMIT_SECONDS,
+    });
+  // After another write to the key, this one fails its comparison, and is sent again.
+  const { write: _write, index: _index, ...unsent } = change;
+  teller.remember({ change: isCommitted ? null : unsent });
+}
+
+/** Keeps playback slow while the write's messages are in flight. */
+export function findChangeWait(teller: EtcdTeller): Wait | null {
+  const { story, memory, status, now } = teller;
+  const { write, index } = memory.change ?? {};
+  if (!write || story.shown.kind !== 'write' || teller.playedSeconds > MAX_STEP_SECONDS)
+    return null;
+  const isArriving = [...status.election.world.queue.items()].some(
+    ({ kind, to, body }) =>
+      index === undefined &&
+      kind === 'message' &&
+      body.type === 'Request' &&
+      to === toMemberId(write.member),
+  );
+  const isMoving = isArriving || getTrafficSpeed(status.election, 'entries') !== null;
+  return isMoving ? { ...story.shown, reviewAt: now } : null;
+}

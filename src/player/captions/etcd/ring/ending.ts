@@ -1,0 +1,62 @@
+/** Chooses the sentence that stays on the election diagram once the members have settled. */
+
+import type { Ending } from '../../story';
+import type { ElectionTeller } from './memory';
+import { findRunning, type Member, type Situation } from './situation';
+import { describeSlowEnding } from './slowNetwork';
+import { say } from './texts';
+import { describeFates, updateFates } from './writes';
+
+export function conclude(teller: ElectionTeller): Ending {
+  const { status } = teller;
+  const { leader } = status;
+  const { result, lastLeader, newPreVote } = teller.memory;
+  // Whatever disturbs the members after this also outdates the result.
+  teller.remember({
+    booting: [],
+    result: null,
+    newPreVote: null,
+    lastLeader: leader?.name ?? lastLeader,
+  });
+  updateFates(teller);
+  const summary = { kind: 'rest', subjects: [], ...summarize(status) };
+  const fates = describeFates(teller);
+  if (fates.length > 0)
+    return { ...summary, sentence: say(leader ? 'fates' : 'fatesWithoutLeader', { fates }) };
+  const slow = describeSlowEnding(status);
+  if (slow) return { ...summary, sentence: slow };
+  if (leader && newPreVote !== null)
+    return { ...summary, sentence: say(newPreVote ? 'withPreVote' : 'withoutPreVote') };
+  if (!leader || !result) return summary;
+  const old = findRunning(status, teller.memory.formerLeader ?? '');
+  if (result.kind === 'elected' && old?.lead === null && !leader.peers.includes(old.name))
+    return { ...summary, sentence: say('unaware', { old: old.name, leader: leader.name }) };
+  const names = status.running.map(({ name }) => name).filter((it) => !leader.peers.includes(it));
+  if (result.kind === 'elected' && names.length > 0)
+    return { ...summary, sentence: say('leftOut', { names, leader: leader.name }) };
+  return result;
+}
+
+function summarize(status: Situation): Pick<Ending, 'sentence' | 'outcomes'> {
+  const { running, leader, quorum, voterCount } = status;
+  if (leader) return { sentence: describeLeadership(leader, status) };
+  if (running.some(({ reachableVoters }) => reachableVoters >= quorum))
+    return { sentence: say('noLeader') };
+  const count = running.filter(({ isVoter }) => isVoter).length;
+  if (count >= quorum) return { sentence: say('splitApart', { quorum }) };
+  const sentence =
+    running.length === 0
+      ? say('allOff', { quorum })
+      : say('noQuorum', { count, total: voterCount, quorum, missing: quorum - count });
+  return { sentence, outcomes: ['quorumLost'] };
+}
+
+function describeLeadership(
+  { name, reachableVoters: count }: Member,
+  { running, voterCount: total }: Situation,
+): Ending['sentence'] {
+  if (count < total) return say('majorityLeft', { leader: name, count, total });
+  if (total === 1) return say('alone', { name });
+  const hasCut = running.some(({ isVoter, reachableVoters }) => isVoter && reachableVoters < total);
+  return say(hasCut ? 'spareWire' : 'healthy', { leader: name, count });
+}

@@ -1,0 +1,59 @@
+/** Tells what the user's client hears about its reads, and why. */
+
+import {
+  findMember,
+  findMostAdvancedMember,
+  listMembers,
+  toMemberId,
+} from '../../../../sim/control-plane/etcd/members';
+import { readValue } from '../../../../sim/control-plane/etcd/server/database';
+import type { TypedNote } from '../../notes';
+import type { Sentence } from '../../sentences';
+import { announce } from './announce';
+import type { ElectionTeller, Read } from './memory';
+import { findRunning, type Situation } from './situation';
+import { say } from './texts';
+
+export function readReadAnswer(teller: ElectionTeller, { data }: TypedNote<'answer'>): void {
+  const { reads, traffic } = teller.memory;
+  const read = reads.find(({ sentAt, client }) => sentAt === data.sentAt && client === data.client);
+  if (!read) return;
+  const others = reads.filter((other) => other !== read);
+  const text = data.text ?? '';
+  const result = {
+    kind: 'read',
+    sentence:
+      data.outcome === 'ok'
+        ? describeValue(read, text, teller.status)
+        : describeFailure(read, text, teller.status),
+    subjects: [toMemberId(read.member)],
+  };
+  teller.remember({ reads: others, ...(teller.memory.hasOnlyAsked && { result }) });
+  announce(teller, result, traffic === 'reads' && others.length === 0 ? null : traffic);
+}
+
+function describeValue(read: Read, value: string, { world }: Situation): Sentence {
+  const { member: name, key } = read;
+  const answer = value === '' ? say('noValue', { key }) : `${key}=${value}`;
+  if (!read.isSerializable) return say('readConfirmed', { name, answer });
+  const newest = findMostAdvancedMember(listMembers(world));
+  const current = newest && readValue(newest.store, key);
+  // The member may have caught up while its answer was on the way.
+  const own = findMember(world, name);
+  const isStale = current && current !== value && own && readValue(own.store, key) !== current;
+  return isStale
+    ? say('readStale', { name, answer, current: `${key}=${current}` })
+    : say('readLocally', { name, answer });
+}
+
+function describeFailure(
+  { member: name, isSerializable }: Read,
+  error: string,
+  status: Situation,
+): Sentence {
+  const member = findRunning(status, name);
+  const isInMinority = member !== undefined && member.reachableVoters < status.quorum;
+  return isInMinority && !isSerializable
+    ? say('readUnconfirmed', { name })
+    : say('readFailed', { name, error });
+}

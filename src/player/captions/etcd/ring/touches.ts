@@ -1,0 +1,190 @@
+/**
+ * The election diagram's first caption after a user's action (a touch), such as "You healed all
+ * wires."
+ */
+
+import { type Action, describeAction } from '../../../../actions/registry';
+import { listMembers, toMemberId } from '../../../../sim/control-plane/etcd/members';
+import type { Touch } from '../../createNarrator';
+import type { Sentence } from '../../sentences';
+import type { Line } from '../../story';
+import { getCommitIndex } from '../../writeFate';
+import type { ElectionTeller } from './memory';
+import { findRunning, type Situation } from './situation';
+import { say } from './texts';
+
+const TOUCH_SECONDS = 0.8;
+/** A connection delivers in order, so a slow message holds up the fast ones behind it. */
+const DRAINED_DELAYS = 1.1;
+
+/** Also records what to follow next: a write, votes or a booting machine. */
+export function readTouch(
+  teller: ElectionTeller,
+  { action, before, interrupts }: Touch<Situation>,
+): Line {
+  const { status, now } = teller;
+  const isRequest = action.do === 'put' || action.do === 'get';
+  const hasOnlyAsked = isRequest && (!interrupts || teller.memory.hasOnlyAsked);
+  teller.remember({ hasOnlyAsked, result: null, rejoined: [], hasShownHopelessCampaign: false });
+  if (!interrupts) {
+    const open = teller.memory.unconfirmed.filter(({ fate }) => fate.verdict === 'open');
+    teller.remember({ unconfirmed: open.map((write) => ({ ...write, isOld: true })) });
+  }
+  if (isRequest) rememberRequest(teller, action, before);
+  if (action.do === 'addMember' || action.do === 'removeMember') {
+    const change = { name: action.member, isAddition: action.do === 'addMember', askedAt: now };
+    const { changes, traffic } = teller.memory;
+    teller.remember({ changes: [...changes, change], traffic: traffic ?? 'entries' });
+  }
+  if (action.do === 'network' && status.delay < before.delay)
+    teller.remember({ drainedAt: now + DRAINED_DELAYS * before.delay });
+  const isPreVote = action.do === 'set' && action.rule === 'preVote' && action.target === null;
+  teller.remember({ newPreVote: isPreVote ? action.to : null });
+  if (action.do === 'transfer' || action.do === 'crash')
+    teller.remember({ traffic: teller.memory.traffic ?? 'votes' });
+  if (action.do === 'crash')
+    teller.remember({ booting: teller.memory.booting.filter((name) => name !== action.target) });
+  if (action.do === 'restart' && hasOwnMachine(status, action.target))
+    teller.remember({ booting: [...teller.memory.booting, action.target] });
+  const description = describeTouch(action, before, status);
+  const { campaign } = teller.memory;
+  // The new timeout does not explain refusals under the old one.
+  if (action.do === 'electionTimeout' && campaign)
+    teller.remember({ campaign: { ...campaign, refusals: {} } });
+  if (action.do === 'electionTimeout' && status.leader && !interrupts)
+    teller.remember({
+      result: {
+        kind: 'timeout',
+        sentence: say('timeoutRange', {
+          seconds: status.electionTimeout / 1e6,
+          longest: (2 * status.electionTimeout) / 1e6,
+        }),
+        subjects: [],
+      },
+    });
+  return { ...description, kind: 'touch', holdSeconds: TOUCH_SECONDS };
+}
+
+function rememberRequest(
+  teller: ElectionTeller,
+  action: Extract<Action, { do: 'put' | 'get' }>,
+  before: Situation,
+): void {
+  const { memory, now } = teller;
+  const leader = action.member === 'leader' ? (before.leader ?? before.strandedLeader) : undefined;
+  const request = {
+    client: action.client,
+    key: action.key,
+    member: leader?.name ?? action.member,
+    sentAt: now,
+    givesUpAt: action.timeout === null ? null : now + action.timeout,
+  };
+  if (action.do === 'get') {
+    const read = { ...request, isSerializable: action.consistency !== 'linearizable' };
+    teller.remember({ reads: [...memory.reads, read], traffic: memory.traffic ?? 'reads' });
+    return;
+  }
+  const write = {
+    ...request,
+    value: action.value,
+    afterIndex: getCommitIndex(listMembers(before.world)),
+    entry: `${action.key}=${action.value}`,
+  };
+  teller.remember({ writes: [...memory.writes, write], traffic: memory.traffic ?? 'entries' });
+}
+
+function hasOwnMachine({ world }: Situation, name: string): boolean {
+  return [`etcd/${name}`, `kubelet/${name}`].every((id) => world.entities.get(id) !== undefined);
+}
+
+function describeTouch(
+  action: Action,
+  before: Situation,
+  after: Situation,
+): Pick<Line, 'sentence' | 'subjects'> {
+  const withRole = (name: string): Sentence | string => {
+    const role = findRunning(before, name)?.role;
+    return role ? say(role, { name }) : name;
+  };
+  switch (action.do) {
+    case 'crash':
+      return {
+        sentence: say('switchedOff', { member: withRole(action.target) }),
+        subjects: [toMemberId(action.target)],
+      };
+    case 'restart':
+      return {
+        sentence: say('switchedOn', { name: action.target }),
+        subjects: [toMemberId(action.target)],
+      };
+    case 'isolate':
+      return {
+        sentence: say('cutOff', { member: withRole(action.target) }),
+        subjects: [toMemberId(action.target)],
+      };
+    case 'partition': {
+      const [members = []] = action.groups.toSorted((a, b) => a.length - b.length);
+      return {
+        sentence: say('partitioned', { names: members }),
+        subjects: members.map(toMemberId),
+      };
+    }
+    case 'cut':
+      return {
+        sentence: say('wireCut', { from: action.from, to: action.to }),
+        subjects: [action.from, action.to].map(toMemberId),
+      };
+    case 'reconnect':
+      return action.to === null
+        ? {
+            sentence: say('reconnected', { name: action.from }),
+            subjects: [toMemberId(action.from)],
+          }
+        : {
+            sentence: say('wireHealed', { from: action.from, to: action.to }),
+            subjects: [action.from, action.to].map(toMemberId),
+          };
+    case 'heal':
+      return { sentence: say('healed'), subjects: [] };
+    case 'put': {
+      const { key, value, member } = action;
+      const wording = member === after.leader?.name ? 'wroteToLeader' : 'wrote';
+      return {
+        sentence: say(wording, { entry: `${key}=${value}`, name: member }),
+        subjects: [toMemberId(member)],
+      };
+    }
+    case 'get':
+      return {
+        sentence: say(action.consistency === 'linearizable' ? 'read' : 'readOwnCopy', {
+          key: action.key,
+          name: action.member,
+        }),
+        subjects: [toMemberId(action.member)],
+      };
+    case 'addMember':
+    case 'removeMember':
+      return {
+        sentence: say(action.do, { name: action.member }),
+        subjects: [toMemberId(action.member)],
+      };
+    case 'electionTimeout':
+      return {
+        sentence: say('timeoutSet', { seconds: after.electionTimeout / 1e6 }),
+        subjects: [],
+      };
+    default:
+      return { sentence: describeSetting(action, after), subjects: [] };
+  }
+}
+
+function describeSetting(action: Action, { delay }: Situation): Sentence {
+  if (action.do === 'network' && action.latency !== undefined)
+    return say('delaySet', { millis: delay / 1e3 });
+  if (action.do === 'set' && action.rule === 'preVote' && action.target === null)
+    return action.restart?.length
+      ? say(action.to ? 'restartedWith' : 'restartedWithout')
+      : say(action.to ? 'preVoteOn' : 'preVoteOff');
+  const phrase = { en: describeAction(action, 'en'), ko: describeAction(action, 'ko') };
+  return say('acted', { phrase });
+}

@@ -1,0 +1,154 @@
+/**
+ * The election's captions for the times when no vote or entry is in flight: what the cluster is
+ * waiting for, such as a timer.
+ */
+
+import { least } from 'd3-array';
+import { toMemberId } from '../../../../sim/kube/etcd-api/memberId';
+import type { Wait } from '../../story';
+import type { ElectionTeller } from './memory';
+import { awaitsRetry, listUnaware, type Member } from './situation';
+import { findSlowWait, isSlow } from './slowNetwork';
+import { countdowns, say } from './texts';
+import { readFate } from './writes';
+
+/**
+ * How many real seconds one election timeout takes to play. With a leader that is cut off, it takes
+ * longer, so that the user can try a write.
+ */
+const TIMEOUT_SECONDS = { usual: 2.2, cutOff: 6 };
+/** Playback speeds, in simulated seconds per real second. */
+const SPEEDS = { boot: 5, client: 1.5, rejoin: 1 };
+/** This many election timeouts after a touch, the narrator stops waiting for the members. */
+const MAX_TIMEOUTS = 20;
+const MAX_BOOT_MICROS = 90_000_000;
+
+/** Returns the caption for the most important wait, or null if the cluster has settled. */
+export function findAwaited(teller: ElectionTeller): Wait | null {
+  if (isSlow(teller)) return findSlowWait(teller) ?? describeClientWait(teller);
+  const { status, now } = teller;
+  const elapsed = now - Math.max(teller.story.touchedAt, teller.memory.bootedAt);
+  const [booting] = teller.memory.booting;
+  // Kubernetes writes all the time, so catching up would keep interrupting the client's countdown.
+  const wait =
+    elapsed < MAX_TIMEOUTS * status.electionTimeout
+      ? (describeStepDownWait(teller) ??
+        describeTimerWait(teller) ??
+        describeRejoinWait(teller) ??
+        describeClientWait(teller) ??
+        describeCatchUpWait(teller))
+      : describeClientWait(teller);
+  if (wait || booting === undefined || elapsed > MAX_BOOT_MICROS) return wait;
+  return {
+    kind: 'boot',
+    sentence: say('boots', { name: booting }),
+    subjects: [toMemberId(booting)],
+    speed: SPEEDS.boot,
+  };
+}
+
+function describeStepDownWait({ memory, status }: ElectionTeller): Wait | null {
+  const { strandedLeader, leader, running, quorum, voterCount, electionTimeout } = status;
+  if (!strandedLeader || strandedLeader.dueAt === null) return null;
+  const { name, reachableVoters, peers, dueAt } = strandedLeader;
+  const write = memory.writes.findLast(
+    (sent) => sent.member === name && readFate(sent, status).verdict !== 'committed',
+  );
+  const invitesWrite = !write && !leader && peers.length < running.length;
+  let sentence = say('stranded', { name, count: reachableVoters, total: voterCount });
+  if (write)
+    sentence = say('cannotCommit', { name, entry: write.entry, count: reachableVoters, quorum });
+  if (leader && leader.term > strandedLeader.term)
+    sentence = say('twoLeaders', { old: name, leader: leader.name });
+  return {
+    kind: 'stranded',
+    sentence,
+    subjects: [toMemberId(name)],
+    speed: electionTimeout / 1e6 / TIMEOUT_SECONDS[invitesWrite ? 'cutOff' : 'usual'],
+    countdown: { name: countdowns.stepDown(name), until: dueAt },
+  };
+}
+
+/**
+ * Lists the members whose election timeout deserves a countdown. Members that cannot win time out
+ * forever, so their election is shown only once.
+ */
+function listExpectedCampaigners({ memory, status }: ElectionTeller): Member[] {
+  const { running, leader, strandedLeader, quorum } = status;
+  const voters = running.filter(({ isVoter, role }) => isVoter && role !== 'leader');
+  const electable = voters.filter(({ reachableVoters }) => reachableVoters >= quorum);
+  if (!leader && electable.length > 0) return electable;
+  if (
+    memory.hasShownHopelessCampaign ||
+    memory.result ||
+    memory.writes.length + memory.reads.length > 0 ||
+    memory.unconfirmed.some(({ isOld }) => !isOld) ||
+    strandedLeader
+  )
+    return [];
+  return voters.filter(({ name, role }) => role === 'follower' && !leader?.peers.includes(name));
+}
+
+function describeTimerWait(teller: ElectionTeller): Wait | null {
+  const { leader, electionTimeout } = teller.status;
+  const first = least(listExpectedCampaigners(teller), ({ dueAt }) => dueAt);
+  if (!first || first.dueAt === null) return null;
+  return {
+    kind: 'silence',
+    sentence: leader ? say('unheard', { name: first.name, leader: leader.name }) : say('silence'),
+    subjects: leader ? [toMemberId(first.name)] : [],
+    speed: electionTimeout / 1e6 / TIMEOUT_SECONDS.usual,
+    countdown: { name: countdowns.timer(first.name), until: first.dueAt },
+  };
+}
+
+function describeRejoinWait({ status, memory }: ElectionTeller): Wait | null {
+  const { leader } = status;
+  if (!leader) return null;
+  const wait = { kind: 'rejoin', speed: SPEEDS.rejoin };
+  const unaware = listUnaware(status);
+  const ahead = unaware.find(({ term }) => term > leader.term);
+  const late = ahead ?? unaware[0];
+  if (!late) {
+    const isStalled = leader.peers.some((peer) => awaitsRetry(status, leader.name, peer));
+    return isStalled
+      ? { ...wait, sentence: say('awaitsRetry', { leader: leader.name }), subjects: [] }
+      : null;
+  }
+  const usual = unaware.length + memory.rejoined.length > 1 ? 'someAwaitLeader' : 'awaitsLeader';
+  return {
+    ...wait,
+    sentence: say(ahead ? 'outdated' : usual, {
+      name: late.name,
+      term: late.term,
+      leader: leader.name,
+    }),
+    subjects: unaware.map(({ name }) => toMemberId(name)),
+  };
+}
+
+function describeCatchUpWait({ status: { leader, running }, memory }: ElectionTeller): Wait | null {
+  if (!leader) return null;
+  const hasOpenWrite = memory.unconfirmed.some(({ fate }) => fate.verdict === 'open');
+  const goal = hasOpenWrite ? leader.lastIndex : leader.commit;
+  const isBehind = running.some(({ name, commit }) => leader.peers.includes(name) && commit < goal);
+  if (!isBehind) return null;
+  return {
+    kind: 'catchUp',
+    sentence: say('catchesUp', { leader: leader.name }),
+    subjects: [],
+    speed: SPEEDS.rejoin / 5,
+  };
+}
+
+function describeClientWait({ memory }: ElectionTeller): Wait | null {
+  const [request] = [...memory.writes, ...memory.reads];
+  if (!request || request.givesUpAt === null) return null;
+  return {
+    kind: 'clientWait',
+    sentence: say('clientWaits', { name: request.member }),
+    subjects: [toMemberId(request.member)],
+    speed: SPEEDS.client,
+    countdown: { name: countdowns.client, until: request.givesUpAt },
+  };
+}

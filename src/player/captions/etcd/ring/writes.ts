@@ -1,0 +1,102 @@
+/** Tells what the user's client hears about its writes, and what becomes of those without an OK. */
+
+import { groups } from 'd3-array';
+import { SECOND } from '../../../../sim/base/kernel/time';
+import { listMembers, toMemberId } from '../../../../sim/control-plane/etcd/members';
+import type { TypedNote } from '../../notes';
+import type { Sentence } from '../../sentences';
+import { type Fate, findFate } from '../../writeFate';
+import { announce } from './announce';
+import type { Answer, ElectionTeller, Write } from './memory';
+import { findRunning, type Situation } from './situation';
+import { say } from './texts';
+
+/** Timeouts that follow each other within this time are told together. */
+const BURST_MICROS = SECOND;
+
+export function readFate(write: Write, { world }: Situation): Fate {
+  return findFate(write, listMembers(world), world, toMemberId(''));
+}
+
+export function readAnswer(teller: ElectionTeller, { data }: TypedNote<'answer'>): void {
+  const { writes, answers, unconfirmed } = teller.memory;
+  const write = writes.find(
+    ({ sentAt, client }) => sentAt === data.sentAt && client === data.client,
+  );
+  if (!write) return;
+  const { status, now } = teller;
+  const member = findRunning(status, write.member);
+  const isInMinority = member !== undefined && member.reachableVoters < status.quorum;
+  const failure = isInMinority && now === write.givesUpAt ? 'gaveUp' : 'writeFailed';
+  const wording = data.outcome === 'ok' ? 'committed' : failure;
+  const seconds = Math.round((now - write.sentAt) / 1e5) / 10;
+  teller.remember({
+    writes: writes.filter((other) => other !== write),
+    answers: [...answers, { write, wording, seconds, error: data.text ?? '' }],
+  });
+  if (wording === 'committed') return;
+  const fate = readFate(write, status);
+  teller.remember({ unconfirmed: [...unconfirmed, { write, fate, isOld: false }] });
+}
+
+/** Tells like answers in one sentence, once no more are about to come. */
+export function tellAnswers(teller: ElectionTeller): void {
+  const { answers, writes, traffic } = teller.memory;
+  const expectsMore = answers.some(({ wording }) => wording === 'committed')
+    ? writes.length > 0 && traffic === 'entries'
+    : writes.some(({ givesUpAt }) => (givesUpAt ?? Infinity) < teller.now + BURST_MICROS);
+  if (answers.length === 0 || expectsMore) return;
+  teller.remember({ answers: [] });
+  for (const [, alike] of groups(answers, (answer) => describeAnswer(answer, []).en)) {
+    const [first] = alike;
+    if (first === undefined) continue;
+    const result = {
+      kind: 'answer',
+      sentence: describeAnswer(
+        first,
+        alike.map(({ write }) => write.entry),
+      ),
+      subjects: [toMemberId(first.write.member)],
+    };
+    // An election that was told before this answer is not repeated as the ending.
+    const { hasOnlyAsked, result: earlier } = teller.memory;
+    const isOldNews = earlier?.kind === 'elected' && first.wording === 'committed';
+    if (hasOnlyAsked || isOldNews) teller.remember({ result: hasOnlyAsked ? result : null });
+    announce(teller, { ...result, outcomes: listOutcomes(first, teller.status) }, traffic);
+  }
+}
+
+function describeAnswer({ wording, write, seconds, error }: Answer, entries: string[]): Sentence {
+  return say(wording, { entries, name: write.member, seconds, error });
+}
+
+function listOutcomes({ wording, write }: Answer, { running }: Situation): string[] {
+  if (wording === 'committed') return ['writeCommitted'];
+  const isCutOff = running.some(({ peers }) => !peers.includes(write.member));
+  return wording === 'gaveUp' && isCutOff ? ['minorityWriteFailed'] : [];
+}
+
+export function updateFates(teller: ElectionTeller): void {
+  const unconfirmed = teller.memory.unconfirmed.map((item) =>
+    // A commit is final, also when the log is compacted or a member forgets its commit index.
+    item.fate.verdict === 'committed'
+      ? item
+      : { ...item, fate: readFate(item.write, teller.status) },
+  );
+  teller.remember({ unconfirmed });
+}
+
+/** A write that an earlier story has left open comes up again only when it is decided. */
+export function describeFates({ memory }: ElectionTeller): Sentence[] {
+  const news = memory.unconfirmed.filter(({ fate, isOld }) => !isOld || fate.verdict !== 'open');
+  return groups(news, ({ fate }) => JSON.stringify(fate)).flatMap(([, alike]) => {
+    const entries = alike.map(({ write }) => write.entry);
+    return alike[0] ? describeFate(alike[0].fate, entries) : [];
+  });
+}
+
+function describeFate({ verdict, holders }: Fate, entries: readonly string[]): Sentence {
+  if (verdict === 'committed') return say('committedAnyway', { entries });
+  if (holders.length === 0) return say(verdict === 'open' ? 'onItsWay' : 'lost', { entries });
+  return say(verdict === 'open' ? 'undecided' : 'leftBehind', { entries, holders });
+}

@@ -1,0 +1,264 @@
+/**
+ * A summary of the cluster's state after one event (outages, nodes, pods, user traffic), from which
+ * captions are chosen.
+ */
+
+import { CONTROLLERS, type ControllerId, isLeftOut } from '../../../actions/controllerSwitches';
+import { sumBy } from '../../../sim/base/kernel/lists';
+import type { Micros, SimEvent } from '../../../sim/base/kernel/types';
+import type { KubectlCommand, KubectlState } from '../../../sim/clients/kubectl/types';
+import { listWaits, type Wait } from '../../../sim/cluster/inspection/controller-manager/waits';
+import { listStates } from '../../../sim/cluster/inspection/hosts';
+import type { ApiServerState } from '../../../sim/control-plane/apiserver/types';
+import {
+  PROVIDER_ID,
+  type ProviderState,
+} from '../../../sim/control-plane/cloud-controller-manager/types';
+import { getNewestStore, listMembers } from '../../../sim/control-plane/etcd/members';
+import { getObjectKey } from '../../../sim/kube/api/api';
+import { isReady } from '../../../sim/kube/api/conditions';
+import type { Deployment, KubeObject, Node, Pod, Service } from '../../../sim/kube/api/types';
+import type { ClusterWorld, RunHistory } from '../../../sim/kube/contract/contract';
+import type { ControllersState } from '../../../sim/kube/controller-runtime/types';
+import { getKeysAt, toPrefixInterval } from '../../../sim/kube/etcd-api/keys';
+import type { Destination, UsersStatus } from '../../../sim/nodes/host/serviceTypes';
+import { readTraffic } from '../../../sim/nodes/kube-proxy/users';
+import { listStoredRoutes, readUsersStatus } from '../../../sim/nodes/kube-proxy/usersStatus';
+import { countMembers } from '../../command-steps/stalls';
+import { parseStoredValue } from '../../writeIndex';
+import { readSituation } from '../etcd/ring/situation';
+import { hasNote } from '../notes';
+import { type Component, getPartState, isWorking, listParts, type Part } from './parts';
+
+export interface Status {
+  readonly world: ClusterWorld;
+  readonly parts: readonly Part[];
+  readonly hasQuorum: boolean;
+  /** Why no object can change, if that is so. */
+  readonly outage:
+    | 'etcdOff'
+    | 'noQuorum'
+    | 'apiServerOff'
+    | 'etcdCut'
+    | 'etcdSlow'
+    | 'etcdUnlisted'
+    | 'apiUnreachable'
+    | null;
+  readonly nodes: readonly Node[];
+  /** Excludes pods that have finished or are being deleted. */
+  readonly pods: readonly Pod[];
+  readonly terminatingPods: readonly Pod[];
+  readonly deployments: readonly Deployment[];
+  readonly balancers: readonly Service[];
+  readonly waits: readonly Wait[];
+  readonly commands: readonly KubectlCommand[];
+  /** Of each Service that has a load. */
+  readonly users: readonly UsersStatus[];
+}
+
+export function readStatus(history: RunHistory, eventCount: number, at: Micros): Status {
+  const world = history.worldAt(eventCount);
+  const parts = listParts(world);
+  const { connected, total } = countMembers(world);
+  const hasQuorum = connected * 2 > total;
+  const pods = listStored<Pod>(world, 'pods').filter(
+    ({ status }) => status.phase !== 'Succeeded' && status.phase !== 'Failed',
+  );
+  return {
+    world,
+    parts,
+    hasQuorum,
+    outage: findOutage(parts, hasQuorum) ?? findObstacle(history, world, parts),
+    nodes: listStored<Node>(world, 'minions'),
+    pods: pods.filter(({ metadata }) => !metadata.deletionTimestamp),
+    terminatingPods: pods.filter(({ metadata }) => metadata.deletionTimestamp),
+    deployments: listStored<Deployment>(world, 'deployments'),
+    balancers: listStored<Service>(world, 'services/specs').filter(
+      ({ spec }) => spec.type === 'LoadBalancer',
+    ),
+    waits: listWaits({ history, world, at, eventCount }),
+    commands: listStates<KubectlState>(world, 'kubectl')[0]?.commands ?? [],
+    users: listUsedServices(world).map((key) => readUsersStatus(world.entities, key)),
+  };
+}
+
+function findOutage(parts: readonly Part[], hasQuorum: boolean): Status['outage'] {
+  const members = getParts({ parts }, 'etcd');
+  if (!members.some(({ isOn }) => isOn)) return 'etcdOff';
+  if (!hasQuorum) return 'noQuorum';
+  if (!isAvailable({ parts }, 'apiserver')) return 'apiServerOff';
+  return members.some(isWorking) ? null : 'etcdCut';
+}
+
+/** What keeps a majority of running, connected members from storing anything. */
+function findObstacle(
+  { runContext: { cluster } }: RunHistory,
+  world: ClusterWorld,
+  parts: readonly Part[],
+): Status['outage'] {
+  const servers = listStates<ApiServerState>(world, 'apiserver');
+  if (servers.length > 0 && servers.every(({ options }) => options.unreachableReason))
+    return 'apiUnreachable';
+  const { delay, electionTimeout, voterCount } = readSituation(world);
+  if (voterCount > 1 && delay >= electionTimeout) return 'etcdSlow';
+  // On machines, the user can change the API server's --etcd-servers.
+  if (cluster.kube?.controlPlane) return null;
+  const working = getParts({ parts }, 'etcd').filter(isWorking);
+  return working.some(({ name }) => cluster.etcd.members.includes(name)) ? null : 'etcdUnlisted';
+}
+
+/** A request that cannot reach the API server fails there, whatever the state of etcd. */
+export function findFailureCause(status: Status): Status['outage'] {
+  return isAvailable(status, 'apiserver') ? status.outage : 'apiServerOff';
+}
+
+function listStoredValues(world: ClusterWorld, resource: string) {
+  const store = getNewestStore(listMembers(world));
+  return store ? getKeysAt(store, toPrefixInterval(`/registry/${resource}/`), store.revision) : [];
+}
+
+/** Lists a resource's objects in etcd, without those of kube-system and malformed values. */
+export function listStored<T extends KubeObject>(world: ClusterWorld, resource: string): T[] {
+  return listStoredValues(world, resource)
+    .filter(({ key }) => !key.includes('/kube-system/'))
+    .map(({ value }) => parseStoredValue(value))
+    .filter(({ metadata, spec, status }) => metadata && spec && status) as unknown as T[];
+}
+
+export function getParts({ parts }: Pick<Status, 'parts'>, component: Component): Part[] {
+  return parts.filter((part) => part.component === component);
+}
+
+export function isAvailable(status: Pick<Status, 'parts'>, component: Component): boolean {
+  return getParts(status, component).some(isWorking);
+}
+
+export function findNodePart(status: Status, name: string | undefined): Part | undefined {
+  return getParts(status, 'node').find((part) => part.name === name);
+}
+
+export function isOnWorkingNode(status: Status, { spec }: Pod): boolean {
+  const node = findNodePart(status, spec.nodeName);
+  return node !== undefined && isWorking(node);
+}
+
+export function isNodeReady({ nodes }: Status, name: string): boolean {
+  return nodes.some((node) => node.metadata.name === name && isReady(node));
+}
+
+export function hasPods({ pods }: Status, node: string): boolean {
+  return pods.some(({ spec }) => spec.nodeName === node);
+}
+
+export function getPodId(pod: Pod): string {
+  return `pod/${getObjectKey(pod)}`;
+}
+
+/** A pod on a node that is off stays Ready in the API until the node's grace period ends. */
+export function countReadyPods(status: Status): number {
+  return status.pods.filter((pod) => isReady(pod) && findNodePart(status, pod.spec.nodeName)?.isOn)
+    .length;
+}
+
+/** The pods that the Deployments want, and those that exist for them. */
+export function countReplicas({ deployments, pods }: Status) {
+  const keys = new Set(deployments.map(getObjectKey));
+  const owned = pods.filter(({ metadata }) => {
+    const replicaSet = metadata.ownerReferences?.[0]?.name ?? '';
+    return keys.has(`${metadata.namespace}/${replicaSet.replace(/-[^-]+$/, '')}`);
+  });
+  return { wants: sumBy(deployments, ({ spec }) => spec.replicas ?? 1), has: owned.length };
+}
+
+export function isQuotaFull({ world }: Status): boolean {
+  return listStored(world, 'resourcequotas').some((quota) => {
+    const { hard, used } = Object(quota).status;
+    return Number(used?.pods) >= Number(hard?.pods);
+  });
+}
+
+/** Whether every instance of its manager has been told to run without it. */
+export function isControllerLeftOut(status: Status, id: ControllerId): boolean {
+  const managers = getParts(status, CONTROLLERS[id].manager);
+  const getFlag = (part: Part) =>
+    getPartState<ControllersState>(status.world, part).line.controllers;
+  return managers.length > 0 && managers.every((part) => isLeftOut(id, getFlag(part)));
+}
+
+export function getProvider({ world }: Status): ProviderState | undefined {
+  return world.entities.get(PROVIDER_ID)?.state as ProviderState | undefined;
+}
+
+export function isUninitialized({ spec }: Node): boolean {
+  return spec.taints?.some(({ key }) => key.endsWith('/uninitialized')) ?? false;
+}
+
+export function hasAddress({ status }: Service): boolean {
+  return (status?.loadBalancer?.ingress?.length ?? 0) > 0;
+}
+
+export function isApiServing(status: Status): boolean {
+  return getParts(status, 'apiserver').some((server) => {
+    const { cache, etcd } = getPartState<ApiServerState>(status.world, server);
+    return server.isOn && cache.isReady && etcd.isOpen;
+  });
+}
+
+function listUsedServices({ entities }: ClusterWorld): string[] {
+  return Object.keys(readTraffic(entities)?.loads ?? {});
+}
+
+export function hasUsers({ users }: Status): boolean {
+  return users.length > 0;
+}
+
+/** The endpoints of the Services that have users. */
+export function listRoutes({ world }: Status): Destination[] {
+  return listUsedServices(world).flatMap((key) => listStoredRoutes(world.entities, key));
+}
+
+export type UsersVerdict = 'served' | 'someFail' | 'allFail' | null;
+
+/** Sums up the verdicts that the map shows; null if no request has ended. */
+export function judgeUsers({ users }: Status): UsersVerdict {
+  const verdicts = users.map(({ verdict }) => verdict).filter((verdict) => verdict !== 'waiting');
+  if (verdicts.length === 0) return null;
+  if (verdicts.every((verdict) => verdict === 'allServed')) return 'served';
+  return verdicts.every((verdict) => verdict === 'noneServed') ? 'allFail' : 'someFail';
+}
+
+/**
+ * Lists the milestones of a working cluster that hold now, such as `podsReady`. A milestone that a
+ * user's action newly reaches can check off an item of the scenario's `tries`.
+ */
+export function listStages(status: Status): string[] {
+  const { pods, nodes, deployments, balancers } = status;
+  const stages = {
+    etcdServing: status.hasQuorum,
+    apiServing: status.outage === null && isApiServing(status),
+    deploymentStored: deployments.length > 0,
+    podsCreated: pods.length > 0,
+    podsBound: pods.length > 0 && pods.every(({ spec }) => spec.nodeName),
+    podsReady: pods.length > 0 && countReadyPods(status) === pods.length,
+    nodesInitialized: nodes.length > 0 && !nodes.some(isUninitialized),
+    loadBalancerReady: balancers.some(hasAddress),
+    usersServed: judgeUsers(status) === 'served',
+  };
+  return Object.entries(stages).flatMap(([stage, holds]) => (holds ? [stage] : []));
+}
+
+const STATUS_KEY = /^\/registry\/(pods|minions|deployments|services)\//;
+
+/** Whether an event may change the parts or objects of a `Status`. */
+export function mayChangeStatus(event: SimEvent): boolean {
+  return (
+    event.kind === 'action' ||
+    hasNote(
+      event,
+      ({ reason, data }) =>
+        reason === 'elected' ||
+        reason === 'leaseLost' ||
+        (reason === 'stored' && STATUS_KEY.test(data.key)),
+    )
+  );
+}

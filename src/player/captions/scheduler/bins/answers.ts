@@ -1,0 +1,231 @@
+/**
+ * Answers a story's questions from the cluster as it is now, so that a later touch cannot make an
+ * answer false. Questions of one kind share a sentence.
+ */
+
+import { isReady } from '../../../../sim/kube/api/conditions';
+import { getPodRequests } from '../../../../sim/kube/api/helpers/podRequests';
+import { MILLI_CPU_PER_CPU, toMilliValue } from '../../../../sim/kube/api/quantity';
+import type { Pod } from '../../../../sim/kube/api/types';
+import { listLostNodes } from '../../map/nodeFailures';
+import {
+  countReadyPods,
+  findNodePart,
+  getParts,
+  getPodId,
+  isAvailable,
+  isNodeReady,
+  isOnWorkingNode,
+  type Status,
+} from '../../map/status';
+import { NAMES, say as sayOfCluster } from '../../map/texts';
+import type { Sentence } from '../../sentences';
+import { nameNodes, namePod } from './attemptSentences';
+import { MAX_PODS_NAMED, type PlacementMemory, type Question } from './memory';
+import { say } from './texts';
+
+const NODE_ANSWERS = [
+  'keepsPods',
+  'avoided',
+  'evictsPods',
+  'taintGone',
+  'closed',
+  'emptied',
+  'reopened',
+  'joined',
+] as const;
+type NodeAnswer = (typeof NODE_ANSWERS)[number];
+
+/** The most important answer comes last. Lost nodes take longer: see `describeLostNodes`. */
+export function listAnswers(memory: PlacementMemory, status: Status): Sentence[] {
+  const hasFailed = listAsked(memory, 'failure').length > 0;
+  const scheduler = describeScheduler(memory, status);
+  const pods = describeNewPods(memory, status);
+  return [
+    ...(hasFailed ? [sayOfCluster('changeFailed')] : []),
+    ...describeRemovedPods(memory, status),
+    ...describeNodeChanges(memory, status),
+    ...(isAvailable(status, 'scheduler') ? [...scheduler, ...pods] : [...pods, ...scheduler]),
+  ];
+}
+
+function listAsked({ questions }: PlacementMemory, wanted: Question['kind']): string[] {
+  return questions.filter(({ kind }) => kind === wanted).map(({ name }) => name);
+}
+
+function sayOfNodes(
+  key: NodeAnswer | 'nodeBack' | 'notReady' | 'stuck' | 'oldPodsStuck',
+  names: readonly string[],
+): Sentence[] {
+  return names.length === 0 ? [] : [say(key, { nodes: nameNodes(names.toSorted()) })];
+}
+
+function namePods(pods: readonly Pod[]): Sentence | string[] {
+  if (pods.length > MAX_PODS_NAMED) return say('manyPods', { count: pods.length });
+  return pods.map(({ metadata }) => namePod(metadata.name));
+}
+
+function sayForEachNode(
+  key: 'terminating' | 'cannotStart' | 'stopped',
+  pods: readonly Pod[],
+): Sentence[] {
+  const nodes = new Set(pods.flatMap(({ spec }) => spec.nodeName || []));
+  return [...nodes].map((node) =>
+    say(key, { node, pods: namePods(pods.filter(({ spec }) => spec.nodeName === node)) }),
+  );
+}
+
+function describeRemovedPods({ questions }: PlacementMemory, status: Status): Sentence[] {
+  const removed = questions.flatMap((question) =>
+    question.kind === 'removedPod' ? question.pod : [],
+  );
+  const stored = new Set([...status.pods, ...status.terminatingPods].map(getPodId));
+  const gone = removed.filter((pod) => !stored.has(getPodId(pod)));
+  const hasOwner = gone.some(({ metadata }) => metadata.ownerReferences?.length);
+  const ids = new Set(removed.map(getPodId));
+  const stuck = status.terminatingPods.filter(
+    (pod) => ids.has(getPodId(pod)) && !isOnWorkingNode(status, pod),
+  );
+  return [
+    ...(gone.length > 0 ? [say(hasOwner ? 'gone' : 'notReplaced', { pods: namePods(gone) })] : []),
+    ...sayForEachNode('terminating', stuck),
+  ];
+}
+
+function describeNodeChanges(memory: PlacementMemory, status: Status): Sentence[] {
+  const labeled = listAsked(memory, 'label');
+  const hasLabelChange = status.nodes.some(({ metadata }) => labeled.includes(metadata.name));
+  const listNodes = (answer: NodeAnswer): string[] => {
+    const answered = memory.questions.filter((item) => findNodeAnswer(item, status) === answer);
+    return [...new Set(answered.map(({ name }) => name))];
+  };
+  const back = listAsked(memory, 'nodePower').filter((name) => findNodePart(status, name)?.isOn);
+  return [
+    ...(hasLabelChange ? [say('labelsMoveNothing')] : []),
+    ...NODE_ANSWERS.flatMap((answer) => sayOfNodes(answer, listNodes(answer))),
+    ...sayOfNodes('nodeBack', back),
+  ];
+}
+
+function findNodeAnswer(question: Question, status: Status): NodeAnswer | null {
+  const { spec } = status.nodes.find(({ metadata }) => metadata.name === question.name) ?? {};
+  if (spec === undefined) return null;
+  if (question.kind === 'taint') {
+    const taints = (spec.taints ?? []).filter(({ key }) => key === question.key);
+    if (taints.length === 0) return 'taintGone';
+    if (taints.every(({ effect }) => effect === 'PreferNoSchedule')) return 'avoided';
+    return taints.some(({ effect }) => effect === 'NoExecute') ? 'evictsPods' : 'keepsPods';
+  }
+  if (question.kind === 'newNode')
+    return findNodePart(status, question.name)?.isOn && isNodeReady(status, question.name)
+      ? 'joined'
+      : null;
+  if (question.kind !== 'cordon' && question.kind !== 'drain') return null;
+  if (!spec.unschedulable) return 'reopened';
+  const pods = [...status.pods, ...status.terminatingPods];
+  return pods.some((pod) => pod.spec.nodeName === question.name) ? 'closed' : 'emptied';
+}
+
+function describeScheduler(memory: PlacementMemory, status: Status): Sentence[] {
+  const strategy = listAsked(memory, 'strategy').at(-1);
+  const wasSwitched = listAsked(memory, 'schedulerPower').length > 0;
+  if (!isAvailable(status, 'scheduler')) {
+    const count = status.pods.filter(({ spec }) => !spec.nodeName).length;
+    const isOn = getParts(status, 'scheduler').some((part) => part.isOn);
+    const cause = sayOfCluster(isOn ? 'isCut' : 'isOff', { name: NAMES.scheduler });
+    return [count > 0 ? say('untried', { cause, count }) : sayOfCluster('noScheduler', { cause })];
+  }
+  if (strategy) return [say(strategy === 'MostAllocated' ? 'packs' : 'spreads')];
+  return wasSwitched ? [say('schedulerBack')] : [];
+}
+
+function describeNewPods(memory: PlacementMemory, status: Status): Sentence[] {
+  const ids = listAsked(memory, 'newPod');
+  const pods = status.pods.filter((pod) => ids.includes(getPodId(pod)));
+  const hasOnlyShrunk = pods.length === 0 && listAsked(memory, 'scale').length > 0;
+  if (ids.length > MAX_PODS_NAMED || hasOnlyShrunk) return [countPods(status)];
+  const isOff = ({ spec }: Pod): boolean => findNodePart(status, spec.nodeName)?.isOn === false;
+  const isPending = (pod: Pod): boolean => pod.status.phase === 'Pending';
+  const running = pods.filter((pod) => isReady(pod) && !isOff(pod));
+  const stranded = pods.filter((pod) => isPending(pod) && !isOnWorkingNode(status, pod));
+  const stopped = pods.filter((pod) => !isPending(pod) && isOff(pod));
+  return [
+    ...describeRunningPods(running, memory, status),
+    ...sayForEachNode('stopped', stopped),
+    ...sayForEachNode('cannotStart', stranded),
+    ...(isAvailable(status, 'scheduler') ? describeRejectedPods(pods, memory) : []),
+  ];
+}
+
+function describeRunningPods(
+  pods: readonly Pod[],
+  { attempt, result }: PlacementMemory,
+  { nodes }: Status,
+): Sentence[] {
+  const getPlace = ({ metadata, spec }: Pod) => ({
+    pod: namePod(metadata.name),
+    node: spec.nodeName ?? '',
+  });
+  const getMilliCpu = (pod: Pod): number => getPodRequests(pod).requests.cpu ?? 0;
+  const whole = pods.find((pod) => {
+    const cpu = nodes.find(({ metadata }) => metadata.name === pod.spec.nodeName)?.status
+      ?.allocatable?.cpu;
+    return cpu !== undefined && toMilliValue(cpu) === getMilliCpu(pod);
+  });
+  const others = pods.filter((pod) => pod !== whole);
+  const sentences: Sentence[] = [];
+  if (others.length > 0) {
+    const isExplained = others.every(
+      (pod) => getPodId(pod) === attempt?.podId && pod.spec.nodeName === attempt.node,
+    );
+    const places = others.map((pod) => say('runsOn', getPlace(pod)));
+    sentences.push(isExplained && result ? result : say('running', { pods: places }));
+  }
+  if (whole)
+    sentences.push(
+      say('takesWholeNode', { ...getPlace(whole), cpus: getMilliCpu(whole) / MILLI_CPU_PER_CPU }),
+    );
+  return sentences;
+}
+
+function describeRejectedPods(
+  pods: readonly Pod[],
+  { questions, attempt, result }: PlacementMemory,
+): Sentence[] {
+  const rejected = pods.filter(
+    ({ spec, status }) =>
+      !spec.nodeName && status.conditions?.some(({ reason }) => reason === 'Unschedulable'),
+  );
+  if (rejected.length === 0) return [];
+  // The attempt's advice holds only if nothing else has changed.
+  const isOnlyChange = questions.every(({ name }) => name === attempt?.podId);
+  return [isOnlyChange && result ? result : say('stillPending', { pods: namePods(rejected) })];
+}
+
+/** What remains of lost nodes once Kubernetes has stopped waiting for them. */
+export function describeLostNodes(status: Status): Sentence[] {
+  const lost = listLostNodes(status).map(({ name }) => name);
+  const stuck = lost.filter((name) =>
+    status.terminatingPods.some(({ spec }) => spec.nodeName === name),
+  );
+  const hasOwner = status.terminatingPods.some(({ metadata }) => metadata.ownerReferences?.length);
+  return stuck.length > 0
+    ? sayOfNodes(hasOwner ? 'oldPodsStuck' : 'stuck', stuck)
+    : sayOfNodes('notReady', listLostNames(status, 'NotReady'));
+}
+
+/** The nodes that are off or cut off, by what the API server says of them. */
+export function listLostNames(status: Status, condition: 'Ready' | 'NotReady'): string[] {
+  const lost = new Set(listLostNodes(status).map(({ name }) => name));
+  return status.nodes
+    .filter((node) => lost.has(node.metadata.name) && isReady(node) === (condition === 'Ready'))
+    .map(({ metadata }) => metadata.name);
+}
+
+export function countPods(status: Status): Sentence {
+  const count = status.pods.filter((pod) => pod.status.phase === 'Pending').length;
+  return say('summary', {
+    count: countReadyPods(status),
+    pending: say(count === 0 ? 'nonePending' : 'somePending', { count }),
+  });
+}

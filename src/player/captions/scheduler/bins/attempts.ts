@@ -1,0 +1,212 @@
+/**
+ * Adds a caption for each phase of a scheduling attempt: queue, filter, score or preempt, and bind.
+ * An attempt takes about a millisecond, so the captions before binding are all added at its end.
+ */
+
+import { isSameJson } from '../../../../sim/base/kernel/json';
+import { getSchedulerBeforeEvent } from '../../../../sim/cluster/inspection/scheduler/review';
+import {
+  type AttemptVerdicts,
+  getVerdictsAtEvent,
+} from '../../../../sim/cluster/inspection/scheduler/verdicts';
+import type { Snapshot } from '../../../../sim/control-plane/scheduler/types';
+import type { Pod } from '../../../../sim/kube/api/types';
+import { listLostNodes } from '../../map/nodeFailures';
+import { getParts, getPodId, type Status } from '../../map/status';
+import type { TypedNote } from '../../notes';
+import {
+  describeFilter,
+  describePending,
+  describeRunning,
+  describeScore,
+  listRefused,
+  namePod,
+  wasScored,
+} from './attemptSentences';
+import { findTaintEffect, type TaintEffect } from './causes';
+import { ask, getAttemptDetails, type PlacementTeller } from './memory';
+import { say } from './texts';
+
+/** Further pods, such as those of a large Deployment, are scheduled without captions. */
+const MAX_ATTEMPTS_TOLD = 2;
+
+export function readAttemptEnd(
+  teller: PlacementTeller,
+  note: TypedNote<'scheduled' | 'unschedulable'>,
+): void {
+  const { memory, story } = teller;
+  const podId = `pod/${note.data.pod}`;
+  const isAdded = podId === memory.addedPod;
+  const isFollowed = memory.awaits !== null && podId === memory.attempt?.podId;
+  const isBusy = memory.addedPod !== null || memory.awaits !== null;
+  const hasTurn = isAdded || isFollowed || (!isBusy && memory.attemptsTold < MAX_ATTEMPTS_TOLD);
+  if (note.reason === 'scheduled' || !story.isWaiting) ask(teller, { kind: 'newPod', name: podId });
+  if (!hasTurn) return;
+  const verdicts = getVerdictsAtEvent(teller.history, teller.event.id);
+  const scheduler = getSchedulerBeforeEvent(teller.history, teller.event.id);
+  if (verdicts === null || !scheduler?.cycle) return;
+  const { snapshot, queued } = scheduler.cycle;
+  const pod = namePod(verdicts.podName);
+  const attempt = { ...verdicts, podName: pod };
+  if (isRoutineRetry(teller, attempt, queued.pod)) {
+    if (podId === memory.attempt?.podId && !isFollowed) teller.remember({ attempt, result: null });
+    return;
+  }
+
+  const taints = findTaintEffect(attempt, scheduler);
+  const outcomes = [attempt.node === '' ? 'podPending' : 'podPlaced'];
+  if (taints.hasExcludedNode) outcomes.push('taintAvoided');
+  ask(teller, { kind: 'newPod', name: podId });
+  teller.remember({
+    attempt,
+    outcomes,
+    addedPod: null,
+    awaits: null,
+    result: null,
+    attemptsTold: memory.attemptsTold + 1,
+  });
+  if (!isAsDrawn(snapshot, teller.status)) {
+    skipAttempt(teller, attempt);
+    return;
+  }
+  dropAnsweredQuestions(teller, attempt);
+  const details = getAttemptDetails(teller);
+  if (isAdded && story.shown.details?.arrivingPod === podId)
+    teller.tell({ kind: 'queue', details: { ...details, isAdded } });
+  else
+    teller.tell({
+      kind: 'queue',
+      details,
+      sentence: say(attempt.isRetry ? 'retried' : 'queued', { pod }),
+    });
+  teller.tell({ kind: 'filter', details, sentence: describeFilter(attempt) });
+  tellChoice(teller, attempt, snapshot, taints);
+}
+
+/**
+ * Whether the scheduler sees the nodes as the picture draws them. It counts a pod before its
+ * binding is stored, and learns of other changes a moment late.
+ */
+function isAsDrawn(snapshot: Snapshot, { nodes, pods, terminatingPods }: Status): boolean {
+  const placed = new Set(
+    [...pods, ...terminatingPods]
+      .filter(({ spec }) => spec.nodeName)
+      .map(({ metadata }) => metadata.uid),
+  );
+  const isDrawn = ({ metadata }: Pod): boolean =>
+    metadata.namespace === 'kube-system' || placed.has(metadata.uid);
+  return nodes.every(({ metadata, spec }) => {
+    const seen = snapshot.nodes.get(metadata.name);
+    if (!seen?.node) return true;
+    return (
+      isSameJson(seen.node.metadata.labels, metadata.labels) &&
+      Boolean(seen.node.spec.unschedulable) === Boolean(spec.unschedulable) &&
+      isSameJson(seen.node.spec.taints ?? [], spec.taints ?? []) &&
+      seen.pods.every(isDrawn)
+    );
+  });
+}
+
+/** Leaves out verdicts that the picture would contradict. The ending says where the pod went. */
+function skipAttempt(teller: PlacementTeller, { preemption }: AttemptVerdicts): void {
+  const waiting = teller.status.pods.filter(({ spec }) => !spec.nodeName);
+  teller.remember({ attempt: null });
+  teller.tell({
+    kind: 'effect',
+    sentence: waiting.length > 1 ? say('oneAtATime') : undefined,
+    outcomes: preemption ? ['podPreempted'] : teller.memory.outcomes,
+    holdSeconds: 0,
+  });
+}
+
+/** A taint that rejects the pod, or a label that lets a waiting pod in, has shown what it does. */
+function dropAnsweredQuestions(teller: PlacementTeller, attempt: AttemptVerdicts): void {
+  const questions = teller.memory.questions.filter(({ kind, name }) => {
+    if (kind === 'schedulerPower') return false;
+    if (kind === 'label') return !(attempt.isRetry && name === attempt.node);
+    return kind !== 'taint' || !listRefused(attempt, 'taint').includes(name);
+  });
+  teller.remember({ questions });
+}
+
+/** Whether to skip a failed retry. It gets captions only right after an action that might help. */
+function isRoutineRetry(
+  { memory, story }: PlacementTeller,
+  attempt: AttemptVerdicts,
+  pod: Pod,
+): boolean {
+  const hasFailedAgain = attempt.isRetry && attempt.node === '' && attempt.preemption === null;
+  const awaitsVictims = Boolean(pod.status?.nominatedNodeName);
+  return (
+    hasFailedAgain &&
+    (awaitsVictims || attempt.isOversized || memory.attemptsTold > 0 || story.isWaiting)
+  );
+}
+
+function tellChoice(
+  teller: PlacementTeller,
+  attempt: AttemptVerdicts,
+  snapshot: Snapshot,
+  taints: TaintEffect,
+): void {
+  const { podName: pod, preemption } = attempt;
+  const details = getAttemptDetails(teller);
+  if (preemption !== null) {
+    const count = preemption.victims.length;
+    const victims = count > 1 ? say('manyPods', { count }) : preemption.victims.map(namePod);
+    const sentence = say('preempts', { pod, victims, node: preemption.node });
+    teller.remember({ awaits: 'retry' });
+    teller.tell({ kind: 'preempt', details, sentence, outcomes: ['podPreempted'] });
+  } else if (attempt.node === '') {
+    const sentence = describePending(attempt, teller.status);
+    teller.remember({ result: sentence });
+    teller.tell({
+      kind: 'unschedulable',
+      details,
+      sentence,
+      outcomes: teller.memory.outcomes,
+    });
+  } else {
+    teller.remember({ awaits: 'binding', result: describeRunning(attempt, snapshot, taints) });
+    if (wasScored(attempt))
+      teller.tell({ kind: 'score', details, sentence: describeScore(attempt, snapshot) });
+  }
+}
+
+/** A scheduler that has stopped gets no response, and so notes no binding. */
+export function readStoredBinding(teller: PlacementTeller, pod: Pod): void {
+  const podId = getPodId(pod);
+  const isAwaited = teller.memory.questions.some(({ name }) => name === podId);
+  if (!isAwaited || getParts(teller.status, 'scheduler').some(({ isOn }) => isOn)) return;
+  if (!teller.isNews(`bound ${podId}`, 1)) return;
+  const values = { pod: namePod(pod.metadata.name), node: pod.spec.nodeName ?? '' };
+  teller.remember({ attempt: null, awaits: 'start' });
+  teller.tell({
+    kind: 'effect',
+    sentence: say('boundBeforeStop', values),
+    outcomes: ['podPlaced'],
+  });
+}
+
+/** At this note, etcd already has the pod's node. */
+export function readBinding(teller: PlacementTeller, note: TypedNote<'bound'>): void {
+  const { attempt, awaits, addedPod: arrivingPod } = teller.memory;
+  // The user has added another pod, which takes over the captions. Still record this placement.
+  if (arrivingPod !== null)
+    teller.tell({
+      kind: 'effect',
+      details: { arrivingPod },
+      outcomes: ['podPlaced'],
+      holdSeconds: 0,
+    });
+  if (awaits !== 'binding' || attempt?.podId !== `pod/${note.data.pod}`) return;
+  const { podName: pod, node } = attempt;
+  const isLost = listLostNodes(teller.status).some(({ name }) => name === node);
+  teller.remember({ awaits: 'start' });
+  teller.tell({
+    kind: 'bind',
+    details: getAttemptDetails(teller),
+    sentence: say(isLost ? 'boundBlindly' : 'bound', { pod, node }),
+    outcomes: teller.memory.outcomes,
+  });
+}

@@ -1,0 +1,86 @@
+/**
+ * Generates the captions of the diagram in which the scheduler places pods on nodes. After a user's
+ * action, the captions follow one pod at a time from the queue to its node.
+ */
+
+import type { Pod } from '../../../../sim/kube/api/types';
+import { parseStoredValue } from '../../../writeIndex';
+import { createNarrator } from '../../createNarrator';
+import { mayChangeStatus, readStatus, type Status } from '../../map/status';
+import { nameNodes, say as sayOfCluster } from '../../map/texts';
+import type { TypedNote } from '../../notes';
+import { getOpeningTime } from '../../opening';
+import { readAttemptEnd, readBinding, readStoredBinding } from './attempts';
+import {
+  ask,
+  EMPTY_MEMORY,
+  type PlacementMemory,
+  type PlacementTeller,
+  toRemovalQuestion,
+} from './memory';
+import { conclude, findWait, QUIET_MICROS, tellNotReady } from './review';
+import { say } from './texts';
+import { readTouch } from './touches';
+
+export const placementNarrator = createNarrator<PlacementMemory, Status>({
+  pace: { holdSeconds: 1.1, speed: 1, quietMicros: QUIET_MICROS },
+  initialMemory: EMPTY_MEMORY,
+  readStatus,
+  // Captions would reveal the fault that the student must find.
+  isSilent: ({ lab }) => Boolean(lab),
+  getOpeningTime: (scenario) => (scenario.figure === 'placement' ? null : getOpeningTime(scenario)),
+  open: () => ({ kind: 'opening', sentence: say('opening') }),
+  readTouch,
+  readNote,
+  readEvent: rememberEvictions,
+  review: tellNotReady,
+  findWait,
+  conclude,
+  mayOutdate: mayChangeStatus,
+});
+
+function readNote(teller: PlacementTeller, note: TypedNote): void {
+  if (note.reason === 'scheduled' || note.reason === 'unschedulable') readAttemptEnd(teller, note);
+  else if (note.reason === 'bound') readBinding(teller, note);
+  else if (note.reason === 'stored') readWrite(teller, note.data.key, note.data.value);
+  else if (note.reason === 'printed' && note.data.isError) {
+    teller.remember({ addedPod: null });
+    ask(teller, { kind: 'failure', name: '' });
+  }
+}
+
+/** Notices a change to a pod once etcd stores it, since the diagram draws etcd's data. */
+function readWrite(teller: PlacementTeller, key: string, value: string): void {
+  if (!key.startsWith('/registry/pods/')) return;
+  const parse = (): Partial<Pod> => parseStoredValue(value);
+  if (value.includes('"deletionTimestamp"')) readEviction(teller, parse());
+  else if (value.includes('"nodeName"') && !value.includes('"startTime"'))
+    readStoredBinding(teller, parse() as Pod);
+}
+
+function readEviction(teller: PlacementTeller, pod: Partial<Pod>): void {
+  const reason = pod.status?.conditions?.find(({ type }) => type === 'DisruptionTarget')?.reason;
+  const { story, memory, now } = teller;
+  const isOfLostNode =
+    story.isWaiting && story.shown.kind === 'awaitEviction' && now >= memory.dueAt;
+  const isOfTouch = memory.questions.some(
+    ({ kind, name }) => (kind === 'drain' || kind === 'taint') && name === pod.spec?.nodeName,
+  );
+  if (pod.metadata && (reason === 'PreemptionByScheduler' || (isOfTouch && !isOfLostNode)))
+    ask(teller, toRemovalQuestion(pod as Pod));
+  else if (isOfLostNode) {
+    const node = nameNodes([...new Set([...memory.evictedNodes, pod.spec?.nodeName ?? ''])].sort());
+    teller.remember({ attempt: null, evictedNodes: [] });
+    teller.tell({ kind: 'evict', sentence: sayOfCluster('evicted', { node }) });
+  }
+}
+
+/** Nodes in different zones are given up together, but their pods change one after another. */
+function rememberEvictions(teller: PlacementTeller): void {
+  const { story, memory, event } = teller;
+  if (!story.isWaiting || story.shown.kind !== 'awaitEviction') return;
+  const nodes = event.notes.flatMap(({ reason, data }) =>
+    reason === 'evicted' ? String(data.node) : [],
+  );
+  if (nodes.length > 0) teller.remember({ evictedNodes: [...memory.evictedNodes, ...nodes] });
+}

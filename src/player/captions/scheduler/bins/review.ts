@@ -1,0 +1,183 @@
+/**
+ * Chooses the pod placement diagram's caption when nothing has happened for a moment: keep waiting
+ * for a pod or the scheduler, count down to a timeout, or show the final summary.
+ */
+
+import { SECOND } from '../../../../sim/base/kernel/time';
+import { getSchedulerStates } from '../../../../sim/cluster/inspection/scheduler/review';
+import { isReady } from '../../../../sim/kube/api/conditions';
+import { isLeading } from '../../../../sim/kube/client/leaderElection';
+import { findLeaseWait, findRestartWait } from '../../map/controlPlane';
+import { findNodeWait, findReturningNode, listLostNodes } from '../../map/nodeFailures';
+import { isVerdictBehind } from '../../map/routing';
+import { getParts, getPodId, isAvailable, isOnWorkingNode, type Status } from '../../map/status';
+import { summarize } from '../../map/summary';
+import type { Sentence } from '../../sentences';
+import type { Ending, Wait } from '../../story';
+import { SHORT_WAIT_MICROS } from '../../teller';
+import { countPods, describeLostNodes, listAnswers, listLostNames } from './answers';
+import { nameNodes } from './attemptSentences';
+import {
+  getAttemptDetails,
+  type PlacementMemory,
+  type PlacementTeller,
+  type Question,
+} from './memory';
+import { say } from './texts';
+
+/** A wait without a timer is given up after this time, which outlasts a pod's grace period. */
+const MAX_UNTIMED_WAIT_MICROS = 40 * SECOND;
+const MAX_STORY_MICROS = 900 * SECOND;
+export const QUIET_MICROS = 0.4 * SECOND;
+/** The speed of a wait that has turned out not to be short. */
+const FAST_SPEED = 8;
+/**
+ * Real seconds per countdown. The one to NotReady is longer, so that the user can add a pod and see
+ * it bound to the unreachable node.
+ */
+const COUNTDOWN_SCREEN_SECONDS = { notReady: 7, other: 3 };
+
+/** Tells of all nodes that the controller manager has marked NotReady since the last review. */
+export function tellNotReady(teller: PlacementTeller): void {
+  const { status, memory } = teller;
+  const marked = listLostNames(status, 'NotReady').filter((name) =>
+    memory.readyNodes.includes(name),
+  );
+  if (marked.length === 0) return;
+  teller.remember({
+    attempt: null,
+    readyNodes: memory.readyNodes.filter((name) => !marked.includes(name)),
+  });
+  teller.tell({ kind: 'notReady', sentence: say('notReady', { nodes: nameNodes(marked) }) });
+}
+
+export function findWait(teller: PlacementTeller): Wait | null {
+  const { status, story, now } = teller;
+  // An added pod that the scheduler has not taken up must appear anyway.
+  if (story.shown.details?.arrivingPod) teller.tell({ kind: 'effect', holdSeconds: 0 });
+  const canChange = status.outage === null && now - story.touchedAt < MAX_STORY_MICROS;
+  const mayKeepWaiting = canChange && getWaitedTime(teller) < MAX_UNTIMED_WAIT_MICROS;
+  const recovery = canChange ? (findLeaseWait(status) ?? findRestartWait(status)) : null;
+  if (recovery?.countdown) return countDown(teller, recovery);
+  if (mayKeepWaiting && isSettling(teller.memory, status)) return keepWaiting(teller);
+
+  teller.remember({ addedPod: null, awaits: null });
+  forgetOutdatedAttempt(teller);
+  const awaited = canChange ? findNodeWait(status) : null;
+  if (canChange && isUsersVerdictBehind(teller))
+    return { ...keepWaiting(teller), speed: FAST_SPEED };
+  if (awaited === null || !(awaited.countdown || mayKeepWaiting)) return null;
+
+  // The other answers do not wait minutes for a lost node.
+  const open = listLostNodeQuestions(teller.memory, status);
+  if (open.length < teller.memory.questions.length) {
+    tellAnswers(teller, listAnswers(teller.memory, status));
+    teller.remember({ questions: open });
+    return keepWaiting(teller);
+  }
+  return awaited.countdown ? countDown(teller, rewordWait(awaited, status)) : keepWaiting(teller);
+}
+
+export function conclude(teller: PlacementTeller): Ending {
+  forgetOutdatedAttempt(teller);
+  const answers = listFinalAnswers(teller.memory, teller.status);
+  const sentence = answers.pop() ?? countPods(teller.status);
+  if (teller.story.phase === 'telling') tellAnswers(teller, answers);
+  return { kind: 'rest', sentence, details: getAttemptDetails(teller) };
+}
+
+function listFinalAnswers(memory: PlacementMemory, status: Status): Sentence[] {
+  const lacksPart =
+    getParts(status, 'node').length === 0 || getParts(status, 'scheduler').length === 0;
+  if (status.outage !== null || lacksPart) return [summarize(status, null).sentence];
+  const answers = listAnswers(memory, status);
+  if (areAllOff(status)) return [...answers, say('allOff')];
+  const isAboutLostNodes = answers.length === 0 || listLostNodeQuestions(memory, status).length > 0;
+  return isAboutLostNodes ? [...answers, ...describeLostNodes(status)] : answers;
+}
+
+function listLostNodeQuestions({ questions }: PlacementMemory, status: Status): Question[] {
+  const lost = new Set(listLostNodes(status).map(({ name }) => name));
+  return questions.filter(({ kind, name }) => kind === 'nodePower' && lost.has(name));
+}
+
+function tellAnswers(teller: PlacementTeller, answers: readonly Sentence[]): void {
+  for (const sentence of answers)
+    teller.tell({ kind: 'answer', sentence, details: getAttemptDetails(teller), holdSeconds: 0 });
+}
+
+/** The verdicts leave the picture once their pod is gone, or is not where they put it. */
+function forgetOutdatedAttempt(teller: PlacementTeller): void {
+  const { attempt } = teller.memory;
+  const pod = teller.status.pods.find((item) => getPodId(item) === attempt?.podId);
+  if (pod === undefined || (pod.spec.nodeName ?? '') !== attempt?.node)
+    teller.remember({ attempt: null, result: null });
+}
+
+/** The time since the latest line, or since the end of a countdown after it. */
+function getWaitedTime({ story, memory, now }: PlacementTeller): number {
+  return now - Math.max(story.toldAt, story.isWaiting ? memory.dueAt : 0);
+}
+
+/** Whether a pod starts or stops, a node returns, or the scheduler has work or restarts. */
+function isSettling(memory: PlacementMemory, status: Status): boolean {
+  const changing = [...status.pods.filter((pod) => !isReady(pod)), ...status.terminatingPods];
+  if (changing.some((pod) => isOnWorkingNode(status, pod))) return true;
+  if (findReturningNode(status) !== null) return true;
+  const leaders = getSchedulerStates(status.world).filter(
+    (state) => state.status === 'running' && isLeading(state) && state.schedulingSince !== null,
+  );
+  if (leaders.length === 0) return memory.restartsScheduler || isAvailable(status, 'scheduler');
+  return leaders.some(
+    ({ cycle, bindings, queue }) =>
+      cycle !== null ||
+      bindings.size > 0 ||
+      [...queue.pods.values()].some(({ subQueue }) => subQueue !== 'unschedulablePods'),
+  );
+}
+
+/** The verdict beside the picture needs some requests. A long sentence must not begin with an old one. */
+function isUsersVerdictBehind({ status, story, now }: PlacementTeller): boolean {
+  const isInCountdown = story.isWaiting && now < (story.shown.countdown?.until ?? 0);
+  return !isInCountdown && isVerdictBehind(status, now - story.toldAt);
+}
+
+function keepWaiting(teller: PlacementTeller): Wait {
+  const { story, now } = teller;
+  if (getWaitedTime(teller) < SHORT_WAIT_MICROS)
+    return { ...story.shown, reviewAt: now + QUIET_MICROS };
+  return {
+    kind: 'wait',
+    details: getAttemptDetails(teller),
+    speed: FAST_SPEED,
+    reviewAt: now + SECOND,
+  };
+}
+
+function areAllOff(status: Status): boolean {
+  return getParts(status, 'node').every(({ isOn }) => !isOn);
+}
+
+/** Says what the wait for a node means for placement. */
+function rewordWait(awaited: Wait, status: Status): Wait {
+  if (areAllOff(status)) return { ...awaited, sentence: say('allOff') };
+  if (awaited.kind !== 'awaitNotReady') return awaited;
+  const nodes = listLostNames(status, 'Ready');
+  const sentence = nodes.length > 0 ? say('unnoticed', { nodes: nameNodes(nodes) }) : undefined;
+  return { ...awaited, sentence };
+}
+
+function countDown(teller: PlacementTeller, { kind, countdown, sentence }: Wait): Wait {
+  const dueAt = Math.max(teller.now, countdown?.until ?? 0);
+  teller.remember({ dueAt });
+  if (dueAt - teller.now >= SHORT_WAIT_MICROS) teller.remember({ attemptsTold: 0 });
+  return {
+    kind,
+    countdown,
+    sentence,
+    details: getAttemptDetails(teller),
+    speed: FAST_SPEED,
+    countdownSeconds: COUNTDOWN_SCREEN_SECONDS[kind === 'awaitNotReady' ? 'notReady' : 'other'],
+    reviewAt: dueAt + QUIET_MICROS,
+  };
+}

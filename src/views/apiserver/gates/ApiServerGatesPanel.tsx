@@ -1,0 +1,172 @@
+/** The opened API server: a request travels through its gates. The user chooses who asks for what. */
+
+import { type ReactElement, useContext, useEffect, useState } from 'react';
+import {
+  ASKS,
+  type Ask,
+  createRequestAction,
+  findSampleRequest,
+  SENDERS,
+  type Sender,
+} from '../../../actions/gateActions';
+import { CaptionContext } from '../../../hooks/captionContext';
+import { TouchContext } from '../../../hooks/touchContext';
+import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
+import { usePanelSelection } from '../../../hooks/usePanelSelection';
+import type { PanelProps } from '../../../hooks/viewProps';
+import type { RoadDetails } from '../../../player/captions/apiserver/gates/memory';
+import { getStagePanel, openMapPart } from '../../../store/panelSelectors';
+import { Drawing } from '../../../viz/Drawing';
+import { drawMarks } from '../../../viz/drawMarks';
+import { findRoadCaption } from '../../charts/folded/chartRequest';
+import { useOpenedCanvas } from '../../map/opened/useOpenedCanvas';
+import type { RoadContent } from './gatesMarks';
+import { hasBob, isRuleChanging } from './gatesModel';
+import { describeToldRequest } from './gatesRequest';
+import { roadTexts } from './gatesTexts';
+import { layoutRoad } from './layoutApiServerGates';
+import { useTracedRequest } from './useTracedRequest';
+
+export default function RoadPicture(props: PanelProps): ReactElement {
+  // A slide opens the picture, but keeps the map's story.
+  const isNarrated = useOrreryState((state) => getStagePanel(state)?.name === 'gates');
+  // The story follows the form's requests. Elsewhere, a typed command should travel too.
+  const isTold = useOrreryState(({ run }) => {
+    const latest = run?.input.actions.at(-1)?.action;
+    const isOfForm = latest !== undefined && findSampleRequest(latest) !== undefined;
+    return isNarrated && (run?.input.scenario.tries !== undefined || isOfForm);
+  });
+  const { scale, canvas } = useOpenedCanvas(props);
+  const senders = SENDERS.filter(
+    (name) => hasBob(props.instant.objects) || (name !== 'bob' && name !== 'page'),
+  );
+  const [chosen, setChosen] = useState<Sender | null>(null);
+  const sender = senders.find((name) => name === chosen) ?? senders[0] ?? 'you';
+  const canAsk = useContext(TouchContext)?.allows({ do: 'request' }) === true;
+  const Source = isTold ? ToldRoad : TracedRoad;
+  return (
+    <div className="opened-inside">
+      <Source {...props} sender={canAsk ? sender : null} />
+      {canAsk && (
+        <RequestForm {...{ sender, senders, scale }} width={canvas.width} onChoose={setChosen} />
+      )}
+    </div>
+  );
+}
+
+interface RoadProps extends PanelProps {
+  /** Who is chosen to ask next. Null if the user cannot ask. */
+  readonly sender: Sender | null;
+}
+
+/** The request moves on with the sentences of its story. */
+function ToldRoad(props: RoadProps): ReactElement {
+  const lang = useOrreryState(({ view }) => view.lang);
+  const shown = useContext(CaptionContext);
+  const latest = useOrreryState(findRoadCaption);
+  const told = shown ? (latest?.details?.road as RoadDetails | undefined) : undefined;
+  const progress = shown?.caption === latest ? shown.progress : 1;
+  return <Road {...props} road={told && describeToldRequest(told, lang)} progress={progress} />;
+}
+
+function TracedRoad(props: RoadProps): ReactElement {
+  const traced = useTracedRequest(props.side);
+  // A touch is told before its request is sent.
+  const isEarlier = useContext(CaptionContext)?.caption.kind === 'touch';
+  const road = isEarlier ? undefined : traced?.request;
+  return <Road {...props} road={road} progress={traced?.progress ?? 1} />;
+}
+
+function Road({
+  road,
+  progress,
+  sender,
+  ...props
+}: RoadProps & Pick<RoadContent, 'road' | 'progress'>) {
+  const { store } = useOrrery();
+  const { canvas, scale } = useOpenedCanvas(props);
+  const { onSelect } = usePanelSelection(props.side);
+  const lang = useOrreryState(({ view }) => view.lang);
+  const texts = roadTexts[lang];
+  const marks = layoutRoad({
+    ...{ size: canvas, lang, road, progress },
+    objects: props.instant.objects,
+    sender: sender ? texts.senders[sender] : '',
+    hasRules: sender !== null,
+  });
+  return (
+    <Drawing
+      className="map-drawing"
+      caption={texts.caption}
+      marks={{ ...canvas, marks }}
+      draw={drawMarks}
+      scale={scale}
+      onSelect={(id) => (id === 'open/etcd' ? openMapPart(store, 'etcd') : onSelect(id))}
+    />
+  );
+}
+
+interface FormProps {
+  readonly sender: Sender;
+  readonly senders: readonly Sender[];
+  readonly onChoose: (sender: Sender) => void;
+  readonly width: number;
+  readonly scale: number;
+}
+
+function RequestForm({ sender, senders, onChoose, width, scale }: FormProps): ReactElement {
+  const texts = roadTexts[useOrreryState(({ view }) => view.lang)];
+  const touch = useContext(TouchContext);
+  const [ask, setAsk] = useState<Ask>('pod');
+  // A request that overtook the user's own change would meet the old rule.
+  const [isHeld, setHeld] = useState(false);
+  const isChanging = useOrreryState(({ run, instant }) =>
+    isRuleChanging(
+      run?.input.actions.findLast(({ at }) => at <= instant.at),
+      instant,
+    ),
+  );
+  useEffect(() => {
+    if (!isHeld || isChanging) return;
+    setHeld(false);
+    void touch?.perform(createRequestAction(sender, ask));
+  }, [isHeld, isChanging, touch, sender, ask]);
+  return (
+    <form
+      className="opened-controls"
+      style={{ fontSize: 12 * scale }}
+      onSubmit={(event) => {
+        event.preventDefault();
+        setHeld(true);
+      }}
+    >
+      {/* The selects have no other options. */}
+      <select
+        aria-label={texts.who}
+        value={sender}
+        onChange={({ target }) => onChoose(target.value as Sender)}
+      >
+        {senders.map((name) => (
+          <option key={name} value={name}>
+            {texts.senders[name]}
+          </option>
+        ))}
+      </select>
+      {width > 440 && <span>{texts.asksTo}</span>}
+      <select
+        aria-label={texts.what}
+        value={ask}
+        onChange={({ target }) => setAsk(target.value as Ask)}
+      >
+        {ASKS.map((name) => (
+          <option key={name} value={name}>
+            {texts.asks[name]}
+          </option>
+        ))}
+      </select>
+      <button type="submit" className="btn primary">
+        {isHeld && isChanging ? texts.waits : texts.send}
+      </button>
+    </form>
+  );
+}

@@ -1,0 +1,241 @@
+/** The things on the API server's road: the gates and their rules, the request, and etcd. */
+
+import { createRuleAction, GATES, type Gate } from '../../../actions/gateActions';
+import type { PanelProps } from '../../../hooks/viewProps';
+import { API_STAGE_NAMES } from '../../../i18n/apiStages';
+import type { Lang } from '../../../i18n/text';
+import type { Size } from '../../../scenario/panel';
+import { type Area, area, type Point } from '../../../viz/geometry';
+import { createBoxMark } from '../../../viz/kit/box';
+import { createSwitchHandle } from '../../../viz/kit/handle';
+import { createKitMark } from '../../../viz/kit/kitMark';
+import { createLabelMark } from '../../../viz/kit/label';
+import { createArrowMark } from '../../../viz/kit/link';
+import { createNoteMark } from '../../../viz/kit/note';
+import { buildRect } from '../../../viz/kit/paths';
+import { createSheetMark } from '../../../viz/kit/storedObject';
+import { createTagMark, measureTag } from '../../../viz/kit/tag';
+import { type Mark, markText, type Tone } from '../../../viz/marks';
+import { truncateEnd, wrapText } from '../../../viz/text';
+import { isWide } from '../../map/opened/frameInsets';
+import { openedTexts } from '../../map/opened/openedTexts';
+import { isRuleOn } from './gatesModel';
+import { ROAD_END, type RoadRequest } from './gatesRequest';
+import { roadTexts } from './gatesTexts';
+
+export interface RoadContent {
+  readonly size: Size;
+  readonly lang: Lang;
+  /** The request to show, and how far its latest move has got, from 0 to 1. */
+  readonly road: RoadRequest | undefined;
+  readonly progress: number;
+}
+
+/** The opened API server, in which each gate has a rule to switch. */
+export interface RoadInput extends RoadContent {
+  readonly objects: PanelProps['instant']['objects'];
+  /** Who is chosen to ask next. */
+  readonly sender: string;
+  readonly hasRules: boolean;
+}
+
+/** A lower road, in which each gate has a note in place of its rule. It leaves room for a title. */
+export interface CompactRoadInput extends RoadContent {
+  /** For each gate, from the longest wording to the shortest. */
+  readonly notes: Readonly<Partial<Record<Gate, readonly string[]>>>;
+  readonly isNarrow: boolean;
+}
+
+export type GateState = 'ahead' | 'open' | 'refused';
+
+export const LINE = 15;
+const GATE_TONES: Readonly<Record<GateState, Tone>> = {
+  ahead: 'muted',
+  open: 'apiserver',
+  refused: 'fail',
+};
+
+function hasStored(road: RoadRequest | undefined): boolean {
+  return road?.passed === ROAD_END && !road.isRead;
+}
+
+/** `stops` are the sender's place, that before each gate, and that after the last. */
+function getSheetCenter({ road, progress }: RoadContent, stops: readonly Point[]): Point | null {
+  const [from, to] = [road?.from, road?.passed].map(
+    (passed = 0) => stops[Math.min(passed + 1, stops.length - 1)],
+  );
+  if (road === undefined || !from || !to) return null;
+  const share = progress * (2 - progress);
+  return { x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share };
+}
+
+/** The road is tinted as far as the request has come. */
+export function layoutRoadway(input: RoadContent, box: Area, stops: readonly Point[]): Mark[] {
+  const { x, y } = getSheetCenter(input, stops) ?? box;
+  const traveled =
+    box.width > box.height
+      ? { ...box, width: Math.max(0, x - box.x) }
+      : { ...box, height: Math.max(0, y - box.y) };
+  return [
+    createKitMark('flow', { id: 'road' }, 'muted', box, { body: { fill: 'rule' } }),
+    createKitMark('flow', { id: 'traveled' }, 'apiserver', traveled, { body: { fill: 'tint' } }),
+  ];
+}
+
+/** An open gate has a gap where the road passes. */
+export function createBar(gate: Gate, state: GateState, box: Area): Mark {
+  const { width, height } = box;
+  const [across, down] = width > height ? [0.3 * width, height] : [width, 0.2 * height];
+  const pieces =
+    state === 'open'
+      ? [area(0, 0, across, down), area(width - across, height - down, across, down)]
+      : [area(0, 0, width, height)];
+  const part = {
+    path: pieces.map(buildRect).join(''),
+    fill: state === 'ahead' ? 'edge' : 'tone',
+  } as const;
+  return {
+    ...createKitMark('stage', { id: `bar ${gate}` }, GATE_TONES[state], box, { parts: [part] }),
+    state,
+  };
+}
+
+export function createHeading(
+  { lang }: RoadContent,
+  gate: Gate,
+  state: GateState,
+  lines: readonly string[],
+  nameLineCount: number,
+  box: Area,
+  align: string,
+): Mark {
+  const label = `${API_STAGE_NAMES[lang][gate]}: ${roadTexts[lang].jobs[gate]}`;
+  const texts = lines.map((text, i) => {
+    const isName = i < nameLineCount;
+    const style = isName
+      ? `strong ${state === 'ahead' ? '' : 'tone'}`
+      : state === 'refused' && align === ''
+        ? 'no'
+        : 'quiet';
+    return markText(
+      truncateEnd(text, 12, box.width + 2, style),
+      align ? box.width / 2 : 0,
+      (i + 0.5) * LINE,
+      12,
+      `${style} ${align}`,
+    );
+  });
+  return createKitMark('label', { id: `gate/${gate}`, label }, GATE_TONES[state], box, {
+    body: {},
+    texts,
+  });
+}
+
+export function layoutRule(
+  input: RoadInput,
+  gate: Gate,
+  center: Point,
+  box: Area,
+  align: string,
+): Mark[] {
+  const isOn = input.hasRules ? isRuleOn(gate, input.objects) : null;
+  if (isOn === null) return [];
+  const label = roadTexts[input.lang].rules[gate];
+  const lines = box.height > LINE ? wrapText(label, 12, box.width) : [label];
+  const top = align ? 0 : (box.height - lines.length * LINE) / 2;
+  const texts = lines.map((text, i) =>
+    markText(text, align ? box.width / 2 : 0, top + (i + 0.5) * LINE, 12, align),
+  );
+  return [
+    createSwitchHandle(
+      { id: `rule/${gate}`, label, action: createRuleAction(gate, !isOn) },
+      isOn,
+      center,
+    ),
+    createKitMark('label', { id: `rule ${gate}` }, 'muted', box, { texts }),
+  ];
+}
+
+/** What a gate does, or what it has found. A note that does not fit is left out, not cut. */
+export function layoutNote(
+  { notes }: CompactRoadInput,
+  gate: Gate,
+  state: GateState,
+  box: Area,
+  align: string,
+): Mark[] {
+  const style = `${state === 'refused' ? 'no' : 'quiet'} ${align}`;
+  const note = (notes[gate] ?? [])
+    .map((text) =>
+      createNoteMark(
+        { id: `note ${gate}`, entity: `gate/${gate}`, label: text, paragraphs: [[text, style]] },
+        { ...box, height: Number.POSITIVE_INFINITY },
+      ),
+    )
+    .find(({ height }) => height <= box.height + 1);
+  if (note === undefined) return [];
+  return [align ? note : { ...note, y: box.y + (box.height - note.height) / 2 }];
+}
+
+export function createEntrance({ lang }: RoadContent, at: Point): Mark {
+  const { entrance: text, jobs } = roadTexts[lang];
+  const label = `${text}: ${jobs.entrance}`;
+  return createLabelMark(
+    { id: 'gate/entrance', text, label, style: 'tone middle', tone: 'apiserver' },
+    at,
+  );
+}
+
+export function createStore({ lang, road }: RoadContent, box: Area): Mark {
+  const item = { id: 'store', entity: 'open/etcd', text: 'etcd', label: roadTexts[lang].store };
+  const isRefusing = road?.passed === GATES.length && road.refusal !== '';
+  const variant = hasStored(road) ? 'solid' : 'plain';
+  return createBoxMark({ ...item, tone: isRefusing ? 'fail' : 'etcd', variant }, box);
+}
+
+/** The names stand at the arrow's tip. */
+export function layoutWatchers({ road, lang, size }: RoadContent, route: readonly Point[]): Mark[] {
+  const tip = route.at(-1);
+  if (!road?.watchers.length || tip === undefined) return [];
+  const shortNames: Readonly<Record<string, string>> = openedTexts[lang].shortNames;
+  const text = roadTexts[lang].toWatchers(road.watchers.map((name) => shortNames[name]).join(', '));
+  const tag = { id: 'watchers', text, tone: 'apiserver', icon: 'eye' } as const;
+  const { width, height } = measureTag(tag);
+  const x = isWide(size) ? tip.x - width - 3 : tip.x + 3;
+  return [
+    createArrowMark({ id: 'to watchers', route, tone: 'apiserver', cornerRadius: 8 }),
+    createTagMark(tag, { x, y: tip.y - height / 2 }, 12, size.width - x),
+  ];
+}
+
+export function layoutSheet(
+  input: RoadContent,
+  stops: readonly Point[],
+  { width, height }: Size,
+): Mark[] {
+  const { road } = input;
+  const center = getSheetCenter(input, stops);
+  if (road === undefined || center === null) return [];
+  const { title, stamp, gained } = road;
+  const isLow = height < 30;
+  // With one line, a refusal is all that matters.
+  const lines = isLow
+    ? [road.refusal.split(' ')[0] || title]
+    : height < 48
+      ? [title, gained || stamp]
+      : [title, stamp, gained];
+  const item = { id: 'request', lines, tone: road.refusal === '' ? 'apiserver' : 'fail' } as const;
+  const mark = createSheetMark(
+    item,
+    area(center.x - width / 2, center.y - height / 2, width, height),
+  );
+  // It passes over the gates, as a message does.
+  return [{ ...mark, className: `kit-message ${mark.className}` }];
+}
+
+export function layoutRefusal({ road, size }: RoadContent, at: Point): Mark[] {
+  if (!road?.refusal) return [];
+  const tag = { id: 'refusal', text: road.refusal, tone: 'fail', isSolid: true } as const;
+  const x = Math.min(at.x, size.width - measureTag(tag).width);
+  return [createTagMark(tag, { x, y: at.y })];
+}

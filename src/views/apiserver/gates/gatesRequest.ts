@@ -1,0 +1,88 @@
+/** What the road draws of a request. It comes from a story's caption, or from the server's trace. */
+
+import { GATES } from '../../../actions/gateActions';
+import type { Lang } from '../../../i18n/text';
+import type { RoadDetails } from '../../../player/captions/apiserver/gates/memory';
+import type { GateView } from '../../../sim/cluster/inspection/apiserver/gateView';
+import type { RequestTrace } from '../../../sim/cluster/inspection/apiserver/traceBuilder';
+import { formatStatusCode, gateTexts } from '../request-details/requestDetailsTexts';
+import { roadTexts } from './gatesTexts';
+
+export interface RoadRequest extends Pick<RoadDetails, 'passed' | 'from' | 'refusal' | 'watchers'> {
+  readonly sender: string;
+  readonly title: string;
+  /** The sender as the server knows them, with a check mark once it does. */
+  readonly stamp: string;
+  /** What it has gained in mutating admission. */
+  readonly gained: string;
+  /** A read goes around the last three gates. */
+  readonly isRead: boolean;
+  /** It was refused by no gate, but between two of them or by etcd. */
+  readonly isRefusedElsewhere: boolean;
+}
+
+/** The value of `passed` for a request that is stored or answered. */
+export const ROAD_END = GATES.length + 1;
+
+export function describeToldRequest(road: RoadDetails, lang: Lang): RoadRequest {
+  const texts = roadTexts[lang];
+  const isKnown = road.user !== '' && road.user !== 'anonymous';
+  const user = texts.senders[road.sender === 'page' && isKnown ? 'bob' : road.sender];
+  const gained = road.gained === 'ServiceAccount' ? texts.defaults : road.gained;
+  return {
+    ...road,
+    sender: texts.senders[road.sender],
+    title: texts.subjects[road.subject],
+    stamp: isKnown ? `✓ ${user}` : user,
+    gained: gained && `+ ${gained}`,
+    isRead: road.subject === 'PodList',
+    isRefusedElsewhere: false,
+  };
+}
+
+export function countPassedGates({ steps, response }: RequestTrace): number {
+  if (response !== null && response.code < 400) return ROAD_END;
+  const closed = GATES.findIndex((gate) => {
+    const outcome = steps.find(({ stage }) => stage === gate)?.outcome;
+    return outcome !== 'passed' && outcome !== 'idle';
+  });
+  return closed < 0 ? GATES.length : closed;
+}
+
+/** `position` counts passed gates. While the request travels, it is less than the trace's count. */
+export function describeTracedRequest(
+  trace: RequestTrace,
+  sender: string,
+  lang: Lang,
+  position = countPassedGates(trace),
+): { readonly request: RoadRequest; readonly progress: number } {
+  const { response, steps } = trace;
+  const passed = Math.ceil(position);
+  const hasArrived = position >= countPassedGates(trace);
+  const findStep = (name: string | undefined) => steps.find(({ stage }) => stage === name);
+  const hasGained = position > GATES.indexOf('mutation') && findStep('mutation')?.changes.length;
+  const isKnown = position >= 1 && trace.user !== '' && trace.user !== 'system:anonymous';
+  const request = {
+    passed,
+    from: passed - 1,
+    sender,
+    title: trace.name ? `${trace.verb} ${trace.name}` : trace.summary,
+    stamp: isKnown ? `✓ ${sender}` : sender,
+    gained: hasGained ? `+ ${roadTexts[lang].defaults}` : '',
+    refusal: hasArrived && response && response.code >= 400 ? formatStatusCode(response) : '',
+    isRead: trace.method === 'GET',
+    isRefusedElsewhere: findStep(GATES[passed])?.outcome !== 'stopped',
+    watchers: [],
+  };
+  return { request, progress: 1 - (passed - position) };
+}
+
+/** The holder of the token, the impersonated account, or whom the certificate names. */
+export function nameSender(trace: RequestTrace, gate: GateView | null, lang: Lang): string {
+  const texts = gateTexts[lang];
+  if (trace.origin !== '') return texts.page;
+  if (trace.impersonatedUser !== '') return trace.impersonatedUser.replace(/^.*:/, '');
+  if (gate?.usesOwnCertificate) return texts.you;
+  const holder = gate?.tokens.findLast(({ token }) => token === trace.token)?.user;
+  return holder ?? (trace.certificate || trace.user || texts.unknownSender);
+}

@@ -1,0 +1,265 @@
+/**
+ * The opened API server's road as a lesson's figure. Under it are the flags and objects that the
+ * step speaks of, and the evidence of one gate.
+ */
+
+import { GATES } from '../../../actions/gateActions';
+import { listStageFindings, type StageFinding } from '../../../explain/request/stageFindings';
+import type { Lang } from '../../../i18n/text';
+import type { Size } from '../../../scenario/panel';
+import type { GateView } from '../../../sim/cluster/inspection/apiserver/gateView';
+import type { RequestTrace } from '../../../sim/cluster/inspection/apiserver/traceBuilder';
+import { MIN_WIDE_INSIDE } from '../../../viz/fluidCanvas';
+import { type Area, area } from '../../../viz/geometry';
+import { createOpenedFrameMark } from '../../../viz/kit/component';
+import { createLabelMark } from '../../../viz/kit/label';
+import { createListingMarks, type ListingItem } from '../../../viz/kit/listing';
+import { createNoteMark } from '../../../viz/kit/note';
+import { assignLayer, type Mark } from '../../../viz/marks';
+import { createOmissionsMark } from '../../../viz/omissions';
+import { createRequestBar, createResponseMark } from '../request-details/exchangeMarks';
+import { gateTexts } from '../request-details/requestDetailsTexts';
+import {
+  chooseStage,
+  describeContext,
+  describeEvidence,
+  listContextOmissions,
+  toError,
+} from '../request-details/stageEvidence';
+import { countPassedGates, describeTracedRequest, nameSender } from './gatesRequest';
+import { roadTexts } from './gatesTexts';
+import { layoutCompactRoad } from './layoutApiServerGates';
+import { layoutBindings } from './layoutBindings';
+import { getVisibleFlags, layoutFlags } from './layoutFlags';
+
+export interface GateFigureInput extends Size {
+  readonly gate: GateView;
+  readonly trace: RequestTrace | null;
+  readonly show: ReadonlySet<string>;
+  readonly lang: Lang;
+  /** `sender`, or a stage such as `station-mutation`, whose evidence is shown. */
+  readonly selection: string | null;
+  /** While the request travels, the number of gates that it has passed, with a fraction. */
+  readonly position?: number | undefined;
+  readonly showsAllFields?: boolean;
+  /** The picture can scroll, so it may be higher than `height`. */
+  readonly canGrow?: boolean;
+}
+
+const [BAR_HEIGHT, FLAG_PITCH, GAP] = [22, 40, 6];
+/** With a lesson's objects or evidence under it, and without. */
+const ROAD_HEIGHTS = { wide: [152, 200], narrow: [176, 320] } as const;
+/** A narrow road gives up this much of its height before the picture's labels shrink. */
+const MAX_ROAD_CUT = 22;
+/** The room for the server's name, and for the response. */
+const BAR_INSETS = { left: 176, right: 224 };
+const [MIN_EVIDENCE_HEIGHT, MIN_REQUEST_HEIGHT] = [72, 120];
+const [MAX_STACKED_FLAGS, MIN_FLAG_WIDTH, EVIDENCE_UNDER_FLAGS] = [3, 210, 100];
+const MANIFEST_PATH = '/etc/kubernetes/manifests/kube-apiserver.yaml';
+
+export function layoutGateFigure(input: GateFigureInput): Size & { readonly marks: Mark[] } {
+  const { trace, show, width, height, canGrow } = input;
+  if (!show.has('stations') && trace === null) return layoutAllFlags(input);
+  const layout = layoutWithRoad(input, 0);
+  const excess = layout.height - height;
+  if (excess <= 0 || canGrow || width >= MIN_WIDE_INSIDE) return layout;
+  return layoutWithRoad(input, Math.min(excess, MAX_ROAD_CUT));
+}
+
+/** With `roadCut`, the road is that much shorter, and what is under it moves up. */
+function layoutWithRoad(
+  input: GateFigureInput,
+  roadCut: number,
+): Size & { readonly marks: Mark[] } {
+  const { gate, trace, lang, width, height } = input;
+  const isNarrow = width < MIN_WIDE_INSIDE;
+  const isAlone =
+    trace === null &&
+    !hasManyFlags(input) &&
+    layoutContext(input, area(0, 0, width, height)).length === 0;
+  const roadHeight = ROAD_HEIGHTS[isNarrow ? 'narrow' : 'wide'][isAlone ? 1 : 0] - roadCut;
+  // A wide frame has the request's line beside its title.
+  const barHeight = trace !== null && isNarrow ? BAR_HEIGHT + 4 : 0;
+  const top = isAlone ? Math.max(0, height - roadHeight) / 2 : barHeight;
+  const bar = isNarrow
+    ? area(0, 0, width, BAR_HEIGHT)
+    : area(BAR_INSETS.left, 4, width - BAR_INSETS.left - BAR_INSETS.right, BAR_HEIGHT);
+  const underRoad = area(0, top + roadHeight + GAP, width, 0);
+  const flags = hasManyFlags(input)
+    ? layoutFlagRows(input, underRoad, isNarrow ? 2 : Math.floor(width / MIN_FLAG_WIDTH))
+    : [];
+  const y = getBottom(flags, underRoad.y);
+  // The picture shrinks before many flags push the evidence out.
+  const below = area(
+    0,
+    y,
+    width,
+    Math.max(height - roadCut - y, flags.length > 0 ? EVIDENCE_UNDER_FLAGS : 0),
+  );
+  const steps = listReachedStages(input);
+  const marks = [
+    ...layoutServer(input, steps, { width, height: roadHeight }, isAlone).map((mark) => ({
+      ...mark,
+      y: mark.y + top,
+    })),
+    ...(trace ? [createRequestBar(trace, gate, lang, bar)] : []),
+    ...flags,
+    ...layoutBelow(input, steps, below),
+  ];
+  return { width, marks, height: Math.max(height, ...marks.map((mark) => mark.y + mark.height)) };
+}
+
+/** A travelling request has no finding yet at the gate that it approaches, nor at later stages. */
+function listReachedStages({ trace, lang, position }: GateFigureInput): StageFinding[] {
+  const steps = listStageFindings(trace, lang);
+  if (position === undefined) return steps;
+  const next = GATES[Math.floor(position)];
+  const count = steps.findIndex(({ stage }) => stage === next);
+  return steps.slice(0, count < 0 ? -1 : count);
+}
+
+function layoutServer(
+  { gate, trace, lang, position }: GateFigureInput,
+  steps: readonly StageFinding[],
+  size: Size,
+  explainsGates: boolean,
+): Mark[] {
+  const traced =
+    trace && describeTracedRequest(trace, nameSender(trace, gate, lang), lang, position);
+  const { questions } = roadTexts[lang];
+  const notes = Object.fromEntries(
+    GATES.map((name) => {
+      const finding = steps.find(({ stage }) => stage === name)?.finding;
+      const job = explainsGates ? roadTexts[lang].jobs[name] : '';
+      return [name, [finding, job, finding ? '' : questions[name]].filter(Boolean)];
+    }),
+  );
+  const { marks, frame } = layoutCompactRoad({
+    ...{ size, lang, notes, isNarrow: size.width < MIN_WIDE_INSIDE },
+    road: traced?.request,
+    progress: traced?.progress ?? 1,
+  });
+  const isAnswered = trace !== null && (position ?? Infinity) >= countPassedGates(trace);
+  const corner = { x: frame.x + frame.width - 6, y: 15 };
+  return [
+    ...assignLayer('stations', [createServerFrame(gate, lang, frame), ...marks.map(toStation)]),
+    ...(isAnswered ? [createResponseMark(trace, lang, corner)] : []),
+  ];
+}
+
+/** A press on a gate, on etcd or on the request selects its evidence, as in the list of stages. */
+function toStation(mark: Mark): Mark {
+  const { target } = mark;
+  if (!target) return mark;
+  const entity = target.entity.replace('gate/', 'station-').replace('open/etcd', 'station-storage');
+  return { ...mark, target: { ...target, entity } };
+}
+
+function createServerFrame({ id, state }: GateView, lang: Lang, box: Area): Mark {
+  const name = state === 'serving' ? 'kube-apiserver' : `kube-apiserver: ${gateTexts[lang][state]}`;
+  return createOpenedFrameMark(
+    { id, name, label: name, tone: 'apiserver', isDown: state === 'down' },
+    box,
+  );
+}
+
+/** On a wide canvas, the evidence stands beside the step's flags and objects. */
+function layoutBelow(input: GateFigureInput, steps: readonly StageFinding[], bounds: Area): Mark[] {
+  const { trace, show, lang, selection, position, canGrow } = input;
+  const isNarrow = bounds.width < MIN_WIDE_INSIDE;
+  const share = isNarrow || trace === null ? 1 : show.has('bindings') ? 0.58 : 0.4;
+  const contextArea = { ...bounds, width: share * bounds.width };
+  const context = layoutContext(input, contextArea);
+  if (trace === null) return context;
+  const x = isNarrow || context.length === 0 ? 0 : share * bounds.width + GAP;
+  const y = isNarrow ? getBottom(context, bounds.y) : bounds.y;
+  const space = bounds.y + bounds.height - y;
+  // Of a request as it was sent, one detail says more than its first lines.
+  const minHeight = trace.stage === null ? MIN_REQUEST_HEIGHT : MIN_EVIDENCE_HEIGHT;
+  const chosen =
+    position === undefined
+      ? chooseStage(trace, steps, selection, show)
+      : steps.findLast(({ outcome }) => outcome !== 'ahead');
+  const box = area(x, y, bounds.width - x, canGrow ? Number.POSITIVE_INFINITY : space);
+  const evidence = describeEvidence(trace, chosen, { ...input, isFlat: !canGrow });
+  if (space < minHeight && !canGrow) {
+    // Evidence that the viewer asks for takes the place of the context.
+    if (/^(sender$|station-)/.test(selection ?? '') && bounds.height >= MIN_EVIDENCE_HEIGHT)
+      return createListingMarks(evidence, bounds, gateTexts[lang].moreLines);
+    const main = trace.detail || (trace.token && `token: ${trace.token}`);
+    const detail = createDetailNote(main, box);
+    const rows = evidence.rows.map(({ text }) => text.trim());
+    const omitted = rows.filter((text) => detail.height === 0 || text !== main);
+    return layoutContext(input, contextArea, { detail, omitted });
+  }
+  return [...context, ...createListingMarks(evidence, box, gateTexts[lang].moreLines)];
+}
+
+/** Its height is 0 if there is no text, or no room for a line. */
+function createDetailNote(text: string, box: Area): Mark {
+  return createNoteMark({ id: 'detail', label: text, paragraphs: [[text, 'mono']] }, box);
+}
+
+function getBottom(marks: readonly Mark[], top: number): number {
+  return Math.max(top, ...marks.map((mark) => mark.y + mark.height + GAP));
+}
+
+/** Many flags take the whole width, because their stack would shrink the picture. */
+function hasManyFlags({ show, gate, canGrow }: GateFigureInput): boolean {
+  return !canGrow && getVisibleFlags(show, gate).length > MAX_STACKED_FLAGS;
+}
+
+function layoutFlagRows({ gate, show, lang }: GateFigureInput, at: Area, columns: number): Mark[] {
+  const height = Math.ceil(getVisibleFlags(show, gate).length / columns) * FLAG_PITCH - 4;
+  return layoutFlags({ gate, show, texts: gateTexts[lang] }, { ...at, height }, columns);
+}
+
+/** What stands for the evidence where its panel has no room. */
+interface FoldedEvidence {
+  readonly detail: Mark;
+  readonly omitted: readonly string[];
+}
+
+/** Stacks a step's flags, bindings and stored objects. */
+function layoutContext(input: GateFigureInput, bounds: Area, evidence?: FoldedEvidence): Mark[] {
+  const { gate, show, lang, canGrow } = input;
+  const texts = gateTexts[lang];
+  const marks: Mark[] = [];
+  const getNext = (height: number): Area => ({ ...bounds, height, y: getBottom(marks, bounds.y) });
+  const addListing = (item: ListingItem) =>
+    marks.push(...createListingMarks(item, getNext(Number.POSITIVE_INFINITY), texts.moreLines));
+  if (!hasManyFlags(input)) marks.push(...layoutFlagRows(input, bounds, 1));
+  const room = canGrow ? Number.POSITIVE_INFINITY : bounds.y + bounds.height - getNext(0).y;
+  const bindings = show.has('bindings') ? layoutBindings(gate, getNext(room)) : undefined;
+  marks.push(...(bindings?.marks ?? []));
+  for (const item of describeContext(gate, show, texts)) addListing(item);
+  if (evidence?.detail.height) marks.push({ ...evidence.detail, y: getNext(0).y });
+  const details = evidence?.omitted ?? [];
+  const omissions = { ...bindings?.omissions, ...listContextOmissions(gate, show), details };
+  const note = createOmissionsMark(omissions, getNext(Number.POSITIVE_INFINITY), lang);
+  if (note) marks.push(note);
+  if (gate.failure !== '')
+    addListing({ id: 'failure', title: texts.failed, rows: [toError(gate.failure)] });
+  return marks;
+}
+
+/** Without a road, the server shows the flags with which it was started. */
+function layoutAllFlags(input: GateFigureInput): Size & { readonly marks: Mark[] } {
+  const { gate, show, lang, width } = input;
+  const height = Math.min(354, input.height);
+  const texts = gateTexts[lang];
+  const columns = width < MIN_WIDE_INSIDE ? 1 : 2;
+  const flags = layoutFlags({ gate, show, texts }, area(8, 32, width - 16, height - 76), columns);
+  const source = [
+    createLabelMark(
+      { id: 'source', text: texts.manifest, style: 'quiet' },
+      { x: 0, y: height - 25 },
+    ),
+    createLabelMark(
+      { id: 'manifest', text: MANIFEST_PATH, style: 'mono' },
+      { x: 0, y: height - 9 },
+    ),
+  ];
+  const frame = createServerFrame(gate, lang, area(0, 0, width, height - 38));
+  return { width, height, marks: [...assignLayer('switches', [frame, ...source]), ...flags] };
+}

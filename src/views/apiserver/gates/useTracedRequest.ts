@@ -1,0 +1,38 @@
+import { useEffect, useState } from 'react';
+import { usePanelQuery } from '../../../hooks/queryHooks';
+import { useOrreryState } from '../../../hooks/useOrrery';
+import type { BranchSide } from '../../../hooks/viewProps';
+import { gateTexts } from '../request-details/requestDetailsTexts';
+import { countPassedGates, describeTracedRequest, nameSender } from './gatesRequest';
+
+/** The real time in which the sheet moves on by one gate. */
+const GATE_MS = 350;
+const LATEST_REQUEST = { request: '', among: 'all', search: '', option: '' } as const;
+
+/**
+ * Where no story follows a request, the road shows the latest that the user has sent. The server
+ * passes its gates within microseconds, so the sheet takes longer to get as far as its trace says.
+ */
+export function useTracedRequest(
+  side: BranchSide,
+): ReturnType<typeof describeTracedRequest> | null {
+  const lang = useOrreryState(({ view }) => view.lang);
+  const isStill = useOrreryState(({ view }) => view.reducedMotion);
+  const latest = usePanelQuery('pipeline', LATEST_REQUEST, side)?.trace;
+  const trace = latest?.isManual ? latest : null;
+  const [id, goal] = [trace?.id, trace ? countPassedGates(trace) : 0];
+  const [shown, setShown] = useState({ id, position: 0 });
+  const position = isStill ? goal : Math.min(goal, shown.id === id ? shown.position : 0);
+  useEffect(() => {
+    if (position >= goal) return;
+    const start = performance.now();
+    const frame = requestAnimationFrame(() =>
+      setShown({ id, position: position + Math.max(1, performance.now() - start) / GATE_MS }),
+    );
+    return () => cancelAnimationFrame(frame);
+  }, [id, position, goal]);
+  if (trace === null) return null;
+  const isAdmin = trace.certificate === 'kubernetes-admin' && trace.impersonatedUser === '';
+  const sender = isAdmin ? gateTexts[lang].you : nameSender(trace, null, lang);
+  return describeTracedRequest(trace, sender, lang, position);
+}

@@ -1,0 +1,38 @@
+/** The lesson figure that shows the cluster beside its cloud provider. */
+
+import type { FigureProps, NumbersTableBuilder } from '../../../hooks/viewProps';
+import { CLOUD_RESOURCE_TYPES } from '../../../sim/control-plane/cloud-controller-manager/types';
+import { SheetFigure, type SheetSpec } from '../../../viz/SheetFigure';
+import { itemExists } from '../cloudItems';
+import { cloudTexts } from '../cloudTexts';
+import { layoutCloudFigure } from './layoutProviderFigure';
+
+export const sheets: SheetSpec = {
+  name: 'cloud',
+  caption: { en: cloudTexts.en.caption, ko: cloudTexts.ko.caption },
+  empty: { en: cloudTexts.en.empty, ko: cloudTexts.ko.empty },
+  panelLayers: [...CLOUD_RESOURCE_TYPES, 'calls', 'event'],
+
+  layout: layoutCloudFigure,
+};
+
+export default function CloudFigure(props: FigureProps) {
+  return <SheetFigure {...props} sheets={sheets} />;
+}
+
+export const getCloudTable: NumbersTableBuilder = ({ instant, show, lang }) => {
+  const view = instant.objects.get('cloud');
+  const labels = cloudTexts[lang];
+  const rows = (view?.kind === 'border' ? view.bands : [])
+    .filter(({ resourceType }) => show.has(resourceType))
+    .map(({ resourceType, pairs, calls, refused }) => [
+      labels.resourceTypes[resourceType],
+      ...[
+        pairs.filter(([inside]) => itemExists(inside)).length,
+        pairs.filter(([, outside]) => itemExists(outside)).length,
+        calls,
+        refused,
+      ].map(String),
+    ]);
+  return { ...labels.numbers, rows };
+};

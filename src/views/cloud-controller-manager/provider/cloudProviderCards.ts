@@ -1,0 +1,54 @@
+/** The cards of the provider's machines, load balancers, routes and disks. */
+
+import { getPowerAction } from '../../../actions/powerButtons';
+import { createDeleteAction } from '../../../actions/sampleObjects';
+import { PROVIDER_ID } from '../../../sim/control-plane/cloud-controller-manager/types';
+import type { Thing, ThingContext, ThingHandle } from '../../cards/thing';
+import { createDrainAction } from '../../scheduler/bins/schedulerBinsCards';
+import { placeTexts } from './providerTexts';
+
+export function describeCloudThing(id: string, context: ThingContext): Thing | null {
+  const texts = placeTexts[context.lang];
+  const [kind, ...path] = id.split('/');
+  const name = path.at(-1) ?? '';
+  if (kind === 'kubelet') return describeMachine(name, context);
+  if (kind === 'route')
+    return { name: texts.routeName(name), sentence: texts.routeJob, details: PROVIDER_ID };
+  if (kind === 'disk')
+    return { name: texts.diskName, sentence: texts.diskJob, details: PROVIDER_ID };
+  if (kind !== 'service') return null;
+  const action = createDeleteAction(`service/${name}`, path[0]);
+  return {
+    name: texts.balancerName(name),
+    sentence: texts.balancerJob,
+    handles: [{ id: `remove/${id}`, text: texts.deleteService, action }],
+  };
+}
+
+function describeMachine(name: string, { objects, lang }: ThingContext): Thing | null {
+  const texts = placeTexts[lang];
+  const provider = objects.get(PROVIDER_ID);
+  const machine = provider?.kind === 'provider' && provider.machines.find((it) => it.name === name);
+  if (!machine) return null;
+  const isOff = machine.state !== 'running';
+  const node = objects.get(`node/${name}`);
+  const handles: ThingHandle[] = [
+    {
+      id: `power/${name}`,
+      text: isOff ? texts.start : texts.stop,
+      action: getPowerAction(name, isOff),
+    },
+    {
+      id: `destroy/${name}`,
+      text: texts.deleteMachine,
+      action: { do: 'machine', target: name, to: 'delete' },
+    },
+  ];
+  if (!isOff && node?.kind === 'node' && !node.isCordoned)
+    handles.push({ id: `drain/${name}`, text: texts.drain, action: createDrainAction(name) });
+  return {
+    name: texts.machine(name),
+    sentence: texts.machineStates[machine.state],
+    handles: machine.state === 'deleted' ? [] : handles,
+  };
+}

@@ -1,0 +1,71 @@
+/** The provider's disks: a tag in the machine that has them, or boxes while they are on none. */
+
+import type { Lang } from '../../../i18n/text';
+import type { Area } from '../../../viz/geometry';
+import { createBoxMark } from '../../../viz/kit/box';
+import { measureTag, type TagItem } from '../../../viz/kit/tag';
+import type { Mark } from '../../../viz/marks';
+import { chooseFitting } from './chooseFitting';
+import { placeTexts } from './providerTexts';
+
+export interface Disk {
+  /** '' if it has none, or the picture does not name claims. */
+  readonly claim: string;
+  /** A machine's name, or ''. */
+  readonly attachedTo: string;
+  /** The claim still waits for its disk. */
+  readonly isMissing: boolean;
+  readonly label: string;
+}
+
+/** If there are more disks than boxes, the last box counts the rest. */
+export function layoutLooseDisks(
+  disks: readonly Disk[],
+  boxes: readonly Area[],
+  lang: Lang,
+): Mark[] {
+  return boxes.map((box, i) => {
+    const own = disks.slice(i, i === boxes.length - 1 ? undefined : i + 1);
+    const words = describeDisks(own, lang).map((it) => (i > 0 && own.length > 1 ? `+${it}` : it));
+    const item = {
+      id: i === 0 ? 'disk/loose' : `disk/loose-${i}`,
+      label: joinLabels(own),
+      text: chooseFitting(words, box.width - 12),
+    };
+    const variant = own.every(({ isMissing }) => isMissing) ? 'empty' : 'plain';
+    return createBoxMark({ ...item, variant, tone: 'ink' }, box);
+  });
+}
+
+/** From the longest wording to the shortest. */
+function describeDisks(disks: readonly Disk[], lang: Lang): readonly string[] {
+  const texts = placeTexts[lang];
+  const missing = disks.filter(({ isMissing }) => isMissing).length;
+  if (disks.length > 1)
+    return missing > 0 ? texts.claims(disks.length, missing) : texts.looseDisks(disks.length);
+  const claim = disks[0]?.claim;
+  if (!claim) return [texts.looseDisk, texts.disk];
+  return missing > 0 ? texts.missingDisk(claim) : texts.claimedDisk(claim);
+}
+
+export function describeAttachedDisks(
+  disks: readonly Disk[],
+  machine: string,
+  width: number,
+  lang: Lang,
+): TagItem | undefined {
+  const own = disks.filter(({ attachedTo }) => attachedTo === machine);
+  if (own.length === 0) return undefined;
+  const texts = placeTexts[lang];
+  const text = own.length === 1 ? texts.disk : texts.disks(own.length);
+  const tag = { id: `disk/${machine}`, text, label: joinLabels(own), isSolid: true };
+  return own.length === 1 || measureTag(tag).width <= width
+    ? tag
+    : { ...tag, text: `×${own.length}` };
+}
+
+function joinLabels(disks: readonly Disk[]): string {
+  const claims = disks.map(({ claim }) => claim).filter(Boolean);
+  // One explanation stands for all, which would not fit on a phone.
+  return [disks.length > 1 && claims.join(', '), disks[0]?.label].filter(Boolean).join('. ');
+}

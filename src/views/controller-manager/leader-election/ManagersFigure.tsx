@@ -1,0 +1,270 @@
+/** Figure that shows two controller manager replicas competing for their lease. */
+
+import type { FigureProps, PanelProps } from '../../../hooks/viewProps';
+import { formatFactDuration } from '../../../player/narration';
+import type { ManagersView } from '../../../sim/cluster/inspection/controller-manager/laneViews';
+import { getColumn, getRow, routeBetween } from '../../../viz/arrange';
+import { getFluidSize } from '../../../viz/fluidCanvas';
+import { type Area, area } from '../../../viz/geometry';
+import { createBoxMark } from '../../../viz/kit/box';
+import { createComponentMark, createStageMark } from '../../../viz/kit/component';
+import { createLabelMark } from '../../../viz/kit/label';
+import { createLinkMark } from '../../../viz/kit/link';
+import { createNoteMark, type Paragraph } from '../../../viz/kit/note';
+import { createPodMark } from '../../../viz/kit/pod';
+import { createStoredObjectMark } from '../../../viz/kit/storedObject';
+import { assignLayer, type Mark } from '../../../viz/marks';
+import { SheetFigure, type SheetInput, SheetPanel, type SheetSpec } from '../../../viz/SheetFigure';
+import { measureText } from '../../../viz/text';
+import { describePodSummaries } from '../workloadViews';
+import {
+  formatManagerStatus,
+  getLeaseCountdown,
+  type LaneTexts,
+  stripControllerSuffix,
+  texts,
+} from './managersTexts';
+
+export const sheets: SheetSpec = {
+  name: 'managers',
+  caption: { en: 'Two controller-managers and their lease', ko: '컨트롤러 매니저 둘과 리스' },
+  empty: {
+    en: ['There is no controller-manager.', 'Only a cluster with Kubernetes has one.'],
+    ko: ['컨트롤러 매니저가 없어요.', '쿠버네티스 클러스터에만 있어요.'],
+  },
+  panelLayers: ['process', 'second', 'lease', 'countdown', 'pods', 'turns'],
+
+  layout: layoutManagersFigure,
+};
+
+export default function ManagersFigure(props: FigureProps) {
+  return <SheetFigure {...props} sheets={sheets} />;
+}
+
+export function ManagersPanel(props: PanelProps) {
+  return <SheetPanel {...props} sheets={sheets} />;
+}
+
+const tone = 'controller-manager';
+const CONTROLLER_PITCH = 24;
+
+interface LayoutContext extends SheetInput, ReturnType<typeof getAreas> {
+  readonly view: ManagersView;
+  readonly labels: LaneTexts;
+  readonly now: number;
+}
+
+function layoutManagersFigure(input: SheetInput): Mark[] {
+  const view = input.instant.objects.get('managers');
+  if (view?.kind !== 'managers') return [];
+  const now = Math.max(view.at, input.instant.at);
+  const ctx = { ...input, ...getAreas(input), view, labels: texts[input.lang], now };
+  return [layoutInstances, layoutLease, layoutLeaderTerms, layoutPods, layoutCommandLine].flatMap(
+    (layoutPart) => layoutPart(ctx),
+  );
+}
+
+/** The instances take the height that the step's other layers leave. */
+function getAreas(input: SheetInput) {
+  const { width, height } = getFluidSize(input);
+  const { show, isNarrow } = input;
+  const footer = show.has('options')
+    ? 112
+    : (show.has('pods') ? 56 : 0) + (show.has('turns') ? 52 : 0);
+  const bottom = height - footer;
+  const top = isNarrow ? 76 : 0;
+  const row = area(0, top, width, bottom - top);
+  return {
+    cards: show.has('second')
+      ? [0, 1].map((i) => getColumn(row, i, 2, isNarrow ? 8 : 190))
+      : [area(0, 0, width, bottom)],
+    lease: isNarrow ? area(40, 0, width - 80, 50) : area(width / 2 - 55, bottom / 2 - 41, 110, 82),
+    terms: area(0, bottom + 10, width, 42),
+    pods: area(0, height - 46, width, 46),
+    options: area(0, bottom + 10, width, 102),
+  };
+}
+
+function layoutInstances(ctx: LayoutContext): Mark[] {
+  const { view, labels, cards, now, show } = ctx;
+  return cards.flatMap((card, i) => {
+    const manager = view.replicas[i];
+    if (manager === undefined) return [];
+    const { role, isPartitioned } = manager;
+    const isAlone = cards.length === 1;
+    const status = show.has('countdown')
+      ? formatManagerStatus(manager, now, labels)
+      : labels.roles[role][0];
+    const mark = createComponentMark(
+      {
+        id: `${manager.name} ${card.width} ${card.height}`,
+        entity: `controllers/${manager.name}`,
+        label: (isPartitioned && role !== 'stopped' ? labels.partitioned : labels.roles[role])[1],
+        name: isAlone ? 'kube-controller-manager' : labels.replica(i + 1),
+        ...(!isAlone && { subtitle: status }),
+        state: role === 'stopped' ? 'down' : role === 'leads' ? 'open' : 'running',
+        tone,
+      },
+      card,
+    );
+    const top = isAlone ? 38 : 50;
+    const inside = area(card.x + 8, card.y + top, card.width - 16, card.height - top - 6);
+    const controllers = role === 'stopped' ? [] : layoutControllers(ctx, manager, inside);
+    return assignLayer(i === 0 ? 'process' : 'second', [mark, ...controllers]);
+  });
+}
+
+/** As many controllers as fit, and the number of the others. */
+function layoutControllers(
+  { view, labels }: LayoutContext,
+  manager: ManagersView['replicas'][number],
+  bounds: Area,
+): Mark[] {
+  const columns = Math.max(1, Math.floor(bounds.width / 98));
+  const rows = Math.max(1, Math.floor((bounds.height + 3) / CONTROLLER_PITCH));
+  const cellWidth = getColumn(bounds, 0, columns, 3).width;
+  const enabled = view.names.filter((name) => !manager.disabled.includes(name));
+  const shown = enabled
+    .filter((name) => measureText(stripControllerSuffix(name), 12) <= cellWidth - 8)
+    .slice(0, columns * rows - 1);
+  const others = enabled.filter((name) => !shown.includes(name)).map(stripControllerSuffix);
+  const cells = shown.map((name) => [stripControllerSuffix(name), labels.controllerHint(name)]);
+  if (others.length > 0) cells.push([labels.others(others.length), others.join(', ')]);
+  const isLeading = manager.role === 'leads';
+  return cells.map(([name = '', hint = ''], i) =>
+    createStageMark(
+      {
+        id: `${manager.name} ${name}`,
+        label: isLeading ? hint : labels.roles[manager.role][1],
+        state: isLeading ? 'done' : 'ahead',
+        name,
+        tone,
+      },
+      getRow(
+        getColumn(bounds, i % columns, columns, 3),
+        Math.floor(i / columns),
+        Math.min(rows, Math.max(3, Math.ceil(cells.length / columns))),
+        3,
+      ),
+    ),
+  );
+}
+
+function layoutLease({ view, labels, lease, cards, now, isNarrow }: LayoutContext): Mark[] {
+  if (view.lease === null) return [];
+  const { share, text, explanation: label } = getLeaseCountdown(view.lease, now, labels);
+  const holder = view.replicas.findIndex(({ name }) => name === view.lease?.holder);
+  const bar = isNarrow
+    ? area(lease.x + lease.width - 120, lease.y + 32, 100, 6)
+    : area(lease.x + 9, lease.y + 66, lease.width - 18, 6);
+  const name = holder < 0 ? '–' : labels.replica(holder + 1);
+  const links = cards.flatMap((card, i) => {
+    const isCut = view.replicas[i]?.isPartitioned === true;
+    return createLinkMark({
+      id: `tie ${i} ${card.height}`,
+      route: routeBetween(card, lease),
+      state: isCut ? 'cut' : i === holder ? 'healthy' : 'unused',
+      ...(isCut && { entity: `cut-${i}`, label: labels.partitioned[1] }),
+      ...(i === holder && { portTone: tone }),
+    });
+  });
+  return [
+    ...assignLayer('lease', [
+      createStoredObjectMark({ id: 'holder', kind: 'Lease', name, label, tone }, lease),
+      ...links,
+    ]),
+    ...assignLayer('countdown', [
+      createLabelMark(
+        { id: 'remaining', entity: 'holder', text, label },
+        { x: bar.x, y: bar.y - 12 },
+      ),
+      createBoxMark({ id: 'whole', variant: 'plain', tone }, bar),
+      createBoxMark({ id: 'left', variant: 'solid', tone }, { ...bar, width: bar.width * share }),
+    ]),
+  ];
+}
+
+/** A row for each instance along a time axis. Two leaders at once would be one above the other. */
+function layoutLeaderTerms({ view, labels, terms, now }: LayoutContext): Mark[] {
+  const start = view.turns[0]?.from ?? 0;
+  const left = 72;
+  const scale = (terms.width - left - 4) / Math.max(40_000_000, now - start);
+  const getSpan = (row: Area, from: number, to: number) =>
+    area(left + (from - start) * scale, row.y, Math.max(4, (to - from) * scale), row.height);
+  const rows = view.replicas.slice(0, 2).flatMap(({ name, role }, i) => {
+    const row = getRow(terms, i, 2, 4);
+    const heading = { id: `row-${i}`, text: labels.replica(i + 1), label: labels.roles[role][1] };
+    return [
+      createLabelMark({ ...heading, style: 'quiet' }, { x: 0, y: row.y + row.height / 2 }),
+      ...view.turns
+        .filter(({ replica }) => replica === name)
+        .map(({ from, to }) => {
+          const label = labels.ledFor(name, formatFactDuration((to ?? now) - from));
+          return createBoxMark(
+            { id: `turn-${from}`, variant: 'solid', tone, label },
+            getSpan(row, from, to ?? now),
+          );
+        }),
+    ];
+  });
+  const gaps = view.turns.flatMap(({ to }, i) => {
+    const end = view.turns[i + 1]?.from ?? now;
+    if (to === null || end <= to) return [];
+    const [bounds, length] = [getSpan(terms, to, end), formatFactDuration(end - to)];
+    const text =
+      [labels.noLeader(length), length].find(
+        (item) => measureText(item, 12) <= bounds.width - 12,
+      ) ?? '';
+    return createBoxMark(
+      { id: `gap-${to}`, variant: 'empty', text, label: labels.leaderlessGap },
+      bounds,
+    );
+  });
+  return assignLayer('turns', [...gaps, ...rows]);
+}
+
+function layoutPods({ view, labels, pods: row }: LayoutContext): Mark[] {
+  const count = Math.min(8, Math.max(view.wanted, view.pods.length));
+  const width = Math.min(row.width, count * 170);
+  const items = describePodSummaries(view.pods);
+  const marks = Array.from({ length: count }, (_, i) => {
+    const place = getColumn({ ...row, x: (row.width - width) / 2, width }, i, count, 6);
+    const pod = items[i];
+    const [text, label] = labels.missing;
+    if (pod === undefined)
+      return createBoxMark(
+        { id: `missing-${i}`, variant: 'empty', isRound: true, text, label },
+        place,
+      );
+    const hint = labels.podRunByKubelet(view.pods[i]?.name ?? '');
+    const size = place.width >= 105 ? 'large' : place.width >= 70 ? 'medium' : 'cell';
+    return createPodMark({ ...pod, label: hint }, place, {
+      size,
+      width: size === 'cell' ? 24 : place.width,
+    });
+  });
+  return assignLayer('pods', marks);
+}
+
+/** The leader election flags of the command line. */
+function layoutCommandLine({ view: { savedPod }, labels, options }: LayoutContext): Mark[] {
+  if (savedPod === null) return [];
+  const flags = savedPod.command.filter((arg) => arg.startsWith('--leader-elect'));
+  const paragraphs: Paragraph[] = [
+    [`$ kubectl get pod ${savedPod.pod} -o yaml`, 'mono inverse'],
+    ...flags.map(
+      (flag): Paragraph => [
+        flag,
+        `mono inverse ${flag.includes('lease-duration') ? 'strong' : ''}`,
+      ],
+    ),
+    ['…', 'mono inverse'],
+  ];
+  return assignLayer('options', [
+    createBoxMark({ id: 'terminal', variant: 'solid', tone: 'ink' }, options),
+    createNoteMark(
+      { id: 'options', label: labels.command, paragraphs },
+      area(options.x + 10, options.y + 5, options.width - 20, options.height - 8),
+    ),
+  ]);
+}

@@ -1,0 +1,113 @@
+/** The opened controller manager. It shows the family of objects that the story is about, or a chosen one. */
+
+import { type ReactElement, useContext, useState } from 'react';
+import {
+  CONTROLLER_IDS,
+  CONTROLLERS,
+  type ControllerId,
+  nameController,
+} from '../../../actions/controllerSwitches';
+import { createApplyAction, SAMPLE_OBJECTS } from '../../../actions/sampleObjects';
+import { CaptionContext } from '../../../hooks/captionContext';
+import { TouchContext } from '../../../hooks/touchContext';
+import { useOrreryState } from '../../../hooks/useOrrery';
+import { usePanelSelection } from '../../../hooks/usePanelSelection';
+import { FixedOpeningContext, type PanelProps } from '../../../hooks/viewProps';
+import type { Caption } from '../../../player/captions/types';
+import { findShownCaption } from '../../../store/captions';
+import { Drawing } from '../../../viz/Drawing';
+import { drawMarks } from '../../../viz/drawMarks';
+import { getCaptionController } from '../../charts/folded/chartRequest';
+import { getFrameInsets, isWide } from '../../map/opened/frameInsets';
+import { useOpenedCanvas } from '../../map/opened/useOpenedCanvas';
+import { layoutObjects } from './layoutControllerObjects';
+import { getCaptionFamily, getControllerFamily } from './objectRows';
+import { objectsTexts } from './objectsTexts';
+
+const OWN_CONTROLLERS = CONTROLLER_IDS.filter(
+  (id) => CONTROLLERS[id].manager === 'controller-manager',
+);
+
+export default function ObjectsPicture(props: PanelProps): ReactElement {
+  const { canvas, scale } = useOpenedCanvas(props);
+  const { onSelect } = usePanelSelection(props.side);
+  const lang = useOrreryState(({ view }) => view.lang);
+  const texts = objectsTexts[lang];
+  const touch = useContext(TouchContext);
+  const isFixed = useContext(FixedOpeningContext) !== null;
+  const caption = useContext(CaptionContext)?.caption;
+  const told = useOrreryState((state) =>
+    findShownCaption(state, (it) => getCaptionFamily(it) !== null),
+  );
+  // A choice holds until the story turns to a family again.
+  const [choice, setChoice] = useState<{ controller: ControllerId; during: Caption | null } | null>(
+    null,
+  );
+  const chosen =
+    choice && choice.during?.eventCount === told?.eventCount ? choice.controller : null;
+  const family = chosen
+    ? getControllerFamily(chosen)
+    : ((told && getCaptionFamily(told)) ?? 'shop');
+  const acting = chosen ?? (caption ? getCaptionController(caption) : null);
+  const marks = layoutObjects({
+    objects: props.instant.objects,
+    size: canvas,
+    lang,
+    family,
+    acting,
+  });
+  const column = (canvas.width - getFrameInsets('controller-manager', canvas).right) * scale;
+  const samples = Object.keys(texts.samples) as (keyof typeof texts.samples)[];
+  return (
+    <div className="opened-inside">
+      <Drawing
+        className="map-drawing"
+        caption={texts.caption}
+        marks={{ ...canvas, marks }}
+        draw={drawMarks}
+        scale={scale}
+        onSelect={onSelect}
+      />
+      {/* The selects are menus: they return to their first option. */}
+      <div className="opened-controls" hidden={isFixed} style={{ fontSize: 12 * scale }}>
+        <select
+          aria-label={texts.allControllers}
+          style={{ flex: 'none', width: column - 12, margin: '0 1.2em 0 4px' }}
+          value=""
+          onChange={({ target }) =>
+            setChoice({ controller: target.value as ControllerId, during: told })
+          }
+        >
+          <option value="" hidden>
+            {isWide(canvas) ? texts.allControllers : texts.all}
+          </option>
+          {OWN_CONTROLLERS.map((id) => (
+            <option key={id} value={id}>
+              {nameController(id)[lang].replace(/^the /, '')}
+            </option>
+          ))}
+        </select>
+        {touch?.allows({ do: 'apply' }) && (
+          <select
+            aria-label={texts.add}
+            style={{ flex: 1 }}
+            value=""
+            onChange={({ target }) => {
+              const sample = samples.find((name) => name === target.value);
+              if (sample) void touch.perform(createApplyAction(SAMPLE_OBJECTS[sample]));
+            }}
+          >
+            <option value="" hidden>
+              {texts.add}
+            </option>
+            {samples.map((name) => (
+              <option key={name} value={name}>
+                {texts.samples[name]}
+              </option>
+            ))}
+          </select>
+        )}
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,279 @@
+/** The picture of the consistency cluster's stores: as rows, or else as ovals side by side. */
+
+import { min } from 'd3-array';
+import type { FigureProps } from '../../../hooks/viewProps';
+import type { LaneView, ReaderView } from '../../../sim/databases/laneView';
+import { area, type Point } from '../../../viz/geometry';
+import { createLabelMark } from '../../../viz/kit/label';
+import { createTagMark, measureTag } from '../../../viz/kit/tag';
+import { getMinLabelSize } from '../../../viz/labelSize';
+import { assignLayer, type Mark } from '../../../viz/marks';
+import { createOmissionsMark } from '../../../viz/omissions';
+import { measureText } from '../../../viz/text';
+import { readConsistencyObjects } from '../laneSummary';
+import { getCapLabel } from './figureCaptions';
+import { layoutLatencies, layoutMessages } from './figureMessages';
+import { layoutSites, type SiteGestures } from './sitesLayout';
+import { isClientLeft, layoutClient } from './storeClients';
+import { groupNodes, placeNodes, placeStores } from './storeGeometry';
+import { layoutCutHandle, layoutPowerHandles } from './storeHandles';
+import {
+  createStoreContext,
+  type FigureInput,
+  getProductName,
+  getStoreTone,
+  type StoreContext,
+  type StoreInput,
+} from './storeMarks';
+import { layoutCuts, layoutNode, layoutPlates, layoutWires } from './storeNetwork';
+import { layoutAdditions, layoutSummary, layoutUnreplicatedWrites } from './storeOutcomes';
+import { fitRows, placeNodesInRow, type RowForm } from './storeRows';
+
+const ROW_LAYERS = ['first', 'second', 'third', 'fourth'];
+
+/** A step may show only some of the stores, or only one of two read modes. */
+export function isShown({ protocol, order }: LaneView, show: ReadonlySet<string>): boolean {
+  if (ROW_LAYERS.some((row) => show.has(row))) return show.has(ROW_LAYERS[order] ?? '');
+  if (!show.has('strict') && !show.has('local')) return true;
+  const isLinearizable = 'reads' in protocol && protocol.reads === 'linearizable';
+  return show.has(isLinearizable ? 'strict' : 'local');
+}
+
+/** The least space for a store and its parts, in font sizes. `labels` is a line above and below. */
+export const STORE_WIDTH = 30;
+export const HEIGHTS = { title: 2.1, heading: 1.6, labels: 2.8, nodes: 4.8, foot: 4.2 };
+
+/** The line that counts the clients without room, in font sizes. */
+const OMISSIONS_HEIGHT = 1.3;
+
+type StoresInput = FigureInput & SiteGestures & Pick<FigureProps, 'variant' | 'allLayers'>;
+
+/** The lesson figure. `scale` is below 1 if the stores do not fit with the smallest type. */
+export function layoutStores(input: StoresInput) {
+  const { instant, show, allLayers, bounds, variant, lang } = input;
+  const lanes = readConsistencyObjects(instant.objects).lanes.filter((lane) => isShown(lane, show));
+  const least = getMinLabelSize(bounds, variant);
+  const isPadded = bounds.width > 600;
+  // Every step keeps room for the line, so that the stores do not move when it appears.
+  const clientLayers = ['readers', 'writers'].filter((layer) => allLayers?.has(layer));
+  const fullest = { ...input, show: new Set([...show, ...clientLayers]) };
+  if (
+    listOmittedClients(fullest, lanes, layoutLanes(fullest, lanes, least, isPadded).marks)
+      .length === 0
+  )
+    return layoutLanes(input, lanes, least, isPadded);
+  // The line takes the padding's room, so that the nodes keep their size.
+  const above = { ...bounds, height: bounds.height - OMISSIONS_HEIGHT * least };
+  const { marks, scale } = layoutLanes({ ...input, bounds: above }, lanes, least, false);
+  const left = min(marks, ({ x }) => x) ?? 0;
+  const line = area(left, (above.y + above.height) / scale, bounds.width / scale, Infinity);
+  const clients = listOmittedClients(input, lanes, marks);
+  const note = createOmissionsMark({ clients }, line, lang, least / scale);
+  return { marks: note ? [...marks, note] : marks, scale };
+}
+
+/** Names each client that a layer asks for and that has no mark, by its node and its store. */
+function listOmittedClients(
+  { instant, show, lang }: FigureInput,
+  lanes: readonly LaneView[],
+  marks: readonly Mark[],
+): string[] {
+  const drawn = new Set(marks.map(({ key }) => key));
+  return lanes.flatMap((lane) =>
+    lane.nodes
+      .flatMap(({ name }) => findClient(instant, lane, name) ?? [])
+      .filter((client) => isAskedFor(client, show) && !drawn.has(client.id))
+      .map(({ node }) => `${node} · ${lane.title[lang]}`),
+  );
+}
+
+/** The node's client, if it only reads or only writes. */
+function findClient({ objects }: FigureInput['instant'], lane: LaneView, node: string) {
+  const client = objects.get(`${lane.id}/c${node.slice(1)}`);
+  return client?.kind === 'reader' ? client : undefined;
+}
+
+function layoutLanes(
+  input: StoresInput,
+  lanes: readonly LaneView[],
+  least: number,
+  isPadded: boolean,
+) {
+  const sites = layoutSites(input, lanes);
+  if (sites !== null) return { marks: sites.marks, scale: 1 };
+  const ovals = fitOvals(lanes.length, input, least, isPadded);
+  const rows = fitRows(lanes, input.bounds, least, isPadded);
+  // Distances need a plane, and each node's clock more width than a narrow row has.
+  const needsOvals =
+    input.show.has('places') || (input.show.has('clocks') && rows?.form === 'narrow');
+  // At the end of a wide row, an inner node's client would seem to belong to the outer node.
+  const hasInnerClient = lanes.some((lane) => listClients(input, lane).inner.length > 0);
+  const isOval =
+    rows === null ||
+    (needsOvals && ovals.scale === 1) ||
+    (hasInnerClient && rows.form !== 'narrow');
+  const { cells, fontSize, scale } = isOval ? ovals : { ...rows, scale: 1 };
+  const marks = lanes.flatMap((lane, i) => {
+    const bounds = cells[i] ?? input.bounds;
+    const show = new Set([...input.show, 'headings']);
+    if (!isOval || !show.has('values') || bounds.height > 19 * fontSize || show.has('clocks'))
+      show.add('remarks');
+    const store = { ...input, lane, readers: [], fontSize, bounds, show };
+    const row = isOval ? undefined : rows.form;
+    return layoutStore({ ...store, readers: chooseClients(store, row) }, row).marks;
+  });
+  return { marks, scale };
+}
+
+/** `outer` are the first and last nodes' clients. `inner` can fill a layer that those leave empty. */
+function listClients({ show, instant }: FigureInput, lane: LaneView) {
+  const nodes = groupNodes(lane).flat();
+  const all = nodes.flatMap((node) => {
+    const client = findClient(instant, lane, node.name);
+    // Lessons about distance follow the reader that is far from the leader.
+    const isNear = show.has('places') && node.leads;
+    return client && (client.writes || !isNear) ? client : [];
+  });
+  const outer = all.filter(({ node }) => node === nodes[0]?.name || node === nodes.at(-1)?.name);
+  const inner = all.filter(
+    (client) => isAskedFor(client, show) && !outer.some(({ writes }) => writes === client.writes),
+  );
+  return { outer, inner };
+}
+
+function isAskedFor({ writes }: ReaderView, show: ReadonlySet<string>): boolean {
+  return show.has(writes ? 'writers' : 'readers');
+}
+
+/** A store has room for one client in each half. */
+function chooseClients(input: StoreInput, row: RowForm | undefined): ReaderView[] {
+  const { outer, inner } = listClients(input, input.lane);
+  if (inner.length === 0) return outer;
+  const { geometry } = row ? placeNodesInRow(input, row) : placeOval(input);
+  const isLeft = (client: ReaderView) => isClientLeft(client, geometry.nodes, input.bounds);
+  const shown = outer.filter((client) => isAskedFor(client, input.show));
+  // A layer's only client comes before another layer's second.
+  const ranked = [...shown.slice(0, 1), ...inner, ...shown.slice(1)];
+  return [true, false].flatMap((side) => ranked.find((client) => isLeft(client) === side) ?? []);
+}
+
+function fitOvals(
+  count: number,
+  { bounds, variant }: Pick<FigureProps, 'bounds' | 'variant'>,
+  least: number,
+  isPadded: boolean,
+) {
+  const padding = isPadded ? 12 : 0;
+  const whole = { ...bounds, y: bounds.y + padding, height: bounds.height - 1.5 * padding };
+  const { cells } = placeStores(count, whole, STORE_WIDTH, 21);
+  const { width, height } = cells[0] ?? whole;
+  const fitting = Math.min(width / (STORE_WIDTH - 0.5), height / 16);
+  const scale = Math.max(0.25, Math.min(1, fitting / least));
+  const largest = variant === 'projector' ? Math.min(26, height / 21) : Math.min(20, height / 26);
+  const fontSize = Math.max(least, Math.min(largest, fitting));
+  const inset = Math.max(0, width - 56 * fontSize) / 2;
+  const scaled = cells.map(({ x, y }) =>
+    area((x + inset) / scale, y / scale, (width - 2 * inset) / scale, height / scale),
+  );
+  return { cells: scaled, fontSize, scale };
+}
+
+function placeOval(input: StoreInput): Pick<StoreContext, 'geometry' | 'footY'> {
+  const { lane, show, bounds, fontSize } = input;
+  const isStage = show.has('details');
+  const top = bounds.y + HEIGHTS.title * fontSize;
+  const bottom =
+    bounds.y + bounds.height - (isStage && !show.has('readers') ? 0 : HEIGHTS.foot * fontSize);
+  const hasTwoLines = isStage || ['clocks', 'owners', 'places'].some((layer) => show.has(layer));
+  const hasValues = show.has('values');
+  const lines =
+    Number(hasValues || !isStage) + Number(hasValues && hasTwoLines && show.has('remarks'));
+  const margin = ((lines * HEIGHTS.labels) / 2 + 0.3) * fontSize;
+  const groups = groupNodes(lane);
+  const heading = show.has('headings') && groups.length > 1 ? HEIGHTS.heading * fontSize : 0;
+  const plates = area(bounds.x, top, bounds.width, Math.max(0, bottom - top));
+  const geometry = placeNodes(groups, plates, { top: margin + heading, bottom: margin }, fontSize);
+  return { geometry, footY: bottom + 0.6 * fontSize };
+}
+
+/** One store. The stage draws it too, with the layer `details`. */
+export function layoutStore(input: StoreInput, row?: RowForm) {
+  const { geometry, footY } = row ? placeNodesInRow(input, row) : placeOval(input);
+  const store = createStoreContext(input, geometry, footY);
+  const routes = new Map<string, readonly Point[]>();
+  const clients = input.readers.flatMap((reader) => layoutClient(reader, store, routes));
+  const messages = layoutMessages(store, routes);
+  const nodes = geometry.nodes.flatMap((node) => layoutNode(node, store));
+  const marks = [
+    ...assignLayer('names', layoutTitle(store)),
+    ...layoutPlates(store),
+    ...layoutWires(store),
+    ...clients,
+    ...layoutCuts(store),
+    ...nodes,
+    ...assignLayer('places', layoutLatencies(store, [...messages, ...nodes])),
+    ...assignLayer('alone', layoutUnreplicatedWrites(store)),
+    ...assignLayer('list', layoutAdditions(store)),
+    ...layoutSummary(store),
+    ...messages,
+    ...layoutPowerHandles(store),
+    ...layoutCutHandle(store),
+  ];
+  return { marks, geometry };
+}
+
+/** The title, the real database behind it, and CP or AP. */
+function layoutTitle({
+  lane,
+  show,
+  lang,
+  bounds,
+  fontSize,
+  figureTexts,
+  notes,
+}: StoreContext): Mark[] {
+  const marks: Mark[] = [];
+  const y = bounds.y + fontSize;
+  const letters =
+    show.has('letters') && bounds.width > 20 * fontSize ? getCapLabel(lane, figureTexts) : '';
+  const tag = { id: `${lane.id} letters`, text: letters, tone: getStoreTone(lane), isSolid: true };
+  const tagSize = measureTag(tag, fontSize);
+  const right = bounds.x + bounds.width - (letters === '' ? 0 : tagSize.width + 0.6 * fontSize);
+  let { x } = bounds;
+  const append = (key: string, text: string, style: string, size: number) => {
+    const mark = createLabelMark(
+      {
+        id: `${lane.id} ${key}`,
+        text,
+        style,
+        ...(notes &&
+          key === 'title' && {
+            entity: lane.id,
+            label: [text, letters, ...notes].filter(Boolean).join(', '),
+          }),
+      },
+      { x, y },
+      size,
+      right - x,
+    );
+    marks.push(mark);
+    x += mark.width + 0.6 * fontSize;
+  };
+  if (show.has('names')) {
+    const title = lane.title[lang];
+    append('title', title, 'strong', 1.1 * fontSize);
+    const product = getProductName(lane, lang);
+    const mode = product === 'etcd' && 'reads' in lane.protocol ? lane.protocol.reads : '';
+    const note = title.toLowerCase().includes(mode) ? product : `${product}, ${mode}`;
+    if (note !== '' && x + measureText(note, fontSize) <= right)
+      append('product', note, 'quiet', fontSize);
+  }
+  if (letters !== '') marks.push(createTagMark(tag, { x, y: y - tagSize.height / 2 }, fontSize));
+  const text = notes?.find((note) => x + measureText(note, fontSize) <= right);
+  const noteX = x + bounds.x + bounds.width - right;
+  if (text !== undefined)
+    marks.push(
+      createLabelMark({ id: `${lane.id} note`, text, style: 'quiet' }, { x: noteX, y }, fontSize),
+    );
+  return marks;
+}

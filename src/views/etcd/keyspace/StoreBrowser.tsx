@@ -1,0 +1,114 @@
+import { useCallback, useEffect, useRef, useState } from 'react';
+import { lazyImport } from '../../../hooks/lazyModule';
+import { useOtherBranch } from '../../../hooks/queryHooks';
+import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
+import { usePanelSelection } from '../../../hooks/usePanelSelection';
+import { useRunQuery } from '../../../hooks/useRunQuery';
+import type { PanelProps } from '../../../hooks/viewProps';
+import type { Queries } from '../../../player/types';
+import { isPlaying } from '../../../store/playback';
+import { getOpeningKey } from '../../../store/selectors';
+import { changeView } from '../../../store/store';
+import { LATEST_POSITION, StorePanel, type StorePosition } from './StorePanel';
+
+/**
+ * Connects the etcd browser to the session. The key resets it to the latest revision for each link.
+ */
+export default function StoreBrowser(props: PanelProps) {
+  const opening = useOrreryState(getOpeningKey);
+  return <ConnectedStorePanel key={opening} {...props} />;
+}
+
+/** Loaded when the first JSON object is viewed. */
+const loadYamlModule = lazyImport(() => import('./toYaml'));
+const toYaml = (value: object) => loadYamlModule().then((yamlModule) => yamlModule.toYaml(value));
+
+/** During playback the store is queried ten times a second. */
+const PLAYBACK_QUERY_INTERVAL_MS = 100;
+/** Remaining times are printed in seconds, so the panel gets the clock only at this resolution. */
+const CLOCK_STEP_MICROS = 100_000;
+
+function ConnectedStorePanel({ instant, size, variant, side }: PanelProps) {
+  const { store, session } = useOrrery();
+  const [position, setPosition] = useState<StorePosition>(LATEST_POSITION);
+  const otherBranch = useOtherBranch(side);
+  const beside = otherBranch && { actions: otherBranch.actions, at: instant.at };
+  const runId = useOrreryState((state) => state.runId);
+  const isPlaybackRunning = useOrreryState(({ playback }) => isPlaying(playback));
+  const cursorEventCount = useOrreryState(({ instant }) => instant.eventCount);
+  const { data: view } = useRunQuery(
+    'etcd',
+    { ...position, ...(beside && { beside }) },
+    {
+      intervalMs: isPlaybackRunning ? PLAYBACK_QUERY_INTERVAL_MS : 0,
+      ...(beside && { position: null }),
+    },
+  );
+  const { selection, onSelect } = usePanelSelection(side);
+  useSelectedMember(selection, setPosition);
+  const { lang, tableView } = useOrreryState((state) => state.view);
+  const onWrite = useCallback(() => changeView(store, { proposing: true }), [store]);
+  const besideRef = useRef(beside);
+  besideRef.current = beside;
+  const queryKey = useCallback(
+    (query: Queries['etcdKey']['request']) =>
+      session.query('etcdKey', {
+        ...query,
+        ...(besideRef.current && { beside: besideRef.current }),
+      }),
+    [session],
+  );
+  const name = otherBranch?.name;
+  const onGoTo = useCallback(
+    async (member: string, to: number) => {
+      const isFound = await session.enqueue(async (turn) => {
+        // To show the event, first switch to the branch that contains it.
+        if (name !== undefined) await turn.switchBranch(name);
+        const reached = await turn.query('etcdRevisionReached', { member, revision: to });
+        if (reached === null) return false;
+        turn.pauseAndSeek({ eventCount: reached.event + 1 });
+        setPosition({ member, revision: null });
+        onSelect(`event/${reached.event}`);
+        return true;
+      });
+      return isFound ?? false;
+    },
+    [session, onSelect, name],
+  );
+  return (
+    <div data-busy={side === 'own' && view !== null && view?.eventCount !== cursorEventCount}>
+      <StorePanel
+        view={view}
+        position={position}
+        onPositionChange={setPosition}
+        run={`${runId} ${otherBranch?.name ?? ''}`}
+        queryKey={queryKey}
+        toYaml={toYaml}
+        onGoTo={onGoTo}
+        onWrite={side === 'own' ? onWrite : null}
+        now={Math.floor(instant.at / CLOCK_STEP_MICROS) * CLOCK_STEP_MICROS}
+        selection={selection}
+        onSelect={onSelect}
+        lang={lang}
+        variant={variant}
+        tableView={tableView}
+        width={size.width}
+      />
+    </div>
+  );
+}
+
+/** Shows the store of whichever member is selected elsewhere on the page. */
+function useSelectedMember(
+  selection: string | null,
+  setPosition: (change: (position: StorePosition) => StorePosition) => void,
+): void {
+  const previousSelection = useRef<string | null>(null);
+  useEffect(() => {
+    if (selection === previousSelection.current) return;
+    previousSelection.current = selection;
+    const selectedMember = /^etcd\/([^/]+)$/.exec(selection ?? '')?.[1];
+    if (selectedMember !== undefined)
+      setPosition((position) => ({ ...position, member: selectedMember }));
+  }, [selection, setPosition]);
+}

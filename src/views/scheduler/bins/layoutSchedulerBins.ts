@@ -1,0 +1,213 @@
+/**
+ * Lays out the scheduling picture (BinsPicture.tsx): the controls for adding a pod, the scheduler's
+ * queue, each node's filter or score result (its verdict), and the nodes as bins that pods fill.
+ * Lengths are for a font size of 12, and the drawing is scaled as a whole.
+ */
+
+import type { Size } from '../../../scenario/panel';
+import { type Area, area, areasOverlap, clamp, getCenter } from '../../../viz/geometry';
+import { type ButtonItem, createButtonHandle, measureButton } from '../../../viz/kit/handle';
+import { BASE_FONT_SIZE } from '../../../viz/kit/kitMark';
+import { createLabelMark } from '../../../viz/kit/label';
+import type { Mark } from '../../../viz/marks';
+import { layoutUsersLine } from '../../map/usersLine';
+import { createDeleteHandle } from '../clusterHandles';
+import { layoutNodeColumns, ZONE_FRAME_HEIGHT } from '../node-columns/layoutNodeColumns';
+import { GAUGE_HEIGHT } from '../node-columns/memoryGauge';
+import { MIN_WIDTH_FOR_HANDLE } from '../node-columns/podBlock';
+import { schedulerLevelTexts } from '../node-columns/schedulerTexts';
+import { BUTTON_HEIGHT, CONTROLS_HEIGHT, layoutControls, layoutRuleChoices } from './binsControls';
+import { type BinNode, type BinsInput, getZoneInterest, showsMemory } from './binsModel';
+import { buildColumn, layoutNodeHandles } from './binsNodes';
+import { layoutQueue } from './binsQueue';
+import { binsTexts } from './binsTexts';
+import { layoutVerdict } from './binsVerdicts';
+
+/** The smallest canvas on which nothing is cramped. */
+const ROOMY_CANVAS = { width: 600, height: 310 };
+/** In a narrower canvas, the controls are above the nodes. */
+const MIN_WIDTH_FOR_SIDE = 510;
+/** The smallest canvases. In a smaller box, the type shrinks after all. */
+const MIN_WIDTH = 290;
+const MIN_HEIGHT = { besideControls: 180, belowControls: 280 };
+/** A roomy box enlarges the type by at most this factor. */
+const MAX_GROWTH = 17 / 14;
+/** The nodes get narrow only if that lets them all fit. */
+const MIN_NODE_PITCH = { narrow: 68, usual: 104 };
+const TOGGLES_HEIGHT = 26;
+/** Lower nodes take the room of their toggles, whose actions their cards have too. */
+const MIN_BINS_HEIGHT = 100;
+const MIN_BINS_HEIGHT_FOR_DEFAULT_ZONES = 165;
+const VERDICT_HEIGHT = 20;
+
+/** Returns the scale of the drawing in a box, and the size of its canvas. */
+export function fitBins(box: Size, minFontSize: number): { scale: number; size: Size } {
+  const roomy = Math.min(box.width / ROOMY_CANVAS.width, box.height / ROOMY_CANVAS.height);
+  const least = minFontSize / BASE_FONT_SIZE;
+  const scale = clamp(roomy, least, least * MAX_GROWTH);
+  const width = Math.max(MIN_WIDTH, box.width / scale);
+  const minHeight = MIN_HEIGHT[width >= MIN_WIDTH_FOR_SIDE ? 'besideControls' : 'belowControls'];
+  const height = Math.max(minHeight, box.height / scale);
+  const fittedScale = Math.max(0.5, Math.min(box.width / width, box.height / height));
+  const size = { width: Math.max(width, box.width / fittedScale), height };
+  return { scale: fittedScale, size };
+}
+
+function arrange(input: BinsInput) {
+  const { size, users } = input;
+  const { width, height } = size;
+  const controlsHeight = users ? BUTTON_HEIGHT : CONTROLS_HEIGHT;
+  const hasSide = width >= MIN_WIDTH_FOR_SIDE;
+  const isRoomy = width >= ROOMY_CANVAS.width - 1 && height >= ROOMY_CANVAS.height - 1;
+  const padding = isRoomy ? 10 : 4;
+  const controls = hasSide
+    ? area(padding, padding, clamp(0.21 * width, 136, 160), height - 2 * padding)
+    : area(padding, padding, width - 2 * padding, controlsHeight);
+  const x = hasSide ? controls.width + 3 * padding : padding;
+  const createRow = (y: number, rowHeight: number) => area(x, y, width - x - padding, rowHeight);
+  const queueHeight = height >= ROOMY_CANVAS.height - 1 ? 48 : 44;
+  const queue = createRow(hasSide ? padding : controlsHeight + 3 * padding, queueHeight);
+  const verdicts = createRow(queue.y + queueHeight + (isRoomy ? 22 : 14), VERDICT_HEIGHT);
+  const toggles = createRow(height - padding - TOGGLES_HEIGHT, TOGGLES_HEIGHT);
+  const top = verdicts.y + VERDICT_HEIGHT + 4;
+  const room = toggles.y - 5 - top;
+  const interest = users ? 'none' : getZoneInterest(input);
+  const hasZones =
+    interest === 'rule' || (interest === 'default' && room >= MIN_BINS_HEIGHT_FOR_DEFAULT_ZONES);
+  const extra = (hasZones ? ZONE_FRAME_HEIGHT : 0) + (showsMemory(input) ? GAUGE_HEIGHT : 0);
+  const hasToggles = users !== undefined || room - extra >= MIN_BINS_HEIGHT;
+  const bins = createRow(top, hasToggles ? room : height - padding - top);
+  // Unless they fit beside the nodes, the rules take the room above them.
+  const rules =
+    hasSide && height >= ROOMY_CANVAS.height - 1
+      ? controls
+      : hasSide
+        ? area(padding, padding, width - 2 * padding, height - 2 * padding)
+        : { ...controls, height: top - 2 * padding };
+  return { controls, rules, queue, verdicts, toggles, bins, hasToggles, hasZones };
+}
+
+/** Nodes that do not fit side by side are shown a page at a time. */
+export function getNodePage(input: BinsInput) {
+  const { nodes } = input.cluster;
+  const { width } = arrange(input).bins;
+  const fitAll = nodes.length * MIN_NODE_PITCH.narrow <= width;
+  const capacity = Math.max(1, fitAll ? nodes.length : Math.floor(width / MIN_NODE_PITCH.usual));
+  const index = Math.max(
+    0,
+    nodes.findIndex(({ name }) => name === input.nodeInView),
+  );
+  const start = Math.max(0, Math.min(index - (index % capacity), nodes.length - capacity));
+  const next = nodes[start + capacity] ?? nodes[0];
+  return { start, nodes: nodes.slice(start, start + capacity), nextNode: next?.name ?? '' };
+}
+
+export function layoutBins(input: BinsInput): Mark[] {
+  const areas = arrange(input);
+  const { nodes } = getNodePage(input);
+  const columns = layoutColumns(input, nodes);
+  const controls = input.isChoosingRule
+    ? layoutRuleChoices(input, areas.rules)
+    : layoutControls(input, areas.controls, columns.cpuHeight);
+  const nodeButton = layoutNodeButton(input, areas.queue);
+  const buttonSpace = nodeButton[0] ? nodeButton[0].width + 6 : 0;
+  const queue = layoutQueue(input, { ...areas.queue, width: areas.queue.width - buttonSpace });
+  const from = { x: areas.queue.x + 24, y: areas.queue.y + areas.queue.height };
+  const aroundNodes = nodes.flatMap((node) => {
+    const box = columns.marks.find(({ key }) => key === `node/${node.name}`) ?? areas.bins;
+    const { x, width } = box;
+    return [
+      ...layoutVerdict(input, node.name, from, { ...areas.verdicts, x, width }),
+      ...layoutNodeHandles(
+        input,
+        node,
+        box,
+        areas.hasToggles ? { ...areas.toggles, x, width } : null,
+      ),
+    ];
+  });
+  const usersStart = { x: areas.toggles.x, y: getCenter(areas.toggles).y };
+  const picture = [
+    ...columns.marks,
+    ...aroundNodes,
+    ...layoutDestination(input, nodes),
+    ...queue,
+    ...nodeButton,
+    ...(input.users ? layoutUsersLine(input.users, usersStart, input.lang) : []),
+  ];
+  const isCovered = (mark: Mark) => input.isChoosingRule && areasOverlap(mark, areas.rules);
+  const marks = [...controls, ...picture.filter((mark) => !isCovered(mark))];
+  const draft = input.phase === 'draft' && controls.find(({ key }) => key === 'draft');
+  const podId = input.attempt?.podId;
+  // The chosen line and the pod that travels come last, so that nothing covers them.
+  const isOnTop = ({ key }: Mark) => Number(key === podId || key.startsWith('choice/'));
+  const ordered = marks
+    .map((mark) => (draft && mark.key === podId ? { ...mark, ...toArea(draft) } : mark))
+    .sort((a, b) => isOnTop(a) - isOnTop(b));
+  return [...ordered, ...layoutDeleteHandles(input, ordered)];
+}
+
+function toArea({ x, y, width, height }: Mark): Area {
+  return { x, y, width, height };
+}
+
+function layoutColumns(input: BinsInput, nodes: readonly BinNode[]) {
+  const { bins: box, hasZones } = arrange(input);
+  if (nodes.some(({ milliCpu }) => milliCpu > 0)) {
+    const columns = nodes.map((node) =>
+      buildColumn(input, hasZones ? node : { ...node, zone: '' }),
+    );
+    return layoutNodeColumns(columns, box, schedulerLevelTexts[input.lang]);
+  }
+  const label = { id: 'no nodes', text: binsTexts[input.lang].noNodes, style: 'middle quiet' };
+  return { marks: [createLabelMark(label, getCenter(box))], cpuHeight: 30 };
+}
+
+/** Outlines the space that the pod will take on the chosen node. */
+function layoutDestination(input: BinsInput, nodes: readonly BinNode[]): Mark[] {
+  const { attempt, cluster } = input;
+  const pod = cluster.pods.find(({ id }) => id === attempt?.podId);
+  if (input.phase !== 'score' || !attempt?.node || pod === undefined) return [];
+  const pods = [...cluster.pods.filter((other) => other !== pod), { ...pod, node: attempt.node }];
+  const bound: BinsInput = { ...input, phase: 'done', cluster: { ...cluster, pods } };
+  return layoutColumns(bound, nodes)
+    .marks.filter(({ key }) => key === pod.id)
+    .map((mark) => ({
+      ...toArea(mark),
+      key: 'destination',
+      className: mark.className,
+      layer: '',
+      body: { radius: mark.body?.radius ?? 4, stroke: 'tone', strokeWidth: 1.5, dash: '5 4' },
+    }));
+}
+
+/** Shows the next page of nodes if there is one, and otherwise adds a node. */
+function layoutNodeButton(input: BinsInput, row: Area): Mark[] {
+  const { start, nodes } = getNodePage(input);
+  const { nodes: all, addableNode } = input.cluster;
+  const texts = binsTexts[input.lang];
+  const create = (item: ButtonItem, widestText = item.text): Mark[] => {
+    const { width } = measureButton({ text: widestText });
+    return [createButtonHandle(item, { ...row, x: row.x + row.width - width, width })];
+  };
+  if (nodes.length < all.length) {
+    const text = texts.nodeRange(start + 1, start + nodes.length, all.length);
+    const item = { id: 'next-nodes', text, label: `${text} ${texts.nextNodes}` };
+    return create(item, texts.nodeRange(all.length, all.length, all.length));
+  }
+  if (addableNode === null || input.users) return [];
+  const label = `${texts.addNode}: ${texts.addNodeLabel(addableNode)}`;
+  const action = { do: 'addNode', target: addableNode };
+  return create({ id: 'add-node', text: texts.addNode, label, action });
+}
+
+/** A pod's handle is at the end of the line with its name. */
+function layoutDeleteHandles({ cluster, lang }: BinsInput, marks: readonly Mark[]): Mark[] {
+  const marksByKey = new Map(marks.map((mark) => [mark.key, mark]));
+  return cluster.pods.flatMap((pod) => {
+    const mark = marksByKey.get(pod.id);
+    if (mark === undefined || pod.isEnding || mark.width < MIN_WIDTH_FOR_HANDLE) return [];
+    const center = { x: mark.x + mark.width - 12, y: mark.y + (mark.texts?.[0]?.y ?? 0) };
+    return [createDeleteHandle(pod, center, lang)];
+  });
+}

@@ -1,0 +1,49 @@
+import { CLOUD } from '../../inside/pictures';
+import { testPicture } from '../../inside/play';
+
+const PLUS = [0, 1, 2].flatMap((i) => [60 + i / 10, 'increase/']);
+
+testPicture(CLOUD, [
+  ['a machine is stopped', [22, 'power/node-b'], /node-b is only stopped/],
+  [
+    'a public Service comes and goes',
+    [22, 'add-service', 30, 'remove/service/default/outlet'],
+    /create a load balancer for outlet, at.*load balancer of outlet deleted/,
+  ],
+  [
+    'the shop’s Service is deleted',
+    [22, 'remove/service/default/shop'],
+    /load balancer of shop deleted.*no way in\.$/,
+  ],
+  [
+    'a machine is deleted in an outage',
+    [22, 'outage/', 23, 'destroy/node-a'],
+    /cannot learn whether the machine of node-a.*Node node-a outlives its machine/,
+  ],
+  ['an outage alone', [22, 'outage/'], /keeps working\. Only changes must wait\.$/],
+  [
+    'the manager is off, and comes back',
+    [22, 'power/cloud', 23, 'add-machine', 24, 'add-service', 50, 'power/cloud'],
+    /keeps the taint uninitialized.*stays <pending>.*initializes the nodes.*load balancer for outlet/,
+  ],
+  [
+    'a pod moves with its disk',
+    [22, 'add-disk', 40, 'drain/node-a'],
+    /create a disk.*attached to node-a.*disk detached.*attached to node-b/,
+  ],
+  [
+    'without the service controller',
+    [22, 'leave/service', 45, 'add-service'],
+    /service controller is left out, so the address of outlet stays <pending>\.$/,
+  ],
+  [
+    'without the node controllers',
+    [22, 'leave/cloudNode', 45, 'add-machine'],
+    /node controller is left out, so node-d keeps the taint/,
+  ],
+  [
+    'without the route controller',
+    [22, 'leave/route', 45, 'add-machine', ...PLUS],
+    /Some requests fail.*node-d has no route/,
+  ],
+]);

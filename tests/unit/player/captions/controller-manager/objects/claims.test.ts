@@ -1,0 +1,117 @@
+import { expect, test } from 'vitest';
+import { createLabelAction, findLabelChange } from '../../../../../../src/actions/sampleObjects';
+import { LOOPS } from '../../inside/pictures';
+import { type Case, testPicture } from '../../inside/play';
+
+/** By then a restarted manager has its Lease again. */
+const LATER = 45;
+const shift = (presses, seconds: number) =>
+  presses.map((item, i) => (i % 2 === 0 ? item + seconds : item));
+
+/** For each controller: gestures that give it work, what it does, and what stays undone without it. */
+const CONTROLLERS: readonly (readonly [string, unknown[], RegExp, RegExp])[] = [
+  [
+    'deployment',
+    [22, 'release/'],
+    /Deployment controller finds no ReplicaSet.*scales a ReplicaSet from 3 to 2.*3 pods run nginx:1.28\.$/,
+    /no ReplicaSet follows the Deployment\.$/,
+  ],
+  [
+    'replicaSet',
+    [22, 'release/'],
+    /ReplicaSet controller wants 1 and has 0/,
+    /creates one.*wants 1 and has 0, and nothing follows\.$/,
+  ],
+  ['endpointSlice', [22, 'increase/'], /now lists 4 Ready pods/, /list of pods is out of date\.$/],
+  [
+    'garbageCollector',
+    [22, 'remove/deployment'],
+    /garbage collector deletes.*none is left\.$/,
+    /objects whose owner is gone stay\.$/,
+  ],
+  [
+    'job',
+    [22, 'tray/job'],
+    /Job controller creates one.*Job is complete/,
+    /never becomes complete\.$/,
+  ],
+  [
+    'cronJob',
+    [22, 'tray/cronJob'],
+    /next full minute.*creates a Job.*Job is complete/,
+    /no Job starts\.$/,
+  ],
+  ['statefulSet', [22, 'tray/statefulSet'], /creates db-0.*creates db-1/, /wants 2 and has 0/],
+  [
+    'replication',
+    [22, 'tray/replicationController'],
+    /replication controller creates the pods/,
+    /wants 2 and has 0/,
+  ],
+  ['binder', [22, 'tray/claim'], /binds the two/, /claim data stays Pending\.$/],
+  [
+    'protection',
+    [22, 'tray/claim', 26, 'remove/persistentvolume/', 31, 'remove/persistentvolumeclaim/'],
+    /finalizer holds it.*lets the deleted volume go/,
+    /spare stays Terminating\.$/,
+  ],
+  [
+    'serviceAccount',
+    [22, 'tray/namespace'],
+    /ServiceAccount controller creates it/,
+    /team has no ServiceAccount/,
+  ],
+  [
+    'namespace',
+    [22, 'tray/namespace', 24, 'remove/namespace/'],
+    /lets the namespace go/,
+    /team stays Terminating\.$/,
+  ],
+  ['node', [22, 'power/node-b'], /marks node-b NotReady/, /node-b still counts as Ready/],
+];
+
+testPicture(LOOPS, [
+  ...CONTROLLERS.flatMap(([name, presses, acts, undone]): Case[] => [
+    [`${name} acts`, presses, acts],
+    [
+      `${name} is left out`,
+      [22, `leave/${name}`, ...shift(presses, LATER - 22)],
+      undone,
+      'workLeftUndone',
+    ],
+  ]),
+  [
+    'leaving one out restarts all',
+    [22, 'leave/job'],
+    /restarts the whole process.*Lease has expired.*takes its Lease.*runs without the Job controller/,
+  ],
+  [
+    'no controller updates the Service',
+    [22, 'leave/endpointSlice', 45, 'release/'],
+    /No user is served.*sends users to 3 pods that are gone\.$/,
+  ],
+  [
+    'a pod that cannot start is not counted as new',
+    [22, 'break/', 27, 'tray/job'],
+    /Job controller creates one. The scheduler picks node-. for the new pod. The kubelet on/,
+  ],
+  [
+    'a controller that is taken in again catches up',
+    [22, 'leave/job', 45, 'tray/job', 50, 'leave/job'],
+    /never becomes complete.*take the Job controller in again.*Job is complete/,
+  ],
+  [
+    'a bare pod is deleted',
+    [22, 'tray/pod', 28, 'remove/solo'],
+    /has no owner.*nothing replaces it\.$/,
+  ],
+]);
+
+test.each([
+  [{ app: 'shop' }, { pod: 'solo', app: 'shop' }],
+  [{ app: null }, { pod: 'solo', app: null }],
+  [{ tier: 'web' }, undefined],
+])("a patch of a pod's labels with %j is read as the change %j", (labels, change) => {
+  const patch = { ...createLabelAction('default', 'solo', null), body: { metadata: { labels } } };
+  expect(findLabelChange(patch)).toEqual(change);
+});

@@ -1,0 +1,26 @@
+import { expect, test } from 'vitest';
+import { checkRuns, findFalseClaims } from '../../../../../support/claims';
+import { bootPicture, playPresses } from '../../../../../support/gestures';
+import { readFacts } from '../../map/facts';
+import { OPENED_SCHEDULER } from './opened';
+
+const booted = bootPicture(OPENED_SCHEDULER);
+
+test('+ on the shop makes a pod that is filtered, scored and bound', () => {
+  const run = playPresses(OPENED_SCHEDULER, booted, [[22.2, 'increase/']]);
+  expect(checkRuns(OPENED_SCHEDULER, [['+', run]])).toEqual({});
+  expect(run.captions.map(({ kind }) => kind).join(' ')).toMatch(/filter.*score.*bind/);
+});
+
+test('the users’ verdict is up to date when a long wait for a lost node begins', () => {
+  const run = playPresses(OPENED_SCHEDULER, booted, [[22.2, 'power/node-b']]);
+  const verdicts = run.captions
+    .filter(({ countdown, sentence }) => countdown && sentence)
+    .map(({ at, eventCount }) => readFacts({ ...run, at, world: run.history.worldAt(eventCount) }))
+    .map(({ shownUsers }) => shownUsers);
+  expect(verdicts).toEqual(['some fail', 'all served']);
+});
+
+test('random gestures in the opened scheduler get true sentences, and their outcomes', () => {
+  expect(findFalseClaims(OPENED_SCHEDULER)).toEqual({});
+}, 3_600_000);

@@ -1,0 +1,207 @@
+import { expect, test } from 'vitest';
+import type { History } from '../../../../../src/player/history';
+import { observeWorld } from '../../../../../src/sim/cluster/assembly/observer';
+import { queryLatestVerdicts } from '../../../../../src/sim/cluster/inspection/scheduler/verdicts';
+import {
+  type BinsInput,
+  getNextDraftCpus,
+  readCluster,
+} from '../../../../../src/views/scheduler/bins/binsModel';
+import { applyCaption } from '../../../../../src/views/scheduler/bins/binsMotion';
+import {
+  createAddAction,
+  getNextPodName,
+  listRequestChoices,
+} from '../../../../../src/views/scheduler/bins/draftPod';
+import {
+  fitBins,
+  getNodePage,
+  layoutBins,
+} from '../../../../../src/views/scheduler/bins/layoutSchedulerBins';
+import { listPluginRows } from '../../../../../src/views/scheduler/bins/ScoreTable';
+import { areasOverlap, containsArea } from '../../../../../src/viz/geometry';
+import { runTouches } from '../../../../support/captions';
+import { findMarkProblems } from '../../../../support/geometry';
+
+const add = (number: number, cpus: number) =>
+  createAddAction({ name: `shop-${number}`, cpus, rules: [] });
+
+function run(...actions: Record<string, unknown>[]): History {
+  return runTouches(
+    'try-placement',
+    actions.map((action, i) => [10 + i / 10, action]),
+    16,
+  );
+}
+
+function getInput(history: History, hidesCauses = false): BinsInput {
+  const { length: eventCount, endAt: at } = history;
+  const world = history.worldAt(eventCount);
+  const views = observeWorld(world, at, (id) => history.event(id), history.runContext);
+  return {
+    cluster: readCluster(new Map(views), hidesCauses),
+    attempt: queryLatestVerdicts({ history, world, at, eventCount }, { pod: '' }),
+    phase: 'done',
+    draft: { name: 'shop-9', cpus: 2, rules: [] },
+    isChoosingRule: false,
+    nodeInView: '',
+    size: { width: 730, height: 350 },
+    lang: 'en',
+  };
+}
+
+const findMark = (input: BinsInput, key: string) =>
+  layoutBins(input).find((mark) => mark.key === key) ?? expect.fail(`${key} is not drawn`);
+const listTexts = (input: BinsInput, prefix: string) =>
+  layoutBins(input)
+    .filter(({ key }) => key.startsWith(prefix))
+    .flatMap(({ texts = [] }) => texts.map(({ text }) => text));
+
+const PLACED = getInput(run(add(1, 2)));
+const BUSY_RUN = run(
+  { do: 'taint', node: 'node-b', changes: ['repair:NoSchedule'] },
+  { do: 'label', node: 'node-b', changes: ['disk=ssd'] },
+  { do: 'crash', target: 'node-a' },
+  add(1, 2),
+  add(2, 4),
+  add(3, 5),
+);
+const BUSY = getInput(BUSY_RUN);
+
+test('verdicts appear phase by phase, and the pod moves only after them', () => {
+  const pod = 'pod/default/shop-1';
+  const scoring: BinsInput = { ...PLACED, phase: 'score' };
+  expect(listTexts({ ...PLACED, phase: 'queue' }, 'verdict/')).toEqual([]);
+  expect(listTexts({ ...PLACED, phase: 'filter' }, 'verdict/')).toEqual([
+    'only 1 CPU free',
+    'fits',
+    'fits',
+  ]);
+  expect(listTexts(PLACED, 'verdict/')).toEqual([
+    'only 1 CPU free',
+    'fits · score 409 ›',
+    'fits · score 422 ›',
+  ]);
+  expect(containsArea(findMark(scoring, 'queue'), findMark(scoring, pod))).toBe(true);
+  expect(containsArea(findMark(scoring, 'destination'), findMark(PLACED, pod))).toBe(true);
+  expect(containsArea(findMark(PLACED, 'node/node-c'), findMark(PLACED, pod))).toBe(true);
+});
+
+test('the next touch clears the verdicts on a placed pod, but not on a Pending one', () => {
+  const touch = { kind: 'touch', at: 0, eventCount: 0, holdSeconds: 0, speed: 1 };
+  expect(applyCaption(PLACED.cluster, PLACED.attempt, undefined).attempt).toBe(PLACED.attempt);
+  expect(applyCaption(PLACED.cluster, PLACED.attempt, touch).attempt).toBeNull();
+  expect(applyCaption(BUSY.cluster, BUSY.attempt, touch).attempt?.podName).toBe('shop-3');
+});
+
+test('each toggle undoes what it did', () => {
+  const handles = ['taint/node-b', 'label/node-b', 'power/node-a'].map(
+    (key) => findMark(BUSY, key).handle,
+  );
+  expect(handles).toMatchObject([
+    { action: { changes: ['repair:NoSchedule-'] } },
+    { action: { changes: ['disk-'] } },
+    { action: { do: 'restart' } },
+  ]);
+});
+
+test('in the playground, workers come first, and packing reaches every scheduler', () => {
+  const before = getInput(runTouches('playground', [], 12));
+  const { handle } = findMark(before, 'strategy');
+  const pack = (handle?.kind === 'slider' && handle.options[1]?.action) || expect.fail();
+  const after = getInput(
+    runTouches(
+      'playground',
+      [
+        [12, pack],
+        [40, add(1, 1)],
+        [42, add(2, 1)],
+      ],
+      45,
+    ),
+  );
+  const added = after.cluster.pods.filter(({ name }) => name.startsWith('shop'));
+  expect(before.cluster.nodes[0]?.name).toBe('node-a');
+  expect(listTexts(after, 'strategy')).toContain('Pack');
+  expect(added.map(({ node }) => node)).toEqual([after.attempt?.node, after.attempt?.node]);
+  expect(added.every(({ isReady }) => isReady)).toBe(true);
+});
+
+test('a lab does not show that a node is off', () => {
+  expect(listTexts(BUSY, 'node/node-a')).toContain('power off');
+  expect(listTexts(getInput(BUSY_RUN, true), 'node/node-a')).toEqual(['node-a', '1 free']);
+});
+
+test('a pod that is not stored yet keeps its name to itself', () => {
+  expect(getNextPodName(['shop-4'], BUSY_RUN.input.actions)).toBe('shop-5');
+});
+
+test.each([0.5, 2, 4, 7.5, 64])('the slider ends beyond a node of %d CPUs', (cpus) => {
+  expect(listRequestChoices(cpus).at(-1)).toBeGreaterThan(cpus);
+});
+
+test.each([
+  [1_030, 500, 14],
+  [970, 370, 14],
+  [700, 460, 14],
+  [374, 370, 12],
+  [592, 230, 12],
+  [708, 524, 18],
+])('at %ix%i, everything fits with type of %i px', (width, height, minPixels) => {
+  const { scale, size } = fitBins({ width, height }, minPixels);
+  for (const lang of ['en', 'ko'] as const)
+    for (const isChoosingRule of [false, true]) {
+      const marks = layoutBins({ ...BUSY, size, lang, isChoosingRule });
+      const texts = marks.flatMap((mark) => mark.texts ?? []);
+      const handles = marks.filter(({ handle }) => handle);
+      expect(marks.filter((mark) => !containsArea({ x: 0, y: 0, ...size }, mark))).toEqual([]);
+      expect(texts.filter(({ text }) => text.includes('…'))).toEqual([]);
+      expect(texts.filter((text) => text.size * scale < minPixels - 1e-9)).toEqual([]);
+      expect(handles.filter((a) => handles.some((b) => a !== b && areasOverlap(a, b)))).toEqual([]);
+      const kind = isChoosingRule ? 'rule/' : 'taint/';
+      expect(handles.filter(({ key }) => key.startsWith(kind))).toHaveLength(
+        isChoosingRule ? 6 : 3,
+      );
+      expect(findMarkProblems({ ...size, marks, scale }, minPixels)).toEqual([]);
+    }
+});
+
+test('30 pods without requests are all drawn, each in its node', () => {
+  const input = getInput(run(...Array.from({ length: 30 }, (_, i) => add(i, 0))));
+  expect(input.cluster.pods).toHaveLength(33);
+  for (const { id, node } of input.cluster.pods)
+    expect(containsArea(findMark(input, `node/${node}`), findMark(input, id)), id).toBe(true);
+});
+
+test('the pages of a large cluster reach every node', () => {
+  const nodes = ['x', 'y', 'z', 'w'].flatMap((suffix) =>
+    PLACED.cluster.nodes.map((node) => ({ ...node, name: node.name + suffix })),
+  );
+  const seen = new Set<string>();
+  let nodeInView = '';
+  for (let presses = 0; presses < 3; presses += 1) {
+    const page = getNodePage({ ...PLACED, cluster: { ...PLACED.cluster, nodes }, nodeInView });
+    for (const { name } of page.nodes) seen.add(name);
+    nodeInView = page.nextNode;
+  }
+  expect(seen.size).toBe(12);
+  expect(nodeInView).toBe('node-ax');
+});
+
+test('the draft keeps its size, unless no node had room for it', () => {
+  expect([0, 2, 3, 5].map((cpus) => getNextDraftCpus(PLACED.cluster, cpus))).toEqual([0, 2, 1, 1]);
+});
+
+test('a score unfolds into its plugins, with the one that decided first', () => {
+  const rows = listPluginRows(PLACED.attempt.verdicts.flatMap(({ score }) => score ?? []));
+  expect(rows[0].plugin).toBe('NodeResourcesFit');
+  expect(rows).toContainEqual({
+    plugin: 'TaintToleration',
+    weight: 3,
+    points: [300, 300],
+    spread: 0,
+  });
+  expect([0, 1].map((i) => rows.reduce((sum, { points }) => sum + points[i], 0))).toEqual([
+    409, 422,
+  ]);
+});
