@@ -191,7 +191,7 @@ async function prefetchModules(): Promise<void> {
     import('../sim/cluster/inspection/scheduler/boardQueries'),
     import('../sim/control-plane/scheduler/framework/cel'),
     import('../protocols/link/commandCoder'),
-    import('../sim/control-plane/apiserver/cel/programs'),
+    import('../sim/kube/api/cel/programs'),
     import('../sim/control-plane/apiserver/cel/ruleDefinitions'),
     import('../sim/control-plane/apiserver/cel/validationRules'),
   ]);

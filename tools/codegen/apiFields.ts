@@ -15,7 +15,7 @@ import * as client from '@kubernetes/client-node';
 import { KIND_VERSIONS } from '../../src/sim/control-plane/apiserver/kinds/index.ts';
 import { listClientModelNames } from '../build/descriptions/clientModels.ts';
 
-const OUTPUT_FILE = 'src/sim/control-plane/apiserver/fields.json';
+const OUTPUT_FILE = 'src/sim/kube/api/fields.json';
 
 /** Request bodies and versions that are needed in addition to the served kinds. */
 const EXTRA_MODELS = ['V1DeleteOptions', 'V1Scale', 'V1Eviction', 'AuthenticationV1TokenRequest'];

@@ -9,8 +9,8 @@
  */
 import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
-import fields from '../../src/sim/control-plane/apiserver/fields.json' with { type: 'json' };
 import { KIND_VERSIONS } from '../../src/sim/control-plane/apiserver/kinds/index.ts';
+import fields from '../../src/sim/kube/api/fields.json' with { type: 'json' };
 
 const OUTPUT_FILE = 'src/sim/clients/kubectl/cli/explainFacts.json';
 

@@ -359,7 +359,7 @@ for (const { path, type } of roots) {
 writeTypes('src/sim/control-plane/apiserver/goStructs.json', Object.entries(goStructs));
 writeTypes('src/sim/control-plane/apiserver/storage/protobuf.json', Object.entries(messages));
 writeTypes(
-  'src/sim/control-plane/apiserver/merging.json',
+  'src/sim/kube/api/merging.json',
   Object.entries(merging).filter(([, marks]) => Object.keys(marks).length > 0),
 );
 writeTypes('src/sim/clients/kubectl/cli/fieldOrder.json', Object.entries(fieldOrder));

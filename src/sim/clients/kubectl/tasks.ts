@@ -2,8 +2,8 @@
 
 import { assert } from '../../base/kernel/assert';
 import { applyMergePatch, isJsonObject } from '../../base/kernel/json';
-import { applyStrategicMergePatch } from '../../control-plane/apiserver/server/patching';
 import { buildApiPath } from '../../kube/api/api';
+import { applyStrategicMergePatch } from '../../kube/api/strategicMerge';
 import type { Deployment, KubeList, KubeObject } from '../../kube/api/types';
 import { applyAll, flattenList } from './applyTask';
 import { parseCommandLine } from './cli/commandLine';

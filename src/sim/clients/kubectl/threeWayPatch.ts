@@ -6,7 +6,7 @@
 
 import { asArray, asFields, type Fields, isJsonObject, isSameJson } from '../../base/kernel/json';
 import { compareStrings } from '../../base/kernel/lists';
-import { getItemType, getMergeKey } from '../../control-plane/apiserver/server/patching';
+import { getItemType, getMergeKey } from '../../kube/api/strategicMerge';
 
 type Elements = readonly Fields[];
 

@@ -1,8 +1,8 @@
 /** Finds etcd members among a world's entities. The entity `etcd/e1` is the member `e1`. */
 
 import type { EntityId } from '../../base/kernel/types';
+import { MEMBER_ID_PREFIX, toMemberId } from '../../base/network/memberId';
 import type { ClusterWorld } from '../../kube/contract/contract';
-import { MEMBER_ID_PREFIX, toMemberId } from '../../kube/etcd-api/memberId';
 import type { MemberState } from './types';
 
 export { toMemberId };

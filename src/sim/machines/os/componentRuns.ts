@@ -2,6 +2,7 @@
 
 import type { EntitySlot } from '../../base/kernel/types';
 import { type ProcessState, setProcessTimer } from '../../kube/api/processLifecycle';
+import { formatDialError, isSilent } from '../../kube/component-base/dialErrors';
 import type {
   ProbeAnswer,
   ProbeRequest,
@@ -11,7 +12,6 @@ import type {
 import { isLoopback } from '../../kube/component-base/sockets';
 import { parseComponentId } from '../../kube/config/topology';
 import { dial } from '../../nodes/dial/dial';
-import { formatDialError, isSilent } from '../../nodes/dial/errors';
 import { getDialWorld } from '../../nodes/dial/origin';
 import { applyFileChanges, toFileChanges } from '../../nodes/host/access';
 import { getImageComponent, getImageProgram } from '../../nodes/host/componentImages';

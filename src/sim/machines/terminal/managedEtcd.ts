@@ -4,10 +4,10 @@
  */
 
 import type { Entities, Micros } from '../../base/kernel/types';
+import { toMemberId } from '../../base/network/memberId';
 import { collectEtcdMetrics } from '../../control-plane/etcd/etcdMetrics';
 import type { MemberState } from '../../control-plane/etcd/types';
 import { formatMetrics, SCRAPE_HEADERS } from '../../kube/component-base/metrics/textFormat';
-import { toMemberId } from '../../kube/etcd-api/memberId';
 import type { NetworkReply, NetworkRequest } from '../../nodes/shell/types';
 
 const CLIENT_PORT = 2379;

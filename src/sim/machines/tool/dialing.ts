@@ -2,7 +2,7 @@
 
 import type { Micros } from '../../base/kernel/types';
 import { type Program, sleep } from '../../clients/kubectl/cli/program';
-import { getRedialDelay, getSymptom } from '../../nodes/dial/errors';
+import { getRedialDelay, getSymptom } from '../../kube/component-base/dialErrors';
 import type { Connection } from '../../nodes/dial/types';
 
 /** Makes one connection attempt and returns its result, without advancing simulated time. */

@@ -4,7 +4,11 @@
  */
 
 import type { ApiEndpoint, ServerAddress } from '../../kube/api/api';
-import { formatDialError, GO_DIAL_TIMEOUT_MICROS, isSilent } from './errors';
+import {
+  formatDialError,
+  GO_DIAL_TIMEOUT_MICROS,
+  isSilent,
+} from '../../kube/component-base/dialErrors';
 import type { Connection } from './types';
 
 /** A refusal or an unknown name takes one round trip. */

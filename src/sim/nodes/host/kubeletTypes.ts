@@ -23,8 +23,8 @@ import type {
 } from '../../kube/api/types';
 import type { ApiConnection } from '../../kube/client/apiClient';
 import type { EventRecorder } from '../../kube/client/recorder';
+import type { ImageApiRequest } from '../../kube/config/apiRequestSchema';
 import type { FileTree } from '../shell/types';
-import type { ImageApiRequest } from './apiRequestSchema';
 import type { Route } from './images/types';
 import type { KubeletSettings, RunningSystem } from './machineTypes';
 import type { ContainerInstance, PodContents, VolumeLocation } from './runtime/types';

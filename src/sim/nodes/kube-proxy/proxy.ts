@@ -15,11 +15,11 @@ import {
   startInformer,
   stopInformer,
 } from '../../kube/client/informer';
+import { getSymptom, type Symptom } from '../../kube/component-base/dialErrors';
 import { formatWatchFailure, stampLine } from '../../kube/component-base/klog';
 import { reportOutput } from '../../kube/component-base/program';
 import { isLoopback } from '../../kube/component-base/sockets';
 import { locateServers } from '../dial/endpoints';
-import { getSymptom, type Symptom } from '../dial/errors';
 import { lookUpDns } from '../dial/names';
 import { getDialWorld } from '../dial/origin';
 import { findCut } from '../dial/path';

@@ -5,9 +5,9 @@ import type { Entities } from '../../base/kernel/types';
 import { getObjectKey } from '../../kube/api/api';
 import type { EventContext } from '../../kube/api/processLifecycle';
 import type { Service } from '../../kube/api/types';
+import { getSymptom } from '../../kube/component-base/dialErrors';
 import { API_SERVER_PORT } from '../../kube/config/topology';
 import { dial } from '../dial/dial';
-import { getSymptom } from '../dial/errors';
 import { MANAGED_NODE_PORTS } from '../dial/listeners';
 import { getDialWorld } from '../dial/origin';
 import {

@@ -13,7 +13,7 @@ import { setProcessTimer } from '../../kube/api/processLifecycle';
 import type { KubeList } from '../../kube/api/types';
 import { type ApiResult, cancelRequest, sendRequest } from '../../kube/client/apiClient';
 import { startInformer, stopInformer } from '../../kube/client/informer';
-import { type ImageApiRequest, MIN_INTERVAL_MICROS } from '../host/apiRequestSchema';
+import { type ImageApiRequest, MIN_INTERVAL_MICROS } from '../../kube/config/apiRequestSchema';
 import { isRunning } from '../host/containerd';
 import { findImageSpec, getImageBaseName } from '../host/imageRegistry';
 import { getRuntimePod, type KubeletContext } from '../host/kubeletContext';

@@ -9,9 +9,9 @@ import {
   toMilliValue,
   toWholeUnits,
 } from '../../kube/api/quantity';
+import { apiRequestsSchema } from '../../kube/config/apiRequestSchema';
 import { MAX_NODES } from '../../kube/config/inputLimits';
 import { duration, integer, latency, name, positiveDuration } from '../../kube/config/valueSchemas';
-import { apiRequestsSchema } from '../host/apiRequestSchema';
 import { DEFAULT_IMAGE_BYTES, getImageTableKey } from '../host/imageRegistry';
 import {
   type EvictionThreshold,

@@ -1,7 +1,7 @@
 /** Tells what becomes of the user's request to add or to remove a member. */
 
 import { SECOND } from '../../../../sim/base/kernel/time';
-import { toMemberId } from '../../../../sim/kube/etcd-api/memberId';
+import { toMemberId } from '../../../../sim/base/network/memberId';
 import type { Sentence } from '../../sentences';
 import type { Wait } from '../../story';
 import { announce } from './announce';

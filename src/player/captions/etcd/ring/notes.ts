@@ -3,8 +3,8 @@
  * timeouts, votes and leader changes.
  */
 
+import { toMemberId } from '../../../../sim/base/network/memberId';
 import type { RaftNote } from '../../../../sim/control-plane/etcd/raft/types';
-import { toMemberId } from '../../../../sim/kube/etcd-api/memberId';
 import type { TypedNote } from '../../notes';
 import { announce } from './announce';
 import type { ElectionTeller, Refusal } from './memory';

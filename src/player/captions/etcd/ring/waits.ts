@@ -4,7 +4,7 @@
  */
 
 import { least } from 'd3-array';
-import { toMemberId } from '../../../../sim/kube/etcd-api/memberId';
+import { toMemberId } from '../../../../sim/base/network/memberId';
 import type { Wait } from '../../story';
 import type { ElectionTeller } from './memory';
 import { awaitsRetry, listUnaware, type Member } from './situation';

@@ -5,7 +5,7 @@
 
 import { isJsonObject } from '../../../base/kernel/json';
 import { getSortedEntries } from '../../../base/text/goFormat';
-import fields from '../../../control-plane/apiserver/fields.json' with { type: 'json' };
+import fields from '../../../kube/api/fields.json' with { type: 'json' };
 import fieldOrder from './fieldOrder.json' with { type: 'json' };
 
 const FIELD_TYPES = fields as unknown as Readonly<

@@ -3,13 +3,13 @@
  * pkg/admission/plugin/webhook/predicates, matchconditions).
  */
 
+import type { CelActivation } from '../../../kube/api/cel/programs';
 import { selectorMatches } from '../../../kube/api/labelSelectors';
 import type { KubeObject } from '../../../kube/api/types';
 import { createServiceAccountUser } from '../auth/authentication';
 import { getDecisionReason, isGranted, runAuthorizers } from '../auth/authorization';
 import { EMPTY_ATTRIBUTES } from '../auth/rbacAuthorizer';
 import { compileMatchCondition, getCelLibrary } from '../cel';
-import type { CelActivation } from '../cel/programs';
 import { KIND_VERSIONS } from '../kinds';
 import type { Kind } from '../kinds/kind';
 import type { MatchResources, MatchRule, NamedExpression } from '../kinds/matchRules';

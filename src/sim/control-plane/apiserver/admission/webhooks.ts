@@ -5,7 +5,7 @@
 import { isSameJson } from '../../../base/kernel/json';
 import { randomUint32 } from '../../../base/kernel/random';
 import type { KubeObject, Status } from '../../../kube/api/types';
-import { formatDialError, isSilent } from '../../../nodes/dial/errors';
+import { formatDialError, isSilent } from '../../../kube/component-base/dialErrors';
 import type { Kind } from '../kinds/kind';
 import { splitUrl, type Webhook, type WebhookConfiguration } from '../kinds/matchRules';
 import { mutatingWebhookKind, validatingWebhookKind } from '../kinds/webhookKinds';

@@ -3,7 +3,7 @@
  * pkg/cel/library/cost.go).
  */
 
-import { type ASTNode, getCalledFunctionName } from '../../../kube/api/meteredCel';
+import { type ASTNode, getCalledFunctionName } from '../../../kube/api/cel/meteredCel';
 import type { StaticType } from './schemaTypes';
 import { listOperands, type NodeTypes, parseMacro } from './typeChecker';
 

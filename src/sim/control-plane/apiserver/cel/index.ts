@@ -4,11 +4,11 @@
  */
 
 import { assert } from '../../../base/kernel/assert';
+import type { CelDeclarations, Program } from '../../../kube/api/cel/programs';
 import type { AdmissionPolicy, NamedExpression } from '../kinds/matchRules';
-import type { CelDeclarations, Program } from './programs';
 
 let library:
-  | (typeof import('./programs') &
+  | (typeof import('../../../kube/api/cel/programs') &
       typeof import('./validationRules') &
       typeof import('./ruleDefinitions'))
   | undefined;
@@ -17,7 +17,7 @@ let library:
 export async function loadAdmissionCel(): Promise<void> {
   if (library !== undefined) return;
   const [programs, rules, definitions] = await Promise.all([
-    import('./programs'),
+    import('../../../kube/api/cel/programs'),
     import('./validationRules'),
     import('./ruleDefinitions'),
   ]);

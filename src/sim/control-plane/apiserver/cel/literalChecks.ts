@@ -1,8 +1,8 @@
 /** The checks of a rule's constants, which follow type checking (cel-go cel/validator.go, ext/formatting.go). */
 
+import { type ASTNode, getCalledFunctionName } from '../../../kube/api/cel/meteredCel';
 import { parseGoDurationNanos } from '../../../kube/api/goDuration';
-import { type ASTNode, getCalledFunctionName } from '../../../kube/api/meteredCel';
-import { findFormatCheck } from '../kinds/schemaFormats';
+import { findFormatCheck } from '../../../kube/api/schemaFormats';
 import { compilePattern } from '../kinds/schemaValidation';
 import { formatType, type StaticType } from './schemaTypes';
 import { isAssignable, listOperands, type NodeTypes, TypeCheckError } from './typeChecker';

@@ -3,19 +3,15 @@
  * values for them (apiextensions-apiserver pkg/apiserver/schema/cel).
  */
 
+import { createKubernetesEnvironment, UNORDERED_LISTS } from '../../../kube/api/cel/celLibraries';
 import {
   type ASTNode,
   evaluateWithBudget,
   overrideNode,
   type ParseResult,
   PER_CALL_COST_LIMIT,
-} from '../../../kube/api/meteredCel';
-import { parseSchemaDurationNanos } from '../kinds/schemaFormats';
-import type { CrdSchema } from '../kinds/schemaRules';
-import { createKubernetesEnvironment, UNORDERED_LISTS } from './celLibraries';
-import { estimateCost } from './costEstimate';
-import { checkLiterals, findPatternError } from './literalChecks';
-import { OPTIONAL_ITEMS } from './optionalItems';
+} from '../../../kube/api/cel/meteredCel';
+import { OPTIONAL_ITEMS } from '../../../kube/api/cel/optionalItems';
 import {
   adaptSyntax,
   compileIn,
@@ -24,7 +20,11 @@ import {
   getOperatorRange,
   type Program,
   toCelValue,
-} from './programs';
+} from '../../../kube/api/cel/programs';
+import { parseSchemaDurationNanos } from '../../../kube/api/schemaFormats';
+import type { CrdSchema } from '../kinds/schemaRules';
+import { estimateCost } from './costEstimate';
+import { checkLiterals, findPatternError } from './literalChecks';
 import { getCelNames, getProperties, type StaticType } from './schemaTypes';
 import { checkTypes, type NodeTypes } from './typeChecker';
 

@@ -3,9 +3,9 @@
  * inferred here is `dyn`, and is left to the library.
  */
 
-import type { ASTNode } from '../../../kube/api/meteredCel';
-import { formatNotOptional, OPTIONAL_ITEMS } from './optionalItems';
-import { FUNCTIONS } from './programs';
+import type { ASTNode } from '../../../kube/api/cel/meteredCel';
+import { formatNotOptional, OPTIONAL_ITEMS } from '../../../kube/api/cel/optionalItems';
+import { FUNCTIONS } from '../../../kube/api/cel/programs';
 import { formatType, type StaticType } from './schemaTypes';
 
 type TypeScope = ReadonlyMap<string, StaticType>;

@@ -11,7 +11,8 @@ import {
   Optional,
   PER_CALL_COST_LIMIT,
   walkNodes,
-} from '../../../kube/api/meteredCel';
+} from '../../../kube/api/cel/meteredCel';
+import { formatRuntimeError, type Program } from '../../../kube/api/cel/programs';
 import type { StatusCause } from '../../../kube/api/types';
 import {
   duplicate,
@@ -26,7 +27,6 @@ import {
   getPropertySchema,
   type ValidationRule,
 } from '../kinds/schemaRules';
-import { formatRuntimeError, type Program } from './programs';
 import { compileSchemaExpression, toSchemaValue } from './schemaPrograms';
 import { type StaticType, toStaticType } from './schemaTypes';
 

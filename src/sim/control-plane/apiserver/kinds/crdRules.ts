@@ -2,6 +2,7 @@
 
 import { asFields, isSameJson } from '../../../base/kernel/json';
 import { checkDns1035Label } from '../../../kube/api/nameRules';
+import { findFormatCheck } from '../../../kube/api/schemaFormats';
 import type { KubeObject } from '../../../kube/api/types';
 import { getCelLibrary } from '../cel';
 import {
@@ -20,7 +21,6 @@ import { validateClientConfig, type Webhook } from './matchRules';
 import { validateWith } from './metadataRules';
 import { applyDeepDefaults, fillMissing } from './podDefaults';
 import { validateEmbeddedResources, validateListTypes } from './schemaExtensions';
-import { findFormatCheck } from './schemaFormats';
 import { type CrdSchema, getPropertySchema, pruneUnknownFields } from './schemaRules';
 import { validateAgainstSchema, validateDefaultNames } from './schemaValidation';
 import { listSchemas, validateStructuralSchema } from './structuralRules';

@@ -5,6 +5,7 @@ import { memoizeByIdentity } from '../../../base/kernel/memoize';
 import { formatGoFloat, quoteGoString } from '../../../base/text/goFormat';
 import { compileRegexp, hasMatch } from '../../../base/text/re2';
 import { checkDnsLabel, checkDnsSubdomain } from '../../../kube/api/nameRules';
+import { findFormatCheck } from '../../../kube/api/schemaFormats';
 import type { StatusCause } from '../../../kube/api/types';
 import {
   errorsIf,
@@ -17,7 +18,6 @@ import {
   validateEach,
   validateMaxItems,
 } from './fieldErrors';
-import { findFormatCheck } from './schemaFormats';
 import {
   type CrdSchema,
   findOldItem,

@@ -4,6 +4,7 @@
  */
 
 import { isSameJson } from '../../../base/kernel/json';
+import type { Program } from '../../../kube/api/cel/programs';
 import {
   checkDns1035Label,
   checkDnsSubdomain,
@@ -12,7 +13,6 @@ import {
 } from '../../../kube/api/nameRules';
 import type { Condition, KubeObject } from '../../../kube/api/types';
 import { compileMatchCondition, getPolicyPrograms } from '../cel';
-import type { Program } from '../cel/programs';
 import {
   AGE_COLUMN,
   type Column,

@@ -4,14 +4,14 @@
  */
 
 import { isJsonObject } from '../../../base/kernel/json';
+import table from '../../../kube/api/fields.json' with { type: 'json' };
+import marks from '../../../kube/api/merging.json' with { type: 'json' };
 import { canonicalizeQuantity, getQuantityError, toMilliValue } from '../../../kube/api/quantity';
 import { findTimeError } from '../../../kube/api/time';
-import table from '../fields.json' with { type: 'json' };
 import { invalidValue } from '../kinds/fieldErrors';
 import { isGatedField } from '../kinds/gatedFields';
 import type { Kind } from '../kinds/kind';
 import { type CrdSchema, pruneUnknownFields, walkValues } from '../kinds/schemaRules';
-import marks from '../merging.json' with { type: 'json' };
 import { getGoStructName, getNamedFieldType } from './goStructs';
 
 /**

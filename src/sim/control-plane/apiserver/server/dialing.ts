@@ -1,8 +1,8 @@
 /** How the API server opens a connection: to a kubelet, a webhook or an extension server. */
 
+import { getSymptom } from '../../../kube/component-base/dialErrors';
 import { getServerHost } from '../../../nodes/dial/apiServers';
 import { dial } from '../../../nodes/dial/dial';
-import { getSymptom } from '../../../nodes/dial/errors';
 import { getDialWorld } from '../../../nodes/dial/origin';
 import type { Connection } from '../../../nodes/dial/types';
 import type { ApiServerContext } from './etcdClient';

@@ -5,7 +5,7 @@
  */
 
 import { sha256Hex } from '../../../base/kernel/sha256';
-import fields from '../fields.json' with { type: 'json' };
+import fields from '../../../kube/api/fields.json' with { type: 'json' };
 import type { Kind } from '../kinds/kind';
 import type { Reply } from '../types';
 import { chooseMediaType, JSON_TYPE } from './mediaTypes';

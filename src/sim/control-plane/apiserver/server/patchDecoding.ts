@@ -2,6 +2,7 @@
 
 import { applyMergePatch, asFields, type Fields, isJsonObject } from '../../../base/kernel/json';
 import { formatGoValue } from '../../../base/text/goFormat';
+import { applyStrategicMergePatch } from '../../../kube/api/strategicMerge';
 import type { KubeObject, Status } from '../../../kube/api/types';
 import { eventKind } from '../kinds/eventKind';
 import { invalidValue } from '../kinds/fieldErrors';
@@ -14,7 +15,6 @@ import { formatUnmarshalError } from './decoding';
 import type { ApiServerContext } from './etcdClient';
 import { applyJsonPatch, listParents } from './jsonPatch';
 import { getContentType, isApply } from './mediaTypes';
-import { applyStrategicMergePatch } from './patching';
 import { getTypeMetaError, getWriteOptions } from './requestOptions';
 import {
   badRequestStatus,

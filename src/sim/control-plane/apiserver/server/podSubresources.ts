@@ -20,8 +20,12 @@ import {
 } from '../../../kube/api/processLifecycle';
 import { isFeatureEnabled } from '../../../kube/api/release';
 import type { Node, Pod, Status } from '../../../kube/api/types';
+import {
+  formatDialError,
+  GO_DIAL_TIMEOUT_MICROS,
+  isSilent,
+} from '../../../kube/component-base/dialErrors';
 import { FAILED_DIAL_MICROS } from '../../../nodes/dial/endpoints';
-import { formatDialError, GO_DIAL_TIMEOUT_MICROS, isSilent } from '../../../nodes/dial/errors';
 import type { Connection } from '../../../nodes/dial/types';
 import { checkCreatePermission } from '../auth/authorization';
 import type { Kind } from '../kinds/kind';

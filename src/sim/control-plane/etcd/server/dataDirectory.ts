@@ -1,8 +1,8 @@
 /** The data behind a machine's files: snapshots, and the directories of earlier starts. */
 
 import type { Entities } from '../../../base/kernel/types';
+import { toMemberId } from '../../../base/network/memberId';
 import { formatMemberUrl } from '../../../clients/etcdctl/ctl/types';
-import { toMemberId } from '../../../kube/etcd-api/memberId';
 import type { KvStore, MemberRecord, Membership } from '../../../kube/etcd-api/requests';
 import { compactStore } from '../kv/apply';
 import type {

@@ -5,8 +5,8 @@
  * simulation's bookkeeping, and causes no network traffic.
  */
 
+import { toMemberId } from '../../../base/network/memberId';
 import { toUnplacedSlot } from '../../../kube/config/etcdSlots';
-import { toMemberId } from '../../../kube/etcd-api/memberId';
 import type { KvStore } from '../../../kube/etcd-api/requests';
 import type { Configuration } from '../raft/types';
 import type { Disk, MemberContext, PlacedBody } from '../types';

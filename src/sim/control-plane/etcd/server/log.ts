@@ -1,10 +1,10 @@
 /** etcd's JSON log, for a member that runs on a machine. */
 
 import type { Effect } from '../../../base/kernel/types';
+import { toMemberId } from '../../../base/network/memberId';
 import { formatMicroTime } from '../../../kube/api/time';
 import { type ProgramContext, reportOutput } from '../../../kube/component-base/program';
 import { REMOVED } from '../../../kube/etcd-api/errors';
-import { toMemberId } from '../../../kube/etcd-api/memberId';
 import type { MemberContext, MemberState } from '../types';
 
 /** storage/wal/wal.go, warnSyncDuration. */

@@ -4,7 +4,7 @@ import { keepIf, NONE, withItem } from '../../../base/kernel/lists';
 import type { NoteData } from '../../../base/kernel/noteFields';
 import { randomInteger } from '../../../base/kernel/random';
 import type { Body, CurrentEvent, EventId } from '../../../base/kernel/types';
-import { toMemberId } from '../../../kube/etcd-api/memberId';
+import { toMemberId } from '../../../base/network/memberId';
 import { getTicksToDeadline, skipTicks } from '../raft/campaign';
 import { step } from '../raft/raft';
 import { createRaftDraft } from '../raft/raftContext';

@@ -1,6 +1,5 @@
 /** The variables and functions available to a CEL scoring expression. */
 
-import { getPodRequests } from '../../../kube/api/helpers/podRequests';
 import {
   type ASTNode,
   COST_LIMIT_ERROR,
@@ -12,7 +11,8 @@ import {
   type ParseResult,
   PER_CALL_COST_LIMIT,
   walkNodes,
-} from '../../../kube/api/meteredCel';
+} from '../../../kube/api/cel/meteredCel';
+import { getPodRequests } from '../../../kube/api/helpers/podRequests';
 import type { Pod } from '../../../kube/api/types';
 import type { NodeInfo, ResourceAmounts, Snapshot } from '../types';
 

@@ -1,8 +1,8 @@
 /** `kubeadm reset` (cmd/kubeadm/app/cmd/phases/reset). */
 
+import { toMemberId } from '../../../base/network/memberId';
 import type { Program } from '../../../clients/kubectl/cli/program';
 import { MANIFESTS_FOLDER } from '../../../kube/config/topology';
-import { toMemberId } from '../../../kube/etcd-api/memberId';
 import { DEFAULT_CONFIGURATION } from '../../install/init/clusterConfiguration';
 import { getManifestPath } from '../../install/init/manifests';
 import { KUBERNETES_DIR, PKI_DIR } from '../../install/pki/certificateFiles';

@@ -2,13 +2,13 @@
 
 import { hasCorrection } from '../../../base/kernel/corrections';
 import { isSameJson } from '../../../base/kernel/json';
+import { toMemberId } from '../../../base/network/memberId';
 import { collectEtcdMetrics } from '../../../control-plane/etcd/etcdMetrics';
 import { createDataDirectory } from '../../../control-plane/etcd/server/dataFiles';
 import { describeFaults, formatLogLine } from '../../../control-plane/etcd/server/log';
 import type { MemberSettings, MemberState } from '../../../control-plane/etcd/types';
 import { formatMetrics } from '../../../kube/component-base/metrics/textFormat';
 import type { Program, ProgramLaunch, ProgramStart } from '../../../kube/component-base/program';
-import { toMemberId } from '../../../kube/etcd-api/memberId';
 import { formatEtcdVersion, formatStorageVersion } from '../../../kube/etcd-api/release';
 import { findUrlError } from '../../../kube/etcd-api/urls';
 import { FLAG_TABLES } from '../flags/flagTables';

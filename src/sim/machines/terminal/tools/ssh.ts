@@ -4,7 +4,7 @@ import { hasCorrection } from '../../../base/kernel/corrections';
 import { SECOND } from '../../../base/kernel/time';
 import type { Micros } from '../../../base/kernel/types';
 import type { Program } from '../../../clients/kubectl/cli/program';
-import { getSymptom } from '../../../nodes/dial/errors';
+import { getSymptom } from '../../../kube/component-base/dialErrors';
 import { readMachine } from '../../../nodes/host/access';
 import { listHosts } from '../../../nodes/host/hostLookup';
 import { type Options, parseOptions } from '../../../nodes/shell/commands/options';

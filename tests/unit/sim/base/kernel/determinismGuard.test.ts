@@ -9,7 +9,7 @@ test('the wall clock and unseeded randomness throw while a simulation test runs'
 
 test('CEL recognizes timestamps when a simulation test is the first to load it', async () => {
   const { createMeteredEnvironment, evaluateWithBudget } = await import(
-    '../../../../../src/sim/kube/api/meteredCel'
+    '../../../../../src/sim/kube/api/cel/meteredCel'
   );
   const run = createMeteredEnvironment().registerVariable('at', 'dyn').parse('at > timestamp(0)');
   expect(evaluateWithBudget(run, { at: new Date(1_000) }, 100)).toMatchObject({ value: true });

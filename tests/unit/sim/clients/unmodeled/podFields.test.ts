@@ -8,7 +8,7 @@ import type { KubeSpec } from '../../../../../src/sim/kube/config/spec';
 import { webDeployment } from '../../../../support/kubeCluster';
 
 const SCHEMA: Record<string, Record<string, string>> = JSON.parse(
-  readFileSync('src/sim/control-plane/apiserver/fields.json', 'utf8'),
+  readFileSync('src/sim/kube/api/fields.json', 'utf8'),
 );
 const KUBE = {
   release: { minor: 37, patch: 0, featureGates: {} },

@@ -1,11 +1,11 @@
 import { describe, expect, it, test } from 'vitest';
-import { applyStrategicMergePatch } from '../../../../../src/sim/control-plane/apiserver/server/patching';
 import type { ApiWatch } from '../../../../../src/sim/kube/api/api';
 import {
   parseSelectorOrError,
   tryParseSelector,
 } from '../../../../../src/sim/kube/api/labelSelectors';
 import { canonicalizeQuantity, getQuantityError } from '../../../../../src/sim/kube/api/quantity';
+import { applyStrategicMergePatch } from '../../../../../src/sim/kube/api/strategicMerge';
 import type {
   Deployment,
   KubeList,

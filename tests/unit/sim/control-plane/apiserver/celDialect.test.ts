@@ -1,12 +1,9 @@
 /** Syntax and functions of cel-go that the CEL library lacks. */
 
 import { expect, test } from 'vitest';
-import {
-  formatRuntimeError,
-  toCelValue,
-} from '../../../../../src/sim/control-plane/apiserver/cel/programs';
 import { compileSchemaExpression } from '../../../../../src/sim/control-plane/apiserver/cel/schemaPrograms';
-import { evaluateWithBudget } from '../../../../../src/sim/kube/api/meteredCel';
+import { evaluateWithBudget } from '../../../../../src/sim/kube/api/cel/meteredCel';
+import { formatRuntimeError, toCelValue } from '../../../../../src/sim/kube/api/cel/programs';
 
 function evaluate(rule: string): unknown {
   const { program } = compileSchemaExpression(rule, {

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { loadAdmissionCel } from '../../../../../src/sim/control-plane/apiserver/cel';
-import { findFormatCheck } from '../../../../../src/sim/control-plane/apiserver/kinds/schemaFormats';
+import { findFormatCheck } from '../../../../../src/sim/kube/api/schemaFormats';
 import type { Status } from '../../../../../src/sim/kube/api/types';
 import { KubeCluster } from '../../../../support/kubeCluster';
 

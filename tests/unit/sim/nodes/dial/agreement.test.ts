@@ -2,9 +2,9 @@
 
 import { afterAll, describe, expect, test } from 'vitest';
 import { isCutBetween } from '../../../../../src/sim/base/network/state';
+import { getSymptom } from '../../../../../src/sim/kube/component-base/dialErrors';
 import type { AnyAction } from '../../../../../src/sim/kube/contract/dispatch';
 import { dial } from '../../../../../src/sim/nodes/dial/dial';
-import { getSymptom } from '../../../../../src/sim/nodes/dial/errors';
 import type { KubeletState } from '../../../../../src/sim/nodes/host/kubeletTypes';
 import {
   cut,

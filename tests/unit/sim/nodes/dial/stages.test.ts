@@ -5,10 +5,13 @@ import { getLinkKey, toHostId } from '../../../../../src/sim/base/network/links'
 import { mustWithholdRequest } from '../../../../../src/sim/control-plane/apiserver/server/dialing';
 import type { ApiServerContext } from '../../../../../src/sim/control-plane/apiserver/server/etcdClient';
 import type { ServerAddress } from '../../../../../src/sim/kube/api/api';
+import {
+  formatDialError,
+  getRedialDelay,
+} from '../../../../../src/sim/kube/component-base/dialErrors';
 import { dialKubernetesService } from '../../../../../src/sim/nodes/dial/apiServers';
 import { dial } from '../../../../../src/sim/nodes/dial/dial';
 import { locateServers } from '../../../../../src/sim/nodes/dial/endpoints';
-import { formatDialError, getRedialDelay } from '../../../../../src/sim/nodes/dial/errors';
 import type { ServiceMatch } from '../../../../../src/sim/nodes/dial/rules';
 import { chooseEndpoint } from '../../../../../src/sim/nodes/dial/services';
 import type { Connection, DialWorld, Origin } from '../../../../../src/sim/nodes/dial/types';

@@ -5,7 +5,7 @@ import { describe, expect, test } from 'vitest';
 import { type TokenClaims, verifyToken } from '../../../../../src/sim/kube/api/accountTokens';
 import type { KubeletRequest } from '../../../../../src/sim/kube/api/podStreams';
 import { type ApiResult, createConnection } from '../../../../../src/sim/kube/client/apiClient';
-import { apiRequestsSchema } from '../../../../../src/sim/nodes/host/apiRequestSchema';
+import { apiRequestsSchema } from '../../../../../src/sim/kube/config/apiRequestSchema';
 import type { KubeletContext } from '../../../../../src/sim/nodes/host/kubeletContext';
 import type { PodSnapshot } from '../../../../../src/sim/nodes/host/runtime/types';
 import {

@@ -5,6 +5,7 @@
 
 import { isSameJson } from '../../../../base/kernel/json';
 import { buildApiPath, getObjectKey } from '../../../../kube/api/api';
+import { applyStrategicMergePatch } from '../../../../kube/api/strategicMerge';
 import type { KubeObject } from '../../../../kube/api/types';
 import type { RequestOptions } from '../../../../kube/client/apiClient';
 import type { InformerChange } from '../../../../kube/client/informer';
@@ -31,7 +32,6 @@ import {
   newControllerRef,
   STRATEGIC_PATCH_HEADERS,
 } from '../../../../kube/controller-runtime/controllerRef';
-import { applyStrategicMergePatch } from '../../../apiserver/server/patching';
 import { compileRule, evaluateRule } from './rule';
 import { RuleError } from './template';
 

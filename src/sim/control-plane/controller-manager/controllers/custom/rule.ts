@@ -1,10 +1,10 @@
 /** Compiles and evaluates the CEL expressions of a custom controller's rule. */
 
 import { memoizeByIdentity } from '../../../../base/kernel/memoize';
+import type { Program } from '../../../../kube/api/cel/programs';
 import type { KubeObject } from '../../../../kube/api/types';
 import type { ControllerRule } from '../../../../kube/config/customSchema';
 import { getCelLibrary } from '../../../apiserver/cel';
-import type { Program } from '../../../apiserver/cel/programs';
 import { fillTemplate, RuleError, type TemplatePath } from './template';
 
 /** CEL steps for all expressions of one reconcile. */

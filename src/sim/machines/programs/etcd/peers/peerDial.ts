@@ -11,10 +11,10 @@ import {
   isIpAddress,
   verifyCertificate,
 } from '../../../../kube/api/pki/certificates';
+import { formatDialError } from '../../../../kube/component-base/dialErrors';
 import { isLoopback, LOOPBACK } from '../../../../kube/component-base/sockets';
 import { getSlotMachine } from '../../../../kube/config/etcdSlots';
 import { dial } from '../../../../nodes/dial/dial';
-import { formatDialError } from '../../../../nodes/dial/errors';
 import { resolveName } from '../../../../nodes/dial/names';
 import { getAddress } from '../../../../nodes/dial/origin';
 import type { DialWorld } from '../../../../nodes/dial/types';

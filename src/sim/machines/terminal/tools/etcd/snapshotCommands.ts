@@ -1,5 +1,6 @@
 /** `snapshot save`, `status` and `restore` on a machine's files (etcdutl/snapshot/v3_snapshot.go). */
 
+import { toMemberId } from '../../../../base/network/memberId';
 import {
   type PrintOptions,
   printSnapshotStatus,
@@ -17,7 +18,6 @@ import type { MemberBody } from '../../../../control-plane/etcd/types';
 import { formatTimestamp } from '../../../../kube/api/time';
 import { getFirstNode } from '../../../../kube/config/topology';
 import { getKeysAt, toPrefixInterval } from '../../../../kube/etcd-api/keys';
-import { toMemberId } from '../../../../kube/etcd-api/memberId';
 import type { KvStore } from '../../../../kube/etcd-api/requests';
 import { UnsimulatedError } from '../../../../nodes/shell/limits';
 import { DEFAULT_PEER_URL, readOtherPeers } from '../../../programs/etcd/initialCluster';

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { applyJsonPatch } from '../../../../../../src/sim/control-plane/apiserver/server/jsonPatch';
-import { applyStrategicMergePatch } from '../../../../../../src/sim/control-plane/apiserver/server/patching';
+import { applyStrategicMergePatch } from '../../../../../../src/sim/kube/api/strategicMerge';
 
 const DOCUMENT = { list: [1, 2], 'a/b': 3, '~1': 4 };
 

@@ -9,11 +9,11 @@ import {
   type Fields,
   isJsonObject,
   isSameJson,
-} from '../../../base/kernel/json';
-import { copyFields, omitKey } from '../../../base/kernel/update';
-import { formatGoValue } from '../../../base/text/goFormat';
-import marks from '../merging.json' with { type: 'json' };
-import { API_TYPES, getGoJsonTypeName } from './decoding';
+} from '../../base/kernel/json';
+import { copyFields, omitKey } from '../../base/kernel/update';
+import { formatGoValue } from '../../base/text/goFormat';
+import { API_TYPES, getGoJsonTypeName } from '../../control-plane/apiserver/server/decoding';
+import marks from './merging.json' with { type: 'json' };
 
 /** The patched object, and the verbatim error ('' = none). */
 export interface PatchResult {

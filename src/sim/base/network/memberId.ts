@@ -1,4 +1,4 @@
-import type { EntityId } from '../../base/kernel/types';
+import type { EntityId } from '../kernel/types';
 
 export const MEMBER_ID_PREFIX = 'etcd/';
 

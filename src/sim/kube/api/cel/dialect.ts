@@ -1,3 +1,4 @@
+import { celEquals, getMapEntries, isMemberOf, throwCelError } from './celLibraries';
 import {
   type ASTNode,
   type CelType,
@@ -6,8 +7,7 @@ import {
   type NodeOverride,
   Optional,
   type Scope,
-} from '../../../kube/api/meteredCel';
-import { celEquals, getMapEntries, isMemberOf, throwCelError } from './celLibraries';
+} from './meteredCel';
 import { OPTIONAL_ITEMS, overrideLiteral } from './optionalItems';
 
 /**

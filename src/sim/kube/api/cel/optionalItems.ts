@@ -1,13 +1,13 @@
 /** `[?x]` and `{?key: x}` leave out an optional without a value. The library cannot parse them. */
 
+import { unwrapOptional } from './celLibraries';
 import {
   type ASTNode,
   createCelError,
   type NodeOverride,
   type ParseResult,
   walkNodes,
-} from '../../../kube/api/meteredCel';
-import { unwrapOptional } from './celLibraries';
+} from './meteredCel';
 
 /** The items of lists, and the values of maps, that have a question mark. */
 export const OPTIONAL_ITEMS = new WeakSet<ASTNode>();

@@ -1,8 +1,8 @@
 /** The string formats that a CRD's schema can enforce (kube-openapi pkg/validation/strfmt). */
 
-import { countUtf8Bytes } from '../../../base/text/goFormat';
-import { parseGoDurationNanos } from '../../../kube/api/goDuration';
-import { cidrToPrefix, ipToBits } from './addressRules';
+import { countUtf8Bytes } from '../../base/text/goFormat';
+import { cidrToPrefix, ipToBits } from '../../control-plane/apiserver/kinds/addressRules';
+import { parseGoDurationNanos } from './goDuration';
 
 type FormatCheck = (text: string) => boolean;
 

@@ -5,6 +5,15 @@
 
 import { CelError, compileRegexp } from '../../../base/text/re2';
 import {
+  type Authorize,
+  Authorizer,
+  type AuthorizerCheck,
+  createKubernetesEnvironment,
+  getMapEntries,
+  throwCelError,
+} from './celLibraries';
+import { getSemanticsOverride } from './dialect';
+import {
   type ASTNode,
   type CelType,
   COST_LIMIT_ERROR,
@@ -15,16 +24,7 @@ import {
   type ParseResult,
   PER_CALL_COST_LIMIT,
   walkNodes,
-} from '../../../kube/api/meteredCel';
-import {
-  type Authorize,
-  Authorizer,
-  type AuthorizerCheck,
-  createKubernetesEnvironment,
-  getMapEntries,
-  throwCelError,
-} from './celLibraries';
-import { getSemanticsOverride } from './dialect';
+} from './meteredCel';
 import { parseWithOptionalItems } from './optionalItems';
 
 /** A compiled expression, or its compile error as a string. */

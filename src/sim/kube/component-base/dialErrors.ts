@@ -1,8 +1,8 @@
 /** Maps the cause of a failed connection to the error and the delay that a client observes. */
 
 import type { Micros } from '../../base/kernel/types';
-import type { ConnectionFailure } from '../host/serviceTypes';
-import type { Connection } from './types';
+import type { Connection } from '../../nodes/dial/types';
+import type { ConnectionFailure } from '../../nodes/host/serviceTypes';
 
 /** The kinds of failure that a real client can distinguish. */
 export type Symptom = 'unknownName' | 'dnsTimeout' | 'refused' | 'timeout' | 'notSimulated';

@@ -4,7 +4,7 @@
  */
 
 import * as v from 'valibot';
-import { integer, parseDuration, positiveDuration } from '../../kube/config/valueSchemas';
+import { integer, parseDuration, positiveDuration } from './valueSchemas';
 
 const VERBS = ['get', 'list', 'watch', 'create', 'patch', 'delete'] as const;
 export const MIN_INTERVAL_MICROS = 100_000;

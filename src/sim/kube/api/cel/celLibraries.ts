@@ -4,7 +4,7 @@
  */
 
 import { CelError, findAll } from '../../../base/text/re2';
-import { chargeCost, createMeteredEnvironment, Optional } from '../../../kube/api/meteredCel';
+import { splitUrl } from '../../../control-plane/apiserver/kinds/matchRules';
 import {
   checkDns1035Label,
   checkDnsLabel,
@@ -13,10 +13,10 @@ import {
   checkQualifiedName,
   maskTrailingDash,
   type NameRule,
-} from '../../../kube/api/nameRules';
-import { getQuantityError, parseQuantityNanos } from '../../../kube/api/quantity';
-import { splitUrl } from '../kinds/matchRules';
-import { findFormatCheck, isRequestUri } from '../kinds/schemaFormats';
+} from '../nameRules';
+import { getQuantityError, parseQuantityNanos } from '../quantity';
+import { findFormatCheck, isRequestUri } from '../schemaFormats';
+import { chargeCost, createMeteredEnvironment, Optional } from './meteredCel';
 
 type FunctionTable = Readonly<Record<string, (...operands: never[]) => unknown>>;
 type List = readonly unknown[];
