@@ -4,7 +4,7 @@ import * as v from 'valibot';
 import type { Body } from '../sim/base/kernel/types';
 import { formatSuggestion } from '../sim/base/text/suggest';
 import { CLOUD_ONLY_FLAGS } from '../sim/control-plane/cloud-controller-manager/schema';
-import { CLOUD_MANAGER } from '../sim/control-plane/cloud-controller-manager/types';
+import { CLOUD_MANAGER } from '../sim/kube/config/cloudSpec';
 import {
   auditPolicySchema,
   FLAG_NAMES,

@@ -3,8 +3,8 @@
 import * as v from 'valibot';
 import { withProgramName } from '../sim/clients/etcdctl/ctl/commandText';
 import { type ClientBody, type ClientView, VIEWER_CLIENT } from '../sim/clients/etcdctl/types';
-import type { Operation } from '../sim/control-plane/etcd/types';
 import type { ActionContext } from '../sim/kube/contract/dispatch';
+import type { Operation } from '../sim/kube/etcd-api/messages';
 import { engineFields } from './commandEngine';
 import {
   type AvailableAction,

@@ -3,7 +3,7 @@ import type { LocalizedText } from '../i18n/text';
 import type { EntityId } from '../sim/base/kernel/types';
 import type { NetworkView } from '../sim/base/network/types';
 import type { InvariantStatusView, MemberView } from '../sim/control-plane/etcd/viewTypes';
-import type { ConsistencySpec } from '../sim/databases/types';
+import type { ConsistencySpec } from '../sim/kube/config/consistencySpec';
 import type { KubeSpec } from '../sim/kube/config/spec';
 import { parseComponentId } from '../sim/kube/config/topology';
 import { durationOrNone, name } from '../sim/kube/config/valueSchemas';

@@ -2,7 +2,7 @@
 
 import * as v from 'valibot';
 import { withParticle } from '../i18n/korean';
-import { toMemberId } from '../sim/control-plane/etcd/members';
+import { toMemberId } from '../sim/base/network/memberId';
 import type { FireableEvent, MemberBody, RuleName } from '../sim/control-plane/etcd/types';
 import {
   integer,

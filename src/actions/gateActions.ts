@@ -1,6 +1,6 @@
 /** The requests that the API server's picture can send, and the rule that each of its gates can switch. */
 
-import type { Manifest } from '../sim/clients/kubectl/types';
+import type { Manifest } from '../sim/kube/api/types';
 import { TOKEN_FILE_FLAGS } from '../sim/kube/config/commandLine';
 import type { Action } from './registry';
 import { createApplyAction, createDeleteAction, getManifestTarget } from './sampleObjects';

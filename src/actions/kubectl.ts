@@ -8,7 +8,6 @@ import type {
   ClientIdentity,
   KubectlBody,
   KubectlOperation,
-  Manifest,
   ObjectSelector,
 } from '../sim/clients/kubectl/types';
 import type {
@@ -17,7 +16,7 @@ import type {
   WorkloadView,
 } from '../sim/cluster/inspection/apiserver/objectViews';
 import { METHODS } from '../sim/kube/api/api';
-import type { Pod } from '../sim/kube/api/types';
+import type { Manifest, Pod } from '../sim/kube/api/types';
 import { MAX_SCALE_REPLICAS } from '../sim/kube/config/inputLimits';
 import { integer } from '../sim/kube/config/valueSchemas';
 import type { AddressedMessage } from '../sim/kube/contract/dispatch';

@@ -8,15 +8,15 @@ import type {
 } from '../sim/cluster/inspection/apiserver/objectViews';
 import { toMilliValue } from '../sim/kube/api/quantity';
 import type { Node, Pod } from '../sim/kube/api/types';
+import { ZONE_LABEL } from '../sim/kube/api/types';
+import { label, quantity } from '../sim/kube/config/objectSchemas';
 import { name } from '../sim/kube/config/valueSchemas';
 import {
   type KubeletView,
   type Load,
   type NodePodView,
   POD_FAULTS,
-  ZONE_LABEL,
 } from '../sim/nodes/host/kubeletTypes';
-import { label, quantity } from '../sim/nodes/kubelet/schema';
 import { type ActionScene, type AvailableAction, defineAction } from './definition';
 import { getZonePowerAction } from './powerButtons';
 

@@ -3,10 +3,10 @@
 import * as v from 'valibot';
 import { withParticle } from '../i18n/korean';
 import { formatSuggestion } from '../sim/base/text/suggest';
-import { getEntityKind } from '../sim/cluster/inspection/hosts';
 import type { MemberView } from '../sim/control-plane/etcd/viewTypes';
 import { parseActorAddress } from '../sim/databases/runtime/actor';
-import type { ConsistencySpec } from '../sim/databases/types';
+import type { ConsistencySpec } from '../sim/kube/config/consistencySpec';
+import { getEntityKind } from '../sim/kube/contract/entities';
 import {
   type ActionPhrase,
   buildMemberActions,

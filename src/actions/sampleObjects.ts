@@ -1,6 +1,6 @@
 /** The objects that the pictures of the controllers and the cloud can add, and actions on objects. */
 
-import type { Manifest } from '../sim/clients/kubectl/types';
+import type { Manifest } from '../sim/kube/api/types';
 import type { Action } from './registry';
 
 export function createApplyAction(objects: readonly Manifest[]): Action {

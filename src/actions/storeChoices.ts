@@ -2,7 +2,7 @@
 
 import type { LocalizedText } from '../i18n/text';
 import { STORE_PRESETS } from '../sim/databases/presets';
-import type { ConsistencySpec, LaneSpec, ProtocolSpec } from '../sim/databases/types';
+import type { ConsistencySpec, LaneSpec, ProtocolSpec } from '../sim/kube/config/consistencySpec';
 
 export interface StoreChoice {
   readonly id: string;

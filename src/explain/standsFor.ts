@@ -4,7 +4,7 @@
  */
 
 import type { LocalizedText } from '../i18n/text';
-import type { StandsFor } from '../sim/control-plane/apiserver/load/types';
+import type { StandsFor } from '../sim/kube/config/apiServerSpec';
 
 /** Puts commas between the thousands, without depending on the locale. */
 const formatCount = (count: number) => String(count).replace(/\B(?=(\d{3})+$)/g, ',');

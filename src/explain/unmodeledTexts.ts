@@ -1,8 +1,8 @@
 /** Translations of the warnings about fields that the simulation does not model. */
 
 import type { Lang } from '../i18n/text';
+import type { InertKind } from '../sim/clients/unmodeled/inertKinds';
 import { CRD_KIND, type GapTranslations } from '../sim/clients/unmodeled/unmodeled';
-import type { InertKind } from '../sim/cluster/inspection/apiserver/objectViews';
 import { formatReleaseVersion, NEWEST_VERSION } from '../sim/kube/api/release';
 
 const INERT_KIND_FIXES_KO: Readonly<Record<InertKind, string>> = {

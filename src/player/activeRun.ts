@@ -9,7 +9,7 @@ import type { MomentRef, RunInput, UserAction } from '../scenario/types';
 import { memoizeByIdentity } from '../sim/base/kernel/memoize';
 import { SECOND } from '../sim/base/kernel/time';
 import type { Micros, SimEvent } from '../sim/base/kernel/types';
-import { toMemberId } from '../sim/control-plane/etcd/members';
+import { toMemberId } from '../sim/base/network/memberId';
 import type { TimelineView } from '../sim/kube/contract/contract';
 import { readTraffic } from '../sim/nodes/kube-proxy/users';
 import type { BranchCache } from './branchCache';

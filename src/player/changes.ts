@@ -13,10 +13,10 @@ import { listRegistryEntries } from '../sim/cluster/inspection/apiserver/objectV
 import { decodeStoredObject } from '../sim/control-plane/apiserver/server/etcdClient';
 import { getNewestStore, listMembers } from '../sim/control-plane/etcd/members';
 import type { KubeObject } from '../sim/kube/api/types';
+import type { FileEntry, FileTree } from '../sim/kube/component-base/files';
 import type { ClusterWorld } from '../sim/kube/contract/contract';
 import { getTerminalState } from '../sim/machines/terminal/workstation';
 import { getHostFiles, readKubelet } from '../sim/nodes/host/access';
-import type { FileEntry, FileTree } from '../sim/nodes/shell/types';
 import type { PlayerQueryContext } from './branchCache';
 import { findLabStart } from './labStart';
 import type { Queries } from './types';

@@ -2,8 +2,8 @@ import { getActionDefinition } from '../actions/registry';
 import type { ScriptBody } from '../sim/base/kernel/script';
 import type { SimEvent } from '../sim/base/kernel/types';
 import { getObserver } from '../sim/cluster/assembly/observer';
-import { getEntityKind } from '../sim/cluster/inspection/hosts';
 import type { ActionBody, EventDescription, EventView } from '../sim/kube/contract/contract';
+import { getEntityKind } from '../sim/kube/contract/entities';
 
 /** Describes a trace event for the timeline. */
 export function toEventView(event: SimEvent): EventView {

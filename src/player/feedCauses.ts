@@ -3,9 +3,9 @@
 import { CAUSE_RULES, type CauseRule } from '../explain/feed/causeRules';
 import type { FeedEntry, FeedItem } from '../explain/feed/types';
 import type { SimEvent } from '../sim/base/kernel/types';
-import { getEntityKind } from '../sim/cluster/inspection/hosts';
 import type { ApiRequest, ApiWatch } from '../sim/kube/api/api';
 import { isControlPlaneName } from '../sim/kube/config/topology';
+import { getEntityKind } from '../sim/kube/contract/entities';
 import { getAction } from './directActions';
 import type { History } from './history';
 import { findApiRequest, getWriteIndex, walkCauses } from './writeIndex';

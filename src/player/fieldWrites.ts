@@ -8,7 +8,6 @@ import type { Micros, SimEvent } from '../sim/base/kernel/types';
 import { formatYaml } from '../sim/base/text/yamlWriter';
 import { getCardId } from '../sim/cluster/inspection/apiserver/apiChanges';
 import { listRegistryEntries } from '../sim/cluster/inspection/apiserver/objectViews';
-import { getEntityKind } from '../sim/cluster/inspection/hosts';
 import { findKindByEtcdKey } from '../sim/control-plane/apiserver/kinds';
 import {
   type CustomResourceDefinition,
@@ -30,6 +29,7 @@ import { parseRequestInfo } from '../sim/control-plane/apiserver/server/requestI
 import { getNewestStore, listMembers } from '../sim/control-plane/etcd/members';
 import { type ApiRequest, type ApiResponse, isReadMethod } from '../sim/kube/api/api';
 import type { KubeObject } from '../sim/kube/api/types';
+import { getEntityKind } from '../sim/kube/contract/entities';
 import { getLatestVersion } from '../sim/kube/etcd-api/keys';
 import type { KeyValue } from '../sim/kube/etcd-api/types';
 import type { PlayerQueryContext } from './branchCache';

@@ -14,7 +14,6 @@ import {
   loadQueryHandlersForCluster,
   type QueryMap,
 } from '../sim/cluster/assembly/registry';
-import { getEntityKind } from '../sim/cluster/inspection/hosts';
 import type {
   ChartTransitionView,
   ChartView,
@@ -23,6 +22,7 @@ import type {
   QueryHandlers,
   StatechartActor,
 } from '../sim/kube/contract/contract';
+import { getEntityKind } from '../sim/kube/contract/entities';
 import { createRunIndex } from '../sim/kube/contract/eventIndex';
 import { createExplanation, getShortName } from '../sim/kube/contract/explanation';
 import { resolveManagedId } from '../sim/machines/os/managedNames';

@@ -13,7 +13,7 @@ import type {
   RunTest,
   Scenario,
 } from '../scenario/types';
-import { toMemberId } from '../sim/control-plane/etcd/members';
+import { toMemberId } from '../sim/base/network/memberId';
 import type { BranchLookup } from './branchCache';
 import type { History } from './history';
 import type { FactValue, QuestionAnswer, ResolvedLessonStep } from './types';

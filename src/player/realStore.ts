@@ -7,7 +7,7 @@ import type { RealItem } from '../scenario/types';
 import { STORE_PRESETS } from '../sim/databases/presets';
 import { toLaneEntityId } from '../sim/databases/runtime/protocol';
 import type { LaneClientState, OperationRecord } from '../sim/databases/runtime/workloadTypes';
-import type { LaneSpec } from '../sim/databases/types';
+import type { LaneSpec } from '../sim/kube/config/consistencySpec';
 import { serializeDuration } from '../sim/kube/config/valueSchemas';
 import type { History } from './history';
 import { formatFactDuration } from './narration';

@@ -7,9 +7,9 @@ import type { Scenario } from '../scenario/types';
 import type { SimEvent } from '../sim/base/kernel/types';
 import { RUN_LIMITS } from '../sim/cluster/assembly/cluster';
 import { parseRequestInfo } from '../sim/control-plane/apiserver/server/requestInfo';
-import type { RequestBody } from '../sim/control-plane/etcd/types';
 import type { ApiRequest } from '../sim/kube/api/api';
 import type { ClusterWorld } from '../sim/kube/contract/contract';
+import type { RequestBody } from '../sim/kube/etcd-api/messages';
 
 export interface RunLimits {
   readonly eventsPerInstant: number;

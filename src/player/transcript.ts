@@ -4,6 +4,7 @@
 
 import { isSetupLine } from '../scenario/labs/setupLine';
 import type { SimEvent } from '../sim/base/kernel/types';
+import { toMemberId } from '../sim/base/network/memberId';
 import { getTypographyRemarks, removePrompt } from '../sim/base/text/commandLine';
 import { ETCDUTL_ADVICE } from '../sim/clients/etcdctl/ctl/commands';
 import {
@@ -22,7 +23,6 @@ import {
 import { isCtlProblem } from '../sim/clients/etcdctl/ctl/types';
 import { type ClientBody, type ClientState, VIEWER_CLIENT } from '../sim/clients/etcdctl/types';
 import type { KubectlBody, KubectlState, OutputChunk } from '../sim/clients/kubectl/types';
-import { toMemberId } from '../sim/control-plane/etcd/members';
 import type { MemberState } from '../sim/control-plane/etcd/types';
 import { createRunIndex } from '../sim/kube/contract/eventIndex';
 import type { WatchResponseBody } from '../sim/kube/etcd-api/requests';

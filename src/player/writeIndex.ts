@@ -3,8 +3,8 @@
 import { isJsonObject } from '../sim/base/kernel/json';
 import { memoizeByIdentity } from '../sim/base/kernel/memoize';
 import type { Micros, Note, SimEvent } from '../sim/base/kernel/types';
-import { getEntityKind } from '../sim/cluster/inspection/hosts';
 import type { ApiRequest, ApiResponse, ApiWatch } from '../sim/kube/api/api';
+import { getEntityKind } from '../sim/kube/contract/entities';
 import { createRunIndex } from '../sim/kube/contract/eventIndex';
 import type { History } from './history';
 

@@ -7,8 +7,9 @@ import { CLIENT_TIMEOUT_MICROS } from '../actions/definition';
 import { type Action, getActionDefinition } from '../actions/registry';
 import { quoteForShell } from '../sim/base/text/commandLine';
 import { formatApplyFlags } from '../sim/clients/kubectl/formatCommand';
-import { findEtcdLane, type LaneSpec } from '../sim/databases/types';
-import type { ControlPlaneSpec } from '../sim/nodes/host/machineTypes';
+import { findEtcdLane } from '../sim/databases/types';
+import type { LaneSpec } from '../sim/kube/config/consistencySpec';
+import type { ControlPlaneSpec } from '../sim/kube/config/machineSpec';
 import { applyStoreChoices } from './runStores';
 import type { Scenario } from './types';
 

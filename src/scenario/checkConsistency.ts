@@ -1,7 +1,7 @@
 import { formatSuggestion } from '../sim/base/text/suggest';
 import { STORE_PRESETS } from '../sim/databases/presets';
 import type { RawConsistency } from '../sim/databases/schema';
-import { READ_MODES } from '../sim/databases/types';
+import { READ_MODES } from '../sim/kube/config/consistencySpec';
 import { parseDuration } from '../sim/kube/config/valueSchemas';
 import { createFinding, type Finding } from './findings';
 

@@ -9,7 +9,7 @@ import { VIEWER_CLIENT } from '../sim/clients/etcdctl/types';
 import { listHostNames, listProcessNames } from '../sim/cluster/assembly/entityNames';
 import { resolveGroupNames } from '../sim/cluster/assembly/groupNames';
 import { getAddedMembers } from '../sim/control-plane/etcd/metadata';
-import type { ConsistencySpec } from '../sim/databases/types';
+import type { ConsistencySpec } from '../sim/kube/config/consistencySpec';
 import type { ClusterSpec } from '../sim/kube/config/spec';
 import type { EtcdRelease } from '../sim/kube/etcd-api/release';
 import { getEtcdRelease } from '../sim/kube/etcd-api/release';

@@ -3,7 +3,7 @@
 import type { Action } from '../actions/registry';
 import { withFirstLeader, withStore } from '../actions/storeChoices';
 import { memoizeByIdentity } from '../sim/base/kernel/memoize';
-import type { ConsistencySpec } from '../sim/databases/types';
+import type { ConsistencySpec } from '../sim/kube/config/consistencySpec';
 import type { RunInput } from './types';
 
 /** Of several choices for one lane, the last counts. */

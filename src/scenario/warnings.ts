@@ -1,5 +1,5 @@
 import type { Action } from '../actions/registry';
-import { ZONE_LABEL } from '../sim/nodes/host/kubeletTypes';
+import { ZONE_LABEL } from '../sim/kube/api/types';
 import { createFinding, type DocumentPath, type Finding } from './findings';
 import type { Scenario } from './types';
 

@@ -4,8 +4,8 @@ import type { RunLimits } from '../../src/player/runLimits';
 import { compileRun as compile } from '../../src/scenario/compile';
 import type { RunInput, Scenario } from '../../src/scenario/types';
 import { loadEtcdctl } from '../../src/sim/clients/etcdctl/client';
-import { loadConsole } from '../../src/sim/clients/kubectl/kubectl';
 import { COMPONENTS } from '../../src/sim/cluster/assembly/registry';
+import { loadTerminal } from '../../src/sim/cluster/assembly/terminalLoader';
 import {
   kubernetesFields,
   clusterSchema as schema,
@@ -33,7 +33,7 @@ await loadCel();
 await loadAdmissionCel();
 await loadEtcdctl();
 await loadRealValues();
-await loadConsole();
+await loadTerminal();
 
 export function getComponentModules(cluster: ClusterSpec): ComponentModules {
   const parts = loaded.flatMap(({ isIn, part }) => (isIn(cluster) ? [part] : []));

@@ -3,8 +3,9 @@
 import type { Entities } from '../../src/sim/base/kernel/types';
 import type { Program, ProgramEffect } from '../../src/sim/clients/kubectl/cli/program';
 import type { RequestResult } from '../../src/sim/clients/kubectl/types';
+import type { FileEntry } from '../../src/sim/kube/component-base/files';
 import type { ToolIo } from '../../src/sim/machines/tool/tool';
-import type { FileEntry, NextCommand } from '../../src/sim/nodes/shell/types';
+import type { NextCommand } from '../../src/sim/nodes/shell/types';
 
 /** Builds the simulation's entities from the parts of their states that a test needs, by ID. */
 export function toEntities(states: Readonly<Record<string, object>>): Entities {

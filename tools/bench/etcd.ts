@@ -6,9 +6,10 @@ import { deliverNextEvent } from '../../src/sim/base/kernel/deliver';
 import type { Body } from '../../src/sim/base/kernel/types';
 import { loadComponents } from '../../src/sim/cluster/assembly/registry';
 import { createPutRequest } from '../../src/sim/control-plane/etcd/kv/apply';
-import type { MemberState, Operation } from '../../src/sim/control-plane/etcd/types';
+import type { MemberState } from '../../src/sim/control-plane/etcd/types';
 import type { ClusterRun, ClusterSystem, ClusterWorld } from '../../src/sim/kube/contract/contract';
 import { createRangeRequest, rangeKeys, toPrefixInterval } from '../../src/sim/kube/etcd-api/keys';
+import type { Operation } from '../../src/sim/kube/etcd-api/messages';
 import { type BenchResults, measureCpuSeconds, quantile, roundTo } from './measure';
 import { measureComputerSpeed } from './raft';
 

@@ -77,7 +77,15 @@ const PAGE_GROUPS: readonly ChunkGroup[] = [
 /** A worker cannot preload, so every level of static imports between its files costs a round trip. */
 const WORKER_GROUPS: readonly ChunkGroup[] = [
   // Clusters and consistency clusters both run etcd members.
-  { name: 'etcd', paths: ['src/sim/control-plane/etcd/component.ts'] },
+  {
+    name: 'etcd',
+    paths: [
+      'src/sim/control-plane/etcd/component.ts',
+      // Otherwise the group `lab` takes them, and every run fetches the databases.
+      'src/sim/base/kernel/corrections.ts',
+      'src/sim/clients/etcdctl/operations.ts',
+    ],
+  },
   // What the first picture of every lesson needs.
   {
     name: 'queries',
@@ -95,7 +103,7 @@ const WORKER_GROUPS: readonly ChunkGroup[] = [
   {
     name: 'kubernetes',
     paths: [
-      'src/sim/control-plane/apiserver/component.ts',
+      'src/sim/cluster/assembly/apiServerComponent.ts',
       'src/sim/control-plane/scheduler/component.ts',
       'src/sim/control-plane/controller-manager/component.ts',
       'src/sim/nodes/kubelet/component.ts',

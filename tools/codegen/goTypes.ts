@@ -15,7 +15,7 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { KIND_VERSIONS } from '../../src/sim/control-plane/apiserver/kinds/index.ts';
-import { API_TYPES } from '../../src/sim/control-plane/apiserver/server/decoding.ts';
+import { API_TYPES } from '../../src/sim/kube/api/fieldTypes.ts';
 
 /** Request bodies that are needed in addition to the served kinds. */
 const EXTRA_TYPES = [

@@ -2,7 +2,7 @@ import type { Action } from '../../src/actions/registry';
 import { readDocument } from '../../src/scenario/read';
 import type { Scenario, TimelineEntry } from '../../src/scenario/types';
 import { randomFraction, randomInteger } from '../../src/sim/base/kernel/random';
-import type { EtcdSpec } from '../../src/sim/control-plane/etcd/types';
+import type { EtcdSpec } from '../../src/sim/kube/config/etcdSpec';
 
 /**
  * Generates random worlds for Raft: seeded scenarios with crashes, partitions, loss, reordering,

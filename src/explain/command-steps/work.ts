@@ -1,8 +1,8 @@
 /** A piece of work that follows from a command. Steps are groups of such pieces. */
 
 import type { Micros, SimEvent } from '../../sim/base/kernel/types';
-import { getEntityKind } from '../../sim/cluster/inspection/hosts';
 import type { KubeObject } from '../../sim/kube/api/types';
+import { getEntityKind } from '../../sim/kube/contract/entities';
 import type { FeedItemKind } from '../feed/texts';
 import type { FeedEntry, FeedItem } from '../feed/types';
 import { STALL_TEXTS, WAIT_TEXTS } from './stallTexts';

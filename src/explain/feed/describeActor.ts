@@ -2,7 +2,7 @@
 
 import { withParticle } from '../../i18n/korean';
 import type { Lang } from '../../i18n/text';
-import type { LaneSpec } from '../../sim/databases/types';
+import type { LaneSpec } from '../../sim/kube/config/consistencySpec';
 import { findControlPlaneName } from '../../sim/kube/config/topology';
 import { formatMemberNames } from './memberNames';
 import type { FeedRow } from './types';

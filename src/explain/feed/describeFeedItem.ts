@@ -6,7 +6,7 @@ import { chooseParticle } from '../../i18n/korean';
 import { fillTemplate } from '../../i18n/template';
 import type { Lang } from '../../i18n/text';
 import type { RequestStage } from '../../sim/control-plane/apiserver/types';
-import type { LaneSpec } from '../../sim/databases/types';
+import type { LaneSpec } from '../../sim/kube/config/consistencySpec';
 import { formatPodName, type PodName, shortenPodNames } from '../podNames';
 import { type Actor, type ActorTone, describeActor } from './describeActor';
 import { FEED_TEXTS } from './texts';

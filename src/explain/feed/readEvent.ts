@@ -3,9 +3,9 @@
 import { getActionDefinition } from '../../actions/registry';
 import type { ScriptBody } from '../../sim/base/kernel/script';
 import { getFirstLine } from '../../sim/base/text/commandLine';
-import { getEntityKind } from '../../sim/cluster/inspection/hosts';
 import type { ApiRequest } from '../../sim/kube/api/api';
 import type { ActionBody } from '../../sim/kube/contract/contract';
+import { getEntityKind } from '../../sim/kube/contract/entities';
 import { ETCD_READERS, LANE_READERS } from './etcdReaders';
 import { KUBEADM_READERS } from './kubeadmReaders';
 import { KUBERNETES_READERS, readStoredObject, readWarningEvent } from './kubernetesReaders';

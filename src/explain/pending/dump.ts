@@ -11,7 +11,6 @@ import { restoreLaterFields } from '../../sim/control-plane/apiserver/server/lat
 import {
   EXPRESSION_PLUGIN,
   getScoreExpression,
-  type ProfileConfig,
 } from '../../sim/control-plane/scheduler/schedulerConfig';
 import {
   compileSchedulerSpec,
@@ -26,6 +25,7 @@ import {
   type PersistentVolumeClaim,
 } from '../../sim/kube/api/storage';
 import type { KubeObject, Node, Pod, PodTemplate, PriorityClass } from '../../sim/kube/api/types';
+import type { ProfileConfig } from '../../sim/kube/config/schedulerSpec';
 import {
   createFault,
   type DumpFault,

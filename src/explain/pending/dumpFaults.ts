@@ -1,12 +1,9 @@
 /** Names the field at fault in a dump that was typed, or that passed through a word processor. */
 
 import { formatCurlyQuotes } from '../../sim/base/text/cleanup';
-import {
-  API_TYPES,
-  type DecodeResult,
-  decodeAs,
-} from '../../sim/control-plane/apiserver/server/decoding';
+import { type DecodeResult, decodeAs } from '../../sim/control-plane/apiserver/server/decoding';
 import { restoreLaterFields } from '../../sim/control-plane/apiserver/server/laterFields';
+import { API_TYPES } from '../../sim/kube/api/fieldTypes';
 import { checkLabelValue, checkQualifiedName } from '../../sim/kube/api/nameRules';
 import { getQuantityError } from '../../sim/kube/api/quantity';
 import type { KubeObject, Pod } from '../../sim/kube/api/types';

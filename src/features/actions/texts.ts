@@ -2,7 +2,8 @@
 
 import { RULE_TEXTS } from '../../i18n/ruleTexts';
 import type { Lang } from '../../i18n/text';
-import type { Consistency, RuleName } from '../../sim/control-plane/etcd/types';
+import type { RuleName } from '../../sim/control-plane/etcd/types';
+import type { Consistency } from '../../sim/kube/etcd-api/messages';
 import type { ActionObstacle } from '../../store/actionSelectors';
 
 interface ActionTexts {

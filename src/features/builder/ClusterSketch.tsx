@@ -1,6 +1,7 @@
 import type { Scenario } from '../../scenario/types';
 import { toMilliValue, toWholeUnits } from '../../sim/kube/api/quantity';
-import { type KubeletSpec, ZONE_LABEL } from '../../sim/nodes/host/kubeletTypes';
+import { ZONE_LABEL } from '../../sim/kube/api/types';
+import type { KubeletSpec } from '../../sim/kube/config/kubeletSpec';
 import { useBuilderTexts } from './builderTexts';
 
 const MAX_DRAWN_NODES = 24;

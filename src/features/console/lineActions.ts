@@ -14,7 +14,7 @@ import type { RunInput } from '../../scenario/types';
 import { withProgramName } from '../../sim/clients/etcdctl/ctl/commandText';
 import { getNamedMembers, parseCtl } from '../../sim/clients/etcdctl/ctl/parseCtl';
 import { type CtlProblem, isCtlProblem, problem } from '../../sim/clients/etcdctl/ctl/types';
-import type { ConsistencySpec } from '../../sim/databases/types';
+import type { ConsistencySpec } from '../../sim/kube/config/consistencySpec';
 import { getPresentTime } from '../../store/commandSteps';
 import type { State } from '../../store/store';
 import type { ConsoleLine } from './commandLines';

@@ -9,7 +9,7 @@ import {
 import type { LifeStep, ObjectName, WriteStep } from '../../explain/follow/types';
 import { formatPodName, shortenPodNames } from '../../explain/podNames';
 import type { Lang } from '../../i18n/text';
-import { getEntityKind } from '../../sim/cluster/inspection/hosts';
+import { getEntityKind } from '../../sim/kube/contract/entities';
 import type { Tone } from '../../viz/marks';
 import { followTexts } from './followTexts';
 

@@ -4,7 +4,7 @@ import './inspector.css';
 import { lazyComponent } from '../../hooks/lazyModule';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { CardCausesContext } from '../../hooks/viewProps';
-import { getEntityKind } from '../../sim/cluster/inspection/hosts';
+import { getEntityKind } from '../../sim/kube/contract/entities';
 import { formatSelection } from '../../store/selection';
 import { findMember } from '../../store/selectors';
 import { select } from '../../store/store';

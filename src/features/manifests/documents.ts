@@ -14,8 +14,8 @@ import {
   readYamlDocuments,
 } from '../../sim/base/text/yamlReader';
 import { formatYaml } from '../../sim/base/text/yamlWriter';
-import type { Manifest } from '../../sim/clients/kubectl/types';
 import type { DryRunOutcome } from '../../sim/cluster/inspection/kubectl/editorQueries';
+import type { Manifest } from '../../sim/kube/api/types';
 import { getEntryPath, getFile, listFolder } from '../files/fileEntries';
 
 export interface ManifestFile {

@@ -1,7 +1,7 @@
 /** Converts the ID of the user's selection into the IDs that the Why tab asks the worker about. */
 
-import { getEntityKind } from '../../sim/cluster/inspection/hosts';
 import { COMPONENT_NAMES, getComponentId } from '../../sim/kube/config/topology';
+import { getEntityKind } from '../../sim/kube/contract/entities';
 import { parseSelection } from '../../store/selection';
 import {
   findClient,

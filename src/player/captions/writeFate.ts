@@ -8,8 +8,9 @@ import {
   sliceEntries,
 } from '../../sim/control-plane/etcd/raft/log';
 import type { Entry, Message, RaftState } from '../../sim/control-plane/etcd/raft/types';
-import type { LogCommand, MemberState, Operation } from '../../sim/control-plane/etcd/types';
+import type { LogCommand, MemberState } from '../../sim/control-plane/etcd/types';
 import type { ClusterWorld } from '../../sim/kube/contract/contract';
+import type { Operation } from '../../sim/kube/etcd-api/messages';
 
 export interface SentWrite {
   readonly key: string;

@@ -5,7 +5,6 @@
 
 import { sumBy } from '../../sim/base/kernel/lists';
 import type { Entities, Micros } from '../../sim/base/kernel/types';
-import { listStates } from '../../sim/cluster/inspection/hosts';
 import { readSignals, type Signals } from '../../sim/cluster/inspection/metrics/signals';
 import type { ApiServerState } from '../../sim/control-plane/apiserver/types';
 import { getObjectKey } from '../../sim/kube/api/api';
@@ -15,6 +14,7 @@ import { toMilliValue } from '../../sim/kube/api/quantity';
 import { toRunMicros } from '../../sim/kube/api/time';
 import type { Deployment, Labels, Pod } from '../../sim/kube/api/types';
 import type { ClusterWorld } from '../../sim/kube/contract/contract';
+import { listStates } from '../../sim/kube/contract/entities';
 import { isPoweredOn, listHosts } from '../../sim/nodes/host/hostLookup';
 import { listStoredObjects, readStoredServices } from '../../sim/nodes/host/serviceCache';
 import { readTraffic } from '../../sim/nodes/kube-proxy/users';

@@ -7,11 +7,11 @@
 import type { Reconcile } from '../../explain/command-steps/work';
 import { isSameJson } from '../../sim/base/kernel/json';
 import type { Micros, SimEvent } from '../../sim/base/kernel/types';
-import { getEntityKind } from '../../sim/cluster/inspection/hosts';
 import type { ApiResponse, ApiWatch } from '../../sim/kube/api/api';
 import { isReady } from '../../sim/kube/api/conditions';
 import type { KubeObject, Node, Pod } from '../../sim/kube/api/types';
 import type { ClusterWorld } from '../../sim/kube/contract/contract';
+import { getEntityKind } from '../../sim/kube/contract/entities';
 import type { History } from '../history';
 import { Obstacles } from './obstacles';
 import { type ApiCall, isUserCall, type ObjectWrite, StorageLog } from './storageLog';

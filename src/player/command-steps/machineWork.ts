@@ -10,8 +10,8 @@ import type { FeedItemKind } from '../../explain/feed/texts';
 import type { FeedItem } from '../../explain/feed/types';
 import { isSystemName } from '../../explain/podNames';
 import type { SimEvent } from '../../sim/base/kernel/types';
-import { getEntityKind } from '../../sim/cluster/inspection/hosts';
 import { parseComponentId } from '../../sim/kube/config/topology';
+import { getEntityKind } from '../../sim/kube/contract/entities';
 import type { History } from '../history';
 import { countMembers, findOutage } from './stalls';
 

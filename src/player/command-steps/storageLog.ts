@@ -5,11 +5,11 @@ import type { SimEvent } from '../../sim/base/kernel/types';
 import { parseRequestInfo } from '../../sim/control-plane/apiserver/server/requestInfo';
 import type { RequestInfo } from '../../sim/control-plane/apiserver/types';
 import { getNewestStore, listMembers } from '../../sim/control-plane/etcd/members';
-import type { RequestBody } from '../../sim/control-plane/etcd/types';
 import type { ApiRequest } from '../../sim/kube/api/api';
 import type { KubeObject } from '../../sim/kube/api/types';
 import type { ClusterWorld } from '../../sim/kube/contract/contract';
 import { getLatestVersion } from '../../sim/kube/etcd-api/keys';
+import type { RequestBody } from '../../sim/kube/etcd-api/messages';
 import { parseStoredValue } from '../writeIndex';
 
 export interface ApiCall {

@@ -5,10 +5,10 @@
 
 import { BARE_MACHINE_TEXTS } from '../../explain/why/bareMachineTexts';
 import { WHY_TEXTS } from '../../explain/why/texts';
-import { canReadEtcd } from '../../sim/control-plane/apiserver/server/health';
 import type { ApiServerState } from '../../sim/control-plane/apiserver/types';
 import type { ConnectedState } from '../../sim/kube/client/apiClient';
 import { accepts } from '../../sim/kube/component-base/sockets';
+import { canReadEtcd } from '../../sim/nodes/dial/apiServers';
 import { checkServerMemory } from './apiLoad';
 import { checkProcess, labelProcess, listExpected } from './components';
 import { checkMember, checkQuorum, checkRemoval, checkSpace, listEtcdMembers } from './etcd';

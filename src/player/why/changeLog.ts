@@ -8,9 +8,9 @@ import { SECOND } from '../../sim/base/kernel/time';
 import type { EventId, Micros, Note, SimEvent } from '../../sim/base/kernel/types';
 import { findKindByEtcdKey } from '../../sim/control-plane/apiserver/kinds';
 import { parseRequestInfo } from '../../sim/control-plane/apiserver/server/requestInfo';
-import type { RequestBody } from '../../sim/control-plane/etcd/types';
 import type { ApiRequest } from '../../sim/kube/api/api';
 import type { KubeObject } from '../../sim/kube/api/types';
+import type { RequestBody } from '../../sim/kube/etcd-api/messages';
 import { createSparseIndex } from '../sparseIndex';
 import type { Scope } from './scope';
 

@@ -6,11 +6,10 @@
 import { WHY_TEXTS } from '../../explain/why/texts';
 import { isCloudControllerEnabled } from '../../sim/control-plane/cloud-controller-manager/cloudFlags';
 import {
-  CLOUD_MANAGER,
-  type CloudResourceType,
   PROVIDER_ID,
   type ProviderState,
 } from '../../sim/control-plane/cloud-controller-manager/types';
+import { CLOUD_MANAGER, type CloudResourceType } from '../../sim/kube/config/cloudSpec';
 import type { ControllersState } from '../../sim/kube/controller-runtime/types';
 import { checkLeader } from './clients';
 import { createStartSuspect, type Finding, type Suspects } from './finding';

@@ -9,11 +9,11 @@
 import { joinSentences } from '../../explain/why/statusTexts';
 import { WHY_TEXTS } from '../../explain/why/texts';
 import type { LocalizedText } from '../../i18n/text';
-import { getEntityKind } from '../../sim/cluster/inspection/hosts';
 import type { MemberState } from '../../sim/control-plane/etcd/types';
 import type { FailableProcessState } from '../../sim/kube/api/processLifecycle';
 import type { KubeEvent } from '../../sim/kube/api/types';
 import { MANIFESTS_FOLDER, parseProgramId } from '../../sim/kube/config/topology';
+import { getEntityKind } from '../../sim/kube/contract/entities';
 import { buildMachineView } from '../../sim/machines/os/machineView';
 import { getPodComponent } from '../../sim/machines/os/staticPods';
 import { findLatestContainer } from '../../sim/nodes/host/containerd';

@@ -5,7 +5,7 @@
 
 import { DEPENDENCY_TEXTS } from '../../explain/why/dependencyTexts';
 import { getObjectId } from '../../sim/cluster/inspection/controller-manager/ownerChain';
-import { matchesRequiredNodeAffinity } from '../../sim/control-plane/scheduler/plugins/nodeAffinity';
+import { matchesRequiredNodeAffinity } from '../../sim/kube/api/helpers/nodeAffinity';
 import { podToleratesTaint } from '../../sim/kube/api/helpers/taints';
 import type { DaemonSet, Node, Pod } from '../../sim/kube/api/types';
 import { showObject } from './evidence';

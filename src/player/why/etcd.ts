@@ -5,13 +5,11 @@
 
 import { WHY_TEXTS } from '../../explain/why/texts';
 import { SECOND } from '../../sim/base/kernel/time';
-import {
-  findMostAdvancedMember,
-  listMembers,
-  toMemberId,
-} from '../../sim/control-plane/etcd/members';
+import { toMemberId } from '../../sim/base/network/memberId';
+import { findMostAdvancedMember, listMembers } from '../../sim/control-plane/etcd/members';
 import { findShownCluster } from '../../sim/control-plane/etcd/shownMembers';
-import type { MemberState, RequestBody } from '../../sim/control-plane/etcd/types';
+import type { MemberState } from '../../sim/control-plane/etcd/types';
+import type { RequestBody } from '../../sim/kube/etcd-api/messages';
 import { readLog } from './changeLog';
 import { checkProcess, labelProcess, listExpected } from './components';
 import { checkPeerConnection, checkUnstartedFounder } from './etcdPeers';

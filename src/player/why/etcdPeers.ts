@@ -5,7 +5,8 @@
 
 import { joinSentences } from '../../explain/why/statusTexts';
 import { WHY_TEXTS } from '../../explain/why/texts';
-import { listMembers, toMemberId } from '../../sim/control-plane/etcd/members';
+import { toMemberId } from '../../sim/base/network/memberId';
+import { listMembers } from '../../sim/control-plane/etcd/members';
 import { findShownCluster } from '../../sim/control-plane/etcd/shownMembers';
 import type { MemberState } from '../../sim/control-plane/etcd/types';
 import { getSlotMachine } from '../../sim/kube/config/etcdSlots';

@@ -1,7 +1,7 @@
 /** Lists the units and the programs from a shell that have failed, on every kind of machine. */
 
-import { getEntityKind } from '../../sim/cluster/inspection/hosts';
 import { COMPONENT_NAMES } from '../../sim/kube/config/topology';
+import { getEntityKind } from '../../sim/kube/contract/entities';
 import type { KubeletState } from '../../sim/nodes/host/kubeletTypes';
 import type { Daemon } from '../../sim/nodes/host/machineTypes';
 import { checkStorage } from './apiServers';

@@ -8,11 +8,11 @@ import {
   getRunSnapshot,
   type RunSnapshot,
 } from '../../sim/cluster/inspection/controller-manager/workloads';
-import { listStates } from '../../sim/cluster/inspection/hosts';
 import { toRunMicros } from '../../sim/kube/api/time';
 import type { KubeObject } from '../../sim/kube/api/types';
 import type { KubeSpec } from '../../sim/kube/config/spec';
 import type { ClusterWorld, QueryContext } from '../../sim/kube/contract/contract';
+import { listStates } from '../../sim/kube/contract/entities';
 import type { KubeletState } from '../../sim/nodes/host/kubeletTypes';
 import type { History } from '../history';
 import type { Finding } from './finding';

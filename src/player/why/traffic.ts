@@ -7,8 +7,9 @@
 import { TRAFFIC_TEXTS } from '../../explain/why/trafficTexts';
 import { SECOND } from '../../sim/base/kernel/time';
 import type { Pod, Service } from '../../sim/kube/api/types';
+import type { ConnectionFailure } from '../../sim/kube/component-base/connection';
 import { getShortName } from '../../sim/kube/contract/explanation';
-import type { Attempt, ConnectionFailure } from '../../sim/nodes/host/serviceTypes';
+import type { Attempt } from '../../sim/kube/contract/podMessages';
 import { readTraffic } from '../../sim/nodes/kube-proxy/users';
 import { checkAccess } from './clients';
 import { checkEndpointPod, checkOverload } from './endpointPods';

@@ -4,8 +4,8 @@
  */
 
 import { HOSTS_PATH } from '../../sim/base/network/hostsFile';
+import type { MachineSpec } from '../../sim/kube/config/machineSpec';
 import { FIRST_NODE_NAMES } from '../../sim/kube/config/topology';
-import type { MachineSpec } from '../../sim/nodes/host/machineTypes';
 import type { LabPart, Source } from '../labs/types';
 import { readDocument } from '../read';
 import type { Scenario } from '../types';

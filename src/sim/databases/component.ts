@@ -1,4 +1,5 @@
 import { assert } from '../base/kernel/assert';
+import type { ConsistencySpec } from '../kube/config/consistencySpec';
 import type { ComponentModule, RunContext } from '../kube/contract/contract';
 import type { LaneView } from './laneView';
 import { viewLanes, viewNode } from './measure/lane';
@@ -12,7 +13,7 @@ import {
   getEntityActors,
 } from './runtime/lanes';
 import { TransitionLog } from './runtime/transitionLog';
-import { CHECK_INTERVAL_MICROS, type ConsistencySpec, hasWorkload, isMeasuredKey } from './types';
+import { CHECK_INTERVAL_MICROS, hasWorkload, isMeasuredKey } from './types';
 
 /** After the user's last request, the picture returns to the workload. */
 const SENT_SHOWN_MICROS = 10_000_000;

@@ -4,9 +4,9 @@
  * microseconds.
  */
 
+import type { ConsistencySpec, LaneSpec } from '../kube/config/consistencySpec';
 import type { ReplicaView } from './runtime/protocol';
 import type { OpenOperation, OperationRecord } from './runtime/workloadTypes';
-import type { ConsistencySpec, LaneSpec } from './types';
 
 export interface LaneView extends LaneSpec {
   readonly kind: 'lane';

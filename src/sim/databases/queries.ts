@@ -1,7 +1,7 @@
 import { type ChartShape, getChartShape } from '../base/kernel/chartShape';
 import type { PendingEvent } from '../base/kernel/types';
-import { getEntityKind } from '../cluster/inspection/hosts';
 import { explainEvent } from '../control-plane/etcd/explainEvent';
+import type { ConsistencySpec, LaneSpec } from '../kube/config/consistencySpec';
 import type {
   ChartField,
   ChartView,
@@ -13,6 +13,7 @@ import type {
   RunHistory,
   StatechartActor,
 } from '../kube/contract/contract';
+import { getEntityKind } from '../kube/contract/entities';
 import { listEvidence } from './measure/evidence';
 import { formatHistoryFile, getRecordedOperations } from './measure/historyFile';
 import { getAdditionsViews, getLatencyViews, getReaderViews } from './measure/readers';
@@ -21,7 +22,6 @@ import { getFractionAtMost, type PbsSetting, samplePbs } from './quorums';
 import { type ActorAddress, getActorName, parseActorAddress } from './runtime/actor';
 import { type ChartTransition, setTransitionSink } from './runtime/protocol';
 import type { LaneClientState, RecordOutcome } from './runtime/workloadTypes';
-import type { ConsistencySpec, LaneSpec } from './types';
 
 /** Query handlers of the consistency cluster. */
 export const queryHandlers = {

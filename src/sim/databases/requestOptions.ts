@@ -3,7 +3,8 @@
  * stores, each spelled as in that product's client.
  */
 
-import type { LaneSpec, ReadMode } from './types';
+import type { LaneSpec } from '../kube/config/consistencySpec';
+import type { ReadMode } from './types';
 
 /** Overrides the store's settings for one request. */
 export interface RequestLevel {

@@ -2,6 +2,7 @@
 
 import type { InferOutput } from 'valibot';
 import * as v from 'valibot';
+import type { ConsistencySpec, LaneSpec, ProtocolSpec } from '../kube/config/consistencySpec';
 import {
   bilingual,
   duration,
@@ -15,7 +16,6 @@ import {
   signedDuration,
 } from '../kube/config/valueSchemas';
 import { STORE_PRESETS } from './presets';
-import type { ConsistencySpec, LaneSpec, ProtocolSpec } from './types';
 
 const lane = v.strictObject({
   name,

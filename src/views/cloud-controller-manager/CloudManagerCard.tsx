@@ -2,7 +2,7 @@
 
 import { CLOUD_FLAG_PARSERS } from '../../sim/control-plane/cloud-controller-manager/cloudFlags';
 import { CLOUD_FLAGS } from '../../sim/control-plane/cloud-controller-manager/schema';
-import { CLOUD_MANAGER } from '../../sim/control-plane/cloud-controller-manager/types';
+import { CLOUD_MANAGER } from '../../sim/kube/config/cloudSpec';
 import { ManagerCard } from '../controller-manager/ControllersCard';
 
 const FLAG_DESCRIPTIONS = {

@@ -5,7 +5,7 @@ import { cloudActions } from '../../actions/cloud';
 import type { Action } from '../../actions/registry';
 import { useAllowsAction, useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { formatFactDuration, formatRunTime } from '../../player/narration';
-import { CLOUD_RESOURCE_TYPES } from '../../sim/control-plane/cloud-controller-manager/types';
+import { CLOUD_RESOURCE_TYPES } from '../../sim/kube/config/cloudSpec';
 import { getActionObstacle } from '../../store/actionSelectors';
 import { buildActionScene } from '../../store/selectors';
 import { select } from '../../store/store';

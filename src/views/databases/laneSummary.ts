@@ -9,7 +9,7 @@ import type {
   LaneView,
   TallyRow,
 } from '../../sim/databases/laneView';
-import type { ProtocolSpec } from '../../sim/databases/types';
+import type { ProtocolSpec } from '../../sim/kube/config/consistencySpec';
 import type { ObjectSource } from '../etcd/raftWorld';
 import type { ConsistencyTexts, LetterTexts } from './consistencyTexts';
 

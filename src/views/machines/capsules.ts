@@ -3,7 +3,8 @@
  * file has a capsule's data, and derives the state and the role that it shows.
  */
 
-import type { ComponentName, MachinePodView } from '../../sim/nodes/host/machineTypes';
+import type { ComponentName } from '../../sim/kube/config/machineSpec';
+import type { MachinePodView } from '../../sim/nodes/host/machineTypes';
 import { getPodState } from '../../viz/kit/describePods';
 import type { PodState } from '../../viz/kit/pod';
 import type { MapComponent, MapInstance, MapModel } from '../map/mapModel';

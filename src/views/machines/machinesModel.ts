@@ -1,8 +1,9 @@
 /** What the Machines view shows: the files and containers of each control plane node. */
 
 import type { ObjectSource } from '../../scenario/panel';
+import type { ComponentName } from '../../sim/kube/config/machineSpec';
 import { getComponentId } from '../../sim/kube/config/topology';
-import type { ComponentName, MachinePodView, MachineView } from '../../sim/nodes/host/machineTypes';
+import type { MachinePodView, MachineView } from '../../sim/nodes/host/machineTypes';
 import { getWorkloadTone } from '../../viz/kit/describePods';
 import type { PodItem } from '../../viz/kit/pod';
 import type { MapMember, MapModel, MapNode } from '../map/mapModel';

@@ -14,9 +14,9 @@ import {
   getSchedulerName,
   getScoreExpression,
   getScoringStrategy,
-  type ProfileConfig,
   SCORING_STRATEGIES,
 } from '../../sim/control-plane/scheduler/schedulerConfig';
+import type { ProfileConfig } from '../../sim/kube/config/schedulerSpec';
 import { MAX_EXPRESSION_CHARS, MAX_PLUGIN_WEIGHT } from '../../sim/kube/config/scoringLimits';
 import { getActionObstacle } from '../../store/actionSelectors';
 import './scoringForm.css';

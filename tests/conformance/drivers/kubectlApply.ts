@@ -1,7 +1,7 @@
 import type { EntitySlot } from '../../../src/sim/base/kernel/types';
 import { createPatchForManifest } from '../../../src/sim/clients/kubectl/applyTask';
-import type { KubectlState, Manifest } from '../../../src/sim/clients/kubectl/types';
-import type { KubeObject } from '../../../src/sim/kube/api/types';
+import type { KubectlState } from '../../../src/sim/clients/kubectl/types';
+import type { KubeObject, Manifest } from '../../../src/sim/kube/api/types';
 import { KubeCluster } from '../../support/kubeCluster';
 import { compareExactly } from './compare';
 import type { Driver } from './types';

@@ -3,7 +3,7 @@ import { describeIdentity } from '../../../src/explain/request/identityLines';
 import { type LineOptions, listObjectLines } from '../../../src/explain/request/objectLines';
 import { describeStandsFor } from '../../../src/explain/standsFor';
 import type { RequestTrace } from '../../../src/sim/cluster/inspection/apiserver/traceBuilder';
-import type { StandsFor } from '../../../src/sim/control-plane/apiserver/load/types';
+import type { StandsFor } from '../../../src/sim/kube/config/apiServerSpec';
 
 const SENT = { metadata: { name: 'web' }, spec: { old: 1, ports: [{ port: 80 }], size: 1 } };
 const DEFAULTED = { ...SENT, spec: { ...SENT.spec, dns: { policy: 'Default' } } };

@@ -7,7 +7,7 @@ import {
   listEventTypes,
   listIdleEntityIds,
 } from '../../../src/sim/cluster/assembly/entityNames';
-import { getEntityKind } from '../../../src/sim/cluster/inspection/hosts';
+import { getEntityKind } from '../../../src/sim/kube/contract/entities';
 import { getBranchLetters, getCachedRun, SHIPPED } from './shipped';
 
 describe('the declarations of components', () => {

@@ -9,7 +9,7 @@ import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import type { ApiDescriptions } from '../../../src/sim/clients/kubectl/cli/descriptions';
 import facts from '../../../src/sim/clients/kubectl/cli/explainFacts.json' with { type: 'json' };
-import { API_TYPES } from '../../../src/sim/control-plane/apiserver/server/decoding';
+import { API_TYPES } from '../../../src/sim/kube/api/fieldTypes';
 import { listClientModelNames } from './clientModels';
 import { readModelDescriptions } from './modelDescriptions';
 

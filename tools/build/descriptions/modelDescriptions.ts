@@ -8,7 +8,7 @@ import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import type { ApiDescriptions } from '../../../src/sim/clients/kubectl/cli/descriptions';
 import { KIND_VERSIONS } from '../../../src/sim/control-plane/apiserver/kinds';
-import { API_TYPES } from '../../../src/sim/control-plane/apiserver/server/decoding';
+import { API_TYPES } from '../../../src/sim/kube/api/fieldTypes';
 
 const FIELD_TYPES = API_TYPES as Readonly<Record<string, Record<string, string> | undefined>>;
 /** An optional doc comment, followed by the model or by a field with the name of its type. */

@@ -1,6 +1,6 @@
 /** Generators of the commands that only read. */
 
-import { API_TYPES } from '../../../src/sim/control-plane/apiserver/server/decoding';
+import { API_TYPES } from '../../../src/sim/kube/api/fieldTypes';
 import { pickSample } from '../kubernetes/manifests';
 import { type Session, type WeightedCommands, WORKLOADS } from './session';
 

@@ -1,6 +1,6 @@
 /** Random edits of a manifest: valid changes, and the mistakes that people make. */
 
-import { API_TYPES } from '../../../src/sim/control-plane/apiserver/server/decoding';
+import { API_TYPES } from '../../../src/sim/kube/api/fieldTypes';
 import type { Random } from '../random';
 import type { Manifest } from './manifests';
 

@@ -1,9 +1,10 @@
+import type { FileTree } from '../../../src/sim/kube/component-base/files';
 import { parseLine } from '../../../src/sim/machines/terminal/parseLine';
 import { createSession } from '../../../src/sim/machines/terminal/workstation';
 import { SIMULATED_TOOLS } from '../../../src/sim/nodes/shell/execute';
 import { LimitError, ShellError } from '../../../src/sim/nodes/shell/limits';
 import { advanceProcess, startLineProcess } from '../../../src/sim/nodes/shell/process';
-import type { FileTree, Machine } from '../../../src/sim/nodes/shell/types';
+import type { Machine } from '../../../src/sim/nodes/shell/types';
 
 /** Runs a line of the terminal without a cluster, until it ends or waits. */
 export function runLineAlone(line: string, files: FileTree, stdin = '') {

@@ -6,11 +6,11 @@
 
 import type { FeedItem } from '../../../explain/feed/types';
 import type { Micros } from '../../../sim/base/kernel/types';
-import { listStates } from '../../../sim/cluster/inspection/hosts';
 import { getEffectiveTimeout } from '../../../sim/control-plane/apiserver/server/pipeline';
 import type { ApiServerState } from '../../../sim/control-plane/apiserver/types';
 import { listMembers } from '../../../sim/control-plane/etcd/members';
 import { type CandidateState, isLeading } from '../../../sim/kube/client/leaderElection';
+import { listStates } from '../../../sim/kube/contract/entities';
 import type { TypedNote } from '../notes';
 import type { Line, Wait } from '../story';
 import { tellFailure } from './changes';

@@ -5,13 +5,13 @@
 
 import type { EntityId, Micros } from '../../../sim/base/kernel/types';
 import { isCut } from '../../../sim/base/network/state';
-import { getEntityKind } from '../../../sim/cluster/inspection/hosts';
 import { findMostAdvancedMember, listMembers } from '../../../sim/control-plane/etcd/members';
 import { isMember } from '../../../sim/control-plane/etcd/raft/configuration';
 import type { RaftState } from '../../../sim/control-plane/etcd/raft/types';
 import type { ProcessState } from '../../../sim/kube/api/processLifecycle';
 import { isUnusedOnSpare } from '../../../sim/kube/config/topology';
 import type { ClusterWorld } from '../../../sim/kube/contract/contract';
+import { getEntityKind } from '../../../sim/kube/contract/entities';
 import type { KubeletState } from '../../../sim/nodes/host/kubeletTypes';
 
 const COMPONENTS_BY_KIND = {

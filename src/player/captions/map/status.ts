@@ -8,7 +8,6 @@ import { sumBy } from '../../../sim/base/kernel/lists';
 import type { Micros, SimEvent } from '../../../sim/base/kernel/types';
 import type { KubectlCommand, KubectlState } from '../../../sim/clients/kubectl/types';
 import { listWaits, type Wait } from '../../../sim/cluster/inspection/controller-manager/waits';
-import { listStates } from '../../../sim/cluster/inspection/hosts';
 import type { ApiServerState } from '../../../sim/control-plane/apiserver/types';
 import {
   PROVIDER_ID,
@@ -18,10 +17,12 @@ import { getNewestStore, listMembers } from '../../../sim/control-plane/etcd/mem
 import { getObjectKey } from '../../../sim/kube/api/api';
 import { isReady } from '../../../sim/kube/api/conditions';
 import type { Deployment, KubeObject, Node, Pod, Service } from '../../../sim/kube/api/types';
+import type { Destination } from '../../../sim/kube/component-base/connection';
 import type { ClusterWorld, RunHistory } from '../../../sim/kube/contract/contract';
+import { listStates } from '../../../sim/kube/contract/entities';
 import type { ControllersState } from '../../../sim/kube/controller-runtime/types';
 import { getKeysAt, toPrefixInterval } from '../../../sim/kube/etcd-api/keys';
-import type { Destination, UsersStatus } from '../../../sim/nodes/host/serviceTypes';
+import type { UsersStatus } from '../../../sim/nodes/host/serviceTypes';
 import { readTraffic } from '../../../sim/nodes/kube-proxy/users';
 import { listStoredRoutes, readUsersStatus } from '../../../sim/nodes/kube-proxy/usersStatus';
 import { countMembers } from '../../command-steps/stalls';

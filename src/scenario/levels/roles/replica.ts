@@ -22,7 +22,7 @@ import {
   type LaneResponse,
   toLaneEntityId,
 } from '../../../sim/databases/runtime/protocol';
-import type { ConsistencySpec, LaneSpec } from '../../../sim/databases/types';
+import type { ConsistencySpec, LaneSpec } from '../../../sim/kube/config/consistencySpec';
 import type { ClusterWorld } from '../../../sim/kube/contract/contract';
 import type { Scenario } from '../../types';
 import type { ObserverContext, RoleObserver } from '../types';

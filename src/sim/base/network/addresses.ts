@@ -20,3 +20,6 @@ export function parseIpv4Cidr(cidr: string): Ipv4Range | null {
 export function formatIpv4(address: number): string {
   return [24, 16, 8, 0].map((shift) => (address >>> shift) & 255).join('.');
 }
+
+/** kubeadm gives cluster DNS the tenth address of the default Service range. */
+export const CLUSTER_DNS_ADDRESS = '10.96.0.10';

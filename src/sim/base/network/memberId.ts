@@ -13,3 +13,7 @@ export function toMemberId(name: string): EntityId {
   }
   return id;
 }
+
+export function isMemberId(id: EntityId): boolean {
+  return id.startsWith(MEMBER_ID_PREFIX);
+}

@@ -4,7 +4,6 @@
  * unacknowledged data or is broken.
  */
 
-import { isMemberId } from '../../control-plane/etcd/members';
 import { mergeCauses } from '../kernel/effects';
 import { LinkedMap } from '../kernel/linkedMap';
 import type {
@@ -27,6 +26,7 @@ import {
   OPEN_CHART_STATE,
 } from './connection';
 import { getTypicalLatency } from './latency';
+import { isMemberId } from './memberId';
 import { duplicatePacket, isAcknowledged, transmit } from './segment';
 import { getLinkRule, hasLostPower, isCut, type NetworkState } from './state';
 import type { ReachableBody, UnreachableBody } from './types';

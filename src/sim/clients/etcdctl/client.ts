@@ -1,8 +1,8 @@
 import { assert } from '../../base/kernel/assert';
 import type { Component, CurrentEvent, Effect, Entities } from '../../base/kernel/types';
-import type { Operation, ResponseBody } from '../../control-plane/etcd/types';
 import { formatOperation } from '../../kube/contract/clientMessages';
 import { DEADLINE_EXCEEDED } from '../../kube/etcd-api/errors';
+import type { Operation, ResponseBody } from '../../kube/etcd-api/messages';
 import {
   allocateNumber,
   cancelTimer,

@@ -1,8 +1,8 @@
 /** Creates the initial state of a simulated etcd client. */
 
-import type { EtcdSpec } from '../../control-plane/etcd/types';
+import type { ClientSpec, EtcdSpec } from '../../kube/config/etcdSpec';
 import { getEtcdRelease } from '../../kube/etcd-api/release';
-import type { ClientSpec, ClientState } from './types';
+import type { ClientState } from './types';
 
 /** Returns the spec of a client that generates no load. */
 export function createIdleClientSpec(name: string): ClientSpec {

@@ -6,8 +6,6 @@ import { getActionClients, mayRunEtcdToolsInPod } from './metadata';
 import { getClientOutcome, viewClient } from './observer';
 import type { ClientState } from './types';
 
-export { terminal } from '../../cluster/assembly/terminalComponent';
-
 /** Component module of the etcd clients. */
 export const client: ComponentModule = {
   kinds: ['client'],

@@ -3,10 +3,11 @@
  * requests each command sends.
  */
 
-import { toMemberId } from '../../control-plane/etcd/members';
+import { toMemberId } from '../../base/network/memberId';
 import { isSamePath } from '../../control-plane/etcd/paths';
-import type { Operation, ResponseBody, RestoreBody } from '../../control-plane/etcd/types';
+import type { RestoreBody } from '../../control-plane/etcd/types';
 import { DEADLINE_EXCEEDED, NOT_FOR_LEARNER } from '../../kube/etcd-api/errors';
+import type { Operation, ResponseBody } from '../../kube/etcd-api/messages';
 import { getNamedMembers, parseCtl } from './ctl/parseCtl';
 import { TABLE_NOT_SUPPORTED } from './ctl/printResponse';
 import {

@@ -1,8 +1,8 @@
 /** Entity and event names of etcd clients, for validation and search. */
 
-import type { RequestBody, ResponseBody } from '../../control-plane/etcd/types';
 import type { ComponentMetadata } from '../../kube/contract/contract';
 import type { AnyAction } from '../../kube/contract/dispatch';
+import type { RequestBody, ResponseBody } from '../../kube/etcd-api/messages';
 import type { WatchResponseBody } from '../../kube/etcd-api/requests';
 import { VIEWER_CLIENT } from './types';
 

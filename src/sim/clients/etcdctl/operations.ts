@@ -5,9 +5,9 @@
 
 import type { NoteData } from '../../base/kernel/noteFields';
 import type { Body, Effect } from '../../base/kernel/types';
-import { isReadOperation } from '../../control-plane/etcd/server/pendingRequests';
-import type { Operation, RequestBody, ResponseBody } from '../../control-plane/etcd/types';
 import { CONNECTION_LOST, DEADLINE_EXCEEDED, TIMEOUT } from '../../kube/etcd-api/errors';
+import type { Operation, RequestBody, ResponseBody } from '../../kube/etcd-api/messages';
+import { isReadOperation } from '../../kube/etcd-api/readOnly';
 import type { LocalRequest } from '../../kube/etcd-api/requests';
 import type { ClientBody, ClientContext, ClientOperation, SettledOutcome } from './types';
 

@@ -1,9 +1,10 @@
 /** A client's long-lived streams: watches and lease keep-alives. */
 
-import { parseMemberName, toMemberId } from '../../control-plane/etcd/members';
-import type { ResponseBody } from '../../control-plane/etcd/types';
+import { toMemberId } from '../../base/network/memberId';
+import { parseMemberName } from '../../control-plane/etcd/members';
 import { COMPACTED, NO_LEADER } from '../../kube/etcd-api/errors';
 import { toLeaseHex } from '../../kube/etcd-api/formatRequest';
+import type { ResponseBody } from '../../kube/etcd-api/messages';
 import type { WatchResponseBody } from '../../kube/etcd-api/requests';
 import {
   allocateNumber,

@@ -4,8 +4,9 @@
  */
 
 import type { Body, CurrentEvent, Effect, EntityId, Micros } from '../../base/kernel/types';
-import type { Consistency, Operation, ResponseBody } from '../../control-plane/etcd/types';
+import type { ClientSpec } from '../../kube/config/etcdSpec';
 import type { WatchEvent } from '../../kube/etcd-api/compact';
+import type { Operation, ResponseBody } from '../../kube/etcd-api/messages';
 import type { EtcdRelease } from '../../kube/etcd-api/release';
 import type { KvStore, LocalRequest, WatchResponseBody } from '../../kube/etcd-api/requests';
 import type { OutputLine } from '../../nodes/shell/types';
@@ -216,23 +217,6 @@ export type ClientBody =
   | { readonly type: 'KEEP_ALIVE'; readonly lease: number }
   | WatchResponseBody
   | ResponseBody;
-
-/** Configuration of a client's own load. Single requests come from the timeline. */
-export interface ClientSpec {
-  readonly name: string;
-  /** Member short name, or `leader`, or `any` (round robin). */
-  readonly member: string;
-  readonly loop: 'open' | 'closed' | 'none';
-  /** Open loop: time between requests. Closed loop: pause after a response. */
-  readonly every: Micros;
-  readonly start: Micros;
-  readonly stop: Micros | null;
-  readonly op: 'put' | 'get';
-  readonly key: string;
-  readonly consistency: Consistency;
-  /** Null waits for the server's response. */
-  readonly timeout: Micros | null;
-}
 
 /** A client's long-running activity: a watch, a lease keep-alive or a held lock. */
 export interface RunningView {

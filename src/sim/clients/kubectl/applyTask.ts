@@ -9,7 +9,7 @@ import {
 } from '../../control-plane/apiserver/managed-fields/fieldManager';
 import { type FieldPaths, union } from '../../control-plane/apiserver/managed-fields/fieldSets';
 import { buildApiPath } from '../../kube/api/api';
-import type { KubeObject } from '../../kube/api/types';
+import type { KubeObject, Manifest } from '../../kube/api/types';
 import { createClientError, createRequestError } from './errors';
 import { resolveManifestKind } from './resourceLookup';
 import {
@@ -23,7 +23,7 @@ import {
   type TaskTerminal,
 } from './taskSteps';
 import { createThreeWayMergePatch } from './threeWayPatch';
-import type { KubectlOperation, Manifest, RequestResult } from './types';
+import type { KubectlOperation, RequestResult } from './types';
 
 type ApplyOperation = Extract<KubectlOperation, { verb: 'apply' }>;
 

@@ -7,13 +7,14 @@ import type { ClusterWorld, ComponentModule } from '../../kube/contract/contract
 import { mayRunEtcdToolsInPod } from '../etcdctl/metadata';
 import { loadApiDescriptions } from './cli/descriptions';
 import { loadExplainer } from './explainer';
-import { kubectlProcess, loadConsole } from './kubectl';
+import { createKubectlProcess } from './kubectl';
 import { getKubectlOutcome, toKubectlView } from './observer';
 import { findRejectedObjects } from './rejectedObjects';
+import type { TerminalLoader } from './terminal';
 import type { KubectlState } from './types';
 
 /** The kubectl component module. */
-export const kubectl: ComponentModule = {
+export const createKubectlModule = (loader: TerminalLoader): ComponentModule => ({
   kinds: ['kubectl'],
   prepare: async (settings) => {
     const text = JSON.stringify(settings);
@@ -22,13 +23,13 @@ export const kubectl: ComponentModule = {
     );
     if (!hasKubectl && !mayRunEtcdToolsInPod(text)) return;
     await Promise.all([
-      loadConsole({ needsJq: text.includes('jq') }),
+      loader.loadTerminal({ needsJq: text.includes('jq') }),
       loadExplainer(text),
       text.includes('explain') && loadApiDescriptions(),
     ]);
   },
   // The cast is safe: the only entity created here has a `KubectlState`.
-  createResolver: () => () => kubectlProcess as unknown as Component,
+  createResolver: () => () => createKubectlProcess(loader) as unknown as Component,
   bootstrap: (cluster, seed) =>
     cluster.kube === null
       ? []
@@ -46,7 +47,7 @@ export const kubectl: ComponentModule = {
   outcome: ({ world }) => getKubectlOutcome(getKubectlState(world)),
   outcomeSourceKind: 'kubectl',
   getRefusedInputs: (world, timeline) => findRejectedObjects(getKubectlState(world), timeline),
-};
+});
 
 /** The entity exists in every run that has this component. */
 function getKubectlState(world: ClusterWorld): KubectlState {

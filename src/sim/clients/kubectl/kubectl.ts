@@ -1,15 +1,14 @@
 /** The simulated kubectl process: handles its messages and drives each command's tasks. */
 
 import { assert } from '../../base/kernel/assert';
-import type { Body } from '../../base/kernel/types';
-import type { ResponseBody } from '../../control-plane/etcd/types';
+import type { Body, Component } from '../../base/kernel/types';
 import type { ApiClientMessage } from '../../kube/api/api';
 import { type ApiWatch, buildApiPath } from '../../kube/api/api';
 import type { ApiStream } from '../../kube/api/podStreams';
 import {
   addNote,
-  createProcess,
-  type EventContext,
+  createProcessWith,
+  type ProcessContext,
   setProcessTimer,
 } from '../../kube/api/processLifecycle';
 import { hasChange } from '../../kube/api/release';
@@ -26,10 +25,9 @@ import {
   settleRequests,
 } from '../../kube/client/apiClient';
 import type { KubeSpec } from '../../kube/config/spec';
-import { providePodTools } from '../../machines/os/podTools';
+import type { ResponseBody } from '../../kube/etcd-api/messages';
 import type { DaemonOutputBody } from '../../nodes/host/machineTypes';
 import type { NetworkResult } from '../../nodes/host/serviceTypes';
-import { provideKubectl } from '../../nodes/shell/commands/kubectl';
 import type { CallOutput } from '../etcdctl/types';
 import { formatErrors } from './errors';
 import type { WhyBody } from './explainer';
@@ -37,6 +35,7 @@ import { formatCommandLine } from './formatCommand';
 import { withIdentity } from './identity';
 import type { KubectlTask, TaskEffect } from './taskSteps';
 import { createTask } from './tasks';
+import type { TerminalLoader } from './terminal';
 import type { LineCallback } from './terminalTypes';
 import type {
   CommandError,
@@ -48,7 +47,7 @@ import type {
   SavedFile,
 } from './types';
 
-type KubectlContext = EventContext<KubectlState>;
+type KubectlContext = ProcessContext<KubectlState, TerminalLoader>;
 
 /** Routes a response or a timer to the command with this number. */
 interface CommandCallback extends Body {
@@ -62,24 +61,15 @@ const READY_POLL_INTERVAL_MICROS = 500_000;
 export const SCENARIO_OBJECTS_FILE = 'objects.yaml';
 
 /** Each kubectl command is a separate process, so several can run at once. */
-export const kubectlProcess = createProcess<KubectlState>({
-  resetState: (state) => ({ ...state, connection: resetConnection(state.connection) }),
-  start: (ctx) => {
-    if (ctx.state.objects.length > 0)
-      setProcessTimer(ctx, 'ready', READY_POLL_INTERVAL_MICROS, { type: 'READY' });
-  },
-  handleEvent,
-});
-
-/** Loaded only for runs that have console lines; undefined otherwise. */
-let consoleModule: typeof import('../../machines/terminal/terminal') | undefined;
-
-export async function loadConsole({ needsJq = true } = {}): Promise<void> {
-  consoleModule ??= await import('../../machines/terminal/terminal');
-  provideKubectl(consoleModule.podKubectl);
-  providePodTools(consoleModule.handlePodEtcdTools);
-  if (needsJq) await consoleModule.loadJq();
-}
+export const createKubectlProcess = (loader: TerminalLoader): Component<KubectlState> =>
+  createProcessWith<KubectlState, TerminalLoader>(loader, {
+    resetState: (state) => ({ ...state, connection: resetConnection(state.connection) }),
+    start: (ctx) => {
+      if (ctx.state.objects.length > 0)
+        setProcessTimer(ctx, 'ready', READY_POLL_INTERVAL_MICROS, { type: 'READY' });
+    },
+    handleEvent,
+  });
 
 function handleEvent(ctx: KubectlContext): void {
   const body = ctx.event.body as
@@ -94,6 +84,7 @@ function handleEvent(ctx: KubectlContext): void {
     | ApiClientMessage
     | ApiStream
     | { type: 'READY' };
+  const terminal = ctx.environment.getTerminal();
   switch (body.type) {
     case 'READY':
       sendRequest(
@@ -123,39 +114,39 @@ function handleEvent(ctx: KubectlContext): void {
       startCommand(ctx, body.order);
       return;
     case 'TYPE':
-      assert(consoleModule !== undefined, 'the console is fetched before a run that uses it');
-      consoleModule.startLine(ctx, body);
+      assert(terminal !== undefined, 'the console is fetched before a run that uses it');
+      terminal.startLine(ctx, body);
       return;
     case 'CLOSE_EDITOR':
-      consoleModule?.closeEditor(ctx, body.edits);
+      terminal?.closeEditor(ctx, body.edits);
       return;
     case 'WHY':
-      consoleModule?.onWhyAnswer(ctx, body);
+      terminal?.onWhyAnswer(ctx, body);
       return;
     case 'CallOutput':
-      consoleModule?.onEtcdOutput(ctx, body);
+      terminal?.onEtcdOutput(ctx, body);
       return;
     case 'Response':
-      consoleModule?.onEtcdResponse(ctx, body);
+      terminal?.onEtcdResponse(ctx, body);
       return;
     case 'INTERRUPT':
-      consoleModule?.interruptLines(ctx);
+      terminal?.interruptLines(ctx);
       return;
     case 'INPUT':
-      if (body.request === undefined) consoleModule?.typeInput(ctx, body.input);
+      if (body.request === undefined) terminal?.typeInput(ctx, body.input);
       else sendStreamInput(ctx, body.request, body.input);
       return;
     case 'ApiStream':
       onStreamOutput(ctx, body);
       return;
     case 'DAEMON_OUTPUT':
-      consoleModule?.onDaemonOutput(ctx, body);
+      terminal?.onDaemonOutput(ctx, body);
       return;
     case 'FOR_LINE':
-      consoleModule?.wakeLine(ctx, body);
+      terminal?.wakeLine(ctx, body);
       return;
     case 'NetworkResult':
-      consoleModule?.onLineNetworkResult(ctx, body);
+      terminal?.onLineNetworkResult(ctx, body);
       return;
     case 'FOR_COMMAND':
       resumeCommand(ctx, body.number, EMPTY_RESULT);
@@ -202,7 +193,7 @@ function onResponse(ctx: KubectlContext, response: ApiResult): void {
       startCommand(ctx, { verb: 'apply', objects: ctx.state.objects, file: SCENARIO_OBJECTS_FILE });
     else setProcessTimer(ctx, 'ready', READY_POLL_INTERVAL_MICROS, { type: 'READY' });
   }
-  if (what.type === 'FOR_LINE') consoleModule?.onLineResponse(ctx, response);
+  if (what.type === 'FOR_LINE') ctx.environment.getTerminal()?.onLineResponse(ctx, response);
   if (what.type === 'FLOOD') sendFloodRequest(ctx, what as FloodMessage);
   if (what.type === 'ASKED' && code === 0)
     addNote(ctx, 'unanswered', { request: request.id, error });
@@ -219,7 +210,7 @@ function onWatchEvents(ctx: KubectlContext, watch: ApiWatch): void {
   const watchCall = ctx.state.connection.calls.find(({ request }) => request.id === id);
   if (watchCall === undefined) return;
   if (watchCall.what.type === 'FOR_LINE') {
-    consoleModule?.onLineWatchEvents(ctx, watch, watchCall.what as LineCallback);
+    ctx.environment.getTerminal()?.onLineWatchEvents(ctx, watch, watchCall.what as LineCallback);
     return;
   }
   if (watchCall.what.type !== 'FOR_COMMAND') {
@@ -239,7 +230,7 @@ function onStreamOutput(ctx: KubectlContext, message: ApiStream): void {
   if (call === undefined) return;
   if (message.end !== undefined) removePendingRequests(ctx, [call]);
   if (call.what.type === 'FOR_LINE')
-    consoleModule?.onLineStreamOutput(ctx, message, call.what as LineCallback);
+    ctx.environment.getTerminal()?.onLineStreamOutput(ctx, message, call.what as LineCallback);
 }
 
 /** The cast is safe: this is called only for a command's watch. */

@@ -1,11 +1,12 @@
 /** Maps errors from applying a scenario's manifests back to their positions in the scenario. */
 
 import { canonicalJson } from '../../base/kernel/json';
+import type { Manifest } from '../../kube/api/types';
 import type { RefusedInput } from '../../kube/contract/contract';
 import type { AnyAction } from '../../kube/contract/dispatch';
 import { isConnectionError } from './errors';
 import { SCENARIO_OBJECTS_FILE } from './kubectl';
-import type { CommandError, KubectlState, Manifest } from './types';
+import type { CommandError, KubectlState } from './types';
 
 type FieldPath = readonly (string | number)[];
 

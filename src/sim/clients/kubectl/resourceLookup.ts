@@ -3,11 +3,12 @@
 import { isJsonObject } from '../../base/kernel/json';
 import { KIND_VERSIONS } from '../../control-plane/apiserver/kinds';
 import { defineKind, type Kind } from '../../control-plane/apiserver/kinds/kind';
-import { getApiGroup } from '../../control-plane/apiserver/server/status';
 import type { DiscoveryList } from '../../kube/api/api';
+import { getApiGroup } from '../../kube/api/api';
+import type { Manifest } from '../../kube/api/types';
 import { createClientError } from './errors';
 import { requestApi, type TaskEffect, type TaskTerminal } from './taskSteps';
-import type { Manifest, RequestResult } from './types';
+import type { RequestResult } from './types';
 
 /** Returns null after reporting that the manifest cannot be applied. */
 export function* resolveManifestKind(

@@ -5,7 +5,7 @@
 
 import type { Micros } from '../../base/kernel/types';
 import type { Kind } from '../../control-plane/apiserver/kinds/kind';
-import { getApiGroup } from '../../control-plane/apiserver/server/status';
+import { getApiGroup } from '../../kube/api/api';
 import type { RequestOptions } from '../../kube/client/apiClient';
 import { createRequestError, type KubectlError } from './errors';
 import type { RequestResult } from './types';

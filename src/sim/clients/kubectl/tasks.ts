@@ -93,7 +93,7 @@ function runCommand([name, ...words]: readonly string[], terminal: ActionTermina
   return command.run(createShell(terminal, parseCommandLine(command, words)));
 }
 
-/** An action has no kubeconfig, and no flag that needs the clock. */
+/** An action has no kubeconfig, runs no program in a pod, and has no flag that needs the clock. */
 function createShell(
   terminal: ActionTerminal,
   line = parseCommandLine({ name: '', flags: {} }, []),
@@ -120,6 +120,7 @@ function createShell(
     read: () => terminal.input && JSON.stringify(terminal.input.content),
     write() {},
     files: () => [],
+    answerInquiry: () => null,
   };
 }
 

@@ -4,8 +4,9 @@ import type { Body, Micros } from '../../base/kernel/types';
 import type { WatchedChange } from '../../kube/api/api';
 import type { ApiStream, StreamInput } from '../../kube/api/podStreams';
 import type { ApiResult, RequestOptions } from '../../kube/client/apiClient';
+import type { FileTree } from '../../kube/component-base/files';
 import type { ProcessState, Session } from '../../nodes/shell/state';
-import type { FileTree, ShellRequest, Signal } from '../../nodes/shell/types';
+import type { ShellRequest, Signal } from '../../nodes/shell/types';
 
 export interface TerminalState {
   readonly session: Session;

@@ -7,7 +7,7 @@ import type { TextEdit } from '../../base/text/textEdits';
 import type { ApiResponse } from '../../kube/api/api';
 import type { ApiStream, OutputChunk, StreamInput } from '../../kube/api/podStreams';
 import type { ProcessState } from '../../kube/api/processLifecycle';
-import type { KubeObject, Status } from '../../kube/api/types';
+import type { KubeObject, Manifest, Status } from '../../kube/api/types';
 import type { ApiConnection, ApiResult, RequestOptions } from '../../kube/client/apiClient';
 import type { identitySchema } from './schema';
 import type { ShellJob, TerminalState } from './terminalTypes';
@@ -47,9 +47,6 @@ export interface SavedFile {
   /** The object after any edits. */
   readonly content: Manifest;
 }
-
-/** An unvalidated object from a file. */
-export type Manifest = Readonly<Record<string, unknown>>;
 
 /** The messages that kubectl handles. */
 export type KubectlBody =

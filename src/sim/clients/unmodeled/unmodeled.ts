@@ -1,5 +1,4 @@
 import { hasCorrection } from '../../base/kernel/corrections';
-import type { InertKind } from '../../cluster/inspection/apiserver/objectViews';
 import { CLOUD_FLAGS } from '../../control-plane/cloud-controller-manager/schema';
 import { parseQuantityNanos } from '../../kube/api/quantity';
 import { FEATURE_GATES } from '../../kube/api/releaseChanges';
@@ -8,6 +7,7 @@ import { parseX509Request } from '../../kube/api/x509';
 import { FLAG_NAMES, isFlagRemoved, listUnsimulatedApis } from '../../kube/config/commandLine';
 import { MANAGER_FLAGS, targetsManager } from '../../kube/config/managerFlagNames';
 import type { KubeSpec } from '../../kube/config/spec';
+import { PROVISIONERS } from '../../kube/config/storageSpec';
 import type { RefusedInput } from '../../kube/contract/contract';
 import type { AnyAction } from '../../kube/contract/dispatch';
 import { getImageProgram, isEtcdClient } from '../../nodes/host/componentImages';
@@ -18,7 +18,8 @@ import {
   findContainerAssumptions,
 } from '../../nodes/host/images/containerAssumptions';
 import { checkHostPath, type HostPathSource } from '../../nodes/kubelet/hostFiles';
-import { isLocalDriver, PROVISIONERS } from '../../nodes/storage/types';
+import { isLocalDriver } from '../../nodes/storage/types';
+import type { InertKind } from './inertKinds';
 import { MODELED_REGISTRY } from './modeledAddons';
 import { POD_FIELD_RULES, type PodGapCode } from './unmodeledPods';
 import { findReleaseGaps, RELEASE_FIELD_RULES, type ReleaseGapTexts } from './unmodeledRelease';

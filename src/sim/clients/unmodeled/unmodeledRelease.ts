@@ -1,6 +1,5 @@
 /** Warnings about a document's release and feature gates. */
 
-import type { EtcdSpec } from '../../control-plane/etcd/types';
 import {
   formatReleaseVersion,
   isFeatureEnabled,
@@ -8,6 +7,7 @@ import {
   type Release,
 } from '../../kube/api/release';
 import { FEATURE_GATES, type FeatureGate, RELEASE_CHANGES } from '../../kube/api/releaseChanges';
+import type { EtcdSpec } from '../../kube/config/etcdSpec';
 import type { KubeSpec } from '../../kube/config/spec';
 import type { RefusedInput } from '../../kube/contract/contract';
 

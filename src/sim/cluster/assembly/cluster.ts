@@ -7,6 +7,7 @@ import { LinkedMap } from '../../base/kernel/linkedMap';
 import { createScriptState } from '../../base/kernel/script';
 import type { Component, EntitySlot, PendingEvent } from '../../base/kernel/types';
 import { handleNetworkEvent } from '../../base/network/faults';
+import { isMemberId } from '../../base/network/memberId';
 import { createNetworkState, isCut } from '../../base/network/state';
 import {
   isTimerCurrent,
@@ -14,7 +15,6 @@ import {
   onPowerCut,
   routeMessage,
 } from '../../base/network/transport';
-import { isMemberId } from '../../control-plane/etcd/members';
 import type { RaftInvariantState } from '../../control-plane/etcd/raft/invariants';
 import {
   affectsInvariants,
@@ -31,11 +31,11 @@ import type {
   ComponentModules,
 } from '../../kube/contract/contract';
 import type { AnyAction, Dispatch } from '../../kube/contract/dispatch';
+import { getEntityKind } from '../../kube/contract/entities';
 import { resolveManagedNames } from '../../machines/os/managedNames';
 import {
   createActionContext,
   getEntityHost,
-  getEntityKind,
   getVisibleHosts,
   resolveAddress,
 } from '../inspection/hosts';

@@ -17,6 +17,7 @@ import {
   collectManagerMetrics,
   collectSchedulerMetrics,
 } from '../../machines/programs/clientMetrics';
+import { toScrapeTarget } from '../../nodes/kubelet/programUsage';
 
 /**
  * The component module for metrics. It only provides `outcome`, the values that a scenario can
@@ -96,7 +97,8 @@ function listSources(name: string, entities: Entities, now: Micros): Source[] {
   return [...entities].flatMap(([self, { state }]) => {
     const [kind = '', instance = ''] = self.split('/');
     const [job = '', collect] = JOBS.get(kind) ?? [];
-    const families = collect?.({ self, state: state as never, entities, now }) ?? [];
+    const families =
+      collect?.(toScrapeTarget({ self, state: state as never, entities, now })) ?? [];
     const isRunning = (state as ProcessState).status !== 'stopped';
     return families
       .filter((family) => listSampleNames(family).includes(name))

@@ -9,7 +9,7 @@ import type {
   EventLookup,
   RunContext,
 } from '../../kube/contract/contract';
-import { getEntityKind } from '../inspection/hosts';
+import { getEntityKind } from '../../kube/contract/entities';
 import type { ViewObject } from '../inspection/viewObject';
 import { COMPONENTS } from './registry';
 

@@ -2,10 +2,7 @@ import { clientObserver } from '../../clients/etcdctl/observer';
 import { kubectlObserver } from '../../clients/kubectl/observer';
 import { apiserverObserver } from '../../control-plane/apiserver/observer';
 import { cloudObserver } from '../../control-plane/cloud-controller-manager/observer';
-import {
-  controllersObserver,
-  storageObserver,
-} from '../../control-plane/controller-manager/observer';
+import { createControllersObserver } from '../../control-plane/controller-manager/observer';
 import { etcdObserver } from '../../control-plane/etcd/observer';
 import { schedulerObserver } from '../../control-plane/scheduler/observer';
 import { consistencyObserver } from '../../databases/observer';
@@ -20,6 +17,7 @@ import type {
 import { proxyObserver } from '../../nodes/kube-proxy/observer';
 import { kubeletObserver, machineObserver } from '../../nodes/kubelet/observer';
 import { networkObserver } from './network/observer';
+import { getTerminal, loadTerminal } from './terminalLoader';
 
 /**
  * Registry of the components that a cluster can be made of. A component's code is loaded only for
@@ -41,13 +39,13 @@ const REGISTRY = [
   {
     isEnabled: (cluster) => isEtcdCluster(cluster) && !isKubernetes(cluster),
     observer: kubectlObserver,
-    loadModule: async () => (await import('../../clients/etcdctl/component')).terminal,
+    loadModule: async () => (await import('./terminalComponent')).terminal,
     loadQueryHandlers: null,
   },
   {
     isEnabled: isKubernetes,
     observer: apiserverObserver,
-    loadModule: async () => (await import('../../control-plane/apiserver/component')).apiserver,
+    loadModule: async () => (await import('./apiServerComponent')).apiserver,
     loadQueryHandlers: async () => (await import('../inspection/apiserver/queries')).queryHandlers,
   },
   {
@@ -58,7 +56,7 @@ const REGISTRY = [
   },
   {
     isEnabled: isKubernetes,
-    observer: controllersObserver,
+    observer: createControllersObserver('controllers', cloudObserver),
     loadModule: async () =>
       (await import('../../control-plane/controller-manager/component')).controllers,
     loadQueryHandlers: async () =>
@@ -73,7 +71,10 @@ const REGISTRY = [
   {
     isEnabled: ({ kube }) => kube?.controlPlane !== undefined,
     observer: machineObserver,
-    loadModule: async () => (await import('../../machines/os/component')).machines,
+    loadModule: async () =>
+      (await import('../../machines/os/component')).createMachinesModule(
+        () => getTerminal()?.handlePodEtcdTools,
+      ),
     loadQueryHandlers: null,
   },
   {
@@ -85,7 +86,11 @@ const REGISTRY = [
   {
     isEnabled: isKubernetes,
     observer: kubectlObserver,
-    loadModule: async () => (await import('../../clients/kubectl/component')).kubectl,
+    loadModule: async () =>
+      (await import('../../clients/kubectl/component')).createKubectlModule({
+        loadTerminal,
+        getTerminal,
+      }),
     loadQueryHandlers: async () => (await import('../inspection/kubectl/queries')).queryHandlers,
   },
   {
@@ -98,7 +103,7 @@ const REGISTRY = [
   },
   {
     isEnabled: ({ kube }) => kube?.storage !== undefined,
-    observer: storageObserver,
+    observer: createControllersObserver('storage', cloudObserver),
     loadModule: async () => (await import('../../nodes/storage/component')).storage,
     loadQueryHandlers: null,
   },

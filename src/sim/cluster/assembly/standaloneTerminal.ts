@@ -3,15 +3,18 @@
 import * as v from 'valibot';
 import type { Component } from '../../base/kernel/types';
 import { createKubectlState } from '../../clients/kubectl/component';
-import { kubectlProcess } from '../../clients/kubectl/kubectl';
+import { createKubectlProcess } from '../../clients/kubectl/kubectl';
 import type { KubectlState } from '../../clients/kubectl/types';
 import type { ClusterSpec, KubeSpec } from '../../kube/config/spec';
 import { clusterSchema, kubernetesFields, toClusterSpec } from '../settings/schema';
+import { getTerminal, loadTerminal } from './terminalLoader';
 
 export { loadExplainer } from '../../clients/kubectl/explainer';
-export { loadConsole } from '../../clients/kubectl/kubectl';
 
-export const terminalProcess = kubectlProcess as unknown as Component;
+export const terminalProcess = createKubectlProcess({
+  loadTerminal,
+  getTerminal,
+}) as unknown as Component;
 
 /** It runs from the start, so that the events before the first line keep their numbers. */
 export function createStandaloneState(cluster: ClusterSpec, seed: number): KubectlState {

@@ -1,5 +1,6 @@
 import { assert } from '../../base/kernel/assert';
 import type { ComponentModule } from '../../kube/contract/contract';
+import { loadTerminal } from './terminalLoader';
 
 let standalone: typeof import('./standaloneTerminal') | undefined;
 
@@ -17,7 +18,7 @@ export const terminal: ComponentModule = {
     const text = JSON.stringify(source);
     if (!LINE_ACTION.test(text)) return;
     standalone ??= await import('./standaloneTerminal');
-    await standalone.loadConsole({ needsJq: text.includes('jq') });
+    await loadTerminal({ needsJq: text.includes('jq') });
     await standalone.loadExplainer(text);
   },
   createResolver: () => () => getStandalone().terminalProcess,

@@ -1,14 +1,10 @@
 /** Maps entities to hosts and resolves aliases such as `leader`. */
 
 import type { EntityId } from '../../base/kernel/types';
+import { toMemberId } from '../../base/network/memberId';
 import type { Zones } from '../../base/network/types';
-import {
-  getNewestStore,
-  listMembers,
-  parseMemberName,
-  toMemberId,
-} from '../../control-plane/etcd/members';
-import { isUnusedOnSpare, parseComponentId } from '../../kube/config/topology';
+import { getNewestStore, listMembers, parseMemberName } from '../../control-plane/etcd/members';
+import { parseComponentId } from '../../kube/config/topology';
 import type {
   ClusterWorld,
   ComponentModules,
@@ -16,13 +12,8 @@ import type {
   RunContext,
 } from '../../kube/contract/contract';
 import type { ActionContext } from '../../kube/contract/dispatch';
+import { getEntityKind } from '../../kube/contract/entities';
 import { getLatestVersion } from '../../kube/etcd-api/keys';
-
-/** Returns the part of an entity id before the first slash. */
-export function getEntityKind(id: string): string {
-  const end = id.indexOf('/');
-  return end < 0 ? id : id.slice(0, end);
-}
 
 /**
  * Returns the host that an entity runs on: null if it is colocated with whichever host it talks to,
@@ -125,12 +116,4 @@ function resolveMemberAlias(world: ClusterWorld, name: string): string {
 /** Short names of the hosts that the entities run on. */
 function getHostNames(ids: readonly EntityId[], modules: ComponentModules): string[] {
   return [...new Set(ids.flatMap((id) => getEntityHost(modules, id) ?? []))];
-}
-
-/** Returns the states of all entities of a kind, such as `kubelet`. */
-export function listStates<S>({ entities }: Pick<ClusterWorld, 'entities'>, kind: string): S[] {
-  return entities
-    .valuesWithPrefix(`${kind}/`)
-    .map(({ state }) => state as S)
-    .filter((state) => !isUnusedOnSpare(state));
 }

@@ -1,40 +1,37 @@
 import { SortedMap } from '../../base/kernel/sortedMap';
 import type { Component } from '../../base/kernel/types';
-import { getObjectOutcome } from '../../cluster/inspection/apiserver/objectOutcome';
-import { buildObjectViews } from '../../cluster/inspection/apiserver/objectViews';
-import { buildUnlistedView } from '../../cluster/inspection/apiserver/unlistedObjects';
+import { toMemberId } from '../../base/network/memberId';
 import { createProcessState } from '../../kube/api/processLifecycle';
+import type { ApiServerHost, CostSettings } from '../../kube/config/apiServerSpec';
 import { getApiServerIds, type KubeSpec } from '../../kube/config/spec';
 import { isUnusedOnSpare, listControlPlaneNodes, listSpareIds } from '../../kube/config/topology';
 import type { ComponentModule, ComponentModules } from '../../kube/contract/contract';
-import { hostServer } from '../../machines/programs/apiserver/hostedServer';
-import { CLOUD_MANAGER, CLOUD_MANAGER_RULES } from '../cloud-controller-manager/types';
-import { toMemberId } from '../etcd/members';
 import { loadAdmissionCel } from './cel';
 import { mayReadComponentLogs, withComponentLogs } from './component-logs/componentLogs';
+import type { ApiServerEnvironment } from './environment';
+import { KIND_VERSIONS } from './kinds';
 import { createLoad } from './load/processor';
-import type { CostSettings, LoadSettings } from './load/types';
+import type { LoadSettings } from './load/types';
 import { buildApiServerView } from './observer';
 import { loadRealValues } from './server/etcdClient';
 import { withSharedCounts } from './server/objectIdentity';
 import { DEFAULT_SERVER_OPTIONS } from './server/options';
-import { apiServer, EMPTY_MEMORY } from './server/server';
-import type { ApiServerHost, ApiServerState } from './types';
+import { createApiServer, EMPTY_MEMORY } from './server/server';
+import type { ApiServerState } from './types';
 import { withWakeUps } from './wakeUps';
 
 /** The component module of kube-apiserver. */
-export const apiserver: ComponentModule = {
+export const createApiServerModule = (environment: ApiServerEnvironment): ComponentModule => ({
   kinds: ['apiserver'],
   // Every entity that this module creates has an ApiServerState.
   createResolver: ({ kube }) => {
-    const server = withSharedCounts(withWakeUps(apiServer, kube as KubeSpec), [
+    const server = withSharedCounts(withWakeUps(createApiServer(environment), kube as KubeSpec), [
       ...new Set([
         ...getApiServerIds(kube as KubeSpec),
         ...listSpareIds(kube?.controlPlane, 'kube-apiserver'),
       ]),
     ]);
-    const hosted = kube?.controlPlane ? hostServer(server, kube.controlPlane) : server;
-    return () => hosted as unknown as Component;
+    return () => server as unknown as Component;
   },
   bootstrap: ({ kube, etcd }, seed, _, parts) =>
     (kube?.apiserver.names ?? []).map((name, i) => ({
@@ -66,16 +63,12 @@ export const apiserver: ComponentModule = {
   },
   getHost: (id) => id.slice(id.indexOf('/') + 1),
   *view({ world }) {
-    yield* buildObjectViews(world);
-    const unlisted = buildUnlistedView(world);
-    if (unlisted !== null) yield ['unlisted', unlisted];
     for (const [id, slot] of world.entities)
       if (id.startsWith('apiserver/') && !isUnusedOnSpare(slot.state))
         yield [id, buildApiServerView(id, slot.state as ApiServerState)];
   },
-  outcome: ({ world }) => getObjectOutcome(world),
-  outcomeSourceKind: 'etcd',
-};
+  builtInKinds: KIND_VERSIONS,
+});
 
 /** The accounts to install beside the bootstrap policy. The field is absent when there are none. */
 function collectAddOns(
@@ -83,7 +76,7 @@ function collectAddOns(
   parts?: ComponentModules,
 ): Pick<ApiServerState, 'addonAccountRules'> {
   const addOns = {
-    ...(kube.cloud && { [CLOUD_MANAGER]: CLOUD_MANAGER_RULES }),
+    ...parts?.cloud?.getAccountRules?.(kube),
     ...parts?.controllers?.getAccountRules?.(kube),
   };
   return Object.keys(addOns).length === 0 ? {} : { addonAccountRules: addOns };

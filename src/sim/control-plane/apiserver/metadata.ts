@@ -1,4 +1,4 @@
-/** Declares the API server's entity names, event types, timeline lanes and search results. */
+/** Declares the API server's entity names, event types and timeline lanes. */
 
 import type { ComponentMetadata } from '../../kube/contract/contract';
 

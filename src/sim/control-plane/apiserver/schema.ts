@@ -2,6 +2,7 @@
 
 import type { InferOutput } from 'valibot';
 import * as v from 'valibot';
+import type { ApiServerSpec } from '../../kube/config/apiServerSpec';
 import {
   AUDIT_FILE_FLAGS,
   applyFlagChanges,
@@ -14,7 +15,6 @@ import {
 } from '../../kube/config/commandLine';
 import { getReplicaNames } from '../../kube/config/spec';
 import { integer, name } from '../../kube/config/valueSchemas';
-import type { ApiServerSpec } from './types';
 
 /**
  * The flags that kubeadm writes into the static pod

@@ -11,8 +11,10 @@ import type { ScrapeResponse } from '../../kube/api/autoscalers';
 import type { ProcessState } from '../../kube/api/processLifecycle';
 import type { Release } from '../../kube/api/release';
 import type { KubeObject, Pod, Status } from '../../kube/api/types';
+import type { ServingState } from '../../kube/client/loadBalancer';
 import type { ServerHosting } from '../../kube/component-base/hosting';
-import type { AuditPolicy, AuditRule, Flags } from '../../kube/config/commandLine';
+import type { ApiServerHost } from '../../kube/config/apiServerSpec';
+import type { AuditPolicy, AuditRule } from '../../kube/config/commandLine';
 import type { FlagValues } from '../../kube/config/flags';
 import type { KvRequest, LocalRequest } from '../../kube/etcd-api/requests';
 import type { ServerCounters } from './counterTypes';
@@ -26,27 +28,6 @@ import type {
 import type { AddressRange, Kind } from './kinds/kind';
 import type { ClientDemand, RequestCost, ServerLoad } from './load/types';
 import type { EncryptionConfig } from './storage/transformers';
-
-/**
- * Configuration of the API servers. They are etcd's only clients, and all other components talk to
- * them.
- */
-export interface ApiServerSpec {
-  /** Short names of the servers, which all serve at the same time. */
-  readonly names: readonly string[];
-  /** The host of each server, in the order of `names`. */
-  readonly machines: readonly ApiServerHost[];
-}
-
-/** The address, flags and files that a server starts with. */
-export interface ApiServerHost {
-  readonly address: string;
-  readonly flags: Flags;
-  /** Content of the file that --token-auth-file names, whatever its path; null = no such file. */
-  readonly tokens: string | null;
-  /** Content of the file that --audit-policy-file names; null = no such file. */
-  readonly audit: AuditPolicy | null;
-}
 
 /** Parsed flags, under their real names, and the files that the server read at startup. */
 export interface ServerOptions extends FlagValues {
@@ -77,7 +58,7 @@ export interface TokenUser {
   readonly groups: readonly string[];
 }
 
-export interface ApiServerState extends ProcessState {
+export interface ApiServerState extends ServingState, ProcessState {
   readonly name: string;
   readonly release: Release;
   readonly machine: ApiServerHost;

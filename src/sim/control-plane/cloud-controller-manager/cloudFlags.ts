@@ -3,8 +3,10 @@
  * and names).
  */
 
+import { cidrToPrefix } from '../../base/network/addressBits';
 import { aggregateErrors } from '../../base/text/goFormat';
 import type { Release } from '../../kube/api/release';
+import type { CloudSpec } from '../../kube/config/cloudSpec';
 import {
   type ParsedFlags,
   parseBool,
@@ -13,9 +15,7 @@ import {
   parseList,
 } from '../../kube/config/flags';
 import { type ManagerFlags, parseManagerFlags, parsePeriod } from '../../kube/config/managerFlags';
-import { cidrToPrefix } from '../apiserver/kinds/addressRules';
 import { CLOUD_FLAGS, type CLOUD_ONLY_FLAGS } from './schema';
-import type { CloudSpec } from './types';
 
 export const CLOUD_FLAG_PARSERS = {
   'configure-cloud-routes': { parse: parseBool, defaultValue: 'true' },

@@ -1,7 +1,10 @@
 /** The component module of the cloud provider and the cloud-controller-manager. */
 
 import type { Component } from '../../base/kernel/types';
+import { ZONE_LABEL } from '../../kube/api/types';
+import { CLOUD_MANAGER, type CloudSpec } from '../../kube/config/cloudSpec';
 import type { KubeSpec } from '../../kube/config/spec';
+import { getNodeAddresses } from '../../kube/config/spec';
 import type { ClusterWorld, ComponentModule } from '../../kube/contract/contract';
 import {
   buildControllersView,
@@ -10,19 +13,14 @@ import {
 } from '../../kube/controller-runtime/managerProcess';
 import { asStaticPod } from '../../kube/controller-runtime/staticPod';
 import type { ControllersState } from '../../kube/controller-runtime/types';
-import { describeCloudNote } from '../../machines/programs/clientLog';
-import { asConfiguredProcess } from '../../machines/programs/configuredProcess';
-import { ZONE_LABEL } from '../../nodes/host/kubeletTypes';
-import { getNodeAddresses } from '../../nodes/kubelet/component';
 import { isCloudControllerEnabled, parseCloudFlags } from './cloudFlags';
 import { cloudNodeController, cloudNodeLifecycleController } from './cloudNodeControllers';
 import { cloudProvider } from './provider';
 import { routeController } from './routeController';
 import { serviceController } from './serviceController';
 import {
-  CLOUD_MANAGER,
+  CLOUD_MANAGER_RULES,
   type CloudMachine,
-  type CloudSpec,
   PROVIDER_ID,
   PROVIDER_NODE_LABELS,
   type ProviderState,
@@ -47,12 +45,8 @@ const cloudManager = asStaticPod(
 export const cloud: ComponentModule = {
   kinds: ['provider', 'cloud'],
   // Each entity is created with the state type that its component expects.
-  createResolver: ({ kube }) => {
-    const manager = kube?.controlPlane
-      ? asConfiguredProcess(cloudManager, describeCloudNote)
-      : cloudManager;
-    return (id) => (id === PROVIDER_ID ? cloudProvider : manager) as unknown as Component;
-  },
+  createResolver: () => (id) =>
+    (id === PROVIDER_ID ? cloudProvider : cloudManager) as unknown as Component,
   bootstrap: ({ kube }, seed) => {
     if (!kube?.cloud) return [];
     const { names, line } = kube.cloud;
@@ -66,6 +60,7 @@ export const cloud: ComponentModule = {
       })),
     ];
   },
+  getAccountRules: () => ({ [CLOUD_MANAGER]: CLOUD_MANAGER_RULES }),
   getHost: (id) => id.slice(id.indexOf('/') + 1),
   *view({ world, runContext }) {
     yield [PROVIDER_ID, buildProviderView(world)];

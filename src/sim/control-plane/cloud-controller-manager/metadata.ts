@@ -1,4 +1,4 @@
-/** Declares the cloud component's entity names, event types, timeline lane and search results. */
+/** Declares the cloud component's entity names, event types and timeline lane. */
 
 import type { ClusterSpec } from '../../kube/config/spec';
 import type { ComponentMetadata } from '../../kube/contract/contract';

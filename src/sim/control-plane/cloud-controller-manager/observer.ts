@@ -29,7 +29,7 @@ const NOTE_LABELS: Readonly<
   balancerDeleted: ({ service }) => `${service} has no load balancer any more`,
 };
 
-export function describeCloudMessage(body: Body): MessageDescription | null {
+function describeCloudMessage(body: Body): MessageDescription | null {
   if (!body.type.startsWith('Cloud')) return null;
   const { call = '', about: subject = '', said: result = '', error } = body as Partial<CloudReply>;
   const label = `${call} ${subject}`.trim() + (result ? `: ${result}` : '');
@@ -37,7 +37,7 @@ export function describeCloudMessage(body: Body): MessageDescription | null {
   return { type: body.type, term: 0, label, cloudCall, reject: Boolean(error) };
 }
 
-export function describeCloudEvent(event: SimEvent): EventDescription {
+function describeCloudEvent(event: SimEvent): EventDescription {
   const base = { lane: 'cloud', visible: true };
   for (const { reason, data, about } of event.notes) {
     const label = NOTE_LABELS[reason]?.(data, about);

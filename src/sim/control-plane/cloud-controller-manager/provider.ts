@@ -6,6 +6,7 @@
 import { failInvariant } from '../../base/kernel/assert';
 import type { Body, Component, EntityId, EventId } from '../../base/kernel/types';
 import { addNote, type EventContext, setProcessTimer } from '../../kube/api/processLifecycle';
+import type { ProviderSettings } from '../../kube/config/cloudSpec';
 import { callExternalService, type SyncTask } from '../../kube/controller-runtime/controller';
 import type { ExternalResponse } from '../../kube/controller-runtime/types';
 import {
@@ -18,7 +19,6 @@ import {
   type LoggedCall,
   type PowerChanged,
   PROVIDER_ID,
-  type ProviderSettings,
   type ProviderState,
 } from './types';
 

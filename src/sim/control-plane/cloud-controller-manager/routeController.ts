@@ -1,3 +1,4 @@
+import { cidrToPrefix } from '../../base/network/addressBits';
 import { hasChange } from '../../kube/api/release';
 import { formatTimestamp } from '../../kube/api/time';
 import type { Node } from '../../kube/api/types';
@@ -13,7 +14,6 @@ import {
 } from '../../kube/controller-runtime/controller';
 import { buildPatchRequest } from '../../kube/controller-runtime/controllerRef';
 import { setupReconcile } from '../../kube/controller-runtime/reconcileChart';
-import { cidrToPrefix } from '../apiserver/kinds/addressRules';
 import { createCloudFlagGetter } from './cloudFlags';
 import { callCloud } from './provider';
 import type { CloudRoute } from './types';

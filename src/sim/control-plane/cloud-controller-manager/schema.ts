@@ -1,11 +1,11 @@
 /** Schema of a scenario's `cloud` section, and its compilation into a CloudSpec. */
 
 import * as v from 'valibot';
+import { CLOUD_MANAGER, CLOUD_RESOURCE_TYPES, type CloudSpec } from '../../kube/config/cloudSpec';
 import { applyFlagChanges, commandLineSchema } from '../../kube/config/commandLine';
 import { MANAGER_FLAGS } from '../../kube/config/managerFlagNames';
 import { getReplicaNames } from '../../kube/config/spec';
 import { duration, integer, name } from '../../kube/config/valueSchemas';
-import { CLOUD_MANAGER, CLOUD_RESOURCE_TYPES, type CloudSpec } from './types';
 
 export const CLOUD_ONLY_FLAGS = [
   'configure-cloud-routes',

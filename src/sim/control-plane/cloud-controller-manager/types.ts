@@ -1,11 +1,11 @@
 /** Types of the simulated cloud provider and of the cloud-controller-manager that calls it. */
 
 import type { Body, EntityId, EventId, Micros } from '../../base/kernel/types';
+import type { CloudResourceType, CloudSpec } from '../../kube/config/cloudSpec';
 import type { ControllersView, ExternalResponse } from '../../kube/controller-runtime/types';
 
 /** The provider's host is named `cloud`, so `isolate cloud` partitions it. */
 export const PROVIDER_ID = 'provider/cloud';
-export const CLOUD_MANAGER = 'cloud-controller-manager';
 
 /** A kubelet with --cloud-provider=external registers its node with this taint. */
 export const UNINITIALIZED_TAINT = {
@@ -35,42 +35,6 @@ export const CLOUD_MANAGER_RULES = [
   'get,list,update,watch  persistentvolumes',
   'create,get,update coordination.k8s.io leases',
 ];
-
-/** The provider's resource types. Permissions and quotas are set per type. */
-export const CLOUD_RESOURCE_TYPES = ['machines', 'routes', 'loadBalancers', 'volumes'] as const;
-export type CloudResourceType = (typeof CLOUD_RESOURCE_TYPES)[number];
-
-/** How the provider treats the cluster's account. The `cloud` action changes these settings. */
-export interface ProviderSettings {
-  /** Time from a call's arrival to its response. */
-  readonly latency: Micros;
-  /** Additional time to create a load balancer, or to create, attach or detach a volume. */
-  readonly provisioning: Micros;
-  /** Every call fails with 503. Existing resources keep working. */
-  readonly outage: boolean;
-  /**
-   * Absent = granted. `denied` responds with 403, and `hidden` as if the resource did not exist.
-   */
-  readonly rights: {
-    readonly [W in CloudResourceType]?: 'granted' | 'denied' | 'hidden' | undefined;
-  };
-  /** Absent or null = no limit. */
-  readonly quota: {
-    readonly [W in Exclude<CloudResourceType, 'machines'>]?: number | null | undefined;
-  };
-}
-
-export interface CloudSpec {
-  readonly region: string;
-  /** Users enter through their Service's load balancer, and a pod is reached only by its node's route. */
-  readonly carriesTraffic?: true;
-  /** The provider's initial settings. */
-  readonly terms: ProviderSettings;
-  /** Short names of the manager's replicas. */
-  readonly names: readonly string[];
-  /** The manager's command line flags, unparsed. */
-  readonly line: Readonly<Record<string, string | undefined>>;
-}
 
 export interface CloudMachine {
   /** The name of the machine's node. */

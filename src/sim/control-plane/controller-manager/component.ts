@@ -1,4 +1,5 @@
 import type { Component } from '../../base/kernel/types';
+import { loadCelCompiler } from '../../kube/api/cel/loadCompiler';
 import { createClientCertificate, type KubeSpec } from '../../kube/config/spec';
 import { isUnusedOnSpare } from '../../kube/config/topology';
 import type { ComponentModule } from '../../kube/contract/contract';
@@ -8,11 +9,8 @@ import {
 } from '../../kube/controller-runtime/managerProcess';
 import { asStaticPod } from '../../kube/controller-runtime/staticPod';
 import type { ControllersState } from '../../kube/controller-runtime/types';
-import { describeManagerNote } from '../../machines/programs/clientLog';
-import { asConfiguredProcess } from '../../machines/programs/configuredProcess';
-import { loadAdmissionCel } from '../apiserver/cel';
 import { createCustomControllers, findRuleProblems } from './controllers/custom';
-import { CONTROLLERS, createControllerManager, getClusterControllers } from './manager';
+import { createControllerManager, getClusterControllers, listBuiltInControllers } from './manager';
 
 /** Component module of kube-controller-manager. */
 export const controllers: ComponentModule = {
@@ -20,10 +18,8 @@ export const controllers: ComponentModule = {
   // The cast is safe because every entity bootstrapped here has this process's state.
   createResolver: (cluster, modules) => () => {
     const manager = createControllerManager(getClusterControllers({ cluster, modules }));
-    const hosted = cluster.kube?.controlPlane
-      ? asConfiguredProcess(manager, describeManagerNote)
-      : asStaticPod(manager);
-    return hosted as unknown as Component;
+    // On a machine, a kubelet runs the real static pod.
+    return (cluster.kube?.controlPlane ? manager : asStaticPod(manager)) as unknown as Component;
   },
   bootstrap: ({ kube }, seed) =>
     (kube?.controllers.names ?? []).map((name) => ({
@@ -32,11 +28,11 @@ export const controllers: ComponentModule = {
       autoStart: true,
     })),
   prepare: async (settings) => {
-    if (JSON.stringify(settings).includes('"custom":[')) await loadAdmissionCel();
+    if (JSON.stringify(settings).includes('"custom":[')) await loadCelCompiler();
   },
   getAccountRules: ({ controllers: { custom } }) =>
     Object.fromEntries(
-      [...CONTROLLERS, ...createCustomControllers(custom)].flatMap(
+      [...listBuiltInControllers(), ...createCustomControllers(custom)].flatMap(
         ({ name, account = name, rules }) => (rules ? [[account, rules]] : []),
       ),
     ),

@@ -1,5 +1,6 @@
 /** Assembles kube-controller-manager from its controllers. */
 
+import type { BuiltInKind } from '../../kube/api/api';
 import { isControllerEnabled, parseManagerFlags } from '../../kube/config/managerFlags';
 import type { ComponentModule, RunContext } from '../../kube/contract/contract';
 import type { Controller } from '../../kube/controller-runtime/controller';
@@ -36,7 +37,7 @@ import { ttlController } from './controllers/nodeTtl';
 import { volumeBinder } from './controllers/persistentVolume';
 import { autoscalerController } from './controllers/podautoscaler';
 import { podGarbageCollector } from './controllers/podGc';
-import { policyStatusController } from './controllers/policyStatus';
+import { createPolicyStatusController } from './controllers/policyStatus';
 import { replicaSetController, replicationController } from './controllers/replicaSet';
 import { resourceQuotaController } from './controllers/resourceQuota';
 import { serviceCidrController } from './controllers/serviceCidr';
@@ -52,9 +53,11 @@ import { volumeExpander } from './controllers/volumeExpander';
 
 /**
  * All built-in controllers. To add one, create a file or folder in the controllers folder and list
- * it here.
+ * it here. `kinds` are those against which the expressions of admission policies are checked.
  */
-export const CONTROLLERS: readonly Controller[] = [
+export const listBuiltInControllers = (
+  kinds: readonly BuiltInKind[] = [],
+): readonly Controller[] => [
   deploymentController,
   replicaSetController,
   replicationController,
@@ -88,7 +91,7 @@ export const CONTROLLERS: readonly Controller[] = [
   csrCleanerController,
   tokenController,
   ttlController,
-  policyStatusController,
+  createPolicyStatusController(kinds),
   serviceCidrController,
   attributesClassProtectionController,
   bootstrapSigner,
@@ -110,9 +113,9 @@ export function getClusterControllers({
   cluster,
   modules,
 }: Pick<RunContext, 'cluster' | 'modules'>) {
+  const defaults = listBuiltInControllers(modules.apiserver?.builtInKinds);
   const builtIn =
-    (modules.storage as ControllerProvider | undefined)?.controllers(cluster, CONTROLLERS) ??
-    CONTROLLERS;
+    (modules.storage as ControllerProvider | undefined)?.controllers(cluster, defaults) ?? defaults;
   return [...builtIn, ...createCustomControllers(cluster.kube?.controllers.custom)];
 }
 

@@ -3,22 +3,20 @@
 import type { SimEvent } from '../../base/kernel/types';
 import { describeApiEvent, describeApiMessage } from '../../kube/contract/apiMessageLabels';
 import type { ComponentObserver, EventDescription } from '../../kube/contract/contract';
-import { describeCloudEvent, describeCloudMessage } from '../cloud-controller-manager/observer';
 
-export const controllersObserver: ComponentObserver = {
-  kinds: ['controllers'],
-  describe,
-  describeMessage: describeInFlightMessage,
-};
-/** CSI sidecars do work that once belonged to the controller manager, so they share its labels. */
-export const storageObserver: ComponentObserver = {
-  kinds: ['storage'],
-  describe,
-  describeMessage: describeInFlightMessage,
-};
-
-function describeInFlightMessage(body: SimEvent['body']) {
-  return describeCloudMessage(body) ?? describeApiMessage(body);
+/**
+ * CSI sidecars (`storage`) do work that once belonged to the controller manager, so they share its
+ * labels. Both call the cloud provider, and `cloud` describes those calls.
+ */
+export function createControllersObserver(
+  kind: 'controllers' | 'storage',
+  cloud: ComponentObserver,
+): ComponentObserver {
+  return {
+    kinds: [kind],
+    describe: (event) => describeEvent(event, cloud),
+    describeMessage: (body) => cloud.describeMessage?.(body) ?? describeApiMessage(body),
+  };
 }
 
 type NoteData = Readonly<Record<string, unknown>>;
@@ -116,13 +114,12 @@ function formatNameOrCount(names: unknown, noun = 'pods'): string {
   return rest.length === 0 ? first : `${rest.length + 1} ${noun}`;
 }
 
-function describe(event: SimEvent): EventDescription {
+function describeEvent(event: SimEvent, cloud: ComponentObserver): EventDescription {
   for (const [reason, shape, formatLabel] of NOTE_LABELS) {
     const note = event.notes.find((candidate) => candidate.reason === reason);
     if (note === undefined) continue;
     return { lane: 'controllers', shape, label: formatLabel(note.data, note.about), visible: true };
   }
-  if (event.from.startsWith('provider/') || 'ticket' in event.body)
-    return describeCloudEvent(event);
+  if (event.from.startsWith('provider/') || 'ticket' in event.body) return cloud.describe(event);
   return describeApiEvent(event, 'controllers');
 }

@@ -3,11 +3,11 @@
 import type { InferOutput } from 'valibot';
 import * as v from 'valibot';
 import { applyFlagChanges, commandLineSchema } from '../../kube/config/commandLine';
+import type { ControllersSpec } from '../../kube/config/controllersSpec';
 import { customControllers } from '../../kube/config/customSchema';
 import { MANAGER_FLAGS, type RawManagerFlags } from '../../kube/config/managerFlagNames';
 import { getReplicaNames } from '../../kube/config/spec';
 import { integer, name, positiveDuration } from '../../kube/config/valueSchemas';
-import type { ControllersSpec } from '../../kube/controller-runtime/types';
 
 /** The flags in kubeadm's static pod manifest that affect the simulation. */
 const KUBEADM_FLAGS: RawManagerFlags = {

@@ -1,10 +1,11 @@
 import type { Component } from '../../base/kernel/types';
+import { toMemberId } from '../../base/network/memberId';
 import { getSlotMachine, isUnplacedSlot } from '../../kube/config/etcdSlots';
 import { getControlPlaneNumber, isControlPlaneName, listSpares } from '../../kube/config/topology';
 import type { ClusterWorld, ComponentModule } from '../../kube/contract/contract';
 import { toLeaseHex } from '../../kube/etcd-api/formatRequest';
 import { getKeysAt, toPrefixInterval } from '../../kube/etcd-api/keys';
-import { listMembers, parseMemberName, toMemberId } from './members';
+import { listMembers, parseMemberName } from './members';
 import { getAddedMembers } from './metadata';
 import { viewInvariantStatus, viewMember } from './observer';
 import { getQuorumSize } from './raft/commit';

@@ -1,15 +1,9 @@
 /** Finds etcd members among a world's entities. The entity `etcd/e1` is the member `e1`. */
 
 import type { EntityId } from '../../base/kernel/types';
-import { MEMBER_ID_PREFIX, toMemberId } from '../../base/network/memberId';
+import { isMemberId, MEMBER_ID_PREFIX, toMemberId } from '../../base/network/memberId';
 import type { ClusterWorld } from '../../kube/contract/contract';
 import type { MemberState } from './types';
-
-export { toMemberId };
-
-export function isMemberId(id: EntityId): boolean {
-  return id.startsWith(MEMBER_ID_PREFIX);
-}
 
 /** Returns the member's short name, or null if the entity is not a member. */
 export function parseMemberName(id: EntityId): string | null {

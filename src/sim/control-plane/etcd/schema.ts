@@ -1,6 +1,7 @@
 import type { InferOutput } from 'valibot';
 import * as v from 'valibot';
 import type { Version } from '../../kube/api/release';
+import type { EtcdSpec } from '../../kube/config/etcdSpec';
 import { integer, latency, name, positiveDuration } from '../../kube/config/valueSchemas';
 import {
   getDefaultSnapshotCount,
@@ -11,7 +12,6 @@ import {
   toEtcdRelease,
 } from '../../kube/etcd-api/release';
 import { DEFAULT_QUOTA_BYTES } from './kv/dbSize';
-import type { EtcdSpec } from './types';
 
 /**
  * Scenario schema of the etcd cluster. Defaults that depend on the preset are filled in by

@@ -4,13 +4,18 @@ import type { LinkedMap } from '../../base/kernel/linkedMap';
 import type { CurrentEvent, Effect, EntityId, EventId, Micros } from '../../base/kernel/types';
 import type { LatencyModel, ReachableBody, UnreachableBody } from '../../base/network/types';
 import type { Distribution } from '../../kube/component-base/metrics/distribution';
-import type { GrpcCode } from '../../kube/etcd-api/errors';
+import type { AutoCompaction } from '../../kube/config/etcdSpec';
+import type {
+  MemberIdentity,
+  Operation,
+  RequestBody,
+  ResponseBody,
+} from '../../kube/etcd-api/messages';
 import type { EtcdRelease } from '../../kube/etcd-api/release';
 import type {
   Announcement,
   KvLimits,
   KvRequest,
-  KvResponse,
   KvStore,
   Lessor,
   LocalRequest,
@@ -20,7 +25,6 @@ import type {
   Watcher,
   WatchResponseBody,
 } from '../../kube/etcd-api/requests';
-import type { Listener } from '../../machines/programs/etcd/listener';
 import type {
   Configuration,
   HardState,
@@ -31,6 +35,7 @@ import type {
   RaftState,
 } from './raft/types';
 import type { DataSource } from './server/dataFiles';
+import type { Listener } from './server/listener';
 
 export interface MemberConfig {
   /** See `server/batching.ts`. */
@@ -95,25 +100,6 @@ export interface MemberSettings {
   readonly isAlone?: boolean;
   readonly announced?: Announcement;
   readonly admission?: Admission;
-}
-
-/** --auto-compaction-mode and its retention: microseconds for `periodic`, otherwise revisions. */
-export interface AutoCompaction {
-  readonly mode: 'periodic' | 'revision';
-  readonly retention: number;
-}
-
-/** The cluster and member that own a data directory. IDs are up to 16 hexadecimal digits. */
-export interface MemberIdentity {
-  readonly cluster: string;
-  readonly member: string;
-  /**
-   * The history that the log belongs to. A restore or a forced new cluster starts a new one. Only
-   * observers use it.
-   */
-  readonly lineage: string;
-  /** Time at which an operator started the lineage; 0 for the initial cluster. */
-  readonly since: Micros;
 }
 
 /** The state that survives a crash: exactly what the last completed sync wrote. */
@@ -204,15 +190,6 @@ export interface PendingRequest {
   /** Index that must be applied before the read is answered. */
   readonly readIndex: number;
 }
-export type Operation =
-  | { readonly op: 'put'; readonly key: string; readonly value: string }
-  | { readonly op: 'get'; readonly key: string; readonly consistency: Consistency }
-  | {
-      readonly op: 'kv';
-      readonly kv: KvRequest | LocalRequest;
-      /** Auth token from a login; absent if the client has not logged in. */
-      readonly token?: string;
-    };
 
 /** What a member has counted since its start, for its metrics. */
 interface MemberCounters {
@@ -441,19 +418,6 @@ export type MemberBody =
   /** Sends an event directly to the role statechart. */
   | { readonly type: 'FIRE'; readonly event: FireableEvent };
 
-/** A client's request to a member. */
-export interface RequestBody {
-  readonly type: 'Request';
-  readonly id: string;
-  readonly client: EntityId;
-  readonly operation: Operation;
-  /**
-   * Time at which the client gives up (grpc-timeout). A request not proposed by then is never
-   * proposed.
-   */
-  readonly deadline?: Micros;
-}
-
 /**
  * A lease request forwarded to the leader, the only member that can answer it (etcdserver
  * v3_server.go, LeaseRenew).
@@ -471,27 +435,6 @@ export interface LeaseAnswerBody {
   readonly response: LocalResponse;
 }
 
-/** A member's response to a client. */
-export interface ResponseBody {
-  readonly type: 'Response';
-  readonly id: string;
-  readonly ok: boolean;
-  /** The value read (null = no such key), or null for a put. */
-  readonly value: string | null;
-  readonly revision: number;
-  /**
-   * The rest of the response header: the responding member and its term. Absent if the connection
-   * failed.
-   */
-  readonly by?: MemberIdentity | null;
-  readonly term?: number;
-  /** Verbatim error; '' when ok. */
-  readonly error: string;
-  /** The full response to any request other than a plain put or get. */
-  readonly response?: KvResponse | LocalResponse | undefined;
-  /** gRPC status code of the error, if it has one. */
-  readonly grpc?: GrpcCode | undefined;
-}
 export type { KvStore } from '../../kube/etcd-api/requests';
 export type { WatchResponseBody };
 
@@ -508,56 +451,6 @@ export type MutableMember = {
   raft: RaftDraft;
 };
 
-export interface EtcdSpec {
-  /** Whether Raft's messages are batched; see `server/batching.ts`. */
-  readonly batch?: boolean;
-  readonly preset: 'etcd-3.6' | 'etcd-3.5' | 'etcd-3.4' | 'paper';
-  /** The release that the document selects; absent if it selects none. */
-  readonly release?: EtcdRelease;
-  /** The earlier engine on which saved work started. See kernel/corrections.ts. */
-  readonly startEngine?: number;
-  /** The document's `etcdVersion`, if it is newer than all known ones. */
-  readonly unknownRelease?: EtcdRelease;
-  /** Voting members e1 … en, in ring order. */
-  readonly members: readonly string[];
-  /** Members that start as learners. They follow the voters in the ring. */
-  readonly learners: readonly string[];
-  /** Duration of one tick. The leader sends a heartbeat every `heartbeatTicks`. */
-  readonly tick: Micros;
-  readonly heartbeatTicks: number;
-  readonly electionTicks: number;
-  /** Inclusive range of the randomized election timeout, in ticks. */
-  readonly timeoutTicks: { readonly min: number; readonly max: number };
-  readonly fsync: LatencyModel;
-  readonly preVote: boolean;
-  readonly checkQuorum: boolean;
-  /** How linearizable reads are confirmed: a heartbeat round, or trust in the leader's lease. */
-  readonly readOnly: 'safe' | 'lease';
-  /** etcd's --initial-election-tick-advance: a member in contact with its peers skips most of its first wait. */
-  readonly initialElectionTickAdvance: boolean;
-  readonly rules: {
-    readonly ownTermCommit: boolean;
-    readonly oneVotePerTerm: boolean;
-    readonly persistBeforeAnswer: boolean;
-  };
-  /** Bytes of entries in one append; 0 = one entry at a time. */
-  readonly maxSizePerMessage: number;
-  /** Number of entries applied between snapshots, and number kept in the log after one. */
-  readonly snapshotCount: number;
-  readonly snapshotCatchUp: number;
-  /** --quota-backend-bytes. */
-  readonly quota: number;
-  readonly strictReconfigCheck: boolean;
-  readonly autoCompaction: AutoCompaction | null;
-  /** Committed log entries that all members hold when the run starts. */
-  readonly history: readonly {
-    readonly term: number;
-    readonly entries: number;
-  }[];
-  /** Index up to which `history` is already compacted into a snapshot. */
-  readonly compacted: number;
-}
-export type Consistency = 'linearizable' | 'serializable' | 'leader-local';
 /** Events of the role statechart that can be fired without a message from another member. */
 export const FIREABLE_EVENTS = [
   'TIMER_FIRED',

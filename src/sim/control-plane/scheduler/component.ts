@@ -13,10 +13,8 @@ import {
   getNearestApiServerIndex,
   type KubeSpec,
 } from '../../kube/config/spec';
-import { isUnusedOnSpare, parseProgramId } from '../../kube/config/topology';
+import { isUnusedOnSpare } from '../../kube/config/topology';
 import type { ComponentModule, EventLookup, RefusedInput } from '../../kube/contract/contract';
-import { describeSchedulerNote } from '../../machines/programs/clientLog';
-import { asConfiguredProcess } from '../../machines/programs/configuredProcess';
 import { EMPTY_NODE_CACHE } from './framework/nodeCache';
 import { rankNodes } from './framework/ranking';
 import { schedulerProcess } from './framework/scheduler';
@@ -36,12 +34,7 @@ import type {
 export const scheduler: ComponentModule = {
   kinds: ['scheduler'],
   // The cast is safe because every entity bootstrapped here has this process's state.
-  createResolver:
-    ({ kube }) =>
-    (id) =>
-      (kube?.controlPlane && parseProgramId(id)
-        ? asConfiguredProcess(schedulerProcess, describeSchedulerNote)
-        : schedulerProcess) as unknown as Component,
+  createResolver: () => () => schedulerProcess as unknown as Component,
   bootstrap: ({ kube }, seed) =>
     [
       ...(kube?.scheduler.names ?? []).map((name) => `scheduler/${name}`),

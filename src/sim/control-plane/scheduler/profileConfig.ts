@@ -1,22 +1,24 @@
 /** Resolves a profile against the plugin registry: which plugins run at each extension point, and why kube-scheduler would reject it. */
 
 import { formatSuggestion } from '../../base/text/suggest';
+import {
+  EXTENSION_POINTS,
+  type ExtensionPoint,
+  type PluginRef,
+  type PluginSet,
+  type ProfileConfig,
+  type SchedulerConfiguration,
+} from '../../kube/config/schedulerSpec';
 import { FILTER_POINTS, SCORE_POINTS } from './framework/pluginDefinition';
 import { PLUGINS } from './plugins';
 import {
   type ConfigError,
   EXPRESSION_PLUGIN,
-  EXTENSION_POINTS,
-  type ExtensionPoint,
   findDuplicates,
   getSchedulerName,
   getScoringStrategy,
-  type PluginRef,
-  type PluginSet,
   type ProfileChanges,
-  type ProfileConfig,
   prefixErrorPaths,
-  type SchedulerConfiguration,
 } from './schedulerConfig';
 
 export function getPluginNamesForPoint(point: ExtensionPoint | 'multiPoint'): string[] {

@@ -1,31 +1,6 @@
 /** KubeSchedulerConfiguration: its types, defaults and accessors. `profileConfig.ts` has what depends on the registered plugins. */
 
-export interface SchedulerConfiguration {
-  readonly profiles: readonly ProfileConfig[];
-  readonly podInitialBackoffSeconds: number;
-  readonly podMaxBackoffSeconds: number;
-  readonly leaderElection: { readonly leaderElect: boolean; readonly resourceName: string };
-}
-export interface ProfileConfig {
-  readonly schedulerName?: string | undefined;
-  /**
-   * The profile's own value, or else the configuration's. 0 means adaptive: the more nodes, the
-   * smaller the share.
-   */
-  readonly percentageOfNodesToScore?: number | undefined;
-  readonly plugins?:
-    | { readonly [P in ExtensionPoint | 'multiPoint']?: PluginSet | undefined }
-    | undefined;
-  readonly pluginConfig?: readonly { readonly name: string; readonly args: object }[] | undefined;
-}
-export interface PluginSet {
-  readonly enabled?: readonly PluginRef[] | undefined;
-  readonly disabled?: readonly PluginRef[] | undefined;
-}
-export interface PluginRef {
-  readonly name: string;
-  readonly weight?: number | undefined;
-}
+import type { ProfileConfig, SchedulerConfiguration } from '../../kube/config/schedulerSpec';
 
 export const DEFAULT_SCHEDULER = 'default-scheduler';
 
@@ -36,22 +11,6 @@ export const DEFAULT_CONFIGURATION: SchedulerConfiguration = {
   podMaxBackoffSeconds: 10,
   leaderElection: { leaderElect: true, resourceName: 'kube-scheduler' },
 };
-
-export const EXTENSION_POINTS = [
-  'preEnqueue',
-  'queueSort',
-  'preFilter',
-  'filter',
-  'postFilter',
-  'preScore',
-  'score',
-  'reserve',
-  'permit',
-  'preBind',
-  'bind',
-  'postBind',
-] as const;
-export type ExtensionPoint = (typeof EXTENSION_POINTS)[number];
 
 /** A user-defined score plugin. The real kube-scheduler has no equivalent. */
 export const EXPRESSION_PLUGIN = 'Expression';

@@ -4,6 +4,8 @@
  */
 
 import * as v from 'valibot';
+import type { SchedulerSpec } from '../../kube/config/schedulerSpec';
+import { EXTENSION_POINTS } from '../../kube/config/schedulerSpec';
 import { MAX_PLUGIN_WEIGHT } from '../../kube/config/scoringLimits';
 import { getReplicaNames } from '../../kube/config/spec';
 import { integer, name } from '../../kube/config/valueSchemas';
@@ -15,12 +17,10 @@ import {
   DEFAULT_CONFIGURATION,
   DEFAULT_SCHEDULER,
   EXPRESSION_PLUGIN,
-  EXTENSION_POINTS,
   findDuplicates,
   getSchedulerName,
   prefixErrorPaths,
 } from './schedulerConfig';
-import type { SchedulerSpec } from './types';
 
 /** Keeps the order of the published JSON Schema and of error messages stable. Plugins that are not listed follow in registry order. */
 const PUBLISHED_ARGS_ORDER: readonly PluginName[] = [

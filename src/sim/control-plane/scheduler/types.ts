@@ -3,6 +3,7 @@
 import type { SortedMap } from '../../base/kernel/sortedMap';
 import type { ChartState } from '../../base/kernel/statechart';
 import type { EventId, Micros } from '../../base/kernel/types';
+import type { ResourceAmounts } from '../../kube/api/helpers/podRequests';
 import type { ProcessState } from '../../kube/api/processLifecycle';
 import type { Release } from '../../kube/api/release';
 import type { KubeObject, Node, Pod } from '../../kube/api/types';
@@ -12,27 +13,9 @@ import type { EventRecorder } from '../../kube/client/recorder';
 import type { Hosting } from '../../kube/component-base/hosting';
 import type { Distribution } from '../../kube/component-base/metrics/distribution';
 import type { SeriesList } from '../../kube/component-base/metrics/series';
+import type { SchedulerConfiguration } from '../../kube/config/schedulerSpec';
 import type { ExplanationValues } from '../../kube/contract/explanation';
-import type { getScoringStrategy, SchedulerConfiguration } from './schedulerConfig';
-
-/** Configuration of kube-scheduler, which assigns a node to each unscheduled pod. */
-export interface SchedulerSpec {
-  /**
-   * Short names of all scheduler processes. Among those that share a lease, one leads and the
-   * others are on standby.
-   */
-  readonly names: readonly string[];
-  /** Configurations by process name. */
-  readonly configurations: Readonly<Record<string, SchedulerConfiguration>>;
-  /**
-   * CEL expressions with their paths under `scheduler`. They are validated later, because only a
-   * run loads the CEL library.
-   */
-  readonly expressions: readonly {
-    readonly path: readonly (string | number)[];
-    readonly source: string;
-  }[];
-}
+import type { getScoringStrategy } from './schedulerConfig';
 
 export interface SchedulerState extends ProcessState {
   readonly name: string;
@@ -80,9 +63,6 @@ export interface RecordedEventSeries {
   /** Time of the last occurrence. */
   readonly at: Micros;
 }
-
-/** Amounts by resource name: `cpu` in millicores, everything else in whole units. */
-export type ResourceAmounts = Readonly<Record<string, number>>;
 
 /** Informer data aggregated per node (scheduler backend/cache). */
 export interface NodeCache {

@@ -7,9 +7,10 @@
 
 import type { Micros } from '../../base/kernel/types';
 import { getPartitionSides } from '../../base/network/faults';
+import type { ConsistencySpec, LaneSpec } from '../../kube/config/consistencySpec';
 import type { ClusterWorld, QueryContext, RunHistory } from '../../kube/contract/contract';
 import type { SentRequest } from '../laneView';
-import { type ConsistencySpec, isElectedByMajority, type LaneSpec } from '../types';
+import { isElectedByMajority } from '../types';
 import { viewNode } from './lane';
 import { getTypicalDelay } from './pacelc';
 import { viewSentRequests } from './witnesses';

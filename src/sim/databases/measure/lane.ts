@@ -1,13 +1,13 @@
 /** Builds the view of each lane of the consistency cluster from its clients' histories. */
 
 import type { Micros } from '../../base/kernel/types';
+import type { ConsistencySpec, LaneSpec, ProtocolSpec } from '../../kube/config/consistencySpec';
 import type { ClusterWorld, PartitionInterval } from '../../kube/contract/contract';
 import type { LaneClientView, LaneNodeView, LaneOperationView, LaneView } from '../laneView';
 import { getLaneProtocol } from '../runtime/lanes';
 import { toLaneEntityId } from '../runtime/protocol';
 import { getRequestInterval } from '../runtime/workload';
 import type { LaneClientState, OpenOperation, OperationRecord } from '../runtime/workloadTypes';
-import type { ConsistencySpec, LaneSpec, ProtocolSpec } from '../types';
 import {
   EMPTY_LABEL_COUNTS,
   findRecordIndex,

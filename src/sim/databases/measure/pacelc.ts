@@ -3,10 +3,10 @@
 import type { Micros } from '../../base/kernel/types';
 import { getTypicalLatency } from '../../base/network/latency';
 import { getRuleBetweenHosts, type NetworkState } from '../../base/network/state';
+import type { ConsistencySpec } from '../../kube/config/consistencySpec';
 import type { LaneCheckResult, LaneLetters, LaneOperationView, Site } from '../laneView';
 import { getScheduledTime } from '../runtime/workload';
 import type { LaneClientSpec, OperationRecord } from '../runtime/workloadTypes';
-import type { ConsistencySpec } from '../types';
 import {
   EMPTY_LABEL_COUNTS,
   getSortedPercentile,

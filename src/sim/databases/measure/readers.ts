@@ -1,11 +1,11 @@
 /** Builds the client and latency views for the consistency cluster's lesson figures. */
 
+import type { ConsistencySpec, LaneSpec } from '../../kube/config/consistencySpec';
 import type { QueryContext } from '../../kube/contract/contract';
 import type { AdditionsView, LatencyView, OperationRecord, ReaderView } from '../laneView';
 import { getLaneProtocol } from '../runtime/lanes';
 import { getShortName } from '../runtime/protocol';
 import type { LaneClientState } from '../runtime/workloadTypes';
-import type { ConsistencySpec, LaneSpec } from '../types';
 import { getRequestRange, getSortedPercentile } from './counts';
 import { getRunningStates } from './lane';
 import { getSortedLatencies } from './pacelc';

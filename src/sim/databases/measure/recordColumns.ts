@@ -6,6 +6,7 @@
 import { AppendList } from '../../base/kernel/appendList';
 import { bisect } from '../../base/kernel/lists';
 import type { Micros } from '../../base/kernel/types';
+import type { ConsistencySpec, LaneSpec } from '../../kube/config/consistencySpec';
 import type { ClusterWorld } from '../../kube/contract/contract';
 import { DEADLINE_EXCEEDED } from '../../kube/etcd-api/errors';
 import { countWhile } from '../checker/encoding';
@@ -13,7 +14,6 @@ import type { LabeledRead } from '../checker/incrementalLabels';
 import { getShortName, toLaneEntityId } from '../runtime/protocol';
 import { countScheduledUntil, getScheduledTime, getTargetNode } from '../runtime/workload';
 import type { LaneClientState, OperationRecord } from '../runtime/workloadTypes';
-import type { ConsistencySpec, LaneSpec } from '../types';
 
 /** Result codes of a request. */
 export const RESULT_OK = 0;

@@ -1,10 +1,10 @@
 /** Builds the numeric report of each lane of a consistency cluster run. */
 
 import type { Micros } from '../../base/kernel/types';
+import type { ConsistencySpec, LaneSpec } from '../../kube/config/consistencySpec';
 import type { ClusterWorld, PartitionInterval } from '../../kube/contract/contract';
 import type { LaneView, TallyRow } from '../laneView';
 import type { LaneClientState } from '../runtime/workloadTypes';
-import type { ConsistencySpec, LaneSpec } from '../types';
 import { groupRangesBySide, viewLane } from './lane';
 import { checkLane } from './laneChecker';
 import { buildLaneTable } from './laneOutcome';

@@ -1,12 +1,13 @@
 /** The clients that a lane's picture shows: the user's own, and two of the workload. */
 
 import type { Micros } from '../../base/kernel/types';
+import type { ConsistencySpec, LaneSpec } from '../../kube/config/consistencySpec';
 import type { ClusterWorld, PartitionInterval } from '../../kube/contract/contract';
 import { DEADLINE_EXCEEDED } from '../../kube/etcd-api/errors';
 import type { LaneView, ReaderView, SentRequest } from '../laneView';
 import { toLaneEntityId } from '../runtime/protocol';
 import type { UserClientState } from '../runtime/userClient';
-import { type ConsistencySpec, hasWorkload, type LaneSpec } from '../types';
+import { hasWorkload } from '../types';
 import { viewReader, viewResult } from './readers';
 import { getLaneClients, isFixedClient } from './recordColumns';
 

@@ -1,6 +1,6 @@
 /** Presets for relational databases, CockroachDB, Spanner, HBase and VoltDB. */
 
-import type { Primary2pcSpec, PrimarySpec } from '../types';
+import type { Primary2pcSpec, PrimarySpec } from '../../kube/config/consistencySpec';
 import { ABADI_SOURCE, MILLISECONDS, type PresetSource, SECONDS, type StorePreset } from './types';
 
 /**

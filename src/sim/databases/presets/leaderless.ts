@@ -1,6 +1,6 @@
 /** Presets for Cassandra, Dynamo, Riak, DynamoDB and CouchDB. */
 
-import type { LeaderlessSpec, RaftSpec } from '../types';
+import type { LeaderlessSpec, RaftSpec } from '../../kube/config/consistencySpec';
 import {
   ABADI_SOURCE,
   HOURS,

@@ -1,6 +1,6 @@
 /** Presets for the leader-based stores etcd, ZooKeeper, MongoDB, Redis and PNUTS. */
 
-import type { PrimarySpec, RaftSpec } from '../types';
+import type { PrimarySpec, RaftSpec } from '../../kube/config/consistencySpec';
 import { ABADI_SOURCE, MILLISECONDS, type PresetSource, SECONDS, type StorePreset } from './types';
 
 const ETCD_PROTOCOL: RaftSpec = {

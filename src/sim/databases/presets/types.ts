@@ -1,4 +1,4 @@
-import type { ProtocolSpec } from '../types';
+import type { ProtocolSpec } from '../../kube/config/consistencySpec';
 
 /** One product in one configuration. A label such as "CP" never belongs to a product alone. */
 export interface StorePreset {

@@ -1,7 +1,7 @@
 /** Registry of the consistency cluster's replication protocols. */
 
+import type { ProtocolSpec } from '../../kube/config/consistencySpec';
 import type { Protocol } from '../runtime/protocol';
-import type { ProtocolSpec } from '../types';
 import { leaderlessProtocol } from './leaderless';
 import { multiMasterProtocol } from './multiMaster';
 import { primaryProtocol } from './primary';

@@ -6,17 +6,13 @@ import { roleChart } from '../../control-plane/etcd/raft/roles';
 import { createLaneMember } from '../../control-plane/etcd/server/bootstrap';
 import { readValue } from '../../control-plane/etcd/server/database';
 import { memberComponent } from '../../control-plane/etcd/server/member';
-import {
-  type EtcdSpec,
-  FIREABLE_EVENTS,
-  type LogCommand,
-  type MemberState,
-  type Operation,
-  type ResponseBody,
-} from '../../control-plane/etcd/types';
+import { FIREABLE_EVENTS, type LogCommand, type MemberState } from '../../control-plane/etcd/types';
+import type { RaftSpec } from '../../kube/config/consistencySpec';
+import type { EtcdSpec } from '../../kube/config/etcdSpec';
 import type { EntityStatechart } from '../../kube/contract/contract';
 import { NOT_LEADER, PROPOSAL_DROPPED } from '../../kube/etcd-api/errors';
 import { getKeysAt, toPrefixInterval } from '../../kube/etcd-api/keys';
+import type { Operation, ResponseBody } from '../../kube/etcd-api/messages';
 import {
   type LaneRequest,
   type LaneResponse,
@@ -26,7 +22,7 @@ import {
   respondToRequest,
   toLaneEntityId,
 } from '../runtime/protocol';
-import type { RaftSpec, ReadMode } from '../types';
+import type { ReadMode } from '../types';
 
 /**
  * A lane's Raft node: an etcd member, plus the state that the consistency cluster needs beyond

@@ -7,6 +7,7 @@ import { AppendList } from '../../base/kernel/appendList';
 import { assert } from '../../base/kernel/assert';
 import { createChart, setup } from '../../base/kernel/statechart';
 import type { Body, CurrentEvent, Effect, EntityId, Micros } from '../../base/kernel/types';
+import type { TimelineSpec } from '../../kube/config/consistencySpec';
 import type { EntityStatechart } from '../../kube/contract/contract';
 import { createLaneActor } from '../runtime/actor';
 import {
@@ -32,7 +33,6 @@ import {
   respondVia,
   toLaneEntityId,
 } from '../runtime/protocol';
-import type { TimelineSpec } from '../types';
 
 /** The `master` numbers the versions of every record, and a `replica` applies them. */
 type Role = 'replica' | 'master';

@@ -4,9 +4,9 @@ import { AppendList } from '../../base/kernel/appendList';
 import { assert } from '../../base/kernel/assert';
 import { hasCorrection } from '../../base/kernel/corrections';
 import type { Component, Effect, EntityId, Micros } from '../../base/kernel/types';
+import type { ConsistencySpec, LaneSpec, ProtocolSpec } from '../../kube/config/consistencySpec';
 import type { ClusterWorld, EntityStatechart, InitialEntity } from '../../kube/contract/contract';
 import { getProtocol } from '../protocols';
-import type { ConsistencySpec, LaneSpec, ProtocolSpec } from '../types';
 import {
   type NodeSetup,
   type Protocol,

@@ -2,7 +2,7 @@
 
 import type { Micros } from '../../base/kernel/types';
 import type { LatencyModel, NetworkSpec } from '../../base/network/types';
-import type { ConsistencySpec } from '../types';
+import type { ConsistencySpec } from '../../kube/config/consistencySpec';
 
 /** One-way delays between hosts within a region and across regions. */
 interface RegionLatencies {

@@ -13,9 +13,10 @@ import type {
   EntityId,
   Micros,
 } from '../../base/kernel/types';
+import type { ProtocolSpec } from '../../kube/config/consistencySpec';
 import type { EntityStatechart } from '../../kube/contract/contract';
 import type { RequestLevel } from '../requestOptions';
-import type { ProtocolSpec, ReadMode } from '../types';
+import type { ReadMode } from '../types';
 import { createLaneActor } from './actor';
 
 /** A node's configuration at the start of the run. */

@@ -5,9 +5,9 @@
 
 import type { Component, CurrentEvent, Effect, EntityId, Micros } from '../../base/kernel/types';
 import { RETRY_BACKOFF_MICROS } from '../../clients/etcdctl/operations';
+import type { LaneSpec } from '../../kube/config/consistencySpec';
 import { DEADLINE_EXCEEDED, UNAVAILABLE_ERRORS } from '../../kube/etcd-api/errors';
 import { getRequestOptions } from '../requestOptions';
-import type { LaneSpec } from '../types';
 import {
   getShortName,
   type LaneOperation,

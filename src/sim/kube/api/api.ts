@@ -218,3 +218,16 @@ export interface DiscoveryList {
 
 /** Ends the warning about an invalid object that someone wrote directly to etcd. */
 export const INVALID_OBJECT_NOTE = 'only getting it and deleting it by name are simulated';
+
+export function getApiGroup(apiVersion: string): string {
+  return apiVersion.includes('/') ? apiVersion.slice(0, apiVersion.indexOf('/')) : '';
+}
+
+/** One version of a kind that the API server serves by itself. */
+export interface BuiltInKind {
+  readonly apiVersion: string;
+  readonly kind: string;
+  readonly resource: string;
+  /** Its key in `API_TYPES`. */
+  readonly type: string;
+}

@@ -89,3 +89,9 @@ export interface ScrapeResponse {
   readonly node: Pick<PodMetrics, 'timestamp' | 'window'> & { readonly usage: ResourceList };
   readonly pods: readonly PodMetrics[];
 }
+
+/** An `autoscaling/v1` Scale: a workload's desired and current replicas. */
+export interface Scale extends KubeObject {
+  readonly spec: { readonly replicas?: number };
+  readonly status: { readonly replicas: number; readonly selector?: string };
+}

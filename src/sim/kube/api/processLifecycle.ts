@@ -45,12 +45,17 @@ export interface EventContext<S> {
   update?(state: S, change: Partial<S>): S;
 }
 
+/** The context of a process that was created with functions from the layers above it. */
+export interface ProcessContext<S, Environment> extends EventContext<S> {
+  readonly environment: Environment;
+}
+
 /** Replaces some fields of the process's state. */
 export function updateState<S>(ctx: EventContext<S>, change: Partial<S>): void {
   ctx.state = ctx.update?.(ctx.state, change) ?? { ...ctx.state, ...change };
 }
 
-interface ProcessHandlers<S extends ProcessState> {
+export interface ProcessHandlers<S extends ProcessState, Environment> {
   /**
    * Returns the state that a process starts with. Memory is lost on exit, so only configuration and
    * disk contents remain.
@@ -58,24 +63,34 @@ interface ProcessHandlers<S extends ProcessState> {
   resetState(state: S): S;
   /** A faster `{ ...state, ...change }`, for a process that handles many events. */
   readonly update?: Update<S>;
-  start(ctx: EventContext<S>): void;
+  start(ctx: ProcessContext<S, Environment>): void;
   /** Handles a message, timer or action while the process is running. */
-  handleEvent(ctx: EventContext<S>): void;
+  handleEvent(ctx: ProcessContext<S, Environment>): void;
   /** Closes the process's connections as it ends, before the state is reset. */
-  close?(ctx: EventContext<S>): void;
+  close?(ctx: ProcessContext<S, Environment>): void;
 }
 
 /** The host's kubelet restarts a process that exits by itself, without backoff the first time. */
 const RESTART_DELAY_MICROS = 1_000_000;
 
-export function createProcess<S extends ProcessState>(handlers: ProcessHandlers<S>): Component<S> {
+export function createProcess<S extends ProcessState>(
+  handlers: ProcessHandlers<S, null>,
+): Component<S> {
+  return createProcessWith(null, handlers);
+}
+
+/** The handlers find `environment` in their context. It holds functions, so it stays out of the state. */
+export function createProcessWith<S extends ProcessState, Environment>(
+  environment: Environment,
+  handlers: ProcessHandlers<S, Environment>,
+): Component<S> {
   const { update = (state, change) => ({ ...state, ...change }) } = handlers;
-  const terminate = (ctx: EventContext<S>) => {
+  const terminate = (ctx: ProcessContext<S, Environment>) => {
     handlers.close?.(ctx);
     ctx.effects.push({ kind: 'cancelAll' });
     ctx.state = { ...handlers.resetState(ctx.state), status: 'stopped', inbox: [] };
   };
-  const dispatch = (ctx: EventContext<S>) => {
+  const dispatch = (ctx: ProcessContext<S, Environment>) => {
     const { type } = ctx.event.body;
     const { status } = ctx.state;
     if (type === 'START') {
@@ -101,7 +116,7 @@ export function createProcess<S extends ProcessState>(handlers: ProcessHandlers<
   };
   return {
     react(state, event, entities, network) {
-      const ctx: EventContext<S> = {
+      const ctx: ProcessContext<S, Environment> = {
         now: event.at,
         event,
         self: event.to,
@@ -110,6 +125,7 @@ export function createProcess<S extends ProcessState>(handlers: ProcessHandlers<
         network,
         effects: [],
         update,
+        environment,
       };
       if (event.body.type !== 'RESUME') {
         dispatch(ctx);

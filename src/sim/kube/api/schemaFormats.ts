@@ -1,7 +1,7 @@
 /** The string formats that a CRD's schema can enforce (kube-openapi pkg/validation/strfmt). */
 
+import { cidrToPrefix, ipToBits } from '../../base/network/addressBits';
 import { countUtf8Bytes } from '../../base/text/goFormat';
-import { cidrToPrefix, ipToBits } from '../../control-plane/apiserver/kinds/addressRules';
 import { parseGoDurationNanos } from './goDuration';
 
 type FormatCheck = (text: string) => boolean;
@@ -172,4 +172,15 @@ const FORMATS = new Map<string, FormatCheck>(
 /** The server ignores other formats, and the dashes in a format's name. */
 export function findFormatCheck(format = ''): FormatCheck | undefined {
   return FORMATS.get(format.replaceAll('-', ''));
+}
+
+/** Splits a URL as Go's net/url does. JavaScript's `URL` would normalize and lowercase it. */
+export function splitUrl(text: string) {
+  const [, scheme = '', user, host = '', path = '', query = '', fragment = ''] =
+    /^(?:([a-z][a-z\d+.-]*):)?(?:\/\/(?:([^/?#]*)@)?([^/?#]*))?([^?#]*)\??([^#]*)#?(.*)$/is.exec(
+      text,
+    ) ?? [];
+  const port = /:(\d*)$/.exec(host)?.[1] ?? '';
+  const hostname = host.replace(/:\d*$|[[\]]/g, '');
+  return { scheme: scheme.toLowerCase(), user, host, hostname, port, path, query, fragment };
 }

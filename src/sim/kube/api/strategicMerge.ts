@@ -12,7 +12,7 @@ import {
 } from '../../base/kernel/json';
 import { copyFields, omitKey } from '../../base/kernel/update';
 import { formatGoValue } from '../../base/text/goFormat';
-import { API_TYPES, getGoJsonTypeName } from '../../control-plane/apiserver/server/decoding';
+import { API_TYPES, getGoJsonTypeName } from './fieldTypes';
 import marks from './merging.json' with { type: 'json' };
 
 /** The patched object, and the verbatim error ('' = none). */

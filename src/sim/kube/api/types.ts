@@ -496,3 +496,8 @@ export interface PriorityClass extends KubeObject {
   readonly globalDefault?: boolean;
   readonly preemptionPolicy?: string;
 }
+
+/** An unvalidated object from a file. */
+export type Manifest = Readonly<Record<string, unknown>>;
+
+export const ZONE_LABEL = 'topology.kubernetes.io/zone';

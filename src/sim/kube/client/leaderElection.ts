@@ -7,6 +7,7 @@ import type { EventContext } from '../api/processLifecycle';
 import { addNote, exitProcess, setProcessTimer, updateState } from '../api/processLifecycle';
 import { formatMicroTime } from '../api/time';
 import type { Lease } from '../api/types';
+import type { LeaseTimes } from '../config/managerFlags';
 import { type ApiResult, sendRequest } from './apiClient';
 import { type RecordingState, recordEvent } from './recorder';
 
@@ -33,12 +34,6 @@ export interface Election {
   /** When the leader began its current renewal. It retries until the renew deadline. */
   readonly since: Micros;
   readonly tries: number;
-}
-/** In microseconds. */
-export interface LeaseTimes {
-  readonly duration: Micros;
-  readonly renewDeadline: Micros;
-  readonly retryPeriod: Micros;
 }
 export const DEFAULT_LEASE_TIMES: LeaseTimes = {
   duration: 15_000_000,

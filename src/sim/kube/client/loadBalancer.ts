@@ -1,9 +1,15 @@
 /** Determines the API servers to which the load balancer of a kubeadm cluster forwards requests. */
 
 import type { Entities, EntityId } from '../../base/kernel/types';
-import type { ApiServerState } from '../../control-plane/apiserver/types';
-import type { ControlPlaneSpec } from '../../nodes/host/machineTypes';
+import type { Certificate } from '../api/pki/certificates';
+import type { ProcessState } from '../api/processLifecycle';
+import type { ControlPlaneSpec } from '../config/machineSpec';
 import { getComponentId, listControlPlaneNodes } from '../config/topology';
+
+/** What the load balancer sees of an API server. The server's state extends it. */
+export interface ServingState extends ProcessState {
+  readonly hosting?: { readonly certificate: Certificate } | undefined;
+}
 
 /**
  * Returns `servers` plus every other running API server whose certificate has the same CA. This
@@ -15,7 +21,7 @@ export function withJoinedServers(
   entities: Entities | undefined,
 ): readonly EntityId[] {
   if (servers.length < 2 || entities === undefined) return servers;
-  const read = (id: EntityId) => entities.get(id)?.state as ApiServerState | undefined;
+  const read = (id: EntityId) => entities.get(id)?.state as ServingState | undefined;
   const getAuthority = (id: EntityId) => read(id)?.hosting?.certificate.issuerKeyId;
   const authorities = servers.flatMap((id) => getAuthority(id) ?? []);
   const backends = [...servers];

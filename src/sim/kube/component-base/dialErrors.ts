@@ -1,8 +1,7 @@
 /** Maps the cause of a failed connection to the error and the delay that a client observes. */
 
 import type { Micros } from '../../base/kernel/types';
-import type { Connection } from '../../nodes/dial/types';
-import type { ConnectionFailure } from '../../nodes/host/serviceTypes';
+import type { Connection, ConnectionFailure } from './connection';
 
 /** The kinds of failure that a real client can distinguish. */
 export type Symptom = 'unknownName' | 'dnsTimeout' | 'refused' | 'timeout' | 'notSimulated';
@@ -71,3 +70,6 @@ export function isSilent(connection: Pick<Connection, 'address' | 'failure'>): b
   const symptom = getSymptom(connection);
   return connection.address !== '' && (symptom === 'timeout' || symptom === 'notSimulated');
 }
+
+/** A refusal or an unknown name takes one round trip. */
+export const FAILED_DIAL_MICROS = 1_000;

@@ -1,10 +1,10 @@
 /** What a component in a static pod has read at its start, beyond the settings that it always has. */
 
 import type { EntityId } from '../../base/kernel/types';
-import type { Socket } from '../../nodes/host/machineTypes';
 import type { ManagerKeys } from '../api/managedKeys';
 import type { Certificate } from '../api/pki/certificates';
 import type { FlagChanges } from '../config/commandLine';
+import type { Socket } from './sockets';
 
 export interface Hosting {
   readonly hostname: string;

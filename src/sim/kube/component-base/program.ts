@@ -5,10 +5,12 @@
 
 import type { CurrentEvent, Effect, Entities, EntityId, Micros } from '../../base/kernel/types';
 import type { NetworkState } from '../../base/network/state';
-import type { FileChanges, MachineSpec, Socket } from '../../nodes/host/machineTypes';
-import type { FileTree, HttpClient } from '../../nodes/shell/types';
+import type { MachineSpec } from '../config/machineSpec';
 import type { ClusterSpec } from '../config/spec';
 import { parseProgramId } from '../config/topology';
+import type { FileChanges, FileTree } from './files';
+import type { HttpClient } from './networkRequests';
+import type { Socket } from './sockets';
 
 export interface ProgramContext<State> {
   readonly self: EntityId;

@@ -1,7 +1,5 @@
 /** Well-known addresses and ports, which connections a socket accepts, and which sockets conflict. */
 
-import type { Socket } from '../../nodes/host/machineTypes';
-
 export const ANY_ADDRESS = '0.0.0.0';
 export const LOOPBACK = '127.0.0.1';
 export const MAX_PORT = 65_535;
@@ -30,4 +28,12 @@ export function isTaken({ address, port }: Socket, others: readonly Socket[]): b
   return others.some((other) =>
     accepts(other, address === ANY_ADDRESS ? other.address : address, port),
   );
+}
+
+/** A TCP port that a process listens on. */
+export interface Socket {
+  /** `0.0.0.0` for all addresses. */
+  readonly address: string;
+  readonly port: number;
+  readonly isTls?: boolean;
 }

@@ -5,7 +5,7 @@
  * `node01`, and further slots have names like `etcd-2@node01`.
  */
 
-import type { ControlPlaneSpec } from '../../nodes/host/machineTypes';
+import type { ControlPlaneSpec } from './machineSpec';
 
 /** One machine can run a cluster of five members. */
 const EXTRA_SLOT_NUMBERS = [2, 3, 4, 5];

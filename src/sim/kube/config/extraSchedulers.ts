@@ -4,7 +4,7 @@
  */
 
 import type { EntityId } from '../../base/kernel/types';
-import type { ControlPlaneSpec } from '../../nodes/host/machineTypes';
+import type { ControlPlaneSpec } from './machineSpec';
 
 /**
  * The numbers in the extra schedulers' names. Three entities per host are enough for a rolling

@@ -3,9 +3,9 @@
  * recorded from 1.34.3.
  */
 
+import type { Micros } from '../../base/kernel/types';
 import { parseIpv4Cidr } from '../../base/network/addresses';
 import { hasChange, type Release } from '../api/release';
-import type { LeaseTimes } from '../client/leaderElection';
 import { getUnknownFlagError } from './commandLine';
 import {
   type ParsedFlags,
@@ -297,4 +297,11 @@ export function isControllerEnabled(
   );
   if (match !== undefined) return !match.startsWith('-');
   return controllers.includes('*') && !DISABLED_BY_DEFAULT.includes(name);
+}
+
+/** In microseconds. */
+export interface LeaseTimes {
+  readonly duration: Micros;
+  readonly renewDeadline: Micros;
+  readonly retryPeriod: Micros;
 }

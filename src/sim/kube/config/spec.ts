@@ -1,19 +1,17 @@
 import type { EntityId } from '../../base/kernel/types';
 import type { NetworkSpec, Zones } from '../../base/network/types';
-import type { ClientSpec } from '../../clients/etcdctl/types';
-import type { Manifest } from '../../clients/kubectl/types';
-import type { CostSettings, StandsFor } from '../../control-plane/apiserver/load/types';
-import type { ApiServerSpec } from '../../control-plane/apiserver/types';
-import type { CloudSpec } from '../../control-plane/cloud-controller-manager/types';
-import type { EtcdSpec } from '../../control-plane/etcd/types';
-import type { SchedulerSpec } from '../../control-plane/scheduler/types';
-import type { ConsistencySpec } from '../../databases/types';
-import type { KubeletSpec } from '../../nodes/host/kubeletTypes';
-import type { ControlPlaneSpec } from '../../nodes/host/machineTypes';
-import type { StorageSpec } from '../../nodes/storage/types';
 import type { Credentials } from '../api/api';
 import type { ClusterEnvironment, Version } from '../api/release';
-import type { ControllersSpec } from '../controller-runtime/types';
+import type { Manifest } from '../api/types';
+import type { ApiServerSpec, CostSettings, StandsFor } from './apiServerSpec';
+import type { CloudSpec } from './cloudSpec';
+import type { ConsistencySpec } from './consistencySpec';
+import type { ControllersSpec } from './controllersSpec';
+import type { ClientSpec, EtcdSpec } from './etcdSpec';
+import type { KubeletSpec } from './kubeletSpec';
+import type { ControlPlaneSpec } from './machineSpec';
+import type { SchedulerSpec } from './schedulerSpec';
+import type { StorageSpec } from './storageSpec';
 import { listSpareIds } from './topology';
 
 /** The specification of a simulated cluster, already parsed and with all defaults applied. */
@@ -92,4 +90,17 @@ export function createClientCertificate(
 export function getReplicaNames(name: string, count: number): readonly string[] {
   if (count === 1) return [name];
   return Array.from({ length: count }, (_, i) => `${name}-${i + 1}`);
+}
+
+/** Host addresses start at 10.0.0.11. Each host has 256 pod addresses, starting at 10.244.1.0. */
+export function getNodeAddresses(
+  { kubelets, controlPlane }: KubeSpec,
+  position: number,
+): { readonly address: string; readonly podRange: string } {
+  const [host, range] = [position + 11, position + 1];
+  const machine = controlPlane?.machines.find(({ name }) => name === kubelets[position]?.name);
+  return {
+    address: machine?.address ?? `10.0.${host >> 8}.${host & 255}`,
+    podRange: `10.${244 + (range >> 8)}.${range & 255}.0/24`,
+  };
 }

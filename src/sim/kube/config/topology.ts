@@ -1,14 +1,14 @@
 /** The names and addresses of a kubeadm cluster's machines and components. */
 
 import type { EntityId } from '../../base/kernel/types';
+import { getSlotMachine } from './etcdSlots';
+import { getExtraSchedulerNode } from './extraSchedulers';
 import type {
   ComponentName,
   ControlPlaneSpec,
   MachineSpec,
   SystemProgramName,
-} from '../../nodes/host/machineTypes';
-import { getSlotMachine } from './etcdSlots';
-import { getExtraSchedulerNode } from './extraSchedulers';
+} from './machineSpec';
 
 export const LOAD_BALANCER_ADDRESS = '10.0.0.10';
 export const API_SERVER_PORT = 6443;
@@ -120,3 +120,10 @@ export function getProcessHost(name: string): string {
     ? node
     : (getExtraSchedulerNode(name) ?? name);
 }
+
+/**
+ * Returns the host of an API server: the node of its static pod. A managed cluster's API server has
+ * no node, so the name in its ID is used as its host.
+ */
+export const getServerHost = (id: EntityId): string =>
+  parseComponentId(id)?.node ?? id.slice(id.indexOf('/') + 1);

@@ -5,7 +5,6 @@
 
 import type { DroppedBody } from '../../base/kernel/effects';
 import type { Body, SimEvent } from '../../base/kernel/types';
-import type { PodRequest, PodResponse } from '../../nodes/host/serviceTypes';
 import type { ApiRefused, ApiRequest, ApiResponse, ApiWatch } from '../api/api';
 import type { PodCall } from '../api/endpoints';
 import {
@@ -17,6 +16,7 @@ import {
 import type { Pod } from '../api/types';
 import type { EventDescription, MessageDescription } from './contract';
 import { getShortName } from './explanation';
+import type { PodRequest, PodResponse } from './podMessages';
 
 /**
  * Describes an event at a process that talks to the API server. `lane` is the lane for the

@@ -2,8 +2,8 @@
 
 import type { DroppedBody } from '../../base/kernel/effects';
 import type { Body, SimEvent } from '../../base/kernel/types';
-import type { Operation, RequestBody, ResponseBody } from '../../control-plane/etcd/types';
 import { formatKvRequest } from '../etcd-api/formatRequest';
+import type { Operation, RequestBody, ResponseBody } from '../etcd-api/messages';
 import type { WatchResponseBody } from '../etcd-api/requests';
 import type { KeyValue } from '../etcd-api/types';
 import type { EventDescription, MessageDescription } from './contract';

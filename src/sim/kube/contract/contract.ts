@@ -19,7 +19,7 @@ import type {
 } from '../../base/kernel/types';
 import type { NetworkState } from '../../base/network/state';
 import type { FlightView, NetworkView } from '../../base/network/types';
-import type { Addon } from '../api/api';
+import type { Addon, BuiltInKind } from '../api/api';
 import type { ClusterSpec, KubeSpec } from '../config/spec';
 import type { AnyAction } from './dispatch';
 import type { Explanation } from './explanation';
@@ -306,6 +306,8 @@ export interface ComponentModule {
   adoptEntity?(entity: InitialEntity, cluster: ClusterSpec): InitialEntity;
   /** Objects installed with the component. They exist before the API server serves any request. */
   addons?(kube: KubeSpec): readonly Addon[];
+  /** For the API server: every version of its built-in kinds, as discovery would tell a client. */
+  readonly builtInKinds?: readonly BuiltInKind[];
   /** RBAC rules of its kube-system service accounts that the bootstrap policy lacks, by account name. */
   getAccountRules?(kube: KubeSpec): Readonly<Record<string, readonly string[]>>;
   /**

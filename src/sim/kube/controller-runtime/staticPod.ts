@@ -1,9 +1,9 @@
 import type { Component, CurrentEvent } from '../../base/kernel/types';
-import type { StaticPod } from '../../nodes/host/kubeletTypes';
 import { formatReleaseVersion } from '../api/release';
 import { formatTimestamp } from '../api/time';
 import type { ContainerState } from '../api/types';
 import { applyFlagChanges, type FlagChanges } from '../config/commandLine';
+import type { StaticPod } from '../contract/podMessages';
 import type { ControllersState } from './types';
 
 /**

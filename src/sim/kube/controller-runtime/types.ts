@@ -12,25 +12,9 @@ import type { Election } from '../client/leaderElection';
 import type { EventRecorder } from '../client/recorder';
 import type { TokenBucket, WorkQueue } from '../client/workqueue';
 import type { ManagerHosting } from '../component-base/hosting';
-import type { ControllerRule } from '../config/customSchema';
+import type { ControllersSpec } from '../config/controllersSpec';
 import type { RawManagerFlags } from '../config/managerFlagNames';
 import type { ManagerFlags } from '../config/managerFlags';
-
-/** Configuration of kube-controller-manager, one process that runs many controllers. */
-export interface ControllersSpec {
-  /** Short names of the replicas. One leads and the others are on standby. */
-  readonly names: readonly string[];
-  /** The command line flags, unparsed. */
-  readonly line: RawManagerFlags;
-  /** For each replica, the node whose kubelet reports it as a mirror pod. */
-  readonly mirrorOn: readonly string[];
-  /** Time that a worker takes from reading its caches to acting, by controller name. */
-  readonly syncTime: Readonly<Record<string, Micros>>;
-  /** Time that an informer takes to handle a watch event, by resource. */
-  readonly watchDelay?: Readonly<Record<string, Micros>> | undefined;
-  /** The scenario's own controllers. */
-  readonly custom?: readonly ControllerRule[] | undefined;
-}
 
 export interface ControllersState
   extends FailableProcessState,

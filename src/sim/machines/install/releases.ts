@@ -2,7 +2,7 @@
 
 import { hasCorrection } from '../../base/kernel/corrections';
 import { NEWEST_VERSION, OLDEST_MINOR, type Version } from '../../kube/api/release';
-import type { FileTree } from '../../nodes/shell/types';
+import type { FileTree } from '../../kube/component-base/files';
 
 /** The newest patch that is known to be published. An older minor release has at least nine. */
 const LATEST_PATCHES: Readonly<Record<number, number>> = { 34: 11, 35: 10, 36: 6, 37: 1 };

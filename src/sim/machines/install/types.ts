@@ -1,7 +1,7 @@
 /** What `kubeadm init` is told about a cluster. */
 
 import type { Version } from '../../kube/api/release';
-import type { FileTree } from '../../nodes/shell/types';
+import type { FileTree } from '../../kube/component-base/files';
 
 export type ComponentName =
   | 'etcd'

@@ -8,21 +8,16 @@ import { parseCertificates } from '../../kube/api/pki/certificates';
 import type { Node } from '../../kube/api/types';
 import { getCached } from '../../kube/client/informer';
 import { formatStructured, stampLine } from '../../kube/component-base/klog';
+import type { Socket } from '../../kube/component-base/sockets';
 import { accepts, KUBELET_PORT } from '../../kube/component-base/sockets';
-import { findLatestContainer, isRunning } from '../../nodes/host/containerd';
+import { findLatestContainer, getContainerSpec, isRunning } from '../../nodes/host/containerd';
 import { listHosts } from '../../nodes/host/hostLookup';
 import { getNodeName, getRuntimePod } from '../../nodes/host/kubeletContext';
 import type { KubeletState, RuntimeContainer } from '../../nodes/host/kubeletTypes';
-import type { Socket } from '../../nodes/host/machineTypes';
 import { isNetworkAgent } from '../../nodes/kubelet/networkAgent';
 import { isContainerReady, type ProbeTimerBody } from '../../nodes/kubelet/prober';
 import { changePod } from '../../nodes/kubelet/runtime/commands';
-import {
-  appendLog,
-  getContainerSpec,
-  settleEnd,
-  toOutput,
-} from '../../nodes/kubelet/runtime/podRun';
+import { appendLog, settleEnd, toOutput } from '../../nodes/kubelet/runtime/podRun';
 import { getSystem, hasLatestLineCorrection, type MachineContext, updateSystem } from './context';
 import { findHandshakeError } from './servingCertificate';
 

@@ -1,15 +1,13 @@
 /** The workloads of kube-system that are no static pods. */
 
-import type { Manifest } from '../../clients/kubectl/types';
-import {
-  CLOUD_MANAGER,
-  UNINITIALIZED_TAINT,
-} from '../../control-plane/cloud-controller-manager/types';
+import { CLUSTER_DNS_ADDRESS } from '../../base/network/addresses';
+import { UNINITIALIZED_TAINT } from '../../control-plane/cloud-controller-manager/types';
 import { COREDNS_CONTAINER_FIELDS, COREDNS_VOLUMES } from '../../kube/api/coreDnsTemplate';
 import { formatReleaseVersion } from '../../kube/api/release';
+import type { Manifest } from '../../kube/api/types';
+import { CLOUD_MANAGER } from '../../kube/config/cloudSpec';
 import type { KubeSpec } from '../../kube/config/spec';
 import { CONTROL_PLANE_ROLE } from '../../kube/config/topology';
-import { CLUSTER_DNS_ADDRESS } from '../../nodes/host/resolverConfig';
 import { PROXY_FOLDER } from '../install/init/addonConfig';
 import { getCoreDnsImage } from '../install/releases';
 

@@ -3,9 +3,9 @@
  * Kubernetes or a container runtime.
  */
 
+import type { FileTree } from '../../kube/component-base/files';
+import type { MachineSpec } from '../../kube/config/machineSpec';
 import { bootKernel } from '../../nodes/host/kernelFiles';
-import type { MachineSpec } from '../../nodes/host/machineTypes';
-import type { FileTree } from '../../nodes/shell/types';
 import { CRICTL_CONFIG_PATH, createSystemFiles, toFiles } from './systemFiles';
 
 export const MOTD_PATH = '/etc/motd';

@@ -5,10 +5,10 @@
 
 import { hasCorrection } from '../../base/kernel/corrections';
 import { parseCertificates } from '../../kube/api/pki/certificates';
+import type { FileEntry, FileTree } from '../../kube/component-base/files';
 import { parseComponentId } from '../../kube/config/topology';
 import { diffFiles, getHostFiles } from '../../nodes/host/access';
 import { readTextFile } from '../../nodes/kubelet/runtime/fileSystem';
-import type { FileEntry, FileTree } from '../../nodes/shell/types';
 import { reloadContainer } from './componentRuns';
 import { getSystem, type MachineContext, updateSystem } from './context';
 import { reloadDaemon } from './daemons';

@@ -6,13 +6,14 @@ import { type PowerChanged, PROVIDER_ID } from '../../control-plane/cloud-contro
 import { parseDataFile, WAL_FILE } from '../../control-plane/etcd/server/dataFiles';
 import type { MemberState } from '../../control-plane/etcd/types';
 import { setProcessTimer } from '../../kube/api/processLifecycle';
+import type { FileChanges } from '../../kube/component-base/files';
 import { getSlotMachine } from '../../kube/config/etcdSlots';
 import { getHostFiles } from '../../nodes/host/access';
 import { isRunning, SIGKILL_EXIT_CODE, withoutSandbox } from '../../nodes/host/containerd';
 import { bootKernel, IP_FORWARD_PATH, parseParameterValue } from '../../nodes/host/kernelFiles';
 import { getRuntimePod, setHostState, setRuntimePod } from '../../nodes/host/kubeletContext';
 import type { RuntimeContainer } from '../../nodes/host/kubeletTypes';
-import type { FileChanges, MachineChange } from '../../nodes/host/machineTypes';
+import type { MachineChange } from '../../nodes/host/machineTypes';
 import { getMainProcess } from '../../nodes/host/processTable';
 import { ROUTES_PATH } from '../../nodes/host/routes';
 import { recoverHost } from '../../nodes/kubelet/kubelet';

@@ -1,6 +1,5 @@
 import { failInvariant } from '../../base/kernel/assert';
 import type { Component } from '../../base/kernel/types';
-import { listStates } from '../../cluster/inspection/hosts';
 import type { ApiServerState } from '../../control-plane/apiserver/types';
 import type { ProcessState } from '../../kube/api/processLifecycle';
 import type { ClusterSpec } from '../../kube/config/spec';
@@ -14,9 +13,12 @@ import {
   parseProgramId,
 } from '../../kube/config/topology';
 import type { ComponentModule, ComponentModules } from '../../kube/contract/contract';
+import { listStates } from '../../kube/contract/entities';
 import type { KubeletState } from '../../nodes/host/kubeletTypes';
 import { getHostUsage } from '../../nodes/kubelet/component';
 import { withCpuMeter } from '../../nodes/kubelet/cpuMeter';
+import { asProgram } from '../programs/asProgram';
+import type { MachineContext } from './context';
 import { asHostedProcess } from './hostedProcess';
 import { installMachine, installObjects } from './install';
 import { withMachine } from './machine';
@@ -24,18 +26,24 @@ import { buildLoadBalancerView, buildMachineView, getMachineOutcome } from './ma
 import { withControlPlane } from './schema';
 
 /** The machines have no entities of their own. They wrap the kubelets and the components. */
-export const machines: ComponentModule = {
+export const createMachinesModule = (
+  getPodTools: MachineContext['getPodTools'],
+): ComponentModule => ({
   kinds: ['machine'],
   createResolver: () => (id) => failInvariant(`there is an entity ${id}`),
   bootstrap: (cluster, seed, _, modules) =>
     modules ? createSpareEntities(cluster, seed, modules) : [],
   wrapComponent(id, component, cluster) {
     if (id.startsWith('kubelet/'))
-      return withCpuMeter(withMachine(component as Component<KubeletState>, cluster)) as Component;
+      return withCpuMeter(
+        withMachine(component as Component<KubeletState>, cluster, getPodTools),
+      ) as Component;
+    const spec = cluster.kube?.controlPlane;
+    const program = spec ? asProgram(id, component, spec) : component;
     const hosted = findHosted(id, cluster);
     return hosted
-      ? (asHostedProcess(component as Component<ProcessState>, hosted) as Component)
-      : component;
+      ? (asHostedProcess(program as Component<ProcessState>, hosted) as Component)
+      : program;
   },
   adoptEntity(entity, cluster) {
     const { id, state } = entity;
@@ -80,7 +88,7 @@ export const machines: ComponentModule = {
       return outcomes;
     },
   }),
-};
+});
 
 /** The components' own modules make the entities, as they would for control plane nodes. */
 function createSpareEntities(cluster: ClusterSpec, seed: number, modules: ComponentModules) {

@@ -9,18 +9,19 @@ import type {
   ProgramLaunch,
   ProgramOutput,
 } from '../../kube/component-base/program';
+import type { Socket } from '../../kube/component-base/sockets';
 import { isLoopback } from '../../kube/component-base/sockets';
 import { parseComponentId } from '../../kube/config/topology';
 import { dial } from '../../nodes/dial/dial';
 import { getDialWorld } from '../../nodes/dial/origin';
 import { applyFileChanges, toFileChanges } from '../../nodes/host/access';
 import { getImageComponent, getImageProgram } from '../../nodes/host/componentImages';
-import { isRunning } from '../../nodes/host/containerd';
+import { getContainerSpec, isRunning } from '../../nodes/host/containerd';
 import { findHost } from '../../nodes/host/hostLookup';
 import { getImageTag } from '../../nodes/host/images/catalog';
 import { getRuntimePod, isFirstBoot } from '../../nodes/host/kubeletContext';
 import type { KubeletState } from '../../nodes/host/kubeletTypes';
-import type { Socket, WatchedContainer } from '../../nodes/host/machineTypes';
+import type { WatchedContainer } from '../../nodes/host/machineTypes';
 import { findAcceptor, getNetwork, listTakenSockets } from '../../nodes/host/processTable';
 import { copyContainer, copyInstance } from '../../nodes/host/updates';
 import { formatProbeFailure, resolveContainerPort } from '../../nodes/kubelet/probeHandlers';
@@ -30,7 +31,6 @@ import { readFiles, writeFiles } from '../../nodes/kubelet/runtime/fileSystem';
 import { expandArguments } from '../../nodes/kubelet/runtime/launch';
 import {
   appendLog,
-  getContainerSpec,
   openPodRun,
   type PodRun,
   settleEnd,

@@ -4,6 +4,7 @@ import { hasCorrection } from '../../base/kernel/corrections';
 import type { Body, Component, Entities } from '../../base/kernel/types';
 import { getLatestLine } from '../../clients/kubectl/latestLine';
 import { addNote } from '../../kube/api/processLifecycle';
+import type { FileChanges } from '../../kube/component-base/files';
 import { formatStructured, stampLine } from '../../kube/component-base/klog';
 import type { ClusterSpec } from '../../kube/config/spec';
 import { applyFileChanges, getHostFiles, toFileChanges } from '../../nodes/host/access';
@@ -12,7 +13,6 @@ import type { KubeletState } from '../../nodes/host/kubeletTypes';
 import type {
   Daemon,
   DaemonOutputBody,
-  FileChanges,
   MachineNotes,
   RunningSystem,
 } from '../../nodes/host/machineTypes';
@@ -25,6 +25,8 @@ export interface MachineContext extends KubeletContext {
   readonly entities: Entities;
   /** The kubelet without its machine. */
   readonly kubelet: Component<KubeletState>;
+  /** Returns what runs etcdctl and etcdutl in a pod, or undefined if the run has not loaded it. */
+  getPodTools(): ((ctx: MachineContext) => void) | undefined;
 }
 
 const MAX_JOURNAL_ENTRIES = 300;

@@ -6,14 +6,10 @@
 
 import type { EntityId } from '../../base/kernel/types';
 import { listExtraSchedulers } from '../../kube/config/extraSchedulers';
+import type { ComponentName } from '../../kube/config/machineSpec';
 import { getComponentId } from '../../kube/config/topology';
 import type { KubeletState } from '../../nodes/host/kubeletTypes';
-import type {
-  ComponentName,
-  Daemon,
-  Starter,
-  WatchedContainer,
-} from '../../nodes/host/machineTypes';
+import type { Daemon, Starter, WatchedContainer } from '../../nodes/host/machineTypes';
 import { getSystem, type MachineContext, updateSystem } from './context';
 
 type AssignableProgram = ComponentName | 'kube-proxy';

@@ -1,8 +1,8 @@
 /** Turns the action `editFile` into changes of a machine's files. */
 
-import type { FileChanges, FileEdit } from '../../nodes/host/machineTypes';
+import type { FileChanges, FileTree } from '../../kube/component-base/files';
+import type { FileEdit } from '../../nodes/host/machineTypes';
 import { isWithin } from '../../nodes/kubelet/runtime/fileSystem';
-import type { FileTree } from '../../nodes/shell/types';
 import { expireCertificate } from '../install/pki/certificateFiles';
 
 const MAX_FILE_CHARS = 1_000_000;

@@ -3,8 +3,8 @@
 import type { Component, CurrentEvent, Effect, Entities } from '../../base/kernel/types';
 import type { ProcessState } from '../../kube/api/processLifecycle';
 import { type ProgramOutputBody, reportOutput } from '../../kube/component-base/program';
+import type { ComponentName } from '../../kube/config/machineSpec';
 import { SIGKILL_EXIT_CODE } from '../../nodes/host/containerd';
-import type { ComponentName } from '../../nodes/host/machineTypes';
 import { PROGRAMS } from './programs';
 
 export function asHostedProcess(

@@ -2,10 +2,10 @@
 
 import { memoizeByIdentity } from '../../base/kernel/memoize';
 import { type Certificate, parseCertificates } from '../../kube/api/pki/certificates';
+import type { FileTree } from '../../kube/component-base/files';
 import { parseKubeconfig } from '../../kube/component-base/kubeconfig';
 import type { Identity } from '../../nodes/host/machineTypes';
 import { normalizePath } from '../../nodes/kubelet/runtime/volumeMounts';
-import type { FileTree } from '../../nodes/shell/types';
 
 /**
  * Lists each certificate once, however many files hold it. The result is cached, because each

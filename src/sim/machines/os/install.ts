@@ -2,7 +2,6 @@
 
 import { hasCorrection } from '../../base/kernel/corrections';
 import { RecentMap } from '../../base/kernel/recentMap';
-import type { Manifest } from '../../clients/kubectl/types';
 import {
   METRICS_SERVER_IMAGE,
   MODELED_REGISTRY,
@@ -13,7 +12,11 @@ import {
 import type { ApiServerState } from '../../control-plane/apiserver/types';
 import type { Addon } from '../../kube/api/api';
 import { formatReleaseVersion } from '../../kube/api/release';
+import type { Manifest } from '../../kube/api/types';
+import type { FileTree } from '../../kube/component-base/files';
 import { IDLE_USAGE } from '../../kube/component-base/metrics/idleUsage';
+import type { ImageSpec } from '../../kube/config/kubeletSpec';
+import type { ControlPlaneSpec, MachineSpec } from '../../kube/config/machineSpec';
 import type { ClusterSpec, KubeSpec } from '../../kube/config/spec';
 import {
   API_SERVER_PORT,
@@ -26,17 +29,9 @@ import {
 import { AGENT_FILES, CNI_FOLDER, CNI_PLUGIN_FOLDER, CNI_PLUGINS } from '../../nodes/host/cniFiles';
 import { createHostState } from '../../nodes/host/containerd';
 import { PREPARED_KERNEL_FILES } from '../../nodes/host/kernelFiles';
-import type { ImageSpec, KubeletState } from '../../nodes/host/kubeletTypes';
-import type {
-  ControlPlaneSpec,
-  Daemon,
-  MachineSpec,
-  RunningSystem,
-  Unit,
-  UnitName,
-} from '../../nodes/host/machineTypes';
+import type { KubeletState } from '../../nodes/host/kubeletTypes';
+import type { Daemon, RunningSystem, Unit, UnitName } from '../../nodes/host/machineTypes';
 import { HOST_STORE } from '../../nodes/kubelet/runtime/volumeMounts';
-import type { FileTree } from '../../nodes/shell/types';
 import {
   createCoreDnsConfig,
   createProxyConfig,

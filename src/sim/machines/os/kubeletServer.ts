@@ -4,9 +4,10 @@
  */
 
 import type { ReadFile } from '../../kube/component-base/kubeconfig';
+import type { Socket } from '../../kube/component-base/sockets';
 import { ANY_ADDRESS, isLoopback } from '../../kube/component-base/sockets';
 import { isIPv4 } from '../../kube/config/flags';
-import type { KubeletSettings, Socket } from '../../nodes/host/machineTypes';
+import type { KubeletSettings } from '../../nodes/host/machineTypes';
 import { readKeyPairFiles } from '../programs/serving';
 import type { Fields } from './kubeletFields';
 import { SELF_SIGNED_PATH, SERVING_RELOAD_MINOR } from './servingCertificate';

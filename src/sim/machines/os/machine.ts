@@ -43,12 +43,22 @@ import { admitKubeletRequest } from './kubeletAuth';
 import { logMissingNode, logNote, logRegistration, logSyncErrors } from './kubeletLog';
 import { replaceDeletedMirror, syncMirrorPods } from './mirrorPods';
 import { followNetworkConfig } from './networkConfig';
-import { handlePodToolEvent, POD_TOOL_EVENTS } from './podTools';
 import { followServerName } from './serverName';
 import { followServingRequest } from './servingCertificate';
 import { handleWatchEvents, listFolder, syncStaticPods, watchFolder } from './staticPods';
 import { controlUnit, listUnits, restartUnit, scheduleRestart, superviseUnits } from './units';
 import { describeUnreadFiles } from './unreadFiles';
+
+/** The events that start or resume a pod's etcdctl or etcdutl, or belong to its etcd client. */
+const POD_TOOL_EVENTS = [
+  'TOOL_CALL',
+  'TOOL_WAKE',
+  'Response',
+  'GIVE_UP',
+  'AGAIN',
+  'REFUSED',
+  'CallOutput',
+];
 
 function applyFileEdit(ctx: MachineContext, edit: FileEdit): void {
   const files = editFile(getHostFiles(ctx.state), edit, ctx.state.epoch + ctx.now);
@@ -67,7 +77,9 @@ function stopKubelet(ctx: MachineContext): void {
 }
 
 function runPodTool(ctx: MachineContext, body: ToolCall): void {
-  if (handlePodToolEvent(ctx) || body.type !== 'TOOL_CALL') return;
+  const runPodTools = ctx.getPodTools();
+  runPodTools?.(ctx);
+  if (runPodTools || body.type !== 'TOOL_CALL') return;
   const stderr = 'Orrery: etcdctl under a computed name is not simulated\n';
   resumeProcess(ctx, body, { kind: 'exited', code: 125, stderr });
 }
@@ -135,6 +147,7 @@ const HANDLERS: Readonly<Record<string, (ctx: MachineContext, body: never) => vo
 export function withMachine(
   kubelet: Component<KubeletState>,
   cluster: ClusterSpec,
+  getPodTools: MachineContext['getPodTools'],
 ): Component<KubeletState> {
   return {
     react(state, event, entities, network) {
@@ -149,6 +162,7 @@ export function withMachine(
         entities: entities as Entities,
         network,
         kubelet,
+        getPodTools,
       };
       (HANDLERS[event.body.type] ?? passToKubelet)(ctx, event.body as never);
       if (ctx.state !== state) followChanges(ctx, state);

@@ -1,6 +1,7 @@
 /** Lists what the user has installed and started on a machine that began without a cluster. */
 
 import { HOSTS_PATH } from '../../base/network/hostsFile';
+import type { FileTree } from '../../kube/component-base/files';
 import type {
   Daemon,
   MachineContents,
@@ -9,7 +10,6 @@ import type {
   Unit,
 } from '../../nodes/host/machineTypes';
 import { parseProgramCopy } from '../../nodes/shell/lookup';
-import type { FileTree } from '../../nodes/shell/types';
 import { listIdentities } from './identities';
 import { SHELL_DAEMONS } from './programFiles';
 

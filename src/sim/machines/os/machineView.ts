@@ -8,7 +8,9 @@ import { DAY } from '../../kube/api/pki/certificates';
 import { formatReleaseVersion } from '../../kube/api/release';
 import type { Pod } from '../../kube/api/types';
 import { listBackends } from '../../kube/client/loadBalancer';
+import type { FileTree } from '../../kube/component-base/files';
 import { listExtraSchedulers } from '../../kube/config/extraSchedulers';
+import type { ComponentName, ControlPlaneSpec } from '../../kube/config/machineSpec';
 import {
   API_SERVER_PORT,
   COMPONENT_NAMES,
@@ -19,8 +21,6 @@ import { getHostFiles } from '../../nodes/host/access';
 import { findLatestContainer } from '../../nodes/host/containerd';
 import type { KubeletState } from '../../nodes/host/kubeletTypes';
 import type {
-  ComponentName,
-  ControlPlaneSpec,
   LoadBalancerView,
   MachineComponentView,
   MachinePodView,
@@ -28,7 +28,6 @@ import type {
 } from '../../nodes/host/machineTypes';
 import { isStaticPod } from '../../nodes/kubelet/mirrorPod';
 import { isContainerReady } from '../../nodes/kubelet/prober';
-import type { FileTree } from '../../nodes/shell/types';
 import { getCertificatePath, getFirstExpiry } from '../install/pki/catalog';
 import { findCertificate } from '../install/pki/certificateFiles';
 import { getSystem } from './context';

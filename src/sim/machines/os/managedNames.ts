@@ -1,5 +1,6 @@
 /** Lets what was written for a managed control plane, such as `crash scheduler`, run on machines. */
 
+import type { ComponentName, ControlPlaneSpec } from '../../kube/config/machineSpec';
 import {
   getComponentId,
   getFirstNode,
@@ -8,7 +9,6 @@ import {
   MANIFESTS_FOLDER,
 } from '../../kube/config/topology';
 import type { AnyAction } from '../../kube/contract/dispatch';
-import type { ComponentName, ControlPlaneSpec } from '../../nodes/host/machineTypes';
 
 const COMPONENTS = new Map<unknown, ComponentName>([
   ['apiserver', 'kube-apiserver'],

@@ -9,10 +9,10 @@ import { validateObject } from '../../control-plane/apiserver/kinds/validation';
 import { decodeAs } from '../../control-plane/apiserver/server/decoding';
 import type { Pod } from '../../kube/api/types';
 import { decodeFields } from '../../kube/component-base/configFile';
+import type { FileTree } from '../../kube/component-base/files';
 import { HASH_ANNOTATION, hashStaticPod, SOURCE_ANNOTATION } from '../../nodes/kubelet/mirrorPod';
 import { readTextFile } from '../../nodes/kubelet/runtime/fileSystem';
 import { getBaseName, getParent } from '../../nodes/shell/files';
-import type { FileTree } from '../../nodes/shell/types';
 
 /** Texts by path, in sorted order. Subfolders and names that start with a dot are skipped. */
 export function listManifestFiles(files: FileTree, folder: string): Record<string, string> {

@@ -1,19 +1,5 @@
 import type { ComponentMetadata } from '../../kube/contract/contract';
-import type { MachineNotes } from '../../nodes/host/machineTypes';
-
-export const MACHINE_NOTES: readonly (keyof MachineNotes)[] = [
-  'filesChanged',
-  'manifestSeen',
-  'containerStarted',
-  'containerReady',
-  'containerStopped',
-  'containerExited',
-  'containerBackOff',
-  'unitChanged',
-  'processStarted',
-  'processEnded',
-  'powerChanged',
-];
+import { MACHINE_NOTES } from '../../nodes/host/machineNotes';
 
 export const machineMetadata: ComponentMetadata = {
   // A stacked member has its node's name, so actions address it by its pod's.

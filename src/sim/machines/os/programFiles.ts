@@ -3,11 +3,11 @@
  * user can move or remove them, and resolves a command to such a file.
  */
 
+import type { FileEntry, FileTree } from '../../kube/component-base/files';
 import type { DaemonName } from '../../nodes/host/machineTypes';
 import { normalizePath } from '../../nodes/kubelet/runtime/volumeMounts';
 import { getMode } from '../../nodes/shell/files';
 import { formatProgramCopy, parseProgramCopy } from '../../nodes/shell/lookup';
-import type { FileEntry, FileTree } from '../../nodes/shell/types';
 
 /** The long-running programs, which a shell or systemd can start as daemons. */
 export const SHELL_DAEMONS: readonly DaemonName[] = [

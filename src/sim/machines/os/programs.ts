@@ -1,7 +1,7 @@
 import type { EntityId } from '../../base/kernel/types';
 import type { Program } from '../../kube/component-base/program';
+import type { SystemProgramName } from '../../kube/config/machineSpec';
 import { parseProgramId } from '../../kube/config/topology';
-import type { SystemProgramName } from '../../nodes/host/machineTypes';
 import { serverProgram } from '../programs/apiserver/serverProgram';
 import { cloudProgram } from '../programs/cloudProgram';
 import { coreDnsProgram } from '../programs/coreDnsProgram';

@@ -3,8 +3,8 @@
  * and runc. They may be missing on a host where the user installs everything by hand.
  */
 
+import type { FileTree } from '../../kube/component-base/files';
 import { CNI_PLUGIN_FOLDER, readNetworkConfig } from '../../nodes/host/cniFiles';
-import type { FileTree } from '../../nodes/shell/types';
 import { findProgramFile } from './programFiles';
 
 const isInstalled = (files: FileTree, command: string): boolean =>

@@ -1,7 +1,9 @@
 /** Schema of `cluster.controlPlane`, and what it makes of the other cluster settings. */
 
 import * as v from 'valibot';
-import type { SchedulerConfiguration } from '../../control-plane/scheduler/schedulerConfig';
+import type { ComponentName, ControlPlaneSpec, MachineSpec } from '../../kube/config/machineSpec';
+import { quantity } from '../../kube/config/objectSchemas';
+import type { SchedulerConfiguration } from '../../kube/config/schedulerSpec';
 import type { KubeSpec } from '../../kube/config/spec';
 import {
   CONTROL_PLANE_ROLE,
@@ -12,8 +14,7 @@ import {
   listControlPlaneNodes,
 } from '../../kube/config/topology';
 import { name } from '../../kube/config/valueSchemas';
-import type { ComponentName, ControlPlaneSpec, MachineSpec } from '../../nodes/host/machineTypes';
-import { nodes, quantity } from '../../nodes/kubelet/schema';
+import { nodes } from '../../nodes/kubelet/schema';
 
 export const MAX_WORKER_MACHINES = 200;
 

@@ -1,8 +1,8 @@
 /** The files that Debian and the containerd package install on a simulated host. */
 
+import type { FileTree } from '../../kube/component-base/files';
 import { HOST_DNS_ADDRESS } from '../../nodes/host/resolverConfig';
 import { HOST_NAME_PATH } from '../../nodes/shell/hostName';
-import type { FileTree } from '../../nodes/shell/types';
 
 export const DEBIAN = {
   description: 'Debian GNU/Linux 13 (trixie)',

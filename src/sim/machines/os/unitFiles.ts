@@ -2,9 +2,9 @@
 
 import { isSameJson } from '../../base/kernel/json';
 import type { Micros } from '../../base/kernel/types';
+import type { FileTree } from '../../kube/component-base/files';
 import type { MachineState, Unit } from '../../nodes/host/machineTypes';
 import { readTextFile } from '../../nodes/kubelet/runtime/fileSystem';
-import type { FileTree } from '../../nodes/shell/types';
 
 /** A file in a later folder hides one of the same name in an earlier folder. */
 const UNIT_FOLDERS = ['/lib/systemd/system', '/usr/lib/systemd/system', '/etc/systemd/system'];

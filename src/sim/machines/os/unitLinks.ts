@@ -3,8 +3,8 @@
  * `.wants` or `.requires` folder of a target (systemd.unit(5)).
  */
 
+import type { FileTree } from '../../kube/component-base/files';
 import type { MachineState, Unit } from '../../nodes/host/machineTypes';
-import type { FileTree } from '../../nodes/shell/types';
 import { readSetting } from './unitFiles';
 
 export const ADMIN_UNIT_FOLDER = '/etc/systemd/system';

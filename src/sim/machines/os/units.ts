@@ -2,13 +2,13 @@
 
 import { hasCorrection } from '../../base/kernel/corrections';
 import { setProcessTimer } from '../../kube/api/processLifecycle';
+import type { FileTree } from '../../kube/component-base/files';
 import { getHostFiles, toFileChanges } from '../../nodes/host/access';
 import type { DaemonExit, Unit, UnitVerb } from '../../nodes/host/machineTypes';
 import { isDirectory } from '../../nodes/kubelet/runtime/fileSystem';
 import { SIMULATED_TOOLS } from '../../nodes/shell/execute';
 import { getBaseName } from '../../nodes/shell/files';
 import { SIGNALS } from '../../nodes/shell/tasks';
-import type { FileTree } from '../../nodes/shell/types';
 import { followRuntime } from './containerRuntime';
 import {
   addNotice,

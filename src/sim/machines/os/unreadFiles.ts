@@ -4,9 +4,8 @@
  */
 
 import { type CommandOrigin, hasCorrection } from '../../base/kernel/corrections';
+import type { FileChanges, FileTree } from '../../kube/component-base/files';
 import { IP_FORWARD_PATH, listSettings } from '../../nodes/host/kernelFiles';
-import type { FileChanges } from '../../nodes/host/machineTypes';
-import type { FileTree } from '../../nodes/shell/types';
 
 interface UnreadFiles {
   readonly paths: RegExp;

@@ -5,11 +5,11 @@ import type { CandidateState } from '../../kube/client/leaderElection';
 import {
   formatEventFailure,
   formatStructured,
-  formatWatchFailure,
   withServerAddress,
 } from '../../kube/component-base/klog';
 import type { ProgramOutput } from '../../kube/component-base/program';
 import type { ControllersState } from '../../kube/controller-runtime/types';
+import { formatWatchFailure } from '../../nodes/host/informerLog';
 import type { RecordedNote } from './configuredProcess';
 import { describeControllerNote } from './controllerLog';
 

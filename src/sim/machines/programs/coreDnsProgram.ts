@@ -2,6 +2,8 @@
  * The CoreDNS process in a pod: its start, its reloads and its HTTP endpoints (coremain/run.go).
  */
 
+import { CLUSTER_DNS_ADDRESS } from '../../base/network/addresses';
+import type { FileTree } from '../../kube/component-base/files';
 import type {
   ProbeRequest,
   Program,
@@ -18,9 +20,7 @@ import {
   type Zone,
 } from '../../nodes/dial/coredns/corefile';
 import { type DnsServer, type DnsState, isWaitingForApi } from '../../nodes/dial/coredns/server';
-import { CLUSTER_DNS_ADDRESS } from '../../nodes/host/resolverConfig';
 import { getOwn } from '../../nodes/shell/limits';
-import type { FileTree } from '../../nodes/shell/types';
 import { readMountedFile } from './startup';
 
 type DnsStart = ProgramStart<DnsServer>;

@@ -22,6 +22,7 @@ import {
 } from '../../kube/config/managerFlags';
 import type { ControllersState } from '../../kube/controller-runtime/types';
 import { listStoredObjects } from '../../nodes/host/serviceCache';
+import { toScrapeTarget } from '../../nodes/kubelet/programUsage';
 import { collectManagerMetrics } from './clientMetrics';
 import { formatCampaignLine, logSelfSignedCertificate, setUpClient } from './clientStartup';
 import { denyCaller, getPathname, getPortBody, SERVED_PATH } from './delegatedAuth';
@@ -54,7 +55,9 @@ export const managerProgram: Program<ControllersState> = {
     return denyCaller(request, context)?.code ?? (isServed ? 200 : 404);
   },
   getBody: (request, context) =>
-    getPortBody(request, context, () => formatMetrics(component, collectManagerMetrics(context))),
+    getPortBody(request, context, () =>
+      formatMetrics(component, collectManagerMetrics(toScrapeTarget(context))),
+    ),
 };
 
 function configure(startup: Startup<ControllersState>): Partial<ControllersState> {

@@ -7,16 +7,18 @@ import {
 } from '../../control-plane/scheduler/profileConfig';
 import {
   DEFAULT_CONFIGURATION,
-  EXTENSION_POINTS,
   getSchedulerName,
   getScoringStrategy,
-  type ProfileConfig,
   SCORING_STRATEGIES,
-  type SchedulerConfiguration,
 } from '../../control-plane/scheduler/schedulerConfig';
 import { profileSchema } from '../../control-plane/scheduler/schema';
 import { decodeDocument, formatAggregate, type Shape } from '../../kube/component-base/configFile';
 import { parseGoDuration } from '../../kube/config/flags';
+import {
+  EXTENSION_POINTS,
+  type ProfileConfig,
+  type SchedulerConfiguration,
+} from '../../kube/config/schedulerSpec';
 
 const SCHEDULER_FILE_TYPE = {
   apiVersion: 'kubescheduler.config.k8s.io/v1',

@@ -13,6 +13,7 @@ import { formatMetrics } from '../../kube/component-base/metrics/textFormat';
 import type { Program } from '../../kube/component-base/program';
 import { parseBool, parseGoDuration } from '../../kube/config/flags';
 import { validateLeaseTimes } from '../../kube/config/managerFlags';
+import { toScrapeTarget } from '../../nodes/kubelet/programUsage';
 import { collectSchedulerMetrics } from './clientMetrics';
 import { formatCampaignLine, logSelfSignedCertificate, setUpClient } from './clientStartup';
 import { denyCaller, getPathname, getPortBody, SERVED_PATH } from './delegatedAuth';
@@ -36,7 +37,9 @@ export const schedulerProgram: Program<SchedulerState> = {
     return isOwnPath || SERVED_PATH.test(path) ? 200 : 404;
   },
   getBody: (request, context) =>
-    getPortBody(request, context, () => formatMetrics(component, collectSchedulerMetrics(context))),
+    getPortBody(request, context, () =>
+      formatMetrics(component, collectSchedulerMetrics(toScrapeTarget(context))),
+    ),
 };
 
 function configure(startup: Startup<SchedulerState>): Partial<SchedulerState> {

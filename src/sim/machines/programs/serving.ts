@@ -8,9 +8,9 @@ import {
 } from '../../kube/api/pki/certificates';
 import type { Hosting } from '../../kube/component-base/hosting';
 import type { ReadFile } from '../../kube/component-base/kubeconfig';
+import type { Socket } from '../../kube/component-base/sockets';
 import { ANY_ADDRESS, isLoopback, isTaken } from '../../kube/component-base/sockets';
 import { parseList } from '../../kube/config/flags';
-import type { Socket } from '../../nodes/host/machineTypes';
 import { fail, failOn, orFail, type Startup } from './startup';
 
 export function validatePort({ flags }: Startup): string {

@@ -8,13 +8,14 @@ import {
   toKnownVersion,
 } from '../../kube/api/release';
 import { FEATURE_GATES, RELEASE_CHANGES } from '../../kube/api/releaseChanges';
+import type { FileTree } from '../../kube/component-base/files';
 import { stampLine } from '../../kube/component-base/klog';
 import type { ReadFile } from '../../kube/component-base/kubeconfig';
 import type { ProgramLaunch, ProgramStart } from '../../kube/component-base/program';
+import type { Socket } from '../../kube/component-base/sockets';
 import { hasLegacyFlag } from '../../kube/config/commandLine';
+import type { SystemProgramName } from '../../kube/config/machineSpec';
 import type { KubeSpec } from '../../kube/config/spec';
-import type { Socket, SystemProgramName } from '../../nodes/host/machineTypes';
-import type { FileTree } from '../../nodes/shell/types';
 import { getDefaultFlags } from '../install/init/manifests';
 import { parseFeatureGates, validateFeatureGates } from './flags/featureGates';
 import { getFlagTable } from './flags/flagTables';

@@ -7,7 +7,7 @@
 
 import { onOlderStart } from '../../base/kernel/corrections';
 import { findModeledAddon, type StandIn } from '../../clients/unmodeled/modeledAddons';
-import type { NetworkReply, NetworkRequest } from '../../nodes/shell/types';
+import type { NetworkReply, NetworkRequest } from '../../kube/component-base/networkRequests';
 import type { ToolIo } from '../tool/tool';
 import { findReleaseFile } from './releaseFiles';
 

@@ -13,10 +13,10 @@ import type {
   RequestResult,
   RunningCommand,
 } from '../../clients/kubectl/types';
-import type { RequestBody } from '../../control-plane/etcd/types';
 import { addNote, type EventContext } from '../../kube/api/processLifecycle';
 import { cancelRequest, sendRequest, sendStreamInput } from '../../kube/client/apiClient';
 import type { ClusterSpec } from '../../kube/config/spec';
+import type { RequestBody } from '../../kube/etcd-api/messages';
 import { type SendRequestBody, TRAFFIC_ID } from '../../nodes/host/serviceTypes';
 import type { TerminalHosts } from './hosts';
 import { dialForCall, locateRequest } from './lineConnections';

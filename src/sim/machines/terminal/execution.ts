@@ -8,6 +8,7 @@ import {
   toWellFormed,
 } from '../../clients/kubectl/cli/program';
 import type { Resumption, ShellJob, ToolCall } from '../../clients/kubectl/terminalTypes';
+import type { FileEntry } from '../../kube/component-base/files';
 import type { KubeSpec } from '../../kube/config/spec';
 import {
   ACCESS,
@@ -25,13 +26,8 @@ import {
 import { CommandError, LimitError, UnsimulatedError } from '../../nodes/shell/limits';
 import { HOME } from '../../nodes/shell/sessions';
 import type { Reply } from '../../nodes/shell/state';
-import type {
-  FileEntry,
-  Machine,
-  NextCommand,
-  OutputLine,
-  ProgramRequest,
-} from '../../nodes/shell/types';
+import type { Machine, NextCommand, OutputLine, ProgramRequest } from '../../nodes/shell/types';
+import { answerInquiry } from '../programs/usage';
 import { getNodeName, type ToolIo } from '../tool/tool';
 import { answerRequest } from './network';
 import { findRefusal, isNotice } from './notices';
@@ -126,6 +122,7 @@ function createIo(request: ToolCall['request'], disk: Progress, { job, kube }: S
     if (parent && !getEntry(disk, getParent(path))) putEntry(disk, getParent(path), parent);
   };
   const io: ToolIo = {
+    answerInquiry,
     kube,
     controlPlane: kube.controlPlane,
     release: kube.release,

@@ -6,14 +6,14 @@
 import type { Entities, Micros } from '../../base/kernel/types';
 import type { TerminalState } from '../../clients/kubectl/terminalTypes';
 import type { ShellLocation } from '../../clients/kubectl/types';
+import type { FileChanges, FileTree } from '../../kube/component-base/files';
 import type { KubeSpec } from '../../kube/config/spec';
 import { diffFiles, getHostFiles, readKubelet, readMachine } from '../../nodes/host/access';
-import type { FileChanges } from '../../nodes/host/machineTypes';
 import { listHostProcesses } from '../../nodes/host/processTable';
 import { SIMULATED_TOOLS } from '../../nodes/shell/execute';
 import { HOME } from '../../nodes/shell/sessions';
 import type { Login } from '../../nodes/shell/state';
-import type { FileTree, Hosts, Machine } from '../../nodes/shell/types';
+import type { Hosts, Machine } from '../../nodes/shell/types';
 import { INSTALLED_PROGRAMS, SHELL_DAEMONS } from '../os/programFiles';
 import { COMMON_FILES } from '../os/systemFiles';
 import { listDatabaseFiles, listHostMounts } from '../tool/nodeState';

@@ -12,20 +12,21 @@ import type { KubectlState } from '../../clients/kubectl/types';
 import type { ServerAddress } from '../../kube/api/api';
 import type { EventContext } from '../../kube/api/processLifecycle';
 import type { RequestOptions } from '../../kube/client/apiClient';
+import type { Connection } from '../../kube/component-base/connection';
 import {
+  FAILED_DIAL_MICROS,
   formatDialError,
   GO_DIAL_TIMEOUT_MICROS,
   getRedialDelay,
   isSilent,
 } from '../../kube/component-base/dialErrors';
 import type { KubeSpec } from '../../kube/config/spec';
-import { API_SERVER_PORT } from '../../kube/config/topology';
-import { getServerHost } from '../../nodes/dial/apiServers';
+import { API_SERVER_PORT, getServerHost } from '../../kube/config/topology';
 import { dial } from '../../nodes/dial/dial';
-import { FAILED_DIAL_MICROS, locateServers } from '../../nodes/dial/endpoints';
+import { locateServers } from '../../nodes/dial/endpoints';
 import { formatMachineHosts, getDialWorld } from '../../nodes/dial/origin';
 import { findCut } from '../../nodes/dial/path';
-import type { Connection, DialWorld } from '../../nodes/dial/types';
+import type { DialWorld } from '../../nodes/dial/types';
 import { getNodeName } from '../tool/tool';
 import type { TerminalHosts } from './hosts';
 

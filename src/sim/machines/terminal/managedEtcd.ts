@@ -8,7 +8,8 @@ import { toMemberId } from '../../base/network/memberId';
 import { collectEtcdMetrics } from '../../control-plane/etcd/etcdMetrics';
 import type { MemberState } from '../../control-plane/etcd/types';
 import { formatMetrics, SCRAPE_HEADERS } from '../../kube/component-base/metrics/textFormat';
-import type { NetworkReply, NetworkRequest } from '../../nodes/shell/types';
+import type { NetworkReply, NetworkRequest } from '../../kube/component-base/networkRequests';
+import { toScrapeTarget } from '../../nodes/kubelet/programUsage';
 
 const CLIENT_PORT = 2379;
 
@@ -35,6 +36,9 @@ export function answerForManagedMember(
       reason: `only http://${name}:${CLIENT_PORT}/metrics is simulated; use etcdctl for the rest`,
     };
   if (state.status === 'paused') return { kind: 'timeout' };
-  const body = formatMetrics('etcd', collectEtcdMetrics({ self, state, entities, now }));
+  const body = formatMetrics(
+    'etcd',
+    collectEtcdMetrics(toScrapeTarget({ self, state, entities, now })),
+  );
   return { kind: 'response', status: 200, body, headers: SCRAPE_HEADERS };
 }

@@ -6,19 +6,17 @@ import type { Program } from '../../clients/kubectl/cli/program';
 import { readListeners } from '../../clients/kubectl/cli/tunnelCommands';
 import { requestApi } from '../../clients/kubectl/taskSteps';
 import type { ApiServerState } from '../../control-plane/apiserver/types';
+import type { Connection } from '../../kube/component-base/connection';
 import { getSymptom } from '../../kube/component-base/dialErrors';
+import type { NetworkReply, NetworkRequest } from '../../kube/component-base/networkRequests';
 import { ANY_ADDRESS, isLoopback } from '../../kube/component-base/sockets';
+import type { ConnectionRequest } from '../../kube/contract/podMessages';
 import { createAccess } from '../../nodes/dial/connect';
 import { formatMachineHosts } from '../../nodes/dial/origin';
-import type { Connection } from '../../nodes/dial/types';
 import { readKubelet } from '../../nodes/host/access';
 import { findAcceptor } from '../../nodes/host/processTable';
 import { parseResolvConf } from '../../nodes/host/resolverConfig';
-import type {
-  ConnectionRequest,
-  ResolverConfig,
-  SendRequestBody,
-} from '../../nodes/host/serviceTypes';
+import type { ResolverConfig, SendRequestBody } from '../../nodes/host/serviceTypes';
 import {
   getServerName,
   type HttpRequest,
@@ -26,7 +24,6 @@ import {
   toDirectReply,
 } from '../../nodes/kube-proxy/apiCalls';
 import { answerForExternalEtcd } from '../../nodes/kube-proxy/routing';
-import type { NetworkReply, NetworkRequest } from '../../nodes/shell/types';
 import { isWorkload, replyToClient } from '../os/connections';
 import { dialFromTerminal } from '../tool/dialing';
 import { readClusterSpec } from '../tool/nodeState';

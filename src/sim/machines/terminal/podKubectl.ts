@@ -10,6 +10,7 @@ import type { RequestOptions } from '../../kube/client/apiClient';
 import { type ClientConfig, EMPTY_CONFIG } from '../../kube/component-base/kubeconfig';
 import type { Context } from '../../nodes/shell/commands/context';
 import { readOptionFile } from '../../nodes/shell/commands/httpOptions';
+import { provideKubectl } from '../../nodes/shell/commands/kubectl';
 import {
   createHttpRequest,
   defineNetworkTool,
@@ -21,6 +22,7 @@ import {
 import { writeFile } from '../../nodes/shell/files';
 import { UnsimulatedError } from '../../nodes/shell/limits';
 import { getEnv } from '../../nodes/shell/tasks';
+import { answerInquiry } from '../programs/usage';
 import { toResult } from './effects';
 import { withDeletionWatches } from './execution';
 
@@ -128,7 +130,7 @@ function createIo(context: Context): Omit<ConsoleIo, 'now'> {
   const { run: shell, task, frame, resolve, args, memory, out, err } = context;
   const env = getEnv(task, frame);
   return {
-    ...{ env, resolve, out, err },
+    ...{ env, resolve, out, err, answerInquiry },
     files: () => [],
     read(path) {
       if (path === '-') return String(memory.input ?? '');
@@ -199,7 +201,12 @@ function* run(context: Context): Exchange<number> {
   return step.value;
 }
 
-export const podKubectl = defineNetworkTool(run, {
+const podKubectl = defineNetworkTool(run, {
   // As in `-f -` or `--filename=-`.
   readsInput: (args) => args.some((arg) => /^(-|-f-|-\S+=-)$/.test(arg)),
 });
+
+/** Gives the containers' shell its `kubectl` command. */
+export function installPodKubectl(): void {
+  provideKubectl(podKubectl);
+}

@@ -2,9 +2,10 @@
 
 import type { Micros } from '../../base/kernel/types';
 import { formatMicroTime } from '../../kube/api/time';
+import type { FileEntry, FileTree } from '../../kube/component-base/files';
 import type { KubeletState } from '../../nodes/host/kubeletTypes';
 import { readContainerLog } from '../../nodes/kubelet/runtime/containerLogs';
-import type { FileEntry, FileTree, Machine } from '../../nodes/shell/types';
+import type { Machine } from '../../nodes/shell/types';
 import { listContainers } from '../tool/nodeState';
 
 /** The files are derived from the runtime's state, so nothing can be written there. */

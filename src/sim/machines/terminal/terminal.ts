@@ -10,7 +10,6 @@ import { mentionsOrrery, type WhyBody } from '../../clients/kubectl/explainer';
 import type { LineCallback, ToolCall } from '../../clients/kubectl/terminalTypes';
 import type { RunningCommand, TypedLine } from '../../clients/kubectl/types';
 import type { ApiServerState } from '../../control-plane/apiserver/types';
-import type { ResponseBody } from '../../control-plane/etcd/types';
 import type { ApiResponse, ApiWatch } from '../../kube/api/api';
 import { type ApiStream, isStreamStart, type StreamInput } from '../../kube/api/podStreams';
 import { addNote } from '../../kube/api/processLifecycle';
@@ -18,6 +17,7 @@ import { isWatch } from '../../kube/api/requestUrl';
 import type { Status } from '../../kube/api/types';
 import { type ApiResult, cancelRequest, removePendingRequests } from '../../kube/client/apiClient';
 import type { KubeSpec } from '../../kube/config/spec';
+import type { ResponseBody } from '../../kube/etcd-api/messages';
 import type { DaemonOutputBody } from '../../nodes/host/machineTypes';
 import type { NetworkResult } from '../../nodes/host/serviceTypes';
 import { LimitError, ShellError } from '../../nodes/shell/limits';
@@ -35,7 +35,7 @@ import { addFiles, createSession, getTerminalState, resetSession } from './works
 
 export { loadJq } from '../../nodes/shell/jq/load';
 export { handlePodEtcdTools } from './podEtcdTools';
-export { podKubectl } from './podKubectl';
+export { installPodKubectl } from './podKubectl';
 
 function noteLoadedTools(ctx: KubectlContext, input: object): void {
   const text = JSON.stringify(input);

@@ -4,10 +4,11 @@ import { DEFAULT_KUBECONFIG, MANAGED_KUBECONFIG } from '../../clients/kubectl/cl
 import { normalizePath } from '../../clients/kubectl/cli/manifestFiles';
 import type { TerminalState } from '../../clients/kubectl/terminalTypes';
 import type { KubectlState } from '../../clients/kubectl/types';
+import type { FileEntry, FileTree } from '../../kube/component-base/files';
 import type { ClusterSpec } from '../../kube/config/spec';
 import { createLogin } from '../../nodes/shell/sessions';
 import type { Session } from '../../nodes/shell/state';
-import type { FileEntry, FileTree, Machine } from '../../nodes/shell/types';
+import type { Machine } from '../../nodes/shell/types';
 import { toKubeadmCluster } from '../install/init/fromScenario';
 import { createNodeFiles } from '../install/init/nodeFiles';
 

@@ -2,8 +2,8 @@
 
 import type { Micros } from '../../base/kernel/types';
 import { type Program, sleep } from '../../clients/kubectl/cli/program';
+import type { Connection } from '../../kube/component-base/connection';
 import { getRedialDelay, getSymptom } from '../../kube/component-base/dialErrors';
-import type { Connection } from '../../nodes/dial/types';
 
 /** Makes one connection attempt and returns its result, without advancing simulated time. */
 export function* dialFromTerminal(host: string, port: number): Program<Connection> {

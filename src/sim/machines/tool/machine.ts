@@ -1,9 +1,9 @@
 /** What the tools of a node share. */
 
 import type { Program } from '../../clients/kubectl/cli/program';
+import type { FileTree } from '../../kube/component-base/files';
 import { changeMachine, readMachine } from '../../nodes/host/access';
 import type { MachineChange, OperatingSystem } from '../../nodes/host/machineTypes';
-import type { FileTree } from '../../nodes/shell/types';
 import { callEntity, inspect, type ToolIo } from './tool';
 
 export function readPackages({ node }: ToolIo): Program<OperatingSystem['packages']> {

@@ -11,13 +11,13 @@ import {
   parseDataFile,
 } from '../../control-plane/etcd/server/dataFiles';
 import { findContainer } from '../../kube/api/pods';
+import type { FileTree } from '../../kube/component-base/files';
 import type { ClusterSpec } from '../../kube/config/spec';
 import { changeMachine, getHostFiles, readKubelet } from '../../nodes/host/access';
 import { listHosts } from '../../nodes/host/hostLookup';
 import type { KubeletState, RuntimeContainer } from '../../nodes/host/kubeletTypes';
 import type { MachineChange } from '../../nodes/host/machineTypes';
 import { type HostProcess, listHostProcesses } from '../../nodes/host/processTable';
-import type { FileTree } from '../../nodes/shell/types';
 import { callEntity, getRunTime, inspect, type ToolIo } from './tool';
 
 /** Only for a tool that needs a node. */

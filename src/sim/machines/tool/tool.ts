@@ -6,11 +6,12 @@ import type { CtlCall } from '../../clients/etcdctl/ctl/types';
 import { type CallResult, type ClientState, VIEWER_CLIENT } from '../../clients/etcdctl/types';
 import type { Program } from '../../clients/kubectl/cli/program';
 import type { ConsoleIo } from '../../clients/kubectl/cli/runKubectl';
+import type { FileEntry, FileTree } from '../../kube/component-base/files';
+import type { ControlPlaneSpec } from '../../kube/config/machineSpec';
 import type { KubeSpec } from '../../kube/config/spec';
 import { getFirstNode } from '../../kube/config/topology';
-import type { ControlPlaneSpec } from '../../nodes/host/machineTypes';
 import { LimitError, UnsimulatedError } from '../../nodes/shell/limits';
-import type { FileEntry, FileTree, NextCommand } from '../../nodes/shell/types';
+import type { NextCommand } from '../../nodes/shell/types';
 
 export interface Tool {
   readonly name: string;
@@ -128,3 +129,5 @@ export function withSplitReport(call: CtlCall, io: ToolIo): CtlCall {
     ? { ...call, splitsReport: true }
     : call;
 }
+
+export const RULES_HINT = 'try ssh NODE iptables-save, or kubectl get endpointslices';

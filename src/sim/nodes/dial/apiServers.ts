@@ -4,34 +4,28 @@
  */
 
 import type { Entities, EntityId } from '../../base/kernel/types';
-import { canReadEtcd } from '../../control-plane/apiserver/server/health';
+import { getCurrentEndpoint } from '../../control-plane/apiserver/server/etcdClient';
 import type { ApiServerState } from '../../control-plane/apiserver/types';
+import type { MemberState } from '../../control-plane/etcd/types';
 import { withJoinedServers } from '../../kube/client/loadBalancer';
+import type { Connection, ConnectionFailure } from '../../kube/component-base/connection';
 import { accepts } from '../../kube/component-base/sockets';
+import type { ControlPlaneSpec } from '../../kube/config/machineSpec';
 import { getApiServerIds } from '../../kube/config/spec';
 import {
   API_SERVER_PORT,
   getComponentId,
+  getServerHost,
   LOAD_BALANCER_ADDRESS,
   listControlPlaneNodes,
-  parseComponentId,
 } from '../../kube/config/topology';
 import { findHost } from '../host/hostLookup';
-import type { ControlPlaneSpec } from '../host/machineTypes';
-import type { ConnectionFailure } from '../host/serviceTypes';
 import { findProxy, readKubeSpec } from './origin';
 import { findCut, findObstacle } from './path';
-import type { Connection, DialWorld, Origin } from './types';
+import type { DialWorld, Origin } from './types';
 
 /** The fields of a connection that follow from the choice of a server. */
 type ServerChoice = Partial<Connection>;
-
-/**
- * Returns the host of an API server: the node of its static pod. A managed cluster's API server has
- * no node, so the name in its ID is used as its host.
- */
-export const getServerHost = (id: EntityId): string =>
-  parseComponentId(id)?.node ?? id.slice(id.indexOf('/') + 1);
 
 const readServer = (entities: Entities, id: EntityId) => entities.get(id)?.state as ApiServerState;
 
@@ -128,4 +122,10 @@ function chooseServer(
     entity: failure ? '' : id,
     failure,
   };
+}
+
+/** Whether a linearizable read would succeed, judged without sending one. */
+export function canReadEtcd({ etcd }: ApiServerState, entities: Entities | undefined): boolean {
+  const member = entities?.get(getCurrentEndpoint(etcd))?.state as MemberState | undefined;
+  return etcd.isOpen && member?.status === 'running' && member.raft.lead !== null;
 }

@@ -5,14 +5,16 @@
  */
 
 import type { Effect, Micros } from '../../base/kernel/types';
+import type { ConnectionFailure, Destination } from '../../kube/component-base/connection';
+import type { Flow } from '../../kube/contract/podMessages';
 import { isRunning } from '../host/containerd';
 import { findHost, isPoweredOn } from '../host/hostLookup';
 import type { RuntimeContainer, RuntimePod } from '../host/kubeletTypes';
 import { listReceivers } from '../host/podNetwork';
 import { findService } from '../host/serviceCache';
-import type { ConnectionFailure, Destination, ServiceCache } from '../host/serviceTypes';
+import type { ServiceCache } from '../host/serviceTypes';
 import { FLOW_LIFETIME_MICROS, getLostShare } from '../host/serving/demand';
-import type { ChargeBody, Flow } from '../host/serving/types';
+import type { ChargeBody } from '../host/serving/types';
 import { filterUsable, listEndpoints, listTcpPorts } from './rules';
 import type { DialWorld } from './types';
 

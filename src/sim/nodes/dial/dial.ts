@@ -5,10 +5,14 @@
  */
 
 import { getObjectKey } from '../../kube/api/api';
+import type {
+  Connection,
+  ConnectionFailure,
+  Destination,
+} from '../../kube/component-base/connection';
 import { ANY_ADDRESS, isLoopback } from '../../kube/component-base/sockets';
 import { getComponentId, LOAD_BALANCER_ADDRESS } from '../../kube/config/topology';
 import { findAddress, isPrivateAddress } from '../host/hostLookup';
-import type { ConnectionFailure, Destination } from '../host/serviceTypes';
 import { dialBalancer, dialKubernetesService } from './apiServers';
 import { rejectInternet } from './dns';
 import { findListener } from './listeners';
@@ -17,7 +21,7 @@ import { findMachine, getAddress, getRules, readKubeSpec } from './origin';
 import { findObstacle } from './path';
 import { matchService, type ServiceMatch } from './rules';
 import { chooseEndpoint } from './services';
-import type { Connection, DialWorld, Origin } from './types';
+import type { DialWorld, Origin } from './types';
 
 /** The fields of a connection that a stage decides. */
 type StageResult = Partial<Connection>;

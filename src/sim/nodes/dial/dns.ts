@@ -3,11 +3,12 @@
  * CoreDNS serves them with kubeadm's Corefile (`pods insecure`).
  */
 
+import { CLUSTER_DNS_ADDRESS } from '../../base/network/addresses';
 import type { Service } from '../../kube/api/types';
-import { CLUSTER_DNS_ADDRESS, CLUSTER_DOMAIN, HOST_DNS_ADDRESS } from '../host/resolverConfig';
+import type { NetworkReply } from '../../kube/component-base/networkRequests';
+import { CLUSTER_DOMAIN, HOST_DNS_ADDRESS } from '../host/resolverConfig';
 import { findService, listSlices } from '../host/serviceCache';
 import type { ResolverConfig, ServiceCache } from '../host/serviceTypes';
-import type { NetworkReply } from '../shell/types';
 
 const NXDOMAIN: NetworkReply = { kind: 'nxdomain' };
 const MAX_CNAME_DEPTH = 8;

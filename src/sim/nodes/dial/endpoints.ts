@@ -4,15 +4,13 @@
  */
 
 import type { ApiEndpoint, ServerAddress } from '../../kube/api/api';
+import type { Connection } from '../../kube/component-base/connection';
 import {
+  FAILED_DIAL_MICROS,
   formatDialError,
   GO_DIAL_TIMEOUT_MICROS,
   isSilent,
 } from '../../kube/component-base/dialErrors';
-import type { Connection } from './types';
-
-/** A refusal or an unknown name takes one round trip. */
-export const FAILED_DIAL_MICROS = 1_000;
 
 export function locateServers(server: ServerAddress, connection: Connection): ApiEndpoint {
   const { host, port, isTls, serverName, authorities } = server;

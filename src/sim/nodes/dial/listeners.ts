@@ -2,12 +2,12 @@
 
 import type { EntityId } from '../../base/kernel/types';
 import type { MemberState } from '../../control-plane/etcd/types';
+import type { ConnectionFailure, Destination } from '../../kube/component-base/connection';
 import { LOOPBACK } from '../../kube/component-base/sockets';
 import { findHost } from '../host/hostLookup';
 import type { KubeletState } from '../host/kubeletTypes';
 import { isListening, listReceivers } from '../host/podNetwork';
 import { findAcceptor } from '../host/processTable';
-import type { ConnectionFailure, Destination } from '../host/serviceTypes';
 import type { DialWorld } from './types';
 
 const SSH_PORT = 22;

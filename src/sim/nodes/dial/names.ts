@@ -1,8 +1,8 @@
 /** Turns a name into an address: by /etc/hosts, and then by DNS. */
 
 import { isAddress, resolveLocally } from '../../base/network/hostsFile';
-import type { ConnectionFailure } from '../host/serviceTypes';
-import type { NetworkReply } from '../shell/types';
+import type { ConnectionFailure } from '../../kube/component-base/connection';
+import type { NetworkReply } from '../../kube/component-base/networkRequests';
 import { askNameServers } from './coredns/resolve';
 import { lookUpWithoutCoreDns } from './dns';
 import { findMachine, getHostsFile, getResolver, getRules, pick } from './origin';

@@ -8,12 +8,12 @@ import {
   PROVIDER_ID,
   type ProviderState,
 } from '../../control-plane/cloud-controller-manager/types';
+import type { ConnectionFailure, Destination } from '../../kube/component-base/connection';
 import { getHostFiles } from '../host/access';
 import { findHost, isPoweredOn } from '../host/hostLookup';
 import { IP_FORWARD_PATH } from '../host/kernelFiles';
 import type { KubeletState } from '../host/kubeletTypes';
 import { isRouted } from '../host/routes';
-import type { ConnectionFailure, Destination } from '../host/serviceTypes';
 import { findMachine, getAddress } from './origin';
 import type { DialWorld, Origin } from './types';
 

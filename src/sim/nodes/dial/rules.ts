@@ -6,9 +6,10 @@
 import { parseIpv4Cidr } from '../../base/network/addresses';
 import type { Endpoint } from '../../kube/api/endpoints';
 import type { Service } from '../../kube/api/types';
+import type { Destination } from '../../kube/component-base/connection';
+import type { NetworkReply } from '../../kube/component-base/networkRequests';
 import { listSlices } from '../host/serviceCache';
-import type { Destination, ServiceCache } from '../host/serviceTypes';
-import type { NetworkReply } from '../shell/types';
+import type { ServiceCache } from '../host/serviceTypes';
 
 export type ServicePort = NonNullable<Service['spec']['ports']>[number];
 

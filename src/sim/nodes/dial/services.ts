@@ -1,10 +1,10 @@
 /** Chooses the endpoint of a Service that receives a connection, as kube-proxy's rules would. */
 
 import { getObjectKey } from '../../kube/api/api';
+import { ZONE_LABEL } from '../../kube/api/types';
+import type { ConnectionFailure, Destination } from '../../kube/component-base/connection';
 import { findAddress, findHost } from '../host/hostLookup';
 import { getNodeName } from '../host/kubeletContext';
-import { ZONE_LABEL } from '../host/kubeletTypes';
-import type { ConnectionFailure, Destination } from '../host/serviceTypes';
 import { findMachine, getAddress, getRules, pick } from './origin';
 import {
   admitsSource,

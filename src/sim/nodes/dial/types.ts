@@ -1,14 +1,9 @@
 /** The arguments and the result of `dial`, which computes the outcome of a TCP connection. */
 
-import type { Effect, Entities, EntityId, Micros } from '../../base/kernel/types';
+import type { Effect, Entities, Micros } from '../../base/kernel/types';
 import type { NetworkState } from '../../base/network/state';
-import type {
-  ConnectionFailure,
-  Destination,
-  ResolverConfig,
-  ServiceCache,
-} from '../host/serviceTypes';
-import type { Flow } from '../host/serving/types';
+import type { Flow } from '../../kube/contract/podMessages';
+import type { ResolverConfig, ServiceCache } from '../host/serviceTypes';
 import type { ServiceEndpoint, ServiceMatch } from './rules';
 
 export interface DialWorld {
@@ -49,28 +44,4 @@ interface QueryAccount {
   readonly effects: Effect[];
   /** Returns a random number below 1. */
   draw(): number;
-}
-
-/** How far a connection got. A field is empty if the connection failed before that stage. */
-export interface Connection {
-  /** The IP address to which the name resolved. */
-  readonly address: string;
-  /** The port that the client dialed. */
-  readonly port: number;
-  /** The key of the Service that has the address. */
-  readonly service: string;
-  /** The node whose NodePort the client dialed, if that is not the client's own node. */
-  readonly entry: string;
-  /** The address is the control plane's load balancer. */
-  readonly isBalanced: boolean;
-  /**
-   * The API servers behind the address, running or not. If a partition separates the client from
-   * some of them, this lists only the server at `destination`.
-   */
-  readonly servers: readonly EntityId[];
-  readonly destination: Destination | null;
-  /** The entity that accepts the connection; '' for a workload or sshd. */
-  readonly entity: EntityId;
-  /** Null if the connection opens. */
-  readonly failure: ConnectionFailure | null;
 }

@@ -1,10 +1,10 @@
 /** How tools read a machine and ask for changes. A machine is part of its kubelet's entity. */
 
 import type { Effect, Entities } from '../../base/kernel/types';
+import type { FileChanges, FileEntry, FileTree } from '../../kube/component-base/files';
 import type { ProgramOutput } from '../../kube/component-base/program';
-import type { FileEntry, FileTree } from '../shell/types';
 import type { KubeletState } from './kubeletTypes';
-import type { FileChanges, MachineChange, MachineChangeBody, MachineState } from './machineTypes';
+import type { MachineChange, MachineChangeBody, MachineState } from './machineTypes';
 
 /** Its `machine` has the pods, containers and images. Null on a managed cluster. */
 export function readKubelet(entities: Entities, name: string): KubeletState | null {

@@ -3,7 +3,7 @@
  * simulation's simplified substitute for add-ons such as Flannel (kubeadm/modeledAddons.ts).
  */
 
-import type { FileTree } from '../shell/types';
+import type { FileTree } from '../../kube/component-base/files';
 
 export const CNI_FOLDER = '/etc/cni/net.d';
 

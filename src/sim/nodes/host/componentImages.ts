@@ -3,8 +3,8 @@
 import { memoizeByText } from '../../base/kernel/memoize';
 import { findClosestMatch } from '../../base/text/suggest';
 import { NEWEST_VERSION } from '../../kube/api/release';
+import type { ComponentName, SystemProgramName } from '../../kube/config/machineSpec';
 import { COMPONENT_NAMES } from '../../kube/config/topology';
-import type { ComponentName, SystemProgramName } from './machineTypes';
 
 const IMAGE_PATTERN = /^(?:registry\.k8s\.io|k8s\.gcr\.io)\/([^/:@]+)(?::([^@]+))?$/;
 

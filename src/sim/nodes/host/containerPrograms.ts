@@ -3,9 +3,10 @@
 import { SECOND } from '../../base/kernel/time';
 import type { Micros } from '../../base/kernel/types';
 import type { Container } from '../../kube/api/types';
+import type { ImageSpec } from '../../kube/config/kubeletSpec';
 import { getImageBaseName } from './imageRegistry';
 import { findImageRecord } from './images/catalog';
-import type { ContainerProgram, ImageSpec, PodFault } from './kubeletTypes';
+import type { ContainerProgram, PodFault } from './kubeletTypes';
 
 /** Assumed time that a server takes to exit after SIGTERM. */
 export const SHUTDOWN_MICROS: Micros = SECOND;

@@ -8,6 +8,7 @@ import { SortedMap } from '../../base/kernel/sortedMap';
 import type { Micros } from '../../base/kernel/types';
 import { formatIpv4, type Ipv4Range } from '../../base/network/addresses';
 import type { Container, Pod } from '../../kube/api/types';
+import type { KubeletSpec } from '../../kube/config/kubeletSpec';
 import { withFault } from './containerPrograms';
 import { DEFAULT_IMAGE_BYTES, findImageSpec, normalizeImageReference } from './imageRegistry';
 import type {
@@ -15,7 +16,6 @@ import type {
   ContainerEnd,
   ContainerProgram,
   HostState,
-  KubeletSpec,
   PodFault,
   RuntimeContainer,
   RuntimePod,
@@ -236,4 +236,10 @@ export function bootHost(host: HostState, now: Micros): HostState {
   });
   const pods = SortedMap.of([...host.pods].map(([uid, pod]) => [uid, markLost(pod)] as const));
   return { ...host, boots: host.boots + 1, offSince: null, pods };
+}
+
+export function getContainerSpec({ name, instance }: RuntimeContainer): Container {
+  const { containers, initContainers = [] } = instance.snapshot.pod.spec;
+  const hasName = (container: Container) => container.name === name;
+  return containers.find(hasName) ?? initContainers.find(hasName) ?? { name };
 }

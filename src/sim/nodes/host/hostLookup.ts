@@ -1,8 +1,8 @@
 /** Physical facts about hosts: their power, and which of them has an address. */
 
 import type { Entities } from '../../base/kernel/types';
+import type { Destination } from '../../kube/component-base/connection';
 import type { KubeletState } from './kubeletTypes';
-import type { Destination } from './serviceTypes';
 
 export function listHosts(entities: Entities): KubeletState[] {
   // Every entity with this prefix is a kubelet.

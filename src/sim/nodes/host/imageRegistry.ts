@@ -2,7 +2,7 @@
 
 import { randomUint32 } from '../../base/kernel/random';
 import type { Micros } from '../../base/kernel/types';
-import type { ImageSpec } from './kubeletTypes';
+import type { ImageSpec } from '../../kube/config/kubeletSpec';
 
 /** A parsed image reference. */
 interface ImageReference {

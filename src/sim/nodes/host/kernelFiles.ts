@@ -3,9 +3,8 @@
  * files under /proc (proc(5), sysctl.d(5)).
  */
 
+import type { FileChanges, FileEntry, FileTree } from '../../kube/component-base/files';
 import { HOST_NAME_PATH } from '../shell/hostName';
-import type { FileEntry, FileTree } from '../shell/types';
-import type { FileChanges } from './machineTypes';
 
 export const IP_FORWARD_PATH = '/proc/sys/net/ipv4/ip_forward';
 export const MODULES_PATH = '/proc/modules';

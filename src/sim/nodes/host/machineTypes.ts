@@ -3,54 +3,10 @@
 import type { EntityId, Micros } from '../../base/kernel/types';
 import type { Certificate } from '../../kube/api/pki/certificates';
 import type { Pod, Taint } from '../../kube/api/types';
-import type { FileEntry, FileTree, OutputLine, OutputTarget, Signal } from '../shell/types';
-
-export type ComponentName =
-  | 'etcd'
-  | 'kube-apiserver'
-  | 'kube-controller-manager'
-  | 'kube-scheduler'
-  | 'cloud-controller-manager';
-
-/** The components, and the add-ons whose programs are simulated. */
-export type SystemProgramName = ComponentName | 'kube-proxy' | 'coredns';
-
-/** A TCP port that a process listens on. */
-export interface Socket {
-  /** `0.0.0.0` for all addresses. */
-  readonly address: string;
-  readonly port: number;
-  readonly isTls?: boolean;
-}
-
-export interface MachineSpec {
-  readonly name: string;
-  /** A spare has the packages, but no configuration until it joins. */
-  readonly role: 'control-plane' | 'worker' | 'spare';
-  readonly address: string;
-  /** The spare from which bare machines are administered. It is not expected to become a node. */
-  readonly isJumpbox?: true;
-}
-
-/** A scenario's `cluster.controlPlane`. */
-export interface ControlPlaneSpec {
-  /** Control plane nodes first, then workers, then spares. */
-  readonly machines: readonly MachineSpec[];
-  /** The address in `admin.conf`: the load balancer's, or that of the only control plane node. */
-  readonly endpoint: string;
-  /** Members on hosts of their own, which have no files. Empty if etcd is stacked. */
-  readonly externalEtcd: readonly Pick<MachineSpec, 'name' | 'address'>[];
-  /** How long before time 0 kubeadm wrote the files and issued the certificates. */
-  readonly age: Micros;
-  /** No machine has kubeadm's files, and all but the control plane's are spares. */
-  readonly isEmpty?: true;
-  /** The empty machines have only Debian: no program of Kubernetes, no runtime and no units. */
-  readonly isBare?: true;
-  /** As courses prepare machines: apt has its lists and holds nothing, and kubectl works on workers. */
-  readonly isForPractice?: true;
-  /** The machine on which the terminal starts. Absent for the workstation. */
-  readonly terminal?: string;
-}
+import type { FileChanges, FileTree } from '../../kube/component-base/files';
+import type { Socket } from '../../kube/component-base/sockets';
+import type { ComponentName, MachineSpec } from '../../kube/config/machineSpec';
+import type { OutputLine, OutputTarget, Signal } from '../shell/types';
 
 /** The units that every machine has. */
 export type UnitName = 'kubelet' | 'containerd';
@@ -267,9 +223,6 @@ export interface MachineState extends OperatingSystem {
   readonly isOn: boolean;
   readonly files: FileTree;
 }
-
-/** New entries by path. Null removes one entry, not the entries below it. */
-export type FileChanges = Readonly<Record<string, FileEntry | null>>;
 
 /** The fields of the action `editFile`. */
 export interface FileEdit {

@@ -4,7 +4,7 @@ import type { Body, CurrentEvent, Effect, Micros } from '../../base/kernel/types
 import { getObjectKey } from '../../kube/api/api';
 import type { PodCall } from '../../kube/api/endpoints';
 import type { Pod } from '../../kube/api/types';
-import type { NetworkRequest } from '../shell/types';
+import type { NetworkRequest } from '../../kube/component-base/networkRequests';
 import { isRunning } from './containerd';
 import { isHung } from './containerPrograms';
 import type { KubeletContext } from './kubeletContext';

@@ -5,14 +5,14 @@
 
 import type { Entities, EntityId, Micros } from '../../base/kernel/types';
 import type { ProcessState } from '../../kube/api/processLifecycle';
+import type { Socket } from '../../kube/component-base/sockets';
 import { ANY_ADDRESS, accepts, isLoopback, LOOPBACK } from '../../kube/component-base/sockets';
 import { parseComponentId } from '../../kube/config/topology';
-import { getContainerSpec } from '../kubelet/runtime/podRun';
-import { isRunning } from './containerd';
+import { getContainerSpec, isRunning } from './containerd';
 import { isHung } from './containerPrograms';
 import { getImageBaseName } from './imageRegistry';
 import type { KubeletState, RuntimeContainer, RuntimePod } from './kubeletTypes';
-import type { Daemon, Socket, WatchedContainer } from './machineTypes';
+import type { Daemon, WatchedContainer } from './machineTypes';
 import { readRules } from './serviceCache';
 import { PROXY_ID_PREFIX, type ProxyState } from './serviceTypes';
 

@@ -1,14 +1,13 @@
 /** The name resolution settings that the kubelet gives a pod (pkg/kubelet/network/dns). */
 
 import { type CommandOrigin, hasCorrection } from '../../base/kernel/corrections';
+import { CLUSTER_DNS_ADDRESS } from '../../base/network/addresses';
 import type { Pod } from '../../kube/api/types';
 import { buildLegacyResolverConfig } from './legacy/dnsOptions';
 import type { KubeletSettings } from './machineTypes';
 import type { ResolverConfig } from './serviceTypes';
 
 export const CLUSTER_DOMAIN = 'cluster.local';
-/** kubeadm gives cluster DNS the tenth address of the default Service range. */
-export const CLUSTER_DNS_ADDRESS = '10.96.0.10';
 /** The resolver of the hosts, which knows no cluster names. */
 export const HOST_DNS_ADDRESS = '10.0.0.2';
 /** The address of the console's machine, as pods see it. */

@@ -5,7 +5,7 @@
  */
 
 import { type Ipv4Range, parseIpv4Cidr } from '../../base/network/addresses';
-import type { FileTree } from '../shell/types';
+import type { FileTree } from '../../kube/component-base/files';
 import { getHostFiles } from './access';
 import { readNetworkConfig } from './cniFiles';
 import type { KubeletState } from './kubeletTypes';

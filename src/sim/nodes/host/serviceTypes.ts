@@ -5,8 +5,9 @@ import type { EndpointSlice } from '../../kube/api/endpoints';
 import type { ProcessState } from '../../kube/api/processLifecycle';
 import type { Service } from '../../kube/api/types';
 import type { ApiConnection } from '../../kube/client/apiClient';
-import type { NetworkReply, NetworkRequest } from '../shell/types';
-import type { Flow } from './serving/types';
+import type { ConnectionFailure, Destination } from '../../kube/component-base/connection';
+import type { NetworkReply, NetworkRequest } from '../../kube/component-base/networkRequests';
+import type { FailedCall, Flow } from '../../kube/contract/podMessages';
 
 export const PROXY_ID_PREFIX = 'kube-proxy/';
 /** On a kubeadm cluster, each node has an entity for the CoreDNS processes that run there. */
@@ -82,87 +83,6 @@ export interface NetworkResult<Token extends Body = Body> {
   readonly token: Token;
   readonly reply: NetworkReply;
 }
-
-export type ConnectionRequest = Exclude<NetworkRequest, { readonly kind: 'resolve' }>;
-
-/** The two pods of a request that an image's `asks` makes, by key. The response repeats them. */
-export interface PeerCall {
-  readonly pod: string;
-  readonly peer: string;
-  readonly askedAt: Micros;
-}
-
-/** A request on its way to the host of its destination, after any Service address was replaced. */
-export interface PodRequest extends Partial<PeerCall> {
-  readonly type: 'PodRequest';
-  readonly id: string;
-  readonly clientAddress: string;
-  /** The client dialed a loopback address. */
-  readonly isLoopback?: true;
-  /** The client's kube-proxy, if the node of a node port has passed the request on. */
-  readonly relayedFor?: EntityId;
-  readonly request: ConnectionRequest;
-  /** The load of which it is a sample. The Service's endpoints have been charged for all of it. */
-  readonly flow?: Flow;
-}
-
-export interface PodResponse extends Partial<PeerCall> {
-  readonly type: 'PodResponse';
-  readonly id: string;
-  readonly relayedFor?: EntityId;
-  readonly reply: NetworkReply;
-  /** The time that the server takes. The client's node holds the response back for that long. */
-  readonly delay?: Micros;
-  /** Why the reply is a timeout. */
-  readonly failure?: ConnectionFailure;
-  /** Why the reply is an error. */
-  readonly failedCall?: FailedCall;
-}
-
-/** Where a request went, and what stopped it. */
-export interface Attempt {
-  /** The node whose rules routed it. */
-  readonly node: string;
-  readonly service: string;
-  readonly destination: Destination | null;
-  readonly failure?: ConnectionFailure | undefined;
-  readonly failedCall?: FailedCall | undefined;
-}
-
-/** The last attempt of a call that a program needed to serve a request. */
-export interface FailedCall extends Attempt {
-  /** The calling pod's key. */
-  readonly pod: string;
-  readonly host: string;
-}
-
-export interface Destination {
-  readonly ip: string;
-  readonly port: number;
-  readonly node: string;
-  /** The pod's key, or '' if the address is not known to be a pod's. */
-  readonly pod: string;
-}
-
-/** Why a connection does not open. A null host is the workstation, and `service` is a key. */
-export type ConnectionFailure =
-  /** `code` is what the name server has answered in place of NXDOMAIN. */
-  | { readonly reason: 'noSuchName'; readonly name: string; readonly code?: 'SERVFAIL' | 'REFUSED' }
-  /** `cause` says why the first of the client's name servers does not answer. */
-  | { readonly reason: 'noNameServer'; readonly name: string; readonly cause: ConnectionFailure }
-  | { readonly reason: 'noSuchAddress' | 'noBackends'; readonly address: string }
-  | {
-      readonly reason: 'noEndpoints' | 'noLocalEndpoints' | 'noSuchPort' | 'notAdmitted';
-      readonly service: string;
-    }
-  | { readonly reason: 'hostOff' | 'notForwarding'; readonly machine: string }
-  | { readonly reason: 'noRoute'; readonly from: string | null; readonly to: string }
-  /** The direction that is cut, which may be that of the reply. */
-  | { readonly reason: 'cut'; readonly from: string; readonly to: string }
-  | { readonly reason: 'notListening'; readonly machine: string | null; readonly port: number }
-  /** The pod with this key has more requests than CPU for them. */
-  | { readonly reason: 'overloaded'; readonly pod: string }
-  | { readonly reason: 'notSimulated'; readonly text: string };
 
 /** Why a request ended as it did. */
 export type RequestReason =

@@ -7,7 +7,11 @@ import { toGoJson } from '../../control-plane/apiserver/server/encoding';
 import { type Credentials, METHODS } from '../../kube/api/api';
 import { loadKeyPair } from '../../kube/api/pki/certificates';
 import type { ApiResult, RequestOptions } from '../../kube/client/apiClient';
-import type { HttpClient, NetworkReply, NetworkRequest } from '../shell/types';
+import type {
+  HttpClient,
+  NetworkReply,
+  NetworkRequest,
+} from '../../kube/component-base/networkRequests';
 
 export type HttpRequest = Extract<NetworkRequest, { readonly kind: 'http' }>;
 

@@ -15,16 +15,24 @@ import {
   startInformer,
   stopInformer,
 } from '../../kube/client/informer';
+import type { Connection, ConnectionFailure } from '../../kube/component-base/connection';
 import { getSymptom, type Symptom } from '../../kube/component-base/dialErrors';
-import { formatWatchFailure, stampLine } from '../../kube/component-base/klog';
+import { stampLine } from '../../kube/component-base/klog';
+import type { NetworkReply } from '../../kube/component-base/networkRequests';
 import { reportOutput } from '../../kube/component-base/program';
 import { isLoopback } from '../../kube/component-base/sockets';
+import type {
+  ConnectionRequest,
+  FailedCall,
+  PodRequest,
+  PodResponse,
+} from '../../kube/contract/podMessages';
 import { locateServers } from '../dial/endpoints';
 import { lookUpDns } from '../dial/names';
 import { getDialWorld } from '../dial/origin';
 import { findCut } from '../dial/path';
-import type { Connection } from '../dial/types';
 import { findHost, isPoweredOn } from '../host/hostLookup';
+import { formatWatchFailure } from '../host/informerLog';
 import { isFirstBoot } from '../host/kubeletContext';
 import type { KubeletState } from '../host/kubeletTypes';
 import {
@@ -35,12 +43,7 @@ import {
   SERVICE_INFORMERS,
 } from '../host/serviceCache';
 import {
-  type ConnectionFailure,
-  type ConnectionRequest,
-  type FailedCall,
   type OpenRequest,
-  type PodRequest,
-  type PodResponse,
   PROXY_ID_PREFIX,
   type ProxyState,
   type RequestReason,
@@ -50,7 +53,6 @@ import {
   type ServiceCache,
   TRAFFIC_ID,
 } from '../host/serviceTypes';
-import type { NetworkReply } from '../shell/types';
 import { getServerName, toApiCall, toCredentials, toDirectReply } from './apiCalls';
 import { formatIptablesSave } from './iptablesSave';
 import { getClientAddress, type ProxyContext, routeRequest, toOrigin } from './routing';

@@ -1,8 +1,9 @@
 /** Explains where a request went and how it ended. */
 
+import type { ConnectionFailure } from '../../kube/component-base/connection';
 import type { QueryHandlers } from '../../kube/contract/contract';
 import { createExplanation, type Explanation, getShortName } from '../../kube/contract/explanation';
-import type { ConnectionFailure, RequestReason } from '../host/serviceTypes';
+import type { RequestReason } from '../host/serviceTypes';
 import { findRequest } from './observer';
 
 export type RequestSentence = `request/${RequestReason | 'open'}`;

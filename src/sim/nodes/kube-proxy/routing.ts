@@ -2,11 +2,15 @@
 
 import { randomFraction } from '../../base/kernel/random';
 import type { Entities } from '../../base/kernel/types';
+import { CLUSTER_DNS_ADDRESS } from '../../base/network/addresses';
 import { getObjectKey } from '../../kube/api/api';
 import type { EventContext } from '../../kube/api/processLifecycle';
 import type { Service } from '../../kube/api/types';
+import type { Connection, Destination } from '../../kube/component-base/connection';
 import { getSymptom } from '../../kube/component-base/dialErrors';
+import type { NetworkReply } from '../../kube/component-base/networkRequests';
 import { API_SERVER_PORT } from '../../kube/config/topology';
+import type { ConnectionRequest } from '../../kube/contract/podMessages';
 import { dial } from '../dial/dial';
 import { MANAGED_NODE_PORTS } from '../dial/listeners';
 import { getDialWorld } from '../dial/origin';
@@ -16,19 +20,13 @@ import {
   type ServiceEndpoint,
   type ServiceMatch,
 } from '../dial/rules';
-import type { Connection, Origin } from '../dial/types';
+import type { Origin } from '../dial/types';
 import { findHost, isPoweredOn } from '../host/hostLookup';
 import type { KubeletState } from '../host/kubeletTypes';
-import { CLUSTER_DNS_ADDRESS, CLUSTER_DOMAIN, OUTSIDE_ADDRESS } from '../host/resolverConfig';
+import { CLUSTER_DOMAIN, OUTSIDE_ADDRESS } from '../host/resolverConfig';
 import { findService, getNodeCache } from '../host/serviceCache';
-import type {
-  ConnectionRequest,
-  Destination,
-  ProxyState,
-  RequestSource,
-} from '../host/serviceTypes';
+import type { ProxyState, RequestSource } from '../host/serviceTypes';
 import { chargeCall } from '../kubelet/serving/dependencies';
-import type { NetworkReply } from '../shell/types';
 
 export interface ProxyContext extends EventContext<ProxyState> {
   readonly entities: Entities;

@@ -6,13 +6,14 @@ import {
   PROVIDER_ID,
   type ProviderState,
 } from '../../control-plane/cloud-controller-manager/types';
+import type { NetworkReply } from '../../kube/component-base/networkRequests';
+import type { ConnectionRequest } from '../../kube/contract/podMessages';
 import { admitsSource, filterUsable, listEndpoints, listTcpPorts } from '../dial/rules';
 import { findAddress, findHost, isPoweredOn, listHosts } from '../host/hostLookup';
 import type { KubeletState } from '../host/kubeletTypes';
 import { OUTSIDE_ADDRESS } from '../host/resolverConfig';
 import { findService, readStoredServices } from '../host/serviceCache';
 import {
-  type ConnectionRequest,
   type HostStatus,
   type LoadBody,
   type NetworkResult,
@@ -24,7 +25,7 @@ import {
   TRAFFIC_ID,
   type TrafficState,
 } from '../host/serviceTypes';
-import type { NetworkReply } from '../shell/types';
+import { createGetRequest } from '../host/serving/getRequest';
 import { withUserRequest } from './users';
 
 export interface RecordBody {
@@ -41,7 +42,6 @@ interface LoadTimer {
 export const INITIAL_TRAFFIC_STATE: TrafficState = { loads: {}, services: {} };
 export const NO_REQUESTS: RequestCounts = { served: 0, refused: 0, timeout: 0, error: 0 };
 
-const LOAD_TIMEOUT_MICROS = 1_000_000;
 const MAX_RECORDS_PER_SERVICE = 40;
 /** A load uses only this many nodes, because each one starts two watches. */
 const MAX_CLIENT_NODES = 10;
@@ -165,20 +165,6 @@ function failWithoutClient(
     },
     { kind: 'call', to: TRAFFIC_ID, body },
   ];
-}
-
-export function createGetRequest(host: string, port: number, path: string): ConnectionRequest {
-  const client = { userAgent: 'Go-http-client/1.1', timeout: LOAD_TIMEOUT_MICROS };
-  return {
-    kind: 'http',
-    method: 'GET',
-    host,
-    port,
-    path,
-    hostHeader: host,
-    isTls: false,
-    ...client,
-  };
 }
 
 function callProxy(node: string, body: SendRequestBody): Effect {

@@ -2,11 +2,11 @@
 
 import { SECOND } from '../../base/kernel/time';
 import type { Entities } from '../../base/kernel/types';
+import type { Destination } from '../../kube/component-base/connection';
 import { filterUsable, listEndpoints, listTcpPorts } from '../dial/rules';
 import { findHost, isPoweredOn } from '../host/hostLookup';
 import { findService, listSlices, readRules, readStoredServices } from '../host/serviceCache';
 import {
-  type Destination,
   type OldRoute,
   PROXY_ID_PREFIX,
   type ProxyState,

@@ -21,11 +21,12 @@ import {
   type PodClaimReference,
 } from '../../kube/api/storage';
 import type { KubeObject, Node, Pod } from '../../kube/api/types';
+import { ZONE_LABEL } from '../../kube/api/types';
 import { type ApiResult, sendRequest, sendRequestAfter } from '../../kube/client/apiClient';
 import { getCached, type InformerChange, startInformer } from '../../kube/client/informer';
+import { PROVISIONERS } from '../../kube/config/storageSpec';
 import { type KubeletContext, recordKubeletEvent } from '../host/kubeletContext';
-import { type Fetched, ZONE_LABEL } from '../host/kubeletTypes';
-import { PROVISIONERS } from '../storage/types';
+import type { Fetched } from '../host/kubeletTypes';
 import { scheduleNodeStatusUpdate } from './nodeStatus';
 import { resizeOnMount } from './volumeResize';
 

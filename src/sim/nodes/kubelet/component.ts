@@ -1,27 +1,28 @@
 import { sumBy } from '../../base/kernel/lists';
 import { SortedMap } from '../../base/kernel/sortedMap';
 import type { Component } from '../../base/kernel/types';
-import { listStates } from '../../cluster/inspection/hosts';
 import { getPodRequests } from '../../kube/api/helpers/podRequests';
 import { toMilliValue } from '../../kube/api/quantity';
+import { ZONE_LABEL } from '../../kube/api/types';
 import { createConnection } from '../../kube/client/apiClient';
 import { createRecorder } from '../../kube/client/recorder';
+import type { KubeletSpec } from '../../kube/config/kubeletSpec';
 import {
   createClientCertificate,
   getApiServerIds,
   getNearestApiServerIndex,
+  getNodeAddresses,
   type KubeSpec,
 } from '../../kube/config/spec';
 import type { ClusterWorld, ComponentModule } from '../../kube/contract/contract';
+import { listStates } from '../../kube/contract/entities';
 import { createHostState } from '../host/containerd';
-import {
-  type KubeletSpec,
-  type KubeletState,
-  type KubeletView,
-  type NodePodView,
-  type PodWorker,
-  type RuntimePod,
-  ZONE_LABEL,
+import type {
+  KubeletState,
+  KubeletView,
+  NodePodView,
+  PodWorker,
+  RuntimePod,
 } from '../host/kubeletTypes';
 import { isLocalDriver } from '../storage/types';
 import { withCpuMeter } from './cpuMeter';
@@ -182,19 +183,6 @@ function createInitialState(
     statusInFlightPod: '',
     pullsUntil: 0,
     randomCounter: 0,
-  };
-}
-
-/** Host addresses start at 10.0.0.11. Each host has 256 pod addresses, starting at 10.244.1.0. */
-export function getNodeAddresses(
-  { kubelets, controlPlane }: KubeSpec,
-  position: number,
-): Pick<KubeletState, 'address' | 'podRange'> {
-  const [host, range] = [position + 11, position + 1];
-  const machine = controlPlane?.machines.find(({ name }) => name === kubelets[position]?.name);
-  return {
-    address: machine?.address ?? `10.0.${host >> 8}.${host & 255}`,
-    podRange: `10.${244 + (range >> 8)}.${range & 255}.0/24`,
   };
 }
 

@@ -9,6 +9,7 @@ import { formatGoDuration } from '../../kube/api/goDuration';
 import { findContainer } from '../../kube/api/pods';
 import { hasChange, isFeatureEnabled } from '../../kube/api/release';
 import type { Container, Pod } from '../../kube/api/types';
+import type { ImageSpec } from '../../kube/config/kubeletSpec';
 import { isUnpublishedImage } from '../host/componentImages';
 import {
   findLatestContainer,
@@ -35,7 +36,6 @@ import {
 } from '../host/kubeletContext';
 import type {
   Backoff,
-  ImageSpec,
   KubeletState,
   PodSyncProgress,
   ReasonAndMessage,

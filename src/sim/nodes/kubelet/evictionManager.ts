@@ -14,6 +14,7 @@ import { listContainers } from '../../kube/api/pods';
 import { setProcessTimer } from '../../kube/api/processLifecycle';
 import { canonicalizeQuantity, toWholeUnits } from '../../kube/api/quantity';
 import type { Container, Pod } from '../../kube/api/types';
+import type { EvictionResource, EvictionThreshold } from '../../kube/config/kubeletSpec';
 import { isRunning } from '../host/containerd';
 import { normalizeImageReference } from '../host/imageRegistry';
 import {
@@ -24,8 +25,6 @@ import {
 } from '../host/kubeletContext';
 import type {
   EvictionManagerState,
-  EvictionResource,
-  EvictionThreshold,
   PodFailureReason,
   RuntimeContainer,
 } from '../host/kubeletTypes';

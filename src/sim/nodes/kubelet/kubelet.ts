@@ -11,6 +11,7 @@ import type { WakeUp } from '../../kube/api/wakeUp';
 import { closeConnection, resetConnection } from '../../kube/client/apiClient';
 import { handleClientEvent, type InformerChange, startInformer } from '../../kube/client/informer';
 import { createRecorder, handleRecorderResult } from '../../kube/client/recorder';
+import type { StaticPod } from '../../kube/contract/podMessages';
 import { bootHost, killContainers, withPodFault } from '../host/containerd';
 import type { KubeletContext } from '../host/kubeletContext';
 import {
@@ -29,7 +30,6 @@ import type {
   KubeletState,
   Load,
   PodWorker,
-  StaticPod,
 } from '../host/kubeletTypes';
 import { handleApiServerCall, sendNetworkRequest } from '../host/podNetwork';
 import type { NetworkCall } from '../host/runtime/contract';

@@ -6,8 +6,8 @@ import { formatTimestamp } from '../../kube/api/time';
 import type { Node, Pod, PodStatus } from '../../kube/api/types';
 import { type ApiResult, type RequestOptions, sendRequest } from '../../kube/client/apiClient';
 import { getCached } from '../../kube/client/informer';
+import type { StaticPod } from '../../kube/contract/podMessages';
 import type { KubeletContext } from '../host/kubeletContext';
-import type { StaticPod } from '../host/kubeletTypes';
 
 /**
  * A static pod runs from a file, and the API holds only its mirror pod. Deleting the mirror stops

@@ -6,8 +6,8 @@ import type {
   MessageDescription,
 } from '../../kube/contract/contract';
 import { getShortName } from '../../kube/contract/explanation';
-import { MACHINE_NOTES } from '../../machines/os/metadata';
-import type { PeerCall } from '../host/serviceTypes';
+import type { PeerCall } from '../../kube/contract/podMessages';
+import { MACHINE_NOTES } from '../host/machineNotes';
 
 /** Describes node events for the timeline, using the kubelet's own Events verbatim. */
 export const kubeletObserver: ComponentObserver = {

@@ -8,11 +8,12 @@ import { isConditionTrue } from '../../kube/api/conditions';
 import { addNote, setProcessTimer } from '../../kube/api/processLifecycle';
 import type { Pod } from '../../kube/api/types';
 import { listCached, startInformer } from '../../kube/client/informer';
+import type { PeerRequestSpec } from '../../kube/config/kubeletSpec';
+import type { PeerCall, PodRequest, PodResponse } from '../../kube/contract/podMessages';
 import { isRunning } from '../host/containerd';
 import { getRuntimePod, type KubeletContext, setRuntimePod } from '../host/kubeletContext';
-import type { KubeletState, PeerRequestSpec, RuntimePod } from '../host/kubeletTypes';
-import type { PeerCall, PodRequest, PodResponse } from '../host/serviceTypes';
-import { createGetRequest } from '../kube-proxy/traffic';
+import type { KubeletState, RuntimePod } from '../host/kubeletTypes';
+import { createGetRequest } from '../host/serving/getRequest';
 
 /** Timer for a pod's next request. */
 interface PeerRequestTimer {

@@ -5,15 +5,14 @@
 
 import { randomFraction } from '../../base/kernel/random';
 import type { Micros } from '../../base/kernel/types';
+import type { Flow, PodRequest, PodResponse } from '../../kube/contract/podMessages';
 import { findPayingContainer } from '../dial/charges';
 import { getDialWorld } from '../dial/origin';
 import type { KubeletContext } from '../host/kubeletContext';
 import type { RuntimeContainer, RuntimePod } from '../host/kubeletTypes';
 import { isListening, listReceivers } from '../host/podNetwork';
 import type { PodRequest as IncomingRequest } from '../host/runtime/contract';
-import type { PodRequest, PodResponse } from '../host/serviceTypes';
 import { advanceWork, getLostShare, getResponseTime, withRequests } from '../host/serving/demand';
-import type { Flow } from '../host/serving/types';
 import { servePodRequest } from './runtime/podServer';
 import { changeWork } from './serving/changeWork';
 import { callDependencies } from './serving/dependencies';

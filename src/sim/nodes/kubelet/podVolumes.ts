@@ -15,6 +15,7 @@ import {
 } from '../../kube/api/storage';
 import type { ConfigMapReference, Container, Pod } from '../../kube/api/types';
 import { startInformer, stopInformer } from '../../kube/client/informer';
+import type { FileEntry } from '../../kube/component-base/files';
 import { getHostFiles } from '../host/access';
 import {
   getPodWorker,
@@ -29,7 +30,6 @@ import {
 import { describeExceededDnsLimits } from '../host/resolverConfig';
 import type { PodSnapshot, VolumeLocation } from '../host/runtime/types';
 import { copyRuntimePod } from '../host/updates';
-import type { FileEntry } from '../shell/types';
 import { isLocalProvisioner } from '../storage/types';
 import {
   checkVolumeNodeAffinity,

@@ -1,43 +1,17 @@
-/**
- * Lets a control plane component report its CPU and memory demand to the kubelet of its node, and
- * read back the usage and the available CPU of its container.
- */
+/** Applies the CPU and memory demand that a component reports, and reads its container's usage. */
 
 import { SECOND } from '../../base/kernel/time';
-import type { Effect, Entities, EntityId, Micros } from '../../base/kernel/types';
+import type { Entities, EntityId, Micros } from '../../base/kernel/types';
+import type { ProgramUsage, ProgramUsageBody } from '../../kube/component-base/containerUsage';
+import type { ScrapeTarget } from '../../kube/component-base/metrics/processUsage';
+import type { ProgramContext } from '../../kube/component-base/program';
 import { parseProgramId } from '../../kube/config/topology';
 import { isRunning } from '../host/containerd';
 import type { KubeletState } from '../host/kubeletTypes';
 import type { WatchedContainer } from '../host/machineTypes';
 import { advanceWork, getWorkDemand } from '../host/serving/demand';
-import type { Demand } from '../host/serving/types';
 import { changeWork, type WorkContext } from './serving/changeWork';
 import { getAvailableMilliCpu, getContainerBytes } from './usage';
-
-export interface ProgramUsageBody {
-  readonly type: 'PROGRAM_USAGE';
-  readonly entity: EntityId;
-  readonly demand: Demand;
-}
-
-/** `milliCpu` and `bytes` are what `kubectl top` shows. */
-export interface ProgramUsage extends Demand {
-  /** The CPU that the container can get, given its limit and the node's other containers. */
-  readonly availableMilliCpu: number;
-  /** CPU time used since the container started. */
-  readonly cpuSeconds: number;
-}
-
-/**
- * Returns the effect that reports `demand` to the component's kubelet. The demand is added to the
- * image's idle usage until the next report. Returns [] for a component that runs on no node, as in
- * a managed cluster.
- */
-export function reportUsage(self: EntityId, demand: Demand): Effect[] {
-  const node = parseProgramId(self)?.node;
-  const body: ProgramUsageBody = { type: 'PROGRAM_USAGE', entity: self, demand };
-  return node === undefined ? [] : [{ kind: 'call', to: `kubelet/${node}`, body }];
-}
 
 function findWatched(
   { os }: KubeletState,
@@ -80,4 +54,14 @@ export function readUsage(
     bytes: getContainerBytes(container, 'memory', now),
     cpuSeconds: advanceWork(container, availableMilliCpu, now).spentCpu / SECOND,
   };
+}
+
+/** Adds the usage of a process's container, which its metrics report. */
+export function toScrapeTarget<State>({
+  self,
+  state,
+  entities,
+  now,
+}: Pick<ProgramContext<State>, 'self' | 'state' | 'entities' | 'now'>): ScrapeTarget<State> {
+  return { self, state, now, container: readUsage(entities, self, now) };
 }

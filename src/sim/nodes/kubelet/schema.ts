@@ -3,32 +3,21 @@
 import type { InferOutput } from 'valibot';
 import * as v from 'valibot';
 import type { LinkSpec, Zones } from '../../base/network/types';
-import {
-  canonicalizeQuantity,
-  parseQuantityNanos,
-  toMilliValue,
-  toWholeUnits,
-} from '../../kube/api/quantity';
+import { canonicalizeQuantity, toMilliValue, toWholeUnits } from '../../kube/api/quantity';
+import { ZONE_LABEL } from '../../kube/api/types';
 import { apiRequestsSchema } from '../../kube/config/apiRequestSchema';
 import { MAX_NODES } from '../../kube/config/inputLimits';
+import type {
+  DependencyCall,
+  EvictionThreshold,
+  ImageSpec,
+  KubeletSpec,
+  RequestCost,
+} from '../../kube/config/kubeletSpec';
+import { label, quantity } from '../../kube/config/objectSchemas';
 import { duration, integer, latency, name, positiveDuration } from '../../kube/config/valueSchemas';
 import { DEFAULT_IMAGE_BYTES, getImageTableKey } from '../host/imageRegistry';
-import {
-  type EvictionThreshold,
-  type ImageSpec,
-  type KubeletSpec,
-  ZONE_LABEL,
-} from '../host/kubeletTypes';
-import type { DependencyCall, RequestCost } from '../host/serving/types';
 
-const QUANTITY_HELP = 'write a quantity such as 2, 500m or 4Gi';
-export const quantity = v.pipe(
-  v.union([v.string(), v.number()], QUANTITY_HELP),
-  v.transform(String),
-  v.check((text) => (parseQuantityNanos(text) ?? -1n) >= 0n, QUANTITY_HELP),
-);
-const LABEL_HELP = 'write a label such as app=cache';
-export const label = v.pipe(v.string(LABEL_HELP), v.regex(/^[\w./-]+=[\w.-]+$/, LABEL_HELP));
 const labels = v.record(v.string(), v.string('write a string in quotation marks'));
 
 const TEXT_HELP = 'write a string in quotation marks';

@@ -7,11 +7,11 @@ import { sumBy } from '../../base/kernel/lists';
 import type { Micros } from '../../base/kernel/types';
 import { toMilliValue, toWholeUnits } from '../../kube/api/quantity';
 import type { Container, Pod } from '../../kube/api/types';
+import type { EvictionResource } from '../../kube/config/kubeletSpec';
 import type { KubeletContext } from '../host/kubeletContext';
 import type {
   Cgroup,
   CpuUsage,
-  EvictionResource,
   HostState,
   KubeletState,
   Load,

@@ -1,7 +1,7 @@
 /** The space that files occupy, on a disk or in a tmpfs. Both allocate whole blocks. */
 
 import { sumBy } from '../../base/kernel/lists';
-import type { FileEntry } from './types';
+import type { FileEntry } from '../../kube/component-base/files';
 
 const BLOCK_BYTES = 4_096;
 

@@ -2,6 +2,7 @@
 
 import { hasCorrection } from '../../base/kernel/corrections';
 import { toByteString } from '../../base/text/bytes';
+import type { FileEntry, FileTree } from '../../kube/component-base/files';
 import { getOccupiedBytes, roundUpToBlocks } from './diskSpace';
 import {
   type Charge,
@@ -12,7 +13,7 @@ import {
   UnsimulatedError,
 } from './limits';
 import { compileGlob, isGlob, unescapeGlob } from './patterns';
-import type { FileEntry, FileTree, Machine } from './types';
+import type { Machine } from './types';
 
 /** The file system during one step. Writes replace `files`. */
 export interface Disk {
@@ -49,10 +50,6 @@ export const joinPath = (directory: string, name: string) =>
   directory.endsWith('/') ? directory + name : `${directory}/${name}`;
 export const getMode = (entry: FileEntry) =>
   entry.mode ?? { file: 0o644, directory: 0o755, link: 0o777 }[entry.kind];
-
-/** Starts a text that stands for a binary file. Copies of it thus keep the size. */
-export const formatPlaceholder = (bytes: number): string =>
-  `Orrery does not simulate the ${bytes} bytes of this file.`;
 
 export function getSize({ kind, text = '' }: FileEntry): number {
   if (kind === 'directory') return 4_096;

@@ -3,14 +3,13 @@
  * are assigned, but the values in them are never changed.
  */
 
+import type { FileEntry } from '../../kube/component-base/files';
+import type { NetworkReply, NetworkRequest } from '../../kube/component-base/networkRequests';
 import type { Disk } from './files';
 import type { Dialect, Node } from './syntax';
 import type {
-  FileEntry,
   HostRequest,
   Hosts,
-  NetworkReply,
-  NetworkRequest,
   OutputLine,
   ProgramReply,
   ProgramRequest,

@@ -1,21 +1,7 @@
 /** What the shell and its callers exchange. Everything is plain, immutable data. */
 
-export interface FileEntry {
-  readonly kind: 'file' | 'directory' | 'link';
-  /** The content of a file or the target of a link. */
-  readonly text?: string;
-  /** Permission bits. The default is 0o644 for a file and 0o755 for a directory. */
-  readonly mode?: number;
-  /** The default is 0. */
-  readonly uid?: number;
-  /** The default is 0. */
-  readonly gid?: number;
-  /** Microseconds since the Unix epoch. The default is `Machine.startedAt`. */
-  readonly modifiedAt?: number;
-}
-
-/** Entries by absolute path, without a trailing slash. Parent directories need no entry. */
-export type FileTree = Readonly<Record<string, FileEntry>>;
+import type { FileTree } from '../../kube/component-base/files';
+import type { NetworkReply, NetworkRequest } from '../../kube/component-base/networkRequests';
 
 interface MountPoint {
   readonly isReadOnly: boolean;
@@ -124,75 +110,6 @@ export interface StartOptions {
   /** A tool that is not simulated exits with 0, so that the script goes on. Otherwise with 125. */
   readonly assumesSuccess?: boolean;
 }
-
-/** Certificates and keys are PEM text; '' = none. */
-export interface HttpClient
-  extends Readonly<Record<'authority' | 'certificate' | 'key' | 'token', string>> {
-  readonly isInsecure: boolean;
-  /** By lowercase name. */
-  readonly headers: Readonly<Record<string, string>>;
-  /** Text, or kubectl's JSON. */
-  readonly body?: unknown;
-  /** The API server's response is to be kubectl's own result, as JSON. */
-  readonly isKubectl?: boolean;
-  /** How long the client waits before it sends, in microseconds. */
-  readonly delay?: number;
-}
-
-/** Timeouts are in microseconds. `host` is an IP address that a `resolve` returned, or a literal. */
-export type NetworkRequest =
-  | { readonly kind: 'resolve'; readonly name: string; readonly server?: string }
-  | {
-      readonly kind: 'connect';
-      readonly host: string;
-      readonly port: number;
-      readonly timeout: number;
-    }
-  | {
-      readonly kind: 'http';
-      readonly host: string;
-      readonly port: number;
-      readonly timeout: number;
-      readonly method: string;
-      readonly path: string;
-      /** The host as the URL names it. */
-      readonly hostHeader: string;
-      readonly userAgent: string;
-      readonly isTls: boolean;
-      /** Absent for a request without TLS, headers or a body. */
-      readonly client?: HttpClient;
-    };
-
-export type NetworkReply =
-  | {
-      readonly kind: 'addresses';
-      /** The full name that matched, after the search list and any CNAME. */
-      readonly name: string;
-      readonly addresses: readonly string[];
-    }
-  | {
-      readonly kind: 'nxdomain';
-      /** The server has answered with this error instead. */
-      readonly code?: 'SERVFAIL' | 'REFUSED';
-    }
-  | { readonly kind: 'connected' }
-  | {
-      readonly kind: 'response';
-      readonly status: number;
-      readonly body: string;
-      readonly headers?: Readonly<Record<string, string>>;
-    }
-  | {
-      readonly kind: 'refused';
-      /** Why the server's certificate was not accepted, in OpenSSL's words. */
-      readonly certificateProblem?: string;
-      /** The connection was made and then failed, with this exit code and message of curl. */
-      readonly failure?: { readonly code: number; readonly message: string };
-    }
-  /** Also the reply to `resolve` when no DNS server answers. */
-  | { readonly kind: 'timeout' }
-  /** The simulation cannot know the answer. The tool prints `Orrery: ` and the reason. */
-  | { readonly kind: 'unsimulated'; readonly reason: string };
 
 export interface ProgramRequest {
   readonly kind: 'program';

@@ -4,6 +4,7 @@ import { assert } from '../../base/kernel/assert';
 import { callCloud } from '../../control-plane/cloud-controller-manager/provider';
 import type { CSINode, VolumeAttachment } from '../../kube/api/storage';
 import { formatTimestamp } from '../../kube/api/time';
+import { PROVISIONERS } from '../../kube/config/storageSpec';
 import { getCached } from '../../kube/controller-runtime/caches';
 import {
   callApi,
@@ -27,7 +28,6 @@ import {
   runDiskOperation,
   SIDECAR_RETRY_OPTIONS,
 } from './disks';
-import { PROVISIONERS } from './types';
 
 const CSI_DRIVER = PROVISIONERS.csi;
 /**

@@ -11,6 +11,8 @@ import type { Addon } from '../../kube/api/api';
 import { RBAC_GROUP } from '../../kube/api/rbac';
 import { parseManagerFlags } from '../../kube/config/managerFlags';
 import type { ClusterSpec, KubeSpec } from '../../kube/config/spec';
+import type { StorageSpec } from '../../kube/config/storageSpec';
+import { PROVISIONERS } from '../../kube/config/storageSpec';
 import {
   createManagerProcess,
   createManagerState,
@@ -21,8 +23,8 @@ import { attacherController } from './attacher';
 import { getSidecarNames } from './metadata';
 import { createProvisioner, inTreePlugin } from './provisioning';
 import { createResizer } from './resizer';
-import type { StorageSpec, StorageView } from './types';
-import { isLocalDriver, PROVISIONERS } from './types';
+import type { StorageView } from './types';
+import { isLocalDriver } from './types';
 
 /** The real sidecars' defaults. */
 const SIDECAR_FLAGS = { 'leader-elect': 'false', 'kube-api-qps': '5', 'kube-api-burst': '10' };

@@ -1,4 +1,4 @@
-/** Declares the storage driver's entity names, event types and search results. */
+/** Declares the storage driver's entity names and event types. */
 
 import type { ClusterSpec } from '../../kube/config/spec';
 import type { ComponentMetadata } from '../../kube/contract/contract';

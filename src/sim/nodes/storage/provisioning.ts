@@ -13,6 +13,8 @@ import {
   type StorageClass,
   type PersistentVolume as Volume,
 } from '../../kube/api/storage';
+import { ZONE_LABEL } from '../../kube/api/types';
+import { PROVISIONERS, type StorageSpec } from '../../kube/config/storageSpec';
 import { getCached } from '../../kube/controller-runtime/caches';
 import {
   type Controller,
@@ -24,7 +26,6 @@ import {
   unwrapResponse,
 } from '../../kube/controller-runtime/controller';
 import { buildGetRequest } from '../../kube/controller-runtime/controllerRef';
-import { ZONE_LABEL } from '../host/kubeletTypes';
 import {
   ATTACHMENT_INFORMERS,
   chooseTopologyValue,
@@ -43,7 +44,7 @@ import {
   runDiskOperation,
   SIDECAR_RETRY_OPTIONS,
 } from './disks';
-import { isLocalProvisioner, PROVISIONERS, type StorageSpec } from './types';
+import { isLocalProvisioner } from './types';
 
 /**
  * Creates a volume for each claim that the binder has annotated with this provisioner's name

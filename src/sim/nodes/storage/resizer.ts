@@ -17,6 +17,7 @@ import {
 } from '../../kube/api/storage';
 import { formatTimestamp } from '../../kube/api/time';
 import type { RequestOptions } from '../../kube/client/apiClient';
+import { PROVISIONERS, type StorageSpec } from '../../kube/config/storageSpec';
 import { getCached } from '../../kube/controller-runtime/caches';
 import {
   type Controller,
@@ -28,7 +29,6 @@ import {
   unwrapResponse,
 } from '../../kube/controller-runtime/controller';
 import { BYTES_PER_GIB, createMetadataPatch, formatRpcError, SIDECAR_RETRY_OPTIONS } from './disks';
-import { PROVISIONERS, type StorageSpec } from './types';
 
 /** The sidecar borrows this account, whose bootstrap role has the permissions of a resizer. */
 const ACCOUNT = 'expand-controller';

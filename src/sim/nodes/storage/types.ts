@@ -3,17 +3,8 @@
 import type { SortedMap } from '../../base/kernel/sortedMap';
 import type { Micros } from '../../base/kernel/types';
 import type { PersistentVolume } from '../../kube/api/storage';
-
-/**
- * Provisioner names by driver: local folders, the same under the name of Rancher's provisioner, the
- * cloud's CSI driver, or the controller manager itself.
- */
-export const PROVISIONERS = {
-  local: 'orrery.example/local-path',
-  'local-path': 'rancher.io/local-path',
-  csi: 'disk.csi.orrery.example',
-  'in-tree': 'kubernetes.io/gce-pd',
-} as const;
+import type { StorageSpec } from '../../kube/config/storageSpec';
+import { PROVISIONERS } from '../../kube/config/storageSpec';
 
 /** Whether a driver's volumes are directories on a node, rather than disks of the cloud. */
 export function isLocalDriver(driver: StorageSpec['driver']): driver is 'local' | 'local-path' {
@@ -22,13 +13,6 @@ export function isLocalDriver(driver: StorageSpec['driver']): driver is 'local' 
 
 export function isLocalProvisioner(name: string | undefined): boolean {
   return name === PROVISIONERS.local || name === PROVISIONERS['local-path'];
-}
-
-/** The driver, and the settings of the default class. */
-export interface StorageSpec {
-  readonly driver: keyof typeof PROVISIONERS;
-  readonly volumeBindingMode: 'Immediate' | 'WaitForFirstConsumer';
-  readonly reclaimPolicy: 'Delete' | 'Retain';
 }
 
 /** View model of `storage/provisioner` or `storage/attacher`. */

@@ -1,7 +1,7 @@
 /** The lesson figure that shows the cluster beside its cloud provider. */
 
 import type { FigureProps, NumbersTableBuilder } from '../../../hooks/viewProps';
-import { CLOUD_RESOURCE_TYPES } from '../../../sim/control-plane/cloud-controller-manager/types';
+import { CLOUD_RESOURCE_TYPES } from '../../../sim/kube/config/cloudSpec';
 import { SheetFigure, type SheetSpec } from '../../../viz/SheetFigure';
 import { itemExists } from '../cloudItems';
 import { cloudTexts } from '../cloudTexts';

@@ -10,10 +10,8 @@ import type {
   CloudView,
   ResourceBand,
 } from '../../../sim/cluster/inspection/cloud-controller-manager/queries';
-import {
-  type CloudResourceType,
-  PROVIDER_ID,
-} from '../../../sim/control-plane/cloud-controller-manager/types';
+import { PROVIDER_ID } from '../../../sim/control-plane/cloud-controller-manager/types';
+import type { CloudResourceType } from '../../../sim/kube/config/cloudSpec';
 import { getColumn, getRow } from '../../../viz/arrange';
 import { getFluidSize } from '../../../viz/fluidCanvas';
 import { type Area, area, clamp } from '../../../viz/geometry';

@@ -4,8 +4,8 @@
 
 import type { Action } from '../../../actions/registry';
 import type { UserAction } from '../../../scenario/types';
+import { ZONE_LABEL } from '../../../sim/kube/api/types';
 import type { AnyAction } from '../../../sim/kube/contract/dispatch';
-import { ZONE_LABEL } from '../../../sim/nodes/host/kubeletTypes';
 
 export const DRAFT_APP = 'shop';
 /** The taint and label that the buttons below a node toggle, and that the pod's rules refer to. */

@@ -11,10 +11,8 @@ import { getPageScale } from '../../../hooks/useSize';
 import type { BranchSide } from '../../../hooks/viewProps';
 import type { Lang } from '../../../i18n/text';
 import { unpackMessageParts } from '../../../sim/cluster/inspection/scheduler/matrixView';
-import {
-  getSchedulerName,
-  type ProfileConfig,
-} from '../../../sim/control-plane/scheduler/schedulerConfig';
+import { getSchedulerName } from '../../../sim/control-plane/scheduler/schedulerConfig';
+import type { ProfileConfig } from '../../../sim/kube/config/schedulerSpec';
 import { select } from '../../../store/store';
 import { ScoringForm } from '../ScoringForm';
 import { boardTexts } from './boardTexts';

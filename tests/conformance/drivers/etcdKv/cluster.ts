@@ -8,12 +8,9 @@ import {
   createInitialWorld,
 } from '../../../../src/sim/cluster/assembly/cluster';
 import { findMember } from '../../../../src/sim/control-plane/etcd/members';
-import type {
-  MemberState,
-  Operation,
-  ResponseBody,
-} from '../../../../src/sim/control-plane/etcd/types';
+import type { MemberState } from '../../../../src/sim/control-plane/etcd/types';
 import type { ClusterWorld } from '../../../../src/sim/kube/contract/contract';
+import type { Operation, ResponseBody } from '../../../../src/sim/kube/etcd-api/messages';
 import type { WatchResponseBody } from '../../../../src/sim/kube/etcd-api/requests';
 import { getComponentModules } from '../../../support/components';
 

@@ -1,7 +1,7 @@
 /** Converts simulated etcd responses to the format of the etcd-kv vectors. */
 
-import type { ResponseBody } from '../../../../src/sim/control-plane/etcd/types';
 import type { GrpcCode } from '../../../../src/sim/kube/etcd-api/errors';
+import type { ResponseBody } from '../../../../src/sim/kube/etcd-api/messages';
 import type { WatchResponseBody } from '../../../../src/sim/kube/etcd-api/requests';
 import type { KeyValue, TxnOpResponse } from '../../../../src/sim/kube/etcd-api/types';
 

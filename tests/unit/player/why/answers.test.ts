@@ -13,7 +13,7 @@ import type { Scope } from '../../../../src/player/why/scope';
 import { searchCauses } from '../../../../src/player/why/search';
 import { explainSubjects } from '../../../../src/player/why/subjects';
 import { isWithheld } from '../../../../src/player/why/withholding';
-import type { Destination } from '../../../../src/sim/nodes/host/serviceTypes';
+import type { Destination } from '../../../../src/sim/kube/component-base/connection';
 import { createEvent } from '../../../support/events';
 import { partial } from '../../../support/partial';
 import { createObject, createTestScope, getSuspects, secondsAgo } from '../../../support/whyScope';

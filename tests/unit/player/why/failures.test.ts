@@ -7,7 +7,8 @@ import { checkCommand, checkKubeletRequest } from '../../../../src/player/why/ku
 import { explainSubjects } from '../../../../src/player/why/subjects';
 import { listFailingLoads } from '../../../../src/player/why/traffic';
 import { SECOND } from '../../../../src/sim/base/kernel/time';
-import { type Destination, TRAFFIC_ID } from '../../../../src/sim/nodes/host/serviceTypes';
+import type { Destination } from '../../../../src/sim/kube/component-base/connection';
+import { TRAFFIC_ID } from '../../../../src/sim/nodes/host/serviceTypes';
 import { partial } from '../../../support/partial';
 import {
   createObject,

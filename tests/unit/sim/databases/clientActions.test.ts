@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { viewLanes } from '../../../../src/sim/databases/measure/lane';
-import type { LeaderlessSpec, TimelineSpec } from '../../../../src/sim/databases/types';
+import type { LeaderlessSpec, TimelineSpec } from '../../../../src/sim/kube/config/consistencySpec';
 import {
   type ConsistencyOptions,
   createConsistencySpec,

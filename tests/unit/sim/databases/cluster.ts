@@ -18,7 +18,7 @@ import type {
   ConsistencySpec,
   ProtocolSpec,
   WorkloadSpec,
-} from '../../../../src/sim/databases/types';
+} from '../../../../src/sim/kube/config/consistencySpec';
 import type { ClusterSystem, ClusterWorld } from '../../../../src/sim/kube/contract/contract';
 import { EMPTY_CLUSTER_SPEC, getComponentModules } from '../../../support/components';
 

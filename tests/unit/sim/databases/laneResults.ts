@@ -9,7 +9,7 @@ import { getHistorySince } from '../../../../src/sim/databases/measure/historyFi
 import { getProtocol } from '../../../../src/sim/databases/protocols';
 import type { ProcessState } from '../../../../src/sim/databases/runtime/lifecycle';
 import type { LaneClientState } from '../../../../src/sim/databases/runtime/workloadTypes';
-import type { ProtocolSpec } from '../../../../src/sim/databases/types';
+import type { ProtocolSpec } from '../../../../src/sim/kube/config/consistencySpec';
 import type { ClusterWorld } from '../../../../src/sim/kube/contract/contract';
 import { getClientRecords, MS, S } from './cluster';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { LeaderlessSpec } from '../../../../src/sim/databases/types';
+import type { LeaderlessSpec } from '../../../../src/sim/kube/config/consistencySpec';
 import {
   FIVE_NODES,
   getClientRecords,

@@ -5,7 +5,7 @@ import {
   type HistoryCheckResult,
 } from '../../../../src/sim/databases/checker/checkHistory';
 import { leaderlessProtocol } from '../../../../src/sim/databases/protocols/leaderless';
-import type { LeaderlessSpec } from '../../../../src/sim/databases/types';
+import type { LeaderlessSpec } from '../../../../src/sim/kube/config/consistencySpec';
 import type { ClusterWorld } from '../../../../src/sim/kube/contract/contract';
 import { getClientRecords, S } from './cluster';
 

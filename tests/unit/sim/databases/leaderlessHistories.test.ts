@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { LatencyModel, NetworkSpec } from '../../../../src/sim/base/network/types';
 import type { LaneOperation } from '../../../../src/sim/databases/runtime/protocol';
-import type { LeaderlessSpec } from '../../../../src/sim/databases/types';
+import type { LeaderlessSpec } from '../../../../src/sim/kube/config/consistencySpec';
 import { FIVE_NODES, healAction, MS, partitionAction, S } from './cluster';
 import { getReplicaCopies, R3W3 } from './leaderlessCluster';
 import { ManualCluster } from './manualCluster';

@@ -5,7 +5,10 @@ import type {
   Digest,
   MultiMasterNode,
 } from '../../../../src/sim/databases/protocols/multiMaster/types';
-import type { MultiMasterSpec, ProtocolSpec } from '../../../../src/sim/databases/types';
+import type {
+  MultiMasterSpec,
+  ProtocolSpec,
+} from '../../../../src/sim/kube/config/consistencySpec';
 import type { ClusterWorld } from '../../../../src/sim/kube/contract/contract';
 import {
   FIVE_NODES,

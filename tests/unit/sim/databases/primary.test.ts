@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { primaryProtocol } from '../../../../src/sim/databases/protocols/primary';
-import type { PrimarySpec } from '../../../../src/sim/databases/types';
+import type { PrimarySpec } from '../../../../src/sim/kube/config/consistencySpec';
 import type { ClusterWorld } from '../../../../src/sim/kube/contract/contract';
 import {
   createFlappingActions,

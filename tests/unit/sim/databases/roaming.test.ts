@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { viewLane } from '../../../../src/sim/databases/measure/lane';
 import { getLaneClients, getNodeVisits } from '../../../../src/sim/databases/measure/recordColumns';
 import { getShortName } from '../../../../src/sim/databases/runtime/protocol';
-import type { ProtocolSpec } from '../../../../src/sim/databases/types';
+import type { ProtocolSpec } from '../../../../src/sim/kube/config/consistencySpec';
 import {
   type ConsistencyOptions,
   createConsistencySpec,

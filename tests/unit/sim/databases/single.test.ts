@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { ProtocolSpec } from '../../../../src/sim/databases/types';
+import type { ProtocolSpec } from '../../../../src/sim/kube/config/consistencySpec';
 import { getClientRecords, healAction, MS, partitionAction, runConsistency } from './cluster';
 import {
   calledBetween,

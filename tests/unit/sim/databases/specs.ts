@@ -1,6 +1,10 @@
 /** Protocol specs shared by the consistency cluster's tests. */
 
-import type { Primary2pcSpec, PrimarySpec, RaftSpec } from '../../../../src/sim/databases/types';
+import type {
+  Primary2pcSpec,
+  PrimarySpec,
+  RaftSpec,
+} from '../../../../src/sim/kube/config/consistencySpec';
 import { MS, S } from './cluster';
 
 export const etcd: RaftSpec = {

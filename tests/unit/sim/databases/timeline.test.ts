@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { TimelineNode } from '../../../../src/sim/databases/protocols/recordTimeline';
-import type { TimelineSpec } from '../../../../src/sim/databases/types';
+import type { TimelineSpec } from '../../../../src/sim/kube/config/consistencySpec';
 import type { ClusterWorld } from '../../../../src/sim/kube/contract/contract';
 import {
   FIVE_NODES,

@@ -3,7 +3,7 @@ import { STORE_PRESETS } from '../../../../src/sim/databases/presets';
 import { countResponses } from '../../../../src/sim/databases/protocols/leaderless/takenOver';
 import { getRequestOptions } from '../../../../src/sim/databases/requestOptions';
 import { type UserClientState, userClient } from '../../../../src/sim/databases/runtime/userClient';
-import type { LaneSpec } from '../../../../src/sim/databases/types';
+import type { LaneSpec } from '../../../../src/sim/kube/config/consistencySpec';
 import { createEvent } from '../../../support/events';
 
 const CLIENT = 'lab/store/u1';

@@ -12,7 +12,8 @@ import {
   isSecondaryMessage,
   isTellingMessage,
 } from '../../../../sim/databases/tellingMessages';
-import { hasFailover, hasWorkload, type LaneSpec } from '../../../../sim/databases/types';
+import { hasFailover, hasWorkload } from '../../../../sim/databases/types';
+import { type LaneSpec } from '../../../../sim/kube/config/consistencySpec';
 import type { Wait } from '../../story';
 import type { PartitionMemory, PartitionTeller } from './memory';
 import { COUNTDOWNS, getFailoverDelay } from './sentences';

@@ -4,12 +4,8 @@ import { type Action, describeAction } from '../../../../actions/registry';
 import type { LocalizedText } from '../../../../i18n/text';
 import type { Micros } from '../../../../sim/base/kernel/types';
 import { isCutBetween } from '../../../../sim/base/network/state';
-import {
-  type ConsistencySpec,
-  hasFailover,
-  isElectedByMajority,
-  type LaneSpec,
-} from '../../../../sim/databases/types';
+import { hasFailover, isElectedByMajority } from '../../../../sim/databases/types';
+import { type ConsistencySpec, type LaneSpec } from '../../../../sim/kube/config/consistencySpec';
 import type { ClusterWorld } from '../../../../sim/kube/contract/contract';
 import type { Sentence } from '../../sentences';
 import { hasEqualReplicas, holdsReplica, type StoreStatus } from './storeStatus';

@@ -3,10 +3,11 @@
 import type { Action } from '../../../../actions/registry';
 import { formatPodName, shortenPodNames } from '../../../../explain/podNames';
 import type { PendingEvent } from '../../../../sim/base/kernel/types';
-import { findMember, isMemberId, toMemberId } from '../../../../sim/control-plane/etcd/members';
+import { isMemberId, toMemberId } from '../../../../sim/base/network/memberId';
+import { findMember } from '../../../../sim/control-plane/etcd/members';
 import { toLogCommand } from '../../../../sim/control-plane/etcd/server/database';
-import type { RequestBody } from '../../../../sim/control-plane/etcd/types';
 import { getObjectKey } from '../../../../sim/kube/api/api';
+import type { RequestBody } from '../../../../sim/kube/etcd-api/messages';
 import { parseStoredValue } from '../../../writeIndex';
 import { getName } from '../../map/parts';
 import type { TypedNote } from '../../notes';

@@ -5,7 +5,7 @@
  */
 
 import type { SimEvent } from '../../../../sim/base/kernel/types';
-import { isMemberId } from '../../../../sim/control-plane/etcd/members';
+import { isMemberId } from '../../../../sim/base/network/memberId';
 import { createNarrator, type Subject } from '../../createNarrator';
 import { hasNote, type TypedNote } from '../../notes';
 import type { Ending, Wait } from '../../story';

@@ -1,10 +1,10 @@
 /** Tells what the user's client hears about its reads, and why. */
 
+import { toMemberId } from '../../../../sim/base/network/memberId';
 import {
   findMember,
   findMostAdvancedMember,
   listMembers,
-  toMemberId,
 } from '../../../../sim/control-plane/etcd/members';
 import { readValue } from '../../../../sim/control-plane/etcd/server/database';
 import type { TypedNote } from '../../notes';

@@ -6,14 +6,10 @@
 import type { DroppedBody } from '../../../../sim/base/kernel/effects';
 import type { Micros, PendingEvent } from '../../../../sim/base/kernel/types';
 import { getConnectionKey } from '../../../../sim/base/network/connection';
+import { isMemberId, toMemberId } from '../../../../sim/base/network/memberId';
 import { getRuleBetweenHosts, isCutBetween } from '../../../../sim/base/network/state';
 import { VIEWER_CLIENT } from '../../../../sim/clients/etcdctl/types';
-import {
-  findMostAdvancedMember,
-  isMemberId,
-  listMembers,
-  toMemberId,
-} from '../../../../sim/control-plane/etcd/members';
+import { findMostAdvancedMember, listMembers } from '../../../../sim/control-plane/etcd/members';
 import { getQuorumSize } from '../../../../sim/control-plane/etcd/raft/commit';
 import { isMember } from '../../../../sim/control-plane/etcd/raft/configuration';
 import { lastIndex } from '../../../../sim/control-plane/etcd/raft/log';

@@ -4,7 +4,8 @@
  */
 
 import { type Action, describeAction } from '../../../../actions/registry';
-import { listMembers, toMemberId } from '../../../../sim/control-plane/etcd/members';
+import { toMemberId } from '../../../../sim/base/network/memberId';
+import { listMembers } from '../../../../sim/control-plane/etcd/members';
 import type { Touch } from '../../createNarrator';
 import type { Sentence } from '../../sentences';
 import type { Line } from '../../story';

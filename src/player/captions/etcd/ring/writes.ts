@@ -2,7 +2,8 @@
 
 import { groups } from 'd3-array';
 import { SECOND } from '../../../../sim/base/kernel/time';
-import { listMembers, toMemberId } from '../../../../sim/control-plane/etcd/members';
+import { toMemberId } from '../../../../sim/base/network/memberId';
+import { listMembers } from '../../../../sim/control-plane/etcd/members';
 import type { TypedNote } from '../../notes';
 import type { Sentence } from '../../sentences';
 import { type Fate, findFate } from '../../writeFate';

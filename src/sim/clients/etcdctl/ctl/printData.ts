@@ -4,13 +4,12 @@
  */
 
 import { toByteString } from '../../../base/text/bytes';
-import type { ResponseBody } from '../../../control-plane/etcd/types';
+import { formatMemberUrl, getAnnouncement, splitUrls } from '../../../kube/config/etcdUrls';
+import type { ResponseBody } from '../../../kube/etcd-api/messages';
 import { type EtcdRelease, hasEtcdChange } from '../../../kube/etcd-api/release';
 import type { KvRequest, LocalRequest, MemberRecord } from '../../../kube/etcd-api/requests';
 import type { KeyValue, TxnOpResponse } from '../../../kube/etcd-api/types';
-import { getAnnouncement, splitUrls } from '../../../kube/etcd-api/urls';
 import { getPrintedValue } from '../../../kube/etcd-api/valueEncoder';
-import { formatMemberUrl } from './types';
 
 export type EtcdRequest = KvRequest | LocalRequest;
 export type EtcdResponse = NonNullable<ResponseBody['response']>;

@@ -2,9 +2,10 @@
 
 import { sha256Hex } from '../../../base/kernel/sha256';
 import { toBytes } from '../../../base/text/bytes';
-import type { ResponseBody } from '../../../control-plane/etcd/types';
+import { splitUrls } from '../../../kube/config/etcdUrls';
 import { formatAlarm } from '../../../kube/etcd-api/formatRequest';
 import { getKeysAt, toPrefixInterval } from '../../../kube/etcd-api/keys';
+import type { ResponseBody } from '../../../kube/etcd-api/messages';
 import {
   type EtcdRelease,
   formatEtcdVersion,
@@ -13,7 +14,6 @@ import {
 } from '../../../kube/etcd-api/release';
 import type { AuthInfo, KvStore, Permission } from '../../../kube/etcd-api/requests';
 import type { KeyInterval, KeyValue, TxnOpResponse } from '../../../kube/etcd-api/types';
-import { splitUrls } from '../../../kube/etcd-api/urls';
 import { getPrintedValue } from '../../../kube/etcd-api/valueEncoder';
 import {
   type EtcdRequest,

@@ -6,7 +6,8 @@
 
 import { createPutRequest } from '../../../control-plane/etcd/kv/apply';
 import { isDefaultDataDir } from '../../../control-plane/etcd/paths';
-import type { ResponseBody, RestoreBody } from '../../../control-plane/etcd/types';
+import type { RestoreBody } from '../../../control-plane/etcd/types';
+import { splitUrls } from '../../../kube/config/etcdUrls';
 import { isControlPlaneName } from '../../../kube/config/topology';
 import {
   AUTH_NOT_ENABLED,
@@ -19,6 +20,7 @@ import {
 } from '../../../kube/etcd-api/errors';
 import { formatKvRequest, toLeaseHex } from '../../../kube/etcd-api/formatRequest';
 import { createRangeRequest, toPrefixInterval } from '../../../kube/etcd-api/keys';
+import type { ResponseBody } from '../../../kube/etcd-api/messages';
 import {
   type EtcdRelease,
   formatEtcdVersion,
@@ -27,7 +29,6 @@ import {
 } from '../../../kube/etcd-api/release';
 import type { KvRequest, KvStore, LocalRequest } from '../../../kube/etcd-api/requests';
 import type { KeyInterval, KeyValue, RangeRequest } from '../../../kube/etcd-api/types';
-import { splitUrls } from '../../../kube/etcd-api/urls';
 import { PUT_ARGUMENTS_ERROR } from './commands';
 import { getClientUrl, lacksAlarmHeader, toMemberList } from './printData';
 import {

@@ -1,10 +1,6 @@
 /** Types and argument parsers of etcdctl command lines. */
 
-import {
-  getControlPlaneAddress,
-  getControlPlaneName,
-  isControlPlaneName,
-} from '../../../kube/config/topology';
+import { getControlPlaneName } from '../../../kube/config/topology';
 import { toPrefixInterval } from '../../../kube/etcd-api/keys';
 import type { EtcdChange, EtcdRelease } from '../../../kube/etcd-api/release';
 import type { KvRequest, LocalRequest } from '../../../kube/etcd-api/requests';
@@ -124,12 +120,6 @@ export function parseMemberAddress(address: string, sibling: string): string {
   return parseEndpointHost(address)
     .replace(/^10\.0\.0\.1([1-3])$/, (_, number) => getControlPlaneName(sibling, Number(number)))
     .replace(/^10\.0\.0\.10([1-9])$/, 'e$1');
-}
-
-export function formatMemberUrl(name: string, port: number): string {
-  return isControlPlaneName(name)
-    ? `https://${getControlPlaneAddress(name)}:${port}`
-    : `http://${name}:${port}`;
 }
 
 /** Whether an address names the host that the command runs on, such as `https://[127.0.0.1]:2379`. */

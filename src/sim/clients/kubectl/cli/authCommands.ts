@@ -1,6 +1,6 @@
 /** `kubectl auth can-i` and `whoami` (kubectl pkg/cmd/auth). */
 
-import { getApiGroup } from '../../../control-plane/apiserver/server/status';
+import { getApiGroup } from '../../../kube/api/api';
 import { discoverKind, matchKindName } from '../resourceLookup';
 import { URL_VERBS } from './createAccess';
 import { buildRuleRows } from './describe/describeSettings';

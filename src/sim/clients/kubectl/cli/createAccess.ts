@@ -1,8 +1,7 @@
 /** `kubectl create` for access control: service accounts, tokens, roles and bindings. */
 
 import type { Fields } from '../../../base/kernel/json';
-import { getApiGroup } from '../../../control-plane/apiserver/server/status';
-import { buildApiPath } from '../../../kube/api/api';
+import { buildApiPath, getApiGroup } from '../../../kube/api/api';
 import { RBAC_GROUP } from '../../../kube/api/rbac';
 import type { KubeObject } from '../../../kube/api/types';
 import { discoverKind, matchKindName } from '../resourceLookup';

@@ -1,7 +1,7 @@
 /** `kubectl explain` (kubectl pkg/explain/v2). */
 
 import { compareStrings } from '../../../base/kernel/lists';
-import { getApiGroup } from '../../../control-plane/apiserver/server/status';
+import { getApiGroup } from '../../../kube/api/api';
 import { fetchServedVersions } from './clusterCommands';
 import { getGoName, withDescriptions } from './descriptions';
 import {

@@ -2,7 +2,7 @@
 
 import type { Fields } from '../../../base/kernel/json';
 import type { Kind } from '../../../control-plane/apiserver/kinds/kind';
-import { getApiGroup } from '../../../control-plane/apiserver/server/status';
+import { getApiGroup } from '../../../kube/api/api';
 import type { KubeObject, LabelSelector, Pod } from '../../../kube/api/types';
 import {
   applyOverrides,

@@ -8,8 +8,8 @@ import { compareStrings } from '../../../base/kernel/lists';
 import { sha256Hex } from '../../../base/kernel/sha256';
 import { formatGoJson } from '../../../base/text/goFormat';
 import { formatYaml } from '../../../base/text/yamlWriter';
+import type { Manifest } from '../../../kube/api/types';
 import { toBase64 } from '../../etcdctl/ctl/printData';
-import type { Manifest } from '../types';
 import { normalizePath, parseYamlDocuments } from './manifestFiles';
 import { failNotModeled, fatal, type KubectlCommand, type Shell } from './program';
 

@@ -5,7 +5,7 @@
 
 import { applyMergePatch, isSameJson } from '../../../base/kernel/json';
 import { aggregateErrors, getSortedEntries } from '../../../base/text/goFormat';
-import { getApiGroup } from '../../../control-plane/apiserver/server/status';
+import { getApiGroup } from '../../../kube/api/api';
 import { parseSelectorOrError } from '../../../kube/api/labelSelectors';
 import { checkLabelValue, checkQualifiedName } from '../../../kube/api/nameRules';
 import type { KubeObject, Node } from '../../../kube/api/types';

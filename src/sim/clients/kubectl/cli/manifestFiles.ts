@@ -4,8 +4,8 @@ import { onOlderStart } from '../../../base/kernel/corrections';
 import { isJsonObject } from '../../../base/kernel/json';
 import { cleanDocument, findCurlyQuotes, formatCurlyQuotes } from '../../../base/text/cleanup';
 import { createLineIndex, formatYamlError, readYamlDocuments } from '../../../base/text/yamlReader';
+import type { Manifest } from '../../../kube/api/types';
 import { findModeledAddon } from '../../unmodeled/modeledAddons';
-import type { Manifest } from '../types';
 import { failNotModeled, fatal, type Shell } from './program';
 
 /** Resolves `.` and `..`. The working directory is ''. */

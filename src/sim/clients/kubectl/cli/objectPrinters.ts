@@ -11,7 +11,7 @@ import {
 import { formatKyaml } from '../../../base/text/kyamlWriter';
 import { TemplateError } from '../../../base/text/templateRun';
 import { formatYaml } from '../../../base/text/yamlWriter';
-import { getApiGroup } from '../../../control-plane/apiserver/server/status';
+import { getApiGroup } from '../../../kube/api/api';
 import { formatHumanDuration, parseTime } from '../../../kube/api/time';
 import type { KubeObject } from '../../../kube/api/types';
 import { parseGoTemplate } from './goTemplate';

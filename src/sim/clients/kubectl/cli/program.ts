@@ -5,8 +5,10 @@ import type { WatchedChange } from '../../../kube/api/api';
 import type { StreamInput } from '../../../kube/api/podStreams';
 import type { Release } from '../../../kube/api/release';
 import type { KubectlChange } from '../../../kube/api/releaseChanges';
+import type { Manifest } from '../../../kube/api/types';
 import type { RequestOptions } from '../../../kube/client/apiClient';
 import type { ClientConfig } from '../../../kube/component-base/kubeconfig';
+import type { ComponentName } from '../../../kube/config/machineSpec';
 import type { KubeSpec } from '../../../kube/config/spec';
 import type { LocalRequest } from '../../../kube/etcd-api/requests';
 import type { SendRequestBody } from '../../../nodes/host/serviceTypes';
@@ -16,7 +18,7 @@ import { createClientError, createRequestError, type KubectlError } from '../err
 import type { WhyQuestion } from '../explainer';
 import type { TaskEffect, TaskTerminal } from '../taskSteps';
 import type { TerminalMode } from '../terminalTypes';
-import type { EditorRequest, Manifest, RequestResult } from '../types';
+import type { EditorRequest, RequestResult } from '../types';
 
 /**
  * A console command is a generator that yields effects and resumes with their results. It may be
@@ -156,6 +158,8 @@ export interface Shell extends ParsedCommandLine {
   setConfig?(config: ClientConfig): void;
   /** The earlier engine with which the line was saved; see `hasCorrection`. */
   readonly engine?: number | undefined;
+  /** Returns what a program prints for `--help` or `--version`, or null for other arguments. */
+  answerInquiry(program: ComponentName, args: readonly string[], version: string): string[] | null;
 }
 
 export function getFormats({ formats }: Shell): Formats {

@@ -7,14 +7,15 @@ import { isJsonObject } from '../../../base/kernel/json';
 import { formatGoJson } from '../../../base/text/goFormat';
 import { KINDS } from '../../../control-plane/apiserver/kinds';
 import type { Kind } from '../../../control-plane/apiserver/kinds/kind';
-import { decodeAs, getGoJsonTypeName } from '../../../control-plane/apiserver/server/decoding';
+import { decodeAs } from '../../../control-plane/apiserver/server/decoding';
 import { buildApiPath } from '../../../kube/api/api';
-import type { KubeList, KubeObject } from '../../../kube/api/types';
+import { getGoJsonTypeName } from '../../../kube/api/fieldTypes';
+import type { KubeList, KubeObject, Manifest } from '../../../kube/api/types';
 import { describeUnservedKind } from '../../unmodeled/unmodeledRelease';
 import { createRequestError, type KubectlError } from '../errors';
 import { discoverKind, matchKindName, resolveManifestKind } from '../resourceLookup';
 import { formatObjectName } from '../taskSteps';
-import type { Manifest, RequestResult } from '../types';
+import type { RequestResult } from '../types';
 import { tryDiscovery } from './discoveryCache';
 import { expandFilePath, parseYamlDocuments, readManifestText } from './manifestFiles';
 import {

@@ -2,8 +2,8 @@
 
 import { applyMergePatch } from '../../../base/kernel/json';
 import { formatLabelSelector } from '../../../control-plane/apiserver/kinds/columns';
-import { formatGroupResource, getApiGroup } from '../../../control-plane/apiserver/server/status';
-import { buildApiPath } from '../../../kube/api/api';
+import { formatGroupResource } from '../../../control-plane/apiserver/server/status';
+import { buildApiPath, getApiGroup } from '../../../kube/api/api';
 import { formatTimestamp } from '../../../kube/api/time';
 import type {
   ControllerRevision,

@@ -43,6 +43,7 @@ export type ConsoleIo = Pick<
   | 'markEndless'
   | 'setConfig'
   | 'engine'
+  | 'answerInquiry'
 >;
 
 /** All commands of the real kubectl, in the order in which it suggests them. */

@@ -7,7 +7,6 @@ import { type SessionOptions, type StreamEnd, TUNNEL_HEADER } from '../../../kub
 import { findContainer, isPodTerminal } from '../../../kube/api/pods';
 import { formatTimestamp } from '../../../kube/api/time';
 import type { Container, KubeObject, Pod } from '../../../kube/api/types';
-import { answerInquiry } from '../../../machines/programs/usage';
 import { getImageComponent } from '../../../nodes/host/componentImages';
 import { getImageTag } from '../../../nodes/host/images/catalog';
 import { createRequestError, type KubectlError } from '../errors';
@@ -68,7 +67,7 @@ function* runExec(shell: Shell): Program {
   const answer =
     component !== '' &&
     command[0]?.endsWith(component) &&
-    answerInquiry(component, command.slice(1), getImageTag(image));
+    shell.answerInquiry(component, command.slice(1), getImageTag(image));
   if (answer) {
     yield {
       kind: 'hangUp',

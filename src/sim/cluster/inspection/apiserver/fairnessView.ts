@@ -8,7 +8,7 @@ import type { PriorityLevelState } from '../../../control-plane/apiserver/fairne
 import { countWaitingCopies } from '../../../control-plane/apiserver/load/seating';
 import type { ApiServerState, InFlightRequest } from '../../../control-plane/apiserver/types';
 import type { QueryContext } from '../../../kube/contract/contract';
-import { listStates } from '../hosts';
+import { listStates } from '../../../kube/contract/entities';
 
 export interface FairnessView {
   readonly kind: 'fairness';

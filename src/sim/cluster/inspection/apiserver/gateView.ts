@@ -8,8 +8,8 @@ import type { KubeObject, Pod } from '../../../kube/api/types';
 import type { Flags } from '../../../kube/config/commandLine';
 import { parseCsvLine } from '../../../kube/config/flags';
 import type { ClusterWorld, QueryContext } from '../../../kube/contract/contract';
+import { listStates } from '../../../kube/contract/entities';
 import { createRunIndex } from '../../../kube/contract/eventIndex';
-import { listStates } from '../hosts';
 import { findLastSentRequest, getApiServerState, getRequestTrace } from './requestTraces';
 import type { RequestTrace } from './traceBuilder';
 

@@ -3,6 +3,7 @@
  * No component in the cluster has this complete a view.
  */
 
+import { INERT_KINDS } from '../../../clients/unmodeled/inertKinds';
 import { findKindByEtcdKey } from '../../../control-plane/apiserver/kinds';
 import { formatPodStatus } from '../../../control-plane/apiserver/kinds/podColumns';
 import {
@@ -40,9 +41,9 @@ import type {
   Service,
   StatefulSet,
 } from '../../../kube/api/types';
+import { ZONE_LABEL } from '../../../kube/api/types';
 import type { ClusterWorld } from '../../../kube/contract/contract';
 import { getKeysAt, type Mvcc, toPrefixInterval } from '../../../kube/etcd-api/keys';
-import { ZONE_LABEL } from '../../../nodes/host/kubeletTypes';
 
 export interface PodView {
   readonly kind: 'pod';
@@ -457,26 +458,6 @@ function getOwnerViewId({ namespace = '', ownerReferences = [] }: KubeObject['me
   const owner = ownerReferences.find(({ controller }) => controller === true);
   return owner === undefined ? '' : `${owner.kind.toLowerCase()}/${namespace}/${owner.name}`;
 }
-
-/**
- * Kinds that are only validated, stored and printed. In a real cluster, an add-on or a component
- * that is not modeled acts on them.
- */
-const INERT_KINDS = [
-  'Ingress',
-  'IngressClass',
-  'NetworkPolicy',
-  'CustomResourceDefinition',
-  'CSIStorageCapacity',
-  'DeviceClass',
-  'IPAddress',
-  'ResourceClaim',
-  'ResourceClaimTemplate',
-  'ResourceSlice',
-  'ServiceCIDR',
-  'VolumeAttributesClass',
-] as const;
-export type InertKind = (typeof INERT_KINDS)[number];
 
 export function isInertKind(kind: string): boolean {
   return INERT_KINDS.some((inertKind) => inertKind === kind);

@@ -4,14 +4,11 @@ import type { DroppedBody } from '../../../base/kernel/effects';
 import type { EventId, Micros } from '../../../base/kernel/types';
 import { CLOUD_CONTROLLERS } from '../../../control-plane/cloud-controller-manager/component';
 import {
-  CLOUD_RESOURCE_TYPES,
   type CloudCall,
   type CloudReply,
-  type CloudResourceType,
   getCallResourceType,
   PROVIDER_ID,
   PROVIDER_NODE_LABELS,
-  type ProviderSettings,
   type ProviderState,
   UNINITIALIZED_TAINT,
 } from '../../../control-plane/cloud-controller-manager/types';
@@ -21,6 +18,11 @@ import type { PersistentVolume, PersistentVolumeClaim } from '../../../kube/api/
 import { toRunMicros } from '../../../kube/api/time';
 import type { KubeEvent, KubeObject, Node, Service } from '../../../kube/api/types';
 import { isLeading } from '../../../kube/client/leaderElection';
+import {
+  CLOUD_RESOURCE_TYPES,
+  type CloudResourceType,
+  type ProviderSettings,
+} from '../../../kube/config/cloudSpec';
 import type { QueryContext, QueryHandlers } from '../../../kube/contract/contract';
 import { createRunIndex } from '../../../kube/contract/eventIndex';
 import type { ControllersState } from '../../../kube/controller-runtime/types';

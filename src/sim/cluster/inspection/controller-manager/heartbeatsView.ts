@@ -21,12 +21,12 @@ import { isPodTerminal } from '../../../kube/api/pods';
 import type { KubeList, KubeObject, Node, Pod } from '../../../kube/api/types';
 import { isLeading } from '../../../kube/client/leaderElection';
 import type { QueryContext } from '../../../kube/contract/contract';
+import { listStates } from '../../../kube/contract/entities';
 import { createRunIndex } from '../../../kube/contract/eventIndex';
 import { getControllerRef } from '../../../kube/controller-runtime/caches';
 import type { ControllersState } from '../../../kube/controller-runtime/types';
 import { isRunning } from '../../../nodes/host/containerd';
 import type { KubeletState } from '../../../nodes/host/kubeletTypes';
-import { listStates } from '../hosts';
 
 /**
  * View model of the heartbeats figure: nodes and their pods as the controller manager saw them,

@@ -17,6 +17,7 @@ import {
   isControllerNamed,
 } from '../../../kube/config/managerFlags';
 import type { ClusterWorld, QueryContext } from '../../../kube/contract/contract';
+import { listStates } from '../../../kube/contract/entities';
 import { createEventFilter } from '../../../kube/contract/eventIndex';
 import type { ControllersState } from '../../../kube/controller-runtime/types';
 import {
@@ -25,7 +26,6 @@ import {
   type Mvcc,
   toPrefixInterval,
 } from '../../../kube/etcd-api/keys';
-import { listStates } from '../hosts';
 import type { OwnerChain } from './ownerChain';
 
 export interface LanesView {

@@ -5,10 +5,10 @@ import { getObjectKey } from '../../../kube/api/api';
 import { countRequeues } from '../../../kube/client/workqueue';
 import { isControllerEnabled } from '../../../kube/config/managerFlags';
 import type { ClusterWorld, QueryContext, RunHistory } from '../../../kube/contract/contract';
+import { listStates } from '../../../kube/contract/entities';
 import type { Controller } from '../../../kube/controller-runtime/controller';
 import type { ControllersState } from '../../../kube/controller-runtime/types';
 import { getObjectChanges } from '../apiserver/apiChanges';
-import { listStates } from '../hosts';
 import { isPartitioned } from './laneViews';
 import { findLastKey, findLeader, getEndIndex } from './reconcilePath';
 import {

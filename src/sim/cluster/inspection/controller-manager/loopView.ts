@@ -7,6 +7,7 @@ import { type ApiResponse, type ApiWatch, getObjectKey } from '../../../kube/api
 import type { KubeList } from '../../../kube/api/types';
 import { countRequeues, recordFailure, type WorkQueue } from '../../../kube/client/workqueue';
 import type { QueryContext } from '../../../kube/contract/contract';
+import { listStates } from '../../../kube/contract/entities';
 import { getCached, listControlledBy } from '../../../kube/controller-runtime/caches';
 import { isPodActive } from '../../../kube/controller-runtime/pods';
 import type {
@@ -15,7 +16,6 @@ import type {
   ControllersState,
 } from '../../../kube/controller-runtime/types';
 import type { ChartPathRequest, ChartPathView } from '../chartPathView';
-import { listStates } from '../hosts';
 import {
   type Delay,
   findDelay,

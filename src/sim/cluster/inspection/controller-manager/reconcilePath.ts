@@ -4,6 +4,7 @@ import type { EventId } from '../../../base/kernel/types';
 import { getNewestStore, listMembers } from '../../../control-plane/etcd/members';
 import { isLeading } from '../../../kube/client/leaderElection';
 import type { ClusterWorld, QueryContext, RunHistory } from '../../../kube/contract/contract';
+import { listStates } from '../../../kube/contract/entities';
 import { createRunIndex } from '../../../kube/contract/eventIndex';
 import { type Controller, PERIODIC_KEY } from '../../../kube/controller-runtime/controller';
 import type { ReconcileRecord } from '../../../kube/controller-runtime/reconcileRecord';
@@ -16,7 +17,6 @@ import {
   listKeys,
   MAX_QUEUED_KEYS,
 } from '../chartPathView';
-import { listStates } from '../hosts';
 import { RECONCILE_CHARTS } from '../reconcileCharts';
 import { measureCacheLag } from './laneViews';
 import { getReconcileRecords } from './reconcileRecords';

@@ -9,7 +9,6 @@ import type { ApiService } from '../../../control-plane/apiserver/kinds/matchRul
 import { formatPodStatus } from '../../../control-plane/apiserver/kinds/podColumns';
 import { getAvailableCondition } from '../../../control-plane/apiserver/kinds/webhookKinds';
 import { decodeStoredObject } from '../../../control-plane/apiserver/server/etcdClient';
-import { getApiGroup } from '../../../control-plane/apiserver/server/status';
 import {
   PROVIDER_ID,
   type ProviderState,
@@ -22,7 +21,7 @@ import {
   shouldPodBeInEndpoints,
 } from '../../../control-plane/controller-manager/controllers/endpoints/shared';
 import { getNewestStore, listMembers } from '../../../control-plane/etcd/members';
-import { getObjectKey } from '../../../kube/api/api';
+import { getApiGroup, getObjectKey } from '../../../kube/api/api';
 import { isReady } from '../../../kube/api/conditions';
 import { type Endpoint, type EndpointSlice, SERVICE_NAME_LABEL } from '../../../kube/api/endpoints';
 import { isPodTerminal } from '../../../kube/api/pods';

@@ -12,11 +12,11 @@ import type { ScheduledEvictions } from '../../../control-plane/controller-manag
 import { getObjectKey } from '../../../kube/api/api';
 import { type CandidateState, isLeading } from '../../../kube/client/leaderElection';
 import type { ClusterWorld, QueryContext } from '../../../kube/contract/contract';
+import { listStates } from '../../../kube/contract/entities';
 import { getCached, listCached } from '../../../kube/controller-runtime/caches';
 import { PERIODIC_KEY } from '../../../kube/controller-runtime/controller';
 import type { Caches, ControllersState } from '../../../kube/controller-runtime/types';
 import type { KubeletState } from '../../../nodes/host/kubeletTypes';
-import { listStates } from '../hosts';
 
 export type WaitKind =
   | 'nodeGrace'

@@ -22,6 +22,7 @@ import { formatTimestamp } from '../../../kube/api/time';
 import type { Deployment, KubeObject, Lease, Node, Pod, ReplicaSet } from '../../../kube/api/types';
 import { isLeading } from '../../../kube/client/leaderElection';
 import type { QueryContext } from '../../../kube/contract/contract';
+import { listStates } from '../../../kube/contract/entities';
 import { createRunIndex } from '../../../kube/contract/eventIndex';
 import { getControllerRef } from '../../../kube/controller-runtime/caches';
 import type { ControllersState } from '../../../kube/controller-runtime/types';
@@ -30,7 +31,6 @@ import type { KubeletState } from '../../../nodes/host/kubeletTypes';
 import { getObjectChanges } from '../apiserver/apiChanges';
 import { listStoredObjects } from '../apiserver/objectViews';
 import { locateKubeEvent } from '../apiserver/queries';
-import { listStates } from '../hosts';
 import {
   buildObjectIndex,
   getObjectId,

@@ -8,8 +8,7 @@ import { applyCommand } from '../../../control-plane/etcd/kv/apply';
 import { findMember } from '../../../control-plane/etcd/members';
 import { roleChart } from '../../../control-plane/etcd/raft/roles';
 import { toLogCommand } from '../../../control-plane/etcd/server/database';
-import { isReadOperation } from '../../../control-plane/etcd/server/pendingRequests';
-import type { MemberState, Operation, RequestBody } from '../../../control-plane/etcd/types';
+import type { MemberState } from '../../../control-plane/etcd/types';
 import { FIREABLE_EVENTS } from '../../../control-plane/etcd/types';
 import type {
   QueryContext,
@@ -22,6 +21,8 @@ import {
   findLastNotedEvent,
   findLastTransition,
 } from '../../../kube/contract/eventIndex';
+import type { Operation, RequestBody } from '../../../kube/etcd-api/messages';
+import { isReadOperation } from '../../../kube/etcd-api/readOnly';
 import type { KvResponse, KvStore, WatchResponseBody } from '../../../kube/etcd-api/requests';
 import type { TxnRequest } from '../../../kube/etcd-api/types';
 import {

@@ -7,7 +7,7 @@ import { isJsonObject } from '../../../base/kernel/json';
 import { formatDiffHunks } from '../../../base/text/unifiedDiff';
 import { formatYaml } from '../../../base/text/yamlWriter';
 import { isConnectionError, type KubectlError } from '../../../clients/kubectl/errors';
-import type { KubectlState, Manifest, RunningCommand } from '../../../clients/kubectl/types';
+import type { KubectlState, RunningCommand } from '../../../clients/kubectl/types';
 import { findUnmodeledFields } from '../../../clients/unmodeled/unmodeled';
 import { KIND_VERSIONS, KINDS } from '../../../control-plane/apiserver/kinds';
 import {
@@ -17,10 +17,10 @@ import {
 } from '../../../control-plane/apiserver/kinds/crdKind';
 import type { CrdSchema } from '../../../control-plane/apiserver/kinds/schemaRules';
 import { LAST_APPLIED_ANNOTATION } from '../../../control-plane/apiserver/managed-fields/fieldManager';
-import { API_TYPES } from '../../../control-plane/apiserver/server/decoding';
 import { decodeStoredObject } from '../../../control-plane/apiserver/server/etcdClient';
 import { getNewestStore, listMembers } from '../../../control-plane/etcd/members';
-import type { KubeObject } from '../../../kube/api/types';
+import { API_TYPES } from '../../../kube/api/fieldTypes';
+import type { KubeObject, Manifest } from '../../../kube/api/types';
 import type { ClusterWorld, QueryContext } from '../../../kube/contract/contract';
 import { getCardId } from '../apiserver/apiChanges';
 import { listRegistryEntries } from '../apiserver/objectViews';

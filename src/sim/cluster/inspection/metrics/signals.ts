@@ -22,6 +22,7 @@ import {
 import type { ProcessUsage, ScrapeTarget } from '../../../kube/component-base/metrics/processUsage';
 import type { ControllersState } from '../../../kube/controller-runtime/types';
 import { listQueueDepths } from '../../../machines/programs/clientMetrics';
+import { toScrapeTarget } from '../../../nodes/kubelet/programUsage';
 
 export interface Signals {
   readonly apiServers: readonly ApiServerSignals[];
@@ -69,7 +70,9 @@ export function readSignals({ entities }: Pick<World, 'entities'>, at: Micros): 
   // An entity's ID starts with its kind, which determines the type of its state.
   for (const [self, { state }] of entities) {
     if (self.startsWith('apiserver/'))
-      apiServers.push(readServer({ self, state: state as ApiServerState, entities, now: at }));
+      apiServers.push(
+        readServer(toScrapeTarget({ self, state: state as ApiServerState, entities, now: at })),
+      );
     else if (self.startsWith('etcd/')) etcd.push(readMember(state as MemberState));
     else if (self.startsWith('scheduler/'))
       pendingPods = Math.max(pendingPods, (state as SchedulerState).queue.pods.size);

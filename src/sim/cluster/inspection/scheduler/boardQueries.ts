@@ -14,16 +14,15 @@ import { loadCel } from '../../../control-plane/scheduler/plugins/expression';
 import {
   getSchedulerName,
   getScoreExpression,
-  type ProfileConfig,
 } from '../../../control-plane/scheduler/schedulerConfig';
 import type {
   PluginRefusal,
   QueuedPod,
-  ResourceAmounts,
   SchedulerState,
 } from '../../../control-plane/scheduler/types';
 import { getObjectKey } from '../../../kube/api/api';
 import { isReady } from '../../../kube/api/conditions';
+import type { ResourceAmounts } from '../../../kube/api/helpers/podRequests';
 import {
   addAmounts,
   getNodeAllocatable,
@@ -32,6 +31,7 @@ import {
 import { formatMicroTime } from '../../../kube/api/time';
 import type { KubeEvent, KubeObject, Node, Pod } from '../../../kube/api/types';
 import { isLeading } from '../../../kube/client/leaderElection';
+import type { ProfileConfig } from '../../../kube/config/schedulerSpec';
 import type { QueryContext } from '../../../kube/contract/contract';
 import { createRunIndex } from '../../../kube/contract/eventIndex';
 import { listStoredObjects } from '../apiserver/objectViews';

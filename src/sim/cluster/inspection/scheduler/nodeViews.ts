@@ -15,7 +15,6 @@ import { applyProfileChanges } from '../../../control-plane/scheduler/profileCon
 import {
   getSchedulerName,
   getScoringStrategy,
-  type ProfileConfig,
 } from '../../../control-plane/scheduler/schedulerConfig';
 import type {
   NodeInfo,
@@ -24,6 +23,7 @@ import type {
   Snapshot,
 } from '../../../control-plane/scheduler/types';
 import type { Pod } from '../../../kube/api/types';
+import type { ProfileConfig } from '../../../kube/config/schedulerSpec';
 import { withoutCordonTaint } from './distinctRefusals';
 import {
   findUniformScorePlugins,

@@ -1,7 +1,8 @@
 import type { Micros } from '../../../base/kernel/types';
 import { getNewestStore, listMembers } from '../../../control-plane/etcd/members';
-import type { ResourceAmounts, SchedulingReview } from '../../../control-plane/scheduler/types';
+import type { SchedulingReview } from '../../../control-plane/scheduler/types';
 import { getObjectKey } from '../../../kube/api/api';
+import type { ResourceAmounts } from '../../../kube/api/helpers/podRequests';
 import { getPodRequests } from '../../../kube/api/helpers/podRequests';
 import { toWholeUnits } from '../../../kube/api/quantity';
 import { toRunMicros } from '../../../kube/api/time';

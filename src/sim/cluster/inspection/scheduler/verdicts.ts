@@ -10,9 +10,9 @@ import type {
   SchedulingReview,
 } from '../../../control-plane/scheduler/types';
 import { getObjectKey } from '../../../kube/api/api';
+import { ZONE_LABEL } from '../../../kube/api/types';
 import type { QueryContext, RunHistory } from '../../../kube/contract/contract';
 import { createRunIndex } from '../../../kube/contract/eventIndex';
-import { ZONE_LABEL } from '../../../nodes/host/kubeletTypes';
 import { getSchedulerBeforeEvent, reviewAttemptAtEvent } from './review';
 
 type Requests = SchedulingReview['requests'];

@@ -1,4 +1,3 @@
-import type { Manifest } from '../../../clients/kubectl/types';
 import { getObjectKey } from '../../../kube/api/api';
 import { isReady } from '../../../kube/api/conditions';
 import { isPodTerminal } from '../../../kube/api/pods';
@@ -19,7 +18,14 @@ import {
   type VolumeRejection,
 } from '../../../kube/api/storage';
 import { toRunMicros } from '../../../kube/api/time';
-import type { KubeEvent, KubeObject, Node, Pod, StatefulSet } from '../../../kube/api/types';
+import type {
+  KubeEvent,
+  KubeObject,
+  Manifest,
+  Node,
+  Pod,
+  StatefulSet,
+} from '../../../kube/api/types';
 import type { QueryContext } from '../../../kube/contract/contract';
 import type { KubeletState } from '../../../nodes/host/kubeletTypes';
 import { describeClaimSpec, describeVolumeSpec } from '../../../nodes/storage/diskSpecs';

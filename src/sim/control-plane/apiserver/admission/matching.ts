@@ -3,6 +3,7 @@
  * pkg/admission/plugin/webhook/predicates, matchconditions).
  */
 
+import { getApiGroup } from '../../../kube/api/api';
 import type { CelActivation } from '../../../kube/api/cel/programs';
 import { selectorMatches } from '../../../kube/api/labelSelectors';
 import type { KubeObject } from '../../../kube/api/types';
@@ -14,7 +15,6 @@ import { KIND_VERSIONS } from '../kinds';
 import type { Kind } from '../kinds/kind';
 import type { MatchResources, MatchRule, NamedExpression } from '../kinds/matchRules';
 import { listServedCustomKinds } from '../server/crdControllers';
-import { getApiGroup } from '../server/status';
 import { type AdmissionAttributes, getRequestNamespace } from './plugin';
 
 function splitApiVersion(apiVersion: string) {

@@ -1,3 +1,4 @@
+import { getApiGroup } from '../../../kube/api/api';
 import { selectorMatches } from '../../../kube/api/labelSelectors';
 import type { KubeObject } from '../../../kube/api/types';
 import { getCelLibrary, getPolicyPrograms } from '../cel';
@@ -5,7 +6,6 @@ import type { Kind } from '../kinds/kind';
 import type { AdmissionPolicy, AdmissionPolicyBinding, MatchResources } from '../kinds/matchRules';
 import { policyBindingKind, policyKind } from '../kinds/webhookKinds';
 import { listConfiguration } from '../server/configuration';
-import { getApiGroup } from '../server/status';
 import { listCachedByPrefix } from '../server/watchCache';
 import {
   BUDGET_EXHAUSTED_ERROR,

@@ -4,10 +4,11 @@
 
 import { isSameJson } from '../../../base/kernel/json';
 import { randomUint32 } from '../../../base/kernel/random';
+import { splitUrl } from '../../../kube/api/schemaFormats';
 import type { KubeObject, Status } from '../../../kube/api/types';
 import { formatDialError, isSilent } from '../../../kube/component-base/dialErrors';
 import type { Kind } from '../kinds/kind';
-import { splitUrl, type Webhook, type WebhookConfiguration } from '../kinds/matchRules';
+import type { Webhook, WebhookConfiguration } from '../kinds/matchRules';
 import { mutatingWebhookKind, validatingWebhookKind } from '../kinds/webhookKinds';
 import {
   type BackendAddress,
@@ -18,7 +19,6 @@ import {
   scheduleCallEnd,
 } from '../server/backends';
 import { listConfiguration } from '../server/configuration';
-import { dialFromServer } from '../server/dialing';
 import { createFailureStatus, forbiddenStatus } from '../server/status';
 import { evaluateMatchConditions, matchesRules, matchesSelectors } from './matching';
 import {
@@ -115,7 +115,7 @@ function resolveUrl(
   url: string,
 ): readonly BackendAddress[] | string {
   const { hostname, port } = splitUrl(url);
-  const connection = dialFromServer(ctx, hostname, Number(port || 443));
+  const connection = ctx.environment.dial(ctx, hostname, Number(port || 443));
   if (isSilent(connection)) return [{ ip: connection.address, port: connection.port, node: '' }];
   if (connection.failure !== null) return formatDialError(hostname, connection);
   return 'Orrery: a webhook is simulated only behind a Service; use clientConfig.service';

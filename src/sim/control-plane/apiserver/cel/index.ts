@@ -4,20 +4,19 @@
  */
 
 import { assert } from '../../../base/kernel/assert';
+import { type CelCompiler, loadCelCompiler } from '../../../kube/api/cel/loadCompiler';
 import type { CelDeclarations, Program } from '../../../kube/api/cel/programs';
 import type { AdmissionPolicy, NamedExpression } from '../kinds/matchRules';
 
 let library:
-  | (typeof import('../../../kube/api/cel/programs') &
-      typeof import('./validationRules') &
-      typeof import('./ruleDefinitions'))
+  | (CelCompiler & typeof import('./validationRules') & typeof import('./ruleDefinitions'))
   | undefined;
 
 /** Must be awaited before a run that uses CEL, because a request cannot wait for the import. */
 export async function loadAdmissionCel(): Promise<void> {
   if (library !== undefined) return;
   const [programs, rules, definitions] = await Promise.all([
-    import('../../../kube/api/cel/programs'),
+    loadCelCompiler(),
     import('./validationRules'),
     import('./ruleDefinitions'),
   ]);

@@ -1,6 +1,6 @@
 import type { EntityId } from '../../../base/kernel/types';
+import { CLOUD_MANAGER } from '../../../kube/config/cloudSpec';
 import type { KubeSpec } from '../../../kube/config/spec';
-import { CLOUD_MANAGER } from '../../cloud-controller-manager/types';
 
 export interface ComponentHost {
   readonly entity: EntityId;

@@ -1,6 +1,7 @@
 /** The Endpoints and EndpointSlice kinds (pkg/apis/core and discovery, validation). */
 
 import { isSameJson } from '../../../base/kernel/json';
+import { ipToBits } from '../../../base/network/addressBits';
 import {
   checkDnsLabel,
   checkDnsSubdomain,
@@ -9,7 +10,7 @@ import {
   type NameRule,
 } from '../../../kube/api/nameRules';
 import type { KubeObject } from '../../../kube/api/types';
-import { checkEndpointIp, checkIpAddress, ipToBits, validatePortNumOrName } from './addressRules';
+import { checkEndpointIp, checkIpAddress, validatePortNumOrName } from './addressRules';
 import { AGE_COLUMN, column, joinTruncated, NAME_COLUMN, NONE_CELL } from './columns';
 import {
   duplicate,

@@ -4,6 +4,7 @@
  */
 
 import { checkDnsSubdomain, checkPathSegment } from '../../../kube/api/nameRules';
+import { splitUrl } from '../../../kube/api/schemaFormats';
 import type { Condition, KubeObject, LabelSelector } from '../../../kube/api/types';
 import {
   duplicate,
@@ -198,17 +199,6 @@ export function applyScopeDefault(rules: readonly MatchRule[]): MatchRule[] {
 export function validateServiceRefPort({ port }: ServiceReference, field: string): FieldErrors {
   const detail = 'port is not valid: must be between 1 and 65535, inclusive';
   return errorsIf(port < 1 || port > 65535, invalidValue(`${field}.port`, port, detail));
-}
-
-/** Splits a URL as Go's net/url does. JavaScript's `URL` would normalize and lowercase it. */
-export function splitUrl(text: string) {
-  const [, scheme = '', user, host = '', path = '', query = '', fragment = ''] =
-    /^(?:([a-z][a-z\d+.-]*):)?(?:\/\/(?:([^/?#]*)@)?([^/?#]*))?([^?#]*)\??([^#]*)#?(.*)$/is.exec(
-      text,
-    ) ?? [];
-  const port = /:(\d*)$/.exec(host)?.[1] ?? '';
-  const hostname = host.replace(/:\d*$|[[\]]/g, '');
-  return { scheme: scheme.toLowerCase(), user, host, hostname, port, path, query, fragment };
 }
 
 /** apiserver pkg/util/webhook/validation.go. */

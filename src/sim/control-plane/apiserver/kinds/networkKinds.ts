@@ -3,6 +3,7 @@
  * on them (pkg/apis/networking).
  */
 
+import { cidrToPrefix, ipToBits } from '../../../base/network/addressBits';
 import {
   checkDns1035Label,
   checkDnsLabel,
@@ -10,13 +11,7 @@ import {
   checkPathSegment,
 } from '../../../kube/api/nameRules';
 import type { KubeObject, LabelSelector, Service } from '../../../kube/api/types';
-import {
-  checkCidr,
-  checkPortName,
-  cidrToPrefix,
-  ipToBits,
-  validatePortNumOrName,
-} from './addressRules';
+import { checkCidr, checkPortName, validatePortNumOrName } from './addressRules';
 import {
   AGE_COLUMN,
   column,

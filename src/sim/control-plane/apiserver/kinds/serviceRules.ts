@@ -1,5 +1,6 @@
 /** Validation and warnings of Services (pkg/apis/core/validation, pkg/api/service/warnings.go). */
 
+import { ipToBits } from '../../../base/network/addressBits';
 import { checkDnsLabel, checkDnsSubdomain, checkQualifiedName } from '../../../kube/api/nameRules';
 import { hasChange, type Version } from '../../../kube/api/release';
 import type { KubeObject, Service } from '../../../kube/api/types';
@@ -9,7 +10,6 @@ import {
   checkIpAddress,
   getCidrWarnings,
   hasRepeatedFamily,
-  ipToBits,
   validatePortNumOrName,
 } from './addressRules';
 import {

@@ -1,5 +1,6 @@
 /** Validation of writes to the `status` subresource (the Validate…StatusUpdate of each kind). */
 
+import { ipToBits } from '../../../base/network/addressBits';
 import { checkDnsSubdomain, checkQualifiedName, type NameRule } from '../../../kube/api/nameRules';
 import type { ResourceQuota } from '../../../kube/api/quotas';
 import type {
@@ -10,7 +11,7 @@ import type {
   PodStatus,
   Service,
 } from '../../../kube/api/types';
-import { checkIpAddress, hasRepeatedFamily, ipToBits } from './addressRules';
+import { checkIpAddress, hasRepeatedFamily } from './addressRules';
 import { validateBasicSize } from './claimRules';
 import { validateConditions, type WithConditions } from './conditionRules';
 import { type CustomResourceDefinition, EMPTY_CRD_NAMES, validateNames } from './crdKind';

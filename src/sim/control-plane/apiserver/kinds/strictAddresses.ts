@@ -3,8 +3,8 @@
  * util/validation/ip.go, IsValidIPForLegacyField and IsValidCIDRForLegacyField).
  */
 
+import { cidrToPrefix, ipToBits } from '../../../base/network/addressBits';
 import type { KubeObject } from '../../../kube/api/types';
-import { cidrToPrefix, ipToBits } from './addressRules';
 import { type FieldErrors, invalidValue } from './fieldErrors';
 
 /** `*` stands for the items of a list. */

@@ -5,9 +5,9 @@
 
 import * as v from 'valibot';
 import { toMilliValue, toWholeUnits } from '../../../kube/api/quantity';
+import type { CostSettings } from '../../../kube/config/apiServerSpec';
+import { label, quantity } from '../../../kube/config/objectSchemas';
 import { duration, integer } from '../../../kube/config/valueSchemas';
-import { label, quantity } from '../../../nodes/kubelet/schema';
-import type { CostSettings } from './types';
 
 const MEBIBYTE = 2 ** 20;
 const GIBIBYTE = 2 ** 30;

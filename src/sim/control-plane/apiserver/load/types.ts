@@ -4,34 +4,7 @@
  */
 
 import type { Micros } from '../../../base/kernel/types';
-
-/** How many real nodes or objects each simulated one represents, to model a large cluster. */
-export interface StandsFor {
-  /** The number of real nodes per simulated worker. It also applies to its kubelet and pods. */
-  readonly worker: number;
-  /** The first rule that matches an object overrides `worker`. */
-  readonly objects: readonly ObjectRule[];
-}
-
-export interface ObjectRule {
-  readonly kind: string;
-  readonly namespace?: string | undefined;
-  readonly name?: string | undefined;
-  /** For example `app=web`. */
-  readonly label?: string | undefined;
-  readonly count: number;
-}
-
-export interface CostSettings {
-  /** Earlier requests are free, so that a large cluster is set up quickly. */
-  readonly from: Micros;
-  /**
-   * The CPU and memory limits of a managed cluster's API server. A server in a static pod uses its
-   * container's limits instead.
-   */
-  readonly milliCpu: number;
-  readonly bytes: number;
-}
+import type { CostSettings, StandsFor } from '../../../kube/config/apiServerSpec';
 
 export interface LoadSettings extends CostSettings {
   readonly standsFor: StandsFor;

@@ -3,8 +3,8 @@
 import { SECOND } from '../../../base/kernel/time';
 import type { Effect, Micros } from '../../../base/kernel/types';
 import { exitProcess, setProcessTimer } from '../../../kube/api/processLifecycle';
+import { reportUsage } from '../../../kube/component-base/containerUsage';
 import { IDLE_USAGE } from '../../../kube/component-base/metrics/idleUsage';
-import { readUsage, reportUsage } from '../../../nodes/kubelet/programUsage';
 import type { ApiServerContext } from '../server/etcdClient';
 import type { ApiServerState } from '../types';
 import { CACHE_MEMORY_RATIO, priceCacheFill } from './prices';
@@ -74,7 +74,8 @@ export function sampleUsage(ctx: ApiServerContext): void {
     bytes: roundToMebibytes(load.peakBytes + (isCacheHeld ? cacheBytes : 0)),
   };
   // `hosting` is set for a server in a static pod, and absent for a managed one.
-  const container = state.hosting && entities ? readUsage(entities, self, now) : null;
+  const container =
+    state.hosting && entities ? ctx.environment.readUsage(entities, self, now) : null;
   const isSaturated = usage.milliCpu >= SATURATED_SHARE * load.milliCpu;
   // Only a managed server is killed here. For a static pod, the kubelet enforces the memory limit.
   const isKilled = !state.hosting && IDLE_BYTES + usage.bytes > settings.bytes;

@@ -6,9 +6,10 @@
 import { memoizeByIdentity } from '../../../base/kernel/memoize';
 import { isLegacyToken } from '../../../kube/api/accountTokens';
 import type { KubeObject, Pod } from '../../../kube/api/types';
+import type { ObjectRule } from '../../../kube/config/apiServerSpec';
 import { podKind } from '../kinds/podKind';
 import type { InFlightRequest, WatchCache } from '../types';
-import type { LoadSettings, ObjectRule } from './types';
+import type { LoadSettings } from './types';
 
 /** The size of an object as JSON. */
 const getJsonBytes = memoizeByIdentity((object: object) => JSON.stringify(object).length);

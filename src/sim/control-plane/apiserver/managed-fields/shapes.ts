@@ -8,8 +8,8 @@ import {
   isJsonObject,
 } from '../../../base/kernel/json';
 import { memoizeByIdentity, memoizeByText } from '../../../base/kernel/memoize';
+import { API_TYPES } from '../../../kube/api/fieldTypes';
 import { TYPE_MARKERS } from '../../../kube/api/strategicMerge';
-import { API_TYPES } from '../server/decoding';
 import { isEmpty } from './fieldSets';
 
 /** Describes which parts of a value can be owned separately (kube-openapi pkg/schemaconv). */

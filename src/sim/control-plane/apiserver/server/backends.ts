@@ -10,7 +10,7 @@ import { setProcessTimer } from '../../../kube/api/processLifecycle';
 import type { Service } from '../../../kube/api/types';
 import { parseGoDuration } from '../../../kube/config/flags';
 import type { ServiceReference } from '../kinds/matchRules';
-import { dialFromServer, mustWithholdRequest } from './dialing';
+import { mustWithholdRequest } from './dialing';
 import { type ApiServerContext, REGISTRY_PREFIX } from './etcdClient';
 import { listCachedByPrefix } from './watchCache';
 
@@ -116,7 +116,7 @@ export function callPods(
     const refusal =
       addresses.length > 1 ? '' : `dial tcp ${ip}:${port}: connect: connection refused`;
     const body: BackendCall = { ...call, type: 'PodCall', ip, port, over, refusal };
-    const connection = dialFromServer(ctx, ip, port);
+    const connection = ctx.environment.dial(ctx, ip, port);
     const { failure } = connection;
     // The pod's host answers for an address whose pod is gone.
     const isSent = failure?.reason === 'noSuchAddress' || !mustWithholdRequest(ctx, connection);

@@ -6,7 +6,7 @@ import { parseComponentId } from '../../../kube/config/topology';
 import { type ComponentStatus, componentStatusKind as kind } from '../kinds/componentStatusKind';
 import type { InFlightRequest, StageResult } from '../types';
 import type { ApiServerContext } from './etcdClient';
-import { canReadEtcd, ETCD_CHECK_ERROR } from './health';
+import { ETCD_CHECK_ERROR } from './health';
 import { METHOD_NOT_ALLOWED_STATUS, NOT_SERVED_STATUS, notFoundStatus, rejectWith } from './status';
 import { updateRequest } from './updates';
 import { getObjectFilter } from './watchers';
@@ -39,7 +39,7 @@ export function serveComponentStatuses(
   const items = Object.entries({
     scheduler: checkPort(ctx, 'scheduler', 10_259),
     'controller-manager': checkPort(ctx, 'controllers', 10_257),
-    'etcd-0': canReadEtcd(ctx.state, ctx.entities) ? '' : ETCD_CHECK_ERROR,
+    'etcd-0': ctx.environment.canReadEtcd(ctx.state, ctx.entities) ? '' : ETCD_CHECK_ERROR,
   }).map(
     ([name, error]): ComponentStatus => ({
       apiVersion: 'v1',

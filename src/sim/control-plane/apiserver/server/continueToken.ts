@@ -1,8 +1,8 @@
 /** The token with which a list asks for its next page (apiserver storage/continue.go). */
 
 import { encodeBase64Url } from '../../../base/text/bytes';
+import { getGoJsonTypeName } from '../../../kube/api/fieldTypes';
 import { parseBody } from './bodyText';
-import { getGoJsonTypeName } from './decoding';
 
 const TOKEN_VERSION = 'meta.k8s.io/v1';
 

@@ -4,7 +4,7 @@
  */
 
 import { isJsonObject } from '../../../base/kernel/json';
-import table from '../../../kube/api/fields.json' with { type: 'json' };
+import { API_TYPES, getGoJsonTypeName } from '../../../kube/api/fieldTypes';
 import marks from '../../../kube/api/merging.json' with { type: 'json' };
 import { canonicalizeQuantity, getQuantityError, toMilliValue } from '../../../kube/api/quantity';
 import { findTimeError } from '../../../kube/api/time';
@@ -32,11 +32,6 @@ export interface DecodeResult {
   /** The value has a field behind a feature gate, for `dropGatedFields`. */
   readonly hasGatedFields?: true;
 }
-
-/** API types by Go name: a struct's fields with their types, or an enum's values. */
-export const API_TYPES = table as unknown as Readonly<
-  Record<string, Readonly<Record<string, string>> | readonly string[]>
->;
 
 export function decodeAs(type: string, input: unknown): DecodeResult {
   const state: DecodeState = {
@@ -261,12 +256,6 @@ function formatConverterError(value: unknown, type: string, goType: string): str
   const isConvertible =
     type === 'string' ? actual === 'int64' : type !== 'bool' && typeof value === 'number';
   return isConvertible ? `cannot convert ${actual} to ${goType}` : `unrecognized type: ${type}`;
-}
-
-/** Returns the name that Go's decoder uses for a JSON value's type. */
-export function getGoJsonTypeName(value: unknown): string {
-  if (Array.isArray(value)) return 'array';
-  return typeof value === 'boolean' ? 'bool' : typeof value;
 }
 
 /** Formats an API type as Go does, such as `[]v1.Container`. `named` is the field's own type. */

@@ -1,16 +1,7 @@
-/** How the API server opens a connection: to a kubelet, a webhook or an extension server. */
-
+import type { Connection } from '../../../kube/component-base/connection';
 import { getSymptom } from '../../../kube/component-base/dialErrors';
-import { getServerHost } from '../../../nodes/dial/apiServers';
-import { dial } from '../../../nodes/dial/dial';
-import { getDialWorld } from '../../../nodes/dial/origin';
-import type { Connection } from '../../../nodes/dial/types';
+import { getServerHost } from '../../../kube/config/topology';
 import type { ApiServerContext } from './etcdClient';
-
-export function dialFromServer(ctx: ApiServerContext, host: string, port: number): Connection {
-  const origin = { host: getServerHost(ctx.self), hostsFile: ctx.state.hosting?.hostsFile };
-  return dial(getDialWorld(ctx), origin, host, port);
-}
 
 /**
  * Whether the connection times out although the simulated network would deliver the request, as

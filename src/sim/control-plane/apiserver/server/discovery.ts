@@ -3,6 +3,7 @@
  * derived from the list of kinds, so every client finds a new kind.
  */
 
+import { getApiGroup } from '../../../kube/api/api';
 import type { Release } from '../../../kube/api/release';
 import { formatReleaseVersion, hasChange } from '../../../kube/api/release';
 import type { Kind } from '../kinds/kind';
@@ -10,7 +11,6 @@ import { TOKEN_REQUEST } from '../kinds/rbacKinds';
 import type { Reply } from '../types';
 import type { ApiServerContext } from './etcdClient';
 import { findAggregatedVersion } from './mediaTypes';
-import { getApiGroup } from './status';
 import { getStorageVersionHash } from './storageVersion';
 import { listSubresources, SCALE_KIND } from './subresources';
 

@@ -7,7 +7,7 @@ import { isSameJson } from '../../../base/kernel/json';
 import { type ApiRequest, buildApiPath } from '../../../kube/api/api';
 import type { Endpoints } from '../../../kube/api/endpoints';
 import { setProcessTimer, updateState } from '../../../kube/api/processLifecycle';
-import type { ResponseBody } from '../../etcd/types';
+import type { ResponseBody } from '../../../kube/etcd-api/messages';
 import { endpointSliceKind, endpointsKind } from '../kinds/endpointKinds';
 import { getField, type Kind } from '../kinds/kind';
 import { serviceKind } from '../kinds/serviceKind';

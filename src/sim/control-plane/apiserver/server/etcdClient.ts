@@ -7,7 +7,7 @@ import { assert } from '../../../base/kernel/assert';
 import { memoizeByText } from '../../../base/kernel/memoize';
 import { RecentMap } from '../../../base/kernel/recentMap';
 import { type AllFields, extend } from '../../../base/kernel/update';
-import type { EventContext } from '../../../kube/api/processLifecycle';
+import type { ProcessContext } from '../../../kube/api/processLifecycle';
 import { setProcessTimer, updateState } from '../../../kube/api/processLifecycle';
 import type { KubeObject } from '../../../kube/api/types';
 import {
@@ -16,16 +16,17 @@ import {
   UNAVAILABLE_ERRORS,
 } from '../../../kube/etcd-api/errors';
 import { createRangeRequest } from '../../../kube/etcd-api/keys';
+import type { RequestBody, ResponseBody } from '../../../kube/etcd-api/messages';
+import { isReadOperation } from '../../../kube/etcd-api/readOnly';
 import type { KvRequest, LocalRequest } from '../../../kube/etcd-api/requests';
 import type { KeyValue, TxnRequest } from '../../../kube/etcd-api/types';
 import { setValueEncoder } from '../../../kube/etcd-api/valueEncoder';
-import { isReadOperation } from '../../etcd/server/pendingRequests';
-import type { RequestBody, ResponseBody } from '../../etcd/types';
+import type { ApiServerEnvironment } from '../environment';
 import { parseModelValue, type StoredValue, toModelValue } from '../storage/modelValue';
 import type { EncryptionKey } from '../storage/transformers';
 import type { ApiServerState, EtcdCall, EtcdConnection, EtcdPurpose } from '../types';
 
-export type ApiServerContext = EventContext<ApiServerState>;
+export type ApiServerContext = ProcessContext<ApiServerState, ApiServerEnvironment>;
 
 export const REGISTRY_PREFIX = '/registry/';
 /** Keys under this prefix are not API objects. The endpoint reconciler writes them. */

@@ -1,17 +1,9 @@
 /** Serves /livez, /readyz and /healthz, with the checks of 1.34.3 (apiserver pkg/server/healthz). */
 
-import type { Entities } from '../../../base/kernel/types';
 import { createRangeRequest } from '../../../kube/etcd-api/keys';
-import type { MemberState } from '../../etcd/types';
 import { PROBE_MICROS } from '../load/prices';
 import type { ApiServerState, InFlightRequest, Reply, StageResult } from '../types';
-import {
-  type ApiServerContext,
-  callEtcd,
-  cancelEtcdCalls,
-  getCurrentEndpoint,
-  REGISTRY_PREFIX,
-} from './etcdClient';
+import { type ApiServerContext, callEtcd, cancelEtcdCalls, REGISTRY_PREFIX } from './etcdClient';
 import { awaitDelay } from './loopback';
 import { getHealthOptions } from './requestOptions';
 
@@ -78,12 +70,6 @@ export function listHealthPaths(state: ApiServerState): string[] {
     `/${probe}`,
     ...selectChecks(state, probe).map(({ name }) => `/${probe}/${name}`),
   ]);
-}
-
-/** Whether a linearizable read would succeed, judged without sending one. */
-export function canReadEtcd({ etcd }: ApiServerState, entities: Entities | undefined): boolean {
-  const member = entities?.get(getCurrentEndpoint(etcd))?.state as MemberState | undefined;
-  return etcd.isOpen && member?.status === 'running' && member.raft.lead !== null;
 }
 
 /** Returns the HTTP status for a kubelet's probe that was authorized. */

@@ -1,5 +1,6 @@
 /** Routes the paths that name no resource: the version, discovery, OpenAPI and metrics. */
 
+import { getApiGroup } from '../../../kube/api/api';
 import type { Status } from '../../../kube/api/types';
 import {
   formatMetrics,
@@ -18,7 +19,7 @@ import { JSON_TYPE, negotiateOutput, OBJECT_TYPES } from './mediaTypes';
 import { checkRouteAccept, notAcceptableStatus } from './negotiation';
 import { serveOpenApi } from './openapi';
 import { serveOpenApiV2 } from './openapiV2';
-import { getApiGroup, METHOD_NOT_ALLOWED_STATUS, NOT_SERVED_STATUS, toErrorReply } from './status';
+import { METHOD_NOT_ALLOWED_STATUS, NOT_SERVED_STATUS, toErrorReply } from './status';
 import { formatZPage, listZPagePaths } from './zPages';
 
 /** The response for a path that no handler claims (pkg/server/mux). */
@@ -51,7 +52,12 @@ function serveReport(ctx: ApiServerContext, inFlight: InFlightRequest): Reply | 
   const others = ctx.state.inFlight.filter(({ request }) => request !== inFlight.request);
   const state = { ...ctx.state, inFlight: [...others, inFlight] };
   if (path === '/metrics') {
-    const body = formatMetrics('kube-apiserver', collectServerMetrics({ ...ctx, state }));
+    const { entities, self, now } = ctx;
+    const container = entities ? ctx.environment.readUsage(entities, self, now) : null;
+    const body = formatMetrics(
+      'kube-apiserver',
+      collectServerMetrics({ self, state, now, container }),
+    );
     return { code: 200, body, headers: { 'content-type': METRICS_CONTENT_TYPE } };
   }
   const dump = formatFairnessDump(state, inFlight.info);

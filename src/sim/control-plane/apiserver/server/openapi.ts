@@ -5,11 +5,11 @@
  */
 
 import { sha256Hex } from '../../../base/kernel/sha256';
+import { getApiGroup } from '../../../kube/api/api';
 import fields from '../../../kube/api/fields.json' with { type: 'json' };
 import type { Kind } from '../kinds/kind';
 import type { Reply } from '../types';
 import { chooseMediaType, JSON_TYPE } from './mediaTypes';
-import { getApiGroup } from './status';
 
 export interface OpenApiDocument {
   readonly openapi: '3.0.0';

@@ -3,6 +3,7 @@
  * 1.34.3.
  */
 
+import type { ApiServerHost } from '../../../kube/config/apiServerSpec';
 import {
   FLAGS,
   type FlagValues,
@@ -14,7 +15,7 @@ import {
 } from '../../../kube/config/flags';
 import { ADMISSION_PLUGINS } from '../admission/plugins';
 import { ipv4ToNumber } from '../kinds/serviceAllocation';
-import type { ApiServerHost, RequestInfo, ServerOptions, TokenUser } from '../types';
+import type { RequestInfo, ServerOptions, TokenUser } from '../types';
 import { validateCorsOrigins } from './cors';
 import { getTimeoutParam } from './requestOptions';
 

@@ -10,8 +10,8 @@ import { type ApiRequest, type ApiResponse, isReadMethod } from '../../../kube/a
 import { addNote, setProcessTimer, updateState } from '../../../kube/api/processLifecycle';
 import type { KubeObject, Status } from '../../../kube/api/types';
 import { createRangeRequest } from '../../../kube/etcd-api/keys';
+import type { ResponseBody } from '../../../kube/etcd-api/messages';
 import type { KeyValue, RangeResponse, TxnResponse } from '../../../kube/etcd-api/types';
-import type { ResponseBody } from '../../etcd/types';
 import { runValidatingAdmission } from '../admission/chain';
 import { authenticate } from '../auth/authentication';
 import { authorize, checkWritePrivileges, impersonate } from '../auth/authorization';

@@ -20,13 +20,13 @@ import {
 } from '../../../kube/api/processLifecycle';
 import { isFeatureEnabled } from '../../../kube/api/release';
 import type { Node, Pod, Status } from '../../../kube/api/types';
+import type { Connection } from '../../../kube/component-base/connection';
 import {
+  FAILED_DIAL_MICROS,
   formatDialError,
   GO_DIAL_TIMEOUT_MICROS,
   isSilent,
 } from '../../../kube/component-base/dialErrors';
-import { FAILED_DIAL_MICROS } from '../../../nodes/dial/endpoints';
-import type { Connection } from '../../../nodes/dial/types';
 import { checkCreatePermission } from '../auth/authorization';
 import type { Kind } from '../kinds/kind';
 import { nodeKind } from '../kinds/nodeKind';
@@ -34,7 +34,7 @@ import type { InFlightRequest, ProxiedStream, StageResult } from '../types';
 import { recordAuditEvent } from './audit';
 import { findControlPlanePod } from './controlPlanePods';
 import { countResponse } from './counters';
-import { dialFromServer, mustWithholdRequest } from './dialing';
+import { mustWithholdRequest } from './dialing';
 import type { ApiServerContext } from './etcdClient';
 import { setInFlight } from './fairness';
 import { parseLogOptions, parseSessionOptions, selectContainer } from './podStreamOptions';
@@ -127,7 +127,7 @@ function dialKubelet(
   const rejection = isSession ? checkUpgrade(inFlight) : null;
   if (rejection !== null) return rejectWith(rejection);
   const { host, port } = target;
-  const connection = dialFromServer(ctx, host, port);
+  const connection = ctx.environment.dial(ctx, host, port);
   const peer = `kubelet/${connection.destination?.node ?? ''}`;
   addStream(ctx, inFlight, request, { peer, address: `${host}:${port}` });
   const error = findImmediateError(ctx, host, connection, peer);

@@ -6,11 +6,12 @@
 
 import { isJsonObject } from '../../../base/kernel/json';
 import type { Micros } from '../../../base/kernel/types';
+import { getGoJsonTypeName } from '../../../kube/api/fieldTypes';
 import { getQueryValues, parseBoolParam } from '../../../kube/api/requestUrl';
 import { parseGoDuration } from '../../../kube/config/flags';
 import type { InFlightRequest, RequestInfo } from '../types';
 import { parseBody } from './bodyText';
-import { decodeAs, getGoJsonTypeName } from './decoding';
+import { decodeAs } from './decoding';
 import { getContentType } from './mediaTypes';
 
 type WithQuery = Pick<RequestInfo, 'query'>;

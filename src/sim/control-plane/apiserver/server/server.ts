@@ -5,21 +5,23 @@ import type { Component } from '../../../base/kernel/types';
 import type { UnreachableBody } from '../../../base/network/types';
 import type { ApiHangUp, ApiRefused, ApiRequest } from '../../../kube/api/api';
 import {
-  createProcess,
+  createProcessWith,
   failToStart,
+  type ProcessHandlers,
   setProcessTimer,
   updateState,
 } from '../../../kube/api/processLifecycle';
+import { CLOUD_MANAGER } from '../../../kube/config/cloudSpec';
 import {
   type AuditPolicy,
   applyFlagChanges,
   type FlagChanges,
   getUnknownFlagError,
 } from '../../../kube/config/commandLine';
+import type { ResponseBody } from '../../../kube/etcd-api/messages';
 import type { KvResponse, WatchResponseBody } from '../../../kube/etcd-api/requests';
 import type { RangeResponse, TxnResponse } from '../../../kube/etcd-api/types';
-import { CLOUD_MANAGER } from '../../cloud-controller-manager/types';
-import type { ResponseBody } from '../../etcd/types';
+import type { ApiServerEnvironment } from '../environment';
 import { catchUpOnAdjustments, scheduleAdjustment } from '../fairness/borrowing';
 import { createLoad } from '../load/processor';
 import { resumeAfterBatches } from '../load/resume';
@@ -104,25 +106,28 @@ const MAINTENANCE_INTERVAL_MICROS = 60_000_000;
  * kube-apiserver serves all other components and is stateless: everything that it stores is in
  * etcd.
  */
-export const apiServer: Component<ApiServerState> = {
-  react(state, event, entities, network) {
-    const body = event.body as ConfigEdit;
-    // Files can be edited whether or not the process is running.
-    if (body.type === 'TOKENS')
-      return [{ ...state, machine: { ...state.machine, tokens: body.file } }, []];
-    if (body.type === 'COSTS') return withCosts(state, event.at);
-    if (body.type !== 'FLAGS') return apiServerProcess.react(state, event, entities, network);
-    const machine = {
-      ...state.machine,
-      flags: applyFlagChanges(state.machine.flags, body.set),
-      audit: body.audit ?? state.machine.audit,
-    };
-    // The kubelet treats a changed static pod manifest as a new pod, whatever the state of the old
-    // one.
-    const replaced = { ...state, machine, failure: null, status: 'running' } as const;
-    return apiServerProcess.react(replaced, { ...event, body: { type: 'EXIT' } });
-  },
-};
+export function createApiServer(environment: ApiServerEnvironment): Component<ApiServerState> {
+  const process = createProcessWith(environment, HANDLERS);
+  return {
+    react(state, event, entities, network) {
+      const body = event.body as ConfigEdit;
+      // Files can be edited whether or not the process is running.
+      if (body.type === 'TOKENS')
+        return [{ ...state, machine: { ...state.machine, tokens: body.file } }, []];
+      if (body.type === 'COSTS') return withCosts(state, event.at);
+      if (body.type !== 'FLAGS') return process.react(state, event, entities, network);
+      const machine = {
+        ...state.machine,
+        flags: applyFlagChanges(state.machine.flags, body.set),
+        audit: body.audit ?? state.machine.audit,
+      };
+      // The kubelet treats a changed static pod manifest as a new pod, whatever the state of the old
+      // one.
+      const replaced = { ...state, machine, failure: null, status: 'running' } as const;
+      return process.react(replaced, { ...event, body: { type: 'EXIT' } });
+    },
+  };
+}
 
 type ConfigEdit =
   | { readonly type: 'COSTS' }
@@ -146,7 +151,7 @@ export const EMPTY_MEMORY = {
   isServing: false,
 };
 
-const apiServerProcess = createProcess<ApiServerState>({
+const HANDLERS: ProcessHandlers<ApiServerState, ApiServerEnvironment> = {
   update: updateServer,
   resetState: (state) => ({
     ...state,
@@ -201,7 +206,7 @@ const apiServerProcess = createProcess<ApiServerState>({
     clients.delete(ctx.self);
     for (const to of clients) ctx.effects.push({ kind: 'send', to, body });
   },
-});
+};
 
 /** Marks the server as ready (/readyz) and resumes the requests that arrived earlier. */
 function startServing(ctx: ApiServerContext): void {

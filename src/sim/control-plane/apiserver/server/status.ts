@@ -3,6 +3,7 @@
  * pkg/api/errors/errors.go).
  */
 
+import { getApiGroup } from '../../../kube/api/api';
 import type { Status, StatusCause } from '../../../kube/api/types';
 import type { Kind } from '../kinds/kind';
 import type { Reply, StageResult } from '../types';
@@ -44,10 +45,6 @@ export function formatGroupResource({
 }: Pick<Kind, 'apiVersion' | 'resource'>): string {
   const group = getApiGroup(apiVersion);
   return group === '' ? resource : `${resource}.${group}`;
-}
-
-export function getApiGroup(apiVersion: string): string {
-  return apiVersion.includes('/') ? apiVersion.slice(0, apiVersion.indexOf('/')) : '';
 }
 
 function buildDetails(

@@ -3,6 +3,7 @@
 import { applyMergePatch } from '../../../base/kernel/json';
 import { extend, omitKey } from '../../../base/kernel/update';
 import { findByJsonPath } from '../../../base/text/jsonPath';
+import type { Scale } from '../../../kube/api/autoscalers';
 import { checkDnsSubdomain } from '../../../kube/api/nameRules';
 import { isFeatureEnabled, type Release } from '../../../kube/api/release';
 import type { PersistentVolume } from '../../../kube/api/storage';
@@ -30,12 +31,6 @@ export function listSubresources({ subresources }: Kind, release: Release): Kind
   return isFeatureEnabled(release, 'InPlacePodVerticalScaling')
     ? subresources
     : subresources.filter((name) => name !== 'resize');
-}
-
-/** An `autoscaling/v1` Scale: a workload's desired and current replicas. */
-export interface Scale extends KubeObject {
-  readonly spec: { readonly replicas?: number };
-  readonly status: { readonly replicas: number; readonly selector?: string };
 }
 
 export const SCALE_KIND = { apiVersion: 'autoscaling/v1', kind: 'Scale' } as const;

@@ -5,8 +5,8 @@
  */
 
 import type { Micros } from '../../../base/kernel/types';
-import { getLatestLine } from '../../../clients/kubectl/latestLine';
 import type { WatchedChange } from '../../../kube/api/api';
+import { getApiGroup } from '../../../kube/api/api';
 import { withEngine } from '../../../kube/api/release';
 import { formatHumanDuration, toRunMicros } from '../../../kube/api/time';
 import type { KubeList, KubeObject, ObjectMeta } from '../../../kube/api/types';
@@ -19,7 +19,7 @@ import { type ApiServerContext, getUnusualValue } from './etcdClient';
 import { DEFAULT_OUTPUT, negotiateOutput, type OutputType } from './mediaTypes';
 import { isUserRequest } from './requestInfo';
 import { getTableOptions } from './requestOptions';
-import { badRequestStatus, createFailureStatus, getApiGroup, toErrorReply } from './status';
+import { badRequestStatus, createFailureStatus, toErrorReply } from './status';
 
 /** Converts a response to the version and format that the client asked for. */
 export function convertReply(
@@ -114,8 +114,8 @@ export interface Table {
 }
 
 /** Converts one object or a list. */
-export function toTable(
-  ctx: Pick<ApiServerContext, 'now' | 'state' | 'entities'>,
+function toTable(
+  ctx: ApiServerContext,
   kind: Kind,
   info: Pick<RequestInfo, 'query'>,
   body: KubeObject | KubeList,
@@ -126,8 +126,7 @@ export function toTable(
   const isList = body.kind !== kind.kind;
   const items = isList ? sortRows(kind, (body as KubeList).items) : [body as KubeObject];
   // A saved line or an older check may pick a column by its position.
-  const line = getLatestLine(ctx.entities);
-  const release = withEngine(ctx.state.release, line?.endedAt === null ? line.engine : undefined);
+  const release = withEngine(ctx.state.release, ctx.environment.getLineEngine(ctx.entities));
   const columns = selectColumns(kind.columns, release);
   return {
     kind: 'Table',
@@ -182,7 +181,7 @@ function getRowObject(object: KubeObject, includeObject: string, version: MetaVe
 
 /** Converts watch events to the watcher's version and format. As a table, each event has one row. */
 export function convertWatchEvents(
-  ctx: Pick<ApiServerContext, 'now' | 'state' | 'entities'>,
+  ctx: ApiServerContext,
   watcher: Watcher,
   changes: readonly WatchedChange[],
 ): readonly WatchedChange[] {

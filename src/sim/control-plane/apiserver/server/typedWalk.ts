@@ -2,11 +2,11 @@
 
 import { canonicalJson, type Fields, isJsonObject } from '../../../base/kernel/json';
 import { omitKey } from '../../../base/kernel/update';
+import { API_TYPES } from '../../../kube/api/fieldTypes';
 import type { Release } from '../../../kube/api/release';
 import { TYPE_MARKERS } from '../../../kube/api/strategicMerge';
 import type { Labels } from '../../../kube/api/types';
 import { isFieldEnabled } from '../kinds/gatedFields';
-import { API_TYPES } from './decoding';
 import { getGoFieldOrder } from './goStructs';
 
 /** Rewrites every struct in a value, inner ones first. `type` is written as in fields.json. */

@@ -1,6 +1,8 @@
 /** Turns a write request's body, which is an object or a patch, into a typed object. */
 
 import { applyMergePatch, asFields, isJsonObject, isSameJson } from '../../../base/kernel/json';
+import { getApiGroup } from '../../../kube/api/api';
+import { API_TYPES } from '../../../kube/api/fieldTypes';
 import type { KubeObject, Labels, ObjectMeta, Status } from '../../../kube/api/types';
 import { KIND_VERSIONS } from '../kinds';
 import { getField, type Kind, withField } from '../kinds/kind';
@@ -12,14 +14,14 @@ import {
 } from '../managed-fields/fieldManager';
 import type { InFlightRequest, RequestInfo, StageResult } from '../types';
 import { findStrictErrors, formatStrictErrors, parseBody } from './bodyText';
-import { API_TYPES, decodeKind } from './decoding';
+import { decodeKind } from './decoding';
 import type { ApiServerContext } from './etcdClient';
 import { restoreLaterFields } from './laterFields';
 import { getContentType, isApply } from './mediaTypes';
 import { isUserRequest } from './requestInfo';
 import { getTypeMetaError, getWriteOptions } from './requestOptions';
 import { PASSED } from './stageResults';
-import { badRequestStatus, getApiGroup, rejectWith } from './status';
+import { badRequestStatus, rejectWith } from './status';
 import { SCALE_KIND } from './subresources';
 import { withGoZeroValues } from './typedWalk';
 import { updateRequest } from './updates';

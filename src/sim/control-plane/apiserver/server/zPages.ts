@@ -3,8 +3,8 @@
 import { compareStrings } from '../../../base/kernel/lists';
 import { SECOND } from '../../../base/kernel/time';
 import { formatReleaseVersion, isFeatureEnabled, type Release } from '../../../kube/api/release';
+import { strftime } from '../../../kube/api/strftime';
 import { FLAGS } from '../../../kube/config/flags';
-import { formatDate } from '../../../nodes/shell/commands/format';
 import type { ApiServerContext } from './etcdClient';
 
 /** The feature gate that turns each page on. */
@@ -44,7 +44,7 @@ function describeStatus({ state, now }: ApiServerContext): string[] {
   ];
   return [
     '',
-    `Started: ${formatDate('%a %b %e %H:%M:%S UTC %Y', epoch + counters.startedAt)}`,
+    `Started: ${strftime('%a %b %e %H:%M:%S UTC %Y', epoch + counters.startedAt)}`,
     `Up: ${formatUptime(Math.floor((now - counters.startedAt) / SECOND))}`,
     `Binary version: ${formatReleaseVersion(release).slice(1)}`,
     `Emulation version: 1.${release.minor}`,

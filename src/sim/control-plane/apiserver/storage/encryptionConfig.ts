@@ -8,7 +8,8 @@ import { bytesToHex } from '@noble/hashes/utils.js';
 import { isJsonObject } from '../../../base/kernel/json';
 import { toBytes } from '../../../base/text/bytes';
 import { formatYamlError, readYaml } from '../../../base/text/yamlReader';
-import { decodeAs, getGoJsonTypeName } from '../server/decoding';
+import { getGoJsonTypeName } from '../../../kube/api/fieldTypes';
+import { decodeAs } from '../server/decoding';
 import type { EncryptionConfig, EncryptionKey } from './transformers';
 
 const CIPHERS = ['aesgcm', 'aescbc', 'secretbox'] as const;

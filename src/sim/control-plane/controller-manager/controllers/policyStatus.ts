@@ -3,17 +3,16 @@
  * Of upstream's type checks it has one: fields that the matched built-in kinds do not have.
  */
 
-import { buildApiPath } from '../../../kube/api/api';
+import type { BuiltInKind } from '../../../kube/api/api';
+import { buildApiPath, getApiGroup } from '../../../kube/api/api';
+import { API_TYPES } from '../../../kube/api/fieldTypes';
 import type { KubeObject } from '../../../kube/api/types';
+import type { Controller } from '../../../kube/controller-runtime/controller';
 import {
   callApi,
   defineController,
   unwrapResponse,
 } from '../../../kube/controller-runtime/controller';
-import { KIND_VERSIONS } from '../../apiserver/kinds';
-import type { Kind } from '../../apiserver/kinds/kind';
-import { API_TYPES } from '../../apiserver/server/decoding';
-import { getApiGroup } from '../../apiserver/server/status';
 
 const INFORMER = 'admissionregistration/policies';
 const POLICIES = {
@@ -41,40 +40,41 @@ interface Policy extends KubeObject {
   readonly status?: { readonly observedGeneration?: number };
 }
 
-export const policyStatusController = defineController<null>({
-  name: 'validatingadmissionpolicy-status-controller',
-  wakesOn: 'policies',
-  workers: 5,
-  retries: Number.POSITIVE_INFINITY,
-  memory: null,
-  eventHandlers: {},
-  privateInformers: { [INFORMER]: { ...POLICIES, query: '' } },
-  onPrivateChange({ informer, type, object }, ctx) {
-    if (informer === INFORMER && type !== 'deleted') ctx.enqueue(object.metadata.name);
-  },
-  *sync({ caches, key: name }) {
-    const policy = caches.informers.get(INFORMER)?.objects.get(name) as Policy | undefined;
-    const { generation = 0 } = policy?.metadata ?? {};
-    if (policy === undefined || generation <= (policy.status?.observedGeneration ?? 0)) return;
-    const expressionWarnings = listWarnings(policy);
-    const typeChecking = expressionWarnings.length === 0 ? {} : { expressionWarnings };
-    const response = yield* callApi({
-      method: 'PATCH',
-      path: `${buildApiPath(POLICIES, { name, sub: 'status' })}?fieldManager=validatingadmissionpolicy-status&force=true`,
-      headers: { 'content-type': 'application/apply-patch+yaml' },
-      body: {
-        apiVersion: POLICIES.apiVersion,
-        kind: 'ValidatingAdmissionPolicy',
-        metadata: { name },
-        status: { observedGeneration: generation, typeChecking },
-      },
-    });
-    if (response.code !== 404) yield* unwrapResponse(response);
-  },
-});
+export const createPolicyStatusController = (builtInKinds: readonly BuiltInKind[]): Controller =>
+  defineController<null>({
+    name: 'validatingadmissionpolicy-status-controller',
+    wakesOn: 'policies',
+    workers: 5,
+    retries: Number.POSITIVE_INFINITY,
+    memory: null,
+    eventHandlers: {},
+    privateInformers: { [INFORMER]: { ...POLICIES, query: '' } },
+    onPrivateChange({ informer, type, object }, ctx) {
+      if (informer === INFORMER && type !== 'deleted') ctx.enqueue(object.metadata.name);
+    },
+    *sync({ caches, key: name }) {
+      const policy = caches.informers.get(INFORMER)?.objects.get(name) as Policy | undefined;
+      const { generation = 0 } = policy?.metadata ?? {};
+      if (policy === undefined || generation <= (policy.status?.observedGeneration ?? 0)) return;
+      const expressionWarnings = listWarnings(policy, builtInKinds);
+      const typeChecking = expressionWarnings.length === 0 ? {} : { expressionWarnings };
+      const response = yield* callApi({
+        method: 'PATCH',
+        path: `${buildApiPath(POLICIES, { name, sub: 'status' })}?fieldManager=validatingadmissionpolicy-status&force=true`,
+        headers: { 'content-type': 'application/apply-patch+yaml' },
+        body: {
+          apiVersion: POLICIES.apiVersion,
+          kind: 'ValidatingAdmissionPolicy',
+          metadata: { name },
+          status: { observedGeneration: generation, typeChecking },
+        },
+      });
+      if (response.code !== 404) yield* unwrapResponse(response);
+    },
+  });
 
-function listWarnings({ spec }: Policy) {
-  const kinds = listMatchedKinds(spec);
+function listWarnings({ spec }: Policy, builtInKinds: readonly BuiltInKind[]) {
+  const kinds = listMatchedKinds(spec, builtInKinds);
   return (spec.validations ?? []).flatMap((validation, i) =>
     (['expression', 'messageExpression'] as const).flatMap((field) => {
       const warning = kinds
@@ -87,25 +87,30 @@ function listWarnings({ spec }: Policy) {
 }
 
 /** A rule with a wildcard as its group or version is not checked. */
-function listMatchedKinds({ matchConstraints }: Policy['spec']): Kind[] {
+function listMatchedKinds(
+  { matchConstraints }: Policy['spec'],
+  builtInKinds: readonly BuiltInKind[],
+): BuiltInKind[] {
   const rules = (matchConstraints?.resourceRules ?? []).filter(
     ({ apiGroups = [], apiVersions = [] }) => ![...apiGroups, ...apiVersions].includes('*'),
   );
-  const toKey = ({ apiVersion, kind }: Kind) => `${getApiGroup(apiVersion)} ${apiVersion} ${kind}`;
-  return KIND_VERSIONS.filter(({ apiVersion, resource }) =>
-    rules.some(
-      ({ apiGroups, apiVersions, resources }) =>
-        apiGroups?.includes(getApiGroup(apiVersion)) &&
-        apiVersions?.includes(apiVersion.replace(/.*\//, '')) &&
-        resources?.includes(resource),
-    ),
-  )
+  const toKey = ({ apiVersion, kind }: BuiltInKind) =>
+    `${getApiGroup(apiVersion)} ${apiVersion} ${kind}`;
+  return builtInKinds
+    .filter(({ apiVersion, resource }) =>
+      rules.some(
+        ({ apiGroups, apiVersions, resources }) =>
+          apiGroups?.includes(getApiGroup(apiVersion)) &&
+          apiVersions?.includes(apiVersion.replace(/.*\//, '')) &&
+          resources?.includes(resource),
+      ),
+    )
     .sort((a, b) => (toKey(a) < toKey(b) ? -1 : 1))
     .slice(0, MAX_KINDS);
 }
 
 /** Returns CEL's errors for the undefined fields in an expression, or ''. */
-function checkFields({ apiVersion, kind, type }: Kind, expression: string): string {
+function checkFields({ apiVersion, kind, type }: BuiltInKind, expression: string): string {
   const errors = expression.split('\n').flatMap((line, row) =>
     [...line.matchAll(SELECTION_PATTERN)].flatMap(({ 1: root = '', 2: chain = '', index }) => {
       let [owner, column] = [type, index + root.length];

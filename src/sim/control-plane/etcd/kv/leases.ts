@@ -5,6 +5,7 @@ import { SECOND } from '../../../base/kernel/time';
 import type { RpcError } from '../../../kube/etcd-api/errors';
 import { LEASE_EXISTS, LEASE_NOT_FOUND, LEASE_TTL_TOO_LARGE } from '../../../kube/etcd-api/errors';
 import { toLeaseHex } from '../../../kube/etcd-api/formatRequest';
+import type { Operation } from '../../../kube/etcd-api/messages';
 import type {
   KvLimits,
   KvStore,
@@ -22,7 +23,6 @@ import type {
   LeaseForwardBody,
   LogCommand,
   MemberContext,
-  Operation,
   PendingRequest,
 } from '../types';
 

@@ -1,15 +1,16 @@
 /** Creates the initial state of etcd members. */
 
 import { AppendList } from '../../../base/kernel/appendList';
+import { toMemberId } from '../../../base/network/memberId';
 import { listExtraSlots } from '../../../kube/config/etcdSlots';
+import type { EtcdSpec } from '../../../kube/config/etcdSpec';
 import type { ClusterSpec } from '../../../kube/config/spec';
 import type { InitialEntity } from '../../../kube/contract/contract';
 import { getEtcdRelease, hasEtcdChange } from '../../../kube/etcd-api/release';
 import type { KvLimits, Membership } from '../../../kube/etcd-api/requests';
 import { applyCommand } from '../kv/apply';
-import { toMemberId } from '../members';
 import type { Entry, RaftOptions } from '../raft/types';
-import type { Disk, EtcdSpec, LogCommand, MemberConfig } from '../types';
+import type { Disk, LogCommand, MemberConfig } from '../types';
 import { createEmptyDisk, createMemberFromDisk } from './memberDisk';
 import { createMembership, getMemberIdentity } from './membership';
 

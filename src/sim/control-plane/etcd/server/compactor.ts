@@ -1,4 +1,5 @@
-import type { AutoCompaction, LogCommand, MemberContext } from '../types';
+import type { AutoCompaction } from '../../../kube/config/etcdSpec';
+import type { LogCommand, MemberContext } from '../types';
 import { emitServerNote, stepRaft } from './memberContext';
 
 /**

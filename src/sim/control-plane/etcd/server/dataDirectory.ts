@@ -2,7 +2,7 @@
 
 import type { Entities } from '../../../base/kernel/types';
 import { toMemberId } from '../../../base/network/memberId';
-import { formatMemberUrl } from '../../../clients/etcdctl/ctl/types';
+import { formatMemberUrl } from '../../../kube/config/etcdUrls';
 import type { KvStore, MemberRecord, Membership } from '../../../kube/etcd-api/requests';
 import { compactStore } from '../kv/apply';
 import type {

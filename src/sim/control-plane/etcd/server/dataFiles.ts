@@ -4,9 +4,9 @@
  */
 
 import * as v from 'valibot';
+import type { FileTree } from '../../../kube/component-base/files';
+import { formatPlaceholder } from '../../../kube/component-base/files';
 import { isControlPlaneName } from '../../../kube/config/topology';
-import { formatPlaceholder } from '../../../nodes/shell/files';
-import type { FileTree } from '../../../nodes/shell/types';
 
 const sourceSchema = v.object({
   member: v.string(),

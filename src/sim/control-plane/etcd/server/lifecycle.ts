@@ -4,6 +4,7 @@
  */
 
 import { CONNECTION_LOST, REMOVED } from '../../../kube/etcd-api/errors';
+import type { MemberIdentity, RequestBody, ResponseBody } from '../../../kube/etcd-api/messages';
 import { hasEtcdChange } from '../../../kube/etcd-api/release';
 import type { Membership } from '../../../kube/etcd-api/requests';
 import { closeAllWatchers } from '../kv/watch';
@@ -16,10 +17,7 @@ import type {
   MemberBody,
   MemberConfig,
   MemberContext,
-  MemberIdentity,
   MemberState,
-  RequestBody,
-  ResponseBody,
   RestoreBody,
   StampedMessage,
 } from '../types';

@@ -5,6 +5,7 @@
  */
 
 import { sha256Hex } from '../../../base/kernel/sha256';
+import { getAnnouncement, splitUrls } from '../../../kube/config/etcdUrls';
 import {
   BAD_TRANSFEREE,
   createRpcError,
@@ -19,6 +20,7 @@ import {
   TOO_MANY_LEARNERS,
   UNHEALTHY,
 } from '../../../kube/etcd-api/errors';
+import type { MemberIdentity, RequestBody } from '../../../kube/etcd-api/messages';
 import { hasEtcdChange } from '../../../kube/etcd-api/release';
 import type {
   KvStore,
@@ -27,16 +29,13 @@ import type {
   MemberRequest,
   Membership,
 } from '../../../kube/etcd-api/requests';
-import { getAnnouncement, splitUrls } from '../../../kube/etcd-api/urls';
 import { getQuorumSize } from '../raft/commit';
 import type { ConfChange, Message } from '../raft/types';
 import type {
   DialAnswerBody,
   MemberContext,
-  MemberIdentity,
   MemberState,
   PendingRequest,
-  RequestBody,
   StampedMessage,
 } from '../types';
 import { getPeerId, isInAppliedMembership, sendMessage, stepRaft } from './memberContext';

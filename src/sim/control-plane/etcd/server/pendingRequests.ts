@@ -11,10 +11,11 @@ import {
   TIMEOUT_CONNECTION_LOST,
   TIMEOUT_LEADER_FAILURE,
 } from '../../../kube/etcd-api/errors';
+import type { Operation, RequestBody, ResponseBody } from '../../../kube/etcd-api/messages';
+import { isReadOperation } from '../../../kube/etcd-api/readOnly';
 import { hasEtcdChange } from '../../../kube/etcd-api/release';
-import type { TxnOp, TxnRequest } from '../../../kube/etcd-api/types';
 import { getTermAt } from '../raft/log';
-import type { MemberContext, Operation, PendingRequest, RequestBody, ResponseBody } from '../types';
+import type { MemberContext, PendingRequest } from '../types';
 import { emitServerNote, sendMessage, stepRaft } from './memberContext';
 
 /** The outcome of a request, without the response header. */
@@ -232,22 +233,4 @@ function reachesQuorum(ctx: MemberContext): boolean {
 export function isPeerActive(ctx: MemberContext, peer: string): boolean {
   const at = ctx.member.lastMessageAt.get(peer);
   return at !== undefined && ctx.now - at <= CONNECTION_TIMEOUT_MICROS;
-}
-
-/**
- * Whether an operation only reads cluster state. Such operations use ReadIndex instead of the log.
- */
-export function isReadOperation(operation: Operation): boolean {
-  if (operation.op !== 'kv') return operation.op === 'get';
-  const { kv } = operation;
-  if (kv.op === 'members') return kv.isLinearizable;
-  return kv.op === 'range' || kv.op === 'alarms' || (kv.op === 'txn' && isReadOnly(kv));
-}
-
-function isReadOnly({ success, failure }: TxnRequest): boolean {
-  return success.every(isReadOp) && failure.every(isReadOp);
-}
-
-function isReadOp(op: TxnOp): boolean {
-  return op.op === 'range' || (op.op === 'txn' && isReadOnly(op));
 }

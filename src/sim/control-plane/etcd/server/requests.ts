@@ -2,6 +2,7 @@
 
 import { addCause } from '../../../base/kernel/effects';
 import { randomInteger } from '../../../base/kernel/random';
+import { isMemberId } from '../../../base/network/memberId';
 import { getChangesSince } from '../../../kube/etcd-api/compact';
 import type { RpcError } from '../../../kube/etcd-api/errors';
 import {
@@ -14,6 +15,8 @@ import {
 } from '../../../kube/etcd-api/errors';
 import { formatAlarm, toLeaseHex } from '../../../kube/etcd-api/formatRequest';
 import { checkReadRevision, rangeKeys } from '../../../kube/etcd-api/keys';
+import type { Operation, RequestBody } from '../../../kube/etcd-api/messages';
+import { isReadOperation } from '../../../kube/etcd-api/readOnly';
 import { type EtcdRelease, hasEtcdChange } from '../../../kube/etcd-api/release';
 import type {
   ApplyResult,
@@ -36,17 +39,9 @@ import { DEFAULT_QUOTA_BYTES, defragmentSize, fitsQuota } from '../kv/dbSize';
 import { findLease, forwardLeaseRequest, LeaseTracker } from '../kv/leases';
 import { validateRequest } from '../kv/validateRequest';
 import { closeWatcher, openWatcher, refuseWatchConnection, sendWatchProgress } from '../kv/watch';
-import { isMemberId } from '../members';
 import { applyTxn, WriteTxn } from '../mvcc/txn';
 import type { PendingReady } from '../raft/types';
-import type {
-  LogCommand,
-  MemberContext,
-  MemberState,
-  Operation,
-  PendingRequest,
-  RequestBody,
-} from '../types';
+import type { LogCommand, MemberContext, MemberState, PendingRequest } from '../types';
 import { checkAccess } from './accessChecks';
 import { readValue } from './database';
 import { emitServerNote, stepRaft } from './memberContext';
@@ -63,7 +58,6 @@ import {
   beginRead,
   countFailedProposal,
   getAppliedTerm,
-  isReadOperation,
   resolveRequest,
   sendResponse,
   toErrorResult,

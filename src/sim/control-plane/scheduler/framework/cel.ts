@@ -12,9 +12,10 @@ import {
   PER_CALL_COST_LIMIT,
   walkNodes,
 } from '../../../kube/api/cel/meteredCel';
+import type { ResourceAmounts } from '../../../kube/api/helpers/podRequests';
 import { getPodRequests } from '../../../kube/api/helpers/podRequests';
 import type { Pod } from '../../../kube/api/types';
-import type { NodeInfo, ResourceAmounts, Snapshot } from '../types';
+import type { NodeInfo, Snapshot } from '../types';
 
 /** For one search, returns a function that gives a node's score or an error message. */
 export type ScoreProgram = (pod: Pod, snapshot: Snapshot) => (node: NodeInfo) => number | string;

@@ -1,6 +1,7 @@
 import type { GenericSchema } from 'valibot';
 import type { FeatureGate } from '../../../kube/api/releaseChanges';
-import type { ConfigError, ExtensionPoint, PluginRef, ProfileConfig } from '../schedulerConfig';
+import type { ExtensionPoint, PluginRef, ProfileConfig } from '../../../kube/config/schedulerSpec';
+import type { ConfigError } from '../schedulerConfig';
 import type { PluginFactory } from './framework';
 
 /**

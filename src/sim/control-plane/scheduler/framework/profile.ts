@@ -3,16 +3,15 @@
 import type { Release } from '../../../kube/api/release';
 import { isFeatureEnabled } from '../../../kube/api/release';
 import type { Pod } from '../../../kube/api/types';
-import { PLUGINS } from '../plugins';
-import { getEnabledPlugins, getMultiPointPlugins, getPluginNamesForPoint } from '../profileConfig';
 import {
   EXTENSION_POINTS,
   type ExtensionPoint,
-  getPluginArgs,
-  getSchedulerName,
   type ProfileConfig,
   type SchedulerConfiguration,
-} from '../schedulerConfig';
+} from '../../../kube/config/schedulerSpec';
+import { PLUGINS } from '../plugins';
+import { getEnabledPlugins, getMultiPointPlugins, getPluginNamesForPoint } from '../profileConfig';
+import { getPluginArgs, getSchedulerName } from '../schedulerConfig';
 import type { Plugin, PluginPreFilterResult } from './framework';
 
 /** A profile's plugin and its score weight. */

@@ -1,7 +1,7 @@
 /** Registry of the scheduler's plugins. */
 
+import type { ExtensionPoint } from '../../../kube/config/schedulerSpec';
 import type { PluginDefinition } from '../framework/pluginDefinition';
-import type { ExtensionPoint } from '../schedulerConfig';
 import { balancedAllocationDefinition } from './balancedAllocation';
 import { defaultBinderDefinition } from './defaultBinder';
 import { defaultPreemptionDefinition } from './defaultPreemption';

@@ -1,19 +1,15 @@
 /** The NodeAffinity plugin. */
 
 import * as v from 'valibot';
+import type { NodeAffinity } from '../../../kube/api/helpers/nodeAffinity';
 import {
-  isRequirementMet,
-  matchesRequirements,
-  toRequirements,
-} from '../../../kube/api/labelSelectors';
-import type {
-  Affinity,
-  Labels,
-  Node,
-  NodeSelectorTerm,
-  Pod,
-  Requirement,
-} from '../../../kube/api/types';
+  getRequiredTerms,
+  matchesRequiredNodeAffinity,
+  meetsRequired,
+  meetsTerm,
+} from '../../../kube/api/helpers/nodeAffinity';
+import { isRequirementMet, toRequirements } from '../../../kube/api/labelSelectors';
+import type { Labels, Node, NodeSelectorTerm, Pod, Requirement } from '../../../kube/api/types';
 import type { ExplanationValues } from '../../../kube/contract/explanation';
 import {
   normalizeScores,
@@ -23,8 +19,6 @@ import {
 } from '../framework/framework';
 import { createArgsSchema, nonEmptyName, percentage } from '../framework/pluginArgs';
 import { FILTER_POINTS, type PluginDefinition, SCORE_POINTS } from '../framework/pluginDefinition';
-
-type NodeAffinity = NonNullable<Affinity['nodeAffinity']>;
 
 interface NodeAffinityArgs {
   /** Applies to every pod of the profile, in addition to the pod's own affinity. */
@@ -92,12 +86,6 @@ export const nodeAffinity: PluginFactory<NodeAffinityArgs> = (_release, { addedA
   };
 };
 
-/** Returns null if nothing is required. The terms are alternatives. */
-function getRequiredTerms(affinity: NodeAffinity | undefined): readonly NodeSelectorTerm[] | null {
-  const required = affinity?.requiredDuringSchedulingIgnoredDuringExecution;
-  return required === undefined ? null : (required.nodeSelectorTerms ?? []);
-}
-
 function getPreferredTerms(affinity: NodeAffinity | undefined) {
   return affinity?.preferredDuringSchedulingIgnoredDuringExecution ?? [];
 }
@@ -119,33 +107,6 @@ function restrictToNamedNodes(terms: readonly NodeSelectorTerm[]): PluginPreFilt
 
 function isNameRequirement({ key, operator }: Requirement): boolean {
   return key === 'metadata.name' && operator === 'In';
-}
-
-/** Whether a node matches a pod's `nodeSelector` and required node affinity. */
-export function matchesRequiredNodeAffinity({ spec }: Pick<Pod, 'spec'>, node: Node): boolean {
-  const { labels = {} } = node.metadata;
-  const selected = Object.entries(spec.nodeSelector ?? {});
-  return (
-    selected.every(([key, value]) => labels[key] === value) &&
-    meetsRequired(spec.affinity?.nodeAffinity, node)
-  );
-}
-
-function meetsRequired(affinity: NodeAffinity | undefined, node: Node): boolean {
-  return getRequiredTerms(affinity)?.some((term) => meetsTerm(term, node)) ?? true;
-}
-
-/** An empty term matches no node. */
-function meetsTerm({ matchExpressions = [], matchFields = [] }: NodeSelectorTerm, node: Node) {
-  if (matchExpressions.length + matchFields.length === 0) return false;
-  const { name, labels } = node.metadata;
-  return (
-    matchesRequirements(matchExpressions, labels) &&
-    matchFields.every(
-      (fieldRequirement) =>
-        fieldRequirement.key === 'metadata.name' && isRequirementMet(fieldRequirement, name),
-    )
-  );
 }
 
 /**

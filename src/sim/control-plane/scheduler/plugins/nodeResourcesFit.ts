@@ -3,6 +3,7 @@
 import * as v from 'valibot';
 import { collect, NONE } from '../../../base/kernel/lists';
 import { memoizeByText } from '../../../base/kernel/memoize';
+import type { ResourceAmounts } from '../../../kube/api/helpers/podRequests';
 import {
   getNodeAllocatable,
   getPodRequests,
@@ -26,7 +27,7 @@ import {
 } from '../framework/pluginArgs';
 import { FILTER_POINTS, type PluginDefinition, SCORE_POINTS } from '../framework/pluginDefinition';
 import { getScoringStrategy, SCORING_STRATEGIES } from '../schedulerConfig';
-import type { NodeInfo, Refusal, ResourceAmounts, Snapshot } from '../types';
+import type { NodeInfo, Refusal, Snapshot } from '../types';
 
 interface FitArgs {
   /** Extended resources that are managed elsewhere, by name or by the prefix before the slash. */

@@ -1,6 +1,7 @@
 /** The PodTopologySpread plugin. */
 
 import * as v from 'valibot';
+import { matchesRequiredNodeAffinity } from '../../../kube/api/helpers/nodeAffinity';
 import {
   matchesRequirements,
   resolveMatchLabelKeys,
@@ -35,7 +36,6 @@ import { memoizeByNode } from '../framework/nodeMemo';
 import { createArgsSchema, isDistinct, nonEmptyName } from '../framework/pluginArgs';
 import { FILTER_POINTS, type PluginDefinition, SCORE_POINTS } from '../framework/pluginDefinition';
 import type { ClusterEvent, NodeInfo, Refusal, Snapshot } from '../types';
-import { matchesRequiredNodeAffinity } from './nodeAffinity';
 import { findUntoleratedTaint } from './taintToleration';
 
 interface PodTopologySpreadArgs {

@@ -3,8 +3,8 @@
 import { randomUint32 } from '../../../base/kernel/random';
 import { createChart, setup } from '../../../base/kernel/statechart';
 import type { Micros } from '../../../base/kernel/types';
+import type { LeaderlessSpec } from '../../../kube/config/consistencySpec';
 import { type LaneOperation, memoizeChart, type Reaction } from '../../runtime/protocol';
-import type { LeaderlessSpec } from '../../types';
 import { Elements } from './elements';
 import type {
   LeaderlessNode,

@@ -6,7 +6,7 @@
 import { AppendList } from '../../../base/kernel/appendList';
 import { sha256Hex } from '../../../base/kernel/sha256';
 import { SortedMap } from '../../../base/kernel/sortedMap';
-import type { MultiMasterSpec } from '../../types';
+import type { MultiMasterSpec } from '../../../kube/config/consistencySpec';
 import {
   applyWriteToContent,
   type DataKind,

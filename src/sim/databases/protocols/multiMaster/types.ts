@@ -2,8 +2,8 @@
 
 import { AppendList } from '../../../base/kernel/appendList';
 import type { Micros } from '../../../base/kernel/types';
+import type { MultiMasterSpec } from '../../../kube/config/consistencySpec';
 import type { LaneRequest } from '../../runtime/protocol';
-import type { MultiMasterSpec } from '../../types';
 
 /** `exchanging` means that a partner was sent a digest and has not responded yet. */
 export type SyncPhase = 'serving' | 'exchanging';

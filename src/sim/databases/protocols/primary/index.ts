@@ -1,10 +1,11 @@
 /** The primary-replica protocol, modeled on MongoDB, Redis Sentinel and HBase. */
 
+import type { PrimarySpec } from '../../../kube/config/consistencySpec';
 import type { EntityStatechart } from '../../../kube/contract/contract';
 import { createLaneActor } from '../../runtime/actor';
 import { createStoppedProcess, type ProcessState, withLifecycle } from '../../runtime/lifecycle';
 import type { NodeProcess, NodeSetup, Protocol } from '../../runtime/protocol';
-import type { PrimarySpec, ReadMode } from '../../types';
+import type { ReadMode } from '../../types';
 import { getSentinelName, handleElectionTimeout } from './elect';
 import { crashNode, type NodeBody, reactNode, startNode } from './node';
 import { EMPTY_OPLOG, getLogLength, readRegister, replicaChart, sentinelChart } from './rules';

@@ -6,8 +6,8 @@ import { AppendList } from '../../../base/kernel/appendList';
 import { randomFraction } from '../../../base/kernel/random';
 import { createChart, setup } from '../../../base/kernel/statechart';
 import type { Micros } from '../../../base/kernel/types';
+import type { PrimarySpec } from '../../../kube/config/consistencySpec';
 import { type LaneOperation, memoizeChart } from '../../runtime/protocol';
-import type { PrimarySpec } from '../../types';
 import type {
   Oplog,
   OplogEntry,

@@ -5,8 +5,8 @@
 
 import type { AppendList } from '../../../base/kernel/appendList';
 import type { Micros } from '../../../base/kernel/types';
+import type { PrimarySpec } from '../../../kube/config/consistencySpec';
 import type { AcceptedRequests, LaneRequest } from '../../runtime/protocol';
-import type { PrimarySpec } from '../../types';
 
 export type ReplicaRole = 'primary' | 'secondary' | 'candidate' | 'rollback';
 

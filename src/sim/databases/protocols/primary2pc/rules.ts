@@ -2,6 +2,7 @@
 
 import { createChart, setup } from '../../../base/kernel/statechart';
 import type { Effect, Micros } from '../../../base/kernel/types';
+import type { Primary2pcSpec } from '../../../kube/config/consistencySpec';
 import {
   type LaneRequest,
   memoizeChart,
@@ -9,7 +10,6 @@ import {
   respondToRequest,
   toLaneEntityId,
 } from '../../runtime/protocol';
-import type { Primary2pcSpec } from '../../types';
 import type {
   CoordinatorState,
   MembershipView,

@@ -5,8 +5,8 @@
 
 import type { AppendList } from '../../../base/kernel/appendList';
 import type { Micros } from '../../../base/kernel/types';
+import type { Primary2pcSpec } from '../../../kube/config/consistencySpec';
 import type { AcceptedRequests, LaneOperation, LaneRequest } from '../../runtime/protocol';
-import type { Primary2pcSpec } from '../../types';
 
 export type ParticipantState = 'idle' | 'prepared' | 'committed' | 'aborted';
 export type CoordinatorState = 'init' | 'waiting' | 'committing' | 'aborting' | 'done';

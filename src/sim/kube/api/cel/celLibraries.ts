@@ -4,7 +4,6 @@
  */
 
 import { CelError, findAll } from '../../../base/text/re2';
-import { splitUrl } from '../../../control-plane/apiserver/kinds/matchRules';
 import {
   checkDns1035Label,
   checkDnsLabel,
@@ -15,7 +14,7 @@ import {
   type NameRule,
 } from '../nameRules';
 import { getQuantityError, parseQuantityNanos } from '../quantity';
-import { findFormatCheck, isRequestUri } from '../schemaFormats';
+import { findFormatCheck, isRequestUri, splitUrl } from '../schemaFormats';
 import { chargeCost, createMeteredEnvironment, Optional } from './meteredCel';
 
 type FunctionTable = Readonly<Record<string, (...operands: never[]) => unknown>>;

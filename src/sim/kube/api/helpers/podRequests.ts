@@ -5,7 +5,6 @@
 
 import { isSameJson } from '../../../base/kernel/json';
 import { memoizeByIdentity } from '../../../base/kernel/memoize';
-import type { ResourceAmounts } from '../../../control-plane/scheduler/types';
 import { compareQuantities, toMilliValue, toWholeUnits } from '../quantity';
 import type { Container, Node, Pod, ResourceList } from '../types';
 
@@ -175,3 +174,6 @@ function maxAmounts(a: ResourceAmounts, b: ResourceAmounts): ResourceAmounts {
   for (const name of Object.keys(b)) larger[name] = Math.max(larger[name] ?? 0, b[name] ?? 0);
   return larger;
 }
+
+/** Amounts by resource name: `cpu` in millicores, everything else in whole units. */
+export type ResourceAmounts = Readonly<Record<string, number>>;

@@ -4,9 +4,9 @@
  */
 
 import { SECOND } from '../../../base/kernel/time';
-import type { Entities, EntityId, Micros } from '../../../base/kernel/types';
-import type { ComponentName } from '../../../nodes/host/machineTypes';
-import { readUsage } from '../../../nodes/kubelet/programUsage';
+import type { EntityId, Micros } from '../../../base/kernel/types';
+import type { ComponentName } from '../../config/machineSpec';
+import type { ProgramUsage } from '../containerUsage';
 import { IDLE_USAGE } from './idleUsage';
 import { type MetricDefinition, type MetricFamily, withValue } from './series';
 
@@ -18,7 +18,8 @@ const CLOCK_TICKS_PER_SECOND = 100;
 export interface ScrapeTarget<State> {
   readonly self: EntityId;
   readonly state: State;
-  readonly entities?: Entities | undefined;
+  /** What the process's container uses; null if it runs in none. */
+  readonly container: ProgramUsage | null;
   readonly now: Micros;
 }
 
@@ -36,9 +37,8 @@ export function readProcessUsage(
   target: ScrapeTarget<unknown>,
   startedAt: Micros,
 ): ProcessUsage {
-  const { entities, self, now } = target;
-  const usage = entities && readUsage(entities, self, now);
-  if (usage) return { cpuSeconds: usage.cpuSeconds, memoryBytes: usage.bytes };
+  const { container, now } = target;
+  if (container) return { cpuSeconds: container.cpuSeconds, memoryBytes: container.bytes };
   const { milliCpu, mebibytes } = IDLE_USAGE[program];
   const cpuSeconds = (milliCpu * (now - startedAt)) / (1_000 * SECOND);
   return { cpuSeconds, memoryBytes: mebibytes * MEBIBYTE };

@@ -4,8 +4,8 @@
  */
 
 import { formatYaml } from '../../../base/text/yamlWriter';
-import type { Manifest } from '../../../clients/kubectl/types';
 import { hasChange, type Version } from '../../../kube/api/release';
+import type { Manifest } from '../../../kube/api/types';
 import { POD_SUBNET } from './clusterConfiguration';
 
 const COREFILE = `.:53 {

@@ -1,9 +1,9 @@
 /** The API objects that the phases of `kubeadm init` create, apart from the add-ons. */
 
 import { formatYaml } from '../../../base/text/yamlWriter';
-import type { Manifest } from '../../../clients/kubectl/types';
 import { formatCertificate } from '../../../kube/api/pki/certificates';
 import { hasChange } from '../../../kube/api/release';
+import type { Manifest } from '../../../kube/api/types';
 import type { ClusterConfiguration, KubeadmCluster } from '../types';
 import { formatClusterConfiguration, getSharedServer } from './clusterConfiguration';
 import { createAuthority } from './filePhases';

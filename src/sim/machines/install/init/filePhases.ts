@@ -16,7 +16,7 @@ import {
   type Subject,
 } from '../../../kube/api/pki/certificates';
 import { hasChange } from '../../../kube/api/release';
-import type { FileTree } from '../../../nodes/shell/types';
+import type { FileTree } from '../../../kube/component-base/files';
 import { AUTHORITIES, type AuthorityName, getBasePath, MANAGED_CERTIFICATES } from '../pki/catalog';
 import {
   embedKeyPair,

@@ -1,10 +1,10 @@
 /** Describes a scenario's cluster to kubeadm, so that its settings end up in the files. */
 
 import { formatYaml } from '../../../base/text/yamlWriter';
+import type { ControlPlaneSpec } from '../../../kube/config/machineSpec';
 import type { ClusterSpec, KubeSpec } from '../../../kube/config/spec';
 import { API_SERVER_PORT, listControlPlaneNodes } from '../../../kube/config/topology';
 import { getDefaultSnapshotCount, getEtcdRelease } from '../../../kube/etcd-api/release';
-import type { ControlPlaneSpec } from '../../../nodes/host/machineTypes';
 import { getParent } from '../../../nodes/shell/files';
 import { toFile } from '../pki/certificateFiles';
 import type { HostPathMount, KubeadmCluster } from '../types';

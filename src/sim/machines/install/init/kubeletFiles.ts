@@ -6,7 +6,7 @@ import {
   type Subject,
 } from '../../../kube/api/pki/certificates';
 import type { Version } from '../../../kube/api/release';
-import type { FileTree } from '../../../nodes/shell/types';
+import type { FileTree } from '../../../kube/component-base/files';
 import { formatKubeconfig, KUBERNETES_DIR, toFile, toKeyPairFiles } from '../pki/certificateFiles';
 
 export const KUBELET_CONF = `${KUBERNETES_DIR}/kubelet.conf`;

@@ -6,7 +6,7 @@ import {
   formatPrivateKey,
   issueCertificate,
 } from '../../../kube/api/pki/certificates';
-import type { FileEntry, FileTree } from '../../../nodes/shell/types';
+import type { FileEntry, FileTree } from '../../../kube/component-base/files';
 import { KUBERNETES_DIR, PKI_DIR, toFile } from '../pki/certificateFiles';
 import type { KubeadmCluster, NodeAddress } from '../types';
 import { getLocalServer, getSharedServer } from './clusterConfiguration';

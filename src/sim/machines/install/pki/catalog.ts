@@ -2,7 +2,7 @@
 
 import { memoizeByIdentity } from '../../../base/kernel/memoize';
 import type { Subject } from '../../../kube/api/pki/certificates';
-import type { FileTree } from '../../../nodes/shell/types';
+import type { FileTree } from '../../../kube/component-base/files';
 import type { NodeAddress } from '../types';
 import { findCertificate, KUBERNETES_DIR, PKI_DIR } from './certificateFiles';
 

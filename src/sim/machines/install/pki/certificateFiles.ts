@@ -7,7 +7,7 @@ import {
   formatPrivateKey,
   parseCertificates,
 } from '../../../kube/api/pki/certificates';
-import type { FileEntry, FileTree } from '../../../nodes/shell/types';
+import type { FileEntry, FileTree } from '../../../kube/component-base/files';
 
 export const KUBERNETES_DIR = '/etc/kubernetes';
 export const PKI_DIR = '/etc/kubernetes/pki';

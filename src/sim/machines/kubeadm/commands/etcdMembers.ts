@@ -3,10 +3,11 @@
 import { SECOND } from '../../../base/kernel/time';
 import { toMemberId } from '../../../base/network/memberId';
 import type { Program } from '../../../clients/kubectl/cli/program';
-import type { MemberState, ResponseBody } from '../../../control-plane/etcd/types';
+import type { MemberState } from '../../../control-plane/etcd/types';
 import { loadKeyPair, parseCertificates } from '../../../kube/api/pki/certificates';
 import { hasChange } from '../../../kube/api/release';
 import type { Pod } from '../../../kube/api/types';
+import type { ResponseBody } from '../../../kube/etcd-api/messages';
 import type { LocalRequest, Membership } from '../../../kube/etcd-api/requests';
 import { writeManifest } from '../../install/init/filePhases';
 import { ETCD_URLS_ANNOTATION } from '../../install/init/manifests';

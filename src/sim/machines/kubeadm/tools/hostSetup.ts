@@ -23,13 +23,13 @@ import { parseOptions } from '../../../nodes/shell/commands/options';
 import { HOST_NAME_PATH } from '../../../nodes/shell/hostName';
 import { CommandError, UnsimulatedError } from '../../../nodes/shell/limits';
 import { DEBIAN } from '../../os/systemFiles';
-import { RULES_HINT } from '../../terminal/tools/utilities';
 import { listEntries, printLines } from '../../tool/machine';
 import { readOwnNode } from '../../tool/nodeState';
 import {
   callEntity,
   getRunTime,
   inspect,
+  RULES_HINT,
   runAtOnce,
   type Tool,
   type ToolIo,

@@ -6,10 +6,10 @@ import type { Program } from '../../../clients/kubectl/cli/program';
 import type { MemberState } from '../../../control-plane/etcd/types';
 import { isReady } from '../../../kube/api/conditions';
 import type { Pod } from '../../../kube/api/types';
+import type { FileEntry } from '../../../kube/component-base/files';
 import { getComponentId } from '../../../kube/config/topology';
 import { parseEtcdVersion } from '../../../kube/etcd-api/release';
 import { formatDate } from '../../../nodes/shell/commands/format';
-import type { FileEntry } from '../../../nodes/shell/types';
 import {
   formatManifest,
   getBundledEtcdVersion,

@@ -1,7 +1,7 @@
 /** Before engine 20, a machine started with fewer files, and before engine 18 with fewer still. */
 
 import { type CommandOrigin, hasCorrection } from '../../../base/kernel/corrections';
-import type { FileTree } from '../../../nodes/shell/types';
+import type { FileTree } from '../../../kube/component-base/files';
 
 /**
  * The paths that each correction added. For example, a

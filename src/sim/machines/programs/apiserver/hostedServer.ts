@@ -1,10 +1,10 @@
 /** The connections of a server on a machine: TLS with its clients and with etcd, and its log. */
 
 import type { Body, Component, CurrentEvent, Effect, Entities } from '../../../base/kernel/types';
+import { isMemberId } from '../../../base/network/memberId';
 import { CLUSTER_CA } from '../../../control-plane/apiserver/auth/clientCertificates';
 import { describeCacheFailures } from '../../../control-plane/apiserver/storage/failures';
 import type { ApiServerState } from '../../../control-plane/apiserver/types';
-import { isMemberId } from '../../../control-plane/etcd/members';
 import type { MemberState } from '../../../control-plane/etcd/types';
 import type { ApiRefused, ApiRequest, ApiResponse } from '../../../kube/api/api';
 import { verifyCertificate } from '../../../kube/api/pki/certificates';
@@ -14,11 +14,11 @@ import type { ServerHosting } from '../../../kube/component-base/hosting';
 import { formatUnhandled, stampLine } from '../../../kube/component-base/klog';
 import { type ProgramOutput, reportOutput } from '../../../kube/component-base/program';
 import { accepts } from '../../../kube/component-base/sockets';
-import { API_SERVER_PORT, getComponentId } from '../../../kube/config/topology';
-import { getServerHost, passesHealthCheck } from '../../../nodes/dial/apiServers';
+import type { ControlPlaneSpec } from '../../../kube/config/machineSpec';
+import { API_SERVER_PORT, getComponentId, getServerHost } from '../../../kube/config/topology';
+import { passesHealthCheck } from '../../../nodes/dial/apiServers';
 import { dial } from '../../../nodes/dial/dial';
 import { findHost, isPoweredOn } from '../../../nodes/host/hostLookup';
-import type { ControlPlaneSpec } from '../../../nodes/host/machineTypes';
 import { asConfiguredProcess, type RecordedNote } from '../configuredProcess';
 import { checkEtcdHandshake, parseAddress } from '../etcd/listener';
 import { listServingLines } from '../serving';

@@ -3,15 +3,12 @@
 import { ANONYMOUS_USER } from '../../../control-plane/apiserver/auth/authentication';
 import { isGranted, runAuthorizers } from '../../../control-plane/apiserver/auth/authorization';
 import { EMPTY_ATTRIBUTES } from '../../../control-plane/apiserver/auth/rbacAuthorizer';
-import {
-  canReadEtcd,
-  getProbeStatus,
-  isStarved,
-} from '../../../control-plane/apiserver/server/health';
+import { getProbeStatus, isStarved } from '../../../control-plane/apiserver/server/health';
 import type { ApiServerState } from '../../../control-plane/apiserver/types';
 import { formatLogLine } from '../../../control-plane/etcd/server/log';
 import type { Program } from '../../../kube/component-base/program';
 import { FLAG_NAMES } from '../../../kube/config/flagNames';
+import { canReadEtcd } from '../../../nodes/dial/apiServers';
 import { reloadProgram } from '../reload';
 import { startProgram } from '../startup';
 import { configureServer } from './configure';

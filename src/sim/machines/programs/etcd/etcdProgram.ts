@@ -9,8 +9,9 @@ import { describeFaults, formatLogLine } from '../../../control-plane/etcd/serve
 import type { MemberSettings, MemberState } from '../../../control-plane/etcd/types';
 import { formatMetrics } from '../../../kube/component-base/metrics/textFormat';
 import type { Program, ProgramLaunch, ProgramStart } from '../../../kube/component-base/program';
+import { findUrlError } from '../../../kube/config/etcdUrls';
 import { formatEtcdVersion, formatStorageVersion } from '../../../kube/etcd-api/release';
-import { findUrlError } from '../../../kube/etcd-api/urls';
+import { toScrapeTarget } from '../../../nodes/kubelet/programUsage';
 import { FLAG_TABLES } from '../flags/flagTables';
 import { parseArguments } from '../flags/parseArguments';
 import { answerInquiry } from '../usage';
@@ -166,7 +167,7 @@ export const etcdProgram: Program<MemberState, MemberSettings> = {
       });
     const isPeerPort = listener?.peerUrls.some((url) => url.port === port);
     if (!isPeerPort && /^\/metrics(\?|$)/.test(path))
-      return formatMetrics('etcd', collectEtcdMetrics(context));
+      return formatMetrics('etcd', collectEtcdMetrics(toScrapeTarget(context)));
     if (isPeerPort || !/^\/health(\?|$)/.test(path)) return undefined;
     const isHealthy = isReady(state) || path.includes('serializable=true');
     return JSON.stringify({ health: `${isHealthy}`, reason: isHealthy ? '' : 'RAFT NO LEADER' });

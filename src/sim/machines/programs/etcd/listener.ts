@@ -1,34 +1,8 @@
 /** Whether a client can connect to a member that runs on a machine. */
 
+import type { Address, Listener, PortTls } from '../../../control-plane/etcd/server/listener';
 import { type Certificate, verifyCertificate } from '../../../kube/api/pki/certificates';
-import type { Socket } from '../../../nodes/host/machineTypes';
-
-export interface Address {
-  /** '' if the text has none. */
-  readonly scheme: string;
-  readonly host: string;
-  readonly port: number;
-}
-
-export interface PortTls {
-  readonly certificate: Certificate | null;
-  /** etcd reads these two files again for each connection, but never its CA. */
-  readonly keyPairPaths?: readonly [certificate: string, key: string];
-  /** --auto-tls or --peer-auto-tls. Such a member does not verify its peers either. */
-  readonly isSelfSigned?: true;
-  /** Null if clients need no certificate. */
-  readonly clientRoots: readonly Certificate[] | null;
-}
-
-export interface Listener extends PortTls {
-  readonly clientUrls: readonly Address[];
-  readonly peerUrls: readonly Address[];
-  readonly metricsUrls: readonly Address[];
-  readonly peerTls: PortTls;
-  readonly servesClientsOnPeerPort: boolean;
-  /** Its peers cannot reach it, or do not accept its certificate. */
-  readonly isCutOff: boolean;
-}
+import type { Socket } from '../../../kube/component-base/sockets';
 
 export function parseAddress(url: string): Address {
   const [, scheme = '', host = '', port] = /^(?:(\w+):\/\/)?(.*?)(?::(\d+))?\/?$/s.exec(url) ?? [];

@@ -11,13 +11,8 @@ import {
   parseDataFile,
   WAL_FILE,
 } from '../../../control-plane/etcd/server/dataFiles';
-import type {
-  AutoCompaction,
-  EtcdSpec,
-  MemberConfig,
-  MemberSettings,
-  MemberState,
-} from '../../../control-plane/etcd/types';
+import type { Listener, PortTls } from '../../../control-plane/etcd/server/listener';
+import type { MemberConfig, MemberSettings, MemberState } from '../../../control-plane/etcd/types';
 import { parseGoDurationNanos } from '../../../kube/api/goDuration';
 import {
   isIpAddress,
@@ -28,6 +23,7 @@ import {
 } from '../../../kube/api/pki/certificates';
 import type { ProgramLaunch } from '../../../kube/component-base/program';
 import { isTaken } from '../../../kube/component-base/sockets';
+import type { AutoCompaction, EtcdSpec } from '../../../kube/config/etcdSpec';
 import {
   type EtcdRelease,
   getEtcdRelease,
@@ -38,7 +34,7 @@ import {
 import { readKeyPairFiles } from '../serving';
 import { readMountedFile, toAbsolutePath } from '../startup';
 import { DEFAULT_PEER_URL, type EtcdFlags, readOtherPeers } from './initialCluster';
-import { findListeningUrl, type Listener, type PortTls, parseAddress, toSocket } from './listener';
+import { findListeningUrl, parseAddress, toSocket } from './listener';
 import { isHandBuilt, planStart } from './peers/startPlan';
 import { BAD_FLAGS, LISTENER_FAILED, StartError } from './startError';
 

@@ -5,7 +5,7 @@
  */
 
 import type { ProgramLaunch } from '../../../kube/component-base/program';
-import type { ComponentName } from '../../../nodes/host/machineTypes';
+import type { ComponentName } from '../../../kube/config/machineSpec';
 
 const CORRUPTION_CHECK = "no longer compares its data with its peers' as it starts";
 const PROGRESS_INTERVAL = 'tells an idle watch of its progress every 10 min instead of every 5 s';

@@ -10,7 +10,7 @@ import { SIMULATED_TOOLS } from '../../../nodes/shell/execute';
 import { getOwn, UnsimulatedError } from '../../../nodes/shell/limits';
 import { SHELL_DAEMONS } from '../../os/programFiles';
 import { listContainers, readOwnNode } from '../../tool/nodeState';
-import { getNodeHint, runAtOnce, type Tool, type ToolIo } from '../../tool/tool';
+import { getNodeHint, RULES_HINT, runAtOnce, type Tool, type ToolIo } from '../../tool/tool';
 import { CRICTL } from './crictl';
 import { EDITORS } from './editors';
 import { WORKSTATION_ETCD_TOOLS } from './etcdctl';
@@ -25,7 +25,7 @@ import { SOCKET_TOOLS } from './sockets';
 import { SSH } from './ssh';
 import { SSH_KEY_TOOLS } from './sshKeys';
 import { SYSTEMD_TOOLS } from './systemctl';
-import { RULES_HINT, UTILITIES } from './utilities';
+import { UTILITIES } from './utilities';
 
 /** Of two tools with one name, the first that the machine has runs. */
 export const TOOLS: readonly Tool[] = [

@@ -2,8 +2,8 @@
 
 import type { Program } from '../../../clients/kubectl/cli/program';
 import { formatTable } from '../../../clients/kubectl/cli/resources';
+import type { Socket } from '../../../kube/component-base/sockets';
 import { ANY_ADDRESS } from '../../../kube/component-base/sockets';
-import type { Socket } from '../../../nodes/host/machineTypes';
 import type { HostProcess } from '../../../nodes/host/processTable';
 import { type Options, parseOptions } from '../../../nodes/shell/commands/options';
 import { getBaseName } from '../../../nodes/shell/files';

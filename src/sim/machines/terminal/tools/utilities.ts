@@ -3,10 +3,8 @@
 import { hasCorrection } from '../../../base/kernel/corrections';
 import { parseDuration, parseOptions } from '../../../nodes/shell/commands/options';
 import { CommandError, UnsimulatedError } from '../../../nodes/shell/limits';
-import { CLEAR_SCREEN, runAtOnce, type Tool, type ToolIo } from '../../tool/tool';
+import { CLEAR_SCREEN, RULES_HINT, runAtOnce, type Tool, type ToolIo } from '../../tool/tool';
 import { sendFromNode } from '../network';
-
-export const RULES_HINT = 'try ssh NODE iptables-save, or kubectl get endpointslices';
 
 const WATCH_SCRIPT =
   'while :; do screen=$(sh -c "$1" 2>&1); clear; printf "%s%s\\n" "$2" "$screen"; sleep "$3"; done';

@@ -4,19 +4,14 @@
  */
 
 import { getObjectKey } from '../../../kube/api/api';
+import type { ConnectionFailure, Destination } from '../../../kube/component-base/connection';
+import type { NetworkReply } from '../../../kube/component-base/networkRequests';
 import { reportOutput } from '../../../kube/component-base/program';
 import { getImageProgram } from '../../host/componentImages';
 import { findAddress, findHost, isPrivateAddress } from '../../host/hostLookup';
 import { isServing } from '../../host/podNetwork';
 import { CLUSTER_DOMAIN, HOST_DNS_ADDRESS } from '../../host/resolverConfig';
-import {
-  type ConnectionFailure,
-  type Destination,
-  DNS_ID_PREFIX,
-  type ResolverConfig,
-  type ServiceCache,
-} from '../../host/serviceTypes';
-import type { NetworkReply } from '../../shell/types';
+import { DNS_ID_PREFIX, type ResolverConfig, type ServiceCache } from '../../host/serviceTypes';
 import { charge, findOverload } from '../charges';
 import { isIpAddress, lookUpAddress, lookUpName, lookUpOutside, searchName } from '../dns';
 import { getAddress, getRules, pick } from '../origin';

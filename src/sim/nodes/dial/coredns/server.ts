@@ -9,8 +9,9 @@ import {
   startInformer,
   stopInformer,
 } from '../../../kube/client/informer';
-import { getWatchedType, withServerAddress } from '../../../kube/component-base/klog';
+import { withServerAddress } from '../../../kube/component-base/klog';
 import { reportOutput } from '../../../kube/component-base/program';
+import { getWatchedType } from '../../host/informerLog';
 import { SERVICE_INFORMERS } from '../../host/serviceCache';
 import type { ServiceCache } from '../../host/serviceTypes';
 import { findDirective, type Zone } from './corefile';

@@ -1,8 +1,8 @@
 /** Finds an image's record, and decides which images no registry has. */
 
 import { findClosestMatch } from '../../../base/text/suggest';
+import type { ImageSpec } from '../../../kube/config/kubeletSpec';
 import { normalizeImageReference, parseImageReference } from '../imageRegistry';
-import type { ImageSpec } from '../kubeletTypes';
 import { BASE_IMAGES } from './baseImages';
 import { DATABASES } from './databases';
 import { TUTORIAL_IMAGES } from './tutorialImages';

@@ -4,7 +4,7 @@
  */
 
 import type { Micros } from '../../../base/kernel/types';
-import type { RequestCost } from '../serving/types';
+import type { RequestCost, Route } from '../../../kube/config/kubeletSpec';
 
 /** `scratch` has no shell and no tools. `unknown` is assumed to have the usual ones. */
 export type BaseImage = 'scratch' | 'busybox' | 'alpine' | 'debian' | 'ubuntu' | 'unknown';
@@ -94,16 +94,6 @@ export interface ProgramRecord {
   readonly isInterpreter?: true;
   /** It asks the pod's own server whether it is up, and ends. */
   readonly check?: { readonly up: string; readonly down: ProgramFailure };
-}
-
-export interface Route {
-  /** Absent for every path. */
-  readonly path?: string;
-  /** The route applies only once the program has run for longer than this. */
-  readonly after?: Micros;
-  /** The default is 200. */
-  readonly status?: number;
-  readonly body: string;
 }
 
 /** A directory that is served over HTTP. */

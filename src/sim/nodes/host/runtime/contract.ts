@@ -4,7 +4,8 @@
  */
 
 import type { Body, Micros } from '../../../base/kernel/types';
-import type { NetworkRequest, OutputLine, ProgramRequest } from '../../shell/types';
+import type { NetworkRequest } from '../../../kube/component-base/networkRequests';
+import type { OutputLine, ProgramRequest } from '../../shell/types';
 
 export interface LogLine extends OutputLine {
   readonly at: Micros;

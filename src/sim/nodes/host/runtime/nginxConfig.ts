@@ -1,6 +1,6 @@
 /** Reads the part of nginx's configuration that decides ports and responses. */
 
-import type { FileTree } from '../../shell/types';
+import type { FileTree } from '../../../kube/component-base/files';
 
 export interface NginxLocation {
   /** `=`, `^~`, `~`, `~*`, or '' for a prefix. */

@@ -2,8 +2,9 @@
 
 import type { Body, Micros } from '../../../base/kernel/types';
 import type { Pod } from '../../../kube/api/types';
+import type { FileEntry, FileTree } from '../../../kube/component-base/files';
 import type { ShellProcess } from '../../shell/process';
-import type { FileEntry, FileTree, OutputLine, ShellEvent } from '../../shell/types';
+import type { OutputLine, ShellEvent } from '../../shell/types';
 import type { ContainerLog, NetworkCall, ToolCall } from './contract';
 import type { NginxServer } from './nginxConfig';
 

@@ -7,8 +7,10 @@
 import { sumBy } from '../../../base/kernel/lists';
 import { SECOND } from '../../../base/kernel/time';
 import type { Micros } from '../../../base/kernel/types';
+import type { Demand } from '../../../kube/component-base/containerUsage';
+import type { Flow } from '../../../kube/contract/podMessages';
 import type { RuntimeContainer } from '../kubeletTypes';
-import type { ContainerWork, Demand, Flow } from './types';
+import type { ContainerWork } from './types';
 
 /** A flow expires this long after its last sample. Load generators send at least one per second. */
 export const FLOW_LIFETIME_MICROS: Micros = 3 * SECOND;

@@ -1,37 +1,8 @@
 /** Types for the CPU and memory that a container uses for requests, beyond its idle usage. */
 
 import type { Micros } from '../../../base/kernel/types';
-
-/** The cost of serving one request. */
-export interface RequestCost {
-  /** CPU time, on one core. */
-  readonly cpu: Micros;
-  /** Memory that each request occupies for one second. */
-  readonly bytes: number;
-  readonly calls: readonly DependencyCall[];
-}
-
-/** A host that a program resolves and connects to for each request that it serves. */
-export interface DependencyCall {
-  readonly host: string;
-  readonly port: number;
-  /** Further attempts after a failure, each with a new lookup. */
-  readonly retries: number;
-  /** The request is served even if the call fails. */
-  readonly isOptional: boolean;
-}
-
-/** A steady stream of requests. Only samples are simulated, and each sample carries this rate. */
-export interface Flow {
-  /** Distinguishes this flow from the other flows to the same container. */
-  readonly key: string;
-  readonly perSecond: number;
-}
-
-export interface Demand {
-  readonly milliCpu: number;
-  readonly bytes: number;
-}
+import type { Demand } from '../../../kube/component-base/containerUsage';
+import type { Flow } from '../../../kube/contract/podMessages';
 
 export interface ContainerWork {
   /** The time at which `backlog` and `spentCpu` were computed. */

@@ -2,11 +2,12 @@
 
 import { hasCorrection } from '../../../base/kernel/corrections';
 import type { Container } from '../../../kube/api/types';
+import { getContainerSpec } from '../../host/containerd';
 import type { RuntimeContainer } from '../../host/kubeletTypes';
 import type { PodSnapshot } from '../../host/runtime/types';
 import { expandReferences, getImage, resolveVariables } from '../runtime/environment';
 import { isDirectory } from '../runtime/fileSystem';
-import { getContainerSpec, type PodRun } from '../runtime/podRun';
+import type { PodRun } from '../runtime/podRun';
 import { getMounts, normalizePath } from '../runtime/volumeMounts';
 
 /**

@@ -2,12 +2,12 @@
 
 import { memoizeByIdentity, memoizeByText } from '../../../base/kernel/memoize';
 import { findClosestMatch } from '../../../base/text/suggest';
+import type { FileEntry, FileTree } from '../../../kube/component-base/files';
+import type { ImageSpec, KubeletSpec } from '../../../kube/config/kubeletSpec';
 import { findImageSpec } from '../../host/imageRegistry';
 import { findImageRecord, getImageTag } from '../../host/images/catalog';
 import type { BaseImage, ImageRecord, ProgramRecord } from '../../host/images/types';
-import type { ImageSpec, KubeletSpec } from '../../host/kubeletTypes';
 import { ALPINE_TOOLS, BUSYBOX_TOOLS, DEBIAN_TOOLS } from '../../shell/toolSets';
-import type { FileEntry, FileTree } from '../../shell/types';
 
 export interface ContainerImage {
   readonly record: ImageRecord;

@@ -4,6 +4,7 @@ import { hasCorrection } from '../../../base/kernel/corrections';
 import type { Micros } from '../../../base/kernel/types';
 import { toMilliValue, toWholeUnits } from '../../../kube/api/quantity';
 import type { Container, Pod, ResourceFieldReference, Service } from '../../../kube/api/types';
+import { getContainerSpec } from '../../host/containerd';
 import type { RuntimeContainer } from '../../host/kubeletTypes';
 import { CLUSTER_DOMAIN } from '../../host/resolverConfig';
 import type {
@@ -14,7 +15,7 @@ import type {
 } from '../../host/runtime/types';
 import type { ShellUser } from '../../shell/types';
 import { type ContainerImage, resolveImage } from './containerImage';
-import { getContainerSpec, type PodRun } from './podRun';
+import type { PodRun } from './podRun';
 
 const DEFAULT_PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 /** Stands for a user that an image names, such as `memcache`. */

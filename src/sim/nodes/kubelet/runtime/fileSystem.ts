@@ -1,12 +1,14 @@
 /** Builds the files that a container sees from its image and mounts, and stores what it writes. */
 
 import type { Micros } from '../../../base/kernel/types';
+import type { FileEntry, FileTree } from '../../../kube/component-base/files';
+import { getContainerSpec } from '../../host/containerd';
 import type { RuntimeContainer } from '../../host/kubeletTypes';
 import { buildResolverConfig, formatResolvConf } from '../../host/resolverConfig';
-import type { FileEntry, FileTree, Machine } from '../../shell/types';
+import type { Machine } from '../../shell/types';
 import type { ContainerImage } from './containerImage';
 import { getHostname, getImage, getPodAddress, getShortHostname, getUser } from './environment';
-import { getContainerSpec, type PodRun, updateContents, updateInstance } from './podRun';
+import { type PodRun, updateContents, updateInstance } from './podRun';
 import { getMounts, HOST_STORE, type Mount, normalizePath } from './volumeMounts';
 
 const LOOPBACK_HOSTS =

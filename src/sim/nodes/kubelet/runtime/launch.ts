@@ -3,6 +3,7 @@
 import type { Micros } from '../../../base/kernel/types';
 import type { Container } from '../../../kube/api/types';
 import { getImageProgram, isEtcdClient, isShell } from '../../host/componentImages';
+import { getContainerSpec } from '../../host/containerd';
 import type { RuntimeContainer } from '../../host/kubeletTypes';
 import type { PodProcess } from '../../host/runtime/types';
 import { isStaticPod } from '../mirrorPod';
@@ -18,7 +19,7 @@ import {
 import { runEntrypointScript } from './entrypoint';
 import { expandReferences, getDeclaredVariables, getImage } from './environment';
 import { mayHaveEtcdTools, readFiles, resolvePath } from './fileSystem';
-import { getContainerSpec, type PodRun, updateContainer, updateContents } from './podRun';
+import { type PodRun, updateContainer, updateContents } from './podRun';
 import { assumeProgram, finishMainStart, startProgram, startUnknownProgram } from './programs';
 
 /** As the first of `args`, these are taken to replace the command of an image that is unknown. */

@@ -1,11 +1,12 @@
 /** What the `nginx` executable checks before it serves. */
 
+import type { FileTree } from '../../../kube/component-base/files';
+import { getContainerSpec } from '../../host/containerd';
 import type { RuntimeContainer } from '../../host/kubeletTypes';
 import { type NginxConfig, readNginxConfig } from '../../host/runtime/nginxConfig';
-import type { FileTree } from '../../shell/types';
 import { getEnvironment, getImage, getUser } from './environment';
 import { isWithin, readFiles } from './fileSystem';
-import { getContainerSpec, type PodRun } from './podRun';
+import type { PodRun } from './podRun';
 import { getMounts } from './volumeMounts';
 
 const TEMPLATE_PATTERN = /^\/etc\/nginx\/templates\/(.+)\.template$/;

@@ -1,7 +1,6 @@
 /** The working copy of one pod while the runtime changes it, and the helpers that edit it. */
 
 import type { Micros } from '../../../base/kernel/types';
-import type { Container } from '../../../kube/api/types';
 import { computeNaturalEnd, createContainerEnd, isRunning } from '../../host/containerd';
 import type {
   HostState,
@@ -65,12 +64,6 @@ export function closePodRun({ state, pod, contents, volumeData }: PodRun): Kubel
 
 export function findContainerById({ pod }: PodRun, id: string): RuntimeContainer | undefined {
   return pod.containers.find((container) => container.id === id);
-}
-
-export function getContainerSpec({ name, instance }: RuntimeContainer): Container {
-  const { containers, initContainers = [] } = instance.snapshot.pod.spec;
-  const hasName = (container: Container) => container.name === name;
-  return containers.find(hasName) ?? initContainers.find(hasName) ?? { name };
 }
 
 export function updateContainer(

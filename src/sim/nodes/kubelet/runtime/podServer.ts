@@ -1,6 +1,8 @@
 /** What a pod answers on a port, and the line that this adds to its log. */
 
 import type { Micros } from '../../../base/kernel/types';
+import type { FileTree } from '../../../kube/component-base/files';
+import type { NetworkReply } from '../../../kube/component-base/networkRequests';
 import { isRunning } from '../../host/containerd';
 import { isHung } from '../../host/containerPrograms';
 import type { ProgramRecord, StaticSite } from '../../host/images/types';
@@ -8,7 +10,6 @@ import type { KubeletState, RuntimeContainer } from '../../host/kubeletTypes';
 import type { PodRequest } from '../../host/runtime/contract';
 import { findLocation, type NginxLocation } from '../../host/runtime/nginxConfig';
 import type { Server } from '../../host/runtime/types';
-import type { FileTree, NetworkReply } from '../../shell/types';
 import { SCENARIO_PROGRAM } from './containerImage';
 import { getImage, getTemplateSource } from './environment';
 import { isDirectory, readFiles, readTextFile, resolvePath } from './fileSystem';

@@ -6,7 +6,12 @@
 
 import type { Micros } from '../../../base/kernel/types';
 import { isEtcdClient } from '../../host/componentImages';
-import { isRunning, MIN_GRACE_MICROS, SIGKILL_EXIT_CODE } from '../../host/containerd';
+import {
+  getContainerSpec,
+  isRunning,
+  MIN_GRACE_MICROS,
+  SIGKILL_EXIT_CODE,
+} from '../../host/containerd';
 import type { RuntimeContainer } from '../../host/kubeletTypes';
 import type { CommandReport, NetworkCall, ToolCall } from '../../host/runtime/contract';
 import type { PodProcess } from '../../host/runtime/types';
@@ -27,7 +32,6 @@ import {
   appendLog,
   findContainerById,
   findProcess,
-  getContainerSpec,
   limitEnd,
   type PodRun,
   settleEnd,

@@ -2,7 +2,7 @@
 
 import type { Micros } from '../../../base/kernel/types';
 import { getImageProgram } from '../../host/componentImages';
-import { isRunning } from '../../host/containerd';
+import { getContainerSpec, isRunning } from '../../host/containerd';
 import { inferPorts, isHung, SHUTDOWN_MICROS } from '../../host/containerPrograms';
 import type { ProgramFailure, ProgramRecord } from '../../host/images/types';
 import type { ContainerProgram, RuntimeContainer } from '../../host/kubeletTypes';
@@ -16,7 +16,6 @@ import {
   appendLog,
   appendTemplates,
   findContainerById,
-  getContainerSpec,
   type PodRun,
   settleEnd,
   toOutput,

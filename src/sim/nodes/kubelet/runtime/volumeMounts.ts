@@ -3,9 +3,10 @@
 import { hasCorrection } from '../../../base/kernel/corrections';
 import { toWholeUnits } from '../../../kube/api/quantity';
 import type { ConfigMapReference, ResourceFieldReference } from '../../../kube/api/types';
+import type { FileEntry, FileTree } from '../../../kube/component-base/files';
+import { getContainerSpec } from '../../host/containerd';
 import type { RuntimeContainer } from '../../host/kubeletTypes';
 import type { PodSnapshot, VolumeLocation } from '../../host/runtime/types';
-import type { FileEntry, FileTree } from '../../shell/types';
 import {
   createPodToken,
   isRotated,
@@ -19,7 +20,7 @@ import {
   readPodField,
   readResourceField,
 } from './environment';
-import { getContainerSpec, type PodRun } from './podRun';
+import type { PodRun } from './podRun';
 
 /** The key of `HostState.volumeData` for the host's own file system. */
 export const HOST_STORE = 'host';

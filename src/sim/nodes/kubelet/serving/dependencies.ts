@@ -5,16 +5,17 @@
  */
 
 import type { Effect } from '../../../base/kernel/types';
+import type { Connection, Destination } from '../../../kube/component-base/connection';
+import type { DependencyCall } from '../../../kube/config/kubeletSpec';
+import type { Attempt, FailedCall, Flow } from '../../../kube/contract/podMessages';
 import { charge, findOverload, findPayer, listServiceTargets } from '../../dial/charges';
 import { dial } from '../../dial/dial';
 import { getRules } from '../../dial/origin';
-import type { Connection, DialWorld, Origin } from '../../dial/types';
+import type { DialWorld, Origin } from '../../dial/types';
 import { findHost } from '../../host/hostLookup';
 import type { RuntimeContainer, RuntimePod } from '../../host/kubeletTypes';
 import { listReceivers } from '../../host/podNetwork';
 import { buildResolverConfig } from '../../host/resolverConfig';
-import type { Attempt, Destination, FailedCall } from '../../host/serviceTypes';
-import type { DependencyCall, Flow } from '../../host/serving/types';
 import { servePodRequest } from '../runtime/podServer';
 
 export interface CallContext {

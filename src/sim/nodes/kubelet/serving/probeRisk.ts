@@ -6,9 +6,9 @@
 import { hasCorrection } from '../../../base/kernel/corrections';
 import type { Micros } from '../../../base/kernel/types';
 import { getImageProgram } from '../../host/componentImages';
+import { getContainerSpec } from '../../host/containerd';
 import type { KubeletState, RuntimeContainer } from '../../host/kubeletTypes';
 import { isCongested } from '../../host/serving/demand';
-import { getContainerSpec } from '../runtime/podRun';
 
 /** Whether a container has an HTTP probe that may fail without any change to its program. */
 export function mayFailHttpProbes(

@@ -5,6 +5,7 @@
 
 import { gunzipSync, gzipSync } from 'fflate';
 import { fromBytes, toBytes } from '../../../base/text/bytes';
+import type { FileEntry } from '../../../kube/component-base/files';
 import {
   createEntry,
   createFolders,
@@ -22,7 +23,6 @@ import {
 } from '../files';
 import { CommandError, checkLength, getLimits, UnsimulatedError } from '../limits';
 import { matchesGlob } from '../patterns';
-import type { FileEntry } from '../types';
 import {
   type Command,
   type Context,

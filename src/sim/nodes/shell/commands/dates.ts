@@ -2,8 +2,8 @@
 
 import { type CommandOrigin, hasCorrection } from '../../../base/kernel/corrections';
 import { SECOND } from '../../../base/kernel/time';
+import { MONTHS } from '../../../kube/api/strftime';
 import { daysFromCivil, formatCivilDate, isTime, parseTime } from '../../../kube/api/time';
-import { MONTHS } from './format';
 
 const DAY_MICROS = 86_400 * SECOND;
 const MAX_DATE_CHARS = 200;

@@ -1,6 +1,7 @@
 /** Commands that create, copy and remove files. */
 
 import { hasCorrection } from '../../../base/kernel/corrections';
+import type { FileEntry } from '../../../kube/component-base/files';
 import {
   checkMount,
   createEntry,
@@ -23,7 +24,6 @@ import {
 import { CommandError, UnsimulatedError } from '../limits';
 import type { Run } from '../state';
 import { readInput } from '../tasks';
-import type { FileEntry } from '../types';
 import { ARCHIVE_COMMANDS } from './archives';
 import { type Command, type Context, forEachFile, tryFile, type Wording } from './context';
 import { parseDate } from './dates';

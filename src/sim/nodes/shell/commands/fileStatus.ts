@@ -1,9 +1,10 @@
 /** `ls`, `stat` and `du`, which show the modes, sizes and times of files. */
 
 import { SECOND } from '../../../base/kernel/time';
+import type { FileEntry } from '../../../kube/component-base/files';
 import { findEntry, getMode, getSize, joinPath, listDirectory, requireEntry } from '../files';
 import { UnsimulatedError } from '../limits';
-import type { FileEntry, Machine } from '../types';
+import type { Machine } from '../types';
 import { type Command, type Context, forEachFile, type Wording } from './context';
 import { decodeEscapes, formatDate } from './format';
 import { type Options, parseOptions } from './options';

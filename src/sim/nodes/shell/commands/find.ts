@@ -1,5 +1,6 @@
 /** `find`, with its operators, the common tests, and `-print`, `-delete` and `-exec`. */
 
+import type { FileEntry } from '../../../kube/component-base/files';
 import {
   findEntry,
   getBaseName,
@@ -14,7 +15,6 @@ import { CommandError, getOwn, LIMITS, LimitError, UnsimulatedError } from '../l
 import { matchesGlob } from '../patterns';
 import { createCommand } from '../syntax';
 import { pushNode } from '../tasks';
-import type { FileEntry } from '../types';
 import { type Context, type Outcome, tryFile, type Wording } from './context';
 
 interface Found {

@@ -1,8 +1,8 @@
 /** `curl`, and the `wget` of BusyBox and of GNU. */
 
+import type { HttpClient } from '../../../kube/component-base/networkRequests';
 import { createFolders, FileError, findEntry, getBaseName, readFile, writeFile } from '../files';
 import { CommandError, getOwn, UnsimulatedError } from '../limits';
-import type { HttpClient } from '../types';
 import type { Context } from './context';
 import { countBytes } from './filters';
 import { decodeEscapes, formatDate } from './format';

@@ -1,10 +1,10 @@
 /** Reads the options of curl and wget that set a request's headers, body and TLS certificates. */
 
 import { loadKeyPair, parseCertificates } from '../../../kube/api/pki/certificates';
+import type { HttpClient } from '../../../kube/component-base/networkRequests';
 import { findEntry, readFile } from '../files';
 import { CommandError } from '../limits';
 import { getEnv } from '../tasks';
-import type { HttpClient } from '../types';
 import type { Context } from './context';
 import type { Options } from './options';
 

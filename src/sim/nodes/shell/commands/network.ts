@@ -1,9 +1,9 @@
 /** The tools that look up names and test ports, and the table of all network tools. */
 
+import { CLUSTER_DNS_ADDRESS } from '../../../base/network/addresses';
 import { isAddress } from '../../../base/network/hostsFile';
-import { CLUSTER_DNS_ADDRESS } from '../../host/resolverConfig';
+import type { NetworkReply } from '../../../kube/component-base/networkRequests';
 import { CommandError, UnsimulatedError } from '../limits';
-import type { NetworkReply } from '../types';
 import type { Command, Context } from './context';
 import { curl, saveAssumedDownload, wget } from './httpClients';
 import { parseDuration, parseOptions } from './options';

@@ -1,9 +1,9 @@
 /** What the network tools share: waiting for replies, names and URLs. */
 
 import { HOSTS_PATH, resolveLocally } from '../../../base/network/hostsFile';
+import type { NetworkReply, NetworkRequest } from '../../../kube/component-base/networkRequests';
 import { checkLength, UnsimulatedError } from '../limits';
 import { readInput, reportUnsimulated, sendRequest } from '../tasks';
-import type { NetworkReply, NetworkRequest } from '../types';
 import type { Command, Context } from './context';
 
 export type Exchange<Result> = Generator<NetworkRequest, Result, NetworkReply>;

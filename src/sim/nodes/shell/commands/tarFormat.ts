@@ -2,9 +2,9 @@
 
 import { SECOND } from '../../../base/kernel/time';
 import { fromByteString, toByteString } from '../../../base/text/bytes';
+import type { FileEntry } from '../../../kube/component-base/files';
 import { getMode } from '../files';
 import { UnsimulatedError } from '../limits';
-import type { FileEntry } from '../types';
 
 /** A file, link or directory in an archive. */
 export interface Member {

@@ -8,7 +8,7 @@ import {
 } from '../../../../../src/features/manifests/documents';
 import { serializeWithActions } from '../../../../../src/scenario/savedFile';
 import { parseScenario } from '../../../../../src/scenario/yaml';
-import { loadConsole } from '../../../../../src/sim/clients/kubectl/kubectl';
+import { loadTerminal } from '../../../../../src/sim/cluster/assembly/terminalLoader';
 import { runScript } from '../../../../compat/commandLine';
 import { runConsoleCommand } from '../../../../support/console';
 import { KubeCluster } from '../../../../support/kubeCluster';
@@ -114,7 +114,7 @@ describe('a dump', () => {
 });
 
 describe('a manifest', () => {
-  beforeAll(() => loadConsole());
+  beforeAll(() => loadTerminal());
   const apply = (text: string, flags = '') =>
     runConsoleCommand(new KubeCluster(), `kubectl apply -f a.yaml ${flags}`, { 'a.yaml': text });
 

@@ -5,7 +5,7 @@ import {
   createClientState,
   createIdleClientSpec,
 } from '../../../../../src/sim/clients/etcdctl/clientState';
-import type { EtcdSpec } from '../../../../../src/sim/control-plane/etcd/types';
+import type { EtcdSpec } from '../../../../../src/sim/kube/config/etcdSpec';
 import { partial } from '../../../../support/partial';
 
 test('an idle client sends no load, and its reads are linearizable and wait for the leader', () => {

@@ -7,7 +7,7 @@ import type {
   ClientState,
   ClientWatch,
 } from '../../../../../src/sim/clients/etcdctl/types';
-import type { RequestBody } from '../../../../../src/sim/control-plane/etcd/types';
+import type { RequestBody } from '../../../../../src/sim/kube/etcd-api/messages';
 import type { WatchResponseBody } from '../../../../../src/sim/kube/etcd-api/requests';
 
 const ID = 'client/c1';

@@ -14,7 +14,7 @@ import {
 import { TemplateError } from '../../../../../src/sim/base/text/templateRun';
 import { formatYaml } from '../../../../../src/sim/base/text/yamlWriter';
 import { parseGoTemplate } from '../../../../../src/sim/clients/kubectl/cli/goTemplate';
-import { loadConsole } from '../../../../../src/sim/clients/kubectl/kubectl';
+import { loadTerminal } from '../../../../../src/sim/cluster/assembly/terminalLoader';
 import { runConsoleCommand } from '../../../../support/console';
 import { KubeCluster, webDeployment } from '../../../../support/kubeCluster';
 
@@ -121,7 +121,7 @@ describe('output formats', () => {
 });
 
 describe('reading in the console', () => {
-  beforeAll(() => loadConsole());
+  beforeAll(() => loadTerminal());
   const createCluster = () => new KubeCluster({ objects: [webDeployment(3)], ready: 8 });
 
   it('gives the same list with and without --chunk-size', () => {

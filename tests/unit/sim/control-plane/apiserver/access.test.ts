@@ -1,7 +1,7 @@
 import { beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import type { ClientIdentity } from '../../../../../src/sim/clients/kubectl/types';
 import type { ApiServerState } from '../../../../../src/sim/control-plane/apiserver/types';
-import { CONTROLLERS } from '../../../../../src/sim/control-plane/controller-manager/manager';
+import { listBuiltInControllers } from '../../../../../src/sim/control-plane/controller-manager/manager';
 import type { ApiResponse } from '../../../../../src/sim/kube/api/api';
 import type { PolicyRule } from '../../../../../src/sim/kube/api/rbac';
 import type { Pod, Status } from '../../../../../src/sim/kube/api/types';
@@ -84,7 +84,9 @@ describe('control plane components', () => {
     cluster.runFor(3);
     expect([...getDenials(booted), ...getDenials(cluster), ...pods()]).toEqual([]);
     // The token controller acts as the manager itself.
-    for (const { name, account = name, rules } of CONTROLLERS.filter((it) => it.account !== '')) {
+    for (const { name, account = name, rules } of listBuiltInControllers().filter(
+      (it) => it.account !== '',
+    )) {
       // The controllers of bootstrap tokens have Roles, not ClusterRoles.
       const bindings = /^(bootstrap-signer|token-cleaner)$/.test(account)
         ? 'namespaces/kube-system/rolebindings'

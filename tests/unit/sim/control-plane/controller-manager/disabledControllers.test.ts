@@ -13,7 +13,7 @@ import {
 } from '../../../../../src/sim/cluster/inspection/controller-manager/serviceViews';
 import { explainShortfall } from '../../../../../src/sim/cluster/inspection/controller-manager/workloads';
 import { buildDisksView } from '../../../../../src/sim/cluster/inspection/storage/disksView';
-import { CONTROLLERS } from '../../../../../src/sim/control-plane/controller-manager/manager';
+import { listBuiltInControllers } from '../../../../../src/sim/control-plane/controller-manager/manager';
 import { SIGNERS } from '../../../../../src/sim/kube/api/certificates';
 import { createCertificateRequest, REQUESTS } from '../../../../support/certificateRequest';
 import {
@@ -356,7 +356,7 @@ function isReconciled(
     : found.some((stored) => (value ? String(stored) === value : stored !== undefined));
 }
 
-test.each(CONTROLLERS.map(({ name }) => name))(
+test.each(listBuiltInControllers().map(({ name }) => name))(
   'without the %s something is not reconciled',
   (name) => {
     const controllerCase =

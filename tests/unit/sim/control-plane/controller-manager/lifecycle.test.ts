@@ -5,7 +5,8 @@
 
 import { describe, expect, it } from 'vitest';
 import type { SimEvent } from '../../../../../src/sim/base/kernel/types';
-import { controllersObserver } from '../../../../../src/sim/control-plane/controller-manager/observer';
+import { cloudObserver } from '../../../../../src/sim/control-plane/cloud-controller-manager/observer';
+import { createControllersObserver } from '../../../../../src/sim/control-plane/controller-manager/observer';
 import { isReady } from '../../../../../src/sim/kube/api/conditions';
 import type { Node, Pod } from '../../../../../src/sim/kube/api/types';
 import { STRATEGIC_PATCH_HEADERS } from '../../../../../src/sim/kube/controller-runtime/controllerRef';
@@ -62,7 +63,10 @@ function measureCausalDelay(cluster: KubeCluster, reason: string, cause: string)
     SimEvent,
     SimEvent,
   ];
-  expect(controllersObserver.describe(late)).toMatchObject({ shape: 'decision', visible: true });
+  expect(createControllersObserver('controllers', cloudObserver).describe(late)).toMatchObject({
+    shape: 'decision',
+    visible: true,
+  });
   expect(
     getCausalAncestors(cluster.events, late).has(early.id),
     `${cause} leads to ${reason}`,
@@ -80,7 +84,9 @@ describe('an unreachable node', () => {
     expect(getTaintEffects(cluster)).toEqual(['NoExecute', 'NoSchedule']);
     const [silent] = findEventsWithNote(cluster, 'nodeSilent') as [SimEvent];
     const lastHeartbeat = cluster.events[Math.min(...silent.causes)] as SimEvent;
-    expect(controllersObserver.describe(lastHeartbeat)).toMatchObject({
+    expect(
+      createControllersObserver('controllers', cloudObserver).describe(lastHeartbeat),
+    ).toMatchObject({
       label: expect.stringContaining('Lease node-b'),
       visible: false,
     });

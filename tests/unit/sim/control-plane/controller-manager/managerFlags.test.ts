@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { randomInteger } from '../../../../../src/sim/base/kernel/random';
 import { getRemainingBackoffForRelease } from '../../../../../src/sim/control-plane/controller-manager/controllers/job/rules';
 import { compareForDeletion } from '../../../../../src/sim/control-plane/controller-manager/controllers/replicaSet';
-import { CONTROLLERS } from '../../../../../src/sim/control-plane/controller-manager/manager';
+import { listBuiltInControllers } from '../../../../../src/sim/control-plane/controller-manager/manager';
 import type { ApiRequest } from '../../../../../src/sim/kube/api/api';
 import { isReady } from '../../../../../src/sim/kube/api/conditions';
 import type { KubeEvent, Pod } from '../../../../../src/sim/kube/api/types';
@@ -107,7 +107,7 @@ it('exits on a flag that its release has removed, as the API server does', () =>
 });
 
 describe('--controllers', () => {
-  const names = CONTROLLERS.map(({ name }) => name);
+  const names = listBuiltInControllers().map(({ name }) => name);
   const getEnabledControllers = (controllers: string, minor = 34) =>
     names.filter((name) =>
       isControllerEnabled(
@@ -121,7 +121,8 @@ describe('--controllers', () => {
     );
 
   it('accepts current and legacy controller names, and the first mention wins', () => {
-    for (const { name } of CONTROLLERS) expect(getEnabledControllers(name)).toEqual([name]);
+    for (const { name } of listBuiltInControllers())
+      expect(getEnabledControllers(name)).toEqual([name]);
     expect(getEnabledControllers('podgc,-podgc,-endpoint,endpoints-controller')).toEqual([
       'pod-garbage-collector-controller',
     ]);

@@ -1,6 +1,6 @@
 /** Small runs that together take every transition of every reconcile statechart. */
 
-import { PROVISIONERS } from '../../../../../src/sim/nodes/storage/types';
+import { PROVISIONERS } from '../../../../../src/sim/kube/config/storageSpec';
 import { createCertificateRequest } from '../../../../support/certificateRequest';
 import { batchJob, KubeCluster, webDeployment } from '../../../../support/kubeCluster';
 

@@ -5,13 +5,10 @@ import { deliverNextEvent } from '../../../../../src/sim/base/kernel/deliver';
 import { canonicalJson } from '../../../../../src/sim/base/kernel/json';
 import { randomFraction, randomInteger } from '../../../../../src/sim/base/kernel/random';
 import type { ClientState } from '../../../../../src/sim/clients/etcdctl/types';
-import type {
-  MemberState,
-  RequestBody,
-  ResponseBody,
-} from '../../../../../src/sim/control-plane/etcd/types';
+import type { MemberState } from '../../../../../src/sim/control-plane/etcd/types';
 import type { HistoryOperation } from '../../../../../src/sim/databases/checker/types';
 import type { WatchEvent } from '../../../../../src/sim/kube/etcd-api/compact';
+import type { RequestBody, ResponseBody } from '../../../../../src/sim/kube/etcd-api/messages';
 import type { KvStore, WatchResponseBody } from '../../../../../src/sim/kube/etcd-api/requests';
 import { compileRun } from '../../../../support/components';
 

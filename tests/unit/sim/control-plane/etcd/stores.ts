@@ -5,12 +5,9 @@ import { listMembers } from '../../../../../src/sim/control-plane/etcd/members';
 import { createRaftDraft } from '../../../../../src/sim/control-plane/etcd/raft/raftContext';
 import { EMPTY_STORE } from '../../../../../src/sim/control-plane/etcd/server/database';
 import { handleRequest } from '../../../../../src/sim/control-plane/etcd/server/requests';
-import type {
-  MemberContext,
-  MemberState,
-  ResponseBody,
-} from '../../../../../src/sim/control-plane/etcd/types';
+import type { MemberContext, MemberState } from '../../../../../src/sim/control-plane/etcd/types';
 import { createRangeRequest } from '../../../../../src/sim/kube/etcd-api/keys';
+import type { ResponseBody } from '../../../../../src/sim/kube/etcd-api/messages';
 import type {
   KvLimits,
   KvRequest,

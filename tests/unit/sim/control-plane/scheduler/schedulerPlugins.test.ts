@@ -18,12 +18,12 @@ import {
   getPluginNamesForPoint,
   validateProfile,
 } from '../../../../../src/sim/control-plane/scheduler/profileConfig';
+import type { Node, Pod } from '../../../../../src/sim/kube/api/types';
 import {
   EXTENSION_POINTS,
   type ExtensionPoint,
   type ProfileConfig,
-} from '../../../../../src/sim/control-plane/scheduler/schedulerConfig';
-import type { Node, Pod } from '../../../../../src/sim/kube/api/types';
+} from '../../../../../src/sim/kube/config/schedulerSpec';
 
 const RELEASE = { minor: 34, patch: 9, featureGates: {} };
 

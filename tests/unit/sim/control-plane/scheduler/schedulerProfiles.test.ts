@@ -5,8 +5,8 @@ import {
   getEnabledPlugins,
   getPluginNamesForPoint,
 } from '../../../../../src/sim/control-plane/scheduler/profileConfig';
-import type { ProfileConfig } from '../../../../../src/sim/control-plane/scheduler/schedulerConfig';
 import type { KubeEvent, Lease, Pod } from '../../../../../src/sim/kube/api/types';
+import type { ProfileConfig } from '../../../../../src/sim/kube/config/schedulerSpec';
 import { KubeCluster } from '../../../../support/kubeCluster';
 
 const RELEASE = { minor: 34, patch: 9, featureGates: {} };

@@ -9,8 +9,8 @@ import {
 import { scoreNodes } from '../../../../../src/sim/control-plane/scheduler/framework/algorithm';
 import { buildProfile } from '../../../../../src/sim/control-plane/scheduler/framework/profile';
 import { applyProfileChanges } from '../../../../../src/sim/control-plane/scheduler/profileConfig';
-import type { ProfileConfig } from '../../../../../src/sim/control-plane/scheduler/schedulerConfig';
 import type { KubeObject, Pod } from '../../../../../src/sim/kube/api/types';
+import type { ProfileConfig } from '../../../../../src/sim/kube/config/schedulerSpec';
 import { EXAMPLE_EXPRESSIONS } from '../../../../../src/views/scheduler/ScoringForm';
 
 const RELEASE = { minor: 34, patch: 9, featureGates: {} };

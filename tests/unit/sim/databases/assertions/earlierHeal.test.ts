@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import type { SimEvent } from '../../../../../src/sim/base/kernel/types';
-import type { ProtocolSpec } from '../../../../../src/sim/databases/types';
+import type { ProtocolSpec } from '../../../../../src/sim/kube/config/consistencySpec';
 import { healAction, MS, partitionAction, runConsistency, S } from '../cluster';
 import { R3W3 } from '../leaderlessCluster';
 import { etcd } from '../specs';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { ProtocolSpec } from '../../../../../src/sim/databases/types';
+import type { ProtocolSpec } from '../../../../../src/sim/kube/config/consistencySpec';
 import { getSuccessPercent, MS, partitionAction, runConsistency, S } from '../cluster';
 import { R3W3 } from '../leaderlessCluster';
 import { etcd } from '../specs';

@@ -1,7 +1,7 @@
 /** Tests a Raft leader that serves reads without confirming that it is still the leader. */
 
 import { describe, expect, it } from 'vitest';
-import type { RaftSpec } from '../../../../../src/sim/databases/types';
+import type { RaftSpec } from '../../../../../src/sim/kube/config/consistencySpec';
 import type { ClusterWorld } from '../../../../../src/sim/kube/contract/contract';
 import { getClientRecords, healAction, MS, partitionAction, S } from '../cluster';
 import { checkLaneHistory } from '../laneResults';

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { checkHistory } from '../../../../../src/sim/databases/checker/checkHistory';
 import type { HistoryOperation } from '../../../../../src/sim/databases/checker/types';
 import { getPreferenceList } from '../../../../../src/sim/databases/protocols/leaderless/rules';
-import type { LeaderlessSpec } from '../../../../../src/sim/databases/types';
+import type { LeaderlessSpec } from '../../../../../src/sim/kube/config/consistencySpec';
 import vectors from '../../../../conformance/vectors/consistency/histories-inversion.json';
 import { FIVE_NODES, getClientRecords, MS, runConsistency, S } from '../cluster';
 import {

@@ -1,7 +1,7 @@
 /** Properties of primary failover, by election and by sentinels. */
 
 import { describe, expect, it } from 'vitest';
-import type { PrimarySpec } from '../../../../../src/sim/databases/types';
+import type { PrimarySpec } from '../../../../../src/sim/kube/config/consistencySpec';
 import type { ClusterWorld } from '../../../../../src/sim/kube/contract/contract';
 import {
   type ConsistencyOptions,

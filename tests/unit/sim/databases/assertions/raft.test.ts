@@ -1,7 +1,7 @@
 /** Safety and availability properties of Raft under partitions and other faults. */
 
 import { describe, expect, it } from 'vitest';
-import type { RaftSpec } from '../../../../../src/sim/databases/types';
+import type { RaftSpec } from '../../../../../src/sim/kube/config/consistencySpec';
 import type { ClusterWorld } from '../../../../../src/sim/kube/contract/contract';
 import { checkSequential } from '../../../../../tools/fuzz/sequential';
 import {

@@ -3,7 +3,10 @@
 import { describe, expect, it } from 'vitest';
 import type { Action } from '../../../../../src/actions/registry';
 import type { TimelineNode } from '../../../../../src/sim/databases/protocols/recordTimeline';
-import type { MultiMasterSpec, TimelineSpec } from '../../../../../src/sim/databases/types';
+import type {
+  MultiMasterSpec,
+  TimelineSpec,
+} from '../../../../../src/sim/kube/config/consistencySpec';
 import type { ClusterWorld } from '../../../../../src/sim/kube/contract/contract';
 import {
   FIVE_NODES,

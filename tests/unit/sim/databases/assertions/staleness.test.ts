@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { randomFraction } from '../../../../../src/sim/base/kernel/random';
 import type { LatencyModel, NetworkSpec } from '../../../../../src/sim/base/network/types';
 import { getPreferenceList } from '../../../../../src/sim/databases/protocols/leaderless/rules';
-import type { LeaderlessSpec } from '../../../../../src/sim/databases/types';
+import type { LeaderlessSpec } from '../../../../../src/sim/kube/config/consistencySpec';
 import pbs from '../../../../conformance/vectors/consistency/pbs.json';
 import { getMissProbability } from '../../../../support/quorumFormulas';
 import { MS, S } from '../cluster';

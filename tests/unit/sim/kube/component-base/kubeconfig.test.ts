@@ -1,10 +1,10 @@
 /** Expected values follow client-go's tools/clientcmd and transport. */
 
 import { expect, test } from 'vitest';
+import type { FileTree } from '../../../../../src/sim/kube/component-base/files';
 import { loadKubeconfig } from '../../../../../src/sim/kube/component-base/kubeconfig';
 import { readMountedFile } from '../../../../../src/sim/machines/programs/startup';
 import { parseServerUrl } from '../../../../../src/sim/nodes/dial/connect';
-import type { FileTree } from '../../../../../src/sim/nodes/shell/types';
 
 interface Change {
   readonly cluster?: object;

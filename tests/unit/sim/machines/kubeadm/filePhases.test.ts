@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import type { FileEntry } from '../../../../../src/sim/kube/component-base/files';
 import { createCoreDnsConfig } from '../../../../../src/sim/machines/install/init/addonConfig';
 import { DEFAULT_CONFIGURATION } from '../../../../../src/sim/machines/install/init/clusterConfiguration';
 import {
@@ -18,7 +19,6 @@ import {
   formatKubeletConfig,
   formatProxyConfig,
 } from '../../../../../src/sim/machines/kubeadm/commands/componentConfigs';
-import type { FileEntry } from '../../../../../src/sim/nodes/shell/types';
 
 const CONFIG: ClusterConfiguration = { ...DEFAULT_CONFIGURATION, version: { minor: 34, patch: 3 } };
 const CUSTOM_NETWORK = { serviceSubnet: '172.20.0.0/16', dnsDomain: 'corp' };

@@ -1,4 +1,4 @@
-import type { FileTree } from '../../../../../src/sim/nodes/shell/types';
+import type { FileTree } from '../../../../../src/sim/kube/component-base/files';
 
 /** Builds a machine's files from their texts, by path. */
 export const toFiles = (texts: Readonly<Record<string, string>>): FileTree =>

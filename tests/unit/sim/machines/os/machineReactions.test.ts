@@ -6,6 +6,7 @@ import {
   formatCertificate,
   issueCertificate,
 } from '../../../../../src/sim/kube/api/pki/certificates';
+import { reportUsage } from '../../../../../src/sim/kube/component-base/containerUsage';
 import { isScrapeRefused } from '../../../../../src/sim/machines/os/addonStarts';
 import { followCertificates } from '../../../../../src/sim/machines/os/certificateWatch';
 import { startContainerd } from '../../../../../src/sim/machines/os/containerRuntime';
@@ -26,7 +27,6 @@ import {
   CONTAINERD_CONFIG_PATH,
 } from '../../../../../src/sim/machines/os/systemFiles';
 import type { Daemon } from '../../../../../src/sim/nodes/host/machineTypes';
-import { reportUsage } from '../../../../../src/sim/nodes/kubelet/programUsage';
 import type { Signal } from '../../../../../src/sim/nodes/shell/types';
 import { partial } from '../../../../support/partial';
 import { toEntities } from '../../../../support/toolBench';

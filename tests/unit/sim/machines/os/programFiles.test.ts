@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest';
+import type { FileTree } from '../../../../../src/sim/kube/component-base/files';
+import type { MachineSpec } from '../../../../../src/sim/kube/config/machineSpec';
 import { createBareFiles, MOTD_PATH } from '../../../../../src/sim/machines/os/bareMachine';
 import {
   createProgramFiles,
@@ -10,8 +12,6 @@ import {
 } from '../../../../../src/sim/machines/os/sandboxPrograms';
 import { createSystemFiles } from '../../../../../src/sim/machines/os/systemFiles';
 import { listFstabSwaps, listSwaps } from '../../../../../src/sim/nodes/host/kernelFiles';
-import type { MachineSpec } from '../../../../../src/sim/nodes/host/machineTypes';
-import type { FileTree } from '../../../../../src/sim/nodes/shell/types';
 import { partial } from '../../../../support/partial';
 import { toFiles } from './files';
 

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import type { FileTree } from '../../../../../src/sim/kube/component-base/files';
 import { AGENT_FILES } from '../../../../../src/sim/nodes/host/cniFiles';
 import type { KubeletState } from '../../../../../src/sim/nodes/host/kubeletTypes';
 import {
@@ -11,7 +12,6 @@ import {
   ROUTES_PATH,
   type Route,
 } from '../../../../../src/sim/nodes/host/routes';
-import type { FileTree } from '../../../../../src/sim/nodes/shell/types';
 import { toFiles } from './files';
 
 const [FIRST, SECOND, THIRD] = ['10.0.0.1', '10.0.0.2', '10.0.0.3'] as const;

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { sha256Hex } from '../../../../../src/sim/base/kernel/sha256';
 import { findModeledAddon } from '../../../../../src/sim/clients/unmodeled/modeledAddons';
+import type { NetworkRequest } from '../../../../../src/sim/kube/component-base/networkRequests';
 import type { KubeSpec } from '../../../../../src/sim/kube/config/spec';
 import { answerDownload } from '../../../../../src/sim/machines/terminal/downloads';
 import { answerForManagedMember } from '../../../../../src/sim/machines/terminal/managedEtcd';
 import { findReleaseFile } from '../../../../../src/sim/machines/terminal/releaseFiles';
 import { parseProgramCopy } from '../../../../../src/sim/nodes/shell/lookup';
-import type { NetworkRequest } from '../../../../../src/sim/nodes/shell/types';
 import { partial } from '../../../../support/partial';
 import { ToolBench, toEntities } from '../../../../support/toolBench';
 

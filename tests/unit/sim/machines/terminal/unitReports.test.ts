@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { SECOND } from '../../../../../src/sim/base/kernel/time';
+import type { FileTree } from '../../../../../src/sim/kube/component-base/files';
 import { createUnit } from '../../../../../src/sim/machines/os/unitFiles';
 import {
   formatProperties,
@@ -9,7 +10,6 @@ import {
 } from '../../../../../src/sim/machines/terminal/tools/unitReports';
 import type { MachineState, Unit } from '../../../../../src/sim/nodes/host/machineTypes';
 import { parseOptions } from '../../../../../src/sim/nodes/shell/commands/options';
-import type { FileTree } from '../../../../../src/sim/nodes/shell/types';
 import { ToolBench } from '../../../../support/toolBench';
 import { toFiles } from '../os/files';
 

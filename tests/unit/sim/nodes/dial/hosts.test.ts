@@ -2,13 +2,13 @@
 
 import { describe, expect, test } from 'vitest';
 import { getLinkKey, toHostId } from '../../../../../src/sim/base/network/links';
+import type { ControlPlaneSpec } from '../../../../../src/sim/kube/config/machineSpec';
 import { dialBalancer } from '../../../../../src/sim/nodes/dial/apiServers';
 import { findListener } from '../../../../../src/sim/nodes/dial/listeners';
 import { lookUpDns, resolveName } from '../../../../../src/sim/nodes/dial/names';
 import { formatMachineHosts, getAddress } from '../../../../../src/sim/nodes/dial/origin';
 import { findObstacle } from '../../../../../src/sim/nodes/dial/path';
 import type { DialWorld, Origin } from '../../../../../src/sim/nodes/dial/types';
-import type { ControlPlaneSpec } from '../../../../../src/sim/nodes/host/machineTypes';
 import { parseResolvConf } from '../../../../../src/sim/nodes/host/resolverConfig';
 import type { ServiceCache } from '../../../../../src/sim/nodes/host/serviceTypes';
 import { partial } from '../../../../support/partial';

@@ -5,6 +5,10 @@ import { getLinkKey, toHostId } from '../../../../../src/sim/base/network/links'
 import { mustWithholdRequest } from '../../../../../src/sim/control-plane/apiserver/server/dialing';
 import type { ApiServerContext } from '../../../../../src/sim/control-plane/apiserver/server/etcdClient';
 import type { ServerAddress } from '../../../../../src/sim/kube/api/api';
+import type {
+  Connection,
+  ConnectionFailure,
+} from '../../../../../src/sim/kube/component-base/connection';
 import {
   formatDialError,
   getRedialDelay,
@@ -14,11 +18,8 @@ import { dial } from '../../../../../src/sim/nodes/dial/dial';
 import { locateServers } from '../../../../../src/sim/nodes/dial/endpoints';
 import type { ServiceMatch } from '../../../../../src/sim/nodes/dial/rules';
 import { chooseEndpoint } from '../../../../../src/sim/nodes/dial/services';
-import type { Connection, DialWorld, Origin } from '../../../../../src/sim/nodes/dial/types';
-import type {
-  ConnectionFailure,
-  ServiceCache,
-} from '../../../../../src/sim/nodes/host/serviceTypes';
+import type { DialWorld, Origin } from '../../../../../src/sim/nodes/dial/types';
+import type { ServiceCache } from '../../../../../src/sim/nodes/host/serviceTypes';
 import { partial } from '../../../../support/partial';
 
 const ADDRESS_OF_B = '10.0.0.22';

@@ -3,6 +3,7 @@ import {
   getExtraSchedulerNode,
   listAllExtraSchedulers,
 } from '../../../../../src/sim/kube/config/extraSchedulers';
+import type { ControlPlaneSpec } from '../../../../../src/sim/kube/config/machineSpec';
 import {
   askProcess,
   type MachineSnapshot,
@@ -17,7 +18,6 @@ import {
 } from '../../../../../src/sim/machines/os/entities';
 import { checkRuntimeEndpoint } from '../../../../../src/sim/machines/os/runtimeEndpoint';
 import type { KubeletState } from '../../../../../src/sim/nodes/host/kubeletTypes';
-import type { ControlPlaneSpec } from '../../../../../src/sim/nodes/host/machineTypes';
 import {
   type Acceptor,
   findAcceptor,

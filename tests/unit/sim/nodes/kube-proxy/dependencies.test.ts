@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import type { DependencyCall } from '../../../../../src/sim/kube/config/kubeletSpec';
 import type { DialWorld } from '../../../../../src/sim/nodes/dial/types';
-import type { DependencyCall } from '../../../../../src/sim/nodes/host/serving/types';
 import {
   type Caller,
   callDependencies,

@@ -1,6 +1,7 @@
 /** What curl gets from the API server, and how the requests of a Service's users are counted. */
 
 import { expect, test } from 'vitest';
+import type { HttpClient } from '../../../../../src/sim/kube/component-base/networkRequests';
 import type {
   RequestRecord,
   RequestResult,
@@ -15,7 +16,6 @@ import {
   toReply,
 } from '../../../../../src/sim/nodes/kube-proxy/apiCalls';
 import { getUserOutcome, withUserRequest } from '../../../../../src/sim/nodes/kube-proxy/users';
-import type { HttpClient } from '../../../../../src/sim/nodes/shell/types';
 import { partial } from '../../../../support/partial';
 
 test.each([

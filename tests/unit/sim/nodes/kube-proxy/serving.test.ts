@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Pod } from '../../../../../src/sim/kube/api/types';
+import { reportUsage } from '../../../../../src/sim/kube/component-base/containerUsage';
 import { listHosts } from '../../../../../src/sim/nodes/host/hostLookup';
 import { TRAFFIC_ID, type TrafficState } from '../../../../../src/sim/nodes/host/serviceTypes';
 import {
@@ -7,7 +8,7 @@ import {
   type ServiceOutcome,
 } from '../../../../../src/sim/nodes/kube-proxy/outcome';
 import { getHostUsage } from '../../../../../src/sim/nodes/kubelet/component';
-import { readUsage, reportUsage } from '../../../../../src/sim/nodes/kubelet/programUsage';
+import { readUsage } from '../../../../../src/sim/nodes/kubelet/programUsage';
 import { KubeCluster, webDeployment } from '../../../../support/kubeCluster';
 
 const MIB = 2 ** 20;

@@ -1,8 +1,9 @@
 /** The CPU and memory that a component reports to its kubelet, and reads back. */
 
 import { expect, test } from 'vitest';
+import { reportUsage } from '../../../../../src/sim/kube/component-base/containerUsage';
 import type { KubeletState } from '../../../../../src/sim/nodes/host/kubeletTypes';
-import { readUsage, reportUsage } from '../../../../../src/sim/nodes/kubelet/programUsage';
+import { readUsage } from '../../../../../src/sim/nodes/kubelet/programUsage';
 import { ControlPlane } from '../../../../support/controlPlane';
 import type { KubeCluster } from '../../../../support/kubeCluster';
 import { toEntities } from '../../../../support/toolBench';

@@ -1,6 +1,7 @@
 /** The CPU, memory and waiting time that requests cost a container. */
 
 import { expect, test } from 'vitest';
+import type { Flow } from '../../../../../src/sim/kube/contract/podMessages';
 import {
   charge,
   findOverload,
@@ -15,7 +16,6 @@ import {
   getWorkDemand,
   withRequests,
 } from '../../../../../src/sim/nodes/host/serving/demand';
-import type { Flow } from '../../../../../src/sim/nodes/host/serving/types';
 import { partial } from '../../../../support/partial';
 
 /** Each request takes 10 ms. With 500m left beside the idle 100m, it serves 50 per second. */

@@ -1,16 +1,13 @@
 /** What a process does with its machine: time, signals, mounts, programs, input and the network. */
 
 import { describe, expect, test } from 'vitest';
+import type { NetworkReply } from '../../../../../src/sim/kube/component-base/networkRequests';
 import {
   ALPINE_TOOLS,
   BUSYBOX_TOOLS,
   DEBIAN_TOOLS,
 } from '../../../../../src/sim/nodes/shell/toolSets';
-import type {
-  NetworkReply,
-  ShellEvent,
-  ShellRequest,
-} from '../../../../../src/sim/nodes/shell/types';
+import type { ShellEvent, ShellRequest } from '../../../../../src/sim/nodes/shell/types';
 import { DEBIAN, runScript } from './runScript';
 
 const TERM: ShellEvent = { kind: 'signal', signal: 'TERM' };

@@ -1,5 +1,6 @@
 /** Drives a shell process as the kubelet does, on a machine of its own. */
 
+import type { NetworkReply } from '../../../../../src/sim/kube/component-base/networkRequests';
 import {
   advanceProcess,
   type ShellProcess,
@@ -8,7 +9,6 @@ import {
 import { BUSYBOX_TOOLS, DEBIAN_TOOLS } from '../../../../../src/sim/nodes/shell/toolSets';
 import type {
   Machine,
-  NetworkReply,
   ProgramReply,
   ShellEvent,
   ShellRequest,

@@ -10,8 +10,8 @@ import type {
   VolumeAttachment,
 } from '../../../../../src/sim/kube/api/storage';
 import type { KubeEvent, Node, Pod } from '../../../../../src/sim/kube/api/types';
+import { PROVISIONERS } from '../../../../../src/sim/kube/config/storageSpec';
 import type { KubeletState } from '../../../../../src/sim/nodes/host/kubeletTypes';
-import { PROVISIONERS } from '../../../../../src/sim/nodes/storage/types';
 import { KubeCluster } from '../../../../support/kubeCluster';
 import { listSeeds } from '../../../../support/seeds';
 

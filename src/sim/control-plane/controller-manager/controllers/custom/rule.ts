@@ -1,10 +1,10 @@
 /** Compiles and evaluates the CEL expressions of a custom controller's rule. */
 
 import { memoizeByIdentity } from '../../../../base/kernel/memoize';
+import { getCelCompiler } from '../../../../kube/api/cel/loadCompiler';
 import type { Program } from '../../../../kube/api/cel/programs';
 import type { KubeObject } from '../../../../kube/api/types';
 import type { ControllerRule } from '../../../../kube/config/customSchema';
-import { getCelLibrary } from '../../../apiserver/cel';
 import { fillTemplate, RuleError, type TemplatePath } from './template';
 
 /** CEL steps for all expressions of one reconcile. */
@@ -29,7 +29,7 @@ export const compileRule = memoizeByIdentity((rule: ControllerRule): CompiledRul
   const programs = new Map<string, Program>();
   const errors: RuleError[] = [];
   const compile = (source: string, path: TemplatePath) => {
-    const program = getCelLibrary().compile(source, DECLARATIONS);
+    const program = getCelCompiler().compile(source, DECLARATIONS);
     programs.set(source, program);
     if (typeof program === 'string') errors.push(new RuleError(path, program));
     else if (path[0] === 'if' && program.type !== 'bool' && program.type !== 'dyn')
@@ -51,7 +51,7 @@ export function evaluateRule(
 ): { readonly matches: boolean; readonly body?: unknown } | RuleError {
   const { programs, errors } = compileRule(rule);
   if (errors[0] !== undefined) return errors[0];
-  const run = getCelLibrary().createJsonEvaluator(object, RECONCILE_COST_LIMIT);
+  const run = getCelCompiler().createJsonEvaluator(object, RECONCILE_COST_LIMIT);
   const evaluate = (source: string, path: TemplatePath) => {
     const { value, error } = run(programs.get(source) as Program); // compileRule saw every source
     if (error !== undefined) throw new RuleError(path, error);

@@ -4,6 +4,7 @@
  */
 
 import { isReady } from '../../../../kube/api/conditions';
+import { matchesRequiredNodeAffinity } from '../../../../kube/api/helpers/nodeAffinity';
 import { podToleratesTaint } from '../../../../kube/api/helpers/taints';
 import { isPodTerminal } from '../../../../kube/api/pods';
 import { parseTime } from '../../../../kube/api/time';
@@ -17,7 +18,6 @@ import type {
 } from '../../../../kube/api/types';
 import type { SyncContext } from '../../../../kube/controller-runtime/controller';
 import { getTimeUntilAvailable, isPodActive } from '../../../../kube/controller-runtime/pods';
-import { matchesRequiredNodeAffinity } from '../../../scheduler/plugins/nodeAffinity';
 import { getRevisionHash, REVISION_HASH_LABEL } from '../controllerRevisions';
 import { resolveIntOrPercent } from '../deployment/rollout';
 

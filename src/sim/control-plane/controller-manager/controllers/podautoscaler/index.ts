@@ -1,7 +1,7 @@
 import { isSameJson } from '../../../../base/kernel/json';
 import { SortedMap } from '../../../../base/kernel/sortedMap';
 import { buildApiPath, getObjectKey } from '../../../../kube/api/api';
-import type { ScalingRules } from '../../../../kube/api/autoscalers';
+import type { Scale, ScalingRules } from '../../../../kube/api/autoscalers';
 import {
   type Autoscaler,
   getMetricSourceName,
@@ -30,7 +30,6 @@ import {
   type SyncTask,
 } from '../../../../kube/controller-runtime/controller';
 import { buildUpdateRequest } from '../../../../kube/controller-runtime/controllerRef';
-import type { Scale } from '../../../apiserver/server/subresources';
 import {
   type AutoscalerState,
   type AutoscalerStates,

@@ -6,13 +6,14 @@
 
 import { SECOND } from '../../../../base/kernel/time';
 import { toMemberList } from '../../../../clients/etcdctl/ctl/printData';
+import type { PortTls } from '../../../../control-plane/etcd/server/listener';
 import { formatLogLine } from '../../../../control-plane/etcd/server/log';
 import type { Admission, MemberState } from '../../../../control-plane/etcd/types';
 import { isLoopback } from '../../../../kube/component-base/sockets';
+import { splitUrls } from '../../../../kube/config/etcdUrls';
 import type { Membership } from '../../../../kube/etcd-api/requests';
-import { splitUrls } from '../../../../kube/etcd-api/urls';
 import type { EtcdFlags } from '../initialCluster';
-import { type PortTls, parseAddress } from '../listener';
+import { parseAddress } from '../listener';
 import { StartError } from '../startError';
 import {
   compareUrls,

@@ -4,8 +4,8 @@
  */
 
 import { getSlotMachine, isUnplacedSlot, toUnplacedSlot } from '../../../../kube/config/etcdSlots';
+import { findUrlError, splitUrls } from '../../../../kube/config/etcdUrls';
 import type { MemberRecord, Membership } from '../../../../kube/etcd-api/requests';
-import { findUrlError, splitUrls } from '../../../../kube/etcd-api/urls';
 import { resolveName } from '../../../../nodes/dial/names';
 import { DEFAULT_PEER_URL, type EtcdFlags } from '../initialCluster';
 import { parseAddress } from '../listener';

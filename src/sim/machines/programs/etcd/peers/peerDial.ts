@@ -4,7 +4,8 @@
  */
 
 import type { Micros } from '../../../../base/kernel/types';
-import { isMemberId } from '../../../../control-plane/etcd/members';
+import { isMemberId } from '../../../../base/network/memberId';
+import type { PortTls } from '../../../../control-plane/etcd/server/listener';
 import type { MemberState } from '../../../../control-plane/etcd/types';
 import {
   type Certificate,
@@ -18,7 +19,7 @@ import { dial } from '../../../../nodes/dial/dial';
 import { resolveName } from '../../../../nodes/dial/names';
 import { getAddress } from '../../../../nodes/dial/origin';
 import type { DialWorld } from '../../../../nodes/dial/types';
-import { findListeningUrl, type PortTls, parseAddress } from '../listener';
+import { findListeningUrl, parseAddress } from '../listener';
 
 /** The world as a process on one machine sees it. */
 export interface Vantage extends DialWorld {

@@ -5,11 +5,12 @@
  */
 
 import { isAddress, resolveLocally } from '../../../../base/network/hostsFile';
-import { listMembers, toMemberId } from '../../../../control-plane/etcd/members';
+import { toMemberId } from '../../../../base/network/memberId';
+import { listMembers } from '../../../../control-plane/etcd/members';
 import type { MemberState } from '../../../../control-plane/etcd/types';
 import { ANY_ADDRESS, isLoopback } from '../../../../kube/component-base/sockets';
 import { listMachineSlots } from '../../../../kube/config/etcdSlots';
-import { splitUrls } from '../../../../kube/etcd-api/urls';
+import { splitUrls } from '../../../../kube/config/etcdUrls';
 import { getHostsFile } from '../../../../nodes/dial/origin';
 import { listHosts } from '../../../../nodes/host/hostLookup';
 import { parseAddress } from '../listener';

@@ -5,14 +5,15 @@
  */
 
 import { hasCorrection } from '../../../../base/kernel/corrections';
-import { listMembers, toMemberId } from '../../../../control-plane/etcd/members';
+import { toMemberId } from '../../../../base/network/memberId';
+import { listMembers } from '../../../../control-plane/etcd/members';
 import { findStore } from '../../../../control-plane/etcd/server/dataDirectory';
 import type { DataSource } from '../../../../control-plane/etcd/server/dataFiles';
+import type { PortTls } from '../../../../control-plane/etcd/server/listener';
 import type { Admission, MemberState } from '../../../../control-plane/etcd/types';
 import type { ProgramLaunch } from '../../../../kube/component-base/program';
 import { getSlotMachine, isUnplacedSlot } from '../../../../kube/config/etcdSlots';
 import { DEFAULT_PEER_URL, type EtcdFlags } from '../initialCluster';
-import type { PortTls } from '../listener';
 import { StartError } from '../startError';
 import { foundCluster, seekAdmission } from './admission';
 import { readInitialCluster } from './founding';

@@ -5,12 +5,13 @@
  */
 
 import type { CurrentEvent, Effect, Entities } from '../../../../base/kernel/types';
-import { isMemberId, listMembers } from '../../../../control-plane/etcd/members';
+import { isMemberId } from '../../../../base/network/memberId';
+import { listMembers } from '../../../../control-plane/etcd/members';
 import { formatLogLine } from '../../../../control-plane/etcd/server/log';
 import type { MemberState } from '../../../../control-plane/etcd/types';
 import type { ProgramContext } from '../../../../kube/component-base/program';
 import { getSlotMachine } from '../../../../kube/config/etcdSlots';
-import { splitUrls } from '../../../../kube/etcd-api/urls';
+import { splitUrls } from '../../../../kube/config/etcdUrls';
 import { dialPeer, type PeerDial, type Vantage } from './peerDial';
 
 type World = Omit<Vantage, 'machine'>;

@@ -1,4 +1,5 @@
-import { policyStatusController } from '../../../../../../src/sim/control-plane/controller-manager/controllers/policyStatus';
+import { KIND_VERSIONS } from '../../../../../../src/sim/control-plane/apiserver/kinds';
+import { createPolicyStatusController } from '../../../../../../src/sim/control-plane/controller-manager/controllers/policyStatus';
 import { lacking, testSyncs } from '../../../../../support/controllerBench';
 import { spec, status, stored } from '../../../../../support/kubeObjects';
 
@@ -21,7 +22,7 @@ const finds = (typeChecking: unknown) => ({
 });
 const NOTHING = finds(lacking('expressionWarnings'));
 
-testSyncs(policyStatusController, 'p', [
+testSyncs(createPolicyStatusController(KIND_VERSIONS), 'p', [
   [
     'an undefined field gets a warning',
     [policy('oldObject.replicas > 1')],

@@ -4,6 +4,7 @@ import { sumBy } from '../../../../../../src/sim/base/kernel/lists';
 import { metrics } from '../../../../../../src/sim/cluster/assembly/metricsComponent';
 import { readSignals } from '../../../../../../src/sim/cluster/inspection/metrics/signals';
 import type { ApiRequest } from '../../../../../../src/sim/kube/api/api';
+import { reportUsage } from '../../../../../../src/sim/kube/component-base/containerUsage';
 import {
   EMPTY_DISTRIBUTION,
   estimateQuantile,
@@ -13,7 +14,6 @@ import {
 } from '../../../../../../src/sim/kube/component-base/metrics/distribution';
 import { withSeries } from '../../../../../../src/sim/kube/component-base/metrics/series';
 import { formatMetrics } from '../../../../../../src/sim/kube/component-base/metrics/textFormat';
-import { reportUsage } from '../../../../../../src/sim/nodes/kubelet/programUsage';
 import { KubeCluster, webDeployment } from '../../../../../support/kubeCluster';
 import { parseScrape } from '../../../../../support/scrape';
 import { openNodeShell } from '../../../machines/os/nodeShell';

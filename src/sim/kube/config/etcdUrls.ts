@@ -1,7 +1,7 @@
 /** Builds, validates and splits the peer and client URLs of etcd members. */
 
-import { formatMemberUrl } from '../../clients/etcdctl/ctl/types';
-import type { Announcement, MemberRecord } from './requests';
+import type { Announcement, MemberRecord } from '../etcd-api/requests';
+import { getControlPlaneAddress, isControlPlaneName } from './topology';
 
 /**
  * Returns the name and URLs that a member has published to its cluster. If there are none, derives
@@ -33,4 +33,10 @@ export function findUrlError(list: string): string | null {
 export function splitUrls(list: string): string[] {
   const urls = list.split(',').map((url) => url.trim());
   return urls.filter((url) => url !== '').sort();
+}
+
+export function formatMemberUrl(name: string, port: number): string {
+  return isControlPlaneName(name)
+    ? `https://${getControlPlaneAddress(name)}:${port}`
+    : `http://${name}:${port}`;
 }

@@ -1,0 +1,14 @@
+/** The types of the built-in kinds' fields. */
+
+import table from './fields.json';
+
+/** API types by Go name: a struct's fields with their types, or an enum's values. */
+export const API_TYPES = table as unknown as Readonly<
+  Record<string, Readonly<Record<string, string>> | readonly string[]>
+>;
+
+/** Returns the name that Go's decoder uses for a JSON value's type. */
+export function getGoJsonTypeName(value: unknown): string {
+  if (Array.isArray(value)) return 'array';
+  return typeof value === 'boolean' ? 'bool' : typeof value;
+}

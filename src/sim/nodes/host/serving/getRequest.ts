@@ -1,0 +1,19 @@
+/** The request that a simulated user or peer sends. */
+
+import type { ConnectionRequest } from '../../../kube/contract/podMessages';
+
+const LOAD_TIMEOUT_MICROS = 1_000_000;
+
+export function createGetRequest(host: string, port: number, path: string): ConnectionRequest {
+  const client = { userAgent: 'Go-http-client/1.1', timeout: LOAD_TIMEOUT_MICROS };
+  return {
+    kind: 'http',
+    method: 'GET',
+    host,
+    port,
+    path,
+    hostHeader: host,
+    isTls: false,
+    ...client,
+  };
+}
