@@ -9,6 +9,7 @@ import { offlinePlugin } from './tools/build/viteOffline.ts';
 import { precomputePlugin } from './tools/build/vitePrecompute.ts';
 import { publicFilesPlugin } from './tools/build/vitePublicFiles.ts';
 import { scenarioPlugins } from './tools/build/viteScenarios.ts';
+import { scriptSourcesPlugins } from './tools/build/viteScriptSources.ts';
 import { workerEntryPlugin } from './tools/build/viteWorkerEntry.ts';
 
 /**
@@ -77,6 +78,7 @@ const licenses = licensesPlugins();
 const { scenarios, data } = scenarioPlugins();
 const engine12 = engine12Plugins();
 const chunking = createChunking();
+const scriptSources = scriptSourcesPlugins();
 
 export default defineConfig({
   base: './',
@@ -93,12 +95,19 @@ export default defineConfig({
     contentSecurityPolicy(),
     preloadPage(),
     chunking.check,
+    scriptSources.page,
     offlinePlugin(),
     precomputePlugin(),
   ],
   worker: {
     format: 'es',
-    plugins: () => [data, engine12.link, licenses.worker, workerEntryPlugin()],
+    plugins: () => [
+      data,
+      engine12.link,
+      licenses.worker,
+      scriptSources.worker,
+      workerEntryPlugin(),
+    ],
     // The code that a worker needs at startup is one file, because several files would be larger in
     // total.
     rolldownOptions: {

@@ -4,7 +4,7 @@
  */
 
 import { capitalize } from '../../i18n/capitalize';
-import { KUBEADM_NOTE, type KubeadmNote } from '../../sim/machines/kubeadm/steps';
+import { KUBEADM_NOTE, type KubeadmNote } from '../../sim/kube/contract/kubeadmSteps';
 import { KUBEADM_TEXTS } from './kubeadmTexts';
 import type { FeedItem, NoteReader } from './types';
 

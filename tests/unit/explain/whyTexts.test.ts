@@ -12,7 +12,7 @@ import { STATUS_TEXTS } from '../../../src/explain/why/statusTexts';
 import { WHY_TEXTS } from '../../../src/explain/why/texts';
 import { TRAFFIC_TEXTS } from '../../../src/explain/why/trafficTexts';
 import type { LocalizedText } from '../../../src/i18n/text';
-import { KUBEADM_NOTE } from '../../../src/sim/machines/kubeadm/steps';
+import { KUBEADM_NOTE } from '../../../src/sim/kube/contract/kubeadmSteps';
 import { partial } from '../../support/partial';
 
 const HANGUL = /[가-힣]/;

@@ -11,6 +11,7 @@ import { formatReleaseVersion, type Version } from '../../../kube/api/release';
 import type { KubeObject, Manifest } from '../../../kube/api/types';
 import { type ClientConfig, loadKubeconfig } from '../../../kube/component-base/kubeconfig';
 import type { ControlPlaneSpec, MachineSpec } from '../../../kube/config/machineSpec';
+import { KUBEADM_NOTE, type KubeadmStep } from '../../../kube/contract/kubeadmSteps';
 import { createAccess } from '../../../nodes/dial/connect';
 import type { Options } from '../../../nodes/shell/commands/options';
 import { decodeClusterConfiguration } from '../../install/init/clusterConfiguration';
@@ -19,7 +20,6 @@ import { KUBERNETES_DIR } from '../../install/pki/certificateFiles';
 import { fail, type NodeAddress } from '../../install/types';
 import { getTime } from '../../tool/machine';
 import type { ToolIo } from '../../tool/tool';
-import { KUBEADM_NOTE, type KubeadmStep } from '../steps';
 
 export { fail, KubeadmError } from '../../install/types';
 

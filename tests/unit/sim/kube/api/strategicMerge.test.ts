@@ -1,8 +1,8 @@
 /** Expected values follow RFC 6902 and the description of strategic merge patches. */
 
 import { expect, test } from 'vitest';
-import { applyJsonPatch } from '../../../../../../src/sim/control-plane/apiserver/server/jsonPatch';
-import { applyStrategicMergePatch } from '../../../../../../src/sim/kube/api/strategicMerge';
+import { applyJsonPatch } from '../../../../../src/sim/control-plane/apiserver/server/jsonPatch';
+import { applyStrategicMergePatch } from '../../../../../src/sim/kube/api/strategicMerge';
 
 const DOCUMENT = { list: [1, 2], 'a/b': 3, '~1': 4 };
 
