@@ -32,8 +32,8 @@ test('a Raft lesson fetches no CAP database, and no Kubernetes', async ({ cold }
   expect([DATABASES, KUBERNETES, KUBEADM].flatMap((code) => select(files, code))).toEqual([]);
 });
 
-test("the home page's cluster fetches no kubeadm, and no CAP database", async ({ cold }) => {
-  const files = await listFetchedSources(cold, '#/s/try-cluster');
+test('the home page fetches no kubeadm, and no CAP database', async ({ cold }) => {
+  const files = await listFetchedSources(cold, '#/');
   expect(select(files, KUBERNETES)).not.toEqual([]);
   expect([DATABASES, KUBEADM].flatMap((code) => select(files, code))).toEqual([]);
 });

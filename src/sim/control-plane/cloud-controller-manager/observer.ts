@@ -29,7 +29,7 @@ const NOTE_LABELS: Readonly<
   balancerDeleted: ({ service }) => `${service} has no load balancer any more`,
 };
 
-function describeCloudMessage(body: Body): MessageDescription | null {
+export function describeCloudMessage(body: Body): MessageDescription | null {
   if (!body.type.startsWith('Cloud')) return null;
   const { call = '', about: subject = '', said: result = '', error } = body as Partial<CloudReply>;
   const label = `${call} ${subject}`.trim() + (result ? `: ${result}` : '');

@@ -48,7 +48,7 @@ describe('connections', () => {
     ['10-one-way-cut', ''],
   ])('%s', (name, text) => {
     const read = readDocument(
-      parse(readFileSync(`tests/unit/sim/cluster/situations/etcd/${name}.yaml`, 'utf8')),
+      parse(readFileSync(`tests/unit/sim/control-plane/etcd/situations/${name}.yaml`, 'utf8')),
     );
     if (!('scenario' in read)) throw new Error(JSON.stringify(read.findings));
     const { scenario } = read;
@@ -58,7 +58,10 @@ describe('connections', () => {
   });
 
   test('label their timer events and hide them by default', () => {
-    const text = readFileSync('tests/unit/sim/cluster/situations/etcd/10-one-way-cut.yaml', 'utf8');
+    const text = readFileSync(
+      'tests/unit/sim/control-plane/etcd/situations/10-one-way-cut.yaml',
+      'utf8',
+    );
     const read = readDocument(parse(text));
     if (!('scenario' in read)) throw new Error(JSON.stringify(read.findings));
     const { scenario } = read;

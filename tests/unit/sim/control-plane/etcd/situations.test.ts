@@ -7,7 +7,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { runSimCommand } from '../../../../../src/cli/sim';
 
-const FOLDER = 'tests/unit/sim/cluster/situations/etcd';
+const FOLDER = 'tests/unit/sim/control-plane/etcd/situations';
 
 async function runSim(text: string) {
   let output = '';

@@ -10,7 +10,7 @@ await loadAdmissionCel();
 /** Types a document's commands into a console. `edit` changes their manifests. */
 function play(name: string, cluster = new KubeCluster(), edit = (text: string) => text) {
   const timeline: { command: string; stdin?: string }[] = parse(
-    readFileSync(`tests/unit/sim/cluster/situations/validation/${name}.yaml`, 'utf8'),
+    readFileSync(`tests/unit/sim/control-plane/apiserver/situations/${name}.yaml`, 'utf8'),
   ).timeline;
   return timeline.map(({ command, stdin = '' }) => {
     cluster.runFor(1);

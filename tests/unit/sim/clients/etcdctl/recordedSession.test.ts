@@ -7,7 +7,7 @@
 
 import { expect, test } from 'vitest';
 import { runEtcdScenario } from '../../../../support/etcdScenario';
-import recorded from './etcdctl.json';
+import recorded from './recordedSession.json';
 
 /**
  * Masks output that depends on the host, on randomness, or on the initial entries of a real log.
