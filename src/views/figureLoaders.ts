@@ -16,7 +16,7 @@ export const FIGURE_LOADERS: Readonly<Record<FigureName, FigureLoader>> = {
   replicas: () => import('./controller-manager/objects/ReplicasFigure'),
   rollout: () => import('./controller-manager/RolloutFigure'),
   queue: async () => ({
-    default: (await import('./controller-manager/work-queue/WorkQueueFigure')).QueueFigure,
+    default: (await import('./controller-manager/work-queue/WorkQueueFigure')).WorkQueueFigure,
   }),
   reconcile: () => import('./controller-manager/work-queue/WorkQueueFigure'),
   attempts: async () => ({ default: (await import('./charts/PathFigure')).AttemptsFigure }),

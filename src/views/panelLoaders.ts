@@ -49,7 +49,7 @@ export const PANEL_LOADERS: Readonly<Record<PanelName, PanelLoader>> = {
     default: (await import('./controller-manager/leader-election/ManagersFigure')).ManagersPanel,
   }),
   gate: async () => ({
-    default: (await import('./apiserver/request-details/RequestDetailsPanel')).GatePanel,
+    default: (await import('./apiserver/request-details/RequestDetailsPanel')).LessonGatesPanel,
   }),
   owners: async () => ({
     default: (await import('./controller-manager/objects/OwnersFigure')).OwnersPanel,

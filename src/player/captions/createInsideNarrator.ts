@@ -1,12 +1,12 @@
 /**
  * Tells a cluster's run from inside one opened component. That component's subject has the first
- * word. The cluster's subject tells the rest, such as a node's loss and what the users notice.
+ * word. The map's subject tells the rest, such as a node's loss and what the users notice.
  */
 
 import { SECOND } from '../../sim/base/kernel/time';
 import { createNarrator, type Touch } from './createNarrator';
-import type { ClusterMemory } from './map/memory';
-import { clusterSubject } from './map/narrator';
+import type { MapMemory } from './map/memory';
+import { mapSubject } from './map/narrator';
 import type { Status } from './map/status';
 import type { TypedNote } from './notes';
 import type { Sentence } from './sentences';
@@ -18,50 +18,49 @@ export interface InsideSubject<Memory> {
   readonly initialMemory: Memory;
   /** What is said of a healthy cluster. */
   readonly opening: Sentence;
-  /** Null leaves the touch to the cluster's subject. */
+  /** Null leaves the touch to the map's subject. */
   readTouch(teller: Teller<Memory, Status>, touch: Touch<Status>): Line | null;
-  /** Returns whether the note is told here, so that the cluster's subject must not get it. */
+  /** Returns whether the note is told here, so that the map's subject must not get it. */
   readNote(teller: Teller<Memory, Status>, note: TypedNote): boolean;
   readEvent(teller: Teller<Memory, Status>): void;
-  /** Asked when the cluster's subject waits for nothing. */
+  /** Asked when the map's subject waits for nothing. */
   findWait(teller: Teller<Memory, Status>): Wait | null;
-  /** The last answer is the ending. Without any, the cluster's ending stays. */
+  /** The last answer is the ending. Without any, the map's ending stays. */
   listAnswers(teller: Teller<Memory, Status>): readonly Ending[];
 }
 
-type Both<Cluster, Own> = { readonly cluster: Cluster; readonly own: Own };
-type InsideTeller<Memory> = Teller<Both<ClusterMemory, Memory>, Both<Status, Status>>;
+type Both<OfMap, Own> = { readonly map: OfMap; readonly own: Own };
+type InsideTeller<Memory> = Teller<Both<MapMemory, Memory>, Both<Status, Status>>;
 
-const cluster = { key: 'cluster', ...clusterSubject } as const;
-const own = { key: 'own', pace: cluster.pace } as const;
+const map = { key: 'map', ...mapSubject } as const;
+const own = { key: 'own', pace: map.pace } as const;
 
 /** Longer than a CronJob's minute and a disk's detachment. */
 const MAX_WAIT_MICROS = 90 * SECOND;
 const WAIT_SPEED = 10;
 const COUNTDOWN_SCREEN_SECONDS = 2.8;
 /** An answer of the component replaces these endings of the cluster, unless users fail. */
-const PLAIN_ENDINGS =
-  /"cluster\.(ready|podsReady|replaced|partlyReady|noPods|uncorrected|staysEmpty)"/;
+const PLAIN_ENDINGS = /"map\.(ready|podsReady|replaced|partlyReady|noPods|uncorrected|staysEmpty)"/;
 
 export function createInsideNarrator<Memory>(
   subject: InsideSubject<Memory>,
-): Narrator<Narration<Both<ClusterMemory, Memory>>> {
+): Narrator<Narration<Both<MapMemory, Memory>>> {
   function findWait(teller: InsideTeller<Memory>): Wait | null {
-    const awaited = teller.delegate(cluster, cluster.findWait);
-    if (awaited !== null || teller.status.cluster.outage !== null) return awaited;
+    const awaited = teller.delegate(map, map.findWait);
+    if (awaited !== null || teller.status.map.outage !== null) return awaited;
     if (teller.now - teller.story.toldAt > MAX_WAIT_MICROS) return null;
     const wait = teller.delegate(own, subject.findWait);
     return wait && { speed: WAIT_SPEED, countdownSeconds: COUNTDOWN_SCREEN_SECONDS, ...wait };
   }
 
   function conclude(teller: InsideTeller<Memory>): Ending {
-    const ending = teller.delegate(cluster, cluster.conclude);
+    const ending = teller.delegate(map, map.conclude);
     const answers = teller.delegate(own, subject.listAnswers);
     const outcomes = [ending, ...answers].flatMap((line) => line.outcomes ?? []);
     const { claim } = ending.sentence;
     const isPlain = !claim.key.endsWith('Fail') && PLAIN_ENDINGS.test(JSON.stringify(claim));
     const all =
-      teller.status.cluster.outage !== null || answers.length === 0
+      teller.status.map.outage !== null || answers.length === 0
         ? [...answers, ending]
         : [...(isPlain ? [] : [ending]), ...answers];
     if (teller.story.phase === 'telling')
@@ -70,38 +69,38 @@ export function createInsideNarrator<Memory>(
     return { ...(all.at(-1) ?? ending), outcomes };
   }
 
-  return createNarrator<Both<ClusterMemory, Memory>, Both<Status, Status>>({
-    pace: cluster.pace,
-    initialMemory: { cluster: cluster.initialMemory, own: subject.initialMemory },
+  return createNarrator<Both<MapMemory, Memory>, Both<Status, Status>>({
+    pace: map.pace,
+    initialMemory: { map: map.initialMemory, own: subject.initialMemory },
     readStatus(...moment) {
-      const status = cluster.readStatus(...moment);
-      return { cluster: status, own: status };
+      const status = map.readStatus(...moment);
+      return { map: status, own: status };
     },
-    getOpeningTime: cluster.getOpeningTime,
+    getOpeningTime: map.getOpeningTime,
     open(teller) {
-      const opening = teller.delegate(cluster, cluster.open);
-      const isHealthy = opening.sentence.claim.key === 'cluster.opening';
+      const opening = teller.delegate(map, map.open);
+      const isHealthy = opening.sentence.claim.key === 'map.opening';
       return isHealthy ? { ...opening, sentence: subject.opening } : opening;
     },
     readTouch(teller, { before, ...rest }) {
-      const touch = { ...rest, before: before.cluster };
-      const line = teller.delegate(cluster, (inner) => cluster.readTouch(inner, touch));
+      const touch = { ...rest, before: before.map };
+      const line = teller.delegate(map, (inner) => map.readTouch(inner, touch));
       return teller.delegate(own, (inner) => subject.readTouch(inner, touch)) ?? line;
     },
     readNote(teller, note) {
       if (!teller.delegate(own, (inner) => subject.readNote(inner, note)))
-        teller.delegate(cluster, (inner) => cluster.readNote(inner, note));
+        teller.delegate(map, (inner) => map.readNote(inner, note));
     },
     readEvent(teller) {
       teller.delegate(own, subject.readEvent);
-      teller.delegate(cluster, cluster.readEvent);
+      teller.delegate(map, map.readEvent);
     },
     tellBurst: (teller, topic, items) =>
-      teller.delegate(cluster, (inner) => cluster.tellBurst(inner, topic, items)),
-    review: (teller) => teller.delegate(cluster, cluster.review),
+      teller.delegate(map, (inner) => map.tellBurst(inner, topic, items)),
+    review: (teller) => teller.delegate(map, map.review),
     findWait,
     conclude,
-    mayOutdate: (event, memory) => cluster.mayOutdate(event, memory.cluster),
-    resumesStory: cluster.resumesStory,
+    mayOutdate: (event, memory) => map.mayOutdate(event, memory.map),
+    resumesStory: map.resumesStory,
   });
 }

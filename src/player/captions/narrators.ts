@@ -5,30 +5,26 @@ import type { ClusterSpec } from '../../sim/kube/config/spec';
 import type { Depth, Narrator } from './types';
 
 type NarratorName =
-  | 'cloud'
-  | 'cluster'
-  | 'election'
-  | 'etcd'
-  | 'gates'
-  | 'loops'
-  | 'partition'
-  | 'placement';
+  | 'cloudProvider'
+  | 'map'
+  | 'etcdRing'
+  | 'etcdOpenedRing'
+  | 'apiServerGates'
+  | 'controllerObjects'
+  | 'databaseStores'
+  | 'schedulerBins';
 
 export const NARRATORS: Record<NarratorName, () => Promise<Narrator<unknown>>> = {
-  // The map.
-  cluster: async () => (await import('./map/narrator')).clusterNarrator,
-  // The ring of etcd's members.
-  election: async () => (await import('./etcd/ring/narrator')).electionNarrator,
-  // That ring, opened on the map.
-  etcd: async () => (await import('./etcd/opened-ring/narrator')).etcdNarrator,
-  // The other components, opened on the map.
-  gates: async () => (await import('./apiserver/gates/narrator')).gatesNarrator,
-  loops: async () => (await import('./controller-manager/objects/narrator')).loopsNarrator,
-  cloud: async () => (await import('./cloud-controller-manager/provider/narrator')).cloudNarrator,
-  // The stores of a consistency cluster.
-  partition: async () => (await import('./databases/stores/narrator')).partitionNarrator,
-  // The nodes that the scheduler fills.
-  placement: async () => (await import('./scheduler/bins/narrator')).placementNarrator,
+  map: async () => (await import('./map/narrator')).mapNarrator,
+  etcdRing: async () => (await import('./etcd/ring/narrator')).etcdRingNarrator,
+  etcdOpenedRing: async () => (await import('./etcd/opened-ring/narrator')).etcdOpenedRingNarrator,
+  apiServerGates: async () => (await import('./apiserver/gates/narrator')).apiServerGatesNarrator,
+  controllerObjects: async () =>
+    (await import('./controller-manager/objects/narrator')).controllerObjectsNarrator,
+  cloudProvider: async () =>
+    (await import('./cloud-controller-manager/provider/narrator')).cloudProviderNarrator,
+  databaseStores: async () => (await import('./databases/stores/narrator')).databaseStoresNarrator,
+  schedulerBins: async () => (await import('./scheduler/bins/narrator')).schedulerBinsNarrator,
 };
 
 /** A cache, because even a repeated `import()` would delay each query by an event loop turn. */
@@ -36,14 +32,15 @@ const loadedNarrators = new Map<unknown, Narrator<unknown>>();
 
 /** A panel without a narrator of its own gets that of the whole cluster. */
 function chooseNarrator(panel: PanelName, { kube, lab }: ClusterSpec, depth: Depth): NarratorName {
-  if (lab !== null) return 'partition';
-  if (kube === null) return 'election';
-  if (depth === 'cluster') return 'cluster';
-  if (depth === 'opened' && findPanel(panel)?.inside === 'etcd') return 'etcd';
-  if (panel === 'gates' || panel === 'loops') return panel;
-  if (panel === 'provider') return 'cloud';
-  if (panel === 'raft' || panel === 'logs') return 'election';
-  return panel === 'placement' || panel === 'scheduler' ? 'placement' : 'cluster';
+  if (lab !== null) return 'databaseStores';
+  if (kube === null) return 'etcdRing';
+  if (depth === 'cluster') return 'map';
+  if (depth === 'opened' && findPanel(panel)?.inside === 'etcd') return 'etcdOpenedRing';
+  if (panel === 'gates') return 'apiServerGates';
+  if (panel === 'loops') return 'controllerObjects';
+  if (panel === 'provider') return 'cloudProvider';
+  if (panel === 'raft' || panel === 'logs') return 'etcdRing';
+  return panel === 'placement' || panel === 'scheduler' ? 'schedulerBins' : 'map';
 }
 
 export async function loadNarrator(

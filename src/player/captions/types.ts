@@ -12,7 +12,7 @@ import type { RunHistory } from '../../sim/kube/contract/contract';
 
 /** What a sentence says about the run, as plain data. */
 export interface Claim {
-  /** The subject and the template, such as `election.elected`. */
+  /** The subject and the template, such as `etcdRing.elected`. */
   readonly key: string;
   readonly values: Readonly<Record<string, ClaimValue>>;
 }

@@ -31,7 +31,7 @@ const MAX_HEIGHT = 460;
 const MIN_WIDE_WIDTH = { study: 560, article: 620, projector: 620 };
 
 /** Shows the cloud figure at the cursor, as large as fits, with the actions for the provider. */
-export default function CloudPanel({ instant, side, size, variant, isHalf }: PanelProps) {
+export default function CloudDetailsPanel({ instant, side, size, variant, isHalf }: PanelProps) {
   const { store } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const labels = cloudTexts[lang];

@@ -6,7 +6,7 @@ import type { PodView } from '../../sim/cluster/inspection/apiserver/objectViews
 import { describeGate } from '../apiserver/gates/apiServerGatesCards';
 import type { Thing, ThingContext } from '../cards/thing';
 import { thingTexts } from '../cards/thingTexts';
-import { describeCloudThing } from '../cloud-controller-manager/provider/cloudProviderCards';
+import { describeProviderThing } from '../cloud-controller-manager/provider/cloudProviderCards';
 import {
   describeController,
   describeObject,
@@ -31,7 +31,7 @@ export function describeThing(id: string, context: ThingContext): Thing | null {
   const isObject = view?.kind === 'listed' || view?.kind === 'workload';
   const own =
     context.panel === 'provider'
-      ? describeCloudThing(id, context)
+      ? describeProviderThing(id, context)
       : context.panel === 'loops' && isObject && describeObject(view, context);
   if (own) return own;
   if (view?.kind === 'member') return describeMember(view, context);

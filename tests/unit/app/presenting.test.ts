@@ -18,7 +18,7 @@ import { changeView, getQuestionHorizon, isGuided, type State } from '../../../s
 import { getSecondLang } from '../../../src/store/view';
 import { raftTexts } from '../../../src/views/etcd/raftTexts';
 import { readRaftWorld } from '../../../src/views/etcd/raftWorld';
-import { layoutStage } from '../../../src/views/etcd/ring/layoutEtcdRing';
+import { layoutEtcdRing } from '../../../src/views/etcd/ring/layoutEtcdRing';
 import { findMarkProblems } from '../../support/geometry';
 import { openApp } from '../../support/testApp';
 import { getText } from '../views/etcd/marks';
@@ -41,7 +41,7 @@ function layoutPanelRing({ instant: { objects, at } }: State) {
     texts: raftTexts.en,
     reducedMotion: true,
   };
-  return layoutStage({ ...input, world: readRaftWorld(objects), now: at }).marks;
+  return layoutEtcdRing({ ...input, world: readRaftWorld(objects), now: at }).marks;
 }
 
 describe('a branch created by the presenter', () => {

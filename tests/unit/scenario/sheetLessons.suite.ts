@@ -16,7 +16,7 @@ import * as jobs from '../../../src/views/controller-manager/JobsFigure';
 import * as managers from '../../../src/views/controller-manager/leader-election/ManagersFigure';
 import * as owners from '../../../src/views/controller-manager/objects/OwnersFigure';
 import * as namespace from '../../../src/views/controller-manager/services/NamespaceFigure';
-import { layoutLoop } from '../../../src/views/controller-manager/work-queue/layoutWorkQueue';
+import { layoutWorkQueue } from '../../../src/views/controller-manager/work-queue/layoutWorkQueue';
 import * as copies from '../../../src/views/kubectl/CopiesFigure';
 import * as heartbeats from '../../../src/views/kubelet/HeartbeatsFigure';
 import * as zones from '../../../src/views/network/ZonesFigure';
@@ -41,7 +41,7 @@ const queue: { sheets: SheetSpec } = {
     layout: ({ instant, show, lang }) => {
       const model = instant.objects.get('loops');
       const view = (model?.kind === 'loops' && model.loops.replicaset) || expect.fail('no loop');
-      return layoutLoop({
+      return layoutWorkQueue({
         ...NARROW,
         view,
         lang,

@@ -9,9 +9,9 @@ import type { LabRules, Orrery } from '../../../src/hooks/useOrrery';
 import type { FigureProps, PanelProps } from '../../../src/hooks/viewProps';
 import { createOrreryStore, type State } from '../../../src/store/store';
 import ControllerFigure, {
-  QueueFigure,
+  WorkQueueFigure,
 } from '../../../src/views/controller-manager/work-queue/WorkQueueFigure';
-import ConsistencyPanel from '../../../src/views/databases/stores/DatabaseStoresPanel';
+import DatabaseStoresPanel from '../../../src/views/databases/stores/DatabaseStoresPanel';
 import { useChainLayer } from '../../../src/views/map/useChainLayer';
 import { area } from '../../../src/viz/geometry';
 import { createKitMark } from '../../../src/viz/kit/kitMark';
@@ -60,8 +60,8 @@ describe("a controller's loop", () => {
       .join(' ');
 
   test('hides the keys of its queue until a step reveals them', () => {
-    expect(readQueue(QueueFigure, ['loop'])).toMatch(/\?$/);
-    expect(readQueue(QueueFigure, ['loop', 'keys'])).toContain('web');
+    expect(readQueue(WorkQueueFigure, ['loop'])).toMatch(/\?$/);
+    expect(readQueue(WorkQueueFigure, ['loop', 'keys'])).toContain('web');
     expect(readQueue(ControllerFigure, ['loop'])).toContain('web');
   });
 
@@ -94,7 +94,7 @@ test.each<[Partial<PanelProps> & { isLab?: boolean }, boolean]>([
     ...fields,
   });
   const { container } = renderAlone(
-    <ConsistencyPanel {...props} instant={store.getState().instant} />,
+    <DatabaseStoresPanel {...props} instant={store.getState().instant} />,
     { store, ...(fields.isLab && { labRules: partial<LabRules>({ start: 0 }) }) },
   );
   expect(container.querySelector('.lab-settings') !== null).toBe(hasSettings);
@@ -106,7 +106,7 @@ function TouchablePanel(props: PanelProps) {
   const touch = useSessionTouch();
   return (
     <TouchContext value={props.side === 'own' ? touch : null}>
-      <ConsistencyPanel {...props} />
+      <DatabaseStoresPanel {...props} />
     </TouchContext>
   );
 }

@@ -5,7 +5,7 @@ import { listStageFindings } from '../../../src/explain/request/stageFindings';
 import { queryPipeline } from '../../../src/sim/cluster/inspection/apiserver/requestTraces';
 import { buildLoopView } from '../../../src/sim/cluster/inspection/controller-manager/loopView';
 import { describeEvidence } from '../../../src/views/apiserver/request-details/stageEvidence';
-import { layoutLoop } from '../../../src/views/controller-manager/work-queue/layoutWorkQueue';
+import { layoutWorkQueue } from '../../../src/views/controller-manager/work-queue/layoutWorkQueue';
 import { getMoment, runCommands, SMALL_CLUSTER } from '../../support/stepRuns';
 
 /** A kubectl command, a stage of the API server, and what the panel says at that stage. */
@@ -86,7 +86,7 @@ test('every controller of a quiet cluster has a loop with a current cache', () =
     const view = getLoop(44.5, chart);
     expect([chart, view.behind, view.obstacle]).toEqual([chart, 0, null]);
     expect(view.cached).toEqual(view.stored);
-    const marks = layoutLoop({ view, width: 340, height: 330, lang: 'ko', now: 0 });
+    const marks = layoutWorkQueue({ view, width: 340, height: 330, lang: 'ko', now: 0 });
     expect(new Set(marks.map(({ key }) => key)).size, chart).toBe(marks.length);
   }
 });

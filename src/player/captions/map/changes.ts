@@ -7,7 +7,7 @@ import type { Action } from '../../../actions/registry';
 import { getObjectKey } from '../../../sim/kube/api/api';
 import type { Sentence } from '../sentences';
 import { LABELS } from './labels';
-import type { Change, ClusterTeller } from './memory';
+import type { Change, MapTeller } from './memory';
 import { getName } from './parts';
 import { findFailureCause, type Status } from './status';
 import { say } from './texts';
@@ -15,7 +15,7 @@ import { say } from './texts';
 /** etcd commits a write that it has received within this time. */
 const COMMIT_MICROS = 50_000;
 
-export function rememberChange(teller: ClusterTeller, action: Action, before: Status): void {
+export function rememberChange(teller: MapTeller, action: Action, before: Status): void {
   if (action.do !== 'delete' && action.do !== 'scale') return;
   const key = `${action.namespace || 'default'}/${getName(action.object)}`;
   const replicas = action.do === 'scale' ? action.replicas : null;
@@ -34,7 +34,7 @@ function isApplied({ pods, deployments }: Status, { key, replicas, generation }:
 }
 
 /** The requests that kubectl still works on. A deletion counts only until it is stored. */
-export function listOpenChanges({ memory, status }: ClusterTeller): Change[] {
+export function listOpenChanges({ memory, status }: MapTeller): Change[] {
   return memory.changes.filter(
     (change) =>
       status.commands[change.command]?.endedAt === null &&
@@ -43,7 +43,7 @@ export function listOpenChanges({ memory, status }: ClusterTeller): Change[] {
 }
 
 /** Call when kubectl has printed an error. */
-export function tellFailure(teller: ClusterTeller): void {
+export function tellFailure(teller: MapTeller): void {
   const { status, memory, now } = teller;
   const change = memory.changes.find(({ command }) => status.commands[command]?.endedAt === now);
   if (change && isApplied(status, change)) {
@@ -61,11 +61,11 @@ export function tellFailure(teller: ClusterTeller): void {
   else tellUnapplied(teller);
 }
 
-export function tellUnapplied(teller: ClusterTeller): void {
+export function tellUnapplied(teller: MapTeller): void {
   if (teller.memory.failedChange !== null) tellError(teller, say('notApplied'));
 }
 
-function tellError(teller: ClusterTeller, sentence: Sentence): void {
+function tellError(teller: MapTeller, sentence: Sentence): void {
   teller.tell({
     kind: 'changeFailed',
     sentence,
@@ -76,7 +76,7 @@ function tellError(teller: ClusterTeller, sentence: Sentence): void {
 }
 
 /** A write that was on its way, or in etcd's log, can still be committed after its request has failed. */
-export function tellLateChange(teller: ClusterTeller): void {
+export function tellLateChange(teller: MapTeller): void {
   const { failedChange } = teller.memory;
   if (failedChange === null || !isApplied(teller.status, failedChange)) return;
   const isRepeated = teller.memory.changes.some(
@@ -89,6 +89,6 @@ export function tellLateChange(teller: ClusterTeller): void {
   teller.remember({ failedChange: null, result: null });
 }
 
-function tellApplied(teller: ClusterTeller): void {
+function tellApplied(teller: MapTeller): void {
   teller.tell({ kind: 'changeApplied', sentence: say('appliedAnyway'), subjects: ['you', 'etcd'] });
 }

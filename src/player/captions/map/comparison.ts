@@ -9,11 +9,11 @@ import type { Pod, ReplicaSet } from '../../../sim/kube/api/types';
 import { listOpenChanges } from './changes';
 import { createMessage } from './details';
 import { LABELS } from './labels';
-import type { ClusterTeller, ReplicasNote } from './memory';
+import type { MapTeller, ReplicasNote } from './memory';
 import { listStored, type Status } from './status';
 import { say } from './texts';
 
-export function readComparison(teller: ClusterTeller, note: ReplicasNote): void {
+export function readComparison(teller: MapTeller, note: ReplicasNote): void {
   const { replicaSet, controller } = note.data;
   if (replicaSet.startsWith('kube-system/') || controller !== 'replicaset-controller') return;
   // Each node's eviction is a burst of its own.
@@ -33,7 +33,7 @@ function listOwnedPods({ pods, world }: Status, replicaSet: string): Pod[] {
 }
 
 /** Waits for the deletions that are on their way to etcd. */
-export function tellComparisonIfWhole(teller: ClusterTeller): void {
+export function tellComparisonIfWhole(teller: MapTeller): void {
   const { comparison, evictedNodes } = teller.memory;
   if (comparison === null) return;
   const deleted = listOpenChanges(teller).map(({ key }) => key);
@@ -47,7 +47,7 @@ export function tellComparisonIfWhole(teller: ClusterTeller): void {
 }
 
 /** Outside a rollout, a ReplicaSet is about to get all the replicas that its Deployment is asked for. */
-function countWanted(teller: ClusterTeller, { data }: ReplicasNote): number {
+function countWanted(teller: MapTeller, { data }: ReplicasNote): number {
   const { world, deployments } = teller.status;
   const set = listStored<ReplicaSet>(world, 'replicasets').find(
     (other) => getObjectKey(other) === data.replicaSet,
@@ -62,7 +62,7 @@ function countWanted(teller: ClusterTeller, { data }: ReplicasNote): number {
 }
 
 /** Tells the comparison that is still untold, if there is one. */
-export function tellComparison(teller: ClusterTeller): void {
+export function tellComparison(teller: MapTeller): void {
   if (teller.memory.comparison === null) return;
   const { note, pods } = teller.memory.comparison;
   teller.remember({ comparison: null });

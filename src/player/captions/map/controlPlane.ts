@@ -16,12 +16,12 @@ import type { Line, Wait } from '../story';
 import { tellFailure } from './changes';
 import { createCountdown, createLostMessage, createMessage } from './details';
 import { LABELS } from './labels';
-import type { ClusterTeller } from './memory';
+import type { MapTeller } from './memory';
 import { ELECTED, findTimer, getComponent, getPartState, isWorking, type Part } from './parts';
 import { getParts, isApiServing, isAvailable, isUninitialized, type Status } from './status';
 import { NAMES, say } from './texts';
 
-export function readControlPlaneNote(teller: ClusterTeller, { reason, data }: TypedNote): void {
+export function readControlPlaneNote(teller: MapTeller, { reason, data }: TypedNote): void {
   if (reason !== 'elected' && reason !== 'leaseLost' && reason !== 'role') return;
   const component = getComponent(teller.event.to);
   if (component === undefined || component === 'node') return;
@@ -58,10 +58,7 @@ export function readControlPlaneNote(teller: ClusterTeller, { reason, data }: Ty
   }
 }
 
-export function readControlPlaneFeedItem(
-  teller: ClusterTeller,
-  { kind, node = '' }: FeedItem,
-): void {
+export function readControlPlaneFeedItem(teller: MapTeller, { kind, node = '' }: FeedItem): void {
   const cloud = 'cloud-controller-manager';
   if (kind === 'commandFailed') tellFailure(teller);
   else if (kind === 'nodeInitialized' && teller.isNews(kind))
@@ -180,7 +177,7 @@ export function findStorageWait(status: Status): Wait | null {
 }
 
 /** Replaces the sentence of a wait that is over, if nothing else has. */
-export function tellConnection(teller: ClusterTeller): void {
+export function tellConnection(teller: MapTeller): void {
   if (teller.story.claim?.key !== say('awaitsConnection').claim.key || !isApiServing(teller.status))
     return;
   teller.tell({

@@ -9,9 +9,9 @@ import type { Teller } from '../teller';
 import type { Component } from './parts';
 import type { Status, UsersVerdict } from './status';
 
-export type ClusterTeller = Teller<ClusterMemory, Status>;
+export type MapTeller = Teller<MapMemory, Status>;
 
-export interface ClusterMemory {
+export interface MapMemory {
   readonly touchEvent: EventId;
   /** The user's message to the API server, if it is still to be shown. */
   readonly request: Line | null;
@@ -48,7 +48,7 @@ export interface ClusterMemory {
   readonly nodesWithDeletedPods: readonly string[];
 }
 
-export const INITIAL_MEMORY: ClusterMemory = {
+export const INITIAL_MEMORY: MapMemory = {
   touchEvent: 0,
   request: null,
   refusal: null,

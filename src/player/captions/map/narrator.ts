@@ -16,7 +16,7 @@ import { rememberChange, tellLateChange, tellUnapplied } from './changes';
 import { tellComparison, tellComparisonIfWhole } from './comparison';
 import { readControlPlaneFeedItem, readControlPlaneNote, tellConnection } from './controlPlane';
 import { MESSAGE_SECONDS } from './details';
-import { type ClusterMemory, type ClusterTeller, INITIAL_MEMORY } from './memory';
+import { INITIAL_MEMORY, type MapMemory, type MapTeller } from './memory';
 import { listLostNodes, readNodeFeedItem, tellNodes } from './nodeFailures';
 import { isWorking } from './parts';
 import { readRefusal } from './refusals';
@@ -37,7 +37,7 @@ import { readWorkloadFeedItem, readWorkloadNote } from './workloads';
 
 const WORKLOAD_KEY = /^\/registry\/(pods|deployments)\//;
 
-export const clusterSubject = {
+export const mapSubject = {
   pace: { holdSeconds: MESSAGE_SECONDS, speed: STEP_SPEED, quietMicros: 0.4 * SECOND },
   initialMemory: INITIAL_MEMORY,
   readStatus,
@@ -70,11 +70,11 @@ export const clusterSubject = {
   mayOutdate: (event, memory) => mayChangeStatus(event) || mayChangeUsers(event, memory),
   // A connection that was cut may stay stalled for long enough to cost a Lease.
   resumesStory: (event) => hasNote(event, ({ reason }) => reason === 'leaseLost'),
-} satisfies Subject<ClusterMemory, Status>;
+} satisfies Subject<MapMemory, Status>;
 
-export const clusterNarrator = createNarrator<ClusterMemory, Status>(clusterSubject);
+export const mapNarrator = createNarrator<MapMemory, Status>(mapSubject);
 
-function mayChangeUsers(event: SimEvent, { usersAtRest }: ClusterMemory): boolean {
+function mayChangeUsers(event: SimEvent, { usersAtRest }: MapMemory): boolean {
   return hasNote(
     event,
     ({ reason, data }) =>
@@ -84,7 +84,7 @@ function mayChangeUsers(event: SimEvent, { usersAtRest }: ClusterMemory): boolea
   );
 }
 
-function open(teller: ClusterTeller): Ending {
+function open(teller: MapTeller): Ending {
   const { status } = teller;
   const stages = listStages(status);
   const isHealthy =
@@ -97,10 +97,7 @@ function open(teller: ClusterTeller): Ending {
   };
 }
 
-function readTouch(
-  teller: ClusterTeller,
-  { action, event, before, interrupts }: Touch<Status>,
-): Line {
+function readTouch(teller: MapTeller, { action, event, before, interrupts }: Touch<Status>): Line {
   // A touch that interrupts a story also takes over the stages which that story has reached.
   const stagesBeforeTouch = listStages(before).filter(
     (stage) => !interrupts || teller.memory.stagesBeforeTouch.includes(stage),
@@ -122,7 +119,7 @@ function readTouch(
 }
 
 /** Keeps only what the story that has ended left unfinished. */
-function forgetStory(teller: ClusterTeller, before: Status): void {
+function forgetStory(teller: MapTeller, before: Status): void {
   const { changes, failedChange, lostPods, returnedNodes } = teller.memory;
   const { wants, has } = countReplicas(before);
   const isFrozen = before.outage !== null;
@@ -138,7 +135,7 @@ function forgetStory(teller: ClusterTeller, before: Status): void {
 }
 
 /** Lets the Activity tab's event readers report to the story instead. */
-function createReaderContext(teller: ClusterTeller): ReaderContext {
+function createReaderContext(teller: MapTeller): ReaderContext {
   return {
     event: teller.event,
     isKubernetes: true,

@@ -9,7 +9,7 @@ import type { Node } from '../../../sim/kube/api/types';
 import type { Wait } from '../story';
 import { createCountdown, createMessage } from './details';
 import { LABELS } from './labels';
-import type { ClusterTeller } from './memory';
+import type { MapTeller } from './memory';
 import { getSubject, isWorking, type Part } from './parts';
 import {
   getParts,
@@ -41,7 +41,7 @@ const NODE_BURST_MICROS = 20_000;
 /** Evictions are told before the first of their pods is replaced. */
 const EVICTION_BURST_MICROS = 2_000;
 
-export function readNodeFeedItem(teller: ClusterTeller, feedItem: FeedItem): void {
+export function readNodeFeedItem(teller: MapTeller, feedItem: FeedItem): void {
   const { kind, node = '', names: [pod = ''] = [], values } = feedItem;
   if (kind === 'evicted') rememberLostPod(teller, { name: pod, outcome: 'nodeLossRepaired' });
   if (kind === 'nodeSilent') {
@@ -61,7 +61,7 @@ export function readNodeFeedItem(teller: ClusterTeller, feedItem: FeedItem): voi
 }
 
 /** Tells what has happened to several nodes at once. */
-export function tellNodes(teller: ClusterTeller, kind: string, items: readonly string[]): void {
+export function tellNodes(teller: MapTeller, kind: string, items: readonly string[]): void {
   const { status, memory } = teller;
   const names = [...new Set(items)].sort();
   const node = nameNodes(names);
@@ -100,7 +100,7 @@ export function tellNodes(teller: ClusterTeller, kind: string, items: readonly s
  * Whether the pod's node is Ready again. An eviction is also canceled when its pod is deleted, or
  * when the last node fails.
  */
-function isCanceledByReturn({ status }: ClusterTeller, name: string): boolean {
+function isCanceledByReturn({ status }: MapTeller, name: string): boolean {
   const pod = status.pods.find(({ metadata }) => metadata.name === name);
   return status.nodes.some((node) => node.metadata.name === pod?.spec.nodeName && isReady(node));
 }

@@ -7,14 +7,14 @@ import type { TypedNote } from '../notes';
 import type { Ending } from '../story';
 import { createMessage } from './details';
 import { LABELS } from './labels';
-import type { ClusterTeller } from './memory';
+import type { MapTeller } from './memory';
 import { say } from './texts';
 
 const CHECKS = ['authentication', 'authorization', 'admission'] as const;
 /** A check has no sentence, only a note in the picture. */
 const CHECK_SECONDS = 2;
 
-export function readRefusal(teller: ClusterTeller, { reason, data }: TypedNote): void {
+export function readRefusal(teller: MapTeller, { reason, data }: TypedNote): void {
   if (reason !== 'replied' || !data.request.startsWith('kubectl/')) return;
   const failed = CHECKS.find((check) => check === data.stage);
   const { code } = data;

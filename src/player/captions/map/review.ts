@@ -18,7 +18,7 @@ import {
   findStorageWait,
 } from './controlPlane';
 import { MESSAGE_SECONDS } from './details';
-import type { ClusterTeller } from './memory';
+import type { MapTeller } from './memory';
 import { findNodeWait, findReturningNode, listLostNodes, listSilentNodes } from './nodeFailures';
 import {
   hasDeadRoute,
@@ -45,7 +45,7 @@ const COUNTDOWN_SCREEN_SECONDS = 2.8;
 /** The simulated seconds per screen second between steps. */
 export const STEP_SPEED = 2.5;
 
-export function conclude(teller: ClusterTeller): Ending {
+export function conclude(teller: MapTeller): Ending {
   const { status, memory } = teller;
   const outcomes = listStages(status).filter((stage) => !memory.stagesBeforeTouch.includes(stage));
   teller.remember({ usersAtRest: judgeUsers(status) });
@@ -57,7 +57,7 @@ export function conclude(teller: ClusterTeller): Ending {
   return { ...ending, ...memory.refusal, outcomes };
 }
 
-function tellDeletedPods(teller: ClusterTeller): void {
+function tellDeletedPods(teller: MapTeller): void {
   const nodes = listNodesWithDeletedPods(teller.status);
   const isKnown = nodes.every((node) => teller.memory.nodesWithDeletedPods.includes(node));
   teller.remember({ nodesWithDeletedPods: nodes });
@@ -75,7 +75,7 @@ function tellDeletedPods(teller: ClusterTeller): void {
  * Captions a control plane outage: first that changes cannot be stored, and on a later call that
  * users are still served.
  */
-export function tellOutage(teller: ClusterTeller): void {
+export function tellOutage(teller: MapTeller): void {
   const { status, story, memory, event } = teller;
   if (status.outage === null) return;
   const line = describeStorageOutage(status);
@@ -97,13 +97,13 @@ export function tellOutage(teller: ClusterTeller): void {
   });
 }
 
-function listUsersPath({ status }: ClusterTeller): string[] {
+function listUsersPath({ status }: MapTeller): string[] {
   const nodes = status.nodes.map(({ metadata }) => `node/${metadata.name}`);
   return ['users', 'service', ...nodes, ...status.pods.map(getPodId)];
 }
 
 /** Returns what to wait for. Short waits come first, so that fast-forwarding does not skip them. */
-function findAwaited(teller: ClusterTeller): Wait | null {
+function findAwaited(teller: MapTeller): Wait | null {
   const { status, story, memory, event } = teller;
   const waited = event.at - story.toldAt;
   const users: Wait | null = hasUsers(status)
@@ -164,7 +164,7 @@ function getOpenWaitSpeed(waitedSeconds: number): number {
   return waitedSeconds < 20 ? 10 : 50;
 }
 
-export function findWait(teller: ClusterTeller): Wait | null {
+export function findWait(teller: MapTeller): Wait | null {
   const { now, story } = teller;
   const wait = now - story.touchedAt > MAX_STORY_MICROS ? null : findAwaited(teller);
   if (wait === null) return null;

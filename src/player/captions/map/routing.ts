@@ -13,7 +13,7 @@ import type { TypedNote } from '../notes';
 import type { Line } from '../story';
 import { createLostMessage } from './details';
 import { LABELS } from './labels';
-import type { ClusterTeller } from './memory';
+import type { MapTeller } from './memory';
 import { listSilentNodes } from './nodeFailures';
 import { getSubject, isWorking } from './parts';
 import {
@@ -28,7 +28,7 @@ import {
 import { nameNodes, say } from './texts';
 
 /** Adds a caption for the first user request that times out because its pod's node is down. */
-export function readFailedRequest(teller: ClusterTeller, { reason, data }: TypedNote): void {
+export function readFailedRequest(teller: MapTeller, { reason, data }: TypedNote): void {
   if (reason !== 'requestEnded') return;
   const { source, result, destination } = data;
   if (source !== 'load' || result?.outcome !== 'timeout' || !destination) return;
@@ -88,7 +88,7 @@ export function isDeletedPodListed(status: Status): boolean {
   return listRoutes(status).some(({ pod }) => pod !== '' && !pods.has(pod));
 }
 
-export function tellRouting(teller: ClusterTeller): void {
+export function tellRouting(teller: MapTeller): void {
   const { status, memory } = teller;
   if (!hasUsers(status)) return;
   if (memory.isReroutingDue) tellRerouting(teller);
@@ -104,7 +104,7 @@ export function tellRouting(teller: ClusterTeller): void {
 }
 
 /** Waits until all silent nodes are NotReady, and the Service has dropped their pods. */
-function tellRerouting(teller: ClusterTeller): void {
+function tellRerouting(teller: MapTeller): void {
   const { status } = teller;
   const nodes = status.nodes.filter((node) => !isReady(node)).map(({ metadata }) => metadata.name);
   const routes = listRoutes(status);

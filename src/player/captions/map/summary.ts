@@ -10,7 +10,7 @@ import { findHost } from '../../../sim/nodes/host/hostLookup';
 import type { Sentence } from '../sentences';
 import type { Ending, Line } from '../story';
 import { LABELS } from './labels';
-import { type ClusterMemory, INITIAL_MEMORY, type Question } from './memory';
+import { INITIAL_MEMORY, type MapMemory, type Question } from './memory';
 import { listLostNodes, listSilentNodes } from './nodeFailures';
 import { ELECTED, isWorking } from './parts';
 import { hasRoomFor, listOpenNodes } from './room';
@@ -38,15 +38,12 @@ interface Summary {
 }
 
 /** The cluster's most serious problem, if it has one. */
-export function summarize(status: Status, result: ClusterMemory['result']): Ending {
+export function summarize(status: Status, result: MapMemory['result']): Ending {
   return listAnswers(status, { ...INITIAL_MEMORY, result }).ending;
 }
 
 /** The most serious answer is the ending, and the others lead up to it. */
-export function listAnswers(
-  status: Status,
-  memory: ClusterMemory,
-): { lines: Line[]; ending: Ending } {
+export function listAnswers(status: Status, memory: MapMemory): { lines: Line[]; ending: Ending } {
   if (!status.parts.some(({ isOn }) => isOn))
     return { lines: [], ending: { kind: 'rest', sentence: say('allOff'), subjects: [] } };
   const pods = describePods(status, memory);
@@ -92,7 +89,7 @@ export function listAnswers(
 function listOutages(
   status: Status,
   outage: NonNullable<Status['outage']>,
-  { result }: ClusterMemory,
+  { result }: MapMemory,
 ): Summary[] {
   const cause = say(outage);
   const text =
@@ -154,18 +151,18 @@ function listStalls(status: Status): Summary[] {
   return manager ? [...stalls, ...listUnnoticed(status, manager)] : stalls;
 }
 
-function listReturnedNodes(status: Status, { returnedNodes }: ClusterMemory): string[] {
+function listReturnedNodes(status: Status, { returnedNodes }: MapMemory): string[] {
   return returnedNodes.filter((name) => isNodeReady(status, name));
 }
 
-function listEmptyNodes(status: Status, memory: ClusterMemory): Summary[] {
+function listEmptyNodes(status: Status, memory: MapMemory): Summary[] {
   const empty = listReturnedNodes(status, memory).filter((name) => !hasPods(status, name));
   const { length } = status.pods;
   if (empty.length === 0 || length === 0 || countReadyPods(status) < length) return [];
   return [{ text: say('staysEmpty', { node: empty }), answers: ['return'] }];
 }
 
-function listNodeLosses(status: Status, { result }: ClusterMemory): Summary[] {
+function listNodeLosses(status: Status, { result }: MapMemory): Summary[] {
   const { pods } = status;
   const lost = listLostNodes(status);
   const [first] = lost;
@@ -214,7 +211,7 @@ function listMissingComponents(status: Status): Summary[] {
   });
 }
 
-function describePods(status: Status, memory: ClusterMemory): Summary {
+function describePods(status: Status, memory: MapMemory): Summary {
   return withComparison(
     { text: countPods(status, memory), answers: ['pods', 'return'] },
     status,
@@ -222,7 +219,7 @@ function describePods(status: Status, memory: ClusterMemory): Summary {
   );
 }
 
-function countPods(status: Status, memory: ClusterMemory): Sentence {
+function countPods(status: Status, memory: MapMemory): Sentence {
   const { pods } = status;
   const { result, questions, failedChange, evictedNodes } = memory;
   const count = countReadyPods(status);
@@ -251,11 +248,7 @@ function countPods(status: Status, memory: ClusterMemory): Sentence {
 }
 
 /** After a pod was replaced, adds a note such as "wants 3, has 3" to the controller manager. */
-function withComparison(
-  summary: Summary,
-  status: Status,
-  result: ClusterMemory['result'],
-): Summary {
+function withComparison(summary: Summary, status: Status, result: MapMemory['result']): Summary {
   const { wants, has } = countReplicas(status);
   if (result === null || result === 'changeFailed' || wants === 0) return summary;
   if (!isAvailable(status, 'controller-manager')) return summary;

@@ -23,7 +23,7 @@ export function nameNodes(names: readonly string[]): string | readonly string[] 
   return length === 1 ? first : names;
 }
 
-export const say = defineSentences('cluster', 'ink', {
+export const say = defineSentences('map', 'ink', {
   // What the user did.
   switchedOff: { en: 'You switched off {name}.', ko: '{name:을/를} 껐어요.' },
   switchedOn: { en: 'You switched on {name}.', ko: '{name:을/를} 켰어요.' },

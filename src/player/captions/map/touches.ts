@@ -5,7 +5,7 @@ import type { LocalizedText } from '../../../i18n/text';
 import type { Line } from '../story';
 import { createLostMessage, createMessage } from './details';
 import { LABELS } from './labels';
-import type { ClusterTeller, Question } from './memory';
+import type { MapTeller, Question } from './memory';
 import { findAddedNode, getName, getSubject, isWorking, type Part } from './parts';
 import { getParts, getPodId, type Status } from './status';
 import { NAMES, say } from './texts';
@@ -13,11 +13,7 @@ import { NAMES, say } from './texts';
 const MAX_PHRASE_LENGTH = 80;
 
 /** Call once the action is fully applied. `before` is the components' and nodes' earlier state. */
-export function describeTouch(
-  teller: ClusterTeller,
-  action: Action,
-  before: readonly Part[],
-): Line {
+export function describeTouch(teller: MapTeller, action: Action, before: readonly Part[]): Line {
   const { status } = teller;
   const request = describeRequest(action, status);
   if (request === null || status.outage !== null) {
@@ -34,7 +30,7 @@ export function describeTouch(
 }
 
 /** Records what the story's ending must answer. */
-export function rememberQuestions(teller: ClusterTeller, action: Action, before: Status): void {
+export function rememberQuestions(teller: MapTeller, action: Action, before: Status): void {
   const { status, memory } = teller;
   const worked = new Set(before.parts.filter(isWorking).map(({ id }) => id));
   const changed = status.parts.filter((part) =>

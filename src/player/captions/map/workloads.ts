@@ -17,7 +17,7 @@ import { listOpenChanges } from './changes';
 import { readComparison, tellComparison } from './comparison';
 import { createCountdown, createMessage } from './details';
 import { LABELS } from './labels';
-import type { ClusterTeller, LostPod } from './memory';
+import type { LostPod, MapTeller } from './memory';
 import { type Component, findTimer, isWorking } from './parts';
 import {
   countReplicas,
@@ -40,14 +40,14 @@ const MAX_LOST_PODS = 20;
 /** How long to wait for a pod to start or stop. It exceeds the default grace period of 30 s. */
 const MAX_POD_WAIT_MICROS = 35 * SECOND;
 
-export function readWorkloadNote(teller: ClusterTeller, note: TypedNote): void {
+export function readWorkloadNote(teller: MapTeller, note: TypedNote): void {
   if (note.reason === 'replied') readReply(teller, note);
   else if (note.reason === 'tooFewReplicas' || note.reason === 'tooManyReplicas')
     readComparison(teller, note);
   else if (note.reason === 'bound') tellBinding(teller, `pod/${note.data.pod}`, note.data.node);
 }
 
-export function rememberLostPod(teller: ClusterTeller, pod: LostPod): void {
+export function rememberLostPod(teller: MapTeller, pod: LostPod): void {
   const others = teller.memory.lostPods.filter(
     ({ name, successor }) => name !== pod.name && successor !== pod.name,
   );
@@ -55,7 +55,7 @@ export function rememberLostPod(teller: ClusterTeller, pod: LostPod): void {
 }
 
 /** Reads the API server's acceptance of a write from kubectl. */
-function readReply(teller: ClusterTeller, { data }: TypedNote<'replied'>): void {
+function readReply(teller: MapTeller, { data }: TypedNote<'replied'>): void {
   const { request, method, path, code } = data;
   if (method === 'GET' || code >= 300 || !request.startsWith('kubectl/')) return;
   const [, namespace, name] = /\/([^/]+)\/pods\/([^/?]+)/.exec(path) ?? [];
@@ -76,7 +76,7 @@ function readReply(teller: ClusterTeller, { data }: TypedNote<'replied'>): void 
   });
 }
 
-function tellBinding(teller: ClusterTeller, pod: string, node: string): void {
+function tellBinding(teller: MapTeller, pod: string, node: string): void {
   if (pod.startsWith('pod/kube-system/')) return;
   tellComparison(teller);
   const isFirst = teller.isNews('bind');
@@ -107,7 +107,7 @@ function tellBinding(teller: ClusterTeller, pod: string, node: string): void {
   });
 }
 
-export function readWorkloadFeedItem(teller: ClusterTeller, feedItem: FeedItem): void {
+export function readWorkloadFeedItem(teller: MapTeller, feedItem: FeedItem): void {
   const { kind, names: [name = ''] = [], node = '', values } = feedItem;
   if (kind === 'replicasCreated' || kind === 'statefulPodCreated' || kind === 'daemonsCreated')
     matchSuccessor(teller, String(values?.name), name);
@@ -129,7 +129,7 @@ export function findPodIds({ pods, terminatingPods }: Status, name: string): str
 }
 
 /** Records a new pod as the replacement of a deleted or evicted pod of the same owner. */
-function matchSuccessor(teller: ClusterTeller, owner: string, successor: string): void {
+function matchSuccessor(teller: MapTeller, owner: string, successor: string): void {
   const { lostPods } = teller.memory;
   const lost = lostPods.find((pod) => !pod.successor && pod.name.startsWith(`${owner}-`));
   if (lost === undefined) return;
@@ -138,7 +138,7 @@ function matchSuccessor(teller: ClusterTeller, owner: string, successor: string)
   });
 }
 
-function tellStart(teller: ClusterTeller, name: string, node: string): void {
+function tellStart(teller: MapTeller, name: string, node: string): void {
   // A static pod is named after its program and its node.
   const program = name.endsWith(`-${node}`) ? name.slice(0, -node.length - 1) : null;
   if (!teller.isNews(program ? 'start static' : 'start')) return;
@@ -165,7 +165,7 @@ function describeStart(status: Status, name: string, node: string): Sentence {
   return say(starting.length > 1 ? 'startedMany' : 'started', { node });
 }
 
-function readReadyPod(teller: ClusterTeller, name: string): void {
+function readReadyPod(teller: MapTeller, name: string): void {
   const lost = teller.memory.lostPods.find(({ successor }) => successor === name);
   if (lost === undefined) return;
   const lostPods = teller.memory.lostPods.filter((pod) => pod !== lost);

@@ -8,11 +8,11 @@ import { placeOnStage } from '../../../viz/arrange';
 import { Drawing } from '../../../viz/Drawing';
 import { drawMarks } from '../../../viz/drawMarks';
 import { fitInsideCanvas } from '../../../viz/fluidCanvas';
-import { gateTexts } from '../request-details/requestDetailsTexts';
+import { requestDetailsTexts } from '../request-details/requestDetailsTexts';
 import { countPassedGates } from './gatesRequest';
-import { type GateFigureInput, layoutGateFigure } from './layoutGatesFigure';
+import { type GatesFigureInput, layoutGatesFigure } from './layoutGatesFigure';
 
-export default function GateFigure(props: FigureProps) {
+export default function ApiServerGatesFigure(props: FigureProps) {
   const { instant, show, transition, lang, size, bounds, variant, selection, onSelect } = props;
   const [gate = null, next] = [instant, transition].map((source) => {
     const view = source?.objects.get('gate');
@@ -22,7 +22,8 @@ export default function GateFigure(props: FigureProps) {
   const { trace, position } = advanceRequest(current, next?.trace ?? null, transition?.share ?? 0);
   const drawing = useMemo(
     () =>
-      gate && fitGate({ gate, trace, position, show, lang, selection }, { size, bounds, variant }),
+      gate &&
+      fitGatesFigure({ gate, trace, position, show, lang, selection }, { size, bounds, variant }),
     [gate, trace, position, show, lang, selection, size, bounds, variant],
   );
   if (drawing === null) return null;
@@ -30,7 +31,7 @@ export default function GateFigure(props: FigureProps) {
     <div className="sheets">
       <Drawing
         className="sheets-drawing"
-        caption={gateTexts[lang].caption}
+        caption={requestDetailsTexts[lang].caption}
         {...drawing}
         draw={drawMarks}
         onSelect={onSelect}
@@ -44,7 +45,7 @@ export function advanceRequest(
   from: RequestTrace | null,
   to: RequestTrace | null,
   share: number,
-): Pick<GateFigureInput, 'trace' | 'position'> {
+): Pick<GatesFigureInput, 'trace' | 'position'> {
   if (from === null || from.id !== to?.id || from.stage === to.stage) return { trace: from };
   const [start, end] = [countPassedGates(from), countPassedGates(to)];
   // The response waits for the end of the transition.
@@ -52,12 +53,12 @@ export function advanceRequest(
 }
 
 /** Centers the figure in `bounds`, scaled down if it needs more height than the canvas has. */
-export function fitGate(
-  input: Omit<GateFigureInput, 'width' | 'height'>,
+export function fitGatesFigure(
+  input: Omit<GatesFigureInput, 'width' | 'height'>,
   stage: Pick<FigureProps, 'size' | 'bounds'> & Partial<Pick<FigureProps, 'variant'>>,
 ) {
   const canvas = fitInsideCanvas(stage.bounds, stage.variant);
-  const layout = layoutGateFigure({ ...input, ...canvas });
+  const layout = layoutGatesFigure({ ...input, ...canvas });
   const scale = Math.min(canvas.scale, Math.max(0.25, (stage.bounds.height - 4) / layout.height));
   return placeOnStage(layout, scale, { ...stage, selection: input.selection });
 }

@@ -14,20 +14,20 @@ import { TouchContext } from '../../../hooks/touchContext';
 import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
 import { usePanelSelection } from '../../../hooks/usePanelSelection';
 import type { PanelProps } from '../../../hooks/viewProps';
-import type { RoadDetails } from '../../../player/captions/apiserver/gates/memory';
+import type { RequestState } from '../../../player/captions/apiserver/gates/memory';
 import { getStagePanel, openMapPart } from '../../../store/panelSelectors';
 import { Drawing } from '../../../viz/Drawing';
 import { drawMarks } from '../../../viz/drawMarks';
-import { findRoadCaption } from '../../charts/folded/chartRequest';
+import { findRequestCaption } from '../../charts/folded/chartRequest';
 import { useOpenedCanvas } from '../../map/opened/useOpenedCanvas';
-import type { RoadContent } from './gatesMarks';
+import type { GatesContent } from './gatesMarks';
 import { hasBob, isRuleChanging } from './gatesModel';
-import { describeToldRequest } from './gatesRequest';
-import { roadTexts } from './gatesTexts';
-import { layoutRoad } from './layoutApiServerGates';
+import { describeNarratedRequest } from './gatesRequest';
+import { gatesTexts } from './gatesTexts';
+import { layoutApiServerGates } from './layoutApiServerGates';
 import { useTracedRequest } from './useTracedRequest';
 
-export default function RoadPicture(props: PanelProps): ReactElement {
+export default function ApiServerGatesPanel(props: PanelProps): ReactElement {
   // A slide opens the picture, but keeps the map's story.
   const isNarrated = useOrreryState((state) => getStagePanel(state)?.name === 'gates');
   // The story follows the form's requests. Elsewhere, a typed command should travel too.
@@ -43,7 +43,7 @@ export default function RoadPicture(props: PanelProps): ReactElement {
   const [chosen, setChosen] = useState<Sender | null>(null);
   const sender = senders.find((name) => name === chosen) ?? senders[0] ?? 'you';
   const canAsk = useContext(TouchContext)?.allows({ do: 'request' }) === true;
-  const Source = isTold ? ToldRoad : TracedRoad;
+  const Source = isTold ? NarratedGates : TracedGates;
   return (
     <div className="opened-inside">
       <Source {...props} sender={canAsk ? sender : null} />
@@ -54,42 +54,44 @@ export default function RoadPicture(props: PanelProps): ReactElement {
   );
 }
 
-interface RoadProps extends PanelProps {
+interface GatesProps extends PanelProps {
   /** Who is chosen to ask next. Null if the user cannot ask. */
   readonly sender: Sender | null;
 }
 
 /** The request moves on with the sentences of its story. */
-function ToldRoad(props: RoadProps): ReactElement {
+function NarratedGates(props: GatesProps): ReactElement {
   const lang = useOrreryState(({ view }) => view.lang);
   const shown = useContext(CaptionContext);
-  const latest = useOrreryState(findRoadCaption);
-  const told = shown ? (latest?.details?.road as RoadDetails | undefined) : undefined;
+  const latest = useOrreryState(findRequestCaption);
+  const told = shown ? (latest?.details?.requestState as RequestState | undefined) : undefined;
   const progress = shown?.caption === latest ? shown.progress : 1;
-  return <Road {...props} road={told && describeToldRequest(told, lang)} progress={progress} />;
+  return (
+    <Gates {...props} request={told && describeNarratedRequest(told, lang)} progress={progress} />
+  );
 }
 
-function TracedRoad(props: RoadProps): ReactElement {
+function TracedGates(props: GatesProps): ReactElement {
   const traced = useTracedRequest(props.side);
   // A touch is told before its request is sent.
   const isEarlier = useContext(CaptionContext)?.caption.kind === 'touch';
-  const road = isEarlier ? undefined : traced?.request;
-  return <Road {...props} road={road} progress={traced?.progress ?? 1} />;
+  const request = isEarlier ? undefined : traced?.request;
+  return <Gates {...props} request={request} progress={traced?.progress ?? 1} />;
 }
 
-function Road({
-  road,
+function Gates({
+  request,
   progress,
   sender,
   ...props
-}: RoadProps & Pick<RoadContent, 'road' | 'progress'>) {
+}: GatesProps & Pick<GatesContent, 'request' | 'progress'>) {
   const { store } = useOrrery();
   const { canvas, scale } = useOpenedCanvas(props);
   const { onSelect } = usePanelSelection(props.side);
   const lang = useOrreryState(({ view }) => view.lang);
-  const texts = roadTexts[lang];
-  const marks = layoutRoad({
-    ...{ size: canvas, lang, road, progress },
+  const texts = gatesTexts[lang];
+  const marks = layoutApiServerGates({
+    ...{ size: canvas, lang, request, progress },
     objects: props.instant.objects,
     sender: sender ? texts.senders[sender] : '',
     hasRules: sender !== null,
@@ -115,7 +117,7 @@ interface FormProps {
 }
 
 function RequestForm({ sender, senders, onChoose, width, scale }: FormProps): ReactElement {
-  const texts = roadTexts[useOrreryState(({ view }) => view.lang)];
+  const texts = gatesTexts[useOrreryState(({ view }) => view.lang)];
   const touch = useContext(TouchContext);
   const [ask, setAsk] = useState<Ask>('pod');
   // A request that overtook the user's own change would meet the old rule.

@@ -4,14 +4,14 @@ import { GATES, PAGE_ORIGIN } from '../../../actions/gateActions';
 import { API_STAGE_NAMES } from '../../../i18n/apiStages';
 import type { Thing, ThingChoice, ThingContext } from '../../cards/thing';
 import { findServer } from './gatesModel';
-import { roadTexts } from './gatesTexts';
+import { gatesTexts } from './gatesTexts';
 
 const PKI_DIR = '/etc/kubernetes/pki';
 
 type Option = readonly [text: string, set: Readonly<Record<string, string | null>>];
 
 export function describeGate(name: string, { objects, lang }: ThingContext): Thing | null {
-  const texts = roadTexts[lang];
+  const texts = gatesTexts[lang];
   const server = findServer(objects);
   const gate = GATES.find((other) => other === name);
   if (server === undefined) return null;

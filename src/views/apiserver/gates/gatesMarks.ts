@@ -20,19 +20,19 @@ import { truncateEnd, wrapText } from '../../../viz/text';
 import { isWide } from '../../map/opened/frameInsets';
 import { openedTexts } from '../../map/opened/openedTexts';
 import { isRuleOn } from './gatesModel';
-import { ROAD_END, type RoadRequest } from './gatesRequest';
-import { roadTexts } from './gatesTexts';
+import { type GatesRequest, ROAD_END } from './gatesRequest';
+import { gatesTexts } from './gatesTexts';
 
-export interface RoadContent {
+export interface GatesContent {
   readonly size: Size;
   readonly lang: Lang;
   /** The request to show, and how far its latest move has got, from 0 to 1. */
-  readonly road: RoadRequest | undefined;
+  readonly request: GatesRequest | undefined;
   readonly progress: number;
 }
 
 /** The opened API server, in which each gate has a rule to switch. */
-export interface RoadInput extends RoadContent {
+export interface GatesInput extends GatesContent {
   readonly objects: PanelProps['instant']['objects'];
   /** Who is chosen to ask next. */
   readonly sender: string;
@@ -40,7 +40,7 @@ export interface RoadInput extends RoadContent {
 }
 
 /** A lower road, in which each gate has a note in place of its rule. It leaves room for a title. */
-export interface CompactRoadInput extends RoadContent {
+export interface CompactGatesInput extends GatesContent {
   /** For each gate, from the longest wording to the shortest. */
   readonly notes: Readonly<Partial<Record<Gate, readonly string[]>>>;
   readonly isNarrow: boolean;
@@ -55,22 +55,25 @@ const GATE_TONES: Readonly<Record<GateState, Tone>> = {
   refused: 'fail',
 };
 
-function hasStored(road: RoadRequest | undefined): boolean {
-  return road?.passed === ROAD_END && !road.isRead;
+function hasStored(request: GatesRequest | undefined): boolean {
+  return request?.passed === ROAD_END && !request.isRead;
 }
 
 /** `stops` are the sender's place, that before each gate, and that after the last. */
-function getSheetCenter({ road, progress }: RoadContent, stops: readonly Point[]): Point | null {
-  const [from, to] = [road?.from, road?.passed].map(
+function getSheetCenter(
+  { request, progress }: GatesContent,
+  stops: readonly Point[],
+): Point | null {
+  const [from, to] = [request?.from, request?.passed].map(
     (passed = 0) => stops[Math.min(passed + 1, stops.length - 1)],
   );
-  if (road === undefined || !from || !to) return null;
+  if (request === undefined || !from || !to) return null;
   const share = progress * (2 - progress);
   return { x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share };
 }
 
 /** The road is tinted as far as the request has come. */
-export function layoutRoadway(input: RoadContent, box: Area, stops: readonly Point[]): Mark[] {
+export function layoutRoad(input: GatesContent, box: Area, stops: readonly Point[]): Mark[] {
   const { x, y } = getSheetCenter(input, stops) ?? box;
   const traveled =
     box.width > box.height
@@ -101,7 +104,7 @@ export function createBar(gate: Gate, state: GateState, box: Area): Mark {
 }
 
 export function createHeading(
-  { lang }: RoadContent,
+  { lang }: GatesContent,
   gate: Gate,
   state: GateState,
   lines: readonly string[],
@@ -109,7 +112,7 @@ export function createHeading(
   box: Area,
   align: string,
 ): Mark {
-  const label = `${API_STAGE_NAMES[lang][gate]}: ${roadTexts[lang].jobs[gate]}`;
+  const label = `${API_STAGE_NAMES[lang][gate]}: ${gatesTexts[lang].jobs[gate]}`;
   const texts = lines.map((text, i) => {
     const isName = i < nameLineCount;
     const style = isName
@@ -132,7 +135,7 @@ export function createHeading(
 }
 
 export function layoutRule(
-  input: RoadInput,
+  input: GatesInput,
   gate: Gate,
   center: Point,
   box: Area,
@@ -140,7 +143,7 @@ export function layoutRule(
 ): Mark[] {
   const isOn = input.hasRules ? isRuleOn(gate, input.objects) : null;
   if (isOn === null) return [];
-  const label = roadTexts[input.lang].rules[gate];
+  const label = gatesTexts[input.lang].rules[gate];
   const lines = box.height > LINE ? wrapText(label, 12, box.width) : [label];
   const top = align ? 0 : (box.height - lines.length * LINE) / 2;
   const texts = lines.map((text, i) =>
@@ -158,7 +161,7 @@ export function layoutRule(
 
 /** What a gate does, or what it has found. A note that does not fit is left out, not cut. */
 export function layoutNote(
-  { notes }: CompactRoadInput,
+  { notes }: CompactGatesInput,
   gate: Gate,
   state: GateState,
   box: Area,
@@ -177,8 +180,8 @@ export function layoutNote(
   return [align ? note : { ...note, y: box.y + (box.height - note.height) / 2 }];
 }
 
-export function createEntrance({ lang }: RoadContent, at: Point): Mark {
-  const { entrance: text, jobs } = roadTexts[lang];
+export function createEntrance({ lang }: GatesContent, at: Point): Mark {
+  const { entrance: text, jobs } = gatesTexts[lang];
   const label = `${text}: ${jobs.entrance}`;
   return createLabelMark(
     { id: 'gate/entrance', text, label, style: 'tone middle', tone: 'apiserver' },
@@ -186,19 +189,24 @@ export function createEntrance({ lang }: RoadContent, at: Point): Mark {
   );
 }
 
-export function createStore({ lang, road }: RoadContent, box: Area): Mark {
-  const item = { id: 'store', entity: 'open/etcd', text: 'etcd', label: roadTexts[lang].store };
-  const isRefusing = road?.passed === GATES.length && road.refusal !== '';
-  const variant = hasStored(road) ? 'solid' : 'plain';
+export function createStore({ lang, request }: GatesContent, box: Area): Mark {
+  const item = { id: 'store', entity: 'open/etcd', text: 'etcd', label: gatesTexts[lang].store };
+  const isRefusing = request?.passed === GATES.length && request.refusal !== '';
+  const variant = hasStored(request) ? 'solid' : 'plain';
   return createBoxMark({ ...item, tone: isRefusing ? 'fail' : 'etcd', variant }, box);
 }
 
 /** The names stand at the arrow's tip. */
-export function layoutWatchers({ road, lang, size }: RoadContent, route: readonly Point[]): Mark[] {
+export function layoutWatchers(
+  { request, lang, size }: GatesContent,
+  route: readonly Point[],
+): Mark[] {
   const tip = route.at(-1);
-  if (!road?.watchers.length || tip === undefined) return [];
+  if (!request?.watchers.length || tip === undefined) return [];
   const shortNames: Readonly<Record<string, string>> = openedTexts[lang].shortNames;
-  const text = roadTexts[lang].toWatchers(road.watchers.map((name) => shortNames[name]).join(', '));
+  const text = gatesTexts[lang].toWatchers(
+    request.watchers.map((name) => shortNames[name]).join(', '),
+  );
   const tag = { id: 'watchers', text, tone: 'apiserver', icon: 'eye' } as const;
   const { width, height } = measureTag(tag);
   const x = isWide(size) ? tip.x - width - 3 : tip.x + 3;
@@ -209,22 +217,26 @@ export function layoutWatchers({ road, lang, size }: RoadContent, route: readonl
 }
 
 export function layoutSheet(
-  input: RoadContent,
+  input: GatesContent,
   stops: readonly Point[],
   { width, height }: Size,
 ): Mark[] {
-  const { road } = input;
+  const { request } = input;
   const center = getSheetCenter(input, stops);
-  if (road === undefined || center === null) return [];
-  const { title, stamp, gained } = road;
+  if (request === undefined || center === null) return [];
+  const { title, stamp, gained } = request;
   const isLow = height < 30;
   // With one line, a refusal is all that matters.
   const lines = isLow
-    ? [road.refusal.split(' ')[0] || title]
+    ? [request.refusal.split(' ')[0] || title]
     : height < 48
       ? [title, gained || stamp]
       : [title, stamp, gained];
-  const item = { id: 'request', lines, tone: road.refusal === '' ? 'apiserver' : 'fail' } as const;
+  const item = {
+    id: 'request',
+    lines,
+    tone: request.refusal === '' ? 'apiserver' : 'fail',
+  } as const;
   const mark = createSheetMark(
     item,
     area(center.x - width / 2, center.y - height / 2, width, height),
@@ -233,9 +245,9 @@ export function layoutSheet(
   return [{ ...mark, className: `kit-message ${mark.className}` }];
 }
 
-export function layoutRefusal({ road, size }: RoadContent, at: Point): Mark[] {
-  if (!road?.refusal) return [];
-  const tag = { id: 'refusal', text: road.refusal, tone: 'fail', isSolid: true } as const;
+export function layoutRefusal({ request, size }: GatesContent, at: Point): Mark[] {
+  if (!request?.refusal) return [];
+  const tag = { id: 'refusal', text: request.refusal, tone: 'fail', isSolid: true } as const;
   const x = Math.min(at.x, size.width - measureTag(tag).width);
   return [createTagMark(tag, { x, y: at.y })];
 }

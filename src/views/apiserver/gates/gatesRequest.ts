@@ -2,13 +2,14 @@
 
 import { GATES } from '../../../actions/gateActions';
 import type { Lang } from '../../../i18n/text';
-import type { RoadDetails } from '../../../player/captions/apiserver/gates/memory';
+import type { RequestState } from '../../../player/captions/apiserver/gates/memory';
 import type { GateView } from '../../../sim/cluster/inspection/apiserver/gateView';
 import type { RequestTrace } from '../../../sim/cluster/inspection/apiserver/traceBuilder';
-import { formatStatusCode, gateTexts } from '../request-details/requestDetailsTexts';
-import { roadTexts } from './gatesTexts';
+import { formatStatusCode, requestDetailsTexts } from '../request-details/requestDetailsTexts';
+import { gatesTexts } from './gatesTexts';
 
-export interface RoadRequest extends Pick<RoadDetails, 'passed' | 'from' | 'refusal' | 'watchers'> {
+export interface GatesRequest
+  extends Pick<RequestState, 'passed' | 'from' | 'refusal' | 'watchers'> {
   readonly sender: string;
   readonly title: string;
   /** The sender as the server knows them, with a check mark once it does. */
@@ -24,18 +25,19 @@ export interface RoadRequest extends Pick<RoadDetails, 'passed' | 'from' | 'refu
 /** The value of `passed` for a request that is stored or answered. */
 export const ROAD_END = GATES.length + 1;
 
-export function describeToldRequest(road: RoadDetails, lang: Lang): RoadRequest {
-  const texts = roadTexts[lang];
-  const isKnown = road.user !== '' && road.user !== 'anonymous';
-  const user = texts.senders[road.sender === 'page' && isKnown ? 'bob' : road.sender];
-  const gained = road.gained === 'ServiceAccount' ? texts.defaults : road.gained;
+export function describeNarratedRequest(requestState: RequestState, lang: Lang): GatesRequest {
+  const texts = gatesTexts[lang];
+  const isKnown = requestState.user !== '' && requestState.user !== 'anonymous';
+  const user =
+    texts.senders[requestState.sender === 'page' && isKnown ? 'bob' : requestState.sender];
+  const gained = requestState.gained === 'ServiceAccount' ? texts.defaults : requestState.gained;
   return {
-    ...road,
-    sender: texts.senders[road.sender],
-    title: texts.subjects[road.subject],
+    ...requestState,
+    sender: texts.senders[requestState.sender],
+    title: texts.subjects[requestState.subject],
     stamp: isKnown ? `✓ ${user}` : user,
     gained: gained && `+ ${gained}`,
-    isRead: road.subject === 'PodList',
+    isRead: requestState.subject === 'PodList',
     isRefusedElsewhere: false,
   };
 }
@@ -55,7 +57,7 @@ export function describeTracedRequest(
   sender: string,
   lang: Lang,
   position = countPassedGates(trace),
-): { readonly request: RoadRequest; readonly progress: number } {
+): { readonly request: GatesRequest; readonly progress: number } {
   const { response, steps } = trace;
   const passed = Math.ceil(position);
   const hasArrived = position >= countPassedGates(trace);
@@ -68,7 +70,7 @@ export function describeTracedRequest(
     sender,
     title: trace.name ? `${trace.verb} ${trace.name}` : trace.summary,
     stamp: isKnown ? `✓ ${sender}` : sender,
-    gained: hasGained ? `+ ${roadTexts[lang].defaults}` : '',
+    gained: hasGained ? `+ ${gatesTexts[lang].defaults}` : '',
     refusal: hasArrived && response && response.code >= 400 ? formatStatusCode(response) : '',
     isRead: trace.method === 'GET',
     isRefusedElsewhere: findStep(GATES[passed])?.outcome !== 'stopped',
@@ -79,7 +81,7 @@ export function describeTracedRequest(
 
 /** The holder of the token, the impersonated account, or whom the certificate names. */
 export function nameSender(trace: RequestTrace, gate: GateView | null, lang: Lang): string {
-  const texts = gateTexts[lang];
+  const texts = requestDetailsTexts[lang];
   if (trace.origin !== '') return texts.page;
   if (trace.impersonatedUser !== '') return trace.impersonatedUser.replace(/^.*:/, '');
   if (gate?.usesOwnCertificate) return texts.you;

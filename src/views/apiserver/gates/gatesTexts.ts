@@ -111,4 +111,4 @@ const ko: typeof en = {
   selfSigned: '--cert-dir에서 자체 서명',
 };
 
-export const roadTexts = { en, ko };
+export const gatesTexts = { en, ko };

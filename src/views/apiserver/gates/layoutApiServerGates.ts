@@ -19,38 +19,38 @@ import {
   STORE_ROW_HEIGHT,
 } from '../../map/opened/frameInsets';
 import {
-  type CompactRoadInput,
+  type CompactGatesInput,
   createBar,
   createEntrance,
   createHeading,
   createStore,
   type GateState,
+  type GatesContent,
+  type GatesInput,
   LINE,
   layoutNote,
   layoutRefusal,
-  layoutRoadway,
+  layoutRoad,
   layoutRule,
   layoutSheet,
   layoutWatchers,
-  type RoadContent,
-  type RoadInput,
 } from './gatesMarks';
-import type { RoadRequest } from './gatesRequest';
-import { roadTexts } from './gatesTexts';
+import type { GatesRequest } from './gatesRequest';
+import { gatesTexts } from './gatesTexts';
 
-type AnyRoad = RoadInput | CompactRoadInput;
+type AnyGatesInput = GatesInput | CompactGatesInput;
 
 const BAR = 7;
 const ROAD_WIDTH = 12;
 const TITLE_HEIGHT = 26;
 const COMPACT_INSETS = { left: 62, right: 60 };
 
-export function layoutRoad(input: RoadInput): Mark[] {
+export function layoutApiServerGates(input: GatesInput): Mark[] {
   return isWide(input.size) ? layoutColumns(input) : layoutRows(input);
 }
 
 /** Returns the marks, and the place of the server's frame around the gates. */
-export function layoutCompactRoad(input: CompactRoadInput): { marks: Mark[]; frame: Area } {
+export function layoutCompactGates(input: CompactGatesInput): { marks: Mark[]; frame: Area } {
   const { width, height } = input.size;
   const { left, right } = COMPACT_INSETS;
   if (!input.isNarrow)
@@ -62,13 +62,14 @@ export function layoutCompactRoad(input: CompactRoadInput): { marks: Mark[]; fra
   };
 }
 
-function getGateState({ road }: RoadContent, index: number): GateState {
-  if (road === undefined) return 'ahead';
-  if (index === road.passed && road.refusal !== '' && !road.isRefusedElsewhere) return 'refused';
-  return index < road.passed && (!road.isRead || index < 2) ? 'open' : 'ahead';
+function getGateState({ request }: GatesContent, index: number): GateState {
+  if (request === undefined) return 'ahead';
+  if (index === request.passed && request.refusal !== '' && !request.isRefusedElsewhere)
+    return 'refused';
+  return index < request.passed && (!request.isRead || index < 2) ? 'open' : 'ahead';
 }
 
-function arrangeColumns(input: AnyRoad) {
+function arrangeColumns(input: AnyGatesInput) {
   if ('notes' in input)
     return { ...COMPACT_INSETS, top: 0, barsTop: TITLE_HEIGHT + 2 * LINE + 9, barHeight: 50 };
   const { height } = input.size;
@@ -78,9 +79,9 @@ function arrangeColumns(input: AnyRoad) {
   return { left, right, top, barsTop: top + TITLE_HEIGHT + 3 * LINE + 6, barHeight };
 }
 
-function layoutColumns(input: AnyRoad): Mark[] {
-  const { size, lang, road } = input;
-  const texts = roadTexts[lang];
+function layoutColumns(input: AnyGatesInput): Mark[] {
+  const { size, lang, request } = input;
+  const texts = gatesTexts[lang];
   const isCompact = 'notes' in input;
   const { left, right, top, barsTop, barHeight } = arrangeColumns(input);
   const pitch = (size.width - left - right - 12) / GATES.length;
@@ -117,15 +118,15 @@ function layoutColumns(input: AnyRoad): Mark[] {
         : layoutRule(input, gate, { x, y: switchY }, rule, 'middle')),
     ];
   });
-  const sender = (road?.sender ?? (isCompact ? '' : input.sender))
+  const sender = (request?.sender ?? (isCompact ? '' : input.sender))
     .split(' ')
     .filter((word) => word !== '')
     .slice(0, 2)
     .map((word) => truncateEnd(word, 12, left + 2));
   const personY = barsTop - 34 - (isCompact && sender.length > 1 ? 12 : 0);
-  const refusedX = getX(Math.min(road?.passed ?? 0, GATES.length - 1));
+  const refusedX = getX(Math.min(request?.passed ?? 0, GATES.length - 1));
   return [
-    ...layoutRoadway(input, area(26, y - ROAD_WIDTH / 2, store.x - 26, ROAD_WIDTH), stops),
+    ...layoutRoad(input, area(26, y - ROAD_WIDTH / 2, store.x - 26, ROAD_WIDTH), stops),
     ...gates,
     createPersonMark({ id: 'sender' }, 'ink', { x: 27, y: personY }),
     ...sender.map((text, i) =>
@@ -136,7 +137,7 @@ function layoutColumns(input: AnyRoad): Mark[] {
     ),
     ...(isCompact ? [] : [createEntrance(input, { x: 27, y: barsTop + barHeight + 18 })]),
     // The stored sheet takes etcd's place on the road, so etcd stands above it.
-    createStore(input, isAtStore(road) ? { ...store, y: y - 28 - 34, height: 32 } : store),
+    createStore(input, isAtStore(request) ? { ...store, y: y - 28 - 34, height: 32 } : store),
     ...layoutWatchers(input, [
       { x: store.x + store.width / 2, y: y - 66 },
       { x: store.x + store.width / 2, y: top + 12 },
@@ -147,13 +148,13 @@ function layoutColumns(input: AnyRoad): Mark[] {
   ];
 }
 
-function isAtStore(road: RoadRequest | undefined): boolean {
-  return road !== undefined && road.passed >= GATES.length;
+function isAtStore(request: GatesRequest | undefined): boolean {
+  return request !== undefined && request.passed >= GATES.length;
 }
 
-function layoutRows(input: AnyRoad): Mark[] {
-  const { size, lang, road } = input;
-  const texts = roadTexts[lang];
+function layoutRows(input: AnyGatesInput): Mark[] {
+  const { size, lang, request } = input;
+  const texts = gatesTexts[lang];
   const isCompact = 'notes' in input;
   const bottom = isCompact ? 0 : CONTROLS_HEIGHT;
   const pitch = (size.height - bottom - STORE_ROW_HEIGHT - 4) / GATES.length;
@@ -170,7 +171,7 @@ function layoutRows(input: AnyRoad): Mark[] {
   const gates = GATES.flatMap((gate, i) => {
     const state = getGateState(input, i);
     const y = (i + 0.5) * pitch;
-    const status = state === 'refused' ? (road?.refusal ?? '') : texts.questions[gate];
+    const status = state === 'refused' ? (request?.refusal ?? '') : texts.questions[gate];
     const lines = [API_STAGE_NAMES[lang][gate], ...(isLow ? [] : [status])];
     const getBox = (x: number, width: number, count: number) =>
       area(x, y - (count * LINE) / 2, width, count * LINE);
@@ -191,7 +192,7 @@ function layoutRows(input: AnyRoad): Mark[] {
     { x: store.x + store.width + 18, y: storeY },
   ]);
   return [
-    ...layoutRoadway(input, area(lane / 2 + 4 - ROAD_WIDTH / 2, 0, ROAD_WIDTH, storeY), stops),
+    ...layoutRoad(input, area(lane / 2 + 4 - ROAD_WIDTH / 2, 0, ROAD_WIDTH, storeY), stops),
     createArrowMark({
       id: 'to store',
       route: [
@@ -206,7 +207,7 @@ function layoutRows(input: AnyRoad): Mark[] {
     ...layoutSheet(
       input,
       stops,
-      isAtStore(road) ? { ...sheet, height: Math.min(sheet.height, 22) } : sheet,
+      isAtStore(request) ? { ...sheet, height: Math.min(sheet.height, 22) } : sheet,
     ),
   ];
 }

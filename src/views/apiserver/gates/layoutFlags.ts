@@ -10,7 +10,7 @@ import { truncateEnd } from '../../../viz/text';
 import {
   describeFlagEffect,
   FEATURED_FLAGS,
-  type GateTexts,
+  type RequestDetailsTexts,
 } from '../request-details/requestDetailsTexts';
 
 /** The flags among the layers. A single flag is replaced by one that was just changed. */
@@ -23,7 +23,7 @@ export function getVisibleFlags(show: ReadonlySet<string>, gate: GateView): Flag
 
 /** Fills an area with flags, each with its value under its name. */
 export function layoutFlags(
-  { gate, show, texts }: { gate: GateView; show: ReadonlySet<string>; texts: GateTexts },
+  { gate, show, texts }: { gate: GateView; show: ReadonlySet<string>; texts: RequestDetailsTexts },
   bounds: Area,
   columns: number,
 ): Mark[] {

@@ -18,7 +18,7 @@ import { createNoteMark } from '../../../viz/kit/note';
 import { assignLayer, type Mark } from '../../../viz/marks';
 import { createOmissionsMark } from '../../../viz/omissions';
 import { createRequestBar, createResponseMark } from '../request-details/exchangeMarks';
-import { gateTexts } from '../request-details/requestDetailsTexts';
+import { requestDetailsTexts } from '../request-details/requestDetailsTexts';
 import {
   chooseStage,
   describeContext,
@@ -27,12 +27,12 @@ import {
   toError,
 } from '../request-details/stageEvidence';
 import { countPassedGates, describeTracedRequest, nameSender } from './gatesRequest';
-import { roadTexts } from './gatesTexts';
-import { layoutCompactRoad } from './layoutApiServerGates';
+import { gatesTexts } from './gatesTexts';
+import { layoutCompactGates } from './layoutApiServerGates';
 import { layoutBindings } from './layoutBindings';
 import { getVisibleFlags, layoutFlags } from './layoutFlags';
 
-export interface GateFigureInput extends Size {
+export interface GatesFigureInput extends Size {
   readonly gate: GateView;
   readonly trace: RequestTrace | null;
   readonly show: ReadonlySet<string>;
@@ -57,7 +57,7 @@ const [MIN_EVIDENCE_HEIGHT, MIN_REQUEST_HEIGHT] = [72, 120];
 const [MAX_STACKED_FLAGS, MIN_FLAG_WIDTH, EVIDENCE_UNDER_FLAGS] = [3, 210, 100];
 const MANIFEST_PATH = '/etc/kubernetes/manifests/kube-apiserver.yaml';
 
-export function layoutGateFigure(input: GateFigureInput): Size & { readonly marks: Mark[] } {
+export function layoutGatesFigure(input: GatesFigureInput): Size & { readonly marks: Mark[] } {
   const { trace, show, width, height, canGrow } = input;
   if (!show.has('stations') && trace === null) return layoutAllFlags(input);
   const layout = layoutWithRoad(input, 0);
@@ -68,7 +68,7 @@ export function layoutGateFigure(input: GateFigureInput): Size & { readonly mark
 
 /** With `roadCut`, the road is that much shorter, and what is under it moves up. */
 function layoutWithRoad(
-  input: GateFigureInput,
+  input: GatesFigureInput,
   roadCut: number,
 ): Size & { readonly marks: Mark[] } {
   const { gate, trace, lang, width, height } = input;
@@ -110,7 +110,7 @@ function layoutWithRoad(
 }
 
 /** A travelling request has no finding yet at the gate that it approaches, nor at later stages. */
-function listReachedStages({ trace, lang, position }: GateFigureInput): StageFinding[] {
+function listReachedStages({ trace, lang, position }: GatesFigureInput): StageFinding[] {
   const steps = listStageFindings(trace, lang);
   if (position === undefined) return steps;
   const next = GATES[Math.floor(position)];
@@ -119,24 +119,24 @@ function listReachedStages({ trace, lang, position }: GateFigureInput): StageFin
 }
 
 function layoutServer(
-  { gate, trace, lang, position }: GateFigureInput,
+  { gate, trace, lang, position }: GatesFigureInput,
   steps: readonly StageFinding[],
   size: Size,
   explainsGates: boolean,
 ): Mark[] {
   const traced =
     trace && describeTracedRequest(trace, nameSender(trace, gate, lang), lang, position);
-  const { questions } = roadTexts[lang];
+  const { questions } = gatesTexts[lang];
   const notes = Object.fromEntries(
     GATES.map((name) => {
       const finding = steps.find(({ stage }) => stage === name)?.finding;
-      const job = explainsGates ? roadTexts[lang].jobs[name] : '';
+      const job = explainsGates ? gatesTexts[lang].jobs[name] : '';
       return [name, [finding, job, finding ? '' : questions[name]].filter(Boolean)];
     }),
   );
-  const { marks, frame } = layoutCompactRoad({
+  const { marks, frame } = layoutCompactGates({
     ...{ size, lang, notes, isNarrow: size.width < MIN_WIDE_INSIDE },
-    road: traced?.request,
+    request: traced?.request,
     progress: traced?.progress ?? 1,
   });
   const isAnswered = trace !== null && (position ?? Infinity) >= countPassedGates(trace);
@@ -156,7 +156,8 @@ function toStation(mark: Mark): Mark {
 }
 
 function createServerFrame({ id, state }: GateView, lang: Lang, box: Area): Mark {
-  const name = state === 'serving' ? 'kube-apiserver' : `kube-apiserver: ${gateTexts[lang][state]}`;
+  const name =
+    state === 'serving' ? 'kube-apiserver' : `kube-apiserver: ${requestDetailsTexts[lang][state]}`;
   return createOpenedFrameMark(
     { id, name, label: name, tone: 'apiserver', isDown: state === 'down' },
     box,
@@ -164,7 +165,11 @@ function createServerFrame({ id, state }: GateView, lang: Lang, box: Area): Mark
 }
 
 /** On a wide canvas, the evidence stands beside the step's flags and objects. */
-function layoutBelow(input: GateFigureInput, steps: readonly StageFinding[], bounds: Area): Mark[] {
+function layoutBelow(
+  input: GatesFigureInput,
+  steps: readonly StageFinding[],
+  bounds: Area,
+): Mark[] {
   const { trace, show, lang, selection, position, canGrow } = input;
   const isNarrow = bounds.width < MIN_WIDE_INSIDE;
   const share = isNarrow || trace === null ? 1 : show.has('bindings') ? 0.58 : 0.4;
@@ -185,14 +190,14 @@ function layoutBelow(input: GateFigureInput, steps: readonly StageFinding[], bou
   if (space < minHeight && !canGrow) {
     // Evidence that the viewer asks for takes the place of the context.
     if (/^(sender$|station-)/.test(selection ?? '') && bounds.height >= MIN_EVIDENCE_HEIGHT)
-      return createListingMarks(evidence, bounds, gateTexts[lang].moreLines);
+      return createListingMarks(evidence, bounds, requestDetailsTexts[lang].moreLines);
     const main = trace.detail || (trace.token && `token: ${trace.token}`);
     const detail = createDetailNote(main, box);
     const rows = evidence.rows.map(({ text }) => text.trim());
     const omitted = rows.filter((text) => detail.height === 0 || text !== main);
     return layoutContext(input, contextArea, { detail, omitted });
   }
-  return [...context, ...createListingMarks(evidence, box, gateTexts[lang].moreLines)];
+  return [...context, ...createListingMarks(evidence, box, requestDetailsTexts[lang].moreLines)];
 }
 
 /** Its height is 0 if there is no text, or no room for a line. */
@@ -205,13 +210,13 @@ function getBottom(marks: readonly Mark[], top: number): number {
 }
 
 /** Many flags take the whole width, because their stack would shrink the picture. */
-function hasManyFlags({ show, gate, canGrow }: GateFigureInput): boolean {
+function hasManyFlags({ show, gate, canGrow }: GatesFigureInput): boolean {
   return !canGrow && getVisibleFlags(show, gate).length > MAX_STACKED_FLAGS;
 }
 
-function layoutFlagRows({ gate, show, lang }: GateFigureInput, at: Area, columns: number): Mark[] {
+function layoutFlagRows({ gate, show, lang }: GatesFigureInput, at: Area, columns: number): Mark[] {
   const height = Math.ceil(getVisibleFlags(show, gate).length / columns) * FLAG_PITCH - 4;
-  return layoutFlags({ gate, show, texts: gateTexts[lang] }, { ...at, height }, columns);
+  return layoutFlags({ gate, show, texts: requestDetailsTexts[lang] }, { ...at, height }, columns);
 }
 
 /** What stands for the evidence where its panel has no room. */
@@ -221,9 +226,9 @@ interface FoldedEvidence {
 }
 
 /** Stacks a step's flags, bindings and stored objects. */
-function layoutContext(input: GateFigureInput, bounds: Area, evidence?: FoldedEvidence): Mark[] {
+function layoutContext(input: GatesFigureInput, bounds: Area, evidence?: FoldedEvidence): Mark[] {
   const { gate, show, lang, canGrow } = input;
-  const texts = gateTexts[lang];
+  const texts = requestDetailsTexts[lang];
   const marks: Mark[] = [];
   const getNext = (height: number): Area => ({ ...bounds, height, y: getBottom(marks, bounds.y) });
   const addListing = (item: ListingItem) =>
@@ -244,10 +249,10 @@ function layoutContext(input: GateFigureInput, bounds: Area, evidence?: FoldedEv
 }
 
 /** Without a road, the server shows the flags with which it was started. */
-function layoutAllFlags(input: GateFigureInput): Size & { readonly marks: Mark[] } {
+function layoutAllFlags(input: GatesFigureInput): Size & { readonly marks: Mark[] } {
   const { gate, show, lang, width } = input;
   const height = Math.min(354, input.height);
-  const texts = gateTexts[lang];
+  const texts = requestDetailsTexts[lang];
   const columns = width < MIN_WIDE_INSIDE ? 1 : 2;
   const flags = layoutFlags({ gate, show, texts }, area(8, 32, width - 16, height - 76), columns);
   const source = [

@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react';
 import { usePanelQuery } from '../../../hooks/queryHooks';
 import { useOrreryState } from '../../../hooks/useOrrery';
 import type { BranchSide } from '../../../hooks/viewProps';
-import { gateTexts } from '../request-details/requestDetailsTexts';
+import { requestDetailsTexts } from '../request-details/requestDetailsTexts';
 import { countPassedGates, describeTracedRequest, nameSender } from './gatesRequest';
 
 /** The real time in which the sheet moves on by one gate. */
@@ -33,6 +33,6 @@ export function useTracedRequest(
   }, [id, position, goal]);
   if (trace === null) return null;
   const isAdmin = trace.certificate === 'kubernetes-admin' && trace.impersonatedUser === '';
-  const sender = isAdmin ? gateTexts[lang].you : nameSender(trace, null, lang);
+  const sender = isAdmin ? requestDetailsTexts[lang].you : nameSender(trace, null, lang);
   return describeTracedRequest(trace, sender, lang, position);
 }

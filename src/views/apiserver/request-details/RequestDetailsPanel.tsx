@@ -14,13 +14,13 @@ import { findLessonStepAt } from '../../../store/lessonSteps';
 import { changeView, select } from '../../../store/store';
 import { ExplainedDrawing } from '../../../viz/ExplainedDrawing';
 import { fitInsideCanvas } from '../../../viz/fluidCanvas';
-import { layoutGateFigure } from '../gates/layoutGatesFigure';
+import { layoutGatesFigure } from '../gates/layoutGatesFigure';
 import { layoutStageList, type StageListInput } from './layoutStageList';
 import {
   describeMissingResponse,
   findDivergence,
   formatStatusCode,
-  gateTexts,
+  requestDetailsTexts,
 } from './requestDetailsTexts';
 import { createRequestDraft, WhatIfForm } from './WhatIfForm';
 
@@ -28,12 +28,12 @@ const REQUEST_FILTERS: readonly RequestFilter[] = ['all', 'refused', 'changes', 
 const DEFAULT_SELECTION = { request: '', among: 'all' as RequestFilter, search: '' };
 const DRAWERS = ['requests', 'whatIf', 'verbatim'] as const;
 
-export default function PipelinePanel({ size, side }: PanelProps) {
+export default function RequestDetailsPanel({ size, side }: PanelProps) {
   return <Pipeline {...size} side={side} gate={null} />;
 }
 
 /** Draws the request on the road, with the flags and objects of the lesson step at the cursor. */
-export function GatePanel({ size, side }: PanelProps) {
+export function LessonGatesPanel({ size, side }: PanelProps) {
   const layers = useOrreryState(({ run, place, instant }) => {
     if (run === null) return undefined;
     const { lesson } = run.input.scenario;
@@ -55,7 +55,7 @@ interface PipelineProps extends Size {
 const Pipeline = memo(function Pipeline(props: PipelineProps) {
   const { side } = props;
   const lang = useOrreryState(({ view }) => view.lang);
-  const texts = gateTexts[lang];
+  const texts = requestDetailsTexts[lang];
   const { store } = useOrrery();
   const allowsAction = useAllowsAction();
   const [localChoice, setLocalChoice] = useState(DEFAULT_SELECTION);
@@ -229,7 +229,7 @@ function RequestPicture(props: PipelineProps & StageListInput & { onExpand: () =
   const marks =
     gate === null || props.showsAllStages
       ? layoutStageList(input)
-      : layoutGateFigure({ ...input, gate, show, canGrow: true });
+      : layoutGatesFigure({ ...input, gate, show, canGrow: true });
   /** The server, a flag and the token file open the server's card, where they can be changed. */
   function onSelect(id: string | null): void {
     setClicked(id);
@@ -246,7 +246,7 @@ function RequestPicture(props: PipelineProps & StageListInput & { onExpand: () =
     <div ref={space} className="pipeline-picture">
       <ExplainedDrawing
         className="sheets-drawing"
-        caption={gateTexts[props.lang].caption}
+        caption={requestDetailsTexts[props.lang].caption}
         height={height}
         scale={canvas.scale}
         marks={marks}

@@ -8,7 +8,7 @@ import type { RequestChoices } from '../../../sim/cluster/inspection/apiserver/g
 import type { RequestTrace } from '../../../sim/cluster/inspection/apiserver/traceBuilder';
 import { buildApiPath } from '../../../sim/kube/api/api';
 import { getActionObstacle } from '../../../store/actionSelectors';
-import type { GateTexts } from './requestDetailsTexts';
+import type { RequestDetailsTexts } from './requestDetailsTexts';
 
 const VERB_METHODS = {
   create: 'POST',
@@ -20,7 +20,7 @@ const VERB_METHODS = {
 
 interface RequestFormValues {
   readonly verb: keyof typeof VERB_METHODS;
-  readonly what: keyof GateTexts['objectChoices'];
+  readonly what: keyof RequestDetailsTexts['objectChoices'];
   readonly name: string;
   readonly namespace: string;
 }
@@ -128,7 +128,7 @@ export function WhatIfForm({
 }: {
   draft: RequestDraft;
   requestChoices: RequestChoices;
-  texts: GateTexts;
+  texts: RequestDetailsTexts;
   onSend: () => void;
 }) {
   const { store, session } = useOrrery();

@@ -9,7 +9,11 @@ import { createLabelMark } from '../../../viz/kit/label';
 import { createMessageMark } from '../../../viz/kit/message';
 import type { Mark } from '../../../viz/marks';
 import { nameSender } from '../gates/gatesRequest';
-import { describeMissingResponse, formatStatusCode, gateTexts } from './requestDetailsTexts';
+import {
+  describeMissingResponse,
+  formatStatusCode,
+  requestDetailsTexts,
+} from './requestDetailsTexts';
 
 export function createRequestBar(
   trace: RequestTrace,
@@ -21,7 +25,7 @@ export function createRequestBar(
   const isImpersonated = trace.impersonatedUser !== '' && trace.origin === '';
   const who = `${nameSender(trace, gate, lang)}${isImpersonated ? ' (--as)' : ''}`;
   const text = `${method} ${path.split('?')[0]}`;
-  const label = gateTexts[lang].requestSummary(who, `${method} ${path}`);
+  const label = requestDetailsTexts[lang].requestSummary(who, `${method} ${path}`);
   return createBoxMark(
     { id: 'sender', label, text, details: [who], isCode: true, variant: 'solid', tone: 'ink' },
     box,
@@ -33,7 +37,7 @@ export function createResponseMark(trace: RequestTrace, lang: Lang, end: Point):
   const { response, loss } = trace;
   const text = response
     ? formatStatusCode(response)
-    : describeMissingResponse(trace, gateTexts[lang]);
+    : describeMissingResponse(trace, requestDetailsTexts[lang]);
   const item = { id: 'the-answer', text, label: `${text}. ${response?.message ?? ''}` };
   const kind = response && response.code < 400 ? 'response' : 'rejected';
   const at = { ...end, direction: { x: -1, y: 0 } };

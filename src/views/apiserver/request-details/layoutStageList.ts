@@ -18,7 +18,7 @@ import { createNoteMark } from '../../../viz/kit/note';
 import { type Mark, markText } from '../../../viz/marks';
 import { measureText } from '../../../viz/text';
 import { createRequestBar, createResponseMark } from './exchangeMarks';
-import { gateTexts } from './requestDetailsTexts';
+import { requestDetailsTexts } from './requestDetailsTexts';
 import { chooseStage, describeEvidence } from './stageEvidence';
 
 export interface StageListInput extends Size {
@@ -55,7 +55,7 @@ export function layoutStageList(input: StageListInput): Size & { readonly marks:
     ? createListingMarks(
         describeEvidence(trace, chosen, input),
         area(x, y, width - x, isWhole ? Number.POSITIVE_INFINITY : height - y),
-        gateTexts[lang].moreLines,
+        requestDetailsTexts[lang].moreLines,
       )
     : [];
   const stages = steps.flatMap((step, i) => {
@@ -82,7 +82,7 @@ function createStage(
   { lang, trace }: StageListInput,
 ): Mark {
   const { stage, name, outcome, source } = step;
-  const texts = gateTexts[lang];
+  const texts = requestDetailsTexts[lang];
   const isAhead = outcome === 'ahead';
   const isSolid = isChosen && !isAhead;
   const label = `${name}: ${step.finding || (trace ? texts.outcomes.ahead : '')} ${texts.stages[stage]}`;
@@ -152,7 +152,7 @@ function layoutWire(
     id: 'the-store',
     name: 'etcd',
     tone: 'etcd',
-    label: gateTexts[lang].stages.storage,
+    label: requestDetailsTexts[lang].stages.storage,
   } as const;
   return isWrite ? [wire, createComponentMark(store, { ...footer, width: 58 })] : [wire];
 }

@@ -28,7 +28,10 @@ export function formatStatusCode({ code, reason }: NonNullable<RequestTrace['res
  * Describes each authorization mode's decision, in order. A mode with no opinion gives no reason,
  * so one is supplied here.
  */
-export function describeAuthorizerDecisions(trace: RequestTrace, texts: GateTexts): string[] {
+export function describeAuthorizerDecisions(
+  trace: RequestTrace,
+  texts: RequestDetailsTexts,
+): string[] {
   return trace.decisions.map(({ mode, isAllowed, reason }) => {
     if (reason !== '') return reason.startsWith(mode) ? reason : `${mode}: ${reason}`;
     if (isAllowed) return `${mode}: Allow`;
@@ -38,7 +41,10 @@ export function describeAuthorizerDecisions(trace: RequestTrace, texts: GateText
 }
 
 /** Returns the text shown in place of a response. */
-export function describeMissingResponse({ loss, stage }: RequestTrace, texts: GateTexts): string {
+export function describeMissingResponse(
+  { loss, stage }: RequestTrace,
+  texts: RequestDetailsTexts,
+): string {
   if (loss?.isDown) return texts.isDown;
   if (loss !== undefined) return texts.noResponse;
   return stage === null ? texts.inTransit : texts.underWay;
@@ -47,7 +53,7 @@ export function describeMissingResponse({ loss, stage }: RequestTrace, texts: Ga
 /**
  * Featured flags have beginner-level descriptions. The others use the one from the server's card.
  */
-export function describeFlagEffect(name: FlagName, texts: GateTexts): string {
+export function describeFlagEffect(name: FlagName, texts: RequestDetailsTexts): string {
   const featured: Partial<Record<FlagName, string>> = texts.featuredFlags;
   return featured[name] ?? texts.describeFlag(name);
 }
@@ -71,7 +77,7 @@ export function findDivergence(
     variant,
     option,
   }: { trace: RequestTrace | null; variant: RequestTrace | null; option: string },
-  texts: GateTexts,
+  texts: RequestDetailsTexts,
 ): { stage: TraceStage; cause: string } | null {
   const name = FLAG_NAMES.find((flag) => option.startsWith(`--${flag}=`));
   if (trace?.response == null || variant === null || name === undefined) return null;
@@ -340,5 +346,5 @@ const ko: typeof en = {
   },
 };
 
-export const gateTexts = { en, ko };
-export type GateTexts = typeof en;
+export const requestDetailsTexts = { en, ko };
+export type RequestDetailsTexts = typeof en;

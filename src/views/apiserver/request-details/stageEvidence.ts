@@ -13,7 +13,11 @@ import type { GateView } from '../../../sim/cluster/inspection/apiserver/gateVie
 import type { RequestTrace } from '../../../sim/cluster/inspection/apiserver/traceBuilder';
 import type { ListingItem, ListingRow } from '../../../viz/kit/listing';
 import type { Omissions } from '../../../viz/omissions';
-import { describeAuthorizerDecisions, type GateTexts, gateTexts } from './requestDetailsTexts';
+import {
+  describeAuthorizerDecisions,
+  type RequestDetailsTexts,
+  requestDetailsTexts,
+} from './requestDetailsTexts';
 
 interface EvidenceOptions {
   readonly lang: Lang;
@@ -79,7 +83,7 @@ export function describeEvidence(
   const evidence = step ? describeStage(trace, step, options) : describeRequest(trace, options);
   // If the client got no response, every stage's panel starts with the client's error.
   const lossRows = trace.loss
-    ? [toError(trace.loss.error), { text: gateTexts[lang].clientError }]
+    ? [toError(trace.loss.error), { text: requestDetailsTexts[lang].clientError }]
     : [];
   return {
     ...evidence,
@@ -113,7 +117,7 @@ function describeStage(
   options: EvidenceOptions,
 ): Evidence {
   const { lang } = options;
-  const texts = gateTexts[lang];
+  const texts = requestDetailsTexts[lang];
   const { stage, outcome } = step;
   const label = texts.stages[stage];
   const isReached = outcome !== 'ahead';
@@ -158,7 +162,10 @@ function listErrors({ response }: RequestTrace, { stage, facts }: StageFinding):
 }
 
 /** Returns a row with the CORS result, for answered requests with an `Origin` (from a browser). */
-function listCorsRows({ response, origin }: RequestTrace, texts: GateTexts): ListingRow[] {
+function listCorsRows(
+  { response, origin }: RequestTrace,
+  texts: RequestDetailsTexts,
+): ListingRow[] {
   if (response === null || origin === '') return [];
   return [response.isCorsAllowed ? { text: texts.corsAllowed } : toError(texts.corsBlocked)];
 }
@@ -174,7 +181,7 @@ function listPermissionRows(
   isDenied: boolean,
   { lang, showsAllFields }: EvidenceOptions,
 ): ListingRow[] {
-  const texts = gateTexts[lang];
+  const texts = requestDetailsTexts[lang];
   if (trace.bindings.length === 0)
     return describeAuthorizerDecisions(trace, texts).map((text) => ({ text }));
   // For a denial, bindings that apply to everyone, such as `system:discovery`, are hidden by
@@ -257,7 +264,7 @@ function listObjectRows(
 export function describeContext(
   gate: GateView,
   show: ReadonlySet<string>,
-  texts: GateTexts,
+  texts: RequestDetailsTexts,
 ): ListingItem[] {
   const { permissions, quota, pods, tokens, accounts } = gate;
   const toRows = (layer: string, tag: string, lines: readonly string[]): ListingRow[] =>

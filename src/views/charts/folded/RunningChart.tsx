@@ -14,7 +14,7 @@ import type { State } from '../../../store/store';
 import {
   dropBeforeOpening,
   dropPartialCounts,
-  findRoadCaption,
+  findRequestCaption,
   followCaption,
   followFiring,
   getChangeKey,
@@ -48,7 +48,7 @@ export function RunningChart(props: RunningChartProps): ReactElement {
   const { store, session } = useOrrery();
   const shown = useContext(CaptionContext)?.caption;
   const caption =
-    useOrreryState((state) => (machine === 'request' ? findRoadCaption(state) : null)) ?? shown;
+    useOrreryState((state) => (machine === 'request' ? findRequestCaption(state) : null)) ?? shown;
   const openingAt = useOrreryState((state) =>
     machine === 'raft' || machine === 'request' ? getOpeningTime(state) : 0,
   );

@@ -27,10 +27,10 @@ const COMPONENT_MACHINES: ReadonlyMap<string | undefined, FoldedChartId> = new M
 ]);
 
 /** A request stays where it has ended, until the user does something else. */
-export function findRoadCaption(state: State): Caption | null {
+export function findRequestCaption(state: State): Caption | null {
   return findShownCaption(
     state,
-    ({ actor, details }) => actor === 'user' || details?.road !== undefined,
+    ({ actor, details }) => actor === 'user' || details?.requestState !== undefined,
   );
 }
 

@@ -5,7 +5,7 @@ import { CLOUD_RESOURCE_TYPES } from '../../../sim/kube/config/cloudSpec';
 import { SheetFigure, type SheetSpec } from '../../../viz/SheetFigure';
 import { itemExists } from '../cloudItems';
 import { cloudTexts } from '../cloudTexts';
-import { layoutCloudFigure } from './layoutProviderFigure';
+import { layoutProviderFigure } from './layoutProviderFigure';
 
 export const sheets: SheetSpec = {
   name: 'cloud',
@@ -13,10 +13,10 @@ export const sheets: SheetSpec = {
   empty: { en: cloudTexts.en.empty, ko: cloudTexts.ko.empty },
   panelLayers: [...CLOUD_RESOURCE_TYPES, 'calls', 'event'],
 
-  layout: layoutCloudFigure,
+  layout: layoutProviderFigure,
 };
 
-export default function CloudFigure(props: FigureProps) {
+export default function CloudProviderFigure(props: FigureProps) {
   return <SheetFigure {...props} sheets={sheets} />;
 }
 

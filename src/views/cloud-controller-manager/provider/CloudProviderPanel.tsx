@@ -10,10 +10,10 @@ import { Drawing } from '../../../viz/Drawing';
 import { drawMarks } from '../../../viz/drawMarks';
 import { getCaptionController } from '../../charts/folded/chartRequest';
 import { useOpenedCanvas } from '../../map/opened/useOpenedCanvas';
-import { layoutPlace } from './layoutCloudProvider';
-import { placeTexts } from './providerTexts';
+import { layoutCloudProvider } from './layoutCloudProvider';
+import { providerTexts } from './providerTexts';
 
-export default function CloudPicture(props: PanelProps): ReactElement {
+export default function CloudProviderPanel(props: PanelProps): ReactElement {
   const { objects, at } = props.instant;
   const { canvas, scale } = useOpenedCanvas(props);
   const { onSelect } = usePanelSelection(props.side);
@@ -22,7 +22,7 @@ export default function CloudPicture(props: PanelProps): ReactElement {
   const caption = useContext(CaptionContext)?.caption;
   const acting = caption ? getCaptionController(caption) : null;
   const isBare = !useContext(TouchContext)?.allows({ do: 'cloud' });
-  const marks = layoutPlace({
+  const marks = layoutCloudProvider({
     objects,
     size: canvas,
     lang,
@@ -33,7 +33,7 @@ export default function CloudPicture(props: PanelProps): ReactElement {
   return (
     <Drawing
       className="map-drawing"
-      caption={placeTexts[lang].caption}
+      caption={providerTexts[lang].caption}
       marks={{ ...canvas, marks }}
       draw={drawMarks}
       scale={scale}

@@ -5,10 +5,10 @@ import { createDeleteAction } from '../../../actions/sampleObjects';
 import { PROVIDER_ID } from '../../../sim/control-plane/cloud-controller-manager/types';
 import type { Thing, ThingContext, ThingHandle } from '../../cards/thing';
 import { createDrainAction } from '../../scheduler/bins/schedulerBinsCards';
-import { placeTexts } from './providerTexts';
+import { providerTexts } from './providerTexts';
 
-export function describeCloudThing(id: string, context: ThingContext): Thing | null {
-  const texts = placeTexts[context.lang];
+export function describeProviderThing(id: string, context: ThingContext): Thing | null {
+  const texts = providerTexts[context.lang];
   const [kind, ...path] = id.split('/');
   const name = path.at(-1) ?? '';
   if (kind === 'kubelet') return describeMachine(name, context);
@@ -26,7 +26,7 @@ export function describeCloudThing(id: string, context: ThingContext): Thing | n
 }
 
 function describeMachine(name: string, { objects, lang }: ThingContext): Thing | null {
-  const texts = placeTexts[lang];
+  const texts = providerTexts[lang];
   const provider = objects.get(PROVIDER_ID);
   const machine = provider?.kind === 'provider' && provider.machines.find((it) => it.name === name);
   if (!machine) return null;

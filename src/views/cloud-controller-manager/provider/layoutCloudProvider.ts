@@ -47,9 +47,9 @@ import { layoutPods } from '../../map/layoutPods';
 import { getFrameInsets, isWide } from '../../map/opened/frameInsets';
 import { chooseFitting } from './chooseFitting';
 import { type Disk, describeAttachedDisks, layoutLooseDisks } from './layoutDisks';
-import { placeTexts } from './providerTexts';
+import { providerTexts } from './providerTexts';
 
-export interface PlaceInput {
+export interface CloudProviderInput {
   readonly objects: PanelProps['instant']['objects'];
   readonly size: Size;
   readonly lang: Lang;
@@ -62,7 +62,7 @@ export interface PlaceInput {
 }
 
 /** What a lesson's figure changes in the provider's place. */
-export interface PlaceLesson {
+export interface ProviderLesson {
   /** The kinds of resources to draw. */
   readonly show: ReadonlySet<string>;
   readonly disks: readonly Disk[];
@@ -75,7 +75,7 @@ export interface PlaceLesson {
   };
 }
 
-type ProviderInput = PlaceInput & { readonly lesson?: PlaceLesson };
+type ProviderInput = CloudProviderInput & { readonly lesson?: ProviderLesson };
 
 const CONTROLLERS = ['service', 'cloudNode', 'route'] as const;
 const TONE = 'cloud-controller-manager';
@@ -90,7 +90,7 @@ const MIN_HEIGHT_FOR_DISK_ROW = 200;
 /** A user's request is stretched to this time, so that it can be seen. */
 const TRAVEL_MICROS = 900_000;
 
-export function layoutPlace(input: PlaceInput): Mark[] {
+export function layoutCloudProvider(input: CloudProviderInput): Mark[] {
   const { objects, size, lang, acting } = input;
   const provider = objects.get(PROVIDER_ID);
   if (provider?.kind !== 'provider') return [];
@@ -103,15 +103,15 @@ export function layoutPlace(input: PlaceInput): Mark[] {
       : getColumn(area(4, 1, frame.width - 8, frame.height - 6), i, CONTROLLERS.length, 4);
     return layoutController(controller, { objects, lang, isActive: controller === acting }, box);
   });
-  const place = isWide(size)
+  const providerArea = isWide(size)
     ? area(frame.width + 10, 1, right - 11, size.height - 2)
     : area(1, frame.height + 6, size.width - 2, bottom - 7);
-  return [...layoutProvider(input, provider, place), ...cards];
+  return [...layoutProvider(input, provider, providerArea), ...cards];
 }
 
 function listDisks({ lesson, lang }: ProviderInput, { volumes }: ProviderView): readonly Disk[] {
   if (lesson) return lesson.disks;
-  const { diskName, looseDisk } = placeTexts[lang];
+  const { diskName, looseDisk } = providerTexts[lang];
   return volumes.map(({ attachedTo }) => ({
     attachedTo,
     claim: '',
@@ -127,22 +127,31 @@ function placeBoxes(row: Area, count: number): Area[] {
   return Array.from({ length: count }, (_, i) => getColumn(middle, i, count, 6));
 }
 
-export function layoutProvider(input: ProviderInput, provider: ProviderView, place: Area): Mark[] {
+export function layoutProvider(
+  input: ProviderInput,
+  provider: ProviderView,
+  providerArea: Area,
+): Mark[] {
   const { lesson } = input;
-  const texts = placeTexts[input.lang];
+  const texts = providerTexts[input.lang];
   const has = (resourceType: string) => lesson?.show.has(resourceType) ?? true;
-  const isLow = place.height < 200 && lesson === undefined;
-  const inner = area(place.x + 6, place.y, place.width - 12, place.height - 5);
+  const isLow = providerArea.height < 200 && lesson === undefined;
+  const inner = area(
+    providerArea.x + 6,
+    providerArea.y,
+    providerArea.width - 12,
+    providerArea.height - 5,
+  );
   const buttonHeight = input.isBare ? 0 : BUTTON_HEIGHT;
   const buttons = area(inner.x, inner.y + inner.height - buttonHeight, inner.width, buttonHeight);
   const routeHeight = has('routes') ? (isLow ? 20 : 32) : 2;
-  const balancersY = place.y + (isLow ? 3 : lesson ? 30 : 40);
+  const balancersY = providerArea.y + (isLow ? 3 : lesson ? 30 : 40);
   const loose = listDisks(input, provider).filter(({ attachedTo }) => attachedTo === '');
   const hasDiskRow =
     lesson !== undefined &&
     has('loadBalancers') &&
     loose.length > 1 &&
-    place.height >= MIN_HEIGHT_FOR_DISK_ROW;
+    providerArea.height >= MIN_HEIGHT_FOR_DISK_ROW;
   const diskRow = area(inner.x, buttons.y - BALANCER_HEIGHT - 2, inner.width, BALANCER_HEIGHT);
   const diskCount = hasDiskRow
     ? Math.min(loose.length, Math.floor(inner.width / MIN_DISK_WIDTH))
@@ -160,7 +169,10 @@ export function layoutProvider(input: ProviderInput, provider: ProviderView, pla
     machine,
     box: getColumn(row, i, shown.length, 5),
   }));
-  const switchAt = { x: place.x + place.width - 8 - SWITCH_SIZE.width / 2, y: place.y + 14 };
+  const switchAt = {
+    x: providerArea.x + providerArea.width - 8 - SWITCH_SIZE.width / 2,
+    y: providerArea.y + 14,
+  };
   const outageLabel = createLabelMark(
     {
       id: 'outage',
@@ -173,7 +185,7 @@ export function layoutProvider(input: ProviderInput, provider: ProviderView, pla
   const name = (isLow || lesson?.notice.length ? texts.provider[1] : texts.provider[0]) ?? '';
   const title =
     hidden > 0 ? `${name} · ${texts.someMachines(shown.length, shown.length + hidden)}` : name;
-  const balancersLeft = isLow ? place.x + measureText(title, 12, 'strong') + 18 : inner.x;
+  const balancersLeft = isLow ? providerArea.x + measureText(title, 12, 'strong') + 18 : inner.x;
   const balancersRight = isLow ? outageLabel.x - 8 : inner.x + inner.width;
   const balancers = area(
     balancersLeft,
@@ -188,7 +200,7 @@ export function layoutProvider(input: ProviderInput, provider: ProviderView, pla
   };
   const frame = createFrameMark(
     { id: 'provider', title, kind: 'outside', ...(lesson && { label: title }) },
-    place,
+    providerArea,
   );
   return [
     {
@@ -199,7 +211,7 @@ export function layoutProvider(input: ProviderInput, provider: ProviderView, pla
       ),
       body: { ...frame.body, radius: 14, fill: 'wash', stroke: 'tone' },
     },
-    ...(lesson ? layoutNotice(lesson, place, measureText(title, 12, 'strong')) : []),
+    ...(lesson ? layoutNotice(lesson, providerArea, measureText(title, 12, 'strong')) : []),
     ...(input.isBare
       ? []
       : [outageLabel, createSwitchHandle(outage, provider.terms.outage, switchAt)]),
@@ -224,11 +236,11 @@ function chooseMachines(machines: readonly CloudMachine[], width: number): Cloud
   return keepHighest(machines, capacity, ({ state }) => Number(state !== 'running'));
 }
 
-function layoutNotice({ notice }: PlaceLesson, place: Area, titleWidth: number): Mark[] {
+function layoutNotice({ notice }: ProviderLesson, providerArea: Area, titleWidth: number): Mark[] {
   const [label, ...words] = notice;
   if (label === undefined) return [];
-  const text = chooseFitting(words, place.width - titleWidth - 28, 'strong');
-  const end = { x: place.x + place.width - 10, y: place.y + 15 };
+  const text = chooseFitting(words, providerArea.width - titleWidth - 28, 'strong');
+  const end = { x: providerArea.x + providerArea.width - 10, y: providerArea.y + 15 };
   return [createLabelMark({ id: 'notice', text, label, style: 'right strong no' }, end)];
 }
 
@@ -243,7 +255,7 @@ function layoutBalancers(
   showsUsers: boolean,
 ): Mark[] {
   const { objects, lang, lesson } = input;
-  const texts = placeTexts[lang];
+  const texts = providerTexts[lang];
   const traffic = [...objects.values()].find((view) => view.kind === 'traffic');
   const all = [...objects.values()]
     .filter((view) => view.kind === 'listed')
@@ -323,12 +335,12 @@ function layoutBalancers(
 
 /** A line under the machines stands for the provider's network. A route joins a machine to it. */
 function layoutRoutes(
-  { lang }: PlaceInput,
+  { lang }: CloudProviderInput,
   { routes }: ProviderView,
   machines: Machines,
   height: number,
 ): Mark[] {
-  const texts = placeTexts[lang];
+  const texts = providerTexts[lang];
   const joined: Point[] = [];
   const marks = machines.flatMap(({ machine: { name }, box }) => {
     const route = routes.find(({ targetNode }) => targetNode === name);
@@ -365,7 +377,7 @@ function layoutMachine(
   box: Area,
 ): Mark[] {
   const { objects, lang, lesson } = input;
-  const texts = placeTexts[lang];
+  const texts = providerTexts[lang];
   const item = {
     id: `kubelet/${name}`,
     name,
@@ -443,8 +455,8 @@ function leaveRoomForTag(inside: Area, tag: Area): Area {
   );
 }
 
-function layoutButtons({ objects, lang }: PlaceInput, row: Area): Mark[] {
-  const texts = placeTexts[lang];
+function layoutButtons({ objects, lang }: CloudProviderInput, row: Area): Mark[] {
+  const texts = providerTexts[lang];
   const views = [...objects.values()];
   const spare = views
     .filter((view) => view.kind === 'kubelet')

@@ -6,7 +6,7 @@ import { createBoxMark } from '../../../viz/kit/box';
 import { measureTag, type TagItem } from '../../../viz/kit/tag';
 import type { Mark } from '../../../viz/marks';
 import { chooseFitting } from './chooseFitting';
-import { placeTexts } from './providerTexts';
+import { providerTexts } from './providerTexts';
 
 export interface Disk {
   /** '' if it has none, or the picture does not name claims. */
@@ -39,7 +39,7 @@ export function layoutLooseDisks(
 
 /** From the longest wording to the shortest. */
 function describeDisks(disks: readonly Disk[], lang: Lang): readonly string[] {
-  const texts = placeTexts[lang];
+  const texts = providerTexts[lang];
   const missing = disks.filter(({ isMissing }) => isMissing).length;
   if (disks.length > 1)
     return missing > 0 ? texts.claims(disks.length, missing) : texts.looseDisks(disks.length);
@@ -56,7 +56,7 @@ export function describeAttachedDisks(
 ): TagItem | undefined {
   const own = disks.filter(({ attachedTo }) => attachedTo === machine);
   if (own.length === 0) return undefined;
-  const texts = placeTexts[lang];
+  const texts = providerTexts[lang];
   const text = own.length === 1 ? texts.disk : texts.disks(own.length);
   const tag = { id: `disk/${machine}`, text, label: joinLabels(own), isSolid: true };
   return own.length === 1 || measureTag(tag).width <= width

@@ -30,7 +30,7 @@ import { layoutController } from '../../controller-manager/objects/layoutControl
 import { type CallInput, findCall, layoutCall } from '../cloudCalls';
 import { itemExists } from '../cloudItems';
 import { type CloudTexts, cloudTexts } from '../cloudTexts';
-import { layoutProvider, type PlaceLesson } from './layoutCloudProvider';
+import { layoutProvider, type ProviderLesson } from './layoutCloudProvider';
 import type { Disk } from './layoutDisks';
 
 type Pair = ResourceBand['pairs'][number];
@@ -49,7 +49,7 @@ const MIN_BODY_HEIGHT = { wide: 146, narrow: 228 };
 const EVENT_VISIBLE_MICROS = 20 * SECOND;
 const ACTIVE_MICROS = 4 * SECOND;
 
-export function layoutCloudFigure(input: SheetInput): Mark[] {
+export function layoutProviderFigure(input: SheetInput): Mark[] {
   const canvas = { x: 0, y: 0, ...getFluidSize(input) };
   return layoutWithOmissions((bounds) => layoutCloud(input, bounds), canvas, input.lang);
 }
@@ -86,15 +86,26 @@ function layoutCloud(input: SheetInput, { width, height }: Area): PartialLayout 
   const driver = area(0, frame.height + GAP, frame.width, DRIVER_HEIGHT);
   const top = isNarrow ? frame.height + driverHeight + GAP : 0;
   const left = isNarrow ? 0 : COLUMN_WIDTH + 12;
-  const place = area(left, top, width - left, body.height - top);
+  const providerArea = area(left, top, width - left, body.height - top);
   const isActive = (type: CloudResourceType) =>
     called.some(
       (band) =>
         band.resourceType === type && (findCall(calls, band)?.age ?? Infinity) < ACTIVE_MICROS,
     );
-  const placeInput = { objects, size: place, lang, acting: null, now: null, isBare: true };
+  const providerInput = {
+    objects,
+    size: providerArea,
+    lang,
+    acting: null,
+    now: null,
+    isBare: true,
+  };
   const marks = [
-    ...layoutProvider({ ...placeInput, lesson: toLesson(view, show, labels) }, provider, place),
+    ...layoutProvider(
+      { ...providerInput, lesson: toLesson(view, show, labels) },
+      provider,
+      providerArea,
+    ),
     ...layoutManager(view, input, frame, isActive),
     ...(show.has('volumes') ? [createDriver(view, labels, driver)] : []),
     ...called.flatMap((band, i) =>
@@ -180,7 +191,7 @@ function findBand(
   return bands.find(({ resourceType }) => resourceType === type);
 }
 
-function toLesson(view: CloudView, show: ReadonlySet<string>, labels: CloudTexts): PlaceLesson {
+function toLesson(view: CloudView, show: ReadonlySet<string>, labels: CloudTexts): ProviderLesson {
   return {
     show,
     disks: show.has('volumes') ? listDisks(view, labels) : [],

@@ -105,4 +105,4 @@ const ko: typeof en = {
     '공급자의 네트워크는 머신만 알아요. 이 파드 주소가 어느 머신에 있는지는 라우트가 알려 줘요.',
 };
 
-export const placeTexts = { en, ko };
+export const providerTexts = { en, ko };

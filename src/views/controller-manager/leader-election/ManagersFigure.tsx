@@ -20,7 +20,7 @@ import { describePodSummaries } from '../workloadViews';
 import {
   formatManagerStatus,
   getLeaseCountdown,
-  type LaneTexts,
+  type ManagersTexts,
   stripControllerSuffix,
   texts,
 } from './managersTexts';
@@ -50,7 +50,7 @@ const CONTROLLER_PITCH = 24;
 
 interface LayoutContext extends SheetInput, ReturnType<typeof getAreas> {
   readonly view: ManagersView;
-  readonly labels: LaneTexts;
+  readonly labels: ManagersTexts;
   readonly now: number;
 }
 

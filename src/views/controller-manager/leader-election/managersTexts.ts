@@ -80,7 +80,7 @@ const ko: typeof en = {
 };
 
 export const texts = { en, ko };
-export type LaneTexts = typeof en;
+export type ManagersTexts = typeof en;
 
 export const stripControllerSuffix = (controller: string) => controller.replace(/-controller$/, '');
 
@@ -94,7 +94,7 @@ const RENEWAL_OVERDUE_MICROS = 5_000_000;
 export function formatManagerStatus(
   { role, seenAt, givesUpAt, isPartitioned }: ManagerReplicaView,
   now: number,
-  labels: LaneTexts,
+  labels: ManagersTexts,
 ): string {
   if (isPartitioned && role === 'standsBy') return labels.partitioned[0];
   const silence = now - (seenAt ?? now);
@@ -108,7 +108,7 @@ export function formatManagerStatus(
 export function getLeaseCountdown(
   lease: NonNullable<LanesView['lease']>,
   now: number,
-  labels: LaneTexts,
+  labels: ManagersTexts,
 ) {
   const { holder, renewedAt, duration } = lease;
   const remaining = Math.min(duration, Math.max(0, renewedAt + duration - now));

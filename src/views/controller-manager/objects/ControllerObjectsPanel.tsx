@@ -20,7 +20,7 @@ import { drawMarks } from '../../../viz/drawMarks';
 import { getCaptionController } from '../../charts/folded/chartRequest';
 import { getFrameInsets, isWide } from '../../map/opened/frameInsets';
 import { useOpenedCanvas } from '../../map/opened/useOpenedCanvas';
-import { layoutObjects } from './layoutControllerObjects';
+import { layoutControllerObjects } from './layoutControllerObjects';
 import { getCaptionFamily, getControllerFamily } from './objectRows';
 import { objectsTexts } from './objectsTexts';
 
@@ -28,7 +28,7 @@ const OWN_CONTROLLERS = CONTROLLER_IDS.filter(
   (id) => CONTROLLERS[id].manager === 'controller-manager',
 );
 
-export default function ObjectsPicture(props: PanelProps): ReactElement {
+export default function ControllerObjectsPanel(props: PanelProps): ReactElement {
   const { canvas, scale } = useOpenedCanvas(props);
   const { onSelect } = usePanelSelection(props.side);
   const lang = useOrreryState(({ view }) => view.lang);
@@ -49,7 +49,7 @@ export default function ObjectsPicture(props: PanelProps): ReactElement {
     ? getControllerFamily(chosen)
     : ((told && getCaptionFamily(told)) ?? 'shop');
   const acting = chosen ?? (caption ? getCaptionController(caption) : null);
-  const marks = layoutObjects({
+  const marks = layoutControllerObjects({
     objects: props.instant.objects,
     size: canvas,
     lang,

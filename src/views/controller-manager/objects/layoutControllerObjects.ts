@@ -56,7 +56,7 @@ const GAP = 6;
 const MIN_WIDTH_FOR_DELETE = 140;
 const MIN_COLUMN_WIDTH = 52;
 
-export function layoutObjects(input: ObjectsInput): Mark[] {
+export function layoutControllerObjects(input: ObjectsInput): Mark[] {
   const { objects, size, lang, family, acting } = input;
   const rows: readonly (ControllerId | null)[] = FAMILIES[family];
   const columnWidth = size.width - getFrameInsets('controller-manager', size).right;

@@ -13,7 +13,7 @@ import { drawMarks } from '../../../viz/drawMarks';
 import { fitInsideCanvas } from '../../../viz/fluidCanvas';
 import { assignLayer } from '../../../viz/marks';
 import { ReconcileFigure } from '../../charts/PathFigure';
-import { layoutLoop } from './layoutWorkQueue';
+import { layoutWorkQueue } from './layoutWorkQueue';
 
 /**
  * Draws the statechart of a reconcile if the layer `chart` is shown, and otherwise the loop. A
@@ -31,7 +31,7 @@ export default function ControllerFigure(props: FigureProps) {
  * Draws the loop, but hides the work queue's keys until the layer `keys` is shown, because the
  * lesson first has the student guess them.
  */
-export function QueueFigure(props: FigureProps) {
+export function WorkQueueFigure(props: FigureProps) {
   return <Loop {...props} hidesKeys={!props.show.has('keys')} />;
 }
 
@@ -49,7 +49,9 @@ function Loop(props: FigureProps & { highlighted?: ReadonlySet<string>; hidesKey
     // Only shapes on a visible layer are drawn, so the whole loop is assigned to the first such
     // layer.
     const [layer = ''] = show;
-    const marks = view ? layoutLoop({ ...canvas, view, now, lang, highlighted, hidesKeys }) : [];
+    const marks = view
+      ? layoutWorkQueue({ ...canvas, view, now, lang, highlighted, hidesKeys })
+      : [];
     return placeOnStage({ ...canvas, marks: assignLayer(layer, marks) }, canvas.scale, {
       size,
       bounds,

@@ -17,14 +17,14 @@ import { drawMarks } from '../../../viz/drawMarks';
 import { fitInsideCanvas, MIN_WIDE_INSIDE } from '../../../viz/fluidCanvas';
 import { highlightMarks } from '../../../viz/marks';
 import { ChartChoice, useRequest } from '../../charts/PathPanel';
-import { layoutLoop } from './layoutWorkQueue';
+import { layoutWorkQueue } from './layoutWorkQueue';
 
 /** With less space than this, the picture scrolls. */
 const MIN_HEIGHT = { wide: 280, narrow: 334 };
 /** The space around the picture, in each direction. */
 const CANVAS_MARGIN = { x: 8, y: 16 };
 
-export default function LoopPanel({ instant, side, size }: PanelProps) {
+export default function WorkQueuePanel({ instant, side, size }: PanelProps) {
   const lang = useOrreryState(({ view }) => view.lang);
   const texts = loopTexts[lang];
   const { session, store } = useOrrery();
@@ -48,7 +48,7 @@ export default function LoopPanel({ instant, side, size }: PanelProps) {
       'article',
       minHeight,
     );
-    const marks = view ? layoutLoop({ ...canvas, view, lang, now, canOpen: true }) : [];
+    const marks = view ? layoutWorkQueue({ ...canvas, view, lang, now, canOpen: true }) : [];
     return { ...canvas, marks: highlightMarks(marks, selection) };
   }, [view, lang, now, width, height, selection]);
   function onSelect(id: string | null): void {

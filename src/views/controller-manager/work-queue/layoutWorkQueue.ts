@@ -18,9 +18,14 @@ import { createTagMark } from '../../../viz/kit/tag';
 import { type Mark, markText } from '../../../viz/marks';
 import { groupCalls } from '../../charts/buildPathChart';
 import { pathTexts } from '../../charts/pathTexts';
-import { formatInput, type LoopContext, layoutContents, layoutObjects } from './workQueueContents';
+import {
+  formatInput,
+  layoutContents,
+  layoutObjects,
+  type WorkQueueContext,
+} from './workQueueContents';
 
-interface LoopLayoutInput extends Size, Omit<LoopContext, 'texts' | 'podNames'> {
+interface WorkQueueInput extends Size, Omit<WorkQueueContext, 'texts' | 'podNames'> {
   /** The parts of the loop to highlight. By default, the busy parts are highlighted. */
   readonly highlighted?: ReadonlySet<string> | undefined;
   /** Whether a click on the worker's card (Reconcile) opens the controller's statechart. */
@@ -99,7 +104,7 @@ const REQUEST_MARGINS = 22;
  */
 const READS_LABEL_OFFSET = { x: 6, y: 11 };
 
-export function layoutLoop(input: LoopLayoutInput): Mark[] {
+export function layoutWorkQueue(input: WorkQueueInput): Mark[] {
   const { view, lang, width } = input;
   const texts = loopTexts[lang];
   const pods = [...view.stored.objects, ...view.cached.objects].filter(({ pod }) => pod);
@@ -236,7 +241,7 @@ function getAreas({ width, height }: Size) {
   return { isNarrow, server, frame, informer, parts };
 }
 
-function layoutPart(part: LoopPart, bounds: Area, ctx: LoopLayoutInput & LoopContext): Mark[] {
+function layoutPart(part: LoopPart, bounds: Area, ctx: WorkQueueInput & WorkQueueContext): Mark[] {
   const { view, texts, highlighted, canOpen = false } = ctx;
   const [name, subtitle, label] = texts.parts[part];
   const { isRunning } = view.path;
@@ -276,7 +281,7 @@ function layoutPart(part: LoopPart, bounds: Area, ctx: LoopLayoutInput & LoopCon
  * to the API server) and, in the wide layout, the worker's read of the cache.
  */
 function layoutTraffic(
-  ctx: LoopContext,
+  ctx: WorkQueueContext,
   { server, frame, parts, isNarrow }: ReturnType<typeof getAreas>,
 ): Mark[] {
   const { view, texts, lang } = ctx;

@@ -20,7 +20,7 @@ import { createTagMark, type TagItem } from '../../../viz/kit/tag';
 import type { Mark } from '../../../viz/marks';
 import { measureText } from '../../../viz/text';
 
-export interface LoopContext {
+export interface WorkQueueContext {
   readonly view: LoopView;
   readonly now: number;
   readonly lang: Lang;
@@ -48,7 +48,7 @@ const POD_CELL_WIDTH = 12;
 const TAG_PADDING = 14;
 
 /** Centers a part's one or two rows in `bounds`. */
-export function layoutContents(part: LoopPart, bounds: Area, ctx: LoopContext): Mark[] {
+export function layoutContents(part: LoopPart, bounds: Area, ctx: WorkQueueContext): Mark[] {
   if (part === 'cache') return layoutObjects('cached', bounds, ctx);
   const [, , explanation] = ctx.texts.parts[part];
   const rows = ROW_DESCRIBERS[part](ctx);
@@ -70,7 +70,9 @@ export function layoutContents(part: LoopPart, bounds: Area, ctx: LoopContext): 
   });
 }
 
-const ROW_DESCRIBERS: Readonly<Record<Exclude<LoopPart, 'cache'>, (ctx: LoopContext) => Row[]>> = {
+const ROW_DESCRIBERS: Readonly<
+  Record<Exclude<LoopPart, 'cache'>, (ctx: WorkQueueContext) => Row[]>
+> = {
   reflector: ({ view: { reflector }, texts }) => [
     [texts.reflector[reflector.state]],
     [reflector.version > 0 ? texts.seenUpTo(reflector.version) : ''],
@@ -81,7 +83,7 @@ const ROW_DESCRIBERS: Readonly<Record<Exclude<LoopPart, 'cache'>, (ctx: LoopCont
   worker: describeWorker,
 };
 
-function describeHandler(ctx: LoopContext): Row[] {
+function describeHandler(ctx: WorkQueueContext): Row[] {
   const { texts } = ctx;
   const { path, queue, inputs } = ctx.view;
   const latest = inputs.at(-1);
@@ -98,7 +100,7 @@ function describeHandler(ctx: LoopContext): Row[] {
  * Returns the rows that show the work queue's first key. A key with a `dueAt` was either scheduled
  * for later, or is backing off after errors.
  */
-function describeQueue({ view, texts, now, hidesKeys }: LoopContext): Row[] {
+function describeQueue({ view, texts, now, hidesKeys }: WorkQueueContext): Row[] {
   if (hidesKeys) return [['?']];
   const [first] = view.queue;
   if (first === undefined) return [[texts.empty]];
@@ -119,7 +121,7 @@ function describeQueue({ view, texts, now, hidesKeys }: LoopContext): Row[] {
 }
 
 /** The key that is being reconciled, or else how the last reconcile ended. */
-function describeWorker({ view, texts, lang }: LoopContext): Row[] {
+function describeWorker({ view, texts, lang }: WorkQueueContext): Row[] {
   const { path, working, workers, counts } = view;
   const [key] = working;
   if (key !== undefined)
@@ -141,7 +143,10 @@ function createKeyTag(key: string, place: 'queued' | 'taken', texts: LoopTexts):
   return { id: `key ${key} ${place}`, text, tone: 'controller-manager', isSolid: true };
 }
 
-export function formatInput({ type, name }: LoopInput, { texts, podNames }: LoopContext): string {
+export function formatInput(
+  { type, name }: LoopInput,
+  { texts, podNames }: WorkQueueContext,
+): string {
   if (type === 'resync') return texts.resync;
   if (type === 'list') return texts.listed(name);
   return `${type} ${podNames.has(name) ? formatPodName(name, podNames) : name}`;
@@ -154,7 +159,7 @@ export function formatInput({ type, name }: LoopInput, { texts, podNames }: Loop
 export function layoutObjects(
   side: 'stored' | 'cached',
   bounds: Area,
-  { view, texts }: LoopContext,
+  { view, texts }: WorkQueueContext,
 ): Mark[] {
   const { objects, count } = view[side];
   const pods = describePods(objects.flatMap(({ pod }) => pod ?? []));

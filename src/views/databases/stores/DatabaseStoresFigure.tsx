@@ -16,18 +16,18 @@ import {
 import { layoutPlane } from '../planeLayout';
 import { getCapLabel, getPacelcClass } from './figureCaptions';
 import { STORE_FIGURE_TEXTS } from './figureTexts';
-import { isShown, layoutStores } from './layoutStoresFigure';
+import { isShown, layoutStoresFigure } from './layoutStoresFigure';
 import { useSiteGestures } from './useSiteGestures';
 
 /** Lesson figure of the consistency cluster's stores, or of their points on the PACELC plane. */
-export default function StoresFigure(props: FigureProps) {
+export default function DatabaseStoresFigure(props: FigureProps) {
   const { size, show, lang, selection, onSelect } = props;
   const { caption, axes } = STORE_FIGURE_TEXTS[lang];
   const { gestures, onHandle } = useSiteGestures();
   const isPlane = show.has('plane');
   const { marks, scale } = isPlane
     ? layoutLessonPlane(props)
-    : layoutStores({ ...props, ...gestures });
+    : layoutStoresFigure({ ...props, ...gestures });
   const [width, height] = [size.width / scale, size.height / scale];
   return (
     <Drawing

@@ -11,14 +11,14 @@ import ConsistencySettings from '../ConsistencySettings';
 import { readConsistencyObjects } from '../laneSummary';
 import { useEvidence } from '../useEvidence';
 import { STORE_FIGURE_TEXTS } from './figureTexts';
-import { layoutStage } from './layoutDatabaseStores';
+import { layoutDatabaseStores } from './layoutDatabaseStores';
 import { useSiteGestures } from './useSiteGestures';
 
 const MIN_SIZE_FOR_SETTINGS = { width: 700, height: 520 };
 const SETTINGS_HEIGHT = 80;
 
 /** Draws the replicated data stores, and below them the main setting if there is space. */
-export default function ConsistencyPanel({
+export default function DatabaseStoresPanel({
   instant,
   size: box,
   variant,
@@ -40,7 +40,7 @@ export default function ConsistencyPanel({
     box.width >= MIN_SIZE_FOR_SETTINGS.width && box.height >= MIN_SIZE_FOR_SETTINGS.height;
   const hasSettings = !isLab && !isHalf && variant === 'study' && hasRoom && !hasSites;
   const size = { ...box, height: box.height - (hasSettings ? SETTINGS_HEIGHT : 0) };
-  const layout = layoutStage({
+  const layout = layoutDatabaseStores({
     instant,
     size,
     variant,

@@ -14,7 +14,7 @@ import { layoutSites, type SiteGestures } from './sitesLayout';
 import { placeStores } from './storeGeometry';
 import { layoutHandleRow } from './storeHandles';
 
-interface StageInput
+interface DatabaseStoresInput
   extends Pick<FigureProps, 'instant' | 'size' | 'variant' | 'lang'>,
     SiteGestures {
   /** Adds the handles to write, read and set the distance where the stores have no sites. */
@@ -26,7 +26,7 @@ interface StageInput
 /** A smaller stage has no row of handles below its stores. */
 const MIN_SIZE_FOR_HANDLE_ROW = { width: 560, height: 420 };
 
-export function layoutStage(input: StageInput): HostLayout {
+export function layoutDatabaseStores(input: DatabaseStoresInput): HostLayout {
   const { instant, size, variant, lang, start = 0 } = input;
   const { lanes, network } = readConsistencyObjects(instant.objects);
   const texts = STORE_FIGURE_TEXTS[lang];
@@ -115,7 +115,11 @@ function hideUsualWait(reader: ReaderView, now: number): ReaderView {
 }
 
 /** What follows a store's title, most telling first. */
-function describeStore(lane: LaneView, lang: StageInput['lang'], hasClass: boolean): string[] {
+function describeStore(
+  lane: LaneView,
+  lang: DatabaseStoresInput['lang'],
+  hasClass: boolean,
+): string[] {
   // Without a workload, each request brings its own options.
   if (lane.witnesses?.length === 0) return [];
   const { lost, isLossy } = summarizeReplicas(lane, consistencyTexts[lang]);

@@ -46,10 +46,10 @@ export const HEIGHTS = { title: 2.1, heading: 1.6, labels: 2.8, nodes: 4.8, foot
 /** The line that counts the clients without room, in font sizes. */
 const OMISSIONS_HEIGHT = 1.3;
 
-type StoresInput = FigureInput & SiteGestures & Pick<FigureProps, 'variant' | 'allLayers'>;
+type StoresFigureInput = FigureInput & SiteGestures & Pick<FigureProps, 'variant' | 'allLayers'>;
 
 /** The lesson figure. `scale` is below 1 if the stores do not fit with the smallest type. */
-export function layoutStores(input: StoresInput) {
+export function layoutStoresFigure(input: StoresFigureInput) {
   const { instant, show, allLayers, bounds, variant, lang } = input;
   const lanes = readConsistencyObjects(instant.objects).lanes.filter((lane) => isShown(lane, show));
   const least = getMinLabelSize(bounds, variant);
@@ -94,7 +94,7 @@ function findClient({ objects }: FigureInput['instant'], lane: LaneView, node: s
 }
 
 function layoutLanes(
-  input: StoresInput,
+  input: StoresFigureInput,
   lanes: readonly LaneView[],
   least: number,
   isPadded: boolean,

@@ -13,7 +13,7 @@ import { readRaftWorld } from '../raftWorld';
 import { layoutRingFigure } from './layoutRingFigure';
 
 /** The Raft ring as a lesson figure. */
-export default function RingFigure(props: FigureProps) {
+export default function EtcdRingFigure(props: FigureProps) {
   const { instant, size, lang, titles, variant, selection, onSelect } = props;
   const texts = raftTexts[lang];
   const world = readRaftWorld(instant.objects, (id) => titles[id]?.[lang]);

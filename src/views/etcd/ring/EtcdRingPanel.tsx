@@ -24,7 +24,7 @@ import { raftTexts } from '../raftTexts';
 import { readRaftWorld, withoutOutsiders } from '../raftWorld';
 import { findApiServer, labelWrite } from './apiServer';
 import { WIRES_HANDLE } from './controls';
-import { layoutStage } from './layoutEtcdRing';
+import { layoutEtcdRing } from './layoutEtcdRing';
 import type { RingInput } from './ringContext';
 
 const MachinesPanel = lazyComponent(() => import('../../machines/MachinesPanel'));
@@ -33,7 +33,7 @@ const MachinesPanel = lazyComponent(() => import('../../machines/MachinesPanel')
 const MAX_FLASHES_PER_SECOND = 3;
 
 /** Draws the ring of members and the messages between them, or the machines until a member starts. */
-export default function RaftPanel(props: PanelProps) {
+export default function EtcdRingPanel(props: PanelProps) {
   const { instant, size, variant, side, differingIds } = props;
   const { lang, reducedMotion } = useOrreryState(({ view }) => view);
   const isPlain = useOrreryState(hasTries);
@@ -61,7 +61,7 @@ export default function RaftPanel(props: PanelProps) {
   if (isUnfounded) return hasMachines && <MachinesPanel {...props} />;
   const isOpened = minFontSize !== undefined;
   const verdict = isPlain && !isOpened ? readUsersVerdict(instant.objects) : undefined;
-  const layout = layoutStage({
+  const layout = layoutEtcdRing({
     users: verdict && { verdict, lang },
     world: isOpened ? labelWrite(world, caption?.details?.write as WriteDetails) : world,
     apiServer: isOpened ? findApiServer(instant.objects) : undefined,

@@ -29,7 +29,7 @@ import { layoutStageParts } from './stageParts';
 const STAGE_LAYERS: ReadonlySet<string> = new Set(['members', 'timers', 'clients', 'details']);
 
 /** The live ring, which shows everything. */
-export function layoutStage(input: Omit<RingInput, 'show'>) {
+export function layoutEtcdRing(input: Omit<RingInput, 'show'>) {
   const { marks, members, r } = layoutRing({ ...input, show: STAGE_LAYERS });
   return { marks, rows: [members], r, hasSeparateWires: true };
 }

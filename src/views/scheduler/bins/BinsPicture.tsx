@@ -24,7 +24,7 @@ import { type BinsInput, getNextDraftCpus, hasReached, readCluster } from './bin
 import { applyCaption, blendBins, getCaptionPhases, getMotionShare } from './binsMotion';
 import { binsTexts } from './binsTexts';
 import { getNextPodName, POD_RULES, type PodRule } from './draftPod';
-import { fitBins, getNodePage, layoutBins } from './layoutSchedulerBins';
+import { fitBins, getNodePage, layoutSchedulerBins } from './layoutSchedulerBins';
 import { ScoreTable } from './ScoreTable';
 
 const DEFAULT_CPUS = 2;
@@ -85,9 +85,12 @@ export function BinsPicture({ instant, size: box, side, variant }: PanelProps) {
     lang,
   });
   const share = shown && fromPhase !== phase ? getMotionShare(shown.caption, shown.progress) : 1;
-  const to = useMemo(() => highlightMarks(layoutBins(input), selection), [input, selection]);
+  const to = useMemo(
+    () => highlightMarks(layoutSchedulerBins(input), selection),
+    [input, selection],
+  );
   const from = useMemo(
-    () => (fromPhase === input.phase ? [] : layoutBins({ ...input, phase: fromPhase })),
+    () => (fromPhase === input.phase ? [] : layoutSchedulerBins({ ...input, phase: fromPhase })),
     [input, fromPhase],
   );
   // Without its button, as in an export, the drafted pod would look like one of the cluster's.

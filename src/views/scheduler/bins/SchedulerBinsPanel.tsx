@@ -10,7 +10,7 @@ const LessonPlacement = lazy(lazyImport(() => import('../lesson-placement/Lesson
  * The panel that shows which pod goes to which node. It uses the lesson's placement figure if there
  * is one, and otherwise the interactive bin-packing picture.
  */
-export default function PlacementPanel(props: PanelProps) {
+export default function SchedulerBinsPanel(props: PanelProps) {
   const hasFigure = useOrreryState(({ run }) => run?.input.scenario.figure === 'placement');
   if (!hasFigure) return <BinsPicture {...props} />;
   return (

@@ -3,7 +3,7 @@
  * simulated time pauses while one caption per phase (queue, filter, score, bind) drives the motion.
  */
 
-import type { PlacementDetails } from '../../../player/captions/scheduler/bins/types';
+import type { BinsDetails } from '../../../player/captions/scheduler/bins/types';
 import type { Caption } from '../../../player/captions/types';
 import type { AttemptVerdicts } from '../../../sim/cluster/inspection/scheduler/verdicts';
 import { interpolateMarks } from '../../../viz/interpolateMarks';
@@ -29,7 +29,7 @@ export function applyCaption(
   latest: AttemptVerdicts | null,
   caption: Caption | undefined,
 ): Pick<BinsInput, 'cluster' | 'attempt'> {
-  const details: PlacementDetails = caption?.details ?? {};
+  const details: BinsDetails = caption?.details ?? {};
   const isOutdated = caption !== undefined && caption.kind !== 'opening' && latest?.node !== '';
   const attempt = details.attempt ?? (isOutdated ? null : latest);
   const pods = cluster.pods.filter(({ id }) => id !== details.arrivingPod);
@@ -39,7 +39,7 @@ export function applyCaption(
 
 /** Returns the phases between which a caption moves the picture. */
 export function getCaptionPhases(caption: Caption | undefined): readonly [Phase, Phase] {
-  const { isAdded, isBinding }: PlacementDetails = caption?.details ?? {};
+  const { isAdded, isBinding }: BinsDetails = caption?.details ?? {};
   if (isBinding) return ['score', 'score'];
   if (caption?.kind === 'queue' && isAdded) return ['draft', 'queue'];
   return PHASES_BY_KIND[caption?.kind ?? ''] ?? ['done', 'done'];

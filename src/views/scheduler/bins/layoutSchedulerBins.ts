@@ -102,7 +102,7 @@ export function getNodePage(input: BinsInput) {
   return { start, nodes: nodes.slice(start, start + capacity), nextNode: next?.name ?? '' };
 }
 
-export function layoutBins(input: BinsInput): Mark[] {
+export function layoutSchedulerBins(input: BinsInput): Mark[] {
   const areas = arrange(input);
   const { nodes } = getNodePage(input);
   const columns = layoutColumns(input, nodes);

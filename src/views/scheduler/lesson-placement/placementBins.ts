@@ -75,7 +75,7 @@ function arrange({ allLayers, isNarrow, nodes }: PlacementContext, space: Area) 
   };
 }
 
-export function layoutBins(ctx: PlacementContext, space: Area): Mark[] {
+export function layoutLessonBins(ctx: PlacementContext, space: Area): Mark[] {
   const areas = arrange(ctx, space);
   const queue = layoutQueue(ctx, areas.queue);
   const columns = layoutColumns(ctx, areas.bins);

@@ -4,7 +4,7 @@ import { type Area, area } from '../../../viz/geometry';
 import { createLabelMark } from '../../../viz/kit/label';
 import { highlightMarks, type Mark } from '../../../viz/marks';
 import { layoutWithOmissions, type PartialLayout } from '../../../viz/omissions';
-import { fitsBins, layoutBins } from './placementBins';
+import { fitsBins, layoutLessonBins } from './placementBins';
 import { layoutColumns } from './placementColumns';
 import {
   createPlacementContext,
@@ -33,7 +33,7 @@ export function layoutPlacement(input: PlacementInput): readonly Mark[] {
   const marks = [
     ...layoutWithOmissions(layout, { ...inside, height: inside.height - footer.height }, ctx.lang),
     ...footer.marks,
-    ...(arrange === layoutBins ? [] : layoutElapsedTime(ctx, inside)),
+    ...(arrange === layoutLessonBins ? [] : layoutElapsedTime(ctx, inside)),
   ].filter(({ layer }) => layer === '' || show.has(layer));
   const highlighted = [input.selection, ...footer.countedNodeIds].reduce(highlightMarks, marks);
   return [...highlighted, ...layoutHandles(ctx, marks)];
@@ -46,7 +46,7 @@ function chooseArrangement(ctx: PlacementContext, space: Area) {
   if (allLayers.has('use')) return layoutUsage;
   if (allLayers.has('memory')) return layoutMemory;
   if (allLayers.has('schedulers')) return layoutSchedulers;
-  return fitsBins(ctx, space) ? layoutBins : layoutGrid;
+  return fitsBins(ctx, space) ? layoutLessonBins : layoutGrid;
 }
 
 function layoutElapsedTime(ctx: PlacementContext, { x, y, width }: Area): Mark[] {

@@ -34,9 +34,9 @@ const narrator: Narrator<null> = {
   },
 };
 beforeEach(() => {
-  const { election } = NARRATORS;
-  NARRATORS.election = async () => narrator;
-  return () => Object.assign(NARRATORS, { election });
+  const { etcdRing } = NARRATORS;
+  NARRATORS.etcdRing = async () => narrator;
+  return () => Object.assign(NARRATORS, { etcdRing });
 });
 
 const STORY = ['touched', 'slow', 'wait', 'result'];

@@ -12,7 +12,7 @@ import { getCurrentCaption } from '../../../../src/store/captions';
 import type { State } from '../../../../src/store/store';
 import { raftTexts } from '../../../../src/views/etcd/raftTexts';
 import { readRaftWorld } from '../../../../src/views/etcd/raftWorld';
-import { layoutStage } from '../../../../src/views/etcd/ring/layoutEtcdRing';
+import { layoutEtcdRing } from '../../../../src/views/etcd/ring/layoutEtcdRing';
 import { buildMapModel } from '../../../../src/views/map/buildMapModel';
 import { readUsersVerdict } from '../../../../src/views/map/usersLine';
 import { openResolvedApp } from '../../../support/playedApp';
@@ -181,7 +181,7 @@ test.each([
     );
     const { objects, at } = store.getState().instant;
     for (const lang of ['en', 'ko'] as const) {
-      const { marks } = layoutStage({
+      const { marks } = layoutEtcdRing({
         world: readRaftWorld(objects),
         now: at,
         texts: raftTexts[lang],

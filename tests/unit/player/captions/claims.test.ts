@@ -10,9 +10,9 @@ const ring: PictureAdapter = {
   ...RING,
   maxGestures: 4,
   checks: {
-    'election.healthy': ({ leader }, { world }) =>
+    'etcdRing.healthy': ({ leader }, { world }) =>
       listMembers(world).some(({ raft }) => raft.id === leader && raft.role === 'leader'),
-    'election.elected': ({ name, term }, { world }) =>
+    'etcdRing.elected': ({ name, term }, { world }) =>
       listMembers(world).some(({ raft }) => raft.id === name && raft.term === term),
   },
   checkOutcome: ({ action }, story) =>
@@ -25,12 +25,12 @@ test('true sentences pass, and a key without a check does not', () => {
   expect(failures[0]?.[1]).toMatch(/ORRERY_SEQUENCE=\d+\n[\d.]+ s \{"do"/);
 });
 
-const claim = { key: 'election.healthy', values: { leader: 'e9' } };
+const claim = { key: 'etcdRing.healthy', values: { leader: 'e9' } };
 
 test.each<[string, Partial<Parameters<NarratorContext['add']>[0]>]>([
-  ['election.healthy,', { claim }],
-  ['election.healthy (later)', { claim }],
-  ['election.healthy (text)', { sentence: { en: 'e3 of 5', ko: 'e3 e5' } }],
+  ['etcdRing.healthy,', { claim }],
+  ['etcdRing.healthy (later)', { claim }],
+  ['etcdRing.healthy (text)', { sentence: { en: 'e3 of 5', ko: 'e3 e5' } }],
   ['(own sentence)', { actor: 'etcd' }],
   ['(ending)', { speed: 1 }],
   ['put (outcome)', { kind: 'other' }],

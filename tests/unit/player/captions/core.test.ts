@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { chooseParticle } from '../../../../src/i18n/korean';
 import { fillTemplate, formatTemplate } from '../../../../src/i18n/template';
 import { createNarrator, type Subject } from '../../../../src/player/captions/createNarrator';
-import { clusterNarrator } from '../../../../src/player/captions/map/narrator';
+import { mapNarrator } from '../../../../src/player/captions/map/narrator';
 import { loadNarrator } from '../../../../src/player/captions/narrators';
 import { defineSentences } from '../../../../src/player/captions/sentences';
 import { listMembers } from '../../../../src/sim/control-plane/etcd/members';
@@ -91,7 +91,7 @@ test('a calm cluster is read once, for the opening', () => {
     read.add(count);
     return worldAt(count);
   };
-  expect(listCaptions(clusterNarrator, history)).toHaveLength(1);
+  expect(listCaptions(mapNarrator, history)).toHaveLength(1);
   expect(read.size).toBe(1);
 });
 
@@ -110,6 +110,6 @@ test('one run is told across the cluster, and inside the scheduler', async () =>
   expect(inside.find(({ kind }) => kind === 'bind')).toMatchObject({
     at: bound.at,
     actor: 'scheduler',
-    claim: { key: 'placement.bound', values: { node: bound.claim?.values.node } },
+    claim: { key: 'schedulerBins.bound', values: { node: bound.claim?.values.node } },
   });
 });

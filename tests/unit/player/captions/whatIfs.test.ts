@@ -6,10 +6,10 @@ import { SHIPPED_STORIES } from '../../../../src/features/palette/stories/storie
 import { COMPONENT_TRIES } from '../../../../src/features/workspace/componentTries';
 import { checkRuns } from '../../../support/claims';
 import { bootPicture, listActions, playPresses } from '../../../support/gestures';
-import { SITES } from './databases/stores/picture';
+import { STORES_PICTURE } from './databases/stores/picture';
 import { OPENED_ETCD } from './etcd/opened-ring/picture';
 import { RING } from './etcd/ring/picture';
-import { CLOUD, GATES, LOOPS } from './inside/pictures';
+import { GATES, OBJECTS, PROVIDER } from './inside/pictures';
 import { clusterPicture } from './map/picture';
 import { readFacts } from './scheduler/bins/facts';
 import { OPENED_SCHEDULER } from './scheduler/bins/opened';
@@ -18,13 +18,13 @@ import { bins } from './scheduler/bins/picture';
 const PICTURES = {
   'try-cluster': clusterPicture,
   'try-election': RING,
-  'try-partition': SITES,
+  'try-partition': STORES_PICTURE,
   'try-placement': bins,
   raft: OPENED_ETCD,
   placement: OPENED_SCHEDULER,
   gates: GATES,
-  loops: LOOPS,
-  provider: CLOUD,
+  loops: OBJECTS,
+  provider: PROVIDER,
 };
 
 /** What each story must say. */

@@ -3,7 +3,7 @@ import { capIndexTexts, layoutCapIndex } from '../../../../src/views/databases/c
 import { getSharedSpan, layoutClients } from '../../../../src/views/databases/clientsLayout';
 import { consistencyTexts } from '../../../../src/views/databases/consistencyTexts';
 import { layoutPlane } from '../../../../src/views/databases/planeLayout';
-import { layoutStage } from '../../../../src/views/databases/stores/layoutDatabaseStores';
+import { layoutDatabaseStores } from '../../../../src/views/databases/stores/layoutDatabaseStores';
 import { drawMarks } from '../../../../src/viz/drawMarks';
 import { area } from '../../../../src/viz/geometry';
 import { expectReference } from '../reference';
@@ -46,7 +46,10 @@ function renderWorld(name: string, theme: 'light' | 'dark'): string {
     const x = position * (WIDTH + 30);
     const size = { width: WIDTH, height: 186 };
     const instant = { at: 0, objects: new Map([[lane.id, lane]]) };
-    const strip = { ...size, ...layoutStage({ instant, size, variant: 'study', lang: 'en' }) };
+    const strip = {
+      ...size,
+      ...layoutDatabaseStores({ instant, size, variant: 'study', lang: 'en' }),
+    };
     const clients = layoutClients({
       lane,
       span,

@@ -12,7 +12,7 @@ import { getComponent } from '../../map/parts';
 import { NAMES } from '../../map/texts';
 import type { Sentence } from '../../sentences';
 import type { Line } from '../../story';
-import type { GatesTeller, RoadDetails } from './memory';
+import type { GatesTeller, RequestState } from './memory';
 import { say } from './texts';
 
 /** The real seconds in which a request moves on by one gate. */
@@ -25,24 +25,29 @@ const CHART_STATES = ['authenticate', 'authorize', 'admit', 'admit', 'admit', 's
 export function follow(
   teller: GatesTeller,
   request: ApiRequest,
-  start: Pick<RoadDetails, 'sender' | 'subject'>,
+  start: Pick<RequestState, 'sender' | 'subject'>,
   sentence?: Sentence,
 ): void {
-  const road = {
+  const requestState = {
     ...start,
     ...{ id: request.id, passed: 0, from: -1, user: '', gained: '', refusal: '', watchers: [] },
   };
-  teller.remember({ followed: [...teller.memory.followed, { request, road }] });
-  teller.tell(createLine(road, sentence));
+  teller.remember({ followed: [...teller.memory.followed, { request, requestState }] });
+  teller.tell(createLine(requestState, sentence));
 }
 
-function createLine(road: RoadDetails, sentence: Sentence | undefined, state = road.passed): Line {
+function createLine(
+  requestState: RequestState,
+  sentence: Sentence | undefined,
+  state = requestState.passed,
+): Line {
   return {
     kind: CHART_STATES[state] ?? 'store',
     sentence,
-    subjects: ['apiserver', ...road.watchers],
-    details: { road, request: road.id },
-    holdSeconds: sentence || road.sender !== 'controller' ? STEP_SECONDS : QUICK_STEP_SECONDS,
+    subjects: ['apiserver', ...requestState.watchers],
+    details: { requestState, request: requestState.id },
+    holdSeconds:
+      sentence || requestState.sender !== 'controller' ? STEP_SECONDS : QUICK_STEP_SECONDS,
   };
 }
 
@@ -52,33 +57,33 @@ export function advance(teller: GatesTeller): void {
   for (const item of teller.memory.followed) {
     const moment = { history, world: teller.status.world, at, eventCount: event.id + 1 };
     const trace = getRequestTrace(moment, item.request);
-    const road = passGates(teller, item.road, trace);
+    const requestState = passGates(teller, item.requestState, trace);
     const others = teller.memory.followed.filter((other) => other !== item);
     const isOver = trace.response !== null || trace.loss !== undefined;
-    teller.remember({ followed: isOver ? others : [...others, { ...item, road }] });
-    if (isOver) tellEnd(teller, road, trace);
+    teller.remember({ followed: isOver ? others : [...others, { ...item, requestState }] });
+    if (isOver) tellEnd(teller, requestState, trace);
   }
 }
 
-function passGates(teller: GatesTeller, start: RoadDetails, trace: RequestTrace): RoadDetails {
-  let road = start;
-  for (const gate of GATES.slice(road.passed)) {
+function passGates(teller: GatesTeller, start: RequestState, trace: RequestTrace): RequestState {
+  let requestState = start;
+  for (const gate of GATES.slice(requestState.passed)) {
     const outcome = trace.steps.find(({ stage }) => stage === gate)?.outcome;
     if (outcome !== 'passed' && outcome !== 'idle') break;
-    road = {
-      ...road,
-      from: road.passed,
-      passed: road.passed + 1,
+    requestState = {
+      ...requestState,
+      from: requestState.passed,
+      passed: requestState.passed + 1,
       user: trace.user.replace(/^system:(serviceaccount:.*:)?/, ''),
       ...(gate === 'mutation' && { gained: describeGains(trace)?.field ?? '' }),
     };
-    const isSaid = road.sender !== 'controller' && road.subject !== 'Scale';
+    const isSaid = requestState.sender !== 'controller' && requestState.subject !== 'Scale';
     const sentence = isSaid ? describePass(gate, trace) : undefined;
     // A sentence is news only once, so that a second request is quick.
     const isNew = sentence && teller.isNews(JSON.stringify(sentence.claim), 1);
-    teller.tell(createLine(road, isNew ? sentence : undefined, road.from));
+    teller.tell(createLine(requestState, isNew ? sentence : undefined, requestState.from));
   }
-  return road;
+  return requestState;
 }
 
 function describePass(gate: Gate, trace: RequestTrace): Sentence | undefined {
@@ -103,37 +108,42 @@ function describeGains({ verb, resource, mutations }: RequestTrace) {
     : undefined;
 }
 
-function tellEnd(teller: GatesTeller, before: RoadDetails, trace: RequestTrace): void {
+function tellEnd(teller: GatesTeller, before: RequestState, trace: RequestTrace): void {
   const { response, origin } = trace;
   const isAccepted = response !== null && response.code < 400;
   const isWrite = before.subject !== 'PodList';
-  const road: RoadDetails = {
+  const requestState: RequestState = {
     ...before,
     from: before.passed,
     ...(isAccepted
       ? { passed: GATES.length + 1, watchers: isWrite ? listWatchers(teller, trace) : [] }
       : { refusal: response ? `${response.code} ${response.reason}`.trim() : '' }),
   };
-  const sentence = isAccepted ? describeSuccess(road) : describeRefusal(teller, road, trace);
-  const isOfUser = road.sender !== 'controller';
+  const sentence = isAccepted
+    ? describeSuccess(requestState)
+    : describeRefusal(teller, requestState, trace);
+  const isOfUser = requestState.sender !== 'controller';
   const line = {
-    ...createLine(road, isOfUser || !isAccepted ? sentence : undefined),
-    outcomes: listOutcomes(road, isAccepted),
+    ...createLine(requestState, isOfUser || !isAccepted ? sentence : undefined),
+    outcomes: listOutcomes(requestState, isAccepted),
   };
   teller.tell(line);
-  const isAnswer = isOfUser && road.subject !== 'Scale' && !(isAccepted && isWrite);
+  const isAnswer = isOfUser && requestState.subject !== 'Scale' && !(isAccepted && isWrite);
   const cors = origin && response && say(response.isCorsAllowed ? 'corsAllowed' : 'corsBlocked');
   if (cors)
     teller.tell({
       ...line,
-      details: { road: { ...road, from: road.passed }, request: road.id },
+      details: {
+        requestState: { ...requestState, from: requestState.passed },
+        request: requestState.id,
+      },
       sentence: cors,
     });
   if (isOfUser)
     teller.remember({ answer: isAnswer ? { kind: 'rest', sentence: cors || sentence } : null });
 }
 
-function listOutcomes({ sender, subject, refusal }: RoadDetails, isAccepted: boolean): string[] {
+function listOutcomes({ sender, subject, refusal }: RequestState, isAccepted: boolean): string[] {
   if (sender === 'controller') return refusal === '' ? [] : ['controllerRefused'];
   if (sender !== 'bob' || subject !== 'Pod') return [];
   return isAccepted ? ['bobAsked', 'bobStored'] : ['bobAsked'];
@@ -149,7 +159,7 @@ function listWatchers({ status, event }: GatesTeller, { resource }: RequestTrace
   return WATCHERS.filter((component) => components.includes(component));
 }
 
-function describeSuccess({ subject, watchers }: RoadDetails): Sentence {
+function describeSuccess({ subject, watchers }: RequestState): Sentence {
   if (subject === 'PodList') return say('read');
   const names = WATCHERS.filter((name) => watchers.includes(name)).map((name) => NAMES[name]);
   return names.length === 0 ? say('storedUnwatched') : say('stored', { watchers: names });
@@ -157,7 +167,7 @@ function describeSuccess({ subject, watchers }: RoadDetails): Sentence {
 
 function describeRefusal(
   { status, memory }: GatesTeller,
-  { sender }: RoadDetails,
+  { sender }: RequestState,
   trace: RequestTrace,
 ): Sentence {
   const { response, stage, user, token, rejectedBy: plugin } = trace;

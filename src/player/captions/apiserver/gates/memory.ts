@@ -12,7 +12,10 @@ export interface GatesMemory {
   /** The senders of the user's requests that have yet to arrive, oldest first. */
   readonly awaited: readonly Sender[];
   /** The requests in the server, each with what has been told of it. */
-  readonly followed: readonly { readonly request: ApiRequest; readonly road: RoadDetails }[];
+  readonly followed: readonly {
+    readonly request: ApiRequest;
+    readonly requestState: RequestState;
+  }[];
   /** What became of the user's latest request or rule. It stays true, so it can be the ending. */
   readonly answer: Ending | null;
   /** The rule that the user's next write to an object switches. */
@@ -20,8 +23,8 @@ export interface GatesMemory {
   readonly hasRestarted: boolean;
 }
 
-/** A request on the road, as a caption's `details.road`. */
-export interface RoadDetails {
+/** A request on the road, as a caption's `details.requestState`. */
+export interface RequestState {
   readonly id: string;
   readonly sender: Sender | 'controller';
   readonly subject: 'Pod' | 'Scale' | 'PodList' | 'Delete';

@@ -20,7 +20,7 @@ const INITIAL_MEMORY: GatesMemory = {
   hasRestarted: false,
 };
 
-export const gatesNarrator = createInsideNarrator<GatesMemory>({
+export const apiServerGatesNarrator = createInsideNarrator<GatesMemory>({
   initialMemory: INITIAL_MEMORY,
   opening: say('opening'),
   readTouch,

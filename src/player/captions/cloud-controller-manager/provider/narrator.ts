@@ -33,17 +33,17 @@ import type { Teller } from '../../teller';
 import { listOpenWork } from './openWork';
 import { say } from './texts';
 
-interface CloudMemory extends WritesMemory {
+interface ProviderMemory extends WritesMemory {
   readonly touches: readonly Action[];
   /** The Services that had a load balancer before the story. A new leader ensures them again. */
   readonly balanced: readonly string[];
 }
 
-type CloudTeller = Teller<CloudMemory, Status>;
+type ProviderTeller = Teller<ProviderMemory, Status>;
 
 const MANAGER = 'cloud-controller-manager';
 
-export const cloudNarrator = createInsideNarrator<CloudMemory>({
+export const cloudProviderNarrator = createInsideNarrator<ProviderMemory>({
   initialMemory: { writes: [], endpointCount: 0, touches: [], balanced: [] },
   opening: say('opening'),
   readTouch,
@@ -59,7 +59,7 @@ export const cloudNarrator = createInsideNarrator<CloudMemory>({
 });
 
 function readTouch(
-  teller: CloudTeller,
+  teller: ProviderTeller,
   { action, before, interrupts }: Touch<Status>,
 ): Line | null {
   teller.remember({
@@ -86,7 +86,7 @@ function describeTouch(action: Action): Sentence | null {
   return say('youDeleteService', { name: getName(action.object) });
 }
 
-function readNote(teller: CloudTeller, note: TypedNote): boolean {
+function readNote(teller: ProviderTeller, note: TypedNote): boolean {
   if (note.reason !== 'replied') return false;
   tellWrite(teller, note);
   const { request, path, code } = note.data;
@@ -99,7 +99,7 @@ function getCaller(call: CloudCallName): ControllerId | null {
   return call.includes('Instance') ? 'cloudNode' : 'service';
 }
 
-function readReply(teller: CloudTeller, reply: CloudReply): void {
+function readReply(teller: ProviderTeller, reply: CloudReply): void {
   const loop = getCaller(reply.call);
   // A periodic call that fails is news only if there is work behind it.
   const isRoutine =
@@ -118,7 +118,7 @@ function readReply(teller: CloudTeller, reply: CloudReply): void {
   teller.tell({ kind: 'act', sentence, subjects, details: { loop, call: reply.call } });
 }
 
-function describeReply({ memory, status }: CloudTeller, reply: CloudReply): Sentence | null {
+function describeReply({ memory, status }: ProviderTeller, reply: CloudReply): Sentence | null {
   const { call, about, said } = reply;
   const provider = getProvider(status);
   const name = getName(about);
@@ -159,12 +159,12 @@ function findObstacle(status: Status, controller: ControllerId | null): Sentence
   return getProvider(status)?.terms.outage ? say('hasOutage') : null;
 }
 
-function findWait({ status }: CloudTeller): Wait | null {
+function findWait({ status }: ProviderTeller): Wait | null {
   const canGoOn = listOpenWork(status).some(({ controller }) => !findObstacle(status, controller));
   return canGoOn ? { kind: 'awaitWork', subjects: [MANAGER] } : null;
 }
 
-function listAnswers({ status, memory }: CloudTeller): Ending[] {
+function listAnswers({ status, memory }: ProviderTeller): Ending[] {
   const provider = getProvider(status);
   if (status.outage !== null || provider === undefined) return [];
   const toEnding = (sentence: Sentence, loop: ControllerId | null, outcomes: string[] = []) => ({
@@ -175,7 +175,7 @@ function listAnswers({ status, memory }: CloudTeller): Ending[] {
   });
   const stalls = listOpenWork(status).flatMap(({ controller, undone }) => {
     const cause = findObstacle(status, controller);
-    const isTry = undone.claim.key === 'cloud.staysPending' && provider.terms.outage;
+    const isTry = undone.claim.key === 'cloudProvider.staysPending' && provider.terms.outage;
     const outcomes = isTry ? ['pendingInOutage'] : [];
     return cause ? toEnding(say('stalls', { cause, undone }), controller, outcomes) : [];
   });

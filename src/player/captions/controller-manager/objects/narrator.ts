@@ -17,14 +17,14 @@ import { describeControllerSwitch, describeOnlyManagerStop } from './switches';
 import { say, UNTIL_NEXT_RUN } from './texts';
 import { readWrite, tellWrite, type WritesMemory } from './writes';
 
-interface LoopsMemory extends WritesMemory {
+interface ObjectsMemory extends WritesMemory {
   /** What the story's touches have done, which its ending answers. */
   readonly touches: readonly Action[];
 }
 
-type LoopsTeller = Teller<LoopsMemory, Status>;
+type ObjectsTeller = Teller<ObjectsMemory, Status>;
 
-export const loopsNarrator = createInsideNarrator<LoopsMemory>({
+export const controllerObjectsNarrator = createInsideNarrator<ObjectsMemory>({
   initialMemory: { writes: [], endpointCount: 0, touches: [] },
   opening: say('opening'),
   readTouch,
@@ -36,11 +36,11 @@ export const loopsNarrator = createInsideNarrator<LoopsMemory>({
   },
   findWait,
   listAnswers: ({ status, memory, story }) =>
-    listAnswers(status, memory.touches, story.topics.has('loops.createsJobPod')),
+    listAnswers(status, memory.touches, story.topics.has('controllerObjects.createsJobPod')),
 });
 
 function readTouch(
-  teller: LoopsTeller,
+  teller: ObjectsTeller,
   { action, before, interrupts }: Touch<Status>,
 ): Line | null {
   const touches = [...(interrupts ? teller.memory.touches : []), action];
@@ -82,10 +82,10 @@ function describeChange(action: Action): Line | null {
     : toLine(say('youDelete', { object: action.object }), about);
 }
 
-function readNote(teller: LoopsTeller, note: TypedNote): boolean {
+function readNote(teller: ObjectsTeller, note: TypedNote): boolean {
   if (note.reason !== 'replied') return false;
   tellWrite(teller, note);
-  // The picture shows the stored change. The cluster's subject follows only scaling and pods.
+  // The picture shows the stored change. The map's subject follows only scaling and pods.
   return (
     note.data.request.startsWith('kubectl/') &&
     note.data.code < 300 &&
@@ -95,8 +95,11 @@ function readNote(teller: LoopsTeller, note: TypedNote): boolean {
 }
 
 /** A rollout has many steps. The first up and the first down show how it works. */
-function tellScaling(teller: LoopsTeller, from: number, to: number): void {
-  if (teller.story.claim?.key === 'loops.createsSet' || !teller.isNews(`scaled ${to > from}`, 1))
+function tellScaling(teller: ObjectsTeller, from: number, to: number): void {
+  if (
+    teller.story.claim?.key === 'controllerObjects.createsSet' ||
+    !teller.isNews(`scaled ${to > from}`, 1)
+  )
     return;
   teller.tell({
     kind: 'act',
@@ -106,7 +109,7 @@ function tellScaling(teller: LoopsTeller, from: number, to: number): void {
   });
 }
 
-function findWait({ status }: LoopsTeller): Wait | null {
+function findWait({ status }: ObjectsTeller): Wait | null {
   if (!isAvailable(status, 'controller-manager')) return null;
   const work = listOpenWork(status, readObjects(status)).find(
     ({ controller }) => !isControllerLeftOut(status, controller),

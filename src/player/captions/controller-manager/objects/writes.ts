@@ -115,8 +115,8 @@ export function tellWrite(teller: WritesTeller, { data }: TypedNote<'replied'>):
 
 /** A rollout rewrites the list of endpoints at every step. Only a new count is worth a word. */
 function isNews(teller: WritesTeller, { claim: { key, values } }: Sentence): boolean {
-  if (key === 'loops.createsOrdinal') return teller.isNews(`${key} ${values.name}`, 1);
-  if (key !== 'loops.lists') return teller.isNews(key, 1);
+  if (key === 'controllerObjects.createsOrdinal') return teller.isNews(`${key} ${values.name}`, 1);
+  if (key !== 'controllerObjects.lists') return teller.isNews(key, 1);
   const hasChanged = values.count !== teller.memory.endpointCount;
   teller.remember({ endpointCount: Number(values.count) });
   return hasChanged && teller.isNews(key);

@@ -7,7 +7,7 @@ import { viewSentRequests } from '../../../../sim/databases/measure/witnesses';
 import type { UserClientState } from '../../../../sim/databases/runtime/userClient';
 import { LEADER_CHANGED } from '../../../../sim/kube/etcd-api/errors';
 import type { Sentence } from '../../sentences';
-import { getDetails, type PartitionTeller, type Request } from './memory';
+import { getDetails, type Request, type StoresTeller } from './memory';
 import { followMessages } from './pace';
 import { describeTime, nameLocation } from './sentences';
 import { isDiskBusy, isOff, listRaftMembers, type Status, type StoreStatus } from './storeStatus';
@@ -26,7 +26,7 @@ interface Progress {
   readonly responses: readonly Response[];
 }
 
-export function tellAnswers(teller: PartitionTeller): void {
+export function tellAnswers(teller: StoresTeller): void {
   const { requests, untold } = teller.memory;
   const getSeries = ({ node, key, value }: Request): string => [node, key, value === null].join();
   for (const [, series] of groups(requests, getSeries))
@@ -34,7 +34,7 @@ export function tellAnswers(teller: PartitionTeller): void {
 }
 
 /** The picture shows only a client's latest request, so the earlier ones wait until that ends. */
-function tellSeries(teller: PartitionTeller, series: readonly Request[]): void {
+function tellSeries(teller: StoresTeller, series: readonly Request[]): void {
   const last = series.at(-1);
   if (!last || (last.value !== null && followMessages(teller) !== null)) return;
   const isUntold = ({ sentAt }: Request): boolean => teller.memory.untold.includes(sentAt);
@@ -60,7 +60,7 @@ function getResultKey({ responses }: Progress): string {
     .join();
 }
 
-function tellBurst(teller: PartitionTeller, burst: readonly Progress[], isLatest: boolean): void {
+function tellBurst(teller: StoresTeller, burst: readonly Progress[], isLatest: boolean): void {
   const times = burst.map(({ request }) => request.sentAt);
   teller.remember({ untold: teller.memory.untold.filter((sentAt) => !times.includes(sentAt)) });
   const last = burst.at(-1);
@@ -86,10 +86,7 @@ function tellBurst(teller: PartitionTeller, burst: readonly Progress[], isLatest
   });
 }
 
-function listOutcomes(
-  { history, memory }: PartitionTeller,
-  responses: readonly Response[],
-): string[] {
+function listOutcomes({ history, memory }: StoresTeller, responses: readonly Response[]): string[] {
   const isStale = responses.some(({ view }) => view.heard?.missed && view.side !== '');
   const hasPaid =
     memory.hasMovedSite &&
@@ -97,7 +94,7 @@ function listOutcomes(
   return [...(isStale ? ['staleRead'] : []), ...(hasPaid ? ['distancePaid'] : [])];
 }
 
-function readProgress({ status, history }: PartitionTeller, request: Request): Progress {
+function readProgress({ status, history }: StoresTeller, request: Request): Progress {
   const { world, lab, stores } = status;
   const responses = stores.flatMap((store) => {
     const sent = viewSentRequests(world, lab, store.lane, world.at, history.runContext.cuts);

@@ -11,7 +11,7 @@ import type { Sentence } from '../../sentences';
 import type { Line } from '../../story';
 import { getCommitIndex } from '../../writeFate';
 import { isUndecided } from './fates';
-import { EMPTY_MEMORY, getDetails, type PartitionTeller } from './memory';
+import { EMPTY_MEMORY, getDetails, type StoresTeller } from './memory';
 import { rememberReplaced, tellConflict } from './reconciliation';
 import {
   describeCatchUps,
@@ -36,7 +36,7 @@ const FAULTS_AND_REPAIRS = ['partition', 'isolate', 'crash', 'pause', ...REPAIRS
 const REQUEST_SECONDS = { write: 0.8, read: 2 };
 
 export function readTouch(
-  teller: PartitionTeller,
+  teller: StoresTeller,
   { action, before, interrupts }: Touch<Status>,
 ): Line {
   const { stores, lab } = teller.status;
@@ -90,7 +90,7 @@ export function readTouch(
   };
 }
 
-function rememberLagging(teller: PartitionTeller, action: Action): void {
+function rememberLagging(teller: StoresTeller, action: Action): void {
   const { stores, lab, key } = teller.status;
   // The replicas of a key that a workload writes never stay equal.
   const divergent = stores
@@ -112,7 +112,7 @@ function rememberLagging(teller: PartitionTeller, action: Action): void {
 }
 
 /** Tells of a leader that has given up because it reaches no majority. */
-export function tellStepDowns(teller: PartitionTeller): void {
+export function tellStepDowns(teller: StoresTeller): void {
   const { stores } = teller.status;
   for (const { name: store, nodes, quorum } of stores) {
     const former = nodes.find(({ id }) => teller.memory.stranded.includes(id));
@@ -123,7 +123,7 @@ export function tellStepDowns(teller: PartitionTeller): void {
   teller.remember({ stranded: stores.flatMap(({ stranded }) => stranded?.id ?? []) });
 }
 
-export function tellElections(teller: PartitionTeller): void {
+export function tellElections(teller: StoresTeller): void {
   const { stores, world } = teller.status;
   for (const store of stores) {
     const fixed =
@@ -139,7 +139,7 @@ export function tellElections(teller: PartitionTeller): void {
   teller.remember({ electing, lostPrimaries: [] });
 }
 
-export function tellCatchUps(teller: PartitionTeller): void {
+export function tellCatchUps(teller: StoresTeller): void {
   for (const store of teller.status.stores) {
     const { memory, now } = teller;
     const { name } = store.lane;
@@ -174,7 +174,7 @@ export function tellCatchUps(teller: PartitionTeller): void {
 }
 
 function explainCatchUp(
-  { memory }: PartitionTeller,
+  { memory }: StoresTeller,
   { lane }: StoreStatus,
   changed: StoreStatus['nodes'],
 ): Sentence {

@@ -4,13 +4,13 @@ import { isElectedByMajority, isMeasuredKey } from '../../../../sim/databases/ty
 import type { Sentence } from '../../sentences';
 import type { Ending } from '../../story';
 import { describeFates, isUndecided, updateFates } from './fates';
-import { getDetails, type PartitionTeller } from './memory';
+import { getDetails, type StoresTeller } from './memory';
 import { describeDoomedWrite } from './reconciliation';
 import { describeFixedPrimary, describeMissedWrite, describeOutage } from './sentences';
 import { hasEqualReplicas, type Status } from './storeStatus';
 import { say } from './texts';
 
-export function conclude(teller: PartitionTeller): Ending {
+export function conclude(teller: StoresTeller): Ending {
   updateFates(teller);
   const { stores, lab, key } = teller.status;
   const { lagging, savedValue, result, unconfirmed } = teller.memory;

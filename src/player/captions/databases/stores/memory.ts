@@ -9,7 +9,7 @@ import type { Reconciliation, StoreDetails } from './details';
 import type { CatchUp } from './sentences';
 import type { Status } from './storeStatus';
 
-export type PartitionTeller = Teller<PartitionMemory, Status>;
+export type StoresTeller = Teller<StoresMemory, Status>;
 
 /** One read or write of the user, which goes to every store. */
 export interface Request {
@@ -35,7 +35,7 @@ export interface Unconfirmed extends SentWrite {
   readonly isOld: boolean;
 }
 
-export interface PartitionMemory {
+export interface StoresMemory {
   /** Whether the user has changed the distance between the sites. */
   readonly hasMovedSite: boolean;
   /** By `lane/value`: the values that a write of the user's has replaced on its replica. */
@@ -75,7 +75,7 @@ export interface PartitionMemory {
   readonly mayChange: boolean;
 }
 
-export const EMPTY_MEMORY: PartitionMemory = {
+export const EMPTY_MEMORY: StoresMemory = {
   hasMovedSite: false,
   replaced: {},
   reconciled: {},
@@ -98,7 +98,7 @@ export const EMPTY_MEMORY: PartitionMemory = {
   mayChange: false,
 };
 
-export function getDetails({ memory }: PartitionTeller): StoreDetails {
+export function getDetails({ memory }: StoresTeller): StoreDetails {
   const { lostMessages, caughtUpAfter } = memory;
   const reconciled = Object.entries(memory.reconciled).map(([lane, { kind, values }]) => [
     lane,

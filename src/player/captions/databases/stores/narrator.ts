@@ -15,7 +15,7 @@ import { tellAnswers } from './answers';
 import { readTouch, tellCatchUps, tellElections, tellStepDowns } from './consequences';
 import { conclude } from './ending';
 import { updateFates } from './fates';
-import { EMPTY_MEMORY, getDetails, type PartitionMemory, type PartitionTeller } from './memory';
+import { EMPTY_MEMORY, getDetails, type StoresMemory, type StoresTeller } from './memory';
 import { findStoreWait, followMessages } from './pace';
 import { readRollback } from './reconciliation';
 import { describeOpening } from './sentences';
@@ -36,7 +36,7 @@ const CATCH_UP_EVENTS: ReadonlySet<string> = new Set([
   'Difference',
 ]);
 
-export const partitionNarrator = createNarrator<PartitionMemory, Status>({
+export const databaseStoresNarrator = createNarrator<StoresMemory, Status>({
   pace: { holdSeconds: 1, speed: 1, quietMicros: 0 },
   initialMemory: EMPTY_MEMORY,
   readStatus,
@@ -56,7 +56,7 @@ export const partitionNarrator = createNarrator<PartitionMemory, Status>({
   resumesStory: ({ notes }) => notes.some(({ reason }) => reason === 'rolledBack'),
 });
 
-function readNote(teller: PartitionTeller, { reason, data }: TypedNote): void {
+function readNote(teller: StoresTeller, { reason, data }: TypedNote): void {
   const { requests, untold, unconfirmed } = teller.memory;
   if (reason !== 'answer' || !data.client.startsWith(USER_CLIENT_PREFIX)) return;
   const request = requests.find(({ sentAt }) => sentAt === data.sentAt);
@@ -70,7 +70,7 @@ function readNote(teller: PartitionTeller, { reason, data }: TypedNote): void {
   teller.remember({ unconfirmed: [...unconfirmed, { ...write, verdict: 'open', isOld: false }] });
 }
 
-function readEvent(teller: PartitionTeller): void {
+function readEvent(teller: StoresTeller): void {
   const { kind, to, body } = teller.event;
   const { hinted, untold } = teller.memory;
   if (kind === 'dropped') rememberLoss(teller);
@@ -80,7 +80,7 @@ function readEvent(teller: PartitionTeller): void {
   if (untold.length > 0) teller.requestReview();
 }
 
-function rememberLoss(teller: PartitionTeller): void {
+function rememberLoss(teller: StoresTeller): void {
   const { requests, lostMessages } = teller.memory;
   if (requests.length === 0 || teller.history.runContext.cluster.lab?.sites === undefined) return;
   const flight = toPastMessageView(teller.event);
@@ -90,7 +90,7 @@ function rememberLoss(teller: PartitionTeller): void {
   if (isOfRequest && !isKnown) teller.remember({ lostMessages: [...lostMessages, flight] });
 }
 
-function review(teller: PartitionTeller): void {
+function review(teller: StoresTeller): void {
   tellStepDowns(teller);
   tellElections(teller);
   tellCatchUps(teller);
@@ -98,7 +98,7 @@ function review(teller: PartitionTeller): void {
   updateFates(teller);
 }
 
-function findWait(teller: PartitionTeller): Wait | null {
+function findWait(teller: StoresTeller): Wait | null {
   const { lab } = teller.status;
   const wait = followMessages(teller) ?? findStoreWait(teller);
   const later = teller.now + WORKLOAD_LOOK_MICROS;
@@ -106,7 +106,7 @@ function findWait(teller: PartitionTeller): Wait | null {
   return wait && { ...wait, details: getDetails(teller), reviewAt: isBusy ? later : teller.now };
 }
 
-function mayOutdate(event: SimEvent, { mayChange }: PartitionMemory): boolean {
+function mayOutdate(event: SimEvent, { mayChange }: StoresMemory): boolean {
   return (
     event.kind === 'action' ||
     (mayChange && (CATCH_UP_EVENTS.has(event.body.type) || mayChangeFate(event)))

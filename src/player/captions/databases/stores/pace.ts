@@ -15,7 +15,7 @@ import {
 import { hasFailover, hasWorkload } from '../../../../sim/databases/types';
 import { type LaneSpec } from '../../../../sim/kube/config/consistencySpec';
 import type { Wait } from '../../story';
-import type { PartitionMemory, PartitionTeller } from './memory';
+import type { StoresMemory, StoresTeller } from './memory';
 import { COUNTDOWNS, getFailoverDelay } from './sentences';
 import {
   findTimer,
@@ -45,7 +45,7 @@ const LONG_WAIT = { micros: 5 * SECOND, speed: 6 };
 /** How long to keep playing so that background clients show the effect of a user's action. */
 const WORKLOAD_MICROS = 3 * SECOND;
 
-function mayKeepWaiting({ now, story, status }: PartitionTeller): boolean {
+function mayKeepWaiting({ now, story, status }: StoresTeller): boolean {
   const delays = status.lab.lanes.map((lane) => 2 * getFailoverDelay(lane) + getHintDelay(lane));
   return now < story.touchedAt + MAX_WAIT_MICROS + Math.max(...delays);
 }
@@ -55,7 +55,7 @@ function getHintDelay({ protocol }: LaneSpec): Micros {
 }
 
 /** A primary that is cut off gets more time on screen, so that the user can write to it. */
-function findFailoverWait({ memory, status }: PartitionTeller): Wait | null {
+function findFailoverWait({ memory, status }: StoresTeller): Wait | null {
   const awaited = status.stores.filter(
     (store) => memory.electing.includes(store.lane.name) || willStepDown(store),
   );
@@ -76,7 +76,7 @@ function willStepDown({ lane: { protocol }, stranded, nodes, quorum }: StoreStat
 }
 
 /** Returns the wait for the messages that the picture draws, or null if none is in flight. */
-export function followMessages(teller: PartitionTeller): Wait | null {
+export function followMessages(teller: StoresTeller): Wait | null {
   const { status, memory } = teller;
   const firstFlights = { ...memory.firstFlights };
   const speeds: number[] = [];
@@ -91,7 +91,7 @@ export function followMessages(teller: PartitionTeller): Wait | null {
   return speeds.length > 0 ? { kind: 'message', speed: Math.min(...speeds) } : null;
 }
 
-function getScreenSeconds(flight: FlightView, { lagging }: PartitionMemory): number {
+function getScreenSeconds(flight: FlightView, { lagging }: StoresMemory): number {
   if (isNearMessage(flight)) return SCREEN_SECONDS.nearMessage;
   const isCatchingUp = carriesValue(flight) && lagging.includes(getLaneName(flight.from));
   return isCatchingUp ? SCREEN_SECONDS.missedWrite : SCREEN_SECONDS.farMessage;
@@ -118,7 +118,7 @@ function listDrawnFlights(status: Status): FlightView[] {
     .filter((flight) => !isSecondaryMessage(flight, isLost(flight, status)));
 }
 
-export function findStoreWait(teller: PartitionTeller): Wait | null {
+export function findStoreWait(teller: StoresTeller): Wait | null {
   const { story, memory, status } = teller;
   const { world, stores } = status;
   const waited = world.at - story.touchedAt;
@@ -160,7 +160,7 @@ export function findStoreWait(teller: PartitionTeller): Wait | null {
 }
 
 /** Whether a write without an OK is about to be decided, or has yet to reach all replicas. */
-function isDeciding({ memory, status }: PartitionTeller, store: StoreStatus): boolean {
+function isDeciding({ memory, status }: StoresTeller, store: StoreStatus): boolean {
   const writes = memory.unconfirmed.filter(({ lane }) => lane === store.lane.name);
   if (writes.some(({ verdict }) => verdict === 'committed') && store.isDivergent) return true;
   if (!writes.some(({ verdict }) => verdict === 'open')) return false;

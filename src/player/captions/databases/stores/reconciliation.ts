@@ -5,13 +5,13 @@ import type { PrimaryNode } from '../../../../sim/databases/protocols/primary/ty
 import type { ProcessState } from '../../../../sim/databases/runtime/lifecycle';
 import type { Sentence } from '../../sentences';
 import type { Reconciliation } from './details';
-import { getDetails, type PartitionTeller } from './memory';
+import { getDetails, type StoresTeller } from './memory';
 import { getLaneName, type Status, type StoreStatus } from './storeStatus';
 import { say } from './texts';
 
 /** Records what a write replaces in each store. A value that it has not seen may conflict with it. */
 export function rememberReplaced(
-  teller: PartitionTeller,
+  teller: StoresTeller,
   { node, value }: { readonly node: string; readonly value: string },
   before: Status,
 ): void {
@@ -23,7 +23,7 @@ export function rememberReplaced(
 }
 
 /** A former primary drops the part of its log that its successor does not have. */
-export function readRollback(teller: PartitionTeller): void {
+export function readRollback(teller: StoresTeller): void {
   const { notes, to } = teller.event;
   const note = notes.find(({ reason }) => reason === 'rolledBack');
   if (note === undefined) return;
@@ -63,7 +63,7 @@ export function describeDoomedWrite(store: StoreStatus, { world, lab }: Status):
 }
 
 /** Call when a store's replicas have come to agree. Returns whether there was a conflict to tell. */
-export function tellConflict(teller: PartitionTeller, store: StoreStatus): boolean {
+export function tellConflict(teller: StoresTeller, store: StoreStatus): boolean {
   const { lane, name, nodes } = store;
   const { protocol } = lane;
   if (protocol.kind !== 'leaderless' && protocol.kind !== 'multiMaster') return false;
@@ -94,7 +94,7 @@ export function tellConflict(teller: PartitionTeller, store: StoreStatus): boole
 }
 
 function tell(
-  teller: PartitionTeller,
+  teller: StoresTeller,
   { lane }: StoreStatus,
   reconciliation: Reconciliation,
   sentence: Sentence,

@@ -14,7 +14,7 @@ import type { TypedNote } from '../../notes';
 import type { Sentence } from '../../sentences';
 import type { Wait } from '../../story';
 import { getTrafficSpeed } from '../ring/situation';
-import type { EtcdTeller, FollowedChange, WriteDetails } from './memory';
+import type { FollowedChange, OpenedRingTeller, WriteDetails } from './memory';
 import { say } from './texts';
 
 /** The screen seconds in which the write crosses the picture. */
@@ -24,7 +24,7 @@ const MAX_STEP_SECONDS = 5;
 const COMMIT_SECONDS = 1.5;
 
 /** A write that is already under way keeps the captions. */
-export function followChange(teller: EtcdTeller, action: Action): void {
+export function followChange(teller: OpenedRingTeller, action: Action): void {
   if ((action.do !== 'scale' && action.do !== 'delete') || teller.memory.change?.write) return;
   const replicas = action.do === 'scale' ? action.replicas : null;
   const kind = replicas === null ? 'pod' : 'deployment';
@@ -41,7 +41,7 @@ export function followChange(teller: EtcdTeller, action: Action): void {
   });
 }
 
-export function readChangeEvent(teller: EtcdTeller): void {
+export function readChangeEvent(teller: OpenedRingTeller): void {
   const { change } = teller.memory;
   const { to, kind, body } = teller.event;
   if (change === null) return;
@@ -63,13 +63,13 @@ function findValue(data: unknown, key: string): string | null | undefined {
 }
 
 /** The messages that the current event has sent. */
-function listSent({ status, event }: EtcdTeller): PendingEvent[] {
-  return [...status.election.world.queue.items()].filter(
+function listSent({ status, event }: OpenedRingTeller): PendingEvent[] {
+  return [...status.ring.world.queue.items()].filter(
     ({ kind, from, sentAt }) => kind === 'message' && from === event.to && sentAt === event.at,
   );
 }
 
-function readSending(teller: EtcdTeller, change: FollowedChange): void {
+function readSending(teller: OpenedRingTeller, change: FollowedChange): void {
   for (const message of listSent(teller)) {
     if (message.body.type !== 'Request') continue;
     const value = findValue((message.body as RequestBody).operation, change.key);
@@ -88,11 +88,11 @@ function readSending(teller: EtcdTeller, change: FollowedChange): void {
 
 /** Controllers and kubelets write to the same keys, but change only the status. */
 function isUsersWrite(
-  { status }: EtcdTeller,
+  { status }: OpenedRingTeller,
   { id, replicas }: FollowedChange,
   value: string | null,
 ): boolean {
-  const { pods, deployments } = status.cluster;
+  const { pods, deployments } = status.map;
   if (replicas === null)
     return (
       (value === null || value.includes('"deletionTimestamp"')) &&
@@ -103,7 +103,7 @@ function isUsersWrite(
   return Object(spec).replicas === replicas && stored?.spec.replicas !== replicas;
 }
 
-function readArrival(teller: EtcdTeller, change: FollowedChange): void {
+function readArrival(teller: OpenedRingTeller, change: FollowedChange): void {
   const { event, status } = teller;
   const { operation, entries = [] } = event.body as Partial<RequestBody> & {
     readonly entries?: readonly { readonly data?: unknown }[];
@@ -111,7 +111,7 @@ function readArrival(teller: EtcdTeller, change: FollowedChange): void {
   const isWrite = (data: unknown): boolean => findValue(data, change.key) === change.write?.value;
   if (!isWrite(operation) && !entries.some(({ data }) => isWrite(data))) return;
   const member = getName(event.to);
-  const raft = findMember(status.election.world, member)?.raft;
+  const raft = findMember(status.ring.world, member)?.raft;
   const findSent = (type: string) => listSent(teller).find(({ body }) => body.type === type);
   if (raft?.role === 'leader') {
     const entry = [...raft.log.entries].findLast(({ data }) => isWrite(data));
@@ -128,7 +128,7 @@ function readArrival(teller: EtcdTeller, change: FollowedChange): void {
 }
 
 function tellStep(
-  teller: EtcdTeller,
+  teller: OpenedRingTeller,
   sentence: Sentence,
   subjects: readonly string[],
   message: PendingEvent | undefined,
@@ -144,13 +144,13 @@ function tellStep(
   });
 }
 
-function describeWrite({ memory: { change }, event }: EtcdTeller): WriteDetails {
+function describeWrite({ memory: { change }, event }: OpenedRingTeller): WriteDetails {
   const label = change?.replicas == null ? 'delete' : `${change.name}=${change.replicas}`;
   return { label, sentIn: event.id, index: change?.index };
 }
 
 /** The leader applies a write first, as soon as it is committed. */
-export function readStored(teller: EtcdTeller, { data }: TypedNote<'stored'>): void {
+export function readStored(teller: OpenedRingTeller, { data }: TypedNote<'stored'>): void {
   const { change } = teller.memory;
   if (change?.write === undefined || data.key !== change.key) return;
   const isCommitted = change.write.value === null || change.write.value === data.value;
@@ -169,18 +169,18 @@ export function readStored(teller: EtcdTeller, { data }: TypedNote<'stored'>): v
 }
 
 /** Keeps playback slow while the write's messages are in flight. */
-export function findChangeWait(teller: EtcdTeller): Wait | null {
+export function findChangeWait(teller: OpenedRingTeller): Wait | null {
   const { story, memory, status, now } = teller;
   const { write, index } = memory.change ?? {};
   if (!write || story.shown.kind !== 'write' || teller.playedSeconds > MAX_STEP_SECONDS)
     return null;
-  const isArriving = [...status.election.world.queue.items()].some(
+  const isArriving = [...status.ring.world.queue.items()].some(
     ({ kind, to, body }) =>
       index === undefined &&
       kind === 'message' &&
       body.type === 'Request' &&
       to === toMemberId(write.member),
   );
-  const isMoving = isArriving || getTrafficSpeed(status.election, 'entries') !== null;
+  const isMoving = isArriving || getTrafficSpeed(status.ring, 'entries') !== null;
   return isMoving ? { ...story.shown, reviewAt: now } : null;
 }

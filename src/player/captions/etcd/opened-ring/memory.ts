@@ -1,22 +1,22 @@
 /** What the narrator of the opened etcd keeps between events. */
 
-import type { ClusterMemory } from '../../map/memory';
+import type { MapMemory } from '../../map/memory';
 import type { Status } from '../../map/status';
 import type { Teller } from '../../teller';
-import type { ElectionMemory } from '../ring/memory';
+import type { RingMemory } from '../ring/memory';
 import type { Situation } from '../ring/situation';
 
-export type EtcdTeller = Teller<EtcdMemory, EtcdStatus>;
+export type OpenedRingTeller = Teller<OpenedRingMemory, OpenedRingStatus>;
 
-export interface EtcdStatus {
-  readonly cluster: Status;
-  readonly election: Situation;
+export interface OpenedRingStatus {
+  readonly map: Status;
+  readonly ring: Situation;
 }
 
-export interface EtcdMemory {
-  readonly cluster: ClusterMemory;
-  readonly election: ElectionMemory;
-  /** The election's subject has something to finish, and the cluster's waits for it. */
+export interface OpenedRingMemory {
+  readonly map: MapMemory;
+  readonly ring: RingMemory;
+  /** The ring's subject has something to finish, and the map's waits for it. */
   readonly areMembersBusy: boolean;
   /** False if the story's touches matter only to the members, as a write of `x` does. */
   readonly concernsCluster: boolean;

@@ -1,13 +1,13 @@
 /** Chooses the sentence that stays on the election diagram once the members have settled. */
 
 import type { Ending } from '../../story';
-import type { ElectionTeller } from './memory';
+import type { RingTeller } from './memory';
 import { findRunning, type Member, type Situation } from './situation';
 import { describeSlowEnding } from './slowNetwork';
 import { say } from './texts';
 import { describeFates, updateFates } from './writes';
 
-export function conclude(teller: ElectionTeller): Ending {
+export function conclude(teller: RingTeller): Ending {
   const { status } = teller;
   const { leader } = status;
   const { result, lastLeader, newPreVote } = teller.memory;

@@ -5,7 +5,7 @@ import { toMemberId } from '../../../../sim/base/network/memberId';
 import type { Sentence } from '../../sentences';
 import type { Wait } from '../../story';
 import { announce } from './announce';
-import type { ElectionTeller, MembershipChange } from './memory';
+import type { MembershipChange, RingTeller } from './memory';
 import { countdowns, say } from './texts';
 
 /** etcd's HealthInterval: for how long the members must have been connected. */
@@ -14,7 +14,7 @@ const HEALTH_SECONDS = 5;
 const MAX_WAIT_MICROS = 8 * SECOND;
 
 /** The member that gets the request refuses it in the same instant. */
-export function readRefusal(teller: ElectionTeller): void {
+export function readRefusal(teller: RingTeller): void {
   const change = teller.memory.changes.find(({ askedAt }) => askedAt === teller.now);
   const note = teller.event.notes.find(
     ({ reason, data }) => reason === 'refused' && data.request === 'member',
@@ -30,7 +30,7 @@ export function readRefusal(teller: ElectionTeller): void {
   tellOutcome(teller, change, sentence);
 }
 
-export function tellChanges(teller: ElectionTeller): void {
+export function tellChanges(teller: RingTeller): void {
   const { voters, quorum } = teller.status;
   for (const change of teller.memory.changes) {
     const { name, isAddition, askedAt } = change;
@@ -42,14 +42,14 @@ export function tellChanges(teller: ElectionTeller): void {
   }
 }
 
-function tellOutcome(teller: ElectionTeller, change: MembershipChange, sentence: Sentence): void {
+function tellOutcome(teller: RingTeller, change: MembershipChange, sentence: Sentence): void {
   const { changes, traffic } = teller.memory;
   // An earlier result counts the members as they were.
   teller.remember({ changes: changes.filter((other) => other !== change), result: null });
   announce(teller, { kind: 'membership', sentence, subjects: [toMemberId(change.name)] }, traffic);
 }
 
-export function findMembershipWait({ memory, story, now }: ElectionTeller): Wait | null {
+export function findMembershipWait({ memory, story, now }: RingTeller): Wait | null {
   if (memory.changes.length > 0) return { ...story.shown, countdown: undefined, speed: 2 };
   if (now >= memory.healthyAt) return null;
   const countdown = { name: countdowns.health, until: memory.healthyAt };

@@ -43,9 +43,9 @@ interface Unconfirmed {
   readonly isOld: boolean;
 }
 
-export type ElectionTeller = Teller<ElectionMemory, Situation>;
+export type RingTeller = Teller<RingMemory, Situation>;
 
-export interface ElectionMemory {
+export interface RingMemory {
   /** Whether the latest touch has turned pre-vote on; null if it was another touch. */
   readonly newPreVote: boolean | null;
   /** When a booted machine's member last started. Time limits count from then, or the touch. */

@@ -12,7 +12,7 @@ import type { Ending, Wait } from '../../story';
 import { mayChangeFate } from '../../writeFate';
 import { conclude } from './ending';
 import { findMembershipWait, readRefusal, tellChanges } from './membership';
-import type { ElectionMemory, ElectionTeller } from './memory';
+import type { RingMemory, RingTeller } from './memory';
 import { explainFailedCampaign, readNote } from './notes';
 import { findRunning, getTrafficSpeed, readSituation, type Situation } from './situation';
 import { isSlow } from './slowNetwork';
@@ -33,7 +33,7 @@ const MAX_ENTRIES_SECONDS = { write: 8, other: 2.2 };
 /** Captions of these kinds stay on screen during the next countdown, because they explain it. */
 const LASTING_KINDS: ReadonlySet<string> = new Set(['campaignFailed', 'stepDown']);
 
-export const electionSubject = {
+export const etcdRingSubject = {
   pace: { holdSeconds: 0.3, speed: 0.01, quietMicros: 0 },
   restSpeed: 0.1,
   initialMemory: {
@@ -74,11 +74,11 @@ export const electionSubject = {
   mayOutdate,
   resumesStory: (event, teller) =>
     event.kind !== 'action' && hasNote(event, isChangeOfLeader) && !isSlow(teller),
-} satisfies Subject<ElectionMemory, Situation>;
+} satisfies Subject<RingMemory, Situation>;
 
-export const electionNarrator = createNarrator<ElectionMemory, Situation>(electionSubject);
+export const etcdRingNarrator = createNarrator<RingMemory, Situation>(etcdRingSubject);
 
-function mayOutdate(event: SimEvent, { unconfirmed }: ElectionMemory): boolean {
+function mayOutdate(event: SimEvent, { unconfirmed }: RingMemory): boolean {
   if (isActionOnMembers(event) || hasNote(event, isChangeOfLeader)) return true;
   if (event.notes.some(({ reason }) => reason === 'config')) return true;
   return unconfirmed.some(({ fate }) => fate.verdict === 'open') && mayChangeFate(event);
@@ -92,12 +92,12 @@ function isChangeOfLeader({ reason, data }: TypedNote): boolean {
   return reason === 'role' && (data.from === 'leader' || data.to === 'leader');
 }
 
-function open(teller: ElectionTeller): Ending | null {
+function open(teller: RingTeller): Ending | null {
   // In the first instant, the members are only starting.
   return teller.now === 0 ? null : conclude(teller);
 }
 
-function readEvent(teller: ElectionTeller): void {
+function readEvent(teller: RingTeller): void {
   readRefusal(teller);
   const { event, memory } = teller;
   const isTraffic = memory.traffic !== null && (isMemberId(event.from) || isMemberId(event.to));
@@ -110,7 +110,7 @@ function readEvent(teller: ElectionTeller): void {
     teller.requestReview();
 }
 
-function review(teller: ElectionTeller): void {
+function review(teller: RingTeller): void {
   const { memory, status, now } = teller;
   if (isSlow(teller)) teller.remember({ traffic: null, campaign: null });
   else if (memory.traffic !== null && followTraffic(teller) === null) {
@@ -129,7 +129,7 @@ function followTraffic({
   memory,
   status,
   playedSeconds,
-}: ElectionTeller): Wait | null {
+}: RingTeller): Wait | null {
   if (memory.traffic === null) return null;
   const canBeAnswered = [...memory.writes, ...memory.reads].some(({ member }) =>
     status.leader?.peers.includes(member),
@@ -144,7 +144,7 @@ function followTraffic({
 }
 
 /** Gives a wait the caption on screen, if that is more informative than its own. */
-function keepSentence({ story: { shown } }: ElectionTeller, wait: Wait | null): Wait | null {
+function keepSentence({ story: { shown } }: RingTeller, wait: Wait | null): Wait | null {
   if (wait === null) return null;
   const { kind, countdown, speed } = wait;
   const isExplained = ['silence', 'stranded'].includes(kind) && LASTING_KINDS.has(shown.kind);

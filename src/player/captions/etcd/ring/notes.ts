@@ -7,14 +7,14 @@ import { toMemberId } from '../../../../sim/base/network/memberId';
 import type { RaftNote } from '../../../../sim/control-plane/etcd/raft/types';
 import type { TypedNote } from '../../notes';
 import { announce } from './announce';
-import type { ElectionTeller, Refusal } from './memory';
+import type { Refusal, RingTeller } from './memory';
 import { readReadAnswer } from './reads';
 import { findRunning, listUnaware, type Member } from './situation';
 import { isSlow } from './slowNetwork';
 import { say } from './texts';
 import { readAnswer } from './writes';
 
-export function readNote(teller: ElectionTeller, note: TypedNote): void {
+export function readNote(teller: RingTeller, note: TypedNote): void {
   if (note.reason === 'answer') {
     readAnswer(teller, note);
     readReadAnswer(teller, note);
@@ -25,7 +25,7 @@ export function readNote(teller: ElectionTeller, note: TypedNote): void {
   if (member && (isOfLeader || !isSlow(teller))) readRaftNote(teller, member, note.data);
 }
 
-function readRaftNote(teller: ElectionTeller, member: Member, note: RaftNote): void {
+function readRaftNote(teller: RingTeller, member: Member, note: RaftNote): void {
   const { name } = member;
   switch (note.kind) {
     case 'transition':
@@ -71,7 +71,7 @@ function readRaftNote(teller: ElectionTeller, member: Member, note: RaftNote): v
   }
 }
 
-function readOverwrite(teller: ElectionTeller, name: string): void {
+function readOverwrite(teller: RingTeller, name: string): void {
   const { result: earlier } = teller.memory;
   const others = earlier?.kind === 'overwritten' ? earlier.details?.remarks : undefined;
   const remarks = { ...(others ?? {}), [name]: 'overwritten' };
@@ -87,7 +87,7 @@ function readOverwrite(teller: ElectionTeller, name: string): void {
 }
 
 /** Members that return together are told together, when the last has found the leader. */
-function readRejoin(teller: ElectionTeller, { name, term }: Member, leader: string): void {
+function readRejoin(teller: RingTeller, { name, term }: Member, leader: string): void {
   const { traffic, rejoined, campaign } = teller.memory;
   const wasCampaigning = campaign?.name === name;
   if (wasCampaigning) teller.remember({ campaign: null });
@@ -102,7 +102,7 @@ function readRejoin(teller: ElectionTeller, { name, term }: Member, leader: stri
   announce(teller, { kind: 'rejoined', sentence, subjects: names.map(toMemberId) }, 'entries');
 }
 
-function readTimeout(teller: ElectionTeller, member: Member): void {
+function readTimeout(teller: RingTeller, member: Member): void {
   const { name, role, term, peers, reachableVoters } = member;
   const { status } = teller;
   const canWin = !status.leader && reachableVoters >= status.quorum;
@@ -133,14 +133,14 @@ function readTimeout(teller: ElectionTeller, member: Member): void {
   announce(teller, { ...line, subjects: [toMemberId(name)] }, 'votes');
 }
 
-function readStepDown(teller: ElectionTeller, { name, term }: Member, because: string): void {
+function readStepDown(teller: RingTeller, { name, term }: Member, because: string): void {
   const line = { kind: 'stepDown', subjects: [toMemberId(name)] };
   if (because.includes('since the last check'))
     announce(teller, { ...line, sentence: say('stepsDown', { name }) }, teller.memory.traffic);
   else announce(teller, { ...line, sentence: say('deposed', { name, term }) }, 'votes');
 }
 
-function readVictory(teller: ElectionTeller, member: Member, votes: number): void {
+function readVictory(teller: RingTeller, member: Member, votes: number): void {
   const { name, term, knownVoters } = member;
   const isReplacement = teller.memory.lastLeader !== null && teller.memory.lastLeader !== name;
   const sentence = say('elected', { name, votes, total: knownVoters, term });
@@ -159,7 +159,7 @@ function readVictory(teller: ElectionTeller, member: Member, votes: number): voi
   );
 }
 
-function noteRefusal(teller: ElectionTeller, asker: string, voter: string, refusal: Refusal): void {
+function noteRefusal(teller: RingTeller, asker: string, voter: string, refusal: Refusal): void {
   if (teller.memory.campaign?.name !== asker) return;
   teller.remember({
     campaign: { name: asker, refusals: { ...teller.memory.campaign.refusals, [voter]: refusal } },
@@ -167,7 +167,7 @@ function noteRefusal(teller: ElectionTeller, asker: string, voter: string, refus
 }
 
 /** Says why a campaign whose messages have all arrived has elected nobody. */
-export function explainFailedCampaign(teller: ElectionTeller): void {
+export function explainFailedCampaign(teller: RingTeller): void {
   const { status } = teller;
   const { campaign } = teller.memory;
   teller.remember({ campaign: null });

@@ -10,11 +10,11 @@ import { readValue } from '../../../../sim/control-plane/etcd/server/database';
 import type { TypedNote } from '../../notes';
 import type { Sentence } from '../../sentences';
 import { announce } from './announce';
-import type { ElectionTeller, Read } from './memory';
+import type { Read, RingTeller } from './memory';
 import { findRunning, type Situation } from './situation';
 import { say } from './texts';
 
-export function readReadAnswer(teller: ElectionTeller, { data }: TypedNote<'answer'>): void {
+export function readReadAnswer(teller: RingTeller, { data }: TypedNote<'answer'>): void {
   const { reads, traffic } = teller.memory;
   const read = reads.find(({ sentAt, client }) => sentAt === data.sentAt && client === data.client);
   if (!read) return;

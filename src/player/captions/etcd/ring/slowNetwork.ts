@@ -6,7 +6,7 @@
 import { SECOND } from '../../../../sim/base/kernel/time';
 import type { Sentence } from '../../sentences';
 import type { Wait } from '../../story';
-import type { ElectionTeller } from './memory';
+import type { RingTeller } from './memory';
 import type { Situation } from './situation';
 import { countdowns, say } from './texts';
 
@@ -19,7 +19,7 @@ function hasSlowWires({ delay, electionTimeout }: Situation): boolean {
 }
 
 /** After the wires are fast again, the slow messages must still arrive. */
-export function isSlow({ status, memory, now }: ElectionTeller): boolean {
+export function isSlow({ status, memory, now }: RingTeller): boolean {
   return hasSlowWires(status) || now < memory.drainedAt;
 }
 
@@ -28,7 +28,7 @@ function describeTimes({ delay, electionTimeout }: Situation) {
   return { roundTrip: (2 * delay) / SECOND, longest: (2 * electionTimeout) / SECOND };
 }
 
-export function findSlowWait({ status, story, now }: ElectionTeller): Wait | null {
+export function findSlowWait({ status, story, now }: RingTeller): Wait | null {
   if (!hasSlowWires(status))
     return { kind: 'drain', sentence: say('draining'), subjects: [], speed: 1 };
   const length =

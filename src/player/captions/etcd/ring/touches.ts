@@ -10,7 +10,7 @@ import type { Touch } from '../../createNarrator';
 import type { Sentence } from '../../sentences';
 import type { Line } from '../../story';
 import { getCommitIndex } from '../../writeFate';
-import type { ElectionTeller } from './memory';
+import type { RingTeller } from './memory';
 import { findRunning, type Situation } from './situation';
 import { say } from './texts';
 
@@ -20,7 +20,7 @@ const DRAINED_DELAYS = 1.1;
 
 /** Also records what to follow next: a write, votes or a booting machine. */
 export function readTouch(
-  teller: ElectionTeller,
+  teller: RingTeller,
   { action, before, interrupts }: Touch<Situation>,
 ): Line {
   const { status, now } = teller;
@@ -67,7 +67,7 @@ export function readTouch(
 }
 
 function rememberRequest(
-  teller: ElectionTeller,
+  teller: RingTeller,
   action: Extract<Action, { do: 'put' | 'get' }>,
   before: Situation,
 ): void {

@@ -6,7 +6,7 @@
 import { least } from 'd3-array';
 import { toMemberId } from '../../../../sim/base/network/memberId';
 import type { Wait } from '../../story';
-import type { ElectionTeller } from './memory';
+import type { RingTeller } from './memory';
 import { awaitsRetry, listUnaware, type Member } from './situation';
 import { findSlowWait, isSlow } from './slowNetwork';
 import { countdowns, say } from './texts';
@@ -24,7 +24,7 @@ const MAX_TIMEOUTS = 20;
 const MAX_BOOT_MICROS = 90_000_000;
 
 /** Returns the caption for the most important wait, or null if the cluster has settled. */
-export function findAwaited(teller: ElectionTeller): Wait | null {
+export function findAwaited(teller: RingTeller): Wait | null {
   if (isSlow(teller)) return findSlowWait(teller) ?? describeClientWait(teller);
   const { status, now } = teller;
   const elapsed = now - Math.max(teller.story.touchedAt, teller.memory.bootedAt);
@@ -47,7 +47,7 @@ export function findAwaited(teller: ElectionTeller): Wait | null {
   };
 }
 
-function describeStepDownWait({ memory, status }: ElectionTeller): Wait | null {
+function describeStepDownWait({ memory, status }: RingTeller): Wait | null {
   const { strandedLeader, leader, running, quorum, voterCount, electionTimeout } = status;
   if (!strandedLeader || strandedLeader.dueAt === null) return null;
   const { name, reachableVoters, peers, dueAt } = strandedLeader;
@@ -73,7 +73,7 @@ function describeStepDownWait({ memory, status }: ElectionTeller): Wait | null {
  * Lists the members whose election timeout deserves a countdown. Members that cannot win time out
  * forever, so their election is shown only once.
  */
-function listExpectedCampaigners({ memory, status }: ElectionTeller): Member[] {
+function listExpectedCampaigners({ memory, status }: RingTeller): Member[] {
   const { running, leader, strandedLeader, quorum } = status;
   const voters = running.filter(({ isVoter, role }) => isVoter && role !== 'leader');
   const electable = voters.filter(({ reachableVoters }) => reachableVoters >= quorum);
@@ -89,7 +89,7 @@ function listExpectedCampaigners({ memory, status }: ElectionTeller): Member[] {
   return voters.filter(({ name, role }) => role === 'follower' && !leader?.peers.includes(name));
 }
 
-function describeTimerWait(teller: ElectionTeller): Wait | null {
+function describeTimerWait(teller: RingTeller): Wait | null {
   const { leader, electionTimeout } = teller.status;
   const first = least(listExpectedCampaigners(teller), ({ dueAt }) => dueAt);
   if (!first || first.dueAt === null) return null;
@@ -102,7 +102,7 @@ function describeTimerWait(teller: ElectionTeller): Wait | null {
   };
 }
 
-function describeRejoinWait({ status, memory }: ElectionTeller): Wait | null {
+function describeRejoinWait({ status, memory }: RingTeller): Wait | null {
   const { leader } = status;
   if (!leader) return null;
   const wait = { kind: 'rejoin', speed: SPEEDS.rejoin };
@@ -127,7 +127,7 @@ function describeRejoinWait({ status, memory }: ElectionTeller): Wait | null {
   };
 }
 
-function describeCatchUpWait({ status: { leader, running }, memory }: ElectionTeller): Wait | null {
+function describeCatchUpWait({ status: { leader, running }, memory }: RingTeller): Wait | null {
   if (!leader) return null;
   const hasOpenWrite = memory.unconfirmed.some(({ fate }) => fate.verdict === 'open');
   const goal = hasOpenWrite ? leader.lastIndex : leader.commit;
@@ -141,7 +141,7 @@ function describeCatchUpWait({ status: { leader, running }, memory }: ElectionTe
   };
 }
 
-function describeClientWait({ memory }: ElectionTeller): Wait | null {
+function describeClientWait({ memory }: RingTeller): Wait | null {
   const [request] = [...memory.writes, ...memory.reads];
   if (!request || request.givesUpAt === null) return null;
   return {

@@ -8,7 +8,7 @@ import type { TypedNote } from '../../notes';
 import type { Sentence } from '../../sentences';
 import { type Fate, findFate } from '../../writeFate';
 import { announce } from './announce';
-import type { Answer, ElectionTeller, Write } from './memory';
+import type { Answer, RingTeller, Write } from './memory';
 import { findRunning, type Situation } from './situation';
 import { say } from './texts';
 
@@ -19,7 +19,7 @@ export function readFate(write: Write, { world }: Situation): Fate {
   return findFate(write, listMembers(world), world, toMemberId(''));
 }
 
-export function readAnswer(teller: ElectionTeller, { data }: TypedNote<'answer'>): void {
+export function readAnswer(teller: RingTeller, { data }: TypedNote<'answer'>): void {
   const { writes, answers, unconfirmed } = teller.memory;
   const write = writes.find(
     ({ sentAt, client }) => sentAt === data.sentAt && client === data.client,
@@ -41,7 +41,7 @@ export function readAnswer(teller: ElectionTeller, { data }: TypedNote<'answer'>
 }
 
 /** Tells like answers in one sentence, once no more are about to come. */
-export function tellAnswers(teller: ElectionTeller): void {
+export function tellAnswers(teller: RingTeller): void {
   const { answers, writes, traffic } = teller.memory;
   const expectsMore = answers.some(({ wording }) => wording === 'committed')
     ? writes.length > 0 && traffic === 'entries'
@@ -77,7 +77,7 @@ function listOutcomes({ wording, write }: Answer, { running }: Situation): strin
   return wording === 'gaveUp' && isCutOff ? ['minorityWriteFailed'] : [];
 }
 
-export function updateFates(teller: ElectionTeller): void {
+export function updateFates(teller: RingTeller): void {
   const unconfirmed = teller.memory.unconfirmed.map((item) =>
     // A commit is final, also when the log is compacted or a member forgets its commit index.
     item.fate.verdict === 'committed'
@@ -88,7 +88,7 @@ export function updateFates(teller: ElectionTeller): void {
 }
 
 /** A write that an earlier story has left open comes up again only when it is decided. */
-export function describeFates({ memory }: ElectionTeller): Sentence[] {
+export function describeFates({ memory }: RingTeller): Sentence[] {
   const news = memory.unconfirmed.filter(({ fate, isOld }) => !isOld || fate.verdict !== 'open');
   return groups(news, ({ fate }) => JSON.stringify(fate)).flatMap(([, alike]) => {
     const entries = alike.map(({ write }) => write.entry);

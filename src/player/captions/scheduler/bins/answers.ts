@@ -21,7 +21,7 @@ import {
 import { NAMES, say as sayOfCluster } from '../../map/texts';
 import type { Sentence } from '../../sentences';
 import { nameNodes, namePod } from './attemptSentences';
-import { MAX_PODS_NAMED, type PlacementMemory, type Question } from './memory';
+import { type BinsMemory, MAX_PODS_NAMED, type Question } from './memory';
 import { say } from './texts';
 
 const NODE_ANSWERS = [
@@ -37,7 +37,7 @@ const NODE_ANSWERS = [
 type NodeAnswer = (typeof NODE_ANSWERS)[number];
 
 /** The most important answer comes last. Lost nodes take longer: see `describeLostNodes`. */
-export function listAnswers(memory: PlacementMemory, status: Status): Sentence[] {
+export function listAnswers(memory: BinsMemory, status: Status): Sentence[] {
   const hasFailed = listAsked(memory, 'failure').length > 0;
   const scheduler = describeScheduler(memory, status);
   const pods = describeNewPods(memory, status);
@@ -49,7 +49,7 @@ export function listAnswers(memory: PlacementMemory, status: Status): Sentence[]
   ];
 }
 
-function listAsked({ questions }: PlacementMemory, wanted: Question['kind']): string[] {
+function listAsked({ questions }: BinsMemory, wanted: Question['kind']): string[] {
   return questions.filter(({ kind }) => kind === wanted).map(({ name }) => name);
 }
 
@@ -75,7 +75,7 @@ function sayForEachNode(
   );
 }
 
-function describeRemovedPods({ questions }: PlacementMemory, status: Status): Sentence[] {
+function describeRemovedPods({ questions }: BinsMemory, status: Status): Sentence[] {
   const removed = questions.flatMap((question) =>
     question.kind === 'removedPod' ? question.pod : [],
   );
@@ -92,7 +92,7 @@ function describeRemovedPods({ questions }: PlacementMemory, status: Status): Se
   ];
 }
 
-function describeNodeChanges(memory: PlacementMemory, status: Status): Sentence[] {
+function describeNodeChanges(memory: BinsMemory, status: Status): Sentence[] {
   const labeled = listAsked(memory, 'label');
   const hasLabelChange = status.nodes.some(({ metadata }) => labeled.includes(metadata.name));
   const listNodes = (answer: NodeAnswer): string[] => {
@@ -126,7 +126,7 @@ function findNodeAnswer(question: Question, status: Status): NodeAnswer | null {
   return pods.some((pod) => pod.spec.nodeName === question.name) ? 'closed' : 'emptied';
 }
 
-function describeScheduler(memory: PlacementMemory, status: Status): Sentence[] {
+function describeScheduler(memory: BinsMemory, status: Status): Sentence[] {
   const strategy = listAsked(memory, 'strategy').at(-1);
   const wasSwitched = listAsked(memory, 'schedulerPower').length > 0;
   if (!isAvailable(status, 'scheduler')) {
@@ -139,7 +139,7 @@ function describeScheduler(memory: PlacementMemory, status: Status): Sentence[] 
   return wasSwitched ? [say('schedulerBack')] : [];
 }
 
-function describeNewPods(memory: PlacementMemory, status: Status): Sentence[] {
+function describeNewPods(memory: BinsMemory, status: Status): Sentence[] {
   const ids = listAsked(memory, 'newPod');
   const pods = status.pods.filter((pod) => ids.includes(getPodId(pod)));
   const hasOnlyShrunk = pods.length === 0 && listAsked(memory, 'scale').length > 0;
@@ -159,7 +159,7 @@ function describeNewPods(memory: PlacementMemory, status: Status): Sentence[] {
 
 function describeRunningPods(
   pods: readonly Pod[],
-  { attempt, result }: PlacementMemory,
+  { attempt, result }: BinsMemory,
   { nodes }: Status,
 ): Sentence[] {
   const getPlace = ({ metadata, spec }: Pod) => ({
@@ -190,7 +190,7 @@ function describeRunningPods(
 
 function describeRejectedPods(
   pods: readonly Pod[],
-  { questions, attempt, result }: PlacementMemory,
+  { questions, attempt, result }: BinsMemory,
 ): Sentence[] {
   const rejected = pods.filter(
     ({ spec, status }) =>

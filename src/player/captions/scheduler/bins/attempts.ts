@@ -24,14 +24,14 @@ import {
   wasScored,
 } from './attemptSentences';
 import { findTaintEffect, type TaintEffect } from './causes';
-import { ask, getAttemptDetails, type PlacementTeller } from './memory';
+import { ask, type BinsTeller, getAttemptDetails } from './memory';
 import { say } from './texts';
 
 /** Further pods, such as those of a large Deployment, are scheduled without captions. */
 const MAX_ATTEMPTS_TOLD = 2;
 
 export function readAttemptEnd(
-  teller: PlacementTeller,
+  teller: BinsTeller,
   note: TypedNote<'scheduled' | 'unschedulable'>,
 ): void {
   const { memory, story } = teller;
@@ -108,7 +108,7 @@ function isAsDrawn(snapshot: Snapshot, { nodes, pods, terminatingPods }: Status)
 }
 
 /** Leaves out verdicts that the picture would contradict. The ending says where the pod went. */
-function skipAttempt(teller: PlacementTeller, { preemption }: AttemptVerdicts): void {
+function skipAttempt(teller: BinsTeller, { preemption }: AttemptVerdicts): void {
   const waiting = teller.status.pods.filter(({ spec }) => !spec.nodeName);
   teller.remember({ attempt: null });
   teller.tell({
@@ -120,7 +120,7 @@ function skipAttempt(teller: PlacementTeller, { preemption }: AttemptVerdicts): 
 }
 
 /** A taint that rejects the pod, or a label that lets a waiting pod in, has shown what it does. */
-function dropAnsweredQuestions(teller: PlacementTeller, attempt: AttemptVerdicts): void {
+function dropAnsweredQuestions(teller: BinsTeller, attempt: AttemptVerdicts): void {
   const questions = teller.memory.questions.filter(({ kind, name }) => {
     if (kind === 'schedulerPower') return false;
     if (kind === 'label') return !(attempt.isRetry && name === attempt.node);
@@ -131,7 +131,7 @@ function dropAnsweredQuestions(teller: PlacementTeller, attempt: AttemptVerdicts
 
 /** Whether to skip a failed retry. It gets captions only right after an action that might help. */
 function isRoutineRetry(
-  { memory, story }: PlacementTeller,
+  { memory, story }: BinsTeller,
   attempt: AttemptVerdicts,
   pod: Pod,
 ): boolean {
@@ -144,7 +144,7 @@ function isRoutineRetry(
 }
 
 function tellChoice(
-  teller: PlacementTeller,
+  teller: BinsTeller,
   attempt: AttemptVerdicts,
   snapshot: Snapshot,
   taints: TaintEffect,
@@ -174,7 +174,7 @@ function tellChoice(
 }
 
 /** A scheduler that has stopped gets no response, and so notes no binding. */
-export function readStoredBinding(teller: PlacementTeller, pod: Pod): void {
+export function readStoredBinding(teller: BinsTeller, pod: Pod): void {
   const podId = getPodId(pod);
   const isAwaited = teller.memory.questions.some(({ name }) => name === podId);
   if (!isAwaited || getParts(teller.status, 'scheduler').some(({ isOn }) => isOn)) return;
@@ -189,7 +189,7 @@ export function readStoredBinding(teller: PlacementTeller, pod: Pod): void {
 }
 
 /** At this note, etcd already has the pod's node. */
-export function readBinding(teller: PlacementTeller, note: TypedNote<'bound'>): void {
+export function readBinding(teller: BinsTeller, note: TypedNote<'bound'>): void {
   const { attempt, awaits, addedPod: arrivingPod } = teller.memory;
   // The user has added another pod, which takes over the captions. Still record this placement.
   if (arrivingPod !== null)

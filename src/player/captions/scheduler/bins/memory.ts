@@ -6,9 +6,9 @@ import type { Pod } from '../../../../sim/kube/api/types';
 import { getPodId, type Status } from '../../map/status';
 import type { Sentence } from '../../sentences';
 import type { Teller } from '../../teller';
-import type { PlacementDetails } from './types';
+import type { BinsDetails } from './types';
 
-export type PlacementTeller = Teller<PlacementMemory, Status>;
+export type BinsTeller = Teller<BinsMemory, Status>;
 
 /** What a story still has to answer. `name` is a pod's ID, a scoring strategy, or another name. */
 export type Question = { readonly name: string } & (
@@ -21,7 +21,7 @@ export type Question = { readonly name: string } & (
 /** More new pods than this are only counted. */
 export const MAX_PODS_NAMED = 4;
 
-export interface PlacementMemory {
+export interface BinsMemory {
   /** Oldest first. A touch that interrupts a story takes over its questions. */
   readonly questions: readonly Question[];
   /** The nodes that were Ready when last seen. */
@@ -44,7 +44,7 @@ export interface PlacementMemory {
   readonly result: Sentence | null;
 }
 
-export const EMPTY_MEMORY: PlacementMemory = {
+export const EMPTY_MEMORY: BinsMemory = {
   questions: [],
   readyNodes: [],
   evictedNodes: [],
@@ -59,7 +59,7 @@ export const EMPTY_MEMORY: PlacementMemory = {
 };
 
 /** Adds a question, in place of an earlier one about the same thing. */
-export function ask(teller: PlacementTeller, question: Question): void {
+export function ask(teller: BinsTeller, question: Question): void {
   const others = teller.memory.questions.filter(
     ({ kind, name }) => kind !== question.kind || name !== question.name,
   );
@@ -73,6 +73,6 @@ export function toRemovalQuestion(pod: Pod): Question {
 }
 
 /** The details that make the picture show the current attempt. */
-export function getAttemptDetails({ memory: { attempt } }: PlacementTeller): PlacementDetails {
+export function getAttemptDetails({ memory: { attempt } }: BinsTeller): BinsDetails {
   return attempt ? { pod: attempt.podId.slice('pod/'.length), attempt } : {};
 }

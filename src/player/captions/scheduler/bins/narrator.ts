@@ -11,18 +11,12 @@ import { nameNodes, say as sayOfCluster } from '../../map/texts';
 import type { TypedNote } from '../../notes';
 import { getOpeningTime } from '../../opening';
 import { readAttemptEnd, readBinding, readStoredBinding } from './attempts';
-import {
-  ask,
-  EMPTY_MEMORY,
-  type PlacementMemory,
-  type PlacementTeller,
-  toRemovalQuestion,
-} from './memory';
+import { ask, type BinsMemory, type BinsTeller, EMPTY_MEMORY, toRemovalQuestion } from './memory';
 import { conclude, findWait, QUIET_MICROS, tellNotReady } from './review';
 import { say } from './texts';
 import { readTouch } from './touches';
 
-export const placementNarrator = createNarrator<PlacementMemory, Status>({
+export const schedulerBinsNarrator = createNarrator<BinsMemory, Status>({
   pace: { holdSeconds: 1.1, speed: 1, quietMicros: QUIET_MICROS },
   initialMemory: EMPTY_MEMORY,
   readStatus,
@@ -39,7 +33,7 @@ export const placementNarrator = createNarrator<PlacementMemory, Status>({
   mayOutdate: mayChangeStatus,
 });
 
-function readNote(teller: PlacementTeller, note: TypedNote): void {
+function readNote(teller: BinsTeller, note: TypedNote): void {
   if (note.reason === 'scheduled' || note.reason === 'unschedulable') readAttemptEnd(teller, note);
   else if (note.reason === 'bound') readBinding(teller, note);
   else if (note.reason === 'stored') readWrite(teller, note.data.key, note.data.value);
@@ -50,7 +44,7 @@ function readNote(teller: PlacementTeller, note: TypedNote): void {
 }
 
 /** Notices a change to a pod once etcd stores it, since the diagram draws etcd's data. */
-function readWrite(teller: PlacementTeller, key: string, value: string): void {
+function readWrite(teller: BinsTeller, key: string, value: string): void {
   if (!key.startsWith('/registry/pods/')) return;
   const parse = (): Partial<Pod> => parseStoredValue(value);
   if (value.includes('"deletionTimestamp"')) readEviction(teller, parse());
@@ -58,7 +52,7 @@ function readWrite(teller: PlacementTeller, key: string, value: string): void {
     readStoredBinding(teller, parse() as Pod);
 }
 
-function readEviction(teller: PlacementTeller, pod: Partial<Pod>): void {
+function readEviction(teller: BinsTeller, pod: Partial<Pod>): void {
   const reason = pod.status?.conditions?.find(({ type }) => type === 'DisruptionTarget')?.reason;
   const { story, memory, now } = teller;
   const isOfLostNode =
@@ -76,7 +70,7 @@ function readEviction(teller: PlacementTeller, pod: Partial<Pod>): void {
 }
 
 /** Nodes in different zones are given up together, but their pods change one after another. */
-function rememberEvictions(teller: PlacementTeller): void {
+function rememberEvictions(teller: BinsTeller): void {
   const { story, memory, event } = teller;
   if (!story.isWaiting || story.shown.kind !== 'awaitEviction') return;
   const nodes = event.notes.flatMap(({ reason, data }) =>

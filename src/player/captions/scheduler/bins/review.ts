@@ -17,12 +17,7 @@ import type { Ending, Wait } from '../../story';
 import { SHORT_WAIT_MICROS } from '../../teller';
 import { countPods, describeLostNodes, listAnswers, listLostNames } from './answers';
 import { nameNodes } from './attemptSentences';
-import {
-  getAttemptDetails,
-  type PlacementMemory,
-  type PlacementTeller,
-  type Question,
-} from './memory';
+import { type BinsMemory, type BinsTeller, getAttemptDetails, type Question } from './memory';
 import { say } from './texts';
 
 /** A wait without a timer is given up after this time, which outlasts a pod's grace period. */
@@ -38,7 +33,7 @@ const FAST_SPEED = 8;
 const COUNTDOWN_SCREEN_SECONDS = { notReady: 7, other: 3 };
 
 /** Tells of all nodes that the controller manager has marked NotReady since the last review. */
-export function tellNotReady(teller: PlacementTeller): void {
+export function tellNotReady(teller: BinsTeller): void {
   const { status, memory } = teller;
   const marked = listLostNames(status, 'NotReady').filter((name) =>
     memory.readyNodes.includes(name),
@@ -51,7 +46,7 @@ export function tellNotReady(teller: PlacementTeller): void {
   teller.tell({ kind: 'notReady', sentence: say('notReady', { nodes: nameNodes(marked) }) });
 }
 
-export function findWait(teller: PlacementTeller): Wait | null {
+export function findWait(teller: BinsTeller): Wait | null {
   const { status, story, now } = teller;
   // An added pod that the scheduler has not taken up must appear anyway.
   if (story.shown.details?.arrivingPod) teller.tell({ kind: 'effect', holdSeconds: 0 });
@@ -78,7 +73,7 @@ export function findWait(teller: PlacementTeller): Wait | null {
   return awaited.countdown ? countDown(teller, rewordWait(awaited, status)) : keepWaiting(teller);
 }
 
-export function conclude(teller: PlacementTeller): Ending {
+export function conclude(teller: BinsTeller): Ending {
   forgetOutdatedAttempt(teller);
   const answers = listFinalAnswers(teller.memory, teller.status);
   const sentence = answers.pop() ?? countPods(teller.status);
@@ -86,7 +81,7 @@ export function conclude(teller: PlacementTeller): Ending {
   return { kind: 'rest', sentence, details: getAttemptDetails(teller) };
 }
 
-function listFinalAnswers(memory: PlacementMemory, status: Status): Sentence[] {
+function listFinalAnswers(memory: BinsMemory, status: Status): Sentence[] {
   const lacksPart =
     getParts(status, 'node').length === 0 || getParts(status, 'scheduler').length === 0;
   if (status.outage !== null || lacksPart) return [summarize(status, null).sentence];
@@ -96,18 +91,18 @@ function listFinalAnswers(memory: PlacementMemory, status: Status): Sentence[] {
   return isAboutLostNodes ? [...answers, ...describeLostNodes(status)] : answers;
 }
 
-function listLostNodeQuestions({ questions }: PlacementMemory, status: Status): Question[] {
+function listLostNodeQuestions({ questions }: BinsMemory, status: Status): Question[] {
   const lost = new Set(listLostNodes(status).map(({ name }) => name));
   return questions.filter(({ kind, name }) => kind === 'nodePower' && lost.has(name));
 }
 
-function tellAnswers(teller: PlacementTeller, answers: readonly Sentence[]): void {
+function tellAnswers(teller: BinsTeller, answers: readonly Sentence[]): void {
   for (const sentence of answers)
     teller.tell({ kind: 'answer', sentence, details: getAttemptDetails(teller), holdSeconds: 0 });
 }
 
 /** The verdicts leave the picture once their pod is gone, or is not where they put it. */
-function forgetOutdatedAttempt(teller: PlacementTeller): void {
+function forgetOutdatedAttempt(teller: BinsTeller): void {
   const { attempt } = teller.memory;
   const pod = teller.status.pods.find((item) => getPodId(item) === attempt?.podId);
   if (pod === undefined || (pod.spec.nodeName ?? '') !== attempt?.node)
@@ -115,12 +110,12 @@ function forgetOutdatedAttempt(teller: PlacementTeller): void {
 }
 
 /** The time since the latest line, or since the end of a countdown after it. */
-function getWaitedTime({ story, memory, now }: PlacementTeller): number {
+function getWaitedTime({ story, memory, now }: BinsTeller): number {
   return now - Math.max(story.toldAt, story.isWaiting ? memory.dueAt : 0);
 }
 
 /** Whether a pod starts or stops, a node returns, or the scheduler has work or restarts. */
-function isSettling(memory: PlacementMemory, status: Status): boolean {
+function isSettling(memory: BinsMemory, status: Status): boolean {
   const changing = [...status.pods.filter((pod) => !isReady(pod)), ...status.terminatingPods];
   if (changing.some((pod) => isOnWorkingNode(status, pod))) return true;
   if (findReturningNode(status) !== null) return true;
@@ -137,12 +132,12 @@ function isSettling(memory: PlacementMemory, status: Status): boolean {
 }
 
 /** The verdict beside the picture needs some requests. A long sentence must not begin with an old one. */
-function isUsersVerdictBehind({ status, story, now }: PlacementTeller): boolean {
+function isUsersVerdictBehind({ status, story, now }: BinsTeller): boolean {
   const isInCountdown = story.isWaiting && now < (story.shown.countdown?.until ?? 0);
   return !isInCountdown && isVerdictBehind(status, now - story.toldAt);
 }
 
-function keepWaiting(teller: PlacementTeller): Wait {
+function keepWaiting(teller: BinsTeller): Wait {
   const { story, now } = teller;
   if (getWaitedTime(teller) < SHORT_WAIT_MICROS)
     return { ...story.shown, reviewAt: now + QUIET_MICROS };
@@ -167,7 +162,7 @@ function rewordWait(awaited: Wait, status: Status): Wait {
   return { ...awaited, sentence };
 }
 
-function countDown(teller: PlacementTeller, { kind, countdown, sentence }: Wait): Wait {
+function countDown(teller: BinsTeller, { kind, countdown, sentence }: Wait): Wait {
   const dueAt = Math.max(teller.now, countdown?.until ?? 0);
   teller.remember({ dueAt });
   if (dueAt - teller.now >= SHORT_WAIT_MICROS) teller.remember({ attemptsTold: 0 });

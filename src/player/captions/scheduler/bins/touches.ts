@@ -16,13 +16,7 @@ import { describeOther } from '../../map/touches';
 import type { Sentence } from '../../sentences';
 import type { Line } from '../../story';
 import { namePod } from './attemptSentences';
-import {
-  ask,
-  EMPTY_MEMORY,
-  type PlacementTeller,
-  type Question,
-  toRemovalQuestion,
-} from './memory';
+import { ask, type BinsTeller, EMPTY_MEMORY, type Question, toRemovalQuestion } from './memory';
 import { say } from './texts';
 
 interface TouchWords {
@@ -31,10 +25,7 @@ interface TouchWords {
   readonly addedPod?: string;
 }
 
-export function readTouch(
-  teller: PlacementTeller,
-  { action, before, interrupts }: Touch<Status>,
-): Line {
+export function readTouch(teller: BinsTeller, { action, before, interrupts }: Touch<Status>): Line {
   const earlier = interrupts ? teller.memory : EMPTY_MEMORY;
   const {
     sentence,

@@ -1,7 +1,7 @@
 import type { AttemptVerdicts } from '../../../../sim/cluster/inspection/scheduler/verdicts';
 
 /** The data that a caption passes to the diagram in which the scheduler places pods on nodes. */
-export type PlacementDetails = {
+export type BinsDetails = {
   /** For example `default/web`. */
   readonly pod?: string;
   readonly attempt?: AttemptVerdicts;

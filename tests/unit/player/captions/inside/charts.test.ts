@@ -10,9 +10,9 @@ import {
 import { layoutMachine } from '../../../../../src/views/charts/folded/layoutMachine';
 import { findMarkProblems } from '../../../../support/geometry';
 import { bootPicture, playPresses } from '../../../../support/gestures';
-import { CLOUD, GATES, LOOPS } from './pictures';
+import { GATES, OBJECTS, PROVIDER } from './pictures';
 
-const booted = bootPicture(LOOPS);
+const booted = bootPicture(OBJECTS);
 const BOXES = [
   [349, 396, 'study'],
   [280, 460, 'projector'],
@@ -51,7 +51,7 @@ async function listShownStates(picture, presses, getMachine = getControllerMachi
 }
 
 test('each controller’s token is where its sentence says that it acts', async () => {
-  const shown = await listShownStates(LOOPS, [
+  const shown = await listShownStates(OBJECTS, [
     ...['claim', 'namespace', 'statefulSet', 'replicationController', 'job', 'cronJob'].map(
       (name, i) => [22 + i / 2, `tray/${name}`],
     ),
@@ -73,7 +73,7 @@ test('each controller’s token is where its sentence says that it acts', async 
 });
 
 test('so is that of each of the cloud’s controllers', async () => {
-  const shown = await listShownStates(CLOUD, [
+  const shown = await listShownStates(PROVIDER, [
     [22, 'add-machine'],
     [35, 'destroy/node-b'],
   ]);
@@ -91,8 +91,13 @@ test('so is that of each of the cloud’s controllers', async () => {
 test('a request’s token passes the states of its gates, and stays where it is rejected', async () => {
   const list = async (handle: string) => [
     ...new Set(
-      (await listShownStates(GATES, [[22, handle]], ({ details }) => details?.road && 'request'))
-        .request,
+      (
+        await listShownStates(
+          GATES,
+          [[22, handle]],
+          ({ details }) => details?.requestState && 'request',
+        )
+      ).request,
     ),
   ];
   expect(await list('send/you/pod')).toEqual(['authenticate', 'authorize', 'admit', 'store']);

@@ -1,7 +1,7 @@
 /** What a reader understands by the sentences inside the API server, the controllers and the cloud. */
 
 import type { ClaimContext, PictureAdapter } from '../../../../support/claims';
-import { CLUSTER_CHECKS } from '../map/checks';
+import { MAP_CHECKS } from '../map/checks';
 import { ELECTED, readFacts, toTargets } from '../map/facts';
 
 const SINCE_START = -1e4;
@@ -37,7 +37,7 @@ function read(context: ClaimContext) {
         return history.event(i).body;
   };
   /** The answer to the followed request, or at rest, to the latest of the user's. */
-  const id = caption.details?.road?.id;
+  const id = caption.details?.requestState?.id;
   const replies = f.listNotes('replied', SINCE_START, id ? 1 : 0);
   const reply = replies.findLast((it) =>
     id ? it.request === id : it.request.startsWith('kubectl/') && it.path.endsWith('/pods'),
@@ -171,7 +171,7 @@ const GATES: Record<string, Check> = {
     f.pods.length >= 3,
 };
 
-const LOOPS: Record<string, Check> = {
+const OBJECTS: Record<string, Check> = {
   opening: isHealthy,
   youLeaveOut: ({ name }, f) => f.touch.do === 'flags' && f.isLeftOut(name),
   youTakeIn: ({ name }, f) => f.touch.do === 'flags' && !f.isLeftOut(name),
@@ -265,7 +265,7 @@ const LOOPS: Record<string, Check> = {
     f.get(`pod/default/${name}`).isEnding && f.isOff(f.get(`pod/default/${name}`).node),
 };
 
-const CLOUD: Record<string, Check> = {
+const PROVIDER: Record<string, Check> = {
   opening: (_, f) => f.getBalancer('shop') && f.nodes.every(f.hasRoute),
   youPublish: touches(/outlet.*LoadBalancer/),
   youAddDisk: touches(/volumeClaimTemplates/),
@@ -358,11 +358,11 @@ const WIDER: Record<string, Check> = {
 };
 
 export const INSIDE_CHECKS: PictureAdapter['checks'] = {
-  ...CLUSTER_CHECKS,
+  ...MAP_CHECKS,
   ...Object.fromEntries([
-    ...define('gates', GATES),
-    ...define('loops', LOOPS),
-    ...define('cloud', CLOUD),
-    ...define('cluster', WIDER),
+    ...define('apiServerGates', GATES),
+    ...define('controllerObjects', OBJECTS),
+    ...define('cloudProvider', PROVIDER),
+    ...define('map', WIDER),
   ]),
 };

@@ -4,9 +4,9 @@ import { expect, test } from 'vitest';
 import { createApplyAction, createDeleteAction } from '../../../../../src/actions/sampleObjects';
 import { bootPicture, playPresses } from '../../../../support/gestures';
 import { readFacts } from '../map/facts';
-import { CLOUD, LOOPS } from './pictures';
+import { OBJECTS, PROVIDER } from './pictures';
 
-const booted = bootPicture(LOOPS);
+const booted = bootPicture(OBJECTS);
 
 function play(picture, presses) {
   const { history, until: at } = playPresses(picture, booted, presses);
@@ -21,7 +21,7 @@ function play(picture, presses) {
 }
 
 test('a ReplicaSet without its controller shows the pod that it lacks', () => {
-  const { listTexts } = play(LOOPS, [
+  const { listTexts } = play(OBJECTS, [
     [22, 'leave/replicaSet'],
     [45, 'release/'],
   ]);
@@ -34,7 +34,7 @@ test('a ReplicaSet without its controller shows the pod that it lacks', () => {
 });
 
 test('without its manager, the cloud shows an uninitialized node and a Service that cannot go', () => {
-  const { listTexts } = play(CLOUD, [
+  const { listTexts } = play(PROVIDER, [
     [22, 'power/cloud'],
     [23, 'add-machine'],
     [24, 'remove/service/'],
@@ -51,7 +51,7 @@ test('users are not served while their Service has pods but no load balancer', (
     [24, 'outage/'],
     [25, createApplyAction([service])],
   ];
-  const { facts } = play(CLOUD, presses);
+  const { facts } = play(PROVIDER, presses);
   expect([facts.endpoints.length, facts.shownUsers]).toEqual([3, 'none served']);
-  expect(play(CLOUD, [...presses, [35, 'outage/']]).facts.shownUsers).toBe('all served');
+  expect(play(PROVIDER, [...presses, [35, 'outage/']]).facts.shownUsers).toBe('all served');
 });

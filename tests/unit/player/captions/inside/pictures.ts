@@ -2,16 +2,16 @@
 
 import { ASKS, createRequestAction, SENDERS } from '../../../../../src/actions/gateActions';
 import { createApplyAction, SAMPLE_OBJECTS } from '../../../../../src/actions/sampleObjects';
-import { gatesNarrator } from '../../../../../src/player/captions/apiserver/gates/narrator';
-import { cloudNarrator } from '../../../../../src/player/captions/cloud-controller-manager/provider/narrator';
-import { loopsNarrator } from '../../../../../src/player/captions/controller-manager/objects/narrator';
+import { apiServerGatesNarrator } from '../../../../../src/player/captions/apiserver/gates/narrator';
+import { cloudProviderNarrator } from '../../../../../src/player/captions/cloud-controller-manager/provider/narrator';
+import { controllerObjectsNarrator } from '../../../../../src/player/captions/controller-manager/objects/narrator';
 import { observeWorld } from '../../../../../src/sim/cluster/assembly/observer';
 import { COMPONENT_PICTURES } from '../../../../../src/store/panelSelectors';
-import { describeToldRequest } from '../../../../../src/views/apiserver/gates/gatesRequest';
-import { layoutRoad } from '../../../../../src/views/apiserver/gates/layoutApiServerGates';
+import { describeNarratedRequest } from '../../../../../src/views/apiserver/gates/gatesRequest';
+import { layoutApiServerGates } from '../../../../../src/views/apiserver/gates/layoutApiServerGates';
 import { getCaptionController } from '../../../../../src/views/charts/folded/chartRequest';
-import { layoutPlace } from '../../../../../src/views/cloud-controller-manager/provider/layoutCloudProvider';
-import { layoutObjects } from '../../../../../src/views/controller-manager/objects/layoutControllerObjects';
+import { layoutCloudProvider } from '../../../../../src/views/cloud-controller-manager/provider/layoutCloudProvider';
+import { layoutControllerObjects } from '../../../../../src/views/controller-manager/objects/layoutControllerObjects';
 import {
   FAMILIES,
   getCaptionFamily,
@@ -73,10 +73,12 @@ function createPicture(component, narrator, layout): PictureAdapter {
   };
 }
 
-export const GATES = createPicture('apiserver', gatesNarrator, (input, caption) => [
-  ...layoutRoad({
+export const GATES = createPicture('apiserver', apiServerGatesNarrator, (input, caption) => [
+  ...layoutApiServerGates({
     ...input,
-    road: caption?.details?.road && describeToldRequest(caption.details.road, input.lang),
+    request:
+      caption?.details?.requestState &&
+      describeNarratedRequest(caption.details.requestState, input.lang),
     progress: 1,
     sender: 'Bob',
     hasRules: true,
@@ -86,23 +88,33 @@ export const GATES = createPicture('apiserver', gatesNarrator, (input, caption) 
   ),
 ]);
 
-export const LOOPS = createPicture('controller-manager', loopsNarrator, (input, caption) =>
-  caption
-    ? layoutObjects({
-        ...input,
-        family: getCaptionFamily(caption) ?? 'shop',
-        acting: getCaptionController(caption),
-      })
-    : [
-        ...Object.keys(FAMILIES).flatMap((family) =>
-          layoutObjects({ ...input, family, acting: 'garbageCollector' }),
-        ),
-        ...Object.keys(objectsTexts.en.samples).map((name) =>
-          toButton(`tray/${name}`, createApplyAction(SAMPLE_OBJECTS[name])),
-        ),
-      ],
+export const OBJECTS = createPicture(
+  'controller-manager',
+  controllerObjectsNarrator,
+  (input, caption) =>
+    caption
+      ? layoutControllerObjects({
+          ...input,
+          family: getCaptionFamily(caption) ?? 'shop',
+          acting: getCaptionController(caption),
+        })
+      : [
+          ...Object.keys(FAMILIES).flatMap((family) =>
+            layoutControllerObjects({ ...input, family, acting: 'garbageCollector' }),
+          ),
+          ...Object.keys(objectsTexts.en.samples).map((name) =>
+            toButton(`tray/${name}`, createApplyAction(SAMPLE_OBJECTS[name])),
+          ),
+        ],
 );
 
-export const CLOUD = createPicture('cloud-controller-manager', cloudNarrator, (input, caption) =>
-  layoutPlace({ ...input, acting: caption ? getCaptionController(caption) : null, now: null }),
+export const PROVIDER = createPicture(
+  'cloud-controller-manager',
+  cloudProviderNarrator,
+  (input, caption) =>
+    layoutCloudProvider({
+      ...input,
+      acting: caption ? getCaptionController(caption) : null,
+      now: null,
+    }),
 );

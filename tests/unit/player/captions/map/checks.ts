@@ -227,8 +227,7 @@ const CHECKS: Record<string, Check> = {
   awaitsResponse: (_, f) =>
     !f.works('etcd') && f.works('apiserver') && f.commands.some(({ endedAt }) => endedAt === null),
   failedBecause: ({ cause }, f) =>
-    !isFailedChangeStored(f) &&
-    (Object(cause).key === 'cluster.apiServerOff') === f.isOff('apiserver'),
+    !isFailedChangeStored(f) && (Object(cause).key === 'map.apiServerOff') === f.isOff('apiserver'),
   notApplied: (_, f) => !isFailedChangeStored(f),
   neverApplied: (values, f) =>
     f.canStore && !isFailedChangeStored(f) && values.count === f.readyPods.length,
@@ -317,9 +316,9 @@ const CHECKS: Record<string, Check> = {
   allFail: (_, f) => !checkUsers('none served', f, 1).includes(true),
 };
 
-export const CLUSTER_CHECKS: PictureAdapter['checks'] = Object.fromEntries(
+export const MAP_CHECKS: PictureAdapter['checks'] = Object.fromEntries(
   Object.entries(CHECKS).map(([key, check]): [string, PictureAdapter['checks'][string]] => [
-    `cluster.${key}`,
+    `map.${key}`,
     (values, context) => check(values, readFacts(context)),
   ]),
 );

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { clusterNarrator } from '../../../../../src/player/captions/map/narrator';
+import { mapNarrator } from '../../../../../src/player/captions/map/narrator';
 import type { Caption } from '../../../../../src/player/captions/types';
 import type { History } from '../../../../../src/player/history';
 import { randomUint32 } from '../../../../../src/sim/base/kernel/random';
@@ -19,7 +19,7 @@ const DELETE_POD = { do: 'delete', object: 'pod/shop-6b77cd899b-gn7lq' };
 
 function narrate(touches: readonly Touch[], seconds: number, source = 'try-cluster') {
   const history = runTouches(source, touches, seconds);
-  const captions = listCaptions(clusterNarrator, history);
+  const captions = listCaptions(mapNarrator, history);
   const find = (kind: string) => captions.find((caption) => caption.kind === kind);
   return {
     history,

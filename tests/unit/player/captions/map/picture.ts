@@ -1,12 +1,12 @@
 /** The home page's map for the harness of claims, with the answer that each touch must get. */
 
 import { expect } from 'vitest';
-import { clusterNarrator } from '../../../../../src/player/captions/map/narrator';
+import { mapNarrator } from '../../../../../src/player/captions/map/narrator';
 import { buildMapModel } from '../../../../../src/views/map/buildMapModel';
 import { layoutMap } from '../../../../../src/views/map/layoutMap';
 import { fitPlainMap } from '../../../../../src/views/map/plainGeometry';
 import type { PictureAdapter } from '../../../../support/claims';
-import { CLUSTER_CHECKS } from './checks';
+import { MAP_CHECKS } from './checks';
 import { drawMap, ELECTED, readFacts } from './facts';
 
 const POD_COUNTS =
@@ -19,7 +19,7 @@ const ABSENCES: Record<string, string> = {
 
 export const clusterPicture: PictureAdapter = {
   scenario: 'try-cluster',
-  narrator: clusterNarrator,
+  narrator: mapNarrator,
   startSeconds: 22,
   maxStorySeconds: 700,
   draw: (history, at) => drawMap(history, history.worldAt(history.getEventCountAt(at)), at).marks,
@@ -28,13 +28,13 @@ export const clusterPicture: PictureAdapter = {
     const { marks } = layoutMap(buildMapModel(objects), canvas, { lang, isPlain: true });
     return [{ ...canvas, marks, scale }];
   },
-  checks: CLUSTER_CHECKS,
+  checks: MAP_CHECKS,
   checkOutcome(touch, story, { history }) {
     const { at, eventCount } = story.at(-1) ?? expect.fail('no story');
     const facts = readFacts({ history, at, world: history.worldAt(eventCount) });
     const told = JSON.stringify(story.map(({ claim }) => claim));
     const expectTold = (keys: string) =>
-      expect(new RegExp(`"cluster\\.(${keys})"`).test(told), keys).toBe(true);
+      expect(new RegExp(`"map\\.(${keys})"`).test(told), keys).toBe(true);
     const { target, from, object } = Object(touch.action);
     const part: string = target ?? from;
     if ([...facts.nodes, ...ELECTED, 'etcd', 'apiserver'].every(facts.isOff))

@@ -14,15 +14,15 @@ import type { RequestTrace } from '../../../../../src/sim/cluster/inspection/api
 import type { QueryContext } from '../../../../../src/sim/kube/contract/contract';
 import {
   advanceRequest,
-  fitGate,
+  fitGatesFigure,
 } from '../../../../../src/views/apiserver/gates/ApiServerGatesFigure';
 import { describeTracedRequest } from '../../../../../src/views/apiserver/gates/gatesRequest';
-import { layoutGateFigure } from '../../../../../src/views/apiserver/gates/layoutGatesFigure';
+import { layoutGatesFigure } from '../../../../../src/views/apiserver/gates/layoutGatesFigure';
 import { layoutStageList } from '../../../../../src/views/apiserver/request-details/layoutStageList';
 import {
   describeAuthorizerDecisions,
   findDivergence,
-  gateTexts,
+  requestDetailsTexts,
 } from '../../../../../src/views/apiserver/request-details/requestDetailsTexts';
 import {
   buildRequestAction,
@@ -64,7 +64,7 @@ function layoutPicture(
 ) {
   const show = new Set(['stations', 'request', 'rights', 'quota', 'names', 'filled']);
   const gate = (at: QueryContext) => buildGateView(at) ?? expect.fail('no server');
-  const { marks } = layoutGateFigure({
+  const { marks } = layoutGatesFigure({
     ...{ width: 900, height: 480, show, lang: 'en', selection: null },
     gate: gate(moment),
     ...advanceRequest(gate(moment).trace, next && gate(next.moment).trace, next?.share ?? 0),
@@ -120,7 +120,7 @@ describe('the stages', () => {
       const show = new Set(['stations', 'request', layer]);
       const bounds = { x: 0, y: 0, width, height };
       const gate = buildGateView(getMoment(options, seconds)) ?? expect.fail('no server');
-      const { marks: canvas } = fitGate(
+      const { marks: canvas } = fitGatesFigure(
         { gate, show, trace: gate.trace, lang: 'en', selection: null },
         { size: bounds, bounds },
       );
@@ -161,7 +161,7 @@ describe('the stages', () => {
     const getStore = (seconds: number) => {
       const gate = buildGateView(getMoment(rejected, seconds));
       const input = { width: 900, height: 480, lang: 'en', selection: null, show: new Set() };
-      const { marks } = layoutGateFigure({ ...input, gate, trace: gate.trace });
+      const { marks } = layoutGatesFigure({ ...input, gate, trace: gate.trace });
       const { className, body, target } = marks.find(({ key }) => key === 'store');
       return [className.match(/tone-(\w+)/)[1], body.fill === 'tone', target.entity];
     };
@@ -177,7 +177,7 @@ describe('the stages', () => {
     const show = new Set(['stations', 'request', 'rights', 'quota']);
     for (const width of [350, 780]) {
       const input = { width, height: 330, lang: 'en', selection: null, show };
-      const { marks } = layoutGateFigure({ ...input, gate, trace: gate.trace });
+      const { marks } = layoutGatesFigure({ ...input, gate, trace: gate.trace });
       expect(marks.flatMap(({ texts = [] }) => texts.map(({ text }) => text)).join()).toContain(
         '80000',
       );
@@ -185,8 +185,12 @@ describe('the stages', () => {
   });
 
   test('show what a browser does with the response', () => {
-    expect(layoutPicture(getMoment(options, 17.5)).said).toContain(gateTexts.en.corsBlocked);
-    expect(layoutPicture(getMoment(options, 21.5)).said).toContain(gateTexts.en.corsAllowed);
+    expect(layoutPicture(getMoment(options, 17.5)).said).toContain(
+      requestDetailsTexts.en.corsBlocked,
+    );
+    expect(layoutPicture(getMoment(options, 21.5)).said).toContain(
+      requestDetailsTexts.en.corsAllowed,
+    );
   });
 
   test('say why a server does not start, until it does', () => {
@@ -274,7 +278,9 @@ describe('the pipeline', () => {
     ['--disable-admission-plugins=ResourceQuota', 'admission', /Quota no longer/, rejected, 13.5],
     ['--enable-admission-plugins=NodeRestriction', 'mutation', /Images no longer/, options, 25.5],
   ])('with %s opens %s and says %s', (option, stage, cause, history, seconds) => {
-    expect(findDivergence(ask(getMoment(history, seconds), { option }), gateTexts.en)).toEqual({
+    expect(
+      findDivergence(ask(getMoment(history, seconds), { option }), requestDetailsTexts.en),
+    ).toEqual({
       stage,
       cause: expect.stringMatching(cause),
     });
@@ -298,7 +304,7 @@ describe('the pipeline', () => {
         },
         options: [],
       });
-      expect(layoutPicture(moment).said).toContain(gateTexts.en.isDown);
+      expect(layoutPicture(moment).said).toContain(requestDetailsTexts.en.isDown);
     }
   });
 
@@ -309,7 +315,7 @@ describe('the pipeline', () => {
     );
     const { requests, trace } = ask(runActions(rejected, ...sent), { among: 'mine' });
     expect(requests.slice(0, 3).map(({ sender }) => sender)).toEqual(['eve (--as)', 'Bob', '']);
-    expect(trace && describeAuthorizerDecisions(trace, gateTexts.en)).toEqual([
+    expect(trace && describeAuthorizerDecisions(trace, requestDetailsTexts.en)).toEqual([
       expect.stringMatching(/^Node: no opinion/),
       'RBAC: no binding gives eve list on pods in default.',
     ]);

@@ -5,7 +5,7 @@ import { findingTexts } from '../../../../../src/explain/request/findingTexts';
 import type { StageFinding } from '../../../../../src/explain/request/stageFindings';
 import type { GateView } from '../../../../../src/sim/cluster/inspection/apiserver/gateView';
 import type { RequestTrace } from '../../../../../src/sim/cluster/inspection/apiserver/traceBuilder';
-import { gateTexts } from '../../../../../src/views/apiserver/request-details/requestDetailsTexts';
+import { requestDetailsTexts } from '../../../../../src/views/apiserver/request-details/requestDetailsTexts';
 import {
   describeContext,
   describeEvidence,
@@ -13,7 +13,7 @@ import {
 import type { ListingItem } from '../../../../../src/viz/kit/listing';
 import { partial } from '../../../../support/partial';
 
-const texts = gateTexts.en;
+const texts = requestDetailsTexts.en;
 
 function createTrace(fields: Partial<RequestTrace> = {}): RequestTrace {
   const empty = partial<RequestTrace>({

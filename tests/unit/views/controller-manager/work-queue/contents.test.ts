@@ -3,9 +3,9 @@ import { loopTexts } from '../../../../../src/explain/reconcile/loopTexts';
 import { formatFactDuration } from '../../../../../src/player/narration';
 import type { LoopView } from '../../../../../src/sim/cluster/inspection/controller-manager/loopView';
 import {
-  type LoopContext,
   layoutContents,
   layoutObjects,
+  type WorkQueueContext,
 } from '../../../../../src/views/controller-manager/work-queue/workQueueContents';
 import { area } from '../../../../../src/viz/geometry';
 import { readText, readTone } from '../../../../support/drawnMarks';
@@ -16,7 +16,7 @@ const texts = loopTexts.en;
 function createContext(
   view: Parameters<typeof partial<LoopView>>[0],
   hidesKeys = false,
-): LoopContext {
+): WorkQueueContext {
   return {
     view: partial<LoopView>(view),
     now: 1e6,

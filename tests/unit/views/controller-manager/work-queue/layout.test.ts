@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { loopTexts } from '../../../../../src/explain/reconcile/loopTexts';
 import type { LoopView } from '../../../../../src/sim/cluster/inspection/controller-manager/loopView';
-import { layoutLoop } from '../../../../../src/views/controller-manager/work-queue/layoutWorkQueue';
+import { layoutWorkQueue } from '../../../../../src/views/controller-manager/work-queue/layoutWorkQueue';
 import { areasOverlap, containsArea } from '../../../../../src/viz/geometry';
 import { getMark, hasMark, readStyles, readText, readTone } from '../../../../support/drawnMarks';
 
@@ -30,7 +30,7 @@ const IDLE_LOOP = {
 
 function draw(fields: object, width = 800) {
   const view = { ...IDLE_LOOP, ...fields } as unknown as LoopView;
-  return layoutLoop({ view, width, height: 400, now: 0, lang: 'en' });
+  return layoutWorkQueue({ view, width, height: 400, now: 0, lang: 'en' });
 }
 
 test.each([360, 800])(

@@ -2,7 +2,7 @@ import { act } from 'react';
 import { createRoot } from 'react-dom/client';
 import { afterAll, expect, test, vi } from 'vitest';
 import { OrreryContext } from '../../../../../src/hooks/useOrrery';
-import LoopPanel from '../../../../../src/views/controller-manager/work-queue/WorkQueuePanel';
+import WorkQueuePanel from '../../../../../src/views/controller-manager/work-queue/WorkQueuePanel';
 import { openApp } from '../../../../support/testApp';
 
 // @vitest-environment happy-dom
@@ -30,7 +30,7 @@ async function renderAt(seconds: number): Promise<void> {
   await act(async () =>
     root.render(
       <OrreryContext value={app}>
-        <LoopPanel
+        <WorkQueuePanel
           instant={instant}
           size={{ width: 900, height: 500 }}
           variant="study"

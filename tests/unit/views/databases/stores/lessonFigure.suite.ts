@@ -8,7 +8,7 @@ import {
   getPacelcClass,
 } from '../../../../../src/views/databases/stores/figureCaptions';
 import { STORE_FIGURE_TEXTS } from '../../../../../src/views/databases/stores/figureTexts';
-import { layoutStores } from '../../../../../src/views/databases/stores/layoutStoresFigure';
+import { layoutStoresFigure } from '../../../../../src/views/databases/stores/layoutStoresFigure';
 import { SHIPPED } from '../../../scenario/shipped';
 import { getFinalFrame } from '../../../scenario/shippedScenes';
 
@@ -18,7 +18,7 @@ function layoutStepEnd(id: string, number: number, name: string) {
   const { objects, at, arrivedMessages } = getFinalFrame(scenario, number - 1);
   const { lanes } = readConsistencyObjects(objects);
   const lane = lanes.find((item) => item.name === name) ?? expect.fail(`there is no ${name}`);
-  const { marks } = layoutStores({
+  const { marks } = layoutStoresFigure({
     instant: { objects, at },
     bounds: { x: 0, y: 0, width: 1_366, height: 528 },
     show: new Set(scenario.lesson[number - 1]?.scene?.show),

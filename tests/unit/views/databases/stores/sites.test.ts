@@ -1,10 +1,10 @@
 /** The stores above each other, across two sites. */
 
 import { expect, test } from 'vitest';
-import { partitionNarrator } from '../../../../../src/player/captions/databases/stores/narrator';
+import { databaseStoresNarrator } from '../../../../../src/player/captions/databases/stores/narrator';
 import { observeWorld } from '../../../../../src/sim/cluster/assembly/observer';
 import { listEvidence } from '../../../../../src/sim/databases/measure/evidence';
-import { layoutStage } from '../../../../../src/views/databases/stores/layoutDatabaseStores';
+import { layoutDatabaseStores } from '../../../../../src/views/databases/stores/layoutDatabaseStores';
 import { area } from '../../../../../src/viz/geometry';
 import { listCaptions, runTouches } from '../../../../support/captions';
 import { getMark } from '../../../../support/drawnMarks';
@@ -24,13 +24,18 @@ const history = runTouches(
   10,
 );
 
-function draw(seconds: number, options: Partial<Parameters<typeof layoutStage>[0]> = {}) {
+function draw(seconds: number, options: Partial<Parameters<typeof layoutDatabaseStores>[0]> = {}) {
   const at = seconds * 1e6;
   const world = history.worldAt(history.getEventCountAt(at));
   const objects = observeWorld(world, at, (id) => history.event(id), history.runContext);
   const size = { width: 969, height: 396 };
-  return layoutStage({ instant: { at, objects }, size, variant: 'study', lang: 'en', ...options })
-    .marks;
+  return layoutDatabaseStores({
+    instant: { at, objects },
+    size,
+    variant: 'study',
+    lang: 'en',
+    ...options,
+  }).marks;
 }
 
 test('the handles perform the actions as a link parses them', () => {
@@ -106,7 +111,7 @@ const healed = runTouches(
   ],
   20,
 );
-const captions = listCaptions(partitionNarrator, healed);
+const captions = listCaptions(databaseStoresNarrator, healed);
 const PHONE = { width: 374, height: 384 };
 
 /** Draws the healed run as the panel does, and lists the texts of the marks whose key matches. */
@@ -116,7 +121,7 @@ function listTexts(seconds: number, key: RegExp, size = PHONE): string[] {
   const world = healed.worldAt(eventCount);
   const objects = observeWorld(world, at, (id) => healed.event(id), healed.runContext);
   const caption = captions.findLast((candidate) => candidate.at <= at);
-  const { marks } = layoutStage({
+  const { marks } = layoutDatabaseStores({
     instant: { at, objects },
     size,
     variant: 'study',

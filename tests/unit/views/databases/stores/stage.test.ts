@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { LaneView } from '../../../../../src/sim/databases/laneView';
 import { readConsistencyObjects } from '../../../../../src/views/databases/laneSummary';
 import { getPacelcClass } from '../../../../../src/views/databases/stores/figureCaptions';
-import { layoutStage } from '../../../../../src/views/databases/stores/layoutDatabaseStores';
+import { layoutDatabaseStores } from '../../../../../src/views/databases/stores/layoutDatabaseStores';
 import { area } from '../../../../../src/viz/geometry';
 import { findMarkProblems } from '../../../../support/geometry';
 import { openApp } from '../../../../support/testApp';
@@ -20,13 +20,13 @@ async function getInstant(id: string, seconds: number) {
 
 test('behind the partition etcd gives no answer, and Cassandra a stale one', async () => {
   const instant = await getInstant('cap-side-by-side', 14);
-  const { marks } = layoutStage({ ...DESKTOP, instant });
+  const { marks } = layoutDatabaseStores({ ...DESKTOP, instant });
   const read = (key: RegExp) => marks.filter((mark) => key.test(mark.key)).map(getText);
   expect(read(/ letters$/)).toEqual(['consistent: CP', 'available: AP']);
   expect(read(/c1 result$/)).toEqual(['answered', 'answered']);
   expect(read(/c5 result$/)).toEqual(['no answer', 'stale answer']);
   const { lanes } = readConsistencyObjects(instant.objects);
-  const squeezed = layoutStage({ ...DESKTOP, instant, size: { width: 18, height: 600 } });
+  const squeezed = layoutDatabaseStores({ ...DESKTOP, instant, size: { width: 18, height: 600 } });
   expect(squeezed.marks.filter(({ width }) => width < 0)).toEqual([]);
   expect(read(/etcd plate . heading$/)).toEqual([
     expect.stringMatching(/^Side A.*: quorum/),
@@ -52,7 +52,12 @@ test.each(['cap-databases', 'cap-dynamodb', 'pacelc-point'])(
       [384, 170, 'article'],
     ] as const)
       for (const lang of ['en', 'ko'] as const) {
-        const { marks, rows } = layoutStage({ instant, size: { width, height }, variant, lang });
+        const { marks, rows } = layoutDatabaseStores({
+          instant,
+          size: { width, height },
+          variant,
+          lang,
+        });
         expect
           .soft(findMarkProblems({ ...area(0, 0, width, height), marks }), `${width} ${lang}`)
           .toEqual([]);
@@ -63,7 +68,7 @@ test.each(['cap-databases', 'cap-dynamodb', 'pacelc-point'])(
 
 test('names each node with its side, state and value, and cuts every link between the sides', () => {
   const getLabels = (lane: LaneView) =>
-    layoutStage({
+    layoutDatabaseStores({
       ...DESKTOP,
       instant: { at: 0, objects: new Map([[lane.id, lane]]) },
     }).marks.flatMap(({ target }) => target?.label ?? []);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { raftTexts } from '../../../../../src/views/etcd/raftTexts';
 import { readRaftWorld } from '../../../../../src/views/etcd/raftWorld';
-import { layoutStage } from '../../../../../src/views/etcd/ring/layoutEtcdRing';
+import { layoutEtcdRing } from '../../../../../src/views/etcd/ring/layoutEtcdRing';
 import { area } from '../../../../../src/viz/geometry';
 import { openApp } from '../../../../support/testApp';
 import { getText } from '../marks';
@@ -20,7 +20,7 @@ test('the ring shows founders by their names, and counts only those of one clust
     await session.waitUntilSettled();
     const { objects, at: now } = store.getState().instant;
     const input = { bounds: area(0, 0, 890, 480), texts: raftTexts.en, reducedMotion: true };
-    return layoutStage({ ...input, now, world: readRaftWorld(objects) }).marks.map(getText);
+    return layoutEtcdRing({ ...input, now, world: readRaftWorld(objects) }).marks.map(getText);
   }
   const { votes } = raftTexts.en.activity;
   expect(await start(1, 'a')).toEqual(

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { raftTexts } from '../../../../../src/views/etcd/raftTexts';
 import { type RaftWorld, readRaftWorld } from '../../../../../src/views/etcd/raftWorld';
-import { layoutRing, layoutStage } from '../../../../../src/views/etcd/ring/layoutEtcdRing';
+import { layoutEtcdRing, layoutRing } from '../../../../../src/views/etcd/ring/layoutEtcdRing';
 import { findSingleWireCut } from '../../../../../src/views/hosts/cutGeometry';
 import { getPointBetween } from '../../../../../src/views/hosts/ringGeometry';
 import { area, type Point } from '../../../../../src/viz/geometry';
@@ -17,7 +17,7 @@ const INPUT = {
 };
 
 function getAction(world: RaftWorld, key: string, isChoosingWire = false) {
-  const { marks } = layoutStage({ ...INPUT, world, isChoosingWire });
+  const { marks } = layoutEtcdRing({ ...INPUT, world, isChoosingWire });
   const handle = marks.find((mark) => mark.key === key)?.handle;
   return handle?.kind === 'button' ? handle.action : undefined;
 }
@@ -62,11 +62,11 @@ test('members have the seats that they have in a lesson', async () => {
   const getTurns = (seats: readonly Point[]) =>
     seats.map(({ x }) => Math.sign(Math.round(x - (seats[0]?.x ?? 0))));
   const lesson = layoutRing({ ...input, show: new Set(['members']) });
-  expect(getTurns(layoutStage(input).rows.flat())).toEqual(getTurns(lesson.members));
+  expect(getTurns(layoutEtcdRing(input).rows.flat())).toEqual(getTurns(lesson.members));
 });
 
 test('a stroke across one wire cuts only that wire', async () => {
-  const layout = layoutStage({ ...INPUT, world: await press() });
+  const layout = layoutEtcdRing({ ...INPUT, world: await press() });
   const [a = expect.fail(), b = expect.fail()] = layout.rows.flat();
   const { x, y } = getPointBetween(a, b, 0.5);
   const strokeDown = (length: number) =>
@@ -96,7 +96,7 @@ test('every control has its place at every size, in both languages', async () =>
     for (const texts of Object.values(raftTexts))
       for (const [width = 0, height = 0, leastFont = 12] of sizes) {
         const bounds = area(0, 0, width, height);
-        const { marks } = layoutStage({
+        const { marks } = layoutEtcdRing({
           ...INPUT,
           world,
           texts,

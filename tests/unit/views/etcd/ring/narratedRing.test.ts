@@ -3,7 +3,7 @@ import type { History } from '../../../../../src/player/history';
 import { observeWorld } from '../../../../../src/sim/cluster/assembly/observer';
 import { raftTexts } from '../../../../../src/views/etcd/raftTexts';
 import { readRaftWorld } from '../../../../../src/views/etcd/raftWorld';
-import { layoutStage } from '../../../../../src/views/etcd/ring/layoutEtcdRing';
+import { layoutEtcdRing } from '../../../../../src/views/etcd/ring/layoutEtcdRing';
 import { getDistance } from '../../../../../src/views/hosts/ringGeometry';
 import { area, getCenter } from '../../../../../src/viz/geometry';
 import type { Mark } from '../../../../../src/viz/marks';
@@ -27,7 +27,7 @@ function draw(history: History, seconds: number, isPlain = true): Mark[] {
   const now = Math.round(seconds * 1e6);
   const state = history.worldAt(history.getEventCountAt(now));
   const objects = observeWorld(state, now, (id) => history.event(id), history.runContext);
-  return layoutStage({ ...INPUT, world: readRaftWorld(objects), now, isPlain }).marks;
+  return layoutEtcdRing({ ...INPUT, world: readRaftWorld(objects), now, isPlain }).marks;
 }
 
 function find(marks: readonly Mark[], key: string): Mark {

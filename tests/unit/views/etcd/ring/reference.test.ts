@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { layoutLog } from '../../../../../src/views/etcd/logLayout';
 import { raftTexts } from '../../../../../src/views/etcd/raftTexts';
 import { readRaftWorld } from '../../../../../src/views/etcd/raftWorld';
-import { layoutStage } from '../../../../../src/views/etcd/ring/layoutEtcdRing';
+import { layoutEtcdRing } from '../../../../../src/views/etcd/ring/layoutEtcdRing';
 import { findBorderCrossing, findBorders } from '../../../../../src/views/etcd/ring/partition';
 import { area } from '../../../../../src/viz/geometry';
 import { findMarkProblems } from '../../../../support/geometry';
@@ -21,7 +21,7 @@ function layoutPanel(name: string, width: number, height: number, texts = raftTe
   return {
     ring: {
       ...bounds,
-      ...layoutStage({ world, bounds, texts, now: NOW, reducedMotion: false }),
+      ...layoutEtcdRing({ world, bounds, texts, now: NOW, reducedMotion: false }),
     },
     log: layoutLog({ world, width, texts, fontSize: 12, differingIds: new Set() }),
   };
@@ -73,7 +73,7 @@ test('every split of five members has a border between its sides, and a count on
       return { letter, members, majority: members.length > 2 };
     });
     const network = { ...(whole.network ?? expect.fail()), sides };
-    const { marks, rows } = layoutStage({
+    const { marks, rows } = layoutEtcdRing({
       world: { ...whole, network },
       bounds,
       texts: raftTexts.en,

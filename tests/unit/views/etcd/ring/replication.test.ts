@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { raftTexts } from '../../../../../src/views/etcd/raftTexts';
 import { getLeaders, readRaftWorld } from '../../../../../src/views/etcd/raftWorld';
-import { layoutStage } from '../../../../../src/views/etcd/ring/layoutEtcdRing';
+import { layoutEtcdRing } from '../../../../../src/views/etcd/ring/layoutEtcdRing';
 import { area } from '../../../../../src/viz/geometry';
 import { openApp } from '../../../../support/testApp';
 import { getText } from '../marks';
@@ -11,7 +11,7 @@ test('at a commit, the ring marks the two of three members that have the entry o
   const getWorld = () => readRaftWorld(store.getState().instant.objects);
   const getCommit = () => getLeaders(getWorld())[0]?.commit;
   const read = (key: RegExp) =>
-    layoutStage({
+    layoutEtcdRing({
       world: getWorld(),
       bounds: area(0, 0, 890, 480),
       texts: raftTexts.en,

@@ -16,7 +16,7 @@ import {
 import {
   fitBins,
   getNodePage,
-  layoutBins,
+  layoutSchedulerBins,
 } from '../../../../../src/views/scheduler/bins/layoutSchedulerBins';
 import { listPluginRows } from '../../../../../src/views/scheduler/bins/ScoreTable';
 import { areasOverlap, containsArea } from '../../../../../src/viz/geometry';
@@ -51,9 +51,9 @@ function getInput(history: History, hidesCauses = false): BinsInput {
 }
 
 const findMark = (input: BinsInput, key: string) =>
-  layoutBins(input).find((mark) => mark.key === key) ?? expect.fail(`${key} is not drawn`);
+  layoutSchedulerBins(input).find((mark) => mark.key === key) ?? expect.fail(`${key} is not drawn`);
 const listTexts = (input: BinsInput, prefix: string) =>
-  layoutBins(input)
+  layoutSchedulerBins(input)
     .filter(({ key }) => key.startsWith(prefix))
     .flatMap(({ texts = [] }) => texts.map(({ text }) => text));
 
@@ -151,7 +151,7 @@ test.each([
   const { scale, size } = fitBins({ width, height }, minPixels);
   for (const lang of ['en', 'ko'] as const)
     for (const isChoosingRule of [false, true]) {
-      const marks = layoutBins({ ...BUSY, size, lang, isChoosingRule });
+      const marks = layoutSchedulerBins({ ...BUSY, size, lang, isChoosingRule });
       const texts = marks.flatMap((mark) => mark.texts ?? []);
       const handles = marks.filter(({ handle }) => handle);
       expect(marks.filter((mark) => !containsArea({ x: 0, y: 0, ...size }, mark))).toEqual([]);

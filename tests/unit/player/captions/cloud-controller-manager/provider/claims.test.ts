@@ -1,9 +1,9 @@
-import { CLOUD } from '../../inside/pictures';
+import { PROVIDER } from '../../inside/pictures';
 import { testPicture } from '../../inside/play';
 
 const PLUS = [0, 1, 2].flatMap((i) => [60 + i / 10, 'increase/']);
 
-testPicture(CLOUD, [
+testPicture(PROVIDER, [
   ['a machine is stopped', [22, 'power/node-b'], /node-b is only stopped/],
   [
     'a public Service comes and goes',

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { createLabelAction, findLabelChange } from '../../../../../../src/actions/sampleObjects';
-import { LOOPS } from '../../inside/pictures';
+import { OBJECTS } from '../../inside/pictures';
 import { type Case, testPicture } from '../../inside/play';
 
 /** By then a restarted manager has its Lease again. */
@@ -70,7 +70,7 @@ const CONTROLLERS: readonly (readonly [string, unknown[], RegExp, RegExp])[] = [
   ['node', [22, 'power/node-b'], /marks node-b NotReady/, /node-b still counts as Ready/],
 ];
 
-testPicture(LOOPS, [
+testPicture(OBJECTS, [
   ...CONTROLLERS.flatMap(([name, presses, acts, undone]): Case[] => [
     [`${name} acts`, presses, acts],
     [

@@ -189,7 +189,7 @@ const ofCatchUp =
 const partOf =
   (...keys: string[]): Check =>
   (_, { parents }) =>
-    keys.some((key) => parents.at(-1)?.key === `partition.${key}`);
+    keys.some((key) => parents.at(-1)?.key === `databaseStores.${key}`);
 const isTime = partOf(
   'after',
   'youMoved',
@@ -228,7 +228,7 @@ const replacedOthers: Check = ({ store: name, winner, values }, run) => {
   );
 };
 
-export const PARTITION_CHECKS = defineChecks('partition', {
+export const STORES_CHECKS = defineChecks('databaseStores', {
   opening: (values, run) =>
     isOpening(values, run) && STORES.every((store) => getProtocol(run, store).kind !== 'single'),
   openingWithClients: isOpening,

@@ -2,9 +2,9 @@ import { expect, test } from 'vitest';
 import { checkRuns, findFalseClaims } from '../../../../../support/claims';
 import { bootPicture, type Press, playPresses } from '../../../../../support/gestures';
 import { withoutSliders } from '../../replicaFacts';
-import { SITES } from './picture';
+import { STORES_PICTURE } from './picture';
 
-const booted = bootPicture(SITES);
+const booted = bootPicture(STORES_PICTURE);
 const quickly = (...handles: string[]) =>
   handles.map((handle, i): Press => [3.1 + i / 1e4, handle]);
 const WITHOUT_QUORUM = quickly('power/n2', 'power/n3', 'write');
@@ -58,8 +58,8 @@ test.each<[string, Press[], string]>([
   ['a burst of writes', quickly('write', 'write', 'write'), '3 requests ended this way'],
   ['a burst of reads', quickly('cut', 'read', 'read'), '2 requests ended this way'],
 ])('%s: the story is true, and ends with the answer', (name, presses, ending) => {
-  const run = playPresses(SITES, booted, presses);
-  expect(checkRuns(SITES, [[name, run]])).toEqual({});
+  const run = playPresses(STORES_PICTURE, booted, presses);
+  expect(checkRuns(STORES_PICTURE, [[name, run]])).toEqual({});
   expect(run.captions.at(-1)?.sentence?.en).toContain(ending);
 });
 
@@ -98,13 +98,13 @@ test.each<[string, Press[], RegExp]>([
   ['mongodb-4', LEADER_ALONE, /n3 reaches no majority, so it stops leading MongoDB.*rolls back 11/],
   ['hbase', LEADER_ALONE, /wait about 90.s.* is now the primary of HBase/],
 ])('with %s, a partition is told truly', (store, presses, words) => {
-  const run = playPresses(SITES, booted, [choose(store), ...presses]);
-  expect(checkRuns(SITES, [[store, run]])).toEqual({});
+  const run = playPresses(STORES_PICTURE, booted, [choose(store), ...presses]);
+  expect(checkRuns(STORES_PICTURE, [[store, run]])).toEqual({});
   expect(run.captions.flatMap(({ sentence }) => sentence?.en ?? []).join(' ')).toMatch(words);
 });
 
 test('a value that a later write has seen is replaced, not lost', () => {
-  const { captions } = playPresses(SITES, booted, [
+  const { captions } = playPresses(STORES_PICTURE, booted, [
     ...HEALED.slice(0, 2),
     [6, 'write'],
     [8, 'cut'],
@@ -113,8 +113,8 @@ test('a value that a later write has seen is replaced, not lost', () => {
 });
 
 test('a read across a heal gets the new price from etcd', () => {
-  const run = playPresses(SITES, booted, [...HEALED, [8.5, 'read']]);
-  expect(checkRuns(SITES, [['a read across a heal', run]])).toEqual({});
+  const run = playPresses(STORES_PICTURE, booted, [...HEALED, [8.5, 'read']]);
+  expect(checkRuns(STORES_PICTURE, [['a read across a heal', run]])).toEqual({});
   expect(run.captions.findLast(({ kind }) => kind === 'answer')?.sentence?.en).toContain(
     'etcd says 11',
   );
@@ -122,25 +122,25 @@ test('a read across a heal gets the new price from etcd', () => {
 
 test('a write that a read at its node has overtaken is told as an earlier request', () => {
   const read = { do: 'send', node: 'n2', key: 'price', option: '', timeout: 5e6 };
-  const run = playPresses(SITES, booted, [
+  const run = playPresses(STORES_PICTURE, booted, [
     [3.4, { ...read, value: '11' }],
     [3.400_002, read],
   ]);
-  expect(checkRuns(SITES, [['a write and a read', run]])).toEqual({});
+  expect(checkRuns(STORES_PICTURE, [['a write and a read', run]])).toEqual({});
   expect(run.captions.map(({ sentence }) => sentence?.en).join()).toContain(
     'An earlier request: At n2, etcd saves 11',
   );
 });
 
 test('Korean counts seconds in 초', () => {
-  const { captions } = playPresses(SITES, booted, quickly('cut', 'read'));
+  const { captions } = playPresses(STORES_PICTURE, booted, quickly('cut', 'read'));
   expect(captions.at(-1)?.sentence?.ko).toContain('5초 동안');
 });
 
 test('random gestures on the stores are told truly', () => {
-  expect(findFalseClaims(SITES, 10)).toEqual({});
+  expect(findFalseClaims(STORES_PICTURE, 10)).toEqual({});
 });
 
 test('so are long runs of faults and requests', () => {
-  expect(findFalseClaims(withoutSliders(SITES), 5)).toEqual({});
+  expect(findFalseClaims(withoutSliders(STORES_PICTURE), 5)).toEqual({});
 });

@@ -2,7 +2,7 @@
 
 import { sum } from 'd3-array';
 import { expect, test } from 'vitest';
-import { partitionNarrator } from '../../../../../../src/player/captions/databases/stores/narrator';
+import { databaseStoresNarrator } from '../../../../../../src/player/captions/databases/stores/narrator';
 import type { Caption } from '../../../../../../src/player/captions/types';
 import { randomFraction } from '../../../../../../src/sim/base/kernel/random';
 import { observeWorld } from '../../../../../../src/sim/cluster/assembly/observer';
@@ -25,7 +25,7 @@ const on = (target: string) => ({ do: 'restart', target });
 
 function play(touches: Touches, seconds = 20, source = 'try-partition') {
   const history = runTouches(source, touches, seconds);
-  const captions = listCaptions(partitionNarrator, history);
+  const captions = listCaptions(databaseStoresNarrator, history);
   function listCases(second = seconds): string[] {
     const at = second * 1e6;
     const eventCount = history.getEventCountAt(at);

@@ -2,11 +2,11 @@
 
 import { sum } from 'd3-array';
 import { expect } from 'vitest';
-import { partitionNarrator } from '../../../../../../src/player/captions/databases/stores/narrator';
+import { databaseStoresNarrator } from '../../../../../../src/player/captions/databases/stores/narrator';
 import type { Caption } from '../../../../../../src/player/captions/types';
 import type { History } from '../../../../../../src/player/history';
 import { observeWorld } from '../../../../../../src/sim/cluster/assembly/observer';
-import { layoutStage } from '../../../../../../src/views/databases/stores/layoutDatabaseStores';
+import { layoutDatabaseStores } from '../../../../../../src/views/databases/stores/layoutDatabaseStores';
 import type { PictureAdapter } from '../../../../../support/claims';
 import { listCardHandles } from '../../../../../support/gestures';
 import { isCommitted, listAllClaims } from '../../replicaFacts';
@@ -17,8 +17,8 @@ import {
   listMembers,
   listRequests,
   needsMajority,
-  PARTITION_CHECKS,
   STORES,
+  STORES_CHECKS,
 } from './checks';
 
 /** How many requests to a node the captions give a final result for. */
@@ -42,9 +42,9 @@ function findFate(captions: readonly Caption[], store: string, value: string, hi
   )?.key;
 }
 
-export const SITES: PictureAdapter = {
+export const STORES_PICTURE: PictureAdapter = {
   scenario: 'try-partition',
-  narrator: partitionNarrator,
+  narrator: databaseStoresNarrator,
   startSeconds: 3,
   maxStorySeconds: 220,
   maxGestures: 8,
@@ -52,7 +52,12 @@ export const SITES: PictureAdapter = {
     const world = history.worldAt(history.getEventCountAt(at));
     const objects = observeWorld(world, at, (id) => history.event(id), history.runContext);
     const size = { width: 969, height: 396 };
-    const { marks } = layoutStage({ instant: { at, objects }, size, variant: 'study', lang: 'en' });
+    const { marks } = layoutDatabaseStores({
+      instant: { at, objects },
+      size,
+      variant: 'study',
+      lang: 'en',
+    });
     return random() < 0.6 ? [...marks, ...listCardHandles(marks, objects, history)] : marks;
   },
   drawFrame({ objects, caption, size, variant, lang }) {
@@ -61,14 +66,15 @@ export const SITES: PictureAdapter = {
     return [
       {
         ...size,
-        marks: layoutStage({ instant, size, variant, lang, shownCaption, canChoose: true }).marks,
+        marks: layoutDatabaseStores({ instant, size, variant, lang, shownCaption, canChoose: true })
+          .marks,
       },
     ];
   },
-  checks: PARTITION_CHECKS,
+  checks: STORES_CHECKS,
   checkOutcome({ at, action }, story, { history, captions, until }) {
     const [start, end] = [story[0], story.at(-1)] as [Caption, Caption];
-    if (action.do === 'distance') return start.claim?.key === 'partition.youMoved';
+    if (action.do === 'distance') return start.claim?.key === 'databaseStores.youMoved';
     expect(end.claim?.key, 'the ending is an answer').not.toMatch(/\.(you|switched|mustElect)/);
     if (action.do !== 'send') {
       const isStuck = [start, end].every(
@@ -87,7 +93,7 @@ export const SITES: PictureAdapter = {
       if (value === undefined || sent[0]?.outcome === 'ok') continue;
       expect(findFate(story, store, value, history), 'what became of the write').toBeDefined();
       if (isCommitted(listMembers(lastWorld, store), value))
-        expect(findFate(captions, store, value, history)).toBe('partition.committed');
+        expect(findFate(captions, store, value, history)).toBe('databaseStores.committed');
     }
     return true;
   },

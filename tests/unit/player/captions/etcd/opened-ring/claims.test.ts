@@ -91,7 +91,10 @@ test.each<[string, Press[], RegExp, string[]]>([
 test('the picture shows the write where each sentence says that it is', () => {
   const { history, captions } = play(PLUS);
   const shown = captions
-    .filter(({ claim }) => claim?.key.startsWith('etcd.') && claim.key !== 'etcd.opening')
+    .filter(
+      ({ claim }) =>
+        claim?.key.startsWith('etcdOpenedRing.') && claim.key !== 'etcdOpenedRing.opening',
+    )
     .map((caption) => {
       const { ring, keys } = drawOpenedEtcd(history, caption.at, undefined, caption);
       const count = (part: string) =>

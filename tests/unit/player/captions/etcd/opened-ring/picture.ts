@@ -1,23 +1,23 @@
 /** The opened etcd and the opened scheduler of `try-cluster`, for the harness of claims. */
 
 import { expect } from 'vitest';
-import { etcdNarrator } from '../../../../../../src/player/captions/etcd/opened-ring/narrator';
+import { etcdOpenedRingNarrator } from '../../../../../../src/player/captions/etcd/opened-ring/narrator';
 import type { History } from '../../../../../../src/player/history';
 import { observeWorld } from '../../../../../../src/sim/cluster/assembly/observer';
 import { listMembers } from '../../../../../../src/sim/control-plane/etcd/members';
 import { raftTexts } from '../../../../../../src/views/etcd/raftTexts';
 import { readRaftWorld, withoutOutsiders } from '../../../../../../src/views/etcd/raftWorld';
 import { findApiServer, labelWrite } from '../../../../../../src/views/etcd/ring/apiServer';
-import { layoutStage } from '../../../../../../src/views/etcd/ring/layoutEtcdRing';
+import { layoutEtcdRing } from '../../../../../../src/views/etcd/ring/layoutEtcdRing';
 import { buildMapModel } from '../../../../../../src/views/map/buildMapModel';
 import { arrangeOpened } from '../../../../../../src/views/map/opened/arrangeOpened';
 import { layoutKeys, listKeyRows } from '../../../../../../src/views/map/opened/layoutKeys';
 import { layoutSmallMap } from '../../../../../../src/views/map/opened/layoutSmallMap';
 import type { ClaimContext, PictureAdapter } from '../../../../../support/claims';
 import { listCardHandles } from '../../../../../support/gestures';
-import { CLUSTER_CHECKS } from '../../map/checks';
+import { MAP_CHECKS } from '../../map/checks';
 import { defineChecks, listAllClaims } from '../../replicaFacts';
-import { ELECTION_CHECKS } from '../ring/checks';
+import { RING_CHECKS } from '../ring/checks';
 
 const LAPTOP = { size: { width: 969, height: 396 }, variant: 'study', lang: 'en' } as const;
 
@@ -32,7 +32,7 @@ export function drawOpenedEtcd(history: History, now: number, view = LAPTOP, cap
   const { fontSize, isRow, smallMap, picture, keys } = arrangeOpened('etcd', size, variant);
   const scale = fontSize / 12;
   const unscale = ({ width, height }) => ({ width: width / scale, height: height / scale });
-  const ring = layoutStage({
+  const ring = layoutEtcdRing({
     bounds: { ...picture, x: 0, y: 0 },
     world: labelWrite(
       withoutOutsiders(readRaftWorld(objects), caption?.subjects),
@@ -76,8 +76,8 @@ const hasAppended = (run: ClaimContext, leader: string) => {
   return raft.role === 'leader' && last.index > raft.commit && isWriteOf(last.data, 'shop[\\w-]*');
 };
 
-const ETCD_CHECKS = defineChecks('etcd', {
-  opening: (values, run) => ELECTION_CHECKS['election.healthy'](values, run),
+const OPENED_RING_CHECKS = defineChecks('etcdOpenedRing', {
+  opening: (values, run) => RING_CHECKS['etcdRing.healthy'](values, run),
   sent: ({ member, name }, run) =>
     hasSent(run, 'Request', 'apiserver', member).some(({ body }) => isWriteOf(body, name)),
   forwarded: ({ member, leader }, run) =>
@@ -98,7 +98,7 @@ const ETCD_CHECKS = defineChecks('etcd', {
 
 export const OPENED_ETCD: PictureAdapter = {
   scenario: 'try-cluster',
-  narrator: etcdNarrator,
+  narrator: etcdOpenedRingNarrator,
   startSeconds: 22,
   maxStorySeconds: 300,
   draw(history, now) {
@@ -109,23 +109,23 @@ export const OPENED_ETCD: PictureAdapter = {
   },
   drawFrame: ({ history, caption, ...view }) =>
     Object.values(drawOpenedEtcd(history, caption.at, view, caption)),
-  checks: { ...CLUSTER_CHECKS, ...ELECTION_CHECKS, ...ETCD_CHECKS },
+  checks: { ...MAP_CHECKS, ...RING_CHECKS, ...OPENED_RING_CHECKS },
   checkOutcome({ action }, story) {
     const told = listAllClaims(story).map(({ key }) => key);
     const expectTold = (keys: RegExp) => expect(told.join(' ')).toMatch(keys);
     if (action.do === 'get')
-      return expectTold(/election\.read(Confirmed|Locally|Stale|Unconfirmed|Failed)/);
-    if (action.do === 'set') return expectTold(/election\.restartedWith/);
+      return expectTold(/etcdRing\.read(Confirmed|Locally|Stale|Unconfirmed|Failed)/);
+    if (action.do === 'set') return expectTold(/etcdRing\.restartedWith/);
     if (action.do.endsWith('Member'))
-      return expectTold(/election\.(added|removed|unhealthy|changeRefused|changeOpen)/);
+      return expectTold(/etcdRing\.(added|removed|unhealthy|changeRefused|changeOpen)/);
     if (action.do === 'put')
-      return expectTold(/election\.(committed|undecided|onItsWay|leftBehind|lost)/);
-    expectTold(/cluster\.(served|someFail|allFail)/);
+      return expectTold(/etcdRing\.(committed|undecided|onItsWay|leftBehind|lost)/);
+    expectTold(/map\.(served|someFail|allFail)/);
     if ('object' in action)
-      expectTold(/etcd\.committed|cluster\.(stored|notApplied|appliedAnyway|changeFailed)/);
+      expectTold(/etcdOpenedRing\.committed|map\.(stored|notApplied|appliedAnyway|changeFailed)/);
     else
       expectTold(
-        /election\.(elected|healthy|majorityLeft|noQuorum|splitApart|allOff|fates|rejoins|unaware|leftOut|overwritten|tooSlow|noLeader|with(out)?PreVote)/,
+        /etcdRing\.(elected|healthy|majorityLeft|noQuorum|splitApart|allOff|fates|rejoins|unaware|leftOut|overwritten|tooSlow|noLeader|with(out)?PreVote)/,
       );
   },
 };

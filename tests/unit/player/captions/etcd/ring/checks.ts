@@ -154,7 +154,7 @@ const isLost = withoutOk(
 const hasNoLeader = ({ world }: ClaimContext) =>
   listMembers(world).every(({ status, raft }) => status !== 'running' || raft.role !== 'leader');
 
-export const ELECTION_CHECKS = defineChecks('election', {
+export const RING_CHECKS = defineChecks('etcdRing', {
   healthy: ({ leader, count }, run) => {
     // The opening appears as the first leader wins, with its first messages on their way.
     const isOpening = listTouches(run).length === 0 && !run.isLater;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { electionNarrator } from '../../../../../../src/player/captions/etcd/ring/narrator';
+import { etcdRingNarrator } from '../../../../../../src/player/captions/etcd/ring/narrator';
 import type { Caption } from '../../../../../../src/player/captions/types';
 import { randomInteger } from '../../../../../../src/sim/base/kernel/random';
 import { listMembers } from '../../../../../../src/sim/control-plane/etcd/members';
@@ -15,7 +15,7 @@ const put = (member: string) => ({ do: 'put', client: 'you', member, key: 'x', v
 
 function narrate(touches: Touches, until: number, seed?: number, source = 'try-election') {
   const history = runTouches(source, touches, until, seed);
-  const captions = listCaptions(electionNarrator, history);
+  const captions = listCaptions(etcdRingNarrator, history);
   const seconds = listScreenSeconds(captions);
   return {
     history,

@@ -1,31 +1,31 @@
 /** The ring of `try-election`, for the harness of claims. */
 
 import { expect } from 'vitest';
-import { electionNarrator } from '../../../../../../src/player/captions/etcd/ring/narrator';
+import { etcdRingNarrator } from '../../../../../../src/player/captions/etcd/ring/narrator';
 import { observeWorld } from '../../../../../../src/sim/cluster/assembly/observer';
 import { listMembers } from '../../../../../../src/sim/control-plane/etcd/members';
 import { raftTexts } from '../../../../../../src/views/etcd/raftTexts';
 import { readRaftWorld, withoutOutsiders } from '../../../../../../src/views/etcd/raftWorld';
-import { layoutStage } from '../../../../../../src/views/etcd/ring/layoutEtcdRing';
+import { layoutEtcdRing } from '../../../../../../src/views/etcd/ring/layoutEtcdRing';
 import { area } from '../../../../../../src/viz/geometry';
 import type { PictureAdapter } from '../../../../../support/claims';
 import { listCardHandles } from '../../../../../support/gestures';
 import { isCommitted, listAllClaims } from '../../replicaFacts';
-import { ELECTION_CHECKS } from './checks';
+import { RING_CHECKS } from './checks';
 
 const VERDICTS = /\.(committed|committedAnyway|undecided|onItsWay|leftBehind|lost)$/;
 const OUTAGES = /\.(noLeader|tooSlow|noQuorum|splitApart|allOff|fatesWithoutLeader)$/;
 
 export const RING: PictureAdapter = {
   scenario: 'try-election',
-  narrator: electionNarrator,
+  narrator: etcdRingNarrator,
   startSeconds: 3,
   maxStorySeconds: 110,
   maxGestures: 8,
   draw(history, now, random) {
     const state = history.worldAt(history.getEventCountAt(now));
     const objects = observeWorld(state, now, (id) => history.event(id), history.runContext);
-    const { marks } = layoutStage({
+    const { marks } = layoutEtcdRing({
       bounds: area(0, 0, 969, 396),
       texts: raftTexts.en,
       reducedMotion: false,
@@ -38,7 +38,7 @@ export const RING: PictureAdapter = {
     return random() < 0.6 ? [...marks, ...listCardHandles(marks, objects, history)] : marks;
   },
   drawFrame({ objects, caption, size, variant, lang }) {
-    const { marks } = layoutStage({
+    const { marks } = layoutEtcdRing({
       ...{ bounds: { ...size, x: 0, y: 0 }, texts: raftTexts[lang], now: caption.at },
       ...{ reducedMotion: true, isPlain: true, canCut: true, isProjector: variant === 'projector' },
       ...{ subjects: caption.subjects, remarks: caption.details?.remarks },
@@ -46,7 +46,7 @@ export const RING: PictureAdapter = {
     });
     return [{ ...size, marks }];
   },
-  checks: ELECTION_CHECKS,
+  checks: RING_CHECKS,
   checkOutcome({ action }, story, { history, captions, until }) {
     const [before, after] = [story[0], story.at(-1)].map(
       (caption) =>
@@ -56,14 +56,14 @@ export const RING: PictureAdapter = {
     );
     const ending = story.at(-1)?.claim?.key ?? '';
     expect(OUTAGES.test(ending), 'the ending says whether etcd works').toBe(!after);
-    if (action.do !== 'electionTimeout') expect(ending).not.toBe('election.timeoutRange');
-    if (action.do !== 'put' && action.do !== 'get') expect(ending).not.toBe('election.committed');
+    if (action.do !== 'electionTimeout') expect(ending).not.toBe('etcdRing.timeoutRange');
+    if (action.do !== 'put' && action.do !== 'get') expect(ending).not.toBe('etcdRing.committed');
     const kinds = story.map(({ kind }) => kind);
     if (action.do === 'get') expect(kinds).toContain('read');
     if (action.do.endsWith('Member')) expect(kinds).toContain('membership');
     if (after && after.term !== before?.term)
       expect(listAllClaims(story)).toContainEqual({
-        key: 'election.elected',
+        key: 'etcdRing.elected',
         values: expect.objectContaining({ name: after.id, term: after.term }),
       });
     if (action.do !== 'put') return;

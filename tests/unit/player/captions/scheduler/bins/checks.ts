@@ -95,7 +95,7 @@ const FIT = 'NodeResourcesFit';
 const toPlugin = (why: unknown) =>
   Object(why).values.plugin ??
   Object(why)
-    .key.replace('placement.', '')
+    .key.replace('schedulerBins.', '')
     .replace(/.*(Allocated|MemoryFree)/, FIT);
 
 function checkAdvantage(holds: (attempt: Attempt, node: unknown, rival: string) => unknown): Check {
@@ -280,7 +280,7 @@ const CHECKS: Record<string, Check> = {
   },
 
   runsOn,
-  running: ({ pods }) => all(pods, (claim) => Object(claim).key === 'placement.runsOn'),
+  running: ({ pods }) => all(pods, (claim) => Object(claim).key === 'schedulerBins.runsOn'),
   runsOnOnly: both(
     runsOn,
     inAttempt(({ node }, { pod, listFitting }) => listFitting(pod).join() === node),
@@ -428,7 +428,7 @@ function listSubsets(names: readonly string[]): string[][] {
 
 export const placementChecks: PictureAdapter['checks'] = Object.fromEntries(
   Object.entries(CHECKS).map(([key, check]) => [
-    `placement.${key}`,
+    `schedulerBins.${key}`,
     (values: Claim['values'], context: Context) => {
       const facts = readFacts(context.world);
       const count = Object(values.nodes).values?.count;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { placementNarrator } from '../../../../../../src/player/captions/scheduler/bins/narrator';
+import { schedulerBinsNarrator } from '../../../../../../src/player/captions/scheduler/bins/narrator';
 import type { Caption } from '../../../../../../src/player/captions/types';
 import { randomInteger } from '../../../../../../src/sim/base/kernel/random';
 import { observeWorld } from '../../../../../../src/sim/cluster/assembly/observer';
@@ -25,7 +25,10 @@ const PACK = { do: 'reconfigure', strategy: 'MostAllocated' };
 /** Performs the actions 5 s apart, and returns the captions from the last one on. */
 function play(actions: readonly Action[], seconds = 30): Caption[] {
   const touches = actions.map((action, i) => [10 + 5 * i, action] as const);
-  const captions = listCaptions(placementNarrator, runTouches('try-placement', touches, seconds));
+  const captions = listCaptions(
+    schedulerBinsNarrator,
+    runTouches('try-placement', touches, seconds),
+  );
   return captions.slice(captions.findLastIndex(({ kind }) => kind === 'touch'));
 }
 const listSentences = (captions: Caption[]) =>
@@ -125,14 +128,14 @@ test('a pod counts as placed even if the next press interrupts its attempt', () 
     ],
     15,
   );
-  expect(listOutcomes(listCaptions(placementNarrator, history))).toEqual([
+  expect(listOutcomes(listCaptions(schedulerBinsNarrator, history))).toEqual([
     'podPlaced',
     'podPending',
   ]);
 });
 
 test('a scheduler that is a static pod is awaited until it packs', () => {
-  const captions = listCaptions(placementNarrator, runTouches('playground', [[10, PACK]], 45));
+  const captions = listCaptions(schedulerBinsNarrator, runTouches('playground', [[10, PACK]], 45));
   expect(captions.at(-1)?.sentence?.en).toContain('now packs');
 });
 
@@ -167,7 +170,7 @@ function createRandomTouches(seed: number): [number, Action][] {
 test.each(SEEDS)('after random touches (seed %i), sentences agree with the picture', (seed) => {
   const touches = createRandomTouches(seed);
   const history = runTouches('try-placement', touches, (touches.at(-1)?.[0] ?? 0) + 60);
-  const captions = listCaptions(placementNarrator, history);
+  const captions = listCaptions(schedulerBinsNarrator, history);
   expect(captions.filter(({ kind }) => kind === 'touch')).toHaveLength(touches.length);
   expect(captions.at(-1)?.speed).toBe('rest');
   for (const { sentence, eventCount, at } of captions) {

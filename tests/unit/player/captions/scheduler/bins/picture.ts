@@ -1,6 +1,6 @@
 /** The placement picture's handles, and the outcome that each must get. */
 
-import { placementNarrator } from '../../../../../../src/player/captions/scheduler/bins/narrator';
+import { schedulerBinsNarrator } from '../../../../../../src/player/captions/scheduler/bins/narrator';
 import type { Size } from '../../../../../../src/scenario/panel';
 import { observeWorld } from '../../../../../../src/sim/cluster/assembly/observer';
 import {
@@ -15,12 +15,12 @@ import {
 import { getNextPodName, POD_RULES } from '../../../../../../src/views/scheduler/bins/draftPod';
 import {
   fitBins,
-  layoutBins,
+  layoutSchedulerBins,
 } from '../../../../../../src/views/scheduler/bins/layoutSchedulerBins';
 import { getMinLabelSize } from '../../../../../../src/viz/labelSize';
 import type { Frame, PictureAdapter } from '../../../../../support/claims';
 import { listCardHandles } from '../../../../../support/gestures';
-import { CLUSTER_CHECKS } from '../../map/checks';
+import { MAP_CHECKS } from '../../map/checks';
 import { placementChecks } from './checks';
 import { readFacts } from './facts';
 
@@ -28,7 +28,7 @@ import { readFacts } from './facts';
 export function drawBins({ objects, caption, lang }: Frame, box: Size, minFontSize: number) {
   const { scale, size } = fitBins(box, minFontSize);
   const subject = applyCaption(readCluster(objects, false), null, caption);
-  const marks = layoutBins({
+  const marks = layoutSchedulerBins({
     ...{ ...subject, size, lang, isChoosingRule: false, nodeInView: subject.attempt?.node ?? '' },
     phase: getCaptionPhases(caption)[1],
     draft: { name: 'shop-1', cpus: 2, rules: [] },
@@ -38,15 +38,15 @@ export function drawBins({ objects, caption, lang }: Frame, box: Size, minFontSi
 
 export const bins: PictureAdapter = {
   scenario: 'try-placement',
-  narrator: placementNarrator,
+  narrator: schedulerBinsNarrator,
   startSeconds: 10,
   maxStorySeconds: 450,
   maxGestures: 6,
   checks: {
-    ...CLUSTER_CHECKS,
+    ...MAP_CHECKS,
     ...placementChecks,
     // The map's check goes by a part's latest action, which here may be a change of strategy.
-    'cluster.isOff': ({ name }, { world }) =>
+    'map.isOff': ({ name }, { world }) =>
       Object(name).en === 'the scheduler' && readFacts(world).scheduler.status === 'stopped',
   },
 
@@ -55,7 +55,7 @@ export const bins: PictureAdapter = {
     const views = observeWorld(world, now, (id) => history.event(id), history.runContext);
     const cluster = readCluster(new Map(views), false);
     const choices = listClusterCpuChoices(cluster);
-    const marks = layoutBins({
+    const marks = layoutSchedulerBins({
       cluster,
       attempt: null,
       phase: 'done',
