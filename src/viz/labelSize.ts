@@ -1,4 +1,4 @@
-/** The sizing step of all pictures: the smallest label is chosen first, and layouts fold to fit. */
+/** The sizing step that pictures share: choose the smallest label first, then fold the layout. */
 
 import type { LayoutVariant, Size } from '../scenario/panel';
 import { clamp } from './geometry';

@@ -1,6 +1,6 @@
 /**
- * Spares a picture at rest most of its frames. While nothing happens but that the users' requests
- * travel, the picture follows the `CoastClock` by itself, and playback sleeps.
+ * Skips idle frames. While only the users' requests move, the picture animates them from the
+ * `CoastClock`, and playback asks the worker for no frames. This is called coasting.
  */
 
 import type { CursorMove, Frame } from '../../player/types';
@@ -16,7 +16,7 @@ import type { Timer } from './drawingLoop';
 const ANSWER_MICROS = 5_000;
 
 export class Coasting {
-  /** The last frame of playback, and the time up to which it needs no successor. */
+  /** The last frame of playback, and the simulated time until which no new frame is needed. */
   private calm = { runId: 0, at: 0, until: 0 };
   /** For how many wall-clock seconds after the last `advance` playback has nothing to do. */
   idleSeconds = 0;
@@ -32,8 +32,8 @@ export class Coasting {
   }
 
   /**
-   * Takes the move that so many `seconds` of playback make from the store's instant. Coasts at that
-   * speed if it can, no further than `limit`. Returns the move that the player has to make, if any.
+   * `move` is how far `seconds` of playback would advance the cursor. Coasts at that speed if it
+   * can, no further than `limit`. Returns the move to request from the worker, or null to skip it.
    */
   advance(move: CursorMove | null, seconds: number, limit: number): CursorMove | null {
     const { store, calm, timer } = this;

@@ -1,13 +1,21 @@
 import type {
   CloudItem,
   CloudItemState,
+  CloudView,
 } from '../../sim/cluster/inspection/cloud-controller-manager/queries';
+import type { ViewObjects } from '../../store/viewObjects';
 
-/** The states of a place that holds nothing. */
+/** The states of an object or resource that does not exist. */
 const ABSENT_STATES: readonly CloudItemState[] = [
   ...(['unregistered', 'deleted', 'scrapped', 'noMachine', 'noRange', 'noRoute'] as const),
   ...(['noService', 'noBalancer', 'noClaim', 'noVolume'] as const),
 ];
+
+/** The view that pairs the objects in etcd with the provider's resources. */
+export function findCloudView(objects: ViewObjects): CloudView | undefined {
+  const view = objects.get('cloud');
+  return view?.kind === 'border' ? view : undefined;
+}
 
 export function itemExists({ state }: CloudItem): boolean {
   return !ABSENT_STATES.includes(state);

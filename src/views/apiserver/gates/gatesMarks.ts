@@ -1,4 +1,4 @@
-/** The things on the API server's road: the gates and their rules, the request, and etcd. */
+/** The marks of the API server's picture: the gates and their rules, the request, and etcd. */
 
 import { createRuleAction, GATES, type Gate } from '../../../actions/gateActions';
 import type { PanelProps } from '../../../hooks/viewProps';
@@ -60,7 +60,7 @@ function hasStored(request: GatesRequest | undefined): boolean {
 }
 
 /** `stops` are the sender's place, that before each gate, and that after the last. */
-function getSheetCenter(
+function getRequestCenter(
   { request, progress }: GatesContent,
   stops: readonly Point[],
 ): Point | null {
@@ -74,7 +74,7 @@ function getSheetCenter(
 
 /** The road is tinted as far as the request has come. */
 export function layoutRoad(input: GatesContent, box: Area, stops: readonly Point[]): Mark[] {
-  const { x, y } = getSheetCenter(input, stops) ?? box;
+  const { x, y } = getRequestCenter(input, stops) ?? box;
   const traveled =
     box.width > box.height
       ? { ...box, width: Math.max(0, x - box.x) }
@@ -216,13 +216,13 @@ export function layoutWatchers(
   ];
 }
 
-export function layoutSheet(
+export function layoutRequest(
   input: GatesContent,
   stops: readonly Point[],
   { width, height }: Size,
 ): Mark[] {
   const { request } = input;
-  const center = getSheetCenter(input, stops);
+  const center = getRequestCenter(input, stops);
   if (request === undefined || center === null) return [];
   const { title, stamp, gained } = request;
   const isLow = height < 30;

@@ -1,4 +1,4 @@
-/** What the road draws of a request. It comes from a story's caption, or from the server's trace. */
+/** What the picture draws of a request. It comes from a story's caption, or from the server's trace. */
 
 import { GATES } from '../../../actions/gateActions';
 import type { Lang } from '../../../i18n/text';

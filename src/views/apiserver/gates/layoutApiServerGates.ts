@@ -1,6 +1,6 @@
 /**
- * Lays out the API server as a road with five gates, each with one rule to switch. A request is a
- * sheet that travels along it. A wide picture has the gates in columns, and another in rows.
+ * Lays out the API server as a road with five gates, each with one rule to switch. A request
+ * travels along it. A wide picture has the gates in columns, and another in rows.
  */
 
 import { GATES } from '../../../actions/gateActions';
@@ -30,9 +30,9 @@ import {
   LINE,
   layoutNote,
   layoutRefusal,
+  layoutRequest,
   layoutRoad,
   layoutRule,
-  layoutSheet,
   layoutWatchers,
 } from './gatesMarks';
 import type { GatesRequest } from './gatesRequest';
@@ -88,12 +88,12 @@ function layoutColumns(input: AnyGatesInput): Mark[] {
   const y = barsTop + barHeight / 2;
   const getX = (index: number): number => left + 6 + (index + 0.5) * pitch;
   const store = area(size.width - right + 8, y - 24, right - 10, 48);
-  const sheet = { width: pitch - BAR - 8, height: Math.min(52, barHeight) };
-  // The first gate stands half a column from the entrance, so the sheet waits across the frame's edge.
+  const requestSize = { width: pitch - BAR - 8, height: Math.min(52, barHeight) };
+  // The first gate stands half a column from the entrance, so the request waits across the frame's edge.
   const stops = [
-    sheet.width / 2,
-    ...GATES.map((_, i) => Math.max(sheet.width / 2, getX(i) - pitch / 2)),
-    Math.min(getX(GATES.length - 1) + pitch / 2, size.width - sheet.width / 2),
+    requestSize.width / 2,
+    ...GATES.map((_, i) => Math.max(requestSize.width / 2, getX(i) - pitch / 2)),
+    Math.min(getX(GATES.length - 1) + pitch / 2, size.width - requestSize.width / 2),
   ].map((x) => ({ x, y }));
   const gates = GATES.flatMap((gate, i) => {
     const x = getX(i);
@@ -136,14 +136,14 @@ function layoutColumns(input: AnyGatesInput): Mark[] {
       ),
     ),
     ...(isCompact ? [] : [createEntrance(input, { x: 27, y: barsTop + barHeight + 18 })]),
-    // The stored sheet takes etcd's place on the road, so etcd stands above it.
+    // The stored object takes etcd's place on the road, so etcd stands above it.
     createStore(input, isAtStore(request) ? { ...store, y: y - 28 - 34, height: 32 } : store),
     ...layoutWatchers(input, [
       { x: store.x + store.width / 2, y: y - 66 },
       { x: store.x + store.width / 2, y: top + 12 },
       { x: size.width / 2, y: top + 12 },
     ]),
-    ...layoutSheet(input, stops, sheet),
+    ...layoutRequest(input, stops, requestSize),
     ...(isCompact ? [] : layoutRefusal(input, { x: refusedX + BAR, y: barsTop - 4 })),
   ];
 }
@@ -160,7 +160,7 @@ function layoutRows(input: AnyGatesInput): Mark[] {
   const pitch = (size.height - bottom - STORE_ROW_HEIGHT - 4) / GATES.length;
   const isLow = pitch < 34 || isCompact;
   const lane = isCompact ? 92 : clamp(size.width - (isLow ? 325 : 268), 70, 124);
-  const sheet = { width: lane - 8, height: clamp(pitch - BAR - 2, 17, 52) };
+  const requestSize = { width: lane - 8, height: clamp(pitch - BAR - 2, 17, 52) };
   const storeY = size.height - bottom - 13;
   const stops = [...[0, ...GATES.keys()].map((i) => (i + 0.5) * pitch - BAR / 2), storeY].map(
     (y) => ({ x: lane / 2 + 4, y }),
@@ -204,10 +204,12 @@ function layoutRows(input: AnyGatesInput): Mark[] {
     createStore(input, store),
     ...watchers,
     ...(isCompact ? [] : [{ ...entrance, body: { fill: 'card' } } as const]),
-    ...layoutSheet(
+    ...layoutRequest(
       input,
       stops,
-      isAtStore(request) ? { ...sheet, height: Math.min(sheet.height, 22) } : sheet,
+      isAtStore(request)
+        ? { ...requestSize, height: Math.min(requestSize.height, 22) }
+        : requestSize,
     ),
   ];
 }

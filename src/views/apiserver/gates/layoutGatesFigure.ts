@@ -1,5 +1,5 @@
 /**
- * The opened API server's road as a lesson's figure. Under it are the flags and objects that the
+ * The opened API server's gates as a lesson's figure. Under them are the flags and objects that the
  * step speaks of, and the evidence of one gate.
  */
 

@@ -5,24 +5,24 @@ import type { BranchSide } from '../../../hooks/viewProps';
 import { requestDetailsTexts } from '../request-details/requestDetailsTexts';
 import { countPassedGates, describeTracedRequest, nameSender } from './gatesRequest';
 
-/** The real time in which the sheet moves on by one gate. */
+/** Wall-clock milliseconds that the drawn request takes from one gate to the next. */
 const GATE_MS = 350;
 const LATEST_REQUEST = { request: '', among: 'all', search: '', option: '' } as const;
 
 /**
- * Where no story follows a request, the road shows the latest that the user has sent. The server
- * passes its gates within microseconds, so the sheet takes longer to get as far as its trace says.
+ * Animates the user's latest request, for a picture without captions. The simulated request passes
+ * all gates within microseconds, so the drawn one lags behind its trace.
  */
 export function useTracedRequest(
   side: BranchSide,
 ): ReturnType<typeof describeTracedRequest> | null {
   const lang = useOrreryState(({ view }) => view.lang);
-  const isStill = useOrreryState(({ view }) => view.reducedMotion);
+  const reducedMotion = useOrreryState(({ view }) => view.reducedMotion);
   const latest = usePanelQuery('pipeline', LATEST_REQUEST, side)?.trace;
   const trace = latest?.isManual ? latest : null;
   const [id, goal] = [trace?.id, trace ? countPassedGates(trace) : 0];
   const [shown, setShown] = useState({ id, position: 0 });
-  const position = isStill ? goal : Math.min(goal, shown.id === id ? shown.position : 0);
+  const position = reducedMotion ? goal : Math.min(goal, shown.id === id ? shown.position : 0);
   useEffect(() => {
     if (position >= goal) return;
     const start = performance.now();

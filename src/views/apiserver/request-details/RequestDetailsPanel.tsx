@@ -32,7 +32,7 @@ export default function RequestDetailsPanel({ size, side }: PanelProps) {
   return <Pipeline {...size} side={side} gate={null} />;
 }
 
-/** Draws the request on the road, with the flags and objects of the lesson step at the cursor. */
+/** Draws the request at the gates, with the flags and objects of the lesson step at the cursor. */
 export function LessonGatesPanel({ size, side }: PanelProps) {
   const layers = useOrreryState(({ run, place, instant }) => {
     if (run === null) return undefined;

@@ -3,7 +3,7 @@
 import type { FigureProps, NumbersTableBuilder } from '../../../hooks/viewProps';
 import { CLOUD_RESOURCE_TYPES } from '../../../sim/kube/config/cloudSpec';
 import { SheetFigure, type SheetSpec } from '../../../viz/SheetFigure';
-import { itemExists } from '../cloudItems';
+import { findCloudView, itemExists } from '../cloudItems';
 import { cloudTexts } from '../cloudTexts';
 import { layoutProviderFigure } from './layoutProviderFigure';
 
@@ -21,15 +21,15 @@ export default function CloudProviderFigure(props: FigureProps) {
 }
 
 export const getCloudTable: NumbersTableBuilder = ({ instant, show, lang }) => {
-  const view = instant.objects.get('cloud');
+  const view = findCloudView(instant.objects);
   const labels = cloudTexts[lang];
-  const rows = (view?.kind === 'border' ? view.bands : [])
+  const rows = (view?.bands ?? [])
     .filter(({ resourceType }) => show.has(resourceType))
     .map(({ resourceType, pairs, calls, refused }) => [
       labels.resourceTypes[resourceType],
       ...[
-        pairs.filter(([inside]) => itemExists(inside)).length,
-        pairs.filter(([, outside]) => itemExists(outside)).length,
+        pairs.filter(([stored]) => itemExists(stored)).length,
+        pairs.filter(([, atProvider]) => itemExists(atProvider)).length,
         calls,
         refused,
       ].map(String),

@@ -1,5 +1,5 @@
 /**
- * Lays out the cloud as a place: the users enter at a load balancer, which feeds the machines, which
+ * Lays out the cloud provider: the users enter at a load balancer, which feeds the machines, which
  * routes join. The manager's controllers stand beside it, or above it in a narrow picture.
  */
 
@@ -61,7 +61,7 @@ export interface CloudProviderInput {
   readonly isBare?: boolean;
 }
 
-/** What a lesson's figure changes in the provider's place. */
+/** What a lesson's figure changes in the provider's area. */
 export interface ProviderLesson {
   /** The kinds of resources to draw. */
   readonly show: ReadonlySet<string>;
@@ -85,7 +85,7 @@ const MIN_MACHINE_PITCH = 56;
 const MIN_BALANCER_WIDTH = 80;
 const MIN_DISK_WIDTH = 104;
 const MAX_BOX_WIDTH = 230;
-/** In a lower place, the disks that are on no machine share the load balancers' row. */
+/** In a lower area, the disks that are on no machine share the load balancers' row. */
 const MIN_HEIGHT_FOR_DISK_ROW = 200;
 /** A user's request is stretched to this time, so that it can be seen. */
 const TRAVEL_MICROS = 900_000;
@@ -264,7 +264,7 @@ function layoutBalancers(
         type === 'Service' && ['LoadBalancer', '<pending>', 'Terminating'].includes(gist),
     )
     .filter(() => lesson?.show.has('loadBalancers') ?? true);
-  // A lesson counts the Services that it leaves out, so it can spare a whole place for the disks.
+  // A lesson counts the Services that it leaves out, so it can give a whole slot to the disks.
   const capacity =
     Math.floor(row.width / MIN_BALANCER_WIDTH) - (lesson && disks.length > 0 ? 1 : 0);
   const services = keepHighest(all, Math.max(1, capacity), (service) =>

@@ -28,14 +28,14 @@ import {
 import { nameLayers, type SheetInput } from '../../../viz/SheetFigure';
 import { layoutController } from '../../controller-manager/objects/layoutController';
 import { type CallInput, findCall, layoutCall } from '../cloudCalls';
-import { itemExists } from '../cloudItems';
+import { findCloudView, itemExists } from '../cloudItems';
 import { type CloudTexts, cloudTexts } from '../cloudTexts';
 import { layoutProvider, type ProviderLesson } from './layoutCloudProvider';
 import type { Disk } from './layoutDisks';
 
 type Pair = ResourceBand['pairs'][number];
 
-/** In the order in which their resources stand in the provider's place. */
+/** In the order in which their resources stand in the provider's area. */
 const CONTROLLERS: readonly (readonly [ControllerId, CloudResourceType])[] = [
   ['service', 'loadBalancers'],
   ['cloudNode', 'machines'],
@@ -57,8 +57,8 @@ export function layoutProviderFigure(input: SheetInput): Mark[] {
 function layoutCloud(input: SheetInput, { width, height }: Area): PartialLayout {
   const { instant, show, lang, isNarrow } = input;
   const { objects, at } = instant;
-  const [view, provider] = [objects.get('cloud'), objects.get(PROVIDER_ID)];
-  if (view?.kind !== 'border' || provider?.kind !== 'provider') return { marks: [], omissions: {} };
+  const [view, provider] = [findCloudView(objects), objects.get(PROVIDER_ID)];
+  if (view === undefined || provider?.kind !== 'provider') return { marks: [], omissions: {} };
   const labels = cloudTexts[lang];
   const inFlightMessages = [...objects.values()].filter((item) => item.kind === 'flight');
   const calls: CallInput = { at, inFlightMessages, show, labels, isNarrow };

@@ -1,5 +1,5 @@
 /**
- * Captions for readers and stores in lesson figures: one large fact each, always taken from the
+ * Captions for clients and stores in lesson figures: one large fact each, always taken from the
  * run.
  */
 
@@ -18,7 +18,7 @@ interface ReaderCaption {
 /** A shorter wait is not shown as waiting. */
 const MIN_VISIBLE_WAIT_MICROS = 20_000;
 
-export function getReaderCaption(
+export function getClientCaption(
   { askedAt, heard, key, writes, ahead }: ReaderView,
   {
     figureTexts,

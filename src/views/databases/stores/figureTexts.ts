@@ -5,7 +5,7 @@ const en = {
   writer: 'writer',
   partition: 'partition',
   caption: 'The replicas of each store, and their clients',
-  readerAt: (role: string, node: string, result: string) =>
+  clientAt: (role: string, node: string, result: string) =>
     `${role} beside ${node}${result === '' ? '' : `: ${result}`}`,
   letters: { CP: 'consistent: CP', AP: 'available: AP', neither: 'neither CP nor AP' },
   answers: 'answered',
@@ -95,7 +95,7 @@ const ko: StoreFigureTexts = {
   writer: '쓰기',
   partition: '분할',
   caption: '각 저장소의 복제본과 클라이언트',
-  readerAt: (role, node, result) =>
+  clientAt: (role, node, result) =>
     `${node} 옆의 ${role} 클라이언트${result === '' ? '' : `: ${result}`}`,
   letters: { CP: '일관성: CP', AP: '가용성: AP', neither: 'CP도 AP도 아님' },
   answers: '응답 받음',

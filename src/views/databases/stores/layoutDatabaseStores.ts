@@ -89,9 +89,9 @@ export function layoutDatabaseStores(input: DatabaseStoresInput): HostLayout {
     const bounds = { ...cell, height: cell.height - (show.has('cards') ? cardsHeight : 0) };
     const { marks, geometry } = layoutStore({
       ...{ instant, lang, lane, fontSize, show, bounds, arrivedMessages: [], reducedMotion: false },
-      readers: sent[0]
+      clients: sent[0]
         ? sent.slice(-1)
-        : (lane.witnesses ?? []).map((reader) => hideUsualWait(reader, instant.at)),
+        : (lane.witnesses ?? []).map((client) => hideUsualWait(client, instant.at)),
       notes: describeStore(lane, lang, start === 0),
     });
     const below = { ...bounds, y: bounds.y + bounds.height };
@@ -107,11 +107,11 @@ export function layoutDatabaseStores(input: DatabaseStoresInput): HostLayout {
 }
 
 /** Requests never stop, so the last result stays unless the next takes far longer. */
-function hideUsualWait(reader: ReaderView, now: number): ReaderView {
-  const { heard, askedAt } = reader;
+function hideUsualWait(client: ReaderView, now: number): ReaderView {
+  const { heard, askedAt } = client;
   return heard && now - (askedAt ?? now) < 2 * heard.took + 100_000
-    ? { ...reader, askedAt: null }
-    : reader;
+    ? { ...client, askedAt: null }
+    : client;
 }
 
 /** What follows a store's title, most telling first. */

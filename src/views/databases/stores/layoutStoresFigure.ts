@@ -118,9 +118,9 @@ function layoutLanes(
     const show = new Set([...input.show, 'headings']);
     if (!isOval || !show.has('values') || bounds.height > 19 * fontSize || show.has('clocks'))
       show.add('remarks');
-    const store = { ...input, lane, readers: [], fontSize, bounds, show };
+    const store = { ...input, lane, clients: [], fontSize, bounds, show };
     const row = isOval ? undefined : rows.form;
-    return layoutStore({ ...store, readers: chooseClients(store, row) }, row).marks;
+    return layoutStore({ ...store, clients: chooseClients(store, row) }, row).marks;
   });
   return { marks, scale };
 }
@@ -201,7 +201,7 @@ export function layoutStore(input: StoreInput, row?: RowForm) {
   const { geometry, footY } = row ? placeNodesInRow(input, row) : placeOval(input);
   const store = createStoreContext(input, geometry, footY);
   const routes = new Map<string, readonly Point[]>();
-  const clients = input.readers.flatMap((reader) => layoutClient(reader, store, routes));
+  const clients = input.clients.flatMap((client) => layoutClient(client, store, routes));
   const messages = layoutMessages(store, routes);
   const nodes = geometry.nodes.flatMap((node) => layoutNode(node, store));
   const marks = [

@@ -69,7 +69,7 @@ export function layoutSites(input: SitesInput, lanes: readonly LaneView[]): Host
     ...input,
     fontSize,
     show: LAYERS,
-    readers: [],
+    clients: [],
     arrivedMessages: [],
     reducedMotion: false,
   };

@@ -8,7 +8,7 @@ import { createLinkMark } from '../../../viz/kit/link';
 import { createTagMark, measureTag, type TagItem } from '../../../viz/kit/tag';
 import { assignLayer, type Mark } from '../../../viz/marks';
 import { measureText, wrapText } from '../../../viz/text';
-import { getReaderCaption } from './figureCaptions';
+import { getClientCaption } from './figureCaptions';
 import { createLineMarks, type StoreContext } from './storeMarks';
 
 /** In font sizes: the room between the end of a wide row and its outer node. */
@@ -17,7 +17,7 @@ const RESULT_ICONS = { fail: 'cross', stale: 'warning' } as const;
 
 /** A client beside its row, or in a corner below the plates. Adds its wire, which starts at its node, to `routes`. */
 export function layoutClient(
-  reader: ReaderView,
+  client: ReaderView,
   store: StoreContext,
   routes: Map<string, readonly Point[]>,
 ): Mark[] {
@@ -30,8 +30,8 @@ export function layoutClient(
     fontSize,
     footY,
   } = store;
-  const { id, writes, key } = reader;
-  const node = nodes.find(({ name }) => name === reader.node);
+  const { id, writes, key } = client;
+  const node = nodes.find(({ name }) => name === client.node);
   const layer = writes ? 'writers' : 'readers';
   if (node === undefined || !show.has(layer)) return [];
   const name = `${writes ? 'put' : 'get'} ${key}`;
@@ -39,40 +39,40 @@ export function layoutClient(
     bounds.width / 3,
     measureText(`$ ${name}`, fontSize, 'mono') + 1.5 * fontSize,
   );
-  const isLeft = isClientLeft(reader, nodes, bounds);
+  const isLeft = isClientLeft(client, nodes, bounds);
   const inward = isLeft ? 1 : -1;
   const port = { x: node.x - inward * r, y: node.y };
   const wireX = node.x - inward * Math.min(3.8 * fontSize, 0.62 * store.geometry.slotWidth);
   // The box sits under its wire if its result still fits into its half.
   const corner = isLeft ? bounds.x : bounds.x + bounds.width;
-  const slack = bounds.width / (store.readers[1] ? 2 : 1) - width - 10 * fontSize;
+  const slack = bounds.width / (store.clients[1] ? 2 : 1) - width - 10 * fontSize;
   const edge = corner + inward * Math.max(0, Math.min(slack, Math.abs(wireX - corner) - width / 2));
   // A client that runs on the server itself touches it, with no wire in between.
-  const isAboard = show.has('aboard') && node === nodes[0];
-  const isLevel = isAboard || hasClientsBeside === true;
-  const outside = isAboard
+  const runsOnServer = show.has('aboard') && node === nodes[0];
+  const isAlignedWithNode = runsOnServer || hasClientsBeside === true;
+  const outside = runsOnServer
     ? Math.max(bounds.x, port.x - width)
     : hasClientsBeside
       ? corner + inward * 0.7 * fontSize
       : edge;
   const box = area(
     isLeft ? outside : outside - width,
-    isLevel ? node.y - fontSize : footY,
+    isAlignedWithNode ? node.y - fontSize : footY,
     width,
     2 * fontSize,
   );
   const x = Math.max(box.x + fontSize, Math.min(box.x + width - fontSize, wireX));
-  const route = isLevel
+  const route = isAlignedWithNode
     ? [port, { x: outside + inward * width, y: port.y }]
     : [port, { x, y: port.y }, { x, y: box.y }];
   routes.set(id, route);
   const hasNewResponse = store.arrivedMessages.some(
     ({ type, to }) => type === 'Response' && to === id,
   );
-  const caption = getReaderCaption(reader, { figureTexts, at, hasNewResponse, show });
+  const caption = getClientCaption(client, { figureTexts, at, hasNewResponse, show });
   const result = caption === null ? '' : [caption.heading, ...caption.lines].join(' ');
-  const label = figureTexts.readerAt(figureTexts[writes ? 'writer' : 'reader'], node.name, result);
-  const entity = 'event' in reader ? `event/${reader.event}` : id;
+  const label = figureTexts.clientAt(figureTexts[writes ? 'writer' : 'reader'], node.name, result);
+  const entity = 'event' in client ? `event/${client.event}` : id;
   const marks = [
     createLinkMark({ id: `${id} link`, route, tone: 'ink' }, 0.6 * fontSize),
     createClientMark({ id, entity, name, label }, box, fontSize),
@@ -84,7 +84,7 @@ export function layoutClient(
     ...(tone !== 'ink' && { isSolid: true, ...(slack > 0 && { icon: RESULT_ICONS[tone] }) }),
   };
   const size = measureTag(tag, fontSize);
-  const beside = isLevel
+  const beside = isAlignedWithNode
     ? { x: outside, y: box.y - 1.05 * fontSize }
     : { x: edge + inward * (width + 0.5 * fontSize), y: box.y + fontSize };
   const style = isLeft ? '' : 'right';
@@ -110,9 +110,9 @@ export function layoutClient(
 }
 
 export function isClientLeft(
-  reader: ReaderView,
+  client: ReaderView,
   nodes: StoreContext['geometry']['nodes'],
   { x, width }: Area,
 ): boolean {
-  return nodes.some((node, i) => node.name === reader.node && (i === 0 || node.x < x + width / 2));
+  return nodes.some((node, i) => node.name === client.node && (i === 0 || node.x < x + width / 2));
 }

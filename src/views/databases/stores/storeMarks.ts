@@ -20,7 +20,7 @@ export type FigureInput = Pick<
 
 export interface StoreInput extends FigureInput {
   readonly lane: LaneView;
-  readonly readers: readonly ReaderView[];
+  readonly clients: readonly ReaderView[];
   readonly fontSize: number;
   /** The first of these that fits follows the title. */
   readonly notes?: readonly string[];

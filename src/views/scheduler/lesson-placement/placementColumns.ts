@@ -56,33 +56,38 @@ export function layoutColumns(ctx: PlacementContext, space: Area): Mark[] {
     space.width - left,
     space.height - top - reasonsHeight,
   );
-  const lobby = isNarrow ? { ...space, height: top - 6 } : { ...space, width: left - 12 };
+  const pendingArea = isNarrow ? { ...space, height: top - 6 } : { ...space, width: left - 12 };
   const domains = arrangeDomains(ctx, field);
   const spread = allLayers.has('spread') ? getSpread(ctx) : undefined;
   const pods = spread?.pods ?? ctx.pods.filter((item) => !hasTerminated(item));
   const podAreas = stackPods(ctx, domains, pods);
   const rules = spread
-    ? layoutConstraint(ctx, spread, lobby)
+    ? layoutConstraint(ctx, spread, pendingArea)
     : subject
-      ? layoutRules(ctx, subject, lobby, lobby.width, subject.pod.metadata.name)
+      ? layoutRules(ctx, subject, pendingArea, pendingArea.width, subject.pod.metadata.name)
       : [];
   // Desired pods wait before they exist. Keyed by age, each then travels to its node.
   const count = Math.max(spread?.replicas ?? 0, pods.length);
   const waiting = Array.from({ length: count }, (_, i) => i).filter(
     (i) => !podAreas.has(pods[i]?.id ?? ''),
   );
-  const rows = isNarrow ? 1 : Math.max(1, Math.floor((lobby.height - 71) / 29));
+  const rows = isNarrow ? 1 : Math.max(1, Math.floor((pendingArea.height - 71) / 29));
   const least = isNarrow ? 4 : waiting.length > 7 ? 2 : 1;
-  const columns = clamp(Math.ceil(waiting.length / rows), least, Math.floor(lobby.width / 16));
-  const pitch = Math.min(112, (lobby.width + 2) / columns);
+  const columns = clamp(
+    Math.ceil(waiting.length / rows),
+    least,
+    Math.floor(pendingArea.width / 16),
+  );
+  const pitch = Math.min(112, (pendingArea.width + 2) / columns);
   const podMarks = Array.from({ length: count }, (_, i) => {
     const placed = pods[i];
     // The first pod to leave is last in line, so that no other has to move up.
     const place = waiting.length - 1 - waiting.indexOf(i);
     if (waiting.includes(i) && place >= rows * columns) return [];
-    const y = lobby.y + (isNarrow ? 50 : 76) + Math.floor(place / columns) * 29;
+    const y = pendingArea.y + (isNarrow ? 50 : 76) + Math.floor(place / columns) * 29;
     const slot =
-      podAreas.get(placed?.id ?? '') ?? area(lobby.x + (place % columns) * pitch, y, pitch - 2, 24);
+      podAreas.get(placed?.id ?? '') ??
+      area(pendingArea.x + (place % columns) * pitch, y, pitch - 2, 24);
     const pod = placed ? buildPodItem(ctx, placed) : buildDesiredPod(ctx, spread?.app ?? '', i);
     return fitPod(
       spread ? { ...pod, id: `replica ${i} ${JSON.stringify(spread.rule)}` } : pod,
@@ -258,7 +263,11 @@ function layoutDomain(ctx: PlacementContext, domain: Domain): Mark[] {
   return [zone, ...nodeMarks];
 }
 
-function layoutConstraint({ labels }: PlacementContext, { rule }: Spread, lobby: Area): Mark[] {
+function layoutConstraint(
+  { labels }: PlacementContext,
+  { rule }: Spread,
+  pendingArea: Area,
+): Mark[] {
   if (rule === undefined) return [];
   const { maxSkew, nodeTaintsPolicy: policy, topologyKey } = rule;
   const lines: Paragraph[] = [
@@ -268,7 +277,7 @@ function layoutConstraint({ labels }: PlacementContext, { rule }: Spread, lobby:
   ];
   const item = { id: `rule ${maxSkew} ${policy}`, entity: 'rule', layer: 'spread', lines };
   const label = labels.spreadHint(topologyKey, maxSkew);
-  return [layoutNote({ ...item, label, tone: 'scheduler' }, lobby, lobby.width)];
+  return [layoutNote({ ...item, label, tone: 'scheduler' }, pendingArea, pendingArea.width)];
 }
 
 /** A domain's count is below it, and its filter result above its pods. */

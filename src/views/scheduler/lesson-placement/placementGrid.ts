@@ -42,16 +42,18 @@ interface NodeBox extends Area {
 export function layoutGrid(ctx: PlacementContext, space: Area): Mark[] {
   const { isNarrow, show } = ctx;
   const sideWidth = Math.max(150, 0.22 * space.width);
-  const lobby = isNarrow ? layoutLobbyAbove(ctx, space) : layoutLobbyBeside(ctx, space, sideWidth);
+  const pendingPods = isNarrow
+    ? layoutPendingPodsAbove(ctx, space)
+    : layoutPendingPodsBeside(ctx, space, sideWidth);
   const [left, top] = isNarrow
-    ? [0, Math.max(52, lobby.height + GAP)]
-    : [lobby.marks.some(({ layer }) => show.has(layer)) ? sideWidth + 8 : 0, 0];
+    ? [0, Math.max(52, pendingPods.height + GAP)]
+    : [pendingPods.marks.some(({ layer }) => show.has(layer)) ? sideWidth + 8 : 0, 0];
   const field = area(space.x + left, space.y + top, space.width - left, space.height - top);
   const boxes = arrangeAsGrid(ctx, field);
   const cards = boxes.map((box, i) => layoutCard(ctx, box, getRevealSpan(i, boxes.length)));
   return [
     ...cards.flatMap(({ marks }) => marks),
-    ...lobby.marks,
+    ...pendingPods.marks,
     ...cards.flatMap(({ pods }) => pods),
   ];
 }
@@ -144,17 +146,21 @@ function layoutCardPods(ctx: PlacementContext, box: NodeBox, free: Area): Mark[]
   return [...inHeader, ...layoutCells(pods.slice(inHeader.length), free)];
 }
 
-interface Lobby {
+interface PendingPodsLayout {
   readonly marks: readonly Mark[];
   readonly height: number;
 }
 
 /** Centers the new pods beside the nodes. */
-function layoutLobbyBeside(ctx: PlacementContext, space: Area, width: number): Lobby {
+function layoutPendingPodsBeside(
+  ctx: PlacementContext,
+  space: Area,
+  width: number,
+): PendingPodsLayout {
   // The pods that have left make room first.
   const rank = (item: PlacementPod) => Number(item === ctx.subject) + Number(isUnscheduled(item));
   const kept = keepHighest(ctx.podGroups.flat(), Math.floor(space.height / (24 + GAP)), rank);
-  const stack = (top: number): Lobby => {
+  const stack = (top: number): PendingPodsLayout => {
     const marks: Mark[] = [];
     let y = top;
     const isLarge = ctx.podGroups.flat().length <= 3;
@@ -175,7 +181,7 @@ function layoutLobbyBeside(ctx: PlacementContext, space: Area, width: number): L
 }
 
 /** The subject comes first. */
-function layoutLobbyAbove(ctx: PlacementContext, space: Area): Lobby {
+function layoutPendingPodsAbove(ctx: PlacementContext, space: Area): PendingPodsLayout {
   const { podGroups, subject } = ctx;
   const hasSubject = (pods: readonly PlacementPod[]) =>
     Number(pods.some((item) => item === subject));

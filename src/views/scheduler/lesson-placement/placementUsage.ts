@@ -31,13 +31,13 @@ export function layoutUsage(ctx: PlacementContext, space: Area): Mark[] {
   const [node] = ctx.nodes;
   if (node === undefined) return [];
   const pending = ctx.pods.filter(isUnscheduled);
-  const lobbyHeight = 2 * 52;
+  const pendingHeight = 2 * 52;
   // A fifth of the width is left for a request that does not fit.
   const box = area(
     space.x,
-    space.y + lobbyHeight,
+    space.y + pendingHeight,
     0.8 * space.width,
-    Math.min(250, space.height - lobbyHeight),
+    Math.min(250, space.height - pendingHeight),
   );
   const total = node.allocatable.cpu ?? 1;
   const barHeight = Math.min(28, (box.height - 124) / 2);

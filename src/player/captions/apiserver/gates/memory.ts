@@ -23,7 +23,7 @@ export interface GatesMemory {
   readonly hasRestarted: boolean;
 }
 
-/** A request on the road, as a caption's `details.requestState`. */
+/** How far a request has come through the gates, as a caption's `details.requestState`. */
 export interface RequestState {
   readonly id: string;
   readonly sender: Sender | 'controller';

@@ -54,8 +54,8 @@ export function describeFates({ memory, status }: StoresTeller): Sentence[] {
         values: writes.filter((write) => write.lane === lane.name).map(({ value }) => value),
       }))
       .filter(({ values }) => values.length > 0);
-    return groups(byStore, ({ values }) => values.join()).map(([, alike]) =>
-      say(verdict, { stores: alike.map(({ name }) => name), values: alike[0]?.values ?? [] }),
+    return groups(byStore, ({ values }) => values.join()).map(([, group]) =>
+      say(verdict, { stores: group.map(({ name }) => name), values: group[0]?.values ?? [] }),
     );
   });
 }

@@ -1,4 +1,4 @@
-/** Tells what the user's client hears about its writes, and what becomes of those without an OK. */
+/** Narrates the responses to the user's writes, and what becomes of those without an OK. */
 
 import { groups } from 'd3-array';
 import { SECOND } from '../../../../sim/base/kernel/time';
@@ -40,7 +40,7 @@ export function readAnswer(teller: RingTeller, { data }: TypedNote<'answer'>): v
   teller.remember({ unconfirmed: [...unconfirmed, { write, fate, isOld: false }] });
 }
 
-/** Tells like answers in one sentence, once no more are about to come. */
+/** Groups identical results into one sentence. Waits while more responses are about to arrive. */
 export function tellAnswers(teller: RingTeller): void {
   const { answers, writes, traffic } = teller.memory;
   const expectsMore = answers.some(({ wording }) => wording === 'committed')
@@ -48,14 +48,14 @@ export function tellAnswers(teller: RingTeller): void {
     : writes.some(({ givesUpAt }) => (givesUpAt ?? Infinity) < teller.now + BURST_MICROS);
   if (answers.length === 0 || expectsMore) return;
   teller.remember({ answers: [] });
-  for (const [, alike] of groups(answers, (answer) => describeAnswer(answer, []).en)) {
-    const [first] = alike;
+  for (const [, group] of groups(answers, (answer) => describeAnswer(answer, []).en)) {
+    const [first] = group;
     if (first === undefined) continue;
     const result = {
       kind: 'answer',
       sentence: describeAnswer(
         first,
-        alike.map(({ write }) => write.entry),
+        group.map(({ write }) => write.entry),
       ),
       subjects: [toMemberId(first.write.member)],
     };
@@ -90,9 +90,9 @@ export function updateFates(teller: RingTeller): void {
 /** A write that an earlier story has left open comes up again only when it is decided. */
 export function describeFates({ memory }: RingTeller): Sentence[] {
   const news = memory.unconfirmed.filter(({ fate, isOld }) => !isOld || fate.verdict !== 'open');
-  return groups(news, ({ fate }) => JSON.stringify(fate)).flatMap(([, alike]) => {
-    const entries = alike.map(({ write }) => write.entry);
-    return alike[0] ? describeFate(alike[0].fate, entries) : [];
+  return groups(news, ({ fate }) => JSON.stringify(fate)).flatMap(([, group]) => {
+    const entries = group.map(({ write }) => write.entry);
+    return group[0] ? describeFate(group[0].fate, entries) : [];
   });
 }
 
