@@ -48,6 +48,7 @@ test.each(NARRATED)('the parts of $folder are where its name says', ({ folder, n
     `src/views/${folder}/${name}Panel.tsx`,
     `src/views/${folder}/layout${name}.ts`,
     ...(folder === 'map' ? [] : [`src/views/${folder}/${toCamelCase(name)}Cards.ts`]),
+    `tests/unit/views/${folder}`,
     `tests/unit/player/captions/${folder}/claims.test.ts`,
   ];
   expect(paths.filter((path) => !existsSync(path))).toEqual([]);
