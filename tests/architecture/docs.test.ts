@@ -48,8 +48,8 @@ test('links to a section lead to a heading that exists', () => {
 
 test('the code in CONTRIBUTING.md is the code in the source', () => {
   const text = readFileSync('CONTRIBUTING.md', 'utf8');
-  const examples = [...text.matchAll(/^\[\w+\.ts\]\((src\S+)\).*\n\n```ts\n([^`]+)```/gm)];
-  expect(examples).toHaveLength(3);
+  const examples = [...text.matchAll(/\]\(((?:src|public)\S+)\).*\n\n```(?:ts|yaml)\n([^`]+)```/g)];
+  expect(examples).toHaveLength(4);
   for (const [, path = '', code = ''] of examples)
     expect(readFileSync(path, 'utf8')).toContain(code);
 });
@@ -73,6 +73,43 @@ test('each folder of src and of src/sim has a README', () => {
   );
   expect(folders.filter((folder) => !existsSync(join(folder, 'README.md')))).toEqual([]);
 });
+
+test("a link whose text is a file's name leads to a file of that name", () => {
+  const misnamed = documents.flatMap(({ file, text }) =>
+    [...text.matchAll(/\[`?([\w/.-]+\.tsx?)`?\]\(([^)#]+)\)/g)]
+      .filter(([, name = '', path = '']) => posix.basename(name) !== posix.basename(path))
+      .map(([link]) => `${file}: ${link}`),
+  );
+  expect(misnamed).toEqual([]);
+});
+
+test.each(['etcd', 'apiserver', 'scheduler', 'controller-manager', 'cloud-controller-manager'])(
+  'the README of %s opens with its purpose, five files, its statecharts and its test command',
+  (component) => {
+    const folder = `src/sim/control-plane/${component}`;
+    const [purpose, reading = '', statecharts = '', testing] = readFileSync(
+      `${folder}/README.md`,
+      'utf8',
+    ).split(/^## /m);
+    expect(purpose).toMatch(/^# .+\n\n.+\.\n\n$/);
+
+    expect(reading).toMatch(/^Read in this order\n\n(\d\. \[\w+\.ts\]\(.+\n){5}\n$/);
+
+    expect(statecharts).toMatch(/^Statecharts\n/);
+    const linked = listLinkedPaths(statecharts).map((path) => posix.join(folder, path));
+    const isInFolder = (file: string) => file.startsWith(`${folder}/`);
+    const defining = files
+      .filter(isInFolder)
+      .filter((file) => readFileSync(file, 'utf8').includes('.createMachine('));
+    expect(new Set(linked.filter(isInFolder))).toEqual(new Set(defining));
+
+    const tests = `tests/unit/sim/control-plane/${component}`;
+    expect(testing).toBe(`Test it\n\n\`\`\`sh\nnpx vitest run ${tests}\n\`\`\`\n\n`);
+    expect(files.some((file) => file.startsWith(`${tests}/`) && file.endsWith('.test.ts'))).toBe(
+      true,
+    );
+  },
+);
 
 /** The relative paths that a document links to, without their sections. */
 function listLinkedPaths(text: string): string[] {

@@ -1,6 +1,6 @@
 /**
- * Configuration of the consistency cluster: several protocols that share the same hosts, links,
- * partitions, clients and random numbers. Times are in microseconds.
+ * What follows from the settings of a consistency cluster, such as a protocol's read modes. The
+ * settings' types are in kube/config/consistencySpec.ts.
  */
 
 import type { Micros } from '../base/kernel/types';

@@ -9,7 +9,8 @@
  * names the engine on which the run started. See docs/saved-work.md.
  *
  * A skipped check or another value stays where it applies. An old algorithm goes into its
- * component's `legacy/NAME.ts`, named after the row, and one file chooses it. See ../README.md.
+ * component's `legacy/NAME.ts`, named after the row, and one file chooses it. See
+ * src/sim/README.md.
  */
 
 interface Correction {

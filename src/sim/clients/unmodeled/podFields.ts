@@ -21,7 +21,7 @@ export const EXTERNAL_VOLUMES = `awsElasticBlockStore azureDisk azureFile cephfs
   flexVolume flocker gcePersistentDisk glusterfs iscsi nfs photonPersistentDisk portworxVolume
   quobyte rbd scaleIO storageos vsphereVolume`;
 
-/** By the type's name in apiserver/fields.json. */
+/** By the type's name in kube/api/fields.json. */
 export const POD_FIELDS: Readonly<Record<string, FieldTreatments>> = {
   PodSpec: {
     simulated: `activeDeadlineSeconds containers hostNetwork hostname initContainers os priority

@@ -1,5 +1,5 @@
 /**
- * Types of the simulated kube-apiserver: configuration, state, in-flight requests and view model.
+ * Types of the simulated kube-apiserver: state, in-flight requests and view model.
  */
 
 import type { AppendList } from '../../base/kernel/appendList';

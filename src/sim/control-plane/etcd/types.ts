@@ -1,4 +1,4 @@
-/** Types of an etcd member's configuration, state and messages. */
+/** Types of an etcd member's state and messages. Those that clients share are in kube/etcd-api. */
 
 import type { LinkedMap } from '../../base/kernel/linkedMap';
 import type { CurrentEvent, Effect, EntityId, EventId, Micros } from '../../base/kernel/types';

@@ -1,4 +1,7 @@
-/** KubeSchedulerConfiguration: its types, defaults and accessors. `profileConfig.ts` has what depends on the registered plugins. */
+/**
+ * Defaults and accessors of KubeSchedulerConfiguration. `profileConfig.ts` has what depends on the
+ * registered plugins.
+ */
 
 import type { ProfileConfig, SchedulerConfiguration } from '../../kube/config/schedulerSpec';
 

@@ -1,4 +1,4 @@
-/** Spec, state and view types of the simulated kube-scheduler. */
+/** State and view types of the simulated kube-scheduler. */
 
 import type { SortedMap } from '../../base/kernel/sortedMap';
 import type { ChartState } from '../../base/kernel/statechart';

@@ -1,4 +1,4 @@
-/** Spec, state and view types of the simulated kube-controller-manager. */
+/** State and view types of a process that runs controllers. */
 
 import type { AppendList } from '../../base/kernel/appendList';
 import type { OrderedMap } from '../../base/kernel/orderedMap';

@@ -1,4 +1,4 @@
-/** The etcd release that a cluster runs. Its differences are rows of kube/releaseChanges.ts. */
+/** The etcd release that a cluster runs. Its differences are rows of kube/api/releaseChanges.ts. */
 
 import { hasChange, type Version, wasSimulated } from '../api/release';
 import { type ChangeName, RELEASE_CHANGES } from '../api/releaseChanges';

@@ -32,7 +32,7 @@ export interface KvStore extends Mvcc {
 /** Cluster membership (etcdserver/api/membership). IDs are up to 16 hexadecimal digits. */
 export interface Membership {
   readonly id: string;
-  /** Members by slot (slots.ts). A reused slot is a different member with a different ID. */
+  /** Members by slot (etcdSlots.ts). A reused slot is a different member with a different ID. */
   readonly members: Readonly<Record<string, MemberRecord>>;
   readonly removed: readonly string[];
   /** True if no member has been added or removed since the run began. */

@@ -1,6 +1,7 @@
 /**
  * Chooses the API server for a connection to one of the two addresses that all API servers share:
- * the control plane's load balancer, and the Service `kubernetes`.
+ * the control plane's load balancer, and the Service `kubernetes`. Also judges whether a server can
+ * read from etcd.
  */
 
 import type { Entities, EntityId } from '../../base/kernel/types';

@@ -1,4 +1,4 @@
-/** The arguments and the result of `dial`, which computes the outcome of a TCP connection. */
+/** The arguments of `dial`, which computes the outcome of a TCP connection. */
 
 import type { Effect, Entities, Micros } from '../../base/kernel/types';
 import type { NetworkState } from '../../base/network/state';

@@ -1,6 +1,6 @@
 /**
  * Reads a host's CNI configuration from /etc/cni/net.d. The "modeled pod network" is the
- * simulation's simplified substitute for add-ons such as Flannel (kubeadm/modeledAddons.ts).
+ * simulation's simplified substitute for add-ons such as Flannel (unmodeled/modeledAddons.ts).
  */
 
 import type { FileTree } from '../../kube/component-base/files';

@@ -1,7 +1,4 @@
-/**
- * Spec, state and view types of a simulated host and its kubelet, which runs the pods bound to its
- * node.
- */
+/** State and view types of a simulated host and its kubelet. */
 
 import type { SortedMap } from '../../base/kernel/sortedMap';
 import type { ChartState } from '../../base/kernel/statechart';

@@ -1,4 +1,4 @@
-/** The machines of a kubeadm cluster: their settings, their state, and the changes they accept. */
+/** The machines of a kubeadm cluster: their state, and the changes they accept. */
 
 import type { EntityId, Micros } from '../../base/kernel/types';
 import type { Certificate } from '../../kube/api/pki/certificates';
@@ -184,7 +184,7 @@ export interface RunningSystem extends OperatingSystem {
   /** The `engine` of the terminal's latest change, or else of the start, by which the machine goes on behaving. */
   readonly engine?: number | undefined;
   readonly kubelet?: KubeletSettings;
-  /** Absent until a pod runs etcdctl. Only `terminal/podEtcdTools.ts` knows its fields. */
+  /** Absent until a pod runs etcdctl. Only `machines/terminal/podEtcdTools.ts` knows its fields. */
   readonly podTools?: object;
   /** containerd has started without the API that Kubernetes uses. */
   readonly isCriDisabled?: boolean;

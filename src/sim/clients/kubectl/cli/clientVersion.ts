@@ -1,5 +1,5 @@
 /**
- * Finds which release of kubectl runs a command, and so which behaviors of kube/releaseChanges.ts
+ * Finds which release of kubectl runs a command, and so which behaviors of releaseChanges.ts
  * apply.
  */
 

@@ -34,7 +34,7 @@ export type ProgramEffect =
   | NetworkEffect
   | MachineEffect;
 
-/** What a tool asks of the simulation directly; see `terminal/tool.ts`. */
+/** What a tool asks of the simulation directly; see `machines/tool/tool.ts`. */
 type MachineEffect =
   | { readonly kind: 'inspect'; readonly read: (entities: Entities) => unknown }
   /** The result's body is the `Connection`. `from` replaces the tool's own host. */

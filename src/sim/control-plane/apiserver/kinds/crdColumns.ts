@@ -31,7 +31,7 @@ function isEstablished({ status: { conditions } }: Definition): boolean {
 }
 
 /**
- * The entry of kube/releaseChanges.ts for the Kubernetes release that added the columns marked with
+ * The entry of releaseChanges.ts for the Kubernetes release that added the columns marked with
  * `since`. Earlier releases do not print those columns.
  */
 const since = 'crdColumns';

@@ -1,8 +1,8 @@
 /**
  * Handles an etcd member whose host name in --initial-cluster did not resolve when its peers
- * started. They could not tell which simulated process (slot, see slots.ts) it is, and listed it
- * under a placeholder. When it starts, they replace the placeholder with its slot. This is only the
- * simulation's bookkeeping, and causes no network traffic.
+ * started. They could not tell which simulated process (slot, see etcdSlots.ts) it is, and listed
+ * it under a placeholder. When it starts, they replace the placeholder with its slot. This is only
+ * the simulation's bookkeeping, and causes no network traffic.
  */
 
 import { toMemberId } from '../../../base/network/memberId';

@@ -1,6 +1,6 @@
 /**
  * Records of the image catalog. Log lines and response bodies are templates, whose placeholders
- * (such as `{host}`) are listed in `runtime/templates.ts`.
+ * (such as `{host}`) are listed in `kubelet/runtime/templates.ts`.
  */
 
 import type { Micros } from '../../../base/kernel/types';

@@ -1,4 +1,4 @@
-/** The text of `echo`, `printf` and `date`. */
+/** The text of `echo`, `printf` and `date`. Dates are formatted by kube/api/strftime.ts. */
 
 import { strftime } from '../../../kube/api/strftime';
 import { checkLength, UnsimulatedError } from '../limits';

@@ -1,7 +1,7 @@
 /**
  * Maps an etcd member's peer URL to a machine, and to a slot: one of the simulated etcd processes
- * reserved on that machine (slots.ts). Real etcd has no slots, but all simulated members must agree
- * on them. Whether the URL is reachable is up to peerDial.ts.
+ * reserved on that machine (etcdSlots.ts). Real etcd has no slots, but all simulated members must
+ * agree on them. Whether the URL is reachable is up to peerDial.ts.
  */
 
 import { isAddress, resolveLocally } from '../../../../base/network/hostsFile';

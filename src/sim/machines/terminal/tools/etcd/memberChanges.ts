@@ -1,6 +1,7 @@
 /**
  * Fills in what `etcdctl member add` and `member update` cannot know from their arguments alone:
- * the new member's ID, and its slot, which is the simulated process that will run it (slots.ts).
+ * the new member's ID, and its slot, which is the simulated process that will run it
+ * (etcdSlots.ts).
  */
 
 import { SECOND } from '../../../../base/kernel/time';
