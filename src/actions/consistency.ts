@@ -5,7 +5,7 @@ import { withParticle } from '../i18n/korean';
 import type { Lang } from '../i18n/text';
 import { formatSuggestion } from '../sim/base/text/suggest';
 import { getRequestOptions } from '../sim/databases/requestOptions';
-import { getReadModes, isMeasuredKey } from '../sim/databases/types';
+import { getReadModes, isMeasuredKey } from '../sim/databases/settings';
 import { READ_MODES } from '../sim/kube/config/consistencySpec';
 import { integer, name, positiveDuration } from '../sim/kube/config/valueSchemas';
 import type { ActionPhrase } from './definition';

@@ -6,7 +6,7 @@ import type { ScriptBody } from '../sim/base/kernel/script';
 import type { SimEvent } from '../sim/base/kernel/types';
 import { VIEWER_CLIENT } from '../sim/clients/etcdctl/types';
 import type { LaneResponse } from '../sim/databases/runtime/protocol';
-import { findEtcdLane } from '../sim/databases/types';
+import { findEtcdLane } from '../sim/databases/settings';
 import type { ConsistencySpec } from '../sim/kube/config/consistencySpec';
 import type { ActionBody } from '../sim/kube/contract/contract';
 import { createRunIndex } from '../sim/kube/contract/eventIndex';

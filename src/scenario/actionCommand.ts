@@ -7,7 +7,7 @@ import { CLIENT_TIMEOUT_MICROS } from '../actions/definition';
 import { type Action, getActionDefinition } from '../actions/registry';
 import { quoteForShell } from '../sim/base/text/commandLine';
 import { formatApplyFlags } from '../sim/clients/kubectl/formatCommand';
-import { findEtcdLane } from '../sim/databases/types';
+import { findEtcdLane } from '../sim/databases/settings';
 import type { LaneSpec } from '../sim/kube/config/consistencySpec';
 import type { ControlPlaneSpec } from '../sim/kube/config/machineSpec';
 import { applyStoreChoices } from './runStores';

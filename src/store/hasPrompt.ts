@@ -1,5 +1,5 @@
 import { getRunStores } from '../scenario/runStores';
-import { findEtcdLane } from '../sim/databases/types';
+import { findEtcdLane } from '../sim/databases/settings';
 import type { State } from './store';
 
 /**

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { enableSaveData, expect, open, test } from './support/test';
+import { expect, open, test } from './support/test';
 
 /** What runs a database. The presets and names are settings, against which any action is checked. */
 const DATABASES = /^src\/sim\/databases\/(component|queries|protocols|checker|measure)\b/;
@@ -14,8 +14,6 @@ const KUBERNETES = /^src\/sim\/(control-plane\/(?!etcd)[\w-]+\/component|nodes\/
 async function listFetchedSources(page: Page, hash: string): Promise<string[]> {
   const sources = JSON.parse(readFileSync('dist/.vite/sources.json', 'utf8'));
   const fetched: string[] = [];
-  // Otherwise an idle page fetches ahead for the next visit.
-  await enableSaveData(page.context());
   await page.context().route('**/assets/*.js', (route) => {
     fetched.push(...Object.keys(sources[new URL(route.request().url()).pathname.slice(1)] ?? {}));
     return route.continue();

@@ -12,7 +12,7 @@ import { Dial } from '../../components/Dial';
 import { useAllowsAction, useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { LaneView } from '../../sim/databases/laneView';
 import { getRequestOptions } from '../../sim/databases/requestOptions';
-import { getReadModes } from '../../sim/databases/types';
+import { getReadModes } from '../../sim/databases/settings';
 import { findOverlapMarks } from '../../views/databases/overlapMarks';
 import { clampQuorum, type Quorum } from '../../views/databases/pbsEstimate';
 

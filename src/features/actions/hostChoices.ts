@@ -8,7 +8,7 @@ import type { Action } from '../../actions/registry';
 import type { LocalizedText } from '../../i18n/text';
 import type { LaneView } from '../../sim/databases/laneView';
 import { getRequestOptions } from '../../sim/databases/requestOptions';
-import { isMeasuredKey } from '../../sim/databases/types';
+import { isMeasuredKey } from '../../sim/databases/settings';
 import type { ConsistencySpec } from '../../sim/kube/config/consistencySpec';
 import { findNetwork } from '../../store/selectors';
 import type { ViewObjects } from '../../store/viewObjects';

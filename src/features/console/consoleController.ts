@@ -9,7 +9,7 @@ import { getRunStores } from '../../scenario/runStores';
 import { applyTextEdits, findTextEdits } from '../../sim/base/text/textEdits';
 import { runsEtcdctl } from '../../sim/clients/etcdctl/ctl/commandText';
 import { VIEWER_CLIENT } from '../../sim/clients/etcdctl/types';
-import { findEtcdLane } from '../../sim/databases/types';
+import { findEtcdLane } from '../../sim/databases/settings';
 import { countFreeActions } from '../../store/actionSelectors';
 import { getPresentTime, isCatchingUp } from '../../store/commandSteps';
 import { tryOpenKubectlEdit } from '../../store/kubectlEdit';

@@ -13,7 +13,7 @@ import {
   getEntityActors,
 } from './runtime/lanes';
 import { TransitionLog } from './runtime/transitionLog';
-import { CHECK_INTERVAL_MICROS, hasWorkload, isMeasuredKey } from './types';
+import { CHECK_INTERVAL_MICROS, hasWorkload, isMeasuredKey } from './settings';
 
 /** After the user's last request, the picture returns to the workload. */
 const SENT_SHOWN_MICROS = 10_000_000;

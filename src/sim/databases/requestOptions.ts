@@ -4,7 +4,7 @@
  */
 
 import type { LaneSpec } from '../kube/config/consistencySpec';
-import type { ReadMode } from './types';
+import type { ReadMode } from './settings';
 
 /** Overrides the store's settings for one request. */
 export interface RequestLevel {

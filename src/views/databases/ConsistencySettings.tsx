@@ -7,7 +7,7 @@ import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { Lang } from '../../i18n/text';
 import { getTypicalLatency } from '../../sim/base/network/latency';
 import type { LaneView } from '../../sim/databases/laneView';
-import { getReadModes } from '../../sim/databases/types';
+import { getReadModes } from '../../sim/databases/settings';
 import { readConsistencyObjects } from './laneSummary';
 import { findOverlapMarks } from './overlapMarks';
 

@@ -10,7 +10,7 @@ import { usePanelSelection } from '../../hooks/usePanelSelection';
 import type { PanelProps } from '../../hooks/viewProps';
 import type { LaneView } from '../../sim/databases/laneView';
 import type { PacelcCase, PacelcEvidence } from '../../sim/databases/measure/evidence';
-import { getStoreName } from '../../sim/databases/types';
+import { getStoreName } from '../../sim/databases/settings';
 import { formatSpan, readConsistencyObjects } from './laneSummary';
 import { PACELC_TEXTS } from './pacelcTexts';
 import { getStoreTone } from './stores/storeMarks';

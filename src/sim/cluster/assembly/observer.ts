@@ -2,7 +2,7 @@ import { assert } from '../../base/kernel/assert';
 import type { DroppedBody } from '../../base/kernel/effects';
 import type { Body, SimEvent } from '../../base/kernel/types';
 import type { FlightView } from '../../base/network/types';
-import { hasWorkload } from '../../databases/types';
+import { hasWorkload } from '../../databases/settings';
 import type {
   ClusterWorld,
   ComponentObserver,

@@ -10,7 +10,7 @@ import { getPartitionSides } from '../../base/network/faults';
 import type { ConsistencySpec, LaneSpec } from '../../kube/config/consistencySpec';
 import type { ClusterWorld, QueryContext, RunHistory } from '../../kube/contract/contract';
 import type { SentRequest } from '../laneView';
-import { isElectedByMajority } from '../types';
+import { isElectedByMajority } from '../settings';
 import { viewNode } from './lane';
 import { getTypicalDelay } from './pacelc';
 import { viewSentRequests } from './witnesses';

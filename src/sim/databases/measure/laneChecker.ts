@@ -17,7 +17,7 @@ import {
 } from '../checker/incrementalLabels';
 import type { HistoryOperation } from '../checker/types';
 import type { LaneClientState, OperationRecord } from '../runtime/workloadTypes';
-import { CHECK_INTERVAL_MICROS } from '../types';
+import { CHECK_INTERVAL_MICROS } from '../settings';
 import { countLabels, EMPTY_LABEL_COUNTS, type LabelCounts } from './counts';
 import { getHistorySince, type HistorySlice } from './historyFile';
 import { countBelow, getRecordColumns } from './recordColumns';

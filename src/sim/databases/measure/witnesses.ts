@@ -7,7 +7,7 @@ import { DEADLINE_EXCEEDED } from '../../kube/etcd-api/errors';
 import type { LaneView, ReaderView, SentRequest } from '../laneView';
 import { toLaneEntityId } from '../runtime/protocol';
 import type { UserClientState } from '../runtime/userClient';
-import { hasWorkload } from '../types';
+import { hasWorkload } from '../settings';
 import { viewReader, viewResult } from './readers';
 import { getLaneClients, isFixedClient } from './recordColumns';
 

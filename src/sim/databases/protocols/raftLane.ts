@@ -22,7 +22,7 @@ import {
   respondToRequest,
   toLaneEntityId,
 } from '../runtime/protocol';
-import type { ReadMode } from '../types';
+import type { ReadMode } from '../settings';
 
 /**
  * A lane's Raft node: an etcd member, plus the state that the consistency cluster needs beyond

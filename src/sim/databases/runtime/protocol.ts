@@ -16,7 +16,7 @@ import type {
 import type { ProtocolSpec } from '../../kube/config/consistencySpec';
 import type { EntityStatechart } from '../../kube/contract/contract';
 import type { RequestLevel } from '../requestOptions';
-import type { ReadMode } from '../types';
+import type { ReadMode } from '../settings';
 import { createLaneActor } from './actor';
 
 /** A node's configuration at the start of the run. */

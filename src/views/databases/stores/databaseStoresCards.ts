@@ -3,7 +3,7 @@
 import type { Action } from '../../../actions/registry';
 import { findStoreChoice, STORE_CHOICES, type StoreChoice } from '../../../actions/storeChoices';
 import type { LaneNodeView, LaneView } from '../../../sim/databases/laneView';
-import { getStoreName } from '../../../sim/databases/types';
+import { getStoreName } from '../../../sim/databases/settings';
 import type { Thing, ThingChoice, ThingContext, ThingHandle } from '../../cards/thing';
 import { thingTexts } from '../../cards/thingTexts';
 import { readConsistencyObjects } from '../laneSummary';

@@ -9,7 +9,7 @@ import type {
 } from '../../../player/captions/databases/stores/details';
 import type { LaneNodeView, LaneView } from '../../../sim/databases/laneView';
 import type { PacelcEvidence } from '../../../sim/databases/measure/evidence';
-import { isElectedByMajority } from '../../../sim/databases/types';
+import { isElectedByMajority } from '../../../sim/databases/settings';
 import { type Area, areasOverlap, type Point } from '../../../viz/geometry';
 import { createLabelMark } from '../../../viz/kit/label';
 import { buildArrowHead } from '../../../viz/kit/paths';

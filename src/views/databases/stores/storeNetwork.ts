@@ -4,8 +4,8 @@
  * layers.
  */
 
+import { isElectedByMajority } from '../../../sim/databases/settings';
 import { isConfirmation } from '../../../sim/databases/tellingMessages';
-import { isElectedByMajority } from '../../../sim/databases/types';
 import { type Area, area } from '../../../viz/geometry';
 import { createKitMark } from '../../../viz/kit/kitMark';
 import { createLabelMark } from '../../../viz/kit/label';

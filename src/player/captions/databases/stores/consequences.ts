@@ -4,8 +4,8 @@
  */
 
 import type { Action } from '../../../../actions/registry';
+import { isMeasuredKey } from '../../../../sim/databases/settings';
 import { carriesValue } from '../../../../sim/databases/tellingMessages';
-import { isMeasuredKey } from '../../../../sim/databases/types';
 import type { Touch } from '../../createNarrator';
 import type { Sentence } from '../../sentences';
 import type { Line } from '../../story';

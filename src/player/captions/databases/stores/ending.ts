@@ -1,6 +1,6 @@
 /** Chooses the sentence that stays on the diagram of replicated stores once they have settled. */
 
-import { isElectedByMajority, isMeasuredKey } from '../../../../sim/databases/types';
+import { isElectedByMajority, isMeasuredKey } from '../../../../sim/databases/settings';
 import type { Sentence } from '../../sentences';
 import type { Ending } from '../../story';
 import { describeFates, isUndecided, updateFates } from './fates';

@@ -5,8 +5,8 @@
 
 import type { SimEvent } from '../../../../sim/base/kernel/types';
 import { toPastMessageView } from '../../../../sim/cluster/assembly/observer';
+import { hasWorkload } from '../../../../sim/databases/settings';
 import { carriesValue } from '../../../../sim/databases/tellingMessages';
-import { hasWorkload } from '../../../../sim/databases/types';
 import { createNarrator } from '../../createNarrator';
 import type { TypedNote } from '../../notes';
 import type { Wait } from '../../story';

@@ -6,14 +6,14 @@
 import type { Micros } from '../../../../sim/base/kernel/types';
 import type { FlightView } from '../../../../sim/base/network/types';
 import { listInFlightMessages } from '../../../../sim/cluster/assembly/observer';
+import { hasFailover, hasWorkload } from '../../../../sim/databases/settings';
 import {
   carriesValue,
   isNearMessage,
   isSecondaryMessage,
   isTellingMessage,
 } from '../../../../sim/databases/tellingMessages';
-import { hasFailover, hasWorkload } from '../../../../sim/databases/types';
-import { type LaneSpec } from '../../../../sim/kube/config/consistencySpec';
+import type { LaneSpec } from '../../../../sim/kube/config/consistencySpec';
 import type { Wait } from '../../story';
 import type { StoresMemory, StoresTeller } from './memory';
 import { COUNTDOWNS, getFailoverDelay } from './sentences';

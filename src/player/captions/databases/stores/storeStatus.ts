@@ -11,8 +11,8 @@ import { isCutBetween } from '../../../../sim/base/network/state';
 import type { MemberState } from '../../../../sim/control-plane/etcd/types';
 import type { LaneNodeView } from '../../../../sim/databases/laneView';
 import { viewNode } from '../../../../sim/databases/measure/lane';
-import { getStoreName, hasFailover } from '../../../../sim/databases/types';
-import { type ConsistencySpec, type LaneSpec } from '../../../../sim/kube/config/consistencySpec';
+import { getStoreName, hasFailover } from '../../../../sim/databases/settings';
+import type { ConsistencySpec, LaneSpec } from '../../../../sim/kube/config/consistencySpec';
 import type { ClusterWorld, RunHistory } from '../../../../sim/kube/contract/contract';
 
 export interface StoreStatus {

@@ -5,7 +5,7 @@ import type { EntityStatechart } from '../../../kube/contract/contract';
 import { createLaneActor } from '../../runtime/actor';
 import { createStoppedProcess, type ProcessState, withLifecycle } from '../../runtime/lifecycle';
 import type { NodeProcess, NodeSetup, Protocol } from '../../runtime/protocol';
-import type { ReadMode } from '../../types';
+import type { ReadMode } from '../../settings';
 import { getSentinelName, handleElectionTimeout } from './elect';
 import { crashNode, type NodeBody, reactNode, startNode } from './node';
 import { EMPTY_OPLOG, getLogLength, readRegister, replicaChart, sentinelChart } from './rules';
