@@ -12,9 +12,8 @@ import {
   CLIENT_TIMEOUT_MICROS,
   clientTimeoutSchema,
   defineAction,
+  describeTarget,
   type EntityView,
-  formatTargetEn,
-  formatTargetKo,
   keySchema,
   targetSchema,
 } from './definition';
@@ -40,9 +39,9 @@ const put = defineAction('put', {
     toSendEvents(action, { op: 'put', key: action.key, value: action.value }, context),
   label: (action) => `${action.client} put ${action.key}=${action.value} at ${action.member}`,
   phrases: {
-    en: (action) => `write ${action.key}=${action.value} at ${formatTargetEn(action.member)}`,
-    past: (action) => `wrote ${action.key}=${action.value} at ${formatTargetEn(action.member)}`,
-    ko: (action) => `${formatTargetKo(action.member)}에 ${action.key}=${action.value} 쓰기`,
+    en: (action) => `write ${action.key}=${action.value} at ${describeTarget(action.member).en}`,
+    past: (action) => `wrote ${action.key}=${action.value} at ${describeTarget(action.member).en}`,
+    ko: (action) => `${describeTarget(action.member).ko}에 ${action.key}=${action.value} 쓰기`,
   },
 });
 
@@ -70,11 +69,12 @@ const get = defineAction('get', {
   label: ({ client, key: read, member, consistency }) =>
     `${client} get ${read} at ${member} (${consistency})`,
   phrases: {
-    en: (action) => `read ${action.key} at ${formatTargetEn(action.member)}, ${action.consistency}`,
+    en: (action) =>
+      `read ${action.key} at ${describeTarget(action.member).en}, ${action.consistency}`,
     past: (action) =>
-      `read ${action.key} at ${formatTargetEn(action.member)}, ${action.consistency}`,
+      `read ${action.key} at ${describeTarget(action.member).en}, ${action.consistency}`,
     ko: (action) =>
-      `${formatTargetKo(action.member)}에서 ${action.key} 읽기, ${action.consistency}`,
+      `${describeTarget(action.member).ko}에서 ${action.key} 읽기, ${action.consistency}`,
   },
   getAvailable: ({ lastWrittenKey: lastKey, members }) =>
     lastKey === null
@@ -111,9 +111,10 @@ const etcdctl = defineAction('etcdctl', {
     }),
   label: ({ command }) => formatFirstLine(command),
   phrases: {
-    en: ({ command, member }) => `${formatFirstLine(command)} at ${formatTargetEn(member)}`,
-    past: ({ command, member }) => `ran ${formatFirstLine(command)} at ${formatTargetEn(member)}`,
-    ko: ({ command, member }) => `${formatTargetKo(member)}에서 ${formatFirstLine(command)}`,
+    en: ({ command, member }) => `${formatFirstLine(command)} at ${describeTarget(member).en}`,
+    past: ({ command, member }) =>
+      `ran ${formatFirstLine(command)} at ${describeTarget(member).en}`,
+    ko: ({ command, member }) => `${describeTarget(member).ko}에서 ${formatFirstLine(command)}`,
   },
 });
 
@@ -194,8 +195,8 @@ export function createReadActions(keyName: string, member: string): AvailableAct
   return READ_CONSISTENCIES.map(({ consistency, ko }) => ({
     id: `get/${keyName}/${member}/${consistency}`,
     paletteLabel: {
-      en: `Read ${keyName} at ${formatTargetEn(member)}, ${consistency}`,
-      ko: `${formatTargetKo(member)}에서 ${keyName} 읽기, ${ko}`,
+      en: `Read ${keyName} at ${describeTarget(member).en}, ${consistency}`,
+      ko: `${describeTarget(member).ko}에서 ${keyName} 읽기, ${ko}`,
     },
     keywords: 'get read consistency 읽기',
     action: {

@@ -25,9 +25,9 @@ function createAvailableAction(
 }
 
 const MACHINE_OPERATION_LABELS = {
-  stop: ['Stop', '정지'],
-  start: ['Start', '시작'],
-  delete: ['Delete', '삭제'],
+  stop: { en: 'Stop', ko: '정지' },
+  start: { en: 'Start', ko: '시작' },
+  delete: { en: 'Delete', ko: '삭제' },
 };
 const PAST_OPERATIONS = { stop: 'stopped', start: 'started', delete: 'deleted' };
 
@@ -56,7 +56,7 @@ const machineAction = defineAction('machine', {
   phrases: {
     en: ({ target, to }) => `${to} the machine of ${target}`,
     past: ({ target, to }) => `${PAST_OPERATIONS[to]} the machine of ${target}`,
-    ko: ({ target, to }) => `${target} 머신 ${MACHINE_OPERATION_LABELS[to][1]}`,
+    ko: ({ target, to }) => `${target} 머신 ${MACHINE_OPERATION_LABELS[to].ko}`,
   },
   getAvailable: (scene) =>
     getProviders(scene)
@@ -65,7 +65,7 @@ const machineAction = defineAction('machine', {
         ([state === 'running' ? 'stop' : 'start', 'delete'] as const)
           .slice(0, state === 'deleted' ? 1 : 2)
           .map((to) => {
-            const [en, ko] = MACHINE_OPERATION_LABELS[to];
+            const { en, ko } = MACHINE_OPERATION_LABELS[to];
             const paletteLabel = {
               en: `${en} the machine of ${target}`,
               ko: `${target} 머신 ${ko}`,
@@ -107,41 +107,65 @@ const cloudAction = defineAction('cloud', {
   },
   getAvailable: (scene) =>
     getProviders(scene).flatMap(({ terms: { outage, latency, rights, quota }, loadBalancers }) => {
-      const createOption = (id: string, en: string, ko: string, change: object) =>
-        createAvailableAction(`cloud/${id}`, { en, ko }, { do: 'cloud', ...change });
+      const createOption = (id: string, label: LocalizedText, change: object) =>
+        createAvailableAction(`cloud/${id}`, label, { do: 'cloud', ...change });
       const restricted = Object.entries(rights).filter(([, right]) => right !== 'granted');
       const limits = Object.entries(quota).filter(([, max]) => max !== null);
       const setAll = (entries: [string, unknown][], to: unknown) =>
         Object.fromEntries(entries.map(([resourceType]) => [resourceType, to]));
       return [
         outage
-          ? createOption('recover', "End the cloud's outage", '클라우드 장애 끝내기', {
-              outage: false,
-            })
-          : createOption('outage', 'Begin a cloud outage', '클라우드 장애 일으키기', {
-              outage: true,
-            }),
+          ? createOption(
+              'recover',
+              { en: "End the cloud's outage", ko: '클라우드 장애 끝내기' },
+              { outage: false },
+            )
+          : createOption(
+              'outage',
+              { en: 'Begin a cloud outage', ko: '클라우드 장애 일으키기' },
+              { outage: true },
+            ),
         latency < 5e6
-          ? createOption('slow', 'Make the cloud slow', '클라우드 느리게', { latency: 5e6 })
-          : createOption('quick', 'Make the cloud fast', '클라우드 빠르게', { latency: 1e5 }),
+          ? createOption(
+              'slow',
+              { en: 'Make the cloud slow', ko: '클라우드 느리게' },
+              { latency: 5e6 },
+            )
+          : createOption(
+              'quick',
+              { en: 'Make the cloud fast', ko: '클라우드 빠르게' },
+              { latency: 1e5 },
+            ),
         limits.length > 0
-          ? createOption('lift', 'Lift the quota', '쿼터 풀기', { quota: setAll(limits, null) })
-          : createOption('limit', 'Allow no more load balancers', '로드밸런서 추가 막기', {
-              quota: { loadBalancers: loadBalancers.length },
-            }),
+          ? createOption(
+              'lift',
+              { en: 'Lift the quota', ko: '쿼터 풀기' },
+              { quota: setAll(limits, null) },
+            )
+          : createOption(
+              'limit',
+              { en: 'Allow no more load balancers', ko: '로드밸런서 추가 막기' },
+              { quota: { loadBalancers: loadBalancers.length } },
+            ),
         ...(restricted.length > 0
           ? [
-              createOption('grant', 'Grant all permissions', '모든 권한 주기', {
-                rights: setAll(restricted, 'granted'),
-              }),
+              createOption(
+                'grant',
+                { en: 'Grant all permissions', ko: '모든 권한 주기' },
+                { rights: setAll(restricted, 'granted') },
+              ),
             ]
           : [
-              createOption('deny', 'Deny machine lookups', '머신 조회 거부하기', {
-                rights: { machines: 'denied' },
-              }),
-              createOption('hide', 'Hide the machines', '머신 숨기기', {
-                rights: { machines: 'hidden' },
-              }),
+              createOption(
+                'deny',
+                { en: 'Deny machine lookups', ko: '머신 조회 거부하기' },
+                { rights: { machines: 'denied' } },
+              ),
+              createOption(
+                'hide',
+                { en: 'Hide the machines', ko: '머신 숨기기' },
+                { rights: { machines: 'hidden' } },
+              ),
             ]),
       ];
     }),

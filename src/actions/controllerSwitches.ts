@@ -13,36 +13,36 @@ interface PicturedController {
   readonly title: LocalizedText;
 }
 
-const kube = (name: string, en: string, ko: string): PicturedController => ({
+const kube = (name: string, title: LocalizedText): PicturedController => ({
   manager: 'controller-manager',
   names: [`${name}-controller`],
-  title: { en, ko },
+  title,
 });
-const cloud = (name: string, en: string, ko: string): PicturedController => ({
-  ...kube(name, en, ko),
+const cloud = (name: string, title: LocalizedText): PicturedController => ({
+  ...kube(name, title),
   manager: 'cloud-controller-manager',
 });
 
 export const CONTROLLERS = {
-  deployment: kube('deployment', 'Deployment', '디플로이먼트'),
-  replicaSet: kube('replicaset', 'ReplicaSet', '레플리카셋'),
-  garbageCollector: kube('garbage-collector', 'garbage', '가비지'),
-  endpointSlice: kube('endpointslice', 'EndpointSlice', '엔드포인트슬라이스'),
-  cronJob: kube('cronjob', 'CronJob', '크론잡'),
-  job: kube('job', 'Job', '잡'),
-  statefulSet: kube('statefulset', 'StatefulSet', '스테이트풀셋'),
-  replication: kube('replicationcontroller', 'replication', '레플리케이션'),
-  binder: kube('persistentvolume-binder', 'PV binder', 'PV 바인더'),
-  protection: kube('persistentvolume-protection', 'PV protection', 'PV 보호'),
-  namespace: kube('namespace', 'Namespace', '네임스페이스'),
-  serviceAccount: kube('serviceaccount', 'ServiceAccount', '서비스어카운트'),
-  node: kube('node-lifecycle', 'node', '노드'),
-  service: cloud('service-lb', 'service', '서비스'),
+  deployment: kube('deployment', { en: 'Deployment', ko: '디플로이먼트' }),
+  replicaSet: kube('replicaset', { en: 'ReplicaSet', ko: '레플리카셋' }),
+  garbageCollector: kube('garbage-collector', { en: 'garbage', ko: '가비지' }),
+  endpointSlice: kube('endpointslice', { en: 'EndpointSlice', ko: '엔드포인트슬라이스' }),
+  cronJob: kube('cronjob', { en: 'CronJob', ko: '크론잡' }),
+  job: kube('job', { en: 'Job', ko: '잡' }),
+  statefulSet: kube('statefulset', { en: 'StatefulSet', ko: '스테이트풀셋' }),
+  replication: kube('replicationcontroller', { en: 'replication', ko: '레플리케이션' }),
+  binder: kube('persistentvolume-binder', { en: 'PV binder', ko: 'PV 바인더' }),
+  protection: kube('persistentvolume-protection', { en: 'PV protection', ko: 'PV 보호' }),
+  namespace: kube('namespace', { en: 'Namespace', ko: '네임스페이스' }),
+  serviceAccount: kube('serviceaccount', { en: 'ServiceAccount', ko: '서비스어카운트' }),
+  node: kube('node-lifecycle', { en: 'node', ko: '노드' }),
+  service: cloud('service-lb', { en: 'service', ko: '서비스' }),
   cloudNode: {
-    ...cloud('cloud-node', 'cloud node', '클라우드 노드'),
+    ...cloud('cloud-node', { en: 'cloud node', ko: '클라우드 노드' }),
     names: ['cloud-node-controller', 'cloud-node-lifecycle-controller'],
   },
-  route: cloud('node-route', 'route', '라우트'),
+  route: cloud('node-route', { en: 'route', ko: '라우트' }),
 } satisfies Record<string, PicturedController>;
 
 export type ControllerId = keyof typeof CONTROLLERS;

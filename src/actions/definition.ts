@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import type { LocalizedText } from '../i18n/text';
+import { inBothLanguages, type LocalizedText } from '../i18n/text';
 import type { EntityId } from '../sim/base/kernel/types';
 import type { NetworkView } from '../sim/base/network/types';
 import type { InvariantStatusView, MemberView } from '../sim/control-plane/etcd/viewTypes';
@@ -276,14 +276,10 @@ export function validateLinkEnds({ from, to }: { readonly from: string; readonly
   return { message: 'both ends of the link are the same', fix: `replace ${from} at one end` };
 }
 
-/** Adds "the" before the aliases `leader` and `follower`. */
-export function formatTargetEn(target: string): string {
-  return target === 'leader' || target === 'follower' ? `the ${target}` : target;
-}
-
-export function formatTargetKo(target: string): string {
-  if (target === 'leader') return '리더';
-  return target === 'follower' ? '팔로워' : target;
+/** Puts the aliases `leader` and `follower` into words, and leaves a name as it is. */
+export function describeTarget(target: string): LocalizedText {
+  if (target === 'leader') return { en: 'the leader', ko: '리더' };
+  return target === 'follower' ? { en: 'the follower', ko: '팔로워' } : inBothLanguages(target);
 }
 
 /** `e1 – e2`, `e1 → e2`, or `e1` alone for all of its links. */

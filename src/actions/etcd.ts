@@ -18,9 +18,8 @@ import {
   buildMemberActions,
   type DisabledReason,
   defineAction,
+  describeTarget,
   findHost,
-  formatTargetEn,
-  formatTargetKo,
   targetSchema,
 } from './definition';
 import { getNonVoterReason } from './processActions';
@@ -38,9 +37,9 @@ const transfer = defineAction('transfer', {
     }),
   label: ({ to }) => `move leader to ${to}`,
   phrases: {
-    en: ({ to }) => `make ${formatTargetEn(to)} leader`,
-    past: ({ to }) => `made ${formatTargetEn(to)} leader`,
-    ko: ({ to }) => `${formatTargetKo(to)} 리더 지정`,
+    en: ({ to }) => `make ${describeTarget(to).en} leader`,
+    past: ({ to }) => `made ${describeTarget(to).en} leader`,
+    ko: ({ to }) => `${describeTarget(to).ko} 리더 지정`,
   },
   getAvailable: (scene) =>
     buildMemberActions(scene, {
@@ -105,9 +104,9 @@ const removeMember = defineAction('removeMember', {
     toReconfigureEvents(context, { op: 'memberRemove', member: context.resolveName(member) }),
   label: ({ member }) => `remove ${member}`,
   phrases: {
-    en: ({ member }) => `remove ${formatTargetEn(member)}`,
-    past: ({ member }) => `removed ${formatTargetEn(member)}`,
-    ko: ({ member }) => `${formatTargetKo(member)} 제거`,
+    en: ({ member }) => `remove ${describeTarget(member).en}`,
+    past: ({ member }) => `removed ${describeTarget(member).en}`,
+    ko: ({ member }) => `${describeTarget(member).ko} 제거`,
   },
   getAvailable: ({ leader, members }) => {
     const voters = members.filter(({ membership }) => membership === 'voter');
@@ -133,9 +132,9 @@ const promote = defineAction('promote', {
     toReconfigureEvents(context, { op: 'memberPromote', member: context.resolveName(member) }),
   label: ({ member }) => `promote ${member}`,
   phrases: {
-    en: ({ member }) => `promote ${formatTargetEn(member)}`,
-    past: ({ member }) => `promoted ${formatTargetEn(member)}`,
-    ko: ({ member }) => `${formatTargetKo(member)} 승격`,
+    en: ({ member }) => `promote ${describeTarget(member).en}`,
+    past: ({ member }) => `promoted ${describeTarget(member).en}`,
+    ko: ({ member }) => `${describeTarget(member).ko} 승격`,
   },
   getAvailable: ({ leader, members }) =>
     members
@@ -159,11 +158,11 @@ const compact = defineAction('compact', {
   label: (action) => `compact ${action.target}`,
   phrases: {
     en: ({ target: member, index }) =>
-      `shorten the log of ${formatTargetEn(member)}${index === null ? '' : ` to ${index}`}`,
+      `shorten the log of ${describeTarget(member).en}${index === null ? '' : ` to ${index}`}`,
     past: ({ target: member, index }) =>
-      `shortened the log of ${formatTargetEn(member)}${index === null ? '' : ` to ${index}`}`,
+      `shortened the log of ${describeTarget(member).en}${index === null ? '' : ` to ${index}`}`,
     ko: ({ target: member, index }) =>
-      `${formatTargetKo(member)} 로그 컴팩션${index === null ? '' : ` ${index}`}`,
+      `${describeTarget(member).ko} 로그 컴팩션${index === null ? '' : ` ${index}`}`,
   },
   getAvailable: (scene) =>
     buildMemberActions(scene, {
@@ -238,11 +237,11 @@ const set = defineAction('set', {
   label: ({ rule, to }) => `${rule} ${to ? 'on' : 'off'}`,
   phrases: {
     en: ({ rule, to, target: member }) =>
-      `${rule} ${to ? 'on' : 'off'}${member === null ? '' : ` at ${formatTargetEn(member)}`}`,
+      `${rule} ${to ? 'on' : 'off'}${member === null ? '' : ` at ${describeTarget(member).en}`}`,
     past: ({ rule, to, target: member }) =>
-      `turned ${rule} ${to ? 'on' : 'off'}${member === null ? '' : ` at ${formatTargetEn(member)}`}`,
+      `turned ${rule} ${to ? 'on' : 'off'}${member === null ? '' : ` at ${describeTarget(member).en}`}`,
     ko: ({ rule, to, target: member }) =>
-      `${member === null ? '' : `${formatTargetKo(member)} `}${rule} ${to ? '켜기' : '끄기'}`,
+      `${member === null ? '' : `${describeTarget(member).ko} `}${rule} ${to ? '켜기' : '끄기'}`,
   },
   getAvailable: ({ invariantStatus }) =>
     (invariantStatus === null ? [] : SWITCHABLE_RULES).map(({ rule, en, ko }) => {
@@ -303,16 +302,16 @@ const slow = defineAction('slow', {
   phrases: {
     en: ({ target: member, disk }) =>
       disk === null
-        ? `let the disk of ${formatTargetEn(member)} write as usual`
-        : `let each disk write of ${formatTargetEn(member)} take ${serializeDuration(disk)}`,
+        ? `let the disk of ${describeTarget(member).en} write as usual`
+        : `let each disk write of ${describeTarget(member).en} take ${serializeDuration(disk)}`,
     past: ({ target: member, disk }) =>
       disk === null
-        ? `let the disk of ${formatTargetEn(member)} write as usual`
-        : `let each disk write of ${formatTargetEn(member)} take ${serializeDuration(disk)}`,
+        ? `let the disk of ${describeTarget(member).en} write as usual`
+        : `let each disk write of ${describeTarget(member).en} take ${serializeDuration(disk)}`,
     ko: ({ target: member, disk }) =>
       disk === null
-        ? `${formatTargetKo(member)} 디스크 원래대로`
-        : `${formatTargetKo(member)} 디스크 쓰기마다 ${serializeDuration(disk)}`,
+        ? `${describeTarget(member).ko} 디스크 원래대로`
+        : `${describeTarget(member).ko} 디스크 쓰기마다 ${serializeDuration(disk)}`,
   },
   getAvailable: (scene) => [
     ...buildMemberActions(scene, {
@@ -359,9 +358,9 @@ const wipe = defineAction('wipe', {
     toMemberEvents(context.resolveName(action.target), { type: 'WIPE' }),
   label: (action) => `wipe ${action.target}`,
   phrases: {
-    en: (action) => `erase the data of ${formatTargetEn(action.target)}`,
-    past: (action) => `erased the data of ${formatTargetEn(action.target)}`,
-    ko: (action) => `${formatTargetKo(action.target)} 데이터 삭제`,
+    en: (action) => `erase the data of ${describeTarget(action.target).en}`,
+    past: (action) => `erased the data of ${describeTarget(action.target).en}`,
+    ko: (action) => `${describeTarget(action.target).ko} 데이터 삭제`,
   },
   getAvailable: ({ members }) =>
     members
@@ -405,9 +404,9 @@ const startMember = defineAction('startMember', {
     }),
   label: (action) => `start ${action.target} ${formatStartFlag(action)}`,
   phrases: {
-    en: (action) => `start ${formatTargetEn(action.target)} with ${formatStartFlag(action)}`,
-    past: (action) => `started ${formatTargetEn(action.target)} with ${formatStartFlag(action)}`,
-    ko: (action) => `${formatTargetKo(action.target)} 시작, ${formatStartFlag(action)}`,
+    en: (action) => `start ${describeTarget(action.target).en} with ${formatStartFlag(action)}`,
+    past: (action) => `started ${describeTarget(action.target).en} with ${formatStartFlag(action)}`,
+    ko: (action) => `${describeTarget(action.target).ko} 시작, ${formatStartFlag(action)}`,
   },
   getAvailable: (scene) =>
     scene.members

@@ -26,9 +26,8 @@ import {
   type ActionScene,
   type AvailableAction,
   defineAction,
+  describeTarget,
   type EntityView,
-  formatTargetEn,
-  formatTargetKo,
   type ToolbarButton,
   targetSchema,
 } from './definition';
@@ -384,9 +383,9 @@ const kill = defineAction('kill', {
   label: (action) =>
     `kill ${action.target}${action.container === null ? '' : ` ${action.container}`}`,
   phrases: {
-    en: (action) => `stop ${formatTargetEn(action.target)}`,
-    past: (action) => `stopped ${formatTargetEn(action.target)}`,
-    ko: (action) => `${formatTargetKo(action.target)} 정지`,
+    en: (action) => `stop ${describeTarget(action.target).en}`,
+    past: (action) => `stopped ${describeTarget(action.target).en}`,
+    ko: (action) => `${describeTarget(action.target).ko} 정지`,
   },
   // Offered only for pods; processes have `crash`, which does the same.
   getAvailable: (scene) =>

@@ -1,6 +1,7 @@
 /** kubectl actions on nodes: cordon, uncordon, drain, label and taint. */
 
 import * as v from 'valibot';
+import type { LocalizedText } from '../i18n/text';
 import { formatCommandLine } from '../sim/clients/kubectl/formatCommand';
 import { identitySchema } from '../sim/clients/kubectl/schema';
 import type { NodeView } from '../sim/cluster/inspection/apiserver/objectViews';
@@ -135,7 +136,6 @@ const drain = defineAction('drain', {
 /** Defines `label` or `taint`, which change a node in the same way. */
 function defineNodeMarkAction<const N extends 'label' | 'taint'>(
   name: N,
-  ko: string,
   pattern: RegExp,
   [addExample, removeExample]: readonly [string, string],
   getAvailable: (scene: ActionScene) => readonly AvailableAction[] = () => [],
@@ -158,7 +158,8 @@ function defineNodeMarkAction<const N extends 'label' | 'taint'>(
       en: (action) => `${name} ${action.node} ${action.changes.join(' ')}`,
       past: (action) =>
         `${name === 'label' ? 'labeled' : 'tainted'} ${action.node} ${action.changes.join(' ')}`,
-      ko: (action) => `${action.node} ${ko} ${action.changes.join(' ')}`,
+      ko: (action) =>
+        `${action.node} ${name === 'label' ? '레이블' : '테인트'} ${action.changes.join(' ')}`,
     },
     getAvailable,
   });
@@ -172,7 +173,7 @@ const MANAGED_TAINT = /^node\.(cloudprovider\.)?kubernetes\.io\//;
 function getTaintActions(scene: ActionScene): AvailableAction[] {
   return listNodeTargets(scene).flatMap((nodeTarget) => {
     const { name: node, taints } = nodeTarget.view;
-    const create = (name: string, change: string, en: string, ko: string) => {
+    const create = (name: string, change: string, { en, ko }: LocalizedText) => {
       const command = `kubectl taint node ${node} ${change}`;
       const available = createObjectAction(nodeTarget, {
         name,
@@ -189,21 +190,17 @@ function getTaintActions(scene: ActionScene): AvailableAction[] {
     return [
       ...(taints.includes(SAMPLE_TAINT)
         ? []
-        : [create('taint', SAMPLE_TAINT, 'Taint', '테인트 추가')]),
+        : [create('taint', SAMPLE_TAINT, { en: 'Taint', ko: '테인트 추가' })]),
       ...taints
         .filter((taint) => !MANAGED_TAINT.test(taint))
-        .map((taint) => create('untaint', `${taint}-`, 'Untaint', '테인트 제거')),
+        .map((taint) => create('untaint', `${taint}-`, { en: 'Untaint', ko: '테인트 제거' })),
     ];
   });
 }
 
-const label = defineNodeMarkAction('label', '레이블', /^[\w./-]+(=([\w.-]*\w)?|-)$/, [
-  'disk=ssd',
-  'disk-',
-]);
+const label = defineNodeMarkAction('label', /^[\w./-]+(=([\w.-]*\w)?|-)$/, ['disk=ssd', 'disk-']);
 const taint = defineNodeMarkAction(
   'taint',
-  '테인트',
   /^[\w./-]+((=[\w.-]*)?:(NoSchedule|PreferNoSchedule|NoExecute)-?|-)$/,
   ['repair:NoSchedule', 'repair-'],
   getTaintActions,

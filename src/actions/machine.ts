@@ -166,8 +166,10 @@ const systemctl = defineAction('systemctl', {
   getAvailable: (scene) =>
     listRunningMachines(scene).flatMap(({ name: node, units }) =>
       UNITS.map((unit) => {
-        const [verb, en, ko] =
-          units[unit] === 'inactive' ? ['start', 'Start', '시작'] : ['stop', 'Stop', '정지'];
+        const { verb, en, ko } =
+          units[unit] === 'inactive'
+            ? { verb: 'start', en: 'Start', ko: '시작' }
+            : { verb: 'stop', en: 'Stop', ko: '정지' };
         return {
           id: `${verb}-${unit}/${node}`,
           paletteLabel: { en: `${en} ${unit} on ${node}`, ko: `${node}의 ${unit} ${ko}` },

@@ -10,9 +10,8 @@ import {
   type ActionScene,
   buildProcessActions,
   defineAction,
+  describeTarget,
   formatLinkEnds,
-  formatTargetEn,
-  formatTargetKo,
   type ProcessView,
   targetSchema,
   validateLinkEnds,
@@ -139,9 +138,9 @@ const isolate = defineAction('isolate', {
   ],
   label: (action) => `isolate ${action.target}`,
   phrases: {
-    en: (action) => `isolate ${formatTargetEn(action.target)}`,
-    past: (action) => `isolated ${formatTargetEn(action.target)}`,
-    ko: (action) => `${formatTargetKo(action.target)} 고립`,
+    en: (action) => `isolate ${describeTarget(action.target).en}`,
+    past: (action) => `isolated ${describeTarget(action.target).en}`,
+    ko: (action) => `${describeTarget(action.target).ko} 고립`,
   },
   getAvailable: (scene) =>
     buildProcessActions(scene, {
@@ -320,9 +319,9 @@ const flap = defineAction('flap', {
   },
   label: (action) => `flap ${action.target}`,
   phrases: {
-    en: (action) => `let ${formatTargetEn(action.target)} flap`,
-    past: (action) => `let ${formatTargetEn(action.target)} flap`,
-    ko: (action) => `${formatTargetKo(action.target)} 플래핑`,
+    en: (action) => `let ${describeTarget(action.target).en} flap`,
+    past: (action) => `let ${describeTarget(action.target).en} flap`,
+    ko: (action) => `${describeTarget(action.target).ko} 플래핑`,
   },
 });
 

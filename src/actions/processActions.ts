@@ -13,8 +13,7 @@ import {
   buildProcessActions,
   type DisabledReason,
   defineAction,
-  formatTargetEn,
-  formatTargetKo,
+  describeTarget,
   type ProcessView,
   targetSchema,
 } from './definition';
@@ -47,9 +46,9 @@ const restart = defineAction('restart', {
   processes: (action) => [action.target],
   dispatch: (action, context) => sendToAll(context.findProcesses(action.target), { type: 'START' }),
   phrases: {
-    en: (action) => `restart ${formatTargetEn(action.target)}`,
-    past: (action) => `restarted ${formatTargetEn(action.target)}`,
-    ko: (action) => `${formatTargetKo(action.target)} 재시작`,
+    en: (action) => `restart ${describeTarget(action.target).en}`,
+    past: (action) => `restarted ${describeTarget(action.target).en}`,
+    ko: (action) => `${describeTarget(action.target).ko} 재시작`,
   },
   label: (action) => `restart ${action.target}`,
   getAvailable: (scene) =>
@@ -79,9 +78,9 @@ const resume = defineAction('resume', {
   dispatch: (action, context) =>
     sendToAll(context.findProcesses(action.target), { type: 'RESUME' }),
   phrases: {
-    en: (action) => `resume ${formatTargetEn(action.target)}`,
-    past: (action) => `resumed ${formatTargetEn(action.target)}`,
-    ko: (action) => `${formatTargetKo(action.target)} 재개`,
+    en: (action) => `resume ${describeTarget(action.target).en}`,
+    past: (action) => `resumed ${describeTarget(action.target).en}`,
+    ko: (action) => `${describeTarget(action.target).ko} 재개`,
   },
   label: (action) => `resume ${action.target}`,
   getAvailable: (scene) =>
@@ -126,13 +125,15 @@ const crash = defineAction('crash', {
     }),
   phrases: {
     en: ({ target, signal }) =>
-      signal === 'KILL' ? `stop ${formatTargetEn(target)}` : `shut ${formatTargetEn(target)} down`,
+      signal === 'KILL'
+        ? `stop ${describeTarget(target).en}`
+        : `shut ${describeTarget(target).en} down`,
     past: ({ target, signal }) =>
       signal === 'KILL'
-        ? `stopped ${formatTargetEn(target)}`
-        : `shut ${formatTargetEn(target)} down`,
+        ? `stopped ${describeTarget(target).en}`
+        : `shut ${describeTarget(target).en} down`,
     ko: ({ target, signal }) =>
-      `${formatTargetKo(target)} ${signal === 'KILL' ? '정지' : '정상 종료'}`,
+      `${describeTarget(target).ko} ${signal === 'KILL' ? '정지' : '정상 종료'}`,
   },
   label: ({ target, signal, powerCut }) =>
     powerCut ? `switch off ${target}` : `${signal === 'TERM' ? 'stop' : 'kill'} ${target}`,
@@ -178,9 +179,9 @@ const pause = defineAction('pause', {
   processes: (action) => [action.target],
   dispatch: (action, context) => sendToAll(context.findProcesses(action.target), { type: 'PAUSE' }),
   phrases: {
-    en: (action) => `pause ${formatTargetEn(action.target)}`,
-    past: (action) => `paused ${formatTargetEn(action.target)}`,
-    ko: (action) => `${formatTargetKo(action.target)} 일시 정지`,
+    en: (action) => `pause ${describeTarget(action.target).en}`,
+    past: (action) => `paused ${describeTarget(action.target).en}`,
+    ko: (action) => `${describeTarget(action.target).ko} 일시 정지`,
   },
   label: (action) => `pause ${action.target}`,
   getAvailable: (scene) =>
@@ -261,11 +262,11 @@ export function defineFireAction(
     label: ({ target: targetName, event }) => `${targetName} ${event}`,
     phrases: {
       en: ({ target: targetName, event }) =>
-        manualEvents[event]?.en(formatTargetEn(targetName)) ?? event,
+        manualEvents[event]?.en(describeTarget(targetName).en) ?? event,
       past: ({ target: targetName, event }) =>
-        manualEvents[event]?.past(formatTargetEn(targetName)) ?? event,
+        manualEvents[event]?.past(describeTarget(targetName).en) ?? event,
       ko: ({ target: targetName, event }) =>
-        manualEvents[event]?.ko(formatTargetKo(targetName)) ?? event,
+        manualEvents[event]?.ko(describeTarget(targetName).ko) ?? event,
     },
     getAvailable: (scene) =>
       buildMemberActions(scene, {

@@ -90,6 +90,6 @@ export function describePastAction(action: Action): string {
 export function describeActions(actions: readonly Action[], lang: 'en' | 'ko'): string {
   const descriptions = actions.slice(0, 2).map((action) => describeAction(action, lang));
   const more = actions.length - descriptions.length;
-  if (more > 0) descriptions.push(lang === 'ko' ? `외 ${more}건` : `${more} more`);
+  if (more > 0) descriptions.push({ en: `${more} more`, ko: `외 ${more}건` }[lang]);
   return descriptions.join(', ');
 }

@@ -1,6 +1,6 @@
 /** The stores that a lane can be switched to in the picture: each a product with its main setting. */
 
-import type { LocalizedText } from '../i18n/text';
+import { inBothLanguages, type LocalizedText } from '../i18n/text';
 import { STORE_PRESETS } from '../sim/databases/presets';
 import type { ConsistencySpec, LaneSpec, ProtocolSpec } from '../sim/kube/config/consistencySpec';
 
@@ -14,8 +14,6 @@ export interface StoreChoice {
   readonly set?: Partial<ProtocolSpec>;
 }
 
-const verbatim = (text: string): LocalizedText => ({ en: text, ko: text });
-
 /**
  * Real Riak would start fallback replicas on a lone machine. Here a machine counts only once, so
  * r = w = 1 gives it the same availability.
@@ -24,29 +22,29 @@ const ONE_REPLICA = { r: 1, w: 1 };
 
 /** A product's first choice is the one that it starts with. */
 export const STORE_CHOICES: readonly StoreChoice[] = [
-  { id: 'etcd-linearizable', product: 'etcd', setting: verbatim('linearizable') },
-  { id: 'etcd-serializable', product: 'etcd', setting: verbatim('serializable') },
+  { id: 'etcd-linearizable', product: 'etcd', setting: inBothLanguages('linearizable') },
+  { id: 'etcd-serializable', product: 'etcd', setting: inBothLanguages('serializable') },
   { id: 'rdbms-single', product: 'PostgreSQL', setting: { en: 'one server', ko: '서버 1대' } },
   { id: 'postgresql-async', product: 'PostgreSQL', setting: { en: 'async', ko: '비동기' } },
   { id: 'postgresql-sync', product: 'PostgreSQL', setting: { en: 'sync', ko: '동기' } },
-  { id: 'mongodb-4', product: 'MongoDB', setting: verbatim('w:1') },
-  { id: 'mongodb-5', product: 'MongoDB', setting: verbatim('w:majority') },
+  { id: 'mongodb-4', product: 'MongoDB', setting: inBothLanguages('w:1') },
+  { id: 'mongodb-5', product: 'MongoDB', setting: inBothLanguages('w:majority') },
   { id: 'hbase', product: 'HBase' },
-  { id: 'redis-sentinel', product: 'Redis', setting: verbatim('Sentinel') },
+  { id: 'redis-sentinel', product: 'Redis', setting: inBothLanguages('Sentinel') },
   {
     id: 'redis-min-replicas',
     product: 'Redis',
-    setting: verbatim('min-replicas 1'),
+    setting: inBothLanguages('min-replicas 1'),
     preset: 'redis-sentinel',
     set: { minReplicas: 1 },
   },
   { id: 'couchdb', product: 'CouchDB' },
-  { id: 'cassandra-one', product: 'Cassandra', setting: verbatim('ONE') },
-  { id: 'cassandra-quorum', product: 'Cassandra', setting: verbatim('QUORUM') },
+  { id: 'cassandra-one', product: 'Cassandra', setting: inBothLanguages('ONE') },
+  { id: 'cassandra-quorum', product: 'Cassandra', setting: inBothLanguages('QUORUM') },
   {
     id: 'cassandra-all',
     product: 'Cassandra',
-    setting: verbatim('ALL'),
+    setting: inBothLanguages('ALL'),
     preset: 'cassandra-quorum',
     set: { r: 3, w: 3 },
   },
@@ -57,7 +55,7 @@ export const STORE_CHOICES: readonly StoreChoice[] = [
     setting: { en: 'consistent', ko: '강한 읽기' },
   },
   { id: 'dynamodb-global', product: 'DynamoDB', setting: { en: 'global', ko: '글로벌' } },
-  { id: 'riak-siblings', product: 'Riak', setting: verbatim('siblings'), set: ONE_REPLICA },
+  { id: 'riak-siblings', product: 'Riak', setting: inBothLanguages('siblings'), set: ONE_REPLICA },
   {
     id: 'riak-lww',
     product: 'Riak',
@@ -73,7 +71,7 @@ export function findStoreChoice(id: string): StoreChoice | undefined {
 export function getChoiceTitle({ product, setting }: StoreChoice): LocalizedText {
   return setting
     ? { en: `${product}, ${setting.en}`, ko: `${product}, ${setting.ko}` }
-    : verbatim(product);
+    : inBothLanguages(product);
 }
 
 export function withStore(spec: ConsistencySpec, laneName: string, id: string): ConsistencySpec {

@@ -2,6 +2,7 @@
 
 import * as v from 'valibot';
 import type { Action as ParsedAction } from '../actions/registry';
+import { isLang } from '../i18n/text';
 import { BranchCache } from '../player/branchCache';
 import { computeFingerprint } from '../player/fingerprint';
 import { History } from '../player/history';
@@ -118,7 +119,7 @@ export class PausedRun implements Api.Run {
   }
 
   getSteps({ from = 0, to, lang = 'en' }: Api.StepsOptions = {}): Api.CommandSteps[] {
-    if (lang !== 'en' && lang !== 'ko') throw new OrreryError(`lang is ${lang}; use en or ko`);
+    if (!isLang(lang)) throw new OrreryError(`lang is ${lang}; use en or ko`);
     return describeCommands(
       this.#history,
       lang,

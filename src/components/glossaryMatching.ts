@@ -81,10 +81,9 @@ function getTermPattern(lang: Lang, topic: Topic): RegExp {
   const forms = GLOSSARY.filter((term) => appliesToTopic(term, topic))
     .flatMap((term) => getTermForms(term, lang))
     .sort((a, b) => b.length - a.length)
-    .map((form) =>
-      lang === 'en' ? `${form}(?:e?s)?(?![\\w-])` : `${form}${getKoreanBoundary(form)}`,
-    );
-  const pattern = new RegExp(`(?<![\\w가-힣/-])(?:${forms.join('|')})`, lang === 'en' ? 'gi' : 'g');
+    .map((form) => form + { en: '(?:e?s)?(?![\\w-])', ko: getKoreanBoundary(form) }[lang]);
+  const flags = { en: 'gi', ko: 'g' }[lang];
+  const pattern = new RegExp(`(?<![\\w가-힣/-])(?:${forms.join('|')})`, flags);
   patternCache.set(key, pattern);
   return pattern;
 }
@@ -100,8 +99,8 @@ function getKoreanBoundary(form: string): string {
 }
 
 function getTermForms({ name, aliases = [] }: GlossaryEntry, lang: Lang): string[] {
-  const isKorean = (form: string) => /[가-힣]/.test(form);
-  return [name[lang], ...aliases.filter((form) => isKorean(form) === (lang === 'ko'))];
+  const getFormLang = (form: string): Lang => (/[가-힣]/.test(form) ? 'ko' : 'en');
+  return [name[lang], ...aliases.filter((form) => getFormLang(form) === lang)];
 }
 
 function appliesToTopic({ topic }: GlossaryEntry, currentTopic: Topic): boolean {

@@ -17,7 +17,7 @@ export function suggestSpelling(output: string, lang: Lang): string {
     const typed = error.exec(output)?.[1];
     const word = typed && findClosestMatch(typed, words.split(' '), 2);
     if (word && word !== typed)
-      return lang === 'ko' ? `혹시 ${word}인가요?` : `Did you mean ${word}?`;
+      return { en: `Did you mean ${word}?`, ko: `혹시 ${word}인가요?` }[lang];
   }
   return '';
 }
@@ -27,7 +27,8 @@ const STARTS_IN_HANGUL = /^\s*\p{Script=Hangul}/u;
 /** `kubectl` comes out as `ㅏㅕㅠㄷㅊ시` on a keyboard in Hangul mode. Returns '' for other lines. */
 export function suggestKeyboard(line: string, lang: Lang): string {
   if (!STARTS_IN_HANGUL.test(line)) return '';
-  return lang === 'ko'
-    ? '한글 입력 상태인 것 같아요. 한/영 키를 누르고 다시 입력하세요.'
-    : 'Your keyboard seems to be in Hangul mode. Switch it to English, and type again.';
+  return {
+    en: 'Your keyboard seems to be in Hangul mode. Switch it to English, and type again.',
+    ko: '한글 입력 상태인 것 같아요. 한/영 키를 누르고 다시 입력하세요.',
+  }[lang];
 }

@@ -5,7 +5,7 @@ import type { InertKind } from '../sim/clients/unmodeled/inertKinds';
 import { CRD_KIND, type GapTranslations } from '../sim/clients/unmodeled/unmodeled';
 import { formatReleaseVersion, NEWEST_VERSION } from '../sim/kube/api/release';
 
-const INERT_KIND_FIXES_KO: Readonly<Record<InertKind, string>> = {
+const KOREAN_INERT_KIND_FIXES: Readonly<Record<InertKind, string>> = {
   Ingress: '실제로는 인그레스 컨트롤러가 이것을 보고 요청을 보내요',
   IngressClass: '여기에 적힌 컨트롤러는 이곳에서 실행되지 않아요',
   NetworkPolicy: '실제로는 네트워크 플러그인이 이것을 보고 트래픽을 걸러요',
@@ -45,7 +45,7 @@ const ko: GapTranslations = {
     kind === CRD_KIND
       ? '새 종류는 제공되고 스키마로 검증돼요'
       : `이 ${kind} 오브젝트는 저장되지만 아무 효과가 없어요`,
-    INERT_KIND_FIXES_KO[kind as InertKind], // the gap matches only these kinds
+    KOREAN_INERT_KIND_FIXES[kind as InertKind], // the gap matches only these kinds
   ],
   unknownProgram: (program) => [
     `"${program}" 프로그램은 시뮬레이션하지 않아서 계속 실행되는 것으로, Job이나 초기화 컨테이너에서는 성공하는 것으로 가정해요`,

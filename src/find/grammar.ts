@@ -69,21 +69,18 @@ export class FindRequestError extends Error {
   }
 }
 
-/** English, then Korean. */
-type TextPair = readonly [string, string];
-
-export function createFindError([en, ko]: TextPair, fix: TextPair): FindRequestError {
-  return new FindRequestError({ problem: { en, ko }, fix: { en: fix[0], ko: fix[1] } });
+export function createFindError(problem: LocalizedText, fix: LocalizedText): FindRequestError {
+  return new FindRequestError({ problem, fix });
 }
 
 /** Returns the fix for a name that is not in the list. */
-export function suggestName(input: string, names: readonly string[]): TextPair {
+export function suggestName(input: string, names: readonly string[]): LocalizedText {
   const closest = findClosestMatch(input, names);
-  if (names.length === 0) return ['none are defined', '하나도 없어요'];
-  return [
-    formatSuggestion(input, names),
-    closest ? `혹시 "${closest}"?` : `있는 것: ${names.join(', ')}`,
-  ];
+  if (names.length === 0) return { en: 'none are defined', ko: '하나도 없어요' };
+  return {
+    en: formatSuggestion(input, names),
+    ko: closest ? `혹시 "${closest}"?` : `있는 것: ${names.join(', ')}`,
+  };
 }
 
 export const COMPARISONS = ['>=', '<=', '!=', '>', '<', '=', '~'] as const;
@@ -166,11 +163,11 @@ export function parseGoal(sentence: string): Goal {
   const lasts = parseDuration(durationText);
   if (!(lasts <= MAX_DURATION_MICROS))
     throw createFindError(
-      [
-        `"${durationText}" is not a duration of at most one hour`,
-        `한 시간 이하의 시간이 아니에요: "${durationText}"`,
-      ],
-      ['write a duration such as 500ms, 5s or 2m', '500ms, 5s, 2m처럼 쓰세요'],
+      {
+        en: `"${durationText}" is not a duration of at most one hour`,
+        ko: `한 시간 이하의 시간이 아니에요: "${durationText}"`,
+      },
+      { en: 'write a duration such as 500ms, 5s or 2m', ko: '500ms, 5s, 2m처럼 쓰세요' },
     );
   const parts = clauses.map(compileClause);
   const hasKube =
@@ -192,12 +189,15 @@ function compileClause(clause: GoalClause): GoalPart {
   if (kind === 'path' && value !== '')
     return parsePathPart(text, name, operator, parseLiteral(value));
   const names = PRESET_GOALS.map((presetGoal) => presetGoal.name);
-  const [en, ko] = suggestName(text, names);
+  const { en, ko } = suggestName(text, names);
   throw createFindError(
     text === ''
-      ? ['the question is empty', '찾을 것이 비어 있어요']
-      : [`"${text}" is not a valid question`, `질문으로 읽을 수 없어요: "${text}"`],
-    [`${en}; or compare a path: etcd.term >= 5`, `${ko} 또는 경로를 비교하세요: etcd.term >= 5`],
+      ? { en: 'the question is empty', ko: '찾을 것이 비어 있어요' }
+      : { en: `"${text}" is not a valid question`, ko: `질문으로 읽을 수 없어요: "${text}"` },
+    {
+      en: `${en}; or compare a path: etcd.term >= 5`,
+      ko: `${ko} 또는 경로를 비교하세요: etcd.term >= 5`,
+    },
   );
 }
 
@@ -214,11 +214,11 @@ function compileEventClause(text: string, type: string, words: readonly string[]
     .map((word) => /^([\w.]+)=(.+)$/.exec(word));
   if (!(times >= 1) || pairs.includes(null))
     throw createFindError(
-      [`"${text}" is not a valid event condition`, `이벤트로 읽을 수 없어요: "${text}"`],
-      [
-        'write a condition such as: event role to=leader 3 times',
-        '이렇게 쓰세요: event role to=leader 3 times',
-      ],
+      { en: `"${text}" is not a valid event condition`, ko: `이벤트로 읽을 수 없어요: "${text}"` },
+      {
+        en: 'write a condition such as: event role to=leader 3 times',
+        ko: '이렇게 쓰세요: event role to=leader 3 times',
+      },
     );
   const where = Object.fromEntries(pairs.map((pair) => [pair?.[1], parseLiteral(pair?.[2] ?? '')]));
   return { text, criterion: { kind: 'event', type, where, times }, event: type };
@@ -227,11 +227,11 @@ function compileEventClause(text: string, type: string, words: readonly string[]
 function parsePathPart(text: string, path: string, sign: string, expected: Literal): GoalPart {
   if (/[<>]/.test(sign) && typeof expected !== 'number')
     throw createFindError(
-      [
-        `${path} cannot be ${sign} "${expected}"`,
-        `크기를 비교할 수 없어요: ${path} ${sign} "${expected}"`,
-      ],
-      ['write a number, or use = or ~', '숫자를 쓰거나 = 또는 ~ 기호를 쓰세요'],
+      {
+        en: `${path} cannot be ${sign} "${expected}"`,
+        ko: `크기를 비교할 수 없어요: ${path} ${sign} "${expected}"`,
+      },
+      { en: 'write a number, or use = or ~', ko: '숫자를 쓰거나 = 또는 ~ 기호를 쓰세요' },
     );
   return { text, criterion: { kind: 'path', path, operator: sign, expected }, path };
 }

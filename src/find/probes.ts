@@ -321,10 +321,10 @@ export const staleRead: Probe<readonly AcknowledgedOperation[]> = (before, event
     ({ at, index }) => at < acknowledged.sentAt && index > acknowledged.index,
   );
   if (acknowledged.isRead && newer !== undefined) {
-    const [en, ko] =
+    const { en, ko } =
       acknowledged.index === 0
-        ? ['nothing', '값 없음']
-        : [acknowledged.written, acknowledged.written];
+        ? { en: 'nothing', ko: '값 없음' }
+        : { en: acknowledged.written, ko: acknowledged.written };
     // The cast is safe: the event is at a client.
     const reader = world.entities.get(event.to)?.state as ClientState | undefined;
     const isAllowed = reader?.spec.consistency === 'serializable';

@@ -1,5 +1,6 @@
 /** Resolves a find request: its scenario, what may vary, and whether it is valid. */
 
+import { inBothLanguages } from '../i18n/text';
 import { toCurrentEventType } from '../protocols/aliases';
 import { renameOldKeys } from '../scenario/oldKeys';
 import { getAllByPath, getByPath } from '../scenario/outcome';
@@ -62,14 +63,14 @@ export function resolveFindJob(request: FindRequest): FindJob {
     request.document === undefined ? goal.presets.filter((item) => item.document) : [];
   if (presetWithDocument !== undefined && other !== undefined)
     throw createFindError(
-      [
-        `${presetWithDocument.name} and ${other.name} need different scenarios`,
-        `${presetWithDocument.name}, ${other.name} 질문은 저마다 시나리오가 달라요`,
-      ],
-      [
-        'search for them separately, or use a scenario that supports both',
-        '하나씩 묻거나, 둘 다에 필요한 것이 있는 시나리오에서 물어보세요',
-      ],
+      {
+        en: `${presetWithDocument.name} and ${other.name} need different scenarios`,
+        ko: `${presetWithDocument.name}, ${other.name} 질문은 저마다 시나리오가 달라요`,
+      },
+      {
+        en: 'search for them separately, or use a scenario that supports both',
+        ko: '하나씩 묻거나, 둘 다에 필요한 것이 있는 시나리오에서 물어보세요',
+      },
     );
   const baseDocument = request.document ?? presetWithDocument?.document ?? goal.domain.document;
   const keptEntries = Object.entries(renameOldKeys(baseDocument)).filter(
@@ -90,11 +91,11 @@ export function resolveFindJob(request: FindRequest): FindJob {
   for (const { name, domain } of goal.presets)
     if (cluster.lab !== null || (domain.name === 'kubernetes' && cluster.kube === null))
       throw createFindError(
-        [
-          `${name} needs a cluster with ${domain.name}`,
-          `${name}: ${domain.name} 클러스터에서 묻는 질문이에요`,
-        ],
-        ['search without this scenario', '이 시나리오 밖에서 물어보세요'],
+        {
+          en: `${name} needs a cluster with ${domain.name}`,
+          ko: `${name}: ${domain.name} 클러스터에서 묻는 질문이에요`,
+        },
+        { en: 'search without this scenario', ko: '이 시나리오 밖에서 물어보세요' },
       );
   for (const client of new Set(goal.presets.flatMap(({ clients = [] }) => clients)))
     document = withValue(document, ['cluster', 'clients', String(client.name)], client, true);
@@ -105,12 +106,15 @@ export function resolveFindJob(request: FindRequest): FindJob {
   for (const { event, moment } of goal.parts) {
     if (event !== undefined && !listEventTypes().includes(toCurrentEventType(event)))
       throw createFindError(
-        [`there is no event "${event}"`, `없는 이벤트예요: "${event}"`],
+        { en: `there is no event "${event}"`, ko: `없는 이벤트예요: "${event}"` },
         suggestName(event, listEventTypes()),
       );
     if (moment !== undefined && !momentNames.includes(moment))
       throw createFindError(
-        [`the scenario has no moment "${moment}"`, `시나리오에 없는 순간이에요: "${moment}"`],
+        {
+          en: `the scenario has no moment "${moment}"`,
+          ko: `시나리오에 없는 순간이에요: "${moment}"`,
+        },
         suggestName(moment, momentNames),
       );
   }
@@ -122,11 +126,11 @@ export function resolveFindJob(request: FindRequest): FindJob {
   ] as const)
     if (!Number.isInteger(value) || value < min || value > FIND_LIMITS[name])
       throw createFindError(
-        [`${name} cannot be ${value}`, `쓸 수 없는 값이에요: ${name} ${value}`],
-        [
-          `write a whole number from ${min} to ${FIND_LIMITS[name]}`,
-          `${min}~${FIND_LIMITS[name]} 사이의 정수를 쓰세요`,
-        ],
+        { en: `${name} cannot be ${value}`, ko: `쓸 수 없는 값이에요: ${name} ${value}` },
+        {
+          en: `write a whole number from ${min} to ${FIND_LIMITS[name]}`,
+          ko: `${min}~${FIND_LIMITS[name]} 사이의 정수를 쓰세요`,
+        },
       );
   const isValid = (path: string, value: unknown) =>
     'scenario' in readDocument(withSettings(document, { [path]: value }));
@@ -144,8 +148,8 @@ export function resolveFindJob(request: FindRequest): FindJob {
     .filter(([, values]) => values.length > 0);
   for (const name of ['seed', 'until'].filter((item) => item in (request.settings ?? {})))
     throw createFindError(
-      [`${name} is not a setting that can vary`, `설정이 아니에요: ${name}`],
-      ['use the search option of the same name', '같은 이름의 검색 옵션을 쓰세요'],
+      { en: `${name} is not a setting that can vary`, ko: `설정이 아니에요: ${name}` },
+      { en: 'use the search option of the same name', ko: '같은 이름의 검색 옵션을 쓰세요' },
     );
   for (const [path, values] of Object.entries(request.settings ?? {}))
     for (const value of values) parseScenarioOrThrow(withSettings(document, { [path]: value }));
@@ -159,11 +163,11 @@ export function resolveFindJob(request: FindRequest): FindJob {
       (kind) => getAvailableFaults(cluster, [kind]).length > 0,
     ).join(', ');
     throw createFindError(
-      [
-        `this cluster supports no faults of kind ${kinds.join(', ')}`,
-        `이 클러스터에서는 할 수 없는 종류예요: ${kinds.join(', ')}`,
-      ],
-      [`choose from ${supportedKinds}`, `이 가운데서 고르세요: ${supportedKinds}`],
+      {
+        en: `this cluster supports no faults of kind ${kinds.join(', ')}`,
+        ko: `이 클러스터에서는 할 수 없는 종류예요: ${kinds.join(', ')}`,
+      },
+      { en: `choose from ${supportedKinds}`, ko: `이 가운데서 고르세요: ${supportedKinds}` },
     );
   }
   const scenario = parseScenarioOrThrow(withSettings(document, toDisabledRuleSettings(off)));
@@ -232,7 +236,7 @@ export function parseScenarioOrThrow(document: PlainDocument): Scenario {
   const [{ path = [], message = '', fix = '' } = {}] = result.findings;
   // Scenario validation messages exist only in English.
   const problem = `${formatPath(path)}: ${message}`;
-  throw createFindError([problem, problem], [fix, fix]);
+  throw createFindError(inBothLanguages(problem), inBothLanguages(fix));
 }
 
 function withSettings(document: PlainDocument, settings: PlainDocument): PlainDocument {
@@ -279,18 +283,18 @@ export function checkPath(path: string, outcome: object): void {
   const [root = ''] = keys;
   if (!Object.hasOwn(outcome, root))
     throw createFindError(
-      [
-        `no path in this cluster starts with "${root}"`,
-        `이 클러스터에는 이렇게 시작하는 경로가 없어요: "${root}"`,
-      ],
+      {
+        en: `no path in this cluster starts with "${root}"`,
+        ko: `이 클러스터에는 이렇게 시작하는 경로가 없어요: "${root}"`,
+      },
       suggestName(root, Object.keys(outcome)),
     );
   const [value] = getAllByPath(outcome, path);
   if (typeof value === 'object' && value !== null) {
     const next = Object.keys(value).slice(0, 12).join(', ');
     throw createFindError(
-      [`${path} is not a single value`, `값 하나가 아니에요: ${path}`],
-      [`extend the path with one of: ${next}`, `이 가운데 하나를 이어 쓰세요: ${next}`],
+      { en: `${path} is not a single value`, ko: `값 하나가 아니에요: ${path}` },
+      { en: `extend the path with one of: ${next}`, ko: `이 가운데 하나를 이어 쓰세요: ${next}` },
     );
   }
   const missingIndex = keys.findIndex(
@@ -303,7 +307,7 @@ export function checkPath(path: string, outcome: object): void {
     findClosestMatch(key, Object.keys(getByPath(outcome, parentPath) ?? {}), 1);
   if (closest)
     throw createFindError(
-      [`${parentPath} has no "${key}"`, `${parentPath} 안에 없어요: "${key}"`],
+      { en: `${parentPath} has no "${key}"`, ko: `${parentPath} 안에 없어요: "${key}"` },
       suggestName(closest, [closest]),
     );
 }

@@ -14,6 +14,7 @@ import {
   useLayoutEffect,
   useState,
 } from 'react';
+import { isLang } from '../i18n/text';
 
 interface LazyComponentOptions {
   /** Wraps the failure message, for components that open their own container, such as a dialog. */
@@ -150,7 +151,8 @@ export const lazyTexts = {
 function FailureMessage({ error, retry }: { error: unknown; retry: () => Promise<void> }) {
   const reload = useContext(ReloadContext);
   const [isOffline, setOffline] = useState(false);
-  const labels = lazyTexts[document.documentElement.lang === 'ko' ? 'ko' : 'en'];
+  const { lang } = document.documentElement;
+  const labels = lazyTexts[isLang(lang) ? lang : 'en'];
   const isLoadError = isModuleLoadError(error);
 
   /**

@@ -67,7 +67,8 @@ export function getActionEntries(history: History, eventCount: number): Transcri
     previous = event;
     if (action.do === 'request') entries.push(addRequest(entry, action));
     else {
-      const [en, ko] = [describeAction(action, 'en'), describeAction(action, 'ko')];
+      const en = describeAction(action, 'en');
+      const ko = describeAction(action, 'ko');
       // etcd may refuse a change of membership.
       const phrase = ['addMember', 'removeMember', 'promote'].includes(action.do)
         ? { en: `ask to ${en}`, ko: `${ko} 요청` }

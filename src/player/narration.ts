@@ -36,7 +36,7 @@ export function renderNarration(template: string, facts: Facts, lang: Lang): Seg
   // Times and durations end in 초 when read aloud, however they are written.
   const chooseFactParticle = (text: string, pair: string, name: string): string =>
     chooseParticle(isTime(facts[name]) ? '초' : text, pair);
-  const options = lang === 'ko' ? { chooseParticle: chooseFactParticle } : {};
+  const options = { en: {}, ko: { chooseParticle: chooseFactParticle } }[lang];
   return template
     .split(CODE_SPAN)
     .flatMap((text, i): Segment[] =>

@@ -3,7 +3,7 @@
  * view and choices within panels.
  */
 
-import type { Lang } from '../i18n/text';
+import { getOtherLang, type Lang } from '../i18n/text';
 import type { PlaybackRate } from '../player/playbackRate';
 import type { RunningTalk } from '../protocols/talk';
 import type { Theme } from '../protocols/theme';
@@ -273,10 +273,6 @@ export function togglePresenting({ presenting, theme }: View): Partial<View> {
 /** Whether a class looks at the page. A talk that a student plays alone looks as usual. */
 export function isPresented({ talk, presenting }: View): boolean {
   return presenting !== null || (talk !== null && talk.alone === undefined);
-}
-
-export function getOtherLang(lang: Lang): Lang {
-  return lang === 'en' ? 'ko' : 'en';
 }
 
 /**

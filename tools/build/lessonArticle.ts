@@ -6,7 +6,7 @@
 import { createHash } from 'node:crypto';
 import { lessonTexts } from '../../src/features/lesson/lessonTexts';
 import { formatTerms, getBlockLabel, summaryTexts } from '../../src/features/lesson/summaryTexts';
-import type { Lang, LocalizedText } from '../../src/i18n/text';
+import { getOtherLang, type Lang, type LocalizedText } from '../../src/i18n/text';
 import { type Facts, findMatchingVariant, renderNarration } from '../../src/player/narration';
 import type { QuestionAnswer, RealBlock } from '../../src/player/types';
 import type { LessonQuestion, RealItem, Scenario } from '../../src/scenario/types';
@@ -178,7 +178,7 @@ function renderArticle(article: Article, lang: Lang): string {
   const { scenario, picture } = article;
   const { title, description, minutes, lesson } = scenario;
   const texts = TEXTS[lang];
-  const otherLang = lang === 'en' ? 'ko' : 'en';
+  const otherLang = getOtherLang(lang);
   return `<article id="${lang}" lang="${lang}">
 <header><span>Orrery${lesson.length > 0 ? ` · ${texts.minutes(minutes)}` : ''}</span><a href="#${otherLang}" lang="${otherLang}">${lessonTexts[lang].otherLang}</a></header>
 <h1>${escapeHtml(title[lang])}</h1>

@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { isLang } from '../../src/i18n/text';
 import type { BranchLookup } from '../../src/player/branchCache';
 import { BranchCache } from '../../src/player/branchCache';
 import type { History } from '../../src/player/history';
@@ -30,7 +31,7 @@ const getRecordFile = (id: string) => `tools/build/lessonFacts/${id}.jsonl`;
 function hashScenario(scenario: Scenario): string {
   const lesson = scenario.lesson.map(({ id: _id, gesture: _gesture, ...step }) => step);
   const json = JSON.stringify({ ...scenario, lesson }, (key, value) =>
-    key === 'en' || key === 'ko' || key === 'task' ? 0 : value,
+    isLang(key) || key === 'task' ? 0 : value,
   );
   return createHash('sha256').update(json).digest('hex').slice(0, 16);
 }

@@ -6,6 +6,7 @@ import { readShippedGuide } from '../../src/cli/shippedGuides';
 import { toCatalogEntry } from '../../src/features/catalog/catalogEntry';
 import { toLessonDigest } from '../../src/features/lesson/lessonDigest';
 import { toLabPage, toLessonPage } from '../../src/features/palette/answers/scenarioPage';
+import { isLang } from '../../src/i18n/text';
 import { hasHardSetting } from '../../src/scenario/labs/seedRanges';
 import type { LabEntry } from '../../src/scenario/labs/types';
 import { computeRevision } from '../../src/scenario/revisions';
@@ -102,7 +103,7 @@ function toLabEntry({
 /** The module of one drawing for a query such as `map-0-en`, or of the list of drawings for `map`. */
 function generateMapModule(map: RenderedPicture, file: string, query: string): string {
   const [, index, lang] = query.split('-');
-  if (lang === 'en' || lang === 'ko')
+  if (isLang(lang))
     return `export default ${JSON.stringify(map.drawings[Number(index)]?.markup[lang])};`;
   const drawings = map.drawings.map(({ markup, ...drawing }, i) => {
     const loaders = Object.keys(markup).map(

@@ -129,8 +129,10 @@ function getLineTemplate(row: FeedRow, lang: Lang): string {
 }
 
 function getPresentTemplate(row: FeedRow, lang: Lang): string {
-  const isPlural = lang === 'en' && row.actor.includes(',');
-  const lines = isPlural ? PLURAL_PRESENT_TEXTS : PRESENT_TEXTS[lang];
+  const isPlural = row.actor.includes(',');
+  const lines = { en: isPlural ? PLURAL_PRESENT_TEXTS : PRESENT_TEXTS.en, ko: PRESENT_TEXTS.ko }[
+    lang
+  ];
   return lines[getLineKind(row)] ?? getLineTemplate(row, lang);
 }
 
@@ -154,15 +156,17 @@ function describeRows(
     const name = isWholeSentence(row) ? '' : actor.name;
     const isSameActor = name !== '' && name === previous;
     previous = name;
-    if (isSameActor) return [plain(lang === 'ko' ? '. 이어서 ' : ', then '), ...clause];
-    const isEffect =
-      lang === 'en' && row.kind === 'replicasDeleted' && rows[i - 1]?.kind === 'scaled';
+    if (isSameActor) return [plain({ en: ', then ', ko: '. 이어서 ' }[lang]), ...clause];
+    const isEffect = row.kind === 'replicasDeleted' && rows[i - 1]?.kind === 'scaled';
     const subject = [
-      { ...plain(isEffect ? name.replace('The', 'the') : name), tone: actor.tone },
-      plain(lang === 'ko' ? `${actor.particle} ` : ' '),
+      {
+        ...plain({ en: isEffect ? name.replace('The', 'the') : name, ko: name }[lang]),
+        tone: actor.tone,
+      },
+      plain({ en: ' ', ko: `${actor.particle} ` }[lang]),
     ];
     return [
-      ...(i > 0 ? [plain(isEffect ? ', so ' : '. ')] : []),
+      ...(i > 0 ? [plain({ en: isEffect ? ', so ' : '. ', ko: '. ' }[lang])] : []),
       ...(name === '' ? [] : subject),
       ...clause,
     ];

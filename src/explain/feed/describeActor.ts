@@ -1,7 +1,7 @@
 /** The official name and the color of each actor in the activity feed. */
 
 import { withParticle } from '../../i18n/korean';
-import type { Lang } from '../../i18n/text';
+import type { Lang, LocalizedText } from '../../i18n/text';
 import type { LaneSpec } from '../../sim/kube/config/consistencySpec';
 import { findControlPlaneName } from '../../sim/kube/config/topology';
 import { formatMemberNames } from './memberNames';
@@ -40,53 +40,53 @@ const COMPONENTS: Readonly<Record<string, readonly [name: string, tone: ActorTon
 };
 
 /** Controllers as the Kubernetes documentation calls them, by their names without `-controller`. */
-const CONTROLLERS: Readonly<Record<string, readonly [en: string, ko: string]>> = {
-  deployment: ['Deployment', '디플로이먼트'],
-  replicaset: ['ReplicaSet', '레플리카셋'],
-  replicationcontroller: ['replication', '레플리케이션'],
-  statefulset: ['StatefulSet', '스테이트풀셋'],
-  daemonset: ['DaemonSet', '데몬셋'],
-  job: ['Job', '잡'],
-  cronjob: ['CronJob', '크론잡'],
-  endpointslice: ['EndpointSlice', '엔드포인트슬라이스'],
-  namespace: ['namespace', '네임스페이스'],
-  'node-lifecycle': ['node lifecycle', '노드 라이프사이클'],
-  'taint-eviction': ['taint eviction', '테인트 축출'],
-  'horizontal-pod-autoscaler': ['HorizontalPodAutoscaler', 'HorizontalPodAutoscaler'],
-  'persistentvolume-attach-detach': ['attach/detach', '어태치/디태치'],
-  attachdetach: ['attach/detach', '어태치/디태치'],
-  persistentvolume: ['PersistentVolume', '퍼시스턴트볼륨'],
-  'cloud-node': ['cloud node', '클라우드 노드'],
-  'cloud-node-lifecycle': ['cloud node lifecycle', '클라우드 노드 라이프사이클'],
-  'service-lb': ['service', '서비스'],
-  service: ['service', '서비스'],
-  'serviceaccount-token': ['token', '토큰'],
-  'certificatesigningrequest-signing': ['certificate signing', '인증서 서명'],
-  'certificatesigningrequest-approving': ['certificate approval', '인증서 승인'],
-  'node-route': ['route', '라우트'],
-  'persistentvolume-binder': ['PersistentVolume', '퍼시스턴트볼륨'],
-  'persistentvolume-protection': ['PV protection', 'PV 보호'],
-  'persistentvolumeclaim-protection': ['PVC protection', 'PVC 보호'],
-  serviceaccount: ['ServiceAccount', '서비스어카운트'],
-  resourcequota: ['ResourceQuota', '리소스 쿼터'],
-  disruption: ['disruption', '디스럽션'],
-  endpoints: ['Endpoints', '엔드포인트'],
-  'root-ca-certificate-publisher': ['root CA', '루트 CA'],
-  route: ['route', '라우트'],
-  'ttl-after-finished': ['TTL-after-finished', 'TTL-after-finished'],
+const CONTROLLERS: Readonly<Record<string, LocalizedText>> = {
+  deployment: { en: 'Deployment', ko: '디플로이먼트' },
+  replicaset: { en: 'ReplicaSet', ko: '레플리카셋' },
+  replicationcontroller: { en: 'replication', ko: '레플리케이션' },
+  statefulset: { en: 'StatefulSet', ko: '스테이트풀셋' },
+  daemonset: { en: 'DaemonSet', ko: '데몬셋' },
+  job: { en: 'Job', ko: '잡' },
+  cronjob: { en: 'CronJob', ko: '크론잡' },
+  endpointslice: { en: 'EndpointSlice', ko: '엔드포인트슬라이스' },
+  namespace: { en: 'namespace', ko: '네임스페이스' },
+  'node-lifecycle': { en: 'node lifecycle', ko: '노드 라이프사이클' },
+  'taint-eviction': { en: 'taint eviction', ko: '테인트 축출' },
+  'horizontal-pod-autoscaler': { en: 'HorizontalPodAutoscaler', ko: 'HorizontalPodAutoscaler' },
+  'persistentvolume-attach-detach': { en: 'attach/detach', ko: '어태치/디태치' },
+  attachdetach: { en: 'attach/detach', ko: '어태치/디태치' },
+  persistentvolume: { en: 'PersistentVolume', ko: '퍼시스턴트볼륨' },
+  'cloud-node': { en: 'cloud node', ko: '클라우드 노드' },
+  'cloud-node-lifecycle': { en: 'cloud node lifecycle', ko: '클라우드 노드 라이프사이클' },
+  'service-lb': { en: 'service', ko: '서비스' },
+  service: { en: 'service', ko: '서비스' },
+  'serviceaccount-token': { en: 'token', ko: '토큰' },
+  'certificatesigningrequest-signing': { en: 'certificate signing', ko: '인증서 서명' },
+  'certificatesigningrequest-approving': { en: 'certificate approval', ko: '인증서 승인' },
+  'node-route': { en: 'route', ko: '라우트' },
+  'persistentvolume-binder': { en: 'PersistentVolume', ko: '퍼시스턴트볼륨' },
+  'persistentvolume-protection': { en: 'PV protection', ko: 'PV 보호' },
+  'persistentvolumeclaim-protection': { en: 'PVC protection', ko: 'PVC 보호' },
+  serviceaccount: { en: 'ServiceAccount', ko: '서비스어카운트' },
+  resourcequota: { en: 'ResourceQuota', ko: '리소스 쿼터' },
+  disruption: { en: 'disruption', ko: '디스럽션' },
+  endpoints: { en: 'Endpoints', ko: '엔드포인트' },
+  'root-ca-certificate-publisher': { en: 'root CA', ko: '루트 CA' },
+  route: { en: 'route', ko: '라우트' },
+  'ttl-after-finished': { en: 'TTL-after-finished', ko: 'TTL-after-finished' },
 };
 
 /** Actors with a name of their own. */
-const NAMES: Readonly<Record<string, readonly [en: string, ko: string]>> = {
-  you: ['You', '사용자'],
-  shell: ['The command', '명령'],
-  network: ['The network', '네트워크'],
-  scenario: ['The scenario', '시나리오'],
-  'garbage-collector': ['The garbage collector', '가비지 수집기'],
-  'pod-garbage-collector': ['The pod garbage collector', '파드 가비지 수집기'],
-  'csi-provisioner': ['The CSI provisioner', 'CSI 프로비저너'],
-  'csi-resizer': ['The CSI resizer', 'CSI 리사이저'],
-  'csi-attacher': ['The CSI attacher', 'CSI 어태처'],
+const NAMES: Readonly<Record<string, LocalizedText>> = {
+  you: { en: 'You', ko: '사용자' },
+  shell: { en: 'The command', ko: '명령' },
+  network: { en: 'The network', ko: '네트워크' },
+  scenario: { en: 'The scenario', ko: '시나리오' },
+  'garbage-collector': { en: 'The garbage collector', ko: '가비지 수집기' },
+  'pod-garbage-collector': { en: 'The pod garbage collector', ko: '파드 가비지 수집기' },
+  'csi-provisioner': { en: 'The CSI provisioner', ko: 'CSI 프로비저너' },
+  'csi-resizer': { en: 'The CSI resizer', ko: 'CSI 리사이저' },
+  'csi-attacher': { en: 'The CSI attacher', ko: 'CSI 어태처' },
 };
 
 export function describeActor(
@@ -100,7 +100,6 @@ export function describeActor(
   lanes: readonly Pick<LaneSpec, 'name' | 'title'>[],
 ): Actor {
   const [kind = '', instance = '', node = ''] = actor.split('/');
-  const pick = (names: readonly [string, string]) => names[lang === 'en' ? 0 : 1];
   const create = (name: string, tone: ActorTone, shortName = name, particle?: string): Actor => ({
     name,
     shortName,
@@ -110,20 +109,23 @@ export function describeActor(
   if (kind === 'lab') {
     const title = lanes.find(({ name }) => name === instance)?.title[lang] ?? instance;
     const tone = title.startsWith('etcd') ? 'etcd' : 'ink';
-    if (node === '') return create(pick([`The store “${title}”`, `‘${title}’ 저장소`]), tone);
-    return create(pick([`${node} in “${title}”`, `‘${title}’의 ${node}`]), tone, node);
+    if (node === '')
+      return create({ en: `The store “${title}”`, ko: `‘${title}’ 저장소` }[lang], tone);
+    return create({ en: `${node} in “${title}”`, ko: `‘${title}’의 ${node}` }[lang], tone, node);
   }
   if (kind === 'etcd') {
     if (instance === '') return create('etcd', 'etcd');
     const members = formatMemberNames(instance, memberNames);
-    const noun = pick([instance.includes(',') ? 'etcd members' : 'etcd member', 'etcd 멤버']);
+    const noun = { en: instance.includes(',') ? 'etcd members' : 'etcd member', ko: 'etcd 멤버' }[
+      lang
+    ];
     return create(`${noun} ${members}`, 'etcd', members);
   }
   if (actor === 'client/you') return create('etcdctl', 'ink');
   if (kind === 'client')
     return instance === 'client'
-      ? create(pick(['The client', '클라이언트']), 'ink')
-      : create(pick([`Client “${instance}”`, `${instance} 클라이언트`]), 'ink', instance);
+      ? create({ en: 'The client', ko: '클라이언트' }[lang], 'ink')
+      : create({ en: `Client “${instance}”`, ko: `${instance} 클라이언트` }[lang], 'ink', instance);
   if (kind === 'kubelet') return create('kubelet', 'kubelet', instance || kind, '이');
   if (kind === 'program') {
     const tone = Object.values(COMPONENTS).find(([name]) => name === instance)?.[1];
@@ -139,10 +141,10 @@ export function describeActor(
     NAMES[kind === 'storage' ? `csi-${instance}` : key || kind],
     CONTROLLERS[key],
   ];
-  if (ownName !== undefined) return create(pick(ownName), tone);
+  if (ownName !== undefined) return create(ownName[lang], tone);
   if (controllerName !== undefined) {
-    const [en, ko] = controllerName;
-    return create(pick([`The ${en} controller`, `${ko} 컨트롤러`]), tone);
+    const { en, ko } = controllerName;
+    return create({ en: `The ${en} controller`, ko: `${ko} 컨트롤러` }[lang], tone);
   }
   const isOnlyInstance = instance === '' || component.endsWith(instance);
   const host = findControlPlaneName(instance);
@@ -150,8 +152,8 @@ export function describeActor(
   const name =
     isOnlyInstance || (host && !feedItem?.startsWith('lease'))
       ? component
-      : host && lang === 'ko'
-        ? `${host}의 ${component}`
-        : `${component} (${host ?? instance})`;
+      : host
+        ? { en: `${component} (${host})`, ko: `${host}의 ${component}` }[lang]
+        : `${component} (${instance})`;
   return create(name, tone, instance || component, '가');
 }

@@ -4,7 +4,7 @@ import { API_STAGE_NAMES } from '../../i18n/apiStages';
 import { capitalize } from '../../i18n/capitalize';
 import { chooseParticle } from '../../i18n/korean';
 import { fillTemplate } from '../../i18n/template';
-import type { Lang } from '../../i18n/text';
+import type { Lang, LocalizedText } from '../../i18n/text';
 import type { RequestStage } from '../../sim/control-plane/apiserver/types';
 import type { LaneSpec } from '../../sim/kube/config/consistencySpec';
 import { formatPodName, type PodName, shortenPodNames } from '../podNames';
@@ -48,7 +48,7 @@ export function describeFeedItem(row: FeedRow, context: WordingContext): Sentenc
   const { lang, lanes } = context;
   const actor = describeActor(row, lang, lanes);
   const parts = fillFromRow(FEED_TEXTS[row.kind][lang], row, actor, context);
-  const joiner = { text: lang === 'ko' ? `${actor.particle} ` : ' ', isCode: false };
+  const joiner = { text: { en: ' ', ko: `${actor.particle} ` }[lang], isCode: false };
   return { actor, parts: [joiner, ...parts] };
 }
 
@@ -68,8 +68,7 @@ export function formatMilestone(row: FeedRow, context: WordingContext): string {
   if (request !== null) return `${request[1]} ${request[2]}`;
   const template = FEED_TEXTS[row.kind].milestone?.[lang] ?? '';
   const label = joinParts(fillFromRow(template, row, describeActor(row, lang, lanes), context));
-  const isPhrase = row.kind === 'action' && lang === 'en';
-  return isPhrase ? capitalize(label) : label;
+  return row.kind === 'action' ? { en: capitalize(label), ko: label }[lang] : label;
 }
 
 export function fillFromRow(
@@ -80,24 +79,23 @@ export function fillFromRow(
 ): TextPart[] {
   const { lang, podNames } = context;
   const { values, names, nodes, count } = row;
-  const isKorean = lang === 'ko';
   const formatPod = (name: string) => formatPodName(name, podNames);
   const workloads = new Set(names.map((name) => podNames.get(name)?.workload));
   const workload = workloads.size === 1 ? `${[...workloads][0] ?? ''} `.trimStart() : '';
   const formatPodCount = (prefix: string) =>
-    isKorean ? `${prefix}파드 ${names.length}개` : `${names.length} ${prefix}pods`;
+    ({ en: `${names.length} ${prefix}pods`, ko: `${prefix}파드 ${names.length}개` })[lang];
   const pods =
     names.length > MAX_NAMED
       ? formatPodCount(workload)
-      : formatList(names.map(formatPod), lang) + (isKorean ? ' 파드' : '');
+      : formatList(names.map(formatPod), lang) + { en: '', ko: ' 파드' }[lang];
   const command = String(values.command ?? '');
   const words: FeedRow['values'] = {
     ...values,
     count,
     actor: actor.shortName,
     names: formatList(names, lang),
-    files: nameOrCount(names, isKorean ? '파일' : 'files', lang),
-    containers: nameOrCount(names, isKorean ? '컨테이너' : 'containers', lang),
+    files: nameOrCount(names, { en: 'files', ko: '파일' }, lang),
+    containers: nameOrCount(names, { en: 'containers', ko: '컨테이너' }, lang),
     pod: formatPod(String(values.pod ?? '')),
     podCount: names.length === 1 ? formatPod(names.join()) : formatPodCount(''),
     pods,
@@ -106,9 +104,7 @@ export function fillFromRow(
     nodes:
       nodes.length <= MAX_NAMED
         ? formatList(nodes, lang)
-        : isKorean
-          ? `노드 ${nodes.length}개`
-          : `${nodes.length} nodes`,
+        : { en: `${nodes.length} nodes`, ko: `노드 ${nodes.length}개` }[lang],
     phrase: values[lang] ?? shortenCommand(command),
   };
   return fillTemplate(template, words, { count, chooseParticle }).map((part) => ({
@@ -133,38 +129,36 @@ function shortenCommand(command: string): string {
   );
 }
 
-function nameOrCount(names: readonly string[], noun: string, lang: Lang): string {
+function nameOrCount(names: readonly string[], noun: LocalizedText, lang: Lang): string {
   if (names.length > MAX_NAMED)
-    return lang === 'ko' ? `${noun} ${names.length}개` : `${names.length} ${noun}`;
-  return formatList(names, lang) + (lang === 'ko' ? ` ${noun}` : '');
+    return { en: `${names.length} ${noun.en}`, ko: `${noun.ko} ${names.length}개` }[lang];
+  const list = formatList(names, lang);
+  return { en: list, ko: `${list} ${noun.ko}` }[lang];
 }
 
 function formatList(names: readonly string[], lang: Lang): string {
   const sorted = names.toSorted();
   const more = sorted.length - MAX_LISTED;
-  if (more > 0)
-    return `${sorted.slice(0, MAX_LISTED).join(', ')} ${lang === 'ko' ? `외 ${more}개` : `and ${more} more`}`;
-  return lang === 'ko' || sorted.length < 2
-    ? sorted.join(', ')
-    : `${sorted.slice(0, -1).join(', ')} and ${sorted.at(-1)}`;
+  const listed = sorted.slice(0, MAX_LISTED).join(', ');
+  if (more > 0) return { en: `${listed} and ${more} more`, ko: `${listed} 외 ${more}개` }[lang];
+  if (sorted.length < 2) return listed;
+  return { en: `${sorted.slice(0, -1).join(', ')} and ${sorted.at(-1)}`, ko: listed }[lang];
 }
 
 /** Names one object with its kind, and counts several. Without a kind, the names are API paths. */
 function formatObjects({ values, names, count }: FeedRow, lang: Lang, pods: string): string {
   const kind = String(values.objectKind ?? '');
-  if (kind === 'Pod') return lang === 'en' && count === 1 ? `Pod ${pods}` : pods;
+  if (kind === 'Pod') return count === 1 ? { en: `Pod ${pods}`, ko: pods }[lang] : pods;
   // Volumes and their attachments are named by hashes.
   const name = (names[0] ?? '').replace(/(?<=-[\da-f]{4})[\da-f-]{28,}$/, '…');
   if (kind === '') return formatList(names, lang);
-  if (lang === 'en')
-    return count === 1
-      ? `${kind} ${name}`.trim()
-      : `${count} ${kind
-          .replace(/(?<=[^ae])y$/, 'ie')
-          .replace(/ss$/, 'sse')
-          .replace(/s?$/, 's')}`;
   const noun = KOREAN_KINDS.get(kind) ?? kind;
-  return count === 1 ? `${name} ${noun}`.trim() : `${noun} ${count}개`;
+  if (count === 1) return { en: `${kind} ${name}`, ko: `${name} ${noun}` }[lang].trim();
+  const plural = kind
+    .replace(/(?<=[^ae])y$/, 'ie')
+    .replace(/ss$/, 'sse')
+    .replace(/s?$/, 's');
+  return { en: `${count} ${plural}`, ko: `${noun} ${count}개` }[lang];
 }
 
 const KOREAN_KINDS: ReadonlyMap<string, string> = new Map(

@@ -10,35 +10,41 @@ import {
   type PathRule,
 } from './found';
 
-/** The English verb for one pod and for several, and the Korean modifier. */
-const POD_STATES: Readonly<Record<string, readonly [string, string, string]>> = {
-  total: ['exists', 'exist', ''],
-  active: ['is active', 'are active', '활성'],
-  pending: ['is Pending', 'are Pending', 'Pending 상태인'],
-  running: ['is running', 'are running', '실행 중인'],
-  succeeded: ['has succeeded', 'have succeeded', '성공한'],
-  failed: ['has failed', 'have failed', '실패한'],
-  scheduled: ['has a node', 'have a node', '노드에 배치된'],
-  ready: ['is ready', 'are ready', 'Ready 상태인'],
-  ending: ['is terminating', 'are terminating', '종료 중인'],
-  available: ['is available', 'are available', '사용 가능한'],
-  updated: ['is up to date', 'are up to date', '업데이트된'],
+interface PodStateWords {
+  /** The verb for one pod and for several. */
+  readonly en: { readonly one: string; readonly many: string };
+  /** The modifier before the noun. */
+  readonly ko: string;
+}
+
+const POD_STATES: Readonly<Record<string, PodStateWords>> = {
+  total: { en: { one: 'exists', many: 'exist' }, ko: '' },
+  active: { en: { one: 'is active', many: 'are active' }, ko: '활성' },
+  pending: { en: { one: 'is Pending', many: 'are Pending' }, ko: 'Pending 상태인' },
+  running: { en: { one: 'is running', many: 'are running' }, ko: '실행 중인' },
+  succeeded: { en: { one: 'has succeeded', many: 'have succeeded' }, ko: '성공한' },
+  failed: { en: { one: 'has failed', many: 'have failed' }, ko: '실패한' },
+  scheduled: { en: { one: 'has a node', many: 'have a node' }, ko: '노드에 배치된' },
+  ready: { en: { one: 'is ready', many: 'are ready' }, ko: 'Ready 상태인' },
+  ending: { en: { one: 'is terminating', many: 'are terminating' }, ko: '종료 중인' },
+  available: { en: { one: 'is available', many: 'are available' }, ko: '사용 가능한' },
+  updated: { en: { one: 'is up to date', many: 'are up to date' }, ko: '업데이트된' },
 };
 const STATE = `(${Object.keys(POD_STATES).join('|')})`;
 const OBJECT = String.raw`^objects\.([^.]+)\.(?:[^./]+/)?([^.]+)`;
 
 function countPods({ count, wanted }: Found, state = '', node?: string, label?: string) {
-  const [one, many, modifier] = POD_STATES[state] ?? [];
+  const stateWords = POD_STATES[state];
   const isShort = count < wanted;
   const pods = isShort ? `${count} of ${formatCount(wanted, 'pod')}` : formatCount(count, 'pod');
-  const verb = count === 1 || (isShort && wanted === 1) ? one : many;
+  const verb = count === 1 || (isShort && wanted === 1) ? stateWords?.en.one : stateWords?.en.many;
   const join = (...words: (string | undefined)[]) => words.filter(Boolean).join(' ');
   const amount = isShort ? `${wanted}개 중 ${count}` : count;
   return {
     en: `${join(pods, label && `with \`${label}\``, node && `on \`${node}\``, verb)}.`,
     ko: join(
       node && `\`${node}\` 노드에서`,
-      modifier,
+      stateWords?.ko,
       label && `\`${label}\``,
       `파드는 ${amount}개예요.`,
     ),

@@ -1,6 +1,6 @@
 /** Puts the states and guards of the controllers' reconcile statecharts into words. */
 
-import type { Lang } from '../../i18n/text';
+import type { Lang, LocalizedText } from '../../i18n/text';
 import type { EvaluatedGuard } from '../../sim/kube/controller-runtime/reconcileRecord';
 import { attachDetachTexts, attacherTexts } from './attachmentTexts';
 import { signingTexts } from './certificateTexts';
@@ -12,12 +12,12 @@ import { garbageCollectorTexts, namespaceTexts, serviceAccountTexts } from './li
 import { nodeLifecycleTexts } from './nodeTexts';
 import { endpointSliceTexts, endpointsTexts, loadBalancerTexts } from './serviceTexts';
 import { statefulSetTexts } from './statefulSetTexts';
-import type { GuardText, StateText, TextPair } from './types';
+import type { GuardText, StateText } from './types';
 import { claimTexts, protectionTexts, volumeTexts } from './volumeTexts';
 import { daemonSetTexts, replicaSetTexts } from './workloadTexts';
 
 interface AnyReconcileTexts {
-  readonly name: TextPair;
+  readonly name: LocalizedText;
   readonly states: Readonly<Record<string, StateText>>;
   readonly guards: Readonly<Record<string, GuardText<never>>>;
 }
@@ -81,6 +81,6 @@ function findGuardText(chartId: string, guard: string): GuardText<never> | undef
   return guard === 'isNotFound' ? IS_NOT_FOUND : TEXTS_BY_CHART[chartId]?.guards[guard];
 }
 
-function pickText(pair: TextPair | undefined, lang: Lang): string {
-  return pair?.[lang === 'en' ? 0 : 1] ?? '';
+function pickText(text: LocalizedText | undefined, lang: Lang): string {
+  return text?.[lang] ?? '';
 }

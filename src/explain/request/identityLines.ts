@@ -130,7 +130,7 @@ function listLines({ identity, clientCertificate, token }: RequestTrace): Line[]
  * run yet, or if the API server could not read the credentials.
  */
 export function describeIdentity(trace: RequestTrace, lang: Lang) {
-  const texts = lang === 'ko' ? ko : en;
+  const texts = { en, ko }[lang];
   const lines = listLines(trace).map(([text, meaning]) => {
     const [tag = '', why = ''] = texts.meanings[meaning];
     return { text, tag, why };

@@ -238,5 +238,5 @@ const ko: typeof en = {
 };
 
 export function useBuilderTexts(): typeof en {
-  return useOrreryState(({ view }) => view.lang) === 'ko' ? ko : en;
+  return { en, ko }[useOrreryState(({ view }) => view.lang)];
 }

@@ -6,7 +6,7 @@
 import { createRef, useEffect, useMemo, useRef, useState } from 'react';
 import { FindRequestError, parseGoal } from '../../find/grammar';
 import { type Orrery, useOrrery, useOrreryState } from '../../hooks/useOrrery';
-import type { Lang, LocalizedText } from '../../i18n/text';
+import { isLang, type Lang, type LocalizedText } from '../../i18n/text';
 import type { QuestionAnswer } from '../../player/types';
 import { createPlayer } from '../../player/workerPlayer';
 import type { LinkViewState } from '../../protocols/link/link';
@@ -151,9 +151,7 @@ function serializeWithoutText({
   summary,
   ...rest
 }: Scenario): string {
-  const lessonJson = JSON.stringify([lesson, summary], (key, value) =>
-    key === 'en' || key === 'ko' ? '' : value,
-  );
+  const lessonJson = JSON.stringify([lesson, summary], (key, value) => (isLang(key) ? '' : value));
   return lessonJson + JSON.stringify(rest);
 }
 

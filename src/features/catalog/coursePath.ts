@@ -35,27 +35,28 @@ interface ChapterPractice {
   readonly lab: string;
 }
 
-function createPicture(link: string, thumbnail: string, en: string, ko: string): ChapterPicture {
-  return { link: `#/s/${link}`, thumbnail, title: { en, ko } };
+function createPicture(link: string, thumbnail: string, title: LocalizedText): ChapterPicture {
+  return { link: `#/s/${link}`, thumbnail, title };
 }
 
 const PRACTICE: Readonly<Record<string, ChapterPractice>> = {
   overview: {
-    picture: createPicture('try-cluster', 'try-cluster', 'Delete a pod', '파드 삭제하기'),
+    picture: createPicture('try-cluster', 'try-cluster', {
+      en: 'Delete a pod',
+      ko: '파드 삭제하기',
+    }),
     lab: 'first-deployment',
   },
   filtering: {
-    picture: createPicture('try-placement', 'taints', 'Add a pod', '파드 추가하기'),
+    picture: createPicture('try-placement', 'taints', { en: 'Add a pod', ko: '파드 추가하기' }),
     levels: { taints: ['be-scheduler-taint'], 'requests-limits': ['be-scheduler-requests'] },
     lab: 'pending-pods',
   },
   scoring: {
-    picture: createPicture(
-      'try-cluster?p=placement',
-      'zone-spread',
-      'Open the scheduler',
-      '스케줄러 열어 보기',
-    ),
+    picture: createPicture('try-cluster?p=placement', 'zone-spread', {
+      en: 'Open the scheduler',
+      ko: '스케줄러 열어 보기',
+    }),
     levels: {
       score: ['be-scheduler-packing'],
       'zone-spread': ['be-scheduler-zones'],
@@ -64,12 +65,10 @@ const PRACTICE: Readonly<Record<string, ChapterPractice>> = {
     lab: 'near-the-cache',
   },
   controllers: {
-    picture: createPicture(
-      'try-cluster?p=loops',
-      'deployments',
-      'Leave a controller out',
-      '컨트롤러 하나 빼기',
-    ),
+    picture: createPicture('try-cluster?p=loops', 'deployments', {
+      en: 'Leave a controller out',
+      ko: '컨트롤러 하나 빼기',
+    }),
     levels: {
       'reconcile-loop': ['be-controller-count'],
       'work-queue': ['be-controller-expectations'],
@@ -78,22 +77,26 @@ const PRACTICE: Readonly<Record<string, ChapterPractice>> = {
     lab: 'missing-backups',
   },
   nodes: {
-    picture: createPicture(
-      'try-cluster?p=provider',
-      'cloud-load-balancers',
-      'Delete a machine',
-      '머신 삭제하기',
-    ),
+    picture: createPicture('try-cluster?p=provider', 'cloud-load-balancers', {
+      en: 'Delete a machine',
+      ko: '머신 삭제하기',
+    }),
     levels: { cloud: ['be-controller-cloud'] },
     lab: 'blocked-drain',
   },
   apiserver: {
-    picture: createPicture('try-cluster?p=gates', 'options', 'Send a request', '요청 보내기'),
+    picture: createPicture('try-cluster?p=gates', 'options', {
+      en: 'Send a request',
+      ko: '요청 보내기',
+    }),
     levels: { rbac: ['be-apiserver-access'], 'two-writers': ['be-apiserver-conflict'] },
     lab: 'forbidden-request',
   },
   etcd: {
-    picture: createPicture('try-election', 'try-election', 'Switch off the leader', '리더 끄기'),
+    picture: createPicture('try-election', 'try-election', {
+      en: 'Switch off the leader',
+      ko: '리더 끄기',
+    }),
     levels: {
       'first-election': ['be-member-vote'],
       'log-replication': ['be-member-log', 'be-member-commit'],
@@ -103,16 +106,17 @@ const PRACTICE: Readonly<Record<string, ChapterPractice>> = {
   },
   kubeadm: { lab: 'crashing-scheduler' },
   load: {
-    picture: createPicture(
-      'try-cluster?p=raft',
-      'quorum-loss',
-      'Lose the quorum',
-      '쿼럼 잃어 보기',
-    ),
+    picture: createPicture('try-cluster?p=raft', 'quorum-loss', {
+      en: 'Lose the quorum',
+      ko: '쿼럼 잃어 보기',
+    }),
     lab: 'oncall-rush',
   },
   cap: {
-    picture: createPicture('try-partition', 'try-partition', 'Cut the network', '네트워크 끊기'),
+    picture: createPicture('try-partition', 'try-partition', {
+      en: 'Cut the network',
+      ko: '네트워크 끊기',
+    }),
     levels: {
       'ca-illusion': ['be-replica-cap'],
       'far-follower': ['be-replica-pacelc'],

@@ -236,7 +236,7 @@ function ProblemMessage({ problem, fix }: FindProblem) {
   return (
     <p>
       <b>{problem[lang]}</b>
-      {fix[lang] !== '' && `${lang === 'ko' ? ' —' : ';'} ${fix[lang]}`}
+      {fix[lang] !== '' && `${{ en: ';', ko: ' —' }[lang]} ${fix[lang]}`}
     </p>
   );
 }

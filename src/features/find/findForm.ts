@@ -178,8 +178,8 @@ function parseInteger(name: string, text: string): number {
   const digits = text.replace(/[\s,]/g, '');
   if (/^\d{1,10}$/.test(digits)) return Number(digits);
   throw createFindError(
-    [`${name} cannot be "${text}"`, `쓸 수 없는 값이에요: ${name} "${text}"`],
-    ['write a whole number', '정수를 쓰세요'],
+    { en: `${name} cannot be "${text}"`, ko: `쓸 수 없는 값이에요: ${name} "${text}"` },
+    { en: 'write a whole number', ko: '정수를 쓰세요' },
   );
 }
 
@@ -191,7 +191,10 @@ function parseValues(path: string, text: string): unknown[] {
     // The parser's message would mention brackets that the user did not type.
   }
   throw createFindError(
-    [`${path}: "${text}" is not a list of values`, `${path}: 값의 목록이 아니에요: "${text}"`],
-    ['write them with commas: 3, 5', '쉼표로 나눠 쓰세요: 3, 5'],
+    {
+      en: `${path}: "${text}" is not a list of values`,
+      ko: `${path}: 값의 목록이 아니에요: "${text}"`,
+    },
+    { en: 'write them with commas: 3, 5', ko: '쉼표로 나눠 쓰세요: 3, 5' },
   );
 }

@@ -70,13 +70,15 @@ export const followTexts = {
   },
 };
 
-const KOREAN_KINDS: ReadonlyMap<string, string> = new Map([
-  ['Pod', '파드'],
-  ['Deployment', '디플로이먼트'],
-  ['ReplicaSet', '레플리카셋'],
-  ['StatefulSet', '스테이트풀셋'],
-  ['DaemonSet', '데몬셋'],
-  ['Job', '잡'],
-  ['CronJob', '크론잡'],
-  ['ReplicationController', '레플리케이션 컨트롤러'],
-]);
+const KOREAN_KINDS: ReadonlyMap<string, string> = new Map(
+  Object.entries({
+    Pod: '파드',
+    Deployment: '디플로이먼트',
+    ReplicaSet: '레플리카셋',
+    StatefulSet: '스테이트풀셋',
+    DaemonSet: '데몬셋',
+    Job: '잡',
+    CronJob: '크론잡',
+    ReplicationController: '레플리케이션 컨트롤러',
+  }),
+);

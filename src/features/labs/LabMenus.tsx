@@ -221,7 +221,7 @@ function ActionForm({ lab, entry, names, onSubmit }: ActionFormProps) {
         data-action={entry.do}
         disabled={action === null || problem !== undefined}
       >
-        {lang === 'en' ? capitalize(label) : label}
+        {{ en: capitalize(label), ko: label }[lang]}
       </button>
       {problem !== undefined && (
         <p role="alert" lang="en">

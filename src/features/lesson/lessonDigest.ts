@@ -170,14 +170,12 @@ const MAX_QUESTION_CHARS = { en: 44, ko: 32 };
  * Returns only the question sentence. Null if it is too long or contains placeholders for run
  * facts.
  */
-function extractShortQuestion({ en, ko }: LocalizedText): LocalizedText | null {
+function extractShortQuestion(prompt: LocalizedText): LocalizedText | null {
   const findQuestion = (text: string, maxChars: number) =>
     text
       .split(/(?<=[.?!])\s+/)
       .find((sentence) => sentence.length <= maxChars && /^[^{]*\?$/.test(sentence));
-  const [english, korean] = [
-    findQuestion(en, MAX_QUESTION_CHARS.en),
-    findQuestion(ko, MAX_QUESTION_CHARS.ko),
-  ];
-  return english === undefined || korean === undefined ? null : { en: english, ko: korean };
+  const en = findQuestion(prompt.en, MAX_QUESTION_CHARS.en);
+  const ko = findQuestion(prompt.ko, MAX_QUESTION_CHARS.ko);
+  return en === undefined || ko === undefined ? null : { en, ko };
 }

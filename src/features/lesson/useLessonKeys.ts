@@ -3,8 +3,8 @@
 import { type RefObject, useCallback, useEffect } from 'react';
 import { findLessonCommand, type LessonCommand, useKeyboard } from '../../hooks/keymap';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { getOtherLang } from '../../i18n/text';
 import { changeView, type Store } from '../../store/store';
-import { getOtherLang } from '../../store/view';
 import { toggleVotes } from '../activity/poll';
 import { useLessonContext } from './lessonContext';
 import type { LessonPlayback, LessonPlaybackState } from './lessonPlayback';

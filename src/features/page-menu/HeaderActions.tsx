@@ -1,5 +1,6 @@
 /** The end of the header on the home page and on the other pages that have no run. */
 
+import { getOtherLang } from '../../i18n/text';
 import '../../styles/actions.css';
 import { type PropsWithChildren, useState } from 'react';
 import { Menu } from '../../components/Menu';
@@ -8,7 +9,7 @@ import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { ORRERY_VERSION } from '../../protocols/orreryReleases';
 import { FIND_DIALOG } from '../../store/appLocation';
 import { changeView } from '../../store/store';
-import { getOtherLang, THEMES } from '../../store/view';
+import { THEMES } from '../../store/view';
 import { useLicenses } from '../licenses/useLicenses';
 import { usePageMenuTexts } from './texts';
 

@@ -2,7 +2,7 @@
 
 import { adaptKeyCap, getCommandKeyCaps } from '../../hooks/keyCaps';
 import type { Command } from '../../hooks/keymap';
-import type { Lang, LocalizedText } from '../../i18n/text';
+import { inBothLanguages, type Lang, type LocalizedText } from '../../i18n/text';
 import { chooseVariant, formatRunTime, renderNarration, toPlainText } from '../../player/narration';
 import { PLAYBACK_RATES } from '../../player/playbackRate';
 import type { Theme } from '../../protocols/theme';
@@ -38,7 +38,7 @@ import {
   getStatechartEntries,
 } from './courseEntries';
 import { listObjectEntries } from './objectEntries';
-import { inBothLanguages, type PaletteEntry, searchEntries } from './paletteEntry';
+import { type PaletteEntry, searchEntries } from './paletteEntry';
 import { type ExampleQuery, paletteTexts } from './paletteTexts';
 import { getTypedEntries } from './typedCommands';
 

@@ -56,9 +56,6 @@ export interface PaletteContext {
 }
 
 /** Wraps text that needs no translation. */
-export function inBothLanguages(text: string): LocalizedText {
-  return { en: text, ko: text };
-}
 
 const MAX_RESULTS = 60;
 /** The score of a query whose every word starts a word of the title. */

@@ -4,6 +4,7 @@
  */
 
 import { createReadActions, createWriteAction } from '../../actions/client';
+import { inBothLanguages } from '../../i18n/text';
 import { formatRunTime } from '../../player/narration';
 import { hasConsole } from '../../store/actionSelectors';
 import { showPage } from '../../store/actions/navigation';
@@ -13,7 +14,7 @@ import type { State } from '../../store/store';
 import { changeView, getQuestionHorizon } from '../../store/store';
 import { buildTrack } from '../playback/trackSegments';
 import { toActionEntry } from './actionEntries';
-import { inBothLanguages, type PaletteEntry } from './paletteEntry';
+import type { PaletteEntry } from './paletteEntry';
 
 type TypedCommandParser = (match: RegExpExecArray, state: State) => readonly PaletteEntry[];
 

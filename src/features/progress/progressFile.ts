@@ -54,10 +54,10 @@ export function parseProgressFile(text: string): ParsedProgress {
     document = JSON.parse(text.trim());
   } catch (error) {
     const reason = error instanceof Error ? error.message : '';
-    return createDamage(
-      `The file is not valid JSON (${reason}).`,
-      `올바른 JSON이 아니에요(${reason}).`,
-    );
+    return createDamage({
+      en: `The file is not valid JSON (${reason}).`,
+      ko: `올바른 JSON이 아니에요(${reason}).`,
+    });
   }
   if (!isJsonObject(document) || document.format !== FORMAT) return { problem: NOT_PROGRESS };
   const { version, lessons, labs = [], missedQuestions = [] } = document;
@@ -148,13 +148,13 @@ const NEWER_VERSION: LocalizedText = {
 };
 
 function createFieldProblem(path: string, expected: LocalizedText): ParsedProgress {
-  return createDamage(
-    `${path} must be ${expected.en}.`,
-    `${path} 값이 잘못됐어요(필요한 값: ${expected.ko}).`,
-  );
+  return createDamage({
+    en: `${path} must be ${expected.en}.`,
+    ko: `${path} 값이 잘못됐어요(필요한 값: ${expected.ko}).`,
+  });
 }
 
-function createDamage(en: string, ko: string): ParsedProgress {
+function createDamage({ en, ko }: LocalizedText): ParsedProgress {
   return {
     problem: { en: `${en} Export the progress again.`, ko: `${ko} 진도를 다시 내보내 주세요.` },
   };

@@ -3,7 +3,7 @@
  * replacing each text of their slide or lab with its translation.
  */
 
-import type { Lang, LocalizedText } from '../../i18n/text';
+import { getOtherLang, type Lang, type LocalizedText } from '../../i18n/text';
 import { loadLabDocument } from '../catalog/shippedLabs';
 import type { TalkAnswer } from './playedTalks';
 import { SLIDES } from './story/slides';
@@ -32,7 +32,7 @@ export async function translateAnswers(
 
 /** `source` is any data with texts in both languages. */
 export function createTranslator(source: unknown, lang: Lang): (text: string) => string {
-  const other = lang === 'en' ? 'ko' : 'en';
+  const other = getOtherLang(lang);
   const toPlain = (text: string) => text.replaceAll('*', '');
   const translations = new Map(
     listTexts(source).map((text) => [toPlain(text[other]), toPlain(text[lang])]),
@@ -44,8 +44,8 @@ export function createTranslator(source: unknown, lang: Lang): (text: string) =>
     'g',
   );
   return (text) => {
-    const isOtherLanguage = /[가-힣]/.test(text) === (other === 'ko');
-    return isOtherLanguage
+    const writtenIn: Lang = /[가-힣]/.test(text) ? 'ko' : 'en';
+    return writtenIn === other
       ? text.replace(pattern, (found) => translations.get(found) ?? found)
       : text;
   };

@@ -1,5 +1,6 @@
 /** The header of runs, lessons and labs. */
 
+import { getOtherLang } from '../../i18n/text';
 import './header.css';
 import { type ReactNode, useContext } from 'react';
 import { Dropdown, MenuButton, MenuGroup } from '../../components/Dropdown';
@@ -8,7 +9,7 @@ import { useTranslate } from '../../hooks/useTexts';
 import { ORRERY_VERSION } from '../../protocols/orreryReleases';
 import type { Theme } from '../../protocols/theme';
 import { changeView } from '../../store/store';
-import { getOtherLang, THEMES, togglePresenting, type View } from '../../store/view';
+import { THEMES, togglePresenting, type View } from '../../store/view';
 import { HeaderPartsContext } from './headerParts';
 import { openSpeakerWindow } from './speakerWindow';
 import { useWorkspaceTexts } from './texts';

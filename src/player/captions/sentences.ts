@@ -87,8 +87,9 @@ function formatValue(value: Value, wording: Wording, lang: Lang): string {
   if (!isList(value)) return typeof value === 'object' ? value[lang] : String(value);
   const items = value.map((item) => formatValue(item, wording, lang));
   if (wording.separator) return items.join(wording.separator[lang]);
-  if (lang === 'ko' || items.length < 2) return items.join(', ');
-  return `${items.slice(0, -1).join(', ')} and ${items.at(-1)}`;
+  const listed = items.join(', ');
+  if (items.length < 2) return listed;
+  return { en: `${items.slice(0, -1).join(', ')} and ${items.at(-1)}`, ko: listed }[lang];
 }
 
 function toClaimValue(value: Value): ClaimValue {

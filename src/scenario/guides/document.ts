@@ -74,8 +74,8 @@ export function buildDocument(
     engine: FIRST_GUIDE_ENGINE,
     metadata: {
       name: id,
-      title: toTitle(draft.title, korean?.title),
-      ...(summary && { summary: toBilingual(summary, getSummary(korean)) }),
+      title: toTitle({ en: draft.title, ko: korean?.title }),
+      ...(summary && { summary: toBilingual({ en: summary, ko: getSummary(korean) }) }),
       topic: 'controllers',
       ...(isListed && pick(settings, METADATA_KEYS)),
     },
@@ -124,10 +124,10 @@ function toPartFields(part: DraftPart, korean: DraftPart | undefined): Fields {
   const solutions = [...new Set([...part.solutions, ...(korean?.solutions ?? [])])];
   const anchors = [...new Set([...(part.anchors ?? []), ...(korean?.anchors ?? [])])];
   return {
-    ...(chapter && { chapter: toTitle(chapter, korean?.chapter) }),
+    ...(chapter && { chapter: toTitle({ en: chapter, ko: korean?.chapter }) }),
     ...(anchors.length > 0 && { anchors }),
-    title: toTitle(part.title, korean?.title),
-    text: toBilingual(part.text, korean?.text),
+    title: toTitle({ en: part.title, ko: korean?.title }),
+    text: toBilingual({ en: part.text, ko: korean?.text }),
     ...(solutions.length > 0 && { solutions }),
     ...(setup && { setup }),
     ...(foreground && { foreground }),
@@ -139,7 +139,7 @@ function toPartFields(part: DraftPart, korean: DraftPart | undefined): Fields {
 function listGoals({ checks }: DraftPart, korean: DraftPart | undefined, part: number): Fields[] {
   return checks.map(({ label, text, source }, i) => ({
     id: `check-${part}-${i + 1}`,
-    text: toBilingual(toOneLine(label), korean?.checks[i]?.label),
+    text: toBilingual({ en: toOneLine(label), ko: korean?.checks[i]?.label }),
     // Removes the script's leading comment, which is the check's label. Rewording a label must not
     // change the lab's revision (its content hash), which saved work refers to.
     check: text.replace(/^#(?!!).*/, ''),
@@ -154,9 +154,16 @@ function getSummary(draft: Draft | undefined): string | undefined {
   return summary.slice(0, MAX_SUMMARY_CHARS);
 }
 
+/** A guide need not have a Korean translation. */
+interface DraftText {
+  readonly en: string;
+  readonly ko: string | undefined;
+}
+
 /** Returns a plain string if both languages have the same text, and `{ en, ko }` otherwise. */
-const toBilingual = (en: string, ko = en) => (en === ko ? en : { en, ko });
-const toTitle = (en: string, ko = en) => toBilingual(toOneLine(en), toOneLine(ko));
+const toBilingual = ({ en, ko = en }: DraftText) => (en === ko ? en : { en, ko });
+const toTitle = ({ en, ko = en }: DraftText) =>
+  toBilingual({ en: toOneLine(en), ko: toOneLine(ko) });
 const toOneLine = (text: string) =>
   text
     .replace(/[\s\p{Cc}]+/gu, ' ')

@@ -24,11 +24,19 @@ interface WhyTexts {
   >;
 }
 
-const ROLE_NAMES_EN: Readonly<Record<string, string>> = {
-  follower: 'a follower',
-  precandidate: 'a pre-candidate',
-  candidate: 'a candidate',
-  leader: 'leader',
+export const ROLE_NAMES: Readonly<Record<Lang, Readonly<Record<string, string>>>> = {
+  en: {
+    follower: 'a follower',
+    precandidate: 'a pre-candidate',
+    candidate: 'a candidate',
+    leader: 'leader',
+  },
+  ko: {
+    follower: '팔로워',
+    precandidate: '사전 후보',
+    candidate: '후보',
+    leader: '리더',
+  },
 };
 const formatRange = ({ from, to }: ExplanationValues) =>
   from === to ? `${from}` : `${from}–${to}`;
@@ -61,7 +69,7 @@ const en: WhyTexts = {
     watchCanceled: (v) => `The watch of ${v.who} is canceled.`,
     rewatched: (v) =>
       `${v.who} resumes its watch at ${v.member} from revision ${v.from}. It has received the earlier changes.`,
-    role: (v) => `${v.who} becomes ${ROLE_NAMES_EN[String(v.to)] ?? v.to} in term ${v.term}.`,
+    role: (v) => `${v.who} becomes ${ROLE_NAMES.en[String(v.to)] ?? v.to} in term ${v.term}.`,
     voted: (v) => `${v.who} votes for ${v.to} in term ${v.term}.`,
     refusedVote: (v) => `${v.who} denies ${v.to} its vote for term ${v.term}.`,
     appendOwn: (v) => `Leader ${v.who} appends ${formatRange(v)} in its term ${v.term}.`,
@@ -206,12 +214,6 @@ const en: WhyTexts = {
   },
 };
 
-const ROLE_NAMES_KO: Readonly<Record<string, string>> = {
-  follower: '팔로워',
-  precandidate: '사전 후보',
-  candidate: '후보',
-  leader: '리더',
-};
 const addParticle = (value: string | number | undefined, forms: Particle) =>
   withParticle(String(value ?? ''), forms);
 
@@ -244,7 +246,7 @@ const ko: WhyTexts = {
     rewatched: (v) =>
       `${addParticle(v.who, '이/가')} ${v.member}에서 리비전 ${v.from}부터 다시 감시해요. 이전 변경은 이미 받았어요.`,
     role: (v) =>
-      `${addParticle(v.who, '이/가')} 임기 ${v.term}에서 ${ROLE_NAMES_KO[String(v.to)] ?? v.to} 역할이 돼요.`,
+      `${addParticle(v.who, '이/가')} 임기 ${v.term}에서 ${ROLE_NAMES.ko[String(v.to)] ?? v.to} 역할이 돼요.`,
     voted: (v) => `${addParticle(v.who, '이/가')} 임기 ${v.term}에서 ${v.to}에게 투표해요.`,
     refusedVote: (v) =>
       `${addParticle(v.who, '이/가')} 임기 ${v.term}의 표를 ${v.to}에게 주지 않아요.`,

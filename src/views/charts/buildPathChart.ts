@@ -125,18 +125,17 @@ function getChartWords({ chart, shape }: ChartPathView, lang: Lang) {
       question: (guard: string) => getGuardLabel(chartId, guard, lang),
       answer: (result: EvaluatedGuard) => joinSentences(describeGuard(chartId, result, lang)),
     };
-  const index = lang === 'en' ? 0 : 1;
   const guards: Readonly<Record<string, GuardText<never>>> = SCHEDULER_GUARD_TEXTS;
   return {
     state: (state: string) => {
       const [label, description] = SCHEDULER_STATE_TEXTS[state] ?? [];
-      return { label: label?.[index] ?? state, description: description?.[index] ?? '' };
+      return { label: label?.[lang] ?? state, description: description?.[lang] ?? '' };
     },
-    question: (guard: string) => guards[guard]?.label[index] ?? guard,
+    question: (guard: string) => guards[guard]?.label[lang] ?? guard,
     answer: ({ guard, answer, values }: EvaluatedGuard) => {
       const text = guards[guard]?.[answer ? 'yes' : 'no'];
       // The table's type ties each text to the values of its own guard.
-      return (typeof text === 'function' ? text(values as never) : text)?.[index] ?? '';
+      return (typeof text === 'function' ? text(values as never) : text)?.[lang] ?? '';
     },
   };
 }

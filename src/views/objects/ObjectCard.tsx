@@ -245,7 +245,7 @@ function UnmodeledNotice({ object }: { object: KubeObject }) {
       {notices.map(({ message, fix }) => (
         <p key={message}>
           {message}
-          {lang === 'ko' ? '. ' : '; '}
+          {{ en: '; ', ko: '. ' }[lang]}
           {fix}.
         </p>
       ))}

@@ -6,7 +6,7 @@
  */
 
 import { apply, command, createCluster, createWorkload, IMAGE } from './manifests';
-import { combine, createTopic, text } from './topic';
+import { combine, createTopic } from './topic';
 
 const replicaCountTopic = createTopic(
   'autoscaler',
@@ -21,14 +21,14 @@ const replicaCountTopic = createTopic(
       command(40, 'kubectl autoscale deployment web --cpu=50% --min=1 --max=8'),
     ];
     return {
-      prompt: text(
-        `A Deployment has one pod that requests ${request}m of CPU. Its users need ${load}m in all. An autoscaler has a target of 50% and at most 8 replicas. How many does it settle on?`,
-        `디플로이먼트에 CPU 요청량이 ${request}m인 파드가 1개 있고, 사용자 요청에는 모두 ${load}m가 필요해요. 오토스케일러의 목표는 50%이고 최대 8개예요. 파드는 결국 몇 개가 될까요?`,
-      ),
-      reason: text(
-        `Each pod should use ${request / 2}m. The result is rounded up, and limited by the maximum.`,
-        `파드 1개의 목표 사용량은 ${request / 2}m예요. 계산 결과는 올림하고, 최댓값을 넘지 않아요.`,
-      ),
+      prompt: {
+        en: `A Deployment has one pod that requests ${request}m of CPU. Its users need ${load}m in all. An autoscaler has a target of 50% and at most 8 replicas. How many does it settle on?`,
+        ko: `디플로이먼트에 CPU 요청량이 ${request}m인 파드가 1개 있고, 사용자 요청에는 모두 ${load}m가 필요해요. 오토스케일러의 목표는 50%이고 최대 8개예요. 파드는 결국 몇 개가 될까요?`,
+      },
+      reason: {
+        en: `Each pod should use ${request / 2}m. The result is rounded up, and limited by the maximum.`,
+        ko: `파드 1개의 목표 사용량은 ${request / 2}m예요. 계산 결과는 올림하고, 최댓값을 넘지 않아요.`,
+      },
       experiment: { cluster: { ...createCluster(1), metrics: true }, timeline, seconds: 120 },
       readAnswer: (get) => get('objects.deployments.default/web.spec.replicas'),
     };

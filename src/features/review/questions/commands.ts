@@ -15,7 +15,7 @@ import {
   IMAGE,
   readLastOutput,
 } from './manifests';
-import { combine, createTopic, listKeys, listNames, text } from './topic';
+import { combine, createTopic, listKeys, listNames } from './topic';
 
 const deployWeb = (replicas: number) => apply(5, createWorkload('Deployment', { replicas }));
 
@@ -50,10 +50,10 @@ const healingTopic = createTopic(
       first: deletedCount,
     };
     return {
-      prompt: text(
-        `A ReplicaSet has ${replicas} replicas. You delete ${deletedCount} of its pods. How many run a little later?`,
-        `레플리카가 ${replicas}개인 레플리카셋의 파드 ${deletedCount}개를 삭제했어요. 잠시 뒤 실행 중인 파드는 몇 개일까요?`,
-      ),
+      prompt: {
+        en: `A ReplicaSet has ${replicas} replicas. You delete ${deletedCount} of its pods. How many run a little later?`,
+        ko: `레플리카가 ${replicas}개인 레플리카셋의 파드 ${deletedCount}개를 삭제했어요. 잠시 뒤 실행 중인 파드는 몇 개일까요?`,
+      },
       experiment: runLines([], [apply(5, createWorkload('ReplicaSet', { replicas })), deletion])
         .experiment,
       readAnswer: (get) => countPods(get, 'ready'),
@@ -65,19 +65,19 @@ const healingTopic = createTopic(
  * The stages of starting a Deployment's pod, keyed by the `reason` of the Event that reports each.
  */
 const STAGES = {
-  ScalingReplicaSet: text('creates the ReplicaSet', '레플리카셋을 만드는'),
-  SuccessfulCreate: text('creates the Pod object', '파드 오브젝트를 만드는'),
-  Scheduled: text('chooses the pod’s node', '파드의 노드를 고르는'),
-  Started: text('starts the container', '컨테이너를 시작하는'),
+  ScalingReplicaSet: { en: 'creates the ReplicaSet', ko: '레플리카셋을 만드는' },
+  SuccessfulCreate: { en: 'creates the Pod object', ko: '파드 오브젝트를 만드는' },
+  Scheduled: { en: 'chooses the pod’s node', ko: '파드의 노드를 고르는' },
+  Started: { en: 'starts the container', ko: '컨테이너를 시작하는' },
 };
 
 const journeyTopic = createTopic('apply-journey', combine(listKeys(STAGES)), (reason) => {
   const line = `kubectl get events --field-selector reason=${reason} -o jsonpath={.items[0].reportingComponent}`;
   return {
-    prompt: text(
-      `You apply a Deployment. Who ${STAGES[reason].en}?`,
-      `디플로이먼트를 적용했어요. ${STAGES[reason].ko} 것은 누구일까요?`,
-    ),
+    prompt: {
+      en: `You apply a Deployment. Who ${STAGES[reason].en}?`,
+      ko: `디플로이먼트를 적용했어요. ${STAGES[reason].ko} 것은 누구일까요?`,
+    },
     experiment: runLines([line], [deployWeb(1)]).experiment,
     readAnswer: readLastOutput,
   };
@@ -94,14 +94,14 @@ const podTemplateTopic = createTopic(
   'deployments',
   combine(['scale', 'env'] as const, ['label', 'image'] as const),
   (...names) => ({
-    prompt: text(
-      'web has one ReplicaSet. How many does it have after these commands?',
-      'web의 레플리카셋은 하나예요. 아래 명령 뒤에는 몇 개일까요?',
-    ),
-    reason: text(
-      'Only a change to the pod template adds one.',
-      '파드 템플릿이 바뀔 때만 하나 늘어요.',
-    ),
+    prompt: {
+      en: 'web has one ReplicaSet. How many does it have after these commands?',
+      ko: 'web의 레플리카셋은 하나예요. 아래 명령 뒤에는 몇 개일까요?',
+    },
+    reason: {
+      en: 'Only a change to the pod template adds one.',
+      ko: '파드 템플릿이 바뀔 때만 하나 늘어요.',
+    },
     ...runLines(
       names.map((name) => CHANGES[name]),
       [deployWeb(1)],
@@ -123,10 +123,10 @@ const endpointsTopic = createTopic(
     ];
     const countEndpoints = `kubectl get endpointslices -l kubernetes.io/service-name=web -o jsonpath='{.items[*].endpoints[*].targetRef.name}' | wc -w`;
     return {
-      prompt: text(
-        `web has ${replicas} ready pods with the label app=web. How many endpoints does the Service get?`,
-        `web에는 레이블이 app=web인 준비된 파드가 ${replicas}개 있어요. 서비스의 엔드포인트는 몇 개가 될까요?`,
-      ),
+      prompt: {
+        en: `web has ${replicas} ready pods with the label app=web. How many endpoints does the Service get?`,
+        ko: `web에는 레이블이 app=web인 준비된 파드가 ${replicas}개 있어요. 서비스의 엔드포인트는 몇 개가 될까요?`,
+      },
       ...runLines(lines, [deployWeb(replicas), command(COUNT_SECOND, countEndpoints)]),
       readAnswer: readLastOutput,
     };
@@ -137,14 +137,14 @@ const quotaTopic = createTopic(
   'zero-of-three',
   combine(['pods=1', 'pods=2', 'pods=5', 'requests.cpu=4']),
   (hard) => ({
-    prompt: text(
-      'How many Pod objects exist after these commands?',
-      '아래 명령 뒤에 파드 오브젝트는 몇 개일까요?',
-    ),
-    reason: text(
-      'A quota rejects pods beyond its limit, and pods without a request that it counts.',
-      '쿼터는 한도를 넘는 파드와, 집계 대상인 요청량이 없는 파드를 거부해요.',
-    ),
+    prompt: {
+      en: 'How many Pod objects exist after these commands?',
+      ko: '아래 명령 뒤에 파드 오브젝트는 몇 개일까요?',
+    },
+    reason: {
+      en: 'A quota rejects pods beyond its limit, and pods without a request that it counts.',
+      ko: '쿼터는 한도를 넘는 파드와, 집계 대상인 요청량이 없는 파드를 거부해요.',
+    },
     ...runLines(
       [
         `kubectl create quota team --hard=${hard}`,
@@ -176,10 +176,10 @@ const workQueueTopic = createTopic('work-queue', combine([1, 2, 3, 4], [2, 3]), 
     command(40, ['kubectl label rs busy a=b', ...changes].join('; ')),
   ];
   return {
-    prompt: text(
-      `While a controller’s only worker is busy with another object, you change ${count} of its ReplicaSets ${times} times each. How many keys wait in its queue?`,
-      `컨트롤러의 유일한 워커가 다른 오브젝트를 처리하는 동안 레플리카셋 ${count}개를 ${times}번씩 바꿨어요. 큐에서 기다리는 키는 몇 개일까요?`,
-    ),
+    prompt: {
+      en: `While a controller’s only worker is busy with another object, you change ${count} of its ReplicaSets ${times} times each. How many keys wait in its queue?`,
+      ko: `컨트롤러의 유일한 워커가 다른 오브젝트를 처리하는 동안 레플리카셋 ${count}개를 ${times}번씩 바꿨어요. 큐에서 기다리는 키는 몇 개일까요?`,
+    },
     // The run ends at 41.5 s, while the worker is still in its 2 s sync of `busy`.
     experiment: { cluster: { ...createCluster(1), controllers }, timeline, seconds: 41.5 },
     readAnswer: (get) => get('queues.replicaset-controller.waiting'),
@@ -190,10 +190,10 @@ const levelTriggeredTopic = createTopic(
   'custom-controller',
   combine([4, 5], [1, 2, 3, 4]).filter(([peak, last]) => peak !== last),
   (...sizes) => ({
-    prompt: text(
-      'web has one pod. You run these commands while its controllers are down. How many pods do they create once they are back?',
-      'web의 파드는 하나예요. 컨트롤러가 멈춘 동안 아래 명령을 실행했어요. 컨트롤러는 다시 시작한 뒤 파드를 몇 개 만들까요?',
-    ),
+    prompt: {
+      en: 'web has one pod. You run these commands while its controllers are down. How many pods do they create once they are back?',
+      ko: 'web의 파드는 하나예요. 컨트롤러가 멈춘 동안 아래 명령을 실행했어요. 컨트롤러는 다시 시작한 뒤 파드를 몇 개 만들까요?',
+    },
     ...runLines(
       sizes.map((size) => `kubectl scale deployment web --replicas=${size}`),
       [
@@ -213,14 +213,14 @@ const admissionFlagTopic = createTopic(
   'options',
   combine(['AlwaysPullImages', 'NodeRestriction'], ['Never', 'IfNotPresent']),
   (plugin, policy) => ({
-    prompt: text(
-      `kube-apiserver runs with --enable-admission-plugins=${plugin}. Which imagePullPolicy is stored?`,
-      `kube-apiserver에 --enable-admission-plugins=${plugin} 플래그를 줬어요. 저장되는 imagePullPolicy는 무엇일까요?`,
-    ),
-    reason: text(
-      'The plugin that changes this field is AlwaysPullImages.',
-      '파드의 정책을 바꾸는 플러그인은 AlwaysPullImages예요.',
-    ),
+    prompt: {
+      en: `kube-apiserver runs with --enable-admission-plugins=${plugin}. Which imagePullPolicy is stored?`,
+      ko: `kube-apiserver에 --enable-admission-plugins=${plugin} 플래그를 줬어요. 저장되는 imagePullPolicy는 무엇일까요?`,
+    },
+    reason: {
+      en: 'The plugin that changes this field is AlwaysPullImages.',
+      ko: '파드의 정책을 바꾸는 플러그인은 AlwaysPullImages예요.',
+    },
     ...runLines([`kubectl run web --image=${IMAGE} --image-pull-policy=${policy}`], [], {
       apiserver: { flags: { 'enable-admission-plugins': plugin } },
     }),

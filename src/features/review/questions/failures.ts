@@ -17,7 +17,6 @@ import {
   listNames,
   type ReadValue,
   type Topic,
-  text,
   type Variant,
   YES_NO,
 } from './topic';
@@ -32,28 +31,28 @@ export const COMPONENTS = {
 
 const CHECKS: Record<string, readonly [LocalizedText, (get: ReadValue) => unknown]> = {
   write: [
-    text('Does kubectl scale succeed?', 'kubectl scale은 성공할까요?'),
+    { en: 'Does kubectl scale succeed?', ko: 'kubectl scale은 성공할까요?' },
     (get) => get('objects.deployments.default/web.spec.replicas') === 2,
   ],
   create: [
-    text(
-      'You scale a Deployment up. Is a new Pod object created?',
-      '디플로이먼트를 늘리면 새 파드 오브젝트가 생길까요?',
-    ),
+    {
+      en: 'You scale a Deployment up. Is a new Pod object created?',
+      ko: '디플로이먼트를 늘리면 새 파드 오브젝트가 생길까요?',
+    },
     (get) => countPods(get, 'total') === 2,
   ],
   schedule: [
-    text(
-      'Does a pod from kubectl run get a node?',
-      'kubectl run으로 만드는 파드는 노드에 배치될까요?',
-    ),
+    {
+      en: 'Does a pod from kubectl run get a node?',
+      ko: 'kubectl run으로 만드는 파드는 노드에 배치될까요?',
+    },
     (get) => Boolean(get('objects.pods.default/solo.spec.nodeName')),
   ],
   serve: [
-    text(
-      'Do running pods still answer through their Service?',
-      '실행 중인 파드는 서비스를 통해 계속 응답할까요?',
-    ),
+    {
+      en: 'Do running pods still answer through their Service?',
+      ko: '실행 중인 파드는 서비스를 통해 계속 응답할까요?',
+    },
     (get) => get('services.default/web.answers'),
   ],
 };
@@ -75,7 +74,7 @@ function askWhatWorks(
   ];
   return Object.entries(CHECKS).map(([check, [question, readAnswer]]) => ({
     parameters: [id, check],
-    prompt: text(`${situation.en} ${question.en}`, `${situation.ko} ${question.ko}`),
+    prompt: { en: `${situation.en} ${question.en}`, ko: `${situation.ko} ${question.ko}` },
     experiment: { cluster, timeline, seconds: start + 12 },
     readAnswer,
   }));
@@ -90,15 +89,15 @@ const createKubeadmCluster = (controlPlane: number) => ({
 const outage: Required<Topic> = {
   id: 'outage',
   lesson: 'cluster-components',
-  rule: text(
-    'Every change needs the API server and etcd. Controllers create pods, and the scheduler gives them nodes. Running pods and their Services need none of the four.',
-    '모든 변경에는 API 서버와 etcd가 필요해요. 컨트롤러는 파드를 만들고 스케줄러는 노드를 정해요. 이미 실행 중인 파드와 서비스는 넷 다 없어도 동작해요.',
-  ),
+  rule: {
+    en: 'Every change needs the API server and etcd. Controllers create pods, and the scheduler gives them nodes. Running pods and their Services need none of the four.',
+    ko: '모든 변경에는 API 서버와 etcd가 필요해요. 컨트롤러는 파드를 만들고 스케줄러는 노드를 정해요. 이미 실행 중인 파드와 서비스는 넷 다 없어도 동작해요.',
+  },
   labels: YES_NO,
   variants: Object.entries(COMPONENTS).flatMap(([name, target]) =>
     askWhatWorks(
       name,
-      text(`${name} is down.`, `${name} 프로세스가 멈췄어요.`),
+      { en: `${name} is down.`, ko: `${name} 프로세스가 멈췄어요.` },
       createCluster(1),
       [crash(target)],
       17,
@@ -109,10 +108,10 @@ const outage: Required<Topic> = {
 const staticPods: Topic = {
   id: 'static-pods',
   lesson: 'static-pods',
-  rule: text(
-    `A static pod stops when its file leaves the manifests folder, not when its mirror pod is deleted. ${outage.rule.en}`,
-    `스태틱 파드는 미러 파드를 삭제할 때가 아니라 매니페스트 파일이 없어질 때 멈춰요. ${outage.rule.ko}`,
-  ),
+  rule: {
+    en: `A static pod stops when its file leaves the manifests folder, not when its mirror pod is deleted. ${outage.rule.en}`,
+    ko: `스태틱 파드는 미러 파드를 삭제할 때가 아니라 매니페스트 파일이 없어질 때 멈춰요. ${outage.rule.ko}`,
+  },
   labels: YES_NO,
   variants: [
     ...Object.keys(COMPONENTS).map(
@@ -122,10 +121,10 @@ const staticPods: Topic = {
   ].flatMap(([id, line]) =>
     askWhatWorks(
       id,
-      text(
-        'cp-1 is the only control plane node, and you have run this command.',
-        '컨트롤 플레인 노드는 cp-1 하나이고, 아래 명령을 실행했어요.',
-      ),
+      {
+        en: 'cp-1 is the only control plane node, and you have run this command.',
+        ko: '컨트롤 플레인 노드는 cp-1 하나이고, 아래 명령을 실행했어요.',
+      },
       createKubeadmCluster(1),
       [command(15, line)],
       25,
@@ -136,10 +135,10 @@ const staticPods: Topic = {
 const availability: Topic = {
   id: 'availability',
   lesson: 'high-availability',
-  rule: text(
-    'Each control plane node holds an etcd member, so changes need a majority of those nodes. Running pods need none of them.',
-    '컨트롤 플레인 노드마다 etcd 멤버가 있어서, 변경하려면 과반수가 살아 있어야 해요. 실행 중인 파드는 영향을 받지 않아요.',
-  ),
+  rule: {
+    en: 'Each control plane node holds an etcd member, so changes need a majority of those nodes. Running pods need none of them.',
+    ko: '컨트롤 플레인 노드마다 etcd 멤버가 있어서, 변경하려면 과반수가 살아 있어야 해요. 실행 중인 파드는 영향을 받지 않아요.',
+  },
   labels: YES_NO,
   variants: (
     [
@@ -150,10 +149,10 @@ const availability: Topic = {
   ).flatMap(([size, down]) =>
     askWhatWorks(
       `${size}-${down}`,
-      text(
-        `A cluster with stacked etcd lost ${size === 1 ? 'its only control plane node' : `${down} of its ${size} control plane nodes`} a minute ago.`,
-        `etcd가 함께 실행되는 ${size === 1 ? '하나뿐인 컨트롤 플레인 노드가' : `컨트롤 플레인 노드 ${size}개 중 ${down}개가`} 1분 전에 꺼졌어요.`,
-      ),
+      {
+        en: `A cluster with stacked etcd lost ${size === 1 ? 'its only control plane node' : `${down} of its ${size} control plane nodes`} a minute ago.`,
+        ko: `etcd가 함께 실행되는 ${size === 1 ? '하나뿐인 컨트롤 플레인 노드가' : `컨트롤 플레인 노드 ${size}개 중 ${down}개가`} 1분 전에 꺼졌어요.`,
+      },
       createKubeadmCluster(size),
       listNames('cp-', size).slice(-down).map(crash),
       75,
@@ -164,24 +163,27 @@ const availability: Topic = {
 const nodeLoss: Topic = {
   id: 'node-loss',
   lesson: 'node-dies',
-  rule: text(
-    'A silent node is tainted after about 50 s, and its pods are evicted tolerationSeconds later. They stay Terminating. A Deployment replaces such a pod; a StatefulSet waits until it is gone, and nothing replaces a bare pod.',
-    '응답 없는 노드에는 약 50초 뒤 테인트가 붙고, tolerationSeconds가 더 지나면 파드가 축출되어 Terminating으로 남아요. 디플로이먼트는 바로 대체하지만 스테이트풀셋은 파드가 사라질 때까지 기다리고, 단독 파드는 대체되지 않아요.',
-  ),
+  rule: {
+    en: 'A silent node is tainted after about 50 s, and its pods are evicted tolerationSeconds later. They stay Terminating. A Deployment replaces such a pod; a StatefulSet waits until it is gone, and nothing replaces a bare pod.',
+    ko: '응답 없는 노드에는 약 50초 뒤 테인트가 붙고, tolerationSeconds가 더 지나면 파드가 축출되어 Terminating으로 남아요. 디플로이먼트는 바로 대체하지만 스테이트풀셋은 파드가 사라질 때까지 기다리고, 단독 파드는 대체되지 않아요.',
+  },
   labels: {
-    unnoticed: text('The node is Ready, and the pod is Running', '노드는 Ready, 파드는 Running'),
-    tolerated: text(
-      'The node is NotReady, and the pod is Running',
-      '노드는 NotReady, 파드는 Running',
-    ),
-    stuck: text(
-      'The pod is Terminating, with no replacement',
-      '파드는 Terminating, 대체 파드 없음',
-    ),
-    replaced: text(
-      'The pod is Terminating, and a new one runs',
-      '파드는 Terminating, 대체 파드 있음',
-    ),
+    unnoticed: {
+      en: 'The node is Ready, and the pod is Running',
+      ko: '노드는 Ready, 파드는 Running',
+    },
+    tolerated: {
+      en: 'The node is NotReady, and the pod is Running',
+      ko: '노드는 NotReady, 파드는 Running',
+    },
+    stuck: {
+      en: 'The pod is Terminating, with no replacement',
+      ko: '파드는 Terminating, 대체 파드 없음',
+    },
+    replaced: {
+      en: 'The pod is Terminating, and a new one runs',
+      ko: '파드는 Terminating, 대체 파드 있음',
+    },
   },
   variants: combine(['Deployment', 'StatefulSet', 'Pod'], [10, 60], [20, 80, 140, 170]).map(
     ([kind, tolerationSeconds, wait]) => {
@@ -197,14 +199,14 @@ const nodeLoss: Topic = {
       };
       const pod =
         kind === 'Pod'
-          ? text('A bare pod', '단독 파드')
-          : text(`A ${kind}’s pod`, `${kind}의 파드`);
+          ? { en: 'A bare pod', ko: '단독 파드' }
+          : { en: `A ${kind}’s pod`, ko: `${kind}의 파드` };
       return {
         parameters: [kind, tolerationSeconds, wait],
-        prompt: text(
-          `${pod.en} tolerates an unreachable node for ${tolerationSeconds} s. Its node loses power; another has room. What does kubectl show ${wait} s later?`,
-          `${pod.ko} 하나가 unreachable 테인트를 ${tolerationSeconds}초 동안 허용해요. 이 파드의 노드가 꺼졌고 다른 노드에는 여유가 있어요. ${wait}초 뒤 kubectl에는 어떻게 보일까요?`,
-        ),
+        prompt: {
+          en: `${pod.en} tolerates an unreachable node for ${tolerationSeconds} s. Its node loses power; another has room. What does kubectl show ${wait} s later?`,
+          ko: `${pod.ko} 하나가 unreachable 테인트를 ${tolerationSeconds}초 동안 허용해요. 이 파드의 노드가 꺼졌고 다른 노드에는 여유가 있어요. ${wait}초 뒤 kubectl에는 어떻게 보일까요?`,
+        },
         experiment: {
           cluster: createCluster([{}, { taints: [{ key: 'spare', effect: 'PreferNoSchedule' }] }]),
           timeline: [
@@ -227,20 +229,20 @@ const nodeLoss: Topic = {
 const cloud: Topic = {
   id: 'cloud',
   lesson: 'cloud-load-balancers',
-  rule: text(
-    'cloud-controller-manager creates one load balancer for each Service of type LoadBalancer. While it is down, existing ones stay and new ones wait.',
-    'cloud-controller-manager는 LoadBalancer 타입 서비스마다 로드밸런서를 하나 만들어요. 멈춘 동안 기존 로드밸런서는 남고 새 로드밸런서는 만들어지지 않아요.',
-  ),
+  rule: {
+    en: 'cloud-controller-manager creates one load balancer for each Service of type LoadBalancer. While it is down, existing ones stay and new ones wait.',
+    ko: 'cloud-controller-manager는 LoadBalancer 타입 서비스마다 로드밸런서를 하나 만들어요. 멈춘 동안 기존 로드밸런서는 남고 새 로드밸런서는 만들어지지 않아요.',
+  },
   variants: combine(
     ['NodePort', 'LoadBalancer'],
     ['ClusterIP', 'NodePort', 'LoadBalancer'],
     [0, 1],
   ).map(([first, second, isDown]) => ({
     parameters: [first, second, isDown],
-    prompt: text(
-      `A cloud cluster has a working ${first} Service. ${isDown ? 'cloud-controller-manager stops, and you' : 'You'} add a ${second} Service. How many load balancers does the cloud end up with?`,
-      `클라우드 클러스터에 ${first} 서비스가 동작 중이에요. ${isDown ? 'cloud-controller-manager가 멈춘 뒤 ' : ''}${second} 서비스를 추가했어요. 클라우드의 로드밸런서는 몇 개가 될까요?`,
-    ),
+    prompt: {
+      en: `A cloud cluster has a working ${first} Service. ${isDown ? 'cloud-controller-manager stops, and you' : 'You'} add a ${second} Service. How many load balancers does the cloud end up with?`,
+      ko: `클라우드 클러스터에 ${first} 서비스가 동작 중이에요. ${isDown ? 'cloud-controller-manager가 멈춘 뒤 ' : ''}${second} 서비스를 추가했어요. 클라우드의 로드밸런서는 몇 개가 될까요?`,
+    },
     experiment: {
       cluster: { ...createCluster(1), cloud: {} },
       timeline: [
@@ -256,13 +258,16 @@ const cloud: Topic = {
 };
 
 const CHANGES = {
-  none: [text('Nothing else happens.', '다른 일은 없었어요.'), []],
+  none: [{ en: 'Nothing else happens.', ko: '다른 일은 없었어요.' }, []],
   container: [
-    text('Then the container of one pod is killed.', '이어서 파드 하나의 컨테이너가 종료됐어요.'),
+    {
+      en: 'Then the container of one pod is killed.',
+      ko: '이어서 파드 하나의 컨테이너가 종료됐어요.',
+    },
     [act(20, 'kill', 'pod/web-1')],
   ],
   node: [
-    text('Then one of the nodes loses power.', '이어서 노드 하나가 꺼졌어요.'),
+    { en: 'Then one of the nodes loses power.', ko: '이어서 노드 하나가 꺼졌어요.' },
     [act(20, 'crash', 'node-2')],
   ],
 } as const;
@@ -281,10 +286,10 @@ const survival = createTopic(
       metadata: { name: `web-${i}`, labels: { app: 'web' } },
     }));
     return {
-      prompt: text(
-        `A Service has a pod on each of two nodes, and ${name} stops. ${event.en} Is every request served 70 s later?`,
-        `서비스의 파드가 노드 2개에 하나씩 있는데 ${name} 프로세스가 멈췄어요. ${event.ko} 70초 뒤에 모든 요청이 성공할까요?`,
-      ),
+      prompt: {
+        en: `A Service has a pod on each of two nodes, and ${name} stops. ${event.en} Is every request served 70 s later?`,
+        ko: `서비스의 파드가 노드 2개에 하나씩 있는데 ${name} 프로세스가 멈췄어요. ${event.ko} 70초 뒤에 모든 요청이 성공할까요?`,
+      },
       experiment: {
         cluster: createCluster(2),
         timeline: [

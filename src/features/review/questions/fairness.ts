@@ -5,7 +5,7 @@
  * seconds.
  */
 
-import { createTopic, listKeys, text, YES_NO } from './topic';
+import { createTopic, listKeys, YES_NO } from './topic';
 
 const LIST_PODS = { verb: 'list', resource: 'pods', every: '10s' };
 
@@ -16,36 +16,36 @@ const LIST_PODS = { verb: 'list', resource: 'pods', every: '10s' };
 const AGENTS = {
   all: {
     request: LIST_PODS,
-    description: text('lists all pods every 10 s', '10초마다 전체 파드 목록을 요청해요'),
+    description: { en: 'lists all pods every 10 s', ko: '10초마다 전체 파드 목록을 요청해요' },
   },
   cached: {
     request: { ...LIST_PODS, resourceVersion: 0 },
-    description: text(
-      'lists all pods every 10 s, from the watch cache',
-      '10초마다 감시 캐시에서 전체 파드 목록을 읽어요',
-    ),
+    description: {
+      en: 'lists all pods every 10 s, from the watch cache',
+      ko: '10초마다 감시 캐시에서 전체 파드 목록을 읽어요',
+    },
   },
   paged: {
     request: { ...LIST_PODS, limit: 500 },
-    description: text(
-      'lists all pods every 10 s, in pages of 500',
-      '10초마다 전체 파드 목록을 500개씩 나눠 요청해요',
-    ),
+    description: {
+      en: 'lists all pods every 10 s, in pages of 500',
+      ko: '10초마다 전체 파드 목록을 500개씩 나눠 요청해요',
+    },
   },
   own: {
     request: { ...LIST_PODS, fieldSelector: 'spec.nodeName=node-a' },
-    description: text(
-      "lists its own node's pods every 10 s",
-      '10초마다 자기 노드의 파드 목록을 요청해요',
-    ),
+    description: {
+      en: "lists its own node's pods every 10 s",
+      ko: '10초마다 자기 노드의 파드 목록을 요청해요',
+    },
   },
   watch: {
     request: { verb: 'watch', resource: 'pods', fieldSelector: 'spec.nodeName=node-a' },
-    description: text("watches its own node's pods", '자기 노드의 파드를 감시해요'),
+    description: { en: "watches its own node's pods", ko: '자기 노드의 파드를 감시해요' },
   },
   single: {
     request: { verb: 'get', resource: 'pods', namespace: 'default', name: 'web', every: '1s' },
-    description: text('gets one pod every second', '1초마다 파드 하나를 조회해요'),
+    description: { en: 'gets one pod every second', ko: '1초마다 파드 하나를 조회해요' },
   },
 };
 
@@ -68,10 +68,10 @@ const overloadTopic = createTopic(
   'priority-and-fairness',
   listKeys(AGENTS).map((agent): [typeof agent] => [agent]),
   (agent) => ({
-    prompt: text(
-      `A cluster has 400 nodes and 10,000 pods, and its API server has four cores. An agent on every node ${AGENTS[agent].description.en}. Does the server reject requests with 429?`,
-      `노드 400대와 파드 10,000개가 있고 API 서버의 코어는 4개예요. 모든 노드의 에이전트가 ${AGENTS[agent].description.ko}. 서버가 요청을 429로 거부할까요?`,
-    ),
+    prompt: {
+      en: `A cluster has 400 nodes and 10,000 pods, and its API server has four cores. An agent on every node ${AGENTS[agent].description.en}. Does the server reject requests with 429?`,
+      ko: `노드 400대와 파드 10,000개가 있고 API 서버의 코어는 4개예요. 모든 노드의 에이전트가 ${AGENTS[agent].description.ko}. 서버가 요청을 429로 거부할까요?`,
+    },
     experiment: {
       cluster: {
         etcd: { members: 1 },

@@ -1,5 +1,6 @@
 /** Questions about permissions, concurrent writes, deletion and volumes. */
 
+import { inBothLanguages } from '../../../i18n/text';
 import {
   apply,
   command,
@@ -8,15 +9,15 @@ import {
   createWorkload,
   readLastOutput,
 } from './manifests';
-import { combine, type Topic, text, YES_NO } from './topic';
+import { combine, type Topic, YES_NO } from './topic';
 
 const access: Topic = {
   id: 'access',
   lesson: 'rbac',
-  rule: text(
-    'A role allows only the verbs and resources that it lists. A RoleBinding grants them in its own namespace, which holds no nodes. A ClusterRoleBinding grants them everywhere.',
-    '롤은 적힌 동작과 리소스만 허용해요. 롤바인딩은 자기 네임스페이스에서만 권한을 주는데, 노드는 네임스페이스에 속하지 않아요. 클러스터롤바인딩은 클러스터 전체에서 권한을 줘요.',
-  ),
+  rule: {
+    en: 'A role allows only the verbs and resources that it lists. A RoleBinding grants them in its own namespace, which holds no nodes. A ClusterRoleBinding grants them everywhere.',
+    ko: '롤은 적힌 동작과 리소스만 허용해요. 롤바인딩은 자기 네임스페이스에서만 권한을 주는데, 노드는 네임스페이스에 속하지 않아요. 클러스터롤바인딩은 클러스터 전체에서 권한을 줘요.',
+  },
   labels: YES_NO,
   variants: combine(
     ['rolebinding -n default', 'rolebinding -n kube-system', 'clusterrolebinding'],
@@ -29,10 +30,10 @@ const access: Topic = {
     ];
     return {
       parameters: [binding, request],
-      prompt: text(
-        'ann has no other role. Is the last request allowed?',
-        'ann에게 다른 롤은 없어요. 마지막 요청은 허용될까요?',
-      ),
+      prompt: {
+        en: 'ann has no other role. Is the last request allowed?',
+        ko: 'ann에게 다른 롤은 없어요. 마지막 요청은 허용될까요?',
+      },
       listing: lines.map((line) => `$ ${line}`).join('\n'),
       experiment: {
         cluster: createCluster(1),
@@ -47,11 +48,11 @@ const access: Topic = {
 const conflict: Topic = {
   id: 'conflict',
   lesson: 'two-writers',
-  rule: text(
-    'The saved file holds a resourceVersion. Any change to that object, even a label, makes it outdated. Reads, writes that change nothing and writes to other objects do not.',
-    '저장한 파일에는 resourceVersion이 들어 있어요. 그 오브젝트가 레이블 하나라도 바뀌면 오래된 버전이 돼요. 읽기, 내용이 그대로인 쓰기, 다른 오브젝트의 변경은 영향이 없어요.',
-  ),
-  labels: { replaced: text('200 OK'), Conflict: text('409 Conflict') },
+  rule: {
+    en: 'The saved file holds a resourceVersion. Any change to that object, even a label, makes it outdated. Reads, writes that change nothing and writes to other objects do not.',
+    ko: '저장한 파일에는 resourceVersion이 들어 있어요. 그 오브젝트가 레이블 하나라도 바뀌면 오래된 버전이 돼요. 읽기, 내용이 그대로인 쓰기, 다른 오브젝트의 변경은 영향이 없어요.',
+  },
+  labels: { replaced: inBothLanguages('200 OK'), Conflict: inBothLanguages('409 Conflict') },
   variants: [
     'get configmap app',
     'label configmap app tier=web',
@@ -68,10 +69,10 @@ const conflict: Topic = {
     ];
     return {
       parameters: [line],
-      prompt: text(
-        'What is the response to the last command?',
-        '마지막 명령은 어떤 응답을 받을까요?',
-      ),
+      prompt: {
+        en: 'What is the response to the last command?',
+        ko: '마지막 명령은 어떤 응답을 받을까요?',
+      },
       listing: lines.map((each) => `$ ${each}`).join('\n'),
       experiment: {
         cluster: createCluster(1),
@@ -88,14 +89,14 @@ const APPLY = 'kubectl apply --server-side --field-manager=ci';
 const fieldManagers: Topic = {
   id: 'field-managers',
   lesson: 'field-ownership',
-  rule: text(
-    'A manager takes a field by changing its value. A server-side apply conflicts only if it would change a field of another manager, and --force-conflicts overrides that.',
-    '값을 바꾼 매니저가 그 필드를 가져가요. 서버 사이드 적용은 다른 매니저의 필드를 바꾸려 할 때만 충돌하고, --force-conflicts 플래그를 주면 그대로 덮어써요.',
-  ),
+  rule: {
+    en: 'A manager takes a field by changing its value. A server-side apply conflicts only if it would change a field of another manager, and --force-conflicts overrides that.',
+    ko: '값을 바꾼 매니저가 그 필드를 가져가요. 서버 사이드 적용은 다른 매니저의 필드를 바꾸려 할 때만 충돌하고, --force-conflicts 플래그를 주면 그대로 덮어써요.',
+  },
   labels: {
-    1: text('It succeeds, and size is 1', '성공하고, size 값은 1'),
-    2: text('It succeeds, and size is 2', '성공하고, size 값은 2'),
-    conflict: text('It fails with a conflict', '충돌로 실패'),
+    1: { en: 'It succeeds, and size is 1', ko: '성공하고, size 값은 1' },
+    2: { en: 'It succeeds, and size is 2', ko: '성공하고, size 값은 2' },
+    conflict: { en: 'It fails with a conflict', ko: '충돌로 실패' },
   },
   variants: combine(
     ['size: "2"', 'size: "1"', 'mode: fast'],
@@ -114,10 +115,10 @@ const fieldManagers: Topic = {
       ];
       return {
         parameters: [patched, applied, flag],
-        prompt: text(
-          `Both files describe the ConfigMap app. The data is size: "1" in old.yaml, and ${applied} in new.yaml. What does the last command do?`,
-          `두 파일 모두 컨피그맵 app을 정의해요. old.yaml의 데이터는 size: "1", new.yaml의 데이터는 ${applied} 하나예요. 마지막 명령의 결과는 무엇일까요?`,
-        ),
+        prompt: {
+          en: `Both files describe the ConfigMap app. The data is size: "1" in old.yaml, and ${applied} in new.yaml. What does the last command do?`,
+          ko: `두 파일 모두 컨피그맵 app을 정의해요. old.yaml의 데이터는 size: "1", new.yaml의 데이터는 ${applied} 하나예요. 마지막 명령의 결과는 무엇일까요?`,
+        },
         listing: lines.map((each) => `$ ${each}`).join('\n'),
         experiment: {
           cluster: createCluster(1),
@@ -135,24 +136,24 @@ const fieldManagers: Topic = {
 const deletion: Topic = {
   id: 'deletion',
   lesson: 'quiet-controllers',
-  rule: text(
-    'Background deletion removes the owner first, foreground deletion keeps it until its pods are gone, and orphan leaves the pods alone. A finalizer keeps a deleted object in the API.',
-    'background는 소유자부터 삭제하고, foreground는 파드가 사라질 때까지 소유자를 남기고, orphan은 파드를 그대로 둬요. 파이널라이저가 있는 오브젝트는 삭제해도 API에 남아요.',
-  ),
+  rule: {
+    en: 'Background deletion removes the owner first, foreground deletion keeps it until its pods are gone, and orphan leaves the pods alone. A finalizer keeps a deleted object in the API.',
+    ko: 'background는 소유자부터 삭제하고, foreground는 파드가 사라질 때까지 소유자를 남기고, orphan은 파드를 그대로 둬요. 파이널라이저가 있는 오브젝트는 삭제해도 API에 남아요.',
+  },
   labels: {
-    'pod,replicaset': text('Both', '둘 다'),
-    pod: text('Only the pod', '파드만'),
-    none: text('Neither', '둘 다 없음'),
+    'pod,replicaset': { en: 'Both', ko: '둘 다' },
+    pod: { en: 'Only the pod', ko: '파드만' },
+    none: { en: 'Neither', ko: '둘 다 없음' },
   },
   variants: combine(['background', 'foreground', 'orphan'], [0, 1]).map(([cascade, isHeld]) => {
     const line = `kubectl delete rs web --cascade=${cascade} --wait=false`;
     const metadata = { labels: { app: 'web' }, finalizers: isHeld ? ['example.com/hold'] : [] };
     return {
       parameters: [cascade, isHeld],
-      prompt: text(
-        `ReplicaSet web has one pod${isHeld ? ', with a finalizer that nothing removes' : ''}. Which of the two objects remain once this command has taken effect?`,
-        `레플리카셋 web에 파드가 하나 있어요.${isHeld ? ' 파드에는 아무도 지우지 않는 파이널라이저가 있어요.' : ''} 이 명령이 반영되고 나면 둘 중 무엇이 남을까요?`,
-      ),
+      prompt: {
+        en: `ReplicaSet web has one pod${isHeld ? ', with a finalizer that nothing removes' : ''}. Which of the two objects remain once this command has taken effect?`,
+        ko: `레플리카셋 web에 파드가 하나 있어요.${isHeld ? ' 파드에는 아무도 지우지 않는 파이널라이저가 있어요.' : ''} 이 명령이 반영되고 나면 둘 중 무엇이 남을까요?`,
+      },
       listing: `$ ${line}`,
       experiment: {
         cluster: createCluster(1),
@@ -177,11 +178,16 @@ const deletion: Topic = {
 const volumes: Topic = {
   id: 'volumes',
   lesson: 'persistent-volumes',
-  rule: text(
-    'A claim binds the smallest free volume of its class that is large enough and has its access mode.',
-    '클레임은 같은 클래스의 빈 볼륨 가운데 용량이 충분하고 접근 모드가 맞는 가장 작은 볼륨에 바인딩돼요.',
-  ),
-  labels: { a: text('a'), b: text('b'), c: text('c'), none: text('None', '없음') },
+  rule: {
+    en: 'A claim binds the smallest free volume of its class that is large enough and has its access mode.',
+    ko: '클레임은 같은 클래스의 빈 볼륨 가운데 용량이 충분하고 접근 모드가 맞는 가장 작은 볼륨에 바인딩돼요.',
+  },
+  labels: {
+    a: inBothLanguages('a'),
+    b: inBothLanguages('b'),
+    c: inBothLanguages('c'),
+    none: { en: 'None', ko: '없음' },
+  },
   variants: combine([1, 3, 8, 20], ['ReadWriteOnce', 'ReadWriteMany']).map(([size, mode]) => {
     const offered = [
       ['a', '10Gi', 'ReadWriteOnce'],
@@ -196,10 +202,10 @@ const volumes: Topic = {
     });
     return {
       parameters: [size, mode],
-      prompt: text(
-        `These volumes are free, and nothing provisions more. Which one does a claim for ${size}Gi with ${mode} bind?`,
-        `아래 볼륨이 비어 있고 동적 프로비저닝은 없어요. ${size}Gi, ${mode} 클레임은 어느 볼륨에 바인딩될까요?`,
-      ),
+      prompt: {
+        en: `These volumes are free, and nothing provisions more. Which one does a claim for ${size}Gi with ${mode} bind?`,
+        ko: `아래 볼륨이 비어 있고 동적 프로비저닝은 없어요. ${size}Gi, ${mode} 클레임은 어느 볼륨에 바인딩될까요?`,
+      },
       listing: offered.map((fields) => fields.map((field) => field.padEnd(6)).join('')).join('\n'),
       experiment: {
         cluster: createCluster(1),

@@ -14,7 +14,7 @@ import {
   createWorkload,
   readLastOutput,
 } from './manifests';
-import { combine, createTopic, text } from './topic';
+import { combine, createTopic } from './topic';
 
 const LEADER_CRASH_SECOND = 14;
 /** When a node's machine is stopped, deleted or cut off. */
@@ -33,10 +33,10 @@ const failoverTopic = createTopic(
       { at: '14.5s', do: 'delete', object: 'pod', selector: 'app=web', first: deletedCount },
     ];
     return {
-      prompt: text(
-        `The leader of two kube-controller-managers crashes; its Lease lasts 15 s. You delete ${deletedCount} of a Deployment’s 3 pods. How many are ready ${waitSeconds} s later?`,
-        `kube-controller-manager 두 개 중 리더가 멈췄고, 리스 기간은 15초예요. 디플로이먼트의 파드 3개 중 ${deletedCount}개를 삭제하면 ${waitSeconds}초 뒤 준비된 파드는 몇 개일까요?`,
-      ),
+      prompt: {
+        en: `The leader of two kube-controller-managers crashes; its Lease lasts 15 s. You delete ${deletedCount} of a Deployment’s 3 pods. How many are ready ${waitSeconds} s later?`,
+        ko: `kube-controller-manager 두 개 중 리더가 멈췄고, 리스 기간은 15초예요. 디플로이먼트의 파드 3개 중 ${deletedCount}개를 삭제하면 ${waitSeconds}초 뒤 준비된 파드는 몇 개일까요?`,
+      },
       experiment: {
         cluster: { ...createCluster(1), controllers: { replicas: 2 } },
         timeline,
@@ -56,14 +56,14 @@ const cloudMachineTopic = createTopic(
       command(NODE_FAULT_SECOND + waitSeconds, 'kubectl get node node-2'),
     ];
     return {
-      prompt: text(
-        `You ${to} a node’s machine in the cloud’s console. What does kubectl get node say about it ${waitSeconds} s later?`,
-        `클라우드 콘솔에서 노드의 머신을 ${to === 'stop' ? '중지' : '삭제'}했어요. ${waitSeconds}초 뒤 kubectl get node에는 어떻게 나올까요?`,
-      ),
-      reason: text(
-        'A silent node stays Ready for about 50 s.',
-        '응답 없는 노드도 약 50초 동안은 Ready예요.',
-      ),
+      prompt: {
+        en: `You ${to} a node’s machine in the cloud’s console. What does kubectl get node say about it ${waitSeconds} s later?`,
+        ko: `클라우드 콘솔에서 노드의 머신을 ${to === 'stop' ? '중지' : '삭제'}했어요. ${waitSeconds}초 뒤 kubectl get node에는 어떻게 나올까요?`,
+      },
+      reason: {
+        en: 'A silent node stays Ready for about 50 s.',
+        ko: '응답 없는 노드도 약 50초 동안은 Ready예요.',
+      },
       experiment: {
         cluster: { ...createCluster(2), cloud: {} },
         timeline,
@@ -83,11 +83,14 @@ const isolatedZoneTopic = createTopic(
       act(NODE_FAULT_SECOND, 'isolate', 'node-3'),
     ];
     return {
-      prompt: text(
-        `A Deployment has ${3 * podsPerZone} pods, ${podsPerZone} in each of three zones. One zone’s node is cut off; etcd keeps its quorum. How many of the pods really run ${waitSeconds} s later?`,
-        `디플로이먼트의 파드 ${3 * podsPerZone}개가 세 영역에 ${podsPerZone}개씩 있어요. 한 영역의 노드가 단절됐고 etcd는 쿼럼을 유지해요. ${waitSeconds}초 뒤 실제로 실행 중인 파드는 몇 개일까요?`,
-      ),
-      reason: text('Pods are replaced after about 6 minutes.', '파드는 약 6분 뒤에 대체돼요.'),
+      prompt: {
+        en: `A Deployment has ${3 * podsPerZone} pods, ${podsPerZone} in each of three zones. One zone’s node is cut off; etcd keeps its quorum. How many of the pods really run ${waitSeconds} s later?`,
+        ko: `디플로이먼트의 파드 ${3 * podsPerZone}개가 세 영역에 ${podsPerZone}개씩 있어요. 한 영역의 노드가 단절됐고 etcd는 쿼럼을 유지해요. ${waitSeconds}초 뒤 실제로 실행 중인 파드는 몇 개일까요?`,
+      },
+      reason: {
+        en: 'Pods are replaced after about 6 minutes.',
+        ko: '파드는 약 6분 뒤에 대체돼요.',
+      },
       experiment: {
         cluster: createCluster(['a', 'b', 'c'].map((zone) => ({ zone }))),
         timeline,
@@ -107,10 +110,10 @@ const certificatesTopic = createTopic(
     const line = `ssh ${node} kubeadm certs renew all`;
     const cluster = { controlPlane: { nodes: 3, age: `${days}d` }, nodes: 1 };
     return {
-      prompt: text(
-        `kubeadm set up three control plane nodes ${days} days ago. After this command, about how many months do the certificates of cp-1 have left?`,
-        `kubeadm으로 컨트롤 플레인 노드 3개를 ${days}일 전에 만들었어요. 아래 명령 뒤 cp-1의 인증서는 유효 기간이 약 몇 개월 남을까요?`,
-      ),
+      prompt: {
+        en: `kubeadm set up three control plane nodes ${days} days ago. After this command, about how many months do the certificates of cp-1 have left?`,
+        ko: `kubeadm으로 컨트롤 플레인 노드 3개를 ${days}일 전에 만들었어요. 아래 명령 뒤 cp-1의 인증서는 유효 기간이 약 몇 개월 남을까요?`,
+      },
       listing: `$ ${line}`,
       experiment: { cluster, timeline: [command(4, line)], seconds: 8 },
       readAnswer: (get) =>
@@ -133,10 +136,10 @@ const upgradeTopic = createTopic('upgrades', combine([1, 2, 4]), (count) => {
   const lines = UPGRADE_COMMANDS.slice(0, count);
   const timeline = [command(10, `ssh cp-1 '${[PREPARE_COMMAND, ...lines].join(' && ')}'`)];
   return {
-    prompt: text(
-      'cp-1 runs 1.36, and the packages of 1.37 are available. What runs there after these commands?',
-      'cp-1은 1.36 버전이고 1.37 패키지를 설치할 수 있어요. 아래 명령 뒤에는 어떤 버전이 실행될까요?',
-    ),
+    prompt: {
+      en: 'cp-1 runs 1.36, and the packages of 1.37 are available. What runs there after these commands?',
+      ko: 'cp-1은 1.36 버전이고 1.37 패키지를 설치할 수 있어요. 아래 명령 뒤에는 어떤 버전이 실행될까요?',
+    },
     listing: lines.map((line) => `# ${line}`).join('\n'),
     experiment: {
       cluster: { controlPlane: 1, nodes: 1 },

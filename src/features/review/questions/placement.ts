@@ -15,7 +15,7 @@ import {
   createWorkload,
   IMAGE,
 } from './manifests';
-import { combine, createTopic, listKeys, text, type Variant } from './topic';
+import { combine, createTopic, listKeys, type Variant } from './topic';
 
 const TOPOLOGY_KEYS = { hostname: 'kubernetes.io/hostname', zone: 'topology.kubernetes.io/zone' };
 /** Six nodes in three zones of different sizes. The first and the fourth have an SSD. */
@@ -46,10 +46,10 @@ function createCountQuestion(
 ): Omit<Variant, 'parameters'> {
   const timeline = [...setup, apply(8, createWorkload('Deployment', { replicas: REPLICAS }, spec))];
   return {
-    prompt: text(
-      `A Deployment has ${REPLICAS} replicas. ${rule.en} How many get a node?`,
-      `디플로이먼트의 레플리카는 ${REPLICAS}개예요. ${rule.ko} 노드에 배치되는 파드는 몇 개일까요?`,
-    ),
+    prompt: {
+      en: `A Deployment has ${REPLICAS} replicas. ${rule.en} How many get a node?`,
+      ko: `디플로이먼트의 레플리카는 ${REPLICAS}개예요. ${rule.ko} 노드에 배치되는 파드는 몇 개일까요?`,
+    },
     listing: NODES.map(
       ({ zone, labels }, i) => `node-${i + 1}  2 CPUs  zone=${zone}  disk=${labels.disk}`,
     ).join('\n'),
@@ -63,10 +63,10 @@ const nodeSelectorTopic = createTopic(
   combine(['ssd', 'hdd'], ['a', 'b', 'c']),
   (disk, zone) =>
     createCountQuestion(
-      text(
-        `Each requests 1.5 CPUs, and its nodeSelector has disk=${disk} and zone=${zone}.`,
-        `파드마다 CPU 1.5개를 요청하고, nodeSelector에는 disk=${disk}, zone=${zone} 조건이 있어요.`,
-      ),
+      {
+        en: `Each requests 1.5 CPUs, and its nodeSelector has disk=${disk} and zone=${zone}.`,
+        ko: `파드마다 CPU 1.5개를 요청하고, nodeSelector에는 disk=${disk}, zone=${zone} 조건이 있어요.`,
+      },
       { ...WHOLE_NODE, nodeSelector: { disk, [TOPOLOGY_KEYS.zone]: zone } },
     ),
 );
@@ -78,10 +78,10 @@ const antiAffinityTopic = createTopic(
     const podAffinityTerm = createAffinityTerm('web', key);
     const term = type === 'required' ? podAffinityTerm : { weight: 100, podAffinityTerm };
     return createCountQuestion(
-      text(
-        `They have a ${type} podAntiAffinity to each other, by ${key}.`,
-        `파드끼리 ${key} 기준의 ${type} podAntiAffinity가 있어요.`,
-      ),
+      {
+        en: `They have a ${type} podAntiAffinity to each other, by ${key}.`,
+        ko: `파드끼리 ${key} 기준의 ${type} podAntiAffinity가 있어요.`,
+      },
       {
         affinity: {
           podAntiAffinity: { [`${type}DuringSchedulingIgnoredDuringExecution`]: [term] },
@@ -96,10 +96,10 @@ const requestsTopic = createTopic(
   combine([0.5, 1.5, 2.5], [3, 4]),
   (request, limit) =>
     createCountQuestion(
-      text(
-        `Each requests ${request} CPUs, with a limit of ${limit}.`,
-        `파드마다 CPU 요청량은 ${request}개, limit은 ${limit}개예요.`,
-      ),
+      {
+        en: `Each requests ${request} CPUs, with a limit of ${limit}.`,
+        ko: `파드마다 CPU 요청량은 ${request}개, limit은 ${limit}개예요.`,
+      },
       withResources({ requests: { cpu: `${request}` }, limits: { cpu: `${limit}` } }),
     ),
 );
@@ -109,10 +109,10 @@ const affinityTopic = createTopic(
   combine(['node-1', 'node-4'], listKeys(TOPOLOGY_KEYS)),
   (nodeName, key) =>
     createCountQuestion(
-      text(
-        `Each requests 1.5 CPUs, and has a required podAffinity by ${key} to a tiny pod on ${nodeName}.`,
-        `파드마다 CPU 1.5개를 요청하고, ${nodeName}의 작은 파드에 대해 ${key} 기준의 required podAffinity가 있어요.`,
-      ),
+      {
+        en: `Each requests 1.5 CPUs, and has a required podAffinity by ${key} to a tiny pod on ${nodeName}.`,
+        ko: `파드마다 CPU 1.5개를 요청하고, ${nodeName}의 작은 파드에 대해 ${key} 기준의 required podAffinity가 있어요.`,
+      },
       {
         ...WHOLE_NODE,
         affinity: {
@@ -138,10 +138,10 @@ const spreadBy = (maxSkew: number, fields: object = {}) => ({
 
 const spreadTopic = createTopic('zone-spread', combine([1, 2], [0.5, 1.5]), (maxSkew, cpu) =>
   createCountQuestion(
-    text(
-      `Each requests ${cpu} CPUs, and they must spread over the zones with maxSkew ${maxSkew}.`,
-      `파드마다 CPU ${cpu}개를 요청하고, maxSkew ${maxSkew} 이내로 영역에 분산돼야 해요.`,
-    ),
+    {
+      en: `Each requests ${cpu} CPUs, and they must spread over the zones with maxSkew ${maxSkew}.`,
+      ko: `파드마다 CPU ${cpu}개를 요청하고, maxSkew ${maxSkew} 이내로 영역에 분산돼야 해요.`,
+    },
     { ...withResources({ requests: { cpu: `${cpu}` } }), ...spreadBy(maxSkew) },
   ),
 );
@@ -151,17 +151,17 @@ const taintedZoneTopic = createTopic(
   combine([1, 2, 3], ['Ignore', 'Honor']),
   (maxSkew, nodeTaintsPolicy) => ({
     ...createCountQuestion(
-      text(
-        `They must spread over the zones with maxSkew ${maxSkew} and nodeTaintsPolicy ${nodeTaintsPolicy}. node-6 has a NoSchedule taint.`,
-        `maxSkew ${maxSkew}, nodeTaintsPolicy ${nodeTaintsPolicy} 설정으로 영역에 분산돼야 해요. node-6에는 NoSchedule 테인트가 있어요.`,
-      ),
+      {
+        en: `They must spread over the zones with maxSkew ${maxSkew} and nodeTaintsPolicy ${nodeTaintsPolicy}. node-6 has a NoSchedule taint.`,
+        ko: `maxSkew ${maxSkew}, nodeTaintsPolicy ${nodeTaintsPolicy} 설정으로 영역에 분산돼야 해요. node-6에는 NoSchedule 테인트가 있어요.`,
+      },
       spreadBy(maxSkew, { nodeTaintsPolicy }),
       [command(6, 'kubectl taint node node-6 repair:NoSchedule')],
     ),
-    reason: text(
-      'With Ignore, the empty zone c still counts for the skew.',
-      'Ignore이면 비어 있는 영역 c도 skew 계산에 들어가요.',
-    ),
+    reason: {
+      en: 'With Ignore, the empty zone c still counts for the skew.',
+      ko: 'Ignore이면 비어 있는 영역 c도 skew 계산에 들어가요.',
+    },
   }),
 );
 
@@ -170,10 +170,10 @@ const schedulerNameTopic = createTopic(
   combine(['default-scheduler', 'packer'], [0.5, 1.5]),
   (schedulerName, cpu) =>
     createCountQuestion(
-      text(
-        `Each requests ${cpu} CPUs and has the schedulerName ${schedulerName}. kube-scheduler runs alone, with its default configuration.`,
-        `파드마다 CPU ${cpu}개를 요청하고 schedulerName에 ${schedulerName} 값을 적었어요. 스케줄러는 기본 설정의 kube-scheduler뿐이에요.`,
-      ),
+      {
+        en: `Each requests ${cpu} CPUs and has the schedulerName ${schedulerName}. kube-scheduler runs alone, with its default configuration.`,
+        ko: `파드마다 CPU ${cpu}개를 요청하고 schedulerName에 ${schedulerName} 값을 적었어요. 스케줄러는 기본 설정의 kube-scheduler뿐이에요.`,
+      },
       { ...withResources({ requests: { cpu: `${cpu}` } }), schedulerName },
     ),
 );

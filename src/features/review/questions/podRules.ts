@@ -1,15 +1,15 @@
 /** Questions about a pod's tolerations and priority. */
 
 import { apply, command, createCluster, createPod, readNodeName } from './manifests';
-import { combine, type Topic, text, YES_NO } from './topic';
+import { combine, type Topic, YES_NO } from './topic';
 
 const toleration: Topic = {
   id: 'toleration',
   lesson: 'taints',
-  rule: text(
-    'A toleration must match the taint’s key, value and effect. Exists matches any value, and an omitted key or effect matches all.',
-    '톨러레이션은 테인트의 키, 값, 이펙트와 맞아야 해요. Exists는 모든 값에 맞고, 키나 이펙트를 생략하면 그 항목은 모두 맞아요.',
-  ),
+  rule: {
+    en: 'A toleration must match the taint’s key, value and effect. Exists matches any value, and an omitted key or effect matches all.',
+    ko: '톨러레이션은 테인트의 키, 값, 이펙트와 맞아야 해요. Exists는 모든 값에 맞고, 키나 이펙트를 생략하면 그 항목은 모두 맞아요.',
+  },
   labels: YES_NO,
   variants: combine<[string, Record<string, string>]>(
     ['NoSchedule', 'NoExecute'],
@@ -22,10 +22,10 @@ const toleration: Topic = {
     ],
   ).map(([effect, fields]) => ({
     parameters: [effect, ...Object.values(fields)],
-    prompt: text(
-      `The only node has the taint team=ml:${effect}. Is a pod with this toleration scheduled?`,
-      `하나뿐인 노드에 team=ml:${effect} 테인트가 있어요. 이 톨러레이션을 가진 파드는 배치될까요?`,
-    ),
+    prompt: {
+      en: `The only node has the taint team=ml:${effect}. Is a pod with this toleration scheduled?`,
+      ko: `하나뿐인 노드에 team=ml:${effect} 테인트가 있어요. 이 톨러레이션을 가진 파드는 배치될까요?`,
+    },
     listing: Object.entries(fields)
       .map((field) => field.join(': '))
       .join('\n'),
@@ -41,22 +41,22 @@ const toleration: Topic = {
 const preemption: Topic = {
   id: 'preemption',
   lesson: 'preemption',
-  rule: text(
-    'The scheduler preempts only pods of lower priority, spares the higher ones where it can, and preempts none unless the new pod then fits.',
-    '스케줄러는 우선순위가 더 낮은 파드만 선점하고, 그중 높은 파드는 되도록 남겨요. 선점해도 새 파드가 들어가지 못하면 아무것도 선점하지 않아요.',
-  ),
+  rule: {
+    en: 'The scheduler preempts only pods of lower priority, spares the higher ones where it can, and preempts none unless the new pod then fits.',
+    ko: '스케줄러는 우선순위가 더 낮은 파드만 선점하고, 그중 높은 파드는 되도록 남겨요. 선점해도 새 파드가 들어가지 못하면 아무것도 선점하지 않아요.',
+  },
   labels: {
-    a: text('Only a', 'a만'),
-    b: text('Only b', 'b만'),
-    'a,b': text('Both', '둘 다'),
-    none: text('Neither', '없음'),
+    a: { en: 'Only a', ko: 'a만' },
+    b: { en: 'Only b', ko: 'b만' },
+    'a,b': { en: 'Both', ko: '둘 다' },
+    none: { en: 'Neither', ko: '없음' },
   },
   variants: combine([10, 30], [20, 40], [2, 4]).map(([first, priority, cpu]) => ({
     parameters: [first, priority, cpu],
-    prompt: text(
-      `The only node has 4 CPUs. Pods a (priority ${first}) and b (priority 20) request 2 each. A new pod with priority ${priority} requests ${cpu}. Which pods are preempted?`,
-      `하나뿐인 노드에 CPU가 4개 있고, 파드 a(우선순위 ${first}), b(우선순위 20)가 2개씩 요청했어요. 우선순위가 ${priority}인 새 파드가 ${cpu}개를 요청하면 어느 파드가 선점될까요?`,
-    ),
+    prompt: {
+      en: `The only node has 4 CPUs. Pods a (priority ${first}) and b (priority 20) request 2 each. A new pod with priority ${priority} requests ${cpu}. Which pods are preempted?`,
+      ko: `하나뿐인 노드에 CPU가 4개 있고, 파드 a(우선순위 ${first}), b(우선순위 20)가 2개씩 요청했어요. 우선순위가 ${priority}인 새 파드가 ${cpu}개를 요청하면 어느 파드가 선점될까요?`,
+    },
     experiment: {
       cluster: createCluster([{ cpu: '4' }]),
       timeline: Object.entries({ a: first, b: 20, new: priority }).flatMap(([name, value], i) => [

@@ -1,8 +1,8 @@
 /** The questions with the answers that their runs gave. `npm run regenerate` records those. */
 
-import type { LocalizedText } from '../../../i18n/text';
+import { inBothLanguages, type LocalizedText } from '../../../i18n/text';
 import answers from './answers.json' with { type: 'json' };
-import { type Topic, text, type Variant } from './topic';
+import type { Topic, Variant } from './topic';
 import { VARIANTS } from './topics';
 
 export interface Question extends Variant {
@@ -19,5 +19,5 @@ export const QUESTIONS: readonly Question[] = VARIANTS.flatMap((variant) => {
 });
 
 export function getLabel({ topic }: Question, answer: string): LocalizedText {
-  return topic.labels?.[answer] ?? text(answer);
+  return topic.labels?.[answer] ?? inBothLanguages(answer);
 }

@@ -1,31 +1,31 @@
 /** Questions about etcd's quorum, and about replicated stores in a partition. */
 
-import type { LocalizedText } from '../../../i18n/text';
-import { combine, listNames, type Topic, text, YES_NO } from './topic';
+import { inBothLanguages, type LocalizedText } from '../../../i18n/text';
+import { combine, listNames, type Topic, YES_NO } from './topic';
 
 export const MEMBER_COUNTS = [1, 2, 3, 4, 5, 6, 7];
 
 const commit: Topic = {
   id: 'commit',
   lesson: 'quorum-loss',
-  rule: text(
-    'A write commits when a quorum has stored it: more than half of all members, counting those that are down.',
-    '쓰기는 쿼럼이 저장해야 커밋돼요. 쿼럼은 멈춘 멤버까지 포함한 전체의 과반수예요.',
-  ),
+  rule: {
+    en: 'A write commits when a quorum has stored it: more than half of all members, counting those that are down.',
+    ko: '쓰기는 쿼럼이 저장해야 커밋돼요. 쿼럼은 멈춘 멤버까지 포함한 전체의 과반수예요.',
+  },
   labels: YES_NO,
   variants: combine(MEMBER_COUNTS, [1, 2, 3, 4])
     .filter(([members, down]) => down <= members)
     .map(([members, down]) => ({
       parameters: [members, down],
       isTrivial: members === down,
-      reason: text(
-        `That leaves ${members - down} of ${members}.`,
-        `${members}개 중 ${members - down}개가 남아요.`,
-      ),
-      prompt: text(
-        `A ${members}-member etcd cluster has ${down} down. After time for an election, does a write commit?`,
-        `etcd 멤버 ${members}개 중 ${down}개가 멈췄어요. 리더를 선출할 시간이 지난 뒤, 쓰기는 커밋될까요?`,
-      ),
+      reason: {
+        en: `That leaves ${members - down} of ${members}.`,
+        ko: `${members}개 중 ${members - down}개가 남아요.`,
+      },
+      prompt: {
+        en: `A ${members}-member etcd cluster has ${down} down. After time for an election, does a write commit?`,
+        ko: `etcd 멤버 ${members}개 중 ${down}개가 멈췄어요. 리더를 선출할 시간이 지난 뒤, 쓰기는 커밋될까요?`,
+      },
       experiment: {
         cluster: { etcd: { members }, clients: [{ name: 'c1' }] },
         timeline: [
@@ -43,16 +43,16 @@ const commit: Topic = {
 const quorumSize: Topic = {
   id: 'quorum-size',
   lesson: 'first-election',
-  rule: text(
-    'The quorum of n voting members is n/2, rounded down, plus 1.',
-    '투표 멤버가 n개이면 쿼럼은 n/2를 내림하고 1을 더한 수예요.',
-  ),
+  rule: {
+    en: 'The quorum of n voting members is n/2, rounded down, plus 1.',
+    ko: '투표 멤버가 n개이면 쿼럼은 n/2를 내림하고 1을 더한 수예요.',
+  },
   variants: MEMBER_COUNTS.map((members) => ({
     parameters: [members],
-    prompt: text(
-      `A candidate in a ${members}-member etcd cluster votes for itself. How many votes does it need in total?`,
-      `멤버가 ${members}개인 etcd에서 후보는 자기 표를 포함해 몇 표가 필요할까요?`,
-    ),
+    prompt: {
+      en: `A candidate in a ${members}-member etcd cluster votes for itself. How many votes does it need in total?`,
+      ko: `멤버가 ${members}개인 etcd에서 후보는 자기 표를 포함해 몇 표가 필요할까요?`,
+    },
     experiment: { cluster: { etcd: { members } }, timeline: [], seconds: 4 },
     isTrivial: members === 1,
     readAnswer: (get) => get('etcd.quorum'),
@@ -62,11 +62,15 @@ const quorumSize: Topic = {
 const revisions: Topic = {
   id: 'revisions',
   lesson: 'revisions-watch',
-  rule: text(
-    'Each write adds 1 to the revision of the whole store, so these are revisions 2, 3 and 4. After a compaction, earlier revisions cannot be read or watched.',
-    '쓰기마다 저장소 전체의 리비전이 1씩 늘어서 세 쓰기는 리비전 2, 3, 4예요. 컴팩션한 리비전보다 앞선 리비전은 읽거나 감시할 수 없어요.',
-  ),
-  labels: { red: text('red'), blue: text('blue'), compacted: text('An error', '오류') },
+  rule: {
+    en: 'Each write adds 1 to the revision of the whole store, so these are revisions 2, 3 and 4. After a compaction, earlier revisions cannot be read or watched.',
+    ko: '쓰기마다 저장소 전체의 리비전이 1씩 늘어서 세 쓰기는 리비전 2, 3, 4예요. 컴팩션한 리비전보다 앞선 리비전은 읽거나 감시할 수 없어요.',
+  },
+  labels: {
+    red: inBothLanguages('red'),
+    blue: inBothLanguages('blue'),
+    compacted: { en: 'An error', ko: '오류' },
+  },
   variants: combine([2, 3, 4], [2, 3, 4]).map(([compacted, revision]) => {
     const lines = [
       'put color red',
@@ -77,10 +81,10 @@ const revisions: Topic = {
     ];
     return {
       parameters: [compacted, revision],
-      prompt: text(
-        'An empty etcd is at revision 1. What does the last command return?',
-        '빈 etcd의 리비전은 1이에요. 마지막 명령의 결과는 무엇일까요?',
-      ),
+      prompt: {
+        en: 'An empty etcd is at revision 1. What does the last command return?',
+        ko: '빈 etcd의 리비전은 1이에요. 마지막 명령의 결과는 무엇일까요?',
+      },
       listing: lines.map((line) => `$ etcdctl ${line}`).join('\n'),
       experiment: {
         cluster: { etcd: { members: 1 }, clients: [{ name: 'c1' }] },
@@ -107,11 +111,15 @@ export function partition(prefix: string, count: number, firstSize: number) {
 const read: Topic = {
   id: 'read',
   lesson: 'minority-leader',
-  rule: text(
-    'Only a side with a quorum commits writes and serves linearizable reads. A serializable read returns the member’s own value, which may be stale.',
-    '쿼럼이 있는 쪽만 쓰기를 커밋하고 linearizable 읽기에 응답해요. serializable 읽기는 그 멤버의 값을 돌려주므로 오래된 값일 수 있어요.',
-  ),
-  labels: { 1: text('x=1'), 2: text('x=2'), error: text('An error', '오류') },
+  rule: {
+    en: 'Only a side with a quorum commits writes and serves linearizable reads. A serializable read returns the member’s own value, which may be stale.',
+    ko: '쿼럼이 있는 쪽만 쓰기를 커밋하고 linearizable 읽기에 응답해요. serializable 읽기는 그 멤버의 값을 돌려주므로 오래된 값일 수 있어요.',
+  },
+  labels: {
+    1: inBothLanguages('x=1'),
+    2: inBothLanguages('x=2'),
+    error: { en: 'An error', ko: '오류' },
+  },
   variants: combine(
     [
       [3, 2],
@@ -127,10 +135,10 @@ const read: Topic = {
     const put = { do: 'put', client: 'writer', member: 'e1', key: 'x' };
     return {
       parameters: [members, size, member, consistency],
-      prompt: text(
-        `etcd holds x=1 and is partitioned as shown. Later, a client sends x=2 to e1. What does a ${consistency} read at ${member} then return?`,
-        `x=1을 저장한 etcd가 아래처럼 분할됐어요. 얼마 뒤 클라이언트가 e1에 x=2를 보내요. 그 뒤 ${member}에서 ${consistency} 읽기를 하면 결과는 무엇일까요?`,
-      ),
+      prompt: {
+        en: `etcd holds x=1 and is partitioned as shown. Later, a client sends x=2 to e1. What does a ${consistency} read at ${member} then return?`,
+        ko: `x=1을 저장한 etcd가 아래처럼 분할됐어요. 얼마 뒤 클라이언트가 e1에 x=2를 보내요. 그 뒤 ${member}에서 ${consistency} 읽기를 하면 결과는 무엇일까요?`,
+      },
       listing: cut.groups.map((group) => group.join(' ')).join('  |  '),
       experiment: {
         cluster: { etcd: { members }, clients: [{ name: 'writer' }, { name: 'reader' }] },
@@ -171,25 +179,25 @@ function createPartitionedStore(lane: object, size: number, seconds: number) {
 const quorums: Topic = {
   id: 'quorums',
   lesson: 'sloppy-quorum',
-  rule: text(
-    'With strict quorums, a read needs R reachable replicas and a write needs W.',
-    '엄격한 쿼럼에서는 읽기에 R개, 쓰기에 W개의 복제본이 응답해야 해요.',
-  ),
+  rule: {
+    en: 'With strict quorums, a read needs R reachable replicas and a write needs W.',
+    ko: '엄격한 쿼럼에서는 읽기에 R개, 쓰기에 W개의 복제본이 응답해야 해요.',
+  },
   labels: {
-    'read,write': text('Reads and writes', '읽기와 쓰기 모두'),
-    read: text('Only reads', '읽기만'),
-    write: text('Only writes', '쓰기만'),
-    none: text('Neither', '둘 다 실패'),
+    'read,write': { en: 'Reads and writes', ko: '읽기와 쓰기 모두' },
+    read: { en: 'Only reads', ko: '읽기만' },
+    write: { en: 'Only writes', ko: '쓰기만' },
+    none: { en: 'Neither', ko: '둘 다 실패' },
   },
   variants: combine([1, 2, 3, 4], [2, 3, 4], [
     ['A', 3],
     ['B', 2],
   ] as const).map(([r, w, [side, size]]) => ({
     parameters: [r, w, size],
-    prompt: text(
-      `A leaderless store has strict quorums with N=5, R=${r} and W=${w}. In a partition, a client reaches ${size} replicas. What succeeds?`,
-      `리더 없는 저장소가 N=5, R=${r}, W=${w}의 엄격한 쿼럼을 써요. 네트워크 분할로 클라이언트가 복제본 ${size}개에만 닿아요. 무엇이 성공할까요?`,
-    ),
+    prompt: {
+      en: `A leaderless store has strict quorums with N=5, R=${r} and W=${w}. In a partition, a client reaches ${size} replicas. What succeeds?`,
+      ko: `리더 없는 저장소가 N=5, R=${r}, W=${w}의 엄격한 쿼럼을 써요. 네트워크 분할로 클라이언트가 복제본 ${size}개에만 닿아요. 무엇이 성공할까요?`,
+    },
     experiment: createPartitionedStore({ preset: 'cassandra-quorum', set: { n: 5, r, w } }, 3, 30),
     readAnswer: (get) =>
       ['read', 'write'].filter((op) => Number(get(`lab.store.${side}.${op}.ok`)) > 0).join() ||
@@ -209,10 +217,10 @@ export const STORES = {
 function askAboutStores(question: LocalizedText, letter: 'p' | 'e'): Topic['variants'] {
   return Object.entries(STORES).map(([name, lane]) => ({
     parameters: [name],
-    prompt: text(
-      `${name} runs on five nodes in three regions. ${question.en}`,
-      `${name} 저장소가 세 리전의 노드 다섯 개에서 실행돼요. ${question.ko}`,
-    ),
+    prompt: {
+      en: `${name} runs on five nodes in three regions. ${question.en}`,
+      ko: `${name} 저장소가 세 리전의 노드 다섯 개에서 실행돼요. ${question.ko}`,
+    },
     experiment: { ...createPartitionedStore(lane, 2, 28), ...(letter === 'e' && { timeline: [] }) },
     readAnswer: (get) => get(`lab.store.letters.${letter}`),
   }));
@@ -221,17 +229,17 @@ function askAboutStores(question: LocalizedText, letter: 'p' | 'e'): Topic['vari
 const cap: Topic = {
   id: 'cap',
   lesson: 'cap-databases',
-  rule: text(
-    'Consistency means that no read is stale, and availability that both sides answer every request. A store that serves stale reads and also fails requests keeps neither.',
-    '일관성은 오래된 값을 읽지 않는 것이고, 가용성은 양쪽이 모든 요청에 응답하는 것이에요. 오래된 값을 돌려주면서 요청도 실패하면 둘 다 지키지 못해요.',
-  ),
+  rule: {
+    en: 'Consistency means that no read is stale, and availability that both sides answer every request. A store that serves stale reads and also fails requests keeps neither.',
+    ko: '일관성은 오래된 값을 읽지 않는 것이고, 가용성은 양쪽이 모든 요청에 응답하는 것이에요. 오래된 값을 돌려주면서 요청도 실패하면 둘 다 지키지 못해요.',
+  },
   labels: {
-    C: text('Consistency', '일관성'),
-    A: text('Availability', '가용성'),
-    '-': text('Neither', '둘 다 아님'),
+    C: { en: 'Consistency', ko: '일관성' },
+    A: { en: 'Availability', ko: '가용성' },
+    '-': { en: 'Neither', ko: '둘 다 아님' },
   },
   variants: askAboutStores(
-    text('What does it keep in a partition?', '네트워크 분할 중에 무엇을 지킬까요?'),
+    { en: 'What does it keep in a partition?', ko: '네트워크 분할 중에 무엇을 지킬까요?' },
     'p',
   ),
 };
@@ -239,19 +247,19 @@ const cap: Topic = {
 const pacelc: Topic = {
   id: 'pacelc',
   lesson: 'pacelc-else',
-  rule: text(
-    'Asking a quorum or a primary in another region costs latency (EC). Reading the nearest replica risks a stale value (EL).',
-    '다른 리전의 쿼럼이나 프라이머리에 물으면 느리고(EC), 가까운 복제본에서 읽으면 오래된 값일 수 있어요(EL).',
-  ),
+  rule: {
+    en: 'Asking a quorum or a primary in another region costs latency (EC). Reading the nearest replica risks a stale value (EL).',
+    ko: '다른 리전의 쿼럼이나 프라이머리에 물으면 느리고(EC), 가까운 복제본에서 읽으면 오래된 값일 수 있어요(EL).',
+  },
   labels: {
-    C: text('Current, but slower', '느리지만 최신 값'),
-    L: text('Fast, but can be stale', '빠르지만 오래됐을 수 있는 값'),
+    C: { en: 'Current, but slower', ko: '느리지만 최신 값' },
+    L: { en: 'Fast, but can be stale', ko: '빠르지만 오래됐을 수 있는 값' },
   },
   variants: askAboutStores(
-    text(
-      'What are its reads like while the network is healthy?',
-      '네트워크가 정상일 때 어떤 값을 읽을까요?',
-    ),
+    {
+      en: 'What are its reads like while the network is healthy?',
+      ko: '네트워크가 정상일 때 어떤 값을 읽을까요?',
+    },
     'e',
   ),
 };

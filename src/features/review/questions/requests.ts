@@ -1,30 +1,30 @@
 /** Questions about the API server's status codes, and about faults in a manifest. */
 
-import type { LocalizedText } from '../../../i18n/text';
+import { inBothLanguages, type LocalizedText } from '../../../i18n/text';
 import { apply, command, createCluster, createPod, IMAGE, readLastOutput } from './manifests';
-import { combine, type ReadValue, type Topic, text } from './topic';
+import { combine, type ReadValue, type Topic } from './topic';
 
 const CALLERS = {
-  stranger: text('A client with an unknown token', '등록되지 않은 토큰을 쓰는 클라이언트가'),
-  reader: text('A user who may only read pods', '파드 조회 권한만 있는 사용자가'),
-  writer: text('A user who may create pods', '파드 생성 권한이 있는 사용자가'),
+  stranger: { en: 'A client with an unknown token', ko: '등록되지 않은 토큰을 쓰는 클라이언트가' },
+  reader: { en: 'A user who may only read pods', ko: '파드 조회 권한만 있는 사용자가' },
+  writer: { en: 'A user who may create pods', ko: '파드 생성 권한이 있는 사용자가' },
 };
 
 function describeRequest(token: string, port: number, quota: number, name: string): LocalizedText {
   if (token === 'stranger')
-    return text('The token belongs to no user.', '토큰으로 사용자를 알 수 없어요.');
+    return { en: 'The token belongs to no user.', ko: '토큰으로 사용자를 알 수 없어요.' };
   if (token === 'reader')
-    return text(
-      'The user is known, but may not create pods.',
-      '인증은 되지만 파드 생성 권한이 없어요.',
-    );
-  if (port > 65535) return text(`Port ${port} is above 65535.`, '포트가 65535보다 커요.');
+    return {
+      en: 'The user is known, but may not create pods.',
+      ko: '인증은 되지만 파드 생성 권한이 없어요.',
+    };
+  if (port > 65535) return { en: `Port ${port} is above 65535.`, ko: '포트가 65535보다 커요.' };
   if (quota === 1)
-    return text('web already uses up the quota.', 'web 파드가 이미 쿼터를 다 썼어요.');
-  return text(
-    `1 pod is below the quota of ${quota}, and the name ${name} is ${name === 'web' ? 'taken' : 'free'}.`,
-    `쿼터 ${quota}개 중 1개만 썼고, ${name} 이름은 ${name === 'web' ? '이미 있어요' : '아직 없어요'}.`,
-  );
+    return { en: 'web already uses up the quota.', ko: 'web 파드가 이미 쿼터를 다 썼어요.' };
+  return {
+    en: `1 pod is below the quota of ${quota}, and the name ${name} is ${name === 'web' ? 'taken' : 'free'}.`,
+    ko: `쿼터 ${quota}개 중 1개만 썼고, ${name} 이름은 ${name === 'web' ? '이미 있어요' : '아직 없어요'}.`,
+  };
 }
 
 function readStatus(get: ReadValue): string | undefined {
@@ -34,26 +34,26 @@ function readStatus(get: ReadValue): string | undefined {
 const status: Topic = {
   id: 'status',
   lesson: 'rejected',
-  rule: text(
-    'The first stage that rejects the request decides: authentication (401), authorization (403), mutating admission (403), validation (422), validating admission such as a quota (403), then storage (409).',
-    '가장 먼저 거부하는 단계가 코드를 정해요. 인증(401), 인가(403), 변형 어드미션(403), 요청 검증(422), 쿼터 같은 검증 어드미션(403), 저장(409) 순서예요.',
-  ),
+  rule: {
+    en: 'The first stage that rejects the request decides: authentication (401), authorization (403), mutating admission (403), validation (422), validating admission such as a quota (403), then storage (409).',
+    ko: '가장 먼저 거부하는 단계가 코드를 정해요. 인증(401), 인가(403), 변형 어드미션(403), 요청 검증(422), 쿼터 같은 검증 어드미션(403), 저장(409) 순서예요.',
+  },
   labels: {
-    created: text('201 Created'),
-    Unauthorized: text('401 Unauthorized'),
-    Forbidden: text('403 Forbidden'),
-    AlreadyExists: text('409 AlreadyExists'),
-    Invalid: text('422 Invalid'),
+    created: inBothLanguages('201 Created'),
+    Unauthorized: inBothLanguages('401 Unauthorized'),
+    Forbidden: inBothLanguages('403 Forbidden'),
+    AlreadyExists: inBothLanguages('409 AlreadyExists'),
+    Invalid: inBothLanguages('422 Invalid'),
   },
   variants: combine(Object.entries(CALLERS), [80, 80000], [1, 2, 5], ['web', 'shop'])
     .filter(([[token], , quota]) => token === 'writer' || quota === 5)
     .map(([[token, caller], containerPort, quota, name]) => ({
       parameters: [token, containerPort, quota, name],
       reason: describeRequest(token, containerPort, quota, name),
-      prompt: text(
-        `A namespace holds one pod, web, and has a pod quota of ${quota}. ${caller.en} posts a pod named ${name} with containerPort ${containerPort}. What is the response?`,
-        `네임스페이스에 파드 web 하나가 있고, 파드 쿼터는 ${quota}개예요. ${caller.ko} ${name} 파드(containerPort: ${containerPort}) 하나를 POST해요. 응답은 무엇일까요?`,
-      ),
+      prompt: {
+        en: `A namespace holds one pod, web, and has a pod quota of ${quota}. ${caller.en} posts a pod named ${name} with containerPort ${containerPort}. What is the response?`,
+        ko: `네임스페이스에 파드 web 하나가 있고, 파드 쿼터는 ${quota}개예요. ${caller.ko} ${name} 파드(containerPort: ${containerPort}) 하나를 POST해요. 응답은 무엇일까요?`,
+      },
       experiment: {
         cluster: {
           ...createCluster(1),
@@ -88,17 +88,17 @@ const status: Topic = {
 const admission: Topic = {
   ...status,
   id: 'admission',
-  rule: text(
-    'Mutating admission looks up the ServiceAccount to mount its token, and answers 403 if there is none. Validation comes next, and answers 422 for a port above 65535.',
-    '변형 어드미션은 토큰을 마운트하려고 서비스어카운트를 찾고, 없으면 403으로 거부해요. 그다음 요청 검증이 65535보다 큰 포트를 422로 거부해요.',
-  ),
+  rule: {
+    en: 'Mutating admission looks up the ServiceAccount to mount its token, and answers 403 if there is none. Validation comes next, and answers 422 for a port above 65535.',
+    ko: '변형 어드미션은 토큰을 마운트하려고 서비스어카운트를 찾고, 없으면 403으로 거부해요. 그다음 요청 검증이 65535보다 큰 포트를 422로 거부해요.',
+  },
   variants: combine(['default', 'robot'], [80, 80000]).map(
     ([serviceAccountName, containerPort]) => ({
       parameters: [serviceAccountName, containerPort],
-      prompt: text(
-        'A namespace has only the default ServiceAccount. An administrator creates a pod with these values. What is the response?',
-        '네임스페이스에 default 서비스어카운트만 있어요. 관리자가 아래 값으로 파드를 만들면 응답은 무엇일까요?',
-      ),
+      prompt: {
+        en: 'A namespace has only the default ServiceAccount. An administrator creates a pod with these values. What is the response?',
+        ko: '네임스페이스에 default 서비스어카운트만 있어요. 관리자가 아래 값으로 파드를 만들면 응답은 무엇일까요?',
+      },
       listing: `serviceAccountName: ${serviceAccountName}\ncontainerPort: ${containerPort}`,
       experiment: {
         cluster: createCluster(1),
@@ -121,31 +121,31 @@ const admission: Topic = {
 
 // biome-ignore format: a table, one line for each fault
 const FAULTS = [
-  ['name: web', 'name: Web', 'A name cannot have a capital letter.', '이름에는 대문자를 쓸 수 없어요.'],
-  ['name: web', 'name: web_1', 'A name cannot have an underscore.', '이름에는 밑줄을 쓸 수 없어요.'],
-  ['labels: {app: web}', 'labels: {app: shop}', 'The selector needs app=web, but the template has app=shop.', '셀렉터는 app=web인데 템플릿은 app=shop이에요.'],
-  ['labels: {app: web}', 'labels: {run: web}', 'The selector needs app=web, but the template has run=web.', '셀렉터는 app=web인데 템플릿은 run=web이에요.'],
-  ['Always', 'Never', 'This kind allows only Always. Never suits a Job.', '이 종류는 Always만 허용해요. Never는 잡에 써요.'],
-  ['Always', 'OnFailure', 'This kind allows only Always. OnFailure suits a Job.', '이 종류는 Always만 허용해요. OnFailure는 잡에 써요.'],
-  ['250m', '250', 'Without the m, 250 means 250 CPUs, above the 500m limit.', 'm이 없는 250은 CPU 250개라서 상한 500m보다 커요.'],
-  ['250m', '0.6', '0.6 CPU is 600m, above the 500m limit.', 'CPU 0.6개는 600m이라서 상한 500m보다 커요.'],
+  ['name: web', 'name: Web', { en: 'A name cannot have a capital letter.', ko: '이름에는 대문자를 쓸 수 없어요.' }],
+  ['name: web', 'name: web_1', { en: 'A name cannot have an underscore.', ko: '이름에는 밑줄을 쓸 수 없어요.' }],
+  ['labels: {app: web}', 'labels: {app: shop}', { en: 'The selector needs app=web, but the template has app=shop.', ko: '셀렉터는 app=web인데 템플릿은 app=shop이에요.' }],
+  ['labels: {app: web}', 'labels: {run: web}', { en: 'The selector needs app=web, but the template has run=web.', ko: '셀렉터는 app=web인데 템플릿은 run=web이에요.' }],
+  ['Always', 'Never', { en: 'This kind allows only Always. Never suits a Job.', ko: '이 종류는 Always만 허용해요. Never는 잡에 써요.' }],
+  ['Always', 'OnFailure', { en: 'This kind allows only Always. OnFailure suits a Job.', ko: '이 종류는 Always만 허용해요. OnFailure는 잡에 써요.' }],
+  ['250m', '250', { en: 'Without the m, 250 means 250 CPUs, above the 500m limit.', ko: 'm이 없는 250은 CPU 250개라서 상한 500m보다 커요.' }],
+  ['250m', '0.6', { en: '0.6 CPU is 600m, above the 500m limit.', ko: 'CPU 0.6개는 600m이라서 상한 500m보다 커요.' }],
 ] as const;
 
 const manifest: Topic = {
   id: 'manifest',
   lesson: 'rejected',
-  rule: text(
-    'Validation answers 422 and names the field.',
-    '요청 검증은 422 응답으로 잘못된 필드를 알려 줘요.',
-  ),
+  rule: {
+    en: 'Validation answers 422 and names the field.',
+    ko: '요청 검증은 422 응답으로 잘못된 필드를 알려 줘요.',
+  },
   labels: Object.fromEntries(
     ['metadata.name', 'metadata.labels', 'spec.restartPolicy', 'resources.requests'].map((path) => [
       path,
-      text(path.replace(/^.*\./, '')),
+      inBothLanguages(path.replace(/^.*\./, '')),
     ]),
   ),
   variants: combine(['Deployment', 'ReplicaSet'], FAULTS).map(
-    ([kind, [valid, invalid, en, ko]]) => {
+    ([kind, [valid, invalid, reason]]) => {
       const listing = `apiVersion: apps/v1
 kind: ${kind}
 metadata: {name: web}
@@ -163,11 +163,11 @@ spec:
           limits: {cpu: 500m}`.replace(valid, invalid);
       return {
         parameters: [kind, invalid],
-        reason: text(en, ko),
-        prompt: text(
-          'The API server rejects this manifest. Which field does it name?',
-          'API 서버가 이 매니페스트를 거부해요. 어느 필드가 문제일까요?',
-        ),
+        reason,
+        prompt: {
+          en: 'The API server rejects this manifest. Which field does it name?',
+          ko: 'API 서버가 이 매니페스트를 거부해요. 어느 필드가 문제일까요?',
+        },
         listing,
         experiment: {
           cluster: createCluster(1),

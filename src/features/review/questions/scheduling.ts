@@ -1,5 +1,6 @@
 /** Questions about filtering, scoring and the placement rules. */
 
+import { inBothLanguages } from '../../../i18n/text';
 import {
   apply,
   command,
@@ -8,7 +9,7 @@ import {
   readLastOutput,
   readNodeName,
 } from './manifests';
-import { combine, createTopic, listNames, type ReadValue, type Topic, text, YES_NO } from './topic';
+import { combine, createTopic, listNames, type ReadValue, type Topic, YES_NO } from './topic';
 
 const NODES = listNames('node-', 3);
 const SSD = { disk: 'ssd' };
@@ -61,10 +62,10 @@ function listFeasibleNodes(get: ReadValue, createdAt: number): unknown[] {
 const filter: Topic = {
   id: 'filter',
   lesson: 'feasible',
-  rule: text(
-    'A node must pass every filter: enough unrequested CPU, the labels of the nodeSelector, and no NoSchedule taint that the pod does not tolerate.',
-    '노드는 모든 필터를 통과해야 해요. 요청되지 않은 CPU가 충분하고, nodeSelector의 레이블이 있고, 톨러레이션이 없는 NoSchedule 테인트가 없어야 해요.',
-  ),
+  rule: {
+    en: 'A node must pass every filter: enough unrequested CPU, the labels of the nodeSelector, and no NoSchedule taint that the pod does not tolerate.',
+    ko: '노드는 모든 필터를 통과해야 해요. 요청되지 않은 CPU가 충분하고, nodeSelector의 레이블이 있고, 톨러레이션이 없는 NoSchedule 테인트가 없어야 해요.',
+  },
   variants: combine([0, 1, 2], [1, 2], [0, 1], [0, 1]).map(([shift, cpu, selects, tolerates]) => {
     const { listing, base } = createPlacement(
       shift,
@@ -74,10 +75,10 @@ const filter: Topic = {
     const spec = { ...(selects ? { nodeSelector: SSD } : {}), ...(tolerates ? TOLERATE_GPU : {}) };
     return {
       parameters: [shift, cpu, selects, tolerates],
-      prompt: text(
-        `A pod requests ${cpu} CPU, has ${selects ? 'the nodeSelector disk=ssd' : 'no nodeSelector'} and ${tolerates ? 'tolerates' : 'does not tolerate'} gpu. The list shows the CPU already requested. Exactly which nodes pass the filters?`,
-        `파드가 CPU ${cpu}개를 요청해요. nodeSelector는 ${selects ? 'disk=ssd이고' : '없고'}, gpu 톨러레이션은 ${tolerates ? '있어요' : '없어요'}. 목록의 CPU는 이미 요청된 양이에요. 필터를 통과하는 노드를 모두 고른 것은 무엇일까요?`,
-      ),
+      prompt: {
+        en: `A pod requests ${cpu} CPU, has ${selects ? 'the nodeSelector disk=ssd' : 'no nodeSelector'} and ${tolerates ? 'tolerates' : 'does not tolerate'} gpu. The list shows the CPU already requested. Exactly which nodes pass the filters?`,
+        ko: `파드가 CPU ${cpu}개를 요청해요. nodeSelector는 ${selects ? 'disk=ssd이고' : '없고'}, gpu 톨러레이션은 ${tolerates ? '있어요' : '없어요'}. 목록의 CPU는 이미 요청된 양이에요. 필터를 통과하는 노드를 모두 고른 것은 무엇일까요?`,
+      },
       listing,
       experiment: {
         ...base,
@@ -90,19 +91,19 @@ const filter: Topic = {
 };
 
 const FIXES = {
-  cpu: text('Request less CPU', 'CPU 요청량 줄이기'),
-  memory: text('Request less memory', '메모리 요청량 줄이기'),
-  taint: text('Tolerate the taint gpu', 'gpu 톨러레이션 추가하기'),
-  selector: text('Remove the nodeSelector', 'nodeSelector 지우기'),
+  cpu: { en: 'Request less CPU', ko: 'CPU 요청량 줄이기' },
+  memory: { en: 'Request less memory', ko: '메모리 요청량 줄이기' },
+  taint: { en: 'Tolerate the taint gpu', ko: 'gpu 톨러레이션 추가하기' },
+  selector: { en: 'Remove the nodeSelector', ko: 'nodeSelector 지우기' },
 };
 
 const pending: Topic = {
   id: 'pending',
   lesson: 'scheduling-queue',
-  rule: text(
-    'The message counts the nodes by the first filter that rejected them; “unschedulable” means cordoned. The run tries each change on a copy of the pod.',
-    '메시지는 노드를 처음 탈락시킨 필터별로 집계해요. unschedulable은 통제(cordon)된 노드예요. 실행에서는 파드의 사본마다 변경을 하나씩 시도해요.',
-  ),
+  rule: {
+    en: 'The message counts the nodes by the first filter that rejected them; “unschedulable” means cordoned. The run tries each change on a copy of the pod.',
+    ko: '메시지는 노드를 처음 탈락시킨 필터별로 집계해요. unschedulable은 통제(cordon)된 노드예요. 실행에서는 파드의 사본마다 변경을 하나씩 시도해요.',
+  },
   labels: FIXES,
   variants: combine(Object.keys(FIXES), [2, 3, 4]).map(([fault, nodes]) => {
     const createCopy = (fix: string) =>
@@ -120,10 +121,10 @@ const pending: Topic = {
     };
     return {
       parameters: [fault, nodes],
-      prompt: text(
-        'A pod is Pending with this message. Which change to its manifest gets it a node?',
-        '파드가 이 메시지와 함께 Pending 상태예요. 매니페스트를 어떻게 바꾸면 노드에 배치될까요?',
-      ),
+      prompt: {
+        en: 'A pod is Pending with this message. Which change to its manifest gets it a node?',
+        ko: '파드가 이 메시지와 함께 Pending 상태예요. 매니페스트를 어떻게 바꾸면 노드에 배치될까요?',
+      },
       experiment: {
         cluster: createCluster(Array.from({ length: nodes }, () => node)),
         timeline: [
@@ -146,10 +147,10 @@ const pending: Topic = {
 const winner: Topic = {
   id: 'winner',
   lesson: 'score',
-  rule: text(
-    'Only nodes that pass the filters are scored. LeastAllocated favors the emptiest and MostAllocated the fullest, for up to 100 points. A preferred node affinity adds up to 200.',
-    '필터를 통과한 노드만 점수를 받아요. LeastAllocated는 가장 빈 노드에, MostAllocated는 가장 찬 노드에 최대 100점을 줘요. 선호 노드 어피니티는 최대 200점을 더해요.',
-  ),
+  rule: {
+    en: 'Only nodes that pass the filters are scored. LeastAllocated favors the emptiest and MostAllocated the fullest, for up to 100 points. A preferred node affinity adds up to 200.',
+    ko: '필터를 통과한 노드만 점수를 받아요. LeastAllocated는 가장 빈 노드에, MostAllocated는 가장 찬 노드에 최대 100점을 줘요. 선호 노드 어피니티는 최대 200점을 더해요.',
+  },
   variants: combine([0, 1, 2], ['LeastAllocated', 'MostAllocated'], [0, 1], [0, 1]).map(
     ([shift, strategy, prefers, hasTaint]) => {
       const { listing, base } = createPlacement(
@@ -159,10 +160,10 @@ const winner: Topic = {
       );
       return {
         parameters: [shift, strategy, prefers, hasTaint],
-        prompt: text(
-          `The scheduler scores with ${strategy}. A small pod has no toleration, and ${prefers ? 'prefers disk=ssd' : 'has no affinity'}. The list shows the CPU already requested, and the same share of memory is requested. Which node wins?`,
-          `스케줄러는 ${strategy} 전략을 써요. 작은 파드에 톨러레이션은 없고, ${prefers ? 'disk=ssd를 선호해요' : '어피니티도 없어요'}. 목록의 CPU는 이미 요청된 양이고 메모리도 같은 비율이에요. 어느 노드가 선택될까요?`,
-        ),
+        prompt: {
+          en: `The scheduler scores with ${strategy}. A small pod has no toleration, and ${prefers ? 'prefers disk=ssd' : 'has no affinity'}. The list shows the CPU already requested, and the same share of memory is requested. Which node wins?`,
+          ko: `스케줄러는 ${strategy} 전략을 써요. 작은 파드에 톨러레이션은 없고, ${prefers ? 'disk=ssd를 선호해요' : '어피니티도 없어요'}. 목록의 CPU는 이미 요청된 양이고 메모리도 같은 비율이에요. 어느 노드가 선택될까요?`,
+        },
         listing,
         experiment: {
           ...base,
@@ -179,14 +180,14 @@ const winner: Topic = {
 };
 
 const LABEL_LOSS = {
-  change: text('loses the label that the rule asks for', '규칙이 찾는 레이블이 사라졌어요'),
+  change: { en: 'loses the label that the rule asks for', ko: '규칙이 찾는 레이블이 사라졌어요' },
   action: command(9, 'kubectl label node node-1 disk-'),
 };
 
 export const PLACEMENT_RULES = [
-  { name: text('nodeSelector'), spec: { nodeSelector: SSD }, ...LABEL_LOSS },
+  { name: inBothLanguages('nodeSelector'), spec: { nodeSelector: SSD }, ...LABEL_LOSS },
   {
-    name: text('required node affinity', '필수 노드 어피니티'),
+    name: { en: 'required node affinity', ko: '필수 노드 어피니티' },
     spec: {
       affinity: {
         nodeAffinity: {
@@ -196,9 +197,13 @@ export const PLACEMENT_RULES = [
     },
     ...LABEL_LOSS,
   },
-  { name: text('preferred node affinity', '선호 노드 어피니티'), spec: PREFER_SSD, ...LABEL_LOSS },
   {
-    name: text('required pod anti-affinity', '필수 파드 안티어피니티'),
+    name: { en: 'preferred node affinity', ko: '선호 노드 어피니티' },
+    spec: PREFER_SSD,
+    ...LABEL_LOSS,
+  },
+  {
+    name: { en: 'required pod anti-affinity', ko: '필수 파드 안티어피니티' },
     spec: {
       affinity: {
         podAntiAffinity: {
@@ -211,16 +216,16 @@ export const PLACEMENT_RULES = [
         },
       },
     },
-    change: text('gets a pod that the rule avoids', '규칙이 피하는 파드가 생겼어요'),
+    change: { en: 'gets a pod that the rule avoids', ko: '규칙이 피하는 파드가 생겼어요' },
     action: apply(9, createPod('db', { nodeName: 'node-1' })),
   },
   ...['PreferNoSchedule', 'NoSchedule', 'NoExecute'].map((effect) => ({
-    name: text(`${effect} taint`, `${effect} 테인트`),
+    name: { en: `${effect} taint`, ko: `${effect} 테인트` },
     spec: {},
-    change: text(
-      'gets the taint, which no pod tolerates',
-      '이 테인트가 생겼고, 파드에는 톨러레이션이 없어요',
-    ),
+    change: {
+      en: 'gets the taint, which no pod tolerates',
+      ko: '이 테인트가 생겼고, 파드에는 톨러레이션이 없어요',
+    },
     action: command(9, `kubectl taint node node-1 repair:${effect}`),
   })),
 ];
@@ -228,18 +233,18 @@ export const PLACEMENT_RULES = [
 const placement: Topic = {
   id: 'placement',
   lesson: 'affinity',
-  rule: text(
-    'A required rule filters, and a preferred one only scores. Both apply when a pod is scheduled. Only a NoExecute taint also evicts running pods.',
-    '필수 규칙은 노드를 걸러 내고, 선호 규칙은 점수만 바꿔요. 둘 다 스케줄링할 때 적용돼요. 실행 중인 파드까지 축출하는 것은 NoExecute 테인트뿐이에요.',
-  ),
+  rule: {
+    en: 'A required rule filters, and a preferred one only scores. Both apply when a pod is scheduled. Only a NoExecute taint also evicts running pods.',
+    ko: '필수 규칙은 노드를 걸러 내고, 선호 규칙은 점수만 바꿔요. 둘 다 스케줄링할 때 적용돼요. 실행 중인 파드까지 축출하는 것은 NoExecute 테인트뿐이에요.',
+  },
   labels: YES_NO,
   variants: combine(PLACEMENT_RULES, ['new', 'old']).map(
     ([{ name, spec, change, action }, pod]) => ({
       parameters: [name.en, pod],
-      prompt: text(
-        `Pods are subject to a ${name.en}. The only node ${change.en}. ${pod === 'new' ? 'Is a new pod scheduled there?' : 'Does a pod that already runs there stay?'}`,
-        `파드에 ${name.ko} 규칙이 적용돼요. 하나뿐인 노드에서 ${change.ko}. ${pod === 'new' ? '새 파드는 이 노드에 배치될까요?' : '이미 실행 중인 파드는 그대로 남을까요?'}`,
-      ),
+      prompt: {
+        en: `Pods are subject to a ${name.en}. The only node ${change.en}. ${pod === 'new' ? 'Is a new pod scheduled there?' : 'Does a pod that already runs there stay?'}`,
+        ko: `파드에 ${name.ko} 규칙이 적용돼요. 하나뿐인 노드에서 ${change.ko}. ${pod === 'new' ? '새 파드는 이 노드에 배치될까요?' : '이미 실행 중인 파드는 그대로 남을까요?'}`,
+      },
       experiment: {
         cluster: createCluster([{ labels: SSD }]),
         timeline: [apply(5, createPod('old', spec)), action, apply(11, createPod('new', spec))],
@@ -267,10 +272,10 @@ const pressure = createTopic(
     };
     const high = createPod('high', { priorityClassName: 'high' }, { memory: highRequest });
     return {
-      prompt: text(
-        `Two pods use 500Mi each. The pod “high” has priority 1000 and requests ${highRequest}, and “low” has priority 0 and requests ${lowRequest}. The node runs low on memory. Does the kubelet evict “low” first?`,
-        `파드 2개가 500Mi씩 써요. high 파드(요청량 ${highRequest})는 우선순위가 1000이고, low 파드(요청량 ${lowRequest})는 0이에요. 노드의 메모리가 부족해지면 kubelet은 low 파드를 먼저 축출할까요?`,
-      ),
+      prompt: {
+        en: `Two pods use 500Mi each. The pod “high” has priority 1000 and requests ${highRequest}, and “low” has priority 0 and requests ${lowRequest}. The node runs low on memory. Does the kubelet evict “low” first?`,
+        ko: `파드 2개가 500Mi씩 써요. high 파드(요청량 ${highRequest})는 우선순위가 1000이고, low 파드(요청량 ${lowRequest})는 0이에요. 노드의 메모리가 부족해지면 kubelet은 low 파드를 먼저 축출할까요?`,
+      },
       experiment: {
         cluster: { ...createCluster(1), images: { nginx: { uses: { memory: '500Mi' } } } },
         timeline: [

@@ -59,11 +59,7 @@ export function listKeys<K extends string>(table: Readonly<Record<K, unknown>>):
   return Object.keys(table) as K[];
 }
 
-export function text(en: string, ko = en): LocalizedText {
-  return { en, ko };
-}
-
-export const YES_NO = { true: text('Yes', '예'), false: text('No', '아니요') };
+export const YES_NO = { true: { en: 'Yes', ko: '예' }, false: { en: 'No', ko: '아니요' } };
 
 /** Returns every combination of one item from each list. */
 export function combine<T extends unknown[]>(...lists: { [K in keyof T]: readonly T[K][] }): T[] {
@@ -82,7 +78,7 @@ export function toDocument({ seconds, ...fields }: Experiment, summary?: Localiz
   const metadata = {
     name: 'review',
     summary,
-    title: text('The run behind the answer', '답을 보여 주는 실행'),
+    title: { en: 'The run behind the answer', ko: '답을 보여 주는 실행' },
   };
   return {
     apiVersion: 'orrery/v1',

@@ -4,7 +4,7 @@
  */
 
 import { getPowerAction } from '../../../actions/powerButtons';
-import type { LocalizedText } from '../../../i18n/text';
+import { inBothLanguages } from '../../../i18n/text';
 import type { ObjectSource } from '../../../scenario/panel';
 import type { PodView } from '../../../sim/cluster/inspection/apiserver/objectViews';
 import type { AnyAction } from '../../../sim/kube/contract/dispatch';
@@ -58,13 +58,9 @@ export function perform(action: AnyAction, outcome: string): Gesture {
   return { find: () => ({ action }), accepts: { do: action.do }, outcome };
 }
 
-function untranslated(text: string): LocalizedText {
-  return { en: text, ko: text };
-}
-
 /** An answer option that the user chooses by clicking `entity` in the picture. */
 export function pick(name: string, entity: string): SlideOption {
-  return { text: untranslated(name), entity };
+  return { text: inBothLanguages(name), entity };
 }
 
 /** The components on the map, as options. */

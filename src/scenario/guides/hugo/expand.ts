@@ -28,8 +28,9 @@ class PageExpander {
 
   constructor(private readonly page: Page) {
     const { title } = page.settings;
-    const hasKoreanTitle = typeof title === 'string' && detectLanguage(title) === 'ko';
-    this.texts = hugoTexts[hasKoreanTitle ? 'ko' : detectLanguage(page.text)];
+    const titleLang = typeof title === 'string' ? detectLanguage(title) : 'en';
+    // A Korean page may have an English title, so only a Korean title decides.
+    this.texts = { en: hugoTexts[detectLanguage(page.text)], ko: hugoTexts.ko }[titleLang];
   }
 
   /** `files` is the include chain: the page first, and the file that contains `text` last. */

@@ -1,30 +1,33 @@
 /** The English and Korean texts of the API Priority and Fairness figure. */
 
+import type { Lang } from '../../../i18n/text';
+
 /** Korean groups digits as English does. */
 const formatCount = (count: number) => count.toLocaleString('en-US');
 
 /** Who the default FlowSchemas send to each level. */
-const MEMBERS_EN: Readonly<Record<string, string>> = {
-  exempt: 'system:masters',
-  'leader-election': 'leader leases',
-  'node-high': 'node heartbeats',
-  'workload-low': 'ServiceAccounts',
-  'global-default': 'other users',
-};
-
-const MEMBERS_KO: Readonly<Record<string, string>> = {
-  exempt: 'system:masters',
-  'leader-election': '리더 리스',
-  'node-high': '노드 하트비트',
-  'workload-low': '서비스어카운트',
-  'global-default': '그 밖의 사용자',
+export const MEMBERS: Readonly<Record<Lang, Readonly<Record<string, string>>>> = {
+  en: {
+    exempt: 'system:masters',
+    'leader-election': 'leader leases',
+    'node-high': 'node heartbeats',
+    'workload-low': 'ServiceAccounts',
+    'global-default': 'other users',
+  },
+  ko: {
+    exempt: 'system:masters',
+    'leader-election': '리더 리스',
+    'node-high': '노드 하트비트',
+    'workload-low': '서비스어카운트',
+    'global-default': '그 밖의 사용자',
+  },
 };
 
 /** The default priority levels that the figure shows, from top to bottom. */
-export const MAIN_LEVELS = Object.keys(MEMBERS_EN);
+export const MAIN_LEVELS = Object.keys(MEMBERS.en);
 
 const en = {
-  members: MEMBERS_EN,
+  members: MEMBERS.en,
   level: 'Priority level',
   queues: 'Queues',
   seats: 'Seats',
@@ -51,7 +54,7 @@ const en = {
 };
 
 const ko: typeof en = {
-  members: MEMBERS_KO,
+  members: MEMBERS.ko,
   level: '우선순위 레벨',
   queues: '큐',
   seats: '좌석',

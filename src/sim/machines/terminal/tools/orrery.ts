@@ -82,9 +82,10 @@ function parseQuestion(args: readonly string[], defaultLang: string): WhyQuestio
     else if (arg !== '--prove')
       throw new CommandError(`unknown flag ${arg}; see orrery why --help`, USAGE_EXIT_CODE);
   }
-  const { lang, namespace } = values;
-  if (lang !== 'en' && lang !== 'ko')
-    throw new CommandError(`--lang is ${lang}; use en or ko`, USAGE_EXIT_CODE);
+  const { namespace } = values;
+  const lang = (['en', 'ko'] as const).find((name) => name === values.lang);
+  if (lang === undefined)
+    throw new CommandError(`--lang is ${values.lang}; use en or ko`, USAGE_EXIT_CODE);
   if (names.length > 2 || (names.length === 2 && names.some((name) => name.includes('/'))))
     throw new CommandError(
       'ask about one thing at a time, such as deployment/web',
