@@ -1,9 +1,9 @@
+import type { FigureProps } from '../../hooks/viewProps';
 import type {
   CloudItem,
   CloudItemState,
   CloudView,
 } from '../../sim/cluster/inspection/cloud-controller-manager/queries';
-import type { ViewObjects } from '../../store/viewObjects';
 
 /** The states of an object or resource that does not exist. */
 const ABSENT_STATES: readonly CloudItemState[] = [
@@ -12,7 +12,7 @@ const ABSENT_STATES: readonly CloudItemState[] = [
 ];
 
 /** The view that pairs the objects in etcd with the provider's resources. */
-export function findCloudView(objects: ViewObjects): CloudView | undefined {
+export function findCloudView(objects: FigureProps['instant']['objects']): CloudView | undefined {
   const view = objects.get('cloud');
   return view?.kind === 'border' ? view : undefined;
 }
