@@ -1,6 +1,6 @@
 /** The types of the built-in kinds' fields. */
 
-import table from './fields.json';
+import table from './fields.json' with { type: 'json' };
 
 /** API types by Go name: a struct's fields with their types, or an enum's values. */
 export const API_TYPES = table as unknown as Readonly<
