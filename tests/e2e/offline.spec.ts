@@ -1,7 +1,7 @@
 /** The app reloads without a network, and the classroom file runs. Both fetch the whole build. */
 
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { createServer } from 'node:http';
+import { createServer, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
@@ -19,17 +19,27 @@ import {
 } from './support/test';
 import { chooseFromMenu, openTab } from './support/workspace';
 
+const SLOW = { timeout: 90_000 };
+/** The host answers this path only when a test ends `site.heldResponses`. */
+const HELD_FILE = 'assets/held.json';
+
 /**
  * Serves `dist` under a sub-path with caching disabled. It records the requested paths and can
  * switch to a new version.
  */
 async function startHost() {
   const files = sirv('dist', { dev: true });
-  const site = { requested: [] as string[], changed: new Map<string, string | null>(), isUp: true };
+  const site = {
+    requested: [] as string[],
+    heldResponses: [] as ServerResponse[],
+    changed: new Map<string, string | null>(),
+    isUp: true,
+  };
   const server = createServer((request, response) => {
     const path = request.url?.replace(/^\/course\/orrery\/|\?.*/g, '') ?? '';
     if (!site.isUp) return void request.destroy();
     site.requested.push(path);
+    if (path === HELD_FILE) return void site.heldResponses.push(response);
     response.setHeader('Cache-Control', 'no-store');
     const text = site.changed.get(path);
     if (text === undefined) return files(Object.assign(request, { url: `/${path}` }), response);
@@ -62,7 +72,52 @@ const getVersion = (page: Page) => page.locator('meta[name="version"]').getAttri
 
 /** Returns 0 if there is no response. */
 function fetchStatus(page: Page, path: string): Promise<number> {
-  return page.evaluate(async (url) => (await fetch(url).catch(() => null))?.status ?? 0, path);
+  return page.evaluate(async (url) => {
+    const response = await fetch(url).catch(() => null);
+    // An unread body would keep the service worker busy.
+    await response?.arrayBuffer();
+    return response?.status ?? 0;
+  }, path);
+}
+
+function getNewestWorkerState(page: Page): Promise<string | undefined> {
+  return page.evaluate(async () => {
+    const { waiting, active } = await navigator.serviceWorker.ready;
+    return (waiting ?? active)?.state;
+  });
+}
+
+/** Runs in the page, and sets `window.hasAskedForTakeOver` when it sends that request. */
+function watchForTakeOver(): void {
+  const { postMessage } = ServiceWorker.prototype;
+  ServiceWorker.prototype.postMessage = function (message, transfer) {
+    postMessage.call(this, message, transfer);
+    if (message.type === 'takeOver') Object.assign(window, { hasAskedForTakeOver: true });
+  };
+}
+
+/**
+ * Chromium finishes a postponed activation when it stops the idle old worker. Under a debugger such
+ * as Playwright it keeps that worker running, so this stops it. No tab may navigate between the
+ * page's request and the activation: only under a debugger, Chromium can lose that navigation.
+ */
+async function finishActivation(page: Page): Promise<void> {
+  await expect.poll(() => page.evaluate(() => 'hasAskedForTakeOver' in window), SLOW).toBe(true);
+  const session = await page.context().newCDPSession(page);
+  const statuses = new Map<string, string>();
+  session.on('ServiceWorker.workerVersionUpdated', ({ versions }) => {
+    for (const { versionId, status } of versions) statuses.set(versionId, status);
+  });
+  await session.send('ServiceWorker.enable');
+  const findWorker = (wanted: string) => [...statuses].find(([, status]) => status === wanted)?.[0];
+  async function stopOldWorker(): Promise<void> {
+    const versionId = findWorker('installed') && findWorker('activated');
+    if (versionId) await session.send('ServiceWorker.stopWorker', { versionId });
+  }
+  await expect
+    .poll(() => stopOldWorker().then(() => getNewestWorkerState(page)), SLOW)
+    .toBe('activated');
+  await session.detach();
 }
 
 async function chooseMenuItem(page: Page, name: string): Promise<void> {
@@ -84,6 +139,7 @@ test(
     const { site, url, close } = await startHost();
     const context = await browser.newContext({ serviceWorkers: 'allow', reducedMotion: 'reduce' });
     const page = await context.newPage();
+    await page.addInitScript(watchForTakeOver);
     const errors: string[] = [];
     page.on('pageerror', ({ message }) => errors.push(message));
     await page.goto(`${url}#/s/first-election?step=2`);
@@ -93,7 +149,7 @@ test(
 
     await test.step('the app is installable, and each cached file was fetched once', async () => {
       await openDialog(page);
-      await expect(page.getByText(/^Ready for offline use/)).toBeVisible({ timeout: 90_000 });
+      await expect(page.getByText(/^Ready for offline use/)).toBeVisible(SLOW);
       const session = await context.newCDPSession(page);
       const { installabilityErrors } = await session.send('Page.getInstallabilityErrors');
       expect(installabilityErrors.filter(({ errorId }) => errorId !== 'in-incognito')).toEqual([]);
@@ -141,41 +197,74 @@ test(
     const version = String(await getVersion(page));
     const notice = page.getByText('A new version is ready.');
 
-    await test.step('a new version is announced only after the presentation ends', async () => {
-      await chooseMenuItem(page, 'Present');
-      const readAsNextVersion = (file: string) =>
-        readFileSync(`dist/${file}`, 'utf8').replaceAll(version, 'next');
+    async function deploy(newVersion: string, removedFile?: string): Promise<void> {
+      const read = (file: string) =>
+        readFileSync(`dist/${file}`, 'utf8').replaceAll(version, newVersion);
       site.changed = new Map([
-        ['', readAsNextVersion('index.html')],
-        ['sw.js', readAsNextVersion('sw.js').replace(`{"url":"${rare}","revision":null},`, '')],
-        ['offline-next.json', readAsNextVersion(`offline-${version}.json`)],
-        [rare, null],
+        ['', read('index.html')],
+        ['sw.js', read('sw.js').replace(`{"url":"${removedFile}","revision":null},`, '')],
+        [`offline-${newVersion}.json`, read(`offline-${version}.json`)],
       ]);
+      if (removedFile !== undefined) site.changed.set(removedFile, null);
       site.requested = [];
       await page.evaluate(async () => void (await (await navigator.serviceWorker.ready).update()));
       await expect
-        .poll(() => snapshot(page), { timeout: 90_000 })
+        .poll(() => snapshot(page), SLOW)
         .toMatchObject({ view: { hasNewVersion: true } });
+    }
+
+    async function expectReloadInto(newVersion: string): Promise<void> {
+      await page.bringToFront();
+      const before = await getFingerprint(page);
+      await Promise.all([page.waitForEvent('load'), page.getByText('Reload here').click()]);
+      await waitUntilReady(page);
+      expect([await getVersion(page), await getFingerprint(page)]).toEqual([newVersion, before]);
+    }
+
+    await test.step('a new version is announced only after the presentation ends', async () => {
+      await chooseMenuItem(page, 'Present');
+      await deploy('next');
       expect(site.requested.filter((path) => /^assets\/.*(?<!json)$/.test(path))).toEqual([]);
       await expect(notice).toHaveCount(0);
       await page.keyboard.press('Escape');
       await expect(notice).toBeVisible();
     });
 
-    await test.step('the new version opens at the same instant, and another tab keeps the old files', async () => {
+    await test.step('the new version opens without the server, while the old worker is busy', async () => {
+      const busy = await context.newPage();
+      await busy.goto(`${url}icon.svg`);
+      const heldStatus = fetchStatus(busy, HELD_FILE);
+      await expect.poll(() => site.heldResponses.length).toBe(1);
+      site.isUp = false;
+      await expectReloadInto('next');
+      expect(await getNewestWorkerState(page)).toBe('installed');
+      site.isUp = true;
+      site.heldResponses[0]?.end();
+      expect(await heldStatus).toBe(200);
+      await finishActivation(page);
+      await busy.close();
+    });
+
+    await test.step('a new version opens while another tab loads, which keeps the old files', async () => {
+      await deploy('third', rare);
       const old = await context.newPage();
       await old.goto(`${url}#/`);
-      await page.bringToFront();
-      const before = await getFingerprint(page);
-      await Promise.all([page.waitForEvent('load'), page.getByText('Reload here').click()]);
-      await waitUntilReady(page);
-      expect([await getVersion(page), await getFingerprint(page)]).toEqual(['next', before]);
+      await expectReloadInto('third');
+      await finishActivation(page);
       await openDialog(page);
       await expect(page.getByText(/^Ready for offline use/)).toBeVisible();
-      expect([await getVersion(old), await fetchStatus(old, rare)]).toEqual([version, 200]);
+      expect([await getVersion(old), await fetchStatus(old, rare)]).toEqual(['next', 200]);
       await old.close();
+    });
+
+    await test.step('the last tab deletes old files when it opens, and after an update', async () => {
       await page.reload();
-      await expect.poll(() => fetchStatus(page, rare)).toBe(404);
+      await expect.poll(() => fetchStatus(page, rare), SLOW).toBe(404);
+      await deploy('fourth', rare);
+      expect(await fetchStatus(page, 'offline-third.json')).toBe(200);
+      await expectReloadInto('fourth');
+      await finishActivation(page);
+      await expect.poll(() => fetchStatus(page, 'offline-third.json'), SLOW).toBe(404);
     });
 
     await test.step('an unknown lab is opened in the version that the server has', async () => {
@@ -218,7 +307,7 @@ function getRunHashes(page: Page): Promise<unknown> {
 }
 
 async function download(page: Page, path: string): Promise<string> {
-  const pendingDownload = page.waitForEvent('download', { timeout: 90_000 });
+  const pendingDownload = page.waitForEvent('download', SLOW);
   await page.getByRole('button', { name: 'Download', exact: true }).click();
   await (await pendingDownload).saveAs(path);
   return pathToFileURL(path).href;
@@ -288,7 +377,7 @@ test(
       await expect(file.locator('.frame-footer .place')).toHaveText(/^2 of/);
       const [speaker] = await Promise.all([context.waitForEvent('page'), file.keyboard.press('s')]);
       const mirror = speaker.frameLocator('iframe').locator('.step-text p');
-      await expect(mirror).toHaveAttribute('data-step', '2', { timeout: 90_000 });
+      await expect(mirror).toHaveAttribute('data-step', '2', SLOW);
       await speaker.keyboard.press('PageUp');
       await expect(file.locator('.frame-footer .place')).toHaveText(/^1 of/);
       await speaker.close();

@@ -3,7 +3,7 @@ import { useContext } from 'react';
 import { ReloadContext } from '../../hooks/lazyModule';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { changeView } from '../../store/store';
-import { activateNewVersion } from './offlineCache';
+import { switchToNewVersion } from './offlineCache';
 import { offlineTexts } from './offlineTexts';
 
 /** A one-line update notice. It takes no focus, and stays hidden while presenting or embedded. */
@@ -25,7 +25,7 @@ export default function NewVersion() {
       <button
         type="button"
         className="quiet"
-        onClick={() => void activateNewVersion().then(reload)}
+        onClick={() => void switchToNewVersion().then(reload)}
       >
         {labels.reload}
       </button>

@@ -11,6 +11,8 @@ export type OfflineStatusName = 'unable' | 'notYet' | 'fetching' | 'ready' | 'fa
 
 /** Time between update checks in a tab that stays open. */
 const UPDATE_CHECK_INTERVAL_MS = 3_600_000;
+/** The longest that a reload waits for a new service worker's activation. */
+const ACTIVATION_TIMEOUT_MS = 5_000;
 
 const version = getPageVersion();
 
@@ -61,11 +63,28 @@ export async function cacheForOffline(store: Store): Promise<void> {
 }
 
 /** After this, a reload gets the new version. Other tabs keep running their own. */
-export async function activateNewVersion(): Promise<void> {
-  const waiting = watchedRegistration?.waiting;
-  if (waiting == null) return;
+export async function switchToNewVersion(): Promise<void> {
+  const { active, waiting } = watchedRegistration ?? {};
+  if (active == null || waiting == null) return;
+  // Another tab may activate the new worker meanwhile, and the old one then never replies.
+  await Promise.race([serveNewVersion(active, waiting), waitForState(waiting, 'activated')]);
+}
+
+/**
+ * A browser activates a worker only when the old one is idle, which the requests of any tab can
+ * delay by five minutes. So the old worker serves the new page, which then asks for the activation.
+ */
+async function serveNewVersion(active: ServiceWorker, waiting: ServiceWorker): Promise<void> {
+  const newVersion = await sendToServiceWorker(waiting, 'ask');
+  if ((await sendToServiceWorker(active, 'serve', newVersion)) === newVersion) return;
+  // The storage is full, or the old worker is of a release that does not know `serve`.
   void sendToServiceWorker(waiting, 'takeOver');
-  await waitForState(waiting, 'activated');
+  await new Promise((resolve) => setTimeout(resolve, ACTIVATION_TIMEOUT_MS));
+}
+
+async function activateWorker(worker: ServiceWorker): Promise<void> {
+  void sendToServiceWorker(worker, 'takeOver');
+  if (await waitForState(worker, 'activated')) void sendToServiceWorker(worker, 'tidy');
 }
 
 function watchForUpdates(registration: ServiceWorkerRegistration, store: Store): void {
@@ -74,8 +93,8 @@ function watchForUpdates(registration: ServiceWorkerRegistration, store: Store):
     if (worker === null || !(await waitForState(worker, 'installed'))) return;
     if ((await sendToServiceWorker(worker, 'ask')) !== version)
       changeView(store, { hasNewVersion: true });
-    // This page came from the server and is already the new version.
-    else void sendToServiceWorker(worker, 'takeOver');
+    // This page is already the new version.
+    else await activateWorker(worker);
   }
   registration.addEventListener('updatefound', () => void onNewWorker(registration.installing));
   void onNewWorker(registration.installing ?? registration.waiting);
@@ -97,13 +116,14 @@ async function waitForState(worker: ServiceWorker, state: ServiceWorkerState): P
   return worker.state !== 'redundant';
 }
 
-/** Resolves to the service worker's version. */
+/** Resolves to the reply; see `ServiceWorkerRequest`. */
 function sendToServiceWorker(
   worker: ServiceWorker,
   type: ServiceWorkerRequest['type'],
+  aboutVersion = version,
 ): Promise<string> {
   const { port1, port2 } = new MessageChannel();
-  worker.postMessage({ type, version } satisfies ServiceWorkerRequest, [port2]);
+  worker.postMessage({ type, version: aboutVersion } satisfies ServiceWorkerRequest, [port2]);
   return new Promise((resolve) => {
     port1.onmessage = ({ data }) => resolve(data);
   });

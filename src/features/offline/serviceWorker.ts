@@ -22,8 +22,8 @@ declare const BUILD: {
  * the next worker, and gets null. Releases up to 1.3.0 answer that with their version too.
  */
 export interface ServiceWorkerRequest {
-  readonly type: 'ask' | 'takeOver' | 'tidy' | 'isOldCopy';
-  /** The sender's version. */
+  readonly type: 'ask' | 'serve' | 'takeOver' | 'tidy' | 'isOldCopy';
+  /** The sender's version. For `serve` it is the wanted one, and the reply if that succeeds. */
   readonly version: string;
 }
 
@@ -44,9 +44,12 @@ const TRANSFER_HEADERS = [
   'Vary',
 ];
 const { scope } = self.registration;
+/** The cache key of the page that this worker serves instead of its own; see `serveVersion`. */
+const SUCCESSOR_PAGE = `${scope}?successor-of=${BUILD.version}`;
 
 const precache = new PrecacheController({ plugins: [{ cacheWillUpdate: compressResponse }] });
 precache.addToCacheList(BUILD.files);
+const { cacheName } = precache.strategy;
 
 /** The version that this worker replaces, if that is an old copy; see `oldCopies.ts`. */
 let oldCopyVersion: string | null = null;
@@ -57,15 +60,12 @@ self.addEventListener('install', (event) => {
 // Old files are kept for tabs that still use them; see `deleteOldVersions`.
 self.addEventListener('activate', (event) => {
   event.waitUntil(self.clients.claim().then(reopenUnknownAddresses));
+  // The site may have gone back to this version.
+  event.waitUntil(caches.open(cacheName).then((cache) => cache.delete(SUCCESSOR_PAGE)));
 });
 
 self.addEventListener('message', (event) => {
-  const { type, version }: ServiceWorkerRequest = event.data;
-  if (type === 'takeOver') event.waitUntil(self.skipWaiting());
-  const done =
-    type === 'tidy' && version === BUILD.version ? deleteOldVersions(event) : Promise.resolve();
-  const reply = type === 'isOldCopy' ? null : BUILD.version;
-  event.waitUntil(done.then(() => event.ports[0]?.postMessage(reply)));
+  event.waitUntil(handleMessage(event).then((reply) => event.ports[0]?.postMessage(reply)));
 });
 
 self.addEventListener('fetch', (event) => {
@@ -74,6 +74,14 @@ self.addEventListener('fetch', (event) => {
   const response = handleRequest(request);
   if (response !== null) event.respondWith(response);
 });
+
+async function handleMessage(event: ExtendableMessageEvent): Promise<string | null> {
+  const { type, version }: ServiceWorkerRequest = event.data;
+  if (type === 'serve' && (await serveVersion(version))) return version;
+  if (type === 'takeOver') event.waitUntil(self.skipWaiting());
+  if (type === 'tidy' && version === BUILD.version) await deleteOldVersions(event);
+  return type === 'isOldCopy' ? null : BUILD.version;
+}
 
 function handleRequest(request: Request): Promise<Response> | null {
   const { search, searchParams, hash } = new URL(request.url);
@@ -85,8 +93,8 @@ function handleRequest(request: Request): Promise<Response> | null {
     const needsServerVersion = isShared || searchParams.has(UPDATE_PARAMETER);
     if (path === '' || path === 'index.html')
       return needsServerVersion
-        ? fetchWithFallback(request, () => readFromCache(scope, request))
-        : readFromCache(scope, request);
+        ? fetchWithFallback(request, () => readPage(request))
+        : readPage(request);
     // Offline, a lesson's static page redirects to the lesson.
     const [, id] = /^s\/([\w-]+)(?:\/(?:index\.html)?)?$/.exec(path) ?? [];
     if (id !== undefined)
@@ -98,6 +106,25 @@ function handleRequest(request: Request): Promise<Response> | null {
     /^(?:assets\/|offline-\w+\.json$)/.test(path) ||
     (path !== '' && precache.getCacheKeyForURL(scope + path) !== undefined);
   return isBuildFile ? readFromCache(scope + path, request) : null;
+}
+
+/**
+ * Makes navigations open the version that a waiting worker has put into the shared cache. The choice
+ * is stored, because the browser stops idle workers. Returns whether it succeeded.
+ */
+async function serveVersion(version: string): Promise<boolean> {
+  // A page's cache key ends in its version.
+  const key = precache.getCacheKeyForURL(scope)?.replace(/\w+$/, version) ?? scope;
+  try {
+    const cache = await caches.open(cacheName);
+    const page = await cache.match(key);
+    if (page === undefined) return false;
+    await cache.put(SUCCESSOR_PAGE, page);
+    return true;
+  } catch {
+    // The storage is full.
+    return false;
+  }
 }
 
 /** Takes over from an old copy at once, so that the next reload or link gets this version. */
@@ -149,11 +176,18 @@ async function fetchWithFallback(
   return response === null || response.status >= 500 ? fallback() : response;
 }
 
-/** Also finds the files of earlier versions. */
+async function readPage(request: Request): Promise<Response> {
+  const successor = await caches.match(SUCCESSOR_PAGE, { cacheName });
+  return successor ? decompressResponse(successor) : readFromCache(scope, request);
+}
+
+/** Also finds the files of other versions. */
 async function readFromCache(url: string, request: Request): Promise<Response> {
-  const { cacheName } = precache.strategy;
   const cached = await caches.match(precache.getCacheKeyForURL(url) ?? url, { cacheName });
-  if (cached === undefined) return fetch(request);
+  return cached === undefined ? fetch(request) : decompressResponse(cached);
+}
+
+function decompressResponse(cached: Response): Response {
   if (!cached.headers.has(COMPRESSED_HEADER)) return cached;
   return new Response(cached.body?.pipeThrough(new DecompressionStream('gzip')), cached);
 }
