@@ -9,7 +9,6 @@ import {
   FORWARD,
   isRunningCommand,
   Student,
-  saveScreen,
   skip,
   toMinutes,
   WORDS_PER_MINUTE,
@@ -124,7 +123,6 @@ test('a wrong touch has its result, and the student goes on, also after a reload
   await expectStep(page, 'grow', 'waiting');
   await page.getByRole('button', { name: 'See the commands' }).click();
   await expect(page.locator('.slide-commands')).toContainText('--replicas=4');
-  await saveScreen(page, 'commands');
   await page.locator('[data-handle="power/scheduler"]').dblclick();
   await expectStep(page, 'grow', 'detour');
   await expect(page.getByRole('button', { name: 'Switch on kube-scheduler' })).toBeVisible();
@@ -136,7 +134,6 @@ test('a wrong touch has its result, and the student goes on, also after a reload
   await expect(page.locator('.slide-card h2')).toContainText('shop-');
   await page.locator('.slide-card').getByRole('button', { name: 'Why?' }).click();
   await expect(page.locator('.slide-card')).toContainText('Why on ');
-  await saveScreen(page, 'detour');
   await page.locator(FORWARD).click();
   await expect(getSentence(page)).toContainText('Your own change is undone.');
   await skip(page, 'playing');
@@ -246,7 +243,6 @@ test(
       const smallLabels = await page.evaluate(listSmallLabels, MIN_WALL_LABEL_PIXELS);
       for (const problem of [...smallLabels, ...(await page.evaluate(listHiddenParts))])
         problems.add(`${activity}: ${problem}`);
-      if (phase !== 'playing') await saveScreen(page, `${activity} ${step} ${phase}`);
       if (!isRunningCommand(screen)) await page.keyboard.press('PageDown');
       screen = await waitForScreen(page, screen);
     }
@@ -282,7 +278,6 @@ test(
     await phone.locator('[data-option="1"] b').click();
     await expect(wall.locator('.class-count')).toHaveText('1 of 1 have answered');
     await expectStep(phone, 'best', 'asking');
-    await saveScreen(phone, 'vote');
 
     // The lecturer touches something else, and the next press returns to the question.
     await wall.locator('[data-handle^="delete/"]').first().click();
@@ -297,7 +292,6 @@ test(
     await expect(speaker.locator('.vote[data-right="true"]')).toContainText('node-c');
     await expect(speaker.frameLocator('iframe').locator('[data-option="2"]')).toBeVisible();
     await expect(speaker.locator('html')).toHaveAttribute('data-clicker');
-    await saveScreen(speaker, 'speaker');
     // Playwright's click does not allow for the frame's CSS `scale`.
     await speaker.frameLocator('iframe').locator('[data-handle="power/scheduler"]').press('Enter');
     await expectStep(wall, 'best', 'detour');

@@ -1,9 +1,5 @@
-/**
- * Plays the first hour as a student does, and counts what it asks of them. If ORRERY_HOUR_SCREENS
- * names a folder, a screenshot and the text of each screen are saved there.
- */
+/** Plays the first hour as a student does, and counts what it asks of them. */
 
-import { appendFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { SLIDES } from '../../../src/features/talk/story/slides';
 import type { SlideStep } from '../../../src/features/talk/story/types';
@@ -164,13 +160,12 @@ export class Student {
   }
 
   private async read(): Promise<void> {
-    const hasNewWords = this.countWords(await this.page.evaluate(readProse));
+    this.countWords(await this.page.evaluate(readProse));
     for (const problem of await this.page.evaluate(listHiddenParts))
       this.problems.push(`${this.place}: ${problem}`);
-    if (hasNewWords) await saveScreen(this.page, this.place);
   }
 
-  private countWords(texts: readonly string[]): boolean {
+  private countWords(texts: readonly string[]): void {
     const added = [...new Set(texts)].filter((text) => !this.seen.has(text));
     for (const text of added) this.seen.add(text);
     const words = added
@@ -180,7 +175,6 @@ export class Student {
     this.stretchWords += words.length;
     if (this.stretchWords > this.longestStretch.words)
       this.longestStretch = { words: this.stretchWords, where: this.place };
-    return words.length > 0;
   }
 }
 
@@ -208,18 +202,4 @@ export async function skip(page: Page, phase: string): Promise<void> {
     (selector) => document.querySelector<HTMLElement>(selector)?.click(),
     `[data-phase="${phase}"] ${FORWARD}`,
   );
-}
-
-let savedCount = 0;
-
-export async function saveScreen(page: Page, name: string): Promise<void> {
-  const root = process.env.ORRERY_HOUR_SCREENS;
-  if (root === undefined) return;
-  savedCount += 1;
-  const { width, height } = page.viewportSize() ?? {};
-  const folder = `${root}/${width}x${height}`;
-  const file = `${String(savedCount).padStart(3, '0')}-${name.trim().replace(/\s+/g, '-')}.jpg`;
-  await page.screenshot({ path: `${folder}/${file}` });
-  const prose = await page.evaluate(readProse);
-  appendFileSync(`${folder}/text.md`, `## ${file}\n${prose.join('\n')}\n\n`);
 }
