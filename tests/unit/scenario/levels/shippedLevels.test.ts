@@ -19,6 +19,7 @@ import { testCases } from '../../../support/testCases';
 import { findAvoidedWords, findParticleErrors } from '../lessonRules';
 
 const RANDOM_TRIES = 30;
+const NIGHTLY_RANDOM_TRIES = 100;
 const NIGHTLY_SEEDS = 20;
 const LESSON_IDS = readdirSync('public/scenarios').map((file) => file.replace('.yaml', ''));
 const CANVASES = Object.values(MIN_CANVASES);
@@ -41,6 +42,10 @@ describe.each(SHIPPED_LEVELS)('$id', ({ id, text }) => {
   const variantCount = new Set(countTo(5).map((seed) => readLabText(text, seed).lab.variant)).size;
   const seeds = countTo(Math.max(2, variantCount));
   const testSeeds = testCases(countTo(NIGHTLY_SEEDS), (seed) => seed <= variantCount);
+  const testTries = testCases(
+    [RANDOM_TRIES, NIGHTLY_RANDOM_TRIES],
+    (count) => count === RANDOM_TRIES,
+  );
 
   test('is short, has both languages, and belongs to a lesson', () => {
     expect(scenario.id).toBe(id);
@@ -113,17 +118,20 @@ describe.each(SHIPPED_LEVELS)('$id', ({ id, text }) => {
     expect(isLost).toBe(true);
   });
 
-  test('random play passes at most one try in five, or one in two in the first level of a role', async () => {
-    let passed = 0;
-    for (const attempt of countTo(RANDOM_TRIES)) {
-      const level = await openLevel(id, 1 + (attempt % Math.max(1, variantCount)));
-      const choose = (options: readonly string[], index: number) =>
-        options[randomUint32(attempt, 'random play', index) % options.length] ?? '';
-      if ((await playWith(level, choose)).passed) passed += 1;
-    }
-    const isFirstOfRole = lab.order === 1;
-    expect(passed / RANDOM_TRIES).toBeLessThanOrEqual(isFirstOfRole ? 0.5 : 0.2);
-  });
+  testTries(
+    'at most a fifth of %i random plays pass, or half in the first level of a role',
+    async (tries) => {
+      let passed = 0;
+      for (const attempt of countTo(tries)) {
+        const level = await openLevel(id, 1 + (attempt % Math.max(1, variantCount)));
+        const choose = (options: readonly string[], index: number) =>
+          options[randomUint32(attempt, 'random play', index) % options.length] ?? '';
+        if ((await playWith(level, choose)).passed) passed += 1;
+      }
+      const isFirstOfRole = lab.order === 1;
+      expect(passed / tries).toBeLessThanOrEqual(isFirstOfRole ? 0.5 : 0.2);
+    },
+  );
 
   test('each move of the solution changes the picture before the next question', async () => {
     const level = await openLevel(id);
