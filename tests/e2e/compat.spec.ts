@@ -58,20 +58,17 @@ for (const { name, link, snapshot, sentence } of pages.links)
     const isEarlierVersion = link.startsWith('#/s/rollout?');
     await expect(notices).toHaveCount(isAmbiguous || isEarlierVersion ? 1 : 0);
     if (isEarlierVersion) await expect(notices).toContainText('earlier version of the lesson');
+    if (isAmbiguous) await expectBothVersionsOfStaleRead(page);
   });
 
-test('an ambiguous step number leads to the earlier lesson, and from there to the current one', async ({
-  page,
-}) => {
-  await page.emulateMedia({ reducedMotion: 'reduce' });
-  await open(page, '#/s/stale-read?step=3&lang=en');
-  await expect(page.locator('body')).toContainText('e1 and e3 are a quorum, and commit');
+/** An ambiguous step number leads to the earlier lesson, and from there to the current one. */
+async function expectBothVersionsOfStaleRead(page: Page): Promise<void> {
   await page.getByRole('link', { name: 'Open the earlier version' }).click();
   await expect(page.locator('body')).toContainText('The app has written three times at e1');
   await page.getByRole('link', { name: 'Open the current lesson' }).click();
   await expect(page.locator('body')).toContainText('All three etcd members store x=1.');
   await expect(page.locator('[data-notice]')).toHaveCount(0);
-});
+}
 
 test('a recorded link opens its draft in the builder', async ({ page }) => {
   await open(page, pages.draft.link);

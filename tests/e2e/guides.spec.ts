@@ -223,30 +223,27 @@ test('a session with an edit and a fault is saved as a guide that runs', async (
   await expect(page.getByRole('dialog').getByRole('status')).toHaveAttribute('data-ok', 'true');
 });
 
-test('a command of one word stays on one line, and an & stays with its word', async ({ page }) => {
-  const blocks = ['kube-apiserver', 'etcd > etcd.log 2>&1 &'].map((line) => fence('bash', line));
-  await choose(page, { 'a.md': `# A\n\n${blocks.join('\n\n')}\n` });
-  const words = page.locator('.guide-word');
-  await expect(words).toHaveText(['kube-apiserver', '> etcd.log 2>&1 &']);
-  const [first, second] = await words.evaluateAll((all) => all.map((word) => word.clientHeight));
-  expect(first).toBe(second);
-});
-
 test(
   'a guide wraps code between flags, and its map shows a component that has stopped',
   SMOKE,
   async ({ page }) => {
     const flags = Array.from({ length: 12 }, (_, i) => `--embed-certs-${'x'.repeat(i)}`).join(' ');
     const stop = fence('yaml action', '- { do: crash, target: scheduler }');
-    await choose(page, { 'a.md': `# A\n\n${stop}\n\n${fence('text', flags)}\n` });
+    const commands = ['kube-apiserver', 'etcd > etcd.log 2>&1 &'].map((line) =>
+      fence('bash', line),
+    );
+    await choose(page, { 'a.md': ['# A', stop, fence('text', flags), ...commands].join('\n\n') });
     const words = page.locator('.guide-word');
-    await expect(words).toHaveCount(12);
+    await expect(words).toHaveCount(14);
+    // A command of one word stays on one line, and an & stays with its word.
+    await expect(words.nth(12)).toHaveText('kube-apiserver');
+    await expect(words.nth(13)).toHaveText('> etcd.log 2>&1 &');
     const boxes = await words.evaluateAll((all) =>
       all.map((word) => word.getBoundingClientRect().toJSON()),
     );
-    expect(new Set(boxes.map(({ top }) => top)).size).toBeGreaterThan(1);
+    expect(new Set(boxes.slice(0, 12).map(({ top }) => top)).size).toBeGreaterThan(1);
     expect(new Set(boxes.map(({ height }) => Math.round(height))).size).toBe(1);
-    await press(page, 'Run');
+    await page.getByRole('button', { name: 'Run', exact: true }).first().click();
     await expect(page.locator('.map-drawing').first()).toContainText(/stopped/i);
   },
 );

@@ -262,43 +262,40 @@ test('a step plays by itself and reveals its sentence clause by clause', async (
   await expect(sentence(page)).toHaveAttribute('data-step', '3');
 });
 
-test('a member is guessed with a click, and the run grades the guess', SMOKE, async ({ page }) => {
-  await openStepEnd(page, 2);
-  await expect(next(page)).toHaveText('Show me');
-  await expect(page.locator('.option')).toHaveCount(0);
-  await expect(page.locator('.candidates button')).toHaveText(['1', '2', '3', '4', '5']);
-  await page.getByRole('button', { name: 'e4', exact: true }).last().click();
-  await expect(sentence(page)).toHaveAttribute('data-step', '3');
-  await expect(page.locator('.earlier-guess')).toHaveText(/✗ e4.*e2 had the least time left/);
-  await page.keyboard.press('PageUp');
-  await expect(page.locator('.option')).toHaveText(/e4, your guess/);
-  await page.keyboard.press('PageDown');
-  await expect(page.locator('.option.correct')).toHaveCount(0);
-  await page.keyboard.press('PageUp');
-  await page.keyboard.press('2');
-  await page.keyboard.press('PageUp');
-  await expect(page.locator('.option')).toHaveText(/e2, your guess/);
-});
-
-test('clicking a figure entity directly is not a guess and opens no card while the question is open', async ({
-  page,
-}) => {
-  await openStepEnd(page, 2);
-  await expect(page.locator('.picture.asking')).toBeAttached();
-  // The entity is below the candidate button.
-  await page.locator('[data-entity="etcd/e4"]').dispatchEvent('click');
-  await expect(sentence(page)).toHaveAttribute('data-step', '2');
-  await expect(page.locator('.why-card')).toHaveCount(0);
-  await page.getByRole('list', { name: 'Your guess' }).getByRole('button').first().focus();
-  await page.keyboard.press('Tab');
-  await page.keyboard.press('Enter');
-  await expect(sentence(page)).toHaveAttribute('data-step', '3');
-  await page.keyboard.press('PageUp');
-  await expect(page.locator('.candidates [aria-pressed="true"]')).toHaveAttribute(
-    'aria-label',
-    'e2',
-  );
-});
+test(
+  'a member is guessed with a click or a key, and the run grades the guess',
+  SMOKE,
+  async ({ page }) => {
+    await openStepEnd(page, 2);
+    await expect(next(page)).toHaveText('Show me');
+    await expect(page.locator('.option')).toHaveCount(0);
+    await expect(page.locator('.candidates button')).toHaveText(['1', '2', '3', '4', '5']);
+    // A click on the entity below the candidate button is not a guess, and opens no card.
+    await expect(page.locator('.picture.asking')).toBeAttached();
+    await page.locator('[data-entity="etcd/e4"]').dispatchEvent('click');
+    await expect(sentence(page)).toHaveAttribute('data-step', '2');
+    await expect(page.locator('.why-card')).toHaveCount(0);
+    await page.getByRole('button', { name: 'e4', exact: true }).last().click();
+    await expect(sentence(page)).toHaveAttribute('data-step', '3');
+    await expect(page.locator('.earlier-guess')).toHaveText(/✗ e4.*e2 had the least time left/);
+    await page.keyboard.press('PageUp');
+    await expect(page.locator('.option')).toHaveText(/e4, your guess/);
+    await page.keyboard.press('PageDown');
+    await expect(page.locator('.option.correct')).toHaveCount(0);
+    await page.keyboard.press('PageUp');
+    await page.keyboard.press('2');
+    await page.keyboard.press('PageUp');
+    await expect(page.locator('.option')).toHaveText(/e2, your guess/);
+    const pressed = page.getByRole('list', { name: 'Your guess' }).locator('[aria-pressed="true"]');
+    await expect(pressed).toHaveAttribute('aria-label', 'e2');
+    await pressed.focus();
+    await page.keyboard.press('Tab');
+    await page.keyboard.press('Enter');
+    await expect(sentence(page)).toHaveAttribute('data-step', '3');
+    await page.keyboard.press('PageUp');
+    await expect(pressed).toHaveAttribute('aria-label', 'e3');
+  },
+);
 
 test('on a phone a question marker is shown until the viewer has guessed', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });

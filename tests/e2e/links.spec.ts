@@ -3,7 +3,6 @@ import { expect, open, test } from './support/test';
 /** A broken link leaves a working page that says what is wrong. */
 const BROKEN = [
   ['an unknown scenario', '#/s/minority-leeder', 'minority-leeder'],
-  ['a truncated scenario', '#/x/1.q1YqSy0q', ''],
   ['a tampered scenario', '#/x/1.%%%%', ''],
   ['a newer scenario', '#/x/9.abc', 'newer'],
   ['a broken moment', '#/s/minority-leader?t=soon', 't=soon'],
@@ -25,7 +24,7 @@ for (const [description, hash, word] of BROKEN) {
   });
 }
 
-test('a broken link on a first visit also leaves a working page with a message', async ({
+test('a truncated scenario on a first visit leaves a working page with a message', async ({
   cold: page,
 }) => {
   await open(page, '#/x/1.q1YqSy0q');

@@ -38,7 +38,6 @@ async function runPaletteEntry(page: Page, query: string, id: string): Promise<v
   await page.evaluate(() => window.orrery?.settled());
 }
 
-/** Returns the link that the share dialog's main button copies. */
 /** Copies the link to this moment. */
 async function copyLink(page: Page): Promise<string> {
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
@@ -80,7 +79,9 @@ test.describe('the palette', () => {
     await expect(page.locator('html')).toHaveAttribute('data-page', 'lesson');
   });
 
-  test('selects an entity, goes to a time and runs a command', async ({ page }) => {
+  test('selects an entity, goes to a time, runs a command, and suggests what else to type', async ({
+    page,
+  }) => {
     await open(page, '#/s/minority-leader?free=1');
     await runPaletteEntry(page, 'e4', 'entity/etcd/e4');
     expect(await snapshot(page)).toMatchObject({ selection: 'etcd/e4' });
@@ -90,6 +91,12 @@ test.describe('the palette', () => {
     expect(await snapshot(page)).toMatchObject({ view: { tableView: true } });
     await runPaletteEntry(page, 'seed 7', 'typed/seed/7');
     await expect.poll(async () => (await snapshot(page)) as unknown).toMatchObject({ seed: 7 });
+    await waitUntilReady(page);
+    await page.keyboard.press('/');
+    await expect(field(page)).toBeFocused();
+    await page.keyboard.type('qqqq');
+    await expect(palette(page)).toContainText('Nothing fits “qqqq”.');
+    await expect(palette(page)).toContainText('event 118');
   });
 
   test('acts on a member, and then offers the actions that apply next', async ({ page }) => {
@@ -105,15 +112,6 @@ test.describe('the palette', () => {
     await expect(option(page, 'action/crash/e3')).toHaveCount(0);
     await page.keyboard.press('Control+k');
     await expect(palette(page)).toHaveCount(0);
-  });
-
-  test('suggests what can be typed when nothing matches', async ({ page }) => {
-    await open(page, '#/s/minority-leader?free=1');
-    await page.keyboard.press('/');
-    await expect(field(page)).toBeFocused();
-    await page.keyboard.type('qqqq');
-    await expect(palette(page)).toContainText('Nothing fits “qqqq”.');
-    await expect(palette(page)).toContainText('event 118');
   });
 });
 
@@ -228,9 +226,11 @@ test.describe('sharing', () => {
 });
 
 test.describe('a fingerprint mismatch', () => {
-  test('is reported, and explained when only the fingerprint differs', async ({ page }) => {
-    await open(page, '#/s/minority-leader?t=4.1s');
+  test('is reported and explained only once the fingerprint differs', async ({ page }) => {
+    await open(page, '#/s/first-election?t=1s&seed=3');
     const link = await copyLink(page);
+    await openAsNewVisitor(page, link);
+    await expect(page.locator('.notice')).toHaveText([]);
     await openAsNewVisitor(page, link.replace(/h=t[0-9a-f]{8}/, 'h=t00000000'));
     const notice = page.locator('[data-notice="mismatch"]');
     await expect(notice).toContainText(
@@ -266,12 +266,6 @@ test.describe('a fingerprint mismatch', () => {
     await notice.locator('[data-difference="way"] button').last().click();
     await page.evaluate(() => window.orrery?.settled());
     expect((await snapshot(page)).at).toBeGreaterThan(at);
-  });
-
-  test('is not reported for an unmodified link', async ({ page }) => {
-    await open(page, '#/s/first-election?t=1s&seed=3');
-    await openAsNewVisitor(page, await copyLink(page));
-    await expect(page.locator('.notice')).toHaveText([]);
   });
 });
 
