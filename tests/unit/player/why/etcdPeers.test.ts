@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { openScenario } from '../../sim/kubeadm/cluster';
+import { openScenario } from '../../sim/machines/kubeadm/cluster';
 
 const MACHINES = `apiVersion: orrery/v1
 kind: Scenario
