@@ -7,7 +7,7 @@ import { licensesPlugins } from './tools/build/viteLicenses.ts';
 import { notFoundPlugin } from './tools/build/viteNotFound.ts';
 import { offlinePlugin } from './tools/build/viteOffline.ts';
 import { precomputePlugin } from './tools/build/vitePrecompute.ts';
-import { publicFilesPlugin } from './tools/build/vitePublicFiles.ts';
+import { emptyCoursePlugin, publicFilesPlugin } from './tools/build/vitePublicFiles.ts';
 import { scenarioPlugins } from './tools/build/viteScenarios.ts';
 import { scriptSourcesPlugins } from './tools/build/viteScriptSources.ts';
 import { workerEntryPlugin } from './tools/build/viteWorkerEntry.ts';
@@ -90,6 +90,7 @@ export default defineConfig({
     engine12.link,
     engine12.copy,
     publicFilesPlugin(),
+    emptyCoursePlugin(),
     notFoundPlugin(),
     licenses.page,
     contentSecurityPolicy(),

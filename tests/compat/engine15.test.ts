@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { parseScenario, runScenario } from '../../src';
-import { parseProgressFile } from '../../src/features/progress/progressFile';
+import { parseProgressFile } from '../../src/features/progress-file/progressFile';
 import { decodePayload } from '../../src/protocols/link/link';
 import { runScript } from './commandLine';
 import { listKeyPaths, RECORDED_DIR, readRecorded, readRecordedText } from './recorded';

@@ -4,7 +4,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { expect, onTestFinished, test } from 'vitest';
 import { loadScenario, parseScenario, runScenario } from '../../src';
-import { parseProgressFile } from '../../src/features/progress/progressFile';
+import { parseProgressFile } from '../../src/features/progress-file/progressFile';
 import { decodePayload } from '../../src/protocols/link/link';
 import { runScript } from './commandLine';
 import { listKeyPaths, RECORDED_DIR, readRecorded, readRecordedText } from './recorded';

@@ -1,7 +1,10 @@
 import { expect, test } from 'vitest';
 import { readLastSession } from '../../src/features/links/lastSession';
 import { resolveLink } from '../../src/features/links/resolveLink';
-import { formatProgressFile, parseProgressFile } from '../../src/features/progress/progressFile';
+import {
+  formatProgressFile,
+  parseProgressFile,
+} from '../../src/features/progress-file/progressFile';
 import { parseLink } from '../../src/protocols/link/link';
 import { readProgress, writeProgress } from '../../src/store/lessonProgress';
 import { readPreferences, writePreferences } from '../../src/store/preferences';

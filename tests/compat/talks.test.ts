@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { parseProgressFile } from '../../src/features/progress/progressFile';
+import { parseProgressFile } from '../../src/features/progress-file/progressFile';
 import { SLIDES } from '../../src/features/talk/story/slides';
 import { loadTalk, parseTalkAddress } from '../../src/features/talk/talkLinks';
 import { decodePayload, parseLink } from '../../src/protocols/link/link';

@@ -1,6 +1,9 @@
 import sirv from 'sirv';
 import type { Plugin } from 'vite';
 
+/** Every site lists an instructor's guides here. `orrery start` and `orrery export` replace it. */
+const EMPTY_COURSE = { fileName: 'course/index.json', source: '{ "title": "", "guides": [] }\n' };
+
 /**
  * Serves `public` in development. Its scenarios are both files to download and modules that the page
  * imports. Vite warns of each import from its own public folder, so there it is given none.
@@ -12,6 +15,20 @@ export function publicFilesPlugin(): Plugin {
     config: () => ({ publicDir: false }),
     configureServer(server) {
       server.middlewares.use(sirv('public', { dev: true, extensions: [] }));
+    },
+  };
+}
+
+export function emptyCoursePlugin(): Plugin {
+  return {
+    name: 'empty-course',
+    configureServer(server) {
+      server.middlewares.use(`/${EMPTY_COURSE.fileName}`, (_request, response) =>
+        response.setHeader('Content-Type', 'application/json').end(EMPTY_COURSE.source),
+      );
+    },
+    generateBundle() {
+      this.emitFile({ type: 'asset', ...EMPTY_COURSE });
     },
   };
 }

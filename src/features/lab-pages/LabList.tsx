@@ -12,7 +12,7 @@ import { STATUS_MARKS, StatusMark } from '../labs/StatusMark';
 import { getLabStatus, type LabStatus } from '../saved-work/labWork';
 import { useAllWork } from '../saved-work/savedWork';
 
-const ProgressDialog = lazyComponent(() => import('../progress/ProgressDialog'));
+const ProgressDialog = lazyComponent(() => import('../progress-file/ProgressDialog'));
 
 const ON_CALL_LABS = COURSE_LABS.filter(({ isOnCall }) => isOnCall);
 /** The on-call labs have a group of their own. */

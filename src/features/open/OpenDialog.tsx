@@ -20,8 +20,8 @@ import { FileButton } from '../files/inputs';
 import { mayHoldGuides } from '../guides/findGuides';
 import { GuideOpener } from '../guides/GuideOpener';
 import { isManifestText, SCENARIO_PATTERN } from '../manifests/documents';
-import ProgressDialog from '../progress/ProgressDialog';
-import { isProgressText } from '../progress/progressFile';
+import ProgressDialog from '../progress-file/ProgressDialog';
+import { isProgressText } from '../progress-file/progressFile';
 
 /**
  * Opens a user's file or link if it is valid. Otherwise shows its problems in an editable field.

@@ -13,7 +13,7 @@ import { THEMES } from '../../store/view';
 import { useLicenses } from '../licenses/useLicenses';
 import { usePageMenuTexts } from './texts';
 
-const ProgressDialog = lazyComponent(() => import('../progress/ProgressDialog'));
+const ProgressDialog = lazyComponent(() => import('../progress-file/ProgressDialog'));
 
 /** The language switch and the More menu, which begins with `children`. */
 export function HeaderActions({ children }: PropsWithChildren) {

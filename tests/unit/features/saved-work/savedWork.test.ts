@@ -3,7 +3,7 @@ import { createExam, recordGoals } from '../../../../src/features/lab-pages/exam
 import {
   formatProgressFile,
   parseProgressFile,
-} from '../../../../src/features/progress/progressFile';
+} from '../../../../src/features/progress-file/progressFile';
 import { createWork, getLabStatus } from '../../../../src/features/saved-work/labWork';
 
 const command = (line: string) => [15_000_000, 'kubectl', { command: line }];

@@ -4,7 +4,7 @@ import { afterEach, expect, test } from 'vitest';
 import {
   formatProgressFile,
   parseProgressFile,
-} from '../../../../src/features/progress/progressFile';
+} from '../../../../src/features/progress-file/progressFile';
 import {
   FIRST_HOUR,
   LECTURE_CUTS,

@@ -4,7 +4,7 @@ import {
   isProgressText,
   mergeProgress,
   parseProgressFile,
-} from '../../../../src/features/progress/progressFile';
+} from '../../../../src/features/progress-file/progressFile';
 import { readProgress, writeProgress } from '../../../../src/store/lessonProgress';
 import { stubLocalStorage } from '../../../support/fakeStorage';
 
