@@ -8,7 +8,7 @@ import type {
 } from '../sim/cluster/inspection/apiserver/objectViews';
 import { toMilliValue } from '../sim/kube/api/quantity';
 import type { Node, Pod } from '../sim/kube/api/types';
-import { ZONE_LABEL } from '../sim/kube/api/types';
+import { ZONE_LABEL } from '../sim/kube/api/wellKnownNames';
 import { label, quantity } from '../sim/kube/config/objectSchemas';
 import { name } from '../sim/kube/config/valueSchemas';
 import {

@@ -1,5 +1,5 @@
 import type { Action } from '../actions/registry';
-import { ZONE_LABEL } from '../sim/kube/api/types';
+import { ZONE_LABEL } from '../sim/kube/api/wellKnownNames';
 import { createFinding, type DocumentPath, type Finding } from './findings';
 import type { Scenario } from './types';
 

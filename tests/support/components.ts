@@ -12,7 +12,7 @@ import {
   toClusterSpec,
 } from '../../src/sim/cluster/settings/schema';
 import { loadAdmissionCel } from '../../src/sim/control-plane/apiserver/cel';
-import { loadRealValues } from '../../src/sim/control-plane/apiserver/server/etcdClient';
+import { loadRealValues } from '../../src/sim/control-plane/apiserver/storage/loadRealValues';
 import { loadCel } from '../../src/sim/control-plane/scheduler/plugins/expression';
 import type { ClusterSpec } from '../../src/sim/kube/config/spec';
 import type {

@@ -84,6 +84,8 @@ const WORKER_GROUPS: readonly ChunkGroup[] = [
       // Otherwise the group `lab` takes them, and every run fetches the databases.
       'src/sim/base/kernel/corrections.ts',
       'src/sim/clients/etcdctl/operations.ts',
+      // Otherwise etcdctl would fetch the group `kubernetes` for it.
+      'src/sim/control-plane/apiserver/storage/loadRealValues.ts',
     ],
   },
   // What the first picture of every lesson needs.

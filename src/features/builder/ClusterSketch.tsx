@@ -1,6 +1,6 @@
 import type { Scenario } from '../../scenario/types';
 import { toMilliValue, toWholeUnits } from '../../sim/kube/api/quantity';
-import { ZONE_LABEL } from '../../sim/kube/api/types';
+import { ZONE_LABEL } from '../../sim/kube/api/wellKnownNames';
 import type { KubeletSpec } from '../../sim/kube/config/kubeletSpec';
 import { useBuilderTexts } from './builderTexts';
 

@@ -7,10 +7,7 @@ import { getTransferables } from '../../../src/player/wire';
 import { readDocument } from '../../../src/scenario/read';
 import { randomInteger } from '../../../src/sim/base/kernel/random';
 import { buildBoard } from '../../../src/sim/cluster/inspection/scheduler/boardQueries';
-import {
-  buildMatrixView,
-  ZONE_LABEL,
-} from '../../../src/sim/cluster/inspection/scheduler/matrixView';
+import { buildMatrixView } from '../../../src/sim/cluster/inspection/scheduler/matrixView';
 import {
   buildProfilesView,
   buildTopologyView,
@@ -27,6 +24,7 @@ import { getProfileForPod } from '../../../src/sim/control-plane/scheduler/frame
 import { addPod } from '../../../src/sim/control-plane/scheduler/framework/schedulingQueue';
 import type { NodeCache, SchedulerState } from '../../../src/sim/control-plane/scheduler/types';
 import type { Node, Pod } from '../../../src/sim/kube/api/types';
+import { ZONE_LABEL } from '../../../src/sim/kube/api/wellKnownNames';
 
 const NODE_COUNT = 5_000;
 const POD_COUNT = 30_000;

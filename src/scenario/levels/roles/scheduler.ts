@@ -17,6 +17,7 @@ import { isConditionTrue } from '../../../sim/kube/api/conditions';
 import { getNodeAllocatable, getPodRequests } from '../../../sim/kube/api/helpers/podRequests';
 import { matchesRequirements, toRequirements } from '../../../sim/kube/api/labelSelectors';
 import type { Node, Pod, PodDisruptionBudget } from '../../../sim/kube/api/types';
+import { ZONE_LABEL } from '../../../sim/kube/api/wellKnownNames';
 import type { ClusterWorld } from '../../../sim/kube/contract/contract';
 import type { KubeletView } from '../../../sim/nodes/host/kubeletTypes';
 import { TRAFFIC_ID } from '../../../sim/nodes/host/serviceTypes';
@@ -96,7 +97,6 @@ export interface SchedulerReason {
   } | null;
 }
 
-const ZONE_LABEL = 'topology.kubernetes.io/zone';
 /** The pods of a timeline entry with this name are left out of `upcoming`. */
 const SURPRISE = 'surprise';
 /** CPU usage is rounded to a multiple of this, so that small changes do not each add a frame. */

@@ -2,6 +2,7 @@ import { SortedMap } from '../../base/kernel/sortedMap';
 import type { Component } from '../../base/kernel/types';
 import { createProcessState } from '../../kube/api/processLifecycle';
 import { createConnection } from '../../kube/client/apiClient';
+import type { ClusterSpec } from '../../kube/config/spec';
 import { createClientCertificate, getApiServerIds, type KubeSpec } from '../../kube/config/spec';
 import type { ClusterWorld, ComponentModule } from '../../kube/contract/contract';
 import { mayRunEtcdToolsInPod } from '../etcdctl/metadata';
@@ -54,7 +55,11 @@ function getKubectlState(world: ClusterWorld): KubectlState {
   return world.entities.get('kubectl/kubectl')?.state as KubectlState;
 }
 
-export function createKubectlState(cluster: object, kube: KubeSpec, seed: number): KubectlState {
+export function createKubectlState(
+  cluster: ClusterSpec,
+  kube: KubeSpec,
+  seed: number,
+): KubectlState {
   const node = kube.controlPlane?.terminal;
   return {
     ...(node !== undefined && { location: { node, prompt: `root@${node}:~#` } }),

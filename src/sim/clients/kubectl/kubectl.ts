@@ -24,7 +24,6 @@ import {
   sendStreamInput,
   settleRequests,
 } from '../../kube/client/apiClient';
-import type { KubeSpec } from '../../kube/config/spec';
 import type { ResponseBody } from '../../kube/etcd-api/messages';
 import type { DaemonOutputBody } from '../../nodes/host/machineTypes';
 import type { NetworkResult } from '../../nodes/host/serviceTypes';
@@ -287,7 +286,7 @@ function startExecution(
   ctx: KubectlContext,
   { order, task: taskIndex, input, printed }: RunningCommand,
 ): Execution {
-  const { release } = ctx.state.spec as KubeSpec;
+  const { release } = ctx.state.spec;
   const output: Omit<Execution, 'task'> = { lines: [], errors: [], files: new Map() };
   const task = createTask(order, taskIndex, {
     input,

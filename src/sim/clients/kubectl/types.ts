@@ -9,6 +9,8 @@ import type { ApiStream, OutputChunk, StreamInput } from '../../kube/api/podStre
 import type { ProcessState } from '../../kube/api/processLifecycle';
 import type { KubeObject, Manifest, Status } from '../../kube/api/types';
 import type { ApiConnection, ApiResult, RequestOptions } from '../../kube/client/apiClient';
+import type { ClusterSpec } from '../../kube/config/spec';
+import type { WorkstationState } from '../../nodes/dial/origin';
 import type { identitySchema } from './schema';
 import type { ShellJob, TerminalState } from './terminalTypes';
 
@@ -16,15 +18,10 @@ import type { ShellJob, TerminalState } from './terminalTypes';
  * The state of the cluster administrator's kubectl. Each command is a separate process that makes a
  * few requests.
  */
-export interface KubectlState extends ProcessState {
+export interface KubectlState extends ProcessState, WorkstationState {
   readonly connection: ApiConnection;
-  /**
-   * The cluster's `KubeSpec`, untyped to avoid an import cycle. The console uses it to warn about
-   * unmodeled features.
-   */
-  readonly spec: object;
-  /** The whole `ClusterSpec`, for the terminal's tools. */
-  readonly cluster: object;
+  /** For the terminal's tools. */
+  readonly cluster: ClusterSpec;
   /** Manifests to apply as soon as the API server is serving. */
   readonly objects: readonly Manifest[];
   /** Number of nodes that the cloud provider must initialize before the manifests are applied. */

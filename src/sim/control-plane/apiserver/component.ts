@@ -13,10 +13,10 @@ import { KIND_VERSIONS } from './kinds';
 import { createLoad } from './load/processor';
 import type { LoadSettings } from './load/types';
 import { buildApiServerView } from './observer';
-import { loadRealValues } from './server/etcdClient';
 import { withSharedCounts } from './server/objectIdentity';
 import { DEFAULT_SERVER_OPTIONS } from './server/options';
 import { createApiServer, EMPTY_MEMORY } from './server/server';
+import { loadRealValues } from './storage/loadRealValues';
 import type { ApiServerState } from './types';
 import { withWakeUps } from './wakeUps';
 

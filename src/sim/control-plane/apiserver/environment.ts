@@ -5,8 +5,8 @@ import type { ProgramUsage } from '../../kube/component-base/containerUsage';
 import type { ApiServerState } from './types';
 
 /**
- * What the API server learns about the rest of the cluster without a message. The cluster's
- * assembly supplies these functions, because they read the state of other components.
+ * What the API server learns from the state of other components, beyond the fields that every
+ * process has. The cluster's assembly supplies these functions.
  */
 export interface ApiServerEnvironment {
   /** Opens a connection from the server: to a kubelet, a webhook or an extension server. */

@@ -1,7 +1,7 @@
 /** The component module of the cloud provider and the cloud-controller-manager. */
 
 import type { Component } from '../../base/kernel/types';
-import { ZONE_LABEL } from '../../kube/api/types';
+import { ZONE_LABEL } from '../../kube/api/wellKnownNames';
 import { CLOUD_MANAGER, type CloudSpec } from '../../kube/config/cloudSpec';
 import type { KubeSpec } from '../../kube/config/spec';
 import { getNodeAddresses } from '../../kube/config/spec';

@@ -499,5 +499,3 @@ export interface PriorityClass extends KubeObject {
 
 /** An unvalidated object from a file. */
 export type Manifest = Readonly<Record<string, unknown>>;
-
-export const ZONE_LABEL = 'topology.kubernetes.io/zone';

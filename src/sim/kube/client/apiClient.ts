@@ -120,7 +120,12 @@ export interface InformerOptions
   readonly query: string;
 }
 
-export type ConnectedState = ProcessState & { readonly connection: ApiConnection };
+export type ConnectedState = ProcessState & {
+  readonly connection: ApiConnection;
+  /** A component that runs on a machine has `hosting`, and a kubelet there has `os`. */
+  readonly hosting?: object | undefined;
+  readonly os?: object;
+};
 
 export function createConnection(
   credentials: Credentials,

@@ -182,7 +182,7 @@ function noteFailure<S extends ConnectedState>(
   ctx: EventContext<S>,
   { what, request, code, error }: ApiResult,
 ): void {
-  const { hosting, os } = ctx.state as { hosting?: object; os?: object };
+  const { hosting, os } = ctx.state;
   if ((hosting ?? os) && code !== 404 && code !== 409 && LOGGED_PURPOSES.test(what.type))
     addNote(ctx, 'requestFailed', { purpose: what.type, path: request.path, code, error });
 }

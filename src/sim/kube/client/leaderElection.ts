@@ -305,7 +305,7 @@ export function handleElectionResult<S extends CandidateState>(
       writeLease(ctx, lease);
     } else {
       // Only a process on a machine has a log for it.
-      if ((ctx.state as { hosting?: object }).hosting) addNote(ctx, 'leaseUnread', { error });
+      if (ctx.state.hosting) addNote(ctx, 'leaseUnread', { error });
       scheduleRetry(ctx);
     }
     return 'heard';

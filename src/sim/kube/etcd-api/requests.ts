@@ -328,3 +328,6 @@ export interface Lessor {
   /** Expiry time by lease ID; empty unless primary. */
   readonly expiry: Readonly<Record<string, Micros>>;
 }
+
+/** The default of --max-txn-ops (embed/config.go). */
+export const MAX_TXN_OPS = 128;

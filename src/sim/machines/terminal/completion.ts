@@ -3,7 +3,6 @@
 import type { Entities, Micros } from '../../base/kernel/types';
 import { readClientConfig } from '../../clients/kubectl/cli/kubeconfig';
 import type { KubectlState } from '../../clients/kubectl/types';
-import type { KubeSpec } from '../../kube/config/spec';
 import { readKubelet } from '../../nodes/host/access';
 import { type Disk, findEntry, listDirectory, resolvePath } from '../../nodes/shell/files';
 import { HOME } from '../../nodes/shell/sessions';
@@ -19,7 +18,7 @@ export type PromptState = NonNullable<ReturnType<typeof readPromptState>>;
 export function readPromptState(entities: Entities, now: Micros) {
   const state = entities.get('kubectl/kubectl')?.state as KubectlState | undefined;
   if (state === undefined) return null;
-  const kube = state.spec as KubeSpec;
+  const kube = state.spec;
   const { session, files } = getTerminalState(state);
   const { host, cwd, aliases, functions, variables } = session;
   const { unsimulatedPaths: _, ...machine } = new TerminalHosts(

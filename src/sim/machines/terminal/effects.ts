@@ -15,7 +15,6 @@ import type {
 } from '../../clients/kubectl/types';
 import { addNote, type EventContext } from '../../kube/api/processLifecycle';
 import { cancelRequest, sendRequest, sendStreamInput } from '../../kube/client/apiClient';
-import type { ClusterSpec } from '../../kube/config/spec';
 import type { RequestBody } from '../../kube/etcd-api/messages';
 import { type SendRequestBody, TRAFFIC_ID } from '../../nodes/host/serviceTypes';
 import type { TerminalHosts } from './hosts';
@@ -63,7 +62,7 @@ export function performEffect(line: LineContext, call: ToolCall, effect: Program
   };
   const after = (delay: number | null) =>
     delay === null ? null : ctx.now + Math.max(0, Math.round(delay));
-  if ('request' in effect && (ctx.state.cluster as ClusterSpec).kube === null) {
+  if ('request' in effect && ctx.state.cluster.kube === null) {
     line.printError(
       'Orrery: this run has only etcd, so Kubernetes and its network are not simulated',
     );

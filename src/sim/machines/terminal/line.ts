@@ -16,7 +16,6 @@ import type {
   RunningCommand,
 } from '../../clients/kubectl/types';
 import { addNote, type EventContext, setProcessTimer } from '../../kube/api/processLifecycle';
-import type { KubeSpec } from '../../kube/config/spec';
 import { changeMachine } from '../../nodes/host/access';
 import { collectEndedJobs } from '../../nodes/shell/commands/jobs';
 import { advanceProcess } from '../../nodes/shell/process';
@@ -55,12 +54,7 @@ export function getHosts(ctx: KubectlContext): TerminalHosts {
   // The kernel passes the entities to every reaction.
   const hosts =
     hostsByEvent.get(ctx) ??
-    new TerminalHosts(
-      getTerminalState(state).files,
-      state.spec as KubeSpec,
-      entities as Entities,
-      now,
-    );
+    new TerminalHosts(getTerminalState(state).files, state.spec, entities as Entities, now);
   hostsByEvent.set(ctx, hosts);
   return hosts;
 }
@@ -300,7 +294,7 @@ export class Line implements LineContext {
     } = resumeExecution(
       call,
       { at: ctx.now, result, files: machine.files },
-      { job, kube: ctx.state.spec as KubeSpec, machine },
+      { job, kube: ctx.state.spec, machine },
     );
     hosts.setFiles(origin, files);
     this.updateCall(call, { history });

@@ -20,7 +20,6 @@ import {
   getRedialDelay,
   isSilent,
 } from '../../kube/component-base/dialErrors';
-import type { KubeSpec } from '../../kube/config/spec';
 import { API_SERVER_PORT, getServerHost } from '../../kube/config/topology';
 import { dial } from '../../nodes/dial/dial';
 import { locateServers } from '../../nodes/dial/endpoints';
@@ -105,7 +104,7 @@ export function locateRequest(
  */
 function getUsualServer({ ctx }: LineState, call: ToolCall): ServerAddress | null {
   if (getNode(call) === null) return null;
-  const { controlPlane } = ctx.state.spec as KubeSpec;
+  const { controlPlane } = ctx.state.spec;
   const [host, port] = controlPlane
     ? [controlPlane.endpoint, API_SERVER_PORT]
     : [KUBERNETES_SERVICE_ADDRESS, KUBERNETES_SERVICE_PORT];

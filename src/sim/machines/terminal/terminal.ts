@@ -45,7 +45,7 @@ function noteLoadedTools(ctx: KubectlContext, input: object): void {
 
 /** Returns the line as it must run. Only a saved one of a run with a very old start can differ. */
 function withCurrentValues({ state }: KubectlContext, typed: TypedLine): TypedLine {
-  const { release, controlPlane } = state.spec as KubeSpec;
+  const { release, controlPlane } = state.spec;
   const isShifted =
     !hasCorrection(release, 'addonObjects') && !hasCorrection(typed, 'addonObjects');
   return isShifted && controlPlane ? translateLegacyLine(typed, state.commands) : typed;
@@ -238,7 +238,7 @@ export function onLineResponse(ctx: KubectlContext, result: ApiResult): void {
 
 /** The cluster's settings as the server that answers has them: an add-on may have brought metrics. */
 function getAnsweringCluster({ state, entities, event }: KubectlContext): KubeSpec {
-  const kube = state.spec as KubeSpec;
+  const kube = state.spec;
   const server = entities?.get(event.from)?.state as Partial<ApiServerState> | undefined;
   return server?.hasMetricsAddon ? { ...kube, hasMetrics: true } : kube;
 }

@@ -22,12 +22,17 @@ import {
 } from '../host/serviceTypes';
 import type { DialWorld, Origin } from './types';
 
+/** What a connection reads of the user's kubectl, whose state extends this. */
+export interface WorkstationState {
+  readonly spec: KubeSpec;
+}
+
 /**
  * Returns the cluster's settings. They are read from the state of the user's kubectl, because every
  * cluster has that entity.
  */
 export function readKubeSpec(entities: Entities): KubeSpec | undefined {
-  return (entities.get('kubectl/kubectl')?.state as { spec?: KubeSpec } | undefined)?.spec;
+  return (entities.get('kubectl/kubectl')?.state as WorkstationState | undefined)?.spec;
 }
 
 /**

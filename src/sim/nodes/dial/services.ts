@@ -1,7 +1,7 @@
 /** Chooses the endpoint of a Service that receives a connection, as kube-proxy's rules would. */
 
 import { getObjectKey } from '../../kube/api/api';
-import { ZONE_LABEL } from '../../kube/api/types';
+import { ZONE_LABEL } from '../../kube/api/wellKnownNames';
 import type { ConnectionFailure, Destination } from '../../kube/component-base/connection';
 import { findAddress, findHost } from '../host/hostLookup';
 import { getNodeName } from '../host/kubeletContext';

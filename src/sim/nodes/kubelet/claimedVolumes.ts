@@ -21,7 +21,7 @@ import {
   type PodClaimReference,
 } from '../../kube/api/storage';
 import type { KubeObject, Node, Pod } from '../../kube/api/types';
-import { ZONE_LABEL } from '../../kube/api/types';
+import { ZONE_LABEL } from '../../kube/api/wellKnownNames';
 import { type ApiResult, sendRequest, sendRequestAfter } from '../../kube/client/apiClient';
 import { getCached, type InformerChange, startInformer } from '../../kube/client/informer';
 import { PROVISIONERS } from '../../kube/config/storageSpec';

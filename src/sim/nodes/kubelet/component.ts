@@ -3,7 +3,7 @@ import { SortedMap } from '../../base/kernel/sortedMap';
 import type { Component } from '../../base/kernel/types';
 import { getPodRequests } from '../../kube/api/helpers/podRequests';
 import { toMilliValue } from '../../kube/api/quantity';
-import { ZONE_LABEL } from '../../kube/api/types';
+import { ZONE_LABEL } from '../../kube/api/wellKnownNames';
 import { createConnection } from '../../kube/client/apiClient';
 import { createRecorder } from '../../kube/client/recorder';
 import type { KubeletSpec } from '../../kube/config/kubeletSpec';

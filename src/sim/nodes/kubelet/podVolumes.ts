@@ -14,6 +14,7 @@ import {
   PROVISIONED_BY_ANNOTATION,
 } from '../../kube/api/storage';
 import type { ConfigMapReference, Container, Pod } from '../../kube/api/types';
+import { ROOT_CA_CONFIG_MAP } from '../../kube/api/wellKnownNames';
 import { startInformer, stopInformer } from '../../kube/client/informer';
 import type { FileEntry } from '../../kube/component-base/files';
 import { getHostFiles } from '../host/access';
@@ -39,7 +40,7 @@ import {
   waitForAttachedDisks,
 } from './claimedVolumes';
 import { checkHostPath, findFileType, type HostPathSource } from './hostFiles';
-import { ROOT_CA_CONFIG_MAP, readPodAccount } from './runtime/accountVolume';
+import { readPodAccount } from './runtime/accountVolume';
 import { changePod } from './runtime/commands';
 import { updateContents } from './runtime/podRun';
 import { HOST_STORE } from './runtime/volumeMounts';

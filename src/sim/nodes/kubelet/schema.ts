@@ -4,7 +4,7 @@ import type { InferOutput } from 'valibot';
 import * as v from 'valibot';
 import type { LinkSpec, Zones } from '../../base/network/types';
 import { canonicalizeQuantity, toMilliValue, toWholeUnits } from '../../kube/api/quantity';
-import { ZONE_LABEL } from '../../kube/api/types';
+import { ZONE_LABEL } from '../../kube/api/wellKnownNames';
 import { apiRequestsSchema } from '../../kube/config/apiRequestSchema';
 import { MAX_NODES } from '../../kube/config/inputLimits';
 import type {

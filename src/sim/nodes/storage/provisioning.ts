@@ -13,7 +13,7 @@ import {
   type StorageClass,
   type PersistentVolume as Volume,
 } from '../../kube/api/storage';
-import { ZONE_LABEL } from '../../kube/api/types';
+import { HOSTNAME_LABEL, ZONE_LABEL } from '../../kube/api/wellKnownNames';
 import { PROVISIONERS, type StorageSpec } from '../../kube/config/storageSpec';
 import { getCached } from '../../kube/controller-runtime/caches';
 import {
@@ -86,7 +86,6 @@ type ProvisionerContext = SyncContext<ClaimsInProgress>;
  * (HonorPVReclaimPolicy).
  */
 const PROVISIONER_FINALIZER = 'external-provisioner.volume.kubernetes.io/finalizer';
-const HOSTNAME_LABEL = 'kubernetes.io/hostname';
 
 function* syncClaim(ctx: ProvisionerContext, provisioner: string): SyncTask {
   const { caches, key } = ctx;

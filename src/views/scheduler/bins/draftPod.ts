@@ -4,7 +4,7 @@
 
 import type { Action } from '../../../actions/registry';
 import type { UserAction } from '../../../scenario/types';
-import { ZONE_LABEL } from '../../../sim/kube/api/types';
+import { ZONE_LABEL } from '../../../sim/kube/api/wellKnownNames';
 import type { AnyAction } from '../../../sim/kube/contract/dispatch';
 
 export const DRAFT_APP = 'shop';

@@ -5,7 +5,7 @@ import type {
   PlacementPod,
 } from '../../../sim/cluster/inspection/scheduler/placementView';
 import { podToleratesTaint } from '../../../sim/kube/api/helpers/taints';
-import { ZONE_LABEL } from '../../../sim/kube/api/types';
+import { ZONE_LABEL } from '../../../sim/kube/api/wellKnownNames';
 import { type Area, area, clamp } from '../../../viz/geometry';
 import { createFrameMark } from '../../../viz/kit/component';
 import { getWorkloadTone } from '../../../viz/kit/describePods';

@@ -4,12 +4,12 @@
  */
 
 import { toByteString } from '../../../base/text/bytes';
+import { getPrintedValue } from '../../../control-plane/apiserver/storage/loadRealValues';
 import { formatMemberUrl, getAnnouncement, splitUrls } from '../../../kube/config/etcdUrls';
 import type { ResponseBody } from '../../../kube/etcd-api/messages';
 import { type EtcdRelease, hasEtcdChange } from '../../../kube/etcd-api/release';
 import type { KvRequest, LocalRequest, MemberRecord } from '../../../kube/etcd-api/requests';
 import type { KeyValue, TxnOpResponse } from '../../../kube/etcd-api/types';
-import { getPrintedValue } from '../../../kube/etcd-api/valueEncoder';
 
 export type EtcdRequest = KvRequest | LocalRequest;
 export type EtcdResponse = NonNullable<ResponseBody['response']>;

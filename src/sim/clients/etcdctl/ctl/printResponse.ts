@@ -2,6 +2,7 @@
 
 import { sha256Hex } from '../../../base/kernel/sha256';
 import { toBytes } from '../../../base/text/bytes';
+import { getPrintedValue } from '../../../control-plane/apiserver/storage/loadRealValues';
 import { splitUrls } from '../../../kube/config/etcdUrls';
 import { formatAlarm } from '../../../kube/etcd-api/formatRequest';
 import { getKeysAt, toPrefixInterval } from '../../../kube/etcd-api/keys';
@@ -14,7 +15,6 @@ import {
 } from '../../../kube/etcd-api/release';
 import type { AuthInfo, KvStore, Permission } from '../../../kube/etcd-api/requests';
 import type { KeyInterval, KeyValue, TxnOpResponse } from '../../../kube/etcd-api/types';
-import { getPrintedValue } from '../../../kube/etcd-api/valueEncoder';
 import {
   type EtcdRequest,
   type EtcdResponse,

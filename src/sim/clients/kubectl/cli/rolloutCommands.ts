@@ -14,6 +14,7 @@ import type {
   ReplicaSet,
   StatefulSet,
 } from '../../../kube/api/types';
+import { REVISION_ANNOTATION } from '../../../kube/api/wellKnownNames';
 import { formatObjectName } from '../taskSteps';
 import { undoRollout, warnOfAppliedWorkload } from '../undoTask';
 import { CHANGE_CAUSE_ANNOTATION } from './changeCause';
@@ -50,7 +51,6 @@ import {
   withFlagValidation,
 } from './writeHelpers';
 
-const REVISION_ANNOTATION = 'deployment.kubernetes.io/revision';
 const ROLLOUT_KINDS = ['Deployment', 'StatefulSet', 'DaemonSet'];
 
 function* loadWorkloads(shell: Shell): Program<ResourceInfo[]> {

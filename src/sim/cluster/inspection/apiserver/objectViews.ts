@@ -41,7 +41,7 @@ import type {
   Service,
   StatefulSet,
 } from '../../../kube/api/types';
-import { ZONE_LABEL } from '../../../kube/api/types';
+import { ZONE_LABEL } from '../../../kube/api/wellKnownNames';
 import type { ClusterWorld } from '../../../kube/contract/contract';
 import { getKeysAt, type Mvcc, toPrefixInterval } from '../../../kube/etcd-api/keys';
 

@@ -1,6 +1,5 @@
 import { formatLabelSelector } from '../../../control-plane/apiserver/kinds/columns';
 import { formatPodStatus } from '../../../control-plane/apiserver/kinds/podColumns';
-import { REVISION_ANNOTATION } from '../../../control-plane/controller-manager/controllers/deployment/revisions';
 import { getObjectKey } from '../../../kube/api/api';
 import { isReady } from '../../../kube/api/conditions';
 import type {
@@ -14,6 +13,7 @@ import type {
   PodTemplate,
   ResourceList,
 } from '../../../kube/api/types';
+import { REVISION_ANNOTATION } from '../../../kube/api/wellKnownNames';
 import { getControllerRef } from '../../../kube/controller-runtime/caches';
 import { isPodActive } from '../../../kube/controller-runtime/pods';
 

@@ -30,12 +30,13 @@ import {
 } from '../../../kube/api/helpers/podRequests';
 import { formatMicroTime } from '../../../kube/api/time';
 import type { KubeEvent, KubeObject, Node, Pod } from '../../../kube/api/types';
+import { ZONE_LABEL } from '../../../kube/api/wellKnownNames';
 import { isLeading } from '../../../kube/client/leaderElection';
 import type { ProfileConfig } from '../../../kube/config/schedulerSpec';
 import type { QueryContext } from '../../../kube/contract/contract';
 import { createRunIndex } from '../../../kube/contract/eventIndex';
 import { listStoredObjects } from '../apiserver/objectViews';
-import { buildMatrixView, type MatrixView, ZONE_LABEL } from './matrixView';
+import { buildMatrixView, type MatrixView } from './matrixView';
 import { buildProfilesView, buildTopologyView, type SchedulingInput } from './nodeViews';
 import {
   buildSnapshotFromObjects,

@@ -7,6 +7,7 @@ import type {
   NodeReview,
   SchedulingReview,
 } from '../../../control-plane/scheduler/types';
+import { ZONE_LABEL } from '../../../kube/api/wellKnownNames';
 
 /**
  * A review prepared for the matrix: ranked, compared with the previous attempt, and cheap to
@@ -51,8 +52,6 @@ export interface MatrixRow extends Omit<NodeReview, 'labels'> {
   /** Filters whose result differs from the previous attempt. */
   readonly changed: readonly string[];
 }
-
-export const ZONE_LABEL = 'topology.kubernetes.io/zone';
 
 export function buildMatrixView(
   { nodes, ...review }: SchedulingReview,

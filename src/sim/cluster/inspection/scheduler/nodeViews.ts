@@ -23,6 +23,7 @@ import type {
   Snapshot,
 } from '../../../control-plane/scheduler/types';
 import type { Pod } from '../../../kube/api/types';
+import { HOSTNAME_LABEL, ZONE_LABEL } from '../../../kube/api/wellKnownNames';
 import type { ProfileConfig } from '../../../kube/config/schedulerSpec';
 import { withoutCordonTaint } from './distinctRefusals';
 import {
@@ -31,7 +32,6 @@ import {
   type PackedList,
   packList,
   sortReviewedNodes,
-  ZONE_LABEL,
 } from './matrixView';
 import { reviewScheduling } from './review';
 
@@ -101,7 +101,6 @@ export interface TopologyBranch {
   readonly refusals: readonly PluginRefusal[];
 }
 
-const HOSTNAME_LABEL = 'kubernetes.io/hostname';
 /** With more nodes than this, domains start collapsed. */
 const MAX_EXPANDED_NODES = 24;
 

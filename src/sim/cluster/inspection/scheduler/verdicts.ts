@@ -10,7 +10,7 @@ import type {
   SchedulingReview,
 } from '../../../control-plane/scheduler/types';
 import { getObjectKey } from '../../../kube/api/api';
-import { ZONE_LABEL } from '../../../kube/api/types';
+import { ZONE_LABEL } from '../../../kube/api/wellKnownNames';
 import type { QueryContext, RunHistory } from '../../../kube/contract/contract';
 import { createRunIndex } from '../../../kube/contract/eventIndex';
 import { getSchedulerBeforeEvent, reviewAttemptAtEvent } from './review';

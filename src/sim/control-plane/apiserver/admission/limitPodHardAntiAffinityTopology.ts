@@ -1,7 +1,6 @@
 import type { Pod } from '../../../kube/api/types';
+import { HOSTNAME_LABEL } from '../../../kube/api/wellKnownNames';
 import { type AdmissionPlugin, ALLOWED, forbid } from './plugin';
-
-const HOSTNAME_LABEL = 'kubernetes.io/hostname';
 
 /** Limits required pod anti-affinity to a single node (plugin/pkg/admission/antiaffinity). */
 export const limitPodHardAntiAffinityTopology: AdmissionPlugin<Pod> = {

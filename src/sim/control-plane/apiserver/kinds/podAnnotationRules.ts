@@ -2,6 +2,7 @@
 
 import { MIRROR_POD_ANNOTATION } from '../../../kube/api/pods';
 import type { Pod, PodTemplate } from '../../../kube/api/types';
+import { DELETION_COST_ANNOTATION } from '../../../kube/api/wellKnownNames';
 import { validateAllContainers } from './containerLists';
 import {
   errorsIf,
@@ -14,7 +15,6 @@ import {
 import { validateWith } from './metadataRules';
 import { checkRelativePath } from './sourceRules';
 
-const DELETION_COST_ANNOTATION = 'controller.kubernetes.io/pod-deletion-cost';
 const POD_SECCOMP_ANNOTATION = 'seccomp.security.alpha.kubernetes.io/pod';
 const SECCOMP_PREFIX = 'container.seccomp.security.alpha.kubernetes.io/';
 const APP_ARMOR_PREFIX = 'container.apparmor.security.beta.kubernetes.io/';

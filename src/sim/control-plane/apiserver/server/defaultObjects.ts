@@ -11,6 +11,7 @@ import { hasChange } from '../../../kube/api/release';
 import { formatTimestamp } from '../../../kube/api/time';
 import type { KubeObject } from '../../../kube/api/types';
 import type { ServerHosting } from '../../../kube/component-base/hosting';
+import { MAX_TXN_OPS } from '../../../kube/etcd-api/requests';
 import type { TxnResponse } from '../../../kube/etcd-api/types';
 import { BOOTSTRAP_POLICY, createAddOnPolicy, reconcileRbacObject } from '../auth/bootstrapRoles';
 import { AUTHENTICATION_CONFIG_MAP, addAuthenticationInfo } from '../auth/frontProxy';
@@ -88,9 +89,6 @@ function createTokenTrackingConfigMap(now: string) {
 function createAuthenticationConfigMap({ authenticationInfo: data }: ServerHosting) {
   return { kind: 'ConfigMap', metadata: AUTHENTICATION_CONFIG_MAP, data };
 }
-
-/** The default of etcd's --max-txn-ops. */
-const MAX_TXN_OPS = 128;
 
 /** Writes the missing objects, until the server's own cache shows that none is missing. */
 export function ensureDefaultObjects(ctx: ApiServerContext): void {

@@ -16,6 +16,7 @@ import type {
   Pod,
   Status,
 } from '../../../kube/api/types';
+import { FOREGROUND_FINALIZER, ORPHAN_FINALIZER } from '../../../kube/api/wellKnownNames';
 import { type CustomResourceDefinition, crdKind } from '../kinds/crdKind';
 import { eventKind, isEventKind } from '../kinds/eventKind';
 import { type Kind, withField } from '../kinds/kind';
@@ -124,8 +125,6 @@ function markNamespaceTerminating({ state, now }: ApiServerContext, before: Name
   return { ...before, metadata, status: { ...before.status, phase: 'Terminating' } } as Namespace;
 }
 
-const ORPHAN_FINALIZER = 'orphan';
-const FOREGROUND_FINALIZER = 'foregroundDeletion';
 /**
  * These APIs predate the garbage collector, so their pods are orphaned by default
  * (DefaultGarbageCollectionPolicy).

@@ -20,8 +20,8 @@ import type { RequestBody, ResponseBody } from '../../../kube/etcd-api/messages'
 import { isReadOperation } from '../../../kube/etcd-api/readOnly';
 import type { KvRequest, LocalRequest } from '../../../kube/etcd-api/requests';
 import type { KeyValue, TxnRequest } from '../../../kube/etcd-api/types';
-import { setValueEncoder } from '../../../kube/etcd-api/valueEncoder';
 import type { ApiServerEnvironment } from '../environment';
+import { getRealValues } from '../storage/loadRealValues';
 import { parseModelValue, type StoredValue, toModelValue } from '../storage/modelValue';
 import type { EncryptionKey } from '../storage/transformers';
 import type { ApiServerState, EtcdCall, EtcdConnection, EtcdPurpose } from '../types';
@@ -330,18 +330,10 @@ function decodeVersion({ key, value, mod }: KeyValue): KubeObject {
   return { ...written.object, metadata };
 }
 
-let realValues: typeof import('../storage/realValue') | null = null;
-
-/** Only a run in which someone reads or writes etcd directly needs the real encodings. */
-export async function loadRealValues(): Promise<void> {
-  realValues ??= await import('../storage/realValue');
-  setValueEncoder(realValues.toRealValue);
-}
-
 const unusualValues = new WeakMap<KubeObject, StoredValue>();
 
 function parseVersion(key: string, value: string, revision: number): KubeObject {
-  const stored = parseModelValue(key, value) ?? realValues?.parseRealValue(key, value);
+  const stored = parseModelValue(key, value) ?? getRealValues()?.parseRealValue(key, value);
   assert(stored !== undefined, 'the real encodings are loaded before a user writes to etcd');
   const object = withResourceVersion(stored.object, revision);
   if (stored.encryptedWith || stored.error || stored.flaw) unusualValues.set(object, stored);

@@ -5,6 +5,7 @@ import { buildApiPath } from '../../../kube/api/api';
 import { selectorMatches } from '../../../kube/api/labelSelectors';
 import type { PolicyRule } from '../../../kube/api/rbac';
 import type { Namespace } from '../../../kube/api/types';
+import { ROOT_CA_CONFIG_MAP } from '../../../kube/api/wellKnownNames';
 import type { InformerChange } from '../../../kube/client/informer';
 import { getCached, listCached, RESOURCES } from '../../../kube/controller-runtime/caches';
 import {
@@ -93,7 +94,6 @@ function onNamespaceChange(
   if (type !== 'deleted' && object.status?.phase === 'Active') ctx.enqueue(object.metadata.name);
 }
 
-const ROOT_CA_CONFIG_MAP = 'kube-root-ca.crt';
 const DESCRIPTION_ANNOTATION = 'kubernetes.io/description';
 const ROOT_CA_DESCRIPTION =
   'Contains a CA bundle that can be used to verify the kube-apiserver when using internal endpoints such as the internal service IP or kubernetes.default.svc. No other usage is guaranteed across distributions of Kubernetes clusters.';

@@ -11,6 +11,7 @@ import {
 } from '../../../kube/api/api';
 import type { EventContext } from '../../../kube/api/processLifecycle';
 import type { KubeObject, OwnerReference } from '../../../kube/api/types';
+import { FOREGROUND_FINALIZER, ORPHAN_FINALIZER } from '../../../kube/api/wellKnownNames';
 import type { RequestOptions } from '../../../kube/client/apiClient';
 import { type InformerChange, startInformer, stopInformer } from '../../../kube/client/informer';
 import {
@@ -97,9 +98,6 @@ interface RestMapping extends Resource {
 const CACHE_SYNC_TIMEOUT_MICROS = 30 * SECOND;
 /** Number of absent owners remembered (garbagecollector.go, NewReferenceCache). */
 const ABSENT_OWNER_CACHE_SIZE = 500;
-
-const FOREGROUND_FINALIZER = 'foregroundDeletion';
-const ORPHAN_FINALIZER = 'orphan';
 
 /**
  * Owner kinds that built-in components reference. All other kinds are resolved through discovery.

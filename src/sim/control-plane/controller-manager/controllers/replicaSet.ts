@@ -13,6 +13,7 @@ import type {
   ReplicaSet,
   ReplicationController,
 } from '../../../kube/api/types';
+import { DELETION_COST_ANNOTATION } from '../../../kube/api/wellKnownNames';
 import type { InformerChange } from '../../../kube/client/informer';
 import {
   getCached,
@@ -396,7 +397,6 @@ export function getPodsToDelete(pods: readonly RankedPod[], count: number, clock
     .map(({ pod }) => pod);
 }
 
-const DELETION_COST_ANNOTATION = 'controller.kubernetes.io/pod-deletion-cost';
 const PHASE_DELETION_ORDER = ['Pending', 'Unknown', 'Running'];
 
 /** The pod with the lower key is deleted first. For a time, it is the younger pod. */

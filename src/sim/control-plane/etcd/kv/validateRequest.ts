@@ -9,11 +9,10 @@ import {
   TOO_MANY_OPS,
   VALUE_PROVIDED,
 } from '../../../kube/etcd-api/errors';
-import { estimateRequestSize, type KvRequest } from '../../../kube/etcd-api/requests';
+import { estimateRequestSize, type KvRequest, MAX_TXN_OPS } from '../../../kube/etcd-api/requests';
 import type { DeleteRequest, PutRequest, TxnOp, TxnRequest } from '../../../kube/etcd-api/types';
 
-/** --max-txn-ops and --max-request-bytes (embed/config.go). */
-const MAX_TXN_OPS = 128;
+/** --max-request-bytes (embed/config.go). */
 const MAX_REQUEST_BYTES = 1.5 * 1024 * 1024;
 
 /**

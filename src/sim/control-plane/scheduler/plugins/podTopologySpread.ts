@@ -16,6 +16,7 @@ import type {
   Service,
   TopologySpreadConstraint,
 } from '../../../kube/api/types';
+import { HOSTNAME_LABEL } from '../../../kube/api/wellKnownNames';
 import { integer } from '../../../kube/config/valueSchemas';
 import {
   getScoreExtent,
@@ -44,7 +45,6 @@ interface PodTopologySpreadArgs {
   readonly defaultConstraints?: readonly TopologySpreadConstraint[];
 }
 
-const HOSTNAME_LABEL = 'kubernetes.io/hostname';
 const SYSTEM_DEFAULTS: readonly TopologySpreadConstraint[] = [
   { topologyKey: HOSTNAME_LABEL, whenUnsatisfiable: 'ScheduleAnyway', maxSkew: 3 },
   { topologyKey: 'topology.kubernetes.io/zone', whenUnsatisfiable: 'ScheduleAnyway', maxSkew: 5 },

@@ -14,11 +14,10 @@ import { getNewestStore, listMembers } from '../../../control-plane/etcd/members
 import { getAccountUserName, signToken, TOKEN_ISSUER } from '../../../kube/api/accountTokens';
 import { deriveHex } from '../../../kube/api/pki/certificates';
 import type { KubeObject, Pod } from '../../../kube/api/types';
+import { ROOT_CA_CONFIG_MAP } from '../../../kube/api/wellKnownNames';
 import { getLatestVersion } from '../../../kube/etcd-api/keys';
 import type { PodAccount, PodSnapshot } from '../../host/runtime/types';
 import type { PodRun } from './podRun';
-
-export const ROOT_CA_CONFIG_MAP = 'kube-root-ca.crt';
 
 export interface TokenProjection {
   readonly path: string;

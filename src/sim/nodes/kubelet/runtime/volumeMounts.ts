@@ -3,16 +3,12 @@
 import { hasCorrection } from '../../../base/kernel/corrections';
 import { toWholeUnits } from '../../../kube/api/quantity';
 import type { ConfigMapReference, ResourceFieldReference } from '../../../kube/api/types';
+import { ROOT_CA_CONFIG_MAP } from '../../../kube/api/wellKnownNames';
 import type { FileEntry, FileTree } from '../../../kube/component-base/files';
 import { getContainerSpec } from '../../host/containerd';
 import type { RuntimeContainer } from '../../host/kubeletTypes';
 import type { PodSnapshot, VolumeLocation } from '../../host/runtime/types';
-import {
-  createPodToken,
-  isRotated,
-  ROOT_CA_CONFIG_MAP,
-  type TokenProjection,
-} from './accountVolume';
+import { createPodToken, isRotated, type TokenProjection } from './accountVolume';
 import {
   expandReferences,
   getDeclaredVariables,

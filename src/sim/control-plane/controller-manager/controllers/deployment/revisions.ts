@@ -7,6 +7,7 @@ import { canonicalJson } from '../../../../base/kernel/json';
 import { memoizeByIdentity } from '../../../../base/kernel/memoize';
 import { withoutCoreDnsFields } from '../../../../kube/api/coreDnsTemplate';
 import type { Deployment, Labels, PodTemplate, ReplicaSet } from '../../../../kube/api/types';
+import { REVISION_ANNOTATION } from '../../../../kube/api/wellKnownNames';
 import { newControllerRef } from '../../../../kube/controller-runtime/controllerRef';
 import {
   compareByCreationTime,
@@ -16,7 +17,6 @@ import {
 } from './rollout';
 
 export const POD_TEMPLATE_HASH_LABEL = 'pod-template-hash';
-export const REVISION_ANNOTATION = 'deployment.kubernetes.io/revision';
 const REVISION_HISTORY_ANNOTATION = 'deployment.kubernetes.io/revision-history';
 /** Length limit of the revision history annotation (sync.go, maxRevHistoryLengthInChars). */
 const MAX_REVISION_HISTORY_CHARS = 2_000;

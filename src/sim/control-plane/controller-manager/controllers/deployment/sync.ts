@@ -4,6 +4,7 @@ import { canonicalJson } from '../../../../base/kernel/json';
 import { buildApiPath } from '../../../../kube/api/api';
 import { hasChange } from '../../../../kube/api/release';
 import type { Deployment, Pod, ReplicaSet } from '../../../../kube/api/types';
+import { REVISION_ANNOTATION } from '../../../../kube/api/wellKnownNames';
 import type { ApiResult } from '../../../../kube/client/apiClient';
 import {
   getCached,
@@ -40,7 +41,6 @@ import {
   buildNewReplicaSet,
   getNextRevision,
   getReplicaSetsToCleanUp,
-  REVISION_ANNOTATION,
   splitNewAndOldReplicaSets,
   withReplicasAnnotations,
   withRevision,
