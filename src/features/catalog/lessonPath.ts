@@ -1,6 +1,6 @@
 /**
  * The order of all lessons, from the visible to the abstract. Titles, durations and questions come
- * from the scenario files, so a new lesson needs only its id here.
+ * from the scenario files, so this list has only ids.
  */
 
 import type { LocalizedText } from '../../i18n/text';

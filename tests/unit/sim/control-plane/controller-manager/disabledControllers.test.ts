@@ -361,7 +361,7 @@ test.each(listBuiltInControllers().map(({ name }) => name))(
   (name) => {
     const controllerCase =
       CONTROLLER_CASES[name.replace(/-controller$/, '')] ??
-      expect.fail('say in AILMENTS what it heals');
+      expect.fail('add a case for this controller to CONTROLLER_CASES');
     const without = healthy.fork();
     without.runAction({
       do: 'flags',
