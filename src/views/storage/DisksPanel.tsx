@@ -6,7 +6,7 @@ import type { Action } from '../../actions/registry';
 import { usePanelQuery } from '../../hooks/queryHooks';
 import { useAllowsAction, useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { BranchSide, PanelProps } from '../../hooks/viewProps';
-import type { DiskItem, DiskRow, DisksView } from '../../sim/cluster/inspection/storage/disksView';
+import type { DiskItem, DiskRow, DisksView } from '../../sim/cluster/inspection/storage/viewTypes';
 import { getActionObstacle } from '../../store/actionSelectors';
 import { select } from '../../store/store';
 import { ExplainedDrawing } from '../../viz/ExplainedDrawing';

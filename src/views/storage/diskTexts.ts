@@ -2,7 +2,7 @@
 
 import { createTranslator } from '../../hooks/useTexts';
 import { withParticle } from '../../i18n/korean';
-import type { DiskItem, FinalizerHold } from '../../sim/cluster/inspection/storage/disksView';
+import type { DiskItem, FinalizerHold } from '../../sim/cluster/inspection/storage/viewTypes';
 import type { VolumeRejection } from '../../sim/kube/api/storage';
 
 export type DiskTexts = (typeof diskTexts)['en'];

@@ -1,6 +1,6 @@
 /** Lays out one row for each claim: its pods, the claim, its volume, and the volume's nodes. */
 
-import type { DiskItem, DiskRow, DisksView } from '../../sim/cluster/inspection/storage/disksView';
+import type { DiskItem, DiskRow, DisksView } from '../../sim/cluster/inspection/storage/viewTypes';
 import { connectAreas, getColumn } from '../../viz/arrange';
 import { type Area, area } from '../../viz/geometry';
 import { createBoxMark } from '../../viz/kit/box';

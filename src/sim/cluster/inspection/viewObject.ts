@@ -36,7 +36,7 @@ import type { LeasesView, RevisionsView } from './etcd/storeViews';
 import type { FieldsView } from './kubectl/fieldsView';
 import type { CopiesView } from './kubectl/queries';
 import type { PlacementView } from './scheduler/placementView';
-import type { DisksView } from './storage/disksView';
+import type { DisksView } from './storage/viewTypes';
 
 /**
  * Any object that panels draw: immutable plain data, one object per frame key, so a changed
