@@ -9,6 +9,7 @@ import { ScenePlayback } from '../../../src/player/sceneTiming';
 import { getByPath, getOutcome } from '../../../src/scenario/outcome';
 import type { Scenario, UserAction } from '../../../src/scenario/types';
 import { layoutPlacement } from '../../../src/views/scheduler/lesson-placement/placementLayout';
+import { containsArea } from '../../../src/viz/geometry';
 import { getButtons } from '../../support/buttonLessons';
 import { getPlacementMarks, getPlacementText } from '../../support/placementText';
 import { getCachedRun, SHIPPED } from './shipped';
@@ -97,10 +98,10 @@ function createStepLayout(id: string, number: number) {
 test.each([
   ['requests-limits', 4, ['Requested: 3.88 of 4 CPU (dark: used)', 'limit: 8 CPU', 'db', 'shop']],
   ['near-data', 4, ['4\u00a0ms', '1\u00a0ms', 'web-2', 'cache']],
-  ['near-data', 5, ['Off', 'No response']],
-  ['zone-spread', 6, ['Zone d', '0 pods', '✓ Fits']],
+  ['near-data', 5, ['power off', 'No response']],
+  ['zone-spread', 6, ['Zone d', '0 pods', 'Fits']],
   ['custom-scheduler', 5, ['paker', 'batch', 'Events: <none>']],
-  ['two-of-six', 5, ['Not counted', '3 pods', 'web']],
+  ['two-of-six', 5, ['Not counted', '3 pods', expect.stringMatching(/^web \w\w$/)]],
 ])('%s shows at step %i what it mentions, on a desktop and a phone', (id, number, labels) => {
   const drawn = createStepLayout(id, number);
   for (const size of [DESKTOP, { ...DESKTOP, width: 350, height: 330 }]) {
@@ -118,24 +119,46 @@ test.each([
 
 test('the correct zone to guess is the one that the filter rejects', () => {
   const { scenario, history, branchOf } = getLessonRun('zone-spread');
-  const refused = createStepLayout('zone-spread', 3)().filter(({ texts }) =>
-    texts?.[0]?.text.startsWith('✕'),
+  const refused = createStepLayout('zone-spread', 3)().filter(
+    ({ layer, className }) => layer === 'verdicts' && className.includes('tone-fail'),
   );
-  expect(refused.map(({ key }) => ({ entity: key.replace('verdict-', 'zone/') }))).toEqual([
+  expect(
+    refused.map(({ target }) => ({ entity: target.entity.replace('verdict-', 'zone/') })),
+  ).toEqual([
     { entity: getByPath(resolveAnswer(history, branchOf, scenario.lesson, 1), 'entity') },
   ]);
 });
 
-test('the filter result of a node that is off is below its tag', () => {
+test('the filter result of a node that is off is above its zone', () => {
   const { runs } = getLessonRun('zone-spread');
   const [button] = getButtons('zone-spread');
   const marks = getPlacementMarks(
     runs.getComplete(button?.actions.map((action) => ({ at: button.at ?? 0, action })) ?? []),
   );
-  const tag = marks.find(({ texts }) => texts?.[0]?.text === 'Off') ?? expect.fail('no tag');
-  expect(marks.find(({ key }) => key === 'verdict-a')?.y).toBeGreaterThanOrEqual(
-    tag.y + tag.height,
+  const [verdict, zone] = ['verdict-a', 'zone/a'].map((id) =>
+    marks.find(({ target }) => target?.entity === id),
   );
+  expect(marks.find(({ key }) => key === 'node/node-a').texts[1].text).toBe('power off');
+  expect(verdict.y + verdict.height).toBeLessThanOrEqual(zone.y);
+});
+
+test.each([
+  ['requests-limits', 7],
+  ['custom-scheduler', 3],
+  ['zone-spread', 6],
+])('in %s, step %i, each pod has its cross inside it, also on a phone', (id, number) => {
+  for (const size of [DESKTOP, { ...DESKTOP, width: 358, height: 320 }]) {
+    const marks = createStepLayout(id, number)(size);
+    const pods = marks.filter(({ className }) => className.includes('kit-pod'));
+    const crosses = marks.filter(({ key }) => key.startsWith('delete/'));
+    expect(crosses.length).toBeGreaterThan(2);
+    expect(pods.filter((pod) => !crosses.some((cross) => containsArea(pod, cross)))).toEqual([]);
+  }
+});
+
+test('a rule is headed by the whole name of its pod', () => {
+  const rule = createStepLayout('near-data', 3)().find(({ layer }) => layer === 'rules');
+  expect(rule.texts[0].text).toBe('web-2');
 });
 
 test('a request travels to the cache, and its response back', () => {

@@ -19,6 +19,7 @@ import type { UserClientState } from '../../../src/sim/databases/runtime/userCli
 import { getKeysAt, toPrefixInterval } from '../../../src/sim/kube/etcd-api/keys';
 import { findLeader, getMembers } from '../../../src/store/selectors';
 import { PANEL_LOADERS } from '../../../src/views/panelLoaders';
+import { toggleSampleLabel } from '../../../src/views/scheduler/bins/draftPod';
 import type { Mark } from '../../../src/viz/marks';
 import { prepareHandles } from '../../../src/viz/prepareHandles';
 import { createHistory } from '../../support/components';
@@ -83,6 +84,8 @@ async function drawHandles(app: TestApp, panel: PanelName): Promise<Action[]> {
       if (!kinds.has(kind) && getActionCommand(action, getInput(app).scenario))
         kinds.set(kind, action);
     }
+  // The first label is set on a node's card.
+  if (panel === 'placement') kinds.set('label', toggleSampleLabel('node-a', false));
   return [...kinds.values()];
 }
 

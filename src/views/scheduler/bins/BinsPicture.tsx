@@ -113,7 +113,7 @@ export function BinsPicture({ instant, size: box, side, variant }: PanelProps) {
     // After adding a pod, show the page of nodes where it lands. Other controls keep the page.
     if (key === 'next-nodes') setPagedNode(getNodePage(input).nextNode);
     else setPagedNode(key === 'add-pod' ? null : input.nodeInView);
-    setChoosingRule(key === 'memory' || (key === 'rules' && !isChoosingRule));
+    setChoosingRule(key === 'memory' || key === 'strategy' || (key === 'rules' && !isChoosingRule));
     setSelection(null);
   }
 

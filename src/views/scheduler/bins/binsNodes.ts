@@ -1,14 +1,14 @@
 /**
  * Builds each node of the scheduling picture (BinsPicture.tsx): a column of its pods, a power
- * button, and two buttons that toggle a sample taint and a sample label. A cordon takes their place.
+ * button, and buttons that toggle a sample taint and a sample label. A cordon takes their place.
  */
 
 import { sum } from 'd3-array';
-import type { Lang } from '../../../i18n/text';
 import type { PodView } from '../../../sim/cluster/inspection/apiserver/objectViews';
-import { type Area, area, getCenter } from '../../../viz/geometry';
+import { type Area, getCenter } from '../../../viz/geometry';
 import { createButtonHandle } from '../../../viz/kit/handle';
 import type { Mark } from '../../../viz/marks';
+import { splitRow } from '../../../viz/stack';
 import { createPowerHandle } from '../clusterHandles';
 import { MIN_WIDTH_FOR_POWER, type NodeColumn } from '../node-columns/layoutNodeColumns';
 import type { PodBlock } from '../node-columns/podBlock';
@@ -20,6 +20,7 @@ import { SAMPLE_LABEL, SAMPLE_TAINT, toggleSampleLabel } from './draftPod';
 const MANAGED_TAINT = /^node\.(cloudprovider\.)?kubernetes\.io\//;
 const POWER_INSET = 16;
 const TOGGLE_GAP = 4;
+const MAX_TOGGLE_WIDTH = 84;
 const MIN_WIDTH_FOR_WHOLE_LABEL = 62;
 const MIN_WIDTH_FOR_PLUS = 52;
 
@@ -49,28 +50,38 @@ function toPlacedBlock({ lang }: BinsInput, pod: PodView, { isOff }: BinNode): P
 }
 
 /**
- * The power handle is in the node's `box`, and its two toggles are in `row`. A narrow node has only
+ * The power handle is in the node's `box`, and its toggles are in `row`. A narrow node has only
  * its power handle, in `row`.
  */
 export function layoutNodeHandles(
-  { lang, users }: BinsInput,
+  input: BinsInput,
   node: BinNode,
   box: Area,
   row: Area | null,
 ): Mark[] {
+  const { lang, users } = input;
   const { name, isOff = false } = node;
   const isNarrow = box.width < MIN_WIDTH_FOR_POWER;
   const corner = { x: box.x + box.width - POWER_INSET, y: box.y + POWER_INSET };
   const center = isNarrow ? row && getCenter(row) : corner;
   const power = node.hasPowerHandle && center ? [createPowerHandle(name, isOff, center, lang)] : [];
   const hasToggles = row !== null && !isNarrow && !users && !node.isJoining;
-  return hasToggles ? [...power, ...layoutToggles(node, row, lang)] : power;
+  return hasToggles ? [...power, ...layoutToggles(input, node, row)] : power;
 }
 
-function layoutToggles(node: BinNode, row: Area, lang: Lang): Mark[] {
+/** The label's toggle appears once a node has the label or the draft asks for it. Cards always have it. */
+function layoutToggles({ lang, draft, cluster }: BinsInput, node: BinNode, row: Area): Mark[] {
   const texts = binsTexts[lang];
   const { name } = node;
-  const width = (row.width - TOGGLE_GAP) / 2;
+  const offersLabel =
+    draft.rules.some((rule) => rule === 'nodeSelector' || rule === 'nodeAffinity') ||
+    cluster.nodes.some(({ ownLabels }) => ownLabels.includes(SAMPLE_LABEL));
+  const track = { max: MAX_TOGGLE_WIDTH };
+  const cells = splitRow(row, offersLabel ? [track, track] : [track], {
+    gap: TOGGLE_GAP,
+    justify: 'center',
+  });
+  const [{ width }] = cells;
   const taint = [...node.taints, ...node.softTaints].find((text) => !MANAGED_TAINT.test(text));
   const words = width < MIN_WIDTH_FOR_PLUS ? texts.shortToggles : texts.toggles;
   const hasLabel = node.ownLabels.includes(SAMPLE_LABEL);
@@ -93,12 +104,11 @@ function layoutToggles(node: BinNode, row: Area, lang: Lang): Mark[] {
       label: (hasLabel ? texts.removeMark : texts.addMark)(name, SAMPLE_LABEL),
       action: toggleSampleLabel(name, hasLabel),
     },
-  ].map((item, i) =>
-    createButtonHandle(
-      { ...item, label: `${item.text}: ${item.label}` },
-      area(row.x + i * (width + TOGGLE_GAP), row.y, width, row.height),
-    ),
-  );
+  ]
+    .slice(0, cells.length)
+    .map((item, i) =>
+      createButtonHandle({ ...item, label: `${item.text}: ${item.label}` }, cells[i] ?? row),
+    );
   const uncordon = {
     id: `uncordon/${name}`,
     isSolid: true,

@@ -1,10 +1,12 @@
 /** Draws the scheduler's queue of Pending pods, as a band above the nodes in BinsPicture.tsx. */
 
 import type { PodView } from '../../../sim/cluster/inspection/apiserver/objectViews';
-import { type Area, area, clamp, getCenter } from '../../../viz/geometry';
+import { DEFAULT_SCHEDULER } from '../../../sim/control-plane/scheduler/schedulerConfig';
+import { type Area, clamp, getCenter } from '../../../viz/geometry';
 import { createKitMark } from '../../../viz/kit/kitMark';
 import { createLabelMark } from '../../../viz/kit/label';
 import { type Mark, markText } from '../../../viz/marks';
+import { splitRow, splitStack } from '../../../viz/stack';
 import { measureText, truncateText } from '../../../viz/text';
 import { createPowerHandle } from '../clusterHandles';
 import { createPodBlockMark } from '../node-columns/podBlock';
@@ -16,7 +18,6 @@ const PADDING = 4;
 const SLOT_WIDTH = { min: 148, max: 164 };
 const POWER_SPACE = 28;
 const TITLE_WIDTH = 104;
-const MORE_WIDTH = 30;
 /** Parts of a `FailedScheduling` message. */
 const CAUSE_PATTERNS = [
   ['cpu', /Insufficient cpu/],
@@ -34,18 +35,25 @@ export function layoutQueue(input: BinsInput, band: Area): Mark[] {
     ...cluster.pods.filter(({ id }) => id === attempt?.podId),
     ...cluster.pods.filter(({ id, node }) => node === '' && id !== attempt?.podId),
   ];
-  const space = band.width - MORE_WIDTH - POWER_SPACE;
-  const slotWidth = clamp(Math.floor(space / 2) - PADDING, SLOT_WIDTH.min, SLOT_WIDTH.max);
-  const pitch = slotWidth + PADDING;
-  const capacity = Math.max(1, Math.floor(space / pitch));
-  const marks = pods.slice(0, capacity).map((pod, i) => {
-    const x = band.x + PADDING + i * pitch;
-    const slot = area(x, band.y + PADDING, slotWidth, band.height - 2 * PADDING);
+  const [, row] = splitStack(band, [PADDING, {}, PADDING]);
+  const [, room, power] = splitRow(row, [
+    PADDING,
+    {},
+    cluster.isSchedulerOff === null ? PADDING : POWER_SPACE,
+  ]);
+  const space = room.width - measureText(texts.morePods(pods.length), 12, 'strong');
+  const preferred = clamp(Math.floor(space / 2) - PADDING, SLOT_WIDTH.min, SLOT_WIDTH.max);
+  const slotWidth = Math.min(preferred, pods.length > 1 ? space - PADDING : room.width);
+  const capacity = Math.max(1, Math.floor(space / (slotWidth + PADDING)));
+  const shown = pods.slice(0, capacity);
+  const slots = splitRow(room, [...shown.map(() => slotWidth), {}], { gap: PADDING });
+  const marks = shown.map((pod, i) => {
+    const slot = slots[i] ?? room;
     return isWaiting(input, pod)
       ? layoutWaitingPod(input, pod, slot)
       : layoutVacatedSlot(pod, slot);
   });
-  const at = { x: band.x + PADDING + marks.length * pitch, y: getCenter(band).y };
+  const at = { x: (slots.at(-1) ?? room).x, y: getCenter(band).y };
   const others = pods.slice(capacity).map(({ name }) => name);
   if (others.length > 0) {
     const text = texts.morePods(others.length);
@@ -57,27 +65,31 @@ export function layoutQueue(input: BinsInput, band: Area): Mark[] {
     marks.push(createLabelMark({ id: 'queue/none', text, style: 'quiet' }, { ...at, x: at.x + 6 }));
   }
   const usedUntil = Math.max(...marks.map(({ x, width }) => x + width));
-  const right = band.x + band.width - POWER_SPACE;
+  const right = power.x;
   if (cluster.isSchedulerOff !== null) {
     const target = cluster.reconfigureTarget ?? 'scheduler';
     marks.push(createPowerHandle(target, cluster.isSchedulerOff, { ...at, x: right + 12 }, lang));
   }
-  return [layoutBand(input, band, right - usedUntil >= TITLE_WIDTH), ...marks];
+  return [
+    layoutBand(input, band, right - usedUntil >= TITLE_WIDTH ? right - band.x - 6 : null),
+    ...marks,
+  ];
 }
 
-function layoutBand({ cluster, lang }: BinsInput, band: Area, hasTitle: boolean): Mark {
+function layoutBand({ cluster, lang }: BinsInput, band: Area, titleEnd: number | null): Mark {
   const texts = binsTexts[lang];
   const { isSchedulerDown, scheduler } = cluster;
-  const lines = isSchedulerDown ? ['kube-scheduler', texts.notWorking] : ['kube-scheduler'];
+  const packs = scheduler?.strategies[DEFAULT_SCHEDULER] === 'MostAllocated';
+  const strategy = packs ? [texts.strategies.MostAllocated] : [];
+  const lines = ['kube-scheduler', ...(isSchedulerDown ? [texts.notWorking] : strategy)];
   const top = (band.height - 14 * (lines.length - 1)) / 2;
   const item = { id: 'queue', entity: scheduler?.id ?? 'queue', label: texts.schedulerLabel };
   return createKitMark('box', item, isSchedulerDown ? 'fail' : 'scheduler', band, {
     body: { radius: 8, fill: 'wash', stroke: 'tone', ...(isSchedulerDown && { dash: '5 3' }) },
-    texts: hasTitle
-      ? lines.map((line, i) =>
-          markText(line, band.width - POWER_SPACE - 6, top + 14 * i, 12, 'right strong tone'),
-        )
-      : [],
+    texts:
+      titleEnd !== null
+        ? lines.map((line, i) => markText(line, titleEnd, top + 14 * i, 12, 'right strong tone'))
+        : [],
   });
 }
 

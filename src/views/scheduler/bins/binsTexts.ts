@@ -6,8 +6,8 @@ const en = {
   requests: 'It requests',
   noRequest: 'nothing',
   memory: 'Memory',
-  addRule: '+ Memory or a rule',
-  ruleCount: (count: number) => `${count} settings`,
+  options: 'Options',
+  optionCount: (count: number) => (count === 1 ? '1 option' : `${count} options`),
   back: 'Back',
   rules: {
     nodeSelector: 'Only disk=ssd',
@@ -76,8 +76,8 @@ const ko: BinsTexts = {
   requests: '요청량',
   noRequest: '없음',
   memory: '메모리',
-  addRule: '+ 메모리나 규칙',
-  ruleCount: (count) => `설정 ${count}개`,
+  options: '옵션',
+  optionCount: (count) => `옵션 ${count}개`,
   back: '뒤로',
   rules: {
     nodeSelector: 'disk=ssd 필수',

@@ -5,20 +5,23 @@
  */
 
 import type { Size } from '../../../scenario/panel';
-import { type Area, area, areasOverlap, clamp, getCenter } from '../../../viz/geometry';
+import { type Area, area, clamp, getCenter } from '../../../viz/geometry';
 import { type ButtonItem, createButtonHandle, measureButton } from '../../../viz/kit/handle';
 import { BASE_FONT_SIZE } from '../../../viz/kit/kitMark';
 import { createLabelMark } from '../../../viz/kit/label';
 import type { Mark } from '../../../viz/marks';
+import { measureMarks, placeRow, splitRow, splitStack } from '../../../viz/stack';
 import { layoutUsersLine } from '../../map/usersLine';
 import { createDeleteHandle } from '../clusterHandles';
-import { layoutNodeColumns, ZONE_FRAME_HEIGHT } from '../node-columns/layoutNodeColumns';
+import { layoutNodeColumns } from '../node-columns/layoutNodeColumns';
 import { GAUGE_HEIGHT } from '../node-columns/memoryGauge';
+import { ZONE_FRAME_HEIGHT } from '../node-columns/placeColumns';
 import { MIN_WIDTH_FOR_HANDLE } from '../node-columns/podBlock';
 import { schedulerLevelTexts } from '../node-columns/schedulerTexts';
-import { BUTTON_HEIGHT, CONTROLS_HEIGHT, layoutControls, layoutRuleChoices } from './binsControls';
+import { BUTTON_HEIGHT, CONTROLS_HEIGHT, layoutControls } from './binsControls';
 import { type BinNode, type BinsInput, getZoneInterest, showsMemory } from './binsModel';
 import { buildColumn, layoutNodeHandles } from './binsNodes';
+import { layoutOptions, layoutStrategy } from './binsOptions';
 import { layoutQueue } from './binsQueue';
 import { binsTexts } from './binsTexts';
 import { layoutVerdict } from './binsVerdicts';
@@ -29,16 +32,18 @@ const ROOMY_CANVAS = { width: 600, height: 310 };
 const MIN_WIDTH_FOR_SIDE = 510;
 /** The smallest canvases. In a smaller box, the type shrinks after all. */
 const MIN_WIDTH = 290;
-const MIN_HEIGHT = { besideControls: 180, belowControls: 280 };
+const MIN_HEIGHT = { besideControls: 180, belowControls: 240 };
 /** A roomy box enlarges the type by at most this factor. */
 const MAX_GROWTH = 17 / 14;
 /** The nodes get narrow only if that lets them all fit. */
 const MIN_NODE_PITCH = { narrow: 68, usual: 104 };
 const TOGGLES_HEIGHT = 26;
 /** Lower nodes take the room of their toggles, whose actions their cards have too. */
-const MIN_BINS_HEIGHT = 100;
+const MIN_BINS_HEIGHT = 84;
 const MIN_BINS_HEIGHT_FOR_DEFAULT_ZONES = 165;
 const VERDICT_HEIGHT = 20;
+const STRATEGY_WIDTH = 140;
+const GAP = { aboveBins: 4, belowBins: 5, besideQueue: 6 };
 
 /** Returns the scale of the drawing in a box, and the size of its canvas. */
 export function fitBins(box: Size, minFontSize: number): { scale: number; size: Size } {
@@ -60,37 +65,37 @@ function arrange(input: BinsInput) {
   const hasSide = width >= MIN_WIDTH_FOR_SIDE;
   const isRoomy = width >= ROOMY_CANVAS.width - 1 && height >= ROOMY_CANVAS.height - 1;
   const padding = isRoomy ? 10 : 4;
-  const controls = hasSide
-    ? area(padding, padding, clamp(0.21 * width, 136, 160), height - 2 * padding)
-    : area(padding, padding, width - 2 * padding, controlsHeight);
-  const x = hasSide ? controls.width + 3 * padding : padding;
-  const createRow = (y: number, rowHeight: number) => area(x, y, width - x - padding, rowHeight);
-  const queueHeight = height >= ROOMY_CANVAS.height - 1 ? 48 : 44;
-  const queue = createRow(hasSide ? padding : controlsHeight + 3 * padding, queueHeight);
-  const verdicts = createRow(queue.y + queueHeight + (isRoomy ? 22 : 14), VERDICT_HEIGHT);
-  const toggles = createRow(height - padding - TOGGLES_HEIGHT, TOGGLES_HEIGHT);
-  const top = verdicts.y + VERDICT_HEIGHT + 4;
-  const room = toggles.y - 5 - top;
+  const isTall = height >= ROOMY_CANVAS.height - 1;
+  const inside = area(padding, padding, width - 2 * padding, height - 2 * padding);
+  const [controls, picture] = hasSide
+    ? splitRow(inside, [clamp(0.21 * width, 136, 160), {}], { gap: 2 * padding })
+    : splitStack(inside, [controlsHeight, {}], { gap: 2 * padding });
+  const [queueHeight, arrowHeight] = [isTall ? 48 : 44, isRoomy ? 22 : 14];
+  const [queue, , verdicts, , nodes] = splitStack(picture, [
+    queueHeight,
+    arrowHeight,
+    VERDICT_HEIGHT,
+    GAP.aboveBins,
+    {},
+  ]);
+  const [aboveToggles, toggles] = splitStack(nodes, [{}, TOGGLES_HEIGHT], { gap: GAP.belowBins });
+  const room = aboveToggles.height;
   const interest = users ? 'none' : getZoneInterest(input);
   const hasZones =
     interest === 'rule' || (interest === 'default' && room >= MIN_BINS_HEIGHT_FOR_DEFAULT_ZONES);
   const extra = (hasZones ? ZONE_FRAME_HEIGHT : 0) + (showsMemory(input) ? GAUGE_HEIGHT : 0);
   const hasToggles = users !== undefined || room - extra >= MIN_BINS_HEIGHT;
-  const bins = createRow(top, hasToggles ? room : height - padding - top);
-  // Unless they fit beside the nodes, the rules take the room above them.
-  const rules =
-    hasSide && height >= ROOMY_CANVAS.height - 1
-      ? controls
-      : hasSide
-        ? area(padding, padding, width - 2 * padding, height - 2 * padding)
-        : { ...controls, height: top - 2 * padding };
-  return { controls, rules, queue, verdicts, toggles, bins, hasToggles, hasZones };
+  const bins = hasToggles ? aboveToggles : nodes;
+  const fitsOptions = hasSide && isTall;
+  return { inside, controls, queue, verdicts, toggles, bins, hasToggles, hasZones, fitsOptions };
 }
 
+type Areas = ReturnType<typeof arrange>;
+
 /** Nodes that do not fit side by side are shown a page at a time. */
-export function getNodePage(input: BinsInput) {
+export function getNodePage(input: BinsInput, areas: Areas = arrange(input)) {
   const { nodes } = input.cluster;
-  const { width } = arrange(input).bins;
+  const { width } = areas.bins;
   const fitAll = nodes.length * MIN_NODE_PITCH.narrow <= width;
   const capacity = Math.max(1, fitAll ? nodes.length : Math.floor(width / MIN_NODE_PITCH.usual));
   const index = Math.max(
@@ -104,14 +109,20 @@ export function getNodePage(input: BinsInput) {
 
 export function layoutSchedulerBins(input: BinsInput): Mark[] {
   const areas = arrange(input);
-  const { nodes } = getNodePage(input);
-  const columns = layoutColumns(input, nodes);
+  // Unless they fit beside the picture, the options take its place.
+  if (input.isChoosingRule && !areas.fitsOptions) return layoutOptions(input, areas.inside, false);
+  const { nodes } = getNodePage(input, areas);
+  const columns = layoutColumns(input, nodes, areas);
   const controls = input.isChoosingRule
-    ? layoutRuleChoices(input, areas.rules)
+    ? layoutOptions(input, areas.controls, true)
     : layoutControls(input, areas.controls, columns.cpuHeight);
-  const nodeButton = layoutNodeButton(input, areas.queue);
-  const buttonSpace = nodeButton[0] ? nodeButton[0].width + 6 : 0;
-  const queue = layoutQueue(input, { ...areas.queue, width: areas.queue.width - buttonSpace });
+  const queueControl = input.isChoosingRule
+    ? layoutStrategy(input, { ...areas.queue, width: STRATEGY_WIDTH })
+    : layoutNodeButton(input, areas);
+  const [band, corner] = splitRow(areas.queue, [{}, measureMarks(queueControl).width], {
+    gap: GAP.besideQueue,
+  });
+  const queue = layoutQueue(input, band);
   const from = { x: areas.queue.x + 24, y: areas.queue.y + areas.queue.height };
   const aroundNodes = nodes.flatMap((node) => {
     const box = columns.marks.find(({ key }) => key === `node/${node.name}`) ?? areas.bins;
@@ -127,16 +138,15 @@ export function layoutSchedulerBins(input: BinsInput): Mark[] {
     ];
   });
   const usersStart = { x: areas.toggles.x, y: getCenter(areas.toggles).y };
-  const picture = [
+  const marks = [
+    ...controls,
     ...columns.marks,
     ...aroundNodes,
-    ...layoutDestination(input, nodes),
+    ...layoutDestination(input, nodes, areas),
     ...queue,
-    ...nodeButton,
+    ...placeRow(corner, queueControl),
     ...(input.users ? layoutUsersLine(input.users, usersStart, input.lang) : []),
   ];
-  const isCovered = (mark: Mark) => input.isChoosingRule && areasOverlap(mark, areas.rules);
-  const marks = [...controls, ...picture.filter((mark) => !isCovered(mark))];
   const draft = input.phase === 'draft' && controls.find(({ key }) => key === 'draft');
   const podId = input.attempt?.podId;
   // The chosen line and the pod that travels come last, so that nothing covers them.
@@ -151,8 +161,8 @@ function toArea({ x, y, width, height }: Mark): Area {
   return { x, y, width, height };
 }
 
-function layoutColumns(input: BinsInput, nodes: readonly BinNode[]) {
-  const { bins: box, hasZones } = arrange(input);
+function layoutColumns(input: BinsInput, nodes: readonly BinNode[], areas: Areas) {
+  const { bins: box, hasZones } = areas;
   if (nodes.some(({ milliCpu }) => milliCpu > 0)) {
     const columns = nodes.map((node) =>
       buildColumn(input, hasZones ? node : { ...node, zone: '' }),
@@ -164,13 +174,13 @@ function layoutColumns(input: BinsInput, nodes: readonly BinNode[]) {
 }
 
 /** Outlines the space that the pod will take on the chosen node. */
-function layoutDestination(input: BinsInput, nodes: readonly BinNode[]): Mark[] {
+function layoutDestination(input: BinsInput, nodes: readonly BinNode[], areas: Areas): Mark[] {
   const { attempt, cluster } = input;
   const pod = cluster.pods.find(({ id }) => id === attempt?.podId);
   if (input.phase !== 'score' || !attempt?.node || pod === undefined) return [];
   const pods = [...cluster.pods.filter((other) => other !== pod), { ...pod, node: attempt.node }];
   const bound: BinsInput = { ...input, phase: 'done', cluster: { ...cluster, pods } };
-  return layoutColumns(bound, nodes)
+  return layoutColumns(bound, nodes, areas)
     .marks.filter(({ key }) => key === pod.id)
     .map((mark) => ({
       ...toArea(mark),
@@ -182,13 +192,13 @@ function layoutDestination(input: BinsInput, nodes: readonly BinNode[]): Mark[] 
 }
 
 /** Shows the next page of nodes if there is one, and otherwise adds a node. */
-function layoutNodeButton(input: BinsInput, row: Area): Mark[] {
-  const { start, nodes } = getNodePage(input);
+function layoutNodeButton(input: BinsInput, areas: Areas): Mark[] {
+  const { start, nodes } = getNodePage(input, areas);
   const { nodes: all, addableNode } = input.cluster;
   const texts = binsTexts[input.lang];
   const create = (item: ButtonItem, widestText = item.text): Mark[] => {
     const { width } = measureButton({ text: widestText });
-    return [createButtonHandle(item, { ...row, x: row.x + row.width - width, width })];
+    return [createButtonHandle(item, { ...areas.queue, width })];
   };
   if (nodes.length < all.length) {
     const text = texts.nodeRange(start + 1, start + nodes.length, all.length);

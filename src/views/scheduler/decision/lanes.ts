@@ -26,6 +26,8 @@ export interface Lane extends KitItem {
 
 export interface ScoreTerm extends KitItem {
   readonly name: string;
+  /** Follows the name, and is never shortened. */
+  readonly weight?: string;
   readonly points: number;
   /** The length of the bar, from 0 to 1. */
   readonly fraction: number;
@@ -61,7 +63,6 @@ const TEXT_MARGIN = { winner: 10, other: 2 };
 const DETAIL = { gap: 8, minSpare: 10 };
 const TERM_PADDING = 2;
 /** The room for the number beside a stacked term's name. */
-const POINTS_WIDTH = 26;
 const FONT_SIZE = 12;
 const POINTS_FONT_SIZE = 13;
 
@@ -175,6 +176,9 @@ function layoutTerm(
   const totalStyle = `strong ${isWinner ? 'tone' : ''}`;
   const style = term.isTotal ? totalStyle : '';
   const points = String(term.points);
+  const { weight = '' } = term;
+  const nameWidth =
+    width - measureText(` ${points}`, FONT_SIZE, 'strong') - measureText(weight, FONT_SIZE, style);
   const sign = term.isTotal ? '=' : '+';
   const operator = markText(sign, -OPERATOR_SPACE / 2, TERM_TEXT_Y, FONT_SIZE, 'middle quiet');
   const buildBar = (fraction: number) => buildRect(area(0, BAR.y, fraction * width, BAR.height));
@@ -191,7 +195,7 @@ function layoutTerm(
       texts: isStacked
         ? [
             markText(
-              truncateEnd(term.name, FONT_SIZE, width - POINTS_WIDTH, style),
+              truncateEnd(term.name, FONT_SIZE, nameWidth, style) + weight,
               0,
               TERM_TEXT_Y,
               FONT_SIZE,

@@ -4,14 +4,16 @@ import type { FigureProps } from '../../../hooks/viewProps';
 import { Drawing } from '../../../viz/Drawing';
 import { drawMarks } from '../../../viz/drawMarks';
 import { interpolateMarks } from '../../../viz/interpolateMarks';
+import { createCachedLayout } from './placementCache';
 import { getPlacementScale, scaleBounds } from './placementContext';
-import { layoutPlacement } from './placementLayout';
 import { texts } from './placementTexts';
 
 /** Lesson figure of pods and the nodes that they can or cannot be scheduled on. */
 export default function PlacementFigure(props: FigureProps) {
   const { instant, size, show, allLayers = show, transition, lang, onSelect } = props;
   const [hoveredFragment, setHoveredFragment] = useState<string | null>(null);
+  const [layoutFrom] = useState(createCachedLayout);
+  const [layoutTo] = useState(createCachedLayout);
   const scale = getPlacementScale(props.bounds, props.variant);
   const bounds = scaleBounds(props.bounds, scale);
   const input = {
@@ -22,10 +24,9 @@ export default function PlacementFigure(props: FigureProps) {
     lang,
     selection: hoveredFragment ?? props.selection,
   };
-  const from = layoutPlacement({ ...input, show: transition?.fromLayers ?? show });
+  const from = layoutFrom({ ...input, show: transition?.fromLayers ?? show });
   const to =
-    transition &&
-    layoutPlacement({ ...input, instant: { ...instant, objects: transition.objects } });
+    transition && layoutTo({ ...input, instant: { ...instant, objects: transition.objects } });
   const marks = interpolateMarks(from, to ?? from, transition?.share ?? 0);
   // Hovering over a message fragment highlights its nodes.
   function onPointerOver({ target }: PointerEvent): void {

@@ -40,6 +40,7 @@ export interface PlacementContext extends PlacementInput, PlacementSubjects {
   readonly podNames: ReadonlyMap<string, PodName>;
   /** Includes hosts that have not joined yet. */
   readonly kubelets: readonly KubeletView[];
+  readonly spread: Spread | undefined;
 }
 
 /** The smallest canvases that hold a lesson. */
@@ -101,10 +102,28 @@ export function createPlacementContext(input: PlacementInput): PlacementContext 
     ...input,
     ...subjects,
     isNarrow: input.bounds.width < WIDE_CANVAS.width - 1,
+    spread: input.allLayers.has('spread') ? getSpread(subjects) : undefined,
     labels: texts[input.lang],
     podNames: shortenPodNames(subjects.pods.map(({ pod }) => pod.metadata.name)),
     kubelets: [...input.instant.objects.values()].filter((view) => view.kind === 'kubelet'),
   };
+}
+
+/** The first Deployment's first spread constraint, with the pods that it counts. */
+function getSpread({ deployments, pods }: PlacementSubjects) {
+  const { replicas = 0, template } = deployments[0]?.spec ?? {};
+  const rule = template?.spec.topologySpreadConstraints?.[0];
+  const selector = Object.entries(rule?.labelSelector?.matchLabels ?? {});
+  const matches = ({ pod }: PlacementPod) =>
+    selector.every(([key, value]) => pod.metadata.labels?.[key] === value);
+  const app = deployments[0]?.metadata.name ?? '';
+  return { replicas, template, rule, app, pods: pods.filter(matches).sort(compareByAge) };
+}
+export type Spread = ReturnType<typeof getSpread>;
+
+/** The lesson is about where pods are, by zone or by a spread constraint. */
+export function hasDomains({ allLayers }: PlacementInput): boolean {
+  return allLayers.has('spread') || allLayers.has('zones');
 }
 
 export function isHostOff({ kubelets }: PlacementContext, node: string | undefined): boolean {

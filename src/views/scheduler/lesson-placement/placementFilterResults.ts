@@ -23,15 +23,20 @@ import { formatCpu, texts } from './placementTexts';
 /** The layers that show a plugin's scores. */
 const SCORE_PLUGINS = { room: 'NodeResourcesFit', image: 'ImageLocality' } as const;
 const SCORE_LAYERS = ['room', 'image'] as const;
+/** A narrower verdict is only a check or a cross. */
+const MIN_WIDTH_FOR_WORDS = 70;
 /** framework.MaxNodeScore. */
 export const MAX_NODE_SCORE = 100;
 
 /** One node's rejection is routine and gray. It is a failure only if no node accepts the pod. */
-export function describeFilterResult(ctx: PlacementContext, filterResult: NodeReview) {
+function describeFilterResult(ctx: PlacementContext, filterResult: NodeReview) {
   const { labels, show, review, lang } = ctx;
   const refusal = review?.refused ?? filterResult.refusals[0];
   if (refusal !== undefined) {
     const tone: Tone = review?.node === '' ? 'fail' : 'muted';
+    const { count, least } = refusal.operands[0] ?? {};
+    if (ctx.spread && refusal.plugin === 'PodTopologySpread' && typeof count === 'number')
+      return { icon: 'cross', tone, title: labels.skew(count, Number(least)), detail: '' } as const;
     const detail = describeDetail(refusal, lang);
     return { icon: 'cross', tone, title: summarizeRefusal(refusal, lang), detail } as const;
   }
@@ -67,10 +72,15 @@ export function getRevealSpan(index: number, count: number): readonly [number, n
 }
 
 /** Stands in `box`, above the node: its scores, or its result as a tag with the detail below. */
-export function layoutVerdict(ctx: PlacementContext, node: PlacementNode, box: Area): Mark[] {
+export function layoutVerdict(
+  ctx: PlacementContext,
+  node: PlacementNode,
+  box: Area,
+  name: string,
+): Mark[] {
   const { show, review, labels } = ctx;
   const filterResult = findFilterResult(ctx, node);
-  const id = `verdict-${node.name}`;
+  const id = `verdict-${name}`;
   const centerTag = (tag: TagItem): Mark => {
     const mark = createTagMark(tag, box, BASE_FONT_SIZE, box.width);
     return { ...mark, x: box.x + (box.width - mark.width) / 2 };
@@ -95,6 +105,7 @@ export function layoutVerdict(ctx: PlacementContext, node: PlacementNode, box: A
     isSolid: true,
     tone: icon === 'cross' ? 'fail' : isChosen(ctx, node) ? 'scheduler' : 'muted',
   };
+  if (box.width < MIN_WIDTH_FOR_WORDS) return [centerTag({ ...tag, icon, text: '' })];
   const wrapped = measureTag(tag).width > box.width + 0.5 ? createWrappedTag(tag, box) : undefined;
   // A second line takes the detail's place. A click still gives the detail.
   if (wrapped?.texts?.[1]) return [wrapped];
@@ -155,12 +166,13 @@ function listTerms(ctx: PlacementContext, node: PlacementNode): ScoreTerm[] {
       if (entry === undefined) return [];
       const { score, weight } = entry;
       const factor = show.has('sums') ? ` ×${weight}` : ` (${labels.weight(weight)})`;
-      return createTerm(
+      const term = createTerm(
         layer,
-        getScoreName(entry, ctx.lang) + (show.has('weights') && weight !== 1 ? factor : ''),
+        getScoreName(entry, ctx.lang),
         score * (show.has('sums') ? weight : 1),
         `${SCORE_PLUGINS[layer]}: ${labels.scoreHints[layer]} ${labels.weightHint(weight)}`,
       );
+      return show.has('weights') && weight !== 1 ? { ...term, weight: factor } : term;
     }),
     createTerm('sums', labels[isTie ? 'tie' : 'sum'], sumShownScores(ctx, node), labels.sumHint),
   ].filter(({ layer = '' }) => show.has(layer));

@@ -24,6 +24,7 @@ import {
   isUnscheduled,
   listNodePods,
   type PlacementContext,
+  type Spread,
 } from './placementContext';
 import { formatCpu } from './placementTexts';
 
@@ -36,7 +37,19 @@ export function layoutNote(
   return createNoteMark({ ...item, paragraphs: lines }, { x, y, width, height: Infinity });
 }
 
-/** The key is the UID, so a pod travels to its node and a namesake does not travel back. */
+/**
+ * The key is the UID, so a pod travels to its node and a namesake does not travel back. A spread
+ * constraint's pods wait before they exist, so they are keyed by age.
+ */
+export function getPodMarkKey({ spread }: PlacementContext, item: PlacementPod): string {
+  const index = spread?.pods.indexOf(item) ?? -1;
+  return spread && index >= 0 ? getReplicaKey(spread, index) : item.pod.metadata.uid;
+}
+
+export function getReplicaKey({ rule }: Spread, index: number): string {
+  return `replica ${index} ${JSON.stringify(rule)}`;
+}
+
 export function buildPodItem(ctx: PlacementContext, item: PlacementPod): PodItem {
   const { labels, show } = ctx;
   const { metadata, spec, status } = item.pod;
@@ -49,7 +62,7 @@ export function buildPodItem(ctx: PlacementContext, item: PlacementPod): PodItem
       ? labels.pod(metadata.name, formatCpu(item.requests.cpu), spec.nodeName ?? '')
       : labels.disrupted(metadata.name, disruption);
   return {
-    id: metadata.uid,
+    id: getPodMarkKey(ctx, item),
     layer: isUnscheduled(item) || !show.has('pods') ? 'waiting' : 'pods',
     workload,
     suffix,
@@ -60,6 +73,13 @@ export function buildPodItem(ctx: PlacementContext, item: PlacementPod): PodItem
       ? { state: 'failing', entity: `dark-${metadata.name}`, label: `${label} ${labels.outage}` }
       : { state, entity: item.id, label }),
   };
+}
+
+/** A generated name is `shop pk`, and `web-2` is spelled as the sentences spell it. */
+export function getShortName({ podNames }: PlacementContext, { pod }: PlacementPod): string {
+  const { name } = pod.metadata;
+  const { workload = name, suffix = '' } = podNames.get(name) ?? {};
+  return name === `${workload}-${suffix}` ? name : `${workload} ${suffix}`.trim();
 }
 
 /** The one fact about a pod that the step is about. */
@@ -92,23 +112,7 @@ export function buildNodeItem(ctx: PlacementContext, node: PlacementNode): NodeI
   };
 }
 
-/** The room for the name in a node that is too narrow for the kit's header. */
-export const NARROW_HEADER_HEIGHT = 24;
-const MIN_HEADER_WIDTH = 64;
-
-/** A narrow node gives its whole width to its name, and has none if even its end does not fit. */
-export function createNamedNodeMark(item: NodeItem, box: Area): Mark {
-  const mark = createNodeMark(item, box);
-  const hasHeader = box.width >= MIN_HEADER_WIDTH || mark.texts?.[0]?.text === item.name;
-  if (hasHeader || box.height < NARROW_HEADER_HEIGHT) return mark;
-  const stripe = item.isClosed ? 8 : 0;
-  const room = box.width - stripe - 2;
-  const name = truncateText(item.name, 12, room);
-  const text = markText(name, (box.width + stripe) / 2, 16, 12, 'middle');
-  return { ...mark, texts: measureText(name, 12) <= room ? [text] : [] };
-}
-
-export function buildRequestBar(
+function buildRequestBar(
   ctx: PlacementContext,
   node: PlacementNode,
 ): NonNullable<NodeItem['requests']> {
@@ -209,21 +213,25 @@ export function layoutCells(pods: readonly PodItem[], { x, y, width, height }: A
   });
 }
 
-/** A narrower capsule has no room for a name. */
-export const MIN_CAPSULE_WIDTH = 62;
-
 /** The dotted outline of a new pod that has left for its node. */
 export function layoutVacatedSlot(ctx: PlacementContext, item: PlacementPod, slot: Area): Mark {
-  const pod = buildPodItem(ctx, item);
   const { width, height } = slot;
-  const lines = [`${pod.workload} ${pod.suffix}`.trim(), `→ ${item.pod.spec.nodeName}`];
-  return createKitMark('label', { id: `left ${pod.id}`, layer: 'waiting' }, 'muted', slot, {
-    body: { radius: 12, stroke: 'edge', strokeWidth: 1, dash: '1 3' },
-    texts: lines.slice(0, height > 24 ? 2 : 1).map((text, i, { length }) => {
-      const y = height / 2 + (i - (length - 1) / 2) * 16;
-      return markText(truncateText(text, 12, width - 16), width / 2, y, 12, 'middle quiet');
-    }),
-  });
+  const lines = [getShortName(ctx, item), `→ ${item.pod.spec.nodeName}`];
+  const oneLine =
+    measureText(lines.join(' '), 12) <= width - 10 ? [lines.join(' ')] : lines.slice(0, 1);
+  return createKitMark(
+    'label',
+    { id: `left ${item.pod.metadata.uid}`, layer: 'waiting' },
+    'muted',
+    slot,
+    {
+      body: { radius: 12, stroke: 'edge', strokeWidth: 1, dash: '1 3' },
+      texts: (height > 24 ? lines : oneLine).map((text, i, { length }) => {
+        const y = height / 2 + (i - (length - 1) / 2) * 16;
+        return markText(truncateText(text, 12, width - 10), width / 2, y, 12, 'middle quiet');
+      }),
+    },
+  );
 }
 
 /** The time since the latest command, for steps whose point is that nothing happens. */

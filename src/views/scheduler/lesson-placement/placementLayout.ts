@@ -5,9 +5,9 @@ import { createLabelMark } from '../../../viz/kit/label';
 import { highlightMarks, type Mark } from '../../../viz/marks';
 import { layoutWithOmissions, type PartialLayout } from '../../../viz/omissions';
 import { fitsBins, layoutLessonBins } from './placementBins';
-import { layoutColumns } from './placementColumns';
 import {
   createPlacementContext,
+  hasDomains,
   type PlacementContext,
   type PlacementInput,
 } from './placementContext';
@@ -17,7 +17,6 @@ import { layoutHandles } from './placementHandles';
 import { describeElapsedTime } from './placementItems';
 import { layoutMemory } from './placementMemory';
 import { findOmissions } from './placementOmissions';
-import { layoutSchedulers } from './placementSchedulers';
 import { layoutUsage } from './placementUsage';
 
 export function layoutPlacement(input: PlacementInput): readonly Mark[] {
@@ -39,14 +38,13 @@ export function layoutPlacement(input: PlacementInput): readonly Mark[] {
   return [...highlighted, ...layoutHandles(ctx, marks)];
 }
 
-/** Some layers need a different arrangement of nodes and pods throughout their lesson. */
+/** The grid has no place for zones or schedulers, so their bins get narrow instead. */
 function chooseArrangement(ctx: PlacementContext, space: Area) {
   const { allLayers } = ctx;
-  if (allLayers.has('spread') || allLayers.has('zones')) return layoutColumns;
+  if (hasDomains(ctx)) return layoutLessonBins;
   if (allLayers.has('use')) return layoutUsage;
   if (allLayers.has('memory')) return layoutMemory;
-  if (allLayers.has('schedulers')) return layoutSchedulers;
-  return fitsBins(ctx, space) ? layoutLessonBins : layoutGrid;
+  return allLayers.has('schedulers') || fitsBins(ctx, space) ? layoutLessonBins : layoutGrid;
 }
 
 function layoutElapsedTime(ctx: PlacementContext, { x, y, width }: Area): Mark[] {

@@ -29,7 +29,11 @@ export function findOmissions(ctx: PlacementContext, marks: readonly Mark[]): Om
     marks.some(({ key, layer, texts }) => key === id && show.has(layer) && texts?.length === 0),
   );
   const reviewed = review?.nodes ?? [];
-  const lacksVerdicts = subject && isUnscheduled(subject) && !show.has('rope') && lacks('verdicts');
+  const hasReasons = marks.some(
+    ({ layer, texts }) => layer === 'verdicts' && texts?.[0]?.text !== '',
+  );
+  const lacksVerdicts =
+    subject && isUnscheduled(subject) && !show.has('rope') && show.has('verdicts') && !hasReasons;
   const lacksScores = show.has('rope') && ['room', 'sums'].some(lacks);
   return {
     nodes: show.has('nodes')

@@ -65,7 +65,6 @@ const en = {
 
   zone: (name: string) => (name === '' ? 'No zone' : `Zone ${name}`),
   zoneNodes: (name: string, nodes: string) => `Zone ${name} has ${nodes}.`,
-  off: 'Off',
   outage: 'The power is off. The control plane takes almost a minute to notice.',
   desiredPod: 'The Deployment is about to create this pod.',
   spreadRule: 'Spread constraint',
@@ -190,7 +189,6 @@ const ko: PlacementTexts = {
 
   zone: (name) => (name === '' ? '영역 없음' : `영역 ${name}`),
   zoneNodes: (name, nodes) => `가용성 영역 ${name}의 노드: ${nodes}.`,
-  off: '꺼짐',
   outage: '전원이 나갔어요. 컨트롤 플레인이 알아채는 데는 1분 가까이 걸려요.',
   desiredPod: '디플로이먼트가 곧 만들 파드예요.',
   spreadRule: '분배 제약 조건',

@@ -2,23 +2,19 @@
 
 import { formatFactDuration } from '../../../player/narration';
 import { getShortName } from '../../../sim/kube/contract/explanation';
-import { type Area, getRoutePosition } from '../../../viz/geometry';
+import { type Area, clamp, getRoutePosition } from '../../../viz/geometry';
 import { createLabelMark } from '../../../viz/kit/label';
 import { createLinkMark } from '../../../viz/kit/link';
 import { createMessageMark } from '../../../viz/kit/message';
 import type { Mark } from '../../../viz/marks';
 import { isHostOff, type PlacementContext } from './placementContext';
-import { buildPodItem } from './placementItems';
+import { buildPodItem, getPodMarkKey } from './placementItems';
 
 /** What the label below a route needs of the field's height. */
 const LABEL_ROOM = 26;
 
 /** A route goes down from the client, across, and up to its peer. It shows the last round trip. */
-export function layoutTraffic(
-  ctx: PlacementContext,
-  podAreas: ReadonlyMap<string, Area>,
-  field: Area,
-): Mark[] {
+export function layoutTraffic(ctx: PlacementContext, drawn: readonly Mark[], field: Area): Mark[] {
   const { instant, pods, labels, kubelets } = ctx;
   const messages = [...instant.objects.values()].filter((item) => item.kind === 'flight');
   const running = kubelets.flatMap((kubelet) => kubelet.pods);
@@ -32,13 +28,14 @@ export function layoutTraffic(
     const peerName =
       message?.label.split('→').find((end) => end !== name) ?? getShortName(roundTrip?.peer ?? '');
     const peer = pods.find((item) => item.pod.metadata.name === peerName);
-    const [from, to] = [podAreas.get(id), podAreas.get(peer?.id ?? '')];
+    const [from, to] = [client, peer].map(
+      (item) => item && drawn.find(({ key }) => key === getPodMarkKey(ctx, item)),
+    );
     if (from === undefined || to === undefined || isHostOff(ctx, pod.spec.nodeName)) return [];
     const top = from.y + from.height;
     // A longer route runs lower and ends further out, so that routes do not cross.
     const reach = Math.abs(to.x - from.x) / field.width;
-    const room = field.y + field.height - top;
-    const y = top + Math.min(room * Math.min(0.72, 0.04 + reach), Math.max(4, room - LABEL_ROOM));
+    const y = field.y + (field.height - LABEL_ROOM) * clamp(3 * reach - 0.75, 0.15, 1);
     const start = from.x + from.width / 2;
     const end = to.x + to.width * reach;
     const route = [
@@ -57,7 +54,7 @@ export function layoutTraffic(
       const item = isLost
         ? { text: labels.noResponse, label: labels.peerDown(peerName), style: 'middle strong no' }
         : { text: took, label: labels.roundTrip(name, peerName, took), style: 'middle strong' };
-      const at = { x: (start + end) / 2, y: y + 17 };
+      const at = { x: (start + end) / 2, y: y + 15 };
       marks.push({
         ...createLabelMark({ ...item, id: `way-${name}`, layer }, at, 15),
         timeSpan: [0.9, 1],

@@ -13,6 +13,8 @@ import { createBarParts, createNodeMark } from '../../../viz/kit/node';
 import { buildRect } from '../../../viz/kit/paths';
 import { createPodMark, measurePod } from '../../../viz/kit/pod';
 import type { Mark, MarkPart } from '../../../viz/marks';
+import { measureTracks } from '../../../viz/stack';
+import { createPodBlockMark, DELETE_SPACE, MIN_WIDTH_FOR_ICON } from '../node-columns/podBlock';
 import { isUnscheduled, listNodePods, type PlacementContext } from './placementContext';
 import {
   buildNodeItem,
@@ -20,14 +22,17 @@ import {
   describeNode,
   layoutCells,
   layoutNote,
-  MIN_CAPSULE_WIDTH,
 } from './placementItems';
+import { toBlock } from './placementNodes';
 import { formatCpu } from './placementTexts';
 
 const PADDING = 10;
+const POD_GAP = 4;
+/** A narrower capsule has no room for a name. */
+const MIN_CAPSULE_WIDTH = 58;
 
 export function layoutUsage(ctx: PlacementContext, space: Area): Mark[] {
-  const { isNarrow, labels, show } = ctx;
+  const { labels, show } = ctx;
   const [node] = ctx.nodes;
   if (node === undefined) return [];
   const pending = ctx.pods.filter(isUnscheduled);
@@ -89,12 +94,14 @@ export function layoutUsage(ctx: PlacementContext, space: Area): Mark[] {
       createBarParts(segments, local),
     ),
   ];
-  const size = isNarrow || box.height < 200 ? 'medium' : 'large';
-  const widths = pods.map(({ item }) =>
-    Math.min(measurePod(item, { size }).width, usedBar.width / pods.length - 4),
-  );
   const podsY = requestBar.y + barHeight + 8;
-  const isCrowded = usedBar.width / pods.length - 4 < MIN_CAPSULE_WIDTH;
+  const blocks = listNodePods(ctx, node).map((item) => toBlock(ctx, item));
+  const maxWidth = (usedBar.width + POD_GAP) / pods.length - POD_GAP;
+  const widths = pods.map(({ item }) =>
+    Math.min(maxWidth, Math.max(MIN_WIDTH_FOR_ICON, measurePod(item).width + DELETE_SPACE)),
+  );
+  const isCrowded = maxWidth < MIN_CAPSULE_WIDTH;
+  const podHeight = box.height < 170 ? 24 : 34;
   if (isCrowded) {
     const items = pods.map(({ item }) => ({ ...item, layer: 'pods' }));
     marks.push(...layoutCells(items, { ...usedBar, y: podsY, height: box.y + box.height - podsY }));
@@ -107,9 +114,9 @@ export function layoutUsage(ctx: PlacementContext, space: Area): Mark[] {
       ? { ...requestBar, x: start }
       : { ...usedBar, x: usedBar.x + sum('used', i) * unit };
     const label = labels.uses(name, formatCpu(used), formatCpu(request));
-    const rest = widths.slice(i).reduce((width, next) => width + next + 4, -4);
+    const rest = measureTracks(widths.slice(i), POD_GAP);
     const x = Math.min(Math.max(nextX, start), requestBar.x + requestBar.width - rest);
-    nextX = x + (widths[i] ?? 0) + 4;
+    nextX = x + (widths[i] ?? 0) + POD_GAP;
     marks.push(
       createKitMark(
         'label',
@@ -119,10 +126,9 @@ export function layoutUsage(ctx: PlacementContext, space: Area): Mark[] {
         { body: { radius: 0, fill: 'tone' } },
       ),
     );
-    if (!isCrowded)
-      marks.push(
-        createPodMark({ ...item, layer: 'pods' }, { x, y: podsY }, { size, width: widths[i] ?? 0 }),
-      );
+    const block = isCrowded ? undefined : blocks[i];
+    const slot = area(x, podsY, widths[i] ?? 0, podHeight);
+    if (block) marks.push({ ...createPodBlockMark(block, slot), layer: 'pods' });
   }
   const limited = listNodePods(ctx, node).findLast((item) => getCpuLimit(item) > 0);
   if (limited !== undefined && pending.length < 2) {

@@ -8,19 +8,16 @@ import { createFrameMark } from '../../../viz/kit/component';
 import { createNodeMark } from '../../../viz/kit/node';
 import { buildStripes, pathData } from '../../../viz/kit/paths';
 import { createTagMark, measureTag, type TagItem } from '../../../viz/kit/tag';
-import { fitMarkText, type Mark, markText } from '../../../viz/marks';
+import { fitMarkText, type Mark } from '../../../viz/marks';
 import { measureText, truncateText } from '../../../viz/text';
 import { createMemoryGauge, GAUGE_HEIGHT, type NodeMemory } from './memoryGauge';
+import { placeColumns } from './placeColumns';
 import { createPodBlockMark, type PodBlock } from './podBlock';
 import type { SchedulerLevelTexts } from './schedulerTexts';
 import { layoutSmallPods } from './smallPods';
 
-const GAP = 8;
 const NAME_HEIGHT = 30;
 const TAG_HEIGHT = 24;
-const ZONE_TITLE_HEIGHT = 26;
-const ZONE_PADDING = 5;
-export const ZONE_FRAME_HEIGHT = ZONE_TITLE_HEIGHT + ZONE_PADDING;
 const INSET = 4;
 /** The width of the stripe that `createNodeMark` draws on a tainted node. */
 const STRIPE_WIDTH = 8;
@@ -44,6 +41,9 @@ const MIN_WIDTH_FOR_STATUS_AND_POWER = 154;
 const MIN_HEIGHT_FOR_STATUS_LINE = 120;
 /** A lower block has no space for its name and its handle. */
 const MIN_BLOCK_HEIGHT = 15;
+const MIN_BLOCK_WIDTH = 44;
+const MIN_WIDTH_FOR_REQUESTS = 156;
+const MAX_SLOT_HEIGHT = 28;
 
 export interface NodeColumn {
   readonly node: PictureNode;
@@ -57,6 +57,12 @@ export interface NodeColumn {
   readonly memory?: NodeMemory;
   /** Replace the tags for its taints and usage. */
   readonly tags?: readonly TagItem[];
+  /** Replaces the free CPU, and gets a line of its own if it needs one. */
+  readonly status?: string;
+  /** Where pods are counted instead of weighed: the number of equal blocks that fill the node. */
+  readonly slotCount?: number;
+  /** The column ends above its last CPU, so that a small node looks full when it is. */
+  readonly isCropped?: boolean;
 }
 
 /** The size of a pod that requests one CPU. */
@@ -70,58 +76,72 @@ export function layoutNodeColumns(
   bounds: Area,
   texts: SchedulerLevelTexts,
 ): ColumnScale & { readonly marks: Mark[] } {
-  const { zoneFrames, areas } = placeColumns(columns, bounds, texts);
+  const nodeZones = columns.map(({ node }) => node.zone);
+  const hasFrames = new Set(nodeZones).size > 1;
+  const { zones, areas } = placeColumns(nodeZones, bounds, { hasFrames });
+  const frames = (hasFrames ? zones : []).map(({ name, box }) => {
+    const frame = { id: `zone/${name}`, title: texts.zone(name), label: texts.zoneLabel(name) };
+    return createFrameMark({ ...frame, kind: 'zone' }, box);
+  });
+  const filled = fillColumns(columns, areas, texts);
+  return { ...filled, marks: [...frames, ...filled.marks] };
+}
+
+/** Draws the nodes and their pods in `areas`, which are of one size. */
+export function fillColumns(
+  columns: readonly NodeColumn[],
+  areas: readonly Area[],
+  texts: SchedulerLevelTexts,
+): ColumnScale & { readonly marks: Mark[] } {
   const { width = 0, height = 0 } = areas[0] ?? {};
-  const tagCount = Math.max(...columns.map((column) => listTags(column, texts).length));
-  const hasStatusLine = columns.some((column) => needsStatusLine(column, width, height));
-  const headerHeight =
+  const measureHeader = (column: NodeColumn) =>
     NAME_HEIGHT +
-    (hasStatusLine ? STATUS_LINE.height : 0) +
-    tagCount * TAG_HEIGHT +
-    (columns.some(({ memory }) => memory) ? GAUGE_HEIGHT : 0);
-  const maxCpus = Math.max(...columns.map(({ node }) => node.milliCpu)) / MILLI_CPU_PER_CPU;
-  const cpuHeight = Math.max(1, (height - headerHeight - INSET) / maxCpus);
-  const getArea = (index: number) => areas[index] ?? bounds;
-  const nodes = columns.flatMap((column, i) => layoutNode(column, getArea(i), cpuHeight, texts));
+    (needsStatusLine(column, width, height) ? STATUS_LINE.height : 0) +
+    listTags(column, texts).length * TAG_HEIGHT +
+    (column.memory ? GAUGE_HEIGHT : 0);
+  const measureRoom = (some: readonly NodeColumn[]) =>
+    height - Math.max(0, ...some.map(measureHeader)) - INSET;
+  const maxMilliCpu = Math.max(1, ...columns.map(({ node }) => node.milliCpu));
+  const cpuHeight = Math.max(1, measureRoom(columns) / (maxMilliCpu / MILLI_CPU_PER_CPU));
+  const slotRoom = measureRoom(
+    columns.filter(({ slotCount, pods }) => slotCount && pods.length > 0),
+  );
+  const drawn = columns.map((column, i) => {
+    const { x = 0, y = 0 } = areas[i] ?? {};
+    const missing = column.isCropped ? 1 - column.node.milliCpu / maxMilliCpu : 0;
+    const crop = missing * Math.max(0, measureRoom(columns));
+    const box = area(x, y + crop, width, height - crop);
+    const space = getPodSpace(column.node, box, cpuHeight);
+    const slots = { ...space, y: space.y + space.height - slotRoom, height: slotRoom };
+    return {
+      node: layoutNode(column, box, cpuHeight, texts),
+      pods: column.slotCount ? fillSlots(column, slots) : stackPods(column, box, cpuHeight),
+    };
+  });
   // Pods are drawn last, so that a pod that moves in an animation stays on top of the nodes.
-  const pods = columns.flatMap((column, i) => stackPods(column, getArea(i), cpuHeight));
-  return { marks: [...zoneFrames, ...nodes, ...pods], podWidth: width - 2 * INSET, cpuHeight };
+  const marks = [...drawn.flatMap(({ node }) => node), ...drawn.flatMap(({ pods }) => pods)];
+  return { marks, podWidth: width - 2 * INSET, cpuHeight };
 }
 
-/**
- * Returns each column's area. With several zones, the columns are grouped by zone, and a frame
- * around each group is returned too.
- */
-function placeColumns(columns: readonly NodeColumn[], bounds: Area, texts: SchedulerLevelTexts) {
-  const zones = [...new Set(columns.map(({ node }) => node.zone))];
-  const hasZones = zones.length > 1;
-  const padding = hasZones ? ZONE_PADDING : 0;
-  const top = bounds.y + (hasZones ? ZONE_TITLE_HEIGHT : 0);
-  const height = bounds.y + bounds.height - padding - top;
-  const gap = hasZones ? GAP / 2 : GAP;
-  const gaps = (columns.length - 1) * gap + 2 * padding * zones.length;
-  const width = (bounds.width - gaps) / columns.length;
-  const areas: Area[] = [];
-  const zoneFrames: Mark[] = [];
-  let x = bounds.x;
-  for (const zone of zones) {
-    const left = x;
-    x += padding;
-    for (const [i, { node }] of columns.entries()) {
-      if (node.zone !== zone) continue;
-      areas[i] = area(x, top, width, height);
-      x += width + gap;
-    }
-    x += padding;
-    if (!hasZones) continue;
-    const frame = { id: `zone/${zone}`, title: texts.zone(zone), label: texts.zoneLabel(zone) };
-    const frameArea = area(left, bounds.y, x - gap - left, bounds.height);
-    zoneFrames.push(createFrameMark({ ...frame, kind: 'zone' }, frameArea));
-  }
-  return { zoneFrames, areas };
+/** The number of tags that fit below a node's name and status. */
+export function countFittingTags({ width, height }: Area): number {
+  const room = height - NAME_HEIGHT - STATUS_LINE.height;
+  return width < MIN_BLOCK_WIDTH ? 0 : Math.max(0, Math.floor(room / TAG_HEIGHT));
 }
 
-function needsStatusLine({ hasHandles }: NodeColumn, width: number, height: number): boolean {
+/** The header's width between the name and the power handle. */
+function measureBesideName({ node, hasHandles }: NodeColumn, width: number): number {
+  const taken = (hasHandles ? POWER_SPACE : 0) + (node.taints.length > 0 ? STRIPE_WIDTH : 0);
+  return width - taken - measureText(node.name, NAME_FONT_SIZE, 'strong');
+}
+
+function needsStatusLine(column: NodeColumn, width: number, height: number): boolean {
+  const { hasHandles, status } = column;
+  if (status === '') return false;
+  if (status !== undefined)
+    return (
+      measureText(status, TAG_FONT_SIZE) > measureBesideName(column, width) - INLINE_STATUS.margins
+    );
   if (!hasHandles) return width < MIN_WIDTH_FOR_INLINE_STATUS;
   return width < MIN_WIDTH_FOR_STATUS_AND_POWER && height >= MIN_HEIGHT_FOR_STATUS_LINE;
 }
@@ -162,7 +182,11 @@ function layoutNode(
 ): Mark[] {
   const { node, pods, memory } = column;
   const { name } = node;
-  const isNarrow = column.hasHandles && bounds.width < MIN_WIDTH_FOR_POWER;
+  const besideName = measureBesideName(column, bounds.width);
+  const isNarrow =
+    column.hasHandles &&
+    bounds.width < MIN_WIDTH_FOR_POWER &&
+    (column.status === undefined || besideName < STATUS_LINE.x);
   const right = bounds.width - (column.hasHandles ? POWER_SPACE : 0);
   const { width, height } = bounds;
   const cpus = node.milliCpu / MILLI_CPU_PER_CPU;
@@ -187,30 +211,29 @@ function layoutNode(
     return pathData`M${left + INSET} ${y}H${width - INSET}`;
   });
   const hasStatusLine = needsStatusLine(column, width, height);
-  const status = describeStatus(column, cpus - requestedCpus, texts);
+  const status = column.status ?? describeStatus(column, cpus - requestedCpus, texts);
   const color = node.isOff || !node.isReady || requestedCpus > cpus ? 'no' : 'quiet';
   const statusText = hasStatusLine
-    ? fitMarkText([status], STATUS_LINE.fontSizes, isNarrow ? width - left : width, {
+    ? fitMarkText([status], STATUS_LINE.fontSizes, width - left - (isNarrow ? 0 : STATUS_LINE.x), {
         x: isNarrow ? (left + width) / 2 : left + STATUS_LINE.x,
         y: STATUS_LINE.y,
         className: isNarrow ? `middle ${color}` : color,
       })
-    : fitMarkText(
-        [status],
-        STATUS_LINE.fontSizes,
-        right - left - INLINE_STATUS.margins - measureText(name, NAME_FONT_SIZE, 'strong'),
-        {
-          x: right - INLINE_STATUS.right,
-          y: INLINE_STATUS.y,
-          className: `right ${color}`,
-        },
-      );
+    : fitMarkText([status], STATUS_LINE.fontSizes, besideName - INLINE_STATUS.margins, {
+        x: right - INLINE_STATUS.right,
+        y: INLINE_STATUS.y,
+        className: `right ${color}`,
+      });
   const tagTop =
     bounds.y + NAME_HEIGHT + (hasStatusLine ? TAG_OFFSET.belowStatusLine : TAG_OFFSET.belowName);
   const tagWidth = width - left - 2 * INSET;
   const narrowName = truncateText(name, TAG_FONT_SIZE, width - left - 2, 'strong');
   const title = isNarrow
-    ? [markText(narrowName, (left + width) / 2, INLINE_STATUS.y, TAG_FONT_SIZE, 'strong middle')]
+    ? fitMarkText([narrowName], [TAG_FONT_SIZE], width - left, {
+        x: (left + width) / 2,
+        y: INLINE_STATUS.y,
+        className: 'strong middle',
+      })
     : (mark.texts ?? []);
   // A soft taint has the stripe of a taint, but in gray.
   const softStripe = { path: buildStripes(area(0, 0, INSET, height)), fill: 'edge' } as const;
@@ -221,7 +244,9 @@ function layoutNode(
       parts: [
         ...(mark.parts ?? []),
         ...(column.isAvoided && !isClosed ? [softStripe] : []),
-        { path: cpuLines.join(''), stroke: 'rule', dash: '4 3' },
+        ...(column.slotCount
+          ? []
+          : [{ path: cpuLines.join(''), stroke: 'rule', dash: '4 3' } as const]),
       ],
       texts: [...title, ...statusText],
     },
@@ -240,7 +265,19 @@ export function getPodSpace(node: PictureNode, column: Area, cpuHeight: number):
   const left = INSET + (node.taints.length > 0 ? STRIPE_WIDTH : 0);
   const height = (node.milliCpu / MILLI_CPU_PER_CPU) * cpuHeight;
   const top = column.y + column.height - INSET - height;
-  return area(column.x + left, top, column.width - left - INSET, height);
+  return area(column.x + left, top, Math.max(0, column.width - left - INSET), height);
+}
+
+function fillSlots({ pods, slotCount = 1 }: NodeColumn, space: Area): Mark[] {
+  const pitch = Math.min(MAX_SLOT_HEIGHT, space.height / slotCount);
+  if (pitch < MIN_BLOCK_HEIGHT + POD_GAP || space.width < MIN_BLOCK_WIDTH)
+    return layoutSmallPods(pods, space, 0);
+  // Equal blocks look alike, even if some names would leave room for the request.
+  const isNameAlone = space.width < MIN_WIDTH_FOR_REQUESTS;
+  return pods.map((pod, i) => {
+    const y = space.y + space.height - (i + 1) * pitch + POD_GAP / 2;
+    return createPodBlockMark({ ...pod, isNameAlone }, { ...space, y, height: pitch - POD_GAP });
+  });
 }
 
 function stackPods(
@@ -251,7 +288,8 @@ function stackPods(
   const { x, y: ceiling, width } = getPodSpace(node, bounds, cpuHeight);
   let bottom = bounds.y + bounds.height - INSET;
   const getHeight = (milliCpu: number) => (milliCpu / MILLI_CPU_PER_CPU) * cpuHeight;
-  const isSmall = (pod: PodBlock) => hasHandles && getHeight(pod.milliCpu) < MIN_BLOCK_HEIGHT;
+  const isSmall = (pod: PodBlock) =>
+    hasHandles && (width < MIN_BLOCK_WIDTH || getHeight(pod.milliCpu) < MIN_BLOCK_HEIGHT);
   const blocks = pods
     .filter((pod) => !isSmall(pod))
     .map((pod) => {

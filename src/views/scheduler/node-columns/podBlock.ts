@@ -26,7 +26,7 @@ const NOTE = { rightMargin: 2, verticalMargins: 6, overhang: 3 };
 /** The space for a delete handle, at the right of a block. */
 export const DELETE_SPACE = 18;
 /** A narrower block with a handle gives up its icon, and then the handle, to keep its name. */
-const MIN_WIDTH_FOR_ICON = 92;
+export const MIN_WIDTH_FOR_ICON = 92;
 export const MIN_WIDTH_FOR_HANDLE = 74;
 const ICON = { x: 12, radius: 5 };
 /** The distance between the diagonal lines on a terminating pod. */
@@ -48,6 +48,8 @@ export interface PodBlock {
   readonly handleSpace?: number;
   /** Shown instead of a generated name. */
   readonly shortName?: string;
+  /** Keeps the name's line free of the request. */
+  readonly isNameAlone?: boolean;
 }
 
 export function toPodBlock(pod: PicturePod, texts: SchedulerLevelTexts): PodBlock {
@@ -100,6 +102,8 @@ export function createPodBlockMark(pod: PodBlock, bounds: Area): Mark {
     formatCpu(pod.milliCpu);
   const textWidth = width - textX - (hasIcon ? PADDING / 2 : 1) - handleSpace;
   const isCpuBesideName =
+    !pod.isNameAlone &&
+    handleSpace === (pod.handleSpace ?? 0) &&
     measureText(`${title}  ${cpu}`, FONT_SIZE, 'strong') <= textWidth - PADDING / 2;
   const textHeight = pod.needsNotes ? height + NOTE.overhang : height - NOTE.verticalMargins;
   const noteWidth = pod.needsNotes ? textWidth : textWidth + handleSpace;

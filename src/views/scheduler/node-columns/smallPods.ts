@@ -41,16 +41,17 @@ export function layoutSmallPods(
   const widths = items.map((item) => measurePod(item, { size: 'small' }).width);
   const width = Math.max(...widths) + DELETE_SPACE;
   const hasCapsules = width <= space.width && fits(width + GAP, ROW_HEIGHT);
-  const cell = CELL_SIZES.find((size) => fits(size, size)) ?? Math.min(...CELL_SIZES);
+  const cell =
+    CELL_SIZES.find((size) => size <= space.width && fits(size, size)) ?? Math.min(...CELL_SIZES);
   const marks = items.map((item, i) =>
     hasCapsules
       ? createPodMark(item, getPlace(i, width + GAP, ROW_HEIGHT), { size: 'small', width })
       : createPodMark(item, getPlace(i, cell, cell), { size: 'cell', width: cell }),
   );
-  return [band, ...marks];
+  return requestedHeight > 0 ? [band, ...marks] : marks;
 }
 
-function toPodItems(pods: readonly PodBlock[]): PodItem[] {
+export function toPodItems(pods: readonly PodBlock[]): PodItem[] {
   const shortNames = shortenPodNames(pods.map(({ name }) => name));
   return pods.map(({ name, id = getPodKey(name), entity = id, label, state }) => {
     const { workload, suffix } = shortNames.get(name) ?? splitPodName(name);

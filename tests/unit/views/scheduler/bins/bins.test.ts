@@ -107,7 +107,7 @@ test('each toggle undoes what it did', () => {
 
 test('in the playground, workers come first, and packing reaches every scheduler', () => {
   const before = getInput(runTouches('playground', [], 12));
-  const { handle } = findMark(before, 'strategy');
+  const { handle } = findMark({ ...before, isChoosingRule: true }, 'strategy');
   const pack = (handle?.kind === 'slider' && handle.options[1]?.action) || expect.fail();
   const after = getInput(
     runTouches(
@@ -122,7 +122,8 @@ test('in the playground, workers come first, and packing reaches every scheduler
   );
   const added = after.cluster.pods.filter(({ name }) => name.startsWith('shop'));
   expect(before.cluster.nodes[0]?.name).toBe('node-a');
-  expect(listTexts(after, 'strategy')).toContain('Pack');
+  expect(listTexts({ ...after, isChoosingRule: true }, 'strategy')).toContain('Pack');
+  expect(listTexts(after, 'queue')).toContain('Pack');
   expect(added.map(({ node }) => node)).toEqual([after.attempt?.node, after.attempt?.node]);
   expect(added.every(({ isReady }) => isReady)).toBe(true);
 });
@@ -165,6 +166,99 @@ test.each([
       expect(findMarkProblems({ ...size, marks, scale }, minPixels)).toEqual([]);
     }
 });
+
+test('the first view leaves the labels and the strategy for later', () => {
+  const listKinds = (input: BinsInput) => {
+    const handles = layoutSchedulerBins(input).filter(({ handle }) => handle);
+    return [...new Set(handles.map(({ key }) => key.split('/')[0]))].sort();
+  };
+  expect(listKinds(PLACED)).toEqual([
+    'add-node',
+    'add-pod',
+    'cpu',
+    'delete',
+    'power',
+    'rules',
+    'taint',
+  ]);
+  expect(listKinds({ ...PLACED, draft: { ...PLACED.draft, rules: ['nodeSelector'] } })).toContain(
+    'label',
+  );
+  for (const size of [PLACED.size, { width: 350, height: 260 }])
+    expect(listKinds({ ...PLACED, size, isChoosingRule: true })).toContain('strategy');
+});
+
+/** The pods go to the nodes in turn, and wait once those are full. */
+function createCrowd(nodeCount: number, podCount: number, milliCpu: number): BinsInput {
+  const { cluster, attempt } = PLACED;
+  const nodes = [...'abcdefg'].slice(0, nodeCount).map((letter, i) => ({
+    ...cluster.nodes[i % 3],
+    name: `node-${letter}`,
+    taints: i === 1 ? ['repair:NoSchedule'] : [],
+    isOff: i === 2,
+  }));
+  const pods = Array.from({ length: podCount }, (_, i) => {
+    const node = nodes[i % nodeCount];
+    const fits = Math.ceil((i + 1) / nodeCount) * milliCpu <= node.milliCpu;
+    const name = `shop-${i + 1}`;
+    return {
+      ...cluster.pods[0],
+      id: `pod/default/${name}`,
+      name,
+      owner: 'shop',
+      milliCpu,
+      node: fits ? node.name : '',
+    };
+  });
+  const verdicts = nodes.map(({ name }, i) => ({ ...attempt.verdicts[i % 3], node: name }));
+  return {
+    ...PLACED,
+    cluster: { ...cluster, nodes, pods },
+    attempt: podCount > 0 ? { ...attempt, verdicts } : null,
+  };
+}
+
+/** The inside of the opened scheduler, with its smallest label. */
+const OPENED_BOXES = [
+  [780, 440, 14],
+  [740, 300, 14],
+  [592, 210, 12],
+  [362, 290, 12],
+  [350, 240, 12],
+  [292, 260, 12],
+];
+
+test.each([1, 4, 7].flatMap((nodes) => [0, 8, 20].map((pods) => [nodes, pods])))(
+  '%i nodes with %i pods pass the geometry checker',
+  (nodes, pods) => {
+    const draft: BinsInput['draft'] = {
+      ...PLACED.draft,
+      gibibytes: 1,
+      rules: ['nodeSelector', 'topologySpreadConstraints'],
+    };
+    const inputs = {
+      large: createCrowd(nodes, pods, 1_000),
+      small: createCrowd(nodes, pods, 100),
+      rules: { ...createCrowd(nodes, pods, 500), draft },
+      options: { ...createCrowd(nodes, pods, 2_000), isChoosingRule: true },
+    };
+    const problems: string[] = [];
+    for (const [width, height, minPixels] of OPENED_BOXES)
+      for (const lang of ['en', 'ko'] as const)
+        for (const [name, input] of Object.entries(inputs)) {
+          const { scale, size } = fitBins({ width, height }, minPixels);
+          const marks = layoutSchedulerBins({ ...input, size, lang });
+          const handles = marks.filter(({ handle }) => handle);
+          const covered = handles.filter((a) => handles.some((b) => a !== b && areasOverlap(a, b)));
+          const found = [
+            ...findMarkProblems({ ...size, marks, scale }, minPixels),
+            ...covered.map(({ key }) => `${key} is covered`),
+          ];
+          problems.push(...found.map((problem) => `${width}, ${lang}, ${name}: ${problem}`));
+        }
+    expect(problems).toEqual([]);
+  },
+);
 
 test('30 pods without requests are all drawn, each in its node', () => {
   const input = getInput(run(...Array.from({ length: 30 }, (_, i) => add(i, 0))));

@@ -5,6 +5,7 @@ import { buildScene } from '../../../../../src/player/scene';
 import { ScenePlayback } from '../../../../../src/player/sceneTiming';
 import { getByPath, getOutcome } from '../../../../../src/scenario/outcome';
 import { queryHandlers } from '../../../../../src/sim/cluster/inspection/scheduler/queries';
+import { createCachedLayout } from '../../../../../src/views/scheduler/lesson-placement/placementCache';
 import {
   getPlacementScale,
   type PlacementInput,
@@ -281,6 +282,26 @@ test('tolerations are shown at every size while the question about them is open'
     expect(getTextAreas(getStep('taints', 5).marks({ bounds })).map(({ text }) => text)).toEqual(
       expect.arrayContaining(['Tolerates 60 s', 'Tolerates it']),
     );
+});
+
+test('a score keeps its weight at every size', () => {
+  for (const bounds of [...CANVASES, { ...DESKTOP, width: 280 }]) {
+    const term = findMark(getStep('score', 6).marks({ bounds }), 'points-room-node-1');
+    expect(term.texts?.[0]?.text).toMatch(/\(weight 3\)$/);
+  }
+});
+
+test.each(['taints', 'preemption'])('%s reuses a layout only while it is current', (id) => {
+  const layout = createCachedLayout();
+  const frames = getLesson(id).steps.flatMap(({ film, input }) =>
+    [0.2, 0.21, 0.6, 1].map((share) => ({
+      ...input,
+      instant: film.getFrame(share * film.timing.totalMillis),
+    })),
+  );
+  const layouts = frames.map(layout);
+  expect(layouts).toEqual(frames.map(layoutPlacement));
+  expect(new Set(layouts).size).toBeLessThan(frames.length);
 });
 
 test('an evicted pod says what evicted it', () => {

@@ -7,7 +7,7 @@ import {
   listClusterCpuChoices,
   listMemoryChoices,
 } from '../../../../../../src/views/scheduler/bins/binsControls';
-import { readCluster } from '../../../../../../src/views/scheduler/bins/binsModel';
+import { type BinsInput, readCluster } from '../../../../../../src/views/scheduler/bins/binsModel';
 import {
   applyCaption,
   getCaptionPhases,
@@ -55,7 +55,7 @@ export const bins: PictureAdapter = {
     const views = observeWorld(world, now, (id) => history.event(id), history.runContext);
     const cluster = readCluster(new Map(views), false);
     const choices = listClusterCpuChoices(cluster);
-    const marks = layoutSchedulerBins({
+    const input: BinsInput = {
       cluster,
       attempt: null,
       phase: 'done',
@@ -69,7 +69,12 @@ export const bins: PictureAdapter = {
       nodeInView: '',
       size: { width: 730, height: 350 },
       lang: 'en',
-    });
+    };
+    const options = layoutSchedulerBins({ ...input, isChoosingRule: true });
+    const marks = [
+      ...layoutSchedulerBins(input),
+      ...options.filter(({ key }) => key === 'strategy'),
+    ];
     const cards = listCardHandles(marks, views, history).filter(
       ({ key }) => !key.startsWith('remove/'),
     );

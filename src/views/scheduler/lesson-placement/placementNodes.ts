@@ -1,0 +1,174 @@
+/** The lessons' nodes as bins, with their pods and tags, inside the frames of their zones. */
+
+import type {
+  PlacementNode,
+  PlacementPod,
+} from '../../../sim/cluster/inspection/scheduler/placementView';
+import { ZONE_LABEL } from '../../../sim/kube/api/wellKnownNames';
+import { type Area, clamp } from '../../../viz/geometry';
+import { createFrameMark } from '../../../viz/kit/component';
+import { BASE_FONT_SIZE } from '../../../viz/kit/kitMark';
+import { measureTag, type TagItem } from '../../../viz/kit/tag';
+import type { Mark } from '../../../viz/marks';
+import { truncateEnd } from '../../../viz/text';
+import { countFittingTags, fillColumns, type NodeColumn } from '../node-columns/layoutNodeColumns';
+import { placeColumns } from '../node-columns/placeColumns';
+import { DELETE_SPACE, type PodBlock } from '../node-columns/podBlock';
+import { schedulerLevelTexts } from '../node-columns/schedulerTexts';
+import { hasDomains, isHostOff, listNodePods, type PlacementContext } from './placementContext';
+import {
+  buildNodeItem,
+  buildNodeTags,
+  buildPodItem,
+  getPodMarkKey,
+  getShortName,
+} from './placementItems';
+import { formatCpu } from './placementTexts';
+
+/** What a tag leaves of its column's width. */
+const TAG_MARGINS = 19;
+const MIN_ROOMY_PITCH = 100;
+
+/** What gets one verdict and one count: a node, or a zone whose pods a spread constraint counts. */
+export interface Domain {
+  readonly name: string;
+  readonly nodes: readonly PlacementNode[];
+  readonly box: Area;
+}
+
+/** `footHeight` stays free below the nodes, inside their zones. */
+export function layoutNodes(
+  ctx: PlacementContext,
+  bounds: Area,
+  footHeight: number,
+): { marks: Mark[]; domains: Domain[] } {
+  const { nodes, allLayers } = ctx;
+  const hasFrames = allLayers.has('zones');
+  const nodeZones = nodes.map(
+    ({ node }) => (hasFrames && node.metadata.labels?.[ZONE_LABEL]) || '',
+  );
+  const isTight = bounds.width < nodes.length * MIN_ROOMY_PITCH;
+  const placed = placeColumns(nodeZones, bounds, { hasFrames, footHeight, isTight });
+  const zones = placed.zones.map((zone) => ({
+    ...zone,
+    nodes: nodes.filter((_, i) => nodeZones[i] === zone.name),
+  }));
+  const singles = nodes.map((node, i) => ({
+    name: node.name,
+    nodes: [node],
+    box: placed.areas[i] ?? bounds,
+  }));
+  const columns = nodes.map((node, i) => buildColumn(ctx, node, placed.areas[i] ?? bounds));
+  const slotCount = Math.max(1, ...columns.map(({ pods }) => pods.length));
+  const { marks } = fillColumns(
+    ctx.spread ? columns.map((column) => ({ ...column, slotCount })) : columns,
+    placed.areas,
+    schedulerLevelTexts[ctx.lang],
+  );
+  const frames = hasFrames ? zones.map((zone) => createZoneMark(ctx, zone)) : [];
+  return {
+    marks: [...frames, ...assignLayers(ctx, marks)],
+    domains: hasFrames && ctx.spread ? zones : singles,
+  };
+}
+
+function buildColumn(ctx: PlacementContext, node: PlacementNode, box: Area): NodeColumn {
+  const { isClosed, isNotReady: isOff = false } = buildNodeItem(ctx, node);
+  const tags = isOff && hasDomains(ctx) ? [] : buildNodeTags(ctx, node);
+  const taints = (node.node.spec.taints ?? []).map(({ key }) => key);
+  const milliCpu = node.allocatable.cpu ?? 0;
+  const free = ctx.show.has('free')
+    ? ctx.labels.free(formatCpu(milliCpu - (node.requested.cpu ?? 0)))
+    : '';
+  return {
+    node: {
+      name: node.name,
+      zone: '',
+      milliCpu,
+      taints: isClosed ? taints : [],
+      isReady: true,
+      isOff,
+    },
+    pods: listNodePods(ctx, node)
+      .filter((item) => ctx.spread?.pods.includes(item) ?? true)
+      .map((item) => toBlock(ctx, item)),
+    tags: tags
+      .slice(0, countFittingTags(box))
+      .map((tag) => shortenTag(tag, box.width - TAG_MARGINS)),
+    isAvoided: tags.some(({ layer }) => layer === 'soft'),
+    hasHandles: true,
+    ...(hasDomains(ctx) && {
+      status: isOff ? schedulerLevelTexts[ctx.lang].off : free,
+      isCropped: ctx.spread === undefined,
+    }),
+  };
+}
+
+/** Without the layer `nodes`, a node is part of its zone, which takes the clicks. */
+export function getNodeLayer({ allLayers }: PlacementContext): string {
+  return allLayers.has('nodes') ? 'nodes' : 'zones';
+}
+
+function assignLayers(ctx: PlacementContext, marks: readonly Mark[]): Mark[] {
+  const newKeys = ctx.show.has('pods')
+    ? []
+    : ctx.podGroups.flat().map((item) => getPodMarkKey(ctx, item));
+  const layer = getNodeLayer(ctx);
+  return marks.map((mark) => {
+    const node = ctx.nodes.find(({ id }) => id === mark.key);
+    if (node === undefined)
+      return { ...mark, layer: mark.layer || (newKeys.includes(mark.key) ? 'waiting' : 'pods') };
+    const { target, ...plain } = mark;
+    const { label = '' } = buildNodeItem(ctx, node);
+    return { ...plain, layer, ...(layer === 'nodes' && { target: { entity: node.id, label } }) };
+  });
+}
+
+function createZoneMark(ctx: PlacementContext, { name, nodes, box }: Domain): Mark {
+  const { labels } = ctx;
+  const names = nodes.map((node) => node.name);
+  const outage = names.every((node) => isHostOff(ctx, node)) ? ` ${labels.outage}` : '';
+  const label = labels.zoneNodes(name, names.join(', ')) + outage;
+  return createFrameMark(
+    { id: `zone/${name}`, kind: 'zone', layer: 'zones', title: labels.zone(name), label },
+    box,
+  );
+}
+
+export function toBlock(ctx: PlacementContext, item: PlacementPod): PodBlock {
+  const { id, entity, label = '', state, status = '' } = buildPodItem(ctx, item);
+  const milliCpu = item.requests.cpu ?? 0;
+  // The block shows its request by itself.
+  const notes = status === formatCpu(milliCpu) ? [] : status.split(', ');
+  const timer = describeTimer(ctx, item);
+  return {
+    ...{ id, state, milliCpu, ...(entity && { entity }) },
+    name: item.pod.metadata.name,
+    shortName: getShortName(ctx, item),
+    label: timer ? `${label} ${timer.label}` : label,
+    notes: [timer?.text ?? '', ...notes].filter(Boolean),
+    needsNotes: true,
+    handleSpace: DELETE_SPACE,
+  };
+}
+
+/** The time that a pod has left on its node. */
+function describeTimer({ show, labels, instant }: PlacementContext, { countdown }: PlacementPod) {
+  const layer = countdown?.kind === 'grace' ? 'grace' : 'countdown';
+  if (countdown === null || countdown.seconds === 0 || !show.has(layer)) return undefined;
+  const seconds = clamp((countdown.until - instant.at) / 1e6, 0, countdown.seconds);
+  return {
+    label: labels[countdown.kind](countdown.seconds),
+    text: labels.left(Math.ceil(seconds), countdown.seconds),
+  };
+}
+
+/** A long tag gives up its icon, and then a taint's key. */
+function shortenTag(tag: TagItem, width: number): TagItem {
+  const { icon, isCode, ...plain } = tag;
+  const effectOnly = {
+    ...plain,
+    text: truncateEnd(tag.text.replace(/.*:(?=\S)/, ''), BASE_FONT_SIZE, width + 4),
+  };
+  return [tag, plain].find((form) => measureTag(form).width <= width) ?? effectOnly;
+}

@@ -1,0 +1,89 @@
+/** What a spread constraint adds to the bins: its rule, each domain's count, and why pods failed. */
+
+import { podToleratesTaint } from '../../../sim/kube/api/helpers/taints';
+import { type Area, getCenter } from '../../../viz/geometry';
+import { BASE_FONT_SIZE } from '../../../viz/kit/kitMark';
+import { createLabelMark } from '../../../viz/kit/label';
+import type { Paragraph } from '../../../viz/kit/note';
+import type { Mark } from '../../../viz/marks';
+import { measureText } from '../../../viz/text';
+import { listNodePods, type PlacementContext, type Spread } from './placementContext';
+import { layoutNote } from './placementItems';
+import type { Domain } from './placementNodes';
+
+export function layoutConstraint(
+  { labels, isNarrow }: PlacementContext,
+  { rule }: Spread,
+  box: Area,
+): Mark[] {
+  if (rule === undefined) return [];
+  const { maxSkew, nodeTaintsPolicy: policy, topologyKey } = rule;
+  const lines: Paragraph[] = [
+    // Above the queue, there is room for two lines.
+    [isNarrow && policy ? '' : labels.spreadRule, 'quiet'],
+    [`maxSkew: ${maxSkew}`, 'mono strong'],
+    [policy ? `nodeTaintsPolicy: ${policy}` : '', 'mono strong tone'],
+  ];
+  const item = { id: `rule ${maxSkew} ${policy}`, entity: 'rule', layer: 'spread', lines };
+  const label = labels.spreadHint(topologyKey, maxSkew);
+  return [layoutNote({ ...item, label, tone: 'scheduler' }, box, box.width)];
+}
+
+/** The count stands in `row`, below its domain. */
+export function layoutCount(
+  ctx: PlacementContext,
+  { name, nodes, box }: Domain,
+  row: Area,
+): Mark[] {
+  const { labels, spread } = ctx;
+  const { template, rule, pods = [] } = spread ?? {};
+  if (template === undefined || rule === undefined) return [];
+  // Terminating pods are skipped, as in countPodsMatchSelector.
+  const count = nodes
+    .flatMap((node) => listNodePods(ctx, node))
+    .filter((item) => pods.includes(item) && !item.pod.metadata.deletionTimestamp).length;
+  const isExcluded =
+    rule.nodeTaintsPolicy === 'Honor' &&
+    nodes.every(({ node }) =>
+      node.spec.taints?.some(
+        (taint) => taint.effect !== 'PreferNoSchedule' && !podToleratesTaint(template, taint),
+      ),
+    );
+  const [long, short] = isExcluded ? [labels.notCounted, '–'] : [labels.pods(count), String(count)];
+  const item = {
+    id: `count-${name}`,
+    layer: 'counts',
+    text: measureText(long, BASE_FONT_SIZE, 'strong') <= box.width ? long : short,
+    label: isExcluded ? labels.honorHint : labels.counted(count),
+    style: isExcluded ? 'middle strong tone' : 'middle strong',
+  };
+  return [
+    createLabelMark({ ...item, tone: 'scheduler' }, { x: getCenter(box).x, y: getCenter(row).y }),
+  ];
+}
+
+/** Shows the lesson's first rejection, with each fragment below the nodes that it counts. */
+export function layoutFirstRejection(
+  ctx: PlacementContext,
+  domains: readonly Domain[],
+  row: Area,
+): Mark[] {
+  return (ctx.firstRefusal?.messageParts ?? []).flatMap((part, i): Mark[] => {
+    if (typeof part === 'string' || part.of !== 'filter') return [];
+    const counted = domains.filter(({ nodes }) =>
+      nodes.some((node) => part.nodes.includes(node.name)),
+    );
+    const [first, last] = [counted[0]?.box, counted.at(-1)?.box];
+    if (first === undefined || last === undefined) return [];
+    const width = last.x + last.width - first.x;
+    const label = ctx.labels.counts(part.nodes.toSorted().join(', '));
+    const mark = layoutNote(
+      { id: `reason-${i}`, layer: 'reasons', label, lines: [[part.text, 'mono']] },
+      { x: first.x, y: row.y + 4 },
+      width,
+    );
+    return [
+      { ...mark, parts: [{ path: `M0 -10v6H${width}v-6`, stroke: 'fail', strokeWidth: 1.5 }] },
+    ];
+  });
+}

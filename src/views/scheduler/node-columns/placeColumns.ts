@@ -1,0 +1,48 @@
+/** Divides an area into a column for each node, grouped by zone. */
+
+import { type Area, area } from '../../../viz/geometry';
+import { splitRow, splitStack } from '../../../viz/stack';
+
+const GAP = 8;
+const ZONE_TITLE_HEIGHT = 26;
+const ZONE_PADDING = 5;
+export const ZONE_FRAME_HEIGHT = ZONE_TITLE_HEIGHT + ZONE_PADDING;
+
+interface ColumnOptions {
+  readonly hasFrames: boolean;
+  /** The room below the nodes, inside their frames. */
+  readonly footHeight?: number;
+  /** Halves the room between the columns. */
+  readonly isTight?: boolean;
+}
+
+/** `nodeZones` has each node's zone, and the returned `areas` are in the same order. */
+export function placeColumns(
+  nodeZones: readonly string[],
+  bounds: Area,
+  { hasFrames, footHeight = 0, isTight = false }: ColumnOptions,
+) {
+  const names = [...new Set(nodeZones)];
+  const share = isTight ? 0.5 : 1;
+  const padding = hasFrames ? share * ZONE_PADDING : 0;
+  const gap = share * (hasFrames ? GAP / 2 : GAP);
+  const [, row] = splitStack(bounds, [hasFrames ? ZONE_TITLE_HEIGHT : 0, {}, footHeight + padding]);
+  const members = names.map((name) => nodeZones.flatMap((zone, i) => (zone === name ? i : [])));
+  const tracks = members.map(({ length }) => ({
+    min: 2 * padding + (length - 1) * gap,
+    grow: length,
+  }));
+  const frames = splitRow(bounds, tracks, { gap });
+  const areas: Area[] = [];
+  for (const [i, indexes] of members.entries()) {
+    const { x, width } = frames[i] ?? bounds;
+    const inside = area(x + padding, row.y, width - 2 * padding, row.height);
+    const cells = splitRow(
+      inside,
+      indexes.map(() => ({})),
+      { gap },
+    );
+    for (const [j, index] of indexes.entries()) areas[index] = cells[j] ?? inside;
+  }
+  return { areas, zones: names.map((name, i) => ({ name, box: frames[i] ?? bounds })) };
+}
