@@ -28,6 +28,8 @@ export interface Mark extends Area {
   };
   /** Makes the mark a control. A drawing that cannot be touched leaves such a mark out. */
   readonly handle?: Handle;
+  /** The name of the group in which a screen reader finds the mark. See `drawGroupedMarks`. */
+  readonly group?: string;
   readonly texts?: readonly MarkText[];
   /** Paints the mark's own rectangle, which follows its size during a transition. */
   readonly body?: PaintStyle & { readonly radius?: number };

@@ -13,7 +13,7 @@ import { findNetwork } from '../../store/selectors';
 import { changeView } from '../../store/store';
 import type { PartitionDraft } from '../../store/view';
 import { Drawing } from '../../viz/Drawing';
-import { drawMarks } from '../../viz/drawMarks';
+import { drawGroupedMarks } from '../../viz/drawGroupedMarks';
 import type { Point } from '../../viz/geometry';
 import { highlightMarks, type Mark } from '../../viz/marks';
 import type { HandleListener } from '../../viz/useHandles';
@@ -159,7 +159,7 @@ export function HostPicture({
           className={className}
           caption={caption}
           marks={{ ...size, marks: [...marks, ...layoutDraft(layout, groups, stroke)] }}
-          draw={drawMarks}
+          draw={drawGroupedMarks}
           scale={scale}
           onSelect={onPick}
           onHandle={onHandle}

@@ -8,6 +8,7 @@ import { consistencyTexts } from '../consistencyTexts';
 import { describeConfiguration, readConsistencyObjects, summarizeReplicas } from '../laneSummary';
 import { getCapClass } from './figureCaptions';
 import { STORE_FIGURE_TEXTS } from './figureTexts';
+import { groupByStore } from './groupByStore';
 import { HEIGHTS, layoutStore, STORE_WIDTH } from './layoutStoresFigure';
 import { CARD_HEIGHT, describeRequest, describeRow, layoutCards } from './resultCards';
 import { layoutSites, type SiteGestures } from './sitesLayout';
@@ -100,7 +101,14 @@ export function layoutDatabaseStores(input: DatabaseStoresInput): HostLayout {
     return { marks, ...geometry };
   });
   return {
-    marks: [...stores.flatMap(({ marks }) => marks), ...handles],
+    marks: [
+      ...groupByStore(
+        lanes,
+        stores.map(({ marks }) => marks),
+        lang,
+      ),
+      ...handles,
+    ],
     rows: stores.map(({ nodes }) => nodes.toSorted((a, b) => a.name.localeCompare(b.name))),
     r: stores[0]?.r ?? 0,
   };

@@ -22,6 +22,7 @@ import { truncateText } from '../../../viz/text';
 import type { HostLayout } from '../../hosts/cutGeometry';
 import { readConsistencyObjects } from '../laneSummary';
 import { layoutLostMessages, layoutMessages } from './figureMessages';
+import { groupByStore } from './groupByStore';
 import { layoutSiteClient, PERSON_SPACE } from './siteClients';
 import { CLIENT, placeRow, placeSites, type SiteFrame } from './siteGeometry';
 import {
@@ -105,8 +106,10 @@ export function layoutSites(input: SitesInput, lanes: readonly LaneView[]): Host
     createName('site 1', farName, farX),
     createButtonHandle(cut, cutBox, fontSize),
     createSiteGrip(farName, slider, frame, farX),
-    ...stores.flatMap((store) =>
-      layoutRow(store, frame, distances.options[index]?.text ?? '', input),
+    ...groupByStore(
+      lanes,
+      stores.map((store) => layoutRow(store, frame, distances.options[index]?.text ?? '', input)),
+      lang,
     ),
   ];
   return { marks, rows: stores.map(({ geometry }) => geometry.nodes), r: first.geometry.r };

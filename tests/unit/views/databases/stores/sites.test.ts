@@ -167,3 +167,14 @@ test('sites need two regions', () => {
   const source = readScenarioFile('try-partition').replace('[n1, n2], [n3]', '[n1, n2, n3]');
   expect(() => runTouches(source, [], 5)).toThrow('sites need exactly two regions');
 });
+
+test.each(['en', 'ko'])('each store is a group, and no two buttons share a name in %s', (lang) => {
+  const marks = draw(8.9, { lang });
+  const names = marks.flatMap(({ handle, target }) =>
+    target?.isPointerOnly ? [] : ((handle ?? target)?.label ?? []),
+  );
+  expect(names).toEqual([...new Set(names)]);
+  expect(getMark(marks, 'write').group).toBe('etcd');
+  expect(getMark(marks, 'read/cassandra').group).toContain('Cassandra');
+  expect(getMark(marks, 'cut/sites').group).toBeUndefined();
+});

@@ -1,0 +1,33 @@
+/** Draws marks, and tells a screen reader which of them belong together. */
+
+import { select } from 'd3-selection';
+import { drawMarks } from './drawMarks';
+import type { Mark } from './marks';
+import { getOrCreateLayer, setAttr } from './svg';
+
+let idCount = 0;
+
+/** The marks stay one flat list in the order of painting, so a group owns its members by their IDs. */
+export function drawGroupedMarks(
+  svg: SVGSVGElement,
+  canvas: { readonly marks: readonly Mark[] },
+): void {
+  drawMarks(svg, canvas);
+  const members = new Map<string, string>();
+  let element = getOrCreateLayer(select(svg), 'marks').node()?.firstElementChild;
+  for (const { group } of canvas.marks) {
+    if (element && group !== undefined) {
+      element.id ||= `mark-${++idCount}`;
+      members.set(group, `${members.get(group) ?? ''} ${element.id}`);
+    }
+    element = element?.nextElementSibling;
+  }
+  getOrCreateLayer(select(svg), 'mark-groups')
+    .selectAll<SVGGElement, unknown>('g')
+    .data(members)
+    .join((enter) => enter.append('g').attr('role', 'group'))
+    .each(function describe([name, ids]) {
+      setAttr(this, 'aria-label', name);
+      setAttr(this, 'aria-owns', ids.trim());
+    });
+}
