@@ -182,8 +182,14 @@ function layoutCount(
     icon: hasQuorum ? 'check' : write ? 'quarter' : 'cross',
     tone: hasQuorum || write ? 'etcd' : 'fail',
   } as const;
-  const label = (text: string) => createLabelMark({ ...item, text }, center, fontSize);
-  for (const mark of [long, short].map(label)) {
+  // A quorum stores nothing until it has elected a leader.
+  const isElecting = hasQuorum && !write && isWithoutLeader(side);
+  const look = isElecting ? ({ ...item, icon: 'clock', tone: 'stale' } as const) : item;
+  const wordings = isElecting
+    ? [`${long}, ${texts.leaderless}`, `${short}: ${texts.leaderless}`]
+    : [long];
+  const label = (text: string) => createLabelMark({ ...look, text }, center, fontSize);
+  for (const mark of [...wordings, short].map(label)) {
     const padded = { width: mark.width + fontSize, height: mark.height + fontSize / 2 };
     const centers = side.map(({ x, y }) => ({ x, y }));
     const place = findCountPlace(padded, centers, borders, bounds, [...space.taken]);
@@ -193,6 +199,15 @@ function layoutCount(
       ]);
   }
   return [];
+}
+
+/** Nobody on the side leads, and a voter has noticed. */
+function isWithoutLeader(side: readonly PlacedMember[]): boolean {
+  const voters = side.filter(
+    ({ status, membership, obstacle }) =>
+      status === 'running' && membership === 'voter' && !obstacle,
+  );
+  return voters.every(({ role }) => role !== 'leader') && voters.some(({ lead }) => !lead);
 }
 
 const findCountPlace = memoizeByValue(

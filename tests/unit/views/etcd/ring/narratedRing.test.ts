@@ -85,3 +85,16 @@ test('a wire leads from the terminal to the member that has not confirmed the wr
   expect(find(draw(cutOff, 9), key).parts?.[0]?.dash).toBeDefined();
   expect(draw(written, 5).map((mark) => mark.key)).not.toContain(key);
 });
+
+test('over slow wires, the quorum has no leader, and a message leaves the press to its wire', () => {
+  const slow = runTouches('try-election', [[3, { do: 'network', latency: '1500ms' }]], 12);
+  for (const seconds of [8, 10, 12]) {
+    const count = find(draw(slow, seconds), 'count e1');
+    expect(getText(count)).toMatch(/^5 of 5: .*no leader$/);
+    expect(count.className).toContain('tone-stale');
+  }
+  const listPressable = (isPlain: boolean) =>
+    draw(slow, 3.3, isPlain).filter(({ key, target }) => key.startsWith('flight/') && target);
+  expect(listPressable(true)).toEqual([]);
+  expect(listPressable(false)).not.toEqual([]);
+});
