@@ -12,6 +12,8 @@ export function drawGroupedMarks(
   svg: SVGSVGElement,
   canvas: { readonly marks: readonly Mark[] },
 ): void {
+  // Tools that walk the DOM in order must meet a group before its members.
+  const groups = getOrCreateLayer(select(svg), 'mark-groups');
   drawMarks(svg, canvas);
   const members = new Map<string, string>();
   let element = getOrCreateLayer(select(svg), 'marks').node()?.firstElementChild;
@@ -22,7 +24,7 @@ export function drawGroupedMarks(
     }
     element = element?.nextElementSibling;
   }
-  getOrCreateLayer(select(svg), 'mark-groups')
+  groups
     .selectAll<SVGGElement, unknown>('g')
     .data(members)
     .join((enter) => enter.append('g').attr('role', 'group'))

@@ -14,6 +14,10 @@ export function area(x: number, y: number, width: number, height: number): Area 
   return { x, y, width, height };
 }
 
+export function insetArea({ x, y, width, height }: Area, across: number, down = across): Area {
+  return area(x + across, y + down, width - 2 * across, height - 2 * down);
+}
+
 /** `min` wins if it is above `max`. */
 export function clamp(value: number, min: number, max: number): number {
   return Math.max(min, Math.min(max, value));

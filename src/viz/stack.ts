@@ -107,6 +107,22 @@ export function placeStack(
   );
 }
 
+/** Stacks areas of one height, each as near to its center as `bounds` and the later ones allow. */
+export function stackNear(
+  bounds: Area,
+  centers: readonly number[],
+  height: number,
+  gap: number,
+): Area[] {
+  const pitch = height + gap;
+  const tops = centers.map((center) => center - height / 2);
+  const limits = [...tops, bounds.y + bounds.height + gap];
+  return tops.map((_, i) => {
+    const lowest = Math.min(...limits.slice(i).map((top, later) => top - later * pitch));
+    return area(bounds.x, Math.max(bounds.y + i * pitch, lowest), bounds.width, height);
+  });
+}
+
 /** The smallest area around the marks. */
 export function measureMarks(group: Group): Area {
   const marks = [group].flat();

@@ -1,37 +1,29 @@
-/** The Explore panel of the cloud provider. */
+/** The cloud's Details: its picture with the latest calls, and more faults of the provider. */
 
 import './cloud.css';
-import { useState } from 'react';
+import { useContext, useState } from 'react';
 import { usePanelQuery } from '../../hooks/queryHooks';
+import { TouchContext } from '../../hooks/touchContext';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { PanelProps } from '../../hooks/viewProps';
 import { select } from '../../store/store';
 import { ExplainedDrawing } from '../../viz/ExplainedDrawing';
-import { FLUID_SIZES } from '../../viz/fluidCanvas';
-import { BASE_FONT_SIZE } from '../../viz/kit/kitMark';
 import { addViews, getLessonLayers } from '../../viz/SheetFigure';
+import { useOpenedCanvas } from '../map/opened/useOpenedCanvas';
 import { cloudTexts } from './cloudTexts';
+import { layoutCloudDetails } from './layoutCloudDetails';
 import { CloudActionButtons } from './ProviderCard';
 import { sheets } from './provider/CloudProviderFigure';
 
-/**
- * Space beside the drawing for a scrollbar, and under it for the explanation and each row of
- * buttons.
- */
-const RESERVED_SPACE = { width: 12, explanation: 26, row: 36, projectorRow: 50 };
-/** The width that all buttons need in a single row. */
-const BUTTON_ROW_WIDTH = { study: 700, article: 700, projector: 960 };
-/** Rather than shrink below this, the drawing scrolls. */
-const MIN_SCALE = { study: 1.25, article: 1, projector: 1.5 };
-const MAX_SCALE = 1.6;
-/** The panel shows more calls than a lesson, and an Event. */
-const CALLS_HEIGHT = 26;
-const MAX_HEIGHT = 460;
-/** The narrow layout is almost twice as tall, so a panel keeps the wide one as long as it can. */
-const MIN_WIDE_WIDTH = { study: 560, article: 620, projector: 620 };
+/** Room for a scrollbar, and for the explanation over a row of buttons, at the base font size. */
+const RESERVED = { width: 12, height: 58 };
+const MIN_WIDTH = 320;
+const MAX_WIDTH = 820;
 
-/** Shows the cloud figure at the cursor, as large as fits, with the actions for the provider. */
-export default function CloudDetailsPanel({ instant, side, size, variant, isHalf }: PanelProps) {
+export default function CloudDetailsPanel(props: PanelProps) {
+  const { instant, side, size, isHalf } = props;
+  const { canvas, scale } = useOpenedCanvas(props);
+  const isBare = !useContext(TouchContext)?.allows({ do: 'cloud' }) || isHalf;
   const { store } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const labels = cloudTexts[lang];
@@ -41,28 +33,20 @@ export default function CloudDetailsPanel({ instant, side, size, variant, isHalf
   const [selectedId, setSelectedId] = useState<string | null>(null);
   const views = usePanelQuery('figureViews', { figure: sheets.name }, side);
   if (views === undefined) return <div data-busy />;
-  const width = Math.min(1_300, size.width - RESERVED_SPACE.width);
-  const row = variant === 'projector' ? RESERVED_SPACE.projectorRow : RESERVED_SPACE.row;
-  const footerHeight = isHalf
-    ? 0
-    : RESERVED_SPACE.explanation + Math.ceil(BUTTON_ROW_WIDTH[variant] / size.width) * row;
-  const height = size.height - footerHeight;
   // An Event on only one side would misalign the rows of two branches.
   if (isHalf) show.delete('event');
-  const isNarrow = width < MIN_WIDE_WIDTH[variant];
-  const { narrow, wide } = FLUID_SIZES;
-  const minWidth = isNarrow ? narrow.min.width : Math.min(width / MIN_SCALE.study, wide.min.width);
-  const widest = Math.min(MAX_SCALE, width / minWidth);
-  const scale = Math.min(widest, Math.max(MIN_SCALE[variant], height / 400));
-  const { min } = isNarrow ? narrow : wide;
-  const canvas = {
-    width: width / scale - 2,
-    height: Math.max(min.height + CALLS_HEIGHT, Math.min(MAX_HEIGHT, height / scale - 2)),
-    type: BASE_FONT_SIZE,
+  const width = Math.min(MAX_WIDTH, canvas.width - RESERVED.width);
+  const room = {
+    width: Math.max(MIN_WIDTH, width),
+    height: canvas.height - (isHalf ? 0 : RESERVED.height),
   };
-  const marks = sheets
-    .layout({ instant: addViews(instant, views), show, lang, isNarrow, canvas })
-    .map((mark) => ({ ...mark, x: mark.x + 1, y: mark.y + 1 }));
+  const drawing = layoutCloudDetails({
+    instant: addViews(instant, views),
+    show,
+    lang,
+    size: room,
+    isBare,
+  });
   function onSelect(id: string | null): void {
     setSelectedId(id === selectedId ? null : id);
     if (id !== null && instant.objects.get(id)) select(store, { kind: 'entity', id });
@@ -72,12 +56,13 @@ export default function CloudDetailsPanel({ instant, side, size, variant, isHalf
     <ExplainedDrawing
       className="sheets-drawing"
       caption={labels.caption}
-      marks={{ width: canvas.width + 2, height: canvas.height + 2, marks }}
+      marks={drawing}
+      scale={(scale * width) / room.width}
       height={size.height}
       hint={isHalf ? '' : labels.hint}
-      {...{ scale, selectedId, onSelect }}
+      {...{ selectedId, onSelect }}
     >
-      {!isHalf && <CloudActionButtons machine={machine} />}
+      {!isHalf && <CloudActionButtons machine={machine} omitsOutage={!isBare} />}
     </ExplainedDrawing>
   );
 }

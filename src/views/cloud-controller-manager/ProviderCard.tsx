@@ -79,11 +79,17 @@ export default function ProviderCard({ id }: { id: string }) {
   );
 }
 
+interface ActionButtonsProps {
+  readonly machine?: string | undefined;
+  /** The picture beside the buttons has a switch for it. */
+  readonly omitsOutage?: boolean;
+}
+
 /**
  * The available actions for one machine, or else for the provider. The order button lets users run
  * into a quota.
  */
-export function CloudActionButtons({ machine }: { machine?: string | undefined }) {
+export function CloudActionButtons({ machine, omitsOutage }: ActionButtonsProps) {
   const { session } = useOrrery();
   const allowsAction = useAllowsAction();
   const lang = useOrreryState(({ view }) => view.lang);
@@ -93,6 +99,7 @@ export function CloudActionButtons({ machine }: { machine?: string | undefined }
   const scene = buildActionScene(objects);
   const buttons = cloudActions
     .flatMap((definition) => definition.getAvailable(scene))
+    .filter(({ id }) => !omitsOutage || !['cloud/outage', 'cloud/recover'].includes(id))
     // A definition lists only its own actions.
     .map(({ id, paletteLabel, action }) => ({
       label: labels.actions[id.replace('cloud/', '')] ?? paletteLabel[lang],

@@ -11,7 +11,7 @@ import { getRow } from '../../viz/arrange';
 import { getFluidSize, LOW_NARROW_HEIGHT } from '../../viz/fluidCanvas';
 import { type Area, area, getCenter } from '../../viz/geometry';
 import { createBoxMark } from '../../viz/kit/box';
-import { describePods, getWorkloadTone } from '../../viz/kit/describePods';
+import { describePods } from '../../viz/kit/describePods';
 import { createLabelMark } from '../../viz/kit/label';
 import { createArrowMark, createLinkMark } from '../../viz/kit/link';
 import { createNodeMark } from '../../viz/kit/node';
@@ -21,6 +21,7 @@ import { createStoredObjectMark } from '../../viz/kit/storedObject';
 import { createTagMark } from '../../viz/kit/tag';
 import { assignLayer, type Mark, type Tone } from '../../viz/marks';
 import { SheetFigure, type SheetInput } from '../../viz/SheetFigure';
+import { getVersionTone } from './versionTone';
 import { texts } from './workloadTexts';
 import { readWorkloadViews } from './workloadViews';
 
@@ -40,8 +41,6 @@ interface LayoutContext extends SheetInput, ReturnType<typeof readWorkloadViews>
   readonly getVersion: (image: string) => { readonly name: string; readonly tone: Tone };
 }
 
-/** The first version has the workload's color. Later ones take these in turn. */
-const VERSION_TONES: readonly Tone[] = ['w2', 'w5', 'w4', 'w1'];
 /** A version with a longer image name is numbered instead. */
 const MAX_IMAGE_CHARS = 7;
 
@@ -57,13 +56,11 @@ function layoutRollout(input: SheetInput): Mark[] {
     desired,
   );
   const images = [...new Set(sets.map(({ image }) => image))];
-  const ownTone = getWorkloadTone(deployment?.name ?? '');
-  const tones = [ownTone, ...VERSION_TONES.filter((tone) => tone !== ownTone)];
   const getVersion = (image: string) => {
     const index = Math.max(0, images.indexOf(image));
     return {
       name: image.length <= MAX_IMAGE_CHARS ? image : `v${index + 1}`,
-      tone: tones[index % tones.length] ?? ownTone,
+      tone: getVersionTone(deployment?.name ?? '', index),
     };
   };
   // Terminating pods are neither counted nor drawn. Sorting by node keeps the wires apart.

@@ -1,6 +1,14 @@
 /** Lines between things: a network link, and an arrow that shows an order or a reference. */
 
-import { area, getBounds, getRoutePosition, type Point } from '../geometry';
+import {
+  type Area,
+  area,
+  clamp,
+  getBounds,
+  getCenter,
+  getRoutePosition,
+  type Point,
+} from '../geometry';
 import type { Mark, MarkPart, Tone } from '../marks';
 import { BASE_FONT_SIZE, createKitMark, type KitItem } from './kitMark';
 import { buildArrowHead, buildCircle, buildPolyline, buildRoundedPolyline } from './paths';
@@ -37,6 +45,18 @@ export function createLinkMark(link: LinkItem, fontSize = BASE_FONT_SIZE): Mark 
   // A wide invisible stroke takes the clicks, because the bounds of a bent line cover other marks.
   if (link.label !== undefined) parts.push({ path: line.path, strokeWidth: 14 });
   return createKitMark('link', link, tone ?? 'muted', bounds, { parts });
+}
+
+/** A line that leaves the bottom of `parent`, and branches to the top of each child below it. */
+export function createTreeMark(item: KitItem, parent: Area, children: readonly Area[]): Mark {
+  const tips = children.map((child) => ({ x: getCenter(child).x, y: child.y }));
+  const span = getBounds(tips);
+  const top = parent.y + parent.height;
+  const margin = Math.min(BASE_FONT_SIZE, parent.width / 2);
+  const x = clamp(getCenter(span).x, parent.x + margin, parent.x + parent.width - margin);
+  const y = (top + span.y) / 2;
+  const branches = tips.flatMap((tip) => [{ x: tip.x, y }, tip, { x: tip.x, y }]);
+  return createLinkMark({ ...item, route: [{ x, y: top }, { x, y }, ...branches] });
 }
 
 function createCutParts(

@@ -1,10 +1,10 @@
 /** A stored object: a sheet with a folded corner. The sheet is the record in etcd, not the thing. */
 
-import type { Area } from '../geometry';
+import { type Area, area } from '../geometry';
 import { type Mark, type MarkPart, markText, type Tone } from '../marks';
 import { measureText, truncateEnd, truncateText } from '../text';
 import { BASE_FONT_SIZE, createKitMark, type KitItem } from './kitMark';
-import { pathData } from './paths';
+import { buildRect, pathData } from './paths';
 
 export interface StoredObjectItem extends KitItem {
   readonly kind: string;
@@ -95,6 +95,8 @@ export interface SheetItem extends KitItem {
   readonly tone: Tone;
   /** The lines begin at the left, instead of being centered. */
   readonly isAligned?: boolean;
+  /** A band along the lower edge, in the color of the pods that the object owns. */
+  readonly podTone?: Tone | undefined;
 }
 
 /** The same sheet with a few plain lines. */
@@ -108,6 +110,10 @@ export function createSheetMark(item: SheetItem, bounds: Area): Mark {
     return markText(text, isAligned ? 7 : bounds.width / 2, y, BASE_FONT_SIZE, style);
   });
   const parts = createSheetParts(tone === 'muted' ? {} : { tone }, bounds, 7, 1);
+  if (item.podTone) {
+    const path = buildRect(area(1, bounds.height - 5, bounds.width - 2, 4));
+    parts.push({ path, fill: 'tint', tone: item.podTone });
+  }
   return createKitMark('object', item, tone, bounds, { parts, texts });
 }
 

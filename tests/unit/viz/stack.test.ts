@@ -7,6 +7,7 @@ import {
   placeStack,
   splitRow,
   splitStack,
+  stackNear,
 } from '../../../src/viz/stack';
 
 const BOUNDS = area(10, 20, 100, 60);
@@ -63,4 +64,26 @@ test('a stack inside a row moves as one', () => {
   const row = placeRow(BOUNDS, [box(30, 40), [], stack], { gap: 5 });
   expect(row.map(({ x, y }) => `${x},${y}`)).toEqual(['10,30', '45,38', '55,52']);
   expect(measureMarks(row)).toEqual(area(10, 30, 55, 40));
+});
+
+test.each([
+  [
+    [20, 70],
+    [10, 60],
+  ],
+  [
+    [50, 50],
+    [15, 40],
+  ],
+  [
+    [0, 0],
+    [0, 25],
+  ],
+  [
+    [100, 100],
+    [55, 80],
+  ],
+])('areas that want the centers %j begin at %j', (centers, tops) => {
+  const bounds = { x: 0, y: 0, width: 10, height: 100 };
+  expect(stackNear(bounds, centers, 20, 5).map(({ y }) => y)).toEqual(tops);
 });

@@ -9,8 +9,9 @@ import {
   SENDERS,
   type Sender,
 } from '../../../actions/gateActions';
+import { PictureSelect } from '../../../components/PictureSelect';
 import { CaptionContext } from '../../../hooks/captionContext';
-import { TouchContext } from '../../../hooks/touchContext';
+import { InvitedHandleContext, TouchContext } from '../../../hooks/touchContext';
 import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
 import { usePanelSelection } from '../../../hooks/usePanelSelection';
 import type { PanelProps } from '../../../hooks/viewProps';
@@ -119,6 +120,7 @@ interface FormProps {
 function RequestForm({ sender, senders, onChoose, width, scale }: FormProps): ReactElement {
   const texts = gatesTexts[useOrreryState(({ view }) => view.lang)];
   const touch = useContext(TouchContext);
+  const isInvited = useContext(InvitedHandleContext) === 'send';
   const [ask, setAsk] = useState<Ask>('pod');
   // A request that overtook the user's own change would meet the old rule.
   const [isHeld, setHeld] = useState(false);
@@ -143,7 +145,9 @@ function RequestForm({ sender, senders, onChoose, width, scale }: FormProps): Re
       }}
     >
       {/* The selects have no other options. */}
-      <select
+      <PictureSelect
+        text={texts.senders[sender]}
+        style={{ width: '9em' }}
         aria-label={texts.who}
         value={sender}
         onChange={({ target }) => onChoose(target.value as Sender)}
@@ -153,9 +157,11 @@ function RequestForm({ sender, senders, onChoose, width, scale }: FormProps): Re
             {texts.senders[name]}
           </option>
         ))}
-      </select>
+      </PictureSelect>
       {width > 440 && <span>{texts.asksTo}</span>}
-      <select
+      <PictureSelect
+        text={texts.asks[ask]}
+        style={{ width: '14em' }}
         aria-label={texts.what}
         value={ask}
         onChange={({ target }) => setAsk(target.value as Ask)}
@@ -165,8 +171,13 @@ function RequestForm({ sender, senders, onChoose, width, scale }: FormProps): Re
             {texts.asks[name]}
           </option>
         ))}
-      </select>
-      <button type="submit" className="btn primary">
+      </PictureSelect>
+      <button
+        type="submit"
+        className="btn primary"
+        data-handle="send"
+        data-invited={isInvited || undefined}
+      >
         {isHeld && isChanging ? texts.waits : texts.send}
       </button>
     </form>

@@ -7,16 +7,18 @@ import type { Lang } from '../../../i18n/text';
 import type { Size } from '../../../scenario/panel';
 import { type Area, area, type Point } from '../../../viz/geometry';
 import { createBoxMark } from '../../../viz/kit/box';
+import { createPersonMark } from '../../../viz/kit/flow';
 import { createSwitchHandle } from '../../../viz/kit/handle';
 import { createKitMark } from '../../../viz/kit/kitMark';
 import { createLabelMark } from '../../../viz/kit/label';
 import { createArrowMark } from '../../../viz/kit/link';
+import { createMemberMark } from '../../../viz/kit/member';
 import { createNoteMark } from '../../../viz/kit/note';
 import { buildRect } from '../../../viz/kit/paths';
 import { createSheetMark } from '../../../viz/kit/storedObject';
 import { createTagMark, measureTag } from '../../../viz/kit/tag';
 import { type Mark, markText, type Tone } from '../../../viz/marks';
-import { truncateEnd, wrapText } from '../../../viz/text';
+import { measureText, truncateEnd, wrapText } from '../../../viz/text';
 import { isWide } from '../../map/opened/frameInsets';
 import { openedTexts } from '../../map/opened/openedTexts';
 import { isRuleOn } from './gatesModel';
@@ -49,6 +51,8 @@ export interface CompactGatesInput extends GatesContent {
 export type GateState = 'ahead' | 'open' | 'refused';
 
 export const LINE = 15;
+const SIGN_HEIGHT = 19;
+const DOOR = { width: 18, above: 28, below: 20 };
 const GATE_TONES: Readonly<Record<GateState, Tone>> = {
   ahead: 'muted',
   open: 'apiserver',
@@ -180,20 +184,46 @@ export function layoutNote(
   return [align ? note : { ...note, y: box.y + (box.height - note.height) / 2 }];
 }
 
-export function createEntrance({ lang }: GatesContent, at: Point): Mark {
+/** The sign over the way into the server. `top` is the middle of its upper edge. */
+export function createEntrance({ lang }: GatesContent, top: Point): Mark {
   const { entrance: text, jobs } = gatesTexts[lang];
   const label = `${text}: ${jobs.entrance}`;
-  return createLabelMark(
-    { id: 'gate/entrance', text, label, style: 'tone middle', tone: 'apiserver' },
-    at,
+  const width = measureText(text, 12) + 14;
+  return createBoxMark(
+    { id: 'gate/entrance', text, label, variant: 'tinted', tone: 'apiserver' },
+    area(top.x - width / 2, top.y, width, SIGN_HEIGHT),
   );
 }
 
+/** A door in the server's frame, under its sign. The road runs through `center`. */
+export function layoutDoor(input: GatesContent, center: Point): Mark[] {
+  const { width, above, below } = DOOR;
+  const box = area(center.x - width / 2, center.y - above, width, above + below);
+  const door = createBoxMark({ id: 'door', variant: 'plain', tone: 'apiserver' }, box);
+  return [door, createEntrance(input, { x: center.x, y: box.y - SIGN_HEIGHT + 1 })];
+}
+
+/** A person over a name, of which each line is centered as far as the picture's edge allows. */
+export function layoutSender(lines: readonly string[], center: Point, nameY: number): Mark[] {
+  return [
+    createPersonMark({ id: 'sender' }, 'ink', center),
+    ...lines.map((text, i) =>
+      createLabelMark(
+        { id: `sender ${i}`, text, style: 'middle' },
+        { x: Math.max(center.x, measureText(text, 12) / 2), y: nameY + i * LINE },
+      ),
+    ),
+  ];
+}
+
+/** etcd's cylinder, which is solid once it has stored the request's object. */
 export function createStore({ lang, request }: GatesContent, box: Area): Mark {
-  const item = { id: 'store', entity: 'open/etcd', text: 'etcd', label: gatesTexts[lang].store };
+  const item = { id: 'store', entity: 'open/etcd', name: 'etcd', label: gatesTexts[lang].store };
   const isRefusing = request?.passed === GATES.length && request.refusal !== '';
-  const variant = hasStored(request) ? 'solid' : 'plain';
-  return createBoxMark({ ...item, tone: isRefusing ? 'fail' : 'etcd', variant }, box);
+  const isStored = hasStored(request);
+  const role = isStored ? 'leader' : 'follower';
+  const mark = createMemberMark({ ...item, tone: isRefusing ? 'fail' : 'etcd', role }, box);
+  return isStored ? { ...mark, className: `${mark.className} stored` } : mark;
 }
 
 /** The names stand at the arrow's tip. */

@@ -5,12 +5,12 @@
 
 import { GATES } from '../../../actions/gateActions';
 import { API_STAGE_NAMES } from '../../../i18n/apiStages';
-import { type Area, area, clamp } from '../../../viz/geometry';
-import { createPersonMark } from '../../../viz/kit/flow';
+import { getColumn, getRow } from '../../../viz/arrange';
+import { type Area, area, clamp, getCenter, insetArea } from '../../../viz/geometry';
 import { SWITCH_SIZE } from '../../../viz/kit/handle';
-import { createLabelMark } from '../../../viz/kit/label';
 import { createArrowMark } from '../../../viz/kit/link';
 import type { Mark } from '../../../viz/marks';
+import { splitRow, splitStack } from '../../../viz/stack';
 import { measureText, truncateEnd, wrapText } from '../../../viz/text';
 import {
   CONTROLS_HEIGHT,
@@ -28,11 +28,13 @@ import {
   type GatesContent,
   type GatesInput,
   LINE,
+  layoutDoor,
   layoutNote,
   layoutRefusal,
   layoutRequest,
   layoutRoad,
   layoutRule,
+  layoutSender,
   layoutWatchers,
 } from './gatesMarks';
 import type { GatesRequest } from './gatesRequest';
@@ -43,6 +45,10 @@ type AnyGatesInput = GatesInput | CompactGatesInput;
 const BAR = 7;
 const ROAD_WIDTH = 12;
 const TITLE_HEIGHT = 26;
+const SENDER = { x: 24, roadX: 38, nameOffset: 21 };
+const STORE = { width: 46, height: 50 };
+const MAX_REQUEST_HEIGHT = 52;
+const NAME_WIDTH = 120;
 const COMPACT_INSETS = { left: 62, right: 60 };
 
 export function layoutApiServerGates(input: GatesInput): Mark[] {
@@ -69,83 +75,100 @@ function getGateState({ request }: GatesContent, index: number): GateState {
   return index < request.passed && (!request.isRead || index < 2) ? 'open' : 'ahead';
 }
 
+/** The rows that the five columns share. `words` has the rules, or a compact road's notes. */
 function arrangeColumns(input: AnyGatesInput) {
-  if ('notes' in input)
-    return { ...COMPACT_INSETS, top: 0, barsTop: TITLE_HEIGHT + 2 * LINE + 9, barHeight: 50 };
-  const { height } = input.size;
-  const { left, right, bottom } = getFrameInsets('apiserver', input.size);
-  const barHeight = clamp(height - bottom - 150, 84, 150);
-  const top = Math.max(0, (height - bottom - barHeight - 146) / 2);
-  return { left, right, top, barsTop: top + TITLE_HEIGHT + 3 * LINE + 6, barHeight };
+  const isCompact = 'notes' in input;
+  const { left, right, bottom } = isCompact
+    ? { ...COMPACT_INSETS, bottom: 0 }
+    : getFrameInsets('apiserver', input.size);
+  const [picture] = splitStack({ x: 0, y: 0, ...input.size }, [{}, bottom + 2]);
+  // The way to the first gate is longer, so that a request can wait there beside its sender.
+  const [, columns, , outside] = splitRow(picture, [left + (isCompact ? 6 : 14), {}, 6, right]);
+  const [title, , bars, switches, words] = splitStack(
+    columns,
+    isCompact
+      ? ([TITLE_HEIGHT, 2 * LINE + 9, 50, 4, {}] as const)
+      : ([
+          { min: TITLE_HEIGHT - 6, max: TITLE_HEIGHT },
+          3 * LINE + 6,
+          { min: 84, max: 170 },
+          32,
+          { min: 2 * LINE, max: 4 * LINE, grow: 0.5 },
+        ] as const),
+    { justify: 'center' },
+  );
+  return { left, title, bars, switches, words, outside };
 }
 
 function layoutColumns(input: AnyGatesInput): Mark[] {
   const { size, lang, request } = input;
-  const texts = gatesTexts[lang];
   const isCompact = 'notes' in input;
-  const { left, right, top, barsTop, barHeight } = arrangeColumns(input);
-  const pitch = (size.width - left - right - 12) / GATES.length;
-  const y = barsTop + barHeight / 2;
-  const getX = (index: number): number => left + 6 + (index + 0.5) * pitch;
-  const store = area(size.width - right + 8, y - 24, right - 10, 48);
-  const requestSize = { width: pitch - BAR - 8, height: Math.min(52, barHeight) };
-  // The first gate stands half a column from the entrance, so the request waits across the frame's edge.
+  const { left, title, bars, switches, words, outside } = arrangeColumns(input);
+  const pitch = bars.width / GATES.length;
+  const { y } = getCenter(bars);
+  const getX = (index: number): number => bars.x + (index + 0.5) * pitch;
+  const onRoad = { ...STORE, x: size.width - STORE.width - 2, y: y - STORE.height / 2 };
+  // A compact road ends too soon for both, so etcd stands above the object that has reached it.
+  const store = isCompact && isAtStore(request) ? { ...onRoad, y: y - 68, height: 40 } : onRoad;
+  const beforeFirstGate = isCompact ? pitch : getX(0) - SENDER.roadX + 6;
+  const requestSize = {
+    width: Math.min(pitch, beforeFirstGate) - BAR - 8,
+    height: Math.min(MAX_REQUEST_HEIGHT, bars.height),
+  };
+  const half = requestSize.width / 2;
   const stops = [
-    requestSize.width / 2,
-    ...GATES.map((_, i) => Math.max(requestSize.width / 2, getX(i) - pitch / 2)),
-    Math.min(getX(GATES.length - 1) + pitch / 2, size.width - requestSize.width / 2),
+    (isCompact ? 0 : SENDER.roadX) + half,
+    ...GATES.map((_, i) => Math.max(half, getX(i) - BAR - half)),
+    Math.min(outside.x - 6, (isCompact ? size.width : store.x - 3) - half),
   ].map((x) => ({ x, y }));
   const gates = GATES.flatMap((gate, i) => {
     const x = getX(i);
     const state = getGateState(input, i);
     const names = wrapText(API_STAGE_NAMES[lang][gate], 12, pitch - 4, 'strong');
-    const lines = isCompact ? names : [...names, texts.questions[gate]];
-    const heading = area(
-      x - pitch / 2,
-      barsTop - 6 - lines.length * LINE,
-      pitch,
-      lines.length * LINE,
-    );
-    const switchY = barsTop + barHeight + 18;
-    const rule = area(x - pitch / 2 + 6, switchY + 14, pitch - 12, 2 * LINE);
-    const noteY = barsTop + barHeight + 4;
-    const note = area(x - pitch / 2 + 2, noteY, pitch - 4, size.height - noteY - 2);
+    const lines = isCompact ? names : [...names, gatesTexts[lang].questions[gate]];
+    const cell = getColumn(words, i, GATES.length, 0);
+    const heading = { ...cell, y: bars.y - 6 - lines.length * LINE, height: lines.length * LINE };
+    const toggle = { x, y: getCenter(switches).y + 2 };
     return [
-      createBar(gate, state, area(x - BAR / 2, barsTop, BAR, barHeight)),
+      createBar(gate, state, { ...bars, x: x - BAR / 2, width: BAR }),
       createHeading(input, gate, state, lines, names.length, heading, 'middle'),
       ...(isCompact
-        ? layoutNote(input, gate, state, note, 'middle')
-        : layoutRule(input, gate, { x, y: switchY }, rule, 'middle')),
+        ? layoutNote(input, gate, state, insetArea(cell, 2, 0), 'middle')
+        : layoutRule(input, gate, toggle, insetArea(cell, 4, 0), 'middle')),
     ];
   });
-  const sender = (request?.sender ?? (isCompact ? '' : input.sender))
+  const refusedX = getX(clamp(request?.passed ?? 0, 0, GATES.length - 1));
+  const road = area(SENDER.roadX, y - ROAD_WIDTH / 2, store.x - SENDER.roadX, ROAD_WIDTH);
+  const turn = { x: getCenter(store).x, y: title.y + 12 };
+  return [
+    ...(isCompact ? [] : layoutDoor(input, { x: left - 1, y })),
+    ...layoutRoad(input, road, stops),
+    ...gates,
+    ...placeSender(input, y, isCompact ? left + 2 : left - 4),
+    createStore(input, store),
+    ...layoutWatchers(input, [{ ...turn, y: store.y - 4 }, turn, { ...turn, x: size.width / 2 }]),
+    ...layoutRequest(input, stops, requestSize),
+    ...(isCompact ? [] : layoutRefusal(input, { x: refusedX + BAR, y: bars.y - 4 })),
+  ];
+}
+
+/** The sender stands where the road begins, and makes way for a request that waits there. */
+function placeSender(input: AnyGatesInput, roadY: number, width: number): Mark[] {
+  const { request } = input;
+  const isCompact = 'notes' in input;
+  const lines = (request?.sender ?? (isCompact ? '' : input.sender))
     .split(' ')
     .filter((word) => word !== '')
     .slice(0, 2)
-    .map((word) => truncateEnd(word, 12, left + 2));
-  const personY = barsTop - 34 - (isCompact && sender.length > 1 ? 12 : 0);
-  const refusedX = getX(Math.min(request?.passed ?? 0, GATES.length - 1));
-  return [
-    ...layoutRoad(input, area(26, y - ROAD_WIDTH / 2, store.x - 26, ROAD_WIDTH), stops),
-    ...gates,
-    createPersonMark({ id: 'sender' }, 'ink', { x: 27, y: personY }),
-    ...sender.map((text, i) =>
-      createLabelMark(
-        { id: `sender ${i}`, text, style: 'middle' },
-        { x: Math.max(27, measureText(text, 12) / 2), y: personY + 21 + i * LINE },
-      ),
-    ),
-    ...(isCompact ? [] : [createEntrance(input, { x: 27, y: barsTop + barHeight + 18 })]),
-    // The stored object takes etcd's place on the road, so etcd stands above it.
-    createStore(input, isAtStore(request) ? { ...store, y: y - 28 - 34, height: 32 } : store),
-    ...layoutWatchers(input, [
-      { x: store.x + store.width / 2, y: y - 66 },
-      { x: store.x + store.width / 2, y: top + 12 },
-      { x: size.width / 2, y: top + 12 },
-    ]),
-    ...layoutRequest(input, stops, requestSize),
-    ...(isCompact ? [] : layoutRefusal(input, { x: refusedX + BAR, y: barsTop - 4 })),
-  ];
+    .map((word) => truncateEnd(word, 12, width));
+  const clearance = (MAX_REQUEST_HEIGHT + LINE) / 2 + 1;
+  if (isCompact && request !== undefined && request.passed <= 0) {
+    const nameY = roadY - clearance - Math.max(0, lines.length - 1) * LINE;
+    return layoutSender(lines, { x: SENDER.x, y: nameY - SENDER.nameOffset }, nameY);
+  }
+  const isLong = lines.some((line) => SENDER.x + measureText(line, 12) / 2 > SENDER.roadX);
+  const nameY = roadY + (isLong && !isCompact ? clearance : SENDER.nameOffset);
+  return layoutSender(lines, { x: SENDER.x, y: roadY - 2 }, nameY);
 }
 
 function isAtStore(request: GatesRequest | undefined): boolean {
@@ -156,37 +179,41 @@ function layoutRows(input: AnyGatesInput): Mark[] {
   const { size, lang, request } = input;
   const texts = gatesTexts[lang];
   const isCompact = 'notes' in input;
-  const bottom = isCompact ? 0 : CONTROLS_HEIGHT;
-  const pitch = (size.height - bottom - STORE_ROW_HEIGHT - 4) / GATES.length;
+  const controls = isCompact ? 0 : CONTROLS_HEIGHT;
+  const outside = isCompact
+    ? STORE_ROW_HEIGHT
+    : getFrameInsets('apiserver', size).bottom - controls;
+  // The frame's lower edge runs through the second track.
+  const [rows, , storeRow] = splitStack({ x: 0, y: 0, ...size }, [{}, 8, outside - 4, controls]);
+  const pitch = rows.height / GATES.length;
   const isLow = pitch < 34 || isCompact;
   const lane = isCompact ? 92 : clamp(size.width - (isLow ? 325 : 268), 70, 124);
-  const requestSize = { width: lane - 8, height: clamp(pitch - BAR - 2, 17, 52) };
-  const storeY = size.height - bottom - 13;
+  const requestSize = { width: lane - 8, height: clamp(pitch - BAR - 2, 17, MAX_REQUEST_HEIGHT) };
+  const storeY = getCenter(storeRow).y;
   const stops = [...[0, ...GATES.keys()].map((i) => (i + 0.5) * pitch - BAR / 2), storeY].map(
     (y) => ({ x: lane / 2 + 4, y }),
   );
-  const nameX = lane + 12;
-  const switchX = nameX + 122 + SWITCH_SIZE.width / 2;
-  const ruleX = switchX + SWITCH_SIZE.width / 2 + 6;
+  const [, names, notes] = splitRow(rows, [lane + 10, NAME_WIDTH, {}, 2], { gap: 2 });
+  const [switches, rules] = splitRow(notes, [SWITCH_SIZE.width, {}], { gap: 6 });
   const gates = GATES.flatMap((gate, i) => {
     const state = getGateState(input, i);
     const y = (i + 0.5) * pitch;
     const status = state === 'refused' ? (request?.refusal ?? '') : texts.questions[gate];
     const lines = [API_STAGE_NAMES[lang][gate], ...(isLow ? [] : [status])];
-    const getBox = (x: number, width: number, count: number) =>
+    const getBox = ({ x, width }: Area, count: number) =>
       area(x, y - (count * LINE) / 2, width, count * LINE);
-    const rule = getBox(ruleX, size.width - ruleX - 4, isLow ? 1 : 2);
-    const note = area(nameX + 124, i * pitch, size.width - nameX - 128, pitch);
+    const rule = getBox(rules, isLow ? 1 : 2);
+    const note = getRow(insetArea(notes, 1, 0), i, GATES.length, 0);
     return [
       createBar(gate, state, area(4, (i + 1) * pitch - BAR + 1, lane, BAR - 2)),
-      createHeading(input, gate, state, lines, 1, getBox(nameX, 120, lines.length), ''),
+      createHeading(input, gate, state, lines, 1, getBox(names, lines.length), ''),
       ...(isCompact
         ? layoutNote(input, gate, state, note, '')
-        : layoutRule(input, gate, { x: switchX, y }, rule, '')),
+        : layoutRule(input, gate, { x: getCenter(switches).x, y }, rule, '')),
     ];
   });
-  const store = area(nameX, storeY - 11, 44, 22);
-  const entrance = createEntrance(input, { x: lane / 2 + 4, y: 9 });
+  const store = { ...insetArea(storeRow, 0, 0.5), x: names.x, width: 40 };
+  const entrance = createEntrance(input, { x: lane / 2 + 4, y: isLow ? 0 : 5 });
   const watchers = layoutWatchers(input, [
     { x: store.x + store.width + 2, y: storeY },
     { x: store.x + store.width + 18, y: storeY },
@@ -203,7 +230,7 @@ function layoutRows(input: AnyGatesInput): Mark[] {
     ...gates,
     createStore(input, store),
     ...watchers,
-    ...(isCompact ? [] : [{ ...entrance, body: { fill: 'card' } } as const]),
+    ...(isCompact ? [] : [entrance]),
     ...layoutRequest(
       input,
       stops,

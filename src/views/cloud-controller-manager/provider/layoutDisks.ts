@@ -1,11 +1,11 @@
 /** The provider's disks: a tag in the machine that has them, or boxes while they are on none. */
 
 import type { Lang } from '../../../i18n/text';
+import { chooseFitting } from '../../../viz/chooseFitting';
 import type { Area } from '../../../viz/geometry';
 import { createBoxMark } from '../../../viz/kit/box';
 import { measureTag, type TagItem } from '../../../viz/kit/tag';
 import type { Mark } from '../../../viz/marks';
-import { chooseFitting } from './chooseFitting';
 import { providerTexts } from './providerTexts';
 
 export interface Disk {

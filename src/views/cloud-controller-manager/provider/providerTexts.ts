@@ -4,6 +4,11 @@ const en = {
   caption: 'The cloud’s controllers, and what the provider has made for them',
   provider: ['The cloud provider', 'Provider'],
   someMachines: (shown: number, all: number) => `${shown} of ${all} machines`,
+  jobs: {
+    service: 'asks for load balancers',
+    cloudNode: 'checks the Nodes’ machines',
+    route: 'asks for a route to each Node',
+  },
   outage: 'Outage',
   balancer: (service: string, ip: string) => [
     `Load balancer of ${service} · ${ip}`,
@@ -61,6 +66,11 @@ const ko: typeof en = {
   caption: '클라우드의 컨트롤러와, 공급자가 만들어 준 것',
   provider: ['클라우드 공급자', '공급자'],
   someMachines: (shown, all) => `머신 ${all}대 중 ${shown}대`,
+  jobs: {
+    service: '로드밸런서를 요청',
+    cloudNode: '노드의 머신을 확인',
+    route: '노드마다 라우트를 요청',
+  },
   outage: '장애',
   balancer: (service, ip) => [`${service}의 로드밸런서 · ${ip}`, `${service} · ${ip}`, service],
   pending: (service) => [`${service}: 로드밸런서 없음`, `${service}: <pending>`, service],

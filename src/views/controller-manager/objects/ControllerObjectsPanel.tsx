@@ -8,6 +8,7 @@ import {
   nameController,
 } from '../../../actions/controllerSwitches';
 import { createApplyAction, SAMPLE_OBJECTS } from '../../../actions/sampleObjects';
+import { PictureSelect } from '../../../components/PictureSelect';
 import { CaptionContext } from '../../../hooks/captionContext';
 import { TouchContext } from '../../../hooks/touchContext';
 import { useOrreryState } from '../../../hooks/useOrrery';
@@ -18,9 +19,9 @@ import { findShownCaption } from '../../../store/captions';
 import { Drawing } from '../../../viz/Drawing';
 import { drawMarks } from '../../../viz/drawMarks';
 import { getCaptionController } from '../../charts/folded/chartRequest';
-import { getFrameInsets, isWide } from '../../map/opened/frameInsets';
+import { isWide } from '../../map/opened/frameInsets';
 import { useOpenedCanvas } from '../../map/opened/useOpenedCanvas';
-import { layoutControllerObjects } from './layoutControllerObjects';
+import { layoutControllerObjects, splitColumns } from './layoutControllerObjects';
 import { getCaptionFamily, getControllerFamily } from './objectRows';
 import { objectsTexts } from './objectsTexts';
 
@@ -56,7 +57,8 @@ export default function ControllerObjectsPanel(props: PanelProps): ReactElement 
     family,
     acting,
   });
-  const column = (canvas.width - getFrameInsets('controller-manager', canvas).right) * scale;
+  const { card, row } = splitColumns({ x: 0, y: 0, ...canvas }, canvas);
+  const menuName = isWide(canvas) ? texts.allControllers : texts.all;
   const samples = Object.keys(texts.samples) as (keyof typeof texts.samples)[];
   return (
     <div className="opened-inside">
@@ -69,28 +71,34 @@ export default function ControllerObjectsPanel(props: PanelProps): ReactElement 
         onSelect={onSelect}
       />
       {/* The selects are menus: they return to their first option. */}
-      <div className="opened-controls" hidden={isFixed} style={{ fontSize: 12 * scale }}>
-        <select
+      <div
+        className="opened-controls"
+        hidden={isFixed}
+        style={{ fontSize: 12 * scale, gap: (row.x - card.x - card.width) * scale }}
+      >
+        <PictureSelect
+          text={menuName}
           aria-label={texts.allControllers}
-          style={{ flex: 'none', width: column - 12, margin: '0 1.2em 0 4px' }}
+          style={{ flex: 'none', width: card.width * scale, marginLeft: card.x * scale }}
           value=""
           onChange={({ target }) =>
             setChoice({ controller: target.value as ControllerId, during: told })
           }
         >
           <option value="" hidden>
-            {isWide(canvas) ? texts.allControllers : texts.all}
+            {menuName}
           </option>
           {OWN_CONTROLLERS.map((id) => (
             <option key={id} value={id}>
               {nameController(id)[lang].replace(/^the /, '')}
             </option>
           ))}
-        </select>
+        </PictureSelect>
         {touch?.allows({ do: 'apply' }) && (
-          <select
+          <PictureSelect
+            text={texts.add}
             aria-label={texts.add}
-            style={{ flex: 1 }}
+            style={{ width: row.width * scale }}
             value=""
             onChange={({ target }) => {
               const sample = samples.find((name) => name === target.value);
@@ -105,7 +113,7 @@ export default function ControllerObjectsPanel(props: PanelProps): ReactElement 
                 {texts.samples[name]}
               </option>
             ))}
-          </select>
+          </PictureSelect>
         )}
       </div>
     </div>

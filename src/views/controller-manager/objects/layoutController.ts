@@ -19,6 +19,15 @@ import { objectsTexts } from './objectsTexts';
 
 type ManagerView = Omit<ControllersView, 'kind'>;
 
+interface ControllerInput {
+  readonly objects: PanelProps['instant']['objects'];
+  readonly lang: Lang;
+  readonly isActive: boolean;
+  /** What it does, for a card that has room for a third line. */
+  readonly job?: string;
+}
+
+const MIN_HEIGHT_FOR_JOB = 68;
 /** A narrower card has its button beside the second line. */
 const MIN_ROOMY_WIDTH = 160;
 
@@ -53,11 +62,7 @@ function describeState(controller: ControllerId, manager: ManagerView, lang: Lan
 
 export function layoutController(
   controller: ControllerId,
-  {
-    objects,
-    lang,
-    isActive,
-  }: { objects: PanelProps['instant']['objects']; lang: Lang; isActive: boolean },
+  { objects, lang, isActive, job }: ControllerInput,
   box: Area,
 ): Mark[] {
   const manager = findManager(controller, objects);
@@ -68,6 +73,8 @@ export function layoutController(
   const name = nameController(controller)[lang];
   const isRoomy = box.width >= MIN_ROOMY_WIDTH;
   const [left, middle] = [isRoomy ? 9 : 5, box.height / 2];
+  const hasJob = job !== undefined && isRoomy && box.height >= MIN_HEIGHT_FOR_JOB;
+  const spread = hasJob ? 19 : 8;
   const capitalize = (text: string) =>
     text.replace(/^the /, '').replace(/^./, (first) => first.toUpperCase());
   const titles = [name, CONTROLLERS[controller].title[lang]].map(capitalize);
@@ -89,12 +96,17 @@ export function layoutController(
       texts: [
         ...fitMarkText(titles, [12], box.width - left - (isRoomy ? 32 : 3), {
           x: left,
-          y: middle - 8,
+          y: middle - spread,
           className: 'strong tone',
+        }),
+        ...fitMarkText(hasJob ? [job] : [], [12], box.width - left - 3, {
+          x: left,
+          y: middle + 2,
+          className: '',
         }),
         ...fitMarkText(states, [12], box.width - left - (isRoomy ? 32 : 22), {
           x: left,
-          y: middle + 8,
+          y: middle + spread,
           className: 'quiet',
         }),
       ],
@@ -107,7 +119,7 @@ export function layoutController(
   };
   const center = {
     x: box.x + box.width - (isRoomy ? 17 : 11),
-    y: box.y + middle + (isRoomy ? 0 : 7.5),
+    y: box.y + middle + (hasJob ? -spread : isRoomy ? 0 : 7.5),
   };
   return [
     card,

@@ -11,18 +11,30 @@ import type { Lang } from '../../../i18n/text';
 import type { Size } from '../../../scenario/panel';
 import type { PodView } from '../../../sim/cluster/inspection/apiserver/objectViews';
 import { getColumn, routeBetween } from '../../../viz/arrange';
-import { type Area, area, getCenter } from '../../../viz/geometry';
+import { chooseFitting } from '../../../viz/chooseFitting';
+import { type Area, area, clamp, getCenter, insetArea } from '../../../viz/geometry';
 import { createBoxMark } from '../../../viz/kit/box';
 import { describePods } from '../../../viz/kit/describePods';
 import { createFlowMark } from '../../../viz/kit/flow';
 import { createButtonHandle, createRoundHandle, measureButton } from '../../../viz/kit/handle';
-import { createArrowMark, createLinkMark } from '../../../viz/kit/link';
+import { createArrowMark, createLinkMark, createTreeMark } from '../../../viz/kit/link';
 import { createSheetMark } from '../../../viz/kit/storedObject';
 import type { Mark } from '../../../viz/marks';
-import { measureText } from '../../../viz/text';
-import { DELETE_SPACE, layoutPods } from '../../map/layoutPods';
+import { measureTracks, placeRow, splitRow, splitStack } from '../../../viz/stack';
+import { truncateEnd } from '../../../viz/text';
+import type { ThingHandle } from '../../cards/thing';
 import { CONTROLS_HEIGHT, getFrameInsets, isWide } from '../../map/opened/frameInsets';
 import { findManager, layoutController } from './layoutController';
+import {
+  layoutPodRow,
+  layoutPodTray,
+  measurePodRow,
+  NAMED_FORMS,
+  type PlacedPods,
+  type PodForm,
+  type PodGroup,
+  SHORT_FORMS,
+} from './layoutOwnedPods';
 import {
   FAMILIES,
   type Family,
@@ -49,83 +61,83 @@ interface Placed {
   readonly box: Area;
 }
 
-const MAX_ROW_HEIGHT = 78;
-const MAX_SHEET = { width: 230, height: 46 };
+interface SheetRow {
+  readonly placed: readonly Placed[];
+  readonly marks: readonly Mark[];
+  /** The pods under each sheet, if the next row is theirs. */
+  readonly pods?: readonly PlacedPods[];
+}
+
+const ROW = { min: 32, max: 50, grow: 1.5 };
+const ROW_GAP = { min: 3, max: 52 };
 const GAP = 6;
+const MAX_SHEET_WIDTH = 180;
 /** A narrower sheet is deleted from its card. */
-const MIN_WIDTH_FOR_DELETE = 140;
+const MIN_WIDTH_FOR_DELETE = 128;
 const MIN_COLUMN_WIDTH = 52;
+/** What a Deployment keeps for its words before it gets a second button. */
+const MIN_DEPLOYMENT_WIDTH = 90;
+const BUTTON_HEIGHT = 28;
+const BUTTON_GAP = 4;
 
 export function layoutControllerObjects(input: ObjectsInput): Mark[] {
   const { objects, size, lang, family, acting } = input;
-  const rows: readonly (ControllerId | null)[] = FAMILIES[family];
-  const columnWidth = size.width - getFrameInsets('controller-manager', size).right;
-  const inset = isWide(size) ? 10 : 4;
-  const pitch = Math.min(MAX_ROW_HEIGHT, (size.height - CONTROLS_HEIGHT) / 4);
-  const height = Math.min(MAX_SHEET.height, pitch - 3);
-  const left = columnWidth + (isWide(size) ? 26 : 14);
+  const controllers: readonly (ControllerId | null)[] = FAMILIES[family];
+  const { rows, bottom } = arrangeRows(size);
   const [lines, things]: [Mark[], Mark[]] = [[], []];
-  let above: readonly Placed[] = [];
-  for (const [index, own] of rows.entries()) {
-    const row = area(left, index * pitch + 2, size.width - left - 2, height);
+  let above: SheetRow = { placed: [], marks: [] };
+  for (const [index, { card, row }] of rows.entries()) {
+    const own = controllers[index];
+    if (own === undefined) break;
     const controller = own ?? (showsCollector(input) ? 'garbageCollector' : null);
     if (controller !== null) {
-      const card = area(inset, row.y, columnWidth - 2 * inset - 2, height);
       things.push(
         ...layoutController(controller, { objects, lang, isActive: controller === acting }, card),
       );
-      lines.push(createControllerArrow(controller, objects, card, left));
+      lines.push(createControllerArrow(controller, objects, card, row.x));
     }
     if (own === null) {
-      const isLast = index === rows.length - 1;
-      const box = {
-        ...row,
-        height: isLast ? size.height - CONTROLS_HEIGHT - row.y - 6 : pitch - 8,
-      };
-      for (const owner of above) {
-        const pods = layoutOwnedPods(input, owner, {
-          ...box,
-          x: owner.box.x,
-          width: owner.box.width,
-        });
-        things.push(...pods);
-        if (owner.sheet && pods[0])
-          lines.push(createOwnerLine(`${owner.sheet.id} pods`, owner.box, pods[0]));
-      }
+      things.push(...(above.pods ?? []).flatMap(({ marks }) => marks));
       continue;
     }
-    const sheets = listSheets(own, objects, lang);
-    const hasStrays = own === 'replicaSet' && listStrays(objects).length > 0;
-    const placed = placeSheets(
-      sheets,
-      hasStrays,
-      rows[index + 1] === null || own === 'endpointSlice',
-      own === 'deployment' ? leaveRoomForRelease(row, lang) : row,
-    );
-    for (const { sheet, box } of placed) {
-      const owner = above.find((other) => sheet && other.sheet?.id === sheet.owner);
-      if (owner && sheet) lines.push(createOwnerLine(sheet.id, owner.box, box));
-      if (sheet?.endpoints) lines.push(createLanes(sheet.endpoints, things, box));
-      things.push(...layoutSheet(input, sheet, box));
-    }
-    things.push(...layoutButtons(input, own, placed, row));
-    if (placed.length === 0 && !ROW_SAMPLES[own]) things.push(createEmptyPlace(own, lang, row));
-    above = placed;
+    const sheets = chooseSheets(input, own, row, above.placed);
+    const podRow = controllers[index + 1] === null ? rows[index + 1]?.row : undefined;
+    const current =
+      podRow && sheets.length > 0
+        ? layoutOwners(input, sheets, row, podRow, controllers.at(-1) === null ? bottom : null)
+        : layoutSheets(input, own, sheets, row);
+    lines.push(...layoutLines(above, current));
+    things.push(...current.marks);
+    above = current;
   }
   return [...lines, ...things];
 }
 
-function createEmptyPlace(controller: ControllerId, lang: Lang, row: Area): Mark {
-  const item = { id: `nothing for ${controller}`, text: objectsTexts[lang].nothing };
-  const width = Math.min(row.width, MAX_SHEET.width - 50);
-  return createBoxMark({ ...item, variant: 'empty' }, { ...row, width });
+/** Every family has the rows of the longest, so that a change of family moves nothing. */
+function arrangeRows(size: Size): { rows: { card: Area; row: Area }[]; bottom: number } {
+  const [picture] = splitStack(insetArea({ x: 0, y: 0, ...size }, 0, 2), [{}, CONTROLS_HEIGHT]);
+  const rows = splitStack(picture, [
+    { min: 2, max: 12, grow: 0.5 },
+    ROW,
+    { ...ROW_GAP, grow: 2 },
+    ROW,
+    ROW_GAP,
+    ROW,
+    ROW_GAP,
+    ROW,
+    { grow: 0.5 },
+  ])
+    .filter((_, i) => i % 2 === 1)
+    .map((band) => splitColumns(band, size));
+  return { rows, bottom: picture.y + picture.height };
 }
 
-function leaveRoomForRelease(row: Area, lang: Lang): Area {
-  return {
-    ...row,
-    width: row.width - measureButton({ text: objectsTexts[lang].release }).width - 1,
-  };
+/** Divides a band of the picture into a card inside the manager's frame, and a row outside it. */
+export function splitColumns(band: Area, size: Size): { card: Area; row: Area } {
+  const frameWidth = size.width - getFrameInsets('controller-manager', size).right;
+  const [inset, gutter] = isWide(size) ? [10, 26] : [4, 14];
+  const [frame, , row] = splitRow(band, [frameWidth - 2, gutter + 2, {}, 2]);
+  return { card: insetArea(frame, inset, 0), row };
 }
 
 /** The garbage collector has a row only while it matters. */
@@ -143,42 +155,148 @@ function listStrays(objects: ObjectsInput['objects']): PodView[] {
   );
 }
 
-/** Sheets with pods under them share the whole row. Where room is short, the oldest are left out. */
-function placeSheets(
-  sheets: readonly Sheet[],
-  hasStrays: boolean,
-  fillsRow: boolean,
+/** Where room is short, the oldest are left out. The others stand in the order of their owners. */
+function chooseSheets(
+  { objects, lang }: ObjectsInput,
+  controller: ControllerId,
   row: Area,
-): Placed[] {
-  const capacity = Math.floor((row.width + GAP) / (MIN_COLUMN_WIDTH + GAP));
-  const items = [...sheets, ...(hasStrays ? [null] : [])];
-  const shown = sheets[0]?.id.startsWith('node/') ? items : items.slice(-capacity);
-  const width = fillsRow ? row.width : Math.min(row.width, shown.length * (MAX_SHEET.width - 50));
-  return shown.map((sheet, i) => ({
-    sheet,
-    box: getColumn({ ...row, width }, i, shown.length, shown.length > capacity ? 2 : GAP),
-  }));
+  owners: readonly Placed[],
+): (Sheet | null)[] {
+  const sheets = listSheets(controller, objects, lang);
+  if (controller === 'node') return sheets;
+  const hasStrays = controller === 'replicaSet' && listStrays(objects).length > 0;
+  const getOrder = (owned: Sheet | null) =>
+    owned ? owners.findIndex(({ sheet }) => sheet?.id === owned.owner) : owners.length;
+  return [...sheets, ...(hasStrays ? [null] : [])]
+    .slice(-countColumns(row))
+    .sort((a, b) => getOrder(a) - getOrder(b));
 }
 
-function layoutSheet({ lang }: ObjectsInput, sheet: Sheet | null, box: Area): Mark[] {
+function countColumns({ width }: Area): number {
+  return Math.max(1, Math.floor((width + GAP) / (MIN_COLUMN_WIDTH + GAP)));
+}
+
+function layoutSheets(
+  input: ObjectsInput,
+  controller: ControllerId,
+  sheets: readonly (Sheet | null)[],
+  row: Area,
+): SheetRow {
+  if (sheets.length === 0)
+    return { placed: [], marks: layoutEmptyRow(controller, input.lang, row) };
+  if (controller === 'deployment') return layoutDeployments(input, sheets, row);
+  const track = ['endpointSlice', 'cronJob'].includes(controller) ? {} : { max: MAX_SHEET_WIDTH };
+  const boxes = splitRow(
+    row,
+    sheets.map(() => track),
+    { gap: GAP },
+  );
+  const placed = boxes.map((box, i) => ({ sheet: sheets[i] ?? null, box }));
+  return { placed, marks: placed.flatMap((it) => layoutSheet(input, it)) };
+}
+
+/** The last Deployment holds the buttons that release a version of it. */
+function layoutDeployments(
+  input: ObjectsInput,
+  all: readonly (Sheet | null)[],
+  row: Area,
+): SheetRow {
+  const view = input.objects.get(all.at(-1)?.id ?? '');
+  const handles = view?.kind === 'workload' ? listReleaseHandles(view, input.lang) : [];
+  const both = handles.slice(0, 2).map((handle) => createButton(handle));
+  const { shortReleases } = objectsTexts[input.lang];
+  const short = handles
+    .slice(0, 2)
+    .map((it) => createButton(it, shortReleases[it.id.split('/')[0] ?? '']));
+  const measure = (marks: readonly Mark[]) =>
+    measureTracks([...marks.map(({ width }) => width), 4], BUTTON_GAP);
+  const fits = (marks: readonly Mark[]) =>
+    row.width - measure(marks) >= all.length * MIN_DEPLOYMENT_WIDTH;
+  const buttons = [both, short].find(fits) ?? both.slice(0, 1);
+  const [words, controls] = splitRow(row, [{}, measure(buttons)]);
+  const sheets = all.slice(-countColumns(words));
+  const placed = sheets.map((sheet, i) => {
+    const cell = getColumn(words, i, sheets.length, GAP);
+    const reserved = i === sheets.length - 1 ? controls.width : 0;
+    return { sheet, reserved, box: { ...cell, width: cell.width + reserved } };
+  });
+  const marks = placed.flatMap((it) => layoutSheet(input, it, it.reserved));
+  return { placed, marks: [...marks, ...placeRow(controls, buttons, { gap: BUTTON_GAP })] };
+}
+
+/**
+ * Owners share their row by what their pods need. If the room down to `bottom` is free, pods wrap
+ * before they lose their names.
+ */
+function layoutOwners(
+  input: ObjectsInput,
+  sheets: readonly (Sheet | null)[],
+  row: Area,
+  podRow: Area,
+  bottom: number | null,
+): SheetRow {
+  const { lang } = input;
+  const groups = groupPods(input, sheets);
+  const gap = sheets.length > countColumns(row) ? 2 : GAP;
+  const share = getColumn(row, 0, sheets.length, gap).width;
+  const least = Math.min(share, clamp(0.7 * share, MIN_COLUMN_WIDTH, MIN_WIDTH_FOR_DELETE));
+  const listWidths = (form: PodForm) =>
+    groups.map((group) => Math.max(least, measurePodRow(group, form, lang)));
+  // While pods replace each other, their suffixes matter more than their workload's name.
+  const shortForms = SHORT_FORMS.filter(({ omits }) => omits !== 'suffix' || groups.length === 1);
+  const form = [...NAMED_FORMS, ...(bottom === null ? shortForms : [])].find(
+    (it) => measureTracks(listWidths(it), gap) <= row.width + 0.01,
+  );
+  // The narrow columns take what is left, so that all are equal where they can be.
+  const tracks = (form ? listWidths(form) : groups.map(() => least)).map((min) => ({
+    min,
+    max: share,
+  }));
+  const boxes = splitRow(row, tracks, { gap });
+  const placed = boxes.map((box, i) => ({ sheet: sheets[i] ?? null, box }));
+  const pods = groups.map((group, i) => {
+    const cell = { ...(boxes[i] ?? row), y: podRow.y };
+    if (form) return layoutPodRow(group, form, cell, lang);
+    return layoutPodTray(
+      group,
+      bottom === null ? cell : { ...cell, height: bottom - cell.y },
+      lang,
+    );
+  });
+  return { placed, pods, marks: placed.flatMap((it) => layoutSheet(input, it)) };
+}
+
+function groupPods({ objects }: ObjectsInput, sheets: readonly (Sheet | null)[]): PodGroup[] {
+  const all = listUserPods(objects);
+  const items = describePods(all);
+  return sheets.map((sheet) => {
+    const own = sheet
+      ? all.filter(({ owner, node }) => [owner, `node/${node}`].includes(sheet.id))
+      : listStrays(objects);
+    const pods = own
+      .flatMap(({ id }) => items.get(id) ?? [])
+      .map((pod) => ({ ...pod, tone: sheet?.podTone ?? pod.tone }));
+    return { id: sheet?.id ?? 'no owner', pods, lacksPods: Boolean(sheet?.missing) };
+  });
+}
+
+/** `reserved` is the width that buttons take at the sheet's right end. */
+function layoutSheet({ lang }: ObjectsInput, { sheet, box }: Placed, reserved = 0): Mark[] {
   const texts = objectsTexts[lang];
   if (sheet === null)
     return [createBoxMark({ id: 'no owner', variant: 'empty', text: texts.noOwner }, box)];
-  const { id, titles, gists, isAmiss, endpoints } = sheet;
+  const { id, titles, gists, isAmiss, endpoints, podTone } = sheet;
   const [kind = '', ...path] = id.split('/');
   const canDelete =
     box.width >= MIN_WIDTH_FOR_DELETE &&
     !endpoints &&
     !['node', 'serviceaccount', 'deployment'].includes(kind);
-  const room = box.width - (box.width < 60 ? 2 : 12) - (canDelete ? 20 : 0);
-  const lines = [titles, gists].map(
-    (texts, i) =>
-      texts.find((text) => measureText(text, 12, i === 0 ? 'strong' : '') <= room) ??
-      texts.at(-1) ??
-      '',
-  );
+  const room = box.width - reserved - (box.width < 60 ? 2 : 12) - (canDelete ? 20 : 0);
+  const toLine = (wordings: readonly string[], style: string) =>
+    truncateEnd(chooseFitting(wordings, room, style), 12, room + 2, style);
+  const lines = [toLine(titles, 'strong'), toLine(gists, '')];
   const item = { id, label: `${titles[0]}: ${gists[0]}`, lines, isAligned: box.width >= 60 };
-  const mark = createSheetMark({ ...item, tone: isAmiss ? 'fail' : 'muted' }, box);
+  const mark = createSheetMark({ ...item, podTone, tone: isAmiss ? 'fail' : 'muted' }, box);
   if (!canDelete) return [mark];
   const action = createDeleteAction(`${kind}/${path.at(-1)}`);
   const handle = { id: `delete/${id}`, label: texts.delete(titles[0] ?? ''), action };
@@ -188,94 +306,27 @@ function layoutSheet({ lang }: ObjectsInput, sheet: Sheet | null, box: Area): Ma
   ];
 }
 
-/** A Deployment has its releases beside it, and an empty row the button that fills it. */
-function layoutButtons(
-  input: ObjectsInput,
-  controller: ControllerId,
-  placed: readonly Placed[],
-  row: Area,
-): Mark[] {
-  const { objects, lang } = input;
-  const last = placed.at(-1);
-  const view = objects.get(last?.sheet?.id ?? '');
+/** An empty row has the button that fills it, if there is one. */
+function layoutEmptyRow(controller: ControllerId, lang: Lang, row: Area): Mark[] {
+  const texts = objectsTexts[lang];
   const sample = ROW_SAMPLES[controller];
-  const names: Readonly<Record<string, string>> = objectsTexts[lang].samples;
-  const handles =
-    last === undefined && sample
-      ? [
-          {
-            id: `add/${sample}`,
-            text: `+ ${names[sample]}`,
-            action: createApplyAction(SAMPLE_OBJECTS[sample]),
-          },
-        ]
-      : view?.kind === 'workload' && view.type === 'Deployment'
-        ? listReleaseHandles(view, lang).slice(0, 2)
-        : [];
-  let x = last ? last.box.x + last.box.width + GAP : row.x;
-  return handles.flatMap((handle) => {
-    const { width, height } = measureButton(handle);
-    const box = area(x, getCenter(row).y - height / 2, width - 6, height);
-    x += box.width + GAP;
-    return x - GAP <= row.x + row.width
-      ? createButtonHandle({ ...handle, label: handle.text }, box)
-      : [];
-  });
+  if (sample === undefined) {
+    const [box] = splitRow(row, [{ max: MAX_SHEET_WIDTH }]);
+    return [
+      createBoxMark(
+        { id: `nothing for ${controller}`, text: texts.nothing, variant: 'empty' },
+        box,
+      ),
+    ];
+  }
+  const names: Readonly<Record<string, string>> = texts.samples;
+  const action = createApplyAction(SAMPLE_OBJECTS[sample]);
+  return placeRow(row, [createButton({ id: `add/${sample}`, text: `+ ${names[sample]}`, action })]);
 }
 
-function layoutOwnedPods({ objects, lang }: ObjectsInput, { sheet }: Placed, box: Area): Mark[] {
-  const texts = objectsTexts[lang];
-  const all = listUserPods(objects);
-  const items = describePods(all);
-  const own = sheet
-    ? all.filter(({ owner, node }) => [owner, `node/${node}`].includes(sheet.id))
-    : listStrays(objects);
-  const pods = own.flatMap(({ id }) => items.get(id) ?? []);
-  const marks = layoutPods(
-    pods,
-    { ...box, y: box.y + 4, height: box.height - 8 },
-    { prefersNames: box.width >= 96 },
-  );
-  const handles = marks.flatMap((mark) => {
-    const pod = pods.find(({ id }) => id === mark.key);
-    const name = mark.key.split('/').at(-1) ?? '';
-    const textEnd = Math.max(
-      0,
-      ...(mark.texts ?? []).map(({ x, text, className }) => x + measureText(text, 12, className)),
-    );
-    if (
-      !pod ||
-      pod.state === 'terminating' ||
-      textEnd === 0 ||
-      mark.width - textEnd < DELETE_SPACE + 5
-    )
-      return [];
-    const item = {
-      id: `delete/${name}`,
-      label: texts.delete(name),
-      action: createDeleteAction(`pod/${name}`),
-    };
-    return createRoundHandle('delete', item, { x: mark.x + mark.width - 10, y: getCenter(mark).y });
-  });
-  const last = marks.at(-1);
-  const width = measureText(texts.missing, 12) + 16;
-  const place = area(
-    last ? last.x + last.width + 4 : box.x,
-    last?.y ?? box.y + 4,
-    width,
-    last?.height ?? 24,
-  );
-  const hasRoom = place.height >= 19 && place.x + width <= box.x + box.width;
-  const gap =
-    sheet?.missing && hasRoom
-      ? [
-          createBoxMark(
-            { id: `${sheet.id} missing`, variant: 'empty', isRound: true, text: texts.missing },
-            place,
-          ),
-        ]
-      : [];
-  return [...marks, ...gap, ...handles];
+function createButton(handle: ThingHandle, text = handle.text): Mark {
+  const box = area(0, 0, measureButton({ text }).width - GAP, BUTTON_HEIGHT);
+  return createButtonHandle({ ...handle, text, label: handle.text }, box);
 }
 
 /** Leads from a controller's card to the objects that it compares, which begin at `left`. */
@@ -295,13 +346,37 @@ export function createOwnerLine(id: string, owner: Area, owned: Area): Mark {
   return createLinkMark({ id: `owns ${id}`, route: routeBetween(owner, owned) });
 }
 
-function createLanes(endpoints: readonly string[], marks: readonly Mark[], slice: Area): Mark {
-  const routes = marks
-    .filter(({ key }) => endpoints.includes(key))
-    .map(getCenter)
-    .map(({ x, y }) => [
-      { x, y },
-      { x, y: slice.y },
-    ]);
-  return createFlowMark({ id: 'endpoints', routes, tone: 'ok', width: 7 });
+/** The lines that reach a row from the one above, and those from its sheets to their pods. */
+function layoutLines(above: SheetRow, { placed, pods = [] }: SheetRow): Mark[] {
+  const connect = ({ sheet, box }: Placed, owned: readonly { readonly box: Area }[] = []) =>
+    sheet && owned.length > 0
+      ? createTreeMark(
+          { id: `owned by ${sheet.id}` },
+          box,
+          owned.map((it) => it.box),
+        )
+      : [];
+  return [
+    ...above.placed.flatMap((owner) =>
+      connect(
+        owner,
+        placed.filter(({ sheet }) => sheet && sheet.owner === owner.sheet?.id),
+      ),
+    ),
+    ...placed.flatMap((owner, i) => connect(owner, pods[i]?.ends)),
+    ...placed.flatMap(({ sheet, box }) =>
+      sheet?.endpoints ? createLanes(sheet.endpoints, above.pods ?? [], box) : [],
+    ),
+  ];
+}
+
+function createLanes(endpoints: readonly string[], pods: readonly PlacedPods[], slice: Area): Mark {
+  const served = pods
+    .flatMap(({ ends }) => ends)
+    .flatMap(({ ids, box }) => (ids.some((id) => endpoints.includes(id)) ? box : []));
+  const routes = served.map((box) =>
+    [box.y + box.height, slice.y].map((y) => ({ x: getCenter(box).x, y })),
+  );
+  const width = Math.min(7, ...served.map((box) => box.width / 2));
+  return createFlowMark({ id: 'endpoints', routes, tone: 'ok', width });
 }

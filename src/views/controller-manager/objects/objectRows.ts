@@ -13,6 +13,8 @@ import type {
   PodView,
   WorkloadView,
 } from '../../../sim/cluster/inspection/apiserver/objectViews';
+import type { Tone } from '../../../viz/marks';
+import { getVersionTone } from '../versionTone';
 import { objectsTexts } from './objectsTexts';
 
 type Objects = PanelProps['instant']['objects'];
@@ -51,6 +53,8 @@ export interface Sheet {
   readonly isAmiss: boolean;
   /** The pods that it wants and lacks. */
   readonly missing: number;
+  /** The color of a Deployment's version, which its pods have too. */
+  readonly podTone?: Tone;
   /** The pods to which it sends users. */
   readonly endpoints?: readonly string[];
 }
@@ -88,6 +92,17 @@ export function listUserPods(objects: Objects): PodView[] {
   return [...objects.values()]
     .filter((view) => view.kind === 'pod')
     .filter(({ namespace }) => !namespace.startsWith('kube-'));
+}
+
+/** A rollback gives a ReplicaSet a new revision, so its color goes by its age. */
+function getPodTone(set: WorkloadView, sets: readonly WorkloadView[]): Tone {
+  const versions = sets
+    .filter(({ owner }) => owner === set.owner)
+    .sort(
+      (a, b) =>
+        Date.parse(a.createdAt) - Date.parse(b.createdAt) || (a.revision ?? 0) - (b.revision ?? 0),
+    );
+  return getVersionTone(set.owner.split('/').at(-1) ?? '', versions.indexOf(set));
 }
 
 export function listSheets(controller: ControllerId, objects: Objects, lang: Lang): Sheet[] {
@@ -129,7 +144,10 @@ export function listSheets(controller: ControllerId, objects: Objects, lang: Lan
         .filter((set) => hasWork(set) || set === spare)
         .map((set) => ({
           ...toCounted(set),
-          ...(set.owner && { titles: texts.version(set.revision ?? 1) }),
+          ...(set.owner && {
+            titles: texts.version(set.revision ?? 1),
+            podTone: getPodTone(set, sets),
+          }),
         }));
     }
     case 'endpointSlice':
@@ -193,8 +211,8 @@ export function listSheets(controller: ControllerId, objects: Objects, lang: Lan
         .filter((view) => view.kind === 'node')
         .map(({ id, name, isReady }) => ({
           id,
-          titles: [`Node ${name}`, name],
-          gists: isReady ? ['Ready'] : ['NotReady', '✕'],
+          titles: [`Node ${name}`, name, name.replace(/^.*-/, '')],
+          gists: isReady ? ['Ready', '✓'] : ['NotReady', '✕'],
           owner: '',
           isAmiss: !isReady,
           missing: 0,

@@ -185,11 +185,9 @@ function layoutCount(
   // A quorum stores nothing until it has elected a leader.
   const isElecting = hasQuorum && !write && isWithoutLeader(side);
   const look = isElecting ? ({ ...item, icon: 'clock', tone: 'stale' } as const) : item;
-  const wordings = isElecting
-    ? [`${long}, ${texts.leaderless}`, `${short}: ${texts.leaderless}`]
-    : [long];
+  const full = isElecting ? `${short}: ${texts.leaderless}` : long;
   const label = (text: string) => createLabelMark({ ...look, text }, center, fontSize);
-  for (const mark of [...wordings, short].map(label)) {
+  for (const mark of [full, short].map(label)) {
     const padded = { width: mark.width + fontSize, height: mark.height + fontSize / 2 };
     const centers = side.map(({ x, y }) => ({ x, y }));
     const place = findCountPlace(padded, centers, borders, bounds, [...space.taken]);

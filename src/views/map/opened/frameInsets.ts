@@ -23,8 +23,8 @@ export function getFrameInsets(
   if (component === 'etcd' || component === 'scheduler') return none;
   if (component === 'apiserver')
     return isWide(size)
-      ? { left: 58, right: 60, bottom: CONTROLS_HEIGHT }
-      : { ...none, bottom: CONTROLS_HEIGHT + STORE_ROW_HEIGHT };
+      ? { left: 70, right: 60, bottom: CONTROLS_HEIGHT }
+      : { ...none, bottom: CONTROLS_HEIGHT + STORE_ROW_HEIGHT + (size.height < 280 ? 0 : 10) };
   if (isWide(size)) return { ...none, right: size.width - COLUMN.wide };
   if (component === 'controller-manager') return { ...none, right: size.width - COLUMN.narrow };
   // The cloud's controllers stand in a row above the provider.

@@ -162,8 +162,8 @@ describe('the stages', () => {
       const gate = buildGateView(getMoment(rejected, seconds));
       const input = { width: 900, height: 480, lang: 'en', selection: null, show: new Set() };
       const { marks } = layoutGatesFigure({ ...input, gate, trace: gate.trace });
-      const { className, body, target } = marks.find(({ key }) => key === 'store');
-      return [className.match(/tone-(\w+)/)[1], body.fill === 'tone', target.entity];
+      const { className, parts, target } = marks.find(({ key }) => key === 'store');
+      return [className.match(/tone-(\w+)/)[1], parts[0].fill === 'tone', target.entity];
     };
     expect([13.5, 15.5, 16.5].map(getStore)).toEqual([
       ['etcd', false, 'station-storage'],

@@ -90,7 +90,7 @@ test('over slow wires, the quorum has no leader, and a message leaves the press 
   const slow = runTouches('try-election', [[3, { do: 'network', latency: '1500ms' }]], 12);
   for (const seconds of [8, 10, 12]) {
     const count = find(draw(slow, seconds), 'count e1');
-    expect(getText(count)).toMatch(/^5 of 5: .*no leader$/);
+    expect(getText(count)).toBe('5 of 5: no leader');
     expect(count.className).toContain('tone-stale');
   }
   const listPressable = (isPlain: boolean) =>

@@ -1,4 +1,4 @@
-import { measureText } from '../../../viz/text';
+import { measureText } from './text';
 
 /** Returns the first wording that fits, or else the last. */
 export function chooseFitting(texts: readonly string[], width: number, style = ''): string {

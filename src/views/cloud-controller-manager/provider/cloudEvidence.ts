@@ -1,0 +1,155 @@
+/** What a lesson and Details add to the provider's picture: the cluster's side of each resource. */
+
+import { SECOND } from '../../../sim/base/kernel/time';
+import type {
+  CloudView,
+  ResourceBand,
+} from '../../../sim/cluster/inspection/cloud-controller-manager/queries';
+import type { CloudResourceType } from '../../../sim/kube/config/cloudSpec';
+import { type Area, area } from '../../../viz/geometry';
+import { createBoxMark } from '../../../viz/kit/box';
+import { createNoteMark } from '../../../viz/kit/note';
+import type { Mark } from '../../../viz/marks';
+import type { Omissions } from '../../../viz/omissions';
+import type { SheetInput } from '../../../viz/SheetFigure';
+import { itemExists } from '../cloudItems';
+import { type CloudTexts, cloudTexts } from '../cloudTexts';
+import type { Disk } from './layoutDisks';
+import type { ClusterKnowledge } from './providerInput';
+
+type Pair = ResourceBand['pairs'][number];
+
+const EVENT_VISIBLE_MICROS = 20 * SECOND;
+
+/** Makes each resource say what the cluster and the provider have of it. */
+export function explainMarks(marks: readonly Mark[], view: CloudView, labels: CloudTexts): Mark[] {
+  const explanations = listExplanations(view, labels);
+  return marks.map((mark) => {
+    const label = explanations.get(mark.key);
+    return label && mark.target ? { ...mark, target: { ...mark.target, label } } : mark;
+  });
+}
+
+/** The provider's title counts the machines, and a route is drawn with its machine. */
+export function findOmittedResources(
+  bands: readonly ResourceBand[],
+  marks: readonly Mark[],
+): Omissions {
+  const keys = new Set(marks.map(({ key }) => key));
+  const listAbsent = (type: CloudResourceType) =>
+    (findBand({ bands }, type)?.pairs ?? [])
+      .filter((pair) => pair.some(itemExists) && !keys.has(getMarkKey(type, pair)))
+      .map(([{ name }]) => name);
+  return { balancers: listAbsent('loadBalancers'), disks: listAbsent('volumes') };
+}
+
+export function layoutEvent(
+  { latestEvent }: CloudView,
+  input: Pick<SheetInput, 'show' | 'instant' | 'lang'>,
+  width: number,
+): Mark | undefined {
+  const { show, instant, lang } = input;
+  if (!show.has('event') || !latestEvent || instant.at - latestEvent.at >= EVENT_VISIBLE_MICROS)
+    return undefined;
+  const item = { id: 'event', label: cloudTexts[lang].event };
+  const box = area(0, 0, width, 32);
+  return createNoteMark({ ...item, paragraphs: [[latestEvent.text, 'no']] }, box);
+}
+
+export function createDriver(view: CloudView, labels: CloudTexts, box: Area): Mark {
+  const [text, explanation] = labels.drivers[view.driver];
+  const isStopped = view.driver !== 'nobody' && !findBand(view, 'volumes')?.hasController;
+  const label = isStopped ? `${explanation} ${labels.controllerNotRunning}` : explanation;
+  const variant = view.driver === 'nobody' || isStopped ? 'empty' : 'plain';
+  const details = isStopped ? [labels.stopped] : [];
+  return createBoxMark({ id: 'driver', text, label, details, variant, tone: 'ink' }, box);
+}
+
+function findBand(
+  { bands }: Pick<CloudView, 'bands'>,
+  type: CloudResourceType,
+): ResourceBand | undefined {
+  return bands.find(({ resourceType }) => resourceType === type);
+}
+
+export function describeKnowledge(
+  view: CloudView,
+  show: ReadonlySet<string>,
+  labels: CloudTexts,
+): ClusterKnowledge {
+  return {
+    disks: show.has('volumes') ? listDisks(view, labels) : [],
+    describeNode(name) {
+      const pairs = findBand(view, 'machines')?.pairs;
+      const [node, machine] = pairs?.find(([item]) => item.name === name) ?? [];
+      if (node === undefined) return { words: [], isAmiss: false };
+      // Without the word, the machine would seem to be both gone and ready.
+      if (
+        node.state === 'ready' &&
+        (machine?.state === 'scrapped' || machine?.state === 'shutdown')
+      )
+        return { words: labels.stillReady, isAmiss: false };
+      const words = labels.states[node.state](name, ...node.facts).slice(1);
+      return { words, isAmiss: node.state !== 'ready' };
+    },
+  };
+}
+
+/** Returns the explanation of the account's worst trouble, and then its wordings. */
+export function describeNotice(
+  { terms, bands }: CloudView,
+  show: ReadonlySet<string>,
+  labels: CloudTexts,
+) {
+  if (terms.outage) return [labels.outageExplanation, ...labels.outage];
+  for (const { resourceType, pairs } of bands.filter((band) => show.has(band.resourceType))) {
+    const permission = terms.rights[resourceType] ?? 'granted';
+    const quota = resourceType === 'machines' ? null : (terms.quota[resourceType] ?? null);
+    const used = pairs.filter(([, resource]) => itemExists(resource)).length;
+    const [explanation, ...words] =
+      permission !== 'granted'
+        ? labels[permission]
+        : quota === null
+          ? []
+          : labels.quota(used, quota);
+    const name = labels.resourceTypes[resourceType];
+    if (explanation) return [explanation, ...words.map((it) => `${name}: ${it}`), ...words];
+  }
+  const isSlow = terms.latency >= SECOND;
+  return isSlow ? [labels.providerExplanation, ...labels.slow(terms.latency / SECOND)] : [];
+}
+
+/** The claims that still wait come first. */
+function listDisks(view: CloudView, labels: CloudTexts): Disk[] {
+  const disks = (findBand(view, 'volumes')?.pairs ?? []).map(([claim, disk]) => ({
+    claim: itemExists(claim) ? claim.name : '',
+    attachedTo: disk.facts[1] ?? '',
+    isMissing: !itemExists(disk),
+    label: explainPair([claim, disk], labels),
+  }));
+  return disks.sort((a, b) => Number(b.isMissing) - Number(a.isMissing));
+}
+
+/** By the key of a mark. Disks bring their own, because one mark may stand for several. */
+function listExplanations(view: CloudView, labels: CloudTexts): Map<string, string> {
+  const explanations = view.bands
+    .filter(({ resourceType }) => resourceType !== 'volumes')
+    .flatMap(({ resourceType, pairs }) =>
+      pairs.map((pair) => [getMarkKey(resourceType, pair), explainPair(pair, labels)] as const),
+    );
+  return new Map([['provider', labels.providerExplanation], ...explanations]);
+}
+
+/** What the cluster and the provider have of one thing. */
+function explainPair(pair: Pair, labels: CloudTexts): string {
+  return pair.map((item) => labels.states[item.state](item.name, ...item.facts)[0]).join(' ');
+}
+
+function getMarkKey(type: CloudResourceType, [{ id, name }, { facts }]: Pair): string {
+  return {
+    machines: `kubelet/${name}`,
+    routes: `route/${name}`,
+    loadBalancers: id,
+    volumes: `disk/${facts[1] || 'loose'}`,
+  }[type];
+}

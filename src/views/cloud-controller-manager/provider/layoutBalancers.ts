@@ -1,0 +1,131 @@
+/** The provider's load balancers, with the users' requests on their way to the machines. */
+
+import type { ProviderView } from '../../../sim/control-plane/cloud-controller-manager/types';
+import { getColumn } from '../../../viz/arrange';
+import { chooseFitting } from '../../../viz/chooseFitting';
+import { type Area, getCenter, getRoutePosition, type Point } from '../../../viz/geometry';
+import { createBoxMark } from '../../../viz/kit/box';
+import { createFlowMark, createPersonMark, createRequestMark } from '../../../viz/kit/flow';
+import { createLinkMark } from '../../../viz/kit/link';
+import type { Mark } from '../../../viz/marks';
+import { keepHighest } from '../../../viz/omissions';
+import { type Disk, layoutLooseDisks } from './layoutDisks';
+import type { Machines } from './layoutMachines';
+import type { ProviderInput } from './providerInput';
+import { providerTexts } from './providerTexts';
+
+const TONE = 'cloud-controller-manager';
+const MIN_BALANCER_WIDTH = 80;
+export const MIN_DISK_WIDTH = 104;
+const MAX_BOX_WIDTH = 230;
+/** A user's request is stretched to this time, so that it can be seen. */
+const TRAVEL_MICROS = 900_000;
+/** Lower curves would run into each other, so such lanes have corners. */
+const MIN_CURVE_HEIGHT = 26;
+const CURVE_STEPS = 12;
+
+export function layoutBalancers(
+  input: ProviderInput,
+  provider: ProviderView,
+  row: Area,
+  machines: Machines,
+  disks: readonly Disk[],
+  showsUsers: boolean,
+): Mark[] {
+  const { objects, lang, lesson } = input;
+  const texts = providerTexts[lang];
+  const traffic = [...objects.values()].find((view) => view.kind === 'traffic');
+  const all = [...objects.values()]
+    .filter((view) => view.kind === 'listed')
+    .filter(
+      ({ type, gist }) =>
+        type === 'Service' && ['LoadBalancer', '<pending>', 'Terminating'].includes(gist),
+    )
+    .filter(() => lesson?.show.has('loadBalancers') ?? true);
+  // A lesson counts the Services that it leaves out, so it can give a whole slot to the disks.
+  const capacity =
+    Math.floor(row.width / MIN_BALANCER_WIDTH) - (lesson && disks.length > 0 ? 1 : 0);
+  const services = keepHighest(all, Math.max(1, capacity), (service) =>
+    service.gist === 'LoadBalancer' ? all.indexOf(service) : all.length,
+  );
+  const diskCapacity = Math.max(1, Math.floor(row.width / MIN_DISK_WIDTH) - services.length);
+  const boxes = placeBoxes(row, services.length + Math.min(disks.length, diskCapacity));
+  const marks = services.flatMap(({ id, name, namespace, gist }, i) => {
+    const box = boxes[i] ?? row;
+    const key = `${namespace}/${name}`;
+    const balancer = provider.loadBalancers.find(({ service }) => service === key);
+    const usual = balancer ? texts.balancer(name, balancer.ip) : texts.pending(name);
+    const words = gist === 'Terminating' ? [`${name}: ${gist}`, name] : usual;
+    const item = {
+      id,
+      label: words[0] ?? '',
+      text: chooseFitting(words, box.width - 14),
+      tone: TONE,
+    } as const;
+    const mark = createBoxMark({ ...item, variant: balancer ? 'solid' : 'empty' }, box);
+    if (!balancer) return mark;
+    const { x } = getCenter(box);
+    const lanes = new Map(
+      machines
+        .filter(
+          ({ machine }) => machine.state === 'running' && balancer.hosts.includes(machine.name),
+        )
+        .map(({ machine, box: end }): [string, Point[]] => {
+          const [from, to] = [
+            { x, y: box.y + box.height },
+            { x: getCenter(end).x, y: end.y },
+          ];
+          return [machine.name, routeLane(from, to)];
+        }),
+    );
+    if (!traffic?.loads[key] || !provider.carriesTraffic) {
+      const links = [...lanes].map(([host, route]) =>
+        createLinkMark({ id: `${id} to ${host}`, route, tone: TONE }),
+      );
+      return [...links, mark];
+    }
+    const entrance = [
+      { x, y: box.y - 12 },
+      { x, y: box.y },
+    ];
+    const routes = [...lanes.values(), ...(showsUsers ? [entrance] : [])];
+    const requests = (traffic.services[key]?.requests ?? []).flatMap(
+      ({ sentAt, node, result }, index) => {
+        const share = ((input.now ?? Number.NaN) - sentAt) / TRAVEL_MICROS;
+        const lane = lanes.get(node);
+        if (!lane || !(share >= 0 && share < 1)) return [];
+        const state = result && result.outcome !== 'served' ? 'failed' : 'served';
+        return createRequestMark({ id: `request ${index}` }, state, getRoutePosition(lane, share));
+      },
+    );
+    return [
+      createFlowMark({ id: `${id} lanes`, routes, tone: 'ok', width: 7 }),
+      ...requests,
+      ...(showsUsers ? [createPersonMark({ id: 'users' }, 'ok', { x, y: box.y - 23 })] : []),
+      mark,
+    ];
+  });
+  return [...marks, ...layoutLooseDisks(disks, boxes.slice(services.length), lang)];
+}
+
+/** Centers `count` boxes in a row. */
+export function placeBoxes(row: Area, count: number): Area[] {
+  const width = Math.min(row.width, count * MAX_BOX_WIDTH);
+  const middle = { ...row, x: row.x + (row.width - width) / 2, width };
+  return Array.from({ length: count }, (_, i) => getColumn(middle, i, count, 6));
+}
+
+/** A lane leaves and arrives upright. */
+function routeLane(from: Point, to: Point): Point[] {
+  const [across, down] = [to.x - from.x, to.y - from.y];
+  if (down < MIN_CURVE_HEIGHT || Math.abs(across) < 1)
+    return [from, ...[from, to].map(({ x }) => ({ x, y: from.y + down / 2 })), to];
+  return Array.from({ length: CURVE_STEPS + 1 }, (_, step) => {
+    // A cubic Bézier curve with both control points at half the height.
+    const t = step / CURVE_STEPS;
+    return {
+      x: from.x + across * t * t * (3 - 2 * t),
+      y: from.y + down * (1.5 * t * (1 - t) + t ** 3),
+    };
+  });
+}

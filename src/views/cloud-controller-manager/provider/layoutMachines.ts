@@ -1,0 +1,208 @@
+/** The provider's machines with their pods and disks, and the routes that join them. */
+
+import type {
+  CloudMachine,
+  ProviderView,
+} from '../../../sim/control-plane/cloud-controller-manager/types';
+import { getColumn } from '../../../viz/arrange';
+import { chooseFitting } from '../../../viz/chooseFitting';
+import { type Area, area, clamp, getCenter, insetArea, type Point } from '../../../viz/geometry';
+import { describePods } from '../../../viz/kit/describePods';
+import { createRoundHandle } from '../../../viz/kit/handle';
+import { createLabelMark } from '../../../viz/kit/label';
+import { createLinkMark } from '../../../viz/kit/link';
+import { createNodeMark } from '../../../viz/kit/node';
+import { measurePod, type PodItem } from '../../../viz/kit/pod';
+import type { TagItem } from '../../../viz/kit/tag';
+import { createTagMark } from '../../../viz/kit/tag';
+import { type Mark, markText } from '../../../viz/marks';
+import { keepHighest } from '../../../viz/omissions';
+import { placeRow, splitStack } from '../../../viz/stack';
+import { measureText, truncateText } from '../../../viz/text';
+import { listUserPods } from '../../controller-manager/objects/objectRows';
+import { layoutPods, POD_GAP } from '../../map/layoutPods';
+import { type Disk, describeAttachedDisks } from './layoutDisks';
+import type { CloudProviderInput, ProviderInput } from './providerInput';
+import { providerTexts } from './providerTexts';
+
+interface MachineContent {
+  readonly machine: CloudMachine;
+  /** The lines under its name, each from the longest wording to the shortest. */
+  readonly status: readonly { readonly words: readonly string[]; readonly isAmiss: boolean }[];
+  readonly pods: readonly PodItem[];
+  readonly disks: TagItem | undefined;
+  readonly box: Area;
+}
+
+export type Machines = readonly MachineContent[];
+
+const TONE = 'cloud-controller-manager';
+const MIN_MACHINE_PITCH = 56;
+const MIN_WIDTH_FOR_DELETE = 72;
+const HEIGHTS = { name: 22, status: 14, pod: 22, disks: 22, foot: 7 };
+/** The least holds a status and a pod, or two pods, so that most changes move nothing. */
+const MACHINE_HEIGHT = { min: 68, max: 130 };
+const PADDING = 4;
+const ROUTE_LABEL_HEIGHT = 18;
+
+/** The machines that fit side by side, each with a column of `bounds`. */
+export function listMachines(
+  input: ProviderInput,
+  provider: ProviderView,
+  disks: readonly Disk[],
+  bounds: Area,
+): Machines {
+  const all = listUserPods(input.objects);
+  const items = describePods(all);
+  return chooseMachines(provider.machines, bounds.width).map((machine, i, shown) => {
+    const box = getColumn(bounds, i, shown.length, 5);
+    const own = machine.state === 'running' ? all.filter(({ node }) => node === machine.name) : [];
+    return {
+      machine,
+      box,
+      status: describeStatus(input, machine),
+      pods: own.flatMap(({ id }) => items.get(id) ?? []),
+      disks: describeAttachedDisks(disks, machine.name, box.width - 6, input.lang),
+    };
+  });
+}
+
+/** If not all fit, those that do not run are kept. A deleted machine leaves a gap. */
+function chooseMachines(machines: readonly CloudMachine[], width: number): CloudMachine[] {
+  const capacity = Math.floor((width + 5) / MIN_MACHINE_PITCH);
+  return keepHighest(machines, capacity, ({ state }) => Number(state !== 'running'));
+}
+
+function describeStatus(
+  { objects, lang, knowledge }: ProviderInput,
+  { name, state }: CloudMachine,
+): MachineContent['status'] {
+  const texts = providerTexts[lang];
+  const node = objects.get(`node/${name}`);
+  const taints = node?.kind === 'node' ? node.taints.join() : '';
+  const closed = taints.includes('/uninitialized')
+    ? texts.uninitialized
+    : taints.includes('/unschedulable')
+      ? texts.cordoned
+      : [];
+  const own = state === 'running' ? [] : [state === 'deleted' ? texts.deleted : texts.stopped];
+  const known = knowledge?.describeNode(name) ?? {
+    words: own.length > 0 ? [] : closed,
+    isAmiss: true,
+  };
+  return [{ words: own, isAmiss: true }, known].filter(({ words }) => words.length > 0);
+}
+
+/** The height at which the fullest machine shows its pods by name. */
+export function measureMachines(machines: Machines): number {
+  const heights = machines.map(({ status, pods, disks, box }) => {
+    const widest = Math.max(0, ...pods.map((pod) => measurePod(pod, { size: 'small' }).width));
+    const columns = Math.floor((box.width - 2 * PADDING + POD_GAP) / (widest + POD_GAP));
+    const rows = columns > 0 ? Math.ceil(pods.length / columns) : Math.min(2, pods.length);
+    const content =
+      status.length * HEIGHTS.status + rows * HEIGHTS.pod + (disks ? HEIGHTS.disks : 0);
+    return HEIGHTS.name + content + 2;
+  });
+  return clamp(Math.max(...heights), MACHINE_HEIGHT.min, MACHINE_HEIGHT.max);
+}
+
+export function layoutMachine(
+  { lang, lesson }: ProviderInput,
+  { machine: { name, state }, status, pods, disks, box }: MachineContent,
+): Mark[] {
+  const texts = providerTexts[lang];
+  const label = `${texts.machine(name)}. ${texts.machineStates[state]}`;
+  const shape = createNodeMark(
+    {
+      id: `kubelet/${name}`,
+      name,
+      label,
+      isNotReady: state === 'shutdown',
+      isOutline: state === 'deleted',
+    },
+    box,
+  );
+  const nameWidth = measureText(name, 12, 'strong');
+  const canDelete =
+    state !== 'deleted' && !lesson && box.width >= Math.max(MIN_WIDTH_FOR_DELETE, nameWidth + 26);
+  const title = canDelete
+    ? markText(name, 7, 12, 12, 'strong')
+    : markText(truncateText(name, 12, box.width, 'strong'), box.width / 2, 12, 12, 'strong middle');
+  const lines = status.map(({ words, isAmiss }, i) => {
+    const y = HEIGHTS.name + (i + 0.5) * HEIGHTS.status - 1;
+    const style = isAmiss ? 'middle no' : 'middle quiet';
+    return markText(chooseFitting(words, box.width - 4), box.width / 2, y, 12, style);
+  });
+  const [, inside] = splitStack(insetArea(box, PADDING, 0), [
+    HEIGHTS.name + status.length * HEIGHTS.status,
+    {},
+    HEIGHTS.foot,
+  ]);
+  const tag =
+    disks && createTagMark(disks, { x: inside.x, y: box.y + box.height - HEIGHTS.disks - 1 });
+  const room = tag ? leaveRoomForTag(inside, tag) : inside;
+  const podMarks =
+    room.height >= 5 ? layoutPods(pods, room, { prefersNames: box.width >= 76 }) : [];
+  const action = { do: 'machine', target: name, to: 'delete' };
+  const handle = { id: `destroy/${name}`, label: `${texts.deleteMachine}: ${name}`, action };
+  const corner = { x: box.x + box.width - 11, y: box.y + 12 };
+  return [
+    { ...shape, texts: [title, ...lines] },
+    ...placeRow({ ...room, height: room.height + 3 }, [podMarks], { justify: 'center' }),
+    ...(tag ? [tag] : []),
+    ...(canDelete ? [createRoundHandle('delete', handle, corner)] : []),
+  ];
+}
+
+/** The pods stand above the disks' tag, or beside it in a low machine. */
+function leaveRoomForTag(inside: Area, tag: Area): Area {
+  const above = { ...inside, height: inside.height - tag.height - 2 };
+  if (above.height >= 8) return above;
+  return area(
+    tag.x + tag.width + 3,
+    tag.y,
+    Math.max(0, inside.width - tag.width - 3),
+    tag.height - 4,
+  );
+}
+
+export function getNetworkY(routes: Area): number {
+  return routes.y + routes.height - ROUTE_LABEL_HEIGHT;
+}
+
+/** A line under the machines stands for the provider's network. A route joins a machine to it. */
+export function layoutRoutes(
+  { lang }: CloudProviderInput,
+  { routes }: ProviderView,
+  machines: Machines,
+  row: Area,
+): Mark[] {
+  const texts = providerTexts[lang];
+  const joined: Point[] = [];
+  const marks = machines.flatMap(({ machine: { name }, box }) => {
+    const route = routes.find(({ targetNode }) => targetNode === name);
+    const top = { x: getCenter(box).x, y: box.y + box.height };
+    const end = { ...top, y: getNetworkY(row) };
+    if (route) joined.push(end);
+    const words = route ? texts.route(route.destinationCIDR) : texts.noRoute;
+    const item = {
+      id: `route/${name}`,
+      text: chooseFitting(words, box.width),
+      label: `${texts.routeName(name)}: ${words[0]}`,
+    };
+    return [
+      createLinkMark({
+        id: `to route ${name}`,
+        route: [top, end],
+        ...(route ? { tone: TONE } : { state: 'unused' }),
+      }),
+      createLabelMark(
+        { ...item, style: `middle ${route ? 'quiet' : 'no'}` },
+        { ...end, y: end.y + ROUTE_LABEL_HEIGHT / 2 + 1 },
+      ),
+    ];
+  });
+  return joined.length > 1
+    ? [createLinkMark({ id: 'network', route: joined, tone: TONE }), ...marks]
+    : marks;
+}

@@ -1,0 +1,41 @@
+/** What the picture of the cloud provider is drawn from. */
+
+import type { ControllerId } from '../../../actions/controllerSwitches';
+import type { PanelProps } from '../../../hooks/viewProps';
+import type { Lang } from '../../../i18n/text';
+import type { Size } from '../../../scenario/panel';
+import type { Disk } from './layoutDisks';
+
+export interface CloudProviderInput {
+  readonly objects: PanelProps['instant']['objects'];
+  readonly size: Size;
+  readonly lang: Lang;
+  /** The controller that the current sentence is about. */
+  readonly acting: ControllerId | null;
+  /** The time at which to draw the users' requests; null leaves them out. */
+  readonly now: number | null;
+  /** Leaves out the buttons and the outage's switch. */
+  readonly isBare?: boolean;
+  readonly knowledge?: ClusterKnowledge;
+}
+
+/** What a lesson's figure changes in the provider's area. */
+export interface ProviderLesson {
+  /** The kinds of resources to draw. */
+  readonly show: ReadonlySet<string>;
+  /** A fault or limit of the account, in place of the outage's switch. */
+  readonly notice: readonly string[];
+}
+
+/** What the cluster knows of the provider's resources. A lesson and Details show it. */
+export interface ClusterKnowledge {
+  /** With their claims, also those that still wait. */
+  readonly disks: readonly Disk[];
+  /** What the cluster knows of a machine, from the longest wording to the shortest. */
+  readonly describeNode: (name: string) => {
+    readonly words: readonly string[];
+    readonly isAmiss: boolean;
+  };
+}
+
+export type ProviderInput = CloudProviderInput & { readonly lesson?: ProviderLesson };

@@ -1,0 +1,135 @@
+/**
+ * The pods under a row of owners. They stand in one row, so that no pod hides another's lines. Those
+ * that are too many for it share a tray, at which the lines end.
+ */
+
+import { createDeleteAction } from '../../../actions/sampleObjects';
+import type { Lang } from '../../../i18n/text';
+import { type Area, area, getCenter, insetArea } from '../../../viz/geometry';
+import { createBoxMark } from '../../../viz/kit/box';
+import { createRoundHandle } from '../../../viz/kit/handle';
+import { BASE_FONT_SIZE } from '../../../viz/kit/kitMark';
+import { createPodMark, measurePod, type PodItem, type PodOptions } from '../../../viz/kit/pod';
+import type { Mark } from '../../../viz/marks';
+import { measureMarks, measureTracks, placeRow } from '../../../viz/stack';
+import { measureText } from '../../../viz/text';
+import { layoutPods } from '../../map/layoutPods';
+import { objectsTexts } from './objectsTexts';
+
+export interface PodGroup {
+  /** The owner's ID. */
+  readonly id: string;
+  readonly pods: readonly PodItem[];
+  readonly lacksPods: boolean;
+}
+
+/** All pods of a row have the same form. */
+export interface PodForm extends PodOptions {
+  readonly canDelete?: boolean;
+  /** The part of the name that is left out. */
+  readonly omits?: 'suffix' | 'workload';
+}
+
+export interface PlacedPods {
+  readonly marks: readonly Mark[];
+  /** Where lines end, each with the IDs of the pods that it stands for. */
+  readonly ends: readonly { readonly box: Area; readonly ids: readonly string[] }[];
+}
+
+/** Both lists go from the largest form to the smallest. */
+export const NAMED_FORMS: readonly PodForm[] = [
+  { size: 'medium', canDelete: true },
+  { size: 'small', canDelete: true },
+];
+export const SHORT_FORMS: readonly PodForm[] = [
+  { size: 'small', omits: 'suffix', canDelete: true },
+  { size: 'small', omits: 'workload', canDelete: true },
+  { size: 'small', omits: 'workload' },
+  ...[20, 15, 11, 8].map((width) => ({ size: 'cell', width }) as const),
+];
+
+const GAP = { min: 3, max: 14 };
+const DELETE_WIDTH = 12;
+const MISSING_PADDING = 7;
+const TRAY_PADDING = 3;
+/** `layoutPods` lets its last row hang this far below its area. */
+const OVERHANG = 5;
+
+export function measurePodRow({ pods, lacksPods }: PodGroup, form: PodForm, lang: Lang): number {
+  const widths = pods.map((pod) => measureWidth(pod, form));
+  return measureTracks([...widths, lacksPods ? measureMissing(form, lang) : 0], GAP.min);
+}
+
+export function layoutPodRow(group: PodGroup, form: PodForm, row: Area, lang: Lang): PlacedPods {
+  const { pods, lacksPods } = group;
+  const shapes = pods.map((pod) => {
+    const mark = createPodMark(shorten(pod, form), row, {
+      ...form,
+      width: measureWidth(pod, form),
+    });
+    return pod.state === 'terminating' ? { ...mark, className: `${mark.className} leaving` } : mark;
+  });
+  if (lacksPods) shapes.push(createMissingPod(group, form, lang));
+  const spare = (row.width - measurePodRow(group, form, lang)) / (shapes.length + 1);
+  const gap = Math.min(GAP.max, GAP.min + spare);
+  const marks = placeRow(row, shapes, { gap, justify: 'center' });
+  return {
+    marks: [...marks, ...layoutDeleteHandles(pods, marks, lang)],
+    ends: marks.map((box) => ({ box, ids: [box.key] })),
+  };
+}
+
+export function layoutPodTray({ id, pods }: PodGroup, bounds: Area, lang: Lang): PlacedPods {
+  if (pods.length === 0) return { marks: [], ends: [] };
+  const inside = insetArea(bounds, TRAY_PADDING);
+  const marks = layoutPods(pods, { ...inside, height: inside.height - OVERHANG });
+  const filled = marks.length > 0 ? measureMarks(marks) : inside;
+  const box = { ...bounds, height: filled.height + 2 * TRAY_PADDING };
+  const centered = placeRow(box, [marks], { justify: 'center' });
+  return {
+    marks: [
+      createBoxMark({ id: `${id} tray`, variant: 'plain' }, box),
+      ...centered,
+      ...layoutDeleteHandles(pods, centered, lang),
+    ],
+    ends: [{ box, ids: pods.map((pod) => pod.id) }],
+  };
+}
+
+function shorten(pod: PodItem, { omits }: PodForm): PodItem {
+  return omits && pod.suffix !== '' ? { ...pod, [omits]: '' } : pod;
+}
+
+function measureWidth(pod: PodItem, form: PodForm): number {
+  return measurePod(shorten(pod, form), form).width + (form.canDelete ? DELETE_WIDTH : 0);
+}
+
+function measureMissing({ width }: PodForm, lang: Lang): number {
+  return width ?? measureText(objectsTexts[lang].missing, BASE_FONT_SIZE) + 2 * MISSING_PADDING;
+}
+
+function createMissingPod({ id }: PodGroup, form: PodForm, lang: Lang): Mark {
+  const blank = { id, workload: '', suffix: '', tone: 'muted', state: 'pending' } as const;
+  return createBoxMark(
+    { id: `${id} missing`, variant: 'empty', isRound: true, text: objectsTexts[lang].missing },
+    area(0, 0, measureMissing(form, lang), measurePod(blank, form).height),
+  );
+}
+
+/** A pod has a cross if its name leaves room for one. Any other is deleted from its card. */
+function layoutDeleteHandles(pods: readonly PodItem[], marks: readonly Mark[], lang: Lang): Mark[] {
+  return marks.flatMap((mark, i) => {
+    const last = mark.texts?.at(-1);
+    if (!last || pods[i]?.id !== mark.key || pods[i]?.state === 'terminating') return [];
+    const [, namespace, name = ''] = mark.key.split('/');
+    const item = {
+      id: `delete/${name}`,
+      label: objectsTexts[lang].delete(name),
+      action: createDeleteAction(`pod/${name}`, namespace),
+    };
+    const center = { x: mark.x + mark.width - 8.5, y: getCenter(mark).y };
+    const handle = createRoundHandle('delete', item, center);
+    const textEnd = mark.x + last.x + measureText(last.text, last.size, last.className);
+    return textEnd <= handle.x + 0.9 ? handle : [];
+  });
+}

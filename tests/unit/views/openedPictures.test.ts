@@ -1,0 +1,180 @@
+/** The opened components with few and many nodes and pods, at rest and in the middle of a rollout. */
+
+import { describe, expect, test } from 'vitest';
+import { parse, stringify } from 'yaml';
+import { BROKEN_IMAGE } from '../../../src/actions/sampleObjects';
+import { observeWorld } from '../../../src/sim/cluster/assembly/observer';
+import { buildCloudView } from '../../../src/sim/cluster/inspection/cloud-controller-manager/queries';
+import { layoutApiServerGates } from '../../../src/views/apiserver/gates/layoutApiServerGates';
+import { layoutCloudDetails } from '../../../src/views/cloud-controller-manager/layoutCloudDetails';
+import { sheets } from '../../../src/views/cloud-controller-manager/provider/CloudProviderFigure';
+import { layoutCloudProvider } from '../../../src/views/cloud-controller-manager/provider/layoutCloudProvider';
+import { layoutControllerObjects } from '../../../src/views/controller-manager/objects/layoutControllerObjects';
+import { arrangeOpened } from '../../../src/views/map/opened/arrangeOpened';
+import { CONTROLS_HEIGHT } from '../../../src/views/map/opened/frameInsets';
+import { areasOverlap, getCenter } from '../../../src/viz/geometry';
+import type { Mark } from '../../../src/viz/marks';
+import { runTouches } from '../../support/captions';
+import { PICTURE_BOXES } from '../../support/claims';
+import { findMarkProblems } from '../../support/geometry';
+import { readScenarioFile } from '../../support/testApp';
+import { testCases } from '../../support/testCases';
+import { drawOpenedEtcd } from '../player/captions/etcd/opened-ring/picture';
+
+const LAPTOP = { width: 633, height: 290 };
+const PHONE = { width: 362, height: 300 };
+const NODES = [1, 4, 7];
+const PODS = [0, 8, 20];
+const INPUT = {
+  ...{ lang: 'en', size: LAPTOP, acting: null, now: null, family: 'shop' },
+  ...{ request: undefined, progress: 1, sender: 'Bob', hasRules: true },
+  ...{ show: new Set(sheets.panelLayers), isBare: false },
+};
+
+/** A broken release stays in the middle of its rollout. */
+function runShop(nodes: number, pods: number) {
+  const document = parse(readScenarioFile('try-cluster'));
+  document.cluster.nodes = [...'abcdefg'].slice(0, nodes).map((it) => ({ name: `node-${it}` }));
+  const { spec } = document.timeline[0].objects[0];
+  spec.replicas = pods;
+  spec.template.spec.containers[0].resources.requests.cpu = '100m';
+  const release = {
+    do: 'setImage',
+    object: 'deployment/shop',
+    container: '*',
+    image: BROKEN_IMAGE,
+  };
+  const history = runTouches(stringify(document), [[21, release]], 24);
+  return [20e6, 24e6].map((at) => {
+    const eventCount = history.getEventCountAt(at);
+    const world = history.worldAt(eventCount);
+    const objects = observeWorld(world, at, (id) => history.event(id), history.runContext);
+    objects.set('cloud', buildCloudView({ history, at, eventCount, world }));
+    return { ...INPUT, history, objects, instant: { at, objects } };
+  });
+}
+
+/** A picture with menus is checked against the room above them. */
+function drawPictures(moment, box, variant, lang) {
+  const { picture, fontSize } = arrangeOpened('apiserver', box, variant);
+  const scale = fontSize / 12;
+  const size = { width: picture.width / scale, height: picture.height / scale };
+  const input = { ...moment, size, lang };
+  const aboveMenus = { ...size, scale, height: size.height - CONTROLS_HEIGHT };
+  const view = { objects: moment.objects, size: box, variant, lang };
+  const { ring, keys } = drawOpenedEtcd(moment.history, moment.instant.at, view);
+  return {
+    ring,
+    keys,
+    gates: { ...aboveMenus, marks: layoutApiServerGates(input) },
+    shop: { ...aboveMenus, marks: layoutControllerObjects(input) },
+    nodes: { ...aboveMenus, marks: layoutControllerObjects({ ...input, family: 'node' }) },
+    provider: { ...size, scale, marks: layoutCloudProvider(input) },
+    details: { ...layoutCloudDetails(input), scale },
+  };
+}
+
+const list = (marks: readonly Mark[], start: string) =>
+  marks.filter(({ key }) => key.startsWith(start));
+const get = (marks: readonly Mark[], start: string) =>
+  list(marks, start)[0] ?? expect.fail(`no ${start}`);
+
+testCases(
+  NODES.flatMap((nodes) => PODS.map((pods) => [nodes, pods])),
+  ([nodes, pods]) => NODES.indexOf(nodes) === PODS.indexOf(pods),
+)('the pictures are in order with %i nodes and %i pods', (nodes, pods) => {
+  const problems = [];
+  for (const moment of runShop(nodes, pods))
+    for (const [width, height, variant, minFontSize] of PICTURE_BOXES)
+      for (const lang of ['en', 'ko']) {
+        const pictures = drawPictures(moment, { width, height }, variant, lang);
+        for (const [name, drawn] of Object.entries(pictures))
+          for (const problem of findMarkProblems(drawn, minFontSize))
+            problems.push(`${name} at ${width}x${height} in ${lang}: ${problem}`);
+        expect(list(pictures.shop.marks, 'pod/').length).toBeGreaterThanOrEqual(pods);
+      }
+  expect([...new Set(problems)]).toEqual([]);
+});
+
+describe('with three nodes and three pods', () => {
+  const [resting, rolling] = runShop(3, 3);
+
+  test.each([LAPTOP, PHONE])(
+    'a rollout has one row of pods, a color for each version, and a line to each pod at $width',
+    (size) => {
+      const marks = layoutControllerObjects({ ...rolling, size });
+      const pods = list(marks, 'pod/');
+      expect(pods.map(({ className }) => /tone-(\w+)/.exec(className)[1])).toEqual([
+        'w1',
+        'w1',
+        'w1',
+        'w2',
+      ]);
+      expect(new Set(pods.map(({ y }) => y)).size).toBe(1);
+      for (const pod of pods) {
+        const line = get(marks, `owned by ${rolling.objects.get(pod.key).owner}`);
+        const corners = [...line.parts[0].path.matchAll(/([\d.]+)[ ,]([\d.]+)/g)];
+        const distances = corners.map(([, x, y]) =>
+          Math.hypot(line.x + Number(x) - getCenter(pod).x, line.y + Number(y) - pod.y),
+        );
+        expect(Math.min(...distances)).toBeLessThan(1);
+      }
+    },
+  );
+
+  test('a phone offers both releases', () => {
+    const keys = layoutControllerObjects({ ...resting, size: PHONE }).map(({ key }) => key);
+    expect(keys).toEqual(expect.arrayContaining(['release/shop', 'break/shop']));
+  });
+
+  test.each([
+    ['service', 'service/default/shop'],
+    ['cloudNode', 'kubelet/node-a'],
+    ['route', 'network'],
+  ])('the cloud’s %s controller points at %s', (controller, key) => {
+    const marks = layoutCloudProvider(resting);
+    const arrow = get(marks, `from ${controller}`);
+    const reach = {
+      x: arrow.x - 1,
+      y: arrow.y - 1,
+      width: arrow.width + 6,
+      height: arrow.height + 2,
+    };
+    expect(areasOverlap(reach, get(marks, `controller/${controller}`))).toBe(true);
+    expect(
+      areasOverlap(
+        reach,
+        marks.find((mark) => mark.key === key),
+      ),
+    ).toBe(true);
+  });
+
+  test('the cloud’s Details has all of its picture, and the calls', () => {
+    const input = { ...resting, size: { width: 680, height: 400 } };
+    const keys = layoutCloudProvider(input).map(({ key }) => key);
+    expect(layoutCloudDetails(input).marks.map(({ key }) => key)).toEqual(
+      expect.arrayContaining([...keys, 'answer call routes']),
+    );
+  });
+
+  test.each([0, 3, 6])(
+    'the sender and etcd stay at the ends of the road after %i gates',
+    (passed) => {
+      const request = {
+        passed,
+        from: 0,
+        sender: 'Anonymous',
+        title: 'Pod',
+        stamp: '',
+        gained: '',
+        refusal: '',
+        watchers: [],
+      };
+      const marks = layoutApiServerGates({ ...resting, request });
+      for (const end of [get(marks, 'sender'), get(marks, 'store')])
+        expect(Math.abs(getCenter(end).y - getCenter(get(marks, 'road')).y)).toBeLessThan(3);
+      const things = [...list(marks, 'sender'), get(marks, 'store'), get(marks, 'gate/entrance')];
+      expect(things.filter((thing) => areasOverlap(thing, get(marks, 'request')))).toEqual([]);
+    },
+  );
+});
