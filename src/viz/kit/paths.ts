@@ -60,6 +60,8 @@ export function buildHatch(width: number, height: number, radius: number, pitch:
 
 /** Diagonal stripes in an upright strip, like a road barrier. */
 export function buildStripes({ x, y, width, height }: Area): string {
+  // A box has no width for a moment while the window is resized.
+  if (width <= 0) return '';
   const clampY = (value: number) => y + Math.max(0, Math.min(height, value));
   let path = '';
   for (let top = 0; top < height + width; top += 1.5 * width) {
