@@ -88,7 +88,7 @@ test('a line, a lasso, taps and keys create the same partition, in every store',
   await openCutTool(page);
   await stroke(page, await getLineBetween(page, 'n3', 'n4'));
   const byLine = await getCutResult(page);
-  await expect(page.locator('.cap-stores [aria-label$=", cut"]')).toHaveCount(12);
+  await expect(page.locator('.cap-stores .kit-link[aria-label*=", cut"]')).toHaveCount(12);
 
   await openCutTool(page);
   const [four, five] = [await getNodeCenter(page, 'n4'), await getNodeCenter(page, 'n5')];
