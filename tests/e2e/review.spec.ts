@@ -69,7 +69,11 @@ test(
     await open(page, '#/review/etcd');
     await page.getByRole('link', { name: 'Test of the whole course' }).click();
     await expect(page.locator('.test-track')).toHaveText(`1 of ${2 * LESSON_PATH.length}`);
+    const course = page.getByRole('banner').getByRole('link', { name: 'Course' });
+    await expect(course).toBeVisible();
     await page.goBack();
+    await expect(page.locator('.summary-sheet')).toBeVisible();
+    await expect(course).toBeVisible();
     await page.getByRole('table').getByRole('link', { name: 'Yes' }).first().click();
     await expect(page).toHaveTitle(/The run behind the answer/);
   },

@@ -12,8 +12,8 @@ import { isPictureStop } from '../catalog/coursePath';
 import { readIncomingFile } from '../files/incomingFile';
 import { KeptCopies } from '../notices/KeptCopies';
 import { storageTexts } from '../notices/storageTexts';
-import { useTestHistory } from '../review/testHistory';
 import { importWork, useAllWork } from '../saved-work/savedWork';
+import { useTestHistory } from '../saved-work/testHistory';
 import { importPlayedTalks, readPlayedTalks } from '../talk/playedTalks';
 import { formatProgressFile, mergeProgress, parseProgressFile } from './progressFile';
 

@@ -1,16 +1,17 @@
 import '../../styles/home.css';
 import '../../styles/homeBreakpoints.css';
+import '../home/contents.css';
 import './reviewPage.css';
 import { useOrreryState } from '../../hooks/useOrrery';
 import { type Chapter, findChapter } from '../catalog/lessonPath';
+import { HomeBar } from '../home/HomeBar';
 import { Notice } from '../notices/Notice';
-import { Header } from '../workspace/Header';
 
 /** The header of a chapter's summary and of a self-test. */
-export function ReviewBar({ title }: { readonly title: string }) {
+export function ReviewBar() {
   return (
     <>
-      <Header title={title} />
+      <HomeBar />
       <Notice />
     </>
   );

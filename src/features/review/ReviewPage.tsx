@@ -23,7 +23,7 @@ export default function ReviewPage() {
   const labels = reviewTexts[lang];
   return (
     <div className="page home review-page" data-busy={status === 'loading'}>
-      <ReviewBar title={labels.review} />
+      <ReviewBar />
       <main id="stage" tabIndex={-1} className="review-body">
         <div className="review-side">
           <div className="review-actions">

@@ -7,6 +7,7 @@ import { createStore } from 'zustand/vanilla';
 import { useOrreryState } from '../../hooks/useOrrery';
 import { COURSE_SLUG } from '../catalog/lessonPath';
 import { ReviewLinks } from '../lesson/ReviewLinks';
+import { useTestHistory } from '../saved-work/testHistory';
 import { ReviewBar, useChapter } from './ReviewBar';
 import { RunLink } from './RunLink';
 import { reviewTexts } from './reviewTexts';
@@ -20,7 +21,6 @@ import {
   updateMissed,
 } from './selfTest';
 import { TestQuestionView } from './TestQuestionView';
-import { useTestHistory } from './testHistory';
 
 interface OpenTest {
   readonly test: SelfTest;
@@ -57,10 +57,11 @@ export default function SelfTestPage() {
   const solved = test.filter(({ isSolved }) => isSolved).length;
   return (
     <div className="page home review-page">
-      <ReviewBar
-        title={chapter ? `${labels.selfTest}: ${chapter.name[lang]}` : labels.courseTest}
-      />
+      <ReviewBar />
       <main id="stage" tabIndex={-1} className="self-test">
+        <p className="test-name">
+          {chapter ? `${labels.selfTest}: ${chapter.name[lang]}` : labels.courseTest}
+        </p>
         <div className="test-track" role="img" aria-label={labels.track(solved, test.length)}>
           {question !== null && (
             <span>
