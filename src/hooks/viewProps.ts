@@ -100,3 +100,6 @@ interface ViewObjects extends ObjectSource {
 
 /** True in a lab that says "Solved". A problem that is left then was no part of its task. */
 export const IsSolvedContext = createContext(false);
+
+/** In pixels. In a box this low, a picture's companion sums itself up in one row. */
+export const MAX_COMPANION_ROW_HEIGHT = 48;

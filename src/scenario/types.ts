@@ -83,7 +83,7 @@ export interface Try {
   readonly text: LocalizedText;
   /** The try is ticked once a caption reports this. */
   readonly outcome: string;
-  /** The handle that invites the first touch: its key, or the first part of that. */
+  /** The handle that gets a halo while this try is next: its key, or the first part of that. */
   readonly handle?: string | undefined;
 }
 

@@ -1,5 +1,6 @@
 /** Draws the home page's first picture, which then needs neither the simulation nor the layout code. */
 
+import { MAX_COMPANION_ROW_HEIGHT } from '../../src/hooks/viewProps';
 import type { Lang } from '../../src/i18n/text';
 import { InProcessPlayer } from '../../src/player/inProcessPlayer';
 import type { Size } from '../../src/scenario/panel';
@@ -7,6 +8,7 @@ import type { Scenario } from '../../src/scenario/types';
 import { applyFrame, EMPTY_INSTANT } from '../../src/store/instant';
 import type { FirstMarkup, FirstPicture } from '../../src/store/services/library';
 import { layoutMachine } from '../../src/views/charts/folded/layoutMachine';
+import { layoutMachineRow } from '../../src/views/charts/folded/layoutMachineRow';
 import { buildMapModel } from '../../src/views/map/buildMapModel';
 import { layoutMap } from '../../src/views/map/layoutMap';
 import { layoutMotion } from '../../src/views/map/layoutMotion';
@@ -29,9 +31,9 @@ const SIZES: readonly (Size & { readonly companion: Size })[] = [
   { width: 708, height: 524, companion: { width: 278, height: 522 } }, // 1024×768
   { width: 592, height: 230, companion: { width: 220, height: 228 } }, // 844×340
   { width: 504, height: 864, companion: { width: 278, height: 862 } }, // 820×1100
-  { width: 396, height: 505, companion: { width: 394, height: 300 } }, // 412×785
-  { width: 374, height: 384, companion: { width: 372, height: 300 } }, // 390×664
-  { width: 344, height: 360, companion: { width: 342, height: 300 } }, // 360×640
+  { width: 396, height: 505, companion: { width: 382, height: 36 } }, // 412×785
+  { width: 374, height: 384, companion: { width: 360, height: 36 } }, // 390×664
+  { width: 344, height: 360, companion: { width: 330, height: 36 } }, // 360×640
 ];
 /** A finger's target, as in viz/useHandles.ts. */
 const TARGET_PIXELS = 44;
@@ -53,12 +55,11 @@ export async function renderFirstPicture(scenario: Scenario): Promise<RenderedPi
   const sentence =
     captions?.captions.findLast((caption) => caption.sentence && caption.at <= at)?.sentence ??
     scenario.description;
-  const draw = (size: Size, companion: Size, lang: Lang): FirstMarkup => ({
-    picture: drawMap(model, at, size, lang),
-    companion: toMarkup(
-      layoutMachine({ view: statechart, objects, size: companion, variant: 'study', lang }),
-    ),
-  });
+  const draw = (size: Size, companion: Size, lang: Lang): FirstMarkup => {
+    const layout = companion.height > MAX_COMPANION_ROW_HEIGHT ? layoutMachine : layoutMachineRow;
+    const chart = { view: statechart, objects, size: companion, variant: 'study', lang } as const;
+    return { picture: drawMap(model, at, size, lang), companion: toMarkup(layout(chart)) };
+  };
   const drawings = await withDom(() =>
     SIZES.map(({ companion, ...size }) => ({
       ...size,

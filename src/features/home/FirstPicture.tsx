@@ -14,6 +14,8 @@ import type { FirstDrawing } from '../../store/services/library';
 import { TryList } from '../workspace/TryList';
 import { handOverTouches } from './handOverTouches';
 
+const MAX_STRETCH = 3;
+
 interface Props {
   /** The element in which the live picture will appear. */
   readonly live: RefObject<HTMLElement | null>;
@@ -36,6 +38,11 @@ export function FirstPicture({ live, onDrawn, onReplaced }: Props) {
     if (box.current === null || companion.current === null || markup.data === undefined) return;
     box.current.innerHTML = markup.data.picture;
     companion.current.innerHTML = markup.data.companion;
+    // The nearest drawing may have a row of states where this window has the whole statechart, or
+    // the reverse.
+    const chart = companion.current.querySelector('svg');
+    const ratio = (chart?.viewBox?.baseVal.height ?? 0) / companion.current.clientHeight;
+    if (Math.max(ratio, 1 / ratio) > MAX_STRETCH) chart?.remove();
   }, [box, markup.data]);
   useEffect(() => {
     if (row.current === null || live.current === null) return;

@@ -12,7 +12,8 @@ import { getStory } from './story';
 // Naming an action needs the actions' definitions, which load after the first picture.
 const StorySteps = lazyComponent(() => import('./StorySteps'));
 
-export function StoryBar(): ReactElement {
+/** A short bar counts the marks instead of drawing them, and leaves the speed to its owner. */
+export function StoryBar({ isShort = false }: { readonly isShort?: boolean }): ReactElement {
   const { store, session } = useOrrery();
   const story = getStory({ store, session });
   useEffect(() => story.start(), [story]);
@@ -21,8 +22,10 @@ export function StoryBar(): ReactElement {
   return (
     <div className="story-bar">
       <PlaybackButtons />
-      <div className="story-steps">{hasMarks && <StorySteps story={story} />}</div>
-      <SpeedSelect />
+      <div className="story-steps">
+        {hasMarks && <StorySteps story={story} isShort={isShort} />}
+      </div>
+      {!isShort && <SpeedSelect />}
     </div>
   );
 }

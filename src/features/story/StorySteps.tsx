@@ -16,7 +16,12 @@ const PRELOADED_COMMANDS = 3;
 /** The output and steps of the command at the cursor come first. */
 const PRELOAD_DELAY_MS = 600;
 
-export default function StorySteps({ story }: { readonly story: Story }): ReactElement {
+interface StoryStepsProps {
+  readonly story: Story;
+  readonly isShort: boolean;
+}
+
+export default function StorySteps({ story, isShort }: StoryStepsProps): ReactElement {
   const { marks, current } = useStore(story.markStore);
   const context = useWordingContext(
     useMemo(() => marks.flatMap((mark) => (mark.kind === 'step' ? mark.step.rows : [])), [marks]),
@@ -45,7 +50,11 @@ export default function StorySteps({ story }: { readonly story: Story }): ReactE
     story.show(mark);
     setOpen(false);
   }
-  const label = (
+  const label = isShort ? (
+    <div className="story-count">
+      {texts.stepCount(current + 1, marks.length)} <span className="sr-only">{texts.allSteps}</span>
+    </div>
+  ) : (
     <>
       <svg className="line-icon" viewBox="0 0 16 16" aria-hidden="true">
         <path d="M1 3h1m3 0h10M1 8h1m3 0h10M1 13h1m3 0h10" />
@@ -55,7 +64,7 @@ export default function StorySteps({ story }: { readonly story: Story }): ReactE
   );
   return (
     <>
-      <MarkRow {...shared} label={texts.steps} onChoose={choose} />
+      {!isShort && <MarkRow {...shared} label={texts.steps} onChoose={choose} />}
       <Menu className="story-all" title={texts.allSteps} {...{ label, isOpen }} onOpen={setOpen}>
         <SentenceList {...shared} label={texts.allSteps} onChoose={choose} />
       </Menu>

@@ -1,10 +1,8 @@
 import { useShallow } from 'zustand/react/shallow';
 import { useOrreryState } from '../../hooks/useOrrery';
-import type { Scenario } from '../../scenario/types';
 import { hasReachedOutcome } from '../../store/captions';
-import { getOpenedPart } from '../../store/panelSelectors';
 import type { State } from '../../store/store';
-import { COMPONENT_TRIES } from './componentTries';
+import { getSuggestions } from './currentTries';
 import { TryList } from './TryList';
 
 /**
@@ -15,11 +13,6 @@ export function Tries() {
   const scenario = useOrreryState(getSuggestions);
   const outcomes = useOrreryState(useShallow(listReachedOutcomes));
   return scenario && <TryList scenario={scenario} outcomes={outcomes} />;
-}
-
-function getSuggestions(state: State): Pick<Scenario, 'tries' | 'relatedLesson'> | undefined {
-  const part = getOpenedPart(state);
-  return part === null || part === 'node' ? state.run?.input.scenario : COMPONENT_TRIES[part];
 }
 
 function listReachedOutcomes(state: State): string[] {

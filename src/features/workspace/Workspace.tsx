@@ -36,6 +36,7 @@ import { useTouchPlayback } from '../playback/useTouchPlayback';
 import { StoryBar } from '../story/StoryBar';
 import Transport from '../timeline/Transport';
 import { ScaleNote } from '../users/ScaleNote';
+import { CompanionRow } from './CompanionRow';
 import { Dock, type DockPanels, type DockPlace, type Slide } from './Dock';
 import { ViewButton } from './Header';
 import { Companion, Picture } from './Picture';
@@ -135,7 +136,8 @@ export function Workspace(props: WorkspaceProps) {
       instant.at >= (labRules?.start ?? 0) &&
       (triesId === undefined || triesId === run.input.scenario.id),
   );
-  const invitedHandle = useInvitedHandle(ref);
+  const storyRow = useOrreryState(getStoryRow);
+  const invitedHandle = useInvitedHandle(ref, showsTries && storyRow === undefined);
   const isProjectedMap =
     useOrreryState(hasMap) && variant === 'projector' && (!labRules || !!slide);
   const hasMachines = useOrreryState(({ run }) => !!run?.input.scenario.cluster.kube?.controlPlane);
@@ -164,7 +166,6 @@ export function Workspace(props: WorkspaceProps) {
     ({ comparedBranch, view }) => comparedBranch === null && view.followed === '',
   );
   const hasRoomBeside = width >= MIN_COMPANION_WIDTHS[isMaximized ? 'alone' : 'withDock'];
-  // Without room beside the picture, tries.css puts the companion below the controls.
   const hasRoomBelow = showsTries && !compact && width < MIN_COMPANION_WIDTHS.alone;
   const hasStatechart = useOrreryState(
     (state) => (getStagePanel(state)?.name ?? '') in PANEL_MACHINES,
@@ -178,7 +179,6 @@ export function Workspace(props: WorkspaceProps) {
   const isCompanionInDock = !isCompanionOnStage && hasStatechart && dockPlace === 'side';
   // An embedded page has no dock for a card's details.
   const hasCards = showsTries && isMaximized && !compact && isSinglePicture;
-  const storyRow = useOrreryState(getStoryRow);
   const Main = isNested ? 'div' : 'main';
   return (
     <RenderSlotContext value="page">
@@ -225,7 +225,8 @@ export function Workspace(props: WorkspaceProps) {
                 </p>
               )}
             </section>
-            {isCompanionOnStage && companion}
+            {hasRoomBeside && companion}
+            {hasRoomBelow && <CompanionRow isStatechart={hasStatechart}>{companion}</CompanionRow>}
           </div>
           <ScaleNote />
           {isReady && props.tools}
@@ -235,7 +236,9 @@ export function Workspace(props: WorkspaceProps) {
           )}
           {compact !== 'none' && (
             <div className={`stage-transport ${labRules ? 'without-branches' : ''}`}>
-              {isReady && showsTries && <TriesTransport hasDock={!compact} />}
+              {isReady && showsTries && (
+                <TriesTransport hasDock={!compact} isShort={hasShortBar(width, height)} />
+              )}
               {isReady && !showsTries && (
                 <StepPlayingTransport
                   isLow={height < MIN_USERS_BAND_HEIGHT && dockPlace !== 'column'}
@@ -278,6 +281,11 @@ function getStoryRow(state: State): 'title' | 'notes' | 'question' | undefined {
   const shown = isReceived ? notes : listValidNotes(state);
   if (shown.some(({ options }) => options)) return 'question';
   return shown.length > 0 ? 'notes' : isReceived ? 'title' : undefined;
+}
+
+/** On a phone, and where tries.css lets the bar share its row with the tries. */
+function hasShortBar(width: number, height: number): boolean {
+  return width < 560 || (width < 1000 && height < 380);
 }
 
 function placeDock(width: number, height: number, isProjectedMap: boolean): DockPlace {

@@ -44,12 +44,13 @@ export const COMPONENT_TRIES: Readonly<
         outcome: 'workLeftUndone',
       },
       {
-        text: { en: 'Release a broken version', ko: '고장 난 버전 배포하기' },
-        outcome: 'rolloutStalled',
-      },
-      {
         text: { en: 'Delete the ReplicaSet', ko: '레플리카셋 삭제하기' },
         outcome: 'replicaSetReplaced',
+      },
+      // This comes last, because a broken version's ReplicaSet never gets its pods back.
+      {
+        text: { en: 'Release a broken version', ko: '고장 난 버전 배포하기' },
+        outcome: 'rolloutStalled',
       },
     ],
   },

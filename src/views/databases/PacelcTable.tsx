@@ -7,7 +7,7 @@
 import './pacelcTable.css';
 import { useOrreryState } from '../../hooks/useOrrery';
 import { usePanelSelection } from '../../hooks/usePanelSelection';
-import type { PanelProps } from '../../hooks/viewProps';
+import { MAX_COMPANION_ROW_HEIGHT, type PanelProps } from '../../hooks/viewProps';
 import type { LaneView } from '../../sim/databases/laneView';
 import type { PacelcCase, PacelcEvidence } from '../../sim/databases/measure/evidence';
 import { getStoreName } from '../../sim/databases/settings';
@@ -37,6 +37,7 @@ export default function PacelcTable({ instant, size, variant }: PanelProps) {
     return awaitsReadTimeout ? texts.wait : texts[half.name][isCut ? 'whileCut' : 'whileWhole'];
   }
 
+  if (size.height <= MAX_COMPANION_ROW_HEIGHT) return <CaseRow evidence={evidence} lanes={lanes} />;
   return (
     <section
       className="pacelc"
@@ -62,6 +63,30 @@ interface CaseCellProps {
   readonly name: PacelcCase;
   readonly evidence: readonly PacelcEvidence[];
   readonly lanes: readonly LaneView[];
+}
+
+/** The four cases by their letters, each in the color of the first store that has shown it. */
+function CaseRow({ evidence, lanes }: Omit<CaseCellProps, 'name'>) {
+  const lang = useOrreryState(({ view }) => view.lang);
+  return (
+    <p className="pacelc-row">
+      <b>PACELC</b>
+      {HALVES.flatMap(({ cases }) => cases).map((name) => {
+        const shownBy = evidence.find((item) => item.case === name)?.read.lane;
+        const lane = lanes.find((other) => other.name === shownBy);
+        return (
+          <b
+            key={name}
+            className={`pacelc-case tone-${lane ? getStoreTone(lane) : 'muted'}`}
+            data-case={name}
+            data-filled={lane !== undefined}
+          >
+            {name} {lane && <span className="sr-only">{getStoreName(lane, lanes, lang)}</span>}
+          </b>
+        );
+      })}
+    </p>
+  );
 }
 
 function CaseCell({ name, evidence, lanes }: CaseCellProps) {

@@ -28,11 +28,13 @@ import {
   layoutMachine,
   type MachineInput,
 } from '../../../src/views/charts/folded/layoutMachine';
+import { layoutMachineRow } from '../../../src/views/charts/folded/layoutMachineRow';
 import { readOccupancy } from '../../../src/views/charts/folded/occupancy';
 import { findTokenTrips } from '../../../src/views/charts/folded/tokenTrips';
 import { area, areasOverlap, containsArea, getRoutePosition } from '../../../src/viz/geometry';
 import { measureText } from '../../../src/viz/text';
 import { runTouches } from '../../support/captions';
+import { findMarkProblems } from '../../support/geometry';
 
 const RUNS: Readonly<Record<FoldedChartId, History>> = {
   raft: runTouches(
@@ -133,6 +135,17 @@ test.each([
 );
 
 describe.each(MACHINES)('the folded %s statechart', (machine) => {
+  test.each([290, 360, 690])('names every occupied state in a row of %i px', async (width) => {
+    const { view, objects } = await show({ machine });
+    const occupied = readOccupancy(view, objects).tokens.map(({ state }) => `state/${state}`);
+    for (const lang of ['en', 'ko'] as const) {
+      const row = layoutMachineRow({ view, objects, size: { width, height: 28 }, lang });
+      const named = row.marks.filter(({ state, texts }) => state === 'lit' && texts.length > 0);
+      expect(new Set(named.map(({ key }) => key))).toEqual(new Set(occupied));
+      expect(findMarkProblems(row, 12)).toEqual([]);
+    }
+  });
+
   test('accounts for every state and transition of its definition, and has words for them', async () => {
     const { states, edges } = (await show({ machine })).view;
     const whole = getChartShape((findStatechart(machine) ?? expect.fail()).definition);

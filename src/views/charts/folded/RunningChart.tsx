@@ -7,7 +7,7 @@ import { type ReactElement, useContext, useState } from 'react';
 import { CaptionContext } from '../../../hooks/captionContext';
 import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
 import { useRunQuery } from '../../../hooks/useRunQuery';
-import type { PanelProps } from '../../../hooks/viewProps';
+import { MAX_COMPANION_ROW_HEIGHT, type PanelProps } from '../../../hooks/viewProps';
 import type { Firing, FoldedChartId } from '../../../sim/kube/contract/foldedChart';
 import { hasTries } from '../../../store/actionSelectors';
 import type { State } from '../../../store/store';
@@ -21,6 +21,7 @@ import {
   holdBack,
 } from './chartRequest';
 import { FoldedChart } from './FoldedChart';
+import { StateRow } from './StateRow';
 
 interface RunningChartProps extends Pick<PanelProps, 'instant' | 'size' | 'variant'> {
   readonly machine: FoldedChartId;
@@ -79,18 +80,16 @@ export function RunningChart(props: RunningChartProps): ReactElement {
   }
 
   if (view === undefined) return <div data-busy={error === null || undefined} style={size} />;
+  const path = holdBack(dropPartialCounts(view.path, caption), instant.at, focus);
+  const content = {
+    view: { ...view, path: dropBeforeOpening(path, instant.at, openingAt) },
+    objects: instant.objects,
+    subject: machine === 'raft' ? member : focus?.subject,
+  };
+  if (size.height <= MAX_COMPANION_ROW_HEIGHT) return <StateRow {...content} />;
   return (
     <FoldedChart
-      view={{
-        ...view,
-        path: dropBeforeOpening(
-          holdBack(dropPartialCounts(view.path, caption), instant.at, focus),
-          instant.at,
-          openingAt,
-        ),
-      }}
-      objects={instant.objects}
-      subject={machine === 'raft' ? member : focus?.subject}
+      {...content}
       size={size}
       variant={variant}
       isPinned={props.isPinned}

@@ -24,9 +24,9 @@ export interface FoldedTexts {
 
 const en: FoldedTexts = {
   titles: {
-    raft: ['The state machine of each member', 'A member’s state machine', 'State machine'],
-    replicaSet: ['The ReplicaSet controller', 'ReplicaSet controller'],
-    scheduling: ['The scheduler’s state machine', 'The scheduler'],
+    raft: ['The state machine of each member', 'A member’s state machine', 'State machine', 'Raft'],
+    replicaSet: ['The ReplicaSet controller', 'ReplicaSet controller', 'ReplicaSet'],
+    scheduling: ['The scheduler’s state machine', 'Scheduler'],
   },
   states: {
     follower: ['It copies the leader’s log. Each heartbeat resets its timer.', 'Follower'],
@@ -112,8 +112,8 @@ const en: FoldedTexts = {
 
 const ko: FoldedTexts = {
   titles: {
-    raft: ['각 멤버의 상태도', '멤버의 상태도', '상태도'],
-    replicaSet: ['레플리카셋 컨트롤러의 상태도', '레플리카셋 컨트롤러'],
+    raft: ['각 멤버의 상태도', '멤버의 상태도', '상태도', 'Raft'],
+    replicaSet: ['레플리카셋 컨트롤러의 상태도', '레플리카셋 컨트롤러', '레플리카셋'],
     scheduling: ['스케줄러의 상태도', '스케줄러'],
   },
   states: {

@@ -72,7 +72,7 @@ export function layoutMachine(input: MachineInput): MachineDrawing {
       tokens: tokens.filter(({ state }) => state === name),
     }));
   const edges = view.edges.map((edge) => describeEdge(edge, occupancy, input));
-  const tone = isOff ? 'muted' : getTone(view.machine);
+  const tone = isOff ? 'muted' : getMachineTone(view.machine);
   const chart = layoutFoldedChart({ tone, states, edges }, body, fontSize);
   const pin =
     input.isPinned === undefined ? [] : [createPinMark(input.isPinned, texts, header, fontSize)];
@@ -89,7 +89,7 @@ export function layoutMachine(input: MachineInput): MachineDrawing {
   return { ...size, marks, routes: chart.routes, machine: view.machine, occupancy, fontSize };
 }
 
-function getTone(machine: FoldedChartId): Tone {
+export function getMachineTone(machine: FoldedChartId): Tone {
   if (machine === 'raft') return 'etcd';
   if (machine === 'scheduling') return 'scheduler';
   if (machine === 'request') return 'apiserver';

@@ -12,7 +12,7 @@ export interface MachineTexts extends Omit<FoldedTexts, 'titles'> {
 }
 
 type Words = Pick<MachineTexts, 'states' | 'edges'>;
-type Act = readonly [name: string, condition: string];
+type Act = readonly [name: string, shortName: string, condition: string];
 
 export const REQUEST_TEXTS: Readonly<Record<Lang, Words & Pick<MachineTexts, 'titles'>>> = {
   en: {
@@ -92,58 +92,64 @@ export const RECONCILE_TEXTS: Readonly<Record<Lang, Words>> = {
 
 const ACTS = {
   deployment: {
-    en: ['Scale ReplicaSets', 'a count or the version differs'],
-    ko: ['레플리카셋 조정', '개수나 버전이 다름'],
+    en: ['Scale ReplicaSets', 'Scale', 'a count or the version differs'],
+    ko: ['레플리카셋 조정', '조정', '개수나 버전이 다름'],
   },
-  garbageCollector: { en: ['Delete it', 'its owner is gone'], ko: ['삭제', '소유자가 사라짐'] },
+  garbageCollector: {
+    en: ['Delete it', 'Delete', 'its owner is gone'],
+    ko: ['삭제', '삭제', '소유자가 사라짐'],
+  },
   endpointSlice: {
-    en: ['Write the list', 'the pods differ from the list'],
-    ko: ['목록 고치기', '파드가 목록과 다름'],
+    en: ['Write the list', 'Write', 'the pods differ from the list'],
+    ko: ['목록 고치기', '수정', '파드가 목록과 다름'],
   },
-  cronJob: { en: ['Create a Job', 'a run is due'], ko: ['잡 생성', '실행할 때가 됨'] },
+  cronJob: {
+    en: ['Create a Job', 'Create', 'a run is due'],
+    ko: ['잡 생성', '생성', '실행할 때가 됨'],
+  },
   job: {
-    en: ['Create or delete pods', 'too few or too many run'],
-    ko: ['파드 생성 또는 삭제', '파드가 모자라거나 남음'],
+    en: ['Create or delete pods', 'Adjust', 'too few or too many run'],
+    ko: ['파드 생성 또는 삭제', '조정', '파드가 모자라거나 남음'],
   },
   statefulSet: {
-    en: ['Create or delete a pod', 'the next pod is not as it should be'],
-    ko: ['파드 하나 생성 또는 삭제', '다음 파드가 의도와 다름'],
+    en: ['Create or delete a pod', 'Adjust', 'the next pod is not as it should be'],
+    ko: ['파드 하나 생성 또는 삭제', '조정', '다음 파드가 의도와 다름'],
   },
   binder: {
-    en: ['Bind or provision', 'the claim can get a volume'],
-    ko: ['바인딩 또는 프로비저닝', '클레임에 줄 볼륨이 있음'],
+    en: ['Bind or provision', 'Bind', 'the claim can get a volume'],
+    ko: ['바인딩 또는 프로비저닝', '바인딩', '클레임에 줄 볼륨이 있음'],
   },
   protection: {
-    en: ['Change the finalizer', 'it is new, or deleted and free'],
-    ko: ['파이널라이저 변경', '새 볼륨이거나 삭제해도 됨'],
+    en: ['Change the finalizer', 'Change', 'it is new, or deleted and free'],
+    ko: ['파이널라이저 변경', '변경', '새 볼륨이거나 삭제해도 됨'],
   },
   namespace: {
-    en: ['Delete its contents', 'it is being deleted'],
-    ko: ['안의 오브젝트 삭제', '삭제 중임'],
+    en: ['Delete its contents', 'Delete', 'it is being deleted'],
+    ko: ['안의 오브젝트 삭제', '삭제', '삭제 중임'],
   },
   serviceAccount: {
-    en: ['Create the account', 'it is missing'],
-    ko: ['어카운트 생성', '어카운트가 없음'],
+    en: ['Create the account', 'Create', 'it is missing'],
+    ko: ['어카운트 생성', '생성', '어카운트가 없음'],
   },
   node: {
-    en: ['Mark or taint', 'a node needs attention'],
-    ko: ['표시 또는 테인트', '살펴야 할 노드가 있음'],
+    en: ['Mark or taint', 'Mark', 'a node needs attention'],
+    ko: ['표시 또는 테인트', '표시', '살펴야 할 노드가 있음'],
   },
   service: {
-    en: ['Call the provider', 'a load balancer is due or left over'],
-    ko: ['공급자 호출', '로드밸런서가 필요하거나 남음'],
+    en: ['Call the provider', 'Call', 'a load balancer is due or left over'],
+    ko: ['공급자 호출', '호출', '로드밸런서가 필요하거나 남음'],
   },
   cloudNode: {
-    en: ['Ask the provider', 'the Node lacks facts'],
-    ko: ['공급자에 묻기', '노드에 정보가 필요함'],
+    en: ['Ask the provider', 'Ask', 'the Node lacks facts'],
+    ko: ['공급자에 묻기', '조회', '노드에 정보가 필요함'],
   },
   cloudNodeLifecycle: {
-    en: ['Ask the provider', 'a node is not Ready'],
-    ko: ['공급자에 묻기', 'Ready가 아닌 노드가 있음'],
+    en: ['Ask the provider', 'Ask', 'a node is not Ready'],
+    ko: ['공급자에 묻기', '조회', 'Ready가 아닌 노드가 있음'],
   },
   route: {
-    en: ['Call the provider', 'a route is missing or left over'],
-    ko: ['공급자 호출', '라우트가 없거나 남음'],
+    en: ['Call the provider', 'Call', 'a route is missing or left over'],
+    ko: ['공급자 호출', '호출', '라우트가 없거나 남음'],
   },
 } satisfies Partial<Record<FoldedChartId, Record<Lang, Act>>>;
 
@@ -166,12 +172,12 @@ export function getFoldedTexts(machine: FoldedChartId, lang: Lang): MachineTexts
     title.replace(/^The | (controller|컨트롤러)$/g, ''),
   ];
   if (machine === 'replication') return { ...common, titles };
-  const [name, condition] = ACTS[machine][lang];
+  const [name, shortName, condition] = ACTS[machine][lang];
   const { states, edges } = RECONCILE_TEXTS[lang];
   return addWords(titles, {
     states: {
       ...states,
-      act: [controllerJobTexts[lang][controller], name ?? '', name?.split(' ')[0] ?? ''],
+      act: [controllerJobTexts[lang][controller], name ?? '', shortName ?? ''],
     },
     edges: { ...edges, 'compare>act': condition ?? '' },
   });

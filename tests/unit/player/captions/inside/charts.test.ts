@@ -8,6 +8,7 @@ import {
   getControllerMachine,
 } from '../../../../../src/views/charts/folded/chartRequest';
 import { layoutMachine } from '../../../../../src/views/charts/folded/layoutMachine';
+import { layoutMachineRow } from '../../../../../src/views/charts/folded/layoutMachineRow';
 import { findMarkProblems } from '../../../../support/geometry';
 import { bootPicture, playPresses } from '../../../../support/gestures';
 import { GATES, OBJECTS, PROVIDER } from './pictures';
@@ -43,6 +44,17 @@ async function listShownStates(picture, presses, getMachine = getControllerMachi
           subject: focus.subject,
         });
         expect.soft(findMarkProblems(drawing), `${machine} ${lang} ${width}`).toEqual([]);
+        const row = layoutMachineRow({
+          view,
+          objects,
+          size: { width, height: 28 },
+          lang,
+          subject: focus.subject,
+        });
+        expect.soft(findMarkProblems(row, 12), `row ${machine} ${lang} ${width}`).toEqual([]);
+        expect(row.marks.filter(({ state }) => state === 'lit').map(({ key }) => key)).toEqual(
+          drawing.occupancy.tokens.map(({ state }) => `state/${state}`),
+        );
         if (width === 349 && lang === 'en')
           shown[machine] = [...(shown[machine] ?? []), drawing.occupancy.tokens[0]?.state];
       }

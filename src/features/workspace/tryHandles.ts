@@ -1,0 +1,154 @@
+/** Which handle the current try asks for next. That depends on the run: on who leads, or what is cut. */
+
+import { greatest, least, sum } from 'd3-array';
+import { isLeftOut } from '../../actions/controllerSwitches';
+import { BROKEN_IMAGE } from '../../actions/sampleObjects';
+import { hasReachedOutcome } from '../../store/captions';
+import { HOME_PICTURES } from '../../store/homePictures';
+import { getOpenedPart } from '../../store/panelSelectors';
+import { findLeader, getMembers } from '../../store/selectors';
+import type { State } from '../../store/store';
+import { isAtRest } from '../playback/captionPacer';
+import { getSuggestions } from './currentTries';
+
+/** Keys of handles, or their first parts. All but the last are switches or sliders to set first. */
+type Handles = readonly string[];
+
+/** The shipped tries, by their outcome. */
+const NEXT_HANDLES: Readonly<Record<string, (state: State) => Handles>> = {
+  podReplaced: () => ['delete'],
+  nodeLossRepaired: (state) =>
+    aimAt(
+      'power',
+      greatest(listReadyNodes(state), ({ load }) => load),
+    ),
+  servedWithoutEtcd: (state) => (listMembers(state, 'running').length > 0 ? ['power/etcd'] : []),
+
+  leaderReplaced: (state) => aimAt('power', getLeader(state)),
+  minorityWriteFailed: (state) => (isLeaderCut(state) ? ['write'] : aimAt('cut', getLeader(state))),
+  quorumLost: (state) => aimAt('power', listMembers(state, 'running')[0]),
+
+  staleRead(state) {
+    if (listCuts(state).length === 0) return ['cut/sites'];
+    const last = listActions(state).at(-1);
+    return last?.do === 'send' && 'value' in last ? ['read'] : ['write'];
+  },
+  caughtUp: (state) => (listCuts(state).length > 0 ? ['cut/sites'] : []),
+  distancePaid(state) {
+    if (listCuts(state).length > 0) return ['cut/sites'];
+    return listActions(state).at(-1)?.do === 'distance' ? ['read'] : ['distance', 'read'];
+  },
+
+  podPlaced: addPod,
+  podPending: () => ['cpu', 'add-pod'],
+  taintAvoided(state) {
+    const nodes = listReadyNodes(state);
+    if (nodes.some(({ isTainted }) => isTainted)) return addPod(state);
+    return aimAt(
+      'taint',
+      least(nodes, ({ load }) => load),
+    );
+  },
+
+  scaleCommitted: () => ['increase'],
+  changeAwaitsQuorum(state) {
+    const running = listMembers(state, 'running');
+    const hasQuorum = 2 * running.length > getMembers(state.instant.objects).length;
+    return hasQuorum ? aimAt('power', running[0]) : ['increase'];
+  },
+  etcdServing: (state) => aimAt('power', listMembers(state, 'stopped')[0]),
+
+  bobAsked: () => ['send'],
+  bobStored: () => ['rule/authentication', 'rule/authorization', 'send'],
+  controllerRefused: () => ['rule/admission', 'increase'],
+
+  workLeftUndone: (state) => [findLeftOutHandle(state) ? 'release' : 'leave/replicaSet'],
+  // These two need the controller that the first try has left out.
+  rolloutStalled: (state) => [findLeftOutHandle(state) ?? 'break'],
+  replicaSetReplaced(state) {
+    const sets = [...state.instant.objects.values()]
+      .filter((view) => view.kind === 'workload')
+      .filter(({ type, wanted }) => type === 'ReplicaSet' && wanted > 0);
+    const isBroken = sets.some(({ image }) => image === BROKEN_IMAGE);
+    return [findLeftOutHandle(state) ?? (isBroken ? 'release' : `delete/${sets[0]?.id}`)];
+  },
+
+  machineJoined: () => ['add-machine'],
+  machineGone: () => ['destroy'],
+  pendingInOutage: () => ['outage', 'add-service'],
+};
+
+export function listAskedHandles(state: State): Handles {
+  const suggestions = getSuggestions(state);
+  const current = suggestions?.tries?.find(({ outcome }) => !hasReachedOutcome(state, outcome));
+  if (state.run === null || current === undefined || !isUsersTurn(state, current.outcome))
+    return [];
+  const { scenario, seed, actions } = state.run.input;
+  const isShipped = suggestions !== scenario || HOME_PICTURES.some((id) => id === scenario.id);
+  // A written handle fits only the scenario's own seed: another seed may elect another leader.
+  const written = seed === scenario.seed ? current.handle : undefined;
+  if (written !== undefined && (!isShipped || actions.length === 0)) return [written];
+  return isShipped ? (NEXT_HANDLES[current.outcome]?.(state) ?? []) : [];
+}
+
+/** Nothing distracts from a story, unless the press must come before its end. */
+function isUsersTurn(state: State, outcome: string): boolean {
+  const last = listActions(state).at(-1);
+  if (outcome === 'minorityWriteFailed' && last?.do === 'isolate' && isLeaderCut(state))
+    return true;
+  return last === undefined || isAtRest(state);
+}
+
+function aimAt(verb: string, subject: { readonly name: string } | null | undefined): Handles {
+  return subject ? [`${verb}/${subject.name}`] : [];
+}
+
+function addPod(state: State): Handles {
+  return [getOpenedPart(state) === null ? 'add-pod' : 'increase'];
+}
+
+function listActions({ run, instant }: State) {
+  return run?.input.actions.filter(({ at }) => at <= instant.at).map(({ action }) => action) ?? [];
+}
+
+function listMembers({ instant }: State, status: 'running' | 'stopped') {
+  return getMembers(instant.objects).filter((member) => member.status === status);
+}
+
+function getLeader({ instant }: State) {
+  return findLeader(getMembers(instant.objects));
+}
+
+function listCuts({ instant }: State) {
+  return [...instant.objects.values()].flatMap((view) =>
+    view.kind === 'network' ? view.cuts : [],
+  );
+}
+
+function isLeaderCut(state: State): boolean {
+  const cuts = listCuts(state).filter(({ from }) => from === getLeader(state)?.name);
+  return 2 * cuts.length >= getMembers(state.instant.objects).length;
+}
+
+/** A node's `load` is the CPU that its pods request. A pod without a request counts a little. */
+function listReadyNodes({ instant }: State) {
+  const views = [...instant.objects.values()];
+  const pods = views.filter((view) => view.kind === 'pod');
+  return views
+    .filter((view) => view.kind === 'node')
+    .filter(({ isReady }) => isReady)
+    .map(({ name, isTainted }) => ({
+      name,
+      isTainted,
+      load: sum(pods, ({ node, milliCpu }) => (node === name ? Math.max(1, milliCpu) : 0)),
+    }));
+}
+
+/** The switch of a controller that a release needs, and that is left out. */
+function findLeftOutHandle({ instant }: State): string | undefined {
+  const manager = [...instant.objects.values()].find((view) => view.kind === 'controllers');
+  const controller = (['deployment', 'replicaSet', 'endpointSlice'] as const).find((id) =>
+    isLeftOut(id, manager?.line.controllers),
+  );
+  return controller && `leave/${controller}`;
+}

@@ -1,0 +1,56 @@
+/** The statechart, the tries and the bar around a home picture that has little room. */
+
+import type { Page } from '@playwright/test';
+import { expect, expectAccessible, open, test } from './support/test';
+
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
+
+test('on a phone, the states move with the picture, above one row of buttons', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await open(page, '#/s/try-election?lang=en');
+  const row = page.locator('.state-row');
+  await expect(row).toBeInViewport({ ratio: 1 });
+  expect((await page.locator('#stage').boundingBox())?.height).toBeGreaterThanOrEqual(384);
+  await page.locator('[data-handle="power/e3"]').click();
+  await expect(row).toContainText('Off');
+  await expect(page.getByTitle('All steps')).toContainText(/\d of \d/);
+  expect((await page.locator('#timeline').boundingBox())?.height).toBe(44);
+  await expect(button(page, 'Open the terminal')).toBeInViewport({ ratio: 1 });
+
+  await button(page, 'Statechart').click();
+  await expect(page.locator('.folded-chart')).toBeInViewport({ ratio: 1 });
+  await page.keyboard.press('Escape');
+  await expect(row).toBeVisible();
+
+  await page.getByTitle('Other controls').click();
+  await expect(page.getByRole('combobox', { name: 'Speed' })).toBeInViewport();
+  await expectAccessible(page);
+  await button(page, 'Start again').click();
+  await expect(row).not.toContainText('Off');
+});
+
+test('in a low window, the tries are whole and the statechart unfolds', async ({ page }) => {
+  await open(page, '#/s/try-cluster?lang=en&p=loops');
+  const tries = page.locator('.stage-tries');
+  for (const [width, height] of [
+    [1366, 460],
+    [844, 340],
+    [667, 331],
+    [720, 400],
+  ]) {
+    await page.setViewportSize({ width, height });
+    await expect.poll(() => tries.evaluate((it) => it.scrollHeight - it.clientHeight)).toBe(0);
+    if (width < 800) await expect(button(page, 'Statechart')).toBeInViewport({ ratio: 1 });
+  }
+  await expect(page.locator('.state-row')).toBeInViewport({ ratio: 1 });
+  await button(page, 'Statechart').press('Enter');
+  await expect(page.locator('.folded-chart')).toBeInViewport({ ratio: 1 });
+});
+
+test('the terminal’s button stays after a touch that has no command', async ({ page }) => {
+  await open(page, '#/s/try-cluster?lang=en');
+  await page.locator('.home-live [data-handle="power/node-a"]').click();
+  await expect(page.locator('.latest-command.in-words')).toBeVisible();
+  await button(page, 'Open the terminal').click();
+  await expect(page.getByRole('tabpanel', { name: 'Terminal' })).toBeVisible();
+});
