@@ -182,8 +182,8 @@ function layoutCount(
     icon: hasQuorum ? 'check' : write ? 'quarter' : 'cross',
     tone: hasQuorum || write ? 'etcd' : 'fail',
   } as const;
-  // A quorum stores nothing until it has elected a leader.
-  const isElecting = hasQuorum && !write && isWithoutLeader(side);
+  // A quorum stores nothing without a leader. In a partition, the counts compare the sides instead.
+  const isElecting = hasQuorum && !write && borders.length === 0 && isWithoutLeader(side);
   const look = isElecting ? ({ ...item, icon: 'clock', tone: 'stale' } as const) : item;
   const full = isElecting ? `${short}: ${texts.leaderless}` : long;
   const label = (text: string) => createLabelMark({ ...look, text }, center, fontSize);
