@@ -5,6 +5,7 @@ import type { PanelProps } from '../../../hooks/viewProps';
 import { API_STAGE_NAMES } from '../../../i18n/apiStages';
 import type { Lang } from '../../../i18n/text';
 import type { Size } from '../../../scenario/panel';
+import { memoizeByValue } from '../../../viz/equality';
 import { type Area, area, type Point } from '../../../viz/geometry';
 import { createBoxMark } from '../../../viz/kit/box';
 import { createPersonMark } from '../../../viz/kit/flow';
@@ -90,7 +91,7 @@ export function layoutRoad(input: GatesContent, box: Area, stops: readonly Point
 }
 
 /** An open gate has a gap where the road passes. */
-export function createBar(gate: Gate, state: GateState, box: Area): Mark {
+export const createBar = memoizeByValue((gate: Gate, state: GateState, box: Area): Mark => {
   const { width, height } = box;
   const [across, down] = width > height ? [0.3 * width, height] : [width, 0.2 * height];
   const pieces =
@@ -105,7 +106,7 @@ export function createBar(gate: Gate, state: GateState, box: Area): Mark {
     ...createKitMark('stage', { id: `bar ${gate}` }, GATE_TONES[state], box, { parts: [part] }),
     state,
   };
-}
+});
 
 export function createHeading(
   { lang }: GatesContent,

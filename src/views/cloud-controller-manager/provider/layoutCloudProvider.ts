@@ -131,7 +131,9 @@ export function layoutProvider(
     ...balancers,
     ...layoutLooseDisks(loose, placeBoxes(rows.disks, diskCount), lang),
     ...(has('routes') ? layoutRoutes(input, provider, machines, rows.routes) : []),
-    ...machines.flatMap((machine) => layoutMachine(input, machine)),
+    ...machines.flatMap((machine) =>
+      layoutMachine({ lang, isLesson: lesson !== undefined }, machine),
+    ),
     ...(input.isBare ? [] : layoutButtons(input, rows.buttons)),
   ];
   const balancer = balancers.find(({ target }) => target?.entity.startsWith('service/'));

@@ -6,6 +6,7 @@ import type {
 } from '../../../sim/control-plane/cloud-controller-manager/types';
 import { getColumn } from '../../../viz/arrange';
 import { chooseFitting } from '../../../viz/chooseFitting';
+import { memoizeByValue } from '../../../viz/equality';
 import { type Area, area, clamp, getCenter, insetArea, type Point } from '../../../viz/geometry';
 import { describePods } from '../../../viz/kit/describePods';
 import { createRoundHandle } from '../../../viz/kit/handle';
@@ -106,8 +107,10 @@ export function measureMachines(machines: Machines): number {
   return clamp(Math.max(...heights), MACHINE_HEIGHT.min, MACHINE_HEIGHT.max);
 }
 
-export function layoutMachine(
-  { lang, lesson }: ProviderInput,
+export const layoutMachine = memoizeByValue(createMachineMarks);
+
+function createMachineMarks(
+  { lang, isLesson }: Pick<ProviderInput, 'lang'> & { readonly isLesson: boolean },
   { machine: { name, state }, status, pods, disks, box }: MachineContent,
 ): Mark[] {
   const texts = providerTexts[lang];
@@ -124,7 +127,7 @@ export function layoutMachine(
   );
   const nameWidth = measureText(name, 12, 'strong');
   const canDelete =
-    state !== 'deleted' && !lesson && box.width >= Math.max(MIN_WIDTH_FOR_DELETE, nameWidth + 26);
+    state !== 'deleted' && !isLesson && box.width >= Math.max(MIN_WIDTH_FOR_DELETE, nameWidth + 26);
   const title = canDelete
     ? markText(name, 7, 12, 12, 'strong')
     : markText(truncateText(name, 12, box.width, 'strong'), box.width / 2, 12, 12, 'strong middle');

@@ -11,6 +11,7 @@ import type { PanelProps } from '../../../hooks/viewProps';
 import type { Lang } from '../../../i18n/text';
 import { sumBy } from '../../../sim/base/kernel/lists';
 import type { ControllersView } from '../../../sim/kube/controller-runtime/types';
+import { memoizeByValue } from '../../../viz/equality';
 import type { Area } from '../../../viz/geometry';
 import { createRoundHandle } from '../../../viz/kit/handle';
 import { createHalo, createKitMark } from '../../../viz/kit/kitMark';
@@ -24,7 +25,7 @@ interface ControllerInput {
   readonly lang: Lang;
   readonly isActive: boolean;
   /** What it does, for a card that has room for a third line. */
-  readonly job?: string;
+  readonly job?: string | undefined;
 }
 
 const MIN_HEIGHT_FOR_JOB = 68;
@@ -67,9 +68,25 @@ export function layoutController(
 ): Mark[] {
   const manager = findManager(controller, objects);
   if (manager === undefined) return [];
-  const texts = objectsTexts[lang];
-  const isOut = isLeftOut(controller, manager.line.controllers);
   const isIdle = manager.status === 'stopped' || !manager.isLeading;
+  const states = describeState(controller, manager, lang);
+  const flag = manager.line.controllers;
+  return layoutCachedCard(controller, { lang, isActive, job, isIdle, states, flag }, box);
+}
+
+interface CardContent extends Omit<ControllerInput, 'objects'> {
+  readonly isIdle: boolean;
+  readonly states: readonly string[];
+  /** The manager's `--controllers`. */
+  readonly flag: ManagerView['line']['controllers'];
+}
+
+const layoutCachedCard = memoizeByValue(layoutCard);
+
+function layoutCard(controller: ControllerId, content: CardContent, box: Area): Mark[] {
+  const { lang, isActive, job, isIdle, states, flag } = content;
+  const texts = objectsTexts[lang];
+  const isOut = isLeftOut(controller, flag);
   const name = nameController(controller)[lang];
   const isRoomy = box.width >= MIN_ROOMY_WIDTH;
   const [left, middle] = [isRoomy ? 9 : 5, box.height / 2];
@@ -78,7 +95,6 @@ export function layoutController(
   const capitalize = (text: string) =>
     text.replace(/^the /, '').replace(/^./, (first) => first.toUpperCase());
   const titles = [name, CONTROLLERS[controller].title[lang]].map(capitalize);
-  const states = describeState(controller, manager, lang);
   const card = createKitMark(
     'component',
     { id: `controller/${controller}`, label: `${titles[0]}: ${states[0]}` },
@@ -115,7 +131,7 @@ export function layoutController(
   const item = {
     id: `leave/${controller}`,
     label: (isOut ? texts.takeIn : texts.leaveOut)(name),
-    action: createControllerSwitch(controller, manager.line.controllers),
+    action: createControllerSwitch(controller, flag),
   };
   const center = {
     x: box.x + box.width - (isRoomy ? 17 : 11),

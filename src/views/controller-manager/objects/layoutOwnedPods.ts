@@ -5,6 +5,7 @@
 
 import { createDeleteAction } from '../../../actions/sampleObjects';
 import type { Lang } from '../../../i18n/text';
+import { memoizeByValue } from '../../../viz/equality';
 import { type Area, area, getCenter, insetArea } from '../../../viz/geometry';
 import { createBoxMark } from '../../../viz/kit/box';
 import { createRoundHandle } from '../../../viz/kit/handle';
@@ -60,7 +61,9 @@ export function measurePodRow({ pods, lacksPods }: PodGroup, form: PodForm, lang
   return measureTracks([...widths, lacksPods ? measureMissing(form, lang) : 0], GAP.min);
 }
 
-export function layoutPodRow(group: PodGroup, form: PodForm, row: Area, lang: Lang): PlacedPods {
+export const layoutPodRow = memoizeByValue(placePodRow);
+
+function placePodRow(group: PodGroup, form: PodForm, row: Area, lang: Lang): PlacedPods {
   const { pods, lacksPods } = group;
   const shapes = pods.map((pod) => {
     const mark = createPodMark(shorten(pod, form), row, {
