@@ -49,7 +49,7 @@ const PRACTICE: Readonly<Record<string, ChapterPractice>> = {
   },
   filtering: {
     picture: createPicture('try-placement', 'taints', { en: 'Add a pod', ko: '파드 추가하기' }),
-    levels: { taints: ['be-scheduler-taint'], 'requests-limits': ['be-scheduler-requests'] },
+    levels: { 'requests-limits': ['be-scheduler-requests', 'be-scheduler-taint'] },
     lab: 'pending-pods',
   },
   scoring: {
@@ -58,8 +58,7 @@ const PRACTICE: Readonly<Record<string, ChapterPractice>> = {
       ko: '스케줄러 열어 보기',
     }),
     levels: {
-      score: ['be-scheduler-packing'],
-      'zone-spread': ['be-scheduler-zones'],
+      'zone-spread': ['be-scheduler-zones', 'be-scheduler-packing'],
       preemption: ['be-scheduler-preemption'],
     },
     lab: 'near-the-cache',

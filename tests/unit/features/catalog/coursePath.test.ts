@@ -1,3 +1,4 @@
+import { group } from 'd3-array';
 import { expect, test, vi } from 'vitest';
 import {
   COURSE_STOPS,
@@ -29,6 +30,13 @@ test('the path has every required lesson and every level once, each in its own c
     expect([...LEVEL_ENTRIES, ...LAB_ENTRIES].find((it) => it.id === id)?.chapter, id).toBe(
       chapter,
     );
+});
+
+test('the path has the levels of each role in the order of their numbers', () => {
+  const getRole = (id) => id.split('-')[1];
+  const getOrder = (id) => LEVEL_ENTRIES.find((level) => level.id === id).order;
+  for (const [role, ids] of group(listIds('level'), getRole))
+    expect(ids.map(getOrder), role).toEqual(ids.map((_, i) => i + 1));
 });
 
 test('each picture has a valid link and a thumbnail', async () => {
