@@ -123,6 +123,7 @@ export function LessonFrame({ aside }: { readonly aside?: ReactNode }) {
   const summary = useOrreryState(({ run }) => run?.input.scenario.summary);
   const isDialOpen = useLessonPlaybackState((playback) => playback.isDialOpen === true);
   const dial = isDialOpen ? summary?.dial : undefined;
+  const isInTalk = useOrreryState(({ view }) => view.talk !== null);
   const component = useStepComponent();
 
   /**
@@ -135,11 +136,8 @@ export function LessonFrame({ aside }: { readonly aside?: ReactNode }) {
       currentTarget
         .querySelector<HTMLElement>('[data-frame="picture"]')
         ?.focus({ preventScroll: true });
-    // A chosen option and a used handle are disabled, so move the focus to Next.
-    else if (
-      target instanceof Element &&
-      target.matches(':is([data-option], [data-gesture]):focus')
-    )
+    // A chosen option is disabled, so move the focus to Next.
+    else if (target instanceof Element && target.matches('[data-option]:focus'))
       document.querySelector<HTMLElement>('.steps .next')?.focus();
   }
 
@@ -150,6 +148,7 @@ export function LessonFrame({ aside }: { readonly aside?: ReactNode }) {
       ref={pageRef}
       className="lesson-page"
       data-component={component ?? undefined}
+      data-titled={!isInTalk || undefined}
       onClick={moveFocusAfterClick}
     >
       {whatIf === null && !dial && <LessonStep pageRef={pageRef} aside={aside} />}

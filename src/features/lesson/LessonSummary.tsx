@@ -40,6 +40,15 @@ export default function LessonSummary() {
   const hasAnswers = task !== undefined || actions.some(({ expect }) => expect !== undefined);
   return (
     <div className="lesson-summary" lang={lang}>
+      {misconception !== undefined && (
+        <section className="summary-misconception">
+          <h2>{labels.misconception}</h2>
+          <p>
+            <q>{narrate(misconception.claim)}</q> <b>{labels.inFact}</b>{' '}
+            {narrate(misconception.correction)}
+          </p>
+        </section>
+      )}
       <section className="summary-task">
         <h2>{labels.tryIt}</h2>
         {task !== undefined && (
@@ -110,15 +119,6 @@ export default function LessonSummary() {
               </a>
             </p>
           ))}
-        </section>
-      )}
-      {misconception !== undefined && (
-        <section>
-          <h2>{labels.misconception}</h2>
-          <p>
-            <q>{narrate(misconception.claim)}</q> <b>{labels.inFact}</b>{' '}
-            {narrate(misconception.correction)}
-          </p>
         </section>
       )}
       {card !== undefined && (

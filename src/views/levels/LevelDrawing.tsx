@@ -4,13 +4,14 @@
  */
 
 import './levelDrawing.css';
-import { useEffect, useMemo, useState } from 'react';
+import { useEffect, useMemo, useRef, useState } from 'react';
 import { TouchContext, type TouchControls } from '../../hooks/touchContext';
 import { useSize } from '../../hooks/useSize';
 import type { Size } from '../../scenario/panel';
 import { Drawing } from '../../viz/Drawing';
 import { drawMarks } from '../../viz/drawMarks';
 import type { Mark } from '../../viz/marks';
+import { revealHandles } from '../../viz/revealHandles';
 import type { HandleEvent } from '../../viz/useHandles';
 import { fitLevelCanvas } from './levelCanvas';
 import { findMove } from './moveHandles';
@@ -68,6 +69,11 @@ function SizedDrawing(props: Props & { readonly size: Size }) {
   const [selection, setSelection] = useState<{ entity: string | null; board: Board } | null>(null);
   const selected = selection?.board === board ? selection.entity : null;
   const explanation = board.marks.find(({ target }) => target?.entity === selected)?.target?.label;
+  const ref = useRef<HTMLDivElement>(null);
+  const handlePlaces = board.marks.flatMap(({ handle, y }) => (handle ? y : [])).join();
+  useEffect(() => {
+    if (handlePlaces !== '') revealHandles(ref.current?.closest('.level-stage'), '[data-handle]');
+  }, [handlePlaces]);
 
   /** A click on a move's target makes that move. On any other mark, it toggles the explanation. */
   function onSelect(entity: string | null): void {
@@ -91,7 +97,7 @@ function SizedDrawing(props: Props & { readonly size: Size }) {
   }
 
   return (
-    <div data-dragging={drag.isDragging || undefined} {...drag.handlers}>
+    <div ref={ref} data-dragging={drag.isDragging || undefined} {...drag.handlers}>
       <TouchContext value={ONLY_MOVES}>
         <Drawing
           className="sheets-drawing"

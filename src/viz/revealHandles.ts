@@ -1,0 +1,6 @@
+/** Brings the selected handles into view if `picture` scrolls, as it does in a low window. */
+export function revealHandles(picture: Element | null | undefined, selector: string): void {
+  if (!picture || getComputedStyle(picture).overflowY !== 'auto') return;
+  for (const handle of picture.querySelectorAll(selector))
+    handle.scrollIntoView({ block: 'nearest' });
+}
