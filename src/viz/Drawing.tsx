@@ -12,14 +12,8 @@ import {
 } from 'react';
 import { findNearestMark, getArrowDirection, makeTabStop } from '../hooks/arrowNavigation';
 import { drawMarks } from './drawMarks';
-import type { Mark } from './marks';
+import type { Canvas } from './marks';
 import { type HandleListener, useHandles } from './useHandles';
-
-interface Canvas {
-  readonly width: number;
-  readonly height: number;
-  readonly marks: readonly Mark[];
-}
 
 interface DrawingProps<M> {
   readonly className: string;

@@ -84,6 +84,7 @@ function describeHandle(group: SVGGElement, key: string, handle: Handle): void {
   if (handle.kind === 'button') {
     setAttr(group, 'aria-disabled', handle.isDisabled || null);
     setAttr(group, 'aria-pressed', handle.isOn);
+    setAttr(group, 'data-gesture', handle.gesture);
     return;
   }
   setAttr(group, 'aria-valuemin', 0);

@@ -54,6 +54,12 @@ export interface Mark extends Area {
   readonly data?: Readonly<Record<string, string>>;
 }
 
+export interface Canvas {
+  readonly width: number;
+  readonly height: number;
+  readonly marks: readonly Mark[];
+}
+
 /** Times are virtual microseconds. */
 export interface Journey {
   readonly id: string;
@@ -74,6 +80,8 @@ export interface ButtonHandle {
   readonly isDisabled?: boolean | undefined;
   /** The state of a button that stays pressed. */
   readonly isOn?: boolean;
+  /** The thing on which a lesson awaits this press. `GestureContext` sets it, and takes the press. */
+  readonly gesture?: string;
 }
 
 export interface SliderHandle {

@@ -1,7 +1,7 @@
 /**
  * Prepares a picture's buttons and sliders (handles) for drawing: removes those whose action is not
- * allowed, enlarges small hit areas, and puts a halo on the suggested control (`invitedKey`). Also
- * maps pointer positions and keys to handles and slider options.
+ * allowed, enlarges small hit areas, and puts a halo on the suggested control (`invitedKey`) and on
+ * those that a lesson awaits. Also maps pointer positions and keys to handles and slider options.
  */
 
 import type { AnyAction } from '../sim/kube/contract/dispatch';
@@ -11,7 +11,7 @@ import { moveSliderThumb } from './kit/slider';
 import type { Handle, Mark, MarkPart, SliderHandle } from './marks';
 
 export interface HandleOptions {
-  /** Null leaves out every handle. */
+  /** Null leaves out every handle but those of a gesture. */
   readonly allows: ((action: AnyAction) => boolean) | null;
   /** The minimum width and height of a hit area, in drawing units. */
   readonly targetSize: number;
@@ -25,11 +25,21 @@ export function prepareHandles(marks: readonly Mark[], options: HandleOptions): 
   if (!marks.some(({ handle }) => handle !== undefined)) return marks;
   const { allows, targetSize, invitedKey, moved } = options;
   const handles = marks
-    .filter(({ handle }) => handle && allows && isAllowed(handle, allows))
+    .filter((mark) => getGesture(mark) || (mark.handle && allows && isAllowed(mark.handle, allows)))
     .map((mark) => (mark.key === moved?.key ? moveSliderThumb(mark, moved.index) : mark))
     .map((mark) => enlargeTarget(mark, targetSize))
-    .map((mark) => (mark.key === invitedKey ? addPart(mark, createInvitingHalo(mark)) : mark));
+    .map((mark) => (isInvited(mark, invitedKey) ? addPart(mark, createInvitingHalo(mark)) : mark));
   return [...marks.filter(({ handle }) => handle === undefined), ...handles];
+}
+
+export function getGesture({ handle }: Mark): string | undefined {
+  return handle?.kind === 'button' ? handle.gesture : undefined;
+}
+
+function isInvited({ key, handle }: Mark, invitedKey: string | null): boolean {
+  return (
+    key === invitedKey || (handle?.kind === 'button' && !!handle.gesture && !handle.isDisabled)
+  );
 }
 
 function isAllowed(handle: Handle, allows: (action: AnyAction) => boolean): boolean {

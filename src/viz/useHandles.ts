@@ -16,11 +16,14 @@ import {
 } from 'react';
 import { findNearestMark, getArrowDirection } from '../hooks/arrowNavigation';
 import { InvitedHandleContext, TouchContext } from '../hooks/touchContext';
+import type { Size } from '../scenario/panel';
 import { logError } from '../store/logError';
 import type { Point } from './geometry';
+import { GestureContext } from './gestureContext';
 import type { Mark, SliderHandle } from './marks';
 import {
   findNearestHandle,
+  getGesture,
   getSliderIndexAfterKey,
   getSliderIndexAt,
   type HandleOptions,
@@ -50,7 +53,7 @@ const TARGET_PIXELS = { finger: 44, mouse: 24 };
 const MAX_TAB_STOPS = 24;
 
 /** Returns the canvas to draw, and the props for its SVG element. */
-export function useHandles<C extends { readonly width: number; readonly marks?: readonly Mark[] }>(
+export function useHandles<C extends Size & { readonly marks?: readonly Mark[] }>(
   svg: RefObject<SVGSVGElement | null>,
   layout: C,
   scale: number,
@@ -58,28 +61,35 @@ export function useHandles<C extends { readonly width: number; readonly marks?: 
 ) {
   const touch = useContext(TouchContext);
   const invitedKey = useContext(InvitedHandleContext);
+  const gesture = useContext(GestureContext);
   const [moved, setMoved] = useState<HandleOptions['moved']>(null);
   const [targetPixels] = useState(getTargetPixels);
   const canvas = useMemo(() => {
     if (layout.marks === undefined) return layout;
     const allows = touch?.allows ?? null;
     const options = { allows, targetSize: targetPixels / scale, invitedKey, moved };
-    return { ...layout, marks: prepareHandles(layout.marks, options) };
-  }, [layout, touch, targetPixels, scale, invitedKey, moved]);
+    const marks = gesture?.mark({ ...layout, marks: layout.marks }) ?? layout.marks;
+    return { ...layout, marks: prepareHandles(marks, options) };
+  }, [layout, touch, gesture, targetPixels, scale, invitedKey, moved]);
   const handles = useMemo(() => canvas.marks?.filter(({ handle }) => handle) ?? [], [canvas]);
-  const latest = useRef({ handles, touch, onHandle });
-  latest.current = { handles, touch, onHandle };
+  const latest = useRef({ handles, touch, gesture, onHandle });
+  latest.current = { handles, touch, gesture, onHandle };
   const drag = useRef<SliderDrag | null>(null);
   /** The latest press of each button whose action is not on screen yet. */
   const [presses] = useState(() => new Map<string, Promise<unknown>>());
   const keyboardFocus = useRef<SVGGElement | null>(null);
+  const wasGestureClicked = useRef(false);
 
-  const keys = handles.map(({ key }) => key).join('\n');
+  const hasGesture = handles.some(getGesture);
+  useEffect(() => gesture?.onDrawn(hasGesture), [gesture, hasGesture]);
+
+  const keys = handles.map((mark) => getGesture(mark) ?? mark.key).join('\n');
   useEffect(() => {
     if (keys === '') return;
     const elements = queryHandles(svg.current);
     for (const [i, element] of elements.entries()) {
-      const isStop = i === 0 || elements.length <= MAX_TAB_STOPS || element.role === 'slider';
+      const isAlwaysStop = element.role === 'slider' || element.hasAttribute('data-gesture');
+      const isStop = i === 0 || elements.length <= MAX_TAB_STOPS || isAlwaysStop;
       setAttr(element, 'tabindex', isStop ? 0 : -1);
     }
     // Restore the keyboard focus, which is lost when the focused element is removed or reordered.
@@ -109,7 +119,8 @@ export function useHandles<C extends { readonly width: number; readonly marks?: 
   async function performButton(key: string): Promise<void> {
     const handle = findHandle(key)?.handle;
     if (handle?.kind !== 'button' || handle.isDisabled) return;
-    latest.current.onHandle?.({ key, index: 0, phase: 'done' });
+    if (handle.gesture) latest.current.gesture?.press(handle.gesture);
+    else latest.current.onHandle?.({ key, index: 0, phase: 'done' });
     if (handle.action !== undefined) await latest.current.touch?.perform(handle.action);
     await waitForDrawing();
   }
@@ -182,6 +193,10 @@ export function useHandles<C extends { readonly width: number; readonly marks?: 
     'data-has-sliders': handles.some(({ handle }) => handle?.kind === 'slider') || undefined,
     onClickCapture(event: MouseEvent): void {
       const mark = findTouched(event);
+      const isGesture = mark !== undefined && getGesture(mark) !== undefined;
+      // The second half of a double click on a gesture would perform the handle's own action.
+      if (event.detail > 1 && wasGestureClicked.current && !isGesture) return;
+      wasGestureClicked.current = isGesture;
       if (mark?.handle?.kind === 'button') void press(mark.key);
     },
     onMouseDown(event: MouseEvent): void {

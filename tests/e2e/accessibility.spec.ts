@@ -98,10 +98,10 @@ for (const id of new Set(['first-election', ...pickLessonPerFigure()]))
           await expect(page.locator('[data-echo]')).toContainText(
             gesture.say.en.replaceAll('`', ''),
           );
-          const handles = page.locator('[data-gesture]:enabled');
+          const handles = page.locator('[data-gesture]:not([aria-disabled])');
           await expect(handles.first()).toBeVisible();
           for (let left = await handles.count(); left > 0; left -= 1) {
-            await tabTo(page, '[data-gesture]:enabled');
+            await tabTo(page, '[data-gesture]:not([aria-disabled])');
             await press(page, 'Enter');
           }
         }

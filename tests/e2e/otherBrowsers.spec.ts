@@ -143,7 +143,11 @@ async function playLesson(tab: Tab): Promise<void> {
   await tab.find('.lesson-figure svg');
   async function advance(): Promise<boolean> {
     if (await tab.has('.lesson-summary')) return true;
-    const controls = ['[data-gesture]:enabled', '[data-option]:enabled', '.steps .next'];
+    const controls = [
+      '[data-gesture]:not([aria-disabled])',
+      '[data-option]:enabled',
+      '.steps .next',
+    ];
     await tab.clickFirstOf(controls);
     return false;
   }

@@ -18,10 +18,16 @@ const TouchedControls = lazyComponent(async () => ({
   default: (await loadTouchedLesson()).TouchedControls,
 }));
 
+interface Props {
+  readonly aside?: ReactNode;
+  /** The forward button makes the awaited gesture, and has its words. */
+  readonly hasGestureButton?: boolean;
+}
+
 /** The lesson's footer: its steps, Pause, Back and the way forward. */
-export function Controls({ aside }: { readonly aside?: ReactNode }) {
+export function Controls(props: Props) {
   const isTouched = useLessonPlaybackState((playback) => playback.isTouched);
-  const stepControls = <StepFooter aside={aside} />;
+  const stepControls = <StepFooter {...props} />;
   return isTouched ? <TouchedControls fallback={stepControls} /> : stepControls;
 }
 
@@ -102,9 +108,10 @@ function useIsLate(): boolean {
   return isLate;
 }
 
-function StepFooter({ aside }: { readonly aside: ReactNode }) {
+function StepFooter({ aside, hasGestureButton = false }: Props) {
   const isLate = useIsLate();
-  const labels = lessonTexts[useOrreryState(({ view }) => view.lang)];
+  const lang = useOrreryState(({ view }) => view.lang);
+  const labels = lessonTexts[lang];
   const { lessonNavigation, lessonPlayback } = useLessonContext();
   const state = useLessonPlaybackState((playback) => playback.state);
   const isFirst = useOrreryState(({ place }) => place.page !== 'lesson' || place.step <= 0);
@@ -131,8 +138,9 @@ function StepFooter({ aside }: { readonly aside: ReactNode }) {
   const isGuessed = useOrreryState(
     ({ guesses }) => activeQuestion !== null && guesses[activeQuestion.index]?.state === 'guessed',
   );
-  const hasGesture = useAwaitedGesture() !== undefined;
-  const isWaiting = hasGesture || (activeQuestion?.state === 'open' && !isGuessed);
+  const gesture = useAwaitedGesture();
+  const waitingLabel = hasGestureButton ? (gesture?.button?.[lang] ?? labels.run) : labels.showMe;
+  const isWaiting = gesture !== undefined || (activeQuestion?.state === 'open' && !isGuessed);
   // After the path's last stop, Next opens the course's page.
   const lastStepLabel = useNextStop() ? labels.continue : labels.lessons;
   const nextLabel = endsPart
@@ -144,7 +152,7 @@ function StepFooter({ aside }: { readonly aside: ReactNode }) {
     : isLast && !isEmbedded
       ? lastStepLabel
       : isWaiting
-        ? labels.showMe
+        ? waitingLabel
         : leadsBack
           ? labels.done
           : labels.next;
@@ -174,9 +182,13 @@ function StepFooter({ aside }: { readonly aside: ReactNode }) {
       forward={{
         label: isLate ? labels.computing : forwardLabel,
         onPress: isUnderway ? lessonPlayback.finish : lessonNavigation.next,
-        isPrimary: state === 'over' && !isWaiting && !hasNoNext,
+        isPrimary: hasGestureButton || (state === 'over' && !isWaiting && !hasNoNext),
         isDisabled: (isOpening && state === 'coming') || (hasNoNext && state === 'over'),
-        attributes: { 'aria-label': forwardLabel, 'aria-busy': isLate },
+        attributes: {
+          'aria-label': forwardLabel,
+          'aria-busy': isLate,
+          'data-gesture': hasGestureButton ? '' : undefined,
+        },
       }}
     />
   );

@@ -7,7 +7,6 @@ import { type ReactElement, type ReactNode, useMemo } from 'react';
 import { TouchContext, type TouchControls } from '../../hooks/touchContext';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { CaptionProvider } from '../playback/CaptionProvider';
-import { isWholeGesture, useAwaitedGesture } from './awaitedGesture';
 import { useActiveQuestion, useLessonContext, useLessonPlaybackState } from './lessonContext';
 import { loadTouchedLesson } from './loadTouchedLesson';
 
@@ -26,17 +25,12 @@ export function useCanTouch(): boolean {
 
 export function LessonHandles({ children }: { readonly children: ReactNode }): ReactElement {
   const { lessonNavigation } = useLessonContext();
-  const gesture = useAwaitedGesture();
   const controls = useMemo(
     (): TouchControls => ({
       allows: () => true,
-      async perform(action) {
-        // The figure's own handle lies under the gesture's, but the keyboard still reaches it.
-        if (gesture && isWholeGesture(gesture, action)) lessonNavigation.next();
-        else await Promise.all([lessonNavigation.touch(action), loadTouchedLesson()]);
-      },
+      perform: (action) => Promise.all([lessonNavigation.touch(action), loadTouchedLesson()]),
     }),
-    [lessonNavigation, gesture],
+    [lessonNavigation],
   );
   return (
     <TouchContext value={useCanTouch() ? controls : null}>

@@ -15,6 +15,7 @@ import { lazyComponent } from '../../hooks/lazyModule';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { useSize } from '../../hooks/useSize';
 import { formatSelection } from '../../store/selection';
+import { GestureContext } from '../../viz/gestureContext';
 import { ActivityFrame } from '../activity/ActivityFrame';
 import { Notice } from '../notices/Notice';
 import { AnswerOptions } from './AnswerOptions';
@@ -38,14 +39,11 @@ import {
   showsStatechart,
 } from './lessonLayout';
 import { StepNarration } from './StepNarration';
+import { useGestureControls } from './useGestureControls';
 import { useLessonKeys } from './useLessonKeys';
 
 // Loaded lazily, because it includes the texts of all explanations.
 const LessonCard = lazyComponent(() => import('./LessonCard'));
-const GestureHandles = lazyComponent(() => import('./GestureHandles'));
-const GestureButtonBelow = lazyComponent(async () => ({
-  default: (await import('./GestureHandles')).GestureButtonBelow,
-}));
 const QuestionMarker = lazyComponent(() => import('./QuestionMarker'));
 // Loaded on first use.
 const RealCluster = lazyComponent(() => import('./RealCluster'));
@@ -96,9 +94,7 @@ export function LessonStep({ pageRef, aside }: Props): ReactElement {
   const hasStatechartBelow = isPhone && lesson.some(showsStatechart);
   const hasQuestions = lesson.some(({ ask }) => ask !== null);
 
-  const isChoiceRowFree = hasQuestions && !isAsking;
-  const hasButtonBelow = gesture?.things.length === 0 && isChoiceRowFree;
-
+  const { controls: gestureControls, hasButton } = useGestureControls(figureRef);
   useLessonKeys(pageRef);
   // biome-ignore lint/correctness/useExhaustiveDependencies: where a lesson scrolls, each step begins at its sentence
   useEffect(() => {
@@ -110,7 +106,6 @@ export function LessonStep({ pageRef, aside }: Props): ReactElement {
     if (isEnd && isTouched) return <div className="lesson-summary" />;
     if (isEnd) return <LessonSummary fallback={EMPTY_SUMMARY} />;
     if (isAsking) return <AnswerOptions />;
-    if (hasButtonBelow) return <GestureButtonBelow gesture={gesture} />;
     if (hasStatechartBelow && showsStatechart(currentStep)) return <StatechartBelow />;
     return hasQuestions || hasStatechartBelow ? null : undefined;
   }
@@ -138,6 +133,7 @@ export function LessonStep({ pageRef, aside }: Props): ReactElement {
           choices={renderChoices()}
           footer={
             <Controls
+              hasGestureButton={hasButton}
               aside={
                 <>
                   {aside}
@@ -150,18 +146,11 @@ export function LessonStep({ pageRef, aside }: Props): ReactElement {
           <LessonStage roomRef={roomRef} figureRef={figureRef} scale={fitted?.scale}>
             {layout !== null && (
               <>
-                <LessonFigure size={layout.size} bounds={layout.bounds} />
+                <GestureContext value={gestureControls}>
+                  <LessonFigure size={layout.size} bounds={layout.bounds} />
+                </GestureContext>
                 {statechartArea && <LessonStatechart area={statechartArea} />}
-                {gesture && !hasButtonBelow ? (
-                  <GestureHandles
-                    key={step}
-                    {...{ gesture, figureRef }}
-                    size={layout.size}
-                    bounds={layout.bounds}
-                  />
-                ) : (
-                  <Candidates figureRef={figureRef} size={layout.size} />
-                )}
+                {!gesture && <Candidates figureRef={figureRef} size={layout.size} />}
                 {(isPhone || scenario?.figure === 'ring') && (
                   <QuestionMarker figureRef={figureRef} size={layout.size} />
                 )}

@@ -5,8 +5,6 @@
 
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { StepGesture } from '../../scenario/types';
-import type { AnyAction } from '../../sim/kube/contract/dispatch';
-import { acceptsAction } from '../activity/acceptsAction';
 import { getFigureQuestion } from '../playback/trackSegments';
 import { useLessonPlaybackState } from './lessonContext';
 import { getGestureAfter } from './stepRange';
@@ -33,13 +31,4 @@ export function useAwaitedGesture(): StepGesture | undefined {
         guesses[step]?.state === 'guessed'),
   );
   return isOver && isDue ? gesture : undefined;
-}
-
-export function isWholeGesture(gesture: StepGesture, action: AnyAction): boolean {
-  const { target, object } = Object(action);
-  const getName = (id: unknown) => String(id).split('/').at(-1);
-  const [thing, ...others] = gesture.things;
-  if (thing === undefined || others.length > 0) return false;
-  const accepts = { do: gesture.do, name: getName(thing) };
-  return acceptsAction({ accepts }, { do: action.do, name: getName(target ?? object) });
 }

@@ -11,20 +11,6 @@ export function findFigureRect(stage: HTMLElement | null, name: string): Area | 
   return entityRect ?? getBoundingRect(measureElements(stage, `[data-layer="${name}"]`));
 }
 
-export function findHandleRect(stage: HTMLElement | null, key: string): Area | undefined {
-  return measureElements(stage, `[data-handle="${key}"]`)[0];
-}
-
-/** Returns the bounds of the figure's words and shapes, and of what lies over it. */
-export function listDrawnRects(stage: HTMLElement | null): readonly Area[] {
-  const shapes = measureElements(stage, '.picture svg :is(text, path, rect, circle)');
-  const overlays = measureElements(
-    stage,
-    ':scope > :not(.picture, .gesture) :is(a, button, summary)',
-  );
-  return shapes.length === 0 ? [] : [...shapes, ...overlays];
-}
-
 function getBoundingRect(rects: readonly Area[]): Area | null {
   if (rects.length === 0) return null;
   const x = Math.min(...rects.map((rect) => rect.x));

@@ -10,6 +10,7 @@ import { Drawing } from '../../viz/Drawing';
 import { drawMarks } from '../../viz/drawMarks';
 import { chooseScale } from '../../viz/labelSize';
 import { buildMapModel } from './buildMapModel';
+import { dropCoveringScissors } from './layoutHandles';
 import { layoutMap } from './layoutMap';
 import { layoutMotion, listTravelingPods } from './layoutMotion';
 import { getMinMapSize } from './mapGeometry';
@@ -53,7 +54,9 @@ export default function MapFigure(props: FigureProps) {
   const options = { lang, layers: show, traveling, cannotScale, hidesUserState: !!props.isAsking };
   const layout = layoutMap({ ...model, nodes: shown }, canvas, options);
   const still = useCaptionMarks(layout, caption?.caption);
-  const marks = [...still, ...layoutMotion(layout, model, clock)];
+  const motion = layoutMotion(layout, model, clock);
+  const tags = motion.filter(({ key }) => key.startsWith('tag '));
+  const marks = [...dropCoveringScissors(still, tags), ...motion];
   return (
     <div className="map">
       <Drawing

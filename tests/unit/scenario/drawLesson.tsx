@@ -4,6 +4,7 @@ import { setImmediate } from 'node:timers/promises';
 import type { ReactNode } from 'react';
 import { expect } from 'vitest';
 import { createStore } from 'zustand';
+import { markGesture } from '../../../src/features/lesson/gestureMarks';
 import LessonStatechart from '../../../src/features/lesson/LessonStatechart';
 import { LessonContext } from '../../../src/features/lesson/lessonContext';
 import {
@@ -15,9 +16,11 @@ import {
 import { TouchContext } from '../../../src/hooks/touchContext';
 import { OrreryContext } from '../../../src/hooks/useOrrery';
 import type { Lang } from '../../../src/i18n/text';
-import type { Scenario } from '../../../src/scenario/types';
+import type { Size } from '../../../src/scenario/panel';
+import type { Scenario, StepGesture } from '../../../src/scenario/types';
 import { createOrreryStore } from '../../../src/store/store';
 import { FIGURE_LOADERS } from '../../../src/views/figureLoaders';
+import { GestureContext } from '../../../src/viz/gestureContext';
 import { MIN_LABEL_SIZES } from '../../../src/viz/labelSize';
 import { readThings, type Thing } from '../../recordings/support/readThings';
 import { renderInNode } from '../../support/renderInNode';
@@ -42,7 +45,8 @@ type Screen = keyof typeof SCREENS;
 export interface DrawnStep {
   readonly figure: readonly Thing[];
   readonly statechart: readonly Thing[];
-  readonly entities: readonly (string | null)[];
+  /** The figure while it waits for the next step's gesture. */
+  readonly awaiting: ReturnType<typeof drawGesture> | undefined;
   /** What is wrong with the figure's geometry or texts. */
   readonly problems: readonly string[];
 }
@@ -85,10 +89,11 @@ async function drawSteps(scenario: Scenario, screen: Screen, lang: Lang): Promis
       </TouchContext>
     );
     const chart = statechart && showsStatechart(step) && <LessonStatechart area={statechart} />;
+    const gesture = scenario.lesson[index + 1]?.gesture;
     return {
+      awaiting: gesture && drawGesture(figure, gesture, size, lang),
       ...renderInNode(figure, (container) => ({
         figure: readThings(container),
-        entities: listValues(container, 'data-entity'),
         problems: [
           ...findSvgProblems(container, size, MIN_LABEL_SIZES[variant]),
           ...findMissingValues(container),
@@ -101,6 +106,21 @@ async function drawSteps(scenario: Scenario, screen: Screen, lang: Lang): Promis
   // not turn it between tests, and all drawings together do not fit in memory.
   await setImmediate();
   return steps;
+}
+
+function drawGesture(figure: ReactNode, gesture: StepGesture, size: Size, lang: Lang) {
+  let marks = null;
+  function mark(canvas) {
+    marks = markGesture(canvas, gesture, [], lang);
+    return marks;
+  }
+  const waiting = <GestureContext value={{ mark, onDrawn() {} }}>{figure}</GestureContext>;
+  return renderInNode(waiting, (container) => ({
+    things: listValues(container, 'data-gesture'),
+    haloCount: container.querySelectorAll('[data-handle] .stroke-halo').length,
+    marks,
+    problems: findSvgProblems(container, size),
+  }));
 }
 
 /** Only English is recorded, so this is what finds a value that a Korean text has lost. */

@@ -1,8 +1,9 @@
-/** Each shipped gesture stands for an action of its step, and its things are drawn when it is asked for. */
+/** Each shipped gesture stands for an action of its step, and has one handle for each thing. */
 
 import { expect, test } from 'vitest';
 import { getChapterLessons, LESSON_PATH } from '../../../src/features/catalog/lessonPath';
 import { resolveMoment } from '../../../src/player/lessonResolver';
+import { areasOverlap } from '../../../src/viz/geometry';
 import { drawLesson } from './drawLesson';
 import { getCachedRun, SHIPPED } from './shipped';
 import { getFinalFrame } from './shippedScenes';
@@ -23,13 +24,16 @@ test.each(GESTURES)('the gesture of $name', async ({ scenario, gesture, index })
   };
   const released = scenario.timeline.filter((it) => it.action.do === gesture.do && isInStep(it));
   expect(released).not.toEqual([]);
-  if (gesture.things.length === 0) return;
+  const { things } = gesture;
+  const getSubject = (action) =>
+    JSON.stringify([action.do, action.target, action.object, action.node, action.groups]);
   for (const screen of ['laptop', 'phone'] as const) {
-    const { entities } = (await drawLesson(scenario, screen, 'en'))[index - 1];
-    expect(
-      gesture.things.filter((id) => !entities.includes(id)),
-      screen,
-    ).toEqual([]);
+    const { awaiting } = (await drawLesson(scenario, screen, 'en'))[index - 1];
+    expect(awaiting, screen).toMatchObject({ things, haloCount: things.length, problems: [] });
+    const otherActions = awaiting.marks.flatMap(({ handle }) => handle?.action ?? []);
+    // Such a handle would do what the lesson asks for, and yet leave it.
+    for (const { action } of released)
+      expect(otherActions.map(getSubject), screen).not.toContain(getSubject(action));
   }
   const deleted =
     gesture.do === 'delete' ? gesture.things.filter((id) => id.startsWith('pod/')) : [];
@@ -40,6 +44,13 @@ test.each(GESTURES)('the gesture of $name', async ({ scenario, gesture, index })
     expect(before.isEnding).toBe(false);
     expect(after === undefined || after.isEnding || after.node !== before.node, id).toBe(true);
   }
+});
+
+test('no handle covers the message at which custom-controller waits', async () => {
+  const scenario = SHIPPED.find(({ id }) => id === 'custom-controller');
+  const { marks } = (await drawLesson(scenario, 'phone', 'en'))[2].awaiting;
+  const tag = marks.find(({ texts }) => texts?.[0]?.text === 'Create Service');
+  expect(marks.filter((mark) => mark.handle && areasOverlap(mark, tag))).toEqual([]);
 });
 
 test('at least 42 required lessons ask for a gesture other than Run', () => {

@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { findFreePlace } from '../../../src/features/lesson/freePlace';
 import { parseScenarioOnce } from '../../support/parsedScenarios';
 
 function parse(first, second, figure = 'figure: ring') {
@@ -34,15 +33,4 @@ test.each([
   [['', `{ do: crash, things: ['a"]'], say: Go. }`], /such as etcd\/e1/],
 ])('%j is refused', (steps, message) => {
   expect(JSON.stringify(parse(...steps).problems)).toMatch(message);
-});
-
-test('a button takes the first free place, or covers a frame rather than a word', () => {
-  const [box, bounds] = [
-    { width: 40, height: 20 },
-    { x: 0, y: 0, width: 200, height: 40 },
-  ];
-  const word = { x: 0, y: 0, width: 70, height: 20 };
-  expect(findFreePlace(box, bounds, [])).toEqual({ x: 30, y: 20 });
-  expect(findFreePlace(box, bounds, [word])).toEqual({ x: 102, y: 20 });
-  expect(findFreePlace(box, bounds, [word, bounds]).x).toBeGreaterThan(100);
 });

@@ -1,0 +1,137 @@
+/**
+ * Gives each thing of a lesson's gesture exactly one handle among a figure's marks: the figure's
+ * own, or else a new one on the thing.
+ */
+
+import type { Lang } from '../../i18n/text';
+import type { StepGesture } from '../../scenario/types';
+import { isEqual } from '../../viz/equality';
+import { containsPoint, getCenter } from '../../viz/geometry';
+import {
+  createRoundHandle,
+  HANDLE_RADIUS,
+  ROUND_HANDLES,
+  type RoundHandleKind,
+} from '../../viz/kit/handle';
+import { createIcon } from '../../viz/kit/icons';
+import { BASE_FONT_SIZE } from '../../viz/kit/kitMark';
+import type { ButtonHandle, Canvas, Mark } from '../../viz/marks';
+import { placeHandle } from '../../viz/placeHandle';
+
+/** The symbol for each action. Any other is sent. */
+const HANDLE_KINDS: Readonly<Partial<Record<string, RoundHandleKind>>> = {
+  crash: 'switchOff',
+  kill: 'switchOff',
+  power: 'switchOff',
+  restart: 'switchOn',
+  resume: 'switchOn',
+  partition: 'cut',
+  isolate: 'cut',
+  cut: 'cut',
+  cutZones: 'cut',
+  heal: 'heal',
+  reconnect: 'heal',
+  delete: 'delete',
+  scale: 'increase',
+  label: 'increase',
+  taint: 'increase',
+};
+
+/** The first part of the key of a figure's own handle. */
+const KEY_VERBS: Readonly<Partial<Record<RoundHandleKind, string>>> = {
+  switchOff: 'power',
+  switchOn: 'power',
+  cut: 'cut',
+  heal: 'cut',
+};
+
+/** Returns null if a thing is not drawn, or has no room for a handle. */
+export function markGesture(
+  canvas: Canvas,
+  gesture: StepGesture,
+  pressed: readonly string[],
+  lang: Lang,
+): readonly Mark[] | null {
+  let { marks } = canvas;
+  for (const thing of gesture.things) {
+    const shapes = marks.filter(({ target, opacity }) => target?.entity === thing && opacity !== 0);
+    const shape = shapes.find(({ body }) => body) ?? shapes[0];
+    if (shape === undefined) return null;
+    const own = findOwnHandle(marks, gesture, thing, shape);
+    const mark = own ?? createHandle({ ...canvas, marks }, gesture, thing, shape);
+    if (mark === null) return null;
+    const label =
+      own?.handle?.label ?? `${getName(thing)}: ${gesture.say[lang].replaceAll('`', '')}`;
+    const isDisabled = pressed.includes(thing);
+    // A second handle with the same action would obey the lesson, and yet leave it.
+    const others = marks.filter((other) => !own || !isEqual(getAction(other), getAction(own)));
+    marks = [...others, { ...mark, handle: { kind: 'button', label, gesture: thing, isDisabled } }];
+  }
+  return marks;
+}
+
+function findOwnHandle(
+  marks: readonly Mark[],
+  gesture: StepGesture,
+  thing: string,
+  shape: Mark,
+): Mark | undefined {
+  const kind = HANDLE_KINDS[gesture.do];
+  const verb = kind && KEY_VERBS[kind];
+  const alike = marks.filter((mark) => {
+    const action = getAction(mark);
+    if (action === undefined) return false;
+    if (gesture.do === 'scale') return mark.key.startsWith('increase/');
+    return verb ? mark.key.startsWith(`${verb}/`) : action.do === gesture.do;
+  });
+  const named = alike.filter((mark) => actsOn(mark, thing));
+  // Stores that stand side by side each have the handle.
+  if (named.length > 0) return named.sort((a, b) => getGap(a, shape) - getGap(b, shape))[0];
+  // A component's power button is named after the component, and its card after one instance.
+  const within = alike.filter((mark) => containsPoint(shape, getCenter(mark)));
+  return verb === 'power' && within.length === 1 ? within[0] : undefined;
+}
+
+function actsOn(mark: Mark, thing: string): boolean {
+  const name = getName(thing);
+  const { do: verb, object, namespace, groups } = Object(getAction(mark));
+  if (typeof object === 'string')
+    return thing === object || thing === object.replace('/', `/${namespace}/`);
+  if (verb === 'partition') return groups.at(-1).includes(name);
+  return verb === 'heal' || mark.key.split('/')[1] === name;
+}
+
+/** The handle is in proportion to the figure's smallest label. */
+function createHandle(
+  canvas: Canvas,
+  gesture: StepGesture,
+  thing: string,
+  shape: Mark,
+): Mark | null {
+  const sizes = canvas.marks.flatMap(({ texts = [] }) => texts.map(({ size }) => size));
+  const fontSize = sizes.length > 0 ? Math.min(...sizes) : BASE_FONT_SIZE;
+  const radius = (HANDLE_RADIUS * fontSize) / BASE_FONT_SIZE;
+  const center = placeHandle(canvas, shape, radius);
+  if (center === null) return null;
+  const kind = HANDLE_KINDS[gesture.do];
+  const item = { id: `gesture/${thing}`, label: '' };
+  if (kind !== undefined && kind !== 'delete')
+    return createRoundHandle(kind, item, center, fontSize);
+  // Outside a pod, a cross needs the ring that the other handles have.
+  const icon = kind ? ROUND_HANDLES[kind].icon : 'send';
+  const parts = createIcon(icon, { x: radius, y: radius }, radius / 2, 'tone');
+  return { ...createRoundHandle('increase', item, center, fontSize), parts };
+}
+
+function getAction({ handle }: Mark): ButtonHandle['action'] {
+  return handle?.kind === 'button' ? handle.action : undefined;
+}
+
+function getName(thing: string): string {
+  return thing.slice(thing.lastIndexOf('/') + 1);
+}
+
+function getGap(a: Mark, b: Mark): number {
+  const [from, to] = [getCenter(a), getCenter(b)];
+  return Math.hypot(from.x - to.x, from.y - to.y);
+}

@@ -1,0 +1,51 @@
+/** Waits for a press on each thing of a lesson's gesture, and then turns the page. */
+
+import { type RefObject, useMemo, useState } from 'react';
+import { useOrreryState } from '../../hooks/useOrrery';
+import type { GestureControls } from '../../viz/gestureContext';
+import { revealHandles } from '../../viz/revealHandles';
+import { useGestureWait } from '../activity/gestureWait';
+import { useAwaitedGesture } from './awaitedGesture';
+import { markGesture } from './gestureMarks';
+import { useLessonContext } from './lessonContext';
+
+const AWAITED_HANDLES = '[data-gesture]:not([aria-disabled])';
+
+interface AwaitedControls {
+  readonly controls: GestureControls | null;
+  /** The gesture has no handle in the figure, so the forward button makes it. */
+  readonly hasButton: boolean;
+}
+
+export function useGestureControls(figureRef: RefObject<HTMLElement | null>): AwaitedControls {
+  const { lessonNavigation } = useLessonContext();
+  const lang = useOrreryState(({ view }) => view.lang);
+  const gesture = useAwaitedGesture();
+  const start = { gesture, pressed: [] as readonly string[], hasHandles: !!gesture?.things.length };
+  const [state, setState] = useState(start);
+  if (state.gesture !== gesture) setState(start);
+  const { pressed, hasHandles } = state;
+  const isThing = (entity: string) => gesture?.things.includes(entity) === true;
+  useGestureWait(figureRef, hasHandles ? { handles: AWAITED_HANDLES, isThing } : null);
+
+  const controls = useMemo((): GestureControls | null => {
+    if (!gesture?.things.length) return null;
+    return {
+      mark: (canvas) => markGesture(canvas, gesture, pressed, lang),
+      onDrawn(isDrawn) {
+        setState((old) => (old.hasHandles === isDrawn ? old : { ...old, hasHandles: isDrawn }));
+        revealHandles(figureRef.current?.closest('[data-frame="picture"]'), AWAITED_HANDLES);
+      },
+      press(thing) {
+        const all = [...pressed, thing];
+        if (!gesture.things.every((id) => all.includes(id)))
+          return setState((old) => ({ ...old, pressed: all }));
+        // The handle gets its own action back, which another Enter would perform.
+        if (document.activeElement?.matches(AWAITED_HANDLES))
+          document.querySelector<HTMLElement>('.steps .next')?.focus();
+        lessonNavigation.next();
+      },
+    };
+  }, [gesture, pressed, lang, lessonNavigation, figureRef]);
+  return { controls, hasButton: gesture !== undefined && !hasHandles };
+}

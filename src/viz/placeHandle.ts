@@ -1,0 +1,80 @@
+/** Finds a free place for a round handle on a shape whose layout has reserved none. */
+
+import { least } from 'd3-array';
+import { type Area, area, clamp, containsPoint, getCenter, type Point } from './geometry';
+import type { Canvas, Mark } from './marks';
+import { measureText } from './text';
+
+/** The room that a halo takes around its handle. */
+const HALO_WIDTH = 9;
+/** How far the handle's center is outside the shape's border, in radii, and what that costs. */
+const RINGS = [
+  { offset: 0, cost: 0 },
+  { offset: -1.1, cost: 0 },
+  { offset: -1.8, cost: 0 },
+  { offset: 1, cost: 120 },
+];
+/** Costs are in units of distance from the corner. This is for each unit that the halo lacks. */
+const CROWDING_COST = 12;
+const PLACES_PER_SIDE = 12;
+
+/**
+ * Returns a center near the shape's top right corner at which the handle covers no word, no handle
+ * and no other thing, or null. In a full shape, it may lie on what the shape contains.
+ */
+export function placeHandle(canvas: Canvas, shape: Mark, radius: number): Point | null {
+  const marks = canvas.marks.filter(({ opacity }) => opacity !== 0);
+  const isAround = (mark: Mark) =>
+    mark.width >= shape.width && containsPoint(mark, getCenter(shape));
+  const isSolid = ({ handle, body, target, className }: Mark) =>
+    handle ?? body?.fill ?? body?.stroke ?? (target && !className.includes('kit-link'));
+  const words = marks.flatMap(listTextBoxes);
+  const things = marks.filter((mark) => isSolid(mark) && !isAround(mark));
+  const corner = area(shape.x + shape.width, shape.y, 0, 0);
+  function findPlace(obstacles: readonly Area[]): Point | undefined {
+    const places = RINGS.flatMap(({ offset, cost }) =>
+      listBorderPoints(shape, offset * radius).flatMap((point) => {
+        const toEdges = [point.x, point.y, canvas.width - point.x, canvas.height - point.y];
+        const room =
+          Math.min(...toEdges, ...obstacles.map((box) => getDistance(point, box))) - radius;
+        const crowding = CROWDING_COST * Math.max(0, HALO_WIDTH - room);
+        return room < 0 ? [] : { point, cost: cost + crowding + getDistance(point, corner) };
+      }),
+    );
+    return least(places, ({ cost }) => cost)?.point;
+  }
+  const neighbors = things.filter((mark) => mark.handle || !containsPoint(shape, getCenter(mark)));
+  return findPlace([...words, ...things]) ?? findPlace([...words, ...neighbors]) ?? null;
+}
+
+function listBorderPoints({ x, y, width, height }: Area, offset: number): Point[] {
+  const outset = Math.max(offset, -width / 2, -height / 2);
+  const [left, right] = [x - outset, x + width + outset];
+  const [top, bottom] = [y - outset, y + height + outset];
+  const points = Array.from({ length: PLACES_PER_SIDE + 1 }, (_, i) => {
+    const across = left + ((right - left) * i) / PLACES_PER_SIDE;
+    const down = top + ((bottom - top) * i) / PLACES_PER_SIDE;
+    return [
+      { x: across, y: top },
+      { x: right, y: down },
+      { x: across, y: bottom },
+      { x: left, y: down },
+    ];
+  });
+  return points.flat();
+}
+
+function listTextBoxes({ x: left, y: top, texts = [] }: Mark): Area[] {
+  return texts.map(({ text, x, y, size, className }) => {
+    const width = measureText(text, size, className);
+    const share = className.includes('middle') ? 0.5 : Number(className.includes('right'));
+    return area(left + x - share * width, top + y - size / 2, width, size);
+  });
+}
+
+function getDistance({ x, y }: Point, box: Area): number {
+  return Math.hypot(
+    x - clamp(x, box.x, box.x + box.width),
+    y - clamp(y, box.y, box.y + box.height),
+  );
+}

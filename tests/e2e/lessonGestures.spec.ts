@@ -1,0 +1,73 @@
+/** Each gesture of each lesson is one control for each thing, by mouse, touch and keyboard. */
+
+import { readdirSync, readFileSync } from 'node:fs';
+import { load } from 'js-yaml';
+import { encodePayload } from '../../src/protocols/link/payload';
+import { nightlyUnless } from '../support/nightly';
+import { expect, open, reduceMotion, test } from './support/test';
+
+const readLesson = (id) => load(readFileSync(`public/scenarios/${id}.yaml`, 'utf8'));
+const LESSON_IDS = readdirSync('public/scenarios')
+  .filter((name) => /^ +gesture:/m.test(readFileSync(`public/scenarios/${name}`, 'utf8')))
+  .map((name) => name.replace('.yaml', ''));
+/** These have the figure's own handles, an added one, and a button. */
+const IN_CI = ['quorum-loss', 'revisions-watch'];
+
+async function pressByKeyboard(control) {
+  expect(await control.evaluate(({ tabIndex }) => tabIndex)).toBe(0);
+  await control.press('Enter');
+}
+
+const INPUTS = [
+  { width: 1366, height: 640, press: (control) => control.click() },
+  { width: 390, height: 664, press: (control) => control.tap() },
+  { width: 844, height: 340, press: pressByKeyboard },
+];
+
+const expectStep = (page, number) =>
+  expect(page.locator('.step-text p').first()).toHaveAttribute('data-step', String(number));
+
+test.use({ hasTouch: true });
+
+for (const id of LESSON_IDS)
+  test(`the gestures of ${id} lead on`, nightlyUnless(IN_CI.includes(id)), async ({ page }) => {
+    const { lesson } = readLesson(id);
+    await reduceMotion(page);
+    for (const [index, { gesture }] of lesson.entries()) {
+      if (gesture === undefined) continue;
+      const { things = [''] } = gesture;
+      await open(page, `#/s/${id}?s=${lesson[index - 1].id}`);
+      await expectStep(page, index);
+      if (lesson[index - 1].ask) await page.locator('[data-option="1"]').click();
+      for (const { press, ...size } of INPUTS) {
+        await page.setViewportSize(size);
+        await page.evaluate(() => window.orrery.settled());
+        await expect(page.locator('[data-gesture]')).toHaveCount(things.length);
+        for (const thing of things) await press(page.locator(`[data-gesture="${thing}"]`));
+        await expectStep(page, index + 1);
+        await page.locator('.steps .back').click();
+        await expectStep(page, index);
+      }
+    }
+  });
+
+test('the handle that a lesson names takes Enter and a double click', async ({ page }) => {
+  await reduceMotion(page);
+  await open(page, '#/s/quorum-loss?lang=en');
+  await expect(page.locator('[data-handle] .stroke-halo')).toHaveCount(2);
+  await page.getByRole('button', { name: 'Switch off e2' }).press('Enter');
+  await expect(page.locator('[data-handle] .stroke-halo')).toHaveCount(1);
+  await page.getByRole('button', { name: 'Switch off e3' }).dblclick({ delay: 100 });
+  await page.getByRole('button', { name: 'Write a key' }).click();
+  await expectStep(page, 3);
+});
+
+test('a gesture whose thing is not drawn gets the forward button', async ({ page }) => {
+  const scenario = readLesson('quorum-loss');
+  scenario.lesson[1].gesture.things = ['etcd/e2', 'etcd/e9'];
+  await reduceMotion(page);
+  await open(page, `#/x/${await encodePayload(scenario)}?lang=en`);
+  await expect(page.locator('[data-gesture]')).toHaveText(['Run']);
+  await page.locator('.frame-footer [data-gesture]').click();
+  await expectStep(page, 2);
+});
