@@ -135,11 +135,16 @@ test.each([
 );
 
 describe.each(MACHINES)('the folded %s statechart', (machine) => {
-  test.each([290, 360, 690])('names every occupied state in a row of %i px', async (width) => {
+  test.each([
+    [290, 36],
+    [360, 36],
+    [690, 28],
+    [370, 96],
+  ])('names every occupied state in a row of %i×%i', async (width, height) => {
     const { view, objects } = await show({ machine });
     const occupied = readOccupancy(view, objects).tokens.map(({ state }) => `state/${state}`);
     for (const lang of ['en', 'ko'] as const) {
-      const row = layoutMachineRow({ view, objects, size: { width, height: 28 }, lang });
+      const row = layoutMachineRow({ view, objects, size: { width, height }, lang });
       const named = row.marks.filter(({ state, texts }) => state === 'lit' && texts.length > 0);
       expect(new Set(named.map(({ key }) => key))).toEqual(new Set(occupied));
       expect(findMarkProblems(row, 12)).toEqual([]);
