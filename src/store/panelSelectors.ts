@@ -124,11 +124,22 @@ export function getOpenedPart(state: PanelState): MapPart | null {
   return state.run?.input.scenario.lab ? null : (getOpenMapPanel(state)?.inside ?? null);
 }
 
+/** The component whose frame is open, with its picture or its details. */
+export function getOpenedComponent(state: PanelState): PicturedComponent | null {
+  const part = getOpenedPart(state);
+  return part === 'node' ? null : part;
+}
+
 /** The open component, if it shows its picture rather than its details. */
 export function getPicturedComponent(state: PanelState): PicturedComponent | null {
-  const part = getOpenedPart(state);
-  if (part === null || part === 'node') return null;
-  return getStagePanel(state)?.name === COMPONENT_PICTURES[part] ? part : null;
+  const part = getOpenedComponent(state);
+  return part && getStagePanel(state)?.name === COMPONENT_PICTURES[part] ? part : null;
+}
+
+/** The panel whose statechart or table is beside the stage. Details keeps that of its picture. */
+export function getAccompaniedPanel(state: PanelState): PanelName | undefined {
+  const component = getOpenedComponent(state);
+  return component ? COMPONENT_PICTURES[component] : getStagePanel(state)?.name;
 }
 
 /** A component's picture comes first. */

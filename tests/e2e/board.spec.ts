@@ -13,7 +13,7 @@ test('the scheduler board explains a decision, by pointer and by keyboard', asyn
   await openBoard(page, 'light');
   const why = page.locator('.ng-why');
   const button = (name: string) =>
-    page.locator('.map-card').getByRole('button', { name }).and(page.locator('button'));
+    page.locator('.opened').getByRole('button', { name }).and(page.locator('button'));
 
   await test.step('the picture shows the pod’s needs, and explains a clicked node', async () => {
     await expect(page.locator('[data-entity="needs tolerates maintenance"]')).toBeVisible();
@@ -53,7 +53,7 @@ test('the scheduler board explains a decision, by pointer and by keyboard', asyn
 
   await test.step('it closes to the cluster map, and follows the selection', async () => {
     await page.getByRole('combobox', { name: 'Pod' }).selectOption('default/db-2');
-    await button('Close kube-scheduler').click();
+    await button('Whole cluster').click();
     await expect(page.locator('#stage [data-panel]')).toHaveAttribute('data-panel', 'cluster');
     await page.locator('[data-entity="open/scheduler"]').press('Enter');
     await page.getByRole('button', { name: 'Details' }).click();

@@ -18,7 +18,7 @@ test('a component takes the stage by click, key and link, and Esc goes back', as
   await page.getByRole('button', { name: 'Details' }).click();
   await expect(map.locator('.map-card [data-panel="scheduler"] .board')).toBeVisible();
   await expect(page).toHaveURL(/p=scheduler/);
-  await expect(map.getByRole('button', { name: /^Open etcd/ })).toHaveCount(0);
+  await expect(map.getByRole('button', { name: /^Open etcd/ })).toBeVisible();
   await expectAccessible(page);
 
   await page.keyboard.press('Escape');
@@ -27,7 +27,7 @@ test('a component takes the stage by click, key and link, and Esc goes back', as
   await page.getByRole('button', { name: 'Details' }).click();
   await page.getByRole('button', { name: 'Watch cache' }).click();
   await expect(page.getByRole('row', { name: /^pods / })).toContainText('kubelet ×3');
-  await page.getByRole('button', { name: 'Close kube-apiserver' }).click();
+  await page.getByRole('button', { name: 'Whole cluster' }).click();
 
   await map.getByRole('button', { name: 'Open node-b' }).click();
   await expect(page.getByRole('region', { name: 'node-b' })).toContainText('Pod IP');
@@ -59,4 +59,5 @@ test('three quick presses of + add three pods', async ({ page }) => {
   await map.locator('[data-handle="increase/shop"]').click({ clickCount: 3 });
   await expect(map.locator('.kit-pod[aria-label$="Running"]')).toHaveCount(6);
   await expect(map).toContainText('all served');
+  await expect(map.getByRole('img', { name: 'Users: all served' })).toBeAttached();
 });

@@ -32,6 +32,33 @@ test('in the opened etcd, + on the shop changes a key, and the link opens there'
   await expect(page.locator('.opened-keys')).toContainText('wants 4');
 });
 
+test('Details opens inside the frame, and leaves the controls and the statechart in place', async ({
+  page,
+}) => {
+  await open(page, '#/?lang=en');
+  const details = page.getByRole('button', { name: 'Details' });
+  const places = new Set<string>();
+  for (const name of [
+    'etcd',
+    'scheduler',
+    'apiserver',
+    'controller-manager',
+    'cloud-controller-manager',
+  ]) {
+    await openComponent(page, name);
+    const power = page.locator(`[data-handle="power/${name}"]`);
+    for (const content of ['.opened-details', '.opened-picture']) {
+      await details.press('Enter');
+      await expect(find(page, `${content} svg`)).toBeVisible();
+      await expect(details).toBeFocused();
+      await expect(power).toHaveCount(1);
+      const fixed = [details, find(page, '.map-title-bar svg'), find(page, '.stage-companion')];
+      places.add(JSON.stringify(await Promise.all(fixed.map((part) => part.boundingBox()))));
+    }
+  }
+  expect([...places]).toHaveLength(1);
+});
+
 test('Escape and Back close a component, and the run keeps its touches', async ({ page }) => {
   await open(page, '#/?lang=en');
   await getHandle(page, 'increase/shop').click();

@@ -10,6 +10,7 @@ import { FixedOpeningContext, MapInsideContext, type PanelProps } from '../../ho
 import { findPanel, type PanelName } from '../../scenario/panels';
 import {
   COMPONENT_PICTURES,
+  getAccompaniedPanel,
   getOpenMapPanel,
   getPicturedComponent,
   getStagePanel,
@@ -63,7 +64,7 @@ interface CompanionProps extends Pick<PanelProps, 'variant'> {
 
 /** Draws what stands beside the stage's panel, if it has such a companion. */
 export function Companion({ variant, isFixed = false }: CompanionProps) {
-  const name = useOrreryState((state) => getStagePanel(state)?.name);
+  const name = useOrreryState(getAccompaniedPanel);
   const loader =
     name && (isFixed && name === 'cluster' ? loadControllerChart : COMPANION_LOADERS[name]);
   return loader && <CompanionFrame key={name} loader={loader} variant={variant} />;

@@ -19,6 +19,7 @@ import { hasTries, isDockClosed } from '../../store/actionSelectors';
 import { showsCaptions } from '../../store/captions';
 import {
   closeCharts,
+  getAccompaniedPanel,
   getStagePanel,
   hasMap,
   listSwitchPanels,
@@ -168,7 +169,7 @@ export function Workspace(props: WorkspaceProps) {
   const hasRoomBeside = width >= MIN_COMPANION_WIDTHS[isMaximized ? 'alone' : 'withDock'];
   const hasRoomBelow = showsTries && !compact && width < MIN_COMPANION_WIDTHS.alone;
   const hasStatechart = useOrreryState(
-    (state) => (getStagePanel(state)?.name ?? '') in PANEL_MACHINES,
+    (state) => (getAccompaniedPanel(state) ?? '') in PANEL_MACHINES,
   );
   const companion = isReady && isSinglePicture && !labRules && (
     <RenderSlotContext value={null}>

@@ -127,17 +127,27 @@ export function LiveMap(props: LiveMapProps) {
       ? keepOffCauses(layoutAllUsers(layout, model, later), still.marks)
       : layoutMotion(layout, model, later);
   }
+  const texts = mapTexts[lang];
   return (
     <div className="map-layers">
       <StillDrawing
         className="map-drawing"
-        caption={mapTexts[lang].caption(model.podCount, model.nodes.length)}
+        caption={texts.caption(model.podCount, model.nodes.length)}
         marks={still}
         draw={drawMarks}
         scale={scale}
         onSelect={onSelect}
       />
       <MapOverlay {...{ canvas, scale, layoutAfter, isCalm, onSelect }} />
+      {/* The users are drawn in the overlay, which a screen reader skips. */}
+      {layout.userPlaces.map(({ service: { id } }) => (
+        <span
+          key={id}
+          className="sr-only"
+          role="img"
+          aria-label={`${texts.users} ${texts.userStates[model.userRequests?.[id]?.verdict ?? 'idle']}`}
+        />
+      ))}
     </div>
   );
 }

@@ -9,7 +9,12 @@ import { FixedOpeningContext, MapInsideContext, type PanelProps } from '../../ho
 import type { MapPart } from '../../scenario/panel';
 import { pointAtLink } from '../../store/actions/diagnosis';
 import { openCommandStep } from '../../store/openCommandStep';
-import { getOpenMapPanel, getPicturedComponent, openMapPart } from '../../store/panelSelectors';
+import {
+  getOpenedComponent,
+  getOpenMapPanel,
+  getPicturedComponent,
+  openMapPart,
+} from '../../store/panelSelectors';
 import { select } from '../../store/store';
 import { type Area, area } from '../../viz/geometry';
 import { LiveMap } from './LiveMap';
@@ -28,6 +33,9 @@ export default function MapPanel(props: PanelProps) {
   const fixed = useContext(FixedOpeningContext);
   const pictured = useOrreryState(
     (state) => fixed ?? (inside === null ? null : getPicturedComponent(state)),
+  );
+  const opened = useOrreryState(
+    (state) => fixed ?? (inside === null ? null : getOpenedComponent(state)),
   );
   const [origin, setOrigin] = useState<Area | null>(null);
   if (origin !== null && part !== null && pictured === null) setOrigin(null);
@@ -57,11 +65,12 @@ export default function MapPanel(props: PanelProps) {
       data-figure="cluster"
       data-open={part ?? undefined}
     >
-      {pictured ? (
+      {opened ? (
         <OpenedComponent
-          key={pictured}
+          key={opened}
           {...{ instant, size, variant, side, model, origin }}
-          component={pictured}
+          component={opened}
+          details={pictured ? null : panel}
           onSelect={handleSelect}
         >
           {inside}

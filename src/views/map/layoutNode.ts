@@ -68,6 +68,12 @@ export function listNodeTags(node: MapNode, texts: MapTexts): TagItem[] {
   return facts.flatMap((fact) => (fact ? { id: `${node.id} tag`, isSolid: true, ...fact } : []));
 }
 
+/** A node's accessible name, on the map and on the small map. */
+export function describeNode(node: MapNode, tags: readonly TagItem[], texts: MapTexts): string {
+  const facts = [...(node.condition === 'ready' ? ['Ready'] : []), ...tags.map(({ text }) => text)];
+  return `${node.name}: ${[...facts, texts.podCount(node.pods.length)].join(', ')}`;
+}
+
 /** The plain map has everyday words for a cordon, a new node's taints and a deleted Node. */
 function listPlainTags(node: MapNode, texts: MapTexts): TagItem[] {
   const id = `${node.id} tag`;
@@ -85,9 +91,8 @@ function listPlainTags(node: MapNode, texts: MapTexts): TagItem[] {
 function computePlainMarks({ texts }: MapContext, node: MapNode, bounds: Area): Mark[] {
   const { id, name, pods, condition } = node;
   const tags = listPlainTags(node, texts);
-  const facts = [...(condition === 'ready' ? ['Ready'] : []), ...tags.map(({ text }) => text)];
   const isOff = node.kubelet === 'off';
-  const label = `${name}: ${[...facts, texts.podCount(pods.length)].join(', ')}`;
+  const label = describeNode(node, tags, texts);
   const hasKubeletRoom = bounds.width - measureText(name, 13, 'strong') >= MIN_PLAIN_KUBELET_WIDTH;
   const item: NodeItem = {
     id,
@@ -135,11 +140,10 @@ function computeMarks(context: MapContext, node: MapNode, bounds: Area, isActive
   const requested = pods.reduce((sum, pod) => sum + pod.milliCpu, systemMilliCpu);
   const formatCpu = (milli: number) => Math.round(milli / 10) / 100;
   const cpuText = `${formatCpu(requested)}/${formatCpu(milliCpu)} CPU`;
-  const facts = [...(node.condition === 'ready' ? ['Ready'] : []), ...tags.map(({ text }) => text)];
   const plain: NodeItem = {
     id,
     name,
-    label: `${name}: ${[...facts, texts.podCount(pods.length), cpuText].join(', ')}`,
+    label: `${describeNode(node, tags, texts)}, ${cpuText}`,
     isNotReady: node.condition === 'notReady',
     headerInset: bounds.width >= MIN_BUTTON_WIDTH ? POWER_SPACE : 0,
     isClosed: node.isCordoned || node.taint !== '',

@@ -1,4 +1,4 @@
-/** A component that has grown into its picture, beside the rest of the running cluster. */
+/** A component that has grown into its picture or its details, beside the rest of the running cluster. */
 
 import './opened.css';
 import { type CSSProperties, type ReactNode, useContext, useEffect, useRef, useState } from 'react';
@@ -10,14 +10,18 @@ import {
   OpenedFontSizeContext,
   type PanelProps,
 } from '../../../hooks/viewProps';
-import { MAP_PART_NAMES } from '../../../scenario/panel';
-import { type PicturedComponent, showMainPanel } from '../../../store/panelSelectors';
+import { MAP_PART_NAMES, type Panel } from '../../../scenario/panel';
+import {
+  COMPONENT_PICTURES,
+  type PicturedComponent,
+  showMainPanel,
+} from '../../../store/panelSelectors';
 import { Drawing } from '../../../viz/Drawing';
 import { drawMarks } from '../../../viz/drawMarks';
 import type { Area } from '../../../viz/geometry';
 import { BASE_FONT_SIZE } from '../../../viz/kit/kitMark';
-import { measureText } from '../../../viz/text';
 import type { MapModel } from '../mapModel';
+import { PartDetails } from '../PartDetails';
 import { arrangeOpened } from './arrangeOpened';
 import { layoutPowerButton, POWER_BOX } from './layoutPowerButton';
 import { layoutSmallMap, layoutSmallMapRequests } from './layoutSmallMap';
@@ -26,6 +30,8 @@ import { StoredKeys } from './StoredKeys';
 
 interface Props extends Pick<PanelProps, 'instant' | 'size' | 'variant' | 'side'> {
   readonly component: PicturedComponent;
+  /** The tab of Details that takes the picture's place, if any. */
+  readonly details: Panel | null;
   readonly model: MapModel;
   /** The box that was pressed, from which the frame grows. Null if a link has opened it. */
   readonly origin: Area | null;
@@ -42,11 +48,8 @@ const FIRST_DETAILS = {
   'cloud-controller-manager': 'cloud',
 } as const;
 
-/** As in opened.css. */
-const TITLE_SIZE = 1.15 * BASE_FONT_SIZE;
-
 export function OpenedComponent(props: Props) {
-  const { component, model, origin, instant, side, onSelect } = props;
+  const { component, details, model, origin, instant, side, onSelect } = props;
   const { store } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const isStill = useOrreryState(({ view }) => view.reducedMotion);
@@ -56,7 +59,7 @@ export function OpenedComponent(props: Props) {
   const texts = openedTexts[lang];
   const isFixed = useContext(FixedOpeningContext) !== null;
   const areas = arrangeOpened(component, props.size, props.variant, isFixed);
-  const { fontSize, isRow, header } = areas;
+  const { fontSize, isRow } = areas;
   const scale = fontSize / BASE_FONT_SIZE;
   const size = { width: areas.smallMap.width / scale, height: areas.smallMap.height / scale };
   const small = layoutSmallMap({
@@ -69,20 +72,20 @@ export function OpenedComponent(props: Props) {
     caption,
   });
   const requests = isStill ? [] : layoutSmallMapRequests(model, small, instant.at);
-  const foldsKeys = component === 'etcd' && areas.keys === null;
+  const foldsKeys = component === 'etcd' && !details && areas.keys === null;
   const keys = foldsKeys && wantsKeys ? areas.picture : areas.keys;
   const name = MAP_PART_NAMES[component];
   const power = layoutPowerButton(model, component, lang);
-  const isNameShort =
-    (header?.width ?? 0) / scale < measureText(name, TITLE_SIZE, 'strong') + POWER_BOX + 12;
-  const back = useRef<HTMLButtonElement>(null);
+  const ref = useRef<HTMLElement>(null);
   useEffect(() => {
     // The mark that had the focus is gone. A component that a link opens leaves the focus alone.
-    if (origin !== null && document.activeElement === document.body)
-      back.current?.parentElement?.focus({ preventScroll: true });
-  }, [origin]);
+    const wasPressed = origin !== null || (details !== null && navigator.userActivation?.isActive);
+    if (wasPressed && document.activeElement === document.body)
+      ref.current?.focus({ preventScroll: true });
+  }, [origin, details]);
   return (
     <section
+      ref={ref}
       className={`opened tone-${component}`}
       style={{ fontSize }}
       aria-label={name}
@@ -91,7 +94,6 @@ export function OpenedComponent(props: Props) {
     >
       {!isFixed && (
         <button
-          ref={back}
           type="button"
           className="btn"
           style={place(areas.back)}
@@ -111,48 +113,66 @@ export function OpenedComponent(props: Props) {
           onSelect={onSelect}
         />
       </div>
-      <div className="opened-frame" style={{ ...place(areas.frame), ...toOriginStyle(origin) }} />
-      {header && (
-        <header style={place(header)}>
-          <h2 translate="no">{isNameShort ? texts.shortNames[component] : name}</h2>
-          {power.length > 0 && (
-            <Drawing
-              className="map-drawing"
-              caption={name}
-              marks={{ width: POWER_BOX, height: POWER_BOX, marks: power }}
-              draw={drawMarks}
-              scale={scale}
-              onSelect={onSelect}
-            />
-          )}
-          {foldsKeys && (
-            <button
-              type="button"
-              className="opened-link"
-              aria-pressed={wantsKeys}
-              onClick={() => setWantsKeys(!wantsKeys)}
+      <div
+        className="opened-frame"
+        style={{ ...place(details ? areas.details : areas.frame), ...toOriginStyle(origin) }}
+      />
+      <header className="map-title-bar" style={place(areas.titleBar)}>
+        <h2 translate="no">{name}</h2>
+        {foldsKeys && (
+          <button
+            type="button"
+            className="opened-link"
+            aria-pressed={wantsKeys}
+            onClick={() => setWantsKeys(!wantsKeys)}
+          >
+            {texts.keys}
+          </button>
+        )}
+        {power.length > 0 && (
+          <Drawing
+            className="map-drawing"
+            caption={name}
+            marks={{ width: POWER_BOX, height: POWER_BOX, marks: power }}
+            draw={drawMarks}
+            scale={scale}
+            onSelect={onSelect}
+          />
+        )}
+        {!isFixed && (
+          <button
+            type="button"
+            className="opened-link opened-toggle"
+            aria-pressed={details !== null}
+            onClick={() =>
+              showMainPanel(store, (details ? COMPONENT_PICTURES : FIRST_DETAILS)[component])
+            }
+          >
+            {texts.details}
+            {details && <span aria-hidden="true"> ✕</span>}
+          </button>
+        )}
+      </header>
+      <OpenedFontSizeContext value={fontSize}>
+        {details && (
+          <div className="opened-details" style={place(areas.details)}>
+            <PartDetails
+              part={component}
+              panel={details}
+              {...{ model, onSelect }}
+              omittedTab={COMPONENT_PICTURES[component]}
             >
-              {texts.keys}
-            </button>
-          )}
-        </header>
-      )}
-      {!isFixed && (
-        <button
-          type="button"
-          className="opened-link"
-          style={place(areas.details)}
-          onClick={() => showMainPanel(store, FIRST_DETAILS[component])}
-        >
-          {texts.details}
-        </button>
-      )}
-      {keys !== areas.picture && (
-        <div className="opened-picture" style={place(areas.picture)}>
-          <OpenedFontSizeContext value={fontSize}>{props.children}</OpenedFontSizeContext>
-        </div>
-      )}
-      {keys && (
+              {props.children}
+            </PartDetails>
+          </div>
+        )}
+        {!details && keys !== areas.picture && (
+          <div className="opened-picture" style={place(areas.picture)}>
+            {props.children}
+          </div>
+        )}
+      </OpenedFontSizeContext>
+      {!details && keys && (
         <div className="opened-keys" style={place(keys)}>
           <StoredKeys {...{ instant, side, scale, onSelect }} size={keys} />
         </div>

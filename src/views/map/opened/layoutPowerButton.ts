@@ -8,10 +8,10 @@ import { mapTexts } from '../mapTexts';
 
 export const POWER_BOX = 28;
 
-/** The button in an opened component's header. etcd's members and the scheduler have their own. */
+/** The button in an opened component's title bar, which does the same as that on the map. */
 export function layoutPowerButton(model: MapModel, component: MapComponent, lang: Lang): Mark[] {
   const { power } = model[component];
-  if (power === undefined || component === 'etcd' || component === 'scheduler') return [];
+  if (power === undefined) return [];
   const kind = power === 'off' ? 'switchOn' : 'switchOff';
   const label = mapTexts[lang].handles[kind](MAP_PART_NAMES[component]);
   const item = {

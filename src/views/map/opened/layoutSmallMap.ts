@@ -12,9 +12,10 @@ import { createFlowMark, createRequestMark } from '../../../viz/kit/flow';
 import { createHalo, createKitMark } from '../../../viz/kit/kitMark';
 import { createLabelMark } from '../../../viz/kit/label';
 import { createLinkMark } from '../../../viz/kit/link';
-import { createNodeMark } from '../../../viz/kit/node';
+import { createNodeMark, type NodeItem } from '../../../viz/kit/node';
 import { type Mark, markText } from '../../../viz/marks';
-import { measureText, truncateText } from '../../../viz/text';
+import { measureText } from '../../../viz/text';
+import { describeNode, listNodeTags } from '../layoutNode';
 import { layoutPods } from '../layoutPods';
 import { findScalableWorkload, layoutStepper } from '../layoutReplicas';
 import { isFailed } from '../layoutRequests';
@@ -42,8 +43,10 @@ export interface SmallMap {
 
 const CHIP = { height: 26, gap: 11 };
 const ROW_HEIGHTS = { components: 3 * CHIP.height + 2 * CHIP.gap, status: 24, workload: 28 };
-const NODE = { height: 40, gap: 4, columns: 3, maxCount: 6 };
+const NODE = { height: 40, gap: 4, maxCount: 7 };
 const USERS = { laneHeight: 26, height: 26 };
+/** The key of the one box that stands for too many nodes. */
+const ALL_NODES = 'nodes';
 const MAX_ROW_GAP = 32;
 /** A user's request is stretched to this time, so that it can be seen. */
 const TRAVEL_MICROS = 900_000;
@@ -62,18 +65,17 @@ export function layoutSmallMap(input: SmallMapInput): SmallMap {
     const fitting = users.filter(({ x, width }) => x + width <= size.width);
     return { marks: [...stepper, ...named, ...fitting], lanes: new Map() };
   }
-  const nodeRows = model.nodes.length > NODE.maxCount ? 1 : countRows(model.nodes.length);
   const rows = stackRows(size, [
     ROW_HEIGHTS.components,
     ROW_HEIGHTS.status,
-    nodeRows * (NODE.height + NODE.gap) + (verdict && nodeRows === 1 ? USERS.laneHeight : 0),
+    NODE.height + NODE.gap + (verdict ? USERS.laneHeight : 0),
     ROW_HEIGHTS.workload,
     verdict ? USERS.height : 0,
   ]);
   const nodes = rows.nodes ? layoutNodes(input, rows.nodes) : [];
   const users = verdict && { x: 0, y: getCenter(rows.users).y };
   const usersLine = users ? centerMarks(layoutUsersLine(verdict, users, lang), size.width) : [];
-  const lanes = findLanes(model, nodes, nodeRows === 1 && users ? rows.users : null);
+  const lanes = findLanes(model, nodes, users ? rows.users : null);
   const marks = [
     ...(rows.components ? layoutComponents(input, rows.components) : []),
     ...(rows.status ? layoutStatus(input, rows.status) : []),
@@ -103,10 +105,6 @@ function layoutNamedNodes({ model, caption, opened, size }: SmallMapInput, at: P
     );
     return { ...mark, texts: [markText(name, box.width / 2, 12, 12, 'middle')] };
   });
-}
-
-function countRows(nodeCount: number): number {
-  return Math.ceil(nodeCount / NODE.columns);
 }
 
 /** The heights come in the order in which their rows are left out. The last two always stay. */
@@ -207,46 +205,53 @@ function layoutCells(pods: MapModel['scheduler']['pending'], box: Area): Mark[] 
   return layoutPods(pods, { ...box, width: Math.min(box.width, MAX_CELLS_WIDTH) });
 }
 
-function layoutNodes({ model, lang }: SmallMapInput, box: Area): Mark[] {
-  const { nodes } = model;
-  if (nodes.length <= NODE.maxCount)
-    return nodes.flatMap((node, i) => {
-      const y = box.y + Math.floor(i / NODE.columns) * (NODE.height + NODE.gap);
-      const row = { ...box, y, height: NODE.height };
-      const columns = Math.min(nodes.length, NODE.columns);
-      return layoutNode(node, getColumn(row, i % NODE.columns, columns, NODE.gap), lang);
-    });
-  const all = { id: 'nodes', name: openedTexts[lang].nodeCount(nodes.length) };
-  const pods = nodes.flatMap((node) => node.pods);
-  return layoutBox(all, pods, { ...box, height: NODE.height });
+/** The nodes share one row, however many they are, so that nothing else moves when one joins. */
+function layoutNodes({ model: { nodes }, lang }: SmallMapInput, box: Area): Mark[] {
+  const row = { ...box, height: NODE.height };
+  if (nodes.length > NODE.maxCount) {
+    const all = { id: ALL_NODES, name: openedTexts[lang].nodeCount(nodes.length) };
+    return layoutBox(
+      all,
+      nodes.flatMap(({ pods }) => pods),
+      row,
+    );
+  }
+  return nodes.flatMap((node, i) => {
+    const { id, kubelet, condition, pods } = node;
+    const column = getColumn(row, i, nodes.length, NODE.gap);
+    const name = shortenNodeName(node.name, column.width - 4);
+    const label = describeNode(node, listNodeTags(node, mapTexts[lang]), mapTexts[lang]);
+    const isNotReady = condition !== 'ready' || kubelet !== 'running';
+    return layoutBox({ id, name, label, isNotReady }, pods, column);
+  });
 }
 
-function layoutNode(node: MapNode, box: Area, lang: Lang): Mark[] {
-  const { id, name, kubelet, condition, pods } = node;
-  const label = `${name}: ${mapTexts[lang].states[kubelet]}`;
-  const isNotReady = condition !== 'ready' || kubelet !== 'running';
-  return layoutBox({ id, name, label, isNotReady }, pods, box);
+/** Nodes' names differ at their ends: `node-a` becomes `a`, and `kind-worker2` at last `w2`. */
+function shortenNodeName(name: string, width: number): string {
+  const ending = name.split('-').at(-1) ?? name;
+  const initial = ending.replace(/^(\D)\D+/, '$1');
+  const choices = [name, ending, initial, initial.slice(-2)];
+  return choices.find((text) => measureText(text, 12) <= width) ?? initial.slice(-1);
 }
 
-function layoutBox(
-  item: Parameters<typeof createNodeMark>[0],
-  pods: MapNode['pods'],
-  box: Area,
-): Mark[] {
+function layoutBox(item: NodeItem, pods: MapNode['pods'], box: Area): Mark[] {
   const style = measureText(item.name, 12, 'strong') + 4 <= box.width ? 'strong middle' : 'middle';
-  const name = truncateText(item.name, 12, box.width - 4, style);
-  const mark = {
-    ...createNodeMark(item, box),
-    texts: [markText(name, box.width / 2, 11, 12, style)],
-  };
-  return [mark, ...layoutCells(pods, area(box.x + 4, box.y + 21, box.width - 8, 16))];
+  const padding = Math.min(4, box.width / 16);
+  const cells = layoutCells(pods, area(box.x + padding, box.y + 21, box.width - 2 * padding, 16));
+  const texts = [markText(item.name, box.width / 2, 11, 12, style)];
+  if (cells.length === 0 && pods.length > 0)
+    texts.push(markText(String(pods.length), box.width / 2, 29, 12, 'middle quiet'));
+  const mark = createNodeMark(item, box);
+  // The kit would give a narrow node the pale outline of a tile.
+  const stroke = item.isNotReady ? 'fail' : 'tone';
+  return [{ ...mark, body: { ...mark.body, stroke, strokeWidth: 1.3 }, texts }, ...cells];
 }
 
 function findLanes(model: MapModel, marks: readonly Mark[], users: Area | null): SmallMap['lanes'] {
   const start = users && { x: getCenter(users).x, y: users.y };
   return new Map(
     model.nodes.flatMap(({ id }) => {
-      const box = marks.find(({ key }) => key === id);
+      const box = marks.find(({ key }) => key === id || key === ALL_NODES);
       if (!box || !start) return [];
       const end = { x: getCenter(box).x, y: box.y + box.height };
       const turns = [start, end].map(({ x }) => ({ x, y: (start.y + end.y) / 2 }));

@@ -57,8 +57,12 @@ export function BinsPicture({ instant, size: box, side, variant }: PanelProps) {
     setSelection(null);
   }, [hasActions]);
 
-  const cluster = readCluster(instant.objects, hidesCauses);
   const openedFontSize = useContext(OpenedFontSizeContext);
+  const cluster = {
+    ...readCluster(instant.objects, hidesCauses),
+    // An opened scheduler has its power button in the title bar.
+    ...(openedFontSize !== null && { isSchedulerOff: null }),
+  };
   const verdict = useOrreryState(hasTries) ? readUsersVerdict(instant.objects) : undefined;
   // An opened scheduler has its users on the small map.
   const users = openedFontSize === null ? verdict : undefined;

@@ -12,6 +12,7 @@ import { layoutEtcdRing } from '../../../../../../src/views/etcd/ring/layoutEtcd
 import { buildMapModel } from '../../../../../../src/views/map/buildMapModel';
 import { arrangeOpened } from '../../../../../../src/views/map/opened/arrangeOpened';
 import { layoutKeys, listKeyRows } from '../../../../../../src/views/map/opened/layoutKeys';
+import { layoutPowerButton } from '../../../../../../src/views/map/opened/layoutPowerButton';
 import { layoutSmallMap } from '../../../../../../src/views/map/opened/layoutSmallMap';
 import type { ClaimContext, PictureAdapter } from '../../../../../support/claims';
 import { listCardHandles } from '../../../../../support/gestures';
@@ -104,7 +105,8 @@ export const OPENED_ETCD: PictureAdapter = {
   draw(history, now) {
     const { ring, small } = drawOpenedEtcd(history, now);
     const objects = observe(history, now, history.getEventCountAt(now));
-    const marks = [...ring.marks, ...small.marks];
+    const power = layoutPowerButton(buildMapModel(objects), 'etcd', 'en');
+    const marks = [...ring.marks, ...small.marks, ...power];
     return [...marks, ...listCardHandles(marks, objects, history)];
   },
   drawFrame: ({ history, caption, ...view }) =>
