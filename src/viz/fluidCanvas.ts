@@ -63,5 +63,20 @@ export function fitInsideCanvas(
   };
 }
 
+/** The same for a panel, which scrolls before its labels get smaller than `labelScale` makes them. */
+export function fitScrollingCanvas(
+  bounds: Size,
+  labelScale: number,
+  minHeight: number,
+): Size & { readonly scale: number } {
+  const height = Math.max(minHeight + 4, bounds.height / labelScale);
+  const canvas = fitInsideCanvas(
+    { width: bounds.width / labelScale, height },
+    'article',
+    minHeight,
+  );
+  return { ...canvas, scale: canvas.scale * labelScale };
+}
+
 /** Below this width, the inside of a component has its narrow layout. */
 export const MIN_WIDE_INSIDE = 540;

@@ -11,7 +11,9 @@ import { formatSelection } from '../../store/selection';
 import { changeView } from '../../store/store';
 import { Drawing } from '../../viz/Drawing';
 import { drawMarks } from '../../viz/drawMarks';
+import { BASE_FONT_SIZE } from '../../viz/kit/kitMark';
 import { highlightMarks } from '../../viz/marks';
+import { useLabelScale } from '../../viz/useLabelScale';
 import type { ChartDetail } from './buildPathChart';
 import { ExportButton } from './ExportButton';
 import { describePass, getChartName, layoutPath, type PathOptions } from './layoutPath';
@@ -26,11 +28,8 @@ type Part = keyof typeof QUERIES;
 
 const CHART_LAYERS = new Set(['chart', 'path', 'values', 'notes', 'calls']);
 const LAYERS = new Set(['cache', 'queue', ...CHART_LAYERS]);
-const FONT_SIZES = {
-  study: { min: 12, max: 16 },
-  article: { min: 12, max: 14 },
-  projector: { min: 14, max: 20 },
-};
+/** With room to spare, the labels grow by this many pixels. */
+const MAX_FONT_GROWTH = 2;
 
 export const ReconcilePanel = (props: PanelProps) => (
   <PathPanel {...props} part="controller-manager" />
@@ -58,6 +57,7 @@ export function PathPanel({ part, size, variant, side, opensWhole }: PathPanelPr
   // Until the user chooses, the chart has as much detail as fits.
   const [isPathOnly, setPathOnly] = useState<boolean | null>(opensWhole ? false : null);
   const [space, box] = useSize<HTMLDivElement>();
+  const fontSize = BASE_FONT_SIZE * useLabelScale(size, variant);
   const drawing = useMemo(() => {
     if (view === undefined) return undefined;
     const details: ChartDetail[] = isPathOnly === false ? [] : ['path', 'brief'];
@@ -67,13 +67,13 @@ export function PathPanel({ part, size, variant, side, opensWhole }: PathPanelPr
       tone: part,
       show: part === 'controller-manager' ? CHART_LAYERS : LAYERS,
       details: isPathOnly ? details : ['whole', ...details],
-      fontSizes: FONT_SIZES[variant],
+      fontSizes: { min: fontSize, max: fontSize + MAX_FONT_GROWTH },
     };
     const full = layoutPath(view, options);
     if (full.height <= options.height) return full;
     const alone = layoutPath(view, { ...options, show: CHART_LAYERS });
     return alone.height <= options.height ? alone : full;
-  }, [view, box, size, lang, part, isPathOnly, variant]);
+  }, [view, box, size, lang, part, isPathOnly, fontSize]);
   const kind = getPassKind(view?.chart ?? '');
   const selected = drawing?.marks.find(({ target }) => target?.entity === selection);
 

@@ -14,6 +14,7 @@ import { select } from '../../store/store';
 import { Drawing } from '../../viz/Drawing';
 import { drawMarks } from '../../viz/drawMarks';
 import { highlightMarks } from '../../viz/marks';
+import { useLabelScale } from '../../viz/useLabelScale';
 import { buildScalingRows, type CalculationRow } from './scalingRows';
 import { layoutWorkloadHistory } from './workloadHistoryLayout';
 import { formatWorkloadHeadline, texts } from './workloadHistoryTexts';
@@ -31,13 +32,16 @@ const STACKED_CALCULATION_HEIGHT = 112;
  * Shows the workload that the selection belongs to: its pods over time, and the calculation that
  * decides the next step.
  */
+/** In the kit's units. A narrower chart has the calculation below it. */
+const MIN_CHART_WIDTH = 310;
+
 export default function WorkloadPanel({ instant, size, side, variant }: PanelProps) {
   const { store } = useOrrery();
   const labels = texts[useOrreryState(({ view }) => view.lang)];
   const selectedId = useOrreryState(({ selection }) =>
     selection?.kind === 'entity' ? selection.id : '',
   );
-  const isMaximized = useOrreryState(({ view }) => view.maximized);
+  const scale = useLabelScale(size, variant);
   const [clickedId, setClickedId] = useState<string | null>(null);
   // The workload stays shown while a node or an event is selected, and after the selected pod is
   // deleted.
@@ -79,10 +83,8 @@ export default function WorkloadPanel({ instant, size, side, variant }: PanelPro
         </header>
       </div>
     );
-  const isWide = size.width >= 580;
-  const isProjector = (variant === 'projector' || isMaximized) && size.width >= 900;
-  const isLarge = isProjector || (size.width >= 900 && size.height > 520);
-  const scale = isProjector && isMaximized ? 4 / 3 : isLarge ? 7 / 6 : 1;
+  const isWide = size.width >= CALCULATION_WIDTH + MIN_CHART_WIDTH * scale;
+  const isProjector = variant === 'projector' && size.width >= 900;
   const sidebarWidth = isProjector
     ? PROJECTOR_CALCULATION_WIDTH
     : isWide

@@ -21,6 +21,7 @@ import { Drawing } from '../../viz/Drawing';
 import { drawMarks } from '../../viz/drawMarks';
 import { createIcon } from '../../viz/kit/icons';
 import { highlightMarks } from '../../viz/marks';
+import { useLabelScale } from '../../viz/useLabelScale';
 import {
   getRequestsAt,
   layoutLatency,
@@ -30,7 +31,6 @@ import {
 import { type LatencyTexts, latencyTexts } from './latencyTexts';
 
 /** Scale on a projector, so that no text is smaller than 18 px. */
-const PROJECTOR_SCALE = 1.5;
 /** The space around the chart, with the line above it, in pixels. */
 const MARGINS = { x: 34, y: 66 };
 const MIN_CHART_HEIGHT = 140;
@@ -55,7 +55,7 @@ function LatencyFigure({ instant, size, variant, side }: PanelProps) {
     const clients = [...instant.objects.values()].filter((object) => object.kind === 'client');
     return getRequestsAt(instant.at, answers, clients);
   }, [instant, answers]);
-  const scale = variant === 'projector' ? PROJECTOR_SCALE : size.width > 800 ? 1.2 : 1;
+  const scale = useLabelScale(size, variant);
   const width = (size.width - MARGINS.x) / scale;
   const height = Math.max(MIN_CHART_HEIGHT, (size.height - MARGINS.y) / scale);
   const marks = useMemo(

@@ -8,7 +8,9 @@ import { usePanelSelection } from '../../hooks/usePanelSelection';
 import type { PanelProps } from '../../hooks/viewProps';
 import { Drawing } from '../../viz/Drawing';
 import { drawMarks } from '../../viz/drawMarks';
+import { BASE_FONT_SIZE } from '../../viz/kit/kitMark';
 import { highlightMarks } from '../../viz/marks';
+import { useLabelScale } from '../../viz/useLabelScale';
 import { findConflictIndexes, layoutLog } from './logLayout';
 import { type RaftTexts, raftTexts } from './raftTexts';
 import { type RaftWorld, readRaftWorld } from './raftWorld';
@@ -24,10 +26,10 @@ export default function LogPanel({ instant, size, variant, side, differingIds }:
   const { selection, onSelect } = usePanelSelection(side);
   const texts = raftTexts[lang];
   const world = useMemo(() => readRaftWorld(instant.objects), [instant.objects]);
-  const isProjector = variant === 'projector';
+  const minFontSize = BASE_FONT_SIZE * useLabelScale(size, variant);
   const width = size.width - 2 * PADDING;
   const fitting = Math.min(20, width / 46, (size.height - 110) / (2.5 * world.members.length + 5));
-  const fontSize = Math.max(isProjector ? 18 : 12, Math.floor(fitting));
+  const fontSize = Math.max(minFontSize, Math.floor(fitting));
   const log = useMemo(
     () => layoutLog({ world, width, differingIds, texts, fontSize }),
     [world, width, differingIds, texts, fontSize],

@@ -16,6 +16,7 @@ import { drawMarks } from '../../viz/drawMarks';
 import { getFluidSize } from '../../viz/fluidCanvas';
 import { highlightMarks } from '../../viz/marks';
 import { getLessonLayers, SheetFigure, type SheetSpec } from '../../viz/SheetFigure';
+import { useLabelScale } from '../../viz/useLabelScale';
 import { layoutHeartbeats } from './heartbeatsLayout';
 import { type HeartbeatsTexts, texts } from './heartbeatsTexts';
 
@@ -73,12 +74,12 @@ export function HeartbeatsPanel({ instant, side, size, variant }: PanelProps) {
   const [expandedNode, setExpandedNode] = useState(node);
   if (node !== '' && node !== expandedNode) setExpandedNode(node);
   const [selectedId, setSelectedId] = useState<string | null>(null);
+  const scale = useLabelScale(size, variant);
   const allowsAction = useAllowsAction();
   const view = usePanelQuery('heartbeats', { node: expandedNode }, side);
   if (view === undefined) return <div data-busy />;
   const labels = texts[lang];
   const isPage = variant === 'article';
-  const scale = variant === 'projector' ? 1.5 : isPage ? 1 : size.width < 900 ? 1.15 : 1.3;
   const strip = layoutHeartbeats(view, instant.at, show, labels, {
     width: (size.width - (isPage ? 0 : RESERVED_SPACE.width)) / scale,
     height: (size.height - RESERVED_SPACE.height) / scale,

@@ -9,6 +9,8 @@ import { useAllowsAction, useOrrery, useOrreryState } from '../../hooks/useOrrer
 import { usePanelSelection } from '../../hooks/usePanelSelection';
 import type { PanelProps } from '../../hooks/viewProps';
 import type { NetworkView } from '../../sim/base/network/types';
+import { BASE_FONT_SIZE } from '../../viz/kit/kitMark';
+import { useLabelScale } from '../../viz/useLabelScale';
 import { raftTexts } from '../etcd/raftTexts';
 import { HostPicture } from '../hosts/HostPicture';
 import { type NetworkTexts, texts as networkTexts } from '../hosts/networkTexts';
@@ -28,13 +30,14 @@ export default function NetworkPanel({ instant, size, variant, side }: PanelProp
   const canEdit = useAllowsAction()('link') && side === 'own';
   const [isEditing, setEditing] = useState(false);
   const isProjector = variant === 'projector';
+  const fontSize = BASE_FONT_SIZE * useLabelScale(size, variant);
   const isWide = size.width > (isProjector ? 1_000 : 680);
   const width = size.width - (isWide ? TABLE_SIZE.width * (isProjector ? 1.4 : 1) : 0);
   const height = size.height - (isWide || size.height < 400 ? 0 : TABLE_SIZE.height);
   const world = useMemo(() => readNetwork(instant.objects), [instant.objects]);
   const layout = useMemo(
-    () => layoutNetwork({ world, width, height, isProjector, texts, handleTexts, selection }),
-    [world, width, height, isProjector, texts, handleTexts, selection],
+    () => layoutNetwork({ world, width, height, fontSize, texts, handleTexts, selection }),
+    [world, width, height, fontSize, texts, handleTexts, selection],
   );
   const { network } = world;
   if (network === null) return <p className="hint-text">{texts.empty}</p>;

@@ -26,18 +26,17 @@ interface NetworkInput {
   readonly world: NetworkWorld;
   readonly width: number;
   readonly height: number;
-  readonly isProjector?: boolean;
+  readonly fontSize: number;
   readonly texts: NetworkTexts;
   readonly handleTexts?: HostRing['texts'];
   readonly selection?: string | null;
 }
 
 export function layoutNetwork(input: NetworkInput) {
-  const { world, width, height, texts } = input;
+  const { world, width, height, fontSize, texts } = input;
   const { network } = world;
   const bounds = area(0, 0, width, height);
   const r = Math.max(14, Math.min(width, height) / Math.max(19, 2 * world.members.length));
-  const fontSize = input.isProjector ? 18 : r > 24 ? 14 : 12;
   const nameWidth = Math.max(...world.members.map(({ name }) => measureText(name, fontSize)));
   const { center, hosts: members } = placeOnRing(
     world.members,

@@ -11,6 +11,7 @@ import { getActionObstacle } from '../../store/actionSelectors';
 import { select } from '../../store/store';
 import { ExplainedDrawing } from '../../viz/ExplainedDrawing';
 import { getLessonLayers } from '../../viz/SheetFigure';
+import { useLabelScale } from '../../viz/useLabelScale';
 import { Fields } from '../cards/cardParts';
 import { sheets } from './DisksFigure';
 import { DISK_COLUMNS, layoutDisks } from './disksLayout';
@@ -35,6 +36,7 @@ export default function DisksPanel({ instant, size, side, variant }: PanelProps)
   const [pinnedRowKey, setPinnedRowKey] = useState('');
   const [search, setSearch] = useState('');
   useEffect(() => setClickedId(selectedId), [selectedId]);
+  const scale = useLabelScale(size, variant);
   const view = useDisks(side);
   const labels = diskTexts[lang];
   if (view === undefined) return <div data-busy />;
@@ -47,15 +49,10 @@ export default function DisksPanel({ instant, size, side, variant }: PanelProps)
   const rows = filterRows(view.rows, search);
   const width = size.width - (variant === 'article' ? 0 : 12);
   const height = size.height - FOOTER_HEIGHT;
-  const layoutAtScale = (factor: number) =>
-    layoutDisks(
-      { ...view, rows },
-      { width: width / factor, height: height / factor, show, labels },
-    );
-  const scale =
-    [1.5, 1.3, 1.15].find(
-      (factor) => width >= 600 * factor && layoutAtScale(factor).height * factor <= height,
-    ) ?? 1;
+  const drawing = layoutDisks(
+    { ...view, rows },
+    { width: width / scale, height: height / scale, show, labels },
+  );
   const findRow = (entity: string) =>
     rows.find((candidate) => rowHasItem(candidate, getObjectId(entity)));
   // Do not fall back to another row if the pinned one is gone: a second Delete would hit the wrong
@@ -75,7 +72,7 @@ export default function DisksPanel({ instant, size, side, variant }: PanelProps)
     <ExplainedDrawing
       className="sheets-drawing"
       caption={sheets.caption[lang]}
-      marks={{ ...layoutAtScale(scale), width: width / scale }}
+      marks={{ ...drawing, width: width / scale }}
       scale={scale}
       height={size.height}
       hint={show.has('guards') ? labels.hint : ''}

@@ -13,7 +13,8 @@ import type { RequestFilter } from '../../../sim/cluster/inspection/apiserver/re
 import { findLessonStepAt } from '../../../store/lessonSteps';
 import { changeView, select } from '../../../store/store';
 import { ExplainedDrawing } from '../../../viz/ExplainedDrawing';
-import { fitInsideCanvas } from '../../../viz/fluidCanvas';
+import { fitScrollingCanvas } from '../../../viz/fluidCanvas';
+import { useLabelScale } from '../../../viz/useLabelScale';
 import { layoutGatesFigure } from '../gates/layoutGatesFigure';
 import { layoutStageList, type StageListInput } from './layoutStageList';
 import {
@@ -28,12 +29,14 @@ const REQUEST_FILTERS: readonly RequestFilter[] = ['all', 'refused', 'changes', 
 const DEFAULT_SELECTION = { request: '', among: 'all' as RequestFilter, search: '' };
 const DRAWERS = ['requests', 'whatIf', 'verbatim'] as const;
 
-export default function RequestDetailsPanel({ size, side }: PanelProps) {
-  return <Pipeline {...size} side={side} gate={null} />;
+export default function RequestDetailsPanel({ size, side, variant }: PanelProps) {
+  const labelScale = useLabelScale(size, variant);
+  return <Pipeline {...size} {...{ side, labelScale }} gate={null} />;
 }
 
 /** Draws the request at the gates, with the flags and objects of the lesson step at the cursor. */
-export function LessonGatesPanel({ size, side }: PanelProps) {
+export function LessonGatesPanel({ size, side, variant }: PanelProps) {
+  const labelScale = useLabelScale(size, variant);
   const layers = useOrreryState(({ run, place, instant }) => {
     if (run === null) return undefined;
     const { lesson } = run.input.scenario;
@@ -43,11 +46,12 @@ export function LessonGatesPanel({ size, side }: PanelProps) {
   });
   const gate = new Map(usePanelQuery('figureViews', { figure: 'gate' }, side)).get('gate');
   if (gate?.kind !== 'gate') return <div data-busy />;
-  return <Pipeline {...size} side={side} gate={gate} layers={layers} />;
+  return <Pipeline {...size} {...{ side, labelScale }} gate={gate} layers={layers} />;
 }
 
 interface PipelineProps extends Size {
   readonly side: BranchSide;
+  readonly labelScale: number;
   readonly gate: GateView | null;
   readonly layers?: readonly string[] | undefined;
 }
@@ -212,6 +216,7 @@ const Pipeline = memo(function Pipeline(props: PipelineProps) {
 
 /** Space for the scrollbar, and for the description of a clicked mark. */
 const MARGIN = { width: 12, height: 12 };
+const MIN_CANVAS_HEIGHT = 326;
 
 function RequestPicture(props: PipelineProps & StageListInput & { onExpand: () => void }) {
   const { store } = useOrrery();
@@ -219,10 +224,8 @@ function RequestPicture(props: PipelineProps & StageListInput & { onExpand: () =
   const [clicked, setClicked] = useState<string | null>(null);
   const [stage, setStage] = useState<string | null>(null);
   const { width, height } = box ?? props;
-  const canvas = fitInsideCanvas({
-    width: width - MARGIN.width,
-    height: Math.max(350, height - MARGIN.height),
-  });
+  const room = { width: width - MARGIN.width, height: height - MARGIN.height };
+  const canvas = fitScrollingCanvas(room, props.labelScale, MIN_CANVAS_HEIGHT);
   const { gate, layers = [] } = props;
   const input = { ...props, ...canvas, selection: stage ?? props.selection };
   const show = new Set(['stations', 'request', 'filled', ...layers]);

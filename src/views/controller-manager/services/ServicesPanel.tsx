@@ -6,8 +6,9 @@ import { useAllowsAction, useOrrery, useOrreryState } from '../../../hooks/useOr
 import type { PanelProps } from '../../../hooks/viewProps';
 import { select } from '../../../store/store';
 import { ExplainedDrawing } from '../../../viz/ExplainedDrawing';
-import { fitFluidCanvas } from '../../../viz/fluidCanvas';
-import { area } from '../../../viz/geometry';
+import { FLUID_SIZES } from '../../../viz/fluidCanvas';
+import { area, clamp } from '../../../viz/geometry';
+import { useLabelScale } from '../../../viz/useLabelScale';
 import { DeleteButton } from './DeleteButton';
 import { layoutService, layoutServicePlaceholders } from './serviceLayout';
 import { texts } from './serviceTexts';
@@ -29,15 +30,17 @@ export default function ServicesPanel({ instant, size, side, variant }: PanelPro
   useEffect(() => {
     if (selectedId.startsWith('service/')) setId(selectedId);
   }, [selectedId]);
+  const scale = useLabelScale(size, variant);
   const result = usePanelQuery('services', { id }, side);
   if (result === undefined) return <div data-busy />;
   const { service, choices, exposable } = result;
   const target = exposable.find((workload) => workload.id === targetId) ?? exposable[0];
-  const available = {
-    width: size.width - (variant === 'article' ? 4 : 16),
-    height: variant === 'article' ? 440 : Math.max(290, size.height - HEADER_AND_FOOTER_HEIGHT),
-  };
-  const { paper, scale, isNarrow } = fitFluidCanvas(available);
+  const width = (size.width - (variant === 'article' ? 4 : 16)) / scale;
+  const isNarrow = width < FLUID_SIZES.wide.min.width;
+  const { min, max } = FLUID_SIZES[isNarrow ? 'narrow' : 'wide'];
+  const room =
+    variant === 'article' ? max.height : (size.height - HEADER_AND_FOOTER_HEIGHT) / scale;
+  const paper = { width: Math.min(width, max.width), height: clamp(room, min.height, max.height) };
   const bounds = area(2, 2, paper.width - 2, paper.height);
   const marks = service
     ? layoutService(service, bounds, { labels, isNarrow })

@@ -14,17 +14,18 @@ import type { LoopView } from '../../../sim/cluster/inspection/controller-manage
 import { showMainPanel } from '../../../store/panelSelectors';
 import { Drawing } from '../../../viz/Drawing';
 import { drawMarks } from '../../../viz/drawMarks';
-import { fitInsideCanvas, MIN_WIDE_INSIDE } from '../../../viz/fluidCanvas';
+import { fitScrollingCanvas, MIN_WIDE_INSIDE } from '../../../viz/fluidCanvas';
 import { highlightMarks } from '../../../viz/marks';
+import { useLabelScale } from '../../../viz/useLabelScale';
 import { ChartChoice, useRequest } from '../../charts/PathPanel';
 import { layoutWorkQueue } from './layoutWorkQueue';
 
 /** With less space than this, the picture scrolls. */
-const MIN_HEIGHT = { wide: 280, narrow: 334 };
-/** The space around the picture, in each direction. */
-const CANVAS_MARGIN = { x: 8, y: 16 };
+const MIN_HEIGHT = { wide: 280, narrow: 346 };
+/** The space beside the picture. */
+const CANVAS_MARGIN = 8;
 
-export default function WorkQueuePanel({ instant, side, size }: PanelProps) {
+export default function WorkQueuePanel({ instant, side, size, variant }: PanelProps) {
   const lang = useOrreryState(({ view }) => view.lang);
   const texts = loopTexts[lang];
   const { session, store } = useOrrery();
@@ -34,6 +35,7 @@ export default function WorkQueuePanel({ instant, side, size }: PanelProps) {
   const [request, setRequest] = useRequest('controller-manager');
   const [selection, setSelection] = useState<string | null>(null);
   const [containerRef, containerSize] = useSize<HTMLDivElement>();
+  const scale = useLabelScale(size, variant);
   const result = usePanelQuery('controllerLoop', request, side);
   const { view, leader } = result ?? {};
   const { width, height } = containerSize ?? size;
@@ -41,16 +43,12 @@ export default function WorkQueuePanel({ instant, side, size }: PanelProps) {
   // layout is not recomputed in every frame.
   const now = view?.queue[0]?.dueAt ? instant.at : 0;
   const drawing = useMemo(() => {
-    const isNarrow = width < MIN_WIDE_INSIDE + CANVAS_MARGIN.x;
+    const isNarrow = width / scale < MIN_WIDE_INSIDE + CANVAS_MARGIN;
     const minHeight = isNarrow ? MIN_HEIGHT.narrow : MIN_HEIGHT.wide;
-    const canvas = fitInsideCanvas(
-      { width, height: Math.max(minHeight + CANVAS_MARGIN.y, height) },
-      'article',
-      minHeight,
-    );
+    const canvas = fitScrollingCanvas({ width, height }, scale, minHeight);
     const marks = view ? layoutWorkQueue({ ...canvas, view, lang, now, canOpen: true }) : [];
     return { ...canvas, marks: highlightMarks(marks, selection) };
-  }, [view, lang, now, width, height, selection]);
+  }, [view, lang, now, width, height, scale, selection]);
   function onSelect(id: string | null): void {
     setSelection(id === selection ? null : id);
     // A click on the worker opens the statechart of its reconcile.

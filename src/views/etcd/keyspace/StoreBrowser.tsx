@@ -9,6 +9,7 @@ import type { Queries } from '../../../player/types';
 import { isPlaying } from '../../../store/playback';
 import { getOpeningKey } from '../../../store/selectors';
 import { changeView } from '../../../store/store';
+import { useLabelScale } from '../../../viz/useLabelScale';
 import { LATEST_POSITION, StorePanel, type StorePosition } from './StorePanel';
 
 /**
@@ -30,6 +31,7 @@ const CLOCK_STEP_MICROS = 100_000;
 
 function ConnectedStorePanel({ instant, size, variant, side }: PanelProps) {
   const { store, session } = useOrrery();
+  const scale = useLabelScale(size, variant);
   const [position, setPosition] = useState<StorePosition>(LATEST_POSITION);
   const otherBranch = useOtherBranch(side);
   const beside = otherBranch && { actions: otherBranch.actions, at: instant.at };
@@ -91,6 +93,7 @@ function ConnectedStorePanel({ instant, size, variant, side }: PanelProps) {
         onSelect={onSelect}
         lang={lang}
         variant={variant}
+        scale={scale}
         tableView={tableView}
         width={size.width}
       />

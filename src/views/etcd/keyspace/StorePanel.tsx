@@ -237,6 +237,7 @@ export interface StorePanelProps {
   readonly onSelect: (id: string | null) => void;
   readonly lang: Lang;
   readonly variant: 'study' | 'projector' | 'article';
+  readonly scale: number;
   readonly tableView: boolean;
   /** Available width in CSS pixels. The panel chooses its own height. */
   readonly width: number;
@@ -245,16 +246,13 @@ export interface StorePanelProps {
 // Loaded when the table view is first opened.
 const AxisTable = lazyComponent(() => import('./AxisTable'));
 
-/** Scale on a projector, so that no text is smaller than 18 px. */
-const PROJECTOR_SCALE = 1.5;
 /** Below this width in reference pixels, the tree and the value are stacked. */
 const STACKED_LAYOUT_MAX_WIDTH = 520;
 
 /** Shows one member's store at any revision that it still has. */
 export const StorePanel = memo(function StorePanel(props: StorePanelProps) {
-  const { view, lang, variant, width } = props;
+  const { view, lang, variant, width, scale } = props;
   const texts = storeTexts[lang];
-  const scale = variant === 'projector' ? PROJECTOR_SCALE : width > 800 ? 7 / 6 : 1;
   const store = view == null ? null : findShownStore(view);
   return (
     <div
@@ -266,7 +264,7 @@ export const StorePanel = memo(function StorePanel(props: StorePanelProps) {
       {view == null || store === null ? (
         <p className="hint-text">{view === null ? texts.noEtcd : texts.loading}</p>
       ) : (
-        <StoreContents {...props} view={view} store={store} scale={scale} texts={texts} />
+        <StoreContents {...props} view={view} store={store} texts={texts} />
       )}
     </div>
   );
@@ -275,7 +273,6 @@ export const StorePanel = memo(function StorePanel(props: StorePanelProps) {
 interface StoreContentsProps extends StorePanelProps {
   readonly view: EtcdView;
   readonly store: StoreView;
-  readonly scale: number;
   readonly texts: StoreTexts;
 }
 

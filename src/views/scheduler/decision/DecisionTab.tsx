@@ -14,20 +14,14 @@ import { select } from '../../../store/store';
 import { Drawing } from '../../../viz/Drawing';
 import { drawMarks } from '../../../viz/drawMarks';
 import { highlightMarks } from '../../../viz/marks';
+import { useLabelScale } from '../../../viz/useLabelScale';
 import { animateBinding, getBindingProgress } from './animateBinding';
 import { decisionTexts } from './decisionTexts';
 import type { Decision } from './describeAttempt';
 import { layoutDecision } from './layoutDecision';
 import { useLatestDecision } from './useLatestDecision';
 
-/**
- * The minimum scale for each page layout. It enlarges the drawing's 12 px text to 15 px, or to 18
- * px on a projector. `article` is the layout for phones.
- */
-const MIN_SCALE = { study: 1.25, article: 1.25, projector: 1.5 };
-/**
- * The canvas size at a scale of 1. With more space, the drawing can be scaled beyond `MIN_SCALE`.
- */
+/** The canvas size at a scale of 1. With more space, the drawing grows. */
 const USUAL_CANVAS = { width: 700, height: 440 };
 /** The scale is reduced if the canvas would otherwise be narrower than this, in unscaled pixels. */
 const MIN_CANVAS_WIDTH = 260;
@@ -86,8 +80,9 @@ function useFittedCanvas({ size: stage, variant }: PanelProps) {
     container.width / USUAL_CANVAS.width,
     stage.height / USUAL_CANVAS.height,
   );
+  const minScale = useLabelScale(stage, variant);
   const maxScale = Math.max(1, container.width) / MIN_CANVAS_WIDTH;
-  const scale = Math.min(Math.max(MIN_SCALE[variant], scaleToFit), maxScale);
+  const scale = Math.min(Math.max(minScale, scaleToFit), maxScale);
   // On a phone, the container's height follows the drawing's. Pass a height of 0, so that the
   // layout uses only the height that it needs.
   const height = variant === 'article' ? 0 : Math.floor(container.height / scale);

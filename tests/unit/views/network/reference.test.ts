@@ -22,7 +22,7 @@ const SIZE = { width: 594, height: 420 };
 
 function layoutPicture(name: string) {
   const { world, selection } = PICTURES[name] ?? PICTURES.whole ?? missing();
-  const layout = layoutNetwork({ ...SIZE, world, texts: texts.en });
+  const layout = layoutNetwork({ ...SIZE, fontSize: 12, world, texts: texts.en });
   return { ...layout, marks: highlightMarks(layout.marks, selection) };
 }
 

@@ -15,6 +15,7 @@ const createProps = (overrides: Partial<StorePanelProps> = {}): StorePanelProps 
   position: { member: null, revision: null },
   onPositionChange: () => {},
   run: 'A',
+  scale: 1,
   queryKey: async () => ({
     current: {
       key: '/config/mode',
