@@ -46,6 +46,7 @@ lab:
   chapter: controllers
   order: 1
   lessons: [jobs]
+  opensOn: objects
   start: 75s
   settle: 5s
   variables:

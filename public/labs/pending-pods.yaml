@@ -43,6 +43,7 @@ lab:
   chapter: filtering
   order: 1
   lessons: [feasible, node-selector, requests-limits]
+  opensOn: bins
   start: 15s
   settle: 30s
   variables:

@@ -69,3 +69,8 @@ export interface ObjectSource {
 export function definePanel<const Name extends string>(definition: Panel<Name>): Panel<Name> {
   return definition;
 }
+
+/** The panels on which a lab can open. They draw a fault's symptom, and never its cause. */
+export const LAB_PICTURES = ['bins', 'objects'] as const;
+
+export type LabPicture = (typeof LAB_PICTURES)[number];

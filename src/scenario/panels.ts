@@ -386,6 +386,20 @@ const attemptsPanel = definePanel({
   figure: 'attempts',
 });
 
+/** The two `LAB_PICTURES`. */
+const binsPanel = definePanel({
+  name: 'bins',
+  title: { en: 'Pods', ko: '파드' },
+  minSize: { width: 300, height: 150 },
+  isAvailable: ({ kube }) => kube !== null,
+});
+
+const objectsPanel = definePanel({
+  ...binsPanel,
+  name: 'objects',
+  title: { en: 'Workloads', ko: '워크로드' },
+});
+
 /**
  * Registry of all panels. Scenarios, links, the palette and Explore read names, titles and order
  * from here. A panel's code is loaded when it is shown.
@@ -425,6 +439,8 @@ export const PANELS = [
   gatesPanel,
   loopsPanel,
   providerPanel,
+  binsPanel,
+  objectsPanel,
 ] as const;
 
 export type PanelName = (typeof PANELS)[number]['name'];

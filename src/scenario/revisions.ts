@@ -64,6 +64,7 @@ const LAB_PROSE = [
   'order',
   'lessons',
   'pictures',
+  'opensOn',
   'outage',
 ];
 const ENTRY_PROSE = ['text', 'because', 'notes', 'label', 'source'];

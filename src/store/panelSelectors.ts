@@ -86,7 +86,8 @@ export function listSwitchPanels(state: PanelState): readonly Panel<PanelName>[]
   const shown = getStagePanel(state);
   if (state.run === null || shown === null || getOpenMapPanel(state) !== null) return [];
   const { cluster, panels, lab } = state.run.input.scenario;
-  const besideMap: PanelName[] = ['machines'];
+  const besideMap: PanelName[] = lab?.opensOn ? [lab.opensOn] : [];
+  if (!lab?.opensOn || cluster.kube?.controlPlane) besideMap.push('machines');
   if (lab && hasStageToItself(state, 'raft')) besideMap.push('raft');
   // The ring and the stores draw their own links.
   const listed = hasMap(state) ? besideMap : panels.filter((name) => name !== 'network');
@@ -173,7 +174,7 @@ export function closeCharts(store: Store): void {
   const isLabOnMachines =
     !!scenario?.lab && !scenario.lab.parts && !!scenario.cluster.kube?.controlPlane;
   const hasMachines = isLabOnMachines || scenario?.panels.includes('machines') === true;
-  showMainPanel(store, hasMachines ? 'machines' : 'cluster');
+  showMainPanel(store, scenario?.lab?.opensOn ?? (hasMachines ? 'machines' : 'cluster'));
 }
 
 /** Opens a part of the map at its first tab. */

@@ -4,6 +4,7 @@ import { MenuButton, MenuGroup } from '../../components/Dropdown';
 import { lazyComponent } from '../../hooks/lazyModule';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { useTranslate } from '../../hooks/useTexts';
+import { LAB_PICTURES } from '../../scenario/panel';
 import { PANELS } from '../../scenario/panels';
 import { FIND_DIALOG } from '../../store/appLocation';
 import { getStagePanel, showMainPanel } from '../../store/panelSelectors';
@@ -32,6 +33,7 @@ export function RunMenu() {
   const panels = PANELS.filter(
     (panel) =>
       panel.isAvailable(cluster) &&
+      !LAB_PICTURES.some((name) => name === panel.name) &&
       (panel.figure === figure ||
         panel.name === 'placement' ||
         !(panel.figure || (cluster.kube && panel.inside))),

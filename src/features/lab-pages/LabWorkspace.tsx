@@ -132,10 +132,11 @@ function RunningLab({ run, ...props }: RunningLabProps) {
   const mayShowCauses = opened.lab.isGuided || !hasCausesToFind(opened.lab);
   // `isBare` hides the components' detail panels, whose explanations would give the solution away.
   const isBare = useOrreryState(hasMap) && !isRevealed && replayed === null && !mayShowCauses;
+  const firstPanel = opened.lab.opensOn ?? 'cluster';
   useEffect(() => {
     const shown = getStagePanel(store.getState())?.name;
-    if (isBare && shown !== 'machines' && shown !== 'charts') showMainPanel(store, 'cluster');
-  }, [store, isBare]);
+    if (isBare && shown !== 'machines' && shown !== 'charts') showMainPanel(store, firstPanel);
+  }, [store, isBare, firstPanel]);
   const slide = useSlide(opened.lab);
   const work = useLabWork(opened);
   const playNextStep = () => pressInTurn(orrery, (inTurn) => playNextCommandStep(inTurn, false));

@@ -9,6 +9,7 @@ import { createPlayer } from '../../player/workerPlayer';
 import { isActionAllowed } from '../../scenario/labs/allowedActions';
 import type { LabWork } from '../../scenario/labs/types';
 import { packActions } from '../../scenario/packBranches';
+import type { PanelName } from '../../scenario/panels';
 import { getExtensionMicros } from '../../scenario/runEnd';
 import type { UserAction } from '../../scenario/types';
 import { showLabStage } from '../../store/actions/navigation';
@@ -176,12 +177,8 @@ export function createLabRun(page: Orrery, opened: OpenedLab, replayed: LabWork 
     start() {
       const explicit = { lang: false, theme: false, rate: false };
       const route = { kind: 'custom', document: null } as const;
-      // An open component would point at the cause.
-      const panels = scenario.cluster.kube !== null &&
-        scenario.panels[0] !== 'charts' &&
-        lab.parts === undefined && {
-          panels: [scenario.cluster.kube.controlPlane ? 'machines' : 'cluster'] as const,
-        };
+      const panel = chooseFirstPanel(opened);
+      const panels = panel && { panels: [panel] };
       // The console takes the focus only if it opens by itself.
       const dock = replayed || lab.isGuided || lab.draft || lab.parts ? 'terminal' : null;
       const place = { page: 'stage', route, explicit, ...panels, notice: null } as const;
@@ -238,4 +235,12 @@ function listUndoEntries(actions: readonly UserAction[]): readonly UndoEntry[] {
     cursor: { at: action.at },
     edit: { kind: 'act', actions: [action], evicted: null },
   }));
+}
+
+/** An open component would point at the cause. Null leaves the choice to the scenario's `panels`. */
+function chooseFirstPanel({ lab, scenario }: OpenedLab): PanelName | null {
+  const { kube } = scenario.cluster;
+  if (lab.opensOn) return lab.opensOn;
+  if (kube === null || scenario.panels[0] === 'charts' || lab.parts !== undefined) return null;
+  return kube.controlPlane ? 'machines' : 'cluster';
 }

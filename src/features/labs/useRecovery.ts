@@ -25,10 +25,10 @@ export function useRecovery(lab: Lab, state: ChecklistState): RecoveryState {
   const isBroken = state.checklist?.goals.some(({ status }) => status === 'unmet') === true;
   if (hasRecovered && isBroken) setRecovered(false);
   const end = judgment?.passed && !hasRecovered && lab.parts === undefined ? judgment.at : null;
+  const drawsSymptom = lab.outage !== undefined || lab.opensOn !== undefined;
   const { data: isWorthPlaying, error } = useAsync(
-    async () =>
-      end === null ? undefined : lab.outage !== undefined || endsProblem({ store, session }, end),
-    [store, session, lab, end],
+    async () => (end === null ? undefined : drawsSymptom || endsProblem({ store, session }, end)),
+    [store, session, drawsSymptom, end],
   );
   const hasArrived = useOrreryState(({ instant }) => instant.at >= (end ?? 0));
   if (end !== null && (hasArrived || isWorthPlaying === false || error)) setRecovered(true);

@@ -141,7 +141,10 @@ export function Workspace(props: WorkspaceProps) {
   const invitedHandle = useInvitedHandle(ref, showsTries && storyRow === undefined);
   const isProjectedMap =
     useOrreryState(hasMap) && variant === 'projector' && (!labRules || !!slide);
-  const hasMachines = useOrreryState(({ run }) => !!run?.input.scenario.cluster.kube?.controlPlane);
+  const hasBareViews = useOrreryState(
+    ({ run }) =>
+      !!(run?.input.scenario.cluster.kube?.controlPlane ?? run?.input.scenario.lab?.opensOn),
+  );
   const hasMapSwitch = useOrreryState(
     (state) => hasMap(state) && listSwitchPanels(state).length > 1,
   );
@@ -198,7 +201,7 @@ export function Workspace(props: WorkspaceProps) {
                 {isReady && canAskWhy && <ProblemCount />}
               </div>
               {isReady && hasMenus && menus}
-              {isReady && hasMenus && !hasCharts && (!isBare || hasMachines) && <PanelSwitch />}
+              {isReady && hasMenus && !hasCharts && (!isBare || hasBareViews) && <PanelSwitch />}
               {isReady && !compact && hasCharts && <BackToMap />}
               {dockPlace === 'column' && !isMaximized && <EnlargeButton />}
             </div>

@@ -82,6 +82,7 @@ function canGoBackToMap(state: State): boolean {
     hasMap(state) &&
     panel?.name !== 'cluster' &&
     panel?.name !== 'machines' &&
+    panel?.name !== state.run?.input.scenario.lab?.opensOn &&
     (state.selection === null || panel?.inside === 'node')
   );
 }

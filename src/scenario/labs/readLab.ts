@@ -62,6 +62,14 @@ export function readLab(
   const isGuide = raw.parts !== undefined;
   if (isGuide && scenario.cluster.kube === null)
     report(['lab', 'parts'], 'a guide needs a Kubernetes cluster', 'add "nodes" under cluster');
+  if (raw.opensOn && scenario.cluster.kube === null)
+    report(
+      ['lab', 'opensOn'],
+      'this picture needs a Kubernetes cluster',
+      'add "nodes" under cluster, or remove "opensOn"',
+    );
+  if (raw.opensOn && raw.takeover)
+    report(['lab', 'opensOn'], 'a level has the picture of its role', 'remove "opensOn"');
   if (!isGuide && raw.task === undefined)
     report(['lab'], 'the task is missing', 'add "task" with a text');
   if (!isGuide && goals.length > MAX_GOALS)
@@ -97,6 +105,7 @@ export function readLab(
     goals,
     ...(raw.parts && { parts: raw.parts }),
     ...(raw.pictures && { pictures: raw.pictures }),
+    ...(raw.opensOn && { opensOn: raw.opensOn }),
     ...(raw.takeover && { takeover: readLevel(raw.takeover, raw, scenario, context.findings) }),
     ...(raw.outage && { outage: readOutage(raw, scenario, readWork, context.findings) }),
     allow,

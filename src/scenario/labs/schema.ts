@@ -10,6 +10,7 @@ import {
 } from '../../sim/kube/config/valueSchemas';
 import { expectationFields, hasComparison, MISSING_COMPARISON_FIX } from '../comparisonSchema';
 import { takeoverSchema } from '../levels/schema';
+import { LAB_PICTURES } from '../panel';
 
 /** Reading a lab validates every variant, so their number bounds the time that it takes. */
 const MAX_VARIANTS = 100;
@@ -254,6 +255,7 @@ export const labSchema = v.strictObject({
     v.pipe(v.array(part), v.minLength(1), v.maxLength(GUIDE_LIMITS.parts, 'use at most 300 parts')),
   ),
   pictures: v.optional(v.array(picture)),
+  opensOn: v.optional(v.picklist(LAB_PICTURES, `write ${LAB_PICTURES.join(' or ')}`)),
   takeover: v.optional(takeoverSchema),
   outage: v.optional(outage),
   allow: v.optional(v.array(anyMap), []),

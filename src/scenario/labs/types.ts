@@ -4,6 +4,7 @@ import type { Action, ActionName } from '../../actions/registry';
 import type { LocalizedText } from '../../i18n/text';
 import type { Micros } from '../../sim/base/kernel/types';
 import type { Level, Role } from '../levels/level';
+import type { LabPicture } from '../panel';
 
 /** The `lab` section after the seed has chosen the variant and the variables. */
 export interface Lab {
@@ -27,6 +28,8 @@ export interface Lab {
   /** Only a guide has parts. It needs no task, goal, cause or solution. */
   readonly parts?: readonly LabPart[];
   readonly pictures?: readonly Picture[];
+  /** The picture that the lab shows first, instead of the map. */
+  readonly opensOn?: LabPicture;
   /** Only a level has this. The student's actions are then moves, and nothing else. */
   readonly takeover?: Level;
   /** Only an on-call lab has this. */

@@ -1,0 +1,53 @@
+/** The pictures on which a lab can open. They have no handles, and give no reasons. */
+
+import '../map/map.css';
+import { type ReactElement, useContext } from 'react';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { usePanelSelection } from '../../hooks/usePanelSelection';
+import { HidesCausesContext, type PanelProps } from '../../hooks/viewProps';
+import type { LabPicture } from '../../scenario/panel';
+import { Drawing } from '../../viz/Drawing';
+import { drawMarks } from '../../viz/drawMarks';
+import { highlightMarks } from '../../viz/marks';
+import { useOpenedCanvas } from '../map/opened/useOpenedCanvas';
+import { layoutBinSymptoms } from './layoutBinSymptoms';
+import { layoutObjectSymptoms } from './layoutObjectSymptoms';
+import { symptomsTexts } from './symptomsTexts';
+
+const LAYOUTS = { bins: layoutBinSymptoms, objects: layoutObjectSymptoms };
+
+export function BinsPanel(props: PanelProps): ReactElement {
+  return <SymptomsPanel {...props} picture="bins" />;
+}
+
+export function ObjectsPanel(props: PanelProps): ReactElement {
+  return <SymptomsPanel {...props} picture="objects" />;
+}
+
+function SymptomsPanel({ picture, ...props }: PanelProps & { readonly picture: LabPicture }) {
+  const { objects } = props.instant;
+  const { canvas, scale } = useOpenedCanvas(props);
+  const { selection, onSelect } = usePanelSelection(props.side);
+  const lang = useOrreryState(({ view }) => view.lang);
+  const start = useOrrery().labRules?.start ?? 0;
+  const transcripts = useContext(HidesCausesContext) ? listTranscripts(objects, start) : null;
+  const marks = LAYOUTS[picture]({ objects, size: canvas, lang, transcripts });
+  return (
+    <Drawing
+      className="map-drawing"
+      caption={symptomsTexts[lang][picture]}
+      marks={{ ...canvas, marks: highlightMarks(marks, selection) }}
+      draw={drawMarks}
+      scale={scale}
+      onSelect={onSelect}
+    />
+  );
+}
+
+/** The commands before `start` have set the fault up. */
+function listTranscripts(objects: PanelProps['instant']['objects'], start: number): string[] {
+  return [...objects.values()]
+    .flatMap((view) => (view.kind === 'kubectl' ? view.commands : []))
+    .filter(({ since }) => since >= start)
+    .map(({ line, output }) => [line, ...output].join('\n'));
+}

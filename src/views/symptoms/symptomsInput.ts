@@ -1,0 +1,12 @@
+import type { PanelProps } from '../../hooks/viewProps';
+import type { Lang } from '../../i18n/text';
+import type { Size } from '../../scenario/panel';
+
+export interface SymptomsInput {
+  readonly objects: PanelProps['instant']['objects'];
+  /** For a font size of 12. */
+  readonly size: Size;
+  readonly lang: Lang;
+  /** Each of the student's commands with its output. Null if nothing is left to find. */
+  readonly transcripts: readonly string[] | null;
+}
