@@ -160,6 +160,29 @@ test('neither the steps nor the activity say why a pod is Pending', async ({ pag
   );
 });
 
+test('a lab opens on its Pending pods, which run when it says Solved', async ({ page }) => {
+  await open(page, '#/lab/pending-pods?seed=4&lang=en');
+  const picture = page.locator('[data-panel="bins"]');
+  await expect(picture).toContainText('2 Pending');
+  await expect(picture).not.toContainText(/cordoned/i);
+  await getButton(page, 'Components').click();
+  await expect(picture).toBeHidden();
+  await getButton(page, 'Pods').click();
+  await page.keyboard.press('Escape');
+  await enter(page, 'kubectl get nodes');
+  await expect(picture).toContainText(/cordoned/i);
+  await expectAccessible(page);
+  await enter(page, 'kubectl uncordon node-a node-b');
+  await getButton(page, 'Check my work').click();
+  await expect(page.locator('[data-verdict="true"]')).toBeVisible();
+  expect(await picture.locator('.kit-pod[aria-label*="Running"]').count()).toBe(2);
+  // On the way to a phone's layout, the stage has no width for a moment.
+  await page.setViewportSize({ width: 390, height: 664 });
+  await expect(page.locator('[data-dock="column"] .kit-pod').last()).toBeInViewport({
+    ratio: 0.99,
+  });
+});
+
 test('on a phone, a lab is solved with its goals and the command line in view', async ({
   page,
 }) => {

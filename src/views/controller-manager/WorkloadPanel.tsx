@@ -27,14 +27,14 @@ const TEXT_ROWS_HEIGHT = 92;
 const PROJECTOR_CALCULATION_WIDTH = 304;
 /** Height of the calculation column when it is stacked below the chart. */
 const STACKED_CALCULATION_HEIGHT = 112;
+/** In the kit's units. A narrower chart has the calculation below it. */
+const MIN_CHART_WIDTH = 310;
+const MIN_CHART_HEIGHT = { wide: 215, stacked: 200 };
 
 /**
  * Shows the workload that the selection belongs to: its pods over time, and the calculation that
  * decides the next step.
  */
-/** In the kit's units. A narrower chart has the calculation below it. */
-const MIN_CHART_WIDTH = 310;
-
 export default function WorkloadPanel({ instant, size, side, variant }: PanelProps) {
   const { store } = useOrrery();
   const labels = texts[useOrreryState(({ view }) => view.lang)];
@@ -95,11 +95,16 @@ export default function WorkloadPanel({ instant, size, side, variant }: PanelPro
   const stackedHeight =
     variant === 'article'
       ? 320
-      : Math.max(200, size.height - TEXT_ROWS_HEIGHT - STACKED_CALCULATION_HEIGHT);
+      : Math.max(
+          MIN_CHART_HEIGHT.stacked * scale,
+          size.height - TEXT_ROWS_HEIGHT - STACKED_CALCULATION_HEIGHT,
+        );
   const canvas = {
     width: Math.floor((size.width - sidebarWidth) / scale),
     height: Math.floor(
-      (isWide ? Math.max(180, size.height - TEXT_ROWS_HEIGHT) : stackedHeight) / scale,
+      (isWide
+        ? Math.max(MIN_CHART_HEIGHT.wide * scale, size.height - TEXT_ROWS_HEIGHT)
+        : stackedHeight) / scale,
     ),
   };
   const chart = layoutWorkloadHistory(history, instant.at, canvas, labels);

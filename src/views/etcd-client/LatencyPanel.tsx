@@ -30,7 +30,6 @@ import {
 } from './latencyLayout';
 import { type LatencyTexts, latencyTexts } from './latencyTexts';
 
-/** Scale on a projector, so that no text is smaller than 18 px. */
 /** The space around the chart, with the line above it, in pixels. */
 const MARGINS = { x: 34, y: 66 };
 const MIN_CHART_HEIGHT = 140;

@@ -9,7 +9,9 @@ import type { PanelProps } from '../../hooks/viewProps';
 import { Drawing } from '../../viz/Drawing';
 import { drawMarks } from '../../viz/drawMarks';
 import { area } from '../../viz/geometry';
+import { BASE_FONT_SIZE } from '../../viz/kit/kitMark';
 import { PodChip } from '../../viz/PodChip';
+import { useLabelScale } from '../../viz/useLabelScale';
 import { indexPods } from './buildNodes';
 import { layoutNode } from './layoutNode';
 import { mapTexts } from './mapTexts';
@@ -57,6 +59,7 @@ export const kubeletTexts = {
 export default function KubeletPanel({ instant, side, size, variant }: PanelProps) {
   const lang = useOrreryState(({ view }) => view.lang);
   const texts = kubeletTexts[lang];
+  const scale = useLabelScale(size, variant);
   const { onSelect } = usePanelSelection(side);
   const model = useMapModel(instant.objects, 'own');
   const nodes = [...model.nodes, ...(model.controlPlaneNodes ?? [])];
@@ -75,7 +78,6 @@ export default function KubeletPanel({ instant, side, size, variant }: PanelProp
   const view = instant.objects.get(node.id);
   const running = view?.kind === 'kubelet' ? view.pods : [];
   const ids = [...new Set([...node.pods, ...running].map(({ id }) => id))];
-  const scale = variant === 'article' ? 1 : 1.4;
   const width = size.width / scale;
   const rows = Math.min(
     6,
@@ -114,7 +116,11 @@ export default function KubeletPanel({ instant, side, size, variant }: PanelProp
                       aria-label={stored?.label}
                       onClick={() => onSelect(id)}
                     >
-                      {stored ? <PodChip pod={stored} /> : id.split('/').at(-1)}
+                      {stored ? (
+                        <PodChip pod={stored} fontSize={BASE_FONT_SIZE * scale} />
+                      ) : (
+                        id.split('/').at(-1)
+                      )}
                     </button>
                   </th>
                   <td>{stored?.status ?? texts.deleted}</td>

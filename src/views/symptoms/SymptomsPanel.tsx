@@ -15,6 +15,8 @@ import { layoutObjectSymptoms } from './layoutObjectSymptoms';
 import { symptomsTexts } from './symptomsTexts';
 
 const LAYOUTS = { bins: layoutBinSymptoms, objects: layoutObjectSymptoms };
+/** While the window shrinks, the dock can leave the stage no width for a moment. */
+const MIN_WIDTH = 220;
 
 export function BinsPanel(props: PanelProps): ReactElement {
   return <SymptomsPanel {...props} picture="bins" />;
@@ -26,7 +28,8 @@ export function ObjectsPanel(props: PanelProps): ReactElement {
 
 function SymptomsPanel({ picture, ...props }: PanelProps & { readonly picture: LabPicture }) {
   const { objects } = props.instant;
-  const { canvas, scale } = useOpenedCanvas(props);
+  const size = { ...props.size, width: Math.max(MIN_WIDTH, props.size.width) };
+  const { canvas, scale } = useOpenedCanvas({ ...props, size });
   const { selection, onSelect } = usePanelSelection(props.side);
   const lang = useOrreryState(({ view }) => view.lang);
   const start = useOrrery().labRules?.start ?? 0;

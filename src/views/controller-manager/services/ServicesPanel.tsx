@@ -15,6 +15,9 @@ import { texts } from './serviceTexts';
 
 /** Height of the content above and below the drawing. */
 const HEADER_AND_FOOTER_HEIGHT = 128;
+/** In the kit's units. A laptop's frame is just wider. */
+const MIN_WIDE_WIDTH = 590;
+const MIN_WIDTH = 280;
 
 /** Shows the most recently selected Service, and buttons that create one. */
 export default function ServicesPanel({ instant, size, side, variant }: PanelProps) {
@@ -36,11 +39,14 @@ export default function ServicesPanel({ instant, size, side, variant }: PanelPro
   const { service, choices, exposable } = result;
   const target = exposable.find((workload) => workload.id === targetId) ?? exposable[0];
   const width = (size.width - (variant === 'article' ? 4 : 16)) / scale;
-  const isNarrow = width < FLUID_SIZES.wide.min.width;
+  const isNarrow = width < MIN_WIDE_WIDTH;
   const { min, max } = FLUID_SIZES[isNarrow ? 'narrow' : 'wide'];
   const room =
     variant === 'article' ? max.height : (size.height - HEADER_AND_FOOTER_HEIGHT) / scale;
-  const paper = { width: Math.min(width, max.width), height: clamp(room, min.height, max.height) };
+  const paper = {
+    width: clamp(width, MIN_WIDTH, max.width),
+    height: clamp(room, min.height, max.height),
+  };
   const bounds = area(2, 2, paper.width - 2, paper.height);
   const marks = service
     ? layoutService(service, bounds, { labels, isNarrow })

@@ -115,6 +115,7 @@ export function OpenedComponent(props: Props) {
       </div>
       <div
         className="opened-frame"
+        data-apart={areas.titleBar.width < areas.frame.width || undefined}
         style={{ ...place(details ? areas.details : areas.frame), ...toOriginStyle(origin) }}
       />
       <header className="map-title-bar" style={place(areas.titleBar)}>

@@ -53,22 +53,30 @@ export function arrangeOpened(
   const sharesRow = !isNarrow && isLow && component === 'scheduler';
   const isRow = isNarrow || sharesRow;
   const buttonHeight = isLow ? 28 : Math.max(34, BUTTON.height * em);
-  const back = area(gap, gap, (isRow ? BUTTON.backWidth : SMALL_MAP_WIDTH) * em, buttonHeight);
+  // What stands outside the outline keeps clear of the title bar, at the cost of the margins.
+  const clearance = em === MIN_LABEL_SIZES.article ? 0 : 2 * BORDER;
+  const margin = gap - clearance / 2;
+  const back = area(gap, margin, (isRow ? BUTTON.backWidth : SMALL_MAP_WIDTH) * em, buttonHeight);
   const [besideBack, belowBack] = [back.width + 2 * gap, back.height + 2 * gap];
   const left = isRow ? gap : besideBack;
   const barLeft = sharesRow ? width - gap - SHORT_TITLE_BAR_WIDTH * em : left;
-  const titleBar = area(barLeft, isNarrow ? belowBack : gap, width - gap - barLeft, buttonHeight);
-  const top = titleBar.y + titleBar.height + (sharesRow ? gap : -BORDER);
-  const details = area(left, top, width - gap - left, height - gap - top);
+  const titleBar = area(
+    barLeft,
+    margin + (isNarrow ? belowBack - gap : 0),
+    width - gap - barLeft,
+    buttonHeight,
+  );
+  const top = titleBar.y + titleBar.height + (sharesRow ? BORDER : -BORDER);
+  const details = area(left, top, width - gap - left, height - margin - top);
   const [mapX, mapY] = isFixed ? [gap, gap] : [besideBack, belowBack];
   const smallMap = isRow
-    ? area(mapX, gap, (sharesRow ? barLeft : width) - gap - mapX, back.height)
+    ? area(mapX, margin, (sharesRow ? barLeft : width) - gap - mapX, back.height)
     : area(gap, mapY, back.width, height - gap - mapY);
   const body = area(
     left + BORDER,
-    top + BORDER,
+    top + BORDER + clearance,
     details.width - 2 * BORDER,
-    details.height - 2 * BORDER,
+    details.height - 2 * BORDER - clearance,
   );
   const parts = component === 'etcd' ? splitBody(body, em) : { picture: body, keys: null };
   const scale = em / BASE_FONT_SIZE;

@@ -54,6 +54,15 @@ test.each<[string, Press[], RegExp, string[]]>([
     ['changeAwaitsQuorum', 'etcdServing'],
   ],
   [
+    'the title bar switches all members off, and on again',
+    [
+      [22.2, 'power/etcd'],
+      [60, 'power/etcd'],
+    ],
+    /etcd.* off.* won/,
+    [],
+  ],
+  [
     'a member is added, and an old one removed',
     [
       [22.2, 'add-member'],

@@ -123,7 +123,9 @@ export const OPENED_ETCD: PictureAdapter = {
     if (action.do === 'put')
       return expectTold(/etcdRing\.(committed|undecided|onItsWay|leftBehind|lost)/);
     expectTold(/map\.(served|someFail|allFail)/);
-    if ('object' in action)
+    // The map's narrator tells of etcd as a whole.
+    if (action.do === 'crash' && action.target === 'etcd') expectTold(/map\.switchedOff/);
+    else if ('object' in action)
       expectTold(/etcdOpenedRing\.committed|map\.(stored|notApplied|appliedAnyway|changeFailed)/);
     else
       expectTold(
