@@ -18,7 +18,7 @@ function boot(kubeVersion: string) {
   };
   const create = (apiVersion: string, kind: string, metadata: object, fields: object) =>
     kubectl('create -f a.json', { apiVersion, kind, metadata, ...fields });
-  return { kubectl, create };
+  return { cluster, kubectl, create };
 }
 
 test.each([
@@ -177,4 +177,11 @@ test.each([
   const path = '{.status.conditions[?(@.type=="NetworkUnavailable")].reason}';
   const { stdout } = runConsoleCommand(cluster, `kubectl get node n1 -o jsonpath='${path}'`);
   expect(stdout).toBe(reason);
+});
+
+test('a line that an earlier engine saved gets the columns that it knew', () => {
+  const { cluster, kubectl } = boot('1.37');
+  const saved = runConsoleCommand(cluster, 'kubectl get serviceaccounts', undefined, 60, 17);
+  expect(saved.stdout).toContain('SECRETS');
+  expect(kubectl('get serviceaccounts')).toContain('NAME AGE');
 });

@@ -107,3 +107,7 @@ test.each([
 ] as const)('%s words the token %s, where %s is due', (dialect, token, expected, message) => {
   expect(formatSyntaxProblem({ token, expected, line: 1 }, dialect)).toBe(message);
 });
+
+test('date says that a directive is not simulated', () => {
+  expect(runScript('date +%U').unsimulated.join()).toContain('date +%U');
+});
