@@ -254,3 +254,27 @@ test('presenting at 1024×768 counts the steps, and keeps its exit in view', asy
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'light');
   await expect.poll(() => page.evaluate(() => document.fullscreenElement)).toBeNull();
 });
+
+test('a presentation that ends before full screen is granted leaves it again', async ({
+  cold: page,
+}) => {
+  await open(page, '#/s/first-election');
+  await page.evaluate(() => {
+    const granted = new Promise((resolve) => addEventListener('grant', resolve));
+    const { dataset } = document.body;
+    document.documentElement.requestFullscreen = async () => {
+      dataset.screen = 'requested';
+      await granted;
+      dataset.screen = 'full';
+    };
+    document.exitFullscreen = async () => {
+      dataset.screen = 'window';
+    };
+  });
+  await page.keyboard.press('p');
+  await expect(page.locator('body')).toHaveAttribute('data-screen', 'requested');
+  await page.keyboard.press('p');
+  await expect(page.locator('html')).toHaveAttribute('data-theme', 'light');
+  await page.evaluate(() => dispatchEvent(new Event('grant')));
+  await expect(page.locator('body')).toHaveAttribute('data-screen', 'window');
+});

@@ -52,7 +52,12 @@ export default function PresentationMode() {
       removeActivationListeners();
       document.documentElement
         .requestFullscreen?.()
-        .then(() => keyboard?.lock(['Escape']))
+        // The presentation may have ended before the browser granted the request.
+        .then(() =>
+          store.getState().view.presenting === null
+            ? document.exitFullscreen()
+            : keyboard?.lock(['Escape']),
+        )
         // If the browser refuses, the presentation fills the window instead.
         .catch(() => undefined);
     }

@@ -2,7 +2,13 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { type Browser, type BrowserContext, expect, type Page } from '@playwright/test';
+import {
+  type Browser,
+  type BrowserContext,
+  type CDPSession,
+  expect,
+  type Page,
+} from '@playwright/test';
 import type Axe from 'axe-core';
 import { plainTest } from './plainTest';
 
@@ -111,6 +117,7 @@ class WarmPage {
       // reduces motion again.
       await new Promise(requestAnimationFrame);
     }, lanesOpen);
+    await restoreWindow(page);
     await page.setViewportSize({ width, height });
     return page;
   }
@@ -130,6 +137,17 @@ class WarmPage {
     this.pages.set(purpose, page);
     return page;
   }
+}
+
+const sessions = new WeakMap<Page, CDPSession>();
+
+/** A test that ends while it presents can leave the window in full screen, where it cannot be resized. */
+async function restoreWindow(page: Page): Promise<void> {
+  const session = sessions.get(page) ?? (await page.context().newCDPSession(page));
+  sessions.set(page, session);
+  const { windowId, bounds } = await session.send('Browser.getWindowForTarget');
+  if (bounds.windowState !== 'normal')
+    await session.send('Browser.setWindowBounds', { windowId, bounds: { windowState: 'normal' } });
 }
 
 async function release(page: Page): Promise<void> {
