@@ -7,7 +7,9 @@ import type { Evidence } from '../../explain/why/types';
 import type { Micros } from '../../sim/base/kernel/types';
 import type { Pod } from '../../sim/kube/api/types';
 import { parseProgramId } from '../../sim/kube/config/topology';
+import { NODE_ENVIRONMENT } from '../../sim/machines/terminal/terminalLoader';
 import { findLatestContainer } from '../../sim/nodes/host/containerd';
+import type { RuntimeContext } from '../../sim/nodes/host/kubeletContext';
 import type { KubeletState, RuntimeContainer } from '../../sim/nodes/host/kubeletTypes';
 import { readContainerLog } from '../../sim/nodes/kubelet/runtime/containerLogs';
 import { quoteIfNeeded, showObject } from './evidence';
@@ -65,7 +67,7 @@ export function findContainerLine(
   { id }: Pick<RuntimeContainer, 'id'>,
   matches: (text: string) => boolean,
 ): LogLine | undefined {
-  const { lines = [] } = readContainerLog(kubelet, uid, id, scope.at) ?? {};
+  const { lines = [] } = readContainerLog(getRuntime(scope, kubelet), uid, id) ?? {};
   // Lines that begin with `Orrery: ` are the simulator's notices, not the program's output.
   const line = lines.findLast(({ text }) => !text.startsWith('Orrery: ') && matches(text));
   const command = `crictl logs ${id.slice(0, SHORT_ID_CHARS)}`;
@@ -121,7 +123,7 @@ export function readPodLog(scope: Scope, pod: Pod): PodLogLine[] {
   );
   const lines = [...unfinished, ...containers].flatMap(({ name }) => {
     const container = findLatestContainer(runtime, name);
-    const log = container && readContainerLog(kubelet, uid, container.id, scope.at);
+    const log = container && readContainerLog(getRuntime(scope, kubelet), uid, container.id);
     const flag = name === containers[0]?.name ? '' : `-c ${name}`;
     return (log?.lines ?? [])
       .slice(-MAX_READ_LINES)
@@ -132,4 +134,8 @@ export function readPodLog(scope: Scope, pod: Pod): PodLogLine[] {
       });
   });
   return lines.sort((a, b) => a.at - b.at);
+}
+
+function getRuntime({ at }: Scope, state: KubeletState): RuntimeContext {
+  return { state, now: at, environment: NODE_ENVIRONMENT };
 }

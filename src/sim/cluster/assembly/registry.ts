@@ -14,10 +14,14 @@ import type {
   QueryContext,
   QueryHandlers,
 } from '../../kube/contract/contract';
+import {
+  getTerminal,
+  loadTerminal,
+  NODE_ENVIRONMENT,
+} from '../../machines/terminal/terminalLoader';
 import { proxyObserver } from '../../nodes/kube-proxy/observer';
 import { kubeletObserver, machineObserver } from '../../nodes/kubelet/observer';
 import { networkObserver } from './network/observer';
-import { getTerminal, loadTerminal } from './terminalLoader';
 
 /**
  * Registry of the components that a cluster can be made of. A component's code is loaded only for
@@ -65,16 +69,15 @@ const REGISTRY = [
   {
     isEnabled: isKubernetes,
     observer: kubeletObserver,
-    loadModule: async () => (await import('../../nodes/kubelet/component')).kubelet,
+    loadModule: async () =>
+      (await import('../../nodes/kubelet/component')).createKubeletModule(NODE_ENVIRONMENT),
     loadQueryHandlers: async () => (await import('../inspection/kubelet/queries')).queryHandlers,
   },
   {
     isEnabled: ({ kube }) => kube?.controlPlane !== undefined,
     observer: machineObserver,
     loadModule: async () =>
-      (await import('../../machines/os/component')).createMachinesModule(
-        () => getTerminal()?.handlePodEtcdTools,
-      ),
+      (await import('../../machines/os/component')).createMachinesModule(NODE_ENVIRONMENT),
     loadQueryHandlers: null,
   },
   {

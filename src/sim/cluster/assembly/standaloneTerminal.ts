@@ -6,8 +6,8 @@ import { createKubectlState } from '../../clients/kubectl/component';
 import { createKubectlProcess } from '../../clients/kubectl/kubectl';
 import type { KubectlState } from '../../clients/kubectl/types';
 import type { ClusterSpec, KubeSpec } from '../../kube/config/spec';
+import { getTerminal, loadTerminal } from '../../machines/terminal/terminalLoader';
 import { clusterSchema, kubernetesFields, toClusterSpec } from '../settings/schema';
-import { getTerminal, loadTerminal } from './terminalLoader';
 
 export { loadExplainer } from '../../clients/kubectl/explainer';
 

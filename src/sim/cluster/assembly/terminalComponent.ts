@@ -1,6 +1,6 @@
 import { assert } from '../../base/kernel/assert';
 import type { ComponentModule } from '../../kube/contract/contract';
-import { loadTerminal } from './terminalLoader';
+import { loadTerminal } from '../../machines/terminal/terminalLoader';
 
 let standalone: typeof import('./standaloneTerminal') | undefined;
 

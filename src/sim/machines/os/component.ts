@@ -18,7 +18,7 @@ import type { KubeletState } from '../../nodes/host/kubeletTypes';
 import { getHostUsage } from '../../nodes/kubelet/component';
 import { withCpuMeter } from '../../nodes/kubelet/cpuMeter';
 import { asProgram } from '../programs/asProgram';
-import type { MachineContext } from './context';
+import type { MachineEnvironment } from './context';
 import { asHostedProcess } from './hostedProcess';
 import { installMachine, installObjects } from './install';
 import { withMachine } from './machine';
@@ -26,9 +26,7 @@ import { buildLoadBalancerView, buildMachineView, getMachineOutcome } from './ma
 import { withControlPlane } from './schema';
 
 /** The machines have no entities of their own. They wrap the kubelets and the components. */
-export const createMachinesModule = (
-  getPodTools: MachineContext['getPodTools'],
-): ComponentModule => ({
+export const createMachinesModule = (environment: MachineEnvironment): ComponentModule => ({
   kinds: ['machine'],
   createResolver: () => (id) => failInvariant(`there is an entity ${id}`),
   bootstrap: (cluster, seed, _, modules) =>
@@ -36,7 +34,7 @@ export const createMachinesModule = (
   wrapComponent(id, component, cluster) {
     if (id.startsWith('kubelet/'))
       return withCpuMeter(
-        withMachine(component as Component<KubeletState>, cluster, getPodTools),
+        withMachine(component as Component<KubeletState>, cluster, environment),
       ) as Component;
     const spec = cluster.kube?.controlPlane;
     const program = spec ? asProgram(id, component, spec) : component;

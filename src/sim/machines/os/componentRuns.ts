@@ -75,7 +75,7 @@ function describeLaunch(
 ): ProgramLaunch<ProcessState> | null {
   const { id, uid, entity } = watched;
   const container = findWatchedContainer(ctx.state, watched);
-  const run = openPodRun(ctx.state, uid, ctx.now);
+  const run = openPodRun(ctx, uid);
   if (!container || !run) return null;
   const { command = [], args = [] } = getContainerSpec(container);
   const { metadata, spec } = container.instance.snapshot.pod;

@@ -122,7 +122,7 @@ function endWatch(ctx: MachineContext, watched: WatchedContainer, container?: Ru
     return;
   }
   if (exitLog) applyOutput(ctx, watched, { log: exitLog });
-  const last = readContainerLog(ctx.state, uid, id, ctx.now)?.lines.at(-1);
+  const last = readContainerLog(ctx, uid, id)?.lines.at(-1);
   const lastLine = last?.text.trimEnd() ?? end.message ?? '';
   noteMachine(ctx, 'containerExited', { ...toNoted(watched), exitCode: end.exitCode, lastLine });
 }

@@ -8,6 +8,7 @@ import type { FileChanges } from '../../kube/component-base/files';
 import { formatStructured, stampLine } from '../../kube/component-base/klog';
 import type { ClusterSpec } from '../../kube/config/spec';
 import { applyFileChanges, getHostFiles, toFileChanges } from '../../nodes/host/access';
+import type { KubeletEnvironment } from '../../nodes/host/kubeletContext';
 import { isFirstBoot, type KubeletContext, setHostState } from '../../nodes/host/kubeletContext';
 import type { KubeletState } from '../../nodes/host/kubeletTypes';
 import type {
@@ -25,6 +26,11 @@ export interface MachineContext extends KubeletContext {
   readonly entities: Entities;
   /** The kubelet without its machine. */
   readonly kubelet: Component<KubeletState>;
+  readonly environment: MachineEnvironment;
+}
+
+/** What a machine gets from the terminal, which is loaded only for the runs that need it. */
+export interface MachineEnvironment extends KubeletEnvironment {
   /** Returns what runs etcdctl and etcdutl in a pod, or undefined if the run has not loaded it. */
   getPodTools(): ((ctx: MachineContext) => void) | undefined;
 }

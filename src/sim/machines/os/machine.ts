@@ -27,6 +27,7 @@ import {
 } from './componentRuns';
 import { acceptConnection } from './connections';
 import { forgetContainerTimers, superviseContainers } from './containers';
+import type { MachineEnvironment } from './context';
 import {
   addNotice,
   callEntity,
@@ -77,7 +78,7 @@ function stopKubelet(ctx: MachineContext): void {
 }
 
 function runPodTool(ctx: MachineContext, body: ToolCall): void {
-  const runPodTools = ctx.getPodTools();
+  const runPodTools = ctx.environment.getPodTools();
   runPodTools?.(ctx);
   if (runPodTools || body.type !== 'TOOL_CALL') return;
   const stderr = 'Orrery: etcdctl under a computed name is not simulated\n';
@@ -147,7 +148,7 @@ const HANDLERS: Readonly<Record<string, (ctx: MachineContext, body: never) => vo
 export function withMachine(
   kubelet: Component<KubeletState>,
   cluster: ClusterSpec,
-  getPodTools: MachineContext['getPodTools'],
+  environment: MachineEnvironment,
 ): Component<KubeletState> {
   return {
     react(state, event, entities, network) {
@@ -162,7 +163,7 @@ export function withMachine(
         entities: entities as Entities,
         network,
         kubelet,
-        getPodTools,
+        environment,
       };
       (HANDLERS[event.body.type] ?? passToKubelet)(ctx, event.body as never);
       if (ctx.state !== state) followChanges(ctx, state);

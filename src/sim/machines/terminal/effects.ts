@@ -17,6 +17,7 @@ import { addNote, type EventContext } from '../../kube/api/processLifecycle';
 import { cancelRequest, sendRequest, sendStreamInput } from '../../kube/client/apiClient';
 import type { RequestBody } from '../../kube/etcd-api/messages';
 import { type SendRequestBody, TRAFFIC_ID } from '../../nodes/host/serviceTypes';
+import { toResult } from './effectResults';
 import type { TerminalHosts } from './hosts';
 import { dialForCall, locateRequest } from './lineConnections';
 
@@ -40,10 +41,6 @@ export const ENDLESS_ETCD_CALL = /^(watch|lock|elect|lease keep-alive) /;
 
 export function isWriteRequest({ method, path }: { method: string; path: string }): boolean {
   return method !== 'GET' && !/dryRun=|(reviews|\/exec|\/attach|\/portforward)(\?|$)/.test(path);
-}
-
-export function toResult(body: unknown): RequestResult {
-  return { code: 200, body, error: '', warnings: [] };
 }
 
 /** Returns the name by which a call's program introduces itself to the API server. */

@@ -1,12 +1,7 @@
 /** Runs the generator of a call from one effect to the next. */
 
 import { hasCorrection } from '../../base/kernel/corrections';
-import {
-  nextWatchEvents,
-  type Program,
-  type ProgramEffect,
-  toWellFormed,
-} from '../../clients/kubectl/cli/program';
+import { type Program, type ProgramEffect, toWellFormed } from '../../clients/kubectl/cli/program';
 import type { Resumption, ShellJob, ToolCall } from '../../clients/kubectl/terminalTypes';
 import type { FileEntry } from '../../kube/component-base/files';
 import type { KubeSpec } from '../../kube/config/spec';
@@ -29,6 +24,7 @@ import type { Reply } from '../../nodes/shell/state';
 import type { Machine, NextCommand, OutputLine, ProgramRequest } from '../../nodes/shell/types';
 import { answerInquiry } from '../programs/usage';
 import { getNodeName, type ToolIo } from '../tool/tool';
+import { withDeletionWatches } from './effectResults';
 import { answerRequest } from './network';
 import { findRefusal, isNotice } from './notices';
 import { runTool } from './tools';
@@ -206,23 +202,4 @@ function* runProgram(request: ProgramRequest, io: ToolIo, progress: Progress): P
       ...(progress.refusal && { unsimulated: progress.refusal }),
     };
   }
-}
-
-/** Implements the `deletion` effect of kubectl's tasks with a watch. */
-export function* withDeletionWatches(program: Program<number>): Program<number> {
-  let step = program.next();
-  while (!step.done) {
-    const effect = step.value;
-    const result = yield effect.kind === 'deletion'
-      ? { kind: 'open', request: effect.request }
-      : effect;
-    for (let isDone = effect.kind !== 'deletion' || result.error !== ''; !isDone; ) {
-      const events = yield* nextWatchEvents();
-      isDone =
-        typeof events === 'string' ||
-        events.some(({ type }) => type === 'DELETED' || type === 'ERROR');
-    }
-    step = program.next(result);
-  }
-  return step.value;
 }

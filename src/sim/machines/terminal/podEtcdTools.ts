@@ -25,7 +25,8 @@ import { findContainerById, findProcess, openPodRun } from '../../nodes/kubelet/
 import type { Reply } from '../../nodes/shell/state';
 import type { OutputLine } from '../../nodes/shell/types';
 import { getSystem, type MachineContext, updateSystem } from '../os/context';
-import { ENDLESS_ETCD_CALL, toResult } from './effects';
+import { toResult } from './effectResults';
+import { ENDLESS_ETCD_CALL } from './effects';
 import { resumeExecution } from './execution';
 
 interface ToolRun extends Omit<ToolCall, 'type'> {
@@ -106,7 +107,7 @@ function passToClient(ctx: MachineContext, body: ClientBody): void {
 
 /** Runs a tool until it ends or has to wait. A tool whose process has ended is dropped. */
 function advance(ctx: MachineContext, initial: ToolRun, firstResult: unknown): void {
-  const pod = openPodRun(ctx.state, initial.uid, ctx.now);
+  const pod = openPodRun(ctx, initial.uid);
   const process = pod && findProcess(pod, initial.processId);
   const container = pod && process && findContainerById(pod, process.containerId);
   if (!pod || !container) return;

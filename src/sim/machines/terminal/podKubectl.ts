@@ -8,9 +8,8 @@ import type { WatchedChange } from '../../kube/api/api';
 import type { KubeList, KubeObject } from '../../kube/api/types';
 import type { RequestOptions } from '../../kube/client/apiClient';
 import { type ClientConfig, EMPTY_CONFIG } from '../../kube/component-base/kubeconfig';
-import type { Context } from '../../nodes/shell/commands/context';
+import type { KubeletEnvironment } from '../../nodes/host/kubeletContext';
 import { readOptionFile } from '../../nodes/shell/commands/httpOptions';
-import { provideKubectl } from '../../nodes/shell/commands/kubectl';
 import {
   createHttpRequest,
   defineNetworkTool,
@@ -21,10 +20,10 @@ import {
 } from '../../nodes/shell/commands/requests';
 import { writeFile } from '../../nodes/shell/files';
 import { UnsimulatedError } from '../../nodes/shell/limits';
+import type { Command, Context } from '../../nodes/shell/state';
 import { getEnv } from '../../nodes/shell/tasks';
 import { answerInquiry } from '../programs/usage';
-import { toResult } from './effects';
-import { withDeletionWatches } from './execution';
+import { toResult, withDeletionWatches } from './effectResults';
 
 const ACCOUNT_FOLDER = '/var/run/secrets/kubernetes.io/serviceaccount';
 /** client-go's dial timeout. */
@@ -201,12 +200,10 @@ function* run(context: Context): Exchange<number> {
   return step.value;
 }
 
-const podKubectl = defineNetworkTool(run, {
+export const podKubectl: Command = defineNetworkTool(run, {
   // As in `-f -` or `--filename=-`.
   readsInput: (args) => args.some((arg) => /^(-|-f-|-\S+=-)$/.test(arg)),
 });
 
-/** Gives the containers' shell its `kubectl` command. */
-export function installPodKubectl(): void {
-  provideKubectl(podKubectl);
-}
+/** For the terminal's tools that read a container, whose script may run kubectl. */
+export const KUBELET_ENVIRONMENT: KubeletEnvironment = { getKubectl: () => podKubectl };

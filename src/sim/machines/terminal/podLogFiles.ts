@@ -7,6 +7,7 @@ import type { KubeletState } from '../../nodes/host/kubeletTypes';
 import { readContainerLog } from '../../nodes/kubelet/runtime/containerLogs';
 import type { Machine } from '../../nodes/shell/types';
 import { listContainers } from '../tool/nodeState';
+import { KUBELET_ENVIRONMENT } from './podKubectl';
 
 /** The files are derived from the runtime's state, so nothing can be written there. */
 export const LOG_MOUNTS: Machine['mounts'] = {
@@ -15,6 +16,7 @@ export const LOG_MOUNTS: Machine['mounts'] = {
 };
 
 export function listLogFiles(kubelet: KubeletState, now: Micros): FileTree {
+  const runtime = { state: kubelet, now, environment: KUBELET_ENVIRONMENT };
   const files: Record<string, FileEntry> = {};
   for (const { id, name, restarts, startedAt, pod } of listContainers(kubelet)) {
     const path = `/var/log/pods/${pod.namespace}_${pod.name}_${pod.uid}/${name}/${restarts}.log`;
@@ -25,7 +27,7 @@ export function listLogFiles(kubelet: KubeletState, now: Micros): FileTree {
       mode: 0o640,
       modifiedAt,
       get text() {
-        content ??= (readContainerLog(kubelet, pod.uid, id, now)?.lines ?? [])
+        content ??= (readContainerLog(runtime, pod.uid, id)?.lines ?? [])
           .map(
             ({ at, stream, text }) => `${formatMicroTime(kubelet.epoch, at)} ${stream} F ${text}`,
           )

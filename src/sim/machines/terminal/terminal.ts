@@ -25,7 +25,8 @@ import { startLineProcess } from '../../nodes/shell/process';
 import { logOut } from '../../nodes/shell/sessions';
 import type { Node } from '../../nodes/shell/syntax';
 import { findFreePid } from './daemons';
-import { isWriteRequest, performEffect, toResult } from './effects';
+import { toResult } from './effectResults';
+import { isWriteRequest, performEffect } from './effects';
 import { getLocation } from './hosts';
 import { translateLegacyLine } from './legacy/addonObjects';
 import { appendLog, getHosts, type KubectlContext, Line, saveSession } from './line';
@@ -35,7 +36,7 @@ import { addFiles, createSession, getTerminalState, resetSession } from './works
 
 export { loadJq } from '../../nodes/shell/jq/load';
 export { handlePodEtcdTools } from './podEtcdTools';
-export { installPodKubectl } from './podKubectl';
+export { podKubectl } from './podKubectl';
 
 function noteLoadedTools(ctx: KubectlContext, input: object): void {
   const text = JSON.stringify(input);

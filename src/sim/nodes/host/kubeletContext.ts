@@ -1,14 +1,25 @@
 import { hasCorrection } from '../../base/kernel/corrections';
 import { SECOND } from '../../base/kernel/time';
 import type { Micros } from '../../base/kernel/types';
-import { addNote, type EventContext } from '../../kube/api/processLifecycle';
+import type { ProcessContext } from '../../kube/api/processLifecycle';
+import { addNote } from '../../kube/api/processLifecycle';
 import type { KubeEvent, ObjectReference, Pod } from '../../kube/api/types';
 import { recordEvent, toObjectReference } from '../../kube/client/recorder';
+import type { Command } from '../shell/state';
 import type { HostState, KubeletState, PodWorker, RuntimePod } from './kubeletTypes';
 import { copyHost, copyKubelet, copyWorker } from './updates';
 
+/** What a kubelet gets from the layers above it. */
+export interface KubeletEnvironment {
+  /** Returns the `kubectl` of containers, or undefined if the run has not loaded it. */
+  getKubectl(): Command | undefined;
+}
+
 /** The kubelet's context for handling one event, and helpers that all of its modules share. */
-export type KubeletContext = EventContext<KubeletState>;
+export type KubeletContext = ProcessContext<KubeletState, KubeletEnvironment>;
+
+/** What it takes to run a node's containers up to an instant, also outside an event. */
+export type RuntimeContext = Pick<KubeletContext, 'state' | 'now' | 'environment'>;
 
 export function getPodWorker({ state }: KubeletContext, uid: string): PodWorker | null {
   return state.workers.get(uid) ?? null;

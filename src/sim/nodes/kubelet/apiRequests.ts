@@ -68,7 +68,7 @@ function listDeclaredRequests({ state }: KubeletContext, { image }: RuntimeConta
 
 /** Returns the client that `tag` identifies, or null if its container is no longer running. */
 function findClient(ctx: KubeletContext, tag: RequestTag): Client | null {
-  const run = openPodRun(ctx.state, tag.uid, ctx.now);
+  const run = openPodRun(ctx, tag.uid);
   const container = run?.pod.containers.find(({ id }) => id === tag.containerId);
   if (!run || !container || !isRunning(container, ctx.now)) return null;
   const spec = listDeclaredRequests(ctx, container)[tag.index] as ImageApiRequest; // tags are made from this list

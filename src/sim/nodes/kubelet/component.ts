@@ -17,6 +17,7 @@ import {
 import type { ClusterWorld, ComponentModule } from '../../kube/contract/contract';
 import { listStates } from '../../kube/contract/entities';
 import { createHostState } from '../host/containerd';
+import type { KubeletEnvironment } from '../host/kubeletContext';
 import type {
   KubeletState,
   KubeletView,
@@ -34,15 +35,15 @@ import {
   INITIAL_FLEET_STATE,
   withBatchedTimers,
 } from './fleet';
-import { kubeletProcess, withCloudPowerReports } from './kubelet';
+import { createKubeletProcess, withCloudPowerReports } from './kubelet';
 import { INITIAL_NODE_STATUS_STATE } from './nodeStatus';
 import { computePodCpu, getPodMemoryBytes } from './usage';
 
 /** Component module of the kubelets. */
-export const kubelet: ComponentModule = {
+export const createKubeletModule = (environment: KubeletEnvironment): ComponentModule => ({
   kinds: ['kubelet', FLEET_ID],
   createResolver: ({ kube }) => {
-    const metered = withCpuMeter(kubeletProcess);
+    const metered = withCpuMeter(createKubeletProcess(environment));
     const baseProcess = kube?.cloud ? withCloudPowerReports(metered) : metered;
     const nodeProcess = hasFleet(kube) ? withBatchedTimers(baseProcess) : baseProcess;
     // The cast is safe because each entity is bootstrapped with the matching state.
@@ -88,7 +89,7 @@ export const kubelet: ComponentModule = {
     },
   }),
   outcomeSourceKind: 'kubelet',
-};
+});
 
 function hasFleet(kube: KubeSpec | null): boolean {
   return (kube?.kubelets.length ?? 0) > FLEET_THRESHOLD_NODES;

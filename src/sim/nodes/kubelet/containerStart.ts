@@ -324,7 +324,7 @@ export function finishContainerStart(ctx: KubeletContext, uid: string): boolean 
 function checkSubPaths(ctx: KubeletContext, pod: Pod, container: Container): string | undefined {
   const hasExpression = container.volumeMounts?.some(({ subPathExpr }) => subPathExpr);
   if (!hasExpression || !hasCorrection(ctx.state.release, 'podRefusals')) return undefined;
-  const run = openPodRun(ctx.state, pod.metadata.uid, ctx.now);
+  const run = openPodRun(ctx, pod.metadata.uid);
   return run ? checkSubPathExpressions(run, container, takePodSnapshot(ctx, pod)) : undefined;
 }
 

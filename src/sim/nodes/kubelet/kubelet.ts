@@ -3,7 +3,12 @@ import type { Component } from '../../base/kernel/types';
 import { type PowerChanged, PROVIDER_ID } from '../../control-plane/cloud-controller-manager/types';
 import { formatGoDuration } from '../../kube/api/goDuration';
 import { isMirrorPod } from '../../kube/api/pods';
-import { addNote, createProcess, setProcessTimer } from '../../kube/api/processLifecycle';
+import {
+  addNote,
+  createProcessWith,
+  type ProcessHandlers,
+  setProcessTimer,
+} from '../../kube/api/processLifecycle';
 import { toWholeUnits } from '../../kube/api/quantity';
 import { formatTimestamp } from '../../kube/api/time';
 import type { Pod, PodStatus } from '../../kube/api/types';
@@ -13,7 +18,7 @@ import { handleClientEvent, type InformerChange, startInformer } from '../../kub
 import { createRecorder, handleRecorderResult } from '../../kube/client/recorder';
 import type { StaticPod } from '../../kube/contract/podMessages';
 import { bootHost, killContainers, withPodFault } from '../host/containerd';
-import type { KubeletContext } from '../host/kubeletContext';
+import type { KubeletContext, KubeletEnvironment } from '../host/kubeletContext';
 import {
   getNodeName,
   getPodWorker,
@@ -116,24 +121,36 @@ import {
  * The kubelet: watches the pods bound to its node and runs them. Its memory is lost when it stops,
  * but its host keeps running unless the host itself lost power.
  */
-export const kubeletProcess: Component<KubeletState> = {
-  react(state, event, entities, network) {
-    const { type } = event.body;
-    if (type === 'PodCall') return [state, handleApiServerCall(state, event)];
-    if (type === 'PodRequest' || type === 'CHARGE') {
-      const { at: now, to: self } = event;
-      const ctx: KubeletContext = { now, event, self, state, entities, network, effects: [] };
-      if (type === 'CHARGE') handleCharge(ctx, event.body as ChargeBody);
-      else handlePodRequest(ctx);
-      return [ctx.state, ctx.effects];
-    }
-    if (type === 'KubeletRequest' && state.status !== 'running')
-      return [state, refuseKubeletRequest(state, event)];
-    // A probed pod may call other Services, which a cut in the network prevents.
-    if (type === 'PROBE') return baseProcess.react(state, event, entities, network);
-    return baseProcess.react(applyExternalChange(state, event.body), event, entities);
-  },
-};
+export function createKubeletProcess(environment: KubeletEnvironment): Component<KubeletState> {
+  const baseProcess = createProcessWith(environment, HANDLERS);
+  return {
+    react(state, event, entities, network) {
+      const { type } = event.body;
+      if (type === 'PodCall') return [state, handleApiServerCall(state, event)];
+      if (type === 'PodRequest' || type === 'CHARGE') {
+        const { at: now, to: self } = event;
+        const ctx: KubeletContext = {
+          now,
+          event,
+          self,
+          state,
+          entities,
+          network,
+          environment,
+          effects: [],
+        };
+        if (type === 'CHARGE') handleCharge(ctx, event.body as ChargeBody);
+        else handlePodRequest(ctx);
+        return [ctx.state, ctx.effects];
+      }
+      if (type === 'KubeletRequest' && state.status !== 'running')
+        return [state, refuseKubeletRequest(state, event)];
+      // A probed pod may call other Services, which a cut in the network prevents.
+      if (type === 'PROBE') return baseProcess.react(state, event, entities, network);
+      return baseProcess.react(applyExternalChange(state, event.body), event, entities);
+    },
+  };
+}
 
 /** Wraps a kubelet on a cloud host, so that the provider learns of every power change. */
 export function withCloudPowerReports(kubelet: Component<KubeletState>): Component<KubeletState> {
@@ -169,7 +186,7 @@ function applyExternalChange(state: KubeletState, body: { readonly type: string 
   return body.type === 'StaticPod' ? { ...state, staticPod: body as StaticPod } : state;
 }
 
-const baseProcess = createProcess<KubeletState>({
+const HANDLERS: ProcessHandlers<KubeletState, KubeletEnvironment> = {
   resetState: (state) => ({
     ...state,
     connection: resetConnection(state.connection),
@@ -211,7 +228,7 @@ const baseProcess = createProcess<KubeletState>({
       closeAllStreams(ctx);
     } else setHostState(ctx, { ...ctx.state.machine, offSince: ctx.now });
   },
-});
+};
 
 /** Catches up with what happened without a kubelet, and boots a host that was off. */
 export function recoverHost(ctx: KubeletContext): void {

@@ -130,7 +130,7 @@ function serveLog(
   }
   const { uid } = pod.metadata;
   const containerId = instance.containerID.replace(/^.*:\/\//, '');
-  const log = readContainerLog(ctx.state, uid, containerId, ctx.now);
+  const log = readContainerLog(ctx, uid, containerId);
   if (log === null || isRuntimeDown(ctx.state)) {
     // The kubelet has already sent 200, so its error becomes the body.
     const text = `unable to retrieve container logs for ${instance.containerID}`;
@@ -201,10 +201,10 @@ function continueFollowing(ctx: KubeletContext, stream: KubeletStream): void {
 
 /** Lines that were discarded between two reads are skipped, as after a rotation. */
 function readNewLines(
-  { state, now }: KubeletContext,
+  ctx: KubeletContext,
   { uid, containerId, sentLines }: Pick<KubeletStream, 'uid' | 'containerId' | 'sentLines'>,
 ): [lines: readonly LogLine[], sentLines: number] {
-  const { lines = [], dropped = 0 } = readContainerLog(state, uid, containerId, now) ?? {};
+  const { lines = [], dropped = 0 } = readContainerLog(ctx, uid, containerId) ?? {};
   return [lines.slice(Math.max(0, sentLines - dropped)), dropped + lines.length];
 }
 

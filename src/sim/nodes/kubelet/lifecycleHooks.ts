@@ -40,7 +40,7 @@ function runHttpHook(
     path,
     'kube-lifecycle',
   );
-  const [state, reply] = servePodRequest(ctx.state, uid, request, ctx.now);
+  const [state, reply] = servePodRequest(ctx, uid, request);
   ctx.state = state;
   return reply.kind !== 'refused' && reply.kind !== 'timeout';
 }

@@ -70,7 +70,7 @@ export function answerRequest(
   request: IncomingRequest,
   terms: RequestTerms,
 ): Answer & { readonly payer: RuntimeContainer | undefined } {
-  const [stateAfterServing, reply] = servePodRequest(ctx.state, pod.uid, request, ctx.now);
+  const [stateAfterServing, reply] = servePodRequest(ctx, pod.uid, request);
   const needsWork = !terms.isFree && request.http !== undefined && reply.kind !== 'timeout';
   const payer = needsWork ? findPayingContainer(pod, request.port, ctx.now) : undefined;
   const outcome = payer && workOnRequest(ctx, pod, payer, terms);
@@ -102,7 +102,11 @@ function workOnRequest(
     return { reply: { kind: 'timeout' }, failure };
   }
   const caller = { node: state.spec.name, pod, container };
-  const failedCall = callDependencies({ world: getDialWorld(ctx), effects, draw }, caller, flow);
+  const failedCall = callDependencies(
+    { world: getDialWorld(ctx), environment: ctx.environment, effects, draw },
+    caller,
+    flow,
+  );
   if (failedCall === undefined) return { delay };
   const body = `the call to ${failedCall.host} failed\n`;
   return { reply: { kind: 'response', status: 503, body }, delay, failedCall };

@@ -1,7 +1,7 @@
 /** Gives a simple command its turn: a builtin, a tool, a script or a program of the image. */
 
 import { BUILT_IN_TOOLS, BUILTINS, LONG_OPTIONS } from './commands/builtins';
-import { type Command, type Context, createContext, type Outcome } from './commands/context';
+import { createContext } from './commands/context';
 import { FILE_COMMANDS } from './commands/fileCommands';
 import { startDaemon } from './commands/jobs';
 import { kubectl } from './commands/kubectl';
@@ -15,7 +15,7 @@ import { CommandError, getOwn, UnsimulatedError } from './limits';
 import { isProgramGone, lookUp } from './lookup';
 import { finishProgram, startProgram } from './programs';
 import { logIn, readsKeyboard } from './sessions';
-import type { CommandFrame, Run, Task, Wait } from './state';
+import type { Command, CommandFrame, Context, Outcome, Run, Task, Wait } from './state';
 import {
   findInputEnd,
   getEnv,

@@ -7,7 +7,7 @@ import { reportLegacyError } from './legacy/unsetVariables';
 import { CommandError, getLimits, LimitError, ShellError, UnsimulatedError } from './limits';
 import { parseScript } from './parse';
 import { enterHost } from './sessions';
-import type { Frame, ProcessState, Run, Session, Task, Wait } from './state';
+import type { Command, Frame, ProcessState, Run, Session, Task, Wait } from './state';
 import type { Node } from './syntax';
 import {
   BrokenPipe,
@@ -124,6 +124,7 @@ export function advanceProcess(
   machine: Machine,
   event?: ShellEvent,
   hosts?: Hosts,
+  kubectl?: Command,
 ): ShellStep<ShellProcess> {
   const tasks = process.tasks.map((task) => ({
     ...task,
@@ -143,6 +144,7 @@ export function advanceProcess(
     charge,
     hosts,
     host: '',
+    kubectl,
     state,
     output: [],
     requests: [],

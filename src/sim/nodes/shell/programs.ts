@@ -1,9 +1,9 @@
 /** A command that the shell's caller runs: a program of the image, or a tool of the terminal. */
 
-import type { Context, Outcome } from './commands/context';
 import { getBaseName } from './files';
 import { checkLength, getLimits } from './limits';
 import { createLogin, logIn, readsKeyboard } from './sessions';
+import type { Context, Outcome } from './state';
 import {
   createCommandFrame,
   createPipe,

@@ -187,6 +187,8 @@ export interface Run extends Disk {
   /** Only in the terminal. `host` names the machine of the disk. */
   readonly hosts: Hosts | undefined;
   host: string;
+  /** Only in a container, and only if the simulation has loaded kubectl. */
+  readonly kubectl: Command | undefined;
   readonly output: OutputLine[];
   readonly requests: ShellRequest[];
   readonly unsimulated: string[];
@@ -198,3 +200,27 @@ export interface Run extends Disk {
 }
 
 export type Request = NetworkRequest | ProgramRequest;
+
+/** An exit status, a wait after which the command is called again, or null if it changed the frames. */
+export type Outcome = number | Wait | null;
+
+export interface Context {
+  readonly run: Run;
+  readonly task: Task;
+  readonly frame: CommandFrame;
+  /** Without its directory. */
+  readonly name: string;
+  readonly args: readonly string[];
+  readonly isGnu: boolean;
+  /** Kept if the command returns a wait. */
+  readonly memory: Memory;
+  out(text: string): void;
+  err(text: string): void;
+  resolve(name: string, followsLast?: boolean): string;
+  /** Runs another command in place of this one. `env` is its whole environment. */
+  replace(argv: readonly string[], env?: Env): null;
+  /** Runs a command in a new task, and returns its PID. */
+  spawn(argv: readonly string[]): number;
+}
+
+export type Command = (context: Context) => Outcome;

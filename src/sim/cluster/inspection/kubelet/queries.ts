@@ -15,6 +15,7 @@ import {
   readMachineFile,
   readMachineIdentities,
 } from '../../../machines/os/inspect';
+import { NODE_ENVIRONMENT } from '../../../machines/terminal/terminalLoader';
 import type { KubeletState, PodWorker } from '../../../nodes/host/kubeletTypes';
 import { readContainerLog } from '../../../nodes/kubelet/runtime/containerLogs';
 import { listStoredObjects } from '../apiserver/objectViews';
@@ -65,7 +66,8 @@ function readLogTail(
   const instances = state?.machine.pods.get(uid)?.containers ?? [];
   const latest = new Map(instances.map(({ name, id }) => [name, id]));
   const containers = [...latest].flatMap(([name, id]) => {
-    const lines = (state && readContainerLog(state, uid, id, at)?.lines) ?? [];
+    const runtime = state && { state, now: at, environment: NODE_ENVIRONMENT };
+    const lines = (runtime && readContainerLog(runtime, uid, id)?.lines) ?? [];
     const text = lines
       .slice(-TAIL_LINES)
       .map((line) => line.text.trimEnd().slice(0, MAX_TAIL_LINE_CHARS))

@@ -22,6 +22,7 @@ import { CRICTL_CONFIG_PATH } from '../../os/systemFiles';
 import { changeOwnNode, getHostMounts, listContainers, readOwnNode } from '../../tool/nodeState';
 import { getRunTime, pauseFollowing, type Tool, type ToolIo } from '../../tool/tool';
 import { isNotice } from '../notices';
+import { KUBELET_ENVIRONMENT } from '../podKubectl';
 
 const SOCKET = '/run/containerd/containerd.sock';
 
@@ -200,7 +201,8 @@ function* printLogs(request: Request): Program {
   for (let poll = 0; ; poll += 1) {
     const node = yield* readOwnNode(io);
     const now = getRunTime(io);
-    const { lines = [], dropped = 0 } = readContainerLog(node, pod.uid, id, now) ?? {};
+    const runtime = { state: node, now, environment: KUBELET_ENVIRONMENT };
+    const { lines = [], dropped = 0 } = readContainerLog(runtime, pod.uid, id) ?? {};
     shown ??= dropped + lines.length - tail;
     for (const { stream, text, at } of lines.slice(Math.max(0, shown - dropped))) {
       if (at < since) continue;

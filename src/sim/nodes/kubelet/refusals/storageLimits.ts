@@ -43,9 +43,10 @@ export function hasStorageLimit(pod: Pod): boolean {
 }
 
 /** Adds the files that a pod's scripts have written to what the scenario says its images write. */
-function measureUsage({ state, now }: KubeletContext, pod: Pod): DiskUsage {
+function measureUsage(ctx: KubeletContext, pod: Pod): DiskUsage {
+  const { state, now } = ctx;
   const usage: DiskUsage = { containers: new Map(), volumes: new Map() };
-  const run = openPodRun(state, pod.metadata.uid, now);
+  const run = openPodRun(ctx, pod.metadata.uid);
   if (run === null) return usage;
   // Container scripts are simulated lazily, so run them up to now, on a copy of the pod.
   catchUp(run);

@@ -62,7 +62,7 @@ export function changePod<T>(
   change: (run: PodRun) => T,
   isSyncing = false,
 ): T | undefined {
-  const run = openPodRun(ctx.state, uid, ctx.now);
+  const run = openPodRun(ctx, uid);
   if (run === null) return undefined;
   const {
     pod: before,
@@ -244,7 +244,7 @@ export function resumeProcess(
  * lost. If the host was off, so is everything else.
  */
 export function recoverProcesses(ctx: KubeletContext, uid: string): void {
-  const run = openPodRun(ctx.state, uid, ctx.now);
+  const run = openPodRun(ctx, uid);
   if (run === null || run.contents.processes.length === 0) return;
   catchUp(run);
   const isOn = ctx.state.machine.offSince === null;
@@ -264,7 +264,7 @@ export function setSteadyProbe(
   type: string,
   probe: SteadyProbe | null,
 ): void {
-  const run = openPodRun(ctx.state, uid, ctx.now);
+  const run = openPodRun(ctx, uid);
   const container = run && findContainerById(run, containerId);
   // An unknown program logs nothing.
   if (!run || !container?.instance.servers.some(({ program }) => program !== null)) return;
@@ -275,7 +275,7 @@ export function setSteadyProbe(
 
 /** Called when a pod is probed no longer. */
 export function endSteadyProbes(ctx: KubeletContext, uid: string): void {
-  const run = openPodRun(ctx.state, uid, ctx.now);
+  const run = openPodRun(ctx, uid);
   const probed = run?.pod.containers.filter(({ instance }) => instance.steadyProbes) ?? [];
   if (run === null || probed.length === 0) return;
   logSteadyProbes(run);

@@ -1,5 +1,4 @@
-import type { Micros } from '../../../base/kernel/types';
-import type { KubeletState } from '../../host/kubeletTypes';
+import type { RuntimeContext } from '../../host/kubeletContext';
 import type { ContainerLog } from '../../host/runtime/contract';
 import { findContainerById, openPodRun } from './podRun';
 import { logSteadyProbes } from './podServer';
@@ -8,12 +7,11 @@ import { renderLog } from './storedLog';
 
 /** Returns what a container has printed up to now, or null if the host no longer has it. */
 export function readContainerLog(
-  state: KubeletState,
+  ctx: RuntimeContext,
   uid: string,
   containerId: string,
-  now: Micros,
 ): ContainerLog | null {
-  const run = openPodRun(state, uid, now);
+  const run = openPodRun(ctx, uid);
   if (run === null) return null;
   logSteadyProbes(run);
   catchUp(run);

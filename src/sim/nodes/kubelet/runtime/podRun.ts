@@ -2,6 +2,7 @@
 
 import type { Micros } from '../../../base/kernel/types';
 import { computeNaturalEnd, createContainerEnd, isRunning } from '../../host/containerd';
+import type { KubeletEnvironment, RuntimeContext } from '../../host/kubeletContext';
 import type {
   HostState,
   KubeletState,
@@ -30,6 +31,7 @@ export interface PodRun {
   /** The kubelet as it was when the run was opened. */
   readonly state: KubeletState;
   readonly now: Micros;
+  readonly environment: KubeletEnvironment;
   /** The run looks ahead and is then discarded. */
   readonly isForecast: boolean;
   pod: RuntimePod;
@@ -40,12 +42,24 @@ export interface PodRun {
 }
 
 /** Returns null if the pod has never had a sandbox. */
-export function openPodRun(state: KubeletState, uid: string, now: Micros): PodRun | null {
+export function openPodRun(
+  { state, now, environment }: RuntimeContext,
+  uid: string,
+): PodRun | null {
   const pod = state.machine.pods.get(uid);
   if (pod?.contents === undefined) return null;
   const { volumeData } = state.machine;
   const { contents } = pod;
-  return { state, now, isForecast: false, pod, contents, volumeData, needsEvent: false };
+  return {
+    state,
+    now,
+    environment,
+    isForecast: false,
+    pod,
+    contents,
+    volumeData,
+    needsEvent: false,
+  };
 }
 
 export function closePodRun({ state, pod, contents, volumeData }: PodRun): KubeletState {

@@ -6,6 +6,7 @@ import type { NetworkReply } from '../../../kube/component-base/networkRequests'
 import { isRunning } from '../../host/containerd';
 import { isHung } from '../../host/containerPrograms';
 import type { ProgramRecord, StaticSite } from '../../host/images/types';
+import type { RuntimeContext } from '../../host/kubeletContext';
 import type { KubeletState, RuntimeContainer } from '../../host/kubeletTypes';
 import type { PodRequest } from '../../host/runtime/contract';
 import { findLocation, type NginxLocation } from '../../host/runtime/nginxConfig';
@@ -41,16 +42,15 @@ type Answer =
   | string;
 
 export function servePodRequest(
-  state: KubeletState,
+  ctx: RuntimeContext,
   uid: string,
   request: PodRequest,
-  now: Micros,
 ): readonly [KubeletState, NetworkReply] {
-  const run = openPodRun(state, uid, now);
-  if (run === null) return [state, { kind: 'refused' }];
+  const run = openPodRun(ctx, uid);
+  if (run === null) return [ctx.state, { kind: 'refused' }];
   logSteadyProbes(run);
   catchUp(run);
-  const reply = serve(run, request, now);
+  const reply = serve(run, request, ctx.now);
   return [closePodRun(run), reply];
 }
 

@@ -164,6 +164,8 @@ function stepProcess(run: PodRun, process: PodProcess, at: Micros): void {
     process.shell ?? createShell(run, container, process),
     machine,
     event,
+    undefined,
+    run.environment.getKubectl(),
   );
   writeFiles(run, container, { before: machine.files, after: step.files, at });
   const isLogged = (line: OutputLine) => process.role === 'main' || line.isForMain === true;

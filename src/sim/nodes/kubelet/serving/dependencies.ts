@@ -13,6 +13,7 @@ import { dial } from '../../dial/dial';
 import { getRules } from '../../dial/origin';
 import type { DialWorld, Origin } from '../../dial/types';
 import { findHost } from '../../host/hostLookup';
+import type { KubeletEnvironment } from '../../host/kubeletContext';
 import type { RuntimeContainer, RuntimePod } from '../../host/kubeletTypes';
 import { listReceivers } from '../../host/podNetwork';
 import { buildResolverConfig } from '../../host/resolverConfig';
@@ -20,6 +21,7 @@ import { servePodRequest } from '../runtime/podServer';
 
 export interface CallContext {
   readonly world: DialWorld;
+  readonly environment: KubeletEnvironment;
   readonly effects: Effect[];
   /** Returns another random number below 1 each time. */
   draw(): number;
@@ -92,7 +94,7 @@ function attemptCall(
   if (failure !== undefined) return attempt;
   // Without a destination, there is no program to ask.
   if (destination === null) return null;
-  if (!respondsWithoutError(world, destination, host)) return attempt;
+  if (!respondsWithoutError(ctx, destination, host)) return attempt;
   // The called program may have dependencies of its own.
   const payer = findPayer(world, destination);
   const failedCall =
@@ -117,7 +119,7 @@ export function chargeCall(
 
 /** False if the program hangs or responds to `/` with a server error. */
 function respondsWithoutError(
-  { entities, now }: DialWorld,
+  { world: { entities, now }, environment }: CallContext,
   target: Destination,
   name: string,
 ): boolean {
@@ -126,6 +128,6 @@ function respondsWithoutError(
   if (host === undefined || receiver === undefined) return true;
   const http = { method: 'GET', path: '/', hostHeader: name, userAgent: '' };
   const request = { port: receiver.port, from: '', http };
-  const [, reply] = servePodRequest(host, receiver.pod.uid, request, now);
+  const [, reply] = servePodRequest({ state: host, now, environment }, receiver.pod.uid, request);
   return reply.kind === 'response' ? reply.status < 500 : reply.kind !== 'timeout';
 }

@@ -23,14 +23,8 @@ import {
 } from '../files';
 import { CommandError, checkLength, getLimits, UnsimulatedError } from '../limits';
 import { matchesGlob } from '../patterns';
-import {
-  type Command,
-  type Context,
-  forEachFile,
-  type Outcome,
-  tryFile,
-  type Wording,
-} from './context';
+import type { Command, Context, Outcome } from '../state';
+import { forEachFile, tryFile, type Wording } from './context';
 import { formatMode } from './fileStatus';
 import { parseCount } from './filter';
 import { formatDate } from './format';

@@ -7,6 +7,7 @@ import { FileError, readFile, requireEntry } from '../files';
 import { CommandError, getOwn, ShellError, UnsimulatedError } from '../limits';
 import { lookUpForUser } from '../lookup';
 import { logOut } from '../sessions';
+import type { Command, Context, Outcome } from '../state';
 import {
   exitTask,
   exportVariable,
@@ -19,7 +20,6 @@ import {
   unsetVariable,
   unwind,
 } from '../tasks';
-import type { Command, Context, Outcome } from './context';
 import { getopts } from './getopts';
 import { JOB_BUILTINS } from './jobs';
 import { parseOptions } from './options';

@@ -1,33 +1,9 @@
-/** What a command gets for its turn, and what it returns. */
+/** Creates what a command gets for its turn. */
 
 import { FileError, resolvePath } from '../files';
 import { CommandError } from '../limits';
-import type { CommandFrame, Env, Memory, Run, Task, Wait } from '../state';
+import type { CommandFrame, Context, Run, Task } from '../state';
 import { createCommandFrame, fork, getEnv, pushFrame, write } from '../tasks';
-
-/** An exit status, a wait after which the command is called again, or null if it changed the frames. */
-export type Outcome = number | Wait | null;
-
-export interface Context {
-  readonly run: Run;
-  readonly task: Task;
-  readonly frame: CommandFrame;
-  /** Without its directory. */
-  readonly name: string;
-  readonly args: readonly string[];
-  readonly isGnu: boolean;
-  /** Kept if the command returns a wait. */
-  readonly memory: Memory;
-  out(text: string): void;
-  err(text: string): void;
-  resolve(name: string, followsLast?: boolean): string;
-  /** Runs another command in place of this one. `env` is its whole environment. */
-  replace(argv: readonly string[], env?: Env): null;
-  /** Runs a command in a new task, and returns its PID. */
-  spawn(argv: readonly string[]): number;
-}
-
-export type Command = (context: Context) => Outcome;
 
 export function createContext(run: Run, task: Task, frame: CommandFrame): Context {
   const [command = '', ...args] = frame.argv;

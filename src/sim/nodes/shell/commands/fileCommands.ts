@@ -22,10 +22,10 @@ import {
   writeFile,
 } from '../files';
 import { CommandError, UnsimulatedError } from '../limits';
-import type { Run } from '../state';
+import type { Command, Context, Run } from '../state';
 import { readInput } from '../tasks';
 import { ARCHIVE_COMMANDS } from './archives';
-import { type Command, type Context, forEachFile, tryFile, type Wording } from './context';
+import { forEachFile, tryFile, type Wording } from './context';
 import { parseDate } from './dates';
 import { cmp, diff } from './diff';
 import { STATUS_COMMANDS } from './fileStatus';

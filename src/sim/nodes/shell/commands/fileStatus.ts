@@ -4,8 +4,9 @@ import { SECOND } from '../../../base/kernel/time';
 import type { FileEntry } from '../../../kube/component-base/files';
 import { findEntry, getMode, getSize, joinPath, listDirectory, requireEntry } from '../files';
 import { UnsimulatedError } from '../limits';
+import type { Command, Context } from '../state';
 import type { Machine } from '../types';
-import { type Command, type Context, forEachFile, type Wording } from './context';
+import { forEachFile, type Wording } from './context';
 import { decodeEscapes, formatDate } from './format';
 import { type Options, parseOptions } from './options';
 

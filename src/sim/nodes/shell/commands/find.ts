@@ -13,9 +13,10 @@ import {
 } from '../files';
 import { CommandError, getOwn, LIMITS, LimitError, UnsimulatedError } from '../limits';
 import { matchesGlob } from '../patterns';
+import type { Context, Outcome } from '../state';
 import { createCommand } from '../syntax';
 import { pushNode } from '../tasks';
-import { type Context, type Outcome, tryFile, type Wording } from './context';
+import { tryFile, type Wording } from './context';
 
 interface Found {
   readonly name: string;

@@ -1,8 +1,8 @@
 /** The builtin `getopts` (POSIX). */
 
 import { CommandError } from '../limits';
+import type { Context } from '../state';
 import { setVariable, write } from '../tasks';
-import type { Context } from './context';
 
 const EXIT_USAGE = 2;
 const STDERR_FD = 2;

@@ -3,7 +3,7 @@
 import type { HttpClient } from '../../../kube/component-base/networkRequests';
 import { createFolders, FileError, findEntry, getBaseName, readFile, writeFile } from '../files';
 import { CommandError, getOwn, UnsimulatedError } from '../limits';
-import type { Context } from './context';
+import type { Context } from '../state';
 import { countBytes } from './filters';
 import { decodeEscapes, formatDate } from './format';
 import { CURL_BODY_OPTIONS, readCurlClient, readWgetClient, verifiesServers } from './httpOptions';

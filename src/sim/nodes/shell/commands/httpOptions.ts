@@ -4,8 +4,8 @@ import { loadKeyPair, parseCertificates } from '../../../kube/api/pki/certificat
 import type { HttpClient } from '../../../kube/component-base/networkRequests';
 import { findEntry, readFile } from '../files';
 import { CommandError } from '../limits';
+import type { Context } from '../state';
 import { getEnv } from '../tasks';
-import type { Context } from './context';
 import type { Options } from './options';
 
 /** curl's exit codes (libcurl-errors). */

@@ -6,7 +6,7 @@
 
 import { getBaseName } from '../files';
 import { CommandError, UnsimulatedError } from '../limits';
-import type { Descriptor, Job, Run, Task } from '../state';
+import type { Command, Context, Descriptor, Job, Outcome, Run, Task } from '../state';
 import {
   findTask,
   getEnv,
@@ -21,7 +21,6 @@ import {
   writeShellError,
 } from '../tasks';
 import type { Machine, OutputTarget } from '../types';
-import type { Command, Context, Outcome } from './context';
 import { parseOptions } from './options';
 
 const INIT_PID = 1;

@@ -1,20 +1,11 @@
-/**
- * The `kubectl` command for containers whose image includes it. This is a stub: the implementation
- * is loaded lazily, only for a simulation run that may need it.
- */
+/** The `kubectl` command for containers whose image includes it. The shell's caller implements it. */
 
 import { UnsimulatedError } from '../limits';
-import type { Command } from './context';
-
-let loadedKubectl: Command | undefined;
-
-/** Registers the implementation, once its module has been loaded. */
-export function provideKubectl(command: Command): void {
-  loadedKubectl = command;
-}
+import type { Command } from '../state';
 
 export const kubectl: Command = (context) => {
-  if (loadedKubectl === undefined || !context.run.machine.tools.includes('kubectl'))
+  const { run } = context;
+  if (run.kubectl === undefined || !run.machine.tools.includes('kubectl'))
     throw new UnsimulatedError('kubectl');
-  return loadedKubectl(context);
+  return run.kubectl(context);
 };

@@ -4,7 +4,7 @@ import { CLUSTER_DNS_ADDRESS } from '../../../base/network/addresses';
 import { isAddress } from '../../../base/network/hostsFile';
 import type { NetworkReply } from '../../../kube/component-base/networkRequests';
 import { CommandError, UnsimulatedError } from '../limits';
-import type { Command, Context } from './context';
+import type { Command, Context } from '../state';
 import { curl, saveAssumedDownload, wget } from './httpClients';
 import { parseDuration, parseOptions } from './options';
 import {

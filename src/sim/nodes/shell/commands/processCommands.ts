@@ -1,8 +1,8 @@
 /** Commands that wait, or that start and signal other tasks. */
 
 import { CommandError, UnsimulatedError } from '../limits';
+import type { Command, Context, Outcome } from '../state';
 import { haveEnded, parseSignal, reap, signalGroup } from '../tasks';
-import type { Command, Context, Outcome } from './context';
 import { JOB_TOOLS } from './jobs';
 import { parseDuration, parseOptions } from './options';
 import { LIST_COMMANDS } from './processList';

@@ -4,9 +4,8 @@ import { hasMatch } from '../../../base/text/re2';
 import { getBaseName } from '../files';
 import { CommandError, getOwn, UnsimulatedError } from '../limits';
 import { compilePattern } from '../patterns';
-import type { Task } from '../state';
+import type { Command, Context, Task } from '../state';
 import type { ListedProcess, Machine } from '../types';
-import type { Command, Context } from './context';
 import { formatDate } from './format';
 import { type Options, parseOptions } from './options';
 

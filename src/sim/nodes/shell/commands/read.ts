@@ -2,8 +2,8 @@
 
 import { setElements } from '../arrays';
 import { checkLength, getLimits } from '../limits';
+import type { Context, Outcome } from '../state';
 import { getVariables, readInput, setVariable } from '../tasks';
-import type { Context, Outcome } from './context';
 import { chomp, parseCount, splitLines } from './filter';
 import { type Options, parseOptions } from './options';
 

@@ -3,8 +3,8 @@
 import { HOSTS_PATH, resolveLocally } from '../../../base/network/hostsFile';
 import type { NetworkReply, NetworkRequest } from '../../../kube/component-base/networkRequests';
 import { checkLength, UnsimulatedError } from '../limits';
+import type { Command, Context } from '../state';
 import { readInput, reportUnsimulated, sendRequest } from '../tasks';
-import type { Command, Context } from './context';
 
 export type Exchange<Result> = Generator<NetworkRequest, Result, NetworkReply>;
 

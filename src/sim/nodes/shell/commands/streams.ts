@@ -3,8 +3,9 @@
 import { fromByteString } from '../../../base/text/bytes';
 import { findEntry, getEntry, readFile, walkTree, writeFile } from '../files';
 import { CommandError, checkLength, getLimits, UnsimulatedError } from '../limits';
+import type { Command, Context, Outcome } from '../state';
 import { drawRandom, getEnv, openFile, readInput } from '../tasks';
-import { type Command, type Context, type Outcome, tryFile, type Wording } from './context';
+import { tryFile, type Wording } from './context';
 import { addCount, type Filter, type FilterFactory, getCount } from './filter';
 import { FILTERS } from './filters';
 import { formatPrintf } from './format';

@@ -6,8 +6,8 @@ import { createEntry, findEntry, getBaseName, joinPath, requireEntry, writeFile 
 import { HOST_NAME_PATH, isHostName } from '../hostName';
 import { CommandError, getOwn, reportsUnsimulated, UnsimulatedError } from '../limits';
 import { lookUpForUser } from '../lookup';
+import type { Command, Context, Outcome } from '../state';
 import { drawRandom, getEnv, setVariable, writeShellError } from '../tasks';
-import type { Command, Context, Outcome } from './context';
 import { parseDate } from './dates';
 import { formatDate, formatEcho, formatPrintf } from './format';
 import { parseOptions } from './options';

@@ -4,8 +4,7 @@ import { findGroups } from '../../../base/text/re2';
 import { ACCESS, findEntry, hasAccess, isReadOnly, resolvePath } from '../files';
 import { CommandError, getOwn, LIMITS, LimitError, UnsimulatedError } from '../limits';
 import { compilePattern, translateRegexp } from '../patterns';
-import type { Run, Task } from '../state';
-import type { Context } from './context';
+import type { Context, Run, Task } from '../state';
 
 type Comparable = bigint | string;
 

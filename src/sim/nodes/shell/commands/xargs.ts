@@ -7,8 +7,8 @@
 import { hasCorrection } from '../../../base/kernel/corrections';
 import { splitLegacyLine } from '../legacy/xargsQuotes';
 import { CHARS_PER_UNIT, CommandError, checkLength } from '../limits';
+import type { Context, Outcome } from '../state';
 import { reap } from '../tasks';
-import type { Context, Outcome } from './context';
 import { addCount, getCount, parseCount } from './filter';
 import { decodeEscapes } from './format';
 import { type Options, parseOptions } from './options';

@@ -26,6 +26,11 @@ describe('kubectl in a pod', () => {
       inPod('kubectl get secrets'),
       /User "system:serviceaccount:shop:default" cannot list/,
     ],
+    [
+      'runs in a script that only the reading of its log brings up to date',
+      "kubectl run late --image=bitnami/kubectl --command -- sh -c 'sleep 20; kubectl version --client; sleep 999' > /dev/null; sleep 40; kubectl logs late",
+      /^Client Version/,
+    ],
     ['prefers --token', inPod('kubectl get configmaps --token wrong'), /must be logged in/],
     [
       'finds no server without the variables',

@@ -1,5 +1,6 @@
 import { parse } from 'yaml';
 import type { Pod } from '../../../../../src/sim/kube/api/types';
+import { NODE_ENVIRONMENT } from '../../../../../src/sim/machines/terminal/terminalLoader';
 import type { KubeletState } from '../../../../../src/sim/nodes/host/kubeletTypes';
 import { readContainerLog } from '../../../../../src/sim/nodes/kubelet/runtime/containerLogs';
 import { servePodRequest } from '../../../../../src/sim/nodes/kubelet/runtime/podServer';
@@ -74,14 +75,22 @@ export class PodCluster extends KubeCluster {
     const { uid } = this.pod.metadata;
     const instances = this.kubelet.machine.pods.get(uid)?.containers ?? [];
     const { id = '' } = instances.filter((item) => item.name === name).at(position) ?? {};
-    const log = readContainerLog(this.kubelet, uid, id, this.world.at);
+    const log = readContainerLog(
+      { state: this.kubelet, now: this.world.at, environment: NODE_ENVIRONMENT },
+      uid,
+      id,
+    );
     return log?.lines.map(({ text }) => text).join('') ?? '';
   }
 
   get(port: number, path = '/') {
     const http = { method: 'GET', path, hostHeader: 'p', userAgent: 'test' };
     const request = { port, from: '10.0.0.1', http };
-    return servePodRequest(this.kubelet, this.pod.metadata.uid, request, this.world.at)[1];
+    return servePodRequest(
+      { state: this.kubelet, now: this.world.at, environment: NODE_ENVIRONMENT },
+      this.pod.metadata.uid,
+      request,
+    )[1];
   }
 
   messages(reason: string): string[] {

@@ -1,12 +1,12 @@
 /** What the options of curl and wget put into a request. No request is made. */
 
 import { expect, test } from 'vitest';
-import type { Context } from '../../../../../src/sim/nodes/shell/commands/context';
 import {
   readCurlClient,
   readWgetClient,
 } from '../../../../../src/sim/nodes/shell/commands/httpOptions';
 import { parseOptions } from '../../../../../src/sim/nodes/shell/commands/options';
+import type { Context } from '../../../../../src/sim/nodes/shell/state';
 
 const FORM = 'application/x-www-form-urlencoded';
 const OPTION_SPEC =

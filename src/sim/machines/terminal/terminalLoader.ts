@@ -1,0 +1,22 @@
+/** Loads the terminal, with kubectl's commands and every tool, for the runs that type a line. */
+
+import type { MachineEnvironment } from '../os/context';
+
+type Terminal = typeof import('./terminal');
+
+let terminal: Terminal | undefined;
+
+export async function loadTerminal({ needsJq = true } = {}): Promise<void> {
+  terminal ??= await import('./terminal');
+  if (needsJq) await terminal.loadJq();
+}
+
+export function getTerminal(): Terminal | undefined {
+  return terminal;
+}
+
+/** The terminal's programs that also run in containers. */
+export const NODE_ENVIRONMENT: MachineEnvironment = {
+  getKubectl: () => terminal?.podKubectl,
+  getPodTools: () => terminal?.handlePodEtcdTools,
+};
