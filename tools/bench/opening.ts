@@ -3,6 +3,7 @@
 import { join } from 'node:path';
 import { MAP_COMPONENTS } from '../../src/views/map/mapModel';
 import { type BrowserHarness, openAndSettle, traceFrames, withBrowserHarness } from './browser';
+import { compareResults } from './compare';
 import { getMeanCpu, measureFrameCost } from './frames';
 import { type BenchResults, quantile, roundTo } from './measure';
 import { startThrottledServer, UNTHROTTLED } from './throttledServer';
@@ -44,6 +45,13 @@ interface Visit {
   readonly cpuPerFrame: number;
 }
 
+interface Visits {
+  readonly name: string;
+  readonly samples: Visit[];
+  /** In the other checkout's build. */
+  readonly earlier: Visit[];
+}
+
 /** The rollout plays in the `dist` of the checkout `root`, or else in this build. All take turns. */
 export function benchOpening(options: {
   readonly runs: number;
@@ -67,24 +75,41 @@ async function compare(
   runs: number,
 ): Promise<BenchResults> {
   const rollouts: number[] = [];
-  const visits = new Map(MAP_COMPONENTS.map((name): [string, Visit[]] => [name, []]));
+  const visits = MAP_COMPONENTS.map((name): Visits => ({ name, samples: [], earlier: [] }));
+  const isComparable = reference.dist !== own.dist && (await opensComponents(reference));
   for (let run = 0; run < runs; run += 1) {
     rollouts.push(await measureFrameCost(reference, 'rollout'));
-    for (const [name, list] of visits) list.push(await measureVisit(own, name));
+    for (const { name, samples, earlier } of visits) {
+      if (isComparable) earlier.push(await measureVisit(reference, name));
+      samples.push(await measureVisit(own, name));
+    }
   }
   const rollout = quantile(rollouts, 0.5);
   const results: Record<string, number | string> = {
     'rollout: CPU ms per frame': roundTo(rollout),
   };
-  for (const [name, samples] of visits) {
+  for (const { name, samples, earlier } of visits) {
     const list = (metric: keyof Visit) => samples.map((visit) => visit[metric]);
     const cost = quantile(list('cpuPerFrame'), 0.5);
     results[`${name}: CPU ms per frame`] = `${roundTo(cost)} (× ${roundTo(cost / rollout)})`;
     results[`${name}: moves in frame, each run`] = list('frames').join(' ');
     results[`${name}: press to paint, median ms`] = roundTo(quantile(list('millis'), 0.5));
     results[`${name}: runs opened again`] = Math.max(...list('runs'));
+    const toCosts = ({ cpuPerFrame, millis }: Visit): BenchResults => ({
+      [`${name}: CPU ms per frame, checkout → here`]: cpuPerFrame,
+      [`${name}: press to paint, checkout → here`]: millis,
+    });
+    Object.assign(results, compareResults(earlier.map(toCosts), samples.map(toCosts)));
   }
   return results;
+}
+
+/** Older releases have only the map. */
+async function opensComponents(harness: BrowserHarness): Promise<boolean> {
+  const page = await openAndSettle(harness, '#/?lang=en');
+  const count = await page.locator('[data-entity^="open/"]').count();
+  await page.close();
+  return count >= MAP_COMPONENTS.length;
 }
 
 async function measureVisit(harness: BrowserHarness, name: string): Promise<Visit> {
