@@ -39,14 +39,21 @@ const BUTTON_HEIGHT = 30;
 const BUTTON_PADDING = 10;
 const ICON_SPACE = 19;
 
+function isRoundHandleKind(name: string): name is RoundHandleKind {
+  return name in ROUND_HANDLES;
+}
+
+/** Given an icon's name, it draws that icon in a plain ring. */
 export function createRoundHandle(
-  kind: RoundHandleKind,
+  kind: RoundHandleKind | IconName,
   item: HandleItem,
   center: Point,
   fontSize = BASE_FONT_SIZE,
 ): Mark {
   const unit = fontSize / BASE_FONT_SIZE;
-  const { icon, isRepair } = ROUND_HANDLES[kind];
+  const { icon, isRepair } = isRoundHandleKind(kind)
+    ? ROUND_HANDLES[kind]
+    : { icon: kind, isRepair: false };
   const radius = (kind === 'delete' ? DELETE_RADIUS : HANDLE_RADIUS) * unit;
   const box = area(center.x - radius, center.y - radius, 2 * radius, 2 * radius);
   // Wires and pods are many, so scissors are gray, and a pod's cross has no ring.

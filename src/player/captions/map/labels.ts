@@ -4,8 +4,6 @@ import type { LocalizedText } from '../../../i18n/text';
 
 export const LABELS = {
   // Labels of the messages that travel between components.
-  deletePod: { en: 'Delete this pod', ko: '이 파드 삭제' },
-  replicas: (count: number) => ({ en: `Scale to ${count}`, ko: `${count}개로 조정` }),
   store: { en: 'Store', ko: '저장' },
   changed: { en: 'Something changed', ko: '변경 알림' },
   createPods: (count: number) => ({

@@ -23,6 +23,12 @@ export function nameNodes(names: readonly string[]): string | readonly string[] 
   return length === 1 ? first : names;
 }
 
+/** The words on a user's request while it travels to the API server. */
+export const REQUESTS = {
+  deletePod: { en: 'Delete this pod', ko: '이 파드 삭제' },
+  replicas: (count: number) => ({ en: `Scale to ${count}`, ko: `${count}개로 조정` }),
+};
+
 export const say = defineSentences('map', 'ink', {
   // What the user did.
   switchedOff: { en: 'You switched off {name}.', ko: '{name:을/를} 껐어요.' },

@@ -8,7 +8,7 @@ import { LABELS } from './labels';
 import type { MapTeller, Question } from './memory';
 import { findAddedNode, getName, getSubject, isWorking, type Part } from './parts';
 import { getParts, getPodId, type Status } from './status';
-import { NAMES, say } from './texts';
+import { NAMES, REQUESTS, say } from './texts';
 
 const MAX_PHRASE_LENGTH = 80;
 
@@ -126,7 +126,7 @@ function describeRequest(action: Action, status: Status): Line | null {
       kind: 'touch',
       sentence: say('youScaled', { name, count: action.replicas }),
       subjects: ['you', 'apiserver'],
-      details: { message: send('you', 'apiserver', LABELS.replicas(action.replicas)) },
+      details: { message: send('you', 'apiserver', REQUESTS.replicas(action.replicas)) },
     };
   const pod = status.pods.find(({ metadata }) => metadata.name === name);
   if (pod === undefined || !action.object.startsWith('po')) return null;
@@ -134,6 +134,6 @@ function describeRequest(action: Action, status: Status): Line | null {
     kind: 'touch',
     sentence: say('youDeleted'),
     subjects: ['you', 'apiserver', getPodId(pod)],
-    details: { message: send('you', 'apiserver', LABELS.deletePod) },
+    details: { message: send('you', 'apiserver', REQUESTS.deletePod) },
   };
 }
