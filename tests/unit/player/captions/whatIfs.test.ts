@@ -55,7 +55,7 @@ const ANSWERS = {
   'far-replica': /etcd says 10 after 61\sms\. Cassandra says 10 immediately\.$/,
   'mongodb-primary':
     /still acts as the primary.*MongoDB saves 11.*only n1 has it.*MongoDB rolls back 11 on n1\. That write had an OK, and is lost/,
-  'no-permission': /No role lets bob.*403.*RoleBinding gives bob.*4 pods are Ready/,
+  'no-permission': /No role lets Bob.*403.*RoleBinding gives Bob.*4 pods are Ready/,
   'controller-left-out': /wants 1 and has 0, and nothing follows\.$/,
   'wrong-token': /does not know this token, and answers 401\. Nothing reaches etcd\.$/,
   'over-quota':

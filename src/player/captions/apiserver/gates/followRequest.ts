@@ -86,8 +86,14 @@ function passGates(teller: GatesTeller, start: RequestState, trace: RequestTrace
   return requestState;
 }
 
+/** A sentence calls Bob what the picture calls him. */
+function nameUser({ user }: RequestTrace): string {
+  return user === BOB.user ? 'Bob' : user;
+}
+
 function describePass(gate: Gate, trace: RequestTrace): Sentence | undefined {
-  const { token, certificate, user, decisions } = trace;
+  const { token, certificate, decisions } = trace;
+  const user = nameUser(trace);
   if (gate === 'authentication') {
     if (token !== '') return say('byToken', { user });
     return certificate === '' ? say('asAnonymous') : say('byCertificate', { user });
@@ -177,7 +183,8 @@ function describeRefusal(
   if (stage === 'authentication') return say(token === '' ? 'noAnonymous' : 'unknownToken');
   const isGivenRole =
     user === BOB.user && memory.rule?.gate === 'authorization' && memory.rule.turnsOn;
-  if (stage === 'authorization') return isGivenRole ? say('roleNotRead') : say('noRole', { user });
+  if (stage === 'authorization')
+    return isGivenRole ? say('roleNotRead') : say('noRole', { user: nameUser(trace) });
   if (stage === 'validation' && code === 422)
     return say(message.includes('disallowed by cluster policy') ? 'noPrivileged' : 'invalid');
   const [, used, limit] = /used: pods=(\d+), limited: pods=(\d+)/.exec(message) ?? [];

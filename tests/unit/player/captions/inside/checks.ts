@@ -126,7 +126,7 @@ const GATES: Record<string, Check> = {
   youRestart: touches(/"flags"/),
   withoutFlag: ({ flag }, f) => !(flag.slice(2) in f.flags),
   byToken: ({ user }, f) =>
-    user === 'bob' &&
+    user === 'Bob' &&
     f.getRequest().credentials.token === 'bob-token' &&
     passed(f, 'authentication'),
   byCertificate: ({ user }, f) =>
@@ -143,7 +143,8 @@ const GATES: Record<string, Check> = {
   controllerAsks: (_, f) => f.getRequest().credentials.account === 'replicaset-controller',
   unknownToken: (_, f) => f.reply.code === 401 && f.getRequest().credentials.token,
   noAnonymous: (_, f) => f.reply.code === 401 && f.getRequest().credentials === null,
-  noRole: ({ user }, f) => refused(403, 'authorization', `User "${user}"`)({}, f),
+  noRole: ({ user }, f) =>
+    refused(403, 'authorization', `User "${user === 'Bob' ? 'bob' : user}"`)({}, f),
   noPrivileged: refused(422, 'validation', 'privileged'),
   invalid: refused(422, 'validation'),
   overQuota: (values, f) => countsQuota(values, f) && f.reply.request.startsWith('kubectl/'),

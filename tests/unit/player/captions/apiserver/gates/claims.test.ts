@@ -18,13 +18,13 @@ testPicture(GATES, [
   [
     'Bob has no role',
     [22, 'send/bob/pod'],
-    /knows the user bob.*No role lets bob.*403/,
+    /knows the user Bob.*No role lets Bob.*403/,
     'bobAsked',
   ],
   [
     'Bob gets a RoleBinding',
     [22, 'rule/authorization', 23, 'send/bob/pod'],
-    /RoleBinding gives bob.*ServiceAccount default.*watch: the scheduler and the controller manager.*scheduler picks.*4 pods are Ready/,
+    /RoleBinding gives Bob.*ServiceAccount default.*watch: the scheduler and the controller manager.*scheduler picks.*4 pods are Ready/,
     'bobStored',
   ],
   [
