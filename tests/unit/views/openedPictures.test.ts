@@ -12,7 +12,7 @@ import { layoutCloudProvider } from '../../../src/views/cloud-controller-manager
 import { layoutControllerObjects } from '../../../src/views/controller-manager/objects/layoutControllerObjects';
 import { arrangeOpened } from '../../../src/views/map/opened/arrangeOpened';
 import { CONTROLS_HEIGHT } from '../../../src/views/map/opened/frameInsets';
-import { areasOverlap, getCenter } from '../../../src/viz/geometry';
+import { areasOverlap, getCenter, insetArea } from '../../../src/viz/geometry';
 import type { Mark } from '../../../src/viz/marks';
 import { runTouches } from '../../support/captions';
 import { PICTURE_BOXES } from '../../support/claims';
@@ -29,6 +29,15 @@ const INPUT = {
   ...{ lang: 'en', size: LAPTOP, acting: null, now: null, family: 'shop' },
   ...{ request: undefined, progress: 1, sender: 'Bob', hasRules: true },
   ...{ show: new Set(sheets.panelLayers), isBare: false },
+};
+const REQUEST = {
+  from: 0,
+  sender: 'Anonymous',
+  title: 'Pod',
+  stamp: '',
+  gained: '',
+  refusal: '',
+  watchers: [],
 };
 
 /** A broken release stays in the middle of its rollout. */
@@ -78,6 +87,15 @@ const list = (marks: readonly Mark[], start: string) =>
   marks.filter(({ key }) => key.startsWith(start));
 const get = (marks: readonly Mark[], start: string) =>
   list(marks, start)[0] ?? expect.fail(`no ${start}`);
+
+/** Whether an arrow's line ends just before a thing. */
+function pointsAt(arrow: Mark, thing: Mark): boolean {
+  const [x, y] = arrow.parts[0].path
+    .match(/[\d.]+/g)
+    .slice(-2)
+    .map(Number);
+  return areasOverlap({ x: arrow.x + x - 5, y: arrow.y + y - 5, width: 10, height: 10 }, thing);
+}
 
 testCases(
   NODES.flatMap((nodes) => PODS.map((pods) => [nodes, pods])),
@@ -132,22 +150,67 @@ describe('with three nodes and three pods', () => {
     ['cloudNode', 'kubelet/node-a'],
     ['route', 'network'],
   ])('the cloud’s %s controller points at %s', (controller, key) => {
-    const marks = layoutCloudProvider(resting);
-    const arrow = get(marks, `from ${controller}`);
-    const reach = {
-      x: arrow.x - 1,
-      y: arrow.y - 1,
-      width: arrow.width + 6,
-      height: arrow.height + 2,
-    };
-    expect(areasOverlap(reach, get(marks, `controller/${controller}`))).toBe(true);
-    expect(
-      areasOverlap(
-        reach,
-        marks.find((mark) => mark.key === key),
-      ),
-    ).toBe(true);
+    for (const size of [LAPTOP, PHONE]) {
+      const marks = layoutCloudProvider({ ...resting, size });
+      const arrow = get(marks, `from ${controller}`);
+      expect(areasOverlap(insetArea(arrow, -1), get(marks, `controller/${controller}`))).toBe(true);
+      expect(
+        pointsAt(
+          arrow,
+          marks.find((mark) => mark.key === key),
+        ),
+      ).toBe(true);
+    }
   });
+
+  test.each([
+    ['deployment', 'replicaset/'],
+    ['replicaSet', 'pod/'],
+    ['endpointSlice', 'service/'],
+  ])('the %s controller points at what it makes', (controller, start) => {
+    for (const size of [LAPTOP, PHONE]) {
+      const marks = layoutControllerObjects({ ...rolling, size });
+      expect(pointsAt(get(marks, `from ${controller}`), get(marks, start))).toBe(true);
+    }
+  });
+
+  test.each([LAPTOP, PHONE])('both versions are named alike at $width', (size) => {
+    const sets = list(layoutControllerObjects({ ...rolling, size }), 'replicaset/');
+    expect(sets.map(({ texts }) => texts[0].text)).toEqual(['ReplicaSet v1', 'ReplicaSet v2']);
+  });
+
+  test.each([
+    [0, '401 Unauthorized'],
+    [1, '403 Forbidden'],
+    [3, '422 Invalid'],
+    [4, '403 Forbidden'],
+    [5, '504 Timeout'],
+  ])('a refusal after %i gates covers no gate and no word', (passed, refusal) => {
+    for (const lang of ['en', 'ko']) {
+      const marks = layoutApiServerGates({
+        ...resting,
+        lang,
+        request: { ...REQUEST, passed, refusal },
+      });
+      const sign = get(marks, 'refusal');
+      expect(sign.texts[0].text).toBe(refusal);
+      expect(list(marks, 'bar ').filter((bar) => areasOverlap(bar, insetArea(sign, 0.1)))).toEqual(
+        [],
+      );
+      expect(findMarkProblems({ ...LAPTOP, marks })).toEqual([]);
+    }
+  });
+
+  test.each([PHONE, { width: 332, height: 200 }])(
+    'a phone has the sender, and whole words, at $width',
+    (size) => {
+      const marks = layoutApiServerGates({ ...resting, size });
+      expect(areasOverlap(insetArea(get(marks, 'sender'), -8), get(marks, 'gate/entrance'))).toBe(
+        true,
+      );
+      expect(findMarkProblems({ ...size, marks })).toEqual([]);
+    },
+  );
 
   test('the cloud’s Details has all of its picture, and the calls', () => {
     const input = { ...resting, size: { width: 680, height: 400 } };
@@ -160,20 +223,11 @@ describe('with three nodes and three pods', () => {
   test.each([0, 3, 6])(
     'the sender and etcd stay at the ends of the road after %i gates',
     (passed) => {
-      const request = {
-        passed,
-        from: 0,
-        sender: 'Anonymous',
-        title: 'Pod',
-        stamp: '',
-        gained: '',
-        refusal: '',
-        watchers: [],
-      };
+      const request = { ...REQUEST, passed };
       const marks = layoutApiServerGates({ ...resting, request });
       for (const end of [get(marks, 'sender'), get(marks, 'store')])
         expect(Math.abs(getCenter(end).y - getCenter(get(marks, 'road')).y)).toBeLessThan(3);
-      const things = [...list(marks, 'sender'), get(marks, 'store'), get(marks, 'gate/entrance')];
+      const things = [...list(marks, 'sender'), get(marks, 'store')];
       expect(things.filter((thing) => areasOverlap(thing, get(marks, 'request')))).toEqual([]);
     },
   );

@@ -5,9 +5,9 @@ import type { PanelProps } from '../../../hooks/viewProps';
 import { API_STAGE_NAMES } from '../../../i18n/apiStages';
 import type { Lang } from '../../../i18n/text';
 import type { Size } from '../../../scenario/panel';
+import { chooseFitting } from '../../../viz/chooseFitting';
 import { memoizeByValue } from '../../../viz/equality';
-import { type Area, area, type Point } from '../../../viz/geometry';
-import { createBoxMark } from '../../../viz/kit/box';
+import { type Area, area, clamp, type Point } from '../../../viz/geometry';
 import { createPersonMark } from '../../../viz/kit/flow';
 import { createSwitchHandle } from '../../../viz/kit/handle';
 import { createKitMark } from '../../../viz/kit/kitMark';
@@ -15,7 +15,7 @@ import { createLabelMark } from '../../../viz/kit/label';
 import { createArrowMark } from '../../../viz/kit/link';
 import { createMemberMark } from '../../../viz/kit/member';
 import { createNoteMark } from '../../../viz/kit/note';
-import { buildRect } from '../../../viz/kit/paths';
+import { buildPolyline, buildRect } from '../../../viz/kit/paths';
 import { createSheetMark } from '../../../viz/kit/storedObject';
 import { createTagMark, measureTag } from '../../../viz/kit/tag';
 import { type Mark, markText, type Tone } from '../../../viz/marks';
@@ -52,8 +52,10 @@ export interface CompactGatesInput extends GatesContent {
 export type GateState = 'ahead' | 'open' | 'refused';
 
 export const LINE = 15;
-const SIGN_HEIGHT = 19;
-const DOOR = { width: 18, above: 28, below: 20 };
+export const ROAD_WIDTH = 12;
+/** The width of the entrance's part that has its name. The rest narrows to the road. */
+export const MOUTH_WIDTH = 56;
+const CURB_WIDTH = 2;
 const GATE_TONES: Readonly<Record<GateState, Tone>> = {
   ahead: 'muted',
   open: 'apiserver',
@@ -88,6 +90,12 @@ export function layoutRoad(input: GatesContent, box: Area, stops: readonly Point
     createKitMark('flow', { id: 'road' }, 'muted', box, { body: { fill: 'rule' } }),
     createKitMark('flow', { id: 'traveled' }, 'apiserver', traveled, { body: { fill: 'tint' } }),
   ];
+}
+
+/** Where an upright road turns off to etcd. */
+export function createExit({ request }: GatesContent, box: Area): Mark {
+  const fill = hasStored(request) ? 'tint' : 'rule';
+  return createKitMark('flow', { id: 'to store' }, 'apiserver', box, { body: { fill } });
 }
 
 /** An open gate has a gap where the road passes. */
@@ -148,8 +156,12 @@ export function layoutRule(
 ): Mark[] {
   const isOn = input.hasRules ? isRuleOn(gate, input.objects) : null;
   if (isOn === null) return [];
-  const label = gatesTexts[input.lang].rules[gate];
-  const lines = box.height > LINE ? wrapText(label, 12, box.width) : [label];
+  const { rules, shortRules } = gatesTexts[input.lang];
+  const label = rules[gate];
+  const lines =
+    box.height > LINE
+      ? wrapText(label, 12, box.width)
+      : [chooseFitting([label, shortRules[gate]], box.width + 2)];
   const top = align ? 0 : (box.height - lines.length * LINE) / 2;
   const texts = lines.map((text, i) =>
     markText(text, align ? box.width / 2 : 0, top + (i + 0.5) * LINE, 12, align),
@@ -185,23 +197,37 @@ export function layoutNote(
   return [align ? note : { ...note, y: box.y + (box.height - note.height) / 2 }];
 }
 
-/** The sign over the way into the server. `top` is the middle of its upper edge. */
-export function createEntrance({ lang }: GatesContent, top: Point): Mark {
+/** The road's wide mouth between two curbs, with its name painted on it. */
+export function createEntrance(
+  { lang, request }: GatesContent,
+  box: Area,
+  opensTo: 'left' | 'right',
+): Mark {
   const { entrance: text, jobs } = gatesTexts[lang];
-  const label = `${text}: ${jobs.entrance}`;
-  const width = measureText(text, 12) + 14;
-  return createBoxMark(
-    { id: 'gate/entrance', text, label, variant: 'tinted', tone: 'apiserver' },
-    area(top.x - width / 2, top.y, width, SIGN_HEIGHT),
+  const { width, height } = box;
+  const getX = (depth: number) => (opensTo === 'left' ? depth : width - depth);
+  const getCurb = (side: number) => [
+    ...[0, MOUTH_WIDTH].map((depth) => ({ x: getX(depth), y: (height + side * height) / 2 })),
+    { x: getX(width), y: (height + side * ROAD_WIDTH) / 2 },
+  ];
+  const curbs = [getCurb(-1), getCurb(1).reverse()];
+  return createKitMark(
+    'stage',
+    { id: 'gate/entrance', label: `${text}: ${jobs.entrance}` },
+    'apiserver',
+    box,
+    {
+      parts: [
+        { path: `${buildPolyline(curbs.flat())}z`, fill: request ? 'tint' : 'rule' },
+        {
+          path: curbs.map((curb) => buildPolyline(curb)).join(''),
+          stroke: 'tone',
+          strokeWidth: CURB_WIDTH,
+        },
+      ],
+      texts: [markText(text, getX(MOUTH_WIDTH / 2), height / 2, 12, 'middle')],
+    },
   );
-}
-
-/** A door in the server's frame, under its sign. The road runs through `center`. */
-export function layoutDoor(input: GatesContent, center: Point): Mark[] {
-  const { width, above, below } = DOOR;
-  const box = area(center.x - width / 2, center.y - above, width, above + below);
-  const door = createBoxMark({ id: 'door', variant: 'plain', tone: 'apiserver' }, box);
-  return [door, createEntrance(input, { x: center.x, y: box.y - SIGN_HEIGHT + 1 })];
 }
 
 /** A person over a name, of which each line is centered as far as the picture's edge allows. */
@@ -276,9 +302,15 @@ export function layoutRequest(
   return [{ ...mark, className: `kit-message ${mark.className}` }];
 }
 
-export function layoutRefusal({ request, size }: GatesContent, at: Point): Mark[] {
+/** The answer stands at the bottom of `room`, as near to `x` as it can. With little room it is only its code. */
+export function layoutRefusal({ request }: GatesContent, room: Area, x: number): Mark[] {
   if (!request?.refusal) return [];
-  const tag = { id: 'refusal', text: request.refusal, tone: 'fail', isSolid: true } as const;
-  const x = Math.min(at.x, size.width - measureTag(tag).width);
-  return [createTagMark(tag, { x, y: at.y })];
+  const whole = { id: 'refusal', text: request.refusal, tone: 'fail', isSolid: true } as const;
+  const tag =
+    measureTag(whole).width <= room.width
+      ? whole
+      : { ...whole, text: whole.text.replace(/ .*/, '') };
+  const { width, height } = measureTag(tag);
+  const left = clamp(x - width / 2, room.x, room.x + room.width - width);
+  return [createTagMark(tag, { x: left, y: room.y + room.height - height })];
 }

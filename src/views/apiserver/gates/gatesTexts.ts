@@ -18,6 +18,13 @@ const en = {
     validation: 'Allow privileged',
     admission: `At most ${MAX_PODS} pods`,
   },
+  shortRules: {
+    authentication: 'Bob’s token',
+    authorization: 'Bob’s role',
+    mutation: 'Default CPU',
+    validation: 'Privileged',
+    admission: `${MAX_PODS} pods`,
+  },
   senders: {
     bob: 'Bob',
     you: 'You',
@@ -72,6 +79,13 @@ const ko: typeof en = {
     mutation: '기본 CPU 요청 추가',
     validation: '특권 파드 허용',
     admission: `파드 최대 ${MAX_PODS}개`,
+  },
+  shortRules: {
+    authentication: 'Bob의 토큰',
+    authorization: 'Bob의 역할',
+    mutation: '기본 CPU',
+    validation: '특권 파드',
+    admission: `파드 ${MAX_PODS}개`,
   },
   senders: {
     bob: 'Bob',

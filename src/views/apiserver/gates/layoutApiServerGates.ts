@@ -7,8 +7,9 @@ import { GATES } from '../../../actions/gateActions';
 import { API_STAGE_NAMES } from '../../../i18n/apiStages';
 import { getColumn, getRow } from '../../../viz/arrange';
 import { type Area, area, clamp, getCenter, insetArea } from '../../../viz/geometry';
+import { createPersonMark } from '../../../viz/kit/flow';
 import { SWITCH_SIZE } from '../../../viz/kit/handle';
-import { createArrowMark } from '../../../viz/kit/link';
+import { createLabelMark } from '../../../viz/kit/label';
 import type { Mark } from '../../../viz/marks';
 import { splitRow, splitStack } from '../../../viz/stack';
 import { measureText, truncateEnd, wrapText } from '../../../viz/text';
@@ -22,13 +23,13 @@ import {
   type CompactGatesInput,
   createBar,
   createEntrance,
+  createExit,
   createHeading,
   createStore,
   type GateState,
   type GatesContent,
   type GatesInput,
   LINE,
-  layoutDoor,
   layoutNote,
   layoutRefusal,
   layoutRequest,
@@ -36,6 +37,8 @@ import {
   layoutRule,
   layoutSender,
   layoutWatchers,
+  MOUTH_WIDTH,
+  ROAD_WIDTH,
 } from './gatesMarks';
 import type { GatesRequest } from './gatesRequest';
 import { gatesTexts } from './gatesTexts';
@@ -43,7 +46,11 @@ import { gatesTexts } from './gatesTexts';
 type AnyGatesInput = GatesInput | CompactGatesInput;
 
 const BAR = 7;
-const ROAD_WIDTH = 12;
+const ENTRANCE = { width: MOUTH_WIDTH + 18, height: 26 };
+const SENDER_ROW_HEIGHT = 25;
+const PERSON_WIDTH = 20;
+/** A lower row has one line of words. */
+const MIN_ROOMY_PITCH = 34;
 const TITLE_HEIGHT = 26;
 const SENDER = { x: 24, roadX: 38, nameOffset: 21 };
 const STORE = { width: 46, height: 50 };
@@ -128,28 +135,44 @@ function layoutColumns(input: AnyGatesInput): Mark[] {
     const lines = isCompact ? names : [...names, gatesTexts[lang].questions[gate]];
     const cell = getColumn(words, i, GATES.length, 0);
     const heading = { ...cell, y: bars.y - 6 - lines.length * LINE, height: lines.length * LINE };
+    // The answer takes the place of the question.
+    const shown = state === 'refused' ? names : lines;
     const toggle = { x, y: getCenter(switches).y + 2 };
     return [
       createBar(gate, state, { ...bars, x: x - BAR / 2, width: BAR }),
-      createHeading(input, gate, state, lines, names.length, heading, 'middle'),
+      createHeading(input, gate, state, shown, names.length, heading, 'middle'),
       ...(isCompact
         ? layoutNote(input, gate, state, insetArea(cell, 2, 0), 'middle')
         : layoutRule(input, gate, toggle, insetArea(cell, 4, 0), 'middle')),
     ];
   });
-  const refusedX = getX(clamp(request?.passed ?? 0, 0, GATES.length - 1));
   const road = area(SENDER.roadX, y - ROAD_WIDTH / 2, store.x - SENDER.roadX, ROAD_WIDTH);
+  const entrance = { ...ENTRANCE, x: road.x, y: y - ENTRANCE.height / 2 };
   const turn = { x: getCenter(store).x, y: title.y + 12 };
   return [
-    ...(isCompact ? [] : layoutDoor(input, { x: left - 1, y })),
     ...layoutRoad(input, road, stops),
+    ...(isCompact ? [] : [createEntrance(input, entrance, 'left')]),
     ...gates,
     ...placeSender(input, y, isCompact ? left + 2 : left - 4),
     createStore(input, store),
     ...layoutWatchers(input, [{ ...turn, y: store.y - 4 }, turn, { ...turn, x: size.width / 2 }]),
     ...layoutRequest(input, stops, requestSize),
-    ...(isCompact ? [] : layoutRefusal(input, { x: refusedX + BAR, y: bars.y - 4 })),
+    ...(isCompact ? [] : placeRefusal(input, bars, title)),
   ];
+}
+
+/** A gate's refusal is a sign on its bar, between its neighbors' questions. Any other stands above the gates. */
+function placeRefusal(input: GatesContent, bars: Area, title: Area): Mark[] {
+  const index = input.request?.passed ?? 0;
+  const getX = (i: number) => getCenter(getColumn(bars, i, GATES.length, 0)).x;
+  if (index >= GATES.length || getGateState(input, index) !== 'refused')
+    return layoutRefusal(input, title, getX(index));
+  const getEdge = (side: number) => {
+    const neighbor = GATES[index + side];
+    const question = neighbor ? gatesTexts[input.lang].questions[neighbor] : '';
+    return getX(index + side) - side * (measureText(question, 12) / 2 + 2);
+  };
+  return layoutRefusal(input, area(getEdge(-1), 0, getEdge(1) - getEdge(-1), bars.y), getX(index));
 }
 
 /** The sender stands where the road begins, and makes way for a request that waits there. */
@@ -184,20 +207,27 @@ function layoutRows(input: AnyGatesInput): Mark[] {
     ? STORE_ROW_HEIGHT
     : getFrameInsets('apiserver', size).bottom - controls;
   // The frame's lower edge runs through the second track.
-  const [rows, , storeRow] = splitStack({ x: 0, y: 0, ...size }, [{}, 8, outside - 4, controls]);
+  const [inside, , storeRow] = splitStack({ x: 0, y: 0, ...size }, [{}, 8, outside - 4, controls]);
+  const hasSenderRow =
+    !isCompact && inside.height >= SENDER_ROW_HEIGHT + GATES.length * MIN_ROOMY_PITCH;
+  const [, rows] = splitStack(inside, [hasSenderRow ? SENDER_ROW_HEIGHT : 0, {}]);
   const pitch = rows.height / GATES.length;
-  const isLow = pitch < 34 || isCompact;
+  const isLow = pitch < MIN_ROOMY_PITCH || isCompact;
   const lane = isCompact ? 92 : clamp(size.width - (isLow ? 325 : 268), 70, 124);
-  const requestSize = { width: lane - 8, height: clamp(pitch - BAR - 2, 17, MAX_REQUEST_HEIGHT) };
+  const requestSize = {
+    width: lane - 8,
+    height: clamp(pitch - BAR - (hasSenderRow ? 0 : 2), 17, MAX_REQUEST_HEIGHT),
+  };
   const storeY = getCenter(storeRow).y;
-  const stops = [...[0, ...GATES.keys()].map((i) => (i + 0.5) * pitch - BAR / 2), storeY].map(
-    (y) => ({ x: lane / 2 + 4, y }),
-  );
+  const stops = [
+    ...[0, ...GATES.keys()].map((i) => rows.y + (i + 0.5) * pitch - BAR / 2),
+    storeY,
+  ].map((y) => ({ x: lane / 2 + 4, y }));
   const [, names, notes] = splitRow(rows, [lane + 10, NAME_WIDTH, {}, 2], { gap: 2 });
   const [switches, rules] = splitRow(notes, [SWITCH_SIZE.width, {}], { gap: 6 });
   const gates = GATES.flatMap((gate, i) => {
     const state = getGateState(input, i);
-    const y = (i + 0.5) * pitch;
+    const y = rows.y + (i + 0.5) * pitch;
     const status = state === 'refused' ? (request?.refusal ?? '') : texts.questions[gate];
     const lines = [API_STAGE_NAMES[lang][gate], ...(isLow ? [] : [status])];
     const getBox = ({ x, width }: Area, count: number) =>
@@ -205,7 +235,7 @@ function layoutRows(input: AnyGatesInput): Mark[] {
     const rule = getBox(rules, isLow ? 1 : 2);
     const note = getRow(insetArea(notes, 1, 0), i, GATES.length, 0);
     return [
-      createBar(gate, state, area(4, (i + 1) * pitch - BAR + 1, lane, BAR - 2)),
+      createBar(gate, state, area(4, rows.y + (i + 1) * pitch - BAR + 1, lane, BAR - 2)),
       createHeading(input, gate, state, lines, 1, getBox(names, lines.length), ''),
       ...(isCompact
         ? layoutNote(input, gate, state, note, '')
@@ -213,24 +243,23 @@ function layoutRows(input: AnyGatesInput): Mark[] {
     ];
   });
   const store = { ...insetArea(storeRow, 0, 0.5), x: names.x, width: 40 };
-  const entrance = createEntrance(input, { x: lane / 2 + 4, y: isLow ? 0 : 5 });
+  const top = isCompact ? 0 : (SENDER_ROW_HEIGHT - ROAD_WIDTH) / 2;
+  const road = area(lane / 2 + 4 - ROAD_WIDTH / 2, top, ROAD_WIDTH, storeY - top);
   const watchers = layoutWatchers(input, [
     { x: store.x + store.width + 2, y: storeY },
     { x: store.x + store.width + 18, y: storeY },
   ]);
   return [
-    ...layoutRoad(input, area(lane / 2 + 4 - ROAD_WIDTH / 2, 0, ROAD_WIDTH, storeY), stops),
-    createArrowMark({
-      id: 'to store',
-      route: [
-        { x: lane / 2 + 4, y: storeY },
-        { x: store.x - 2, y: storeY },
-      ],
-    }),
+    ...layoutRoad(input, road, stops),
+    createExit(input, area(road.x, storeY - ROAD_WIDTH / 2, store.x - road.x, ROAD_WIDTH)),
     ...gates,
     createStore(input, store),
     ...watchers,
-    ...(isCompact ? [] : [entrance]),
+    ...(isCompact
+      ? []
+      : hasSenderRow
+        ? layoutSenderRow(input, road)
+        : layoutLowEntrance(input, road, pitch)),
     ...layoutRequest(
       input,
       stops,
@@ -238,5 +267,34 @@ function layoutRows(input: AnyGatesInput): Mark[] {
         ? { ...requestSize, height: Math.min(requestSize.height, 22) }
         : requestSize,
     ),
+  ];
+}
+
+/** The road begins at the sender, and turns down to the gates. */
+function layoutSenderRow(input: GatesInput, road: Area): Mark[] {
+  const x = road.x + road.width;
+  const [entrance, person, name] = splitRow(
+    area(x, 0, input.size.width - x, SENDER_ROW_HEIGHT),
+    [ENTRANCE.width, PERSON_WIDTH, {}],
+    { gap: 5 },
+  );
+  const text = input.request?.sender ?? input.sender;
+  return [
+    createEntrance(input, insetArea(entrance, 0, 2), 'right'),
+    createPersonMark({ id: 'sender' }, 'ink', getCenter(person)),
+    createLabelMark({ id: 'sender 0', text }, { x: name.x, y: getCenter(name).y }, 12, name.width),
+  ];
+}
+
+/** Without a row of their own, the sender and the entrance stand before the first gate. */
+function layoutLowEntrance(input: GatesInput, road: Area, pitch: number): Mark[] {
+  const x = Math.max(PERSON_WIDTH + 3, road.x + road.width - MOUTH_WIDTH);
+  const height = clamp(pitch - BAR - 2, ROAD_WIDTH + 2, SENDER_ROW_HEIGHT - 4);
+  return [
+    createEntrance(input, area(x, 1, MOUTH_WIDTH, height), 'left'),
+    createPersonMark({ id: 'sender' }, 'ink', {
+      x: x - PERSON_WIDTH / 2 - 1,
+      y: SENDER_ROW_HEIGHT / 2 - 1,
+    }),
   ];
 }

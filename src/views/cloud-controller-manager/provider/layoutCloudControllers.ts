@@ -1,12 +1,15 @@
 /** The cloud's three controllers. Each points at what it looks after at the provider. */
 
-import { isLeftOut } from '../../../actions/controllerSwitches';
 import { getColumn } from '../../../viz/arrange';
 import { type Area, clamp, getCenter, type Point } from '../../../viz/geometry';
 import { createArrowMark } from '../../../viz/kit/link';
 import type { Mark } from '../../../viz/marks';
 import { stackNear } from '../../../viz/stack';
-import { findManager, layoutController } from '../../controller-manager/objects/layoutController';
+import {
+  findManager,
+  isControllerRunning,
+  layoutController,
+} from '../../controller-manager/objects/layoutController';
 import type { ProviderInput } from './providerInput';
 import { providerTexts } from './providerTexts';
 
@@ -22,12 +25,56 @@ interface ControllersInput extends Pick<ProviderInput, 'objects' | 'lang'> {
   readonly isActive: (controller: CloudController) => boolean;
 }
 
+/** In a row, the outer arrows pass the load balancers on either side. */
+const ROW_ORDER: readonly CloudController[] = ['cloudNode', 'service', 'route'];
 const MAX_CARD_HEIGHT = 92;
 const GAP = { min: 4, max: 14 };
 /** An arrow leaves its card at least this far from a corner. */
 const CORNER = 8;
 /** From a card to where its arrow bends, between the manager's frame and the provider's. */
 const BEND = 16;
+/** Between an arrow's tip and what it points at. */
+const TIP_GAP = 2;
+/** The width that the provider leaves free for an arrow from above. */
+export const ARROW_LANE = 11;
+/** The users stand over the middle of their load balancer, so its arrow arrives this far aside. */
+const BESIDE_USERS = 36;
+
+interface Resources {
+  readonly balancers: readonly Area[];
+  readonly machineRow: Area;
+  /** Where each machine's route meets the network. */
+  readonly junctions: readonly Point[];
+}
+
+export function aimFromLeft({
+  balancers: [balancer],
+  machineRow,
+  junctions: [first],
+}: Resources): ControllerTargets {
+  const pointAt = (box: Area) => ({ x: box.x - TIP_GAP, y: getCenter(box).y });
+  return {
+    service: balancer ? pointAt(balancer) : null,
+    cloudNode: pointAt(machineRow),
+    route: first ? { ...first, x: first.x - 2 * TIP_GAP } : null,
+  };
+}
+
+export function aimFromAbove({ balancers, machineRow, junctions }: Resources): ControllerTargets {
+  const middle = getCenter(machineRow).x;
+  const balancer =
+    balancers.find(({ x, width }) => x + width > middle - BESIDE_USERS) ?? balancers.at(-1);
+  const last = junctions.at(-1);
+  const pointAt = (box: Area, x: number) => ({
+    x: Math.min(x, box.x + box.width - CORNER),
+    y: box.y - TIP_GAP,
+  });
+  return {
+    service: balancer ? pointAt(balancer, middle + BESIDE_USERS) : null,
+    cloudNode: pointAt(machineRow, machineRow.x + ARROW_LANE / 2),
+    route: last ? { ...last, x: last.x + 2 * TIP_GAP } : null,
+  };
+}
 
 /** Beside the provider, each card is level with its resources. */
 export function layoutControllerColumn(
@@ -49,13 +96,26 @@ export function layoutControllerColumn(
   });
 }
 
-/** Above the provider, the cards point down at its edge, if that is given. */
-export function layoutControllerRow(input: ControllersInput, row: Area, edge?: number): Mark[] {
-  return CONTROLLERS.flatMap((controller, i) => {
-    const card = getColumn(row, i, CONTROLLERS.length, GAP.min);
-    const { x } = getCenter(card);
-    const route = edge === undefined ? [] : [card.y + card.height, edge].map((y) => ({ x, y }));
-    return layoutCard(input, controller, card, route);
+/** Above the provider, the arrows run down. That to the routes goes around the machines. */
+export function layoutControllerRow(
+  input: ControllersInput,
+  row: Area,
+  targets?: ControllerTargets,
+): Mark[] {
+  return CONTROLLERS.flatMap((controller) => {
+    const card = getColumn(row, ROW_ORDER.indexOf(controller), ROW_ORDER.length, GAP.min);
+    const target = targets?.[controller];
+    if (!target) return layoutCard(input, controller, card, []);
+    const [right, y] = [card.x + card.width - CORNER, card.y + card.height];
+    if (controller === 'route')
+      return layoutCard(input, controller, card, [
+        { x: right, y },
+        { x: right, y: target.y },
+        target,
+      ]);
+    const x = clamp(target.x, card.x + CORNER, right);
+    const bends = x === target.x ? [] : [x, target.x].map((end) => ({ x: end, y: y + CORNER }));
+    return layoutCard(input, controller, card, [{ x, y }, ...bends, target]);
   });
 }
 
@@ -68,17 +128,14 @@ function layoutCard(
   const isActive = input.isActive(controller);
   const job = providerTexts[lang].jobs[controller];
   const card = layoutController(controller, { objects, lang, isActive, job }, box);
-  const manager = findManager(controller, objects);
-  if (manager === undefined || route.length === 0) return card;
-  const isIdle =
-    manager.status === 'stopped' ||
-    !manager.isLeading ||
-    isLeftOut(controller, manager.line.controllers);
+  if (findManager(controller, objects) === undefined || route.length === 0) return card;
+  const isIdle = !isControllerRunning(controller, objects);
   const arrow = createArrowMark({
     id: `from ${controller}`,
     route,
     tone: isIdle ? 'muted' : 'cloud-controller-manager',
     isDashed: isIdle,
+    cornerRadius: 4,
     ...(isActive && !isIdle && { weight: 'strong' }),
   });
   return [arrow, ...card];

@@ -13,7 +13,7 @@ import {
 } from '../../../sim/control-plane/cloud-controller-manager/types';
 import { getColumn } from '../../../viz/arrange';
 import { chooseFitting } from '../../../viz/chooseFitting';
-import { type Area, area, getCenter, insetArea } from '../../../viz/geometry';
+import { type Area, getCenter, insetArea } from '../../../viz/geometry';
 import { createFrameMark } from '../../../viz/kit/component';
 import { createButtonHandle, createSwitchHandle, measureButton } from '../../../viz/kit/handle';
 import { createLabelMark } from '../../../viz/kit/label';
@@ -24,6 +24,9 @@ import { getFrameInsets, isWide } from '../../map/opened/frameInsets';
 import { arrangeProvider, getProviderInside } from './arrangeProvider';
 import { layoutBalancers, MIN_DISK_WIDTH, placeBoxes } from './layoutBalancers';
 import {
+  ARROW_LANE,
+  aimFromAbove,
+  aimFromLeft,
   type ControllerTargets,
   layoutControllerColumn,
   layoutControllerRow,
@@ -43,8 +46,6 @@ const TONE = 'cloud-controller-manager';
 /** In a lower area, the load balancers share their row with the title, or with a lesson's disks. */
 const MIN_ROOMY_HEIGHT = 200;
 const TITLE_HEIGHT = 30;
-/** Between an arrow's tip and what it points at. */
-const TIP_GAP = 2;
 
 /** `canvas` decides where the controllers stand, if the picture has only its upper part. */
 export function layoutCloudProvider(input: CloudProviderInput, canvas = input.size): Mark[] {
@@ -65,10 +66,8 @@ export function layoutCloudProvider(input: CloudProviderInput, canvas = input.si
   }
   const gap = bottom > MIN_ROOMY_HEIGHT + 20 ? 16 : 9;
   const [frame, outside] = splitStack(bounds, [canvas.height - bottom - 4, {}], { gap });
-  return [
-    ...layoutProvider(input, provider, outside).marks,
-    ...layoutControllerRow(controllers, insetArea(frame, 3, 2), outside.y),
-  ];
+  const { marks, targets } = layoutProvider(input, provider, outside, 'above');
+  return [...marks, ...layoutControllerRow(controllers, insetArea(frame, 3, 2), targets)];
 }
 
 function listDisks({ knowledge, lang }: ProviderInput, { volumes }: ProviderView): readonly Disk[] {
@@ -86,12 +85,15 @@ export function layoutProvider(
   input: ProviderInput,
   provider: ProviderView,
   bounds: Area,
+  arrowsFrom: 'left' | 'above' = 'left',
 ): { marks: Mark[]; targets: ControllerTargets } {
   const { lesson, lang } = input;
   const has = (resourceType: string) => lesson?.show.has(resourceType) ?? true;
   const isRoomy = bounds.height >= MIN_ROOMY_HEIGHT;
   const [isLow, hasUsers] = [!isRoomy && !lesson, isRoomy && !lesson];
-  const inside = getProviderInside(bounds);
+  const lane = arrowsFrom === 'above' ? ARROW_LANE : 0;
+  const whole = getProviderInside(bounds);
+  const [inside] = splitRow(whole, [{}, lane]);
   const disks = listDisks(input, provider);
   const loose = disks.filter(({ attachedTo }) => attachedTo === '');
   const hasDisks = lesson !== undefined && isRoomy && has('loadBalancers') && loose.length > 1;
@@ -108,7 +110,7 @@ export function layoutProvider(
   const { y, height } = rows.machines;
   const machines = columns.map((it) => ({ ...it, box: { ...it.box, y, height } }));
   const title = getTitle(input, isLow, machines.length, provider.machines.length);
-  const titleWidth = measureText(title, 12, 'strong');
+  const titleWidth = lane + measureText(title, 12, 'strong');
   const outage = input.isBare ? [] : layoutOutageSwitch(lang, provider, inside);
   const [, besideTitle] = splitRow(rows.balancers, [titleWidth, {}, measureMarks(outage).width], {
     gap: 10,
@@ -116,7 +118,7 @@ export function layoutProvider(
   const balancers = layoutBalancers(
     input,
     provider,
-    isLow ? besideTitle : rows.balancers,
+    isLow ? besideTitle : insetArea(rows.balancers, lane, 0),
     machines,
     hasDisks ? [] : loose,
     hasUsers,
@@ -125,7 +127,7 @@ export function layoutProvider(
     ? Math.min(loose.length, Math.floor(inside.width / MIN_DISK_WIDTH))
     : 0;
   const marks = [
-    createProviderFrame(input, provider, title, bounds),
+    createProviderFrame(input, provider, title, bounds, lane),
     ...(lesson ? layoutNotice(lesson, bounds, titleWidth) : []),
     ...outage,
     ...balancers,
@@ -134,17 +136,16 @@ export function layoutProvider(
     ...machines.flatMap((machine) =>
       layoutMachine({ lang, isLesson: lesson !== undefined }, machine),
     ),
-    ...(input.isBare ? [] : layoutButtons(input, rows.buttons)),
+    ...(input.isBare ? [] : layoutButtons(input, { ...rows.buttons, width: whole.width })),
   ];
-  const balancer = balancers.find(({ target }) => target?.entity.startsWith('service/'));
-  const network = area(getCenter(machines[0]?.box ?? inside).x - 2, getNetworkY(rows.routes), 0, 0);
-  const pointAt = (box: Area) => ({ x: box.x - TIP_GAP, y: getCenter(box).y });
-  const targets = {
-    service: balancer ? pointAt(balancer) : null,
-    cloudNode: pointAt(rows.machines),
-    route: has('routes') ? pointAt(network) : null,
+  const resources = {
+    balancers: balancers.filter(({ target }) => target?.entity.startsWith('service/')),
+    machineRow: rows.machines,
+    junctions: has('routes')
+      ? machines.map(({ box }) => ({ x: getCenter(box).x, y: getNetworkY(rows.routes) }))
+      : [],
   };
-  return { marks, targets };
+  return { marks, targets: (arrowsFrom === 'above' ? aimFromAbove : aimFromLeft)(resources) };
 }
 
 function getTitle(
@@ -165,6 +166,7 @@ function createProviderFrame(
   { terms }: ProviderView,
   title: string,
   bounds: Area,
+  indent: number,
 ): Mark {
   const frame = createFrameMark(
     { id: 'provider', title, kind: 'outside', ...(lesson && { label: title }) },
@@ -172,6 +174,7 @@ function createProviderFrame(
   );
   return {
     ...frame,
+    texts: (frame.texts ?? []).map((text) => ({ ...text, x: text.x + indent })),
     className: frame.className.replace('tone-muted', `tone-${terms.outage ? 'fail' : TONE}`),
     body: { ...frame.body, radius: 14, fill: 'wash', stroke: 'tone' },
   };

@@ -151,7 +151,8 @@ function layoutOwners(chain: Chain, input: SheetInput, gap: number): Owners {
     if (level.controller !== null) {
       const card = area(isNarrow ? 4 : 9, y, column - (isNarrow ? 8 : 18), CARD_HEIGHT);
       things.push(...layoutController(level.controller, { objects, lang, isActive: false }, card));
-      lines.push(createControllerArrow(level.controller, objects, card, left));
+      const route = [card.x + card.width, left - 2].map((x) => ({ x, y: y + CARD_HEIGHT / 2 }));
+      lines.push(createControllerArrow(level.controller, objects, route));
       frameBottom = y + CARD_HEIGHT + GAP;
     }
     things.push(...sheets, ...(note ? [note] : []));

@@ -29,7 +29,7 @@ interface ControllerInput {
 }
 
 const MIN_HEIGHT_FOR_JOB = 68;
-/** A narrower card has its button beside the second line. */
+/** A narrower card has a short title, and its button beside the second line. */
 const MIN_ROOMY_WIDTH = 160;
 
 /** The leading instance of a controller's manager, or else any. */
@@ -40,6 +40,15 @@ export function findManager(
   const kind = CONTROLLERS[controller].manager === 'controller-manager' ? 'controllers' : 'cloud';
   const all = [...objects.values()].filter((view) => view.kind === kind) as ManagerView[];
   return all.find(({ isLeading }) => isLeading) ?? all[0];
+}
+
+export function isControllerRunning(
+  controller: ControllerId,
+  objects: PanelProps['instant']['objects'],
+): boolean {
+  const manager = findManager(controller, objects);
+  if (manager === undefined || manager.status === 'stopped') return false;
+  return manager.isLeading && !isLeftOut(controller, manager.line.controllers);
 }
 
 function describeState(controller: ControllerId, manager: ManagerView, lang: Lang): string[] {
@@ -110,11 +119,16 @@ function layoutCard(controller: ControllerId, content: CardContent, box: Area): 
       },
       parts: isActive ? createHalo(box, 6) : [],
       texts: [
-        ...fitMarkText(titles, [12], box.width - left - (isRoomy ? 32 : 3), {
-          x: left,
-          y: middle - spread,
-          className: 'strong tone',
-        }),
+        ...fitMarkText(
+          isRoomy ? titles : titles.slice(1),
+          [12],
+          box.width - left - (isRoomy ? 32 : 3),
+          {
+            x: left,
+            y: middle - spread,
+            className: 'strong tone',
+          },
+        ),
         ...fitMarkText(hasJob ? [job] : [], [12], box.width - left - 3, {
           x: left,
           y: middle + 2,

@@ -1,4 +1,4 @@
-/** Lays out the controllers in a column, each beside a row of the objects that it compares. */
+/** Lays out the controllers in a column. Each stands beside what it compares, and points at what it makes. */
 
 import { type ControllerId, isLeftOut } from '../../../actions/controllerSwitches';
 import {
@@ -12,7 +12,7 @@ import type { Size } from '../../../scenario/panel';
 import type { PodView } from '../../../sim/cluster/inspection/apiserver/objectViews';
 import { getColumn, routeBetween } from '../../../viz/arrange';
 import { chooseFitting } from '../../../viz/chooseFitting';
-import { type Area, area, clamp, getCenter, insetArea } from '../../../viz/geometry';
+import { type Area, area, clamp, getCenter, insetArea, type Point } from '../../../viz/geometry';
 import { createBoxMark } from '../../../viz/kit/box';
 import { describePods } from '../../../viz/kit/describePods';
 import { createFlowMark } from '../../../viz/kit/flow';
@@ -40,6 +40,7 @@ import {
   type Family,
   listSheets,
   listUserPods,
+  MAKERS,
   ROW_SAMPLES,
   type Sheet,
 } from './objectRows';
@@ -71,10 +72,13 @@ interface SheetRow {
 const ROW = { min: 32, max: 50, grow: 1.5 };
 const ROW_GAP = { min: 3, max: 52 };
 const GAP = 6;
+const ARROW_INSET = 13;
 const MAX_SHEET_WIDTH = 180;
 /** A narrower sheet is deleted from its card. */
 const MIN_WIDTH_FOR_DELETE = 128;
 const MIN_COLUMN_WIDTH = 52;
+/** An owner's kind and counts fit in words. */
+const MIN_WORDED_WIDTH = 98;
 /** What a Deployment keeps for its words before it gets a second button. */
 const MIN_DEPLOYMENT_WIDTH = 90;
 const BUTTON_HEIGHT = 28;
@@ -85,6 +89,8 @@ export function layoutControllerObjects(input: ObjectsInput): Mark[] {
   const controllers: readonly (ControllerId | null)[] = FAMILIES[family];
   const { rows, bottom } = arrangeRows(size);
   const [lines, things]: [Mark[], Mark[]] = [[], []];
+  const cards: { controller: ControllerId; index: number; card: Area; row: Area }[] = [];
+  const firstInRow: (Area | undefined)[] = [];
   let above: SheetRow = { placed: [], marks: [] };
   for (const [index, { card, row }] of rows.entries()) {
     const own = controllers[index];
@@ -94,10 +100,11 @@ export function layoutControllerObjects(input: ObjectsInput): Mark[] {
       things.push(
         ...layoutController(controller, { objects, lang, isActive: controller === acting }, card),
       );
-      lines.push(createControllerArrow(controller, objects, card, row.x));
+      cards.push({ controller, index, card, row });
     }
     if (own === null) {
       things.push(...(above.pods ?? []).flatMap(({ marks }) => marks));
+      firstInRow.push(above.pods?.flatMap(({ ends }) => ends)[0]?.box);
       continue;
     }
     const sheets = chooseSheets(input, own, row, above.placed);
@@ -108,9 +115,24 @@ export function layoutControllerObjects(input: ObjectsInput): Mark[] {
         : layoutSheets(input, own, sheets, row);
     lines.push(...layoutLines(above, current));
     things.push(...current.marks);
+    firstInRow.push(current.marks[0]);
     above = current;
   }
-  return [...lines, ...things];
+  const arrows = cards.flatMap(({ controller, index, card, row }) => {
+    const made = firstInRow[MAKERS.includes(controller) ? index + 1 : index];
+    const bendX = row.x - (isWide(size) ? 15 : 10);
+    return made ? createControllerArrow(controller, objects, routeArrow(card, bendX, made)) : [];
+  });
+  return [...arrows, ...lines, ...things];
+}
+
+/** An arrow to the next row leaves low and arrives high, so that it stays apart from that row's own. */
+function routeArrow(card: Area, bendX: number, made: Area): Point[] {
+  const tip = { x: made.x - 2, y: made.y + Math.min(made.height / 2, ARROW_INSET) };
+  const [x, bottom] = [card.x + card.width, card.y + card.height];
+  if (made.y < bottom) return [x, tip.x].map((end) => ({ x: end, y: getCenter(made).y }));
+  const y = bottom - Math.min(card.height / 4, ARROW_INSET);
+  return [{ x, y }, { x: bendX, y }, { x: bendX, y: tip.y }, tip];
 }
 
 /** Every family has the rows of the longest, so that a change of family moves nothing. */
@@ -135,7 +157,7 @@ function arrangeRows(size: Size): { rows: { card: Area; row: Area }[]; bottom: n
 /** Divides a band of the picture into a card inside the manager's frame, and a row outside it. */
 export function splitColumns(band: Area, size: Size): { card: Area; row: Area } {
   const frameWidth = size.width - getFrameInsets('controller-manager', size).right;
-  const [inset, gutter] = isWide(size) ? [10, 26] : [4, 14];
+  const [inset, gutter] = isWide(size) ? [10, 26] : [4, 17];
   const [frame, , row] = splitRow(band, [frameWidth - 2, gutter + 2, {}, 2]);
   return { card: insetArea(frame, inset, 0), row };
 }
@@ -239,7 +261,7 @@ function layoutOwners(
   const groups = groupPods(input, sheets);
   const gap = sheets.length > countColumns(row) ? 2 : GAP;
   const share = getColumn(row, 0, sheets.length, gap).width;
-  const least = Math.min(share, clamp(0.7 * share, MIN_COLUMN_WIDTH, MIN_WIDTH_FOR_DELETE));
+  const least = Math.min(share, clamp(0.7 * share, MIN_WORDED_WIDTH, MIN_WIDTH_FOR_DELETE));
   const listWidths = (form: PodForm) =>
     groups.map((group) => Math.max(least, measurePodRow(group, form, lang)));
   // While pods replace each other, their suffixes matter more than their workload's name.
@@ -329,17 +351,20 @@ function createButton(handle: ThingHandle, text = handle.text): Mark {
   return createButtonHandle({ ...handle, text, label: handle.text }, box);
 }
 
-/** Leads from a controller's card to the objects that it compares, which begin at `left`. */
 export function createControllerArrow(
   controller: ControllerId,
   objects: ObjectsInput['objects'],
-  card: Area,
-  left: number,
+  route: readonly Point[],
 ): Mark {
-  const route = [card.x + card.width, left - 2].map((x) => ({ x, y: getCenter(card).y }));
   const isOut = isLeftOut(controller, findManager(controller, objects)?.line.controllers);
   const tone = isOut ? 'muted' : 'controller-manager';
-  return createArrowMark({ id: `from ${controller}`, route, isDashed: isOut, tone });
+  return createArrowMark({
+    id: `from ${controller}`,
+    route,
+    isDashed: isOut,
+    tone,
+    cornerRadius: 4,
+  });
 }
 
 export function createOwnerLine(id: string, owner: Area, owned: Area): Mark {

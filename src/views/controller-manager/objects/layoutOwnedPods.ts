@@ -28,7 +28,7 @@ export interface PodGroup {
 export interface PodForm extends PodOptions {
   readonly canDelete?: boolean;
   /** The part of the name that is left out. */
-  readonly omits?: 'suffix' | 'workload';
+  readonly omits?: 'suffix' | 'workload' | 'all';
 }
 
 export interface PlacedPods {
@@ -46,6 +46,8 @@ export const SHORT_FORMS: readonly PodForm[] = [
   { size: 'small', omits: 'suffix', canDelete: true },
   { size: 'small', omits: 'workload', canDelete: true },
   { size: 'small', omits: 'workload' },
+  // A pill shows its version's color better than a cell.
+  { size: 'small', omits: 'all', width: 28 },
   ...[20, 15, 11, 8].map((width) => ({ size: 'cell', width }) as const),
 ];
 
@@ -100,6 +102,7 @@ export function layoutPodTray({ id, pods }: PodGroup, bounds: Area, lang: Lang):
 }
 
 function shorten(pod: PodItem, { omits }: PodForm): PodItem {
+  if (omits === 'all') return { ...pod, workload: '', suffix: '' };
   return omits && pod.suffix !== '' ? { ...pod, [omits]: '' } : pod;
 }
 
@@ -107,8 +110,9 @@ function measureWidth(pod: PodItem, form: PodForm): number {
   return measurePod(shorten(pod, form), form).width + (form.canDelete ? DELETE_WIDTH : 0);
 }
 
-function measureMissing({ width }: PodForm, lang: Lang): number {
-  return width ?? measureText(objectsTexts[lang].missing, BASE_FONT_SIZE) + 2 * MISSING_PADDING;
+function measureMissing({ size, width = 0 }: PodForm, lang: Lang): number {
+  if (size === 'cell') return width;
+  return measureText(objectsTexts[lang].missing, BASE_FONT_SIZE) + 2 * MISSING_PADDING;
 }
 
 function createMissingPod({ id }: PodGroup, form: PodForm, lang: Lang): Mark {

@@ -15,6 +15,7 @@ import type {
 } from '../../../sim/cluster/inspection/apiserver/objectViews';
 import type { Tone } from '../../../viz/marks';
 import { getVersionTone } from '../versionTone';
+import { isControllerRunning } from './layoutController';
 import { objectsTexts } from './objectsTexts';
 
 type Objects = PanelProps['instant']['objects'];
@@ -31,6 +32,16 @@ export const FAMILIES = {
 } as const satisfies Record<string, readonly (ControllerId | null)[]>;
 
 export type Family = keyof typeof FAMILIES;
+
+/** These make the objects of the next row. Any other controller writes those of its own. */
+export const MAKERS: readonly ControllerId[] = [
+  'deployment',
+  'replicaSet',
+  'cronJob',
+  'job',
+  'statefulSet',
+  'replication',
+];
 
 /** What a row without objects offers to add. */
 export const ROW_SAMPLES: Partial<Record<ControllerId, SampleName>> = {
@@ -125,7 +136,9 @@ export function listSheets(controller: ControllerId, objects: Objects, lang: Lan
     const { id, wanted = 0 } = view;
     const has = pods.filter(({ owner, isEnding }) => owner === id && !isEnding).length;
     const missing = Math.max(0, wanted - has);
-    return { ...toSheet(view), gists: texts.counts(wanted, has), isAmiss: has !== wanted, missing };
+    // A difference is a controller's everyday work, and a failure only if nobody is there to do it.
+    const isAmiss = has !== wanted && !isControllerRunning(controller, objects);
+    return { ...toSheet(view), gists: texts.counts(wanted, has), isAmiss, missing };
   };
   switch (controller) {
     case 'deployment':

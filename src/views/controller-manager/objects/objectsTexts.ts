@@ -4,11 +4,7 @@ const en = {
   caption: 'The controllers, each beside the objects that it compares',
   counts: (wants: number, has: number) => [`wants ${wants}, has ${has}`, `${has} of ${wants}`],
   wish: (count: number, image: string) => [`wants ${count} of ${image}`, image],
-  version: (revision: number) => [
-    `ReplicaSet, version ${revision}`,
-    `ReplicaSet v${revision}`,
-    `v${revision}`,
-  ],
+  version: (revision: number) => [`ReplicaSet v${revision}`, `v${revision}`],
   slice: (service: string) => [`EndpointSlice of Service ${service}`, 'EndpointSlice'],
   endpoints: (count: number) => [`sends users to ${count} ${count === 1 ? 'pod' : 'pods'}`],
   goneEndpoints: (count: number, gone: number) => [`lists ${count}, of which ${gone} gone`],
@@ -24,7 +20,9 @@ const en = {
   processOff: ['its process is off', 'off'],
   notLeading: ['waits for the Lease', 'waits'],
   queue: (count: number) =>
-    count === 0 ? ['its queue is empty', 'queue: 0'] : [`${count} in its queue`, `queue: ${count}`],
+    count === 0
+      ? ['its queue is empty', '0 in its queue', 'queue: 0']
+      : [`${count} in its queue`, `queue: ${count}`],
   leaveOut: (name: string) => `Leave ${name} out`,
   takeIn: (name: string) => `Take ${name} in again`,
   allControllers: 'All controllers',
@@ -69,11 +67,7 @@ const ko: typeof en = {
   caption: '컨트롤러와, 그것이 비교하는 오브젝트',
   counts: (wants, has) => [`의도 ${wants}, 현재 ${has}`, `${has}/${wants}`],
   wish: (count, image) => [`${image} ${count}개를 원함`, image],
-  version: (revision) => [
-    `ReplicaSet, 버전 ${revision}`,
-    `ReplicaSet v${revision}`,
-    `v${revision}`,
-  ],
+  version: (revision) => [`ReplicaSet v${revision}`, `v${revision}`],
   slice: (service) => [`${service} 서비스의 EndpointSlice`, 'EndpointSlice'],
   endpoints: (count) => [`사용자를 파드 ${count}개로 보냄`],
   goneEndpoints: (count, gone) => [`${count}개 중 ${gone}개는 없는 파드`],
@@ -89,7 +83,7 @@ const ko: typeof en = {
   processOff: ['프로세스가 꺼짐', '꺼짐'],
   notLeading: ['리스 기다리는 중', '대기'],
   queue: (count) =>
-    count === 0 ? ['큐가 비어 있음', '큐: 0'] : [`큐에 ${count}개`, `큐: ${count}`],
+    count === 0 ? ['큐가 비어 있음', '큐에 0개', '큐: 0'] : [`큐에 ${count}개`, `큐: ${count}`],
   leaveOut: (name) => `${name} 빼기`,
   takeIn: (name) => `${name} 다시 넣기`,
   allControllers: '모든 컨트롤러',
