@@ -89,8 +89,9 @@ export class CaptionPacer {
     }
     if (this.getUnreadSeconds(state) > 0) {
       if (view.reducedMotion || this.waitsForReader(state)) return null;
+      const next = findNextSentence(state);
       const replacedAt = Math.min(
-        findNextSentence(state)?.at ?? Infinity,
+        next?.beganAt ?? next?.at ?? Infinity,
         nextAction?.at ?? Infinity,
       );
       return this.moveOn(state, seconds, Math.min(limit, replacedAt - 1));

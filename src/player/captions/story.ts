@@ -8,7 +8,7 @@ import type { Caption, Claim } from './types';
 
 /** A caption's content. Without a hold or a speed, it gets those of the subject's `Pace`. */
 export interface Line
-  extends Pick<Caption, 'kind' | 'subjects' | 'details' | 'outcomes' | 'actor'> {
+  extends Pick<Caption, 'kind' | 'subjects' | 'details' | 'outcomes' | 'actor' | 'beganAt'> {
   readonly sentence?: Sentence | undefined;
   readonly holdSeconds?: number;
   readonly speed?: number;

@@ -160,10 +160,11 @@ export class Teller<Memory, Status> {
   }
 
   private add(line: Wait, holdSeconds: number, speed: Caption['speed']): void {
-    const { sentence, outcomes } = line;
+    const { sentence, outcomes, beganAt } = line;
     const shown = getPicture(line, speed === 'rest' ? this.pace.speed : speed);
     this.context.add({
       ...shown,
+      ...(beganAt !== undefined && { beganAt }),
       ...(outcomes && { outcomes }),
       ...(sentence && {
         sentence: { en: sentence.en, ko: sentence.ko },

@@ -31,6 +31,11 @@ export interface Caption {
   /** The simulated time at which it appears. Captions at the same position are shown in order. */
   readonly at: number;
   readonly eventCount: number;
+  /**
+   * When the change that it reports began, if the picture shows that before `at`. Playback waits
+   * there until the previous sentence is read.
+   */
+  readonly beganAt?: number;
   /** What happens, for a picture or a statechart that draws it, such as `filter`. */
   readonly kind: string;
   /** Without a sentence, the previous one stays, and the caption only changes the pace. */

@@ -44,7 +44,7 @@ type ProviderTeller = Teller<ProviderMemory, Status>;
 const MANAGER = 'cloud-controller-manager';
 
 export const cloudProviderNarrator = createInsideNarrator<ProviderMemory>({
-  initialMemory: { writes: [], endpointCount: 0, touches: [], balanced: [] },
+  initialMemory: { writes: [], endpointCount: 0, setWrittenAt: 0, touches: [], balanced: [] },
   opening: say('opening'),
   readTouch,
   readNote,
@@ -115,7 +115,8 @@ function readReply(teller: ProviderTeller, reply: CloudReply): void {
           : null;
   if (sentence === null || !teller.isNews(JSON.stringify(sentence.claim), 1)) return;
   const subjects = [MANAGER, `node/${reply.about}`];
-  teller.tell({ kind: 'act', sentence, subjects, details: { loop, call: reply.call } });
+  const beganAt = teller.event.sentAt;
+  teller.tell({ kind: 'act', beganAt, sentence, subjects, details: { loop, call: reply.call } });
 }
 
 function describeReply({ memory, status }: ProviderTeller, reply: CloudReply): Sentence | null {

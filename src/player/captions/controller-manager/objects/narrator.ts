@@ -25,7 +25,7 @@ interface ObjectsMemory extends WritesMemory {
 type ObjectsTeller = Teller<ObjectsMemory, Status>;
 
 export const controllerObjectsNarrator = createInsideNarrator<ObjectsMemory>({
-  initialMemory: { writes: [], endpointCount: 0, touches: [] },
+  initialMemory: { writes: [], endpointCount: 0, setWrittenAt: 0, touches: [] },
   opening: say('opening'),
   readTouch,
   readNote,
@@ -103,6 +103,7 @@ function tellScaling(teller: ObjectsTeller, from: number, to: number): void {
     return;
   teller.tell({
     kind: 'act',
+    beganAt: teller.memory.setWrittenAt,
     sentence: say('scalesSet', { from, to }),
     subjects: ['controller-manager'],
     details: { loop: 'deployment' },

@@ -18,10 +18,13 @@ export interface WritesMemory {
   readonly writes: readonly Write[];
   /** The Ready pods of the Service that has users, as last told or found. */
   readonly endpointCount: number;
+  /** When the Deployment controller's latest write to a ReplicaSet reached the API server. */
+  readonly setWrittenAt: number;
 }
 
 interface Write {
   readonly id: string;
+  readonly beganAt: number;
   readonly controller: ControllerId | null;
   readonly sentence: Sentence;
   /** The object that the picture should show, such as `job/default/report`. */
@@ -46,10 +49,18 @@ export function readWrite(teller: WritesTeller): void {
   if (namespace.startsWith('kube-')) return;
   const name: string = named || (Object(request.body).metadata?.name ?? '');
   const what = `${account} ${request.method} ${resource}${part && `/${part}`}`;
+  if (account === 'deployment-controller' && resource === 'replicasets')
+    teller.remember({ setWrittenAt: teller.now });
   const told = describeWrite(what, { namespace, resource, name }, request.body);
   if (told === null) return;
   const about = [resource.replace(/s$/, ''), namespace, name].filter(Boolean).join('/');
-  const write = { id: request.id, controller: told[0], sentence: told[1], about };
+  const write = {
+    id: request.id,
+    beganAt: teller.now,
+    controller: told[0],
+    sentence: told[1],
+    about,
+  };
   teller.remember({ writes: [...teller.memory.writes, write].slice(-MAX_OPEN_WRITES) });
 }
 
@@ -103,10 +114,11 @@ export function tellWrite(teller: WritesTeller, { data }: TypedNote<'replied'>):
   const write = writes.find(({ id }) => id === data.request);
   if (write === undefined) return;
   teller.remember({ writes: writes.filter((other) => other !== write) });
-  const { controller, sentence, about } = write;
+  const { controller, sentence, about, beganAt } = write;
   if (data.code >= 300 || !isNews(teller, sentence)) return;
   teller.tell({
     kind: 'act',
+    beganAt,
     sentence,
     subjects: ['controller-manager', about],
     details: { loop: controller },
