@@ -29,7 +29,7 @@ interface ControllerInput {
 }
 
 const MIN_HEIGHT_FOR_JOB = 68;
-/** A narrower card has a short title, and its button beside the second line. */
+/** A narrower card has its button beside the second line. */
 const MIN_ROOMY_WIDTH = 160;
 
 /** The leading instance of a controller's manager, or else any. */
@@ -119,16 +119,11 @@ function layoutCard(controller: ControllerId, content: CardContent, box: Area): 
       },
       parts: isActive ? createHalo(box, 6) : [],
       texts: [
-        ...fitMarkText(
-          isRoomy ? titles : titles.slice(1),
-          [12],
-          box.width - left - (isRoomy ? 32 : 3),
-          {
-            x: left,
-            y: middle - spread,
-            className: 'strong tone',
-          },
-        ),
+        ...fitMarkText(titles, [12], box.width - left - (isRoomy ? 32 : 3), {
+          x: left,
+          y: middle - spread,
+          className: 'strong tone',
+        }),
         ...fitMarkText(hasJob ? [job] : [], [12], box.width - left - 3, {
           x: left,
           y: middle + 2,
