@@ -5,7 +5,7 @@
 
 import type { AnyAction } from '../../sim/kube/contract/dispatch';
 import { type Area, area, type Point } from '../geometry';
-import { type Mark, markText } from '../marks';
+import { type Mark, markText, type Tone } from '../marks';
 import { measureText, truncateText } from '../text';
 import { createIcon, type IconName } from './icons';
 import { BASE_FONT_SIZE, createKitMark } from './kitMark';
@@ -85,6 +85,8 @@ export interface ButtonItem extends HandleItem {
   readonly icon?: IconName;
   /** The picture's main button, or a choice that is on. */
   readonly isSolid?: boolean;
+  /** `fail` for a button that repairs something. */
+  readonly tone?: Tone;
 }
 
 export function measureButton(
@@ -109,7 +111,7 @@ export function createButtonHandle(item: ButtonItem, box: Area, fontSize = BASE_
   const middle = box.height / 2;
   const iconCenter = { x: left + 7 * unit, y: middle };
   const style = isSolid ? 'strong middle inverse' : 'strong middle';
-  const mark = createKitMark('handle', toKitItem(item), 'ink', box, {
+  const mark = createKitMark('handle', toKitItem(item), item.tone ?? 'ink', box, {
     body: { radius: 6 * unit, fill: isSolid ? 'tone' : 'card', stroke: 'tone', strokeWidth: unit },
     parts: icon ? createIcon(icon, iconCenter, 5 * unit, isSolid ? 'on-solid' : 'tone') : [],
     texts: [markText(text, (box.width + iconSpace) / 2, middle, fontSize, style)],

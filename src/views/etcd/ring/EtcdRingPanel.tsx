@@ -26,6 +26,7 @@ import { findApiServer, labelWrite } from './apiServer';
 import { WIRES_HANDLE } from './controls';
 import { layoutEtcdRing } from './layoutEtcdRing';
 import type { RingInput } from './ringContext';
+import { findWireRepair } from './slowWires';
 
 const MachinesPanel = lazyComponent(() => import('../../machines/MachinesPanel'));
 
@@ -37,7 +38,8 @@ export default function EtcdRingPanel(props: PanelProps) {
   const { instant, size, variant, side, differingIds } = props;
   const { lang, reducedMotion } = useOrreryState(({ view }) => view);
   const isPlain = useOrreryState(hasTries);
-  const hasMachines = useOrreryState(({ run }) => !!run?.input.scenario.cluster.kube?.controlPlane);
+  const cluster = useOrreryState(({ run }) => run?.input.scenario.cluster);
+  const hasMachines = !!cluster?.kube?.controlPlane;
   const isSteady = useOrreryState(wouldHeartbeatsFlash);
   const { selection, onSelect } = usePanelSelection(side);
   const allowsAction = useAllowsAction();
@@ -65,6 +67,7 @@ export default function EtcdRingPanel(props: PanelProps) {
     users: verdict && { verdict, lang },
     world: isOpened ? labelWrite(world, caption?.details?.write as WriteDetails) : world,
     apiServer: isOpened ? findApiServer(instant.objects) : undefined,
+    wireRepair: isPlain && cluster ? findWireRepair(world, cluster) : undefined,
     minFontSize,
     ...{ texts, reducedMotion, differingIds, selection, canCut, isChoosingWire, isPlain },
     subjects: caption?.subjects,

@@ -4,13 +4,14 @@
  * returns alternative placements of one control, best first, for the caller to choose from.
  */
 
+import { cross } from 'd3-array';
 import type { Action } from '../../../actions/registry';
 import { SECOND } from '../../../sim/base/kernel/time';
 import type { MemberView } from '../../../sim/control-plane/etcd/viewTypes';
 import { memoizeByValue } from '../../../viz/equality';
 import { type Area, area } from '../../../viz/geometry';
 import { createClientMark } from '../../../viz/kit/component';
-import { createButtonHandle, measureButton } from '../../../viz/kit/handle';
+import { createButtonHandle, createRoundHandle, measureButton } from '../../../viz/kit/handle';
 import { createSliderHandle } from '../../../viz/kit/slider';
 import type { Mark } from '../../../viz/marks';
 import { measureText } from '../../../viz/text';
@@ -22,6 +23,8 @@ import { createWriteAction, findViewer } from './viewerActions';
 /** The key of the button that shows scissors on every link between members. */
 export const WIRES_HANDLE = 'wires';
 const ELECTION_TIMEOUTS = [0.5, 1, 2, 3, 5].map((seconds) => seconds * SECOND);
+/** Where the repair button may be along each axis, as shares of the room. The edges come first. */
+const REPAIR_PLACES = [1, 0, 0.9, 0.1, 0.8, 0.2, 0.7, 0.3, 0.6, 0.4, 0.5];
 
 const layoutButton = memoizeByValue(createButtonHandle);
 const layoutSlider = memoizeByValue(createSliderHandle);
@@ -93,6 +96,28 @@ export function* listWireButtons(
     ];
     for (const at of places) yield layoutButton(item, { ...at, ...size }, fontSize);
   }
+}
+
+/** Messages crowd a slow wire and take its presses, so its repair has a red button of its own. */
+export function* listRepairButtons(
+  { wireRepair: action, bounds, fontSize, texts }: RingContext,
+  margin: number,
+): Generator<Mark> {
+  if (action === undefined) return;
+  const { fastWires, fast } = texts.handles;
+  const item = { id: 'fast-wires', label: fastWires, action };
+  const origin = { x: 0, y: 0 };
+  const buttons = [fastWires, fast].map((text) => {
+    const button = { ...item, text, isSolid: true, tone: 'fail' } as const;
+    return layoutButton(button, { ...origin, ...measureButton(button, fontSize) }, fontSize);
+  });
+  for (const mark of [...buttons, createRoundHandle('heal', item, origin, fontSize)])
+    for (const [across, down] of cross(REPAIR_PLACES, REPAIR_PLACES))
+      yield {
+        ...mark,
+        x: margin + across * (bounds.width - 2 * margin - mark.width),
+        y: margin + down * (bounds.height - 2 * margin - mark.height),
+      };
 }
 
 /** The user's own terminal is next to the button that writes, whichever member it talks to. */

@@ -9,12 +9,11 @@ import type { Thing, ThingContext, ThingHandle } from '../../cards/thing';
 import { thingTexts } from '../../cards/thingTexts';
 import { getMemberAppearance } from '../memberDescription';
 import { isWireCut, type RaftWorld, readRaftWorld } from '../raftWorld';
+import { createLatencyAction, isSlow, SLOW_LATENCY } from './slowWires';
 import { createReadAction, createWriteAction } from './viewerActions';
 
 /** etcd's FAQ advises against more than seven. Beside the keys, the ring has room for five. */
 const MAX_VOTERS = { alone: 7, opened: 5 };
-/** With the default election timeout, no vote can come back in time. */
-const SLOW_LATENCY = { kind: 'constant', value: 1_500_000 } as const;
 
 export function describeMember(member: MemberView, context: ThingContext): Thing {
   const { name } = member;
@@ -69,22 +68,22 @@ function listMembershipHandles(
 export function describeWire(id: string, context: ThingContext): Thing | null {
   const { cluster, lang } = context;
   const texts = thingTexts[lang];
-  const { network, members } = readRaftWorld(context.objects);
+  const world = readRaftWorld(context.objects);
+  const { network, members } = world;
   const link = network?.links.find(({ from, to }) => id === `link/${from}-${to}`);
   if (link === undefined) return null;
   const { from, to, latency } = link;
   const time = formatLatency(latency, context);
   if (time === null) return null;
-  const isSlow = latency.kind === 'constant' && latency.value === SLOW_LATENCY.value;
   const between = members.map(({ name }) => name);
   const handle: ThingHandle = {
     id: 'delay',
-    text: isSlow ? texts.fast : texts.slow(formatFactDuration(SLOW_LATENCY.value)),
-    action: {
-      do: 'network',
-      latency: isSlow ? cluster.network.latency : SLOW_LATENCY,
-      ...(cluster.kube !== null && { between }),
-    },
+    text: isSlow(latency) ? texts.fast : texts.slow(formatFactDuration(SLOW_LATENCY.value)),
+    action: createLatencyAction(
+      world,
+      cluster,
+      isSlow(latency) ? cluster.network.latency : SLOW_LATENCY,
+    ),
   };
   return {
     name: texts.wire(from, to),

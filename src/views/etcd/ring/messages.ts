@@ -111,13 +111,7 @@ export function layoutMessages(
   }
   // A message without words must not cover one that has some.
   tags.sort((a, b) => Number(Boolean(a.texts?.length)) - Number(Boolean(b.texts?.length)));
-  const finish = context.isPlain ? passPressToWire : toPointerOnly;
-  return { trails: trails.map(finish), tags: tags.map(finish) };
-}
-
-/** In a plain picture a wire's card slows and repairs it, so no message may stand in its way. */
-function passPressToWire({ target: _target, ...mark }: Mark): Mark {
-  return mark;
+  return { trails: trails.map(toPointerOnly), tags: tags.map(toPointerOnly) };
 }
 
 /** Keyboard users reach a message's events on the timeline. */

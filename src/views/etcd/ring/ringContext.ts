@@ -1,5 +1,6 @@
 /** The ring's input, and the sizes and positions that all its layers share. */
 
+import type { Action } from '../../../actions/registry';
 import type { FigureProps } from '../../../hooks/viewProps';
 import type { Lang } from '../../../i18n/text';
 import type { LinkView } from '../../../sim/base/network/types';
@@ -49,6 +50,8 @@ export interface RingInput
   /** Heartbeats would flash too fast, so a steady bar replaces them. */
   readonly collapsesHeartbeats?: boolean;
   readonly canCut?: boolean;
+  /** Set while the wires are slow. */
+  readonly wireRepair?: Action | undefined;
   /** Every wire has a handle. */
   readonly isChoosingWire?: boolean;
 }

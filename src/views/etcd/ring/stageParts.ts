@@ -24,6 +24,7 @@ import { layoutApiServerWire, listApiServerTags } from './apiServer';
 import { type RingArrangement, USERS_HEIGHT } from './arrangeRing';
 import { layoutClients, sampleLine } from './clients';
 import {
+  listRepairButtons,
   listTimeoutSliders,
   listViewerTerminals,
   listWireButtons,
@@ -66,6 +67,7 @@ export function layoutStageParts(
   const placedBorderName = space.placeFirst(borderName);
   const hosts = members.map(({ x, y }) => ({ x, y }));
   space.taken.push(...listWireAreas(hosts, center, axes));
+  controls.push(...space.placeFirst(listRepairButtons(context, margin)));
   // A count right after the users' line would read as a part of it.
   space.taken.push(...users.map((mark) => ({ ...mark, width: mark.width + 3 * fontSize })));
   const counts = listSides(context).flatMap((side) => layoutCount(context, side, borders, space));

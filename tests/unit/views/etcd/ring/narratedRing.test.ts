@@ -23,11 +23,11 @@ const cutOff = runTouches(
   9,
 );
 
-function draw(history: History, seconds: number, isPlain = true): Mark[] {
+function draw(history: History, seconds: number, isPlain = true, more = {}): Mark[] {
   const now = Math.round(seconds * 1e6);
   const state = history.worldAt(history.getEventCountAt(now));
   const objects = observeWorld(state, now, (id) => history.event(id), history.runContext);
-  return layoutEtcdRing({ ...INPUT, world: readRaftWorld(objects), now, isPlain }).marks;
+  return layoutEtcdRing({ ...INPUT, world: readRaftWorld(objects), now, isPlain, ...more }).marks;
 }
 
 function find(marks: readonly Mark[], key: string): Mark {
@@ -86,15 +86,27 @@ test('a wire leads from the terminal to the member that has not confirmed the wr
   expect(draw(written, 5).map((mark) => mark.key)).not.toContain(key);
 });
 
-test('over slow wires, the quorum has no leader, and a message leaves the press to its wire', () => {
+test('over slow wires, the quorum has no leader, and the repair and the messages can be pressed', () => {
   const slow = runTouches('try-election', [[3, { do: 'network', latency: '1500ms' }]], 12);
   for (const seconds of [8, 10, 12]) {
     const count = find(draw(slow, seconds), 'count e1');
     expect(getText(count)).toBe('5 of 5: no leader');
     expect(count.className).toContain('tone-stale');
   }
+  for (const bounds of [
+    INPUT.bounds,
+    area(0, 0, 358, 330),
+    area(0, 0, 358, 220),
+    area(0, 0, 480, 200),
+  ])
+    for (const texts of [raftTexts.en, raftTexts.ko]) {
+      const wireRepair = { do: 'network' };
+      const marks = draw(slow, 8, true, { bounds, texts, wireRepair, canCut: true });
+      expect(find(marks, 'fast-wires').handle.action).toEqual(wireRepair);
+      expect(getText(find(marks, 'count e1'))).toContain('5');
+    }
   const listPressable = (isPlain: boolean) =>
     draw(slow, 3.3, isPlain).filter(({ key, target }) => key.startsWith('flight/') && target);
-  expect(listPressable(true)).toEqual([]);
+  expect(listPressable(true)).not.toEqual([]);
   expect(listPressable(false)).not.toEqual([]);
 });
