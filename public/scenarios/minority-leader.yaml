@@ -108,7 +108,7 @@ lesson:
   - id: partition
     gesture:
       do: partition
-      things: [etcd/e1]
+      things: [etcd/e1, etcd/e2]
       say: { en: "Cut the leader off, with e2.", ko: "리더와 e2의 연결을 나머지와 끊어 보세요." }
     stop: { moment: cut, plus: 60ms }
     clauses:

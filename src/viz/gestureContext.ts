@@ -9,7 +9,9 @@ export interface GestureControls {
   /** Learns whether the drawing shows the awaited handles. */
   onDrawn(hasHandles: boolean): void;
   press(thing: string): void;
+  /** Learns of a use of any other handle with an action, and returns whether to perform that. */
+  confirmDetour(key: string): boolean;
 }
 
-/** Null while no handle is awaited. */
+/** Null while no gesture is awaited. */
 export const GestureContext = createContext<GestureControls | null>(null);

@@ -78,7 +78,7 @@ export function useHandles<C extends Size & { readonly marks?: readonly Mark[] }
   /** The latest press of each button whose action is not on screen yet. */
   const [presses] = useState(() => new Map<string, Promise<unknown>>());
   const keyboardFocus = useRef<SVGGElement | null>(null);
-  const wasGestureClicked = useRef(false);
+  const wasAwaitingGesture = useRef(false);
 
   const hasGesture = handles.some(getGesture);
   useEffect(() => gesture?.onDrawn(hasGesture), [gesture, hasGesture]);
@@ -116,9 +116,14 @@ export function useHandles<C extends Size & { readonly marks?: readonly Mark[] }
     return findNearestHandle(handles, toCanvas(event));
   }
 
+  function isConfirmed(key: string): boolean {
+    return latest.current.gesture?.confirmDetour(key) ?? true;
+  }
+
   async function performButton(key: string): Promise<void> {
     const handle = findHandle(key)?.handle;
     if (handle?.kind !== 'button' || handle.isDisabled) return;
+    if (handle.action !== undefined && !isConfirmed(key)) return;
     if (handle.gesture) latest.current.gesture?.press(handle.gesture);
     else latest.current.onHandle?.({ key, index: 0, phase: 'done' });
     if (handle.action !== undefined) await latest.current.touch?.perform(handle.action);
@@ -149,7 +154,7 @@ export function useHandles<C extends Size & { readonly marks?: readonly Mark[] }
     moveSlider(key, index);
     const move = latestMove.current;
     const action = index === handle.index ? undefined : handle.options[index]?.action;
-    if (action !== undefined) await touch?.perform(action).catch(logError);
+    if (action !== undefined && isConfirmed(key)) await touch?.perform(action).catch(logError);
     if (latestMove.current === move) setMoved(null);
     else if (latestMove.current?.key === key) return;
     latest.current.onHandle?.({ key, index, phase: 'done' });
@@ -194,9 +199,9 @@ export function useHandles<C extends Size & { readonly marks?: readonly Mark[] }
     onClickCapture(event: MouseEvent): void {
       const mark = findTouched(event);
       const isGesture = mark !== undefined && getGesture(mark) !== undefined;
-      // The second half of a double click on a gesture would perform the handle's own action.
-      if (event.detail > 1 && wasGestureClicked.current && !isGesture) return;
-      wasGestureClicked.current = isGesture;
+      // The second half of a double click would leave the lesson.
+      if (event.detail > 1 && wasAwaitingGesture.current && !isGesture) return;
+      wasAwaitingGesture.current = gesture !== null;
       if (mark?.handle?.kind === 'button') void press(mark.key);
     },
     onMouseDown(event: MouseEvent): void {

@@ -47,6 +47,8 @@ test('a gesture follows its prediction, the clicker performs it, and other handl
 
   await open(page, '#/s/quorum-loss?lang=en');
   await page.locator('[data-handle="power/e1"]').click();
+  await expect(page.locator('.step-text')).toContainText('That leaves the lesson.');
+  await page.locator('[data-handle="power/e1"]').click();
   await expect(page).toHaveURL(/a=/);
   await expect(page.locator('[data-gesture]')).toHaveCount(0);
 });

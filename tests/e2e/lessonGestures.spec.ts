@@ -71,3 +71,29 @@ test('a gesture whose thing is not drawn gets the forward button', async ({ page
   await page.locator('.frame-footer [data-gesture]').click();
   await expectStep(page, 2);
 });
+
+test('a handle that the step did not ask for warns before it leaves the lesson', async ({
+  page,
+}) => {
+  const warning = page.locator('.step-text').getByRole('alert');
+  const getHandle = (key) => page.locator(`[data-handle="${key}"]`);
+  await reduceMotion(page);
+  await open(page, '#/s/minority-leader?lang=en');
+  await expect(page.locator('[data-gesture]')).toHaveCount(2);
+  await getHandle('cut/e3').dblclick({ delay: 100 });
+  await expect(warning).toContainText('That leaves the lesson.');
+  await expect(page.locator('[data-gesture][data-nudged]')).toHaveCount(2);
+  await getHandle('cut/e4').tap();
+  await getHandle('cut/e2').click();
+  await expect(warning).toHaveCount(0);
+  await getHandle('cut/e1').click();
+  await expectStep(page, 2);
+
+  const button = page.locator('.frame-footer [data-gesture]');
+  await expect(button).toBeVisible();
+  await getHandle('power/e1').press('Enter');
+  await expect(warning).toBeVisible();
+  await expect(button).toHaveAttribute('data-nudged');
+  await getHandle('power/e1').press('Enter');
+  await expect(page.getByRole('button', { name: 'Back to step 2' })).toBeVisible();
+});

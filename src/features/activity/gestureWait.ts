@@ -56,6 +56,6 @@ function isNear(mark: Element, handles: readonly Element[], { isThing }: Gesture
 }
 
 /** Each value has an animation of its own, so that every near miss starts one. */
-function nudge(handle: Element): void {
+export function nudge(handle: Element): void {
   handle.setAttribute('data-nudged', handle.getAttribute('data-nudged') === 'odd' ? 'even' : 'odd');
 }

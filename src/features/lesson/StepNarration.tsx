@@ -17,6 +17,7 @@ import { getSecondLang } from '../../store/view';
 import { getFigureQuestion } from '../playback/trackSegments';
 import { useAwaitedGesture, useComingGesture } from './awaitedGesture';
 import { useActiveQuestion, useLessonPlaybackState, useStepFacts } from './lessonContext';
+import { lessonTexts } from './lessonTexts';
 import { loadTouchedLesson } from './loadTouchedLesson';
 import { InlineNarration } from './Sentence';
 import { type Caption, fitText, measureText, useCaptionHeight } from './useCaptionHeight';
@@ -27,16 +28,25 @@ const TouchedNarration = lazyComponent(async () => ({
   default: (await loadTouchedLesson()).TouchedNarration,
 }));
 
-export function StepNarration() {
+interface Props {
+  /** A warning that a handle leaves the lesson takes the sentence's place. */
+  readonly hasDetour: boolean;
+}
+
+export function StepNarration(props: Props) {
   const isTouched = useLessonPlaybackState((playback) => playback.isTouched);
-  return isTouched ? <TouchedNarration fallback={<div className="step-text" />} /> : <StepText />;
+  return isTouched ? (
+    <TouchedNarration fallback={<div className="step-text" />} />
+  ) : (
+    <StepText {...props} />
+  );
 }
 
 /**
  * Each clause is gray until the run reaches its moment; the color change causes no layout shift. A
  * question stays until the first clause of its answer is true, because gray text can be read too.
  */
-function StepText() {
+function StepText({ hasDetour }: Props) {
   const lang = useOrreryState(({ view }) => view.lang);
   const showsBothLanguages = useOrreryState(({ view }) => view.bothLanguages);
   const lesson = useOrreryState(({ run }) => run?.input.scenario.lesson);
@@ -65,7 +75,7 @@ function StepText() {
   const prompt = awaitedGesture?.say ?? question ?? comingGesture?.say;
   const isPromptShown = isAnswering || (question ? isOver : awaitedGesture !== undefined);
   const box = useRef<HTMLDivElement>(null);
-  useClauseLineBreaks(box, `${shownStep} ${lang} ${showsBothLanguages}`);
+  useClauseLineBreaks(box, `${shownStep} ${lang} ${showsBothLanguages} ${hasDetour}`);
   useCaptionHeight(box, useLessonCaptions());
   const secondLang = getSecondLang(
     { lang, bothLanguages: showsBothLanguages },
@@ -93,6 +103,8 @@ function StepText() {
                 )}
                 lang={textLang}
               />
+            ) : hasDetour ? (
+              <span role="alert">{lessonTexts[textLang].detour} </span>
             ) : (
               clauses.map((clause, index) => (
                 <Fragment key={getClauseKey(clause)}>

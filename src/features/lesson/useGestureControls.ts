@@ -4,7 +4,7 @@ import { type RefObject, useMemo, useState } from 'react';
 import { useOrreryState } from '../../hooks/useOrrery';
 import type { GestureControls } from '../../viz/gestureContext';
 import { revealHandles } from '../../viz/revealHandles';
-import { useGestureWait } from '../activity/gestureWait';
+import { nudge, useGestureWait } from '../activity/gestureWait';
 import { useAwaitedGesture } from './awaitedGesture';
 import { markGesture } from './gestureMarks';
 import { useLessonContext } from './lessonContext';
@@ -15,37 +15,53 @@ interface AwaitedControls {
   readonly controls: GestureControls | null;
   /** The gesture has no handle in the figure, so the forward button makes it. */
   readonly hasButton: boolean;
+  /** Another handle was used once. It would leave the lesson, so it waits for a second use. */
+  readonly hasDetour: boolean;
 }
 
 export function useGestureControls(figureRef: RefObject<HTMLElement | null>): AwaitedControls {
   const { lessonNavigation } = useLessonContext();
   const lang = useOrreryState(({ view }) => view.lang);
   const gesture = useAwaitedGesture();
-  const start = { gesture, pressed: [] as readonly string[], hasHandles: !!gesture?.things.length };
+  const start = {
+    gesture,
+    pressed: [] as readonly string[],
+    detour: null as string | null,
+    hasHandles: !!gesture?.things.length,
+  };
   const [state, setState] = useState(start);
   if (state.gesture !== gesture) setState(start);
-  const { pressed, hasHandles } = state;
+  const { pressed, detour, hasHandles } = state;
   const isThing = (entity: string) => gesture?.things.includes(entity) === true;
   useGestureWait(figureRef, hasHandles ? { handles: AWAITED_HANDLES, isThing } : null);
 
   const controls = useMemo((): GestureControls | null => {
-    if (!gesture?.things.length) return null;
+    if (gesture === undefined) return null;
     return {
       mark: (canvas) => markGesture(canvas, gesture, pressed, lang),
       onDrawn(isDrawn) {
         setState((old) => (old.hasHandles === isDrawn ? old : { ...old, hasHandles: isDrawn }));
-        revealHandles(figureRef.current?.closest('[data-frame="picture"]'), AWAITED_HANDLES);
+        // A handle that waits for its second use must not scroll away.
+        if (detour === null)
+          revealHandles(figureRef.current?.closest('[data-frame="picture"]'), AWAITED_HANDLES);
       },
       press(thing) {
         const all = [...pressed, thing];
         if (!gesture.things.every((id) => all.includes(id)))
-          return setState((old) => ({ ...old, pressed: all }));
+          return setState((old) => ({ ...old, pressed: all, detour: null }));
         // The handle gets its own action back, which another Enter would perform.
         if (document.activeElement?.matches(AWAITED_HANDLES))
           document.querySelector<HTMLElement>('.steps .next')?.focus();
         lessonNavigation.next();
       },
+      confirmDetour(key) {
+        if (key === detour) return true;
+        setState((old) => ({ ...old, detour: key }));
+        const frame = figureRef.current?.closest('.activity-frame');
+        for (const control of frame?.querySelectorAll(AWAITED_HANDLES) ?? []) nudge(control);
+        return false;
+      },
     };
-  }, [gesture, pressed, lang, lessonNavigation, figureRef]);
-  return { controls, hasButton: gesture !== undefined && !hasHandles };
+  }, [gesture, pressed, detour, lang, lessonNavigation, figureRef]);
+  return { controls, hasButton: gesture !== undefined && !hasHandles, hasDetour: detour !== null };
 }
