@@ -1,3 +1,4 @@
+import { useState } from 'react';
 import type { FigureProps, NumbersTableBuilder } from '../../../hooks/viewProps';
 import { formatFactDuration } from '../../../player/narration';
 import type { LaneView } from '../../../sim/databases/laneView';
@@ -17,6 +18,7 @@ import { layoutPlane } from '../planeLayout';
 import { getCapLabel, getPacelcClass } from './figureCaptions';
 import { STORE_FIGURE_TEXTS } from './figureTexts';
 import { isShown, layoutStoresFigure } from './layoutStoresFigure';
+import { PAGER_ENTITY } from './storePages';
 import { useSiteGestures } from './useSiteGestures';
 
 /** Lesson figure of the consistency cluster's stores, or of their points on the PACELC plane. */
@@ -24,10 +26,11 @@ export default function DatabaseStoresFigure(props: FigureProps) {
   const { size, show, lang, selection, onSelect } = props;
   const { caption, axes } = STORE_FIGURE_TEXTS[lang];
   const { gestures, onHandle } = useSiteGestures();
+  const [turns, setTurns] = useState(0);
   const isPlane = show.has('plane');
   const { marks, scale } = isPlane
     ? layoutLessonPlane(props)
-    : layoutStoresFigure({ ...props, ...gestures });
+    : layoutStoresFigure({ ...props, ...gestures }, turns);
   const [width, height] = [size.width / scale, size.height / scale];
   return (
     <Drawing
@@ -36,7 +39,7 @@ export default function DatabaseStoresFigure(props: FigureProps) {
       marks={{ width, height, marks: highlightMarks(marks, selection) }}
       draw={drawMarks}
       scale={scale}
-      onSelect={onSelect}
+      onSelect={(id) => (id === PAGER_ENTITY ? setTurns(turns + 1) : onSelect(id))}
       onHandle={onHandle}
     />
   );

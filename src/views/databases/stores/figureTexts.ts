@@ -5,6 +5,8 @@ const en = {
   writer: 'writer',
   partition: 'partition',
   caption: 'The replicas of each store, and their clients',
+  page: (shown: string, total: number) => `${shown} of ${total} stores`,
+  nextPage: 'Show the next',
   clientAt: (role: string, node: string, result: string) =>
     `${role} beside ${node}${result === '' ? '' : `: ${result}`}`,
   letters: { CP: 'consistent: CP', AP: 'available: AP', neither: 'neither CP nor AP' },
@@ -95,6 +97,8 @@ const ko: StoreFigureTexts = {
   writer: '쓰기',
   partition: '분할',
   caption: '각 저장소의 복제본과 클라이언트',
+  page: (shown, total) => `저장소 ${shown} / ${total}`,
+  nextPage: '다음 저장소 보기',
   clientAt: (role, node, result) =>
     `${node} 옆의 ${role} 클라이언트${result === '' ? '' : `: ${result}`}`,
   letters: { CP: '일관성: CP', AP: '가용성: AP', neither: 'CP도 AP도 아님' },

@@ -6,7 +6,7 @@ import type { LaneView, ReaderView } from '../../../sim/databases/laneView';
 import { area, type Point } from '../../../viz/geometry';
 import { createLabelMark } from '../../../viz/kit/label';
 import { createTagMark, measureTag } from '../../../viz/kit/tag';
-import { getMinLabelSize } from '../../../viz/labelSize';
+import { getMinLabelSize, MIN_LABEL_SIZES } from '../../../viz/labelSize';
 import { assignLayer, type Mark } from '../../../viz/marks';
 import { createOmissionsMark } from '../../../viz/omissions';
 import { measureText } from '../../../viz/text';
@@ -27,6 +27,7 @@ import {
 } from './storeMarks';
 import { layoutCuts, layoutNode, layoutPlates, layoutWires } from './storeNetwork';
 import { layoutAdditions, layoutSummary, layoutUnreplicatedWrites } from './storeOutcomes';
+import { layoutPager, listStorePages, type StorePage } from './storePages';
 import { fitRows, placeNodesInRow, type RowForm } from './storeRows';
 
 const ROW_LAYERS = ['first', 'second', 'third', 'fourth'];
@@ -43,33 +44,59 @@ export function isShown({ protocol, order }: LaneView, show: ReadonlySet<string>
 export const STORE_WIDTH = 30;
 export const HEIGHTS = { title: 2.1, heading: 1.6, labels: 2.8, nodes: 4.8, foot: 4.2 };
 
-/** The line that counts the clients without room, in font sizes. */
-const OMISSIONS_HEIGHT = 1.3;
+/** The line that counts the clients without room and turns the page, in font sizes. */
+const LINE_HEIGHT = 1.3;
 
 type StoresFigureInput = FigureInput & SiteGestures & Pick<FigureProps, 'variant' | 'allLayers'>;
 
-/** The lesson figure. `scale` is below 1 if the stores do not fit with the smallest type. */
-export function layoutStoresFigure(input: StoresFigureInput) {
-  const { instant, show, allLayers, bounds, variant, lang } = input;
+/**
+ * The lesson figure, after `turns` presses on its pager. Two stores are there to be compared, so
+ * they share a page even if that takes a `scale` below 1.
+ */
+export function layoutStoresFigure(input: StoresFigureInput, turns = 0) {
+  const { instant, show } = input;
   const lanes = readConsistencyObjects(instant.objects).lanes.filter((lane) => isShown(lane, show));
-  const least = getMinLabelSize(bounds, variant);
+  const least = getMinLabelSize(input.bounds, input.variant);
+  const isLegible = ({ scale }: { scale: number }) => scale * least >= MIN_LABEL_SIZES.article;
+  const whole = layoutPage(input, lanes, least);
+  if (lanes.length <= 2 || isLegible(whole)) return whole;
+  const layoutPages = (size: number) =>
+    listStorePages(lanes.length, size).map((page) =>
+      layoutPage(input, lanes.slice(page.start, page.end), least, page),
+    );
+  let pages = [whole];
+  for (let size = lanes.length - 1; size > 0 && !pages.every(isLegible); size -= 1)
+    pages = layoutPages(size);
+  return pages[turns % pages.length] ?? whole;
+}
+
+function layoutPage(
+  input: StoresFigureInput,
+  lanes: readonly LaneView[],
+  least: number,
+  page?: StorePage,
+) {
+  const { show, allLayers, bounds, lang } = input;
   const isPadded = bounds.width > 600;
   // Every step keeps room for the line, so that the stores do not move when it appears.
   const clientLayers = ['readers', 'writers'].filter((layer) => allLayers?.has(layer));
   const fullest = { ...input, show: new Set([...show, ...clientLayers]) };
-  if (
-    listOmittedClients(fullest, lanes, layoutLanes(fullest, lanes, least, isPadded).marks)
-      .length === 0
-  )
-    return layoutLanes(input, lanes, least, isPadded);
+  const hasLine =
+    page !== undefined ||
+    listOmittedClients(fullest, lanes, layoutLanes(fullest, lanes, least, isPadded).marks).length >
+      0;
+  if (!hasLine) return layoutLanes(input, lanes, least, isPadded);
   // The line takes the padding's room, so that the nodes keep their size.
-  const above = { ...bounds, height: bounds.height - OMISSIONS_HEIGHT * least };
+  const above = { ...bounds, height: bounds.height - LINE_HEIGHT * least };
   const { marks, scale } = layoutLanes({ ...input, bounds: above }, lanes, least, false);
+  const fontSize = least / scale;
   const left = min(marks, ({ x }) => x) ?? 0;
-  const line = area(left, (above.y + above.height) / scale, bounds.width / scale, Infinity);
+  const right = (bounds.x + bounds.width) / scale;
+  const line = area(left, (above.y + above.height) / scale, right - left, LINE_HEIGHT * fontSize);
   const clients = listOmittedClients(input, lanes, marks);
-  const note = createOmissionsMark({ clients }, line, lang, least / scale);
-  return { marks: note ? [...marks, note] : marks, scale };
+  const note = createOmissionsMark({ clients }, { ...line, height: Infinity }, lang, fontSize);
+  const pager = page ? layoutPager(page, line, lang, fontSize) : [];
+  return { marks: [...marks, ...(note ? [note] : []), ...pager], scale };
 }
 
 /** Names each client that a layer asks for and that has no mark, by its node and its store. */

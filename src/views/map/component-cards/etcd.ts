@@ -4,8 +4,13 @@ import { getControlPlaneNumber, isControlPlaneName } from '../../../sim/kube/con
 import { type Area, area } from '../../../viz/geometry';
 import { createLabelMark } from '../../../viz/kit/label';
 import { createLogEntryMark, createMemberMark, measureLogEntry } from '../../../viz/kit/member';
-import { createStoredObjectMark } from '../../../viz/kit/storedObject';
+import {
+  createSheetMark,
+  createStoredObjectMark,
+  type StoredObjectItem,
+} from '../../../viz/kit/storedObject';
 import type { Mark } from '../../../viz/marks';
+import { measureTracks, splitRow } from '../../../viz/stack';
 import { measureText } from '../../../viz/text';
 import { formatPodName } from '../buildMessages';
 import type { MapContext, Miniature } from '../mapContext';
@@ -16,6 +21,12 @@ const LOG_ROW_HEIGHT = 28;
 const MIN_LOG_HEIGHT = 58;
 const KEY_ROW_HEIGHT = 18;
 const ROLE_WIDTH = 60;
+/** With less room, a stored object is a low sheet. A sheet may reach into the card's padding. */
+const MIN_FULL_SHEET_ROOM = 36;
+const LOW_SHEET = { width: 74, height: 32, minRoom: 24 };
+const SHEET_GAP = 6;
+/** The least distance between members at which each has its name. */
+const MIN_MEMBER_PITCH = 29;
 
 export const etcdMiniature: Miniature = {
   describe({ model, texts, layers }) {
@@ -51,7 +62,8 @@ export const etcdMiniature: Miniature = {
     const { storedKey } = context.model.etcd;
     if (context.layers === undefined && storedKey !== undefined && bounds.height >= MIN_LOG_HEIGHT)
       return layoutWithKey(context, bounds, storedKey);
-    if (context.layers === undefined || bounds.height < 36) return layoutMembers(context, bounds);
+    if (context.layers === undefined) return layoutMembers(context, bounds);
+    if (bounds.height < MIN_FULL_SHEET_ROOM) return layoutLowRow(context, bounds);
     const isCompact = hasOneObject(context);
     if (bounds.width < (isCompact ? 200 : 380)) return layoutObjects(context, bounds);
     const share = isCompact ? 0.48 : 0.26;
@@ -63,6 +75,20 @@ export const etcdMiniature: Miniature = {
     ];
   },
 };
+
+/** In a low card of a lesson, the members' roles give way to the stored objects. */
+function layoutLowRow(context: MapContext, bounds: Area): Mark[] {
+  const { instances, workloads } = context.model.etcd;
+  const sheetsWidth = (hasOneObject(context) ? 1 : 3) * (LOW_SHEET.width + SHEET_GAP) - SHEET_GAP;
+  const tracks = [MIN_MEMBER_PITCH * instances.length, { min: sheetsWidth }] as const;
+  const fits = bounds.height >= LOW_SHEET.minRoom && measureTracks(tracks) <= bounds.width;
+  if (workloads.length === 0 || !fits) return layoutMembers(context, bounds);
+  const [members, sheets] = splitRow(bounds, tracks);
+  return [
+    ...layoutMembers(context, { ...members, width: members.width - 4 }),
+    ...layoutObjects(context, { ...sheets, y: sheets.y - 2 }),
+  ];
+}
 
 /** The key is below the logs, or in their place if the card is too low for both. */
 function layoutWithKey(context: MapContext, bounds: Area, key: string): Mark[] {
@@ -178,15 +204,16 @@ function layoutObjects(context: MapContext, bounds: Area): Mark[] {
   const { model, texts, layers } = context;
   const { workloads, pod } = model.etcd;
   const isCompact = hasOneObject(context);
-  const pitch = Math.min(190, (bounds.width + 6) / (isCompact ? 1 : 3));
-  const height = bounds.height >= 66 ? 66 : 44;
+  const pitch = Math.min(190, (bounds.width + SHEET_GAP) / (isCompact ? 1 : 3));
+  const fullHeight = bounds.height >= 66 ? 66 : 44;
+  const height = bounds.height < MIN_FULL_SHEET_ROOM ? LOW_SHEET.height : fullHeight;
   const getSlot = (i: number) =>
-    area(bounds.x + i * pitch, bounds.y + (bounds.height - height) / 2, pitch - 6, height);
+    area(bounds.x + i * pitch, bounds.y + (bounds.height - height) / 2, pitch - SHEET_GAP, height);
   const marks = workloads
     // The ReplicaSet would give away who creates the pod.
     .filter(({ kind }) => kind === 'Deployment' || layers?.has('controllers'))
     .map(({ id, kind, name, wanted }, i) =>
-      createStoredObjectMark(
+      createSheet(
         { id, kind, name, lines: [`replicas: ${wanted}`], label: `${kind} ${name}` },
         getSlot(i),
       ),
@@ -204,10 +231,14 @@ function layoutObjects(context: MapContext, bounds: Area): Mark[] {
   // Until the scheduler is drawn, a new pod has no other place.
   if (isCompact)
     return pod && !layers?.has('scheduler')
-      ? [createStoredObjectMark({ id: 'stored pod', ...podSheet }, getSlot(0))]
+      ? [createSheet({ id: 'stored pod', ...podSheet }, getSlot(0))]
       : marks.slice(0, 1);
-  return [
-    ...marks,
-    createStoredObjectMark({ id: 'stored pod', layer: 'place', ...podSheet }, getSlot(2)),
-  ];
+  return [...marks, createSheet({ id: 'stored pod', layer: 'place', ...podSheet }, getSlot(2))];
+}
+
+function createSheet(item: StoredObjectItem, box: Area): Mark {
+  if (box.height > LOW_SHEET.height) return createStoredObjectMark(item, box);
+  const sheet = createSheetMark({ ...item, tone: 'muted', lines: [item.kind, item.name] }, box);
+  if (item.state !== 'missing') return sheet;
+  return { ...sheet, parts: (sheet.parts ?? []).map((part) => ({ ...part, dash: '4 3' })) };
 }

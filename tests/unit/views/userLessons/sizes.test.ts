@@ -2,6 +2,8 @@
 
 import { setImmediate } from 'node:timers/promises';
 import { afterEach, expect, test } from 'vitest';
+import { layoutStoresFigure } from '../../../../src/views/databases/stores/layoutStoresFigure';
+import { area } from '../../../../src/viz/geometry';
 import { contains } from '../../../support/geometry';
 import { nightlyUnless } from '../../../support/nightly';
 import {
@@ -255,4 +257,38 @@ test('two sites with a workload account for an inner reader', async () => {
   const stop = playStores(1, 3, { readers: ['n2'] }, { sites, regions: [['n1', 'n2'], ['n3']] });
   for (const picture of await drawChecked(stop, ['readers']))
     expect(countAll(picture, 'client')).toBe(1);
+});
+
+test.each([
+  [3, 3],
+  [4, 5],
+  [3, 7],
+])('a phone pages through %i stores of %i nodes, with labels of 12 px', async (lanes, nodes) => {
+  const stop = playStores(lanes, nodes, { reads: 0, readers: ['n2'] });
+  const show = ['names', 'values', 'answers', 'readers', 'writers'];
+  for (const lang of ['en', 'ko']) {
+    const picture = await drawStop(stop, { screen: 'phone', lang, show });
+    expect(picture.problems).toEqual([]);
+    expect(listEntities(picture, 'next-stores')).toHaveLength(1);
+  }
+  const input = {
+    instant: stop.frame,
+    bounds: area(6, 0, 358, 328),
+    show: new Set(show),
+    arrivedMessages: [],
+    variant: 'article',
+    lang: 'en',
+  };
+  const keys = [0, 1, 2].flatMap((turns) =>
+    layoutStoresFigure(input, turns).marks.map(({ key }) => key),
+  );
+  expect(new Set(keys.filter((key) => key.endsWith(' title'))).size).toBe(lanes);
+});
+
+test('etcd shows a stored Deployment in a low map', async () => {
+  const [stop] = playSteps('cluster', { nodes: 2 }, [
+    [apply(createWorkload('Deployment', 'web', {}))],
+  ]);
+  for (const picture of await drawChecked(stop, ['apiserver', 'etcd', 'place', 'controllers']))
+    expect(listKind(picture, 'object').map(({ text }) => text)).toContain('Deployment web');
 });
