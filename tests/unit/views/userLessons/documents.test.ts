@@ -72,22 +72,23 @@ const CHECKS: Record<string, (picture: Picture, isPhone: boolean) => void> = {
     expectShown(picture, { member: 7 }, 'ann', 'ben', 'cy', '1 of 7', '2 of 7', '4 of 7');
     expect(count(picture, 'colour=green')).toBe(4);
   },
-  stores(picture) {
-    expectShown(picture, {}, 'etcd', 'Cassandra', 'MongoDB', 'x=133');
+  stores(picture, isPhone) {
+    expectShown(picture, {}, 'etcd', 'Cassandra', isPhone ? '1–2 of 3 stores' : 'MongoDB', 'x=133');
     // The partition puts the reader's node in the middle.
-    for (const words of ['n5', 'get x', 'answered']) expect(count(picture, words)).toBe(3);
+    for (const words of ['n5', 'get x', 'answered'])
+      expect(count(picture, words)).toBe(isPhone ? 2 : 3);
     const findLeft = (words: string) => picture.things.find(({ text }) => text.includes(words)).x;
     expect(findLeft('get x'), 'the reader is on its node’s side').toBeLessThan(findLeft('n2'));
   },
 };
 
 /**
- * Seven flags or three stores stay whole in smaller type, as docs/scenario/figures.md says.
+ * Seven flags, or three stores on one page, get smaller type, as docs/scenario/figures.md says.
  * These are their smallest labels, rounded down to half a pixel.
  */
 const SHRUNK_LABEL_SIZES = {
   gate: { laptop: 12, phone: 9, projector: 14 },
-  stores: { laptop: 12, phone: 5.5, projector: 13 },
+  stores: { laptop: 12, projector: 13 },
 };
 
 test.each(Object.keys(CHECKS))('%s shows its layers, and fits every screen', async (name) => {
