@@ -13,6 +13,7 @@ import type { FactValue, LessonScene } from '../../../src/player/types';
 import type { LessonStep } from '../../../src/scenario/types';
 import { sheets as replicas } from '../../../src/views/controller-manager/objects/ReplicasFigure';
 import { readWorkloadViews } from '../../../src/views/controller-manager/workloadViews';
+import { containsArea } from '../../../src/viz/geometry';
 import { getVisibleMarks } from '../../../src/viz/SheetFigure';
 import { testEveryRun } from './everyRun';
 import { findLiteralNumbers } from './lessonRules';
@@ -158,6 +159,16 @@ describe('the figure at the end of a step', () => {
           expect(line).toMatch(/Running|Pending|Terminating|app=web/);
     },
   );
+
+  test('on a phone, keeps running pods inside their nodes at every step', () => {
+    for (const number of [1, 2, 3, 4, 5, 6]) {
+      const marks = layoutReplicas(number, true);
+      const nodes = marks.filter(({ className }) => className.includes('kit-node'));
+      const pods = marks.filter(({ key }) => key.startsWith('pod/'));
+      const inside = pods.filter((pod) => nodes.some((node) => containsArea(node, pod)));
+      expect(inside.length, `step ${number}`).toBeGreaterThanOrEqual(3);
+    }
+  });
 
   test('does not let the consistent store look wrong', () => {
     const getLastResponse = (id: string) =>

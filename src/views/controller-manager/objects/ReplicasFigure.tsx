@@ -62,6 +62,8 @@ function layoutReplicas(input: SheetInput): Mark[] {
     ...shownPods.map((pod) => pod.labels),
   ].flatMap((own) => listLabels(own).slice(1));
   const chain: Chain = {
+    // A narrow row has no room for a replacement, whose arrival would rearrange everything.
+    isGrid: input.isNarrow,
     omissions: {
       owners: show.has('wanted') ? others.map(({ name }) => name) : [],
       labels: [...new Set(furtherLabels)],

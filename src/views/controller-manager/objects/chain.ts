@@ -18,6 +18,8 @@ export interface Chain {
   /** Stands for the nodes until the lesson reveals them. */
   readonly unknownNodes?: BoxItem | undefined;
   readonly quota?: SheetItem | undefined;
+  /** Keeps the pods in a grid, even while they would fit in a row. */
+  readonly isGrid?: boolean;
   /** What the figure has left out of the chain. */
   readonly omissions: Omissions;
 }

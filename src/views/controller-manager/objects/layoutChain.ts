@@ -104,6 +104,7 @@ function findOmissions(
 
 /** One row of pods with lines to a row of nodes, or null if that does not fit. */
 function layoutWithRow(chain: Chain, input: SheetInput, height: number): Mark[] | null {
+  if (chain.isGrid) return null;
   if (isNumbered(chain) && chain.pods.length > MAX_NUMBERED_IN_ROW) return null;
   for (const gap of ROW_GAPS) {
     const { marks, port, underOwner, underAll } = layoutOwners(chain, input, gap);
