@@ -97,6 +97,7 @@ function createStepLayout(id: string, number: number) {
 
 test.each([
   ['requests-limits', 4, ['Requested: 3.88 of 4 CPU (dark: used)', 'limit: 8 CPU', 'db', 'shop']],
+  ['requests-limits', 7, ['small', '0.1 CPU', 'limit: 8 CPU', 'Burstable']],
   ['near-data', 4, ['4\u00a0ms', '1\u00a0ms', 'web-2', 'cache']],
   ['near-data', 5, ['power off', 'No response']],
   ['zone-spread', 6, ['Zone d', '0 pods', 'Fits']],
@@ -154,6 +155,31 @@ test.each([
     expect(crosses.length).toBeGreaterThan(2);
     expect(pods.filter((pod) => !crosses.some((cross) => containsArea(pod, cross)))).toEqual([]);
   }
+});
+
+test('usage has the scale of the requests, which stay hidden until the guess', () => {
+  const words = createStepLayout('requests-limits', 1)().flatMap(({ texts = [] }) =>
+    texts.map(({ text }) => text),
+  );
+  expect(words).toContain('Used: 16%');
+  expect(words.join()).not.toMatch(/free|Requested/);
+  const marks = createStepLayout('requests-limits', 3)();
+  const [pod, seat, used] = ['pod/default/mail', 'seat-mail', 'use-mail'].map((id) =>
+    marks.find(({ target }) => target?.entity === id),
+  );
+  expect(seat.y + seat.height / 2).toBeCloseTo(pod.y + pod.height / 2);
+  expect(used.y + used.height).toBeCloseTo(seat.y + seat.height);
+  expect(used.height / seat.height).toBeCloseTo(0.15);
+});
+
+test('the verdict is about the pod that was tried last, even if another is newer', () => {
+  const marks = createStepLayout('requests-limits', 8)();
+  const slot = marks.find(
+    ({ key, texts }) => key.startsWith('left ') && texts[0].text === 'report',
+  );
+  expect(marks.find(({ key }) => key.startsWith('line ')).key).toContain(
+    `strong ${slot.x + slot.width / 2} `,
+  );
 });
 
 test('a rule is headed by the whole name of its pod', () => {

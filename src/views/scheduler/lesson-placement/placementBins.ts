@@ -13,7 +13,7 @@ import { keepHighest } from '../../../viz/omissions';
 import { measureMarks, measureTracks, placeRow, splitRow, splitStack } from '../../../viz/stack';
 import { TERM_HEIGHT } from '../decision/lanes';
 import { ZONE_FRAME_HEIGHT } from '../node-columns/placeColumns';
-import { findFilterResult, hasDomains, type PlacementContext } from './placementContext';
+import { findFilterResult, hasDomains, hasUsage, type PlacementContext } from './placementContext';
 import { getRevealSpan, isChosen, layoutVerdict } from './placementFilterResults';
 import { buildPodItem, describeElapsedTime } from './placementItems';
 import { type Domain, getNodeLayer, layoutNodes } from './placementNodes';
@@ -26,6 +26,7 @@ import {
 } from './placementSchedulerQueues';
 import { layoutConstraint, layoutCount, layoutFirstRejection } from './placementSpread';
 import { layoutTraffic } from './placementTraffic';
+import { layoutNodeWithUsage } from './placementUsage';
 
 const GAP = 8;
 const RULES = { width: 148, height: 36 };
@@ -33,7 +34,7 @@ const QUEUE_HEIGHT = { oneLine: 30, twoLines: 44 };
 const ARROW_HEIGHT = 16;
 /** The arrows of several schedulers cross. */
 const BINDING_HEIGHT = 30;
-const VERDICT_HEIGHT = 38;
+const VERDICT_HEIGHT = { oneLine: 26, twoLines: 38 };
 const COUNT_HEIGHT = 20;
 const TRAFFIC_HEIGHT = 66;
 const REASONS_HEIGHT = { narrow: 70, wide: 54 };
@@ -51,7 +52,7 @@ export function fitsBins(ctx: PlacementContext, space: Area): boolean {
 }
 
 export function layoutLessonBins(ctx: PlacementContext, space: Area): Mark[] {
-  const hasSchedulers = ctx.allLayers.has('schedulers') && !hasDomains(ctx);
+  const hasSchedulers = ctx.allLayers.has('schedulers') && !hasDomains(ctx) && !hasUsage(ctx);
   const marks = hasSchedulers ? layoutWithSchedulers(ctx, space) : layoutWithQueue(ctx, space);
   // A pod that travels must not pass under a node.
   const isPod = ({ className }: Mark) => className.includes('kit-pod');
@@ -65,7 +66,11 @@ function layoutWithQueue(ctx: PlacementContext, space: Area): Mark[] {
   const [band, below] = splitStack(main, [queueHeight, {}]);
   const queue = layoutQueue(ctx, band);
   const rows = arrangeRows(ctx, below, ARROW_HEIGHT);
-  const { marks, domains } = layoutNodes(ctx, rows.bins, rows.traffic.height + rows.counts.height);
+  const [first] = ctx.nodes;
+  const { marks, domains } =
+    first && hasUsage(ctx)
+      ? layoutNodeWithUsage(ctx, first, rows.bins, rows.verdicts.y)
+      : layoutNodes(ctx, rows.bins, rows.traffic.height + rows.counts.height);
   return [
     ...(ctx.spread ? layoutConstraint(ctx, ctx.spread, rules) : layoutRules(ctx, rules)),
     ...queue.marks,
@@ -118,7 +123,9 @@ function arrangeRows(ctx: PlacementContext, space: Area, arrowHeight: number) {
   const { allLayers, show, isNarrow } = ctx;
   const foot = [allLayers.has('talk') ? TRAFFIC_HEIGHT : 0, ctx.spread ? COUNT_HEIGHT : 0] as const;
   const reasonsHeight = show.has('reasons') ? REASONS_HEIGHT[isNarrow ? 'narrow' : 'wide'] : 2;
-  const verdictHeight = allLayers.has('rope') ? 3 * TERM_HEIGHT : VERDICT_HEIGHT;
+  const verdictHeight = allLayers.has('rope')
+    ? 3 * TERM_HEIGHT
+    : VERDICT_HEIGHT[hasUsage(ctx) ? 'oneLine' : 'twoLines'];
   const showsVerdicts = VERDICT_LAYERS.some((layer) => show.has(layer));
   const nodeHeight = MIN_NODE_HEIGHT[showsVerdicts ? 'cramped' : 'roomy'];
   const frameHeight = allLayers.has('zones') ? ZONE_FRAME_HEIGHT : 0;

@@ -26,7 +26,7 @@ export interface PlacementInput
 export type PodGroup = readonly [PlacementPod, ...PlacementPod[]];
 
 interface PlacementSubjects extends Omit<PlacementView, 'kind' | 'id'> {
-  /** The pods in focus, grouped by owner: those that are unscheduled and those created last. */
+  /** The pods in focus, grouped by owner: the newest, and those that wait or else the last placed. */
   readonly podGroups: readonly PodGroup[];
   /** The pod that filter results and scores refer to, or null. */
   readonly subject: PlacementPod | null;
@@ -83,8 +83,14 @@ export function getPlacementSubjects({ objects }: FigureProps['instant']): Place
     byOwner.set(owner, group ? [...group, item] : [item]);
   }
   const since = (newPods.at(-1)?.createdAt ?? 0) - TIMESTAMP_RESOLUTION_MICROS;
+  const latestDecision = newPods.some(isUnscheduled)
+    ? null
+    : Math.max(0, ...newPods.map(({ decisionEvent }) => decisionEvent));
   const podGroups = [...byOwner.values()].filter((group) =>
-    group.some((item) => isUnscheduled(item) || item.createdAt >= since),
+    group.some(
+      (item) =>
+        isUnscheduled(item) || item.createdAt >= since || item.decisionEvent === latestDecision,
+    ),
   );
   const byLatestAttempt = podGroups.flat().sort((a, b) => b.decisionEvent - a.decisionEvent);
   const subject = byLatestAttempt.find(isUnscheduled) ?? byLatestAttempt[0] ?? null;
@@ -124,6 +130,11 @@ export type Spread = ReturnType<typeof getSpread>;
 /** The lesson is about where pods are, by zone or by a spread constraint. */
 export function hasDomains({ allLayers }: PlacementInput): boolean {
   return allLayers.has('spread') || allLayers.has('zones');
+}
+
+/** The lesson compares the first node's usage with its requests. */
+export function hasUsage(input: PlacementInput): boolean {
+  return input.allLayers.has('use') && !hasDomains(input);
 }
 
 export function isHostOff({ kubelets }: PlacementContext, node: string | undefined): boolean {

@@ -16,7 +16,12 @@ import type { Mark, Tone } from '../../../viz/marks';
 import { getScoreName } from '../decision/decisionTexts';
 import { layoutStackedTerms, type ScoreTerm } from '../decision/lanes';
 import { summarizeRefusal } from '../summarizeRefusal';
-import { findFilterResult, getPlacementSubjects, type PlacementContext } from './placementContext';
+import {
+  findFilterResult,
+  getPlacementSubjects,
+  hasUsage,
+  type PlacementContext,
+} from './placementContext';
 import { describeNode, layoutNote } from './placementItems';
 import { formatCpu, texts } from './placementTexts';
 
@@ -37,7 +42,8 @@ function describeFilterResult(ctx: PlacementContext, filterResult: NodeReview) {
     const { count, least } = refusal.operands[0] ?? {};
     if (ctx.spread && refusal.plugin === 'PodTopologySpread' && typeof count === 'number')
       return { icon: 'cross', tone, title: labels.skew(count, Number(least)), detail: '' } as const;
-    const detail = describeDetail(refusal, lang);
+    // The gauge has the amounts, once the lesson reveals them.
+    const detail = hasUsage(ctx) ? '' : describeDetail(refusal, lang);
     return { icon: 'cross', tone, title: summarizeRefusal(refusal, lang), detail } as const;
   }
   const total = show.has('totals') ? filterResult.score?.total : undefined;

@@ -17,7 +17,6 @@ import { layoutHandles } from './placementHandles';
 import { describeElapsedTime } from './placementItems';
 import { layoutMemory } from './placementMemory';
 import { findOmissions } from './placementOmissions';
-import { layoutUsage } from './placementUsage';
 
 export function layoutPlacement(input: PlacementInput): readonly Mark[] {
   const ctx = createPlacementContext(input);
@@ -38,11 +37,10 @@ export function layoutPlacement(input: PlacementInput): readonly Mark[] {
   return [...highlighted, ...layoutHandles(ctx, marks)];
 }
 
-/** The grid has no place for zones or schedulers, so their bins get narrow instead. */
+/** The grid has no place for zones, usage or schedulers, so those always get the bins. */
 function chooseArrangement(ctx: PlacementContext, space: Area) {
   const { allLayers } = ctx;
-  if (hasDomains(ctx)) return layoutLessonBins;
-  if (allLayers.has('use')) return layoutUsage;
+  if (hasDomains(ctx) || allLayers.has('use')) return layoutLessonBins;
   if (allLayers.has('memory')) return layoutMemory;
   return allLayers.has('schedulers') || fitsBins(ctx, space) ? layoutLessonBins : layoutGrid;
 }

@@ -1,9 +1,11 @@
 /** The lessons' nodes as bins, with their pods and tags, inside the frames of their zones. */
 
+import { sumBy } from '../../../sim/base/kernel/lists';
 import type {
   PlacementNode,
   PlacementPod,
 } from '../../../sim/cluster/inspection/scheduler/placementView';
+import { toMilliValue } from '../../../sim/kube/api/quantity';
 import { ZONE_LABEL } from '../../../sim/kube/api/wellKnownNames';
 import { type Area, clamp } from '../../../viz/geometry';
 import { createFrameMark } from '../../../viz/kit/component';
@@ -15,7 +17,13 @@ import { countFittingTags, fillColumns, type NodeColumn } from '../node-columns/
 import { placeColumns } from '../node-columns/placeColumns';
 import { DELETE_SPACE, type PodBlock } from '../node-columns/podBlock';
 import { schedulerLevelTexts } from '../node-columns/schedulerTexts';
-import { hasDomains, isHostOff, listNodePods, type PlacementContext } from './placementContext';
+import {
+  hasDomains,
+  hasUsage,
+  isHostOff,
+  listNodePods,
+  type PlacementContext,
+} from './placementContext';
 import {
   buildNodeItem,
   buildNodeTags,
@@ -41,7 +49,7 @@ export function layoutNodes(
   ctx: PlacementContext,
   bounds: Area,
   footHeight: number,
-): { marks: Mark[]; domains: Domain[] } {
+): { marks: Mark[]; domains: Domain[]; cpuHeight: number } {
   const { nodes, allLayers } = ctx;
   const hasFrames = allLayers.has('zones');
   const nodeZones = nodes.map(
@@ -60,7 +68,7 @@ export function layoutNodes(
   }));
   const columns = nodes.map((node, i) => buildColumn(ctx, node, placed.areas[i] ?? bounds));
   const slotCount = Math.max(1, ...columns.map(({ pods }) => pods.length));
-  const { marks } = fillColumns(
+  const { marks, cpuHeight } = fillColumns(
     ctx.spread ? columns.map((column) => ({ ...column, slotCount })) : columns,
     placed.areas,
     schedulerLevelTexts[ctx.lang],
@@ -69,6 +77,7 @@ export function layoutNodes(
   return {
     marks: [...frames, ...assignLayers(ctx, marks)],
     domains: hasFrames && ctx.spread ? zones : singles,
+    cpuHeight,
   };
 }
 
@@ -97,6 +106,7 @@ function buildColumn(ctx: PlacementContext, node: PlacementNode, box: Area): Nod
       .map((tag) => shortenTag(tag, box.width - TAG_MARGINS)),
     isAvoided: tags.some(({ layer }) => layer === 'soft'),
     hasHandles: true,
+    ...(hasUsage(ctx) && !isOff && { status: free }),
     ...(hasDomains(ctx) && {
       status: isOff ? schedulerLevelTexts[ctx.lang].off : free,
       isCropped: ctx.spread === undefined,
@@ -140,16 +150,25 @@ export function toBlock(ctx: PlacementContext, item: PlacementPod): PodBlock {
   const milliCpu = item.requests.cpu ?? 0;
   // The block shows its request by itself.
   const notes = status === formatCpu(milliCpu) ? [] : status.split(', ');
+  const limit = describeLimit(ctx, item);
   const timer = describeTimer(ctx, item);
   return {
     ...{ id, state, milliCpu, ...(entity && { entity }) },
     name: item.pod.metadata.name,
     shortName: getShortName(ctx, item),
-    label: timer ? `${label} ${timer.label}` : label,
-    notes: [timer?.text ?? '', ...notes].filter(Boolean),
+    label: [label, timer?.label, limit?.label].filter(Boolean).join(' '),
+    notes: [timer?.text ?? '', ...notes, ...(limit?.notes ?? [])].filter(Boolean),
     needsNotes: true,
     handleSpace: DELETE_SPACE,
   };
+}
+
+function describeLimit({ show, labels }: PlacementContext, { pod }: PlacementPod) {
+  if (!show.has('use')) return undefined;
+  const limit = sumBy(pod.spec.containers, ({ resources }) => toMilliValue(resources?.limits?.cpu));
+  if (limit === 0) return undefined;
+  const notes = [`limit: ${formatCpu(limit)}`, pod.status.qosClass ?? ''];
+  return { notes, label: `(${notes.join(', ')}) ${labels.usageHints.limit}` };
 }
 
 /** The time that a pod has left on its node. */

@@ -1,196 +1,218 @@
-/** The arrangement that shows the first node's CPU twice on one scale: as used and as requested. */
+/** The layer `use`: beside the pods in a bin, a gauge of the CPU that they use, on the same scale. */
 
 import { sumBy } from '../../../sim/base/kernel/lists';
 import type {
   PlacementNode,
   PlacementPod,
 } from '../../../sim/cluster/inspection/scheduler/placementView';
-import { toMilliValue } from '../../../sim/kube/api/quantity';
-import { type Area, area } from '../../../viz/geometry';
-import { createKitMark } from '../../../viz/kit/kitMark';
+import { MILLI_CPU_PER_CPU } from '../../../sim/kube/api/quantity';
+import { type Area, getCenter } from '../../../viz/geometry';
+import { BASE_FONT_SIZE, createKitMark } from '../../../viz/kit/kitMark';
 import { createLabelMark } from '../../../viz/kit/label';
-import { createBarParts, createNodeMark } from '../../../viz/kit/node';
-import { buildRect } from '../../../viz/kit/paths';
-import { createPodMark, measurePod } from '../../../viz/kit/pod';
-import type { Mark, MarkPart } from '../../../viz/marks';
-import { measureTracks } from '../../../viz/stack';
-import { createPodBlockMark, DELETE_SPACE, MIN_WIDTH_FOR_ICON } from '../node-columns/podBlock';
+import { createLinkMark } from '../../../viz/kit/link';
+import { assignLayer, fitMarkText, type Mark } from '../../../viz/marks';
+import { placeStack, splitRow, splitStack, stackNear } from '../../../viz/stack';
+import { COLUMN_INSET, MIN_BLOCK_HEIGHT } from '../node-columns/layoutNodeColumns';
+import { createPodBlockMark } from '../node-columns/podBlock';
 import { isUnscheduled, listNodePods, type PlacementContext } from './placementContext';
-import {
-  buildNodeItem,
-  buildPodItem,
-  describeNode,
-  layoutCells,
-  layoutNote,
-} from './placementItems';
-import { toBlock } from './placementNodes';
+import { buildPodItem, getShortName, layoutNote } from './placementItems';
+import { layoutNodes, toBlock } from './placementNodes';
 import { formatCpu } from './placementTexts';
 
-const PADDING = 10;
-const POD_GAP = 4;
-/** A narrower capsule has no room for a name. */
-const MIN_CAPSULE_WIDTH = 58;
+const SUM_HEIGHT = 20;
+const LEADER_WIDTH = 10;
+const CALLOUT = { minHeight: 16, lineHeight: 15, padding: 6, gap: 2 };
+const WIDTHS = { bin: { min: 120, grow: 2.6 }, gauge: { min: 44 }, side: { min: 124, grow: 1.1 } };
 
-export function layoutUsage(ctx: PlacementContext, space: Area): Mark[] {
-  const { labels, show } = ctx;
-  const [node] = ctx.nodes;
-  if (node === undefined) return [];
-  const pending = ctx.pods.filter(isUnscheduled);
-  const pendingHeight = 2 * 52;
-  // A fifth of the width is left for a request that does not fit.
-  const box = area(
-    space.x,
-    space.y + pendingHeight,
-    0.8 * space.width,
-    Math.min(250, space.height - pendingHeight),
+interface Gauge extends Area {
+  /** The height of one millicore. */
+  readonly unit: number;
+}
+
+/** A pod, and the part of the gauge that it has requested. */
+interface Seat {
+  readonly item: PlacementPod;
+  readonly used: number;
+  readonly box: Area;
+}
+
+/** A request that does not fit sticks out of the node, at most up to `ceiling`. */
+export function layoutNodeWithUsage(
+  ctx: PlacementContext,
+  node: PlacementNode,
+  bounds: Area,
+  ceiling: number,
+) {
+  const [box, foot] = splitStack(bounds, [{}, SUM_HEIGHT]);
+  const tracks = [WIDTHS.bin, WIDTHS.gauge, LEADER_WIDTH, WIDTHS.side, COLUMN_INSET] as const;
+  const { marks, domains, cpuHeight } = layoutNodes(
+    { ...ctx, nodes: [node] },
+    splitRow(box, tracks)[0],
+    0,
   );
-  const total = node.allocatable.cpu ?? 1;
-  const barHeight = Math.min(28, (box.height - 124) / 2);
-  const usedBar = area(box.x + PADDING, box.y + 50, box.width - 2 * PADDING, barHeight);
-  const requestBar = { ...usedBar, y: usedBar.y + barHeight + 28 };
-  const unit = usedBar.width / total;
+  const unit = cpuHeight / MILLI_CPU_PER_CPU;
+  const [, row] = splitStack(box, [{}, (node.allocatable.cpu ?? 0) * unit, COLUMN_INSET]);
+  const [bin, lane, , side] = splitRow(row, tracks);
+  // Until the requests are revealed, the gauge has their room too.
+  const x = ctx.show.has('pods') ? lane.x : bin.x + COLUMN_INSET;
+  const gauge = { ...lane, x, width: lane.x + lane.width - x, unit };
+  const seats = listSeats(ctx, node, gauge);
+  const used = layoutUsedSum(ctx, node, seats, side);
+  const callouts = layoutCallouts(ctx, seats, splitStack(side, [{}, used.height])[0]);
+  return {
+    domains,
+    marks: [
+      ...marks
+        .filter(({ key }) => !callouts.some((callout) => callout.key === key))
+        .map((mark) => (mark.key === node.id ? { ...mark, width: box.width } : mark)),
+      ...layoutGauge(ctx, seats, gauge),
+      ...placeStack(side, [used], { justify: 'end', align: 'start' }),
+      ...assignLayer('pods', [
+        ...callouts,
+        ...layoutOverflow(ctx, node, gauge, ceiling),
+        layoutRequestedSum(ctx, node, foot),
+      ]),
+    ],
+  };
+}
+
+/** The part of the gauge for `amount` millicores, on top of `below` others. */
+function slice(
+  { x, y, width, height, unit }: Gauge,
+  below: number,
+  amount: number,
+  ceiling = y,
+): Area {
+  const getY = (level: number) => Math.max(ceiling, y + height - level * unit);
+  return { x, width, y: getY(below + amount), height: getY(below) - getY(below + amount) };
+}
+
+const getRequest = ({ requests }: PlacementPod): number => requests.cpu ?? 0;
+
+/** In the order of the bin, which has its small pods on top. */
+function listSeats(ctx: PlacementContext, node: PlacementNode, gauge: Gauge): Seat[] {
   const running = ctx.kubelets.find(({ name }) => name === node.name)?.pods ?? [];
-  const pods = listNodePods(ctx, node).map((item) => ({
-    item: buildPodItem(ctx, item),
-    name: item.pod.metadata.name,
-    request: item.requests.cpu ?? 0,
+  const rank = (item: PlacementPod) => Number(getRequest(item) * gauge.unit < MIN_BLOCK_HEIGHT);
+  const pods = listNodePods(ctx, node).sort((a, b) => rank(a) - rank(b));
+  return pods.map((item, i) => ({
+    item,
     used: running.find(({ id }) => id === item.id)?.cpu.used ?? 0,
+    box: slice(gauge, sumBy(pods.slice(0, i), getRequest), getRequest(item)),
   }));
-  const sum = (field: 'used' | 'request', count = pods.length) =>
-    pods.slice(0, count).reduce((amount, pod) => amount + pod[field], 0);
-  const createBar = (layer: 'use' | 'pods', bar: Area, text: string, parts: MarkPart[]) => [
-    createLabelMark(
-      { id: `sum ${layer}`, layer, text, style: 'strong' },
-      { x: bar.x, y: bar.y - 11 },
-    ),
-    createKitMark(
-      'label',
-      { id: `all-${layer}`, layer, label: labels.usageHints[layer] },
-      'muted',
-      bar,
-      { parts },
-    ),
-  ];
-  const local = { ...usedBar, x: 0, y: 0 };
-  const segments = pods.map(({ item, request }) => ({
-    tone: item.tone,
-    fraction: request / total,
-  }));
-  const percent = Math.floor((sum('used') * 100) / total);
-  const usedText = show.has('pods')
-    ? labels.used(sum('used') / 1_000, formatCpu(total), percent)
-    : labels.busy(percent);
-  const marks = [
-    createNodeMark(buildNodeItem(ctx, node), box),
-    ...createBar('use', usedBar, usedText, [
-      ...createBarParts([], local),
-      { path: buildRect({ ...local, width: sum('used') * unit }), fill: 'edge' },
-    ]),
-    ...createBar(
-      'pods',
-      requestBar,
-      labels.requestedSum(sum('request') / 1_000, formatCpu(total)) +
-        (show.has('seats') ? labels.usedPart : ''),
-      createBarParts(segments, local),
-    ),
-  ];
-  const podsY = requestBar.y + barHeight + 8;
-  const blocks = listNodePods(ctx, node).map((item) => toBlock(ctx, item));
-  const maxWidth = (usedBar.width + POD_GAP) / pods.length - POD_GAP;
-  const widths = pods.map(({ item }) =>
-    Math.min(maxWidth, Math.max(MIN_WIDTH_FOR_ICON, measurePod(item).width + DELETE_SPACE)),
-  );
-  const isCrowded = maxWidth < MIN_CAPSULE_WIDTH;
-  const podHeight = box.height < 170 ? 24 : 34;
-  if (isCrowded) {
-    const items = pods.map(({ item }) => ({ ...item, layer: 'pods' }));
-    marks.push(...layoutCells(items, { ...usedBar, y: podsY, height: box.y + box.height - podsY }));
-  }
-  let nextX = requestBar.x;
-  for (const [i, { item, name, request, used }] of pods.entries()) {
-    const start = requestBar.x + sum('request', i) * unit;
-    // With `seats`, each pod's usage moves into its request.
-    const at = show.has('seats')
-      ? { ...requestBar, x: start }
-      : { ...usedBar, x: usedBar.x + sum('used', i) * unit };
-    const label = labels.uses(name, formatCpu(used), formatCpu(request));
-    const rest = measureTracks(widths.slice(i), POD_GAP);
-    const x = Math.min(Math.max(nextX, start), requestBar.x + requestBar.width - rest);
-    nextX = x + (widths[i] ?? 0) + POD_GAP;
-    marks.push(
-      createKitMark(
+}
+
+/** With `seats`, each pod's usage moves up into its request. */
+function layoutGauge(ctx: PlacementContext, seats: readonly Seat[], gauge: Gauge): Mark[] {
+  const { labels, show } = ctx;
+  const { unit, ...bounds } = gauge;
+  const frame = { id: 'all-use', layer: 'use', label: labels.usageHints.use };
+  const pairs = seats.map(({ item, used, box }, i) => {
+    const { name } = item.pod.metadata;
+    const { tone } = buildPodItem(ctx, item);
+    const label = labels.uses(name, formatCpu(used), formatCpu(getRequest(item)));
+    const below = sumBy(seats.slice(0, i), (seat) =>
+      show.has('seats') ? getRequest(seat.item) : seat.used,
+    );
+    return {
+      request: createKitMark('label', { id: `seat-${name}`, layer: 'seats', label }, tone, box, {
+        body: { radius: 0, fill: 'tint', stroke: 'tone', strokeWidth: 0.8 },
+      }),
+      usage: createKitMark(
         'label',
         { id: `use-${name}`, layer: 'use', label },
-        item.tone,
-        { ...at, width: used * unit },
-        { body: { radius: 0, fill: 'tone' } },
-      ),
-    );
-    const block = isCrowded ? undefined : blocks[i];
-    const slot = area(x, podsY, widths[i] ?? 0, podHeight);
-    if (block) marks.push({ ...createPodBlockMark(block, slot), layer: 'pods' });
-  }
-  const limited = listNodePods(ctx, node).findLast((item) => getCpuLimit(item) > 0);
-  if (limited !== undefined && pending.length < 2) {
-    const { metadata, status } = limited.pod;
-    const text = `${metadata.name}: request ${formatCpu(limited.requests.cpu)}, limit ${formatCpu(getCpuLimit(limited))}, ${status.qosClass}`;
-    const item = { id: 'limit', layer: 'pods', text, label: labels.usageHints.limit };
-    marks.push(createLabelMark(item, { x: box.x, y: box.y - 14 }, 12, space.width));
-  }
-  const shown = pending.slice(0, 2);
-  const tooLarge = shown.find(({ requests }) => sum('request') + (requests.cpu ?? 0) > total);
-  for (const [i, item] of shown.entries()) {
-    marks.push(...layoutNewPod(ctx, item, node, { ...space, y: space.y + i * 52 }));
-    const request = item.requests.cpu ?? 0;
-    if (item !== tooLarge) continue;
-    const x = requestBar.x + sum('request') * unit;
-    const width = Math.min(request * unit, space.x + space.width - x);
-    const { workload } = buildPodItem(ctx, item);
-    marks.push(
-      createKitMark(
-        'label',
-        { id: `overflow ${item.id}`, layer: 'pods' },
-        'fail',
-        { ...requestBar, x, width },
+        tone,
+        slice(gauge, below, used),
         {
-          body: { radius: 0, fill: 'wash', stroke: 'tone', strokeWidth: 1.3, dash: '4 3' },
+          body: { radius: 0, fill: 'tone' },
         },
       ),
-      createLabelMark(
-        { id: `overflow name ${item.id}`, layer: 'pods', text: workload, style: 'middle no' },
-        { x: x + width / 2, y: requestBar.y + barHeight / 2 },
-      ),
-    );
-  }
-  return marks;
-}
-
-function getCpuLimit({ pod }: PlacementPod): number {
-  return sumBy(pod.spec.containers, ({ resources }) => toMilliValue(resources?.limits?.cpu));
-}
-
-function layoutNewPod(
-  ctx: PlacementContext,
-  item: PlacementPod,
-  node: PlacementNode,
-  at: Area,
-): Mark[] {
-  const { name } = item.pod.metadata;
-  const filterResult = item.review?.nodes.find((review) => review.name === node.name);
-  const reasons = ctx.show.has('verdicts') ? filterResult?.refusals[0]?.reasons : undefined;
-  const limit = getCpuLimit(item);
-  const amounts = `request: ${formatCpu(item.requests.cpu)}`;
-  const note = reasons
-    ? { id: `verdict-${name}`, layer: 'verdicts', label: describeNode(ctx, node, filterResult) }
-    : { id: `limit-${name}`, layer: 'use', label: ctx.labels.usageHints.limit };
-  const lines = [
-    [amounts, 'mono'],
-    [limit > 0 ? `limit: ${formatCpu(limit)}` : '', 'mono strong'],
-    [reasons ? `✕ ${reasons.join(', ')}` : '', 'strong no'],
-  ] as const;
-  const pod = buildPodItem(ctx, item);
+    };
+  });
   return [
-    createPodMark(pod, at, { size: 'large', width: 120 }),
-    layoutNote({ ...note, lines }, { x: at.x + 132, y: at.y + 7 }, at.width - 132),
+    createKitMark('label', frame, 'muted', bounds, {
+      body: { radius: 0, fill: 'panel', stroke: 'edge', strokeWidth: 0.8 },
+    }),
+    ...pairs.map(({ request }) => request),
+    ...pairs.map(({ usage }) => usage),
+  ];
+}
+
+function layoutUsedSum(
+  { labels, show }: PlacementContext,
+  { allocatable }: PlacementNode,
+  seats: readonly Seat[],
+  side: Area,
+): Mark {
+  const sum = sumBy(seats, ({ used }) => used);
+  const percent = Math.floor((100 * sum) / (allocatable.cpu || 1));
+  const text = show.has('pods')
+    ? labels.used(sum / MILLI_CPU_PER_CPU, formatCpu(allocatable.cpu), percent)
+    : labels.busy(percent);
+  return layoutNote({ id: 'sum use', layer: 'use', lines: [[text, 'strong']] }, side, side.width);
+}
+
+function layoutRequestedSum(ctx: PlacementContext, node: PlacementNode, row: Area): Mark {
+  const { labels, show } = ctx;
+  const cpus = sumBy(listNodePods(ctx, node), getRequest) / MILLI_CPU_PER_CPU;
+  const text =
+    labels.requestedSum(cpus, formatCpu(node.allocatable.cpu)) +
+    (show.has('seats') ? labels.usedPart : '');
+  const item = { id: 'all-pods', text, label: labels.usageHints.pods, style: 'strong' };
+  return createLabelMark(
+    item,
+    { x: row.x + COLUMN_INSET, y: getCenter(row).y + 1 },
+    BASE_FONT_SIZE,
+    row.width,
+  );
+}
+
+/** Pods that are too thin for a name stand beside their requests, if all of them fit there. */
+function layoutCallouts(ctx: PlacementContext, seats: readonly Seat[], room: Area): Mark[] {
+  const thin = seats
+    .filter(({ box }) => box.height < MIN_BLOCK_HEIGHT)
+    .map(({ item, box }) => ({
+      block: toBlock(ctx, item),
+      from: { x: box.x + box.width, y: getCenter(box).y },
+    }))
+    .reverse();
+  const lineCount = 1 + Math.max(0, ...thin.map(({ block }) => block.notes.length));
+  const height = Math.min(
+    lineCount * CALLOUT.lineHeight + CALLOUT.padding,
+    room.height / thin.length - CALLOUT.gap,
+  );
+  if (height < CALLOUT.minHeight) return [];
+  const places = stackNear(
+    room,
+    thin.map(({ from }) => from.y),
+    height,
+    CALLOUT.gap,
+  );
+  return thin.flatMap(({ block, from }, i) => {
+    const place = places[i] ?? room;
+    const to = { x: place.x, y: getCenter(place).y };
+    // A path is not interpolated, so a changed line is a new mark.
+    const id = ['leader', block.id, from.y, to.y].join(' ');
+    return [createLinkMark({ id, route: [from, to] }), createPodBlockMark(block, place)];
+  });
+}
+
+function layoutOverflow(
+  ctx: PlacementContext,
+  node: PlacementNode,
+  gauge: Gauge,
+  ceiling: number,
+): Mark[] {
+  const requested = sumBy(listNodePods(ctx, node), getRequest);
+  const free = (node.allocatable.cpu ?? 0) - requested;
+  const item = ctx.pods.find((pod) => isUnscheduled(pod) && getRequest(pod) > free);
+  if (item === undefined) return [];
+  const box = slice(gauge, requested, getRequest(item), ceiling);
+  const middle = { x: box.width / 2, y: box.height / 2, className: 'middle no' };
+  const names = box.height < MIN_BLOCK_HEIGHT ? [] : [getShortName(ctx, item)];
+  return [
+    createKitMark('label', { id: `overflow ${item.id}` }, 'fail', box, {
+      body: { radius: 0, fill: 'wash', stroke: 'tone', strokeWidth: 1.3, dash: '4 3' },
+      texts: fitMarkText(names, [BASE_FONT_SIZE], box.width, middle),
+    }),
   ];
 }

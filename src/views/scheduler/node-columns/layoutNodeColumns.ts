@@ -18,7 +18,7 @@ import { layoutSmallPods } from './smallPods';
 
 const NAME_HEIGHT = 30;
 const TAG_HEIGHT = 24;
-const INSET = 4;
+export const COLUMN_INSET = 4;
 /** The width of the stripe that `createNodeMark` draws on a tainted node. */
 const STRIPE_WIDTH = 8;
 /** In a column narrower than this, the free CPU is shown below the node's name, not beside it. */
@@ -40,7 +40,7 @@ const MIN_WIDTH_FOR_STATUS_AND_POWER = 154;
 /** A lower column cannot spare a line, and leaves out a status that does not fit beside the name. */
 const MIN_HEIGHT_FOR_STATUS_LINE = 120;
 /** A lower block has no space for its name and its handle. */
-const MIN_BLOCK_HEIGHT = 15;
+export const MIN_BLOCK_HEIGHT = 15;
 const MIN_BLOCK_WIDTH = 44;
 const MIN_WIDTH_FOR_REQUESTS = 156;
 const MAX_SLOT_HEIGHT = 28;
@@ -100,7 +100,7 @@ export function fillColumns(
     listTags(column, texts).length * TAG_HEIGHT +
     (column.memory ? GAUGE_HEIGHT : 0);
   const measureRoom = (some: readonly NodeColumn[]) =>
-    height - Math.max(0, ...some.map(measureHeader)) - INSET;
+    height - Math.max(0, ...some.map(measureHeader)) - COLUMN_INSET;
   const maxMilliCpu = Math.max(1, ...columns.map(({ node }) => node.milliCpu));
   const cpuHeight = Math.max(1, measureRoom(columns) / (maxMilliCpu / MILLI_CPU_PER_CPU));
   const slotRoom = measureRoom(
@@ -120,7 +120,7 @@ export function fillColumns(
   });
   // Pods are drawn last, so that a pod that moves in an animation stays on top of the nodes.
   const marks = [...drawn.flatMap(({ node }) => node), ...drawn.flatMap(({ pods }) => pods)];
-  return { marks, podWidth: width - 2 * INSET, cpuHeight };
+  return { marks, podWidth: width - 2 * COLUMN_INSET, cpuHeight };
 }
 
 /** The number of tags that fit below a node's name and status. */
@@ -207,8 +207,8 @@ function layoutNode(
   );
   // A dashed line marks each whole CPU.
   const cpuLines = Array.from({ length: Math.floor(cpus) }, (_, i) => {
-    const y = height - INSET - (i + 1) * cpuHeight;
-    return pathData`M${left + INSET} ${y}H${width - INSET}`;
+    const y = height - COLUMN_INSET - (i + 1) * cpuHeight;
+    return pathData`M${left + COLUMN_INSET} ${y}H${width - COLUMN_INSET}`;
   });
   const hasStatusLine = needsStatusLine(column, width, height);
   const status = column.status ?? describeStatus(column, cpus - requestedCpus, texts);
@@ -226,7 +226,7 @@ function layoutNode(
       });
   const tagTop =
     bounds.y + NAME_HEIGHT + (hasStatusLine ? TAG_OFFSET.belowStatusLine : TAG_OFFSET.belowName);
-  const tagWidth = width - left - 2 * INSET;
+  const tagWidth = width - left - 2 * COLUMN_INSET;
   const narrowName = truncateText(name, TAG_FONT_SIZE, width - left - 2, 'strong');
   const title = isNarrow
     ? fitMarkText([narrowName], [TAG_FONT_SIZE], width - left, {
@@ -236,8 +236,11 @@ function layoutNode(
       })
     : (mark.texts ?? []);
   // A soft taint has the stripe of a taint, but in gray.
-  const softStripe = { path: buildStripes(area(0, 0, INSET, height)), fill: 'edge' } as const;
-  const gaugeAt = { x: bounds.x + left + INSET, y: tagTop + (hasStatusLine ? 0 : 1) };
+  const softStripe = {
+    path: buildStripes(area(0, 0, COLUMN_INSET, height)),
+    fill: 'edge',
+  } as const;
+  const gaugeAt = { x: bounds.x + left + COLUMN_INSET, y: tagTop + (hasStatusLine ? 0 : 1) };
   return [
     {
       ...mark,
@@ -253,7 +256,7 @@ function layoutNode(
     ...(memory?.total ? [createMemoryGauge(name, memory, gaugeAt, tagWidth, texts)] : []),
     ...listTags(column, texts).map((tag, i) => {
       // A long tag gives up its margins before its words.
-      const inset = clamp((width - left - measureTag(tag).width) / 2, 1, INSET);
+      const inset = clamp((width - left - measureTag(tag).width) / 2, 1, COLUMN_INSET);
       const at = { x: bounds.x + left + inset, y: tagTop + i * TAG_HEIGHT };
       return createTagMark(tag, at, TAG_FONT_SIZE, width - left - 2 * inset);
     }),
@@ -262,10 +265,10 @@ function layoutNode(
 
 /** The part of a node's column that stands for its CPUs. */
 export function getPodSpace(node: PictureNode, column: Area, cpuHeight: number): Area {
-  const left = INSET + (node.taints.length > 0 ? STRIPE_WIDTH : 0);
+  const left = COLUMN_INSET + (node.taints.length > 0 ? STRIPE_WIDTH : 0);
   const height = (node.milliCpu / MILLI_CPU_PER_CPU) * cpuHeight;
-  const top = column.y + column.height - INSET - height;
-  return area(column.x + left, top, Math.max(0, column.width - left - INSET), height);
+  const top = column.y + column.height - COLUMN_INSET - height;
+  return area(column.x + left, top, Math.max(0, column.width - left - COLUMN_INSET), height);
 }
 
 function fillSlots({ pods, slotCount = 1 }: NodeColumn, space: Area): Mark[] {
@@ -286,7 +289,7 @@ function stackPods(
   cpuHeight: number,
 ): Mark[] {
   const { x, y: ceiling, width } = getPodSpace(node, bounds, cpuHeight);
-  let bottom = bounds.y + bounds.height - INSET;
+  let bottom = bounds.y + bounds.height - COLUMN_INSET;
   const getHeight = (milliCpu: number) => (milliCpu / MILLI_CPU_PER_CPU) * cpuHeight;
   const isSmall = (pod: PodBlock) =>
     hasHandles && (width < MIN_BLOCK_WIDTH || getHeight(pod.milliCpu) < MIN_BLOCK_HEIGHT);
