@@ -4,7 +4,7 @@ import { CaptionContext } from '../../../hooks/captionContext';
 import { usePanelQuery } from '../../../hooks/queryHooks';
 import { TouchContext } from '../../../hooks/touchContext';
 import { useOrreryState } from '../../../hooks/useOrrery';
-import { usePanelSelection } from '../../../hooks/usePanelSelection';
+import { HasThingCardsContext, usePanelSelection } from '../../../hooks/usePanelSelection';
 import {
   HidesCausesContext,
   OpenedFontSizeContext,
@@ -38,6 +38,7 @@ export function BinsPicture({ instant, size: box, side, variant }: PanelProps) {
   const { onSelect: inspect } = usePanelSelection(side);
   const lang = useOrreryState(({ view }) => view.lang);
   const hidesCauses = useContext(HidesCausesContext);
+  const hasCards = useContext(HasThingCardsContext);
   const shown = useContext(CaptionContext);
   const [cpus, setCpus] = useState(DEFAULT_CPUS);
   const [gibibytes, setGibibytes] = useState(0);
@@ -84,6 +85,8 @@ export function BinsPicture({ instant, size: box, side, variant }: PanelProps) {
     draft: { name, cpus, gibibytes, rules },
     isChoosingRule,
     users,
+    hasCards,
+    isOpened: openedFontSize !== null,
     nodeInView: pagedNode ?? attempt?.preemption?.node ?? attempt?.node ?? '',
     size,
     lang,

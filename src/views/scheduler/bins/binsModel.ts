@@ -53,6 +53,12 @@ export type Phase = (typeof PHASES)[number];
 export interface BinsInput {
   readonly cluster: BinsCluster;
   readonly attempt: AttemptVerdicts | null;
+  /** The ID of a pod that the user has just added. It may not be stored yet. */
+  readonly arrivingPod?: string;
+  /** A frame around the picture has the scheduler's name and power button. */
+  readonly isOpened?: boolean;
+  /** A pressed pod or node shows a card with its actions. */
+  readonly hasCards?: boolean;
   readonly phase: Phase;
   readonly draft: DraftPod;
   /** Whether the application's users are served. If set, this status replaces the settings. */
@@ -63,6 +69,17 @@ export interface BinsInput {
   /** The canvas size before scaling. */
   readonly size: Size;
   readonly lang: Lang;
+}
+
+/** In a narrower canvas, the controls are above the nodes. */
+export const MIN_WIDTH_FOR_SIDE = 510;
+
+/**
+ * A frame brings controls of its own, so a narrow picture in one keeps only those that the tries
+ * need. The cards and the options have the others.
+ */
+export function hasFewControls({ isOpened = false, hasCards = false, size }: BinsInput): boolean {
+  return isOpened && hasCards && size.width < MIN_WIDTH_FOR_SIDE;
 }
 
 const compareNames = new Intl.Collator('en', { numeric: true }).compare;

@@ -22,19 +22,19 @@ const PHASES_BY_KIND: Readonly<Record<string, readonly [Phase, Phase]>> = {
 
 /**
  * Chooses the scheduling attempt to show. A placed pod's results stay until the user's next action,
- * which may outdate them. A newly added pod is hidden until its `queue` caption starts.
+ * which may outdate them. A newly added pod takes over from any other.
  */
 export function applyCaption(
   cluster: BinsCluster,
   latest: AttemptVerdicts | null,
   caption: Caption | undefined,
-): Pick<BinsInput, 'cluster' | 'attempt'> {
+): Pick<BinsInput, 'cluster' | 'attempt' | 'arrivingPod'> {
   const details: BinsDetails = caption?.details ?? {};
+  if (details.arrivingPod) return { cluster, attempt: null, arrivingPod: details.arrivingPod };
   const isOutdated = caption !== undefined && caption.kind !== 'opening' && latest?.node !== '';
   const attempt = details.attempt ?? (isOutdated ? null : latest);
-  const pods = cluster.pods.filter(({ id }) => id !== details.arrivingPod);
-  const hasPod = pods.some(({ id }) => id === attempt?.podId);
-  return { cluster: { ...cluster, pods }, attempt: hasPod ? attempt : null };
+  const hasPod = cluster.pods.some(({ id }) => id === attempt?.podId);
+  return { cluster, attempt: hasPod ? attempt : null };
 }
 
 /** Returns the phases between which a caption moves the picture. */

@@ -6,13 +6,20 @@
 import { sum } from 'd3-array';
 import type { PodView } from '../../../sim/cluster/inspection/apiserver/objectViews';
 import { type Area, getCenter } from '../../../viz/geometry';
-import { createButtonHandle } from '../../../viz/kit/handle';
+import { type ButtonItem, createButtonHandle } from '../../../viz/kit/handle';
 import type { Mark } from '../../../viz/marks';
 import { splitRow } from '../../../viz/stack';
 import { createPowerHandle } from '../clusterHandles';
 import { MIN_WIDTH_FOR_POWER, type NodeColumn } from '../node-columns/layoutNodeColumns';
 import type { PodBlock } from '../node-columns/podBlock';
-import { type BinNode, type BinsInput, isWaiting, showsMemory, toBlock } from './binsModel';
+import {
+  type BinNode,
+  type BinsInput,
+  hasFewControls,
+  isWaiting,
+  showsMemory,
+  toBlock,
+} from './binsModel';
 import { binsTexts } from './binsTexts';
 import { SAMPLE_LABEL, SAMPLE_TAINT, toggleSampleLabel } from './draftPod';
 
@@ -51,7 +58,7 @@ function toPlacedBlock({ lang }: BinsInput, pod: PodView, { isOff }: BinNode): P
 
 /**
  * The power handle is in the node's `box`, and its toggles are in `row`. A narrow node has only
- * its power handle, in `row`.
+ * its power handle, in `row`. Where controls are few, only a node that is off has one.
  */
 export function layoutNodeHandles(
   input: BinsInput,
@@ -64,8 +71,10 @@ export function layoutNodeHandles(
   const isNarrow = box.width < MIN_WIDTH_FOR_POWER;
   const corner = { x: box.x + box.width - POWER_INSET, y: box.y + POWER_INSET };
   const center = isNarrow ? row && getCenter(row) : corner;
-  const power = node.hasPowerHandle && center ? [createPowerHandle(name, isOff, center, lang)] : [];
-  const hasToggles = row !== null && !isNarrow && !users && !node.isJoining;
+  const hasPower = node.hasPowerHandle && (isOff || !hasFewControls(input));
+  const power = hasPower && center ? [createPowerHandle(name, isOff, center, lang)] : [];
+  const hasRoom = !isNarrow || (hasFewControls(input) && !hasPower);
+  const hasToggles = row !== null && hasRoom && !users && !node.isJoining;
   return hasToggles ? [...power, ...layoutToggles(input, node, row)] : power;
 }
 
@@ -77,10 +86,14 @@ function layoutToggles({ lang, draft, cluster }: BinsInput, node: BinNode, row: 
     draft.rules.some((rule) => rule === 'nodeSelector' || rule === 'nodeAffinity') ||
     cluster.nodes.some(({ ownLabels }) => ownLabels.includes(SAMPLE_LABEL));
   const track = { max: MAX_TOGGLE_WIDTH };
-  const cells = splitRow(row, offersLabel ? [track, track] : [track], {
-    gap: TOGGLE_GAP,
-    justify: 'center',
-  });
+  const cells = splitRow(
+    row,
+    offersLabel && row.width >= MIN_WIDTH_FOR_POWER ? [track, track] : [track],
+    {
+      gap: TOGGLE_GAP,
+      justify: 'center',
+    },
+  );
   const [{ width }] = cells;
   const taint = [...node.taints, ...node.softTaints].find((text) => !MANAGED_TAINT.test(text));
   const words = width < MIN_WIDTH_FOR_PLUS ? texts.shortToggles : texts.toggles;
@@ -112,9 +125,18 @@ function layoutToggles({ lang, draft, cluster }: BinsInput, node: BinNode, row: 
   const uncordon = {
     id: `uncordon/${name}`,
     isSolid: true,
-    text: texts.cordoned,
+    text: row.width < MIN_WIDTH_FOR_POWER ? texts.shortCauses.cordon : texts.cordoned,
     label: `${texts.cordoned}: ${texts.uncordon(name)}`,
     action: { do: 'uncordon', node: name },
   };
   return node.isCordoned ? [createButtonHandle(uncordon, row)] : toggles;
+}
+
+export function buildAddNodeButton({ cluster, lang }: BinsInput): ButtonItem | null {
+  const { addableNode: target } = cluster;
+  if (target === null) return null;
+  const texts = binsTexts[lang];
+  const label = `${texts.addNode}: ${texts.addNodeLabel(target)}`;
+  const action = { do: 'addNode', target };
+  return { id: 'add-node', text: texts.addNode, label, action };
 }

@@ -9,7 +9,8 @@ import { type Mark, markText, type SliderOption } from '../../../viz/marks';
 import { splitRow, splitStack } from '../../../viz/stack';
 import { measureText } from '../../../viz/text';
 import { BUTTON_HEIGHT, listMemoryChoices } from './binsControls';
-import type { BinsInput } from './binsModel';
+import { type BinsInput, hasFewControls } from './binsModel';
+import { buildAddNodeButton } from './binsNodes';
 import { binsTexts } from './binsTexts';
 import { POD_RULES } from './draftPod';
 
@@ -30,7 +31,9 @@ export function layoutOptions(input: BinsInput, box: Area, isColumn: boolean): M
     max: MAX_RULE_HEIGHT,
   }));
   const rows = splitStack(box, [...ruleRows, SLIDER_HEIGHT, BUTTON_HEIGHT], { gap: GAP });
-  const [sliders = box, back = box] = rows.slice(-2);
+  const [sliders = box, buttons = box] = rows.slice(-2);
+  const addNode = hasFewControls(input) && buildAddNodeButton(input);
+  const [addNodeBox, back] = splitRow(buttons, [addNode ? {} : 0, {}], { gap: GAP });
   const [memoryBox, strategyBox] = splitRow(sliders, [{ min: 100 }, isColumn ? 0 : { min: 140 }], {
     gap: 4 * GAP,
   });
@@ -64,6 +67,7 @@ export function layoutOptions(input: BinsInput, box: Area, isColumn: boolean): M
     ...choices,
     createSliderHandle(memory, memoryBox, memoryBox.width),
     ...(isColumn ? [] : layoutStrategy(input, strategyBox)),
+    ...(addNode ? [createButtonHandle(addNode, addNodeBox)] : []),
     createButtonHandle({ id: 'rules', text: texts.back, label: texts.back }, back),
   ];
 }

@@ -27,13 +27,16 @@ const CAUSE_PATTERNS = [
   ['antiAffinity', /anti-affinity/],
 ] as const;
 
-/** The first slot is for the pod whose scheduling attempt is shown, even after it is bound. */
+/** The first slot is for the pod that the sentence is about, even before and after its wait. */
 export function layoutQueue(input: BinsInput, band: Area): Mark[] {
-  const { cluster, attempt, lang } = input;
+  const { cluster, attempt, arrivingPod, lang } = input;
   const texts = binsTexts[lang];
-  const pods = [
-    ...cluster.pods.filter(({ id }) => id === attempt?.podId),
-    ...cluster.pods.filter(({ id, node }) => node === '' && id !== attempt?.podId),
+  const firstId = arrivingPod ?? attempt?.podId;
+  const first = cluster.pods.find(({ id }) => id === firstId);
+  const unstored = arrivingPod ? [{ name: arrivingPod.replace(/.*\//, '') }] : [];
+  const pods: (PodView | Pick<PodView, 'name'>)[] = [
+    ...(first ? [first] : unstored),
+    ...cluster.pods.filter(({ id, node }) => node === '' && id !== firstId),
   ];
   const [, row] = splitStack(band, [PADDING, {}, PADDING]);
   const [, room, power] = splitRow(row, [
@@ -49,9 +52,10 @@ export function layoutQueue(input: BinsInput, band: Area): Mark[] {
   const slots = splitRow(room, [...shown.map(() => slotWidth), {}], { gap: PADDING });
   const marks = shown.map((pod, i) => {
     const slot = slots[i] ?? room;
+    if (!('id' in pod)) return layoutEmptySlot('arriving', texts.arriving(pod.name), slot);
     return isWaiting(input, pod)
       ? layoutWaitingPod(input, pod, slot)
-      : layoutVacatedSlot(pod, slot);
+      : layoutEmptySlot(`left/${pod.id}`, `${getShortName(pod)} → ${pod.node}`, slot);
   });
   const at = { x: (slots.at(-1) ?? room).x, y: getCenter(band).y };
   const others = pods.slice(capacity).map(({ name }) => name);
@@ -76,12 +80,19 @@ export function layoutQueue(input: BinsInput, band: Area): Mark[] {
   ];
 }
 
-function layoutBand({ cluster, lang }: BinsInput, band: Area, titleEnd: number | null): Mark {
+function layoutBand(
+  { cluster, isOpened, lang }: BinsInput,
+  band: Area,
+  titleEnd: number | null,
+): Mark {
   const texts = binsTexts[lang];
   const { isSchedulerDown, scheduler } = cluster;
   const packs = scheduler?.strategies[DEFAULT_SCHEDULER] === 'MostAllocated';
   const strategy = packs ? [texts.strategies.MostAllocated] : [];
-  const lines = ['kube-scheduler', ...(isSchedulerDown ? [texts.notWorking] : strategy)];
+  const lines = [
+    ...(isOpened ? [] : ['kube-scheduler']),
+    ...(isSchedulerDown ? [texts.notWorking] : strategy),
+  ];
   const top = (band.height - 14 * (lines.length - 1)) / 2;
   const item = { id: 'queue', entity: scheduler?.id ?? 'queue', label: texts.schedulerLabel };
   return createKitMark('box', item, isSchedulerDown ? 'fail' : 'scheduler', band, {
@@ -118,9 +129,9 @@ function describeWait(message: string, texts: BinsTexts): string {
   return measureText(text, 12) <= SLOT_WIDTH.min - 10 ? text : reason;
 }
 
-function layoutVacatedSlot(pod: PodView, slot: Area): Mark {
-  const text = truncateText(`${getShortName(pod)} → ${pod.node}`, 12, slot.width - 12);
-  return createKitMark('label', { id: `left/${pod.id}` }, 'muted', slot, {
+function layoutEmptySlot(id: string, words: string, slot: Area): Mark {
+  const text = truncateText(words, 12, slot.width - 12);
+  return createKitMark('label', { id }, 'muted', slot, {
     body: { radius: 12, stroke: 'tone', strokeWidth: 1, dash: '1 3' },
     texts: [markText(text, slot.width / 2, slot.height / 2, 12, 'middle quiet')],
   });

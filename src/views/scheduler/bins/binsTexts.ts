@@ -38,6 +38,7 @@ const en = {
   cannotStart: 'cannot start',
 
   schedulerLabel: 'kube-scheduler chooses a node for each pod that waits here.',
+  arriving: (pod: string) => `${pod} is on its way`,
   notWorking: 'not scheduling',
   morePods: (count: number) => `+${count}`,
   morePodsLabel: (names: string) => `Also Pending: ${names}`,
@@ -108,6 +109,7 @@ const ko: BinsTexts = {
   cannotStart: '시작 불가',
 
   schedulerLabel: 'kube-scheduler가 여기서 기다리는 파드마다 노드를 골라요.',
+  arriving: (pod) => `${pod} 오는 중`,
   notWorking: '동작 안 함',
   morePods: (count) => `+${count}개`,
   morePodsLabel: (names) => `그 밖의 Pending 파드: ${names}`,

@@ -19,8 +19,15 @@ import { ZONE_FRAME_HEIGHT } from '../node-columns/placeColumns';
 import { MIN_WIDTH_FOR_HANDLE } from '../node-columns/podBlock';
 import { schedulerLevelTexts } from '../node-columns/schedulerTexts';
 import { BUTTON_HEIGHT, CONTROLS_HEIGHT, layoutControls } from './binsControls';
-import { type BinNode, type BinsInput, getZoneInterest, showsMemory } from './binsModel';
-import { buildColumn, layoutNodeHandles } from './binsNodes';
+import {
+  type BinNode,
+  type BinsInput,
+  getZoneInterest,
+  hasFewControls,
+  MIN_WIDTH_FOR_SIDE,
+  showsMemory,
+} from './binsModel';
+import { buildAddNodeButton, buildColumn, layoutNodeHandles } from './binsNodes';
 import { layoutOptions, layoutStrategy } from './binsOptions';
 import { layoutQueue } from './binsQueue';
 import { binsTexts } from './binsTexts';
@@ -28,8 +35,6 @@ import { layoutVerdict } from './binsVerdicts';
 
 /** The smallest canvas on which nothing is cramped. */
 const ROOMY_CANVAS = { width: 600, height: 310 };
-/** In a narrower canvas, the controls are above the nodes. */
-const MIN_WIDTH_FOR_SIDE = 510;
 /** The smallest canvases. In a smaller box, the type shrinks after all. */
 const MIN_WIDTH = 290;
 const MIN_HEIGHT = { besideControls: 180, belowControls: 240 };
@@ -148,13 +153,13 @@ export function layoutSchedulerBins(input: BinsInput): Mark[] {
     ...(input.users ? layoutUsersLine(input.users, usersStart, input.lang) : []),
   ];
   const draft = input.phase === 'draft' && controls.find(({ key }) => key === 'draft');
-  const podId = input.attempt?.podId;
+  const podId = input.arrivingPod ?? input.attempt?.podId;
   // The chosen line and the pod that travels come last, so that nothing covers them.
   const isOnTop = ({ key }: Mark) => Number(key === podId || key.startsWith('choice/'));
   const ordered = marks
     .map((mark) => (draft && mark.key === podId ? { ...mark, ...toArea(draft) } : mark))
     .sort((a, b) => isOnTop(a) - isOnTop(b));
-  return [...ordered, ...layoutDeleteHandles(input, ordered)];
+  return hasFewControls(input) ? ordered : [...ordered, ...layoutDeleteHandles(input, ordered)];
 }
 
 function toArea({ x, y, width, height }: Mark): Area {
@@ -194,7 +199,7 @@ function layoutDestination(input: BinsInput, nodes: readonly BinNode[], areas: A
 /** Shows the next page of nodes if there is one, and otherwise adds a node. */
 function layoutNodeButton(input: BinsInput, areas: Areas): Mark[] {
   const { start, nodes } = getNodePage(input, areas);
-  const { nodes: all, addableNode } = input.cluster;
+  const { nodes: all } = input.cluster;
   const texts = binsTexts[input.lang];
   const create = (item: ButtonItem, widestText = item.text): Mark[] => {
     const { width } = measureButton({ text: widestText });
@@ -205,10 +210,8 @@ function layoutNodeButton(input: BinsInput, areas: Areas): Mark[] {
     const item = { id: 'next-nodes', text, label: `${text} ${texts.nextNodes}` };
     return create(item, texts.nodeRange(all.length, all.length, all.length));
   }
-  if (addableNode === null || input.users) return [];
-  const label = `${texts.addNode}: ${texts.addNodeLabel(addableNode)}`;
-  const action = { do: 'addNode', target: addableNode };
-  return create({ id: 'add-node', text: texts.addNode, label, action });
+  const item = buildAddNodeButton(input);
+  return item && !input.users && !hasFewControls(input) ? create(item) : [];
 }
 
 /** A pod's handle is at the end of the line with its name. */

@@ -30,6 +30,14 @@ import { say } from './texts';
 /** Further pods, such as those of a large Deployment, are scheduled without captions. */
 const MAX_ATTEMPTS_TOLD = 2;
 
+/** An added pod enters the queue as soon as it is stored, while the touch's sentence is read. */
+export function readArrival(teller: BinsTeller, pod: string): void {
+  const arrivingPod = `pod/${pod}`;
+  const shown = teller.story.shown.details;
+  if (shown?.arrivingPod === arrivingPod && !shown.isAdded)
+    teller.tell({ kind: 'queue', details: { pod, arrivingPod, isAdded: true } });
+}
+
 export function readAttemptEnd(
   teller: BinsTeller,
   note: TypedNote<'scheduled' | 'unschedulable'>,
@@ -71,9 +79,7 @@ export function readAttemptEnd(
   }
   dropAnsweredQuestions(teller, attempt);
   const details = getAttemptDetails(teller);
-  if (isAdded && story.shown.details?.arrivingPod === podId)
-    teller.tell({ kind: 'queue', details: { ...details, isAdded } });
-  else
+  if (story.shown.details?.arrivingPod !== podId)
     teller.tell({
       kind: 'queue',
       details,

@@ -10,7 +10,7 @@ import { mayChangeStatus, readStatus, type Status } from '../../map/status';
 import { nameNodes, say as sayOfCluster } from '../../map/texts';
 import type { TypedNote } from '../../notes';
 import { getOpeningTime } from '../../opening';
-import { readAttemptEnd, readBinding, readStoredBinding } from './attempts';
+import { readArrival, readAttemptEnd, readBinding, readStoredBinding } from './attempts';
 import { ask, type BinsMemory, type BinsTeller, EMPTY_MEMORY, toRemovalQuestion } from './memory';
 import { conclude, findWait, QUIET_MICROS, tellNotReady } from './review';
 import { say } from './texts';
@@ -50,6 +50,7 @@ function readWrite(teller: BinsTeller, key: string, value: string): void {
   if (value.includes('"deletionTimestamp"')) readEviction(teller, parse());
   else if (value.includes('"nodeName"') && !value.includes('"startTime"'))
     readStoredBinding(teller, parse() as Pod);
+  else readArrival(teller, key.replace('/registry/pods/', ''));
 }
 
 function readEviction(teller: BinsTeller, pod: Partial<Pod>): void {

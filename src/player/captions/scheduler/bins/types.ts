@@ -9,6 +9,6 @@ export type BinsDetails = {
   readonly isAdded?: boolean;
   /** The user acted again between the choice of a node and the binding. */
   readonly isBinding?: boolean;
-  /** The ID of an added pod that has not reached the scheduler yet. */
+  /** The ID of an added pod that the scheduler has not tried yet. */
   readonly arrivingPod?: string;
 };

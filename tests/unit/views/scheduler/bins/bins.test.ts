@@ -188,6 +188,40 @@ test('the first view leaves the labels and the strategy for later', () => {
     expect(listKinds({ ...PLACED, size, isChoosingRule: true })).toContain('strategy');
 });
 
+const OPENED = { isOpened: true, hasCards: true };
+const PHONE = { width: 362, height: 290 };
+
+test('opened on a phone, it has the controls of its tries, and leaves the rest to cards and options', () => {
+  const listKeys = (input: BinsInput, other: Partial<BinsInput> = {}) => {
+    const cluster = { ...input.cluster, isSchedulerOff: null };
+    const marks = layoutSchedulerBins({ ...input, ...OPENED, cluster, size: PHONE, ...other });
+    return marks.filter(({ handle }) => handle).map(({ key }) => key);
+  };
+  expect(listKeys(PLACED).join(' ')).toBe(
+    'cpu add-pod rules taint/node-a taint/node-b taint/node-c',
+  );
+  expect(listKeys(PLACED, { isChoosingRule: true })).toContain('add-node');
+  expect(listKeys(PLACED, { hasCards: false })).toContain('delete/shop-1');
+  expect(listKeys(BUSY)).toContain('power/node-a');
+  expect(listKeys(createCrowd(4, 0, 0))).toContain('taint/node-d');
+});
+
+test('the queue has the name of the scheduler unless a frame has it', () => {
+  expect(listTexts(PLACED, 'queue')).toEqual(['kube-scheduler']);
+  expect(listTexts({ ...PLACED, ...OPENED }, 'queue')).toEqual([]);
+});
+
+test.each([
+  ['shop-4', 'shop-4 is on its way'],
+  ['shop-3', 'shop-3'],
+])('the added %s leads a full queue, stored or not', (name, text) => {
+  const details = { arrivingPod: `pod/default/${name}` };
+  const touch = { kind: 'touch', at: 0, eventCount: 0, holdSeconds: 0, speed: 1, details };
+  const input = { ...BUSY, ...applyCaption(BUSY.cluster, BUSY.attempt, touch), size: PHONE };
+  expect(listTexts(input, '')).toContain(text);
+  expect(listTexts(input, 'verdict/')).toEqual([]);
+});
+
 /** The pods go to the nodes in turn, and wait once those are full. */
 function createCrowd(nodeCount: number, podCount: number, milliCpu: number): BinsInput {
   const { cluster, attempt } = PLACED;
@@ -240,6 +274,12 @@ test.each([1, 4, 7].flatMap((nodes) => [0, 8, 20].map((pods) => [nodes, pods])))
       large: createCrowd(nodes, pods, 1_000),
       small: createCrowd(nodes, pods, 100),
       rules: { ...createCrowd(nodes, pods, 500), draft },
+      opened: {
+        ...createCrowd(nodes, pods, 1_000),
+        ...OPENED,
+        draft,
+        arrivingPod: 'pod/default/shop-99',
+      },
       options: { ...createCrowd(nodes, pods, 2_000), isChoosingRule: true },
     };
     const problems: string[] = [];

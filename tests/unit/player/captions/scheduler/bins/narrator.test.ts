@@ -46,6 +46,8 @@ test('an added pod is told phase by phase, with the scores of its attempt', () =
     'shop-1 runs on node-c, which scored highest.',
   ]);
   expect(captions[1]?.details?.pod).toBe('default/shop-1');
+  // Playback waits for the reader just before the next sentence, so the pod must arrive earlier.
+  expect(captions[1].at).toBeLessThan(captions[2].at);
   expect(listScreenSeconds(captions).reduce((a, b) => a + b)).toBeLessThan(15);
 });
 

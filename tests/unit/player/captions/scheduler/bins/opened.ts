@@ -30,6 +30,6 @@ export const OPENED_SCHEDULER: PictureAdapter = {
       model: buildMapModel(objects),
       ...{ opened: 'scheduler', size, isRow, lang, caption, cannotScale: false },
     });
-    return [drawBins(frame, picture, fontSize), { ...size, marks, scale }];
+    return [drawBins(frame, picture, fontSize, true), { ...size, marks, scale }];
   },
 };

@@ -25,11 +25,18 @@ import { placementChecks } from './checks';
 import { readFacts } from './facts';
 
 /** As BinsPicture draws a caption. */
-export function drawBins({ objects, caption, lang }: Frame, box: Size, minFontSize: number) {
+export function drawBins(
+  { objects, caption, lang }: Frame,
+  box: Size,
+  minFontSize: number,
+  isOpened = false,
+) {
   const { scale, size } = fitBins(box, minFontSize);
   const subject = applyCaption(readCluster(objects, false), null, caption);
   const marks = layoutSchedulerBins({
     ...{ ...subject, size, lang, isChoosingRule: false, nodeInView: subject.attempt?.node ?? '' },
+    isOpened,
+    hasCards: true,
     phase: getCaptionPhases(caption)[1],
     draft: { name: 'shop-1', cpus: 2, rules: [] },
   });
