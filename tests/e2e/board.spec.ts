@@ -109,3 +109,13 @@ test('a pod becomes Pending by keyboard, and its verdicts say why', async ({ pag
   await expect(page.locator('.bins-why')).toContainText('NodeResourcesFit');
   await expectAccessible(page);
 });
+
+test('on a phone, a card deletes a pod, which ends its selection', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await open(page, '#/s/try-cluster?p=placement&lang=en');
+  await expect(page.locator('.bins [data-handle]')).toHaveCount(6);
+  await page.locator('.bins [data-entity^="pod/"]').first().click();
+  await expect(page.locator('.bins [data-entity^="pod/"].lit')).toHaveCount(1);
+  await page.locator('.thing-card').getByRole('button', { name: 'Delete it' }).click();
+  await expect(page.locator('.bins [data-entity^="pod/"].lit')).toHaveCount(0);
+});

@@ -47,16 +47,18 @@ export function BinsPicture({ instant, size: box, side, variant }: PanelProps) {
   const [pagedNode, setPagedNode] = useState<string | null>(null);
   const [selection, setSelection] = useState<string | null>(null);
 
-  // Starting again also discards the pod that is being drafted.
-  const hasActions = useOrreryState((state) => getUserActions(state).length > 0);
+  const actionCount = useOrreryState((state) => getUserActions(state).length);
+  const hasActions = actionCount > 0;
   useEffect(() => {
-    if (hasActions) return;
+    // A selected pod would hide the story of an action from its card, or from outside the picture.
+    setSelection(null);
+    if (actionCount > 0) return;
+    // Starting again also discards the pod that is being drafted.
     setCpus(DEFAULT_CPUS);
     setGibibytes(0);
     setRules([]);
     setChoosingRule(false);
-    setSelection(null);
-  }, [hasActions]);
+  }, [actionCount]);
 
   const openedFontSize = useContext(OpenedFontSizeContext);
   const cluster = {

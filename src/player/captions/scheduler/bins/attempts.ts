@@ -82,6 +82,7 @@ export function readAttemptEnd(
   if (story.shown.details?.arrivingPod !== podId)
     teller.tell({
       kind: 'queue',
+      beganAt: scheduler.cycle.startedAt,
       details,
       sentence: say(attempt.isRetry ? 'retried' : 'queued', { pod }),
     });
