@@ -1,6 +1,6 @@
 apiVersion: orrery/v1
 kind: Scenario
-engine: 22
+engine: 23
 metadata:
   name: services
   title: { en: Troubleshooting Services, ko: 서비스 문제 진단 }

@@ -1,6 +1,6 @@
 apiVersion: orrery/v1
 kind: Scenario
-engine: 22
+engine: 23
 metadata:
   name: be-apiserver-access
   title: { en: Guard the door, ko: 문 지키기 }

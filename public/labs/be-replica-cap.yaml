@@ -1,6 +1,6 @@
 apiVersion: orrery/v1
 kind: Scenario
-engine: 22
+engine: 23
 metadata:
   name: be-replica-cap
   title: { en: "Can you have both?", ko: 일관성과 가용성 }

@@ -1,6 +1,6 @@
 apiVersion: orrery/v1
 kind: Scenario
-engine: 22
+engine: 23
 metadata:
   name: oncall-maintenance
   title: { en: Down after routine maintenance, ko: 정기 점검 뒤의 장애 }

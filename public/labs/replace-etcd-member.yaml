@@ -1,6 +1,6 @@
 apiVersion: orrery/v1
 kind: Scenario
-engine: 22
+engine: 23
 metadata:
   name: replace-etcd-member
   title: { en: Replace an etcd member, ko: etcd 멤버 교체하기 }

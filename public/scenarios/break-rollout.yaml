@@ -1,6 +1,6 @@
 apiVersion: orrery/v1
 kind: Scenario
-engine: 22
+engine: 23
 metadata:
   name: break-rollout
   title: { en: Troubleshooting a stuck rollout, ko: 멈춘 롤아웃 진단 }

@@ -1,6 +1,6 @@
 apiVersion: orrery/v1
 kind: Scenario
-engine: 22
+engine: 23
 metadata:
   name: custom-controller
   title: { en: Write your own controller, ko: 컨트롤러 직접 만들기 }

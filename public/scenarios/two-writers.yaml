@@ -1,6 +1,6 @@
 apiVersion: orrery/v1
 kind: Scenario
-engine: 22
+engine: 23
 metadata:
   name: two-writers
   title:

@@ -42,7 +42,7 @@ export class WhyRun {
     const document = {
       apiVersion: 'orrery/v1',
       kind: 'Scenario',
-      engine: 22,
+      engine: 23,
       metadata,
       until: '60s',
     };

@@ -19,7 +19,7 @@ import { expect, onTestFinished, test } from 'vitest';
 
 const SCENARIO = `apiVersion: orrery/v1
 kind: Scenario
-engine: 22
+engine: 23
 metadata: { name: small, title: Small }
 until: 5s
 poster: 4s
