@@ -104,7 +104,7 @@ export function createPodMark(pod: PodItem, at: Point, options: PodOptions = {})
   const nameY = status === '' ? radius : 15 * unit;
   const nameSize = metrics.name * unit;
   const nameWidth = textWidth - measureSuffix(pod, metrics.suffix) * unit;
-  const workload = truncateEnd(pod.workload, nameSize, nameWidth, 'strong');
+  const workload = pod.workload && truncateEnd(pod.workload, nameSize, nameWidth, 'strong');
   // `db-0` is spelled as sentences and kubectl spell it.
   const isWhole = workload !== '' && workload === pod.workload && ORDINAL.test(pod.suffix);
   const [name, suffix] = isWhole ? [`${workload}-${pod.suffix}`, ''] : [workload, pod.suffix];
@@ -116,7 +116,7 @@ export function createPodMark(pod: PodItem, at: Point, options: PodOptions = {})
       markText(name, textX, nameY, nameSize, state === 'succeeded' ? 'strong quiet' : 'strong'),
       markText(suffix, suffixX, nameY, metrics.suffix * unit, 'mono quiet'),
       markText(
-        truncateEnd(status, fontSize, statusWidth),
+        status && truncateEnd(status, fontSize, statusWidth),
         textX,
         32 * unit,
         fontSize,

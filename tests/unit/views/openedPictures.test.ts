@@ -140,6 +140,11 @@ describe('with three nodes and three pods', () => {
     },
   );
 
+  test('a phone names the Deployment’s kind', () => {
+    const marks = layoutControllerObjects({ ...resting, size: PHONE });
+    expect(get(marks, 'deployment/').texts[0].text).toBe('Deployment shop');
+  });
+
   test('a phone offers both releases', () => {
     const keys = layoutControllerObjects({ ...resting, size: PHONE }).map(({ key }) => key);
     expect(keys).toEqual(expect.arrayContaining(['release/shop', 'break/shop']));

@@ -46,8 +46,8 @@ export const SHORT_FORMS: readonly PodForm[] = [
   { size: 'small', omits: 'suffix', canDelete: true },
   { size: 'small', omits: 'workload', canDelete: true },
   { size: 'small', omits: 'workload' },
-  // A pill shows its version's color better than a cell.
-  { size: 'small', omits: 'all', width: 28 },
+  // Its fill shows the version better than a cell does. Any wider, it would look like a switch.
+  { size: 'small', omits: 'all', width: 19 },
   ...[20, 15, 11, 8].map((width) => ({ size: 'cell', width }) as const),
 ];
 
