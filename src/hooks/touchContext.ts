@@ -17,7 +17,10 @@ export interface TouchControls {
 /** Null where a diagram is read-only, as in an export or the other side of a comparison. */
 export const TouchContext = createContext<TouchControls | null>(null);
 
-/** The key of the control that is highlighted as a hint of where to click first. */
+/**
+ * The key of the control that gets a halo, or the key's first parts. Switches or sliders of the same
+ * drawing may come before it, as in `cpu add-pod`. Each of them has the halo until it is set.
+ */
 export const InvitedHandleContext = createContext<string | null>(null);
 
 /**

@@ -15,6 +15,7 @@ export interface HandleOptions {
   readonly allows: ((action: AnyAction) => boolean) | null;
   /** The minimum width and height of a hit area, in drawing units. */
   readonly targetSize: number;
+  /** See `InvitedHandleContext`. */
   readonly invitedKey: string | null;
   /** A slider that the user has moved, and whose new value the run does not have yet. */
   readonly moved: { readonly key: string; readonly index: number } | null;
@@ -27,19 +28,31 @@ export function prepareHandles(marks: readonly Mark[], options: HandleOptions): 
   const handles = marks
     .filter((mark) => getGesture(mark) || (mark.handle && allows && isAllowed(mark.handle, allows)))
     .map((mark) => (mark.key === moved?.key ? moveSliderThumb(mark, moved.index) : mark))
-    .map((mark) => enlargeTarget(mark, targetSize))
-    .map((mark) => (isInvited(mark, invitedKey) ? addPart(mark, createInvitingHalo(mark)) : mark));
-  return [...marks.filter(({ handle }) => handle === undefined), ...handles];
+    .map((mark) => enlargeTarget(mark, targetSize));
+  const suggested = invitedKey === null ? undefined : findSuggested(handles, invitedKey.split(' '));
+  const addHalo = (mark: Mark) =>
+    mark === suggested || isAwaited(mark) ? addPart(mark, createInvitingHalo(mark)) : mark;
+  return [...marks.filter(({ handle }) => handle === undefined), ...handles.map(addHalo)];
 }
 
 export function getGesture({ handle }: Mark): string | undefined {
   return handle?.kind === 'button' ? handle.gesture : undefined;
 }
 
-function isInvited({ key, handle }: Mark, invitedKey: string | null): boolean {
-  return (
-    key === invitedKey || (handle?.kind === 'button' && !!handle.gesture && !handle.isDisabled)
-  );
+function findSuggested(handles: readonly Mark[], keys: readonly string[]): Mark | undefined {
+  const findHandle = (wanted: string) =>
+    handles.find(({ key }) => key === wanted) ??
+    handles.find(({ key }) => key.startsWith(`${wanted}/`));
+  return keys.map(findHandle).find((mark, i) => i === keys.length - 1 || !isSet(mark?.handle));
+}
+
+/** Whether a switch is on, or a slider at its end. */
+function isSet(handle: Handle | undefined): boolean {
+  return handle?.kind === 'slider' ? handle.index === handle.options.length - 1 : !!handle?.isOn;
+}
+
+function isAwaited({ handle }: Mark): boolean {
+  return handle?.kind === 'button' && !!handle.gesture && !handle.isDisabled;
 }
 
 function isAllowed(handle: Handle, allows: (action: AnyAction) => boolean): boolean {
