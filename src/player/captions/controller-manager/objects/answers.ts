@@ -74,14 +74,21 @@ function describeRollout(facts: Facts): Ending[] {
   const { image, wanted: count } = deployment;
   const fails = pods.some((pod) => pod.image === image && pod.printedStatus.includes('Image'));
   const old = pods.filter((pod) => pod.image !== image && pod.isReady).length;
+  // The current version's ReplicaSet takes a deleted one's place, even if its pods cannot start.
+  const replaced = hasDeleted(facts, 'replicaset/') ? ['replicaSetReplaced'] : [];
   if (image === BROKEN_IMAGE && fails)
-    return answer(say('rolloutStalls', { count: old }), 'deployment', 'rolloutStalled');
+    return answer(
+      say('rolloutStalls', { count: old }),
+      'deployment',
+      'rolloutStalled',
+      ...replaced,
+    );
   const isWhole = pods.length === count && pods.every((pod) => pod.isReady && pod.image === image);
   if (!isWhole || count === 0) return [];
   if (has(facts, 'setImage') || has(facts, 'rollBack'))
-    return answer(say('rolledOut', { count, image }), 'deployment');
-  return hasDeleted(facts, 'replicaset/')
-    ? answer(say('setReplaced', { count }), 'deployment', 'replicaSetReplaced')
+    return answer(say('rolledOut', { count, image }), 'deployment', ...replaced);
+  return replaced.length > 0
+    ? answer(say('setReplaced', { count }), 'deployment', ...replaced)
     : [];
 }
 
