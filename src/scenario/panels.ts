@@ -108,7 +108,7 @@ const cloudPanel = definePanel({
   name: 'cloud',
   inside: 'cloud-controller-manager',
   title: { en: 'Cloud', ko: '클라우드' },
-  minSize: { width: 340, height: 410 },
+  minSize: { width: 340, height: 370 },
   figure: 'cloud',
   isOnlyView: true,
   isAvailable: ({ kube }) => kube?.cloud !== undefined,

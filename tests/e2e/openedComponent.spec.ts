@@ -1,7 +1,7 @@
 /** A component of the home page's cluster opens in place, and a pressed thing shows its card. */
 
 import type { Page } from '@playwright/test';
-import { expect, open, test } from './support/test';
+import { expect, open, reduceMotion, test } from './support/test';
 
 const find = (page: Page, selector: string) => page.locator(`.home-live ${selector}`).first();
 const getHandle = (page: Page, key: string) => find(page, `[data-handle="${key}"]`);
@@ -35,6 +35,8 @@ test('in the opened etcd, + on the shop changes a key, and the link opens there'
 test('Details opens inside the frame, and leaves the controls and the statechart in place', async ({
   page,
 }) => {
+  await page.setViewportSize({ width: 1440, height: 800 });
+  await reduceMotion(page);
   await open(page, '#/?lang=en');
   const details = page.getByRole('button', { name: 'Details' });
   const places = new Set<string>();
@@ -52,8 +54,12 @@ test('Details opens inside the frame, and leaves the controls and the statechart
       await expect(find(page, `${content} svg`)).toBeVisible();
       await expect(details).toBeFocused();
       await expect(power).toHaveCount(1);
-      const fixed = [details, find(page, '.map-title-bar svg'), find(page, '.stage-companion')];
-      places.add(JSON.stringify(await Promise.all(fixed.map((part) => part.boundingBox()))));
+      const parts = ['.opened-frame', '.map-title-bar svg', '.opened-toggle', '.stage-companion'];
+      const [frame, button, ...fixed] = await Promise.all(
+        parts.map((part) => find(page, part).boundingBox()),
+      );
+      // The power button is in the frame's corner.
+      places.add(JSON.stringify([Math.round(button.x - frame.x), button.y, fixed]));
     }
   }
   expect([...places]).toHaveLength(1);

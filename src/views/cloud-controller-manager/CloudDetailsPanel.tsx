@@ -16,7 +16,7 @@ import { CloudActionButtons } from './ProviderCard';
 import { sheets } from './provider/CloudProviderFigure';
 
 /** Room for a scrollbar, and for the explanation over a row of buttons, at the base font size. */
-const RESERVED = { width: 12, height: 58 };
+const RESERVED = { width: 12, height: 62 };
 const MIN_WIDTH = 320;
 const MAX_WIDTH = 820;
 

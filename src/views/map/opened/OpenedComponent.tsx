@@ -48,6 +48,9 @@ const FIRST_DETAILS = {
   'cloud-controller-manager': 'cloud',
 } as const;
 
+/** In font sizes. A narrower frame has the name without `kube-`, in two lines. */
+const MIN_WIDTH_FOR_NAME = 16;
+
 export function OpenedComponent(props: Props) {
   const { component, details, model, origin, instant, side, onSelect } = props;
   const { store } = useOrrery();
@@ -75,6 +78,9 @@ export function OpenedComponent(props: Props) {
   const foldsKeys = component === 'etcd' && !details && areas.keys === null;
   const keys = foldsKeys && wantsKeys ? areas.picture : areas.keys;
   const name = MAP_PART_NAMES[component];
+  const frame = details ? areas.detailsFrame : areas.frame;
+  const isNarrow = frame.width < MIN_WIDTH_FOR_NAME * fontSize;
+  const isDense = details !== null && areas.hasDenseDetails;
   const power = layoutPowerButton(model, component, lang);
   const ref = useRef<HTMLElement>(null);
   useEffect(() => {
@@ -113,23 +119,11 @@ export function OpenedComponent(props: Props) {
           onSelect={onSelect}
         />
       </div>
-      <div
-        className="opened-frame"
-        data-apart={areas.titleBar.width < areas.frame.width || undefined}
-        style={{ ...place(details ? areas.details : areas.frame), ...toOriginStyle(origin) }}
-      />
-      <header className="map-title-bar" style={place(areas.titleBar)}>
-        <h2 translate="no">{name}</h2>
-        {foldsKeys && (
-          <button
-            type="button"
-            className="opened-link"
-            aria-pressed={wantsKeys}
-            onClick={() => setWantsKeys(!wantsKeys)}
-          >
-            {texts.keys}
-          </button>
-        )}
+      <div className="opened-frame" style={{ ...place(frame), ...toOriginStyle(origin) }} />
+      <header
+        className="map-title-bar"
+        style={{ ...place(areas.titleBar), paddingLeft: Math.max(0, frame.x - areas.titleBar.x) }}
+      >
         {power.length > 0 && (
           <Drawing
             className="map-drawing"
@@ -139,6 +133,19 @@ export function OpenedComponent(props: Props) {
             scale={scale}
             onSelect={onSelect}
           />
+        )}
+        <h2 translate="no" data-narrow={isNarrow || undefined}>
+          {isNarrow ? component : name}
+        </h2>
+        {foldsKeys && (
+          <button
+            type="button"
+            className="opened-link"
+            aria-pressed={wantsKeys}
+            onClick={() => setWantsKeys(!wantsKeys)}
+          >
+            {texts.keys}
+          </button>
         )}
         {!isFixed && (
           <button
@@ -154,9 +161,13 @@ export function OpenedComponent(props: Props) {
           </button>
         )}
       </header>
-      <OpenedFontSizeContext value={fontSize}>
+      <OpenedFontSizeContext value={isDense ? BASE_FONT_SIZE : fontSize}>
         {details && (
-          <div className="opened-details" style={place(areas.details)}>
+          <div
+            className="opened-details"
+            data-dense={isDense || undefined}
+            style={place(areas.details)}
+          >
             <PartDetails
               part={component}
               panel={details}

@@ -17,15 +17,18 @@ export interface OpenedArrangement {
   readonly isRow: boolean;
   readonly back: Area;
   readonly smallMap: Area;
-  /** The name, the power button and Details. It ends at the same place for every component. */
+  /** The row of the name and Details. It ends at the same place for every component. */
   readonly titleBar: Area;
-  /** The component's outline, which hangs from the title bar. */
+  /** The component's outline. It includes the name, unless that shares the small map's row. */
   readonly frame: Area;
   readonly picture: Area;
   /** Null if there are none, or no room for them beside or below the picture. */
   readonly keys: Area | null;
-  /** Takes the place of the frame and all in it. */
+  /** The outline while Details is open. */
+  readonly detailsFrame: Area;
   readonly details: Area;
+  /** Details is wide but low, so it has the smallest labels, and its tabs are in the title bar. */
+  readonly hasDenseDetails: boolean;
 }
 
 /** In font sizes. */
@@ -34,6 +37,7 @@ const MIN_WIDTH_FOR_COLUMN = 46;
 const MIN_RING = { width: 33, height: 20 };
 const KEYS = { width: 18.5, minHeight: 11.5, maxHeight: 17 };
 const BUTTON = { height: 2.5, backWidth: 6.6 };
+const DENSE_DETAILS = { minWidth: 52, maxHeight: 35 };
 const SHORT_TITLE_BAR_WIDTH = 19;
 /** In pixels, as in opened.css. */
 const BORDER = 2;
@@ -67,7 +71,7 @@ export function arrangeOpened(
     buttonHeight,
   );
   const top = titleBar.y + titleBar.height + (sharesRow ? BORDER : -BORDER);
-  const details = area(left, top, width - gap - left, height - margin - top);
+  const below = area(left, top, width - gap - left, height - margin - top);
   const [mapX, mapY] = isFixed ? [gap, gap] : [besideBack, belowBack];
   const smallMap = isRow
     ? area(mapX, margin, (sharesRow ? barLeft : width) - gap - mapX, back.height)
@@ -75,8 +79,8 @@ export function arrangeOpened(
   const body = area(
     left + BORDER,
     top + BORDER + clearance,
-    details.width - 2 * BORDER,
-    details.height - 2 * BORDER - clearance,
+    below.width - 2 * BORDER,
+    below.height - 2 * BORDER - clearance,
   );
   const parts = component === 'etcd' ? splitBody(body, em) : { picture: body, keys: null };
   const scale = em / BASE_FONT_SIZE;
@@ -84,13 +88,22 @@ export function arrangeOpened(
     width: body.width / scale,
     height: body.height / scale,
   });
+  const detailsFrame = sharesRow ? below : { ...titleBar, height: height - margin - titleBar.y };
   const frame = area(
     left + insets.left * scale,
-    top,
-    details.width - (insets.left + insets.right) * scale,
-    details.height - insets.bottom * scale,
+    detailsFrame.y,
+    detailsFrame.width - (insets.left + insets.right) * scale,
+    detailsFrame.height - insets.bottom * scale,
   );
-  return { fontSize: em, isRow, back, smallMap, titleBar, frame, details, ...parts };
+  const hasDenseDetails =
+    variant === 'study' &&
+    titleBar.width >= DENSE_DETAILS.minWidth * em &&
+    below.height < DENSE_DETAILS.maxHeight * em;
+  return {
+    ...{ fontSize: em, isRow, back, smallMap, titleBar, frame, detailsFrame, hasDenseDetails },
+    details: hasDenseDetails ? detailsFrame : below,
+    ...parts,
+  };
 }
 
 function splitBody(body: Area, em: number): Pick<OpenedArrangement, 'picture' | 'keys'> {
