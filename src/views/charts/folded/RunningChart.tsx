@@ -4,6 +4,7 @@
  */
 
 import { type ReactElement, useContext, useState } from 'react';
+import { useShallow } from 'zustand/react/shallow';
 import { CaptionContext } from '../../../hooks/captionContext';
 import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
 import { useRunQuery } from '../../../hooks/useRunQuery';
@@ -17,7 +18,9 @@ import {
   findRequestCaption,
   followCaption,
   followFiring,
+  followSentence,
   getChangeKey,
+  getStoryCaptions,
   holdBack,
 } from './chartRequest';
 import { FoldedChart } from './FoldedChart';
@@ -57,7 +60,14 @@ export function RunningChart(props: RunningChartProps): ReactElement {
   const jump = useOrreryState(({ runId, instant: { eventCount } }) =>
     runId === lastJump?.runId && eventCount === lastJump.firing.eventCount ? lastJump : null,
   );
-  const focus = jump === null ? followCaption(machine, caption) : followFiring(jump.firing);
+  const told = useOrreryState(
+    useShallow((state) =>
+      caption
+        ? (followCaption(machine, caption) ?? followSentence(machine, getStoryCaptions(state)))
+        : null,
+    ),
+  );
+  const focus = jump === null ? told : followFiring(jump.firing);
   const { data: view, error } = useRunQuery(
     'foldedChart',
     { machine, ...(member && { subject: member }), ...focus },

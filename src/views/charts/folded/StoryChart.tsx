@@ -6,23 +6,63 @@ import type { PanelProps } from '../../../hooks/viewProps';
 import type { Caption } from '../../../player/captions/types';
 import type { FoldedChartId } from '../../../sim/kube/contract/foldedChart';
 import { findShownCaption } from '../../../store/captions';
-import { getCaptionMachine, getControllerMachine } from './chartRequest';
+import type { State } from '../../../store/store';
+import { getCaptionMachine, getControllerMachine, getStoryCaptions } from './chartRequest';
 import { RunningChart } from './RunningChart';
 
 const CLOUD_MACHINES: readonly string[] = ['service', 'cloudNode', 'cloudNodeLifecycle', 'route'];
+/** By the user's action. Their sentences may come too late to be known when the story begins. */
+const NODE_MACHINES: Readonly<Record<string, FoldedChartId>> = {
+  addNode: 'cloudNode',
+  machine: 'cloudNodeLifecycle',
+};
 
 export default function StoryChart(props: PanelProps): ReactElement {
-  return <FollowingChart {...props} first="replicaSet" getMachine={getCaptionMachine} />;
+  return (
+    <FollowingChart
+      {...props}
+      first="replicaSet"
+      findActing={(state) => findLastTold(state, getCaptionMachine)}
+    />
+  );
 }
 
 export function ManagerChart(props: PanelProps): ReactElement {
   return (
-    <FollowingChart {...props} first="deployment" getMachine={(it) => getOwnMachine(it, false)} />
+    <FollowingChart
+      {...props}
+      first="deployment"
+      findActing={(state) => findController(state, false)}
+    />
   );
 }
 
 export function CloudChart(props: PanelProps): ReactElement {
-  return <FollowingChart {...props} first="service" getMachine={(it) => getOwnMachine(it, true)} />;
+  return (
+    <FollowingChart
+      {...props}
+      first="service"
+      findActing={(state) => findController(state, true)}
+    />
+  );
+}
+
+function findLastTold(
+  state: State,
+  getMachine: (caption: Caption) => FoldedChartId | null,
+): FoldedChartId | null {
+  const caption = findShownCaption(state, (other) => getMachine(other) !== null);
+  return caption && getMachine(caption);
+}
+
+/** Until one of a manager's controllers acts in a story, the one that is about to is shown. */
+function findController(state: State, isOfCloud: boolean): FoldedChartId | null {
+  const getMachine = (caption: Caption) => getOwnMachine(caption, isOfCloud);
+  const { told, coming } = getStoryCaptions(state);
+  if (told.length === 0 || told.some(getMachine)) return findLastTold(state, getMachine);
+  const touch = state.run?.input.actions.findLast(({ at }) => at <= state.instant.at);
+  const expected = isOfCloud && touch ? NODE_MACHINES[touch.action.do] : undefined;
+  return expected ?? coming.map(getMachine).find(Boolean) ?? findLastTold(state, getMachine);
 }
 
 function getOwnMachine(caption: Caption, isOfCloud: boolean): FoldedChartId | null {
@@ -32,15 +72,12 @@ function getOwnMachine(caption: Caption, isOfCloud: boolean): FoldedChartId | nu
 
 interface FollowingChartProps extends PanelProps {
   readonly first: FoldedChartId;
-  readonly getMachine: (caption: Caption) => FoldedChartId | null;
+  readonly findActing: (state: State) => FoldedChartId | null;
 }
 
-function FollowingChart({ first, getMachine, ...props }: FollowingChartProps): ReactElement {
+function FollowingChart({ first, findActing, ...props }: FollowingChartProps): ReactElement {
   const [pinned, setPinned] = useState<FoldedChartId | null>(null);
-  const acting = useOrreryState((state) => {
-    const caption = findShownCaption(state, (other) => getMachine(other) !== null);
-    return caption && getMachine(caption);
-  });
+  const acting = useOrreryState(findActing);
   const machine = pinned ?? acting ?? first;
   return (
     <RunningChart

@@ -12,7 +12,7 @@ import {
   type FoldedChartRequest,
   type ReconcileChartId,
 } from '../../../sim/kube/contract/foldedChart';
-import { findShownCaption } from '../../../store/captions';
+import { findShownCaption, getCaptionIndex, isPacedByCaptions } from '../../../store/captions';
 import type { Instant } from '../../../store/instant';
 import type { State } from '../../../store/store';
 
@@ -82,6 +82,49 @@ export function followCaption(machine: FoldedChartId, caption: Caption | undefin
   if (typeof subject !== 'string') return null;
   // The map's captions name a pod by its ID.
   return { subject: subject.replace(/^pod\/(?=.+\/)/, ''), eventCount, upTo: kind };
+}
+
+/** The captions of the user's latest action, as far as they are known. */
+interface StoryCaptions {
+  /** Ends with the current caption. */
+  readonly told: readonly Caption[];
+  readonly coming: readonly Caption[];
+}
+
+function splitStory(list: readonly Caption[], current: number): StoryCaptions {
+  const start = list.findLastIndex(({ actor }, i) => i <= current && actor === 'user');
+  const end = list.findIndex(({ actor }, i) => i > current && actor === 'user');
+  if (start < 0) return { told: [], coming: [] };
+  return {
+    told: list.slice(start, current + 1),
+    coming: list.slice(current + 1, end < 0 ? undefined : end),
+  };
+}
+
+export function getStoryCaptions(state: State): StoryCaptions {
+  return splitStory(state.captions.list, isPacedByCaptions(state) ? getCaptionIndex(state) : -1);
+}
+
+/**
+ * While a sentence is read, the run goes on to just before the next one. Returns the query that
+ * keeps the statechart with the sentence meanwhile. Null lets it run: at rest, and in a countdown.
+ */
+export function followSentence(
+  machine: FoldedChartId,
+  { told, coming }: StoryCaptions,
+): Focus | null {
+  const current = told.at(-1);
+  const sentence = told.findLast((caption) => caption.sentence);
+  if (!current || !sentence || current.speed === 'rest' || machine === 'raft') return null;
+  const own = current.countdown ? null : followCaption(machine, sentence);
+  if (own !== null) return own;
+  if (machine === 'scheduling') {
+    // An attempt is told once its result is known. Until then, its pod stays in the queue.
+    const attempt = coming.find(({ kind }) => kind === 'filter');
+    const pod = sentence.details?.arrivingPod ?? attempt?.details?.pod;
+    if (pod) return followCaption(machine, { ...current, kind: 'queue', details: { pod } });
+  }
+  return current.countdown ? null : { eventCount: sentence.eventCount };
 }
 
 export function followFiring({ subject, eventCount, target }: Firing): Focus {
