@@ -1,6 +1,7 @@
 /** The statechart, the tries and the bar around a home picture that has little room. */
 
 import type { Page } from '@playwright/test';
+import { COMPONENT_TRIES } from '../../src/features/workspace/componentTries';
 import { expect, expectAccessible, open, test } from './support/test';
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
@@ -53,4 +54,44 @@ test('the terminal’s button stays after a touch that has no command', async ({
   await expect(page.locator('.latest-command.in-words')).toBeVisible();
   await button(page, 'Open the terminal').click();
   await expect(page.getByRole('tabpanel', { name: 'Terminal' })).toBeVisible();
+});
+
+for (const link of ['first-election?t=3s', 'feasible?step=4'])
+  test(`on a phone, the row of states of ${link} unfolds`, async ({ page }) => {
+    await page.setViewportSize({ width: 390, height: 664 });
+    await open(page, `#/s/${link}&lang=en`);
+    await expect(page.locator('.state-row')).toBeInViewport({ ratio: 0.99 });
+    await button(page, 'Statechart').click();
+    await expect(page.locator('.folded-chart')).toBeInViewport({ ratio: 0.99 });
+    await page.keyboard.press('Escape');
+    await expect(page.locator('.state-row')).toBeVisible();
+  });
+
+test('on a phone, each try is one line', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  for (const lang of ['en', 'ko']) {
+    await open(page, `#/s/try-cluster?lang=${lang}&p=gates`);
+    const texts = Object.values(COMPONENT_TRIES).flatMap(({ tries }) =>
+      tries.map(({ text }) => text[lang]),
+    );
+    const wrapped = await page.locator('[data-try][aria-current] > span').evaluate(
+      (span, all) =>
+        all.filter((text) => {
+          span.firstChild.nodeValue = text;
+          return span.clientHeight > 20;
+        }),
+      texts,
+    );
+    expect(wrapped).toEqual([]);
+  }
+});
+
+test('on a low laptop, the drawings of Details are whole', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 640 });
+  for (const panel of ['scheduler', 'pipeline', 'controllers', 'cloud']) {
+    await open(page, `#/s/try-cluster?lang=en&p=${panel}`);
+    await expect(page.locator(`[data-panel="${panel}"] svg:has(text)`).first()).toBeInViewport({
+      ratio: 0.995,
+    });
+  }
 });

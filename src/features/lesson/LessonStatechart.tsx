@@ -6,12 +6,15 @@
 import './lessonStatechart.css';
 import type { ReactElement } from 'react';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { useSize } from '../../hooks/useSize';
 import type { SceneFrame } from '../../player/sceneTiming';
+import type { Size } from '../../scenario/panel';
 import type { LessonStep } from '../../scenario/types';
 import { cutPath, type Firing, type FoldedChartView } from '../../sim/kube/contract/foldedChart';
 import { FoldedChart } from '../../views/charts/folded/FoldedChart';
 import { RunningChart } from '../../views/charts/folded/RunningChart';
 import { MIN_CHART_HEIGHT, StateRow } from '../../views/charts/folded/StateRow';
+import { CompanionRow } from '../workspace/CompanionRow';
 import { useLessonContext, useLessonPlaybackState } from './lessonContext';
 import type { StatechartArea } from './lessonLayout';
 
@@ -20,6 +23,24 @@ export default function LessonStatechart({
 }: {
   readonly area: StatechartArea;
 }): ReactElement {
+  const { x, y, width, height, placement } = area;
+  return (
+    <div className={`lesson-statechart ${placement}`} style={{ left: x, top: y, width, height }}>
+      {height < MIN_CHART_HEIGHT ? <UnfoldingChart /> : <Chart size={{ width, height }} />}
+    </div>
+  );
+}
+
+function UnfoldingChart(): ReactElement {
+  const [ref, size] = useSize<HTMLDivElement>();
+  return (
+    <CompanionRow isStatechart>
+      <div ref={ref}>{size && <Chart size={size} />}</div>
+    </CompanionRow>
+  );
+}
+
+function Chart({ size }: { readonly size: Size }): ReactElement | null {
   const { store, session } = useOrrery();
   const { lessonPlayback, lessonNavigation } = useLessonContext();
   const lesson = useOrreryState(({ run }) => run?.input.scenario.lesson) ?? [];
@@ -46,43 +67,25 @@ export default function LessonStatechart({
     return firing;
   }
 
-  const { x, y, width, height, placement } = area;
-  const style = { left: x, top: y, width, height };
-  if (frame !== null && view?.kind === 'foldedChart' && height < MIN_CHART_HEIGHT)
-    return (
-      <div className={`lesson-statechart ${placement}`} style={style}>
-        <StateRow
-          view={{ ...view, path: cutPath(view.path, getLastShownState(lesson[step], frame)) }}
-          objects={frame.objects}
-        />
-      </div>
-    );
+  if (frame === null || view?.kind !== 'foldedChart') return null;
+  const shown = { ...view, path: cutPath(view.path, getLastShownState(lesson[step], frame)) };
+  if (size.height < MIN_CHART_HEIGHT) return <StateRow view={shown} objects={frame.objects} />;
+  if (isTouched)
+    return <RunningChart machine={view.machine} instant={frame} size={size} variant={variant} />;
   return (
-    <div className={`lesson-statechart ${placement}`} style={style}>
-      {frame !== null && view?.kind === 'foldedChart' && isTouched && (
-        <RunningChart
-          machine={view.machine}
-          instant={frame}
-          size={{ width, height }}
-          variant={variant}
-        />
-      )}
-      {frame !== null && view?.kind === 'foldedChart' && !isTouched && (
-        <FoldedChart
-          view={{ ...view, path: cutPath(view.path, getLastShownState(lesson[step], frame)) }}
-          objects={frame.objects}
-          size={{ width, height }}
-          variant={variant}
-          hidesConditions={lesson.slice(step).some(({ ask }) => ask !== null)}
-          isAsking={lesson[step]?.ask != null}
-          onChooseEdge={(edgeId) => goToLastFiring(view, edgeId)}
-          onOpenWhole={() => {
-            lessonPlayback.pause();
-            session.pauseAndSeek({ at: frame.at, eventCount: frame.eventCount });
-          }}
-        />
-      )}
-    </div>
+    <FoldedChart
+      view={shown}
+      objects={frame.objects}
+      size={size}
+      variant={variant}
+      hidesConditions={lesson.slice(step).some(({ ask }) => ask !== null)}
+      isAsking={lesson[step]?.ask != null}
+      onChooseEdge={(edgeId) => goToLastFiring(view, edgeId)}
+      onOpenWhole={() => {
+        lessonPlayback.pause();
+        session.pauseAndSeek({ at: frame.at, eventCount: frame.eventCount });
+      }}
+    />
   );
 }
 

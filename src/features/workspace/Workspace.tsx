@@ -138,7 +138,7 @@ export function Workspace(props: WorkspaceProps) {
       (triesId === undefined || triesId === run.input.scenario.id),
   );
   const storyRow = useOrreryState(getStoryRow);
-  const invitedHandle = useInvitedHandle(ref, showsTries && storyRow === undefined);
+  const invitedHandle = useInvitedHandle(showsTries && storyRow === undefined);
   const isProjectedMap =
     useOrreryState(hasMap) && variant === 'projector' && (!labRules || !!slide);
   const hasBareViews = useOrreryState(
@@ -170,10 +170,12 @@ export function Workspace(props: WorkspaceProps) {
     ({ comparedBranch, view }) => comparedBranch === null && view.followed === '',
   );
   const hasRoomBeside = width >= MIN_COMPANION_WIDTHS[isMaximized ? 'alone' : 'withDock'];
-  const hasRoomBelow = showsTries && !compact && width < MIN_COMPANION_WIDTHS.alone;
   const hasStatechart = useOrreryState(
     (state) => (getAccompaniedPanel(state) ?? '') in PANEL_MACHINES,
   );
+  const isPhoneRun =
+    variant === 'article' && dockPlace === 'sheet' && hasStatechart && isSinglePicture;
+  const hasRoomBelow = !compact && (showsTries ? width < MIN_COMPANION_WIDTHS.alone : isPhoneRun);
   const companion = isReady && isSinglePicture && !labRules && (
     <RenderSlotContext value={null}>
       <Companion variant={variant} />

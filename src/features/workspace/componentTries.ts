@@ -47,7 +47,6 @@ export const COMPONENT_TRIES: Readonly<
         text: { en: 'Delete the ReplicaSet', ko: '레플리카셋 삭제하기' },
         outcome: 'replicaSetReplaced',
       },
-      // This comes last, because a broken version's ReplicaSet never gets its pods back.
       {
         text: { en: 'Release a broken version', ko: '고장 난 버전 배포하기' },
         outcome: 'rolloutStalled',

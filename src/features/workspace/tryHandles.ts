@@ -2,16 +2,17 @@
 
 import { greatest, least, sum } from 'd3-array';
 import { isLeftOut } from '../../actions/controllerSwitches';
-import { BROKEN_IMAGE } from '../../actions/sampleObjects';
+import type { Gate } from '../../actions/gateActions';
 import { hasReachedOutcome } from '../../store/captions';
 import { HOME_PICTURES } from '../../store/homePictures';
 import { getOpenedPart } from '../../store/panelSelectors';
 import { findLeader, getMembers } from '../../store/selectors';
 import type { State } from '../../store/store';
+import { isRuleOn } from '../../views/apiserver/gates/gatesModel';
 import { isAtRest } from '../playback/captionPacer';
 import { getSuggestions } from './currentTries';
 
-/** Keys of handles, or their first parts. All but the last are switches or sliders to set first. */
+/** Keys of one drawing's handles, or their first parts. All but the last are to be set first. */
 type Handles = readonly string[];
 
 /** The shipped tries, by their outcome. */
@@ -59,8 +60,8 @@ const NEXT_HANDLES: Readonly<Record<string, (state: State) => Handles>> = {
   etcdServing: (state) => aimAt('power', listMembers(state, 'stopped')[0]),
 
   bobAsked: () => ['send'],
-  bobStored: () => ['rule/authentication', 'rule/authorization', 'send'],
-  controllerRefused: () => ['rule/admission', 'increase'],
+  bobStored: (state) => [findRuleHandle(state, ['authentication', 'authorization']) ?? 'send'],
+  controllerRefused: (state) => [findRuleHandle(state, ['admission']) ?? 'increase'],
 
   workLeftUndone: (state) => [findLeftOutHandle(state) ? 'release' : 'leave/replicaSet'],
   // These two need the controller that the first try has left out.
@@ -68,9 +69,8 @@ const NEXT_HANDLES: Readonly<Record<string, (state: State) => Handles>> = {
   replicaSetReplaced(state) {
     const sets = [...state.instant.objects.values()]
       .filter((view) => view.kind === 'workload')
-      .filter(({ type, wanted }) => type === 'ReplicaSet' && wanted > 0);
-    const isBroken = sets.some(({ image }) => image === BROKEN_IMAGE);
-    return [findLeftOutHandle(state) ?? (isBroken ? 'release' : `delete/${sets[0]?.id}`)];
+      .filter(({ type }) => type === 'ReplicaSet');
+    return [findLeftOutHandle(state) ?? `delete/${greatest(sets, ({ wanted }) => wanted)?.id}`];
   },
 
   machineJoined: () => ['add-machine'],
@@ -142,6 +142,12 @@ function listReadyNodes({ instant }: State) {
       isTainted,
       load: sum(pods, ({ node, milliCpu }) => (node === name ? Math.max(1, milliCpu) : 0)),
     }));
+}
+
+/** The switch of the first of these rules that is off. */
+function findRuleHandle({ instant }: State, gates: readonly Gate[]): string | undefined {
+  const gate = gates.find((name) => !isRuleOn(name, instant.objects));
+  return gate && `rule/${gate}`;
 }
 
 /** The switch of a controller that a release needs, and that is left out. */

@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 
-/** A visitor who only ever presses what has the halo gets every try ticked. */
+/** A visitor who only ever presses what has the halo gets every try ticked, and the statechart follows. */
 
 import { expect, test, vi } from 'vitest';
 import { isAtRest } from '../../../../src/features/playback/captionPacer';
@@ -19,22 +19,33 @@ function measure(element: Element): Size {
   return { width: 1_440, height: 750 };
 }
 
-/** Returns a function that lets every running interval elapse once. */
-function stubIntervals(): () => void {
-  const callbacks = new Set<() => void>();
-  vi.stubGlobal('setInterval', (callback: () => void) => callbacks.add(callback) && callback);
-  vi.stubGlobal('clearInterval', (callback: () => void) => callbacks.delete(callback));
-  return () => {
-    for (const callback of callbacks) callback();
-  };
-}
-
 function operate(handle: Element): void {
   if (handle instanceof HTMLButtonElement) handle.click();
   else {
     const key = handle.getAttribute('role') === 'slider' ? 'End' : 'Enter';
     handle.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true }));
   }
+}
+
+async function openPage(link: string) {
+  const app = await openPlayedApp(`#/s/${link}`);
+  changeView(app.store, { reducedMotion: true, rate: 5 });
+  vi.stubGlobal('requestAnimationFrame', (callback: () => void) => setTimeout(callback));
+  const { container, perform } = await mountPage(<Workspace />, app, [app], measure);
+  function findInvited(): Element | null | undefined {
+    expect(container.querySelectorAll(HALO).length).toBeLessThan(2);
+    return container.querySelector(HALO)?.closest('[data-handle]');
+  }
+  async function watchStory(): Promise<Element | null | undefined> {
+    await perform(() => {
+      app.session.play();
+      return app.playUntil(isAtRest);
+    });
+    return findInvited();
+  }
+  const press = (key: string, index = 0) =>
+    perform(() => operate(container.querySelectorAll(`[data-handle^="${key}"]`)[index]));
+  return { app, container, perform, press, findInvited, watchStory };
 }
 
 test.each([
@@ -49,26 +60,10 @@ test.each([
   ['try-cluster?p=provider', 'add-machine destroy outage add-service'],
   ['try-cluster?p=placement', 'increase taint increase cpu add-pod'],
 ])('the halo leads through %s: %s', async (link, verbs) => {
-  const app = await openPlayedApp(`#/s/${link}`);
-  changeView(app.store, { reducedMotion: true, rate: 5 });
-  const passPause = stubIntervals();
-  vi.stubGlobal('requestAnimationFrame', (callback: () => void) => setTimeout(callback));
-  const { container, perform } = await mountPage(<Workspace />, app, [app], measure);
-  async function findInvited(): Promise<Element | null | undefined> {
-    await perform(passPause);
-    return container.querySelector(HALO)?.closest('[data-handle]');
-  }
-  async function watchStory(): Promise<Element | null | undefined> {
-    await perform(() => {
-      app.session.play();
-      return app.playUntil(isAtRest);
-    });
-    return findInvited();
-  }
-
+  const { container, perform, findInvited, watchStory } = await openPage(link);
   const pressed: string[] = [];
   while (pressed.length < MAX_PRESSES) {
-    const handle = (await findInvited()) ?? (await watchStory());
+    const handle = findInvited() ?? (await watchStory());
     if (!handle) break;
     pressed.push(handle.getAttribute('data-handle'));
     await perform(() => operate(handle));
@@ -76,3 +71,40 @@ test.each([
   expect(container.querySelectorAll('[data-done="true"]').length, pressed.join()).toBe(3);
   expect(pressed.map((key) => key.split('/')[0]).join(' ')).toBe(verbs);
 });
+
+test.each([
+  ['old', 0],
+  ['new', 1],
+])('after a broken release, deleting the %s ReplicaSet ticks its try', async (_, index) => {
+  const { container, press, watchStory } = await openPage('try-cluster?p=loops');
+  await press('break');
+  await watchStory();
+  const item = container.querySelector('[data-try="replicaSetReplaced"]');
+  expect(item.getAttribute('data-done')).toBe('false');
+  await press('delete/replicaset/', index);
+  await watchStory();
+  expect(item.getAttribute('data-done')).toBe('true');
+});
+
+test.each([
+  ['placement', 'add-pod', 'scheduling queue'],
+  ['placement', 'increase', 'scheduling queue'],
+  ['loops', 'release', 'deployment wait'],
+  ['provider', 'add-machine', 'cloudNode wait'],
+])(
+  'in %s, the statechart does not run ahead of the sentences of %s',
+  async (panel, key, expected) => {
+    const { app, container, perform, press, watchStory } = await openPage(`try-cluster?p=${panel}`);
+    await press(key);
+    await watchStory();
+    const { list } = app.store.getState().captions;
+    const story = list.slice(list.findIndex(({ actor }) => actor === 'user') + 1);
+    const next = story.find(({ kind, sentence }) =>
+      panel === 'placement' ? kind === 'filter' : sentence,
+    );
+    await perform(() => app.session.pauseAndSeek({ eventCount: next.eventCount - 1 }));
+    const chart = container.querySelector('[data-statechart]');
+    const state = chart.querySelector('[data-token-state]')?.getAttribute('data-token-state');
+    expect(`${chart.getAttribute('data-statechart')} ${state}`).toBe(expected);
+  },
+);
