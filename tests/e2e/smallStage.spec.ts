@@ -67,6 +67,27 @@ for (const link of ['first-election?t=3s', 'feasible?step=4'])
     await expect(page.locator('.state-row')).toBeVisible();
   });
 
+test('in a zoomed window, a lesson and the playground have their statecharts', async ({ page }) => {
+  await page.setViewportSize({ width: 720, height: 400 });
+  await open(page, '#/s/feasible?step=4&lang=en');
+  await button(page, 'Statechart').click();
+  await expect(page.locator('.folded-chart')).toBeInViewport({ ratio: 0.99 });
+  await open(page, '#/s/playground?lang=en');
+  await page.getByRole('tab', { name: 'Statechart' }).click();
+  await expect(page.locator('#dock .folded-chart')).toBeVisible();
+});
+
+test('on a phone, a lab’s terminal grows for a long output', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await open(page, '#/lab/pending-pods?lang=en');
+  await page.locator('.workspace-turn').click();
+  await page.locator('[data-console] textarea').fill('kubectl describe pods');
+  await page.keyboard.press('Enter');
+  const terminal = page.getByRole('tabpanel', { name: 'Terminal' });
+  await expect(terminal).toContainText('FailedScheduling');
+  expect((await terminal.boundingBox())?.height).toBeGreaterThan(300);
+});
+
 test('on a phone, each try is one line', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 664 });
   for (const lang of ['en', 'ko']) {

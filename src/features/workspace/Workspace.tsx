@@ -182,7 +182,8 @@ export function Workspace(props: WorkspaceProps) {
     </RenderSlotContext>
   );
   const isCompanionOnStage = hasRoomBeside || hasRoomBelow;
-  const isCompanionInDock = !isCompanionOnStage && hasStatechart && dockPlace === 'side';
+  const isCompanionInDock =
+    !isCompanionOnStage && hasStatechart && dockPlace !== 'strip' && variant !== 'article';
   // An embedded page has no dock for a card's details.
   const hasCards = showsTries && isMaximized && !compact && isSinglePicture;
   const Main = isNested ? 'div' : 'main';
