@@ -62,7 +62,7 @@ for (const link of ['first-election?t=3s', 'feasible?step=4'])
     await open(page, `#/s/${link}&lang=en`);
     await expect(page.locator('.state-row')).toBeInViewport({ ratio: 0.99 });
     await button(page, 'Statechart').click();
-    await expect(page.locator('.folded-chart')).toBeInViewport({ ratio: 0.99 });
+    await expect(page.locator('.companion-row .folded-chart')).toBeInViewport({ ratio: 0.99 });
     await page.keyboard.press('Escape');
     await expect(page.locator('.state-row')).toBeVisible();
   });

@@ -1,11 +1,5 @@
 import './companionRow.css';
-import {
-  type KeyboardEvent,
-  type PropsWithChildren,
-  type ReactElement,
-  useRef,
-  useState,
-} from 'react';
+import { type PropsWithChildren, type ReactElement, useEffect, useRef, useState } from 'react';
 import { useWorkspaceTexts } from './texts';
 
 interface CompanionRowProps extends PropsWithChildren {
@@ -22,16 +16,20 @@ export function CompanionRow({ isStatechart, children }: CompanionRowProps): Rea
   const [isUnfolded, setUnfolded] = useState(false);
   const button = useRef<HTMLButtonElement>(null);
   const name = isStatechart ? texts.tabs.statechart : texts.table;
-  function foldOnEscape(event: KeyboardEvent<HTMLElement>): void {
-    if (event.key !== 'Escape' || !isUnfolded || event.currentTarget.querySelector('dialog'))
-      return;
-    event.stopPropagation();
-    setUnfolded(false);
-    button.current?.focus();
-  }
+  // The focus may be anywhere, because a lesson takes it from a clicked button.
+  useEffect(() => {
+    if (!isUnfolded) return;
+    function foldOnEscape(event: KeyboardEvent): void {
+      if (event.key !== 'Escape' || document.querySelector('dialog[open], .menu[open]')) return;
+      event.stopPropagation();
+      setUnfolded(false);
+      button.current?.focus();
+    }
+    document.addEventListener('keydown', foldOnEscape, true);
+    return () => document.removeEventListener('keydown', foldOnEscape, true);
+  }, [isUnfolded]);
   return (
-    // biome-ignore lint/a11y/noStaticElementInteractions: it only observes the keys of the controls inside
-    <div className="companion-row" data-unfolded={isUnfolded || undefined} onKeyDown={foldOnEscape}>
+    <div className="companion-row" data-unfolded={isUnfolded || undefined}>
       <button
         ref={button}
         type="button"

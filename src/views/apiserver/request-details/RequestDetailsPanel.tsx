@@ -215,7 +215,7 @@ const Pipeline = memo(function Pipeline(props: PipelineProps) {
 });
 
 /** Space for the scrollbar, and for the description of a clicked mark. */
-const MARGIN = { width: 12, height: 12 };
+const MARGIN = { width: 12, height: 24 };
 const MIN_CANVAS_HEIGHT = 326;
 
 function RequestPicture(props: PipelineProps & StageListInput & { onExpand: () => void }) {

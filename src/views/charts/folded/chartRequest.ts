@@ -75,7 +75,8 @@ export function followCaption(machine: FoldedChartId, caption: Caption | undefin
   if (machine === 'request')
     return { subject: String(details.request ?? ''), eventCount, upTo: kind };
   if (getControllerMachine(caption) === machine && details.controller === undefined)
-    return { eventCount };
+    // A call to the provider is told with its reply, which may already have ended the reconcile.
+    return { eventCount, ...(details.call !== undefined && { upTo: 'act' }) };
   if (machine !== 'replicaSet' && machine !== 'scheduling') return null;
   if (machine === 'replicaSet' && details.controller !== REPLICA_SET_CONTROLLER) return null;
   const subject = machine === 'scheduling' ? details.pod : details.key;

@@ -124,6 +124,9 @@ export function OpenedComponent(props: Props) {
         className="map-title-bar"
         style={{ ...place(areas.titleBar), paddingLeft: Math.max(0, frame.x - areas.titleBar.x) }}
       >
+        <h2 translate="no" data-narrow={isNarrow || undefined}>
+          {isNarrow ? component : name}
+        </h2>
         {power.length > 0 && (
           <Drawing
             className="map-drawing"
@@ -134,9 +137,6 @@ export function OpenedComponent(props: Props) {
             onSelect={onSelect}
           />
         )}
-        <h2 translate="no" data-narrow={isNarrow || undefined}>
-          {isNarrow ? component : name}
-        </h2>
         {foldsKeys && (
           <button
             type="button"
