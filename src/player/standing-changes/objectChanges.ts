@@ -1,0 +1,185 @@
+/** The standing changes that are stored in etcd: the gates' rules, and those of nodes and workloads. */
+
+import { BOB, createRuleAction, RULE_OBJECTS } from '../../actions/gateActions';
+import type { Action } from '../../actions/registry';
+import { BROKEN_IMAGE, createDeleteAction, createLabelAction } from '../../actions/sampleObjects';
+import { formatPodName, shortenPodNames } from '../../explain/podNames';
+import { isSameJson } from '../../sim/base/kernel/json';
+import { memoizeByIdentity } from '../../sim/base/kernel/memoize';
+import { getNewestStore, listMembers } from '../../sim/control-plane/etcd/members';
+import { getObjectKey } from '../../sim/kube/api/api';
+import { isReady } from '../../sim/kube/api/conditions';
+import type { Deployment, KubeObject, Node, Pod } from '../../sim/kube/api/types';
+import type { ClusterWorld } from '../../sim/kube/contract/contract';
+import { getKeysAt, toPrefixInterval } from '../../sim/kube/etcd-api/keys';
+import { parseStoredValue } from '../writeIndex';
+import { type Comparison, identify, type StandingChange } from './standingChange';
+import { changeWords, RULE_WORDS } from './texts';
+
+export function listObjectChanges(comparison: Comparison): StandingChange[] {
+  return [listRules, listNodeChanges, listWorkloadChanges].flatMap((list) => list(comparison));
+}
+
+const parse = memoizeByIdentity(({ value }: { readonly value: string }) => parseStoredValue(value));
+
+/** Leaves out the system's objects, and what etcdctl has put there that is no object. */
+function listObjects<T extends KubeObject>(world: ClusterWorld, resource: string): T[] {
+  const store = getNewestStore(listMembers(world));
+  if (store === null) return [];
+  return getKeysAt(store, toPrefixInterval(`/registry/${resource}/`), store.revision)
+    .filter(({ key }) => !key.includes('/kube-system/'))
+    .map(parse)
+    .filter(({ metadata }) => Object(metadata).uid) as unknown as T[];
+}
+
+function findSame<T extends KubeObject>(objects: readonly T[], object: T): T | undefined {
+  return objects.find((other) => getObjectKey(other) === getObjectKey(object));
+}
+
+function listRules({ start, now }: Comparison): StandingChange[] {
+  return (['authorization', 'mutation', 'admission'] as const).flatMap((gate) => {
+    const { kind, metadata } = RULE_OBJECTS[gate];
+    const resource = kind.toLowerCase();
+    const [before, after] = [listObjects(start, `${resource}s`), listObjects(now, `${resource}s`)];
+    const isSample = (object: KubeObject) => getObjectKey(object) === `default/${metadata.name}`;
+    const changes = after
+      .filter((object) => !findSame(before, object))
+      .filter((object) => gate !== 'authorization' || bindsBob(object))
+      .map((object): StandingChange => {
+        const { name, namespace } = object.metadata;
+        const isUnedited = isSameJson(
+          Object(object).spec?.hard,
+          Object(RULE_OBJECTS[gate]).spec?.hard,
+        );
+        return {
+          ...identify('rule', gate, isSample(object) ? undefined : getObjectKey(object)),
+          ...(isSample(object) && isUnedited
+            ? RULE_WORDS[gate].on
+            : changeWords.object(kind, name)),
+          component: 'apiserver',
+          reversal: createDeleteAction(`${resource}/${name}`, namespace),
+        };
+      });
+    if (before.some(isSample) && !after.some(isSample))
+      changes.push({
+        ...identify('rule', gate),
+        ...RULE_WORDS[gate].off,
+        component: 'apiserver',
+        reversal: createRuleAction(gate, true),
+      });
+    return changes;
+  });
+}
+
+function bindsBob(binding: KubeObject): boolean {
+  return [Object(binding).subjects].flat().some((subject) => subject?.name === BOB.user);
+}
+
+/** Kubelets, controllers and kubeadm set these. Only `out-of-service` is for a user to set. */
+const SYSTEM_KEY = /(^|\.)(kubernetes|k8s)\.io\/(?!out-of-service)|^topology\./;
+
+/** Maps what `kubectl taint` or `label` takes to remove each, without the dash, to what adds it. */
+function readNodeMarks(kind: 'taint' | 'label', node: Node | undefined): Map<string, string> {
+  const entries: (readonly [string, string])[] =
+    kind === 'label'
+      ? Object.entries(node?.metadata.labels ?? {}).map(([key, value]) => [key, `${key}=${value}`])
+      : (node?.spec?.taints ?? []).map(({ key, value, effect }) => [
+          `${key}:${effect}`,
+          `${key}${value ? `=${value}` : ''}:${effect}`,
+        ]);
+  return new Map(entries.filter(([key]) => !SYSTEM_KEY.test(key)));
+}
+
+function listNodeChanges({ start, now }: Comparison): StandingChange[] {
+  const usualNodes = new Map(
+    listObjects<Node>(start, 'minions').map((it) => [it.metadata.name, it]),
+  );
+  return listObjects<Node>(now, 'minions').flatMap((current) => {
+    const node = current.metadata.name;
+    const usual = usualNodes.get(node);
+    const changes: Omit<StandingChange, 'component'>[] = [];
+    if (current.spec?.unschedulable && !usual?.spec?.unschedulable)
+      changes.push({
+        ...identify('cordon', node),
+        ...changeWords.cordon(node),
+        reversal: { do: 'uncordon', node },
+      });
+    for (const kind of ['taint', 'label'] as const) {
+      const [before, after] = [readNodeMarks(kind, usual), readNodeMarks(kind, current)];
+      for (const [key, text] of new Map([...before, ...after])) {
+        if (before.get(key) === after.get(key)) continue;
+        // These actions do not overwrite, so a changed value takes one press to go and one to return.
+        const reversal: Action = { do: kind, node, changes: [after.has(key) ? `${key}-` : text] };
+        const words = changeWords[after.has(key) ? 'added' : 'removed'](kind, node, text);
+        changes.push({ ...identify(kind, node, key), ...words, reversal });
+      }
+    }
+    return changes.map((change) => ({ ...change, component: 'node' as const }));
+  });
+}
+
+function listWorkloadChanges({ start, now }: Comparison): StandingChange[] {
+  const usualDeployments = listObjects<Deployment>(start, 'deployments');
+  const allPods = listObjects<Pod>(now, 'pods');
+  return listObjects<Deployment>(now, 'deployments').flatMap((deployment) => {
+    const { name, namespace } = deployment.metadata;
+    const pods = allPods.filter(
+      ({ metadata }) =>
+        metadata.namespace === namespace &&
+        !metadata.deletionTimestamp &&
+        metadata.name.startsWith(`${name}-${metadata.labels?.['pod-template-hash']}-`),
+    );
+    return [
+      ...listBrokenImages(deployment, findSame(usualDeployments, deployment), pods),
+      ...listUnlabeledPods(deployment, pods),
+    ];
+  });
+}
+
+/** The way back is the image that still serves, or else that of the start. */
+function listBrokenImages(
+  { metadata, spec }: Deployment,
+  usual: Deployment | undefined,
+  pods: readonly Pod[],
+): StandingChange[] {
+  const { name, namespace = 'default' } = metadata;
+  const containers = spec?.template?.spec?.containers ?? [];
+  return containers.flatMap((current, i): StandingChange | [] => {
+    const getImage = (pod: Pod) => pod.spec?.containers?.[i]?.image;
+    const usualImage = usual?.spec?.template?.spec?.containers?.[i]?.image;
+    const isBroken =
+      current.image === BROKEN_IMAGE ||
+      pods.some((pod) => getImage(pod) === current.image && cannotPull(pod, current.name));
+    if (!isBroken || current.image === usualImage) return [];
+    const image = [...pods.filter(isReady).map(getImage), usualImage].find(
+      (other) => other !== current.image,
+    );
+    if (image === undefined) return [];
+    const container = containers.length === 1 ? '*' : current.name;
+    const detail = namespace === 'default' && i === 0 ? undefined : `${namespace}/${current.name}`;
+    return {
+      ...identify('brokenRelease', name, detail),
+      ...changeWords.brokenRelease(name),
+      component: 'controller-manager',
+      reversal: { do: 'setImage', object: `deployment/${name}`, namespace, container, image },
+    };
+  });
+}
+
+function cannotPull({ status }: Pod, container: string): boolean {
+  const state = status?.containerStatuses?.find(({ name }) => name === container)?.state;
+  return /Image/.test(Object(state).waiting?.reason ?? '');
+}
+
+function listUnlabeledPods({ spec }: Deployment, pods: readonly Pod[]): StandingChange[] {
+  const app = spec?.selector?.matchLabels?.app;
+  if (app === undefined) return [];
+  return pods
+    .filter(({ metadata }) => metadata.labels?.app !== app)
+    .map(({ metadata: { name, namespace = 'default' } }) => ({
+      ...identify('podLabel', name),
+      ...changeWords.podLabel(formatPodName(name, shortenPodNames([name]))),
+      component: 'controller-manager',
+      reversal: createLabelAction(namespace, name, app),
+    }));
+}

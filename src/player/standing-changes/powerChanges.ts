@@ -1,0 +1,30 @@
+/** The nodes and processes that have been switched off or paused. */
+
+import { getPowerAction } from '../../actions/powerButtons';
+import type { ProcessState } from '../../sim/kube/api/processLifecycle';
+import { getPartState, listParts, type Part } from '../captions/map/parts';
+import { type Comparison, getChangeId, identify, type StandingChange } from './standingChange';
+import { changeWords } from './texts';
+
+export function listPowerChanges({ start, now, hasMachines }: Comparison): StandingChange[] {
+  const offAtStart = new Set(listParts(start).flatMap(({ id, isOn }) => (isOn ? [] : id)));
+  const parts = listParts(now);
+  const off = parts.filter(({ id, isOn }) => !isOn && !offAtStart.has(id));
+  const isPaused = (part: Part) => getPartState<ProcessState>(now, part).status === 'paused';
+  return off.flatMap((part): StandingChange | [] => {
+    const { component, name } = part;
+    const peers = parts.filter((other) => other.component === component);
+    const isWhole =
+      component !== 'node' && peers.every((peer) => off.includes(peer) && !isPaused(peer));
+    // One static pod stops with its machine or its manifest, and has no power button of its own.
+    if (isWhole ? part !== peers[0] : hasMachines && component !== 'node') return [];
+    const target = isWhole && (hasMachines || peers.length > 1) ? component : name;
+    return {
+      ...identify('off', target),
+      ...(isWhole && { aliases: peers.map((peer) => getChangeId('off', peer.name)) }),
+      ...changeWords[isPaused(part) ? 'paused' : 'off'](target),
+      component,
+      reversal: isPaused(part) ? { do: 'resume', target } : getPowerAction(target, true),
+    };
+  });
+}

@@ -1,0 +1,208 @@
+/** The changed flags and settings of the five components, and of the cloud provider. */
+
+import {
+  CONTROLLER_IDS,
+  CONTROLLERS,
+  type ControllerId,
+  createControllerSwitch,
+  isLeftOut,
+} from '../../actions/controllerSwitches';
+import type { Gate } from '../../actions/gateActions';
+import type { LocalizedText } from '../../i18n/text';
+import { SECOND } from '../../sim/base/kernel/time';
+import type { ApiServerState } from '../../sim/control-plane/apiserver/types';
+import {
+  PROVIDER_ID,
+  type ProviderState,
+} from '../../sim/control-plane/cloud-controller-manager/types';
+import { listMembers } from '../../sim/control-plane/etcd/members';
+import type { MemberState } from '../../sim/control-plane/etcd/types';
+import {
+  getSchedulerName,
+  getScoringStrategy,
+  type ProfileConfig,
+} from '../../sim/control-plane/scheduler/schedulerConfig';
+import type { SchedulerState } from '../../sim/control-plane/scheduler/types';
+import type { ControllersState } from '../../sim/kube/controller-runtime/types';
+import { type Component, getPartState, listParts } from '../captions/map/parts';
+import { type Comparison, identify, type StandingChange } from './standingChange';
+import { changeWords, RULE_WORDS } from './texts';
+
+/** One instance of a component, at the start and now. */
+interface Instance<State> {
+  readonly name: string;
+  readonly before: State;
+  readonly after: State;
+}
+
+export function listSettingChanges(comparison: Comparison): StandingChange[] {
+  const { start, now, hasMachines } = comparison;
+  // A static pod has no flags to compare until it has run.
+  const parts = listParts(start).filter(({ isOn }) => isOn || !hasMachines);
+  const listInstances = <State>(component: Component): Instance<State>[] =>
+    parts
+      .filter((part) => part.component === component)
+      .map((part) => ({
+        name: part.name,
+        before: getPartState<State>(start, part),
+        after: getPartState<State>(now, part),
+      }));
+  const changes = [
+    ...CONTROLLER_IDS.flatMap((id) =>
+      listInstances<ControllersState>(CONTROLLERS[id].manager).flatMap((it) => listLeftOut(id, it)),
+    ),
+    ...listInstances<ApiServerState>('apiserver').flatMap(listFlags),
+    ...listInstances<SchedulerState>('scheduler').flatMap(listStrategies),
+    ...listInstances<MemberState>('etcd').flatMap((it) => listRaftOptions(it, listMembers(now))),
+    ...listCloudTerms(comparison),
+  ];
+  // Replicas with the same change have one mark.
+  return [...new Map(changes.map((change) => [change.id, change])).values()];
+}
+
+function getTitle(id: ControllerId): LocalizedText {
+  if (id === 'garbageCollector') return { en: 'Garbage collector', ko: '가비지 수집기' };
+  const { en, ko } = CONTROLLERS[id].title;
+  return { en: en.charAt(0).toUpperCase() + en.slice(1), ko };
+}
+
+function listLeftOut(
+  id: ControllerId,
+  { before, after }: Instance<ControllersState>,
+): StandingChange[] {
+  const flag = after.line.controllers;
+  if (!isLeftOut(id, flag) || isLeftOut(id, before.line.controllers)) return [];
+  return [
+    {
+      ...identify('leftOut', id),
+      ...changeWords.leftOut(getTitle(id)),
+      component: CONTROLLERS[id].manager,
+      reversal: createControllerSwitch(id, flag),
+    },
+  ];
+}
+
+const RULE_FLAGS: Readonly<Record<string, Gate>> = {
+  'token-auth-file': 'authentication',
+  'allow-privileged': 'validation',
+};
+/** The flags on the cards of the entrance and the gates. Those of one group change together. */
+const FLAG_GROUPS = [
+  ['token-auth-file'],
+  ['allow-privileged'],
+  ['bind-address'],
+  ['tls-cert-file', 'tls-private-key-file'],
+  ['cors-allowed-origins'],
+  ['anonymous-auth'],
+  ['authorization-mode'],
+  ['disable-admission-plugins'],
+] as const;
+const FLAG_DEFAULTS: Readonly<Record<string, string>> = {
+  'allow-privileged': 'false',
+  'bind-address': '0.0.0.0',
+  'anonymous-auth': 'true',
+};
+
+function listFlags({ before, after }: Instance<ApiServerState>): StandingChange[] {
+  return FLAG_GROUPS.flatMap((group): StandingChange | [] => {
+    const [name] = group;
+    const [usual, value] = [before, after].map(
+      ({ machine }) => machine.flags[name] || FLAG_DEFAULTS[name],
+    );
+    if (value === usual) return [];
+    const set = Object.fromEntries(group.map((flag) => [flag, before.machine.flags[flag] ?? null]));
+    const common = { component: 'apiserver', reversal: { do: 'flags', set } } as const;
+    const gate = RULE_FLAGS[name];
+    const state = value === FLAG_DEFAULTS[name] ? 'off' : 'on';
+    if (gate) return { ...identify('rule', gate), ...RULE_WORDS[gate][state], ...common };
+    const isSelfSigned = name === 'tls-cert-file' && value === undefined;
+    const words = isSelfSigned ? changeWords.selfSigned : changeWords.flag(name, value);
+    return { ...identify('flag', name), ...words, ...common };
+  });
+}
+
+function listStrategies({ name, before, after }: Instance<SchedulerState>): StandingChange[] {
+  const getStrategy = (config: ProfileConfig) =>
+    getScoringStrategy(config).type ?? 'LeastAllocated';
+  return before.file.profiles.flatMap((usual, i): StandingChange | [] => {
+    const [profile, strategy] = [getSchedulerName(usual), getStrategy(usual)];
+    const current = after.file.profiles.find((other) => getSchedulerName(other) === profile);
+    if (current === undefined || getStrategy(current) === strategy) return [];
+    const target = name.startsWith('kube-scheduler-') ? 'scheduler' : name;
+    return {
+      ...identify('strategy', target, i === 0 ? undefined : profile),
+      ...changeWords.strategy(getStrategy(current)),
+      component: 'scheduler',
+      reversal: { do: 'reconfigure', target, profile, strategy },
+    };
+  });
+}
+
+function listRaftOptions(
+  { before, after }: Instance<MemberState>,
+  members: readonly MemberState[],
+): StandingChange[] {
+  const getTimeout = ({ config }: MemberState) => config.raft.electionTick * config.tick;
+  const { preVote } = before.config.raft;
+  const restart = members.flatMap(({ status, config }) =>
+    status === 'running' ? config.name : [],
+  );
+  const changes: StandingChange[] = [];
+  if (getTimeout(after) !== getTimeout(before))
+    changes.push({
+      ...identify('timeout', 'etcd'),
+      ...changeWords.timeout(getTimeout(after) / SECOND),
+      component: 'etcd',
+      reversal: { do: 'electionTimeout', to: getTimeout(before) },
+    });
+  if (after.config.raft.preVote !== preVote)
+    changes.push({
+      ...identify('preVote', 'etcd'),
+      ...changeWords.preVote(!preVote),
+      component: 'etcd',
+      reversal: { do: 'set', rule: 'preVote', to: preVote, target: null, restart },
+    });
+  return changes;
+}
+
+const LIMITED_RESOURCES = ['routes', 'loadBalancers', 'volumes'] as const;
+
+function listCloudTerms({ start, now }: Comparison): StandingChange[] {
+  const [before, after] = [start, now].map(
+    ({ entities }) => (entities.get(PROVIDER_ID)?.state as ProviderState | undefined)?.terms,
+  );
+  if (before === undefined || after === undefined) return [];
+  const changes: Omit<StandingChange, 'component'>[] = [];
+  if (after.outage && !before.outage)
+    changes.push({
+      ...identify('outage', 'cloud'),
+      ...changeWords.outage,
+      reversal: { do: 'cloud', outage: false },
+    });
+  if (after.latency > before.latency)
+    changes.push({
+      ...identify('slow', 'cloud'),
+      ...changeWords.slowCloud,
+      reversal: { do: 'cloud', latency: before.latency },
+    });
+  for (const resource of LIMITED_RESOURCES) {
+    const [usual, limit] = [before.quota[resource] ?? null, after.quota[resource] ?? null];
+    if (limit !== usual)
+      changes.push({
+        ...identify('cloudQuota', resource),
+        ...changeWords.cloudQuota(resource, limit),
+        reversal: { do: 'cloud', quota: { [resource]: usual } },
+      });
+  }
+  for (const resource of ['machines', ...LIMITED_RESOURCES] as const) {
+    const usual = before.rights[resource] ?? 'granted';
+    const right = after.rights[resource] ?? 'granted';
+    if (right !== usual)
+      changes.push({
+        ...identify('cloudRights', resource),
+        ...changeWords.cloudRights(resource, right),
+        reversal: { do: 'cloud', rights: { [resource]: usual } },
+      });
+  }
+  return changes.map((change) => ({ ...change, component: 'cloud-controller-manager' }));
+}

@@ -1,0 +1,69 @@
+/** A standing change is a state that a handle can set and unset, and that differs from the start. */
+
+import type { Action } from '../../actions/registry';
+import type { LocalizedText } from '../../i18n/text';
+import type { ClusterWorld } from '../../sim/kube/contract/contract';
+import type { Component } from '../captions/map/parts';
+
+/** Each comment has examples of the kind's subject. */
+export const CHANGE_KINDS = [
+  'off', // node-a, e1, scheduler
+  'cut', // node-a, e1, scheduler
+  'leftOut', // endpointSlice
+  'rule', // admission
+  'flag', // bind-address
+  'outage', // cloud
+  'cloudQuota', // loadBalancers
+  'cloudRights', // machines
+  'slow', // etcd, cloud
+  'timeout', // etcd
+  'preVote', // etcd
+  'strategy', // scheduler
+  'cordon', // node-a
+  'taint', // node-a
+  'label', // node-a
+  'podLabel', // a pod's name
+  'brokenRelease', // shop
+] as const;
+
+export type ChangeKind = (typeof CHANGE_KINDS)[number];
+
+export interface StandingChange {
+  readonly id: string;
+  readonly kind: ChangeKind;
+  readonly subject: string;
+  /** Other IDs that mean this change, such as `off/e1` for `off/etcd`. */
+  readonly aliases?: readonly string[];
+  /** For `node`, the subject is the node's name. */
+  readonly component: Component;
+  readonly text: LocalizedText;
+  /** For a small mark on the component or node itself. */
+  readonly shortText: LocalizedText;
+  readonly reversal: Action;
+}
+
+export interface Comparison {
+  readonly start: ClusterWorld;
+  readonly now: ClusterWorld;
+  /** The control plane runs on machines, as kubeadm's does. */
+  readonly hasMachines: boolean;
+}
+
+export function getChangeId(kind: ChangeKind, subject: string): string {
+  return `${kind}/${subject}`;
+}
+
+/** `detail` tells apart several changes of one subject, such as a node's taints. */
+export function identify(
+  kind: ChangeKind,
+  subject: string,
+  detail?: string,
+): Pick<StandingChange, 'id' | 'kind' | 'subject' | 'aliases'> {
+  const id = getChangeId(kind, subject);
+  if (detail === undefined) return { id, kind, subject };
+  return { id: `${id}/${detail}`, kind, subject, aliases: [id] };
+}
+
+export function isNamedBy({ id, aliases = [] }: StandingChange, ids: readonly string[]): boolean {
+  return [id, ...aliases].some((name) => ids.includes(name));
+}

@@ -1,0 +1,138 @@
+/** The words of the standing changes. Each has a whole text, and a short one for a small mark. */
+
+import { type Gate, MAX_PODS } from '../../actions/gateActions';
+import type { LocalizedText } from '../../i18n/text';
+import type { StandingChange } from './standingChange';
+
+type Words = Pick<StandingChange, 'text' | 'shortText'>;
+
+function words(text: LocalizedText, shortText = text): Words {
+  return { text, shortText };
+}
+
+function verbatim(text: string): LocalizedText {
+  return { en: text, ko: text };
+}
+
+function describeState(name: string, { en, ko }: LocalizedText): Words {
+  const text = { en: `${name} is ${en}`, ko: `${name} ${ko}` };
+  return words(text, { ...text, en: `${name} ${en}` });
+}
+
+function shortenFlag(name: string, value: string): LocalizedText {
+  if (name === 'disable-admission-plugins') return { en: `${value} off`, ko: `${value} 끔` };
+  if (name === 'cors-allowed-origins') return verbatim('CORS');
+  return verbatim(name === 'authorization-mode' ? value : `--${name}`);
+}
+
+export const RULE_WORDS: Readonly<Record<Gate, Readonly<Record<'on' | 'off', Words>>>> = {
+  authentication: {
+    on: words({ en: 'Token file is read', ko: '토큰 파일 사용' }),
+    off: words({ en: 'No token file', ko: '토큰 파일 없음' }),
+  },
+  authorization: {
+    on: words(
+      { en: 'Bob may create pods', ko: 'Bob 파드 생성 허용' },
+      { en: 'Bob’s role', ko: 'Bob의 롤' },
+    ),
+    off: words({ en: 'Bob lost his role', ko: 'Bob의 롤 없음' }),
+  },
+  mutation: {
+    on: words({ en: 'Default CPU request', ko: '기본 CPU 요청' }, verbatim('LimitRange')),
+    off: words({ en: 'No LimitRange', ko: 'LimitRange 없음' }),
+  },
+  validation: {
+    on: words({ en: 'Privileged allowed', ko: '특권 파드 허용' }),
+    off: words({ en: 'No privileged pods', ko: '특권 파드 금지' }),
+  },
+  admission: {
+    on: words(
+      { en: `At most ${MAX_PODS} pods`, ko: `파드 최대 ${MAX_PODS}개` },
+      { en: 'Quota', ko: '쿼터' },
+    ),
+    off: words({ en: 'No quota', ko: '쿼터 없음' }),
+  },
+};
+
+const RESOURCES = {
+  machines: { en: 'machines', ko: '머신' },
+  routes: { en: 'routes', ko: '라우트' },
+  loadBalancers: { en: 'load balancers', ko: '로드밸런서' },
+  volumes: { en: 'disks', ko: '디스크' },
+};
+const RIGHTS = { granted: '허용', denied: '거부', hidden: '숨김' };
+const NODE_MARKS = { taint: '테인트', label: '레이블' };
+
+export const changeWords = {
+  off: (name: string) => describeState(name, { en: 'off', ko: '꺼짐' }),
+  paused: (name: string) => describeState(name, { en: 'paused', ko: '일시 정지' }),
+  cutOff: (name: string) => describeState(name, { en: 'cut off', ko: '끊김' }),
+  partlyCut: (name: string) => describeState(name, { en: 'partly cut', ko: '일부 끊김' }),
+  cutWire: (from: string, to: string) => describeState(`${from}–${to}`, { en: 'cut', ko: '끊김' }),
+  partition: words({ en: 'Network is split', ko: '네트워크 분할' }, { en: 'Split', ko: '분할' }),
+  leftOut: ({ en, ko }: LocalizedText) =>
+    words({ en: `${en} is left out`, ko: `${ko} 빠짐` }, { en: `${en} out`, ko: `${ko} 빠짐` }),
+  object: (kind: string, name: string) => words(verbatim(`${kind} ${name}`), verbatim(kind)),
+  flag: (name: string, value: string | undefined) =>
+    value === undefined
+      ? words({ en: `No --${name}`, ko: `--${name} 없음` })
+      : words(verbatim(`--${name}=${value}`), shortenFlag(name, value)),
+  selfSigned: words(
+    { en: 'Self-signed certificate', ko: '자체 서명 인증서' },
+    { en: 'Self-signed', ko: '자체 서명' },
+  ),
+  outage: words({ en: 'Cloud outage', ko: '클라우드 장애' }, { en: 'Outage', ko: '장애' }),
+  cloudQuota: (resource: keyof typeof RESOURCES, limit: number | null) =>
+    words(
+      {
+        en: `Quota of ${RESOURCES[resource].en}: ${limit ?? 'none'}`,
+        ko: `${RESOURCES[resource].ko} 쿼터: ${limit ?? '없음'}`,
+      },
+      { en: 'Cloud quota', ko: '클라우드 쿼터' },
+    ),
+  cloudRights: (resource: keyof typeof RESOURCES, right: keyof typeof RIGHTS) => {
+    const { en, ko } = RESOURCES[resource];
+    const short = { en: `${en} ${right}`, ko: `${ko} ${RIGHTS[right]}` };
+    return words({ en: `Cloud: ${short.en}`, ko: `클라우드: ${short.ko}` }, short);
+  },
+  slowCloud: words({ en: 'Slow cloud', ko: '느린 클라우드' }),
+  slowWires: words(
+    { en: 'etcd’s wires are slow', ko: 'etcd 연결 느림' },
+    { en: 'Slow wires', ko: '느린 연결' },
+  ),
+  timeout: (seconds: number) =>
+    words(
+      { en: `Election timeout ${seconds} s`, ko: `선거 타임아웃 ${seconds}초` },
+      { en: `Timeout ${seconds} s`, ko: `타임아웃 ${seconds}초` },
+    ),
+  preVote: (isOn: boolean) =>
+    words(
+      isOn ? { en: 'Pre-vote on', ko: '사전 투표 켬' } : { en: 'No pre-vote', ko: '사전 투표 끔' },
+    ),
+  strategy: (name: string) =>
+    words(
+      {
+        MostAllocated: { en: 'Packs pods', ko: '파드 집중' },
+        LeastAllocated: { en: 'Spreads pods', ko: '파드 분산' },
+      }[name] ?? verbatim(name),
+    ),
+  cordon: (node: string) =>
+    words({ en: `${node} is closed`, ko: `${node} 통제됨` }, { en: 'closed', ko: '통제됨' }),
+  added: (kind: keyof typeof NODE_MARKS, node: string, text: string) =>
+    words(verbatim(`${node}: ${text}`), { en: kind, ko: NODE_MARKS[kind] }),
+  removed: (kind: keyof typeof NODE_MARKS, node: string, text: string) =>
+    words(
+      { en: `${node}: no ${text}`, ko: `${node}: ${text} 없음` },
+      { en: `no ${kind}`, ko: `${NODE_MARKS[kind]} 없음` },
+    ),
+  podLabel: (pod: string) =>
+    words(
+      { en: `${pod} lost its label`, ko: `${pod} 레이블 없음` },
+      { en: 'Unlabeled pod', ko: '레이블 뗀 파드' },
+    ),
+  brokenRelease: (name: string) =>
+    words(
+      { en: `Broken version of ${name}`, ko: `${name}의 고장 난 버전` },
+      { en: 'Broken version', ko: '고장 난 버전' },
+    ),
+};

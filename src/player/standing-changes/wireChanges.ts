@@ -1,0 +1,122 @@
+/** The wires that have been cut or slowed. The many links of one cut are one change. */
+
+import type { Action } from '../../actions/registry';
+import { getTypicalLatency } from '../../sim/base/network/latency';
+import { parseLinkKey } from '../../sim/base/network/links';
+import { getRuleBetweenHosts } from '../../sim/base/network/state';
+import { listMembers } from '../../sim/control-plane/etcd/members';
+import { type Component, listParts } from '../captions/map/parts';
+import { type Comparison, getChangeId, identify, type StandingChange } from './standingChange';
+import { changeWords } from './texts';
+
+type Wire = readonly [string, string];
+
+interface Host {
+  readonly name: string;
+  readonly component: Component;
+}
+
+export function listWireChanges(comparison: Comparison): StandingChange[] {
+  return [...listCuts(comparison), ...listSlowWires(comparison)];
+}
+
+function listCutWires({ start, now }: Comparison): Wire[] {
+  const wires = Object.keys(now.network.cuts)
+    .filter((key) => !start.network.cuts[key])
+    .map(parseLinkKey)
+    .map(({ from, to }): Wire => (from < to ? [from, to] : [to, from]));
+  return [...new Map(wires.map((wire) => [wire.join(), wire])).values()];
+}
+
+function listHosts({ now }: Comparison): Host[] {
+  return listParts(now).map(({ id, component }) => ({
+    name: parseLinkKey(now.network.linkBetween(id, id).hostKey).from,
+    component,
+  }));
+}
+
+function reconnect(from: string, to: string | null): Action {
+  return { do: 'reconnect', from, to, oneWay: false };
+}
+
+function listCuts(comparison: Comparison): StandingChange[] {
+  const cutWires = listCutWires(comparison);
+  if (cutWires.length === 0) return [];
+  const hosts = listHosts(comparison);
+  const names = [...new Set(hosts.map(({ name }) => name))];
+  const getNames = (component: Component) =>
+    hosts.filter((host) => host.component === component).map(({ name }) => name);
+  const [servers, members] = [getNames('apiserver'), getNames('etcd')];
+  const wires = cutWires.filter((wire) => wire.every((end) => names.includes(end)));
+  const toIds = (ends: readonly string[]) => ends.map((end) => getChangeId('cut', end));
+  const place = (name: string, detail?: string) => ({
+    ...identify('cut', name, detail),
+    component: hosts.find((host) => host.name === name)?.component ?? 'etcd',
+  });
+  const getPeers = (name: string, among: readonly Wire[]) =>
+    among.flatMap(([a, b]) => (a === name ? b : b === name ? a : []));
+
+  if (comparison.now.network.groups.length > 0 && wires.length > 0) {
+    const splitsEtcd = wires.some((wire) => wire.every((end) => members.includes(end)));
+    const component = splitsEtcd ? 'etcd' : 'apiserver';
+    const split = { ...identify('cut', 'network'), aliases: toIds(['etcd', ...names]) };
+    return [{ ...split, ...changeWords.partition, component, reversal: { do: 'heal' } }];
+  }
+
+  // Reconnecting one of two isolated hosts gives the other one wire back.
+  const isAlone = (name: string) => getPeers(name, wires).length === names.length - 1;
+  const isolated = names.filter((name) =>
+    servers.includes(name) ? isAlone(name) : 2 * getPeers(name, wires).length > names.length,
+  );
+  const others = wires.filter((wire) => !wire.some((end) => isolated.includes(end)));
+  const unserved = names.filter(
+    (name) => servers.length > 0 && servers.every((it) => getPeers(name, others).includes(it)),
+  );
+  const isEtcdCut = members.length > 0 && members.every((name) => unserved.includes(name));
+  const clients = isEtcdCut
+    ? ['etcd', ...unserved.filter((it) => !members.includes(it))]
+    : unserved;
+  const server = (servers.length === 1 && servers[0]) || 'kube-apiserver';
+  const singles = others.filter(
+    (wire) => ![servers, unserved].every((group) => wire.some((end) => group.includes(end))),
+  );
+  return [
+    ...isolated.map((name) => ({
+      ...place(name),
+      ...changeWords[isAlone(name) ? 'cutOff' : 'partlyCut'](name),
+      reversal: reconnect(name, null),
+    })),
+    ...clients.map((name) => ({
+      ...place(name),
+      ...(name === 'etcd' && { aliases: toIds(members) }),
+      ...(members.includes(name) ? changeWords.cutWire(name, server) : changeWords.cutOff(name)),
+      reversal: reconnect(name, server),
+    })),
+    ...singles.map(([from, to]) => ({
+      ...place(from, to),
+      ...changeWords.cutWire(from, to),
+      aliases: toIds([from, to]),
+      reversal: reconnect(from, to),
+    })),
+  ];
+}
+
+function listSlowWires({ start, now }: Comparison): StandingChange[] {
+  const members = listMembers(now).map(({ config }) => config.name);
+  const slowed = members.flatMap((from) =>
+    members.flatMap((to) => {
+      const usual = getRuleBetweenHosts(start.network, from, to).latency;
+      const { latency } = getRuleBetweenHosts(now.network, from, to);
+      const isSlower = from !== to && getTypicalLatency(latency) > getTypicalLatency(usual);
+      return isSlower ? { ends: [from, to], usual } : [];
+    }),
+  );
+  if (slowed[0] === undefined) return [];
+  const between = [...new Set(slowed.flatMap(({ ends }) => ends))];
+  const isEverywhere =
+    getTypicalLatency(now.network.spec.latency) > getTypicalLatency(start.network.spec.latency);
+  const reversal: Action = isEverywhere
+    ? { do: 'network', latency: start.network.spec.latency }
+    : { do: 'network', latency: slowed[0].usual, between };
+  return [{ ...identify('slow', 'etcd'), ...changeWords.slowWires, component: 'etcd', reversal }];
+}
