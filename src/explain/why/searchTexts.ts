@@ -28,6 +28,10 @@ export const SEARCH_TEXTS = {
     en: `A harmless action at ${seconds} s only brought the fault to light.`,
     ko: `${seconds}초의 동작은 잘못이 아니고, 숨어 있던 문제를 드러냈을 뿐이에요.`,
   }),
+  restorer: (seconds: number) => ({
+    en: `That value was overwritten, but the action at ${seconds} s brought it back.`,
+    ko: `그 값은 다른 값으로 바뀌었지만, ${seconds}초의 동작이 되살렸어요.`,
+  }),
   needed: (seconds: number) => ({
     en: `The symptom needs the action at ${seconds} s.`,
     ko: `${seconds}초의 동작이 없으면 증상도 없어요.`,

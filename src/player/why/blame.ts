@@ -22,6 +22,8 @@ import { findPlainRestart, isPlainRestart, isScaleUp } from './restarts';
 import type { Trials } from './trials';
 
 const APPLIED_FILE = /\b(apply|create|replace)\b.* -f (\S*\/)?(?<name>\w\S*)/;
+/** A field that was switched back and forth has many earlier authors, and each costs a replay. */
+const MAX_RESTORED_EDITS = 3;
 
 /** The search for one goal. Its public fields hold what is known, also if the budget ends it early. */
 export class Blamer {
@@ -34,6 +36,8 @@ export class Blamer {
   necessary: readonly Candidate[] = [];
   /** Harmless actions without which the symptom would not have shown. */
   readonly triggers = new Set<Candidate>();
+  /** The trigger that brought the fault's value back, after another action had overwritten it. */
+  restorer: Candidate | undefined;
   /** Whether the fault has been repaired, and the success will come without further help. */
   isRecovering = false;
   /** Whether the search has run to its end. */
@@ -80,6 +84,7 @@ export class Blamer {
     const lines = this.candidates.filter((line) => !this.isAskedCommand(line));
     this.faults =
       (yield* this.findCertainFaults(lines)) ??
+      (yield* this.findRestoredFault(lines)) ??
       (yield* this.findOneFault(lines)) ??
       (yield* this.findOneFault(this.listLineParts())) ??
       (yield* this.findSeveralFaults(lines)) ??
@@ -116,6 +121,28 @@ export class Blamer {
     const restarts = edits.map((edit) => ({ ...edit, standIn: findPlainRestart(edit) }));
     if (yield* this.trials.succeedsWithout(restarts)) return false;
     return yield* this.trials.succeedsWithout([...restarts, latent]);
+  }
+
+  /**
+   * Tries the first author of a value that a rollback has brought back. Leaving out the edit between
+   * them may help as well, but only because the rollback then reaches another revision.
+   */
+  private *findRestoredFault(lines: readonly Candidate[]): Work<Candidate[] | undefined> {
+    for (const restorer of lines)
+      for (const edit of restorer.restores?.slice(-MAX_RESTORED_EDITS) ?? []) {
+        const author = lines.find((line) => isAuthorOf(line, edit));
+        // The rest of a suspected line may be the mistake, which the next step tries.
+        if (!author || this.isSuspected(author) || !this.mayBeOnlyFault(author)) continue;
+        // A rollback from a state that worked is itself the mistake.
+        if (yield* this.trials.succeedsWithout([restorer])) break;
+        if (!(yield* this.trials.succeedsWithout([author]))) continue;
+        const fault = { ...author, changes: [edit] };
+        if (yield* this.failsWithRestarts([fault])) break;
+        this.restorer = restorer;
+        this.triggers.add(restorer);
+        return [fault];
+      }
+    return undefined;
   }
 
   /** Tries the checks' suspects, and then all other actions. */

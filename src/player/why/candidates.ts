@@ -31,6 +31,8 @@ export interface Candidate {
   readonly changes: readonly Suspect[];
   /** Set if nothing that it did is still in effect. */
   readonly isUndone?: boolean;
+  /** Earlier edits that were overwritten, and whose values it has brought back, as a rollback does. */
+  readonly restores?: readonly Suspect[];
   /** If it has re-created objects or restarted a program, the actions that ended the old ones. */
   readonly deletions?: readonly SimEvent[];
 }

@@ -159,6 +159,7 @@ function describeEnd(scope: Scope, end: End) {
   const origin = toOrigin(scope, action, end);
   const seconds = Math.floor(action.at / SECOND);
   if (proof === 'unproved') return { ...base, text: SEARCH_TEXTS.suspect(seconds), origin };
+  if (end.isRestorer) return { ...base, text: SEARCH_TEXTS.restorer(seconds), origin };
   if (proof === 'trigger') return { ...base, text: SEARCH_TEXTS.trigger(seconds), origin };
   if (proof === 'necessary' && change === undefined)
     return { ...base, text: SEARCH_TEXTS.needed(seconds), origin };

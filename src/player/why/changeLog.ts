@@ -12,6 +12,7 @@ import type { ApiRequest } from '../../sim/kube/api/api';
 import type { KubeObject } from '../../sim/kube/api/types';
 import type { RequestBody } from '../../sim/kube/etcd-api/messages';
 import { createSparseIndex } from '../sparseIndex';
+import { parseStoredValue } from '../writeIndex';
 import type { Scope } from './scope';
 
 /** A write to etcd that was requested with kubectl or etcdctl. */
@@ -38,6 +39,8 @@ interface KeyEvent {
   readonly isRemoval: boolean;
   /** The first value for a creation, and the last for a removal. */
   readonly value: string | null;
+  /** For a removal, the API request that began the deletion. Another client may have finished it. */
+  readonly deletedBy: SimEvent | undefined;
 }
 
 interface ChangeLog {
@@ -50,7 +53,7 @@ interface ChangeLog {
   readonly etcdRequests: SimEvent[];
 }
 
-/** A user's write that has had no response yet. */
+/** A write that has had no response yet. */
 interface OpenWrite {
   readonly request: SimEvent;
   /** Whether the request may write this etcd key. */
@@ -58,7 +61,7 @@ interface OpenWrite {
 }
 
 const LOGGED_NOTES =
-  /^(filesChanged|unitChanged|powerChanged|processStarted|processEnded|containerStopped|alarm|answer|ended|restored)$/;
+  /^(filesChanged|unitChanged|powerChanged|processStarted|processEnded|containerStopped|alarm|answer|ended|restored|preempted)$/;
 /** The API server gives up on a request after a minute. One more second covers the network. */
 const MAX_REQUEST_MICROS = 61 * SECOND;
 
@@ -70,7 +73,9 @@ const USER_CLIENT = /^(client|kubectl)\//;
 const ROUTINE_KEY = /^\/registry\/(events|masterleases|leases\/kube-node-lease)\//;
 
 /** Whether an event can add anything to the log. The index skips all others. */
-function isLogged({ kind, from, to, notes }: SimEvent): boolean {
+function isLogged(event: SimEvent): boolean {
+  const { kind, from, to, notes } = event;
+  if (isDeleteRequest(event)) return true;
   if (kind === 'action' || USER_CLIENT.test(from) || USER_CLIENT.test(to)) return true;
   if (to === 'network' && kind !== 'timer') return true;
   return notes.some(({ reason, data }) =>
@@ -78,10 +83,20 @@ function isLogged({ kind, from, to, notes }: SimEvent): boolean {
   );
 }
 
+function isDeleteRequest({ kind, body }: SimEvent): boolean {
+  if (body.type !== 'ApiRequest' || kind !== 'message') return false;
+  const { method, path } = body as ApiRequest;
+  return method === 'DELETE' || (method === 'POST' && /\/eviction(\?|$)/.test(path));
+}
+
 interface ChangeIndex {
   readonly log: ChangeLog;
   /** By request ID. */
   readonly openWrites: Map<string, OpenWrite>;
+  /** Anybody's requests to delete or evict that may still take effect. */
+  deleteRequests: OpenWrite[];
+  /** By etcd key, the request that began a deletion which is not finished yet. */
+  readonly deletions: Map<string, SimEvent | undefined>;
   /** The latest value of each etcd key; null after a deletion. */
   readonly values: Map<string, string | null>;
   /** The highest revision that any member has stored. */
@@ -93,11 +108,18 @@ const getIndex = createSparseIndex(
   (): ChangeIndex => ({
     log: { keyEvents: [], writes: [], notes: [], deliveries: [], etcdRequests: [] },
     openWrites: new Map(),
+    deleteRequests: [],
+    deletions: new Map(),
     values: new Map(),
     revision: 0,
   }),
   (index, event) => {
     addMessage(index, event);
+    if (isDeleteRequest(event))
+      index.deleteRequests.push({
+        request: event,
+        isOwnKey: matchApiRequest(event.body as ApiRequest),
+      });
     for (const note of event.notes) {
       // A restored snapshot sets the revision back.
       if (note.reason === 'restored') index.revision = Number(note.data.revision);
@@ -136,12 +158,46 @@ function addStoredValue(index: ChangeIndex, { id, at }: SimEvent, { data }: Note
   const after = data.type === 'PUT' ? String(data.value) : null;
   if (before === after) return;
   values.set(key, after);
+  const deletedBy = trackDeletion(index, key, after, at);
   if (before === null || after === null)
-    log.keyEvents.push({ id, at, key, isRemoval: after === null, value: after ?? before });
+    log.keyEvents.push({
+      id,
+      at,
+      key,
+      isRemoval: after === null,
+      value: after ?? before,
+      deletedBy,
+    });
   for (const [requestId, { request }] of openWrites)
     if (at - request.at > MAX_REQUEST_MICROS) openWrites.delete(requestId);
   const writer = [...openWrites.values()].findLast(({ isOwnKey }) => isOwnKey(key));
   if (writer) log.writes.push({ id, request: writer.request.id, before, after });
+}
+
+/** Returns the request that began a key's deletion, if its new value is terminating or null. */
+function trackDeletion(
+  index: ChangeIndex,
+  key: string,
+  value: string | null,
+  at: Micros,
+): SimEvent | undefined {
+  const { deletions } = index;
+  const isTerminating = value?.includes('"deletionTimestamp":"');
+  let request = deletions.get(key);
+  const hasBegun = deletions.delete(key);
+  if (value !== null && !isTerminating) return undefined;
+  if (!hasBegun) {
+    index.deleteRequests = index.deleteRequests.filter(
+      (it) => at - it.request.at <= MAX_REQUEST_MICROS,
+    );
+    const isByEtcdctl = [...index.openWrites.values()].some(
+      (it) => it.request.body.type === 'Request' && it.isOwnKey(key),
+    );
+    if (!isByEtcdctl)
+      request = index.deleteRequests.findLast(({ isOwnKey }) => isOwnKey(key))?.request;
+  }
+  if (isTerminating) deletions.set(key, request);
+  return request;
 }
 
 /** Returns a test for the etcd keys that an API request may write. */
@@ -175,4 +231,20 @@ export function readLog<List extends keyof ChangeLog>(
 ): ChangeLog[List] {
   const entries: readonly { readonly id: EventId }[] = getIndex(history).log[list];
   return entries.filter(({ id }) => id < eventCount) as ChangeLog[List];
+}
+
+/** The creation or the removal of an object in etcd. */
+export interface ExistenceChange extends Omit<KeyEvent, 'value'> {
+  readonly object: KubeObject;
+}
+
+/** Returns the creations and removals of all objects with this name, earliest first. */
+export function listExistenceChanges(scope: Scope, name: string): ExistenceChange[] {
+  return readLog(scope, 'keyEvents')
+    .filter(({ key }) => key.endsWith(`/${name}`))
+    .flatMap(({ value, ...event }) => {
+      const object: Partial<KubeObject> = parseStoredValue(value);
+      const isObject = typeof object.kind === 'string' && object.metadata;
+      return isObject ? { ...event, object: object as KubeObject } : [];
+    });
 }

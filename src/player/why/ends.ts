@@ -24,6 +24,8 @@ export interface End extends Suspect {
   readonly isHidden?: boolean;
   /** Set for each side of a mismatch that no replay can test. Neither is blamed. */
   readonly isSide?: boolean;
+  /** Set for a trigger that brought an overwritten value back. */
+  readonly isRestorer?: boolean;
 }
 
 export const getSuspects = memoizeByIdentity((root: Finding): Required<Suspects> => {
@@ -59,7 +61,10 @@ export function listEnds(root: Finding, blamer: Blamer): End[] {
   const proved = listProved(blamer);
   const triggers = [...blamer.triggers]
     .filter((trigger) => !proved.includes(trigger))
-    .map((trigger) => toEnd(root, trigger, 'trigger'));
+    .map((trigger) => ({
+      ...toEnd(root, trigger, 'trigger'),
+      isRestorer: trigger === blamer.restorer,
+    }));
   const inputs = proved.flatMap((fault) => blamer.listNewInputs(fault));
   const otherSide = [...getSuspects(root).otherSide, ...inputs].filter(
     (side) => !proved.some((fault) => isAuthorOf(fault, side)),
@@ -72,7 +77,8 @@ export function listEnds(root: Finding, blamer: Blamer): End[] {
   if (proved.length > 0) return [...listProvedEnds(root, proved, blamer.goal.roots), ...triggers];
   if (!blamer.isFinished) return listUnprovedEnds(root);
   const observed = listObservedEnds(root, blamer);
-  if (otherSide.length === 0 || observed.length === 0) return [...observed, ...triggers];
+  const hasTwoSides = otherSide.some((side) => observed.some(({ event }) => event !== side.event));
+  if (!hasTwoSides) return [...observed, ...triggers];
   return [...[...observed, ...otherSide].map(toSide), ...triggers];
 }
 
@@ -97,7 +103,7 @@ function listProvedEnds(
     getSuspects(root).certain.some((suspect) => isAuthorOf(fault, suspect));
   return [...own, ...(takesUnclaimed ? unclaimed : [])].map((fault) => ({
     ...toEnd(root, fault, 'proved'),
-    isHidden: own.some(isCertain) && !isCertain(fault),
+    isHidden: own.some(isCertain) && !isCertain(fault) && !fault.isUndone,
   }));
 }
 

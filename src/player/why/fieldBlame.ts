@@ -87,7 +87,7 @@ function groupByEvent(changes: readonly DatedChange[]): LastingWrite[] {
   }));
 }
 
-function diffFields(before: Fields, after: Fields): FieldChange[] {
+export function diffFields(before: Fields, after: Fields): FieldChange[] {
   return [...new Set([...(before?.keys() ?? []), ...(after?.keys() ?? [])])]
     .map((field) => ({ field, before: before?.get(field), after: after?.get(field) }))
     .filter((change) => change.before !== change.after);

@@ -6,14 +6,13 @@
 import { matchKindName } from '../../sim/clients/kubectl/resourceLookup';
 import { getObjectId } from '../../sim/cluster/inspection/controller-manager/ownerChain';
 import { KINDS } from '../../sim/control-plane/apiserver/kinds';
-import { readLog } from './changeLog';
+import { listExistenceChanges, readLog } from './changeLog';
 import { findCommand } from './commands';
 import { listExpected } from './components';
 import { listCustomObjects } from './customObjects';
 import { findFailedPrograms } from './failedPrograms';
 import { groupSymptoms } from './problems';
 import type { Scope } from './scope';
-import { listExistenceChanges } from './vanished';
 
 /** The accepted names of each component. An optional suffix, `instance`, selects one replica. */
 const COMPONENTS = [

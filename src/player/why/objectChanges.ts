@@ -14,6 +14,7 @@ import { readLog, type UserWrite } from './changeLog';
 import { findObject } from './customObjects';
 import { formatObjectName, showObject } from './evidence';
 import {
+  diffFields,
   type FieldChange,
   flattenFields,
   formatChanges,
@@ -132,6 +133,27 @@ export function suspectFields(
     )
     .map((change) => narrowChange(change, fields))
     .filter(({ verb, changes }) => verb === 'deleted' || changes.length > 0);
+}
+
+/** Like `suspectFields`, but also returns the writes that were overwritten, or whose object is gone. */
+export function suspectPastFields(
+  scope: Scope,
+  subject: string,
+  fields: FieldFilter,
+): ObjectChange[] {
+  return readLog(scope, 'writes')
+    .flatMap((write) => parseWrite(write) ?? [])
+    .flatMap(({ id, event, before, after }) => {
+      if (id !== subject || after === null) return [];
+      const changes = diffFields(before && toFields(before), toFields(after));
+      const verb = before ? 'changed' : 'created';
+      const change = narrowChange(
+        { action: null, event, subject, verb, changes, before: before ?? after, after },
+        fields,
+      );
+      if (change.changes.length === 0) return [];
+      return { ...change, action: findAction(scope.history, event) ?? null, evidence: undefined };
+    });
 }
 
 /** If a change has created its object anew, returns the action that had deleted it. */

@@ -14,7 +14,7 @@ import { flattenFields } from './fieldBlame';
 import { type Finding, pickLatest } from './finding';
 import { isCreation, type ObjectChange, suspectCreation, suspectFields } from './objectChanges';
 import type { Scope } from './scope';
-import { checkVanished } from './vanished';
+import { checkDeleter, checkVanished } from './vanished';
 
 /** The paths of a pod's fields whose value is the name of a ConfigMap or a Secret. */
 export const CONFIGURATION_FIELD =
@@ -80,6 +80,7 @@ function describeMissingObject(scope: Scope, id: string, owners: readonly KubeOb
   // An ID is `KIND/NAMESPACE/NAME`, or `KIND/NAME` for a cluster-scoped object.
   const [kind = '', ...path] = id.split('/');
   const [name = '', namespace] = path.reverse();
+  const deleter = checkDeleter(scope, id);
   const namesake = scope.run.objects.find(
     (other) => other.metadata.name === name && other.kind.toLowerCase() === kind,
   );
@@ -88,6 +89,7 @@ function describeMissingObject(scope: Scope, id: string, owners: readonly KubeOb
     subject: id,
     text: joinSentences(
       WHY_TEXTS.objectMissing(`${kind}/${name}`),
+      deleter?.text,
       namesake && DEPENDENCY_TEXTS.onlyElsewhere(namesake.metadata.namespace ?? ''),
     ),
     evidence: {
@@ -98,7 +100,7 @@ function describeMissingObject(scope: Scope, id: string, owners: readonly KubeOb
     listSuspects() {
       const deletions = suspectFields(scope, [id]).filter(({ verb }) => verb === 'deleted');
       if (deletions.length > 0) return { certain: pickLatest(deletions) };
-      const vanishing = checkVanished(scope, id)?.listSuspects?.();
+      const vanishing = (deleter ?? checkVanished(scope, id))?.listSuspects?.();
       if (vanishing) return vanishing;
       const mentions = pickLatest(suspectMentions(scope, owners, name));
       const misplaced =

@@ -17,6 +17,7 @@ import { CONTROL_PLANE_ROLE } from '../../sim/kube/config/topology';
 import { checkApi } from './apiServers';
 import { checkLeader } from './clients';
 import { listExpected } from './components';
+import { withDiskPlaces } from './diskPlaces';
 import { showObject } from './evidence';
 import { collect, type Finding, isWrong, type Suspects, sortLatestFirst } from './finding';
 import { checkNode } from './nodes';
@@ -30,6 +31,7 @@ import {
 } from './objectChanges';
 import { findTolerationMismatch, suspectSimilarLabels } from './placementMismatches';
 import { escapePattern, getPodFindingId, listOwners, suspectSpec } from './podSpecs';
+import { describeNomination } from './preemption';
 import { suspectInputs } from './processChanges';
 import { findCrashedScheduler } from './schedulerPods';
 import type { Scope } from './scope';
@@ -146,6 +148,10 @@ function listCandidates(scope: Scope, pod: Pod): Candidate[] {
 
 /** Explains a pod for which the scheduler has found no node. `message` is the scheduler's own. */
 export function checkUnschedulable(scope: Scope, pod: Pod, message: string): Finding {
+  return withDiskPlaces(scope, pod, explainRefusal(scope, pod, message));
+}
+
+function explainRefusal(scope: Scope, pod: Pod, message: string): Finding {
   const owners = listOwners(scope, pod);
   // Keeps `0/3 nodes are available: …`, without the remarks that follow it.
   const quote = message
@@ -168,8 +174,7 @@ export function checkUnschedulable(scope: Scope, pod: Pod, message: string): Fin
     const text = WHY_TEXTS.podUnscheduled(pod.metadata.name);
     return { ...finding, text, causes, ...(isStuck && { listSuspects: () => ({}) }) };
   }
-  // A preemption is under way.
-  if (pod.status.nominatedNodeName) return { ...finding, endsByItself: true };
+  if (pod.status.nominatedNodeName) return describeNomination(scope, pod);
   const candidates = listCandidates(scope, pod);
   const kubeletsWithoutNode = scope
     .listKubelets()

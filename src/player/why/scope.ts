@@ -3,6 +3,7 @@
  * moment of a run, and the run's history. It also caches the checks' results for that moment.
  */
 
+import type { CommandOrigin } from '../../sim/base/kernel/corrections';
 import type { EventId, Micros } from '../../sim/base/kernel/types';
 import {
   getRunSnapshot,
@@ -31,6 +32,8 @@ export class Scope implements QueryContext {
     readonly eventCount: EventId,
     readonly at: Micros,
     private readonly checkObject: (scope: Scope, object: KubeObject) => Finding | null,
+    /** A saved `orrery why 2` keeps its exit code only if the list has the problems of its engine. */
+    readonly asker: CommandOrigin = {},
   ) {
     this.world = history.worldAt(eventCount);
     this.kube = history.input.scenario.cluster.kube;

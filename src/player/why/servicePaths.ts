@@ -13,6 +13,7 @@ import { CLUSTER_DOMAIN } from '../../sim/nodes/host/resolverConfig';
 import { readTraffic } from '../../sim/nodes/kube-proxy/users';
 import { showObject } from './evidence';
 import { collect, type Finding } from './finding';
+import { isInCluster } from './machines';
 import { suspectFields } from './objectChanges';
 import { checkRules } from './proxyRules';
 import { checkServicePort } from './references';
@@ -29,7 +30,7 @@ export function checkServicePath(scope: Scope, service: Service): Finding[] {
   );
 }
 
-/** Returns all nodes, beginning with the one whose rules routed the Service's latest request. */
+/** Returns the cluster's nodes, after the machine whose rules routed the Service's latest request. */
 function listClientNodes(scope: Scope, service: Service): string[] {
   // A request is not recorded under its Service if its node has no rule for the address.
   const latest = Object.values(readTraffic(scope.world.entities)?.services ?? {})
@@ -37,7 +38,10 @@ function listClientNodes(scope: Scope, service: Service): string[] {
     .filter(({ address }) => address.startsWith(`${service.spec.clusterIP}:`))
     .sort((a, b) => a.sentAt - b.sentAt)
     .at(-1);
-  const nodes = scope.listKubelets().map(({ spec }) => spec.name);
+  const nodes = scope
+    .listKubelets()
+    .filter((kubelet) => isInCluster(scope, kubelet))
+    .map(({ spec }) => spec.name);
   return latest ? [...new Set([latest.node, ...nodes])] : nodes;
 }
 

@@ -41,6 +41,7 @@ import { START_PATIENCE_MICROS } from './machines';
 import { checkNode } from './nodes';
 import { isEdit, type ObjectChange, suspectFields } from './objectChanges';
 import { listOwners, suspectSpec } from './podSpecs';
+import { checkPreemptor } from './preemption';
 import { checkReference } from './references';
 import type { Scope } from './scope';
 
@@ -109,13 +110,17 @@ function checkEndpoints(scope: Scope, service: Service, view: ServiceView): Find
     evidence,
   };
   // A ready pod is missing from the endpoints. The EndpointSlice controller may not run, and it
-  // skips a pod whose Node is gone.
+  // skips a pod whose Node is gone, or that is being preempted.
   if (pods.some(isReady)) {
     const lostNodes = pods
       .flatMap(({ spec }) => spec.nodeName ?? [])
       .filter((node) => scope.run.get(`node/${node}`) === undefined)
       .map((node) => checkNode(scope, node));
-    const causes = collect(checkController(scope, 'endpointslice-controller'), ...lostNodes);
+    const causes = collect(
+      checkController(scope, 'endpointslice-controller'),
+      ...lostNodes,
+      ...pods.map((pod) => checkPreemptor(scope, pod)),
+    );
     return { ...finding, causes };
   }
   // The workloads and bare pods whose pods the Service would select.

@@ -4,6 +4,7 @@
  */
 
 import { WHY_TEXTS } from '../../explain/why/texts';
+import type { CommandOrigin } from '../../sim/base/kernel/corrections';
 import { memoizeByIdentity } from '../../sim/base/kernel/memoize';
 import type { EventId, Micros } from '../../sim/base/kernel/types';
 import type { ProcessState } from '../../sim/kube/api/processLifecycle';
@@ -35,8 +36,9 @@ export function createScope(
   history: History,
   at: Micros,
   eventCount: EventId = history.getEventCountAt(at),
+  asker: CommandOrigin = {},
 ): Scope {
-  return new Scope(history, eventCount, at, checkObject);
+  return new Scope(history, eventCount, at, checkObject, asker);
 }
 
 /** The kinds that are a problem only through something else that fails because of them. */

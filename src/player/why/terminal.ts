@@ -63,7 +63,7 @@ export function answerQuestion(
     ({ at, action }) => at <= event.at && action.do === 'kubectl' && action.reveals,
   );
   const work = readInSlices(() => {
-    const scope = createScope(history, event.at, event.id);
+    const scope = createScope(history, event.at, event.id, question);
     return isWithheld(scope, reveals) ? withheld : computeAnswer(scope, question);
   });
   const answer = history.withEventsKept(() => finishWork(work));

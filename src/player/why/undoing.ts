@@ -10,7 +10,13 @@ import type { Candidate } from './candidates';
 import { readLog } from './changeLog';
 import { isUserFile, listFileWrites } from './fileChanges';
 import type { Suspect } from './finding';
-import { findEarlierDeletion, isObjectChange, listFinalEdits, narrowChange } from './objectChanges';
+import {
+  findEarlierDeletion,
+  isObjectChange,
+  listFinalEdits,
+  narrowChange,
+  suspectPastFields,
+} from './objectChanges';
 import { listRestarts } from './programs';
 import type { Scope } from './scope';
 
@@ -18,7 +24,7 @@ import type { Scope } from './scope';
 const WRITTEN_FIELD =
   /^(?!.*(kube-api-access|nodeName|clusterIP|nodePort|volumeName|controller-uid|(pv|volume)(\.beta)?\.kubernetes\.io|metadata\.(deletion|finalizers)))/;
 
-/** Sets `isUndone` and `deletions` on `candidates`, which are latest first. */
+/** Sets `isUndone`, `restores` and `deletions` on `candidates`, which are latest first. */
 export function markUndoneActions(scope: Scope, candidates: readonly Candidate[]): Candidate[] {
   const writes = [
     ...readLog(scope, 'writes').map(({ request }) => request),
@@ -42,8 +48,24 @@ export function markUndoneActions(scope: Scope, candidates: readonly Candidate[]
     const isUndone =
       candidate.changes.length === 0 &&
       (writers.has(candidate.event.id) || isStartedAgain || isPartOfRestart);
-    return joinWithDeletions(scope, { ...candidate, isUndone });
+    return joinWithDeletions(scope, {
+      ...candidate,
+      isUndone,
+      restores: listRestoredEdits(scope, candidate),
+    });
   });
+}
+
+function listRestoredEdits(scope: Scope, candidate: Candidate): Suspect[] {
+  return candidate.changes
+    .filter(isObjectChange)
+    .filter(({ verb, isRevert }) => verb === 'changed' && !isRevert)
+    .flatMap(({ subject, changes }) =>
+      suspectPastFields(scope, subject, ({ field, after }) =>
+        changes.some((change) => change.field === field && change.after === after),
+      ),
+    )
+    .filter(({ verb, event }) => verb === 'changed' && event < candidate.event.id);
 }
 
 /** Returns the events all of whose files were written again later. */

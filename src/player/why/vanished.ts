@@ -10,44 +10,32 @@ import type { EventId, Micros } from '../../sim/base/kernel/types';
 import { listRegistryEntries } from '../../sim/cluster/inspection/apiserver/objectViews';
 import { getObjectId } from '../../sim/cluster/inspection/controller-manager/ownerChain';
 import { getNewestStore, listMembers } from '../../sim/control-plane/etcd/members';
-import type { KubeObject } from '../../sim/kube/api/types';
-import { parseStoredValue } from '../writeIndex';
-import { readLog } from './changeLog';
+import { type ExistenceChange, listExistenceChanges } from './changeLog';
 import { findObject } from './customObjects';
+import { describeDeleter } from './deleters';
 import { listEtcdMembers } from './etcd';
 import { formatObjectName, showObject } from './evidence';
-import { type Finding, pickLatest } from './finding';
+import { type Finding, pickLatest, type Suspects } from './finding';
 import { describeUnmountedPath } from './mounts';
-import { suspectFields } from './objectChanges';
+import { suspectFields, suspectPastFields } from './objectChanges';
 import { suspectInputs } from './processChanges';
 import type { Scope } from './scope';
 
-/** The creation or the removal of an object in etcd. */
-interface ExistenceChange {
-  readonly id: EventId;
-  readonly at: Micros;
-  readonly key: string;
-  readonly isRemoval: boolean;
-  readonly object: KubeObject;
+/** If a component has deleted a missing object, returns the finding that says which, and why. */
+export function checkDeleter(scope: Scope, id: string): Finding | undefined {
+  return findLastChange(scope, id)?.deletedBy && checkVanished(scope, id)?.causes?.[0];
 }
 
-/** Returns the creations and removals of all objects with this name, earliest first. */
-export function listExistenceChanges(scope: Scope, name: string): ExistenceChange[] {
-  return readLog(scope, 'keyEvents')
-    .filter(({ key }) => key.endsWith(`/${name}`))
-    .flatMap(({ value, ...event }) => {
-      const object: Partial<KubeObject> = parseStoredValue(value);
-      const isObject = typeof object.kind === 'string' && object.metadata;
-      return isObject ? { ...event, object: object as KubeObject } : [];
-    });
+function findLastChange(scope: Scope, id: string): ExistenceChange | undefined {
+  const changes = listExistenceChanges(scope, id.slice(id.lastIndexOf('/') + 1));
+  return changes.findLast(({ object }) => getObjectId(object) === id);
 }
 
 /** Returns null if the object exists, or has never existed. */
 export function checkVanished(scope: Scope, id: string): Finding | null {
   if (scope.kube === null || findObject(scope, id)) return null;
   return scope.once(`vanished:${id}`, () => {
-    const changes = listExistenceChanges(scope, id.slice(id.lastIndexOf('/') + 1));
-    const lastChange = changes.findLast(({ object }) => getObjectId(object) === id);
+    const lastChange = findLastChange(scope, id);
     if (lastChange === undefined) return null;
     return {
       id: `vanished:${id}`,
@@ -60,33 +48,38 @@ export function checkVanished(scope: Scope, id: string): Finding | null {
   });
 }
 
-type Explanation = Pick<Finding, 'text' | 'listSuspects'>;
+type Explanation = Pick<Finding, 'text' | 'causes' | 'listSuspects'>;
 
 const toSeconds = (at: Micros): number => Math.floor(at / SECOND);
 
-function explainRemoval(scope: Scope, { object, at, id: event }: ExistenceChange): Explanation {
-  const [name, seconds] = [formatObjectName(object), toSeconds(at)];
+function explainRemoval(
+  scope: Scope,
+  { object, at, id: event, deletedBy }: ExistenceChange,
+): Explanation {
+  const [id, name, seconds] = [getObjectId(object), formatObjectName(object), toSeconds(at)];
   const { namespace, ownerReferences: [owner] = [] } = object.metadata;
-  const suspectDeletion = (id: string) =>
+  const suspectDeletion = (subject: string) =>
     pickLatest(
-      suspectFields(scope, [id], /deletionTimestamp$/).filter((change) => change.event < event),
+      suspectFields(scope, [subject], /deletionTimestamp$/).filter(
+        (change) => change.event < event,
+      ),
     );
-  const direct = suspectDeletion(getObjectId(object));
-  if (direct.length > 0)
-    return { text: TEXTS.deleted(name, seconds), listSuspects: () => ({ certain: direct }) };
-  const ofNamespace = suspectDeletion(`namespace/${namespace}`);
-  if (ofNamespace.length > 0)
-    return {
-      text: TEXTS.deletedWithNamespace(name, seconds),
-      listSuspects: () => ({ certain: ofNamespace }),
-    };
-  const listSuspects = () => ({
-    initial: suspectFields(scope, [object], /ttlSecondsAfterFinished|ownerReferences/),
+  const deleter = deletedBy && describeDeleter(scope, object, deletedBy);
+  // If a component has deleted it, what the user deleted was an earlier object of this name.
+  const direct = deleter ? [] : suspectDeletion(id);
+  let text = TEXTS.deleted(name, seconds);
+  if (direct.length > 0) return { text, listSuspects: () => ({ certain: direct }) };
+  const certain = suspectDeletion(`namespace/${namespace}`);
+  if (certain.length > 0) text = TEXTS.deletedWithNamespace(name, seconds);
+  else if (owner && !existedAt(scope, owner, deletedBy?.id ?? event))
+    text = TEXTS.collected(name, seconds, `${owner.kind.toLowerCase()}/${owner.name}`);
+  if (deleter === undefined) return { text, listSuspects: () => ({ certain }) };
+  const { fields, ...link } = deleter;
+  const listSuspects = (): Suspects => ({
+    certain,
+    initial: fields ? pickLatest(suspectPastFields(scope, id, fields)) : [],
   });
-  if (owner === undefined || existedAt(scope, owner, event))
-    return { text: TEXTS.deleted(name, seconds), listSuspects };
-  const ownerName = `${owner.kind.toLowerCase()}/${owner.name}`;
-  return { text: TEXTS.collected(name, seconds, ownerName), listSuspects };
+  return { text, causes: [{ ...link, id: `deleter:${id}`, listSuspects }] };
 }
 
 function existedAt(

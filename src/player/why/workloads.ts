@@ -35,6 +35,7 @@ import { suspectFields } from './objectChanges';
 import { checkCalls } from './podCalls';
 import { getPodFindingId, listOwners, suspectSpec } from './podSpecs';
 import { checkPodCause, listLaterObstacles } from './pods';
+import { checkPreemptor } from './preemption';
 import type { Scope } from './scope';
 
 /**
@@ -86,7 +87,7 @@ function listObstacles(scope: Scope, owner: WorkloadObject, shortfall: Shortfall
   const podFindings = listSamplePods(scope, owner).map((pod) => checkPod(scope, pod));
   const obstacles: Finding[] = [];
   const rootIds = new Set<string>();
-  for (const finding of collect(first, ...podFindings)) {
+  for (const finding of collect(checkPreemptor(scope, owner), first, ...podFindings)) {
     const newRoots = listRoots(finding).filter(({ id }) => !rootIds.has(id));
     if (newRoots.length > 0) obstacles.push(finding);
     for (const { id } of newRoots) rootIds.add(id);
@@ -150,13 +151,19 @@ export function checkPod(scope: Scope, pod: Pod): Finding | null {
         /(readiness|startup)Probe\.initialDelay|postStart/,
       ),
     );
-    if (!isWrong(finding)) return finding;
+    if (!isWrong(finding)) return withPreemptor(scope, pod, finding);
     const { causes = [] } = finding;
     const later = listLaterObstacles(scope, pod).filter(({ id }) =>
       causes.every((cause) => cause.id !== id),
     );
     return later.length > 0 ? { ...finding, causes: [...causes, ...later] } : finding;
   });
+}
+
+/** A pod that is only starting or ending is a problem if each pod of its workload is preempted. */
+function withPreemptor(scope: Scope, pod: Pod, finding: Finding | null): Finding | null {
+  const preemptor = checkPreemptor(scope, pod);
+  return finding && preemptor ? { ...finding, causes: [preemptor] } : finding;
 }
 
 /** Finds a pod that is Ready only because its machine, which is off, cannot report otherwise. */

@@ -5,8 +5,10 @@ import { isKubeadmFeedItem, KUBEADM_READERS } from '../../../src/explain/feed/ku
 import { KUBEADM_TEXTS } from '../../../src/explain/feed/kubeadmTexts';
 import type { NoteReader } from '../../../src/explain/feed/types';
 import { BARE_MACHINE_TEXTS } from '../../../src/explain/why/bareMachineTexts';
+import { DELETER_TEXTS } from '../../../src/explain/why/deleterTexts';
 import { DEPENDENCY_TEXTS } from '../../../src/explain/why/dependencyTexts';
 import { LOAD_TEXTS } from '../../../src/explain/why/loadTexts';
+import { PLACEMENT_TEXTS } from '../../../src/explain/why/placementTexts';
 import { SEARCH_TEXTS } from '../../../src/explain/why/searchTexts';
 import { STATUS_TEXTS } from '../../../src/explain/why/statusTexts';
 import { WHY_TEXTS } from '../../../src/explain/why/texts';
@@ -26,6 +28,8 @@ describe('a sentence of "Why?"', () => {
     plainTexts,
     TRAFFIC_TEXTS,
     LOAD_TEXTS,
+    DELETER_TEXTS,
+    PLACEMENT_TEXTS,
     STATUS_TEXTS,
     DEPENDENCY_TEXTS,
     BARE_MACHINE_TEXTS,

@@ -61,6 +61,7 @@ const CORRECTIONS = {
   leaseOfNode: { engine: 21, reason: "A kubelet with another host name renewed its Lease, and admitted pods, under its machine's original name." },
   fewerNotices: { engine: 21, reason: 'A notice was repeated for each machine, and allowing a login that works anyway got one.' },
   whyFindsMore: { engine: 21, reason: 'orrery why failed for a custom object, and for one that was gone.' },
+  whyListsEndlessPreemption: { engine: 23, reason: 'orrery why did not count an endless preemption as a problem, so asking for its number failed.' },
   pauseImage: { engine: 20, reason: 'kubeadm named pause:3.10.1 in every release.' },
   emptyTransaction: { engine: 20, reason: 'etcdctl txn without any input succeeded.' },
   laterRemovals: { engine: 20, reason: 'Programs of 1.35 to 1.37 accepted the flags that those releases removed, and kubeadm 1.37 read v1beta3.' },

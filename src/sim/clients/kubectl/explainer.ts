@@ -13,6 +13,8 @@ export interface WhyQuestion {
   readonly name: string | undefined;
   readonly namespace: string | undefined;
   readonly lang: 'en' | 'ko';
+  /** The older engine with which the command was saved. */
+  readonly engine?: number;
 }
 
 export interface WhyAnswer {

@@ -1,4 +1,4 @@
-/** Runs the histories of observations.txt, whose header gives their format, and of reports.txt. */
+/** Runs the histories of observations.txt, whose header gives their format, and of two more files. */
 
 import { readFileSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
@@ -12,6 +12,11 @@ import { testCases } from '../../../support/testCases';
 import { WhyRun } from '../../../support/whyRuns';
 
 const MANAGED = { nodes: 2, metrics: true, storage: 'local' };
+const ZONES = {
+  nodes: ['a', 'b'].map((zone) => ({ name: `node-${zone}`, zone })),
+  cloud: {},
+  storage: 'csi',
+};
 const boot = memoizeByIdentity((cluster: object) => WhyRun.boot({ cluster }));
 
 const EMPTY = {
@@ -19,7 +24,14 @@ const EMPTY = {
   nodes: [{ name: 'node01' }],
 };
 
-const HISTORIES = ['observations', 'reports']
+const TAGGED_CLUSTERS = {
+  empty: EMPTY,
+  kubeadm: CLUSTERS.kubeadm,
+  zones: ZONES,
+  single: { nodes: 1 },
+};
+
+const HISTORIES = ['observations', 'reports', 'decisions']
   .flatMap((name) =>
     readFileSync(`tests/unit/player/why/${name}.txt`, 'utf8').split('\n## ').slice(1),
   )
@@ -66,8 +78,9 @@ function expectAnswer(
 }
 
 testCases(HISTORIES, ({ title }) => !title.includes('[nightly]'))('$title', ({ title, lines }) => {
-  const ofMachines = title.includes('[empty]') ? EMPTY : CLUSTERS.kubeadm;
-  const run = boot(/\[(kubeadm|empty)\]/.test(title) ? ofMachines : MANAGED).fork();
+  const [, cluster = MANAGED] =
+    Object.entries(TAGGED_CLUSTERS).find(([tag]) => title.includes(`[${tag}]`)) ?? [];
+  const run = boot(cluster).fork();
   const mistakes: string[] = [];
   const undecided: string[] = [];
   for (const line of lines) {

@@ -52,7 +52,10 @@ function* runOrrery([command = 'help', ...args]: readonly string[], io: ToolIo):
       `this terminal has only orrery why; run orrery ${command} on your own computer`,
       USAGE_EXIT_CODE,
     );
-  const question = parseQuestion(args, io.env.LANG?.startsWith('ko') ? 'ko' : 'en');
+  const question = {
+    ...parseQuestion(args, io.env.LANG?.startsWith('ko') ? 'ko' : 'en'),
+    ...(io.engine !== undefined && { engine: io.engine }),
+  };
   // The answer covers only events before the question. The pause makes it include the events of
   // earlier commands on the same command line.
   yield { kind: 'pause', after: SETTLE_MICROS };

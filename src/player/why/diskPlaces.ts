@@ -1,0 +1,90 @@
+/** Says where the disks of an unschedulable pod are, if the scheduler refuses nodes for that. */
+
+import { PLACEMENT_TEXTS as TEXTS } from '../../explain/why/placementTexts';
+import { joinSentences } from '../../explain/why/statusTexts';
+import type { LocalizedText } from '../../i18n/text';
+import {
+  canNodeAccessVolume,
+  getPodClaims,
+  type PersistentVolume,
+  type PersistentVolumeClaim,
+} from '../../sim/kube/api/storage';
+import type { Node, Pod } from '../../sim/kube/api/types';
+import { showObject } from './evidence';
+import type { Finding } from './finding';
+import type { Scope } from './scope';
+
+const DISK_REASON =
+  /PersistentVolume's node affinity|volume node affinity|no available volume zone/;
+const TOPOLOGY_LABEL = /^(?:topology|failure-domain\.beta)\.kubernetes\.io\/(zone|region)$/;
+
+interface Disk {
+  readonly claim: string;
+  readonly volume: PersistentVolume;
+  /** The nodes that can reach it. */
+  readonly nodes: readonly Node[];
+}
+
+/** Puts a link about the disks between a pod's finding and its causes. */
+export function withDiskPlaces(scope: Scope, pod: Pod, finding: Finding): Finding {
+  if (!DISK_REASON.test(finding.quote ?? '')) return finding;
+  const all = listConfinedDisks(scope, pod);
+  const stranded = all.filter(({ nodes }) => nodes.length === 0);
+  const disks = stranded.length > 0 ? stranded : all;
+  const [first] = disks;
+  if (first === undefined) return finding;
+  const common = first.nodes
+    .filter((node) => disks.every(({ nodes }) => nodes.includes(node)))
+    .map(({ metadata }) => metadata.name);
+  const withoutNode = stranded.length > 0 ? TEXTS.noNodeThere() : TEXTS.noCommonNode();
+  const text = joinSentences(
+    ...disks.map(({ claim, volume }) => TEXTS.diskIs(claim, describePlace(volume))),
+    common.length > 0 ? TEXTS.onlyOn(common.join(', ')) : withoutNode,
+  );
+  const evidence = showObject('describe', first.volume, 'Node Affinity');
+  const { listSuspects: _, ...symptom } = finding;
+  return { ...symptom, causes: [{ ...finding, text, quote: undefined, evidence }] };
+}
+
+/** Returns the pod's bound volumes that some node cannot reach. */
+function listConfinedDisks(scope: Scope, pod: Pod): Disk[] {
+  const allNodes = scope.listObjects<Node>('Node');
+  return getPodClaims(pod).flatMap(({ key, name }) => {
+    const claim = scope.run.get<PersistentVolumeClaim>(`persistentvolumeclaim/${key}`);
+    const stored = scope.run.get<PersistentVolume>(`persistentvolume/${claim?.spec.volumeName}`);
+    if (stored === undefined) return [];
+    const volume = withLabelsAsAffinity(stored);
+    const nodes = allNodes.filter((node) => canNodeAccessVolume(node, volume));
+    return nodes.length < allNodes.length ? { claim: name, volume, nodes } : [];
+  });
+}
+
+/** An older volume gives its place in labels, where `a__b` means two zones. */
+function withLabelsAsAffinity(volume: PersistentVolume): PersistentVolume {
+  const matchExpressions = Object.entries(volume.metadata.labels ?? {})
+    .filter(([key]) => TOPOLOGY_LABEL.test(key))
+    .map(([key, value]) => ({
+      key: key.replace(TOPOLOGY_LABEL, 'topology.kubernetes.io/$1'),
+      operator: 'In' as const,
+      values: value.split('__'),
+    }));
+  if (volume.spec.nodeAffinity || matchExpressions.length === 0) return volume;
+  const nodeAffinity = { required: { nodeSelectorTerms: [{ matchExpressions }] } };
+  return { ...volume, spec: { ...volume.spec, nodeAffinity } };
+}
+
+function describePlace({ spec }: PersistentVolume): LocalizedText {
+  const terms = (spec.nodeAffinity?.required?.nodeSelectorTerms ?? []).map(
+    ({ matchExpressions = [] }) => matchExpressions,
+  );
+  const requirements = terms.flat();
+  const isOnlyBy = (label: string) =>
+    requirements.every(({ key, operator }) => key === label && operator === 'In');
+  const names = [...new Set(requirements.flatMap(({ values = [] }) => values))].join(', ');
+  if (isOnlyBy('topology.kubernetes.io/zone')) return TEXTS.inZone(names);
+  if (isOnlyBy('kubernetes.io/hostname')) return TEXTS.onNode(names);
+  const alternatives = terms.map((term) =>
+    term.map(({ key, operator, values = [] }) => `${key} ${operator} [${values}]`).join(', '),
+  );
+  return TEXTS.onNodesWith(alternatives.join(' | '));
+}
