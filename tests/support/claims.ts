@@ -10,7 +10,13 @@ import type { UserAction } from '../../src/scenario/types';
 import { observeWorld } from '../../src/sim/cluster/assembly/observer';
 import type { ClusterWorld } from '../../src/sim/kube/contract/contract';
 import { type Drawn, findMarkProblems } from './geometry';
-import { bootPicture, type Picture, type PlayedRun, playGestures } from './gestures';
+import {
+  bootPicture,
+  type Picture,
+  type PlayedRun,
+  playAcrossViews,
+  playGestures,
+} from './gestures';
 import { listSeeds } from './seeds';
 
 export interface ClaimContext extends PlayedRun {
@@ -34,6 +40,8 @@ export interface PictureAdapter extends Picture {
   /** The drawings that are on screen with a caption, for the geometry checker. */
   drawFrame(frame: Frame): readonly Drawn[];
 }
+
+type NamedView = PictureAdapter & { readonly name: string };
 
 export interface Frame {
   readonly history: PlayedRun['history'];
@@ -62,25 +70,39 @@ const MACHINE_NAME = /^(node-\w|[en]\d)$/;
 /** Runs a check, and records its failure under a key. */
 type Verify = (key: string, where: string, check: () => unknown) => void;
 
-/** Returns, for each key that has failed, how often, and the shortest sequence. Expect `{}`. */
-export function findFalseClaims(adapter: PictureAdapter, defaultCount = 3): Record<string, string> {
+type NamedRun = readonly [name: string, run: PlayedRun, adapter?: PictureAdapter];
+
+/**
+ * Returns, for each key that has failed, how often, and the shortest sequence. Expect `{}`. Given
+ * several views of one cluster, each sequence opens and closes them, and ends with a look at all.
+ */
+export function findFalseClaims(
+  pictures: PictureAdapter | readonly NamedView[],
+  defaultCount = 3,
+): Record<string, string> {
   const { ORRERY_SEQUENCE: only, ORRERY_SEQUENCES: count = defaultCount } = process.env;
   if (!(Number(only ?? count) >= 1)) throw new Error('ORRERY_SEQUENCE(S) must be 1 or more.');
+  const [adapter] = [pictures].flat();
   const booted = bootPicture(adapter);
-  function* playAll(): Iterable<[string, PlayedRun]> {
-    for (const seed of only ? [Number(only)] : listSeeds(Number(count)))
-      yield [`ORRERY_SEQUENCE=${seed}`, playGestures(adapter, booted, seed)];
+  function* playAll(): Iterable<NamedRun> {
+    for (const seed of only ? [Number(only)] : listSeeds(Number(count))) {
+      const name = `ORRERY_SEQUENCE=${seed}`;
+      if (!Array.isArray(pictures)) yield [name, playGestures(adapter, booted, seed)];
+      else
+        for (const [view, run] of playAcrossViews(pictures, booted, seed))
+          yield [`${name}, in ${view.name}`, run, view];
+    }
   }
   return checkRuns(adapter, playAll());
 }
 
 /** Like `findFalseClaims`, for named runs, such as those of `playPresses`. */
 export function checkRuns(
-  adapter: PictureAdapter,
-  runs: Iterable<readonly [string, PlayedRun]>,
+  picture: PictureAdapter,
+  runs: Iterable<NamedRun>,
 ): Record<string, string> {
   const failures = new Map<string, string[]>();
-  for (const [name, run] of runs) {
+  for (const [name, run, adapter = picture] of runs) {
     const gestures = run.history.input.actions.map(
       ({ at, action }) => `${at / 1e6} s ${JSON.stringify(action)}`,
     );
@@ -104,11 +126,17 @@ export function checkRuns(
   );
 }
 
+function isSeen(caption: Caption, { captions, isOpenAt }: PlayedRun): boolean {
+  return (
+    !isOpenAt || isOpenAt(caption.at) || caption === captions.findLast(({ sentence }) => sentence)
+  );
+}
+
 function checkSentences({ checks }: PictureAdapter, run: PlayedRun, verify: Verify): void {
   const { history, captions, until } = run;
   for (const [index, caption] of captions.entries()) {
     const { sentence, claim, actor, speed } = caption;
-    if (sentence === undefined) continue;
+    if (sentence === undefined || !isSeen(caption, run)) continue;
     const where = `${caption.at / 1e6} s: ${sentence.en}`;
     verify('no claim or actor', where, () => Boolean(claim && actor));
     if (claim === undefined) continue;
@@ -147,7 +175,7 @@ function checkTouches(adapter: PictureAdapter, run: PlayedRun, verify: Verify): 
     const end = captions.findIndex(
       ({ speed, sentence }, index) => index > start && speed === 'rest' && sentence,
     );
-    verify(`${name} (own sentence)`, where, () => start >= 0);
+    if (run.isOpenAt?.(touch.at) ?? true) verify(`${name} (own sentence)`, where, () => start >= 0);
     verify(`${name} (ending)`, where, () => end >= 0 && captions.at(-1)?.speed === 'rest');
     if (start >= 0 && end >= 0)
       verify(`${name} (outcome)`, where, () =>
@@ -161,7 +189,7 @@ function checkFrames(adapter: PictureAdapter, run: PlayedRun, verify: Verify): v
   const { history, captions } = run;
   for (const [index, caption] of captions.filter(({ claim }) => claim).entries()) {
     const { at, eventCount, claim = [], sentence } = caption;
-    if (at < adapter.startSeconds * 1e6) continue;
+    if (at < adapter.startSeconds * 1e6 || !isSeen(caption, run)) continue;
     const world = history.worldAt(eventCount);
     const objects = observeWorld(world, at, (id) => history.event(id), history.runContext);
     const named = listWords(claim, 'en').filter((word) => MACHINE_NAME.test(word));

@@ -38,6 +38,8 @@ export interface PlayedRun {
   readonly captions: readonly Caption[];
   /** The time up to which the run was read, somewhat after its last ending. */
   readonly until: number;
+  /** Absent if the picture is open throughout. Its last sentence is seen in any case. */
+  isOpenAt?(at: number): boolean;
 }
 
 const QUICK_GAPS = [1, 1_000, 25_000, 300_000];
@@ -122,36 +124,96 @@ export function listCardHandles(
   return buttons.filter(({ key }) => marks.every((mark) => mark.key !== key));
 }
 
-/** Each gesture comes quickly after the one before, in the middle of its story, or after it. */
-export function playGestures(picture: Picture, booted: History, seed: number): PlayedRun {
+function createDice(seed: number) {
   let draws = 0;
   const random = () => randomFraction(seed, 'gestures', draws++);
   const pick = <T>(items: readonly T[]) => items[Math.floor(random() * items.length)] as T;
+  return { random, pick };
+}
+
+type Dice = ReturnType<typeof createDice>;
+
+/** A gesture comes quickly after the one before, in the middle of its story, or after it. */
+function chooseNextTime(picture: Picture, history: History, at: number, { pick }: Dice): number {
+  const timing = pick(['quick', 'midStory', 'afterRest']);
+  const from =
+    timing === 'quick'
+      ? at
+      : playStory(picture, history, at, timing === 'midStory' ? pick([1, 2, 3]) : Infinity);
+  return from + pick(timing === 'afterRest' ? [300_000, AFTER_REST_MICROS] : QUICK_GAPS);
+}
+
+function listHandles(picture: Picture, history: History, at: number, { random }: Dice): Mark[] {
+  readUntil(picture, history, at);
+  const handles = picture
+    .draw(history, at - 1, random)
+    .filter((mark) => listActions(mark).length > 0);
+  if (handles.length === 0) throw new Error(`No handle is drawn at ${at} µs.`);
+  return handles;
+}
+
+/** The kind is chosen first, so that one button is not lost among many switches. */
+function chooseHandle(handles: readonly Mark[], { random, pick }: Dice, previous = ''): Mark {
+  const getKind = (mark: Mark) => listActions(mark)[0]?.do;
+  const kind = pick([...new Set(handles.map(getKind))]);
+  const again = random() < 0.25 ? handles.find(({ key }) => key === previous) : undefined;
+  return again ?? pick(handles.filter((other) => getKind(other) === kind));
+}
+
+export function playGestures(picture: Picture, booted: History, seed: number): PlayedRun {
+  const dice = createDice(seed);
   let history = booted;
-  let at = Math.round((picture.startSeconds + random() / 2) * 1e6);
+  let at = Math.round((picture.startSeconds + dice.random() / 2) * 1e6);
   let previous = '';
-  const count = 1 + Math.floor(random() * (picture.maxGestures ?? 4));
+  const count = 1 + Math.floor(dice.random() * (picture.maxGestures ?? 4));
   for (let index = 0; index < count; index += 1) {
-    if (index > 0) {
-      const timing = pick(['quick', 'midStory', 'afterRest']);
-      if (timing !== 'quick')
-        at = playStory(picture, history, at, timing === 'midStory' ? pick([1, 2, 3]) : Infinity);
-      at += pick(timing === 'afterRest' ? [300_000, AFTER_REST_MICROS] : QUICK_GAPS);
-    }
-    readUntil(picture, history, at);
-    const handles = picture
-      .draw(history, at - 1, random)
-      .filter((mark) => listActions(mark).length > 0);
-    if (handles.length === 0) throw new Error(`Sequence ${seed}: no handle is drawn at ${at} µs.`);
-    // The kind is chosen first, so that one button is not lost among many switches.
-    const getKind = (mark: Mark) => listActions(mark)[0]?.do;
-    const kind = pick([...new Set(handles.map(getKind))]);
-    const again = random() < 0.25 ? handles.find(({ key }) => key === previous) : undefined;
-    const mark = again ?? pick(handles.filter((other) => getKind(other) === kind));
+    if (index > 0) at = chooseNextTime(picture, history, at, dice);
+    const mark = chooseHandle(listHandles(picture, history, at, dice), dice, previous);
     previous = mark.key;
-    history = addTouch(picture, history, at, pick(listActions(mark)));
+    history = addTouch(picture, history, at, dice.pick(listActions(mark)));
   }
   return playToEnd(picture, history, at);
+}
+
+const LASTING_ACTIONS = /^(crash|cut|partition|isolate|network|flags|cloud|taint|cordon|drain)$/;
+
+/** Whether a handle makes a change that stands until it is reversed. */
+function isLasting(mark: Mark): boolean {
+  return (
+    mark.key.startsWith('rule/') ||
+    listActions(mark).every((action) => LASTING_ACTIONS.test(action.do))
+  );
+}
+
+/**
+ * Plays one run across the views of a cluster. Two views each make a change that stands, and up to
+ * two more gestures follow anywhere. Returns the run as each view tells it.
+ */
+export function playAcrossViews<View extends Picture>(
+  views: readonly View[],
+  booted: History,
+  seed: number,
+): [View, PlayedRun][] {
+  const dice = createDice(seed);
+  const visits: { view: View; from: number }[] = [];
+  let history = booted;
+  let view = dice.pick(views);
+  let at = Math.round((view.startSeconds + dice.random() / 2) * 1e6);
+  for (let index = 0, count = dice.pick([2, 3, 3, 4]); index < count; index += 1) {
+    if (index > 0) {
+      at = chooseNextTime(view, history, at, dice);
+      view = dice.pick(views.filter((other) => other !== view));
+    }
+    visits.push({ view, from: at });
+    const handles = listHandles(view, history, at, dice);
+    const lasting = index < 2 ? handles.filter(isLasting) : [];
+    const mark = chooseHandle(lasting.length > 0 ? lasting : handles, dice);
+    history = addTouch(view, history, at, dice.pick(listActions(mark)));
+  }
+  return views.map((each) => {
+    const isOpenAt = (time: number) => visits.findLast(({ from }) => from <= time)?.view === each;
+    return [each, { ...playToEnd(each, history, at), isOpenAt }];
+  });
 }
 
 /** A second of the run, and an action or the start of the key of a button that is drawn then. */
