@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { readWindowRole } from '../../../../src/features/classroom/windowRole';
 import { fitStage } from '../../../../src/features/lesson/lessonLayout';
 import { toPreviewUrl } from '../../../../src/features/links/sharedLink';
+import { toIframeTag } from '../../../../src/features/share/markup';
 import {
   COMMANDS,
   parseEmbedOptions,
@@ -81,8 +82,13 @@ describe("a window's URL", () => {
     return { role: role ?? classroom, search: location.search, hash: location.hash };
   }
 
-  test('in the reference names its host origin', () => {
-    const { role, search } = openWindow(/<iframe src="(.+?)"/.exec(REFERENCE)?.[1] ?? '');
+  test('in the reference has the HTML that Share writes', () => {
+    const url = 'https://example.org/orrery/#/s/minority-leader?s=minority-write';
+    expect(REFERENCE).toContain(toIframeTag(url, 'Network partitions and split brain'));
+  });
+
+  test('for messages in the reference names its host origin', () => {
+    const { role, search } = openWindow(/^(https:.+)$/m.exec(REFERENCE)?.[1] ?? '');
     expect(role).toBe('embed');
     expect(parseEmbedOptions(search)).toEqual({
       ui: 'full',
