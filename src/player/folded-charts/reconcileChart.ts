@@ -78,6 +78,10 @@ export function createReconcileChart(
 ): FoldedChart {
   const { states, edges } = foldChart(definition, order);
   const fold = (state: string): string => getFoldedState(definition, state);
+  const foldVisit = ({ state, calls }: StateVisit): string => {
+    const writing = definition.states[state]?.tags[1];
+    return writing && calls.some(({ method }) => method !== 'GET') ? writing : fold(state);
+  };
   /** An extra edge from the last state to the first, because every reconcile starts over. */
   const restart = { source: fold('done'), target: fold(String(definition.config.initial)) };
   const getSteps = createStepIndex(controller, process);
@@ -120,9 +124,9 @@ export function createReconcileChart(
     if (firstVisit < 0) firings.push({ ...common, ...restart, reason: findCause(history, record) });
     for (const [index, visit] of record.visits.entries()) {
       if (index < firstVisit) continue;
-      const source = fold(visit.state);
+      const source = foldVisit(visit);
       const next = record.visits[index + 1];
-      const target = next && fold(next.state);
+      const target = next && foldVisit(next);
       if (next === undefined && record.status === 'failed')
         firings.push({ ...common, source, target: restart.source, reason: 'failed' });
       if (target && target !== source)

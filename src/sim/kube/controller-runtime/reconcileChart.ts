@@ -24,8 +24,8 @@ interface ReconcileSpec<S, T extends string, G> {
   /** XState state nodes. The final state `done` is added. */
   readonly states: {
     readonly [State in T]: {
-      /** The page folds the states with the same tag into one. */
-      readonly tags?: string;
+      /** The page folds the states with the same tag into one. A second is for a visit that writes. */
+      readonly tags?: string | readonly [usual: string, writing: string];
       readonly on: {
         readonly DONE: Transitions<NoInfer<T> | 'done', NoInfer<keyof G> | 'isNotFound'>;
       };

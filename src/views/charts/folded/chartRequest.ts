@@ -75,8 +75,8 @@ export function followCaption(machine: FoldedChartId, caption: Caption | undefin
   if (machine === 'request')
     return { subject: String(details.request ?? ''), eventCount, upTo: kind };
   if (getControllerMachine(caption) === machine && details.controller === undefined)
-    // A call to the provider is told with its reply, which may already have ended the reconcile.
-    return { eventCount, ...(details.call !== undefined && { upTo: 'act' }) };
+    // A call or a write may be told with its reply, which may already have ended the reconcile.
+    return { eventCount, ...(kind === 'act' && { upTo: 'act' }) };
   if (machine !== 'replicaSet' && machine !== 'scheduling') return null;
   if (machine === 'replicaSet' && details.controller !== REPLICA_SET_CONTROLLER) return null;
   const subject = machine === 'scheduling' ? details.pod : details.key;

@@ -116,3 +116,8 @@ test('a request’s token passes the states of its gates, and stays where it is 
   expect(await list('send/bob/pod')).toEqual(['authenticate', 'authorize']);
   expect(await list('send/stranger/pod')).toEqual(['authenticate']);
 });
+
+test('the Deployment’s token has left Compare whenever a ReplicaSet is created or scaled', async () => {
+  const { deployment } = await listShownStates(OBJECTS, [[22, 'release/']]);
+  expect([...new Set(deployment)]).toEqual(['act']);
+});

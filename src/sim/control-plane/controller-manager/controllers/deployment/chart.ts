@@ -51,7 +51,7 @@ export const deploymentChart = setupReconcile<DeploymentSync>().createMachine({
     },
     scale: { tags: 'act', on: { DONE: 'syncStatusOnly' } },
     rolloutRecreate: {
-      tags: 'compare',
+      tags: ['compare', 'act'],
       on: {
         DONE: [
           { guard: 'areOldPodsRunning', target: 'syncRolloutStatus' },
@@ -60,7 +60,7 @@ export const deploymentChart = setupReconcile<DeploymentSync>().createMachine({
       },
     },
     rolloutRolling: {
-      tags: 'compare',
+      tags: ['compare', 'act'],
       on: {
         DONE: [
           { guard: 'canScaleNew', target: 'reconcileNewReplicaSet' },
