@@ -21,6 +21,6 @@ seed: 39
 until: 5s
 poster: 3s
 cluster:
-  etcd: { members: 5 }
+  etcd: { members: 5, preset: etcd-3.5.30 }
   network: { latency: { min: 10ms, max: 15ms } }
   clients: [{ name: c1 }]

@@ -68,6 +68,7 @@ function EtcdFields() {
   const presets = {
     '': labels.defaultPreset,
     'etcd-3.6': '3.6',
+    'etcd-3.5.30': '3.5.30',
     'etcd-3.5': '3.5',
     'etcd-3.4': '3.4',
     paper: labels.raftPaperPreset,

@@ -43,8 +43,8 @@ export const etcdVersionSchema = v.pipe(
 export const etcd = v.strictObject({
   preset: v.optional(
     v.picklist(
-      ['etcd-3.6', 'etcd-3.5', 'etcd-3.4', 'paper'],
-      'write etcd-3.6, etcd-3.5, etcd-3.4 or paper',
+      ['etcd-3.6', 'etcd-3.5.30', 'etcd-3.5', 'etcd-3.4', 'paper'],
+      'write etcd-3.6, etcd-3.5.30, etcd-3.5, etcd-3.4 or paper',
     ),
   ),
   members: v.optional(members, 3),
@@ -118,6 +118,7 @@ const ETCD_DEFAULTS = {
 } as const;
 const ETCD_PRESETS = {
   'etcd-3.6': ETCD_DEFAULTS,
+  'etcd-3.5.30': ETCD_DEFAULTS,
   'etcd-3.5': ETCD_DEFAULTS,
   'etcd-3.4': { ...ETCD_DEFAULTS, preVote: false },
   paper: {

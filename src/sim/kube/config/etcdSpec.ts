@@ -31,7 +31,7 @@ export interface AutoCompaction {
 export interface EtcdSpec {
   /** Whether Raft's messages are batched; see `server/batching.ts`. */
   readonly batch?: boolean;
-  readonly preset: 'etcd-3.6' | 'etcd-3.5' | 'etcd-3.4' | 'paper';
+  readonly preset: 'etcd-3.6' | 'etcd-3.5.30' | 'etcd-3.5' | 'etcd-3.4' | 'paper';
   /** The release that the document selects; absent if it selects none. */
   readonly release?: EtcdRelease;
   /** The earlier engine on which saved work started. See kernel/corrections.ts. */

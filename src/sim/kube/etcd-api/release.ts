@@ -9,6 +9,9 @@ import { type ChangeName, RELEASE_CHANGES } from '../api/releaseChanges';
  */
 export type EtcdRelease = `3.${string}`;
 
+/** The release of the preset `etcd-3.5.30`, which has those shortcuts too. */
+const PATCHED_PRESET_RELEASE = '3.5.30-preset';
+
 export type EtcdChange = Extract<ChangeName, `etcd${string}`>;
 
 /** The patch release that is simulated if only the minor release is given. */
@@ -61,7 +64,7 @@ export function hasEtcdChange(release: EtcdRelease, name: EtcdChange, engine?: n
 
 /** Whether the document selects the release, so that etcdctl takes no shortcuts. */
 export function isNamedRelease(release: EtcdRelease): boolean {
-  return release.length > '3.5'.length;
+  return release.length > '3.5'.length && release !== PATCHED_PRESET_RELEASE;
 }
 
 /** For example `3.5.16`. */
@@ -84,5 +87,7 @@ export function getEtcdRelease(spec: {
   readonly release?: EtcdRelease;
   readonly preset: string;
 }): EtcdRelease {
-  return spec.release ?? (spec.preset === 'etcd-3.4' ? '3.4' : '3.5');
+  if (spec.release !== undefined) return spec.release;
+  if (spec.preset === 'etcd-3.5.30') return PATCHED_PRESET_RELEASE;
+  return spec.preset === 'etcd-3.4' ? '3.4' : '3.5';
 }
