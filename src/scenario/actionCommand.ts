@@ -5,10 +5,13 @@
 
 import { CLIENT_TIMEOUT_MICROS } from '../actions/definition';
 import { type Action, getActionDefinition } from '../actions/registry';
-import { quoteForShell } from '../sim/base/text/commandLine';
+import { findLabelChange } from '../actions/sampleObjects';
+import { isSameJson } from '../sim/base/kernel/json';
+import { quoteIfSpecial } from '../sim/base/text/commandLine';
 import { formatApplyFlags } from '../sim/clients/kubectl/formatCommand';
 import { findEtcdLane } from '../sim/databases/settings';
 import type { LaneSpec } from '../sim/kube/config/consistencySpec';
+import { formatMemberUrl } from '../sim/kube/config/etcdUrls';
 import type { ControlPlaneSpec } from '../sim/kube/config/machineSpec';
 import { applyStoreChoices } from './runStores';
 import type { Scenario } from './types';
@@ -25,16 +28,18 @@ interface CommandContext {
   readonly earlier?: readonly Action[];
   /** The member for which `leader` stands. */
   readonly leader?: string | undefined;
+  /** etcd's ID of the action's member. etcdctl takes no name in its place. */
+  readonly memberId?: string | undefined;
 }
 
 /**
- * Typed in place of the action, the command has the same outcome. Returns null for an action that no
- * command performs, such as a power cut.
+ * Typed in place of the action, the command has the same outcome, except that `member add` starts no
+ * process. Returns null for an action that no command performs, such as a power cut.
  */
 export function getActionCommand(
   action: Action,
   { cluster }: Pick<Scenario, 'cluster'>,
-  { earlier = [], leader }: CommandContext = {},
+  { earlier = [], leader, memberId }: CommandContext = {},
 ): string | null {
   switch (action.do) {
     case 'kubectl':
@@ -57,6 +62,18 @@ export function getActionCommand(
       const consistency = getReadMode(lane, earlier);
       return formatEtcdRequest({ ...action, member: action.node, consistency }, cluster);
     }
+    case 'request':
+      return formatLabelChange(action);
+    case 'addMember': {
+      const url = `--peer-urls=${formatMemberUrl(action.member, 2380)}`;
+      const role = action.learner ? ['--learner'] : [];
+      return formatMemberChange(['add', action.member, url, ...role], leader, cluster);
+    }
+    case 'removeMember':
+    case 'promote': {
+      const verb = action.do === 'promote' ? 'promote' : 'remove';
+      return memberId ? formatMemberChange([verb, memberId], leader, cluster) : null;
+    }
     case 'editFile':
       if (action.moveTo === undefined) return null;
       return formatOnNode(action.node, joinWords('mv', action.path, action.moveTo));
@@ -75,6 +92,30 @@ export function getActionCommand(
 export function getAppliedFileName({ objects }: Extract<Action, { do: 'apply' }>): string {
   const { name = 'objects' } = (objects.at(-1)?.metadata ?? {}) as { name?: string };
   return `${name}.yaml`;
+}
+
+function formatLabelChange(action: Extract<Action, { do: 'request' }>): string | null {
+  const change = findLabelChange(action);
+  const [, namespace = ''] = /\/namespaces\/([^/]+)/.exec(action.path) ?? [];
+  if (change === undefined || action.by) return null;
+  const { pod, app } = change;
+  if (!isSameJson(action.body, { metadata: { labels: { app } } })) return null;
+  const label = app === null ? ['app-'] : [`app=${app}`, '--overwrite'];
+  const scope = namespace === 'default' ? [] : ['-n', namespace];
+  return joinWords('kubectl', 'label', 'pod', pod, ...label, ...scope);
+}
+
+function formatMemberChange(
+  words: readonly string[],
+  leader: string | undefined,
+  { kube }: Scenario['cluster'],
+): string {
+  return joinWords(
+    'etcdctl',
+    'member',
+    ...words,
+    ...listEndpointFlags(leader ?? 'leader', kube?.controlPlane),
+  );
 }
 
 function getReadMode({ name, protocol }: LaneSpec, earlier: readonly Action[]): string | undefined {
@@ -123,5 +164,5 @@ function formatOnNode(node: string, command: string): string {
 }
 
 function joinWords(...words: readonly string[]): string {
-  return words.map((word) => (/^[\w./:=-]+$/.test(word) ? word : quoteForShell(word))).join(' ');
+  return words.map(quoteIfSpecial).join(' ');
 }

@@ -21,13 +21,17 @@ export default function LatestCommand({ hasDock }: { readonly hasDock: boolean }
     ({ run, instant }) => run?.input.actions.findLast(({ at }) => at <= instant.at)?.action,
   );
   const actions = useOrreryState(({ run }) => run?.input.actions) ?? [];
+  const member: unknown = Object(action).member;
+  const memberId = useOrreryState(({ instant }) =>
+    member ? getMembers(instant.objects).find(({ name }) => name === member)?.memberId : undefined,
+  );
   const leader = useOrreryState(({ instant }) =>
-    Object(action).member === 'leader' ? findLeader(getMembers(instant.objects))?.name : undefined,
+    member ? findLeader(getMembers(instant.objects))?.name : undefined,
   );
   if (action === undefined || scenario === undefined) return null;
   const all = actions.map((other) => other.action);
   const earlier = all.slice(0, all.lastIndexOf(action));
-  const command = getActionCommand(action, scenario, { earlier, leader });
+  const command = getActionCommand(action, scenario, { earlier, leader, memberId });
   if (command === null || !hasTerminal) {
     const text = command ?? describeAction(action as Action, lang);
     return (

@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import { expect, it } from 'vitest';
 import { type Action, getActionDefinition } from '../../../src/actions/registry';
+import { createLabelAction } from '../../../src/actions/sampleObjects';
 import { getActionCommand } from '../../../src/scenario/actionCommand';
 import type { Scenario } from '../../../src/scenario/types';
 
@@ -11,7 +12,7 @@ function getCommand(written: { do: string }, preset = 'etcd-linearizable', earli
   return getActionCommand(
     { ...fields, do: written.do } as Action,
     scenario as unknown as Scenario,
-    { earlier },
+    { earlier, memberId: '8e9e05c52164694d' },
   );
 }
 
@@ -39,6 +40,20 @@ it.each([
   [{ do: 'send', node: 'n3', key: 'price' }, 'etcdctl get price --endpoints=n3:2379'],
   [{ do: 'editFile', node: 'cp-1', path: '/a', moveTo: '/b' }, 'ssh cp-1 sudo mv /a /b'],
   [{ do: 'systemctl', node: 'a', verb: 'stop' }, 'ssh a sudo systemctl stop kubelet'],
+  // zsh rejects a pattern without a match, and expands =word (zshexpn(1), NOMATCH and EQUALS).
+  [
+    { do: 'setImage', object: 'deployment/a', image: 'b:1' },
+    "kubectl set image deployment a '*=b:1'",
+  ],
+  [{ do: 'delete', object: 'pod', selector: 'a in (b),!c' }, "kubectl delete pod -l 'a in (b),!c'"],
+  [{ do: 'put', ...AT_E1, value: '=ls' }, "etcdctl put x '=ls' --endpoints=e1:2379"],
+  [createLabelAction('default', 'a', null), 'kubectl label pod a app-'],
+  [createLabelAction('b', 'a', 'shop'), 'kubectl label pod a app=shop --overwrite -n b'],
+  [
+    { do: 'addMember', member: 'e4', learner: true },
+    'etcdctl member add e4 --peer-urls=http://e4:2380 --learner',
+  ],
+  [{ do: 'removeMember', member: 'e1' }, 'etcdctl member remove 8e9e05c52164694d'],
   [{ do: 'crash', target: 'e1' }, null],
   [{ do: 'heal' }, null],
   [{ do: 'get', ...AT_E1, consistency: 'leader-local' }, null],

@@ -81,6 +81,8 @@ async function drawHandles(app: TestApp, panel: PanelName): Promise<Action[]> {
   for (const mark of drawn.mock.calls.flatMap(([marks]) => marks))
     for (const action of listActions(mark)) {
       const kind = `${mark.key.split('/')[0]} ${action.do}`;
+      // This handle also starts the member's process. memberCommands.test.ts types its command.
+      if (action.do === 'addMember') continue;
       if (!kinds.has(kind) && getActionCommand(action, getInput(app).scenario))
         kinds.set(kind, action);
     }

@@ -45,7 +45,7 @@ export function scaleShop(replicas: number): Action {
 }
 
 export function release(image: string): Action {
-  return { do: 'setImage', ...SHOP, container: '*', image };
+  return { do: 'setImage', ...SHOP, container: 'nginx', image };
 }
 
 export function addNode(target: string): Action {

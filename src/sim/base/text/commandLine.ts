@@ -74,3 +74,8 @@ export function getTypographyRemarks(line: string): string[] {
 }
 
 export const quoteForShell = (text: string): string => `'${text.replaceAll("'", "'\\''")}'`;
+
+/** Quotes a word that bash or zsh would split or expand. zsh also expands a leading `=`. */
+export function quoteIfSpecial(word: string): string {
+  return /^(?!=)[\w./:=,@%+-]+$/.test(word) ? word : quoteForShell(word);
+}

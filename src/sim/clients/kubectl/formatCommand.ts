@@ -1,5 +1,6 @@
 /** Formats kubectl operations as command lines. */
 
+import { quoteIfSpecial } from '../../base/text/commandLine';
 import type { KubectlOperation, ObjectSelector } from './types';
 
 /** The file name that errors use for standard input. */
@@ -9,21 +10,26 @@ export const STDIN = 'STDIN';
 export function formatCommandLine(operation: KubectlOperation): string {
   const { token, anonymous, user = anonymous && 'nobody', as, asGroups = [] } = operation.by ?? {};
   const groups = asGroups.map((group) => `--as-group=${group}`);
-  return [formatOperation(operation), ...listFlags({ token, user, as }), ...groups].join(' ');
+  const identity = [...listFlags({ token, user, as }), ...groups].map(quoteIfSpecial);
+  return [formatOperation(operation), ...identity].join(' ');
 }
 
 function formatOperation(operation: KubectlOperation): string {
   if (operation.verb === 'shell') return '';
   if (operation.verb === 'edit') return `vi ${operation.file}`;
-  return ['kubectl', ...listCommandWords(operation)].join(' ');
+  return ['kubectl', ...listCommandWords(operation, undefined, quoteIfSpecial)].join(' ');
 }
 
 /**
  * The command's name, such as `set image`, and then its arguments. `names` are the objects that
- * the selector's `first` has picked.
+ * the selector's `first` has picked. `quote` gets the words that the user is free to choose.
  */
-export function listCommandWords(operation: KubectlOperation, names?: readonly string[]): string[] {
-  const objects = 'object' in operation ? listObjectWords(operation.object, names) : [];
+export function listCommandWords(
+  operation: KubectlOperation,
+  names?: readonly string[],
+  quote = (word: string): string => word,
+): string[] {
+  const objects = 'object' in operation ? listObjectWords(operation.object, quote, names) : [];
   switch (operation.verb) {
     case 'shell':
     case 'edit':
@@ -48,7 +54,7 @@ export function listCommandWords(operation: KubectlOperation, names?: readonly s
     }
     case 'label':
     case 'taint':
-      return [operation.verb, 'node', operation.node, ...operation.changes];
+      return [operation.verb, 'node', operation.node, ...operation.changes.map(quote)];
     case 'save':
       return ['get', ...objects, '-o', 'yaml', '>', operation.file];
     case 'replace':
@@ -56,7 +62,7 @@ export function listCommandWords(operation: KubectlOperation, names?: readonly s
     case 'scale':
       return ['scale', ...objects, `--replicas=${operation.replicas}`];
     case 'setImage':
-      return ['set image', ...objects, `${operation.container}=${operation.image}`];
+      return ['set image', ...objects, quote(`${operation.container}=${operation.image}`)];
     case 'rollBack':
       return [
         'rollout undo',
@@ -95,10 +101,11 @@ export function formatApplyFlags({
 
 function listObjectWords(
   { type, name, namespace, selector, first }: ObjectSelector,
+  quote: (word: string) => string,
   names: readonly string[] = name === '' ? [] : [name],
 ): string[] {
   const scope = namespace === 'default' ? [] : ['-n', namespace];
-  const filter = selector === '' ? [] : ['-l', selector];
+  const filter = selector === '' ? [] : ['-l', quote(selector)];
   if (names.length > 0) return [type, ...names, ...scope];
   if (first === null) return [type, ...(selector === '' ? ['--all'] : filter), ...scope];
   return [

@@ -67,6 +67,7 @@ export function viewMember(
     isJoining: state.joining !== null && state.joining.stage !== 'founding',
     ...(obstacle && { obstacle }),
     isEmpty: state.disk.identity === null,
+    ...(state.disk.identity && { memberId: state.disk.identity.member }),
     ...(state.restored && { restoredTo: state.restored.directory }),
     exit: state.exit,
     membership,

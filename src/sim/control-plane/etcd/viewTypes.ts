@@ -40,6 +40,8 @@ export interface MemberView {
   readonly isJoining: boolean;
   /** True if the data directory is empty. */
   readonly isEmpty: boolean;
+  /** The ID in that directory, as `etcdctl member list` prints it. */
+  readonly memberId?: string | undefined;
   /** Name of a restored data directory that is not in use yet. */
   readonly restoredTo?: string;
   /** The exact message with which the process exited by itself; '' if it has not. */

@@ -10,7 +10,7 @@ const GOOD_IMAGES = ['nginx:1.28', 'nginx:1.29'];
 
 /** A good version, a broken one, and the way back. */
 export function listReleaseHandles(
-  { name, namespace, image, revision = 1 }: WorkloadView,
+  { name, namespace, image, rolls, revision = 1 }: WorkloadView,
   lang: Lang,
 ): ThingHandle[] {
   const texts = objectsTexts[lang];
@@ -18,7 +18,7 @@ export function listReleaseHandles(
   const release = (id: string, text: string, next: string): ThingHandle => ({
     id: `${id}/${name}`,
     text,
-    action: { do: 'setImage', ...target, container: '*', image: next },
+    action: { do: 'setImage', ...target, container: rolls?.container ?? '*', image: next },
   });
   const rollBack = {
     id: `rollBack/${name}`,
