@@ -84,6 +84,8 @@ const CORRECTIONS = {
   averagedCpu: { engine: 21, reason: 'metrics-server reported the CPU usage of one instant.' },
   starvedClients: { engine: 21, reason: 'A container that lacked CPU sent its API requests as often as any other.' },
   retriedReads: { engine: 22, reason: "In a consistency cluster, the user's read from etcd failed if the leader changed meanwhile." },
+  balancerProbes: { engine: 23, reason: 'A load balancer dropped a machine at the instant it went off, so no user failed there.' },
+  workstationPeerUrls: { engine: 23, reason: "The workstation's etcdctl added no member whose peer URL did not have its name." },
 } as const satisfies Readonly<Record<string, Correction>>;
 
 /**

@@ -1,5 +1,6 @@
 /** The component module of the cloud provider and the cloud-controller-manager. */
 
+import { hasCorrection } from '../../base/kernel/corrections';
 import type { Component } from '../../base/kernel/types';
 import { ZONE_LABEL } from '../../kube/api/wellKnownNames';
 import { CLOUD_MANAGER, type CloudSpec } from '../../kube/config/cloudSpec';
@@ -116,6 +117,7 @@ function createProviderState(
     region,
     terms,
     ...(carriesTraffic && { carriesTraffic }),
+    ...(carriesTraffic && hasCorrection(kube.release, 'balancerProbes') && { stoppedAt: {} }),
     machines,
     routes: [],
     loadBalancers: [],

@@ -113,7 +113,10 @@ function setMachineState(
   machine: string,
   state: CloudMachine['state'],
 ): void {
-  updateState(ctx, { machines: updateByName(ctx.state.machines, machine, { state }) });
+  const { machines, stoppedAt } = ctx.state;
+  if (stoppedAt && findByName(machines, machine)?.state === 'running')
+    updateState(ctx, { stoppedAt: { ...stoppedAt, [machine]: ctx.now } });
+  updateState(ctx, { machines: updateByName(machines, machine, { state }) });
   recordCause(ctx, [`machines/${machine}`]);
   addNote(ctx, 'machine', { machine, state });
 }

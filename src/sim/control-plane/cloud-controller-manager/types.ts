@@ -163,6 +163,8 @@ export interface LoggedCall extends CallSubject {
 
 export interface ProviderState extends Pick<CloudSpec, 'region' | 'terms' | 'carriesTraffic'> {
   readonly machines: readonly CloudMachine[];
+  /** When each machine last stopped running. Absent if the load balancers know that without probes. */
+  readonly stoppedAt?: Readonly<Record<string, Micros>>;
   readonly routes: readonly CloudRoute[];
   readonly loadBalancers: readonly LoadBalancer[];
   readonly volumes: readonly CloudVolume[];

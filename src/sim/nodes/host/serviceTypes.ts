@@ -107,6 +107,8 @@ export interface RequestRecord {
   readonly sentAt: Micros;
   /** The number of requests that it stands for, if that is more than one. */
   readonly weight?: number;
+  /** A load balancer sent it to `node`, which was off. */
+  readonly isMisdirected?: true;
   /** The event in which the request ended, or was sent if it is still open. */
   readonly event: EventId;
   readonly result: RequestResult | null;

@@ -1,7 +1,8 @@
 /** The clients that are not pods (steady loads and the console), and the record of all requests. */
 
 import type { NoteData } from '../../base/kernel/noteFields';
-import type { Component, CurrentEvent, Effect, Entities } from '../../base/kernel/types';
+import type { Component, CurrentEvent, Effect, Entities, Micros } from '../../base/kernel/types';
+import { listDeadBackends } from '../../control-plane/cloud-controller-manager/healthChecks';
 import {
   PROVIDER_ID,
   type ProviderState,
@@ -59,7 +60,7 @@ export const trafficComponent: Component<TrafficState> = {
       case 'RECORD':
         return [withRecord(state, body.record), []];
       default:
-        return [state, enterCluster(body, world, event.id)];
+        return [state, enterCluster(body, world, event)];
     }
   },
 };
@@ -89,11 +90,18 @@ function sendLoadRequest(
   ];
   const flow = { key: service, perSecond: rate * weight };
   const source = { kind: 'load', service, weight, flow } as const;
-  const entrances = from === '' ? listPublicEntrances(entities, service, port) : null;
+  const entrances = from === '' ? listPublicEntrances(entities, service, port, event.at) : null;
   if (entrances !== null) {
     const entrance = entrances[count % entrances.length];
     if (entrance === undefined)
       return [...effects, ...failWithoutClient(timer, from, weight, entities, event)];
+    if (!isPoweredOn(entrance.host)) {
+      const { name } = entrance.host.spec;
+      return [
+        ...effects,
+        ...failWithoutClient(timer, name, weight, entities, event, { isMisdirected: true }),
+      ];
+    }
     const request = createGetRequest(entrance.host.address, entrance.nodePort, path);
     const body = { type: 'SEND_REQUEST', source: { ...source, isPublic: true }, request } as const;
     return [...effects, callProxy(entrance.host.spec.name, body)];
@@ -112,7 +120,7 @@ function sendLoadRequest(
 }
 
 /** The node ports to which a Service's load balancer sends its users; null if they need none. */
-function listPublicEntrances(entities: Entities, key: string, port: number) {
+function listPublicEntrances(entities: Entities, key: string, port: number, now: Micros) {
   const provider = entities.get(PROVIDER_ID)?.state as ProviderState | undefined;
   if (!provider?.carriesTraffic) return null;
   const balancer = provider.loadBalancers.find(({ service }) => service === key);
@@ -121,7 +129,7 @@ function listPublicEntrances(entities: Entities, key: string, port: number) {
   const { nodePort } = balancer.ports.find((it) => port === 0 || it.port === port) ?? {};
   return balancer.hosts.flatMap((node) => {
     const host = findHost(entities, node);
-    return host && nodePort && isHealthyBackend(entities, host, key) ? { host, nodePort } : [];
+    return host && nodePort && isHealthyBackend(entities, host, key, now) ? { host, nodePort } : [];
   });
 }
 
@@ -139,6 +147,7 @@ function failWithoutClient(
   weight: number,
   entities: Entities,
   { id: event, at }: CurrentEvent,
+  cause?: Pick<RequestRecord, 'isMisdirected'>,
 ): Effect[] {
   const node = from || (listHosts(entities)[0]?.spec.name ?? '');
   const failure = { reason: 'hostOff', machine: node } as const;
@@ -152,6 +161,7 @@ function failWithoutClient(
     destination: null,
     sentAt: at,
     ...(weight > 1 && { weight }),
+    ...cause,
     event,
     result: { outcome: 'timeout', reason: 'hostOff', failure, status: 0, at },
   };
@@ -175,7 +185,11 @@ function callProxy(node: string, body: SendRequestBody): Effect {
  * The console's machine has routes only to nodes and load balancers, and a tunnel only to pods. Any
  * other address gets the reply `unsimulated`, for which the console has its own words.
  */
-function enterCluster(body: SendRequestBody, entities: Entities, requestIndex: number): Effect[] {
+function enterCluster(
+  body: SendRequestBody,
+  entities: Entities,
+  { id: requestIndex, at }: CurrentEvent,
+): Effect[] {
   const { source, callback } = body;
   if (body.request.kind === 'hosts') {
     const statuses = listHosts(entities).map((host): HostStatus => {
@@ -197,10 +211,14 @@ function enterCluster(body: SendRequestBody, entities: Entities, requestIndex: n
   const balancer = provider?.loadBalancers.find(({ ip }) => ip === request.host);
   const nodePort = balancer?.ports.find(({ port }) => port === request.port)?.nodePort;
   const hosts = (balancer?.hosts ?? []).flatMap((node) => findHost(entities, node) ?? []);
-  const healthy = hosts.filter((host) => isHealthyBackend(entities, host, balancer?.service ?? ''));
+  const healthy = hosts.filter((host) =>
+    isHealthyBackend(entities, host, balancer?.service ?? '', at),
+  );
   const backends = healthy.length > 0 ? healthy : hosts;
   const backend = backends[requestIndex % backends.length];
   if (backend !== undefined && nodePort !== undefined) {
+    if (healthy.length > 0 && !isPoweredOn(backend))
+      return callback === undefined ? [] : [sendResult(callback, { kind: 'timeout' })];
     const service = findService(readStoredServices(entities), balancer?.service ?? '');
     // The node's rules for the balancer's own address drop a client that is not admitted.
     const isDropped = service !== undefined && !admitsSource(service, OUTSIDE_ADDRESS);
@@ -222,11 +240,18 @@ export function sendResult(
 }
 
 /** With `externalTrafficPolicy: Local`, a node without an endpoint fails the health check. */
-function isHealthyBackend(entities: Entities, host: KubeletState, key: string): boolean {
+function isHealthyBackend(
+  entities: Entities,
+  host: KubeletState,
+  key: string,
+  now: Micros,
+): boolean {
+  const provider = entities.get(PROVIDER_ID)?.state as ProviderState | undefined;
   const cache = readStoredServices(entities);
   const service = findService(cache, key);
   return (
-    isPoweredOn(host) &&
+    (isPoweredOn(host) ||
+      listDeadBackends(provider, now).some(({ name }) => name === host.spec.name)) &&
     (service?.spec.externalTrafficPolicy !== 'Local' ||
       listTcpPorts(service)
         .flatMap((port) => filterUsable(listEndpoints(cache, service, port)))

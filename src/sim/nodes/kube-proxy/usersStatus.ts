@@ -58,7 +58,11 @@ function judgeRequests(
       result?.outcome === 'served' &&
       (!destination?.pod || isPoweredOn(findHost(entities, destination.node))),
   );
-  if (lastFailure !== null && hasRoute(lastFailure, false))
+  // A failure at the load balancer names no route, and may hide an earlier one that does.
+  const isStillFailing = lastFailure?.isMisdirected
+    ? isRecent(lastFailure) || routes.some((route) => !isRunning(entities, route))
+    : lastFailure !== null && hasRoute(lastFailure, false);
+  if (isStillFailing)
     return served.some((request) => hasRoute(request, true)) ? 'someFail' : 'noneServed';
   const recent = served.filter(isRecent);
   if (lastFailure === null || !isRecent(lastFailure))

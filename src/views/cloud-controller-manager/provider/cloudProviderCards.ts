@@ -2,6 +2,10 @@
 
 import { getPowerAction } from '../../../actions/powerButtons';
 import { createDeleteAction } from '../../../actions/sampleObjects';
+import {
+  PROBE_INTERVAL_SECONDS,
+  UNHEALTHY_THRESHOLD,
+} from '../../../sim/control-plane/cloud-controller-manager/healthChecks';
 import { PROVIDER_ID } from '../../../sim/control-plane/cloud-controller-manager/types';
 import type { Thing, ThingContext, ThingHandle } from '../../cards/thing';
 import { createDrainAction } from '../../scheduler/bins/schedulerBinsCards';
@@ -18,9 +22,14 @@ export function describeProviderThing(id: string, context: ThingContext): Thing 
     return { name: texts.diskName, sentence: texts.diskJob, details: PROVIDER_ID };
   if (kind !== 'service') return null;
   const action = createDeleteAction(`service/${name}`, path[0]);
+  const provider = context.objects.get(PROVIDER_ID);
+  const health =
+    provider?.kind === 'provider' && provider.stoppedAt
+      ? texts.probes(UNHEALTHY_THRESHOLD, PROBE_INTERVAL_SECONDS)
+      : texts.noProbes;
   return {
     name: texts.balancerName(name),
-    sentence: texts.balancerJob,
+    sentence: `${texts.balancerJob} ${health}`,
     handles: [{ id: `remove/${id}`, text: texts.deleteService, action }],
   };
 }
@@ -28,7 +37,8 @@ export function describeProviderThing(id: string, context: ThingContext): Thing 
 function describeMachine(name: string, { objects, lang }: ThingContext): Thing | null {
   const texts = providerTexts[lang];
   const provider = objects.get(PROVIDER_ID);
-  const machine = provider?.kind === 'provider' && provider.machines.find((it) => it.name === name);
+  if (provider?.kind !== 'provider') return null;
+  const machine = provider.machines.find((it) => it.name === name);
   if (!machine) return null;
   const isOff = machine.state !== 'running';
   const node = objects.get(`node/${name}`);
@@ -46,9 +56,11 @@ function describeMachine(name: string, { objects, lang }: ThingContext): Thing |
   ];
   if (!isOff && node?.kind === 'node' && !node.isCordoned)
     handles.push({ id: `drain/${name}`, text: texts.drain, action: createDrainAction(name) });
+  const state = texts.machineStates[machine.state];
+  const isExempt = provider.terms.outage && machine.state !== 'deleted';
   return {
     name: texts.machine(name),
-    sentence: texts.machineStates[machine.state],
+    sentence: isExempt ? `${state} ${texts.despiteOutage}` : state,
     handles: machine.state === 'deleted' ? [] : handles,
   };
 }

@@ -65,10 +65,19 @@ export function layoutBalancers(
     const mark = createBoxMark({ ...item, variant: balancer ? 'solid' : 'empty' }, box);
     if (!balancer) return mark;
     const { x } = getCenter(box);
+    // The balancer takes its machines in turn, so one round shows which dead ones it still uses.
+    const lastRound = traffic?.loads[key]
+      ? traffic.services[key]?.requests.slice(-balancer.hosts.length)
+      : [];
+    const dead = (lastRound ?? [])
+      .filter(({ isMisdirected }) => isMisdirected)
+      .map(({ node }) => node);
     const lanes = new Map(
       machines
         .filter(
-          ({ machine }) => machine.state === 'running' && balancer.hosts.includes(machine.name),
+          ({ machine }) =>
+            (machine.state === 'running' || dead.includes(machine.name)) &&
+            balancer.hosts.includes(machine.name),
         )
         .map(({ machine, box: end }): [string, Point[]] => {
           const [from, to] = [
@@ -88,7 +97,10 @@ export function layoutBalancers(
       { x, y: box.y - 12 },
       { x, y: box.y },
     ];
-    const routes = [...lanes.values(), ...(showsUsers ? [entrance] : [])];
+    const listLanes = (isDead: boolean): Point[][] =>
+      [...lanes].filter(([host]) => dead.includes(host) === isDead).map(([, lane]) => lane);
+    const failing = listLanes(true);
+    const routes = [...listLanes(false), ...(showsUsers ? [entrance] : [])];
     const requests = (traffic.services[key]?.requests ?? []).flatMap(
       ({ sentAt, node, result }, index) => {
         const share = ((input.now ?? Number.NaN) - sentAt) / TRAVEL_MICROS;
@@ -99,6 +111,9 @@ export function layoutBalancers(
       },
     );
     return [
+      ...(failing.length > 0
+        ? [createFlowMark({ id: `${id} failing`, routes: failing, tone: 'fail', width: 7 })]
+        : []),
       createFlowMark({ id: `${id} lanes`, routes, tone: 'ok', width: 7 }),
       ...requests,
       ...(showsUsers ? [createPersonMark({ id: 'users' }, 'ok', { x, y: box.y - 23 })] : []),

@@ -51,8 +51,11 @@ const en = {
   deleteMachine: 'Delete the machine',
   drain: 'Drain it, to move its pods',
   balancerName: (service: string) => `The load balancer of ${service}`,
-  balancerJob:
-    'It gives a Service a public address, and passes each request to a machine that is on.',
+  balancerJob: 'It gives a Service a public address, and passes each request to a machine.',
+  probes: (count: number, seconds: number) =>
+    `It drops a dead one after ${count} failed health checks, ${seconds} s apart.`,
+  noProbes: 'Here it drops a dead one immediately. A real one needs several health checks.',
+  despiteOutage: 'These buttons work during the outage. A real one could block them too.',
   deleteService: 'Delete the Service',
   diskName: 'A disk of the provider',
   diskJob:
@@ -105,7 +108,11 @@ const ko: typeof en = {
   deleteMachine: '머신 삭제',
   drain: '비워서 파드 옮기기',
   balancerName: (service) => `${service}의 로드밸런서`,
-  balancerJob: '서비스에 공개 주소를 주고, 요청마다 켜져 있는 머신 하나로 보내요.',
+  balancerJob: '서비스에 공개 주소를 주고, 요청마다 머신 하나로 보내요.',
+  probes: (count, seconds) =>
+    `꺼진 머신은 ${seconds}초 간격의 헬스 체크가 ${count}번 실패한 뒤에 빼요.`,
+  noProbes: '여기서는 꺼진 머신을 바로 빼지만, 실제로는 헬스 체크가 여러 번 실패해야 해요.',
+  despiteOutage: '이 버튼은 장애 중에도 동작해요. 실제 장애라면 이 작업도 막힐 수 있어요.',
   deleteService: '서비스 삭제',
   diskName: '공급자의 디스크',
   diskJob:

@@ -1,5 +1,6 @@
 /** etcdctl and etcdutl on the workstation, which reaches the members without certificates. */
 
+import { hasCorrection } from '../../../base/kernel/corrections';
 import { ETCDUTL_ADVICE } from '../../../clients/etcdctl/ctl/commands';
 import { RESTART_REMARK } from '../../../clients/etcdctl/ctl/commandText';
 import { asksForHelp, formatHelp } from '../../../clients/etcdctl/ctl/help';
@@ -8,11 +9,27 @@ import {
   parseCtlArgs,
   requireTxnInput,
 } from '../../../clients/etcdctl/ctl/parseCtl';
-import { isCtlProblem } from '../../../clients/etcdctl/ctl/types';
+import {
+  type CtlCall,
+  type CtlProblem,
+  isCtlProblem,
+  problem,
+} from '../../../clients/etcdctl/ctl/types';
+import type { Program } from '../../../clients/kubectl/cli/program';
+import type { MemberState } from '../../../control-plane/etcd/types';
+import { findUrlError } from '../../../kube/config/etcdUrls';
 import { getFirstNode } from '../../../kube/config/topology';
 import { UnsimulatedError } from '../../../nodes/shell/limits';
 import { resolveManagedEndpoints } from '../../os/managedNames';
-import { inspect, readEtcdClient, runEtcdCall, type Tool, withSplitReport } from '../../tool/tool';
+import {
+  inspect,
+  readEtcdClient,
+  runEtcdCall,
+  type Tool,
+  type ToolIo,
+  withSplitReport,
+} from '../../tool/tool';
+import { completeMemberChange } from './etcd/memberChanges';
 import { saveSnapshotFile } from './etcd/snapshotCommands';
 
 export const WORKSTATION_ETCD_TOOLS = ['etcdctl', 'etcdutl'].map(
@@ -36,7 +53,19 @@ export const WORKSTATION_ETCD_TOOLS = ['etcdctl', 'etcdutl'].map(
           ? resolveManagedEndpoints(arg, io.controlPlane)
           : arg,
       );
-      const call = parseCtlArgs([name, ...words], env, io.read('-') ?? '', release);
+      const stdin = io.read('-') ?? '';
+      let call = parseCtlArgs([name, ...words], env, stdin, release);
+      const member = io.member ?? members[0] ?? '';
+      if (isCtlProblem(call) && hasCorrection(io, 'workstationPeerUrls')) {
+        const onNode = parseCtlArgs([name, ...words], env, stdin, release, true);
+        if (!isCtlProblem(onNode) && onNode.offMachineProblem?.problem === call.problem) {
+          if (onNode.does !== 'request' || onNode.kv.op !== 'memberAdd') {
+            io.err(`Orrery: ${call.problem}; ${call.fix}\n`);
+            return 1;
+          }
+          call = yield* placeNewMember(io, onNode, member);
+        }
+      }
       if (isCtlProblem(call)) return fail(call.problem, call.fix);
       requireTxnInput(call, io);
       if (call.does === 'restore' && io.controlPlane?.externalEtcd.length === 0)
@@ -44,9 +73,9 @@ export const WORKSTATION_ETCD_TOOLS = ['etcdctl', 'etcdutl'].map(
           'no member reads a directory of the workstation',
           `run scp ${call.file} ${getFirstNode(io.controlPlane)}: and restore it after ssh ${getFirstNode(io.controlPlane)}`,
         );
-      const member = io.member ?? members[0] ?? '';
+      const named = [member, ...getNamedMembers(call)];
       const unknown = yield* inspect((entities) =>
-        [member, ...getNamedMembers(call)].find((other) => !entities.get(`etcd/${other}`)),
+        named.find((other) => !entities.get(`etcd/${other}`)),
       );
       if (unknown !== undefined)
         return fail(`there is no member ${unknown}`, `write one of ${members.join(', ')}`);
@@ -63,3 +92,17 @@ export const WORKSTATION_ETCD_TOOLS = ['etcdctl', 'etcdutl'].map(
     },
   }),
 );
+
+/** Completes a `member add` whose URL does not follow from the name, as etcdctl on a node does. */
+function* placeNewMember(
+  io: ToolIo,
+  call: Extract<CtlCall, { does: 'request' }>,
+  member: string,
+): Program<CtlCall | CtlProblem> {
+  const urlError = findUrlError(call.peerUrls ?? '');
+  if (urlError !== null) return problem(urlError, 'write --peer-urls=https://HOST:2380');
+  const cluster = yield* inspect(
+    (entities) => (entities.get(`etcd/${member}`)?.state as MemberState | undefined)?.store.cluster,
+  );
+  return cluster ? yield* completeMemberChange(io, call, member, cluster) : call;
+}
