@@ -1,5 +1,6 @@
 /** The requests that the API server's picture can send, and the rule that each of its gates can switch. */
 
+import { PAGE_ORIGIN } from '../sim/clients/kubectl/webPage';
 import type { Manifest } from '../sim/kube/api/types';
 import { TOKEN_FILE_FLAGS } from '../sim/kube/config/commandLine';
 import type { Action } from './registry';
@@ -17,7 +18,6 @@ export type Gate = (typeof GATES)[number];
 
 /** A scenario gives Bob this token in its token file. */
 export const BOB = { user: 'bob', token: 'bob-token' };
-export const PAGE_ORIGIN = 'https://shop.example';
 export const DEFAULT_CPU_REQUEST = '500m';
 export const MAX_PODS = 3;
 

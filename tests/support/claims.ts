@@ -198,9 +198,12 @@ function checkFrames(adapter: PictureAdapter, run: PlayedRun, verify: Verify): v
       const size = { width, height };
       const drawings = adapter.drawFrame({ history, objects, caption, size, variant, lang });
       const labels = drawings.flatMap(({ marks }) => marks.flatMap(({ texts = [] }) => texts));
+      // Beside another component, etcd is one box without its members.
+      const hasMembers = labels.some(({ text }) => /\be\d\b/.test(text));
+      const expected = named.filter((name) => !run.isOpenAt || hasMembers || !name.startsWith('e'));
       const problems = [
         ...drawings.flatMap((drawing) => findMarkProblems(drawing, minFontSize)),
-        ...named.flatMap((name) =>
+        ...expected.flatMap((name) =>
           labels.some(({ text }) => hasWord(text, name)) ? [] : `${name} has no label`,
         ),
       ];

@@ -4,8 +4,15 @@
  */
 
 import type { FeedItem } from '../../../explain/feed/types';
+import {
+  type DeadBackend,
+  listDeadBackends,
+  UNHEALTHY_THRESHOLD,
+} from '../../../sim/control-plane/cloud-controller-manager/healthChecks';
 import { isReady } from '../../../sim/kube/api/conditions';
-import type { Node } from '../../../sim/kube/api/types';
+import { toleratesTaint } from '../../../sim/kube/api/helpers/taints';
+import type { Node, Pod } from '../../../sim/kube/api/types';
+import type { Sentence } from '../sentences';
 import type { Wait } from '../story';
 import { createCountdown, createMessage } from './details';
 import { LABELS } from './labels';
@@ -14,10 +21,13 @@ import { getSubject, isWorking, type Part } from './parts';
 import {
   getParts,
   getPodId,
+  getProvider,
   hasPods,
+  hasUsers,
   isAvailable,
   isControllerLeftOut,
   isNodeReady,
+  listRoutes,
   type Status,
 } from './status';
 import { nameNodes, say } from './texts';
@@ -43,6 +53,11 @@ const EVICTION_BURST_MICROS = 2_000;
 
 export function readNodeFeedItem(teller: MapTeller, feedItem: FeedItem): void {
   const { kind, node = '', names: [pod = ''] = [], values } = feedItem;
+  if (kind === 'evicted' && isEvictedByTaint(teller.status, node, pod)) {
+    if (teller.isNews(`tainted ${node}`))
+      teller.postpone('taintEvict', node, EVICTION_BURST_MICROS);
+    return;
+  }
   if (kind === 'evicted') rememberLostPod(teller, { name: pod, outcome: 'nodeLossRepaired' });
   if (kind === 'nodeSilent') {
     teller.remember({ graceSeconds: Number(values?.seconds) });
@@ -75,12 +90,12 @@ export function tellNodes(teller: MapTeller, kind: string, items: readonly strin
       subjects: [manager, ...subjects],
       details: { message: createMessage(manager, 'apiserver', LABELS.notReady(names)) },
     });
-  } else if (kind === 'evict') {
+  } else if (kind === 'evict' || kind === 'taintEvict') {
     const pods = status.pods.filter(({ spec }) => names.includes(spec.nodeName ?? ''));
     teller.remember({ evictedNodes: [...memory.evictedNodes, ...names] });
     teller.tell({
-      kind,
-      sentence: say('evicted', { node }),
+      kind: 'evict',
+      sentence: say(kind === 'evict' ? 'evicted' : 'evictedByTaint', { node }),
       subjects: [manager, ...subjects, ...pods.map(getPodId)],
       details: { message: createMessage(manager, 'apiserver', LABELS.evict) },
     });
@@ -105,9 +120,32 @@ function isCanceledByReturn({ status }: MapTeller, name: string): boolean {
   return status.nodes.some((node) => node.metadata.name === pod?.spec.nodeName && isReady(node));
 }
 
+const LOST_NODE_TAINT = /\/(unreachable|not-ready)$/;
+
+/** Whether a pod must leave for another NoExecute taint than that of a lost node. */
+export function isEvictedByTaint(status: Status, nodeName: string, podName: string): boolean {
+  const node = status.nodes.find(({ metadata }) => metadata.name === nodeName);
+  if (node === undefined) return false;
+  // The controller may act on a taint that has just been removed.
+  if (!hasUnreachableTaint(node) && isReady(node)) return true;
+  const lasting = (findPod(status, podName)?.spec.tolerations ?? []).filter(
+    ({ tolerationSeconds }) => tolerationSeconds === undefined,
+  );
+  return (node.spec.taints ?? []).some(
+    (taint) =>
+      taint.effect === 'NoExecute' &&
+      !LOST_NODE_TAINT.test(taint.key) &&
+      !lasting.some((toleration) => toleratesTaint(toleration, taint)),
+  );
+}
+
+function findPod({ pods, terminatingPods }: Status, name: string | undefined): Pod | undefined {
+  return [...pods, ...terminatingPods].find(({ metadata }) => metadata.name === name);
+}
+
 function hasUnreachableTaint({ spec }: Node): boolean {
   return (spec.taints ?? []).some(
-    ({ key, effect }) => effect === 'NoExecute' && /\/(unreachable|not-ready)$/.test(key),
+    ({ key, effect }) => effect === 'NoExecute' && LOST_NODE_TAINT.test(key),
   );
 }
 
@@ -127,11 +165,57 @@ export function findReturningNode(status: Status): Wait | null {
   return null;
 }
 
-/** Returns the wait until an unreachable node is marked NotReady, or its pods are evicted. */
+/** The machines that are off, and through which users still try to enter. */
+export function listDeadEntrances(status: Status): DeadBackend[] {
+  return hasUsers(status) ? listDeadBackends(getProvider(status), status.world.at) : [];
+}
+
+const UNTIL_DROPPED = { en: 'Until it is dropped', ko: '제외까지' };
+
+/** Requests to a node with an endpoint fail for longer anyway, which has its own sentence. */
+function findProbeWait(status: Status): Wait | null {
+  const dead = listDeadEntrances(status).filter(({ name }) =>
+    listRoutes(status).every(({ node }) => node !== name),
+  );
+  if (dead.length === 0) return null;
+  const names = dead.map(({ name }) => name).sort();
+  return {
+    kind: 'awaitProbes',
+    sentence: say('awaitsProbes', { node: nameNodes(names), count: UNHEALTHY_THRESHOLD }),
+    subjects: [...names.map((name) => `node/${name}`), 'users', 'service'],
+    countdown: createCountdown(UNTIL_DROPPED, Math.min(...dead.map(({ droppedAt }) => droppedAt))),
+  };
+}
+
+/** Only a machine that still exists may recover. */
+function describeEvictionWait(
+  status: Status,
+  { metadata, spec }: Pod,
+  names: readonly string[],
+): Sentence {
+  const { nodeName = '' } = spec;
+  if (!metadata.deletionTimestamp && isEvictedByTaint(status, nodeName, metadata.name))
+    return say('awaitsToleration', { node: nodeName });
+  const deleted = getProvider(status)?.machines.filter(({ state }) => state === 'deleted') ?? [];
+  const existing = names.filter((node) => deleted.every(({ name }) => name !== node));
+  return existing.length > 0
+    ? say('awaitsEviction', { node: nameNodes(existing) })
+    : say('awaitsEvictionBlindly', { node: nameNodes(names) });
+}
+
+/** Returns the wait until a lost node gets no more users, is marked NotReady, or loses its pods. */
 export function findNodeWait(status: Status): Wait | null {
+  return findProbeWait(status) ?? findLifecycleWait(status);
+}
+
+function findLifecycleWait(status: Status): Wait | null {
   if (!isAvailable(status, 'controller-manager') || isControllerLeftOut(status, 'node'))
     return null;
-  const wait = status.waits.find(({ kind }) => kind === 'nodeGrace' || kind === 'eviction');
+  // The pods of a deleted Node are collected long before their eviction is due.
+  const hasNode = (pod: Pod | undefined): boolean =>
+    pod === undefined || status.nodes.some(({ metadata }) => metadata.name === pod.spec.nodeName);
+  const waits = status.waits.filter(({ kind }) => kind === 'nodeGrace' || kind === 'eviction');
+  const wait = waits.find(({ subject }) => hasNode(findPod(status, subject)));
   if (wait?.kind === 'nodeGrace') {
     const names = [...new Set([wait.subject, ...listSilentNodes(status)])].sort();
     return {
@@ -143,9 +227,7 @@ export function findNodeWait(status: Status): Wait | null {
     };
   }
   // A pod that was deleted on a lost node has an eviction timer too, which may be the first.
-  const pod = [...status.pods, ...status.terminatingPods].find(
-    ({ metadata }) => metadata.name === wait?.subject,
-  );
+  const pod = findPod(status, wait?.subject);
   const notReady = listLostNodes(status)
     .map(({ name }) => name)
     .filter((name) => !isNodeReady(status, name));
@@ -156,7 +238,7 @@ export function findNodeWait(status: Status): Wait | null {
   if (wait !== undefined && pod !== undefined && node !== undefined) {
     return {
       kind: 'awaitEviction',
-      sentence: say('awaitsEviction', { node: nameNodes(names.toSorted()) }),
+      sentence: describeEvictionWait(status, pod, names.toSorted()),
       subjects: [...names.map((name) => `node/${name}`), getPodId(pod), 'controller-manager'],
       details: { note: { on: 'controller-manager', text: LABELS.waitsFor(node) } },
       countdown: createCountdown(LABELS.untilEviction, wait.until),
@@ -169,7 +251,7 @@ export function findNodeWait(status: Status): Wait | null {
   );
   if (untainted !== undefined && status.nodes.some(isReady))
     return { kind: 'awaitTaint', subjects: [`node/${untainted.metadata.name}`] };
-  return wait === undefined || pod !== undefined
+  return waits.length === 0 || pod !== undefined
     ? null
     : { kind: 'awaitWork', subjects: ['controller-manager'] };
 }

@@ -23,6 +23,12 @@ export function readRefusal(teller: MapTeller, { reason, data }: TypedNote): voi
   const subjects = ['apiserver'];
   const message = createMessage('client', 'apiserver', LABELS.request);
   teller.tell(teller.memory.request ?? { kind: 'request', subjects, details: { message } });
+  if (data.method === 'OPTIONS') {
+    const refusal = { kind: 'preflightFailed', sentence: say('preflightFailed'), subjects };
+    teller.tell(refusal);
+    teller.remember({ request: null, refusal });
+    return;
+  }
   for (const check of CHECKS.slice(0, CHECKS.indexOf(failed))) {
     const note = { on: 'apiserver', text: LABELS.passed(LABELS[check]) };
     teller.tell({ kind: 'checkPassed', subjects, details: { note }, holdSeconds: CHECK_SECONDS });

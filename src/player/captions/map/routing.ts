@@ -14,7 +14,7 @@ import type { Line } from '../story';
 import { createLostMessage } from './details';
 import { LABELS } from './labels';
 import type { MapTeller } from './memory';
-import { listSilentNodes } from './nodeFailures';
+import { listDeadEntrances, listSilentNodes } from './nodeFailures';
 import { getSubject, isWorking } from './parts';
 import {
   findNodePart,
@@ -54,6 +54,7 @@ function listOldRoutes({ users }: Status): OldRoute[] {
 
 /** Whether some request is bound to fail, even if none has yet. */
 export function hasDeadRoute(status: Status): boolean {
+  if (listDeadEntrances(status).length > 0) return true;
   const routes = [...listRoutes(status), ...listOldRoutes(status)];
   return lacksCloudPath(status) || routes.some((route) => !isRunning(status.world.entities, route));
 }

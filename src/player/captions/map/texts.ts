@@ -137,8 +137,8 @@ export const say = defineSentences('map', 'ink', {
   },
   notReady: {
     actor: 'controller-manager',
-    en: 'After waiting {seconds} s for a heartbeat, the controller manager marks {node} NotReady.',
-    ko: '{seconds}초를 기다려도 하트비트가 없어서 컨트롤러 매니저가 {node:을/를} NotReady로 표시해요.',
+    en: 'At its first check after {seconds} s without a heartbeat, the controller manager marks {node} NotReady.',
+    ko: '하트비트 없이 {seconds}초가 지난 뒤 첫 점검에서 컨트롤러 매니저가 {node:을/를} NotReady로 표시해요.',
   },
   endpointRemoved: {
     actor: 'controller-manager',
@@ -176,6 +176,25 @@ export const say = defineSentences('map', 'ink', {
     actor: 'controller-manager',
     en: 'The controller manager gives up on {node}, and evicts the pods there.',
     ko: '컨트롤러 매니저가 더 기다리지 않고 {node}의 파드를 축출해요.',
+  },
+  awaitsEvictionBlindly: {
+    actor: 'controller-manager',
+    en: 'The cluster has not learned that you deleted {node}, so it waits before it evicts the pods there.',
+    ko: '{node}의 머신이 삭제된 것을 클러스터가 아직 몰라서 파드를 바로 축출하지 않고 기다려요.',
+  },
+  awaitsToleration: {
+    actor: 'controller-manager',
+    en: 'A pod on {node} tolerates the NoExecute taint only for its tolerationSeconds.',
+    ko: '{node}의 파드는 NoExecute 테인트를 tolerationSeconds 동안만 허용해요.',
+  },
+  evictedByTaint: {
+    actor: 'controller-manager',
+    en: 'The controller manager evicts each pod on {node} that does not tolerate the NoExecute taint.',
+    ko: '컨트롤러 매니저가 {node}에서 NoExecute 테인트를 허용하지 않는 파드를 축출해요.',
+  },
+  awaitsProbes: {
+    en: 'The load balancer still sends users to {node}. Those requests fail until {count} health checks have failed.',
+    ko: '로드밸런서가 아직 {node}에 사용자를 보내요. 헬스 체크가 {count}번 실패할 때까지 그 요청은 실패해요.',
   },
   evictionCanceled: {
     actor: 'controller-manager',
@@ -250,6 +269,11 @@ export const say = defineSentences('map', 'ink', {
     actor: 'apiserver',
     en: 'Your request ended with an error, which the terminal shows.',
     ko: '요청이 오류로 끝났어요. 오류는 터미널에서 볼 수 있어요.',
+  },
+  preflightFailed: {
+    actor: 'apiserver',
+    en: 'The browser asks first, with a CORS preflight. The page’s origin is not allowed, so the request is never sent.',
+    ko: '브라우저가 CORS 사전 요청(preflight)으로 먼저 물어봐요. 허용된 출처가 아니라서 요청을 보내지 않아요.',
   },
   authenticationFailed: {
     actor: 'apiserver',

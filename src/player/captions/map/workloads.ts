@@ -57,7 +57,8 @@ export function rememberLostPod(teller: MapTeller, pod: LostPod): void {
 /** Reads the API server's acceptance of a write from kubectl. */
 function readReply(teller: MapTeller, { data }: TypedNote<'replied'>): void {
   const { request, method, path, code } = data;
-  if (method === 'GET' || code >= 300 || !request.startsWith('kubectl/')) return;
+  if (method === 'GET' || method === 'OPTIONS' || code >= 300 || !request.startsWith('kubectl/'))
+    return;
   const [, namespace, name] = /\/([^/]+)\/pods\/([^/?]+)/.exec(path) ?? [];
   const isPodDeletion = method === 'DELETE' && name !== undefined;
   if (isPodDeletion) rememberLostPod(teller, { name, outcome: 'podReplaced' });

@@ -2,7 +2,7 @@
 
 import { assert } from '../../base/kernel/assert';
 import type { Body, Component } from '../../base/kernel/types';
-import type { ApiClientMessage } from '../../kube/api/api';
+import type { ApiClientMessage, ApiResponse } from '../../kube/api/api';
 import { type ApiWatch, buildApiPath } from '../../kube/api/api';
 import type { ApiStream } from '../../kube/api/podStreams';
 import {
@@ -18,6 +18,7 @@ import {
   type ApiResult,
   cancelRequest,
   type PendingRequest,
+  type RequestOptions,
   removePendingRequests,
   resetConnection,
   sendRequest,
@@ -45,6 +46,7 @@ import type {
   RunningCommand,
   SavedFile,
 } from './types';
+import { allowsPage, createPreflight } from './webPage';
 
 type KubectlContext = ProcessContext<KubectlState, TerminalLoader>;
 
@@ -97,10 +99,8 @@ function handleEvent(ctx: KubectlContext): void {
       );
       return;
     case 'ASK': {
-      const { ask } = body;
-      // No retries: a manual request should show its 429.
-      const request = sendRequest(ctx, { ...ask, retries: 0 }, { type: 'ASKED' });
-      addNote(ctx, 'asked', { request, method: ask.method, path: ask.path });
+      const preflight = createPreflight(body.ask);
+      sendManualRequest(ctx, preflight ?? body.ask, preflight && body.ask);
       return;
     }
     case 'FLOOD':
@@ -158,6 +158,29 @@ function handleEvent(ctx: KubectlContext): void {
   }
 }
 
+interface ManualCallback extends Body {
+  readonly type: 'ASKED';
+  /** The request that a browser holds back until this preflight has allowed it. */
+  readonly held?: RequestOptions;
+}
+
+function sendManualRequest(
+  ctx: KubectlContext,
+  ask: RequestOptions,
+  held: RequestOptions | null,
+): void {
+  const callback: ManualCallback = { type: 'ASKED', ...(held && { held }) };
+  // No retries: a manual request should show its 429.
+  const request = sendRequest(ctx, { ...ask, retries: 0 }, callback);
+  addNote(ctx, 'asked', { request, method: ask.method, path: ask.path });
+}
+
+function onManualResponse(ctx: KubectlContext, { what, request, code, error }: ApiResult): void {
+  const { held } = what as ManualCallback;
+  if (code === 0) addNote(ctx, 'unanswered', { request: request.id, error });
+  else if (held && allowsPage(ctx.event.body as ApiResponse)) sendManualRequest(ctx, held, null);
+}
+
 type FloodMessage = Extract<KubectlBody, { readonly type: 'FLOOD' }>;
 
 function sendFloodRequest(ctx: KubectlContext, message: FloodMessage): void {
@@ -194,8 +217,7 @@ function onResponse(ctx: KubectlContext, response: ApiResult): void {
   }
   if (what.type === 'FOR_LINE') ctx.environment.getTerminal()?.onLineResponse(ctx, response);
   if (what.type === 'FLOOD') sendFloodRequest(ctx, what as FloodMessage);
-  if (what.type === 'ASKED' && code === 0)
-    addNote(ctx, 'unanswered', { request: request.id, error });
+  if (what.type === 'ASKED') onManualResponse(ctx, response);
   // A watch that opened successfully delivers its events separately.
   if (what.type !== 'FOR_COMMAND' || (isWatch(request) && error === '')) return;
   resumeCommand(ctx, (what as CommandCallback).number, { code, body, error, warnings });

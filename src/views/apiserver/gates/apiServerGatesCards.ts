@@ -1,7 +1,9 @@
 /** The cards of the API server's entrance and gates. Each has the flags that act there. */
 
-import { GATES, PAGE_ORIGIN } from '../../../actions/gateActions';
+import { GATES } from '../../../actions/gateActions';
 import { API_STAGE_NAMES } from '../../../i18n/apiStages';
+import { PAGE_ORIGIN } from '../../../sim/clients/kubectl/webPage';
+import { hasAlwaysAllow } from '../../../sim/kube/config/flags';
 import type { Thing, ThingChoice, ThingContext } from '../../cards/thing';
 import { findServer } from './gatesModel';
 import { gatesTexts } from './gatesTexts';
@@ -36,6 +38,8 @@ export function describeGate(name: string, { objects, lang }: ThingContext): Thi
     [usual, other]: readonly [string, string],
     value = other,
   ): ThingChoice => choose(`--${flag}`, [usual, { [flag]: null }], [other, { [flag]: value }]);
+  const isAnonymousReset = gate === 'authentication' && hasAlwaysAllow(server.machine.flags);
+  const job = texts.jobs[gate ?? 'entrance'];
   const choices: Readonly<Record<string, readonly ThingChoice[]>> = {
     entrance: [
       chooseValue('bind-address', ['0.0.0.0', '127.0.0.1']),
@@ -56,7 +60,7 @@ export function describeGate(name: string, { objects, lang }: ThingContext): Thi
         `^${PAGE_ORIGIN.replace('.', '\\.')}$`,
       ),
     ],
-    authentication: [chooseValue('anonymous-auth', ['true', 'false'])],
+    authentication: isAnonymousReset ? [] : [chooseValue('anonymous-auth', ['true', 'false'])],
     authorization: [
       choose(
         '--authorization-mode',
@@ -69,7 +73,7 @@ export function describeGate(name: string, { objects, lang }: ThingContext): Thi
   };
   return {
     name: gate ? API_STAGE_NAMES[lang][gate] : texts.entrance,
-    sentence: texts.jobs[gate ?? 'entrance'],
+    sentence: isAnonymousReset ? `${job} ${texts.anonymousReset}` : job,
     choices: choices[name] ?? [],
     details: server.id,
   };

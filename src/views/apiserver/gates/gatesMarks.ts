@@ -214,7 +214,7 @@ export function createEntrance(
   return createKitMark(
     'stage',
     { id: 'gate/entrance', label: `${text}: ${jobs.entrance}` },
-    'apiserver',
+    request?.refusal && request.passed < 0 ? 'fail' : 'apiserver',
     box,
     {
       parts: [

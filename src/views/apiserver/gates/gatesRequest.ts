@@ -18,7 +18,7 @@ export interface GatesRequest
   readonly gained: string;
   /** A read goes around the last three gates. */
   readonly isRead: boolean;
-  /** It was refused by no gate, but between two of them or by etcd. */
+  /** It was refused by no gate, but at the entrance, between two of them or by etcd. */
   readonly isRefusedElsewhere: boolean;
 }
 
@@ -38,7 +38,7 @@ export function describeNarratedRequest(requestState: RequestState, lang: Lang):
     stamp: isKnown ? `✓ ${user}` : user,
     gained: gained && `+ ${gained}`,
     isRead: requestState.subject === 'PodList',
-    isRefusedElsewhere: false,
+    isRefusedElsewhere: requestState.passed < 0,
   };
 }
 

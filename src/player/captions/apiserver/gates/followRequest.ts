@@ -8,11 +8,13 @@ import {
 import type { RequestTrace } from '../../../../sim/cluster/inspection/apiserver/traceBuilder';
 import type { ApiRequest } from '../../../../sim/kube/api/api';
 import type { Pod } from '../../../../sim/kube/api/types';
+import { hasAlwaysAllow } from '../../../../sim/kube/config/flags';
 import { getComponent } from '../../map/parts';
-import { NAMES } from '../../map/texts';
+import { NAMES, say as sayOfCluster } from '../../map/texts';
 import type { Sentence } from '../../sentences';
 import type { Line } from '../../story';
 import type { GatesTeller, RequestState } from './memory';
+import { describeServerError } from './serverError';
 import { say } from './texts';
 
 /** The real seconds in which a request moves on by one gate. */
@@ -28,12 +30,17 @@ export function follow(
   start: Pick<RequestState, 'sender' | 'subject'>,
   sentence?: Sentence,
 ): void {
+  const passed = isPreflight(request) ? -1 : 0;
   const requestState = {
     ...start,
-    ...{ id: request.id, passed: 0, from: -1, user: '', gained: '', refusal: '', watchers: [] },
+    ...{ id: request.id, passed, from: -1, user: '', gained: '', refusal: '', watchers: [] },
   };
   teller.remember({ followed: [...teller.memory.followed, { request, requestState }] });
   teller.tell(createLine(requestState, sentence));
+}
+
+function isPreflight({ method }: ApiRequest): boolean {
+  return method === 'OPTIONS';
 }
 
 function createLine(
@@ -42,7 +49,7 @@ function createLine(
   state = requestState.passed,
 ): Line {
   return {
-    kind: CHART_STATES[state] ?? 'store',
+    kind: CHART_STATES[Math.max(0, state)] ?? 'store',
     sentence,
     subjects: ['apiserver', ...requestState.watchers],
     details: { requestState, request: requestState.id },
@@ -57,12 +64,21 @@ export function advance(teller: GatesTeller): void {
   for (const item of teller.memory.followed) {
     const moment = { history, world: teller.status.world, at, eventCount: event.id + 1 };
     const trace = getRequestTrace(moment, item.request);
-    const requestState = passGates(teller, item.requestState, trace);
+    const isHeld = isPreflight(item.request);
+    const requestState = isHeld ? item.requestState : passGates(teller, item.requestState, trace);
     const others = teller.memory.followed.filter((other) => other !== item);
     const isOver = trace.response !== null || trace.loss !== undefined;
     teller.remember({ followed: isOver ? others : [...others, { ...item, requestState }] });
-    if (isOver) tellEnd(teller, requestState, trace);
+    if (isHeld && trace.response) tellPreflight(teller, requestState, trace.response.isCorsAllowed);
+    else if (isOver) tellEnd(teller, requestState, trace);
   }
+}
+
+function tellPreflight(teller: GatesTeller, held: RequestState, isAllowed: boolean): void {
+  const sentence = isAllowed ? say('preflightPassed') : sayOfCluster('preflightFailed');
+  teller.tell(createLine({ ...held, refusal: isAllowed ? '' : 'CORS' }, sentence));
+  if (isAllowed) teller.remember({ awaited: [...teller.memory.awaited, 'page'] });
+  else teller.remember({ answer: { kind: 'rest', sentence } });
 }
 
 function passGates(teller: GatesTeller, start: RequestState, trace: RequestTrace): RequestState {
@@ -172,15 +188,20 @@ function describeSuccess({ subject, watchers }: RequestState): Sentence {
 }
 
 function describeRefusal(
-  { status, memory }: GatesTeller,
-  { sender }: RequestState,
+  teller: GatesTeller,
+  { id, sender }: RequestState,
   trace: RequestTrace,
 ): Sentence {
+  const { status, memory, event } = teller;
   const { response, stage, user, token, rejectedBy: plugin } = trace;
   if (response === null) return say('noResponse');
   const { code, message } = response;
-  if (code >= 500) return say(status.hasQuorum ? 'failed' : 'failedWithoutEtcd', { code });
-  if (stage === 'authentication') return say(token === '' ? 'noAnonymous' : 'unknownToken');
+  if (code >= 500) return describeServerError(teller, id, code);
+  if (stage === 'authentication') {
+    if (token !== '') return say('unknownToken');
+    const { flags } = getApiServerState(status.world, event.to).machine;
+    return say(hasAlwaysAllow(flags) ? 'anonymousOverridden' : 'noAnonymous');
+  }
   const isGivenRole =
     user === BOB.user && memory.rule?.gate === 'authorization' && memory.rule.turnsOn;
   if (stage === 'authorization')

@@ -28,7 +28,10 @@ export interface RequestState {
   readonly id: string;
   readonly sender: Sender | 'controller';
   readonly subject: 'Pod' | 'Scale' | 'PodList' | 'Delete';
-  /** How many gates it has passed. One more than all of them means that it is stored or answered. */
+  /**
+   * How many gates it has passed. One more than all of them means that it is stored or answered,
+   * and -1 that a browser holds it back at the entrance.
+   */
   readonly passed: number;
   /** The same number at the caption before. -1 is its sender. */
   readonly from: number;

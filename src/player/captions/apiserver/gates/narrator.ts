@@ -87,13 +87,17 @@ function readEvent(teller: GatesTeller): void {
 }
 
 function readArrival(teller: GatesTeller, request: ApiRequest): void {
-  const { client, method, path, credentials } = request;
-  const [sender, ...awaited] = teller.memory.awaited;
+  const { client, method, path, credentials, headers } = request;
+  const { awaited } = teller.memory;
+  // Other requests can overtake a page's, which waits for its preflight.
+  const index = awaited.findIndex((other) => (other === 'page') === Boolean(headers?.origin));
+  const sender = awaited[index];
   const isPods = /\/namespaces\/default\/pods$/.test(path);
   if (client.startsWith('kubectl/')) {
     if (sender && isPods) {
-      teller.remember({ awaited });
-      follow(teller, request, { sender, subject: method === 'GET' ? 'PodList' : 'Pod' });
+      teller.remember({ awaited: awaited.toSpliced(index, 1) });
+      const isRead = (headers?.['access-control-request-method'] ?? method) === 'GET';
+      follow(teller, request, { sender, subject: isRead ? 'PodList' : 'Pod' });
     } else if (method === 'PATCH' && path.includes('/scale') && teller.isNews('scale', 1))
       follow(teller, request, { sender: 'you', subject: 'Scale' });
     return;

@@ -110,6 +110,10 @@ export const say = defineSentences('apiServerGates', 'apiserver', {
     en: 'This API server takes no anonymous requests, and answers 401.',
     ko: '이 API 서버는 익명 요청을 받지 않아서 401로 응답해요.',
   },
+  anonymousOverridden: {
+    en: 'AlwaysAllow resets --anonymous-auth to false, or anyone could do anything. So the answer is 401.',
+    ko: 'AlwaysAllow에서는 아무나 모든 일을 하지 못하도록 --anonymous-auth가 false로 바뀌어요. 그래서 401로 응답해요.',
+  },
   noRole: {
     en: 'No role lets {user} do this, so the answer is 403. Nothing reaches etcd.',
     ko: '{user}에게 이 일을 허용하는 역할이 없어서 403으로 응답해요. etcd에는 아무것도 닿지 않아요.',
@@ -142,10 +146,22 @@ export const say = defineSentences('apiServerGates', 'apiserver', {
     en: 'etcd does not answer the API server, so the request fails with {code}.',
     ko: 'etcd가 API 서버에 응답하지 않아서 요청이 {code} 오류로 끝나요.',
   },
+  memberLost: {
+    en: 'The API server was using {member}, which etcd’s majority has lost, so it answers {code}. A retry goes to {next}, which works.',
+    ko: 'API 서버가 쓰던 {member:이/가} etcd의 과반수와 끊겨서 {code} 오류가 나요. 다시 보내면 정상인 {next:이/가} 받아요.',
+  },
+  memberSilent: {
+    en: 'The etcd member {member} has not confirmed the request, so the answer is {code}. etcd has a majority, so a retry can work.',
+    ko: 'etcd 멤버 {member:이/가} 요청을 확인해 주지 않아서 {code} 오류가 나요. 과반수는 있으니 다시 보내면 성공할 수 있어요.',
+  },
   failed: { en: 'The request fails with {code}.', ko: '요청이 {code} 오류로 끝나요.' },
   noResponse: {
     en: 'The request gets no answer from the API server.',
     ko: '요청이 API 서버의 응답을 받지 못해요.',
+  },
+  preflightPassed: {
+    en: 'The browser asks first, with a CORS preflight. The page’s origin is allowed, so it sends the request.',
+    ko: '브라우저가 CORS 사전 요청(preflight)으로 먼저 물어봐요. 허용된 출처라서 요청을 보내요.',
   },
   corsBlocked: {
     en: 'The answer lacks a CORS header for the page’s origin, so the browser hides it.',

@@ -50,6 +50,7 @@ export const cloudProviderNarrator = createInsideNarrator<ProviderMemory>({
   readNote,
   readEvent(teller) {
     const { body, kind } = teller.event;
+    tellSparedChange(teller);
     if (body.type === 'CloudReply' && kind !== 'dropped') readReply(teller, body as CloudReply);
     else if (Object(Object(body).credentials).account === 'pod-garbage-collector')
       readWrite(teller);
@@ -91,6 +92,19 @@ function readNote(teller: ProviderTeller, note: TypedNote): boolean {
   tellWrite(teller, note);
   const { request, path, code } = note.data;
   return request.startsWith('kubectl/') && code < 300 && /\/(services|statefulsets)/.test(path);
+}
+
+/** Creating or deleting a machine needs the provider's API too, which the simulation leaves out. */
+function tellSparedChange(teller: ProviderTeller): void {
+  const action = teller.memory.touches.at(-1);
+  if (
+    teller.now !== teller.story.touchedAt ||
+    (action?.do !== 'addNode' && action?.do !== 'machine')
+  )
+    return;
+  if (!getProvider(teller.status)?.terms.outage || !teller.isNews('despiteOutage', 1)) return;
+  const sentence = say('despiteOutage', { node: action.target });
+  teller.tell({ kind: 'answer', sentence, subjects: [`node/${action.target}`], holdSeconds: 0 });
 }
 
 function getCaller(call: CloudCallName): ControllerId | null {

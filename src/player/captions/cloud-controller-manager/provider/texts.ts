@@ -22,8 +22,12 @@ export const say = defineSentences('cloudProvider', 'cloud-controller-manager', 
     ko: '공급자 쪽에서 {node}의 머신을 삭제했어요. 클러스터는 이를 몰라요.',
   },
   youStartOutage: {
-    en: 'You start an outage: the provider’s API answers every call with 503.',
-    ko: '장애를 일으켰어요. 공급자의 API가 모든 호출에 503으로 응답해요.',
+    en: 'You start an outage: the provider’s API answers every call from the cluster with 503.',
+    ko: '장애를 일으켰어요. 공급자의 API가 클러스터의 모든 호출에 503으로 응답해요.',
+  },
+  despiteOutage: {
+    en: 'Here the outage spares your own change to {node}. A real one could block that too.',
+    ko: '여기서는 장애 중에도 {node} 머신을 직접 바꿀 수 있어요. 실제 장애라면 이 작업도 막힐 수 있어요.',
   },
   youEndOutage: { en: 'You end the provider’s outage.', ko: '공급자의 장애를 끝냈어요.' },
   youDrain: {

@@ -2,10 +2,14 @@
 
 import { SECOND } from '../../../../sim/base/kernel/time';
 import { toMemberId } from '../../../../sim/base/network/memberId';
+import { getQuorumSize } from '../../../../sim/control-plane/etcd/raft/commit';
+import type { MemberState } from '../../../../sim/control-plane/etcd/types';
+import { hasEtcdChange } from '../../../../sim/kube/etcd-api/release';
 import type { Sentence } from '../../sentences';
 import type { Wait } from '../../story';
 import { announce } from './announce';
 import type { MembershipChange, RingTeller } from './memory';
+import { findRunning } from './situation';
 import { countdowns, say } from './texts';
 
 /** etcd's HealthInterval: for how long the members must have been connected. */
@@ -22,12 +26,36 @@ export function readRefusal(teller: RingTeller): void {
   if (!change || !note) return;
   const error = String(note.data.error);
   const isUnhealthy = error.endsWith('unhealthy cluster');
+  const shortage = isUnhealthy ? describeShortage(teller, change) : null;
+  if (shortage !== null) {
+    tellOutcome(teller, change, shortage);
+    return;
+  }
   const sentence = isUnhealthy
     ? say('unhealthy', { name: change.name, seconds: HEALTH_SECONDS })
     : say('changeRefused', { name: change.name, error });
   // At rest, those seconds would take a minute.
   if (isUnhealthy) teller.remember({ healthyAt: teller.now + HEALTH_SECONDS * SECOND });
   tellOutcome(teller, change, sentence);
+}
+
+/** Returns null if enough members are connected, so that waiting helps. */
+function describeShortage(
+  { status, event }: RingTeller,
+  { name, isAddition }: MembershipChange,
+): Sentence | null {
+  const config = (status.world.entities.get(event.to)?.state as MemberState | undefined)?.config;
+  if (config === undefined) return null;
+  const staying = status.voters.filter((voter) => voter !== name);
+  const peers = findRunning(status, config.name)?.peers ?? [];
+  const count = staying.filter((voter) => peers.includes(voter)).length;
+  if (count === staying.length) return null;
+  const total = staying.length + (isAddition ? 1 : 0);
+  const quorum = getQuorumSize(total);
+  if (count < quorum)
+    return say(isAddition ? 'tooFewToAdd' : 'tooFewToRemove', { name, total, quorum, count });
+  const needsAll = isAddition && !hasEtcdChange(config.release, 'etcdMemberAddNeedsQuorum');
+  return needsAll ? say('needsAllToAdd', { name }) : null;
 }
 
 export function tellChanges(teller: RingTeller): void {

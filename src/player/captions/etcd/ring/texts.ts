@@ -309,6 +309,18 @@ export const say = defineSentences('etcdRing', 'etcd', {
     en: 'etcd rejects the change of {name}: “unhealthy cluster”. Enough members must have been connected for {seconds} s.',
     ko: 'etcd가 {name} 변경을 거부해요(unhealthy cluster). 충분한 멤버가 {seconds}초 이상 연결돼 있어야 해요.',
   },
+  tooFewToAdd: {
+    en: 'etcd does not add {name}: with {total} members, a majority would be {quorum}, and only {count} [is|are] connected.',
+    ko: 'etcd가 {name} 추가를 거부해요. 멤버가 {total}개면 과반수는 {quorum}개인데 {count}개만 연결돼 있어요.',
+  },
+  tooFewToRemove: {
+    en: 'etcd does not remove {name}: of the other {total}, a majority is {quorum}, and only {count} [is|are] connected.',
+    ko: 'etcd가 {name} 제거를 거부해요. 남는 멤버 {total}개의 과반수는 {quorum}개인데 {count}개만 연결돼 있어요.',
+  },
+  needsAllToAdd: {
+    en: 'etcd does not add {name}: before 3.5.30 and 3.6.11, every member must be connected for that.',
+    ko: 'etcd가 {name} 추가를 거부해요. 3.5.30과 3.6.11 이전에는 모든 멤버가 연결돼 있어야 해요.',
+  },
   changeRefused: {
     en: 'etcd rejects the change of {name}: {error}.',
     ko: 'etcd가 {name} 변경을 거부해요: {error}.',

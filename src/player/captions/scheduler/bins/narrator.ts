@@ -6,6 +6,7 @@
 import type { Pod } from '../../../../sim/kube/api/types';
 import { parseStoredValue } from '../../../writeIndex';
 import { createNarrator } from '../../createNarrator';
+import { isEvictedByTaint } from '../../map/nodeFailures';
 import { mayChangeStatus, readStatus, type Status } from '../../map/status';
 import { nameNodes, say as sayOfCluster } from '../../map/texts';
 import type { TypedNote } from '../../notes';
@@ -56,8 +57,20 @@ function readWrite(teller: BinsTeller, key: string, value: string): void {
 function readEviction(teller: BinsTeller, pod: Partial<Pod>): void {
   const reason = pod.status?.conditions?.find(({ type }) => type === 'DisruptionTarget')?.reason;
   const { story, memory, now } = teller;
+  const nodeName = pod.spec?.nodeName ?? '';
+  const isByTaint =
+    reason === 'DeletionByTaintManager' &&
+    isEvictedByTaint(teller.status, nodeName, pod.metadata?.name ?? '');
+  // A pod that stops is written several times, perhaps long after its eviction.
+  const isNew =
+    isByTaint &&
+    readStatus(teller.history, teller.event.id, now).pods.some(
+      ({ metadata }) => metadata.uid === pod.metadata?.uid,
+    );
+  if (isNew && teller.isNews(`tainted ${nodeName}`, 1))
+    teller.tell({ kind: 'evict', sentence: sayOfCluster('evictedByTaint', { node: nodeName }) });
   const isOfLostNode =
-    story.isWaiting && story.shown.kind === 'awaitEviction' && now >= memory.dueAt;
+    !isByTaint && story.isWaiting && story.shown.kind === 'awaitEviction' && now >= memory.dueAt;
   const isOfTouch = memory.questions.some(
     ({ kind, name }) => (kind === 'drain' || kind === 'taint') && name === pod.spec?.nodeName,
   );

@@ -143,6 +143,8 @@ const GATES: Record<string, Check> = {
   controllerAsks: (_, f) => f.getRequest().credentials.account === 'replicaset-controller',
   unknownToken: (_, f) => f.reply.code === 401 && f.getRequest().credentials.token,
   noAnonymous: (_, f) => f.reply.code === 401 && f.getRequest().credentials === null,
+  anonymousOverridden: (_, f) =>
+    f.reply.code === 401 && f.flags['authorization-mode'] === 'AlwaysAllow',
   noRole: ({ user }, f) =>
     refused(403, 'authorization', `User "${user === 'Bob' ? 'bob' : user}"`)({}, f),
   noPrivileged: refused(422, 'validation', 'privileged'),
@@ -154,6 +156,14 @@ const GATES: Record<string, Check> = {
   roleNotRead: (_, f) => refused(403, 'authorization', 'User "bob"')({}, f),
   failedWithoutEtcd: ({ code }, f) => f.reply.code === code && !f.canStore,
   failed: ({ code }, f) => f.reply.code === code,
+  memberLost: ({ member, code, next }, f) =>
+    f.reply.code === code &&
+    f.hasQuorum &&
+    member !== next &&
+    f.running.includes(next) &&
+    f.server.etcd.endpoints[f.server.etcd.at] === `etcd/${next}`,
+  memberSilent: ({ code }, f) => f.reply.code === code && f.hasQuorum,
+  preflightPassed: (_, f) => f.reply.method === 'OPTIONS' && f.reply.code === 204,
   noResponse: (_, f) => f.listNotes('unanswered', SINCE_START).length > 0,
   corsBlocked: (_, f) => f.getRequest().headers.origin,
   corsAllowed: (_, f) => f.actions.some(({ set }) => set?.['cors-allowed-origins']),
@@ -272,6 +282,7 @@ const PROVIDER: Record<string, Check> = {
   youAddDisk: touches(/volumeClaimTemplates/),
   youDeleteMachine: ({ node }, f) => f.getMachine(node).state === 'deleted',
   youStartOutage: (_, f) => f.provider.terms.outage,
+  despiteOutage: ({ node }, f) => f.provider.terms.outage && f.touch.target === node,
   youEndOutage: (_, f) => !f.provider.terms.outage,
   youDrain: ({ node }, f) => f.touch.do === 'drain' && f.touch.node === node,
   youDeleteService: ({ name }, f) => f.touch.object === `service/${name}`,

@@ -54,6 +54,13 @@ const countStarting = (f: Facts) =>
   ).length;
 const listOldRules = (node: string, f: Facts) =>
   f.isOff(node) ? [] : f.listRules(node).filter((pod) => !f.endpoints.includes(pod));
+const isDeleted = (node: string, f: Facts) =>
+  f.actions.findLast(({ target }) => target === node)?.to === 'delete';
+const wasTainted = (name: string, f: Facts) =>
+  f.actions.some(
+    ({ node, changes }) =>
+      node === name && changes?.some((change) => change.endsWith(':NoExecute')),
+  );
 const isOnNotReadyNode = (pod: string | undefined, f: Facts) =>
   f.pods.some(({ name, node }) => name === pod && !f.isReady(node));
 
@@ -191,7 +198,29 @@ const CHECKS: Record<string, Check> = {
     f.nodes.flatMap(f.listRules).some((pod) => !f.allPods.some(({ name }) => name === pod)),
   failsOnOldRules: ({ node }, f) => all(node, (name) => !listOldRules(name, f).every(f.runs)),
   awaitsEviction: ({ node }, f) =>
-    f.leads('controller-manager') && all(node, (name) => !f.isReady(name) && f.hasPods(name)),
+    f.leads('controller-manager') &&
+    all(node, (name) => !f.isReady(name) && f.hasPods(name) && !isDeleted(name, f)),
+  awaitsEvictionBlindly: ({ node }, f) =>
+    all(node, (name) => isDeleted(name, f) && f.views.some(({ id }) => id === `node/${name}`)),
+  awaitsToleration: ({ node }, f) => all(node, (name) => wasTainted(name, f) && f.hasPods(name)),
+  evictedByTaint: ({ node }, f) =>
+    all(
+      node,
+      (name) =>
+        wasTainted(name, f) && f.listNotes('evicted', -2).some((note) => note.node === name),
+    ),
+  awaitsProbes: ({ node }, f) =>
+    all(
+      node,
+      (name) =>
+        f.isOff(name) &&
+        (f.secondsUntilTouch < 2 ||
+          f
+            .listNotes('requestEnded', -2, 2)
+            .some((it) => it.node === name && it.result.outcome === 'timeout')),
+    ),
+  preflightFailed: (_, f) =>
+    f.listNotes('replied', SINCE_START).findLast(({ method }) => method === 'OPTIONS').code !== 204,
   evicted: ({ node }, f) => {
     expect(toTargets(node)).toEqual(
       [...new Set(f.listNotes('evicted', -0.5, 0.01).map((note) => note.node))].sort(),

@@ -68,7 +68,11 @@ testPicture(GATES, [
     [...QUOTA, 28, 'increase/', 33, 'rule/admission'],
     /delete the ResourceQuota.*scheduler picks/,
   ],
-  ['a web page asks', [22, 'rule/authorization', 23, 'send/page/list'], /the browser hides it\.$/],
+  [
+    'a web page asks',
+    [22, 'rule/authorization', 23, 'send/page/list'],
+    /the request is never sent\.$/,
+  ],
   [
     'its origin is allowed',
     [22, 'flag/cors-allowed-origins/1', 26, 'send/page/list'],

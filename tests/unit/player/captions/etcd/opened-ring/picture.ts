@@ -119,7 +119,9 @@ export const OPENED_ETCD: PictureAdapter = {
       return expectTold(/etcdRing\.read(Confirmed|Locally|Stale|Unconfirmed|Failed)/);
     if (action.do === 'set') return expectTold(/etcdRing\.restartedWith/);
     if (action.do.endsWith('Member'))
-      return expectTold(/etcdRing\.(added|removed|unhealthy|changeRefused|changeOpen)/);
+      return expectTold(
+        /etcdRing\.(added|removed|unhealthy|tooFewToAdd|tooFewToRemove|needsAllToAdd|changeRefused|changeOpen)/,
+      );
     if (action.do === 'put')
       return expectTold(/etcdRing\.(committed|undecided|onItsWay|leftBehind|lost)/);
     expectTold(/map\.(served|someFail|allFail)/);

@@ -112,6 +112,15 @@ const isRefused = (run: ClaimContext, name: string, error: string) =>
   isLastTouch(run, { member: name }) &&
   listEventsSince(run, run.at).some(({ notes }) => notes.some(({ data }) => data.error === error));
 
+const lacksMembers = ({ name, total, quorum, count }, run: ClaimContext, change: number) =>
+  isRefused(run, name, 'etcdserver: unhealthy cluster') &&
+  total === listVoters(run).length + change &&
+  quorum === Math.floor(total / 2) + 1 &&
+  count < quorum &&
+  listVoters(run).some(
+    (voter) => listSide(run, voter).filter((other) => other !== name).length === count,
+  );
+
 const hasTimedOut = (run: ClaimContext, name: string) =>
   listNotes(run, 'transition', name, 0).some(({ taken }) => taken.includes('TIMER_FIRED'));
 
@@ -255,6 +264,11 @@ export const RING_CHECKS = defineChecks('etcdRing', {
     total === listVoters(run).length &&
     quorum === getQuorum(run),
   unhealthy: ({ name }, run) => isRefused(run, name, 'etcdserver: unhealthy cluster'),
+  tooFewToAdd: (values, run) => lacksMembers(values, run, 1),
+  tooFewToRemove: (values, run) => lacksMembers(values, run, -1),
+  needsAllToAdd: ({ name }, run) =>
+    isRefused(run, name, 'etcdserver: unhealthy cluster') &&
+    listVoters(run).every((voter) => listSide(run, voter).length < listVoters(run).length),
   changeRefused: ({ name, error }, run) => isRefused(run, name, error),
   changeOpen: ({ name }, run) =>
     listVoters(run).includes(name) ===
