@@ -10,7 +10,7 @@ import {
   parseEtcdVersion,
   toEtcdRelease,
 } from '../sim/kube/etcd-api/release';
-import { applyStoreChoices } from './runStores';
+import { applyStoreChoices, withOlderDisks } from './runStores';
 import type { Scenario, UserAction } from './types';
 
 /** The cluster that a run starts with. Of several choices for one program, the last counts. */
@@ -20,7 +20,7 @@ export function getRunCluster(scenario: Scenario, actions: readonly UserAction[]
     ? { ...scenario.cluster, hasQuickShutdown: true }
     : scenario.cluster;
   const start = withStartEngine(written, findStartEngine(all) ?? written.etcd.startEngine);
-  const lab = applyStoreChoices(start.lab, all);
+  const lab = withOlderDisks(applyStoreChoices(start.lab, all), { scenario, actions });
   return all.reduce(
     (cluster, action) => {
       if (action.do === 'useKubernetes') return withKubernetes(cluster, action.version);

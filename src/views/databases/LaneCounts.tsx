@@ -25,6 +25,7 @@ type Column = keyof ConsistencyTexts['columns'];
 export function LaneCounts({ lane, lang, texts }: LaneCountsProps) {
   const { rows, errors, nodes, window } = lane;
   const { lost, isLossy, copies } = summarizeReplicas(lane, texts);
+  const overwritesLists = lane.protocol.kind === 'leaderless' && lane.protocol.resolve === 'lww';
   return (
     <section data-lane={lane.name}>
       <h3>{lane.title[lang]}</h3>
@@ -66,6 +67,7 @@ export function LaneCounts({ lane, lang, texts }: LaneCountsProps) {
         </p>
       ))}
       {lost !== null && <p className={isLossy ? 'bad' : ''}>{lost}</p>}
+      {isLossy && overwritesLists && <p>{texts.listOverwritten}</p>}
       <p>{copies}</p>
     </section>
   );

@@ -54,6 +54,8 @@ const en = {
     staleFor: (max: string, p99: string) => `behind for up to ${max} (p99 ${p99})`,
     versionsBehind: (max: string) => `up to ${max} versions behind`,
   },
+  listOverwritten:
+    'Here an addition rewrites the whole list from its own node’s copy, without a quorum read. The last list wins, even if it lacks items.',
   durability: (acknowledged: string, lost: string) =>
     `${lost} of ${acknowledged} acknowledged writes lost`,
   save: 'Save this history',
@@ -209,6 +211,8 @@ const ko: ConsistencyTexts = {
     staleFor: (max, p99) => `최대 ${max} 뒤처짐(p99 ${p99})`,
     versionsBehind: (max) => `최대 ${max}개 버전 뒤처짐`,
   },
+  listOverwritten:
+    '여기서는 항목을 추가할 때 쿼럼 읽기 없이 자기 노드의 사본으로 목록 전체를 다시 써요. 빠진 항목이 있어도 마지막 목록이 이겨요.',
   durability: (acknowledged, lost) => `성공 응답을 받은 쓰기 ${acknowledged}개 중 ${lost}개 사라짐`,
   save: '이 기록 저장',
   saveTitle: '클라이언트가 지금까지 보내고 받은 내용, 검사기가 읽는 JSON',

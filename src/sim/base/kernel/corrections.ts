@@ -86,6 +86,7 @@ const CORRECTIONS = {
   retriedReads: { engine: 22, reason: "In a consistency cluster, the user's read from etcd failed if the leader changed meanwhile." },
   balancerProbes: { engine: 23, reason: 'A load balancer dropped a machine at the instant it went off, so no user failed there.' },
   workstationPeerUrls: { engine: 23, reason: "The workstation's etcdctl added no member whose peer URL did not have its name." },
+  storeDisks: { engine: 23, reason: "A document's Redis kept every write when it was killed, and its PostgreSQL or MySQL answered or showed a write before the commit." },
 } as const satisfies Readonly<Record<string, Correction>>;
 
 /**

@@ -18,6 +18,7 @@ const ASYNC_REPLICATION: PrimarySpec = {
   minReplicas: 0,
   maxLag: 10 * SECONDS,
   session: null,
+  syncCommit: true,
 };
 
 export const RELATIONAL_PRESETS: readonly StorePreset[] = [
@@ -80,6 +81,11 @@ export const RELATIONAL_PRESETS: readonly StorePreset[] = [
         url: 'https://www.postgresql.org/docs/current/runtime-config-replication.html',
         confirmed: false,
       },
+      {
+        what: 'synchronous_commit on: a commit waits for the local disk',
+        url: 'https://www.postgresql.org/docs/current/runtime-config-wal.html',
+        confirmed: true,
+      },
     ],
   },
   {
@@ -93,6 +99,11 @@ export const RELATIONAL_PRESETS: readonly StorePreset[] = [
       {
         what: 'commits wait until the named standbys confirm; ANY num_sync (names)',
         url: 'https://www.postgresql.org/docs/current/runtime-config-replication.html',
+        confirmed: true,
+      },
+      {
+        what: 'a commit that waits for a standby counts as committed once the primary has restarted',
+        url: 'https://www.postgresql.org/docs/current/warm-standby.html',
         confirmed: true,
       },
     ],
@@ -109,6 +120,11 @@ export const RELATIONAL_PRESETS: readonly StorePreset[] = [
         what: 'rpl_semi_sync_source_enabled off, rpl_semi_sync_source_timeout 10 s, then asynchronous again',
         url: 'https://dev.mysql.com/doc/refman/8.4/en/replication-semisync-interface.html',
         confirmed: true,
+      },
+      {
+        what: 'innodb_flush_log_at_trx_commit 1: a commit waits for the local disk (remembered)',
+        url: 'https://dev.mysql.com/doc/refman/8.4/en/innodb-parameters.html',
+        confirmed: false,
       },
     ],
   },
@@ -208,6 +224,7 @@ export const HBASE_PRESETS: readonly StorePreset[] = [
       maxLag: 10 * SECONDS,
       session: 90 * SECONDS,
     },
+    syncsLater: true,
     note: 'CP',
     paper: 'PC/EC',
     sources: [
@@ -220,6 +237,11 @@ export const HBASE_PRESETS: readonly StorePreset[] = [
         what: 'report of a region server each 3 s (remembered); the log as a majority write is our simplification',
         url: 'https://hbase.apache.org/book.html',
         confirmed: false,
+      },
+      {
+        what: 'the log uses hflush, and not hsync, which would wait for the disks',
+        url: 'https://issues.apache.org/jira/browse/HBASE-13529',
+        confirmed: true,
       },
       ABADI_SOURCE,
     ],
@@ -251,6 +273,11 @@ const VOLTDB_SOURCES: readonly PresetSource[] = [
     confirmed: true,
   },
   {
+    what: 'command logging is asynchronous by default (remembered)',
+    url: 'https://docs.voltactivedata.com/UsingVoltDB/',
+    confirmed: false,
+  },
+  {
     what: 'synchronous replication as two-phase commit with local reads: our simplification',
     url: 'https://docs.voltactivedata.com/UsingVoltDB/KsafeNetPart.php',
     confirmed: false,
@@ -264,6 +291,7 @@ export const VOLTDB_PRESETS: readonly StorePreset[] = [
     title: 'VoltDB, K-safety, partition detection, heartbeat timeout 90 s',
     operation: 'single-partition writes; reads at one replica',
     protocol: VOLTDB_PROTOCOL,
+    syncsLater: true,
     note: null,
     paper: 'PC/EC',
     sources: VOLTDB_SOURCES,
@@ -273,6 +301,7 @@ export const VOLTDB_PRESETS: readonly StorePreset[] = [
     title: 'VoltDB, K-safety, partition detection, heartbeat timeout 2 s',
     operation: 'single-partition writes; reads at one replica',
     protocol: { ...VOLTDB_PROTOCOL, prepareTimeout: 2 * SECONDS },
+    syncsLater: true,
     note: null,
     paper: 'PC/EC',
     sources: VOLTDB_SOURCES,

@@ -32,6 +32,11 @@ const CASSANDRA_SOURCES: readonly PresetSource[] = [
     confirmed: true,
   },
   {
+    what: 'commitlog_sync periodic: a write is answered before the commit log is synced',
+    url: 'https://cwiki.apache.org/confluence/display/CASSANDRA2/ArchitectureCommitLog',
+    confirmed: true,
+  },
+  {
     what: 'hints are sent in rounds of 10 s',
     url: 'https://github.com/apache/cassandra/blob/trunk/src/java/org/apache/cassandra/hints/HintsService.java',
     confirmed: true,
@@ -59,6 +64,7 @@ export const CASSANDRA_PRESETS: readonly StorePreset[] = [
     title: 'Cassandra, RF 3, ONE',
     operation: 'writes and reads at consistency level ONE',
     protocol: CASSANDRA_PROTOCOL,
+    syncsLater: true,
     note: 'AP',
     paper: 'PA/EL',
     sources: [
@@ -76,6 +82,7 @@ export const CASSANDRA_PRESETS: readonly StorePreset[] = [
     title: 'Cassandra, RF 3, QUORUM',
     operation: 'writes and reads at consistency level QUORUM',
     protocol: { ...CASSANDRA_PROTOCOL, r: 2, w: 2, readRepair: 'blocking' },
+    syncsLater: true,
     note: 'AP',
     paper: null,
     sources: CASSANDRA_SOURCES,
@@ -113,6 +120,11 @@ const RIAK_SOURCES: readonly PresetSource[] = [
   {
     what: 'hinted handoff: other nodes take over and give back',
     url: 'https://docs.riak.com/riak/kv/latest/using/reference/handoff/index.html',
+    confirmed: true,
+  },
+  {
+    what: 'bitcask.sync.strategy none: a power cut loses what the operating system has not flushed',
+    url: 'https://hex.pm/packages/bitcask/2.0.2/files/priv/bitcask.schema',
     confirmed: true,
   },
   {
@@ -154,6 +166,7 @@ export const DYNAMO_PRESETS: readonly StorePreset[] = [
     title: 'Riak KV, default quorums, allow_mult true',
     operation: 'writes and reads of a bucket that keeps siblings',
     protocol: RIAK_PROTOCOL,
+    syncsLater: true,
     note: 'AP',
     paper: 'PA/EL',
     sources: [...RIAK_SOURCES, ABADI_SOURCE],
@@ -163,6 +176,7 @@ export const DYNAMO_PRESETS: readonly StorePreset[] = [
     title: 'Riak KV, default quorums, allow_mult false',
     operation: 'writes and reads of a bucket without siblings',
     protocol: { ...RIAK_PROTOCOL, resolve: 'lww' },
+    syncsLater: true,
     note: 'AP',
     paper: null,
     sources: RIAK_SOURCES,

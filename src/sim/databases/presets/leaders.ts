@@ -122,6 +122,7 @@ export const MONGODB_PRESETS: readonly StorePreset[] = [
     title: 'MongoDB up to 4.4, defaults',
     operation: 'writes with w 1; reads with read concern local at the primary',
     protocol: { ...MONGODB_PROTOCOL, w: 1 },
+    syncsLater: true,
     note: 'CP',
     paper: 'PA/EC',
     sources: [
@@ -130,6 +131,11 @@ export const MONGODB_PRESETS: readonly StorePreset[] = [
         what: 'default write concern 1 before 5.0 (remembered)',
         url: 'https://www.mongodb.com/docs/v4.4/reference/write-concern/',
         confirmed: false,
+      },
+      {
+        what: 'writes of the last 100 ms may not be in the journal yet',
+        url: 'https://www.mongodb.com/docs/manual/tutorial/manage-journaling/',
+        confirmed: true,
       },
       ABADI_SOURCE,
     ],
@@ -141,7 +147,15 @@ export const MONGODB_PRESETS: readonly StorePreset[] = [
     protocol: MONGODB_PROTOCOL,
     note: 'CP',
     paper: null,
-    sources: [MONGODB_ELECTIONS, MONGODB_DEFAULTS],
+    sources: [
+      MONGODB_ELECTIONS,
+      MONGODB_DEFAULTS,
+      {
+        what: 'whatever the write concern, a local read can see a write before it is acknowledged',
+        url: 'https://www.mongodb.com/docs/manual/core/read-isolation-consistency-recency/',
+        confirmed: true,
+      },
+    ],
   },
   {
     id: 'mongodb-linearizable',
@@ -173,6 +187,7 @@ const REDIS_PROTOCOL: PrimarySpec = {
   minReplicas: 0,
   maxLag: 10 * SECONDS,
   session: null,
+  inMemory: true,
 };
 
 const REDIS_SOURCES: readonly PresetSource[] = [
@@ -191,6 +206,11 @@ const REDIS_SOURCES: readonly PresetSource[] = [
     url: 'https://github.com/redis/redis/blob/unstable/redis.conf',
     confirmed: true,
   },
+  {
+    what: 'appendonly no; a snapshot after 3600 s and 1 change, 300 s and 100, or 60 s and 10000',
+    url: 'https://github.com/redis/redis/blob/unstable/redis.conf',
+    confirmed: true,
+  },
 ];
 
 export const REDIS_PRESETS: readonly StorePreset[] = [
@@ -199,6 +219,7 @@ export const REDIS_PRESETS: readonly StorePreset[] = [
     title: 'Redis with Sentinel, defaults',
     operation: 'writes and reads at the master',
     protocol: REDIS_PROTOCOL,
+    syncsLater: true,
     note: 'CP',
     paper: null,
     sources: REDIS_SOURCES,
@@ -208,6 +229,7 @@ export const REDIS_PRESETS: readonly StorePreset[] = [
     title: 'Redis with Sentinel, down after 5 s',
     operation: 'writes and reads at the master',
     protocol: { ...REDIS_PROTOCOL, downAfter: 5 * SECONDS },
+    syncsLater: true,
     note: 'CP',
     paper: null,
     sources: REDIS_SOURCES,
@@ -217,6 +239,7 @@ export const REDIS_PRESETS: readonly StorePreset[] = [
     title: 'Redis with Sentinel, min-replicas-to-write 1',
     operation: 'writes and reads at the master',
     protocol: { ...REDIS_PROTOCOL, downAfter: 5 * SECONDS, minReplicas: 1 },
+    syncsLater: true,
     note: 'CP',
     paper: null,
     sources: REDIS_SOURCES,

@@ -8,6 +8,8 @@ export interface StorePreset {
   /** The operations that this preset's label applies to. */
   readonly operation: string;
   readonly protocol: ProtocolSpec;
+  /** By default the product answers before a disk has the write, so a power cut can lose it. */
+  readonly syncsLater?: true;
   /** The product's class in the popular CAP triangle; null if the triangle does not list it. */
   readonly note: 'CA' | 'CP' | 'AP' | null;
   /**

@@ -203,6 +203,13 @@ export interface PrimarySpec {
    * (HBase). Null for no session.
    */
   readonly session: Micros | null;
+  /**
+   * The primary neither answers nor shows a write until it is on its own disk and `w` nodes hold it
+   * (PostgreSQL, MySQL).
+   */
+  readonly syncCommit?: boolean;
+  /** Only snapshots reach the disk, so a killed node loses what came after its last one (Redis). */
+  readonly inMemory?: boolean;
 }
 
 /** Every record has a master that numbers its versions; all replicas apply them in that order (PNUTS). */

@@ -2,6 +2,7 @@
 
 import type { Action } from '../../../actions/registry';
 import { findStoreChoice, STORE_CHOICES, type StoreChoice } from '../../../actions/storeChoices';
+import type { Lang } from '../../../i18n/text';
 import type { LaneNodeView, LaneView } from '../../../sim/databases/laneView';
 import { getStoreName } from '../../../sim/databases/settings';
 import type { Thing, ThingChoice, ThingContext, ThingHandle } from '../../cards/thing';
@@ -9,7 +10,7 @@ import { thingTexts } from '../../cards/thingTexts';
 import { readConsistencyObjects } from '../laneSummary';
 import { STORE_FIGURE_TEXTS } from './figureTexts';
 import { describeRequestHandle } from './storeHandles';
-import { STORE_SENTENCES } from './storeSentences';
+import { FORWARDING_SENTENCE, STORE_SENTENCES } from './storeSentences';
 
 export function describeStore(id: string, context: ThingContext): Thing | null {
   const { lanes } = readConsistencyObjects(context.objects);
@@ -30,10 +31,15 @@ function canChoose({ sites, nodes }: LaneView): boolean {
   return Boolean(sites?.length) && nodes.length >= 3;
 }
 
+function admitForwarding(job: string, { protocol }: LaneView, lang: Lang): string {
+  return protocol.kind === 'primary' ? `${job} ${FORWARDING_SENTENCE[lang]}` : job;
+}
+
 function describeLane(lane: LaneView, lanes: readonly LaneView[], { lang }: ThingContext): Thing {
   const texts = thingTexts[lang];
   const current = findStoreChoice(getChoiceId(lane));
-  const sentence = STORE_SENTENCES[current?.id ?? '']?.[lang] ?? texts.storeJob(lane.nodes.length);
+  const job = STORE_SENTENCES[current?.id ?? '']?.[lang] ?? texts.storeJob(lane.nodes.length);
+  const sentence = admitForwarding(job, lane, lang);
   if (!canChoose(lane)) return { name: lane.title[lang], sentence };
   // Sentences could not tell two equal stores apart.
   const free = STORE_CHOICES.filter(
@@ -89,7 +95,7 @@ function describeReplica(
   const isFirstLeader = name === (lane.firstLeader ?? lane.nodes[0]?.name);
   return {
     name: texts.replica(name, getStoreName(lane, lanes, lang)),
-    sentence: status === 'running' ? job : texts.roles[status],
+    sentence: status === 'running' ? admitForwarding(job, lane, lang) : texts.roles[status],
     handles: [
       ...requests,
       ...(side === '' && others.length > 0 ? [cutOff] : []),

@@ -79,3 +79,9 @@ export const STORE_SENTENCES: Readonly<Record<string, LocalizedText>> = {
     ko: 'allow_mult를 끄면 마지막 쓰기가 이겨요. 여기서는 느슨한 쿼럼을 r = w = 1로 대신했어요.',
   },
 };
+
+/** Holds for every store with a primary. Its real clients connect to the primary themselves. */
+export const FORWARDING_SENTENCE: LocalizedText = {
+  en: 'Here replicas pass writes to the primary; real ones reject them.',
+  ko: '여기서는 복제본이 쓰기를 프라이머리로 넘기지만 실제로는 거부해요.',
+};

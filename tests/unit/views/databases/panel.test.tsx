@@ -61,6 +61,18 @@ describe("the panel's text", () => {
     expect(text).toContain('no error; a side cannot know that it is behind');
   });
 
+  test('says why a store in which the last write wins has lost additions', () => {
+    const explains = (lane: LaneView, lost: number) =>
+      render({}, [{ ...lane, durability: { acknowledged: 105, lost } }]).includes(
+        'without a quorum read',
+      );
+    expect([
+      explains(AVAILABLE_LANE, 72),
+      explains(AVAILABLE_LANE, 0),
+      explains(ETCD_LANE, 72),
+    ]).toEqual([true, false, false]);
+  });
+
   test('marks only the counts of stale reads as suspect', () => {
     const rows = render()
       .split('<tr')

@@ -9,8 +9,17 @@ import { LEADER_CHANGED } from '../../../../sim/kube/etcd-api/errors';
 import type { Sentence } from '../../sentences';
 import { getDetails, type Request, type StoresTeller } from './memory';
 import { followMessages } from './pace';
+import { findWipedValue } from './powerCuts';
 import { describeTime, nameLocation } from './sentences';
-import { isDiskBusy, isOff, listRaftMembers, type Status, type StoreStatus } from './storeStatus';
+import {
+  findPrimaryNode,
+  holdsReplica,
+  isDiskBusy,
+  isOff,
+  listRaftMembers,
+  type Status,
+  type StoreStatus,
+} from './storeStatus';
 import { say } from './texts';
 
 /** Where a request stands in one store. `sent` has all of the user's requests to that store. */
@@ -66,7 +75,7 @@ function tellBurst(teller: StoresTeller, burst: readonly Progress[], isLatest: b
   const last = burst.at(-1);
   if (!last || last.responses.length === 0) return;
   const { request, responses } = last;
-  let sentence = describeAnswers(last, teller.status);
+  let sentence = describeAnswers(burst.length > 1 ? last : keepNews(teller, last), teller.status);
   if (burst.length > 1) sentence = say('repeated', { answers: sentence, count: burst.length });
   const isOvertaken = teller.memory.requests.some(
     ({ node, sentAt }) => node === request.node && sentAt > request.sentAt,
@@ -79,11 +88,21 @@ function tellBurst(teller: StoresTeller, burst: readonly Progress[], isLatest: b
   teller.tell({ kind: 'answer', sentence, outcomes, details: getDetails(teller) });
   const saved = responses.filter(({ view }) => view.heard?.outcome === 'ok');
   const isSaved = isLatest && saved.length === teller.status.stores.length;
+  const ended = responses.filter(({ view }) => view.writes && view.heard !== null);
   const isLastRequest = request === teller.memory.requests.at(-1);
   teller.remember({
     result: sentence,
+    toldWrites: [...teller.memory.toldWrites, ...ended.map(({ view }) => view.event)],
     savedValue: isSaved && isLastRequest ? request.value : null,
   });
+}
+
+/** A store's answer to a write is told once. A read's answers stay together, as the story's ending. */
+function keepNews({ memory }: StoresTeller, progress: Progress): Progress {
+  const responses = progress.responses.filter(
+    ({ view }) => !memory.toldWrites.includes(view.event),
+  );
+  return responses.length > 0 ? { ...progress, responses } : progress;
 }
 
 function listOutcomes({ history, memory }: StoresTeller, responses: readonly Response[]): string[] {
@@ -94,7 +113,8 @@ function listOutcomes({ history, memory }: StoresTeller, responses: readonly Res
   return [...(isStale ? ['staleRead'] : []), ...(hasPaid ? ['distancePaid'] : [])];
 }
 
-function readProgress({ status, history }: StoresTeller, request: Request): Progress {
+function readProgress(teller: StoresTeller, request: Request): Progress {
+  const { status, history } = teller;
   const { world, lab, stores } = status;
   const responses = stores.flatMap((store) => {
     const sent = viewSentRequests(world, lab, store.lane, world.at, history.runContext.cuts);
@@ -103,7 +123,7 @@ function readProgress({ status, history }: StoresTeller, request: Request): Prog
         (heard?.sentAt ?? askedAt) === request.sentAt && node === request.node,
     );
     return view
-      ? [{ store, view, sent, result: describeResult(request, view, store, status) }]
+      ? [{ store, view, sent, result: describeResult(request, view, store, teller) }]
       : [];
   });
   return { request, responses };
@@ -114,7 +134,10 @@ function describeAnswers({ request, responses }: Progress, { lab }: Status): Sen
   const results = responses.map(({ store, result }) => ({ store: store.name, result }));
   const [first, ...others] = results;
   const areAlike =
-    first && others.length > 0 && others.every(({ result }) => result.en === first.result.en);
+    first &&
+    others.length > 0 &&
+    results.length === lab.lanes.length &&
+    others.every(({ result }) => result.en === first.result.en);
   const told = areAlike ? [{ ...first, store: say('eachStore') }] : results;
   return say('answers', {
     at: nameLocation(request.node, lab),
@@ -124,10 +147,12 @@ function describeAnswers({ request, responses }: Progress, { lab }: Status): Sen
 
 function describeResult(
   { node, sentAt, offStores }: Request,
-  { id, heard, writes, hasError }: SentRequest,
+  view: SentRequest,
   store: StoreStatus,
-  { world }: Status,
+  teller: StoresTeller,
 ): Sentence {
+  const { id, heard, hasError } = view;
+  const { world } = teller.status;
   const hasStayedOff = offStores.includes(store.lane.name) && isOff(store, node);
   if (hasStayedOff && heard?.outcome !== 'ok' && !hasError) return say('silent', { node });
   if (heard === null) {
@@ -144,14 +169,48 @@ function describeResult(
     return say(isByElection ? 'leaderChanged' : 'returnsError', { time });
   }
   if (heard.outcome !== 'ok') return say('timesOut', { time });
-  const when = heard.took === 0 ? say('immediately') : say('after', { time });
+  return describeSuccess(view, heard, store, teller);
+}
+
+function describeSuccess(
+  { node, writes, event }: SentRequest,
+  heard: NonNullable<SentRequest['heard']>,
+  store: StoreStatus,
+  { status, history }: StoresTeller,
+): Sentence {
+  const { world } = status;
+  const when =
+    heard.took === 0 ? say('immediately') : say('after', { time: describeTime(heard.took) });
   const value = heard.value ?? say('notFound');
-  if (writes) return say('saves', { value, when });
-  // The replica may have caught up while the other store kept the client waiting.
-  const shown = store.nodes.find(({ name }) => name === node)?.values ?? [];
-  const isPast =
-    sentAt + heard.took < world.at && shown.length > 0 && shown.join('|') !== heard.value;
-  return heard.missed === null
+  const replica = store.nodes.find(({ name }) => name === node);
+  if (writes) {
+    const isForwarded =
+      store.lane.protocol.kind === 'primary' && history.event(event)?.from !== replica?.id;
+    return say(isForwarded ? 'savesAtPrimary' : 'saves', { value, when });
+  }
+  const { missed } = heard;
+  if (heard.value === null && missed !== null && missed === findWipedValue(store, status))
+    return say('hasLost', { missed });
+  const shown = replica && holdsReplica(replica) ? replica.values.join('|') : null;
+  const showsOther = shown !== null && shown !== (heard.value ?? '');
+  const isHidden = (moment: Status['world']): boolean =>
+    findWaitingValue(moment, store, node) === shown;
+  if (showsOther && missed === null && isHidden(world) && isHidden(history.worldAt(event)))
+    return say('hides', { value, hidden: shown });
+  // The replica may have changed while the other store kept the client waiting.
+  const isPast = showsOther && heard.sentAt + heard.took < world.at;
+  return missed === null
     ? say(isPast ? 'said' : 'says', { value, when })
-    : say(isPast ? 'wasStale' : 'stale', { value, missed: heard.missed });
+    : say(isPast ? 'wasStale' : 'stale', { value, missed });
+}
+
+/** Returns the newest value that a primary has stored, but too few replicas have confirmed. */
+function findWaitingValue(world: Status['world'], store: StoreStatus, node: string): string | null {
+  const operations = findPrimaryNode(world, store, node)?.waiting.map(
+    ({ request }) => request.operation,
+  );
+  return (
+    operations?.flatMap((operation) => (operation.op === 'put' ? operation.value : [])).at(-1) ??
+    null
+  );
 }

@@ -12,6 +12,7 @@ import type { Line } from '../../story';
 import { getCommitIndex } from '../../writeFate';
 import { isUndecided } from './fates';
 import { EMPTY_MEMORY, getDetails, type StoresTeller } from './memory';
+import { rememberForgotten } from './powerCuts';
 import { rememberReplaced, tellConflict } from './reconciliation';
 import {
   describeCatchUps,
@@ -64,6 +65,7 @@ export function readTouch(
     savedValue: null,
   });
   rememberLagging(teller, action);
+  if (action.do === 'crash') rememberForgotten(teller, action.target, before);
   if (action.do !== 'send') return { kind: 'touch', sentence, details: getDetails(teller) };
   if (action.value !== undefined)
     rememberReplaced(teller, { node: action.node, value: action.value }, before);
@@ -148,9 +150,10 @@ export function tellCatchUps(teller: StoresTeller): void {
     const after = now - (memory.repairedAt ?? 0);
     const catchUps = [...memory.catchUps, { store: store.name, after }];
     const caughtUpAfter = { ...memory.caughtUpAfter };
-    const changed = store.nodes.filter(
-      ({ id, values }) => values.join() !== memory.valuesAtRepair[id]?.join(),
-    );
+    // A replica that lost its value when it was switched off has changed too, but not caught up.
+    const changed = store.nodes
+      .filter(({ name: node }) => !store.isInMemory || !isOff(store, node))
+      .filter(({ id, values }) => values.join() !== memory.valuesAtRepair[id]?.join());
     for (const { id } of changed) caughtUpAfter[id] = after;
     const nodes = changed.map((node) => node.name);
     const result = describeCatchUps(catchUps, teller.status.stores);

@@ -5,9 +5,10 @@ import type { Sentence } from '../../sentences';
 import type { Ending } from '../../story';
 import { describeFates, isUndecided, updateFates } from './fates';
 import { getDetails, type StoresTeller } from './memory';
+import { findWipedValue } from './powerCuts';
 import { describeDoomedWrite } from './reconciliation';
 import { describeFixedPrimary, describeMissedWrite, describeOutage } from './sentences';
-import { hasEqualReplicas, type Status } from './storeStatus';
+import { hasEqualReplicas, type Status, type StoreStatus } from './storeStatus';
 import { say } from './texts';
 
 export function conclude(teller: StoresTeller): Ending {
@@ -23,7 +24,7 @@ export function conclude(teller: StoresTeller): Ending {
   // The answer to a read stays, also if a write is at risk.
   const isAboutWrites = teller.memory.requests.at(-1)?.value !== null;
   const reconciled = [
-    ...Object.values(teller.memory.reconciled).map(({ sentence }) => sentence),
+    ...stores.flatMap((store) => describeLoss(teller, store)),
     ...(isAboutWrites ? stores.flatMap((store) => describeDoomedWrite(store, teller.status)) : []),
   ];
   const fates = describeFates(teller);
@@ -33,6 +34,13 @@ export function conclude(teller: StoresTeller): Ending {
   const news = sentences.length > 1 ? say('several', { sentences }) : sentences[0];
   const sentence = news ?? missed ?? result ?? summarize(teller.status);
   return { kind: 'rest', sentence, details: getDetails(teller) };
+}
+
+function describeLoss({ memory, status }: StoresTeller, store: StoreStatus): Sentence | [] {
+  const reconciled = memory.reconciled[store.lane.name]?.sentence;
+  const isAboutRepair = memory.repairedAt !== null && memory.requests.length === 0;
+  const value = reconciled || isAboutRepair ? findWipedValue(store, status) : null;
+  return value === null ? (reconciled ?? []) : say('wiped', { store: store.name, value });
 }
 
 /** The answer to a touch after which the stores had nothing to do. */

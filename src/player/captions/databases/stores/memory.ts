@@ -1,6 +1,6 @@
 /** What the narrator of replicated stores keeps between events. */
 
-import type { Micros } from '../../../../sim/base/kernel/types';
+import type { EventId, Micros } from '../../../../sim/base/kernel/types';
 import type { FlightView } from '../../../../sim/base/network/types';
 import type { Sentence } from '../../sentences';
 import type { Teller } from '../../teller';
@@ -46,6 +46,10 @@ export interface StoresMemory {
   readonly lostPrimaries: readonly string[];
   /** The entity IDs of the leaders that reach no majority. */
   readonly stranded: readonly string[];
+  /** What is yet to be told about the values that a machine lost when it was switched off. */
+  readonly forgotten: readonly Sentence[];
+  /** The events that ended the writes whose results have been told. */
+  readonly toldWrites: readonly EventId[];
   /** The requests of this story. */
   readonly requests: readonly Request[];
   readonly unconfirmed: readonly Unconfirmed[];
@@ -81,6 +85,8 @@ export const EMPTY_MEMORY: StoresMemory = {
   reconciled: {},
   lostPrimaries: [],
   stranded: [],
+  forgotten: [],
+  toldWrites: [],
   requests: [],
   unconfirmed: [],
   untold: [],

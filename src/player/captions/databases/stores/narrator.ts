@@ -17,6 +17,7 @@ import { conclude } from './ending';
 import { updateFates } from './fates';
 import { EMPTY_MEMORY, getDetails, type StoresMemory, type StoresTeller } from './memory';
 import { findStoreWait, followMessages } from './pace';
+import { tellForgotten } from './powerCuts';
 import { readRollback } from './reconciliation';
 import { describeOpening } from './sentences';
 import { getLaneName, readStatus, type Status } from './storeStatus';
@@ -91,6 +92,7 @@ function rememberLoss(teller: StoresTeller): void {
 }
 
 function review(teller: StoresTeller): void {
+  tellForgotten(teller);
   tellStepDowns(teller);
   tellElections(teller);
   tellCatchUps(teller);

@@ -1,12 +1,11 @@
 /** Tells what a store does with writes that its replicas disagree on: it loses them, or keeps both. */
 
 import { viewSentRequests } from '../../../../sim/databases/measure/witnesses';
-import type { PrimaryNode } from '../../../../sim/databases/protocols/primary/types';
-import type { ProcessState } from '../../../../sim/databases/runtime/lifecycle';
 import type { Sentence } from '../../sentences';
 import type { Reconciliation } from './details';
 import { getDetails, type StoresTeller } from './memory';
-import { getLaneName, type Status, type StoreStatus } from './storeStatus';
+import { followsEmptyPrimary } from './powerCuts';
+import { findPrimaryNode, getLaneName, type Status, type StoreStatus } from './storeStatus';
 import { say } from './texts';
 
 /** Records what a write replaces in each store. A value that it has not seen may conflict with it. */
@@ -39,17 +38,18 @@ export function readRollback(teller: StoresTeller): void {
     lane === store.lane.name && writes.some(({ written }) => written === value);
   teller.remember({ unconfirmed: teller.memory.unconfirmed.filter((it) => !isRolledBack(it)) });
   const words = { store: store.name, node: note.about, values };
-  const sentence = say(saved.length > 0 ? 'rolledBack' : 'rolledBackWithoutOk', words);
+  const sentence = followsEmptyPrimary(store, note.about, teller.status)
+    ? say('emptied', words)
+    : say(saved.length > 0 ? 'rolledBack' : 'rolledBackWithoutOk', words);
   tell(teller, store, { kind: 'rolledBack', values }, sentence);
 }
 
 /** Names a write with an OK that only a replaced primary has. */
 export function describeDoomedWrite(store: StoreStatus, { world, lab }: Status): Sentence[] {
   const { lane, nodes, leader, quorum } = store;
-  if (lane.protocol.kind !== 'primary' || leader === null) return [];
-  const primary = world.entities.get(nodes.find(({ name }) => name === leader)?.id ?? '');
-  if (primary === undefined) return [];
-  const entries = [...(primary.state as ProcessState<PrimaryNode>).inner.log.entries];
+  const primary = findPrimaryNode(world, store, leader);
+  if (primary === undefined || leader === null) return [];
+  const entries = [...primary.log.entries];
   const saved = viewSentRequests(world, lab, lane, world.at, []).filter(
     ({ heard }) => heard?.outcome === 'ok',
   );

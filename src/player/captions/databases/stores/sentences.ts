@@ -8,6 +8,7 @@ import { hasFailover, isElectedByMajority } from '../../../../sim/databases/sett
 import type { ConsistencySpec, LaneSpec } from '../../../../sim/kube/config/consistencySpec';
 import type { ClusterWorld } from '../../../../sim/kube/contract/contract';
 import type { Sentence } from '../../sentences';
+import { describeAllOff } from './powerCuts';
 import { hasEqualReplicas, holdsReplica, type StoreStatus } from './storeStatus';
 import { say } from './texts';
 
@@ -94,7 +95,7 @@ export function describeTouch(action: Action, lab: ConsistencySpec): Sentence {
 
 export function describeOutage(stores: readonly StoreStatus[]): Sentence | null {
   if (stores.every(({ nodes }) => nodes.every(({ status }) => status === 'stopped')))
-    return say('allOff');
+    return describeAllOff(stores);
   const stuck = stores.find(
     ({ lane, quorum }) => isElectedByMajority(lane.protocol) && quorum.length === 0,
   );

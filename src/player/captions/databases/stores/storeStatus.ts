@@ -11,6 +11,8 @@ import { isCutBetween } from '../../../../sim/base/network/state';
 import type { MemberState } from '../../../../sim/control-plane/etcd/types';
 import type { LaneNodeView } from '../../../../sim/databases/laneView';
 import { viewNode } from '../../../../sim/databases/measure/lane';
+import type { PrimaryNode } from '../../../../sim/databases/protocols/primary/types';
+import type { ProcessState } from '../../../../sim/databases/runtime/lifecycle';
 import { getStoreName, hasFailover } from '../../../../sim/databases/settings';
 import type { ConsistencySpec, LaneSpec } from '../../../../sim/kube/config/consistencySpec';
 import type { ClusterWorld, RunHistory } from '../../../../sim/kube/contract/contract';
@@ -28,6 +30,8 @@ export interface StoreStatus {
   readonly needsElection: boolean;
   /** Running replicas that can reach each other hold different values. */
   readonly isDivergent: boolean;
+  /** A node that is switched off loses its recent writes. */
+  readonly isInMemory: boolean;
 }
 
 export interface Status {
@@ -70,6 +74,7 @@ function readStores(world: ClusterWorld, lab: ConsistencySpec, key: string): Sto
       quorum: quorum.map(({ name }) => name),
       stranded: (isLed && running.find((node) => node.leads && !quorum.includes(node))) || null,
       needsElection: isLed && quorum.length > 0 && leader === null,
+      isInMemory: lane.protocol.kind === 'primary' && lane.protocol.inMemory === true,
       isDivergent: replicas.some((a) =>
         replicas.some((b) => areLinked(a, b) && a.values.join() !== b.values.join()),
       ),
@@ -104,6 +109,17 @@ export function listRaftMembers(world: ClusterWorld, { lane, nodes }: StoreStatu
     ({ id }) =>
       (world.entities.get(id)?.state as { member: MemberState } | undefined)?.member ?? [],
   );
+}
+
+/** Undefined for a store that has no primary with replicas. */
+export function findPrimaryNode(
+  world: ClusterWorld,
+  { lane, nodes }: StoreStatus,
+  name: string | null,
+): PrimaryNode | undefined {
+  const node = nodes.find((other) => other.name === name);
+  if (lane.protocol.kind !== 'primary' || node === undefined) return undefined;
+  return (world.entities.get(node.id)?.state as ProcessState<PrimaryNode> | undefined)?.inner;
 }
 
 export function holdsReplica({ owns, role }: LaneNodeView): boolean {

@@ -66,6 +66,26 @@ export const say = defineSentences('databaseStores', 'ink', {
     en: 'All replicas are off. Switch them on: their disks keep the data.',
     ko: '복제본이 모두 꺼졌어요. 데이터는 디스크에 남아 있으니 다시 켜 보세요.',
   },
+  allOffUnsynced: {
+    en: 'All replicas are off. Here disks keep the data, but real {stores} can lose the latest writes.',
+    ko: '복제본이 모두 꺼졌어요. 여기서는 데이터가 남지만 실제 {stores:은/는} 최근 쓰기를 잃을 수 있어요.',
+  },
+  allOffInMemory: {
+    en: 'All replicas are off. Whatever {stores} had only in memory is gone.',
+    ko: '복제본이 모두 꺼졌어요. {stores:이/가} 메모리에만 둔 데이터는 사라졌어요.',
+  },
+  forgets: {
+    en: '{store} loses {value} on {node}: by default, it saves to disk only now and then.',
+    ko: '{store:은/는} {node}에 있던 {value:을/를} 잃어요. 기본 설정으로는 가끔만 디스크에 저장해요.',
+  },
+  emptied: {
+    en: 'The primary of {store} came back empty. {node} copies it, and loses {values}.',
+    ko: '{store} 프라이머리가 빈 채로 돌아왔어요. {node}도 그대로 복제해서 {values:을/를} 잃어요.',
+  },
+  wiped: {
+    en: '{store} gave an OK for {value}, but has lost it: its primary had it only in memory.',
+    ko: '{store:은/는} OK를 준 {value:을/를} 잃었어요. 프라이머리가 메모리에만 두었기 때문이에요.',
+  },
   noMajority: {
     en: '{store} has no majority of running, connected replicas.',
     ko: '{store:은/는} 켜져 있고 서로 연결된 복제본이 과반수가 안 돼요.',
@@ -93,6 +113,18 @@ export const say = defineSentences('databaseStores', 'ink', {
   },
   timesOut: { en: 'gives no answer in {time}', ko: '{time} 동안 응답하지 않았어요' },
   saves: { en: 'saves {value} {when}', ko: '{when} {value:을/를} 저장했어요' },
+  savesAtPrimary: {
+    en: 'saves {value} {when} on its primary; a real replica would reject it',
+    ko: '{when} 프라이머리에 {value:을/를} 저장했어요(실제 복제본은 쓰기를 거부해요)',
+  },
+  hides: {
+    en: 'says {value}: it hides {hidden} until that is confirmed',
+    ko: '아직 확인받지 못한 {hidden} 대신 {value:을/를} 돌려줬어요',
+  },
+  hasLost: {
+    en: 'says “not found”: it has lost {missed}',
+    ko: '{missed:을/를} 잃어서 빈 값을 돌려줬어요',
+  },
   says: { en: 'says {value} {when}', ko: '{when} {value:을/를} 돌려줬어요' },
   said: { en: 'had said {value} {when}', ko: '앞서 {when} {value:을/를} 돌려줬어요' },
   wasStale: {

@@ -10,6 +10,7 @@ import { getSentinelName, handleElectionTimeout } from './elect';
 import { crashNode, type NodeBody, reactNode, startNode } from './node';
 import { EMPTY_OPLOG, getLogLength, readRegister, replicaChart, sentinelChart } from './rules';
 import { reactSentinel, type SentinelBody, startSentinel } from './sentinel';
+import { saveSnapshotIfDue } from './snapshots';
 import type { PrimaryNode, PrimaryState, Sentinel } from './types';
 
 const nodeProcess: NodeProcess<PrimaryState> = {
@@ -18,9 +19,9 @@ const nodeProcess: NodeProcess<PrimaryState> = {
   // The casts are safe: nodes and sentinels each receive only their own messages.
   react: (state, event, body) =>
     state.what === 'node'
-      ? reactNode(state, event, body as NodeBody)
+      ? reactNode(saveSnapshotIfDue(state, event.at), event, body as NodeBody)
       : reactSentinel(state, event, body as SentinelBody),
-  crash: (state) => (state.what === 'node' ? crashNode(state) : state),
+  crash: (state, event) => (state.what === 'node' ? crashNode(state, event) : state),
   // Expires a secondary's election timeout now.
   fire: (state, { at }, { event }) =>
     state.what === 'node' && event === 'ELECTION_DUE' && canStartElection(state)
@@ -100,7 +101,7 @@ function getNodeActor(node: PrimaryNode, isRunning: boolean): EntityStatechart {
       { name: 'votedFor', value: votedFor },
       { name: 'primary', value: primary },
       { name: 'log', value: getLogLength(log) },
-      { name: 'durable', value: durable },
+      { name: 'durable', value: node.spec.inMemory ? node.snapshot.length : durable },
       { name: 'commit', value: commit },
       { name: 'votes', value: node.votes.join(', ') || null },
       { name: 'waiting', value: node.waiting.length },
@@ -161,6 +162,7 @@ function createPrimaryNode(setup: PrimarySetup): ProcessState<PrimaryState> {
     primary: first,
     log: EMPTY_OPLOG,
     durable: 0,
+    snapshot: { length: 0, at: 0 },
     flushing: false,
     commit: 0,
     followedTenure: '',

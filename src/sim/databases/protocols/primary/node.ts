@@ -38,6 +38,7 @@ import {
   truncateLog,
   updateNode,
 } from './rules';
+import { countSurvivingEntries, saveSnapshot } from './snapshots';
 import type { NodeMessage, NodeTimer, PrimaryNode, SentinelMessage } from './types';
 
 /** All messages that a node of this protocol receives. */
@@ -48,7 +49,8 @@ export type NodeBody =
   | Extract<SentinelMessage, { type: 'Ping' | 'Promote' | 'Follow' }>;
 
 export function startNode(before: PrimaryNode, { at }: CurrentEvent): Reaction<PrimaryNode> {
-  const node = { ...before, starts: before.starts + 1 };
+  // The log has just been read from the disk, and the time to the next snapshot starts again.
+  const node = saveSnapshot({ ...before, starts: before.starts + 1 }, at);
   if (node.role !== 'primary') return resetElectionTimer(node, at);
   // After a crash the primary continues from its disk, in a new tenure.
   if (node.starts > 0) return becomePrimary(node, 'PROMOTED', at);
@@ -56,16 +58,18 @@ export function startNode(before: PrimaryNode, { at }: CurrentEvent): Reaction<P
   return [{ ...node, progress, sessions: createSessions(node, at) }, createPrimaryTimers(node)];
 }
 
-export function crashNode(node: PrimaryNode): PrimaryNode {
+export function crashNode(node: PrimaryNode, event: CurrentEvent): PrimaryNode {
   // A replica set member restarts as a secondary, and a session owner without its session. Other
   // primaries stay primary.
   const deposed = node.spec.failover === 'quorumElection' || node.spec.session !== null;
   const staysPrimary = node.role === 'primary' && !deposed;
+  const durable = countSurvivingEntries(node, event);
   return {
     ...node,
     role: staysPrimary ? 'primary' : 'secondary',
     primary: staysPrimary || node.primary !== node.name ? node.primary : null,
-    log: truncateLog(node.log, node.durable),
+    log: truncateLog(node.log, durable),
+    durable,
     flushing: false,
     commit: 0,
     verifiedLogIndex: 0,
@@ -228,24 +232,23 @@ function handleAppend(before: PrimaryNode, body: Append, at: Micros): Reaction<P
     followedTenure: body.turn,
     verifiedLogIndex: isSameTenure ? before.verifiedLogIndex : 0,
   });
-  const [next, more] = appendFromPrimary(node, body);
+  const [next, more] = appendFromPrimary(node, body, at);
   return [next, [...effects, ...more]];
 }
 
-function appendFromPrimary(node: PrimaryNode, body: Append): Reaction<PrimaryNode> {
+function appendFromPrimary(node: PrimaryNode, body: Append, at: Micros): Reaction<PrimaryNode> {
   if (body.prev > getLogLength(node.log)) return [node, [sendBehind(node, body)]];
   if (getTenureAt(node.log, body.prev) !== body.prevTurn) {
     const [diverged, effects] = transitionRole(node, 'DIVERGED');
     return [diverged, [...effects, sendBehind(diverged, body)]];
   }
-  const [agreed, rollbackEffects] = rollBack(
-    node,
-    findConflictIndex(node.log, body.prev, body.entries),
-  );
+  const conflict = findConflictIndex(node.log, body.prev, body.entries);
+  const [agreed, rollbackEffects] = rollBack(node, conflict);
   const missing = body.entries.slice(Math.max(0, getLogLength(agreed.log) - body.prev));
   const [written, flush] = appendAndFlush(agreed, missing);
   const verified = Math.max(node.verifiedLogIndex, body.prev + body.entries.length);
-  const next = updateNode(written, {
+  // A Redis replica that has diverged gets its primary's whole data as a snapshot.
+  const next = updateNode(conflict === null ? written : saveSnapshot(written, at), {
     verifiedLogIndex: verified,
     commit: Math.min(verified, body.commit),
   });

@@ -51,7 +51,16 @@ export function handleClientRequest(
 
 function readLocally(node: PrimaryNode, body: LaneRequest): Effect {
   if (node.role === 'rollback') return refuseRequest(body, getRecoveringError(node.spec));
-  return respondOk(body, readRegister(node.log, body.operation.key, getLogLength(node.log)));
+  return respondOk(body, readRegister(node.log, body.operation.key, getVisibleLength(node)));
+}
+
+/**
+ * A transaction stays invisible while its commit waits, even if its client has gone. A restart ends
+ * the wait, and so shows it without any standby.
+ */
+function getVisibleLength({ spec, waiting, log }: PrimaryNode): number {
+  const [oldest] = waiting;
+  return spec.syncCommit && oldest ? oldest.index - 1 : getLogLength(log);
 }
 
 /** Forwards a request at most once to the primary, which responds to the client directly. */
@@ -76,7 +85,7 @@ function handleAtPrimary(node: PrimaryNode, body: LaneRequest, at: Micros): Reac
   }
   const readsCommitted = spec.session !== null && !isNewOwner(node);
   const { reads = spec.reads } = body;
-  const upTo = reads === 'majority' || readsCommitted ? node.commit : getLogLength(log);
+  const upTo = reads === 'majority' || readsCommitted ? node.commit : getVisibleLength(node);
   const value = readRegister(log, operation.key, upTo);
   if (reads !== 'linearizable' && !isNewOwner(node)) return [node, [respondOk(body, value)]];
   // A node that can still replicate a write to a majority was the primary when it read.
@@ -98,8 +107,8 @@ function writeAndAwaitAcks(
 ): Reaction<PrimaryNode> {
   const { operation } = request;
   const entry = operation.op === 'get' ? { op: 'noop' as const, key: '', value: '' } : operation;
-  // With w = 1 the primary's own memory suffices.
-  if (requiredResponses === 1) {
+  // With w = 1 the primary's own memory suffices, unless a commit waits for its disk.
+  if (requiredResponses === 1 && !node.spec.syncCommit) {
     const [written, sends] = writeEntry(node, entry);
     return [written, [respondOk(request, value), ...sends]];
   }
@@ -247,8 +256,10 @@ export function advanceCommit(node: PrimaryNode): Reaction<PrimaryNode> {
 /** Answers every request whose entry is now held by enough nodes. */
 function releaseWaiting(node: PrimaryNode): Reaction<PrimaryNode> {
   if (node.waiting.length === 0) return [node, []];
+  const limit = node.spec.syncCommit ? node.durable : Number.POSITIVE_INFINITY;
   const ready = node.waiting.filter(
-    ({ index, requiredResponses }) => index <= getIndexHeldBy(node, requiredResponses),
+    ({ index, requiredResponses }) =>
+      index <= Math.min(limit, getIndexHeldBy(node, requiredResponses)),
   );
   if (ready.length === 0) return [node, []];
   return [

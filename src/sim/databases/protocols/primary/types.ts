@@ -77,8 +77,10 @@ export interface PrimaryNode {
   /** The node that this one follows; its own name if it is the primary. */
   readonly primary: string | null;
   readonly log: Oplog;
-  /** Entries up to this index are on disk. */
+  /** Entries up to this index are on disk. With `inMemory`, they are only ready to be acknowledged. */
   readonly durable: number;
+  /** With `inMemory`: how many entries the disk has, and since when. */
+  readonly snapshot: { readonly length: number; readonly at: Micros };
   readonly flushing: boolean;
   /** Entries up to this index are on the disks of a majority, as far as this node knows. */
   readonly commit: number;

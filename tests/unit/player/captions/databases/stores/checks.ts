@@ -125,24 +125,29 @@ const listSaved = (run: ClaimContext, store: string, before: number) =>
   listWrites(run.world, store).filter(({ outcome, ret }) => outcome === 'ok' && ret < before);
 /** The writes that were acknowledged before a read, and sent after all that it returned had been. */
 const listMissed = (run: ClaimContext, store: string, read: OperationRecord) =>
-  listSaved(run, store, read.call).filter((write) =>
-    String(read.value)
-      .split('|')
-      .map((value) => findWrite(run, store, value))
-      .every((shown) => shown.outcome === 'ok' && shown.ret < write.call),
+  listSaved(run, store, read.call).filter(
+    (write) =>
+      read.value === null ||
+      String(read.value)
+        .split('|')
+        .map((value) => findWrite(run, store, value))
+        .every((shown) => shown.outcome === 'ok' && shown.ret < write.call),
   );
 
+/** “Not found” is a phrase, and any other value a string. */
+const toValue = (value: unknown) => (typeof value === 'string' ? value : null);
 const isFresh: Check = ({ request, store, value, when }, run) =>
-  request.value === value &&
+  request.value === toValue(value) &&
   tookAbout(when, request) &&
   listMissed(run, store, request).length === 0;
 const isStale: Check = ({ request, store, value, missed }, run) =>
-  request.value === value && listMissed(run, store, request).map(getValue).includes(missed);
+  request.value === toValue(value) &&
+  listMissed(run, store, request).map(getValue).includes(missed);
 /** In the present tense, an answer has just come, or its replica still shows that value. */
 const isCurrent: Check = ({ request, store, target, value }, run) =>
   request.ret === run.at ||
   listReplicas(run, store).some(
-    ({ name, values }) => name === target && values.join('|') === value,
+    ({ name, values }) => name === target && values.join('|') === (toValue(value) ?? ''),
   ) ||
   listReplicas(run, store).some(({ name, role }) => name === target && role === 'gateway');
 
@@ -228,6 +233,25 @@ const replacedOthers: Check = ({ store: name, winner, values }, run) => {
   );
 };
 
+const UNSYNCED = /cassandra|riak|hbase|mongodb-4/;
+const getPreset = (run: Run, store: unknown): string =>
+  listLanes(run).find(({ name }) => name === getStore(store, run)).preset;
+const isEmpty = (run: ClaimContext, store: string) =>
+  listReplicas(run, store).every(({ price }) => price === '');
+const hasEntry = (world: ClusterWorld, store: string, node: string, value: string) =>
+  [...getState(world, store, node).inner.log.entries].some((entry) => entry.value === value);
+const isSaved =
+  (isForwarded: boolean): Check =>
+  ({ request, store, target, value, when }, run) => {
+    const { role } = getState(run.history.worldAt(request.called), store, target).inner ?? {};
+    return (
+      request.outcome === 'ok' &&
+      getValue(request) === value &&
+      tookAbout(when, request) &&
+      isForwarded === (getProtocol(run, store).kind === 'primary' && role !== 'primary')
+    );
+  };
+
 export const STORES_CHECKS = defineChecks('databaseStores', {
   opening: (values, run) =>
     isOpening(values, run) && STORES.every((store) => getProtocol(run, store).kind !== 'single'),
@@ -239,11 +263,11 @@ export const STORES_CHECKS = defineChecks('databaseStores', {
   machines: partOf('missedWrite', 'youCut'),
   eachStore: partOf('answer'),
   answer: partOf('answers'),
-  immediately: partOf('saves', 'says', 'said'),
-  after: partOf('saves', 'says', 'said'),
+  immediately: partOf('saves', 'savesAtPrimary', 'says', 'said'),
+  after: partOf('saves', 'savesAtPrimary', 'says', 'said'),
   several: ({ sentences }) => new Set(sentences.map(JSON.stringify)).size === sentences.length,
-  // This picture has a first price, and a sentence for every handle.
-  notFound: () => false,
+  notFound: partOf('stale', 'wasStale'),
+  // This picture has a sentence for every handle.
   acted: () => false,
   tryRequests: (_, { world }) => world.network.cutSince !== null,
 
@@ -261,7 +285,32 @@ export const STORES_CHECKS = defineChecks('databaseStores', {
     isLastTouch(run, { target: node }) && !listOn(run.world).includes(node),
   switchedOn: ({ node }, run) =>
     isLastTouch(run, { target: node }) && listOn(run.world).includes(node),
-  allOff: (_, { world }) => listOn(world).length === 0,
+  allOff: (_, run) =>
+    listOn(run.world).length === 0 &&
+    listLanes(run).every(({ preset }) => !UNSYNCED.test(preset) && !/redis/.test(preset)),
+  allOffUnsynced: ({ stores }, run) =>
+    listOn(run.world).length === 0 &&
+    STORES.every((store) => !isEmpty(run, store)) &&
+    stores.every((name) => UNSYNCED.test(getPreset(run, name))),
+  allOffInMemory: ({ stores }, run) =>
+    listOn(run.world).length === 0 && stores.every((name) => /redis/.test(getPreset(run, name))),
+  forgets: ({ store, node, value }, run) =>
+    !listOn(run.world).includes(node) &&
+    !hasEntry(run.world, getStore(store, run), node, value) &&
+    hasEntry(getWorldAt(run, run.at - 1), getStore(store, run), node, value),
+  emptied: ({ store: name, node, values }, run) => {
+    const store = getStore(name, run);
+    const { primary } = getState(run.world, store, node).inner;
+    return (
+      listTouches(run).some(({ action }) => action.do === 'restart' && action.target === primary) &&
+      values.every((value) =>
+        [node, primary].every((each) => !hasEntry(run.world, store, each, value)),
+      )
+    );
+  },
+  wiped: ({ store, value }, run) =>
+    findWrite(run, getStore(store, run), value).outcome === 'ok' &&
+    isEmpty(run, getStore(store, run)),
   noMajority: ({ store }, run) =>
     needsMajority(run, getStore(store, run)) && listMajority(run.world).length === 0,
   majorityLeft: ({ store, nodes }, run) =>
@@ -270,7 +319,17 @@ export const STORES_CHECKS = defineChecks('databaseStores', {
     listMajority(run.world).join() === nodes.join(),
   agree: (_, run) => STORES.every((store) => areEqual(run, store)),
 
-  answers: ({ answers }) => answers.length === (answers[0].values.store.key ? 1 : STORES.length),
+  // Only a store that has answered a write before may be left out.
+  answers: ({ answers, at }, run) =>
+    answers[0].values.store.key
+      ? answers.length === 1
+      : STORES.every(
+          (store) =>
+            answers.some(({ values }) => getStore(values.store, run) === store) ||
+            listRequests(run.world, store, getClientNode(at)).some(
+              (request) => getValue(request) && request.ret < run.at,
+            ),
+        ),
   earlier: (_, { world }) =>
     NODES.some((node) => listRequests(world, 'etcd', node).length > (node === 'n1' ? 2 : 1)),
   repeated: ({ answers, count }, { world }) => {
@@ -308,10 +367,15 @@ export const STORES_CHECKS = defineChecks('databaseStores', {
     ({ request, time }) =>
       /deadline/.test(request.error) && isAbout(time, request.ret - request.call),
   ),
-  saves: ofRequest(
-    ({ request, value, when }) =>
-      request.outcome === 'ok' && getValue(request) === value && tookAbout(when, request),
+  saves: ofRequest(isSaved(false)),
+  savesAtPrimary: ofRequest(isSaved(true)),
+  hides: ofRequest(
+    ({ request, store, target, value, hidden }, run) =>
+      request.value === value &&
+      findWrite(run, store, hidden).outcome !== 'ok' &&
+      hasEntry(getWorldAt(run, request.ret), store, target, hidden),
   ),
+  hasLost: ofRequest((read, run) => isStale(read, run) && isEmpty(run, read.store)),
   says: ofRequest((read, run) => isFresh(read, run) && isCurrent(read, run)),
   said: ofRequest((read, run) => isFresh(read, run) && read.request.ret < run.at),
   stale: ofRequest((read, run) => isStale(read, run) && isCurrent(read, run)),

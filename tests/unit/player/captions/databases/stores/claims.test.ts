@@ -103,6 +103,72 @@ test.each<[string, Press[], RegExp]>([
   expect(run.captions.flatMap(({ sentence }) => sentence?.en ?? []).join(' ')).toMatch(words);
 });
 
+const toggleAll = (second: number) =>
+  ['n1', 'n2', 'n3'].map((node, i): Press => [second + i / 10, `power/${node}`]);
+const POWER_CUT: Press[] = [[4, 'write'], ...toggleAll(5), ...toggleAll(6), [20, 'read']];
+const READ_ALONE: Press[] = [
+  [4, 'isolate/n1'],
+  [5, 'write/n1'],
+  [11, 'read/n1'],
+];
+
+test.each<[string, string, Press[], RegExp]>([
+  [
+    'redis-sentinel',
+    'a power cut',
+    POWER_CUT,
+    /Redis loses 11 on n1.*only in memory is gone.*OK for 11, but has lost it.*Redis says “not found”: it has lost 11\.$/,
+  ],
+  [
+    'redis-sentinel',
+    'a quick restart',
+    [
+      [4, 'power/n1'],
+      [5, 'power/n1'],
+    ],
+    /came back empty\. n2 copies it, and loses 10.*only in memory\.$/,
+  ],
+  [
+    'redis-sentinel',
+    "a replica's restart",
+    [
+      [4, 'power/n3'],
+      [5, 'power/n3'],
+    ],
+    /Redis loses 10 on n3.*its primary has sent what was missing/,
+  ],
+  [
+    'redis-sentinel',
+    'a power cut during a catch-up',
+    [...HEALED, [8.001, 'power/n1']],
+    /In Redis, n3 has caught up/,
+  ],
+  ['cassandra-quorum', 'a power cut', POWER_CUT, /real Cassandra can lose the latest writes/],
+  ['postgresql-sync', 'a power cut', POWER_CUT, /their disks keep the data.*says 11/],
+  ['postgresql-sync', 'an unconfirmed write', READ_ALONE, /PostgreSQL says 10: it hides 11/],
+  ['hbase', 'an unconfirmed write', READ_ALONE, /HBase says 10: it hides 11/],
+  [
+    'postgresql-async',
+    'a write at a standby',
+    [[4, 'write/n3']],
+    /saves 11 after 20.ms on its primary; a real replica would reject it/,
+  ],
+])('with %s, %s is told truly', (store, name, presses, words) => {
+  const run = playPresses(STORES_PICTURE, booted, [choose(store), ...presses]);
+  expect(checkRuns(STORES_PICTURE, [[name, run]])).toEqual({});
+  expect(run.captions.flatMap(({ sentence }) => sentence?.en ?? []).join(' ')).toMatch(words);
+});
+
+test("a store's answer to a write is not repeated when the other store's comes", () => {
+  const { captions } = playPresses(STORES_PICTURE, booted, WITHOUT_QUORUM);
+  expect(
+    captions.filter(({ kind }) => kind === 'answer').map(({ sentence }) => sentence?.en),
+  ).toEqual([
+    'In Seoul, etcd waits for other replicas. Cassandra saves 11 immediately.',
+    'In Seoul, etcd gives no answer in 5\u00a0s.',
+  ]);
+});
+
 test('a value that a later write has seen is replaced, not lost', () => {
   const { captions } = playPresses(STORES_PICTURE, booted, [
     ...HEALED.slice(0, 2),

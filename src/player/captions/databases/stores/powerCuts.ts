@@ -1,0 +1,67 @@
+/** Tells what a store loses when its machines are switched off. */
+
+import { viewSentRequests } from '../../../../sim/databases/measure/witnesses';
+import { STORE_PRESETS } from '../../../../sim/databases/presets';
+import type { Sentence } from '../../sentences';
+import { getDetails, type StoresTeller } from './memory';
+import { findPrimaryNode, type Status, type StoreStatus } from './storeStatus';
+import { say } from './texts';
+
+export function describeAllOff(stores: readonly StoreStatus[]): Sentence {
+  const inMemory = stores.filter(({ isInMemory }) => isInMemory);
+  if (inMemory.length > 0)
+    return say('allOffInMemory', { stores: inMemory.map(({ name }) => name) });
+  const unsynced = stores.filter(({ lane }) =>
+    STORE_PRESETS.some(({ id, syncsLater }) => syncsLater && id === lane.preset),
+  );
+  if (unsynced.length === 0) return say('allOff');
+  return say('allOffUnsynced', { stores: unsynced.map(({ name }) => name) });
+}
+
+/** Call when the user has switched `node` off. */
+export function rememberForgotten(teller: StoresTeller, node: string, before: Status): void {
+  const getValue = (store?: StoreStatus): string | undefined =>
+    store?.nodes.find(({ name }) => name === node)?.values[0];
+  for (const [i, store] of teller.status.stores.entries()) {
+    const value = getValue(before.stores[i]);
+    if (!store.isInMemory || value === undefined || value === getValue(store)) continue;
+    const { forgotten, unconfirmed } = teller.memory;
+    teller.remember({
+      forgotten: [...forgotten, say('forgets', { store: store.name, node, value })],
+      // This may have been the replica that kept a write without an OK.
+      unconfirmed: unconfirmed.map((write) =>
+        write.lane === store.lane.name ? { ...write, verdict: 'open' } : write,
+      ),
+    });
+  }
+}
+
+export function tellForgotten(teller: StoresTeller): void {
+  const { forgotten } = teller.memory;
+  if (forgotten.length === 0) return;
+  for (const sentence of forgotten)
+    teller.tell({ kind: 'forgotten', sentence, details: getDetails(teller) });
+  teller.remember({ forgotten: [] });
+}
+
+/** Returns the last value with an OK, if a restart has left no replica with any value. */
+export function findWipedValue(store: StoreStatus, { world, lab, key }: Status): string | null {
+  const { isInMemory, nodes, lane } = store;
+  if (!isInMemory || nodes.some(({ values }) => values.length > 0)) return null;
+  if (!nodes.some(({ name }) => hasRestarted(store, name, world))) return null;
+  const saved = viewSentRequests(world, lab, lane, world.at, []).findLast(
+    (request) => request.writes && request.key === key && request.heard?.outcome === 'ok',
+  );
+  return saved?.written ?? null;
+}
+
+/** Whether a replica that has just rolled back did so to copy a primary that came back empty. */
+export function followsEmptyPrimary(store: StoreStatus, node: string, { world }: Status): boolean {
+  const isEmpty = store.nodes.some(({ name, values }) => name === node && values.length === 0);
+  const primary = findPrimaryNode(world, store, node)?.primary ?? null;
+  return store.isInMemory && isEmpty && hasRestarted(store, primary, world);
+}
+
+function hasRestarted(store: StoreStatus, node: string | null, world: Status['world']): boolean {
+  return (findPrimaryNode(world, store, node)?.starts ?? 0) > 0;
+}
