@@ -1,22 +1,9 @@
 /** Tells what a store loses when its machines are switched off. */
 
 import { viewSentRequests } from '../../../../sim/databases/measure/witnesses';
-import { STORE_PRESETS } from '../../../../sim/databases/presets';
-import type { Sentence } from '../../sentences';
 import { getDetails, type StoresTeller } from './memory';
 import { findPrimaryNode, type Status, type StoreStatus } from './storeStatus';
 import { say } from './texts';
-
-export function describeAllOff(stores: readonly StoreStatus[]): Sentence {
-  const inMemory = stores.filter(({ isInMemory }) => isInMemory);
-  if (inMemory.length > 0)
-    return say('allOffInMemory', { stores: inMemory.map(({ name }) => name) });
-  const unsynced = stores.filter(({ lane }) =>
-    STORE_PRESETS.some(({ id, syncsLater }) => syncsLater && id === lane.preset),
-  );
-  if (unsynced.length === 0) return say('allOff');
-  return say('allOffUnsynced', { stores: unsynced.map(({ name }) => name) });
-}
 
 /** Call when the user has switched `node` off. */
 export function rememberForgotten(teller: StoresTeller, node: string, before: Status): void {

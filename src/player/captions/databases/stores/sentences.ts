@@ -4,11 +4,11 @@ import { type Action, describeAction } from '../../../../actions/registry';
 import type { LocalizedText } from '../../../../i18n/text';
 import type { Micros } from '../../../../sim/base/kernel/types';
 import { isCutBetween } from '../../../../sim/base/network/state';
+import { STORE_PRESETS } from '../../../../sim/databases/presets';
 import { hasFailover, isElectedByMajority } from '../../../../sim/databases/settings';
 import type { ConsistencySpec, LaneSpec } from '../../../../sim/kube/config/consistencySpec';
 import type { ClusterWorld } from '../../../../sim/kube/contract/contract';
 import type { Sentence } from '../../sentences';
-import { describeAllOff } from './powerCuts';
 import { hasEqualReplicas, holdsReplica, type StoreStatus } from './storeStatus';
 import { say } from './texts';
 
@@ -91,6 +91,17 @@ export function describeTouch(action: Action, lab: ConsistencySpec): Sentence {
         phrase: { en: describeAction(action, 'en'), ko: describeAction(action, 'ko') },
       });
   }
+}
+
+function describeAllOff(stores: readonly StoreStatus[]): Sentence {
+  const inMemory = stores.filter(({ isInMemory }) => isInMemory);
+  if (inMemory.length > 0)
+    return say('allOffInMemory', { stores: inMemory.map(({ name }) => name) });
+  const unsynced = stores.filter(({ lane }) =>
+    STORE_PRESETS.some(({ id, syncsLater }) => syncsLater && id === lane.preset),
+  );
+  if (unsynced.length === 0) return say('allOff');
+  return say('allOffUnsynced', { stores: unsynced.map(({ name }) => name) });
 }
 
 export function describeOutage(stores: readonly StoreStatus[]): Sentence | null {

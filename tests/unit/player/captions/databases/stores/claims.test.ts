@@ -26,6 +26,18 @@ test.each<[string, Press[], string]>([
     [...WITHOUT_QUORUM, [9, 'power/n1'], [10, 'power/n2'], [11, 'power/n3']],
     'In etcd, the write of 11 got no OK, and is lost',
   ],
+  [
+    'a held write waits for the disk of its follower',
+    [
+      [9.1, 'cut'],
+      [11.1, 'write/n3'],
+      [11.4, 'power/n1'],
+      [13.4, 'write/n3'],
+      [15.4, 'power/n1'],
+      [15.7, 'cut'],
+    ],
+    'etcd committed 11 after all',
+  ],
   ['a read while a write is open', [...WITHOUT_QUORUM, [9, 'read']], 'only n3, which is off'],
   [
     'a write to a machine that is off',
