@@ -12,6 +12,7 @@ import {
 import { isReady } from '../../../sim/kube/api/conditions';
 import { toleratesTaint } from '../../../sim/kube/api/helpers/taints';
 import type { Node, Pod } from '../../../sim/kube/api/types';
+import { readTraffic } from '../../../sim/nodes/kube-proxy/users';
 import type { Sentence } from '../sentences';
 import type { Wait } from '../story';
 import { createCountdown, createMessage } from './details';
@@ -187,6 +188,17 @@ function findProbeWait(status: Status): Wait | null {
   };
 }
 
+/** A request to a dead pod is told before the countdown, whose sentence it would replace. */
+function findFirstFailureWait(status: Status): Wait | null {
+  const dead = listDeadEntrances(status).map(({ name }) => name);
+  if (dead.length === 0 || !getParts(status, 'node').some(isWorking)) return null;
+  const hasFailed = Object.values(readTraffic(status.world.entities)?.services ?? {})
+    .flatMap(({ requests }) => requests)
+    .some(({ destination, result }) => result?.outcome === 'timeout' && destination !== null);
+  const subjects = [...dead.map((name) => `node/${name}`), 'users', 'service'];
+  return hasFailed ? null : { kind: 'watchUsers', subjects };
+}
+
 /** Only a machine that still exists may recover. */
 function describeEvictionWait(
   status: Status,
@@ -205,7 +217,7 @@ function describeEvictionWait(
 
 /** Returns the wait until a lost node gets no more users, is marked NotReady, or loses its pods. */
 export function findNodeWait(status: Status): Wait | null {
-  return findProbeWait(status) ?? findLifecycleWait(status);
+  return findProbeWait(status) ?? findFirstFailureWait(status) ?? findLifecycleWait(status);
 }
 
 function findLifecycleWait(status: Status): Wait | null {

@@ -30,7 +30,8 @@ const PICTURES = {
 /** What each story must say. */
 const ANSWERS = {
   'delete-pod': /wants 3 and has 2.*A new pod has replaced the deleted one/,
-  'node-off': /NotReady.*node-b is off, and 3 pods are Ready elsewhere/,
+  'node-off':
+    /still sends users.*No heartbeat.*NotReady.*node-b is off, and 3 pods are Ready elsewhere/,
   'etcd-off': /nothing can change until it is back\. Users are served\.$/,
   'place-pod': /shop-1 runs on node-c, which scored highest\.$/,
   'pod-too-big':
