@@ -2,7 +2,7 @@
 
 import { PAGE_ORIGIN } from '../sim/clients/kubectl/webPage';
 import type { Manifest } from '../sim/kube/api/types';
-import { TOKEN_FILE_FLAGS } from '../sim/kube/config/commandLine';
+import { TOKEN_FILE_FLAGS } from '../sim/kube/config/flagNames';
 import type { Action } from './registry';
 import { createApplyAction, createDeleteAction, getManifestTarget } from './sampleObjects';
 

@@ -17,8 +17,8 @@ import {
   FLAG_NAMES,
   type FlagChanges,
   type Flags,
-  TOKEN_FILE_FLAGS,
 } from '../../sim/kube/config/commandLine';
+import { TOKEN_FILE_FLAGS } from '../../sim/kube/config/flagNames';
 import { getActionObstacle } from '../../store/actionSelectors';
 import { type FlagDescription, getFlagDescription } from './flagTexts';
 import './serverSettings.css';

@@ -10,9 +10,9 @@ import {
   commandLineSchema,
   FLAG_NAMES,
   type Flags,
-  TOKEN_FILE_FLAGS,
   tokenFileSchema,
 } from '../../kube/config/commandLine';
+import { TOKEN_FILE_FLAGS } from '../../kube/config/flagNames';
 import { getReplicaNames } from '../../kube/config/spec';
 import { integer, name } from '../../kube/config/valueSchemas';
 

@@ -183,8 +183,7 @@ export const auditPolicySchema = v.strictObject({
 export type AuditPolicy = v.InferOutput<typeof auditPolicySchema>;
 export type AuditRule = AuditPolicy['rules'][number];
 
-/** Flags that make the server read a token file or audit policy that the scenario provides. */
-export const TOKEN_FILE_FLAGS = { 'token-auth-file': '/etc/kubernetes/tokens.csv' };
+/** Flags that make the server read an audit policy that the scenario provides. */
 export const AUDIT_FILE_FLAGS = {
   'audit-policy-file': '/etc/kubernetes/audit-policy.yaml',
   'audit-log-path': '/var/log/kubernetes/audit/audit.log',

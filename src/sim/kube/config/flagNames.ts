@@ -32,3 +32,6 @@ export const FLAG_NAMES = [
   'audit-policy-file',
   'audit-log-path',
 ] as const;
+
+/** Makes the server read the token file that the scenario provides. */
+export const TOKEN_FILE_FLAGS = { 'token-auth-file': '/etc/kubernetes/tokens.csv' };

@@ -12,8 +12,8 @@ import {
   AUDIT_FILE_FLAGS,
   type AuditPolicy,
   type FlagChanges,
-  TOKEN_FILE_FLAGS,
 } from '../../kube/config/commandLine';
+import { TOKEN_FILE_FLAGS } from '../../kube/config/flagNames';
 import { parseComponentId } from '../../kube/config/topology';
 import { changeMachine, readMachine } from '../../nodes/host/access';
 import { getBaseName, getParent } from '../../nodes/shell/files';
