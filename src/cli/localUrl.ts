@@ -7,6 +7,7 @@ import { ENGINE, formatLink, type LinkViewState, type Route } from '../protocols
 import { createLabChecker } from '../scenario/labs/checker';
 import { LINE_INTERVAL_MICROS } from '../scenario/labs/readLab';
 import { packActions } from '../scenario/packBranches';
+import { readDocument } from '../scenario/read';
 import { computeRevision } from '../scenario/revisions';
 import { getRunEnd } from '../scenario/runEnd';
 import type { RunInput } from '../scenario/types';
@@ -24,8 +25,12 @@ export async function buildLocalUrl(
   const { scenario, seed, actions } = input;
   const lastAt = actions.at(-1)?.at ?? 0;
   const { length: presetCount } = scenario.branches;
+  // `--until`, or the link that was read, may have made the run longer than its document says.
+  const read = readDocument(document);
+  const written = 'scenario' in read ? read.scenario : scenario;
+  const until = Math.max(lastAt, scenario.until);
   const view = {
-    ...(lastAt > scenario.until && { until: lastAt }),
+    ...(until > Math.min(written.until, scenario.until) && { until }),
     ...(seed !== scenario.seed && { seed }),
     // A document need not name its engine. On a lab, the engine alone would pass for a cut attempt.
     ...(route.kind === 'custom' && scenario.lab === undefined && { engine: ENGINE }),

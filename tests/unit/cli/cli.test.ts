@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import type { CliCommand } from '../../../src/cli/io';
 import { runSimCommand } from '../../../src/cli/sim';
-import { formatLink } from '../../../src/protocols/link/link';
+import { ENGINE, formatLink } from '../../../src/protocols/link/link';
 import { packActions } from '../../../src/scenario/packBranches';
 import { createFiftyActions } from '../../../tools/bench/link';
 import { playWorld } from '../../../tools/fuzz/raft';
@@ -40,6 +40,17 @@ describe('npm run sim', () => {
     const { status, stdout } = await run(runSimCommand, [file, '--seed', '7', '--link']);
     expect([status, stdout]).toEqual([0, expect.stringMatching(/^http:\S+#\/x\/\S+\n$/)]);
     expect((await run(runSimCommand, [stdout.trim(), '--hash'])).stdout).toBe(direct.stdout);
+  });
+
+  test("--link keeps the length of a link's run, which its late actions need", async () => {
+    const actions = packActions([{ at: 40e6, action: { do: 'heal' } }]);
+    const original = await formatLink({
+      route: { kind: 'scenario', id: 'try-partition' },
+      view: { until: 50e6, actions, engine: ENGINE },
+    });
+    const { stdout } = await run(runSimCommand, [original, '--link']);
+    expect(stdout).toContain('until=50s');
+    expect(await run(runSimCommand, [stdout.trim()])).toMatchObject({ status: 0 });
   });
 
   test('runs a shipped scenario, as JSON, with its trace', async () => {
