@@ -75,7 +75,7 @@ function rulesOut({ log, commit }: RaftState, uncommitted: Entry): boolean {
   return commit >= uncommitted.index || (getTermAt(log, commit) ?? 0) > uncommitted.term;
 }
 
-/** The messages that are in flight, that TCP will send again, or that wait at a paused member. */
+/** The messages that are in flight, or wait for TCP, a paused member or their sender's disk. */
 function listUndelivered(
   members: readonly MemberState[],
   { queue, network }: ClusterWorld,
@@ -84,7 +84,11 @@ function listUndelivered(
   const unsent = [...network.connections].flatMap(([, { directionStates }]) =>
     directionStates.flatMap((direction) => direction?.waiting ?? []),
   );
-  return [...queue.items(), ...unsent, ...members.flatMap(({ inbox }) => inbox)]
+  const unsynced = members
+    .filter(({ status }) => status !== 'stopped')
+    .flatMap(({ raft, sync }) => [...raft.ready.messages, ...(sync?.messages ?? [])]);
+  const sent = [...queue.items(), ...unsent, ...members.flatMap(({ inbox }) => inbox)]
     .filter(({ to }) => to.startsWith(idPrefix))
     .map(({ body }) => body);
+  return [...sent, ...unsynced];
 }

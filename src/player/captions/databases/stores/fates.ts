@@ -1,7 +1,6 @@
 /** Says what has become of the user's writes for which a store gave no OK. */
 
 import { groups } from 'd3-array';
-import type { MemberState } from '../../../../sim/control-plane/etcd/types';
 import { viewNode } from '../../../../sim/databases/measure/lane';
 import { toLaneEntityId } from '../../../../sim/databases/runtime/protocol';
 import type { Sentence } from '../../sentences';
@@ -34,7 +33,7 @@ function judge(write: Unconfirmed, { world, lab, stores }: Status): Unconfirmed[
           stage === 'blocked' && operation.op === 'put' && operation.value === write.value,
       ),
     );
-    return isHeld || members.some(hasUnsentProposal)
+    return isHeld
       ? 'open'
       : findFate(write, members, world, toLaneEntityId(write.lane, '')).verdict;
   }
@@ -43,11 +42,6 @@ function judge(write: Unconfirmed, { world, lab, stores }: Status): Unconfirmed[
   );
   if (nodes.some(({ values }) => values.includes(write.value))) return 'kept';
   return write.wasRefused ? 'lost' : 'absent';
-}
-
-/** A follower passes a write to its leader only after its own disk write has ended. */
-function hasUnsentProposal({ raft, sync }: MemberState): boolean {
-  return [...raft.ready.messages, ...(sync?.messages ?? [])].some(({ type }) => type === 'Prop');
 }
 
 /** A write that an earlier story has left open comes up again only when it is decided. */
