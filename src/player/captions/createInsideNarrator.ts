@@ -4,6 +4,8 @@
  */
 
 import { SECOND } from '../../sim/base/kernel/time';
+import { findWorkStops } from '../work-stops/findWorkStops';
+import type { WorkStop } from '../work-stops/types';
 import { createNarrator, type Touch } from './createNarrator';
 import type { MapMemory } from './map/memory';
 import { mapSubject } from './map/narrator';
@@ -24,9 +26,11 @@ export interface InsideSubject<Memory> {
   readNote(teller: Teller<Memory, Status>, note: TypedNote): boolean;
   readEvent(teller: Teller<Memory, Status>): void;
   /** Asked when the map's subject waits for nothing. */
-  findWait(teller: Teller<Memory, Status>): Wait | null;
-  /** The last answer is the ending. Without any, the map's ending stays. */
+  findWait?(teller: Teller<Memory, Status>): Wait | null;
+  /** What has come of the touches. The last answer is the ending, unless work has stopped. */
   listAnswers(teller: Teller<Memory, Status>): readonly Ending[];
+  /** The tries that a stop checks off. */
+  listOutcomes?(stop: WorkStop, memory: Memory): readonly string[];
 }
 
 type Both<OfMap, Own> = { readonly map: OfMap; readonly own: Own };
@@ -39,8 +43,6 @@ const own = { key: 'own', pace: map.pace } as const;
 const MAX_WAIT_MICROS = 90 * SECOND;
 const WAIT_SPEED = 10;
 const COUNTDOWN_SCREEN_SECONDS = 2.8;
-/** An answer of the component replaces these endings of the cluster, unless users fail. */
-const PLAIN_ENDINGS = /"map\.(ready|podsReady|replaced|partlyReady|noPods|uncorrected|staysEmpty)"/;
 
 export function createInsideNarrator<Memory>(
   subject: InsideSubject<Memory>,
@@ -49,24 +51,17 @@ export function createInsideNarrator<Memory>(
     const awaited = teller.delegate(map, map.findWait);
     if (awaited !== null || teller.status.map.outage !== null) return awaited;
     if (teller.now - teller.story.toldAt > MAX_WAIT_MICROS) return null;
-    const wait = teller.delegate(own, subject.findWait);
+    const wait = teller.delegate(own, (inner) => subject.findWait?.(inner) ?? null);
     return wait && { speed: WAIT_SPEED, countdownSeconds: COUNTDOWN_SCREEN_SECONDS, ...wait };
   }
 
   function conclude(teller: InsideTeller<Memory>): Ending {
-    const ending = teller.delegate(map, map.conclude);
     const answers = teller.delegate(own, subject.listAnswers);
-    const outcomes = [ending, ...answers].flatMap((line) => line.outcomes ?? []);
-    const { claim } = ending.sentence;
-    const isPlain = !claim.key.endsWith('Fail') && PLAIN_ENDINGS.test(JSON.stringify(claim));
-    const all =
-      teller.status.map.outage !== null || answers.length === 0
-        ? [...answers, ending]
-        : [...(isPlain ? [] : [ending]), ...answers];
-    if (teller.story.phase === 'telling')
-      for (const line of all.slice(0, -1))
-        teller.tell({ ...line, kind: 'answer', outcomes: [], holdSeconds: 0 });
-    return { ...(all.at(-1) ?? ending), outcomes };
+    const ending = teller.delegate(map, (inner) => map.conclude(inner, answers));
+    const reached = findWorkStops(teller.status.map).flatMap(
+      (stop) => subject.listOutcomes?.(stop, teller.memory.own) ?? [],
+    );
+    return { ...ending, outcomes: [...(ending.outcomes ?? []), ...reached] };
   }
 
   return createNarrator<Both<MapMemory, Memory>, Both<Status, Status>>({

@@ -11,6 +11,7 @@ import type { ApiServerState } from '../../../sim/control-plane/apiserver/types'
 import { listMembers } from '../../../sim/control-plane/etcd/members';
 import { type CandidateState, isLeading } from '../../../sim/kube/client/leaderElection';
 import { listStates } from '../../../sim/kube/contract/entities';
+import { listStoringWork } from '../../work-stops/storing';
 import type { TypedNote } from '../notes';
 import type { Line, Wait } from '../story';
 import { tellFailure } from './changes';
@@ -88,9 +89,13 @@ export function readControlPlaneFeedItem(teller: MapTeller, { kind, node = '' }:
     });
 }
 
-/** Returns the caption for an API server that is running but cannot write to etcd, or null. */
+/** Returns the caption for an API server that runs but has no clients or no etcd, or null. */
 export function describeStorageOutage(status: Status): Line | null {
   if (status.outage === null || !isAvailable(status, 'apiserver')) return null;
+  if (status.outage.startsWith('api')) {
+    const sentence = listStoringWork(status)[0]?.describe(say(status.outage));
+    return { kind: 'noClients', sentence, subjects: ['apiserver'] };
+  }
   return {
     kind: 'noStorage',
     sentence: say('noStorage', { cause: say(status.outage) }),

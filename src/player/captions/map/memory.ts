@@ -19,6 +19,11 @@ export interface MapMemory {
   readonly refusal: Ending | null;
   /** The milestones that held before the touch, and so are not its outcomes. */
   readonly stagesBeforeTouch: readonly string[];
+  /** The reasons for which work had stopped before the touch. They are not told again. */
+  readonly knownStops: readonly string[];
+  readonly wasRollingOut: boolean;
+  /** The story has ended before the work did. */
+  readonly hasLeftWork: boolean;
   /** What the sentence at rest says about the users. */
   readonly usersAtRest: UsersVerdict;
   /** Until this time, a component of the control plane may yet be restarted. */
@@ -39,6 +44,8 @@ export interface MapMemory {
   readonly evictedNodes: readonly string[];
   /** The nodes that the touches of this story have brought back. */
   readonly returnedNodes: readonly string[];
+  /** Those of them that are new to the cluster. */
+  readonly addedNodes: readonly string[];
   /** Whether a node has become NotReady, and the effect on the users is still to be told. */
   readonly isReroutingDue: boolean;
   /** For how long that node had been silent. */
@@ -53,6 +60,9 @@ export const INITIAL_MEMORY: MapMemory = {
   request: null,
   refusal: null,
   stagesBeforeTouch: [],
+  knownStops: [],
+  wasRollingOut: false,
+  hasLeftWork: false,
   usersAtRest: null,
   restartsBy: 0,
   tracked: SortedMap.of(),
@@ -64,14 +74,15 @@ export const INITIAL_MEMORY: MapMemory = {
   comparison: null,
   evictedNodes: [],
   returnedNodes: [],
+  addedNodes: [],
   isReroutingDue: false,
   graceSeconds: 0,
   hasToldDeadRoute: false,
   nodesWithDeletedPods: [],
 };
 
-/** The loss of a component, a change to the pods, a node's return, or a cluster that cannot store. */
-export type Question = Component | 'pods' | 'return' | 'outage';
+/** The loss of a component, a change to the pods, or a node's return. */
+export type Question = Component | 'pods' | 'return';
 
 export type ReplicasNote = TypedNote<'tooFewReplicas' | 'tooManyReplicas'>;
 

@@ -8,6 +8,8 @@ import type { ReaderContext } from '../../../explain/feed/types';
 import { SortedMap } from '../../../sim/base/kernel/sortedMap';
 import { SECOND } from '../../../sim/base/kernel/time';
 import type { SimEvent } from '../../../sim/base/kernel/types';
+import { findWorkStops } from '../../work-stops/findWorkStops';
+import { isRollingOut } from '../../work-stops/workloads';
 import { createNarrator, type Subject, type Touch } from '../createNarrator';
 import { hasNote } from '../notes';
 import { getOpeningTime } from '../opening';
@@ -91,7 +93,7 @@ function open(teller: MapTeller): Ending {
     status.parts.every(isWorking) && stages.includes('podsReady') && stages.includes('usersServed');
   teller.remember({ usersAtRest: judgeUsers(status) });
   return {
-    ...summarize(status, null),
+    ...summarize(status),
     ...(isHealthy && { sentence: say('opening', { count: status.pods.length }) }),
     kind: 'opening',
   };
@@ -105,6 +107,7 @@ function readTouch(teller: MapTeller, { action, event, before, interrupts }: Tou
   teller.remember({
     touchEvent: event,
     stagesBeforeTouch,
+    wasRollingOut: isRollingOut(before) || (interrupts && teller.memory.wasRollingOut),
     request: null,
     refusal: null,
     result: null,
@@ -124,6 +127,7 @@ function forgetStory(teller: MapTeller, before: Status): void {
   const { wants, has } = countReplicas(before);
   const isFrozen = before.outage !== null;
   teller.remember({
+    knownStops: findWorkStops(before).map(({ reason }) => reason.en),
     restartsBy: 0,
     tracked: SortedMap.of(),
     questions: [],

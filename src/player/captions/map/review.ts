@@ -6,6 +6,8 @@
 
 import { SECOND } from '../../../sim/base/kernel/time';
 import { USERS_WINDOW_MICROS } from '../../../sim/nodes/kube-proxy/usersStatus';
+import { findWorkStops } from '../../work-stops/findWorkStops';
+import { describeAwaited, findWorkWait, sortByEnd } from '../../work-stops/waits';
 import type { Ending, Wait } from '../story';
 import { SHORT_WAIT_MICROS } from '../teller';
 import { listOpenChanges } from './changes';
@@ -45,16 +47,20 @@ const COUNTDOWN_SCREEN_SECONDS = 2.8;
 /** The simulated seconds per screen second between steps. */
 export const STEP_SPEED = 2.5;
 
-export function conclude(teller: MapTeller): Ending {
+/** An opened component adds `answers` of its own. */
+export function conclude(teller: MapTeller, answers: readonly Ending[] = []): Ending {
   const { status, memory } = teller;
-  const outcomes = listStages(status).filter((stage) => !memory.stagesBeforeTouch.includes(stage));
-  teller.remember({ usersAtRest: judgeUsers(status) });
-  const { lines, ending } = listAnswers(status, memory);
-  if (teller.story.phase === 'telling') {
+  const isTelling = teller.story.phase === 'telling';
+  const stages = listStages(status).filter((stage) => !memory.stagesBeforeTouch.includes(stage));
+  const hasLeftWork = (isTelling || memory.hasLeftWork) && describeAwaited(status) !== null;
+  teller.remember({ usersAtRest: judgeUsers(status), hasLeftWork });
+  const { lines, ending } = listAnswers(status, teller.memory, answers);
+  if (isTelling) {
     tellDeletedPods(teller);
-    for (const line of lines) teller.tell(line);
+    for (const { outcomes: _outcomes, ...line } of lines)
+      teller.tell({ ...line, kind: 'answer', holdSeconds: 0 });
   }
-  return { ...ending, ...memory.refusal, outcomes };
+  return { ...ending, outcomes: [...stages, ...answers.flatMap(({ outcomes = [] }) => outcomes)] };
 }
 
 function tellDeletedPods(teller: MapTeller): void {
@@ -93,7 +99,7 @@ export function tellOutage(teller: MapTeller): void {
     kind: 'stillServed',
     sentence: say('stillServed'),
     subjects: listUsersPath(teller),
-    outcomes: [status.outage === 'apiServerOff' ? 'servedWithoutApiServer' : 'servedWithoutEtcd'],
+    outcomes: [status.outage.startsWith('api') ? 'servedWithoutApiServer' : 'servedWithoutEtcd'],
   });
 }
 
@@ -125,7 +131,7 @@ function findAwaited(teller: MapTeller): Wait | null {
     findWorkloadWait(status, waited),
     isReroutingDue ? rerouting : null,
     rerouting && event.at < reroutedAt ? { ...rerouting, reviewAt: reroutedAt } : null,
-    findNodeWait(status),
+    ...sortByEnd([findWorkWait(teller), findNodeWait(status)]),
     isProxyBehind(status) ? users : null,
   ];
   // A proxy that was cut off or restarted may use old rules for a while.
@@ -134,7 +140,8 @@ function findAwaited(teller: MapTeller): Wait | null {
     !isDeletedPodListed(status) &&
     !lacksCloudPath(status) &&
     judgeUsers(status) !== 'served' &&
-    listStages(status).includes('podsReady');
+    listStages(status).includes('podsReady') &&
+    !findWorkStops(status).some(({ stage }) => stage === 'listed' || stage === 'reached');
   const isSettling = memory.refusal === null;
   const candidates = [
     findStorageWait(status),

@@ -10,6 +10,7 @@ import type { KubectlCommand, KubectlState } from '../../../sim/clients/kubectl/
 import { listWaits, type Wait } from '../../../sim/cluster/inspection/controller-manager/waits';
 import type { ApiServerState } from '../../../sim/control-plane/apiserver/types';
 import {
+  type CloudReply,
   PROVIDER_ID,
   type ProviderState,
 } from '../../../sim/control-plane/cloud-controller-manager/types';
@@ -31,20 +32,24 @@ import { readSituation } from '../etcd/ring/situation';
 import { hasNote } from '../notes';
 import { type Component, getPartState, isWorking, listParts, type Part } from './parts';
 
+export type Outage =
+  | 'etcdOff'
+  | 'noQuorum'
+  | 'apiServerOff'
+  | 'etcdCut'
+  | 'etcdSlow'
+  | 'etcdUnlisted'
+  | 'apiLoopback'
+  | 'apiUntrusted';
+
 export interface Status {
   readonly world: ClusterWorld;
   readonly parts: readonly Part[];
   readonly hasQuorum: boolean;
   /** Why no object can change, if that is so. */
-  readonly outage:
-    | 'etcdOff'
-    | 'noQuorum'
-    | 'apiServerOff'
-    | 'etcdCut'
-    | 'etcdSlow'
-    | 'etcdUnlisted'
-    | 'apiUnreachable'
-    | null;
+  readonly outage: Outage | null;
+  /** etcd and the API server can each have a reason. */
+  readonly outages: readonly Outage[];
   readonly nodes: readonly Node[];
   /** Excludes pods that have finished or are being deleted. */
   readonly pods: readonly Pod[];
@@ -65,11 +70,16 @@ export function readStatus(history: RunHistory, eventCount: number, at: Micros):
   const pods = listStored<Pod>(world, 'pods').filter(
     ({ status }) => status.phase !== 'Succeeded' && status.phase !== 'Failed',
   );
+  const outages = [
+    findEtcdOutage(history, world, parts, hasQuorum),
+    findServerOutage(world, parts),
+  ].filter((outage) => outage !== null);
   return {
     world,
     parts,
     hasQuorum,
-    outage: findOutage(parts, hasQuorum) ?? findObstacle(history, world, parts),
+    outage: outages[0] ?? null,
+    outages,
     nodes: listStored<Node>(world, 'minions'),
     pods: pods.filter(({ metadata }) => !metadata.deletionTimestamp),
     terminatingPods: pods.filter(({ metadata }) => metadata.deletionTimestamp),
@@ -83,34 +93,36 @@ export function readStatus(history: RunHistory, eventCount: number, at: Micros):
   };
 }
 
-function findOutage(parts: readonly Part[], hasQuorum: boolean): Status['outage'] {
-  const members = getParts({ parts }, 'etcd');
-  if (!members.some(({ isOn }) => isOn)) return 'etcdOff';
-  if (!hasQuorum) return 'noQuorum';
+function findServerOutage(world: ClusterWorld, parts: readonly Part[]): Outage | null {
   if (!isAvailable({ parts }, 'apiserver')) return 'apiServerOff';
-  return members.some(isWorking) ? null : 'etcdCut';
+  const reasons = listStates<ApiServerState>(world, 'apiserver').map(
+    ({ options }) => options.unreachableReason,
+  );
+  if (!reasons.every(Boolean)) return null;
+  return reasons[0] === 'loopback' ? 'apiLoopback' : 'apiUntrusted';
 }
 
-/** What keeps a majority of running, connected members from storing anything. */
-function findObstacle(
+function findEtcdOutage(
   { runContext: { cluster } }: RunHistory,
   world: ClusterWorld,
   parts: readonly Part[],
-): Status['outage'] {
-  const servers = listStates<ApiServerState>(world, 'apiserver');
-  if (servers.length > 0 && servers.every(({ options }) => options.unreachableReason))
-    return 'apiUnreachable';
+  hasQuorum: boolean,
+): Outage | null {
+  const members = getParts({ parts }, 'etcd');
+  if (!members.some(({ isOn }) => isOn)) return 'etcdOff';
+  if (!hasQuorum) return 'noQuorum';
+  if (!members.some(isWorking)) return 'etcdCut';
   const { delay, electionTimeout, voterCount } = readSituation(world);
   if (voterCount > 1 && delay >= electionTimeout) return 'etcdSlow';
   // On machines, the user can change the API server's --etcd-servers.
   if (cluster.kube?.controlPlane) return null;
-  const working = getParts({ parts }, 'etcd').filter(isWorking);
+  const working = members.filter(isWorking);
   return working.some(({ name }) => cluster.etcd.members.includes(name)) ? null : 'etcdUnlisted';
 }
 
 /** A request that cannot reach the API server fails there, whatever the state of etcd. */
 export function findFailureCause(status: Status): Status['outage'] {
-  return isAvailable(status, 'apiserver') ? status.outage : 'apiServerOff';
+  return status.outages.at(-1) ?? null;
 }
 
 function listStoredValues(world: ClusterWorld, resource: string) {
@@ -162,12 +174,12 @@ export function countReadyPods(status: Status): number {
 }
 
 /** The pods that the Deployments want, and those that exist for them. */
-export function countReplicas({ deployments, pods }: Status) {
-  const keys = new Set(deployments.map(getObjectKey));
-  const owned = pods.filter(({ metadata }) => {
-    const replicaSet = metadata.ownerReferences?.[0]?.name ?? '';
-    return keys.has(`${metadata.namespace}/${replicaSet.replace(/-[^-]+$/, '')}`);
-  });
+export function countReplicas({ world, deployments, pods }: Status) {
+  const listOwnedBy = (owners: readonly KubeObject[], objects: readonly KubeObject[]) => {
+    const uids = new Set(owners.map(({ metadata }) => metadata.uid));
+    return objects.filter(({ metadata }) => uids.has(metadata.ownerReferences?.[0]?.uid ?? ''));
+  };
+  const owned = listOwnedBy(listOwnedBy(deployments, listStored(world, 'replicasets')), pods);
   return { wants: sumBy(deployments, ({ spec }) => spec.replicas ?? 1), has: owned.length };
 }
 
@@ -205,7 +217,7 @@ export function isApiServing(status: Status): boolean {
   });
 }
 
-function listUsedServices({ entities }: ClusterWorld): string[] {
+export function listUsedServices({ entities }: ClusterWorld): string[] {
   return Object.keys(readTraffic(entities)?.loads ?? {});
 }
 
@@ -248,12 +260,15 @@ export function listStages(status: Status): string[] {
   return Object.entries(stages).flatMap(([stage, holds]) => (holds ? [stage] : []));
 }
 
-const STATUS_KEY = /^\/registry\/(pods|minions|deployments|services)\//;
+const STATUS_KEY =
+  /^\/registry\/(pods|minions|deployments|services|replicasets|endpointslices|resourcequotas|namespaces|persistentvolume\w+)\//;
+const CHANGING_CALL = /^(Create|Update|Delete)/;
 
 /** Whether an event may change the parts or objects of a `Status`. */
 export function mayChangeStatus(event: SimEvent): boolean {
   return (
     event.kind === 'action' ||
+    (event.body.type === 'CloudReply' && CHANGING_CALL.test((event.body as CloudReply).call)) ||
     hasNote(
       event,
       ({ reason, data }) =>

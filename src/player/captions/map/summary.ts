@@ -1,19 +1,25 @@
 /**
  * The cluster map's last captions once the cluster has settled: an answer for everything that the
- * user has touched, and whether users are served.
+ * user has touched, where work stops, and whether users are served.
  */
 
 import { CONTROLLER_IDS } from '../../../actions/controllerSwitches';
 import type { LocalizedText } from '../../../i18n/text';
 import { isReady } from '../../../sim/kube/api/conditions';
 import { findHost } from '../../../sim/nodes/host/hostLookup';
+import { blameComponent } from '../../work-stops/causes';
+import { describeStops } from '../../work-stops/ending';
+import { findWorkStops } from '../../work-stops/findWorkStops';
+import { listOpenNodes } from '../../work-stops/room';
+import { fitsCaption, say as sayOfWork } from '../../work-stops/texts';
+import { describeAwaited } from '../../work-stops/waits';
+import { isRollingOut } from '../../work-stops/workloads';
 import type { Sentence } from '../sentences';
 import type { Ending, Line } from '../story';
 import { LABELS } from './labels';
 import { INITIAL_MEMORY, type MapMemory, type Question } from './memory';
 import { listLostNodes, listSilentNodes } from './nodeFailures';
-import { ELECTED, isWorking } from './parts';
-import { hasRoomFor, listOpenNodes } from './room';
+import { ELECTED } from './parts';
 import {
   countReadyPods,
   countReplicas,
@@ -24,131 +30,115 @@ import {
   isControllerLeftOut,
   isNodeReady,
   isOnWorkingNode,
-  isUninitialized,
   judgeUsers,
   type Status,
 } from './status';
-import { NAMES, nameNodes, say } from './texts';
-import { findCountObstacle } from './workloads';
+import { say } from './texts';
 
 interface Summary {
   readonly text: Sentence;
   readonly answers: readonly Question[];
+  /** It only says how the pods are, so an opened component's answer can take its place. */
+  readonly isPlain?: boolean;
   readonly note?: { readonly on: string; readonly text: LocalizedText };
 }
 
 /** The cluster's most serious problem, if it has one. */
-export function summarize(status: Status, result: MapMemory['result']): Ending {
-  return listAnswers(status, { ...INITIAL_MEMORY, result }).ending;
+export function summarize(status: Status): Ending {
+  return listAnswers(status, INITIAL_MEMORY, []).ending;
 }
 
-/** The most serious answer is the ending, and the others lead up to it. */
-export function listAnswers(status: Status, memory: MapMemory): { lines: Line[]; ending: Ending } {
+/** The map's answers come first, then a component's `own`, and last where work stops. */
+export function listAnswers(
+  status: Status,
+  memory: MapMemory,
+  own: readonly Ending[],
+): { lines: Line[]; ending: Ending } {
   if (!status.parts.some(({ isOn }) => isOn))
-    return { lines: [], ending: { kind: 'rest', sentence: say('allOff'), subjects: [] } };
+    return { lines: [], ending: toEnding({ text: say('allOff') }) };
+  const undone = describeUndone(status, memory);
+  const last = undone.pop();
+  if (last) {
+    const asked =
+      status.outage === null ? listAsked(status, memory, listBesideStops(status, memory)) : [];
+    const lines = [...asked.reverse().map(toEnding), ...own, ...undone];
+    return { lines, ending: withUsers({ ...last, subjects: [] }, status) };
+  }
   const pods = describePods(status, memory);
-  const summaries =
-    status.outage === null
-      ? [
-          ...listEmptyNodes(status, memory),
-          ...listStalls(status),
-          ...listNodeLosses(status, memory),
-          ...listMissingComponents(status),
-          pods,
-        ]
-      : listOutages(status, status.outage, memory);
-  const questions: Question[] = ['outage', ...memory.questions];
+  const summaries = [
+    ...listEmptyNodes(status, memory),
+    ...listNodeLosses(status, memory),
+    ...listMissingComponents(status),
+    pods,
+  ];
+  const [first = summaries[0] ?? pods, ...others] = listAsked(status, memory, summaries);
+  const ofMap = memory.refusal ?? withUsers(toEnding(first), status);
+  const isPlain = first.isPlain && !memory.refusal && (judgeUsers(status) ?? 'served') === 'served';
+  const lines = [
+    ...others.reverse().map(toEnding),
+    ...(isPlain && own.length > 0 ? [] : [ofMap]),
+    ...own,
+  ];
+  return { lines: lines.slice(0, -1), ending: lines.at(-1) ?? ofMap };
+}
+
+function toEnding({ text, note }: Pick<Summary, 'text' | 'note'>): Ending {
+  return { kind: 'rest', sentence: text, subjects: [], ...(note && { details: { note } }) };
+}
+
+/** The picture shows the users' verdict too, so a long sentence does without it. */
+function withUsers(ending: Ending, status: Status): Ending {
+  const users = judgeUsers(status);
+  const sentence = users && say(users, { text: ending.sentence });
+  return sentence && fitsCaption(sentence) ? { ...ending, sentence } : ending;
+}
+
+/** The first summary that answers each of the story's questions, the most serious first. */
+function listAsked(status: Status, memory: MapMemory, summaries: readonly Summary[]): Summary[] {
+  const questions = [...memory.questions];
   // Pods that a lost node has left unfinished are part of its answer.
-  if (
-    questions.includes('node') &&
-    isAvailable(status, 'node') &&
-    countReadyPods(status) < status.pods.length &&
-    listSilentNodes(status).length === 0
-  )
+  if (questions.includes('node') && countReadyPods(status) < status.pods.length)
     questions.push('pods');
   const asked = questions.map((question) =>
     summaries.find(({ answers }) => answers.includes(question)),
   );
-  const [{ text, note } = summaries[0] ?? pods, ...others] = summaries.filter((summary) =>
-    asked.includes(summary),
+  return summaries.filter((summary) => asked.includes(summary));
+}
+
+/** Where work stops, or else what it still waits for. */
+function describeUndone(status: Status, { knownStops, result, hasLeftWork }: MapMemory): Ending[] {
+  const failure = result === 'changeFailed' ? findFailureCause(status) : null;
+  const cause = failure && say(failure);
+  const stops = findWorkStops(status).map((stop) =>
+    cause && stop.stage === 'stored' && stop.causes[0]?.phrase.en === cause.en
+      ? { ...stop, reason: say('failedBecause', { cause }) }
+      : stop,
   );
-  const users = judgeUsers(status);
-  return {
-    lines: others
-      .reverse()
-      .map((other) => ({ kind: 'answer', sentence: other.text, holdSeconds: 0 })),
-    ending: {
-      kind: 'rest',
-      sentence: users === null ? text : say(users, { text }),
-      subjects: [],
-      ...(note && { details: { note } }),
-    },
-  };
-}
-
-function listOutages(
-  status: Status,
-  outage: NonNullable<Status['outage']>,
-  { result }: MapMemory,
-): Summary[] {
-  const cause = say(outage);
-  const text =
-    result === 'changeFailed'
-      ? say('failedBecause', { cause: say(findFailureCause(status) ?? outage) })
-      : say('frozen', { cause });
+  const lines = describeStops(stops, knownStops);
+  const awaited = hasLeftWork && status.outage === null ? describeAwaited(status) : null;
+  if (awaited) return [toEnding({ text: awaited }), ...lines];
+  if (stops[0]?.component !== 'etcd' || !isAvailable(status, 'apiserver')) return lines;
   const note = { on: 'apiserver', text: LABELS.cannotStore };
+  return lines.map((line) => ({ ...line, details: { note } }));
+}
+
+/** The summaries that the stops neither repeat nor contradict. */
+function listBesideStops(status: Status, memory: MapMemory): Summary[] {
+  const stops = findWorkStops(status);
+  const blamed = stops.flatMap(({ causes }) => causes.map(({ component }) => component));
+  const count = countReadyPods(status);
+  const arePodsDone =
+    count === status.pods.length &&
+    !stops.some(({ stage }) => stage === 'replicaSet' || stage === 'pods');
+  const pods: Summary = { text: say('podsReady', { count }), answers: ['pods', 'return'] };
   return [
-    { text, answers: ['outage'], ...(isAvailable(status, 'apiserver') && { note }) },
-    ...listUnnoticed(status, cause),
+    ...listEmptyNodes(status, memory),
+    ...listNodeLosses(status, memory),
+    ...listMissingComponents(status).filter(
+      ({ answers }) => !blamed.some((component) => answers.includes(component)),
+    ),
+    ...(arePodsDone ? [pods] : []),
   ];
-}
-
-function listUnnoticed(status: Status, cause: Sentence): Summary[] {
-  const silent = listSilentNodes(status);
-  const nodes = listLostNodes(status)
-    .map(({ name }) => name)
-    .filter((name) => silent.includes(name) || hasPods(status, name));
-  if (nodes.length === 0) return [];
-  return [
-    {
-      text: say('unnoticed', { cause, node: nameNodes(nodes) }),
-      answers: ['node', 'controller-manager'],
-    },
-  ];
-}
-
-/** Returns "the scheduler is off", or null if the component works or the cluster has none. */
-function describeAbsence(status: Status, component: (typeof ELECTED)[number]) {
-  const parts = getParts(status, component);
-  if (parts.length === 0 || parts.some(isWorking)) return null;
-  return say(parts.some(({ isOn }) => isOn) ? 'isCut' : 'isOff', { name: NAMES[component] });
-}
-
-/** Lists the work that is left undone because its component is missing. */
-function listStalls(status: Status): Summary[] {
-  const stalls: Summary[] = [];
-  const { wants, has } = countReplicas(status);
-  const manager = describeAbsence(status, 'controller-manager');
-  const obstacle = manager ?? findCountObstacle(status);
-  if (obstacle && wants !== has)
-    stalls.push({
-      text: say('uncorrected', { cause: obstacle, wants, has }),
-      answers: ['pods', 'return', 'controller-manager'],
-    });
-  const count = status.pods.filter(({ spec }) => !spec.nodeName).length;
-  const scheduler = describeAbsence(status, 'scheduler');
-  if (scheduler && count > 0 && status.nodes.some(isReady))
-    stalls.push({
-      text: say('unscheduled', { cause: scheduler, count }),
-      answers: ['pods', 'return', 'scheduler'],
-    });
-  const cloud = describeAbsence(status, 'cloud-controller-manager');
-  if (cloud && status.nodes.some(isUninitialized))
-    stalls.push({
-      text: say('uninitialized', { cause: cloud }),
-      answers: ['pods', 'cloud-controller-manager'],
-    });
-  return manager ? [...stalls, ...listUnnoticed(status, manager)] : stalls;
 }
 
 function listReturnedNodes(status: Status, { returnedNodes }: MapMemory): string[] {
@@ -156,24 +146,21 @@ function listReturnedNodes(status: Status, { returnedNodes }: MapMemory): string
 }
 
 function listEmptyNodes(status: Status, memory: MapMemory): Summary[] {
-  const empty = listReturnedNodes(status, memory).filter((name) => !hasPods(status, name));
+  const open = listOpenNodes(status).map(({ metadata }) => metadata.name);
+  const empty = listReturnedNodes(status, memory).filter(
+    (name) => open.includes(name) && !hasPods(status, name),
+  );
   const { length } = status.pods;
   if (empty.length === 0 || length === 0 || countReadyPods(status) < length) return [];
-  return [{ text: say('staysEmpty', { node: empty }), answers: ['return'] }];
+  return [{ text: say('staysEmpty', { node: empty }), answers: ['return'], isPlain: true }];
 }
 
 function listNodeLosses(status: Status, { result }: MapMemory): Summary[] {
   const { pods } = status;
   const lost = listLostNodes(status);
   const [first] = lost;
-  if (getParts(status, 'node').length > 0 && !isAvailable(status, 'node'))
-    return [
-      {
-        text: say(lost.some(({ isOn }) => isOn) ? 'allNodesCut' : 'allNodesOff'),
-        answers: ['node'],
-      },
-    ];
-  if (first === undefined || listSilentNodes(status).length > 0) return [];
+  if (first === undefined || !isAvailable(status, 'node') || listSilentNodes(status).length > 0)
+    return [];
   const cause =
     lost.length > 1
       ? say('nodesLost', { count: lost.length })
@@ -206,41 +193,57 @@ const CONSEQUENCES = {
 
 function listMissingComponents(status: Status): Summary[] {
   return ELECTED.flatMap((component) => {
-    const cause = describeAbsence(status, component);
+    const cause = blameComponent(status, component)[0]?.phrase;
     return cause ? [{ text: say(CONSEQUENCES[component], { cause }), answers: [component] }] : [];
   });
 }
 
 function describePods(status: Status, memory: MapMemory): Summary {
+  const remark = findRemark(status, memory);
+  const text = remark ?? countPods(status, memory);
   return withComparison(
-    { text: countPods(status, memory), answers: ['pods', 'return'] },
+    { text, answers: ['pods', 'return'], isPlain: !remark },
     status,
     memory.result,
   );
 }
 
-function countPods(status: Status, memory: MapMemory): Sentence {
+/** What there is to say besides the number of Ready pods. */
+function findRemark(status: Status, memory: MapMemory): Sentence | null {
   const { pods } = status;
-  const { result, questions, failedChange, evictedNodes } = memory;
+  const { result, failedChange, evictedNodes } = memory;
   const count = countReadyPods(status);
-  const { wants, has } = countReplicas(status);
   const pending = pods.filter(({ spec }) => !spec.nodeName);
   if (result === 'changeFailed' && failedChange === null) return say('changeFailed');
-  const isFull =
-    listOpenNodes(status).length > 0 && !pending.some((pod) => hasRoomFor(status, pod));
-  if (pending.length > 0) return say(isFull ? 'noRoom' : 'pending', { count: pending.length });
-  if (count < pods.length || has < wants)
-    return say('partlyReady', { count, total: pods.length + Math.max(0, wants - has) });
+  if (pending.length > 0) return say('pending', { count: pending.length });
+  if (count < countWantedPods(status)) return null;
   if (failedChange !== null) return say('neverApplied', { count });
   const members = getParts(status, 'etcd');
   const running = members.filter(({ isOn }) => isOn).length;
   if (result === null && running < members.length)
     return say('hasQuorum', { count: running, total: members.length });
-  const isOnlyDeletion = questions.join() === 'pods' && !memory.changes.at(-1)?.replicas;
-  if (result === 'podReplaced' && isOnlyDeletion) return say('replaced', { count });
   const spared = listReturnedNodes(status, memory).filter((name) => hasPods(status, name));
-  if (spared.length > 0 && evictedNodes.length === 0)
-    return say('backInTime', { node: spared, count });
+  return spared.length > 0 &&
+    evictedNodes.length === 0 &&
+    memory.addedNodes.every((name) => !spared.includes(name))
+    ? say('backInTime', { node: spared, count })
+    : null;
+}
+
+function countWantedPods(status: Status): number {
+  const { wants, has } = countReplicas(status);
+  return status.pods.length + Math.max(0, wants - has);
+}
+
+function countPods(
+  status: Status,
+  { result, questions, changes, wasRollingOut }: MapMemory,
+): Sentence {
+  const [count, total] = [countReadyPods(status), countWantedPods(status)];
+  if (count < total) return say('partlyReady', { count, total });
+  if (wasRollingOut && count > 0 && !isRollingOut(status)) return sayOfWork('rolledOut', { count });
+  const isOnlyDeletion = questions.join() === 'pods' && !changes.at(-1)?.replicas;
+  if (result === 'podReplaced' && isOnlyDeletion) return say('replaced', { count });
   const lacksController = CONTROLLER_IDS.some((id) => isControllerLeftOut(status, id));
   if (lacksController || listMissingComponents(status).length > 0)
     return say('podsReady', { count });

@@ -223,9 +223,13 @@ export const say = defineSentences('map', 'ink', {
     en: 'no working member is in the API server’s --etcd-servers',
     ko: 'API 서버의 --etcd-servers에 동작하는 멤버가 없어서',
   },
-  apiUnreachable: {
-    en: 'the clients cannot connect',
-    ko: '클라이언트가 연결할 수 없어서',
+  apiLoopback: {
+    en: 'the API server listens only on loopback',
+    ko: 'API 서버가 루프백 주소에서만 연결을 받아서',
+  },
+  apiUntrusted: {
+    en: 'the API server’s certificate is self-signed',
+    ko: 'API 서버가 자체 서명 인증서를 써서',
   },
   quotaFull: { en: 'the quota allows no more pods', ko: '쿼터가 파드를 더 허용하지 않아서' },
   isLeftOut: { en: '{name} is left out', ko: '{name:이/가} 빠져 있어서' },
@@ -378,10 +382,6 @@ export const say = defineSentences('map', 'ink', {
   unscheduled: {
     en: '{cause}, so {count} [pod stays|pods stay] Pending, without a node.',
     ko: '{cause} 파드 {count}개가 노드 없이 Pending 상태로 남아요.',
-  },
-  uninitialized: {
-    en: '{cause}, so new nodes take no pods.',
-    ko: '{cause} 새 노드가 파드를 받지 못해요.',
   },
   unnoticed: {
     en: '{cause}, so nothing reacts to the loss of {node}.',

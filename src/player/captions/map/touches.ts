@@ -42,14 +42,18 @@ export function rememberQuestions(teller: MapTeller, action: Action, before: Sta
     (part): Question => (part.component === 'node' && isWorking(part) ? 'return' : part.component),
   );
   if (findAddedNode(before.parts, status.parts)) questions.push('return');
-  if (['delete', 'scale', 'kubectl'].includes(action.do)) questions.push('pods');
+  if (['delete', 'scale', 'setImage', 'rollBack', 'kubectl'].includes(action.do))
+    questions.push('pods');
   const returnedNodes = getParts(status, 'node')
     .filter(
       (part) =>
         isWorking(part) && (!worked.has(part.id) || memory.returnedNodes.includes(part.name)),
     )
     .map(({ name }) => name);
-  teller.remember({ questions: [...memory.questions, ...questions], returnedNodes });
+  const addedNodes = returnedNodes.filter(
+    (name) => memory.addedNodes.includes(name) || before.parts.every((part) => part.name !== name),
+  );
+  teller.remember({ questions: [...memory.questions, ...questions], returnedNodes, addedNodes });
 }
 
 export function describeOther(action: Action): Line {

@@ -3,13 +3,13 @@
  * the ReplicaSet controller creates pods, the scheduler binds them, and a kubelet starts them.
  */
 
-import { nameController } from '../../../actions/controllerSwitches';
 import type { FeedItem } from '../../../explain/feed/types';
 import { SECOND } from '../../../sim/base/kernel/time';
 import type { Micros } from '../../../sim/base/kernel/types';
 import { getSchedulerStates } from '../../../sim/cluster/inspection/scheduler/review';
 import { isReady } from '../../../sim/kube/api/conditions';
 import type { Pod } from '../../../sim/kube/api/types';
+import { findAwaitedDisk } from '../../work-stops/disks';
 import type { TypedNote } from '../notes';
 import type { Sentence } from '../sentences';
 import type { Wait } from '../story';
@@ -24,13 +24,8 @@ import {
   findNodePart,
   getParts,
   getPodId,
-  getProvider,
-  hasAddress,
   isAvailable,
-  isControllerLeftOut,
   isOnWorkingNode,
-  isQuotaFull,
-  isUninitialized,
   type Status,
 } from './status';
 import { say } from './texts';
@@ -163,7 +158,8 @@ function describeStart(status: Status, name: string, node: string): Sentence {
     (other) =>
       other.status.phase === 'Pending' && isStarting(other) && isOnWorkingNode(status, other),
   );
-  return say(starting.length > 1 ? 'startedMany' : 'started', { node });
+  const canAllStart = !starting.some((other) => findAwaitedDisk(status, other));
+  return say(starting.length > 1 && canAllStart ? 'startedMany' : 'started', { node });
 }
 
 function readReadyPod(teller: MapTeller, name: string): void {
@@ -182,30 +178,14 @@ function readReadyPod(teller: MapTeller, name: string): void {
   });
 }
 
-/** Finds work on the objects that a running component has yet to do. */
+/** Finds the pods that a running scheduler or kubelet has yet to deal with. */
 export function findWorkloadWait(status: Status, waited: Micros): Wait | null {
-  const { pods, terminatingPods, deployments, nodes, balancers } = status;
-  const { wants, has } = countReplicas(status);
-  const isRolling = deployments.some(
-    ({ status: counts }) => (counts?.updatedReplicas ?? 0) < (counts?.replicas ?? 0),
-  );
-  const hasOrphan = pods.some(
-    ({ spec }) => spec.nodeName && nodes.every(({ metadata }) => metadata.name !== spec.nodeName),
-  );
-  const isBehind = wants !== has && !isRolling && findCountObstacle(status) === null;
-  if ((isBehind || hasOrphan) && isAvailable(status, 'controller-manager'))
-    return awaitComponent(status, 'controller-manager');
+  const { pods, terminatingPods } = status;
   const awaitsScheduler = pods.some(isUnseenByScheduler) || isRetryDue(status);
   if (awaitsScheduler && isAvailable(status, 'scheduler'))
     return awaitComponent(status, 'scheduler');
-  const needsCloud =
-    (nodes.some(isUninitialized) && !isControllerLeftOut(status, 'cloudNode')) ||
-    (!balancers.every(hasAddress) && !isControllerLeftOut(status, 'service'));
-  const isCloudUp = !getProvider(status)?.terms.outage;
-  if (needsCloud && isCloudUp && isAvailable(status, 'cloud-controller-manager'))
-    return awaitComponent(status, 'cloud-controller-manager');
-  const busy = [...pods.filter(isStarting), ...terminatingPods].filter((pod) =>
-    isOnWorkingNode(status, pod),
+  const busy = [...pods.filter(isStarting), ...terminatingPods].filter(
+    (pod) => isOnWorkingNode(status, pod) && !findAwaitedDisk(status, pod),
   );
   if (busy.length === 0) return null;
   const hosts = busy.flatMap(({ spec }) => findNodePart(status, spec.nodeName) ?? []);
@@ -217,17 +197,7 @@ export function findWorkloadWait(status: Status, waited: Micros): Wait | null {
   return isUnseen || waited < MAX_POD_WAIT_MICROS ? { kind: 'awaitPods', subjects } : null;
 }
 
-/** Returns why a running controller manager cannot give the Deployments their pods, or null. */
-export function findCountObstacle(status: Status): Sentence | null {
-  const { wants, has } = countReplicas(status);
-  if (has < wants && isQuotaFull(status)) return say('quotaFull');
-  const missing = (['replicaSet', 'deployment'] as const).find((id) =>
-    isControllerLeftOut(status, id),
-  );
-  return missing ? say('isLeftOut', { name: nameController(missing) }) : null;
-}
-
-function awaitComponent(status: Status, component: Component): Wait {
+export function awaitComponent(status: Status, component: Component): Wait {
   const parts = getParts(status, component);
   // A scheduler starts only when all of its caches are filled.
   const keys =

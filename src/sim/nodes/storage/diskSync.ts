@@ -34,10 +34,8 @@ import {
   runDiskOperation,
   STORAGE_INFORMERS,
 } from './disks';
-import type { AttachmentState, AttachmentStates } from './types';
+import { type AttachmentState, type AttachmentStates, MAX_UNMOUNT_WAIT_MICROS } from './types';
 
-/** ReconcilerMaxWaitForUnmountDuration. */
-const MAX_UNMOUNT_WAIT_MICROS: Micros = 360_000_000;
 /** pkg/volume/csi, csiTimeout. */
 const CSI_TIMEOUT_MICROS: Micros = 120_000_000;
 /** pkg/util/goroutinemap/exponentialbackoff. */

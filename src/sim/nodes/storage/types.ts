@@ -34,6 +34,9 @@ export type AttachmentStates = SortedMap<{
   readonly nodes: SortedMap<AttachmentState>;
 }>;
 
+/** ReconcilerMaxWaitForUnmountDuration. */
+export const MAX_UNMOUNT_WAIT_MICROS: Micros = 360_000_000;
+
 /** The state of one disk on one node. */
 export interface AttachmentState {
   /** The attachment status; `uncertain` after a failed operation. */

@@ -5,7 +5,7 @@ import type { Action } from '../../../../actions/registry';
 import type { ApiRequest } from '../../../../sim/kube/api/api';
 import { createInsideNarrator } from '../../createInsideNarrator';
 import type { Touch } from '../../createNarrator';
-import { countReplicas, isApiServing, isQuotaFull, type Status } from '../../map/status';
+import { isApiServing, isQuotaFull, type Status } from '../../map/status';
 import type { TypedNote } from '../../notes';
 import type { Ending, Line } from '../../story';
 import { advance, follow } from './followRequest';
@@ -111,12 +111,10 @@ function readArrival(teller: GatesTeller, request: ApiRequest): void {
   follow(teller, request, { sender: 'controller', subject }, say('controllerAsks'));
 }
 
-function listAnswers({ memory, status }: GatesTeller): Ending[] {
+function listAnswers({ memory, status, story }: GatesTeller): Ending[] {
   if (status.outage !== null) return [];
-  const { wants, has } = countReplicas(status);
-  if (memory.answer && (memory.rule === null || has >= wants)) return [memory.answer];
-  if (has < wants && isQuotaFull(status))
-    return [{ kind: 'rest', sentence: say('quotaHolds', { wants, has }) }];
+  // If a rule has let pods through, the story is about them.
+  if (memory.answer && !(memory.rule && story.topics.has('bind'))) return [memory.answer];
   const hasRestarted = memory.hasRestarted && isApiServing(status);
   return hasRestarted ? [{ kind: 'rest', sentence: say('restarted') }] : [];
 }

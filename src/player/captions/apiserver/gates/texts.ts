@@ -181,8 +181,4 @@ export const say = defineSentences('apiServerGates', 'apiserver', {
     en: 'The API server is back. It reads its flags only when it starts.',
     ko: 'API 서버가 다시 동작해요. 플래그는 시작할 때만 읽어요.',
   },
-  quotaHolds: {
-    en: 'The Deployment wants {wants} and has {has}: the quota rejects each further pod that its controller asks for.',
-    ko: '디플로이먼트는 {wants}개를 원하지만 현재 {has}개예요. 컨트롤러가 더 요청하는 파드는 쿼터가 거부해요.',
-  },
 });

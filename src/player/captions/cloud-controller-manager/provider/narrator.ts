@@ -12,25 +12,20 @@ import type {
   CloudCallName,
   CloudReply,
 } from '../../../../sim/control-plane/cloud-controller-manager/types';
+import { getChangeId } from '../../../standing-changes/standingChange';
+import { findWorkStops, listDoers } from '../../../work-stops/findWorkStops';
+import { DRIVER_NAME } from '../../../work-stops/texts';
 import { describeControllerSwitch } from '../../controller-manager/objects/switches';
 import { say as sayOfLoops } from '../../controller-manager/objects/texts';
 import { readWrite, tellWrite, type WritesMemory } from '../../controller-manager/objects/writes';
 import { createInsideNarrator } from '../../createInsideNarrator';
 import type { Touch } from '../../createNarrator';
 import { getName } from '../../map/parts';
-import {
-  getProvider,
-  hasUsers,
-  isAvailable,
-  isControllerLeftOut,
-  type Status,
-} from '../../map/status';
-import { NAMES, say as sayOfCluster } from '../../map/texts';
+import { getProvider, isAvailable, isControllerLeftOut, type Status } from '../../map/status';
 import type { TypedNote } from '../../notes';
 import type { Sentence } from '../../sentences';
-import type { Ending, Line, Wait } from '../../story';
+import type { Ending, Line } from '../../story';
 import type { Teller } from '../../teller';
-import { listOpenWork } from './openWork';
 import { say } from './texts';
 
 interface ProviderMemory extends WritesMemory {
@@ -42,6 +37,7 @@ interface ProviderMemory extends WritesMemory {
 type ProviderTeller = Teller<ProviderMemory, Status>;
 
 const MANAGER = 'cloud-controller-manager';
+const OUTAGE = getChangeId('outage', 'cloud');
 
 export const cloudProviderNarrator = createInsideNarrator<ProviderMemory>({
   initialMemory: { writes: [], endpointCount: 0, setWrittenAt: 0, touches: [], balanced: [] },
@@ -55,8 +51,11 @@ export const cloudProviderNarrator = createInsideNarrator<ProviderMemory>({
     else if (Object(Object(body).credentials).account === 'pod-garbage-collector')
       readWrite(teller);
   },
-  findWait,
   listAnswers,
+  listOutcomes: ({ reason, changes }) =>
+    reason.claim.key === 'workStops.addressPending' && changes.includes(OUTAGE)
+      ? ['pendingInOutage']
+      : [],
 });
 
 function readTouch(
@@ -117,13 +116,12 @@ function readReply(teller: ProviderTeller, reply: CloudReply): void {
   const loop = getCaller(reply.call);
   // A periodic call that fails is news only if there is work behind it.
   const isRoutine =
-    reply.code === 503 &&
-    !listOpenWork(teller.status).some(({ controller }) => controller === loop);
+    reply.code === 503 && !listDoers(teller.status, 'all').includes(loop ?? 'driver');
   const sentence =
     reply.code === 503 && reply.call === 'InstanceExists'
       ? say('cannotLearn', { node: reply.about })
       : reply.code === 503 && !isRoutine
-        ? say('unavailable', { name: loop ? nameController(loop) : say('driver') })
+        ? say('unavailable', { name: loop ? nameController(loop) : DRIVER_NAME })
         : reply.error === ''
           ? describeReply(teller, reply)
           : null;
@@ -165,20 +163,6 @@ function describeReply({ memory, status }: ProviderTeller, reply: CloudReply): S
   }
 }
 
-/** Returns why a controller of the cloud cannot work, or null if it can. */
-function findObstacle(status: Status, controller: ControllerId | null): Sentence | null {
-  if (controller !== null && !isAvailable(status, MANAGER))
-    return sayOfCluster('isOff', { name: NAMES[MANAGER] });
-  if (controller !== null && isControllerLeftOut(status, controller))
-    return sayOfCluster('isLeftOut', { name: nameController(controller) });
-  return getProvider(status)?.terms.outage ? say('hasOutage') : null;
-}
-
-function findWait({ status }: ProviderTeller): Wait | null {
-  const canGoOn = listOpenWork(status).some(({ controller }) => !findObstacle(status, controller));
-  return canGoOn ? { kind: 'awaitWork', subjects: [MANAGER] } : null;
-}
-
 function listAnswers({ status, memory }: ProviderTeller): Ending[] {
   const provider = getProvider(status);
   if (status.outage !== null || provider === undefined) return [];
@@ -188,19 +172,8 @@ function listAnswers({ status, memory }: ProviderTeller): Ending[] {
     details: { loop },
     outcomes,
   });
-  const stalls = listOpenWork(status).flatMap(({ controller, undone }) => {
-    const cause = findObstacle(status, controller);
-    const isTry = undone.claim.key === 'cloudProvider.staysPending' && provider.terms.outage;
-    const outcomes = isTry ? ['pendingInOutage'] : [];
-    return cause ? toEnding(say('stalls', { cause, undone }), controller, outcomes) : [];
-  });
-  if (stalls.length > 0) return stalls;
-  if (
-    provider.carriesTraffic &&
-    hasUsers(status) &&
-    !status.balancers.some(({ metadata }) => metadata.name === 'shop')
-  )
-    return [toEnding(say('noEntrance'), 'service')];
+  const causes = findWorkStops(status).flatMap((stop) => stop.causes);
+  if (causes.some(({ component }) => component === MANAGER)) return [];
   if (provider.terms.outage) return [toEnding(say('outageUnnoticed'), null)];
   const nodes = status.nodes.map(({ metadata }) => metadata.name);
   const answers = memory.touches.flatMap((action) => {

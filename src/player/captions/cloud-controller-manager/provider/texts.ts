@@ -76,7 +76,6 @@ export const say = defineSentences('cloudProvider', 'cloud-controller-manager', 
     en: 'The CSI driver has the disk detached. It keeps its data.',
     ko: 'CSI 드라이버가 디스크를 분리해요. 데이터는 그대로 남아요.',
   },
-  driver: { en: 'the CSI driver', ko: 'CSI 드라이버' },
   cannotLearn: {
     en: 'The provider answers 503, so the cluster cannot learn whether the machine of {node} still exists.',
     ko: '공급자가 503으로 응답해서 {node}의 머신이 아직 있는지 클러스터가 알 수 없어요.',
@@ -86,44 +85,10 @@ export const say = defineSentences('cloudProvider', 'cloud-controller-manager', 
     ko: '{name:이/가} 공급자를 호출했다가 503 응답을 받아요. 나중에 다시 시도해요.',
   },
 
-  // What stays undone.
-  stalls: { en: '{cause}, so {undone}.', ko: '{cause} {undone}.' },
-  hasOutage: { en: 'the provider’s API is down', ko: '공급자의 API에 장애가 나서' },
-  nodeStays: {
-    en: 'the Node {node} outlives its machine',
-    ko: '머신이 없는데도 {node} 노드가 남아 있어요',
-  },
-  staysUninitialized: {
-    en: '{node} keeps the taint uninitialized, and takes no pods',
-    ko: '{node}에 uninitialized 테인트가 남아 파드를 받지 못해요',
-  },
-  hasNoRoute: {
-    en: '{node} has no route, and other nodes cannot reach a pod there',
-    ko: '{node}에 라우트가 없어요. 다른 노드에서는 그곳의 파드에 닿지 못해요',
-  },
-  routeStays: { en: 'the route to {node} stays', ko: '{node} 쪽 라우트가 남아 있어요' },
-  staysPending: {
-    en: 'the address of {name} stays <pending>',
-    ko: '{name}의 주소가 <pending> 상태로 남아요',
-  },
-  balancerStays: {
-    en: 'the deleted Service {name} stays, held by its finalizer',
-    ko: '삭제한 {name} 서비스가 파이널라이저에 걸려 남아 있어요',
-  },
-  hostsOutdated: {
-    en: 'the load balancer of {name} keeps its old list of machines',
-    ko: '{name}의 로드밸런서가 예전 머신 목록을 그대로 써요',
-  },
-  awaitsDisk: { en: '{name} waits for its disk', ko: '{name} 파드가 디스크를 기다려요' },
-
   // Endings.
   outageUnnoticed: {
     en: 'What the provider has already made keeps working. Only changes must wait.',
     ko: '공급자가 이미 만들어 둔 것은 계속 동작해요. 변경만 기다려야 해요.',
-  },
-  noEntrance: {
-    en: 'Without its Service, the shop has no load balancer, so its users have no way in.',
-    ko: '서비스가 없으면 shop의 로드밸런서도 없어서 사용자가 들어올 길이 없어요.',
   },
   machineGone: {
     en: 'The cluster has forgotten {node}. A stopped machine would have kept its Node.',

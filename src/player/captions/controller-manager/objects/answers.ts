@@ -1,4 +1,4 @@
-/** What the story inside the controller manager ends with. Each answer holds for the stored objects. */
+/** What has come of the touches inside the controller manager. Each answer holds for the stored objects. */
 
 import {
   CONTROLLER_IDS,
@@ -7,18 +7,14 @@ import {
   nameController,
 } from '../../../../actions/controllerSwitches';
 import type { Action } from '../../../../actions/registry';
-import { BROKEN_IMAGE, findLabelChange, findSample } from '../../../../actions/sampleObjects';
-import { listLostNodes } from '../../map/nodeFailures';
-import { isAvailable, isControllerLeftOut, type Status } from '../../map/status';
+import { findLabelChange, findSample } from '../../../../actions/sampleObjects';
+import { getChangeId } from '../../../standing-changes/standingChange';
+import { findWorkStops } from '../../../work-stops/findWorkStops';
+import type { WorkStop } from '../../../work-stops/types';
+import { countReplicas, isAvailable, isControllerLeftOut, type Status } from '../../map/status';
 import type { Sentence } from '../../sentences';
 import type { Ending } from '../../story';
-import {
-  describeLeftOut,
-  listOfType,
-  listOpenWork,
-  readObjects,
-  type StoredObjects,
-} from './openWork';
+import { readObjects, type StoredObjects } from './storedObjects';
 import { say } from './texts';
 
 interface Facts {
@@ -37,12 +33,13 @@ export function listAnswers(
   const facts = { status, objects: readObjects(status), touches };
   const isJobAsked =
     hasAdded(facts, 'job') || hasAdded(facts, 'cronJob') || (hasStartedJob && has(facts, 'flags'));
-  const isJobDone = listOfType(facts.objects, 'Job').some(({ isInTheWay }) => !isInTheWay);
+  const isJobDone = facts.objects.all.some(
+    (view) => view.kind === 'listed' && view.type === 'Job' && !view.isInTheWay,
+  );
   return [
     ...describeRollout(facts),
     ...describeOwnerlessPods(facts),
     ...(isJobAsked && isJobDone ? answer(say('jobDone'), 'job') : []),
-    ...describeHeldObjects(facts),
     ...describeLeftOutControllers(facts),
   ];
 }
@@ -55,7 +52,7 @@ function has({ touches }: Facts, verb: Action['do']): boolean {
   return touches.some((action) => action.do === verb);
 }
 
-function hasDeleted({ touches }: Facts, start: string): boolean {
+function hasDeleted({ touches }: Pick<Facts, 'touches'>, start: string): boolean {
   return touches.some((action) => action.do === 'delete' && action.object.startsWith(start));
 }
 
@@ -72,19 +69,10 @@ function describeRollout(facts: Facts): Ending[] {
       ? answer(say('allGone'), 'garbageCollector')
       : [];
   const { image, wanted: count } = deployment;
-  const fails = pods.some((pod) => pod.image === image && pod.printedStatus.includes('Image'));
-  const old = pods.filter((pod) => pod.image !== image && pod.isReady).length;
-  // The current version's ReplicaSet takes a deleted one's place, even if its pods cannot start.
   const replaced = hasDeleted(facts, 'replicaset/') ? ['replicaSetReplaced'] : [];
-  if (image === BROKEN_IMAGE && fails)
-    return answer(
-      say('rolloutStalls', { count: old }),
-      'deployment',
-      'rolloutStalled',
-      ...replaced,
-    );
   const isWhole = pods.length === count && pods.every((pod) => pod.isReady && pod.image === image);
-  if (!isWhole || count === 0) return [];
+  const hasOwnPods = countReplicas(facts.status).has === count;
+  if (!isWhole || !hasOwnPods || count === 0) return [];
   if (has(facts, 'setImage') || has(facts, 'rollBack'))
     return answer(say('rolledOut', { count, image }), 'deployment', ...replaced);
   return replaced.length > 0
@@ -104,35 +92,28 @@ function describeOwnerlessPods(facts: Facts): Ending[] {
   return hasUnlabeled && hasStray ? answer(say('runsOn'), 'replicaSet') : [];
 }
 
-/** Objects that are deleted, but cannot go. */
-function describeHeldObjects({ status, objects }: Facts): Ending[] {
-  const volume = listOfType(objects, 'PersistentVolume').find(({ gist }) => gist === 'Terminating');
-  const isBound = listOfType(objects, 'PersistentVolumeClaim').some(
-    ({ name, gist }) => name === 'data' && gist === 'Bound',
-  );
-  const lost = listLostNodes(status).map(({ name }) => name);
-  const stuck = objects.all
-    .filter((view) => view.kind === 'pod')
-    .filter(
-      ({ isEnding, owner, node }) =>
-        isEnding && owner.startsWith('statefulset/') && lost.includes(node),
-    );
-  return [
-    ...(volume && isBound ? answer(say('volumeHeld', { name: volume.name }), 'protection') : []),
-    ...stuck.flatMap(({ name }) => answer(say('ordinalStuck', { name }), 'statefulSet')),
-  ];
-}
-
 function describeLeftOutControllers(facts: Facts): Ending[] {
-  const { status, objects } = facts;
+  const { status } = facts;
   if (!isAvailable(status, 'controller-manager')) return [];
   const leftOut = CONTROLLER_IDS.filter(
     (id) => CONTROLLERS[id].manager === 'controller-manager' && isControllerLeftOut(status, id),
   );
-  const work = listOpenWork(status, objects);
-  const undone = leftOut.flatMap((id) => work.find(({ controller }) => controller === id) ?? []);
   const [idle] = leftOut;
-  if (idle && undone.length === 0 && has(facts, 'flags'))
-    return answer(say('notMissed', { names: leftOut.map(nameController) }), idle);
-  return undone.flatMap((item) => answer(describeLeftOut(item), item.controller, 'workLeftUndone'));
+  if (!idle || !has(facts, 'flags') || findWorkStops(status).some(lacksController)) return [];
+  return answer(say('notMissed', { names: leftOut.map(nameController) }), idle);
+}
+
+function lacksController({ changes }: WorkStop): boolean {
+  return CONTROLLER_IDS.some(
+    (id) =>
+      CONTROLLERS[id].manager === 'controller-manager' &&
+      changes.includes(getChangeId('leftOut', id)),
+  );
+}
+
+export function listOutcomes(stop: WorkStop, story: Pick<Facts, 'touches'>): string[] {
+  if (lacksController(stop)) return ['workLeftUndone'];
+  if (stop.stage !== 'ready' || stop.doer !== 'deployment') return [];
+  // The current version's ReplicaSet takes a deleted one's place, even if its pods cannot start.
+  return ['rolloutStalled', ...(hasDeleted(story, 'replicaset/') ? ['replicaSetReplaced'] : [])];
 }

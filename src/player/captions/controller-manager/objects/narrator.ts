@@ -2,17 +2,17 @@
 
 import type { Action } from '../../../../actions/registry';
 import { findLabelChange, findSample } from '../../../../actions/sampleObjects';
+import { listDoers } from '../../../work-stops/findWorkStops';
 import { createInsideNarrator } from '../../createInsideNarrator';
 import type { Touch } from '../../createNarrator';
 import { createCountdown } from '../../map/details';
 import { getName } from '../../map/parts';
-import { isAvailable, isControllerLeftOut, listRoutes, type Status } from '../../map/status';
+import { isAvailable, listRoutes, type Status } from '../../map/status';
 import type { TypedNote } from '../../notes';
 import type { Sentence } from '../../sentences';
 import type { Line, Wait } from '../../story';
 import type { Teller } from '../../teller';
-import { listAnswers } from './answers';
-import { listOpenWork, readObjects } from './openWork';
+import { listAnswers, listOutcomes } from './answers';
 import { describeControllerSwitch, describeOnlyManagerStop } from './switches';
 import { say, UNTIL_NEXT_RUN } from './texts';
 import { readWrite, tellWrite, type WritesMemory } from './writes';
@@ -35,6 +35,7 @@ export const controllerObjectsNarrator = createInsideNarrator<ObjectsMemory>({
       if (reason === 'scaled') tellScaling(teller, Number(data.from), Number(data.to));
   },
   findWait,
+  listOutcomes,
   listAnswers: ({ status, memory, story }) =>
     listAnswers(status, memory.touches, story.topics.has('controllerObjects.createsJobPod')),
 });
@@ -110,13 +111,12 @@ function tellScaling(teller: ObjectsTeller, from: number, to: number): void {
   });
 }
 
+/** Only this picture shows Jobs, so only it waits for them. */
 function findWait({ status }: ObjectsTeller): Wait | null {
   if (!isAvailable(status, 'controller-manager')) return null;
-  const work = listOpenWork(status, readObjects(status)).find(
-    ({ controller }) => !isControllerLeftOut(status, controller),
-  );
-  if (work === undefined) return null;
-  const due = work.controller === 'cronJob' && status.waits.find(({ kind }) => kind === 'cronJob');
+  const doers = listDoers(status, 'unhindered');
+  if (!doers.includes('job') && !doers.includes('cronJob')) return null;
+  const due = doers.includes('cronJob') && status.waits.find(({ kind }) => kind === 'cronJob');
   if (!due) return { kind: 'awaitWork', subjects: ['controller-manager'] };
   return {
     kind: 'awaitSchedule',

@@ -118,55 +118,10 @@ export const say = defineSentences('controllerObjects', 'controller-manager', {
     ko: '노드가 사라진 파드를 컨트롤러 매니저가 정리해요.',
   },
 
-  // What stays undone.
-  leftOut: { en: '{name} is left out, so {undone}.', ko: '{name:이/가} 빠져 있어서 {undone}.' },
-  noSetFollows: {
-    en: 'no ReplicaSet follows the Deployment',
-    ko: '레플리카셋이 디플로이먼트를 따라가지 않아요',
-  },
-  countDiffers: {
-    en: 'the {kind} wants {wants} and has {has}, and nothing follows',
-    ko: '{kind}의 파드가 {wants}개가 되지 못하고 {has}개 그대로예요',
-  },
-  noJobFollows: { en: 'no Job starts', ko: '잡이 시작되지 않아요' },
-  jobOpen: { en: 'the Job never becomes complete', ko: '잡이 완료되지 않아요' },
-  orphansStay: {
-    en: 'objects whose owner is gone stay',
-    ko: '소유자가 사라진 오브젝트가 남아 있어요',
-  },
-  listOutdated: {
-    en: 'the Service’s list of pods is out of date',
-    ko: '서비스의 파드 목록이 예전 그대로예요',
-  },
-  listsGone: {
-    en: 'the Service still sends users to {count} [pod that is|pods that are] gone',
-    ko: '서비스가 이미 사라진 파드 {count}개로 사용자를 계속 보내요',
-  },
-  staysPending: {
-    en: 'the claim {name} stays Pending',
-    ko: '{name} 클레임이 Pending 상태로 남아요',
-  },
-  staysTerminating: {
-    en: '{name} stays Terminating',
-    ko: '{name:이/가} Terminating 상태로 남아요',
-  },
-  noAccount: {
-    en: '{name} has no ServiceAccount, and would reject every pod',
-    ko: '{name}에 서비스어카운트가 없어요. 파드를 만들면 거부돼요',
-  },
-  staysReady: {
-    en: '{node} still counts as Ready, and its pods are not replaced',
-    ko: '{node:은/는} 여전히 Ready로 보이고, 그 파드도 새로 만들어지지 않아요',
-  },
+  // Endings.
   notMissed: {
     en: 'The process runs without {names}. Nothing is missing until there is work of that kind.',
     ko: '프로세스가 {names} 없이 실행돼요. 그 일이 생기기 전까지는 티가 나지 않아요.',
-  },
-
-  // Endings.
-  rolloutStalls: {
-    en: 'The new image cannot be pulled, so the rollout stops. {count} old [pod is|pods are] still Ready.',
-    ko: '새 이미지를 받지 못해서 롤아웃이 멈춰요. 이전 파드 {count}개는 그대로 Ready 상태예요.',
   },
   rolledOut: {
     en: 'The rollout is over: {count} [pod runs|pods run] {image}.',
@@ -195,13 +150,5 @@ export const say = defineSentences('controllerObjects', 'controller-manager', {
   jobDone: {
     en: 'The Job’s pod has succeeded, so the Job is complete. A finished pod is not replaced.',
     ko: '파드가 성공해서 잡이 완료됐어요. 끝난 파드는 새로 만들지 않아요.',
-  },
-  volumeHeld: {
-    en: 'The volume {name} stays Terminating: its finalizer holds it while a claim is bound.',
-    ko: '{name} 볼륨은 Terminating 상태로 남아요. 클레임이 바인딩된 동안 파이널라이저가 붙잡아요.',
-  },
-  ordinalStuck: {
-    en: '{name} stays Terminating, because no kubelet confirms its end. Until it is gone, it is not replaced.',
-    ko: '종료를 확인해 줄 kubelet이 없어서 {name:은/는} Terminating 상태로 남아요. 사라지기 전에는 새로 만들지 않아요.',
   },
 });

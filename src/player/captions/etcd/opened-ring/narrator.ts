@@ -5,6 +5,7 @@
 
 import type { Action } from '../../../../actions/registry';
 import { findMember } from '../../../../sim/control-plane/etcd/members';
+import { findWorkStops } from '../../../work-stops/findWorkStops';
 import { createNarrator, type Touch } from '../../createNarrator';
 import { mapSubject } from '../../map/narrator';
 import type { Status } from '../../map/status';
@@ -104,7 +105,9 @@ function isAboutMembers(action: Action, { world }: Situation): boolean {
 function readTouch(teller: OpenedRingTeller, touch: Touch<OpenedRingStatus>): Line {
   const { action, before, interrupts } = touch;
   const concernsCluster =
-    !LOCAL_ACTIONS.includes(action.do) || (interrupts && teller.memory.concernsCluster);
+    !LOCAL_ACTIONS.includes(action.do) ||
+    (interrupts && teller.memory.concernsCluster) ||
+    findWorkStops(before.map).some(({ component }) => component !== 'etcd');
   teller.remember({ concernsCluster });
   followChange(teller, action);
   const line = teller.delegate(map, (own) => map.readTouch(own, { ...touch, before: before.map }));

@@ -7,18 +7,18 @@ import { isReady } from '../../../../sim/kube/api/conditions';
 import { getPodRequests } from '../../../../sim/kube/api/helpers/podRequests';
 import { MILLI_CPU_PER_CPU, toMilliValue } from '../../../../sim/kube/api/quantity';
 import type { Pod } from '../../../../sim/kube/api/types';
+import { blameComponent } from '../../../work-stops/causes';
+import { listOpeningWork } from '../../../work-stops/nodes';
 import { listLostNodes } from '../../map/nodeFailures';
 import {
   countReadyPods,
   findNodePart,
-  getParts,
   getPodId,
   isAvailable,
-  isNodeReady,
   isOnWorkingNode,
   type Status,
 } from '../../map/status';
-import { NAMES, say as sayOfCluster } from '../../map/texts';
+import { say as sayOfCluster } from '../../map/texts';
 import type { Sentence } from '../../sentences';
 import { nameNodes, namePod } from './attemptSentences';
 import { type BinsMemory, MAX_PODS_NAMED, type Question } from './memory';
@@ -108,8 +108,9 @@ function describeNodeChanges(memory: BinsMemory, status: Status): Sentence[] {
 }
 
 function findNodeAnswer(question: Question, status: Status): NodeAnswer | null {
-  const { spec } = status.nodes.find(({ metadata }) => metadata.name === question.name) ?? {};
-  if (spec === undefined) return null;
+  const node = status.nodes.find(({ metadata }) => metadata.name === question.name);
+  if (node === undefined) return null;
+  const { spec } = node;
   if (question.kind === 'taint') {
     const taints = (spec.taints ?? []).filter(({ key }) => key === question.key);
     if (taints.length === 0) return 'taintGone';
@@ -117,7 +118,9 @@ function findNodeAnswer(question: Question, status: Status): NodeAnswer | null {
     return taints.some(({ effect }) => effect === 'NoExecute') ? 'evictsPods' : 'keepsPods';
   }
   if (question.kind === 'newNode')
-    return findNodePart(status, question.name)?.isOn && isNodeReady(status, question.name)
+    return findNodePart(status, question.name)?.isOn &&
+      isReady(node) &&
+      listOpeningWork(status, node).length === 0
       ? 'joined'
       : null;
   if (question.kind !== 'cordon' && question.kind !== 'drain') return null;
@@ -129,12 +132,11 @@ function findNodeAnswer(question: Question, status: Status): NodeAnswer | null {
 function describeScheduler(memory: BinsMemory, status: Status): Sentence[] {
   const strategy = listAsked(memory, 'strategy').at(-1);
   const wasSwitched = listAsked(memory, 'schedulerPower').length > 0;
-  if (!isAvailable(status, 'scheduler')) {
-    const count = status.pods.filter(({ spec }) => !spec.nodeName).length;
-    const isOn = getParts(status, 'scheduler').some((part) => part.isOn);
-    const cause = sayOfCluster(isOn ? 'isCut' : 'isOff', { name: NAMES.scheduler });
-    return [count > 0 ? say('untried', { cause, count }) : sayOfCluster('noScheduler', { cause })];
-  }
+  const cause = blameComponent(status, 'scheduler')[0]?.phrase;
+  if (cause)
+    return status.pods.every(({ spec }) => spec.nodeName)
+      ? [sayOfCluster('noScheduler', { cause })]
+      : [];
   if (strategy) return [say(strategy === 'MostAllocated' ? 'packs' : 'spreads')];
   return wasSwitched ? [say('schedulerBack')] : [];
 }

@@ -13,7 +13,7 @@ import type { Snapshot } from '../../../../sim/control-plane/scheduler/types';
 import { getPodRequests } from '../../../../sim/kube/api/helpers/podRequests';
 import { MILLI_CPU_PER_CPU } from '../../../../sim/kube/api/quantity';
 import { isWorking } from '../../map/parts';
-import { findNodePart, type Status } from '../../map/status';
+import { findNodePart, isUninitialized, type Status } from '../../map/status';
 import type { Sentence } from '../../sentences';
 import { listAdvantages, listSoftlyAvoided, type TaintEffect } from './causes';
 import { say } from './texts';
@@ -91,6 +91,8 @@ function describeRemedy(attempt: AttemptVerdicts, status: Status): Sentence {
   if (attempt.isOversized) return say('oversized');
   // The scheduler may not know yet that a node is lost, but no change there would start the pod.
   const remedies = attempt.remedies.filter(({ node, cause }) => {
+    // That taint is for the cloud controller manager to remove.
+    if (status.nodes.some((it) => it.metadata.name === node && isUninitialized(it))) return false;
     const part = findNodePart(status, node);
     return cause === 'notReady' || part === undefined || isWorking(part);
   });

@@ -14,7 +14,7 @@ import type {
   Snapshot,
 } from '../../../../sim/control-plane/scheduler/types';
 
-/** What the attempt would have found if the pod had tolerated the taints that rejected it. */
+/** What the attempt would have found if the pod had tolerated the user's taints. */
 export interface TaintEffect {
   /** Whether the pod would have fit on a tainted node. */
   readonly hasExcludedNode: boolean;
@@ -38,6 +38,7 @@ export function findTaintEffect(
   const added = tainted
     .flatMap((name) => snapshot.nodes.get(name)?.node?.spec.taints ?? [])
     .filter(({ key, effect }) => effect !== 'PreferNoSchedule' && !NOT_READY_TAINT.test(key))
+    .filter(({ key }) => !key.endsWith('/uninitialized'))
     .map(({ key, effect }) => ({ key, effect, operator: 'Exists' as const }));
   const spec = { ...pod.spec, tolerations: [...(pod.spec.tolerations ?? []), ...added] };
   const { nodes, tied } = reviewScheduling(

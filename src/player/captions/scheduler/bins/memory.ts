@@ -24,6 +24,8 @@ export const MAX_PODS_NAMED = 4;
 export interface BinsMemory {
   /** Oldest first. A touch that interrupts a story takes over its questions. */
   readonly questions: readonly Question[];
+  /** The reasons for which work had stopped before the story. They are not told again. */
+  readonly knownStops: readonly string[];
   /** The nodes that were Ready when last seen. */
   readonly readyNodes: readonly string[];
   /** The nodes whose evictions have been decided, and not told yet. */
@@ -46,6 +48,7 @@ export interface BinsMemory {
 
 export const EMPTY_MEMORY: BinsMemory = {
   questions: [],
+  knownStops: [],
   readyNodes: [],
   evictedNodes: [],
   restartsScheduler: false,

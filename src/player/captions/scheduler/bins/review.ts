@@ -7,7 +7,12 @@ import { SECOND } from '../../../../sim/base/kernel/time';
 import { getSchedulerStates } from '../../../../sim/cluster/inspection/scheduler/review';
 import { isReady } from '../../../../sim/kube/api/conditions';
 import { isLeading } from '../../../../sim/kube/client/leaderElection';
-import { findLeaseWait, findRestartWait } from '../../map/controlPlane';
+import { findAwaitedDisk } from '../../../work-stops/disks';
+import { describeStops } from '../../../work-stops/ending';
+import { findWorkStops } from '../../../work-stops/findWorkStops';
+import type { WorkStop } from '../../../work-stops/types';
+import { describeAwaited, findWorkWait, sortByEnd } from '../../../work-stops/waits';
+import { findLeaseWait, findRestartWait, findStorageWait } from '../../map/controlPlane';
 import { findNodeWait, findReturningNode, listLostNodes } from '../../map/nodeFailures';
 import { isVerdictBehind } from '../../map/routing';
 import { getParts, getPodId, isAvailable, isOnWorkingNode, type Status } from '../../map/status';
@@ -52,16 +57,22 @@ export function findWait(teller: BinsTeller): Wait | null {
   if (story.shown.details?.arrivingPod) teller.tell({ kind: 'effect', holdSeconds: 0 });
   const canChange = status.outage === null && now - story.touchedAt < MAX_STORY_MICROS;
   const mayKeepWaiting = canChange && getWaitedTime(teller) < MAX_UNTIMED_WAIT_MICROS;
-  const recovery = canChange ? (findLeaseWait(status) ?? findRestartWait(status)) : null;
+  const recovery = canChange
+    ? (findStorageWait(status) ?? findLeaseWait(status) ?? findRestartWait(status))
+    : null;
   if (recovery?.countdown) return countDown(teller, recovery);
-  if (mayKeepWaiting && isSettling(teller.memory, status)) return keepWaiting(teller);
+  if (mayKeepWaiting && (recovery || isSettling(teller.memory, status))) return keepWaiting(teller);
 
   teller.remember({ addedPod: null, awaits: null });
   forgetOutdatedAttempt(teller);
-  const awaited = canChange ? findNodeWait(status) : null;
+  const work = canChange ? findWorkWait(teller) : null;
+  const awaited = sortByEnd([work, canChange ? findNodeWait(status) : null]).find(
+    ({ countdown }) => countdown || mayKeepWaiting,
+  );
   if (canChange && isUsersVerdictBehind(teller))
     return { ...keepWaiting(teller), speed: FAST_SPEED };
-  if (awaited === null || !(awaited.countdown || mayKeepWaiting)) return null;
+  if (awaited === undefined) return null;
+  if (awaited === work) return work.countdown ? countDown(teller, work) : keepWaiting(teller);
 
   // The other answers do not wait minutes for a lost node.
   const open = listLostNodeQuestions(teller.memory, status);
@@ -75,18 +86,44 @@ export function findWait(teller: BinsTeller): Wait | null {
 
 export function conclude(teller: BinsTeller): Ending {
   forgetOutdatedAttempt(teller);
-  const answers = listFinalAnswers(teller.memory, teller.status);
+  const answers = listFinalAnswers(teller);
   const sentence = answers.pop() ?? countPods(teller.status);
   if (teller.story.phase === 'telling') tellAnswers(teller, answers);
   return { kind: 'rest', sentence, details: getAttemptDetails(teller) };
 }
 
-function listFinalAnswers(memory: BinsMemory, status: Status): Sentence[] {
+function listFinalAnswers({ memory, status, story }: BinsTeller): Sentence[] {
   const lacksPart =
     getParts(status, 'node').length === 0 || getParts(status, 'scheduler').length === 0;
-  if (status.outage !== null || lacksPart) return [summarize(status, null).sentence];
+  if (lacksPart) return [summarize(status).sentence];
+  const answers = status.outage === null ? listOwnAnswers(memory, status) : [];
+  const stops = findWorkStops(status);
+  const untold = stops.every((stop) => isAnswered(stop, answers.at(-1))) ? [] : stops;
+  const awaited = status.outage === null ? describeAwaited(status) : null;
+  const hasLeftWork =
+    awaited && (story.phase === 'telling' || story.claim?.key === awaited.claim.key);
+  return [
+    ...answers,
+    ...(hasLeftWork ? [awaited] : []),
+    ...describeStops(untold, memory.knownStops).map(({ sentence }) => sentence),
+  ];
+}
+
+/** The picture itself shows a pod that fits nowhere, and its advice may name the closed node. */
+function isAnswered(
+  { component, changes, causes }: WorkStop,
+  answer: Sentence | undefined,
+): boolean {
+  if (component !== 'scheduler' || answer === undefined) return false;
+  const { key } = Object(answer.claim.values.remedy);
+  const advisesOpening =
+    key === 'schedulerBins.taintRemedy' || key === 'schedulerBins.cordonRemedy';
+  return changes.length === 0 || (advisesOpening && causes.length === 1);
+}
+
+function listOwnAnswers(memory: BinsMemory, status: Status): Sentence[] {
   const answers = listAnswers(memory, status);
-  if (areAllOff(status)) return [...answers, say('allOff')];
+  if (areAllOff(status)) return answers;
   const isAboutLostNodes = answers.length === 0 || listLostNodeQuestions(memory, status).length > 0;
   return isAboutLostNodes ? [...answers, ...describeLostNodes(status)] : answers;
 }
@@ -117,7 +154,8 @@ function getWaitedTime({ story, memory, now }: BinsTeller): number {
 /** Whether a pod starts or stops, a node returns, or the scheduler has work or restarts. */
 function isSettling(memory: BinsMemory, status: Status): boolean {
   const changing = [...status.pods.filter((pod) => !isReady(pod)), ...status.terminatingPods];
-  if (changing.some((pod) => isOnWorkingNode(status, pod))) return true;
+  if (changing.some((pod) => isOnWorkingNode(status, pod) && !findAwaitedDisk(status, pod)))
+    return true;
   if (findReturningNode(status) !== null) return true;
   const leaders = getSchedulerStates(status.world).filter(
     (state) => state.status === 'running' && isLeading(state) && state.schedulingSince !== null,

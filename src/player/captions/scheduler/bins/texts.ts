@@ -275,10 +275,6 @@ export const say = defineSentences('schedulerBins', 'scheduler', {
     ko: '{pods} 파드는 맞는 노드가 없어서 계속 Pending 상태예요.',
     plural: 'pods',
   },
-  untried: {
-    en: '{cause}, so nothing tries to place the {count} Pending [pod|pods].',
-    ko: '{cause} Pending 상태인 파드 {count}개는 배치 시도 없이 기다리기만 해요.',
-  },
   heldByTerminating: {
     en: 'Terminating pods still hold CPU on {node}.',
     ko: '종료 중인 파드가 아직 {node}의 CPU를 차지하고 있어요.',

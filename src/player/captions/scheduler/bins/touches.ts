@@ -8,6 +8,7 @@ import { formatResourceAmount } from '../../../../explain/refusalTexts';
 import { sumBy } from '../../../../sim/base/kernel/lists';
 import { isReady } from '../../../../sim/kube/api/conditions';
 import { MILLI_CPU_PER_CPU, toMilliValue, toWholeUnits } from '../../../../sim/kube/api/quantity';
+import { findWorkStops } from '../../../work-stops/findWorkStops';
 import type { Touch } from '../../createNarrator';
 import { findAddedNode, getName } from '../../map/parts';
 import { findNodePart, getPodId, isAvailable, type Status } from '../../map/status';
@@ -44,6 +45,9 @@ export function readTouch(teller: BinsTeller, { action, before, interrupts }: To
   teller.remember({
     ...EMPTY_MEMORY,
     questions: earlier.questions,
+    knownStops: interrupts
+      ? earlier.knownStops
+      : findWorkStops(before).map(({ reason }) => reason.en),
     readyNodes: before.nodes.filter(isReady).map(({ metadata }) => metadata.name),
     restartsScheduler:
       (action.do === 'reconfigure' && isAvailable(before, 'scheduler')) ||

@@ -1,0 +1,22 @@
+import {
+  buildObjectViews,
+  type ObjectView,
+  type PodView,
+} from '../../../../sim/cluster/inspection/apiserver/objectViews';
+import type { Status } from '../../map/status';
+
+export interface StoredObjects {
+  readonly all: readonly ObjectView[];
+  /** Without those that have finished or are being deleted. */
+  readonly livePods: readonly PodView[];
+}
+
+export function readObjects({ world }: Status): StoredObjects {
+  const all = [...buildObjectViews(world)]
+    .map(([, view]) => view)
+    .filter((view) => !('namespace' in view && view.namespace.startsWith('kube-')));
+  const livePods = all
+    .filter((view) => view.kind === 'pod')
+    .filter(({ isEnding, phase }) => !isEnding && phase !== 'Succeeded' && phase !== 'Failed');
+  return { all, livePods };
+}

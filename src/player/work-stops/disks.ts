@@ -1,0 +1,84 @@
+/** The stage at which a claim is bound, and its disk is attached to the pod's node. */
+
+import { getObjectKey } from '../../sim/kube/api/api';
+import {
+  getPodClaims,
+  getUniqueVolumeName,
+  type PersistentVolume,
+  type PersistentVolumeClaim,
+  SELECTED_NODE_ANNOTATION,
+} from '../../sim/kube/api/storage';
+import type { Pod } from '../../sim/kube/api/types';
+import { getProvider, isOnWorkingNode, type Status } from '../captions/map/status';
+import { blameComponent, blameController, blameProvider } from './causes';
+import { listLive, listObjects } from './objects';
+import { say } from './texts';
+import type { OpenWork } from './types';
+
+export function listDiskWork(status: Status): OpenWork[] {
+  const unbound = listLive<PersistentVolumeClaim>(status, 'persistentvolumeclaims').filter(
+    (claim) => claim.status?.phase === 'Pending',
+  );
+  return [
+    ...unbound.flatMap((claim) => listBindingWork(status, claim)),
+    ...status.pods.flatMap((pod): OpenWork | [] => {
+      const disk = findAwaitedDisk(status, pod);
+      if (disk === null) return [];
+      return {
+        stage: 'disk',
+        doer: 'driver',
+        causes: [
+          ...blameComponent(status, 'controller-manager'),
+          ...(disk.attachedTo === pod.spec.nodeName ? [] : blameProvider(status, 'volumes')),
+        ],
+        describe: (cause) => say('awaitsDisk', { cause, name: pod.metadata.name }),
+      };
+    }),
+  ];
+}
+
+function listBindingWork(status: Status, claim: PersistentVolumeClaim): OpenWork[] {
+  const { name, uid, annotations } = claim.metadata;
+  const hasVolume = listLive<PersistentVolume>(status, 'persistentvolumes').some(({ spec }) =>
+    spec.claimRef
+      ? spec.claimRef.uid === uid
+      : spec.storageClassName === claim.spec.storageClassName,
+  );
+  if (!hasVolume && !annotations?.[SELECTED_NODE_ANNOTATION]) return [];
+  const user = status.pods.find((pod) => usesClaim(pod, claim))?.metadata.name;
+  const binder = blameController(status, 'binder');
+  const needsDriver = !hasVolume && binder.length === 0;
+  return [
+    {
+      stage: 'disk',
+      // A working binder needs no time. If it leaves a claim Pending, the volume does not fit.
+      doer: needsDriver ? 'driver' : binder.length > 0 ? 'binder' : undefined,
+      causes: [...binder, ...(hasVolume ? [] : blameProvider(status, 'volumes', true))],
+      describe: (cause) =>
+        user ? say('awaitsDisk', { cause, name: user }) : say('claimPending', { cause, name }),
+    },
+  ];
+}
+
+function usesClaim(pod: Pod, claim: PersistentVolumeClaim): boolean {
+  return getPodClaims(pod).some(({ key }) => key === getObjectKey(claim));
+}
+
+/** The provider's disk without which a pod cannot start on its node. `key` is its name in a Node. */
+export function findAwaitedDisk(
+  status: Status,
+  pod: Pod,
+): { key: string; attachedTo: string } | null {
+  const claims = pod.status.phase === 'Pending' ? getPodClaims(pod).map(({ key }) => key) : [];
+  if (claims.length === 0 || !isOnWorkingNode(status, pod)) return null;
+  const node = status.nodes.find(({ metadata }) => metadata.name === pod.spec.nodeName);
+  for (const volume of listObjects<PersistentVolume>(status, 'persistentvolumes')) {
+    const { claimRef } = volume.spec;
+    if (!claims.includes(`${claimRef?.namespace}/${claimRef?.name}`)) continue;
+    const key = getUniqueVolumeName(volume);
+    const disk = getProvider(status)?.volumes.find(({ name }) => key.endsWith(name));
+    if (disk && !node?.status.volumesAttached?.some(({ name }) => name === key))
+      return { key, attachedTo: disk.attachedTo };
+  }
+  return null;
+}

@@ -1,0 +1,42 @@
+/** The last sentences of a story in which work has stopped. */
+
+import { CONTROLLERS } from '../../actions/controllerSwitches';
+import { groupByKey } from '../../sim/base/kernel/lists';
+import type { Ending } from '../captions/story';
+import { joinCauses, mergeCauses } from './causes';
+import { fitsCaption, say } from './texts';
+import type { WorkStop } from './types';
+
+/** One cause can hold up many things. */
+const MAX_LINES_PER_CAUSE = 3;
+
+/**
+ * The last line names every cause. The lines before it tell the other stops, unless their reasons
+ * are `known` from an earlier story.
+ */
+export function describeStops(stops: readonly WorkStop[], known: readonly string[]): Ending[] {
+  const distinct = stops.filter(
+    (stop, i) => stops.findIndex(({ reason }) => reason.en === stop.reason.en) === i,
+  );
+  const news = distinct.filter(
+    ({ stage, reason }) => stage === 'stored' || !known.includes(reason.en),
+  );
+  const causes = mergeCauses(stops.flatMap((stop) => stop.causes));
+  const [first] = [...news, ...distinct];
+  if (first === undefined) return [];
+  const told = [...groupByKey(news, (stop) => joinCauses(stop.causes).en).values()].flatMap(
+    (alike) => alike.slice(0, MAX_LINES_PER_CAUSE),
+  );
+  if (first.causes.length === causes.length)
+    return [...told.filter((stop) => stop !== first), first].map(toLine);
+  const sentences = causes.map((_, i) =>
+    say('stuck', { cause: joinCauses(causes.slice(0, i + 1)) }),
+  );
+  const sentence = sentences.findLast(fitsCaption) ?? first.reason;
+  return [...told.map(toLine), { ...toLine(first), sentence }];
+}
+
+function toLine({ reason, doer }: WorkStop): Ending {
+  const isController = doer !== undefined && doer in CONTROLLERS;
+  return { kind: 'rest', sentence: reason, ...(isController && { details: { loop: doer } }) };
+}

@@ -1,0 +1,78 @@
+/** Finds where work stops, and why. It asks only the world, so every view gets the same answer. */
+
+import { memoizeByIdentity } from '../../sim/base/kernel/memoize';
+import { hasUsers, type Status } from '../captions/map/status';
+import { say as sayOfMap } from '../captions/map/texts';
+import { blameComponent, blameController, joinCauses, mergeCauses } from './causes';
+import { listContainerWork } from './containers';
+import { listDiskWork } from './disks';
+import { listNodeWork } from './nodes';
+import { listPlacementWork } from './placement';
+import { listRemovalWork } from './removal';
+import { listStoringWork } from './storing';
+import { fitsCaption, say } from './texts';
+import { listTrafficWork } from './traffic';
+import { type Cause, type Doer, type OpenWork, STAGES, type WorkStop } from './types';
+import { listWorkloadWork } from './workloads';
+
+const listOpenWork = memoizeByIdentity((status: Status): OpenWork[] => {
+  const work = [
+    listStoringWork,
+    listWorkloadWork,
+    listPlacementWork,
+    listNodeWork,
+    listDiskWork,
+    listContainerWork,
+    listTrafficWork,
+    listRemovalWork,
+  ].flatMap((list) => list(status));
+  return [...work, ...listLaterObstacles(status, work)].sort(
+    (a, b) => STAGES.indexOf(a.stage) - STAGES.indexOf(b.stage),
+  );
+});
+
+/** In the order of the stages. Work that only takes time is no stop. */
+export function findWorkStops(status: Status): WorkStop[] {
+  return listOpenWork(status).flatMap((work) => {
+    const causes = mergeCauses(work.causes);
+    const stops = createStop(work, causes);
+    return stops.every(({ reason }) => fitsCaption(reason))
+      ? stops
+      : causes.flatMap((cause) => createStop(work, [cause]));
+  });
+}
+
+/** The controllers and components that have work left, whether or not they can do it. */
+export function listDoers(status: Status, among: 'all' | 'unhindered'): Doer[] {
+  return listOpenWork(status)
+    .filter(({ causes }) => among === 'all' || causes.length === 0)
+    .flatMap(({ doer }) => doer ?? []);
+}
+
+function createStop(work: OpenWork, causes: readonly Cause[]): WorkStop[] {
+ const { stage, doer } = work;
+  const component = causes[0]?.component;
+  if (component === undefined) return [];
+  const changes = causes.flatMap((cause) => cause.changes);
+  return [{ stage, doer, component, causes, changes, reason: work.describe(joinCauses(causes)) }];
+}
+
+/** What a pod that is held up would meet next, so that one repair alone would not help. */
+function listLaterObstacles(status: Status, work: readonly OpenWork[]): OpenWork[] {
+  const held = work.filter(({ causes }) => causes.length > 0);
+  if (!held.some(({ needsPods }) => needsPods)) return [];
+  const known = held.flatMap(({ causes }) => causes.map(({ phrase }) => phrase.en));
+  const isNew = ({ phrase }: Cause): boolean => !known.includes(phrase.en);
+  return [
+    {
+      stage: 'node',
+      causes: blameComponent(status, 'scheduler').filter(isNew),
+      describe: (cause) => sayOfMap('noScheduler', { cause }),
+    },
+    {
+      stage: 'listed',
+      causes: hasUsers(status) ? blameController(status, 'endpointSlice').filter(isNew) : [],
+      describe: (cause) => say('wouldNotList', { cause }),
+    },
+  ];
+}

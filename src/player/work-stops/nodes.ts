@@ -1,0 +1,129 @@
+/** The work on a node that joins, returns or is lost. */
+
+import { isReady } from '../../sim/kube/api/conditions';
+import type { Node, Taint } from '../../sim/kube/api/types';
+import { listLostNodes } from '../captions/map/nodeFailures';
+import {
+  getParts,
+  getProvider,
+  hasPods,
+  isAvailable,
+  isNodeReady,
+  type Status,
+} from '../captions/map/status';
+import { nameNodes, say as sayOfMap } from '../captions/map/texts';
+import {
+  blameComponent,
+  blameController,
+  blameNodes,
+  blameProvider,
+  createCause,
+  listPartChanges,
+} from './causes';
+import { blameOutage } from './storing';
+import { say } from './texts';
+import type { Cause, OpenWork } from './types';
+
+export function listNodeWork(status: Status): OpenWork[] {
+  const lost = listLostNodes(status).map(({ name }) => name);
+  return [
+    ...status.nodes
+      .filter(({ metadata }) => !lost.includes(metadata.name))
+      .flatMap((node) => listOpeningWork(status, node)),
+    ...listLossWork(status, lost),
+  ];
+}
+
+/** The controller that removes a taint from a working node, if any does. */
+export function findTaintRemover({ key }: Taint, { spec }: Node): 'node' | 'cloudNode' | null {
+  if (key.startsWith('node.cloudprovider.kubernetes.io/')) return 'cloudNode';
+  if (key === 'node.kubernetes.io/unschedulable') return spec.unschedulable ? null : 'node';
+  return /^node\.kubernetes\.io\/(not-ready|unreachable)$/.test(key) ? 'node' : null;
+}
+
+/** What is left to do before a working node takes pods. */
+export function listOpeningWork(status: Status, node: Node): OpenWork[] {
+  return (node.spec.taints ?? []).flatMap((taint): OpenWork | [] => {
+    const remover = findTaintRemover(taint, node);
+    if (remover === null) return [];
+    const values = { node: node.metadata.name, taint: taint.key.replace(/.*\//, '') };
+    const needsProvider = values.taint === 'uninitialized';
+    return {
+      stage: 'node',
+      doer: needsProvider || isReady(node) ? remover : undefined,
+      causes: [
+        ...blameController(status, remover),
+        ...(needsProvider ? blameProvider(status, 'machines') : []),
+      ],
+      describe: (cause) => say('keepsTaint', { cause, ...values }),
+    };
+  });
+}
+
+/** One cause for all nodes, if none of them works. */
+export function blameAllNodes(status: Status): Cause[] {
+  const nodes = getParts(status, 'node');
+  if (nodes.length === 0 || isAvailable(status, 'node')) return [];
+  return [createCause(say('noNodeWorks'), 'node', ...listPartChanges(nodes))];
+}
+
+function listLossWork(status: Status, lost: readonly string[]): OpenWork[] {
+  const unnoticed = listUnnoticed(status, lost);
+  const causes = blameAllNodes(status);
+  if (causes.length > 0) {
+    const key = getParts(status, 'node').some(({ isOn }) => isOn) ? 'allNodesCut' : 'allNodesOff';
+    return [...unnoticed, { stage: 'node', causes, describe: () => sayOfMap(key) }];
+  }
+  if (unnoticed.length > 0) return unnoticed;
+  // A DaemonSet's pod and a static pod belong to their node, and are not wanted elsewhere.
+  const stranded = status.pods.filter(
+    ({ spec, metadata }) =>
+      lost.includes(spec.nodeName ?? '') &&
+      !metadata.ownerReferences?.some(({ kind }) => kind === 'DaemonSet' || kind === 'Node'),
+  );
+  const hosts = stranded.map(({ spec }) => spec.nodeName);
+  return [
+    {
+      stage: 'ready',
+      causes: blameNodes(status, hosts),
+      describe: (cause) => say('stranded', { cause, count: stranded.length }),
+    },
+  ];
+}
+
+function listUnnoticed(status: Status, lost: readonly string[]): OpenWork[] {
+  const absence = status.outage
+    ? [blameOutage(status, status.outage)]
+    : blameComponent(status, 'controller-manager');
+  // Another controller evicts the pods of a node that has its taint already.
+  const isTainted = (name: string): boolean =>
+    status.nodes.some(
+      ({ metadata, spec }) =>
+        metadata.name === name && spec.taints?.some(({ effect }) => effect === 'NoExecute'),
+    );
+  const names = lost.filter(
+    (name) =>
+      isNodeReady(status, name) ||
+      (hasPods(status, name) && (absence.length > 0 || !isTainted(name))),
+  );
+  const causes = absence.length > 0 ? absence : blameController(status, 'node');
+  if (names.length === 0 || causes.length === 0) return [];
+  const losses = blameNodes(status, names).flatMap(({ changes }) => changes);
+  const staysReady = absence.length === 0 && names.every((name) => isNodeReady(status, name));
+  return [
+    {
+      stage: 'ready',
+      doer: 'node',
+      causes: causes.map((cause) => ({ ...cause, changes: [...cause.changes, ...losses] })),
+      describe: (cause) =>
+        staysReady
+          ? say('staysReady', { cause, node: names })
+          : sayOfMap('unnoticed', { cause, node: nameNodes(names) }),
+    },
+  ];
+}
+
+export function isMachineDeleted(status: Status, node: string): boolean {
+  const machines = getProvider(status)?.machines ?? [];
+  return machines.some(({ name, state }) => name === node && state === 'deleted');
+}

@@ -1,0 +1,22 @@
+import type { KubeObject } from '../../sim/kube/api/types';
+import { listStoredObjects } from '../../sim/nodes/host/serviceCache';
+import type { Status } from '../captions/map/status';
+
+/** Lists the valid objects under a prefix of etcd's registry, without those of kube-system. */
+export function listObjects<T extends KubeObject>({ world }: Status, prefix: string): T[] {
+  return listStoredObjects<T>(world.entities, prefix).filter(
+    ({ metadata }) => metadata.namespace !== 'kube-system',
+  );
+}
+
+/** Leaves out those that are being deleted. */
+export function listLive<T extends KubeObject>(status: Status, prefix: string): T[] {
+  return listObjects<T>(status, prefix).filter(({ metadata }) => !metadata.deletionTimestamp);
+}
+
+/** Goes by UID, because an owner that is deleted and made again has the same name. */
+export function listOwned<T extends KubeObject>(objects: readonly T[], owner: KubeObject): T[] {
+  return objects.filter(({ metadata }) =>
+    metadata.ownerReferences?.some(({ uid }) => uid === owner.metadata.uid),
+  );
+}

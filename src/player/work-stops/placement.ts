@@ -1,0 +1,125 @@
+/** The stage at which a pod gets a node. The scheduler's own filters say what is in the way. */
+
+import { groupByKey } from '../../sim/base/kernel/lists';
+import { listStoredObjects } from '../../sim/cluster/inspection/apiserver/objectViews';
+import {
+  buildSnapshotFromObjects,
+  getSchedulerStates,
+  reviewScheduling,
+} from '../../sim/cluster/inspection/scheduler/review';
+import { getNewestStore, listMembers } from '../../sim/control-plane/etcd/members';
+import { getProfileForPod } from '../../sim/control-plane/scheduler/framework/profile';
+import type { NodeReview } from '../../sim/control-plane/scheduler/types';
+import { toleratesTaint } from '../../sim/kube/api/helpers/taints';
+import type { Node, Pod, Taint } from '../../sim/kube/api/types';
+import type { Status } from '../captions/map/status';
+import { say as sayOfMap } from '../captions/map/texts';
+import { getChangeId } from '../standing-changes/standingChange';
+import { blameComponent, blameNodes, createCause } from './causes';
+import { blameAllNodes, findTaintRemover, listOpeningWork } from './nodes';
+import { hasRoomFor, listOpenNodes } from './room';
+import { say } from './texts';
+import type { Cause, OpenWork } from './types';
+
+/** Each review runs every filter on every node. One owner's pods share a review. */
+const MAX_REVIEWS = 8;
+const MAX_NAMED_NODES = 3;
+
+export function listPlacementWork(status: Status): OpenWork[] {
+  const pending = status.pods.filter(({ spec }) => !spec.nodeName);
+  if (pending.length === 0) return [];
+  const absence = blameComponent(status, 'scheduler');
+  return [
+    {
+      stage: 'node',
+      causes: absence,
+      needsPods: pending.some(isOfReplicaSet),
+      describe: (cause) => sayOfMap('unscheduled', { cause, count: pending.length }),
+    },
+    // Without a scheduler, a lack of room is not worth a word yet.
+    ...listMisfits(status, pending).filter(
+      ({ causes }) => absence.length === 0 || causes.some(({ changes }) => changes.length > 0),
+    ),
+  ];
+}
+
+function listMisfits(status: Status, pending: readonly Pod[]): OpenWork[] {
+  const [scheduler] = getSchedulerStates(status.world);
+  if (scheduler === undefined || blameAllNodes(status).length > 0) return [];
+  // A deleted pod holds its room only until its kubelet has stopped it.
+  const snapshot = buildSnapshotFromObjects(
+    listStoredObjects(getNewestStore(listMembers(status.world))).filter(
+      ({ kind, metadata }) => kind !== 'Pod' || !metadata.deletionTimestamp,
+    ),
+  );
+  const groups = groupByKey(
+    pending.filter(({ spec }) => spec.schedulerName === 'default-scheduler'),
+    ({ metadata }) => metadata.ownerReferences?.[0]?.uid ?? metadata.uid,
+  );
+  const misfits = [...groups.values()].slice(0, MAX_REVIEWS).flatMap((pods) => {
+    const [pod] = pods as [Pod];
+    const { nodes } = reviewScheduling(getProfileForPod(scheduler, pod), pod, snapshot);
+    const causes = blameFilters(status, pod, nodes);
+    return pods.map(() => causes);
+  });
+  const alike = groupByKey(misfits, (causes) => causes.map(({ phrase }) => phrase.en).join());
+  return [...alike.values()].map(({ 0: causes = [], length: count }) => ({
+    stage: 'node',
+    causes,
+    describe: (cause) =>
+      cause.en === say('noCpu').en
+        ? sayOfMap('noRoom', { count })
+        : say('findsNoNode', { cause, count }),
+  }));
+}
+
+function blameFilters(status: Status, pod: Pod, reviews: readonly NodeReview[]): Cause[] {
+  const listRejectedOnlyBy = (...plugins: string[]): string[] =>
+    reviews
+      .filter(({ refusals }) => refusals.every(({ plugin }) => plugins.includes(plugin)))
+      .map(({ name }) => name);
+  if (listRejectedOnlyBy().length > 0) return [];
+  const closed = listRejectedOnlyBy('NodeUnschedulable', 'TaintToleration');
+  if (closed.length > 0) return blameClosedNodes(status, pod, closed);
+  if (listOpenNodes(status).length > 0 && !hasRoomFor(status, pod))
+    return [createCause(say('noCpu'), 'scheduler')];
+  return [createCause(say('noNodePasses'), 'scheduler')];
+}
+
+export function isTolerated({ spec }: Pod, taint: Taint): boolean {
+  return spec.tolerations?.some((toleration) => toleratesTaint(toleration, taint)) ?? false;
+}
+
+/** The pod would fit on each of these nodes if it were open. */
+function blameClosedNodes(status: Status, pod: Pod, closed: readonly string[]): Cause[] {
+  const nodes = status.nodes.filter(({ metadata }) => closed.includes(metadata.name));
+  const blame = (kind: 'cordon' | 'taint', applies: (node: Node) => unknown): Cause[] => {
+    const names = nodes.filter(applies).map(({ metadata }) => metadata.name);
+    if (names.length === 0) return [];
+    const phrase =
+      names.length > MAX_NAMED_NODES
+        ? say(`${kind}edMany`, { count: names.length })
+        : say(`${kind}ed`, { node: names });
+    return [createCause(phrase, 'scheduler', ...names.map((name) => getChangeId(kind, name)))];
+  };
+  const hasOwnTaint = (node: Node) =>
+    node.spec.taints?.some(
+      (taint) =>
+        taint.effect !== 'PreferNoSchedule' &&
+        !taint.key.endsWith('/unschedulable') &&
+        findTaintRemover(taint, node) === null &&
+        !isTolerated(pod, taint),
+    );
+  return [
+    ...blame('cordon', ({ spec }) => spec.unschedulable),
+    ...blame('taint', hasOwnTaint),
+    ...nodes.flatMap((node) => {
+      const loss = blameNodes(status, [node.metadata.name]);
+      return loss.length > 0 ? loss : listOpeningWork(status, node).flatMap(({ causes }) => causes);
+    }),
+  ];
+}
+
+function isOfReplicaSet({ metadata }: Pod): boolean {
+  return metadata.ownerReferences?.[0]?.kind === 'ReplicaSet';
+}

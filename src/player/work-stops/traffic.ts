@@ -1,0 +1,119 @@
+/** The stages at which a pod is listed for its Service, and users reach it. */
+
+import { getObjectKey } from '../../sim/kube/api/api';
+import { isReady } from '../../sim/kube/api/conditions';
+import { selectorMatches } from '../../sim/kube/api/labelSelectors';
+import type { Service } from '../../sim/kube/api/types';
+import { listSlices, readStoredServices } from '../../sim/nodes/host/serviceCache';
+import { getName } from '../captions/map/parts';
+import {
+  getProvider,
+  hasAddress,
+  isUninitialized,
+  listUsedServices,
+  type Status,
+} from '../captions/map/status';
+import { blameController, blameNodes, blameProvider, createCause } from './causes';
+import { isMachineDeleted } from './nodes';
+import { listObjects } from './objects';
+import { say } from './texts';
+import type { OpenWork } from './types';
+
+export function listTrafficWork(status: Status): OpenWork[] {
+  const services = listObjects<Service>(status, 'services/specs');
+  const deleted = listUsedServices(status.world).filter(
+    (key) => !key.startsWith('kube-system/') && !services.some((it) => getObjectKey(it) === key),
+  );
+  const misled = status.users
+    .flatMap(({ oldRoutes }) => oldRoutes)
+    .flatMap(({ from, isRunning }) => (isRunning ? [] : from));
+  return [
+    ...services.flatMap((service) => listEndpointWork(status, service)),
+    ...deleted.map(
+      (key): OpenWork => ({
+        stage: 'reached',
+        causes: [createCause(say('noService', { name: getName(key) }), 'apiserver')],
+        describe: (cause) => say('noEntrance', { cause }),
+      }),
+    ),
+    {
+      stage: 'reached',
+      causes: blameNodes(status, misled),
+      describe: (cause) => say('oldRules', { cause }),
+    },
+    ...listRouteWork(status),
+    ...status.balancers.flatMap((service) => listBalancerWork(status, service)),
+  ];
+}
+
+function listEndpointWork(status: Status, service: Service): OpenWork[] {
+  const { selector = {}, type, publishNotReadyAddresses } = service.spec;
+  if (Object.keys(selector).length === 0 || type === 'ExternalName' || publishNotReadyAddresses)
+    return [];
+  const listed = listSlices(readStoredServices(status.world.entities), service)
+    .flatMap(({ endpoints }) => endpoints ?? [])
+    .flatMap(({ conditions, targetRef }) => (conditions?.ready && targetRef?.name) || []);
+  const ready = status.pods
+    .filter((pod) => isReady(pod) && pod.metadata.namespace === service.metadata.namespace)
+    .filter(({ metadata }) => selectorMatches({ matchLabels: selector }, metadata.labels))
+    .map(({ metadata }) => metadata.name);
+  if (ready.toSorted().join() === [...new Set(listed)].sort().join()) return [];
+  const stored = new Set([...status.pods, ...status.terminatingPods].map((it) => it.metadata.name));
+  const count = listed.filter((name) => !stored.has(name)).length;
+  return [
+    {
+      stage: 'listed',
+      doer: 'endpointSlice',
+      causes: blameController(status, 'endpointSlice'),
+      describe: (cause) => say(count > 0 ? 'listsGone' : 'listOutdated', { cause, count }),
+    },
+  ];
+}
+
+function listRouteWork(status: Status): OpenWork[] {
+  const provider = getProvider(status);
+  // Not every cluster has its cloud route the pods' traffic.
+  if (!provider || (!provider.carriesTraffic && provider.routes.length === 0)) return [];
+  const routed = provider.routes.map(({ targetNode }) => targetNode);
+  const names = status.nodes.map(({ metadata }) => metadata.name);
+  const create = (node: string, isMissing: boolean): OpenWork => ({
+    stage: isMissing ? 'reached' : 'removed',
+    doer: 'route',
+    causes: [...blameController(status, 'route'), ...blameProvider(status, 'routes', isMissing)],
+    describe: (cause) => say(isMissing ? 'hasNoRoute' : 'routeStays', { cause, node }),
+  });
+  return [
+    ...status.nodes
+      .filter(({ metadata: { name } }) => !routed.includes(name) && !isMachineDeleted(status, name))
+      .flatMap((node) => {
+        const work = create(node.metadata.name, true);
+        const isDue = node.spec.podCIDR && !isUninitialized(node);
+        return isDue || work.causes.length > 0 ? work : [];
+      }),
+    ...routed.filter((name) => !names.includes(name)).map((name) => create(name, false)),
+  ];
+}
+
+function listBalancerWork(status: Status, service: Service): OpenWork[] {
+  const provider = getProvider(status);
+  if (provider === undefined) return [];
+  const { name, deletionTimestamp } = service.metadata;
+  const hosts = provider.loadBalancers.find((it) => it.service === getObjectKey(service))?.hosts;
+  const create = (key: 'balancerStays' | 'addressPending' | 'hostsOutdated'): OpenWork => ({
+    stage: deletionTimestamp ? 'removed' : 'reached',
+    doer: 'service',
+    causes: [
+      ...blameController(status, 'service'),
+      ...blameProvider(status, 'loadBalancers', !hosts && !deletionTimestamp),
+    ],
+    describe: (cause) => say(key, { cause, name }),
+  });
+  if (deletionTimestamp) return [create('balancerStays')];
+  if (!hasAddress(service)) return [create('addressPending')];
+  if (!hosts || !provider.carriesTraffic) return [];
+  const names = status.nodes.map(({ metadata }) => metadata.name);
+  const isOutdated =
+    hosts.some((host) => !names.includes(host)) ||
+    status.nodes.some((node) => !isUninitialized(node) && !hosts.includes(node.metadata.name));
+  return isOutdated ? [create('hostsOutdated')] : [];
+}

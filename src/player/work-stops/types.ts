@@ -1,0 +1,50 @@
+import type { ControllerId } from '../../actions/controllerSwitches';
+import type { Component } from '../captions/map/parts';
+import type { Sentence } from '../captions/sentences';
+
+/** The stages that a change passes, in order. */
+export const STAGES = [
+  'stored',
+  'replicaSet',
+  'pods',
+  'node',
+  'disk',
+  'ready',
+  'listed',
+  'reached',
+  'removed',
+] as const;
+
+export type Stage = (typeof STAGES)[number];
+
+export interface Cause {
+  /** Such as "the scheduler is off". */
+  readonly phrase: Sentence;
+  readonly component: Component;
+  /** The IDs that it has as a standing change. */
+  readonly changes: readonly string[];
+}
+
+/** The controller or component that does some work. `driver` is the CSI driver. */
+export type Doer = ControllerId | 'controller-manager' | 'driver';
+
+/** A difference between what the stored objects ask for, and what there is. */
+export interface OpenWork {
+  readonly stage: Stage;
+  /** Absent if there is nothing to wait for, even without a cause. */
+  readonly doer?: Doer | undefined;
+  /** What keeps it from being done. Without any, it only takes time. */
+  readonly causes: readonly Cause[];
+  /** More pods must come of it, so it will meet the obstacles of the later stages too. */
+  readonly needsPods?: boolean;
+  describe(cause: Sentence): Sentence;
+}
+
+export interface WorkStop extends Pick<OpenWork, 'stage' | 'doer' | 'causes'> {
+  /** The component to look at. */
+  readonly component: Component;
+  /** A whole sentence: the causes, and what stays undone. */
+  readonly reason: Sentence;
+  /** The IDs of the standing changes that cause it. */
+  readonly changes: readonly string[];
+}

@@ -1,0 +1,116 @@
+/** What a story waits for while there is work that nothing holds up, as after a repair. */
+
+import { CONTROLLERS, nameController } from '../../actions/controllerSwitches';
+import { SECOND } from '../../sim/base/kernel/time';
+import type { Micros } from '../../sim/base/kernel/types';
+import { listStates } from '../../sim/kube/contract/entities';
+import type { ControllerState, ControllersState } from '../../sim/kube/controller-runtime/types';
+import { type AttachmentStates, MAX_UNMOUNT_WAIT_MICROS } from '../../sim/nodes/storage/types';
+import { createCountdown } from '../captions/map/details';
+import { LABELS } from '../captions/map/labels';
+import { isAvailable, isNodeReady, type Status } from '../captions/map/status';
+import { NAMES } from '../captions/map/texts';
+import { awaitComponent } from '../captions/map/workloads';
+import type { Sentence } from '../captions/sentences';
+import type { Wait } from '../captions/story';
+import type { Teller } from '../captions/teller';
+import { findAwaitedDisk } from './disks';
+import { listDoers } from './findWorkStops';
+import { DRIVER_NAME, say, UNTIL_DETACH } from './texts';
+import type { Doer } from './types';
+
+const ATTACH_DETACH = 'persistentvolume-attach-detach-controller';
+/** After this long, no further retry is awaited, because it may fail again for an unknown reason. */
+const MAX_RETRYING_MICROS = 130 * SECOND;
+
+type Moment = Pick<Teller<unknown, Status>, 'status' | 'story' | 'now'>;
+
+function describeDoer(doer: Doer) {
+  const manager = 'controller-manager';
+  if (doer === 'driver')
+    return { manager, name: DRIVER_NAME, names: ['csi-provisioner', 'csi-attacher'] } as const;
+  if (doer === manager) return { manager, name: NAMES[manager], names: [] } as const;
+  return { ...CONTROLLERS[doer], name: nameController(doer) };
+}
+
+/** A Job may run for hours, so it is awaited only while its controller pauses after a failure. */
+function listAwaited(status: Status): Doer[] {
+  return listDoers(status, 'unhindered').filter(
+    (doer) =>
+      isAvailable(status, describeDoer(doer).manager) &&
+      ((doer !== 'job' && doer !== 'cronJob') || listRetries(status, doer).length > 0),
+  );
+}
+
+/** Short waits come first, so that fast-forwarding does not skip them. */
+export function sortByEnd(waits: readonly (Wait | null)[]): Wait[] {
+  return waits
+    .filter((wait) => wait !== null)
+    .sort((a, b) => (a.countdown?.until ?? 0) - (b.countdown?.until ?? 0));
+}
+
+export function findWorkWait(moment: Moment): Wait | null {
+  const waits = [...new Set(listAwaited(moment.status))].map(
+    (doer) =>
+      (doer === 'driver' ? findDetachWait(moment) : null) ??
+      findRetryWait(moment, doer) ??
+      awaitComponent(moment.status, describeDoer(doer).manager),
+  );
+  return sortByEnd(waits)[0] ?? null;
+}
+
+/** What a story says if it has to end before the work does. */
+export function describeAwaited(status: Status): Sentence | null {
+  const [doer] = listAwaited(status);
+  return doer ? say('stillWaits', { name: describeDoer(doer).name }) : null;
+}
+
+function listControllers({ world }: Status, names: readonly string[]): ControllerState[] {
+  return ['controllers', 'cloud', 'storage']
+    .flatMap((kind) => listStates<ControllersState>(world, kind))
+    .filter(({ status }) => status === 'running')
+    .flatMap(({ controllers }) => names.flatMap((name) => controllers.get(name) ?? []));
+}
+
+function listRetries(status: Status, doer: Doer): Micros[] {
+  return listControllers(status, describeDoer(doer).names).flatMap(({ queue }) =>
+    queue.delayed.filter(({ key }) => queue.failures.get(key)).map(({ at }) => at),
+  );
+}
+
+function findRetryWait({ status, story, now }: Moment, doer: Doer): Wait | null {
+  const [until] = listRetries(status, doer).sort((a, b) => a - b);
+  const isShown = story.shown.countdown?.until === until;
+  if (until === undefined || (now - story.touchedAt > MAX_RETRYING_MICROS && !isShown)) return null;
+  const { manager, name } = describeDoer(doer);
+  return {
+    kind: 'awaitRetry',
+    actor: manager,
+    sentence: say('awaitsRetry', { name }),
+    subjects: [manager],
+    countdown: createCountdown(LABELS.untilRetry, until),
+  };
+}
+
+/** A lost node cannot confirm that it has unmounted a disk, which is taken from it only after a timeout. */
+function findDetachWait({ status, now }: Moment): Wait | null {
+  const states = listControllers(status, [ATTACH_DETACH])[0]?.memory as
+    | AttachmentStates
+    | undefined;
+  for (const pod of status.pods) {
+    const disk = findAwaitedDisk(status, pod);
+    for (const [node, { isMounted, detachRequestedAt }] of states?.get(disk?.key ?? '')?.nodes ??
+      []) {
+      if (!isMounted || detachRequestedAt === null || isNodeReady(status, node)) continue;
+      const until = detachRequestedAt + MAX_UNMOUNT_WAIT_MICROS;
+      if (until <= now) continue;
+      return {
+        kind: 'awaitDetach',
+        sentence: say('awaitsDetach', { name: pod.metadata.name }),
+        subjects: ['controller-manager'],
+        countdown: createCountdown(UNTIL_DETACH, until),
+      };
+    }
+  }
+  return null;
+}

@@ -1,0 +1,196 @@
+/** The stages at which controllers make ReplicaSets, Jobs and pods. */
+
+import type { ControllerId } from '../../actions/controllerSwitches';
+import { sumBy } from '../../sim/base/kernel/lists';
+import { splitNewAndOldReplicaSets } from '../../sim/control-plane/controller-manager/controllers/deployment/revisions';
+import {
+  isActiveSet,
+  planNewReplicaSetScale,
+  planOldReplicaSetsScaleDown,
+} from '../../sim/control-plane/controller-manager/controllers/deployment/rollout';
+import { isConditionTrue, isReady } from '../../sim/kube/api/conditions';
+import type { BatchJob, CronJob } from '../../sim/kube/api/jobs';
+import { selectorMatches } from '../../sim/kube/api/labelSelectors';
+import type {
+  Deployment,
+  Pod,
+  ReplicaSet,
+  ReplicationController,
+  StatefulSet,
+} from '../../sim/kube/api/types';
+import type { Status } from '../captions/map/status';
+import { say as sayOfMap } from '../captions/map/texts';
+import type { Sentence } from '../captions/sentences';
+import { blameAdmission, blameController, blameNodes } from './causes';
+import { listLive, listObjects, listOwned } from './objects';
+import { say } from './texts';
+import type { OpenWork } from './types';
+
+interface Rollout {
+  readonly deployment: Deployment;
+  readonly sets: readonly ReplicaSet[];
+  readonly newest: ReplicaSet | null;
+  readonly old: readonly ReplicaSet[];
+  readonly oldPods: readonly Pod[];
+}
+
+export function listRollouts(status: Status): Rollout[] {
+  const all = listLive<ReplicaSet>(status, 'replicasets');
+  return listLive<Deployment>(status, 'deployments').map((deployment) => {
+    const sets = listOwned(all, deployment);
+    const { newest, old } = splitNewAndOldReplicaSets(deployment, sets);
+    const oldPods = old.flatMap((set) => listOwned(status.pods, set));
+    return { deployment, sets, newest, old, oldPods };
+  });
+}
+
+export function isRollingOut(status: Status): boolean {
+  return listRollouts(status).some(({ oldPods }) => oldPods.length > 0);
+}
+
+export function listWorkloadWork(status: Status): OpenWork[] {
+  return [
+    ...listRollouts(status).flatMap((rollout) => listDeploymentWork(status, rollout)),
+    ...listLive<ReplicaSet>(status, 'replicasets')
+      .filter(({ metadata }) => !metadata.ownerReferences?.length)
+      .flatMap((set) => compare(status, 'replicaSet', set, countPods(status, set))),
+    ...listLive<ReplicationController>(status, 'controllers').flatMap((set) =>
+      compare(status, 'replication', set, listOwned(status.pods, set).length),
+    ),
+    ...listLive<StatefulSet>(status, 'statefulsets').flatMap((set) => listOrdinalWork(status, set)),
+    ...listJobWork(status),
+    ...listAccountWork(status),
+  ];
+}
+
+function countPods({ pods }: Status, set: ReplicaSet): number {
+  return listOwned(pods, set).filter(({ metadata }) =>
+    selectorMatches(set.spec.selector, metadata.labels),
+  ).length;
+}
+
+function compare(
+  status: Status,
+  doer: ControllerId,
+  set: ReplicaSet | ReplicationController | StatefulSet,
+  has: number,
+): OpenWork[] {
+  const wants = set.spec.replicas;
+  if (has === wants) return [];
+  const needsPods = has < wants;
+  const causes = [
+    ...blameController(status, doer),
+    ...(needsPods ? blameAdmission(status, set) : []),
+  ];
+  const describe = (cause: Sentence) => say('countDiffers', { cause, kind: set.kind, wants, has });
+  return [{ stage: 'pods', doer, causes, needsPods, describe }];
+}
+
+/** Whether the Deployment controller would create or scale a ReplicaSet now. */
+function isStepDue({ deployment, sets, newest, old, oldPods }: Rollout): boolean {
+  const { paused, strategy, replicas } = deployment.spec;
+  if (paused) return false;
+  if (strategy.type === 'Recreate')
+    return old.some(isActiveSet) || (oldPods.length === 0 && newest?.spec.replicas !== replicas);
+  return (
+    newest === null ||
+    planNewReplicaSetScale(deployment, sets, newest) !== null ||
+    planOldReplicaSetsScaleDown(deployment, old, newest).length > 0
+  );
+}
+
+function listDeploymentWork(status: Status, rollout: Rollout): OpenWork[] {
+  const { deployment, sets, newest, old, oldPods } = rollout;
+  const wants = deployment.spec.replicas;
+  const has = sumBy(sets, (set) => countPods(status, set));
+  const isRolling = oldPods.length > 0 || old.some(isActiveSet);
+  if (!isRolling && has === wants) return [];
+  const describeCount = (cause: Sentence): Sentence =>
+    has === status.pods.length
+      ? sayOfMap('uncorrected', { cause, wants, has })
+      : say('countDiffers', { cause, kind: 'Deployment', wants, has });
+  const work = sets.flatMap((set) => {
+    const counts = { wants: set.spec.replicas, has: countPods(status, set) };
+    const describe = (cause: Sentence): Sentence =>
+      isRolling ? say('rolloutWaits', { cause, ...counts }) : describeCount(cause);
+    return compare(status, 'replicaSet', set, counts.has).map((item) => ({ ...item, describe }));
+  });
+  if (!isStepDue(rollout)) return work;
+  const causes = blameController(status, 'deployment');
+  const needsPods = has - oldPods.length < wants;
+  work.push({
+    stage: 'replicaSet',
+    doer: 'deployment',
+    causes,
+    needsPods,
+    describe: (cause) =>
+      isRolling || !newest ? say('noSetFollows', { cause }) : describeCount(cause),
+  });
+  if (causes.length > 0 && needsPods)
+    work.push({
+      stage: 'pods',
+      causes: [
+        ...blameController(status, 'replicaSet'),
+        ...blameAdmission(status, deployment),
+      ].filter(({ phrase }) => causes.every((cause) => cause.phrase.en !== phrase.en)),
+      describe: (cause) => say('wouldNotCreate', { cause }),
+    });
+  return work;
+}
+
+/** A StatefulSet cannot use a name again while its pod is stored, and starts its pods in order. */
+function listOrdinalWork(status: Status, set: StatefulSet): OpenWork[] {
+  const [pods, ending] = [listOwned(status.pods, set), listOwned(status.terminatingPods, set)];
+  if (ending.length > 0)
+    return ending.map(({ metadata: { name }, spec }) => ({
+      stage: 'pods',
+      causes: blameNodes(status, [spec.nodeName]),
+      describe: (cause) => say('ordinalStuck', { cause, name }),
+    }));
+  const hasTurn = set.spec.podManagementPolicy === 'Parallel' || pods.every(isReady);
+  return hasTurn ? compare(status, 'statefulSet', set, pods.length) : [];
+}
+
+function listJobWork(status: Status): OpenWork[] {
+  const jobs = listLive<BatchJob>(status, 'jobs');
+  const isOpen = (job: BatchJob): boolean =>
+    !['Complete', 'Failed', 'Suspended'].some((end) =>
+      isConditionTrue(job.status?.conditions, end),
+    );
+  const work = jobs.filter(isOpen).map((job): OpenWork => {
+    const needsPods = listOwned(listObjects(status, 'pods'), job).length === 0;
+    return {
+      stage: 'pods',
+      doer: 'job',
+      causes: [
+        ...blameController(status, 'job'),
+        ...(needsPods ? blameAdmission(status, job) : []),
+      ],
+      describe: (cause) => say('jobOpen', { cause }),
+    };
+  });
+  const schedules = listLive<CronJob>(status, 'cronjobs').filter(({ spec }) => !spec.suspend);
+  if (schedules.length > 0)
+    work.push({
+      stage: 'pods',
+      // Only the first run is worth waiting for.
+      doer: schedules.some((it) => listOwned(jobs, it).length === 0) ? 'cronJob' : undefined,
+      causes: blameController(status, 'cronJob'),
+      describe: (cause) => say('noJobFollows', { cause }),
+    });
+  return work;
+}
+
+function listAccountWork(status: Status): OpenWork[] {
+  const served = listObjects(status, 'serviceaccounts')
+    .filter(({ metadata }) => metadata.name === 'default')
+    .map(({ metadata }) => metadata.namespace);
+  return listLive(status, 'namespaces')
+    .filter(({ metadata: { name } }) => !name.startsWith('kube-') && !served.includes(name))
+    .map(({ metadata: { name } }) => ({
+      stage: 'pods',
+      doer: 'serviceAccount',
+      causes: blameController(status, 'serviceAccount'),
+      describe: (cause) => say('noAccount', { cause, name }),
+    }));
+}
