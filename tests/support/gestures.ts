@@ -83,7 +83,7 @@ function playStory(
 }
 
 /** An action that adds an entity to the first world, such as a client, needs a new run. */
-function branch(history: History, input: RunInput, at: number): History {
+export function branch(history: History, input: RunInput, at: number): History {
   const getKey = ({ scenario, actions }: RunInput) =>
     getLateJoinersKey(
       scenario.cluster,

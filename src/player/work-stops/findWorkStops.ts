@@ -50,7 +50,7 @@ export function listDoers(status: Status, among: 'all' | 'unhindered'): Doer[] {
 }
 
 function createStop(work: OpenWork, causes: readonly Cause[]): WorkStop[] {
- const { stage, doer } = work;
+  const { stage, doer } = work;
   const component = causes[0]?.component;
   if (component === undefined) return [];
   const changes = causes.flatMap((cause) => cause.changes);

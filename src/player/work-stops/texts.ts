@@ -61,6 +61,10 @@ export const say = defineSentences('workStops', 'ink', {
     en: '{cause}, so the rollout stops: a ReplicaSet wants {wants} and has {has}.',
     ko: '{cause} 롤아웃이 멈춰요. 레플리카셋이 의도한 파드는 {wants}개인데 현재 {has}개예요.',
   },
+  rolloutHalts: {
+    en: '{cause}, so the rollout stops midway.',
+    ko: '{cause} 롤아웃이 도중에 멈춰요.',
+  },
   countDiffers: {
     en: '{cause}, so the {kind} wants {wants} and has {has}.',
     ko: '{cause} {kind}의 파드가 {wants}개가 되지 못하고 {has}개 그대로예요.',

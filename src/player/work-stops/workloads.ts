@@ -109,12 +109,21 @@ function listDeploymentWork(status: Status, rollout: Rollout): OpenWork[] {
     has === status.pods.length
       ? sayOfMap('uncorrected', { cause, wants, has })
       : say('countDiffers', { cause, kind: 'Deployment', wants, has });
-  const work = sets.flatMap((set) => {
+  const work: OpenWork[] = sets.flatMap((set) => {
     const counts = { wants: set.spec.replicas, has: countPods(status, set) };
     const describe = (cause: Sentence): Sentence =>
       isRolling ? say('rolloutWaits', { cause, ...counts }) : describeCount(cause);
     return compare(status, 'replicaSet', set, counts.has).map((item) => ({ ...item, describe }));
   });
+  // A rollout takes its next step only when the new ReplicaSet's status counts the new pod.
+  const ready = newest ? listOwned(status.pods, newest).filter(isReady).length : 0;
+  if (isRolling && work.length === 0 && ready > (newest?.status.availableReplicas ?? 0))
+    work.push({
+      stage: 'pods',
+      doer: 'replicaSet',
+      causes: blameController(status, 'replicaSet'),
+      describe: (cause) => say('rolloutHalts', { cause }),
+    });
   if (!isStepDue(rollout)) return work;
   const causes = blameController(status, 'deployment');
   const needsPods = has - oldPods.length < wants;

@@ -57,10 +57,10 @@ const ANSWERS = {
   'mongodb-primary':
     /still acts as the primary.*MongoDB saves 11.*only n1 has it.*MongoDB rolls back 11 on n1\. That write had an OK, and is lost/,
   'no-permission': /No role lets Bob.*403.*RoleBinding gives Bob.*4 pods are Ready/,
-  'controller-left-out': /wants 1 and has 0, and nothing follows\.$/,
+  'controller-left-out': /wants 1 and has 0\.$/,
   'wrong-token': /does not know this token, and answers 401\. Nothing reaches etcd\.$/,
   'over-quota':
-    /etcd stores it.*passes the same gates.*403 goes to the controller.*wants 4 and has 3: the quota rejects/,
+    /etcd stores it.*passes the same gates.*403 goes to the controller.*quota allows no more pods, so the pod count stays at 3 instead of 4/,
   'add-machine': /initializes the nodes.*node-d had no route.*node-d is a Node with a route/,
   'delete-machine':
     /no machine for node-b.*Node no longer exists.*creates a pod.*has forgotten node-b/,

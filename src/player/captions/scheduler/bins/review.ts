@@ -27,6 +27,8 @@ import { say } from './texts';
 
 /** A wait without a timer is given up after this time, which outlasts a pod's grace period. */
 const MAX_UNTIMED_WAIT_MICROS = 40 * SECOND;
+/** Outlasts the longest pause between two attempts to attach a disk. */
+const MAX_WORK_WAIT_MICROS = 130 * SECOND;
 const MAX_STORY_MICROS = 900 * SECOND;
 export const QUIET_MICROS = 0.4 * SECOND;
 /** The speed of a wait that has turned out not to be short. */
@@ -67,7 +69,9 @@ export function findWait(teller: BinsTeller): Wait | null {
   forgetOutdatedAttempt(teller);
   const work = canChange ? findWorkWait(teller) : null;
   const awaited = sortByEnd([work, canChange ? findNodeWait(status) : null]).find(
-    ({ countdown }) => countdown || mayKeepWaiting,
+    (wait) =>
+      wait.countdown ||
+      (wait === work ? getWaitedTime(teller) < MAX_WORK_WAIT_MICROS : mayKeepWaiting),
   );
   if (canChange && isUsersVerdictBehind(teller))
     return { ...keepWaiting(teller), speed: FAST_SPEED };
@@ -103,7 +107,7 @@ function listFinalAnswers({ memory, status, story }: BinsTeller): Sentence[] {
   const hasLeftWork =
     awaited && (story.phase === 'telling' || story.claim?.key === awaited.claim.key);
   return [
-    ...answers,
+    ...answers.filter(({ en }) => untold.every(({ reason }) => reason.en !== en)),
     ...(hasLeftWork ? [awaited] : []),
     ...describeStops(untold, memory.knownStops).map(({ sentence }) => sentence),
   ];

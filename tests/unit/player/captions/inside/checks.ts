@@ -1,36 +1,16 @@
 /** What a reader understands by the sentences inside the API server, the controllers and the cloud. */
 
 import type { ClaimContext, PictureAdapter } from '../../../../support/claims';
+import { readObjectFacts } from '../../work-stops/checks';
 import { MAP_CHECKS } from '../map/checks';
-import { ELECTED, readFacts, toTargets } from '../map/facts';
+import { ELECTED, toTargets } from '../map/facts';
 
 const SINCE_START = -1e4;
-const CONTROLLER_FLAGS = {
-  Deployment: 'deployment',
-  ReplicaSet: 'replicaset',
-  garbage: 'garbage-collector',
-  EndpointSlice: 'endpointslice',
-  CronJob: 'cronjob',
-  Job: 'job',
-  StatefulSet: 'statefulset',
-  replication: 'replicationcontroller',
-  'PV binder': 'persistentvolume-binder',
-  'PV protection': 'persistentvolume-protection',
-  Namespace: 'namespace',
-  ServiceAccount: 'serviceaccount',
-  node: 'node-lifecycle',
-  service: 'service-lb',
-  'cloud node': 'cloud-node',
-  route: 'node-route',
-};
-
 function read(context: ClaimContext) {
-  const f = readFacts(context);
+  const f = readObjectFacts(context);
   const { history, caption } = context;
   const event = history.event(caption.eventCount - 1);
-  const provider = f.readState('provider/cloud');
   const server = f.readState('apiserver/apiserver');
-  const get = (id: string) => f.views.find((view) => view.id === id);
   const findRequest = (id: string) => {
     for (let i = caption.eventCount - 1; i >= 0; i -= 1)
       if (history.event(i)?.body.type === 'ApiRequest' && history.event(i).body.id === id)
@@ -45,15 +25,10 @@ function read(context: ClaimContext) {
   const accepted = f.listNotes('replied', 0).filter(({ code }) => code < 300);
   return {
     ...f,
-    provider,
     server,
-    get,
     reply,
     flags: server.machine.flags,
     getRequest: () => findRequest(id ?? reply.request),
-    list: (start: string) => f.views.filter((view) => view.id?.startsWith(start)),
-    has: (key: string) => f.views.some(({ ids }) => ids?.includes(key)),
-    shop: f.pods.filter(({ owner }) => owner.startsWith('replicaset/')),
     /** Whether the API server has just accepted such a write from this account. */
     wrote: (account: string, method: string, path: RegExp) =>
       accepted.some(
@@ -65,17 +40,6 @@ function read(context: ClaimContext) {
     answered: (call: string, code = 200) =>
       event.body.call?.startsWith(call) && event.body.code === code,
     said: event.body.said,
-    isLeftOut(name) {
-      const title = name.en.replace(/^the | (controller|collector)$/g, '');
-      const lines = ['controllers/controller-manager', 'cloud/cloud-controller-manager'].map(
-        (it) => f.readState(it).line.controllers,
-      );
-      return lines.join().split(',').includes(`-${CONTROLLER_FLAGS[title]}-controller`);
-    },
-    getMachine: (node) => provider.machines.find(({ name }) => name === node),
-    hasRoute: (node) => provider.routes.some(({ targetNode }) => targetNode === node),
-    getBalancer: (name) =>
-      provider.loadBalancers.find(({ service }) => service === `default/${name}`),
   };
 }
 
@@ -175,11 +139,6 @@ const GATES: Record<string, Check> = {
           /(rolebindings|limitranges|resourcequotas)/.test(path) && method !== 'GET' && code < 300,
       ),
   restarted: (_, f) => f.server.isServing && f.actions.some((action) => action.do === 'flags'),
-  quotaHolds: ({ wants, has }, f) =>
-    wants === f.replicas &&
-    has === f.shop.length &&
-    f.has('resourcequota/default/few-pods') &&
-    f.pods.length >= 3,
 };
 
 const OBJECTS: Record<string, Check> = {
@@ -225,40 +184,7 @@ const OBJECTS: Record<string, Check> = {
   collectsOrphan: (_, f) =>
     f.wrote('pod-garbage', 'PATCH', /pods/) &&
     f.provider.machines.some(({ state }) => state === 'deleted'),
-  leftOut: ({ name }, f) => f.isLeftOut(name),
   notMissed: ({ names }, f) => names.every(f.isLeftOut) && ELECTED.some(f.leads),
-  noSetFollows: (_, f) => {
-    const { image, wanted } = f.get('deployment/default/shop');
-    return !f.list('replicaset/').some((set) => set.image === image && set.wanted === wanted);
-  },
-  countDiffers: ({ wants, has }, f) =>
-    wants !== has &&
-    f.views.some(
-      ({ id, wanted }) =>
-        wanted === wants &&
-        [f.pods, f.allPods].some((pods) => pods.filter(({ owner }) => owner === id).length === has),
-    ),
-  noJobFollows: (_, f) =>
-    f.list('cronjob/').length > 0 && f.list('job/default/backup').length === 0,
-  jobOpen: (_, f) => f.list('job/').some(({ isInTheWay }) => isInTheWay),
-  orphansStay: (_, f) => f.views.some(({ owner }) => owner && !f.get(owner)),
-  listsGone: ({ count }, f) =>
-    f.get('service/default/shop').endpoints.filter((id) => !f.get(id)).length === count,
-  listOutdated: (_, f) =>
-    f.pods
-      .filter(({ isReady, labels }) => isReady && labels.app === 'shop')
-      .map(({ id }) => id)
-      .sort()
-      .join() !== f.get('service/default/shop').endpoints.toSorted().join(),
-  staysPending: ({ name }, f) => f.get(`persistentvolumeclaim/default/${name}`).gist === 'Pending',
-  staysTerminating: ({ name }, f) =>
-    f.views.some((view) => view.name === name && view.gist === 'Terminating'),
-  noAccount: ({ name }, f) =>
-    f.get(`namespace/${name}`) && !f.has(`serviceaccount/${name}/default`),
-  staysReady: ({ node }, f) => f.isReady(node) && !f.works(node),
-  rolloutStalls: ({ count }, f) =>
-    f.shop.some(({ printedStatus }) => /ErrImagePull|ImagePullBackOff/.test(printedStatus)) &&
-    f.shop.filter(({ isReady }) => isReady).length === count,
   rolledOut: ({ count, image }, f) =>
     f.shop.length === count && f.shop.every((pod) => pod.isReady && pod.image === image),
   setReplaced: ({ count }, f) =>
@@ -269,11 +195,6 @@ const OBJECTS: Record<string, Check> = {
   runsOn: (_, f) =>
     f.pods.some(({ name, owner, labels }) => name.startsWith('shop') && !owner && !labels.app),
   jobDone: (_, f) => f.list('job/').some(({ gist }) => gist === '1/1'),
-  volumeHeld: ({ name }, f) =>
-    f.get(`persistentvolume/${name}`).gist === 'Terminating' &&
-    f.get('persistentvolumeclaim/default/data').gist === 'Bound',
-  ordinalStuck: ({ name }, f) =>
-    f.get(`pod/default/${name}`).isEnding && f.isOff(f.get(`pod/default/${name}`).node),
 };
 
 const PROVIDER: Record<string, Check> = {
@@ -299,29 +220,9 @@ const PROVIDER: Record<string, Check> = {
   diskCreated: (_, f) => f.answered('CreateVolume') && f.provider.volumes.length > 0,
   diskAttached: ({ node }, f) => f.provider.volumes.some(({ attachedTo }) => attachedTo === node),
   diskDetached: (_, f) => f.provider.volumes.some(({ attachedTo }) => attachedTo === ''),
-  driver: (_, f) => f.answered('', 503),
   cannotLearn: ({ node }, f) => f.answered('InstanceExists', 503) && !f.isReady(node),
   unavailable: (_, f) => f.answered('', 503),
-  stalls: ({ cause, undone }) => cause && undone,
-  hasOutage: (_, f) => f.provider.terms.outage,
-  nodeStays: ({ node }, f) => f.get(`node/${node}`) && f.getMachine(node).state === 'deleted',
-  staysUninitialized: ({ node }, f) =>
-    f.get(`node/${node}`).taints.join().includes('uninitialized'),
-  hasNoRoute: ({ node }, f) => f.get(`node/${node}`) && !f.hasRoute(node),
-  routeStays: ({ node }, f) => f.hasRoute(node) && !f.get(`node/${node}`),
-  staysPending: ({ name }, f) => f.get(`service/default/${name}`).gist === '<pending>',
-  balancerStays: ({ name }, f) =>
-    f.get(`service/default/${name}`) &&
-    f.actions.some(({ object }) => object === `service/${name}`),
-  hostsOutdated: ({ name }, f) =>
-    f.getBalancer(name).hosts.toSorted().join() !==
-    f
-      .list('node/')
-      .map((node) => node.name)
-      .join(),
-  awaitsDisk: ({ name }, f) => f.get(`pod/default/${name}`).phase === 'Pending',
   outageUnnoticed: (_, f) => f.provider.terms.outage,
-  noEntrance: (_, f) => !f.getBalancer('shop') && !f.get('service/default/shop'),
   machineGone: ({ node }, f) => !f.get(`node/${node}`),
   machineJoined: ({ node }, f) =>
     f.get(`node/${node}`) && f.hasRoute(node) && f.getMachine(node).state === 'running',
@@ -333,8 +234,6 @@ const compares =
   (reason: string): Check =>
   ({ wants, has, count }, f) =>
     f.listNotes(reason, -1).length > 0 && count === Math.abs(wants - has);
-const isUnreachable: Check = (_, f) =>
-  f.flags['bind-address'] === '127.0.0.1' || !f.flags['tls-cert-file'];
 
 /** The map's own checks take every pod for one of the shop's, and every fault for a switch or a cut. */
 const WIDER: Record<string, Check> = {
@@ -352,12 +251,11 @@ const WIDER: Record<string, Check> = {
   noRoom: ({ count }, f) => count === f.unboundPods.length,
   isLeftOut: ({ name }, f) => f.isLeftOut(name),
   quotaFull: (_, f) => f.has('resourcequota/default/few-pods') && f.pods.length >= 3,
-  uninitialized: (_, f) =>
-    f.list('node/').some(({ taints }) => taints.join().includes('uninitialized')),
   failedBecause: (_, f) => !f.canStore && f.commands.some(({ failed }) => failed),
   nodeInitialized: (_, f) => f.listNotes('nodeInitialized', 0).length > 0,
   bound: ({ node }, f) => f.listNotes('bound', 0)[0].node === node,
-  apiUnreachable: isUnreachable,
+  apiLoopback: (_, f) => f.flags['bind-address'] === '127.0.0.1',
+  apiUntrusted: (_, f) => !f.flags['tls-cert-file'],
   youDid: (_, f) => f.touch,
   isOff: ({ name }, f) => toTargets(name).every(f.isOff),
   machineMissing: ({ node }, f) => f.getMachine(node).state === 'deleted',

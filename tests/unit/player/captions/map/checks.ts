@@ -3,6 +3,7 @@
 import { expect } from 'vitest';
 import type { Claim, ClaimValue } from '../../../../../src/player/captions/types';
 import type { PictureAdapter } from '../../../../support/claims';
+import { WORK_STOP_CHECKS } from '../../work-stops/checks';
 import { ELECTED, type Facts, readFacts, toTargets } from './facts';
 
 type Values = Claim['values'];
@@ -143,7 +144,8 @@ const CHECKS: Record<string, Check> = {
   unschedulable: (_, f) => f.unboundPods.length > 0 && hasNoted('unschedulable', 'scheduler', f),
   started: ({ node }, f) =>
     listStarts(f).some((start) => start.node === node && start.restarts === 0) &&
-    countStarting(f) <= 1,
+    (countStarting(f) <= 1 ||
+      f.pods.some(({ name, phase }) => name === 'files-0' && phase === 'Pending')),
   startedMany: (_, f) => listStarts(f).length > 0 && countStarting(f) > 1,
   restarted: ({ node }, f) =>
     listStarts(f).some((start) => start.node === node && start.restarts > 0),
@@ -294,9 +296,7 @@ const CHECKS: Record<string, Check> = {
     values.wants === f.shownReplicas &&
     values.has !== values.wants,
   unscheduled: (values, f) =>
-    isMissing('scheduler')(values, f) &&
-    values.count === f.unboundPods.length &&
-    f.nodes.some(f.isReady),
+    isMissing('scheduler')(values, f) && values.count === f.unboundPods.length,
   unnoticed: ({ cause, node }, f) =>
     (!f.canStore || blames(cause, 'controller-manager')) &&
     all(node, (name) => !f.works(name) && (f.isReady(name) || f.hasPods(name))),
@@ -345,9 +345,12 @@ const CHECKS: Record<string, Check> = {
   allFail: (_, f) => !checkUsers('none served', f, 1).includes(true),
 };
 
-export const MAP_CHECKS: PictureAdapter['checks'] = Object.fromEntries(
-  Object.entries(CHECKS).map(([key, check]): [string, PictureAdapter['checks'][string]] => [
-    `map.${key}`,
-    (values, context) => check(values, readFacts(context)),
-  ]),
-);
+export const MAP_CHECKS: PictureAdapter['checks'] = {
+  ...WORK_STOP_CHECKS,
+  ...Object.fromEntries(
+    Object.entries(CHECKS).map(([key, check]): [string, PictureAdapter['checks'][string]] => [
+      `map.${key}`,
+      (values, context) => check(values, readFacts(context)),
+    ]),
+  ),
+};

@@ -10,11 +10,11 @@ import { MAP_CHECKS } from './checks';
 import { drawMap, ELECTED, readFacts } from './facts';
 
 const POD_COUNTS =
-  'ready|podsReady|replaced|readyElsewhere|backInTime|neverApplied|noPods|noPodsThere|uncorrected|unscheduled|pending|noRoom|partlyReady';
+  'ready|podsReady|replaced|readyElsewhere|backInTime|neverApplied|noPods|noPodsThere|uncorrected|unscheduled|pending|noRoom|partlyReady|findsNoNode|allNodesOff|allNodesCut|stuck|unnoticed';
 const ABSENCES: Record<string, string> = {
-  'controller-manager': 'noManager|uncorrected|unnoticed',
+  'controller-manager': 'noManager|uncorrected|unnoticed|keepsTaint|listsGone|listOutdated',
   scheduler: 'noScheduler|unscheduled',
-  'cloud-controller-manager': 'noCloud',
+  'cloud-controller-manager': 'noCloud|keepsTaint',
 };
 
 export const clusterPicture: PictureAdapter = {
@@ -34,7 +34,7 @@ export const clusterPicture: PictureAdapter = {
     const facts = readFacts({ history, at, world: history.worldAt(eventCount) });
     const told = JSON.stringify(story.map(({ claim }) => claim));
     const expectTold = (keys: string) =>
-      expect(new RegExp(`"map\\.(${keys})"`).test(told), keys).toBe(true);
+      expect(new RegExp(`"(map|workStops)\\.(${keys})"`).test(told), keys).toBe(true);
     const { target, from, object } = Object(touch.action);
     const part: string = target ?? from;
     if ([...facts.nodes, ...ELECTED, 'etcd', 'apiserver'].every(facts.isOff))
@@ -55,7 +55,7 @@ export const clusterPicture: PictureAdapter = {
     else if (!facts.works(part)) expectTold(String(ABSENCES[part]));
     else if (facts.nodes.includes(part)) {
       const isSettled = facts.pods.length > 0 && facts.readyPods.length === facts.pods.length;
-      expectTold(isSettled && !facts.hasPods(part) ? 'staysEmpty' : POD_COUNTS);
+      expectTold(isSettled && !facts.hasPods(part) ? 'staysEmpty|keepsTaint' : POD_COUNTS);
     } else expect(ELECTED.filter(facts.works).every(facts.leads), 'all lead again').toBe(true);
   },
 };

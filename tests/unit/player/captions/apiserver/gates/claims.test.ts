@@ -81,12 +81,12 @@ testPicture(GATES, [
   [
     'the server listens on loopback',
     [22, 'flag/bind-address/1'],
-    /clients cannot connect.*Users are served\.$/,
+    /only on loopback.*Users are served\.$/,
   ],
   [
     'its certificate is self-signed',
     [22, 'flag/tls-cert-file/1', 24, 'send/you/pod'],
-    /gets no answer.*clients cannot connect/,
+    /gets no answer.*certificate is self-signed/,
   ],
   [
     'the server is off',

@@ -13,7 +13,7 @@ testPicture(PROVIDER, [
   [
     'the shop’s Service is deleted',
     [22, 'remove/service/default/shop'],
-    /load balancer of shop deleted.*no way in\.$/,
+    /load balancer of shop deleted.*no way in\. No user is served\.$/,
   ],
   [
     'a machine is deleted in an outage',
@@ -24,7 +24,7 @@ testPicture(PROVIDER, [
   [
     'the manager is off, and comes back',
     [22, 'power/cloud', 23, 'add-machine', 24, 'add-service', 50, 'power/cloud'],
-    /keeps the taint uninitialized.*stays <pending>.*initializes the nodes.*load balancer for outlet/,
+    /stays <pending>.*keeps the taint uninitialized.*initializes the nodes.*load balancer for outlet/,
   ],
   [
     'a pod moves with its disk',
@@ -34,7 +34,7 @@ testPicture(PROVIDER, [
   [
     'without the service controller',
     [22, 'leave/service', 45, 'add-service'],
-    /service controller is left out, so the address of outlet stays <pending>\.$/,
+    /service controller is left out, so the address of outlet stays <pending>\. Users are served\.$/,
   ],
   [
     'without the node controllers',
@@ -44,6 +44,6 @@ testPicture(PROVIDER, [
   [
     'without the route controller',
     [22, 'leave/route', 45, 'add-machine', ...PLUS],
-    /Some requests fail.*node-d has no route/,
+    /node-d has no route.*Some requests fail/,
   ],
 ]);

@@ -14,32 +14,37 @@ const CONTROLLERS: readonly (readonly [string, unknown[], RegExp, RegExp])[] = [
     'deployment',
     [22, 'release/'],
     /Deployment controller finds no ReplicaSet.*scales a ReplicaSet from 3 to 2.*3 pods run nginx:1.28\.$/,
-    /no ReplicaSet follows the Deployment\.$/,
+    /no ReplicaSet follows the Deployment\. Users are served\.$/,
   ],
   [
     'replicaSet',
     [22, 'release/'],
     /ReplicaSet controller wants 1 and has 0/,
-    /creates one.*wants 1 and has 0, and nothing follows\.$/,
+    /creates one.*wants 1 and has 0\.$/,
   ],
-  ['endpointSlice', [22, 'increase/'], /now lists 4 Ready pods/, /list of pods is out of date\.$/],
+  [
+    'endpointSlice',
+    [22, 'increase/'],
+    /now lists 4 Ready pods/,
+    /list of pods is out of date\. Users are served\.$/,
+  ],
   [
     'garbageCollector',
     [22, 'remove/deployment'],
     /garbage collector deletes.*none is left\.$/,
-    /objects whose owner is gone stay\.$/,
+    /objects whose owner is gone stay\. Users are served\.$/,
   ],
   [
     'job',
     [22, 'tray/job'],
     /Job controller creates one.*Job is complete/,
-    /never becomes complete\.$/,
+    /never becomes complete\. Users are served\.$/,
   ],
   [
     'cronJob',
     [22, 'tray/cronJob'],
     /next full minute.*creates a Job.*Job is complete/,
-    /no Job starts\.$/,
+    /no Job starts\. Users are served\.$/,
   ],
   ['statefulSet', [22, 'tray/statefulSet'], /creates db-0.*creates db-1/, /wants 2 and has 0/],
   [
@@ -48,12 +53,12 @@ const CONTROLLERS: readonly (readonly [string, unknown[], RegExp, RegExp])[] = [
     /replication controller creates the pods/,
     /wants 2 and has 0/,
   ],
-  ['binder', [22, 'tray/claim'], /binds the two/, /claim data stays Pending\.$/],
+  ['binder', [22, 'tray/claim'], /binds the two/, /claim data stays Pending\. Users are served\.$/],
   [
     'protection',
     [22, 'tray/claim', 26, 'remove/persistentvolume/', 31, 'remove/persistentvolumeclaim/'],
     /finalizer holds it.*lets the deleted volume go/,
-    /spare stays Terminating\.$/,
+    /spare stays Terminating\. Users are served\.$/,
   ],
   [
     'serviceAccount',
@@ -65,7 +70,7 @@ const CONTROLLERS: readonly (readonly [string, unknown[], RegExp, RegExp])[] = [
     'namespace',
     [22, 'tray/namespace', 24, 'remove/namespace/'],
     /lets the namespace go/,
-    /team stays Terminating\.$/,
+    /team stays Terminating\. Users are served\.$/,
   ],
   ['node', [22, 'power/node-b'], /marks node-b NotReady/, /node-b still counts as Ready/],
 ];
@@ -88,7 +93,7 @@ testPicture(OBJECTS, [
   [
     'no controller updates the Service',
     [22, 'leave/endpointSlice', 45, 'release/'],
-    /No user is served.*sends users to 3 pods that are gone\.$/,
+    /still lists 3 deleted pods\. No user is served\.$/,
   ],
   [
     'a pod that cannot start is not counted as new',

@@ -253,8 +253,6 @@ const CHECKS: Record<string, Check> = {
 
   pending: fitsNowhere,
   stillPending: fitsNowhere,
-  untried: ({ count }, { scheduler, pods }) =>
-    scheduler.status !== 'running' && pods.filter(({ spec }) => !spec.nodeName).length === count,
   cpuRemedy: checkRemedy('cpu'),
   memoryRemedy: checkRemedy('memory'),
   zoneSkewRemedy: checkRemedy('zoneSkew'),
