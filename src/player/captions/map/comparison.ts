@@ -75,6 +75,9 @@ export function tellComparison(teller: MapTeller): void {
   const has = hasTooFew && shown < wants ? shown : pods.filter((pod) => live.has(pod)).length;
   const isOutdated = hasTooFew ? has >= wants : has <= wants;
   const count = Math.abs(isOutdated ? note.data.wants - note.data.has : wants - has);
+  // A quota may reject the pods.
+  const creation =
+    listStored(teller.status.world, 'resourcequotas').length > 0 ? 'asksForPods' : 'tooFew';
   const subjects = ['controller-manager', 'apiserver'];
   const details = {
     controller,
@@ -88,7 +91,7 @@ export function tellComparison(teller: MapTeller): void {
     kind: 'compare',
     sentence: isOutdated
       ? say(hasTooFew ? 'createsLate' : 'deletesLate')
-      : say(hasTooFew ? 'tooFew' : 'tooMany', { wants, has, count }),
+      : say(hasTooFew ? creation : 'tooMany', { wants, has, count }),
     subjects,
     details: {
       ...details,

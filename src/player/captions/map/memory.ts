@@ -22,6 +22,8 @@ export interface MapMemory {
   /** The reasons for which work had stopped before the touch. They are not told again. */
   readonly knownStops: readonly string[];
   readonly wasRollingOut: boolean;
+  /** When the story last counted down to a retry or a forced detach. */
+  readonly countedAt: Micros;
   /** The story has ended before the work did. */
   readonly hasLeftWork: boolean;
   /** What the sentence at rest says about the users. */
@@ -62,6 +64,7 @@ export const INITIAL_MEMORY: MapMemory = {
   stagesBeforeTouch: [],
   knownStops: [],
   wasRollingOut: false,
+  countedAt: 0,
   hasLeftWork: false,
   usersAtRest: null,
   restartsBy: 0,

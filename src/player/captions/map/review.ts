@@ -111,7 +111,7 @@ function listUsersPath({ status }: MapTeller): string[] {
 /** Returns what to wait for. Short waits come first, so that fast-forwarding does not skip them. */
 function findAwaited(teller: MapTeller): Wait | null {
   const { status, story, memory, event } = teller;
-  const waited = event.at - story.toldAt;
+  const waited = event.at - Math.max(story.toldAt, memory.countedAt);
   const users: Wait | null = hasUsers(status)
     ? { kind: 'watchUsers', subjects: [...story.subjects, 'users', 'service'] }
     : null;
@@ -177,6 +177,7 @@ export function findWait(teller: MapTeller): Wait | null {
   if (wait === null) return null;
   const { kind, countdown, sentence, details } = wait;
   const waited = now - story.toldAt;
+  if (kind === 'awaitRetry' || kind === 'awaitDetach') teller.remember({ countedAt: now });
   if (kind === 'awaitRestart' && countdown)
     teller.remember({ restartsBy: countdown.until + RESTART_SLACK_MICROS });
   const isLong = (countdown ? countdown.until - now : waited) >= SHORT_WAIT_MICROS;

@@ -64,6 +64,11 @@ export const say = defineSentences('map', 'ink', {
     en: 'The ReplicaSet controller wants {wants} and has {has}, so it creates [a pod|{count} pods].',
     ko: '의도한 파드는 {wants}개인데 현재 {has}개라서 레플리카셋 컨트롤러가 {count}개를 만들어요.',
   },
+  asksForPods: {
+    actor: 'controller-manager',
+    en: 'The ReplicaSet controller wants {wants} and has {has}, so it asks the API server for [a pod|{count} pods].',
+    ko: '의도한 파드는 {wants}개인데 현재 {has}개라서 레플리카셋 컨트롤러가 API 서버에 {count}개를 요청해요.',
+  },
   tooMany: {
     actor: 'controller-manager',
     en: 'The ReplicaSet controller wants {wants} and has {has}, so it deletes [a pod|{count} pods].',

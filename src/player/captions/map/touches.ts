@@ -89,6 +89,7 @@ function shorten(text: string): string {
 /** Compares the parts before and after, because many actions can switch or cut the same part. */
 function describeSwitch(action: Action, before: readonly Part[], status: Status): Line | null {
   if (action.do === 'pause' || action.do === 'resume') return null;
+  if (action.do === 'machine' && action.to === 'delete') return null;
   const added = findAddedNode(before, status.parts);
   if (added) {
     const sentence = say('youAddedNode', { node: added.name });

@@ -57,7 +57,7 @@ const ANSWERS = {
   'mongodb-primary':
     /still acts as the primary.*MongoDB saves 11.*only n1 has it.*MongoDB rolls back 11 on n1\. That write had an OK, and is lost/,
   'no-permission': /No role lets Bob.*403.*RoleBinding gives Bob.*4 pods are Ready/,
-  'controller-left-out': /wants 1 and has 0\.$/,
+  'controller-left-out': /wants 1 and has 0\. Users are served\.$/,
   'wrong-token': /does not know this token, and answers 401\. Nothing reaches etcd\.$/,
   'over-quota':
     /etcd stores it.*passes the same gates.*403 goes to the controller.*quota allows no more pods, so the pod count stays at 3 instead of 4/,

@@ -33,7 +33,12 @@ const IN_CI: Case[] = [
     [leave('route'), NODE, PLUS],
     /route controller is left out, so node-d has no route/,
   ],
-  ['a quota stops a rollout', [QUOTA, RELEASE], /quota allows no more pods, so the rollout stops/],
+  [
+    'a quota stops a rollout',
+    [QUOTA, RELEASE],
+    /quota allows no more pods, so the rollout stops/,
+    /^(?!.*creates a pod)/,
+  ],
   [
     'that quota is lifted',
     [QUOTA, RELEASE, NO_QUOTA],
@@ -132,7 +137,6 @@ testCases([...IN_CI, ...AT_NIGHT], (it) => IN_CI.includes(it))(
   'every view has the answer when %s',
   (_name, touches, ending, before = /./) => {
     for (const { name, story, last } of playInAllViews(touches).views) {
-      if (process.env.SHOW) console.log(`@@ ${_name} / ${name}: ${story}`);
       expect.soft(last, name).toMatch(ending);
       expect.soft(story, name).toMatch(before);
       expect.soft(story, name).not.toContain('not done yet');

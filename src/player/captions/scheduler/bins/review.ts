@@ -113,16 +113,14 @@ function listFinalAnswers({ memory, status, story }: BinsTeller): Sentence[] {
   ];
 }
 
-/** The picture itself shows a pod that fits nowhere, and its advice may name the closed node. */
+/** The picture itself shows a pod that fits nowhere, and its advice says what to change on which node. */
 function isAnswered(
   { component, changes, causes }: WorkStop,
   answer: Sentence | undefined,
 ): boolean {
   if (component !== 'scheduler' || answer === undefined) return false;
-  const { key } = Object(answer.claim.values.remedy);
-  const advisesOpening =
-    key === 'schedulerBins.taintRemedy' || key === 'schedulerBins.cordonRemedy';
-  return changes.length === 0 || (advisesOpening && causes.length === 1);
+  const hasAdvice = Object(answer.claim.values.remedy).values?.node !== undefined;
+  return changes.length === 0 || (hasAdvice && causes.length === 1);
 }
 
 function listOwnAnswers(memory: BinsMemory, status: Status): Sentence[] {

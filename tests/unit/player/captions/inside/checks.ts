@@ -245,6 +245,7 @@ const WIDER: Record<string, Check> = {
     count === f.readyPods.length && total >= f.pods.length && count < total,
   uncorrected: ({ wants, has }, f) => wants === (f.replicas ?? 0) && has !== wants,
   tooFew: compares('tooFewReplicas'),
+  asksForPods: compares('tooFewReplicas'),
   tooMany: compares('tooManyReplicas'),
   createsLate: (_, f) => f.listNotes('tooFewReplicas', -1).length > 0,
   deletesLate: (_, f) => f.listNotes('tooManyReplicas', -1).length > 0,

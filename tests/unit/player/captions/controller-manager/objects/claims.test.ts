@@ -20,7 +20,7 @@ const CONTROLLERS: readonly (readonly [string, unknown[], RegExp, RegExp])[] = [
     'replicaSet',
     [22, 'release/'],
     /ReplicaSet controller wants 1 and has 0/,
-    /creates one.*wants 1 and has 0\.$/,
+    /creates one.*wants 1 and has 0\. Users are served\.$/,
   ],
   [
     'endpointSlice',
