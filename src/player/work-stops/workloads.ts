@@ -151,11 +151,14 @@ function listDeploymentWork(status: Status, rollout: Rollout): OpenWork[] {
 function listOrdinalWork(status: Status, set: StatefulSet): OpenWork[] {
   const [pods, ending] = [listOwned(status.pods, set), listOwned(status.terminatingPods, set)];
   if (ending.length > 0)
-    return ending.map(({ metadata: { name }, spec }) => ({
-      stage: 'pods',
-      causes: blameNodes(status, [spec.nodeName]),
-      describe: (cause) => say('ordinalStuck', { cause, name }),
-    }));
+    return ending
+      .filter((pod) => blameNodes(status, [pod.spec.nodeName]).length > 0)
+      .map(({ metadata: { name }, spec }) => ({
+        stage: 'pods',
+        doer: 'statefulSet',
+        causes: blameNodes(status, [spec.nodeName]),
+        describe: (cause) => say('ordinalStuck', { cause, name }),
+      }));
   const hasTurn = set.spec.podManagementPolicy === 'Parallel' || pods.every(isReady);
   return hasTurn ? compare(status, 'statefulSet', set, pods.length) : [];
 }

@@ -114,13 +114,10 @@ function listFinalAnswers({ memory, status, story }: BinsTeller): Sentence[] {
 }
 
 /** The picture itself shows a pod that fits nowhere, and its advice says what to change on which node. */
-function isAnswered(
-  { component, changes, causes }: WorkStop,
-  answer: Sentence | undefined,
-): boolean {
+function isAnswered({ component, changes }: WorkStop, answer: Sentence | undefined): boolean {
   if (component !== 'scheduler' || answer === undefined) return false;
   const hasAdvice = Object(answer.claim.values.remedy).values?.node !== undefined;
-  return changes.length === 0 || (hasAdvice && causes.length === 1);
+  return changes.length === 0 || (hasAdvice && changes.length === 1);
 }
 
 function listOwnAnswers(memory: BinsMemory, status: Status): Sentence[] {
