@@ -7,15 +7,24 @@ import type { StoryNote } from '../../protocols/link/story';
 import { publishPoll } from '../../store/actions/activity';
 import { changeStory, leaveStory } from '../../store/actions/sharedStory';
 import { formatPosition } from '../../store/activity';
+import { stripBackticks } from '../../store/diagnosis';
 import { getStoryStart, isFollowingStory } from '../../store/sharedStory';
 import { changeView } from '../../store/store';
 import { useShowVotes } from '../activity/poll';
+import { isAtRest } from '../playback/captionPacer';
+import { findOutcome } from './findOutcome';
 import { replayStory } from './replayStory';
 import { getStory } from './story';
+import { findNoteMark } from './storyNotes';
 import { useStoryTexts } from './storyTexts';
 
 /** The receiver sees the picture as it was, and reads the title, before the first action. */
 const LEAD_IN_MS = 1_500;
+
+interface Answer {
+  readonly question: StoryNote;
+  readonly option: string;
+}
 
 export default function StoryWords(): ReactElement {
   const { store, session } = useOrrery();
@@ -24,13 +33,13 @@ export default function StoryWords(): ReactElement {
   const { title, isReceived } = useOrreryState(({ story }) => story);
   const isFollowing = useOrreryState(isFollowingStory);
   const isInClass = useOrreryState(({ view }) => view.talk !== null || view.isLed);
-  const [answer, setAnswer] = useState('');
+  const [answer, setAnswer] = useState<Answer | null>(null);
   const row = useRef<HTMLDivElement>(null);
-  useAutoplay(row, () => setAnswer(''));
+  useAutoplay(row, () => setAnswer(null));
   const question = notes.find(({ options }) => options);
   const isTakenOver = isReceived && !isFollowing;
   const labels = isInClass ? texts.inClass : isReceived ? texts.received : texts.own;
-  const hint = answer ? texts.chose(answer) : isInClass || !isReceived ? '' : texts.takeOver;
+  const hint = isInClass || !isReceived ? '' : texts.takeOver;
   return (
     <div ref={row} className="story-words" data-asks={question && ''}>
       {/* The sender's words are never translated, or read as markup. */}
@@ -46,6 +55,8 @@ export default function StoryWords(): ReactElement {
           </p>
         ) : isTakenOver ? (
           <p>{texts.takenOver}</p>
+        ) : answer ? (
+          <Reply {...answer} heading={isInClass ? title : answer.question.text} />
         ) : (
           <p>
             <small>{labels.story}</small> <b translate="no">{title}</b>{' '}
@@ -53,7 +64,7 @@ export default function StoryWords(): ReactElement {
           </p>
         )}
       </div>
-      {question && <Answers {...{ question, answer }} onAnswer={setAnswer} />}
+      {question && <Answers question={question} onAnswer={setAnswer} />}
       {!question && isTakenOver && (
         <button type="button" className="btn" onClick={() => void replayStory({ store, session })}>
           {texts.backToStory}
@@ -71,6 +82,26 @@ export default function StoryWords(): ReactElement {
         </button>
       )}
     </div>
+  );
+}
+
+/** A question has no right option of its own, so the choice is set beside what the run then did. */
+function Reply({ question, option, heading }: Answer & { readonly heading: string }): ReactElement {
+  const texts = useStoryTexts();
+  const { marks, current } = useStore(getStory(useOrrery()).markStore);
+  const lang = useOrreryState(({ view }) => view.lang);
+  const asked = useOrreryState(({ instant }) => findNoteMark(marks, question, instant.at));
+  const outcome = findOutcome(marks, asked, current, useOrreryState(isAtRest));
+  return (
+    <p>
+      <b translate="no">{heading}</b> {texts.chose(option)}{' '}
+      {outcome?.kind === 'caption' && (
+        <>
+          <small>{texts.outcome}</small> {stripBackticks(outcome.sentence[lang])}
+        </>
+      )}
+      {outcome === undefined && <span className="story-hint">{texts.watch}</span>}
+    </p>
   );
 }
 
@@ -103,13 +134,11 @@ function useAutoplay(row: { readonly current: HTMLElement | null }, onStart: () 
 
 interface AnswersProps {
   readonly question: StoryNote;
-  /** The option that was chosen last. */
-  readonly answer: string;
-  readonly onAnswer: (option: string) => void;
+  readonly onAnswer: (answer: Answer) => void;
 }
 
 /** An answer plays on. On a phone that follows a class it is a vote, and the presenter goes on. */
-function Answers({ question, answer, onAnswer }: AnswersProps): ReactElement {
+function Answers({ question, onAnswer }: AnswersProps): ReactElement {
   const { store, session } = useOrrery();
   const texts = useStoryTexts();
   const { options = [] } = question;
@@ -124,7 +153,7 @@ function Answers({ question, answer, onAnswer }: AnswersProps): ReactElement {
     else session.pauseAndSeek('next');
   }
   function choose(option: number): void {
-    onAnswer(options[option] ?? '');
+    onAnswer({ question, option: options[option] ?? '' });
     if (isLed) changeView(store, { levelVote: { poll, option } });
     else goOn();
   }
@@ -139,7 +168,7 @@ function Answers({ question, answer, onAnswer }: AnswersProps): ReactElement {
               type="button"
               className="btn"
               translate="no"
-              aria-pressed={isLed ? vote?.option === option : answer === text}
+              aria-pressed={isLed ? vote?.option === option : undefined}
               onClick={() => choose(option)}
             >
               {text}

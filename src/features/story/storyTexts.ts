@@ -13,6 +13,8 @@ const en = {
   seeWhatHappens: 'See what happens',
   showVotes: 'Show votes',
   chose: (option: string) => `You chose “${option}”.`,
+  watch: 'Watch what happens.',
+  outcome: 'What happened:',
 };
 
 const ko: typeof en = {
@@ -25,7 +27,9 @@ const ko: typeof en = {
   leave: '이야기에서 나가기',
   seeWhatHappens: '결과 보기',
   showVotes: '투표 보기',
-  chose: (option) => `고른 답: “${option}”`,
+  chose: (option) => `고른 답: “${option}”.`,
+  watch: '어떻게 되는지 지켜보세요.',
+  outcome: '실제 결과:',
 };
 
 export const storyTexts = { en, ko };
