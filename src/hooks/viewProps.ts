@@ -103,3 +103,6 @@ export const IsSolvedContext = createContext(false);
 
 /** In pixels. In a box this low, a picture's companion sums itself up in one row. */
 export const MAX_COMPANION_ROW_HEIGHT = 48;
+
+/** True in a slide or a level, whose own steps say what to change. */
+export const HidesChangesContext = createContext(false);

@@ -22,6 +22,7 @@ import { PENDING_STEP } from './lessonResolver';
 import { nextTask } from './nextTask';
 import { diffViews } from './patch';
 import type { RunLimits } from './runLimits';
+import { listMarkedChanges, loadChangeMarker } from './standing-changes/changeMarker';
 import type { StoredStartLoader } from './stored-start/loadStoredStart';
 import type {
   CursorMove,
@@ -367,6 +368,7 @@ export class InProcessPlayer implements Player {
     const loading = Promise.all([
       isNewScenario ? this.loadStoredStart?.(input) : null,
       loadComponents(input.scenario.cluster, [input, options.otherBranches]),
+      input.actions.length > 0 && loadChangeMarker(input),
     ]);
     if (isNewScenario) this.onLoading?.(loading);
     const [storedStart, modules] = await loading;
@@ -445,12 +447,14 @@ export class InProcessPlayer implements Player {
     move(objects);
     this.visibleObjects = objects;
     const event = history.event(eventCount - 1);
+    const standingChanges = listMarkedChanges(history, eventCount);
     return {
       at,
       eventCount,
       end: { at: history.endAt, eventCount: history.length },
       changed: diffViews(before, this.visibleObjects),
       isFullState,
+      ...(standingChanges.length > 0 && { standingChanges }),
       event: event === undefined ? null : toEventView(event),
       failure,
     };

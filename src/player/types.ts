@@ -30,6 +30,7 @@ import type { CauseQueries } from './causeQueries';
 import type { LabQueries } from './labQueries';
 import type { Change } from './patch';
 import type { LimitReport, PeriodicSetting } from './runLimits';
+import type { MarkedChange } from './standing-changes/standingChange';
 import type { ConsoleTool, TranscriptEntry } from './transcriptEntry';
 
 export type { Change, ConsoleTool, LimitReport, PeriodicSetting, TranscriptEntry };
@@ -44,6 +45,8 @@ export interface Frame {
   readonly changed: readonly Change[];
   /** True when `changed` is the complete state, not a difference (a run was opened). */
   readonly isFullState: boolean;
+  /** Absent if there are none. */
+  readonly standingChanges?: readonly MarkedChange[];
   /** The newest event at or before the cursor; null before the first. */
   readonly event: EventView | null;
   /** Set if an assertion or a limit stopped the run. The run ends at the last good event. */

@@ -1,6 +1,7 @@
 /** The current instant: the cursor and all objects, as of the latest frame. */
 
 import { applyPatch, type Change } from '../player/patch';
+import type { MarkedChange } from '../player/standing-changes/standingChange';
 import type { Frame, RunFailure, RunView } from '../player/types';
 import type { ViewObject } from '../sim/cluster/inspection/viewObject';
 import type { EventView } from '../sim/kube/contract/contract';
@@ -14,6 +15,8 @@ export interface Instant {
   readonly eventCount: number;
   readonly end: { readonly at: number; readonly eventCount: number };
   readonly objects: ViewObjects;
+  /** Absent if there are none. */
+  readonly standingChanges?: readonly MarkedChange[];
   readonly event: EventView | null;
   readonly failure: RunFailure | null;
 }
@@ -43,6 +46,7 @@ export function applyFrame(instant: Instant, frame: Frame, isPlayed = false): In
     eventCount: frame.eventCount,
     end: frame.end,
     objects,
+    ...(frame.standingChanges && { standingChanges: frame.standingChanges }),
     event: frame.event,
     failure: frame.failure,
   };

@@ -73,6 +73,8 @@ export type Handle = ButtonHandle | SliderHandle;
 
 export interface ButtonHandle {
   readonly kind: 'button';
+  /** It lies on a box that can be pressed too, which a finger's whole target would cover. */
+  readonly isOnButton?: boolean;
   /** The accessible name, such as "Switch off e1". */
   readonly label: string;
   /** What a press does to the run. Without one, only the drawing's `onHandle` learns of it. */

@@ -67,7 +67,11 @@ function addPart(mark: Mark, part: MarkPart): Mark {
 /** Preserves the object identity of unchanged handles, so that `drawMarks` skips them. */
 const enlargedHandles = new WeakMap<Mark, { readonly size: number; readonly enlarged: Mark }>();
 
-function enlargeTarget(mark: Mark, size: number): Mark {
+const MAX_TARGET_ON_BUTTON = 24;
+
+function enlargeTarget(mark: Mark, wanted: number): Mark {
+  const isOnButton = mark.handle?.kind === 'button' && mark.handle.isOnButton;
+  const size = isOnButton ? Math.min(wanted, MAX_TARGET_ON_BUTTON) : wanted;
   if (mark.width >= size && mark.height >= size) return mark;
   const cached = enlargedHandles.get(mark);
   if (cached?.size === size) return cached.enlarged;

@@ -98,7 +98,7 @@ test(
       await expect(button(phone, 'Play')).toBeVisible();
       await expect(button(phone, 'No')).toBeInViewport({ ratio: 1 });
       await button(phone, 'Yes').tap();
-      await expect(words(phone)).toContainText(`${QUESTION} You chose “Yes”.`);
+      await expect(words(phone)).toContainText(`${TITLE} You chose “Yes”.`);
       await press(phone, 'power/e1');
       await expect(words(phone)).toContainText('You have taken over.');
       await button(phone, 'Back to the story').tap();

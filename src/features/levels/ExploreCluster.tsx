@@ -5,6 +5,7 @@
 
 import { useMemo } from 'react';
 import { OrreryContext } from '../../hooks/useOrrery';
+import { HidesChangesContext } from '../../hooks/viewProps';
 import type { LabWork } from '../../scenario/labs/types';
 import { DEFAULT_RULES } from '../../store/activity';
 import { useActivity } from '../activity/useActivity';
@@ -48,7 +49,9 @@ export default function ExploreCluster({ opened, work, onClose }: Props) {
   return (
     <OrreryContext value={run.orrery}>
       <div className="labs-workspace" data-lab={opened.scenario.id}>
-        <Workspace dockPanels={LOADED_DOCK_PANELS} task={task} menus={null} />
+        <HidesChangesContext value={true}>
+          <Workspace dockPanels={LOADED_DOCK_PANELS} task={task} menus={null} />
+        </HidesChangesContext>
       </div>
     </OrreryContext>
   );

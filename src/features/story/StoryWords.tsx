@@ -56,7 +56,7 @@ export default function StoryWords(): ReactElement {
         ) : isTakenOver ? (
           <p>{texts.takenOver}</p>
         ) : answer ? (
-          <Reply {...answer} heading={isInClass ? title : answer.question.text} />
+          <Reply {...answer} heading={title || answer.question.text} />
         ) : (
           <p>
             <small>{labels.story}</small> <b translate="no">{title}</b>{' '}

@@ -5,6 +5,7 @@
 
 import type { History } from '../history';
 import { nextTask } from '../nextTask';
+import { loadChangeMarker } from '../standing-changes/changeMarker';
 import { CaptionLog } from './captionLog';
 import { loadNarrator } from './narrators';
 import type { CaptionBatch, CaptionRequest } from './types';
@@ -22,7 +23,11 @@ export async function queryCaptions(
   computeUntil: (at: number) => void,
 ): Promise<CaptionBatch> {
   const { cluster } = history.input.scenario;
-  const narrator = await loadNarrator(panel, cluster, depth);
+  // The marks' code comes along, so that the first touch does not wait for it.
+  const [narrator] = await Promise.all([
+    loadNarrator(panel, cluster, depth),
+    loadChangeMarker(history.input),
+  ]);
   const { lookaheadMicros, restSpeed = cluster.kube === null ? HEARTBEAT_REST_SPEED : 1 } =
     narrator;
   const log = history.captionLogs.get(narrator) ?? new CaptionLog(narrator);

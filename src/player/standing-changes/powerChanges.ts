@@ -2,6 +2,7 @@
 
 import { getPowerAction } from '../../actions/powerButtons';
 import type { ProcessState } from '../../sim/kube/api/processLifecycle';
+import { findHost, isPoweredOn } from '../../sim/nodes/host/hostLookup';
 import { getPartState, listParts, type Part } from '../captions/map/parts';
 import { type Comparison, getChangeId, identify, type StandingChange } from './standingChange';
 import { changeWords } from './texts';
@@ -13,6 +14,9 @@ export function listPowerChanges({ start, now, hasMachines }: Comparison): Stand
   const isPaused = (part: Part) => getPartState<ProcessState>(now, part).status === 'paused';
   return off.flatMap((part): StandingChange | [] => {
     const { component, name } = part;
+    // A kubelet can stop on a machine that runs, which no power button repairs.
+    if (component === 'node' && !isPaused(part) && isPoweredOn(findHost(now.entities, name)))
+      return [];
     const peers = parts.filter((other) => other.component === component);
     const isWhole =
       component !== 'node' && peers.every((peer) => off.includes(peer) && !isPaused(peer));

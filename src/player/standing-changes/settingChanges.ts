@@ -20,9 +20,9 @@ import type { MemberState } from '../../sim/control-plane/etcd/types';
 import {
   getSchedulerName,
   getScoringStrategy,
-  type ProfileConfig,
 } from '../../sim/control-plane/scheduler/schedulerConfig';
 import type { SchedulerState } from '../../sim/control-plane/scheduler/types';
+import type { ProfileConfig } from '../../sim/kube/config/schedulerSpec';
 import type { ControllersState } from '../../sim/kube/controller-runtime/types';
 import { type Component, getPartState, listParts } from '../captions/map/parts';
 import { type Comparison, identify, type StandingChange } from './standingChange';
@@ -63,7 +63,9 @@ export function listSettingChanges(comparison: Comparison): StandingChange[] {
 function getTitle(id: ControllerId): LocalizedText {
   if (id === 'garbageCollector') return { en: 'Garbage collector', ko: '가비지 수집기' };
   const { en, ko } = CONTROLLERS[id].title;
-  return { en: en.charAt(0).toUpperCase() + en.slice(1), ko };
+  if (/^[A-Z]/.test(en)) return { en, ko };
+  // "Node is left out" would be about a node.
+  return { en: `${en.charAt(0).toUpperCase()}${en.slice(1)} controller`, ko: `${ko} 컨트롤러` };
 }
 
 function listLeftOut(

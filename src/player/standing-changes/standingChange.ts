@@ -42,6 +42,11 @@ export interface StandingChange {
   readonly reversal: Action;
 }
 
+export interface MarkedChange extends StandingChange {
+  /** Some work stops because of it. */
+  readonly isBlocking: boolean;
+}
+
 export interface Comparison {
   readonly start: ClusterWorld;
   readonly now: ClusterWorld;

@@ -5,12 +5,14 @@ import { CaptionContext } from '../../hooks/captionContext';
 import { TouchContext } from '../../hooks/touchContext';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { PanelProps } from '../../hooks/viewProps';
+import type { MarkedChange } from '../../player/standing-changes/standingChange';
 import { MAP_PART_NAMES, type Size } from '../../scenario/panel';
 import { Drawing } from '../../viz/Drawing';
 import { drawMarks } from '../../viz/drawMarks';
 import { isEqual } from '../../viz/equality';
 import { areasOverlap } from '../../viz/geometry';
 import { highlightMarks, type Mark } from '../../viz/marks';
+import type { HandleListener } from '../../viz/useHandles';
 import { layoutMap, type MapLayout } from './layoutMap';
 import { layoutAllUsers, layoutMotion, listTravelingPods } from './layoutMotion';
 import { listShownRequests } from './layoutRequests';
@@ -30,6 +32,8 @@ interface LiveMapProps extends PanelProps {
   readonly canOpen: boolean;
   /** Asks for the plain map, which a scenario with tries always has. */
   readonly isPlain?: boolean;
+  readonly changes?: readonly MarkedChange[];
+  readonly onHandle?: HandleListener;
   readonly selection: string | null;
   readonly onSelect: (id: string | null) => void;
 }
@@ -103,6 +107,7 @@ export function LiveMap(props: LiveMapProps) {
       awaitedServices,
       cannotScale,
       selectedWorkload,
+      changes: props.changes,
     },
   ]);
   const layout = useMemo(() => layoutMap(...input), [input]);
@@ -137,6 +142,7 @@ export function LiveMap(props: LiveMapProps) {
         draw={drawMarks}
         scale={scale}
         onSelect={onSelect}
+        onHandle={props.onHandle}
       />
       <MapOverlay {...{ canvas, scale, layoutAfter, isCalm, onSelect }} />
       {/* The users are drawn in the overlay, which a screen reader skips. */}

@@ -17,10 +17,14 @@ import {
 } from '../../store/panelSelectors';
 import { select } from '../../store/store';
 import { type Area, area } from '../../viz/geometry';
+import type { HandleEvent } from '../../viz/useHandles';
 import { LiveMap } from './LiveMap';
 import { MAP_COMPONENTS } from './mapModel';
 import { OpenCard } from './OpenCard';
 import { OpenedComponent } from './opened/OpenedComponent';
+import { ChangeList } from './standing-changes/ChangeList';
+import { FOLD_PREFIX } from './standing-changes/placeChanges';
+import { useStandingChanges } from './standing-changes/useStandingChanges';
 import { useMapModel } from './useMapModel';
 import { useOpenNode } from './useOpenNode';
 
@@ -43,6 +47,12 @@ export default function MapPanel(props: PanelProps) {
   const model = useMapModel(instant.objects, side);
   const node = useOpenNode([...model.nodes, ...(model.controlPlaneNodes ?? [])]);
   const rootRef = useReturnFocus(part, node?.name);
+  const changes = useStandingChanges(model, side);
+  const [unfolded, setUnfolded] = useState<string | null>(null);
+  if (unfolded !== null && changes.length === 0) setUnfolded(null);
+  const onHandle = useCallback(({ key }: HandleEvent) => {
+    if (key.startsWith(FOLD_PREFIX)) setUnfolded(key);
+  }, []);
   const handleSelect = useCallback(
     (id: string | null) => {
       const [prefix, name, nodeName] = id?.split('/') ?? [];
@@ -68,7 +78,7 @@ export default function MapPanel(props: PanelProps) {
       {opened ? (
         <OpenedComponent
           key={opened}
-          {...{ instant, size, variant, side, model, origin }}
+          {...{ instant, size, variant, side, model, origin, changes, onHandle }}
           component={opened}
           details={pictured ? null : panel}
           onSelect={handleSelect}
@@ -89,11 +99,14 @@ export default function MapPanel(props: PanelProps) {
       ) : (
         <LiveMap
           {...props}
-          model={model}
+          {...{ model, changes, onHandle }}
           canOpen={inside !== null}
           selection={selection}
           onSelect={handleSelect}
         />
+      )}
+      {unfolded !== null && (
+        <ChangeList changes={changes} opener={unfolded} onClose={() => setUnfolded(null)} />
       )}
     </div>
   );

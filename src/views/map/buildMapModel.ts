@@ -387,6 +387,10 @@ function buildProvider(view: ProviderView | undefined, link: MapLink): MapCloudM
   if (view === undefined) return null;
   const last = view.calls.findLast(({ from }) => from.startsWith('cloud/'));
   const isSettled = last === undefined || last.answer?.code === 200;
+  const listUnrouted = () =>
+    view.machines
+      .map(({ name }) => name)
+      .filter((name) => !view.routes.some(({ targetNode }) => targetNode === name));
   return {
     id: view.id,
     link,
@@ -394,7 +398,7 @@ function buildProvider(view: ProviderView | undefined, link: MapLink): MapCloudM
     routeCount: view.routes.length,
     diskCount: view.volumes.length,
     loadBalancerIps: view.loadBalancers.map(({ ip }) => ip),
-    ...(view.carriesTraffic && { carriesTraffic: true }),
+    ...(view.carriesTraffic && { carriesTraffic: true, unrouted: listUnrouted() }),
     call: isSettled ? null : { name: last.call, error: last.answer?.said ?? '' },
   };
 }

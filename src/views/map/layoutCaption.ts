@@ -22,6 +22,8 @@ const isBox = ({ className }: Mark) => /kit-(component|node)/.test(className);
 const isObstacle = ({ className }: Mark) =>
   /kit-(pod|tag|member|handle|label|stage)/.test(className);
 
+const isChange = ({ key }: Mark) => /^(reverse|changes)\//.test(key);
+
 /** The texts that are hidden if a remark overlaps them. */
 const isReplaceable = ({ key }: Mark) => /^(status|job) | (tag|address)$/.test(key);
 
@@ -105,6 +107,10 @@ function layoutRemark(layout: MapLayout, caption: Caption): Mark | null {
     ...people,
   ];
   const free = places.find((place) => !obstacles.some((other) => areasOverlap(other, place)));
+  // The sentence says what the remark would, so a standing change keeps its room.
+  const coversName = free === undefined || free.y < box.y;
+  if (coversName && layout.marks.some((mark) => isChange(mark) && areasOverlap(mark, box)))
+    return null;
   const tag = createTagMark(item, free ?? places.at(-1) ?? box);
   return { ...tag, body: { ...tag.body, stroke: 'tone', strokeWidth: 1 } };
 }

@@ -90,7 +90,7 @@ function measureCard({ width, height }: Area) {
 const markCache = new WeakMap<MapProcess, { key: string; marks: readonly Mark[] }>();
 
 export function layoutCard(context: MapContext, component: MapComponent, bounds: Area) {
-  const { model, texts, traveling, layers, ...options } = context;
+  const { model, texts, traveling, layers, changes, ...options } = context;
   const key = JSON.stringify([
     bounds,
     options,

@@ -17,13 +17,14 @@ import { getPendingRow, layoutPendingPods } from './layoutPlainCard';
 import { layoutReplicas } from './layoutReplicas';
 import { layoutServices, measureServicesHeight } from './layoutServices';
 import { layoutSteps } from './layoutSteps';
-import { layoutUsers, pickUsedServices, type UsersPlace } from './layoutUsers';
+import { layoutUsers, listUserAreas, pickUsedServices, type UsersPlace } from './layoutUsers';
 import { layoutWires } from './layoutWires';
 import { getLayer, type MapContext, type MapOptions } from './mapContext';
 import { computeMapGeometry, type MapGeometry } from './mapGeometry';
 import { MAP_COMPONENTS, type MapModel } from './mapModel';
 import { mapTexts } from './mapTexts';
 import { computePlainGeometry } from './plainGeometry';
+import { addMapChanges } from './standing-changes/addMapChanges';
 
 export interface MapLayout extends Size, MapGeometry, NodesLayout {
   readonly context: MapContext;
@@ -89,11 +90,14 @@ export function layoutMap(model: MapModel, size: Size, options: MapOptions): Map
     ...layoutFlood(context, geometry, nodes),
   ];
   const stepMarks = layoutSteps(context, geometry, parts);
-  const marks = [
+  const unmarked = [
     ...dropCoveringScissors(parts, stepMarks),
     ...layoutDeleteHandles(context, parts),
     ...stepMarks,
   ];
+  const arrivals = nodes.marks.filter(({ key }) => traveling.includes(key));
+  const reserved = [...arrivals, ...users.places.flatMap(listUserAreas)];
+  const marks = addMapChanges(context, unmarked, size, reserved);
   return {
     ...size,
     ...geometry,
@@ -102,7 +106,7 @@ export function layoutMap(model: MapModel, size: Size, options: MapOptions): Map
     context,
     stepMarks,
     userPlaces: users.places,
-    arrivals: nodes.marks.filter(({ key }) => traveling.includes(key)),
+    arrivals,
   };
 }
 

@@ -20,7 +20,7 @@ import { createTagMark, measureTag } from '../../viz/kit/tag';
 import { assignLayer, type Mark } from '../../viz/marks';
 import type { MapContext } from './mapContext';
 import type { MapGeometry } from './mapGeometry';
-import type { MapService } from './mapModel';
+import type { MapModel, MapNode, MapService } from './mapModel';
 
 export interface UsersPlace {
   readonly service: MapService;
@@ -185,14 +185,20 @@ function hasRoute({ endpointCount, oldRoutes = [] }: MapService): boolean {
   return endpointCount > 0 || oldRoutes.some(({ isRunning }) => isRunning);
 }
 
-/** The lane to a node that is off, or to a deleted pod, is broken. A lane stays until every kube-proxy has dropped it. */
+export function isUnreachable(model: MapModel, { name, kubelet }: MapNode): boolean {
+  return (
+    kubelet === 'off' || !!model['cloud-controller-manager'].provider?.unrouted?.includes(name)
+  );
+}
+
+/** The lane to an unreachable node, or to a deleted pod, is broken. A lane stays until every kube-proxy has dropped it. */
 function layoutLanes({ model }: MapContext, { service, entrance, getLane }: UsersPlace): Mark[] {
   const endpoints = new Set(service.endpoints.slice(0, MAX_LANES).map(({ id }) => id));
   const open: (readonly Point[])[] = [];
   const broken: (readonly Point[])[] = [];
   for (const node of model.nodes)
     for (const pod of node.pods.filter(({ id }) => endpoints.has(id))) {
-      if (node.kubelet === 'off') broken.push(getLane(node.id));
+      if (isUnreachable(model, node)) broken.push(getLane(node.id));
       else open.push(getLane(node.id, pod.id));
     }
   for (const { node, pod, isRunning } of service.oldRoutes?.slice(0, MAX_LANES) ?? []) {

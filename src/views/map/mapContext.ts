@@ -1,5 +1,6 @@
 import type { Lang } from '../../i18n/text';
 import type { ShownCaption } from '../../player/captions/types';
+import type { MarkedChange } from '../../player/standing-changes/standingChange';
 import type { Area } from '../../viz/geometry';
 import type { Mark } from '../../viz/marks';
 import type { MapComponent, MapModel, MapStep, MapWire } from './mapModel';
@@ -19,6 +20,7 @@ export interface MapOptions {
   /** Leaves out the words on how the users fare, which a lesson may ask. */
   readonly hidesUserState?: boolean;
   readonly selectedWorkload?: string | undefined;
+  readonly changes?: readonly MarkedChange[] | undefined;
   readonly steps?: readonly MapStep[];
   /** The pods that are on their way to their nodes, which the overlay draws. */
   readonly traveling?: readonly string[];

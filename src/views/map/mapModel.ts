@@ -196,6 +196,8 @@ export interface MapCloudManager extends MapProcess {
     readonly loadBalancerIps: readonly string[];
     /** Users enter through the load balancers. */
     readonly carriesTraffic?: true;
+    /** The machines whose pods the other nodes cannot reach, for lack of a route. */
+    readonly unrouted?: readonly string[];
     /** The latest call, if it failed or has no response yet. `error` is '' while it waits. */
     readonly call: { readonly name: string; readonly error: string } | null;
   } | null;

@@ -18,6 +18,7 @@ export type IconName =
   | 'stripes'
   | 'eye'
   | 'loop'
+  | 'reverse'
   | 'scissors'
   | 'power'
   | 'plus'
@@ -118,6 +119,12 @@ export function createIcon(
       return [
         outline(
           pathData`M${x + r} ${y + 0.1 * r}A${r} ${r} 0 1 1 ${x + 0.85 * r} ${y - r / 2}m0 ${-0.65 * r}v${0.65 * r}h${-0.65 * r}`,
+        ),
+      ];
+    case 'reverse':
+      return [
+        outline(
+          pathData`M${x - r} ${y + 0.1 * r}A${r} ${r} 0 1 0 ${x - 0.85 * r} ${y - r / 2}m0 ${-0.65 * r}v${0.65 * r}h${0.65 * r}`,
         ),
       ];
     case 'clock':

@@ -18,6 +18,7 @@ import { lazyComponent } from '../../../hooks/lazyModule';
 import { InvitedHandleContext, type TouchControls } from '../../../hooks/touchContext';
 import { useOrrery, useOrreryState, usePageStore } from '../../../hooks/useOrrery';
 import { useTranslate } from '../../../hooks/useTexts';
+import { HidesChangesContext } from '../../../hooks/viewProps';
 import type { LayoutVariant } from '../../../scenario/panel';
 import { showMainPanel } from '../../../store/panelSelectors';
 import { isPresented } from '../../../store/view';
@@ -96,7 +97,9 @@ export function SlidePicture({ player, screen, variant, children }: Props): Reac
       >
         {isReady ? (
           <InvitedHandleContext value={invitedHandle}>
-            <Picture variant={variant} touch={touch} isMuted={isMuted} opens={opens} isBare />
+            <HidesChangesContext value={true}>
+              <Picture variant={variant} touch={touch} isMuted={isMuted} opens={opens} isBare />
+            </HidesChangesContext>
           </InvitedHandleContext>
         ) : (
           <p className="stage-loading" role="status">

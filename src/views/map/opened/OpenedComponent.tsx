@@ -10,6 +10,7 @@ import {
   OpenedFontSizeContext,
   type PanelProps,
 } from '../../../hooks/viewProps';
+import type { MarkedChange } from '../../../player/standing-changes/standingChange';
 import { MAP_PART_NAMES, type Panel } from '../../../scenario/panel';
 import {
   COMPONENT_PICTURES,
@@ -20,9 +21,12 @@ import { Drawing } from '../../../viz/Drawing';
 import { drawMarks } from '../../../viz/drawMarks';
 import type { Area } from '../../../viz/geometry';
 import { BASE_FONT_SIZE } from '../../../viz/kit/kitMark';
+import type { HandleListener } from '../../../viz/useHandles';
 import type { MapModel } from '../mapModel';
 import { PartDetails } from '../PartDetails';
-import { arrangeOpened } from './arrangeOpened';
+import { changeTexts } from '../standing-changes/changeTexts';
+import { layoutOpenedChanges } from '../standing-changes/layoutOpenedChanges';
+import { arrangeOpened, hasNarrowName } from './arrangeOpened';
 import { layoutPowerButton, POWER_BOX } from './layoutPowerButton';
 import { layoutSmallMap, layoutSmallMapRequests } from './layoutSmallMap';
 import { openedTexts } from './openedTexts';
@@ -36,6 +40,8 @@ interface Props extends Pick<PanelProps, 'instant' | 'size' | 'variant' | 'side'
   /** The box that was pressed, from which the frame grows. Null if a link has opened it. */
   readonly origin: Area | null;
   readonly onSelect: (id: string | null) => void;
+  readonly changes: readonly MarkedChange[];
+  readonly onHandle: HandleListener;
   readonly children: ReactNode;
 }
 
@@ -48,11 +54,8 @@ const FIRST_DETAILS = {
   'cloud-controller-manager': 'cloud',
 } as const;
 
-/** In font sizes. A narrower frame has the name without `kube-`, in two lines. */
-const MIN_WIDTH_FOR_NAME = 16;
-
 export function OpenedComponent(props: Props) {
-  const { component, details, model, origin, instant, side, onSelect } = props;
+  const { component, details, model, origin, instant, side, changes, onSelect, onHandle } = props;
   const { store } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const isStill = useOrreryState(({ view }) => view.reducedMotion);
@@ -74,12 +77,20 @@ export function OpenedComponent(props: Props) {
     cannotScale,
     caption,
   });
+  const { barArea, bar, onSmallMap } = layoutOpenedChanges({
+    changes,
+    opened: component,
+    areas,
+    hasDetails: details !== null,
+    smallMap: small.marks,
+    lang,
+  });
   const requests = isStill ? [] : layoutSmallMapRequests(model, small, instant.at);
   const foldsKeys = component === 'etcd' && !details && areas.keys === null;
   const keys = foldsKeys && wantsKeys ? areas.picture : areas.keys;
   const name = MAP_PART_NAMES[component];
   const frame = details ? areas.detailsFrame : areas.frame;
-  const isNarrow = frame.width < MIN_WIDTH_FOR_NAME * fontSize;
+  const isNarrow = hasNarrowName(frame, areas);
   const isDense = details !== null && areas.hasDenseDetails;
   const power = layoutPowerButton(model, component, lang);
   const ref = useRef<HTMLElement>(null);
@@ -113,10 +124,11 @@ export function OpenedComponent(props: Props) {
         <Drawing
           className="map-drawing"
           caption={texts.smallMap}
-          marks={{ ...size, marks: [...small.marks, ...requests] }}
+          marks={{ ...size, marks: [...small.marks, ...requests, ...onSmallMap] }}
           draw={drawMarks}
           scale={scale}
           onSelect={onSelect}
+          onHandle={onHandle}
         />
       </div>
       <div className="opened-frame" style={{ ...place(frame), ...toOriginStyle(origin) }} />
@@ -161,6 +173,17 @@ export function OpenedComponent(props: Props) {
           </button>
         )}
       </header>
+      {bar.marks.length > 0 && (
+        <div className="opened-changes" style={place(barArea)}>
+          <Drawing
+            className="map-drawing"
+            caption={changeTexts[lang].title}
+            marks={bar}
+            draw={drawMarks}
+            {...{ scale, onSelect, onHandle }}
+          />
+        </div>
+      )}
       <OpenedFontSizeContext value={isDense ? BASE_FONT_SIZE : fontSize}>
         {details && (
           <div

@@ -106,6 +106,13 @@ export function arrangeOpened(
   };
 }
 
+/** In font sizes. A narrower frame has the name without `kube-`, in two lines. */
+const MIN_WIDTH_FOR_NAME = 16;
+
+export function hasNarrowName(frame: Area, { fontSize }: OpenedArrangement): boolean {
+  return frame.width < MIN_WIDTH_FOR_NAME * fontSize;
+}
+
 function splitBody(body: Area, em: number): Pick<OpenedArrangement, 'picture' | 'keys'> {
   const width = KEYS.width * em;
   const height = Math.min(KEYS.maxHeight * em, body.height - MIN_RING.height * em);

@@ -19,6 +19,7 @@ import { describeNode, listNodeTags } from '../layoutNode';
 import { layoutPods } from '../layoutPods';
 import { findScalableWorkload, layoutStepper } from '../layoutReplicas';
 import { isFailed } from '../layoutRequests';
+import { isUnreachable } from '../layoutUsers';
 import type { MapContext } from '../mapContext';
 import type { MapComponent, MapModel, MapNode } from '../mapModel';
 import { mapTexts } from '../mapTexts';
@@ -164,10 +165,12 @@ function layoutComponents(input: SmallMapInput, box: Area): Mark[] {
 function createChip(input: SmallMapInput, component: MapComponent, box: Area): Mark {
   const { model, lang, opened } = input;
   const texts = mapTexts[lang];
-  const isDown = model[component].instances.every(({ status }) => status !== 'running');
+  const isOff = model[component].instances.every(({ status }) => status !== 'running');
+  const isDown = isOff || (component === 'etcd' && !canCommit(model.etcd));
+  const trouble = isOff ? texts.off : openedTexts[lang].cannotCommit;
   const isOpen = component === opened;
   const name = MAP_PART_NAMES[component];
-  const label = `${isOpen ? name : texts.open(name)}${isDown ? `: ${texts.off}` : ''}`;
+  const label = `${isOpen ? name : texts.open(name)}${isDown ? `: ${trouble}` : ''}`;
   const item = { id: component, entity: `open/${component}`, label };
   const style = `strong middle ${isOpen ? 'inverse' : isDown ? 'quiet' : 'tone'}`;
   const text = openedTexts[lang].shortNames[component];
@@ -181,6 +184,14 @@ function createChip(input: SmallMapInput, component: MapComponent, box: Area): M
     },
     texts: [markText(text, box.width / 2, box.height / 2, 12, style)],
   });
+}
+
+/** Whether a leader reaches a majority. */
+function canCommit({ instances, voterCount }: MapModel['etcd']): boolean {
+  const voters = instances.filter(
+    ({ status, role, isCutOff }) => status === 'running' && role !== 'learner' && !isCutOff,
+  );
+  return 2 * voters.length > voterCount && voters.some(({ isLeading }) => isLeading);
 }
 
 /** Says that the user's change waits, or else shows the pods that have no node. */
@@ -263,12 +274,13 @@ function findLanes(model: MapModel, marks: readonly Mark[], users: Area | null):
 /** The lanes to the nodes that have an endpoint, or that old rules of a kube-proxy still name. */
 function listServingLanes(model: MapModel, lanes: SmallMap['lanes']): (readonly Point[])[] {
   const { endpoints = [], oldRoutes = [] } = model.usedServices?.[0] ?? {};
-  return model.nodes.flatMap(({ id, pods, kubelet }) => {
+  return model.nodes.flatMap((host) => {
+    const { id, pods } = host;
     const lane = lanes.get(id);
     const isUsed =
       pods.some((pod) => endpoints.some((endpoint) => endpoint.id === pod.id)) ||
       oldRoutes.some(({ node, isRunning }) => isRunning && node === id);
-    return lane && isUsed && kubelet !== 'off' ? [lane] : [];
+    return lane && isUsed && !isUnreachable(model, host) ? [lane] : [];
   });
 }
 

@@ -1,0 +1,26 @@
+/** Says which runs have marks, and loads their code only for those. */
+
+import type { RunInput } from '../../scenario/types';
+import type { History } from '../history';
+import type { MarkedChange } from './standingChange';
+
+/** Each frame reads every node and pod, which would slow a larger cluster down. */
+const MAX_NODES = 50;
+
+let marker: typeof import('./markChanges') | undefined;
+
+/** In a lab, a mark would give the answer away. */
+function canHaveMarks({ scenario: { cluster, lab }, now }: RunInput): boolean {
+  if (cluster.kube === null || lab !== undefined || now !== undefined) return false;
+  return cluster.kube.kubelets.length <= MAX_NODES;
+}
+
+/** Offline, the run plays on without marks. */
+export async function loadChangeMarker(input: RunInput): Promise<void> {
+  if (canHaveMarks(input)) marker ??= await import('./markChanges').catch(() => undefined);
+}
+
+export function listMarkedChanges(history: History, eventCount: number): readonly MarkedChange[] {
+  if (history.input.actions.length === 0 || !canHaveMarks(history.input)) return [];
+  return marker?.markChanges(history, eventCount) ?? [];
+}

@@ -1,0 +1,117 @@
+/** Puts the mark of each standing change on the map, on the box of its component or node. */
+
+import { group } from 'd3-array';
+import type { MarkedChange } from '../../../player/standing-changes/standingChange';
+import type { Size } from '../../../scenario/panel';
+import { type Area, area, areasOverlap } from '../../../viz/geometry';
+import type { Mark } from '../../../viz/marks';
+import type { MapContext } from '../mapContext';
+import { FOLD_PREFIX, listObstacles, listTextAreas, placeChanges, type Room } from './placeChanges';
+
+const PADDING = 6;
+const CLEARANCE = 3;
+const STRIPE_WIDTH = 7;
+/** Where a mark starts below a box's name, in a roomy box and in a low one. */
+const TOPS = { roomy: 29, low: 22 };
+/** How far a mark may hang over a box's lower edge. */
+const OVERHANG = 16;
+/** The corner of a card that has the icon for opening it. */
+const ICON = { width: 22, height: 18 };
+
+/** `reserved` is what the overlay draws on. A change without room on its box goes to the API server. */
+export function addMapChanges(
+  context: MapContext,
+  mapMarks: readonly Mark[],
+  canvas: Size,
+  reserved: readonly Area[],
+): readonly Mark[] {
+  const { lang } = context;
+  const changes = context.changes?.filter((change) => !hasHandle(change, mapMarks)) ?? [];
+  if (changes.length === 0) return mapMarks;
+  let marks = mapMarks;
+
+  function addToBox(owner: string, own: readonly MarkedChange[]): boolean {
+    const box = marks.find(({ key }) => key === `card ${owner}` || key === `kubelet/${owner}`);
+    if (box === undefined) return false;
+    const kept = marks.filter(
+      (mark) => mark.key !== `${box.key} tag` || !repeats(mark, own, context),
+    );
+    const placeOver = (notes: readonly string[]) => {
+      const others = kept.filter(({ key }) => !notes.includes(key));
+      const rooms = listRooms(box, canvas, [...listObstacles(others, box), ...reserved]);
+      return placeChanges(own, rooms, { lang, owner });
+    };
+    // A card's job always gives way, and its status only so that a change can be named.
+    const [job, status] = [`job ${owner}`, `status ${owner}`];
+    const beside = placeOver([job]);
+    const placed = namesChange(beside) ? beside : placeOver([job, status]);
+    if (placed.length === 0) return false;
+    const isCovered = (mark: Mark) =>
+      [job, status].includes(mark.key) &&
+      listTextAreas(mark).some((line) => placed.some((it) => areasOverlap(it, line)));
+    marks = [...kept.filter((mark) => !isCovered(mark)), ...placed];
+    return true;
+  }
+
+  const rest: MarkedChange[] = [];
+  for (const [owner, own] of group(changes, getChangeOwner))
+    if (owner === 'apiserver' || !addToBox(owner, own)) rest.push(...own);
+  if (rest.length === 0 || addToBox('apiserver', rest)) return marks;
+  const obstacles = [...listObstacles(marks), ...reserved];
+  const anywhere = { bounds: area(0, 0, canvas.width, canvas.height), obstacles };
+  return [...marks, ...placeChanges(rest, [anywhere], { lang, owner: 'cluster' })];
+}
+
+function namesChange(marks: readonly Mark[]): boolean {
+  return marks.some(({ key }) => !key.startsWith(FOLD_PREFIX));
+}
+
+export function getChangeOwner({ component, subject }: MarkedChange): string {
+  return component === 'node' ? subject : component;
+}
+
+/** Whether a red power button or plug already shows the change, and reverses it. */
+function hasHandle({ id, reversal }: MarkedChange, marks: readonly Mark[]): boolean {
+  const ownKey = id.replace(/^off\//, 'power/');
+  const handle = marks.find(({ key }) => key === ownKey)?.handle;
+  return handle?.kind === 'button' && handle.action?.do === reversal.do;
+}
+
+/** Whether a node's tag says what one of its marks will say. */
+function repeats(tag: Mark, changes: readonly MarkedChange[], { texts }: MapContext): boolean {
+  const [words] = tag.texts?.[0]?.text.split('…') ?? [];
+  if (!words) return false;
+  return changes.some(({ kind, text }) =>
+    kind === 'cordon'
+      ? [texts.closed, texts.cordoned].some((name) => name.startsWith(words))
+      : kind === 'taint' && text.en.includes(`: ${words}`),
+  );
+}
+
+/** The stripe of a closed node, and the rows of its texts, one of which has the bar of its CPU. */
+function listNodeParts(node: Mark): Area[] {
+  const rows = listTextAreas(node).map(({ y, height }) => area(node.x, y, node.width, height));
+  return [area(node.x, node.y, STRIPE_WIDTH, node.height), ...rows];
+}
+
+function addClearance({ x, y, width, height }: Area): Area {
+  return area(x - CLEARANCE, y - CLEARANCE, width + 2 * CLEARANCE, height + 2 * CLEARANCE);
+}
+
+function listRooms(box: Mark, canvas: Size, others: readonly Area[]): Room[] {
+  const [right, bottom] = [box.x + box.width, box.y + box.height];
+  const icon = { x: right - ICON.width, y: bottom - ICON.height, ...ICON };
+  const obstacles = box.key.startsWith('card ')
+    ? [...others, icon]
+    : [...others, ...listNodeParts(box)];
+  const between = (top: number, end: number) => ({
+    bounds: area(box.x + PADDING, top, box.width - 2 * PADDING, Math.min(end, canvas.height) - top),
+    obstacles,
+  });
+  return [
+    { ...between(box.y + TOPS.roomy, bottom - 3), obstacles: obstacles.map(addClearance) },
+    between(box.y + PADDING, bottom - 1),
+    { ...between(box.y + TOPS.low, bottom + 1), isLow: true },
+    between(box.y + TOPS.low, bottom + OVERHANG),
+  ];
+}

@@ -1,0 +1,113 @@
+/** The standing changes of the whole cluster, beside an opened component. */
+
+import type { Lang } from '../../../i18n/text';
+import type { MarkedChange } from '../../../player/standing-changes/standingChange';
+import { MAP_PART_NAMES } from '../../../scenario/panel';
+import { type Area, area } from '../../../viz/geometry';
+import { BASE_FONT_SIZE, createKitMark } from '../../../viz/kit/kitMark';
+import type { Canvas, Mark } from '../../../viz/marks';
+import { measureText } from '../../../viz/text';
+import type { MapComponent } from '../mapModel';
+import { hasNarrowName, type OpenedArrangement } from '../opened/arrangeOpened';
+import { getChangeOwner } from './addMapChanges';
+import { listObstacles, placeChanges } from './placeChanges';
+
+interface OpenedChangesInput {
+  readonly changes: readonly MarkedChange[];
+  readonly opened: MapComponent;
+  readonly areas: OpenedArrangement;
+  readonly hasDetails: boolean;
+  readonly smallMap: readonly Mark[];
+  readonly lang: Lang;
+}
+
+interface OpenedChanges {
+  /** The free part of the title bar, in pixels, and what is drawn there. */
+  readonly barArea: Area;
+  readonly bar: Canvas;
+  readonly onSmallMap: readonly Mark[];
+}
+
+/** What the title bar has besides, for a font size of 12, as in opened.css. */
+const BAR = { power: 44, nameSize: 13.8, details: 70, keys: 48, gap: 6 };
+const ROW_HEIGHT = 20;
+const DOT_SIZE = 8;
+
+/** The IDs of the changes that a picture always shows, with the handle that reverses them. */
+const PICTURED: Readonly<Partial<Record<MapComponent, RegExp>>> = {
+  apiserver: /^rule\/\w+$/,
+  etcd: /^(off\/e\d+|cut\/e\d+\/e\d+)$/,
+  scheduler: /^(cordon\/.+|taint\/.+\/repair:NoSchedule)$/,
+  'cloud-controller-manager': /^(outage\/cloud|leftOut\/(service|cloudNode|route))$/,
+};
+
+function isPictured({ id, component, reversal }: MarkedChange, opened: MapComponent): boolean {
+  if (opened === 'scheduler' && component === 'node' && reversal.do === 'restart') return true;
+  const isIsolated = reversal.do === 'reconnect' && reversal.to === null;
+  if (opened === 'etcd' && component === 'etcd' && (isIsolated || id === 'slow/etcd')) return true;
+  return PICTURED[opened]?.test(id) === true;
+}
+
+/** The marks are in the title bar, or in the small map if that bar is full. */
+export function layoutOpenedChanges(input: OpenedChangesInput): OpenedChanges {
+  const { opened, areas, hasDetails, smallMap, lang } = input;
+  const changes = input.changes.filter((change) => {
+    const hasPowerButton = change.id === `off/${opened}` && change.reversal.do === 'restart';
+    return !hasPowerButton && (hasDetails || !isPictured(change, opened));
+  });
+  const scale = areas.fontSize / BASE_FONT_SIZE;
+  const toUnits = ({ width, height }: Area) => area(0, 0, width / scale, height / scale);
+  const toRow = (box: Area) => ({
+    ...box,
+    y: (box.height - ROW_HEIGHT) / 2 + 1,
+    height: ROW_HEIGHT,
+  });
+  const barArea = findBarArea(input, scale);
+  const [bar, map] = [toUnits(barArea), toUnits(areas.smallMap)];
+  const marks = placeChanges(changes, [{ bounds: toRow(bar), obstacles: [] }], { lang });
+  const dots = layoutDots(input);
+  const layout = {
+    barArea,
+    bar: { width: bar.width, height: bar.height, marks },
+    onSmallMap: dots,
+  };
+  if (marks.length > 0 || changes.length === 0) return layout;
+  const room = { bounds: areas.isRow ? toRow(map) : map, obstacles: listObstacles(smallMap) };
+  const beside = placeChanges(changes, [room], { lang, owner: 'cluster' });
+  return { ...layout, onSmallMap: [...dots, ...beside] };
+}
+
+function findBarArea({ opened, areas, hasDetails }: OpenedChangesInput, scale: number): Area {
+  const { titleBar } = areas;
+  if (hasDetails && areas.hasDenseDetails) return { ...titleBar, width: 0 };
+  const frame = hasDetails ? areas.detailsFrame : areas.frame;
+  const hasKeysButton = opened === 'etcd' && !hasDetails && areas.keys === null;
+  const right =
+    titleBar.x + titleBar.width - (BAR.details + (hasKeysButton ? BAR.keys : 0)) * scale;
+  const name = hasNarrowName(frame, areas) ? '' : MAP_PART_NAMES[opened];
+  const nameWidth = BAR.power + measureText(name, BAR.nameSize, 'strong');
+  const frameEnd = frame.x + frame.width;
+  const left = Math.max(
+    Math.max(frame.x, titleBar.x) + nameWidth * scale,
+    frameEnd < right ? frameEnd + BAR.gap * scale : 0,
+  );
+  return { ...titleBar, x: left, width: Math.max(0, right - left) };
+}
+
+/** A dot on the corner of each box of the small map that has a change. */
+function layoutDots({ changes, smallMap }: OpenedChangesInput): Mark[] {
+  return [...new Set(changes.map(getChangeOwner))].flatMap((owner) => {
+    const box = smallMap.find(({ key }) => key === owner || key === `kubelet/${owner}`);
+    if (box === undefined) return [];
+    const isBlocking = changes.some((it) => it.isBlocking && getChangeOwner(it) === owner);
+    const place = area(box.x + box.width - DOT_SIZE, Math.max(-1, box.y - 3), DOT_SIZE, DOT_SIZE);
+    return createKitMark('label', { id: `changed ${owner}` }, isBlocking ? 'fail' : 'ink', place, {
+      body: {
+        radius: DOT_SIZE / 2,
+        fill: isBlocking ? 'tone' : 'card',
+        stroke: 'tone',
+        strokeWidth: 1.3,
+      },
+    });
+  });
+}

@@ -1,0 +1,20 @@
+import { useContext } from 'react';
+import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
+import { type BranchSide, HidesChangesContext } from '../../../hooks/viewProps';
+import type { MarkedChange } from '../../../player/standing-changes/standingChange';
+import type { MapModel } from '../mapModel';
+
+const NONE: readonly MarkedChange[] = [];
+
+export function useStandingChanges(model: MapModel, side: BranchSide): readonly MarkedChange[] {
+  const { labRules } = useOrrery();
+  const isHidden = useContext(HidesChangesContext) || Boolean(labRules) || side !== 'own';
+  const changes = useOrreryState(({ instant }) => (isHidden ? undefined : instant.standingChanges));
+  // A static pod that crashes, or whose machine is off, was not switched off itself.
+  const isCrashed = ({ id, component, reversal }: MarkedChange) =>
+    component !== 'node' &&
+    id === `off/${component}` &&
+    reversal.do === 'restart' &&
+    model[component].power !== 'off';
+  return changes?.filter((change) => !isCrashed(change)) ?? NONE;
+}
