@@ -1,6 +1,10 @@
 /** The nodes and processes that have been switched off or paused. */
 
 import { getPowerAction } from '../../actions/powerButtons';
+import {
+  PROVIDER_ID,
+  type ProviderState,
+} from '../../sim/control-plane/cloud-controller-manager/types';
 import type { ProcessState } from '../../sim/kube/api/processLifecycle';
 import { findHost, isPoweredOn } from '../../sim/nodes/host/hostLookup';
 import { getPartState, listParts, type Part } from '../captions/map/parts';
@@ -9,7 +13,10 @@ import { changeWords } from './texts';
 
 export function listPowerChanges({ start, now, hasMachines }: Comparison): StandingChange[] {
   const offAtStart = new Set(listParts(start).flatMap(({ id, isOn }) => (isOn ? [] : id)));
-  const parts = listParts(now);
+  const provider = now.entities.get(PROVIDER_ID)?.state as ProviderState | undefined;
+  // A deleted machine is not off, but gone.
+  const deleted = provider?.machines.filter(({ state }) => state === 'deleted') ?? [];
+  const parts = listParts(now).filter((part) => !deleted.some(({ name }) => name === part.name));
   const off = parts.filter(({ id, isOn }) => !isOn && !offAtStart.has(id));
   const isPaused = (part: Part) => getPartState<ProcessState>(now, part).status === 'paused';
   return off.flatMap((part): StandingChange | [] => {
