@@ -31,6 +31,15 @@ export function listNodeWork(status: Status): OpenWork[] {
       .filter(({ metadata }) => !lost.includes(metadata.name))
       .flatMap((node) => listOpeningWork(status, node)),
     ...listLossWork(status, lost),
+    ...getParts(status, 'node')
+      .filter(({ name, isOn, isCut }) => isOn && isCut && !lost.includes(name))
+      .map(
+        ({ name }): OpenWork => ({
+          stage: 'node',
+          causes: blameNodes(status, [name]),
+          describe: (cause) => say('cannotRegister', { cause }),
+        }),
+      ),
   ];
 }
 

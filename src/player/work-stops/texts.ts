@@ -94,6 +94,10 @@ export const say = defineSentences('workStops', 'ink', {
     en: '{cause}, so {node} keeps the taint {taint}, and takes no new pods.',
     ko: '{cause} {node}에 {taint} 테인트가 남아 새 파드를 받지 못해요.',
   },
+  cannotRegister: {
+    en: '{cause}, so it cannot register as a node.',
+    ko: '{cause} 노드로 등록하지 못해요.',
+  },
   claimPending: {
     en: '{cause}, so the claim {name} stays Pending.',
     ko: '{cause} {name} 클레임이 Pending 상태로 남아요.',

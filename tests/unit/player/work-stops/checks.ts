@@ -99,6 +99,7 @@ const CHECKS: Record<string, Check> = {
     f.get(`pod/default/${name}`).isEnding && !f.works(f.get(`pod/default/${name}`).node),
   noJobFollows: (_, f) => f.list('cronjob/').length > 0,
   findsNoNode: ({ count }, f) => count > 0 && count <= f.unboundPods.length,
+  cannotRegister: ({ cause }, f) => !f.get(`node/${cause.values.name}`),
   keepsTaint: ({ node, taint }, f) => f.get(`node/${node}`).taints.join().includes(taint),
   stranded: ({ count }, f) =>
     f.pods.filter(({ node }) => f.lostNodes.includes(node)).length === count,
