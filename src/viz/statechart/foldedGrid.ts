@@ -35,19 +35,25 @@ const ARROW_INSET = 1.3;
 /** In pixels, between an arrow's tip and its state. */
 const TIP_GAP = 3;
 
-/** A state goes below all earlier states that lead to it. */
+/** A state comes after all earlier states that lead to it. Those of one rank are alternatives. */
+export function rankStates(names: readonly string[], edges: readonly FoldedEdge[]): string[][] {
+  const ranks: string[][] = [];
+  for (const name of names) {
+    const sources = edges.filter(({ target }) => target === name).map(({ source }) => source);
+    const rank =
+      ranks.findLastIndex((others) => others.some((other) => sources.includes(other))) + 1;
+    ranks[rank] = [...(ranks[rank] ?? []), name];
+  }
+  return ranks;
+}
+
 export function placeStates(
   names: readonly string[],
   edges: readonly FoldedEdge[],
   bounds: Area,
   fontSize: number,
 ): Grid {
-  const rows: string[][] = [];
-  for (const name of names) {
-    const sources = edges.filter(({ target }) => target === name).map(({ source }) => source);
-    const row = rows.findLastIndex((others) => others.some((other) => sources.includes(other))) + 1;
-    rows[row] = [...(rows[row] ?? []), name];
-  }
+  const rows = rankStates(names, edges);
   const height = Math.min(MAX_STATE_HEIGHT * fontSize, bounds.height / (2 * rows.length - 1));
   const gap = (bounds.height - rows.length * height) / (rows.length - 1);
   const columnGap = COLUMN_GAP * fontSize;

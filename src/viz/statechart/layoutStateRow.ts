@@ -8,6 +8,7 @@ import { pathData } from '../kit/paths';
 import { type Mark, markText, type Tone } from '../marks';
 import { measureTracks, splitRow, splitStack } from '../stack';
 import { measureText } from '../text';
+import { rankStates } from './foldedGrid';
 
 interface RowDiagram {
   readonly title: string;
@@ -24,12 +25,22 @@ export interface RowState {
   readonly occupants: readonly string[];
 }
 
+/** One place in the row. Alternatives share it, because side by side they would read as a sequence. */
+interface Slot extends RowState {
+  /** The states that it shows: the occupied ones, or else all. */
+  readonly shown: readonly string[];
+  /** It keeps the room for this, so that taking a branch moves nothing. */
+  readonly idleTitle: string;
+}
+
 interface Wording {
   readonly title: string;
-  /** One for each state. */
+  /** One for each slot. */
   readonly texts: readonly string[];
 }
 
+/** Where stopped processes are. No transition leads there. */
+const OFF = 'off';
 /** In pixels. */
 const FONT_SIZE = 12;
 const PILL = { height: 24, minPadding: 5, maxPadding: 24 };
@@ -37,34 +48,58 @@ const GAP = 5;
 const TITLE_HEIGHT = 18;
 
 export function layoutStateRow(diagram: RowDiagram, bounds: Area): Mark[] {
-  const { states, edges, tone } = diagram;
+  const { edges, tone } = diagram;
+  const slots = listSlots(diagram);
   const isTitleAbove = bounds.height >= measureTracks([TITLE_HEIGHT, PILL.height], GAP);
   const spacing = { gap: GAP, justify: 'center' } as const;
   const [above, row] = splitStack(bounds, [isTitleAbove ? TITLE_HEIGHT : 0, PILL.height], spacing);
-  const wording = chooseWording(isTitleAbove ? '' : diagram.title, states, row.width);
-  const [before, ...cells] = splitRow(row, listTracks(wording), spacing);
+  const wording = chooseWording(isTitleAbove ? '' : diagram.title, slots, row.width);
+  const [before, ...cells] = splitRow(row, listTracks(wording, slots), spacing);
   const [text, box] = isTitleAbove ? [diagram.title, above] : [wording.title, before];
   const title = { id: 'title', text, tone, style: 'middle tone strong' };
-  const pills = states.flatMap((state, i) => {
+  const pills = slots.flatMap((slot, i) => {
     const cell = cells[i] ?? row;
-    const pill = createPill(state, wording.texts[i] ?? '', tone, cell);
+    const pill = createPill(slot, wording.texts[i] ?? '', tone, cell);
     const followsNeighbor = edges.some(
-      ({ source, target }) => source === states[i - 1]?.name && target === state.name,
+      ({ source, target }) => slots[i - 1]?.shown.includes(source) && slot.shown.includes(target),
     );
     return followsNeighbor ? [createLinkTo(pill, tone), pill] : pill;
   });
   return text === '' ? pills : [createLabelMark(title, getCenter(box), FONT_SIZE), ...pills];
 }
 
+function listSlots({ states, edges }: RowDiagram): Slot[] {
+  const names = states.map(({ name }) => name);
+  const ranks = rankStates(
+    names.filter((name) => name !== OFF),
+    edges,
+  );
+  if (names.includes(OFF)) ranks.push([OFF]);
+  const joinTitles = (some: readonly RowState[]) => some.map(({ title }) => title).join(' / ');
+  return ranks.map((rank) => {
+    const all = states.filter(({ name }) => rank.includes(name));
+    const occupied = all.filter(({ isOccupied }) => isOccupied);
+    const shown = occupied.length > 0 ? occupied : all;
+    return {
+      name: shown[0]?.name ?? '',
+      title: joinTitles(shown),
+      isOccupied: occupied.length > 0,
+      occupants: occupied.flatMap(({ occupants }) => occupants),
+      shown: shown.map(({ name }) => name),
+      idleTitle: joinTitles(all),
+    };
+  });
+}
+
 /** With less room, occupants are counted, then the title goes, and last the empty states' names. */
-function chooseWording(title: string, states: readonly RowState[], width: number): Wording {
-  const named = states.map((state) => [state.title, ...state.occupants].join(' '));
-  const counted = states.map(({ title: name, occupants }) =>
+function chooseWording(title: string, slots: readonly Slot[], width: number): Wording {
+  const named = slots.map((slot) => [slot.title, ...slot.occupants].join(' '));
+  const counted = slots.map(({ title: name, occupants }) =>
     occupants.length > 1 ? `${name} ×${occupants.length}` : [name, ...occupants].join(' '),
   );
-  const bare = states.map((state) => state.title);
+  const bare = slots.map((slot) => slot.title);
   const keepOccupied = (texts: readonly string[]) =>
-    texts.map((text, i) => (states[i]?.isOccupied ? text : ''));
+    texts.map((text, i) => (slots[i]?.isOccupied ? text : ''));
   const wordings = [
     { title, texts: named },
     { title, texts: counted },
@@ -72,13 +107,16 @@ function chooseWording(title: string, states: readonly RowState[], width: number
     { title: '', texts: bare },
     { title: '', texts: keepOccupied(counted) },
   ];
-  const fits = (wording: Wording) => measureTracks(listTracks(wording), GAP) <= width;
+  const fits = (wording: Wording) => measureTracks(listTracks(wording, slots), GAP) <= width;
   return wordings.find(fits) ?? { title: '', texts: keepOccupied(bare) };
 }
 
-function listTracks({ title, texts }: Wording) {
+function listTracks({ title, texts }: Wording, slots: readonly Slot[]) {
   const measure = (text: string) => measureText(text, FONT_SIZE, 'strong');
-  const pills = texts.map(measure).map((width) => ({
+  const widths = texts.map((text, i) =>
+    text === '' ? 0 : Math.max(measure(text), measure(slots[i]?.idleTitle ?? '')),
+  );
+  const pills = widths.map((width) => ({
     min: width + 2 * PILL.minPadding,
     max: width + 2 * PILL.maxPadding,
   }));
@@ -88,16 +126,10 @@ function listTracks({ title, texts }: Wording) {
 function createPill({ name, isOccupied }: RowState, text: string, tone: Tone, cell: Area): Mark {
   const style = isOccupied ? 'middle inverse strong' : 'middle tone strong';
   const radius = Math.min(cell.width, cell.height) / 2;
-  const pill = createKitMark(
-    'state',
-    { id: `state/${name}` },
-    name === 'off' ? 'fail' : tone,
-    cell,
-    {
-      body: { radius, fill: isOccupied ? 'tone' : 'card', stroke: 'tone', strokeWidth: 1.3 },
-      texts: text === '' ? [] : [markText(text, cell.width / 2, cell.height / 2, FONT_SIZE, style)],
-    },
-  );
+  const pill = createKitMark('state', { id: `state/${name}` }, name === OFF ? 'fail' : tone, cell, {
+    body: { radius, fill: isOccupied ? 'tone' : 'card', stroke: 'tone', strokeWidth: 1.3 },
+    texts: text === '' ? [] : [markText(text, cell.width / 2, cell.height / 2, FONT_SIZE, style)],
+  });
   return { ...pill, state: isOccupied ? 'lit' : 'idle' };
 }
 

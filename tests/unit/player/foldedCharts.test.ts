@@ -134,6 +134,25 @@ test.each([
   },
 );
 
+test.each([
+  ['scheduling', 'filter', 'Queue - Filter - Score / Preempt - Bind'],
+  ['scheduling', 'score', 'Queue - Filter - Score - Bind'],
+  ['scheduling', 'preempt', 'Queue - Filter - Preempt Bind'],
+  ['replicaSet', 'compare', 'Wait - Compare - Create / Delete - Record'],
+  ['replicaSet', 'delete', 'Wait - Compare - Delete - Record'],
+] as const)('the row of %s in %s reads %s', async (machine, target, expected) => {
+  const { view, objects } = await show({ machine });
+  const pod = [...objects.values()].find(({ kind }) => kind === 'pod');
+  const draw = (state: string) => {
+    const path = [{ subject: pod.id.replace('pod/', ''), target: state }];
+    const input = { view: { ...view, path }, objects, size: { width: 360, height: 28 } };
+    return layoutMachineRow({ ...input, lang: 'en' }).marks.filter(({ key }) => key !== 'title');
+  };
+  const marks = draw(target);
+  expect(marks.map(({ texts }) => texts?.[0]?.text ?? '-').join(' ')).toBe(expected);
+  expect(marks.at(-1).x).toBe(draw(view.states[0].name).at(-1).x);
+});
+
 describe.each(MACHINES)('the folded %s statechart', (machine) => {
   test.each([
     [290, 36],

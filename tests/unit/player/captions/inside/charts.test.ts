@@ -32,6 +32,8 @@ async function listShownStates(picture, presses, getMachine = getControllerMachi
     const world = history.worldAt(eventCount);
     const view = await queryFoldedChart({ history, world, at, eventCount }, { machine, ...focus });
     const objects = observeWorld(world, at, (id) => history.event(id), history.runContext);
+    if (caption.kind === 'act')
+      expect.soft(view.path.at(-1)?.target, caption.sentence?.en).toMatch(/^(act|create|delete)$/);
     for (const [width, height, variant] of BOXES)
       for (const lang of ['en', 'ko'] as const) {
         const size = { width, height };
