@@ -55,7 +55,7 @@ export function layoutControls(input: BinsInput, box: Area, cpuHeight: number): 
   // The pod has the scale of the nodes, until it would outgrow its space.
   const limit = (areas.draft.height * (1 + index / (choices.length - 1))) / 2;
   const height = Math.max(MIN_DRAFT_HEIGHT, Math.min(draft.cpus * cpuHeight, limit));
-  const add = { id: 'add-pod', text: texts.add, label: texts.add, isSolid: true };
+  const add = { id: 'add-pod', text: texts.add, label: texts.add, isSolid: !input.isOpened };
   if (input.users) {
     const pod = isRow ? getColumn(box, 0, 2, GAP) : { ...areas.draft, height };
     const button = isRow
@@ -97,11 +97,17 @@ function arrangeAsRow(box: Area) {
   return { draft, cpu, rules, add };
 }
 
-function layoutDraft({ draft, lang }: BinsInput, notes: readonly string[], box: Area): Mark {
+/** Beside the small map, whose + adds the Deployment's pods, the draft must not look like one of them. */
+function layoutDraft(
+  { draft, lang, isOpened }: BinsInput,
+  notes: readonly string[],
+  box: Area,
+): Mark {
   const mark = createPodBlockMark(
     {
       id: 'draft',
       name: DRAFT_APP,
+      ...(isOpened && { shortName: binsTexts[lang].draft }),
       milliCpu: draft.cpus * MILLI_CPU_PER_CPU,
       state: 'pending',
       label: binsTexts[lang].draftLabel(draft.name),
@@ -110,5 +116,5 @@ function layoutDraft({ draft, lang }: BinsInput, notes: readonly string[], box: 
     },
     box,
   );
-  return { ...mark, body: { ...mark.body, fill: 'tint' } };
+  return { ...mark, body: { ...mark.body, fill: isOpened ? 'card' : 'tint' } };
 }

@@ -2,6 +2,7 @@
 
 const en = {
   caption: 'A pod to add, the scheduler, and the nodes with their pods',
+  draft: 'Draft',
   draftLabel: (name: string) => `${name} does not exist yet. Choose its size, and add it.`,
   requests: 'It requests',
   noRequest: 'nothing',
@@ -73,6 +74,7 @@ export type BinsTexts = typeof en;
 
 const ko: BinsTexts = {
   caption: '추가할 파드, 스케줄러, 노드와 그 안의 파드',
+  draft: '초안',
   draftLabel: (name) => `${name} 파드는 아직 없어요. 크기를 정하고 추가해 보세요.`,
   requests: '요청량',
   noRequest: '없음',

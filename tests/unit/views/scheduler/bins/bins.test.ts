@@ -339,3 +339,16 @@ test('a score unfolds into its plugins, with the one that decided first', () => 
     409, 422,
   ]);
 });
+
+test.each([730, 362])(
+  'opened at %i, the draft and its button leave the lead to the map’s +',
+  (width) => {
+    const describeControls = (isOpened: boolean) => {
+      const input = { ...PLACED, isOpened, size: { width, height: 350 } };
+      const [draft, button] = [findMark(input, 'draft'), findMark(input, 'add-pod')];
+      return [draft.texts[0].text, draft.body.fill, button.body.fill, button.handle.action];
+    };
+    expect(describeControls(false)).toEqual(['shop', 'tint', 'tone', add(9, 2)]);
+    expect(describeControls(true)).toEqual(['Draft', 'card', 'card', add(9, 2)]);
+  },
+);
