@@ -12,6 +12,13 @@ import { useHomeTranslate } from './texts';
 
 const OfflineStatus = lazyComponent(() => import('../offline/OfflineStatus'));
 
+/** A page without a link of its own marks that of its section. */
+const PARENT_PAGES: Readonly<Record<string, string>> = {
+  labs: 'levels',
+  review: 'course',
+  'self-test': 'course',
+};
+
 interface Props {
   /** Follows the name. */
   readonly children?: ReactNode;
@@ -63,7 +70,7 @@ export function HomeBar({ children, more }: Props) {
 function DoorLinks() {
   const translate = useHomeTranslate();
   const lang = useOrreryState(({ view }) => view.lang);
-  const page = useOrreryState(({ place }) => (place.page === 'labs' ? 'levels' : place.page));
+  const page = useOrreryState(({ place }) => PARENT_PAGES[place.page] ?? place.page);
   const doors = [
     [COURSE_PAGE.link, COURSE_PAGE.title[lang]],
     [PRACTICE_PAGE.link, PRACTICE_PAGE.title[lang]],

@@ -6,6 +6,7 @@ import { loadStoredRevisions } from '../../../../src/features/catalog/storedRevi
 import CoursePage from '../../../../src/features/course/CoursePage';
 import { courseTexts } from '../../../../src/features/course/courseTexts';
 import PracticePage from '../../../../src/features/course/PracticePage';
+import { HomeBar } from '../../../../src/features/home/HomeBar';
 import InstructorsPage from '../../../../src/features/instructors/InstructorsPage';
 import { ReferenceSheet } from '../../../../src/features/review/ReferenceSheet';
 import type { Orrery } from '../../../../src/hooks/useOrrery';
@@ -138,4 +139,9 @@ test.each([
     tab,
   ]);
   expect([listTexts(shown).length, listTexts(absent).length]).toEqual([1, 0]);
+});
+
+test.each(['#/review', '#/self-test'])('%s belongs to the course', async (hash) => {
+  const { listTexts } = renderAlone(<HomeBar />, await startApp(hash));
+  expect(listTexts('.home-nav [aria-current]')).toEqual(['Course']);
 });
