@@ -21,7 +21,7 @@ import { createStoredObjectMark } from '../../viz/kit/storedObject';
 import { createTagMark } from '../../viz/kit/tag';
 import { assignLayer, type Mark, type Tone } from '../../viz/marks';
 import { SheetFigure, type SheetInput } from '../../viz/SheetFigure';
-import { getVersionTone } from './versionTone';
+import { getVersionTone } from '../map/versionTone';
 import { texts } from './workloadTexts';
 import { readWorkloadViews } from './workloadViews';
 

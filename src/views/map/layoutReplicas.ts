@@ -17,6 +17,8 @@ import type { MapWorkload } from './mapModel';
 
 const STEPPER_WIDTH = 86;
 const BUTTON_OFFSET = 25;
+/** Keeps the name clear of the halo that invites a press on +. */
+const HALO_MARGIN = 4;
 /** What the name and the icons take of a detailed card's header. */
 const HEADER_MARGINS = { left: 124, right: 62 };
 
@@ -51,6 +53,7 @@ export function layoutStepper(context: MapContext, workload: MapWorkload, row: A
   const { texts, isPlain } = context;
   const { id, name, asked = 0 } = workload;
   const stepperWidth = context.cannotScale ? COUNT_WIDTH : STEPPER_WIDTH;
+  const margin = isPlain && !context.cannotScale ? HALO_MARGIN : 0;
   const measure = (words: readonly string[]) => measureText(words.join(''), 12) + stepperWidth;
   const [lead, pods] = texts.askedFor(name, asked);
   const wordings = [...(isPlain ? [[lead, pods]] : []), ['', pods], ['', name]];
@@ -59,7 +62,9 @@ export function layoutStepper(context: MapContext, workload: MapWorkload, row: A
   const [before = '', after = ''] = words;
   const { y } = getCenter(row);
   const left = isPlain ? row.x : row.x + row.width - measure(words);
-  const x = left + measureText(before, 12) + stepperWidth / 2;
+  // The margin comes out of the space before −, if no words stand there or the row is full.
+  const spare = before === '' ? 0 : row.width - measure(words);
+  const x = left + measureText(before, 12) + stepperWidth / 2 - Math.max(0, margin - spare);
   const step = findReachedStep(context, 'kubectl');
   const isOnSolid = !isPlain && step?.state === 'current' && step.request !== undefined;
   const style = isOnSolid ? 'inverse' : '';
@@ -73,7 +78,10 @@ export function layoutStepper(context: MapContext, workload: MapWorkload, row: A
   return assignLayer('apiserver', [
     createLabelMark({ id: 'replicas lead', text: before, style }, { x: left, y }),
     createLabelMark(count, { x, y }, isPlain && asked < 100 ? 16 : 13),
-    createLabelMark({ id: 'replicas name', text: after, style }, { x: x + stepperWidth / 2, y }),
+    createLabelMark(
+      { id: 'replicas name', text: after, style },
+      { x: x + stepperWidth / 2 + margin, y },
+    ),
     createButton('decrease', -1),
     createButton('increase', 1),
   ]);

@@ -10,8 +10,11 @@ import { layoutCloudDetails } from '../../../src/views/cloud-controller-manager/
 import { sheets } from '../../../src/views/cloud-controller-manager/provider/CloudProviderFigure';
 import { layoutCloudProvider } from '../../../src/views/cloud-controller-manager/provider/layoutCloudProvider';
 import { layoutControllerObjects } from '../../../src/views/controller-manager/objects/layoutControllerObjects';
+import { buildMapModel } from '../../../src/views/map/buildMapModel';
 import { arrangeOpened } from '../../../src/views/map/opened/arrangeOpened';
 import { CONTROLS_HEIGHT } from '../../../src/views/map/opened/frameInsets';
+import { layoutSmallMap } from '../../../src/views/map/opened/layoutSmallMap';
+import { matchPodTones } from '../../../src/views/map/opened/matchPodTones';
 import { areasOverlap, getCenter, insetArea } from '../../../src/viz/geometry';
 import type { Mark } from '../../../src/viz/marks';
 import { runTouches } from '../../support/captions';
@@ -140,6 +143,41 @@ describe('with three nodes and three pods', () => {
     },
   );
 
+  test.each([LAPTOP, PHONE, { width: 332, height: 260 }])(
+    'ReplicaSets and pods keep their crosses in a rollout at $width',
+    (size) => {
+      for (const lang of ['en', 'ko']) {
+        const marks = layoutControllerObjects({ ...rolling, size, lang });
+        expect(list(marks, 'delete/replicaset/')).toHaveLength(2);
+        if (size.width >= PHONE.width) expect(list(marks, 'delete/shop-')).toHaveLength(4);
+        expect(findMarkProblems({ ...size, marks })).toEqual([]);
+      }
+    },
+  );
+
+  function drawSmallMap(opened, isRow = false) {
+    const model = matchPodTones(buildMapModel(rolling.objects), opened, rolling.objects);
+    const size = { width: 168, height: 280 };
+    return layoutSmallMap({ model, opened, size, isRow, lang: 'en', cannotScale: false }).marks;
+  }
+
+  test.each([
+    ['controller-manager', layoutControllerObjects],
+    ['cloud-controller-manager', layoutCloudProvider],
+  ])('the small map colors a rollout’s pods as the %s does', (opened, layout) => {
+    const listTones = (marks) =>
+      list(marks, 'pod/')
+        .map(({ key, className }) => `${key} ${/tone-\w+/.exec(className)}`)
+        .sort();
+    expect(listTones(drawSmallMap(opened))).toEqual(listTones(layout(rolling)));
+  });
+
+  test.each([false, true])('the name leaves room for the halo of +, in a row: %s', (isRow) => {
+    const marks = drawSmallMap('etcd', isRow);
+    const halo = insetArea(get(marks, 'increase/'), -9);
+    expect(areasOverlap(halo, get(marks, 'replicas name'))).toBe(false);
+  });
+
   test('a phone names the Deployment’s kind', () => {
     const marks = layoutControllerObjects({ ...resting, size: PHONE });
     expect(get(marks, 'deployment/').texts[0].text).toBe('Deployment shop');
@@ -236,4 +274,33 @@ describe('with three nodes and three pods', () => {
       expect(things.filter((thing) => areasOverlap(thing, get(marks, 'request')))).toEqual([]);
     },
   );
+});
+
+test.each([
+  ['node-d', { do: 'addNode', target: 'node-d' }, {}],
+  ['node-b', { do: 'machine', target: 'node-b', to: 'delete' }, {}],
+  [
+    'node-c',
+    { do: 'addNode', target: 'node-d' },
+    { acting: 'cloudNode', subjects: ['node/node-c'] },
+  ],
+])('the cloud node controller points at %s after %j', (node, action, sentence) => {
+  // The outage keeps the controller from finishing.
+  const history = runTouches(
+    'try-cluster',
+    [
+      [20, { do: 'cloud', outage: true }],
+      [21, action],
+    ],
+    30,
+  );
+  const world = history.worldAt(history.length);
+  const objects = observeWorld(world, 30e6, (id) => history.event(id), history.runContext);
+  for (const size of [LAPTOP, PHONE]) {
+    const marks = layoutCloudProvider({ ...INPUT, ...sentence, objects, size });
+    const reached = list(marks, 'kubelet/').filter((it) =>
+      pointsAt(get(marks, 'from cloudNode'), it),
+    );
+    expect(reached.map(({ key }) => key)).toEqual([`kubelet/${node}`]);
+  }
 });

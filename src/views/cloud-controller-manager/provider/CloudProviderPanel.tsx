@@ -27,6 +27,7 @@ export default function CloudProviderPanel(props: PanelProps): ReactElement {
     size: canvas,
     lang,
     acting,
+    subjects: caption?.subjects,
     now: isStill ? null : at,
     isBare,
   });

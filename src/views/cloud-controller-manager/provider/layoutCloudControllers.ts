@@ -18,8 +18,13 @@ const CONTROLLERS = ['service', 'cloudNode', 'route'] as const;
 
 export type CloudController = (typeof CONTROLLERS)[number];
 
+interface Target extends Point {
+  /** Leads the arrow over the row that begins at this point, and down to one thing in it. */
+  readonly detour?: readonly [turn: Point, tip: Point] | undefined;
+}
+
 /** Where each controller's arrow ends. Null if its resources are not drawn. */
-export type ControllerTargets = Readonly<Record<CloudController, Point | null>>;
+export type ControllerTargets = Readonly<Record<CloudController, Target | null>>;
 
 interface ControllersInput extends Pick<ProviderInput, 'objects' | 'lang'> {
   readonly isActive: (controller: CloudController) => boolean;
@@ -39,28 +44,43 @@ const TIP_GAP = 2;
 export const ARROW_LANE = 11;
 /** The users stand over the middle of their load balancer, so its arrow arrives this far aside. */
 const BESIDE_USERS = 36;
+/** How far above the machines an arrow passes them. */
+const CLEARANCE = { min: 7, max: 18 };
 
 interface Resources {
   readonly balancers: readonly Area[];
   readonly machineRow: Area;
+  /** The machine that the cloud node controller works on. */
+  readonly attended: Area | undefined;
+  /** The free height above the machines. */
+  readonly headroom: number;
   /** Where each machine's route meets the network. */
   readonly junctions: readonly Point[];
 }
 
-export function aimFromLeft({
-  balancers: [balancer],
-  machineRow,
-  junctions: [first],
-}: Resources): ControllerTargets {
+function findDetour({ machineRow, attended, headroom }: Resources): Target['detour'] {
+  if (attended === undefined || attended.x === machineRow.x) return undefined;
+  const x = attended.x + CORNER;
+  const clearance = clamp(headroom - 2 * TIP_GAP, CLEARANCE.min, CLEARANCE.max);
+  return [
+    { x, y: attended.y - clearance },
+    { x, y: attended.y - TIP_GAP },
+  ];
+}
+
+export function aimFromLeft(resources: Resources): ControllerTargets {
+  const { balancers, machineRow, junctions } = resources;
+  const [balancer, first] = [balancers[0], junctions[0]];
   const pointAt = (box: Area) => ({ x: box.x - TIP_GAP, y: getCenter(box).y });
   return {
     service: balancer ? pointAt(balancer) : null,
-    cloudNode: pointAt(machineRow),
+    cloudNode: { ...pointAt(machineRow), detour: findDetour(resources) },
     route: first ? { ...first, x: first.x - 2 * TIP_GAP } : null,
   };
 }
 
-export function aimFromAbove({ balancers, machineRow, junctions }: Resources): ControllerTargets {
+export function aimFromAbove(resources: Resources): ControllerTargets {
+  const { balancers, machineRow, junctions } = resources;
   const middle = getCenter(machineRow).x;
   const balancer =
     balancers.find(({ x, width }) => x + width > middle - BESIDE_USERS) ?? balancers.at(-1);
@@ -71,7 +91,10 @@ export function aimFromAbove({ balancers, machineRow, junctions }: Resources): C
   });
   return {
     service: balancer ? pointAt(balancer, middle + BESIDE_USERS) : null,
-    cloudNode: pointAt(machineRow, machineRow.x + ARROW_LANE / 2),
+    cloudNode: {
+      ...pointAt(machineRow, machineRow.x + ARROW_LANE / 2),
+      detour: findDetour(resources),
+    },
     route: last ? { ...last, x: last.x + 2 * TIP_GAP } : null,
   };
 }
@@ -90,9 +113,11 @@ export function layoutControllerColumn(
     const [card = column, target] = [cards[i], targets[controller]];
     if (target === null) return layoutCard(input, controller, card, []);
     const x = card.x + card.width;
-    const y = clamp(target.y, card.y + CORNER, card.y + card.height - CORNER);
-    const bends = y === target.y ? [] : [y, target.y].map((end) => ({ x: x + BEND, y: end }));
-    return layoutCard(input, controller, card, [{ x, y }, ...bends, target]);
+    const ending = target.detour ?? ([target] as const);
+    const level = ending[0].y;
+    const y = clamp(level, card.y + CORNER, card.y + card.height - CORNER);
+    const bends = y === level ? [] : [y, level].map((end) => ({ x: x + BEND, y: end }));
+    return layoutCard(input, controller, card, [{ x, y }, ...bends, ...ending]);
   });
 }
 
@@ -115,7 +140,9 @@ export function layoutControllerRow(
       ]);
     const x = clamp(target.x, card.x + CORNER, right);
     const bends = x === target.x ? [] : [x, target.x].map((end) => ({ x: end, y: y + CORNER }));
-    return layoutCard(input, controller, card, [{ x, y }, ...bends, target]);
+    const { detour } = target;
+    const ending = detour ? [{ x: target.x, y: detour[0].y }, ...detour] : [target];
+    return layoutCard(input, controller, card, [{ x, y }, ...bends, ...ending]);
   });
 }
 

@@ -33,6 +33,7 @@ import {
 } from './layoutCloudControllers';
 import { type Disk, layoutLooseDisks } from './layoutDisks';
 import {
+  findAttendedMachine,
   getNetworkY,
   layoutMachine,
   layoutRoutes,
@@ -141,6 +142,8 @@ export function layoutProvider(
   const resources = {
     balancers: balancers.filter(({ target }) => target?.entity.startsWith('service/')),
     machineRow: rows.machines,
+    attended: findAttendedMachine(input, machines),
+    headroom: y - rows.balancers.y - rows.balancers.height,
     junctions: has('routes')
       ? machines.map(({ box }) => ({ x: getCenter(box).x, y: getNetworkY(rows.routes) }))
       : [],

@@ -20,6 +20,7 @@ import { type Mark, markText } from '../../../viz/marks';
 import { keepHighest } from '../../../viz/omissions';
 import { placeRow, splitStack } from '../../../viz/stack';
 import { measureText, truncateText } from '../../../viz/text';
+import { findManager } from '../../controller-manager/objects/layoutController';
 import { listUserPods } from '../../controller-manager/objects/objectRows';
 import { layoutPods, POD_GAP } from '../../map/layoutPods';
 import { type Disk, describeAttachedDisks } from './layoutDisks';
@@ -92,6 +93,30 @@ function describeStatus(
     isAmiss: true,
   };
   return [{ words: own, isAmiss: true }, known].filter(({ words }) => words.length > 0);
+}
+
+/**
+ * The machine that the cloud node controller attends to: that of its sentence, or else one whose
+ * Node it has yet to initialize, or that no longer runs.
+ */
+export function findAttendedMachine(
+  { objects, acting, subjects = [] }: ProviderInput,
+  machines: Machines,
+): Area | undefined {
+  const told = machines.find(({ machine }) => subjects.includes(`node/${machine.name}`));
+  if (told && acting === 'cloudNode') return told.box;
+  const initializer = findManager('cloudNode', objects)?.controllers.find(
+    ({ name }) => name === 'cloud-node-controller',
+  );
+  const isNew = ({ machine }: MachineContent) => {
+    if (acting === 'cloudNode' && initializer?.workers.some(({ key }) => key === machine.name))
+      return true;
+    const node = objects.get(`node/${machine.name}`);
+    return node?.kind === 'node' && node.taints.join().includes('/uninitialized');
+  };
+  const isLost = ({ machine }: MachineContent) =>
+    machine.state !== 'running' && objects.get(`node/${machine.name}`) !== undefined;
+  return (machines.find(isNew) ?? machines.find(isLost))?.box;
 }
 
 /** The height at which the fullest machine shows its pods by name. */

@@ -12,6 +12,8 @@ export interface CloudProviderInput {
   readonly lang: Lang;
   /** The controller that the current sentence is about. */
   readonly acting: ControllerId | null;
+  /** The things that the current sentence is about. */
+  readonly subjects?: readonly string[] | undefined;
   /** The time at which to draw the users' requests; null leaves them out. */
   readonly now: number | null;
   /** Leaves out the buttons and the outage's switch. */

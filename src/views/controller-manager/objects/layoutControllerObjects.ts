@@ -21,7 +21,7 @@ import { createArrowMark, createLinkMark, createTreeMark } from '../../../viz/ki
 import { createSheetMark } from '../../../viz/kit/storedObject';
 import type { Mark } from '../../../viz/marks';
 import { measureTracks, placeRow, splitRow, splitStack } from '../../../viz/stack';
-import { truncateEnd } from '../../../viz/text';
+import { measureText, truncateEnd } from '../../../viz/text';
 import type { ThingHandle } from '../../cards/thing';
 import { CONTROLS_HEIGHT, getFrameInsets, isWide } from '../../map/opened/frameInsets';
 import { findManager, layoutController } from './layoutController';
@@ -74,8 +74,10 @@ const ROW_GAP = { min: 3, max: 52 };
 const GAP = 6;
 const ARROW_INSET = 13;
 const MAX_SHEET_WIDTH = 180;
-/** A narrower sheet is deleted from its card. */
-const MIN_WIDTH_FOR_DELETE = 128;
+/** A narrower sheet has its cross beside the second line. Without room there, only its card deletes it. */
+const MIN_ROOMY_WIDTH = 128;
+/** What a cross takes of a line. */
+const DELETE_SPACE = { roomy: 20, narrow: 12 };
 const MIN_COLUMN_WIDTH = 52;
 /** An owner's kind and counts fit in words. */
 const MIN_WORDED_WIDTH = 98;
@@ -261,7 +263,7 @@ function layoutOwners(
   const groups = groupPods(input, sheets);
   const gap = sheets.length > countColumns(row) ? 2 : GAP;
   const share = getColumn(row, 0, sheets.length, gap).width;
-  const least = Math.min(share, clamp(0.7 * share, MIN_WORDED_WIDTH, MIN_WIDTH_FOR_DELETE));
+  const least = Math.min(share, clamp(0.7 * share, MIN_WORDED_WIDTH, MIN_ROOMY_WIDTH));
   const listWidths = (form: PodForm) =>
     groups.map((group) => Math.max(least, measurePodRow(group, form, lang)));
   // While pods replace each other, their suffixes matter more than their workload's name.
@@ -309,23 +311,29 @@ function layoutSheet({ lang }: ObjectsInput, { sheet, box }: Placed, reserved = 
     return [createBoxMark({ id: 'no owner', variant: 'empty', text: texts.noOwner }, box)];
   const { id, titles, gists, isAmiss, endpoints, podTone } = sheet;
   const [kind = '', ...path] = id.split('/');
+  const [isRoomy, isAligned] = [box.width >= MIN_ROOMY_WIDTH, box.width >= 60];
+  const whole = box.width - reserved - (isAligned ? 12 : 2);
+  const besideCross = whole - DELETE_SPACE[isRoomy ? 'roomy' : 'narrow'];
+  const fitsCross =
+    isAligned && gists.some((gist) => gist !== '' && measureText(gist, 12) <= besideCross);
   const canDelete =
-    box.width >= MIN_WIDTH_FOR_DELETE &&
+    (isRoomy || fitsCross) &&
     !endpoints &&
     !['node', 'serviceaccount', 'deployment'].includes(kind);
-  const room = box.width - reserved - (box.width < 60 ? 2 : 12) - (canDelete ? 20 : 0);
-  const toLine = (wordings: readonly string[], style: string) =>
+  const toLine = (wordings: readonly string[], room: number, style: string) =>
     truncateEnd(chooseFitting(wordings, room, style), 12, room + 2, style);
-  const lines = [toLine(titles, 'strong'), toLine(gists, '')];
-  const item = { id, label: `${titles[0]}: ${gists[0]}`, lines, isAligned: box.width >= 60 };
+  const lines = [
+    toLine(titles, canDelete && isRoomy ? besideCross : whole, 'strong'),
+    toLine(gists, canDelete ? besideCross : whole, ''),
+  ];
+  const item = { id, label: `${titles[0]}: ${gists[0]}`, lines, isAligned };
   const mark = createSheetMark({ ...item, podTone, tone: isAmiss ? 'fail' : 'muted' }, box);
   if (!canDelete) return [mark];
   const action = createDeleteAction(`${kind}/${path.at(-1)}`);
   const handle = { id: `delete/${id}`, label: texts.delete(titles[0] ?? ''), action };
-  return [
-    mark,
-    createRoundHandle('delete', handle, { x: box.x + box.width - 13, y: getCenter(box).y + 3 }),
-  ];
+  const [inset, drop] = isRoomy ? [13, 3] : [9, 7.5];
+  const center = { x: box.x + box.width - inset, y: getCenter(box).y + drop };
+  return [mark, createRoundHandle('delete', handle, center)];
 }
 
 /** An empty row has the button that fills it, if there is one. */

@@ -37,6 +37,9 @@ export interface PlacedPods {
   readonly ends: readonly { readonly box: Area; readonly ids: readonly string[] }[];
 }
 
+/** The width of a small pod without a name. */
+const ICON_WIDTH = 19;
+
 /** Both lists go from the largest form to the smallest. */
 export const NAMED_FORMS: readonly PodForm[] = [
   { size: 'medium', canDelete: true },
@@ -45,9 +48,9 @@ export const NAMED_FORMS: readonly PodForm[] = [
 export const SHORT_FORMS: readonly PodForm[] = [
   { size: 'small', omits: 'suffix', canDelete: true },
   { size: 'small', omits: 'workload', canDelete: true },
-  { size: 'small', omits: 'workload' },
+  { size: 'small', omits: 'all', width: ICON_WIDTH, canDelete: true },
   // Its fill shows the version better than a cell does. Any wider, it would look like a switch.
-  { size: 'small', omits: 'all', width: 19 },
+  { size: 'small', omits: 'all', width: ICON_WIDTH },
   ...[20, 15, 11, 8].map((width) => ({ size: 'cell', width }) as const),
 ];
 
@@ -107,11 +110,14 @@ function shorten(pod: PodItem, { omits }: PodForm): PodItem {
 }
 
 function measureWidth(pod: PodItem, form: PodForm): number {
-  return measurePod(shorten(pod, form), form).width + (form.canDelete ? DELETE_WIDTH : 0);
+  const isIconOnly = form.omits === 'all' && pod.state === 'terminating';
+  return (
+    measurePod(shorten(pod, form), form).width + (form.canDelete && !isIconOnly ? DELETE_WIDTH : 0)
+  );
 }
 
-function measureMissing({ size, width = 0 }: PodForm, lang: Lang): number {
-  if (size === 'cell') return width;
+function measureMissing({ size, omits, width = 0 }: PodForm, lang: Lang): number {
+  if (size === 'cell' || omits === 'all') return width;
   return measureText(objectsTexts[lang].missing, BASE_FONT_SIZE) + 2 * MISSING_PADDING;
 }
 
@@ -127,7 +133,7 @@ function createMissingPod({ id }: PodGroup, form: PodForm, lang: Lang): Mark {
 function layoutDeleteHandles(pods: readonly PodItem[], marks: readonly Mark[], lang: Lang): Mark[] {
   return marks.flatMap((mark, i) => {
     const last = mark.texts?.at(-1);
-    if (!last || pods[i]?.id !== mark.key || pods[i]?.state === 'terminating') return [];
+    if (pods[i]?.id !== mark.key || pods[i]?.state === 'terminating') return [];
     const [, namespace, name = ''] = mark.key.split('/');
     const item = {
       id: `delete/${name}`,
@@ -136,6 +142,7 @@ function layoutDeleteHandles(pods: readonly PodItem[], marks: readonly Mark[], l
     };
     const center = { x: mark.x + mark.width - 8.5, y: getCenter(mark).y };
     const handle = createRoundHandle('delete', item, center);
+    if (!last) return mark.body && mark.width >= ICON_WIDTH + DELETE_WIDTH ? handle : [];
     const textEnd = mark.x + last.x + measureText(last.text, last.size, last.className);
     return textEnd <= handle.x + 0.9 ? handle : [];
   });

@@ -14,7 +14,7 @@ import type {
   WorkloadView,
 } from '../../../sim/cluster/inspection/apiserver/objectViews';
 import type { Tone } from '../../../viz/marks';
-import { getVersionTone } from '../versionTone';
+import { getReplicaSetTone } from '../../map/versionTone';
 import { isControllerRunning } from './layoutController';
 import { objectsTexts } from './objectsTexts';
 
@@ -105,17 +105,6 @@ export function listUserPods(objects: Objects): PodView[] {
     .filter(({ namespace }) => !namespace.startsWith('kube-'));
 }
 
-/** A rollback gives a ReplicaSet a new revision, so its color goes by its age. */
-function getPodTone(set: WorkloadView, sets: readonly WorkloadView[]): Tone {
-  const versions = sets
-    .filter(({ owner }) => owner === set.owner)
-    .sort(
-      (a, b) =>
-        Date.parse(a.createdAt) - Date.parse(b.createdAt) || (a.revision ?? 0) - (b.revision ?? 0),
-    );
-  return getVersionTone(set.owner.split('/').at(-1) ?? '', versions.indexOf(set));
-}
-
 export function listSheets(controller: ControllerId, objects: Objects, lang: Lang): Sheet[] {
   const texts = objectsTexts[lang];
   const views = [...objects.values()];
@@ -159,7 +148,7 @@ export function listSheets(controller: ControllerId, objects: Objects, lang: Lan
           ...toCounted(set),
           ...(set.owner && {
             titles: texts.version(set.revision ?? 1),
-            podTone: getPodTone(set, sets),
+            podTone: getReplicaSetTone(set, sets),
           }),
         }));
     }

@@ -29,6 +29,7 @@ import { layoutOpenedChanges } from '../standing-changes/layoutOpenedChanges';
 import { arrangeOpened, hasNarrowName } from './arrangeOpened';
 import { layoutPowerButton, POWER_BOX } from './layoutPowerButton';
 import { layoutSmallMap, layoutSmallMapRequests } from './layoutSmallMap';
+import { matchPodTones } from './matchPodTones';
 import { openedTexts } from './openedTexts';
 import { StoredKeys } from './StoredKeys';
 
@@ -69,7 +70,7 @@ export function OpenedComponent(props: Props) {
   const scale = fontSize / BASE_FONT_SIZE;
   const size = { width: areas.smallMap.width / scale, height: areas.smallMap.height / scale };
   const small = layoutSmallMap({
-    model,
+    model: matchPodTones(model, component, instant.objects),
     opened: component,
     size,
     isRow,

@@ -115,6 +115,7 @@ export const PROVIDER = createPicture(
     layoutCloudProvider({
       ...input,
       acting: caption ? getCaptionController(caption) : null,
+      subjects: caption?.subjects,
       now: null,
     }),
 );
