@@ -138,13 +138,14 @@ test.each([
   ['scheduling', 'filter', 'Queue - Filter - Score / Preempt - Bind'],
   ['scheduling', 'score', 'Queue - Filter - Score - Bind'],
   ['scheduling', 'preempt', 'Queue - Filter - Preempt Bind'],
-  ['replicaSet', 'compare', 'Wait - Compare - Create / Delete - Record'],
-  ['replicaSet', 'delete', 'Wait - Compare - Delete - Record'],
+  ['replicaSet', 'compare', 'Wait - Compare - Create / Delete - Status'],
+  ['replicaSet', 'delete', 'Wait - Compare - Delete - Status'],
 ] as const)('the row of %s in %s reads %s', async (machine, target, expected) => {
   const { view, objects } = await show({ machine });
-  const pod = [...objects.values()].find(({ kind }) => kind === 'pod');
+  // The only pod in the queue, so that no state names its occupants.
+  const pod = [...objects.values()].find(({ kind, name }) => kind === 'pod' && name === 'train');
   const draw = (state: string) => {
-    const path = [{ subject: pod.id.replace('pod/', ''), target: state }];
+    const path = [{ subject: pod?.id.replace('pod/', ''), target: state }];
     const input = { view: { ...view, path }, objects, size: { width: 360, height: 28 } };
     return layoutMachineRow({ ...input, lang: 'en' }).marks.filter(({ key }) => key !== 'title');
   };

@@ -141,7 +141,9 @@ test.each([
   expect([listTexts(shown).length, listTexts(absent).length]).toEqual([1, 0]);
 });
 
-test.each(['#/review', '#/self-test'])('%s belongs to the course', async (hash) => {
-  const { listTexts } = renderAlone(<HomeBar />, await startApp(hash));
+test.each(['review', 'self-test'])('the page %s belongs to the course', async (page) => {
+  const app = await startApp('#/levels');
+  app.store.setState(partial<State>({ place: { page } }));
+  const { listTexts } = renderAlone(<HomeBar />, app);
   expect(listTexts('.home-nav [aria-current]')).toEqual(['Course']);
 });
