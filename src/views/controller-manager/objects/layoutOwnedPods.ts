@@ -131,7 +131,7 @@ function createMissingPod({ id }: PodGroup, form: PodForm, lang: Lang): Mark {
 
 /** A pod has a cross if its name leaves room for one. Any other is deleted from its card. */
 function layoutDeleteHandles(pods: readonly PodItem[], marks: readonly Mark[], lang: Lang): Mark[] {
-  return marks.flatMap((mark, i) => {
+  return marks.flatMap((mark, i): Mark | Mark[] => {
     const last = mark.texts?.at(-1);
     if (pods[i]?.id !== mark.key || pods[i]?.state === 'terminating') return [];
     const [, namespace, name = ''] = mark.key.split('/');
@@ -142,7 +142,11 @@ function layoutDeleteHandles(pods: readonly PodItem[], marks: readonly Mark[], l
     };
     const center = { x: mark.x + mark.width - 8.5, y: getCenter(mark).y };
     const handle = createRoundHandle('delete', item, center);
-    if (!last) return mark.body && mark.width >= ICON_WIDTH + DELETE_WIDTH ? handle : [];
+    if (!last) {
+      if (!mark.body || mark.width < ICON_WIDTH + DELETE_WIDTH) return [];
+      const { label, action } = item;
+      return { ...handle, handle: { kind: 'button', label, action, isOnButton: true } };
+    }
     const textEnd = mark.x + last.x + measureText(last.text, last.size, last.className);
     return textEnd <= handle.x + 0.9 ? handle : [];
   });

@@ -2,6 +2,7 @@
 
 import type { PanelProps } from '../../../hooks/viewProps';
 import { getWorkloadTone } from '../../../viz/kit/describePods';
+import type { PodItem } from '../../../viz/kit/pod';
 import type { MapComponent, MapModel, MapPod } from '../mapModel';
 import { getReplicaSetTone } from '../versionTone';
 
@@ -16,7 +17,7 @@ export function matchPodTones(
     .filter((view) => view.kind === 'workload')
     .filter(({ type, owner }) => type === 'ReplicaSet' && owner !== '');
   const tones = new Map(versions.map((set) => [set.id, getReplicaSetTone(set, versions)]));
-  function recolor(pod: MapPod): MapPod {
+  function recolor<Pod extends PodItem & Partial<MapPod>>(pod: Pod): Pod {
     const view = objects.get(pod.id);
     const tone = view?.kind === 'pod' ? tones.get(view.owner) : undefined;
     return tone || pod.isOld ? { ...pod, tone: tone ?? getWorkloadTone(pod.workload) } : pod;
