@@ -5,6 +5,7 @@ import { compileRun as compile } from '../../src/scenario/compile';
 import type { RunInput, Scenario } from '../../src/scenario/types';
 import { loadEtcdctl } from '../../src/sim/clients/etcdctl/client';
 import { COMPONENTS } from '../../src/sim/cluster/assembly/registry';
+import { loadTerminal } from '../../src/sim/cluster/loaders/terminalLoader';
 import {
   kubernetesFields,
   clusterSchema as schema,
@@ -19,7 +20,6 @@ import type {
   ComponentModules,
   RunContext,
 } from '../../src/sim/kube/contract/contract';
-import { loadTerminal } from '../../src/sim/machines/terminal/terminalLoader';
 
 // Loads all component modules when this file is imported, so that tests can build worlds
 // synchronously.

@@ -5,9 +5,9 @@
 
 import type { Evidence } from '../../explain/why/types';
 import type { Micros } from '../../sim/base/kernel/types';
+import { NODE_ENVIRONMENT } from '../../sim/cluster/loaders/terminalLoader';
 import type { Pod } from '../../sim/kube/api/types';
 import { parseProgramId } from '../../sim/kube/config/topology';
-import { NODE_ENVIRONMENT } from '../../sim/machines/terminal/terminalLoader';
 import { findLatestContainer } from '../../sim/nodes/host/containerd';
 import type { RuntimeContext } from '../../sim/nodes/host/kubeletContext';
 import type { KubeletState, RuntimeContainer } from '../../sim/nodes/host/kubeletTypes';

@@ -14,13 +14,9 @@ import type {
   QueryContext,
   QueryHandlers,
 } from '../../kube/contract/contract';
-import {
-  getTerminal,
-  loadTerminal,
-  NODE_ENVIRONMENT,
-} from '../../machines/terminal/terminalLoader';
 import { proxyObserver } from '../../nodes/kube-proxy/observer';
 import { kubeletObserver, machineObserver } from '../../nodes/kubelet/observer';
+import { getTerminal, loadTerminal, NODE_ENVIRONMENT } from '../loaders/terminalLoader';
 import { networkObserver } from './network/observer';
 
 /**

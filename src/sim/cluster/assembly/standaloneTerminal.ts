@@ -6,7 +6,7 @@ import { createKubectlState } from '../../clients/kubectl/component';
 import { createKubectlProcess } from '../../clients/kubectl/kubectl';
 import type { KubectlState } from '../../clients/kubectl/types';
 import type { ClusterSpec, KubeSpec } from '../../kube/config/spec';
-import { getTerminal, loadTerminal } from '../../machines/terminal/terminalLoader';
+import { getTerminal, loadTerminal } from '../loaders/terminalLoader';
 import { clusterSchema, kubernetesFields, toClusterSpec } from '../settings/schema';
 
 export { loadExplainer } from '../../clients/kubectl/explainer';

@@ -1,6 +1,6 @@
 import { assert } from '../../base/kernel/assert';
 import type { ComponentModule } from '../../kube/contract/contract';
-import { loadTerminal } from '../../machines/terminal/terminalLoader';
+import { loadTerminal } from '../loaders/terminalLoader';
 
 let standalone: typeof import('./standaloneTerminal') | undefined;
 

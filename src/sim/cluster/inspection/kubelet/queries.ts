@@ -15,9 +15,9 @@ import {
   readMachineFile,
   readMachineIdentities,
 } from '../../../machines/os/inspect';
-import { NODE_ENVIRONMENT } from '../../../machines/terminal/terminalLoader';
 import type { KubeletState, PodWorker } from '../../../nodes/host/kubeletTypes';
 import { readContainerLog } from '../../../nodes/kubelet/runtime/containerLogs';
+import { NODE_ENVIRONMENT } from '../../loaders/terminalLoader';
 import { listStoredObjects } from '../apiserver/objectViews';
 
 type ReadinessSentence =

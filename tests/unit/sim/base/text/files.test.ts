@@ -8,7 +8,7 @@ import {
 } from '../../../../../src/features/manifests/documents';
 import { serializeWithActions } from '../../../../../src/scenario/savedFile';
 import { parseScenario } from '../../../../../src/scenario/yaml';
-import { loadTerminal } from '../../../../../src/sim/machines/terminal/terminalLoader';
+import { loadTerminal } from '../../../../../src/sim/cluster/loaders/terminalLoader';
 import { runScript } from '../../../../compat/commandLine';
 import { runConsoleCommand } from '../../../../support/console';
 import { KubeCluster } from '../../../../support/kubeCluster';

@@ -14,7 +14,7 @@ import {
 import { TemplateError } from '../../../../../src/sim/base/text/templateRun';
 import { formatYaml } from '../../../../../src/sim/base/text/yamlWriter';
 import { parseGoTemplate } from '../../../../../src/sim/clients/kubectl/cli/goTemplate';
-import { loadTerminal } from '../../../../../src/sim/machines/terminal/terminalLoader';
+import { loadTerminal } from '../../../../../src/sim/cluster/loaders/terminalLoader';
 import { runConsoleCommand } from '../../../../support/console';
 import { KubeCluster, webDeployment } from '../../../../support/kubeCluster';
 

@@ -1,6 +1,6 @@
 import { parse } from 'yaml';
+import { NODE_ENVIRONMENT } from '../../../../../src/sim/cluster/loaders/terminalLoader';
 import type { Pod } from '../../../../../src/sim/kube/api/types';
-import { NODE_ENVIRONMENT } from '../../../../../src/sim/machines/terminal/terminalLoader';
 import type { KubeletState } from '../../../../../src/sim/nodes/host/kubeletTypes';
 import { readContainerLog } from '../../../../../src/sim/nodes/kubelet/runtime/containerLogs';
 import { servePodRequest } from '../../../../../src/sim/nodes/kubelet/runtime/podServer';

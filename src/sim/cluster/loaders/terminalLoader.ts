@@ -1,13 +1,13 @@
 /** Loads the terminal, with kubectl's commands and every tool, for the runs that type a line. */
 
-import type { MachineEnvironment } from '../os/context';
+import type { MachineEnvironment } from '../../machines/os/context';
 
-type Terminal = typeof import('./terminal');
+type Terminal = typeof import('../../machines/terminal/terminal');
 
 let terminal: Terminal | undefined;
 
 export async function loadTerminal({ needsJq = true } = {}): Promise<void> {
-  terminal ??= await import('./terminal');
+  terminal ??= await import('../../machines/terminal/terminal');
   if (needsJq) await terminal.loadJq();
 }
 
