@@ -8,9 +8,10 @@ import type { ProcessState } from '../../sim/kube/api/processLifecycle';
 import type { ClusterWorld } from '../../sim/kube/contract/contract';
 import { getEntityKind } from '../../sim/kube/contract/entities';
 import type { RequestRecord } from '../../sim/nodes/host/serviceTypes';
+import { countMembers } from '../countMembers';
 import { getAction } from '../directActions';
 import type { History } from '../history';
-import { countMembers, findOutage } from './stalls';
+import { findOutage } from './stalls';
 import { getName, getStore } from './storeWork';
 
 /** The action itself, at the moment when it has taken effect, and at what it acts on. */

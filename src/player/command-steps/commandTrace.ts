@@ -14,6 +14,7 @@ import { parseComponentId } from '../../sim/kube/config/topology';
 import type { AnyAction } from '../../sim/kube/contract/dispatch';
 import { getEntityKind } from '../../sim/kube/contract/entities';
 import type { RequestBody } from '../../sim/kube/etcd-api/messages';
+import { countMembers } from '../countMembers';
 import { getAction } from '../directActions';
 import { findTrigger } from '../feedCauses';
 import type { History } from '../history';
@@ -29,7 +30,7 @@ import { continuesCommand, REQUEST_GAP_MICROS } from './findCommand';
 import { summarizeKubeadm } from './kubeadmWork';
 import { LeaseEffects } from './leaseWork';
 import { createMachineWork, MachineEffects, mayBeOfLine } from './machineWork';
-import { countMembers, findPolledObject, findUnfinishedWork, listStalls } from './stalls';
+import { findPolledObject, findUnfinishedWork, listStalls } from './stalls';
 import { isUserCall, type ObjectWrite } from './storageLog';
 import { getStore, StoreRequests } from './storeWork';
 import {

@@ -12,8 +12,9 @@ import { isSystemName } from '../../explain/podNames';
 import type { SimEvent } from '../../sim/base/kernel/types';
 import { parseComponentId } from '../../sim/kube/config/topology';
 import { getEntityKind } from '../../sim/kube/contract/entities';
+import { countMembers } from '../countMembers';
 import type { History } from '../history';
-import { countMembers, findOutage } from './stalls';
+import { findOutage } from './stalls';
 
 const isStop = ({ feedItem }: Work) =>
   /^(poweredOff|container(Stopped|Exited|BackOff)|daemon(Stopped|Failed))$/.test(feedItem.kind);

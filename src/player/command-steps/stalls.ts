@@ -5,13 +5,12 @@ import { createWork, getStepKind, type Work } from '../../explain/command-steps/
 import type { FeedItemKind } from '../../explain/feed/texts';
 import type { FeedItem, FeedValues } from '../../explain/feed/types';
 import type { SimEvent } from '../../sim/base/kernel/types';
-import { isCut } from '../../sim/base/network/state';
-import { listMembers } from '../../sim/control-plane/etcd/members';
 import { isReady } from '../../sim/kube/api/conditions';
 import type { ProcessState } from '../../sim/kube/api/processLifecycle';
 import type { KubeObject, Pod } from '../../sim/kube/api/types';
 import type { ClusterWorld } from '../../sim/kube/contract/contract';
 import { getEntityKind } from '../../sim/kube/contract/entities';
+import { countMembers } from '../countMembers';
 import type { History } from '../history';
 import { getPhase } from './apiWork';
 import type { CommandScope } from './commandScope';
@@ -25,21 +24,6 @@ const OUTAGES: Readonly<Record<string, FeedItemKind>> = {
   cloud: 'noCloudManager',
   kubelet: 'noKubelet',
 };
-
-/** Counts the voters of the newest configuration, those that run, and the most that one reaches. */
-export function countMembers(world: ClusterWorld) {
-  const members = listMembers(world);
-  const voters =
-    members.toSorted((a, b) => b.raft.commit - a.raft.commit)[0]?.raft.config.voters ?? [];
-  const running = members.filter(
-    ({ status, config }) => status === 'running' && voters.includes(config.name),
-  );
-  const ids = running.map(({ config }) => `etcd/${config.name}`);
-  const reached = ids.map(
-    (a) => ids.filter((b) => !isCut(world.network, a, b) && !isCut(world.network, b, a)).length,
-  );
-  return { running: running.length, connected: Math.max(0, ...reached), total: voters.length };
-}
 
 /** Returns the stall if no instance of an entity's component runs. Each kubelet counts by itself. */
 export function findOutage(world: ClusterWorld, entity: string): FeedItem | undefined {

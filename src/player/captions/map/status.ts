@@ -26,7 +26,7 @@ import { getKeysAt, toPrefixInterval } from '../../../sim/kube/etcd-api/keys';
 import type { UsersStatus } from '../../../sim/nodes/host/serviceTypes';
 import { readTraffic } from '../../../sim/nodes/kube-proxy/users';
 import { listStoredRoutes, readUsersStatus } from '../../../sim/nodes/kube-proxy/usersStatus';
-import { countMembers } from '../../command-steps/stalls';
+import { countMembers } from '../../countMembers';
 import { parseStoredValue } from '../../writeIndex';
 import { readSituation } from '../etcd/ring/situation';
 import { hasNote } from '../notes';

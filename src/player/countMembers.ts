@@ -1,0 +1,20 @@
+import { isCut } from '../sim/base/network/state';
+import { listMembers } from '../sim/control-plane/etcd/members';
+import type { ClusterWorld } from '../sim/kube/contract/contract';
+
+/** Counts the voters of the newest configuration, those that run, and the most that one reaches. */
+export function countMembers(
+  world: ClusterWorld,
+): Record<'running' | 'connected' | 'total', number> {
+  const members = listMembers(world);
+  const voters =
+    members.toSorted((a, b) => b.raft.commit - a.raft.commit)[0]?.raft.config.voters ?? [];
+  const running = members.filter(
+    ({ status, config }) => status === 'running' && voters.includes(config.name),
+  );
+  const ids = running.map(({ config }) => `etcd/${config.name}`);
+  const reached = ids.map(
+    (a) => ids.filter((b) => !isCut(world.network, a, b) && !isCut(world.network, b, a)).length,
+  );
+  return { running: running.length, connected: Math.max(0, ...reached), total: voters.length };
+}
