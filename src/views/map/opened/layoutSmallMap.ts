@@ -14,6 +14,7 @@ import { createLabelMark } from '../../../viz/kit/label';
 import { createLinkMark } from '../../../viz/kit/link';
 import { createNodeMark, type NodeItem } from '../../../viz/kit/node';
 import { type Mark, markText } from '../../../viz/marks';
+import { measureTracks, splitRow, type Track } from '../../../viz/stack';
 import { measureText } from '../../../viz/text';
 import { describeNode, listNodeTags } from '../layoutNode';
 import { layoutPods } from '../layoutPods';
@@ -44,7 +45,8 @@ export interface SmallMap {
 
 const CHIP = { height: 26, gap: 11 };
 const ROW_HEIGHTS = { components: 3 * CHIP.height + 2 * CHIP.gap, status: 24, workload: 28 };
-const NODE = { height: 40, gap: 4, maxCount: 7 };
+const PICTURES_WITH_NODES: readonly string[] = ['scheduler', 'cloud-controller-manager'];
+const NODE = { minWidth: 18, height: 40, gap: 4, maxCount: 7 };
 const USERS = { laneHeight: 26, height: 26 };
 /** The key of the one box that stands for too many nodes. */
 const ALL_NODES = 'nodes';
@@ -92,10 +94,9 @@ function getEnd(marks: readonly Mark[]): number {
   return Math.max(0, ...marks.map(({ x, width }) => x + width));
 }
 
-/** A row has no nodes, except those that the sentence names. etcd's keys and the bins show them. */
+/** A row has no nodes, except those that the sentence names. */
 function layoutNamedNodes({ model, caption, opened, size }: SmallMapInput, at: Point): Mark[] {
-  if (opened === 'etcd' || opened === 'scheduler' || opened === 'cloud-controller-manager')
-    return [];
+  if (PICTURES_WITH_NODES.includes(opened)) return [];
   const nodes = model.nodes.filter(({ name }) => caption?.sentence?.en.includes(name));
   const width = Math.min(54, (size.width - at.x) / nodes.length);
   return nodes.map(({ id, name, kubelet, condition }, i) => {
@@ -217,7 +218,11 @@ function layoutCells(pods: MapModel['scheduler']['pending'], box: Area): Mark[] 
 }
 
 /** The nodes share one row, however many they are, so that nothing else moves when one joins. */
-function layoutNodes({ model: { nodes }, lang }: SmallMapInput, box: Area): Mark[] {
+function layoutNodes(input: SmallMapInput, box: Area): Mark[] {
+  const {
+    model: { nodes },
+    lang,
+  } = input;
   const row = { ...box, height: NODE.height };
   if (nodes.length > NODE.maxCount) {
     const all = { id: ALL_NODES, name: openedTexts[lang].nodeCount(nodes.length) };
@@ -227,14 +232,28 @@ function layoutNodes({ model: { nodes }, lang }: SmallMapInput, box: Area): Mark
       row,
     );
   }
+  const columns = splitNodeRow(input, row);
   return nodes.flatMap((node, i) => {
     const { id, kubelet, condition, pods } = node;
-    const column = getColumn(row, i, nodes.length, NODE.gap);
+    const column = columns[i] ?? row;
     const name = shortenNodeName(node.name, column.width - 4);
     const label = describeNode(node, listNodeTags(node, mapTexts[lang]), mapTexts[lang]);
     const isNotReady = condition !== 'ready' || kubelet !== 'running';
     return layoutBox({ id, name, label, isNotReady }, pods, column);
   });
+}
+
+/** Equal columns, except that a node which only this row shows has room for its name in the sentence. */
+function splitNodeRow({ model: { nodes }, caption, opened }: SmallMapInput, row: Area): Area[] {
+  const equal = nodes.map((_, i) => getColumn(row, i, nodes.length, NODE.gap));
+  if (PICTURES_WITH_NODES.includes(opened)) return equal;
+  const tracks = nodes.map(({ name }, i): Track => {
+    const width = Math.ceil(measureText(name, 12)) + 4;
+    const isCut = width > (equal[i] ?? row).width;
+    return isCut && caption?.sentence?.en.includes(name) ? width : { min: NODE.minWidth };
+  });
+  const fits = measureTracks(tracks, NODE.gap) <= row.width;
+  return fits ? splitRow(row, tracks, { gap: NODE.gap }) : equal;
 }
 
 /** Nodes' names differ at their ends: `node-a` becomes `a`, and `kind-worker2` at last `w2`. */
