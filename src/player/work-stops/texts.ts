@@ -143,6 +143,10 @@ export const say = defineSentences('workStops', 'ink', {
     en: '{cause}, so kube-proxy’s rules there still lead to a stopped pod.',
     ko: '{cause} 그곳의 kube-proxy 규칙이 아직 멈춘 파드를 가리켜요.',
   },
+  cannotCross: {
+    en: '{cause}, so requests do not reach the pods across the partition.',
+    ko: '{cause} 요청이 분할 건너편의 파드에 닿지 못해요.',
+  },
   hasNoRoute: {
     en: '{cause}, so {node} has no route for traffic to its pods.',
     ko: '{cause} {node}의 파드로 가는 라우트가 없어요.',

@@ -1,5 +1,6 @@
 /** The stages at which a pod is listed for its Service, and users reach it. */
 
+import { isCutBetween } from '../../sim/base/network/state';
 import { getObjectKey } from '../../sim/kube/api/api';
 import { isReady } from '../../sim/kube/api/conditions';
 import { selectorMatches } from '../../sim/kube/api/labelSelectors';
@@ -7,9 +8,11 @@ import type { Service } from '../../sim/kube/api/types';
 import { listSlices, readStoredServices } from '../../sim/nodes/host/serviceCache';
 import { getName } from '../captions/map/parts';
 import {
+  findNodePart,
   getProvider,
   hasAddress,
   isUninitialized,
+  listRoutes,
   listUsedServices,
   type Status,
 } from '../captions/map/status';
@@ -41,9 +44,31 @@ export function listTrafficWork(status: Status): OpenWork[] {
       causes: blameNodes(status, misled),
       describe: (cause) => say('oldRules', { cause }),
     },
+    {
+      stage: 'reached',
+      causes: blameNodes(status, listSeparatedNodes(status)),
+      describe: (cause) => say('cannotCross', { cause }),
+    },
     ...listRouteWork(status),
     ...status.balancers.flatMap((service) => listBalancerWork(status, service)),
   ];
+}
+
+/** The load balancer's machines pass requests on to any listed pod, also across a partition. */
+function listSeparatedNodes(status: Status): string[] {
+  const provider = getProvider(status);
+  if (!provider?.carriesTraffic) return [];
+  const { network } = status.world;
+  const isOn = (name: string): boolean => findNodePart(status, name)?.isOn === true;
+  const entrances = provider.loadBalancers.flatMap(({ hosts }) => hosts).filter(isOn);
+  const serving = listRoutes(status)
+    .map(({ node }) => node)
+    .filter(isOn);
+  return entrances.flatMap((from) =>
+    serving
+      .filter((to) => isCutBetween(network, from, to) || isCutBetween(network, to, from))
+      .flatMap((to) => [from, to]),
+  );
 }
 
 function listEndpointWork(status: Status, service: Service): OpenWork[] {
