@@ -19,6 +19,11 @@ export interface CaptionPlayback {
   readonly ofOtherPanels: readonly Caption[];
   /** Ignored unless playback is at the hold's position. Elsewhere the latest caption is shown. */
   readonly hold: CaptionHold | null;
+  /**
+   * The ending that was on screen when the panel changed, at that position. Narrators end a story at
+   * different times, so it stands in for a caption from the middle of the new panel's story.
+   */
+  readonly keptEnding: Caption | null;
 }
 
 /** Progress through the captions that share one position, while simulated time stands still. */
@@ -30,7 +35,12 @@ export interface CaptionHold {
   readonly progress: number;
 }
 
-export const NO_CAPTIONS: CaptionPlayback = { list: [], ofOtherPanels: [], hold: null };
+export const NO_CAPTIONS: CaptionPlayback = {
+  list: [],
+  ofOtherPanels: [],
+  hold: null,
+  keptEnding: null,
+};
 
 type Position = Pick<Instant, 'at' | 'eventCount'>;
 
@@ -122,7 +132,26 @@ export function findShownCaption(
 ): Caption | null {
   if (!showsCaptions(state)) return null;
   const current = getCaptionIndex(state);
-  return state.captions.list.findLast((caption, i) => i <= current && matches(caption)) ?? null;
+  const found = state.captions.list.findLast((caption, i) => i <= current && matches(caption));
+  const ending = getKeptEnding(state);
+  if (ending === null || (found && isBefore(ending, found))) return found ?? null;
+  return matches(ending) ? ending : (found ?? null);
+}
+
+/** Returns null if the panel's own story had ended by then too. */
+function getKeptEnding({ captions: { list, keptEnding }, instant }: CaptionState): Caption | null {
+  if (keptEnding === null || isBefore(instant, keptEnding)) return null;
+  const own = list.findLast((caption) => !isBefore(keptEnding, caption));
+  return own === undefined || own.speed === 'rest' ? null : keptEnding;
+}
+
+/** Returns the ending on screen, at the cursor and without what only its own picture can draw. */
+export function copyShownEnding(state: CaptionState): Caption | null {
+  const caption = getCurrentCaption(state);
+  const sentence = getCaptionSentence(state);
+  if (caption?.speed !== 'rest' || !sentence || caption.at < getFirstActionTime(state)) return null;
+  const { at, eventCount } = state.instant;
+  return { at, eventCount, kind: caption.kind, sentence, holdSeconds: 0, speed: 'rest' };
 }
 
 export function getCurrentCaption(state: CaptionState): Caption | null {

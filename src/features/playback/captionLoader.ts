@@ -5,13 +5,22 @@
  */
 
 import { getBranchPointTime } from '../../player/branchPoint';
+import type { Caption } from '../../player/captions/types';
+import { isBefore } from '../../player/commandStepTiming';
 import type { Player } from '../../player/types';
 import type { PanelName } from '../../scenario/panels';
 import { isMadeForTouch } from '../../scenario/touch';
 import type { RunInput } from '../../scenario/types';
-import { dropCaptionsFrom, replaceCaptions, setCaptionsAside } from '../../store/actions/captions';
+import {
+  dropCaptionsFrom,
+  dropKeptEnding,
+  replaceCaptions,
+  setCaptionsAside,
+} from '../../store/actions/captions';
+import { copyShownEnding } from '../../store/captions';
 import { logError } from '../../store/logError';
 import { getOpenedPart, getStagePanel } from '../../store/panelSelectors';
+import { findViewIndex, isFollowingStory } from '../../store/sharedStory';
 import type { State, Store } from '../../store/store';
 
 /**
@@ -43,7 +52,12 @@ export class CaptionLoader {
     private readonly store: Store,
     private readonly query: Player['query'],
   ) {
-    store.subscribe(() => this.followStore());
+    store.subscribe(() => {
+      const { captions, instant } = store.getState();
+      // A replay is told by the new panel alone.
+      if (captions.keptEnding && isBefore(instant, captions.keptEnding)) dropKeptEnding(store);
+      this.followStore();
+    });
   }
 
   /** No caption up to this time is missing. */
@@ -106,13 +120,24 @@ export class CaptionLoader {
     const source = { input, panel, readUntil: -1, wantedUntil: 0, pending: null, hasFailed: false };
     this.source = source;
     if (forkedAt !== null) dropCaptionsFrom(this.store, forkedAt);
-    if (old !== null && old.panel !== panel) setCaptionsAside(this.store);
+    if (old !== null && old.panel !== panel)
+      setCaptionsAside(this.store, forkedAt === null ? this.findEndingToKeep(old, panel) : null);
     return source;
+  }
+
+  /** A talk, and a story in its sender's view, keep the sentences that their author chose. */
+  private findEndingToKeep(old: Source, panel: PanelName): Caption | null {
+    const state = this.store.getState();
+    const { story, instant, place, captions } = state;
+    if (this.chosenPanel !== null || place.page !== 'stage') return null;
+    const sent = story.views[findViewIndex(story.views, instant.at)];
+    if (isFollowingStory(state) && sent?.panel === panel) return null;
+    return old.readUntil < instant.at ? captions.keptEnding : copyShownEnding(state);
   }
 
   private async load(source: Source, until: number): Promise<void> {
     const { store } = this;
-    const { runId } = store.getState();
+    const { runId, instant } = store.getState();
     const isCurrent = () =>
       source === this.source && store.getState().runId === runId && !store.getState().request.run;
     const after = source.readUntil - this.lookaheadMicros;
@@ -123,8 +148,10 @@ export class CaptionLoader {
     );
     if (isCurrent()) {
       source.hasFailed = batch === null;
-      // A new worker, or a run with another end, may first have to catch up.
-      if (batch !== null && batch.readUntil >= source.readUntil) {
+      // A new narrator or worker, or a run with another end, may first have to catch up. The last
+      // caption of a batch that ends before the cursor would pass for the current one.
+      const needed = Math.max(source.readUntil, Math.min(instant.at, until));
+      if (batch !== null && batch.readUntil >= needed) {
         source.readUntil = batch.readUntil;
         this.lookaheadMicros = batch.lookaheadMicros;
         this.restSpeed = batch.restSpeed;

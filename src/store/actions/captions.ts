@@ -17,10 +17,15 @@ export function replaceCaptions(store: Store, after: number, later: readonly Cap
 
 /** Drops the captions at or after `from`, the time at which a new branch of the run diverges. */
 export function dropCaptionsFrom(store: Store, from: number): void {
-  const { list, ofOtherPanels, hold } = store.getState().captions;
+  const { list, ofOtherPanels, hold, keptEnding } = store.getState().captions;
   const isShared = ({ at }: Caption) => at < from;
   store.setState({
-    captions: { list: list.filter(isShared), ofOtherPanels: ofOtherPanels.filter(isShared), hold },
+    captions: {
+      list: list.filter(isShared),
+      ofOtherPanels: ofOtherPanels.filter(isShared),
+      hold,
+      keptEnding: keptEnding && isShared(keptEnding) ? keptEnding : null,
+    },
   });
 }
 
@@ -28,14 +33,18 @@ export function dropCaptionsFrom(store: Store, from: number): void {
  * Empties the list when the user switches panels. Captions with outcomes move to `ofOtherPanels`,
  * so that the suggested experiments that they completed keep their check marks.
  */
-export function setCaptionsAside(store: Store): void {
+export function setCaptionsAside(store: Store, keptEnding: Caption | null): void {
   const { list, ofOtherPanels } = store.getState().captions;
   const isNew = ({ at, kind }: Caption) =>
     !ofOtherPanels.some((other) => other.at === at && other.kind === kind);
   const added = list.filter((caption) => caption.outcomes !== undefined && isNew(caption));
   store.setState({
-    captions: { list: [], ofOtherPanels: [...ofOtherPanels, ...added], hold: null },
+    captions: { list: [], ofOtherPanels: [...ofOtherPanels, ...added], hold: null, keptEnding },
   });
+}
+
+export function dropKeptEnding(store: Store): void {
+  store.setState(({ captions }) => ({ captions: { ...captions, keptEnding: null } }));
 }
 
 /** Selects the caption to show while playback is at its position. `progress` is from 0 to 1. */
