@@ -15,8 +15,10 @@ test('on a phone, changes stay in view, fold, and are reversed', async ({ page }
   await page.setViewportSize({ width: 390, height: 664 });
   await reduceMotion(page);
   await open(page, '#/?lang=en');
-  await getHandle(page, 'power/node-c').click();
-  await expect(page.locator('.home-live .step-sentence')).toContainText('node-c');
+  for (const name of ['node-c', 'node-b', 'scheduler']) {
+    await getHandle(page, `power/${name}`).click();
+    await expect(page.locator('.home-live .step-sentence')).toContainText(name);
+  }
   await openComponent(page, 'cloud-controller-manager');
   await getHandle(page, 'outage/cloud').click();
   await page.locator('.opened > .btn').click();
@@ -32,7 +34,8 @@ test('on a phone, changes stay in view, fold, and are reversed', async ({ page }
   await getHandle(page, 'changes/').click();
   await list.getByRole('button', { name: /node-c is off/ }).click();
   await expect(getHandle(page, 'changes/')).toHaveCount(0);
+  await expect(getHandle(page, 'reverse/')).toHaveCount(3);
 
   await getHandle(page, 'reverse/outage/cloud').press('Enter');
-  await expect(getHandle(page, 'reverse/')).toHaveCount(0);
+  await expect(getHandle(page, 'reverse/outage/cloud')).toHaveCount(0);
 });

@@ -78,6 +78,7 @@ function listLeftOut(
     {
       ...identify('leftOut', id),
       ...changeWords.leftOut(getTitle(id)),
+      ...(id === 'cloudNode' && { shortText: changeWords.shortCloudNodeLeftOut }),
       component: CONTROLLERS[id].manager,
       reversal: createControllerSwitch(id, flag),
     },

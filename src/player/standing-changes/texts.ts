@@ -72,6 +72,8 @@ export const changeWords = {
   partition: words({ en: 'Network is split', ko: '네트워크 분할' }, { en: 'Split', ko: '분할' }),
   leftOut: ({ en, ko }: LocalizedText) =>
     words({ en: `${en} is left out`, ko: `${ko} 빠짐` }, { en: `${en} out`, ko: `${ko} 빠짐` }),
+  /** The controller's whole name does not fit its manager's card on a phone. */
+  shortCloudNodeLeftOut: { en: 'Cloud node left out', ko: '클라우드 노드 빠짐' },
   object: (kind: string, name: string) => words(verbatim(`${kind} ${name}`), verbatim(kind)),
   flag: (name: string, value: string | undefined) =>
     value === undefined

@@ -65,10 +65,10 @@ export function OpenedComponent(props: Props) {
   const [wantsKeys, setWantsKeys] = useState(false);
   const texts = openedTexts[lang];
   const isFixed = useContext(FixedOpeningContext) !== null;
-  const areas = arrangeOpened(component, props.size, props.variant, isFixed);
-  const { fontSize, isRow } = areas;
+  const whole = arrangeOpened(component, props.size, props.variant, isFixed);
+  const { fontSize, isRow } = whole;
   const scale = fontSize / BASE_FONT_SIZE;
-  const size = { width: areas.smallMap.width / scale, height: areas.smallMap.height / scale };
+  const size = { width: whole.smallMap.width / scale, height: whole.smallMap.height / scale };
   const small = layoutSmallMap({
     model: matchPodTones(model, component, instant.objects),
     opened: component,
@@ -78,14 +78,15 @@ export function OpenedComponent(props: Props) {
     cannotScale,
     caption,
   });
-  const { barArea, bar, onSmallMap } = layoutOpenedChanges({
+  const { barArea, bar, onSmallMap, footerHeight } = layoutOpenedChanges({
     changes,
     opened: component,
-    areas,
+    areas: whole,
     hasDetails: details !== null,
     smallMap: small.marks,
     lang,
   });
+  const areas = arrangeOpened(component, props.size, props.variant, isFixed, footerHeight);
   const requests = isStill ? [] : layoutSmallMapRequests(model, small, instant.at);
   const foldsKeys = component === 'etcd' && !details && areas.keys === null;
   const keys = foldsKeys && wantsKeys ? areas.picture : areas.keys;

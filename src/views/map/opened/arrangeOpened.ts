@@ -44,13 +44,16 @@ const BORDER = 2;
 
 export function arrangeOpened(
   component: PicturedComponent,
-  { width, height }: Size,
+  size: Size,
   variant: LayoutVariant,
   /** It has no Back, so the small map takes that room. */
   isFixed = false,
+  /** Stays free along the lower edge. */
+  footerHeight = 0,
 ): OpenedArrangement {
-  const em = getMinLabelSize({ width, height }, variant);
-  const isLow = variant === 'study' && height < MIN_LAPTOP_BOX.height;
+  const [width, height] = [size.width, size.height - footerHeight];
+  const em = getMinLabelSize(size, variant);
+  const isLow = variant === 'study' && size.height < MIN_LAPTOP_BOX.height;
   const gap = Math.round(em === MIN_LABEL_SIZES.article ? 4 : 0.7 * em);
   const isNarrow = width < MIN_WIDTH_FOR_COLUMN * em;
   // Low bins need the whole width for their controls, so the small map is beside their title bar.

@@ -10,7 +10,7 @@ import { measureText } from '../../../viz/text';
 import type { MapComponent } from '../mapModel';
 import { hasNarrowName, type OpenedArrangement } from '../opened/arrangeOpened';
 import { getChangeOwner } from './addMapChanges';
-import { listObstacles, placeChanges } from './placeChanges';
+import { listObstacles, MAX_MARKS, placeChanges } from './placeChanges';
 
 interface OpenedChangesInput {
   readonly changes: readonly MarkedChange[];
@@ -22,16 +22,22 @@ interface OpenedChangesInput {
 }
 
 interface OpenedChanges {
-  /** The free part of the title bar, in pixels, and what is drawn there. */
+  /** The free part of the title bar or the footer, in pixels, and what is drawn there. */
   readonly barArea: Area;
   readonly bar: Canvas;
   readonly onSmallMap: readonly Mark[];
+  /** What the component must leave free below it, in pixels. */
+  readonly footerHeight: number;
 }
 
 /** What the title bar has besides, for a font size of 12, as in opened.css. */
 const BAR = { power: 44, nameSize: 13.8, details: 70, keys: 48, gap: 6 };
 const ROW_HEIGHT = 20;
 const DOT_SIZE = 8;
+/** Of one row of marks, and of two. */
+const FOOTER_HEIGHTS = [21, 44];
+/** A footer leaves at least this much of the stage, because a lower picture has no room for its parts. */
+const MIN_HEIGHT_ABOVE_FOOTER = { scheduler: 320, other: 300 };
 
 /** The IDs of the changes that a picture always shows, with the handle that reverses them. */
 const PICTURED: Readonly<Partial<Record<MapComponent, RegExp>>> = {
@@ -48,7 +54,7 @@ function isPictured({ id, component, reversal }: MarkedChange, opened: MapCompon
   return PICTURED[opened]?.test(id) === true;
 }
 
-/** The marks are in the title bar, or in the small map if that bar is full. */
+/** The marks are in the title bar. If that is full, they are in a footer or else in the small map. */
 export function layoutOpenedChanges(input: OpenedChangesInput): OpenedChanges {
   const { opened, areas, hasDetails, smallMap, lang } = input;
   const changes = input.changes.filter((change) => {
@@ -70,11 +76,43 @@ export function layoutOpenedChanges(input: OpenedChangesInput): OpenedChanges {
     barArea,
     bar: { width: bar.width, height: bar.height, marks },
     onSmallMap: dots,
+    footerHeight: 0,
   };
+  const footer = layoutFooter({ ...input, changes }, countNamed(marks));
+  if (footer !== null) return { ...footer, onSmallMap: dots };
   if (marks.length > 0 || changes.length === 0) return layout;
   const room = { bounds: areas.isRow ? toRow(map) : map, obstacles: listObstacles(smallMap) };
   const beside = placeChanges(changes, [room], { lang, owner: 'cluster' });
   return { ...layout, onSmallMap: [...dots, ...beside] };
+}
+
+function countNamed(marks: readonly Mark[]): number {
+  return marks.filter(({ handle }) => handle?.kind === 'button' && handle.action).length;
+}
+
+/** The lowest footer that names the most changes on a phone. Null if the title bar names as many. */
+function layoutFooter(
+  { changes, opened, areas, lang }: OpenedChangesInput,
+  namedInBar: number,
+): Omit<OpenedChanges, 'onSmallMap'> | null {
+  if (!areas.isRow) return null;
+  const scale = areas.fontSize / BASE_FONT_SIZE;
+  const frame = areas.detailsFrame;
+  const width = frame.width / scale;
+  const minTop = MIN_HEIGHT_ABOVE_FOOTER[opened === 'scheduler' ? opened : 'other'] * scale;
+  let footer: Omit<OpenedChanges, 'onSmallMap'> | null = null;
+  for (const height of FOOTER_HEIGHTS) {
+    const named: number = footer === null ? namedInBar : countNamed(footer.bar.marks);
+    const footerHeight = height * scale;
+    const y = frame.y + frame.height - footerHeight + 2;
+    if (named === Math.min(changes.length, MAX_MARKS) || y < minTop) break;
+    const bounds = area(1, 2, width - 2, height - 2);
+    const marks = placeChanges(changes, [{ bounds, obstacles: [] }], { lang });
+    const barArea = { ...frame, y, height: footerHeight };
+    if (countNamed(marks) > named)
+      footer = { barArea, bar: { width, height, marks }, footerHeight };
+  }
+  return footer;
 }
 
 function findBarArea({ opened, areas, hasDetails }: OpenedChangesInput, scale: number): Area {

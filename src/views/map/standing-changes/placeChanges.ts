@@ -12,7 +12,7 @@ import { changeTexts } from './changeTexts';
 /** Starts the key of a handle that lists the changes. */
 export const FOLD_PREFIX = 'changes/';
 const GAP = 4;
-const MAX_MARKS = 3;
+export const MAX_MARKS = 3;
 
 export interface Room {
   readonly bounds: Area;

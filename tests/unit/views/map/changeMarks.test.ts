@@ -99,6 +99,29 @@ describe.each(['en', 'ko'])('each change alone, and all at once, in %s', (lang) 
   });
 });
 
+it.each(['en', 'ko'])('names three changes beside a component on a phone, in %s', (lang) => {
+  const ids = ['leftOut/endpointSlice', 'cut/scheduler', 'flag/authorization-mode'];
+  for (const opened of MAP_COMPONENTS)
+    for (const count of [1, 2, 3]) {
+      const changes = ids.slice(0, count).flatMap((id) => only(id).changes);
+      const [bar] = drawOpened({ ...crowded, changes }, opened, BOXES[4], lang);
+      const keys = bar.marks.filter(({ handle }) => handle).map(({ key }) => key);
+      expect(keys, opened).toEqual(ids.slice(0, count).map((id) => `reverse/${id}`));
+    }
+});
+
+it('names the cloud node controller on the narrow card of a phone', () => {
+  const state = play([[22, createControllerSwitch('cloudNode')]]);
+  for (const lang of ['en', 'ko'])
+    for (const box of [BOXES[4], QUESTION_BOX]) {
+      const map = drawMap(state, box, lang);
+      expect(find(map, 'reverse/leftOut/cloudNode')).toBeDefined();
+      expect(listProblems(map)).toEqual(
+        listProblems(drawMap({ ...state, changes: [] }, box, lang)),
+      );
+    }
+});
+
 it('names the premise of a question on its component, also in an export', () => {
   const map = drawMap(only('leftOut/endpointSlice'), QUESTION_BOX);
   const marks = prepareHandles(map.marks, { allows: null, invitedKey: null });
