@@ -90,6 +90,23 @@ function formatSettingChanges({ do: _, startEngine: _engine, ...changes }: AnyAc
     .join(', ');
 }
 
+const OUTAGE_PHRASES = {
+  begin: { en: 'begin a cloud outage', past: 'began a cloud outage', ko: '클라우드 장애 일으키기' },
+  end: {
+    en: "end the cloud's outage",
+    past: "ended the cloud's outage",
+    ko: '클라우드 장애 끝내기',
+  },
+};
+
+function describeSettingChanges(action: AnyAction): Record<'en' | 'past' | 'ko', string> {
+  const changes = formatSettingChanges(action);
+  if (changes === 'outage true') return OUTAGE_PHRASES.begin;
+  if (changes === 'outage false') return OUTAGE_PHRASES.end;
+  const en = `set the cloud's ${changes}`;
+  return { en, past: en, ko: `클라우드 설정 변경: ${changes}` };
+}
+
 const cloudAction = defineAction('cloud', {
   requires: 'cloud',
   description:
@@ -101,9 +118,9 @@ const cloudAction = defineAction('cloud', {
     return [{ to: PROVIDER_ID, body }];
   },
   phrases: {
-    en: (action) => `set the cloud's ${formatSettingChanges(action)}`,
-    past: (action) => `set the cloud's ${formatSettingChanges(action)}`,
-    ko: (action) => `클라우드 설정 변경: ${formatSettingChanges(action)}`,
+    en: (action) => describeSettingChanges(action).en,
+    past: (action) => describeSettingChanges(action).past,
+    ko: (action) => describeSettingChanges(action).ko,
   },
   getAvailable: (scene) =>
     getProviders(scene).flatMap(({ terms: { outage, latency, rights, quota }, loadBalancers }) => {

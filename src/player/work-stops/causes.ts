@@ -1,13 +1,14 @@
 /** Why a component, a controller, a node or the cloud cannot do its work. An empty list means that it can. */
 
 import { CONTROLLERS, type ControllerId, nameController } from '../../actions/controllerSwitches';
-import type { KubeObject } from '../../sim/kube/api/types';
+import type { KubeObject, Pod } from '../../sim/kube/api/types';
 import type { CloudResourceType } from '../../sim/kube/config/cloudSpec';
 import { type Component, type ELECTED, isWorking, type Part } from '../captions/map/parts';
 import {
   getParts,
   getProvider,
   isControllerLeftOut,
+  isMachineDeleted,
   isOnWorkingNode,
   type Status,
 } from '../captions/map/status';
@@ -65,13 +66,15 @@ export function blameController(status: Status, id: ControllerId): Cause[] {
   return [...causes, createCause(phrase, manager, getChangeId('leftOut', id))];
 }
 
+export function describeNodeLoss(status: Status, { name, isOn }: Part): Sentence {
+  if (isOn) return sayOfMap('isCut', { name });
+  return sayOfMap(isMachineDeleted(status, name) ? 'isDeleted' : 'isOff', { name });
+}
+
 export function blameNodes(status: Status, names: readonly (string | undefined)[]): Cause[] {
   return getParts(status, 'node')
     .filter((part) => names.includes(part.name) && !isWorking(part))
-    .map((part) => {
-      const phrase = sayOfMap(part.isOn ? 'isCut' : 'isOff', { name: part.name });
-      return createCause(phrase, 'node', ...listPartChanges([part]));
-    });
+    .map((part) => createCause(describeNodeLoss(status, part), 'node', ...listPartChanges([part])));
 }
 
 /** The provider's quota matters only to work that `creates` a resource. */
@@ -90,6 +93,21 @@ export function blameProvider(status: Status, type: CloudResourceType, creates =
   return causes;
 }
 
+/** `stuck` are the Terminating pods without which the quota would have room. */
+function blameQuota(status: Status, stuck: readonly Pod[]): Cause {
+  const rule = getChangeId('rule', 'admission');
+  const nodes = getParts(status, 'node').filter(({ name }) =>
+    stuck.some(({ spec }) => spec.nodeName === name),
+  );
+  const [first, second] = nodes;
+  if (first === undefined) return createCause(sayOfMap('quotaFull'), 'apiserver', rule);
+  const phrase = say(second ? 'quotaHeldByNodes' : 'quotaHeld', {
+    node: first.name,
+    count: stuck.length,
+  });
+  return createCause(phrase, 'apiserver', rule, ...listPartChanges(nodes));
+}
+
 /** Why the API server would reject another pod of this owner. */
 export function blameAdmission(status: Status, owner: KubeObject): Cause[] {
   const isBeside = ({ metadata }: KubeObject) => metadata.namespace === owner.metadata.namespace;
@@ -98,16 +116,18 @@ export function blameAdmission(status: Status, owner: KubeObject): Cause[] {
   const live = status.pods.filter(isBeside).length;
   // A pod that its kubelet is stopping will free its share in a moment.
   const stuck = status.terminatingPods.filter((it) => isBeside(it) && !isOnWorkingNode(status, it));
-  const isFull = (quota: KubeObject): boolean => {
+  const isFull = (quota: KubeObject, podCount: number): boolean => {
     const { spec, status: counted } = Object(quota);
     const limit = spec?.scopes || spec?.scopeSelector ? Number.NaN : Number(spec?.hard?.pods);
-    const used = Math.min(live + stuck.length, Number(counted?.used?.pods ?? 0));
+    const used = Math.min(podCount, Number(counted?.used?.pods ?? 0));
     if (Math.max(live, used) >= limit) return true;
     const isOfCount = limit >= 0 && failure.includes('requested: pods=1, used');
     return failure.includes(`quota: ${quota.metadata.name}`) && !isOfCount;
   };
-  if (listObjects(status, 'resourcequotas').filter(isBeside).some(isFull))
-    return [createCause(sayOfMap('quotaFull'), 'apiserver', getChangeId('rule', 'admission'))];
+  const quotas = listObjects(status, 'resourcequotas').filter(isBeside);
+  if (quotas.some((quota) => isFull(quota, live))) return [blameQuota(status, [])];
+  if (quotas.some((quota) => isFull(quota, live + stuck.length)))
+    return [blameQuota(status, stuck)];
   const isRejected = /forbidden|denied|webhook|invalid/.test(failure) && !failure.includes('quota');
   return isRejected ? [createCause(say('podRejected'), 'apiserver')] : [];
 }

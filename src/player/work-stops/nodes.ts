@@ -5,7 +5,7 @@ import type { Node, Taint } from '../../sim/kube/api/types';
 import { listLostNodes } from '../captions/map/nodeFailures';
 import {
   getParts,
-  getProvider,
+  hasDeletedMachine,
   hasPods,
   isAvailable,
   isNodeReady,
@@ -80,7 +80,8 @@ function listLossWork(status: Status, lost: readonly string[]): OpenWork[] {
   const unnoticed = listUnnoticed(status, lost);
   const causes = blameAllNodes(status);
   if (causes.length > 0) {
-    const key = getParts(status, 'node').some(({ isOn }) => isOn) ? 'allNodesCut' : 'allNodesOff';
+    const whenOff = hasDeletedMachine(status) ? 'noMachineRuns' : 'allNodesOff';
+    const key = getParts(status, 'node').some(({ isOn }) => isOn) ? 'allNodesCut' : whenOff;
     return [...unnoticed, { stage: 'node', causes, describe: () => sayOfMap(key) }];
   }
   if (unnoticed.length > 0) return unnoticed;
@@ -130,9 +131,4 @@ function listUnnoticed(status: Status, lost: readonly string[]): OpenWork[] {
           : sayOfMap('unnoticed', { cause, node: nameNodes(names) }),
     },
   ];
-}
-
-export function isMachineDeleted(status: Status, node: string): boolean {
-  const machines = getProvider(status)?.machines ?? [];
-  return machines.some(({ name, state }) => name === node && state === 'deleted');
 }

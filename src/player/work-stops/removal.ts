@@ -3,9 +3,8 @@
 import { isReady } from '../../sim/kube/api/conditions';
 import type { PersistentVolume } from '../../sim/kube/api/storage';
 import type { KubeObject, Pod } from '../../sim/kube/api/types';
-import type { Status } from '../captions/map/status';
+import { isMachineDeleted, type Status } from '../captions/map/status';
 import { blameComponent, blameController, blameProvider, createCause } from './causes';
-import { isMachineDeleted } from './nodes';
 import { listLive, listObjects } from './objects';
 import { isTolerated } from './placement';
 import { say } from './texts';

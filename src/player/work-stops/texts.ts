@@ -19,6 +19,14 @@ export const say = defineSentences('workStops', 'ink', {
   hasOutage: { en: 'the provider’s API is down', ko: '공급자의 API에 장애가 나서' },
   noRights: { en: 'the provider denies access', ko: '공급자가 접근을 막아서' },
   cloudQuotaFull: { en: 'the provider’s quota is used up', ko: '공급자의 쿼터가 다 차서' },
+  quotaHeld: {
+    en: 'the quota still counts [a Terminating pod|Terminating pods] on lost {node}',
+    ko: '응답 없는 {node}의 Terminating 파드도 쿼터에 잡혀서',
+  },
+  quotaHeldByNodes: {
+    en: 'the quota still counts Terminating pods on lost nodes',
+    ko: '응답 없는 노드들의 Terminating 파드도 쿼터에 잡혀서',
+  },
   podRejected: {
     en: 'the API server rejected the last new pod',
     ko: 'API 서버가 새 파드를 거부해서',
@@ -52,6 +60,10 @@ export const say = defineSentences('workStops', 'ink', {
   noTrust: {
     en: '{cause}, so clients do not trust it, and send nothing.',
     ko: '{cause} 클라이언트가 믿지 못하고 요청을 보내지 않아요.',
+  },
+  noSetMade: {
+    en: '{cause}, so nobody creates the missing ReplicaSet.',
+    ko: '{cause} 아무도 레플리카셋을 만들지 않아요.',
   },
   noSetFollows: {
     en: '{cause}, so no ReplicaSet follows the Deployment.',
@@ -91,7 +103,7 @@ export const say = defineSentences('workStops', 'ink', {
     ko: '{cause} 파드 {count}개가 갈 곳 없이 Pending 상태로 남아요.',
   },
   keepsTaint: {
-    en: '{cause}, so {node} keeps the taint {taint}, and takes no new pods.',
+    en: '{cause}, so {node} takes no new pods: its “{taint}” taint stays.',
     ko: '{cause} {node}에 {taint} 테인트가 남아 새 파드를 받지 못해요.',
   },
   cannotRegister: {
@@ -180,8 +192,8 @@ export const say = defineSentences('workStops', 'ink', {
     ko: '{name} 볼륨은 Terminating 상태로 남아요. 클레임이 바인딩된 동안 파이널라이저가 붙잡아요.',
   },
   nodeStays: {
-    en: '{cause}, so the Node {node} outlives its machine.',
-    ko: '{cause} 머신이 없는데도 {node} 노드가 남아 있어요.',
+    en: '{cause}, so the cluster still lists {node}, whose machine is deleted.',
+    ko: '{cause} 머신이 삭제됐는데도 {node} 노드가 남아 있어요.',
   },
   routeStays: {
     en: '{cause}, so the route to a deleted node stays.',

@@ -11,13 +11,13 @@ import {
   findNodePart,
   getProvider,
   hasAddress,
+  isMachineDeleted,
   isUninitialized,
   listRoutes,
   listUsedServices,
   type Status,
 } from '../captions/map/status';
 import { blameController, blameNodes, blameProvider, createCause } from './causes';
-import { isMachineDeleted } from './nodes';
 import { listObjects } from './objects';
 import { say } from './texts';
 import type { OpenWork } from './types';

@@ -132,8 +132,10 @@ function listDeploymentWork(status: Status, rollout: Rollout): OpenWork[] {
     doer: 'deployment',
     causes,
     needsPods,
-    describe: (cause) =>
-      isRolling || !newest ? say('noSetFollows', { cause }) : describeCount(cause),
+    describe: (cause) => {
+      if (isRolling) return say('noSetFollows', { cause });
+      return newest ? describeCount(cause) : say('noSetMade', { cause });
+    },
   });
   if (causes.length > 0 && needsPods)
     work.push({

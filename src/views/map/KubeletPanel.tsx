@@ -27,6 +27,7 @@ export const kubeletTexts = {
       stopped: 'The kubelet is stopped. Containers keep running, but no status is reported.',
       paused: 'The kubelet is paused. Containers keep running, but no status is reported.',
       off: 'The node is off, so no container runs. The API server has only the last report.',
+      deleted: 'The machine is deleted, so no container runs.',
       notStarted: 'The kubelet has not been started, so no pod can run here.',
     },
     cutOff: 'It cannot reach the API server, so the statuses there may be out of date.',
@@ -44,6 +45,7 @@ export const kubeletTexts = {
       stopped: 'kubelet이 중지됐어요. 컨테이너는 계속 실행되지만 상태는 보고되지 않아요.',
       paused: 'kubelet이 일시 정지됐어요. 컨테이너는 계속 실행되지만 상태는 보고되지 않아요.',
       off: '노드가 꺼져서 컨테이너가 실행되지 않아요. API 서버에는 마지막 보고만 남아 있어요.',
+      deleted: '머신이 삭제돼서 컨테이너가 실행되지 않아요.',
       notStarted: 'kubelet을 아직 시작하지 않아서 여기서는 파드를 실행할 수 없어요.',
     },
     cutOff: 'API 서버에 닿지 못해서 그곳의 상태는 오래됐을 수 있어요.',
@@ -96,7 +98,7 @@ export default function KubeletPanel({ instant, side, size, variant }: PanelProp
         onSelect={onSelect}
       />
       <p>
-        {texts.states[node.kubelet]} {node.link.isCut && texts.cutOff}
+        {texts.states[node.isDeleted ? 'deleted' : node.kubelet]} {node.link.isCut && texts.cutOff}
       </p>
       {ids.length === 0 ? (
         <p>{texts.noPods}</p>

@@ -20,6 +20,7 @@ import { buildMessages, findWire, type NameLookup, parseWrite } from './buildMes
 import { buildNodes, indexPods, type PodIndex } from './buildNodes';
 import { buildServices } from './buildServices';
 import { findComponentStarts } from './componentStarts';
+import { listDeletedMachines } from './deletedMachines';
 import type {
   ApiStage,
   MapApiServer,
@@ -101,6 +102,7 @@ export function buildMapModel(
         neverStarted,
         addresses,
         pods,
+        deleted: listDeletedMachines(list('provider')),
         getLink,
       },
       old,

@@ -60,6 +60,8 @@ interface NodeSources {
   readonly neverStarted: ReadonlySet<string>;
   /** By name, of the machines that began without a cluster. */
   readonly addresses: ReadonlyMap<string, string>;
+  /** The names of the machines that the provider has deleted. */
+  readonly deleted: readonly string[];
   readonly getLink: (name: string) => MapLink;
 }
 
@@ -68,7 +70,7 @@ const nameOrder = new Intl.Collator('en', { numeric: true });
 const milliCpuCache = new WeakMap<NodeView, number>();
 
 export function buildNodes(
-  { kubelets, nodeViews, pods, systemPods, neverStarted, addresses, getLink }: NodeSources,
+  { kubelets, nodeViews, pods, systemPods, neverStarted, addresses, deleted, getLink }: NodeSources,
   previous: readonly MapNode[] = [],
 ): readonly MapNode[] {
   const viewsByName = new Map(nodeViews.map((view) => [view.name, view]));
@@ -89,6 +91,7 @@ export function buildNodes(
           : neverStarted.has(kubelet.id)
             ? 'notStarted'
             : kubelet.status,
+      isDeleted: kubelet?.isOff === true && deleted.includes(name),
       isCordoned: view?.isCordoned ?? false,
       taint: view?.taints[0] ?? '',
       milliCpu: view === undefined ? 0 : getMilliCpu(view),

@@ -57,7 +57,7 @@ export function layoutNodePower(context: MapContext, node: MapNode, box: Mark): 
   const { id, name, kubelet } = node;
   const isSmall = box.width < MIN_NODE_SIZE.width || box.height < MIN_NODE_SIZE.height;
   if (isSmall || kubelet === 'notStarted' || !id.startsWith('kubelet/')) return [];
-  if (context.model.isBeforeStart) return [];
+  if (context.model.isBeforeStart || node.isDeleted) return [];
   const subject = { target: name, name, layer: box.layer };
   return [createPowerHandle(context, subject, kubelet === 'off', box)];
 }

@@ -53,12 +53,14 @@ export function layoutNode(context: MapContext, node: MapNode, bounds: Area): re
 
 /** Most important first. */
 export function listNodeTags(node: MapNode, texts: MapTexts): TagItem[] {
-  const { kubelet, condition } = node;
+  const { kubelet, condition, isDeleted = false } = node;
   if (kubelet === 'notStarted' && condition === 'unregistered')
     return [{ id: `${node.id} tag`, text: texts.kubeletIs.notStarted, tone: 'muted' }];
   const facts: (Omit<TagItem, 'id'> | false)[] = [
+    isDeleted && { text: texts.machineDeleted, tone: 'fail', isSolid: false },
     condition === 'notReady' && { text: 'NotReady', tone: 'fail', icon: 'cross' },
-    kubelet !== 'running' && { text: texts.kubeletIs[kubelet], tone: 'fail', isSolid: false },
+    kubelet !== 'running' &&
+      !isDeleted && { text: texts.kubeletIs[kubelet], tone: 'fail', isSolid: false },
     node.link.isCut && { text: texts.cutOff, tone: 'fail', icon: 'slash', isSolid: false },
     condition === 'unregistered' && { text: texts.unregistered, tone: 'muted', isSolid: false },
     node.isCordoned && { text: texts.cordoned, icon: 'pause' },
@@ -77,7 +79,7 @@ export function describeNode(node: MapNode, tags: readonly TagItem[], texts: Map
 /** The plain map has everyday words for a cordon, a new node's taints and a deleted Node. */
 function listPlainTags(node: MapNode, texts: MapTexts): TagItem[] {
   const id = `${node.id} tag`;
-  if (node.kubelet === 'off' && node.condition === 'unregistered')
+  if (node.kubelet === 'off' && node.condition === 'unregistered' && !node.isDeleted)
     return [{ id, text: texts.outsideCluster, tone: 'muted' }];
   return listNodeTags(node, { ...texts, cordoned: texts.closed }).map((tag) => {
     if (tag.text.includes('uninitialized')) return { id, text: texts.waitsForCloud, isSolid: true };

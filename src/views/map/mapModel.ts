@@ -243,6 +243,8 @@ export interface MapNode {
   readonly condition: 'ready' | 'notReady' | 'unregistered';
   /** What is really so. `off`: the whole host is down. */
   readonly kubelet: 'running' | 'stopped' | 'paused' | 'off' | 'notStarted';
+  /** The provider has deleted its machine, so it cannot be switched on. */
+  readonly isDeleted?: boolean;
   /** The kubelet's version, in a picture that is about versions. */
   readonly version?: string;
   readonly isCordoned: boolean;

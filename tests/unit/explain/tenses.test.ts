@@ -53,6 +53,8 @@ test.each([
     'scaled deployment/web to 6',
   ],
   [{ do: 'drain', node: 'node-a' }, 'drained node-a'],
+  [{ do: 'cloud', outage: true }, 'began a cloud outage'],
+  [{ do: 'cloud', outage: false }, "ended the cloud's outage"],
   [{ do: 'useKubernetes', version: '1.34' }, 'switched to Kubernetes 1.34'],
   [{ do: 'machine', target: 'n', to: 'stop' }, 'stopped the machine of n'],
   [

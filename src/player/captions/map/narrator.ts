@@ -34,7 +34,7 @@ import {
 } from './status';
 import { summarize } from './summary';
 import { say } from './texts';
-import { describeTouch, rememberQuestions } from './touches';
+import { describeControllerSwitch, describeTouch, rememberQuestions } from './touches';
 import { readWorkloadFeedItem, readWorkloadNote } from './workloads';
 
 const WORKLOAD_KEY = /^\/registry\/(pods|deployments)\//;
@@ -118,7 +118,10 @@ function readTouch(teller: MapTeller, { action, event, before, interrupts }: Tou
   if (!interrupts) forgetStory(teller, before);
   rememberChange(teller, action, before);
   rememberQuestions(teller, action, before);
-  return describeTouch(teller, action, before.parts);
+  return (
+    describeControllerSwitch(action, before, teller.status) ??
+    describeTouch(teller, action, before.parts)
+  );
 }
 
 /** Keeps only what the story that has ended left unfinished. */

@@ -202,6 +202,15 @@ export function getProvider({ world }: Status): ProviderState | undefined {
   return world.entities.get(PROVIDER_ID)?.state as ProviderState | undefined;
 }
 
+export function isMachineDeleted(status: Status, node: string): boolean {
+  const machines = getProvider(status)?.machines ?? [];
+  return machines.some(({ name, state }) => name === node && state === 'deleted');
+}
+
+export function hasDeletedMachine(status: Status): boolean {
+  return getProvider(status)?.machines.some(({ state }) => state === 'deleted') ?? false;
+}
+
 export function isUninitialized({ spec }: Node): boolean {
   return spec.taints?.some(({ key }) => key.endsWith('/uninitialized')) ?? false;
 }

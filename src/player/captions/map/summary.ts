@@ -7,7 +7,7 @@ import { CONTROLLER_IDS } from '../../../actions/controllerSwitches';
 import type { LocalizedText } from '../../../i18n/text';
 import { isReady } from '../../../sim/kube/api/conditions';
 import { findHost } from '../../../sim/nodes/host/hostLookup';
-import { blameComponent } from '../../work-stops/causes';
+import { blameComponent, describeNodeLoss } from '../../work-stops/causes';
 import { describeStops } from '../../work-stops/ending';
 import { findWorkStops } from '../../work-stops/findWorkStops';
 import { listOpenNodes } from '../../work-stops/room';
@@ -162,9 +162,7 @@ function listNodeLosses(status: Status, { result }: MapMemory): Summary[] {
   if (first === undefined || !isAvailable(status, 'node') || listSilentNodes(status).length > 0)
     return [];
   const cause =
-    lost.length > 1
-      ? say('nodesLost', { count: lost.length })
-      : say(first.isOn ? 'isCut' : 'isOff', { name: first.name });
+    lost.length > 1 ? say('nodesLost', { count: lost.length }) : describeNodeLoss(status, first);
   if (!pods.every((pod) => isReady(pod) && isOnWorkingNode(status, pod)))
     return [{ text: say('noPodsThere', { cause }), answers: ['node'] }];
   const text = say(pods.length === 0 ? 'noPodsThere' : 'readyElsewhere', {

@@ -50,6 +50,16 @@ export const say = defineSentences('map', 'ink', {
     en: 'You asked for {count} {name} [pod|pods].',
     ko: '{name} 파드 {count}개를 요청했어요.',
   },
+  youLeaveOut: {
+    actor: 'controller-manager',
+    en: 'You leave {name} out of --controllers. That restarts the whole process.',
+    ko: '--controllers에서 {name:을/를} 뺐어요. 프로세스 전체가 다시 시작해요.',
+  },
+  youTakeIn: {
+    actor: 'controller-manager',
+    en: 'You take {name} in again. That restarts the whole process.',
+    ko: '{name:을/를} 다시 넣었어요. 프로세스 전체가 다시 시작해요.',
+  },
   youRan: { en: 'You ran {phrase}', ko: '실행한 명령: {phrase}' },
   youDid: { en: 'You {phrase}.', ko: '실행한 동작: {phrase}' },
 
@@ -241,6 +251,7 @@ export const say = defineSentences('map', 'ink', {
   etcdCut: { en: 'etcd is cut off', ko: 'etcd 연결이 끊겨서' },
   apiServerOff: { en: 'the API server is off', ko: 'API 서버가 꺼져서' },
   isOff: { en: '{name} is off', ko: '{name:이/가} 꺼져서' },
+  isDeleted: { en: '{name}’s machine is deleted', ko: '{name}의 머신이 삭제돼서' },
   isCut: { en: '{name} is cut off', ko: '{name} 연결이 끊겨서' },
   nodesLost: { en: '{count} nodes are unreachable', ko: '노드 {count}개가 응답하지 않아서' },
 
@@ -395,6 +406,10 @@ export const say = defineSentences('map', 'ink', {
   allNodesOff: {
     en: 'All nodes are off, so no pod is evicted or started. Switch one on.',
     ko: '노드가 모두 꺼져서 파드를 축출하지도 시작하지도 않아요. 하나를 켜 보세요.',
+  },
+  noMachineRuns: {
+    en: 'Every node’s machine is deleted or off, so no pod runs.',
+    ko: '노드의 머신이 모두 삭제되거나 꺼져서 실행 중인 파드가 없어요.',
   },
   allNodesCut: {
     en: 'No node is reachable, so no pod is evicted. Reconnect one.',

@@ -1,5 +1,6 @@
 /** The cluster map's first caption after a user's action, such as "You switched off etcd." */
 
+import { CONTROLLER_IDS, nameController } from '../../../actions/controllerSwitches';
 import { type Action, describeAction, describePastAction } from '../../../actions/registry';
 import type { LocalizedText } from '../../../i18n/text';
 import type { Line } from '../story';
@@ -7,7 +8,7 @@ import { createLostMessage, createMessage } from './details';
 import { LABELS } from './labels';
 import type { MapTeller, Question } from './memory';
 import { findAddedNode, getName, getSubject, isWorking, type Part } from './parts';
-import { getParts, getPodId, type Status } from './status';
+import { getParts, getPodId, isControllerLeftOut, type Status } from './status';
 import { NAMES, REQUESTS, say } from './texts';
 
 const MAX_PHRASE_LENGTH = 80;
@@ -54,6 +55,22 @@ export function rememberQuestions(teller: MapTeller, action: Action, before: Sta
     (name) => memory.addedNodes.includes(name) || before.parts.every((part) => part.name !== name),
   );
   teller.remember({ questions: [...memory.questions, ...questions], returnedNodes, addedNodes });
+}
+
+/** The line of a touch that leaves a controller out of its manager, or takes it in again. */
+export function describeControllerSwitch(
+  action: Action,
+  before: Status,
+  after: Status,
+): Line | null {
+  if (action.do !== 'flags') return null;
+  const loop = CONTROLLER_IDS.find(
+    (id) => isControllerLeftOut(before, id) !== isControllerLeftOut(after, id),
+  );
+  if (loop === undefined) return null;
+  const key = isControllerLeftOut(after, loop) ? 'youLeaveOut' : 'youTakeIn';
+  const sentence = say(key, { name: nameController(loop) });
+  return { kind: 'touch', sentence, subjects: [], details: { loop }, holdSeconds: 0 };
 }
 
 export function describeOther(action: Action): Line {

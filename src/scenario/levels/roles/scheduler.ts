@@ -57,6 +57,8 @@ export interface PictureNode {
    */
   readonly isOff?: boolean;
   readonly usedPercent?: number;
+  /** The provider has deleted its machine. */
+  readonly isDeleted?: boolean;
 }
 
 export interface PicturePod

@@ -15,6 +15,7 @@ import { DEFAULT_SCHEDULER } from '../../../sim/control-plane/scheduler/schedule
 import type { SchedulerView } from '../../../sim/control-plane/scheduler/types';
 import { MILLI_CPU_PER_CPU, toMilliValue, toWholeUnits } from '../../../sim/kube/api/quantity';
 import { CONTROL_PLANE_NAME } from '../../../sim/kube/config/topology';
+import { listDeletedMachines } from '../../map/deletedMachines';
 import type { UsersVerdict } from '../../map/usersLine';
 import { DELETE_SPACE, type PodBlock, toPodBlock } from '../node-columns/podBlock';
 import { schedulerLevelTexts } from '../node-columns/schedulerTexts';
@@ -103,6 +104,7 @@ export function readCluster(objects: ObjectSource, hidesCauses: boolean): BinsCl
   const views = [...objects.values()];
   const kubelets = hidesCauses ? [] : views.filter((view) => view.kind === 'kubelet');
   const isOffByName = new Map(kubelets.map(({ name, isOff }) => [name, isOff]));
+  const deleted = listDeletedMachines(views);
   const stored = views.filter((view) => view.kind === 'node');
   const joining = kubelets.filter(
     ({ name, addition }) => addition === 'done' && stored.every((node) => node.name !== name),
@@ -111,6 +113,8 @@ export function readCluster(objects: ObjectSource, hidesCauses: boolean): BinsCl
     const { name, zone } = view;
     const node: Partial<NodeView> = view.kind === 'node' ? view : {};
     const { taints = [], softTaints = [], ownLabels = [], allocatable = {} } = node;
+    const isOff = isOffByName.get(name) === true;
+    const isDeleted = isOff && deleted.includes(name);
     return {
       ...{ name, taints, softTaints, ownLabels },
       // A node gets its zone's label from the cloud, a moment after it has registered.
@@ -120,8 +124,9 @@ export function readCluster(objects: ObjectSource, hidesCauses: boolean): BinsCl
       isJoining: view.kind !== 'node',
       milliCpu: toMilliValue(allocatable.cpu ?? '0'),
       memoryBytes: toWholeUnits(allocatable.memory ?? '0'),
-      isOff: isOffByName.get(name) === true,
-      hasPowerHandle: isOffByName.has(name),
+      isOff,
+      isDeleted,
+      hasPowerHandle: isOffByName.has(name) && !isDeleted,
     };
   });
   const pods = views

@@ -5,12 +5,15 @@ import type { Action } from '../../../actions/registry';
 import type { NodeView } from '../../../sim/cluster/inspection/apiserver/objectViews';
 import type { Thing, ThingChoice, ThingContext, ThingHandle } from '../../cards/thing';
 import { thingTexts } from '../../cards/thingTexts';
+import { listDeletedMachines } from '../../map/deletedMachines';
 import { SAMPLE_LABEL, SAMPLE_TAINT_KEY, toggleSampleLabel } from './draftPod';
 
 const EFFECTS = ['PreferNoSchedule', 'NoSchedule', 'NoExecute'];
 
 export function describeNode(name: string, isOff: boolean, context: ThingContext): Thing {
   const texts = thingTexts[context.lang];
+  if (isOff && listDeletedMachines([...context.objects.values()]).includes(name))
+    return { name: texts.node(name), sentence: texts.nodeDeleted };
   const node = context.objects.get(`node/${name}`);
   const thing = { name: texts.node(name), sentence: isOff ? texts.nodeOff : texts.nodeJob };
   const power = {

@@ -151,6 +151,7 @@ function describeStatus(
   freeCpus: number,
   texts: SchedulerLevelTexts,
 ): string {
+  if (node.isDeleted) return texts.machineDeleted;
   if (isJoining && !node.isOff) return texts.joining;
   if (!node.isReady) return 'NotReady';
   return node.isOff ? texts.off : texts.free(Number(freeCpus.toFixed(2)));

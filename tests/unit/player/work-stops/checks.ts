@@ -85,6 +85,13 @@ const CHECKS: Record<string, Check> = {
   noChange: cannotStore,
   noConnection: cannotStore,
   noTrust: cannotStore,
+  quotaHeld: ({ node }, f) =>
+    !f.works(node) && f.allPods.some((pod) => pod.isEnding && pod.node === node),
+  quotaHeldByNodes: (_, f) =>
+    f.nodes.filter(
+      (node) => !f.works(node) && f.allPods.some((pod) => pod.isEnding && pod.node === node),
+    ).length > 1,
+  noSetMade: (_, f) => f.list('replicaset/').every(({ wanted }) => wanted === 0),
   noSetFollows: (_, f) => {
     const { image, wanted } = f.get('deployment/default/shop');
     const sets = f.list('replicaset/').filter((set) => set.wanted > 0);
@@ -93,7 +100,7 @@ const CHECKS: Record<string, Check> = {
   rolloutWaits: differs,
   rolloutHalts: (_, f) => new Set(f.shop.map(({ image }) => image)).size > 1,
   countDiffers: differs,
-  wouldNotCreate: ({ cause }) => /ReplicaSet|quotaFull/.test(JSON.stringify(cause)),
+  wouldNotCreate: ({ cause }) => /ReplicaSet|quota(Full|Held)/.test(JSON.stringify(cause)),
   wouldNotList: ({ cause }) => /EndpointSlice|the controller manager/.test(JSON.stringify(cause)),
   ordinalStuck: ({ name }, f) =>
     f.get(`pod/default/${name}`).isEnding && !f.works(f.get(`pod/default/${name}`).node),

@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { createControllerSwitch as leave } from '../../../../src/actions/controllerSwitches';
 import { createRuleAction } from '../../../../src/actions/gateActions';
 import { createApplyAction, SAMPLE_OBJECTS } from '../../../../src/actions/sampleObjects';
+import { markChanges } from '../../../../src/player/standing-changes/markChanges';
 import { MILD_CHANGES, SEVERE_CHANGES } from '../../../support/standingChanges';
 import { testCases } from '../../../support/testCases';
 import { playInAllViews, WORK } from './allViews';
@@ -147,9 +148,49 @@ testCases([...IN_CI, ...AT_NIGHT], (it) => IN_CI.includes(it))(
 
 test('a node that the cloud has not initialized is not offered to pods, and its taint is not the user’s', () => {
   for (const { name, captions, last } of playInAllViews([OUTAGE, NODE, PLUS]).views) {
-    expect(last, name).toMatch(/API is down, so node-d keeps the taint uninitialized/);
+    expect(last, name).toMatch(
+      /API is down, so node-d takes no new pods: its “uninitialized” taint stays/,
+    );
     expect(JSON.stringify(captions), name).not.toMatch(
       /taintAvoided|Only new or Pending|stays empty/,
     );
+  }
+});
+
+test('a deleted machine is never said to be off', () => {
+  const destroy = { do: 'machine', target: 'node-b', to: 'delete' };
+  const { views } = playInAllViews([leave('cloudNode'), destroy, PLUS]);
+  expect(views[0].story).toContain('node-b’s machine is deleted');
+  for (const { name, story } of views) expect(story, name).not.toContain('is off');
+});
+
+test('nobody is told to switch on a deleted machine', () => {
+  const touches = ['a', 'b', 'c'].map((it) => ({
+    do: 'machine',
+    target: `node-${it}`,
+    to: 'delete',
+  }));
+  for (const { name, story } of playInAllViews([OUTAGE, ...touches], 1).views) {
+    expect(story, name).toContain('Every node’s machine is deleted or off');
+    expect(story, name).not.toContain('Switch one on');
+  }
+});
+
+test('a quota that a Terminating pod fills blames that pod’s lost node too', () => {
+  const { views, history } = playInAllViews([QUOTA, off('node-a'), DELETE]);
+  for (const { name, last } of views)
+    expect(last, name).toMatch(/^The quota still counts a Terminating pod on lost node-a, so/);
+  const marks = markChanges(history, views[0].captions.at(-1).eventCount);
+  expect(marks.filter((it) => it.isBlocking).map(({ id }) => id)).toEqual([
+    'off/node-a',
+    'rule/admission',
+  ]);
+});
+
+test('a ReplicaSet that nobody creates is no release, and all views word the switch alike', () => {
+  for (const { name, captions, last } of playInAllViews([leave('deployment'), DELETE_SET]).views) {
+    expect(last, name).toContain('so nobody creates the missing ReplicaSet');
+    expect(JSON.stringify(captions), name).toContain('You leave the Deployment controller out');
+    expect(JSON.stringify(captions), name).not.toContain('workLeftUndone');
   }
 });

@@ -15,7 +15,6 @@ import type {
 import { getChangeId } from '../../../standing-changes/standingChange';
 import { findWorkStops, listDoers } from '../../../work-stops/findWorkStops';
 import { DRIVER_NAME } from '../../../work-stops/texts';
-import { describeControllerSwitch } from '../../controller-manager/objects/switches';
 import { say as sayOfLoops } from '../../controller-manager/objects/texts';
 import { readWrite, tellWrite, type WritesMemory } from '../../controller-manager/objects/writes';
 import { createInsideNarrator } from '../../createInsideNarrator';
@@ -68,9 +67,7 @@ function readTouch(
   });
   const sentence = describeTouch(action);
   const subjects = action.do === 'machine' ? [`node/${action.target}`] : [];
-  return sentence
-    ? { kind: 'touch', sentence, subjects, holdSeconds: 0 }
-    : describeControllerSwitch(action, before, teller.status);
+  return sentence ? { kind: 'touch', sentence, subjects, holdSeconds: 0 } : null;
 }
 
 function describeTouch(action: Action): Sentence | null {

@@ -111,8 +111,16 @@ function lacksController({ changes }: WorkStop): boolean {
   );
 }
 
+/** A rollout that is held up may also come from the terminal, or from an earlier story. */
+function followsRelease({ reason }: WorkStop, { touches }: Pick<Facts, 'touches'>): boolean {
+  return (
+    touches.some((action) => action.do === 'setImage' || action.do === 'rollBack') ||
+    /\.(noSetFollows|rolloutWaits|rolloutHalts)$/.test(reason.claim.key)
+  );
+}
+
 export function listOutcomes(stop: WorkStop, story: Pick<Facts, 'touches'>): string[] {
-  if (lacksController(stop)) return ['workLeftUndone'];
+  if (lacksController(stop)) return followsRelease(stop, story) ? ['workLeftUndone'] : [];
   if (stop.stage !== 'ready' || stop.doer !== 'deployment') return [];
   // The current version's ReplicaSet takes a deleted one's place, even if its pods cannot start.
   return ['rolloutStalled', ...(hasDeleted(story, 'replicaset/') ? ['replicaSetReplaced'] : [])];

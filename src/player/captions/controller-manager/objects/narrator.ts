@@ -13,7 +13,7 @@ import type { Sentence } from '../../sentences';
 import type { Line, Wait } from '../../story';
 import type { Teller } from '../../teller';
 import { listAnswers, listOutcomes } from './answers';
-import { describeControllerSwitch, describeOnlyManagerStop } from './switches';
+import { describeOnlyManagerStop } from './switches';
 import { say, UNTIL_NEXT_RUN } from './texts';
 import { readWrite, tellWrite, type WritesMemory } from './writes';
 
@@ -46,11 +46,7 @@ function readTouch(
 ): Line | null {
   const touches = [...(interrupts ? teller.memory.touches : []), action];
   teller.remember({ touches, endpointCount: listRoutes(before).length });
-  return (
-    describeControllerSwitch(action, before, teller.status) ??
-    describeOnlyManagerStop(action, before) ??
-    describeChange(action)
-  );
+  return describeOnlyManagerStop(action, before) ?? describeChange(action);
 }
 
 function describeChange(action: Action): Line | null {

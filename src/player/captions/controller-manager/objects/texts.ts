@@ -11,14 +11,6 @@ export const say = defineSentences('controllerObjects', 'controller-manager', {
   },
 
   // What the user did.
-  youLeaveOut: {
-    en: 'You leave {name} out of --controllers. That restarts the whole process.',
-    ko: '--controllers에서 {name:을/를} 뺐어요. 프로세스 전체가 다시 시작해요.',
-  },
-  youTakeIn: {
-    en: 'You take {name} in again. That restarts the whole process.',
-    ko: '{name:을/를} 다시 넣었어요. 프로세스 전체가 다시 시작해요.',
-  },
   youStopOnlyManager: {
     en: 'You switched off the only controller manager. A standby would take over after about 15 s.',
     ko: '하나뿐인 컨트롤러 매니저를 껐어요. 대기 중인 인스턴스가 있었다면 약 15초 뒤에 넘겨받아요.',

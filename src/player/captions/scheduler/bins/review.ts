@@ -15,8 +15,16 @@ import { describeAwaited, findWorkWait, sortByEnd } from '../../../work-stops/wa
 import { findLeaseWait, findRestartWait, findStorageWait } from '../../map/controlPlane';
 import { findNodeWait, findReturningNode, listLostNodes } from '../../map/nodeFailures';
 import { isVerdictBehind } from '../../map/routing';
-import { getParts, getPodId, isAvailable, isOnWorkingNode, type Status } from '../../map/status';
+import {
+  getParts,
+  getPodId,
+  hasDeletedMachine,
+  isAvailable,
+  isOnWorkingNode,
+  type Status,
+} from '../../map/status';
 import { summarize } from '../../map/summary';
+import { say as sayOfCluster } from '../../map/texts';
 import type { Sentence } from '../../sentences';
 import type { Ending, Wait } from '../../story';
 import { SHORT_WAIT_MICROS } from '../../teller';
@@ -192,7 +200,10 @@ function areAllOff(status: Status): boolean {
 
 /** Says what the wait for a node means for placement. */
 function rewordWait(awaited: Wait, status: Status): Wait {
-  if (areAllOff(status)) return { ...awaited, sentence: say('allOff') };
+  if (areAllOff(status)) {
+    const sentence = hasDeletedMachine(status) ? sayOfCluster('noMachineRuns') : say('allOff');
+    return { ...awaited, sentence };
+  }
   if (awaited.kind !== 'awaitNotReady') return awaited;
   const nodes = listLostNames(status, 'Ready');
   const sentence = nodes.length > 0 ? say('unnoticed', { nodes: nameNodes(nodes) }) : undefined;

@@ -13,7 +13,7 @@ import type { Touch } from '../../createNarrator';
 import { findAddedNode, getName } from '../../map/parts';
 import { findNodePart, getPodId, isAvailable, type Status } from '../../map/status';
 import { NAMES, say as sayOfCluster } from '../../map/texts';
-import { describeOther } from '../../map/touches';
+import { describeControllerSwitch, describeOther } from '../../map/touches';
 import type { Sentence } from '../../sentences';
 import type { Line } from '../../story';
 import { namePod } from './attemptSentences';
@@ -32,7 +32,9 @@ export function readTouch(teller: BinsTeller, { action, before, interrupts }: To
     sentence,
     questions = [],
     addedPod = null,
-  } = describeNewNode(before, teller.status) ?? chooseWords(action, before);
+  } = describeNewNode(before, teller.status) ??
+  describeSwitch(action, before, teller.status) ??
+  chooseWords(action, before);
   // Switching off or on takes effect at once. Other changes must reach etcd first.
   const isImmediate = action.do === 'crash' || action.do === 'restart';
   // A pod whose node is chosen stays in the diagram's queue until the caption of its binding.
@@ -73,6 +75,11 @@ function describeNewNode(before: Status, after: Status): TouchWords | null {
   if (name === undefined) return null;
   const sentence = sayOfCluster('youAddedNode', { node: name });
   return { sentence, questions: [{ kind: 'newNode', name }] };
+}
+
+function describeSwitch(action: Action, before: Status, after: Status): TouchWords | null {
+  const line = describeControllerSwitch(action, before, after);
+  return line && { sentence: line.sentence };
 }
 
 /** `status` is from before the action has had any effect. */

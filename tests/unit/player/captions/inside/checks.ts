@@ -143,8 +143,6 @@ const GATES: Record<string, Check> = {
 
 const OBJECTS: Record<string, Check> = {
   opening: isHealthy,
-  youLeaveOut: ({ name }, f) => f.touch.do === 'flags' && f.isLeftOut(name),
-  youTakeIn: ({ name }, f) => f.touch.do === 'flags' && !f.isLeftOut(name),
   youAdd: ({ kind, name }, { touch }) =>
     touch.objects.at(-1).kind === kind && touch.objects.at(-1).metadata.name === name,
   youAddClaim: touches(/"PersistentVolume".*"PersistentVolumeClaim"/),
@@ -251,6 +249,8 @@ const WIDER: Record<string, Check> = {
   deletesLate: (_, f) => f.listNotes('tooManyReplicas', -1).length > 0,
   noRoom: ({ count }, f) => count === f.unboundPods.length,
   isLeftOut: ({ name }, f) => f.isLeftOut(name),
+  youLeaveOut: ({ name }, f) => f.touch.do === 'flags' && f.isLeftOut(name),
+  youTakeIn: ({ name }, f) => f.touch.do === 'flags' && !f.isLeftOut(name),
   quotaFull: (_, f) => f.has('resourcequota/default/few-pods') && f.pods.length >= 3,
   failedBecause: (_, f) => !f.canStore && f.commands.some(({ failed }) => failed),
   nodeInitialized: (_, f) => f.listNotes('nodeInitialized', 0).length > 0,

@@ -57,6 +57,10 @@ const listOldRules = (node: string, f: Facts) =>
   f.isOff(node) ? [] : f.listRules(node).filter((pod) => !f.endpoints.includes(pod));
 const isDeleted = (node: string, f: Facts) =>
   f.actions.findLast(({ target }) => target === node)?.to === 'delete';
+const isDeletedAtProvider = (node: string, f: Facts) =>
+  f
+    .readState('provider/cloud')
+    .machines.some(({ name, state }) => name === node && state === 'deleted');
 const wasTainted = (name: string, f: Facts) =>
   f.actions.some(
     ({ node, changes }) =>
@@ -247,6 +251,9 @@ const CHECKS: Record<string, Check> = {
   etcdCut: (_, f) => f.isCut('etcd'),
   apiServerOff: (_, f) => f.isOff('apiserver'),
   isOff: ({ name }, f) => all(name, f.isOff),
+  isDeleted: ({ name }, f) => all(name, (node) => isDeletedAtProvider(node, f)),
+  noMachineRuns: (_, f) =>
+    f.nodes.every(f.isOff) && f.nodes.some((node) => isDeletedAtProvider(node, f)),
   isCut: ({ name }, f) => all(name, f.isCut),
   nodesLost: ({ count }, f) => count === f.lostNodes.length,
 

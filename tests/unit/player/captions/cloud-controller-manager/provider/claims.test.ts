@@ -18,13 +18,13 @@ testPicture(PROVIDER, [
   [
     'a machine is deleted in an outage',
     [22, 'outage/', 23, 'destroy/node-a'],
-    /cannot learn whether the machine of node-a.*Node node-a outlives its machine/,
+    /cannot learn whether the machine of node-a.*still lists node-a, whose machine is deleted/,
   ],
   ['an outage alone', [22, 'outage/'], /keeps working\. Only changes must wait\.$/],
   [
     'the manager is off, and comes back',
     [22, 'power/cloud', 23, 'add-machine', 24, 'add-service', 50, 'power/cloud'],
-    /stays <pending>.*keeps the taint uninitialized.*initializes the nodes.*load balancer for outlet/,
+    /stays <pending>.*“uninitialized” taint stays.*initializes the nodes.*load balancer for outlet/,
   ],
   [
     'a pod moves with its disk',
@@ -39,7 +39,7 @@ testPicture(PROVIDER, [
   [
     'without the node controllers',
     [22, 'leave/cloudNode', 45, 'add-machine'],
-    /node controller is left out, so node-d keeps the taint/,
+    /node controller is left out, so node-d takes no new pods: its .* taint stays/,
   ],
   [
     'without the route controller',

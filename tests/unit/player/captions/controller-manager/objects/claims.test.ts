@@ -82,7 +82,7 @@ testPicture(OBJECTS, [
       `${name} is left out`,
       [22, `leave/${name}`, ...shift(presses, LATER - 22)],
       undone,
-      'workLeftUndone',
+      presses.includes('release/') ? 'workLeftUndone' : undefined,
     ],
   ]),
   [
