@@ -86,13 +86,13 @@ export const say = defineSentences('map', 'ink', {
   },
   createsLate: {
     actor: 'controller-manager',
-    en: 'The ReplicaSet controller has not seen your last change yet, and still creates pods.',
-    ko: '레플리카셋 컨트롤러가 마지막 변경을 아직 몰라서 파드를 만들어요.',
+    en: 'The ReplicaSet controller has not seen your new count yet, and still creates pods.',
+    ko: '레플리카셋 컨트롤러가 바뀐 개수를 아직 몰라서 파드를 만들어요.',
   },
   deletesLate: {
     actor: 'controller-manager',
-    en: 'The ReplicaSet controller has not seen your last change yet, and still deletes pods.',
-    ko: '레플리카셋 컨트롤러가 마지막 변경을 아직 몰라서 파드를 지워요.',
+    en: 'The ReplicaSet controller has not seen your new count yet, and still deletes pods.',
+    ko: '레플리카셋 컨트롤러가 바뀐 개수를 아직 몰라서 파드를 지워요.',
   },
   bound: {
     actor: 'scheduler',
@@ -284,6 +284,11 @@ export const say = defineSentences('map', 'ink', {
     actor: 'etcd',
     en: 'Your request ended with an error, but etcd has stored the change anyway.',
     ko: '요청은 오류로 끝났지만, 변경은 etcd에 저장됐어요.',
+  },
+  overQuota: {
+    actor: 'apiserver',
+    en: 'The API server rejected your request, because it would exceed the quota.',
+    ko: '쿼터를 넘는 요청이라서 API 서버가 거부했어요.',
   },
   changeFailed: {
     actor: 'apiserver',

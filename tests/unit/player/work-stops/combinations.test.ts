@@ -194,3 +194,15 @@ test('a ReplicaSet that nobody creates is no release, and all views word the swi
     expect(JSON.stringify(captions), name).not.toContain('workLeftUndone');
   }
 });
+
+test.each([
+  ['a quota', QUOTA, /would exceed the quota\.$/],
+  ['a stopped API server', off('apiserver'), /ended with an error.*API server is off/],
+])('the scheduler does not call a pod added that %s has refused', (_, change, ending) => {
+  const spec = { containers: [{ name: 'app', image: 'nginx' }] };
+  const pod = { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'extra' }, spec };
+  const { views } = playInAllViews([change, createApplyAction([pod])], 3);
+  const { story } = views.find(({ name }) => name === 'schedulerBins');
+  expect(story).toMatch(/^You ask for extra/);
+  expect(story).toMatch(ending);
+});

@@ -222,7 +222,7 @@ export const say = defineSentences('etcdRing', 'etcd', {
     ko: '{name:은/는} 필요한 {quorum}표 중 {votes}표만 얻었어요. 연결된 멤버가 모자라요.',
   },
   tooFewVotes: {
-    en: '{name} is still short of {quorum} votes.',
+    en: '{name} has not reached {quorum} votes yet.',
     ko: '{name:은/는} 아직 {quorum}표를 모으지 못했어요.',
   },
   awaitsLeader: {

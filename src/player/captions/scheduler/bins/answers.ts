@@ -36,13 +36,19 @@ const NODE_ANSWERS = [
 ] as const;
 type NodeAnswer = (typeof NODE_ANSWERS)[number];
 
+export function describeFailure(memory: BinsMemory, { commands }: Status): Sentence[] {
+  if (listAsked(memory, 'failure').length === 0) return [];
+  const output = commands.findLast(({ failed }) => failed)?.output ?? [];
+  const isOverQuota = output.some((line) => line.includes('exceeded quota'));
+  return [sayOfCluster(isOverQuota ? 'overQuota' : 'changeFailed')];
+}
+
 /** The most important answer comes last. Lost nodes take longer: see `describeLostNodes`. */
 export function listAnswers(memory: BinsMemory, status: Status): Sentence[] {
-  const hasFailed = listAsked(memory, 'failure').length > 0;
   const scheduler = describeScheduler(memory, status);
   const pods = describeNewPods(memory, status);
   return [
-    ...(hasFailed ? [sayOfCluster('changeFailed')] : []),
+    ...describeFailure(memory, status),
     ...describeRemovedPods(memory, status),
     ...describeNodeChanges(memory, status),
     ...(isAvailable(status, 'scheduler') ? [...scheduler, ...pods] : [...pods, ...scheduler]),

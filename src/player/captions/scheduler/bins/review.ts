@@ -28,7 +28,13 @@ import { say as sayOfCluster } from '../../map/texts';
 import type { Sentence } from '../../sentences';
 import type { Ending, Wait } from '../../story';
 import { SHORT_WAIT_MICROS } from '../../teller';
-import { countPods, describeLostNodes, listAnswers, listLostNames } from './answers';
+import {
+  countPods,
+  describeFailure,
+  describeLostNodes,
+  listAnswers,
+  listLostNames,
+} from './answers';
 import { nameNodes } from './attemptSentences';
 import { type BinsMemory, type BinsTeller, getAttemptDetails, type Question } from './memory';
 import { say } from './texts';
@@ -108,7 +114,8 @@ function listFinalAnswers({ memory, status, story }: BinsTeller): Sentence[] {
   const lacksPart =
     getParts(status, 'node').length === 0 || getParts(status, 'scheduler').length === 0;
   if (lacksPart) return [summarize(status).sentence];
-  const answers = status.outage === null ? listOwnAnswers(memory, status) : [];
+  const answers =
+    status.outage === null ? listOwnAnswers(memory, status) : describeFailure(memory, status);
   const stops = findWorkStops(status);
   const untold = stops.every((stop) => isAnswered(stop, answers.at(-1))) ? [] : stops;
   const awaited = status.outage === null ? describeAwaited(status) : null;

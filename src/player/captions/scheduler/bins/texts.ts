@@ -10,17 +10,17 @@ export const say = defineSentences('schedulerBins', 'scheduler', {
 
   // What the user did.
   added: {
-    en: 'You added {pod}, which requests {cpus} [CPU|CPUs]. It needs a node.',
-    ko: 'CPU {cpus}개를 요청하는 {pod} 파드를 추가했어요. 아직 노드가 없어요.',
+    en: 'You ask for {pod}, a pod that requests {cpus} [CPU|CPUs].',
+    ko: 'CPU {cpus}개를 요청하는 {pod} 파드를 만들어 달라고 했어요.',
     plural: 'cpus',
   },
   addedWithoutCpu: {
-    en: 'You added {pod}, which requests no CPU. It needs a node.',
-    ko: 'CPU를 요청하지 않는 {pod} 파드를 추가했어요. 아직 노드가 없어요.',
+    en: 'You ask for {pod}, a pod that requests no CPU.',
+    ko: 'CPU를 요청하지 않는 {pod} 파드를 만들어 달라고 했어요.',
   },
   addedWithMemory: {
-    en: 'You added {pod}, which requests {cpus} [CPU|CPUs] and {memory} of memory.',
-    ko: '메모리 {memory}, CPU {cpus}개를 요청하는 {pod} 파드를 추가했어요.',
+    en: 'You ask for {pod}, a pod that requests {cpus} [CPU|CPUs] and {memory} of memory.',
+    ko: '메모리 {memory}, CPU {cpus}개를 요청하는 {pod} 파드를 만들어 달라고 했어요.',
     plural: 'cpus',
   },
   deleted: { en: 'You deleted {pod}.', ko: '{pod} 파드를 삭제했어요.' },

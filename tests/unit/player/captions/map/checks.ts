@@ -270,6 +270,8 @@ const CHECKS: Record<string, Check> = {
   neverApplied: (values, f) =>
     f.canStore && !isFailedChangeStored(f) && values.count === f.readyPods.length,
   appliedAnyway: (_, f) => isFailedChangeStored(f),
+  overQuota: (_, f) =>
+    f.listNotes('replied', -1e4).some(({ code, stage }) => code === 403 && stage === 'admission'),
   changeFailed: (_, f) => f.commands.some(({ failed }) => failed),
   cannotRenew: ({ name }, f) => all(name, (target) => cannotRenew(target, f)),
   cannotRenewAll: (_, f) =>
