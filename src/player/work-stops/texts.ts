@@ -62,8 +62,8 @@ export const say = defineSentences('workStops', 'ink', {
     ko: '{cause} 클라이언트가 믿지 못하고 요청을 보내지 않아요.',
   },
   noSetMade: {
-    en: '{cause}, so nobody creates the missing ReplicaSet.',
-    ko: '{cause} 아무도 레플리카셋을 만들지 않아요.',
+    en: '{cause}, so the missing ReplicaSet is not created.',
+    ko: '{cause} 필요한 레플리카셋이 만들어지지 않아요.',
   },
   noSetFollows: {
     en: '{cause}, so no ReplicaSet follows the Deployment.',

@@ -189,7 +189,7 @@ test('a quota that a Terminating pod fills blames that pod’s lost node too', (
 
 test('a ReplicaSet that nobody creates is no release, and all views word the switch alike', () => {
   for (const { name, captions, last } of playInAllViews([leave('deployment'), DELETE_SET]).views) {
-    expect(last, name).toContain('so nobody creates the missing ReplicaSet');
+    expect(last, name).toContain('so the missing ReplicaSet is not created');
     expect(JSON.stringify(captions), name).toContain('You leave the Deployment controller out');
     expect(JSON.stringify(captions), name).not.toContain('workLeftUndone');
   }
