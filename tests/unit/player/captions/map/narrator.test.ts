@@ -48,7 +48,7 @@ describe('the captions of the map', () => {
   });
 
   it('fold many pods into one sentence for each step', () => {
-    const { sentences, captions, outcomes } = narrate([[23, scale(12)]], 30);
+    const { sentences, captions, outcomes } = narrate([[23, scale(12)]], 40);
     expect(sentences).toHaveLength(6);
     expect(captions.filter(({ kind }) => kind === 'bind')).toHaveLength(3);
     expect(outcomes).toEqual([]);
