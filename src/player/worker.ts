@@ -175,6 +175,7 @@ async function prefetchModules(): Promise<void> {
     import('./charts/chartQueries'),
     import('./command-steps/commandSteps'),
     import('./captions/queryCaptions'),
+    import('./standing-changes/markChanges'),
     ...Object.values(NARRATORS).map((load) => load()),
     import('./folded-charts/foldedQueries').then(({ loadAllFoldedCharts }) =>
       loadAllFoldedCharts(),
