@@ -90,13 +90,14 @@ function buildUsers(
 
 function toMapRequest(record: RequestRecord): MapRequest {
   const { id, event, client, service, address, destination, sentAt, result } = record;
+  const node = record.isMisdirected ? record.node : destination?.node;
   return {
     id: `request ${id}`,
     entity: `event/${event}`,
     client: client && `pod/${client}`,
     service: service && `service/${service}`,
     pod: destination?.pod ? `pod/${destination.pod}` : '',
-    node: destination ? `kubelet/${destination.node}` : '',
+    node: node === undefined ? '' : `kubelet/${node}`,
     target: destination?.pod.split('/')[1] || address,
     outcome: result?.outcome ?? 'open',
     isUnreached: UNREACHED_REASONS.includes(result?.reason ?? ''),
