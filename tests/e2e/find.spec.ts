@@ -87,6 +87,14 @@ test('a clicker alone can search at the end of a lesson, step through the match,
     await expect(page.getByRole('dialog')).toHaveCount(key === 'PageDown' ? 1 : 0);
   }
   await page.keyboard.press('PageDown');
+  // Back and forward again, before the browser has sent the dialog's close event.
+  await page.getByRole('dialog').evaluate(async (dialog) => {
+    const press = (target: Element, key: string) =>
+      target.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true }));
+    press(dialog, 'PageUp');
+    await Promise.resolve();
+    press(document.body, 'PageDown');
+  });
   await expect(page.getByRole('dialog')).toContainText(
     'Without the rule: A member votes at most once',
   );

@@ -104,8 +104,12 @@ function handleClickerKey(event: KeyboardEvent<HTMLDialogElement>, store: Orrery
   if (!isBlack && (!presenting || isTyped || !['PageDown', 'PageUp', '.'].includes(key))) return;
   event.preventDefault();
   if (isBlack || key === '.') changeView(store, { isBlack: !isBlack });
-  else if (key === 'PageUp') dialog.close();
-  else dialog.querySelector<HTMLElement>('.btn.primary, [data-standing="cancelled"] .btn')?.click();
+  else if (key === 'PageUp') {
+    dialog.close();
+    // The close event comes later, and would undo a forward key that is pressed before it.
+    changeView(store, { findOpen: false });
+  } else
+    dialog.querySelector<HTMLElement>('.btn.primary, [data-standing="cancelled"] .btn')?.click();
 }
 
 function FindForm({ findStore }: { readonly findStore: StoreApi<FindState> }) {
