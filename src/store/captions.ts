@@ -24,6 +24,8 @@ export interface CaptionPlayback {
    * different times, so it stands in for a caption from the middle of the new panel's story.
    */
   readonly keptEnding: Caption | null;
+  /** The sentence that was on screen when the panel changed, until the new panel's captions arrive. */
+  readonly interimSentence: LocalizedText | null;
 }
 
 /** Progress through the captions that share one position, while simulated time stands still. */
@@ -40,6 +42,7 @@ export const NO_CAPTIONS: CaptionPlayback = {
   ofOtherPanels: [],
   hold: null,
   keptEnding: null,
+  interimSentence: null,
 };
 
 type Position = Pick<Instant, 'at' | 'eventCount'>;
@@ -160,6 +163,13 @@ export function getCurrentCaption(state: CaptionState): Caption | null {
 
 export function getCaptionSentence(state: CaptionState): LocalizedText | null {
   return findShownCaption(state, ({ sentence }) => sentence !== undefined)?.sentence ?? null;
+}
+
+/** The sentence above the picture, which a change of panel does not leave blank. */
+export function getDisplayedSentence(state: CaptionState): LocalizedText | null {
+  return (
+    getCaptionSentence(state) ?? (showsCaptions(state) ? state.captions.interimSentence : null)
+  );
 }
 
 /**

@@ -9,7 +9,7 @@ import type { FeedRow } from '../../explain/feed/types';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { useWordingContext } from '../../hooks/useWordingContext';
 import { isPlayground } from '../../scenario/runEnd';
-import { getCaptionSentence, showsCaptions } from '../../store/captions';
+import { getDisplayedSentence, showsCaptions } from '../../store/captions';
 import { getAnswerWait, getStepTone, isCatchingUp } from '../../store/commandSteps';
 import { findTrouble, getDrawnChain, stripBackticks } from '../../store/diagnosis';
 import type { State } from '../../store/store';
@@ -24,7 +24,7 @@ import { stepsTexts } from './stepsTexts';
 export default function StepSentence() {
   const step = useOrreryState(getShownStep);
   const problem = useOrreryState(describeProblem);
-  const caption = useOrreryState((state) => getCaptionSentence(state)?.[state.view.lang]);
+  const caption = useOrreryState((state) => getDisplayedSentence(state)?.[state.view.lang]);
   const hasCaptions = useOrreryState((state) => showsCaptions(state) && !isBeforeCaptions(state));
   const wait = useOrreryState(getAnswerWait);
   if (wait !== null) return <AnswerClock {...wait} />;

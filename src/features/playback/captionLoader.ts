@@ -13,6 +13,7 @@ import { isMadeForTouch } from '../../scenario/touch';
 import type { RunInput } from '../../scenario/types';
 import {
   dropCaptionsFrom,
+  dropInterimSentence,
   dropKeptEnding,
   replaceCaptions,
   setCaptionsAside,
@@ -157,6 +158,7 @@ export class CaptionLoader {
         this.restSpeed = batch.restSpeed;
         replaceCaptions(store, after, batch.captions);
       }
+      if (source.hasFailed || source.readUntil >= 0) dropInterimSentence(store);
     }
     source.pending = null;
     this.followStore();

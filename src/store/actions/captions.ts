@@ -4,7 +4,7 @@
  */
 
 import type { Caption } from '../../player/captions/types';
-import { countCaptionsBefore } from '../captions';
+import { countCaptionsBefore, getDisplayedSentence } from '../captions';
 import type { Store } from '../store';
 
 /** Replaces the captions that are later than `after`. */
@@ -25,6 +25,7 @@ export function dropCaptionsFrom(store: Store, from: number): void {
       ofOtherPanels: ofOtherPanels.filter(isShared),
       hold,
       keptEnding: keptEnding && isShared(keptEnding) ? keptEnding : null,
+      interimSentence: null,
     },
   });
 }
@@ -39,8 +40,20 @@ export function setCaptionsAside(store: Store, keptEnding: Caption | null): void
     !ofOtherPanels.some((other) => other.at === at && other.kind === kind);
   const added = list.filter((caption) => caption.outcomes !== undefined && isNew(caption));
   store.setState({
-    captions: { list: [], ofOtherPanels: [...ofOtherPanels, ...added], hold: null, keptEnding },
+    captions: {
+      list: [],
+      ofOtherPanels: [...ofOtherPanels, ...added],
+      hold: null,
+      keptEnding,
+      interimSentence: getDisplayedSentence(store.getState()),
+    },
   });
+}
+
+export function dropInterimSentence(store: Store): void {
+  const { captions } = store.getState();
+  if (captions.interimSentence)
+    store.setState({ captions: { ...captions, interimSentence: null } });
 }
 
 export function dropKeptEnding(store: Store): void {

@@ -2,7 +2,11 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { createControllerSwitch } from '../../../../src/actions/controllerSwitches';
 import { isAtRest } from '../../../../src/features/playback/captionPacer';
 import { CaptionLog } from '../../../../src/player/captions/captionLog';
-import { getCaptionIndex, getCaptionSentence } from '../../../../src/store/captions';
+import {
+  getCaptionIndex,
+  getCaptionSentence,
+  getDisplayedSentence,
+} from '../../../../src/store/captions';
 import { showMainPanel } from '../../../../src/store/panelSelectors';
 import { openPlayedApp } from '../../../support/playedApp';
 
@@ -66,4 +70,16 @@ test('no earlier sentence shows while the new narrator catches up', async () => 
   store.subscribe(() => shown.add(getSentence()));
   await settle();
   expect([...shown]).toEqual([undefined, getSentence()]);
+});
+
+test('the sentence on screen stays until the new view has its own', async () => {
+  const { store, settle, getSentence } = await finishInScheduler(SCALE);
+  const ending = getSentence();
+  const shown = new Set();
+  store.subscribe(() => shown.add(getDisplayedSentence(store.getState())?.en));
+  showMainPanel(store, 'gates');
+  showMainPanel(store, 'cluster');
+  await settle();
+  expect(shown).toEqual(new Set([ending, getSentence()]));
+  expect(store.getState().captions.interimSentence).toBeNull();
 });
