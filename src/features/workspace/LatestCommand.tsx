@@ -5,6 +5,7 @@ import { hasPrompt } from '../../store/hasPrompt';
 import { findLeader, getMembers } from '../../store/selectors';
 import { changeView } from '../../store/store';
 import { WholeWords } from '../timeline/SentenceText';
+import { describeControllersFlag } from './describeControllersFlag';
 import { useWorkspaceTexts } from './texts';
 
 /**
@@ -37,7 +38,7 @@ export default function LatestCommand({ hasDock }: { readonly hasDock: boolean }
     return (
       <p className={command === null ? 'latest-command in-words' : 'latest-command'} title={text}>
         {command === null ? (
-          text
+          (describeControllersFlag(action as Action)?.[lang] ?? text)
         ) : (
           <code>
             $ <WholeWords text={command} />
