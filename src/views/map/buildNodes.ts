@@ -7,12 +7,12 @@ import type {
 } from '../../sim/cluster/inspection/apiserver/objectViews';
 import { toMilliValue } from '../../sim/kube/api/quantity';
 import type { KubeletView } from '../../sim/nodes/host/kubeletTypes';
-import { describePods } from '../../viz/kit/describePods';
+import { describeClusterPods } from './clusterPods';
 import type { MapLink, MapNode, MapPod } from './mapModel';
 
 export interface PodIndex {
   readonly views: readonly PodView[];
-  readonly oldSets: readonly string[];
+  readonly workloads: readonly WorkloadView[];
   readonly byId: ReadonlyMap<string, MapPod>;
   readonly byName: ReadonlyMap<string, MapPod>;
   /** Pods without a node are under ''. */
@@ -24,13 +24,17 @@ export function indexPods(
   workloads: readonly WorkloadView[],
   previous?: PodIndex,
 ): PodIndex {
+  if (
+    previous &&
+    hasSameItems(views, previous.views) &&
+    hasSameItems(workloads, previous.workloads)
+  )
+    return previous;
   const revisions = new Map(workloads.map(({ id, revision }) => [id, revision]));
   const oldSets = workloads.flatMap(({ id, owner, revision = 0 }) =>
     revision < (revisions.get(owner) ?? 0) ? id : [],
   );
-  if (previous && hasSameItems(views, previous.views) && hasSameItems(oldSets, previous.oldSets))
-    return previous;
-  const items = describePods(views);
+  const items = describeClusterPods(views, workloads);
   const [byId, byName] = [new Map<string, MapPod>(), new Map<string, MapPod>()];
   const byNode = new Map<string, MapPod[]>();
   // Oldest first, so that a new pod does not push the others aside.
@@ -38,13 +42,12 @@ export function indexPods(
     const item = items.get(id);
     if (item === undefined) continue;
     const isOld = oldSets.includes(owner);
-    const tone = isOld ? 'muted' : item.tone;
-    const pod = reuse({ ...item, milliCpu, isOld, tone }, previous?.byId.get(id));
+    const pod = reuse({ ...item, milliCpu, isOld }, previous?.byId.get(id));
     byId.set(id, pod);
     byName.set(name, pod);
     if (byNode.get(node)?.push(pod) === undefined) byNode.set(node, [pod]);
   }
-  return { views, oldSets, byId, byName, byNode };
+  return { views, workloads, byId, byName, byNode };
 }
 
 function compareByAge(a: PodView, b: PodView): number {

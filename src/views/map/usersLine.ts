@@ -11,10 +11,15 @@ import { createLabelMark } from '../../viz/kit/label';
 import type { Mark } from '../../viz/marks';
 import { mapTexts } from './mapTexts';
 
-const TONES = { allServed: 'ok', someFail: 'fail', noneServed: 'fail', waiting: 'muted' } as const;
+export const USERS_TONES = {
+  allServed: 'ok',
+  someFail: 'fail',
+  noneServed: 'fail',
+  waiting: 'muted',
+} as const;
 const PERSON_WIDTH = 20;
 
-export type UsersVerdict = keyof typeof TONES;
+export type UsersVerdict = keyof typeof USERS_TONES;
 
 /** Returns undefined if the run has no users. */
 export function readUsersVerdict(objects: ObjectSource): UsersVerdict | undefined {
@@ -30,7 +35,7 @@ export function layoutUsersLine(
   fontSize?: number,
   isBrief = false,
 ): Mark[] {
-  const tone = TONES[verdict];
+  const tone = USERS_TONES[verdict];
   const state = mapTexts[lang].userStates[verdict];
   const text = isBrief ? state : `${mapTexts[lang].users} ${state}`;
   const label = { id: 'users', text, style: 'strong tone', tone };

@@ -2,19 +2,30 @@
 
 import { describe, expect, test } from 'vitest';
 import { parse, stringify } from 'yaml';
-import { BROKEN_IMAGE } from '../../../src/actions/sampleObjects';
+import { createControllerSwitch } from '../../../src/actions/controllerSwitches';
+import {
+  BROKEN_IMAGE,
+  createApplyAction,
+  SAMPLE_OBJECTS,
+} from '../../../src/actions/sampleObjects';
 import { observeWorld } from '../../../src/sim/cluster/assembly/observer';
 import { buildCloudView } from '../../../src/sim/cluster/inspection/cloud-controller-manager/queries';
 import { layoutApiServerGates } from '../../../src/views/apiserver/gates/layoutApiServerGates';
 import { layoutCloudDetails } from '../../../src/views/cloud-controller-manager/layoutCloudDetails';
 import { sheets } from '../../../src/views/cloud-controller-manager/provider/CloudProviderFigure';
 import { layoutCloudProvider } from '../../../src/views/cloud-controller-manager/provider/layoutCloudProvider';
-import { layoutControllerObjects } from '../../../src/views/controller-manager/objects/layoutControllerObjects';
+import {
+  layoutControllerObjects,
+  layoutWayBack,
+} from '../../../src/views/controller-manager/objects/layoutControllerObjects';
+import { FAMILIES } from '../../../src/views/controller-manager/objects/objectRows';
 import { buildMapModel } from '../../../src/views/map/buildMapModel';
 import { arrangeOpened } from '../../../src/views/map/opened/arrangeOpened';
 import { CONTROLS_HEIGHT } from '../../../src/views/map/opened/frameInsets';
 import { layoutSmallMap } from '../../../src/views/map/opened/layoutSmallMap';
-import { matchPodTones } from '../../../src/views/map/opened/matchPodTones';
+import { readCluster, toBlock } from '../../../src/views/scheduler/bins/binsModel';
+import { createAddAction } from '../../../src/views/scheduler/bins/draftPod';
+import { createPodBlockMark } from '../../../src/views/scheduler/node-columns/podBlock';
 import { areasOverlap, getCenter, insetArea } from '../../../src/viz/geometry';
 import type { Mark } from '../../../src/viz/marks';
 import { runTouches } from '../../support/captions';
@@ -57,13 +68,21 @@ function runShop(nodes: number, pods: number) {
     image: BROKEN_IMAGE,
   };
   const history = runTouches(stringify(document), [[21, release]], 24);
-  return [20e6, 24e6].map((at) => {
-    const eventCount = history.getEventCountAt(at);
-    const world = history.worldAt(eventCount);
-    const objects = observeWorld(world, at, (id) => history.event(id), history.runContext);
-    objects.set('cloud', buildCloudView({ history, at, eventCount, world }));
-    return { ...INPUT, history, objects, instant: { at, objects } };
-  });
+  return [20e6, 24e6].map((at) => readMoment(history, at));
+}
+
+/** One action a second, from the 21st. */
+function runHome(actions, seconds: number) {
+  const touches = actions.map((action, i) => [21 + i, action]);
+  return readMoment(runTouches('try-cluster', touches, seconds), seconds * 1e6);
+}
+
+function readMoment(history, at: number) {
+  const eventCount = history.getEventCountAt(at);
+  const world = history.worldAt(eventCount);
+  const objects = observeWorld(world, at, (id) => history.event(id), history.runContext);
+  objects.set('cloud', buildCloudView({ history, at, eventCount, world }));
+  return { ...INPUT, history, objects, instant: { at, objects } };
 }
 
 /** A picture with menus is checked against the room above them. */
@@ -156,7 +175,7 @@ describe('with three nodes and three pods', () => {
   );
 
   function drawSmallMap(opened, isRow = false) {
-    const model = matchPodTones(buildMapModel(rolling.objects), opened, rolling.objects);
+    const model = buildMapModel(rolling.objects);
     const size = { width: 168, height: 280 };
     return layoutSmallMap({ model, opened, size, isRow, lang: 'en', cannotScale: false }).marks;
   }
@@ -176,6 +195,29 @@ describe('with three nodes and three pods', () => {
     const marks = drawSmallMap('etcd', isRow);
     const halo = insetArea(get(marks, 'increase/'), -9);
     expect(areasOverlap(halo, get(marks, 'replicas name'))).toBe(false);
+  });
+
+  test.each([LAPTOP, PHONE])('every other family has a way back to the shop at $width', (size) => {
+    for (const family of Object.keys(FAMILIES)) {
+      const input = { ...resting, size, family };
+      const back = layoutWayBack(input);
+      expect(back.map(({ handle }) => handle.label)).toEqual(
+        family === 'shop' ? [] : ['Back to Deployment shop'],
+      );
+      expect(
+        findMarkProblems({ ...size, marks: [...layoutControllerObjects(input), ...back] }),
+      ).toEqual([]);
+    }
+  });
+
+  test.each([-1, 0, 1])('a request after %i gates does not cover the word Entrance', (passed) => {
+    for (const size of [LAPTOP, { width: 590, height: 260 }, PHONE, { width: 332, height: 200 }]) {
+      const marks = layoutApiServerGates({ ...resting, size, request: { ...REQUEST, passed } });
+      const named = marks.filter(({ texts }) => texts?.[0]?.text === 'Entrance');
+      expect(named).toHaveLength(size.height > 200 || passed > 0 ? 1 : 0);
+      expect(named.filter((mark) => areasOverlap(mark, get(marks, 'request')))).toEqual([]);
+      expect(findMarkProblems({ ...size, marks })).toEqual([]);
+    }
   });
 
   test('a phone names the Deployment’s kind', () => {
@@ -270,7 +312,7 @@ describe('with three nodes and three pods', () => {
       const marks = layoutApiServerGates({ ...resting, request });
       for (const end of [get(marks, 'sender'), get(marks, 'store')])
         expect(Math.abs(getCenter(end).y - getCenter(get(marks, 'road')).y)).toBeLessThan(3);
-      const things = [...list(marks, 'sender'), get(marks, 'store')];
+      const things = [...list(marks, 'sender'), get(marks, 'store'), get(marks, 'gate/entrance')];
       expect(things.filter((thing) => areasOverlap(thing, get(marks, 'request')))).toEqual([]);
     },
   );
@@ -303,4 +345,102 @@ test.each([
     );
     expect(reached.map(({ key }) => key)).toEqual([`kubelet/${node}`]);
   }
+});
+
+const getTone = ({ className }: Mark) => /tone-(\w+)/.exec(className)[1];
+
+test('each version, and a bare pod of the same name, has one color of its own in all pictures', () => {
+  const release = {
+    do: 'setImage',
+    object: 'deployment/shop',
+    container: '*',
+    image: BROKEN_IMAGE,
+  };
+  const moment = runHome([release, createAddAction({ name: 'shop-1', cpus: 1, rules: [] })], 25);
+  const onMap = buildMapModel(moment.objects).nodes.flatMap(({ pods }) => pods);
+  expect(onMap.map(({ workload, tone }) => `${workload} ${tone}`).sort()).toEqual([
+    'shop w1',
+    'shop w1',
+    'shop w1',
+    'shop w2',
+    'shop-1 muted',
+  ]);
+  const blocks = readCluster(moment.objects, false).pods.map((pod) =>
+    createPodBlockMark(toBlock(pod, 'en'), { x: 0, y: 0, width: 100, height: 24 }),
+  );
+  const byNode = layoutControllerObjects({ ...moment, family: 'node' });
+  for (const marks of [
+    blocks,
+    byNode,
+    layoutControllerObjects(moment),
+    layoutCloudProvider(moment),
+  ])
+    expect(onMap.map(({ id }) => getTone(get(marks, id)))).toEqual(onMap.map(({ tone }) => tone));
+});
+
+describe('the cloud’s picture', () => {
+  const ADD_DISK = createApplyAction(SAMPLE_OBJECTS.podWithDisk);
+  const OUTAGE = { do: 'cloud', outage: true };
+  const listAwaited = (marks: readonly Mark[]) =>
+    marks.filter(({ target }) => target?.entity === 'disk/awaited');
+
+  test.each([
+    ['an outage', [OUTAGE]],
+    [
+      'a stopped scheduler, beside two Services',
+      [{ do: 'crash', target: 'scheduler' }, createApplyAction(SAMPLE_OBJECTS.publicService)],
+    ],
+  ])('has the pod and the disk that wait for %s', (_, causes) => {
+    const moment = runHome([...causes, ADD_DISK], 26);
+    for (const [width, height, variant, minFontSize] of PICTURE_BOXES)
+      for (const lang of ['en', 'ko']) {
+        const { provider, details } = drawPictures(moment, { width, height }, variant, lang);
+        expect(list(provider.marks, 'pod/default/files-0')).toHaveLength(1);
+        expect(listAwaited(provider.marks)).toHaveLength(1);
+        expect([provider, details].flatMap((it) => findMarkProblems(it, minFontSize))).toEqual([]);
+      }
+  });
+
+  test('has one disk for a claim at every moment, and none for a claim with its own volume', () => {
+    const { history } = runHome([createApplyAction(SAMPLE_OBJECTS.claim), ADD_DISK], 30);
+    const seen = new Set<string>();
+    for (let i = history.getEventCountAt(21e6); i < history.length; i += 4) {
+      const { at } = history.event(i);
+      const disks = list(layoutCloudProvider(readMoment(history, at)), 'disk/');
+      if (at < 22e6) expect(disks).toEqual([]);
+      seen.add(disks.map(({ texts }) => texts[0].text).join(' + '));
+    }
+    expect([...seen].filter((text) => !text.startsWith('disk'))).toEqual(['', 'no disk yet']);
+    expect([...seen].filter((text) => text.includes('+'))).toEqual([]);
+  });
+
+  const scale = (replicas: number) => ({ do: 'scale', object: 'deployment/shop', replicas });
+  test.each([
+    ['all', [OUTAGE], 23, 'ok', ['ok']],
+    ['some', [createControllerSwitch('endpointSlice'), scale(2)], 55, 'fail', ['ok', 'fail']],
+    ['no', [scale(0)], 30, 'fail', ['fail']],
+  ])('shows that %s users are served', (share, actions, seconds, person, lanes) => {
+    const moment = runHome(actions, seconds);
+    const marks = layoutCloudProvider(moment);
+    const { small } = drawOpenedEtcd(moment.history, moment.instant.at);
+    expect(list(small.marks, 'broken lanes')).toHaveLength(share === 'some' ? 1 : 0);
+    expect(getTone(get(marks, 'users'))).toBe(person);
+    expect(list(marks, 'service/default/shop ').map(getTone)).toEqual(lanes);
+  });
+});
+
+test.each([
+  [['e2'], ['wire']],
+  [['e1'], ['wire', 'wire to e2', 'wire to e3']],
+  [
+    ['e3', 'e1'],
+    ['wire', 'wire to e2'],
+  ],
+])('with %j cut off, the opened etcd has the API server’s %j', (members, wires) => {
+  const { history, instant } = runHome(
+    members.map((target) => ({ do: 'isolate', target })),
+    20.5 + members.length,
+  );
+  const { marks } = drawOpenedEtcd(history, instant.at).ring;
+  expect(list(marks, 'apiserver/').flatMap(({ key }) => key.match(/wire.*/) ?? [])).toEqual(wires);
 });

@@ -78,6 +78,7 @@ export function buildApiServerView(id: string, state: ApiServerState): ApiServer
     }),
     ...(heaviest && { heaviestClient: { client: heaviest.client, pod: heaviest.pod } }),
     endpoint: getShortName(etcd.endpoints[etcd.at] ?? ''),
+    endpoints: etcd.endpoints.map((member) => getShortName(member)),
     revision: cache.revision,
     requests: inFlight.map(({ request, stage, since }) => ({
       id: request.id,

@@ -514,6 +514,8 @@ export interface ApiServerView {
   readonly heaviestClient?: { readonly client: EntityId; readonly pod: string };
   /** Short name of the etcd member in use. */
   readonly endpoint: string;
+  /** Short names of all the members that it may use. */
+  readonly endpoints: readonly string[];
   readonly revision: number;
   readonly requests: readonly {
     readonly id: string;

@@ -151,7 +151,7 @@ function layoutColumns(input: AnyGatesInput): Mark[] {
   const turn = { x: getCenter(store).x, y: title.y + 12 };
   return [
     ...layoutRoad(input, road, stops),
-    ...(isCompact ? [] : [createEntrance(input, entrance, 'left')]),
+    ...(isCompact ? [] : layoutWideEntrance(input, entrance, left)),
     ...gates,
     ...placeSender(input, y, isCompact ? left + 2 : left - 4),
     createStore(input, store),
@@ -159,6 +159,24 @@ function layoutColumns(input: AnyGatesInput): Mark[] {
     ...layoutRequest(input, stops, requestSize),
     ...(isCompact ? [] : placeRefusal(input, bars, title)),
   ];
+}
+
+/** A request that waits before the first gate stands on the entrance, whose name moves above it. */
+function layoutWideEntrance(input: GatesContent, box: Area, frameX: number): Mark[] {
+  const entrance = createEntrance(input, box, 'left');
+  if (!isAtEntrance(input.request)) return [entrance];
+  const { target, ...mouth } = entrance;
+  const item = {
+    id: entrance.key,
+    text: gatesTexts[input.lang].entrance,
+    label: target?.label ?? '',
+  };
+  const y = getCenter(box).y - (MAX_REQUEST_HEIGHT + LINE) / 2 - 2;
+  return [{ ...mouth, key: 'mouth', texts: [] }, createLabelMark(item, { x: frameX + 3, y })];
+}
+
+function isAtEntrance(request: GatesRequest | undefined): boolean {
+  return request !== undefined && request.passed <= 0;
 }
 
 /** A gate's refusal is a sign on its bar, between its neighbors' questions. Any other stands above the gates. */
@@ -185,7 +203,7 @@ function placeSender(input: AnyGatesInput, roadY: number, width: number): Mark[]
     .slice(0, 2)
     .map((word) => truncateEnd(word, 12, width));
   const clearance = (MAX_REQUEST_HEIGHT + LINE) / 2 + 1;
-  if (isCompact && request !== undefined && request.passed <= 0) {
+  if (isCompact && isAtEntrance(request)) {
     const nameY = roadY - clearance - Math.max(0, lines.length - 1) * LINE;
     return layoutSender(lines, { x: SENDER.x, y: nameY - SENDER.nameOffset }, nameY);
   }
@@ -290,8 +308,10 @@ function layoutSenderRow(input: GatesInput, road: Area): Mark[] {
 function layoutLowEntrance(input: GatesInput, road: Area, pitch: number): Mark[] {
   const x = Math.max(PERSON_WIDTH + 3, road.x + road.width - MOUTH_WIDTH);
   const height = clamp(pitch - BAR - 2, ROAD_WIDTH + 2, SENDER_ROW_HEIGHT - 4);
+  const entrance = createEntrance(input, area(x, 1, MOUTH_WIDTH, height), 'left');
   return [
-    createEntrance(input, area(x, 1, MOUTH_WIDTH, height), 'left'),
+    // There is no room for both the name and a request that waits.
+    isAtEntrance(input.request) ? { ...entrance, texts: [] } : entrance,
     createPersonMark({ id: 'sender' }, 'ink', {
       x: x - PERSON_WIDTH / 2 - 1,
       y: SENDER_ROW_HEIGHT / 2 - 1,

@@ -9,6 +9,7 @@ import {
 import { PROVIDER_ID } from '../../../sim/control-plane/cloud-controller-manager/types';
 import type { Thing, ThingContext, ThingHandle } from '../../cards/thing';
 import { createDrainAction } from '../../scheduler/bins/schedulerBinsCards';
+import { AWAITED_DISK } from './layoutDisks';
 import { providerTexts } from './providerTexts';
 
 export function describeProviderThing(id: string, context: ThingContext): Thing | null {
@@ -18,6 +19,8 @@ export function describeProviderThing(id: string, context: ThingContext): Thing 
   if (kind === 'kubelet') return describeMachine(name, context);
   if (kind === 'route')
     return { name: texts.routeName(name), sentence: texts.routeJob, details: PROVIDER_ID };
+  if (id === AWAITED_DISK)
+    return { name: texts.awaitedDiskName, sentence: texts.awaitedDiskJob, details: PROVIDER_ID };
   if (kind === 'disk')
     return { name: texts.diskName, sentence: texts.diskJob, details: PROVIDER_ID };
   if (kind !== 'service') return null;

@@ -1,37 +1,45 @@
 /** The provider's load balancers, with the users' requests on their way to the machines. */
 
 import type { ProviderView } from '../../../sim/control-plane/cloud-controller-manager/types';
+import type { TrafficView } from '../../../sim/nodes/host/serviceTypes';
 import { getColumn } from '../../../viz/arrange';
 import { chooseFitting } from '../../../viz/chooseFitting';
-import { type Area, getCenter, getRoutePosition, type Point } from '../../../viz/geometry';
+import { type Area, clamp, getCenter, getRoutePosition, type Point } from '../../../viz/geometry';
 import { createBoxMark } from '../../../viz/kit/box';
 import { createFlowMark, createPersonMark, createRequestMark } from '../../../viz/kit/flow';
 import { createLinkMark } from '../../../viz/kit/link';
 import type { Mark } from '../../../viz/marks';
 import { keepHighest } from '../../../viz/omissions';
+import { layoutPods } from '../../map/layoutPods';
+import { USERS_TONES } from '../../map/usersLine';
 import { type Disk, layoutLooseDisks } from './layoutDisks';
 import type { Machines } from './layoutMachines';
 import type { ProviderInput } from './providerInput';
 import { providerTexts } from './providerTexts';
+import { listWaitingPods } from './waitingThings';
 
 const TONE = 'cloud-controller-manager';
 const MIN_BALANCER_WIDTH = 80;
 export const MIN_DISK_WIDTH = 104;
 const MAX_BOX_WIDTH = 230;
+/** The room for the pods that wait, at the end of the row. */
+const WAITING = { named: 82, cells: 24, gap: 5 };
 /** A user's request is stretched to this time, so that it can be seen. */
 const TRAVEL_MICROS = 900_000;
 /** Lower curves would run into each other, so such lanes have corners. */
 const MIN_CURVE_HEIGHT = 26;
 const CURVE_STEPS = 12;
 
+/** The users stand no further left than `minUsersX`, if their balancer reaches it. Null leaves them out. */
 export function layoutBalancers(
   input: ProviderInput,
   provider: ProviderView,
   row: Area,
   machines: Machines,
   disks: readonly Disk[],
-  showsUsers: boolean,
+  minUsersX: number | null,
 ): Mark[] {
+  const showsUsers = minUsersX !== null;
   const { objects, lang, lesson } = input;
   const texts = providerTexts[lang];
   const traffic = [...objects.values()].find((view) => view.kind === 'traffic');
@@ -49,7 +57,15 @@ export function layoutBalancers(
     service.gist === 'LoadBalancer' ? all.indexOf(service) : all.length,
   );
   const diskCapacity = Math.max(1, Math.floor(row.width / MIN_DISK_WIDTH) - services.length);
-  const boxes = placeBoxes(row, services.length + Math.min(disks.length, diskCapacity));
+  const waiting = lesson ? [] : listWaitingPods(input);
+  const count = services.length + Math.min(disks.length, diskCapacity);
+  // Every new pod waits for a moment, so only one beside a disk moves the boxes to show its name.
+  const isNamed = disks.length > 0 && row.width - WAITING.named >= count * MIN_BALANCER_WIDTH;
+  const { boxes, rest } = divideRow(
+    row,
+    count,
+    waiting.length > 0 ? WAITING[isNamed ? 'named' : 'cells'] : 0,
+  );
   const marks = services.flatMap(({ id, name, namespace, gist }, i) => {
     const box = boxes[i] ?? row;
     const key = `${namespace}/${name}`;
@@ -93,12 +109,14 @@ export function layoutBalancers(
       );
       return [...links, mark];
     }
+    const usersX = clamp(minUsersX ?? x, x, box.x + box.width - 6);
     const entrance = [
-      { x, y: box.y - 12 },
-      { x, y: box.y },
+      { x: usersX, y: box.y - 12 },
+      { x: usersX, y: box.y },
     ];
     const listLanes = (isDead: boolean): Point[][] =>
       [...lanes].filter(([host]) => dead.includes(host) === isDead).map(([, lane]) => lane);
+    const usersTone = USERS_TONES[traffic.statuses[key]?.verdict ?? 'allServed'];
     const failing = listLanes(true);
     const routes = [...listLanes(false), ...(showsUsers ? [entrance] : [])];
     const requests = (traffic.services[key]?.requests ?? []).flatMap(
@@ -114,13 +132,56 @@ export function layoutBalancers(
       ...(failing.length > 0
         ? [createFlowMark({ id: `${id} failing`, routes: failing, tone: 'fail', width: 7 })]
         : []),
-      createFlowMark({ id: `${id} lanes`, routes, tone: 'ok', width: 7 }),
+      ...layoutLanes(id, routes, traffic, key),
       ...requests,
-      ...(showsUsers ? [createPersonMark({ id: 'users' }, 'ok', { x, y: box.y - 23 })] : []),
+      ...(showsUsers
+        ? [createPersonMark({ id: 'users' }, usersTone, { x: usersX, y: box.y - 23 })]
+        : []),
       mark,
     ];
   });
-  return [...marks, ...layoutLooseDisks(disks, boxes.slice(services.length), lang)];
+  return [
+    ...marks,
+    ...layoutLooseDisks(disks, boxes.slice(services.length), lang),
+    ...layoutPods(waiting, rest, { prefersNames: true }),
+  ];
+}
+
+/**
+ * A request can also fail behind a running machine, whose rules pass it on to any pod of the Service.
+ * The lanes are then striped, or red if no user is served.
+ */
+function layoutLanes(
+  id: string,
+  routes: readonly Point[][],
+  traffic: TrafficView,
+  service: string,
+): Mark[] {
+  const verdict = traffic.statuses[service]?.verdict;
+  const tone = verdict === 'noneServed' ? 'fail' : 'ok';
+  const lanes = createFlowMark({ id: `${id} lanes`, routes, tone, width: 7 });
+  const failsBehindMachine = traffic.services[service]?.requests.some(
+    ({ result, isMisdirected }) => result && result.outcome !== 'served' && !isMisdirected,
+  );
+  if (verdict !== 'someFail' || !failsBehindMachine) return [lanes];
+  const stripes = createFlowMark({ id: `${id} stripes`, routes, tone: 'fail', width: 3 });
+  const parts = (stripes.parts ?? []).map((part) => ({
+    ...part,
+    stroke: 'tone' as const,
+    dash: '3 8',
+  }));
+  return [lanes, { ...stripes, parts }];
+}
+
+/** The boxes stay centered if that leaves `reserved` free after them. */
+function divideRow(row: Area, count: number, reserved: number): { boxes: Area[]; rest: Area } {
+  const margin = (row.width - count * MAX_BOX_WIDTH) / 2;
+  const boxes = placeBoxes(
+    margin >= reserved ? row : { ...row, width: row.width - reserved },
+    count,
+  );
+  const width = Math.max(margin, reserved, WAITING.gap) - WAITING.gap;
+  return { boxes, rest: { ...row, x: row.x + row.width - width, width } };
 }
 
 /** Centers `count` boxes in a row. */

@@ -42,11 +42,14 @@ import {
 } from './layoutMachines';
 import type { CloudProviderInput, ProviderInput, ProviderLesson } from './providerInput';
 import { providerTexts } from './providerTexts';
+import { countMissingDisks } from './waitingThings';
 
 const TONE = 'cloud-controller-manager';
 /** In a lower area, the load balancers share their row with the title, or with a lesson's disks. */
 const MIN_ROOMY_HEIGHT = 200;
 const TITLE_HEIGHT = 30;
+/** The title's margins, and half a person. */
+const TITLE_TO_USERS = 26;
 
 /** `canvas` decides where the controllers stand, if the picture has only its upper part. */
 export function layoutCloudProvider(input: CloudProviderInput, canvas = input.size): Mark[] {
@@ -71,15 +74,18 @@ export function layoutCloudProvider(input: CloudProviderInput, canvas = input.si
   return [...marks, ...layoutControllerRow(controllers, insetArea(frame, 3, 2), targets)];
 }
 
-function listDisks({ knowledge, lang }: ProviderInput, { volumes }: ProviderView): readonly Disk[] {
+function listDisks(input: ProviderInput, provider: ProviderView): readonly Disk[] {
+  const { knowledge, lang } = input;
   if (knowledge) return knowledge.disks;
-  const { diskName, looseDisk } = providerTexts[lang];
-  return volumes.map(({ attachedTo }) => ({
+  const { diskName, looseDisk, awaitedDiskName } = providerTexts[lang];
+  const made = provider.volumes.map(({ attachedTo }) => ({
     attachedTo,
     claim: '',
     isMissing: false,
     label: attachedTo ? diskName : looseDisk,
   }));
+  const missing = { attachedTo: '', claim: '', isMissing: true, label: awaitedDiskName };
+  return [...made, ...Array.from({ length: countMissingDisks(input, provider) }, () => missing)];
 }
 
 export function layoutProvider(
@@ -110,7 +116,9 @@ export function layoutProvider(
   });
   const { y, height } = rows.machines;
   const machines = columns.map((it) => ({ ...it, box: { ...it.box, y, height } }));
-  const title = getTitle(input, isLow, machines.length, provider.machines.length);
+  // A disk moves the load balancer, and so its users, toward the title.
+  const isTitleShort = isLow || (hasUsers && loose.length > 0);
+  const title = getTitle(input, isTitleShort, machines.length, provider.machines.length);
   const titleWidth = lane + measureText(title, 12, 'strong');
   const outage = input.isBare ? [] : layoutOutageSwitch(lang, provider, inside);
   const [, besideTitle] = splitRow(rows.balancers, [titleWidth, {}, measureMarks(outage).width], {
@@ -122,7 +130,7 @@ export function layoutProvider(
     isLow ? besideTitle : insetArea(rows.balancers, lane, 0),
     machines,
     hasDisks ? [] : loose,
-    hasUsers,
+    hasUsers ? bounds.x + titleWidth + TITLE_TO_USERS : null,
   );
   const diskCount = hasDisks
     ? Math.min(loose.length, Math.floor(inside.width / MIN_DISK_WIDTH))
@@ -153,12 +161,12 @@ export function layoutProvider(
 
 function getTitle(
   { lang, lesson }: ProviderInput,
-  isLow: boolean,
+  isShort: boolean,
   shown: number,
   all: number,
 ): string {
   const texts = providerTexts[lang];
-  const name = texts.provider[isLow || lesson?.notice.length ? 1 : 0] ?? '';
+  const name = texts.provider[isShort || lesson?.notice.length ? 1 : 0] ?? '';
   if (shown === all) return name;
   // Outside a lesson, the users stand in the middle of the title's row.
   return lesson ? `${name} · ${texts.someMachines(shown, all)}` : texts.someMachines(shown, all);

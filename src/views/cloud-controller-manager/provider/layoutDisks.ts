@@ -8,6 +8,8 @@ import { measureTag, type TagItem } from '../../../viz/kit/tag';
 import type { Mark } from '../../../viz/marks';
 import { providerTexts } from './providerTexts';
 
+export const AWAITED_DISK = 'disk/awaited';
+
 export interface Disk {
   /** '' if it has none, or the picture does not name claims. */
   readonly claim: string;
@@ -33,7 +35,11 @@ export function layoutLooseDisks(
       text: chooseFitting(words, box.width - 12),
     };
     const variant = own.every(({ isMissing }) => isMissing) ? 'empty' : 'plain';
-    return createBoxMark({ ...item, variant, tone: 'ink' }, box);
+    const isAwaited = own.every(({ isMissing, claim }) => isMissing && claim === '');
+    return createBoxMark(
+      { ...item, ...(isAwaited && { entity: AWAITED_DISK }), variant, tone: 'ink' },
+      box,
+    );
   });
 }
 
@@ -44,7 +50,7 @@ function describeDisks(disks: readonly Disk[], lang: Lang): readonly string[] {
   if (disks.length > 1)
     return missing > 0 ? texts.claims(disks.length, missing) : texts.looseDisks(disks.length);
   const claim = disks[0]?.claim;
-  if (!claim) return [texts.looseDisk, texts.disk];
+  if (!claim) return missing > 0 ? texts.awaitedDisk : [texts.looseDisk, texts.disk];
   return missing > 0 ? texts.missingDisk(claim) : texts.claimedDisk(claim);
 }
 

@@ -8,7 +8,6 @@ import { getColumn } from '../../../viz/arrange';
 import { chooseFitting } from '../../../viz/chooseFitting';
 import { memoizeByValue } from '../../../viz/equality';
 import { type Area, area, clamp, getCenter, insetArea, type Point } from '../../../viz/geometry';
-import { describePods } from '../../../viz/kit/describePods';
 import { createRoundHandle } from '../../../viz/kit/handle';
 import { createLabelMark } from '../../../viz/kit/label';
 import { createLinkMark } from '../../../viz/kit/link';
@@ -22,6 +21,7 @@ import { placeRow, splitStack } from '../../../viz/stack';
 import { measureText, truncateText } from '../../../viz/text';
 import { findManager } from '../../controller-manager/objects/layoutController';
 import { listUserPods } from '../../controller-manager/objects/objectRows';
+import { describeClusterPods, listWorkloads } from '../../map/clusterPods';
 import { layoutPods, POD_GAP } from '../../map/layoutPods';
 import { type Disk, describeAttachedDisks } from './layoutDisks';
 import type { CloudProviderInput, ProviderInput } from './providerInput';
@@ -55,7 +55,7 @@ export function listMachines(
   bounds: Area,
 ): Machines {
   const all = listUserPods(input.objects);
-  const items = describePods(all);
+  const items = describeClusterPods(all, listWorkloads(input.objects));
   return chooseMachines(provider.machines, bounds.width).map((machine, i, shown) => {
     const box = getColumn(bounds, i, shown.length, 5);
     const own = machine.state === 'running' ? all.filter(({ node }) => node === machine.name) : [];

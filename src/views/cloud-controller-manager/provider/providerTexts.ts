@@ -28,6 +28,10 @@ const en = {
   cordoned: ['cordoned'],
   disk: 'disk',
   looseDisk: 'disk, not attached',
+  awaitedDisk: ['no disk yet', 'no disk', 'disk'],
+  awaitedDiskName: 'A disk that does not exist yet',
+  awaitedDiskJob:
+    'A claim asks for it. A CSI driver has the provider create it, usually once the scheduler has chosen a node.',
   disks: (count: number) => `${count} disks`,
   looseDisks: (count: number) => [`${count} disks, not attached`, `${count} disks`],
   claimedDisk: (claim: string) => [`disk of ${claim}, not attached`, `disk of ${claim}`, claim],
@@ -85,6 +89,10 @@ const ko: typeof en = {
   cordoned: ['cordon'],
   disk: '디스크',
   looseDisk: '연결 안 된 디스크',
+  awaitedDisk: ['아직 디스크 없음', '디스크 없음', '디스크'],
+  awaitedDiskName: '아직 없는 디스크',
+  awaitedDiskJob:
+    '클레임이 요청한 디스크예요. 보통 스케줄러가 노드를 고른 뒤에 CSI 드라이버가 공급자에게 생성을 요청해요.',
   disks: (count) => `디스크 ${count}개`,
   looseDisks: (count) => [`연결 안 된 디스크 ${count}개`, `디스크 ${count}개`],
   claimedDisk: (claim) => [`${claim}의 디스크, 연결 안 됨`, `${claim}의 디스크`, claim],

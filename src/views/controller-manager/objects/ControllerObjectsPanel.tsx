@@ -1,6 +1,6 @@
 /** The opened controller manager. It shows the family of objects that the story is about, or a chosen one. */
 
-import { type ReactElement, useContext, useState } from 'react';
+import { type ReactElement, useContext, useRef, useState } from 'react';
 import {
   CONTROLLER_IDS,
   CONTROLLERS,
@@ -18,10 +18,16 @@ import type { Caption } from '../../../player/captions/types';
 import { findShownCaption } from '../../../store/captions';
 import { Drawing } from '../../../viz/Drawing';
 import { drawMarks } from '../../../viz/drawMarks';
+import type { HandleEvent } from '../../../viz/useHandles';
 import { getCaptionController } from '../../charts/folded/chartRequest';
 import { isWide } from '../../map/opened/frameInsets';
 import { useOpenedCanvas } from '../../map/opened/useOpenedCanvas';
-import { layoutControllerObjects, splitColumns } from './layoutControllerObjects';
+import {
+  layoutControllerObjects,
+  layoutWayBack,
+  splitColumns,
+  WAY_BACK,
+} from './layoutControllerObjects';
 import { getCaptionFamily, getControllerFamily } from './objectRows';
 import { objectsTexts } from './objectsTexts';
 
@@ -50,18 +56,20 @@ export default function ControllerObjectsPanel(props: PanelProps): ReactElement 
     ? getControllerFamily(chosen)
     : ((told && getCaptionFamily(told)) ?? 'shop');
   const acting = chosen ?? (caption ? getCaptionController(caption) : null);
-  const marks = layoutControllerObjects({
-    objects: props.instant.objects,
-    size: canvas,
-    lang,
-    family,
-    acting,
-  });
+  const input = { objects: props.instant.objects, size: canvas, lang, family, acting };
+  const marks = [...layoutControllerObjects(input), ...(isFixed ? [] : layoutWayBack(input))];
+  const ref = useRef<HTMLDivElement>(null);
+  function onHandle({ key }: HandleEvent): void {
+    if (key !== WAY_BACK) return;
+    setChoice({ controller: 'deployment', during: told });
+    // The button disappears, and would take the focus with it.
+    ref.current?.closest('section')?.focus({ preventScroll: true });
+  }
   const { card, row } = splitColumns({ x: 0, y: 0, ...canvas }, canvas);
   const menuName = isWide(canvas) ? texts.allControllers : texts.all;
   const samples = Object.keys(texts.samples) as (keyof typeof texts.samples)[];
   return (
-    <div className="opened-inside">
+    <div ref={ref} className="opened-inside">
       <Drawing
         className="map-drawing"
         caption={texts.caption}
@@ -69,6 +77,7 @@ export default function ControllerObjectsPanel(props: PanelProps): ReactElement 
         draw={drawMarks}
         scale={scale}
         onSelect={onSelect}
+        onHandle={onHandle}
       />
       {/* The selects are menus: they return to their first option. */}
       <div

@@ -14,7 +14,6 @@ import { getColumn, routeBetween } from '../../../viz/arrange';
 import { chooseFitting } from '../../../viz/chooseFitting';
 import { type Area, area, clamp, getCenter, insetArea, type Point } from '../../../viz/geometry';
 import { createBoxMark } from '../../../viz/kit/box';
-import { describePods } from '../../../viz/kit/describePods';
 import { createFlowMark } from '../../../viz/kit/flow';
 import { createButtonHandle, createRoundHandle, measureButton } from '../../../viz/kit/handle';
 import { createArrowMark, createLinkMark, createTreeMark } from '../../../viz/kit/link';
@@ -23,6 +22,7 @@ import type { Mark } from '../../../viz/marks';
 import { measureTracks, placeRow, splitRow, splitStack } from '../../../viz/stack';
 import { measureText, truncateEnd } from '../../../viz/text';
 import type { ThingHandle } from '../../cards/thing';
+import { describeClusterPods, listWorkloads } from '../../map/clusterPods';
 import { CONTROLS_HEIGHT, getFrameInsets, isWide } from '../../map/opened/frameInsets';
 import { findManager, layoutController } from './layoutController';
 import {
@@ -69,6 +69,7 @@ interface SheetRow {
   readonly pods?: readonly PlacedPods[];
 }
 
+export const WAY_BACK = 'show/deployments';
 const ROW = { min: 32, max: 50, grow: 1.5 };
 const ROW_GAP = { min: 3, max: 52 };
 const GAP = 6;
@@ -126,6 +127,20 @@ export function layoutControllerObjects(input: ObjectsInput): Mark[] {
     return made ? createControllerArrow(controller, objects, routeArrow(card, bendX, made)) : [];
   });
   return [...arrows, ...lines, ...things];
+}
+
+/** The button that returns to the Deployments. It has the last card's place, which only they use. */
+export function layoutWayBack({ objects, size, lang, family }: ObjectsInput): Mark[] {
+  const card = arrangeRows(size).rows.at(-1)?.card;
+  if (family === 'shop' || card === undefined) return [];
+  const titles = listSheets('deployment', objects, lang).at(-1)?.titles;
+  if (titles === undefined) return [];
+  const room = card.width - 2 * GAP;
+  const wordings = titles.map((title) => `← ${title}`);
+  const text = truncateEnd(chooseFitting(wordings, room, 'strong'), 12, room, 'strong');
+  const label = objectsTexts[lang].backTo(titles[0] ?? '');
+  const [, box] = splitStack(card, [{}, BUTTON_HEIGHT]);
+  return [createButtonHandle({ id: WAY_BACK, text, label }, box)];
 }
 
 /** An arrow to the next row leaves low and arrives high, so that it stays apart from that row's own. */
@@ -292,14 +307,12 @@ function layoutOwners(
 
 function groupPods({ objects }: ObjectsInput, sheets: readonly (Sheet | null)[]): PodGroup[] {
   const all = listUserPods(objects);
-  const items = describePods(all);
+  const items = describeClusterPods(all, listWorkloads(objects));
   return sheets.map((sheet) => {
     const own = sheet
       ? all.filter(({ owner, node }) => [owner, `node/${node}`].includes(sheet.id))
       : listStrays(objects);
-    const pods = own
-      .flatMap(({ id }) => items.get(id) ?? [])
-      .map((pod) => ({ ...pod, tone: sheet?.podTone ?? pod.tone }));
+    const pods = own.flatMap(({ id }) => items.get(id) ?? []);
     return { id: sheet?.id ?? 'no owner', pods, lacksPods: Boolean(sheet?.missing) };
   });
 }

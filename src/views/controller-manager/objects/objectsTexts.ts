@@ -27,6 +27,7 @@ const en = {
   takeIn: (name: string) => `Take ${name} in again`,
   allControllers: 'All controllers',
   all: 'All',
+  backTo: (name: string) => `Back to ${name}`,
   add: '+ Add an object',
   samples: {
     pod: 'Bare pod',
@@ -88,6 +89,7 @@ const ko: typeof en = {
   takeIn: (name) => `${name} 다시 넣기`,
   allControllers: '모든 컨트롤러',
   all: '전체',
+  backTo: (name) => `${name} 다시 보기`,
   add: '+ 오브젝트 추가',
   samples: {
     pod: '단독 파드',

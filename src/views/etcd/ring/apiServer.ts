@@ -8,15 +8,15 @@ import { createTagMark, measureTag } from '../../../viz/kit/tag';
 import type { Mark } from '../../../viz/marks';
 import { getDistance, getPointBetween } from '../../hosts/ringGeometry';
 import { isWireCut, type ObjectSource, type RaftWorld } from '../raftWorld';
-import type { RingApiServer, RingContext } from './ringContext';
+import type { PlacedMember, RingApiServer, RingContext } from './ringContext';
 
 /** Of several API servers, only the first that runs is drawn. */
 export function findApiServer(objects: ObjectSource): RingApiServer | undefined {
   const servers = [...objects.values()].filter((view) => view.kind === 'apiserver');
   const server = servers.find(({ status }) => status === 'running') ?? servers[0];
   if (server === undefined) return undefined;
-  const { id, name, endpoint, status } = server;
-  return { id, name, endpoint, isRunning: status === 'running' };
+  const { id, name, endpoint, endpoints, status } = server;
+  return { id, name, endpoint, endpoints, isRunning: status === 'running' };
 }
 
 /** Names the followed write in the logs and on the wires. Kubernetes' other traffic gets no words. */
@@ -54,16 +54,24 @@ export function* listApiServerTags(context: RingContext, margin: number): Genera
   for (const at of places) yield createTagMark({ ...item, isSolid: true }, at, fontSize);
 }
 
-export function layoutApiServerWire(
+/** The wire in use. While that leads nowhere, the whole wires to which the server can turn are drawn too. */
+export function layoutApiServerWires(
   { apiServer, members, world, reach, fontSize }: RingContext,
   tag: Area,
 ): Mark[] {
-  const member = members.find(({ name }) => name === apiServer?.endpoint);
-  if (!apiServer || !member) return [];
+  const used = members.find(({ name }) => name === apiServer?.endpoint);
+  if (!apiServer || !used) return [];
+  const getState = ({ name, status }: PlacedMember) => {
+    if (isWireCut(world.network, apiServer.name, name)) return 'cut';
+    return apiServer.isRunning && status === 'running' ? 'healthy' : 'unused';
+  };
+  const whole = members.filter(
+    (member) => apiServer.endpoints.includes(member.name) && getState(member) === 'healthy',
+  );
   const start = getCenter(tag);
-  const end = getPointBetween(member, start, reach / getDistance(member, start));
-  const isUp = apiServer.isRunning && member.status === 'running';
-  const isCut = isWireCut(world.network, apiServer.name, member.name);
-  const state = isCut ? 'cut' : isUp ? 'healthy' : 'unused';
-  return [createLinkMark({ id: `${apiServer.id} wire`, route: [start, end], state }, fontSize)];
+  return [used, ...(whole.includes(used) ? [] : whole)].map((member) => {
+    const end = getPointBetween(member, start, reach / getDistance(member, start));
+    const id = `${apiServer.id} wire${member === used ? '' : ` to ${member.name}`}`;
+    return createLinkMark({ id, route: [start, end], state: getState(member) }, fontSize);
+  });
 }

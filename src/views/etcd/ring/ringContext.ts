@@ -21,6 +21,8 @@ export interface RingApiServer {
   readonly name: string;
   /** The member that it talks to. */
   readonly endpoint: string;
+  /** All the members that it may talk to. */
+  readonly endpoints: readonly string[];
   readonly isRunning: boolean;
 }
 

@@ -20,7 +20,7 @@ import { centerArea, getDistance } from '../../hosts/ringGeometry';
 import { layoutUsersLine } from '../../map/usersLine';
 import type { RaftTexts } from '../raftTexts';
 import { countActiveVoters } from '../raftWorld';
-import { layoutApiServerWire, listApiServerTags } from './apiServer';
+import { layoutApiServerWires, listApiServerTags } from './apiServer';
 import { type RingArrangement, USERS_HEIGHT } from './arrangeRing';
 import { layoutClients, sampleLine } from './clients';
 import {
@@ -96,7 +96,7 @@ export function layoutStageParts(
     ],
     wires: [
       ...clients.links,
-      ...server.flatMap((tag) => layoutApiServerWire(context, tag)),
+      ...server.flatMap((tag) => layoutApiServerWires(context, tag)),
       ...viewerWires.map(({ arrow }) => arrow),
     ],
     foreground: [

@@ -29,7 +29,6 @@ import { layoutOpenedChanges } from '../standing-changes/layoutOpenedChanges';
 import { arrangeOpened, hasNarrowName } from './arrangeOpened';
 import { layoutPowerButton, POWER_BOX } from './layoutPowerButton';
 import { layoutSmallMap, layoutSmallMapRequests } from './layoutSmallMap';
-import { matchPodTones } from './matchPodTones';
 import { openedTexts } from './openedTexts';
 import { StoredKeys } from './StoredKeys';
 
@@ -70,7 +69,7 @@ export function OpenedComponent(props: Props) {
   const scale = fontSize / BASE_FONT_SIZE;
   const size = { width: whole.smallMap.width / scale, height: whole.smallMap.height / scale };
   const small = layoutSmallMap({
-    model: matchPodTones(model, component, instant.objects),
+    model,
     opened: component,
     size,
     isRow,

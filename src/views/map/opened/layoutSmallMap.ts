@@ -83,6 +83,7 @@ export function layoutSmallMap(input: SmallMapInput): SmallMap {
     ...(rows.components ? layoutComponents(input, rows.components) : []),
     ...(rows.status ? layoutStatus(input, rows.status) : []),
     ...(workload ? centerMarks(layoutStepper(context, workload, rows.workload), size.width) : []),
+    ...layoutBrokenLanes(model, lanes),
     createFlowMark({ id: 'lanes', routes: listServingLanes(model, lanes), tone: 'ok', width: 7 }),
     ...nodes,
     ...usersLine,
@@ -301,6 +302,23 @@ function listServingLanes(model: MapModel, lanes: SmallMap['lanes']): (readonly 
       oldRoutes.some(({ node, isRunning }) => isRunning && node === id);
     return lane && isUsed && !isUnreachable(model, host) ? [lane] : [];
   });
+}
+
+/** The lanes on which the Service still sends users to a pod that cannot answer. */
+function layoutBrokenLanes(model: MapModel, lanes: SmallMap['lanes']): Mark[] {
+  const { endpoints = [], oldRoutes = [], emptyRoutes = [] } = model.usedServices?.[0] ?? {};
+  const routes = model.nodes.flatMap((host) => {
+    const lane = lanes.get(host.id);
+    const isBroken =
+      emptyRoutes.includes(host.id) ||
+      oldRoutes.some(({ node, isRunning }) => !isRunning && node === host.id) ||
+      (isUnreachable(model, host) &&
+        host.pods.some((pod) => endpoints.some(({ id }) => id === pod.id)));
+    return lane && isBroken ? [lane] : [];
+  });
+  return routes.length > 0
+    ? [createFlowMark({ id: 'broken lanes', routes, tone: 'fail', width: 7 })]
+    : [];
 }
 
 function isSubject({ caption }: SmallMapInput, { key }: Mark): boolean {

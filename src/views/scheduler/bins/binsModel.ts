@@ -15,6 +15,8 @@ import { DEFAULT_SCHEDULER } from '../../../sim/control-plane/scheduler/schedule
 import type { SchedulerView } from '../../../sim/control-plane/scheduler/types';
 import { MILLI_CPU_PER_CPU, toMilliValue, toWholeUnits } from '../../../sim/kube/api/quantity';
 import { CONTROL_PLANE_NAME } from '../../../sim/kube/config/topology';
+import type { Tone } from '../../../viz/marks';
+import { findPodTones, listWorkloads } from '../../map/clusterPods';
 import { listDeletedMachines } from '../../map/deletedMachines';
 import type { UsersVerdict } from '../../map/usersLine';
 import { DELETE_SPACE, type PodBlock, toPodBlock } from '../node-columns/podBlock';
@@ -31,12 +33,14 @@ export interface BinNode extends PictureNode {
   readonly isJoining: boolean;
 }
 
+type BinPod = PodView & { readonly tone?: Tone | undefined };
+
 export interface BinsCluster {
   readonly nodes: readonly BinNode[];
   /** The next machine that the user can add. */
   readonly addableNode: string | null;
   /** Oldest first. */
-  readonly pods: readonly PodView[];
+  readonly pods: readonly BinPod[];
   readonly scheduler: Pick<SchedulerView, 'id' | 'queue' | 'strategies'> | undefined;
   readonly reconfigureTarget: string | null;
   /** No scheduler replica is the leader, as is also the case shortly after a start. */
@@ -133,6 +137,7 @@ export function readCluster(objects: ObjectSource, hidesCauses: boolean): BinsCl
     .filter((view) => view.kind === 'pod')
     .filter(({ phase }) => phase !== 'Succeeded' && phase !== 'Failed')
     .filter(({ id, milliCpu }) => milliCpu > 0 || !isSystemId(id));
+  const tones = findPodTones(pods, hidesCauses ? [] : listWorkloads(objects));
   const schedulers = views
     .filter((view) => view.kind === 'scheduler')
     .filter(({ strategies }) => DEFAULT_SCHEDULER in strategies);
@@ -140,7 +145,9 @@ export function readCluster(objects: ObjectSource, hidesCauses: boolean): BinsCl
   return {
     nodes: nodes.sort((a, b) => getRank(a) - getRank(b) || compareNames(a.name, b.name)),
     addableNode: kubelets.find(({ addition }) => addition === 'possible')?.name ?? null,
-    pods: pods.sort((a, b) => compareNames(a.createdAt + a.name, b.createdAt + b.name)),
+    pods: pods
+      .map((pod) => ({ ...pod, tone: tones.get(pod.id) }))
+      .sort((a, b) => compareNames(a.createdAt + a.name, b.createdAt + b.name)),
     scheduler: leader ?? schedulers[0],
     reconfigureTarget: getReconfigureTarget(schedulers),
     isSchedulerOff:
@@ -188,9 +195,16 @@ export function getShortName({ name }: PodView): string {
   return formatPodName(name, shortenPodNames([name])).replace('-…', ' ');
 }
 
-export function toBlock(pod: PodView, lang: Lang, message = ''): PodBlock {
+export function toBlock(pod: BinPod, lang: Lang, message = ''): PodBlock {
   const plain = { ...pod, priority: 0, tolerates: [], message };
   const block = toPodBlock(plain, schedulerLevelTexts[lang]);
   const notes = pod.memoryBytes ? [formatResourceAmount('memory', pod.memoryBytes)] : [];
-  return { ...block, notes, id: pod.id, shortName: getShortName(pod), handleSpace: DELETE_SPACE };
+  return {
+    ...block,
+    notes,
+    id: pod.id,
+    tone: pod.tone,
+    shortName: getShortName(pod),
+    handleSpace: DELETE_SPACE,
+  };
 }

@@ -11,7 +11,7 @@ import { createIcon } from '../../../viz/kit/icons';
 import { createKitMark } from '../../../viz/kit/kitMark';
 import { buildHatch } from '../../../viz/kit/paths';
 import { createPodShape, POD_STATE_ICONS, type PodState } from '../../../viz/kit/pod';
-import { fitMarkText, type Mark, type MarkText, markText } from '../../../viz/marks';
+import { fitMarkText, type Mark, type MarkText, markText, type Tone } from '../../../viz/marks';
 import { measureText, truncateEnd } from '../../../viz/text';
 import { formatCpu } from '../lesson-placement/placementTexts';
 import type { SchedulerLevelTexts } from './schedulerTexts';
@@ -40,6 +40,8 @@ export interface PodBlock {
   /** Lines of text below the name, most important first. Lines that do not fit are omitted. */
   readonly notes: readonly string[];
   readonly entity?: string;
+  /** Replaces the color that follows from the name. */
+  readonly tone?: Tone | undefined;
   /** The mark's key, if the name is not unique. */
   readonly id?: string;
   /** A level is decided by the notes, so they may fill the block to its edges. */
@@ -142,9 +144,15 @@ export function createPodBlockMark(pod: PodBlock, bounds: Area): Mark {
     isFailing ? 'fail' : 'tone',
   );
   const item = { id, label, ...(entity !== undefined && { entity }) };
-  return createKitMark('pod', item, getWorkloadTone(splitPodName(name).workload), bounds, {
-    body: { ...createPodShape(state, bounds, 1).body, radius },
-    parts: [...(state === 'terminating' ? [hatch] : []), ...(hasIcon ? icon : [])],
-    texts,
-  });
+  return createKitMark(
+    'pod',
+    item,
+    pod.tone ?? getWorkloadTone(splitPodName(name).workload),
+    bounds,
+    {
+      body: { ...createPodShape(state, bounds, 1).body, radius },
+      parts: [...(state === 'terminating' ? [hatch] : []), ...(hasIcon ? icon : [])],
+      texts,
+    },
+  );
 }

@@ -53,8 +53,8 @@ export function layoutSmallPods(
 
 export function toPodItems(pods: readonly PodBlock[]): PodItem[] {
   const shortNames = shortenPodNames(pods.map(({ name }) => name));
-  return pods.map(({ name, id = getPodKey(name), entity = id, label, state }) => {
+  return pods.map(({ name, id = getPodKey(name), entity = id, label, state, tone }) => {
     const { workload, suffix } = shortNames.get(name) ?? splitPodName(name);
-    return { id, entity, label, state, workload, suffix, tone: getWorkloadTone(workload) };
+    return { id, entity, label, state, workload, suffix, tone: tone ?? getWorkloadTone(workload) };
   });
 }

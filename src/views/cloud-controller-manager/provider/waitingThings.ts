@@ -1,0 +1,28 @@
+/** What the cluster has asked for and no machine holds yet: pods without a node, and missing disks. */
+
+import type { ProviderView } from '../../../sim/control-plane/cloud-controller-manager/types';
+import { clamp } from '../../../viz/geometry';
+import type { PodItem } from '../../../viz/kit/pod';
+import { listUserPods } from '../../controller-manager/objects/objectRows';
+import { describeClusterPods, listWorkloads } from '../../map/clusterPods';
+import type { ProviderInput } from './providerInput';
+
+const SPENT_PHASES = ['Released', 'Failed'];
+
+export function listWaitingPods({ objects }: ProviderInput): PodItem[] {
+  const pods = listUserPods(objects);
+  if (pods.every(({ node }) => node !== '')) return [];
+  const items = describeClusterPods(pods, listWorkloads(objects));
+  return [...items.values()].filter(({ state }) => state === 'pending');
+}
+
+/** A pending claim lacks no disk if a disk or a volume only has yet to be bound. */
+export function countMissingDisks({ objects }: ProviderInput, { volumes }: ProviderView): number {
+  const listed = [...objects.values()].filter((view) => view.kind === 'listed');
+  const claims = listed.filter(({ type }) => type === 'PersistentVolumeClaim');
+  const pending = claims.filter(({ gist }) => gist === 'Pending');
+  const stored = listed.filter(({ type }) => type === 'PersistentVolume');
+  const usable = stored.filter(({ gist }) => !SPENT_PHASES.includes(gist));
+  const unstored = volumes.filter((disk) => stored.every(({ name }) => name !== disk.name));
+  return clamp(claims.length - usable.length - unstored.length, 0, pending.length);
+}
