@@ -187,9 +187,10 @@ export function getCountdownCaption(state: CaptionState): Caption | null {
 }
 
 /** Whether the run has shown an outcome by the cursor, also if a typed command led to it. */
-export function hasReachedOutcome(state: CaptionState, outcome: string): boolean {
+export function hasReachedOutcome(state: CaptionState, outcome: string, since = 0): boolean {
   const { list, ofOtherPanels } = state.captions;
-  const hasOutcome = ({ outcomes }: Caption) => outcomes?.includes(outcome) === true;
+  const hasOutcome = ({ at, outcomes }: Caption) =>
+    at >= since && outcomes?.includes(outcome) === true;
   const first = list.findIndex(hasOutcome);
   if (first >= 0 && first <= getCaptionIndex(state)) return true;
   return ofOtherPanels.some((caption) => hasOutcome(caption) && !isBefore(state.instant, caption));

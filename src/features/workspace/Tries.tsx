@@ -1,9 +1,9 @@
 import { useShallow } from 'zustand/react/shallow';
 import { useOrreryState } from '../../hooks/useOrrery';
-import { hasReachedOutcome } from '../../store/captions';
 import type { State } from '../../store/store';
 import { getSuggestions } from './currentTries';
 import { TryList } from './TryList';
+import { isTryDone } from './tryGestures';
 
 /**
  * Connects `TryList`, the checklist of suggested experiments, to the open run. An item is checked
@@ -17,5 +17,5 @@ export function Tries() {
 
 function listReachedOutcomes(state: State): string[] {
   const tries = getSuggestions(state)?.tries ?? [];
-  return tries.map(({ outcome }) => outcome).filter((name) => hasReachedOutcome(state, name));
+  return tries.map(({ outcome }) => outcome).filter((name) => isTryDone(state, name));
 }

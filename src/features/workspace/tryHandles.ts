@@ -3,7 +3,6 @@
 import { greatest, least, sum } from 'd3-array';
 import { isLeftOut } from '../../actions/controllerSwitches';
 import type { Gate } from '../../actions/gateActions';
-import { hasReachedOutcome } from '../../store/captions';
 import { HOME_PICTURES } from '../../store/homePictures';
 import { getOpenedPart } from '../../store/panelSelectors';
 import { findLeader, getMembers } from '../../store/selectors';
@@ -11,6 +10,7 @@ import type { State } from '../../store/store';
 import { isRuleOn } from '../../views/apiserver/gates/gatesModel';
 import { isAtRest } from '../playback/captionPacer';
 import { getSuggestions } from './currentTries';
+import { isTryDone } from './tryGestures';
 
 /** Keys of one drawing's handles, or their first parts. All but the last are to be set first. */
 type Handles = readonly string[];
@@ -80,7 +80,7 @@ const NEXT_HANDLES: Readonly<Record<string, (state: State) => Handles>> = {
 
 export function listAskedHandles(state: State): Handles {
   const suggestions = getSuggestions(state);
-  const current = suggestions?.tries?.find(({ outcome }) => !hasReachedOutcome(state, outcome));
+  const current = suggestions?.tries?.find(({ outcome }) => !isTryDone(state, outcome));
   if (state.run === null || current === undefined || !isUsersTurn(state, current.outcome))
     return [];
   const { scenario, seed, actions } = state.run.input;

@@ -73,6 +73,20 @@ test.each([
 });
 
 test.each([
+  ['raft', 'decrease', 'scaleCommitted'],
+  ['placement', 'delete', 'podPlaced'],
+])('in %s, %s does not tick the try that asks for +', async (panel, key, outcome) => {
+  const { container, press, watchStory } = await openPage(`try-cluster?p=${panel}`);
+  const item = container.querySelector(`[data-try="${outcome}"]`);
+  await press(key);
+  await watchStory();
+  await press('increase');
+  expect(item.getAttribute('data-done')).toBe('false');
+  await watchStory();
+  expect(item.getAttribute('data-done')).toBe('true');
+});
+
+test.each([
   ['old', 0],
   ['new', 1],
 ])('after a broken release, deleting the %s ReplicaSet ticks its try', async (_, index) => {

@@ -1,0 +1,61 @@
+/** A try names a gesture. Where other gestures have the same outcome, that alone does not check it off. */
+
+import type { Action } from '../../actions/registry';
+import type { Micros } from '../../sim/base/kernel/types';
+import { hasReachedOutcome } from '../../store/captions';
+import type { State } from '../../store/store';
+
+/** `earlier` has the scenario's actions too. */
+type Gesture = (action: Action, earlier: readonly Action[]) => boolean;
+
+const scalesUp: Gesture = (action, earlier) =>
+  action.do === 'scale' && action.replicas > findReplicas(action.object, earlier);
+const addsPod: Gesture = (action, earlier) => action.do === 'apply' || scalesUp(action, earlier);
+const switchesOff =
+  (target: RegExp): Gesture =>
+  (action) =>
+    action.do === 'crash' && target.test(action.target);
+const ETCD = /^(etcd|e\d)$/;
+
+/** The tries of the home page's cluster, by their outcome. */
+const GESTURES: Readonly<Record<string, readonly Gesture[]>> = {
+  nodeLossRepaired: [switchesOff(/^node-/)],
+  servedWithoutEtcd: [switchesOff(ETCD)],
+  scaleCommitted: [scalesUp],
+  changeAwaitsQuorum: [switchesOff(ETCD), scalesUp],
+  etcdServing: [(action) => action.do === 'restart' && ETCD.test(action.target)],
+  controllerRefused: [scalesUp],
+  machineJoined: [(action) => action.do === 'addNode'],
+  podPlaced: [scalesUp],
+  taintAvoided: [addsPod],
+  podPending: [addsPod],
+};
+
+export function isTryDone(state: State, outcome: string): boolean {
+  return hasReachedOutcome(state, outcome, findGestureTime(state, outcome));
+}
+
+/** When the user had made all of a try's gestures. A typed line may be any of them. */
+function findGestureTime({ run }: State, outcome: string): Micros {
+  if (run?.input.scenario.id !== 'try-cluster') return 0;
+  const { scenario, actions } = run.input;
+  const listEarlier = (count: number): Action[] =>
+    [...scenario.timeline, ...actions.slice(0, count)].map(({ action }) => action);
+  const times = (GESTURES[outcome] ?? []).map(
+    (isGesture) =>
+      actions.find(({ action }, i) => action.do === 'kubectl' || isGesture(action, listEarlier(i)))
+        ?.at ?? Number.POSITIVE_INFINITY,
+  );
+  return Math.max(0, ...times);
+}
+
+function findReplicas(object: string, actions: readonly Action[]): number {
+  const counts = actions.flatMap((action): number[] => {
+    if (action.do === 'scale') return action.object === object ? [action.replicas] : [];
+    if (action.do !== 'apply') return [];
+    return action.objects
+      .filter(({ metadata }) => object.endsWith(`/${Object(metadata).name}`))
+      .flatMap(({ spec }) => Object(spec).replicas ?? []);
+  });
+  return counts.at(-1) ?? 0;
+}
