@@ -214,7 +214,7 @@ function checkFrames(adapter: PictureAdapter, run: PlayedRun, verify: Verify): v
   }
 }
 
-function listClaims(value: ClaimValue, parents: Claim[]): [Claim, Claim[]][] {
+export function listClaims(value: ClaimValue, parents: Claim[]): [Claim, Claim[]][] {
   if (typeof value !== 'object' || 'en' in value) return [];
   if (!('key' in value)) return value.flatMap((item) => listClaims(item, parents));
   return [[value, parents], ...listClaims(Object.values(value.values), [...parents, value])];

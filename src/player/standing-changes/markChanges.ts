@@ -1,10 +1,10 @@
 /** The standing changes that a frame brings to the page. */
 
-import { readStatus } from '../captions/map/status';
+import { readStatus, type Status } from '../captions/map/status';
 import type { History } from '../history';
 import { findWorkStops } from '../work-stops/findWorkStops';
 import { listStandingChanges } from './listStandingChanges';
-import { isNamedBy, type MarkedChange } from './standingChange';
+import { getChangeId, isNamedBy, type MarkedChange } from './standingChange';
 
 const latest = new WeakMap<History, { eventCount: number; changes: readonly MarkedChange[] }>();
 
@@ -23,10 +23,19 @@ function readChanges(history: History, eventCount: number): MarkedChange[] {
     if (changes.length === 0) return [];
     const status = readStatus(history, eventCount, history.getTimeAfterEvents(eventCount));
     const causes = findWorkStops(status).flatMap((stop) => stop.changes);
+    if (hasQuotaRefused(status)) causes.push(getChangeId('rule', 'admission'));
     return changes.map((change) => ({ ...change, isBlocking: isNamedBy(change, causes) }));
   } catch (error) {
     // etcdctl can give an object's fields any type, and the frame must still be drawn.
     if (error instanceof TypeError) return [];
     throw error;
   }
+}
+
+/** A refused request leaves no object, and so no stop. It counts until the user's next write. */
+function hasQuotaRefused({ commands }: Status): boolean {
+  const write = commands.findLast(
+    ({ said, hasTriedChange }) => said === undefined || hasTriedChange,
+  );
+  return write?.output.some((line) => /(exceeded|failed) quota: /.test(line)) ?? false;
 }

@@ -2,12 +2,13 @@
 
 import { isReady } from '../../sim/kube/api/conditions';
 import type { Pod } from '../../sim/kube/api/types';
+import { findHost } from '../../sim/nodes/host/hostLookup';
 import { isOnWorkingNode, type Status } from '../captions/map/status';
 import { getChangeId } from '../standing-changes/standingChange';
 import { createCause } from './causes';
 import { listOwned } from './objects';
 import { say } from './texts';
-import type { OpenWork } from './types';
+import type { Cause, OpenWork } from './types';
 import { listRollouts } from './workloads';
 
 export function listContainerWork(status: Status): OpenWork[] {
@@ -16,7 +17,7 @@ export function listContainerWork(status: Status): OpenWork[] {
     const pods = newest ? listOwned(unpulled, newest) : [];
     return pods.length > 0 ? { name: deployment.metadata.name, pods, oldPods } : [];
   });
-  const others = unpulled.filter((pod) => !broken.some(({ pods }) => pods.includes(pod)));
+  const others = status.pods.filter((pod) => !broken.some(({ pods }) => pods.includes(pod)));
   return [
     ...broken.map(
       ({ name, pods, oldPods }): OpenWork => ({
@@ -29,13 +30,12 @@ export function listContainerWork(status: Status): OpenWork[] {
             : say('notReady', { cause, count: pods.length }),
       }),
     ),
-    ...listFailures('imageMissing', others),
-    ...listFailures('keepsExiting', listWaiting(status, /CrashLoopBackOff/)),
+    ...listFailures(status, others),
   ];
 }
 
-function listWaiting(status: Status, reason: RegExp): Pod[] {
-  return status.pods.filter(
+function listWaiting(status: Status, reason: RegExp, among = status.pods): Pod[] {
+  return among.filter(
     (pod) =>
       pod.status.containerStatuses?.some(({ state }) =>
         reason.test(state?.waiting?.reason ?? ''),
@@ -43,9 +43,34 @@ function listWaiting(status: Status, reason: RegExp): Pod[] {
   );
 }
 
-function listFailures(key: 'imageMissing' | 'keepsExiting', pods: readonly Pod[]): OpenWork[] {
-  const count = pods.length;
-  if (count === 0) return [];
-  const causes = [createCause(say(key), 'node')];
-  return [{ stage: 'ready', causes, describe: (cause) => say('notReady', { cause, count }) }];
+/** Only the kubelet knows whether a probe has failed, or has yet to run. */
+function failsReadinessProbe(status: Status, pod: Pod): boolean {
+  const unready =
+    pod.status.containerStatuses?.filter(({ ready, state }) => !ready && state?.running) ?? [];
+  if (unready.length === 0 || !isOnWorkingNode(status, pod)) return false;
+  const kubelet = findHost(status.world.entities, pod.spec.nodeName ?? '');
+  const probes = kubelet?.workers.get(pod.metadata.uid ?? '')?.probes ?? [];
+  return probes.some(
+    ({ type, last, container }) =>
+      type === 'readiness' && last === 'failure' && unready.some(({ name }) => name === container),
+  );
+}
+
+function listFailures(status: Status, among: readonly Pod[]): OpenWork[] {
+  const failures = [
+    { key: 'imageMissing', pods: listWaiting(status, /ImagePull/, among) },
+    { key: 'keepsExiting', pods: listWaiting(status, /CrashLoopBackOff/, among) },
+    { key: 'probeFails', pods: among.filter((pod) => failsReadinessProbe(status, pod)) },
+  ] as const;
+  return failures
+    .filter(({ pods }) => pods.length > 0)
+    .map(({ key, pods }) => ({
+      stage: 'ready',
+      causes: [createCause(say(key), 'node')],
+      describe: (cause) => say('notReady', { cause, count: pods.length }),
+    }));
+}
+
+export function blameContainers(status: Status, pods: readonly Pod[]): Cause[] {
+  return listFailures(status, pods).flatMap(({ causes }) => causes);
 }

@@ -15,12 +15,27 @@ import { listLive, listObjects } from './objects';
 import { say } from './texts';
 import type { OpenWork } from './types';
 
-export function listDiskWork(status: Status): OpenWork[] {
-  const unbound = listLive<PersistentVolumeClaim>(status, 'persistentvolumeclaims').filter(
+function listUnboundClaims(status: Status): PersistentVolumeClaim[] {
+  return listLive<PersistentVolumeClaim>(status, 'persistentvolumeclaims').filter(
     (claim) => claim.status?.phase === 'Pending',
   );
+}
+
+/** The scheduler has chosen their node, and holds the binding until another component has done its part. */
+export function listPodsAwaitingVolume(status: Status): Pod[] {
+  const claims = listUnboundClaims(status).filter(
+    (claim) =>
+      claim.metadata.annotations?.[SELECTED_NODE_ANNOTATION] &&
+      listBindingWork(status, claim).some(({ doer }) => doer),
+  );
+  return status.pods.filter(
+    (pod) => !pod.spec.nodeName && claims.some((claim) => usesClaim(pod, claim)),
+  );
+}
+
+export function listDiskWork(status: Status): OpenWork[] {
   return [
-    ...unbound.flatMap((claim) => listBindingWork(status, claim)),
+    ...listUnboundClaims(status).flatMap((claim) => listBindingWork(status, claim)),
     ...status.pods.flatMap((pod): OpenWork | [] => {
       const disk = findAwaitedDisk(status, pod);
       if (disk === null) return [];

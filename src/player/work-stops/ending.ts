@@ -2,10 +2,12 @@
 
 import { CONTROLLERS } from '../../actions/controllerSwitches';
 import { groupByKey } from '../../sim/base/kernel/lists';
+import type { Sentence } from '../captions/sentences';
 import type { Ending } from '../captions/story';
 import { joinCauses, mergeCauses } from './causes';
 import { fitsCaption, say } from './texts';
-import type { WorkStop } from './types';
+import type { Cause, WorkStop } from './types';
+import { nameWork } from './workNames';
 
 /** One cause can hold up many things. */
 const MAX_LINES_PER_CAUSE = 3;
@@ -18,9 +20,7 @@ export function describeStops(stops: readonly WorkStop[], known: readonly string
   const distinct = stops.filter(
     (stop, i) => stops.findIndex(({ reason }) => reason.en === stop.reason.en) === i,
   );
-  const news = distinct.filter(
-    ({ stage, reason }) => stage === 'stored' || !known.includes(reason.en),
-  );
+  const news = distinct.filter(({ isRetold, reason }) => isRetold || !known.includes(reason.en));
   const causes = mergeCauses(stops.flatMap((stop) => stop.causes));
   const [first] = [...news, ...distinct];
   if (first === undefined) return [];
@@ -29,11 +29,19 @@ export function describeStops(stops: readonly WorkStop[], known: readonly string
   );
   if (first.causes.length === causes.length)
     return [...told.filter((stop) => stop !== first), first].map(toLine);
-  const sentences = causes.map((_, i) =>
-    say('stuck', { cause: joinCauses(causes.slice(0, i + 1)) }),
-  );
+  const sentences = causes.slice(1).flatMap((_, i) => listSummaries(stops, causes.slice(0, i + 2)));
   const sentence = sentences.findLast(fitsCaption) ?? first.reason;
   return [...told.map(toLine), { ...toLine(first), sentence }];
+}
+
+/** What these causes hold up: first only counted, for a caption without room, and then by name. */
+function listSummaries(stops: readonly WorkStop[], causes: readonly Cause[]): Sentence[] {
+  const phrases = causes.map(({ phrase }) => phrase.en);
+  const work = nameWork(
+    stops.filter((stop) => stop.causes.some(({ phrase }) => phrases.includes(phrase.en))),
+  );
+  const cause = joinCauses(causes);
+  return [say('stuckCount', { cause, count: work.length }), say('stuck', { cause, work })];
 }
 
 function toLine({ reason, doer }: WorkStop): Ending {

@@ -5,10 +5,12 @@ import { hasUsers, type Status } from '../captions/map/status';
 import { say as sayOfMap } from '../captions/map/texts';
 import { blameComponent, blameController, joinCauses, mergeCauses } from './causes';
 import { listContainerWork } from './containers';
+import { listDaemonWork } from './daemons';
 import { listDiskWork } from './disks';
 import { listNodeWork } from './nodes';
 import { listPlacementWork } from './placement';
 import { listRemovalWork } from './removal';
+import { listRevisionWork } from './revisions';
 import { listStoringWork } from './storing';
 import { fitsCaption, say } from './texts';
 import { listTrafficWork } from './traffic';
@@ -19,6 +21,8 @@ const listOpenWork = memoizeByIdentity((status: Status): OpenWork[] => {
   const work = [
     listStoringWork,
     listWorkloadWork,
+    listDaemonWork,
+    listRevisionWork,
     listPlacementWork,
     listNodeWork,
     listDiskWork,
@@ -49,12 +53,14 @@ export function listDoers(status: Status, among: 'all' | 'unhindered'): Doer[] {
     .flatMap(({ doer }) => doer ?? []);
 }
 
-function createStop(work: OpenWork, causes: readonly Cause[]): WorkStop[] {
-  const { stage, doer } = work;
+function createStop(
+  { describe: toReason, ...work }: OpenWork,
+  causes: readonly Cause[],
+): WorkStop[] {
   const component = causes[0]?.component;
   if (component === undefined) return [];
   const changes = causes.flatMap((cause) => cause.changes);
-  return [{ stage, doer, component, causes, changes, reason: work.describe(joinCauses(causes)) }];
+  return [{ ...work, component, causes, changes, reason: toReason(joinCauses(causes)) }];
 }
 
 /** What a pod that is held up would meet next, so that one repair alone would not help. */

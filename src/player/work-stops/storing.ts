@@ -11,6 +11,7 @@ import type { Cause, OpenWork } from './types';
 export function listStoringWork(status: Status): OpenWork[] {
   return status.outages.map((outage) => ({
     stage: 'stored',
+    isRetold: true,
     causes: [blameOutage(status, outage)],
     describe(cause) {
       if (outage === 'apiLoopback') return say('noConnection', { cause });

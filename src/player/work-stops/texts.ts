@@ -11,6 +11,7 @@ export function fitsCaption({ en, ko }: LocalizedText): boolean {
 }
 
 export const DRIVER_NAME = { en: 'the CSI driver', ko: 'CSI 드라이버' };
+export const DAEMON_CONTROLLER_NAME = { en: 'the DaemonSet controller', ko: '데몬셋 컨트롤러' };
 export const UNTIL_DETACH = { en: 'Until the forced detach', ko: '강제 분리까지' };
 
 export const say = defineSentences('workStops', 'ink', {
@@ -44,6 +45,7 @@ export const say = defineSentences('workStops', 'ink', {
   newImageMissing: { en: 'the new image cannot be pulled', ko: '새 이미지를 받지 못해서' },
   imageMissing: { en: 'the kubelet cannot pull an image', ko: 'kubelet이 이미지를 받지 못해서' },
   keepsExiting: { en: 'the same container keeps exiting', ko: '컨테이너가 거듭 종료돼서' },
+  probeFails: { en: 'the readiness probe fails', ko: '준비성 프로브가 실패해서' },
   noService: { en: 'the Service {name} does not exist', ko: '{name} 서비스가 없어서' },
   volumeInUse: {
     en: 'the deleted volume is still claimed',
@@ -51,7 +53,15 @@ export const say = defineSentences('workStops', 'ink', {
   },
 
   // What stays undone, stage by stage.
-  stuck: { en: '{cause}, so work is stuck.', ko: '{cause} 작업이 멈춰 있어요.' },
+  stuck: {
+    plural: 'work',
+    en: '{cause}, so {work} [waits|wait].',
+    ko: '{cause} {work:이/가} 멈춰요.',
+  },
+  stuckCount: {
+    en: '{cause}, so {count} [task waits|tasks wait].',
+    ko: '{cause} 작업 {count}개가 멈춰요.',
+  },
   noChange: { en: '{cause}, so nothing can change.', ko: '{cause} 아무것도 바꿀 수 없어요.' },
   noConnection: {
     en: '{cause}, so connections from other machines are rejected.',
@@ -88,6 +98,14 @@ export const say = defineSentences('workStops', 'ink', {
   ordinalStuck: {
     en: '{cause}, so {name} stays Terminating. Until it is gone, it is not replaced.',
     ko: '{cause} {name} 파드가 Terminating 상태로 남아요. 사라지기 전에는 새로 만들지 않아요.',
+  },
+  daemonsMissing: {
+    en: '{cause}, so the DaemonSet {name} has no pod on {count} [node|nodes].',
+    ko: '{cause} 노드 {count}개에 {name} 데몬셋의 파드가 없어요.',
+  },
+  keepsOldPods: {
+    en: '{cause}, so the rollout of {name} stops with {count} old [pod|pods] left.',
+    ko: '{cause} {name}의 롤아웃이 멈춰요. 이전 파드 {count}개가 남아 있어요.',
   },
   noJobFollows: { en: '{cause}, so no Job starts.', ko: '{cause} 잡이 시작되지 않아요.' },
   jobOpen: {
@@ -217,6 +235,10 @@ export const say = defineSentences('workStops', 'ink', {
   stillWaits: {
     en: 'The work is not done yet: it still waits for {name}.',
     ko: '작업이 아직 끝나지 않았어요. {name:을/를} 기다리고 있어요.',
+  },
+  hasAddress: {
+    en: 'The Service {name} now has its load balancer and an address.',
+    ko: '이제 {name} 서비스에 로드밸런서와 주소가 생겼어요.',
   },
   rolledOut: {
     en: 'The rollout is over, and {count} [pod is|pods are] Ready.',

@@ -17,6 +17,7 @@ import {
   listUsedServices,
   type Status,
 } from '../captions/map/status';
+import { listPendingServices } from './addresses';
 import { blameController, blameNodes, blameProvider, createCause } from './causes';
 import { listObjects } from './objects';
 import { say } from './texts';
@@ -30,6 +31,7 @@ export function listTrafficWork(status: Status): OpenWork[] {
   const misled = status.users
     .flatMap(({ oldRoutes }) => oldRoutes)
     .flatMap(({ from, isRunning }) => (isRunning ? [] : from));
+  const balancing = status.balancers.flatMap((service) => listBalancerWork(status, service));
   return [
     ...services.flatMap((service) => listEndpointWork(status, service)),
     ...deleted.map(
@@ -49,8 +51,9 @@ export function listTrafficWork(status: Status): OpenWork[] {
       causes: blameNodes(status, listSeparatedNodes(status)),
       describe: (cause) => say('cannotCross', { cause }),
     },
+    ...balancing.filter(({ isRetold }) => isRetold),
     ...listRouteWork(status),
-    ...status.balancers.flatMap((service) => listBalancerWork(status, service)),
+    ...balancing.filter(({ isRetold }) => !isRetold),
   ];
 }
 
@@ -134,7 +137,10 @@ function listBalancerWork(status: Status, service: Service): OpenWork[] {
     describe: (cause) => say(key, { cause, name }),
   });
   if (deletionTimestamp) return [create('balancerStays')];
-  if (!hasAddress(service)) return [create('addressPending')];
+  if (!hasAddress(service)) {
+    const isRetold = listPendingServices(status).includes(getObjectKey(service));
+    return [{ ...create('addressPending'), isRetold }];
+  }
   if (!hosts || !provider.carriesTraffic) return [];
   const names = status.nodes.map(({ metadata }) => metadata.name);
   const isOutdated =

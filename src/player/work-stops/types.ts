@@ -26,7 +26,7 @@ export interface Cause {
 }
 
 /** The controller or component that does some work. `driver` is the CSI driver. */
-export type Doer = ControllerId | 'controller-manager' | 'driver';
+export type Doer = ControllerId | 'controller-manager' | 'daemonSet' | 'driver';
 
 /** A difference between what the stored objects ask for, and what there is. */
 export interface OpenWork {
@@ -37,10 +37,12 @@ export interface OpenWork {
   readonly causes: readonly Cause[];
   /** More pods must come of it, so it will meet the obstacles of the later stages too. */
   readonly needsPods?: boolean;
+  /** Every story tells it, even if an earlier one has. */
+  readonly isRetold?: boolean;
   describe(cause: Sentence): Sentence;
 }
 
-export interface WorkStop extends Pick<OpenWork, 'stage' | 'doer' | 'causes'> {
+export interface WorkStop extends Omit<OpenWork, 'describe'> {
   /** The component to look at. */
   readonly component: Component;
   /** A whole sentence: the causes, and what stays undone. */

@@ -16,12 +16,14 @@ import type { Wait } from '../captions/story';
 import type { Teller } from '../captions/teller';
 import { findAwaitedDisk } from './disks';
 import { listDoers } from './findWorkStops';
-import { DRIVER_NAME, say, UNTIL_DETACH } from './texts';
+import { DAEMON_CONTROLLER_NAME, DRIVER_NAME, say, UNTIL_DETACH } from './texts';
 import type { Doer } from './types';
 
 const ATTACH_DETACH = 'persistentvolume-attach-detach-controller';
 /** After this long, no further retry is awaited, because it may fail again for an unknown reason. */
 const MAX_RETRYING_MICROS = 130 * SECOND;
+/** The longest pause of the CSI driver and the service controller, which a repair may have to sit out. */
+const MAX_PAUSE_MICROS = 300 * SECOND;
 
 type Moment = Pick<Teller<unknown, Status>, 'status' | 'story' | 'now'>;
 
@@ -29,6 +31,8 @@ function describeDoer(doer: Doer) {
   const manager = 'controller-manager';
   if (doer === 'driver')
     return { manager, name: DRIVER_NAME, names: ['csi-provisioner', 'csi-attacher'] } as const;
+  if (doer === 'daemonSet')
+    return { manager, name: DAEMON_CONTROLLER_NAME, names: ['daemonset-controller'] } as const;
   if (doer === manager) return { manager, name: NAMES[manager], names: [] } as const;
   return { ...CONTROLLERS[doer], name: nameController(doer) };
 }
@@ -81,7 +85,10 @@ function listRetries(status: Status, doer: Doer): Micros[] {
 function findRetryWait({ status, story, now }: Moment, doer: Doer): Wait | null {
   const [until] = listRetries(status, doer).sort((a, b) => a - b);
   const isShown = story.shown.countdown?.until === until;
-  if (until === undefined || (now - story.touchedAt > MAX_RETRYING_MICROS && !isShown)) return null;
+  if (until === undefined) return null;
+  const isLate =
+    now - story.touchedAt > MAX_RETRYING_MICROS && until - story.touchedAt > MAX_PAUSE_MICROS;
+  if (isLate && !isShown) return null;
   const { manager, name } = describeDoer(doer);
   return {
     kind: 'awaitRetry',

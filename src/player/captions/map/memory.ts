@@ -21,6 +21,8 @@ export interface MapMemory {
   readonly stagesBeforeTouch: readonly string[];
   /** The reasons for which work had stopped before the touch. They are not told again. */
   readonly knownStops: readonly string[];
+  /** The Services that had no address before the latest touch. */
+  readonly pendingServices: readonly string[];
   readonly wasRollingOut: boolean;
   /** When the story last counted down to a retry or a forced detach. */
   readonly countedAt: Micros;
@@ -63,6 +65,7 @@ export const INITIAL_MEMORY: MapMemory = {
   refusal: null,
   stagesBeforeTouch: [],
   knownStops: [],
+  pendingServices: [],
   wasRollingOut: false,
   countedAt: 0,
   hasLeftWork: false,

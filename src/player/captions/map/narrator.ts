@@ -8,6 +8,7 @@ import type { ReaderContext } from '../../../explain/feed/types';
 import { SortedMap } from '../../../sim/base/kernel/sortedMap';
 import { SECOND } from '../../../sim/base/kernel/time';
 import type { SimEvent } from '../../../sim/base/kernel/types';
+import { listPendingServices } from '../../work-stops/addresses';
 import { findWorkStops } from '../../work-stops/findWorkStops';
 import { isRollingOut } from '../../work-stops/workloads';
 import { createNarrator, type Subject, type Touch } from '../createNarrator';
@@ -108,6 +109,7 @@ function readTouch(teller: MapTeller, { action, event, before, interrupts }: Tou
     touchEvent: event,
     stagesBeforeTouch,
     wasRollingOut: isRollingOut(before) || (interrupts && teller.memory.wasRollingOut),
+    pendingServices: listPendingServices(before),
     request: null,
     refusal: null,
     result: null,

@@ -7,6 +7,7 @@ import { CONTROLLER_IDS } from '../../../actions/controllerSwitches';
 import type { LocalizedText } from '../../../i18n/text';
 import { isReady } from '../../../sim/kube/api/conditions';
 import { findHost } from '../../../sim/nodes/host/hostLookup';
+import { describeNewAddresses } from '../../work-stops/addresses';
 import { blameComponent, describeNodeLoss } from '../../work-stops/causes';
 import { describeStops } from '../../work-stops/ending';
 import { findWorkStops } from '../../work-stops/findWorkStops';
@@ -56,12 +57,15 @@ export function listAnswers(
 ): { lines: Line[]; ending: Ending } {
   if (!status.parts.some(({ isOn }) => isOn))
     return { lines: [], ending: toEnding({ text: say('allOff') }) };
+  const addresses = describeNewAddresses(status, memory.pendingServices).map((text) =>
+    toEnding({ text }),
+  );
   const undone = describeUndone(status, memory);
   const last = undone.pop();
   if (last) {
     const asked =
       status.outage === null ? listAsked(status, memory, listBesideStops(status, memory)) : [];
-    const lines = [...asked.reverse().map(toEnding), ...own, ...undone];
+    const lines = [...asked.reverse().map(toEnding), ...own, ...addresses, ...undone];
     return { lines, ending: withUsers({ ...last, subjects: [] }, status) };
   }
   const pods = describePods(status, memory);
@@ -78,6 +82,7 @@ export function listAnswers(
     ...others.reverse().map(toEnding),
     ...(isPlain && own.length > 0 ? [] : [ofMap]),
     ...own,
+    ...addresses.map((line) => withUsers(line, status)),
   ];
   return { lines: lines.slice(0, -1), ending: lines.at(-1) ?? ofMap };
 }

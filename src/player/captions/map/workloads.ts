@@ -9,7 +9,7 @@ import type { Micros } from '../../../sim/base/kernel/types';
 import { getSchedulerStates } from '../../../sim/cluster/inspection/scheduler/review';
 import { isReady } from '../../../sim/kube/api/conditions';
 import type { Pod } from '../../../sim/kube/api/types';
-import { findAwaitedDisk } from '../../work-stops/disks';
+import { findAwaitedDisk, listPodsAwaitingVolume } from '../../work-stops/disks';
 import type { TypedNote } from '../notes';
 import type { Sentence } from '../sentences';
 import type { Wait } from '../story';
@@ -181,7 +181,10 @@ function readReadyPod(teller: MapTeller, name: string): void {
 /** Finds the pods that a running scheduler or kubelet has yet to deal with. */
 export function findWorkloadWait(status: Status, waited: Micros): Wait | null {
   const { pods, terminatingPods } = status;
-  const awaitsScheduler = pods.some(isUnseenByScheduler) || isRetryDue(status);
+  const held = listPodsAwaitingVolume(status);
+  const awaitsScheduler =
+    pods.some((pod) => isUnseenByScheduler(pod) && !held.includes(pod)) ||
+    isRetryDue(status, held.length);
   if (awaitsScheduler && isAvailable(status, 'scheduler'))
     return awaitComponent(status, 'scheduler');
   const busy = [...pods.filter(isStarting), ...terminatingPods].filter(
@@ -218,14 +221,14 @@ function isUnseenByScheduler({ spec, status }: Pod): boolean {
 }
 
 /** Whether a change has put a Pending pod back into the scheduler's active or backoff queue. */
-function isRetryDue({ world, pods }: Status): boolean {
+function isRetryDue({ world, pods }: Status, heldBindings: number): boolean {
   return (
     pods.some(({ spec }) => !spec.nodeName) &&
     getSchedulerStates(world).some(
       ({ status, cycle, bindings, queue }) =>
         status === 'running' &&
         (cycle !== null ||
-          bindings.size > 0 ||
+          bindings.size > heldBindings ||
           [...queue.pods.values()].some(({ subQueue }) => subQueue !== 'unschedulablePods')),
     )
   );

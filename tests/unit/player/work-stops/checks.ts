@@ -1,5 +1,7 @@
 /** What a reader understands by each sentence about work that stops or waits. */
 
+import { isCutBetween } from '../../../../src/sim/base/network/state';
+import { listStoredObjects } from '../../../../src/sim/nodes/host/serviceCache';
 import type { ClaimContext, PictureAdapter } from '../../../support/claims';
 import { readFacts } from '../captions/map/facts';
 
@@ -10,6 +12,7 @@ const CONTROLLER_FLAGS = {
   EndpointSlice: 'endpointslice',
   CronJob: 'cronjob',
   Job: 'job',
+  DaemonSet: 'daemonset',
   StatefulSet: 'statefulset',
   replication: 'replicationcontroller',
   'PV binder': 'persistentvolume-binder',
@@ -28,6 +31,8 @@ export function readObjectFacts(context: ClaimContext) {
   return {
     ...f,
     provider,
+    listStored: (prefix: string) => listStoredObjects(context.world.entities, prefix).map(Object),
+    areLinked: (a: string, b: string) => !isCutBetween(context.world.network, a, b),
     get: (id: string) => f.views.find((view) => view.id === id),
     list: (start: string) => f.views.filter((view) => view.id?.startsWith(start)),
     has: (key: string) => f.views.some(({ ids }) => ids?.includes(key)),
@@ -64,10 +69,74 @@ const differs: Check = ({ kind = 'ReplicaSet', wants, has }, f) =>
       (kind === 'Deployment' || f.pods.filter(({ owner }) => owner === id).length === has),
   );
 
+/** A story that gives up on a controller without an entry here fails its check. */
+const hasWorkLeft: Check = ({ name }, f) => {
+  const title = name.en.replace(/^the | controller$/g, '');
+  if (title === 'CSI driver')
+    return f
+      .listStored('pods')
+      .some(
+        ({ spec, status }) =>
+          status.phase === 'Pending' && spec.volumes?.some((it) => it.persistentVolumeClaim),
+      );
+  if (title === 'service') return f.list('service/').some(({ gist }) => gist === '<pending>');
+  if (title === 'route') return f.list('node/').some((node) => !f.hasRoute(node.name));
+  return (
+    ['ReplicaSet', 'StatefulSet', 'DaemonSet'].includes(title) &&
+    f.views.some(
+      ({ id, type, wanted }) =>
+        type === title && f.pods.filter(({ owner }) => owner === id).length !== wanted,
+    )
+  );
+};
+
 const CHECKS: Record<string, Check> = {
   // Each of the causes has its own check.
   several: ({ causes }) => causes.length > 1,
-  stuck: ({ cause }) => cause.key === 'workStops.several',
+  stuck: ({ cause, work }) => cause.key === 'workStops.several' && work.length > 0,
+  stuckCount: ({ cause, count }) => cause.key === 'workStops.several' && count > 0,
+  noRights: (_, f) => Object.values(f.provider.terms.rights).some((right) => right !== 'granted'),
+  cloudQuotaFull: (_, f) =>
+    ['routes', 'loadBalancers', 'volumes'].some(
+      (type) => f.provider[type].length >= (f.provider.terms.quota[type] ?? Infinity),
+    ),
+  podRejected: (_, f) =>
+    f
+      .listNotes('replied', -1e4)
+      .findLast(({ method, path }) => method === 'POST' && /\/pods(\?|$)/.test(path))?.code >= 400,
+  cannotCross: (_, f) =>
+    f
+      .getBalancer('shop')
+      .hosts.some((host) =>
+        f.pods.some(
+          ({ name, node }) =>
+            f.endpoints.includes(name) && !(f.areLinked(host, node) && f.areLinked(node, host)),
+        ),
+      ),
+  stillWaits: ({ name }, f) => f.canStore && !f.isLeftOut(name) && hasWorkLeft({ name }, f),
+  hasAddress: ({ name }, f) =>
+    f.getBalancer(name) && f.get(`service/default/${name}`).gist !== '<pending>',
+  probeFails: (_, f) =>
+    f
+      .listStored('pods')
+      .some(
+        ({ spec, status }) =>
+          spec.containers[0].readinessProbe &&
+          status.phase === 'Running' &&
+          !status.containerStatuses[0].ready,
+      ),
+  daemonsMissing: ({ name, count }, f) =>
+    f.list('node/').length - f.list(`pod/default/${name}-`).length === count,
+  keepsOldPods: ({ name, count }, f) => {
+    const set = ['statefulsets', 'daemonsets']
+      .flatMap(f.listStored)
+      .find(({ metadata }) => metadata.name === name);
+    const [{ image }] = set.spec.template.spec.containers;
+    return (
+      f.list(`pod/default/${name}-`).filter((pod) => !pod.isEnding && pod.image !== image)
+        .length === count
+    );
+  },
   noNodeWorks: (_, f) => !f.nodes.some(f.works),
   cordoned: ({ node }, f) => node.every((name) => f.get(`node/${name}`).isCordoned),
   tainted: ({ node }, f) =>

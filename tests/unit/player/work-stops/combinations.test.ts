@@ -82,7 +82,7 @@ const IN_CI: Case[] = [
   [
     'one pod meets two obstacles',
     [QUOTA, off('scheduler'), PLUS],
-    /quota allows no more pods and the scheduler is off/,
+    /quota allows no more pods and the scheduler is off, so a new pod waits/,
   ],
 ];
 
@@ -95,12 +95,12 @@ const AT_NIGHT: Case[] = [
   [
     'two things are held up',
     [OUTAGE, NODE, QUOTA, PLUS],
-    /quota allows no more pods and the provider’s API is down/,
+    /quota allows no more pods and the provider’s API is down, so a new pod and a node wait/,
   ],
   [
     'etcd and the server are off',
     [off('etcd'), off('apiserver')],
-    /etcd is off and the API server is off/,
+    /etcd is off and the API server is off, so every change waits/,
   ],
   [
     'etcd returns to a stop',
@@ -201,8 +201,11 @@ test.each([
 ])('the scheduler does not call a pod added that %s has refused', (_, change, ending) => {
   const spec = { containers: [{ name: 'app', image: 'nginx' }] };
   const pod = { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'extra' }, spec };
-  const { views } = playInAllViews([change, createApplyAction([pod])], 3);
+  const { views, history } = playInAllViews([change, createApplyAction([pod])], 3);
   const { story } = views.find(({ name }) => name === 'schedulerBins');
   expect(story).toMatch(/^You ask for extra/);
   expect(story).toMatch(ending);
+  expect(markChanges(history, views[0].captions.at(-1).eventCount)).toMatchObject([
+    { isBlocking: true },
+  ]);
 });

@@ -131,7 +131,7 @@ testCases(
     if (isUndone) expect.soft(last, where).toMatch(new RegExp(WORDS[id] ?? '^$', 'i'));
     else {
       // What a missing component would mean for other work is no blame.
-      const blame = `(${WORDS[id] ?? 'is off|cut off|tainted|cordoned|quota'})[^.]*, so (?!.*would|no load balancer can)|stuck|still waits`;
+      const blame = `(${WORDS[id] ?? 'is off|cut off|tainted|cordoned|quota'})[^.]*, so (?!.*would|no load balancer can)|, so .* waits?[.]|still waits`;
       expect.soft(last, where).not.toMatch(new RegExp(blame, 'i'));
       expect.soft(readResult(run, captions.at(-1).at), `${name} ends early`).toBe(result);
     }

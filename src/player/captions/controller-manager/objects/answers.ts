@@ -73,8 +73,12 @@ function describeRollout(facts: Facts): Ending[] {
   const isWhole = pods.length === count && pods.every((pod) => pod.isReady && pod.image === image);
   const hasOwnPods = countReplicas(facts.status).has === count;
   if (!isWhole || !hasOwnPods || count === 0) return [];
-  if (has(facts, 'setImage') || has(facts, 'rollBack'))
-    return answer(say('rolledOut', { count, image }), 'deployment', ...replaced);
+  const isReleased = facts.touches.some(
+    (action) =>
+      (action.do === 'setImage' || action.do === 'rollBack') &&
+      action.object.endsWith(`/${deployment.name}`),
+  );
+  if (isReleased) return answer(say('rolledOut', { count, image }), 'deployment', ...replaced);
   return replaced.length > 0
     ? answer(say('setReplaced', { count }), 'deployment', ...replaced)
     : [];

@@ -26,6 +26,8 @@ export interface BinsMemory {
   readonly questions: readonly Question[];
   /** The reasons for which work had stopped before the story. They are not told again. */
   readonly knownStops: readonly string[];
+  /** The Services that had no address before the latest touch. */
+  readonly pendingServices: readonly string[];
   /** The nodes that were Ready when last seen. */
   readonly readyNodes: readonly string[];
   /** The nodes whose evictions have been decided, and not told yet. */
@@ -49,6 +51,7 @@ export interface BinsMemory {
 export const EMPTY_MEMORY: BinsMemory = {
   questions: [],
   knownStops: [],
+  pendingServices: [],
   readyNodes: [],
   evictedNodes: [],
   restartsScheduler: false,

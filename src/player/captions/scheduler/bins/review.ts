@@ -7,7 +7,8 @@ import { SECOND } from '../../../../sim/base/kernel/time';
 import { getSchedulerStates } from '../../../../sim/cluster/inspection/scheduler/review';
 import { isReady } from '../../../../sim/kube/api/conditions';
 import { isLeading } from '../../../../sim/kube/client/leaderElection';
-import { findAwaitedDisk } from '../../../work-stops/disks';
+import { describeNewAddresses } from '../../../work-stops/addresses';
+import { findAwaitedDisk, listPodsAwaitingVolume } from '../../../work-stops/disks';
 import { describeStops } from '../../../work-stops/ending';
 import { findWorkStops } from '../../../work-stops/findWorkStops';
 import type { WorkStop } from '../../../work-stops/types';
@@ -123,6 +124,7 @@ function listFinalAnswers({ memory, status, story }: BinsTeller): Sentence[] {
     awaited && (story.phase === 'telling' || story.claim?.key === awaited.claim.key);
   return [
     ...answers.filter(({ en }) => untold.every(({ reason }) => reason.en !== en)),
+    ...describeNewAddresses(status, memory.pendingServices),
     ...(hasLeftWork ? [awaited] : []),
     ...describeStops(untold, memory.knownStops).map(({ sentence }) => sentence),
   ];
@@ -175,10 +177,12 @@ function isSettling(memory: BinsMemory, status: Status): boolean {
     (state) => state.status === 'running' && isLeading(state) && state.schedulingSince !== null,
   );
   if (leaders.length === 0) return memory.restartsScheduler || isAvailable(status, 'scheduler');
+  // The attempt on screen keeps its turn while a disk is made.
+  const heldBindings = memory.awaits === 'binding' ? 0 : listPodsAwaitingVolume(status).length;
   return leaders.some(
     ({ cycle, bindings, queue }) =>
       cycle !== null ||
-      bindings.size > 0 ||
+      bindings.size > heldBindings ||
       [...queue.pods.values()].some(({ subQueue }) => subQueue !== 'unschedulablePods'),
   );
 }

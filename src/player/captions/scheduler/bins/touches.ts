@@ -8,6 +8,7 @@ import { formatResourceAmount } from '../../../../explain/refusalTexts';
 import { sumBy } from '../../../../sim/base/kernel/lists';
 import { isReady } from '../../../../sim/kube/api/conditions';
 import { MILLI_CPU_PER_CPU, toMilliValue, toWholeUnits } from '../../../../sim/kube/api/quantity';
+import { listPendingServices } from '../../../work-stops/addresses';
 import { findWorkStops } from '../../../work-stops/findWorkStops';
 import type { Touch } from '../../createNarrator';
 import { findAddedNode, getName } from '../../map/parts';
@@ -50,6 +51,7 @@ export function readTouch(teller: BinsTeller, { action, before, interrupts }: To
     knownStops: interrupts
       ? earlier.knownStops
       : findWorkStops(before).map(({ reason }) => reason.en),
+    pendingServices: listPendingServices(before),
     readyNodes: before.nodes.filter(isReady).map(({ metadata }) => metadata.name),
     restartsScheduler:
       (action.do === 'reconfigure' && isAvailable(before, 'scheduler')) ||

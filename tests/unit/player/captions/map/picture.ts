@@ -10,7 +10,7 @@ import { MAP_CHECKS } from './checks';
 import { drawMap, ELECTED, readFacts } from './facts';
 
 const POD_COUNTS =
-  'ready|podsReady|replaced|readyElsewhere|backInTime|neverApplied|noPods|noPodsThere|uncorrected|unscheduled|pending|noRoom|partlyReady|findsNoNode|allNodesOff|allNodesCut|stuck|unnoticed';
+  'ready|podsReady|replaced|readyElsewhere|backInTime|neverApplied|noPods|noPodsThere|uncorrected|unscheduled|pending|noRoom|partlyReady|findsNoNode|allNodesOff|allNodesCut|stuck|stuckCount|unnoticed';
 const ABSENCES: Record<string, string> = {
   'controller-manager': 'noManager|uncorrected|unnoticed|keepsTaint|listsGone|listOutdated',
   scheduler: 'noScheduler|unscheduled',

@@ -1,0 +1,59 @@
+/** The rollouts of StatefulSets and DaemonSets, which replace their pods without a ReplicaSet. */
+
+import { isSameJson } from '../../sim/base/kernel/json';
+import { REVISION_HASH_LABEL } from '../../sim/control-plane/controller-manager/controllers/controllerRevisions';
+import { getOrdinal } from '../../sim/control-plane/controller-manager/controllers/statefulset/podControl';
+import { isReady } from '../../sim/kube/api/conditions';
+import type { DaemonSet, Pod, StatefulSet } from '../../sim/kube/api/types';
+import type { Status } from '../captions/map/status';
+import { blameController } from './causes';
+import { blameContainers } from './containers';
+import { blameDaemonController } from './daemons';
+import { listLive, listObjects, listOwned } from './objects';
+import { say } from './texts';
+import type { OpenWork } from './types';
+
+type PodSet = StatefulSet | DaemonSet;
+
+export function listRevisionWork(status: Status): OpenWork[] {
+  const sets = ['statefulsets', 'daemonsets'].flatMap((prefix) => listLive<PodSet>(status, prefix));
+  return sets.flatMap((set): OpenWork | [] => {
+    const old = listOldPods(status, set);
+    if (!old.some((pod) => isToBeReplaced(set, pod))) return [];
+    const pods = listOwned(status.pods, set);
+    const doer = set.kind === 'DaemonSet' ? 'daemonSet' : 'statefulSet';
+    const absence =
+      doer === 'daemonSet' ? blameDaemonController(status) : blameController(status, doer);
+    const wants = set.kind === 'DaemonSet' ? set.status.desiredNumberScheduled : set.spec.replicas;
+    // A missing or unready pod is other work, which the controller waits for.
+    const hasTurn = pods.length >= wants && pods.every(isReady);
+    // A DaemonSet replaces a broken old pod at once. A StatefulSet waits for that one too.
+    const awaited = pods.filter((pod) => doer === 'statefulSet' || !old.includes(pod));
+    return {
+      stage: 'pods',
+      doer: hasTurn ? doer : undefined,
+      causes: [...absence, ...blameContainers(status, awaited)],
+      describe: (cause) =>
+        say('keepsOldPods', { cause, name: set.metadata.name, count: old.length }),
+    };
+  });
+}
+
+/** Compares the templates, because the set's status is outdated while its controller is away. */
+function listOldPods(status: Status, set: PodSet): Pod[] {
+  const old = listOwned(listObjects(status, 'controllerrevisions'), set).filter((revision) => {
+    const { $patch: _patch, ...template } = Object(revision).data?.spec?.template ?? {};
+    return !isSameJson(template, set.spec.template);
+  });
+  return listOwned(status.pods, set).filter(({ metadata: { labels } }) => {
+    const hash = labels?.[REVISION_HASH_LABEL];
+    return hash && old.some(({ metadata }) => metadata.name.endsWith(hash));
+  });
+}
+
+function isToBeReplaced(set: PodSet, pod: Pod): boolean {
+  if (set.spec.updateStrategy.type === 'OnDelete') return false;
+  if (set.kind === 'DaemonSet') return true;
+  const { ordinals, updateStrategy } = set.spec;
+  return getOrdinal(pod) - (ordinals?.start ?? 0) >= (updateStrategy.rollingUpdate?.partition ?? 0);
+}

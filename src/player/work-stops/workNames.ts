@@ -1,0 +1,48 @@
+/** Short names of stopped work, for a sentence whose causes take most of the caption. */
+
+import type { LocalizedText } from '../../i18n/text';
+import type { WorkStop } from './types';
+
+const CREATION = { en: 'a new pod', ko: '파드 생성' };
+const SCALING = { en: 'scaling', ko: '스케일링' };
+const SERVICE = { en: 'a Service', ko: '서비스 갱신' };
+
+const BY_STAGE: Readonly<Record<WorkStop['stage'], LocalizedText>> = {
+  stored: { en: 'every change', ko: '모든 변경' },
+  replicaSet: SCALING,
+  pods: SCALING,
+  node: { en: 'scheduling', ko: '스케줄링' },
+  disk: { en: 'a disk', ko: '디스크 준비' },
+  ready: { en: 'recovery', ko: '복구' },
+  listed: SERVICE,
+  reached: { en: 'routing', ko: '라우팅' },
+  removed: { en: 'cleanup', ko: '정리' },
+};
+
+/** By the key of a stop's sentence. An obstacle that other work would meet later has no name. */
+const BY_REASON: readonly { keys: readonly string[]; name: LocalizedText | null }[] = [
+  { keys: ['wouldNotCreate', 'wouldNotList', 'noScheduler'], name: null },
+  {
+    keys: ['noSetFollows', 'rolloutWaits', 'rolloutHalts', 'rolloutStalls', 'keepsOldPods'],
+    name: { en: 'the rollout', ko: '롤아웃' },
+  },
+  { keys: ['ordinalStuck', 'daemonsMissing'], name: CREATION },
+  { keys: ['noJobFollows', 'jobOpen'], name: { en: 'a Job', ko: '잡 실행' } },
+  { keys: ['noAccount'], name: { en: 'a namespace', ko: '네임스페이스 준비' } },
+  { keys: ['keepsTaint', 'cannotRegister', 'hasNoRoute'], name: { en: 'a node', ko: '노드 준비' } },
+  { keys: ['notReady'], name: { en: 'readiness', ko: '파드 준비' } },
+  { keys: ['addressPending', 'hostsOutdated'], name: SERVICE },
+];
+
+export function nameWork(stops: readonly WorkStop[]): LocalizedText[] {
+  if (stops.some(({ stage }) => stage === 'stored')) return [BY_STAGE.stored];
+  return [...new Set(stops.flatMap((stop) => findName(stop) ?? []))];
+}
+
+function findName({ stage, reason, needsPods }: WorkStop): LocalizedText | null {
+  const entry = BY_REASON.find(({ keys }) =>
+    keys.some((key) => reason.claim.key.endsWith(`.${key}`)),
+  );
+  if (entry) return entry.name;
+  return needsPods && stage !== 'node' ? CREATION : BY_STAGE[stage];
+}
