@@ -48,8 +48,8 @@ const en: Sentences = {
     `${describeRoute(v).en} Nothing listens on port ${v.port} there. Either ${v.service === '' ? 'the port' : 'targetPort'} is wrong, or the program has not started yet or has already exited.`,
   'request/hostOff': (v) =>
     v.service === '' || v.target === ''
-      ? `The host behind ${v.address} is off, so the client waits in vain.`
-      : `${describeRoute(v).en} But ${v.targetNode} is off. Its pods stay endpoints until the control plane marks them not ready.`,
+      ? `The host behind ${v.address} is not running, so the client waits in vain.`
+      : `${describeRoute(v).en} But ${v.targetNode} is not running. Its pods stay endpoints until the control plane marks them not ready.`,
   'request/noNameServer': (v) =>
     `No name server answered, so the client has no address for ${v.address}. Check that CoreDNS has a ready pod that ${v.node} can reach.`,
   'request/cut': (v) =>
@@ -89,8 +89,8 @@ const ko: Sentences = {
     `${describeRoute(v).ko} 그곳의 ${v.port}번 포트에서 기다리는 프로그램이 없어요. ${v.service === '' ? '포트가' : 'targetPort가'} 틀렸거나, 프로그램이 아직 시작하지 않았거나 이미 종료됐어요.`,
   'request/hostOff': (v) =>
     v.service === '' || v.target === ''
-      ? `${v.address} 주소의 호스트가 꺼져 있어서 클라이언트는 응답을 받지 못해요.`
-      : `${describeRoute(v).ko} 그런데 ${v.targetNode} 노드가 꺼져 있어요. 그 노드의 파드는 컨트롤 플레인이 준비되지 않았다고 표시할 때까지 엔드포인트로 남아요.`,
+      ? `${v.address} 주소의 호스트가 멈춰 있어서 클라이언트는 응답을 받지 못해요.`
+      : `${describeRoute(v).ko} 그런데 ${v.targetNode} 노드가 멈춰 있어요. 그 노드의 파드는 컨트롤 플레인이 준비되지 않았다고 표시할 때까지 엔드포인트로 남아요.`,
   'request/noNameServer': (v) =>
     `응답하는 네임서버가 없어서 클라이언트가 ${v.address} 이름을 주소로 바꾸지 못했어요. ${v.node} 노드에서 접속할 수 있는 CoreDNS 파드가 준비되어 있는지 확인해 보세요.`,
   'request/cut': (v) =>

@@ -78,7 +78,7 @@ function formatContainers({ containers }: NodePodView): string {
 export const kubeletTexts = {
   en: {
     running: 'Runs the pods that the scheduler has given to its node.',
-    off: 'The machine is off, and everything on it.',
+    off: 'The machine is not running, nor is anything on it.',
     pods: 'Pods on the machine',
     noPods: 'None.',
     cpuUsage: (used: number, desired: number) =>
@@ -88,7 +88,7 @@ export const kubeletTexts = {
   },
   ko: {
     running: '스케줄러가 이 노드에 맡긴 파드를 실행해요.',
-    off: '머신이 꺼져서 그 위의 모든 것이 멈췄어요.',
+    off: '머신과 그 위의 모든 것이 멈췄어요.',
     pods: '이 머신의 파드',
     noPods: '없어요.',
     cpuUsage: (used: number, desired: number) =>
