@@ -91,6 +91,22 @@ export interface FigureProps {
   readonly reducedMotion: boolean;
   readonly selection: string | null;
   readonly onSelect: (id: string | null) => void;
+  /**
+   * An experiment's controls, for the figure to place. They are given only with the layer
+   * `controls` and on a wide screen. Otherwise the page draws them below the picture.
+   */
+  readonly controls?: readonly FigureControl[] | undefined;
+  readonly onControl?: ((name: string, index: number) => void) | undefined;
+}
+
+export interface FigureControl {
+  readonly name: string;
+  readonly label: string;
+  /** The thing that it changes, as the lesson names it: `pod/train`. */
+  readonly on: string | null;
+  readonly options: readonly string[];
+  /** The index of the chosen option. */
+  readonly index: number;
 }
 
 export type BranchSide = 'own' | 'other';

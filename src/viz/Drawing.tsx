@@ -11,6 +11,7 @@ import {
   useRef,
 } from 'react';
 import { findNearestMark, getArrowDirection, makeTabStop } from '../hooks/arrowNavigation';
+import type { FigureProps } from '../hooks/viewProps';
 import { drawMarks } from './drawMarks';
 import type { Canvas } from './marks';
 import { type HandleListener, useHandles } from './useHandles';
@@ -26,6 +27,7 @@ interface DrawingProps<M> {
   readonly onSelect: (id: string | null) => void;
   /** Learns of every use of a handle, also of one without an action. */
   readonly onHandle?: HandleListener | undefined;
+  readonly onControl?: FigureProps['onControl'];
   /** How much the arrow keys prefer a mark straight ahead to a nearer one at the side. */
   readonly offAxisWeight?: number;
   readonly children?: ReactNode;
@@ -37,7 +39,13 @@ export function Drawing<M extends { readonly width: number; readonly height: num
 ) {
   const { className, caption, draw, scale, onSelect, children } = props;
   const svg = useRef<SVGSVGElement>(null);
-  const { canvas: marks, svgProps } = useHandles(svg, props.marks, scale, props.onHandle);
+  const { canvas: marks, svgProps } = useHandles(
+    svg,
+    props.marks,
+    scale,
+    props.onHandle,
+    props.onControl,
+  );
   useLayoutEffect(() => {
     if (svg.current !== null) draw(svg.current, marks);
   }, [draw, marks]);

@@ -84,6 +84,9 @@ export interface ButtonHandle {
   readonly isOn?: boolean;
   /** The thing on which a lesson awaits this press. `GestureContext` sets it, and takes the press. */
   readonly gesture?: string;
+  /** The control of an experiment that a press sets to option `index`. */
+  readonly control?: string;
+  readonly index?: number;
 }
 
 export interface SliderHandle {
@@ -94,6 +97,8 @@ export interface SliderHandle {
   readonly index: number;
   /** The x of the first and the last option, relative to the mark. */
   readonly track: readonly [number, number];
+  /** The control of an experiment that it sets. */
+  readonly control?: string;
 }
 
 export interface SliderOption {

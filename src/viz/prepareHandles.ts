@@ -11,7 +11,7 @@ import { moveSliderThumb } from './kit/slider';
 import type { Handle, Mark, MarkPart, SliderHandle } from './marks';
 
 export interface HandleOptions {
-  /** Null leaves out every handle but those of a gesture. */
+  /** Null leaves out every handle but those of a gesture or an experiment. */
   readonly allows: ((action: AnyAction) => boolean) | null;
   /** The minimum width and height of a hit area, in drawing units. */
   readonly targetSize: number;
@@ -26,7 +26,12 @@ export function prepareHandles(marks: readonly Mark[], options: HandleOptions): 
   if (!marks.some(({ handle }) => handle !== undefined)) return marks;
   const { allows, targetSize, invitedKey, moved } = options;
   const handles = marks
-    .filter((mark) => getGesture(mark) || (mark.handle && allows && isAllowed(mark.handle, allows)))
+    .filter(
+      (mark) =>
+        getGesture(mark) ||
+        mark.handle?.control ||
+        (mark.handle && allows && isAllowed(mark.handle, allows)),
+    )
     .map((mark) => (mark.key === moved?.key ? moveSliderThumb(mark, moved.index) : mark))
     .map((mark) => enlargeTarget(mark, targetSize));
   const suggested = invitedKey === null ? undefined : findSuggested(handles, invitedKey.split(' '));

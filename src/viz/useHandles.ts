@@ -16,6 +16,7 @@ import {
 } from 'react';
 import { findNearestMark, getArrowDirection } from '../hooks/arrowNavigation';
 import { InvitedHandleContext, TouchContext } from '../hooks/touchContext';
+import type { FigureProps } from '../hooks/viewProps';
 import type { Size } from '../scenario/panel';
 import { logError } from '../store/logError';
 import type { Point } from './geometry';
@@ -58,6 +59,7 @@ export function useHandles<C extends Size & { readonly marks?: readonly Mark[] }
   layout: C,
   scale: number,
   onHandle: HandleListener | undefined,
+  onControl?: FigureProps['onControl'],
 ) {
   const touch = useContext(TouchContext);
   const invitedKey = useContext(InvitedHandleContext);
@@ -132,6 +134,8 @@ export function useHandles<C extends Size & { readonly marks?: readonly Mark[] }
 
   /** A press waits for the earlier ones, because they may change what the button does. */
   async function press(key: string): Promise<void> {
+    const handle = findHandle(key)?.handle;
+    if (handle?.control) return onControl?.(handle.control, handle.index ?? 0);
     const element = queryHandles(svg.current).find(({ dataset }) => dataset.handle === key);
     setAttr(element, 'data-pressed', '');
     const earlier = presses.size > 0 ? Promise.all(presses.values()) : undefined;
@@ -148,6 +152,8 @@ export function useHandles<C extends Size & { readonly marks?: readonly Mark[] }
     latestMove.current = { key, index };
     setMoved(latestMove.current);
     onHandle?.({ key, index, phase: 'moving' });
+    const control = findHandle(key)?.handle?.control;
+    if (control) onControl?.(control, index);
   }
 
   async function releaseSlider(key: string, handle: SliderHandle, index: number): Promise<void> {

@@ -12,6 +12,7 @@ export interface SliderItem {
   readonly options: readonly SliderOption[];
   readonly index: number;
   readonly layer?: string;
+  readonly control?: string;
 }
 
 /** Lengths at the base font size. */
@@ -21,7 +22,7 @@ const TRACK_Y = 29;
 const THUMB_RADIUS = 9;
 
 export function createSliderHandle(
-  { id, label, options, index, layer = '' }: SliderItem,
+  { id, label, options, index, layer = '', control }: SliderItem,
   at: Point,
   width: number,
   fontSize = BASE_FONT_SIZE,
@@ -45,7 +46,10 @@ export function createSliderHandle(
     ],
   });
   const track = [radius, width - radius] as const;
-  return { ...mark, handle: { kind: 'slider', label, options, index, track } };
+  return {
+    ...mark,
+    handle: { kind: 'slider', label, options, index, track, ...(control && { control }) },
+  };
 }
 
 /**

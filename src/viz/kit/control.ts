@@ -1,0 +1,108 @@
+/** A control of an experiment: its label with a row of choices, or a slider for many values. */
+
+import { sum } from 'd3-array';
+import type { FigureControl } from '../../hooks/viewProps';
+import type { Size } from '../../scenario/panel';
+import { type Area, area, type Point } from '../geometry';
+import { type Mark, markText } from '../marks';
+import { measureText, truncateEnd, truncateText } from '../text';
+import { BASE_FONT_SIZE, createKitMark } from './kitMark';
+import { createSliderHandle } from './slider';
+
+/** Lengths at the base font size. */
+export const CHOICES_HEIGHT = 32;
+const LABEL_HEIGHT = 19;
+const INSET = 2.5;
+const CHOICE_PADDING = 6;
+const MIN_CHOICE_WIDTH = 44;
+const MIN_SLIDER_WIDTH = 160;
+const MAX_CHOICES = 4;
+
+export function isSlider({ options }: FigureControl): boolean {
+  return options.length > MAX_CHOICES;
+}
+
+/** The least size at which nothing is shortened. It is the same for every `index`. */
+export function measureControl(control: FigureControl, fontSize = BASE_FONT_SIZE): Size {
+  const unit = fontSize / BASE_FONT_SIZE;
+  const labelWidth = measureText(control.label, fontSize);
+  const width = isSlider(control)
+    ? Math.max(MIN_SLIDER_WIDTH * unit, labelWidth + Math.max(...measureOptions(control, fontSize)))
+    : Math.max(labelWidth, measureChoices(control, fontSize));
+  return { width: Math.ceil(width), height: (LABEL_HEIGHT + CHOICES_HEIGHT) * unit };
+}
+
+/** The least width of the row alone. */
+export function measureChoices(control: FigureControl, fontSize: number): number {
+  return sum(measureOptions(control, fontSize)) + (2 * INSET * fontSize) / BASE_FONT_SIZE;
+}
+
+function measureOptions({ options }: FigureControl, fontSize: number): number[] {
+  const unit = fontSize / BASE_FONT_SIZE;
+  return options.map((text) =>
+    Math.max(MIN_CHOICE_WIDTH, measureText(text, fontSize, 'strong') + 2 * CHOICE_PADDING * unit),
+  );
+}
+
+/** `at` is the top-left corner. The drawing's `onControl` learns of each choice. */
+export function createControl(
+  control: FigureControl,
+  at: Point,
+  width: number,
+  fontSize = BASE_FONT_SIZE,
+): Mark[] {
+  const { name, label, index } = control;
+  if (isSlider(control)) {
+    const options = control.options.map((text) => ({ text }));
+    const item = { id: `control/${name}`, label, options, index, control: name };
+    return [createSliderHandle(item, at, width, fontSize)];
+  }
+  const unit = fontSize / BASE_FONT_SIZE;
+  const row = area(at.x, at.y + LABEL_HEIGHT * unit, width, CHOICES_HEIGHT * unit);
+  return [
+    createControlLabel(control, area(at.x, at.y, width, (LABEL_HEIGHT - 3) * unit), fontSize),
+    ...createChoices(control, row, fontSize),
+  ];
+}
+
+export function createControlLabel(
+  { name, label }: FigureControl,
+  box: Area,
+  fontSize: number,
+): Mark {
+  const text = truncateEnd(label, fontSize, box.width);
+  return createKitMark('label', { id: `control-label/${name}` }, 'ink', box, {
+    texts: [markText(text, 0, box.height / 2, fontSize)],
+  });
+}
+
+/** A frame with a button for each option. They share the spare width equally. */
+export function createChoices(control: FigureControl, box: Area, fontSize: number): Mark[] {
+  const { name, label, options } = control;
+  const unit = fontSize / BASE_FONT_SIZE;
+  const inset = INSET * unit;
+  const needed = measureOptions(control, fontSize);
+  const spare = box.width - 2 * inset - sum(needed);
+  const widths = needed.map(
+    (width) => width + spare * (spare < 0 ? width / sum(needed) : 1 / needed.length),
+  );
+  const frame = createKitMark('choices', { id: `control-frame/${name}` }, 'ink', box, {
+    body: { radius: 7 * unit, fill: 'card', stroke: 'tone', strokeWidth: unit },
+  });
+  const buttons = options.map((option, index): Mark => {
+    const isOn = index === control.index;
+    const x = box.x + inset + sum(widths.slice(0, index));
+    const cell = area(x, box.y + inset, widths[index] ?? 0, box.height - 2 * inset);
+    const text = truncateText(option, fontSize, cell.width - 2 * unit, 'strong');
+    const style = isOn ? 'strong middle inverse' : 'strong middle';
+    const mark = createKitMark('handle', { id: `control/${name}/${index}` }, 'ink', cell, {
+      body: { radius: 5 * unit, fill: isOn ? 'tone' : 'card' },
+      texts: [markText(text, cell.width / 2, cell.height / 2, fontSize, style)],
+    });
+    return {
+      ...mark,
+      handle: { kind: 'button', label: `${label}: ${option}`, isOn, control: name, index },
+    };
+  });
+  return [frame, ...buttons];
+}
