@@ -14,7 +14,7 @@ export default function PlacementFigure(props: FigureProps) {
   const [hoveredFragment, setHoveredFragment] = useState<string | null>(null);
   const [layoutFrom] = useState(createCachedLayout);
   const [layoutTo] = useState(createCachedLayout);
-  const scale = getPlacementScale(props.bounds, props.variant);
+  const scale = getPlacementScale(props.bounds, props.variant, props);
   const bounds = scaleBounds(props.bounds, scale);
   const input = {
     instant,
@@ -22,6 +22,7 @@ export default function PlacementFigure(props: FigureProps) {
     show,
     allLayers,
     lang,
+    controls: props.controls,
     selection: hoveredFragment ?? props.selection,
   };
   const from = layoutFrom({ ...input, show: transition?.fromLayers ?? show });
@@ -47,6 +48,7 @@ export default function PlacementFigure(props: FigureProps) {
         draw={drawMarks}
         scale={scale}
         onSelect={onSelect}
+        onControl={props.onControl}
       />
     </div>
   );

@@ -30,13 +30,13 @@ import { layoutNodeWithUsage } from './placementUsage';
 
 const GAP = 8;
 const RULES = { width: 148, height: 36 };
-const QUEUE_HEIGHT = { oneLine: 30, twoLines: 44 };
+export const QUEUE_HEIGHT = { oneLine: 30, twoLines: 44 };
 const ARROW_HEIGHT = 16;
 /** The arrows of several schedulers cross. */
 const BINDING_HEIGHT = 30;
 const VERDICT_HEIGHT = { oneLine: 26, twoLines: 38 };
-const COUNT_HEIGHT = 20;
-const TRAFFIC_HEIGHT = 66;
+export const COUNT_HEIGHT = 20;
+export const TRAFFIC_HEIGHT = 66;
 const REASONS_HEIGHT = { narrow: 70, wide: 54 };
 /** Lower nodes take the row of the verdicts: at once if it is empty, and else as a last resort. */
 const MIN_NODE_HEIGHT = { roomy: 110, cramped: 52 };
@@ -53,8 +53,11 @@ export function fitsBins(ctx: PlacementContext, space: Area): boolean {
 
 export function layoutLessonBins(ctx: PlacementContext, space: Area): Mark[] {
   const hasSchedulers = ctx.allLayers.has('schedulers') && !hasDomains(ctx) && !hasUsage(ctx);
-  const marks = hasSchedulers ? layoutWithSchedulers(ctx, space) : layoutWithQueue(ctx, space);
-  // A pod that travels must not pass under a node.
+  return raisePods(hasSchedulers ? layoutWithSchedulers(ctx, space) : layoutWithQueue(ctx, space));
+}
+
+/** A pod that travels must not pass under a node. */
+export function raisePods(marks: readonly Mark[]): Mark[] {
   const isPod = ({ className }: Mark) => className.includes('kit-pod');
   return [...marks.filter((mark) => !isPod(mark)), ...marks.filter(isPod)];
 }

@@ -21,6 +21,7 @@ export interface PlacementInput
   extends Pick<FigureProps, 'instant' | 'bounds' | 'show' | 'selection' | 'lang'> {
   /** The layers of all steps, which choose the arrangement. */
   readonly allLayers: ReadonlySet<string>;
+  readonly controls?: FigureProps['controls'] | undefined;
 }
 
 export type PodGroup = readonly [PlacementPod, ...PlacementPod[]];
@@ -46,16 +47,28 @@ export interface PlacementContext extends PlacementInput, PlacementSubjects {
 /** The smallest canvases that hold a lesson. */
 const WIDE_CANVAS = { width: 620, height: 282 };
 const NARROW_CANVAS = { width: 350, height: WIDE_CANVAS.height };
+/** An experiment needs the width for its controls, or shares a phone's height with them. */
+const EXPERIMENT_CANVAS = {
+  withControls: { ...WIDE_CANVAS, width: 600 },
+  alone: { ...NARROW_CANVAS, height: 230 },
+};
 /** A larger picture first gives the nodes this height, and then enlarges the type. */
 const ROOMY_HEIGHT = 360;
 /** 20 px type, which is still smaller than the lesson's narration. */
 const MAX_SCALE = 20 / 12;
 
 /** For legible type, the figure gives up its wide arrangement. */
-export function getPlacementScale(bounds: Area, variant: LayoutVariant = 'study'): number {
+export function getPlacementScale(
+  bounds: Area,
+  variant: LayoutVariant = 'study',
+  { show, controls }: Partial<Pick<PlacementInput, 'show' | 'controls'>> = {},
+): number {
   const { width, height } = bounds;
   const preferred = Math.min(MAX_SCALE, width / WIDE_CANVAS.width, height / ROOMY_HEIGHT);
-  return chooseScale(bounds, variant, preferred, NARROW_CANVAS);
+  const smallest = show?.has('controls')
+    ? EXPERIMENT_CANVAS[controls ? 'withControls' : 'alone']
+    : NARROW_CANVAS;
+  return chooseScale(bounds, variant, preferred, smallest);
 }
 
 export function scaleBounds({ x, y, width, height }: Area, scale: number): Area {
@@ -67,13 +80,17 @@ export const isUnscheduled = ({ pod }: PlacementPod): boolean => !pod.spec.nodeN
 /** Object timestamps have one-second resolution. */
 const TIMESTAMP_RESOLUTION_MICROS = 1_000_000;
 
-export function getPlacementSubjects({ objects }: FigureProps['instant']): PlacementSubjects {
+export function getPlacementSubjects(
+  { objects }: FigureProps['instant'],
+  show?: ReadonlySet<string>,
+): PlacementSubjects {
   const view = objects.get('placement');
   const {
     nodes = [],
     pods = [],
     deployments = [],
     firstRefusal = null,
+    evictions = [],
   } = view?.kind === 'placement' ? view : {};
   const byOwner = new Map<string, PodGroup>();
   const newPods = pods.filter(({ isNew }) => isNew).sort(compareByAge);
@@ -86,16 +103,18 @@ export function getPlacementSubjects({ objects }: FigureProps['instant']): Place
   const latestDecision = newPods.some(isUnscheduled)
     ? null
     : Math.max(0, ...newPods.map(({ decisionEvent }) => decisionEvent));
-  const podGroups = [...byOwner.values()].filter((group) =>
+  const latestGroups = [...byOwner.values()].filter((group) =>
     group.some(
       (item) =>
         isUnscheduled(item) || item.createdAt >= since || item.decisionEvent === latestDecision,
     ),
   );
+  // An experiment stays with its first pods, even if it causes others.
+  const podGroups = show?.has('controls') ? [...byOwner.values()].slice(0, 1) : latestGroups;
   const byLatestAttempt = podGroups.flat().sort((a, b) => b.decisionEvent - a.decisionEvent);
   const subject = byLatestAttempt.find(isUnscheduled) ?? byLatestAttempt[0] ?? null;
   const review = subject?.review ?? null;
-  return { nodes, pods, deployments, firstRefusal, podGroups, subject, review };
+  return { nodes, pods, deployments, firstRefusal, evictions, podGroups, subject, review };
 }
 
 export function compareByAge(a: PlacementPod, b: PlacementPod): number {
@@ -103,7 +122,7 @@ export function compareByAge(a: PlacementPod, b: PlacementPod): number {
 }
 
 export function createPlacementContext(input: PlacementInput): PlacementContext {
-  const subjects = getPlacementSubjects(input.instant);
+  const subjects = getPlacementSubjects(input.instant, input.show);
   return {
     ...input,
     ...subjects,

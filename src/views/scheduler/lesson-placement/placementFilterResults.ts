@@ -34,7 +34,7 @@ const MIN_WIDTH_FOR_WORDS = 70;
 export const MAX_NODE_SCORE = 100;
 
 /** One node's rejection is routine and gray. It is a failure only if no node accepts the pod. */
-function describeFilterResult(ctx: PlacementContext, filterResult: NodeReview) {
+export function describeFilterResult(ctx: PlacementContext, filterResult: NodeReview) {
   const { labels, show, review, lang } = ctx;
   const refusal = review?.refused ?? filterResult.refusals[0];
   if (refusal !== undefined) {
@@ -207,7 +207,7 @@ export function layoutFilterResultInside(
 
 export const buildPlacementTable: NumbersTableBuilder = ({ instant, show, lang }) => {
   const labels = texts[lang];
-  const { nodes, review } = getPlacementSubjects(instant);
+  const { nodes, review } = getPlacementSubjects(instant, show);
   const scores = (review?.nodes ?? [])
     .flatMap(({ score }) => score ?? [])
     .sort((a, b) => (a.node < b.node ? -1 : 1));

@@ -7,6 +7,8 @@ import type {
   PlacementPod,
 } from '../../../sim/cluster/inspection/scheduler/placementView';
 import type { NodeReview } from '../../../sim/control-plane/scheduler/types';
+import { podToleratesTaint } from '../../../sim/kube/api/helpers/taints';
+import type { Taint } from '../../../sim/kube/api/types';
 import type { Area, Point } from '../../../viz/geometry';
 import { getStoredPodState, getWorkloadTone } from '../../../viz/kit/describePods';
 import { createKitMark } from '../../../viz/kit/kitMark';
@@ -18,6 +20,7 @@ import { createTagMark, type TagItem } from '../../../viz/kit/tag';
 import type { Mark } from '../../../viz/marks';
 import { markText } from '../../../viz/marks';
 import { measureText, truncateText } from '../../../viz/text';
+import { comparisonTexts } from './comparisonTexts';
 import {
   findFilterResult,
   isHostOff,
@@ -83,16 +86,27 @@ export function getShortName({ podNames }: PlacementContext, { pod }: PlacementP
 }
 
 /** The one fact about a pod that the step is about. */
-function getPodNote({ show, labels, nodes }: PlacementContext, item: PlacementPod): string {
+function getPodNote(ctx: PlacementContext, item: PlacementPod): string {
+  const { show, labels, nodes } = ctx;
   const { metadata, spec } = item.pod;
   const priority = show.has('priorities') ? labels.priority(spec.priority ?? 0) : '';
   if (metadata.deletionTimestamp !== undefined) return `${priority && `${priority}, `}Terminating`;
   if (priority !== '') return priority;
   if (isUnscheduled(item) && item.review?.node === '' && show.has('verdicts')) return 'Pending';
-  if (!show.has('tolerations')) return formatCpu(item.requests.cpu);
   const taints = nodes.find(({ name }) => name === spec.nodeName)?.node.spec.taints ?? [];
+  if (show.has('taintMatch') && ctx.review && isSpared(item, taints))
+    return comparisonTexts[ctx.lang].stays;
+  if (!show.has('tolerations')) return formatCpu(item.requests.cpu);
   const toleration = spec.tolerations?.find(({ key }) => taints.some((taint) => taint.key === key));
   return toleration === undefined ? '' : labels.tolerates(toleration.tolerationSeconds);
+}
+
+/** The pod does not tolerate its node's taints, but they apply only to new pods. */
+function isSpared({ pod, isNew }: PlacementPod, taints: readonly Taint[]): boolean {
+  const effects = taints
+    .filter((taint) => !podToleratesTaint(pod, taint))
+    .map(({ effect }) => effect);
+  return !isNew && effects.length > 0 && !effects.includes('NoExecute');
 }
 
 /** The stripe appears only once the step shows why the node is closed. */
@@ -107,7 +121,7 @@ export function buildNodeItem(ctx: PlacementContext, node: PlacementNode): NodeI
     kubelet: isOff ? 'down' : 'running',
     isNotReady: isOff,
     isClosed:
-      (ctx.show.has('taints') || filterResult !== undefined) &&
+      (ctx.show.has('taints') || ctx.show.has('taintMatch') || filterResult !== undefined) &&
       (node.node.spec.taints ?? []).some(({ effect }) => effect !== 'PreferNoSchedule'),
   };
 }

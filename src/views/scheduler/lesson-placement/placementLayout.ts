@@ -4,7 +4,9 @@ import { type Area, area } from '../../../viz/geometry';
 import { createLabelMark } from '../../../viz/kit/label';
 import { highlightMarks, type Mark } from '../../../viz/marks';
 import { layoutWithOmissions, type PartialLayout } from '../../../viz/omissions';
+import { hasComparison } from './comparisonLayers';
 import { fitsBins, layoutLessonBins } from './placementBins';
+import { layoutComparison } from './placementComparison';
 import {
   createPlacementContext,
   hasDomains,
@@ -31,15 +33,18 @@ export function layoutPlacement(input: PlacementInput): readonly Mark[] {
   const marks = [
     ...layoutWithOmissions(layout, { ...inside, height: inside.height - footer.height }, ctx.lang),
     ...footer.marks,
-    ...(arrange === layoutLessonBins ? [] : layoutElapsedTime(ctx, inside)),
+    ...([layoutLessonBins, layoutComparison].includes(arrange)
+      ? []
+      : layoutElapsedTime(ctx, inside)),
   ].filter(({ layer }) => layer === '' || show.has(layer));
   const highlighted = [input.selection, ...footer.countedNodeIds].reduce(highlightMarks, marks);
-  return [...highlighted, ...layoutHandles(ctx, marks)];
+  return show.has('controls') ? highlighted : [...highlighted, ...layoutHandles(ctx, marks)];
 }
 
 /** The grid has no place for zones, usage or schedulers, so those always get the bins. */
 function chooseArrangement(ctx: PlacementContext, space: Area) {
   const { allLayers } = ctx;
+  if (hasComparison(ctx.show)) return layoutComparison;
   if (hasDomains(ctx) || allLayers.has('use')) return layoutLessonBins;
   if (allLayers.has('memory')) return layoutMemory;
   return allLayers.has('schedulers') || fitsBins(ctx, space) ? layoutLessonBins : layoutGrid;

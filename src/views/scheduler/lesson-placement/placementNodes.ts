@@ -44,11 +44,15 @@ export interface Domain {
   readonly box: Area;
 }
 
-/** `footHeight` stays free below the nodes, inside their zones. */
+/**
+ * `footHeight` stays free below the nodes, inside their zones. In a `comparison`, a verdict takes
+ * the place of a node's status.
+ */
 export function layoutNodes(
   ctx: PlacementContext,
   bounds: Area,
   footHeight: number,
+  comparison?: { readonly verdictHeight: number },
 ): { marks: Mark[]; domains: Domain[]; cpuHeight: number } {
   const { nodes, allLayers } = ctx;
   const hasFrames = allLayers.has('zones');
@@ -66,7 +70,10 @@ export function layoutNodes(
     nodes: [node],
     box: placed.areas[i] ?? bounds,
   }));
-  const columns = nodes.map((node, i) => buildColumn(ctx, node, placed.areas[i] ?? bounds));
+  const columns = nodes.map((node, i) => ({
+    ...buildColumn(ctx, node, placed.areas[i] ?? bounds),
+    ...(comparison && { ...comparison, status: '', isCropped: ctx.spread === undefined }),
+  }));
   const slotCount = Math.max(1, ...columns.map(({ pods }) => pods.length));
   const { marks, cpuHeight } = fillColumns(
     ctx.spread ? columns.map((column) => ({ ...column, slotCount })) : columns,

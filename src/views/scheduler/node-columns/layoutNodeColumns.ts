@@ -59,6 +59,8 @@ export interface NodeColumn {
   readonly tags?: readonly TagItem[];
   /** Replaces the free CPU, and gets a line of its own if it needs one. */
   readonly status?: string;
+  /** Room below the name, in which the caller draws. */
+  readonly verdictHeight?: number;
   /** Where pods are counted instead of weighed: the number of equal blocks that fill the node. */
   readonly slotCount?: number;
   /** The column ends above its last CPU, so that a small node looks full when it is. */
@@ -96,6 +98,7 @@ export function fillColumns(
   const { width = 0, height = 0 } = areas[0] ?? {};
   const measureHeader = (column: NodeColumn) =>
     NAME_HEIGHT +
+    (column.verdictHeight ?? 0) +
     (needsStatusLine(column, width, height) ? STATUS_LINE.height : 0) +
     listTags(column, texts).length * TAG_HEIGHT +
     (column.memory ? GAUGE_HEIGHT : 0);
@@ -226,7 +229,10 @@ function layoutNode(
         className: `right ${color}`,
       });
   const tagTop =
-    bounds.y + NAME_HEIGHT + (hasStatusLine ? TAG_OFFSET.belowStatusLine : TAG_OFFSET.belowName);
+    bounds.y +
+    NAME_HEIGHT +
+    (column.verdictHeight ?? 0) +
+    (hasStatusLine ? TAG_OFFSET.belowStatusLine : TAG_OFFSET.belowName);
   const tagWidth = width - left - 2 * COLUMN_INSET;
   const narrowName = truncateText(name, TAG_FONT_SIZE, width - left - 2, 'strong');
   const title = isNarrow
@@ -265,7 +271,11 @@ function layoutNode(
 }
 
 /** The part of a node's column that stands for its CPUs. */
-export function getPodSpace(node: PictureNode, column: Area, cpuHeight: number): Area {
+export function getPodSpace(
+  node: Pick<PictureNode, 'taints' | 'milliCpu'>,
+  column: Area,
+  cpuHeight: number,
+): Area {
   const left = COLUMN_INSET + (node.taints.length > 0 ? STRIPE_WIDTH : 0);
   const height = (node.milliCpu / MILLI_CPU_PER_CPU) * cpuHeight;
   const top = column.y + column.height - COLUMN_INSET - height;

@@ -28,6 +28,14 @@ export interface PlacementView {
   readonly deployments: readonly Deployment[];
   /** The lesson's first attempt that found no node, even if its pod is gone, or null. */
   readonly firstRefusal: SchedulingReview | null;
+  /** By taints, since the lesson began. */
+  readonly evictions: readonly Eviction[];
+}
+interface Eviction {
+  readonly event: number;
+  /** For example `default/web`. */
+  readonly pod: string;
+  readonly node: string;
 }
 export interface PlacementNode {
   /** For example `node/node-1`. */
@@ -103,6 +111,15 @@ const getUnschedulableEvents = createRunIndex(
   },
 );
 
+const getEvictions = createRunIndex(
+  (): Eviction[] => [],
+  (evictions, { id, notes }) => {
+    for (const { reason, data } of notes)
+      if (reason === 'evicted')
+        evictions.push({ event: id, pod: String(data.pod), node: String(data.node) });
+  },
+);
+
 interface PlacementSources {
   /** Number of events delivered before the lesson began. */
   readonly since: number;
@@ -166,6 +183,7 @@ export function buildPlacementView(
     pods: pods.sort((a, b) => rank(a) - rank(b) || a.createdAt - b.createdAt),
     deployments: stored.filter((object): object is Deployment => object.kind === 'Deployment'),
     firstRefusal: firstRefusalEvent === undefined ? null : reviewAt(firstRefusalEvent),
+    evictions: getEvictions(history).filter(({ event }) => event >= since && event < eventCount),
   };
 }
 

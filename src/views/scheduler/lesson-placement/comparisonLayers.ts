@@ -1,0 +1,38 @@
+/** The layers that show what decided. A step with one of them gets `layoutComparison`. */
+
+import type { PlacementNode } from '../../../sim/cluster/inspection/scheduler/placementView';
+import type { Area } from '../../../viz/geometry';
+import type { Mark } from '../../../viz/marks';
+import { layoutEvictedPods } from './evictedPods';
+import { measureFieldMatch } from './fieldMatch';
+import { layoutLabelMatch } from './labelMatch';
+import type { PlacementContext } from './placementContext';
+import type { Domain } from './placementNodes';
+import { layoutTaintMatch, measureTaintMatch } from './taintMatch';
+
+interface ComparisonRow {
+  /** The height to reserve on top of the node. It should not change during a run. */
+  readonly measure: (ctx: PlacementContext, node: PlacementNode) => number;
+  readonly layout: (ctx: PlacementContext, node: PlacementNode, box: Area) => Mark[];
+}
+
+/** By layer, from top to bottom. */
+export const COMPARISON_ROWS: Readonly<Record<string, ComparisonRow>> = {
+  labelMatch: { measure: measureFieldMatch, layout: layoutLabelMatch },
+  taintMatch: { measure: measureTaintMatch, layout: layoutTaintMatch },
+};
+
+type Overlay = (
+  ctx: PlacementContext,
+  bins: { marks: readonly Mark[]; domains: readonly Domain[]; cpuHeight: number },
+) => Mark[];
+
+/** By layer. These take no room, and lie over the nodes and under the pods. */
+export const COMPARISON_OVERLAYS: Readonly<Record<string, Overlay>> = {
+  evicted: layoutEvictedPods,
+};
+
+export function hasComparison(show: ReadonlySet<string>): boolean {
+  const layers = ['controls', ...Object.keys({ ...COMPARISON_ROWS, ...COMPARISON_OVERLAYS })];
+  return layers.some((layer) => show.has(layer));
+}

@@ -1,0 +1,93 @@
+/** Texts of the placement figure's comparisons. A list goes from the longest wording to the shortest. */
+
+const en = {
+  cards: {
+    pods: (name: string) => `What you set here goes into the pod spec of ${name}.`,
+    scheduler: (name: string) => `What you set here goes into the configuration of ${name}.`,
+  },
+
+  best: ['Best score'],
+  onlyChoice: ['The only node allowed', 'Only choice'],
+  allowed: ['Allowed'],
+  outscored: ['Allowed, lower score', 'Lower score'],
+  tied: ['Allowed, same score', 'Same score'],
+  avoided: ['Taint lowers the score', 'Lower score'],
+  lastResort: ['Avoided, but allowed', 'Allowed'],
+  nowFull: ['Allowed, but now full', 'Now full'],
+  refused: 'Ruled out',
+
+  none: 'none',
+  any: 'any',
+  and: 'and',
+  or: 'or',
+
+  toleration: (pod: string) => `toleration of ${pod}`,
+  taint: 'the node’s taint',
+  anyField: { key: 'any key', value: 'any value', effect: 'any effect' },
+  taintFields: {
+    key: 'The toleration needs the taint’s key. One without a key matches every key.',
+    value:
+      'With operator: Equal, the default, the values must be the same. Exists matches any value.',
+    effect: 'The toleration needs the taint’s effect. One without an effect matches all three.',
+  },
+  stays: 'already here: stays',
+  evicted: (pods: string) => `evicted: ${pods}`,
+  evictedHint: (pods: string) => `A NoExecute taint evicted ${pods} from this node.`,
+
+  requires: (pod: string) => `${pod} requires`,
+  prefers: (pod: string) => `${pod} prefers`,
+  nodeLabels: 'the node has',
+  labelField: (rule: string, node: string, value: string | undefined) =>
+    `The pod asks for ${rule}, and ${node} has ${value ?? 'no such label'}.`,
+  termHints: {
+    requires: 'A node must match everything in one box.',
+    prefers: 'Each box that matches in full raises the node’s score.',
+  },
+};
+
+export type ComparisonTexts = typeof en;
+
+const ko: ComparisonTexts = {
+  cards: {
+    pods: (name) => `여기서 고른 값은 ${name} 파드의 spec에 들어가요.`,
+    scheduler: (name) => `여기서 고른 값은 ${name} 설정에 들어가요.`,
+  },
+
+  best: ['최고 점수'],
+  onlyChoice: ['유일하게 통과'],
+  allowed: ['통과'],
+  outscored: ['통과했지만 점수 낮음', '점수 낮음'],
+  tied: ['통과, 동점'],
+  avoided: ['테인트 때문에 감점', '점수 낮음'],
+  lastResort: ['기피 대상이지만 통과', '통과'],
+  nowFull: ['조건은 맞지만 꽉 참', '이제 꽉 참'],
+  refused: '탈락',
+
+  none: '없음',
+  any: '무관',
+  and: 'and',
+  or: 'or',
+
+  toleration: (pod) => `${pod}의 톨러레이션`,
+  taint: '노드의 테인트',
+  anyField: { key: '모든 키', value: '모든 값', effect: '모든 효과' },
+  taintFields: {
+    key: '톨러레이션과 테인트의 키가 같아야 해요. 키를 생략하면 모든 키에 맞아요.',
+    value: '기본값인 operator: Equal에서는 값이 같아야 해요. Exists는 값을 따지지 않아요.',
+    effect: '톨러레이션과 테인트의 효과가 같아야 해요. 효과를 생략하면 세 효과에 모두 맞아요.',
+  },
+  stays: '기존 파드는 남음',
+  evicted: (pods) => `${pods} 축출됨`,
+  evictedHint: (pods) => `NoExecute 테인트 때문에 ${pods} 파드가 이 노드에서 축출됐어요.`,
+
+  requires: (pod) => `${pod}의 필수 조건`,
+  prefers: (pod) => `${pod}의 선호 조건`,
+  nodeLabels: '노드의 레이블',
+  labelField: (rule, node, value) => `파드의 조건: ${rule}. ${node}의 값: ${value ?? '없음'}.`,
+  termHints: {
+    requires: '한 상자 안의 조건을 모두 만족해야 통과해요.',
+    prefers: '조건을 모두 만족한 상자마다 점수를 더 받아요.',
+  },
+};
+
+export const comparisonTexts = { en, ko };

@@ -1,0 +1,54 @@
+/** The dotted outline that a pod leaves in its node when a taint has evicted it. */
+
+import { splitPodName } from '../../../explain/podNames';
+import { containsArea } from '../../../viz/geometry';
+import { createBoxMark } from '../../../viz/kit/box';
+import type { Mark } from '../../../viz/marks';
+import { getPodSpace, MIN_BLOCK_HEIGHT } from '../node-columns/layoutNodeColumns';
+import { comparisonTexts } from './comparisonTexts';
+import type { PlacementContext } from './placementContext';
+import { buildNodeItem } from './placementItems';
+
+const GAP = 3;
+const MAX_HEIGHT = 32;
+
+/** It lies on the pods that are there now, because its CPU is free again. */
+export function layoutEvictedPods(
+  ctx: PlacementContext,
+  { marks, cpuHeight }: { readonly marks: readonly Mark[]; readonly cpuHeight: number },
+): Mark[] {
+  const texts = comparisonTexts[ctx.lang];
+  return ctx.nodes.flatMap((node) => {
+    const bin = marks.find(({ key }) => key === node.id);
+    const names = ctx.evictions
+      .filter((eviction) => eviction.node === node.name)
+      .filter(
+        ({ pod }) =>
+          !ctx.pods.some(
+            (item) => item.id === `pod/${pod}` && item.pod.spec.nodeName === node.name,
+          ),
+      )
+      .map(({ pod }) => pod.slice(pod.indexOf('/') + 1));
+    if (bin === undefined || names.length === 0) return [];
+    const taints = buildNodeItem(ctx, node).isClosed
+      ? (node.node.spec.taints ?? []).map(({ key }) => key)
+      : [];
+    const space = getPodSpace({ taints, milliCpu: node.allocatable.cpu ?? 0 }, bin, cpuHeight);
+    const pods = marks.filter(
+      (mark) => mark.className.includes('kit-pod') && containsArea(bin, mark),
+    );
+    const floor = Math.min(space.y + space.height, ...pods.map(({ y }) => y)) - GAP;
+    const height = Math.min(MAX_HEIGHT, cpuHeight - GAP, floor - space.y);
+    if (height < MIN_BLOCK_HEIGHT) return [];
+    const workloads = new Set(names.map((name) => splitPodName(name).workload));
+    const item = {
+      id: `evicted-${node.name}`,
+      text: texts.evicted([...workloads].join(', ')),
+      label: texts.evictedHint([...new Set(names)].join(', ')),
+    };
+    return createBoxMark(
+      { ...item, variant: 'empty', isRound: true },
+      { ...space, y: floor - height, height },
+    );
+  });
+}

@@ -1,0 +1,202 @@
+/** Compares a pod with a node field by field: the pod's cells, checks or crosses, and the node's. */
+
+import { sum } from 'd3-array';
+import { type Area, area, getCenter } from '../../../viz/geometry';
+import { createIcon } from '../../../viz/kit/icons';
+import { BASE_FONT_SIZE, createKitMark, type KitItem } from '../../../viz/kit/kitMark';
+import { createLabelMark } from '../../../viz/kit/label';
+import { type Mark, markText, type Tone } from '../../../viz/marks';
+import { splitRow, splitStack } from '../../../viz/stack';
+import { measureText, truncateEnd } from '../../../viz/text';
+import { comparisonTexts } from './comparisonTexts';
+import type { PlacementContext } from './placementContext';
+
+const HEIGHTS = { caption: 17, cell: 20, check: 20, margin: 3 };
+const CHECK_RADIUS = 8;
+const GAP = { cell: 2, frame: 3, term: 24 };
+const CELL_PADDING = 2;
+const MAX_CELL_WIDTH = 130;
+/** A lower picture leaves out the caption of the node's cells. */
+const ROOMY_HEIGHT = 320;
+
+export interface Cell {
+  readonly text: string;
+  readonly shortText?: string;
+  /** Drawn as a dotted outline. */
+  readonly isMissing?: boolean;
+}
+
+export interface Field {
+  /** Absent if the pod does not ask about this field. */
+  readonly wanted?: Cell;
+  readonly actual: Cell;
+  readonly isMatch: boolean;
+  /** Says why it matches or not. */
+  readonly label: string;
+}
+
+interface FieldMatch {
+  readonly id: string;
+  readonly captions: { readonly pod: string; readonly node: string };
+  readonly tone: Tone;
+  /** The node's cells keep pods out. */
+  readonly isSolid?: boolean;
+  readonly terms: readonly (readonly Field[])[];
+  /** The word between two terms. With it, each term has a frame, and AND between its fields. */
+  readonly joiner?: string;
+}
+
+/** From the widest form to the narrowest. */
+const FORMS = [
+  { font: 'mono', isShort: false },
+  { font: '', isShort: false },
+  { font: '', isShort: true },
+] as const;
+type Form = (typeof FORMS)[number];
+
+function listHeights({ bounds }: PlacementContext) {
+  const { caption, margin, cell, check } = HEIGHTS;
+  return [
+    caption,
+    margin,
+    cell,
+    check,
+    cell,
+    margin,
+    bounds.height < ROOMY_HEIGHT ? 2 : caption,
+  ] as const;
+}
+
+export function measureFieldMatch(ctx: PlacementContext): number {
+  return sum(listHeights(ctx));
+}
+
+/** The checks and crosses appear once the scheduler has tried the pod. */
+export function layoutFieldMatch(ctx: PlacementContext, match: FieldMatch, box: Area): Mark[] {
+  const { id, tone, joiner, captions } = match;
+  const [top, , podRow, checkRow, nodeRow, , bottom] = splitStack(box, listHeights(ctx));
+  const { form, columns } = placeFields(match, box);
+  const isJudged = ctx.review !== null && ctx.show.has('verdicts');
+  const createWord = (key: string, text: string, row: Area, style: string) =>
+    createLabelMark(
+      { id: `${id} ${key} ${text}`, text, style: `middle ${style}` },
+      getCenter(row),
+      BASE_FONT_SIZE,
+      box.width,
+    );
+  const asked = columns.filter(({ field }) => field.wanted);
+  const cells = columns.flatMap(({ field, x, width }, i) => {
+    const item = (part: string) => ({ id: `${id}-${part}-${i}`, label: field.label });
+    const actual = createCell(
+      item('node'),
+      field.actual,
+      form,
+      { ...nodeRow, x, width },
+      'ink',
+      match.isSolid,
+    );
+    if (field.wanted === undefined) return [actual];
+    return [
+      createCell(item('pod'), field.wanted, form, { ...podRow, x, width }, tone),
+      ...(isJudged ? [createCheck(item('check'), field.isMatch, { ...checkRow, x, width })] : []),
+      actual,
+    ];
+  });
+  const words = asked.flatMap(({ x, term }, i) => {
+    const before = asked[i - 1];
+    if (before === undefined || joiner === undefined) return [];
+    const left = before.x + before.width;
+    const text = before.term === term ? comparisonTexts[ctx.lang].and : joiner;
+    return createWord(`word ${i}`, text, { ...checkRow, x: left, width: x - left }, 'strong');
+  });
+  const frames = match.terms.flatMap((_, index) => {
+    const inside = asked.filter(({ term }) => term === index);
+    const [first, last] = [inside[0], inside.at(-1)];
+    if (first === undefined || last === undefined || words.length === 0) return [];
+    const [x, y] = [first.x - GAP.frame, top.y + top.height];
+    const frame = area(x, y, last.x + last.width + GAP.frame - x, bottom.y - y);
+    return createKitMark('box', { id: `${id}-term-${index}` }, tone, frame, {
+      body: { radius: 5, fill: 'card', stroke: 'tone', strokeWidth: 1.2 },
+    });
+  });
+  const hasNodeCaption = bottom.height === HEIGHTS.caption && cells.length > 0;
+  return [
+    ...frames,
+    ...(asked.length > 0 ? [createWord('pod', captions.pod, top, 'quiet')] : []),
+    ...cells,
+    ...words,
+    ...(hasNodeCaption ? [createWord('node', captions.node, bottom, 'quiet')] : []),
+  ];
+}
+
+function getText({ text, shortText = text }: Cell, { isShort }: Form): string {
+  return isShort ? shortText : text;
+}
+
+/** Fields with a word between them are equally wide, so that the word clears both checks. */
+function placeFields({ terms, joiner }: FieldMatch, box: Area) {
+  const inset = joiner === undefined ? 0 : GAP.frame;
+  const fields = terms.flatMap((term, index) => term.map((field) => ({ field, term: index })));
+  const gaps = fields.map(({ term, field }, i) => {
+    if (i === 0) return inset;
+    if (term === fields[i - 1]?.term) return GAP.cell;
+    return field.wanted ? GAP.term + inset : 2 * inset;
+  });
+  const room = Math.max(0, box.width - sum(gaps) - inset);
+  const measure = (form: Form) => {
+    const widths = fields.map(({ field: { actual, wanted = actual } }) =>
+      Math.max(
+        ...[wanted, actual].map((cell) =>
+          measureText(getText(cell, form), BASE_FONT_SIZE, form.font),
+        ),
+      ),
+    );
+    return widths.map((width) => (joiner ? Math.max(...widths) : width) + 2 * CELL_PADDING);
+  };
+  const form = FORMS.find((item) => sum(measure(item)) <= room) ?? FORMS[2];
+  const share = Math.min(1, room / sum(measure(form)));
+  const tracks = measure(form).flatMap((width, i) => [
+    gaps[i] ?? 0,
+    { min: share * width, max: MAX_CELL_WIDTH },
+  ]);
+  const areas = splitRow(box, [...tracks, inset], { justify: 'center' });
+  return { form, columns: fields.map((item, i) => ({ ...item, ...(areas[2 * i + 1] ?? box) })) };
+}
+
+function createCell(
+  item: KitItem,
+  cell: Cell,
+  form: Form,
+  box: Area,
+  tone: Tone,
+  isSolid = false,
+): Mark {
+  const text = truncateEnd(
+    getText(cell, form),
+    BASE_FONT_SIZE,
+    box.width - CELL_PADDING,
+    form.font,
+  );
+  const color = cell.isMissing ? 'quiet' : isSolid ? 'inverse' : '';
+  const fill = isSolid ? 'tone' : tone === 'ink' ? 'wash' : 'tint';
+  return createKitMark('box', item, tone, box, {
+    body: {
+      radius: 3,
+      stroke: 'tone',
+      strokeWidth: 1,
+      ...(cell.isMissing ? { dash: '2 3' } : { fill }),
+    },
+    texts: [
+      markText(text, box.width / 2, box.height / 2, BASE_FONT_SIZE, `middle ${form.font} ${color}`),
+    ],
+  });
+}
+
+function createCheck(item: KitItem, isMatch: boolean, cell: Area): Mark {
+  const { x, y } = getCenter(cell);
+  const r = CHECK_RADIUS;
+  return createKitMark('tag', item, isMatch ? 'ok' : 'fail', area(x - r, y - r, 2 * r, 2 * r), {
+    body: { radius: r, fill: 'tone' },
+    parts: createIcon(isMatch ? 'check' : 'cross', { x: r, y: r }, r / 2, 'on-solid'),
+  });
+}

@@ -1,0 +1,114 @@
+/** What the scheduler made of a node, as a tag in the node's header. */
+
+import type { PlacementNode } from '../../../sim/cluster/inspection/scheduler/placementView';
+import type { NodeReview } from '../../../sim/control-plane/scheduler/types';
+import { podToleratesTaint } from '../../../sim/kube/api/helpers/taints';
+import type { Area } from '../../../viz/geometry';
+import { BASE_FONT_SIZE } from '../../../viz/kit/kitMark';
+import { createTagMark, measureTag, type TagItem } from '../../../viz/kit/tag';
+import type { Mark } from '../../../viz/marks';
+import { measureText } from '../../../viz/text';
+import { comparisonTexts } from './comparisonTexts';
+import { findFilterResult, type PlacementContext } from './placementContext';
+import { describeFilterResult } from './placementFilterResults';
+import { buildNodeItem, describeNode } from './placementItems';
+
+const LINE = { y: 26, height: 20 };
+const INSET = { plain: 4, striped: 12, top: 6, name: 24, power: 28 };
+const MIN_PITCH_BESIDE_NAME = 250;
+
+interface Verdict extends Pick<TagItem, 'tone' | 'isSolid'> {
+  /** From the longest to the shortest. */
+  readonly wordings: readonly string[];
+}
+
+/** In a narrow node, the verdict needs a line of its own. */
+export function measureVerdictLine({ allLayers }: PlacementContext, pitch: number): number {
+  return allLayers.has('verdicts') && pitch < MIN_PITCH_BESIDE_NAME ? LINE.height : 0;
+}
+
+/** Whether the node got the subject, or another new pod of the same owner. */
+export function holdsNewPod(
+  { podGroups, subject }: PlacementContext,
+  { name }: PlacementNode,
+): boolean {
+  const group = podGroups.find((pods) => pods.some((item) => item === subject));
+  return group?.some(({ pod }) => pod.spec.nodeName === name) ?? false;
+}
+
+export function layoutHeaderVerdict(
+  ctx: PlacementContext,
+  node: PlacementNode,
+  bin: Area,
+  isBelowName: boolean,
+): Mark[] {
+  const result = findFilterResult(ctx, node);
+  if (result === undefined) return [];
+  const isRefused = Boolean(ctx.review?.refused ?? result.refusals[0]);
+  const { wordings, ...look } = (isRefused ? describeRefused : describeFeasible)(ctx, node, result);
+  const edge = buildNodeItem(ctx, node).isClosed ? INSET.striped : INSET.plain;
+  const [left, right] = isBelowName
+    ? [edge, 1]
+    : [
+        INSET.name + measureText(node.name, 13, 'strong'),
+        ctx.show.has('controls') ? INSET.top : INSET.power,
+      ];
+  const room = bin.width - left - right;
+  const entity = `verdict-${node.name}`;
+  const score = result.score
+    ? ` ${ctx.labels.score(result.score.total, ctx.review?.node === node.name)}`
+    : '';
+  const label = describeNode(ctx, node, result) + score;
+  const createTag = (text: string): TagItem => ({
+    ...look,
+    id: `${entity} ${text}`,
+    entity,
+    layer: 'verdicts',
+    label,
+    text,
+  });
+  const tag = wordings.map(createTag).find((item) => measureTag(item).width <= room) ?? {
+    ...createTag(''),
+    icon: isRefused ? 'cross' : 'check',
+  };
+  const at = isBelowName
+    ? { x: bin.x + left, y: bin.y + LINE.y }
+    : { x: bin.x + left + room - measureTag(tag).width, y: bin.y + INSET.top };
+  return [createTagMark(tag, at, BASE_FONT_SIZE)];
+}
+
+function describeRefused(ctx: PlacementContext, node: PlacementNode, result: NodeReview): Verdict {
+  const texts = comparisonTexts[ctx.lang];
+  const { title, detail } = describeFilterResult(ctx, result);
+  const plugin = result.refusals[0]?.plugin;
+  const look: Omit<Verdict, 'wordings'> =
+    ctx.review?.node === '' ? { tone: 'fail', isSolid: true } : { tone: 'muted' };
+  if (plugin === 'NodeResourcesFit' && holdsNewPod(ctx, node))
+    return { ...look, wordings: texts.nowFull };
+  const namesLabel = plugin === 'NodeAffinity' && !ctx.show.has('labelMatch');
+  return { ...look, wordings: [...(namesLabel ? [detail] : []), title, texts.refused] };
+}
+
+function describeFeasible(
+  ctx: PlacementContext,
+  node: PlacementNode,
+  { name }: NodeReview,
+): Verdict {
+  const { review, podGroups } = ctx;
+  const texts = comparisonTexts[ctx.lang];
+  const isAvoided = node.node.spec.taints?.some(
+    (taint) => review && !podToleratesTaint(review.pod, taint),
+  );
+  if (review?.node !== name && !holdsNewPod(ctx, node)) {
+    const loss = review?.tied.includes(name) ? 'tied' : isAvoided ? 'avoided' : 'outscored';
+    return { tone: 'scheduler', wordings: texts[loss] };
+  }
+  const look = { tone: 'scheduler', isSolid: true } as const;
+  // Each replica has its own best node.
+  if (podGroups.some(({ length }) => length > 1)) return { ...look, wordings: texts.allowed };
+  if (isAvoided) return { ...look, wordings: texts.lastResort };
+  const hasRival = review?.nodes.some(
+    (other) => other.name !== name && other.refusals.length === 0,
+  );
+  return { ...look, wordings: hasRival ? texts.best : texts.onlyChoice };
+}

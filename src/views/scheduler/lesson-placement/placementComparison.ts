@@ -1,0 +1,136 @@
+/**
+ * The arrangement of experiments: each node is as high as its CPUs, has its verdict beside its name,
+ * and carries the comparison that decided. Cards with controls take the place of the queue.
+ */
+
+import { sumBy } from '../../../sim/base/kernel/lists';
+import type { PlacementNode } from '../../../sim/cluster/inspection/scheduler/placementView';
+import { type Area, getCenter, type Point } from '../../../viz/geometry';
+import { createArrowMark } from '../../../viz/kit/link';
+import { assignLayer, type Mark } from '../../../viz/marks';
+import { measureMarks, splitRow, splitStack } from '../../../viz/stack';
+import { COMPARISON_OVERLAYS, COMPARISON_ROWS } from './comparisonLayers';
+import { holdsNewPod, layoutHeaderVerdict, measureVerdictLine } from './headerVerdicts';
+import { COUNT_HEIGHT, QUEUE_HEIGHT, raisePods, TRAFFIC_HEIGHT } from './placementBins';
+import { hasDomains, type PlacementContext } from './placementContext';
+import {
+  layoutCards,
+  layoutControlRow,
+  listControls,
+  measureCardWidth,
+  measureControlRow,
+} from './placementControls';
+import { getNodeLayer, layoutNodes } from './placementNodes';
+import { layoutQueue } from './placementQueue';
+import { layoutCount } from './placementSpread';
+import { layoutTraffic } from './placementTraffic';
+
+const GAP = { row: 6, card: 16 };
+const ARROW_HEIGHT = { fromCard: 22, fromQueue: 14 };
+const MAX_NODE_PITCH = 300;
+
+export function layoutComparison(ctx: PlacementContext, space: Area): Mark[] {
+  const cardWidth = measureCardWidth(ctx);
+  const [column, main] = splitRow(
+    space,
+    [cardWidth, { max: Math.max(2, ctx.nodes.length) * MAX_NODE_PITCH }],
+    { gap: GAP.card, justify: 'center' },
+  );
+  const nodeControls = listControls(ctx, 'node');
+  const needed = measureControlRow(nodeControls);
+  const [above, foot] = splitStack(main, [{}, needed.height], { gap: GAP.row });
+  const isFootWide = needed.width > main.width;
+  const [band, arrows, field] = splitStack(
+    above,
+    cardWidth > 0
+      ? [0, ARROW_HEIGHT.fromCard, {}]
+      : [QUEUE_HEIGHT.oneLine, ARROW_HEIGHT.fromQueue, {}],
+  );
+  const source =
+    cardWidth > 0
+      ? layoutCards(ctx, isFootWide ? { ...column, height: above.height } : column)
+      : layoutQueue(ctx, band);
+  const { marks, towers } = layoutField(ctx, field);
+  const turnY = cardWidth > 0 ? source.port.y : arrows.y + 0.35 * arrows.height;
+  return raisePods([
+    ...source.marks,
+    ...towers
+      .filter(({ node }) => holdsNewPod(ctx, node))
+      .map(({ box }) => createBindingArrow(ctx, source.port, turnY, box)),
+    ...marks,
+    ...layoutControlRow(
+      nodeControls,
+      isFootWide ? { ...foot, x: space.x, width: space.width } : foot,
+      nodeControls.map(({ on }) => towers.find(({ node }) => node.id === on)?.box ?? foot),
+    ),
+  ]);
+}
+
+/** A tower is a node with the comparisons on top of it. */
+function layoutField(ctx: PlacementContext, field: Area) {
+  const { nodes, show } = ctx;
+  const rows = Object.entries(COMPARISON_ROWS).filter(([layer]) => show.has(layer));
+  const measureRows = (node: PlacementNode) => sumBy(rows, ([, row]) => row.measure(ctx, node));
+  const [, traffic, counts] = splitStack(field, [
+    {},
+    show.has('talk') ? TRAFFIC_HEIGHT : 0,
+    ctx.spread ? COUNT_HEIGHT : 0,
+  ]);
+  const verdictHeight = measureVerdictLine(ctx, field.width / nodes.length);
+  const layoutBelow = (margin: number) => {
+    const [, box] = splitStack(field, [margin, {}]);
+    return layoutNodes(ctx, box, traffic.height + counts.height, { verdictHeight });
+  };
+  const findBox = (marks: readonly Mark[], { id }: PlacementNode) =>
+    measureMarks(marks.filter(({ key }) => key === id));
+
+  // A small node has room above it already, but sinks by only its share of a further margin.
+  const tallest = layoutBelow(0).marks;
+  const maxCpu = Math.max(1, ...nodes.map(({ allocatable }) => allocatable.cpu ?? 0));
+  const getMargin = (node: PlacementNode) => {
+    if (hasDomains(ctx)) return measureRows(node);
+    const lacking = measureRows(node) - (findBox(tallest, node).y - field.y);
+    return Math.min(measureRows(node), (lacking * maxCpu) / (node.allocatable.cpu || 1));
+  };
+  const margin = Math.max(0, ...nodes.map(getMargin));
+  const bins = layoutBelow(margin);
+
+  const towers = nodes.map((node) => {
+    const bin = findBox(bins.marks, node);
+    const height = measureRows(node);
+    const y = (hasDomains(ctx) ? field.y + margin : bin.y) - height;
+    const cells = splitStack(
+      { ...bin, y, height },
+      rows.map(([, row]) => row.measure(ctx, node)),
+    );
+    const compared = rows.flatMap(([layer, row], i) =>
+      cells[i]?.height ? assignLayer(layer, row.layout(ctx, node, cells[i])) : [],
+    );
+    return {
+      node,
+      box: { ...bin, y: compared.length > 0 ? measureMarks(compared).y : y + height },
+      marks: [...compared, ...layoutHeaderVerdict(ctx, node, bin, verdictHeight > 0)],
+    };
+  });
+  const marks = [
+    ...bins.marks,
+    ...Object.entries(COMPARISON_OVERLAYS).flatMap(([layer, layout]) =>
+      show.has(layer) ? assignLayer(layer, layout(ctx, bins)) : [],
+    ),
+    ...towers.flatMap((tower) => tower.marks),
+    ...bins.domains.flatMap((domain) => layoutCount(ctx, domain, counts)),
+    ...(show.has('talk') ? layoutTraffic(ctx, bins.marks, traffic) : []),
+  ];
+  return { marks, towers };
+}
+
+function createBindingArrow(ctx: PlacementContext, from: Point, turnY: number, to: Area): Mark {
+  const { x } = getCenter(to);
+  const route = [from, { x: from.x, y: turnY }, { x, y: turnY }, { x, y: to.y - 2 }].filter(
+    (point, i, all) => point.x !== all[i - 1]?.x || point.y !== all[i - 1]?.y,
+  );
+  // A path is not interpolated, so a changed arrow is a new mark.
+  const id = ['binding', from.x, x, to.y].join(' ');
+  const style = { tone: 'scheduler', weight: 'strong', cornerRadius: 8 } as const;
+  return createArrowMark({ id, layer: getNodeLayer(ctx), route, ...style });
+}

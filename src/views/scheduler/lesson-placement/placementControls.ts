@@ -1,0 +1,159 @@
+/** Puts an experiment's controls on their things: in cards at the left, or under a node. */
+
+import type { FigureControl } from '../../../hooks/viewProps';
+import { sumBy } from '../../../sim/base/kernel/lists';
+import type { PlacementPod } from '../../../sim/cluster/inspection/scheduler/placementView';
+import { type Area, area, clamp, type Point } from '../../../viz/geometry';
+import { createControl, measureControl } from '../../../viz/kit/control';
+import { getWorkloadTone } from '../../../viz/kit/describePods';
+import { createKitMark } from '../../../viz/kit/kitMark';
+import { createLabelMark } from '../../../viz/kit/label';
+import { assignLayer, type Mark } from '../../../viz/marks';
+import { measureTracks, splitRow, splitStack } from '../../../viz/stack';
+import { createPodBlockMark } from '../node-columns/podBlock';
+import { comparisonTexts } from './comparisonTexts';
+import { isUnscheduled, type PlacementContext } from './placementContext';
+import { buildPodItem, layoutVacatedSlot } from './placementItems';
+import { toBlock } from './placementNodes';
+import { layoutSlots, toEntries } from './placementQueue';
+
+const GAP = 8;
+const PADDING = 10;
+const TITLE = { height: 28, fontSize: 14 };
+const SLOT = { height: 24, gap: 3 };
+const MIN_CARD_WIDTH = 180;
+
+/** A control that is on neither a node nor a scheduler belongs to the pods that are placed. */
+export function listControls(
+  { controls = [] }: PlacementContext,
+  place: 'node' | 'scheduler' | 'pods',
+): FigureControl[] {
+  return controls.filter(
+    ({ on }) => (/^(node|scheduler)\b/.exec(on ?? '')?.[0] ?? 'pods') === place,
+  );
+}
+
+/** The least size of controls that stand side by side. */
+export function measureControlRow(controls: readonly FigureControl[]) {
+  const sizes = controls.map((control) => measureControl(control));
+  return {
+    width: measureTracks(
+      sizes.map(({ width }) => width),
+      GAP,
+    ),
+    height: Math.max(0, ...sizes.map(({ height }) => height)),
+  };
+}
+
+/** Each control is centered under its anchor, as far as its neighbors allow. */
+export function layoutControlRow(
+  controls: readonly FigureControl[],
+  row: Area,
+  anchors: readonly Area[],
+): Mark[] {
+  const share = Math.min(1, row.width / measureControlRow(controls).width);
+  const items = controls
+    .map((control, i) => ({ control, anchor: anchors[i] ?? row }))
+    .sort((a, b) => a.anchor.x - b.anchor.x);
+  let left = row.x;
+  return items.flatMap(({ control, anchor }, i) => {
+    const width = share * measureControl(control).width;
+    const rest = share * measureControlRow(items.slice(i).map((item) => item.control)).width;
+    const x = clamp(anchor.x + (anchor.width - width) / 2, left, row.x + row.width - rest);
+    left = x + width + share * GAP;
+    return createControl(control, { x, y: row.y }, width);
+  });
+}
+
+/** Is 0 if no control needs a card. */
+export function measureCardWidth(ctx: PlacementContext): number {
+  const widths = [...listControls(ctx, 'pods'), ...listControls(ctx, 'scheduler')].map(
+    (control) => measureControl(control).width + 2 * PADDING,
+  );
+  return widths.length === 0 ? 0 : Math.max(MIN_CARD_WIDTH, ...widths);
+}
+
+/** The pods' card, in which they wait, and the scheduler's. Arrows start at `port`. */
+export function layoutCards(ctx: PlacementContext, column: Area): { marks: Mark[]; port: Point } {
+  const [own, scheduler] = [listControls(ctx, 'pods'), listControls(ctx, 'scheduler')];
+  const pods = ctx.podGroups.flat();
+  const pitch = SLOT.height + SLOT.gap;
+  const fixed = measureCardHeight(own) + GAP - SLOT.gap;
+  const [card, schedulerCard, rest] = splitStack(
+    column,
+    [
+      { min: fixed + pitch, max: fixed + pods.length * pitch },
+      scheduler.length === 0 ? 0 : measureCardHeight(scheduler),
+      { grow: 0 },
+    ],
+    { gap: SLOT.gap },
+  );
+  const [, slots] = splitStack(getInside(card), [measureCardHeight(own), {}, GAP - SLOT.gap]);
+  const others = ctx.pods.filter((item) => isUnscheduled(item) && !pods.includes(item));
+  const below = { ...getInside(rest), y: rest.y + GAP, height: SLOT.height };
+  const hasRoomBelow = below.y + below.height <= column.y + column.height;
+  const name = ctx.subject ? buildPodItem(ctx, ctx.subject).workload : getThingName(own);
+  return {
+    marks: [
+      ...layoutCard(ctx, 'pods', name ?? '', card),
+      ...(scheduler.length === 0
+        ? []
+        : layoutCard(ctx, 'scheduler', getThingName(scheduler) ?? 'kube-scheduler', schedulerCard)),
+      ...layoutWaiting(ctx, pods, slots),
+      ...(hasRoomBelow ? layoutWaiting(ctx, others, below) : []),
+    ],
+    port: { x: card.x + card.width, y: card.y + GAP },
+  };
+}
+
+function getThingName([control]: readonly FigureControl[]): string | undefined {
+  return control?.on?.split('/').slice(1).at(-1);
+}
+
+function getInside(card: Area): Area {
+  return splitRow(card, [PADDING, {}, PADDING])[1];
+}
+
+function measureCardHeight(controls: readonly FigureControl[]): number {
+  return TITLE.height + sumBy(controls, (control) => measureControl(control).height + GAP);
+}
+
+function layoutCard(
+  ctx: PlacementContext,
+  place: 'pods' | 'scheduler',
+  name: string,
+  box: Area,
+): Mark[] {
+  const controls = listControls(ctx, place);
+  const { x, y, width } = getInside(box);
+  const tone = place === 'pods' ? getWorkloadTone(name) : 'scheduler';
+  const label = comparisonTexts[ctx.lang].cards[place](name);
+  return [
+    createKitMark('box', { id: `card-frame-${place}` }, tone, box, {
+      body: { radius: 10, fill: 'wash', stroke: 'tone', ...(place === 'pods' && { dash: '4 3' }) },
+    }),
+    createLabelMark(
+      { id: `card-${place}`, text: name, label, style: 'strong' },
+      { x, y: y + TITLE.height / 2 + 1 },
+      TITLE.fontSize,
+      width,
+    ),
+    ...controls.flatMap((control, i) =>
+      createControl(control, { x, y: y + measureCardHeight(controls.slice(0, i)) }, width),
+    ),
+  ];
+}
+
+/** Each pod has a line if there is room. Otherwise they share one, as in the queue. */
+function layoutWaiting(ctx: PlacementContext, pods: readonly PlacementPod[], box: Area): Mark[] {
+  const getSlot = (i: number) =>
+    area(box.x, box.y + i * (SLOT.height + SLOT.gap), box.width, SLOT.height);
+  if (getSlot(pods.length - 1).y + SLOT.height > box.y + box.height)
+    return layoutSlots(ctx, toEntries(ctx, pods), getSlot(0)).marks;
+  const marks = pods.map((item, i) =>
+    isUnscheduled(item)
+      ? createPodBlockMark(toBlock(ctx, item), getSlot(i))
+      : layoutVacatedSlot(ctx, item, getSlot(i)),
+  );
+  return assignLayer('waiting', marks);
+}

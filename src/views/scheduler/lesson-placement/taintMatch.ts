@@ -1,0 +1,86 @@
+/** A pod's toleration against a node's taint: key, value and effect. */
+
+import { greatest } from 'd3-array';
+import { shortenLabelKey } from '../../../explain/refusalTexts';
+import type { PlacementNode } from '../../../sim/cluster/inspection/scheduler/placementView';
+import { podToleratesTaint, toleratesTaint } from '../../../sim/kube/api/helpers/taints';
+import type { Pod, Taint, Toleration } from '../../../sim/kube/api/types';
+import type { Area } from '../../../viz/geometry';
+import type { Mark } from '../../../viz/marks';
+import { comparisonTexts } from './comparisonTexts';
+import { type Cell, type Field, layoutFieldMatch, measureFieldMatch } from './fieldMatch';
+import type { PlacementContext } from './placementContext';
+import { buildPodItem } from './placementItems';
+
+const FIELDS = ['key', 'value', 'effect'] as const;
+type FieldName = (typeof FIELDS)[number];
+
+export function measureTaintMatch(ctx: PlacementContext, { node }: PlacementNode): number {
+  return node.spec.taints?.length ? measureFieldMatch(ctx) : 0;
+}
+
+/** Of several taints, it shows the one that counts most against the pod. */
+export function layoutTaintMatch(
+  ctx: PlacementContext,
+  { name, node }: PlacementNode,
+  box: Area,
+): Mark[] {
+  const { subject, labels } = ctx;
+  const texts = comparisonTexts[ctx.lang];
+  const taint = greatest(node.spec.taints ?? [], (item: Taint) => {
+    if (subject && podToleratesTaint(subject.pod, item)) return 0;
+    return item.effect === 'PreferNoSchedule' ? 1 : 2;
+  });
+  if (taint === undefined) return [];
+  const toleration = subject ? findClosestToleration(subject.pod, taint) : undefined;
+  const missing: Cell = { text: texts.none, shortText: '–', isMissing: true };
+  const describeWanted = (field: FieldName): Cell => {
+    if (toleration === undefined) return missing;
+    const { operator = 'Equal', [field]: text } = toleration;
+    if (field === 'value' && operator !== 'Exists')
+      return text ? { text: operator === 'Equal' ? text : `${operator} ${text}` } : missing;
+    return text
+      ? { text: shortenLabelKey(text) }
+      : { text: texts.anyField[field], shortText: texts.any };
+  };
+  const fields = FIELDS.map((field): Field => {
+    const text = taint[field];
+    const effect = field === 'effect' ? ` ${taint.effect}: ${labels.effects[taint.effect]}` : '';
+    return {
+      ...(subject && { wanted: describeWanted(field) }),
+      actual: text ? { text: shortenLabelKey(text) } : missing,
+      isMatch: toleration !== undefined && matchesField(toleration, taint, field),
+      label: texts.taintFields[field] + effect,
+    };
+  });
+  const { workload = '', tone = 'muted' } = subject ? buildPodItem(ctx, subject) : {};
+  const captions = { pod: texts.toleration(workload), node: texts.taint };
+  const isSolid = taint.effect !== 'PreferNoSchedule';
+  return layoutFieldMatch(
+    ctx,
+    { id: `taint-${name}`, captions, tone, isSolid, terms: [fields] },
+    box,
+  );
+}
+
+/** Asks the scheduler's rule about a toleration whose other fields match. */
+function matchesField(toleration: Toleration, taint: Taint, field: FieldName): boolean {
+  const { key = '', effect = taint.effect } = toleration;
+  const alone: Readonly<Record<FieldName, Toleration>> = {
+    key: { key, operator: 'Exists' },
+    value: { ...toleration, key: taint.key, effect: taint.effect },
+    effect: { effect, operator: 'Exists' },
+  };
+  return toleratesTaint(alone[field], taint);
+}
+
+/** The tolerations that admission gives every pod count only for their own taints. */
+function findClosestToleration({ spec }: Pod, taint: Taint): Toleration | undefined {
+  const own = (spec.tolerations ?? []).filter(
+    ({ key = '' }) => key === taint.key || !key.startsWith('node.kubernetes.io/'),
+  );
+  return greatest(
+    own,
+    (item: Toleration) => FIELDS.filter((field) => matchesField(item, taint, field)).length,
+  );
+}
