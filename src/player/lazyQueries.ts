@@ -61,7 +61,9 @@ type PlayerQueryName =
   | 'lastFiring'
   | 'completions'
   | 'checksumMismatch'
-  | 'dial'
+  | 'experiment'
+  | 'experimentSetup'
+  | 'experimentProgress'
   | 'divergence'
   | 'lessonWarnings'
   | 'commandEnd'
@@ -309,8 +311,12 @@ const playerQueryHandlers: {
   }),
   realCluster: async ({ history, getPresetBranch }, { lessonStep }) =>
     (await import('./realCluster')).computeRealBlocks(history, getPresetBranch, lessonStep),
-  dial: async ({ history }, { setting }) =>
-    (await import('./dialRun')).runDial(history.input, setting),
+  experiment: async ({ history }, request) =>
+    (await import('./experimentRun')).runExperiment(history.input, request),
+  experimentSetup: async ({ history }, request) =>
+    (await import('./experimentRun')).setUpExperiment(history.input, request),
+  experimentProgress: async ({ history }) =>
+    (await import('./experimentRun')).getExperimentProgress(history.input),
   summaryWhatIf: async (...args) => (await import('./whatIf')).computeSummaryWhatIf(...args),
 };
 

@@ -5,6 +5,7 @@
 
 import { CLIENT_TIMEOUT_MICROS } from '../actions/definition';
 import type { Action } from '../actions/registry';
+import { pickFields } from '../scenario/pickFields';
 import type { RealItem } from '../scenario/types';
 import { formatSuggestion } from '../sim/base/text/suggest';
 import { formatYaml } from '../sim/base/text/yamlWriter';
@@ -24,7 +25,7 @@ import type { BranchLookup } from './branchCache';
 import type { History } from './history';
 import { resolveFacts, resolveMoment } from './lessonResolver';
 import type { Facts } from './narration';
-import { findColumns, keepColumns, keepLines, pickFields } from './realExcerpts';
+import { findColumns, keepColumns, keepLines } from './realExcerpts';
 import { findSchedulerFile } from './realScheduler';
 import { describeStore } from './realStore';
 import { runSideBranch } from './sideRun';

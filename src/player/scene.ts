@@ -29,8 +29,9 @@ export function buildScene(
   { history, getPresetBranch }: Pick<PlayerQueryContext, 'history' | 'getPresetBranch'>,
   index: number,
   components: readonly QueryHandlers[],
+  lesson: readonly LessonStep[] = history.input.scenario.lesson,
 ): LessonScene | null {
-  const { lesson, glides } = history.input.scenario;
+  const { glides } = history.input.scenario;
   const step = lesson[index];
   if (step === undefined || step.scene === null) return null;
   const to = resolveMoment(history, step.stop);

@@ -5,7 +5,7 @@
 
 import type { FeedRow, Milestones } from '../explain/feed/types';
 import type { SearchProgress } from '../explain/why/types';
-import type { Lang } from '../i18n/text';
+import type { Lang, LocalizedText } from '../i18n/text';
 import type { Finding } from '../scenario/findings';
 import type { GuideReport } from '../scenario/guides/types';
 import type { LevelRequest } from '../scenario/levels/playLevel';
@@ -431,8 +431,11 @@ export interface Queries extends ComponentQueries, CauseQueries, LabQueries {
       readonly attempt: AttemptResult;
     };
   };
-  /** Runs the lesson's dial. `setting` has the index of each control's value. */
-  dial: { request: { readonly setting: readonly number[] }; response: DialResult };
+  /** Plays a setting. This query and the next cancel the work on any other setting. */
+  experiment: { request: ExperimentRequest; response: ExperimentResult };
+  experimentSetup: { request: ExperimentRequest; response: ExperimentSetup };
+  /** How much of the latest setting's run is computed, from 0 to 1. */
+  experimentProgress: { request: Record<never, never>; response: number };
   /** The "In a real cluster" blocks of a zero-based lesson step. */
   realCluster: { request: { readonly lessonStep: number }; response: readonly RealBlock[] };
   /** The extra view objects that a figure draws at the cursor, by key. */
@@ -560,11 +563,30 @@ export interface ProofResult {
   readonly ok: boolean;
 }
 
-/** A run of a lesson's dial: the index of its outcome and its picture, or why there is none. */
-export type DialResult =
-  | {
-      readonly outcome: number;
-      readonly facts: Readonly<Record<string, FactValue>>;
-      readonly scene: LessonScene;
-    }
-  | { readonly problem: string };
+/** `lessonStep` is zero-based. Without it, the request is for the summary's dial. */
+export interface ExperimentRequest {
+  readonly lessonStep?: number | undefined;
+  readonly setting: readonly number[];
+}
+export interface ShownYaml {
+  readonly title: LocalizedText;
+  readonly lines: readonly string[];
+}
+interface ExperimentPicture {
+  readonly scene: LessonScene;
+  readonly yaml: readonly ShownYaml[];
+}
+export interface ExperimentPlay extends ExperimentPicture {
+  readonly goals: readonly boolean[];
+  /** An index into the experiment's outcomes. */
+  readonly outcome: number;
+  readonly facts: Readonly<Record<string, FactValue>>;
+  /** The errors that kubectl printed, such as the API server's for an invalid object. */
+  readonly rejections: readonly string[];
+}
+export interface ExperimentProblem {
+  readonly problem: string;
+  readonly isCancelled?: true;
+}
+export type ExperimentSetup = ExperimentPicture | ExperimentProblem;
+export type ExperimentResult = ExperimentPlay | ExperimentProblem;

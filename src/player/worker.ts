@@ -165,7 +165,7 @@ async function prefetchModules(): Promise<void> {
     import('./scenarioChecks'),
     import('./findWorker'),
     import('./whatIf'),
-    import('./dialRun'),
+    import('./experimentRun'),
     import('./lessonMaterial'),
     import('./realCluster'),
     import('./feedCauses'),

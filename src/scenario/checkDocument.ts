@@ -454,19 +454,16 @@ function listMomentReferences(scenario: Scenario): Reference[] {
       });
     else if (question.kind === 'choice')
       question.options.forEach(({ if: test }, j) => {
-        addTest(test, [...path, 'options', j, 'if']);
+        for (const name of listTestedMoments(test)) add(name, [...path, 'options', j, 'if']);
       });
     else addFact(question.answer, [...path, 'answer']);
   }
+}
 
-  function addTest(test: RunTest | null, path: Reference['path']): void {
-    if (test === null || 'fact' in test) return;
-    if ('all' in test)
-      test.all.forEach((subtest) => {
-        addTest(subtest, path);
-      });
-    else if ('moment' in test) add(test.moment, path);
-    else if ('before' in test) for (const name of test.before) add(name, path);
-    else addRef(test.at, path);
-  }
+export function listTestedMoments(test: RunTest | null): readonly string[] {
+  if (test === null || 'fact' in test) return [];
+  if ('all' in test) return test.all.flatMap(listTestedMoments);
+  if ('moment' in test) return [test.moment];
+  if ('before' in test) return test.before;
+  return typeof test.at === 'object' && 'moment' in test.at ? [test.at.moment] : [];
 }

@@ -3,6 +3,7 @@ import { formatSuggestion } from '../sim/base/text/suggest';
 import { isAttempt, type SummaryButton } from './attempts';
 import { checkGestures } from './checkGestures';
 import { checkRealItems } from './checkRealItems';
+import { hasComparison } from './comparisonSchema';
 import { findFigure } from './figures';
 import { createFinding, type DocumentPath, type Finding } from './findings';
 import { SUMMARY_STEP_ID } from './stepIds';
@@ -169,32 +170,38 @@ function checkOptions(question: LessonQuestion, step: LessonStep, path: Document
       ...(because === null
         ? []
         : checkText(because, facts, [...path, 'options', j, 'because'], `option ${j + 1}`)),
-      ...(lacksComparison(test)
-        ? [
-            createFinding(
-              [...path, 'options', j, 'if'],
-              'this test has no comparison, so it is always true',
-              'add equals, atLeast, atMost or contains',
-            ),
-          ]
-        : []),
-      ...getTestedFacts(test)
-        .filter((name) => !Object.hasOwn(facts, name))
-        .map((name) =>
-          createFinding(
-            [...path, 'options', j, 'if'],
-            `there is no fact ${name}`,
-            formatSuggestion(name, Object.keys(facts)) || 'add it under facts',
-          ),
-        ),
+      ...checkTest(test, facts, [...path, 'options', j, 'if']),
     ]),
+  ];
+}
+
+export function checkTest(test: RunTest | null, facts: Facts, path: DocumentPath): Finding[] {
+  return [
+    ...(lacksComparison(test)
+      ? [
+          createFinding(
+            path,
+            'this test has no comparison, so it is always true',
+            'add equals, atLeast, atMost or contains',
+          ),
+        ]
+      : []),
+    ...getTestedFacts(test)
+      .filter((name) => !Object.hasOwn(facts, name))
+      .map((name) =>
+        createFinding(
+          path,
+          `there is no fact ${name}`,
+          formatSuggestion(name, Object.keys(facts)) || 'add it under facts',
+        ),
+      ),
   ];
 }
 
 function lacksComparison(test: RunTest | null): boolean {
   if (test === null) return false;
   if ('all' in test) return test.all.some(lacksComparison);
-  return 'path' in test && !['equals', 'atLeast', 'atMost', 'contains'].some((key) => key in test);
+  return 'path' in test && !hasComparison(test);
 }
 
 function getTestedFacts(test: RunTest | null): string[] {
@@ -235,9 +242,10 @@ function checkVariants(
   return findings;
 }
 
-function checkText(
+/** `facts` is null for a text that cannot have any. */
+export function checkText(
   text: LocalizedText,
-  facts: Facts,
+  facts: Facts | null,
   path: DocumentPath,
   label: string,
 ): Finding[] {
@@ -253,12 +261,14 @@ function checkText(
       ),
     ),
     ...getPlaceholders(text[lang])
-      .filter((fact) => !Object.hasOwn(facts, fact))
+      .filter((fact) => !Object.hasOwn(facts ?? {}, fact))
       .map((fact) =>
         createFinding(
           path,
           `the ${isSharedText ? '' : `${lang} `}text of ${label} uses the undefined fact {${fact}}`,
-          formatSuggestion(fact, Object.keys(facts)) || 'add it under facts',
+          facts === null
+            ? 'write the value itself, because this text has no facts'
+            : formatSuggestion(fact, Object.keys(facts)) || 'add it under facts',
         ),
       ),
   ]);

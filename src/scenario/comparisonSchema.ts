@@ -6,14 +6,13 @@ export const path = v.pipe(v.string('write a path such as pods.ready'), v.minLen
 
 const comparedValue = v.union([v.string(), v.number(), v.boolean(), v.null()]);
 
-export const comparisons = {
+const comparisons = {
   equals: v.optional(comparedValue),
   atLeast: v.optional(v.number()),
   atMost: v.optional(v.number()),
   contains: v.optional(v.string()),
 };
 
-/** Expectations, goals and conditions have more comparisons than a question's options do. */
 export const expectationFields = {
   path,
   ...comparisons,

@@ -35,7 +35,9 @@ export function normalizeScenario(raw: RawDocument): Scenario {
     moments: raw.moments as Scenario['moments'],
     poster: raw.poster,
     expect: raw.expect as Scenario['expect'],
-    lesson: raw.lesson.map((step, i) => normalizeLessonStep(step, i, raw)),
+    lesson: raw.lesson
+      .map(toNarratedStep)
+      .map((step, i, lesson) => normalizeLessonStep(step, i, lesson, raw.figure)),
     figure: raw.figure,
     ...(findFigure(raw.figure ?? '')?.isAnimated && { glides: true }),
     titles: Object.fromEntries(
@@ -43,8 +45,8 @@ export function normalizeScenario(raw: RawDocument): Scenario {
         title === undefined ? [] : [[`client/${name}`, title]],
       ),
     ),
-    // `readDocument` completes the task and the dial.
-    summary: raw.summary as Scenario['summary'],
+    // `readDocument` completes the task and the experiments.
+    summary: raw.summary as unknown as Scenario['summary'],
     panels:
       raw.panels ??
       (raw.figure === 'charts' && raw.cluster.nodes !== null ? (['charts'] as const) : undefined) ??
@@ -63,7 +65,43 @@ export function normalizeScenario(raw: RawDocument): Scenario {
   };
 }
 
-type RawLessonStep = RawDocument['lesson'][number];
+type WrittenStep = RawDocument['lesson'][number];
+type RawLessonStep = Exclude<WrittenStep, { experiment: unknown }>;
+
+/**
+ * In the lesson's own run, an experiment is a still picture of where the step before it stopped.
+ * `withExperiments` gives it its sentence.
+ */
+function toNarratedStep(
+  step: WrittenStep,
+  index: number,
+  lesson: readonly WrittenStep[],
+): RawLessonStep {
+  if (!('experiment' in step)) return step;
+  const { experiment, ...rest } = step;
+  const isNarrated = (other: WrittenStep): other is RawLessonStep => !('experiment' in other);
+  const first = lesson.find(isNarrated);
+  return {
+    ...rest,
+    stop: lesson.slice(0, index).findLast(isNarrated)?.stop ??
+      first?.from ??
+      first?.stop ?? { at: 0 },
+    say: [{ if: null, text: { en: '', ko: '' } }],
+    clauses: [],
+    show: null,
+    fly: [],
+    from: null,
+    through: [],
+    wait: null,
+    lasts: null,
+    answers: false,
+    facts: {},
+    focus: [],
+    noteRef: '',
+    panels: null,
+    ask: null,
+  };
+}
 
 /**
  * Layers carry over until a step sets `show`. Beside the panels, clauses are joined into one
@@ -72,7 +110,8 @@ type RawLessonStep = RawDocument['lesson'][number];
 function normalizeLessonStep(
   raw: RawLessonStep,
   index: number,
-  { lesson, figure }: RawDocument,
+  lesson: readonly RawLessonStep[],
+  figure: RawDocument['figure'],
 ): LessonStep {
   const {
     clauses: writtenClauses,

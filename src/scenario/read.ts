@@ -6,15 +6,7 @@ import { withStartEngine } from '../sim/cluster/assembly/startEngine';
 import { checkConsistency } from './checkConsistency';
 import { checkScenario } from './checkDocument';
 import { checkKube, explainUnknownComponent } from './checkKube';
-import {
-  buildDialDocument,
-  checkDialControls,
-  fillDialDocument,
-  getStartSetting,
-  type LessonDial,
-  listDialSweeps,
-  toWrittenDialPath,
-} from './dials';
+import { explainMixedStep, withExperiments } from './experiments/lessonExperiments';
 import { createFinding, type DocumentPath, type Finding, toFindings } from './findings';
 import { buildTaskDocument } from './labs/lessonTask';
 import { readLab } from './labs/readLab';
@@ -28,11 +20,8 @@ import { normalizeScenario } from './normalize';
 import { withOlderDefaults } from './olderDocuments';
 import { findKeyConflicts, renameOldKeys, toWrittenFinding } from './oldKeys';
 import { API_VERSION, documentSchema, isHttpAction, type RawDocument } from './schema';
-import type { Scenario } from './types';
+import type { ReadResult, Scenario } from './types';
 import { findScenarioWarnings } from './warnings';
-
-/** A scenario, or all its problems. */
-type ReadResult = { readonly scenario: Scenario } | { readonly findings: readonly Finding[] };
 
 /** Reads a parsed document (from YAML, JSON or a link) and reports all problems at once. */
 export function readDocument(value: unknown): ReadResult {
@@ -105,7 +94,11 @@ function validateLabDocument(value: Readonly<Record<string, unknown>>): ReadResu
 function validateDocument(value: unknown, findWarnings = findScenarioWarnings): ReadResult {
   const parsed = v.safeParse(documentSchema, value);
   if (!parsed.success)
-    return { findings: toFindings(documentSchema, parsed.issues).map(explainUnknownComponent) };
+    return {
+      findings: toFindings(documentSchema, parsed.issues)
+        .map(explainUnknownComponent)
+        .map(explainMixedStep),
+    };
   const { lab } = parsed.output.cluster;
   const settingFindings = [
     ...(lab === null ? [] : checkConsistency(lab)),
@@ -118,7 +111,9 @@ function validateDocument(value: unknown, findWarnings = findScenarioWarnings): 
   // An author who must edit the document anyway also gets its warnings.
   if (findings.length > 0) return { findings: [...findings, ...findWarnings(scenario)] };
   if (parsed.output.lab === undefined) {
-    const result = withDial(scenario, value as object, parsed.output);
+    // Warnings would be about an experiment's generated step, which the author did not write.
+    const validateRun = (document: unknown) => validateDocument(document, () => []);
+    const result = withExperiments(scenario, value as object, parsed.output, validateRun);
     return 'findings' in result
       ? result
       : withTask(result.scenario, value as object, parsed.output);
@@ -126,6 +121,11 @@ function validateDocument(value: unknown, findWarnings = findScenarioWarnings): 
   if (scenario.tries !== undefined)
     return {
       findings: [createFinding(['tries'], 'a lab cannot have tries', 'remove tries or lab')],
+    };
+  const experiment = parsed.output.lesson.findIndex((step) => 'experiment' in step);
+  if (experiment >= 0)
+    return {
+      findings: [createFinding(['lesson', experiment], 'a lab has no experiment', 'remove it')],
     };
   if (parsed.output.summary?.dial !== undefined)
     return { findings: [createFinding(['summary', 'dial'], 'a lab has no dial', 'remove it')] };
@@ -137,44 +137,6 @@ function validateDocument(value: unknown, findWarnings = findScenarioWarnings): 
   if ('findings' in task) return task;
   // A lab opens where the work starts.
   return { scenario: { ...scenario, poster: { at: task.lab.start }, lab: task.lab } };
-}
-
-/** Validates the lesson's dial, if it has one, at each value of each control. */
-function withDial(scenario: Scenario, written: object, parsed: RawDocument): ReadResult {
-  if (parsed.summary?.dial === undefined || scenario.summary === null) return { scenario };
-  if (scenario.figure === null || scenario.lesson.length === 0) {
-    const message = 'a dial needs a lesson with a figure';
-    return { findings: [createFinding(['summary', 'dial'], message, 'add "figure" and a step')] };
-  }
-  const { question, controls, outcomes, show } = parsed.summary.dial;
-  const dial: LessonDial = {
-    question,
-    controls,
-    outcomes,
-    ...(show && { show }),
-    document: buildDialDocument({ ...written }, scenario.lesson.at(-1)?.scene?.show ?? []),
-  };
-  const findings = checkDialControls(dial);
-  if (outcomes.at(-1)?.if !== undefined) {
-    const path = ['summary', 'dial', 'outcomes', outcomes.length - 1, 'if'];
-    findings.push(createFinding(path, 'the last outcome must always hold', 'remove this "if"'));
-  }
-  if (findings.length > 0) return { findings };
-  for (const setting of listDialSweeps(dial, getStartSetting(dial)).flat()) {
-    // Warnings would be about the generated step, which the author did not write.
-    const result = validateDocument(fillDialDocument(dial, setting), () => []);
-    if ('scenario' in result) continue;
-    const chosen = controls.map(({ name, values }, i) => `${name}: ${values[setting[i] ?? 0]}`);
-    return {
-      findings: result.findings.map((item) => ({
-        ...item,
-        path: toWrittenDialPath(item.path),
-        message:
-          item.path[0] === 'lesson' ? item.message : `${item.message} (with ${chosen.join(', ')})`,
-      })),
-    };
-  }
-  return { scenario: { ...scenario, summary: { ...scenario.summary, dial } } };
 }
 
 /** Validates the lesson's task, if it has one, and replaces it with its lab's document. */

@@ -3,7 +3,7 @@
 import * as v from 'valibot';
 import { engineFields } from '../actions/commandEngine';
 import { ACTIONS } from '../actions/registry';
-import { getOldActionName, toCurrentEventType } from '../protocols/aliases';
+import { getOldActionName } from '../protocols/aliases';
 import { getLaneIds } from '../sim/cluster/assembly/entityNames';
 import { clusterSchema, kubernetesFields } from '../sim/cluster/settings/schema';
 import { etcdVersionSchema } from '../sim/control-plane/etcd/schema';
@@ -15,60 +15,27 @@ import {
   optionalName,
   positiveDuration,
   serializeDuration,
-  signedDuration,
 } from '../sim/kube/config/valueSchemas';
 import { CHART_NAMES, MAX_CHARTS } from '../sim/kube/contract/chartNames';
-import {
-  comparisons,
-  expectationFields,
-  hasComparison,
-  MISSING_COMPARISON_FIX,
-  path,
-} from './comparisonSchema';
-import { condition, event } from './conditionSchema';
-import { FIGURES } from './figures';
+import { expectationFields, hasComparison, MISSING_COMPARISON_FIX, path } from './comparisonSchema';
+import { condition } from './conditionSchema';
+import { dialSchema, experimentSchema } from './experiments/schema';
 import { labSchema, taskSchema } from './labs/schema';
 import { PANELS } from './panels';
 import { createRealItemSchema } from './realItemSchema';
+import {
+  branch,
+  fact,
+  figureName,
+  flight,
+  moment,
+  momentRef,
+  test,
+  thing,
+  waypoints,
+  when,
+} from './sceneSchema';
 import { triesSchema } from './tries';
-
-const moment = v.strictObject({ when: condition, plus: v.optional(signedDuration, '0s') });
-
-/** A time such as `2s`, a moment's name, or `{moment: cut, plus: 200ms}`. */
-const momentRef = v.pipe(
-  v.union(
-    [
-      duration,
-      v.pipe(
-        name,
-        v.transform((moment) => ({ moment, plus: 0 })),
-      ),
-      v.strictObject({ moment: name, plus: v.optional(signedDuration, '0s') }),
-    ],
-    'write a time such as 2s, or {moment: NAME, plus: 200ms}',
-  ),
-  v.transform((value) => (typeof value === 'number' ? { at: value } : value)),
-);
-
-const branch = v.optional(v.pipe(v.string(), v.regex(/^[A-D]$/, 'write a branch: A, B, C or D')));
-const fact = v.union(
-  [
-    v.strictObject({ branch, between: v.tuple([name, name]) }),
-    v.strictObject({ branch, count: event, between: v.tuple([name, name]) }),
-    v.strictObject({ branch, memberOf: name }),
-    v.strictObject({ branch, senderOf: name }),
-    v.strictObject({ branch, field: path, of: name }),
-    v.strictObject({ branch, most: path, between: v.tuple([name, name]) }),
-    v.strictObject({ branch, least: path, between: v.tuple([name, name]) }),
-    v.strictObject({
-      branch,
-      path,
-      at: momentRef,
-      since: v.optional(momentRef),
-    }),
-  ],
-  'write {between: [moment, moment]}, {count: event, between: …}, {most: path, between: …}, {least: path, between: …}, {memberOf: moment}, {senderOf: moment}, {field: …, of: moment} or {path: …, at: …}',
-);
 
 const variant = v.strictObject({
   if: v.optional(v.nullable(v.strictObject({ fact: name, above: v.number() })), null),
@@ -81,33 +48,6 @@ const say = v.pipe(
     'write a string, {en: …, ko: …}, or a list of variants {if, text}',
   ),
   v.transform((value) => (Array.isArray(value) ? value : [{ if: null, text: value }])),
-);
-
-const when = v.union([v.literal('end'), momentRef]);
-
-const plainTest = v.union(
-  [
-    v.strictObject({ moment: name }),
-    v.strictObject({ before: v.tuple([name, name]) }),
-    v.strictObject({
-      fact: name,
-      above: v.optional(v.number()),
-      below: v.optional(v.number()),
-      equals: v.optional(v.union([v.string(), v.number()])),
-    }),
-    v.strictObject({
-      at: v.optional(v.union([v.literal('reveal'), when]), 'reveal'),
-      branch,
-      path,
-      ...comparisons,
-    }),
-  ],
-  'write {moment: …}, {before: [moment, moment]}, {fact: …, above: …} or {path: …, at: …, equals: …}',
-);
-
-const test = v.union(
-  [plainTest, v.strictObject({ all: v.pipe(v.array(plainTest), v.minLength(1), v.maxLength(6)) })],
-  'write one test, or {all: [test, test]}',
 );
 
 const questionFields = {
@@ -173,7 +113,6 @@ const question = v.variant(
   'write kind: choice, entity, order or number',
 );
 
-const figureNames = FIGURES.map(({ name }) => name);
 const panelNames = PANELS.map(({ name }) => name);
 const panels = v.pipe(
   v.array(v.picklist(panelNames, `write ${panelNames.join(' or ')}`)),
@@ -209,14 +148,6 @@ const clause = v.union(
   'write a string, {en: …, ko: …, when: …} or {say: [variant, variant], when: …}',
 );
 
-const flight = v.strictObject({
-  type: v.pipe(v.string(), v.transform(toCurrentEventType)),
-  from: v.optional(v.nullable(v.string()), null),
-  to: v.optional(v.nullable(v.string()), null),
-  label: v.optional(v.nullable(v.string()), null),
-  first: v.optional(v.nullable(integer(1, 100)), null),
-});
-
 const COMPONENTS = [
   'apiserver',
   'etcd',
@@ -227,23 +158,15 @@ const COMPONENTS = [
   'cluster',
 ] as const;
 
-const THING_FIX = 'write the id of something in the figure, such as etcd/e1';
-
 const gesture = v.strictObject({
   do: v.string(),
-  things: v.optional(
-    v.pipe(
-      v.array(v.pipe(v.string(THING_FIX), v.regex(/^[\w./-]+$/, THING_FIX))),
-      v.maxLength(3, 'use at most three things'),
-    ),
-    [],
-  ),
+  things: v.optional(v.pipe(v.array(thing), v.maxLength(3, 'use at most three things')), []),
   button: v.exactOptional(bilingual),
   say: bilingual,
 });
 
 /** A step of the lesson; its narration is bound to facts of the run. */
-const lessonStep = v.pipe(
+const narratedStep = v.pipe(
   v.strictObject({
     id: v.exactOptional(name),
     stop: momentRef,
@@ -252,7 +175,7 @@ const lessonStep = v.pipe(
     show: v.optional(v.nullable(v.array(v.string())), null),
     fly: v.optional(v.array(flight), []),
     from: v.optional(v.nullable(momentRef), null),
-    through: v.optional(v.pipe(v.array(momentRef), v.maxLength(6)), []),
+    through: v.optional(waypoints, []),
     wait: v.optional(v.nullable(duration), null),
     lasts: v.optional(v.nullable(duration), null),
     answers: v.optional(v.boolean(), false),
@@ -272,6 +195,18 @@ const lessonStep = v.pipe(
     ({ say, clauses }) => (say !== null) !== clauses.length > 0,
     'write either say or clauses',
   ),
+);
+
+const experimentStep = v.strictObject({
+  id: narratedStep.entries.id,
+  experiment: experimentSchema,
+  notes: narratedStep.entries.notes,
+  component: narratedStep.entries.component,
+});
+
+const lessonStep = v.union(
+  [narratedStep, experimentStep],
+  'write a step: {stop: …, say: …} or {experiment: …}',
 );
 
 /** The `do` and the fields of each action. A renamed action appears under both of its names. */
@@ -362,48 +297,6 @@ const reference = v.strictObject({
   ),
 });
 
-const dialValue = v.union([v.string(), v.number()], 'write a number, or a string such as 500ms');
-/** These parts of a dial may hold placeholders, so they are validated once those are filled in. */
-const templates = v.optional(v.array(v.unknown()));
-
-const dial = v.strictObject({
-  question: bilingual,
-  controls: v.pipe(
-    v.array(
-      v.strictObject({
-        name,
-        label: bilingual,
-        values: v.pipe(
-          v.array(dialValue),
-          v.minLength(2, 'add at least two values'),
-          v.maxLength(12, 'use at most 12 values'),
-        ),
-        start: dialValue,
-        atMost: v.optional(name),
-      }),
-    ),
-    v.minLength(1, 'add a control'),
-    v.maxLength(3, 'use at most three controls'),
-  ),
-  cluster: v.optional(v.record(v.string(), v.unknown())),
-  objects: templates,
-  timeline: templates,
-  moments: v.optional(v.record(name, moment)),
-  until: positiveDuration,
-  stop: v.optional(momentRef),
-  show: v.optional(v.array(v.string())),
-  fly: v.optional(v.array(flight)),
-  facts: v.optional(v.record(name, fact)),
-  outcomes: optionList(
-    v.strictObject({
-      if: v.optional(test),
-      text: bilingual,
-      upTo: v.optional(bilingual),
-      from: v.optional(bilingual),
-    }),
-  ),
-});
-
 const lessonSummary = v.strictObject({
   takeaway: bilingual,
   terms: v.optional(v.pipe(v.array(bilingual), v.maxLength(8, 'use at most eight terms'))),
@@ -411,7 +304,7 @@ const lessonSummary = v.strictObject({
   misconception: v.optional(v.strictObject({ claim: bilingual, correction: bilingual })),
   note: v.optional(noteCode, ''),
   card: v.optional(bilingual),
-  dial: v.optional(dial),
+  dial: v.optional(dialSchema),
   task: v.optional(taskSchema),
   challenge: v.optional(bilingual),
   because: v.optional(v.nullable(bilingual), null),
@@ -526,10 +419,7 @@ export const documentSchema = v.strictObject({
   poster: v.optional(momentRef, '0s'),
   expect: v.optional(v.pipe(v.array(expectation), v.maxLength(200)), []),
   lesson: v.optional(v.pipe(v.array(lessonStep), v.maxLength(20, 'use at most 20 steps')), []),
-  figure: v.optional(
-    v.nullable(v.picklist(figureNames, `write ${figureNames.join(' or ')}`)),
-    null,
-  ),
+  figure: v.optional(v.nullable(figureName), null),
   summary: v.optional(v.nullable(lessonSummary), null),
   tries: v.optional(triesSchema),
   /** A checked task. The consistency cluster is `cluster.lab`. */

@@ -8,8 +8,8 @@ import type { Micros } from '../sim/base/kernel/types';
 import type { ClusterSpec } from '../sim/kube/config/spec';
 import type { ChartName } from '../sim/kube/contract/chartNames';
 import type { Condition, EventPattern } from '../sim/kube/contract/contract';
-import type { LessonDial } from './dials';
 import type { FigureName } from './figures';
+import type { Finding } from './findings';
 import type { Lab, PathCheck } from './labs/types';
 import type { PanelName } from './panels';
 import type { FAULT_KINDS, OPTIONAL_RAFT_RULES } from './schema';
@@ -78,6 +78,11 @@ export interface Scenario {
   readonly isEarlierRevision?: true;
 }
 
+/** A scenario, or all its problems. */
+export type ReadResult =
+  | { readonly scenario: Scenario }
+  | { readonly findings: readonly Finding[] };
+
 /** One thing to try on a scenario's picture. */
 export interface Try {
   readonly text: LocalizedText;
@@ -132,6 +137,8 @@ export interface LessonStep {
   /** The panels of this step; null uses the scenario's. */
   readonly panels: readonly PanelName[] | null;
   readonly ask: LessonQuestion | null;
+  /** With an experiment, the step says its question, and the lesson's own run stays where it was. */
+  readonly experiment?: Experiment;
   /** What the student does to get here from the step before. */
   readonly gesture?: StepGesture;
   /** The step's animated scene; null if it is only narrated beside the panels. */
@@ -141,6 +148,64 @@ export interface LessonStep {
   /** The component that the locator marks, from this step on. The default follows the topic. */
   readonly component?: LessonComponent;
 }
+
+/** A small scenario of its own, which the student varies with controls. A dial has no goals. */
+export interface Experiment {
+  readonly question: LocalizedText;
+  readonly goals: readonly { readonly text: LocalizedText; readonly if: RunTest }[];
+  readonly controls: readonly ExperimentControl[];
+  /** The first one whose test holds describes the run. */
+  readonly outcomes: readonly ExperimentOutcome[];
+  /** Always present if there are goals. */
+  readonly showMe?: { readonly tempting: ExperimentSetting; readonly right: ExperimentSetting };
+  readonly rule?: LocalizedText;
+  /** The parts of the filled document to show. */
+  readonly yaml: readonly {
+    readonly title: LocalizedText;
+    readonly path: string;
+    readonly fields?: readonly string[] | undefined;
+  }[];
+  readonly figure: FigureName;
+  readonly show: readonly string[];
+  /** A result is one picture, and plays nothing. */
+  readonly isStill: boolean;
+  /** The scenario document, with placeholders. */
+  readonly document: Readonly<Record<string, unknown>>;
+}
+
+export interface ExperimentControl {
+  /** The document refers to the control's value as `${name}`. */
+  readonly name: string;
+  readonly label: LocalizedText;
+  /** The thing in the figure that the control changes. */
+  readonly on?: string | undefined;
+  readonly values: readonly {
+    readonly name: string;
+    readonly label: LocalizedText;
+    /** Any YAML. Null drops the field or item that holds the placeholder. */
+    readonly value: unknown;
+  }[];
+  /** The name of the first value to show. */
+  readonly start: string;
+  /** The name of an earlier control that limits this one, as replicas limit a read quorum. */
+  readonly atMost?: string | undefined;
+  /** The belief that the control refutes by never changing the outcome. */
+  readonly misconception?: LocalizedText | undefined;
+}
+
+export interface ExperimentOutcome {
+  readonly if?: RunTest | undefined;
+  readonly text: LocalizedText;
+  /** A few words for the list of tries. */
+  readonly short?: LocalizedText | undefined;
+  /** A label to show on a control, at the last value that has this outcome. */
+  readonly upTo?: LocalizedText | undefined;
+  /** A label to show at the first value that has this outcome. */
+  readonly from?: LocalizedText | undefined;
+}
+
+/** For each control, the index of its value. */
+export type ExperimentSetting = readonly number[];
 
 /** Stands for a scripted action of its step. */
 export interface StepGesture {
@@ -257,7 +322,7 @@ export interface LessonSummary {
   readonly note: string;
   /** A further remark, shown as "Good to know". */
   readonly card?: LocalizedText;
-  readonly dial?: LessonDial;
+  readonly dial?: Experiment;
   /** The task under "Try it yourself". `document` is the lab that checks it. */
   readonly task?: { readonly text: LocalizedText; readonly document: object };
   /** The question that `actions` answer, in a lesson without a `task`. It may refer to facts. */

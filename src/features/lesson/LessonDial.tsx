@@ -9,14 +9,14 @@ import { Dial } from '../../components/Dial';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { type Facts, renderNarration } from '../../player/narration';
 import { ScenePlayback } from '../../player/sceneTiming';
-import type { DialResult } from '../../player/types';
+import type { ExperimentResult } from '../../player/types';
 import {
-  type LessonDial as DialSpec,
-  findDialMarks,
+  changeControl,
+  findOutcomeMarks,
   getStartSetting,
-  listDialSweeps,
-  turnDial,
-} from '../../scenario/dials';
+  listSweeps,
+} from '../../scenario/experiments/settings';
+import type { Experiment as DialSpec } from '../../scenario/types';
 import { ActivityFrame } from '../activity/ActivityFrame';
 import { browserClock } from '../playback/drawingLoop';
 import { AttemptFigure } from './AttemptFigure';
@@ -47,7 +47,7 @@ export default function LessonDial({ dial, hasNextLesson }: Props) {
   const result = getResult(setting);
   const playback = useResultPlayback(result);
   // For each slider, the settings that can be reached by moving only that slider.
-  const sweeps = listDialSweeps(dial, setting);
+  const sweeps = listSweeps(dial, setting);
   const text = useRef<HTMLDivElement>(null);
   const shrinksLongText = false;
   useCaptionHeight(text, useDialCaptions(dial, result), shrinksLongText);
@@ -123,14 +123,14 @@ export default function LessonDial({ dial, hasNextLesson }: Props) {
                   key={name}
                   name={name}
                   label={label[lang]}
-                  stops={values.map((value, index) => ({ value: index, text: String(value) }))}
+                  stops={values.map((value, index) => ({ value: index, text: value.label[lang] }))}
                   value={setting[control] ?? 0}
-                  marks={findDialMarks(dial.outcomes, outcomes).map(({ index, text }) => ({
+                  marks={findOutcomeMarks(dial.outcomes, outcomes).map(({ index, text }) => ({
                     value: index,
                     text: text[lang],
                   }))}
                   isPending={result === undefined}
-                  onChange={(index) => setSetting(turnDial(dial, setting, control, index))}
+                  onChange={(index) => setSetting(changeControl(dial, setting, control, index))}
                 />
               );
             })}
@@ -149,7 +149,7 @@ export default function LessonDial({ dial, hasNextLesson }: Props) {
  * Returns one caption (the question and an answer) per possible outcome, so that the height of the
  * tallest can be reserved. The values (`facts`) of the first result fill the placeholders in all.
  */
-function useDialCaptions(dial: DialSpec, result: DialResult | undefined): readonly Caption[] {
+function useDialCaptions(dial: DialSpec, result: ExperimentResult | undefined): readonly Caption[] {
   const lang = useOrreryState(({ view }) => view.lang);
   const [facts, setFacts] = useState<Facts>();
   if (facts === undefined && result !== undefined && 'facts' in result) setFacts(result.facts);
@@ -162,7 +162,10 @@ function useDialCaptions(dial: DialSpec, result: DialResult | undefined): readon
   }, [dial, facts, lang]);
 }
 
-function DialAnswer({ dial, result }: Pick<Props, 'dial'> & { result: DialResult | undefined }) {
+function DialAnswer({
+  dial,
+  result,
+}: Pick<Props, 'dial'> & { result: ExperimentResult | undefined }) {
   const lang = useOrreryState(({ view }) => view.lang);
   if (result === undefined) return lessonTexts[lang].computing;
   if ('problem' in result) return `${summaryTexts[lang].dialFailed} ${result.problem}`;
@@ -174,7 +177,7 @@ function DialAnswer({ dial, result }: Pick<Props, 'dial'> & { result: DialResult
  * Returns a lesson playback that shows the latest result, and plays its messages. It is replaced
  * in the same render as `result`, so that the figure never lags behind the answer's text.
  */
-function useResultPlayback(result: DialResult | undefined) {
+function useResultPlayback(result: ExperimentResult | undefined) {
   const { store } = useOrrery();
   const current = result && 'scene' in result ? result.scene : null;
   const [scene, setScene] = useState(current);

@@ -3,10 +3,11 @@
 import { sum } from 'd3-array';
 import { useEffect, useRef, useState } from 'react';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
-import type { DialResult } from '../../player/types';
-import { type DialSetting, type LessonDial, listDialSweeps } from '../../scenario/dials';
+import type { ExperimentResult } from '../../player/types';
+import { listSweeps } from '../../scenario/experiments/settings';
+import type { Experiment, ExperimentSetting } from '../../scenario/types';
 
-const NO_RESULTS: ReadonlyMap<string, DialResult> = new Map();
+const NO_RESULTS: ReadonlyMap<string, ExperimentResult> = new Map();
 
 /**
  * Returns a function that looks up the simulated result of a setting (one value per slider), or
@@ -18,9 +19,9 @@ const NO_RESULTS: ReadonlyMap<string, DialResult> = new Map();
  * time, so a fast drag does not build up a queue.
  */
 export function useDialResults(
-  dial: LessonDial,
-  setting: DialSetting,
-): (setting: DialSetting) => DialResult | undefined {
+  dial: Experiment,
+  setting: ExperimentSetting,
+): (setting: ExperimentSetting) => ExperimentResult | undefined {
   const { session } = useOrrery();
   const runId = useOrreryState((state) => state.runId);
   const [known, setKnown] = useState({ runId, results: NO_RESULTS });
@@ -28,16 +29,16 @@ export function useDialResults(
   const isRunning = useRef(false);
   // biome-ignore lint/correctness/useExhaustiveDependencies: a result of an earlier run changes `known`, and frees the worker.
   useEffect(() => {
-    const getDistance = (other: DialSetting) =>
+    const getDistance = (other: ExperimentSetting) =>
       sum(other, (index, control) => Math.abs(index - (setting[control] ?? 0)));
-    const next = listDialSweeps(dial, setting)
+    const next = listSweeps(dial, setting)
       .flat()
       .sort((a, b) => getDistance(a) - getDistance(b))
       .find((other) => !results.has(other.join()));
     if (next === undefined || isRunning.current) return;
     isRunning.current = true;
     void session
-      .query('dial', { setting: next })
+      .query('experiment', { setting: next })
       .catch((error: unknown) => ({ problem: error instanceof Error ? error.message : '' }))
       .then((result) => {
         isRunning.current = false;

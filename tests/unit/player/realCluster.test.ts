@@ -2,7 +2,8 @@ import { describe, expect, test } from 'vitest';
 import { computeFingerprint } from '../../../src/player/fingerprint';
 import { createHistory } from '../../../src/player/history';
 import { computeLessonMaterial, findMaterialProblems } from '../../../src/player/lessonMaterial';
-import { keepLines, pickFields } from '../../../src/player/realExcerpts';
+import { keepLines } from '../../../src/player/realExcerpts';
+import { pickFields } from '../../../src/scenario/pickFields';
 import { formatPath } from '../../../src/scenario/read';
 import { parseScenario } from '../../../src/scenario/yaml';
 

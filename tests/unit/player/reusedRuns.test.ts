@@ -1,7 +1,7 @@
 /** Dials and levels reuse earlier runs, which must never change a result. */
 
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import { runDial } from '../../../src/player/dialRun';
+import { runExperiment } from '../../../src/player/experimentRun';
 import { History } from '../../../src/player/history';
 import { queryLevel } from '../../../src/player/levelPlay';
 import { createLabChecker } from '../../../src/scenario/labs/checker';
@@ -46,18 +46,18 @@ summary:
   test.each([
     ['the write', [0, 1, 0], [5 * SECOND]],
     ['the network and the write', [1, 1, 0], [4 * SECOND]],
-    ['nothing', [0, 0, 0], [6 * SECOND]],
-    ['the time of an action', [0, 0, 1], []],
+    ['nothing', [0, 0, 0], []],
+    ['the time of an action', [0, 0, 1], [5 * SECOND]],
   ])('that changes %s shares the past up to the first difference', async (_, setting, times) => {
     const parsed = parseScenario(LESSON);
     if ('problems' in parsed) expect.fail(JSON.stringify(parsed.problems));
     const lesson = { scenario: parsed.scenario, seed: 1, actions: [] };
-    await runDial(lesson, [0, 0, 0]);
+    await runExperiment(lesson, { setting: [0, 0, 0] });
     const fork = vi.spyOn(History.prototype, 'fork');
-    const result = await runDial(lesson, setting);
+    const result = await runExperiment(lesson, { setting });
     expect(fork.mock.calls.map(([, at]) => at)).toEqual(times);
     expect(result).toHaveProperty('outcome');
-    expect(result).toEqual(await runDial({ ...lesson }, setting));
+    expect(result).toEqual(await runExperiment({ ...lesson }, { setting }));
   });
 });
 

@@ -1,15 +1,15 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { getChapterLessons, LESSON_PATH } from '../../../src/features/catalog/lessonPath';
-import { runDial } from '../../../src/player/dialRun';
+import { runExperiment } from '../../../src/player/experimentRun';
 import { renderNarration } from '../../../src/player/narration';
 import { ScenePlayback } from '../../../src/player/sceneTiming';
 import {
-  findDialMarks,
+  changeControl,
+  findOutcomeMarks,
   getStartSetting,
-  listDialSweeps,
-  turnDial,
-} from '../../../src/scenario/dials';
+  listSweeps,
+} from '../../../src/scenario/experiments/settings';
 import { parseScenario } from '../../../src/scenario/yaml';
 import { findAvoidedWords, findParticleErrors } from './lessonRules';
 
@@ -28,13 +28,15 @@ function load(text: string) {
 describe('a dial', () => {
   test('stops a control at its limit, and lowers it with the limit', () => {
     const { dial } = load(EXAMPLE);
-    expect(turnDial(dial, [0, 0], 1, 2)).toEqual([0, 1]);
-    expect(turnDial(dial, [1, 2], 0, 0)).toEqual([0, 1]);
-    expect(listDialSweeps(dial, [0, 0])[1]).toHaveLength(2);
+    expect(changeControl(dial, [0, 0], 1, 2)).toEqual([0, 1]);
+    expect(changeControl(dial, [1, 2], 0, 0)).toEqual([0, 1]);
+    expect(listSweeps(dial, [0, 0])[1]).toHaveLength(2);
   });
 
   test('with `fly` ends on the votes that come too late for their term', async () => {
-    const result = await runDial(load(readLesson('first-election')).input, [4, 0]);
+    const result = await runExperiment(load(readLesson('first-election')).input, {
+      setting: [4, 0],
+    });
     if ('problem' in result) throw new Error(result.problem);
     const { objects } = new ScenePlayback(result.scene, 0).getFrame(Number.POSITIVE_INFINITY);
     expect(objects.get('etcd/e2')).toMatchObject({ role: 'candidate', term: 2 });
@@ -46,7 +48,7 @@ describe('a dial', () => {
   test('marks a flip only between two known outcomes', () => {
     const { outcomes } = load(EXAMPLE).dial;
     const mark = (...byValue: (number | undefined)[]) =>
-      findDialMarks(outcomes, byValue).map(({ index, text }) => `${index} ${text.en}`);
+      findOutcomeMarks(outcomes, byValue).map(({ index, text }) => `${index} ${text.en}`);
     expect(mark(0, 0, 1)).toEqual(['1 in time up to here']);
     expect(mark(1, 0, 0)).toEqual(['1 in time from here']);
     expect(mark(0, undefined, 1)).toEqual([]);
@@ -54,10 +56,10 @@ describe('a dial', () => {
 
   test('gives the same result from a shared past as from the start', async () => {
     const { input } = load(EXAMPLE);
-    expect(await runDial(input, [1, 0])).toMatchObject({ outcome: 0 });
-    const forked = await runDial(input, [1, 2]);
+    expect(await runExperiment(input, { setting: [1, 0] })).toMatchObject({ outcome: 0 });
+    const forked = await runExperiment(input, { setting: [1, 2] });
     expect(forked).toMatchObject({ outcome: 1 });
-    expect(forked).toEqual(await runDial({ ...input }, [1, 2]));
+    expect(forked).toEqual(await runExperiment({ ...input }, { setting: [1, 2] }));
   });
 
   test.each([
@@ -110,10 +112,10 @@ describe('the shipped dials', () => {
     test(`${id} flips where its rule says`, async () => {
       const { dial, input } = load(readLesson(id));
       const marks: string[] = [];
-      for (const [i, sweep] of listDialSweeps(dial, getStartSetting(dial)).entries()) {
+      for (const [i, sweep] of listSweeps(dial, getStartSetting(dial)).entries()) {
         const outcomes: number[] = [];
         for (const setting of sweep) {
-          const result = await runDial(input, setting);
+          const result = await runExperiment(input, { setting });
           if ('problem' in result) throw new Error(result.problem);
           const { en = '', ko = '' } = dial.outcomes[result.outcome]?.text ?? {};
           const segments = renderNarration(`${en} ${ko}`, result.facts, 'en');
@@ -122,8 +124,8 @@ describe('the shipped dials', () => {
           outcomes.push(result.outcome);
         }
         const { name, values = [] } = dial.controls[i] ?? {};
-        for (const { index } of findDialMarks(dial.outcomes, outcomes))
-          marks.push(`${name} ${values[index]}`);
+        for (const { index } of findOutcomeMarks(dial.outcomes, outcomes))
+          marks.push(`${name} ${values[index]?.name}`);
       }
       expect(marks).toEqual(MARKS[id]);
     });

@@ -2,32 +2,35 @@
 
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
+import { checkControls } from '../../../src/scenario/experiments/checkControls';
 import {
-  buildDialDocument,
-  checkDialControls,
-  type DialControl,
-  fillDialDocument,
-  getStartSetting,
-  type LessonDial,
-} from '../../../src/scenario/dials';
+  buildExperimentDocument,
+  normalizeControl,
+} from '../../../src/scenario/experiments/readExperiment';
+import type { RawExperiment } from '../../../src/scenario/experiments/schema';
+import { getStartSetting } from '../../../src/scenario/experiments/settings';
+import { fillDocument } from '../../../src/scenario/experiments/template';
 import { takeoverSchema } from '../../../src/scenario/levels/schema';
 import { computeRevision, toStoredRevision } from '../../../src/scenario/revisions';
+import type { Experiment } from '../../../src/scenario/types';
 import { partial } from '../../support/partial';
+
+type DialControl = RawExperiment['controls'][number];
 
 describe('a dial', () => {
   const [N, R] = ['n', 'r'].map((name) => `\${${name}}`);
   const createDial = (second: Partial<DialControl>) =>
-    partial<LessonDial>({
+    partial<Experiment>({
       controls: [
         { name: 'n', values: [2, 3], start: 3 },
         { name: 'r', values: [1, 2, 3], start: 1, atMost: 'n', ...second },
-      ],
+      ].map((control) => normalizeControl({ label: { en: '', ko: '' }, ...control })),
       document: { nodes: N, list: [{ text: `${R} of ${N}, ${R}` }], other: 5 },
     });
 
   test('fills in its values, and keeps the type of one that stands alone', () => {
     const dial = createDial({});
-    expect(fillDialDocument(dial, getStartSetting(dial))).toEqual({
+    expect(fillDocument(dial, getStartSetting(dial))).toEqual({
       nodes: 3,
       list: [{ text: '1 of 3, 1' }],
       other: 5,
@@ -43,15 +46,13 @@ describe('a dial', () => {
     [{ values: ['a'], start: 'a' }, ['only numbers can be compared']],
     [{ atMost: 'r' }, ['there is no earlier control r']],
   ])('whose second control has %j has the mistakes %j', (control, messages) => {
-    expect(checkDialControls(createDial(control)).map(({ message }) => message)).toEqual(messages);
+    expect(checkControls(createDial(control)).map(({ message }) => message)).toEqual(messages);
   });
 
   test("runs on its lesson's cluster and release, but with its own timeline", () => {
     const lesson = { kubeVersion: '1.33', cluster: { a: 1, b: 1 }, objects: [1], timeline: [1] };
     const build = (dial: object) =>
-      buildDialDocument({ ...lesson, summary: { dial: { until: 9, outcomes: [], ...dial } } }, [
-        'last',
-      ]);
+      buildExperimentDocument(lesson, { until: 9, ...dial }, ['last']);
     expect(build({ cluster: { b: 2 } })).toMatchObject({
       kubeVersion: '1.33',
       cluster: { a: 1, b: 2 },

@@ -8,7 +8,7 @@ import {
 } from '../../../../src/features/lesson/lessonContext';
 import type { Orrery } from '../../../../src/hooks/useOrrery';
 import type { LessonScene } from '../../../../src/player/types';
-import type { LessonDial as DialSpec } from '../../../../src/scenario/dials';
+import type { Experiment as DialSpec } from '../../../../src/scenario/types';
 import { createOrreryStore } from '../../../../src/store/store';
 import type { View } from '../../../../src/store/view';
 import { press, pressKey } from '../../../support/controls';
@@ -17,7 +17,14 @@ import { createManualSession, renderAlone } from '../../../support/renderAlone';
 
 const DIAL = partial<DialSpec>({
   question: { en: 'Does the write commit?' },
-  controls: [{ name: 'up', label: { en: 'Members up' }, values: [1, 2, 3], start: 2 }],
+  controls: [
+    {
+      name: 'up',
+      label: { en: 'Members up' },
+      values: ['1', '2', '3'].map((name) => ({ name, label: { en: name } })),
+      start: '2',
+    },
+  ],
   outcomes: [
     { text: { en: 'It waits.' } },
     { text: { en: 'It commits.' }, from: { en: 'quorum' } },

@@ -1,0 +1,134 @@
+/** Plays one setting of a lesson's experiment or dial, and judges the run. */
+
+import { isValidSetting } from '../scenario/experiments/settings';
+import { fillTemplate } from '../scenario/experiments/template';
+import type { Experiment, LessonStep, RunInput, RunTest, SceneSpec } from '../scenario/types';
+import { assert } from '../sim/base/kernel/assert';
+import type { KubectlState } from '../sim/clients/kubectl/types';
+import { loadQueryHandlersForCluster } from '../sim/cluster/assembly/registry';
+import type { QueryHandlers } from '../sim/kube/contract/contract';
+import { computeExperimentHistory } from './experimentHistory';
+import { listShownYaml } from './experimentYaml';
+import { History } from './history';
+import { evaluateRunTest, resolveFacts, resolveMoment } from './lessonResolver';
+import { buildScene, buildScenePoints, type Instant, loadFigureHandlers } from './scene';
+import type {
+  ExperimentProblem,
+  ExperimentRequest,
+  ExperimentResult,
+  ExperimentSetup,
+  LessonScene,
+} from './types';
+
+export { getExperimentProgress } from './experimentHistory';
+
+const NO_START: ExperimentProblem = { problem: '"from" does not happen before "stop"' };
+const getNoBranch = () => null;
+
+/**
+ * `lesson` is the input of the lesson's own run, and provides the seed. A later request for another
+ * setting of the same input cancels this one.
+ */
+export async function runExperiment(
+  lesson: RunInput,
+  request: ExperimentRequest,
+): Promise<ExperimentResult> {
+  const { setting } = request;
+  const experiment = getExperiment(lesson, request);
+  const run = await computeExperimentHistory(lesson, experiment, setting);
+  if (!(run instanceof History)) return run;
+  const facts = resolveFacts(run, getNoBranch, getStep(run).facts);
+  const end = { at: run.endAt, eventCount: run.length };
+  const stop = resolveMoment(run, getStep(run).stop) ?? end;
+  // A dial is judged at its end, wherever its picture stops.
+  const reveal = request.lessonStep === undefined ? end : stop;
+  const holds = (test: RunTest) => {
+    // The cast is safe: only paths and compared values can hold placeholders.
+    const filled = fillTemplate(test, experiment.controls, setting) as RunTest;
+    return evaluateRunTest(run, getNoBranch, filled, { facts, reveal });
+  };
+  const outcome = experiment.outcomes.findIndex(({ if: test }) => !test || holds(test));
+  if (outcome < 0) return { problem: 'no outcome holds' };
+  const scene = await (experiment.isStill ? buildStill(run, stop) : buildFilm(run, stop));
+  if (scene === null) return NO_START;
+  return {
+    goals: experiment.goals.map((goal) => holds(goal.if)),
+    outcome,
+    facts,
+    scene,
+    yaml: listShownYaml(experiment, setting),
+    rejections: await listRejections(run),
+  };
+}
+
+/** Computes a setting only as far as its first picture. `runExperiment` continues from there. */
+export async function setUpExperiment(
+  lesson: RunInput,
+  request: ExperimentRequest,
+): Promise<ExperimentSetup> {
+  const experiment = getExperiment(lesson, request);
+  const hasStart = (run: History) => findStart(run) !== null;
+  const run = await computeExperimentHistory(lesson, experiment, request.setting, hasStart);
+  if (!(run instanceof History)) return run;
+  const start = findStart(run);
+  if (start === null) return NO_START;
+  return { scene: await buildStill(run, start), yaml: listShownYaml(experiment, request.setting) };
+}
+
+function getExperiment(
+  { scenario }: RunInput,
+  { lessonStep, setting }: ExperimentRequest,
+): Experiment {
+  const experiment =
+    lessonStep === undefined ? scenario.summary?.dial : scenario.lesson[lessonStep]?.experiment;
+  if (experiment === undefined) throw new Error('the lesson has no such experiment');
+  if (!isValidSetting(experiment, setting)) throw new Error('the experiment has no such setting');
+  return experiment;
+}
+
+function getStep(run: History): LessonStep & { readonly scene: SceneSpec } {
+  const [step] = run.input.scenario.lesson;
+  assert(step?.scene != null, "an experiment's document has one step, with a scene");
+  return { ...step, scene: step.scene };
+}
+
+function findStart(run: History): Instant | null {
+  return resolveMoment(run, getStep(run).scene.from ?? { at: 0 });
+}
+
+async function loadHandlers({ input: { scenario } }: History): Promise<QueryHandlers[]> {
+  const loads = [loadQueryHandlersForCluster(scenario.cluster), loadFigureHandlers(scenario)];
+  return (await Promise.all(loads)).flat();
+}
+
+async function buildStill(run: History, instant: Instant): Promise<LessonScene> {
+  return {
+    points: buildScenePoints(run, [instant], await loadHandlers(run)),
+    messages: [],
+    clausePoints: [],
+    clauseTimes: [],
+    longestIdleMicros: null,
+    minDuration: null,
+  };
+}
+
+async function buildFilm(run: History, end: Instant): Promise<LessonScene | null> {
+  const start = findStart(run);
+  if (start === null || start.at > end.at) return null;
+  const step = getStep(run);
+  const stop = resolveMoment(run, step.stop) === null ? { at: end.at } : step.stop;
+  // The outcome's sentence is the only clause, and becomes true at the end.
+  const scene = { ...step.scene, clauses: [{ say: step.say, when: stop }] };
+  const context = { history: run, getPresetBranch: getNoBranch };
+  return buildScene(context, 0, await loadHandlers(run), [{ ...step, stop, scene }]);
+}
+
+async function listRejections(run: History): Promise<string[]> {
+  // The cast is safe: this entity always has a `KubectlState`.
+  const kubectl = run.lastWorld.entities.get('kubectl/kubectl')?.state as KubectlState | undefined;
+  if (!kubectl?.commands.some(({ errors }) => errors.length > 0)) return [];
+  const { getEntriesUntil } = await import('./transcript');
+  return getEntriesUntil(run, run.length, 'kubectl')
+    .flatMap(({ chunks }) => chunks.filter(({ isError }) => isError))
+    .map(({ text }) => text.trimEnd());
+}

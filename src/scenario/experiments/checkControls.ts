@@ -1,0 +1,126 @@
+/** Checks an experiment's controls and placeholders. The paths are within the experiment. */
+
+import { formatSuggestion } from '../../sim/base/text/suggest';
+import { createFinding, type Finding } from '../findings';
+import type { Experiment, ExperimentControl } from '../types';
+import { listPlaceholders, type Placeholder, selectPart } from './template';
+
+/** Placeholders in values multiply, so a small file could otherwise fill to a huge document. */
+const MAX_PLACEHOLDERS_IN_VALUE = 8;
+
+export function checkControls({ controls, document }: Experiment): Finding[] {
+  const placeholders = [
+    ...listPlaceholders(document),
+    ...controls.flatMap(({ values }, i) =>
+      values.flatMap(({ value }, j) =>
+        listPlaceholders(value, ['controls', i, 'values', j, 'value']),
+      ),
+    ),
+  ];
+  const used = listReachedNames(controls, document);
+  return [
+    ...controls.flatMap((control, i) => checkControl(control, i, controls, used)),
+    ...placeholders.flatMap((placeholder) => checkPlaceholder(placeholder, controls)),
+  ];
+}
+
+/** Returns the names in a template's placeholders, in their controls' values, and so on. */
+function listReachedNames(controls: readonly ExperimentControl[], template: unknown): Set<string> {
+  const names = new Set(listPlaceholders(template).map(({ name }) => name));
+  for (const reached of names)
+    for (const { value } of controls.find(({ name }) => name === reached)?.values ?? [])
+      for (const { name } of listPlaceholders(value)) names.add(name);
+  return names;
+}
+
+function checkControl(
+  { name, values, start, atMost }: ExperimentControl,
+  index: number,
+  controls: readonly ExperimentControl[],
+  used: ReadonlySet<string>,
+): Finding[] {
+  const findings: Finding[] = [];
+  const report = (key: string, message: string, fix: string) =>
+    findings.push(createFinding(['controls', index, key], message, fix));
+  const earlier = controls.slice(0, index);
+  const names = values.map((value) => value.name);
+  const fragments = values.map(({ value }) => value);
+  if (earlier.some((other) => other.name === name))
+    report('name', `two controls are named ${name}`, 'rename one of them');
+  if (!used.has(name))
+    report(
+      'name',
+      'this control changes nothing',
+      `write "\${${name}}" in the cluster, objects or timeline beside the controls`,
+    );
+  if (new Set(names).size < names.length)
+    report('values', 'a value appears twice', 'remove one of them');
+  if (listReachedNames(controls, fragments).has(name))
+    report('values', `a value of ${name} contains itself`, `remove "\${${name}}" from the values`);
+  if (fragments.some((value) => listPlaceholders(value).length > MAX_PLACEHOLDERS_IN_VALUE))
+    report(
+      'values',
+      'a value has too many placeholders',
+      `use at most ${MAX_PLACEHOLDERS_IN_VALUE}`,
+    );
+  if (!names.includes(start))
+    report('start', `${start} is not one of the values`, `write one of ${names.join(', ')}`);
+  if (atMost === undefined) return findings;
+  const limit = earlier.find((other) => other.name === atMost);
+  if (limit === undefined)
+    report('atMost', `there is no earlier control ${atMost}`, 'name a control above this one');
+  else if (!isAscending(values) || !isAscending(limit.values))
+    report('atMost', 'only numbers can be compared', 'give both controls ascending numbers');
+  else if (
+    getStartNumber({ values, start }) > getStartNumber(limit) ||
+    Number(values[0]?.value) > Number(limit.values[0]?.value)
+  )
+    report('atMost', `this control can exceed ${atMost}`, 'lower its start or its first value');
+  return findings;
+}
+
+function getStartNumber({ values, start }: Pick<ExperimentControl, 'values' | 'start'>): number {
+  return Number(values.find(({ name }) => name === start)?.value);
+}
+
+function isAscending(values: ExperimentControl['values']): boolean {
+  return values.every(
+    ({ value }, i) =>
+      typeof value === 'number' && (i === 0 || value > Number(values[i - 1]?.value)),
+  );
+}
+
+function checkPlaceholder(
+  { name, key, path, isWhole }: Placeholder,
+  controls: readonly ExperimentControl[],
+): Finding[] {
+  const control = controls.find((other) => other.name === name);
+  if (control === undefined) {
+    const fix = formatSuggestion(
+      name,
+      controls.map((other) => other.name),
+    );
+    // Inside a longer string, it may be a shell's variable.
+    return isWhole ? [createFinding(path, `there is no control ${name}`, fix)] : [];
+  }
+  const parts = control.values
+    .map(({ value }) => selectPart(value, key))
+    .filter((part) => part !== null);
+  if (key !== undefined && parts.length === 0)
+    return [
+      createFinding(
+        path,
+        `no value of ${name} has the key ${key}`,
+        `add ${key} to a value, or write "\${${name}}"`,
+      ),
+    ];
+  if (!isWhole && parts.some((part) => typeof part === 'object'))
+    return [
+      createFinding(
+        path,
+        `a value of ${name} is a map or a list, which cannot be part of a string`,
+        'write the placeholder alone',
+      ),
+    ];
+  return [];
+}

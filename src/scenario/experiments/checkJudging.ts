@@ -1,0 +1,66 @@
+/** Checks the tests and texts with which an experiment judges its run. */
+
+import { formatSuggestion } from '../../sim/base/text/suggest';
+import { listTestedMoments } from '../checkDocument';
+import { checkTest, checkText } from '../checkLesson';
+import { createFinding, type DocumentPath, type Finding } from '../findings';
+import type { Experiment, RunTest, Scenario } from '../types';
+import { getStartSetting } from './settings';
+import { fillTemplate } from './template';
+
+/** `run` is the scenario of the start setting. The paths are within the experiment. */
+export function checkJudging(experiment: Experiment, run: Scenario, isDial: boolean): Finding[] {
+  const { question, goals, rule, controls } = experiment;
+  const facts = run.lesson[0]?.facts ?? {};
+  // A dial's texts may hold placeholders. The cast is safe: only strings change.
+  const outcomes = isDial
+    ? (fillTemplate(
+        experiment.outcomes,
+        controls,
+        getStartSetting(experiment),
+      ) as Experiment['outcomes'])
+    : experiment.outcomes;
+  return [
+    // These texts are shown without a run, or after any run, so they have no facts.
+    ...(isDial ? [] : checkText(question, null, ['question'], 'the question')),
+    ...(rule ? checkText(rule, null, ['rule'], 'the rule') : []),
+    ...goals.flatMap(({ text, if: test }, i) => [
+      ...checkText(text, null, ['goals', i, 'text'], `goal ${i + 1}`),
+      ...checkRunTest(test, run, ['goals', i, 'if']),
+    ]),
+    ...outcomes.flatMap(({ text, short, if: test }, i) => [
+      ...checkText(text, facts, ['outcomes', i], `outcome ${i + 1}`),
+      ...(short ? checkText(short, facts, ['outcomes', i, 'short'], `outcome ${i + 1}`) : []),
+      ...(test ? checkRunTest(test, run, ['outcomes', i, 'if']) : []),
+      ...(test || i === outcomes.length - 1
+        ? []
+        : [
+            createFinding(
+              ['outcomes', i],
+              'the outcomes after this one can never hold',
+              'give it an "if", or put it last',
+            ),
+          ]),
+    ]),
+  ];
+}
+
+function checkRunTest(test: RunTest, run: Scenario, path: DocumentPath): Finding[] {
+  const known = [...run.timeline.flatMap(({ name }) => name || []), ...Object.keys(run.moments)];
+  const parts = 'all' in test ? test.all : [test];
+  return [
+    ...checkTest(test, run.lesson[0]?.facts ?? {}, path),
+    ...listTestedMoments(test)
+      .filter((name) => !known.includes(name))
+      .map((name) =>
+        createFinding(
+          path,
+          `there is no moment or action named ${name}`,
+          formatSuggestion(name, known) || `add ${name} under moments`,
+        ),
+      ),
+    ...(parts.some((part) => 'branch' in part && part.branch !== 'A')
+      ? [createFinding(path, 'an experiment has no branches', 'remove "branch"')]
+      : []),
+  ];
+}

@@ -1,0 +1,43 @@
+/** Picks the parts of an experiment's filled document that the student sees as YAML. */
+
+import { getByPath } from '../../scenario/outcome';
+import { createFinding, type Finding } from '../findings';
+import { pickFields } from '../pickFields';
+import type { Experiment, ExperimentSetting } from '../types';
+import { fillDocument } from './template';
+
+/** Returns one value for each entry of `yaml`; undefined if the setting leaves all of it out. */
+export function pickExcerpts(experiment: Experiment, setting: ExperimentSetting): unknown[] {
+  const document = fillDocument(experiment, setting);
+  return experiment.yaml.map(({ path, fields }) => {
+    const value = getByPath(document, path);
+    return fields === undefined ? value : pickFields(value, fields).picked;
+  });
+}
+
+/** Reports the paths and fields that none of the settings has. */
+export function checkExcerpts(
+  experiment: Experiment,
+  settings: readonly ExperimentSetting[],
+): Finding[] {
+  if (experiment.yaml.length === 0) return [];
+  const documents = settings.map((setting) => fillDocument(experiment, setting));
+  return experiment.yaml.flatMap(({ path, fields = [] }, i) => {
+    const values = documents.map((document) => getByPath(document, path));
+    if (values.every((value) => value === undefined))
+      return createFinding(
+        ['yaml', i, 'path'],
+        `the experiment has nothing at ${path}`,
+        'write a path into its cluster, objects or timeline, such as timeline.0.objects.0.spec',
+      );
+    const keys = new Set(
+      values.flatMap((value) => (typeof value === 'object' ? Object.keys(value ?? {}) : [])),
+    );
+    const fix = keys.size > 0 ? `start with one of ${[...keys].join(', ')}` : 'remove "fields"';
+    return fields.flatMap((field, j) =>
+      values.some((value) => pickFields(value, [field]).picked !== undefined)
+        ? []
+        : createFinding(['yaml', i, 'fields', j], `${path} has no ${field}`, fix),
+    );
+  });
+}

@@ -1,0 +1,71 @@
+/** Reads all experiments of a lesson: those of its steps, and its summary's dial. */
+
+import { asFields } from '../../sim/base/kernel/json';
+import { createFinding, type DocumentPath, type Finding } from '../findings';
+import type { RawDocument } from '../schema';
+import type { Experiment, LessonStep, ReadResult, Scenario } from '../types';
+import { buildExperimentDocument, readExperiment } from './readExperiment';
+import type { RawExperiment } from './schema';
+
+/** `written` is the document before the schema, and `parsed` the same after it. */
+export function withExperiments(
+  scenario: Scenario,
+  written: object,
+  parsed: RawDocument,
+  validate: (document: unknown) => ReadResult,
+): ReadResult {
+  const { figure, summary } = scenario;
+  const findings: Finding[] = [];
+
+  function read(raw: RawExperiment, path: DocumentPath, step?: LessonStep): Experiment | undefined {
+    const isDial = path[0] === 'summary';
+    if (figure === null || step === undefined) {
+      const message = `${isDial ? 'a dial' : 'an experiment'} needs a lesson with a figure`;
+      findings.push(
+        createFinding(path, message, step ? 'add "figure"' : 'add "figure" and a step'),
+      );
+      return undefined;
+    }
+    const fields = asFields(path.reduce<unknown>((value, key) => Object(value)[key], written));
+    const document = buildExperimentDocument({ ...written }, fields, step.scene?.show ?? []);
+    const result = readExperiment(raw, { document, figure, isDial }, validate);
+    if ('experiment' in result) return result.experiment;
+    findings.push(...result.findings.map((item) => ({ ...item, path: [...path, ...item.path] })));
+    return undefined;
+  }
+
+  const lesson = scenario.lesson.map((step, i): LessonStep => {
+    const raw = parsed.lesson[i];
+    if (raw === undefined || !('experiment' in raw)) return step;
+    if (scenario.lesson[i - 1]?.ask)
+      findings.push(
+        createFinding(
+          ['lesson', i - 1, 'ask'],
+          'an experiment cannot show the answer to this question',
+          'add a step with the answer before the experiment',
+        ),
+      );
+    const experiment = read(raw.experiment, ['lesson', i, 'experiment'], step);
+    if (experiment === undefined || step.scene === null) return step;
+    const say = [{ if: null, text: experiment.question }];
+    return { ...step, experiment, say, scene: { ...step.scene, clauses: [{ say, when: null }] } };
+  });
+  const dial =
+    parsed.summary?.dial && read(parsed.summary.dial, ['summary', 'dial'], lesson.at(-1));
+  if (findings.length > 0) return { findings };
+  return {
+    scenario: { ...scenario, lesson, ...(summary && dial && { summary: { ...summary, dial } }) },
+  };
+}
+
+/** A step that mixes an experiment with other fields reads as an ordinary step with an unknown one. */
+export function explainMixedStep(finding: Finding): Finding {
+  const [root, , field, ...rest] = finding.path;
+  if (root !== 'lesson' || field !== 'experiment' || rest.length > 0 || !finding.atKey)
+    return finding;
+  return {
+    ...finding,
+    message: 'an experiment is a step of its own',
+    fix: 'keep only id, notes and component beside it',
+  };
+}

@@ -1,0 +1,103 @@
+/** The schemas of a step's experiment and of a summary's dial. */
+
+import * as v from 'valibot';
+import { bilingual, duration, name, positiveDuration } from '../../sim/kube/config/valueSchemas';
+import {
+  fact,
+  figureName,
+  flight,
+  moment,
+  momentRef,
+  test,
+  thing,
+  waypoints,
+} from '../sceneSchema';
+
+const plainValue = v.union([v.string(), v.number()], 'write a number, or a string such as 500ms');
+
+const namedValue = v.strictObject({
+  name: plainValue,
+  label: v.optional(bilingual),
+  value: v.unknown(),
+});
+
+const control = v.strictObject({
+  name,
+  label: bilingual,
+  on: v.optional(thing),
+  values: v.pipe(
+    v.array(
+      v.union(
+        [v.string(), v.number(), namedValue],
+        'write a number, a string such as 500ms, or {name: …, label: …, value: …}',
+      ),
+    ),
+    v.minLength(2, 'add at least two values'),
+    v.maxLength(12, 'use at most 12 values'),
+  ),
+  start: plainValue,
+  atMost: v.optional(name),
+  misconception: v.optional(bilingual),
+});
+
+const outcome = v.strictObject({
+  if: v.optional(test),
+  text: bilingual,
+  short: v.optional(bilingual),
+  upTo: v.optional(bilingual),
+  from: v.optional(bilingual),
+});
+
+const excerpt = v.strictObject({
+  title: bilingual,
+  path: v.string('write a path such as timeline.0.objects.0.spec'),
+  fields: v.optional(v.pipe(v.array(v.string()), v.minLength(1, 'add a field, or remove fields'))),
+});
+
+/** These parts may hold placeholders, so they are validated once those are filled in. */
+const templates = v.optional(v.array(v.unknown()));
+
+export const dialSchema = v.strictObject({
+  question: bilingual,
+  controls: v.pipe(
+    v.array(control),
+    v.minLength(1, 'add a control'),
+    v.maxLength(3, 'use at most three controls'),
+  ),
+  yaml: v.optional(v.pipe(v.array(excerpt), v.maxLength(4, 'use at most four excerpts'))),
+  cluster: v.optional(v.record(v.string(), v.unknown())),
+  objects: templates,
+  timeline: templates,
+  moments: v.optional(v.record(name, moment)),
+  until: positiveDuration,
+  figure: v.optional(figureName),
+  from: v.optional(momentRef),
+  through: v.optional(waypoints),
+  stop: v.optional(momentRef),
+  wait: v.optional(duration),
+  lasts: v.optional(duration),
+  show: v.optional(v.array(v.string())),
+  fly: v.optional(v.array(flight)),
+  facts: v.optional(v.record(name, fact)),
+  outcomes: v.pipe(
+    v.array(outcome),
+    v.minLength(2, 'add at least two outcomes'),
+    v.maxLength(12, 'use at most 12 outcomes'),
+  ),
+});
+
+const choice = v.record(name, plainValue);
+
+export const experimentSchema = v.strictObject({
+  ...dialSchema.entries,
+  goals: v.optional(
+    v.pipe(
+      v.array(v.strictObject({ text: bilingual, if: test })),
+      v.maxLength(3, 'use at most three goals'),
+    ),
+  ),
+  showMe: v.optional(v.strictObject({ tempting: choice, right: choice })),
+  rule: v.optional(bilingual),
+});
+
+export type RawExperiment = v.InferOutput<typeof experimentSchema>;

@@ -1,0 +1,90 @@
+/** The settings of an experiment's controls. */
+
+import type { LocalizedText } from '../../i18n/text';
+import type { Experiment, ExperimentOutcome, ExperimentSetting } from '../types';
+
+export function getStartSetting({ controls }: Experiment): ExperimentSetting {
+  return controls.map(({ values, start }) => values.findIndex(({ name }) => name === start));
+}
+
+/**
+ * Returns the setting after `control` is set to its value at `index`. Every control with `atMost`
+ * is then clamped to the value of the control that limits it.
+ */
+export function changeControl(
+  { controls }: Experiment,
+  setting: ExperimentSetting,
+  control: number,
+  index: number,
+): ExperimentSetting {
+  const turned = setting.with(control, index);
+  for (const [i, { values, atMost }] of controls.entries()) {
+    const limiting = controls.findIndex(({ name }) => name === atMost);
+    const limit = controls[limiting]?.values[turned[limiting] ?? 0];
+    // The control has no `atMost`.
+    if (limit === undefined) continue;
+    const highest = values.findLastIndex(({ value }) => Number(value) <= Number(limit.value));
+    turned[i] = Math.min(turned[i] ?? 0, highest);
+  }
+  return turned;
+}
+
+/**
+ * Returns, for each control, the settings that can be reached by changing only that control, in the
+ * order of its values.
+ */
+export function listSweeps(
+  experiment: Experiment,
+  setting: ExperimentSetting,
+): ExperimentSetting[][] {
+  return experiment.controls.map(({ values }, control) =>
+    values
+      .map((_, index) => changeControl(experiment, setting, control, index))
+      .filter((turned, index) => turned[control] === index),
+  );
+}
+
+/**
+ * Returns the `upTo` and `from` labels along one control, at the values where the outcome changes.
+ * `byValue` holds each value's index in `outcomes`, or undefined if it is not computed yet, in
+ * which case no label is placed at that boundary.
+ */
+export function findOutcomeMarks(
+  outcomes: readonly ExperimentOutcome[],
+  byValue: readonly (number | undefined)[],
+): { readonly index: number; readonly text: LocalizedText }[] {
+  return byValue.flatMap((outcome, index) => {
+    const { upTo, from } = outcomes[outcome ?? -1] ?? {};
+    const differs = (other: number | undefined) => other !== undefined && other !== outcome;
+    if (upTo && differs(byValue[index + 1])) return { index, text: upTo };
+    return from && differs(byValue[index - 1]) ? { index, text: from } : [];
+  });
+}
+
+/** Whether each control is at one of its values, and within its `atMost`. */
+export function isValidSetting(experiment: Experiment, setting: ExperimentSetting): boolean {
+  const { controls } = experiment;
+  return (
+    setting.length === controls.length &&
+    setting.every((index, i) => controls[i]?.values[index] !== undefined) &&
+    changeControl(experiment, setting, 0, setting[0] ?? 0).join() === setting.join()
+  );
+}
+
+/** Returns every combination. The last control varies fastest. */
+export function listSettings(experiment: Experiment): ExperimentSetting[] {
+  return experiment.controls
+    .reduce<ExperimentSetting[]>(
+      (settings, { values }) =>
+        settings.flatMap((setting) => values.map((_, i) => [...setting, i])),
+      [[]],
+    )
+    .filter((setting) => isValidSetting(experiment, setting));
+}
+
+/** For messages to authors, as in `effect: NoSchedule, toleration: none`. */
+export function formatSetting({ controls }: Experiment, setting: ExperimentSetting): string {
+  return controls
+    .map(({ name, values }, i) => `${name}: ${values[setting[i] ?? 0]?.name}`)
+    .join(', ');
+}

@@ -1,0 +1,105 @@
+/** Replaces an experiment's placeholders, `${control}` and `${control.key}`, with a setting's values. */
+
+import { isJsonObject } from '../../sim/base/kernel/json';
+import type { DocumentPath } from '../findings';
+import type { Experiment, ExperimentControl, ExperimentSetting } from '../types';
+
+const PLACEHOLDER = /\$\{([a-z][a-z0-9-]*)(?:\.([\w-]+))?\}/g;
+
+export interface Placeholder {
+  readonly name: string;
+  readonly key: string | undefined;
+  readonly path: DocumentPath;
+  /** It is the whole string, so its value keeps its type. */
+  readonly isWhole: boolean;
+}
+
+export function listPlaceholders(template: unknown, path: DocumentPath = []): Placeholder[] {
+  if (typeof template === 'string')
+    return [...template.matchAll(PLACEHOLDER)].map(([text, name = '', key]) => ({
+      name,
+      key,
+      path,
+      isWhole: text === template,
+    }));
+  if (Array.isArray(template))
+    return template.flatMap((item, i) => listPlaceholders(item, [...path, i]));
+  if (!isJsonObject(template)) return [];
+  return Object.entries(template).flatMap(([key, item]) => listPlaceholders(item, [...path, key]));
+}
+
+/** Returns what a placeholder with this key takes from a control's value; null for nothing. */
+export function selectPart(value: unknown, key: string | undefined): unknown {
+  if (key === undefined) return value;
+  return isJsonObject(value) && Object.hasOwn(value, key) ? value[key] : null;
+}
+
+/**
+ * Returns undefined for a placeholder whose value is null, and for a map or list that held nothing
+ * else. A placeholder that names no control stays, because it may be a shell's variable.
+ */
+export function fillTemplate(
+  template: unknown,
+  controls: readonly ExperimentControl[],
+  setting: ExperimentSetting,
+): unknown {
+  const fill = (inner: unknown): unknown => fillTemplate(inner, controls, setting);
+  if (Array.isArray(template)) {
+    const items = template.map(fill).filter((item) => item !== undefined);
+    return items.length === 0 && template.length > 0 ? undefined : items;
+  }
+  if (isJsonObject(template)) {
+    const entries = Object.entries(template).map(([key, inner]) => [key, fill(inner)]);
+    const kept = entries.filter(([, inner]) => inner !== undefined);
+    return kept.length === 0 && entries.length > 0 ? undefined : Object.fromEntries(kept);
+  }
+  if (typeof template !== 'string') return template;
+  const resolve = (text: string, name: string, key: string | undefined): unknown => {
+    const index = controls.findIndex((control) => control.name === name);
+    const chosen = controls[index]?.values[setting[index] ?? 0];
+    return chosen === undefined ? text : (fill(selectPart(chosen.value, key)) ?? undefined);
+  };
+  const [first] = listPlaceholders(template);
+  if (first?.isWhole) return resolve(template, first.name, first.key);
+  return template.replace(PLACEHOLDER, (text, name, key) => String(resolve(text, name, key) ?? ''));
+}
+
+/** Returns the scenario document that an experiment runs for `setting`. */
+export function fillDocument(
+  { controls, document }: Experiment,
+  setting: ExperimentSetting,
+): unknown {
+  return fillTemplate(document, controls, setting);
+}
+
+/**
+ * Maps a path in the filled document to where the author wrote that value, within the experiment.
+ * It may be in a control's fragment, or at a later index of a list that has lost items.
+ */
+export function toWrittenPath(
+  { controls, document }: Experiment,
+  setting: ExperimentSetting,
+  path: DocumentPath,
+): DocumentPath {
+  function follow(template: unknown, written: DocumentPath, rest: DocumentPath): DocumentPath {
+    const [placeholder] = typeof template === 'string' ? listPlaceholders(template) : [];
+    const control = controls.findIndex(({ name }) => name === placeholder?.name);
+    const index = setting[control] ?? 0;
+    const chosen = controls[control]?.values[index];
+    if (placeholder?.isWhole && typeof chosen?.value === 'object') {
+      const { key } = placeholder;
+      const fragmentPath = ['controls', control, 'values', index, 'value', ...(key ? [key] : [])];
+      return follow(selectPart(chosen.value, key), fragmentPath, rest);
+    }
+    const [key, ...deeper] = rest;
+    if (key === undefined) return written;
+    if (isJsonObject(template)) return follow(template[key], [...written, key], deeper);
+    if (!Array.isArray(template)) return [...written, ...rest];
+    const isKept = (i: number) => fillTemplate(template[i], controls, setting) !== undefined;
+    const item = [...template.keys()].filter(isKept)[Number(key)];
+    return item === undefined ? written : follow(template[item], [...written, item], deeper);
+  }
+  const written = follow(document, [], path);
+  // The fields of the document's only step are written directly in the experiment.
+  return written[0] === 'lesson' ? written.slice(2) : written;
+}
