@@ -9,9 +9,17 @@ import {
   toPlainText,
 } from '../../src/player/narration';
 import type { QuestionAnswer } from '../../src/player/types';
-import type { LessonQuestion, LessonStep, LessonSummary } from '../../src/scenario/types';
+import type {
+  Experiment,
+  LessonQuestion,
+  LessonStep,
+  LessonSummary,
+} from '../../src/scenario/types';
+import { drawExperiment } from '../unit/scenario/drawExperiment';
 import { type DrawnStep, drawLesson } from '../unit/scenario/drawLesson';
+import { formatVerdict } from '../unit/scenario/experimentRules';
 import { getCachedFacts, SHIPPED } from '../unit/scenario/shipped';
+import { EXPERIMENTS, getSamplePlays, type Played } from '../unit/scenario/shippedExperiments';
 import { getFollowedMessages } from '../unit/scenario/shippedScenes';
 import { expectRecording } from './support/expectRecording';
 import { formatStops } from './support/formatStops';
@@ -39,9 +47,38 @@ for (const scenario of SHIPPED)
         ),
       ],
     }));
+    for (const shipped of EXPERIMENTS.filter((it) => it.scenario === scenario).reverse()) {
+      const { lessonStep, experiment } = shipped;
+      const plays = await getSamplePlays(shipped);
+      steps.splice(
+        lessonStep,
+        1,
+        ...(await describeExperiment(steps[lessonStep].title, experiment, plays)),
+      );
+    }
     const ending = { title: 'Summary', sentences: describeSummary(summary, facts.summary) };
     expectRecording('lessons', id, formatStops(title.en, [...steps, ending]));
   });
+
+/** The first play is that of the start setting. */
+async function describeExperiment(title: string, experiment: Experiment, plays: readonly Played[]) {
+  const { question, goals, outcomes, rule } = experiment;
+  const draw = async (play: Played, moment: 'setup' | 'end') =>
+    (await drawExperiment(experiment, play, moment, 'laptop', 'en')).things;
+  const sentences = [
+    ...say('', question, {}),
+    ...goals.flatMap(({ text }) => say('Goal: ', text, {})),
+    ...say('Rule: ', rule, {}),
+  ];
+  const stops = [{ title, sentences, things: await draw(plays[0], 'setup') }];
+  for (const play of plays)
+    stops.push({
+      title: `${title}: ${formatVerdict(experiment, play)}`,
+      sentences: [...say('', outcomes[play.outcome].text, play.facts), ...play.rejections],
+      things: await draw(play, 'end'),
+    });
+  return stops;
+}
 
 /** Returns a line for the text, or none without it. */
 function say(prefix: string, text: LocalizedText | null | undefined, facts: Facts): string[] {

@@ -23,6 +23,7 @@ import { FIGURE_LOADERS } from '../../../src/views/figureLoaders';
 import { GestureContext } from '../../../src/viz/gestureContext';
 import { MIN_LABEL_SIZES } from '../../../src/viz/labelSize';
 import { readThings, type Thing } from '../../recordings/support/readThings';
+import { findMissingValues, listValues } from '../../support/missingValues';
 import { renderInNode } from '../../support/renderInNode';
 import { findSvgProblems } from '../../support/svgShapes';
 import { getFinalFrame } from './shippedScenes';
@@ -121,20 +122,6 @@ function drawGesture(figure: ReactNode, gesture: StepGesture, size: Size, lang: 
     marks,
     problems: findSvgProblems(container, size),
   }));
-}
-
-/** Only English is recorded, so this is what finds a value that a Korean text has lost. */
-function findMissingValues(container: Element): string[] {
-  const labels = [...container.querySelectorAll('text')].map(({ textContent }) => textContent);
-  return [...labels, ...listValues(container, 'aria-label')]
-    .filter((text) => /\b(null|undefined|NaN)\b|\[object/.test(text))
-    .map((text) => `"${text}" lacks a value`);
-}
-
-function listValues(container: Element, attribute: string): (string | null)[] {
-  return [...container.querySelectorAll(`[${attribute}]`)].map((mark) =>
-    mark.getAttribute(attribute),
-  );
 }
 
 /** Gives `children` the little that a statechart reads of the lesson page's state. */

@@ -6,6 +6,7 @@ import { resolveMoment } from '../../../src/player/lessonResolver';
 import { areasOverlap } from '../../../src/viz/geometry';
 import { drawLesson } from './drawLesson';
 import { getCachedRun, SHIPPED } from './shipped';
+import { EXPERIMENTS } from './shippedExperiments';
 import { getFinalFrame } from './shippedScenes';
 
 const GESTURES = SHIPPED.flatMap((scenario) =>
@@ -53,13 +54,15 @@ test('no handle covers the message at which custom-controller waits', async () =
   expect(marks.filter((mark) => mark.handle && areasOverlap(mark, tag))).toEqual([]);
 });
 
-test('at least 42 required lessons ask for a gesture other than Run', () => {
+test('at least 42 required lessons ask for an experiment, or a gesture other than Run', () => {
   const required = LESSON_PATH.flatMap(getChapterLessons).filter(({ isOptional }) => !isOptional);
-  const asking = required.filter(({ id }) =>
-    GESTURES.some(
-      ({ scenario, gesture }) =>
-        scenario.id === id && (gesture.button || gesture.things.length > 0),
-    ),
+  const asking = required.filter(
+    ({ id }) =>
+      EXPERIMENTS.some(({ scenario }) => scenario.id === id) ||
+      GESTURES.some(
+        ({ scenario, gesture }) =>
+          scenario.id === id && (gesture.button || gesture.things.length > 0),
+      ),
   );
   expect(asking.length).toBeGreaterThanOrEqual(42);
 });

@@ -4,7 +4,7 @@ import { GLOSSARY } from '../../../src/i18n/glossary';
 import { getKoreanReading, isParticle, pickParticle } from '../../../src/i18n/korean';
 import type { LocalizedText } from '../../../src/i18n/text';
 import { getPlaceholders } from '../../../src/scenario/checkLesson';
-import type { LessonStep, RunTest, Scenario } from '../../../src/scenario/types';
+import type { Experiment, LessonStep, RunTest, Scenario } from '../../../src/scenario/types';
 
 /** Words to avoid, each with what to write instead. */
 const AVOIDED_WORDS: readonly (readonly [RegExp, string])[] = [
@@ -120,11 +120,18 @@ export function findLiteralNumbers(text: string): string[] {
   return narration.match(/(?<![\w=-])\d[\d.]*/g) ?? [];
 }
 
+/** Collects an experiment's whole sentences, except its question, which its step says. */
+function collectSentences(experiment: Experiment | undefined): LocalizedText[] {
+  const { goals = [], outcomes = [], rule } = experiment ?? {};
+  return [...goals, ...outcomes].map(({ text }) => text).concat(rule ?? []);
+}
+
 /** Collects every text that a step can show, including variants. */
-function collectStepTexts({ say, ask, real = [] }: LessonStep): LocalizedText[] {
+function collectStepTexts({ say, ask, experiment, real = [] }: LessonStep): LocalizedText[] {
   const options = ask !== null && 'options' in ask ? ask.options : [];
   return [
     ...say.map(({ text }) => text),
+    ...collectSentences(experiment),
     ...(ask === null ? [] : [ask.question, ...ask.explain.map(({ text }) => text)]),
     ...(ask?.because == null ? [] : [ask.because]),
     ...options.map(({ text }) => text),
@@ -139,8 +146,9 @@ function collectOtherTexts({ title, description, question, summary, lesson }: Sc
     title,
     description,
     question,
-    ...lesson.flatMap(({ notes, ask }) => [
+    ...lesson.flatMap(({ notes, ask, experiment }) => [
       notes,
+      ...collectTexts([experiment?.controls, experiment?.outcomes.map(({ short }) => short)]),
       ...Object.values(ask?.kind === 'entity' ? ask.others : {}),
     ]),
     summary?.takeaway,
@@ -217,7 +225,10 @@ export function findCourseProblems(scenario: Scenario): string[] {
   const { lesson, summary } = scenario;
   const { terms = [], references = [], actions = [] } = summary ?? {};
   const stepTexts = lesson.flatMap(collectStepTexts);
-  const narration = lesson.flatMap(({ say }) => say.map(({ text }) => text));
+  const narration = lesson.flatMap(({ say, experiment }) => [
+    ...say.map(({ text }) => text),
+    ...collectSentences(experiment),
+  ]);
   const rules: readonly (readonly [boolean, string])[] = [
     [terms.length === 0, 'add summary.terms'],
     [terms.length > 0 && !terms.some(({ ko }) => /[가-힣]/.test(ko)), 'add Korean terms'],

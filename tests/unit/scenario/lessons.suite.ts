@@ -71,7 +71,9 @@ testEveryLesson('meets every expectation, in every branch', ({ scenario, history
 
 testEveryLesson('has a stop for every step, each later than the last, and has a poster', (run) => {
   const { scenario } = run;
-  const stops = resolveLessonSteps(run).map(({ at }) => at ?? Number.NaN);
+  const stops = resolveLessonSteps(run)
+    .filter((_, i) => !scenario.lesson[i].experiment)
+    .map(({ at }) => at ?? Number.NaN);
   expect(stops).not.toContain(Number.NaN);
   expect(stops).toEqual([...new Set(stops)].sort((a, b) => a - b));
   expect(resolveMoment(run.history, scenario.poster)?.eventCount ?? 0).toBeGreaterThan(0);
@@ -82,7 +84,9 @@ testEveryLesson('has those stops on every other branch too', (run) => {
   for (const letter of getBranchLetters(scenario)) {
     const history = branchOf(letter);
     if (history === null) throw new Error(`no branch ${letter}`);
-    const stops = scenario.lesson.map((step) => resolveMoment(history, step.stop)?.at ?? -1);
+    const stops = scenario.lesson
+      .filter(({ experiment }) => !experiment)
+      .map((step) => resolveMoment(history, step.stop)?.at ?? -1);
     expect(stops, letter).toEqual([...new Set(stops)].sort((a, b) => a - b));
     expect(stops[0], letter).toBeGreaterThanOrEqual(0);
   }

@@ -10,6 +10,7 @@ import './fluidFigures.suite';
 import './breakLessons.suite';
 import './scenes.suite';
 import '../../recordings/lessons.suite';
+import './experiments.suite';
 import './gestures.suite';
 import './layouts.suite';
 import './zoneLessons.suite';
