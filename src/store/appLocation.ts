@@ -3,6 +3,7 @@
 import type { AssignmentRoute, LinkProblem } from '../protocols/link/link';
 import type { PanelName } from '../scenario/panels';
 import type { Origin } from '../scenario/revisions';
+import type { ExperimentSetting } from '../scenario/types';
 
 /** The source of a run: a bundled scenario, a document in the link, or a live run on a server. */
 export type RunRoute =
@@ -126,8 +127,18 @@ export type AppLocation =
       readonly step: number;
       /** The user is returning to this step, so its end is shown. */
       readonly isReturn?: true;
+      /** It may belong to another step, which then is as it was left. */
+      readonly trial?: Trial | undefined;
       readonly notice: LinkNoticeData | null;
     };
+
+/** What the user has chosen in an experiment. At the summary, it opens the dial. */
+export interface Trial {
+  readonly step: number;
+  readonly setting: ExperimentSetting;
+  /** Not run yet; run by the user; run by "Show me"; or run, with the rule above it. */
+  readonly phase: 'set' | 'run' | 'show' | 'rule';
+}
 
 export interface ExplicitViewParams {
   readonly lang: boolean;
@@ -172,8 +183,8 @@ export interface VersionNote {
 }
 
 export interface LinkAdjustment {
-  /** The link parameter: time, event number, step number, step id, focus, branch, or compared branch. */
-  readonly part: 't' | 'k' | 'step' | 's' | 'f' | 'b' | 'd';
+  /** The link parameter: time, event number, step number, step id, setting, focus, branch, or compared branch. */
+  readonly part: 't' | 'k' | 'step' | 's' | 'set' | 'f' | 'b' | 'd';
   readonly requested: string;
   /** Empty if nothing replaced it. */
   readonly used: string;

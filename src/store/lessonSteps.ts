@@ -1,8 +1,8 @@
 /** Selectors for the cursor's position in a lesson, which is derived rather than stored. */
 
 import type { ResolvedLessonStep } from '../player/types';
-import type { RunInput, Scenario } from '../scenario/types';
-import type { AppLocation } from './appLocation';
+import type { Experiment, RunInput, Scenario } from '../scenario/types';
+import type { AppLocation, Trial } from './appLocation';
 
 /** Whether a lesson can use the lesson page. Without scenes it is narrated in Explore. */
 export function hasScenes({ figure, lesson }: Pick<Scenario, 'figure' | 'lesson'>): boolean {
@@ -16,6 +16,22 @@ export function isLessonTouched(state: {
 }): boolean {
   const input = state.run?.input;
   return state.place.page === 'lesson' && !!input?.actions[0]?.isTouch && hasScenes(input.scenario);
+}
+
+/** The summary's experiment is its dial. */
+export function findExperiment(
+  scenario: Scenario | undefined,
+  step: number,
+): Experiment | undefined {
+  return step === scenario?.lesson.length
+    ? scenario.summary?.dial
+    : scenario?.lesson[step]?.experiment;
+}
+
+/** Returns the trial of a step, by default the current one. */
+export function findTrial(place: AppLocation, step?: number): Trial | undefined {
+  if (place.page !== 'lesson') return undefined;
+  return place.trial?.step === (step ?? place.step) ? place.trial : undefined;
 }
 
 /**

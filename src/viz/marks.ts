@@ -103,6 +103,7 @@ export interface SliderHandle {
 
 export interface SliderOption {
   readonly text: string;
+  readonly hasTick?: boolean | undefined;
   /** What letting go here does to the run. */
   readonly action?: AnyAction | undefined;
 }

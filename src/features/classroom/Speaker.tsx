@@ -15,6 +15,7 @@ import { chooseVariant, renderNarration } from '../../player/narration';
 import { changeView } from '../../store/store';
 import { FrameFooter } from '../activity/FrameFooter';
 import { Controls } from '../lesson/Controls';
+import { describeSetting } from '../lesson/experiment/describeSetting';
 import { LessonFigure } from '../lesson/LessonFigure';
 import { useLessonPlayback, useNextLesson } from '../lesson/LessonPage';
 import {
@@ -27,6 +28,7 @@ import { getFigureBounds } from '../lesson/lessonLayout';
 import { createLessonPlayback } from '../lesson/lessonPlayback';
 import { lessonTexts } from '../lesson/lessonTexts';
 import { Sentence } from '../lesson/Sentence';
+import { findNextTrial } from '../lesson/trials';
 import { useLessonKeys } from '../lesson/useLessonKeys';
 import { browserClock } from '../playback/drawingLoop';
 import { switchToLesson } from '../playback/switchMode';
@@ -226,6 +228,15 @@ function NextStepPreview({ nextLesson }: { readonly nextLesson: string | null })
   const step = useLessonPlaybackState((state) => state.step) + 1;
   const facts =
     useOrreryState(({ run }) => run?.lesson.steps[step]?.facts ?? run?.lesson.summary) ?? {};
+  // Next first goes through an experiment's choices and its rule.
+  const nextInExperiment = useOrreryState((state) => {
+    const trial = findNextTrial(state);
+    const experiment = state.run?.input.scenario.lesson[trial?.step ?? -1]?.experiment;
+    if (!trial || !experiment) return undefined;
+    return trial.phase === 'rule'
+      ? experiment.rule?.[lang]
+      : describeSetting(experiment, trial.setting, lang);
+  });
   const isQuestionOpen = useActiveQuestion()?.state === 'open';
   // biome-ignore lint/correctness/useExhaustiveDependencies: `input` identifies the run that is queried.
   const previewContext = useMemo(
@@ -244,6 +255,13 @@ function NextStepPreview({ nextLesson }: { readonly nextLesson: string | null })
     return previewContext.lessonPlayback.close;
   }, [previewContext, step]);
   if (input === undefined || step === 0) return null;
+  if (nextInExperiment !== undefined)
+    return (
+      <section className="speaker-next">
+        <h2>{labels.nextShows(lessonLabels.next)}</h2>
+        <Sentence segments={renderNarration(nextInExperiment, {}, lang)} lang={lang} />
+      </section>
+    );
   const { lesson, summary, figure } = input.scenario;
   const isPastEnd = step >= lesson.length + (summary === null ? 0 : 1);
   const nextStep = lesson[step];

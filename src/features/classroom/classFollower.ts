@@ -52,7 +52,7 @@ export function createClassFollower(
     store.subscribe(({ place, playback }, before) => {
       if (receivedState === null || roomStore.getState().isDetached) return;
       sendVote();
-      // A student who changes step or seeks is not pulled back.
+      // A student who changes step, sets a control or seeks is not pulled back.
       const hasMoved =
         getPosition(place) !== getPosition(before.place) ||
         (playback.state === 'seeking' && before.playback.state !== 'seeking');
@@ -94,5 +94,5 @@ export function createClassFollower(
 }
 
 function getPosition(place: AppLocation): unknown {
-  return place.page === 'lesson' ? place.step : place.page;
+  return place.page === 'lesson' ? JSON.stringify([place.step, place.trial]) : place.page;
 }

@@ -46,7 +46,8 @@ function getPosition(store: Store) {
   const playbackState = getOpenLesson(store.getState())?.lessonPlayback.playbackStore.getState();
   if (place.page !== 'lesson' || playbackState?.step !== place.step) return null;
   const { at, eventCount: k } = playbackState.sceneFrame ?? instant;
-  return { scenario, steps, step: place.step, at, k, playing: playbackState.state === 'playing' };
+  const playing = playbackState.experiment?.isPlaying ?? playbackState.state === 'playing';
+  return { scenario, steps, step: place.step, at, k, playing };
 }
 
 /**
@@ -129,14 +130,14 @@ export function connectHost(orrery: Orrery, origin: string): () => void {
     const { run } = store.getState();
     skipPassedQuestions(store, (i) => (run?.lesson.steps[i]?.at ?? t) < t);
     const { route, view } = await buildLink(store.getState());
-    const { k: _k, step: _step, stepId: _stepId, ...rest } = view;
+    const { k: _k, step: _step, stepId: _stepId, trial: _trial, ...rest } = view;
     await address.open(await formatLink({ route, view: { ...rest, t } }), { turn });
   }
 
   async function seekStep(turn: Session, step: number): Promise<void> {
     const { place, run } = store.getState();
     if (place.page === 'lesson') {
-      showPageAfresh(store, { ...place, step, isReturn: true });
+      showPageAfresh(store, { ...place, step, trial: undefined, isReturn: true });
       if (place.step === step) getOpenLesson(store.getState())?.lessonPlayback.finish();
     } else if (run !== null && hasScenes(run.input.scenario))
       await switchToLesson(store, turn, step);
@@ -154,18 +155,20 @@ export function connectHost(orrery: Orrery, origin: string): () => void {
     const lessonContext =
       store.getState().place.page === 'lesson' ? getOpenLesson(store.getState()) : null;
     const { steps, scenario, playing } = position;
+    const lessonPlayback = lessonContext?.lessonPlayback;
+    const film = lessonPlayback?.playbackStore.getState().experiment ?? lessonPlayback;
     switch (command.type) {
       case 'play':
         playback.yieldToHost('play');
-        if (!playing) (lessonContext?.lessonPlayback.toggle ?? turn.play)();
+        if (!playing) (film?.toggle ?? turn.play)();
         return;
       case 'pause':
         playback.yieldToHost('pause');
-        (lessonContext?.lessonPlayback ?? turn).pause();
+        (film ?? turn).pause();
         return;
       case 'step':
         playback.yieldToHost('step');
-        if (command.by === 1) (lessonContext?.lessonNavigation.next ?? turn.nextLessonStep)();
+        if (command.by === 1) (lessonContext?.lessonNavigation.pass ?? turn.nextLessonStep)();
         else (lessonContext?.lessonNavigation.back ?? turn.previousLessonStep)();
         return;
       case 'seek': {

@@ -11,7 +11,7 @@ import { captureSvgImage, type SvgImage, toPng } from '../../viz/capture/domToSv
 import { getOpenLesson } from '../lesson/lessonContext';
 import { buildSharedLink } from '../links/sharedLink';
 import { buildHandout, printHandout, toStandaloneHtml } from './handout';
-import { type LessonScript, LessonSlide } from './lessonSlides';
+import { type LessonScript, LessonSlide, withExperimentFilms } from './lessonSlides';
 import { createOffscreenRenderer, type ExportJob } from './offscreen';
 import {
   type Rows,
@@ -83,7 +83,12 @@ export function getLessonTargets(
   }
   async function renderSlide({ signal }: ExportJob): Promise<HTMLElement> {
     const element = (
-      <LessonSlide script={await script()} index={step} millis={getMillis()} isSingleStep={true} />
+      <LessonSlide
+        script={withExperimentFilms(await script(), 'shown')}
+        index={step}
+        millis={getMillis()}
+        isSingleStep={true}
+      />
     );
     return createOffscreenRenderer(signal, lang)(element);
   }

@@ -12,7 +12,12 @@ import { isLocalUrl, MAX_QR_CHARS } from '../links/sharedLink';
 import { getStepPosition } from '../playback/trackSegments';
 import { encodeQrPath } from '../share/QrCode';
 import looks from './handout.css?inline';
-import { type LessonScript, type ScriptQuestion, SlideFigure } from './lessonSlides';
+import {
+  type LessonScript,
+  type ScriptQuestion,
+  SlideFigure,
+  withExperimentFilms,
+} from './lessonSlides';
 import { createOffscreenRenderer, type ExportJob } from './offscreen';
 import { exportTexts } from './texts';
 
@@ -52,11 +57,12 @@ interface HandoutPanel {
 
 /** `url` is the link to the lesson. `prefix` keeps ids and classes apart in a file of several. */
 export async function buildHandout(
-  script: LessonScript,
+  solved: LessonScript,
   url: string,
   job: ExportJob,
   prefix = '',
 ): Promise<Handout> {
+  const script = withExperimentFilms(solved, 'posed');
   const { scenario, lang, steps, figure } = script;
   const labels = exportTexts[lang].handoutPage;
   const { panels, styles, charsByFont } = await renderPanels(script, job, prefix);
@@ -71,23 +77,24 @@ export async function buildHandout(
   }
 
   const pages: string[][] = [[]];
-  for (const { index, scriptQuestion } of steps.filter(({ film }) => film !== null)) {
+  for (const { index, scriptQuestion, experiment } of steps.filter(({ film }) => film !== null)) {
     const page = pages.at(-1) ?? [];
     page.push(
       ...(panels[index] ?? []).map((stepPanel) => renderPanel(getPanelLabel(stepPanel), stepPanel)),
     );
-    if (scriptQuestion === null) continue;
+    const asked = experiment
+      ? html(
+          'div.question',
+          text('h3', labels.experiment),
+          ...experiment.tasks.map((line) => text('p', line)),
+        )
+      : scriptQuestion && renderQuestion(getQuestionTitle(scriptQuestion), scriptQuestion, script);
+    if (asked === null) continue;
     // Keep a question with the last row of pictures: beside one, or below two.
     const row = page.splice(
       figure.choicesPlacement === 'beside' && page.length % 2 === 0 ? -2 : -1,
     );
-    page.push(
-      html(
-        'div.asking',
-        ...row,
-        renderQuestion(getQuestionTitle(scriptQuestion), scriptQuestion, script),
-      ),
-    );
+    page.push(html('div.asking', ...row, asked));
     pages.push([]);
   }
   const title = scenario.title[lang];
@@ -97,6 +104,13 @@ export async function buildHandout(
   const answerKey = questions.map((question) =>
     renderAnswer(getQuestionTitle(question), question, script),
   );
+  for (const { experiment, clauses } of steps) {
+    if (experiment === undefined) continue;
+    const heading = text('h3', [labels.experiment, ...clauses].join(' · '));
+    answerKey.push(
+      html('div.answer', heading, ...experiment.answers.map((line) => text('p', line))),
+    );
+  }
   const review = renderReview(script);
   const markup = [
     html(

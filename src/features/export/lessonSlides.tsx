@@ -22,6 +22,11 @@ import { area } from '../../viz/geometry';
 import { getLeadInMillis } from '../lesson/lessonPlayback';
 import { type BlockLabel, getBlockLabel } from '../lesson/summaryTexts';
 import { type FigureQuestion, getFigureQuestion, getStepPosition } from '../playback/trackSegments';
+import {
+  buildExperimentScript,
+  type ExperimentScript,
+  type NarratedFilm,
+} from './experimentScript';
 import { createOffscreenRenderer, SLIDE_SIZE, type VideoSource } from './offscreen';
 
 /**
@@ -39,11 +44,9 @@ export interface LessonScript {
   formatSummaryText(text: string): string;
 }
 
-export interface ScriptStep {
+export interface ScriptStep extends NarratedFilm {
   readonly index: number;
-  /** Null if the step's events did not occur in this run. */
-  readonly film: ScenePlayback | null;
-  readonly clauses: readonly string[];
+  readonly experiment?: ExperimentScript & Pick<LessonScript, 'FigureComponent'>;
   readonly scriptQuestion: ScriptQuestion | null;
   /** The step's "In a real cluster", with each block's title and label. */
   readonly real: readonly (RealBlock & { readonly title: string; readonly label: BlockLabel })[];
@@ -63,10 +66,8 @@ export interface ScriptQuestion {
 }
 
 /** Waits for the current run to be computed. The user's guesses are neither read nor changed. */
-export async function buildLessonScript(
-  { store, session }: Orrery,
-  lang: Lang,
-): Promise<LessonScript> {
+export async function buildLessonScript(orrery: Orrery, lang: Lang): Promise<LessonScript> {
+  const { store, session } = orrery;
   await session.waitUntilComputed();
   const { run } = store.getState();
   const figure = findFigure(run?.input.scenario.figure ?? '');
@@ -74,7 +75,7 @@ export async function buildLessonScript(
   const { scenario } = run.input;
   const renderText = (text: string, facts: Facts = {}) =>
     toPlainText(renderNarration(text, facts, lang));
-  const steps = scenario.lesson.map(async (step, index): Promise<ScriptStep> => {
+  const pending = scenario.lesson.map(async (step, index): Promise<ScriptStep> => {
     const { facts = {}, reveal } = run.lesson.steps[index] ?? {};
     const scene = await session.query('scene', { lessonStep: index });
     const figureQuestion = getFigureQuestion(step);
@@ -108,14 +109,35 @@ export async function buildLessonScript(
       },
     };
   });
+  const steps = await Promise.all(pending);
+  for (const [index, { experiment }] of scenario.lesson.entries()) {
+    if (experiment === undefined) continue;
+    const script = await buildExperimentScript(orrery, experiment, index, lang);
+    const { default: FigureComponent } = await FIGURE_LOADERS[experiment.figure]();
+    steps[index] = {
+      index,
+      real: [],
+      scriptQuestion: null,
+      ...script.solved,
+      experiment: { ...script, FigureComponent },
+    };
+  }
   return {
     scenario,
     lang,
     figure,
-    steps: await Promise.all(steps),
+    steps,
     FigureComponent: (await FIGURE_LOADERS[figure.name]()).default,
     takeaway: renderText(scenario.summary?.takeaway[lang] ?? '', run.lesson.summary ?? {}),
     formatSummaryText: (text) => renderText(text, run.lesson.summary),
+  };
+}
+
+/** A script has its experiments solved. This puts another of their films in its place. */
+export function withExperimentFilms(script: LessonScript, film: 'posed' | 'shown'): LessonScript {
+  return {
+    ...script,
+    steps: script.steps.map((step) => ({ ...step, ...step.experiment?.[film] })),
   };
 }
 
@@ -130,16 +152,20 @@ interface SlideFigureProps
 export function SlideFigure({ script, index, sceneFrame, ...rest }: SlideFigureProps) {
   const { lesson, titles } = script.scenario;
   const getLayers = (step: number) => lesson[step]?.scene?.show;
-  const show = new Set(getLayers(index));
+  const experiment = lesson[index]?.experiment;
+  const { FigureComponent } = script.steps[index]?.experiment ?? script;
+  const show = new Set(experiment?.show ?? getLayers(index));
   const { transition } = sceneFrame;
-  const previousLayers = transition?.isFirst ? new Set(getLayers(index - 1) ?? show) : show;
+  const previousLayers =
+    transition?.isFirst && !experiment ? new Set(getLayers(index - 1) ?? show) : show;
   return (
     <div className="slide-figure" style={rest.size}>
-      <script.FigureComponent
+      <FigureComponent
         {...rest}
         instant={sceneFrame}
         show={show}
-        allLayers={new Set(lesson.flatMap(({ scene }) => scene?.show ?? []))}
+        isAsking={!!experiment && script.steps[index]?.film?.scene.points.length === 1}
+        allLayers={experiment ? show : new Set(lesson.flatMap(({ scene }) => scene?.show ?? []))}
         transition={
           transition === null || rest.reducedMotion
             ? null
@@ -264,7 +290,8 @@ function getStepSeconds({ steps, takeaway }: LessonScript, index: number): numbe
 }
 
 /** `step` is 0-based; null means the whole lesson with its takeaway. */
-export function createLessonVideo(script: LessonScript, step: number | null): VideoSource {
+export function createLessonVideo(whole: LessonScript, step: number | null): VideoSource {
+  const script = step === null ? whole : withExperimentFilms(whole, 'shown');
   const count = script.steps.length + (script.takeaway === '' ? 0 : 1);
   const indices = step === null ? Array.from({ length: count }, (_, index) => index) : [step];
   return {

@@ -43,6 +43,7 @@ const en = {
     instructions:
       'Orrery · Answer each question before you turn the page. The reasons are on the last page.',
     question: (number: number) => `Question ${number}`,
+    experiment: 'Experiment',
     circleAnswer: 'Circle it in the picture, and write down why.',
     answers: 'Answers and reasons',
     otherOptions: 'any other',
@@ -95,6 +96,7 @@ const ko: typeof en = {
   handoutPage: {
     instructions: 'Orrery · 질문에 답한 뒤에 다음 쪽으로 넘기세요. 이유는 마지막 쪽에 있어요.',
     question: (number) => `질문 ${number}`,
+    experiment: '실험',
     circleAnswer: '그림에 동그라미를 치고 이유를 적어 보세요.',
     answers: '정답과 이유',
     otherOptions: '그 밖의 것',

@@ -1,6 +1,6 @@
 /**
  * Draws a lesson's figure for a simulation other than the lesson's own: the student's attempt at a
- * task, or the result of a slider (dial) that changes a setting.
+ * task.
  */
 
 import { useEffect, useMemo } from 'react';
@@ -14,12 +14,10 @@ import { useEscapeKey, useLessonKeys } from './useLessonKeys';
 interface Props {
   /** The optional parts of the figure that are drawn. */
   readonly layers: readonly string[] | undefined;
-  /** Dims the picture while it still shows an earlier result. */
-  readonly isStale?: boolean;
   readonly onEscape: () => void;
 }
 
-export function AttemptFigure({ layers, isStale, onEscape }: Props) {
+export function AttemptFigure({ layers, onEscape }: Props) {
   const figure = useOrreryState(({ run }) => run?.input.scenario.figure ?? null);
   const [roomRef, room] = useSize<HTMLDivElement>();
   const fitted = useMemo(() => room && fitStage(room), [room]);
@@ -28,7 +26,7 @@ export function AttemptFigure({ layers, isStale, onEscape }: Props) {
   useEscapeKey(onEscape);
   useEffect(() => roomRef.current?.parentElement?.focus({ preventScroll: true }), [roomRef]);
   return (
-    <LessonStage roomRef={roomRef} scale={fitted?.scale} isStale={isStale}>
+    <LessonStage roomRef={roomRef} scale={fitted?.scale}>
       {fitted !== null && bounds !== null && (
         <LessonFigure size={fitted.stage} bounds={bounds} layers={layers} isAttempt />
       )}

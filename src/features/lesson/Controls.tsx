@@ -32,7 +32,7 @@ export function Controls(props: Props) {
 }
 
 /** In a talk, whose chapters take the place of the track, only the step's number is shown. */
-function StepTrack() {
+export function StepTrack() {
   const labels = lessonTexts[useOrreryState(({ view }) => view.lang)];
   const scenario = useOrreryState(({ run }) => run?.input.scenario);
   const step = useLessonPlaybackState((playback) => playback.step);

@@ -12,7 +12,7 @@ import { FIGURE_LOADERS } from '../../views/figureLoaders';
 import { useActiveQuestion, useLessonPlaybackState } from './lessonContext';
 import { getFigureVariant } from './lessonLayout';
 
-const FIGURE_COMPONENTS = Object.fromEntries(
+export const FIGURE_COMPONENTS = Object.fromEntries(
   FIGURES.map(({ name }) => [name, lazyComponent(FIGURE_LOADERS[name])]),
 ) as Readonly<Record<FigureName, ComponentType<FigureProps>>>;
 

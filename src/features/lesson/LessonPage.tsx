@@ -4,29 +4,32 @@ import './lessonPage.css';
 import './lessonPageBreakpoints.css';
 import './locator.css';
 import './summary.css';
-import { type MouseEvent, type ReactNode, useEffect, useMemo, useRef } from 'react';
+import { type MouseEvent, type ReactNode, type RefObject, useEffect, useMemo, useRef } from 'react';
 import { lazyComponent } from '../../hooks/lazyModule';
 import { useCatalogEntries } from '../../hooks/useCatalogEntries';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { formatLink } from '../../protocols/link/link';
 import type { RunInput } from '../../scenario/types';
-import { isLessonTouched } from '../../store/lessonSteps';
+import { findTrial, isLessonTouched } from '../../store/lessonSteps';
 import type { CatalogEntry } from '../../store/services/library';
 import { changeView } from '../../store/store';
 import { openStop } from '../catalog/coursePath';
 import { getNextLessonId } from '../catalog/lessonPath';
 import { buildLink } from '../links/buildLink';
 import { browserClock } from '../playback/drawingLoop';
+import { LessonBar } from './LessonBar';
 import { LessonStep } from './LessonStep';
 import { useStepComponent } from './Locator';
 import { LessonContext, type LessonContextValue, useLessonPlaybackState } from './lessonContext';
 import { createLessonNavigation, persistGuesses } from './lessonNavigation';
 import { createLessonPlayback } from './lessonPlayback';
+import { NameTonesContext, useDrawnNameTones } from './nameTones';
 import { useLessonActivity } from './useLessonActivity';
+import { useLessonKeys } from './useLessonKeys';
 import { useNextStop } from './useNextStop';
 
 const Attempt = lazyComponent(() => import('./Attempt'));
-const LessonDial = lazyComponent(() => import('./LessonDial'));
+const LessonExperiment = lazyComponent(() => import('./experiment/LessonExperiment'));
 
 /**
  * Shows one sentence and one animated figure at a time, with the controls always in the same place.
@@ -121,8 +124,18 @@ export function LessonFrame({ aside }: { readonly aside?: ReactNode }) {
   const pageRef = useRef<HTMLDivElement>(null);
   const whatIf = useLessonPlaybackState((playback) => playback.whatIf ?? null);
   const summary = useOrreryState(({ run }) => run?.input.scenario.summary);
-  const isDialOpen = useLessonPlaybackState((playback) => playback.isDialOpen === true);
-  const dial = isDialOpen ? summary?.dial : undefined;
+  const step = useLessonPlaybackState((playback) => playback.step);
+  const lesson = useOrreryState(({ run }) => run?.input.scenario.lesson) ?? [];
+  const hasTrial = useOrreryState(({ place }) => findTrial(place, step) !== undefined);
+  // A link with a touch may name a step that has become an experiment.
+  const isTouched = useLessonPlaybackState((playback) => playback.isTouched);
+  const isExperiment = !isTouched && (hasTrial || lesson[step]?.experiment !== undefined);
+  // Its code loads a step ahead, so that the page does not flash.
+  const isExperimentNear = lesson.some(
+    ({ experiment }, i) => experiment && Math.abs(i - step) <= 1,
+  );
+  useKeptFocus(pageRef, isExperiment);
+  const nameTones = useDrawnNameTones(pageRef);
   const isInTalk = useOrreryState(({ view }) => view.talk !== null);
   const component = useStepComponent();
 
@@ -151,13 +164,38 @@ export function LessonFrame({ aside }: { readonly aside?: ReactNode }) {
       data-titled={!isInTalk || undefined}
       onClick={moveFocusAfterClick}
     >
-      {whatIf === null && !dial && <LessonStep pageRef={pageRef} aside={aside} />}
-      {dial && <LessonDial dial={dial} hasNextLesson={hasNext} />}
-      {whatIf !== null && summary && (
-        <Attempt key={whatIf} summary={summary} index={whatIf} hasNextLesson={hasNext} />
-      )}
+      <NameTonesContext value={nameTones}>
+        {whatIf === null && !isExperiment && <LessonStep pageRef={pageRef} aside={aside} />}
+        {(isExperiment || isExperimentNear) && (
+          <LessonExperiment
+            isOpen={isExperiment}
+            aside={aside}
+            fallback={isExperiment && <LoadingExperiment />}
+          />
+        )}
+        {whatIf !== null && summary && (
+          <Attempt key={whatIf} summary={summary} index={whatIf} hasNextLesson={hasNext} />
+        )}
+      </NameTonesContext>
     </div>
   );
+}
+
+function LoadingExperiment(): ReactNode {
+  useLessonKeys();
+  return !useOrrery().containerRef && <LessonBar />;
+}
+
+/** An experiment has a frame of its own, so the element with the focus goes when it opens or closes. */
+function useKeptFocus(pageRef: RefObject<HTMLElement | null>, isExperiment: boolean): void {
+  const hadFocus = pageRef.current?.contains(document.activeElement);
+  const wasOnNext = hadFocus && document.activeElement?.matches('.steps .next');
+  // biome-ignore lint/correctness/useExhaustiveDependencies: only a change of frames loses the focus.
+  useEffect(() => {
+    if (!hadFocus || document.activeElement !== document.body) return;
+    const selector = wasOnNext ? '.steps .next' : '[data-frame="picture"]';
+    pageRef.current?.querySelector<HTMLElement>(selector)?.focus({ preventScroll: true });
+  }, [pageRef, isExperiment]);
 }
 
 /** Returns null after the last lesson, in a talk, or while loading. */

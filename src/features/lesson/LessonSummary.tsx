@@ -3,7 +3,7 @@
 import './summary.css';
 import { LabText } from '../../components/LabText';
 import { useCatalogEntries } from '../../hooks/useCatalogEntries';
-import { useOrreryState } from '../../hooks/useOrrery';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { LocalizedText } from '../../i18n/text';
 import { renderNarration } from '../../player/narration';
 import { isAttempt } from '../../scenario/attempts';
@@ -17,9 +17,11 @@ import { ReviewLinks, reviewLinkTexts } from './ReviewLinks';
 import { InlineNarration } from './Sentence';
 import { summaryTexts } from './summaryTexts';
 import TaskLink from './TaskLink';
+import { openDial } from './trials';
 import { useNextStop } from './useNextStop';
 
 export default function LessonSummary() {
+  const { store } = useOrrery();
   const [stop, lessons] = [useNextStop(), useCatalogEntries()];
   const next = stop && describeStop(stop, lessons);
   const lang = useOrreryState(({ view }) => view.lang);
@@ -81,11 +83,7 @@ export default function LessonSummary() {
       <LessonLabs />
       {summary.dial !== undefined && (
         <section>
-          <button
-            type="button"
-            className="btn summary-dial"
-            onClick={() => lessonPlayback.playbackStore.setState({ isDialOpen: true })}
-          >
+          <button type="button" className="btn summary-dial" onClick={() => openDial(store)}>
             <b>{labels.openDial}</b> {summary.dial.question[lang].replaceAll('`', '')}
           </button>
         </section>

@@ -1,5 +1,6 @@
 /** Components that render narration segments. */
 
+import { type ReactNode, useContext } from 'react';
 import { GlossaryTerm } from '../../components/GlossaryTerm';
 import { useOrreryState } from '../../hooks/useOrrery';
 import { useTranslator } from '../../hooks/useTexts';
@@ -7,6 +8,7 @@ import type { Lang, LocalizedText } from '../../i18n/text';
 import { type Facts, renderNarration, type Segment } from '../../player/narration';
 import { getSecondLang } from '../../store/view';
 import { getTermSuffix, splitAtUnbroken } from './lineBreaks';
+import { NameTonesContext, splitAtNames } from './nameTones';
 
 interface SentenceProps {
   readonly segments: readonly Segment[];
@@ -44,6 +46,7 @@ export function Sentences(props: {
 /** Renders narration without a paragraph around it. */
 export function InlineNarration({ segments, lang }: SentenceProps) {
   const translate = useTranslator(lang);
+  const colorNames = useNameColors();
   const isComplete = useOrreryState(({ run }) => run?.isComplete ?? true);
   return (
     <>
@@ -59,11 +62,11 @@ export function InlineNarration({ segments, lang }: SentenceProps) {
               />
             );
           case 'code':
-            return <code key={key}>{segment.text}</code>;
+            return <code key={key}>{colorNames(segment.text)}</code>;
           case 'fact':
             return (
               <b key={key} className="fact" data-fact={segment.name}>
-                {segment.text}
+                {colorNames(segment.text)}
               </b>
             );
           case 'term':
@@ -87,14 +90,30 @@ export function InlineNarration({ segments, lang }: SentenceProps) {
 }
 
 function NoBreakText({ text }: { readonly text: string }) {
+  const colorNames = useNameColors();
   return splitAtUnbroken(text).map((piece, index) =>
     index % 2 === 0 ? (
-      piece
+      colorNames(piece)
     ) : (
       // biome-ignore lint/suspicious/noArrayIndexKey: the pieces of a text are never reordered
       <span key={index} className="nowrap">
-        {piece}
+        {colorNames(piece)}
       </span>
     ),
   );
+}
+
+function useNameColors(): (text: string) => ReactNode {
+  const tones = useContext(NameTonesContext);
+  return (text) =>
+    splitAtNames(text, tones).map((piece, index) =>
+      index % 2 === 0 ? (
+        piece
+      ) : (
+        // biome-ignore lint/suspicious/noArrayIndexKey: the pieces of a text are never reordered
+        <span key={index} className={`object-name ${tones.get(piece)}`}>
+          {piece}
+        </span>
+      ),
+    );
 }

@@ -21,7 +21,8 @@ export default function TaskLink({ document }: { readonly document: object }) {
   }, [id, document, isEmbedded, lang]);
   return (
     <a
-      className={`btn task-link ${status === 'solved' ? 'attempt' : 'primary'}`}
+      className="btn task-link attempt"
+      data-status={status}
       href={hash}
       target={isEmbedded || containerRef ? '_blank' : undefined}
     >

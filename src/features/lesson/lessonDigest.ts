@@ -1,9 +1,11 @@
 /** Derives a lesson's digest at build time, from its document and the values of its run. */
 
 import type { Lang, LocalizedText } from '../../i18n/text';
+import { listShownYaml } from '../../player/experimentYaml';
 import { type Facts, renderNarration } from '../../player/narration';
 import type { RealBlock } from '../../player/types';
-import type { Scenario } from '../../scenario/types';
+import { getStartSetting, listSweeps } from '../../scenario/experiments/settings';
+import type { LessonStep, Scenario } from '../../scenario/types';
 import type { LessonDigest, LessonSnippet, LessonTerm } from '../../store/services/library';
 import { getStepComponent } from './stepComponent';
 import { getBlockLabel } from './summaryTexts';
@@ -31,7 +33,12 @@ export function toLessonDigest(scenario: Scenario, run: RunValues): LessonDigest
     }),
   );
   const terms = summary?.terms ?? [];
-  const object = chooseObject(blocks, terms);
+  const object =
+    chooseObject(blocks, terms) ??
+    chooseObject(
+      lesson.flatMap((step) => listSetYaml(step, 'right')),
+      terms,
+    );
   const questions = lesson.flatMap(({ ask }) => (ask && extractShortQuestion(ask.question)) ?? []);
   return {
     id,
@@ -58,19 +65,45 @@ export function fillFacts(text: LocalizedText, facts: Facts = {}): LocalizedText
   return { en: fill('en'), ko: fill('ko') };
 }
 
+function listSentences({ say, experiment }: LessonStep): LocalizedText[] {
+  const { outcomes = [], rule = [] } = experiment ?? {};
+  return [...say, ...outcomes].map(({ text }) => text).concat(rule);
+}
+
+/** The YAML that a step's experiment shows for a right choice, or for every value of each control. */
+function listSetYaml(
+  { experiment }: LessonStep,
+  choices: 'right' | 'every value',
+): LessonSnippet[] {
+  if (experiment === undefined) return [];
+  const right = experiment.showMe?.right ?? getStartSetting(experiment);
+  return (choices === 'right' ? [right] : listSweeps(experiment, right).flat())
+    .flatMap((setting) => listShownYaml(experiment, setting))
+    .filter(({ lines }) => lines.length > 0)
+    .map(({ title, lines }) => ({
+      heading: '',
+      title,
+      lines: lines.map((text) => ({ text, isMarked: false })),
+      isSimulated: false,
+    }));
+}
+
 function locateTerm(scenario: Scenario, name: LocalizedText): LessonTerm {
-  const step = scenario.lesson.findIndex(({ say }) =>
-    say.some(({ text }) => text.en.toLowerCase().includes(name.en.toLowerCase())),
+  const step = scenario.lesson.findIndex((lessonStep) =>
+    listSentences(lessonStep).some((text) => text.en.toLowerCase().includes(name.en.toLowerCase())),
   );
   const stepId = step > 0 ? (scenario.lesson[step]?.id ?? '') : '';
   return { name, stepId, component: getStepComponent(scenario, step) };
 }
 
 function listKeywords({ lesson }: Scenario, blocks: readonly LessonSnippet[]): string[] {
-  const codeSpans = lesson.flatMap(({ say }) =>
-    say.flatMap(({ text }) => text.en.split('`').filter((_, i) => i % 2 === 1)),
-  );
-  const keysAndFlags = blocks.flatMap(({ command, lines }) =>
+  const codeSpans = lesson
+    .flatMap(listSentences)
+    .flatMap(({ en }) => en.split('`').filter((_, i) => i % 2 === 1));
+  const keysAndFlags = [
+    ...blocks,
+    ...lesson.flatMap((step) => listSetYaml(step, 'every value')),
+  ].flatMap(({ command, lines }) =>
     command === undefined
       ? lines.flatMap(({ text }) => /^[ -]*([\w./-]+):(?: |$)/.exec(text)?.[1] ?? [])
       : (command.match(/--[a-z][\w-]*/g) ?? []),

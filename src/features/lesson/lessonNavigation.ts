@@ -4,7 +4,7 @@ import type { Orrery } from '../../hooks/useOrrery';
 import type { Guess } from '../../protocols/guess';
 import type { AnyAction } from '../../sim/kube/contract/dispatch';
 import { requestActivityExit } from '../../store/actions/activity';
-import { turnToLessonStep } from '../../store/actions/navigation';
+import { showTrial, turnToLessonStep } from '../../store/actions/navigation';
 import { adoptGuesses, recordGuess, skipPassedQuestions } from '../../store/actions/questions';
 import type { Direction } from '../../store/activity';
 import { clearAnswers, parseGuesses } from '../../store/guesses';
@@ -20,13 +20,16 @@ import { getFigureQuestion } from '../playback/trackSegments';
 import type { LessonPlayback, LessonPlaybackState } from './lessonPlayback';
 import { fetchAnswer } from './questionState';
 import { getGestureAfter, isAtPartEdge } from './stepRange';
+import { findNextTrial } from './trials';
 
 const loadBranch = lazyImport(() => import('./lessonBranch'));
 
 /** Navigation within a lesson. Buttons, keys and clicks on the figure all go through it. */
 export interface LessonNavigation {
-  /** Goes to the next step. At an open question this is "Show me". */
+  /** Goes to the next step. At an open question or an experiment this is "Show me". */
   next(): void;
+  /** Like `next`, but leaves an experiment at once. */
+  pass(): void;
   back(): void;
   /** Like `next` and `back`, but returns false where they would leave a talk's part. */
   move(direction: Direction): boolean;
@@ -97,6 +100,13 @@ export function createLessonNavigation(
   }
 
   function goForward(mayLeave: boolean): boolean {
+    const trial = findNextTrial(store.getState());
+    if (trial === null) return leaveStep(mayLeave);
+    showTrial(store, trial);
+    return true;
+  }
+
+  function leaveStep(mayLeave: boolean): boolean {
     const step = getCurrentStep();
     const { state } = playbackStore.getState();
     const lessonStep = getScenario()?.lesson[step];
@@ -176,6 +186,10 @@ export function createLessonNavigation(
   return {
     next() {
       if (!move(1)) requestActivityExit(store, 1);
+    },
+    pass() {
+      const isExperiment = getScenario()?.lesson[getCurrentStep()]?.experiment !== undefined;
+      if (!(isExperiment ? leaveStep(true) : move(1))) requestActivityExit(store, 1);
     },
     back() {
       if (!move(-1)) requestActivityExit(store, -1);

@@ -23,8 +23,11 @@ export interface LessonPlaybackState {
   /** Whether the step waits while `sceneFrame` shows a touch's branch, with `touchedLayers`. */
   readonly isTouched?: boolean;
   readonly touchedLayers?: readonly string[] | undefined;
-  /** Whether the summary's dial is shown in its place. Undefined until it is first opened. */
-  readonly isDialOpen?: boolean | undefined;
+  readonly hasClosedDial?: boolean;
+  /** The open experiment, which plays a run of its own. */
+  readonly experiment?:
+    | (Pick<LessonPlayback, 'toggle' | 'pause'> & { readonly isPlaying: boolean })
+    | undefined;
   readonly areNumbersOpen?: boolean;
 }
 
@@ -125,7 +128,7 @@ export function createLessonPlayback({
       state: 'paused',
       isTouched: true,
       whatIf: null,
-      isDialOpen: undefined,
+      hasClosedDial: false,
     });
   }
 
@@ -159,7 +162,7 @@ export function createLessonPlayback({
       isTouched: false,
       touchedLayers: undefined,
       whatIf: null,
-      isDialOpen: undefined,
+      hasClosedDial: false,
     });
     if (!isOver) loop.start();
     applySyncTarget();

@@ -8,6 +8,7 @@ import { changeView, type Store } from '../../store/store';
 import { toggleVotes } from '../activity/poll';
 import { useLessonContext } from './lessonContext';
 import type { LessonPlayback, LessonPlaybackState } from './lessonPlayback';
+import { openDial } from './trials';
 
 /** Without `stage`, the keys that answer or expand something do nothing. */
 export function useLessonKeys(stage?: RefObject<HTMLElement | null>): void {
@@ -26,7 +27,7 @@ export function useLessonKeys(stage?: RefObject<HTMLElement | null>): void {
       switch (command) {
         case 'next':
           if (stage && shouldOpenDial(store, lessonPlayback.playbackStore.getState()))
-            return lessonPlayback.playbackStore.setState({ isDialOpen: true });
+            return openDial(store);
           return shouldOpenFind(store)
             ? changeView(store, { findOpen: 'lesson' })
             : lessonNavigation.next();
@@ -68,9 +69,9 @@ export function useLessonKeys(stage?: RefObject<HTMLElement | null>): void {
 }
 
 /** When presenting, Next opens the summary's dial once, because a clicker has no other key. */
-function shouldOpenDial(store: Store, { step, isDialOpen }: LessonPlaybackState): boolean {
+function shouldOpenDial(store: Store, { step, hasClosedDial }: LessonPlaybackState): boolean {
   const { run, view } = store.getState();
-  if (!view.presenting || view.talk || run === null || isDialOpen !== undefined) return false;
+  if (!view.presenting || view.talk || run === null || hasClosedDial) return false;
   const { lesson, summary } = run.input.scenario;
   return summary?.dial !== undefined && step >= lesson.length;
 }

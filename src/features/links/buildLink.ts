@@ -5,7 +5,7 @@ import { ENGINE, type Link } from '../../protocols/link/link';
 import { getLastLateActionTime } from '../../scenario/runEnd';
 import { listStepIds } from '../../scenario/stepIds';
 import { getScenarioBranches } from '../../store/branches';
-import { isLessonTouched } from '../../store/lessonSteps';
+import { findTrial, isLessonTouched } from '../../store/lessonSteps';
 import { getListedPanels } from '../../store/panelSelectors';
 import { formatSelection } from '../../store/selection';
 import { findRootWorkload } from '../../store/selectors';
@@ -13,6 +13,7 @@ import type { Session } from '../../store/services/session';
 import { toLinkStory } from '../../store/sharedStory';
 import type { State, Store } from '../../store/store';
 import { getStepLabels } from '../playback/trackSegments';
+import { formatTrial } from './linkedTrial';
 import { formatPanelNames } from './linkResolution';
 
 /** Packing imports every action definition, which home and lessons do not need. */
@@ -52,9 +53,17 @@ export async function buildLink(state: State): Promise<Link> {
   };
   const step = place.page === 'lesson' ? place.step : 0;
   const stepId = listStepIds(scenario)[step];
-  const stepParams = { step: step + 1, ...(stepId !== undefined && { stepId }) };
+  const trial = findTrial(place);
+  const stepParams = {
+    step: step + 1,
+    ...(stepId !== undefined && { stepId }),
+    ...(trial && { trial: formatTrial(scenario, trial) }),
+  };
   if (place.page === 'lesson' && !isLessonTouched(state))
-    return { route: place.route, view: { ...commonParams, ...(step > 0 && stepParams) } };
+    return {
+      route: place.route,
+      view: { ...commonParams, ...((step > 0 || trial) && stepParams) },
+    };
   const focus = formatSelection(selection);
   const story = place.page === 'stage' ? toLinkStory(state) : undefined;
   const workload = getPinnedWorkload(state);

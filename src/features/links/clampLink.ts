@@ -7,12 +7,14 @@ import type { LinkViewState } from '../../protocols/link/link';
 import { getRunEnd, isPlayground } from '../../scenario/runEnd';
 import { listStepIds } from '../../scenario/stepIds';
 import type { Scenario } from '../../scenario/types';
-import type { LinkAdjustment } from '../../store/appLocation';
+import type { LinkAdjustment, Trial } from '../../store/appLocation';
 import { type BranchSet, getCurrentBranch } from '../../store/branches';
 import { getStepLabels } from '../playback/trackSegments';
+import { parseTrial } from './linkedTrial';
 
 interface ClampedLink {
   readonly view: LinkViewState;
+  readonly trial: Trial | undefined;
   readonly adjustments: readonly LinkAdjustment[];
 }
 
@@ -57,6 +59,8 @@ export async function clampLinkView(
   } else if (step !== undefined) addClamp('step', String(step), '');
   if (stepId !== undefined && idIndex < 0)
     addClamp('s', stepId, stepLabels[(clamped.step ?? 1) - 1] ?? '');
+  const trial = view.trial ? parseTrial(scenario, (clamped.step ?? 1) - 1, view.trial) : undefined;
+  if (view.trial && trial === undefined) addClamp('set', view.trial, '');
 
   if (focus !== undefined) {
     const spec = scenario.cluster.kube?.controlPlane;
@@ -75,7 +79,7 @@ export async function clampLinkView(
     if (branchNames.includes(beside)) clamped.beside = beside;
     else addClamp('d', beside, '');
   }
-  return { view: clamped, adjustments: clamps };
+  return { view: clamped, trial, adjustments: clamps };
 }
 
 /** Only some kinds of entities are known before the run starts; any other name is accepted. */

@@ -1,7 +1,7 @@
 /** Decides which moment the URL describes, and when that has changed. */
 
 import { findShownCaption, isCaptionStop, isUntouched, showsCaptions } from '../../store/captions';
-import { isLessonTouched } from '../../store/lessonSteps';
+import { findTrial, isLessonTouched } from '../../store/lessonSteps';
 import { getListedPanels } from '../../store/panelSelectors';
 import { getRequestedState } from '../../store/requestedState';
 import { formatSelection } from '../../store/selection';
@@ -35,7 +35,7 @@ export function getMomentKey(state: State): string | null {
   const { place, run, instant, selection, view, playback, branches, comparedBranch, marks } =
     getStateToWrite(state);
   if (place.page === 'lesson' && run !== null && !isLessonTouched({ place, run }))
-    return JSON.stringify([place.step, run.input.seed, view.lang, view.theme]);
+    return JSON.stringify([place.step, run.input.seed, view.lang, view.theme, findTrial(place)]);
   const isPaused = playback.state === 'paused' || playback.state === 'atEnd';
   // A story that has not begun keeps the address with which it plays.
   if (state.story.isWaiting) return null;

@@ -211,7 +211,11 @@ async function resolveCurrentRun(
     branches,
     undefined,
   );
-  const { view, adjustments } = await clampLinkView(requestedView, scenario, initialBranchSet);
+  const { view, trial, adjustments } = await clampLinkView(
+    requestedView,
+    scenario,
+    initialBranchSet,
+  );
   const branchSet = { ...initialBranchSet, current: view.branch ?? initialBranchSet.current };
   // Each problem names the link parameter that it is in: `a` for actions, and `p` for panels.
   const actionProblems = toInvalidProblems('a', findings);
@@ -249,7 +253,14 @@ async function resolveCurrentRun(
   const storyStart = story && (view.k ?? view.t) === undefined ? getStoryStart(story) : undefined;
   return {
     place: isLesson
-      ? { page: 'lesson', route, explicit, step: (view.step ?? 1) - 1, notice }
+      ? {
+          page: 'lesson',
+          route,
+          explicit,
+          step: (view.step ?? 1) - 1,
+          ...(trial && { trial }),
+          notice,
+        }
       : { page: 'stage', route, explicit, ...(panels.length > 0 && { panels }), notice },
     view: {
       ...getRequestedView(view),

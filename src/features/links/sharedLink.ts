@@ -31,7 +31,7 @@ export function buildSharedLink(
   // Without its touches, a lesson opens at the step.
   if (!isSameRun && view.step !== undefined) omitted.push('t', 'until');
   if (!isSameRun || scope === 'run') omitted.push('request', 'k', 'fingerprint', 'checksums');
-  if (scope === 'run') omitted.push('step', 'stepId', 't', 'focus', 'option', 'story');
+  if (scope === 'run') omitted.push('step', 'stepId', 'trial', 't', 'focus', 'option', 'story');
   // Actions and documents may name what only this engine generates.
   const isCurrentScenario = route.kind !== 'custom' && !needsRevision;
   if (isCurrentScenario && (!isSameRun || (scope === 'run' && view.actions === undefined)))

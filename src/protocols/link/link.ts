@@ -77,6 +77,8 @@ export interface LinkViewState {
   readonly number?: string;
   /** The `id` of a lesson step. Takes precedence over `number` and `step`. */
   readonly stepId?: string;
+  /** The setting of the step's experiment, as in `effect.NoExecute,toleration.none,run`. */
+  readonly trial?: string;
   /** Panels from left to right. */
   readonly panels?: readonly string[];
   /** The active tab of a panel that has several. */
@@ -161,6 +163,7 @@ export async function formatLink(
   add('n', view.number);
   add('step', view.step?.toString());
   add('s', view.stepId);
+  add('set', view.trial);
   add('p', view.panels?.join(','));
   add('tab', view.tab);
   add('req', view.request);
@@ -426,6 +429,7 @@ const LINK_PARAMS: Readonly<Record<string, LinkParam>> = {
     read: (text) => (/^[a-z]+$/.test(text) ? text : null),
     help: 'write a tab such as queue',
   },
+  set: { name: 'trial', read: (text) => text || null, help: 'copy the link again' },
   req: { name: 'request', read: (text) => text || null, help: 'copy the link again' },
   with: {
     name: 'option',

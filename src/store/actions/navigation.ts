@@ -1,6 +1,6 @@
 /** Store actions that move the user to another page, lesson step or notice. */
 
-import type { AppLocation, LinkNoticeData } from '../appLocation';
+import type { AppLocation, LinkNoticeData, Trial } from '../appLocation';
 import { LOADING_PLAYBACK } from '../playback';
 import type { Store } from '../store';
 import { DEFAULT_VIEW, DIALOGS_CLOSED, LAB_PAGE_KEYS, pickView, type View } from '../view';
@@ -78,14 +78,22 @@ export function dismissLinkNotice(store: Store): void {
  * is then shown at its end.
  */
 export function turnToLessonStep(store: Store, step: number, isReturn: boolean): void {
-  const { place, view } = store.getState();
+  const { place, view, run } = store.getState();
   if (place.page !== 'lesson') return;
-  const { isReturn: _before, ...rest } = place;
+  const { isReturn: _before, trial, ...rest } = place;
+  // Leaving the summary closes its dial.
+  const keepsTrial = trial !== undefined && trial.step !== run?.input.scenario.lesson.length;
   store.setState({
-    place: { ...rest, step, ...(isReturn && { isReturn }) },
+    place: { ...rest, step, ...(isReturn && { isReturn }), ...(keepsTrial && { trial }) },
     selection: null,
     view: { ...view, votesOpen: false },
   });
+}
+
+/** Without a trial, an experiment is at its start, and a dial is closed. */
+export function showTrial(store: Store, trial: Trial | undefined): void {
+  const { place } = store.getState();
+  if (place.page === 'lesson') store.setState({ place: { ...place, trial } });
 }
 
 /**

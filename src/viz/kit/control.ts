@@ -10,7 +10,7 @@ import { BASE_FONT_SIZE, createKitMark } from './kitMark';
 import { createSliderHandle } from './slider';
 
 /** Lengths at the base font size. */
-export const CHOICES_HEIGHT = 32;
+const CHOICES_HEIGHT = 32;
 const LABEL_HEIGHT = 19;
 const INSET = 2.5;
 const CHOICE_PADDING = 6;
@@ -65,11 +65,7 @@ export function createControl(
   ];
 }
 
-export function createControlLabel(
-  { name, label }: FigureControl,
-  box: Area,
-  fontSize: number,
-): Mark {
+function createControlLabel({ name, label }: FigureControl, box: Area, fontSize: number): Mark {
   const text = truncateEnd(label, fontSize, box.width);
   return createKitMark('label', { id: `control-label/${name}` }, 'ink', box, {
     texts: [markText(text, 0, box.height / 2, fontSize)],

@@ -1,7 +1,7 @@
 /** A slider inside an SVG picture: its name and value above a track with a thumb. */
 
 import { area, type Point } from '../geometry';
-import { type Mark, markText, type SliderOption } from '../marks';
+import { type Mark, type MarkPart, markText, type SliderOption } from '../marks';
 import { measureText, truncateText } from '../text';
 import { BASE_FONT_SIZE, createKitMark } from './kitMark';
 import { buildCircle, pathData } from './paths';
@@ -30,7 +30,13 @@ export function createSliderHandle(
   const unit = fontSize / BASE_FONT_SIZE;
   const radius = THUMB_RADIUS * unit;
   const y = TRACK_Y * unit;
-  const x = radius + ((width - 2 * radius) * index) / Math.max(1, options.length - 1);
+  const getX = (i: number) => radius + ((width - 2 * radius) * i) / Math.max(1, options.length - 1);
+  const x = getX(index);
+  const ticks = options.flatMap(({ hasTick }, i): MarkPart | [] =>
+    hasTick
+      ? { path: pathData`M${getX(i)} ${y - radius}v${2 * radius}`, stroke: 'tone', strokeWidth: 2 }
+      : [],
+  );
   const value = options[index]?.text ?? '';
   const nameWidth = width - measureText(value, fontSize, 'strong') - 4 * unit;
   const box = area(at.x, at.y, width, SLIDER_HEIGHT * unit);
@@ -38,6 +44,7 @@ export function createSliderHandle(
     parts: [
       { path: pathData`M0 ${y}H${width}`, stroke: 'tint', strokeWidth: 4 * unit },
       { path: pathData`M0 ${y}H${x}`, stroke: 'tone', strokeWidth: 4 * unit },
+      ...ticks,
       { path: buildCircle({ x, y }, radius), fill: 'card', stroke: 'tone', strokeWidth: unit },
     ],
     texts: [

@@ -1,0 +1,160 @@
+/** An experiment's picture, with the progress of its run and the reason for a clicked mark. */
+
+import { type ReactElement, type RefObject, useEffect, useMemo, useRef, useState } from 'react';
+import { findTermForEntity } from '../../../components/glossaryMatching';
+import { useKeyboard } from '../../../hooks/keymap';
+import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
+import { useSize } from '../../../hooks/useSize';
+import type { FigureProps } from '../../../hooks/viewProps';
+import type { Size } from '../../../scenario/panel';
+import type { Experiment } from '../../../scenario/types';
+import { logError } from '../../../store/logError';
+import { findFigureRect } from '../figureRects';
+import { FIGURE_COMPONENTS } from '../LessonFigure';
+import { LessonStage } from '../LessonStage';
+import { useLessonPlaybackState } from '../lessonContext';
+import { fitStage, getFigureBounds, getFigureVariant } from '../lessonLayout';
+import { lessonTexts } from '../lessonTexts';
+import type { TrialFilm } from './useTrialFilm';
+
+interface Props extends Pick<FigureProps, 'controls' | 'onControl'> {
+  readonly experiment: Experiment;
+  readonly film: TrialFilm;
+}
+
+export function ExperimentFigure({ experiment, film, controls, onControl }: Props): ReactElement {
+  const lang = useOrreryState(({ view }) => view.lang);
+  const reducedMotion = useOrreryState(({ view }) => view.reducedMotion);
+  const isProjector = useOrreryState(({ view }) => view.theme === 'projector');
+  const titles = useOrreryState(({ run }) => run?.input.scenario.titles) ?? {};
+  const frame = useLessonPlaybackState(({ sceneFrame }) => sceneFrame);
+  const figureRef = useRef<HTMLElement>(null);
+  const [roomRef, room] = useSize<HTMLDivElement>();
+  const fitted = useMemo(() => room && fitStage(room), [room]);
+  const bounds = useMemo(
+    () => fitted && getFigureBounds(fitted.stage, experiment.figure),
+    [fitted, experiment],
+  );
+  const show = useMemo(() => new Set(experiment.show), [experiment]);
+  // A reason is true of one frame, so it goes when the picture moves on.
+  const [clicked, setClicked] = useState({ frame, entity: null as string | null });
+  const selection = clicked.frame === frame ? clicked.entity : null;
+  const FigureComponent = FIGURE_COMPONENTS[experiment.figure];
+
+  function onSelect(entity: string | null): void {
+    const { playback } = film;
+    if (entity !== null) playback.pause();
+    else if (playback.playbackStore.getState().state === 'paused') playback.toggle();
+    setClicked({ frame: playback.playbackStore.getState().sceneFrame, entity });
+  }
+
+  return (
+    <LessonStage
+      roomRef={roomRef}
+      figureRef={figureRef}
+      scale={fitted?.scale}
+      isStale={film.isStale}
+    >
+      {fitted && bounds && frame && (
+        <div className="picture">
+          <FigureComponent
+            instant={frame}
+            size={fitted.stage}
+            bounds={bounds}
+            variant={getFigureVariant(fitted.stage.width, isProjector)}
+            show={show}
+            allLayers={show}
+            transition={
+              frame.transition && !reducedMotion ? { ...frame.transition, fromLayers: show } : null
+            }
+            arrivedMessages={frame.arrivedMessages}
+            isAsking={experiment.goals.length > 0 && film.status !== 'playing' && !film.verdict}
+            lang={lang}
+            titles={titles}
+            reducedMotion={reducedMotion}
+            selection={selection}
+            onSelect={onSelect}
+            controls={controls}
+            onControl={onControl}
+          />
+        </div>
+      )}
+      <div aria-live="polite">
+        {fitted && selection !== null && (
+          <ReasonCard
+            entity={selection}
+            figureRef={figureRef}
+            size={fitted.stage}
+            onClose={() => onSelect(null)}
+          />
+        )}
+      </div>
+      {(film.status === 'computing' || (film.status === 'set' && film.isStale)) && <RunProgress />}
+    </LessonStage>
+  );
+}
+
+interface CardProps {
+  readonly entity: string;
+  readonly figureRef: RefObject<HTMLElement | null>;
+  readonly size: Size;
+  readonly onClose: () => void;
+}
+
+/** Shows the mark's own label, in the half of the picture that the mark is not in. */
+function ReasonCard({
+  entity,
+  figureRef: { current: figure },
+  size,
+  onClose,
+}: CardProps): ReactElement {
+  const lang = useOrreryState(({ view }) => view.lang);
+  const marks = [...(figure?.querySelectorAll('[data-entity][aria-label]') ?? [])];
+  const label = marks
+    .find((mark) => mark.getAttribute('data-entity') === entity)
+    ?.getAttribute('aria-label');
+  const term = findTermForEntity(entity);
+  const { x = 0, y = 0, width = 0, height = 0 } = findFigureRect(figure, entity) ?? {};
+  const side = y + height / 2 > size.height / 2 ? 'top' : 'bottom';
+  useKeyboard(({ key }) => key === 'Escape' || null, onClose, true, 'first');
+  return (
+    <div
+      className="why-card"
+      style={{ [side]: 8, left: `clamp(8px, ${x + width / 2}px - 160px, 100% - 328px)` }}
+    >
+      <p>{label}</p>
+      {term !== null && (
+        <p>
+          <strong>{term.name[lang]}</strong> {term.definition[lang]}
+        </p>
+      )}
+      <p className="why-links">
+        <button type="button" className="link" onClick={onClose}>
+          {lessonTexts[lang].closeCard}
+        </button>
+      </p>
+    </div>
+  );
+}
+
+/** A shorter wait shows no progress. */
+const PROGRESS_INTERVAL_MS = 300;
+
+function RunProgress(): ReactElement | null {
+  const { session } = useOrrery();
+  const lang = useOrreryState(({ view }) => view.lang);
+  const [share, setShare] = useState<number | null>(null);
+  useEffect(() => {
+    const timer = setInterval(() => {
+      setShare((known) => known ?? 0);
+      session.query('experimentProgress', {}).then(setShare, logError);
+    }, PROGRESS_INTERVAL_MS);
+    return () => clearInterval(timer);
+  }, [session]);
+  if (share === null) return null;
+  return (
+    <label className="experiment-progress">
+      {lessonTexts[lang].computing} <progress value={share} />
+    </label>
+  );
+}

@@ -1,0 +1,159 @@
+/** The screen of an experiment. Only the window's size decides where its parts are. */
+
+import './experiment.css';
+import { type ReactElement, type ReactNode, useMemo, useState } from 'react';
+import { Modal } from '../../../components/Modal';
+import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
+import { useSize } from '../../../hooks/useSize';
+import { changeControl } from '../../../scenario/experiments/settings';
+import type { Experiment, ExperimentSetting } from '../../../scenario/types';
+import { showTrial } from '../../../store/actions/navigation';
+import type { Trial } from '../../../store/appLocation';
+import { findTrial } from '../../../store/lessonSteps';
+import { ActivityFrame } from '../../activity/ActivityFrame';
+import type { FrameFooterProps } from '../../activity/FrameFooter';
+import { Notice } from '../../notices/Notice';
+import { LessonBar } from '../LessonBar';
+import { lessonTexts } from '../lessonTexts';
+import { useLessonKeys } from '../useLessonKeys';
+import { ControlRows } from './ControlRows';
+import { toFigureControls } from './describeSetting';
+import { ExperimentFigure } from './ExperimentFigure';
+import { ExperimentSentence, Goals } from './ExperimentSentence';
+import { experimentTexts } from './experimentTexts';
+import { Notebook } from './Notebook';
+import type { ExperimentResults } from './useExperimentResults';
+import type { TrialFilm } from './useTrialFilm';
+import type { ExperimentTry } from './useTries';
+
+export interface ExperimentProps {
+  readonly experiment: Experiment;
+  readonly trial: Trial;
+  readonly aside?: ReactNode;
+}
+
+interface Props extends ExperimentProps, FrameFooterProps {
+  readonly film: TrialFilm;
+  readonly results: ExperimentResults;
+  readonly tries?: readonly ExperimentTry[];
+  readonly isDial?: boolean;
+}
+
+/** From this size on, the notebook has a column, and the figure still has 700 × 330 pixels. */
+const MIN_ROOMY_SIZE = { width: 1_020, height: 520 };
+
+export function ExperimentFrame(props: Props): ReactElement {
+  const { experiment, trial, film, results, tries = [], isDial = false, aside, ...footer } = props;
+  const { store, containerRef } = useOrrery();
+  const isNested = containerRef !== undefined;
+  const lang = useOrreryState(({ view }) => view.lang);
+  const hasBothLanguages = useOrreryState(({ view }) => view.bothLanguages);
+  const [pageRef, size] = useSize<HTMLDivElement>();
+  const isRoomy =
+    size !== null && size.width >= MIN_ROOMY_SIZE.width && size.height >= MIN_ROOMY_SIZE.height;
+  const hasGoals = experiment.goals.length > 0;
+  const hasNotebook = hasGoals || experiment.yaml.length > 0;
+  const areControlsInFigure = isRoomy && experiment.show.includes('controls');
+  const controls = useMemo(
+    () => toFigureControls(experiment, trial.setting, lang),
+    [experiment, trial.setting, lang],
+  );
+  const [isNotebookOpen, setNotebookOpen] = useState(false);
+  const notebookLabel = hasGoals ? experimentTexts[lang].notebook : 'YAML';
+  useLessonKeys();
+
+  function onControl(name: string, index: number): void {
+    const before = findTrial(store.getState().place, trial.step) ?? trial;
+    const control = experiment.controls.findIndex((other) => other.name === name);
+    const setting = changeControl(experiment, before.setting, control, index);
+    if (setting.join() !== before.setting.join())
+      showTrial(store, { step: trial.step, setting, phase: hasGoals ? 'set' : 'run' });
+  }
+
+  function renderNotebook(close?: () => void): ReactElement {
+    function onRepeat(setting: ExperimentSetting): void {
+      showTrial(store, { step: trial.step, setting, phase: 'run' });
+      close?.();
+    }
+    return (
+      <Notebook
+        experiment={experiment}
+        trial={trial}
+        tries={tries}
+        rejections={film.verdict?.rejections}
+        onRepeat={onRepeat}
+      />
+    );
+  }
+
+  return (
+    <>
+      {!isNested && <LessonBar />}
+      <Notice />
+      <div ref={pageRef} className="experiment-page" lang={lang}>
+        <ActivityFrame
+          {...footer}
+          className="experiment"
+          attributes={{
+            'data-status': film.status,
+            'data-phase': trial.phase,
+            'data-has-goals': hasGoals || undefined,
+            'data-both-languages': hasBothLanguages || undefined,
+          }}
+          isNested={isNested}
+          sentence={<ExperimentSentence experiment={experiment} trial={trial} film={film} />}
+          choices={
+            size === null || areControlsInFigure ? undefined : (
+              <ControlRows
+                experiment={experiment}
+                results={results}
+                controls={controls}
+                isDial={isDial}
+                onControl={onControl}
+              />
+            )
+          }
+          aside={
+            <>
+              {hasNotebook && size !== null && !isRoomy && (
+                <button type="button" aria-haspopup="dialog" onClick={() => setNotebookOpen(true)}>
+                  {notebookLabel}
+                </button>
+              )}
+              {aside}
+            </>
+          }
+        >
+          {hasGoals && <Goals experiment={experiment} verdict={film.verdict} />}
+          <div className="experiment-bench">
+            {size !== null && (
+              <ExperimentFigure
+                experiment={experiment}
+                film={film}
+                controls={areControlsInFigure ? controls : undefined}
+                onControl={onControl}
+              />
+            )}
+            {hasNotebook && isRoomy && renderNotebook()}
+          </div>
+        </ActivityFrame>
+        {isNotebookOpen && (
+          <Modal
+            className="experiment-dialog"
+            label={notebookLabel}
+            onClose={() => setNotebookOpen(false)}
+          >
+            {(close) => (
+              <>
+                {renderNotebook(close)}
+                <button type="button" className="btn" onClick={close} data-first-focus>
+                  {lessonTexts[lang].closeCard}
+                </button>
+              </>
+            )}
+          </Modal>
+        )}
+      </div>
+    </>
+  );
+}

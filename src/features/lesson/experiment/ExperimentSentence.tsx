@@ -1,0 +1,141 @@
+/** What stands above an experiment's picture: one sentence, and the goals. */
+
+import type { ReactElement, ReactNode } from 'react';
+import { useOrreryState } from '../../../hooks/useOrrery';
+import type { Lang, LocalizedText } from '../../../i18n/text';
+import { renderNarration, toPlainText } from '../../../player/narration';
+import type { Experiment } from '../../../scenario/types';
+import type { Trial } from '../../../store/appLocation';
+import { getSecondLang } from '../../../store/view';
+import LessonAnnouncer from '../LessonAnnouncer';
+import { lessonTexts } from '../lessonTexts';
+import { InlineNarration } from '../Sentence';
+import { isRunOf } from '../trials';
+import { describeSetting } from './describeSetting';
+import { experimentTexts } from './experimentTexts';
+import type { TrialFilm } from './useTrialFilm';
+
+interface Props {
+  readonly experiment: Experiment;
+  readonly trial: Trial;
+  readonly film: TrialFilm;
+}
+
+/** The question, the outcome and the rule take turns. Without goals, the question stays. */
+export function ExperimentSentence({ experiment, trial, film }: Props): ReactElement {
+  const { question, goals, outcomes, showMe } = experiment;
+  const { verdict, problem } = film;
+  const firstLang = useOrreryState(({ view }) => view.lang);
+  const secondLang = useOrreryState(({ view }) => getSecondLang(view, question));
+  const rule = trial.phase === 'rule' ? experiment.rule : undefined;
+  const outcome = outcomes[verdict?.outcome ?? -1]?.text;
+
+  function renderText(lang: Lang): ReactNode {
+    const labels = experimentTexts[lang];
+    const narrate = (text: LocalizedText) => (
+      <InlineNarration
+        segments={renderNarration(text[lang], verdict?.facts ?? {}, lang)}
+        lang={lang}
+      />
+    );
+    if (rule)
+      return (
+        <>
+          <b>{labels.rule}</b> {narrate(rule)}
+        </>
+      );
+    const answer =
+      problem === undefined ? outcome && narrate(outcome) : `${labels.failed} ${problem}`;
+    if (goals.length === 0)
+      return (
+        <>
+          <b className="step-question">{narrate(question)}</b>
+          <span role="status" aria-busy={!answer}>
+            {answer ?? lessonTexts[lang].computing}
+          </span>
+        </>
+      );
+    if (answer || trial.phase !== 'show') return answer ?? narrate(question);
+    const lead = isRunOf(trial, showMe?.right) ? labels.right : labels.tempting;
+    return (
+      <>
+        <b>{lead}</b> {describeSetting(experiment, trial.setting, lang)}
+      </>
+    );
+  }
+
+  // `LessonAnnouncer` reads each new paragraph. A dial's answer is a live region by itself.
+  const isTold = goals.length > 0 && (verdict || problem !== undefined || trial.phase === 'show');
+  const key = rule ? 'rule' : isTold && `${trial.setting} ${outcome?.en ?? problem}`;
+  return (
+    <div id="narration" aria-live="polite">
+      <div className="step-text" aria-live="off">
+        {[firstLang, secondLang ?? []].flat().map((lang, i) => (
+          <p
+            key={`${key} ${lang}`}
+            lang={lang}
+            className={i > 0 ? 'second' : ''}
+            data-step={trial.step + 1}
+          >
+            {renderText(lang)}
+          </p>
+        ))}
+      </div>
+      <LessonAnnouncer />
+    </div>
+  );
+}
+
+const GOAL_ICONS = { open: '', met: 'M7 12.5l3.5 3.5 6.5-7.5', missed: 'M8 8l8 8M16 8l-8 8' };
+
+export function GoalIcon({ state }: { readonly state: keyof typeof GOAL_ICONS }): ReactElement {
+  const lang = useOrreryState(({ view }) => view.lang);
+  return (
+    <svg
+      className="goal-icon"
+      data-state={state}
+      viewBox="0 0 24 24"
+      role="img"
+      aria-label={experimentTexts[lang].goalStates[state]}
+    >
+      <circle cx={12} cy={12} r={11} />
+      <path d={GOAL_ICONS[state]} />
+    </svg>
+  );
+}
+
+export function Goals({
+  experiment,
+  verdict,
+}: Pick<Props, 'experiment'> & Pick<TrialFilm, 'verdict'>): ReactElement {
+  const lang = useOrreryState(({ view }) => view.lang);
+  const labels = experimentTexts[lang];
+  const goals = experiment.goals.map(({ text }, i) => {
+    const judged = verdict?.goals[i] ? 'met' : 'missed';
+    return {
+      key: text.en,
+      segments: renderNarration(text[lang], {}, lang),
+      state: verdict ? judged : 'open',
+    } as const;
+  });
+  const spoken = goals.map(
+    ({ segments, state }) => `${toPlainText(segments)}: ${labels.goalStates[state]}.`,
+  );
+  return (
+    <>
+      <ul className="experiment-goals" aria-label={labels.goals}>
+        {goals.map(({ key, segments, state }) => (
+          <li key={key} data-state={state}>
+            <GoalIcon state={state} />
+            <span>
+              <InlineNarration segments={segments} lang={lang} />
+            </span>
+          </li>
+        ))}
+      </ul>
+      <p className="sr-only" role="status">
+        {verdict && spoken.join(' ')}
+      </p>
+    </>
+  );
+}

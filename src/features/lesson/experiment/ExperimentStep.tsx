@@ -1,0 +1,165 @@
+/** An experiment as a step of a lesson: its buttons, and what its keys do. */
+
+import { type ReactElement, useEffect, useRef } from 'react';
+import { useStore } from 'zustand';
+import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
+import { showTrial } from '../../../store/actions/navigation';
+import { findTrial } from '../../../store/lessonSteps';
+import type { FrameButton } from '../../activity/FrameFooter';
+import { StepTrack } from '../Controls';
+import { LessonContext, useLessonContext } from '../lessonContext';
+import { lessonTexts } from '../lessonTexts';
+import { isAtPartEdge } from '../stepRange';
+import { findNextTrial, getShownTrial, isRunOf } from '../trials';
+import { ExperimentFrame, type ExperimentProps } from './ExperimentFrame';
+import { experimentTexts } from './experimentTexts';
+import { useExperimentResults } from './useExperimentResults';
+import { type TrialFilm, useTrialFilm } from './useTrialFilm';
+import { isWin, useTries } from './useTries';
+
+export function ExperimentStep({ experiment, trial, aside }: ExperimentProps): ReactElement {
+  const { store } = useOrrery();
+  const lesson = useLessonContext();
+  const { lessonNavigation } = lesson;
+  const lang = useOrreryState(({ view }) => view.lang);
+  const labels = { ...lessonTexts[lang], ...experimentTexts[lang] };
+  const talk = useOrreryState(({ view }) => view.talk);
+  const isLast = useOrreryState((state) => {
+    const { summary, lesson: steps = [] } = state.run?.input.scenario ?? {};
+    if (talk) return isAtPartEdge(state, 1) && talk.parts[talk.index + 1] === undefined;
+    return summary === null && trial.step === steps.length - 1;
+  });
+  const { showMe, rule } = experiment;
+  const results = useExperimentResults(experiment, {
+    lessonStep: trial.step,
+    setting: trial.setting,
+  });
+  const film = useTrialFilm(experiment, trial, results);
+  const { playback, status, verdict } = film;
+  const tries = useTries(trial, verdict);
+  const hasWon = verdict !== undefined && isWin(verdict);
+  // With another seed, even the right choice may lose.
+  const isDone =
+    hasWon || !showMe || trial.phase === 'rule' || (!!verdict && isRunOf(trial, showMe.right));
+
+  function run(): void {
+    if (status === 'computing') return;
+    if (status !== 'set' && status !== 'failed') return playback.replay();
+    if (status === 'failed') results.retry();
+    showTrial(store, { ...trial, phase: 'run' });
+  }
+  const toggle = status === 'set' ? run : playback.toggle;
+  useSharedPlayback(film, toggle);
+
+  function next(): void {
+    // A quick second press comes before the first one is rendered.
+    if (findTrial(store.getState().place) !== trial) return lessonNavigation.next();
+    if (status === 'playing') return playback.finish();
+    const following = findNextTrial(store.getState(), hasWon);
+    if (following === null) lessonNavigation.pass();
+    else showTrial(store, following);
+  }
+
+  function showChoice(): void {
+    if (showMe) showTrial(store, getShownTrial(showMe, trial));
+  }
+
+  function getForward(): FrameButton {
+    if (isDone && rule && trial.phase !== 'rule')
+      return {
+        label: labels.showRule,
+        onPress: () => showTrial(store, { ...trial, phase: 'rule' }),
+        isPrimary: true,
+      };
+    if (isDone) {
+      const attributes = { 'data-leaves': true };
+      return {
+        label: labels.next,
+        onPress: lessonNavigation.pass,
+        isPrimary: !isLast,
+        isDisabled: isLast,
+        attributes,
+      };
+    }
+    if (status === 'computing')
+      return { label: labels.computing, onPress: run, attributes: { 'aria-busy': true } };
+    if (status === 'playing') return { label: labels.skip, onPress: playback.finish };
+    if (verdict && trial.phase === 'show')
+      return { label: labels.showRight, onPress: showChoice, isPrimary: true };
+    // After a loss, the next thing to do is to change a control.
+    return {
+      label: status === 'set' ? labels.run : labels.runAgain,
+      onPress: run,
+      isPrimary: status === 'set',
+    };
+  }
+
+  function getOffer(): FrameButton {
+    if (isDone) return { label: labels.replay, onPress: run };
+    if (isLast || (status !== 'failed' && !tries.some(isWin)))
+      return { label: labels.showMe, onPress: showChoice };
+    return {
+      label: labels.next,
+      onPress: lessonNavigation.pass,
+      attributes: { 'data-leaves': true },
+    };
+  }
+
+  const offer = getOffer();
+  const track = (
+    <LessonContext value={lesson}>
+      <StepTrack />
+    </LessonContext>
+  );
+  return (
+    <LessonContext
+      value={{
+        lessonPlayback: { ...playback, toggle, replay: run },
+        lessonNavigation: { ...lessonNavigation, next },
+      }}
+    >
+      <ExperimentFrame
+        experiment={experiment}
+        trial={trial}
+        film={film}
+        results={results}
+        tries={tries}
+        progress={track}
+        aside={
+          <>
+            {talk && track}
+            {aside}
+            <button
+              type="button"
+              className="experiment-offer"
+              onClick={offer.onPress}
+              {...offer.attributes}
+            >
+              {offer.label}
+            </button>
+          </>
+        }
+        back={{
+          label: labels.back,
+          onPress: lessonNavigation.back,
+          isDisabled: trial.step === 0 && !talk?.index,
+        }}
+        forward={getForward()}
+      />
+    </LessonContext>
+  );
+}
+
+/** Lets an embedding page play and pause the experiment in place of the lesson's own step. */
+function useSharedPlayback({ playback, status }: TrialFilm, toggle: () => void): void {
+  const { playbackStore } = useLessonContext().lessonPlayback;
+  const isPlaying =
+    useStore(playback.playbackStore, ({ state }) => state === 'playing') || status === 'computing';
+  const latestToggle = useRef(toggle);
+  latestToggle.current = toggle;
+  useEffect(() => {
+    const experiment = { isPlaying, pause: playback.pause, toggle: () => latestToggle.current() };
+    playbackStore.setState({ experiment });
+    return () => playbackStore.setState({ experiment: undefined });
+  }, [playbackStore, playback, isPlaying]);
+}

@@ -1,0 +1,91 @@
+/** What an experiment keeps beside its picture: the YAML of the setting, and the earlier tries. */
+
+import { type CSSProperties, type ReactElement, useEffect, useRef } from 'react';
+import { useOrreryState } from '../../../hooks/useOrrery';
+import { listShownYaml } from '../../../player/experimentYaml';
+import { renderNarration, toPlainText } from '../../../player/narration';
+import type { Experiment, ExperimentSetting } from '../../../scenario/types';
+import type { Trial } from '../../../store/appLocation';
+import { isRunOf } from '../trials';
+import { describeSetting } from './describeSetting';
+import { GoalIcon } from './ExperimentSentence';
+import { experimentTexts } from './experimentTexts';
+import { type ExperimentTry, isWin } from './useTries';
+
+interface Props {
+  readonly experiment: Experiment;
+  readonly trial: Trial;
+  readonly tries: readonly ExperimentTry[];
+  readonly rejections: readonly string[] | undefined;
+  readonly onRepeat: (setting: ExperimentSetting) => void;
+}
+
+export function Notebook(props: Props): ReactElement {
+  return (
+    <div className="experiment-notebook">
+      {props.experiment.yaml.length > 0 && <SetYaml {...props} />}
+      {props.experiment.goals.length > 0 && <Tries {...props} />}
+    </div>
+  );
+}
+
+function SetYaml({ experiment, trial, rejections = [] }: Props): ReactElement {
+  const lang = useOrreryState(({ view }) => view.lang);
+  const labels = experimentTexts[lang];
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it
+    <section className="experiment-yaml" aria-label={labels.yaml} tabIndex={0}>
+      <h2>{labels.yaml}</h2>
+      {listShownYaml(experiment, trial.setting).map(({ title, lines }) => (
+        <pre key={title.en}>
+          <i>{`# ${title[lang]}${lines.length === 0 ? `: ${labels.nothingSet}` : ''}\n`}</i>
+          {lines.map((line, i) => (
+            // biome-ignore lint/suspicious/noArrayIndexKey: equal lines differ only in their place
+            <span key={i} style={{ '--indent': `${line.search(/\S|$/) + 2}ch` } as CSSProperties}>
+              {`${line}\n`}
+            </span>
+          ))}
+        </pre>
+      ))}
+      {rejections.length > 0 && <pre className="experiment-rejection">{rejections.join('\n')}</pre>}
+    </section>
+  );
+}
+
+function Tries({ experiment, trial, tries, onRepeat }: Props): ReactElement {
+  const lang = useOrreryState(({ view }) => view.lang);
+  const labels = experimentTexts[lang];
+  const list = useRef<HTMLOListElement>(null);
+  useEffect(() => {
+    if (tries.length > 0) list.current?.scrollTo(0, list.current.scrollHeight);
+  }, [tries]);
+
+  function describeOutcome({ outcome, facts, goals }: ExperimentTry): string {
+    const short = experiment.outcomes[outcome]?.short?.[lang];
+    if (short === undefined) return labels.goalsMet(goals.filter(Boolean).length, goals.length);
+    return toPlainText(renderNarration(short, facts, lang));
+  }
+
+  return (
+    <section className="experiment-tries">
+      <h2>{labels.tries}</h2>
+      {tries.length === 0 && <p>{labels.noTries}</p>}
+      <ol ref={list}>
+        {tries.map((item) => (
+          <li key={item.setting.join()} data-won={isWin(item)}>
+            <button
+              type="button"
+              title={describeSetting(experiment, item.setting, lang)}
+              aria-current={isRunOf(trial, item.setting)}
+              onClick={() => onRepeat(item.setting)}
+            >
+              <GoalIcon state={isWin(item) ? 'met' : 'missed'} />
+              <b>{describeSetting(experiment, item.setting, lang, true)}</b>{' '}
+              <span>{describeOutcome(item)}</span>
+            </button>
+          </li>
+        ))}
+      </ol>
+    </section>
+  );
+}

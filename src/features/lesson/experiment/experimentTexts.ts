@@ -1,0 +1,41 @@
+import type { Lang } from '../../../i18n/text';
+
+const en = {
+  goals: 'Goals',
+  goalStates: { open: 'not tried yet', met: 'met', missed: 'not met' },
+  controls: 'Your choices',
+  runAgain: 'Run again',
+  showRight: 'Show a right one',
+  showRule: 'See the rule',
+  tempting: 'A tempting choice:',
+  right: 'A right choice:',
+  rule: 'The rule:',
+  yaml: 'What you have set',
+  nothingSet: 'nothing set',
+  tries: 'Your tries',
+  noTries: 'Make your choices, then press Run.',
+  notebook: 'Tries, YAML',
+  goalsMet: (count: number, total: number) => `${count} of ${total} goals met`,
+  failed: 'These values cannot be run:',
+};
+
+const ko: typeof en = {
+  goals: '목표',
+  goalStates: { open: '실행 전', met: '달성', missed: '미달성' },
+  controls: '내 선택',
+  runAgain: '다시 실행',
+  showRight: '정답 보기',
+  showRule: '규칙 보기',
+  tempting: '흔히 하는 선택:',
+  right: '맞는 선택:',
+  rule: '규칙:',
+  yaml: '내가 설정한 내용',
+  nothingSet: '설정 없음',
+  tries: '내 시도',
+  noTries: '값을 고른 뒤 실행을 누르세요.',
+  notebook: '시도, YAML',
+  goalsMet: (count, total) => `목표 ${total}개 중 ${count}개 달성`,
+  failed: '이 값으로는 실행할 수 없어요:',
+};
+
+export const experimentTexts: Readonly<Record<Lang, typeof en>> = { en, ko };

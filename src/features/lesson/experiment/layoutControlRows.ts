@@ -1,0 +1,113 @@
+/** Lays out the controls that stand below an experiment's picture. */
+
+import { sum } from 'd3-array';
+import type { FigureControl } from '../../../hooks/viewProps';
+import { area } from '../../../viz/geometry';
+import {
+  createChoices,
+  createControl,
+  isSlider,
+  measureChoices,
+  measureControl,
+} from '../../../viz/kit/control';
+import { BASE_FONT_SIZE, createKitMark } from '../../../viz/kit/kitMark';
+import { createSliderHandle, SLIDER_HEIGHT } from '../../../viz/kit/slider';
+import { type Canvas, type Mark, markText } from '../../../viz/marks';
+import { measureText, wrapText } from '../../../viz/text';
+
+/** In pixels. The margin leaves room for outlines. */
+const MARGIN = 2;
+export const COLUMN_GAP = 16;
+const LABEL_GAP = 6;
+/** A row and its gap are a finger's target. */
+const ROW = { height: 40, gap: 4 };
+
+/** Side by side if they fit. Else each has a row, with its label beside it or, failing that, above. */
+export function layoutControlRows(
+  controls: readonly FigureControl[],
+  width: number,
+  fontSize: number,
+): Canvas {
+  const inner = width - 2 * MARGIN;
+  const sizes = controls.map((control) => measureControl(control, fontSize));
+  const spare = inner - sum(sizes, (size) => size.width) - COLUMN_GAP * (controls.length - 1);
+  if (spare >= 0) {
+    const widths = sizes.map((size) => size.width + spare / controls.length);
+    const marks = controls.flatMap((control, i) => {
+      const at = { x: MARGIN + sum(widths.slice(0, i)) + i * COLUMN_GAP, y: 0 };
+      return createControl(control, at, widths[i] ?? 0, fontSize);
+    });
+    return { width, height: (sizes[0]?.height ?? 0) + MARGIN, marks };
+  }
+  const fitsBeside = (
+    control: FigureControl,
+    size: number,
+    labelWidth = measureLabel(control, size),
+  ) => !isSlider(control) && labelWidth + measureChoices(control, size) <= inner;
+  const measureLabels = (size: number) =>
+    Math.max(...controls.map((control) => measureLabel(control, size)));
+  const size =
+    [fontSize, BASE_FONT_SIZE + 1].find((tried) =>
+      controls.every((control) => fitsBeside(control, tried, measureLabels(tried))),
+    ) ?? BASE_FONT_SIZE;
+  const marks: Mark[] = [];
+  let y = MARGIN;
+  for (const control of controls) {
+    if (fitsBeside(control, size)) {
+      const labelWidth = Math.min(measureLabels(size), inner - measureChoices(control, size));
+      const row = area(MARGIN + labelWidth, y, inner - labelWidth, ROW.height);
+      marks.push(
+        createSideLabel(control, y, labelWidth, size),
+        ...createChoices(control, row, size),
+      );
+      y += ROW.height + ROW.gap;
+    } else {
+      marks.push(...createControl(control, { x: MARGIN, y }, inner, size));
+      y += measureControl(control, size).height + ROW.gap;
+    }
+  }
+  return { width, height: y - ROW.gap + MARGIN, marks };
+}
+
+/** The least width of a label on two lines, with its gap. */
+function measureLabel({ label }: FigureControl, fontSize: number): number {
+  const words = label.split(' ');
+  const measure = (line: readonly string[]) => measureText(line.join(' '), fontSize);
+  const widths = words.map((_, i) => Math.max(measure(words.slice(0, i)), measure(words.slice(i))));
+  return Math.ceil(Math.min(...widths)) + LABEL_GAP;
+}
+
+function createSideLabel(
+  { name, label }: FigureControl,
+  y: number,
+  width: number,
+  fontSize: number,
+): Mark {
+  const box = area(MARGIN, y, width - LABEL_GAP, ROW.height);
+  const lines = wrapText(label, fontSize, box.width);
+  const texts = lines.map((line, i) =>
+    markText(line, 0, ROW.height / 2 + (i - (lines.length - 1) / 2) * 1.2 * fontSize, fontSize),
+  );
+  return createKitMark('label', { id: `control-label/${name}` }, 'ink', box, { texts });
+}
+
+/** Sliders in equal columns. `ticks` has, for each, the options at which the outcome changes. */
+export function layoutSliders(
+  controls: readonly FigureControl[],
+  ticks: readonly (readonly number[])[],
+  width: number,
+  fontSize: number,
+): Canvas {
+  const pitch = (width + COLUMN_GAP) / controls.length;
+  const marks = controls.map(({ name, label, options, index }, i) => {
+    const item = {
+      id: `control/${name}`,
+      control: name,
+      label,
+      options: options.map((text, option) => ({ text, hasTick: ticks[i]?.includes(option) })),
+      index,
+    };
+    return createSliderHandle(item, { x: i * pitch, y: MARGIN }, pitch - COLUMN_GAP, fontSize);
+  });
+  return { width, height: (SLIDER_HEIGHT * fontSize) / BASE_FONT_SIZE + 2 * MARGIN, marks };
+}

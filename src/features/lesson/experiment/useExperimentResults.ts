@@ -1,0 +1,79 @@
+/** Simulates an experiment's settings in the worker, and keeps the results. */
+
+import { sum } from 'd3-array';
+import { useEffect, useReducer, useState } from 'react';
+import { useOrrery } from '../../../hooks/useOrrery';
+import type {
+  ExperimentProblem,
+  ExperimentRequest,
+  ExperimentResult,
+  ExperimentSetup,
+} from '../../../player/types';
+import { listSweeps } from '../../../scenario/experiments/settings';
+import type { Experiment, ExperimentSetting } from '../../../scenario/types';
+
+/** Each map's key is the joined setting. */
+export interface ExperimentResults {
+  readonly setups: ReadonlyMap<string, ExperimentSetup>;
+  readonly results: ReadonlyMap<string, ExperimentResult>;
+  /** Asks again for what has failed. */
+  retry(): void;
+}
+
+/**
+ * A setting is computed when it is chosen, so Run seldom waits, and the worker then gives up the
+ * one before it. Without goals, its neighbors follow: they show where the outcome changes, and are
+ * ready before a slider gets there.
+ */
+export function useExperimentResults(
+  experiment: Experiment,
+  { lessonStep, setting }: ExperimentRequest,
+): ExperimentResults {
+  const { session } = useOrrery();
+  const [setups] = useState(() => new Map<string, ExperimentSetup>());
+  const [results] = useState(() => new Map<string, ExperimentResult>());
+  const [, rerender] = useReducer((count: number) => count + 1, 0);
+  const [attempt, retry] = useReducer((count: number) => count + 1, 0);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: an equal setting needs no new query, and a new attempt does.
+  useEffect(() => {
+    let isWanted = true;
+    async function load<T extends object>(
+      known: Map<string, T | ExperimentProblem>,
+      wanted: ExperimentSetting,
+      query: (request: ExperimentRequest) => Promise<T>,
+    ): Promise<void> {
+      const before = known.get(wanted.join());
+      if (!isWanted || (before !== undefined && !('problem' in before))) return;
+      if (known.delete(wanted.join())) rerender();
+      const answer = await query({ lessonStep, setting: wanted }).catch(toProblem);
+      if (!isWanted) return;
+      known.set(wanted.join(), answer);
+      rerender();
+    }
+    async function loadAll(): Promise<void> {
+      const hasGoals = experiment.goals.length > 0;
+      if (hasGoals)
+        await load(setups, setting, (request) => session.query('experimentSetup', request));
+      for (const wanted of hasGoals ? [setting] : listNearestFirst(experiment, setting))
+        await load(results, wanted, (request) => session.query('experiment', request));
+    }
+    void loadAll();
+    return () => {
+      isWanted = false;
+    };
+  }, [session, experiment, lessonStep, setting.join(), attempt]);
+  return { setups, results, retry };
+}
+
+function listNearestFirst(experiment: Experiment, setting: ExperimentSetting): ExperimentSetting[] {
+  const getDistance = (other: ExperimentSetting) =>
+    sum(other, (index, control) => Math.abs(index - (setting[control] ?? 0)));
+  const others = listSweeps(experiment, setting)
+    .flat()
+    .filter((other) => getDistance(other) > 0);
+  return [setting, ...others.sort((a, b) => getDistance(a) - getDistance(b))];
+}
+
+function toProblem(error: unknown): ExperimentProblem {
+  return { problem: error instanceof Error ? error.message : '' };
+}

@@ -1,0 +1,82 @@
+/** Plays a trial, and says when its outcome may be told. */
+
+import { useEffect, useLayoutEffect, useMemo, useState } from 'react';
+import { useStore } from 'zustand';
+import { useOrrery } from '../../../hooks/useOrrery';
+import { ScenePlayback } from '../../../player/sceneTiming';
+import type { ExperimentPlay, LessonScene } from '../../../player/types';
+import type { Experiment } from '../../../scenario/types';
+import type { Trial } from '../../../store/appLocation';
+import { browserClock } from '../../playback/drawingLoop';
+import { createLessonPlayback, type LessonPlayback } from '../lessonPlayback';
+import type { ExperimentResults } from './useExperimentResults';
+
+export interface TrialFilm {
+  readonly playback: LessonPlayback;
+  readonly status: 'set' | 'computing' | 'playing' | 'judged' | 'failed';
+  /** Present only while the status is `judged`. */
+  readonly verdict: ExperimentPlay | undefined;
+  readonly problem: string | undefined;
+  /** The picture is still that of an earlier setting. */
+  readonly isStale: boolean;
+}
+
+/** All of it follows from `trial` in the same render, so no outcome outlasts its setting. */
+export function useTrialFilm(
+  experiment: Experiment,
+  trial: Trial,
+  { setups, results, retry }: ExperimentResults,
+): TrialFilm {
+  const hasGoals = experiment.goals.length > 0;
+  const isRun = trial.phase !== 'set' || !hasGoals;
+  const setup = setups.get(trial.setting.join());
+  const result = isRun ? results.get(trial.setting.join()) : undefined;
+  const play = result && 'scene' in result ? result : undefined;
+  const setupScene = setup && 'scene' in setup ? setup.scene : undefined;
+  const scene = play?.scene ?? setupScene;
+  // While a picture is awaited, the latest setup stands in. A dial has none, and dims its result.
+  const latest = hasGoals ? setupScene : scene;
+  const [standIn, setStandIn] = useState(latest);
+  if (latest !== undefined && latest !== standIn) setStandIn(latest);
+  const playback = useScenePlayback(scene ?? standIn ?? null, trial);
+  const hasEnded = useStore(playback.playbackStore, ({ state }) => state === 'over');
+  const answer = result ?? setup;
+  const failure = answer && 'problem' in answer ? answer : undefined;
+  const problem = failure?.isCancelled ? undefined : failure?.problem;
+  // An export has asked for another setting. It waits for this one before it asks again.
+  useEffect(() => {
+    if (failure?.isCancelled) retry();
+  }, [failure, retry]);
+  const verdict = hasEnded || !hasGoals || trial.phase === 'rule' ? play : undefined;
+
+  function getStatus(): TrialFilm['status'] {
+    if (problem !== undefined) return 'failed';
+    if (play === undefined) return isRun ? 'computing' : 'set';
+    return verdict ? 'judged' : 'playing';
+  }
+  return { playback, status: getStatus(), verdict, problem, isStale: scene === undefined };
+}
+
+function useScenePlayback(scene: LessonScene | null, { step, phase }: Trial): LessonPlayback {
+  const { store } = useOrrery();
+  // biome-ignore lint/correctness/useExhaustiveDependencies: another phase does not start the same scene again.
+  const playback = useMemo(() => {
+    const created = createLessonPlayback({
+      store,
+      fetchScene: async () => scene,
+      clock: browserClock,
+    });
+    const scenePlayback = scene && new ScenePlayback(scene, 0);
+    const millis =
+      store.getState().view.reducedMotion || phase === 'rule' ? Number.POSITIVE_INFINITY : 0;
+    const sceneFrame = scenePlayback?.getFrame(millis) ?? null;
+    const state = sceneFrame?.isOver === false ? 'playing' : 'over';
+    created.playbackStore.setState({ step, scenePlayback, millis, sceneFrame, state });
+    return created;
+  }, [store, scene, step]);
+  useLayoutEffect(() => {
+    if (playback.playbackStore.getState().state === 'playing') playback.replay();
+    return playback.close;
+  }, [playback]);
+  return playback;
+}

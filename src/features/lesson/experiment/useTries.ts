@@ -1,0 +1,34 @@
+/** Remembers what a student has tried in an experiment, for as long as the lesson's run is open. */
+
+import { useEffect, useState } from 'react';
+import { useOrreryState } from '../../../hooks/useOrrery';
+import type { ExperimentPlay } from '../../../player/types';
+import type { ExperimentSetting, RunInput } from '../../../scenario/types';
+import type { Trial } from '../../../store/appLocation';
+
+export interface ExperimentTry extends Pick<ExperimentPlay, 'goals' | 'outcome' | 'facts'> {
+  readonly setting: ExperimentSetting;
+}
+
+const triesByRun = new WeakMap<RunInput, Readonly<Record<number, readonly ExperimentTry[]>>>();
+
+/** A setting counts once, when its outcome is first shown. */
+export function useTries(
+  { step, setting }: Trial,
+  verdict: ExperimentPlay | undefined,
+): readonly ExperimentTry[] {
+  const input = useOrreryState(({ run }) => run?.input);
+  const [tries, setTries] = useState(() => (input && triesByRun.get(input)?.[step]) ?? []);
+  if (verdict && !tries.some((earlier) => earlier.setting.join() === setting.join())) {
+    const { goals, outcome, facts } = verdict;
+    setTries([...tries, { setting, goals, outcome, facts }]);
+  }
+  useEffect(() => {
+    if (input) triesByRun.set(input, { ...triesByRun.get(input), [step]: tries });
+  }, [input, step, tries]);
+  return tries;
+}
+
+export function isWin({ goals }: Pick<ExperimentTry, 'goals'>): boolean {
+  return goals.every(Boolean);
+}

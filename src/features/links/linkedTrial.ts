@@ -1,0 +1,35 @@
+/**
+ * The link parameter `set`. It names every control and its value, so a link to an experiment that
+ * has changed since, or one that is cut short, does not pass for another setting.
+ */
+
+import { isValidSetting } from '../../scenario/experiments/settings';
+import type { Scenario } from '../../scenario/types';
+import type { Trial } from '../../store/appLocation';
+import { findExperiment } from '../../store/lessonSteps';
+
+const PHASES: readonly Trial['phase'][] = ['set', 'run', 'show', 'rule'];
+
+export function formatTrial(scenario: Scenario, { step, setting, phase }: Trial): string {
+  const choices = (findExperiment(scenario, step)?.controls ?? []).map(({ name, values }, i) =>
+    formatChoice(name, values[setting[i] ?? 0]?.name ?? ''),
+  );
+  return [...choices, phase].join(',');
+}
+
+/** Returns undefined unless the step's experiment has exactly this setting. */
+export function parseTrial(scenario: Scenario, step: number, text: string): Trial | undefined {
+  const experiment = findExperiment(scenario, step);
+  const choices = text.split(',');
+  const ending = choices.pop();
+  const phase = PHASES.find((name) => name === ending);
+  if (phase === undefined || experiment?.controls.length !== choices.length) return undefined;
+  const setting = experiment.controls.map(({ name, values }) =>
+    values.findIndex((value) => choices.includes(formatChoice(name, value.name))),
+  );
+  return isValidSetting(experiment, setting) ? { step, setting, phase } : undefined;
+}
+
+function formatChoice(control: string, value: string): string {
+  return `${control}.${value.replace(/[%,]/g, encodeURIComponent)}`;
+}
