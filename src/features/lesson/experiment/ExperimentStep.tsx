@@ -43,20 +43,19 @@ export function ExperimentStep({ experiment, trial, aside }: ExperimentProps): R
     hasWon || !showMe || trial.phase === 'rule' || (!!verdict && isRunOf(trial, showMe.right));
 
   function run(): void {
-    if (status === 'computing') return;
-    if (status !== 'set' && status !== 'failed') return playback.replay();
-    if (status === 'failed') results.retry();
-    showTrial(store, { ...trial, phase: 'run' });
+    if (status === 'set') showTrial(store, { ...trial, phase: 'run' });
+    else if (status === 'failed') results.retry();
+    else if (status !== 'computing') playback.replay();
   }
   const toggle = status === 'set' ? run : playback.toggle;
   useSharedPlayback(film, toggle);
 
   function next(): void {
-    // A quick second press comes before the first one is rendered.
-    if (findTrial(store.getState().place) !== trial) return lessonNavigation.next();
-    if (status === 'playing') return playback.finish();
     const following = findNextTrial(store.getState(), hasWon);
-    if (following === null) lessonNavigation.pass();
+    // A quick second press comes before the first one is rendered.
+    if (findTrial(store.getState().place) !== trial) lessonNavigation.next();
+    else if (status === 'playing') playback.finish();
+    else if (following === null) lessonNavigation.pass();
     else showTrial(store, following);
   }
 

@@ -8,9 +8,20 @@ import { formatLabTitle, type Passage, type SearchPage } from './passages';
 
 export function toLessonPage(scenario: Scenario, run: RunValues): SearchPage {
   const { id, title, description, question, lesson, summary } = scenario;
-  const steps = lesson.flatMap(({ id: step = '', say, ask }, i): Passage | [] => {
+  const steps = lesson.flatMap(({ id: step = '', say, ask, experiment }, i): Passage | [] => {
     // A question's set-up may describe a mistake, which would read as a fact on its own.
     if (ask) return [];
+    if (experiment) {
+      // An outcome is true of one setting only, so its words lead to the rule.
+      const { rule = experiment.question, outcomes, controls } = experiment;
+      const labels = controls.flatMap(({ label, values }) => [
+        label,
+        ...values.map((value) => value.label),
+      ]);
+      const texts = [...labels, ...outcomes.map((outcome) => fillFacts(outcome.text))];
+      const words = texts.flatMap(({ en, ko }) => `${en} ${ko}`.replaceAll('`', '').split(' '));
+      return { ...rule, step, keywords: [...new Set(words)].join(' ') };
+    }
     const facts = run.steps[i] ?? {};
     const text = findMatchingVariant(say, facts)?.text;
     const keywords = (run.real[i] ?? []).flatMap(({ command }) => command ?? []).join(' ');
