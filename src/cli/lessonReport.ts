@@ -2,6 +2,7 @@
 
 import type { Lang, LocalizedText } from '../i18n/text';
 import type { BranchLookup } from '../player/branchCache';
+import type { PlayedExperiment } from '../player/experimentChecks';
 import type { History } from '../player/history';
 import type { LessonMaterial } from '../player/lessonMaterial';
 import { resolveAnswer, resolveFacts, resolveLessonStep } from '../player/lessonResolver';
@@ -13,14 +14,18 @@ import {
   toPlainText,
 } from '../player/narration';
 import type { QuestionAnswer, RealBlock } from '../player/types';
+import { formatSetting, getStartSetting } from '../scenario/experiments/settings';
 import type { LessonQuestion, LessonSummary } from '../scenario/types';
+
+/** An experiment with more settings would take too long to play in full. */
+export const MAX_REPORTED_SETTINGS = 36;
 
 type Render = (text: LocalizedText | null | undefined, facts?: Facts) => string;
 
 export function formatLessonReport(
   history: History,
   getBranch: BranchLookup,
-  material: LessonMaterial,
+  material: LessonMaterial & { readonly experiments: readonly PlayedExperiment[] },
   lang: Lang,
 ): string {
   const { title, description, lesson, summary } = history.input.scenario;
@@ -40,6 +45,9 @@ export function formatLessonReport(
         ...(step.ask
           ? formatQuestion(step.ask, answer, { ...facts, ...answer?.facts }, render)
           : []),
+        ...material.experiments
+          .filter(({ lessonStep }) => lessonStep === i)
+          .flatMap((played) => formatExperiment(played, render)),
         ...(material.real[i] ?? []).flatMap((block, j) =>
           formatBlock(block, render(step.real?.[j]?.title, facts)),
         ),
@@ -82,6 +90,26 @@ function formatQuestion(
     value = answer.order.map((i) => render(question.options[i]?.text, facts)).join(' → ');
   const feedback = question.because ? [`  ✕ (${render(question.because, facts)})`] : [];
   return [heading, `  ✓ ${value}  ${explanation}`, ...feedback];
+}
+
+function formatExperiment({ experiment, plays }: PlayedExperiment, render: Render): string[] {
+  const { goals, outcomes, showMe, rule } = experiment;
+  const named = Object.entries({ start: getStartSetting(experiment), ...showMe });
+  const rows = plays.flatMap(({ setting, result }) => {
+    const names = named.flatMap(([name, other]) =>
+      other.join() === setting.join() ? ` (${name})` : [],
+    );
+    const choice = formatSetting(experiment, setting) + names.join('');
+    if ('problem' in result) return `  ! ${choice}  ${result.problem}`;
+    const ticks = result.goals.map((isMet) => (isMet ? '✓' : '✕')).join('');
+    const sentence = render(outcomes[result.outcome]?.text, result.facts);
+    return [`  ${ticks} ${choice}  ${sentence}`, ...indent(indent(result.rejections))];
+  });
+  return [
+    ...goals.map(({ text }) => `Goal: ${render(text)}`),
+    ...rows,
+    ...(rule ? [`Rule: ${render(rule)}`] : []),
+  ];
 }
 
 function formatBlock({ heading, command, lines, problem }: RealBlock, title: string): string[] {

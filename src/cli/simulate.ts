@@ -5,6 +5,7 @@ import { closeSync, openSync, writeFileSync } from 'node:fs';
 import { describeCommands } from '../api/describeCommands';
 import type { Lang } from '../i18n/text';
 import { BranchCache } from '../player/branchCache';
+import { findExperimentProblems, playExperiments } from '../player/experimentChecks';
 import type { History } from '../player/history';
 import { findLessonGaps } from '../player/lessonGaps';
 import { computeLessonMaterial, findMaterialProblems } from '../player/lessonMaterial';
@@ -31,7 +32,7 @@ import { isUnusedOnSpare } from '../sim/kube/config/topology';
 import { completeRun } from './completeRun';
 import { formatEtcdctlCommands } from './etcdctlReport';
 import type { Io } from './io';
-import { formatLessonReport } from './lessonReport';
+import { formatLessonReport, MAX_REPORTED_SETTINGS } from './lessonReport';
 import { formatFingerprintResult, type LinkFingerprint, verifyFingerprint } from './linkProof';
 import { reportProtocols } from './protocols';
 import { formatSteps } from './stepsReport';
@@ -88,9 +89,13 @@ export async function simulate(
   const questions = resolveAllAnswers(history, getBranch, scenario);
   // Other seeds and actions may change names and results, so only `--lesson` checks the material.
   const { lessonLang = null } = options;
-  const material = lessonLang && (await computeLessonMaterial(history, getBranch));
+  const material = lessonLang && {
+    ...(await computeLessonMaterial(history, getBranch)),
+    experiments: await playExperiments(input, MAX_REPORTED_SETTINGS),
+  };
   const gaps = [
     ...(material ? findMaterialProblems(material).map(formatFinding) : []),
+    ...(material?.experiments ?? []).flatMap(findExperimentProblems).map(formatFinding),
     ...findLessonGaps(scenario, lesson).map(formatFinding),
     ...questions.flatMap(({ lessonStep, answer }) =>
       answer === null ? [`the question of step ${lessonStep + 1} has no answer`] : [],

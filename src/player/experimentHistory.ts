@@ -1,6 +1,6 @@
 /** Computes the run of an experiment's setting, from what it shares with the setting before it. */
 
-import { fillDocument } from '../scenario/experiments/template';
+import { fillDocument, toWrittenPath } from '../scenario/experiments/template';
 import { readDocument } from '../scenario/read';
 import { isStartAction } from '../scenario/startActions';
 import type { Experiment, ExperimentSetting, RunInput, Scenario } from '../scenario/types';
@@ -38,7 +38,10 @@ export async function computeExperimentHistory(
   if (job.run === undefined) {
     const parsed = readDocument(fillDocument(experiment, setting));
     // Each control was validated alone, so a combination of them may still be invalid.
-    if ('findings' in parsed) return { problem: parsed.findings[0]?.message ?? '' };
+    if ('findings' in parsed) {
+      const { message = '', path = [], fix = '' } = parsed.findings[0] ?? {};
+      return { problem: message, path: toWrittenPath(experiment, setting, path), fix };
+    }
     const input = { scenario: parsed.scenario, seed: lesson.seed, actions: [] };
     const modules = await loadComponents(input.scenario.cluster, input);
     if (isCancelled()) return CANCELLED;

@@ -1,7 +1,7 @@
 /** Plays one setting of a lesson's experiment or dial, and judges the run. */
 
 import { isValidSetting } from '../scenario/experiments/settings';
-import { fillTemplate } from '../scenario/experiments/template';
+import { fillTest } from '../scenario/experiments/template';
 import type { Experiment, LessonStep, RunInput, RunTest, SceneSpec } from '../scenario/types';
 import { assert } from '../sim/base/kernel/assert';
 import type { KubectlState } from '../sim/clients/kubectl/types';
@@ -22,7 +22,16 @@ import type {
 
 export { getExperimentProgress } from './experimentHistory';
 
-const NO_START: ExperimentProblem = { problem: '"from" does not happen before "stop"' };
+const NO_START: ExperimentProblem = {
+  problem: '"from" does not happen before "stop"',
+  path: ['from'],
+  fix: 'choose a time, or a moment that every setting reaches',
+};
+const NO_OUTCOME: ExperimentProblem = {
+  problem: 'no outcome holds',
+  path: ['outcomes'],
+  fix: 'add an outcome, or remove the last one\'s "if"',
+};
 const getNoBranch = () => null;
 
 /**
@@ -42,13 +51,13 @@ export async function runExperiment(
   const stop = resolveMoment(run, getStep(run).stop) ?? end;
   // A dial is judged at its end, wherever its picture stops.
   const reveal = request.lessonStep === undefined ? end : stop;
-  const holds = (test: RunTest) => {
-    // The cast is safe: only paths and compared values can hold placeholders.
-    const filled = fillTemplate(test, experiment.controls, setting) as RunTest;
-    return evaluateRunTest(run, getNoBranch, filled, { facts, reveal });
-  };
+  const holds = (test: RunTest) =>
+    evaluateRunTest(run, getNoBranch, fillTest(test, experiment.controls, setting), {
+      facts,
+      reveal,
+    });
   const outcome = experiment.outcomes.findIndex(({ if: test }) => !test || holds(test));
-  if (outcome < 0) return { problem: 'no outcome holds' };
+  if (outcome < 0) return NO_OUTCOME;
   const scene = await (experiment.isStill ? buildStill(run, stop) : buildFilm(run, stop));
   if (scene === null) return NO_START;
   return {

@@ -64,6 +64,7 @@ type PlayerQueryName =
   | 'experiment'
   | 'experimentSetup'
   | 'experimentProgress'
+  | 'experimentWarnings'
   | 'divergence'
   | 'lessonWarnings'
   | 'commandEnd'
@@ -317,6 +318,10 @@ const playerQueryHandlers: {
     (await import('./experimentRun')).setUpExperiment(history.input, request),
   experimentProgress: async ({ history }) =>
     (await import('./experimentRun')).getExperimentProgress(history.input),
+  async experimentWarnings({ history, isAbandoned }) {
+    const { findExperimentProblems, playExperiments } = await import('./experimentChecks');
+    return (await playExperiments(history.input, 0, isAbandoned)).flatMap(findExperimentProblems);
+  },
   summaryWhatIf: async (...args) => (await import('./whatIf')).computeSummaryWhatIf(...args),
 };
 

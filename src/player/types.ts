@@ -436,6 +436,7 @@ export interface Queries extends ComponentQueries, CauseQueries, LabQueries {
   experimentSetup: { request: ExperimentRequest; response: ExperimentSetup };
   /** How much of the latest setting's run is computed, from 0 to 1. */
   experimentProgress: { request: Record<never, never>; response: number };
+  experimentWarnings: { request: Record<never, never>; response: readonly LessonWarning[] };
   /** The "In a real cluster" blocks of a zero-based lesson step. */
   realCluster: { request: { readonly lessonStep: number }; response: readonly RealBlock[] };
   /** The extra view objects that a figure draws at the cursor, by key. */
@@ -586,6 +587,9 @@ export interface ExperimentPlay extends ExperimentPicture {
 }
 export interface ExperimentProblem {
   readonly problem: string;
+  /** For the author: the place within the experiment, and what to change. */
+  readonly path?: readonly (string | number)[];
+  readonly fix?: string;
   readonly isCancelled?: true;
 }
 export type ExperimentSetup = ExperimentPicture | ExperimentProblem;

@@ -166,6 +166,7 @@ async function prefetchModules(): Promise<void> {
     import('./findWorker'),
     import('./whatIf'),
     import('./experimentRun'),
+    import('./experimentChecks'),
     import('./lessonMaterial'),
     import('./realCluster'),
     import('./feedCauses'),

@@ -7,9 +7,10 @@ import { createHash } from 'node:crypto';
 import { lessonTexts } from '../../src/features/lesson/lessonTexts';
 import { formatTerms, getBlockLabel, summaryTexts } from '../../src/features/lesson/summaryTexts';
 import { getOtherLang, type Lang, type LocalizedText } from '../../src/i18n/text';
+import { listShownYaml } from '../../src/player/experimentYaml';
 import { type Facts, findMatchingVariant, renderNarration } from '../../src/player/narration';
 import type { QuestionAnswer, RealBlock } from '../../src/player/types';
-import type { LessonQuestion, RealItem, Scenario } from '../../src/scenario/types';
+import type { Experiment, LessonQuestion, RealItem, Scenario } from '../../src/scenario/types';
 import { escapeHtml } from '../../src/viz/escapeHtml';
 import type { LessonFacts } from './lessonFacts';
 
@@ -105,6 +106,29 @@ function renderRealBlocks(
   return rendered.join('');
 }
 
+/** Without JavaScript, an experiment is a question whose answer is the right choice and the rule. */
+function renderExperiment(experiment: Experiment, lang: Lang): string {
+  const { goals, controls, showMe, rule } = experiment;
+  const say = (text: LocalizedText) => renderSentence(text[lang], {}, lang);
+  const listChoices = (isListed: (control: number, value: number) => boolean) =>
+    controls.map(({ label, values }, i) => {
+      const labels = values.filter((_, j) => isListed(i, j)).map((value) => value.label[lang]);
+      return escapeHtml(`${label[lang]}: ${labels.join(' / ')}`);
+    });
+  const task = `${goals.map(({ text }) => `<p><b>${say(text)}</b></p>`).join('')}
+<ul><li>${listChoices(() => true).join('</li><li>')}</li></ul>`;
+  const conclusion = rule === undefined ? '' : `<p>${say(rule)}</p>`;
+  if (showMe === undefined) return task + conclusion;
+  const right = listChoices((control, value) => showMe.right[control] === value).join(' · ');
+  const yaml = listShownYaml(experiment, showMe.right)
+    .filter(({ lines }) => lines.length > 0)
+    .map(
+      ({ title, lines }) => `<pre>${escapeHtml([`# ${title[lang]}`, ...lines].join('\n'))}</pre>`,
+    );
+  return `<div class="question">${task}
+<details><summary>${TEXTS[lang].answer}</summary><p class="right">${right}</p>${yaml.join('')}${conclusion}</details></div>`;
+}
+
 function renderSummary({ scenario: { summary }, facts }: Article, lang: Lang): string {
   if (summary === null) return '';
   const { takeaway, terms = [], references = [], misconception, card, challenge } = summary;
@@ -155,9 +179,10 @@ function renderSteps({ scenario: { lesson }, facts }: Article, lang: Lang): stri
     return `<p>${renderSentence(findMatchingVariant(lesson[i]?.say ?? [], stepFacts)?.text[lang] ?? '', stepFacts, lang)}</p>${renderRealBlocks(lesson[i]?.real ?? [], facts.real[i] ?? [], stepFacts, lang)}`;
   };
   const isFolded = (i: number) => lesson[i]?.scene?.isAnswer === true && lesson[i - 1]?.ask != null;
-  lesson.forEach(({ ask: question, scene }, i) => {
+  lesson.forEach(({ ask: question, scene, experiment }, i) => {
     const [stepFacts = {}, answer = null] = [facts.steps[i], facts.answers[i]];
     let html = isFolded(i) ? '' : renderStepSentence(i);
+    if (experiment !== undefined) html += renderExperiment(experiment, lang);
     if (question !== null && answer !== null) {
       const allFacts = { ...stepFacts, ...answer.facts };
       const options = ('options' in question ? question.options : [])

@@ -27,9 +27,9 @@ export interface LessonFacts extends LessonMaterial {
 /** One file per lesson, so that changes to different lessons do not conflict. */
 const getRecordFile = (id: string) => `tools/build/lessonFacts/${id}.jsonl`;
 
-/** Ignores all text, the task, and the steps' ids and gestures, because they do not change the run. */
+/** Ignores all text, the task, and the steps' ids, gestures and experiments, which do not change the run. */
 function hashScenario(scenario: Scenario): string {
-  const lesson = scenario.lesson.map(({ id: _id, gesture: _gesture, ...step }) => step);
+  const lesson = scenario.lesson.map(({ id, gesture, experiment, ...step }) => step);
   const json = JSON.stringify({ ...scenario, lesson }, (key, value) =>
     isLang(key) || key === 'task' ? 0 : value,
   );

@@ -93,8 +93,14 @@ function createPreview(page: Orrery): Preview {
         question && (await session.query('answer', { lessonStep: step }).catch(logError));
       return question && answer ? toAnswerFinding(step, question, answer, view.lang) : [];
     });
+    const experimentWarnings = run.input.scenario.lesson.some(({ experiment }) => experiment)
+      ? await session.query('experimentWarnings', {}).catch(logError)
+      : [];
     return {
-      warnings: await collectRunWarnings(run, session.query, view.lang),
+      warnings: [
+        ...(await collectRunWarnings(run, session.query, view.lang)),
+        ...(experimentWarnings ?? []),
+      ],
       answers: (await Promise.all(answers)).flat(),
     };
   }

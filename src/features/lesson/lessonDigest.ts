@@ -5,6 +5,7 @@ import { listShownYaml } from '../../player/experimentYaml';
 import { type Facts, renderNarration } from '../../player/narration';
 import type { RealBlock } from '../../player/types';
 import { getStartSetting, listSweeps } from '../../scenario/experiments/settings';
+import { listStepSentences } from '../../scenario/stepTexts';
 import type { LessonStep, Scenario } from '../../scenario/types';
 import type { LessonDigest, LessonSnippet, LessonTerm } from '../../store/services/library';
 import { getStepComponent } from './stepComponent';
@@ -65,11 +66,6 @@ export function fillFacts(text: LocalizedText, facts: Facts = {}): LocalizedText
   return { en: fill('en'), ko: fill('ko') };
 }
 
-function listSentences({ say, experiment }: LessonStep): LocalizedText[] {
-  const { outcomes = [], rule = [] } = experiment ?? {};
-  return [...say, ...outcomes].map(({ text }) => text).concat(rule);
-}
-
 /** The YAML that a step's experiment shows for a right choice, or for every value of each control. */
 function listSetYaml(
   { experiment }: LessonStep,
@@ -90,7 +86,9 @@ function listSetYaml(
 
 function locateTerm(scenario: Scenario, name: LocalizedText): LessonTerm {
   const step = scenario.lesson.findIndex((lessonStep) =>
-    listSentences(lessonStep).some((text) => text.en.toLowerCase().includes(name.en.toLowerCase())),
+    listStepSentences(lessonStep).some((text) =>
+      text.en.toLowerCase().includes(name.en.toLowerCase()),
+    ),
   );
   const stepId = step > 0 ? (scenario.lesson[step]?.id ?? '') : '';
   return { name, stepId, component: getStepComponent(scenario, step) };
@@ -98,7 +96,7 @@ function locateTerm(scenario: Scenario, name: LocalizedText): LessonTerm {
 
 function listKeywords({ lesson }: Scenario, blocks: readonly LessonSnippet[]): string[] {
   const codeSpans = lesson
-    .flatMap(listSentences)
+    .flatMap(listStepSentences)
     .flatMap(({ en }) => en.split('`').filter((_, i) => i % 2 === 1));
   const keysAndFlags = [
     ...blocks,

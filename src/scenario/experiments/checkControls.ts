@@ -1,16 +1,16 @@
 /** Checks an experiment's controls and placeholders. The paths are within the experiment. */
 
-import { formatSuggestion } from '../../sim/base/text/suggest';
+import { findClosestMatch } from '../../sim/base/text/suggest';
 import { createFinding, type Finding } from '../findings';
 import type { Experiment, ExperimentControl } from '../types';
-import { listPlaceholders, type Placeholder, selectPart } from './template';
+import { listPlaceholders, type Placeholder, selectPart, withoutStep } from './template';
 
 /** Placeholders in values multiply, so a small file could otherwise fill to a huge document. */
 const MAX_PLACEHOLDERS_IN_VALUE = 8;
 
 export function checkControls({ controls, document }: Experiment): Finding[] {
   const placeholders = [
-    ...listPlaceholders(document),
+    ...listPlaceholders(document).map((item) => ({ ...item, path: withoutStep(item.path) })),
     ...controls.flatMap(({ values }, i) =>
       values.flatMap(({ value }, j) =>
         listPlaceholders(value, ['controls', i, 'values', j, 'value']),
@@ -96,12 +96,14 @@ function checkPlaceholder(
 ): Finding[] {
   const control = controls.find((other) => other.name === name);
   if (control === undefined) {
-    const fix = formatSuggestion(
+    const closest = findClosestMatch(
       name,
       controls.map((other) => other.name),
     );
-    // Inside a longer string, it may be a shell's variable.
-    return isWhole ? [createFinding(path, `there is no control ${name}`, fix)] : [];
+    // Any other may be a shell's variable.
+    return isWhole && closest !== null
+      ? [createFinding(path, `there is no control ${name}`, `did you mean "${closest}"?`)]
+      : [];
   }
   const parts = control.values
     .map(({ value }) => selectPart(value, key))

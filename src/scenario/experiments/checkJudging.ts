@@ -1,25 +1,20 @@
 /** Checks the tests and texts with which an experiment judges its run. */
 
+import type { LocalizedText } from '../../i18n/text';
 import { formatSuggestion } from '../../sim/base/text/suggest';
 import { listTestedMoments } from '../checkDocument';
 import { checkTest, checkText } from '../checkLesson';
 import { createFinding, type DocumentPath, type Finding } from '../findings';
 import type { Experiment, RunTest, Scenario } from '../types';
-import { getStartSetting } from './settings';
-import { fillTemplate } from './template';
+import { removePlaceholders } from './template';
 
 /** `run` is the scenario of the start setting. The paths are within the experiment. */
 export function checkJudging(experiment: Experiment, run: Scenario, isDial: boolean): Finding[] {
-  const { question, goals, rule, controls } = experiment;
+  const { question, goals, rule, outcomes } = experiment;
   const facts = run.lesson[0]?.facts ?? {};
-  // A dial's texts may hold placeholders. The cast is safe: only strings change.
-  const outcomes = isDial
-    ? (fillTemplate(
-        experiment.outcomes,
-        controls,
-        getStartSetting(experiment),
-      ) as Experiment['outcomes'])
-    : experiment.outcomes;
+  // Documents whose dial has a placeholder in a text must still open.
+  const toChecked = ({ en, ko }: LocalizedText): LocalizedText =>
+    isDial ? { en: removePlaceholders(en), ko: removePlaceholders(ko) } : { en, ko };
   return [
     // These texts are shown without a run, or after any run, so they have no facts.
     ...(isDial ? [] : checkText(question, null, ['question'], 'the question')),
@@ -29,7 +24,7 @@ export function checkJudging(experiment: Experiment, run: Scenario, isDial: bool
       ...checkRunTest(test, run, ['goals', i, 'if']),
     ]),
     ...outcomes.flatMap(({ text, short, if: test }, i) => [
-      ...checkText(text, facts, ['outcomes', i], `outcome ${i + 1}`),
+      ...checkText(toChecked(text), facts, ['outcomes', i], `outcome ${i + 1}`),
       ...(short ? checkText(short, facts, ['outcomes', i, 'short'], `outcome ${i + 1}`) : []),
       ...(test ? checkRunTest(test, run, ['outcomes', i, 'if']) : []),
       ...(test || i === outcomes.length - 1

@@ -22,7 +22,7 @@ export function withExperiments(
     if (figure === null || step === undefined) {
       const message = `${isDial ? 'a dial' : 'an experiment'} needs a lesson with a figure`;
       findings.push(
-        createFinding(path, message, step ? 'add "figure"' : 'add "figure" and a step'),
+        createFinding(path, message, isDial ? 'add "figure" and a step' : 'add "figure"'),
       );
       return undefined;
     }

@@ -2,7 +2,7 @@
 
 import { isJsonObject } from '../../sim/base/kernel/json';
 import type { DocumentPath } from '../findings';
-import type { Experiment, ExperimentControl, ExperimentSetting } from '../types';
+import type { Experiment, ExperimentControl, ExperimentSetting, RunTest } from '../types';
 
 const PLACEHOLDER = /\$\{([a-z][a-z0-9-]*)(?:\.([\w-]+))?\}/g;
 
@@ -99,7 +99,27 @@ export function toWrittenPath(
     const item = [...template.keys()].filter(isKept)[Number(key)];
     return item === undefined ? written : follow(template[item], [...written, item], deeper);
   }
-  const written = follow(document, [], path);
-  // The fields of the document's only step are written directly in the experiment.
-  return written[0] === 'lesson' ? written.slice(2) : written;
+  return withoutStep(follow(document, [], path));
+}
+
+/** The fields of the document's only step are written directly in the experiment. */
+export function withoutStep(path: DocumentPath): DocumentPath {
+  return path[0] === 'lesson' ? path.slice(2) : path;
+}
+
+/** Fills in a test's path and compared values. Unlike a document, it never loses a field. */
+export function fillTest(
+  test: RunTest,
+  controls: readonly ExperimentControl[],
+  setting: ExperimentSetting,
+): RunTest {
+  return JSON.parse(JSON.stringify(test), (key, value: unknown) => {
+    if (typeof value !== 'string') return value;
+    const filled = fillTemplate(value, controls, setting) ?? null;
+    return key === 'equals' || key === 'notEquals' ? filled : String(filled);
+  });
+}
+
+export function removePlaceholders(text: string): string {
+  return text.replace(PLACEHOLDER, '');
 }

@@ -45,7 +45,7 @@ test('articles: each has all its text in both languages, collapsed answers, and 
     const site = 'https://example.org/o/';
     const article = { scenario, facts: await getCachedFacts(scenario), picture, sheets: [] };
     const page = setPageUrl(renderLessonPage(article), `${site}s/${scenario.id}/`);
-    const questions = scenario.lesson.filter(({ ask }) => ask !== null).length;
+    const questions = scenario.lesson.filter(({ ask, experiment }) => ask || experiment).length;
     expect(page.match(/<details>/g) ?? [], scenario.id).toHaveLength(2 * questions);
     for (const { url } of scenario.summary?.references ?? [])
       expect(page).toContain(escapeHtml(url));

@@ -4,7 +4,8 @@ import { GLOSSARY } from '../../../src/i18n/glossary';
 import { getKoreanReading, isParticle, pickParticle } from '../../../src/i18n/korean';
 import type { LocalizedText } from '../../../src/i18n/text';
 import { getPlaceholders } from '../../../src/scenario/checkLesson';
-import type { Experiment, LessonStep, RunTest, Scenario } from '../../../src/scenario/types';
+import { listStepSentences } from '../../../src/scenario/stepTexts';
+import type { LessonStep, RunTest, Scenario } from '../../../src/scenario/types';
 
 /** Words to avoid, each with what to write instead. */
 const AVOIDED_WORDS: readonly (readonly [RegExp, string])[] = [
@@ -120,18 +121,12 @@ export function findLiteralNumbers(text: string): string[] {
   return narration.match(/(?<![\w=-])\d[\d.]*/g) ?? [];
 }
 
-/** Collects an experiment's whole sentences, except its question, which its step says. */
-function collectSentences(experiment: Experiment | undefined): LocalizedText[] {
-  const { goals = [], outcomes = [], rule } = experiment ?? {};
-  return [...goals, ...outcomes].map(({ text }) => text).concat(rule ?? []);
-}
-
 /** Collects every text that a step can show, including variants. */
-function collectStepTexts({ say, ask, experiment, real = [] }: LessonStep): LocalizedText[] {
+function collectStepTexts(step: LessonStep): LocalizedText[] {
+  const { ask, real = [] } = step;
   const options = ask !== null && 'options' in ask ? ask.options : [];
   return [
-    ...say.map(({ text }) => text),
-    ...collectSentences(experiment),
+    ...listStepSentences(step),
     ...(ask === null ? [] : [ask.question, ...ask.explain.map(({ text }) => text)]),
     ...(ask?.because == null ? [] : [ask.because]),
     ...options.map(({ text }) => text),
@@ -225,10 +220,7 @@ export function findCourseProblems(scenario: Scenario): string[] {
   const { lesson, summary } = scenario;
   const { terms = [], references = [], actions = [] } = summary ?? {};
   const stepTexts = lesson.flatMap(collectStepTexts);
-  const narration = lesson.flatMap(({ say, experiment }) => [
-    ...say.map(({ text }) => text),
-    ...collectSentences(experiment),
-  ]);
+  const narration = lesson.flatMap(listStepSentences);
   const rules: readonly (readonly [boolean, string])[] = [
     [terms.length === 0, 'add summary.terms'],
     [terms.length > 0 && !terms.some(({ ko }) => /[가-힣]/.test(ko)), 'add Korean terms'],

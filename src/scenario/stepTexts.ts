@@ -1,0 +1,8 @@
+import type { LocalizedText } from '../i18n/text';
+import type { LessonStep } from './types';
+
+/** Lists what a step can say: its variants, and its experiment's goals, outcomes and rule. */
+export function listStepSentences({ say, experiment }: LessonStep): LocalizedText[] {
+  const { goals = [], outcomes = [], rule } = experiment ?? {};
+  return [...say, ...goals, ...outcomes].map(({ text }) => text).concat(rule ?? []);
+}
