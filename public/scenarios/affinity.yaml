@@ -97,8 +97,8 @@ lesson:
       - en: "Node affinity selects nodes by their labels. The pod `report` has a preferred rule for `disk: ssd`."
         ko: "노드 어피니티(node affinity)는 레이블로 노드를 골라요. `report` 파드에는 `disk: ssd` 선호(preferred) 규칙이 있어요."
         when: { moment: come }
-      - en: "The rule’s `weight` raises the score of node-1, so the fuller node wins."
-        ko: "규칙의 `weight` 덕분에 점수가 높아진 node-1이 여유가 적은데도 선택돼요."
+      - en: "The rule raises the score of `node-1`, so the fuller node wins."
+        ko: "이 규칙 덕분에 점수가 높아진 `node-1`이 여유가 적은데도 선택돼요."
         when: { moment: won }
     real:
       - object: pod/report
@@ -108,85 +108,151 @@ lesson:
         fields: [spec.affinity]
         mark: [preferredDuring, weight]
   - id: ssd-node-full
-    gesture:
-      do: apply
-      button: { en: Add the pods, ko: 파드 추가 }
-      say: { en: "Add two more pods.", ko: "파드 둘을 더 추가해 보세요." }
     from: { moment: deploy }
     stop: { moment: both }
-    show: [nodes, pods, waiting, labels]
-    clauses:
-      - en: "Two more pods, `search` and `web`, need one CPU each."
-        ko: "CPU가 1개씩 필요한 `search` 파드와 `web` 파드가 더 생겨요."
-        when: { moment: both }
-      - en: Only node-1 has an SSD, and all of its CPU is now requested.
-        ko: SSD는 node-1에만 있는데, 이 노드에는 남은 CPU가 없어요.
-  - id: which-pod-runs
-    stop: { moment: both, plus: 10us }
     show: [nodes, pods, waiting, labels, rules]
     clauses:
-      - en: "The pod `search` has a required rule. The pod `web` has a preferred rule."
-        ko: "`search` 파드의 규칙은 필수(required)이고, `web` 파드의 규칙은 선호(preferred)예요."
-        when: { moment: both, plus: 10us }
+      - en: "Two more pods want the SSD, but `node-1` is full."
+        ko: "SSD를 원하는 파드가 2개 더 생겼는데 `node-1`은 꽉 찼어요."
+        when: { moment: both }
+      - en: "`web` has a preferred rule too. `search` insists: it has a required rule."
+        ko: "`web` 파드는 선호 규칙을, `search` 파드는 꼭 지켜야 하는 필수 규칙(required)을 써요."
+  - id: terms-and-expressions
     notes:
       en: "If students are stuck, ask: which rule is a filter, and which only changes the score?"
       ko: 학생들이 막히면 이렇게 물어보세요. 어느 규칙이 필터이고, 어느 규칙이 점수만 바꿀까요?
-    ask:
-      kind: choice
-      at: waiting
+    experiment:
       question:
-        { en: "Which of the two pods can run now?", ko: "지금 실행될 수 있는 파드는 무엇일까요?" }
-      options:
-        - text: { en: Both pods, ko: 두 파드 모두 }
-          if: { path: pods.scheduled, equals: 4 }
-          because:
-            en: "node-2 has no SSD, so it is not feasible for the pod `search`."
-            ko: "node-2에는 SSD가 없어서 `search` 파드가 들어갈 수 없어요."
-        - text: { en: Neither pod, ko: 둘 다 안 돼요 }
-          if: { path: pods.scheduled, equals: 2 }
-          because:
-            en: "A preferred rule never filters out a node, so the pod `web` can use node-2."
-            ko: "선호 규칙은 노드를 제외하지 않으므로 `web` 파드는 node-2를 쓸 수 있어요."
-        - text: { en: "Only the pod `web`", ko: "`web` 파드만" }
-          if: { path: pods.labels.app=web.scheduled, equals: 1 }
-  - id: preferred-runs
-    stop: { moment: bound }
-    answers: true
-    lasts: 1400ms
-    clauses:
-      - en: "A preferred rule only affects scoring. The scheduler binds the pod `web` to node-2, although that node has no SSD."
-        ko: "선호 규칙은 스코어링에만 쓰여요. 그래서 `web` 파드는 SSD가 없는 node-2에라도 배치돼요."
-        when: { moment: bound }
+        en: "`db` wants an SSD in the zone east. Write the two conditions as one group, called a term, or as two."
+        ko: "`db` 파드는 east 영역의 SSD를 원해요. 두 조건은 한 항목(term)에 묶을 수도, 두 항목으로 나눌 수도 있어요."
+      goals:
+        - text: { en: all three run, ko: 파드 3개 모두 실행 }
+          if: &all-run { path: pods.running, equals: 3 }
+        - text: { en: "two on `east-ssd`", ko: "2개는 `east-ssd`에" }
+          if: &filled { path: pods.nodes.east-ssd.running, equals: 2 }
+      controls:
+        - name: strength
+          label: { en: The rule is, ko: 규칙 }
+          on: pod/db-1
+          values:
+            - name: preferred
+              label: { en: preferred, ko: 선호 }
+              value: { preferredDuringSchedulingIgnoredDuringExecution: "${terms.preferred}" }
+            - name: required
+              label: { en: required, ko: 필수 }
+              value:
+                requiredDuringSchedulingIgnoredDuringExecution:
+                  nodeSelectorTerms: "${terms.required}"
+          start: required
+        - name: terms
+          label: { en: Conditions, ko: 조건 }
+          on: pod/db-1
+          values:
+            - name: one
+              label: { en: one term, ko: 한 항목에 }
+              value:
+                required:
+                  - &together
+                    matchExpressions:
+                      - &ssd { key: disk, operator: In, values: [ssd] }
+                      - &east { key: topology.kubernetes.io/zone, operator: In, values: [east] }
+                preferred: [{ weight: 100, preference: *together }]
+            - name: two
+              label: { en: two terms, ko: 두 항목에 }
+              value:
+                required: [{ matchExpressions: [*ssd] }, { matchExpressions: [*east] }]
+                preferred:
+                  - { weight: 100, preference: { matchExpressions: [*ssd] } }
+                  - { weight: 100, preference: { matchExpressions: [*east] } }
+            - name: disk
+              label: { en: only ssd, ko: ssd만 }
+              value:
+                required: [{ matchExpressions: [*ssd] }]
+                preferred: [{ weight: 100, preference: { matchExpressions: [*ssd] } }]
+          start: disk
+      showMe:
+        tempting: { strength: required, terms: two }
+        right: { strength: preferred, terms: one }
+      yaml:
+        - title: Pod db, nodeAffinity
+          path: timeline.create.objects.0.spec.affinity.nodeAffinity
+      cluster:
+        nodes:
+          - { name: east-hdd, zone: east, cpu: 3, labels: { disk: hdd }, images: ["nginx:1.27"] }
+          - { name: east-ssd, zone: east, cpu: 2, labels: { disk: ssd }, images: ["nginx:1.27"] }
+          - { name: west-ssd, zone: west, cpu: 3, labels: { disk: ssd }, images: ["nginx:1.27"] }
+      objects: []
+      timeline:
+        # The first picture has the pods, but no decision.
+        - { at: 5900ms, do: pause, target: scheduler }
+        - at: 6s
+          name: create
+          do: apply
+          objects:
+            # The scheduler would spread a ReplicaSet's pods, which competes with a preferred rule.
+            - apiVersion: v1
+              kind: Pod
+              metadata: { name: db-1 }
+              spec: &db
+                affinity: { nodeAffinity: "${strength}" }
+                containers:
+                  - { name: app, image: "nginx:1.27", resources: { requests: { cpu: 1 } } }
+            - { apiVersion: v1, kind: Pod, metadata: { name: db-2 }, spec: *db }
+            - { apiVersion: v1, kind: Pod, metadata: { name: db-3 }, spec: *db }
+        - { at: 6500ms, name: decide, do: resume, target: scheduler }
+      from: 6490ms
+      through: [{ moment: decide, plus: 200ms }]
+      until: 9s
+      lasts: 2400ms
+      wait: 400ms
+      show: [nodes, pods, waiting, controls, labelMatch, verdicts]
+      outcomes:
+        - if: { all: [*all-run, *filled] }
+          text:
+            en: "`east-ssd` matches best and fills up. The rule is only preferred, so one pod may run elsewhere."
+            ko: "조건에 가장 잘 맞는 `east-ssd`가 꽉 찼어요. 선호 규칙이라 나머지 파드는 다른 노드에서 실행돼요."
+          short: { en: "two there, one elsewhere", ko: "2개는 그곳에, 1개는 다른 곳에" }
+        - if: { all: [*filled, { path: pods.scheduled, equals: 2 }] }
+          text:
+            en: "Only `east-ssd` matches the whole term. It is full, and the rule is required, so one pod stays `Pending`."
+            ko: "두 조건에 모두 맞는 `east-ssd`가 꽉 찼어요. 필수 규칙이라 남은 파드는 `Pending` 상태로 기다려요."
+          short: { en: the third is Pending, ko: 세 번째 파드가 Pending }
+        - if:
+            all:
+              - *all-run
+              - path: objects.pods.default/db-1.spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms.1
+                exists: true
+          text:
+            en: Two terms mean “SSD or east”. Every node matches one of them, so the pods scatter.
+            ko: 항목을 나누면 ‘SSD 또는 east’라는 뜻이에요. 모든 노드가 하나는 만족해서 파드가 흩어져요.
+          short: { en: every node matched, ko: 모든 노드가 통과함 }
+        - if: { path: pods.nodes.west-ssd.running, equals: 2 }
+          text:
+            en: "Without the zone, `west-ssd` matches equally well. It has more room, and gets two pods."
+            ko: "영역 조건이 없으면 `west-ssd`도 똑같이 맞아요. 여유가 더 많은 이 노드에 파드 2개가 가요."
+          short: { en: two went west, ko: 2개가 west로 감 }
+      rule:
+        en: Required filters, and preferred scores. A node must match all of a term, but one term is enough.
+        ko: 필수는 필터, 선호는 점수예요. 항목 안의 조건은 모두 맞아야 하고, 항목은 하나만 맞으면 돼요.
   - id: required-waits
     stop: { moment: bound, plus: 100ms }
     show: [nodes, pods, waiting, labels, rules, verdicts]
     lasts: 2s
     clauses:
-      - en: "A required rule is a filter, so the pod `search` stays `Pending`."
-        ko: "필수 규칙은 필터라서 `search` 파드는 `Pending` 상태로 남아요."
+      - en: "Back at the full `node-1`, `web` only prefers an SSD, and runs without one."
+        ko: "꽉 찬 `node-1`로 돌아와요. SSD를 선호할 뿐인 `web` 파드는 SSD가 없는 노드로 가요."
+        when: { moment: bound }
+      - en: "`search` requires one, and stays `Pending`."
+        ko: "SSD가 필수인 `search` 파드는 `Pending` 상태로 남아요."
         when: { moment: bound, plus: 100ms }
-      - en: "Unlike a `nodeSelector`, node affinity has operators such as `In`, `NotIn` and `Exists`."
-        ko: "노드 어피니티는 `nodeSelector`와 달리 `In`, `NotIn`, `Exists` 같은 연산자를 쓸 수 있어요."
     real:
       - object: pod
         selector: app=search
-        title: { en: A required rule, ko: 필수 규칙 }
+        title:
+          en: "A required rule: `nodeSelectorTerms` are ORed, `matchExpressions` ANDed"
+          ko: "필수 규칙: `nodeSelectorTerms`는 OR, `matchExpressions`는 AND"
         fields: [spec.affinity]
-        mark: [requiredDuring, operator]
-  - id: terms-and-expressions
-    stop: { moment: bound, plus: 110ms }
-    show: [nodes, pods, waiting, labels, rules]
-    clauses:
-      - en: "The `nodeSelectorTerms` are ORed: a node must match at least one term."
-        ko: "`nodeSelectorTerms`의 항목은 OR로 묶여요. 노드가 그중 하나만 만족하면 돼요."
-      - en: "The `matchExpressions` within one term are ANDed: the node must match all of them."
-        ko: "한 항목 안의 `matchExpressions`는 AND로 묶여요. 노드가 모두 만족해야 해요."
-    real:
-      - object: pod
-        selector: app=search
-        title: { en: One term with one expression, ko: 표현식이 하나인 항목 하나 }
-        fields: [spec.affinity]
-        mark: [nodeSelectorTerms, matchExpressions]
+        mark: [requiredDuring, nodeSelectorTerms, matchExpressions]
   - id: required-placed
     gesture:
       do: delete
@@ -197,17 +263,17 @@ lesson:
     show: [nodes, pods, waiting, labels, rules, statechart]
     lasts: 2600ms
     clauses:
-      - en: "You delete the pod `report`, which frees one CPU on node-1. The scheduler binds the pod `search` to that node."
-        ko: "`report` 파드를 삭제하면 node-1에 CPU 1개가 생겨요. 스케줄러가 `search` 파드를 이 노드에 바인딩해요."
+      - en: "You delete the pod `report`, which frees one CPU on `node-1`. The scheduler binds the pod `search` to that node."
+        ko: "`report` 파드를 삭제하면 `node-1`에 CPU 1개가 생겨요. 스케줄러가 `search` 파드를 이 노드에 바인딩해요."
         when: { moment: placed }
-      - en: "The pod `web` stays on node-2."
-        ko: "`web` 파드는 node-2에 그대로 있어요."
+      - en: "The pod `web` stays on `node-2`."
+        ko: "`web` 파드는 `node-2`에 그대로 있어요."
   - id: remove-label
     from: { moment: unlabel }
     stop: { moment: bare }
     clauses:
-      - en: You remove the label from node-1. The node no longer matches the required rule.
-        ko: node-1에서 레이블을 제거해요. 이제 이 노드는 필수 규칙에 맞지 않아요.
+      - en: "You remove the label from `node-1`. The node no longer matches the required rule."
+        ko: "`node-1`에서 레이블을 제거해요. 이제 이 노드는 필수 규칙에 맞지 않아요."
         when: { moment: bare }
     ask:
       kind: choice
@@ -223,8 +289,8 @@ lesson:
             ko: 파드는 한 번만 스케줄링되고 노드를 바꾸지 않아요.
         - text: { en: It is evicted, ko: 축출돼요 }
           because:
-            en: "A `NoExecute` taint evicts pods, but node affinity never does."
-            ko: "`NoExecute` 테인트와 달리 노드 어피니티는 파드를 축출하지 않아요."
+            en: "A `NoExecute` taint evicts pods, but removing a label does not."
+            ko: "`NoExecute` 테인트와 달리 레이블 제거는 파드를 축출하지 않아요."
   - id: ignored-during-execution
     through: [{ moment: bare, plus: 10ms }]
     stop: { moment: bare, plus: 30s }
@@ -232,8 +298,8 @@ lesson:
     show: [nodes, pods, waiting, labels, rules, later, field]
     wait: 1600ms
     clauses:
-      - en: "The pod keeps running. The field’s name ends in `IgnoredDuringExecution`: the rule is only checked during scheduling."
-        ko: "파드는 계속 실행돼요. 필드 이름 끝의 `IgnoredDuringExecution`은 스케줄링할 때만 규칙을 확인한다는 뜻이에요."
+      - en: "The pod keeps running. The field’s name ends in `IgnoredDuringExecution`: changing a label does not evict a running pod."
+        ko: "파드는 계속 실행돼요. 필드 이름 끝의 `IgnoredDuringExecution`은 레이블이 바뀌어도 실행 중인 파드를 내보내지 않는다는 뜻이에요."
         when: { moment: bare, plus: 30s }
     real:
       - action: unlabel
@@ -242,8 +308,8 @@ lesson:
         mark: [search]
 summary:
   takeaway:
-    en: Required node affinity is a filter, and preferred node affinity raises a node’s score. Removing a label evicts no pod, until a restarted kubelet checks the required rule.
-    ko: 필수 노드 어피니티는 필터이고, 선호 노드 어피니티는 노드의 점수를 높여요. 레이블을 지워도 파드는 남지만, kubelet이 재시작하면 필수 규칙을 다시 확인해요.
+    en: Required node affinity is a filter, and preferred node affinity raises a node’s score. Both have operators such as In, NotIn and Exists. Removing a label evicts no pod, until a restarted kubelet checks the required rule.
+    ko: 필수 노드 어피니티는 필터이고, 선호 노드 어피니티는 노드의 점수를 높여요. 둘 다 In, NotIn, Exists 같은 연산자를 써요. 레이블을 지워도 파드는 남지만, kubelet이 재시작하면 필수 규칙을 다시 확인해요.
   terms:
     - { en: node affinity, ko: 노드 어피니티 }
     - { en: required rule, ko: 필수 규칙 }

@@ -76,26 +76,24 @@ lesson:
     stop: 7s
     show: [nodes, pods, waiting, labels, rules]
     clauses:
-      - en: "Only node-3 has the label `disk: ssd`."
-        ko: "`disk: ssd` 레이블(label)은 node-3에만 있어요."
-      - en: "The pod `search` requests most of that node’s CPU. It was placed with `nodeName`, which bypasses the scheduler."
-        ko: "이 노드의 CPU는 `search` 파드가 대부분 차지했어요. `nodeName`을 직접 적어 스케줄러를 거치지 않은 파드예요."
+      - en: "A label is a key and a value that you put on an object. Only `node-3` has the label `disk: ssd`."
+        ko: "레이블(label)은 오브젝트에 붙이는 키와 값이에요. `disk: ssd` 레이블은 `node-3`에만 있어요."
+      - en: "Most of its CPU is taken by the pod `search`."
+        ko: "이 노드의 CPU는 `search` 파드가 대부분 차지했어요."
     real:
       - command: kubectl get nodes -L disk
         title: { en: List the nodes with one label, ko: 노드별 레이블 값 확인 }
         columns: [NAME, STATUS, DISK]
         mark: [ssd]
-      - { object: pod/search, fields: [spec.nodeName] }
+      - object: pod/search
+        title: { en: nodeName bypasses the scheduler, ko: 스케줄러를 거치지 않는 nodeName }
+        fields: [spec.nodeName]
   - id: which-node
-    gesture:
-      do: apply
-      button: { en: Add the pod, ko: 파드 추가 }
-      say: { en: "Add a pod that wants an SSD.", ko: "SSD가 필요한 파드를 추가해 보세요." }
     from: { moment: first }
     stop: { moment: created }
     clauses:
-      - en: "The new pod `db` has a `nodeSelector` with the label `disk: ssd`."
-        ko: "새로 만든 `db` 파드의 `nodeSelector`에는 `disk: ssd` 레이블이 적혀 있어요."
+      - en: "A pod asks for node labels in its `nodeSelector`. The new pod `db` asks for `disk: ssd`."
+        ko: "파드는 원하는 노드 레이블을 `nodeSelector`에 적어요. 새 `db` 파드는 `disk: ssd`를 적었어요."
         when: { moment: created }
     notes:
       en: "If students are stuck, ask: which comes first, filtering or scoring?"
@@ -114,11 +112,11 @@ lesson:
     show: [nodes, pods, waiting, labels, rules, verdicts]
     lasts: 3s
     clauses:
-      - en: "A `nodeSelector` is a filter: a node must have every label in it."
-        ko: "`nodeSelector`는 필터(filter)예요. 적힌 레이블을 모두 가진 노드만 통과해요."
+      - en: "A `nodeSelector` is a filter: it rules out the nodes without the label."
+        ko: "`nodeSelector`는 필터(filter)예요. 레이블이 없는 노드를 제외해요."
         when: { moment: chosen }
-      - en: Only node-3 is feasible, so it gets the pod although the other nodes are empty.
-        ko: 다른 노드가 비어 있어도 파드는 유일한 피지블 노드인 node-3에 배치돼요.
+      - en: "Only `node-3` is feasible, so it gets the pod although the other nodes are empty."
+        ko: "다른 노드가 비어 있어도 파드는 유일한 피지블 노드인 `node-3`에 배치돼요."
         when: { moment: bound }
     real:
       - object: pod/db
@@ -132,21 +130,129 @@ lesson:
             "spec.containers.*.image",
           ]
         mark: [nodeSelector, "disk:"]
+  - id: two-ssd-nodes
+    notes:
+      en: "If students are stuck, ask: which one label could both SSD nodes have?"
+      ko: 학생들이 막히면 이렇게 물어보세요. 두 SSD 노드에 똑같이 붙일 수 있는 레이블은 무엇일까요?
+    experiment:
+      question:
+        en: "Two teams labeled their SSD nodes differently. Get one `db` pod onto each."
+        ko: "두 팀이 SSD 노드에 서로 다른 레이블을 붙였어요. `db` 파드 2개를 SSD 노드에 하나씩 배치해 보세요."
+      goals:
+        - text: { en: both pods run, ko: 파드 2개 모두 실행 }
+          if: &both-run { path: pods.running, equals: 2 }
+        - text: { en: "none on `hdd-1`", ko: "`hdd-1`은 쓰지 않기" }
+          if: &no-hdd { path: pods.nodes.hdd-1, exists: false }
+      controls:
+        - name: selector
+          label: { en: db selects, ko: 노드 셀렉터 }
+          on: replicaset/db
+          values:
+            - { name: none, label: { en: any, ko: 없음 }, value: null }
+            - { name: ssd, value: { disk: ssd } }
+            - { name: fast, value: { io: fast } }
+            - { name: both, label: "ssd, fast", value: { disk: ssd, io: fast } }
+          start: none
+        - name: label
+          label: { en: Label of ssd-2, ko: ssd-2 레이블 }
+          on: node/ssd-2
+          values:
+            - { name: fast, label: "io: fast", value: { io: fast } }
+            - { name: capitals, label: "disk: SSD", value: { disk: SSD } }
+            - { name: ssd, label: "disk: ssd", value: { disk: ssd } }
+          start: fast
+      showMe:
+        tempting: { selector: both, label: fast }
+        right: { selector: ssd, label: ssd }
+      yaml:
+        - { title: Node ssd-2, path: timeline.label.objects.0.metadata, fields: [labels] }
+        - title: Pod db
+          path: timeline.create.objects.0.spec.template.spec
+          fields: [nodeSelector]
+      cluster:
+        nodes:
+          - { name: hdd-1, cpu: 3, labels: { disk: hdd }, images: ["nginx:1.27"] }
+          - { name: ssd-1, cpu: 1, labels: { disk: ssd }, images: ["nginx:1.27"] }
+          - { name: ssd-2, cpu: 1, images: ["nginx:1.27"] }
+      objects: []
+      timeline:
+        - at: 5700ms
+          name: label
+          do: apply
+          objects: [{ apiVersion: v1, kind: Node, metadata: { name: ssd-2, labels: "${label}" } }]
+        # The first picture has the pods, but no decision.
+        - { at: 5900ms, do: pause, target: scheduler }
+        - at: 6s
+          name: create
+          do: apply
+          objects:
+            - apiVersion: apps/v1
+              kind: ReplicaSet
+              metadata: { name: db }
+              spec:
+                replicas: 2
+                selector: { matchLabels: { app: db } }
+                template:
+                  metadata: { labels: { app: db } }
+                  spec:
+                    nodeSelector: "${selector}"
+                    containers:
+                      - { name: app, image: "nginx:1.27", resources: { requests: { cpu: 1 } } }
+        - { at: 6500ms, name: decide, do: resume, target: scheduler }
+      from: 6490ms
+      through: [{ moment: decide, plus: 200ms }]
+      until: 9s
+      lasts: 2400ms
+      wait: 400ms
+      show: [nodes, pods, waiting, controls, labelMatch, verdicts]
+      outcomes:
+        - if: { all: [*both-run, *no-hdd] }
+          text:
+            en: "Both SSD nodes now have the one label that `db` asks for, and `hdd-1` does not."
+            ko: "이제 두 SSD 노드에 `db` 파드가 찾는 레이블이 있어요. `hdd-1`만 제외돼요."
+          short: { en: both run on SSDs, ko: 둘 다 SSD에서 실행 }
+        - if: { path: pods.nodes.hdd-1.total, atLeast: 1 }
+          text:
+            en: "Labels alone attract no pod. Without a selector, the roomy `hdd-1` is allowed too."
+            ko: "레이블만 붙여서는 파드가 오지 않아요. 셀렉터가 없으면 여유가 많은 `hdd-1`에도 배치돼요."
+          short: { en: db landed on hdd-1, ko: hdd-1에 배치됨 }
+        - if:
+            all:
+              - &none-placed { path: pods.scheduled, equals: 0 }
+              - path: objects.replicasets.default/db.spec.template.spec.nodeSelector.disk
+                exists: true
+          text:
+            en: "Two labels mean “both”, not “either”. No node has both, so the pods stay `Pending`."
+            ko: "레이블을 2개 적으면 둘 다 있어야 해요. 그런 노드가 없어서 파드가 모두 `Pending` 상태예요."
+          short: { en: no node has both labels, ko: 둘 다 가진 노드가 없음 }
+        - if: *none-placed
+          text:
+            en: "No node has `io: fast` anymore, so both pods stay `Pending`."
+            ko: "이제 `io: fast` 레이블이 있는 노드가 없어서 파드가 모두 `Pending` 상태예요."
+          short: { en: no node has the label, ko: 레이블이 맞는 노드가 없음 }
+        - if:
+            all:
+              - &one-placed { path: pods.scheduled, equals: 1 }
+              - { path: objects.nodes.ssd-2.metadata.labels.disk, equals: SSD }
+          text:
+            en: "Labels are compared letter by letter, and `SSD` is not `ssd`. One pod stays `Pending`."
+            ko: "레이블은 대소문자도 구분해서 `SSD`와 `ssd`는 달라요. 파드 하나가 `Pending` 상태로 남아요."
+          short: { en: SSD is not ssd, ko: 대소문자가 다름 }
+        - if: *one-placed
+          text:
+            en: "Only one node has that label, and it is now full. The scheduler sees labels, not disks."
+            ko: "레이블이 맞는 노드는 하나뿐인데 꽉 찼어요. 스케줄러는 실제 디스크가 아니라 레이블만 봐요."
+          short: { en: only one node matches, ko: 맞는 노드가 하나뿐 }
+      rule:
+        en: A node needs every label of the `nodeSelector`. To allow several nodes, give them the same label.
+        ko: "`nodeSelector`의 레이블이 모두 있어야 통과해요. 여러 노드를 쓰려면 같은 레이블을 붙여요."
   - id: no-such-label
-    gesture:
-      do: apply
-      button: { en: Add the pod, ko: 파드 추가 }
-      say:
-        {
-          en: "Add a pod that wants another disk.",
-          ko: "다른 디스크가 필요한 파드를 추가해 보세요.",
-        }
     from: { moment: second }
     stop: { moment: sent }
     show: [nodes, pods, waiting, labels, rules, kubectl]
     clauses:
-      - en: "You apply the pod `cache`, which selects `disk: nvme`."
-        ko: "이번에는 `disk: nvme` 레이블을 요구하는 `cache` 파드를 만들어요."
+      - en: "Back in the first cluster, you apply the pod `cache`, which selects `disk: nvme`."
+        ko: "처음 클러스터로 돌아와 `disk: nvme` 레이블을 요구하는 `cache` 파드를 만들어요."
         when: { moment: sent }
       - en: No node has that label.
         ko: 이 레이블이 있는 노드는 없어요.
@@ -162,20 +268,17 @@ lesson:
             ko: API 서버는 파드의 형식을 검증할 뿐, 맞는 노드가 있는지는 확인하지 않아요.
         - text: { en: "The message `created`", ko: "`created` 메시지" }
           if: { path: kubectl.last.output, contains: pod/cache created }
-  - id: created
-    stop: { moment: answered }
-    answers: true
-    clauses:
-      - en: "kubectl prints `created`. That only means that the API server has stored the pod. Scheduling comes later."
-        ko: "kubectl은 `created`를 출력해요. API 서버가 파드를 저장했다는 뜻일 뿐이고, 스케줄링은 그다음에 일어나요."
-        when: { moment: answered }
   - id: pending
     stop: { moment: told }
-    show: [nodes, pods, waiting, labels, rules, verdicts, message]
+    answers: true
+    show: [nodes, pods, waiting, labels, rules, verdicts, kubectl]
     lasts: 2s
     clauses:
-      - en: "The scheduler finds no feasible node, so `cache` stays `Pending`. Its event says that no node matches the selector."
-        ko: "피지블 노드가 없어서 `cache` 파드는 `Pending` 상태로 남아요. 이벤트에는 셀렉터와 맞는 노드가 없다고 나와요."
+      - en: "kubectl prints `created`, which only means that the pod is stored."
+        ko: "kubectl은 `created`를 출력해요. 파드가 저장됐다는 뜻일 뿐이에요."
+        when: { moment: answered }
+      - en: "The scheduler then finds no node, so `cache` stays `Pending`."
+        ko: "그 뒤 스케줄러가 맞는 노드를 찾지 못해서 `cache` 파드는 `Pending` 상태로 남아요."
         when: { moment: told }
     real:
       - command: kubectl describe pod cache
@@ -192,11 +295,11 @@ lesson:
     show: [nodes, pods, waiting, labels, rules]
     lasts: 2600ms
     clauses:
-      - en: "You add the label to node-1 with `kubectl label`."
-        ko: "`kubectl label` 명령으로 node-1에 레이블을 붙여요."
+      - en: "You add the label to `node-1` with `kubectl label`."
+        ko: "`kubectl label` 명령으로 `node-1`에 레이블을 붙여요."
         when: { moment: labelled }
-      - en: "The scheduler retries `cache` automatically and binds it to node-1."
-        ko: "스케줄러가 `cache` 파드를 자동으로 다시 시도해서 node-1에 바인딩해요."
+      - en: "The scheduler retries `cache` automatically and binds it to `node-1`."
+        ko: "스케줄러가 `cache` 파드를 자동으로 다시 시도해서 `node-1`에 바인딩해요."
         when: { moment: placed }
     real:
       - action: label
@@ -205,12 +308,11 @@ lesson:
         mark: [cache]
 summary:
   takeaway:
-    en: "A nodeSelector is a filter: the node must have all of its labels. Without such a node, the pod stays Pending."
-    ko: nodeSelector는 필터라서 적힌 레이블을 모두 가진 노드만 통과해요. 그런 노드가 없으면 파드는 Pending 상태로 남아요.
+    en: "A nodeSelector is a filter: the node must have all of its labels. Without such a node, the pod stays Pending. A pod with a nodeName bypasses the scheduler."
+    ko: nodeSelector는 필터라서 적힌 레이블을 모두 가진 노드만 통과해요. 그런 노드가 없으면 파드는 Pending 상태로 남아요. nodeName을 직접 적은 파드는 스케줄러를 거치지 않아요.
   terms:
     - { en: label, ko: 레이블 }
     - { en: nodeSelector, ko: nodeSelector }
-    - { en: nodeName, ko: nodeName }
     - { en: filter, ko: 필터 }
   references:
     - title:

@@ -90,90 +90,210 @@ lesson:
   - id: no-schedule
     from: { moment: close }
     stop: { moment: closed }
-    show: [nodes, pods, waiting, taints, soft]
+    show: [nodes, pods, waiting, taints]
     clauses:
-      - en: A taint marks a node that pods should avoid.
-        ko: 테인트(taint)는 파드가 피해야 할 노드에 붙이는 표시예요.
-      - en: "node-2 needs a repair, so you taint it with the effect `NoSchedule`."
-        ko: "수리할 node-2에 효과(effect)가 `NoSchedule`인 테인트를 추가해요."
+      - en: A taint marks a node that pods should avoid. Its effect says how strictly.
+        ko: 테인트(taint)는 파드가 피해야 할 노드에 붙이는 표시예요. 얼마나 강하게 막을지는 효과(effect)로 정해요.
+      - en: "`node-2` gets one with the key `repair` and the effect `NoSchedule`."
+        ko: "`node-2`에 키가 `repair`, 효과가 `NoSchedule`인 테인트를 붙여요."
         when: { moment: closed }
-    notes:
-      en: "If students are stuck, ask: does a pod that is already running get scheduled again?"
-      ko: 학생들이 막히면 이렇게 물어보세요. 이미 실행 중인 파드도 다시 스케줄링될까요?
-    ask:
-      kind: choice
-      at: pods
-      question:
-        en: What happens to the three pods on node-2?
-        ko: node-2의 파드 3개는 어떻게 될까요?
-      options:
-        - text: { en: They keep running, ko: 계속 실행돼요 }
-          if: { path: pods.nodes.node-2.active, equals: 3 }
-        - text: { en: They are removed, ko: 노드에서 제거돼요 }
-          because:
-            en: "`NoSchedule` only affects scheduling, and these pods are already scheduled."
-            ko: "`NoSchedule`은 스케줄링에만 영향을 줘요. 이 파드들은 스케줄링이 이미 끝났어요."
-  - id: pods-stay
-    through: [{ moment: closed, plus: 10ms }]
-    stop: { moment: closed, plus: 15s }
-    answers: true
-    show: [nodes, pods, waiting, taints, soft, later]
-    wait: 1600ms
-    clauses:
-      - en: "The pods keep running, because `NoSchedule` only applies to new pods."
-        ko: "`NoSchedule`은 새 파드에만 적용되므로 기존 파드는 계속 실행돼요."
-        when: { moment: closed, plus: 15s }
-      - en: "You write a taint as `key=value:effect`. The value is optional."
-        ko: "테인트는 `key=value:effect` 형식으로 적고, 값은 생략할 수 있어요."
     real:
       - action: close
       - { object: node/node-2, fields: [spec.taints], mark: [NoSchedule] }
       - command: kubectl describe node node-2
         keep: ["Taints:"]
   - id: new-pod-avoids-node
-    gesture:
-      do: apply
-      button: { en: Add the pod, ko: 파드 추가 }
-      say: { en: "Add a pod without a toleration.", ko: "톨러레이션이 없는 파드를 추가해 보세요." }
     from: { moment: add }
     stop: { moment: chosen }
-    show: [nodes, pods, waiting, taints, soft, verdicts, statechart]
+    show: [nodes, pods, waiting, taints, verdicts, statechart]
     lasts: 3s
     clauses:
-      - en: A new pod would fit on node-2, but it has no toleration for the taint.
-        ko: 새 파드는 node-2에 들어갈 크기지만, 이 테인트를 허용하는 톨러레이션(toleration)이 없어요.
+      - en: A toleration is a pod’s permission to ignore a taint.
+        ko: 톨러레이션(toleration)은 테인트를 무시해도 된다고 파드에 적어 두는 허가예요.
         when: { moment: created }
-      - en: The scheduler filters node-2 out.
-        ko: 그래서 스케줄러가 필터링에서 node-2를 제외해요.
+      - en: "The pod `new` has none for this taint, so the scheduler filters `node-2` out."
+        ko: "`new` 파드에는 맞는 톨러레이션이 없어서 스케줄러가 `node-2`를 제외해요."
         when: { moment: chosen }
+    real:
+      - command: kubectl taint node node-1 gpu=a100:NoSchedule --dry-run=client
+        title: { en: "A taint with a value, as a dry run", ko: 값이 있는 테인트(적용하지 않음) }
+      - command: >-
+          kubectl run train --image=nginx --dry-run=client -o yaml
+          --overrides='{"spec": {"tolerations": [{"key": "gpu", "operator": "Equal", "value": "a100", "effect": "NoSchedule"}]}}'
+        title: { en: A toleration that matches it, ko: 이 테인트에 맞는 톨러레이션 }
+        keep: ["tolerations:", "effect:", "key:", "operator:", "value:"]
+        mark: [operator, "value:"]
   - id: prefer-no-schedule
     stop: { moment: bound }
     show: [nodes, pods, waiting, taints, soft, verdicts]
     lasts: 2600ms
     clauses:
-      - en: "The taint on node-3 has the effect `PreferNoSchedule`, which only lowers a node’s score."
-        ko: "node-3의 테인트는 효과가 `PreferNoSchedule`이라서 노드의 점수만 낮춰요."
+      - en: "`node-3` has a taint too, but its effect, `PreferNoSchedule`, only asks pods to avoid it."
+        ko: "`node-3`에도 테인트가 있지만, `PreferNoSchedule`은 되도록 피하라는 뜻일 뿐이에요."
         when: { moment: chosen, plus: 10us }
-      - en: No other node is feasible, so node-3 gets the pod.
-        ko: 다른 피지블 노드가 없으므로 파드는 node-3에 배치돼요.
+      - en: No other node is left, so it gets the pod.
+        ko: 달리 갈 곳이 없으니 파드는 이 노드에 배치돼요.
         when: { moment: bound }
     real:
       - { object: node/node-3, fields: [spec.taints], mark: [PreferNoSchedule] }
+  - id: reserve-gpu
+    notes:
+      en: "If students are stuck, ask: what lets train onto the node, and what makes it go there?"
+      ko: 학생들이 막히면 이렇게 물어보세요. 노드에 들어가도 된다는 허가만 있으면 파드가 꼭 그 노드로 갈까요?
+    experiment:
+      question:
+        en: "Reserve `gpu-node` for `train`. Its taint has the key `gpu`, the value `a100`, and one of three effects."
+        ko: "`gpu-node`를 `train` 전용으로 만들어 보세요. 테인트의 키는 `gpu`, 값은 `a100`이고, 효과는 직접 골라요."
+      goals:
+        - text: { en: "`train` on `gpu-node`", ko: "`train`은 `gpu-node`에" }
+          if: &on-gpu { path: objects.pods.default/train.spec.nodeName, equals: gpu-node }
+        - text: { en: "`web` elsewhere", ko: "`web`은 다른 노드에" }
+          if:
+            all: [{ moment: evicted }, &web-runs { path: pods.labels.app=web.running, equals: 1 }]
+      controls:
+        - name: effect
+          label: { en: Taint effect, ko: 테인트 효과 }
+          on: node/gpu-node
+          values: [PreferNoSchedule, NoSchedule, NoExecute]
+          start: NoSchedule
+        - name: toleration
+          label: { en: train tolerates, ko: 톨러레이션 }
+          on: pod/train
+          values:
+            - { name: none, label: { en: nothing, ko: 없음 }, value: null }
+            - { name: a100, label: gpu=a100, value: [{ key: gpu, value: a100 }] }
+            - { name: t4, label: gpu=t4, value: [{ key: gpu, value: t4 }] }
+          start: none
+        - name: selector
+          label: { en: train selects, ko: 노드 셀렉터 }
+          on: pod/train
+          values:
+            - { name: any, label: { en: any node, ko: 아무 노드나 }, value: null }
+            - { name: gpu, label: { en: the GPU node, ko: GPU 노드만 }, value: { type: gpu } }
+          start: any
+      showMe:
+        tempting: { effect: NoSchedule, toleration: a100, selector: any }
+        right: { effect: NoExecute, toleration: a100, selector: gpu }
+      yaml:
+        - { title: Node gpu-node, path: timeline.taint.objects.0.spec }
+        - title: Pod train
+          path: timeline.create.objects.0.spec
+          fields: [tolerations, nodeSelector]
+      cluster:
+        nodes:
+          - { name: gpu-node, cpu: 2, labels: { type: gpu }, images: ["nginx:1.27"] }
+          # Closed at first, so that web starts on gpu-node.
+          - name: large-node
+            cpu: 5
+            images: ["nginx:1.27"]
+            taints: [{ key: new, effect: NoSchedule }]
+      objects:
+        - apiVersion: apps/v1
+          kind: ReplicaSet
+          metadata: { name: web }
+          spec:
+            replicas: 1
+            selector: { matchLabels: { app: web } }
+            template:
+              metadata: { labels: { app: web } }
+              spec:
+                terminationGracePeriodSeconds: 0
+                containers: &one-cpu
+                  - { name: app, image: "nginx:1.27", resources: { requests: { cpu: 1 } } }
+      timeline:
+        - { at: 7s, do: taint, node: large-node, changes: [new-] }
+        # The first picture has the pod and the taint, but no decision.
+        - { at: 7600ms, do: pause, target: controller-manager }
+        - at: 7700ms
+          name: taint
+          do: apply
+          objects:
+            - apiVersion: v1
+              kind: Node
+              metadata: { name: gpu-node }
+              spec: { taints: [{ key: gpu, value: a100, effect: "${effect}" }] }
+        - { at: 7900ms, do: pause, target: scheduler }
+        - at: 7910ms
+          name: create
+          do: apply
+          objects:
+            - apiVersion: v1
+              kind: Pod
+              metadata: { name: train }
+              spec:
+                tolerations: "${toleration}"
+                nodeSelector: "${selector}"
+                containers: *one-cpu
+        - { at: 8200ms, do: resume, target: controller-manager }
+        - { at: 8500ms, name: decide, do: resume, target: scheduler }
+      moments:
+        evicted: { when: { event: { type: evicted } } }
+      from: 8190ms
+      through: [{ moment: evicted, plus: 200ms }, { moment: decide, plus: 200ms }]
+      until: 11s
+      lasts: 2400ms
+      wait: 400ms
+      show: [nodes, pods, waiting, controls, taintMatch, evicted, verdicts]
+      facts:
+        effect: { path: objects.nodes.gpu-node.spec.taints.0.effect, at: decide }
+      outcomes:
+        - if: { all: [*on-gpu, { moment: evicted }, *web-runs] }
+          text:
+            en: "`NoExecute` removed `web`: an eviction. `train` tolerates the taint, and selects the node."
+            ko: "`NoExecute`가 `web` 파드를 내보냈어요(축출). `train` 파드는 테인트를 통과하고, 셀렉터로 이 노드를 골랐어요."
+          short: { en: train has the node to itself, ko: train 전용 노드가 됨 }
+        - if: { all: [*on-gpu, { path: pods.nodes.gpu-node.running, equals: 2 }] }
+          text:
+            en: "`train` is on `gpu-node`, but so is `web`. {effect} applies only to new pods."
+            ko: "`train` 파드는 `gpu-node`에 갔지만 `web` 파드도 남았어요. {effect} 효과는 새 파드에만 적용돼요."
+          short: { en: web stayed on gpu-node, ko: web이 그대로 남음 }
+        - if:
+            all:
+              - &pending { path: objects.pods.default/train.spec.nodeName, exists: false }
+              - &other-value {
+                  path: objects.pods.default/train.spec.tolerations.0.value,
+                  equals: t4,
+                }
+          text:
+            en: "`train` accepts only `gpu-node`, but its toleration has the wrong value. It stays `Pending`."
+            ko: "`train` 파드는 `gpu-node`만 원하는데 톨러레이션의 값이 달라요. 그래서 `Pending` 상태로 남아요."
+          short: { en: "Pending: wrong value", ko: 값이 달라 Pending }
+        - if: *pending
+          text:
+            en: "`train` accepts only `gpu-node`, but a selector does not get it past the taint. It stays `Pending`."
+            ko: "`train` 파드는 `gpu-node`만 원하지만 셀렉터로는 테인트를 통과할 수 없어요. `Pending` 상태로 남아요."
+          short: { en: "Pending: no toleration", ko: 톨러레이션이 없어 Pending }
+        - if:
+            all:
+              - &elsewhere { path: objects.pods.default/train.spec.nodeName, equals: large-node }
+              - { path: objects.pods.default/train.spec.tolerations.0.value, equals: a100 }
+          text:
+            en: "`train` may use `gpu-node`, but nothing draws it there. `large-node` has more room, and scores higher."
+            ko: "`train` 파드는 `gpu-node`에 가도 될 뿐, 꼭 가야 하는 건 아니에요. 여유가 많은 `large-node`의 점수가 더 높아요."
+          short: { en: "allowed, but went elsewhere", ko: 통과했지만 다른 노드로 감 }
+        - if: { all: [*elsewhere, *other-value] }
+          text:
+            en: "The keys match, but the values differ. So the taint applies to `train`, which goes to `large-node`."
+            ko: "키는 같지만 값이 달라서 톨러레이션이 소용없어요. `train` 파드는 `large-node`로 가요."
+          short: { en: the values differ, ko: 톨러레이션 값이 다름 }
+        - if: *elsewhere
+          text:
+            en: "Without a toleration, the taint turns `train` away too. It goes to `large-node`."
+            ko: "톨러레이션이 없으면 `train` 파드도 테인트를 피해요. 그래서 `large-node`로 가요."
+          short: { en: the taint turned train away, ko: train도 테인트를 피함 }
+      rule:
+        en: A toleration lets a pod in, and a selector sends it there. Only `NoExecute` evicts running pods.
+        ko: 톨러레이션은 허가일 뿐, 노드는 셀렉터로 골라요. 실행 중인 파드는 `NoExecute`만 축출해요.
   - id: no-execute
-    gesture:
-      do: taint
-      things: [node/node-2]
-      say:
-        { en: "Make the taint on node-2 stricter.", ko: "node-2의 테인트를 더 강하게 바꿔 보세요." }
     from: { moment: clear }
     stop: { moment: urgent }
     show: [nodes, pods, waiting, taints, soft, tolerations]
     clauses:
-      - en: "You change the taint on node-2 to `NoExecute`, which also applies to running pods."
-        ko: "node-2의 테인트를 실행 중인 파드에도 적용되는 `NoExecute`로 바꿔요."
+      - en: "Back at the repair, the taint on `node-2` becomes `NoExecute`."
+        ko: "수리할 `node-2`로 돌아와서, 테인트의 효과를 `NoExecute`로 바꿔요."
         when: { moment: urgent }
-      - en: Two pods have a toleration for it.
-        ko: 톨러레이션이 있는 파드는 2개예요.
+      - en: Two pods tolerate it, one of them only for a time.
+        ko: 파드 2개에 톨러레이션이 있고, 그중 하나에는 시간제한이 있어요.
     ask:
       kind: entity
       among: pod
@@ -193,8 +313,8 @@ lesson:
     stop: { moment: ending }
     answers: true
     clauses:
-      - en: "The pod `a` has no toleration for the taint, so the taint eviction controller deletes it. That is an eviction."
-        ko: "`a` 파드에는 맞는 톨러레이션이 없어서 테인트 축출 컨트롤러가 삭제해요. 이것이 축출(eviction)이에요."
+      - en: "The pod `a` has no toleration for the taint, so its eviction starts immediately."
+        ko: "`a` 파드에는 맞는 톨러레이션이 없어서 곧바로 축출(eviction)돼요."
         when: { moment: ending }
     real:
       - action: clear
@@ -217,8 +337,6 @@ lesson:
       - en: "The pod `b` is evicted after {seconds} seconds (`tolerationSeconds`). The pod `c` stays indefinitely."
         ko: "`b` 파드는 `tolerationSeconds`인 {seconds}초 뒤에 축출되고, 시간을 적지 않은 `c` 파드는 남아요."
         when: { moment: over }
-      - en: "Both use `operator: Exists`, which matches a taint with any value."
-        ko: "두 파드가 쓰는 `operator: Exists`는 테인트의 값을 따지지 않아요."
     real:
       - object: pod/b
         at: { moment: urgent }
@@ -229,27 +347,10 @@ lesson:
           en: Without an effect, it matches all effects
           ko: effect를 생략하면 모든 효과에 적용
         fields: [spec.tolerations.0]
-  - id: operator-equal
-    stop: { moment: over, plus: 10us }
-    show: [nodes, pods, taints, soft, tolerations]
-    clauses:
-      - en: "With `operator: Equal`, the default, the toleration’s `value` must match too."
-        ko: "기본값인 `operator: Equal`을 쓰면 톨러레이션의 `value`까지 같아야 해요."
-      - en: "To tolerate `gpu=a100:NoSchedule`, write `key: gpu`, `value: a100` and `effect: NoSchedule`."
-        ko: "`gpu=a100:NoSchedule` 테인트를 허용하려면 `key: gpu`, `value: a100`, `effect: NoSchedule`을 적어요."
-    real:
-      - command: kubectl taint node node-1 gpu=a100:NoSchedule --dry-run=client
-        title: { en: "A taint with a value, as a dry run", ko: 값이 있는 테인트(적용하지 않음) }
-      - command: >-
-          kubectl run train --image=nginx --dry-run=client -o yaml
-          --overrides='{"spec": {"tolerations": [{"key": "gpu", "operator": "Equal", "value": "a100", "effect": "NoSchedule"}]}}'
-        title: { en: A toleration that matches it, ko: 이 테인트에 맞는 톨러레이션 }
-        keep: ["tolerations:", "effect:", "key:", "operator:", "value:"]
-        mark: [operator, "value:"]
 summary:
   takeaway:
-    en: NoSchedule blocks scheduling, PreferNoSchedule lowers the node’s score, and NoExecute also evicts. A toleration allows a pod onto the node, but does not attract it.
-    ko: NoSchedule은 스케줄링을 막고, PreferNoSchedule은 점수를 낮추고, NoExecute는 축출까지 해요. 톨러레이션은 배치를 허용할 뿐, 파드를 그 노드로 끌어오지는 않아요.
+    en: NoSchedule blocks scheduling, PreferNoSchedule lowers the node’s score, and NoExecute also evicts. A toleration allows a pod onto the node, but does not attract it. Its value must match, unless its operator is Exists.
+    ko: NoSchedule은 스케줄링을 막고, PreferNoSchedule은 점수를 낮추고, NoExecute는 축출까지 해요. 톨러레이션은 배치를 허용할 뿐, 파드를 그 노드로 끌어오지는 않아요. operator가 Exists가 아니면 값도 같아야 해요.
   terms:
     - { en: taint, ko: 테인트 }
     - { en: toleration, ko: 톨러레이션 }
@@ -268,8 +369,8 @@ summary:
       en: NoExecute lets a new pod start and then evicts it.
       ko: NoExecute는 새 파드를 일단 실행한 뒤 축출한다.
     correction:
-      en: NoExecute is also a filter. A pod without a toleration is never scheduled onto the node.
-      ko: NoExecute는 필터이기도 해요. 톨러레이션이 없는 파드는 그 노드에 스케줄링되지 않아요.
+      en: NoExecute is also a filter. A pod without a toleration is never scheduled onto the node. The taint eviction controller deletes those already there.
+      ko: NoExecute는 필터이기도 해요. 톨러레이션이 없는 파드는 그 노드에 스케줄링되지 않아요. 이미 있던 파드는 테인트 축출 컨트롤러가 삭제해요.
   task:
     text:
       en: Taint `node-2` so that the pod `a` is evicted and the pod `c` keeps running.

@@ -11,12 +11,17 @@ export type StepRedirects = Readonly<Record<string, string>>;
  * `'figure-8/who-wins': 'own-term/vote-rejected'`. A target may be redirected in turn.
  */
 export const STEP_REDIRECTS: StepRedirects = {
+  'affinity/preferred-runs': 'affinity/required-waits',
+  'affinity/which-pod-runs': 'affinity/ssd-node-full',
   'cloud/csi-driver': 'cloud-load-balancers/csi-driver',
   'cloud/route-controller': 'cloud-load-balancers/route-controller',
   'cloud/service-controller': 'cloud-load-balancers/service-controller',
+  'node-selector/created': 'node-selector/pending',
   'quiet-controllers/endpoints': 'quiet-controllers/pod-ready',
   'quiet-controllers/service': 'quiet-controllers/pod-ready',
   'stateful/claim-deleted': 'stateful/finalizer',
+  'taints/operator-equal': 'taints/reserve-gpu',
+  'taints/pods-stay': 'taints/reserve-gpu',
   'work-queue/own-changes': 'work-queue/level-triggered',
   'work-queue/reconcile': 'work-queue/five-changes',
 };

@@ -14,6 +14,8 @@ const en = {
   avoided: ['Taint lowers the score', 'Lower score'],
   lastResort: ['Avoided, but allowed', 'Allowed'],
   nowFull: ['Allowed, but now full', 'Now full'],
+  tainted: ['Blocked by the taint', 'Tainted'],
+  lacksLabel: (label: string) => `No label ${label}`,
   refused: 'Ruled out',
 
   none: 'none',
@@ -31,12 +33,13 @@ const en = {
     effect: 'The toleration needs the taint’s effect. One without an effect matches all three.',
   },
   stays: 'already here: stays',
+  replacement: 'replacement',
   evicted: (pods: string) => `evicted: ${pods}`,
   evictedHint: (pods: string) => `A NoExecute taint evicted ${pods} from this node.`,
 
   requires: (pod: string) => `${pod} requires`,
   prefers: (pod: string) => `${pod} prefers`,
-  nodeLabels: 'the node has',
+  nodeLabels: 'the node’s labels',
   labelField: (rule: string, node: string, value: string | undefined) =>
     `The pod asks for ${rule}, and ${node} has ${value ?? 'no such label'}.`,
   termHints: {
@@ -61,6 +64,8 @@ const ko: ComparisonTexts = {
   avoided: ['테인트 때문에 감점', '점수 낮음'],
   lastResort: ['기피 대상이지만 통과', '통과'],
   nowFull: ['조건은 맞지만 꽉 참', '이제 꽉 참'],
+  tainted: ['테인트에 막힘'],
+  lacksLabel: (label) => `${label} 레이블 없음`,
   refused: '탈락',
 
   none: '없음',
@@ -77,6 +82,7 @@ const ko: ComparisonTexts = {
     effect: '톨러레이션과 테인트의 효과가 같아야 해요. 효과를 생략하면 세 효과에 모두 맞아요.',
   },
   stays: '기존 파드는 남음',
+  replacement: '새로 만든 파드',
   evicted: (pods) => `${pods} 축출됨`,
   evictedHint: (pods) => `NoExecute 테인트 때문에 ${pods} 파드가 이 노드에서 축출됐어요.`,
 

@@ -71,7 +71,7 @@ export function measureFieldMatch(ctx: PlacementContext): number {
   return sum(listHeights(ctx));
 }
 
-/** The checks and crosses appear once the scheduler has tried the pod. */
+/** The checks, and the words between them, appear once the scheduler has tried the pod. */
 export function layoutFieldMatch(ctx: PlacementContext, match: FieldMatch, box: Area): Mark[] {
   const { id, tone, joiner, captions } = match;
   const [top, , podRow, checkRow, nodeRow, , bottom] = splitStack(box, listHeights(ctx));
@@ -124,7 +124,7 @@ export function layoutFieldMatch(ctx: PlacementContext, match: FieldMatch, box: 
     ...frames,
     ...(asked.length > 0 ? [createWord('pod', captions.pod, top, 'quiet')] : []),
     ...cells,
-    ...words,
+    ...(isJudged ? words : []),
     ...(hasNodeCaption ? [createWord('node', captions.node, bottom, 'quiet')] : []),
   ];
 }
@@ -151,7 +151,9 @@ function placeFields({ terms, joiner }: FieldMatch, box: Area) {
         ),
       ),
     );
-    return widths.map((width) => (joiner ? Math.max(...widths) : width) + 2 * CELL_PADDING);
+    return widths.map(
+      (width) => (joiner ? Math.max(...widths) + 2 * CELL_PADDING : width) + 2 * CELL_PADDING,
+    );
   };
   const form = FORMS.find((item) => sum(measure(item)) <= room) ?? FORMS[2];
   const share = Math.min(1, room / sum(measure(form)));

@@ -79,14 +79,17 @@ export function layoutHeaderVerdict(
 
 function describeRefused(ctx: PlacementContext, node: PlacementNode, result: NodeReview): Verdict {
   const texts = comparisonTexts[ctx.lang];
-  const { title, detail } = describeFilterResult(ctx, result);
-  const plugin = result.refusals[0]?.plugin;
+  const { title } = describeFilterResult(ctx, result);
+  const { plugin, operands } = result.refusals[0] ?? {};
   const look: Omit<Verdict, 'wordings'> =
     ctx.review?.node === '' ? { tone: 'fail', isSolid: true } : { tone: 'muted' };
   if (plugin === 'NodeResourcesFit' && holdsNewPod(ctx, node))
     return { ...look, wordings: texts.nowFull };
-  const namesLabel = plugin === 'NodeAffinity' && !ctx.show.has('labelMatch');
-  return { ...look, wordings: [...(namesLabel ? [detail] : []), title, texts.refused] };
+  if (plugin === 'TaintToleration') return { ...look, wordings: texts.tainted };
+  const { key, operator, values } = operands?.[0] ?? {};
+  const namesLabel = plugin === 'NodeAffinity' && operator === 'In' && !ctx.show.has('labelMatch');
+  const details = namesLabel ? [texts.lacksLabel(`${key}: ${values}`)] : [];
+  return { ...look, wordings: [...details, title, texts.refused] };
 }
 
 function describeFeasible(

@@ -26,7 +26,7 @@ import { layoutCount } from './placementSpread';
 import { layoutTraffic } from './placementTraffic';
 
 const GAP = { row: 6, card: 16 };
-const ARROW_HEIGHT = { fromCard: 22, fromQueue: 14 };
+const ARROW_HEIGHT = 22;
 const MAX_NODE_PITCH = 300;
 
 export function layoutComparison(ctx: PlacementContext, space: Area): Mark[] {
@@ -40,23 +40,20 @@ export function layoutComparison(ctx: PlacementContext, space: Area): Mark[] {
   const needed = measureControlRow(nodeControls);
   const [above, foot] = splitStack(main, [{}, needed.height], { gap: GAP.row });
   const isFootWide = needed.width > main.width;
-  const [band, arrows, field] = splitStack(
+  const [band, , field] = splitStack(
     above,
-    cardWidth > 0
-      ? [0, ARROW_HEIGHT.fromCard, {}]
-      : [QUEUE_HEIGHT.oneLine, ARROW_HEIGHT.fromQueue, {}],
+    cardWidth > 0 ? [0, ARROW_HEIGHT, {}] : [QUEUE_HEIGHT.oneLine, GAP.row, {}],
   );
   const source =
     cardWidth > 0
       ? layoutCards(ctx, isFootWide ? { ...column, height: above.height } : column)
       : layoutQueue(ctx, band);
   const { marks, towers } = layoutField(ctx, field);
-  const turnY = cardWidth > 0 ? source.port.y : arrows.y + 0.35 * arrows.height;
   return raisePods([
     ...source.marks,
     ...towers
-      .filter(({ node }) => holdsNewPod(ctx, node))
-      .map(({ box }) => createBindingArrow(ctx, source.port, turnY, box)),
+      .filter(({ node }) => cardWidth > 0 && holdsNewPod(ctx, node))
+      .map(({ box }) => createBindingArrow(ctx, source.port, box)),
     ...marks,
     ...layoutControlRow(
       nodeControls,
@@ -124,13 +121,11 @@ function layoutField(ctx: PlacementContext, field: Area) {
   return { marks, towers };
 }
 
-function createBindingArrow(ctx: PlacementContext, from: Point, turnY: number, to: Area): Mark {
+function createBindingArrow(ctx: PlacementContext, port: Point, to: Area): Mark {
   const { x } = getCenter(to);
-  const route = [from, { x: from.x, y: turnY }, { x, y: turnY }, { x, y: to.y - 2 }].filter(
-    (point, i, all) => point.x !== all[i - 1]?.x || point.y !== all[i - 1]?.y,
-  );
+  const route = [port, { x, y: port.y }, { x, y: to.y - 2 }];
   // A path is not interpolated, so a changed arrow is a new mark.
-  const id = ['binding', from.x, x, to.y].join(' ');
+  const id = ['binding', x, to.y].join(' ');
   const style = { tone: 'scheduler', weight: 'strong', cornerRadius: 8 } as const;
   return createArrowMark({ id, layer: getNodeLayer(ctx), route, ...style });
 }

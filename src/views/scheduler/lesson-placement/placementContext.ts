@@ -3,6 +3,7 @@
  * and the drawing is scaled as a whole.
  */
 
+import { splitPodName } from '../../../explain/podNames';
 import type { FigureProps } from '../../../hooks/viewProps';
 import type { LayoutVariant } from '../../../scenario/panel';
 import type {
@@ -95,7 +96,11 @@ export function getPlacementSubjects(
   const byOwner = new Map<string, PodGroup>();
   const newPods = pods.filter(({ isNew }) => isNew).sort(compareByAge);
   for (const item of newPods) {
-    const owner = item.pod.metadata.ownerReferences?.[0]?.uid ?? item.id;
+    const { ownerReferences, name } = item.pod.metadata;
+    // In an experiment, `db-1` and `db-2` belong together even without an owner.
+    const owner = show?.has('controls')
+      ? splitPodName(name).workload
+      : (ownerReferences?.[0]?.uid ?? item.id);
     const group = byOwner.get(owner);
     byOwner.set(owner, group ? [...group, item] : [item]);
   }

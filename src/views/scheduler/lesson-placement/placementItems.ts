@@ -79,10 +79,12 @@ export function buildPodItem(ctx: PlacementContext, item: PlacementPod): PodItem
 }
 
 /** A generated name is `shop pk`, and `web-2` is spelled as the sentences spell it. */
-export function getShortName({ podNames }: PlacementContext, { pod }: PlacementPod): string {
+export function getShortName({ podNames, show }: PlacementContext, { pod }: PlacementPod): string {
   const { name } = pod.metadata;
   const { workload = name, suffix = '' } = podNames.get(name) ?? {};
-  return name === `${workload}-${suffix}` ? name : `${workload} ${suffix}`.trim();
+  if (name === `${workload}-${suffix}`) return name;
+  // An experiment's sentences name only workloads.
+  return show.has('controls') ? workload : `${workload} ${suffix}`.trim();
 }
 
 /** The one fact about a pod that the step is about. */
@@ -96,9 +98,18 @@ function getPodNote(ctx: PlacementContext, item: PlacementPod): string {
   const taints = nodes.find(({ name }) => name === spec.nodeName)?.node.spec.taints ?? [];
   if (show.has('taintMatch') && ctx.review && isSpared(item, taints))
     return comparisonTexts[ctx.lang].stays;
+  if (show.has('evicted') && isReplacement(ctx, item)) return comparisonTexts[ctx.lang].replacement;
   if (!show.has('tolerations')) return formatCpu(item.requests.cpu);
   const toleration = spec.tolerations?.find(({ key }) => taints.some((taint) => taint.key === key));
   return toleration === undefined ? '' : labels.tolerates(toleration.tolerationSeconds);
+}
+
+function isReplacement({ evictions }: PlacementContext, { id, pod, isNew }: PlacementPod): boolean {
+  const { namespace, generateName } = pod.metadata;
+  if (!isNew || generateName === undefined) return false;
+  return evictions.some(
+    (item) => item.pod.startsWith(`${namespace}/${generateName}`) && id !== `pod/${item.pod}`,
+  );
 }
 
 /** The pod does not tolerate its node's taints, but they apply only to new pods. */

@@ -166,7 +166,7 @@ export function toBlock(ctx: PlacementContext, item: PlacementPod): PodBlock {
     label: [label, timer?.label, limit?.label].filter(Boolean).join(' '),
     notes: [timer?.text ?? '', ...notes, ...(limit?.notes ?? [])].filter(Boolean),
     needsNotes: true,
-    handleSpace: DELETE_SPACE,
+    ...(ctx.show.has('controls') ? { prefersNote: true } : { handleSpace: DELETE_SPACE }),
   };
 }
 

@@ -46,6 +46,8 @@ export interface PodBlock {
   readonly id?: string;
   /** A level is decided by the notes, so they may fill the block to its edges. */
   readonly needsNotes?: boolean;
+  /** On one line, the first note replaces the request, as it does in a block with a handle. */
+  readonly prefersNote?: boolean;
   /** The room that a handle takes at the right of the name. */
   readonly handleSpace?: number;
   /** Shown instead of a generated name. */
@@ -100,8 +102,9 @@ export function createPodBlockMark(pod: PodBlock, bounds: Area): Mark {
   // A block of one line shows the note that it needs in place of its request.
   const isOneLine = height + NOTE.overhang < 2 * LINE_HEIGHT;
   const cpu =
-    (pod.needsNotes && isOneLine && pod.handleSpace ? pod.notes[0] : undefined) ??
-    formatCpu(pod.milliCpu);
+    (pod.needsNotes && isOneLine && (pod.handleSpace || pod.prefersNote)
+      ? pod.notes[0]
+      : undefined) ?? formatCpu(pod.milliCpu);
   const textWidth = width - textX - (hasIcon ? PADDING / 2 : 1) - handleSpace;
   const isCpuBesideName =
     !pod.isNameAlone &&

@@ -151,7 +151,9 @@ describe.each(LESSONS)('$id', ({ scenario, history, steps }) => {
   });
 
   test('shows something new at every step, and draws the answer of each click question', () => {
-    scenario.lesson.forEach(({ ask }, i) => {
+    scenario.lesson.forEach(({ ask, experiment }, i) => {
+      // An experiment draws a run of its own.
+      if (experiment) return;
       const marks = steps[i]?.marks() ?? [];
       expect(marks).not.toEqual(steps[i - 1]?.marks());
       expect(new Set(marks.map(({ key }) => key)).size).toBe(marks.length);
@@ -193,17 +195,17 @@ test('each node has its verdict above it, and only the chosen one is the schedul
       ({ texts, className }) => `${texts?.[0]?.text} ${className.split('tone-')[1]}`,
     );
   };
-  expect(getResults('taints', 3)).toEqual([
+  expect(getResults('taints', 2)).toEqual([
     'Insufficient cpu fail',
     'Untolerated taint fail',
     'Fits muted',
   ]);
-  expect(getResults('taints', 4).at(-1)).toBe('Fits scheduler');
-  expect(getResults('affinity', 5)).toEqual(['Insufficient cpu fail', 'Label mismatch fail']);
+  expect(getResults('taints', 3).at(-1)).toBe('Fits scheduler');
+  expect(getResults('affinity', 4)).toEqual(['Insufficient cpu fail', 'Label mismatch fail']);
 });
 
 test('a pod’s block is as high as its CPU request', () => {
-  const marks = getStep('affinity', 3).marks();
+  const marks = getStep('affinity', 2).marks();
   const [db, report] = ['db', 'report'].map(
     (name) => findMark(marks, `pod/default/${name}`).height + 3,
   );
@@ -211,7 +213,7 @@ test('a pod’s block is as high as its CPU request', () => {
 });
 
 test('only the node with a hard taint has its pods beside a stripe', () => {
-  const marks = getStep('taints', 4).marks();
+  const marks = getStep('taints', 3).marks();
   const getInset = (pod: string, node: string) =>
     findMark(marks, `pod/default/${pod}`).x - findMark(marks, `node/${node}`).x;
   expect(

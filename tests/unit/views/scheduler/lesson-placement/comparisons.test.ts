@@ -1,0 +1,163 @@
+import { describe, expect, test } from 'vitest';
+import type { FigureControl } from '../../../../../src/hooks/viewProps';
+import type { PlacementView } from '../../../../../src/sim/cluster/inspection/scheduler/placementView';
+import type { Pod, Taint, Toleration } from '../../../../../src/sim/kube/api/types';
+import { layoutPlacement } from '../../../../../src/views/scheduler/lesson-placement/placementLayout';
+import { area, areasOverlap, containsArea } from '../../../../../src/viz/geometry';
+import type { Mark } from '../../../../../src/viz/marks';
+import { getMark, hasMark, readText, readTone } from '../../../../support/drawnMarks';
+import { partial } from '../../../../support/partial';
+
+const BOUNDS = area(0, 0, 740, 340);
+const GPU: Taint = { key: 'gpu', value: 'a100', effect: 'NoSchedule' };
+
+interface Case {
+  readonly spec?: Partial<Pod['spec']>;
+  readonly taints?: Taint[];
+  readonly controls?: FigureControl[];
+  readonly isJudged?: boolean;
+}
+
+/** Draws the waiting pod `train`, the node `small` with a taint and labels, and the node `tall`. */
+function draw(layer: string, { spec, taints = [GPU], controls, isJudged = true }: Case) {
+  const pod = {
+    metadata: { name: 'train', uid: 'train' },
+    spec: { containers: [], ...spec },
+    status: {},
+  };
+  const createNode = (name: string, cpu: number) => ({
+    id: `node/${name}`,
+    name,
+    allocatable: { cpu },
+    requested: {},
+    node: {
+      metadata: { labels: { disk: 'ssd', io: 'slow' } },
+      spec: name === 'small' ? { taints } : {},
+      status: {},
+    },
+  });
+  const review = isJudged ? { pod, node: '', nodes: [], messageParts: [] } : null;
+  const view = partial<PlacementView>({
+    kind: 'placement',
+    nodes: [createNode('small', 4_000), createNode('tall', 5_000)],
+    pods: [{ id: 'pod/default/train', pod, requests: {}, isNew: true, countdown: null, review }],
+  });
+  const show = new Set(['nodes', 'pods', 'waiting', 'verdicts', 'controls', layer]);
+  const instant = { at: 0, objects: new Map([['placement', view]]) };
+  return layoutPlacement({
+    instant,
+    bounds: BOUNDS,
+    show,
+    allLayers: show,
+    selection: null,
+    lang: 'en',
+    controls,
+  });
+}
+
+function readChecks(marks: readonly Mark[]): string {
+  return marks
+    .filter(({ key }) => key.includes('small-check'))
+    .map(({ key }) => readTone(marks, key))
+    .join(' ');
+}
+
+describe('a toleration against a taint', () => {
+  test.each<[Toleration[], string]>([
+    [[], 'fail fail fail'],
+    [[{ key: 'gpu', value: 'a100' }], 'ok ok ok'],
+    [[{ key: 'gpu', value: 't4' }], 'ok fail ok'],
+    [[{ key: 'gpu' }], 'ok fail ok'],
+    [[{ key: 'tpu', value: 'a100' }], 'fail ok ok'],
+    [[{ key: 'gpu', operator: 'Exists', effect: 'NoExecute' }], 'ok ok fail'],
+    [[{ key: 'gpu', value: 't4' }, { operator: 'Exists' }], 'ok ok ok'],
+    [[{ key: 'node.kubernetes.io/not-ready', operator: 'Exists' }], 'fail fail fail'],
+  ])('%j has the checks %s', (tolerations, checks) => {
+    expect(readChecks(draw('taintMatch', { spec: { tolerations } }))).toBe(checks);
+  });
+
+  test('gives nothing away before the scheduler has tried', () => {
+    const marks = draw('taintMatch', { isJudged: false });
+    expect([readChecks(marks), readText(marks, 'taint-small-node-1')]).toEqual(['', 'a100']);
+  });
+
+  test('shows the taint that keeps the pod out', () => {
+    const taints: Taint[] = [
+      GPU,
+      { key: 'old', effect: 'PreferNoSchedule' },
+      { key: 'repair', effect: 'NoSchedule' },
+    ];
+    const marks = draw('taintMatch', { taints, spec: { tolerations: [GPU] } });
+    expect(readText(marks, 'taint-small-node-0')).toBe('repair');
+  });
+
+  test('has its own room between the queue and the node', () => {
+    const marks = draw('taintMatch', {});
+    const [queue, node] = ['queue', 'node/small'].map((key) => getMark(marks, key));
+    for (const { y, height } of marks.filter(({ layer }) => layer === 'taintMatch')) {
+      expect(y).toBeGreaterThan(queue.y + queue.height);
+      expect(y + height).toBeLessThanOrEqual(node.y);
+    }
+    expect(hasMark(marks, 'taint-tall-node-0')).toBe(false);
+  });
+});
+
+describe('a rule against labels', () => {
+  const ssd = { key: 'disk', operator: 'In', values: ['ssd'] } as const;
+  const notSlow = { key: 'io', operator: 'NotIn', values: ['slow'] } as const;
+  const terms = [{ matchExpressions: [ssd] }, { matchExpressions: [notSlow] }];
+  const required = { requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms: terms } };
+  const preferred = {
+    preferredDuringSchedulingIgnoredDuringExecution: terms.map((preference) => ({
+      weight: 1,
+      preference,
+    })),
+  };
+
+  test.each([
+    ['no rule', {}, '', [], 0],
+    ['a selector', { nodeSelector: { disk: 'ssd', gpu: 'yes' } }, 'ok fail', ['and'], 1],
+    ['required terms', { affinity: { nodeAffinity: required } }, 'ok fail', ['or'], 2],
+    ['preferred terms', { affinity: { nodeAffinity: preferred } }, 'ok fail', ['+'], 2],
+    [
+      'a selector with terms',
+      { nodeSelector: { disk: 'SSD' }, affinity: { nodeAffinity: required } },
+      'fail ok fail fail',
+      ['and', 'or', 'and'],
+      2,
+    ],
+  ])('%s', (_, spec, checks, words, boxes) => {
+    const marks = draw('labelMatch', { spec });
+    const find = (start: string) => marks.filter(({ key }) => key.startsWith(start));
+    expect(readChecks(marks)).toBe(checks);
+    expect(find('label-small word').map(({ key }) => readText(marks, key))).toEqual(words);
+    expect(find('label-small-term')).toHaveLength(boxes);
+  });
+});
+
+describe('controls', () => {
+  function drawControls(...things: string[]) {
+    const options = ['first choice', 'second choice'];
+    const controls = things.map((on, i) => ({ name: `c${i}`, label: on, on, options, index: 0 }));
+    const marks = draw('taintMatch', { controls });
+    return { marks, frames: controls.map(({ name }) => getMark(marks, `control-frame/${name}`)) };
+  }
+
+  test('stand on their things, and are the only handles', () => {
+    const { marks, frames } = drawControls('pod/train', 'scheduler', 'node/tall');
+    const node = getMark(marks, 'node/tall');
+    const places = [
+      getMark(marks, 'card-frame-pods'),
+      getMark(marks, 'card-frame-scheduler'),
+      { ...node, y: node.y + node.height },
+    ];
+    expect(places.map((place, i) => containsArea(place, frames[i]))).toEqual([true, true, true]);
+    expect(marks.filter(({ handle }) => handle)).toHaveLength(6);
+  });
+
+  test('of one node stay apart and inside the picture', () => {
+    const { frames } = drawControls('node/tall', 'node/tall', 'node/tall');
+    expect(frames.filter((frame) => !containsArea(BOUNDS, frame))).toEqual([]);
+    expect(frames.filter((a) => frames.some((b) => a !== b && areasOverlap(a, b)))).toEqual([]);
+  });
+});

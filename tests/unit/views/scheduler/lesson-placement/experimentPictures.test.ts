@@ -1,0 +1,62 @@
+/** The picture alone says why a try ended as it did, even on a phone. */
+
+import { expect, test } from 'vitest';
+import { runExperiment } from '../../../../../src/player/experimentRun';
+import { ScenePlayback } from '../../../../../src/player/sceneTiming';
+import { layoutPlacement } from '../../../../../src/views/scheduler/lesson-placement/placementLayout';
+import { area, containsArea } from '../../../../../src/viz/geometry';
+import { SHIPPED } from '../../../scenario/shipped';
+
+const INPUTS = SHIPPED.map((scenario) => ({ scenario, seed: scenario.seed, actions: [] }));
+
+/** Returns the words inside each node at the end of the run. */
+async function readNodes(id: string, choices: string): Promise<string[]> {
+  const input = INPUTS.find(({ scenario }) => scenario.id === id);
+  const lessonStep = input.scenario.lesson.findIndex((step) => step.experiment);
+  const { experiment } = input.scenario.lesson[lessonStep];
+  const setting = choices
+    .split(' ')
+    .map((choice, i) => experiment.controls[i].values.findIndex(({ name }) => name === choice));
+  const result = await runExperiment(input, { lessonStep, setting });
+  if (!('scene' in result)) expect.fail(JSON.stringify(result));
+  const show = new Set(experiment.show);
+  const instant = new ScenePlayback(result.scene, 0).getFrame(Number.POSITIVE_INFINITY);
+  const marks = layoutPlacement({
+    instant,
+    bounds: area(0, 0, 358, 280),
+    show,
+    allLayers: show,
+    selection: null,
+    lang: 'en',
+  });
+  return marks
+    .filter(({ className }) => className.includes('kit-node'))
+    .map((node) =>
+      marks
+        .filter((mark) => containsArea(node, mark))
+        .flatMap(({ texts = [] }) => texts.map(({ text }) => text))
+        .join('|'),
+    );
+}
+
+test.each([
+  [
+    'taints',
+    'NoExecute a100 any',
+    [/evicted: web\|Allowed, lower score$/, /Best score\|train.*web.*replacement/],
+  ],
+  [
+    'taints',
+    'NoSchedule t4 gpu',
+    [/node\|Blocked by the taint\|web.*stays/, /No label type: gpu$/],
+  ],
+  ['taints', 'PreferNoSchedule none any', [/Taint lowers the score\|web.*stays/, /Best score/]],
+  [
+    'taints',
+    'PreferNoSchedule none gpu',
+    [/Avoided, but allowed\|web.*stays\|train\|1 CPU$/, /No label/],
+  ],
+  ['affinity', 'required one', [/mismatch$/, /Now full\|db.*db/, /mismatch$/]],
+])('%s with %s', async (id, choices, patterns) => {
+  expect(await readNodes(id, choices)).toEqual(patterns.map((item) => expect.stringMatching(item)));
+});
