@@ -61,6 +61,7 @@ const BENCHMARKS: Readonly<
   // Imported lazily, because the other benchmarks need neither Vite nor a browser.
   frames: async ({ dist }) => (await import('./frames')).benchFrames(dist),
   dials: async (options) => (await import('./dials')).benchDials(options),
+  experiments: async (options) => (await import('./experiments')).benchExperiments(options),
   board: async (options) => (await import('./board')).benchBoard(options),
   dump: async (options) => (await import('./dump')).benchDump(options),
   class: async (options) => (await import('./class')).benchClass(options),
