@@ -6,7 +6,7 @@ import { withStartEngine } from '../sim/cluster/assembly/startEngine';
 import { checkConsistency } from './checkConsistency';
 import { checkScenario } from './checkDocument';
 import { checkKube, explainUnknownComponent } from './checkKube';
-import { explainMixedStep, withExperiments } from './experiments/lessonExperiments';
+import { explainMixedSteps, withExperiments } from './experiments/lessonExperiments';
 import { createFinding, type DocumentPath, type Finding, toFindings } from './findings';
 import { buildTaskDocument } from './labs/lessonTask';
 import { readLab } from './labs/readLab';
@@ -95,9 +95,9 @@ function validateDocument(value: unknown, findWarnings = findScenarioWarnings): 
   const parsed = v.safeParse(documentSchema, value);
   if (!parsed.success)
     return {
-      findings: toFindings(documentSchema, parsed.issues)
-        .map(explainUnknownComponent)
-        .map(explainMixedStep),
+      findings: explainMixedSteps(
+        toFindings(documentSchema, parsed.issues).map(explainUnknownComponent),
+      ),
     };
   const { lab } = parsed.output.cluster;
   const settingFindings = [

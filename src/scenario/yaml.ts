@@ -112,6 +112,8 @@ export function parseScenario(text: string): ParseResult {
     const { line, col } = lines.linePos(error.pos[0]);
     // One mistake causes several parser errors on the same line.
     if (reportedLines.has(line)) return [];
+    // Once a mistake has ended the document, every later line is unexpected.
+    if (reportedLines.size > 0 && error.message.includes('token in YAML stream')) return [];
     reportedLines.add(line);
     const location = { lines: rows, line: line - 1, column: col - 1 };
     return toProblem(rows, line, col, diagnoseYamlError(location, error.code, error.message));

@@ -63,6 +63,7 @@ const DIAGNOSERS: readonly Diagnoser[] = [
       : null,
   ({ lines, line }) => diagnoseCurlyQuotes(lines[line] ?? ''),
   diagnoseUnclosedQuote,
+  diagnoseBarePlaceholder,
   diagnoseUnclosedBracket,
   diagnoseMissingSpace,
   diagnoseColonInText,
@@ -94,6 +95,19 @@ function diagnoseUnclosedQuote(
     message: 'this quotation mark is never closed',
     fix: `add a closing ${quote} at the end of the string`,
     ...(line >= 0 && { line, at: quote }),
+  };
+}
+
+/** Inside brackets, the brace of `${name}` starts a map. */
+function diagnoseBarePlaceholder({ lines, line }: ErrorLocation): SyntaxDiagnosis | null {
+  const unquoted = (lines[line] ?? '').replace(/"[^"]*"|'[^']*'/g, '');
+  const [, value] =
+    /(?:\[|[^$]\{|,)(?: *[\w./-]+: )? *([\w=:./-]*\$\{[\w.-]+\}[\w=:./-]*)/.exec(unquoted) ?? [];
+  if (value === undefined) return null;
+  return {
+    message: 'inside brackets, a placeholder needs quotation marks',
+    fix: `write "${value}"`,
+    at: value,
   };
 }
 

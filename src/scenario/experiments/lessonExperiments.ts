@@ -59,13 +59,19 @@ export function withExperiments(
 }
 
 /** A step that mixes an experiment with other fields reads as an ordinary step with an unknown one. */
-export function explainMixedStep(finding: Finding): Finding {
-  const [root, , field, ...rest] = finding.path;
-  if (root !== 'lesson' || field !== 'experiment' || rest.length > 0 || !finding.atKey)
-    return finding;
-  return {
-    ...finding,
-    message: 'an experiment is a step of its own',
-    fix: 'keep only id, notes and component beside it',
-  };
+export function explainMixedSteps(findings: readonly Finding[]): Finding[] {
+  const isInStep = ({ path }: Finding, index: unknown) => path[0] === 'lesson' && path[1] === index;
+  const mixed = findings.filter(
+    ({ path, atKey }) =>
+      atKey && path.length === 3 && path[0] === 'lesson' && path[2] === 'experiment',
+  );
+  return [
+    // What else is reported of such a step, such as a missing `stop`, would mislead.
+    ...findings.filter((finding) => !mixed.some(({ path }) => isInStep(finding, path[1]))),
+    ...mixed.map((finding) => ({
+      ...finding,
+      message: 'an experiment is a step of its own',
+      fix: 'keep only id, notes and component beside it, and indent its own fields under it',
+    })),
+  ];
 }

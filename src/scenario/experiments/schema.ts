@@ -13,7 +13,10 @@ import {
   waypoints,
 } from '../sceneSchema';
 
-const plainValue = v.union([v.string(), v.number()], 'write a number, or a string such as 500ms');
+const plainValue = v.union(
+  [v.string(), v.number(), v.boolean()],
+  'write a number, or a string such as 500ms',
+);
 
 const namedValue = v.strictObject({
   name: plainValue,
@@ -28,7 +31,7 @@ const control = v.strictObject({
   values: v.pipe(
     v.array(
       v.union(
-        [v.string(), v.number(), namedValue],
+        [...plainValue.options, namedValue],
         'write a number, a string such as 500ms, or {name: …, label: …, value: …}',
       ),
     ),

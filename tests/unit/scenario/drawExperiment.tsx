@@ -1,6 +1,8 @@
 /** Draws one instant of an experiment as the lesson page does. */
 
 import { setImmediate } from 'node:timers/promises';
+import { toFigureControls } from '../../../src/features/lesson/experiment/describeSetting';
+import { layoutControlRows } from '../../../src/features/lesson/experiment/layoutControlRows';
 import { getFigureVariant } from '../../../src/features/lesson/lessonLayout';
 import type { Lang } from '../../../src/i18n/text';
 import { ScenePlayback } from '../../../src/player/sceneTiming';
@@ -8,7 +10,9 @@ import type { LessonScene } from '../../../src/player/types';
 import type { Experiment, ExperimentSetting } from '../../../src/scenario/types';
 import { FIGURE_LOADERS } from '../../../src/views/figureLoaders';
 import { MIN_LABEL_SIZES } from '../../../src/viz/labelSize';
+import type { Canvas } from '../../../src/viz/marks';
 import { readThings } from '../../recordings/support/readThings';
+import { findMarkProblems } from '../../support/geometry';
 import { findMissingValues } from '../../support/missingValues';
 import { renderInNode } from '../../support/renderInNode';
 import { findSvgProblems } from '../../support/svgShapes';
@@ -39,13 +43,7 @@ export async function drawExperiment(
     animatedPoints: [],
   };
   const frame = new ScenePlayback(moment === 'setup' ? setup : scene, 0).getFrame(Infinity);
-  const controls = experiment.controls.map(({ name, label, on = null, values }, i) => ({
-    name,
-    on,
-    label: label[lang],
-    options: values.map((value) => value.label[lang]),
-    index: setting[i],
-  }));
+  const controls = toFigureControls(experiment, setting, lang);
   const placed = show.has('controls') && screen !== 'phone' ? controls : undefined;
   const figure = (
     <Figure
@@ -68,6 +66,9 @@ export async function drawExperiment(
     problems: [
       ...findSvgProblems(container, size, MIN_LABEL_SIZES[variant]),
       ...findMissingValues(container),
+      ...(placed
+        ? []
+        : findRowProblems(layoutControlRows(controls, size.width, MIN_LABEL_SIZES[variant]))),
       ...(placed ?? [])
         .flatMap(({ label, options, index }) => [label, options[index]])
         .filter((text) => !container.textContent.includes(text))
@@ -77,4 +78,14 @@ export async function drawExperiment(
   // happy-dom frees its elements only when the event loop turns.
   await setImmediate();
   return drawn;
+}
+
+function findRowProblems(rows: Canvas): string[] {
+  const texts = rows.marks.flatMap((mark) => mark.texts ?? []);
+  return [
+    ...findMarkProblems(rows),
+    ...texts.flatMap(({ text }) =>
+      text.includes('…') ? `the control's "${text}" is shortened` : [],
+    ),
+  ];
 }

@@ -90,6 +90,9 @@ describe('reading an experiment', () => {
   test.each(
     [
       [EXAMPLE, 'start: none', 'start: nope', 'not one of the values'],
+      [EXAMPLE, '"${limit}"', '${limit}', 'needs quotation marks'],
+      [EXAMPLE, '"${request}"', '${request}', 'needs quotation marks'],
+      [SMALL, '"${limit}ms"', '${limit}ms', 'needs quotation marks'],
       [EXAMPLE, 'rule:', 'rules:', 'unknown field "rules"'],
       [EXAMPLE, 'name: low, value: { cpu: 500m }', 'name: low', '"value"'],
       [EXAMPLE, '{ cpu: 500m }', '{ cpu: "${requst}" }', 'no control requst'],
@@ -134,8 +137,9 @@ describe('reading an experiment', () => {
 
   test.each([
     ['id: try-it', 'stop: 5s\n    say: Hello.', 'an experiment is a step of its own'],
-    ['id: try-it', 'stop: 5s', 'an experiment is a step of its own'],
+    ['id: try-it', 'show: [nodes]', 'an experiment is a step of its own'],
     ['figure: placement', '', 'an experiment needs a lesson with a figure'],
+    ['"${limit}"', '${limit}', 'inside brackets, a placeholder needs quotation marks'],
     [/showMe.*/, '', 'goals need "showMe"'],
   ])('reports %s written as %j', (right, wrong, message) => {
     expect(parseScenario(EXAMPLE.replace(right, wrong)).problems).toMatchObject([{ message }]);
