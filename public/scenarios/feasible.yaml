@@ -145,7 +145,7 @@ lesson:
   - id: feasible-nodes
     stop: { moment: chosen, plus: 10us }
     answers: true
-    show: [nodes, waiting, needs, verdicts, statechart]
+    show: [nodes, waiting, needs, verdicts, plain, statechart]
     lasts: 4500ms
     clauses:
       - en: "One failed filter rules a node out. For example, `kubectl cordon` has closed node-b1 to new pods."
@@ -155,7 +155,7 @@ lesson:
         when: { moment: chosen, plus: 10us }
   - id: scoring
     stop: { moment: bound }
-    show: [nodes, waiting, needs, verdicts, totals, statechart]
+    show: [nodes, waiting, needs, verdicts, plain, totals, statechart]
     lasts: 2600ms
     clauses:
       - en: "The second step is scoring: the feasible node with the highest score wins."
@@ -169,53 +169,146 @@ lesson:
       - command: kubectl get pod checkout -o wide
         title: { en: See which node a pod got, ko: 파드가 배치된 노드 확인 }
         columns: [NAME, NODE]
-  - id: pod-too-large
-    gesture:
-      do: apply
-      button: { en: Add the pod, ko: 파드 추가 }
-      say: { en: "Now add a much larger pod.", ko: "이번에는 훨씬 큰 파드를 추가해 보세요." }
-    from: { moment: second }
-    stop: { moment: refused }
-    show: [nodes, waiting, needs, verdicts]
-    lasts: 3900ms
-    facts:
-      cpu:
-        path: objects.pods.default/train.spec.containers.app.resources.requests.cpu
-        at: { moment: large }
-    clauses:
-      - en: "The next pod, `train`, requests {cpu} CPUs."
-        ko: "다음으로 만든 `train` 파드는 CPU {cpu}개를 요청해요."
-        when: { moment: large }
-      - en: No node has that many, so no node is feasible.
-        ko: CPU가 그만큼 있는 노드가 없어서 피지블 노드도 없어요.
-        when: { moment: refused }
-    ask:
-      kind: choice
-      at: waiting
-      question: { en: "What happens to the pod?", ko: "이 파드는 어떻게 될까요?" }
-      options:
-        - text: { en: It runs on the largest node, ko: 가장 큰 노드에서 실행돼요 }
-          if: { at: end, path: pods.scheduled, equals: 5 }
-          because:
-            en: The scheduler only chooses among feasible nodes, and even the largest node is too small.
-            ko: 스케줄러는 피지블 노드 중에서만 골라요. 가장 큰 노드도 CPU가 부족해요.
-        - text: { en: It is deleted, ko: 삭제돼요 }
-          if: { at: end, path: pods.total, equals: 4 }
-          because:
-            en: The scheduler keeps the pod in its queue, because a larger node may join later.
-            ko: 나중에 더 큰 노드가 추가될 수 있으므로 스케줄러는 파드를 큐에 남겨 둬요.
-        - text: { en: It waits without a node, ko: 노드 없이 대기해요 }
-          if: { at: end, path: objects.pods.default/train.status.phase, equals: Pending }
+  - id: smallest-node
+    experiment:
+      question:
+        en: Choose the smallest node that is feasible for the pod `train`. The pod `logs` runs there too.
+        ko: "`train` 파드가 들어갈 수 있는 가장 작은 노드를 골라 보세요. 이 노드에서는 `logs` 파드도 실행돼요."
+      goals:
+        - text: { en: "`train` gets the node", ko: "`train` 배치" }
+          if: { path: objects.pods.default/train.spec.nodeName, exists: true }
+        - text: { en: little is left over, ko: 낭비 없는 크기 }
+          # The requests of both pods fill at least three quarters of each resource.
+          if:
+            all:
+              - { path: objects.pods.default/train.spec.nodeName, exists: true }
+              - { path: objects.nodes.new-node.status.allocatable.cpu, atMost: 9.333 }
+              - { path: objects.nodes.new-node.status.allocatable.memory, atMost: 14316557653 }
+              - {
+                  path: objects.nodes.new-node.status.allocatable.ephemeral-storage,
+                  atMost: 57266230613,
+                }
+      controls:
+        - name: cpu
+          label: { en: CPUs, ko: CPU 개수 }
+          on: node/new-node
+          values: [8, 12, 16]
+          start: 12
+        - name: memory
+          label: { en: Memory, ko: 메모리 }
+          on: node/new-node
+          values: [8Gi, 12Gi, 16Gi]
+          start: 8Gi
+        - name: disk
+          label: { en: Disk, ko: 디스크 }
+          on: node/new-node
+          values: [32Gi, 48Gi, 64Gi]
+          start: 32Gi
+      showMe:
+        tempting: { cpu: 16, memory: 16Gi, disk: 32Gi }
+        right: { cpu: 8, memory: 12Gi, disk: 48Gi }
+      yaml:
+        - title: { en: The machine, ko: 머신 사양 }
+          path: cluster.nodes.0
+          fields: [cpu, memory, disk]
+        - title: { en: Container train, ko: train 컨테이너 }
+          path: timeline.create.objects.0.spec.containers.0.resources
+      cluster:
+        nodes:
+          - name: new-node
+            cpu: "${cpu}"
+            memory: "${memory}"
+            disk: "${disk}"
+            images: ["logs:1", "train:1"]
+      objects:
+        - apiVersion: v1
+          kind: Pod
+          metadata: { name: logs }
+          spec:
+            nodeName: new-node
+            containers:
+              - name: logs
+                image: logs:1
+                resources: { requests: { cpu: 2, memory: 2Gi, ephemeral-storage: 10Gi } }
+      timeline:
+        - at: 5s
+          name: create
+          do: apply
+          objects:
+            - apiVersion: v1
+              kind: Pod
+              metadata: { name: train }
+              spec:
+                containers:
+                  - name: train
+                    image: train:1
+                    resources: { requests: { cpu: 5, memory: 8Gi, ephemeral-storage: 30Gi } }
+      moments:
+        sent:
+          when:
+            event: { type: ApiRequest, where: { verb: create, resource: pods } }
+            after: create
+      from: sent
+      until: 7s
+      show: [nodes, capacity, controls]
+      outcomes:
+        - if:
+            all:
+              - { path: events.reasons.FailedScheduling.message, contains: Insufficient memory }
+              - {
+                  path: events.reasons.FailedScheduling.message,
+                  contains: Insufficient ephemeral-storage,
+                }
+          text:
+            en: "`train` alone would fit, but `logs` takes its share of memory and disk. `train` waits as `Pending`."
+            ko: "`train` 파드만 있다면 들어가지만, `logs` 파드도 메모리와 디스크를 차지해요. `train` 파드는 `Pending` 상태로 대기해요."
+          short: { en: too little memory and disk, ko: 메모리·디스크 부족 }
+        - if: { path: events.reasons.FailedScheduling.message, contains: Insufficient memory }
+          text:
+            en: CPU and disk are enough, but memory is not. `train` waits as `Pending`.
+            ko: CPU와 디스크는 충분하지만 메모리가 모자라요. `train` 파드는 `Pending` 상태로 대기해요.
+          short: { en: too little memory, ko: 메모리 부족 }
+        - if:
+            {
+              path: events.reasons.FailedScheduling.message,
+              contains: Insufficient ephemeral-storage,
+            }
+          text:
+            en: Spare CPU and memory do not make up for the disk, called `ephemeral-storage`. `train` waits as `Pending`.
+            ko: CPU와 메모리가 남아도 디스크(`ephemeral-storage`)가 모자라면 소용없어요. `train` 파드는 `Pending` 상태로 대기해요.
+          short: { en: too little disk, ko: 디스크 부족 }
+        - if:
+            all:
+              - { path: objects.pods.default/train.spec.nodeName, exists: true }
+              - { path: objects.nodes.new-node.status.allocatable.cpu, atMost: 9.333 }
+              - { path: objects.nodes.new-node.status.allocatable.memory, atMost: 14316557653 }
+              - {
+                  path: objects.nodes.new-node.status.allocatable.ephemeral-storage,
+                  atMost: 57266230613,
+                }
+          text:
+            en: Each resource covers both pods with little to spare, so `train` gets the node.
+            ko: 세 리소스 모두 두 파드를 담고 조금만 남아요. `train` 파드가 배치돼요.
+          short: { en: a close fit, ko: 알맞은 크기 }
+        - if: { path: objects.pods.default/train.spec.nodeName, exists: true }
+          text:
+            en: "`train` gets the node, but the hatched room is wasted. A smaller node would pass too."
+            ko: "`train` 파드는 배치됐지만 빗금 친 만큼은 낭비예요. 더 작은 노드도 필터를 통과해요."
+          short: { en: larger than needed, ko: 필요 이상으로 큼 }
+      rule:
+        en: Each resource must cover the new pod and those already there. One shortage rules the node out, whatever else it has to spare.
+        ko: 리소스마다 기존 파드와 새 파드의 몫을 모두 담을 수 있어야 해요. 하나라도 모자라면 나머지가 아무리 남아도 탈락해요.
   - id: pending
+    from: { moment: second }
+    through: [large]
     stop: { moment: told }
-    answers: true
-    show: [nodes, waiting, needs, verdicts, message, statechart]
+    show: [nodes, waiting, needs, verdicts, plain, message, statechart]
     clauses:
-      - en: "The pod stays `Pending`."
-        ko: "파드는 `Pending` 상태로 대기해요."
-        when: { moment: told }
-      - en: "Its `FailedScheduling` event counts the rejected nodes by reason. You read it with `kubectl describe pod`."
-        ko: "`FailedScheduling` 이벤트에 제외된 노드 수가 이유별로 나와요. `kubectl describe pod` 명령으로 확인해요."
+      - en: "None of the nine nodes from before is feasible for `train`, so it stays `Pending`."
+        ko: "처음의 노드 9개는 모두 탈락해서 `train` 파드가 `Pending` 상태로 남아요."
+        when: { moment: refused }
+      - en: "Its `FailedScheduling` event counts them by reason. A taint is what reserves cp-1."
+        ko: "`FailedScheduling` 이벤트에 이유별 노드 수가 나와요. 테인트(taint)는 cp-1이 전용 노드라는 표시예요."
         when: { moment: told }
     real:
       - command: kubectl describe pod train
@@ -224,8 +317,8 @@ lesson:
         mark: ["Status:"]
 summary:
   takeaway:
-    en: kube-scheduler filters the nodes, scores the feasible ones and binds the pod to the best one. Without a feasible node, the pod stays Pending, unless it can preempt others.
-    ko: kube-scheduler는 필터링, 스코어링, 바인딩 순서로 파드를 배치해요. 피지블 노드가 없고 선점도 할 수 없으면 파드는 Pending 상태로 남아요.
+    en: kube-scheduler filters the nodes, scores the feasible ones and binds the pod to the best one. Without a feasible node, the pod stays Pending, unless less important pods can make room.
+    ko: kube-scheduler는 필터링, 스코어링, 바인딩 순서로 파드를 배치해요. 피지블 노드가 없고 덜 중요한 파드를 내보낼 수도 없으면 파드는 Pending 상태로 남아요.
   terms:
     - { en: kube-scheduler, ko: kube-scheduler }
     - { en: filtering, ko: 필터링 }

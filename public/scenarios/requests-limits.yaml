@@ -123,40 +123,152 @@ lesson:
   - id: requested-not-used
     stop: { moment: refused, plus: 100ms }
     answers: true
-    show: [nodes, waiting, verdicts, use, pods]
+    show: [nodes, waiting, verdicts, use, pods, seats]
     facts:
       used: { path: machines.node-1.cpu.used, at: { moment: refused } }
       requested: { path: machines.node-1.cpu.requested, at: { moment: refused } }
       all: { path: objects.nodes.node-1.status.allocatable.cpu, at: { moment: refused } }
     clauses:
-      - en: "The running pods use {used} CPUs, but their requests add up to {requested}."
-        ko: "실행 중인 파드는 CPU를 {used}개만 쓰지만, 요청량(request)의 합은 {requested}개예요."
-      - en: "That sum must stay within the node’s allocatable CPU, which is {all}."
-        ko: "이 합은 노드의 할당 가능(allocatable) CPU인 {all}개를 넘을 수 없어요."
+      - en: "A pod reserves CPU with its request. Like a reserved seat, it is taken even while empty."
+        ko: "파드가 예약하는 CPU가 요청량(request)이에요. 예약석처럼 비어 있어도 찬 자리예요."
+      - en: "These pods use {used} CPUs, but request {requested} of the {all} that are allocatable."
+        ko: "실제로는 {used}개만 쓰지만, 할당 가능(allocatable)한 {all}개 중 {requested}개가 예약됐어요."
     real:
       - { object: node/node-1, fields: [status.allocatable.cpu, status.allocatable.memory] }
       - command: kubectl describe node node-1
         title: { en: See how much is requested, ko: 노드의 요청량 합계 확인 }
         keep: ["Allocated resources:"]
         mark: [cpu]
-  - id: request-reserves
-    stop: { moment: refused, plus: 200ms }
-    show: [nodes, waiting, verdicts, use, pods, seats]
-    clauses:
-      - en: "A request is like a reserved seat: empty or not, it is taken."
-        ko: 요청량은 예약석과 같아서 비어 있어도 찬 자리예요.
-      - en: "Each container sets its own requests for CPU and memory. One CPU is `1000m`."
-        ko: "CPU와 메모리 요청량은 컨테이너마다 적어요. CPU 1개는 `1000m`이에요."
-    real:
       - object: pod/shop
+        title: { en: "A request: one CPU is 1000m", ko: "요청량: CPU 1개는 1000m" }
         fields: ["spec.containers.*.name", "spec.containers.*.resources"]
         mark: ["cpu:"]
+  - id: serve-everyone
+    experiment:
+      question:
+        en: A limit is the most that a container may use. Size the busy pod `web` for this crowded node.
+        ko: 컨테이너 사용량의 상한을 limit이라고 해요. 붐비는 노드에서도 `web` 파드가 잘 돌아가게 값을 골라 보세요.
+      goals:
+        - text: { en: "`web` keeps running", ko: "`web` 계속 실행" }
+          if:
+            all:
+              [{ path: pods.labels.app=web.ready, equals: 1 }, { path: pods.restarts, equals: 0 }]
+        - text: { en: every user is served, ko: 모든 사용자에게 응답 }
+          if: { path: services.default/web.users.successPercent, equals: 100 }
+      controls:
+        - name: request
+          label: { en: CPU request, ko: CPU 요청량 }
+          on: pod/web
+          values:
+            - { name: 250m, label: "0.25", value: 250m }
+            - { name: 500m, label: "0.5", value: 500m }
+            - { name: 1000m, label: "1", value: 1 }
+          start: 1000m
+        - name: cpu
+          label: { en: CPU limit, ko: CPU limit }
+          on: pod/web
+          values:
+            - { name: 500m, label: { en: max 0.5, ko: 최대 0.5 }, value: 500m }
+            - { name: 1000m, label: { en: max 1, ko: 최대 1 }, value: 1 }
+            - { name: 2000m, label: { en: max 2, ko: 최대 2 }, value: 2 }
+          start: 1000m
+        - name: memory
+          label: { en: Memory limit, ko: 메모리 limit }
+          on: pod/web
+          values: [256Mi, 768Mi]
+          start: 256Mi
+      showMe:
+        tempting: { request: 500m, cpu: 500m, memory: 768Mi }
+        right: { request: 500m, cpu: 2000m, memory: 768Mi }
+      yaml:
+        - title: { en: Container web, ko: web 컨테이너 }
+          path: timeline.create.objects.0.spec.containers.0
+          fields: [resources]
+      cluster:
+        nodes: [{ name: node-2, cpu: 2, memory: 1Gi, images: ["db:1", "web:1"] }]
+        images:
+          db: { uses: { cpu: 200m } }
+          web: { ports: [80], uses: { cpu: 0, memory: 500Mi }, perRequest: { cpu: 10ms } }
+      objects:
+        - apiVersion: v1
+          kind: Pod
+          metadata: { name: db }
+          spec:
+            nodeName: node-2
+            containers: [{ name: db, image: "db:1", resources: { requests: { cpu: 1500m } } }]
+        - apiVersion: v1
+          kind: Service
+          metadata: { name: web }
+          spec: { selector: { app: web }, ports: [{ port: 80 }] }
+      timeline:
+        - at: 5s
+          name: create
+          do: apply
+          objects:
+            - apiVersion: v1
+              kind: Pod
+              metadata: { name: web, labels: { app: web } }
+              spec:
+                containers:
+                  - name: web
+                    image: web:1
+                    resources:
+                      requests: { cpu: "${request}" }
+                      limits: { cpu: "${cpu}", memory: "${memory}" }
+        - { at: 8s, do: traffic, service: web, rate: 5, weight: 30 }
+      moments:
+        sent:
+          when:
+            event: { type: ApiRequest, where: { verb: create, resource: pods } }
+            after: create
+      from: sent
+      through: [5200ms]
+      until: 12s
+      show: [nodes, limits, controls]
+      facts:
+        free: { path: machines.node-2.cpu.free, at: sent }
+        used: { path: machines.node-2.pods.web.cpu.used, at: 12s }
+      outcomes:
+        - if: { path: kubectl.last.output, contains: must be less than or equal to cpu limit }
+          text:
+            en: The API server rejects `web`, because a request cannot be above its limit.
+            ko: 요청량은 limit보다 클 수 없어서 API 서버가 `web` 파드를 거부해요.
+          short: { en: rejected, ko: 생성 거부 }
+        - if: { path: events.reasons.FailedScheduling.message, contains: Insufficient cpu }
+          text:
+            en: "`web` requests more than the {free} CPU that `db` leaves, so it stays `Pending`."
+            ko: "`db` 파드가 예약하고 남은 CPU는 {free}개뿐이라 `web` 파드는 `Pending` 상태로 남아요."
+          short: { en: does not fit, ko: 자리 부족 }
+        - if:
+            path: objects.pods.default/web.status.containerStatuses.0.lastState.terminated.reason
+            equals: OOMKilled
+          text:
+            en: "`web` fits, but needs more memory than its limit. Each start ends in `OOMKilled`."
+            ko: "`web` 파드는 배치됐지만 메모리가 limit보다 많이 필요해요. 시작할 때마다 강제 종료(`OOMKilled`)돼요."
+          short: { en: out of memory, ko: 메모리 부족으로 종료 }
+        - if:
+            all:
+              - { path: users.failed, atLeast: 1 }
+              - { path: pods.labels.app=web.ready, equals: 1 }
+              - { path: pods.restarts, equals: 0 }
+              - { fact: used, below: 1.5 }
+          text:
+            en: "`web` needs more CPU than its limit. It is not killed, but throttled: too slow for its users."
+            ko: "`web` 파드에 CPU가 limit보다 많이 필요해요. 종료되지는 않지만 느려져서 제때 응답하지 못해요."
+          short: { en: throttled, ko: 스로틀링으로 느려짐 }
+        - if:
+            all:
+              - { path: services.default/web.users.successPercent, equals: 100 }
+              - { fact: used, above: 0.5 }
+          text:
+            en: "`web` fits by its small request, and uses {used} CPUs while `db` leaves them idle."
+            ko: "`web` 파드는 요청량이 작아서 배치됐고, `db` 파드가 안 쓰는 몫까지 CPU {used}개를 써요."
+          short: { en: all served, ko: 모두 성공 }
+      rule:
+        en: Requests decide where a pod fits. A CPU limit slows it by throttling, and above its memory limit it is `OOMKilled`.
+        ko: 배치는 요청량으로 정해요. CPU limit에 닿으면 스로틀링(throttling)으로 느려지고, 메모리 limit을 넘으면 `OOMKilled`로 종료돼요.
   - id: high-limit
-    gesture:
-      do: apply
-      button: { en: Add the pod, ko: 파드 추가 }
-      say:
-        { en: "Add a small pod with a high limit.", ko: "상한이 높은 작은 파드를 추가해 보세요." }
+    show: [nodes, waiting, verdicts, use, pods, seats]
     from: { moment: add }
     stop: { moment: created }
     facts:
@@ -166,8 +278,8 @@ lesson:
         at: { moment: created }
       all: { path: objects.nodes.node-1.status.allocatable.cpu, at: { moment: created } }
     clauses:
-      - en: "The pod `small` requests {request} CPUs. Its limit, the most that it may use, is {limit} CPUs."
-        ko: "`small` 파드의 요청량은 CPU {request}개이고, 사용량 상한(limit)은 {limit}개예요."
+      - en: "Back on `node-1`, the new pod `small` requests {request} CPUs and has a limit of {limit}."
+        ko: "다시 `node-1` 노드예요. 새 `small` 파드의 요청량은 CPU {request}개이고 limit은 {limit}개예요."
         when: { moment: created }
     ask:
       kind: choice
@@ -188,6 +300,7 @@ lesson:
   - id: limit-not-counted
     stop: { moment: runs }
     answers: true
+    show: [nodes, waiting, verdicts, use, pods, seats, overcommit]
     facts: { free: { path: machines.node-1.cpu.free, at: { moment: created } } }
     clauses:
       - en: "The request of `small` fits into the {free} CPUs that were not yet requested."
@@ -200,26 +313,6 @@ lesson:
       - command: kubectl describe node node-1
         keep: ["Allocated resources:"]
         mark: [cpu]
-  - id: limit-enforced
-    stop: { moment: runs, plus: 100ms }
-    component: node
-    clauses:
-      - en: The node’s kernel enforces limits. At its CPU limit, a container is slowed by throttling.
-        ko: limit은 노드의 커널이 적용해요. CPU limit에 도달한 컨테이너는 스로틀링(throttling)으로 느려져요.
-      - en: "A container that exceeds its memory limit is killed, with the reason `OOMKilled`."
-        ko: "메모리 limit을 넘은 컨테이너는 강제 종료되고 `OOMKilled`로 표시돼요."
-    real:
-      - object: pod/small
-        fields: ["spec.containers.*.name", "spec.containers.*.resources"]
-        mark: ["limits:", '"8"']
-  - id: qos-class
-    stop: { moment: runs, plus: 200ms }
-    clauses:
-      - en: "Requests and limits set a pod’s QoS class. It is `Guaranteed` if they are equal for CPU and memory in every container."
-        ko: "모든 컨테이너의 CPU·메모리 요청량이 limit과 같으면 파드의 QoS 클래스는 `Guaranteed`예요."
-      - en: "It is `BestEffort` if none are set, and otherwise `Burstable`."
-        ko: "요청량과 limit이 전혀 없으면 `BestEffort`, 그 밖에는 `Burstable`이에요."
-    real:
       - command: kubectl describe pod small
         keep: ["Limits:", "Requests:", "QoS Class:"]
         mark: ["QoS Class:"]
@@ -230,7 +323,7 @@ lesson:
       say: { en: "Delete the pod `mail`.", ko: "`mail` 파드를 삭제해 보세요." }
     from: { moment: delete }
     stop: { moment: started }
-    component: scheduler
+    show: [nodes, waiting, verdicts, use, pods, seats]
     facts: { freed: { path: machines.node-1.pods.mail.cpu.requested, at: { moment: delete } } }
     clauses:
       - en: "You delete the pod `mail`, which releases its request of {freed} CPU."
@@ -241,8 +334,8 @@ lesson:
         when: { moment: started }
 summary:
   takeaway:
-    en: A pod fits if its requests, plus those already on the node, stay within the allocatable resources. Limits cap what a running container uses.
-    ko: 노드에 있는 요청량의 합에 새 파드의 요청량을 더해도 할당 가능한 양 이하여야 배치돼요. limit은 실행 중인 컨테이너의 사용량을 제한해요.
+    en: "A pod fits if all requests stay within the node’s allocatable resources. Limits cap what it uses. Its QoS class is `Guaranteed` if every container’s CPU and memory requests equal its limits, `BestEffort` with none set, and otherwise `Burstable`."
+    ko: "요청량의 합이 노드의 할당 가능량 이하여야 배치되고, limit은 사용량을 제한해요. QoS 클래스는 모든 컨테이너의 CPU·메모리 요청량이 limit과 같으면 `Guaranteed`, 둘 다 없으면 `BestEffort`, 그 밖에는 `Burstable`이에요."
   terms:
     - { en: request, ko: 요청량 }
     - { en: limit, ko: 상한 }
@@ -250,7 +343,6 @@ summary:
     - { en: overcommit, ko: 오버커밋 }
     - { en: throttling, ko: 스로틀링 }
     - { en: OOMKilled, ko: OOMKilled }
-    - { en: QoS class, ko: QoS 클래스 }
   references:
     - title:
         en: "Kubernetes documentation: Resource Management for Pods and Containers"
@@ -267,38 +359,6 @@ summary:
     correction:
       en: It only adds up requests. If you set only a limit, the request defaults to that limit.
       ko: 요청량만 합산해요. 다만 limit만 적으면 요청량도 같은 값으로 설정돼요.
-  dial:
-    question:
-      en: How much CPU can `report` request and still fit?
-      ko: "`report` 파드는 CPU를 얼마까지 요청해도 노드에 들어갈까요?"
-    controls:
-      - name: cpu
-        label: { en: report requests, ko: report의 요청량 }
-        values: [50m, 80m, 100m, 120m, 130m, 250m, 500m, 1000m]
-        start: 50m
-    timeline:
-      - at: 6s
-        do: apply
-        objects:
-          - apiVersion: v1
-            kind: Pod
-            metadata: { name: report }
-            spec:
-              containers:
-                - { name: report, image: "report:1", resources: { requests: { cpu: "${cpu}" } } }
-    until: 8s
-    show: [nodes, waiting, verdicts, use, pods, seats]
-    facts:
-      free: { path: machines.node-1.cpu.free, at: 5900ms }
-    outcomes:
-      - if: { path: objects.pods.default/report.spec.nodeName, equals: node-1 }
-        text:
-          en: The request fits in the {free} CPU that no pod has requested, so the pod is scheduled.
-          ko: 아직 요청되지 않은 CPU {free}개 안에 요청량이 들어가서 파드가 스케줄링돼요.
-        upTo: { en: fits up to here, ko: 여기까지 들어가요 }
-      - text:
-          en: Only {free} CPU is not yet requested, so the pod stays `Pending` on an almost idle node.
-          ko: 요청되지 않은 CPU가 {free}개뿐이라, 노드가 한가해도 파드는 `Pending`에 머물러요.
   task:
     text:
       en: The pod of the Deployment `small` is Pending, although the node is almost idle. It needs 100m of CPU. Get it running beside the other three pods.

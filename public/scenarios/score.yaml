@@ -97,25 +97,17 @@ lesson:
         fields: ["spec.containers.*.image", "spec.containers.*.resources"]
   - id: least-allocated
     stop: { moment: scored }
-    show: [nodes, pods, waiting, rope, room]
+    show: [nodes, pods, waiting, rope, room, pull]
     lasts: 1400ms
     facts:
       one: { path: scores.default/model.node-1.NodeResourcesFit, at: { moment: scored } }
       two: { path: scores.default/model.node-2.NodeResourcesFit, at: { moment: scored } }
     clauses:
-      - en: "`NodeResourcesFit` favors the node with more CPU and memory left: {one} for node-1, {two} for node-2."
-        ko: "`NodeResourcesFit`은 CPU와 메모리가 많이 남는 노드를 우대해요. node-1은 {one}점, node-2는 {two}점이에요."
+      - en: "`NodeResourcesFit` averages the shares of CPU and memory that would stay free: {one} for node-1, {two} for node-2."
+        ko: "`NodeResourcesFit`은 파드를 넣고도 남는 CPU와 메모리의 비율을 평균해요. node-1은 {one}점, node-2는 {two}점이에요."
         when: { moment: scored }
-      - en: "This default strategy is called `LeastAllocated`."
-        ko: "이 기본 전략의 이름은 `LeastAllocated`예요."
-  - id: formula
-    stop: { moment: scored, plus: 5us }
-    show: [nodes, pods, waiting, rope, room, pull]
-    clauses:
-      - en: "The score is `(allocatable - requested) * 100 / allocatable`, counting the new pod, averaged over CPU and memory."
-        ko: "새 파드까지 포함해 CPU와 메모리마다 `(allocatable - requested) * 100 / allocatable`을 구해 평균해요."
-      - en: "For bin packing, `MostAllocated` uses `requested * 100 / allocatable`."
-        ko: "빈 패킹용 `MostAllocated`는 `requested * 100 / allocatable`을 써요."
+      - en: "That is the default, `LeastAllocated`; `MostAllocated` counts the shares that are taken."
+        ko: "기본 전략인 `LeastAllocated`예요. 반대로 `MostAllocated`는 찬 비율을 봐요."
   # Without `pull`, the figure does not give away which node leads.
   - id: image-locality
     stop: { moment: scored, plus: 10us }
@@ -165,24 +157,124 @@ lesson:
         title: { en: A node reports its images, ko: 노드가 보고하는 이미지 }
         fields: [status.images.0.names.1, status.images.0.sizeBytes]
         mark: [model]
+  - id: tip-the-sum
+    experiment:
+      question:
+        en: Each score is multiplied by its plugin’s weight. On these two nodes, make the emptier one win.
+        ko: 각 점수에는 플러그인의 가중치(weight)를 곱해요. 이 두 노드 중 더 빈 노드가 이기도록 설정해 보세요.
+      goals:
+        - text: { en: "`model` goes to node-a", ko: "`model` 파드를 node-a에 배치" }
+          if: { path: objects.pods.default/model.spec.nodeName, equals: node-a }
+      controls:
+        - name: strategy
+          label: { en: Strategy, ko: 전략 }
+          on: scheduler
+          values: [LeastAllocated, MostAllocated]
+          start: MostAllocated
+        - name: resources
+          label: { en: Resources weight, ko: 리소스 가중치 }
+          on: scheduler
+          values: [1, 3, 5]
+          start: 1
+        - name: image
+          label: { en: Image weight, ko: 이미지 가중치 }
+          on: scheduler
+          values: [1, 2, 3]
+          start: 2
+      showMe:
+        tempting: { strategy: MostAllocated, resources: 5, image: 1 }
+        right: { strategy: LeastAllocated, resources: 5, image: 1 }
+      yaml:
+        - title: plugins.score.enabled
+          path: cluster.scheduler.profiles.0.plugins.score.enabled
+        - title: { en: NodeResourcesFit args, ko: NodeResourcesFit 설정 }
+          path: cluster.scheduler.profiles.0.pluginConfig.0.args
+      cluster:
+        nodes:
+          - { name: node-a, images: ["nginx:1.27"] }
+          - { name: node-b, images: ["nginx:1.27", "example.com/model:1"] }
+        scheduler:
+          profiles:
+            - schedulerName: default-scheduler
+              plugins:
+                score:
+                  enabled:
+                    - { name: NodeResourcesFit, weight: "${resources}" }
+                    - { name: ImageLocality, weight: "${image}" }
+              pluginConfig:
+                - name: NodeResourcesFit
+                  args: { scoringStrategy: { type: "${strategy}" } }
+      objects:
+        - apiVersion: v1
+          kind: Pod
+          metadata: { name: web }
+          spec:
+            nodeName: node-a
+            containers:
+              - { name: app, image: "nginx:1.27", resources: { requests: { cpu: 1, memory: 2Gi } } }
+        - apiVersion: v1
+          kind: Pod
+          metadata: { name: db }
+          spec:
+            nodeName: node-b
+            containers:
+              - { name: app, image: "nginx:1.27", resources: { requests: { cpu: 2, memory: 4Gi } } }
+      timeline:
+        - at: 5s
+          do: apply
+          objects:
+            - apiVersion: v1
+              kind: Pod
+              metadata: { name: model }
+              spec:
+                containers:
+                  - name: app
+                    image: example.com/model:1
+                    resources: { requests: { cpu: 1, memory: 2Gi } }
+      moments:
+        created: { when: { path: objects.pods.default/model.kind, equals: Pod } }
+        scored: { when: { event: { type: scheduled } } }
+        bound: { when: { event: { type: bound } } }
+      from: created
+      through: [scored]
+      stop: bound
+      until: 6s
+      show: [nodes, pods, waiting, terms, room, image, weights, sums, controls]
+      facts:
+        a: { path: scores.default/model.node-a.deciding, at: scored }
+        b: { path: scores.default/model.node-b.deciding, at: scored }
+      outcomes:
+        - if: { path: objects.pods.default/model.spec.nodeName, equals: node-a }
+          text:
+            en: node-a’s lead in resources now outweighs the image. It wins, {a} to {b}.
+            ko: 리소스에서 벌린 점수 차가 이미지 점수보다 커져서 node-a가 {a}점 대 {b}점으로 이겨요.
+          short: { en: "node-a, {a} to {b}", ko: "node-a, {a}점 대 {b}점" }
+        - if: { path: scores.default/model.node-b.leads.*, equals: NodeResourcesFit, at: scored }
+          text:
+            en: "`MostAllocated` scores what is taken, so both plugins favor node-b. It wins, {b} to {a}."
+            ko: "`MostAllocated`는 많이 찬 노드에 점수를 더 줘요. 두 점수 모두 앞선 node-b가 {b}점 대 {a}점으로 이겨요."
+          short: { en: "node-b, {b} to {a}", ko: "node-b, {b}점 대 {a}점" }
+        - if:
+            all:
+              - { path: scores.default/model.node-a.leads.*, equals: NodeResourcesFit, at: scored }
+              - { path: objects.pods.default/model.spec.nodeName, equals: node-b }
+          text:
+            en: node-a leads in resources, but by less than the image is worth. node-b wins, {b} to {a}.
+            ko: 리소스 점수는 node-a가 앞서지만 그 차이가 이미지 점수보다 작아요. node-b가 {b}점 대 {a}점으로 이겨요.
+          short: { en: "node-b by its image, {b} to {a}", ko: "이미지 덕에 node-b, {b}점 대 {a}점" }
+      rule:
+        en: The strategy decides which node leads in resources. A weight multiplies that lead, which must beat the other plugins’ leads.
+        ko: 리소스 점수에서 어느 노드가 앞설지는 전략이 정해요. 그 점수 차에 가중치를 곱한 값이 다른 플러그인의 점수 차보다 커야 이겨요.
   - id: weight-tripled
-    gesture:
-      do: delete
-      things: [pod/default/model]
-      say:
-        {
-          en: "Delete the pod, to try another weight.",
-          ko: "파드를 삭제하고 다른 가중치로 해 보세요.",
-        }
     from: { moment: second }
     stop: { moment: weighed }
     show: [nodes, pods, waiting, rope, room, image, weights]
     clauses:
-      - en: Each score is multiplied by its plugin’s weight.
-        ko: 각 점수에는 플러그인의 가중치(weight)를 곱해요.
+      - en: "Back on the first two nodes, `model` is created again."
+        ko: "처음의 두 노드로 돌아와 `model` 파드를 다시 만들어요."
         when: { moment: again }
-      - en: "You triple the weight of `NodeResourcesFit` and create the pod again."
-        ko: "`NodeResourcesFit`의 가중치를 3배로 올리고 파드를 다시 만들어요."
+      - en: "This time, `NodeResourcesFit` has three times the weight."
+        ko: "이번에는 `NodeResourcesFit`의 가중치가 3배예요."
         when: { moment: weighed }
     ask:
       kind: choice
@@ -214,8 +306,6 @@ lesson:
       - en: "You set weights in a `KubeSchedulerConfiguration` file."
         ko: "가중치는 `KubeSchedulerConfiguration` 파일에 적어요."
         when: { moment: placed }
-      - en: "In a large cluster, its `percentageOfNodesToScore` limits how many nodes are scored."
-        ko: "큰 클러스터에서는 `percentageOfNodesToScore`로 스코어링할 노드 수를 제한해요."
     real:
       - scheduler: default-scheduler
         fields:
@@ -228,15 +318,14 @@ lesson:
         mark: [weight]
 summary:
   takeaway:
-    en: The scheduler multiplies each plugin’s score by its weight and adds the results. The feasible node with the highest total gets the pod.
-    ko: 스케줄러는 플러그인별 점수에 가중치를 곱해서 더해요. 합계가 가장 높은 피지블 노드에 파드가 배치돼요.
+    en: The scheduler multiplies each plugin’s score by its weight and adds the results. The feasible node with the highest total gets the pod. In a large cluster, `percentageOfNodesToScore` limits how many nodes are scored.
+    ko: 스케줄러는 플러그인별 점수에 가중치를 곱해서 더해요. 합계가 가장 높은 피지블 노드에 파드가 배치돼요. 큰 클러스터에서는 `percentageOfNodesToScore`로 스코어링할 노드 수를 제한해요.
   terms:
     - { en: scoring, ko: 스코어링 }
     - { en: score plugin, ko: 스코어 플러그인 }
     - { en: weight, ko: 가중치 }
     - { en: NodeResourcesFit, ko: NodeResourcesFit }
     - { en: LeastAllocated, ko: LeastAllocated }
-    - { en: percentageOfNodesToScore, ko: percentageOfNodesToScore }
     - { en: ImageLocality, ko: ImageLocality }
     - { en: KubeSchedulerConfiguration, ko: KubeSchedulerConfiguration }
   references:
@@ -256,50 +345,6 @@ summary:
       en: Free resources are one score among several. Images, affinity, taints and spreading also count.
       ko: 여유 리소스는 여러 점수 중 하나예요. 이미지, 어피니티, 테인트, 파드 분배도 점수에 반영돼요.
   note: ""
-  dial:
-    question:
-      en: At which weight does the emptier node win?
-      ko: 가중치가 얼마일 때 더 빈 노드가 이길까요?
-    controls:
-      - name: weight
-        label: { en: NodeResourcesFit weight, ko: NodeResourcesFit 가중치 }
-        values: [1, 2, 3, 4, 5]
-        start: 1
-    cluster: { scheduler: { leaderElection: { leaderElect: false } } }
-    timeline:
-      - { at: 5s, do: reconfigure, weights: { NodeResourcesFit: "${weight}" } }
-      - at: 8s
-        do: apply
-        objects:
-          - apiVersion: v1
-            kind: Pod
-            metadata: { name: model }
-            spec:
-              containers:
-                - name: app
-                  image: example.com/model:1
-                  resources: { requests: { cpu: 500m, memory: 1Gi } }
-    moments:
-      scored: { when: { event: { type: scheduled } } }
-      bound: { when: { event: { type: bound } } }
-    until: 9s
-    stop: bound
-    facts:
-      one: { path: scores.default/model.node-1.deciding, at: scored }
-      two: { path: scores.default/model.node-2.deciding, at: scored }
-    outcomes:
-      - if: { all: [{ fact: one, equals: 124 }, { fact: two, equals: 124 }] }
-        text:
-          en: Both nodes score {one}, so the scheduler picks one of them at random.
-          ko: 두 노드 모두 {one}점이라 스케줄러가 하나를 무작위로 골라요.
-      - if: { path: objects.pods.default/model.spec.nodeName, equals: node-1 }
-        text:
-          en: The emptier node-1 wins, {one} to {two}.
-          ko: 더 빈 node-1이 {one}점 대 {two}점으로 이겨요.
-        from: { en: node-1 wins from here, ko: 여기부터 node-1이 이겨요 }
-      - text:
-          en: The fuller node-2 has the image and wins, {two} to {one}.
-          ko: 더 찼지만 이미지가 있는 node-2가 {two}점 대 {one}점으로 이겨요.
   task:
     text:
       en: "`node-2` is busy, but wins because it already has the image of `model`. Change the scheduler’s weights so that the emptier `node-1` wins. They are in `/etc/kubernetes/scheduler-config.yaml` on `cp-1` (`ssh cp-1`), and the scheduler reads them when it starts."

@@ -93,8 +93,6 @@ describe('the shipped dials', () => {
   /** The marks of each control while the others are at their start. */
   const MARKS: Readonly<Record<string, readonly string[]>> = {
     rollout: ['surge 2'],
-    'requests-limits': ['cpu 120m'],
-    score: ['weight 3'],
     jobs: ['limit 3'],
     'node-dies': ['seconds 40'],
     rejected: ['pods 3'],
@@ -104,8 +102,11 @@ describe('the shipped dials', () => {
     'sloppy-quorum': ['n 1', 'r 3', 'w 3'],
   };
 
-  test('are in every chapter', () => {
-    expect(byChapter.filter((ids) => ids.length === 0)).toEqual([]);
+  test('are in every chapter that has no experiment', () => {
+    const without = LESSON_PATH.map(getChapterLessons).filter(
+      (lessons) => !lessons.some(({ id }) => /^ +(dial|experiment):/m.test(readLesson(id))),
+    );
+    expect(without).toEqual([]);
   });
 
   for (const id of byChapter.flat())

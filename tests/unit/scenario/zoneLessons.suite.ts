@@ -97,7 +97,7 @@ function createStepLayout(id: string, number: number) {
 
 test.each([
   ['requests-limits', 4, ['Requested: 3.88 of 4 CPU (dark: used)', 'limit: 8 CPU', 'db', 'shop']],
-  ['requests-limits', 7, ['small', '0.1 CPU', 'limit: 8 CPU', 'Burstable']],
+  ['requests-limits', 5, ['small', '0.1 CPU', 'limit: 8 CPU', 'Node: 4 CPU', 'Limits: 8 CPU']],
   ['near-data', 4, ['4\u00a0ms', '1\u00a0ms', 'web-2', 'cache']],
   ['near-data', 5, ['power off', 'No response']],
   ['zone-spread', 6, ['Zone d', '0 pods', 'Fits']],
@@ -144,7 +144,7 @@ test('the filter result of a node that is off is above its zone', () => {
 });
 
 test.each([
-  ['requests-limits', 7],
+  ['requests-limits', 5],
   ['custom-scheduler', 3],
   ['zone-spread', 6],
 ])('in %s, step %i, each pod has its cross inside it, also on a phone', (id, number) => {
@@ -163,7 +163,7 @@ test('usage has the scale of the requests, which stay hidden until the guess', (
   );
   expect(words).toContain('Used: 16%');
   expect(words.join()).not.toMatch(/free|Requested/);
-  const marks = createStepLayout('requests-limits', 3)();
+  const marks = createStepLayout('requests-limits', 2)();
   const [pod, seat, used] = ['pod/default/mail', 'seat-mail', 'use-mail'].map((id) =>
     marks.find(({ target }) => target?.entity === id),
   );
@@ -173,7 +173,7 @@ test('usage has the scale of the requests, which stay hidden until the guess', (
 });
 
 test('the verdict is about the pod that was tried last, even if another is newer', () => {
-  const marks = createStepLayout('requests-limits', 8)();
+  const marks = createStepLayout('requests-limits', 6)();
   const slot = marks.find(
     ({ key, texts }) => key.startsWith('left ') && texts[0].text === 'report',
   );

@@ -104,13 +104,16 @@ function listRecentBindings(id: string, eventCount: number, at: number, getEvent
 function getPointsByNode(scores: readonly NodeScore[]) {
   const isDeciding = ({ score }: PluginScore, i: number) =>
     scores.some(({ plugins }) => plugins[i]?.score !== score);
+  const isLeading = ({ score }: PluginScore, i: number) =>
+    scores.filter(({ plugins }) => (plugins[i]?.score ?? 0) >= score).length === 1;
   return Object.fromEntries(
     scores.map(({ node, total, plugins }) => {
       const pointsByPlugin = plugins.map(({ plugin, score, weight }) => [plugin, score * weight]);
       const deciding = plugins
         .filter(isDeciding)
         .reduce((sum, pluginScore) => sum + pluginScore.score * pluginScore.weight, 0);
-      return [node, { total, deciding, ...Object.fromEntries(pointsByPlugin) }];
+      const leads = plugins.filter(isLeading).map(({ plugin }) => plugin);
+      return [node, { total, deciding, leads, ...Object.fromEntries(pointsByPlugin) }];
     }),
   );
 }

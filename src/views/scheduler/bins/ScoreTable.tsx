@@ -3,7 +3,7 @@
 import type { Lang } from '../../../i18n/text';
 import type { NodeScore } from '../../../sim/control-plane/scheduler/types';
 import { PLUGIN_TEXTS } from '../board/matrixTexts';
-import { MAX_NODE_SCORE } from '../lesson-placement/placementFilterResults';
+import { MAX_NODE_SCORE } from '../lesson-placement/placementScores';
 import { binsTexts } from './binsTexts';
 
 interface Props {

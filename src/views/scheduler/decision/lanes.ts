@@ -26,8 +26,6 @@ export interface Lane extends KitItem {
 
 export interface ScoreTerm extends KitItem {
   readonly name: string;
-  /** Follows the name, and is never shortened. */
-  readonly weight?: string;
   readonly points: number;
   /** The length of the bar, from 0 to 1. */
   readonly fraction: number;
@@ -135,21 +133,6 @@ export function layoutLaneText({ icon, title, detail, ...item }: Lane, space: Ar
   return [{ ...note, y: at.y - note.height / 2, width: Math.max(0, ...widths) }];
 }
 
-/** Lists a score's terms with their names, from the top of `box`. */
-export function layoutStackedTerms(
-  terms: readonly ScoreTerm[],
-  isWinner: boolean,
-  box: Area,
-): Mark[] {
-  const space = area(
-    box.x - INDENT,
-    box.y,
-    box.width + INDENT + ARROW_SPACE,
-    terms.length * TERM_HEIGHT,
-  );
-  return terms.map((term, i) => layoutTerm({ terms, isWinner }, term, i, space, true));
-}
-
 /** Returns column `index` of the `count` score columns between a lane's badge and its arrow. */
 export function getTermColumn(space: Area, index: number, count: number): Area {
   const row = { ...space, x: space.x + INDENT, width: space.width - INDENT - ARROW_SPACE };
@@ -176,9 +159,7 @@ function layoutTerm(
   const totalStyle = `strong ${isWinner ? 'tone' : ''}`;
   const style = term.isTotal ? totalStyle : '';
   const points = String(term.points);
-  const { weight = '' } = term;
-  const nameWidth =
-    width - measureText(` ${points}`, FONT_SIZE, 'strong') - measureText(weight, FONT_SIZE, style);
+  const nameWidth = width - measureText(` ${points}`, FONT_SIZE, 'strong');
   const sign = term.isTotal ? '=' : '+';
   const operator = markText(sign, -OPERATOR_SPACE / 2, TERM_TEXT_Y, FONT_SIZE, 'middle quiet');
   const buildBar = (fraction: number) => buildRect(area(0, BAR.y, fraction * width, BAR.height));
@@ -195,7 +176,7 @@ function layoutTerm(
       texts: isStacked
         ? [
             markText(
-              truncateEnd(term.name, FONT_SIZE, nameWidth, style) + weight,
+              truncateEnd(term.name, FONT_SIZE, nameWidth, style),
               0,
               TERM_TEXT_Y,
               FONT_SIZE,

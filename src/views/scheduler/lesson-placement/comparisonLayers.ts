@@ -8,6 +8,7 @@ import { measureFieldMatch } from './fieldMatch';
 import { layoutLabelMatch } from './labelMatch';
 import type { PlacementContext } from './placementContext';
 import type { Domain } from './placementNodes';
+import { layoutScores, SCORES_HEIGHT } from './placementScores';
 import { layoutTaintMatch, measureTaintMatch } from './taintMatch';
 
 interface ComparisonRow {
@@ -18,6 +19,7 @@ interface ComparisonRow {
 
 /** By layer, from top to bottom. */
 export const COMPARISON_ROWS: Readonly<Record<string, ComparisonRow>> = {
+  terms: { measure: () => SCORES_HEIGHT, layout: layoutScores },
   labelMatch: { measure: measureFieldMatch, layout: layoutLabelMatch },
   taintMatch: { measure: measureTaintMatch, layout: layoutTaintMatch },
 };

@@ -11,7 +11,6 @@ import { createArrowMark } from '../../../viz/kit/link';
 import type { Mark } from '../../../viz/marks';
 import { keepHighest } from '../../../viz/omissions';
 import { measureMarks, measureTracks, placeRow, splitRow, splitStack } from '../../../viz/stack';
-import { TERM_HEIGHT } from '../decision/lanes';
 import { ZONE_FRAME_HEIGHT } from '../node-columns/placeColumns';
 import { findFilterResult, hasDomains, hasUsage, type PlacementContext } from './placementContext';
 import { getRevealSpan, isChosen, layoutVerdict } from './placementFilterResults';
@@ -24,6 +23,7 @@ import {
   layoutSchedulerNotes,
   layoutSchedulerQueues,
 } from './placementSchedulerQueues';
+import { SCORES_HEIGHT } from './placementScores';
 import { layoutConstraint, layoutCount, layoutFirstRejection } from './placementSpread';
 import { layoutTraffic } from './placementTraffic';
 import { layoutNodeWithUsage } from './placementUsage';
@@ -127,7 +127,7 @@ function arrangeRows(ctx: PlacementContext, space: Area, arrowHeight: number) {
   const foot = [allLayers.has('talk') ? TRAFFIC_HEIGHT : 0, ctx.spread ? COUNT_HEIGHT : 0] as const;
   const reasonsHeight = show.has('reasons') ? REASONS_HEIGHT[isNarrow ? 'narrow' : 'wide'] : 2;
   const verdictHeight = allLayers.has('rope')
-    ? 3 * TERM_HEIGHT
+    ? SCORES_HEIGHT
     : VERDICT_HEIGHT[hasUsage(ctx) ? 'oneLine' : 'twoLines'];
   const showsVerdicts = VERDICT_LAYERS.some((layer) => show.has(layer));
   const nodeHeight = MIN_NODE_HEIGHT[showsVerdicts ? 'cramped' : 'roomy'];

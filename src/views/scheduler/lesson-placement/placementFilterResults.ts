@@ -13,8 +13,6 @@ import { createLabelMark } from '../../../viz/kit/label';
 import { createNoteMark } from '../../../viz/kit/note';
 import { createTagMark, measureTag, type TagItem } from '../../../viz/kit/tag';
 import type { Mark, Tone } from '../../../viz/marks';
-import { getScoreName } from '../decision/decisionTexts';
-import { layoutStackedTerms, type ScoreTerm } from '../decision/lanes';
 import { summarizeRefusal } from '../summarizeRefusal';
 import {
   findFilterResult,
@@ -23,15 +21,11 @@ import {
   type PlacementContext,
 } from './placementContext';
 import { describeNode, layoutNote } from './placementItems';
+import { layoutScores } from './placementScores';
 import { formatCpu, texts } from './placementTexts';
 
-/** The layers that show a plugin's scores. */
-const SCORE_PLUGINS = { room: 'NodeResourcesFit', image: 'ImageLocality' } as const;
-const SCORE_LAYERS = ['room', 'image'] as const;
 /** A narrower verdict is only a check or a cross. */
 const MIN_WIDTH_FOR_WORDS = 70;
-/** framework.MaxNodeScore. */
-export const MAX_NODE_SCORE = 100;
 
 /** One node's rejection is routine and gray. It is a failure only if no node accepts the pod. */
 export function describeFilterResult(ctx: PlacementContext, filterResult: NodeReview) {
@@ -42,6 +36,10 @@ export function describeFilterResult(ctx: PlacementContext, filterResult: NodeRe
     const { count, least } = refusal.operands[0] ?? {};
     if (ctx.spread && refusal.plugin === 'PodTopologySpread' && typeof count === 'number')
       return { icon: 'cross', tone, title: labels.skew(count, Number(least)), detail: '' } as const;
+    if (show.has('plain')) {
+      const title = labels.plainRefusals[refusal.plugin] ?? describeDetail(refusal, lang);
+      return { icon: 'cross', tone, title, detail: '' } as const;
+    }
     // The gauge has the amounts, once the lesson reveals them.
     const detail = hasUsage(ctx) ? '' : describeDetail(refusal, lang);
     return { icon: 'cross', tone, title: summarizeRefusal(refusal, lang), detail } as const;
@@ -91,12 +89,7 @@ export function layoutVerdict(
     const mark = createTagMark(tag, box, BASE_FONT_SIZE, box.width);
     return { ...mark, x: box.x + (box.width - mark.width) / 2 };
   };
-  if (show.has('rope'))
-    return layoutStackedTerms(listTerms(ctx, node), isChosen(ctx, node), {
-      ...box,
-      x: box.x + 5,
-      width: box.width - 10,
-    });
+  if (show.has('rope')) return layoutScores(ctx, node, box);
   if (filterResult === undefined)
     return review === null
       ? []
@@ -140,48 +133,6 @@ export function isChosen(
 ): boolean {
   const isDecided = show.has('sums') || show.has('totals') || subject?.pod.spec.nodeName === name;
   return review?.node === name && isDecided;
-}
-
-function findScore({ review }: PlacementContext, node: PlacementNode, layer: 'room' | 'image') {
-  return review?.nodes
-    .find(({ name }) => name === node.name)
-    ?.score?.plugins.find(({ plugin }) => plugin === SCORE_PLUGINS[layer]);
-}
-
-export function sumShownScores(ctx: PlacementContext, node: PlacementNode): number {
-  return SCORE_LAYERS.filter((layer) => ctx.show.has(layer))
-    .flatMap((layer) => findScore(ctx, node, layer) ?? [])
-    .reduce((sum, { score, weight }) => sum + score * weight, 0);
-}
-
-/** The scores that the step shows, and their sum. */
-function listTerms(ctx: PlacementContext, node: PlacementNode): ScoreTerm[] {
-  const { show, labels, review } = ctx;
-  if (!review?.nodes.some(({ name, score }) => name === node.name && score !== null)) return [];
-  // Weights apply only once the sums are shown, so that the learner can predict the result.
-  const sums = show.has('sums') ? ctx.nodes.map((other) => sumShownScores(ctx, other)) : [];
-  const createTerm = (layer: string, name: string, points: number, label: string): ScoreTerm => {
-    const fraction = points / Math.max(MAX_NODE_SCORE, ...sums);
-    const id = `points-${layer}-${node.name}`;
-    return { id, layer, label, name, points, fraction, isTotal: layer === 'sums' };
-  };
-  const isTie = review.tied.length > 1 && review.tied.includes(node.name);
-  return [
-    ...SCORE_LAYERS.flatMap((layer) => {
-      const entry = findScore(ctx, node, layer);
-      if (entry === undefined) return [];
-      const { score, weight } = entry;
-      const factor = show.has('sums') ? ` ×${weight}` : ` (${labels.weight(weight)})`;
-      const term = createTerm(
-        layer,
-        getScoreName(entry, ctx.lang),
-        score * (show.has('sums') ? weight : 1),
-        `${SCORE_PLUGINS[layer]}: ${labels.scoreHints[layer]} ${labels.weightHint(weight)}`,
-      );
-      return show.has('weights') && weight !== 1 ? { ...term, weight: factor } : term;
-    }),
-    createTerm('sums', labels[isTie ? 'tie' : 'sum'], sumShownScores(ctx, node), labels.sumHint),
-  ].filter(({ layer = '' }) => show.has(layer));
 }
 
 /** A node's result inside its box, for arrangements without space for lines. */

@@ -6,6 +6,7 @@ import { highlightMarks, type Mark } from '../../../viz/marks';
 import { layoutWithOmissions, type PartialLayout } from '../../../viz/omissions';
 import { hasComparison } from './comparisonLayers';
 import { fitsBins, layoutLessonBins } from './placementBins';
+import { layoutCapacity } from './placementCapacity';
 import { layoutComparison } from './placementComparison';
 import {
   createPlacementContext,
@@ -17,8 +18,10 @@ import { layoutFooter } from './placementFooter';
 import { layoutGrid } from './placementGrid';
 import { layoutHandles } from './placementHandles';
 import { describeElapsedTime } from './placementItems';
+import { layoutLimits } from './placementLimits';
 import { layoutMemory } from './placementMemory';
 import { findOmissions } from './placementOmissions';
+import { findSubmittedPod } from './submittedPod';
 
 export function layoutPlacement(input: PlacementInput): readonly Mark[] {
   const ctx = createPlacementContext(input);
@@ -44,6 +47,8 @@ export function layoutPlacement(input: PlacementInput): readonly Mark[] {
 /** The grid has no place for zones, usage or schedulers, so those always get the bins. */
 function chooseArrangement(ctx: PlacementContext, space: Area) {
   const { allLayers } = ctx;
+  if (ctx.show.has('limits') && findSubmittedPod(ctx)) return layoutLimits;
+  if (ctx.show.has('capacity') && findSubmittedPod(ctx)) return layoutCapacity;
   if (hasComparison(ctx.show)) return layoutComparison;
   if (hasDomains(ctx) || allLayers.has('use')) return layoutLessonBins;
   if (allLayers.has('memory')) return layoutMemory;

@@ -174,7 +174,7 @@ function describeLimit({ show, labels }: PlacementContext, { pod }: PlacementPod
   if (!show.has('use')) return undefined;
   const limit = sumBy(pod.spec.containers, ({ resources }) => toMilliValue(resources?.limits?.cpu));
   if (limit === 0) return undefined;
-  const notes = [`limit: ${formatCpu(limit)}`, pod.status.qosClass ?? ''];
+  const notes = [`limit: ${formatCpu(limit)}`];
   return { notes, label: `(${notes.join(', ')}) ${labels.usageHints.limit}` };
 }
 

@@ -13,7 +13,6 @@ import { measureMarks, placeRow, splitRow, splitStack } from '../../../viz/stack
 import { createPodBlockMark, DELETE_SPACE, type PodBlock } from '../node-columns/podBlock';
 import { toPodItems } from '../node-columns/smallPods';
 import { isUnscheduled, type PlacementContext, type Spread } from './placementContext';
-import { MAX_NODE_SCORE, sumShownScores } from './placementFilterResults';
 import {
   describeElapsedTime,
   getReplicaKey,
@@ -21,6 +20,7 @@ import {
   layoutVacatedSlot,
 } from './placementItems';
 import { getNodeLayer, toBlock } from './placementNodes';
+import { MAX_NODE_SCORE, sumShownScores } from './placementScores';
 
 export const QUEUE_PADDING = 4;
 const TITLE_WIDTH = 104;

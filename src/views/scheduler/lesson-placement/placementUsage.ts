@@ -7,6 +7,7 @@ import type {
 } from '../../../sim/cluster/inspection/scheduler/placementView';
 import { MILLI_CPU_PER_CPU } from '../../../sim/kube/api/quantity';
 import { type Area, getCenter } from '../../../viz/geometry';
+import { createBoxMark } from '../../../viz/kit/box';
 import { BASE_FONT_SIZE, createKitMark } from '../../../viz/kit/kitMark';
 import { createLabelMark } from '../../../viz/kit/label';
 import { createLinkMark } from '../../../viz/kit/link';
@@ -18,6 +19,8 @@ import { isUnscheduled, listNodePods, type PlacementContext } from './placementC
 import { buildPodItem, getShortName, layoutNote } from './placementItems';
 import { layoutNodes, toBlock } from './placementNodes';
 import { formatCpu } from './placementTexts';
+import { resourceTexts } from './resourceTexts';
+import { sumResource } from './submittedPod';
 
 const SUM_HEIGHT = 20;
 const LEADER_WIDTH = 10;
@@ -43,7 +46,8 @@ export function layoutNodeWithUsage(
   bounds: Area,
   ceiling: number,
 ) {
-  const [box, foot] = splitStack(bounds, [{}, SUM_HEIGHT]);
+  const limitsHeight = ctx.show.has('overcommit') ? SUM_HEIGHT : 0;
+  const [box, foot, limits] = splitStack(bounds, [{}, SUM_HEIGHT, limitsHeight]);
   const tracks = [WIDTHS.bin, WIDTHS.gauge, LEADER_WIDTH, WIDTHS.side, COLUMN_INSET] as const;
   const { marks, domains, cpuHeight } = layoutNodes(
     { ...ctx, nodes: [node] },
@@ -72,6 +76,7 @@ export function layoutNodeWithUsage(
         ...layoutOverflow(ctx, node, gauge, ceiling),
         layoutRequestedSum(ctx, node, foot),
       ]),
+      ...assignLayer('overcommit', layoutLimitSum(ctx, node, limits)),
     ],
   };
 }
@@ -164,6 +169,30 @@ function layoutRequestedSum(ctx: PlacementContext, node: PlacementNode, row: Are
     BASE_FONT_SIZE,
     row.width,
   );
+}
+
+/** The sum of the limits and the node's size, as two lengths. The shorter lies on the longer. */
+function layoutLimitSum(ctx: PlacementContext, node: PlacementNode, row: Area): Mark[] {
+  const { limitSum, nodeSize, limitSumHint: label } = resourceTexts[ctx.lang];
+  const size = node.allocatable.cpu ?? 0;
+  const sum = sumBy(listNodePods(ctx, node), ({ pod }) =>
+    sumResource(pod.spec.containers, 'limits', 'cpu'),
+  );
+  if (sum === 0) return [];
+  const bars = [
+    { id: 'all-limits', amount: sum, format: limitSum, variant: 'solid', tone: 'ink' },
+    { id: 'node-size', amount: size, format: nodeSize, variant: 'plain', tone: 'kubelet' },
+  ] as const;
+  return bars
+    .toSorted((a, b) => b.amount - a.amount)
+    .map(({ amount, format, ...item }, i) => {
+      const inset = 2 * i;
+      const width = (row.width * amount) / Math.max(sum, size);
+      return createBoxMark(
+        { ...item, label, details: [format(formatCpu(amount))] },
+        { x: row.x + inset, y: row.y + inset, width, height: row.height - 2 * inset },
+      );
+    });
 }
 
 /** Pods that are too thin for a name stand beside their requests, if all of them fit there. */

@@ -1,16 +1,17 @@
-import type { Micros } from '../../../base/kernel/types';
+import type { Micros, SimEvent } from '../../../base/kernel/types';
 import { getNewestStore, listMembers } from '../../../control-plane/etcd/members';
 import type { SchedulingReview } from '../../../control-plane/scheduler/types';
+import type { ApiRequest } from '../../../kube/api/api';
 import { getObjectKey } from '../../../kube/api/api';
 import type { ResourceAmounts } from '../../../kube/api/helpers/podRequests';
 import { getPodRequests } from '../../../kube/api/helpers/podRequests';
 import { toWholeUnits } from '../../../kube/api/quantity';
 import { toRunMicros } from '../../../kube/api/time';
-import type { Deployment, KubeEvent, Node, Pod } from '../../../kube/api/types';
+import type { Container, Deployment, KubeEvent, Node, Pod } from '../../../kube/api/types';
 import type { QueryContext } from '../../../kube/contract/contract';
-import { createRunIndex } from '../../../kube/contract/eventIndex';
-import type { KubeletState } from '../../../nodes/host/kubeletTypes';
-import { getPodMemoryBytes } from '../../../nodes/kubelet/usage';
+import { createEventFilter, createRunIndex } from '../../../kube/contract/eventIndex';
+import type { KubeletState, RuntimePod } from '../../../nodes/host/kubeletTypes';
+import { getContainerBytes, getPodMemoryBytes } from '../../../nodes/kubelet/usage';
 import { listStoredObjects } from '../apiserver/objectViews';
 import { buildSnapshotFromObjects } from './review';
 
@@ -30,6 +31,13 @@ export interface PlacementView {
   readonly firstRefusal: SchedulingReview | null;
   /** By taints, since the lesson began. */
   readonly evictions: readonly Eviction[];
+  /** The last pod that kubectl has sent to the API server, whether or not it was accepted. */
+  readonly submitted?: PodManifest | undefined;
+}
+interface PodManifest {
+  readonly id: string;
+  readonly name: string;
+  readonly containers: readonly Container[];
 }
 interface Eviction {
   readonly event: number;
@@ -54,6 +62,8 @@ interface NodeMemory {
   readonly thresholdBytes: number;
   /** Bytes by the pod's UID. */
   readonly usedByPod: Readonly<Record<string, number>>;
+  /** The bytes that a pod's latest OOM-killed container needed, or 0. */
+  readonly killedAtByPod: Readonly<Record<string, number>>;
 }
 export interface PlacementPod {
   /** For example `pod/default/web`. */
@@ -120,6 +130,22 @@ const getEvictions = createRunIndex(
   },
 );
 
+const listPodCreations = createEventFilter(({ kind, from, body }) => {
+  if (kind !== 'message' || body.type !== 'ApiRequest' || !from.startsWith('kubectl/'))
+    return false;
+  const { method, path } = body as ApiRequest;
+  return method === 'POST' && /\/pods(\?|$)/.test(path);
+});
+
+/** The manifest has not been validated yet. */
+function readSubmitted(event: SimEvent | undefined): PodManifest | undefined {
+  const manifest = (event?.body as ApiRequest | undefined)?.body as Partial<Pod> | undefined;
+  const [name, containers] = [manifest?.metadata?.name, manifest?.spec?.containers];
+  if (typeof name !== 'string' || !Array.isArray(containers)) return undefined;
+  const id = `pod/${manifest?.metadata?.namespace ?? 'default'}/${name}`;
+  return { id, name, containers: containers.filter(Boolean) };
+}
+
 interface PlacementSources {
   /** Number of events delivered before the lesson began. */
   readonly since: number;
@@ -184,6 +210,7 @@ export function buildPlacementView(
     deployments: stored.filter((object): object is Deployment => object.kind === 'Deployment'),
     firstRefusal: firstRefusalEvent === undefined ? null : reviewAt(firstRefusalEvent),
     evictions: getEvictions(history).filter(({ event }) => event >= since && event < eventCount),
+    submitted: readSubmitted(listPodCreations({ history, eventCount }).at(-1)),
   };
 }
 
@@ -198,7 +225,15 @@ function readMemory({ entities, at }: QueryContext['world'], node: string): Node
     usedByPod: Object.fromEntries(
       [...machine.pods.values()].map((pod) => [pod.uid, getPodMemoryBytes(machine, pod, at)]),
     ),
+    killedAtByPod: Object.fromEntries(
+      [...machine.pods.values()].map((pod) => [pod.uid, getBytesAtKill(pod, at)]),
+    ),
   };
+}
+
+function getBytesAtKill({ containers }: RuntimePod, now: Micros): number {
+  const killed = containers.findLast(({ end }) => end?.reason === 'OOMKilled' && end.at <= now);
+  return killed?.end ? getContainerBytes(killed, 'memory', killed.end.at) : 0;
 }
 
 function getCountdown(

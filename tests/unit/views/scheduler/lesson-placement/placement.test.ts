@@ -289,7 +289,7 @@ test('tolerations are shown at every size while the question about them is open'
 test('a score keeps its weight at every size', () => {
   for (const bounds of [...CANVASES, { ...DESKTOP, width: 280 }]) {
     const term = findMark(getStep('score', 6).marks({ bounds }), 'points-room-node-1');
-    expect(term.texts?.[0]?.text).toMatch(/\(weight 3\)$/);
+    expect(term.texts?.map(({ text }) => text)).toEqual(['Resources', '62 × 3']);
   }
 });
 

@@ -1,0 +1,143 @@
+/** One resource of a pod: what it uses, what more it needs, and the line that it may not cross. */
+
+import type { Lang } from '../../../i18n/text';
+import { type Area, area, getCenter } from '../../../viz/geometry';
+import { BASE_FONT_SIZE, createKitMark } from '../../../viz/kit/kitMark';
+import { createLabelMark, type LabelItem } from '../../../viz/kit/label';
+import { buildHatch } from '../../../viz/kit/paths';
+import { createTagMark, type TagItem } from '../../../viz/kit/tag';
+import type { Mark, Tone } from '../../../viz/marks';
+import { placeRow, splitRow, splitStack, stackNear } from '../../../viz/stack';
+import { formatAmount, resourceTexts } from './resourceTexts';
+
+/** Amounts are in millicores or bytes, and 0 is not drawn. */
+export interface LimitGauge {
+  readonly resource: 'cpu' | 'memory';
+  readonly tone: Tone;
+  /** The node's. */
+  readonly capacity: number;
+  readonly request: number;
+  readonly limit: number;
+  readonly used: number;
+  readonly needed: number;
+  /** Until then, a request above the limit does not give that away. */
+  readonly isRejected?: boolean;
+}
+
+const TITLE_HEIGHT = 25;
+const TAG_ROW = 24;
+const LABEL = { width: 76, height: 17 };
+const BAR_WIDTH = { min: 20, max: 88 };
+/** How far a line reaches beyond the bar, on each side. */
+const OVERHANG = 4;
+/** On a large node, the gauge ends at this multiple of its highest amount. */
+const MAX_HEADROOM = 4;
+
+export function layoutLimitGauge(gauge: LimitGauge, bounds: Area, lang: Lang): Mark[] {
+  const { resource, tone, capacity, request, limit, used, needed } = gauge;
+  const texts = resourceTexts[lang];
+  const tracks = [OVERHANG, BAR_WIDTH, OVERHANG + 3, LABEL.width] as const;
+  const hasTagInside = splitRow(bounds, tracks)[1].width >= BAR_WIDTH.max;
+  const [head, body, foot] = splitStack(bounds, [TITLE_HEIGHT, {}, hasTagInside ? 6 : TAG_ROW]);
+  const [, bar, , side] = splitRow(body, tracks, { justify: 'center' });
+  const highest = Math.max(1, request, limit, needed);
+  const full = Math.max(highest, Math.min(capacity, MAX_HEADROOM * highest));
+  const getY = (amount: number): number => bar.y + bar.height * (1 - amount / full);
+  const slice = (from: number, to: number): Area =>
+    area(bar.x, getY(to), bar.width, getY(from) - getY(to));
+  const levels = listLevels(gauge, lang);
+  const places = stackNear(
+    { ...side, y: side.y - LABEL.height / 2, height: side.height + LABEL.height / 2 },
+    levels.map(({ amount }) => getY(amount)),
+    LABEL.height,
+    0,
+  );
+  const title = { id: `title-${resource}`, text: texts.resources[resource], style: 'strong' };
+  const shortage = slice(limit, needed);
+  return [
+    createLabelMark(title, { x: bar.x, y: head.y + LABEL.height / 2 }),
+    createKitMark('label', { id: `gauge-${resource}` }, 'muted', bar, {
+      body: { radius: 0, fill: 'card', stroke: 'edge', strokeWidth: 1 },
+    }),
+    createKitMark('label', { id: `used-${resource}` }, tone, slice(0, used), {
+      body: { radius: 0, fill: 'tint', stroke: 'tone', strokeWidth: 1 },
+    }),
+    ...(exceeds(needed, limit)
+      ? layoutShortage(gauge, shortage, hasTagInside ? shortage : foot, lang)
+      : []),
+    ...levels.flatMap(({ amount, thickness, ...item }, i) => {
+      const y = getY(amount) - thickness / 2;
+      const line = area(bar.x - OVERHANG, y, bar.width + 2 * OVERHANG, thickness);
+      const at = { x: side.x, y: getCenter(places[i] ?? side).y };
+      return [
+        createKitMark('label', { id: `line-${item.id}` }, item.tone, line, {
+          body: { radius: 0, fill: 'tone' },
+        }),
+        createLabelMark(item, at, BASE_FONT_SIZE, side.width),
+      ];
+    }),
+  ];
+}
+
+const exceeds = (amount: number, limit: number): boolean => limit > 0 && amount > limit;
+
+interface Level extends LabelItem {
+  readonly amount: number;
+  readonly tone: Tone;
+  readonly thickness: number;
+}
+
+/** From the top down. Whatever is above the limit is red. */
+function listLevels(gauge: LimitGauge, lang: Lang): Level[] {
+  const { resource, request, limit, used, needed } = gauge;
+  const texts = resourceTexts[lang];
+  const createLevel = (
+    kind: 'limit' | 'request' | 'needs' | 'uses',
+    amount: number,
+    tone: Tone,
+    hint: string,
+  ): Level => {
+    const text = texts[kind](formatAmount(resource, amount));
+    return {
+      id: `${kind}-${resource}`,
+      amount,
+      text,
+      label: `${texts.resources[resource]}: ${text}. ${hint}`,
+      tone: exceeds(amount, limit) && (kind !== 'request' || gauge.isRejected) ? 'fail' : tone,
+      style: kind === 'limit' ? 'strong' : 'tone',
+      thickness: { limit: 4, request: 2, needs: 1, uses: 1 }[kind],
+    };
+  };
+  return [
+    createLevel('limit', limit, 'ink', texts.limitHints[resource]),
+    createLevel(needed > used ? 'needs' : 'uses', needed, 'ink', texts.demandHint),
+    createLevel('request', request, 'scheduler', texts.requestHint),
+  ]
+    .filter(({ amount }) => amount > 0)
+    .sort((a, b) => b.amount - a.amount);
+}
+
+function layoutShortage({ resource }: LimitGauge, box: Area, tagRoom: Area, lang: Lang): Mark[] {
+  const { shortages, limitHints } = resourceTexts[lang];
+  const tag: TagItem = {
+    id: `shortage-${resource}`,
+    text: shortages[resource],
+    label: `${shortages[resource]}: ${limitHints[resource]}`,
+    tone: 'fail',
+    isSolid: true,
+  };
+  return [
+    createHatchMark(resource, 'fail', box),
+    ...placeRow(tagRoom, [createTagMark(tag, box)], {
+      justify: tagRoom === box ? 'center' : 'start',
+    }),
+  ];
+}
+
+/** Marks an amount that is lacking or wasted. */
+export function createHatchMark(name: string, tone: Tone, box: Area): Mark {
+  // A path is not interpolated, so a changed hatch is a new mark.
+  return createKitMark('label', { id: `hatch-${name} ${box.height}` }, tone, box, {
+    parts: [{ path: buildHatch(box.width, box.height, 0, 7), stroke: 'halo', strokeWidth: 2.5 }],
+  });
+}

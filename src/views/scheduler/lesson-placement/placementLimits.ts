@@ -1,0 +1,178 @@
+/**
+ * The layer `limits`: the last pod that was sent, first as the scheduler sees it on the first node,
+ * and then enlarged as the kernel sees it, with its users.
+ */
+
+import { sumBy } from '../../../sim/base/kernel/lists';
+import type { PlacementNode } from '../../../sim/cluster/inspection/scheduler/placementView';
+import { getColumn } from '../../../viz/arrange';
+import { type Area, getCenter } from '../../../viz/geometry';
+import { createControl } from '../../../viz/kit/control';
+import { createFlowMark, createPersonMark } from '../../../viz/kit/flow';
+import { BASE_FONT_SIZE, createKitMark } from '../../../viz/kit/kitMark';
+import { createLabelMark } from '../../../viz/kit/label';
+import { createLinkMark } from '../../../viz/kit/link';
+import { createNoteMark } from '../../../viz/kit/note';
+import { createPodShape } from '../../../viz/kit/pod';
+import { assignLayer, type Mark, markText, type Tone } from '../../../viz/marks';
+import { measureMarks, placeRow, placeStack, splitRow, splitStack } from '../../../viz/stack';
+import { truncateEnd } from '../../../viz/text';
+import { mapTexts } from '../../map/mapTexts';
+import { readUsersVerdict, USERS_TONES } from '../../map/usersLine';
+import { type LimitGauge, layoutLimitGauge } from './limitGauge';
+import type { PlacementContext } from './placementContext';
+import { measureControlRow } from './placementControls';
+import { layoutNote } from './placementItems';
+import { layoutRequestBin } from './requestBin';
+import { resourceTexts } from './resourceTexts';
+import { findSubmittedPod, type SubmittedPod, sumResource } from './submittedPod';
+
+const GAP = 6;
+/** The node, the lines that enlarge the pod, the pod, and its users. */
+const COLUMNS = {
+  wide: [{ min: 180, max: 230 }, 30, { min: 290, max: 480, grow: 4 }, 100],
+  narrow: [{ min: 108, max: 180 }, 8, { min: 230, grow: 4 }, 0],
+} as const;
+const POD = { header: 30, padding: 12, radius: 14 };
+const USERS = { rowHeight: 24, count: 3, band: 8 };
+
+export function layoutLimits(ctx: PlacementContext, space: Area): Mark[] {
+  const { nodes, isNarrow, controls = [], lang } = ctx;
+  const [node] = nodes;
+  const pod = findSubmittedPod(ctx);
+  if (node === undefined || pod === undefined) return [];
+  const texts = resourceTexts[lang];
+  const split = (row: Area) =>
+    splitRow(row, COLUMNS[isNarrow ? 'narrow' : 'wide'], { justify: 'center' });
+  const controlHeight = measureControlRow(controls).height;
+  const [main, controlRow] = splitStack(space, [{}, controlHeight], { gap: GAP });
+  const [left, , right, beside] = split(main);
+  const [binTitle, binBox] = splitOffTitle(texts.schedulerTitle, 'scheduler', left);
+  const [podTitle, podRoom] = splitOffTitle(texts.kernelTitle, 'kubelet', right);
+  const [podBox, below] = splitStack(podRoom, [{}, isNarrow ? USERS.rowHeight : 0], { gap: GAP });
+  const bin = layoutRequestBin(ctx, node, pod, binBox);
+  const [first, , rest] = split(controlRow);
+  return assignLayer('limits', [
+    binTitle,
+    podTitle,
+    ...bin.marks,
+    ...layoutZoomLines(bin.block, podBox),
+    ...layoutEnlargedPod(ctx, node, pod, podBox),
+    ...layoutUsers(ctx, isNarrow ? below : beside),
+    ...controls.flatMap((control, i) => {
+      const cell = i === 0 ? first : getColumn(rest, i - 1, controls.length - 1, 2 * GAP);
+      return createControl(control, cell, cell.width);
+    }),
+  ]);
+}
+
+function splitOffTitle(text: string, tone: Tone, column: Area): [title: Mark, below: Area] {
+  const lines = [[text, 'strong tone']] as const;
+  const title = layoutNote({ id: `title-${tone}`, tone, lines }, column, column.width);
+  return [title, splitStack(column, [title.height, {}], { gap: GAP })[1]];
+}
+
+function layoutZoomLines(block: Area, box: Area): Mark[] {
+  const from = { x: block.x + block.width, y: getCenter(block).y };
+  return [box.y + POD.radius, box.y + box.height - POD.radius].map((y) =>
+    // A path is not interpolated, so a changed line is a new mark.
+    createLinkMark({ id: `zoom ${from.y} ${y}`, route: [from, { x: box.x, y }], state: 'unused' }),
+  );
+}
+
+function layoutEnlargedPod(
+  ctx: PlacementContext,
+  node: PlacementNode,
+  pod: SubmittedPod,
+  box: Area,
+): Mark[] {
+  const { item, rejection } = pod;
+  const y = POD.header / 2;
+  const name = truncateEnd(pod.name, BASE_FONT_SIZE, box.width / 5, 'strong');
+  const style = item.state === 'failing' ? 'right strong no' : 'right quiet';
+  const frame = createKitMark('box', { ...item, id: 'enlarged' }, item.tone, box, {
+    body: { ...createPodShape(item.state, box, 1, 'wash').body, radius: POD.radius },
+    texts: [
+      markText(name, POD.padding, y, BASE_FONT_SIZE, 'strong'),
+      markText(describeStatus(ctx, pod), box.width - POD.padding, y, BASE_FONT_SIZE, style),
+    ],
+  });
+  const [, row] = splitStack(box, [POD.header, {}, GAP]);
+  const [, cpuBox, memoryBox] = splitRow(row, [GAP, {}, {}, GAP]);
+  const [cpu, memory] = readGauges(ctx, node, pod);
+  // The rejection's end says what is wrong, and a click gives all of it.
+  const lines = [[rejection.replace(/.*(?=Invalid value)/, '… '), 'mono no']] as const;
+  return [
+    frame,
+    ...layoutLimitGauge(cpu, cpuBox, ctx.lang),
+    ...(rejection
+      ? [createNoteMark({ id: 'rejection', label: rejection, paragraphs: lines }, memoryBox)]
+      : layoutLimitGauge(memory, memoryBox, ctx.lang)),
+  ];
+}
+
+function describeStatus({ instant, lang }: PlacementContext, pod: SubmittedPod): string {
+  const texts = resourceTexts[lang];
+  const view = pod.stored && instant.objects.get(pod.stored.id);
+  if (view?.kind !== 'pod') return pod.rejection ? texts.rejected : texts.notRunning;
+  const restarts = sumBy(pod.stored?.pod.status.containerStatuses ?? [], (it) => it.restartCount);
+  return restarts > 0 ? texts.restarts(restarts) : view.printedStatus;
+}
+
+function readGauges(
+  { kubelets }: PlacementContext,
+  { allocatable, memory }: PlacementNode,
+  { containers, stored, rejection, item: { tone } }: SubmittedPod,
+): [cpu: LimitGauge, memory: LimitGauge] {
+  const cpu = kubelets.flatMap(({ pods }) => pods).find(({ id }) => id === stored?.id)?.cpu;
+  const uid = stored?.pod.metadata.uid ?? '';
+  const usedBytes = memory?.usedByPod[uid] ?? 0;
+  return [
+    {
+      resource: 'cpu',
+      tone,
+      capacity: allocatable.cpu ?? 0,
+      request: sumResource(containers, 'requests', 'cpu'),
+      limit: sumResource(containers, 'limits', 'cpu'),
+      used: cpu?.used ?? 0,
+      needed: cpu?.wanted ?? 0,
+      isRejected: rejection !== '',
+    },
+    {
+      resource: 'memory',
+      tone,
+      capacity: memory?.capacityBytes ?? 0,
+      // The node beside it weighs only CPU.
+      request: 0,
+      limit: sumResource(containers, 'limits', 'memory'),
+      used: usedBytes,
+      needed: usedBytes || (memory?.killedAtByPod[uid] ?? 0),
+    },
+  ];
+}
+
+/** In a row below the pod, or else in a column beside it. */
+function layoutUsers({ instant, lang, isNarrow }: PlacementContext, box: Area): Mark[] {
+  const traffic = [...instant.objects.values()].find((view) => view.kind === 'traffic');
+  const { served = 0, failed = 0 } = Object.values(traffic?.services ?? {})[0]?.users ?? {};
+  const verdict = readUsersVerdict(instant.objects) ?? 'waiting';
+  const tone = USERS_TONES[verdict];
+  const { users, userStates } = mapTexts[lang];
+  const label = `${users} ${resourceTexts[lang].usersHint(served, failed)}`;
+  const people = Array.from({ length: USERS.count }, (_, i) =>
+    createPersonMark({ id: `user ${i}` }, verdict === 'someFail' && i === 0 ? 'ok' : tone, box),
+  );
+  const words = [
+    createLabelMark({ id: 'users-title', text: users, tone, style: 'strong tone' }, box),
+    createLabelMark(
+      { id: 'users', text: userStates[verdict], label, tone, style: 'strong tone' },
+      box,
+    ),
+  ];
+  const place = isNarrow ? placeRow : placeStack;
+  const marks = place(box, [...people, ...words], { gap: 4, justify: 'center' });
+  if (isNarrow) return marks;
+  const crowd = measureMarks(marks.slice(0, USERS.count));
+  const route = [box.x + 2, crowd.x - GAP].map((x) => ({ x, y: getCenter(crowd).y }));
+  return [createFlowMark({ id: 'users-flow', routes: [route], tone, width: USERS.band }), ...marks];
+}

@@ -1,0 +1,151 @@
+/** A node's scores as a filled-in sum. Each line lies on a bar of its points. */
+
+import { sumBy } from '../../../sim/base/kernel/lists';
+import type { PlacementNode } from '../../../sim/cluster/inspection/scheduler/placementView';
+import type { PluginScore } from '../../../sim/control-plane/scheduler/types';
+import { type Area, area } from '../../../viz/geometry';
+import { BASE_FONT_SIZE, createKitMark, type KitItem } from '../../../viz/kit/kitMark';
+import { buildRect } from '../../../viz/kit/paths';
+import { fitMarkText, type Mark } from '../../../viz/marks';
+import { splitStack } from '../../../viz/stack';
+import { measureText } from '../../../viz/text';
+import type { PlacementContext } from './placementContext';
+import { formatAmount, resourceTexts } from './resourceTexts';
+
+/** The layers that show a plugin's scores. */
+const SCORE_PLUGINS = { room: 'NodeResourcesFit', image: 'ImageLocality' } as const;
+const SCORE_LAYERS = ['room', 'image'] as const;
+type ScoreLayer = (typeof SCORE_LAYERS)[number];
+/** framework.MaxNodeScore. */
+export const MAX_NODE_SCORE = 100;
+/** The shares of CPU and memory, the two plugins, and the total. */
+const LINE_HEIGHTS = [14, 15, 18, 18, 18] as const;
+export const SCORES_HEIGHT = sumBy(LINE_HEIGHTS, (height) => height) + 2;
+const PADDING = 4;
+
+interface Line extends KitItem {
+  /** Of each list, the first that fits is shown. The figures get their room first. */
+  readonly names: readonly string[];
+  readonly figures: readonly string[];
+  readonly style: string;
+  /** The length of its bar, from 0 to 1. */
+  readonly fraction?: number;
+}
+
+export function layoutScores(ctx: PlacementContext, node: PlacementNode, box: Area): Mark[] {
+  const { show, labels, review } = ctx;
+  if (!review?.nodes.some(({ name, score }) => name === node.name && score !== null)) return [];
+  // Weights apply only once the sums are shown, so that the learner can predict the result.
+  const sums = show.has('sums') ? ctx.nodes.map((other) => sumShownScores(ctx, other)) : [];
+  const full = Math.max(MAX_NODE_SCORE, ...sums);
+  const isWinner = show.has('sums') && review.node === node.name;
+  const isTie = review.tied.length > 1 && review.tied.includes(node.name);
+  const sum = sumShownScores(ctx, node);
+  const lines: (Line | undefined)[] = [
+    describeShare(ctx, node, 'cpu'),
+    describeShare(ctx, node, 'memory'),
+    ...SCORE_LAYERS.map((layer) => describeTerm(ctx, node, layer, full)),
+    {
+      id: `points-sums-${node.name}`,
+      layer: 'sums',
+      label: labels.sumHint,
+      names: [labels[isTie ? 'tie' : 'sum'], labels.sum],
+      figures: [String(sum)],
+      style: 'strong',
+      fraction: sum / full,
+    },
+  ];
+  return splitStack(box, LINE_HEIGHTS).flatMap((row, i) => {
+    const line = lines[i];
+    return line && show.has(line.layer ?? '') ? createLineMark(line, isWinner, row) : [];
+  });
+}
+
+export function sumShownScores(ctx: PlacementContext, node: PlacementNode): number {
+  return SCORE_LAYERS.filter((layer) => ctx.show.has(layer))
+    .flatMap((layer) => findScore(ctx, node, layer) ?? [])
+    .reduce((sum, { score, weight }) => sum + score * weight, 0);
+}
+
+function findScore(
+  { review }: PlacementContext,
+  node: PlacementNode,
+  layer: ScoreLayer,
+): PluginScore | undefined {
+  return review?.nodes
+    .find(({ name }) => name === node.name)
+    ?.score?.plugins.find(({ plugin }) => plugin === SCORE_PLUGINS[layer]);
+}
+
+/** A custom curve's score is no share, so it has no such line. */
+function describeShare(
+  ctx: PlacementContext,
+  node: PlacementNode,
+  resource: 'cpu' | 'memory',
+): Line | undefined {
+  const operands = findScore(ctx, node, 'room')?.operands?.find((it) => it.resource === resource);
+  const { strategy, requested, allocatable, score } = operands ?? {};
+  if (strategy !== 'LeastAllocated' && strategy !== 'MostAllocated') return undefined;
+  const texts = resourceTexts[ctx.lang];
+  const size = Number(allocatable);
+  const taken = Math.min(size, Number(requested));
+  const part = strategy === 'MostAllocated' ? taken : size - taken;
+  const name = texts.resources[resource];
+  return {
+    id: `share-${resource}-${node.name}`,
+    layer: 'room',
+    label: `${name}: ${texts.shareHints[strategy]}`,
+    names: [texts.shares[strategy](name), name],
+    figures: [
+      `${formatAmount(resource, part)}/${formatAmount(resource, size)} = ${score}%`,
+      `${score}%`,
+    ],
+    style: 'quiet',
+  };
+}
+
+function describeTerm(
+  ctx: PlacementContext,
+  node: PlacementNode,
+  layer: ScoreLayer,
+  full: number,
+): Line | undefined {
+  const { show, labels, lang } = ctx;
+  const entry = findScore(ctx, node, layer);
+  if (entry === undefined) return undefined;
+  const { plugin, score, weight, operands } = entry;
+  const texts = resourceTexts[lang];
+  const isPacking = operands?.[0]?.strategy === 'MostAllocated';
+  const hint = isPacking ? texts.shareHints.MostAllocated : labels.scoreHints[layer];
+  const points = show.has('sums') ? score * weight : score;
+  const product = `${score} × ${weight}${show.has('sums') ? ` = ${points}` : ''}`;
+  return {
+    id: `points-${layer}-${node.name}`,
+    layer,
+    label: `${plugin}: ${hint} ${labels.weightHint(weight)}`,
+    names: [texts.terms[layer]],
+    figures: [...(show.has('weights') ? [product] : []), String(points)],
+    style: '',
+    fraction: points / full,
+  };
+}
+
+function createLineMark(line: Line, isWinner: boolean, row: Area): Mark {
+  const { style, fraction } = line;
+  const { width, height } = row;
+  const fitText = (candidates: readonly string[], room: number, x: number, className: string) =>
+    fitMarkText(candidates, [BASE_FONT_SIZE], room, { x, y: height / 2, className });
+  const figures = fitText(line.figures, width - 2 * PADDING, width - PADDING, `right ${style}`);
+  const rest = width - 3 * PADDING - measureText(figures[0]?.text ?? '', BASE_FONT_SIZE, style);
+  const buildBar = (share: number): string => buildRect(area(0, 1, share * width, height - 2));
+  return createKitMark('label', line, isWinner ? 'scheduler' : 'muted', row, {
+    parts:
+      fraction === undefined
+        ? []
+        : [
+            { path: buildBar(1), fill: 'card' },
+            { path: buildBar(fraction), fill: 'tint' },
+          ],
+    texts: [...fitText(line.names, rest, PADDING, style), ...figures],
+  });
+}

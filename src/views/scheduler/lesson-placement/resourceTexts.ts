@@ -1,0 +1,93 @@
+/** Texts of the layers that weigh a pod's resources. */
+
+const MEBIBYTE = 2 ** 20;
+const GIBIBYTE = 2 ** 30;
+
+/** `amount` is in millicores for `cpu`, and otherwise in bytes. */
+export function formatAmount(resource: string, amount: number): string {
+  if (resource === 'cpu') return String(amount / 1_000);
+  if (amount < GIBIBYTE) return `${Math.round(amount / MEBIBYTE)}Mi`;
+  return `${Number((amount / GIBIBYTE).toFixed(2))}Gi`;
+}
+
+const en = {
+  resources: { cpu: 'CPU', memory: 'Memory', 'ephemeral-storage': 'Disk' },
+  schedulerTitle: 'The scheduler counts requests',
+  kernelTitle: 'The kernel enforces limits',
+  limit: (amount: string) => `limit ${amount}`,
+  request: (amount: string) => `request ${amount}`,
+  needs: (amount: string) => `needs ${amount}`,
+  uses: (amount: string) => `uses ${amount}`,
+  restarts: (count: number) => `${count} ${count === 1 ? 'restart' : 'restarts'}`,
+  rejected: 'Rejected by the API server',
+  notRunning: 'Not running',
+  shortages: { cpu: 'Throttled', memory: 'OOMKilled' },
+  limitHints: {
+    cpu: 'At its CPU limit, the kernel makes a container wait. It does not kill it.',
+    memory: 'The kernel kills a container that needs more memory than its limit.',
+  },
+  requestHint: 'The scheduler reserves this much. A request cannot be above its limit.',
+  demandHint: 'A container may use more than its request, up to its limit.',
+  usersHint: (served: number, failed: number) => `${served} served and ${failed} failed so far.`,
+  nodeSize: (cpu: string) => `Node: ${cpu}`,
+  limitSum: (cpu: string) => `Limits: ${cpu}`,
+  limitSumHint: 'The sum of the pods’ CPU limits. Nothing keeps it within the node’s size.',
+
+  short: (amount: string) => `${amount} short`,
+  wasted: (amount: string) => `${amount} wasted`,
+  spare: (amount: string) => `${amount} spare`,
+  comparison: (resource: string, total: string, size: string) =>
+    `${resource}: the pods request ${total} in all, and the node has ${size}.`,
+
+  terms: { room: 'Resources', image: 'Image' },
+  shares: {
+    LeastAllocated: (resource: string) => `${resource} free`,
+    MostAllocated: (resource: string) => `${resource} taken`,
+  },
+  shareHints: {
+    LeastAllocated: 'scores the share that would stay free, with the new pod on the node.',
+    MostAllocated: 'scores the share that would be requested, with the new pod on the node.',
+  },
+};
+
+const ko: typeof en = {
+  resources: { cpu: 'CPU', memory: '메모리', 'ephemeral-storage': '디스크' },
+  schedulerTitle: '요청량은 스케줄러가 계산',
+  kernelTitle: 'limit은 커널이 적용',
+  limit: (amount) => `limit ${amount}`,
+  request: (amount) => `요청량 ${amount}`,
+  needs: (amount) => `${amount} 필요`,
+  uses: (amount) => `${amount} 사용`,
+  restarts: (count) => `재시작 ${count}번`,
+  rejected: 'API 서버가 거부',
+  notRunning: '실행 전',
+  shortages: { cpu: '스로틀링', memory: 'OOMKilled' },
+  limitHints: {
+    cpu: 'CPU를 limit만큼 쓴 컨테이너는 커널이 잠깐씩 멈춰요. 종료하지는 않아요.',
+    memory: '메모리를 limit보다 많이 쓰려는 컨테이너는 커널이 강제 종료해요.',
+  },
+  requestHint: '스케줄러가 예약하는 양이에요. 요청량은 limit보다 클 수 없어요.',
+  demandHint: '컨테이너는 요청량을 넘어 limit까지 쓸 수 있어요.',
+  usersHint: (served, failed) => `지금까지 ${served}건 성공, ${failed}건 실패했어요.`,
+  nodeSize: (cpu) => `노드: ${cpu}`,
+  limitSum: (cpu) => `limit 합계: ${cpu}`,
+  limitSumHint: '파드의 CPU limit을 모두 더한 값이에요. 노드 크기보다 커도 돼요.',
+
+  short: (amount) => `${amount} 부족`,
+  wasted: (amount) => `${amount} 낭비`,
+  spare: (amount) => `${amount} 남음`,
+  comparison: (resource, total, size) =>
+    `${resource}: 노드의 ${size} 중에서 파드가 모두 ${total}만큼 요청해요.`,
+
+  terms: { room: '리소스', image: '이미지' },
+  shares: {
+    LeastAllocated: (resource) => `남는 ${resource}`,
+    MostAllocated: (resource) => `예약 ${resource}`,
+  },
+  shareHints: {
+    LeastAllocated: '새 파드를 넣고도 남는 비율이 점수가 돼요.',
+    MostAllocated: '새 파드까지 넣었을 때 예약된 비율이 점수가 돼요.',
+  },
+};
+
+export const resourceTexts = { en, ko };

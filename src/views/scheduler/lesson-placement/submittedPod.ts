@@ -1,0 +1,60 @@
+/** The pod that was sent last. It can be drawn before it is stored, and after it was rejected. */
+
+import type { PlacementPod } from '../../../sim/cluster/inspection/scheduler/placementView';
+import { toMilliValue, toWholeUnits } from '../../../sim/kube/api/quantity';
+import type { Container } from '../../../sim/kube/api/types';
+import { getWorkloadTone } from '../../../viz/kit/describePods';
+import type { PodItem } from '../../../viz/kit/pod';
+import type { PlacementContext } from './placementContext';
+import { buildPodItem } from './placementItems';
+import { formatCpu } from './placementTexts';
+
+export interface SubmittedPod {
+  readonly name: string;
+  readonly containers: readonly Container[];
+  readonly stored: PlacementPod | undefined;
+  /** Keeps its key when the pod is stored. */
+  readonly item: PodItem & { readonly label: string };
+  /** What kubectl printed if the pod was not accepted, or ''. */
+  readonly rejection: string;
+}
+
+export function findSubmittedPod(ctx: PlacementContext): SubmittedPod | undefined {
+  const view = ctx.instant.objects.get('placement');
+  const sent = view?.kind === 'placement' ? view.submitted : undefined;
+  if (sent === undefined) return undefined;
+  const { name } = sent;
+  const stored = ctx.pods.find(({ id }) => id === sent.id);
+  const containers = stored?.pod.spec.containers ?? sent.containers;
+  const kubectl = ctx.instant.objects.get('kubectl/kubectl');
+  const command = kubectl?.kind === 'kubectl' ? kubectl.commands.at(-1) : undefined;
+  const rejection = !stored && command?.failed ? command.output.join(' ') : '';
+  const request = formatCpu(sumResource(containers, 'requests', 'cpu'));
+  const item: SubmittedPod['item'] = {
+    entity: sent.id,
+    workload: name,
+    suffix: '',
+    tone: getWorkloadTone(name),
+    state: rejection ? 'failing' : 'pending',
+    label: rejection || ctx.labels.pod(name, request, ''),
+    ...(stored && buildPodItem(ctx, stored)),
+    id: `submitted-${name}`,
+    layer: '',
+  };
+  return { name, containers, stored, item, rejection };
+}
+
+/** In millicores or bytes. A pod has no limit, which is 0, unless every container has one. */
+export function sumResource(
+  containers: readonly Container[],
+  field: 'requests' | 'limits',
+  resource: string,
+): number {
+  const parse = resource === 'cpu' ? toMilliValue : toWholeUnits;
+  const amounts = containers.map(({ resources }) =>
+    // A manifest may have numbers, and a missing request defaults to the limit.
+    parse(String(resources?.[field]?.[resource] ?? resources?.limits?.[resource] ?? 0)),
+  );
+  if (field === 'limits' && amounts.includes(0)) return 0;
+  return amounts.reduce((sum, amount) => sum + amount, 0);
+}

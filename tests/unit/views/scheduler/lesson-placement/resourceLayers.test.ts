@@ -1,0 +1,130 @@
+/** With the sentence covered, these layers must say why a try was lost. */
+
+import { describe, expect, test } from 'vitest';
+import { runExperiment } from '../../../../../src/player/experimentRun';
+import { ScenePlayback } from '../../../../../src/player/sceneTiming';
+import { layoutLimitGauge } from '../../../../../src/views/scheduler/lesson-placement/limitGauge';
+import { layoutPlacement } from '../../../../../src/views/scheduler/lesson-placement/placementLayout';
+import { sumResource } from '../../../../../src/views/scheduler/lesson-placement/submittedPod';
+import { area, containsArea } from '../../../../../src/viz/geometry';
+import type { Mark } from '../../../../../src/viz/marks';
+import { getMark, hasMark, readText, readTone } from '../../../../support/drawnMarks';
+import { SHIPPED } from '../../../scenario/shipped';
+
+const PHONE = area(0, 0, 358, 280);
+
+/** Returns a function that plays the named values, and draws the first and the last picture. */
+function createPlayer(id: string) {
+  const scenario = SHIPPED.find((lesson) => lesson.id === id);
+  const input = { scenario, seed: scenario.seed, actions: [] };
+  const lessonStep = scenario.lesson.findIndex(({ experiment }) => experiment);
+  const { controls, show: layers, outcomes } = scenario.lesson[lessonStep].experiment;
+  const show = new Set(layers);
+  return async (...names: string[]) => {
+    const setting = controls.map(({ values }, i) =>
+      values.findIndex(({ name }) => name === names[i]),
+    );
+    const result = await runExperiment(input, { lessonStep, setting });
+    if ('problem' in result) expect.fail(result.problem);
+    const film = new ScenePlayback(result.scene, 1);
+    const [setup, marks] = [0, Number.POSITIVE_INFINITY].map((millis) =>
+      layoutPlacement({
+        instant: film.getFrame(millis),
+        bounds: PHONE,
+        show,
+        allLayers: show,
+        selection: null,
+        lang: 'en',
+      }),
+    );
+    expect(setup.filter(({ className }) => className.includes('tone-fail'))).toEqual([]);
+    return { setup, marks, goals: result.goals, sentence: outcomes[result.outcome].text.en };
+  };
+}
+
+const findHatch = (marks: readonly Mark[], resource: string) =>
+  marks.find(({ key }) => key.startsWith(`hatch-${resource} `));
+
+describe('limits', () => {
+  const play = createPlayer('requests-limits');
+
+  test('a throttled pod is full up to its limit, and hatched from there to its demand', async () => {
+    const { setup, marks } = await play('500m', '500m', '768Mi');
+    expect(readText(setup, 'limit-cpu')).toBe('limit 0.5');
+    expect(readText(marks, 'needs-cpu')).toBe('needs 1.5');
+    expect(findHatch(marks, 'cpu').height).toBeCloseTo(2 * getMark(marks, 'used-cpu').height);
+    expect(readText(marks, 'uses-memory')).toBe('uses 500Mi');
+    expect(findHatch(marks, 'memory')).toBeUndefined();
+    expect(readTone(marks, 'users')).toBe('fail');
+    expect(containsArea(getMark(marks, 'node/node-2'), getMark(marks, 'submitted-web'))).toBe(true);
+  });
+
+  test('a killed pod shows the memory that it needed, and its restarts', async () => {
+    const { marks } = await play('250m', '2000m', '256Mi');
+    expect(readText(marks, 'needs-memory')).toBe('needs 500Mi');
+    expect(readText(marks, 'shortage-memory')).toBe('OOMKilled');
+    expect(readText(marks, 'enlarged')).toBe('web 1 restart');
+  });
+
+  test('a request that does not fit sticks out by what is lacking', async () => {
+    const { marks } = await play('1000m', '2000m', '768Mi');
+    const request = getMark(marks, 'overflow');
+    expect((getMark(marks, 'node/node-2').y - request.y) / request.height).toBeCloseTo(0.5, 1);
+    expect(readText(marks, 'verdict-node-2')).toBe('Insufficient cpu');
+  });
+
+  test('a request above its limit is red, beside the real rejection', async () => {
+    const { marks } = await play('1000m', '500m', '768Mi');
+    expect(readTone(marks, 'line-request-cpu')).toBe('fail');
+    expect(readText(marks, 'rejection')).toContain('must be less than or equal to cpu limit');
+  });
+
+  test.each([0, 500, 9_000])(
+    'with a limit of %i, 500m is no shortage and stays in bounds',
+    (limit) => {
+      const amounts = { capacity: 2_000, request: 500, limit, used: 500, needed: 500 };
+      const marks = layoutLimitGauge({ resource: 'cpu', tone: 'w0', ...amounts }, PHONE, 'en');
+      expect(hasMark(marks, 'shortage-cpu')).toBe(false);
+      expect(hasMark(marks, 'limit-cpu')).toBe(limit > 0);
+      expect(marks.filter((mark) => !containsArea(PHONE, mark))).toEqual([]);
+    },
+  );
+
+  test('a request defaults to the limit, and one container without a limit lifts the pod’s', () => {
+    const containers = [
+      { name: 'a', resources: { limits: { cpu: '1' } } },
+      { name: 'b', resources: { requests: { cpu: '200m' } } },
+    ];
+    expect(sumResource(containers, 'requests', 'cpu')).toBe(1_200);
+    expect(sumResource(containers, 'limits', 'cpu')).toBe(0);
+  });
+});
+
+test('capacity judges each resource by itself, counting the pods that are there', async () => {
+  const { setup, marks } = await createPlayer('feasible')('12', '12Gi', '32Gi');
+  const keys = ['cpu', 'memory', 'ephemeral-storage'].map((resource) => `verdict-${resource}`);
+  expect(keys.map((key) => `${readText(marks, key)} ${readTone(marks, key)}`)).toEqual([
+    '5 wasted stale',
+    '2Gi spare ok',
+    '8Gi short fail',
+  ]);
+  const [bin, hatch] = [
+    getMark(marks, 'bin-ephemeral-storage'),
+    findHatch(marks, 'ephemeral-storage'),
+  ];
+  expect(hatch.y + hatch.height).toBeCloseTo(bin.y);
+  expect(hatch.height / bin.height).toBeCloseTo(8 / 32);
+  expect(hasMark(setup, 'cpu submitted-train')).toBe(false);
+});
+
+test.each([
+  ['LeastAllocated', 'CPU free 1/4 = 25%', 'Resources 25 × 3 = 75', 'Total 175', 'node-a leads'],
+  ['MostAllocated', 'CPU taken 3/4 = 75%', 'Resources 75 × 3 = 225', 'Total 325', 'both plugins'],
+])('the sum of %s is filled in', async (strategy, share, term, total, words) => {
+  const { marks, sentence } = await createPlayer('score')(strategy, '3', '1');
+  const lines = ['share-cpu', 'points-room', 'points-sums'].map((id) =>
+    readText(marks, `${id}-node-b`),
+  );
+  expect(lines).toEqual([share, term, total]);
+  expect(sentence).toContain(words);
+});
