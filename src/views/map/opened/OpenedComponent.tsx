@@ -1,7 +1,15 @@
 /** A component that has grown into its picture or its details, beside the rest of the running cluster. */
 
 import './opened.css';
-import { type CSSProperties, type ReactNode, useContext, useEffect, useRef, useState } from 'react';
+import {
+  type CSSProperties,
+  type ReactNode,
+  useContext,
+  useEffect,
+  useMemo,
+  useRef,
+  useState,
+} from 'react';
 import { CaptionContext } from '../../../hooks/captionContext';
 import { TouchContext } from '../../../hooks/touchContext';
 import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
@@ -67,16 +75,12 @@ export function OpenedComponent(props: Props) {
   const whole = arrangeOpened(component, props.size, props.variant, isFixed);
   const { fontSize, isRow } = whole;
   const scale = fontSize / BASE_FONT_SIZE;
-  const size = { width: whole.smallMap.width / scale, height: whole.smallMap.height / scale };
-  const small = layoutSmallMap({
-    model,
-    opened: component,
-    size,
-    isRow,
-    lang,
-    cannotScale,
-    caption,
-  });
+  const [width, height] = [whole.smallMap.width / scale, whole.smallMap.height / scale];
+  // In most frames, only the users' requests move.
+  const small = useMemo(() => {
+    const size = { width, height };
+    return layoutSmallMap({ model, opened: component, size, isRow, lang, cannotScale, caption });
+  }, [model, component, width, height, isRow, lang, cannotScale, caption]);
   const { barArea, bar, onSmallMap, footerHeight } = layoutOpenedChanges({
     changes,
     opened: component,
@@ -93,7 +97,14 @@ export function OpenedComponent(props: Props) {
   const frame = details ? areas.detailsFrame : areas.frame;
   const isNarrow = hasNarrowName(frame, areas);
   const isDense = details !== null && areas.hasDenseDetails;
-  const power = layoutPowerButton(model, component, lang);
+  const power = useMemo(
+    () => ({
+      width: POWER_BOX,
+      height: POWER_BOX,
+      marks: layoutPowerButton(model, component, lang),
+    }),
+    [model, component, lang],
+  );
   const ref = useRef<HTMLElement>(null);
   useEffect(() => {
     // The mark that had the focus is gone. A component that a link opens leaves the focus alone.
@@ -125,7 +136,7 @@ export function OpenedComponent(props: Props) {
         <Drawing
           className="map-drawing"
           caption={texts.smallMap}
-          marks={{ ...size, marks: [...small.marks, ...requests, ...onSmallMap] }}
+          marks={{ width, height, marks: [...small.marks, ...requests, ...onSmallMap] }}
           draw={drawMarks}
           scale={scale}
           onSelect={onSelect}
@@ -140,11 +151,11 @@ export function OpenedComponent(props: Props) {
         <h2 translate="no" data-narrow={isNarrow || undefined}>
           {isNarrow ? component : name}
         </h2>
-        {power.length > 0 && (
+        {power.marks.length > 0 && (
           <Drawing
             className="map-drawing"
             caption={name}
-            marks={{ width: POWER_BOX, height: POWER_BOX, marks: power }}
+            marks={power}
             draw={drawMarks}
             scale={scale}
             onSelect={onSelect}
