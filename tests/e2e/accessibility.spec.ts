@@ -5,6 +5,7 @@ import type { Page } from '@playwright/test';
 import { load } from 'js-yaml';
 import { encode } from 'uqr';
 import { nightlyUnless } from '../support/nightly';
+import { clickToRule } from './support/experiment';
 import {
   expect,
   expectAccessible,
@@ -83,8 +84,16 @@ for (const id of new Set(['first-election', ...pickLessonPerFigure()]))
       let answers = 0;
       for (let step = 1; (await page.locator('.lesson-summary').count()) === 0; step += 1) {
         const sentence = page.locator(`.step-text p[data-step="${step + 1}"]`);
+        if (lesson[step - 1].experiment)
+          await clickToRule(page, async () =>
+            expect(page.locator('[data-echo]')).toContainText(
+              await page.locator('.step-text p').textContent(),
+            ),
+          );
         expect(await page.evaluate(() => document.getAnimations().length)).toBe(0);
-        await expect(page.locator('.steps .again')).toHaveAccessibleName('Play again');
+        await expect(page.locator('.steps .again, .experiment-offer')).toHaveAccessibleName(
+          'Play again',
+        );
         // Every control in the figure has an accessible name.
         expect(await page.getByRole('main').ariaSnapshot()).not.toMatch(/- (button|group)(:|$)/m);
         const [ask, gesture] = [lesson[step - 1].ask, lesson[step]?.gesture];

@@ -3,6 +3,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Page } from '@playwright/test';
 import sirv from 'sirv';
+import { linkToExperimentLesson } from '../support/experimentLesson';
 import { plainTest } from './support/plainTest';
 import { expect, open, SMOKE, test } from './support/test';
 
@@ -231,3 +232,16 @@ test(
     for (const pod of await pods.all()) await expect(pod).toBeInViewport({ ratio: 0.99 });
   },
 );
+
+plainTest("a host's play runs an experiment, and one step passes it", async ({ page, baseURL }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  const link = await linkToExperimentLesson('s=try-it&lang=en');
+  await openHostPage(page, `${baseURL}/?mode=embed&ui=none&origin=${secondOrigin}${link}`);
+  const frame = page.frameLocator('iframe');
+  await expectMessage(page, { type: 'ready', step: 2, playing: false });
+  await send(page, { type: 'play' });
+  await expect(frame.locator('.step-text')).toHaveText('Only 2 CPUs are free.');
+  await expect(frame.getByRole('button', { name: 'Run again' })).toBeInViewport();
+  await send(page, { type: 'step', by: 1 });
+  await expectMessage(page, { type: 'step', step: 3 });
+});

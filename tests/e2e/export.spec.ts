@@ -5,6 +5,7 @@ import type { Page } from '@playwright/test';
 import { ALL_FORMATS, BufferSource, EncodedPacketSink, Input } from 'mediabunny';
 import { FIGURES } from '../../src/scenario/figures';
 import { PANELS } from '../../src/scenario/panels';
+import { linkToExperimentLesson } from '../support/experimentLesson';
 import { nightlyUnless } from '../support/nightly';
 import { ROTATING } from './support/plainTest';
 import {
@@ -146,6 +147,15 @@ test('a handout puts answers on the page after their questions, in print and as 
   }
   await page.keyboard.press('Escape');
   await expect(page.locator('#handout, .offscreen')).toHaveCount(0);
+});
+
+test('a handout poses an experiment, and solves it only among its answers', async ({ page }) => {
+  await open(page, await linkToExperimentLesson('s=try-it&lang=en'));
+  await openExportList(page);
+  const [pages, answers] = (await downloadFile(page, /: HTML$/)).toString().split('<h2>');
+  expect(pages).toMatch(/Get web onto the node.*<text.*Request: 1 \/ 3/s);
+  expect(pages).not.toContain('The request fits');
+  expect(answers).toContain('The request fits. The rule: Only the request must fit.');
 });
 
 test('a video has duration × rate frames, and a GIF lasts as long', async ({ page }) => {

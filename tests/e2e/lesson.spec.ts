@@ -2,6 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { load } from 'js-yaml';
 import { nightlyUnless } from '../support/nightly';
+import { clickToRule, measureExperiment } from './support/experiment';
 import { linkToButtonLesson } from './support/links';
 import { findPageProblems } from './support/pageShapes';
 import { pickByName } from './support/pickByName';
@@ -81,6 +82,11 @@ function declareWalks(id: string): void {
                 : null;
           const height = await page.evaluate(waitForStep, { step, awaited, last: keys.length });
           const place = height === null ? 'end' : `step ${step}`;
+          if (lesson[step - 1]?.experiment) {
+            faults.push(...(await findExperimentProblems(page, minFontSize)));
+            await page.keyboard.press(key);
+            continue;
+          }
           for (const fault of await findLayoutProblems(page, height === null ? 0 : minFontSize))
             faults.push(`${place}: ${fault}`);
           if (height === null) break;
@@ -96,6 +102,21 @@ function declareWalks(id: string): void {
       },
     );
   }
+}
+
+async function findExperimentProblems(page: Page, minFontSize: number): Promise<string[]> {
+  const problems: string[] = [];
+  const layouts = new Set<string>();
+  await clickToRule(page, async (screen) => {
+    await page.evaluate(() => document.fonts.ready);
+    const { faults, boxes } = await measureExperiment(page);
+    layouts.add(boxes);
+    for (const fault of [...faults, ...(await findLayoutProblems(page, minFontSize))])
+      problems.push(`experiment, ${screen}: ${fault}`);
+  });
+  return layouts.size > 1
+    ? [...problems, `the experiment moves: ${[...layouts].join('\n')}`]
+    : problems;
 }
 
 /**

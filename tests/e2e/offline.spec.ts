@@ -6,6 +6,7 @@ import type { AddressInfo } from 'node:net';
 import { pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
 import sirv from 'sirv';
+import { clickToRule } from './support/experiment';
 import { createQuestionLink } from './support/links';
 import { ROTATING } from './support/plainTest';
 import {
@@ -290,6 +291,7 @@ async function playToEnd(page: Page): Promise<void> {
         : 'end';
     });
   for (let step = await getStep(); step !== 'end'; step = await getStep()) {
+    if ((await page.locator('.experiment').count()) > 0) await clickToRule(page);
     await page.keyboard.press('PageDown');
     await expect.poll(getStep, { intervals: [20] }).not.toBe(step);
   }

@@ -2,6 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { expect as baseExpect } from '@playwright/test';
+import { linkToExperimentLesson } from '../support/experimentLesson';
 import { NIGHTLY } from '../support/nightly';
 import { Tab } from './support/driverTab';
 import { plainTest as test } from './support/plainTest';
@@ -40,6 +41,13 @@ const JOURNEYS = {
   'opens each component': openComponents,
   'shares a story, and plays it': shareStory,
   'plays a chapter': playChapter,
+  'runs an experiment': async (tab: Tab) => {
+    await tab.open(await linkToExperimentLesson('s=try-it&lang=en'));
+    await tab.click('[data-handle="control/request/0"] .body');
+    await tab.click('button', 'Run');
+    await tab.find('.experiment-tries li', 'placed');
+    await tab.saveScreenshot('experiment');
+  },
 };
 
 for (const engine of ENGINES)

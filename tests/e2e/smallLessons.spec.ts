@@ -43,5 +43,6 @@ test('a summary has its title, its misconception and its task in view', async ({
     await page.setViewportSize(size);
     for (const part of ['h1', '.summary-misconception', '.task-link:visible'])
       await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
+    await expect(page.locator('main .btn.primary')).toHaveText(['Continue']);
   }
 });

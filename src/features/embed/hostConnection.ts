@@ -46,6 +46,13 @@ function getPosition(store: Store) {
   const playbackState = getOpenLesson(store.getState())?.lessonPlayback.playbackStore.getState();
   if (place.page !== 'lesson' || playbackState?.step !== place.step) return null;
   const { at, eventCount: k } = playbackState.sceneFrame ?? instant;
+  // An experiment takes commands once its code has loaded.
+  if (
+    scenario.lesson[place.step]?.experiment &&
+    !playbackState.experiment &&
+    !playbackState.isTouched
+  )
+    return null;
   const playing = playbackState.experiment?.isPlaying ?? playbackState.state === 'playing';
   return { scenario, steps, step: place.step, at, k, playing };
 }

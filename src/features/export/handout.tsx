@@ -108,7 +108,11 @@ export async function buildHandout(
     if (experiment === undefined) continue;
     const heading = text('h3', [labels.experiment, ...clauses].join(' · '));
     answerKey.push(
-      html('div.answer', heading, ...experiment.answers.map((line) => text('p', line))),
+      html(
+        'div.answer',
+        heading,
+        html('ol', html('li.right', text('b', '✓'), text('p', experiment.answers.join(' ')))),
+      ),
     );
   }
   const review = renderReview(script);

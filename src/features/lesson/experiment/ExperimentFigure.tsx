@@ -9,6 +9,7 @@ import type { FigureProps } from '../../../hooks/viewProps';
 import type { Size } from '../../../scenario/panel';
 import type { Experiment } from '../../../scenario/types';
 import { logError } from '../../../store/logError';
+import { clamp } from '../../../viz/geometry';
 import { findFigureRect } from '../figureRects';
 import { FIGURE_COMPONENTS } from '../LessonFigure';
 import { LessonStage } from '../LessonStage';
@@ -32,7 +33,7 @@ export function ExperimentFigure({ experiment, film, controls, onControl }: Prop
   const [roomRef, room] = useSize<HTMLDivElement>();
   const fitted = useMemo(() => room && fitStage(room), [room]);
   const bounds = useMemo(
-    () => fitted && getFigureBounds(fitted.stage, experiment.figure),
+    () => fitted && getInsetBounds(fitted.stage, experiment),
     [fitted, experiment],
   );
   const show = useMemo(() => new Set(experiment.show), [experiment]);
@@ -92,6 +93,14 @@ export function ExperimentFigure({ experiment, film, controls, onControl }: Prop
       {(film.status === 'computing' || (film.status === 'set' && film.isStale)) && <RunProgress />}
     </LessonStage>
   );
+}
+
+/** In pixels. A figure keeps clear of its panel's edges, as far as its least height allows. */
+const INSET = { most: 6, minHeight: 280 };
+
+function getInsetBounds(stage: Size, { figure }: Experiment): FigureProps['bounds'] {
+  const y = clamp((stage.height - INSET.minHeight) / 2, 0, INSET.most);
+  return { ...getFigureBounds(stage, figure), y, height: stage.height - 2 * y };
 }
 
 interface CardProps {

@@ -41,6 +41,8 @@ interface Props extends ExperimentProps, FrameFooterProps {
 
 /** From this size on, the notebook has a column, and the figure still has 700 × 330 pixels. */
 const MIN_ROOMY_SIZE = { width: 1_020, height: 520 };
+/** A projector's labels are larger, so below this width its figure needs the notebook's column. */
+const MIN_PROJECTED_NOTEBOOK_WIDTH = 1_300;
 
 export function ExperimentFrame(props: Props): ReactElement {
   const { experiment, trial, film, results, tries = [], isDial = false, aside, ...footer } = props;
@@ -51,6 +53,8 @@ export function ExperimentFrame(props: Props): ReactElement {
   const [pageRef, size] = useSize<HTMLDivElement>();
   const isRoomy =
     size !== null && size.width >= MIN_ROOMY_SIZE.width && size.height >= MIN_ROOMY_SIZE.height;
+  const isProjector = useOrreryState(({ view }) => view.theme === 'projector');
+  const hasColumn = isRoomy && (!isProjector || size.width >= MIN_PROJECTED_NOTEBOOK_WIDTH);
   const hasGoals = experiment.goals.length > 0;
   const hasNotebook = hasGoals || experiment.yaml.length > 0;
   const areControlsInFigure = isRoomy && experiment.show.includes('controls');
@@ -115,7 +119,7 @@ export function ExperimentFrame(props: Props): ReactElement {
           }
           aside={
             <>
-              {hasNotebook && size !== null && !isRoomy && (
+              {hasNotebook && size !== null && !hasColumn && (
                 <button type="button" aria-haspopup="dialog" onClick={() => setNotebookOpen(true)}>
                   {notebookLabel}
                 </button>
@@ -134,7 +138,7 @@ export function ExperimentFrame(props: Props): ReactElement {
                 onControl={onControl}
               />
             )}
-            {hasNotebook && isRoomy && renderNotebook()}
+            {hasNotebook && hasColumn && renderNotebook()}
           </div>
         </ActivityFrame>
         {isNotebookOpen && (

@@ -8,6 +8,7 @@ import { findTrial } from '../../../store/lessonSteps';
 import type { FrameButton } from '../../activity/FrameFooter';
 import { StepTrack } from '../Controls';
 import { LessonContext, useLessonContext } from '../lessonContext';
+import type { LessonPlayback } from '../lessonPlayback';
 import { lessonTexts } from '../lessonTexts';
 import { isAtPartEdge } from '../stepRange';
 import { findNextTrial, getShownTrial, isRunOf } from '../trials';
@@ -48,7 +49,10 @@ export function ExperimentStep({ experiment, trial, aside }: ExperimentProps): R
     else if (status !== 'computing') playback.replay();
   }
   const toggle = status === 'set' ? run : playback.toggle;
-  useSharedPlayback(film, toggle);
+  // A run that is paused before it has begun must not start by itself.
+  const pause =
+    status === 'computing' ? () => showTrial(store, { ...trial, phase: 'set' }) : playback.pause;
+  useSharedPlayback(film, { toggle, pause });
 
   function next(): void {
     const following = findNextTrial(store.getState(), hasWon);
@@ -150,15 +154,22 @@ export function ExperimentStep({ experiment, trial, aside }: ExperimentProps): R
 }
 
 /** Lets an embedding page play and pause the experiment in place of the lesson's own step. */
-function useSharedPlayback({ playback, status }: TrialFilm, toggle: () => void): void {
+function useSharedPlayback(
+  { playback, status }: TrialFilm,
+  commands: Pick<LessonPlayback, 'toggle' | 'pause'>,
+): void {
   const { playbackStore } = useLessonContext().lessonPlayback;
   const isPlaying =
     useStore(playback.playbackStore, ({ state }) => state === 'playing') || status === 'computing';
-  const latestToggle = useRef(toggle);
-  latestToggle.current = toggle;
+  const latest = useRef(commands);
+  latest.current = commands;
   useEffect(() => {
-    const experiment = { isPlaying, pause: playback.pause, toggle: () => latestToggle.current() };
+    const experiment = {
+      isPlaying,
+      pause: () => latest.current.pause(),
+      toggle: () => latest.current.toggle(),
+    };
     playbackStore.setState({ experiment });
     return () => playbackStore.setState({ experiment: undefined });
-  }, [playbackStore, playback, isPlaying]);
+  }, [playbackStore, isPlaying]);
 }

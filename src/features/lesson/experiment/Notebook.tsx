@@ -1,9 +1,11 @@
 /** What an experiment keeps beside its picture: the YAML of the setting, and the earlier tries. */
 
-import { type CSSProperties, type ReactElement, useEffect, useRef } from 'react';
+import { sum } from 'd3-array';
+import { type CSSProperties, type ReactElement, useEffect, useMemo, useRef } from 'react';
 import { useOrreryState } from '../../../hooks/useOrrery';
 import { listShownYaml } from '../../../player/experimentYaml';
 import { renderNarration, toPlainText } from '../../../player/narration';
+import { listSettings } from '../../../scenario/experiments/settings';
 import type { Experiment, ExperimentSetting } from '../../../scenario/types';
 import type { Trial } from '../../../store/appLocation';
 import { isRunOf } from '../trials';
@@ -29,12 +31,21 @@ export function Notebook(props: Props): ReactElement {
   );
 }
 
-function SetYaml({ experiment, trial, rejections = [] }: Props): ReactElement {
+function SetYaml({ experiment, trial }: Props): ReactElement {
   const lang = useOrreryState(({ view }) => view.lang);
   const labels = experimentTexts[lang];
+  const lineCount = useMemo(
+    () => (experiment.goals.length > 0 ? countMostLines(experiment) : 0),
+    [experiment],
+  );
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it
-    <section className="experiment-yaml" aria-label={labels.yaml} tabIndex={0}>
+    <section
+      className="experiment-yaml"
+      style={{ '--yaml-lines': lineCount } as CSSProperties}
+      aria-label={labels.yaml}
+      // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it
+      tabIndex={0}
+    >
       <h2>{labels.yaml}</h2>
       {listShownYaml(experiment, trial.setting).map(({ title, lines }) => (
         <pre key={title.en}>
@@ -47,17 +58,32 @@ function SetYaml({ experiment, trial, rejections = [] }: Props): ReactElement {
           ))}
         </pre>
       ))}
-      {rejections.length > 0 && <pre className="experiment-rejection">{rejections.join('\n')}</pre>}
     </section>
   );
 }
 
-function Tries({ experiment, trial, tries, onRepeat }: Props): ReactElement {
+/** About as many as fit the narrowest column. */
+const CHARS_PER_LINE = 28;
+
+/** The YAML has room for its longest setting, so the tries below it stay in place. */
+function countMostLines(experiment: Experiment): number {
+  const countWrapped = (line: string) => Math.ceil(line.length / CHARS_PER_LINE);
+  const counts = listSettings(experiment).map((setting) =>
+    sum(listShownYaml(experiment, setting), ({ lines }) => 1 + sum(lines, countWrapped)),
+  );
+  return Math.max(...counts);
+}
+
+function Tries({ experiment, trial, tries, rejections = [], onRepeat }: Props): ReactElement {
   const lang = useOrreryState(({ view }) => view.lang);
   const labels = experimentTexts[lang];
   const list = useRef<HTMLOListElement>(null);
   useEffect(() => {
-    if (tries.length > 0) list.current?.scrollTo(0, list.current.scrollHeight);
+    if (tries.length > 0)
+      list.current?.scrollTo(
+        0,
+        list.current.querySelector<HTMLElement>('li:last-child')?.offsetTop ?? 0,
+      );
   }, [tries]);
 
   function describeOutcome({ outcome, facts, goals }: ExperimentTry): string {
@@ -83,6 +109,9 @@ function Tries({ experiment, trial, tries, onRepeat }: Props): ReactElement {
               <b>{describeSetting(experiment, item.setting, lang, true)}</b>{' '}
               <span>{describeOutcome(item)}</span>
             </button>
+            {isRunOf(trial, item.setting) && rejections.length > 0 && (
+              <pre>{rejections.join('\n')}</pre>
+            )}
           </li>
         ))}
       </ol>

@@ -17,7 +17,7 @@ import { measureText, wrapText } from '../../../viz/text';
 
 /** In pixels. The margin leaves room for outlines. */
 const MARGIN = 2;
-export const COLUMN_GAP = 16;
+export const COLUMN_GAP = 20;
 const LABEL_GAP = 6;
 /** A row and its gap are a finger's target. */
 const ROW = { height: 40, gap: 4 };

@@ -1,90 +1,58 @@
 // @vitest-environment happy-dom
 
+import { act } from 'react';
 import { expect, test, vi } from 'vitest';
-import LessonDial from '../../../../src/features/lesson/LessonDial';
-import {
-  LessonContext,
-  type LessonContextValue,
-} from '../../../../src/features/lesson/lessonContext';
-import type { Orrery } from '../../../../src/hooks/useOrrery';
-import type { LessonScene } from '../../../../src/player/types';
-import type { Experiment as DialSpec } from '../../../../src/scenario/types';
-import { createOrreryStore } from '../../../../src/store/store';
-import type { View } from '../../../../src/store/view';
-import { press, pressKey } from '../../../support/controls';
-import { partial } from '../../../support/partial';
-import { createManualSession, renderAlone } from '../../../support/renderAlone';
+import { getOpenLesson } from '../../../../src/features/lesson/lessonContext';
+import { findControl, press, pressKey, waitUntil } from '../../../support/controls';
+import { renderExperiment } from './renderExperiment';
 
-const DIAL = partial<DialSpec>({
-  question: { en: 'Does the write commit?' },
-  controls: [
-    {
-      name: 'up',
-      label: { en: 'Members up' },
-      values: ['1', '2', '3'].map((name) => ({ name, label: { en: name } })),
-      start: '2',
-    },
-  ],
-  outcomes: [
-    { text: { en: 'It waits.' } },
-    { text: { en: 'It commits.' }, from: { en: 'quorum' } },
-  ],
-});
-const SCENE: LessonScene = {
-  points: [partial({ at: 0, eventCount: 0, changed: [] })],
-  messages: [],
-  clausePoints: [],
-  clauseTimes: [],
-  longestIdleMicros: null,
-  minDuration: null,
-};
-const toResult = (outcome: number) => ({ outcome, facts: {}, scene: SCENE });
-
-function renderDial(view: Partial<View> = {}, services: Partial<Orrery> = {}, hasNext = true) {
-  const { session, answer } = createManualSession();
-  const [setState, next] = [vi.fn(), vi.fn()];
-  const context = partial<LessonContextValue>({
-    lessonPlayback: { playbackStore: { setState } },
-    lessonNavigation: { next },
-  });
-  const page = renderAlone(
-    <LessonContext value={context}>
-      <LessonDial dial={DIAL} hasNextLesson={hasNext} />
-    </LessonContext>,
-    { store: createOrreryStore(view), session, ...services },
-  );
+async function renderDial(view = {}, services = {}) {
+  const page = await renderExperiment('s=summary&set=request.2,limit.none,run', view, services);
+  const { lessonNavigation } = getOpenLesson(page.store.getState());
+  const next = vi.spyOn(lessonNavigation, 'next').mockImplementation(() => undefined);
   /** Where the user is: at the dial's value, back at the summary, or in the next lesson. */
   function getPlace(): string {
     if (next.mock.calls.length > 0) return 'next lesson';
-    const isClosed = setState.mock.lastCall?.[0].isDialOpen === false;
-    return isClosed ? 'summary' : page.listTexts('.dial-value').join();
+    return page.find('[role=slider]')?.getAttribute('aria-valuetext') ?? 'summary';
   }
-  return { ...page, answer, getPlace };
+  return { ...page, getPlace };
 }
 
-test('the picture is dimmed until its result is there, and a mark shows where the outcome flips', async () => {
-  const { listTexts, answer, container } = renderDial();
-  const read = () => [
-    ...listTexts('#narration [role=status]'),
-    container.querySelector('.lesson-figure')?.getAttribute('aria-busy'),
-  ];
-  expect(read()).toEqual(['Working…', 'true']);
-  await answer(toResult(1));
-  expect(read()).toEqual(['It commits.', 'false']);
-  expect(listTexts('.dial-marks button')).toEqual([]);
-  await answer(toResult(0));
-  expect(container.querySelector('.dial-marks button')?.getAttribute('aria-label')).toBe(
-    'quorum: 2',
-  );
+test('settings are computed nearest first, and a mark waits until the dial is turned', async () => {
+  const { play, listTexts, operate } = await renderDial();
+  await waitUntil(() => expect(play).toHaveResolvedTimes(5));
+  expect(play.mock.calls.map(([{ setting }]) => setting.join(''))).toEqual([
+    '10',
+    '00',
+    '20',
+    '11',
+    '12',
+  ]);
+  expect(listTexts('#narration [role=status], .dial-marks button')).toEqual(['It fits.']);
+  await operate('request', 'ArrowRight');
+  expect(listTexts('#narration [role=status]')).toEqual(['It waits.']);
+  await press('fits: 2');
+  expect(listTexts('#narration [role=status]')).toEqual(['It fits.']);
 });
 
-test('values that cannot be run say why, and leave the picture dimmed', async () => {
-  const { listTexts, answer } = renderDial();
-  await answer({ problem: 'too few members' });
-  expect(listTexts('#narration [role=status]')).toEqual([
-    'These values cannot be run: too few members',
-  ]);
-  expect(listTexts('.lesson-figure[aria-busy=true]')).toHaveLength(1);
+test('the picture is dimmed while a result is awaited, and for values that cannot be run', async () => {
+  const { play, listTexts, find, operate } = await renderDial();
+  const read = () => [
+    ...listTexts('#narration [role=status]'),
+    find('.lesson-figure').getAttribute('aria-busy'),
+  ];
+  expect(read()).toEqual(['It fits.', 'false']);
+  let answer = (_result: object) => {};
+  play.mockReturnValue(
+    new Promise((resolve) => {
+      answer = resolve;
+    }),
+  );
+  await operate('request', 'End');
+  await operate('limit', 'End');
+  expect(read()).toEqual(['Working…', 'true']);
+  await act(async () => answer({ problem: 'too few members' }));
+  expect(read()).toEqual(['These values cannot be run: too few members', 'true']);
 });
 
 test.each([
@@ -92,26 +60,28 @@ test.each([
   { presenting: 'dark', keys: ['PageDown', 'PageDown'], place: 'next lesson' },
   { presenting: 'dark', keys: ['PageUp'], place: '1' },
   { presenting: 'dark', keys: ['PageUp', 'PageUp'], place: 'summary' },
+  { presenting: 'dark', keys: ['Escape', 'PageDown'], place: 'next lesson' },
   { presenting: null, keys: ['PageDown'], place: 'next lesson' },
   { presenting: null, keys: ['PageUp'], place: 'summary' },
   { presenting: null, keys: ['Escape'], place: 'summary' },
 ] as const)('$keys (presenting: $presenting) lead to $place', async (row) => {
-  const { getPlace } = renderDial({ presenting: row.presenting });
+  const { getPlace } = await renderDial({ presenting: row.presenting });
   for (const key of row.keys) await pressKey(key);
   expect(getPlace()).toBe(row.place);
 });
 
-test.each([
-  [true, 'Continue'],
-  [false, 'Lessons'],
-])('with a next lesson (%s), the main button is "%s"', async (hasNext, label) => {
-  const { getPlace } = renderDial({}, {}, hasNext);
-  await press(label);
+test('without a next lesson, the main button leads to the list', async () => {
+  const { getPlace } = await renderDial();
+  expect(findControl('Lessons').className).toContain('primary');
+  await press('Lessons');
   expect(getPlace()).toBe('next lesson');
 });
 
 test('an embedded dial has no header or landmark, and never leaves its lesson', async () => {
-  const { listTexts, getPlace } = renderDial({}, { containerRef: { current: document.body } });
+  const { listTexts, getPlace } = await renderDial(
+    {},
+    { containerRef: { current: document.body } },
+  );
   expect(listTexts('header, #stage, .steps button')).toEqual(['Back to the summary']);
   expect(listTexts('main')).toEqual([]);
   await pressKey('PageDown');

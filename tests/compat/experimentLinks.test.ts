@@ -1,0 +1,29 @@
+import { expect, test } from 'vitest';
+import { toFigureControls } from '../../src/features/lesson/experiment/describeSetting';
+import { findExperiment, findTrial } from '../../src/store/lessonSteps';
+import { followLink, openLink } from './page';
+import { readRecorded } from './recorded';
+
+const links =
+  readRecorded<{ link: string; values: string[]; phase: string }[]>('experiment-links.json');
+
+test.each(links)('a link opens and shares the setting $values', async ({ link, values, phase }) => {
+  const { store, session, address } = await openLink(link);
+  const { place, run } = store.getState();
+  const shared = await address.toUrl(await address.getMomentLink());
+  session.close();
+  const trial = findTrial(place);
+  const controls = toFigureControls(
+    findExperiment(run.input.scenario, trial.step),
+    trial.setting,
+    'en',
+  );
+  expect(controls.map(({ options, index }) => options[index])).toEqual(values);
+  expect([trial.phase, place.notice]).toEqual([phase, null]);
+  expect(shared).toContain(/&set=[^&]+/.exec(link)[0]);
+});
+
+test('a setting that the lesson lacks opens with a notice, and is not passed on', async () => {
+  const [shared, notice] = await followLink(links[0].link.replace('400ms', '401ms'));
+  expect([shared.includes('set='), notice]).toEqual([false, 'adjusted']);
+});

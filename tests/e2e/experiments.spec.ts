@@ -1,0 +1,110 @@
+/** Each shipped experiment is lost and won by mouse, touch and keyboard, with all its parts in view. */
+
+import { readdirSync, readFileSync } from 'node:fs';
+import { load } from 'js-yaml';
+import { linkToExperimentLesson } from '../support/experimentLesson';
+import { nightlyUnless } from '../support/nightly';
+import { measureExperiment, waitForExperiment } from './support/experiment';
+import {
+  expect,
+  expectAccessible,
+  open,
+  openAsNewVisitor,
+  reduceMotion,
+  test,
+} from './support/test';
+
+const EXPERIMENTS = readdirSync('public/scenarios').flatMap((name) => {
+  const text = readFileSync(`public/scenarios/${name}`, 'utf8');
+  const steps = /^ +experiment:/m.test(text) ? load(text).lesson : [];
+  return steps.flatMap((step) =>
+    step.experiment?.showMe ? { lesson: name.replace('.yaml', ''), ...step } : [],
+  );
+});
+
+const PRESSES = {
+  mouse: (control) => control.click(),
+  async touch(control) {
+    expect((await control.boundingBox()).height).toBeGreaterThan(43.5);
+    await control.tap();
+  },
+  async keyboard(control) {
+    expect(await control.evaluate(({ tabIndex }) => tabIndex)).toBe(0);
+    await control.press('Enter');
+    await expect(control).toBeFocused();
+  },
+};
+
+const WALKS = [
+  { input: 'mouse', lang: 'en', width: 1366, height: 640, theme: 'light' },
+  { input: 'touch', lang: 'ko', width: 390, height: 664, theme: 'dark' },
+  { input: 'keyboard', lang: 'ko', width: 1024, height: 768, theme: 'projector' },
+  { input: 'mouse', lang: 'ko', width: 1440, height: 800, theme: 'light' },
+  { input: 'touch', lang: 'en', width: 390, height: 664, theme: 'light' },
+  { input: 'keyboard', lang: 'en', width: 1024, height: 768, theme: 'light' },
+];
+/** The first walks have each input and each theme once. */
+const WALKS_IN_CI = 3;
+
+test.use({ hasTouch: true });
+
+for (const { lesson, id, experiment } of EXPERIMENTS)
+  for (const [index, { input, lang, width, height, theme }] of WALKS.entries()) {
+    const runsInCi = lesson === 'taints' && index < WALKS_IN_CI;
+    test(
+      `${lesson} (${id}) is lost and won by ${input} at ${width}×${height}, ${lang}`,
+      nightlyUnless(runsInCi),
+      async ({ page }) => {
+        const press = PRESSES[input];
+        await page.setViewportSize({ width, height });
+        await reduceMotion(page);
+        await open(page, `#/s/${lesson}?s=${id}&lang=${lang}&theme=${theme}`);
+        await waitForExperiment(page, 'set');
+        await page.evaluate(() => document.fonts.ready.then(window.orrery.settled));
+        const { boxes } = await measureExperiment(page);
+        const forward = page.locator('.steps .next');
+        for (const choice of ['tempting', 'right']) {
+          for (const { name, values, start } of experiment.controls) {
+            const wanted = String(experiment.showMe[choice][name] ?? start);
+            const option = values.findIndex((value) => String(value.name ?? value) === wanted);
+            await press(page.locator(`[data-handle="control/${name}/${option}"]`));
+          }
+          await waitForExperiment(page, 'set');
+          await press(forward);
+          await waitForExperiment(page, 'judged');
+          const missed = await page.locator('.experiment-goals li[data-state="missed"]').count();
+          expect(missed === 0).toBe(choice === 'right');
+          expect(await measureExperiment(page)).toEqual({ faults: [], boxes });
+        }
+        if (runsInCi) await expectAccessible(page);
+        const opener = page.locator('.frame-footer [aria-haspopup="dialog"]');
+        if (width < 640 || theme === 'projector') await opener.click();
+        await expect(page.locator('.experiment-tries li')).toHaveCount(2);
+        await expect(page.locator('.experiment-yaml')).toBeInViewport();
+        await page.keyboard.press('Escape');
+        await press(forward);
+        await expect(page.locator('.step-text')).toContainText(
+          experiment.rule[lang].replaceAll('`', ''),
+        );
+        await press(forward);
+        await expect(page.locator('.lesson-step')).toBeVisible();
+      },
+    );
+  }
+
+test('a run plays to its outcome, a mark says why, and the address keeps the setting', async ({
+  page,
+}) => {
+  await open(page, await linkToExperimentLesson('s=try-it&lang=en'));
+  await page.getByRole('button', { name: 'Request: 1' }).click();
+  await page.getByRole('button', { name: 'Run', exact: true }).click();
+  await expect(page.locator('[data-echo]')).toContainText('The request fits.');
+  await page.locator('[data-entity="pod/default/web"]').click();
+  await expect(page.locator('.why-card')).toContainText('node-1');
+  await page.keyboard.press('Escape');
+  await expect(page.locator('.why-card')).toHaveCount(0);
+  await expect(page).toHaveURL(/set=request\.1,limit\.none,run/);
+  await reduceMotion(page);
+  await openAsNewVisitor(page, page.url());
+  await expect(page.locator('.step-text')).toHaveText('The request fits.');
+});
