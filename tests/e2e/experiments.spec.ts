@@ -3,9 +3,10 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { load } from 'js-yaml';
 import { linkToExperimentLesson } from '../support/experimentLesson';
-import { nightlyUnless } from '../support/nightly';
+import { NIGHTLY, nightlyUnless } from '../support/nightly';
 import { measureExperiment, waitForExperiment } from './support/experiment';
 import {
+  enableSaveData,
   expect,
   expectAccessible,
   open,
@@ -108,3 +109,20 @@ test('a run plays to its outcome, a mark says why, and the address keeps the set
   await openAsNewVisitor(page, page.url());
   await expect(page.locator('.step-text')).toHaveText('The request fits.');
 });
+
+test(
+  'the speaker view takes the projector through an experiment',
+  NIGHTLY,
+  async ({ cold: wall, context }) => {
+    await enableSaveData(context);
+    await wall.emulateMedia({ reducedMotion: 'reduce' });
+    await open(wall, await linkToExperimentLesson('s=try-it&lang=en'));
+    const [speaker] = await Promise.all([context.waitForEvent('page'), wall.keyboard.press('s')]);
+    await expect(speaker.locator('.speaker-next')).toContainText('Limit: low');
+    await expect(speaker.frameLocator('iframe').locator('.experiment')).toBeVisible();
+    for (const words of ['rejects the pod', 'The request fits', 'The rule', 'still empty']) {
+      await speaker.keyboard.press('PageDown');
+      await expect(wall.locator('.step-text')).toContainText(words);
+    }
+  },
+);

@@ -13,6 +13,7 @@ import { isPlaying } from '../../store/playback';
 import type { Session } from '../../store/services/session';
 import { changeView, type Store } from '../../store/store';
 import { getOpenLesson, subscribeToOpenLesson } from '../lesson/lessonContext';
+import { runUntriedSetting } from '../lesson/trials';
 import { buildLink } from '../links/buildLink';
 import { withFingerprint } from '../links/withFingerprint';
 import { switchToLesson } from '../playback/switchMode';
@@ -46,13 +47,6 @@ function getPosition(store: Store) {
   const playbackState = getOpenLesson(store.getState())?.lessonPlayback.playbackStore.getState();
   if (place.page !== 'lesson' || playbackState?.step !== place.step) return null;
   const { at, eventCount: k } = playbackState.sceneFrame ?? instant;
-  // An experiment takes commands once its code has loaded.
-  if (
-    scenario.lesson[place.step]?.experiment &&
-    !playbackState.experiment &&
-    !playbackState.isTouched
-  )
-    return null;
   const playing = playbackState.experiment?.isPlaying ?? playbackState.state === 'playing';
   return { scenario, steps, step: place.step, at, k, playing };
 }
@@ -167,7 +161,7 @@ export function connectHost(orrery: Orrery, origin: string): () => void {
     switch (command.type) {
       case 'play':
         playback.yieldToHost('play');
-        if (!playing) (film?.toggle ?? turn.play)();
+        if (!runUntriedSetting(store) && !playing) (film?.toggle ?? turn.play)();
         return;
       case 'pause':
         playback.yieldToHost('pause');

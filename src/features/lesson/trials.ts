@@ -41,3 +41,14 @@ export function openDial(store: Store): void {
   const { summary, lesson = [] } = store.getState().run?.input.scenario ?? {};
   if (summary?.dial) showTrial(store, getFirstTrial(summary.dial, lesson.length));
 }
+
+/** Presses Run, even before the experiment is on screen. Returns false if no setting waits for that. */
+export function runUntriedSetting(store: Store): boolean {
+  const { place, run } = store.getState();
+  if (place.page !== 'lesson') return false;
+  const experiment = run?.input.scenario.lesson[place.step]?.experiment;
+  const trial = experiment && (findTrial(place) ?? getFirstTrial(experiment, place.step));
+  if (trial?.phase !== 'set') return false;
+  showTrial(store, { ...trial, phase: 'run' });
+  return true;
+}

@@ -1,15 +1,20 @@
 /** Renders the lesson page on a real run. A test can hold back or replace an experiment's results. */
 
+// The page loads this and the figure lazily, and a test should not spend its time compiling them.
+import '../../../../src/features/lesson/experiment/LessonExperiment';
 import { act } from 'react';
 import { expect, onTestFinished, vi } from 'vitest';
 import { LessonPage } from '../../../../src/features/lesson/LessonPage';
 import type { Orrery } from '../../../../src/hooks/useOrrery';
 import { changeView } from '../../../../src/store/store';
 import type { View } from '../../../../src/store/view';
+import { FIGURE_LOADERS } from '../../../../src/views/figureLoaders';
 import { waitUntil } from '../../../support/controls';
 import { linkToExperimentLesson } from '../../../support/experimentLesson';
 import { renderAlone } from '../../../support/renderAlone';
 import { openApp } from '../../../support/testApp';
+
+await FIGURE_LOADERS.placement();
 
 class LaptopResizeObserver {
   constructor(private readonly report: (entries: object[]) => void) {}
