@@ -94,8 +94,8 @@ lesson:
     clauses:
       - en: A taint marks a node that pods should avoid. Its effect says how strictly.
         ko: 테인트(taint)는 파드가 피해야 할 노드에 붙이는 표시예요. 얼마나 강하게 막을지는 효과(effect)로 정해요.
-      - en: "`node-2` gets one with the key `repair` and the effect `NoSchedule`."
-        ko: "`node-2`에 키가 `repair`, 효과가 `NoSchedule`인 테인트를 붙여요."
+      - en: "`node-2` needs a repair, so it gets one with the effect `NoSchedule`."
+        ko: "수리할 `node-2`에 효과가 `NoSchedule`인 테인트를 붙여요."
         when: { moment: closed }
     real:
       - action: close

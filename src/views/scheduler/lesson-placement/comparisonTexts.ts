@@ -18,6 +18,8 @@ const en = {
   lacksLabel: (label: string) => `No label ${label}`,
   refused: 'Ruled out',
 
+  compared: (wanted: string, actual: string, isMatch: boolean) =>
+    `“${wanted}” ${isMatch ? 'matches' : 'does not match'} “${actual}”.`,
   none: 'none',
   any: 'any',
   and: 'and',
@@ -57,17 +59,19 @@ const ko: ComparisonTexts = {
   },
 
   best: ['최고 점수'],
-  onlyChoice: ['유일하게 통과'],
+  onlyChoice: ['유일하게 통과한 노드', '유일하게 통과'],
   allowed: ['통과'],
   outscored: ['통과했지만 점수 낮음', '점수 낮음'],
-  tied: ['통과, 동점'],
+  tied: ['통과, 동점', '동점'],
   avoided: ['테인트 때문에 감점', '점수 낮음'],
   lastResort: ['기피 대상이지만 통과', '통과'],
   nowFull: ['조건은 맞지만 꽉 참', '이제 꽉 참'],
-  tainted: ['테인트에 막힘'],
+  tainted: ['테인트에 막힘', '테인트'],
   lacksLabel: (label) => `${label} 레이블 없음`,
   refused: '탈락',
 
+  compared: (wanted, actual, isMatch) =>
+    `파드의 “${wanted}”, 노드의 “${actual}”: ${isMatch ? '일치' : '불일치'}.`,
   none: '없음',
   any: '무관',
   and: 'and',

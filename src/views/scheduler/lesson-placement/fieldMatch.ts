@@ -15,6 +15,8 @@ const HEIGHTS = { caption: 17, cell: 20, check: 20, margin: 3 };
 const CHECK_RADIUS = 8;
 const GAP = { cell: 2, frame: 3, term: 24 };
 const CELL_PADDING = 2;
+/** Lets nodes whose values differ a little in width use the same form. */
+const SLACK = 6;
 const MAX_CELL_WIDTH = 130;
 /** A lower picture leaves out the caption of the node's cells. */
 const ROOMY_HEIGHT = 320;
@@ -96,9 +98,15 @@ export function layoutFieldMatch(ctx: PlacementContext, match: FieldMatch, box: 
       match.isSolid,
     );
     if (field.wanted === undefined) return [actual];
+    const result = comparisonTexts[ctx.lang].compared(
+      field.wanted.text,
+      field.actual.text,
+      field.isMatch,
+    );
+    const check = { ...item('check'), label: `${result} ${field.label}` };
     return [
       createCell(item('pod'), field.wanted, form, { ...podRow, x, width }, tone),
-      ...(isJudged ? [createCheck(item('check'), field.isMatch, { ...checkRow, x, width })] : []),
+      ...(isJudged ? [createCheck(check, field.isMatch, { ...checkRow, x, width })] : []),
       actual,
     ];
   });
@@ -144,16 +152,11 @@ function placeFields({ terms, joiner }: FieldMatch, box: Area) {
   });
   const room = Math.max(0, box.width - sum(gaps) - inset);
   const measure = (form: Form) => {
+    const measureCell = (cell: Cell) => measureText(getText(cell, form), BASE_FONT_SIZE, form.font);
     const widths = fields.map(({ field: { actual, wanted = actual } }) =>
-      Math.max(
-        ...[wanted, actual].map((cell) =>
-          measureText(getText(cell, form), BASE_FONT_SIZE, form.font),
-        ),
-      ),
+      Math.max(measureCell(wanted) + (joiner ? SLACK : 0), measureCell(actual)),
     );
-    return widths.map(
-      (width) => (joiner ? Math.max(...widths) + 2 * CELL_PADDING : width) + 2 * CELL_PADDING,
-    );
+    return widths.map((width) => (joiner ? Math.max(...widths) : width) + 2 * CELL_PADDING);
   };
   const form = FORMS.find((item) => sum(measure(item)) <= room) ?? FORMS[2];
   const share = Math.min(1, room / sum(measure(form)));
