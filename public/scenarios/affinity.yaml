@@ -94,8 +94,8 @@ lesson:
     show: [nodes, pods, waiting, labels, rules, verdicts, totals]
     lasts: 3s
     clauses:
-      - en: "Node affinity selects nodes by their labels. The pod `report` has a preferred rule for `disk: ssd`."
-        ko: "노드 어피니티(node affinity)는 레이블로 노드를 골라요. `report` 파드에는 `disk: ssd` 선호(preferred) 규칙이 있어요."
+      - en: "Node affinity selects nodes by their labels, with a required or a preferred rule. `report` prefers `disk: ssd`."
+        ko: "노드 어피니티(node affinity)는 필수(required) 또는 선호(preferred) 규칙으로 노드를 골라요. `report` 파드는 `disk: ssd` 레이블을 선호해요."
         when: { moment: come }
       - en: "The rule raises the score of `node-1`, so the fuller node wins."
         ko: "이 규칙 덕분에 점수가 높아진 `node-1`이 여유가 적은데도 선택돼요."
@@ -107,24 +107,14 @@ lesson:
           ko: 선호 규칙(weight는 1~100)
         fields: [spec.affinity]
         mark: [preferredDuring, weight]
-  - id: ssd-node-full
-    from: { moment: deploy }
-    stop: { moment: both }
-    show: [nodes, pods, waiting, labels, rules]
-    clauses:
-      - en: "Two more pods want the SSD, but `node-1` is full."
-        ko: "SSD를 원하는 파드가 2개 더 생겼는데 `node-1`은 꽉 찼어요."
-        when: { moment: both }
-      - en: "`web` has a preferred rule too. `search` insists: it has a required rule."
-        ko: "`web` 파드는 선호 규칙을, `search` 파드는 꼭 지켜야 하는 필수 규칙(required)을 써요."
   - id: terms-and-expressions
     notes:
       en: "If students are stuck, ask: which rule is a filter, and which only changes the score?"
       ko: 학생들이 막히면 이렇게 물어보세요. 어느 규칙이 필터이고, 어느 규칙이 점수만 바꿀까요?
     experiment:
       question:
-        en: "`db` wants an SSD in the zone east. Write the two conditions as one group, called a term, or as two."
-        ko: "`db` 파드는 east 영역의 SSD를 원해요. 두 조건은 한 항목(term)에 묶을 수도, 두 항목으로 나눌 수도 있어요."
+        en: "In another cluster, run three `db` pods, as many as possible on an SSD in the east. A term is a group of conditions."
+        ko: "다른 클러스터예요. `db` 파드 3개를 되도록 east 영역의 SSD에서 실행해 보세요. 항목(term)은 조건의 묶음이에요."
       goals:
         - text: { en: all three run, ko: 파드 3개 모두 실행 }
           if: &all-run { path: pods.running, equals: 3 }
@@ -133,7 +123,7 @@ lesson:
       controls:
         - name: strength
           label: { en: The rule is, ko: 규칙 }
-          on: pod/db-1
+          on: replicaset/db
           values:
             - name: preferred
               label: { en: preferred, ko: 선호 }
@@ -146,7 +136,7 @@ lesson:
           start: required
         - name: terms
           label: { en: Conditions, ko: 조건 }
-          on: pod/db-1
+          on: replicaset/db
           values:
             - name: one
               label: { en: one term, ko: 한 항목에 }
@@ -164,18 +154,13 @@ lesson:
                 preferred:
                   - { weight: 100, preference: { matchExpressions: [*ssd] } }
                   - { weight: 100, preference: { matchExpressions: [*east] } }
-            - name: disk
-              label: { en: only ssd, ko: ssd만 }
-              value:
-                required: [{ matchExpressions: [*ssd] }]
-                preferred: [{ weight: 100, preference: { matchExpressions: [*ssd] } }]
-          start: disk
+          start: two
       showMe:
         tempting: { strength: required, terms: two }
         right: { strength: preferred, terms: one }
       yaml:
         - title: Pod db, nodeAffinity
-          path: timeline.create.objects.0.spec.affinity.nodeAffinity
+          path: timeline.create.objects.0.spec.template.spec.affinity.nodeAffinity
       cluster:
         nodes:
           - { name: east-hdd, zone: east, cpu: 3, labels: { disk: hdd }, images: ["nginx:1.27"] }
@@ -189,16 +174,18 @@ lesson:
           name: create
           do: apply
           objects:
-            # The scheduler would spread a ReplicaSet's pods, which competes with a preferred rule.
-            - apiVersion: v1
-              kind: Pod
-              metadata: { name: db-1 }
-              spec: &db
-                affinity: { nodeAffinity: "${strength}" }
-                containers:
-                  - { name: app, image: "nginx:1.27", resources: { requests: { cpu: 1 } } }
-            - { apiVersion: v1, kind: Pod, metadata: { name: db-2 }, spec: *db }
-            - { apiVersion: v1, kind: Pod, metadata: { name: db-3 }, spec: *db }
+            - apiVersion: apps/v1
+              kind: ReplicaSet
+              metadata: { name: db }
+              spec:
+                replicas: 3
+                selector: { matchLabels: { app: db } }
+                template:
+                  metadata: { labels: { app: db } }
+                  spec:
+                    affinity: { nodeAffinity: "${strength}" }
+                    containers:
+                      - { name: app, image: "nginx:1.27", resources: { requests: { cpu: 1 } } }
         - { at: 6500ms, name: decide, do: resume, target: scheduler }
       from: 6490ms
       through: [{ moment: decide, plus: 200ms }]
@@ -220,27 +207,37 @@ lesson:
         - if:
             all:
               - *all-run
-              - path: objects.pods.default/db-1.spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms.1
+              - path: objects.replicasets.default/db.spec.template.spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms.1
                 exists: true
           text:
             en: Two terms mean “SSD or east”. Every node matches one of them, so the pods scatter.
             ko: 항목을 나누면 ‘SSD 또는 east’라는 뜻이에요. 모든 노드가 하나는 만족해서 파드가 흩어져요.
           short: { en: every node matched, ko: 모든 노드가 통과함 }
-        - if: { path: pods.nodes.west-ssd.running, equals: 2 }
+        - if: { all: [*all-run, { path: pods.nodes.east-ssd.running, equals: 1 }] }
           text:
-            en: "Without the zone, `west-ssd` matches equally well. It has more room, and gets two pods."
-            ko: "영역 조건이 없으면 `west-ssd`도 똑같이 맞아요. 여유가 더 많은 이 노드에 파드 2개가 가요."
-          short: { en: two went west, ko: 2개가 west로 감 }
+            en: "Each term earns its own bonus, so `east-ssd` leads by only half. The scores for room and spreading outweigh that."
+            ko: "항목마다 가산점이 붙어서 `east-ssd`의 우위가 절반으로 줄어요. 여유 공간과 분산 점수에 밀려 파드가 흩어져요."
+          short: { en: every node got a bonus, ko: 모든 노드가 가산점을 받음 }
       rule:
-        en: Required filters, and preferred scores. A node must match all of a term, but one term is enough.
-        ko: 필수는 필터, 선호는 점수예요. 항목 안의 조건은 모두 맞아야 하고, 항목은 하나만 맞으면 돼요.
+        en: A term matches if all its conditions do. A required rule needs one matching term. A preferred rule only adds points for each.
+        ko: 항목은 그 안의 조건이 모두 맞아야 해요. 필수 규칙은 맞는 항목이 하나는 있어야 하고, 선호 규칙은 맞는 항목마다 점수만 더해요.
+  - id: ssd-node-full
+    from: { moment: deploy }
+    stop: { moment: both }
+    show: [nodes, pods, waiting, labels, rules]
+    clauses:
+      - en: "Back in the first cluster, two more pods want the SSD, but `node-1` is full."
+        ko: "처음 클러스터에 SSD를 원하는 파드가 2개 더 생겼는데 `node-1`은 꽉 찼어요."
+        when: { moment: both }
+      - en: "`web` has a preferred rule too. `search` insists: it has a required rule."
+        ko: "`web` 파드는 선호 규칙을, `search` 파드는 꼭 지켜야 하는 필수 규칙을 써요."
   - id: required-waits
     stop: { moment: bound, plus: 100ms }
     show: [nodes, pods, waiting, labels, rules, verdicts]
     lasts: 2s
     clauses:
-      - en: "Back at the full `node-1`, `web` only prefers an SSD, and runs without one."
-        ko: "꽉 찬 `node-1`로 돌아와요. SSD를 선호할 뿐인 `web` 파드는 SSD가 없는 노드로 가요."
+      - en: "`web` only prefers an SSD, and runs without one."
+        ko: "SSD를 선호할 뿐인 `web` 파드는 SSD가 없는 노드로 가요."
         when: { moment: bound }
       - en: "`search` requires one, and stays `Pending`."
         ko: "SSD가 필수인 `search` 파드는 `Pending` 상태로 남아요."

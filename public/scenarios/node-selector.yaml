@@ -136,8 +136,8 @@ lesson:
       ko: 학생들이 막히면 이렇게 물어보세요. 두 SSD 노드에 똑같이 붙일 수 있는 레이블은 무엇일까요?
     experiment:
       question:
-        en: "Two teams labeled their SSD nodes differently. Get one `db` pod onto each."
-        ko: "두 팀이 SSD 노드에 서로 다른 레이블을 붙였어요. `db` 파드 2개를 SSD 노드에 하나씩 배치해 보세요."
+        en: "In another cluster, two teams labeled their SSD nodes differently. Get one `db` pod onto each."
+        ko: "다른 클러스터예요. 두 팀이 SSD 노드에 서로 다른 레이블을 붙였어요. `db` 파드 2개를 SSD 노드에 하나씩 배치해 보세요."
       goals:
         - text: { en: both pods run, ko: 파드 2개 모두 실행 }
           if: &both-run { path: pods.running, equals: 2 }
@@ -145,13 +145,13 @@ lesson:
           if: &no-hdd { path: pods.nodes.hdd-1, exists: false }
       controls:
         - name: selector
-          label: { en: db selects, ko: 노드 셀렉터 }
+          label: { en: Selector, ko: 노드 셀렉터 }
           on: replicaset/db
           values:
-            - { name: none, label: { en: any, ko: 없음 }, value: null }
-            - { name: ssd, value: { disk: ssd } }
-            - { name: fast, value: { io: fast } }
-            - { name: both, label: "ssd, fast", value: { disk: ssd, io: fast } }
+            - { name: none, label: { en: none, ko: 없음 }, value: null }
+            - { name: ssd, label: "disk: ssd", value: { disk: ssd } }
+            - { name: fast, label: "io: fast", value: { io: fast } }
+            - { name: both, label: { en: both, ko: 둘 다 }, value: { disk: ssd, io: fast } }
           start: none
         - name: label
           label: { en: Label of ssd-2, ko: ssd-2 레이블 }
@@ -222,8 +222,8 @@ lesson:
               - path: objects.replicasets.default/db.spec.template.spec.nodeSelector.disk
                 exists: true
           text:
-            en: "Two labels mean “both”, not “either”. No node has both, so the pods stay `Pending`."
-            ko: "레이블을 2개 적으면 둘 다 있어야 해요. 그런 노드가 없어서 파드가 모두 `Pending` 상태예요."
+            en: "Two labels in a selector mean “both”, not “either”. No node has both, so the pods stay `Pending`."
+            ko: "셀렉터에 레이블을 2개 적으면 둘 다 있어야 해요. 그런 노드가 없어서 파드가 모두 `Pending` 상태예요."
           short: { en: no node has both labels, ko: 둘 다 가진 노드가 없음 }
         - if: *none-placed
           text:
@@ -308,7 +308,7 @@ lesson:
         mark: [cache]
 summary:
   takeaway:
-    en: "A nodeSelector is a filter: the node must have all of its labels. Without such a node, the pod stays Pending. A pod with a nodeName bypasses the scheduler."
+    en: "A nodeSelector is a filter: the node must have every label that it lists. Without such a node, the pod stays Pending. A pod that names its node in nodeName bypasses the scheduler."
     ko: nodeSelector는 필터라서 적힌 레이블을 모두 가진 노드만 통과해요. 그런 노드가 없으면 파드는 Pending 상태로 남아요. nodeName을 직접 적은 파드는 스케줄러를 거치지 않아요.
   terms:
     - { en: label, ko: 레이블 }

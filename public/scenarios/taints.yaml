@@ -111,7 +111,7 @@ lesson:
       - en: A toleration is a pod’s permission to ignore a taint.
         ko: 톨러레이션(toleration)은 테인트를 무시해도 된다고 파드에 적어 두는 허가예요.
         when: { moment: created }
-      - en: "The pod `new` has none for this taint, so the scheduler filters `node-2` out."
+      - en: "The `new` pod has no toleration for this taint, so the scheduler filters `node-2` out."
         ko: "`new` 파드에는 맞는 톨러레이션이 없어서 스케줄러가 `node-2`를 제외해요."
         when: { moment: chosen }
     real:
@@ -131,8 +131,8 @@ lesson:
       - en: "`node-3` has a taint too, but its effect, `PreferNoSchedule`, only asks pods to avoid it."
         ko: "`node-3`에도 테인트가 있지만, `PreferNoSchedule`은 되도록 피하라는 뜻일 뿐이에요."
         when: { moment: chosen, plus: 10us }
-      - en: No other node is left, so it gets the pod.
-        ko: 달리 갈 곳이 없으니 파드는 이 노드에 배치돼요.
+      - en: No other node is left, so `node-3` gets the pod.
+        ko: 달리 갈 곳이 없으니 파드는 `node-3`에 배치돼요.
         when: { moment: bound }
     real:
       - { object: node/node-3, fields: [spec.taints], mark: [PreferNoSchedule] }
@@ -142,8 +142,8 @@ lesson:
       ko: 학생들이 막히면 이렇게 물어보세요. 노드에 들어가도 된다는 허가만 있으면 파드가 꼭 그 노드로 갈까요?
     experiment:
       question:
-        en: "Reserve `gpu-node` for `train`. Its taint has the key `gpu`, the value `a100`, and one of three effects."
-        ko: "`gpu-node`를 `train` 전용으로 만들어 보세요. 테인트의 키는 `gpu`, 값은 `a100`이고, 효과는 직접 골라요."
+        en: "In another cluster, reserve `gpu-node` for `train`. The node’s taint has the key `gpu` and the value `a100`."
+        ko: "다른 클러스터예요. `gpu-node`를 `train` 전용으로 만들어 보세요. 노드의 테인트는 키가 `gpu`, 값이 `a100`이에요."
       goals:
         - text: { en: "`train` on `gpu-node`", ko: "`train`은 `gpu-node`에" }
           if: &on-gpu { path: objects.pods.default/train.spec.nodeName, equals: gpu-node }
@@ -233,14 +233,14 @@ lesson:
       until: 11s
       lasts: 2400ms
       wait: 400ms
-      show: [nodes, pods, waiting, controls, taintMatch, evicted, verdicts]
+      show: [nodes, pods, waiting, labels, controls, taintMatch, evicted, verdicts]
       facts:
         effect: { path: objects.nodes.gpu-node.spec.taints.0.effect, at: decide }
       outcomes:
         - if: { all: [*on-gpu, { moment: evicted }, *web-runs] }
           text:
-            en: "`NoExecute` removed `web`: an eviction. `train` tolerates the taint, and selects the node."
-            ko: "`NoExecute`가 `web` 파드를 내보냈어요(축출). `train` 파드는 테인트를 통과하고, 셀렉터로 이 노드를 골랐어요."
+            en: "`NoExecute` evicted `web`, which has no toleration. `train` has one, and selects the node."
+            ko: "톨러레이션이 없는 `web` 파드는 `NoExecute`로 축출됐어요. `train` 파드는 테인트를 통과하고, 셀렉터로 이 노드를 골랐어요."
           short: { en: train has the node to itself, ko: train 전용 노드가 됨 }
         - if: { all: [*on-gpu, { path: pods.nodes.gpu-node.running, equals: 2 }] }
           text:
@@ -254,10 +254,21 @@ lesson:
                   path: objects.pods.default/train.spec.tolerations.0.value,
                   equals: t4,
                 }
+              - &web-stays { path: pods.nodes.gpu-node.running, equals: 1 }
+          text:
+            en: "`train` tolerates the wrong value, and stays `Pending`. {effect} does not remove `web`."
+            ko: "`train` 파드는 톨러레이션 값이 달라 `Pending` 상태예요. {effect} 효과는 `web` 파드를 내보내지 않아요."
+          short: { en: "wrong value, and web stayed", ko: 값이 다르고 web은 남음 }
+        - if: { all: [*pending, *other-value] }
           text:
             en: "`train` accepts only `gpu-node`, but its toleration has the wrong value. It stays `Pending`."
             ko: "`train` 파드는 `gpu-node`만 원하는데 톨러레이션의 값이 달라요. 그래서 `Pending` 상태로 남아요."
           short: { en: "Pending: wrong value", ko: 값이 달라 Pending }
+        - if: { all: [*pending, *web-stays] }
+          text:
+            en: "Without a toleration, `train` stays `Pending`. {effect} does not remove `web`."
+            ko: "`train` 파드는 톨러레이션이 없어 `Pending` 상태예요. {effect} 효과는 `web` 파드를 내보내지 않아요."
+          short: { en: "Pending, and web stayed", ko: Pending이고 web은 남음 }
         - if: *pending
           text:
             en: "`train` accepts only `gpu-node`, but a selector does not get it past the taint. It stays `Pending`."
@@ -266,16 +277,35 @@ lesson:
         - if:
             all:
               - &elsewhere { path: objects.pods.default/train.spec.nodeName, equals: large-node }
-              - { path: objects.pods.default/train.spec.tolerations.0.value, equals: a100 }
+              - &same-value {
+                  path: objects.pods.default/train.spec.tolerations.0.value,
+                  equals: a100,
+                }
+              - *web-stays
+          text:
+            en: "`train` may use `gpu-node`, but nothing draws it there. {effect} does not remove `web`."
+            ko: "`train` 파드는 `gpu-node`에 가도 될 뿐, 꼭 가지는 않아요. {effect} 효과는 `web` 파드를 내보내지 않아요."
+          short: { en: "only allowed, and web stayed", ko: 통과만 했고 web은 남음 }
+        - if: { all: [*elsewhere, *same-value] }
           text:
             en: "`train` may use `gpu-node`, but nothing draws it there. `large-node` has more room, and scores higher."
             ko: "`train` 파드는 `gpu-node`에 가도 될 뿐, 꼭 가야 하는 건 아니에요. 여유가 많은 `large-node`의 점수가 더 높아요."
           short: { en: "allowed, but went elsewhere", ko: 통과했지만 다른 노드로 감 }
+        - if: { all: [*elsewhere, *other-value, *web-stays] }
+          text:
+            en: "`train` tolerates the wrong value, and goes elsewhere. {effect} does not remove `web`."
+            ko: "`train` 파드는 톨러레이션 값이 달라 다른 노드로 가요. {effect} 효과는 `web` 파드를 내보내지 않아요."
+          short: { en: "values differ, and web stayed", ko: 값이 안 맞고 web은 남음 }
         - if: { all: [*elsewhere, *other-value] }
           text:
             en: "The keys match, but the values differ. So the taint applies to `train`, which goes to `large-node`."
             ko: "키는 같지만 값이 달라서 톨러레이션이 소용없어요. `train` 파드는 `large-node`로 가요."
           short: { en: the values differ, ko: 톨러레이션 값이 다름 }
+        - if: { all: [*elsewhere, *web-stays] }
+          text:
+            en: "Without a toleration, the taint turns `train` away. {effect} does not remove `web`."
+            ko: "톨러레이션이 없으면 `train` 파드도 테인트를 피해요. {effect} 효과는 `web` 파드를 내보내지 않아요."
+          short: { en: "turned away, and web stayed", ko: train은 비켜 가고 web은 남음 }
         - if: *elsewhere
           text:
             en: "Without a toleration, the taint turns `train` away too. It goes to `large-node`."
@@ -289,8 +319,8 @@ lesson:
     stop: { moment: urgent }
     show: [nodes, pods, waiting, taints, soft, tolerations]
     clauses:
-      - en: "Back at the repair, the taint on `node-2` becomes `NoExecute`."
-        ko: "수리할 `node-2`로 돌아와서, 테인트의 효과를 `NoExecute`로 바꿔요."
+      - en: "Back in the first cluster, the taint on `node-2` becomes `NoExecute`."
+        ko: "처음 클러스터로 돌아와 `node-2`의 테인트 효과를 `NoExecute`로 바꿔요."
         when: { moment: urgent }
       - en: Two pods tolerate it, one of them only for a time.
         ko: 파드 2개에 톨러레이션이 있고, 그중 하나에는 시간제한이 있어요.
@@ -349,8 +379,8 @@ lesson:
         fields: [spec.tolerations.0]
 summary:
   takeaway:
-    en: NoSchedule blocks scheduling, PreferNoSchedule lowers the node’s score, and NoExecute also evicts. A toleration allows a pod onto the node, but does not attract it. Its value must match, unless its operator is Exists.
-    ko: NoSchedule은 스케줄링을 막고, PreferNoSchedule은 점수를 낮추고, NoExecute는 축출까지 해요. 톨러레이션은 배치를 허용할 뿐, 파드를 그 노드로 끌어오지는 않아요. operator가 Exists가 아니면 값도 같아야 해요.
+    en: NoSchedule blocks scheduling, PreferNoSchedule lowers the node’s score, and NoExecute also evicts. A toleration allows a pod onto the node, but does not attract it. Key, value and effect must match, but operator Exists accepts any value.
+    ko: NoSchedule은 스케줄링을 막고, PreferNoSchedule은 점수를 낮추고, NoExecute는 축출까지 해요. 톨러레이션은 배치를 허용할 뿐, 파드를 그 노드로 끌어오지는 않아요. 키, 값, 효과가 맞아야 하고, operator를 Exists로 적으면 값은 따지지 않아요.
   terms:
     - { en: taint, ko: 테인트 }
     - { en: toleration, ko: 톨러레이션 }

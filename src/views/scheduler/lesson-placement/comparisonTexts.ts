@@ -15,7 +15,9 @@ const en = {
   lastResort: ['Avoided, but allowed', 'Allowed'],
   nowFull: ['Allowed, but now full', 'Now full'],
   tainted: ['Blocked by the taint', 'Tainted'],
-  lacksLabel: (label: string) => `No label ${label}`,
+  lacksLabel: (label: string) => `Lacks “${label}”`,
+  bonus: (percent: number) => (percent === 0 ? 'No bonus' : `${percent}% bonus`),
+  outweighed: ['100%, but outscored', '100%, outscored', 'Outscored'],
   refused: 'Ruled out',
 
   compared: (wanted: string, actual: string, isMatch: boolean) =>
@@ -26,6 +28,7 @@ const en = {
   or: 'or',
 
   toleration: (pod: string) => `toleration of ${pod}`,
+  tolerationAndTaint: 'toleration above, taint below',
   taint: 'the node’s taint',
   anyField: { key: 'any key', value: 'any value', effect: 'any effect' },
   taintFields: {
@@ -68,6 +71,8 @@ const ko: ComparisonTexts = {
   nowFull: ['조건은 맞지만 꽉 참', '이제 꽉 참'],
   tainted: ['테인트에 막힘', '테인트'],
   lacksLabel: (label) => `${label} 레이블 없음`,
+  bonus: (percent) => (percent === 0 ? '가산점 없음' : `가산점 ${percent}%`),
+  outweighed: ['100%지만 총점 낮음', '100%, 총점 낮음', '총점 낮음'],
   refused: '탈락',
 
   compared: (wanted, actual, isMatch) =>
@@ -78,6 +83,7 @@ const ko: ComparisonTexts = {
   or: 'or',
 
   toleration: (pod) => `${pod}의 톨러레이션`,
+  tolerationAndTaint: '위: 톨러레이션, 아래: 테인트',
   taint: '노드의 테인트',
   anyField: { key: '모든 키', value: '모든 값', effect: '모든 효과' },
   taintFields: {

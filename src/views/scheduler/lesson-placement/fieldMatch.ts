@@ -16,7 +16,7 @@ const CHECK_RADIUS = 8;
 const GAP = { cell: 2, frame: 3, term: 24 };
 const CELL_PADDING = 2;
 /** Lets nodes whose values differ a little in width use the same form. */
-const SLACK = 6;
+const SLACK = 3;
 const MAX_CELL_WIDTH = 130;
 /** A lower picture leaves out the caption of the node's cells. */
 const ROOMY_HEIGHT = 320;
@@ -39,7 +39,8 @@ export interface Field {
 
 interface FieldMatch {
   readonly id: string;
-  readonly captions: { readonly pod: string; readonly node: string };
+  /** `both` stands on top where the node's caption has no room. */
+  readonly captions: { readonly pod: string; readonly node: string; readonly both?: string };
   readonly tone: Tone;
   /** The node's cells keep pods out. */
   readonly isSolid?: boolean;
@@ -110,12 +111,14 @@ export function layoutFieldMatch(ctx: PlacementContext, match: FieldMatch, box: 
       actual,
     ];
   });
-  const words = asked.flatMap(({ x, term }, i) => {
+  const words = asked.flatMap(({ x, width, term }, i) => {
     const before = asked[i - 1];
     if (before === undefined || joiner === undefined) return [];
-    const left = before.x + before.width;
+    // AND stands between two checks, and the joiner between two frames.
+    const [left, right] =
+      before.term === term ? [getCenter(before).x, x + width / 2] : [before.x + before.width, x];
     const text = before.term === term ? comparisonTexts[ctx.lang].and : joiner;
-    return createWord(`word ${i}`, text, { ...checkRow, x: left, width: x - left }, 'strong');
+    return createWord(`word ${i}`, text, { ...checkRow, x: left, width: right - left }, 'strong');
   });
   const frames = match.terms.flatMap((_, index) => {
     const inside = asked.filter(({ term }) => term === index);
@@ -130,7 +133,16 @@ export function layoutFieldMatch(ctx: PlacementContext, match: FieldMatch, box: 
   const hasNodeCaption = bottom.height === HEIGHTS.caption && cells.length > 0;
   return [
     ...frames,
-    ...(asked.length > 0 ? [createWord('pod', captions.pod, top, 'quiet')] : []),
+    ...(asked.length > 0
+      ? [
+          createWord(
+            'pod',
+            hasNodeCaption ? captions.pod : (captions.both ?? captions.pod),
+            top,
+            'quiet',
+          ),
+        ]
+      : []),
     ...cells,
     ...(isJudged ? words : []),
     ...(hasNodeCaption ? [createWord('node', captions.node, bottom, 'quiet')] : []),
@@ -141,7 +153,6 @@ function getText({ text, shortText = text }: Cell, { isShort }: Form): string {
   return isShort ? shortText : text;
 }
 
-/** Fields with a word between them are equally wide, so that the word clears both checks. */
 function placeFields({ terms, joiner }: FieldMatch, box: Area) {
   const inset = joiner === undefined ? 0 : GAP.frame;
   const fields = terms.flatMap((term, index) => term.map((field) => ({ field, term: index })));
@@ -156,7 +167,7 @@ function placeFields({ terms, joiner }: FieldMatch, box: Area) {
     const widths = fields.map(({ field: { actual, wanted = actual } }) =>
       Math.max(measureCell(wanted) + (joiner ? SLACK : 0), measureCell(actual)),
     );
-    return widths.map((width) => (joiner ? Math.max(...widths) : width) + 2 * CELL_PADDING);
+    return widths.map((width) => width + 2 * CELL_PADDING);
   };
   const form = FORMS.find((item) => sum(measure(item)) <= room) ?? FORMS[2];
   const share = Math.min(1, room / sum(measure(form)));

@@ -26,7 +26,7 @@ export const QUEUE_PADDING = 4;
 const TITLE_WIDTH = 104;
 const ELAPSED_WIDTH = 84;
 /** The replicas of a spread constraint are alike, so they need little more than a name. */
-const SLOT_WIDTH = { replica: 56, min: 100, max: 150, underRule: 180 };
+const SLOT_WIDTH = { replica: 56, withoutHandle: 84, min: 100, max: 150, underRule: 180 };
 
 interface QueueEntry {
   readonly block: PodBlock;
@@ -105,7 +105,8 @@ export function layoutSlots(ctx: PlacementContext, entries: readonly QueueEntry[
   const isWaiting = ({ item }: QueueEntry) => item === undefined || isUnscheduled(item);
   const rank = (entry: QueueEntry) => Number(entry.item === ctx.subject) + Number(isWaiting(entry));
   const room = row.width + QUEUE_PADDING;
-  const capacity = Math.max(1, Math.floor(room / SLOT_WIDTH[ctx.spread ? 'replica' : 'min']));
+  const minWidth = SLOT_WIDTH[ctx.show.has('controls') ? 'withoutHandle' : 'min'];
+  const capacity = Math.max(1, Math.floor(room / (ctx.spread ? SLOT_WIDTH.replica : minWidth)));
   const isCrowded = entries.filter(isWaiting).length > capacity;
   const kept = keepHighest(entries, isCrowded ? 1 : capacity, rank);
   const maxPitch = SLOT_WIDTH[isCrowded ? 'min' : ctx.isNarrow ? 'underRule' : 'max'];

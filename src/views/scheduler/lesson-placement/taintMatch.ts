@@ -54,7 +54,11 @@ export function layoutTaintMatch(
     };
   });
   const { workload = '', tone = 'muted' } = subject ? buildPodItem(ctx, subject) : {};
-  const captions = { pod: texts.toleration(workload), node: texts.taint };
+  const captions = {
+    pod: texts.toleration(workload),
+    node: texts.taint,
+    both: texts.tolerationAndTaint,
+  };
   const isSolid = taint.effect !== 'PreferNoSchedule';
   return layoutFieldMatch(
     ctx,

@@ -100,7 +100,7 @@ export function fillColumns(
     NAME_HEIGHT +
     (column.verdictHeight ?? 0) +
     (needsStatusLine(column, width, height) ? STATUS_LINE.height : 0) +
-    listTags(column, texts).length * TAG_HEIGHT +
+    (hasTagBesideName(column, width) ? 0 : listTags(column, texts).length * TAG_HEIGHT) +
     (column.memory ? GAUGE_HEIGHT : 0);
   const measureRoom = (some: readonly NodeColumn[]) =>
     height - Math.max(0, ...some.map(measureHeader)) - COLUMN_INSET;
@@ -136,6 +136,13 @@ export function countFittingTags({ width, height }: Area): number {
 function measureBesideName({ node, hasHandles }: NodeColumn, width: number): number {
   const taken = (hasHandles ? POWER_SPACE : 0) + (node.taints.length > 0 ? STRIPE_WIDTH : 0);
   return width - taken - measureText(node.name, NAME_FONT_SIZE, 'strong');
+}
+
+/** Below a verdict, a lone tag would read as its second line. */
+function hasTagBesideName(column: NodeColumn, width: number): boolean {
+  const { verdictHeight, tags: [tag, ...others] = [] } = column;
+  if (!verdictHeight || tag === undefined || others.length > 0) return false;
+  return measureTag(tag).width <= measureBesideName(column, width);
 }
 
 function needsStatusLine(column: NodeColumn, width: number, height: number): boolean {
@@ -262,6 +269,10 @@ function layoutNode(
     },
     ...(memory?.total ? [createMemoryGauge(name, memory, gaugeAt, tagWidth, texts)] : []),
     ...listTags(column, texts).map((tag, i) => {
+      if (hasTagBesideName(column, width)) {
+        const x = bounds.x + width - COLUMN_INSET - measureTag(tag).width;
+        return createTagMark(tag, { x, y: bounds.y + COLUMN_INSET });
+      }
       // A long tag gives up its margins before its words.
       const inset = clamp((width - left - measureTag(tag).width) / 2, 1, COLUMN_INSET);
       const at = { x: bounds.x + left + inset, y: tagTop + i * TAG_HEIGHT };

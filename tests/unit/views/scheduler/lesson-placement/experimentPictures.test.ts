@@ -43,19 +43,21 @@ test.each([
   [
     'taints',
     'NoExecute a100 any',
-    [/evicted: web\|Allowed, lower score$/, /Best score\|train.*web.*replacement/],
+    [/evicted: web\|Allowed, lower score$/, /^large-node\|Best score\|train.*web.*replacement/],
   ],
   [
     'taints',
     'NoSchedule t4 gpu',
-    [/node\|Blocked by the taint\|web.*stays/, /No label type: gpu$/],
+    [/type: gpu\|Blocked by the taint\|web.*stays/, /Lacks “type: gpu”$/],
   ],
   ['taints', 'PreferNoSchedule none any', [/Taint lowers the score\|web.*stays/, /Best score/]],
   [
     'taints',
     'PreferNoSchedule none gpu',
-    [/Avoided, but allowed\|web.*stays\|train\|1 CPU$/, /No label/],
+    [/Avoided, but allowed\|web.*stays\|train\|1 CPU$/, /Lacks/],
   ],
+  ['affinity', 'preferred one', [/No bonus/, /100% bonus/, /No bonus/]],
+  ['affinity', 'preferred two', [/50% bonus/, /outscored/i, /50% bonus/]],
   ['affinity', 'required one', [/mismatch$/, /Now full\|db.*db/, /mismatch$/]],
 ])('%s with %s', async (id, choices, patterns) => {
   expect(await readNodes(id, choices)).toEqual(patterns.map((item) => expect.stringMatching(item)));

@@ -205,7 +205,7 @@ test('each node has its verdict above it, and only the chosen one is the schedul
 });
 
 test('a pod’s block is as high as its CPU request', () => {
-  const marks = getStep('affinity', 2).marks();
+  const marks = getStep('affinity', 3).marks();
   const [db, report] = ['db', 'report'].map(
     (name) => findMark(marks, `pod/default/${name}`).height + 3,
   );
