@@ -172,12 +172,12 @@ lesson:
   - id: smallest-node
     experiment:
       question:
-        en: Choose the smallest node that is feasible for the pod `train`. The pod `logs` runs there too.
-        ko: "`train` 파드가 들어갈 수 있는 가장 작은 노드를 골라 보세요. 이 노드에서는 `logs` 파드도 실행돼요."
+        en: Size a new node so that it passes the filter for the pod `train`. The pod `logs` runs there too.
+        ko: "`train` 파드의 필터를 통과하도록 새 노드의 크기를 정해 보세요. 이 노드에서는 `logs` 파드도 실행돼요."
       goals:
         - text: { en: "`train` gets the node", ko: "`train` 배치" }
           if: { path: objects.pods.default/train.spec.nodeName, exists: true }
-        - text: { en: little is left over, ko: 낭비 없는 크기 }
+        - text: { en: the smallest that fits, ko: 들어가는 최소 크기 }
           # The requests of both pods fill at least three quarters of each resource.
           if:
             all:
@@ -208,7 +208,7 @@ lesson:
         tempting: { cpu: 16, memory: 16Gi, disk: 32Gi }
         right: { cpu: 8, memory: 12Gi, disk: 48Gi }
       yaml:
-        - title: { en: The machine, ko: 머신 사양 }
+        - title: { en: "The machine’s size", ko: 머신 사양 }
           path: cluster.nodes.0
           fields: [cpu, memory, disk]
         - title: { en: Container train, ko: train 컨테이너 }
@@ -287,8 +287,8 @@ lesson:
                   atMost: 57266230613,
                 }
           text:
-            en: Each resource covers both pods with little to spare, so `train` gets the node.
-            ko: 세 리소스 모두 두 파드를 담고 조금만 남아요. `train` 파드가 배치돼요.
+            en: Each resource covers both pods, so `train` gets the node. No smaller choice would do.
+            ko: 세 리소스 모두 충분해서 `train` 파드가 배치돼요. 이보다 작게 고르면 들어가지 않아요.
           short: { en: a close fit, ko: 알맞은 크기 }
         - if: { path: objects.pods.default/train.spec.nodeName, exists: true }
           text:
@@ -296,8 +296,8 @@ lesson:
             ko: "`train` 파드는 배치됐지만 빗금 친 만큼은 낭비예요. 더 작은 노드도 필터를 통과해요."
           short: { en: larger than needed, ko: 필요 이상으로 큼 }
       rule:
-        en: Each resource must cover the new pod and those already there. One shortage rules the node out, whatever else it has to spare.
-        ko: 리소스마다 기존 파드와 새 파드의 몫을 모두 담을 수 있어야 해요. 하나라도 모자라면 나머지가 아무리 남아도 탈락해요.
+        en: Each resource must cover the requests of the new pod and of those already there. One shortage rules the node out, whatever else it has to spare.
+        ko: 리소스마다 기존 파드와 새 파드의 요청량을 모두 담을 수 있어야 해요. 하나라도 모자라면 나머지가 아무리 남아도 탈락해요.
   - id: pending
     from: { moment: second }
     through: [large]
@@ -307,8 +307,8 @@ lesson:
       - en: "None of the nine nodes from before is feasible for `train`, so it stays `Pending`."
         ko: "처음의 노드 9개는 모두 탈락해서 `train` 파드가 `Pending` 상태로 남아요."
         when: { moment: refused }
-      - en: "Its `FailedScheduling` event counts them by reason. A taint is what reserves cp-1."
-        ko: "`FailedScheduling` 이벤트에 이유별 노드 수가 나와요. 테인트(taint)는 cp-1이 전용 노드라는 표시예요."
+      - en: "Its `FailedScheduling` event counts them by reason. “Taint” is its word for the mark on a reserved node."
+        ko: "`FailedScheduling` 이벤트에 이유별 노드 수가 나와요. 여기서 테인트(taint)는 전용 노드에 붙이는 표시예요."
         when: { moment: told }
     real:
       - command: kubectl describe pod train
@@ -317,8 +317,8 @@ lesson:
         mark: ["Status:"]
 summary:
   takeaway:
-    en: kube-scheduler filters the nodes, scores the feasible ones and binds the pod to the best one. Without a feasible node, the pod stays Pending, unless less important pods can make room.
-    ko: kube-scheduler는 필터링, 스코어링, 바인딩 순서로 파드를 배치해요. 피지블 노드가 없고 덜 중요한 파드를 내보낼 수도 없으면 파드는 Pending 상태로 남아요.
+    en: kube-scheduler filters the nodes, scores the feasible ones and binds the pod to the best one. Without a feasible node, the pod stays Pending, unless the scheduler can evict pods of lower priority.
+    ko: kube-scheduler는 필터링, 스코어링, 바인딩 순서로 파드를 배치해요. 피지블 노드가 없고 우선순위가 낮은 파드를 내보낼 수도 없으면 파드는 Pending 상태로 남아요.
   terms:
     - { en: kube-scheduler, ko: kube-scheduler }
     - { en: filtering, ko: 필터링 }

@@ -146,8 +146,8 @@ lesson:
   - id: serve-everyone
     experiment:
       question:
-        en: A limit is the most that a container may use. Size the busy pod `web` for this crowded node.
-        ko: 컨테이너 사용량의 상한을 limit이라고 해요. 붐비는 노드에서도 `web` 파드가 잘 돌아가게 값을 골라 보세요.
+        en: On another node, `web` needs `1.5` CPUs and `500Mi`. Choose its request, and its limits, the most that it may use.
+        ko: 다른 노드에 올릴 `web` 파드는 CPU `1.5`개와 메모리 `500Mi`가 필요해요. 요청량과 사용량 상한(limit)을 골라 보세요.
       goals:
         - text: { en: "`web` keeps running", ko: "`web` 계속 실행" }
           if:
@@ -168,9 +168,9 @@ lesson:
           label: { en: CPU limit, ko: CPU limit }
           on: pod/web
           values:
-            - { name: 500m, label: { en: max 0.5, ko: 최대 0.5 }, value: 500m }
-            - { name: 1000m, label: { en: max 1, ko: 최대 1 }, value: 1 }
-            - { name: 2000m, label: { en: max 2, ko: 최대 2 }, value: 2 }
+            - { name: 500m, label: "0.5", value: 500m }
+            - { name: 1000m, label: "1", value: 1 }
+            - { name: 2000m, label: "2", value: 2 }
           start: 1000m
         - name: memory
           label: { en: Memory limit, ko: 메모리 limit }
@@ -236,14 +236,14 @@ lesson:
           short: { en: rejected, ko: 생성 거부 }
         - if: { path: events.reasons.FailedScheduling.message, contains: Insufficient cpu }
           text:
-            en: "`web` requests more than the {free} CPU that `db` leaves, so it stays `Pending`."
+            en: "`web` requests more than the {free} CPU that `db` has not reserved, so it stays `Pending`."
             ko: "`db` 파드가 예약하고 남은 CPU는 {free}개뿐이라 `web` 파드는 `Pending` 상태로 남아요."
           short: { en: does not fit, ko: 자리 부족 }
         - if:
             path: objects.pods.default/web.status.containerStatuses.0.lastState.terminated.reason
             equals: OOMKilled
           text:
-            en: "`web` fits, but needs more memory than its limit. Each start ends in `OOMKilled`."
+            en: "`web` fits, but needs more memory than its limit. It is killed as out of memory: `OOMKilled`."
             ko: "`web` 파드는 배치됐지만 메모리가 limit보다 많이 필요해요. 시작할 때마다 강제 종료(`OOMKilled`)돼요."
           short: { en: out of memory, ko: 메모리 부족으로 종료 }
         - if:
@@ -261,8 +261,8 @@ lesson:
               - { path: services.default/web.users.successPercent, equals: 100 }
               - { fact: used, above: 0.5 }
           text:
-            en: "`web` fits by its small request, and uses {used} CPUs while `db` leaves them idle."
-            ko: "`web` 파드는 요청량이 작아서 배치됐고, `db` 파드가 안 쓰는 몫까지 CPU {used}개를 써요."
+            en: "`web` uses {used} CPUs by borrowing from the idle `db`. If `db` gets busy, `web` can count only on its request."
+            ko: "`web` 파드는 한가한 `db` 파드의 몫을 빌려 CPU {used}개를 써요. `db` 파드가 바빠지면 `web` 파드에는 요청량만 보장돼요."
           short: { en: all served, ko: 모두 성공 }
       rule:
         en: Requests decide where a pod fits. A CPU limit slows it by throttling, and above its memory limit it is `OOMKilled`.
@@ -315,7 +315,7 @@ lesson:
         mark: [cpu]
       - command: kubectl describe pod small
         keep: ["Limits:", "Requests:", "QoS Class:"]
-        mark: ["QoS Class:"]
+        mark: ["Limits:"]
   - id: request-freed
     gesture:
       do: delete
@@ -334,8 +334,8 @@ lesson:
         when: { moment: started }
 summary:
   takeaway:
-    en: "A pod fits if all requests stay within the node’s allocatable resources. Limits cap what it uses. Its QoS class is `Guaranteed` if every container’s CPU and memory requests equal its limits, `BestEffort` with none set, and otherwise `Burstable`."
-    ko: "요청량의 합이 노드의 할당 가능량 이하여야 배치되고, limit은 사용량을 제한해요. QoS 클래스는 모든 컨테이너의 CPU·메모리 요청량이 limit과 같으면 `Guaranteed`, 둘 다 없으면 `BestEffort`, 그 밖에는 `Burstable`이에요."
+    en: "A pod fits if all requests stay within the node’s allocatable resources. Limits cap what it uses. Its quality of service (QoS) class is `Guaranteed` if every container’s CPU and memory requests equal its limits, `BestEffort` with none set, and otherwise `Burstable`."
+    ko: "요청량의 합이 노드의 할당 가능량 이하여야 배치되고, limit은 사용량을 제한해요. 서비스 품질(QoS) 클래스는 모든 컨테이너의 CPU·메모리 요청량이 limit과 같으면 `Guaranteed`, 둘 다 없으면 `BestEffort`, 그 밖에는 `Burstable`이에요."
   terms:
     - { en: request, ko: 요청량 }
     - { en: limit, ko: 상한 }

@@ -87,7 +87,7 @@ lesson:
     stop: { moment: created }
     show: [nodes, pods, waiting, rope]
     clauses:
-      - en: "Both nodes are feasible for the pod `model`, so scoring decides."
+      - en: "The new pod, `model`, fits on both nodes, so scoring decides."
         ko: "`model` 파드는 두 노드에 모두 들어갈 수 있어서 스코어링(scoring)으로 노드를 정해요."
         when: { moment: created }
       - en: "Each score plugin gives each node a score from `0` to `100`."
@@ -103,11 +103,11 @@ lesson:
       one: { path: scores.default/model.node-1.NodeResourcesFit, at: { moment: scored } }
       two: { path: scores.default/model.node-2.NodeResourcesFit, at: { moment: scored } }
     clauses:
-      - en: "`NodeResourcesFit` averages the shares of CPU and memory that would stay free: {one} for node-1, {two} for node-2."
+      - en: "`NodeResourcesFit` averages the shares of CPU and memory left after adding the pod: {one} for node-1, {two} for node-2."
         ko: "`NodeResourcesFit`은 파드를 넣고도 남는 CPU와 메모리의 비율을 평균해요. node-1은 {one}점, node-2는 {two}점이에요."
         when: { moment: scored }
-      - en: "That is the default, `LeastAllocated`; `MostAllocated` counts the shares that are taken."
-        ko: "기본 전략인 `LeastAllocated`예요. 반대로 `MostAllocated`는 찬 비율을 봐요."
+      - en: "This default strategy is called `LeastAllocated`."
+        ko: "이 기본 전략의 이름은 `LeastAllocated`예요."
   # Without `pull`, the figure does not give away which node leads.
   - id: image-locality
     stop: { moment: scored, plus: 10us }
@@ -160,30 +160,27 @@ lesson:
   - id: tip-the-sum
     experiment:
       question:
-        en: Each score is multiplied by its plugin’s weight. On these two nodes, make the emptier one win.
-        ko: 각 점수에는 플러그인의 가중치(weight)를 곱해요. 이 두 노드 중 더 빈 노드가 이기도록 설정해 보세요.
+        en: A weight multiplies a score. In this other cluster, send `model` to its large image, but `web` to the emptier node.
+        ko: 점수에는 가중치(weight)를 곱해요. 새 클러스터에서 `model` 파드는 큰 이미지가 있는 노드로, `web` 파드는 더 빈 노드로 보내 보세요.
       goals:
-        - text: { en: "`model` goes to node-a", ko: "`model` 파드를 node-a에 배치" }
-          if: { path: objects.pods.default/model.spec.nodeName, equals: node-a }
+        - text: { en: "`model` on node-b", ko: "`model`: node-b에 배치" }
+          if: { path: objects.pods.default/model.spec.nodeName, equals: node-b }
+        - text: { en: "`web` on node-a", ko: "`web`: node-a에 배치" }
+          if: { path: objects.pods.default/web.spec.nodeName, equals: node-a }
       controls:
         - name: strategy
-          label: { en: Strategy, ko: 전략 }
+          label: { en: Resources favor, ko: 리소스 점수 우대 }
           on: scheduler
-          values: [LeastAllocated, MostAllocated]
-          start: MostAllocated
+          values:
+            - { name: least, label: { en: empty nodes, ko: 빈 노드 }, value: LeastAllocated }
+            - { name: most, label: { en: full nodes, ko: 찬 노드 }, value: MostAllocated }
+          start: least
         - name: resources
           label: { en: Resources weight, ko: 리소스 가중치 }
           on: scheduler
-          values: [1, 3, 5]
+          values: [1, 2, 5, 8]
           start: 1
-        - name: image
-          label: { en: Image weight, ko: 이미지 가중치 }
-          on: scheduler
-          values: [1, 2, 3]
-          start: 2
-      showMe:
-        tempting: { strategy: MostAllocated, resources: 5, image: 1 }
-        right: { strategy: LeastAllocated, resources: 5, image: 1 }
+      showMe: { tempting: { resources: 5 }, right: { resources: 2 } }
       yaml:
         - title: plugins.score.enabled
           path: cluster.scheduler.profiles.0.plugins.score.enabled
@@ -192,7 +189,8 @@ lesson:
       cluster:
         nodes:
           - { name: node-a, images: ["nginx:1.27"] }
-          - { name: node-b, images: ["nginx:1.27", "example.com/model:1"] }
+          - { name: node-b, images: ["nginx:1.27", "example.com/model:1", "example.com/web:1"] }
+        images: { example.com/model: { size: 3Gi }, example.com/web: { size: 1400Mi } }
         scheduler:
           profiles:
             - schedulerName: default-scheduler
@@ -200,14 +198,14 @@ lesson:
                 score:
                   enabled:
                     - { name: NodeResourcesFit, weight: "${resources}" }
-                    - { name: ImageLocality, weight: "${image}" }
+                    - { name: ImageLocality, weight: 1 }
               pluginConfig:
                 - name: NodeResourcesFit
                   args: { scoringStrategy: { type: "${strategy}" } }
       objects:
         - apiVersion: v1
           kind: Pod
-          metadata: { name: web }
+          metadata: { name: cache }
           spec:
             nodeName: node-a
             containers:
@@ -220,6 +218,7 @@ lesson:
             containers:
               - { name: app, image: "nginx:1.27", resources: { requests: { cpu: 2, memory: 4Gi } } }
       timeline:
+        - { at: 4900ms, do: pause, target: scheduler }
         - at: 5s
           do: apply
           objects:
@@ -231,40 +230,59 @@ lesson:
                   - name: app
                     image: example.com/model:1
                     resources: { requests: { cpu: 1, memory: 2Gi } }
+            - apiVersion: v1
+              kind: Pod
+              metadata: { name: web }
+              spec:
+                containers:
+                  - name: app
+                    image: example.com/web:1
+                    resources: { requests: { cpu: 1, memory: 2Gi } }
+        - { at: 5500ms, do: resume, target: scheduler }
       moments:
-        created: { when: { path: objects.pods.default/model.kind, equals: Pod } }
-        scored: { when: { event: { type: scheduled } } }
-        bound: { when: { event: { type: bound } } }
-      from: created
+        scored: { when: { event: { type: scheduled, where: { pod: default/model } } } }
+      from: 5400ms
       through: [scored]
-      stop: bound
-      until: 6s
-      show: [nodes, pods, waiting, terms, room, image, weights, sums, controls]
-      facts:
-        a: { path: scores.default/model.node-a.deciding, at: scored }
-        b: { path: scores.default/model.node-b.deciding, at: scored }
+      until: 7500ms
+      show: [nodes, pods, waiting, terms, controls]
       outcomes:
-        - if: { path: objects.pods.default/model.spec.nodeName, equals: node-a }
+        - if:
+            all:
+              - { path: objects.pods.default/model.spec.nodeName, equals: node-b }
+              - { path: objects.pods.default/web.spec.nodeName, equals: node-a }
           text:
-            en: node-a’s lead in resources now outweighs the image. It wins, {a} to {b}.
-            ko: 리소스에서 벌린 점수 차가 이미지 점수보다 커져서 node-a가 {a}점 대 {b}점으로 이겨요.
-          short: { en: "node-a, {a} to {b}", ko: "node-a, {a}점 대 {b}점" }
-        - if: { path: scores.default/model.node-b.leads.*, equals: NodeResourcesFit, at: scored }
+            en: Free resources now outweigh the smaller image of `web`, but not the larger one of `model`.
+            ko: 리소스 점수 차가 `web` 파드의 작은 이미지는 이기고, `model` 파드의 큰 이미지는 못 이겨요.
+          short: { en: one on each node, ko: 둘 다 제자리 }
+        - if:
+            all:
+              - { path: scores.default/model.node-b.leads.*, equals: NodeResourcesFit, at: scored }
+              - { path: objects.pods.default/model.spec.nodeName, equals: node-b }
+              - { path: objects.pods.default/web.spec.nodeName, equals: node-b }
           text:
-            en: "`MostAllocated` scores what is taken, so both plugins favor node-b. It wins, {b} to {a}."
-            ko: "`MostAllocated`는 많이 찬 노드에 점수를 더 줘요. 두 점수 모두 앞선 node-b가 {b}점 대 {a}점으로 이겨요."
-          short: { en: "node-b, {b} to {a}", ko: "node-b, {b}점 대 {a}점" }
+            en: "The strategy `MostAllocated` scores what is taken. Both scores favor node-b, so no weight helps."
+            ko: "`MostAllocated` 전략은 많이 찬 노드에 점수를 더 줘요. 두 점수 모두 node-b가 앞서니 가중치는 소용없어요."
+          short: { en: both packed onto node-b, ko: 둘 다 찬 노드로 }
         - if:
             all:
               - { path: scores.default/model.node-a.leads.*, equals: NodeResourcesFit, at: scored }
               - { path: objects.pods.default/model.spec.nodeName, equals: node-b }
+              - { path: objects.pods.default/web.spec.nodeName, equals: node-b }
           text:
-            en: node-a leads in resources, but by less than the image is worth. node-b wins, {b} to {a}.
-            ko: 리소스 점수는 node-a가 앞서지만 그 차이가 이미지 점수보다 작아요. node-b가 {b}점 대 {a}점으로 이겨요.
-          short: { en: "node-b by its image, {b} to {a}", ko: "이미지 덕에 node-b, {b}점 대 {a}점" }
+            en: node-a scores more for resources, but even the smaller image outweighs that. Both pods crowd onto node-b.
+            ko: 리소스 점수는 node-a가 높지만 작은 이미지의 점수로도 뒤집혀요. 두 파드 모두 node-b에 몰려요.
+          short: { en: both follow their images, ko: 둘 다 이미지를 따라감 }
+        - if:
+            all:
+              - { path: objects.pods.default/model.spec.nodeName, equals: node-a }
+              - { path: objects.pods.default/web.spec.nodeName, equals: node-b }
+          text:
+            en: Resources outweigh even the image of `model`. The nodes are then equally full, so `web` follows its image.
+            ko: 리소스 점수가 `model` 파드의 큰 이미지까지 이겨요. 그러면 두 노드가 똑같이 차서 `web` 파드는 이미지를 따라가요.
+          short: { en: the wrong way around, ko: 서로 반대로 배치 }
       rule:
-        en: The strategy decides which node leads in resources. A weight multiplies that lead, which must beat the other plugins’ leads.
-        ko: 리소스 점수에서 어느 노드가 앞설지는 전략이 정해요. 그 점수 차에 가중치를 곱한 값이 다른 플러그인의 점수 차보다 커야 이겨요.
+        en: Multiply each score by its weight, and add. The highest total wins, so a large weight drowns out the other scores.
+        ko: 점수마다 가중치를 곱해 더하고, 합계가 가장 높은 노드가 이겨요. 가중치 하나가 너무 크면 다른 점수는 묻혀요.
   - id: weight-tripled
     from: { moment: second }
     stop: { moment: weighed }

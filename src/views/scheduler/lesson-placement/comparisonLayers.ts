@@ -8,7 +8,7 @@ import { measureFieldMatch } from './fieldMatch';
 import { layoutLabelMatch } from './labelMatch';
 import type { PlacementContext } from './placementContext';
 import type { Domain } from './placementNodes';
-import { layoutScores, SCORES_HEIGHT } from './placementScores';
+import { layoutScoreBars, measureScoreBars } from './scoreBars';
 import { layoutTaintMatch, measureTaintMatch } from './taintMatch';
 
 interface ComparisonRow {
@@ -19,7 +19,7 @@ interface ComparisonRow {
 
 /** By layer, from top to bottom. */
 export const COMPARISON_ROWS: Readonly<Record<string, ComparisonRow>> = {
-  terms: { measure: () => SCORES_HEIGHT, layout: layoutScores },
+  terms: { measure: measureScoreBars, layout: layoutScoreBars },
   labelMatch: { measure: measureFieldMatch, layout: layoutLabelMatch },
   taintMatch: { measure: measureTaintMatch, layout: layoutTaintMatch },
 };

@@ -59,9 +59,16 @@ export function layoutLimitGauge(gauge: LimitGauge, bounds: Area, lang: Lang): M
     createKitMark('label', { id: `gauge-${resource}` }, 'muted', bar, {
       body: { radius: 0, fill: 'card', stroke: 'edge', strokeWidth: 1 },
     }),
-    createKitMark('label', { id: `used-${resource}` }, tone, slice(0, used), {
-      body: { radius: 0, fill: 'tint', stroke: 'tone', strokeWidth: 1 },
-    }),
+    createKitMark(
+      'label',
+      { id: `used-${resource}` },
+      tone,
+      slice(0, used || Math.min(limit, needed)),
+      {
+        // What a killed container had stays as a trace.
+        body: { radius: 0, fill: used > 0 ? 'tint' : 'wash', stroke: 'tone', strokeWidth: 1 },
+      },
+    ),
     ...(exceeds(needed, limit)
       ? layoutShortage(gauge, shortage, hasTagInside ? shortage : foot, lang)
       : []),

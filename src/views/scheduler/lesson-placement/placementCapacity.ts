@@ -57,7 +57,7 @@ export function layoutCapacity(ctx: PlacementContext, space: Area): Mark[] {
   const isPending = pod.stored?.review?.node === '';
   const note: LabelItem = isPending
     ? { id: 'pending', text: 'Pending', style: 'strong no' }
-    : { id: 'requests', text: texts.needs(requests.join(', ')) };
+    : { id: 'requests', text: texts.requests(requests.join(', ')) };
   const capsule = createPodMark(pod.item, waiting);
   return assignLayer('capacity', [
     createNodeMark(item, box),

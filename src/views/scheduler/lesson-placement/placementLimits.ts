@@ -51,6 +51,7 @@ export function layoutLimits(ctx: PlacementContext, space: Area): Mark[] {
   const [podTitle, podRoom] = splitOffTitle(texts.kernelTitle, 'kubelet', right);
   const [podBox, below] = splitStack(podRoom, [{}, isNarrow ? USERS.rowHeight : 0], { gap: GAP });
   const bin = layoutRequestBin(ctx, node, pod, binBox);
+  const [cpu] = readGauges(ctx, node, pod);
   const [first, , rest] = split(controlRow);
   return assignLayer('limits', [
     binTitle,
@@ -58,7 +59,7 @@ export function layoutLimits(ctx: PlacementContext, space: Area): Mark[] {
     ...bin.marks,
     ...layoutZoomLines(bin.block, podBox),
     ...layoutEnlargedPod(ctx, node, pod, podBox),
-    ...layoutUsers(ctx, isNarrow ? below : beside),
+    ...layoutUsers(ctx, cpu.needed > cpu.used, isNarrow ? below : beside),
     ...controls.flatMap((control, i) => {
       const cell = i === 0 ? first : getColumn(rest, i - 1, controls.length - 1, 2 * GAP);
       return createControl(control, cell, cell.width);
@@ -152,22 +153,24 @@ function readGauges(
 }
 
 /** In a row below the pod, or else in a column beside it. */
-function layoutUsers({ instant, lang, isNarrow }: PlacementContext, box: Area): Mark[] {
+function layoutUsers(
+  { instant, lang, isNarrow }: PlacementContext,
+  isThrottled: boolean,
+  box: Area,
+): Mark[] {
   const traffic = [...instant.objects.values()].find((view) => view.kind === 'traffic');
   const { served = 0, failed = 0 } = Object.values(traffic?.services ?? {})[0]?.users ?? {};
   const verdict = readUsersVerdict(instant.objects) ?? 'waiting';
   const tone = USERS_TONES[verdict];
   const { users, userStates } = mapTexts[lang];
   const label = `${users} ${resourceTexts[lang].usersHint(served, failed)}`;
+  const state = isThrottled && tone === 'fail' ? resourceTexts[lang].tooSlow : userStates[verdict];
   const people = Array.from({ length: USERS.count }, (_, i) =>
     createPersonMark({ id: `user ${i}` }, verdict === 'someFail' && i === 0 ? 'ok' : tone, box),
   );
   const words = [
     createLabelMark({ id: 'users-title', text: users, tone, style: 'strong tone' }, box),
-    createLabelMark(
-      { id: 'users', text: userStates[verdict], label, tone, style: 'strong tone' },
-      box,
-    ),
+    createLabelMark({ id: 'users', text: state, label, tone, style: 'strong tone' }, box),
   ];
   const place = isNarrow ? placeRow : placeStack;
   const marks = place(box, [...people, ...words], { gap: 4, justify: 'center' });

@@ -14,7 +14,7 @@ import { formatAmount, resourceTexts } from './resourceTexts';
 
 /** The layers that show a plugin's scores. */
 const SCORE_PLUGINS = { room: 'NodeResourcesFit', image: 'ImageLocality' } as const;
-const SCORE_LAYERS = ['room', 'image'] as const;
+export const SCORE_LAYERS = ['room', 'image'] as const;
 type ScoreLayer = (typeof SCORE_LAYERS)[number];
 /** framework.MaxNodeScore. */
 export const MAX_NODE_SCORE = 100;
@@ -67,14 +67,24 @@ export function sumShownScores(ctx: PlacementContext, node: PlacementNode): numb
     .reduce((sum, { score, weight }) => sum + score * weight, 0);
 }
 
-function findScore(
-  { review }: PlacementContext,
+export function findScore(
+  { review }: Pick<PlacementContext, 'review'>,
   node: PlacementNode,
   layer: ScoreLayer,
 ): PluginScore | undefined {
   return review?.nodes
     .find(({ name }) => name === node.name)
     ?.score?.plugins.find(({ plugin }) => plugin === SCORE_PLUGINS[layer]);
+}
+
+export function describeScore(
+  { labels, lang }: PlacementContext,
+  layer: ScoreLayer,
+  { plugin, weight, operands }: PluginScore,
+): string {
+  const isPacking = operands?.[0]?.strategy === 'MostAllocated';
+  const hint = isPacking ? resourceTexts[lang].shareHints.MostAllocated : labels.scoreHints[layer];
+  return `${plugin}: ${hint} ${labels.weightHint(weight)}`;
 }
 
 /** A custom curve's score is no share, so it has no such line. */
@@ -110,19 +120,17 @@ function describeTerm(
   layer: ScoreLayer,
   full: number,
 ): Line | undefined {
-  const { show, labels, lang } = ctx;
+  const { show, lang } = ctx;
   const entry = findScore(ctx, node, layer);
   if (entry === undefined) return undefined;
-  const { plugin, score, weight, operands } = entry;
+  const { score, weight } = entry;
   const texts = resourceTexts[lang];
-  const isPacking = operands?.[0]?.strategy === 'MostAllocated';
-  const hint = isPacking ? texts.shareHints.MostAllocated : labels.scoreHints[layer];
   const points = show.has('sums') ? score * weight : score;
   const product = `${score} × ${weight}${show.has('sums') ? ` = ${points}` : ''}`;
   return {
     id: `points-${layer}-${node.name}`,
     layer,
-    label: `${plugin}: ${hint} ${labels.weightHint(weight)}`,
+    label: describeScore(ctx, layer, entry),
     names: [texts.terms[layer]],
     figures: [...(show.has('weights') ? [product] : []), String(points)],
     style: '',

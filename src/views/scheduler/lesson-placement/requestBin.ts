@@ -90,9 +90,16 @@ export function layoutRequestBin(
   return { marks: [...marks, block], block };
 }
 
-function describeUsage({ kubelets, lang }: PlacementContext, { id }: PlacementPod): string[] {
+function describeUsage(
+  { kubelets, lang }: PlacementContext,
+  { id, requests }: PlacementPod,
+): string[] {
   const used = kubelets.flatMap(({ pods }) => pods).find((pod) => pod.id === id)?.cpu.used;
-  return used ? [resourceTexts[lang].uses(formatAmount('cpu', used))] : [];
+  const texts = resourceTexts[lang];
+  return [
+    texts.requests(formatAmount('cpu', requests.cpu ?? 0)),
+    texts.uses(formatAmount('cpu', used ?? 0)),
+  ];
 }
 
 /** The name is at the foot, where no pod covers it. */

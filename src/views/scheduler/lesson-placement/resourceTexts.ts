@@ -19,6 +19,8 @@ const en = {
   needs: (amount: string) => `needs ${amount}`,
   uses: (amount: string) => `uses ${amount}`,
   restarts: (count: number) => `${count} ${count === 1 ? 'restart' : 'restarts'}`,
+  requests: (amount: string) => `requests ${amount}`,
+  tooSlow: 'too slow',
   rejected: 'Rejected by the API server',
   notRunning: 'Not running',
   shortages: { cpu: 'Throttled', memory: 'OOMKilled' },
@@ -41,7 +43,7 @@ const en = {
 
   terms: { room: 'Resources', image: 'Image' },
   shares: {
-    LeastAllocated: (resource: string) => `${resource} free`,
+    LeastAllocated: (resource: string) => `${resource} left`,
     MostAllocated: (resource: string) => `${resource} taken`,
   },
   shareHints: {
@@ -59,6 +61,8 @@ const ko: typeof en = {
   needs: (amount) => `${amount} 필요`,
   uses: (amount) => `${amount} 사용`,
   restarts: (count) => `재시작 ${count}번`,
+  requests: (amount) => `${amount} 요청`,
+  tooSlow: '너무 느림',
   rejected: 'API 서버가 거부',
   notRunning: '실행 전',
   shortages: { cpu: '스로틀링', memory: 'OOMKilled' },

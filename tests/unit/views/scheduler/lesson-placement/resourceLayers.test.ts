@@ -38,7 +38,7 @@ function createPlayer(id: string) {
       }),
     );
     expect(setup.filter(({ className }) => className.includes('tone-fail'))).toEqual([]);
-    return { setup, marks, goals: result.goals, sentence: outcomes[result.outcome].text.en };
+    return { setup, marks, sentence: outcomes[result.outcome].text.en };
   };
 }
 
@@ -55,7 +55,7 @@ describe('limits', () => {
     expect(findHatch(marks, 'cpu').height).toBeCloseTo(2 * getMark(marks, 'used-cpu').height);
     expect(readText(marks, 'uses-memory')).toBe('uses 500Mi');
     expect(findHatch(marks, 'memory')).toBeUndefined();
-    expect(readTone(marks, 'users')).toBe('fail');
+    expect(readText(marks, 'users')).toBe('too slow');
     expect(containsArea(getMark(marks, 'node/node-2'), getMark(marks, 'submitted-web'))).toBe(true);
   });
 
@@ -118,13 +118,22 @@ test('capacity judges each resource by itself, counting the pods that are there'
 });
 
 test.each([
-  ['LeastAllocated', 'CPU free 1/4 = 25%', 'Resources 25 × 3 = 75', 'Total 175', 'node-a leads'],
-  ['MostAllocated', 'CPU taken 3/4 = 75%', 'Resources 75 × 3 = 225', 'Total 325', 'both plugins'],
-])('the sum of %s is filled in', async (strategy, share, term, total, words) => {
-  const { marks, sentence } = await createPlayer('score')(strategy, '3', '1');
-  const lines = ['share-cpu', 'points-room', 'points-sums'].map((id) =>
-    readText(marks, `${id}-node-b`),
-  );
-  expect(lines).toEqual([share, term, total]);
-  expect(sentence).toContain(words);
-});
+  ['least', 25, 'now outweigh'],
+  ['most', 75, 'no weight helps'],
+])(
+  'with the %s allocated favored, a bar stacks the weighted scores',
+  async (strategy, score, words) => {
+    const { setup, marks, sentence } = await createPlayer('score')(strategy, '2');
+    const [room, image] = ['room', 'image'].map((term) =>
+      getMark(marks, `bar-${term}-model-node-b`),
+    );
+    expect(room.width / image.width).toBeCloseTo((2 * score) / 100);
+    expect(image.x).toBeCloseTo(room.x + room.width);
+    expect(readText(marks, 'points-room-model-node-b')).toBe(`Resources ${score}×2`);
+    expect(readText(marks, 'total-model-node-b')).toBe(String(2 * score + 100));
+    expect(readTone(marks, 'total-model-node-a')).toBe('muted');
+    expect(readText(setup, 'total-web-node-b')).toBe('?');
+    expect(readText(setup, 'image-node-b-pod/default/model')).toBe('Has the image: 3Gi');
+    expect(sentence).toContain(words);
+  },
+);
