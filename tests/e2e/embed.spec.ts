@@ -244,4 +244,20 @@ plainTest("a host's play runs an experiment, and one step passes it", async ({ p
   await expect(frame.getByRole('button', { name: 'Run again' })).toBeInViewport();
   await send(page, { type: 'step', by: 1 });
   await expectMessage(page, { type: 'step', step: 3 });
+  await send(page, { type: 'seek', step: 'summary' });
+  await expectMessage(page, { type: 'step', step: 4 });
 });
+
+plainTest(
+  "a host's number for a step that has moved still reaches it",
+  async ({ page, baseURL }) => {
+    await openHostPage(page, `${baseURL}/?mode=embed&origin=${secondOrigin}#/s/taints`);
+    await expectMessage(page, { type: 'ready' });
+    await send(page, { type: 'seek', step: 3 });
+    await send(page, { type: 'getState' });
+    await expectMessage(page, {
+      type: 'state',
+      url: expect.stringContaining('s=new-pod-avoids-node'),
+    });
+  },
+);

@@ -2,8 +2,10 @@
 
 import type { Orrery } from '../../hooks/useOrrery';
 import type { FrameState, HostCommand, HostCommandError } from '../../protocols/embed/hostProtocol';
+import { findSoughtStep } from '../../protocols/embed/soughtSteps';
 import type { Guess } from '../../protocols/guess';
 import { formatLink } from '../../protocols/link/link';
+import { listStepIds } from '../../scenario/stepIds';
 import { showPageAfresh } from '../../store/actions/navigation';
 import { skipPassedQuestions } from '../../store/actions/questions';
 import { isCorrectGuess } from '../../store/guesses';
@@ -179,13 +181,17 @@ export function connectHost(orrery: Orrery, origin: string): () => void {
             return { path: 't', message: 'the run is over by then', remedy: `write 0 to ${end}` };
           playback.yieldToHost('seek');
           await seekTime(turn, () => Math.round(command.t * SECOND_MICROS));
-        } else if (command.step > steps) {
+          return;
+        }
+        const { place } = store.getState();
+        const lesson = 'route' in place && place.route.kind === 'scenario' ? scenario.id : '';
+        const step = findSoughtStep(lesson, listStepIds(scenario).slice(0, steps), command.step);
+        if (step < 0) {
           const remedy = steps === 0 ? 'seek by t' : `write 1 to ${steps}`;
           return { path: 'step', message: 'there is no such step', remedy };
-        } else {
-          playback.yieldToHost('seek');
-          await seekStep(turn, command.step - 1);
         }
+        playback.yieldToHost('seek');
+        await seekStep(turn, step);
         return;
       }
       case 'setLang':

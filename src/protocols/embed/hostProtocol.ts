@@ -39,7 +39,7 @@ type Id = string | number;
 export type HostCommand = { readonly id?: Id } & (
   | { readonly type: 'play' | 'pause' | 'getState' }
   | { readonly type: 'seek'; readonly t: number }
-  | { readonly type: 'seek'; readonly step: number }
+  | { readonly type: 'seek'; readonly step: number | string }
   | { readonly type: 'step'; readonly by: 1 | -1 }
   | { readonly type: 'setLang'; readonly lang: Lang }
   | { readonly type: 'setTheme'; readonly theme: Theme }

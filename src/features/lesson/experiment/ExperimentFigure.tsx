@@ -1,7 +1,6 @@
 /** An experiment's picture, with the progress of its run and the reason for a clicked mark. */
 
 import { type ReactElement, type RefObject, useEffect, useMemo, useRef, useState } from 'react';
-import { findTermForEntity } from '../../../components/glossaryMatching';
 import { useKeyboard } from '../../../hooks/keymap';
 import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
 import { useSize } from '../../../hooks/useSize';
@@ -122,7 +121,6 @@ function ReasonCard({
   const label = marks
     .find((mark) => mark.getAttribute('data-entity') === entity)
     ?.getAttribute('aria-label');
-  const term = findTermForEntity(entity);
   const { x = 0, y = 0, width = 0, height = 0 } = findFigureRect(figure, entity) ?? {};
   const side = y + height / 2 > size.height / 2 ? 'top' : 'bottom';
   useKeyboard(({ key }) => key === 'Escape' || null, onClose, true, 'first');
@@ -132,11 +130,6 @@ function ReasonCard({
       style={{ [side]: 8, left: `clamp(8px, ${x + width / 2}px - 160px, 100% - 328px)` }}
     >
       <p>{label}</p>
-      {term !== null && (
-        <p>
-          <strong>{term.name[lang]}</strong> {term.definition[lang]}
-        </p>
-      )}
       <p className="why-links">
         <button type="button" className="link" onClick={onClose}>
           {lessonTexts[lang].closeCard}
