@@ -10,6 +10,9 @@ import { getSecondLang } from '../../store/view';
 import { getTermSuffix, splitAtUnbroken } from './lineBreaks';
 import { NameTonesContext, splitAtNames } from './nameTones';
 
+/** A code span of this length fits any line, so it need not break at a hyphen. */
+const MAX_UNBROKEN_CHARS = 14;
+
 interface SentenceProps {
   readonly segments: readonly Segment[];
   readonly lang: Lang;
@@ -62,7 +65,11 @@ export function InlineNarration({ segments, lang }: SentenceProps) {
               />
             );
           case 'code':
-            return <code key={key}>{colorNames(segment.text)}</code>;
+            return (
+              <code key={key} data-short={segment.text.length <= MAX_UNBROKEN_CHARS || undefined}>
+                {colorNames(segment.text)}
+              </code>
+            );
           case 'fact':
             return (
               <b key={key} className="fact" data-fact={segment.name}>

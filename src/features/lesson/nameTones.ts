@@ -52,7 +52,8 @@ export function splitAtNames(text: string, tones: NameTones): string[] {
   const pieces: string[] = [];
   let end = 0;
   for (const { 0: word, index } of text.matchAll(WORD)) {
-    if (!tones.get(word)) continue;
+    // A single letter is a name only by itself, as in a code span. In a sentence it may be "a".
+    if (!tones.get(word) || (word.length === 1 && word !== text)) continue;
     pieces.push(text.slice(end, index), word);
     end = index + word.length;
   }

@@ -15,7 +15,10 @@ const positiveInteger = (max: number) =>
 const FIELDS = {
   id: [v.union([v.pipe(v.string(), v.maxLength(100)), v.number()]), 'a number or a short string'],
   t: [v.pipe(v.number(), v.minValue(0), v.maxValue(999_999)), 'a time in seconds, such as 4.1'],
-  step: [positiveInteger(99), 'the number of a step, from 1'],
+  step: [
+    v.union([positiveInteger(99), v.pipe(v.string(), v.regex(/^[a-z][a-z0-9-]{0,31}$/))]),
+    'the number of a step, from 1',
+  ],
   by: [v.picklist([1, -1]), '1 or -1'],
   lang: [v.picklist(['en', 'ko']), '"en" or "ko"'],
   theme: [v.picklist(['light', 'dark', 'projector']), '"light", "dark" or "projector"'],

@@ -28,6 +28,7 @@ export function ExperimentSentence({ experiment, trial, film }: Props): ReactEle
   const firstLang = useOrreryState(({ view }) => view.lang);
   const secondLang = useOrreryState(({ view }) => getSecondLang(view, question));
   const rule = trial.phase === 'rule' ? experiment.rule : undefined;
+  const hasLost = trial.phase === 'run' && verdict?.goals.includes(false);
   const outcome = outcomes[verdict?.outcome ?? -1]?.text;
 
   function renderText(lang: Lang): ReactNode {
@@ -76,6 +77,7 @@ export function ExperimentSentence({ experiment, trial, film }: Props): ReactEle
             lang={lang}
             className={i > 0 ? 'second' : ''}
             data-step={trial.step + 1}
+            data-hint={hasLost ? experimentTexts[lang].afterLoss : undefined}
           >
             {renderText(lang)}
           </p>

@@ -1,7 +1,7 @@
 /** A lesson's experiments and its dial. Their runs are queried, so the lesson's own does not change. */
 
-import type { ReactNode } from 'react';
-import { useOrreryState } from '../../../hooks/useOrrery';
+import { type ReactNode, useEffect } from 'react';
+import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
 import { findExperiment, findTrial } from '../../../store/lessonSteps';
 import { useLessonPlaybackState } from '../lessonContext';
 import { getFirstTrial } from '../trials';
@@ -23,6 +23,14 @@ export default function LessonExperiment({
     playback.state === 'loading' ? undefined : findTrial(place, step),
   );
   const experiment = findExperiment(scenario, step);
+  const { session } = useOrrery();
+  const coming = isOpen || step < 0 ? undefined : scenario?.lesson[step + 1]?.experiment;
+  // The worker boots the next step's cluster while this step is read. That step reports a failure.
+  useEffect(() => {
+    if (coming === undefined) return;
+    const { step: lessonStep, setting } = getFirstTrial(coming, step + 1);
+    session.query('experimentSetup', { lessonStep, setting }).catch(() => undefined);
+  }, [session, coming, step]);
   if (!isOpen || experiment === undefined) return null;
   const Screen = step === scenario?.lesson.length ? SummaryDial : ExperimentStep;
   const trial = chosen ?? getFirstTrial(experiment, step);

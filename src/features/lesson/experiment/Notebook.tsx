@@ -9,7 +9,8 @@ import { listSettings } from '../../../scenario/experiments/settings';
 import type { Experiment, ExperimentSetting } from '../../../scenario/types';
 import type { Trial } from '../../../store/appLocation';
 import { isRunOf } from '../trials';
-import { describeSetting } from './describeSetting';
+import { compactYaml } from './compactYaml';
+import { describeChange, describeSetting } from './describeSetting';
 import { GoalIcon } from './ExperimentSentence';
 import { experimentTexts } from './experimentTexts';
 import { type ExperimentTry, isWin } from './useTries';
@@ -50,7 +51,7 @@ function SetYaml({ experiment, trial }: Props): ReactElement {
       {listShownYaml(experiment, trial.setting).map(({ title, lines }) => (
         <pre key={title.en}>
           <i>{`# ${title[lang]}${lines.length === 0 ? `: ${labels.nothingSet}` : ''}\n`}</i>
-          {lines.map((line, i) => (
+          {compactYaml(lines).map((line, i) => (
             // biome-ignore lint/suspicious/noArrayIndexKey: equal lines differ only in their place
             <span key={i} style={{ '--indent': `${line.search(/\S|$/) + 2}ch` } as CSSProperties}>
               {`${line}\n`}
@@ -69,7 +70,10 @@ const CHARS_PER_LINE = 28;
 function countMostLines(experiment: Experiment): number {
   const countWrapped = (line: string) => Math.ceil(line.length / CHARS_PER_LINE);
   const counts = listSettings(experiment).map((setting) =>
-    sum(listShownYaml(experiment, setting), ({ lines }) => 1 + sum(lines, countWrapped)),
+    sum(
+      listShownYaml(experiment, setting),
+      ({ lines }) => 1 + sum(compactYaml(lines), countWrapped),
+    ),
   );
   return Math.max(...counts);
 }
@@ -97,7 +101,7 @@ function Tries({ experiment, trial, tries, rejections = [], onRepeat }: Props): 
       <h2>{labels.tries}</h2>
       {tries.length === 0 && <p>{labels.noTries}</p>}
       <ol ref={list}>
-        {tries.map((item) => (
+        {tries.map((item, i) => (
           <li key={item.setting.join()} data-won={isWin(item)}>
             <button
               type="button"
@@ -106,7 +110,7 @@ function Tries({ experiment, trial, tries, rejections = [], onRepeat }: Props): 
               onClick={() => onRepeat(item.setting)}
             >
               <GoalIcon state={isWin(item) ? 'met' : 'missed'} />
-              <b>{describeSetting(experiment, item.setting, lang, true)}</b>{' '}
+              <b>{describeChange(experiment, item.setting, tries[i - 1]?.setting, lang)}</b>{' '}
               <span>{describeOutcome(item)}</span>
             </button>
             {isRunOf(trial, item.setting) && rejections.length > 0 && (

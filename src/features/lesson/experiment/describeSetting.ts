@@ -16,17 +16,32 @@ export function toFigureControls(
   }));
 }
 
-/** In short, only a number keeps its control's label, because it says nothing by itself. */
 export function describeSetting(
   experiment: Experiment,
   setting: ExperimentSetting,
   lang: Lang,
-  isShort = false,
 ): string {
-  return toFigureControls(experiment, setting, lang)
-    .map(({ label, options, index }) => {
-      const value = options[index] ?? '';
-      return isShort && !/^\d\S*$/.test(value) ? value : `${label}:\u00a0${value}`;
-    })
-    .join(' · ');
+  return toFigureControls(experiment, setting, lang).map(describeChoice).join(' · ');
+}
+
+/** Names only the controls that differ from the try before. */
+export function describeChange(
+  experiment: Experiment,
+  setting: ExperimentSetting,
+  before: ExperimentSetting | undefined,
+  lang: Lang,
+): string {
+  const changed = toFigureControls(experiment, setting, lang).filter(
+    ({ index }, i) => index !== before?.[i],
+  );
+  // Among several, only a number keeps its label, because it says nothing by itself.
+  const describe = (control: FigureControl) => {
+    const value = control.options[control.index] ?? '';
+    return changed.length === 1 || /^\d\S*$/.test(value) ? describeChoice(control) : value;
+  };
+  return changed.map(describe).join(' · ');
+}
+
+function describeChoice({ label, options, index }: FigureControl): string {
+  return `${label}:\u00a0${options[index]}`;
 }

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { compactYaml } from '../../../../src/features/lesson/experiment/compactYaml';
 import { layoutControlRows } from '../../../../src/features/lesson/experiment/layoutControlRows';
 import { splitAtNames } from '../../../../src/features/lesson/nameTones';
 import { formatTrial, parseTrial } from '../../../../src/features/links/linkedTrial';
@@ -46,6 +47,21 @@ test('only a whole name with one tone is colored, also before a Korean particle'
     'web',
     '.',
   ]);
+});
+
+test('the article "a" is not the pod a', () => {
+  const tones = new Map([['a', 'tone-w0']]);
+  expect(['a node', 'a'].map((text) => splitAtNames(text, tones))).toEqual([
+    ['a node'],
+    ['', 'a', ''],
+  ]);
+});
+
+test('only a list of plain words moves to the line of its key', () => {
+  const mixed = ['args:', '- run', '- --a=b,c'];
+  expect(
+    compactYaml(['terms:', '- key: disk', '  values:', '  - ssd', '  - fast-1', ...mixed]),
+  ).toEqual(['terms:', '- key: disk', '  values: [ssd, fast-1]', ...mixed]);
 });
 
 const toScenario = (controls: Record<string, string[]>) => ({

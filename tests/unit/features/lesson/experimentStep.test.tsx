@@ -28,6 +28,7 @@ test('a change takes the outcome away at once, the tries stay, and the rule foll
   expect(listTexts('.experiment-goals + [role=status]')).toEqual([
     'web is stored: met. web has a node: not met.',
   ]);
+  expect(find('[data-hint]').getAttribute('data-hint')).toBe('Change a choice.');
   await waitUntil(() => expect(listTexts('.object-name.tone-w0')).toEqual(['web', 'web']));
   await operate('request/0');
   expect(readScreen()).toEqual([QUESTION, 'open', 'open', 'Run']);
