@@ -57,7 +57,6 @@ const CHANGED_DEFAULTS: Readonly<Record<string, readonly string[]>> = {
   'quiet-controllers': ['periodSeconds=2'],
   'reconcile-loop': ['min-resync-period=40s'],
   rollout: ['heartbeat=1s', 'election=10s', 'periodSeconds=1'],
-  score: ['leaderElect=false'],
   'service-endpoints': ['terminationGracePeriodSeconds=2', 'periodSeconds=1'],
   'sloppy-quorum': ['hintReplay=1s'],
   'split-vote': ['preVote=false', 'initialElectionTickAdvance=false'],

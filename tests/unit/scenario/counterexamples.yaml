@@ -116,7 +116,7 @@
 
 - lesson: feasible
   refutes: a pod without a feasible node always stays Pending
-  says: unless it can preempt
+  says: unless the scheduler can evict pods of lower priority
   objects: [*deployment]
   timeline:
     - &urgent
