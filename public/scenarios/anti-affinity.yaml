@@ -66,44 +66,176 @@ figure: placement
 lesson:
   - id: rule
     from: { moment: deploy }
-    stop: { moment: two }
-    show: [nodes, pods, waiting, rules]
-    clauses:
-      - en: "The Deployment `web` has two replicas that must not share a node."
-        ko: "`web` 디플로이먼트의 레플리카 2개는 같은 노드에 있으면 안 돼요."
-        when: { moment: two }
-      - en: "That rule is pod anti-affinity. Its `labelSelector` names the pods to stay away from."
-        ko: "이 규칙이 파드 안티어피니티(pod anti-affinity)예요. 피할 파드는 `labelSelector`로 지정해요."
-    real:
-      - object: deployment/web
-        fields: [spec.template.metadata.labels, spec.template.spec.affinity]
-        mark: [podAntiAffinity, "app: web"]
-  - id: replicas-apart
+    through: [{ moment: two }]
     stop: { moment: apart }
-    lasts: 1400ms
+    show: [nodes, pods, waiting]
+    lasts: 2400ms
     clauses:
-      - en: The replicas get different nodes, so neither node is a single point of failure.
-        ko: 레플리카가 서로 다른 노드에 배치되어 단일 장애점(single point of failure)이 없어요.
+      - en: "If both replicas of `web` shared a node, that node would be a single point of failure."
+        ko: "`web` 레플리카 2개가 한 노드에 몰리면 그 노드가 단일 장애점(single point of failure)이 돼요."
+        when: { moment: two }
+      - en: Pod anti-affinity, a rule to stay away from certain pods, keeps them apart.
+        ko: 그래서 특정 파드를 피하는 규칙인 파드 안티어피니티(pod anti-affinity)로 떼어 놓아요.
         when: { moment: apart }
-      - en: "The `topologyKey` sets what they must not share: here a hostname, but it could be a zone."
-        ko: "분리할 단위는 `topologyKey`로 정해요. 여기서는 호스트네임이고, 영역(zone)도 쓸 수 있어요."
     real:
-      - object: pod
-        selector: app=web
-        fields: [spec.affinity]
-        mark: [topologyKey]
       - command: kubectl get pods -o wide
         columns: [NAME, NODE]
+  - id: keep-apart
+    notes:
+      en: "If students are stuck, ask: how much of the cluster does one placed pod close to the others?"
+      ko: 학생들이 막히면 이렇게 물어보세요. 파드 하나가 자리를 잡으면 다른 파드는 어디까지 못 들어갈까요?
+    experiment:
+      question:
+        en: "This larger cluster has two zones, or data centers. Fix the rule of `web`, so that as many replicas as possible run apart."
+        ko: "이번에는 데이터 센터인 영역(zone)이 2곳인 클러스터예요. `web` 레플리카가 최대한 많이, 서로 떨어져 실행되게 규칙을 고쳐 보세요."
+      goals:
+        - text: { en: at least three run, ko: 3개 이상 실행 }
+          if: { path: pods.labels.app=web.running, atLeast: 3 }
+        - text: { en: "no two `web` on a node", ko: "`web`은 노드당 최대 1개" }
+          if:
+            all:
+              - &first { fact: first, below: 2 }
+              - &second { fact: second, below: 2 }
+              - &third { fact: third, below: 2 }
+      controls:
+        - name: app
+          label: { en: Stay away from, ko: 피할 파드 }
+          on: pod/web
+          values:
+            - { name: db, label: app=db, value: db }
+            - { name: web, label: app=web, value: web }
+          start: db
+        - name: key
+          label: { en: Avoid their, ko: 피할 범위 }
+          on: pod/web
+          values:
+            - { name: node, label: { en: node, ko: 노드 }, value: kubernetes.io/hostname }
+            - {
+                name: zone,
+                label: { en: whole zone, ko: 영역 전체 },
+                value: topology.kubernetes.io/zone,
+              }
+          start: zone
+        - name: strength
+          label: { en: The rule is, ko: 규칙 }
+          on: pod/web
+          values:
+            - name: preferred
+              label: { en: preferred, ko: 선호 }
+              value:
+                preferredDuringSchedulingIgnoredDuringExecution:
+                  - weight: 100
+                    podAffinityTerm:
+                      labelSelector: { matchLabels: { app: "${app}" } }
+                      topologyKey: "${key}"
+            - name: required
+              label: { en: required, ko: 필수 }
+              value:
+                requiredDuringSchedulingIgnoredDuringExecution:
+                  - labelSelector: { matchLabels: { app: "${app}" } }
+                    topologyKey: "${key}"
+          start: preferred
+      showMe:
+        tempting: { app: web, key: zone, strength: required }
+        right: { app: web, key: node, strength: required }
+      yaml:
+        - title: web, podAntiAffinity
+          path: timeline.create.objects.0.spec.template.spec.affinity.podAntiAffinity
+      cluster:
+        nodes:
+          - { name: node-1, zone: a, images: ["nginx:1.27"] }
+          - { name: node-2, zone: a, images: ["nginx:1.27"] }
+          - { name: node-3, zone: b, images: ["nginx:1.27"] }
+      objects:
+        - apiVersion: v1
+          kind: Pod
+          metadata: { name: db, labels: { app: db } }
+          spec:
+            nodeName: node-3
+            containers: &one-cpu
+              - { name: app, image: "nginx:1.27", resources: { requests: { cpu: 1 } } }
+      timeline:
+        # The first picture has the pods, but no decision.
+        - { at: 5900ms, do: pause, target: scheduler }
+        - at: 6s
+          name: create
+          do: apply
+          objects:
+            - apiVersion: apps/v1
+              kind: ReplicaSet
+              metadata: { name: web }
+              spec:
+                replicas: 4
+                selector: { matchLabels: { app: web } }
+                template:
+                  metadata: { labels: { app: web } }
+                  spec:
+                    affinity: { podAntiAffinity: "${strength}" }
+                    containers: *one-cpu
+        - { at: 6300ms, name: decide, do: resume, target: scheduler }
+      moments:
+        one: { when: { path: pods.labels.app=web.scheduled, atLeast: 1, after: decide } }
+        two: { when: { path: pods.labels.app=web.scheduled, atLeast: 2, after: decide } }
+        three: { when: { path: pods.labels.app=web.scheduled, atLeast: 3, after: decide } }
+        started: { when: { path: pods.labels.app=web.running, atLeast: 1, after: decide } }
+      from: 6290ms
+      through:
+        [{ moment: one }, { moment: two }, { moment: three }, { moment: decide, plus: 200ms }]
+      until: 9s
+      lasts: 3s
+      wait: 400ms
+      show: [nodes, pods, waiting, zones, controls, areas]
+      facts:
+        first: { count: { type: scheduled, where: { node: node-1 } }, between: [create, started] }
+        second: { count: { type: scheduled, where: { node: node-2 } }, between: [create, started] }
+        third: { count: { type: scheduled, where: { node: node-3 } }, between: [create, started] }
+      outcomes:
+        - if: { all: [*first, *second, *third, { path: pods.labels.app=web.running, equals: 3 }] }
+          text:
+            en: "Each `web` closes its own node to the others. Three run apart, and the fourth waits."
+            ko: "`web` 파드가 들어간 노드만 막혀요. 3개는 따로 실행되고, 남은 1개는 기다려요."
+          short: { en: one on each node, ko: 노드마다 1개씩 실행 }
+        - if:
+            {
+              all:
+                [
+                  *first,
+                  *second,
+                  { path: pods.labels.app=web.running, equals: 2 },
+                  { fact: third, equals: 1 },
+                ],
+            }
+          text:
+            en: "One `web` closes its whole zone, even the empty node. Two zones hold only two replicas."
+            ko: "`web` 파드 하나가 빈 노드까지 영역 전체를 막아요. 영역이 2곳이라 2개만 실행돼요."
+          short: { en: only one in each zone, ko: 영역마다 1개만 실행 }
+        - if:
+            all:
+              - &all-run { path: pods.labels.app=web.running, equals: 4 }
+              - { fact: third, equals: 0 }
+          text:
+            en: "The replicas stay away from `db`, but not from each other. They share the other nodes."
+            ko: "레플리카가 `db` 파드만 피하고 서로는 피하지 않아요. 그래서 나머지 노드에 몰려요."
+          short: { en: they only avoid db, ko: db만 피하고 서로 몰림 }
+        - if:
+            all:
+              - *all-run
+              - path: objects.replicasets.default/web.spec.template.spec.affinity.podAntiAffinity.preferredDuringSchedulingIgnoredDuringExecution
+                exists: true
+          text:
+            en: A preferred rule closes no node. All four replicas run, so two of them share one.
+            ko: 선호 규칙은 노드를 막지 않아요. 4개가 모두 배치되니 2개는 한 노드를 같이 써요.
+          short: { en: two share a node, ko: 2개가 한 노드에 }
+      rule:
+        en: "`labelSelector` says which pods to avoid, and `topologyKey` how widely. Only a required rule closes that area."
+        ko: "피할 파드는 `labelSelector`로, 피할 범위는 `topologyKey`로 정해요. 그 범위를 완전히 막는 건 필수 규칙뿐이에요."
   - id: third-replica
-    gesture:
-      do: scale
-      button: { en: Add the pod, ko: 파드 추가 }
-      say: { en: "Ask for a third replica.", ko: "세 번째 레플리카를 요청해 보세요." }
     from: { moment: more }
     stop: { moment: three }
+    show: [nodes, pods, waiting, rules]
     clauses:
-      - en: "You scale `web` to three replicas. The rule is required, and the cluster still has two nodes."
-        ko: "`web` 레플리카를 3개로 늘려요. 규칙은 필수(required)이고 노드는 여전히 2개예요."
+      - en: "Back in the first cluster, `web` grows to three replicas. Its rule is required."
+        ko: "처음 클러스터로 돌아와서 `web` 레플리카를 3개로 늘려요. 규칙은 필수(required)예요."
         when: { moment: three }
     notes:
       en: "If students are stuck, ask: which node does not run a web pod yet?"
@@ -127,25 +259,22 @@ lesson:
   - id: third-pending
     stop: { moment: told }
     answers: true
-    show: [nodes, pods, waiting, rules, verdicts, message]
+    show: [nodes, pods, waiting, rules, verdicts, areas, message]
     lasts: 2s
     clauses:
       - en: "The third pod stays `Pending`. Required anti-affinity is a filter, and both nodes already run a `web` pod."
         ko: "세 번째 파드는 `Pending` 상태로 남아요. 필수 안티어피니티는 필터인데, 두 노드 모두에 이미 `web` 파드가 있어요."
         when: { moment: told }
-      - en: A preferred rule would only lower their scores.
-        ko: 선호(preferred) 규칙이었다면 두 노드의 점수만 낮아져요.
     real:
+      - object: deployment/web
+        fields: [spec.template.metadata.labels, spec.template.spec.affinity]
+        mark: [podAntiAffinity, "app: web", topologyKey]
       - action: more
       - command: kubectl get pods -o wide
         at: { moment: told, plus: 3s }
         columns: [NAME, STATUS, NODE]
         mark: [Pending]
   - id: node-joins
-    gesture:
-      do: restart
-      button: { en: Add a node, ko: 노드 추가 }
-      say: { en: "Add a node.", ko: "노드를 추가해 보세요." }
     from: { moment: join }
     through: [{ moment: found }]
     stop: { moment: placed }

@@ -96,21 +96,22 @@ lesson:
         ko: "이 스케줄러의 플러그인 설정인 프로파일(profile)은 `MostAllocated` 스코어링 전략을 써요."
     real:
       - { scheduler: packer, mark: [schedulerName, MostAllocated] }
-  - id: scheduler-name
-    gesture:
-      do: apply
-      button: { en: Add the pods, ko: 파드 추가 }
-      say: { en: "Add a pod for each scheduler.", ko: "스케줄러마다 파드를 하나씩 추가해 보세요." }
+  - id: different-nodes
     from: { moment: first }
-    stop: { moment: created }
+    through: [{ moment: created }]
+    stop: { moment: packed }
+    show: [nodes, waiting, pods, schedulers]
     clauses:
-      - en: "You create two pods. Each one chooses its scheduler with `schedulerName`."
-        ko: "파드 2개를 만들어요. 각 파드는 `schedulerName` 필드로 스케줄러를 골라요."
+      - en: "Each pod picks its scheduler with `schedulerName`."
+        ko: "파드는 `schedulerName`으로 스케줄러를 골라요."
         when: { moment: created }
-      - en: "If you omit the field, it is set to `default-scheduler`."
-        ko: "이 필드를 생략하면 `default-scheduler`로 설정돼요."
+      - en: "The default scheduler binds `web` to the empty node."
+        ko: "기본 스케줄러는 `web` 파드를 빈 노드에 바인딩해요."
+        when: { moment: spread }
+      - en: "`packer` binds `batch` to the fuller node."
+        ko: "`packer` 스케줄러는 `batch` 파드를 더 찬 노드에 바인딩해요."
+        when: { moment: packed }
     real:
-      - { object: pod/web, fields: [spec.schedulerName] }
       - object: pod/batch
         fields:
           [
@@ -122,30 +123,148 @@ lesson:
             "spec.containers.*.image",
           ]
         mark: [schedulerName]
-  - id: different-nodes
-    stop: { moment: packed }
-    clauses:
-      - en: "The default scheduler binds `web` to the empty node."
-        ko: "기본 스케줄러는 `web` 파드를 빈 노드에 바인딩해요."
-        when: { moment: spread }
-      - en: "`packer` binds `batch` to the fuller node. Filling nodes this way is called bin packing."
-        ko: "`packer` 스케줄러는 `batch` 파드를 더 찬 노드에 바인딩해요. 이렇게 노드를 채워 가는 방식이 빈 패킹(bin packing)이에요."
-        when: { moment: packed }
-    real:
       - command: kubectl describe pod batch
         title: { en: See which scheduler placed a pod, ko: 파드를 배치한 스케줄러 확인 }
         at: { moment: packed, plus: 1s }
         keep: [Successfully assigned]
+  - id: pack-or-spread
+    notes:
+      en: "If students are stuck, ask: which pod belongs on the fuller node, and which on the emptier one?"
+      ko: 학생들이 막히면 이렇게 물어보세요. 더 찬 노드에 가야 할 파드와 빈 노드에 가야 할 파드는 각각 무엇일까요?
+    experiment:
+      question:
+        en: "In this larger cluster, `web-2`, `backup` and `report` arrive in that order. Choose schedulers so that `report` still fits."
+        ko: "이번에는 더 큰 클러스터에 `web-2`, `backup`, `report` 파드가 차례로 와요. `report` 자리가 남도록 스케줄러를 골라 보세요."
+      goals:
+        - text: { en: "`report` runs", ko: "`report` 실행" }
+          if: &runs { path: objects.pods.default/report.status.phase, equals: Running }
+        - text: { en: "`web` on both nodes", ko: "`web`은 두 노드에 나눠서" }
+          if: &apart { path: objects.pods.default/web-2.spec.nodeName, equals: node-2 }
+      controls:
+        - name: strategy
+          label: { en: packer’s strategy, ko: packer 전략 }
+          on: scheduler/packer
+          values: [MostAllocated, LeastAllocated]
+          start: MostAllocated
+        - name: web
+          label: { en: Scheduler of web-2, ko: web-2 담당 }
+          on: pod/web-2
+          values: &schedulers
+            - { name: default, label: { en: default, ko: 기본 }, value: default-scheduler }
+            - packer
+          start: default
+        - name: backup
+          label: { en: Scheduler of backup, ko: backup 담당 }
+          on: pod/backup
+          values: *schedulers
+          start: default
+      showMe:
+        tempting: { web: packer, backup: packer }
+        right: { web: default, backup: packer }
+      yaml:
+        - { title: packer, path: cluster.scheduler.profiles.1.pluginConfig.0.args }
+        - { title: Pod web-2, path: timeline.create.objects.0.spec, fields: [schedulerName] }
+        - { title: Pod backup, path: timeline.create.objects.1.spec, fields: [schedulerName] }
+      cluster:
+        nodes:
+          - { name: node-1, cpu: 4, images: &images ["web:1", "db:1", "batch:1"] }
+          - { name: node-2, cpu: 4, images: *images }
+        # Profiles of one process share a queue, so the pods are placed in order.
+        scheduler:
+          profiles:
+            - schedulerName: default-scheduler
+            - schedulerName: packer
+              plugins:
+                score: { disabled: [{ name: NodeResourcesBalancedAllocation }] }
+              pluginConfig:
+                - name: NodeResourcesFit
+                  args: { scoringStrategy: { type: "${strategy}" } }
+      objects:
+        - apiVersion: v1
+          kind: Pod
+          metadata: { name: db }
+          spec:
+            nodeName: node-1
+            containers: [{ name: app, image: "db:1", resources: { requests: { cpu: 1 } } }]
+        - apiVersion: v1
+          kind: Pod
+          metadata: { name: web-1 }
+          spec:
+            nodeName: node-1
+            containers: &web [{ name: app, image: "web:1", resources: { requests: { cpu: 1 } } }]
+      timeline:
+        # The first picture has the pods, but no decision.
+        - { at: 5900ms, do: pause, target: scheduler }
+        - at: 6s
+          name: create
+          do: apply
+          objects:
+            - apiVersion: v1
+              kind: Pod
+              metadata: { name: web-2 }
+              spec: { schedulerName: "${web}", containers: *web }
+            - apiVersion: v1
+              kind: Pod
+              metadata: { name: backup }
+              spec:
+                schedulerName: "${backup}"
+                containers:
+                  - { name: app, image: "batch:1", resources: { requests: { cpu: 1 } } }
+            - apiVersion: v1
+              kind: Pod
+              metadata: { name: report }
+              spec:
+                containers:
+                  - { name: app, image: "batch:1", resources: { requests: { cpu: 3 } } }
+        - { at: 6200ms, name: decide, do: resume, target: scheduler }
+      moments:
+        one: { when: { path: pods.scheduled, atLeast: 3, after: decide } }
+        two: { when: { path: pods.scheduled, atLeast: 4, after: decide } }
+      from: 6190ms
+      through: [{ moment: one }, { moment: two }, { moment: decide, plus: 200ms }]
+      until: 8500ms
+      lasts: 3s
+      wait: 400ms
+      show: [nodes, waiting, pods, schedulers, controls, verdicts]
+      outcomes:
+        - if:
+            all:
+              - *runs
+              - *apart
+              - &by-packer { path: objects.pods.default/backup.spec.schedulerName, equals: packer }
+          text:
+            en: "`web` is spread out, and `packer` fills the fuller node with `backup`. Such bin packing leaves room for `report`."
+            ko: "`web` 파드는 나뉘고, `packer`가 `backup` 파드를 더 찬 노드에 채워 넣었어요. 이런 빈 패킹(bin packing) 덕분에 `report` 자리가 남아요."
+          short: { en: "web spread, backup packed", ko: web은 나누고 backup은 채움 }
+        - if: { all: [*runs, { path: objects.pods.default/web-2.spec.nodeName, equals: node-1 }] }
+          text:
+            en: "`report` fits, but `packer` put `web-2` on the fuller node, beside `web-1`. One failure would stop both."
+            ko: "`report` 파드는 들어갔지만 `packer`가 `web-2` 파드를 `web-1` 옆에 넣었어요. 이 노드가 고장 나면 둘 다 멈춰요."
+          short: { en: both web pods on one node, ko: web이 한 노드에 몰림 }
+        - if:
+            all:
+              - &in-the-way { path: objects.pods.default/backup.spec.nodeName, equals: node-2 }
+              - &pending { path: objects.pods.default/report.spec.nodeName, exists: false }
+              - *by-packer
+          text:
+            en: "With this strategy, `packer` prefers the emptier node too. The free CPUs are split, and `report` fits nowhere."
+            ko: "이 전략에서는 `packer`도 여유 있는 노드를 골라요. 남는 CPU가 두 노드로 쪼개져서 `report` 파드가 못 들어가요."
+          short: { en: packer spread the pods too, ko: packer도 파드를 흩어 놓음 }
+        - if: { all: [*in-the-way, *pending] }
+          text:
+            en: "`backup` does not name `packer`, so it goes to the emptier node. The free CPUs are split, and `report` fits nowhere."
+            ko: "`packer`를 지정하지 않은 `backup` 파드는 여유 있는 노드로 가요. 남는 CPU가 쪼개져서 `report` 파드가 못 들어가요."
+          short: { en: backup took the room, ko: backup이 자리를 차지함 }
+      rule:
+        en: "A scheduler’s strategy applies only to the pods that name it. Without `schedulerName`, a pod goes to the default scheduler."
+        ko: "스케줄러의 전략은 그 스케줄러를 지정한 파드에만 적용돼요. `schedulerName`을 생략하면 기본 스케줄러가 맡아요."
   - id: misspelled-name
-    gesture:
-      do: apply
-      button: { en: Add the pod, ko: 파드 추가 }
-      say: { en: "Add a pod with a typo.", ko: "오타가 있는 파드를 추가해 보세요." }
     from: { moment: typo }
     stop: { moment: third }
+    show: [nodes, waiting, pods, schedulers]
     clauses:
-      - en: "The pod `mail` has a typo in its `schedulerName`: `paker`."
-        ko: "`mail` 파드의 `schedulerName`에는 `paker`라는 오타가 있어요."
+      - en: "Back in the first cluster, the new pod `mail` has a typo in its `schedulerName`: `paker`."
+        ko: "처음 클러스터에 `mail` 파드를 만드는데, `schedulerName`에 `paker`라는 오타가 있어요."
         when: { moment: third }
     notes:
       en: "If students are stuck, ask: which scheduler is responsible for this name?"

@@ -124,51 +124,159 @@ lesson:
       - command: kubectl get nodes -L topology.kubernetes.io/zone
         title: { en: A node’s zone is a label, ko: 노드의 영역은 레이블로 표시 }
         columns: [NAME, ZONE]
-  - id: pod-affinity
-    gesture:
-      do: apply
-      button: { en: Add the pod, ko: 파드 추가 }
-      say: { en: "Add a pod that wants to be near.", ko: "가까이 있고 싶은 파드를 추가해 보세요." }
+  - id: reach-the-cache
+    notes:
+      en: "If students are stuck, ask: what is the smallest area around cache that still has room?"
+      ko: 학생들이 막히면 이렇게 물어보세요. cache 파드 주변에서 빈자리가 있는 가장 좁은 범위는 어디일까요?
+    experiment:
+      question:
+        en: "Place `web` again, as close to `cache` as you can. Pod affinity is the rule for that. Both zones are in one region."
+        ko: "파드끼리 모으는 규칙인 파드 어피니티로 `web` 파드를 `cache` 가까이에 다시 배치해 보세요. 두 영역은 한 리전에 속해요."
+      goals:
+        - text: { en: "`web` runs", ko: "`web` 실행" }
+          if: { path: objects.pods.default/web.status.phase, equals: Running }
+        - text: { en: "round trip under `2 ms`", ko: "왕복 `2 ms` 미만" }
+          if: &fast { fact: took, below: 2 }
+      controls:
+        - name: key
+          label: { en: Join cache in its, ko: cache와 같은 }
+          on: pod/web
+          values:
+            - { name: node, label: { en: node, ko: 노드 }, value: kubernetes.io/hostname }
+            - { name: zone, label: { en: zone, ko: 영역 }, value: topology.kubernetes.io/zone }
+            - {
+                name: region,
+                label: { en: region, ko: 리전 },
+                value: topology.kubernetes.io/region,
+              }
+          start: region
+        - name: strength
+          label: { en: The rule is, ko: 규칙 }
+          on: pod/web
+          values:
+            - name: preferred
+              label: { en: preferred, ko: 선호 }
+              value:
+                preferredDuringSchedulingIgnoredDuringExecution:
+                  - weight: 100
+                    podAffinityTerm:
+                      labelSelector: { matchLabels: { app: cache } }
+                      topologyKey: "${key}"
+            - name: required
+              label: { en: required, ko: 필수 }
+              value:
+                requiredDuringSchedulingIgnoredDuringExecution:
+                  - labelSelector: { matchLabels: { app: cache } }
+                    topologyKey: "${key}"
+          start: preferred
+      showMe:
+        tempting: { key: node, strength: preferred }
+        right: { key: zone, strength: required }
+      yaml:
+        - {
+            title: "Pod web, podAffinity",
+            path: timeline.create.objects.0.spec.affinity.podAffinity,
+          }
+      cluster:
+        nodes:
+          - name: node-a1
+            zone: a
+            cpu: 4
+            labels: &region { topology.kubernetes.io/region: east }
+            images: &images ["web:1", "cache:1"]
+          - { name: node-b1, zone: b, cpu: 2, labels: *region, images: *images }
+          - { name: node-b2, zone: b, cpu: 2, labels: *region, images: *images }
+      timeline:
+        # The first picture has the pod, but no decision.
+        - { at: 5900ms, do: pause, target: scheduler }
+        - at: 6s
+          name: create
+          do: apply
+          objects:
+            - apiVersion: v1
+              kind: Pod
+              metadata: { name: web, annotations: { orrery/target-latency-ms: "2" } }
+              spec:
+                affinity: { podAffinity: "${strength}" }
+                containers:
+                  - { name: web, image: "web:1", resources: { requests: { cpu: 1 } } }
+        - { at: 6200ms, name: decide, do: resume, target: scheduler }
+      moments:
+        answered: { when: { event: { type: roundTrip } } }
+      from: 6190ms
+      through: [{ moment: decide, plus: 200ms }]
+      stop: { moment: answered }
+      until: 9s
+      fly: [{ type: PodRequest }, { type: PodResponse }]
+      lasts: 2400ms
+      wait: 400ms
+      show: [nodes, pods, waiting, zones, controls, areas, verdicts, talk]
+      facts: { took: { field: millis, of: answered } }
+      outcomes:
+        - if: { all: [*fast, { path: objects.pods.default/web.spec.nodeName, equals: node-b1 }] }
+          text:
+            en: "The node of `cache` is full, but its zone has room. A round trip within the zone takes {took} ms."
+            ko: "`cache` 파드의 노드는 꽉 찼지만 같은 영역에 자리가 있어요. 영역 안에서는 왕복에 {took} ms가 걸려요."
+          short: { en: "same zone: {took} ms", ko: "같은 영역: {took} ms" }
+        - if:
+            all:
+              - { path: pods.pending, equals: 1 }
+              - { path: events.reasons.FailedScheduling.message, contains: 1 Insufficient cpu }
+          text:
+            en: "The rule allows only the node of `cache`, which is full. `web` stays `Pending`."
+            ko: "규칙이 허용하는 곳은 `cache` 파드의 노드뿐인데 자리가 없어요. `web` 파드는 `Pending` 상태로 남아요."
+          short: { en: "Pending: that node is full", ko: 노드가 꽉 차 Pending }
+        - if:
+            all:
+              - &far { path: objects.pods.default/web.spec.nodeName, equals: node-a1 }
+              - path: objects.pods.default/web.spec.affinity.podAffinity.preferredDuringSchedulingIgnoredDuringExecution.0.podAffinityTerm.topologyKey
+                equals: kubernetes.io/hostname
+          text:
+            en: "The preferred node is full, and its neighbor gets no points for being close. The emptiest node wins, {took} ms away."
+            ko: "선호하는 노드는 꽉 찼고, 바로 옆 노드라고 점수를 더 받지는 않아요. 가장 여유 있는 노드로 가서 {took} ms가 걸려요."
+          short: { en: "node full, went far: {took} ms", ko: "자리가 없어 멀리 감: {took} ms" }
+        - if: *far
+          text:
+            en: "Every node is in the region of `cache`, so the rule favors none. The emptiest node wins, {took} ms away."
+            ko: "모든 노드가 `cache` 파드와 같은 리전이라 규칙이 있으나 마나예요. 가장 여유 있는 노드로 가서 {took} ms가 걸려요."
+          short: { en: "area too wide: {took} ms", ko: "범위가 너무 넓음: {took} ms" }
+      rule:
+        en: "The scheduler knows no distances. `topologyKey` marks out an area around the other pod, and a node is either inside or outside."
+        ko: "스케줄러는 거리를 몰라요. `topologyKey`로 정한 범위의 안인지 밖인지만 따져요."
+  - id: same-zone
     from: { moment: second }
-    stop: { moment: accepted }
+    through: [{ moment: accepted }]
+    wait: 300ms
+    stop: { moment: near }
+    show: [nodes, waiting, pods, rules, zones, free, talk]
+    fly: [{ type: PodRequest, from: node-b1 }, { type: PodResponse, to: node-b1 }]
+    facts: { near: { field: millis, of: near } }
     clauses:
-      - en: "The pod `web-2` has a preferred pod affinity. Its `labelSelector` names the pods to be near."
-        ko: "`web-2` 파드에는 선호 파드 어피니티(pod affinity)를 적어요. 가까이 둘 파드는 `labelSelector`로 지정해요."
-        when: { moment: accepted }
-      - en: "Its `topologyKey` is the node label that defines near: here, the same zone."
-        ko: "`topologyKey`는 함께 배치할 범위를 정하는 노드 레이블이고, 여기서는 영역이에요."
+      - en: "To compare, `web` stays without a rule, and a new pod, `web-2`, prefers the zone of `cache`."
+        ko: "나란히 비교해 볼게요. `web` 파드는 규칙 없이 두고, `cache` 파드의 영역을 선호하는 `web-2` 파드를 만들어요."
+        when: { moment: beside }
+      - en: "Only `web-2` gets its answers in {near} ms."
+        ko: "`web-2` 파드만 {near} ms 만에 응답을 받아요."
+        when: { moment: near }
     real:
       - object: pod/web-2
         fields: [spec.affinity]
         mark: ["podAffinity:", "app: cache", topologyKey]
-  - id: same-zone
-    stop: { moment: near }
-    fly: [{ type: PodRequest, from: node-b1 }, { type: PodResponse, to: node-b1 }]
-    facts: { near: { field: millis, of: near } }
-    clauses:
-      - en: "Every node in zone b now scores higher. The node of `cache` is full, so `web-2` gets node-b1."
-        ko: "이제 영역 b의 노드가 점수를 더 받아요. `cache` 파드의 노드는 꽉 차서 `web-2` 파드는 node-b1에 배치돼요."
-        when: { moment: beside }
-      - en: "A round trip within the zone takes {near} ms."
-        ko: "같은 영역 안에서는 왕복에 {near} ms가 걸려요."
-        when: { moment: near }
   - id: shared-failure
     gesture:
       do: power
       things: [zone/b]
-      say: { en: "Switch off zone b.", ko: "b 존을 꺼 보세요." }
+      say: { en: "Switch off zone b.", ko: "영역 b를 꺼 보세요." }
     from: { moment: outage }
     stop: { moment: dark }
     clauses:
       - en: "A zone is also a failure domain: when zone b loses power, `web-2` and `cache` fail together."
         ko: "영역은 장애 도메인(failure domain)이기도 해요. 영역 b가 정전되면 `web-2` 파드와 `cache` 파드가 함께 멈춰요."
         when: { moment: dark }
-      - en: "To survive that, `cache` needs a replica in another zone."
-        ko: "이런 장애를 견디려면 다른 영역에도 `cache` 레플리카가 있어야 해요."
 summary:
   takeaway:
-    en: Node affinity matches the labels of nodes, and pod affinity those of other pods. Its topologyKey says whether to share a node or a zone.
-    ko: 노드 어피니티는 노드의 레이블을, 파드 어피니티는 다른 파드의 레이블을 봐요. 노드와 영역 중 무엇을 함께 쓸지는 topologyKey로 정해요.
+    en: Node affinity matches the labels of nodes, and pod affinity those of other pods. Its topologyKey says whether to share a node or a zone. To survive an outage, keep a replica in another zone.
+    ko: 노드 어피니티는 노드의 레이블을, 파드 어피니티는 다른 파드의 레이블을 봐요. 노드와 영역 중 무엇을 함께 쓸지는 topologyKey로 정해요. 장애를 견디려면 다른 영역에도 레플리카를 두세요.
   terms:
     - { en: pod affinity, ko: 파드 어피니티 }
     - { en: availability zone, ko: 가용성 영역 }

@@ -78,28 +78,25 @@ lesson:
     from: { moment: apply }
     stop: { moment: four }
     through: [{ moment: accepted }]
-    show: [waiting, pods, zones, spread, counts]
+    show: [waiting, pods, zones, spread, counts, ceiling]
     clauses:
       - en: "A topology spread constraint spreads the pods of `shop` across zones."
         ko: "토폴로지 분배 제약 조건(topology spread constraint)으로 `shop` 파드를 여러 영역(zone)에 나눠요."
         when: { moment: accepted }
-      - en: "A zone’s skew is its pod count minus that of the emptiest zone. `maxSkew` is the largest skew allowed."
-        ko: "파드가 가장 적은 영역과의 개수 차이가 스큐(skew)이고, `maxSkew`는 그 상한이에요."
+      - en: "A zone’s skew is its pod count minus that of the emptiest zone. `maxSkew` is the largest skew allowed, and so sets a ceiling."
+        ko: "파드가 가장 적은 영역과의 개수 차이가 스큐(skew)이고, `maxSkew`까지만 허용해요. 그래서 파드 수에 상한이 생겨요."
         when: { moment: four }
     real:
       - object: deployment/shop
         fields: [spec.replicas, spec.template.spec.topologySpreadConstraints]
         mark: [maxSkew, topologyKey]
   - id: fifth-pod
-    gesture:
-      do: scale
-      button: { en: Add the pod, ko: 파드 추가 }
-      say: { en: "Ask for one more replica.", ko: "레플리카를 하나 더 요청해 보세요." }
     stop: { moment: fifth }
+    show: [waiting, pods, zones, spread, counts]
     clauses:
       - en: Zone a has two replicas, and the other zones have one each.
         ko: 레플리카가 영역 a에 2개, 나머지 영역에 1개씩 있어요.
-      - en: "Then you scale `shop` to five replicas."
+      - en: "Then `shop` grows to five replicas."
         ko: "이제 `shop` 레플리카를 5개로 늘려요."
         when: { moment: fifth }
     notes:
@@ -118,14 +115,11 @@ lesson:
   - id: skew-too-large
     stop: { moment: placed }
     answers: true
-    show: [waiting, pods, zones, spread, counts, verdicts]
+    show: [waiting, pods, zones, spread, counts, ceiling, verdicts]
     clauses:
       - en: "A third pod in zone a would make the skew two. With `whenUnsatisfiable: DoNotSchedule`, that zone is filtered out."
         ko: "영역 a에 더 배치하면 차이가 2개가 돼요. `whenUnsatisfiable: DoNotSchedule` 설정에서는 이런 영역을 제외해요."
         when: { moment: judged }
-      - en: "`ScheduleAnyway` would only lower its score."
-        ko: "`ScheduleAnyway`였다면 점수만 낮아져요."
-        when: { moment: placed }
     real:
       - object: deployment/shop
         fields: [spec.template.spec.topologySpreadConstraints]
@@ -136,7 +130,7 @@ lesson:
     gesture:
       do: power
       things: [zone/a]
-      say: { en: "Switch off zone a.", ko: "a 존을 꺼 보세요." }
+      say: { en: "Switch off zone a.", ko: "영역 a를 꺼 보세요." }
     from: { moment: outage }
     stop: { moment: dark }
     show: [waiting, pods, zones, spread, counts]
@@ -175,27 +169,136 @@ lesson:
     from: { moment: six }
     stop: { moment: sixth }
     answers: true
-    show: [waiting, pods, zones, spread, counts, verdicts]
+    show: [waiting, pods, zones, spread, counts, ceiling, verdicts]
     through: [{ moment: made }]
     clauses:
       - en: The scheduler never rebalances running pods.
         ko: 스케줄러는 실행 중인 파드를 재배치하지 않아요.
-      - en: But when you add a sixth replica, only zone d satisfies the constraint.
-        ko: 하지만 여섯 번째 레플리카를 추가하면 제약 조건을 만족하는 곳은 영역 d뿐이에요.
+      - en: But when you add a sixth replica, only zone d has room under the ceiling.
+        ko: 하지만 여섯 번째 레플리카를 추가하면 상한 아래에 자리가 있는 곳은 영역 d뿐이에요.
         when: { moment: sixth }
-  - id: new-zone-used
-    stop: { moment: there }
-    show: [waiting, pods, zones, spread, counts]
-    clauses:
-      - en: The sixth pod starts in zone d, and the skew is one again.
-        ko: 여섯 번째 파드가 영역 d에서 실행되어 차이가 다시 1개로 줄어요.
-        when: { moment: there }
-      - en: Unlike required anti-affinity, a spread constraint allows several pods in each zone.
-        ko: 필수 안티어피니티와 달리 분배 제약 조건은 한 영역에 여러 파드를 허용해요.
+  - id: grow-in-an-outage
+    notes:
+      en: "If students are stuck, ask: which zone has the fewest pods, and can that number still rise?"
+      ko: 학생들이 막히면 이렇게 물어보세요. 파드가 가장 적은 영역은 어디이고, 그 수가 늘어날 수 있을까요?
+    experiment:
+      question:
+        en: "In this new cluster, zone a is down. Place four more pods of `shop`, and keep the two working zones even."
+        ko: "이번에는 영역 a가 정전된 다른 클러스터예요. 남은 두 영역에 `shop` 파드 4개를 고르게 더 배치해 보세요."
+      goals:
+        - text: { en: no pod Pending, ko: Pending 파드 없음 }
+          if: &all-run { path: reallyRunning.total, equals: 6 }
+        - text: { en: at most three in a zone, ko: 영역당 최대 3개 }
+          if: &even { path: pods.nodes.*.total, atMost: 3, every: true }
+      controls:
+        - { name: skew, label: maxSkew, on: pod/shop, values: [1, 2, 3], start: 1 }
+        - name: otherwise
+          label: { en: If exceeded, ko: 넘을 때 }
+          on: pod/shop
+          values: [DoNotSchedule, ScheduleAnyway]
+          start: DoNotSchedule
+      showMe:
+        tempting: { skew: 1, otherwise: DoNotSchedule }
+        right: { skew: 2, otherwise: DoNotSchedule }
+      yaml:
+        - title: shop, topologySpreadConstraints
+          path: timeline.create.objects.0.spec.template.spec.topologySpreadConstraints.0
+          fields: [maxSkew, whenUnsatisfiable, topologyKey]
+      cluster:
+        nodes:
+          - { name: a-small, zone: a, cpu: 4, memory: 4Gi, images: ["shop:1"] }
+          - { name: b-large, zone: b, cpu: 32, memory: 32Gi, images: ["shop:1"] }
+          - { name: c-small, zone: c, cpu: 4, memory: 4Gi, images: ["shop:1"] }
+      # Pinned, so that every setting starts with one pod in each zone.
+      objects:
+        - apiVersion: v1
+          kind: Pod
+          metadata: { name: shop-7xk2p, labels: &shop { app: shop } }
+          spec:
+            nodeName: a-small
+            containers: &containers
+              - { name: shop, image: "shop:1", resources: { requests: { cpu: 1, memory: 1Gi } } }
+        - apiVersion: v1
+          kind: Pod
+          metadata: { name: shop-9mq4d, labels: *shop }
+          spec: { nodeName: b-large, containers: *containers }
+        - apiVersion: v1
+          kind: Pod
+          metadata: { name: shop-5tw8h, labels: *shop }
+          spec: { nodeName: c-small, containers: *containers }
+      timeline:
+        - { at: 5500ms, do: power, zone: a, to: "off" }
+        # Saves the minute after which the node controller would close the node.
+        - { at: 5600ms, do: taint, node: a-small, changes: ["outage:NoSchedule"] }
+        # The first picture has the pods, but no decision.
+        - { at: 5900ms, do: pause, target: scheduler }
+        - at: 6s
+          name: create
+          do: apply
+          objects:
+            - apiVersion: apps/v1
+              kind: Deployment
+              metadata: { name: shop }
+              spec:
+                replicas: 4
+                selector: { matchLabels: *shop }
+                template:
+                  metadata: { labels: *shop }
+                  spec:
+                    topologySpreadConstraints:
+                      - maxSkew: "${skew}"
+                        whenUnsatisfiable: "${otherwise}"
+                        topologyKey: topology.kubernetes.io/zone
+                        labelSelector: { matchLabels: *shop }
+                    containers: *containers
+        - { at: 6300ms, name: decide, do: resume, target: scheduler }
+      moments:
+        fourth: { when: { path: pods.scheduled, atLeast: 4, after: decide } }
+        fifth: { when: { path: pods.scheduled, atLeast: 5, after: decide } }
+        sixth: { when: { path: pods.scheduled, atLeast: 6, after: decide } }
+      from: 6290ms
+      through:
+        [{ moment: fourth }, { moment: fifth }, { moment: sixth }, { moment: decide, plus: 200ms }]
+      until: 9s
+      lasts: 3s
+      wait: 400ms
+      show: [waiting, pods, zones, spread, counts, ceiling, controls]
+      outcomes:
+        - if: { all: [*all-run, *even] }
+          text:
+            en: The ceiling is three pods. That leaves room for all, and keeps the large node from taking more.
+            ko: 상한이 3개라서 모두 들어가면서도 큰 노드에 몰리지 않아요.
+          short: { en: three and three, ko: 3개씩 고르게 배치 }
+        - if:
+            all:
+              - { path: pods.pending, equals: 2 }
+              - { path: pods.nodes.*.total, atMost: 2, every: true }
+              - { path: events.reasons.FailedScheduling.message, contains: topology spread }
+          text:
+            en: "The dead zone still counts, with one pod. So the others may hold only two each, and two pods stay `Pending`."
+            ko: "정전된 영역도 파드 1개로 집계돼요. 다른 영역은 2개까지만 받을 수 있어서 파드 2개가 `Pending` 상태로 남아요."
+          short: { en: "ceiling too low: two Pending", ko: 상한이 낮아 2개 Pending }
+        - if:
+            all:
+              - &lopsided { path: pods.nodes.b-large.total, equals: 4 }
+              - path: objects.deployments.default/shop.spec.template.spec.topologySpreadConstraints.0.whenUnsatisfiable
+                equals: ScheduleAnyway
+          text:
+            en: "`ScheduleAnyway` sets no ceiling, and only lowers a score. The large node’s free room outweighs that, so zone b has four."
+            ko: "`ScheduleAnyway`는 상한 없이 점수만 깎아요. 그래도 여유가 많은 큰 노드가 이겨서 영역 b에 4개가 몰려요."
+          short: { en: "no ceiling: four in zone b", ko: 상한이 없어 b에 4개 }
+        - if: *lopsided
+          text:
+            en: The ceiling is four pods. Below it, nothing evens the zones out, and the large node scores highest.
+            ko: 상한이 4개예요. 상한 아래에서는 고르게 나누지 않으니 점수가 높은 큰 노드에 몰려요.
+          short: { en: "ceiling too high: four in zone b", ko: 상한이 높아 b에 4개 }
+      rule:
+        en: "`DoNotSchedule` sets a ceiling: the fewest pods in any zone, even a dead one, plus `maxSkew`. `ScheduleAnyway` sets none."
+        ko: "`DoNotSchedule`의 상한은 가장 적은 영역의 파드 수에 `maxSkew`를 더한 값이고, 정전된 영역도 포함해요. `ScheduleAnyway`에는 상한이 없어요."
 summary:
   takeaway:
-    en: topologySpreadConstraints spread pods across the nodes or zones that topologyKey names. With DoNotSchedule, maxSkew limits the difference in pod count that a new pod may cause.
-    ko: topologySpreadConstraints는 topologyKey로 정한 노드나 영역에 파드를 고르게 나눠요. DoNotSchedule이면 새 파드는 파드 수의 차이가 maxSkew 이내인 곳에만 배치돼요.
+    en: topologySpreadConstraints spread pods across the nodes or zones that topologyKey names. With DoNotSchedule, maxSkew limits the difference in pod count that a new pod may cause. Unlike required anti-affinity, this allows several pods in a zone.
+    ko: topologySpreadConstraints는 topologyKey로 정한 노드나 영역에 파드를 고르게 나눠요. DoNotSchedule이면 새 파드는 파드 수의 차이가 maxSkew 이내인 곳에만 배치돼요. 필수 안티어피니티와 달리 한 영역에 여러 파드를 둘 수 있어요.
   terms:
     - { en: topology spread constraint, ko: 토폴로지 분배 제약 조건 }
     - { en: skew, ko: 스큐 }

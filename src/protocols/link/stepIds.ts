@@ -13,10 +13,13 @@ export type StepRedirects = Readonly<Record<string, string>>;
 export const STEP_REDIRECTS: StepRedirects = {
   'affinity/preferred-runs': 'affinity/required-waits',
   'affinity/which-pod-runs': 'affinity/ssd-node-full',
+  'anti-affinity/replicas-apart': 'anti-affinity/rule',
   'cloud/csi-driver': 'cloud-load-balancers/csi-driver',
   'cloud/route-controller': 'cloud-load-balancers/route-controller',
   'cloud/service-controller': 'cloud-load-balancers/service-controller',
+  'custom-scheduler/scheduler-name': 'custom-scheduler/different-nodes',
   'feasible/pod-too-large': 'feasible/smallest-node',
+  'near-data/pod-affinity': 'near-data/reach-the-cache',
   'node-selector/created': 'node-selector/pending',
   'quiet-controllers/endpoints': 'quiet-controllers/pod-ready',
   'quiet-controllers/service': 'quiet-controllers/pod-ready',
@@ -29,6 +32,7 @@ export const STEP_REDIRECTS: StepRedirects = {
   'taints/pods-stay': 'taints/reserve-gpu',
   'work-queue/own-changes': 'work-queue/level-triggered',
   'work-queue/reconcile': 'work-queue/five-changes',
+  'zone-spread/new-zone-used': 'zone-spread/no-rebalancing',
 };
 
 export interface StepRef {

@@ -145,7 +145,7 @@ test('the filter result of a node that is off is above its zone', () => {
 
 test.each([
   ['requests-limits', 5],
-  ['custom-scheduler', 3],
+  ['custom-scheduler', 2],
   ['zone-spread', 6],
 ])('in %s, step %i, each pod has its cross inside it, also on a phone', (id, number) => {
   for (const size of [DESKTOP, { ...DESKTOP, width: 358, height: 320 }]) {
@@ -183,7 +183,7 @@ test('the verdict is about the pod that was tried last, even if another is newer
 });
 
 test('a rule is headed by the whole name of its pod', () => {
-  const rule = createStepLayout('near-data', 3)().find(({ layer }) => layer === 'rules');
+  const rule = createStepLayout('near-data', 4)().find(({ layer }) => layer === 'rules');
   expect(rule.texts[0].text).toBe('web-2');
 });
 

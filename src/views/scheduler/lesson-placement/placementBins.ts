@@ -25,6 +25,7 @@ import {
 } from './placementSchedulerQueues';
 import { SCORES_HEIGHT } from './placementScores';
 import { layoutConstraint, layoutCount, layoutFirstRejection } from './placementSpread';
+import { layoutTopology } from './placementTopology';
 import { layoutTraffic } from './placementTraffic';
 import { layoutNodeWithUsage } from './placementUsage';
 
@@ -79,6 +80,7 @@ function layoutWithQueue(ctx: PlacementContext, space: Area): Mark[] {
     ...queue.marks,
     ...layoutVerdicts(ctx, domains, rows.verdicts, queue.port),
     ...marks,
+    ...layoutTopology(ctx, marks),
     ...domains.flatMap((domain) => layoutCount(ctx, domain, rows.counts)),
     ...(ctx.show.has('talk') ? layoutTraffic(ctx, marks, rows.traffic) : []),
     ...(ctx.show.has('reasons') ? layoutFirstRejection(ctx, domains, rows.reasons) : []),

@@ -23,6 +23,7 @@ import {
 import { getNodeLayer, layoutNodes } from './placementNodes';
 import { layoutQueue } from './placementQueue';
 import { layoutCount } from './placementSpread';
+import { layoutTopology } from './placementTopology';
 import { layoutTraffic } from './placementTraffic';
 
 const GAP = { row: 6, card: 16 };
@@ -55,6 +56,7 @@ export function layoutComparison(ctx: PlacementContext, space: Area): Mark[] {
       .filter(({ node }) => cardWidth > 0 && holdsNewPod(ctx, node))
       .map(({ box }) => createBindingArrow(ctx, source.port, box)),
     ...marks,
+    ...layoutTopology(ctx, marks),
     ...layoutControlRow(
       nodeControls,
       isFootWide ? { ...foot, x: space.x, width: space.width } : foot,

@@ -94,7 +94,12 @@ function getPodNote(ctx: PlacementContext, item: PlacementPod): string {
   const priority = show.has('priorities') ? labels.priority(spec.priority ?? 0) : '';
   if (metadata.deletionTimestamp !== undefined) return `${priority && `${priority}, `}Terminating`;
   if (priority !== '') return priority;
-  if (isUnscheduled(item) && item.review?.node === '' && show.has('verdicts')) return 'Pending';
+  if (
+    isUnscheduled(item) &&
+    item.review?.node === '' &&
+    ['verdicts', 'areas', 'ceiling'].some((layer) => show.has(layer))
+  )
+    return 'Pending';
   const taints = nodes.find(({ name }) => name === spec.nodeName)?.node.spec.taints ?? [];
   if (show.has('taintMatch') && ctx.review && isSpared(item, taints))
     return comparisonTexts[ctx.lang].stays;

@@ -21,6 +21,7 @@ import { describeElapsedTime } from './placementItems';
 import { layoutLimits } from './placementLimits';
 import { layoutMemory } from './placementMemory';
 import { findOmissions } from './placementOmissions';
+import { layoutSchedulerChoice } from './placementSchedulerChoice';
 import { findSubmittedPod } from './submittedPod';
 
 export function layoutPlacement(input: PlacementInput): readonly Mark[] {
@@ -49,6 +50,7 @@ function chooseArrangement(ctx: PlacementContext, space: Area) {
   const { allLayers } = ctx;
   if (ctx.show.has('limits') && findSubmittedPod(ctx)) return layoutLimits;
   if (ctx.show.has('capacity') && findSubmittedPod(ctx)) return layoutCapacity;
+  if (ctx.show.has('schedulers') && ctx.show.has('controls')) return layoutSchedulerChoice;
   if (hasComparison(ctx.show)) return layoutComparison;
   if (hasDomains(ctx) || allLayers.has('use')) return layoutLessonBins;
   if (allLayers.has('memory')) return layoutMemory;

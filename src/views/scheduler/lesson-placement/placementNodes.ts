@@ -32,6 +32,7 @@ import {
   getShortName,
 } from './placementItems';
 import { formatCpu } from './placementTexts';
+import { countCeilingSlots } from './spreadCounts';
 
 /** What a tag leaves of its column's width. */
 const TAG_MARGINS = 19;
@@ -74,7 +75,7 @@ export function layoutNodes(
     ...buildColumn(ctx, node, placed.areas[i] ?? bounds),
     ...(comparison && { ...comparison, status: '', isCropped: ctx.spread === undefined }),
   }));
-  const slotCount = Math.max(1, ...columns.map(({ pods }) => pods.length));
+  const slotCount = Math.max(countCeilingSlots(ctx), ...columns.map(({ pods }) => pods.length));
   const { marks, cpuHeight } = fillColumns(
     ctx.spread ? columns.map((column) => ({ ...column, slotCount })) : columns,
     placed.areas,

@@ -68,7 +68,7 @@ export function layoutSchedulerQueues(ctx: PlacementContext, bounds: Area): Mark
   });
 }
 
-function readStrategies({ instant }: PlacementContext) {
+export function readStrategies({ instant }: PlacementContext) {
   return new Map(
     [...instant.objects.values()].flatMap((view) =>
       view.kind === 'scheduler' ? Object.entries(view.strategies) : [],
@@ -76,7 +76,7 @@ function readStrategies({ instant }: PlacementContext) {
   );
 }
 
-function getSchedulerName({ pod }: PlacementPod): string {
+export function getSchedulerName({ pod }: PlacementPod): string {
   return pod.spec.schedulerName ?? '';
 }
 
@@ -85,7 +85,7 @@ function listStrayPods(ctx: PlacementContext): PlacementPod[] {
   return ctx.pods.filter((item) => isUnscheduled(item) && !strategies.has(getSchedulerName(item)));
 }
 
-function createQueueFrame(
+export function createQueueFrame(
   { labels }: PlacementContext,
   name: string,
   exists: boolean,

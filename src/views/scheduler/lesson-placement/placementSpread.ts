@@ -1,15 +1,17 @@
 /** What a spread constraint adds to the bins: its rule, each domain's count, and why pods failed. */
 
-import { podToleratesTaint } from '../../../sim/kube/api/helpers/taints';
 import { type Area, getCenter } from '../../../viz/geometry';
 import { BASE_FONT_SIZE } from '../../../viz/kit/kitMark';
 import { createLabelMark } from '../../../viz/kit/label';
 import type { Paragraph } from '../../../viz/kit/note';
 import type { Mark } from '../../../viz/marks';
 import { measureText } from '../../../viz/text';
-import { listNodePods, type PlacementContext, type Spread } from './placementContext';
+import { isHostOff, type PlacementContext, type Spread } from './placementContext';
 import { layoutNote } from './placementItems';
 import type { Domain } from './placementNodes';
+import { isBeforeRun } from './placementTopology';
+import { countSpreadPods, isExcludedByTaint } from './spreadCounts';
+import { topologyTexts } from './topologyTexts';
 
 export function layoutConstraint(
   { labels, isNarrow }: PlacementContext,
@@ -36,20 +38,15 @@ export function layoutCount(
   row: Area,
 ): Mark[] {
   const { labels, spread } = ctx;
-  const { template, rule, pods = [] } = spread ?? {};
-  if (template === undefined || rule === undefined) return [];
-  // Terminating pods are skipped, as in countPodsMatchSelector.
-  const count = nodes
-    .flatMap((node) => listNodePods(ctx, node))
-    .filter((item) => pods.includes(item) && !item.pod.metadata.deletionTimestamp).length;
-  const isExcluded =
-    rule.nodeTaintsPolicy === 'Honor' &&
-    nodes.every(({ node }) =>
-      node.spec.taints?.some(
-        (taint) => taint.effect !== 'PreferNoSchedule' && !podToleratesTaint(template, taint),
-      ),
-    );
-  const [long, short] = isExcluded ? [labels.notCounted, '–'] : [labels.pods(count), String(count)];
+  if (spread?.rule === undefined) return [];
+  const count = countSpreadPods(ctx, nodes);
+  const isExcluded = nodes.every((node) => isExcludedByTaint(ctx, node));
+  const isOff =
+    ctx.show.has('controls') &&
+    !isBeforeRun(ctx) &&
+    nodes.every((node) => isHostOff(ctx, node.name));
+  const formatCount = isOff ? topologyTexts[ctx.lang].countedWhileOff : labels.pods;
+  const [long, short] = isExcluded ? [labels.notCounted, '–'] : [formatCount(count), String(count)];
   const item = {
     id: `count-${name}`,
     layer: 'counts',

@@ -6,15 +6,40 @@ import { type Area, clamp, getRoutePosition } from '../../../viz/geometry';
 import { createLabelMark } from '../../../viz/kit/label';
 import { createLinkMark } from '../../../viz/kit/link';
 import { createMessageMark } from '../../../viz/kit/message';
-import type { Mark } from '../../../viz/marks';
+import { assignLayer, type Mark } from '../../../viz/marks';
+import { splitRow, splitStack } from '../../../viz/stack';
+import { findLatencyTarget, LATENCY_GAUGE_HEIGHT, layoutLatencyGauge } from './latencyGauge';
 import { isHostOff, type PlacementContext } from './placementContext';
 import { buildPodItem, getPodMarkKey } from './placementItems';
 
 /** What the label below a route needs of the field's height. */
 const LABEL_ROOM = 26;
+const GAUGE_MARGIN = 5;
+
+/** If the new pod has a target latency, a gauge takes the place of the routes' labels. */
+export function layoutTraffic(ctx: PlacementContext, drawn: readonly Mark[], field: Area): Mark[] {
+  const target = findLatencyTarget(ctx);
+  if (target === undefined) return layoutRoutes(ctx, drawn, field, true);
+  const [, inside] = splitRow(field, [GAUGE_MARGIN, {}, GAUGE_MARGIN]);
+  const [routes, , gauge] = splitStack(inside, [
+    {},
+    2 * GAUGE_MARGIN,
+    LATENCY_GAUGE_HEIGHT,
+    GAUGE_MARGIN,
+  ]);
+  return [
+    ...assignLayer('talk', layoutLatencyGauge(ctx, target, gauge)),
+    ...layoutRoutes(ctx, drawn, routes, false),
+  ];
+}
 
 /** A route goes down from the client, across, and up to its peer. It shows the last round trip. */
-export function layoutTraffic(ctx: PlacementContext, drawn: readonly Mark[], field: Area): Mark[] {
+function layoutRoutes(
+  ctx: PlacementContext,
+  drawn: readonly Mark[],
+  field: Area,
+  hasLabels: boolean,
+): Mark[] {
   const { instant, pods, labels, kubelets } = ctx;
   const messages = [...instant.objects.values()].filter((item) => item.kind === 'flight');
   const running = kubelets.flatMap((kubelet) => kubelet.pods);
@@ -35,7 +60,8 @@ export function layoutTraffic(ctx: PlacementContext, drawn: readonly Mark[], fie
     const top = from.y + from.height;
     // A longer route runs lower and ends further out, so that routes do not cross.
     const reach = Math.abs(to.x - from.x) / field.width;
-    const y = field.y + (field.height - LABEL_ROOM) * clamp(3 * reach - 0.75, 0.15, 1);
+    const depth = (field.height - LABEL_ROOM) * clamp(3 * reach - 0.75, 0.15, 1);
+    const y = field.y + (hasLabels ? depth : field.height);
     const start = from.x + from.width / 2;
     const end = to.x + to.width * reach;
     const route = [
@@ -49,7 +75,7 @@ export function layoutTraffic(ctx: PlacementContext, drawn: readonly Mark[], fie
     const marks = [
       createLinkMark({ id: `route ${id}`, layer, route, state: isLost ? 'unused' : 'healthy' }),
     ];
-    if (roundTrip != null) {
+    if (hasLabels && roundTrip != null) {
       const took = formatFactDuration(roundTrip.took);
       const item = isLost
         ? { text: labels.noResponse, label: labels.peerDown(peerName), style: 'middle strong no' }

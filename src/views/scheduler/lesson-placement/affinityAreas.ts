@@ -1,0 +1,134 @@
+/** The areas that a pod's affinity to other pods, or its anti-affinity, marks out. */
+
+import { groups } from 'd3-array';
+import type { PlacementNode } from '../../../sim/cluster/inspection/scheduler/placementView';
+import { selectorMatches } from '../../../sim/kube/api/labelSelectors';
+import type { Pod, PodAffinityTerm } from '../../../sim/kube/api/types';
+import { type Area, area, areasOverlap, containsArea } from '../../../viz/geometry';
+import { createKitMark } from '../../../viz/kit/kitMark';
+import { createTagMark, measureTag, type TagItem } from '../../../viz/kit/tag';
+import type { Mark } from '../../../viz/marks';
+import { measureMarks } from '../../../viz/stack';
+import { createHatchMark } from './limitGauge';
+import { listNodePods, type PlacementContext } from './placementContext';
+import { buildPodItem } from './placementItems';
+import { topologyTexts } from './topologyTexts';
+
+const HEADER_HEIGHT = 28;
+const TAG_ROW = { height: 20, margin: 3 };
+
+interface Rule {
+  readonly kind: 'closed' | 'avoided' | 'required' | 'preferred';
+  readonly term: PodAffinityTerm;
+}
+
+const isRequired = (kind: Rule['kind']): boolean => kind === 'closed' || kind === 'required';
+
+/** Areas of several terms would cover each other, so only the first of the strictest is drawn. */
+function findRule({ spec }: Pod): Rule | undefined {
+  const { podAffinity: near, podAntiAffinity: apart } = spec.affinity ?? {};
+  const terms = [
+    ['closed', apart?.requiredDuringSchedulingIgnoredDuringExecution?.[0]],
+    ['required', near?.requiredDuringSchedulingIgnoredDuringExecution?.[0]],
+    ['avoided', apart?.preferredDuringSchedulingIgnoredDuringExecution?.[0]?.podAffinityTerm],
+    ['preferred', near?.preferredDuringSchedulingIgnoredDuringExecution?.[0]?.podAffinityTerm],
+  ] as const;
+  return terms.flatMap(([kind, term]) => (term ? [{ kind, term }] : []))[0];
+}
+
+/** Of a namespace's labels, the figure knows only its name. */
+function selectsPod(term: PodAffinityTerm, owner: Pod, { metadata }: Pod): boolean {
+  const { namespaces = [], namespaceSelector, labelSelector } = term;
+  const { namespace = '' } = metadata;
+  const isInScope =
+    namespaces.length === 0 && namespaceSelector === undefined
+      ? metadata.namespace === owner.metadata.namespace
+      : namespaces.includes(namespace) ||
+        selectorMatches(namespaceSelector, { 'kubernetes.io/metadata.name': namespace });
+  return isInScope && selectorMatches(labelSelector, metadata.labels);
+}
+
+export function layoutAffinityAreas(ctx: PlacementContext, drawn: readonly Mark[]): Mark[] {
+  const owner = ctx.subject?.pod;
+  const rule = owner && findRule(owner);
+  if (!owner || !rule) return [];
+  const { kind, term } = rule;
+  const texts = topologyTexts[ctx.lang];
+  const unit = term.topologyKey.replace(/.*\//, '');
+  const findBins = (nodes: readonly PlacementNode[]) =>
+    drawn.filter(({ key }) => nodes.some(({ id }) => id === key));
+  const allBins = findBins(ctx.nodes);
+  const { y, height } = measureMarks(allBins);
+  const taken = [
+    ...allBins.map((bin) => ({ ...bin, height: HEADER_HEIGHT })),
+    ...drawn.filter(({ className }) => /kit-(pod|tag)/.test(className)),
+  ];
+  const domains = groups(ctx.nodes, ({ node }) => node.metadata.labels?.[term.topologyKey]);
+  return domains.flatMap(([value, nodes]) => {
+    const peers = nodes
+      .flatMap((node) => listNodePods(ctx, node))
+      .filter(({ pod }) => selectsPod(term, owner, pod));
+    if (value === undefined || peers[0] === undefined) return [];
+    const names = peers.map(({ pod }) => pod.metadata.name).join(', ');
+    const label = `${texts.areaHint(names, `${term.topologyKey}=${value}`)} ${texts.areaEffects[kind]}`;
+    const { workload } = buildPodItem(ctx, peers[0]);
+    const wordings = texts.areas[kind](workload, texts.domains[unit] ?? unit);
+    return joinNeighbors(findBins(nodes), allBins).flatMap((bins, i) => {
+      const id = `area-${value}-${i}`;
+      const box = { ...measureMarks(bins), y, height };
+      const tags = wordings.map(
+        (text): TagItem => ({ tone: 'scheduler', isSolid: isRequired(kind), id, text, label }),
+      );
+      const places = [box, { ...measureMarks(bins.slice(1)), y }, ...bins];
+      return [
+        ...layoutArea(id, kind, box),
+        ...placeTag(tags, places, taken).filter((tag) => containsArea(box, tag)),
+      ];
+    });
+  });
+}
+
+/** One outline may not enclose a node of another area. */
+function joinNeighbors(bins: readonly Mark[], allBins: readonly Mark[]): Mark[][] {
+  const others = allBins.filter((bin) => !bins.includes(bin));
+  return groups(bins, (bin) => others.filter(({ x }) => x < bin.x).length).map(([, run]) => run);
+}
+
+function layoutArea(id: string, kind: Rule['kind'], { x, y, width, height }: Area): Mark[] {
+  const tone = 'scheduler';
+  const inside = area(x, y + HEADER_HEIGHT, width, Math.max(0, height - HEADER_HEIGHT));
+  const outline = area(x, y, width, height);
+  return [
+    ...(kind === 'closed' ? [createHatchMark(`${id} ${width}`, tone, inside)] : []),
+    createKitMark('label', { id: `outline-${id}` }, tone, outline, {
+      body: {
+        radius: 4,
+        stroke: 'tone',
+        strokeWidth: 3,
+        ...(!isRequired(kind) && { dash: '7 5' }),
+      },
+    }),
+  ];
+}
+
+/** The longest tag that fits at the top of a place, or below its header, without covering anything. */
+function placeTag(
+  tags: readonly TagItem[],
+  places: readonly Area[],
+  taken: readonly Area[],
+): Mark[] {
+  return places
+    .flatMap(({ x, y, width }) =>
+      [0, HEADER_HEIGHT].map((offset) =>
+        area(x, y + offset + TAG_ROW.margin, width, TAG_ROW.height),
+      ),
+    )
+    .filter((row) => !taken.some((other) => areasOverlap(row, other)))
+    .flatMap((row) =>
+      tags.flatMap((tag) => {
+        const spare = row.width - measureTag(tag).width;
+        return spare < 0 ? [] : createTagMark(tag, { x: row.x + spare / 2, y: row.y });
+      }),
+    )
+    .slice(0, 1);
+}

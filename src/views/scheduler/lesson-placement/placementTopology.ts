@@ -1,0 +1,18 @@
+/** The layers that reach across nodes. They take no room, and lie under the pods. */
+
+import { assignLayer, type Mark } from '../../../viz/marks';
+import { layoutAffinityAreas } from './affinityAreas';
+import type { PlacementContext } from './placementContext';
+import { layoutSkewCeiling } from './skewCeiling';
+
+/** An experiment's first picture must not give its outcome away. */
+export function isBeforeRun({ show, podGroups }: PlacementContext): boolean {
+  return show.has('controls') && podGroups.flat().every(({ review }) => !review);
+}
+
+export function layoutTopology(ctx: PlacementContext, drawn: readonly Mark[]): Mark[] {
+  if (isBeforeRun(ctx)) return [];
+  return Object.entries({ areas: layoutAffinityAreas, ceiling: layoutSkewCeiling }).flatMap(
+    ([layer, layout]) => (ctx.show.has(layer) ? assignLayer(layer, layout(ctx, drawn)) : []),
+  );
+}

@@ -1,0 +1,84 @@
+/** The line above which a spread constraint places no pod: the lowest count plus `maxSkew`. */
+
+import { type Area, area, containsArea } from '../../../viz/geometry';
+import { createKitMark } from '../../../viz/kit/kitMark';
+import { createArrowMark } from '../../../viz/kit/link';
+import { createTagMark, measureTag, type TagItem } from '../../../viz/kit/tag';
+import type { Mark } from '../../../viz/marks';
+import { measureMarks } from '../../../viz/stack';
+import { COLUMN_INSET } from '../node-columns/layoutNodeColumns';
+import { createHatchMark } from './limitGauge';
+import type { PlacementContext } from './placementContext';
+import { findCeiling } from './spreadCounts';
+import { topologyTexts } from './topologyTexts';
+
+const LINE_WIDTH = 3;
+const RISE = { arrowX: 18, tagX: 26 };
+
+export function layoutSkewCeiling(ctx: PlacementContext, drawn: readonly Mark[]): Mark[] {
+  const ceiling = findCeiling(ctx);
+  const bins = drawn.filter(({ key }) => ctx.nodes.some(({ id }) => id === key));
+  const field = measureMarks(bins);
+  const floor = field.y + field.height - COLUMN_INSET;
+  // Pods that have shrunk to icons form no pile.
+  const block = drawn.find(
+    (mark) =>
+      mark.className.includes('kit-pod') &&
+      bins.some((bin) => containsArea(bin, mark) && mark.width > bin.width / 2),
+  );
+  if (ceiling === undefined || block === undefined) return [];
+  const { least, maxSkew, emptiest, isEnforced, top } = ceiling;
+  const texts = topologyTexts[ctx.lang];
+  // The first block is at the bottom of its pile, in the middle of its slot.
+  const pitch = 2 * (floor - block.y) - block.height;
+  const getY = (count: number) => floor - count * pitch;
+  const tag: TagItem = isEnforced
+    ? {
+        id: 'ceiling',
+        text: texts.ceiling(least, maxSkew),
+        label: texts.ceilingHint,
+        isSolid: true,
+      }
+    : { id: 'ceiling', text: texts.noCeiling, label: texts.noCeilingHint };
+  const size = measureTag(tag);
+  const title = createTagMark(
+    { ...tag, tone: 'scheduler' },
+    { x: field.x + (field.width - size.width) / 2, y: getY(top) - size.height },
+  );
+  if (!isEnforced) return [title];
+  const y = getY(least + maxSkew);
+  const above = area(field.x, y - size.height, field.width, size.height);
+  const line = area(field.x, y - LINE_WIDTH / 2, field.width, LINE_WIDTH);
+  const lowest = bins.find(({ key }) => key === emptiest?.id);
+  return [
+    createHatchMark('ceiling', 'scheduler', above),
+    createKitMark('label', { id: 'ceiling-line' }, 'scheduler', line, {
+      body: { radius: 0, fill: 'tone' },
+    }),
+    title,
+    ...(lowest ? layoutRise(ctx, maxSkew, { ...lowest, y, height: maxSkew * pitch }) : []),
+  ];
+}
+
+/** An arrow from the lowest pile up to the ceiling. */
+function layoutRise({ labels, spread }: PlacementContext, maxSkew: number, box: Area): Mark[] {
+  const route = [box.y + box.height, box.y + LINE_WIDTH].map((y) => ({
+    x: box.x + RISE.arrowX,
+    y,
+  }));
+  const tag: TagItem = {
+    id: 'max-skew',
+    text: `+${maxSkew}`,
+    label: labels.spreadHint(spread?.rule?.topologyKey ?? '', maxSkew),
+    tone: 'scheduler',
+  };
+  // A path is not interpolated, so a changed arrow is a new mark.
+  const id = ['rise', box.x, box.y, box.height].join(' ');
+  return [
+    createArrowMark({ id, route, tone: 'scheduler', weight: 'strong' }),
+    createTagMark(tag, {
+      x: box.x + RISE.tagX,
+      y: box.y + (box.height - measureTag(tag).height) / 2,
+    }),
+  ];
+}

@@ -1,0 +1,51 @@
+/** Counts pods as a spread constraint does. */
+
+import { groups } from 'd3-array';
+import type { PlacementNode } from '../../../sim/cluster/inspection/scheduler/placementView';
+import { matchesRequiredNodeAffinity } from '../../../sim/kube/api/helpers/nodeAffinity';
+import { podToleratesTaint } from '../../../sim/kube/api/helpers/taints';
+import { listNodePods, type PlacementContext } from './placementContext';
+
+/** Terminating pods are skipped, as in countPodsMatchSelector. */
+export function countSpreadPods(ctx: PlacementContext, nodes: readonly PlacementNode[]): number {
+  return nodes
+    .flatMap((node) => listNodePods(ctx, node))
+    .filter((item) => ctx.spread?.pods.includes(item) && !item.pod.metadata.deletionTimestamp)
+    .length;
+}
+
+export function isExcludedByTaint({ spread }: PlacementContext, { node }: PlacementNode): boolean {
+  const { rule, template } = spread ?? {};
+  if (template === undefined || rule?.nodeTaintsPolicy !== 'Honor') return false;
+  return (node.spec.taints ?? []).some(
+    (taint) => taint.effect !== 'PreferNoSchedule' && !podToleratesTaint(template, taint),
+  );
+}
+
+/** A pile of pods is as high as its domain's count only if each domain has one node. */
+export function findCeiling(ctx: PlacementContext) {
+  const { rule, template } = ctx.spread ?? {};
+  if (rule === undefined || template === undefined) return undefined;
+  const getDomain = ({ node }: PlacementNode) => node.metadata.labels?.[rule.topologyKey];
+  const nodes = ctx.nodes.filter(
+    (item) =>
+      getDomain(item) !== undefined &&
+      !isExcludedByTaint(ctx, item) &&
+      (rule.nodeAffinityPolicy === 'Ignore' || matchesRequiredNodeAffinity(template, item.node)),
+  );
+  if (nodes.length === 0 || groups(nodes, getDomain).length < nodes.length) return undefined;
+  const counts = nodes.map((node) => countSpreadPods(ctx, [node]));
+  const least = nodes.length < (rule.minDomains ?? 1) ? 0 : Math.min(...counts);
+  return {
+    least,
+    emptiest: nodes[counts.indexOf(least)],
+    maxSkew: rule.maxSkew,
+    isEnforced: rule.whenUnsatisfiable === 'DoNotSchedule',
+    top: Math.max(least + rule.maxSkew, ...counts),
+  };
+}
+
+/** How many pods high a node must be to hold the ceiling, and its tag above every pod. */
+export function countCeilingSlots(ctx: PlacementContext): number {
+  return 1 + (ctx.show.has('ceiling') ? (findCeiling(ctx)?.top ?? 0) : 0);
+}

@@ -1,0 +1,161 @@
+import { describe, expect, test } from 'vitest';
+import { layoutPlacement } from '../../../../../src/views/scheduler/lesson-placement/placementLayout';
+import { area, containsArea } from '../../../../../src/viz/geometry';
+import type { Mark } from '../../../../../src/viz/marks';
+import { getMark, hasMark, readText, readTone } from '../../../../support/drawnMarks';
+
+const WEB = { matchLabels: { app: 'web' } };
+
+interface Case {
+  /** Of the waiting pod, and of its Deployment's template. */
+  readonly spec?: object;
+  /** The pods on n0, which is tainted, n1 and n2. */
+  readonly counts?: readonly number[];
+  readonly racks?: string;
+  readonly isJudged?: boolean;
+  readonly view?: object;
+}
+
+function draw(
+  layers: string,
+  { spec, counts = [1, 0, 0], racks = 'abc', isJudged = true, view = {} }: Case,
+) {
+  const createPod = (name: string, fields?: object) => ({
+    id: `pod/default/${name}`,
+    requests: { cpu: 1_000 },
+    countdown: null,
+    pod: {
+      metadata: {
+        name,
+        uid: name,
+        namespace: 'default',
+        labels: WEB.matchLabels,
+        annotations: { 'orrery/target-latency-ms': '2' },
+      },
+      spec: { containers: [], ...fields },
+      status: {},
+    },
+  });
+  const waiting = createPod('web', spec);
+  const review = isJudged ? { pod: waiting.pod, node: '', nodes: [], messageParts: [] } : null;
+  const placement = {
+    kind: 'placement',
+    nodes: counts.map((_, i) => ({
+      id: `node/n${i}`,
+      name: `n${i}`,
+      allocatable: { cpu: 4_000 },
+      requested: {},
+      node: {
+        metadata: { labels: { rack: racks[i] } },
+        spec: { taints: i === 0 ? [{ key: 'old', effect: 'NoSchedule' }] : [] },
+        status: {},
+      },
+    })),
+    pods: [
+      ...counts.flatMap((length, i) =>
+        Array.from({ length }, (_, j) => createPod(`web-${i}${j}`, { nodeName: `n${i}` })),
+      ),
+      { ...waiting, isNew: true, review },
+    ],
+    deployments: [{ metadata: { name: 'web' }, spec: { template: waiting.pod } }],
+  };
+  const show = new Set(['nodes', 'pods', 'waiting', 'controls', ...layers.split(' ')]);
+  const instant = { at: 0, objects: new Map(Object.entries({ placement, view })) };
+  return layoutPlacement({
+    instant,
+    bounds: area(0, 0, 600, 340),
+    show,
+    allLayers: show,
+    selection: null,
+    lang: 'en',
+  });
+}
+
+describe('areas', () => {
+  const avoid = (term?: object) => ({
+    affinity: {
+      podAntiAffinity: {
+        requiredDuringSchedulingIgnoredDuringExecution: [
+          { topologyKey: 'rack', labelSelector: WEB, ...term },
+        ],
+      },
+    },
+  });
+  const listEnclosed = (marks: readonly Mark[]) =>
+    marks
+      .filter(({ key }) => key.startsWith('outline-area'))
+      .map((outline) =>
+        [0, 1, 2].filter((i) => containsArea(outline, getMark(marks, `node/n${i}`))),
+      );
+
+  test.each([
+    ['the node of a selected pod', {}, [[0]]],
+    ['an empty node of the same domain', { racks: 'aab' }, [[0, 1]]],
+    ['no stranger between two nodes', { racks: 'aba' }, [[0], [2]]],
+    ['no node without the label', { racks: '' }, []],
+    ['no pod of another namespace', { spec: avoid({ namespaces: ['other'] }) }, []],
+    [
+      'no pod of another app',
+      { spec: avoid({ labelSelector: { matchLabels: { app: 'db' } } }) },
+      [],
+    ],
+    ['nothing before the run', { isJudged: false }, []],
+  ])('enclose %s', (_, change, expected) => {
+    expect(listEnclosed(draw('areas', { spec: avoid(), ...change }))).toEqual(expected);
+  });
+});
+
+describe('the ceiling', () => {
+  const drawSpread = (rule: object, racks = 'abc') => {
+    const base = {
+      topologyKey: 'rack',
+      labelSelector: WEB,
+      maxSkew: 1,
+      whenUnsatisfiable: 'DoNotSchedule',
+    };
+    const spec = { topologySpreadConstraints: [{ ...base, ...rule }] };
+    return draw('spread ceiling', { spec, counts: [1, 2, 4], racks });
+  };
+
+  test.each([
+    [{}, 2],
+    [{ maxSkew: 3 }, 4],
+    [{ nodeTaintsPolicy: 'Honor' }, 3],
+    [{ minDomains: 4 }, 1],
+  ])('with %o is %i pods high', (rule, height) => {
+    const marks = drawSpread(rule);
+    const below = marks.filter(
+      ({ target, y }) =>
+        target?.entity.startsWith('pod/default/web-2') && y > getMark(marks, 'ceiling-line').y,
+    );
+    expect(below).toHaveLength(height);
+    expect(readText(marks, 'ceiling')).toContain(`= ${height}`);
+  });
+
+  test('has no line if it is not enforced, or if a domain has several piles', () => {
+    expect(hasMark(drawSpread({ whenUnsatisfiable: 'ScheduleAnyway' }), 'ceiling-line')).toBe(
+      false,
+    );
+    expect(hasMark(drawSpread({}, 'aab'), 'ceiling-line')).toBe(false);
+  });
+});
+
+test.each([
+  [1_000, 'ok'],
+  [2_000, 'ok'],
+  [40_000, 'fail'],
+])('a round trip of %i µs has the scale of its target, and the tone %s', (took, tone) => {
+  const pods = [{ id: 'pod/default/web', answer: { peer: 'default/cache', took } }];
+  const marks = draw('talk', { view: { kind: 'kubelet', name: 'n1', pods } });
+  const [bar, line] = [getMark(marks, 'latency-bar'), getMark(marks, 'latency-line')];
+  expect(bar.width / (line.x + line.width / 2 - bar.x)).toBeCloseTo(took / 2_000);
+  expect(containsArea(getMark(marks, 'latency'), bar)).toBe(true);
+  expect(readTone(marks, 'latency-bar')).toBe(tone);
+});
+
+test.each(['packer', 'paker'])('a pod that names %s waits in that box', (schedulerName) => {
+  const view = { kind: 'scheduler', strategies: { packer: 'MostAllocated' } };
+  const marks = draw('schedulers', { spec: { schedulerName }, view });
+  expect(containsArea(getMark(marks, `desk-${schedulerName}`), getMark(marks, 'web'))).toBe(true);
+  expect(hasMark(marks, 'idle-packer')).toBe(schedulerName !== 'packer');
+});
