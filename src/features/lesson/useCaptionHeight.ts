@@ -49,16 +49,12 @@ export function fitText(box: Element): number {
 export function useCaptionHeight(
   box: RefObject<HTMLElement | null>,
   captions: readonly Caption[],
-  shrinksLongText = true,
 ): void {
   useLayoutEffect(() => {
     const { current } = box;
     if (current === null) return;
     const reserveHeight = () => {
-      const height = Math.max(
-        0,
-        ...measureCaptions(current, captions, shrinksLongText ? fitText : measureText),
-      );
+      const height = Math.max(0, ...measureCaptions(current, captions));
       const page = current.closest<HTMLElement>('.lesson-page');
       const reserved = HEIGHT_STEP * Math.ceil((height + ROUNDING_PIXELS) / HEIGHT_STEP);
       page?.style.setProperty('--caption-height', `${reserved}px`);
@@ -72,21 +68,17 @@ export function useCaptionHeight(
       observer.disconnect();
       document.fonts?.removeEventListener('loadingdone', reserveHeight);
     };
-  }, [box, captions, shrinksLongText]);
+  }, [box, captions]);
 }
 
 /**
  * Measures a temporary copy of each caption. The copies are removed before the page is painted,
  * because later captions give answers away.
  */
-function measureCaptions(
-  box: HTMLElement,
-  captions: readonly Caption[],
-  measure: (copy: Element) => number,
-): number[] {
+function measureCaptions(box: HTMLElement, captions: readonly Caption[]): number[] {
   const copies = captions.map((caption) => createCopy(box, caption));
   box.after(...copies);
-  const heights = copies.map(measure);
+  const heights = copies.map(fitText);
   for (const copy of copies) copy.remove();
   return heights;
 }
