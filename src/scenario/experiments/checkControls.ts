@@ -3,12 +3,18 @@
 import { findClosestMatch } from '../../sim/base/text/suggest';
 import { createFinding, type Finding } from '../findings';
 import type { Experiment, ExperimentControl } from '../types';
-import { listPlaceholders, type Placeholder, selectPart, withoutStep } from './template';
+import {
+  hasFragments,
+  listPlaceholders,
+  type Placeholder,
+  selectPart,
+  withoutStep,
+} from './template';
 
 /** Placeholders in values multiply, so a small file could otherwise fill to a huge document. */
 const MAX_PLACEHOLDERS_IN_VALUE = 8;
 
-export function checkControls({ controls, document }: Experiment): Finding[] {
+export function checkControls({ controls, document }: Experiment, isDial: boolean): Finding[] {
   const placeholders = [
     ...listPlaceholders(document).map((item) => ({ ...item, path: withoutStep(item.path) })),
     ...controls.flatMap(({ values }, i) =>
@@ -17,10 +23,12 @@ export function checkControls({ controls, document }: Experiment): Finding[] {
       ),
     ),
   ];
+  // Released dials have only plain values, and keep any other `${…}` as text.
+  const checked = isDial && !controls.some(hasFragments) ? [] : placeholders;
   const used = listReachedNames(controls, document);
   return [
     ...controls.flatMap((control, i) => checkControl(control, i, controls, used)),
-    ...placeholders.flatMap((placeholder) => checkPlaceholder(placeholder, controls)),
+    ...checked.flatMap((placeholder) => checkPlaceholder(placeholder, controls)),
   ];
 }
 

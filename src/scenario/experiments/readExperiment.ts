@@ -86,7 +86,7 @@ export function readExperiment(
     isStill: place.isDial && !raw.fly?.length && !raw.from && !raw.through,
     document: place.document,
   };
-  const findings = [...checkControls(experiment), ...checkShowMe(raw, experiment)];
+  const findings = [...checkControls(experiment, place.isDial), ...checkShowMe(raw, experiment)];
   if (place.isDial && raw.outcomes.at(-1)?.if !== undefined) {
     const path = ['outcomes', raw.outcomes.length - 1, 'if'];
     findings.push(createFinding(path, 'the last outcome must always hold', 'remove this "if"'));

@@ -28,6 +28,10 @@ export function listPlaceholders(template: unknown, path: DocumentPath = []): Pl
   return Object.entries(template).flatMap(([key, item]) => listPlaceholders(item, [...path, key]));
 }
 
+export function hasFragments(control: ExperimentControl | undefined): boolean {
+  return control?.values.some(({ value }) => typeof value === 'object') ?? false;
+}
+
 /** Returns what a placeholder with this key takes from a control's value; null for nothing. */
 export function selectPart(value: unknown, key: string | undefined): unknown {
   if (key === undefined) return value;
@@ -56,6 +60,7 @@ export function fillTemplate(
   if (typeof template !== 'string') return template;
   const resolve = (text: string, name: string, key: string | undefined): unknown => {
     const index = controls.findIndex((control) => control.name === name);
+    if (key !== undefined && !hasFragments(controls[index])) return text;
     const chosen = controls[index]?.values[setting[index] ?? 0];
     return chosen === undefined ? text : (fill(selectPart(chosen.value, key)) ?? undefined);
   };

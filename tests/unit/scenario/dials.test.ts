@@ -4,12 +4,14 @@ import { getChapterLessons, LESSON_PATH } from '../../../src/features/catalog/le
 import { runExperiment } from '../../../src/player/experimentRun';
 import { renderNarration } from '../../../src/player/narration';
 import { ScenePlayback } from '../../../src/player/sceneTiming';
+import { checkControls } from '../../../src/scenario/experiments/checkControls';
 import {
   changeControl,
   findOutcomeMarks,
   getStartSetting,
   listSweeps,
 } from '../../../src/scenario/experiments/settings';
+import { fillDocument } from '../../../src/scenario/experiments/template';
 import { parseScenario } from '../../../src/scenario/yaml';
 import { findAvoidedWords, findParticleErrors } from './lessonRules';
 
@@ -43,6 +45,15 @@ describe('a dial', () => {
     expect([...objects.values()]).toContainEqual(
       expect.objectContaining({ type: 'VoteResp', to: 'etcd/e2', term: 1, reject: false }),
     );
+  });
+
+  test.each(['delays', 'delay.max'])('keeps a placeholder for %s as text', (name) => {
+    const { dial } = load(EXAMPLE);
+    const note = `\${${name}}`;
+    const changed = { ...dial, document: { ...dial.document, note } };
+    expect(checkControls(changed, true)).toEqual([]);
+    expect(checkControls(changed, false)).toHaveLength(1);
+    expect(fillDocument(changed, [0, 0])).toMatchObject({ note });
   });
 
   test('marks a flip only between two known outcomes', () => {
