@@ -133,8 +133,8 @@ lesson:
       ko: 학생들이 막히면 이렇게 물어보세요. 더 찬 노드에 가야 할 파드와 빈 노드에 가야 할 파드는 각각 무엇일까요?
     experiment:
       question:
-        en: "In this larger cluster, `web-2`, `backup` and `report` arrive in that order. Choose schedulers so that `report` still fits."
-        ko: "이번에는 더 큰 클러스터에 `web-2`, `backup`, `report` 파드가 차례로 와요. `report` 자리가 남도록 스케줄러를 골라 보세요."
+        en: "In this larger cluster, `web-2`, `batch` and `report` arrive in that order. Choose schedulers so that `report` still fits."
+        ko: "이번에는 더 큰 클러스터에 `web-2`, `batch`, `report` 파드가 차례로 와요. `report` 자리가 남도록 스케줄러를 골라 보세요."
       goals:
         - text: { en: "`report` runs", ko: "`report` 실행" }
           if: &runs { path: objects.pods.default/report.status.phase, equals: Running }
@@ -153,18 +153,18 @@ lesson:
             - { name: default, label: { en: default, ko: 기본 }, value: default-scheduler }
             - packer
           start: default
-        - name: backup
-          label: { en: Scheduler of backup, ko: backup 담당 }
-          on: pod/backup
+        - name: batch
+          label: { en: Scheduler of batch, ko: batch 담당 }
+          on: pod/batch
           values: *schedulers
           start: default
       showMe:
-        tempting: { web: packer, backup: packer }
-        right: { web: default, backup: packer }
+        tempting: { web: packer, batch: packer }
+        right: { web: default, batch: packer }
       yaml:
         - { title: packer, path: cluster.scheduler.profiles.1.pluginConfig.0.args }
         - { title: Pod web-2, path: timeline.create.objects.0.spec, fields: [schedulerName] }
-        - { title: Pod backup, path: timeline.create.objects.1.spec, fields: [schedulerName] }
+        - { title: Pod batch, path: timeline.create.objects.1.spec, fields: [schedulerName] }
       cluster:
         nodes:
           - { name: node-1, cpu: 4, images: &images ["web:1", "db:1", "batch:1"] }
@@ -205,9 +205,9 @@ lesson:
               spec: { schedulerName: "${web}", containers: *web }
             - apiVersion: v1
               kind: Pod
-              metadata: { name: backup }
+              metadata: { name: batch }
               spec:
-                schedulerName: "${backup}"
+                schedulerName: "${batch}"
                 containers:
                   - { name: app, image: "batch:1", resources: { requests: { cpu: 1 } } }
             - apiVersion: v1
@@ -231,11 +231,11 @@ lesson:
             all:
               - *runs
               - *apart
-              - &by-packer { path: objects.pods.default/backup.spec.schedulerName, equals: packer }
+              - &by-packer { path: objects.pods.default/batch.spec.schedulerName, equals: packer }
           text:
-            en: "`web` is spread out, and `packer` fills the fuller node with `backup`. Such bin packing leaves room for `report`."
-            ko: "`web` 파드는 나뉘고, `packer`가 `backup` 파드를 더 찬 노드에 채워 넣었어요. 이런 빈 패킹(bin packing) 덕분에 `report` 자리가 남아요."
-          short: { en: "web spread, backup packed", ko: web은 나누고 backup은 채움 }
+            en: "`web` is spread out, and `packer` fills the fuller node with `batch`. Such bin packing leaves room for `report`."
+            ko: "`web` 파드는 나뉘고, `packer`가 `batch` 파드를 더 찬 노드에 채워 넣었어요. 이런 빈 패킹(bin packing) 덕분에 `report` 자리가 남아요."
+          short: { en: "web spread, batch packed", ko: web은 나누고 batch는 채움 }
         - if: { all: [*runs, { path: objects.pods.default/web-2.spec.nodeName, equals: node-1 }] }
           text:
             en: "`report` fits, but `packer` put `web-2` on the fuller node, beside `web-1`. One failure would stop both."
@@ -243,7 +243,7 @@ lesson:
           short: { en: both web pods on one node, ko: web이 한 노드에 몰림 }
         - if:
             all:
-              - &in-the-way { path: objects.pods.default/backup.spec.nodeName, equals: node-2 }
+              - &in-the-way { path: objects.pods.default/batch.spec.nodeName, equals: node-2 }
               - &pending { path: objects.pods.default/report.spec.nodeName, exists: false }
               - *by-packer
           text:
@@ -252,9 +252,9 @@ lesson:
           short: { en: packer spread the pods too, ko: packer도 파드를 흩어 놓음 }
         - if: { all: [*in-the-way, *pending] }
           text:
-            en: "`backup` does not name `packer`, so it goes to the emptier node. The free CPUs are split, and `report` fits nowhere."
-            ko: "`packer`를 지정하지 않은 `backup` 파드는 여유 있는 노드로 가요. 남는 CPU가 쪼개져서 `report` 파드가 못 들어가요."
-          short: { en: backup took the room, ko: backup이 자리를 차지함 }
+            en: "`batch` does not name `packer`, so it goes to the emptier node. The free CPUs are split, and `report` fits nowhere."
+            ko: "`packer`를 지정하지 않은 `batch` 파드는 여유 있는 노드로 가요. 남는 CPU가 쪼개져서 `report` 파드가 못 들어가요."
+          short: { en: batch took the room, ko: batch가 자리를 차지함 }
       rule:
         en: "A scheduler’s strategy applies only to the pods that name it. Without `schedulerName`, a pod goes to the default scheduler."
         ko: "스케줄러의 전략은 그 스케줄러를 지정한 파드에만 적용돼요. `schedulerName`을 생략하면 기본 스케줄러가 맡아요."
