@@ -113,8 +113,8 @@ lesson:
       ko: 학생들이 막히면 이렇게 물어보세요. 어느 규칙이 필터이고, 어느 규칙이 점수만 바꿀까요?
     experiment:
       question:
-        en: "In another cluster, run three `db` pods, as many as possible on an SSD in the east. A term is a group of conditions."
-        ko: "다른 클러스터예요. `db` 파드 3개를 되도록 east 영역의 SSD에서 실행해 보세요. 항목(term)은 조건의 묶음이에요."
+        en: "In another cluster, `db` wants an SSD in the east. Run all three `db` pods, two of them on `east-ssd`."
+        ko: "다른 클러스터의 `db` 파드는 east 영역의 SSD를 원해요. `db` 파드 3개를 모두 실행하되, 2개는 `east-ssd`에 배치해 보세요."
       goals:
         - text: { en: all three run, ko: 파드 3개 모두 실행 }
           if: &all-run { path: pods.running, equals: 3 }
@@ -122,8 +122,8 @@ lesson:
           if: &filled { path: pods.nodes.east-ssd.running, equals: 2 }
       controls:
         - name: strength
-          label: { en: The rule is, ko: 규칙 }
-          on: replicaset/db
+          label: nodeAffinity
+          on: pod/db
           values:
             - name: preferred
               label: { en: preferred, ko: 선호 }
@@ -136,10 +136,10 @@ lesson:
           start: required
         - name: terms
           label: { en: Conditions, ko: 조건 }
-          on: replicaset/db
+          on: pod/db
           values:
             - name: one
-              label: { en: one term, ko: 한 항목에 }
+              label: ssd AND east
               value:
                 required:
                   - &together
@@ -148,7 +148,7 @@ lesson:
                       - &east { key: topology.kubernetes.io/zone, operator: In, values: [east] }
                 preferred: [{ weight: 100, preference: *together }]
             - name: two
-              label: { en: two terms, ko: 두 항목에 }
+              label: ssd OR east
               value:
                 required: [{ matchExpressions: [*ssd] }, { matchExpressions: [*east] }]
                 preferred:
@@ -160,7 +160,7 @@ lesson:
         right: { strength: preferred, terms: one }
       yaml:
         - title: Pod db, nodeAffinity
-          path: timeline.create.objects.0.spec.template.spec.affinity.nodeAffinity
+          path: timeline.create.objects.0.spec.affinity.nodeAffinity
       cluster:
         nodes:
           - { name: east-hdd, zone: east, cpu: 3, labels: { disk: hdd }, images: ["nginx:1.27"] }
@@ -174,18 +174,16 @@ lesson:
           name: create
           do: apply
           objects:
-            - apiVersion: apps/v1
-              kind: ReplicaSet
-              metadata: { name: db }
-              spec:
-                replicas: 3
-                selector: { matchLabels: { app: db } }
-                template:
-                  metadata: { labels: { app: db } }
-                  spec:
-                    affinity: { nodeAffinity: "${strength}" }
-                    containers:
-                      - { name: app, image: "nginx:1.27", resources: { requests: { cpu: 1 } } }
+            # A ReplicaSet's pods would also get a score for spreading, which the picture omits.
+            - apiVersion: v1
+              kind: Pod
+              metadata: { name: db-1 }
+              spec: &db
+                affinity: { nodeAffinity: "${strength}" }
+                containers:
+                  - { name: app, image: "nginx:1.27", resources: { requests: { cpu: 1 } } }
+            - { apiVersion: v1, kind: Pod, metadata: { name: db-2 }, spec: *db }
+            - { apiVersion: v1, kind: Pod, metadata: { name: db-3 }, spec: *db }
         - { at: 6500ms, name: decide, do: resume, target: scheduler }
       from: 6490ms
       through: [{ moment: decide, plus: 200ms }]
@@ -194,33 +192,38 @@ lesson:
       wait: 400ms
       show: [nodes, pods, waiting, controls, labelMatch, verdicts]
       outcomes:
-        - if: { all: [*all-run, *filled] }
+        - if:
+            all:
+              - *all-run
+              - *filled
+              - path: objects.pods.default/db-1.spec.affinity.nodeAffinity.preferredDuringSchedulingIgnoredDuringExecution.1
+                exists: false
           text:
-            en: "`east-ssd` matches best and fills up. The rule is only preferred, so one pod may run elsewhere."
-            ko: "조건에 가장 잘 맞는 `east-ssd`가 꽉 찼어요. 선호 규칙이라 나머지 파드는 다른 노드에서 실행돼요."
+            en: "Only `east-ssd` earns the bonus, and it fills up. The rule is only preferred, so the third pod runs elsewhere."
+            ko: "혼자 가산점을 받은 `east-ssd`가 꽉 찼어요. 선호 규칙이라 세 번째 파드는 다른 노드에서 실행돼요."
           short: { en: "two there, one elsewhere", ko: "2개는 그곳에, 1개는 다른 곳에" }
         - if: { all: [*filled, { path: pods.scheduled, equals: 2 }] }
           text:
-            en: "Only `east-ssd` matches the whole term. It is full, and the rule is required, so one pod stays `Pending`."
+            en: "Only `east-ssd` meets both conditions, and it is full. The rule is required, so one pod stays `Pending`."
             ko: "두 조건에 모두 맞는 `east-ssd`가 꽉 찼어요. 필수 규칙이라 남은 파드는 `Pending` 상태로 기다려요."
           short: { en: the third is Pending, ko: 세 번째 파드가 Pending }
         - if:
             all:
               - *all-run
-              - path: objects.replicasets.default/db.spec.template.spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms.1
+              - path: objects.pods.default/db-1.spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms.1
                 exists: true
           text:
-            en: Two terms mean “SSD or east”. Every node matches one of them, so the pods scatter.
-            ko: 항목을 나누면 ‘SSD 또는 east’라는 뜻이에요. 모든 노드가 하나는 만족해서 파드가 흩어져요.
+            en: "With OR, every node passes. A required rule gives no bonus for meeting both conditions, so the pods scatter."
+            ko: "OR로 묶으면 모든 노드가 통과해요. 필수 규칙은 두 조건에 다 맞아도 가산점을 주지 않아서 파드가 흩어져요."
           short: { en: every node matched, ko: 모든 노드가 통과함 }
-        - if: { all: [*all-run, { path: pods.nodes.east-ssd.running, equals: 1 }] }
+        - if: { all: [*all-run, *filled] }
           text:
-            en: "Each term earns its own bonus, so `east-ssd` leads by only half. The scores for room and spreading outweigh that."
-            ko: "항목마다 가산점이 붙어서 `east-ssd`의 우위가 절반으로 줄어요. 여유 공간과 분산 점수에 밀려 파드가 흩어져요."
-          short: { en: every node got a bonus, ko: 모든 노드가 가산점을 받음 }
+            en: "Each condition earns a bonus. `east-ssd` earns both and fills up, and the third pod runs elsewhere."
+            ko: "조건마다 가산점이 붙어요. 둘 다 받은 `east-ssd`가 먼저 차고, 세 번째 파드는 다른 노드에서 실행돼요."
+          short: { en: two bonuses beat one, ko: 가산점을 둘 다 받은 노드부터 }
       rule:
-        en: A term matches if all its conditions do. A required rule needs one matching term. A preferred rule only adds points for each.
-        ko: 항목은 그 안의 조건이 모두 맞아야 해요. 필수 규칙은 맞는 항목이 하나는 있어야 하고, 선호 규칙은 맞는 항목마다 점수만 더해요.
+        en: "A term joins conditions with AND. A required rule joins terms with OR. A preferred rule adds points for each matching term."
+        ko: "조건을 AND로 묶은 것이 항목(term)이에요. 필수 규칙은 항목끼리 OR로 묶고, 선호 규칙은 맞는 항목마다 점수를 더해요."
   - id: ssd-node-full
     from: { moment: deploy }
     stop: { moment: both }

@@ -86,12 +86,12 @@ lesson:
       ko: 학생들이 막히면 이렇게 물어보세요. 파드 하나가 자리를 잡으면 다른 파드는 어디까지 못 들어갈까요?
     experiment:
       question:
-        en: "This larger cluster has two zones, or data centers. Fix the rule of `web`, so that as many replicas as possible run apart."
-        ko: "이번에는 데이터 센터인 영역(zone)이 2곳인 클러스터예요. `web` 레플리카가 최대한 많이, 서로 떨어져 실행되게 규칙을 고쳐 보세요."
+        en: "This cluster has two zones (data centers). Run at least three of the four `web` pods, each on its own node. One may wait."
+        ko: "영역(zone), 즉 데이터 센터가 2곳인 클러스터예요. `web` 파드 4개 중 3개 이상을 서로 다른 노드에서 실행해 보세요. 1개는 기다려도 돼요."
       goals:
         - text: { en: at least three run, ko: 3개 이상 실행 }
           if: { path: pods.labels.app=web.running, atLeast: 3 }
-        - text: { en: "no two `web` on a node", ko: "`web`은 노드당 최대 1개" }
+        - text: { en: "`web` pods all apart", ko: "`web`은 노드당 최대 1개" }
           if:
             all:
               - &first { fact: first, below: 2 }
@@ -99,14 +99,14 @@ lesson:
               - &third { fact: third, below: 2 }
       controls:
         - name: app
-          label: { en: Stay away from, ko: 피할 파드 }
+          label: { en: Avoid pods (labelSelector), ko: 피할 파드 (labelSelector) }
           on: pod/web
           values:
             - { name: db, label: app=db, value: db }
             - { name: web, label: app=web, value: web }
           start: db
         - name: key
-          label: { en: Avoid their, ko: 피할 범위 }
+          label: { en: Avoid area (topologyKey), ko: 피할 범위 (topologyKey) }
           on: pod/web
           values:
             - { name: node, label: { en: node, ko: 노드 }, value: kubernetes.io/hostname }
@@ -192,7 +192,7 @@ lesson:
       outcomes:
         - if: { all: [*first, *second, *third, { path: pods.labels.app=web.running, equals: 3 }] }
           text:
-            en: "Each `web` closes its own node to the others. Three run apart, and the fourth waits."
+            en: "Each `web` pod closes its own node to the others. Three run apart, and the fourth waits."
             ko: "`web` 파드가 들어간 노드만 막혀요. 3개는 따로 실행되고, 남은 1개는 기다려요."
           short: { en: one on each node, ko: 노드마다 1개씩 실행 }
         - if:
@@ -206,7 +206,7 @@ lesson:
                 ],
             }
           text:
-            en: "One `web` closes its whole zone, even the empty node. Two zones hold only two replicas."
+            en: "One `web` pod closes its whole zone, even the empty node. Two zones hold only two replicas."
             ko: "`web` 파드 하나가 빈 노드까지 영역 전체를 막아요. 영역이 2곳이라 2개만 실행돼요."
           short: { en: only one in each zone, ko: 영역마다 1개만 실행 }
         - if:
@@ -223,7 +223,7 @@ lesson:
               - path: objects.replicasets.default/web.spec.template.spec.affinity.podAntiAffinity.preferredDuringSchedulingIgnoredDuringExecution
                 exists: true
           text:
-            en: A preferred rule closes no node. All four replicas run, so two of them share one.
+            en: "A preferred rule closes no node. All four replicas run, so two of them share a node."
             ko: 선호 규칙은 노드를 막지 않아요. 4개가 모두 배치되니 2개는 한 노드를 같이 써요.
           short: { en: two share a node, ko: 2개가 한 노드에 }
       rule:

@@ -133,8 +133,8 @@ lesson:
       ko: 학생들이 막히면 이렇게 물어보세요. 더 찬 노드에 가야 할 파드와 빈 노드에 가야 할 파드는 각각 무엇일까요?
     experiment:
       question:
-        en: "In this larger cluster, `web-2`, `batch` and `report` arrive in that order. Choose schedulers so that `report` still fits."
-        ko: "이번에는 더 큰 클러스터에 `web-2`, `batch`, `report` 파드가 차례로 와요. `report` 자리가 남도록 스케줄러를 골라 보세요."
+        en: "In a new cluster, `web-2`, `batch` and `report` arrive in turn. Leave room for `report`, and keep the `web` pods apart."
+        ko: "새 클러스터에 `web-2`, `batch`, `report` 파드가 차례로 와요. `report` 자리를 남기고, `web` 파드끼리는 떼어 놓아 보세요."
       goals:
         - text: { en: "`report` runs", ko: "`report` 실행" }
           if: &runs { path: objects.pods.default/report.status.phase, equals: Running }
@@ -147,14 +147,14 @@ lesson:
           values: [MostAllocated, LeastAllocated]
           start: MostAllocated
         - name: web
-          label: { en: Scheduler of web-2, ko: web-2 담당 }
+          label: { en: schedulerName of web-2, ko: web-2의 schedulerName }
           on: pod/web-2
           values: &schedulers
             - { name: default, label: { en: default, ko: 기본 }, value: default-scheduler }
             - packer
           start: default
         - name: batch
-          label: { en: Scheduler of batch, ko: batch 담당 }
+          label: { en: schedulerName of batch, ko: batch의 schedulerName }
           on: pod/batch
           values: *schedulers
           start: default
@@ -233,8 +233,8 @@ lesson:
               - *apart
               - &by-packer { path: objects.pods.default/batch.spec.schedulerName, equals: packer }
           text:
-            en: "`web` is spread out, and `packer` fills the fuller node with `batch`. Such bin packing leaves room for `report`."
-            ko: "`web` 파드는 나뉘고, `packer`가 `batch` 파드를 더 찬 노드에 채워 넣었어요. 이런 빈 패킹(bin packing) 덕분에 `report` 자리가 남아요."
+            en: "The `web` pods are apart, and `packer` puts `batch` on the fuller node. Such bin packing leaves room for `report`."
+            ko: "`web` 파드는 나뉘고, `packer`가 `batch` 파드를 더 찬 노드에 넣었어요. 이런 빈 패킹(bin packing) 덕분에 `report` 자리가 남아요."
           short: { en: "web spread, batch packed", ko: web은 나누고 batch는 채움 }
         - if: { all: [*runs, { path: objects.pods.default/web-2.spec.nodeName, equals: node-1 }] }
           text:

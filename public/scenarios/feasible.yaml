@@ -172,8 +172,8 @@ lesson:
   - id: smallest-node
     experiment:
       question:
-        en: Size a new node so that it passes the filter for the pod `train`. The pod `logs` runs there too.
-        ko: "`train` 파드의 필터를 통과하도록 새 노드의 크기를 정해 보세요. 이 노드에서는 `logs` 파드도 실행돼요."
+        en: "Choose the smallest new node that passes the filter for the pod `train`. The pod `logs` runs there too."
+        ko: "`train` 파드의 필터를 통과하는 가장 작은 새 노드를 골라 보세요. 이 노드에서는 `logs` 파드도 실행돼요."
       goals:
         - text: { en: "`train` gets the node", ko: "`train` 배치" }
           if: { path: objects.pods.default/train.spec.nodeName, exists: true }
@@ -274,8 +274,8 @@ lesson:
               contains: Insufficient ephemeral-storage,
             }
           text:
-            en: Spare CPU and memory do not make up for the disk, called `ephemeral-storage`. `train` waits as `Pending`.
-            ko: CPU와 메모리가 남아도 디스크(`ephemeral-storage`)가 모자라면 소용없어요. `train` 파드는 `Pending` 상태로 대기해요.
+            en: "CPU and memory are enough, but disk space (`ephemeral-storage`) is not. `train` waits as `Pending`."
+            ko: "CPU와 메모리는 충분하지만 디스크(`ephemeral-storage`)가 모자라요. `train` 파드는 `Pending` 상태로 대기해요."
           short: { en: too little disk, ko: 디스크 부족 }
         - if:
             all:
@@ -287,7 +287,7 @@ lesson:
                   atMost: 57266230613,
                 }
           text:
-            en: Each resource covers both pods, so `train` gets the node. No smaller choice would do.
+            en: "The node has enough CPU, memory and disk for both pods, so `train` gets it. No smaller node would do."
             ko: 세 리소스 모두 충분해서 `train` 파드가 배치돼요. 이보다 작게 고르면 들어가지 않아요.
           short: { en: a close fit, ko: 알맞은 크기 }
         - if: { path: objects.pods.default/train.spec.nodeName, exists: true }
@@ -296,7 +296,7 @@ lesson:
             ko: "`train` 파드는 배치됐지만 빗금 친 만큼은 낭비예요. 더 작은 노드도 필터를 통과해요."
           short: { en: larger than needed, ko: 필요 이상으로 큼 }
       rule:
-        en: Each resource must cover the requests of the new pod and of those already there. One shortage rules the node out, whatever else it has to spare.
+        en: "A node needs enough of every resource for the requests of its pods and the new pod. One shortage rules the node out."
         ko: 리소스마다 기존 파드와 새 파드의 요청량을 모두 담을 수 있어야 해요. 하나라도 모자라면 나머지가 아무리 남아도 탈락해요.
   - id: pending
     from: { moment: second }
@@ -307,8 +307,8 @@ lesson:
       - en: "None of the nine nodes from before is feasible for `train`, so it stays `Pending`."
         ko: "처음의 노드 9개는 모두 탈락해서 `train` 파드가 `Pending` 상태로 남아요."
         when: { moment: refused }
-      - en: "Its `FailedScheduling` event counts them by reason. “Taint” is its word for the mark on a reserved node."
-        ko: "`FailedScheduling` 이벤트에 이유별 노드 수가 나와요. 여기서 테인트(taint)는 전용 노드에 붙이는 표시예요."
+      - en: "Its `FailedScheduling` event counts the nodes by reason. A taint is a mark that keeps pods off a node."
+        ko: "`FailedScheduling` 이벤트에 이유별 노드 수가 나와요. 테인트(taint)는 파드가 오지 못하게 노드에 붙이는 표시예요."
         when: { moment: told }
     real:
       - command: kubectl describe pod train

@@ -130,8 +130,8 @@ lesson:
       ko: 학생들이 막히면 이렇게 물어보세요. cache 파드 주변에서 빈자리가 있는 가장 좁은 범위는 어디일까요?
     experiment:
       question:
-        en: "Place `web` again, as close to `cache` as you can. Pod affinity is the rule for that. Both zones are in one region."
-        ko: "파드끼리 모으는 규칙인 파드 어피니티로 `web` 파드를 `cache` 가까이에 다시 배치해 보세요. 두 영역은 한 리전에 속해요."
+        en: "Pod affinity places a pod near another. Get `web` running as close to `cache` as you can. Both zones are in one region."
+        ko: "파드끼리 모으는 규칙인 파드 어피니티로 `web` 파드를 `cache` 파드와 최대한 가까이에서 실행해 보세요. 두 영역은 한 리전에 속해요."
       goals:
         - text: { en: "`web` runs", ko: "`web` 실행" }
           if: { path: objects.pods.default/web.status.phase, equals: Running }
@@ -139,7 +139,7 @@ lesson:
           if: &fast { fact: took, below: 2 }
       controls:
         - name: key
-          label: { en: Join cache in its, ko: cache와 같은 }
+          label: { en: Area to share (topologyKey), ko: 함께 있을 범위 (topologyKey) }
           on: pod/web
           values:
             - { name: node, label: { en: node, ko: 노드 }, value: kubernetes.io/hostname }
@@ -252,8 +252,8 @@ lesson:
     fly: [{ type: PodRequest, from: node-b1 }, { type: PodResponse, to: node-b1 }]
     facts: { near: { field: millis, of: near } }
     clauses:
-      - en: "To compare, `web` stays without a rule, and a new pod, `web-2`, prefers the zone of `cache`."
-        ko: "나란히 비교해 볼게요. `web` 파드는 규칙 없이 두고, `cache` 파드의 영역을 선호하는 `web-2` 파드를 만들어요."
+      - en: "Back to the first `web`, which has no rule. A new pod, `web-2`, prefers the zone of `cache`."
+        ko: "규칙이 없던 처음의 `web` 파드로 돌아왔어요. 새 `web-2` 파드는 `cache` 파드의 영역을 선호해요."
         when: { moment: beside }
       - en: "Only `web-2` gets its answers in {near} ms."
         ko: "`web-2` 파드만 {near} ms 만에 응답을 받아요."

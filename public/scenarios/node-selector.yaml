@@ -136,8 +136,8 @@ lesson:
       ko: 학생들이 막히면 이렇게 물어보세요. 두 SSD 노드에 똑같이 붙일 수 있는 레이블은 무엇일까요?
     experiment:
       question:
-        en: "In another cluster, two teams labeled their SSD nodes differently. Get one `db` pod onto each."
-        ko: "다른 클러스터예요. 두 팀이 SSD 노드에 서로 다른 레이블을 붙였어요. `db` 파드 2개를 SSD 노드에 하나씩 배치해 보세요."
+        en: "In another cluster, run both `db` pods on the SSD nodes, and none on `hdd-1`. You may relabel `ssd-2`."
+        ko: "다른 클러스터예요. `db` 파드 2개를 `hdd-1` 말고 SSD 노드에서 실행해 보세요. `ssd-2`의 레이블은 바꿔도 돼요."
       goals:
         - text: { en: both pods run, ko: 파드 2개 모두 실행 }
           if: &both-run { path: pods.running, equals: 2 }
@@ -145,7 +145,7 @@ lesson:
           if: &no-hdd { path: pods.nodes.hdd-1, exists: false }
       controls:
         - name: selector
-          label: { en: Selector, ko: 노드 셀렉터 }
+          label: nodeSelector
           on: replicaset/db
           values:
             - { name: none, label: { en: none, ko: 없음 }, value: null }
@@ -160,7 +160,7 @@ lesson:
             - { name: fast, label: "io: fast", value: { io: fast } }
             - { name: capitals, label: "disk: SSD", value: { disk: SSD } }
             - { name: ssd, label: "disk: ssd", value: { disk: ssd } }
-          start: fast
+          start: capitals
       showMe:
         tempting: { selector: both, label: fast }
         right: { selector: ssd, label: ssd }
@@ -227,8 +227,8 @@ lesson:
           short: { en: no node has both labels, ko: 둘 다 가진 노드가 없음 }
         - if: *none-placed
           text:
-            en: "No node has `io: fast` anymore, so both pods stay `Pending`."
-            ko: "이제 `io: fast` 레이블이 있는 노드가 없어서 파드가 모두 `Pending` 상태예요."
+            en: "No node has the label `io: fast`, so both pods stay `Pending`."
+            ko: "`io: fast` 레이블이 있는 노드가 없어서 파드가 모두 `Pending` 상태예요."
           short: { en: no node has the label, ko: 레이블이 맞는 노드가 없음 }
         - if:
             all:

@@ -146,8 +146,8 @@ lesson:
   - id: serve-everyone
     experiment:
       question:
-        en: On another node, `web` needs `1.5` CPUs and `500Mi`. Choose its request, and its limits, the most that it may use.
-        ko: 다른 노드에 올릴 `web` 파드는 CPU `1.5`개와 메모리 `500Mi`가 필요해요. 요청량과 사용량 상한(limit)을 골라 보세요.
+        en: "A limit caps a pod’s use. On this node, `web` needs `1.5` CPUs and `500Mi`. Keep it running and serving every user."
+        ko: "limit은 사용량 상한이에요. CPU `1.5`개와 메모리 `500Mi`가 필요한 `web` 파드가 계속 실행되며 모든 사용자에게 응답하게 해 보세요."
       goals:
         - text: { en: "`web` keeps running", ko: "`web` 계속 실행" }
           if:
@@ -236,7 +236,7 @@ lesson:
           short: { en: rejected, ko: 생성 거부 }
         - if: { path: events.reasons.FailedScheduling.message, contains: Insufficient cpu }
           text:
-            en: "`web` requests more than the {free} CPU that `db` has not reserved, so it stays `Pending`."
+            en: "Only {free} CPU is unreserved beside `db`. `web` requests more, so it stays `Pending`."
             ko: "`db` 파드가 예약하고 남은 CPU는 {free}개뿐이라 `web` 파드는 `Pending` 상태로 남아요."
           short: { en: does not fit, ko: 자리 부족 }
         - if:
@@ -265,8 +265,8 @@ lesson:
             ko: "`web` 파드는 한가한 `db` 파드의 몫을 빌려 CPU {used}개를 써요. `db` 파드가 바빠지면 `web` 파드에는 요청량만 보장돼요."
           short: { en: all served, ko: 모두 성공 }
       rule:
-        en: Requests decide where a pod fits. A CPU limit slows it by throttling, and above its memory limit it is `OOMKilled`.
-        ko: 배치는 요청량으로 정해요. CPU limit에 닿으면 스로틀링(throttling)으로 느려지고, 메모리 limit을 넘으면 `OOMKilled`로 종료돼요.
+        en: "Requests decide where a pod fits. A CPU limit slows it (throttling). Exceeding its memory limit kills it (`OOMKilled`)."
+        ko: "배치는 요청량으로 정해요. CPU limit에 닿으면 스로틀링(throttling)으로 느려지고, 메모리 limit을 넘으면 강제 종료(`OOMKilled`)돼요."
   - id: high-limit
     show: [nodes, waiting, verdicts, use, pods, seats]
     from: { moment: add }

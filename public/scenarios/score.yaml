@@ -160,8 +160,8 @@ lesson:
   - id: tip-the-sum
     experiment:
       question:
-        en: A weight multiplies a score. In this other cluster, send `model` to its large image, but `web` to the emptier node.
-        ko: 점수에는 가중치(weight)를 곱해요. 새 클러스터에서 `model` 파드는 큰 이미지가 있는 노드로, `web` 파드는 더 빈 노드로 보내 보세요.
+        en: "A weight multiplies a score. In this new cluster, place `model` on node-b, which has its image, and `web` on the emptier node-a."
+        ko: "점수에는 가중치(weight)를 곱해요. 새 클러스터에서 `model` 파드는 이미지가 있는 node-b에, `web` 파드는 더 빈 node-a에 배치해 보세요."
       goals:
         - text: { en: "`model` on node-b", ko: "`model`: node-b에 배치" }
           if: { path: objects.pods.default/model.spec.nodeName, equals: node-b }
@@ -169,7 +169,7 @@ lesson:
           if: { path: objects.pods.default/web.spec.nodeName, equals: node-a }
       controls:
         - name: strategy
-          label: { en: Resources favor, ko: 리소스 점수 우대 }
+          label: { en: scoringStrategy favors, ko: scoringStrategy 우대 대상 }
           on: scheduler
           values:
             - { name: least, label: { en: empty nodes, ko: 빈 노드 }, value: LeastAllocated }
@@ -251,8 +251,8 @@ lesson:
               - { path: objects.pods.default/model.spec.nodeName, equals: node-b }
               - { path: objects.pods.default/web.spec.nodeName, equals: node-a }
           text:
-            en: Free resources now outweigh the smaller image of `web`, but not the larger one of `model`.
-            ko: 리소스 점수 차가 `web` 파드의 작은 이미지는 이기고, `model` 파드의 큰 이미지는 못 이겨요.
+            en: "node-a’s lead in resources now beats the image score of `web`, but not the higher image score of `model`."
+            ko: "node-a가 리소스에서 앞선 점수가 `web` 파드의 이미지 점수보다는 크고, `model` 파드의 이미지 점수보다는 작아요."
           short: { en: one on each node, ko: 둘 다 제자리 }
         - if:
             all:
@@ -260,7 +260,7 @@ lesson:
               - { path: objects.pods.default/model.spec.nodeName, equals: node-b }
               - { path: objects.pods.default/web.spec.nodeName, equals: node-b }
           text:
-            en: "The strategy `MostAllocated` scores what is taken. Both scores favor node-b, so no weight helps."
+            en: "`MostAllocated` gives the fuller node more points. Both scores favor node-b, so no weight helps."
             ko: "`MostAllocated` 전략은 많이 찬 노드에 점수를 더 줘요. 두 점수 모두 node-b가 앞서니 가중치는 소용없어요."
           short: { en: both packed onto node-b, ko: 둘 다 찬 노드로 }
         - if:
@@ -269,16 +269,16 @@ lesson:
               - { path: objects.pods.default/model.spec.nodeName, equals: node-b }
               - { path: objects.pods.default/web.spec.nodeName, equals: node-b }
           text:
-            en: node-a scores more for resources, but even the smaller image outweighs that. Both pods crowd onto node-b.
-            ko: 리소스 점수는 node-a가 높지만 작은 이미지의 점수로도 뒤집혀요. 두 파드 모두 node-b에 몰려요.
+            en: "node-a leads in resources, but node-b gains more by having the images. Both pods go to node-b."
+            ko: "리소스 점수는 node-a가 높지만, node-b가 이미지 점수로 역전해요. 두 파드 모두 node-b로 가요."
           short: { en: both follow their images, ko: 둘 다 이미지를 따라감 }
         - if:
             all:
               - { path: objects.pods.default/model.spec.nodeName, equals: node-a }
               - { path: objects.pods.default/web.spec.nodeName, equals: node-b }
           text:
-            en: Resources outweigh even the image of `model`. The nodes are then equally full, so `web` follows its image.
-            ko: 리소스 점수가 `model` 파드의 큰 이미지까지 이겨요. 그러면 두 노드가 똑같이 차서 `web` 파드는 이미지를 따라가요.
+            en: "This weight sends `model` to node-a. For `web`, the resource scores then tie, so the image score decides."
+            ko: "가중치가 커서 `model` 파드가 node-a로 가요. 다음 차례인 `web` 파드는 리소스 점수가 같아서 이미지 점수로 결정돼요."
           short: { en: the wrong way around, ko: 서로 반대로 배치 }
       rule:
         en: Multiply each score by its weight, and add. The highest total wins, so a large weight drowns out the other scores.

@@ -142,8 +142,8 @@ lesson:
       ko: 학생들이 막히면 이렇게 물어보세요. 노드에 들어가도 된다는 허가만 있으면 파드가 꼭 그 노드로 갈까요?
     experiment:
       question:
-        en: "In another cluster, reserve `gpu-node` for `train`. The node’s taint has the key `gpu` and the value `a100`."
-        ko: "다른 클러스터예요. `gpu-node`를 `train` 전용으로 만들어 보세요. 노드의 테인트는 키가 `gpu`, 값이 `a100`이에요."
+        en: "In another cluster, `gpu-node` has the taint `gpu=a100`. Get `train` onto that node, and `web` off it."
+        ko: "다른 클러스터의 `gpu-node`에 `gpu=a100` 테인트가 있어요. 여기에 `train` 파드를 배치하고 `web` 파드는 내보내 보세요."
       goals:
         - text: { en: "`train` on `gpu-node`", ko: "`train`은 `gpu-node`에" }
           if: &on-gpu { path: objects.pods.default/train.spec.nodeName, equals: gpu-node }
@@ -157,15 +157,15 @@ lesson:
           values: [PreferNoSchedule, NoSchedule, NoExecute]
           start: NoSchedule
         - name: toleration
-          label: { en: train tolerates, ko: 톨러레이션 }
+          label: { en: train’s toleration, ko: 톨러레이션 }
           on: pod/train
           values:
-            - { name: none, label: { en: nothing, ko: 없음 }, value: null }
+            - { name: none, label: { en: none, ko: 없음 }, value: null }
             - { name: a100, label: gpu=a100, value: [{ key: gpu, value: a100 }] }
             - { name: t4, label: gpu=t4, value: [{ key: gpu, value: t4 }] }
           start: none
         - name: selector
-          label: { en: train selects, ko: 노드 셀렉터 }
+          label: { en: train’s nodeSelector, ko: 노드 셀렉터 }
           on: pod/train
           values:
             - { name: any, label: { en: any node, ko: 아무 노드나 }, value: null }
@@ -197,7 +197,6 @@ lesson:
             template:
               metadata: { labels: { app: web } }
               spec:
-                terminationGracePeriodSeconds: 0
                 containers: &one-cpu
                   - { name: app, image: "nginx:1.27", resources: { requests: { cpu: 1 } } }
       timeline:
@@ -343,7 +342,7 @@ lesson:
     stop: { moment: ending }
     answers: true
     clauses:
-      - en: "The pod `a` has no toleration for the taint, so its eviction starts immediately."
+      - en: "The pod named `a` has no toleration for the taint, so its eviction starts immediately."
         ko: "`a` 파드에는 맞는 톨러레이션이 없어서 곧바로 축출(eviction)돼요."
         when: { moment: ending }
     real:
@@ -379,8 +378,8 @@ lesson:
         fields: [spec.tolerations.0]
 summary:
   takeaway:
-    en: NoSchedule blocks scheduling, PreferNoSchedule lowers the node’s score, and NoExecute also evicts. A toleration allows a pod onto the node, but does not attract it. Key, value and effect must match, but operator Exists accepts any value.
-    ko: NoSchedule은 스케줄링을 막고, PreferNoSchedule은 점수를 낮추고, NoExecute는 축출까지 해요. 톨러레이션은 배치를 허용할 뿐, 파드를 그 노드로 끌어오지는 않아요. 키, 값, 효과가 맞아야 하고, operator를 Exists로 적으면 값은 따지지 않아요.
+    en: NoSchedule blocks scheduling, PreferNoSchedule lowers the node’s score, and NoExecute also evicts. A toleration allows a pod onto the node, but does not attract it. Its key, value and effect must match, but an omitted effect matches all effects, and operator Exists all values.
+    ko: NoSchedule은 스케줄링을 막고, PreferNoSchedule은 점수를 낮추고, NoExecute는 축출까지 해요. 톨러레이션은 배치를 허용할 뿐, 파드를 그 노드로 끌어오지는 않아요. 키, 값, 효과가 맞아야 하지만, 효과를 생략하면 모든 효과에, operator가 Exists면 모든 값에 맞아요.
   terms:
     - { en: taint, ko: 테인트 }
     - { en: toleration, ko: 톨러레이션 }

@@ -193,7 +193,7 @@ lesson:
       controls:
         - { name: skew, label: maxSkew, on: pod/shop, values: [1, 2, 3], start: 1 }
         - name: otherwise
-          label: { en: If exceeded, ko: 넘을 때 }
+          label: whenUnsatisfiable
           on: pod/shop
           values: [DoNotSchedule, ScheduleAnyway]
           start: DoNotSchedule
@@ -284,13 +284,13 @@ lesson:
               - path: objects.deployments.default/shop.spec.template.spec.topologySpreadConstraints.0.whenUnsatisfiable
                 equals: ScheduleAnyway
           text:
-            en: "`ScheduleAnyway` sets no ceiling, and only lowers a score. The large node’s free room outweighs that, so zone b has four."
-            ko: "`ScheduleAnyway`는 상한 없이 점수만 깎아요. 그래도 여유가 많은 큰 노드가 이겨서 영역 b에 4개가 몰려요."
+            en: "`ScheduleAnyway` sets no ceiling. `b-large` has far more free CPU, which raises its score, and it ends up with four pods."
+            ko: "`ScheduleAnyway`에는 상한이 없어요. 남은 CPU가 훨씬 많은 `b-large`가 높은 점수를 받아 파드 4개가 몰려요."
           short: { en: "no ceiling: four in zone b", ko: 상한이 없어 b에 4개 }
         - if: *lopsided
           text:
-            en: The ceiling is four pods. Below it, nothing evens the zones out, and the large node scores highest.
-            ko: 상한이 4개예요. 상한 아래에서는 고르게 나누지 않으니 점수가 높은 큰 노드에 몰려요.
+            en: "The ceiling is four pods. Below it, nothing evens the zones out, and the emptiest node, `b-large`, wins."
+            ko: "상한이 4개예요. 상한 아래에서는 고르게 나누지 않으니 여유가 가장 많은 `b-large`에 몰려요."
           short: { en: "ceiling too high: four in zone b", ko: 상한이 높아 b에 4개 }
       rule:
         en: "`DoNotSchedule` sets a ceiling: the fewest pods in any zone, even a dead one, plus `maxSkew`. `ScheduleAnyway` sets none."

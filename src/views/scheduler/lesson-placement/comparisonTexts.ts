@@ -2,6 +2,7 @@
 
 const en = {
   cards: {
+    waiting: (name: string) => `${name} waits here until the scheduler picks its node.`,
     pods: (name: string) => `What you set here goes into the pod spec of ${name}.`,
     scheduler: (name: string) => `What you set here goes into the configuration of ${name}.`,
   },
@@ -15,6 +16,7 @@ const en = {
   lastResort: ['Avoided, but allowed', 'Allowed'],
   nowFull: ['Allowed, but now full', 'Now full'],
   tainted: ['Blocked by the taint', 'Tainted'],
+  outsideArea: ['Outside the area', 'Outside area'],
   lacksLabel: (label: string) => `Lacks “${label}”`,
   bonus: (percent: number) => (percent === 0 ? 'No bonus' : `${percent}% bonus`),
   outweighed: ['100%, but outscored', '100%, outscored', 'Outscored'],
@@ -28,6 +30,7 @@ const en = {
   or: 'or',
 
   toleration: (pod: string) => `toleration of ${pod}`,
+  noToleration: (pod: string) => `${pod} has no toleration`,
   tolerationAndTaint: 'toleration above, taint below',
   taint: 'the node’s taint',
   anyField: { key: 'any key', value: 'any value', effect: 'any effect' },
@@ -57,6 +60,7 @@ export type ComparisonTexts = typeof en;
 
 const ko: ComparisonTexts = {
   cards: {
+    waiting: (name) => `${name} 파드는 스케줄러가 노드를 고를 때까지 여기서 기다려요.`,
     pods: (name) => `여기서 고른 값은 ${name} 파드의 spec에 들어가요.`,
     scheduler: (name) => `여기서 고른 값은 ${name} 설정에 들어가요.`,
   },
@@ -70,6 +74,7 @@ const ko: ComparisonTexts = {
   lastResort: ['기피 대상이지만 통과', '통과'],
   nowFull: ['조건은 맞지만 꽉 참', '이제 꽉 참'],
   tainted: ['테인트에 막힘', '테인트'],
+  outsideArea: ['정한 범위 밖', '범위 밖'],
   lacksLabel: (label) => `${label} 레이블 없음`,
   bonus: (percent) => (percent === 0 ? '가산점 없음' : `가산점 ${percent}%`),
   outweighed: ['100%지만 총점 낮음', '100%, 총점 낮음', '총점 낮음'],
@@ -83,6 +88,7 @@ const ko: ComparisonTexts = {
   or: 'or',
 
   toleration: (pod) => `${pod}의 톨러레이션`,
+  noToleration: (pod) => `${pod}의 톨러레이션 없음`,
   tolerationAndTaint: '위: 톨러레이션, 아래: 테인트',
   taint: '노드의 테인트',
   anyField: { key: '모든 키', value: '모든 값', effect: '모든 효과' },

@@ -110,7 +110,7 @@ function describePreference(
 function describeRefused(ctx: PlacementContext, node: PlacementNode, result: NodeReview): Verdict {
   const texts = comparisonTexts[ctx.lang];
   const { title } = describeFilterResult(ctx, result);
-  const { plugin, operands } = result.refusals[0] ?? {};
+  const { plugin, operands, reasons } = result.refusals[0] ?? {};
   const look: Omit<Verdict, 'wordings'> =
     ctx.review?.node === '' ? { tone: 'fail', isSolid: true } : { tone: 'muted' };
   if (plugin === 'NodeResourcesFit' && holdsNewPod(ctx, node))
@@ -118,6 +118,8 @@ function describeRefused(ctx: PlacementContext, node: PlacementNode, result: Nod
       ? { ...look, wordings: texts.nowFull }
       : { tone: 'scheduler', isSolid: true, wordings: texts.allowed };
   if (plugin === 'TaintToleration') return { ...look, wordings: texts.tainted };
+  if (ctx.show.has('areas') && reasons?.[0]?.includes('pod affinity'))
+    return { ...look, wordings: [...texts.outsideArea, texts.refused] };
   const { key, operator, values } = operands?.[0] ?? {};
   const namesLabel = plugin === 'NodeAffinity' && operator === 'In' && !ctx.show.has('labelMatch');
   const details = namesLabel ? [texts.lacksLabel(`${key}: ${values}`)] : [];

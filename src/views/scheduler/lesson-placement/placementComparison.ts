@@ -10,6 +10,7 @@ import { createArrowMark } from '../../../viz/kit/link';
 import { assignLayer, type Mark } from '../../../viz/marks';
 import { measureMarks, splitRow, splitStack } from '../../../viz/stack';
 import { COMPARISON_OVERLAYS, COMPARISON_ROWS } from './comparisonLayers';
+import { addFreeCpu } from './freeCpu';
 import { holdsNewPod, layoutHeaderVerdict, measureVerdictLine } from './headerVerdicts';
 import { COUNT_HEIGHT, QUEUE_HEIGHT, raisePods, TRAFFIC_HEIGHT } from './placementBins';
 import { hasDomains, type PlacementContext } from './placementContext';
@@ -55,8 +56,7 @@ export function layoutComparison(ctx: PlacementContext, space: Area): Mark[] {
     ...towers
       .filter(({ node }) => cardWidth > 0 && holdsNewPod(ctx, node))
       .map(({ box }) => createBindingArrow(ctx, source.port, box)),
-    ...marks,
-    ...layoutTopology(ctx, marks),
+    ...addFreeCpu(ctx, [...marks, ...layoutTopology(ctx, marks)]),
     ...layoutControlRow(
       nodeControls,
       isFootWide ? { ...foot, x: space.x, width: space.width } : foot,

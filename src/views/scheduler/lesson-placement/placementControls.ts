@@ -127,7 +127,7 @@ function layoutCard(
   const controls = listControls(ctx, place);
   const { x, y, width } = getInside(box);
   const tone = place === 'pods' ? getWorkloadTone(name) : 'scheduler';
-  const label = comparisonTexts[ctx.lang].cards[place](name);
+  const label = comparisonTexts[ctx.lang].cards[controls.length > 0 ? place : 'waiting'](name);
   return [
     createKitMark('box', { id: `card-frame-${place}` }, tone, box, {
       body: { radius: 10, fill: 'wash', stroke: 'tone', ...(place === 'pods' && { dash: '4 3' }) },

@@ -14,6 +14,7 @@ import { createTagMark, type TagItem } from '../../../viz/kit/tag';
 import type { Mark } from '../../../viz/marks';
 import { measureTracks, splitRow, splitStack } from '../../../viz/stack';
 import { createPodBlockMark } from '../node-columns/podBlock';
+import { addFreeCpu } from './freeCpu';
 import { raisePods } from './placementBins';
 import { isUnscheduled, type PlacementContext } from './placementContext';
 import { describeNode, layoutVacatedSlot } from './placementItems';
@@ -58,14 +59,14 @@ export function layoutSchedulerChoice(ctx: PlacementContext, space: Area): Mark[
     controls.map(() => ({ max: band.height })),
     { gap: GAP },
   );
+  const shortages = ctx.nodes.flatMap((node) =>
+    layoutShortage(ctx, node, marks.find(({ key }) => key === node.id) ?? field),
+  );
   return raisePods([
     ...controls.flatMap((control, i) => layoutControlCard(control, cards[i] ?? side)),
     ...queues,
     ...domains.flatMap((domain) => layoutBindings(ctx, queues, domain, arrows)),
-    ...marks,
-    ...ctx.nodes.flatMap((node) =>
-      layoutShortage(ctx, node, marks.find(({ key }) => key === node.id) ?? field),
-    ),
+    ...addFreeCpu(ctx, [...marks, ...shortages]),
   ]);
 }
 

@@ -55,7 +55,7 @@ export function layoutTaintMatch(
   });
   const { workload = '', tone = 'muted' } = subject ? buildPodItem(ctx, subject) : {};
   const captions = {
-    pod: texts.toleration(workload),
+    pod: texts[toleration ? 'toleration' : 'noToleration'](workload),
     node: texts.taint,
     both: texts.tolerationAndTaint,
   };

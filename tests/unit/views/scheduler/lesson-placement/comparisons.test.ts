@@ -16,10 +16,15 @@ interface Case {
   readonly taints?: Taint[];
   readonly controls?: FigureControl[];
   readonly isJudged?: boolean;
+  /** The node that the scheduler chose, although `small` was feasible. */
+  readonly winner?: string;
 }
 
 /** Draws the waiting pod `train`, the node `small` with a taint and labels, and the node `tall`. */
-function draw(layer: string, { spec, taints = [GPU], controls, isJudged = true }: Case) {
+function draw(
+  layer: string,
+  { spec, taints = [GPU], controls, isJudged = true, winner = '' }: Case,
+) {
   const pod = {
     metadata: { name: 'train', uid: 'train' },
     spec: { containers: [], ...spec },
@@ -36,7 +41,8 @@ function draw(layer: string, { spec, taints = [GPU], controls, isJudged = true }
       status: {},
     },
   });
-  const review = isJudged ? { pod, node: '', nodes: [], messageParts: [] } : null;
+  const nodes = winner ? [{ name: 'small', refusals: [], score: null }] : [];
+  const review = isJudged ? { pod, node: winner, nodes, messageParts: [] } : null;
   const view = partial<PlacementView>({
     kind: 'placement',
     nodes: [createNode('small', 4_000), createNode('tall', 5_000)],
@@ -79,6 +85,14 @@ describe('a toleration against a taint', () => {
   test('gives nothing away before the scheduler has tried', () => {
     const marks = draw('taintMatch', { isJudged: false });
     expect([readChecks(marks), readText(marks, 'taint-small-node-1')]).toEqual(['', 'a100']);
+  });
+
+  test.each([
+    [[], 'train has no toleration'],
+    [[GPU], 'toleration of train'],
+  ])('%j has the caption "%s"', (tolerations, caption) => {
+    const marks = draw('taintMatch', { spec: { tolerations } });
+    expect(hasMark(marks, `taint-small pod ${caption}`)).toBe(true);
   });
 
   test('shows the taint that keeps the pod out', () => {
@@ -133,6 +147,14 @@ describe('a rule against labels', () => {
     expect(find('label-small word').map(({ key }) => readText(marks, key))).toEqual(words);
     expect(find('label-small-term')).toHaveLength(boxes);
   });
+
+  test('a node that loses with the whole bonus says so', () => {
+    const nodeAffinity = {
+      preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 1, preference: terms[0] }],
+    };
+    const marks = draw('labelMatch', { spec: { affinity: { nodeAffinity } }, winner: 'tall' });
+    expect(hasMark(marks, 'verdict-small 100%, but outscored')).toBe(true);
+  });
 });
 
 describe('controls', () => {
@@ -153,6 +175,13 @@ describe('controls', () => {
     ];
     expect(places.map((place, i) => containsArea(place, frames[i]))).toEqual([true, true, true]);
     expect(marks.filter(({ handle }) => handle)).toHaveLength(6);
+  });
+
+  test.each([
+    ['pod/train', 'goes into the pod spec'],
+    ['scheduler', 'train waits here'],
+  ])('on %s make the card of the pod say "%s"', (thing, words) => {
+    expect(getMark(drawControls(thing).marks, 'card-pods').target.label).toContain(words);
   });
 
   test('of one node stay apart and inside the picture', () => {

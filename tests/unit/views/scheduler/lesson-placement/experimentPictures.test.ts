@@ -43,7 +43,10 @@ test.each([
   [
     'taints',
     'NoExecute a100 any',
-    [/evicted: web\|Allowed, lower score$/, /^large-node\|Best score\|train.*web.*replacement/],
+    [
+      /evicted: web\|Allowed, lower score$/,
+      /^large-node\|3 CPU free\|Best score\|train.*web.*replacement/,
+    ],
   ],
   [
     'taints',
@@ -57,8 +60,10 @@ test.each([
     [/Avoided, but allowed\|web.*stays\|train\|1 CPU$/, /Lacks/],
   ],
   ['affinity', 'preferred one', [/No bonus/, /100% bonus/, /No bonus/]],
-  ['affinity', 'preferred two', [/50% bonus/, /outscored/i, /50% bonus/]],
+  ['affinity', 'preferred two', [/50% bonus/, /100% bonus\|db.*db/, /50% bonus/]],
   ['affinity', 'required one', [/mismatch$/, /Now full\|db.*db/, /mismatch$/]],
+  ['zone-spread', '1 ScheduleAnyway', [/^(?!.*free)/, /\|28 CPU free/, /\|2 CPU free/]],
+  ['near-data', 'node required', [/4 CPU free.*Outside/, /Outside/, /cache/]],
 ])('%s with %s', async (id, choices, patterns) => {
   expect(await readNodes(id, choices)).toEqual(patterns.map((item) => expect.stringMatching(item)));
 });

@@ -118,7 +118,7 @@ test('capacity judges each resource by itself, counting the pods that are there'
 });
 
 test.each([
-  ['least', 25, 'now outweigh'],
+  ['least', 25, 'now beats'],
   ['most', 75, 'no weight helps'],
 ])(
   'with the %s allocated favored, a bar stacks the weighted scores',
