@@ -2,6 +2,8 @@ import { readFileSync } from 'node:fs';
 import { load } from 'js-yaml';
 import { expect, test } from 'vitest';
 import { getMessageField } from '../../../src/scenario/conditions';
+import { getStartSetting } from '../../../src/scenario/experiments/settings';
+import { fillDocument } from '../../../src/scenario/experiments/template';
 import { readDocument } from '../../../src/scenario/read';
 
 test('conditions and scenes may use the old names of the messages between pods', () => {
@@ -11,7 +13,12 @@ test('conditions and scenes may use the old names of the messages between pods',
   );
   const read = (yaml: string) => {
     const { moments, lesson } = Object(readDocument(load(yaml))).scenario;
-    return JSON.stringify([moments, lesson]);
+    // An experiment keeps its document as written, which is read when a setting is played.
+    return JSON.stringify([moments, lesson], (key, value) =>
+      key === 'experiment' && value
+        ? Object(readDocument(fillDocument(value, getStartSetting(value)))).scenario.lesson
+        : value,
+    );
   };
   const old = text.replaceAll('PodRequest', 'PodQuestion').replaceAll('PodResponse', 'PodAnswer');
   expect(read(old)).toContain('"asks":true');
