@@ -281,6 +281,7 @@ export const FIGURES = [
       'free',
       'talk',
       'areas',
+      'together',
       'spread',
       'counts',
       'ceiling',

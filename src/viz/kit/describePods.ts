@@ -14,7 +14,9 @@ const RESERVED_TONES: ReadonlyMap<string, Tone> = new Map([
   ['web', 'w0'],
   ['db', 'w1'],
   ['cache', 'w2'],
-  ['train', 'w3'],
+  ['batch', 'w4'],
+  ['search', 'w4'],
+  ['train', 'w5'],
 ]);
 /** Values of the STATUS column that need somebody's attention. */
 const FAILING_STATUS = /BackOff|Err|Invalid|OOMKilled|Evicted|Failed|ExitCode|Signal|Unknown/;

@@ -9,6 +9,7 @@ import { layoutLabelMatch } from './labelMatch';
 import type { PlacementContext } from './placementContext';
 import type { Domain } from './placementNodes';
 import { layoutScoreBars, measureScoreBars } from './scoreBars';
+import { layoutSharedNodes } from './sharedNodes';
 import { layoutTaintMatch, measureTaintMatch } from './taintMatch';
 
 interface ComparisonRow {
@@ -32,6 +33,7 @@ type Overlay = (
 /** By layer. These take no room, and lie over the nodes and under the pods. */
 export const COMPARISON_OVERLAYS: Readonly<Record<string, Overlay>> = {
   evicted: layoutEvictedPods,
+  together: layoutSharedNodes,
 };
 
 export function hasComparison(show: ReadonlySet<string>): boolean {

@@ -94,7 +94,7 @@ export function getPlacementSubjects(
     evictions = [],
   } = view?.kind === 'placement' ? view : {};
   const byOwner = new Map<string, PodGroup>();
-  const newPods = pods.filter(({ isNew }) => isNew).sort(compareByAge);
+  const newPods = pods.filter(({ isNew }) => isNew).sort(choosePodOrder(show));
   for (const item of newPods) {
     const { ownerReferences, name } = item.pod.metadata;
     // In an experiment, `db-1` and `db-2` belong together even without an owner.
@@ -126,13 +126,23 @@ export function compareByAge(a: PlacementPod, b: PlacementPod): number {
   return a.createdAt - b.createdAt || (a.id < b.id ? -1 : 1);
 }
 
+/** The order in which a scheduler takes pods of one priority. */
+export function compareByArrival(a: PlacementPod, b: PlacementPod): number {
+  return a.createRevision - b.createRevision || compareByAge(a, b);
+}
+
+/** An experiment shows its whole queue, which must empty from the front. */
+function choosePodOrder(show: ReadonlySet<string> | undefined) {
+  return show?.has('controls') ? compareByArrival : compareByAge;
+}
+
 export function createPlacementContext(input: PlacementInput): PlacementContext {
   const subjects = getPlacementSubjects(input.instant, input.show);
   return {
     ...input,
     ...subjects,
     isNarrow: input.bounds.width < WIDE_CANVAS.width - 1,
-    spread: input.allLayers.has('spread') ? getSpread(subjects) : undefined,
+    spread: input.allLayers.has('spread') ? getSpread(subjects, input.show) : undefined,
     labels: texts[input.lang],
     podNames: shortenPodNames(subjects.pods.map(({ pod }) => pod.metadata.name)),
     kubelets: [...input.instant.objects.values()].filter((view) => view.kind === 'kubelet'),
@@ -140,14 +150,14 @@ export function createPlacementContext(input: PlacementInput): PlacementContext 
 }
 
 /** The first Deployment's first spread constraint, with the pods that it counts. */
-function getSpread({ deployments, pods }: PlacementSubjects) {
+function getSpread({ deployments, pods }: PlacementSubjects, show: ReadonlySet<string>) {
   const { replicas = 0, template } = deployments[0]?.spec ?? {};
   const rule = template?.spec.topologySpreadConstraints?.[0];
   const selector = Object.entries(rule?.labelSelector?.matchLabels ?? {});
   const matches = ({ pod }: PlacementPod) =>
     selector.every(([key, value]) => pod.metadata.labels?.[key] === value);
   const app = deployments[0]?.metadata.name ?? '';
-  return { replicas, template, rule, app, pods: pods.filter(matches).sort(compareByAge) };
+  return { replicas, template, rule, app, pods: pods.filter(matches).sort(choosePodOrder(show)) };
 }
 export type Spread = ReturnType<typeof getSpread>;
 

@@ -7,13 +7,19 @@ import type {
 } from '../../../sim/cluster/inspection/scheduler/placementView';
 import { toMilliValue } from '../../../sim/kube/api/quantity';
 import { ZONE_LABEL } from '../../../sim/kube/api/wellKnownNames';
-import { type Area, clamp } from '../../../viz/geometry';
+import { type Area, area, clamp } from '../../../viz/geometry';
 import { createFrameMark } from '../../../viz/kit/component';
 import { BASE_FONT_SIZE } from '../../../viz/kit/kitMark';
+import { buildRect } from '../../../viz/kit/paths';
 import { measureTag, type TagItem } from '../../../viz/kit/tag';
 import type { Mark } from '../../../viz/marks';
 import { truncateEnd } from '../../../viz/text';
-import { countFittingTags, fillColumns, type NodeColumn } from '../node-columns/layoutNodeColumns';
+import {
+  countFittingTags,
+  fillColumns,
+  getPodSpace,
+  type NodeColumn,
+} from '../node-columns/layoutNodeColumns';
 import { placeColumns } from '../node-columns/placeColumns';
 import { DELETE_SPACE, type PodBlock } from '../node-columns/podBlock';
 import { schedulerLevelTexts } from '../node-columns/schedulerTexts';
@@ -82,11 +88,22 @@ export function layoutNodes(
     schedulerLevelTexts[ctx.lang],
   );
   const frames = hasFrames ? zones.map((zone) => createZoneMark(ctx, zone)) : [];
+  const bins =
+    comparison && !ctx.spread ? marks.map((mark) => shadeHeader(ctx, mark, cpuHeight)) : marks;
   return {
-    marks: [...frames, ...assignLayers(ctx, marks)],
+    marks: [...frames, ...assignLayers(ctx, bins)],
     domains: hasFrames && ctx.spread ? zones : singles,
     cpuHeight,
   };
+}
+
+/** Only a node's free CPUs stay blank, so that a full node looks full. */
+function shadeHeader({ nodes }: PlacementContext, mark: Mark, cpuHeight: number): Mark {
+  const node = nodes.find(({ id }) => id === mark.key);
+  if (node === undefined) return mark;
+  const space = getPodSpace({ taints: [], milliCpu: node.allocatable.cpu ?? 0 }, mark, cpuHeight);
+  const header = area(1, 1, mark.width - 2, Math.max(0, space.y - mark.y - 1));
+  return { ...mark, parts: [{ path: buildRect(header), fill: 'panel' }, ...(mark.parts ?? [])] };
 }
 
 function buildColumn(ctx: PlacementContext, node: PlacementNode, box: Area): NodeColumn {

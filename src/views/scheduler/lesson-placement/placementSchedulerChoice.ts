@@ -1,10 +1,7 @@
 /** The arrangement of an experiment with several schedulers: a pod waits at the one that it names. */
 
 import type { FigureControl } from '../../../hooks/viewProps';
-import type {
-  PlacementNode,
-  PlacementPod,
-} from '../../../sim/cluster/inspection/scheduler/placementView';
+import type { PlacementNode } from '../../../sim/cluster/inspection/scheduler/placementView';
 import { type Area, getCenter } from '../../../viz/geometry';
 import { createControl, measureControl } from '../../../viz/kit/control';
 import { getWorkloadTone } from '../../../viz/kit/describePods';
@@ -16,7 +13,7 @@ import { measureTracks, splitRow, splitStack } from '../../../viz/stack';
 import { createPodBlockMark } from '../node-columns/podBlock';
 import { addFreeCpu } from './freeCpu';
 import { raisePods } from './placementBins';
-import { isUnscheduled, type PlacementContext } from './placementContext';
+import { compareByArrival, isUnscheduled, type PlacementContext } from './placementContext';
 import { describeNode, layoutVacatedSlot } from './placementItems';
 import { layoutNodes, toBlock } from './placementNodes';
 import {
@@ -70,13 +67,6 @@ export function layoutSchedulerChoice(ctx: PlacementContext, space: Area): Mark[
   ]);
 }
 
-/** Timestamps are too coarse for the order of arrival, and a binding raises the pod's version. */
-function compareByTurn(a: PlacementPod, b: PlacementPod): number {
-  const getVersion = ({ review, pod }: PlacementPod) =>
-    Number((review?.pod ?? pod).metadata.resourceVersion);
-  return getVersion(a) - getVersion(b);
-}
-
 function layoutScheduler(ctx: PlacementContext, name: string, box: Area): Mark[] {
   const { labels } = ctx;
   const strategy = readStrategies(ctx).get(name);
@@ -86,7 +76,7 @@ function layoutScheduler(ctx: PlacementContext, name: string, box: Area): Mark[]
   });
   const pods = ctx.pods
     .filter((item) => item.isNew && getSchedulerName(item) === name)
-    .sort(compareByTurn);
+    .sort(compareByArrival);
   const write = (part: string, text: string, style: string, row: Area) =>
     createLabelMark(
       { id: `${part}-${name}`, text, style, tone: 'scheduler' },

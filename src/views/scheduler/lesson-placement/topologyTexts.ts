@@ -19,6 +19,9 @@ const en = {
     required: 'Required affinity filters out every node outside such an area.',
     preferred: 'Preferred affinity raises the scores of its nodes, and of no node nearby.',
   },
+  together: (count: number) => `${count} on one node`,
+  togetherHint: (node: string, workload: string, count: number) =>
+    `If ${node} fails, ${count} ${workload} pods stop at once.`,
 
   ceiling: (least: number, skew: number) =>
     `Ceiling: fewest ${least} + maxSkew ${skew} = ${least + skew}`,
@@ -50,6 +53,9 @@ const ko: typeof en = {
     required: '필수 어피니티는 이런 범위 밖의 노드를 모두 제외해요.',
     preferred: '선호 어피니티는 이 범위의 노드에만 점수를 더 줘요. 근처 노드는 받지 못해요.',
   },
+  together: (count) => `한 노드에 ${count}개`,
+  togetherHint: (node, workload, count) =>
+    `${node} 노드가 고장 나면 ${workload} 파드 ${count}개가 한꺼번에 멈춰요.`,
 
   ceiling: (least, skew) => `상한: 최소 ${least} + maxSkew ${skew} = ${least + skew}`,
   ceilingHint: 'DoNotSchedule이면 이 선 위로는 새 파드를 배치하지 않아요.',

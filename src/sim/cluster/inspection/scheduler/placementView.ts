@@ -12,7 +12,7 @@ import type { QueryContext } from '../../../kube/contract/contract';
 import { createEventFilter, createRunIndex } from '../../../kube/contract/eventIndex';
 import type { KubeletState, RuntimePod } from '../../../nodes/host/kubeletTypes';
 import { getContainerBytes, getPodMemoryBytes } from '../../../nodes/kubelet/usage';
-import { listStoredObjects } from '../apiserver/objectViews';
+import { listRegistryEntries, listStoredObjects } from '../apiserver/objectViews';
 import { buildSnapshotFromObjects } from './review';
 
 /**
@@ -72,6 +72,8 @@ export interface PlacementPod {
   readonly requests: ResourceAmounts;
   /** Has the whole-second precision of object timestamps. */
   readonly createdAt: Micros;
+  /** The etcd revision that created the pod, which orders the pods of one second. */
+  readonly createRevision: number;
   /** The pod had no node when the lesson began. */
   readonly isNew: boolean;
   /** The pod's latest attempt and the event in which it ended, or null and -1. */
@@ -157,7 +159,9 @@ export function buildPlacementView(
   { history, world, eventCount }: QueryContext,
   { since, epoch, reviewAt }: PlacementSources,
 ): PlacementView {
-  const stored = listStoredObjects(getNewestStore(listMembers(world)));
+  const store = getNewestStore(listMembers(world));
+  const stored = listStoredObjects(store);
+  const entries = new Map(listRegistryEntries(store).map((entry) => [entry.key, entry]));
   const findLatestNote = (topic: string, pod: Pod) =>
     getNoteIndex(history)
       .get(`${topic} ${getObjectKey(pod)}`)
@@ -179,6 +183,7 @@ export function buildPlacementView(
         pod,
         requests: getPodRequests(pod).requests,
         createdAt: toRunMicros(epoch, pod.metadata.creationTimestamp),
+        createRevision: entries.get(`/registry/pods/${getObjectKey(pod)}`)?.createRevision ?? 0,
         isNew: !pod.spec.nodeName || decisionEvent >= since,
         review,
         decisionEvent,

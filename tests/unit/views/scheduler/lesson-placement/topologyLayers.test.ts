@@ -105,6 +105,16 @@ describe('areas', () => {
   });
 });
 
+test('only pods that share a node are outlined in red', () => {
+  const marks = draw('together', { counts: [1, 2, 0] });
+  const outlines = marks.filter(({ key }) => key.startsWith('outline-together'));
+  expect(outlines.map(({ key }) => key)).toEqual(['outline-together-n1']);
+  for (const pod of ['web-10', 'web-11'])
+    expect(containsArea(outlines[0], getMark(marks, pod))).toBe(true);
+  expect(readText(marks, 'together-n1')).toBe('2 on one node');
+  expect(readTone(marks, 'together-n1')).toBe('fail');
+});
+
 describe('the ceiling', () => {
   const drawSpread = (rule: object, racks = 'abc') => {
     const base = {
