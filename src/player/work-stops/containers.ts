@@ -44,7 +44,7 @@ function listWaiting(status: Status, reason: RegExp, among = status.pods): Pod[]
 }
 
 /** Only the kubelet knows whether a probe has failed, or has yet to run. */
-function failsReadinessProbe(status: Status, pod: Pod): boolean {
+function failsProbe(status: Status, pod: Pod, kind: 'startup' | 'readiness'): boolean {
   const unready =
     pod.status.containerStatuses?.filter(({ ready, state }) => !ready && state?.running) ?? [];
   if (unready.length === 0 || !isOnWorkingNode(status, pod)) return false;
@@ -52,15 +52,45 @@ function failsReadinessProbe(status: Status, pod: Pod): boolean {
   const probes = kubelet?.workers.get(pod.metadata.uid ?? '')?.probes ?? [];
   return probes.some(
     ({ type, last, container }) =>
-      type === 'readiness' && last === 'failure' && unready.some(({ name }) => name === container),
+      type === kind && last === 'failure' && unready.some(({ name }) => name === container),
   );
+}
+
+/** The kubelet forgets a probe's failures when it restarts the container, but the stop remains. */
+function awaitsStartupProbe(status: Status, pod: Pod): boolean {
+  const isRetrying = pod.status.containerStatuses?.some(
+    ({ name, started, restartCount }) =>
+      !started &&
+      restartCount > 0 &&
+      pod.spec.containers.some((container) => container.name === name && container.startupProbe),
+  );
+  return isRetrying ? isOnWorkingNode(status, pod) : failsProbe(status, pod, 'startup');
+}
+
+/** Between two back-offs, a container shows as terminated for a while. */
+function keepsExiting(status: Status, pod: Pod): boolean {
+  const hasExitedAgain = pod.status.containerStatuses?.some(
+    ({ state, restartCount }) =>
+      state?.waiting?.reason === 'CrashLoopBackOff' ||
+      (restartCount > 1 && state?.terminated && pod.spec.restartPolicy === 'Always'),
+  );
+  return hasExitedAgain === true && isOnWorkingNode(status, pod);
+}
+
+function awaitsReadinessGate(status: Status, pod: Pod): boolean {
+  const isTrue = (name: string): boolean =>
+    pod.status.conditions?.find(({ type }) => type === name)?.status === 'True';
+  const hasUnmetGate = pod.spec.readinessGates?.some((gate) => !isTrue(gate.conditionType));
+  return hasUnmetGate === true && isTrue('ContainersReady') && isOnWorkingNode(status, pod);
 }
 
 function listFailures(status: Status, among: readonly Pod[]): OpenWork[] {
   const failures = [
     { key: 'imageMissing', pods: listWaiting(status, /ImagePull/, among) },
-    { key: 'keepsExiting', pods: listWaiting(status, /CrashLoopBackOff/, among) },
-    { key: 'probeFails', pods: among.filter((pod) => failsReadinessProbe(status, pod)) },
+    { key: 'keepsExiting', pods: among.filter((pod) => keepsExiting(status, pod)) },
+    { key: 'probeFails', pods: among.filter((pod) => failsProbe(status, pod, 'readiness')) },
+    { key: 'notStarted', pods: among.filter((pod) => awaitsStartupProbe(status, pod)) },
+    { key: 'gateUnmet', pods: among.filter((pod) => awaitsReadinessGate(status, pod)) },
   ] as const;
   return failures
     .filter(({ pods }) => pods.length > 0)

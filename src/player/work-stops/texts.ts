@@ -46,6 +46,8 @@ export const say = defineSentences('workStops', 'ink', {
   imageMissing: { en: 'the kubelet cannot pull an image', ko: 'kubelet이 이미지를 받지 못해서' },
   keepsExiting: { en: 'the same container keeps exiting', ko: '컨테이너가 거듭 종료돼서' },
   probeFails: { en: 'the readiness probe fails', ko: '준비성 프로브가 실패해서' },
+  notStarted: { en: 'the startup probe has not passed', ko: '스타트업 프로브를 통과하지 못해서' },
+  gateUnmet: { en: 'the readiness gate is not met', ko: '준비성 게이트가 충족되지 않아서' },
   noService: { en: 'the Service {name} does not exist', ko: '{name} 서비스가 없어서' },
   volumeInUse: {
     en: 'the deleted volume is still claimed',

@@ -125,6 +125,19 @@ const CHECKS: Record<string, Check> = {
           status.phase === 'Running' &&
           !status.containerStatuses[0].ready,
       ),
+  notStarted: (_, f) =>
+    f
+      .listStored('pods')
+      .some(
+        ({ spec, status }) =>
+          spec.containers[0].startupProbe && status.containerStatuses?.[0].started === false,
+      ),
+  gateUnmet: (_, f) =>
+    f
+      .listStored('pods')
+      .some(({ status }) =>
+        status.conditions?.some((it) => it.reason === 'ReadinessGatesNotReady'),
+      ),
   daemonsMissing: ({ name, count }, f) =>
     f.list('node/').length - f.list(`pod/default/${name}-`).length === count,
   keepsOldPods: ({ name, count }, f) => {
@@ -148,7 +161,7 @@ const CHECKS: Record<string, Check> = {
   newImageMissing: (values, f) =>
     shows(/ImagePull/)(values, f) && f.get('deployment/default/shop').image.includes('broken'),
   imageMissing: shows(/ImagePull/),
-  keepsExiting: shows(/CrashLoop/),
+  keepsExiting: shows(/CrashLoop|Error|Completed|OOMKilled/),
   noService: ({ name }, f) => !f.get(`service/default/${name}`),
   volumeInUse: (_, f) => f.list('persistentvolume/').some(({ gist }) => gist === 'Terminating'),
   noChange: cannotStore,

@@ -74,9 +74,24 @@ const IN_CI: Case[] = [
     [probed({ tcpSocket: { port: 81 } })],
     /readiness probe fails, so 1 pod is not/,
   ],
+  [
+    'a startup probe fails',
+    [apply('Deployment', { container: { startupProbe: { tcpSocket: { port: 81 } } } })],
+    /startup probe has not passed, so 1 pod is not/,
+  ],
+  [
+    'a readiness gate is not met',
+    [apply('Deployment', { pod: { readinessGates: [{ conditionType: 'example.com/ok' }] } })],
+    /readiness gate is not met, so 1 pod is not/,
+  ],
 ];
 
 const AT_NIGHT: Case[] = [
+  [
+    'a container crashes',
+    [apply('Deployment', { container: { image: 'busybox', command: ['sh', '-c', 'exit 1'] } })],
+    /keeps exiting, so 1 pod is not/,
+  ],
   ['a long outage ends', [OUTAGE, DISK, MINUS, NO_OUTAGE], /3 pods (are Ready|run)|runs on/, 140],
   ['a DaemonSet’s quota is lifted', [QUOTA, apply('DaemonSet'), NO_QUOTA], /6 pods|runs? on/],
   [
@@ -130,7 +145,11 @@ testCases([...IN_CI, ...AT_NIGHT], (it) => IN_CI.includes(it))(
         if (!key.startsWith('workStops.')) continue;
         const check = WORK_STOP_CHECKS[key];
         expect.soft(check(values, readMoment(at, eventCount)), key).toBe(true);
-        if (/stillWaits|podRejected|noRights|cloudQuotaFull|cannotCross|probeFails/.test(key))
+        if (
+          /stillWaits|podRejected|noRights|cloudQuotaFull|cannotCross|probeFails|notStarted|gateUnmet/.test(
+            key,
+          )
+        )
           expect.soft(check(values, readMoment(21e6)), `${key} at the start`).toBe(false);
       }
   },
