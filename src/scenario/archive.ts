@@ -5,7 +5,7 @@
  */
 
 import { isEngine2, type LinkViewState } from '../protocols/link/link';
-import { listNumberedSteps } from '../protocols/link/stepIds';
+import { listNumberedSteps } from '../protocols/link/numberedSteps';
 import { getRunEnd } from './runEnd';
 import type { Scenario } from './types';
 

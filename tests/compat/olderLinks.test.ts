@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { loadInput } from '../../src/cli/input';
 import { resolveLink } from '../../src/features/links/resolveLink';
 import { encodePayload, parseLink } from '../../src/protocols/link/link';
-import { listNumberedSteps } from '../../src/protocols/link/stepIds';
+import { listNumberedSteps } from '../../src/protocols/link/numberedSteps';
 import { ARCHIVED_STEP_COUNTS } from '../../src/scenario/archive';
 import { createTestLibrary } from '../support/testApp';
 import { testCases } from '../support/testCases';

@@ -7,12 +7,8 @@ import { findLinkTarget } from '../../src/features/links/olderLinks';
 import { resolveLink } from '../../src/features/links/resolveLink';
 import { toPreviewUrl } from '../../src/features/links/sharedLink';
 import { parseLink } from '../../src/protocols/link/link';
-import { NUMBERED_STEPS } from '../../src/protocols/link/numberedSteps';
-import {
-  followRedirects,
-  listNumberedSteps,
-  STEP_REDIRECTS,
-} from '../../src/protocols/link/stepIds';
+import { listNumberedSteps, NUMBERED_STEPS } from '../../src/protocols/link/numberedSteps';
+import { followRedirects, STEP_REDIRECTS } from '../../src/protocols/link/stepIds';
 import { listStepIds } from '../../src/scenario/stepIds';
 import type { Scenario } from '../../src/scenario/types';
 import { parseScenario } from '../../src/scenario/yaml';

@@ -108,6 +108,7 @@ plainTest(
     for (const [, json = ''] of reference.matchAll(/^\| `(\{.+?\})`/gm))
       await send(page, JSON.parse(json));
     await expectMessage(page, { type: 'state', id: 7, lang: 'ko', theme: 'dark', playing: false });
+    await expectMessage(page, { type: 'event' });
     const all = await getReceived(page);
     expect(all.filter(({ type }) => type === 'error')).toHaveLength(2);
     const listFields = ({ orrery: _orrery, type, ...rest }: HostMessage) => [
@@ -249,15 +250,19 @@ plainTest("a host's play runs an experiment, and one step passes it", async ({ p
 });
 
 plainTest(
-  "a host's number for a step that has moved still reaches it",
+  'a host walks through a rewritten lesson by its numbers, in both directions',
   async ({ page, baseURL }) => {
-    await openHostPage(page, `${baseURL}/?mode=embed&origin=${secondOrigin}#/s/taints`);
-    await expectMessage(page, { type: 'ready' });
-    await send(page, { type: 'seek', step: 3 });
-    await send(page, { type: 'getState' });
-    await expectMessage(page, {
-      type: 'state',
-      url: expect.stringContaining('s=new-pod-avoids-node'),
-    });
+    await openHostPage(page, `${baseURL}/?mode=embed&origin=${secondOrigin}#/s/requests-limits`);
+    await expectMessage(page, { type: 'ready', step: 1, steps: 9 });
+    const walk = [2, 3, 4, 5, 6, 7, 8, 9, 8, 7, 6, 5, 4, 3, 2, 1];
+    for (const [id, step] of walk.entries()) {
+      await send(page, { type: 'seek', step });
+      await send(page, { type: 'getState', id });
+      await expectMessage(page, { type: 'state', id, step, steps: 9 });
+    }
+    const steps = (await getReceived(page)).filter(({ type }) => type === 'step');
+    expect(steps.map(({ step }) => step)).toEqual([1, ...walk]);
+    await expectMessage(page, { type: 'step', step: 9, stepId: 'summary' });
+    await expectMessage(page, { step: 8, url: expect.stringContaining('s=request-freed') });
   },
 );

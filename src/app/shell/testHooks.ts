@@ -15,10 +15,16 @@ import { clearStorage } from '../../store/storage/storage';
 import type { State, Store } from '../../store/store';
 
 const loadAliases = lazyImport(() => import('../../protocols/aliases'));
+const loadNumberedLesson = lazyImport(() => import('../../features/embed/numberedLesson'));
+
+interface LessonTarget {
+  readonly lessonStep: number;
+}
 
 /** Scripts call the event count `step`, in a target and in a snapshot. */
 type ScriptTarget =
-  | Extract<SeekTarget, string | { readonly lessonStep: number }>
+  | Extract<SeekTarget, string>
+  | LessonTarget
   | { readonly at: number; readonly step?: number }
   | { readonly step: number };
 
@@ -124,12 +130,17 @@ export function createTestHooks({ store, session, address, startOver }: TestHook
     async seek(target) {
       // A talk rewinds a moment as it opens it, which would undo this seek.
       if (store.getState().view.talk !== null) await address.waitUntilOpened();
-      session.pauseAndSeek(toSeekTarget(target));
+      session.pauseAndSeek(
+        isLessonTarget(target) ? await toCurrentStep(store, target) : toSeekTarget(target),
+      );
       await settled();
     },
     async timeSeek(target) {
+      const sought = isLessonTarget(target)
+        ? await toCurrentStep(store, target)
+        : toSeekTarget(target);
       const from = performance.now();
-      session.pauseAndSeek(toSeekTarget(target));
+      session.pauseAndSeek(sought);
       await session.waitUntilSettled();
       // Include the work that React deferred to the next task, and the layout.
       await nextTask();
@@ -165,8 +176,17 @@ async function waitUntilDrawn(): Promise<void> {
   } while (wasLoading || isAnyComponentLoading());
 }
 
-function toSeekTarget(target: ScriptTarget): SeekTarget {
-  if (typeof target === 'string' || 'lessonStep' in target) return target;
+function isLessonTarget(target: ScriptTarget): target is LessonTarget {
+  return typeof target === 'object' && 'lessonStep' in target;
+}
+
+async function toCurrentStep(store: Store, { lessonStep }: LessonTarget): Promise<SeekTarget> {
+  const { findScriptedStep } = await loadNumberedLesson();
+  return { lessonStep: findScriptedStep(store.getState(), lessonStep) };
+}
+
+function toSeekTarget(target: Exclude<ScriptTarget, LessonTarget>): SeekTarget {
+  if (typeof target === 'string') return target;
   if (!('at' in target)) return { eventCount: target.step };
   return { at: target.at, ...(target.step !== undefined && { eventCount: target.step }) };
 }

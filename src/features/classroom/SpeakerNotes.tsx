@@ -8,15 +8,13 @@ import { useOrreryState } from '../../hooks/useOrrery';
 import { useStored } from '../../hooks/useStored';
 import { GLOSSARY } from '../../i18n/glossary';
 import { renderNarration } from '../../player/narration';
-import { listNumberedSteps } from '../../protocols/link/stepIds';
 import { getPartKey } from '../../protocols/talk';
-import { listStepIds } from '../../scenario/stepIds';
-import type { Scenario } from '../../scenario/types';
 import { storageKey } from '../../store/storage/keys';
 import { useLessonPlaybackState, useStepFacts } from '../lesson/lessonContext';
 import { InlineNarration } from '../lesson/Sentence';
 import { findStoryPart } from '../talk/story/story';
 import { useClassTexts } from './classTexts';
+import { listNoteKeys } from './noteKeys';
 
 /** Returns the wall-clock time, updated twice a second. */
 export function useNow(): number {
@@ -49,7 +47,7 @@ export function Notes() {
   const summaryFacts = useOrreryState(({ run }) => run?.lesson.summary) ?? {};
   const partNotes = usePartNotes();
   if (scenario === undefined || step < 0) return null;
-  const { id, lesson, topic, summary } = scenario;
+  const { lesson, topic, summary } = scenario;
   const isEnd = step >= lesson.length;
   const notes = (isEnd ? summary?.because : lesson[step]?.notes)?.[lang];
   const earlierTerms = new Set(getTermsBeforeStep(lesson, step, lang, topic));
@@ -75,7 +73,9 @@ export function Notes() {
           <b>{name[lang]}</b> {definition[lang]}
         </p>
       ))}
-      <PersonalNote key={`${id} ${step}`} name={getNoteKey(scenario, step)} />
+      {listNoteKeys(scenario, step).map((name, i) => (
+        <PersonalNote key={name} name={name} isOfRemovedStep={i > 0} />
+      ))}
     </section>
   );
 }
@@ -104,19 +104,17 @@ function usePartNotes(): string | undefined {
   });
 }
 
-/** A step that has a frozen number keeps that number in its key, wherever it is in the lesson. */
-function getNoteKey(scenario: Scenario, step: number): string {
-  const stepId = listStepIds(scenario)[step];
-  const screen = listNumberedSteps(scenario.id).findIndex(({ id }) => id === stepId) + 1;
-  const hasIds = scenario.lesson.every(({ id }) => id !== undefined);
-  return `${scenario.id}.${hasIds ? screen || stepId : step + 1}`;
+interface NoteProps {
+  readonly name: string;
+  readonly isOfRemovedStep?: boolean;
 }
 
-function PersonalNote({ name }: { readonly name: string }) {
+function PersonalNote({ name, isOfRemovedStep = false }: NoteProps) {
   const labels = useClassTexts();
   const [text = '', write] = useStored(storageKey('speakerNote', name));
   const field = useRef<HTMLTextAreaElement>(null);
   useFieldHeight(field, text);
+  if (isOfRemovedStep && text === '') return null;
   return (
     <>
       <textarea
@@ -132,7 +130,7 @@ function PersonalNote({ name }: { readonly name: string }) {
           window.dispatchEvent(new KeyboardEvent('keydown', { key: event.key }));
         }}
       />
-      <NotStoredWarning kind="speakerNote" file="notes.txt" />
+      {!isOfRemovedStep && <NotStoredWarning kind="speakerNote" file="notes.txt" />}
     </>
   );
 }

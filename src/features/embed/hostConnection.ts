@@ -1,11 +1,15 @@
 /** The connection to the host page: executes its commands in order and notifies it of changes. */
 
 import type { Orrery } from '../../hooks/useOrrery';
-import type { FrameState, HostCommand, HostCommandError } from '../../protocols/embed/hostProtocol';
-import { findSoughtStep } from '../../protocols/embed/soughtSteps';
+import type {
+  FrameState,
+  FrameStep,
+  HostCommand,
+  HostCommandError,
+} from '../../protocols/embed/hostProtocol';
+import { findSoughtStep, listStepNumbers } from '../../protocols/embed/soughtSteps';
 import type { Guess } from '../../protocols/guess';
 import { formatLink } from '../../protocols/link/link';
-import { listStepIds } from '../../scenario/stepIds';
 import { showPageAfresh } from '../../store/actions/navigation';
 import { skipPassedQuestions } from '../../store/actions/questions';
 import { isCorrectGuess } from '../../store/guesses';
@@ -22,6 +26,7 @@ import { switchToLesson } from '../playback/switchMode';
 import { getPreferredHeight } from './fitToFrame';
 import { getFramePlayback, isResting } from './framePlayback';
 import { createHostChannel, pickCommandId } from './hostChannel';
+import { getLessonSteps } from './numberedLesson';
 
 const SECOND_MICROS = 1_000_000;
 
@@ -33,13 +38,11 @@ function getPosition(store: Store) {
   const { place, run, instant, playback } = store.getState();
   if (run === null || playback.state === 'loading') return null;
   const { scenario } = run.input;
-  const steps = scenario.lesson.length + (hasScenes(scenario) && scenario.summary !== null ? 1 : 0);
   if (place.page === 'stage') {
     if (playback.state === 'seeking') return null;
-    const step = steps === 0 ? -1 : findLessonStepAt(run.lesson.steps, instant.at);
+    const step = scenario.lesson.length === 0 ? -1 : findLessonStepAt(run.lesson.steps, instant.at);
     return {
       scenario,
-      steps,
       step,
       at: instant.at,
       k: instant.eventCount,
@@ -50,7 +53,7 @@ function getPosition(store: Store) {
   if (place.page !== 'lesson' || playbackState?.step !== place.step) return null;
   const { at, eventCount: k } = playbackState.sceneFrame ?? instant;
   const playing = playbackState.experiment?.isPlaying ?? playbackState.state === 'playing';
-  return { scenario, steps, step: place.step, at, k, playing };
+  return { scenario, step: place.step, at, k, playing };
 }
 
 /**
@@ -105,18 +108,35 @@ export function connectHost(orrery: Orrery, origin: string): () => void {
   const channel = createHostChannel(origin);
   const { post } = channel;
 
+  /**
+   * Several numbers can lead to one step. Until that step is left, it has the one that the host has
+   * asked for, so a host that seeks the next or the previous number is never stuck.
+   */
+  let sought: { readonly index: number; readonly number: number } | null = null;
+
+  function describeStep(index: number): FrameStep {
+    const lessonSteps = getLessonSteps(store.getState());
+    const numbers = listStepNumbers(lessonSteps);
+    const stepId = lessonSteps.ids[index];
+    return {
+      step: sought?.index === index ? sought.number : (numbers[index] ?? 0),
+      steps: numbers.at(-1) ?? 0,
+      ...(stepId !== undefined && { stepId }),
+    };
+  }
+
   async function getFrameState(): Promise<FrameState | null> {
     const position = await waitForPosition(store);
     if (position === null) return null;
     const state = store.getState();
-    const { scenario, step, steps, at, playing } = position;
+    const { scenario, step, at, playing } = position;
+    const frameStep = describeStep(step);
     const actions = state.run?.input.actions ?? [];
     const link = await withFingerprint(await buildLink(state), actions, session);
     return {
       scenario: scenario.id,
       view: state.place.page === 'lesson' ? 'lesson' : 'explore',
-      step: step + 1,
-      steps,
+      ...frameStep,
       t: at / SECOND_MICROS,
       end: scenario.until / SECOND_MICROS,
       playing,
@@ -157,7 +177,7 @@ export function connectHost(orrery: Orrery, origin: string): () => void {
     if (position === null) return NO_RUN_ERROR;
     const lessonContext =
       store.getState().place.page === 'lesson' ? getOpenLesson(store.getState()) : null;
-    const { steps, scenario, playing } = position;
+    const { scenario, playing } = position;
     const lessonPlayback = lessonContext?.lessonPlayback;
     const film = lessonPlayback?.playbackStore.getState().experiment ?? lessonPlayback;
     switch (command.type) {
@@ -183,14 +203,17 @@ export function connectHost(orrery: Orrery, origin: string): () => void {
           await seekTime(turn, () => Math.round(command.t * SECOND_MICROS));
           return;
         }
-        const { place } = store.getState();
-        const lesson = 'route' in place && place.route.kind === 'scenario' ? scenario.id : '';
-        const step = findSoughtStep(lesson, listStepIds(scenario).slice(0, steps), command.step);
+        const lessonSteps = getLessonSteps(store.getState());
+        const step = findSoughtStep(lessonSteps, command.step);
         if (step < 0) {
+          const { steps } = describeStep(position.step);
           const remedy = steps === 0 ? 'seek by t' : `write 1 to ${steps}`;
           return { path: 'step', message: 'there is no such step', remedy };
         }
         playback.yieldToHost('seek');
+        const number =
+          typeof command.step === 'number' ? command.step : listStepNumbers(lessonSteps)[step];
+        sought = { index: step, number: number ?? 0 };
         await seekStep(turn, step);
         return;
       }
@@ -208,12 +231,16 @@ export function connectHost(orrery: Orrery, origin: string): () => void {
     }
   }
 
-  let lastPosted = { step: -1, k: -1 };
+  let lastPosted = { step: -1, number: 0, k: -1 };
   function postChanges(): void {
     const position = getPosition(store);
     if (position === null) return;
-    const { step, steps, k, playing } = position;
-    if (step !== lastPosted.step) post({ type: 'step', step: step + 1, steps });
+    const { step, k, playing } = position;
+    const hasMoved = step !== lastPosted.step;
+    if (hasMoved && step !== sought?.index) sought = null;
+    const frameStep = describeStep(step);
+    const isRenumbered = step === sought?.index && sought.number !== lastPosted.number;
+    if (hasMoved || isRenumbered) post({ type: 'step', ...frameStep });
     if (!playing && k !== lastPosted.k && k > 0)
       session.query('event', { id: k - 1 }).then(
         (result) =>
@@ -226,13 +253,14 @@ export function connectHost(orrery: Orrery, origin: string): () => void {
           }),
         logError,
       );
-    lastPosted = { step, k: playing ? lastPosted.k : k };
+    lastPosted = { step, number: frameStep.step, k: playing ? lastPosted.k : k };
   }
 
   async function postAnswer(scenario: string, step: number, guess: Guess): Promise<void> {
+    const { steps: _steps, ...asked } = describeStep(step);
     const answer = await session.query('answer', { lessonStep: step }).catch(logError);
     const right = answer && isCorrectGuess(guess, answer);
-    post({ type: 'answer', scenario, step: step + 1, guess, right });
+    post({ type: 'answer', scenario, ...asked, guess, right });
   }
 
   const unsubscribers = [

@@ -3,17 +3,19 @@
  * resolves that range, so that Next and Back leave the lesson at its ends.
  */
 
+import { findStepOrSuccessor } from '../../protocols/link/stepIds';
 import type { TalkPart } from '../../protocols/talk';
 import { listStepIds } from '../../scenario/stepIds';
 import type { Scenario, StepGesture } from '../../scenario/types';
 import type { Direction } from '../../store/activity';
 import type { State } from '../../store/store';
 
-/** The first and last step of a part. A step that the lesson no longer has sets no limit. */
+/** The first and last step of a part. A removed step without a successor sets no limit. */
 export function getStepRange(scenario: Scenario, part?: TalkPart): readonly [number, number] {
   const ids = listStepIds(scenario);
-  const last = ids.indexOf(part?.to ?? '');
-  return [Math.max(0, ids.indexOf(part?.from ?? '')), last < 0 ? ids.length - 1 : last];
+  const find = (id = '') => findStepOrSuccessor({ lesson: scenario.id, id }, ids);
+  const [first, last] = [Math.max(0, find(part?.from)), find(part?.to)];
+  return [first, last < 0 ? ids.length - 1 : Math.max(first, last)];
 }
 
 /** Whether the lesson's next or previous step is outside the talk's current part. */

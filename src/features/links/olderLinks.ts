@@ -6,12 +6,8 @@
 import { migrateInWorker } from '../../player/workerJobs';
 import { LAST_UNREVISED_ENGINE } from '../../protocols/link/engines';
 import { ENGINE_2, formatLink, getLinkEngine, type LinkViewState } from '../../protocols/link/link';
-import {
-  findLinkedStepId,
-  followRedirects,
-  STEP_REDIRECTS,
-  type StepRedirects,
-} from '../../protocols/link/stepIds';
+import { findLinkedStepId } from '../../protocols/link/numberedSteps';
+import { followRedirects, STEP_REDIRECTS, type StepRedirects } from '../../protocols/link/stepIds';
 import {
   findArchivedLesson,
   hasAmbiguousStep,

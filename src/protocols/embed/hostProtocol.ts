@@ -56,12 +56,17 @@ export interface HostCommandError {
   readonly id?: Id;
 }
 
-export interface FrameState {
+export interface FrameStep {
+  /** The number that `seek` takes; 0 if there is no lesson. In a lab, the number of goals that are met. */
+  readonly step: number;
+  /** The last step's number. */
+  readonly steps: number;
+  readonly stepId?: string;
+}
+
+export interface FrameState extends FrameStep {
   readonly scenario: string;
   readonly view: 'lesson' | 'explore' | 'lab';
-  /** 1-based, as in links; 0 if there is no lesson. In a lab, the number of goals that are met. */
-  readonly step: number;
-  readonly steps: number;
   /** Simulated time in seconds. */
   readonly t: number;
   readonly end: number;
@@ -75,11 +80,12 @@ export interface FrameState {
 export type FrameMessage =
   | ({ readonly type: 'ready' | 'state'; readonly id?: Id } & FrameState)
   | { readonly type: 'event'; readonly t: number; readonly k: number; readonly label: string }
-  | { readonly type: 'step'; readonly step: number; readonly steps: number }
+  | ({ readonly type: 'step' } & FrameStep)
   | {
       readonly type: 'answer';
       readonly scenario: string;
       readonly step: number;
+      readonly stepId?: string;
       readonly guess: Guess | { readonly kind: 'goals'; readonly met: readonly string[] };
       /** Null if the run yields no answer. */
       readonly right: boolean | null;

@@ -1,9 +1,9 @@
-/** Finds the step that a host's `seek` means, however a shipped lesson has changed since. */
+/** The numbers by which hosts and scripts know a lesson's steps, however it has changed since. */
 
-import { followRedirects, STEP_REDIRECTS } from '../link/stepIds';
+import { findStepOrSuccessor } from '../link/stepIds';
 
 /**
- * The steps that hosts know by number, for each lesson whose order has changed since release 1.9.
+ * The steps that hosts know by number, for each lesson whose steps have changed since release 1.9.
  * Add a lesson before you change its steps, and never edit a line.
  */
 export const SOUGHT_STEPS: Readonly<Record<string, string>> = {
@@ -26,19 +26,33 @@ export const SOUGHT_STEPS: Readonly<Record<string, string>> = {
     'max-skew fifth-pod skew-too-large zone-fails new-zone no-rebalancing new-zone-used summary',
 };
 
-/**
- * Returns an index into `ids`, or -1. `step` is an id, or a number from 1. `lesson` is '' for a
- * document that Orrery does not ship.
- */
-export function findSoughtStep(
-  lesson: string,
-  ids: readonly (string | undefined)[],
-  step: number | string,
-): number {
-  const known = Object.hasOwn(SOUGHT_STEPS, lesson) ? SOUGHT_STEPS[lesson]?.split(' ') : undefined;
-  const id = typeof step === 'string' ? step : known?.[step - 1];
+export interface LessonSteps {
+  /** It is '' for a document that Orrery does not ship. */
+  readonly lesson: string;
+  readonly ids: readonly (string | undefined)[];
+}
+
+/** Returns an index into `ids`, or -1. `step` is an id, or a number from 1. */
+export function findSoughtStep(steps: LessonSteps, step: number | string): number {
+  const { lesson, ids } = steps;
+  const id = typeof step === 'string' ? step : listKnownIds(steps)?.[step - 1];
   if (id === undefined) return Number(step) <= ids.length ? Number(step) - 1 : -1;
-  if (ids.includes(id)) return ids.indexOf(id);
-  const successor = followRedirects({ lesson, id }, STEP_REDIRECTS);
-  return successor?.lesson === lesson ? ids.indexOf(successor.id) : -1;
+  return findStepOrSuccessor({ lesson, id }, ids);
+}
+
+/** A new step has the first number after its predecessor's that leads to it. */
+export function listStepNumbers(steps: LessonSteps): number[] {
+  const known = listKnownIds(steps);
+  if (known === undefined) return steps.ids.map((_, index) => index + 1);
+  const targets = known.map((id) => findSoughtStep(steps, id));
+  const numbers: number[] = [];
+  for (const [index, id = ''] of steps.ids.entries()) {
+    const place = known.includes(id) ? known.indexOf(id) : targets.indexOf(index, numbers.at(-1));
+    numbers.push(place + 1);
+  }
+  return numbers;
+}
+
+function listKnownIds({ lesson }: LessonSteps): string[] | undefined {
+  return Object.hasOwn(SOUGHT_STEPS, lesson) ? SOUGHT_STEPS[lesson]?.split(' ') : undefined;
 }

@@ -1,3 +1,5 @@
+import type { LinkViewState } from './link';
+
 /**
  * The step that each number in a link means, as `NUMBER:ID` in the order of the screens. Links
  * that have `n` or `step` but no step id were made for this numbering, so the table is frozen: do
@@ -106,3 +108,23 @@ export const NUMBERED_STEPS: Readonly<Record<string, string>> = {
   'zone-spread':
     '1:max-skew 2:fifth-pod 2a:skew-too-large 3:zone-fails 4:new-zone 4a:no-rebalancing 5:new-zone-used 6:summary',
 };
+
+/** Returns the screens that a lesson's numbered links refer to; none for a later lesson. */
+export function listNumberedSteps(lesson: string): { label: string; id: string }[] {
+  if (!Object.hasOwn(NUMBERED_STEPS, lesson)) return [];
+  return (NUMBERED_STEPS[lesson] ?? '').split(' ').map((entry) => {
+    const [label = '', id = ''] = entry.split(':');
+    return { label, id };
+  });
+}
+
+/** Returns the id that a link names, or that its number stands for; null if there is none. */
+export function findLinkedStepId(
+  lesson: string,
+  { stepId, number, step }: LinkViewState,
+): string | null {
+  if (stepId !== undefined) return stepId;
+  const steps = listNumberedSteps(lesson);
+  if (number !== undefined) return steps.find(({ label }) => label === number)?.id ?? null;
+  return step === undefined ? null : (steps[step - 1]?.id ?? null);
+}

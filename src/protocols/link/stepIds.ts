@@ -1,8 +1,5 @@
 /** Finds the step of a shipped lesson that a link means, however the lesson has changed since. */
 
-import type { LinkViewState } from './link';
-import { NUMBERED_STEPS } from './numberedSteps';
-
 /** Maps `LESSON/ID` of a removed step to `LESSON/ID` of the step that replaces it. */
 export type StepRedirects = Readonly<Record<string, string>>;
 
@@ -40,26 +37,6 @@ export interface StepRef {
   readonly id: string;
 }
 
-/** Returns the screens that a lesson's numbered links refer to; none for a later lesson. */
-export function listNumberedSteps(lesson: string): { label: string; id: string }[] {
-  if (!Object.hasOwn(NUMBERED_STEPS, lesson)) return [];
-  return (NUMBERED_STEPS[lesson] ?? '').split(' ').map((entry) => {
-    const [label = '', id = ''] = entry.split(':');
-    return { label, id };
-  });
-}
-
-/** Returns the id that a link names, or that its number stands for; null if there is none. */
-export function findLinkedStepId(
-  lesson: string,
-  { stepId, number, step }: LinkViewState,
-): string | null {
-  if (stepId !== undefined) return stepId;
-  const steps = listNumberedSteps(lesson);
-  if (number !== undefined) return steps.find(({ label }) => label === number)?.id ?? null;
-  return step === undefined ? null : (steps[step - 1]?.id ?? null);
-}
-
 /** Returns the step that replaces a removed one; null if it has no redirect. */
 export function followRedirects({ lesson, id }: StepRef, redirects: StepRedirects): StepRef | null {
   const visited = new Set<string>();
@@ -68,6 +45,27 @@ export function followRedirects({ lesson, id }: StepRef, redirects: StepRedirect
     visited.add(key);
     key = next;
   }
-  const [newLesson = '', newId = ''] = key.split('/');
-  return visited.size === 0 ? null : { lesson: newLesson, id: newId };
+  return visited.size === 0 ? null : parseStepRef(key);
+}
+
+/** Returns the index in `ids` of a step, or of its successor in the same lesson, or else -1. */
+export function findStepOrSuccessor(step: StepRef, ids: readonly (string | undefined)[]): number {
+  if (ids.includes(step.id)) return ids.indexOf(step.id);
+  const successor = followRedirects(step, STEP_REDIRECTS);
+  return successor?.lesson === step.lesson ? ids.indexOf(successor.id) : -1;
+}
+
+/** Lists the removed steps whose successor is this one. */
+export function listReplacedSteps(step: StepRef): StepRef[] {
+  return Object.keys(STEP_REDIRECTS)
+    .map(parseStepRef)
+    .filter((removed) => {
+      const successor = followRedirects(removed, STEP_REDIRECTS);
+      return successor?.lesson === step.lesson && successor.id === step.id;
+    });
+}
+
+function parseStepRef(key: string): StepRef {
+  const [lesson = '', id = ''] = key.split('/');
+  return { lesson, id };
 }

@@ -1,0 +1,21 @@
+/** The names under which a presenter's personal notes on a lesson are stored. */
+
+import { listNumberedSteps } from '../../protocols/link/numberedSteps';
+import { listReplacedSteps, type StepRef } from '../../protocols/link/stepIds';
+import { listStepIds } from '../../scenario/stepIds';
+import type { Scenario } from '../../scenario/types';
+
+/** Returns the step's own key, and then those of the steps that it has replaced. */
+export function listNoteKeys(scenario: Scenario, step: number): string[] {
+  const ids = listStepIds(scenario);
+  const id = ids[step];
+  if (id === undefined || ids.includes(undefined)) return [`${scenario.id}.${step + 1}`];
+  const own = { lesson: scenario.id, id };
+  return [own, ...listReplacedSteps(own)].map(getNoteKey);
+}
+
+/** A step that has a frozen number keeps that number in its key, wherever it is in the lesson. */
+function getNoteKey({ lesson, id }: StepRef): string {
+  const screen = listNumberedSteps(lesson).findIndex((step) => step.id === id) + 1;
+  return `${lesson}.${screen || id}`;
+}
