@@ -10,7 +10,7 @@ import { removePlaceholders } from './template';
 
 /** `run` is the scenario of the start setting. The paths are within the experiment. */
 export function checkJudging(experiment: Experiment, run: Scenario, isDial: boolean): Finding[] {
-  const { question, goals, rule, outcomes } = experiment;
+  const { question, goals, rule, outcomes, controls } = experiment;
   const facts = run.lesson[0]?.facts ?? {};
   // Documents whose dial has a placeholder in a text must still open.
   const toChecked = ({ en, ko }: LocalizedText): LocalizedText =>
@@ -19,6 +19,17 @@ export function checkJudging(experiment: Experiment, run: Scenario, isDial: bool
     // These texts are shown without a run, or after any run, so they have no facts.
     ...(isDial ? [] : checkText(question, null, ['question'], 'the question')),
     ...(rule ? checkText(rule, null, ['rule'], 'the rule') : []),
+    ...controls.flatMap(({ misconception }, i) => {
+      if (misconception === undefined) return [];
+      const path = ['controls', i, 'misconception'];
+      return rule
+        ? checkText(misconception, null, path, 'the misconception')
+        : createFinding(
+            path,
+            'a misconception is shown with the rule, and there is none',
+            isDial ? 'move it to summary.misconception' : 'add "rule" to the experiment',
+          );
+    }),
     ...goals.flatMap(({ text, if: test }, i) => [
       ...checkText(text, null, ['goals', i, 'text'], `goal ${i + 1}`),
       ...checkRunTest(test, run, ['goals', i, 'if']),

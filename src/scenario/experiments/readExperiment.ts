@@ -12,6 +12,7 @@ import type {
 import { checkControls } from './checkControls';
 import { checkJudging } from './checkJudging';
 import { checkExcerpts } from './excerpts';
+import { appendMisconceptions } from './misconceptions';
 import type { RawExperiment } from './schema';
 import { formatSetting, getStartSetting, isValidSetting, listSweeps } from './settings';
 import { fillDocument, toWrittenPath } from './template';
@@ -113,7 +114,8 @@ export function readExperiment(
   if (first !== undefined) findings.push(...checkJudging(experiment, first, place.isDial));
   findings.push(...checkExcerpts(experiment, settings));
   if (findings.length > 0) return { findings };
-  return { experiment: { ...experiment, show: first?.lesson[0]?.scene?.show ?? [] } };
+  const rule = raw.rule && { rule: appendMisconceptions(raw.rule, controls) };
+  return { experiment: { ...experiment, ...rule, show: first?.lesson[0]?.scene?.show ?? [] } };
 }
 
 function toWrittenFinding(

@@ -234,6 +234,16 @@ describe('an experiment as text', () => {
     expect(report).toContain('Rule: A write waits for a majority.');
   });
 
+  test("has a control's misconception after its rule, and so needs a rule", () => {
+    const text = EXAMPLE.replace('start: 3', 'start: 3, misconception: Usage counts.');
+    expect(load(text).scenario.lesson[1].experiment.rule.en).toBe(
+      'Only the request must fit. Not true: “Usage counts.”',
+    );
+    expect(parseScenario(text.replace(/ +rule: .*\n/, '')).problems).toMatchObject([
+      { line: 18, fix: 'add "rule" to the experiment' },
+    ]);
+  });
+
   test('in an article hides the right choice and the rule', () => {
     const article = { ...load(EXAMPLE), facts, picture: { en: '', ko: '' }, sheets: [] };
     expect(renderLessonPage(article)).toMatch(

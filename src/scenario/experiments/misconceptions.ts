@@ -1,0 +1,21 @@
+import type { Lang, LocalizedText } from '../../i18n/text';
+import type { ExperimentControl } from '../types';
+
+const MISCONCEPTION_LEAD: LocalizedText = { en: 'Not true:', ko: '흔한 오해:' };
+
+/** Returns what is said at an experiment's end: its rule, and the beliefs that its controls refute. */
+export function appendMisconceptions(
+  rule: LocalizedText,
+  controls: readonly ExperimentControl[],
+): LocalizedText {
+  const beliefs = controls.flatMap(({ misconception }) => misconception ?? []);
+  if (beliefs.length === 0) return rule;
+  const join = (lang: Lang) =>
+    [rule[lang], MISCONCEPTION_LEAD[lang], ...beliefs.map((belief) => `“${belief[lang]}”`)].join(
+      ' ',
+    );
+  // A lesson in one language has the same text for both, and is shown only once.
+  if (rule.en !== rule.ko) return { en: join('en'), ko: join('ko') };
+  const text = join(/[가-힣]/.test(rule.ko) ? 'ko' : 'en');
+  return { en: text, ko: text };
+}
