@@ -1,9 +1,10 @@
 /** Draws a lesson's figure. */
 
-import { type ComponentType, useCallback, useMemo } from 'react';
+import { type ComponentType, type ReactElement, useCallback, useMemo } from 'react';
 import { lazyComponent } from '../../hooks/lazyModule';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { FigureProps } from '../../hooks/viewProps';
+import type { SceneFrame } from '../../player/sceneTiming';
 import { FIGURES, type FigureName } from '../../scenario/figures';
 import type { Size } from '../../scenario/panel';
 import { formatSelection, parseSelection } from '../../store/selection';
@@ -12,7 +13,7 @@ import { FIGURE_LOADERS } from '../../views/figureLoaders';
 import { useActiveQuestion, useLessonPlaybackState } from './lessonContext';
 import { getFigureVariant } from './lessonLayout';
 
-export const FIGURE_COMPONENTS = Object.fromEntries(
+const FIGURE_COMPONENTS = Object.fromEntries(
   FIGURES.map(({ name }) => [name, lazyComponent(FIGURE_LOADERS[name])]),
 ) as Readonly<Record<FigureName, ComponentType<FigureProps>>>;
 
@@ -31,12 +32,8 @@ export function LessonFigure(props: {
   const { size, bounds, isAttempt = false } = props;
   const { store } = useOrrery();
   const name = useOrreryState(({ run }) => run?.input.scenario.figure ?? null);
-  const lang = useOrreryState(({ view }) => view.lang);
-  const still = useOrreryState(({ view }) => view.reducedMotion);
-  const isProjector = useOrreryState(({ view }) => view.theme === 'projector');
   const selection = useOrreryState((state) => formatSelection(state.selection));
   const lesson = useOrreryState(({ run }) => run?.input.scenario.lesson);
-  const titles = useOrreryState(({ run }) => run?.input.scenario.titles) ?? NO_TITLES;
   const shot = useLessonPlaybackState((playback) => playback.sceneFrame);
   const step = useLessonPlaybackState((playback) => playback.step);
   const touchedLayers = useLessonPlaybackState((playback) => playback.touchedLayers);
@@ -61,31 +58,56 @@ export function LessonFigure(props: {
     [isSelectionDisabled, store],
   );
   if (name === null || shot === null) return null;
-  const FigureComponent = FIGURE_COMPONENTS[name];
   const { transition } = shot;
   // New layers appear with the step's first movement.
   const previousLayers =
     transition?.isFirst && !isAttempt ? new Set(lesson?.[step - 1]?.scene?.show ?? layers) : show;
   return (
     <div className={isSelectionDisabled ? 'picture asking' : 'picture'}>
-      <FigureComponent
-        instant={shot}
+      <SceneFigure
+        name={name}
+        frame={shot}
         size={size}
         bounds={bounds}
-        variant={getFigureVariant(size.width, isProjector)}
         show={show}
         allLayers={allLayers}
-        transition={
-          transition === null || still ? null : { ...transition, fromLayers: previousLayers }
-        }
-        arrivedMessages={shot.arrivedMessages}
+        fromLayers={previousLayers}
         isAsking={isQuestionOpen}
-        lang={lang}
-        titles={titles}
-        reducedMotion={still}
         selection={selection}
         onSelect={onSelect}
       />
     </div>
+  );
+}
+
+interface SceneFigureProps
+  extends Omit<
+    FigureProps,
+    'instant' | 'transition' | 'arrivedMessages' | 'variant' | 'lang' | 'titles' | 'reducedMotion'
+  > {
+  readonly name: FigureName;
+  readonly frame: SceneFrame;
+  /** The layers at the start of the frame's transition. */
+  readonly fromLayers: FigureProps['show'];
+}
+
+/** Draws one frame of a scene, in the user's language and theme. */
+export function SceneFigure({ name, frame, fromLayers, ...props }: SceneFigureProps): ReactElement {
+  const lang = useOrreryState(({ view }) => view.lang);
+  const reducedMotion = useOrreryState(({ view }) => view.reducedMotion);
+  const isProjector = useOrreryState(({ view }) => view.theme === 'projector');
+  const titles = useOrreryState(({ run }) => run?.input.scenario.titles) ?? NO_TITLES;
+  const FigureComponent = FIGURE_COMPONENTS[name];
+  return (
+    <FigureComponent
+      {...props}
+      instant={frame}
+      variant={getFigureVariant(props.size.width, isProjector)}
+      transition={frame.transition && !reducedMotion ? { ...frame.transition, fromLayers } : null}
+      arrivedMessages={frame.arrivedMessages}
+      lang={lang}
+      titles={titles}
+      reducedMotion={reducedMotion}
+    />
   );
 }

@@ -10,10 +10,10 @@ import type { Experiment } from '../../../scenario/types';
 import { logError } from '../../../store/logError';
 import { clamp } from '../../../viz/geometry';
 import { findFigureRect } from '../figureRects';
-import { FIGURE_COMPONENTS } from '../LessonFigure';
+import { SceneFigure } from '../LessonFigure';
 import { LessonStage } from '../LessonStage';
 import { useLessonPlaybackState } from '../lessonContext';
-import { fitStage, getFigureBounds, getFigureVariant } from '../lessonLayout';
+import { fitStage, getFigureBounds } from '../lessonLayout';
 import { lessonTexts } from '../lessonTexts';
 import type { TrialFilm } from './useTrialFilm';
 
@@ -23,10 +23,6 @@ interface Props extends Pick<FigureProps, 'controls' | 'onControl'> {
 }
 
 export function ExperimentFigure({ experiment, film, controls, onControl }: Props): ReactElement {
-  const lang = useOrreryState(({ view }) => view.lang);
-  const reducedMotion = useOrreryState(({ view }) => view.reducedMotion);
-  const isProjector = useOrreryState(({ view }) => view.theme === 'projector');
-  const titles = useOrreryState(({ run }) => run?.input.scenario.titles) ?? {};
   const frame = useLessonPlaybackState(({ sceneFrame }) => sceneFrame);
   const figureRef = useRef<HTMLElement>(null);
   const [roomRef, room] = useSize<HTMLDivElement>();
@@ -39,7 +35,6 @@ export function ExperimentFigure({ experiment, film, controls, onControl }: Prop
   // A reason is true of one frame, so it goes when the picture moves on.
   const [clicked, setClicked] = useState({ frame, entity: null as string | null });
   const selection = clicked.frame === frame ? clicked.entity : null;
-  const FigureComponent = FIGURE_COMPONENTS[experiment.figure];
 
   function onSelect(entity: string | null): void {
     const { playback } = film;
@@ -57,21 +52,15 @@ export function ExperimentFigure({ experiment, film, controls, onControl }: Prop
     >
       {fitted && bounds && frame && (
         <div className="picture">
-          <FigureComponent
-            instant={frame}
+          <SceneFigure
+            name={experiment.figure}
+            frame={frame}
             size={fitted.stage}
             bounds={bounds}
-            variant={getFigureVariant(fitted.stage.width, isProjector)}
             show={show}
             allLayers={show}
-            transition={
-              frame.transition && !reducedMotion ? { ...frame.transition, fromLayers: show } : null
-            }
-            arrivedMessages={frame.arrivedMessages}
+            fromLayers={show}
             isAsking={experiment.goals.length > 0 && film.status !== 'playing' && !film.verdict}
-            lang={lang}
-            titles={titles}
-            reducedMotion={reducedMotion}
             selection={selection}
             onSelect={onSelect}
             controls={controls}
