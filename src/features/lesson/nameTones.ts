@@ -1,13 +1,25 @@
-/** Gives the names in a lesson's sentences the colors that their pods have in its picture. */
+/** Gives the names in a lesson's sentences the colors that their objects have in its picture. */
 
 import { createContext, type RefObject, useEffect, useState } from 'react';
 import { splitPodName } from '../../explain/podNames';
 import { useOrreryState } from '../../hooks/useOrrery';
 
-/** The class of each pod's and workload's tone. It is '' for a name that has had several. */
+/** The classes of each name. They are '' for a pod or workload that has had several tones. */
 type NameTones = ReadonlyMap<string, string>;
 
 const NO_TONES: NameTones = new Map();
+
+/** The class of a name that is not a colored pod's or workload's. */
+const OTHER = 'other-object';
+
+/** The kinds of entity whose id ends in a name that the author has chosen. */
+const NAMED_KINDS = new Set(
+  `node kubelet machine zone namespace pod deployment replicaset statefulset daemonset job cronjob
+  service ingress networkpolicy configmap secret serviceaccount persistentvolume
+  persistentvolumeclaim storageclass poddisruptionbudget horizontalpodautoscaler scheduler`.split(
+    /\s+/,
+  ),
+);
 
 export const NameTonesContext = createContext(NO_TONES);
 
@@ -30,14 +42,19 @@ export function useDrawnNameTones(pageRef: RefObject<HTMLElement | null>): NameT
   return drawn.scenario === scenario ? drawn.tones : NO_TONES;
 }
 
-function addDrawnTones(known: NameTones, page: Element): NameTones {
+export function addDrawnTones(known: NameTones, page: Element): NameTones {
   let tones = known;
-  for (const mark of page.querySelectorAll('.picture [data-entity^="pod/"]')) {
+  for (const mark of page.querySelectorAll('.picture [data-entity]')) {
     const [tone] = /tone-w\d/.exec(mark.getAttribute('class') ?? '') ?? [];
-    if (tone === undefined) continue;
-    const pod = mark.getAttribute('data-entity')?.split('/')[2] ?? '';
-    for (const name of [pod, splitPodName(pod).workload]) {
-      const shared = (tones.get(name) ?? tone) === tone ? tone : '';
+    const [kind = '', first, own = first] = mark.getAttribute('data-entity')?.split('/') ?? [];
+    if (own === undefined || !NAMED_KINDS.has(kind)) continue;
+    if (kind !== 'pod' || tone === undefined) {
+      if (!tones.has(own)) tones = new Map(tones).set(own, tone ? `${OTHER} ${tone}` : OTHER);
+      continue;
+    }
+    for (const name of [own, splitPodName(own).workload]) {
+      const earlier = tones.get(name) ?? tone;
+      const shared = earlier === tone || earlier.startsWith(OTHER) ? tone : '';
       if (tones.get(name) !== shared) tones = new Map(tones).set(name, shared);
     }
   }
@@ -52,8 +69,11 @@ export function splitAtNames(text: string, tones: NameTones): string[] {
   const pieces: string[] = [];
   let end = 0;
   for (const { 0: word, index } of text.matchAll(WORD)) {
-    // A single letter is a name only by itself, as in a code span. In a sentence it may be "a".
-    if (!tones.get(word) || (word.length === 1 && word !== text)) continue;
+    const tone = tones.get(word);
+    if (!tone) continue;
+    // Such a word, like "a" or "standard", is a name only by itself, as in a code span.
+    const mayBeProse = word.length === 1 || (tone.startsWith(OTHER) && !/[-\d]/.test(word));
+    if (mayBeProse && word !== text) continue;
     pieces.push(text.slice(end, index), word);
     end = index + word.length;
   }
