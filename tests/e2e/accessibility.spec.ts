@@ -104,6 +104,7 @@ for (const id of new Set(['first-election', ...pickLessonPerFigure()]))
           answers += 1;
         }
         if (gesture) {
+          if (lesson[step - 1].experiment) await press(page, 'ArrowRight');
           await expect(page.locator('[data-echo]')).toContainText(
             gesture.say.en.replaceAll('`', ''),
           );

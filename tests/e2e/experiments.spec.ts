@@ -2,7 +2,7 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { load } from 'js-yaml';
-import { linkToExperimentLesson } from '../support/experimentLesson';
+import { addGesture, linkToExperimentLesson } from '../support/experimentLesson';
 import { NIGHTLY, nightlyUnless } from '../support/nightly';
 import { measureExperiment, waitForExperiment } from './support/experiment';
 import {
@@ -73,6 +73,7 @@ for (const { lesson, id, experiment } of EXPERIMENTS)
           await waitForExperiment(page, 'set');
           await press(forward);
           await waitForExperiment(page, 'judged');
+          await page.evaluate(() => document.fonts.ready);
           const missed = await page.locator('.experiment-goals li[data-state="missed"]').count();
           expect(missed === 0).toBe(choice === 'right');
           expect(await measureExperiment(page)).toEqual({ faults: [], boxes });
@@ -83,6 +84,7 @@ for (const { lesson, id, experiment } of EXPERIMENTS)
         await expect(page.locator('.experiment-tries li')).toHaveCount(2);
         await expect(page.locator('.experiment-yaml')).toBeInViewport();
         await page.keyboard.press('Escape');
+        await expect(page.locator('.experiment-dialog')).toHaveCount(0);
         await press(forward);
         await expect(page.locator('.step-text')).toContainText(
           experiment.rule[lang].replaceAll('`', ''),
@@ -97,9 +99,19 @@ test('a run plays to its outcome, a mark says why, and the address keeps the set
   page,
 }) => {
   await open(page, await linkToExperimentLesson('s=try-it&lang=en'));
+  await waitForExperiment(page, 'set');
+  // What a screen reader is told stays on the page only for a while.
+  const echoes = await page.locator('[data-echo]').evaluateHandle((echo) => {
+    const texts: string[] = [];
+    new MutationObserver(() => texts.push(echo.textContent.trim())).observe(echo, {
+      childList: true,
+    });
+    return texts;
+  });
   await page.getByRole('button', { name: 'Request: 1' }).click();
   await page.getByRole('button', { name: 'Run', exact: true }).click();
-  await expect(page.locator('[data-echo]')).toContainText('The request fits.');
+  await waitForExperiment(page, 'judged');
+  await expect.poll(() => echoes.jsonValue()).toContain('The request fits.');
   await page.locator('[data-entity="pod/default/web"]').click();
   await expect(page.locator('.why-card')).toContainText('node-1');
   await page.keyboard.press('Escape');
@@ -107,7 +119,21 @@ test('a run plays to its outcome, a mark says why, and the address keeps the set
   await expect(page).toHaveURL(/set=request\.1,limit\.none,run/);
   await reduceMotion(page);
   await openAsNewVisitor(page, page.url());
+  await waitForExperiment(page, 'judged');
   await expect(page.locator('.step-text')).toHaveText('The request fits.');
+});
+
+test('the keyboard goes from the rule to the gesture of the next step', async ({ page }) => {
+  await open(
+    page,
+    await linkToExperimentLesson('s=try-it&set=request.1,limit.none,rule&lang=en', addGesture),
+  );
+  await waitForExperiment(page, 'judged');
+  await page.locator('.steps .next').press('Enter');
+  await expect(page.locator('.step-text')).toContainText('Cordon node-1.');
+  await expect(page.locator('[data-gesture]')).toBeFocused();
+  await page.keyboard.press('Enter');
+  await expect(page.locator('.step-text')).toContainText('still empty');
 });
 
 test(

@@ -85,6 +85,9 @@ function declareWalks(id: string): void {
           if (lesson[step - 1]?.experiment) {
             faults.push(...(await findExperimentProblems(page, minFontSize)));
             await page.keyboard.press(key);
+            if (!lesson[step]?.gesture) continue;
+            await page.locator('[data-gesture]').first().waitFor();
+            await page.keyboard.press(key);
             continue;
           }
           for (const fault of await findLayoutProblems(page, height === null ? 0 : minFontSize))

@@ -286,12 +286,13 @@ async function playToEnd(page: Page): Promise<void> {
   const getStep = () =>
     page.evaluate(async () => {
       await window.orrery?.settled();
+      if (document.querySelector('.experiment') !== null) return 'experiment';
       return document.querySelector('.lesson-summary') === null
         ? document.querySelector('.step-text p')?.getAttribute('data-step')
         : 'end';
     });
   for (let step = await getStep(); step !== 'end'; step = await getStep()) {
-    if ((await page.locator('.experiment').count()) > 0) await clickToRule(page);
+    if (step === 'experiment') await clickToRule(page);
     await page.keyboard.press('PageDown');
     await expect.poll(getStep, { intervals: [20] }).not.toBe(step);
   }

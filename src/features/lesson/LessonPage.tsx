@@ -129,7 +129,9 @@ export function LessonFrame({ aside }: { readonly aside?: ReactNode }) {
   const hasTrial = useOrreryState(({ place }) => findTrial(place, step) !== undefined);
   // A link with a touch may name a step that has become an experiment.
   const isTouched = useLessonPlaybackState((playback) => playback.isTouched);
-  const isExperiment = !isTouched && (hasTrial || lesson[step]?.experiment !== undefined);
+  const isPassed = useLessonPlaybackState((playback) => playback.isExperimentPassed);
+  const isExperiment =
+    !isTouched && !isPassed && (hasTrial || lesson[step]?.experiment !== undefined);
   // Its code loads a step ahead, so that the page does not flash.
   const isExperimentNear = lesson.some(
     ({ experiment }, i) => experiment && Math.abs(i - step) <= 1,

@@ -20,7 +20,13 @@ import { useActiveQuestion, useLessonPlaybackState, useStepFacts } from './lesso
 import { lessonTexts } from './lessonTexts';
 import { loadTouchedLesson } from './loadTouchedLesson';
 import { InlineNarration } from './Sentence';
-import { type Caption, fitText, measureText, useCaptionHeight } from './useCaptionHeight';
+import {
+  type Caption,
+  fitText,
+  measureOnReflow,
+  measureText,
+  useCaptionHeight,
+} from './useCaptionHeight';
 
 // It is invisible, so the first picture does not wait for it.
 const LessonAnnouncer = lazyComponent(() => import('./LessonAnnouncer'));
@@ -60,7 +66,10 @@ function StepText({ hasDetour }: Props) {
   const isAnswering = useActiveQuestion()?.state === 'answering' && trueClauseCount === 0;
   const shownStep = isAnswering ? step - 1 : step;
   const facts = useStepFacts(shownStep);
-  const clauses = lesson?.[shownStep]?.scene?.clauses ?? [];
+  // After an experiment, only the next step's gesture is left to say.
+  const clauses = lesson?.[shownStep]?.experiment
+    ? []
+    : (lesson?.[shownStep]?.scene?.clauses ?? []);
   const topic = useOrreryState(({ run }) => run?.input.scenario.topic) ?? 'etcd';
   const segmentsByLang = useMemo(() => {
     const steps = lesson ?? [];
@@ -160,7 +169,8 @@ function useLessonCaptions(): readonly Caption[] {
       return shown.map((prompt) =>
         listLangs(step.say[0]?.text).map((textLang) => {
           const clauses = renderClauses(lesson, index, facts, textLang, topic ?? 'etcd');
-          const segments = clauses.flatMap((clause) => [...clause, SPACE]);
+          const segments =
+            step.experiment && prompt ? [] : clauses.flatMap((clause) => [...clause, SPACE]);
           const asked = prompt ? [render(prompt[textLang], facts, textLang, true)] : [];
           return { lang: textLang, lines: [{ segments, isBold: false }, ...asked] };
         }),
@@ -187,13 +197,7 @@ function useClauseLineBreaks(box: RefObject<HTMLDivElement | null>, key: string)
       current.classList.add('whole');
       if (measureText(current) > minHeight) current.classList.remove('whole');
     }
-    measure();
-    window.addEventListener('resize', measure);
-    document.fonts?.addEventListener('loadingdone', measure);
-    return () => {
-      window.removeEventListener('resize', measure);
-      document.fonts?.removeEventListener('loadingdone', measure);
-    };
+    return measureOnReflow(measure);
   }, [box, key]);
 }
 

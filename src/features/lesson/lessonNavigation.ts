@@ -61,6 +61,20 @@ export function createLessonNavigation(
     return place.page === 'lesson' ? place.step : 0;
   }
 
+  function isExperimentPassed(): boolean {
+    return isStepShown() && playbackStore.getState().isExperimentPassed === true;
+  }
+
+  function isExperimentOpen(): boolean {
+    return (
+      getScenario()?.lesson[getCurrentStep()]?.experiment !== undefined && !isExperimentPassed()
+    );
+  }
+
+  function hasGestureAfter(step: number): boolean {
+    return !orrery.containerRef && getGestureAfter(store.getState(), step) !== undefined;
+  }
+
   function getLastStep(): number {
     const scenario = getScenario();
     return scenario === null ? 0 : scenario.lesson.length - (scenario.summary === null ? 1 : 0);
@@ -77,6 +91,8 @@ export function createLessonNavigation(
       else onEnd();
       return;
     }
+    if (step === playbackStore.getState().step)
+      playbackStore.setState({ isExperimentPassed: false });
     turnToLessonStep(store, Math.max(0, step), isReturn);
   }
 
@@ -100,7 +116,7 @@ export function createLessonNavigation(
   }
 
   function goForward(mayLeave: boolean): boolean {
-    const trial = findNextTrial(store.getState());
+    const trial = isExperimentOpen() ? findNextTrial(store.getState()) : null;
     if (trial === null) return leaveStep(mayLeave);
     showTrial(store, trial);
     return true;
@@ -117,11 +133,17 @@ export function createLessonNavigation(
     // Next first finishes the animation if it ends in a question, an answer or a verdict.
     if (isAwaitingFeedback || (hasPendingReveal && state !== 'over')) lessonPlayback.finish();
     else if (isAtPartEdge(store.getState(), 1)) return false;
+    else if (isExperimentOpen() && hasGestureAfter(step))
+      playbackStore.setState({ isExperimentPassed: true });
     else if (mayLeave || step < getLastStep()) showStep(step + 1);
     return true;
   }
 
   function goBack(mayLeave: boolean): boolean {
+    if (isExperimentPassed()) {
+      showStep(getCurrentStep(), true);
+      return true;
+    }
     if (isAtPartEdge(store.getState(), -1)) return false;
     if (mayLeave && getCurrentStep() === 0) goToPreviousPage(store);
     showStep(getCurrentStep() - 1, true);
@@ -188,8 +210,7 @@ export function createLessonNavigation(
       if (!move(1)) requestActivityExit(store, 1);
     },
     pass() {
-      const isExperiment = getScenario()?.lesson[getCurrentStep()]?.experiment !== undefined;
-      if (!(isExperiment ? leaveStep(true) : move(1))) requestActivityExit(store, 1);
+      if (!(isExperimentOpen() ? leaveStep(true) : move(1))) requestActivityExit(store, 1);
     },
     back() {
       if (!move(-1)) requestActivityExit(store, -1);
@@ -208,7 +229,7 @@ export function createLessonNavigation(
       recordGuess(store, step, guess);
       // In a class the answer is a vote, and the presenter decides when to reveal.
       if (store.getState().view.isLed) return;
-      if (orrery.containerRef || !getGestureAfter(store.getState(), step)) showStep(step + 1);
+      if (!hasGestureAfter(step)) showStep(step + 1);
     },
     // Unanswered questions would block Explore.
     onStepEntered: (step) => skipPassedQuestions(store, (index) => index < step),
@@ -246,7 +267,11 @@ export function persistGuesses(store: Store): () => void {
   const runKey = run === null ? '' : `${run.input.scenario.id} ${run.input.seed}`;
   if (Object.keys(store.getState().guesses).length === 0) {
     const stored = readStored(GUESSES_KEY);
-    if (stored?.name === runKey) adoptGuesses(store, parseGuesses(stored.guesses));
+    // A reload may bring a new version of the lesson, in which a question has moved.
+    const fitting = Object.entries(parseGuesses(stored?.guesses)).filter(
+      ([step]) => run?.input.scenario.lesson[Number(step)]?.ask,
+    );
+    if (stored?.name === runKey) adoptGuesses(store, Object.fromEntries(fitting));
   }
   return store.subscribe(({ guesses }, before) => {
     if (guesses === before.guesses || Object.keys(guesses).length === 0) return;

@@ -28,6 +28,8 @@ export interface LessonPlaybackState {
   readonly experiment?:
     | (Pick<LessonPlayback, 'toggle' | 'pause'> & { readonly isPlaying: boolean })
     | undefined;
+  /** The lesson's own picture is back in place of the experiment, and asks for the next step's gesture. */
+  readonly isExperimentPassed?: boolean;
   readonly areNumbersOpen?: boolean;
 }
 
@@ -161,6 +163,7 @@ export function createLessonPlayback({
       state,
       isTouched: false,
       touchedLayers: undefined,
+      isExperimentPassed: false,
       whatIf: null,
       hasClosedDial: false,
     });

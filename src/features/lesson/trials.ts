@@ -27,6 +27,12 @@ export function getShownTrial(showMe: NonNullable<Experiment['showMe']>, trial: 
   return { step: trial.step, setting, phase: 'show' };
 }
 
+export function isShownTemptation({ showMe }: Experiment, trial: Trial): boolean {
+  return (
+    trial.phase === 'show' && isRunOf(trial, showMe?.tempting) && !isRunOf(trial, showMe?.right)
+  );
+}
+
 /** An experiment without goals needs no Run: it plays each setting at once. */
 export function getFirstTrial(experiment: Experiment, step: number): Trial {
   const phase = experiment.goals.length > 0 ? 'set' : 'run';

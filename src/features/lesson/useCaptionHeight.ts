@@ -132,3 +132,14 @@ function createSegment(
 function createElement(tag: string, properties: Partial<HTMLElement>): HTMLElement {
   return Object.assign(document.createElement(tag), properties);
 }
+
+/** Measures now, and after a resize or a new font. Returns a function that stops it. */
+export function measureOnReflow(measure: () => void): () => void {
+  measure();
+  window.addEventListener('resize', measure);
+  document.fonts?.addEventListener('loadingdone', measure);
+  return () => {
+    window.removeEventListener('resize', measure);
+    document.fonts?.removeEventListener('loadingdone', measure);
+  };
+}

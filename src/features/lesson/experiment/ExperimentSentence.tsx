@@ -10,9 +10,10 @@ import { getSecondLang } from '../../../store/view';
 import LessonAnnouncer from '../LessonAnnouncer';
 import { lessonTexts } from '../lessonTexts';
 import { InlineNarration } from '../Sentence';
-import { isRunOf } from '../trials';
+import { isShownTemptation } from '../trials';
 import { describeSetting } from './describeSetting';
 import { experimentTexts } from './experimentTexts';
+import { useShrinkToFit } from './useShrinkToFit';
 import type { TrialFilm } from './useTrialFilm';
 
 interface Props {
@@ -23,12 +24,14 @@ interface Props {
 
 /** The question, the outcome and the rule take turns. Without goals, the question stays. */
 export function ExperimentSentence({ experiment, trial, film }: Props): ReactElement {
-  const { question, goals, outcomes, showMe } = experiment;
+  const { question, goals, outcomes } = experiment;
   const { verdict, problem } = film;
   const firstLang = useOrreryState(({ view }) => view.lang);
   const secondLang = useOrreryState(({ view }) => getSecondLang(view, question));
   const rule = trial.phase === 'rule' ? experiment.rule : undefined;
-  const hasLost = trial.phase === 'run' && verdict?.goals.includes(false);
+  const hasLost = trial.phase !== 'rule' && verdict?.goals.includes(false);
+  const isTempting = isShownTemptation(experiment, trial);
+  const hint = isTempting ? 'afterTempting' : 'afterLoss';
   const outcome = outcomes[verdict?.outcome ?? -1]?.text;
 
   function renderText(lang: Lang): ReactNode {
@@ -57,7 +60,7 @@ export function ExperimentSentence({ experiment, trial, film }: Props): ReactEle
         </>
       );
     if (answer || trial.phase !== 'show') return answer ?? narrate(question);
-    const lead = isRunOf(trial, showMe?.right) ? labels.right : labels.tempting;
+    const lead = isTempting ? labels.tempting : labels.right;
     return (
       <>
         <b>{lead}</b> {describeSetting(experiment, trial.setting, lang)}
@@ -68,16 +71,17 @@ export function ExperimentSentence({ experiment, trial, film }: Props): ReactEle
   // `LessonAnnouncer` reads each new paragraph. A dial's answer is a live region by itself.
   const isTold = goals.length > 0 && (verdict || problem !== undefined || trial.phase === 'show');
   const key = rule ? 'rule' : isTold && `${trial.setting} ${outcome?.en ?? problem}`;
+  const textRef = useShrinkToFit(`${key} ${trial.phase} ${outcome?.en} ${firstLang} ${secondLang}`);
   return (
     <div id="narration" aria-live="polite">
-      <div className="step-text" aria-live="off">
+      <div ref={textRef} className="step-text" aria-live="off">
         {[firstLang, secondLang ?? []].flat().map((lang, i) => (
           <p
             key={`${key} ${lang}`}
             lang={lang}
             className={i > 0 ? 'second' : ''}
             data-step={trial.step + 1}
-            data-hint={hasLost ? experimentTexts[lang].afterLoss : undefined}
+            data-hint={hasLost ? experimentTexts[lang][hint] : undefined}
           >
             {renderText(lang)}
           </p>

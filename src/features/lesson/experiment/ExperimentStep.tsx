@@ -17,8 +17,13 @@ import { experimentTexts } from './experimentTexts';
 import { useExperimentResults } from './useExperimentResults';
 import { type TrialFilm, useTrialFilm } from './useTrialFilm';
 import { isWin, useTries } from './useTries';
+import { useUnrepeatedTrial } from './useUnrepeatedTrial';
 
-export function ExperimentStep({ experiment, trial, aside }: ExperimentProps): ReactElement {
+export function ExperimentStep({
+  experiment,
+  trial: requested,
+  aside,
+}: ExperimentProps): ReactElement {
   const { store } = useOrrery();
   const lesson = useLessonContext();
   const { lessonNavigation } = lesson;
@@ -28,13 +33,14 @@ export function ExperimentStep({ experiment, trial, aside }: ExperimentProps): R
   const isLast = useOrreryState((state) => {
     const { summary, lesson: steps = [] } = state.run?.input.scenario ?? {};
     if (talk) return isAtPartEdge(state, 1) && talk.parts[talk.index + 1] === undefined;
-    return summary === null && trial.step === steps.length - 1;
+    return summary === null && requested.step === steps.length - 1;
   });
   const { showMe, rule } = experiment;
   const results = useExperimentResults(experiment, {
-    lessonStep: trial.step,
-    setting: trial.setting,
+    lessonStep: requested.step,
+    setting: requested.setting,
   });
+  const trial = useUnrepeatedTrial(experiment, requested, results);
   const film = useTrialFilm(experiment, trial, results);
   const { playback, status, verdict } = film;
   const tries = useTries(trial, verdict);
@@ -42,6 +48,13 @@ export function ExperimentStep({ experiment, trial, aside }: ExperimentProps): R
   // With another seed, even the right choice may lose.
   const isDone =
     hasWon || !showMe || trial.phase === 'rule' || (!!verdict && isRunOf(trial, showMe.right));
+
+  // While a loss is read, the worker finds out whether "Show me" would only repeat it.
+  const upcoming = verdict && !isDone ? showMe?.tempting : undefined;
+  const { prefetch } = results;
+  useEffect(() => {
+    if (upcoming) void prefetch(upcoming);
+  }, [upcoming, prefetch]);
 
   function run(): void {
     if (status === 'set') showTrial(store, { ...trial, phase: 'run' });

@@ -1,7 +1,7 @@
 /** Simulates an experiment's settings in the worker, and keeps the results. */
 
 import { sum } from 'd3-array';
-import { useEffect, useReducer, useState } from 'react';
+import { useCallback, useEffect, useReducer, useState } from 'react';
 import { useOrrery } from '../../../hooks/useOrrery';
 import type {
   ExperimentProblem,
@@ -18,6 +18,8 @@ export interface ExperimentResults {
   readonly results: ReadonlyMap<string, ExperimentResult>;
   /** Asks again for what has failed. */
   retry(): void;
+  /** Computes another setting ahead. It would cancel the chosen one, so that must have its result. */
+  prefetch(setting: ExperimentSetting): Promise<void>;
 }
 
 /**
@@ -47,7 +49,8 @@ export function useExperimentResults(
       if (known.delete(wanted.join())) rerender();
       const answer = await query({ lessonStep, setting: wanted }).catch(toProblem);
       if (!isWanted) return;
-      known.set(wanted.join(), answer);
+      // A prefetched result may be playing by now.
+      if (!known.has(wanted.join())) known.set(wanted.join(), answer);
       rerender();
     }
     async function loadAll(): Promise<void> {
@@ -62,7 +65,19 @@ export function useExperimentResults(
       isWanted = false;
     };
   }, [session, experiment, lessonStep, setting.join(), attempt]);
-  return { setups, results, retry };
+  const prefetch = useCallback(
+    async (other: ExperimentSetting) => {
+      if (results.has(other.join())) return;
+      const answer = await session
+        .query('experiment', { lessonStep, setting: other })
+        .catch(toProblem);
+      if ('problem' in answer || results.has(other.join())) return;
+      results.set(other.join(), answer);
+      rerender();
+    },
+    [session, lessonStep, results],
+  );
+  return { setups, results, retry, prefetch };
 }
 
 function listNearestFirst(experiment: Experiment, setting: ExperimentSetting): ExperimentSetting[] {

@@ -18,7 +18,7 @@ export function useTries(
   verdict: ExperimentPlay | undefined,
 ): readonly ExperimentTry[] {
   const input = useOrreryState(({ run }) => run?.input);
-  const [tries, setTries] = useState(() => (input && triesByRun.get(input)?.[step]) ?? []);
+  const [tries, setTries] = useState(() => listTries(input, step));
   if (verdict && !tries.some((earlier) => earlier.setting.join() === setting.join())) {
     const { goals, outcome, facts } = verdict;
     setTries([...tries, { setting, goals, outcome, facts }]);
@@ -27,6 +27,10 @@ export function useTries(
     if (input) triesByRun.set(input, { ...triesByRun.get(input), [step]: tries });
   }, [input, step, tries]);
   return tries;
+}
+
+export function listTries(input: RunInput | undefined, step: number): readonly ExperimentTry[] {
+  return (input && triesByRun.get(input)?.[step]) ?? [];
 }
 
 export function isWin({ goals }: Pick<ExperimentTry, 'goals'>): boolean {

@@ -4,9 +4,10 @@ import { act } from 'react';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { createMirror, publishSharedState } from '../../../../src/features/classroom/stateSync';
 import { buildLessonScript } from '../../../../src/features/export/lessonSlides';
+import { addDrawnTones, splitAtNames } from '../../../../src/features/lesson/nameTones';
 import { toLessonPage } from '../../../../src/features/palette/answers/scenarioPage';
 import { press, pressKey, waitUntil } from '../../../support/controls';
-import { linkToExperimentLesson } from '../../../support/experimentLesson';
+import { addGesture, linkToExperimentLesson } from '../../../support/experimentLesson';
 import { openApp, readDigest } from '../../../support/testApp';
 import { renderExperiment } from './renderExperiment';
 
@@ -72,10 +73,61 @@ test('"Show me" plays the tempting choice with its real error, and then a right 
   expect(find('.experiment-tries pre').textContent).toContain(
     'must be less than or equal to cpu limit',
   );
+  expect(find('[data-hint]').getAttribute('data-hint')).toContain('The solution is next.');
   await press('Show a solution');
   await waitForStatus('judged');
   await press('See the rule');
   expect(readScreen()).toEqual([RULE, 'met', 'met', 'Next']);
+});
+
+test.each([
+  ['request.1,limit.low', ['rejected', 'placed']],
+  ['request.3,limit.low', ['rejected', 'placed']],
+  ['request.3,limit.none', ['Pending', 'rejected']],
+])('after a try with %s, "Show me" repeats no outcome', async (setting, outcomes) => {
+  const { listTexts, operate, waitForStatus } = await renderExperiment(
+    `s=try-it&set=${setting},run`,
+  );
+  await waitForStatus('judged');
+  await operate('limit/2');
+  await press('Show me');
+  await waitForStatus('judged');
+  expect(listTexts('.experiment-tries li span')).toEqual(outcomes);
+});
+
+test("the gesture after an experiment is asked for on the lesson's own picture", async () => {
+  const { find, waitForStatus } = await renderExperiment(
+    's=try-it&set=request.1,limit.none,rule',
+    {},
+    {},
+    addGesture,
+  );
+  const waitForSentence = (text: string) => waitUntil(() => expect(readScreen()[0]).toBe(text));
+  await waitForStatus('judged');
+  await press('Next');
+  await waitForSentence('Cordon node-1.');
+  await waitUntil(() => expect(find('.other-object')?.textContent).toBe('node-1'));
+  await press('Back');
+  await waitForSentence(RULE);
+  await pressKey('PageDown');
+  await waitForSentence('Cordon node-1.');
+  await pressKey('PageDown');
+  await waitForSentence('The node is still empty.');
+  await press('Back');
+  await waitForSentence(RULE);
+});
+
+test("any drawn object's name is marked, but not the same word in prose", () => {
+  const page = document.createElement('div');
+  page.innerHTML = `<div class="picture"><i data-entity="storageclass/standard"></i>
+    <i data-entity="service/default/web"></i><i data-entity="pod/default/web" class="tone-w1"></i>
+    <i data-entity="event/12"></i></div>`;
+  const tones = addDrawnTones(new Map(), page);
+  expect(Object.fromEntries(tones)).toEqual({ standard: 'other-object', web: 'tone-w1' });
+  expect(['standard', 'a standard disk'].map((text) => splitAtNames(text, tones)[1])).toEqual([
+    'standard',
+    undefined,
+  ]);
 });
 
 test('a long wait shows progress, and its late answer does not count for a new choice', async () => {

@@ -28,8 +28,9 @@ export async function renderExperiment(
   query: string,
   view: Partial<View> = {},
   services: Partial<Orrery> = {},
+  edit?: (document: object) => void,
 ) {
-  const app = await openApp(await linkToExperimentLesson(query));
+  const app = await openApp(await linkToExperimentLesson(query, edit));
   onTestFinished(() => app.session.close());
   changeView(app.store, { reducedMotion: true, ...view });
   vi.stubGlobal('ResizeObserver', LaptopResizeObserver);

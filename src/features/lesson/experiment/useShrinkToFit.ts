@@ -1,0 +1,23 @@
+import { type RefObject, useLayoutEffect, useRef } from 'react';
+import { measureOnReflow } from '../useCaptionHeight';
+
+/** A text that is too long even for the last size scrolls. */
+const FONT_SIZES = ['', '93%', '86%', '80%'];
+
+/** The sentence's room has a fixed height, so a long text gets a smaller font. `key` identifies the text. */
+export function useShrinkToFit(key: string): RefObject<HTMLDivElement | null> {
+  const textRef = useRef<HTMLDivElement>(null);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: another text must be measured again.
+  useLayoutEffect(() => {
+    return measureOnReflow(() => {
+      const text = textRef.current;
+      const room = text?.closest('[data-frame="sentence"]');
+      if (!text || !room) return;
+      for (const size of FONT_SIZES) {
+        text.style.fontSize = size;
+        if (room.scrollHeight <= room.clientHeight + 1) return;
+      }
+    });
+  }, [key]);
+  return textRef;
+}
