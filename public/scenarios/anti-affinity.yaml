@@ -50,9 +50,6 @@ moments:
   apart: { when: { path: pods.scheduled, equals: 2, after: deploy } }
   three: { when: { path: pods.total, equals: 3, after: more } }
   told: { when: { path: events.reasons.FailedScheduling.count, atLeast: 1, after: more } }
-  joined: { when: { path: objects.nodes.node-3.kind, equals: Node } }
-  found: { when: { event: { type: scheduled }, after: join } }
-  placed: { when: { event: { type: bound }, after: join } }
 poster: { moment: told }
 expect:
   - { path: pods.nodes.node-1.ready, equals: 1 }
@@ -66,176 +63,40 @@ figure: placement
 lesson:
   - id: rule
     from: { moment: deploy }
-    through: [{ moment: two }]
-    stop: { moment: apart }
-    show: [nodes, pods, waiting]
-    lasts: 2400ms
+    stop: { moment: two }
+    show: [nodes, pods, waiting, rules]
     clauses:
-      - en: "If both replicas of `web` shared a node, that node would be a single point of failure."
-        ko: "`web` 레플리카 2개가 한 노드에 몰리면 그 노드가 단일 장애점(single point of failure)이 돼요."
+      - en: "The Deployment `web` has two replicas that must not share a node."
+        ko: "`web` 디플로이먼트의 레플리카 2개는 같은 노드에 있으면 안 돼요."
         when: { moment: two }
-      - en: Pod anti-affinity, a rule to stay away from certain pods, keeps them apart.
-        ko: 그래서 특정 파드를 피하는 규칙인 파드 안티어피니티(pod anti-affinity)로 떼어 놓아요.
-        when: { moment: apart }
+      - en: "That rule is pod anti-affinity. Its `labelSelector` names the pods to stay away from."
+        ko: "이 규칙이 파드 안티어피니티(pod anti-affinity)예요. 피할 파드는 `labelSelector`로 지정해요."
     real:
+      - object: deployment/web
+        fields: [spec.template.metadata.labels, spec.template.spec.affinity]
+        mark: [podAntiAffinity, "app: web"]
+  - id: replicas-apart
+    stop: { moment: apart }
+    lasts: 1400ms
+    clauses:
+      - en: The replicas get different nodes, so neither node is a single point of failure.
+        ko: 레플리카가 서로 다른 노드에 배치되어 단일 장애점(single point of failure)이 없어요.
+        when: { moment: apart }
+      - en: "The `topologyKey` sets what they must not share: here a node, but it could be a whole data center."
+        ko: "분리할 단위는 `topologyKey`로 정해요. 여기서는 노드지만 데이터 센터 전체로 넓힐 수도 있어요."
+    real:
+      - object: pod
+        selector: app=web
+        fields: [spec.affinity]
+        mark: [topologyKey]
       - command: kubectl get pods -o wide
         columns: [NAME, NODE]
-  - id: keep-apart
-    notes:
-      en: "If students are stuck, ask: how much of the cluster does one placed pod close to the others?"
-      ko: 학생들이 막히면 이렇게 물어보세요. 파드 하나가 자리를 잡으면 다른 파드는 어디까지 못 들어갈까요?
-    experiment:
-      question:
-        en: "This cluster has two zones (data centers). Run at least three of the four `web` pods, each on its own node. One may wait."
-        ko: "영역(zone), 즉 데이터 센터가 2곳인 클러스터예요. `web` 파드 4개 중 3개 이상을 서로 다른 노드에서 실행해 보세요. 1개는 기다려도 돼요."
-      goals:
-        - text: { en: at least three run, ko: 3개 이상 실행 }
-          if: { path: pods.labels.app=web.running, atLeast: 3 }
-        - text: { en: "`web` pods all apart", ko: "`web`은 노드당 최대 1개" }
-          if:
-            all:
-              - &first { fact: first, below: 2 }
-              - &second { fact: second, below: 2 }
-              - &third { fact: third, below: 2 }
-      controls:
-        - name: app
-          label: { en: Avoid pods (labelSelector), ko: 피할 파드 (labelSelector) }
-          on: pod/web
-          values:
-            - { name: db, label: app=db, value: db }
-            - { name: web, label: app=web, value: web }
-          start: db
-        - name: key
-          label: { en: Avoid area (topologyKey), ko: 피할 범위 (topologyKey) }
-          on: pod/web
-          values:
-            - { name: node, label: { en: node, ko: 노드 }, value: kubernetes.io/hostname }
-            - {
-                name: zone,
-                label: { en: whole zone, ko: 영역 전체 },
-                value: topology.kubernetes.io/zone,
-              }
-          start: zone
-        - name: strength
-          label: { en: The rule is, ko: 규칙 }
-          on: pod/web
-          values:
-            - name: preferred
-              label: { en: preferred, ko: 선호 }
-              value:
-                preferredDuringSchedulingIgnoredDuringExecution:
-                  - weight: 100
-                    podAffinityTerm:
-                      labelSelector: { matchLabels: { app: "${app}" } }
-                      topologyKey: "${key}"
-            - name: required
-              label: { en: required, ko: 필수 }
-              value:
-                requiredDuringSchedulingIgnoredDuringExecution:
-                  - labelSelector: { matchLabels: { app: "${app}" } }
-                    topologyKey: "${key}"
-          start: preferred
-      showMe:
-        tempting: { app: web, key: zone, strength: required }
-        right: { app: web, key: node, strength: required }
-      yaml:
-        - title: web, podAntiAffinity
-          path: timeline.create.objects.0.spec.template.spec.affinity.podAntiAffinity
-      cluster:
-        nodes:
-          - { name: node-1, zone: a, images: ["nginx:1.27"] }
-          - { name: node-2, zone: a, images: ["nginx:1.27"] }
-          - { name: node-3, zone: b, images: ["nginx:1.27"] }
-      objects:
-        - apiVersion: v1
-          kind: Pod
-          metadata: { name: db, labels: { app: db } }
-          spec:
-            nodeName: node-3
-            containers: &one-cpu
-              - { name: app, image: "nginx:1.27", resources: { requests: { cpu: 1 } } }
-      timeline:
-        # The first picture has the pods, but no decision.
-        - { at: 5900ms, do: pause, target: scheduler }
-        - at: 6s
-          name: create
-          do: apply
-          objects:
-            - apiVersion: apps/v1
-              kind: ReplicaSet
-              metadata: { name: web }
-              spec:
-                replicas: 4
-                selector: { matchLabels: { app: web } }
-                template:
-                  metadata: { labels: { app: web } }
-                  spec:
-                    affinity: { podAntiAffinity: "${strength}" }
-                    containers: *one-cpu
-        - { at: 6300ms, name: decide, do: resume, target: scheduler }
-      moments:
-        one: { when: { path: pods.labels.app=web.scheduled, atLeast: 1, after: decide } }
-        two: { when: { path: pods.labels.app=web.scheduled, atLeast: 2, after: decide } }
-        three: { when: { path: pods.labels.app=web.scheduled, atLeast: 3, after: decide } }
-        started: { when: { path: pods.labels.app=web.running, atLeast: 1, after: decide } }
-      from: 6290ms
-      through:
-        [{ moment: one }, { moment: two }, { moment: three }, { moment: decide, plus: 200ms }]
-      until: 9s
-      lasts: 3s
-      wait: 400ms
-      show: [nodes, pods, waiting, zones, controls, areas]
-      facts:
-        first: { count: { type: scheduled, where: { node: node-1 } }, between: [create, started] }
-        second: { count: { type: scheduled, where: { node: node-2 } }, between: [create, started] }
-        third: { count: { type: scheduled, where: { node: node-3 } }, between: [create, started] }
-      outcomes:
-        - if: { all: [*first, *second, *third, { path: pods.labels.app=web.running, equals: 3 }] }
-          text:
-            en: "Each `web` pod closes its own node to the others. Three run apart, and the fourth waits."
-            ko: "`web` 파드가 들어간 노드만 막혀요. 3개는 따로 실행되고, 남은 1개는 기다려요."
-          short: { en: one on each node, ko: 노드마다 1개씩 실행 }
-        - if:
-            {
-              all:
-                [
-                  *first,
-                  *second,
-                  { path: pods.labels.app=web.running, equals: 2 },
-                  { fact: third, equals: 1 },
-                ],
-            }
-          text:
-            en: "One `web` pod closes its whole zone, even the empty node. Two zones hold only two replicas."
-            ko: "`web` 파드 하나가 빈 노드까지 영역 전체를 막아요. 영역이 2곳이라 2개만 실행돼요."
-          short: { en: only one in each zone, ko: 영역마다 1개만 실행 }
-        - if:
-            all:
-              - &all-run { path: pods.labels.app=web.running, equals: 4 }
-              - { fact: third, equals: 0 }
-          text:
-            en: "The replicas stay away from `db`, but not from each other. They share the other nodes."
-            ko: "레플리카가 `db` 파드만 피하고 서로는 피하지 않아요. 그래서 나머지 노드에 몰려요."
-          short: { en: they only avoid db, ko: db만 피하고 서로 몰림 }
-        - if:
-            all:
-              - *all-run
-              - path: objects.replicasets.default/web.spec.template.spec.affinity.podAntiAffinity.preferredDuringSchedulingIgnoredDuringExecution
-                exists: true
-          text:
-            en: "A preferred rule closes no node. All four replicas run, so two of them share a node."
-            ko: 선호 규칙은 노드를 막지 않아요. 4개가 모두 배치되니 2개는 한 노드를 같이 써요.
-          short: { en: two share a node, ko: 2개가 한 노드에 }
-      rule:
-        en: "`labelSelector` says which pods to avoid, and `topologyKey` how widely. Only a required rule closes that area."
-        ko: "피할 파드는 `labelSelector`로, 피할 범위는 `topologyKey`로 정해요. 그 범위를 완전히 막는 건 필수 규칙뿐이에요."
   - id: third-replica
     from: { moment: more }
     stop: { moment: three }
-    show: [nodes, pods, waiting, rules]
     clauses:
-      - en: "Back in the first cluster, `web` grows to three replicas. Its rule is required."
-        ko: "처음 클러스터로 돌아와서 `web` 레플리카를 3개로 늘려요. 규칙은 필수(required)예요."
+      - en: "`web` grows to three replicas. The rule is required, and the cluster still has two nodes."
+        ko: "`web` 레플리카를 3개로 늘려요. 규칙은 필수(required)이고 노드는 여전히 2개예요."
         when: { moment: three }
     notes:
       en: "If students are stuck, ask: which node does not run a web pod yet?"
@@ -265,28 +126,163 @@ lesson:
       - en: "The third pod stays `Pending`. Required anti-affinity is a filter, and both nodes already run a `web` pod."
         ko: "세 번째 파드는 `Pending` 상태로 남아요. 필수 안티어피니티는 필터인데, 두 노드 모두에 이미 `web` 파드가 있어요."
         when: { moment: told }
+      - en: A preferred rule would only lower their scores.
+        ko: 선호(preferred) 규칙이었다면 두 노드의 점수만 낮아져요.
     real:
-      - object: deployment/web
-        fields: [spec.template.metadata.labels, spec.template.spec.affinity]
-        mark: [podAntiAffinity, "app: web", topologyKey]
       - action: more
       - command: kubectl get pods -o wide
         at: { moment: told, plus: 3s }
         columns: [NAME, STATUS, NODE]
         mark: [Pending]
-  - id: node-joins
-    from: { moment: join }
-    through: [{ moment: found }]
-    stop: { moment: placed }
-    show: [nodes, pods, waiting, rules, verdicts, statechart]
-    lasts: 3800ms
-    clauses:
-      - en: A third node joins the cluster.
-        ko: 클러스터에 세 번째 노드가 추가돼요.
-        when: { moment: joined }
-      - en: "node-3 runs no `web` pod, so the scheduler binds the third replica to it."
-        ko: "node-3에는 `web` 파드가 없으므로 스케줄러가 세 번째 레플리카를 바인딩해요."
-        when: { moment: placed }
+  - id: update-apart
+    notes:
+      en: "If students are stuck, ask: which node could take the first new pod, and what must happen there first?"
+      ko: 학생들이 막히면 이렇게 물어보세요. 첫 번째 새 파드가 들어가려면 그 노드에서 무슨 일이 먼저 일어나야 할까요?
+    experiment:
+      question:
+        en: "node-3 has joined and taken the third pod. Now update `web` to a new version. Avoid an outage, and keep its pods on separate nodes."
+        ko: "node-3이 추가되어 세 번째 파드도 실행됐어요. 이제 서비스 중단 없이 `web` 파드를 새 버전으로 바꿔 보세요. 노드는 계속 따로 써야 해요."
+      goals:
+        - text: { en: all updated, ko: 모두 새 버전 }
+          if: &updated { path: "pods.images.nginx:1.28.ready", equals: 3 }
+        - text: { en: no outage, ko: 중단 없음 }
+          if: { path: pods.ready, atLeast: 1 }
+        - text: { en: pods apart, ko: 노드당 1개 }
+          if: &apart { path: pods.nodes.*.active, atMost: 1, every: true }
+      controls:
+        - name: strength
+          label: { en: New pods’ podAntiAffinity, ko: 새 파드의 podAntiAffinity }
+          on: pod/web
+          values:
+            - name: required
+              label: { en: required, ko: 필수 }
+              value: &required
+                requiredDuringSchedulingIgnoredDuringExecution:
+                  - &term
+                    labelSelector: { matchLabels: { app: web } }
+                    topologyKey: kubernetes.io/hostname
+            - name: preferred
+              label: { en: preferred, ko: 선호 }
+              value:
+                preferredDuringSchedulingIgnoredDuringExecution:
+                  - { weight: 100, podAffinityTerm: *term }
+          start: required
+        - name: surge
+          label: { en: Extra pods (maxSurge), ko: 더 띄울 수 (maxSurge) }
+          on: pod/web
+          values: [1, 3]
+          start: 1
+        - name: unavailable
+          label: { en: May be down (maxUnavailable), ko: 먼저 내릴 수 (maxUnavailable) }
+          on: pod/web
+          values: [0, 1, 3]
+          start: 0
+      showMe:
+        tempting: { strength: preferred }
+        right: { unavailable: 1 }
+      yaml:
+        - { title: "web, rollingUpdate", path: timeline.update.objects.0.spec.strategy.rollingUpdate }
+        - title: podAntiAffinity
+          path: timeline.update.objects.0.spec.template.spec.affinity.podAntiAffinity
+      cluster:
+        nodes:
+          - { name: node-1, images: &images ["nginx:1.27", "nginx:1.28"] }
+          - { name: node-2, images: *images }
+          - { name: node-3, images: *images }
+      timeline:
+        - at: 5s
+          do: apply
+          objects:
+            - apiVersion: apps/v1
+              kind: Deployment
+              metadata: { name: web }
+              spec:
+                replicas: 3
+                selector: { matchLabels: { app: web } }
+                template:
+                  metadata: { labels: { app: web } }
+                  spec:
+                    affinity: { podAntiAffinity: *required }
+                    containers:
+                      - { name: app, image: "nginx:1.27", resources: { requests: { cpu: 1 } } }
+        - at: 9s
+          name: update
+          do: apply
+          objects:
+            - apiVersion: apps/v1
+              kind: Deployment
+              metadata: { name: web }
+              spec:
+                replicas: 3
+                strategy:
+                  rollingUpdate: { maxSurge: "${surge}", maxUnavailable: "${unavailable}" }
+                selector: { matchLabels: { app: web } }
+                template:
+                  metadata: { labels: { app: web } }
+                  spec:
+                    affinity: { podAntiAffinity: "${strength}" }
+                    containers:
+                      - { name: app, image: "nginx:1.28", resources: { requests: { cpu: 1 } } }
+      moments:
+        refused: { when: { event: { type: unschedulable }, after: update } }
+        left: { when: { path: "pods.images.nginx:1.27.total", equals: 2, after: update } }
+        one: { when: { path: "pods.images.nginx:1.28.scheduled", atLeast: 1 } }
+        next: { when: { path: "pods.images.nginx:1.27.total", equals: 1, after: update } }
+        two: { when: { path: "pods.images.nginx:1.28.scheduled", atLeast: 2 } }
+        three: { when: { path: "pods.images.nginx:1.28.scheduled", atLeast: 3 } }
+        down: { when: { path: pods.ready, equals: 0, after: update }, plus: 100ms }
+      from: 8900ms
+      through:
+        - { moment: refused }
+        - { moment: left }
+        - { moment: one }
+        - { moment: next }
+        - { moment: two }
+        - { moment: three }
+      stop: { moment: down }
+      until: 22s
+      lasts: 4s
+      wait: 400ms
+      show: [nodes, pods, waiting, controls, areas, together, rollout]
+      outcomes:
+        - if: { path: pods.ready, equals: 0 }
+          text:
+            en: "All three old pods stop together. That will free the nodes, but `web` is down until a new pod is ready."
+            ko: "이전 파드 3개가 한꺼번에 멈춰요. 노드는 곧 비겠지만, 새 파드가 준비될 때까지 `web` 서비스가 끊겨요."
+          short: { en: all pods stopped together, ko: 파드가 한꺼번에 멈춤 }
+        - if: { all: [*updated, *apart] }
+          text:
+            en: One old pod leaves first, which opens its node to one new pod. The other two pods keep serving, and then take their turns.
+            ko: 이전 파드 하나가 먼저 빠지고, 그 노드에 새 파드 하나가 들어가요. 그동안 요청을 받던 나머지 2개도 차례로 바뀌어요.
+          short: { en: replaced one by one, ko: 하나씩 교체 }
+        - if:
+            all:
+              - { path: pods.nodes.*.active, atLeast: 2 }
+              - &preferred
+                path: objects.deployments.default/web.spec.template.spec.affinity.podAntiAffinity.preferredDuringSchedulingIgnoredDuringExecution
+                exists: true
+          text:
+            en: When the first old pod left, its node was the only open one. A preferred rule let the new pods crowd onto that node, and they stay there.
+            ko: 이전 파드 하나가 빠졌을 때 열린 노드는 그곳뿐이었어요. 선호 규칙은 노드를 막지 않아서 새 파드가 거기에 몰렸고, 그대로 남아요.
+          short: { en: new pods share a node, ko: 새 파드가 한 노드에 몰림 }
+        - if: { all: [&stuck { path: "pods.images.nginx:1.27.ready", equals: 3 }, *preferred] }
+          text:
+            en: "The new rule is only preferred, but the old pods still carry the required rule. Their rule keeps any other `web` pod off their nodes."
+            ko: "새 규칙은 선호지만, 이전 파드에는 필수 규칙이 그대로 있어요. 그 규칙 때문에 새 `web` 파드는 어느 노드에도 못 들어가요."
+          short: { en: blocked by the old pods’ rule, ko: 이전 파드의 규칙에 막힘 }
+        - if: { all: [*stuck, { path: pods.pending, equals: 3 }] }
+          text:
+            en: "More new pods only make the queue longer. An old pod is a `web` pod too, so every node is closed, however much CPU is free."
+            ko: "새 파드를 더 만들어도 줄만 길어져요. 이전 파드도 `web` 파드라서, CPU가 남아도 모든 노드가 막혀 있어요."
+          short: { en: three new pods are Pending, ko: 새 파드 3개가 Pending }
+        - if: { all: [*stuck, { path: pods.pending, equals: 1 }] }
+          text:
+            en: "The update is stuck. The new pod waits for a node without a `web` pod, and the old pods stay until the new pod is ready."
+            ko: "업데이트가 멈췄어요. 새 파드는 `web` 파드가 없는 노드를 기다리고, 이전 파드는 새 파드가 준비되기를 기다려요."
+          short: { en: old and new wait for each other, ko: 서로 기다리다 멈춤 }
+      rule:
+        en: "Required anti-affinity works both ways: a running pod’s rule also keeps new pods out. With no spare node, an old pod must leave first."
+        ko: 필수 안티어피니티는 양쪽으로 작용해서, 실행 중인 파드의 규칙도 새 파드를 막아요. 남는 노드가 없으면 이전 파드가 먼저 빠져야 해요.
 summary:
   takeaway:
     en: Required podAntiAffinity filters out every node that runs a matching pod, by default of the same namespace. With the hostname as topologyKey, each replica needs its own node.

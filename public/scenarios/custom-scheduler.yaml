@@ -92,24 +92,142 @@ lesson:
     clauses:
       - en: "A custom scheduler, `packer`, runs beside the default scheduler."
         ko: "기본 스케줄러와 함께 커스텀 스케줄러(custom scheduler) `packer`도 실행 중이에요."
-      - en: "Its profile, a set of plugins and their settings, uses the scoring strategy `MostAllocated`."
-        ko: "이 스케줄러의 플러그인 설정인 프로파일(profile)은 `MostAllocated` 스코어링 전략을 써요."
+      - en: "Its profile, a set of plugins and their settings, uses the strategy `MostAllocated` to pack nodes tightly."
+        ko: "이 스케줄러의 플러그인 설정인 프로파일(profile)은 노드를 빽빽하게 채우는 `MostAllocated` 전략을 써요."
     real:
       - { scheduler: packer, mark: [schedulerName, MostAllocated] }
+  - id: pack-or-spread
+    notes:
+      en: "If students are stuck, ask: which pod fills the gap on node-1 exactly, and which scheduler would put it there?"
+      ko: 학생들이 막히면 이렇게 물어보세요. node-1의 빈자리에 꼭 맞는 파드는 무엇이고, 어느 스케줄러가 그 파드를 거기에 넣을까요?
+    experiment:
+      question:
+        en: "Tonight’s three pods need every CPU that is still free. They are placed in turn. Choose each pod’s scheduler so that all three run."
+        ko: 오늘 밤 실행할 파드 3개는 남은 CPU를 전부 써야 들어가요. 배치는 번호순이에요. 모두 실행되도록 파드마다 스케줄러를 골라 보세요.
+      goals:
+        - text: { en: all three pods run, ko: 파드 3개 모두 실행 }
+          if: &all-run { path: pods.running, equals: 4 }
+      controls:
+        - name: backup
+          label: { en: schedulerName of backup, ko: backup의 schedulerName }
+          on: pod/backup
+          values: &schedulers
+            - { name: default, label: { en: default, ko: 기본 }, value: default-scheduler }
+            - packer
+          start: default
+        - name: batch
+          label: { en: schedulerName of batch, ko: batch의 schedulerName }
+          on: pod/batch
+          values: *schedulers
+          start: default
+        - name: report
+          label: { en: schedulerName of report, ko: report의 schedulerName }
+          on: pod/report
+          values: *schedulers
+          start: default
+      showMe:
+        tempting: { backup: packer, batch: packer, report: packer }
+        right: { batch: packer }
+      yaml:
+        - { title: Pod backup, path: timeline.create.objects.0.spec, fields: [schedulerName] }
+        - { title: Pod batch, path: timeline.create.objects.1.spec, fields: [schedulerName] }
+        - { title: Pod report, path: timeline.create.objects.2.spec, fields: [schedulerName] }
+      cluster:
+        nodes:
+          - { name: node-1, cpu: 2, images: &images ["db:1", "batch:1"] }
+          - { name: node-2, cpu: 2, images: *images }
+        # Profiles of one process share a queue, so the pods are placed in order.
+        scheduler:
+          profiles:
+            - schedulerName: default-scheduler
+            - schedulerName: packer
+              plugins:
+                score: { disabled: [{ name: NodeResourcesBalancedAllocation }] }
+              pluginConfig:
+                - name: NodeResourcesFit
+                  args: { scoringStrategy: { type: MostAllocated } }
+      timeline:
+        # The first picture has the pods, but no decision.
+        - { at: 5900ms, do: pause, target: scheduler }
+        - at: 6s
+          name: create
+          do: apply
+          objects:
+            - apiVersion: v1
+              kind: Pod
+              metadata: { name: backup }
+              spec:
+                schedulerName: "${backup}"
+                containers:
+                  - { name: app, image: "batch:1", resources: { requests: { cpu: 500m } } }
+            - apiVersion: v1
+              kind: Pod
+              metadata: { name: batch }
+              spec:
+                schedulerName: "${batch}"
+                containers:
+                  - { name: app, image: "batch:1", resources: { requests: { cpu: 1 } } }
+            - apiVersion: v1
+              kind: Pod
+              metadata: { name: report }
+              spec:
+                schedulerName: "${report}"
+                containers:
+                  - { name: app, image: "batch:1", resources: { requests: { cpu: 1500m } } }
+        - { at: 6200ms, name: decide, do: resume, target: scheduler }
+      moments:
+        one: { when: { path: pods.scheduled, atLeast: 2, after: decide } }
+        two: { when: { path: pods.scheduled, atLeast: 3, after: decide } }
+      from: 6190ms
+      through: [{ moment: one }, { moment: two }, { moment: decide, plus: 200ms }]
+      until: 8500ms
+      lasts: 3s
+      wait: 400ms
+      show: [nodes, waiting, pods, schedulers, controls, verdicts]
+      outcomes:
+        - if: { all: [*all-run, { path: objects.pods.default/batch.spec.nodeName, equals: node-1 }] }
+          text:
+            en: "`backup` goes to the emptier node, so `packer` can fill node-1 exactly with `batch`. Such bin packing leaves one large gap for `report`."
+            ko: "`backup` 파드가 빈 노드로 간 덕분에 `packer`가 `batch` 파드로 node-1을 꼭 맞게 채워요. 이렇게 빈 패킹(bin packing)을 하면 `report` 자리가 남아요."
+          short: { en: no CPU is wasted, ko: 버리는 CPU 없음 }
+        - if:
+            all:
+              - { path: objects.pods.default/backup.spec.nodeName, equals: node-1 }
+              - &pending { path: objects.pods.default/report.spec.nodeName, exists: false }
+          text:
+            en: "`packer` does not look ahead. It puts `backup` on the fuller node, where `batch` then no longer fits. Neither gap is large enough for `report`."
+            ko: "`packer`는 다음 파드를 내다보지 않아요. `backup` 파드를 더 찬 노드에 넣는 바람에 `batch` 파드가 node-2로 가고, `report` 자리가 없어졌어요."
+          short: { en: backup split the free room, ko: backup이 빈자리를 쪼갬 }
+        - if:
+            all:
+              - *pending
+              - { path: objects.pods.default/report.spec.schedulerName, equals: packer }
+          text:
+            en: "`packer` gets `report` too late. The free CPU is already split into two small gaps, and the placed pods stay where they are."
+            ko: "`report` 파드 차례에는 이미 늦었어요. 남은 CPU가 두 노드로 쪼개졌고, `packer`도 배치된 파드를 옮기지는 않아요."
+          short: { en: packer came too late, ko: packer가 나서기엔 늦음 }
+        - if: { all: [*pending, { path: pods.nodes.node-2.total, equals: 2 }] }
+          text:
+            en: "The default scheduler picks the emptier node twice. Enough CPU is left for `report`, but it is split between two nodes."
+            ko: "기본 스케줄러는 두 번 다 여유 있는 노드를 골라요. 남은 CPU를 합치면 충분하지만, 두 노드로 쪼개져서 `report` 파드가 못 들어가요."
+          short: { en: spreading left two small gaps, ko: 작은 빈자리만 2곳 남음 }
+      rule:
+        en: "A scheduler applies its strategy only to the pods that name it. It places one pod at a time, and keeps no room for the next."
+        ko: 스케줄러의 전략은 그 스케줄러를 지정한 파드에만 적용돼요. 파드를 하나씩 배치할 뿐, 다음 파드의 자리를 남겨 두지는 않아요.
   - id: different-nodes
     from: { moment: first }
     through: [{ moment: created }]
     stop: { moment: packed }
     show: [nodes, waiting, pods, schedulers]
     clauses:
-      - en: "Each pod picks its scheduler with `schedulerName`."
-        ko: "파드는 `schedulerName`으로 스케줄러를 골라요."
+      - en: "By morning those pods are gone. `web` and a new `batch` arrive together."
+        ko: "밤 작업이 끝난 아침, `web` 파드와 새 `batch` 파드가 함께 도착해요."
         when: { moment: created }
-      - en: "The default scheduler binds `web` to the empty node."
-        ko: "기본 스케줄러는 `web` 파드를 빈 노드에 바인딩해요."
+      - en: Both schedulers see both pods, but each binds only its own.
+        ko: 두 스케줄러 모두 두 파드를 보지만 자기 파드만 바인딩해요.
         when: { moment: spread }
-      - en: "`packer` binds `batch` to the fuller node."
-        ko: "`packer` 스케줄러는 `batch` 파드를 더 찬 노드에 바인딩해요."
+      - en: "If you omit `schedulerName`, it is set to `default-scheduler`."
+        ko: "`schedulerName`을 생략하면 `default-scheduler`로 설정돼요."
         when: { moment: packed }
     real:
       - object: pod/batch
@@ -127,144 +245,13 @@ lesson:
         title: { en: See which scheduler placed a pod, ko: 파드를 배치한 스케줄러 확인 }
         at: { moment: packed, plus: 1s }
         keep: [Successfully assigned]
-  - id: pack-or-spread
-    notes:
-      en: "If students are stuck, ask: which pod belongs on the fuller node, and which on the emptier one?"
-      ko: 학생들이 막히면 이렇게 물어보세요. 더 찬 노드에 가야 할 파드와 빈 노드에 가야 할 파드는 각각 무엇일까요?
-    experiment:
-      question:
-        en: "In a new cluster, `web-2`, `batch` and `report` arrive in turn. Leave room for `report`, and keep the `web` pods apart."
-        ko: "새 클러스터에 `web-2`, `batch`, `report` 파드가 차례로 와요. `report` 자리를 남기고, `web` 파드끼리는 떼어 놓아 보세요."
-      goals:
-        - text: { en: "`report` runs", ko: "`report` 실행" }
-          if: &runs { path: objects.pods.default/report.status.phase, equals: Running }
-        - text: { en: "`web` on both nodes", ko: "`web`은 두 노드에 나눠서" }
-          if: &apart { path: objects.pods.default/web-2.spec.nodeName, equals: node-2 }
-      controls:
-        - name: strategy
-          label: { en: packer’s strategy, ko: packer 전략 }
-          on: scheduler/packer
-          values: [MostAllocated, LeastAllocated]
-          start: MostAllocated
-        - name: web
-          label: { en: schedulerName of web-2, ko: web-2의 schedulerName }
-          on: pod/web-2
-          values: &schedulers
-            - { name: default, label: { en: default, ko: 기본 }, value: default-scheduler }
-            - packer
-          start: default
-        - name: batch
-          label: { en: schedulerName of batch, ko: batch의 schedulerName }
-          on: pod/batch
-          values: *schedulers
-          start: default
-      showMe:
-        tempting: { web: packer, batch: packer }
-        right: { web: default, batch: packer }
-      yaml:
-        - { title: packer, path: cluster.scheduler.profiles.1.pluginConfig.0.args }
-        - { title: Pod web-2, path: timeline.create.objects.0.spec, fields: [schedulerName] }
-        - { title: Pod batch, path: timeline.create.objects.1.spec, fields: [schedulerName] }
-      cluster:
-        nodes:
-          - { name: node-1, cpu: 4, images: &images ["web:1", "db:1", "batch:1"] }
-          - { name: node-2, cpu: 4, images: *images }
-        # Profiles of one process share a queue, so the pods are placed in order.
-        scheduler:
-          profiles:
-            - schedulerName: default-scheduler
-            - schedulerName: packer
-              plugins:
-                score: { disabled: [{ name: NodeResourcesBalancedAllocation }] }
-              pluginConfig:
-                - name: NodeResourcesFit
-                  args: { scoringStrategy: { type: "${strategy}" } }
-      objects:
-        - apiVersion: v1
-          kind: Pod
-          metadata: { name: db }
-          spec:
-            nodeName: node-1
-            containers: [{ name: app, image: "db:1", resources: { requests: { cpu: 1 } } }]
-        - apiVersion: v1
-          kind: Pod
-          metadata: { name: web-1 }
-          spec:
-            nodeName: node-1
-            containers: &web [{ name: app, image: "web:1", resources: { requests: { cpu: 1 } } }]
-      timeline:
-        # The first picture has the pods, but no decision.
-        - { at: 5900ms, do: pause, target: scheduler }
-        - at: 6s
-          name: create
-          do: apply
-          objects:
-            - apiVersion: v1
-              kind: Pod
-              metadata: { name: web-2 }
-              spec: { schedulerName: "${web}", containers: *web }
-            - apiVersion: v1
-              kind: Pod
-              metadata: { name: batch }
-              spec:
-                schedulerName: "${batch}"
-                containers:
-                  - { name: app, image: "batch:1", resources: { requests: { cpu: 1 } } }
-            - apiVersion: v1
-              kind: Pod
-              metadata: { name: report }
-              spec:
-                containers:
-                  - { name: app, image: "batch:1", resources: { requests: { cpu: 3 } } }
-        - { at: 6200ms, name: decide, do: resume, target: scheduler }
-      moments:
-        one: { when: { path: pods.scheduled, atLeast: 3, after: decide } }
-        two: { when: { path: pods.scheduled, atLeast: 4, after: decide } }
-      from: 6190ms
-      through: [{ moment: one }, { moment: two }, { moment: decide, plus: 200ms }]
-      until: 8500ms
-      lasts: 3s
-      wait: 400ms
-      show: [nodes, waiting, pods, schedulers, controls, verdicts]
-      outcomes:
-        - if:
-            all:
-              - *runs
-              - *apart
-              - &by-packer { path: objects.pods.default/batch.spec.schedulerName, equals: packer }
-          text:
-            en: "The `web` pods are apart, and `packer` puts `batch` on the fuller node. Such bin packing leaves room for `report`."
-            ko: "`web` 파드는 나뉘고, `packer`가 `batch` 파드를 더 찬 노드에 넣었어요. 이런 빈 패킹(bin packing) 덕분에 `report` 자리가 남아요."
-          short: { en: "web spread, batch packed", ko: web은 나누고 batch는 채움 }
-        - if: { all: [*runs, { path: objects.pods.default/web-2.spec.nodeName, equals: node-1 }] }
-          text:
-            en: "`report` fits, but `packer` put `web-2` on the fuller node, beside `web-1`. One failure would stop both."
-            ko: "`report` 파드는 들어갔지만 `packer`가 `web-2` 파드를 `web-1` 옆에 넣었어요. 이 노드가 고장 나면 둘 다 멈춰요."
-          short: { en: both web pods on one node, ko: web이 한 노드에 몰림 }
-        - if:
-            all:
-              - &in-the-way { path: objects.pods.default/batch.spec.nodeName, equals: node-2 }
-              - &pending { path: objects.pods.default/report.spec.nodeName, exists: false }
-              - *by-packer
-          text:
-            en: "With this strategy, `packer` prefers the emptier node too. The free CPUs are split, and `report` fits nowhere."
-            ko: "이 전략에서는 `packer`도 여유 있는 노드를 골라요. 남는 CPU가 두 노드로 쪼개져서 `report` 파드가 못 들어가요."
-          short: { en: packer spread the pods too, ko: packer도 파드를 흩어 놓음 }
-        - if: { all: [*in-the-way, *pending] }
-          text:
-            en: "`batch` does not name `packer`, so it goes to the emptier node. The free CPUs are split, and `report` fits nowhere."
-            ko: "`packer`를 지정하지 않은 `batch` 파드는 여유 있는 노드로 가요. 남는 CPU가 쪼개져서 `report` 파드가 못 들어가요."
-          short: { en: batch took the room, ko: batch가 자리를 차지함 }
-      rule:
-        en: "A scheduler’s strategy applies only to the pods that name it. Without `schedulerName`, a pod goes to the default scheduler."
-        ko: "스케줄러의 전략은 그 스케줄러를 지정한 파드에만 적용돼요. `schedulerName`을 생략하면 기본 스케줄러가 맡아요."
   - id: misspelled-name
     from: { moment: typo }
     stop: { moment: third }
     show: [nodes, waiting, pods, schedulers]
     clauses:
-      - en: "Back in the first cluster, the new pod `mail` has a typo in its `schedulerName`: `paker`."
-        ko: "처음 클러스터에 `mail` 파드를 만드는데, `schedulerName`에 `paker`라는 오타가 있어요."
+      - en: "The next pod, `mail`, has a typo in its `schedulerName`: `paker`."
+        ko: "이어서 `mail` 파드를 만드는데, `schedulerName`에 `paker`라는 오타가 있어요."
         when: { moment: third }
     notes:
       en: "If students are stuck, ask: which scheduler is responsible for this name?"

@@ -130,8 +130,8 @@ lesson:
       ko: 학생들이 막히면 이렇게 물어보세요. cache 파드 주변에서 빈자리가 있는 가장 좁은 범위는 어디일까요?
     experiment:
       question:
-        en: "Pod affinity places a pod near another. Get `web` running as close to `cache` as you can. Both zones are in one region."
-        ko: "파드끼리 모으는 규칙인 파드 어피니티로 `web` 파드를 `cache` 파드와 최대한 가까이에서 실행해 보세요. 두 영역은 한 리전에 속해요."
+        en: "Pod affinity places a pod near another. What rule would run `web` as close to `cache` as possible, under `2 ms` away? Both zones are in one region."
+        ko: "파드 어피니티는 파드끼리 모으는 규칙이에요. `web` 파드를 `cache` 파드에 최대한 붙여 왕복 `2 ms` 미만으로 실행해 보세요. 두 영역은 한 리전이에요."
       goals:
         - text: { en: "`web` runs", ko: "`web` 실행" }
           if: { path: objects.pods.default/web.status.phase, equals: Running }
@@ -151,7 +151,7 @@ lesson:
               }
           start: region
         - name: strength
-          label: { en: The rule is, ko: 규칙 }
+          label: { en: Rule (podAffinity), ko: 규칙 (podAffinity) }
           on: pod/web
           values:
             - name: preferred
@@ -252,8 +252,8 @@ lesson:
     fly: [{ type: PodRequest, from: node-b1 }, { type: PodResponse, to: node-b1 }]
     facts: { near: { field: millis, of: near } }
     clauses:
-      - en: "Back to the first `web`, which has no rule. A new pod, `web-2`, prefers the zone of `cache`."
-        ko: "규칙이 없던 처음의 `web` 파드로 돌아왔어요. 새 `web-2` 파드는 `cache` 파드의 영역을 선호해요."
+      - en: "You cannot add affinity to a running pod, so `web` stays in zone a. The rule goes into a new pod, `web-2`."
+        ko: "실행 중인 파드에는 어피니티를 추가할 수 없어서 `web` 파드는 영역 a에 남아요. 규칙은 새 `web-2` 파드에 적어요."
         when: { moment: beside }
       - en: "Only `web-2` gets its answers in {near} ms."
         ko: "`web-2` 파드만 {near} ms 만에 응답을 받아요."

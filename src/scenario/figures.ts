@@ -282,6 +282,7 @@ export const FIGURES = [
       'talk',
       'areas',
       'together',
+      'rollout',
       'spread',
       'counts',
       'ceiling',

@@ -10,11 +10,11 @@ export type StepRedirects = Readonly<Record<string, string>>;
 export const STEP_REDIRECTS: StepRedirects = {
   'affinity/preferred-runs': 'affinity/required-waits',
   'affinity/which-pod-runs': 'affinity/ssd-node-full',
-  'anti-affinity/replicas-apart': 'anti-affinity/rule',
+  'anti-affinity/node-joins': 'anti-affinity/update-apart',
   'cloud/csi-driver': 'cloud-load-balancers/csi-driver',
   'cloud/route-controller': 'cloud-load-balancers/route-controller',
   'cloud/service-controller': 'cloud-load-balancers/service-controller',
-  'custom-scheduler/scheduler-name': 'custom-scheduler/different-nodes',
+  'custom-scheduler/scheduler-name': 'custom-scheduler/pack-or-spread',
   'feasible/pod-too-large': 'feasible/smallest-node',
   'near-data/pod-affinity': 'near-data/reach-the-cache',
   'node-selector/created': 'node-selector/pending',

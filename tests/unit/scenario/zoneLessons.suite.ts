@@ -145,7 +145,7 @@ test('the filter result of a node that is off is above its zone', () => {
 
 test.each([
   ['requests-limits', 5],
-  ['custom-scheduler', 2],
+  ['custom-scheduler', 3],
   ['zone-spread', 6],
 ])('in %s, step %i, each pod has its cross inside it, also on a phone', (id, number) => {
   for (const size of [DESKTOP, { ...DESKTOP, width: 358, height: 320 }]) {

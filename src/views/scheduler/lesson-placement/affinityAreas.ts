@@ -12,28 +12,38 @@ import { measureMarks } from '../../../viz/stack';
 import { createHatchMark } from './limitGauge';
 import { listNodePods, type PlacementContext } from './placementContext';
 import { buildPodItem } from './placementItems';
+import { describeVersion } from './rolloutPods';
 import { topologyTexts } from './topologyTexts';
 
 const HEADER_HEIGHT = 28;
 const TAG_ROW = { height: 20, margin: 3 };
 
 interface Rule {
-  readonly kind: 'closed' | 'avoided' | 'required' | 'preferred';
+  /** An area is `guarded` if the rule of a pod in it closes it. */
+  readonly kind: 'closed' | 'guarded' | 'avoided' | 'required' | 'preferred';
   readonly term: PodAffinityTerm;
 }
 
-const isRequired = (kind: Rule['kind']): boolean => kind === 'closed' || kind === 'required';
+const isClosed = (kind: Rule['kind']): boolean => kind === 'closed' || kind === 'guarded';
+const isRequired = (kind: Rule['kind']): boolean => isClosed(kind) || kind === 'required';
 
 /** Areas of several terms would cover each other, so only the first of the strictest is drawn. */
-function findRule({ spec }: Pod): Rule | undefined {
-  const { podAffinity: near, podAntiAffinity: apart } = spec.affinity ?? {};
+function findRule({ pods }: PlacementContext, owner: Pod): Rule | undefined {
+  const { podAffinity: near, podAntiAffinity: apart } = owner.spec.affinity ?? {};
   const terms = [
     ['closed', apart?.requiredDuringSchedulingIgnoredDuringExecution?.[0]],
     ['required', near?.requiredDuringSchedulingIgnoredDuringExecution?.[0]],
+    ['guarded', pods.flatMap(({ pod }) => listTermsAgainst(owner, pod))[0]],
     ['avoided', apart?.preferredDuringSchedulingIgnoredDuringExecution?.[0]?.podAffinityTerm],
     ['preferred', near?.preferredDuringSchedulingIgnoredDuringExecution?.[0]?.podAffinityTerm],
   ] as const;
   return terms.flatMap(([kind, term]) => (term ? [{ kind, term }] : []))[0];
+}
+
+/** The required anti-affinity with which a placed pod keeps the newcomer away. */
+function listTermsAgainst(newcomer: Pod, pod: Pod): PodAffinityTerm[] {
+  const terms = pod.spec.affinity?.podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution;
+  return terms && pod.spec.nodeName ? terms.filter((term) => selectsPod(term, pod, newcomer)) : [];
 }
 
 /** Of a namespace's labels, the figure knows only its name. */
@@ -50,7 +60,7 @@ function selectsPod(term: PodAffinityTerm, owner: Pod, { metadata }: Pod): boole
 
 export function layoutAffinityAreas(ctx: PlacementContext, drawn: readonly Mark[]): Mark[] {
   const owner = ctx.subject?.pod;
-  const rule = owner && findRule(owner);
+  const rule = owner && findRule(ctx, owner);
   if (!owner || !rule) return [];
   const { kind, term } = rule;
   const texts = topologyTexts[ctx.lang];
@@ -63,21 +73,29 @@ export function layoutAffinityAreas(ctx: PlacementContext, drawn: readonly Mark[
     ...allBins.map((bin) => ({ ...bin, height: HEADER_HEIGHT })),
     ...drawn.filter(({ className }) => /kit-(pod|tag)/.test(className)),
   ];
+  const marksArea = (pod: Pod) =>
+    kind === 'guarded'
+      ? listTermsAgainst(owner, pod).some(({ topologyKey }) => topologyKey === term.topologyKey)
+      : selectsPod(term, owner, pod);
+  // Without verdicts, the tags say why the pod found no node.
+  const isAtFault = isClosed(kind) && isStuck(ctx) && !ctx.show.has('verdicts');
+  const tone = isAtFault ? 'fail' : 'scheduler';
   const domains = groups(ctx.nodes, ({ node }) => node.metadata.labels?.[term.topologyKey]);
   return domains.flatMap(([value, nodes]) => {
     const peers = nodes
       .flatMap((node) => listNodePods(ctx, node))
-      .filter(({ pod }) => selectsPod(term, owner, pod));
+      .filter(({ pod }) => marksArea(pod));
     if (value === undefined || peers[0] === undefined) return [];
     const names = peers.map(({ pod }) => pod.metadata.name).join(', ');
-    const label = `${texts.areaHint(names, `${term.topologyKey}=${value}`)} ${texts.areaEffects[kind]}`;
-    const { workload } = buildPodItem(ctx, peers[0]);
-    const wordings = texts.areas[kind](workload, texts.domains[unit] ?? unit);
+    const hint = kind === 'guarded' ? texts.guardHint : texts.areaHint;
+    const label = `${hint(names, `${term.topologyKey}=${value}`)} ${texts.areaEffects[kind]}`;
+    const peer = describeVersion(ctx, peers[0])?.shortName ?? buildPodItem(ctx, peers[0]).workload;
+    const wordings = texts.areas[kind](peer, texts.domains[unit] ?? unit);
     return joinNeighbors(findBins(nodes), allBins).flatMap((bins, i) => {
       const id = `area-${value}-${i}`;
       const box = { ...measureMarks(bins), y, height };
       const tags = wordings.map(
-        (text): TagItem => ({ tone: 'scheduler', isSolid: isRequired(kind), id, text, label }),
+        (text): TagItem => ({ tone, isSolid: isRequired(kind), id, text, label }),
       );
       const places = [box, { ...measureMarks(bins.slice(1)), y }, ...bins];
       return [
@@ -86,6 +104,14 @@ export function layoutAffinityAreas(ctx: PlacementContext, drawn: readonly Mark[
       ];
     });
   });
+}
+
+/** No new pod has found a node, and no pod is about to free one. */
+function isStuck({ review, pods }: PlacementContext): boolean {
+  const hasProgress = pods.some(
+    ({ isNew, pod }) => (isNew && pod.spec.nodeName) || pod.metadata.deletionTimestamp,
+  );
+  return review?.node === '' && !hasProgress;
 }
 
 /** One outline may not enclose a node of another area. */
@@ -99,7 +125,7 @@ function layoutArea(id: string, kind: Rule['kind'], { x, y, width, height }: Are
   const inside = area(x, y + HEADER_HEIGHT, width, Math.max(0, height - HEADER_HEIGHT));
   const outline = area(x, y, width, height);
   return [
-    ...(kind === 'closed' ? [createHatchMark(`${id} ${width}`, tone, inside)] : []),
+    ...(isClosed(kind) ? [createHatchMark(`${id} ${width}`, tone, inside)] : []),
     createKitMark('label', { id: `outline-${id}` }, tone, outline, {
       body: {
         radius: 4,

@@ -8,6 +8,7 @@ import { measureFieldMatch } from './fieldMatch';
 import { layoutLabelMatch } from './labelMatch';
 import type { PlacementContext } from './placementContext';
 import type { Domain } from './placementNodes';
+import { layoutLateNodes } from './rolloutPods';
 import { layoutScoreBars, measureScoreBars } from './scoreBars';
 import { layoutSharedNodes } from './sharedNodes';
 import { layoutTaintMatch, measureTaintMatch } from './taintMatch';
@@ -33,6 +34,7 @@ type Overlay = (
 /** By layer. These take no room, and lie over the nodes and under the pods. */
 export const COMPARISON_OVERLAYS: Readonly<Record<string, Overlay>> = {
   evicted: layoutEvictedPods,
+  rollout: layoutLateNodes,
   together: layoutSharedNodes,
 };
 

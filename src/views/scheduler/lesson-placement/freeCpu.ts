@@ -10,8 +10,8 @@ import { formatCpu } from './placementTexts';
 
 const INSET = { plain: 10, striped: 18, right: 8 };
 const NAME = { y: 16, fontSize: 13, gap: 8 };
-/** The middles of the lines below the name. */
-const LINES = [32, 39, 59];
+/** The middles of the lines below the name, best first. */
+const LINES = [39, 32, 59];
 const LINE_HEIGHT = 14;
 
 /** The text takes no room. It gets the first place that is clear, and is left out if none is. */

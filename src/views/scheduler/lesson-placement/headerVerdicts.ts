@@ -14,6 +14,7 @@ import { comparisonTexts } from './comparisonTexts';
 import { findFilterResult, type PlacementContext } from './placementContext';
 import { describeFilterResult } from './placementFilterResults';
 import { buildNodeItem, describeNode } from './placementItems';
+import { topologyTexts } from './topologyTexts';
 
 const LINE = { y: 26, height: 20 };
 const INSET = { plain: 4, striped: 12, top: 6, name: 24, power: 28 };
@@ -129,10 +130,14 @@ function describeRefused(ctx: PlacementContext, node: PlacementNode, result: Nod
 function describeFeasible(
   ctx: PlacementContext,
   node: PlacementNode,
-  { name }: NodeReview,
+  { name, score }: NodeReview,
 ): Verdict {
   const { review, podGroups } = ctx;
   const texts = comparisonTexts[ctx.lang];
+  if (score && ctx.show.has('areas')) {
+    const wordings = [topologyTexts[ctx.lang].total(score.total)];
+    return { tone: 'scheduler', isSolid: review?.node === name, wordings };
+  }
   const isAvoided = node.node.spec.taints?.some(
     (taint) => review && !podToleratesTaint(review.pod, taint),
   );

@@ -26,6 +26,7 @@ import { layoutQueue } from './placementQueue';
 import { layoutCount } from './placementSpread';
 import { layoutTopology } from './placementTopology';
 import { layoutTraffic } from './placementTraffic';
+import { layoutReadyCount, READY_COUNT_HEIGHT } from './rolloutPods';
 
 const GAP = { row: 6, card: 16 };
 const ARROW_HEIGHT = 22;
@@ -42,10 +43,12 @@ export function layoutComparison(ctx: PlacementContext, space: Area): Mark[] {
   const needed = measureControlRow(nodeControls);
   const [above, foot] = splitStack(main, [{}, needed.height], { gap: GAP.row });
   const isFootWide = needed.width > main.width;
-  const [band, , field] = splitStack(
+  const [band, , below] = splitStack(
     above,
     cardWidth > 0 ? [0, ARROW_HEIGHT, {}] : [QUEUE_HEIGHT.oneLine, GAP.row, {}],
   );
+  const hasRollout = ctx.show.has('rollout');
+  const [field, readyRow] = splitStack(below, [{}, hasRollout ? READY_COUNT_HEIGHT : 0]);
   const source =
     cardWidth > 0
       ? layoutCards(ctx, isFootWide ? { ...column, height: above.height } : column)
@@ -57,6 +60,7 @@ export function layoutComparison(ctx: PlacementContext, space: Area): Mark[] {
       .filter(({ node }) => cardWidth > 0 && holdsNewPod(ctx, node))
       .map(({ box }) => createBindingArrow(ctx, source.port, box)),
     ...addFreeCpu(ctx, [...marks, ...layoutTopology(ctx, marks)]),
+    ...(hasRollout ? layoutReadyCount(ctx, readyRow) : []),
     ...layoutControlRow(
       nodeControls,
       isFootWide ? { ...foot, x: space.x, width: space.width } : foot,

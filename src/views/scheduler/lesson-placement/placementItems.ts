@@ -30,6 +30,7 @@ import {
   type Spread,
 } from './placementContext';
 import { formatCpu } from './placementTexts';
+import { describeStrength } from './rolloutPods';
 
 /** A note without a height limit. */
 export function layoutNote(
@@ -100,6 +101,7 @@ function getPodNote(ctx: PlacementContext, item: PlacementPod): string {
     ['verdicts', 'areas', 'ceiling'].some((layer) => show.has(layer))
   )
     return 'Pending';
+  if (show.has('rollout')) return describeStrength(ctx, item);
   const taints = nodes.find(({ name }) => name === spec.nodeName)?.node.spec.taints ?? [];
   if (show.has('taintMatch') && ctx.review && isSpared(item, taints))
     return comparisonTexts[ctx.lang].stays;

@@ -38,6 +38,7 @@ import {
   getShortName,
 } from './placementItems';
 import { formatCpu } from './placementTexts';
+import { describeVersion } from './rolloutPods';
 import { countCeilingSlots } from './spreadCounts';
 
 /** What a tag leaves of its column's width. */
@@ -181,6 +182,7 @@ export function toBlock(ctx: PlacementContext, item: PlacementPod): PodBlock {
     ...{ id, state, milliCpu, ...(entity && { entity }) },
     name: item.pod.metadata.name,
     shortName: getShortName(ctx, item),
+    ...describeVersion(ctx, item),
     label: [label, timer?.label, limit?.label].filter(Boolean).join(' '),
     notes: [timer?.text ?? '', ...notes, ...(limit?.notes ?? [])].filter(Boolean),
     needsNotes: true,

@@ -10,11 +10,14 @@ import { createLabelMark } from '../../../viz/kit/label';
 import { createTagMark, type TagItem } from '../../../viz/kit/tag';
 import type { Mark } from '../../../viz/marks';
 import { measureTracks, splitRow, splitStack } from '../../../viz/stack';
+import { getPodSpace } from '../node-columns/layoutNodeColumns';
 import { createPodBlockMark } from '../node-columns/podBlock';
+import { describeChoice } from './choiceReason';
 import { addFreeCpu } from './freeCpu';
+import { createHatchMark } from './limitGauge';
 import { raisePods } from './placementBins';
 import { compareByArrival, isUnscheduled, type PlacementContext } from './placementContext';
-import { describeNode, layoutVacatedSlot } from './placementItems';
+import { describeNode, getShortName } from './placementItems';
 import { layoutNodes, toBlock } from './placementNodes';
 import {
   createQueueFrame,
@@ -50,14 +53,14 @@ export function layoutSchedulerChoice(ctx: PlacementContext, space: Area): Mark[
     { gap: GAP },
   );
   const queues = names.flatMap((name, i) => layoutScheduler(ctx, name, boxes[i] ?? band));
-  const { marks, domains } = layoutNodes(ctx, field, 0, { verdictHeight: 0 });
+  const { marks, domains, cpuHeight } = layoutNodes(ctx, field, 0, { verdictHeight: 0 });
   const cards = splitStack(
     side,
     controls.map(() => ({ max: band.height })),
     { gap: GAP },
   );
   const shortages = ctx.nodes.flatMap((node) =>
-    layoutShortage(ctx, node, marks.find(({ key }) => key === node.id) ?? field),
+    layoutShortage(ctx, node, marks.find(({ key }) => key === node.id) ?? field, cpuHeight),
   );
   return raisePods([
     ...controls.flatMap((control, i) => layoutControlCard(control, cards[i] ?? side)),
@@ -74,9 +77,8 @@ function layoutScheduler(ctx: PlacementContext, name: string, box: Area): Mark[]
   const [, title, subtitle, first, second, third] = splitStack(inside, QUEUE_ROWS, {
     gap: ROW_GAP,
   });
-  const pods = ctx.pods
-    .filter((item) => item.isNew && getSchedulerName(item) === name)
-    .sort(compareByArrival);
+  const turns = ctx.pods.filter(({ isNew }) => isNew).sort(compareByArrival);
+  const pods = turns.filter((item) => getSchedulerName(item) === name);
   const write = (part: string, text: string, style: string, row: Area) =>
     createLabelMark(
       { id: `${part}-${name}`, text, style, tone: 'scheduler' },
@@ -92,9 +94,22 @@ function layoutScheduler(ctx: PlacementContext, name: string, box: Area): Mark[]
     ...[first, second, third].flatMap((slot, i) => {
       const item = pods[i];
       if (item === undefined) return [];
-      return isUnscheduled(item)
-        ? createPodBlockMark(toBlock(ctx, item), slot)
-        : layoutVacatedSlot(ctx, item, slot);
+      const shortName = `${turns.indexOf(item) + 1}. ${getShortName(ctx, item)}`;
+      if (isUnscheduled(item))
+        return createPodBlockMark({ ...toBlock(ctx, item), shortName }, slot);
+      const { text, label } = describeChoice(ctx, item);
+      return createLabelMark(
+        {
+          id: `choice-${item.pod.metadata.name}`,
+          layer: 'waiting',
+          text: `${shortName} → ${text}`,
+          label,
+          style: 'strong',
+        },
+        { x: slot.x, y: getCenter(slot).y },
+        BASE_FONT_SIZE,
+        slot.width + GAP / 2,
+      );
     }),
   ];
 }
@@ -114,7 +129,12 @@ function layoutControlCard(control: FigureControl, box: Area): Mark[] {
 }
 
 /** Says, in a node's free CPUs, that they are too few for the pod that found no node. */
-function layoutShortage(ctx: PlacementContext, node: PlacementNode, bin: Area): Mark[] {
+function layoutShortage(
+  ctx: PlacementContext,
+  node: PlacementNode,
+  bin: Area,
+  cpuHeight: number,
+): Mark[] {
   const stuck = ctx.pods.find((item) => isUnscheduled(item) && item.review?.node === '');
   const free = (node.allocatable.cpu ?? 0) - (node.requested.cpu ?? 0);
   const needed = stuck?.requests.cpu ?? 0;
@@ -122,7 +142,7 @@ function layoutShortage(ctx: PlacementContext, node: PlacementNode, bin: Area): 
   const tag: TagItem = {
     id: `verdict-${node.name}`,
     layer: 'verdicts',
-    text: topologyTexts[ctx.lang].lacksCpu(stuck.pod.metadata.name, needed / 1_000, free / 1_000),
+    text: topologyTexts[ctx.lang].lacksCpu(stuck.pod.metadata.name, needed / 1_000),
     label: describeNode(
       ctx,
       node,
@@ -132,5 +152,10 @@ function layoutShortage(ctx: PlacementContext, node: PlacementNode, bin: Area): 
     isSolid: true,
   };
   const at = { x: bin.x + SHORTAGE.inset, y: bin.y + SHORTAGE.y };
-  return [createTagMark(tag, at, BASE_FONT_SIZE, bin.width - 2 * SHORTAGE.inset)];
+  const space = getPodSpace({ taints: [], milliCpu: node.allocatable.cpu ?? 0 }, bin, cpuHeight);
+  const gap = createHatchMark(node.name, 'fail', { ...space, height: (cpuHeight * free) / 1_000 });
+  return [
+    { ...gap, layer: 'verdicts' },
+    createTagMark(tag, at, BASE_FONT_SIZE, bin.width - 2 * SHORTAGE.inset),
+  ];
 }

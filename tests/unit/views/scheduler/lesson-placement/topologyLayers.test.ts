@@ -14,11 +14,23 @@ interface Case {
   readonly racks?: string;
   readonly isJudged?: boolean;
   readonly view?: object;
+  /** Of the placed pods. */
+  readonly placedSpec?: object;
+  /** The creation revisions of further waiting pods, which are named in this order. */
+  readonly arrivals?: readonly number[];
 }
 
 function draw(
   layers: string,
-  { spec, counts = [1, 0, 0], racks = 'abc', isJudged = true, view = {} }: Case,
+  {
+    spec,
+    counts = [1, 0, 0],
+    racks = 'abc',
+    isJudged = true,
+    view = {},
+    placedSpec,
+    arrivals = [],
+  }: Case,
 ) {
   const createPod = (name: string, fields?: object) => ({
     id: `pod/default/${name}`,
@@ -53,9 +65,16 @@ function draw(
     })),
     pods: [
       ...counts.flatMap((length, i) =>
-        Array.from({ length }, (_, j) => createPod(`web-${i}${j}`, { nodeName: `n${i}` })),
+        Array.from({ length }, (_, j) =>
+          createPod(`web-${i}${j}`, { ...placedSpec, nodeName: `n${i}` }),
+        ),
       ),
-      { ...waiting, isNew: true, review },
+      { ...waiting, isNew: true, review, createRevision: 1 },
+      ...arrivals.map((createRevision, i) => ({
+        ...createPod(`web-${i}`),
+        isNew: true,
+        createRevision,
+      })),
     ],
     deployments: [{ metadata: { name: 'web' }, spec: { template: waiting.pod } }],
   };
@@ -99,10 +118,28 @@ describe('areas', () => {
       { spec: avoid({ labelSelector: { matchLabels: { app: 'db' } } }) },
       [],
     ],
+    [
+      'the domain of a pod whose own rule repels the new one',
+      { spec: {}, placedSpec: avoid(), racks: 'aab' },
+      [[0, 1]],
+    ],
+    [
+      'no pod whose rule is about another app',
+      { spec: {}, placedSpec: avoid({ labelSelector: { matchLabels: { app: 'db' } } }) },
+      [],
+    ],
     ['nothing before the run', { isJudged: false }, []],
   ])('enclose %s', (_, change, expected) => {
     expect(listEnclosed(draw('areas', { spec: avoid(), ...change }))).toEqual(expected);
   });
+});
+
+test('pods of one second wait in the order of their creation, not of their names', () => {
+  const marks = draw('', { arrivals: [9, 7, 8] });
+  const queue = ['web-0', 'web-1', 'web-2'].sort(
+    (a, b) => getMark(marks, a).x - getMark(marks, b).x,
+  );
+  expect(queue).toEqual(['web-1', 'web-2', 'web-0']);
 });
 
 test('only pods that share a node are outlined in red', () => {
