@@ -50,6 +50,9 @@ moments:
   apart: { when: { path: pods.scheduled, equals: 2, after: deploy } }
   three: { when: { path: pods.total, equals: 3, after: more } }
   told: { when: { path: events.reasons.FailedScheduling.count, atLeast: 1, after: more } }
+  joined: { when: { path: objects.nodes.node-3.kind, equals: Node } }
+  found: { when: { event: { type: scheduled }, after: join } }
+  placed: { when: { event: { type: bound }, after: join } }
 poster: { moment: told }
 expect:
   - { path: pods.nodes.node-1.ready, equals: 1 }

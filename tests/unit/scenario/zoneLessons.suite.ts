@@ -8,11 +8,13 @@ import { resolveAnswer, resolveMoment } from '../../../src/player/lessonResolver
 import { ScenePlayback } from '../../../src/player/sceneTiming';
 import { getByPath, getOutcome } from '../../../src/scenario/outcome';
 import type { Scenario, UserAction } from '../../../src/scenario/types';
+import { getPlacementSubjects } from '../../../src/views/scheduler/lesson-placement/placementContext';
 import { layoutPlacement } from '../../../src/views/scheduler/lesson-placement/placementLayout';
 import { containsArea } from '../../../src/viz/geometry';
 import { getButtons } from '../../support/buttonLessons';
 import { getPlacementMarks, getPlacementText } from '../../support/placementText';
 import { getCachedRun, SHIPPED } from './shipped';
+import { EXPERIMENTS, getSamplePlays } from './shippedExperiments';
 import { getScene } from './shippedScenes';
 
 function getLessonRun(id: string) {
@@ -180,6 +182,17 @@ test('the verdict is about the pod that was tried last, even if another is newer
   expect(marks.find(({ key }) => key.startsWith('line ')).key).toContain(
     `strong ${slot.x + slot.width / 2} `,
   );
+});
+
+test('the queue of the experiment in zone-spread empties from its front', async () => {
+  const shipped = EXPERIMENTS.find(({ scenario }) => scenario.id === 'zone-spread');
+  for (const { scene } of await getSamplePlays(shipped)) {
+    const instant = new ScenePlayback(scene, 0).getFrame(Number.POSITIVE_INFINITY);
+    const [queue] = getPlacementSubjects(instant, new Set(shipped.experiment.show)).podGroups;
+    const turns = queue.map((item) => (item.pod.spec.nodeName ? item.decisionEvent : Infinity));
+    expect(new Set(queue.map(({ createRevision }) => createRevision)).size).toBeGreaterThan(1);
+    expect(turns).toEqual(turns.toSorted((a, b) => a - b));
+  }
 });
 
 test('a rule is headed by the whole name of its pod', () => {

@@ -183,7 +183,7 @@ export function buildPlacementView(
         pod,
         requests: getPodRequests(pod).requests,
         createdAt: toRunMicros(epoch, pod.metadata.creationTimestamp),
-        createRevision: entries.get(`/registry/pods/${getObjectKey(pod)}`)?.createRevision ?? 0,
+        createRevision: entries.get(`/registry/pods/${getObjectKey(pod)}`)?.create ?? 0,
         isNew: !pod.spec.nodeName || decisionEvent >= since,
         review,
         decisionEvent,
