@@ -31,13 +31,15 @@ export function describeChange(
   before: ExperimentSetting | undefined,
   lang: Lang,
 ): string {
-  const changed = toFigureControls(experiment, setting, lang).filter(
-    ({ index }, i) => index !== before?.[i],
-  );
-  // Among several, only a number keeps its label, because it says nothing by itself.
+  const controls = toFigureControls(experiment, setting, lang);
+  const changed = controls.filter(({ index }, i) => index !== before?.[i]);
+  // Among several, a value keeps its label only if it is a number, or another control has it too.
   const describe = (control: FigureControl) => {
     const value = control.options[control.index] ?? '';
-    return changed.length === 1 || /^\d\S*$/.test(value) ? describeChoice(control) : value;
+    const isShared = controls.some((other) => other !== control && other.options.includes(value));
+    return changed.length === 1 || isShared || /^\d\S*$/.test(value)
+      ? describeChoice(control)
+      : value;
   };
   return changed.map(describe).join(' · ');
 }

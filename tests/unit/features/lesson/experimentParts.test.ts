@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { compactYaml } from '../../../../src/features/lesson/experiment/compactYaml';
+import { describeChange } from '../../../../src/features/lesson/experiment/describeSetting';
 import { layoutControlRows } from '../../../../src/features/lesson/experiment/layoutControlRows';
 import { splitAtNames } from '../../../../src/features/lesson/nameTones';
 import { formatTrial, parseTrial } from '../../../../src/features/links/linkedTrial';
@@ -62,6 +63,15 @@ test('only a list of plain words moves to the line of its key', () => {
   expect(
     compactYaml(['terms:', '- key: disk', '  values:', '  - ssd', '  - fast-1', ...mixed]),
   ).toEqual(['terms:', '- key: disk', '  values: [ssd, fast-1]', ...mixed]);
+});
+
+test('a try names the control of a value that several controls have', () => {
+  const controls = Object.entries({ web: 'packer', db: 'packer', disk: 'ssd' }).map(
+    ([name, value]) => ({ label: { en: name }, values: [{ label: { en: value } }] }),
+  );
+  expect(describeChange({ controls }, [0, 0, 0], undefined, 'en')).toBe(
+    'web:\u00a0packer · db:\u00a0packer · ssd',
+  );
 });
 
 const toScenario = (controls: Record<string, string[]>) => ({
