@@ -52,8 +52,9 @@ export function diagnoseCurlyQuotes(line: string): SyntaxDiagnosis | null {
 }
 
 const DIAGNOSERS: readonly Diagnoser[] = [
-  (_location, code) =>
-    code === 'TAB_AS_INDENT'
+  // The parser reports some lines that start with a tab as a misplaced map.
+  ({ lines, line }, code) =>
+    code === 'TAB_AS_INDENT' || (code === 'BLOCK_AS_IMPLICIT_KEY' && lines[line]?.startsWith('\t'))
       ? { message: 'this line is indented with a tab', fix: 'indent with spaces' }
       : null,
   // The parser overflows its stack on a very deeply nested file.

@@ -2,7 +2,7 @@
 
 import { findClosestMatch } from '../../sim/base/text/suggest';
 import { createFinding, type Finding } from '../findings';
-import type { Experiment, ExperimentControl } from '../types';
+import type { Experiment, ExperimentControl, Scenario } from '../types';
 import {
   hasFragments,
   listPlaceholders,
@@ -30,6 +30,21 @@ export function checkControls({ controls, document }: Experiment, isDial: boolea
     ...controls.flatMap((control, i) => checkControl(control, i, controls, used)),
     ...checked.flatMap((placeholder) => checkPlaceholder(placeholder, controls)),
   ];
+}
+
+/** A control on a misspelled node would be drawn somewhere else. `run` is the start's scenario. */
+export function checkControlNodes({ controls }: Experiment, run: Scenario): Finding[] {
+  // A node may also join during the run.
+  const written = JSON.stringify([run.cluster, run.timeline]);
+  return controls.flatMap(({ on }, i) => {
+    const [kind, name = ''] = on?.split('/') ?? [];
+    if (kind !== 'node' || written.includes(name)) return [];
+    return createFinding(
+      ['controls', i, 'on'],
+      `there is no node ${name}`,
+      "name a node of the experiment's cluster",
+    );
+  });
 }
 
 /** Returns the names in a template's placeholders, in their controls' values, and so on. */

@@ -9,7 +9,7 @@ import type {
   ReadResult,
   Scenario,
 } from '../types';
-import { checkControls } from './checkControls';
+import { checkControlNodes, checkControls } from './checkControls';
 import { checkJudging } from './checkJudging';
 import { checkExcerpts } from './excerpts';
 import { appendMisconceptions } from './misconceptions';
@@ -111,7 +111,11 @@ export function readExperiment(
     scenarios.push(result.scenario);
   }
   const [first] = scenarios;
-  if (first !== undefined) findings.push(...checkJudging(experiment, first, place.isDial));
+  if (first !== undefined)
+    findings.push(
+      ...checkJudging(experiment, first, place.isDial),
+      ...checkControlNodes(experiment, first),
+    );
   findings.push(...checkExcerpts(experiment, settings));
   if (findings.length > 0) return { findings };
   const rule = raw.rule && { rule: appendMisconceptions(raw.rule, controls) };

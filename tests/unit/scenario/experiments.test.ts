@@ -93,6 +93,8 @@ describe('reading an experiment', () => {
       [EXAMPLE, '"${limit}"', '${limit}', 'needs quotation marks'],
       [EXAMPLE, '"${request}"', '${request}', 'needs quotation marks'],
       [SMALL, '"${limit}ms"', '${limit}ms', 'needs quotation marks'],
+      [EXAMPLE, 'on: pod/web', 'on: node/node-9', 'there is no node node-9'],
+      [EXAMPLE, '  - { stop: 6s', '\t- { stop: 6s', 'tab'],
       [EXAMPLE, 'rule:', 'rules:', 'unknown field "rules"'],
       [EXAMPLE, 'name: low, value: { cpu: 500m }', 'name: low', '"value"'],
       [EXAMPLE, '{ cpu: 500m }', '{ cpu: "${requst}" }', 'no control requst'],
