@@ -3,7 +3,8 @@ import type { Page } from '@playwright/test';
 import { strToU8, zipSync } from 'fflate';
 import { ROTATING } from './support/plainTest';
 import { expect, expectAccessible, open, SMOKE, test } from './support/test';
-import { chooseFromMenu } from './support/workspace';
+import { pressInLab } from './support/watchers';
+import { chooseFromMenu, holdWorker } from './support/workspace';
 
 const fence = (info: string, text: string) => `\`\`\`${info}\n${text}\n\`\`\``;
 
@@ -134,6 +135,19 @@ test('in a talk, the clicker turns the parts and plays each command', async ({ p
   await expect(page.locator('.step-sentence')).toContainText('Step 2 of 2');
   for (let i = 0; i < 40; i += 1) await page.keyboard.press('PageDown');
   await expect(entries).toHaveCount(5);
+});
+
+test('a menu stays open when the prompt arrives late', async ({ page }) => {
+  const release = await holdWorker(page);
+  await choose(page, { 'week3.md': HANDOUT });
+  await page.locator('.guide').waitFor();
+  await chooseFromMenu(page, 'More', 'Add to talk');
+  const prompt = page.locator('[data-console] textarea');
+  await expect(prompt).toHaveCount(0);
+  await release();
+  await expect(page.locator('[data-goal]')).toHaveAttribute('data-status', 'unmet');
+  await expect(prompt).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Added. Open the talk' })).toBeFocused();
 });
 
 test('a zip opens as a course, whose texts load nothing and whose errors have a place', async ({
@@ -279,20 +293,20 @@ test('a clicker shows a question before it runs its block, and the answer after 
   page,
 }) => {
   await page.setViewportSize({ width: 1024, height: 768 });
+  await page.emulateMedia({ reducedMotion: 'reduce' });
   await open(page, '#/lab/control-plane-by-hand?lang=en');
   await page.locator('.guide').waitFor();
   await chooseFromMenu(page, 'More', 'Add to talk', 'Added');
   await press(page, 'Present');
   await expect(page.locator('html')).toHaveAttribute('data-clicker');
-  await expect(page.locator('[data-console]')).toBeVisible();
+  await expect(page.locator('[data-console] textarea')).toBeAttached();
+  await page.locator('.labs-workspace[data-busy="false"] .guide').waitFor();
   for (const state of ['open', 'answered']) {
     const question = page.locator(`[data-question][data-state=${state}]`);
-    await expect(async () => {
-      // Presses that pile up behind a running command would go past the question.
-      await expect(page.locator('[data-console]')).toHaveAttribute('data-console', 'ready');
-      await page.keyboard.press('PageDown');
-      await expect(question).toBeVisible({ timeout: 1_500 });
-    }).toPass();
+    for (let presses = 0; !(await question.isVisible()); presses += 1) {
+      expect(presses, `the question is ${state}`).toBeLessThan(20);
+      await pressInLab(page, 'PageDown');
+    }
   }
   await expect(page.locator('.guide-verdict')).toContainText('etcd is a key-value store');
 });

@@ -83,8 +83,12 @@ export function CommandLine({ tool, running }: Props) {
     const isEmbedded = window.top !== window || view.role !== 'own';
     if (run === null || isEmbedded || matchMedia('(pointer: coarse)').matches) return;
     const invites = orrery.labRules !== undefined || isPlayground(run.input.scenario);
-    if (invites && !document.activeElement?.matches('input, textarea, dialog *'))
-      field.current?.focus({ preventScroll: true });
+    // The prompt appears when the worker has answered. By then the user may be typing, or be in a
+    // menu, which closes when it loses the focus.
+    const isOccupied = document.activeElement?.matches(
+      'input, textarea, select, dialog *, .menu[open] *',
+    );
+    if (invites && !isOccupied) field.current?.focus({ preventScroll: true });
   }, [store, orrery.labRules]);
 
   /** Replaces the word before the caret. */
