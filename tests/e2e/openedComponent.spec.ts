@@ -1,7 +1,9 @@
 /** A component of the home page's cluster opens in place, and a pressed thing shows its card. */
 
 import type { Page } from '@playwright/test';
-import { expect, open, reduceMotion, test } from './support/test';
+import { holdMotion, playUntil, speedUpMotion } from './support/fastClock';
+import { expect, open, reduceMotion, test, waitUntilReady } from './support/test';
+import { holdWorker } from './support/workspace';
 
 const find = (page: Page, selector: string) => page.locator(`.home-live ${selector}`).first();
 const getHandle = (page: Page, key: string) => find(page, `[data-handle="${key}"]`);
@@ -11,17 +13,20 @@ async function openComponent(page: Page, name: string): Promise<void> {
   await expect(page.locator('.opened-frame')).toBeVisible();
 }
 
+/** Needs held motion. Each press is awaited, because presses that pile up would pass the words. */
 async function stepUntil(page: Page, words: string): Promise<void> {
   async function step(): Promise<string | null> {
     await page.locator('#stage').press('ArrowRight');
+    await waitUntilReady(page);
     return page.locator('.home-live').textContent();
   }
-  await expect.poll(step, { intervals: [100] }).toContain(words);
+  await expect.poll(step, { intervals: [0] }).toContain(words);
 }
 
 test('in the opened etcd, + on the shop changes a key, and the link opens there', async ({
-  page,
+  reloading: page,
 }) => {
+  await holdMotion(page);
   await open(page, '#/?lang=en');
   await openComponent(page, 'etcd');
   await expect(page.locator('.opened-keys')).toContainText('wants 3');
@@ -82,6 +87,7 @@ test('Escape and Back close a component, and the run keeps its touches', async (
 test('a member is read from its card with the keyboard, and Escape closes only the card', async ({
   page,
 }) => {
+  await holdMotion(page);
   await open(page, '#/?lang=en');
   await openComponent(page, 'etcd');
   const card = page.getByRole('region', { name: 'e2, a member of etcd' });
@@ -100,6 +106,7 @@ test('a member is read from its card with the keyboard, and Escape closes only t
 test('the scheduler’s picture adds a node, and a score unfolds into its plugins', async ({
   page,
 }) => {
+  await holdMotion(page);
   await open(page, '#/?lang=en');
   await openComponent(page, 'scheduler');
   await page.getByRole('button', { name: 'Add node-d to the cluster' }).click();
@@ -111,6 +118,7 @@ test('the scheduler’s picture adds a node, and a score unfolds into its plugin
 });
 
 test('Bob’s request stops at its gate, until a switch lets it through', async ({ page }) => {
+  await holdMotion(page);
   await open(page, '#/?lang=en');
   await find(page, '[data-entity="open/controller-manager"]').focus();
   const server = find(page, '[data-entity="open/apiserver"]');
@@ -120,16 +128,31 @@ test('Bob’s request stops at its gate, until a switch lets it through', async 
   const send = page.getByRole('button', { name: 'Send', exact: true });
   await send.click();
   await stepUntil(page, '403 Forbidden');
+  const release = await holdWorker(page);
   await getHandle(page, 'rule/authorization').press('Enter');
-  // The request waits until the rule holds.
+  // The request waits until the rule holds, even if the worker has yet to hear of the switch.
   await send.click();
-  await stepUntil(page, 'to scheduler, controllers');
+  await release();
+  await expect(getHandle(page, 'send')).toHaveText('Waits…');
+  await playUntil(page, '.home-live', 'to scheduler, controllers');
+  await speedUpMotion(page);
+  await expect(page.locator('[data-try="bobStored"]')).toHaveAttribute('data-done', 'true');
+});
+
+test('without motion, a request that waits for its rule is sent too', async ({ page }) => {
+  await reduceMotion(page);
+  await holdMotion(page);
+  await open(page, '#/s/try-cluster?lang=en&p=gates');
+  await getHandle(page, 'rule/authorization').click();
+  await getHandle(page, 'send').click();
+  await speedUpMotion(page);
   await expect(page.locator('[data-try="bobStored"]')).toHaveAttribute('data-done', 'true');
 });
 
 test('the controllers’ picture turns to an added Job, and the cloud’s gets a machine', async ({
   page,
 }) => {
+  await holdMotion(page);
   await open(page, '#/?lang=en');
   await openComponent(page, 'controller-manager');
   await page.getByLabel('+ Add an object').selectOption('job');

@@ -17,6 +17,7 @@ import { usePanelSelection } from '../../../hooks/usePanelSelection';
 import type { PanelProps } from '../../../hooks/viewProps';
 import type { RequestState } from '../../../player/captions/apiserver/gates/memory';
 import { getStagePanel, openMapPart } from '../../../store/panelSelectors';
+import type { State } from '../../../store/store';
 import { Drawing } from '../../../viz/Drawing';
 import { drawMarks } from '../../../viz/drawMarks';
 import { findRequestCaption } from '../../charts/folded/chartRequest';
@@ -117,31 +118,38 @@ interface FormProps {
   readonly scale: number;
 }
 
+function awaitsRule({ run, instant }: State): boolean {
+  const latest = run?.input.actions.findLast(({ at }) => at <= instant.at);
+  return isRuleChanging(latest, instant);
+}
+
 function RequestForm({ sender, senders, onChoose, width, scale }: FormProps): ReactElement {
+  const { store, session } = useOrrery();
   const texts = gatesTexts[useOrreryState(({ view }) => view.lang)];
   const touch = useContext(TouchContext);
   const isInvited = useContext(InvitedHandleContext) === 'send';
   const [ask, setAsk] = useState<Ask>('pod');
   // A request that overtook the user's own change would meet the old rule.
   const [isHeld, setHeld] = useState(false);
-  const isChanging = useOrreryState(({ run, instant }) =>
-    isRuleChanging(
-      run?.input.actions.findLast(({ at }) => at <= instant.at),
-      instant,
-    ),
-  );
+  const isChanging = useOrreryState(awaitsRule);
   useEffect(() => {
     if (!isHeld || isChanging) return;
     setHeld(false);
     void touch?.perform(createRequestAction(sender, ask));
   }, [isHeld, isChanging, touch, sender, ask]);
+  function send(): void {
+    if (awaitsRule(store.getState())) setHeld(true);
+    else void touch?.perform(createRequestAction(sender, ask));
+  }
   return (
     <form
       className="opened-controls"
       style={{ fontSize: 12 * scale }}
       onSubmit={(event) => {
         event.preventDefault();
-        setHeld(true);
+        // A switch that was pressed just before is not in the run until the worker has answered.
+        if (session.isBusy()) void session.enqueue(send);
+        else send();
       }}
     >
       {/* The selects have no other options. */}
