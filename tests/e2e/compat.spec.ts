@@ -5,6 +5,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Page } from '@playwright/test';
 import { listKeyPaths, RECORDED_DIR, readRecorded, readRecordedText } from '../compat/recorded';
+import { nightlyUnless } from '../support/nightly';
 import { plainTest } from './support/plainTest';
 import { expect, open, test } from './support/test';
 
@@ -83,22 +84,37 @@ test('window.orrery keeps its keys', async ({ page }) => {
   expect(snapshotKeys).toEqual(expect.arrayContaining([...pages.snapshotKeys]));
 });
 
+/** One link for each engine and kind of cluster. The tests of tests/compat replay the links in Node. */
+const TIMED_IN_CI = [
+  'playground: delete a generated pod',
+  'a named branch',
+  'CAP: a partition of our own, then healed',
+  'generated pod names, from Share',
+  'own cluster: 1.35 with one control plane node',
+  'two-nodes: a generated name, braces and jq, from Share',
+  'empty-machines by hand, from Share',
+];
+
 const links12 =
   readRecorded<{ name: string; link: string; shows: Fields }[]>('engine-12/links.json');
 
 for (const { name, link, shows } of links12.filter(({ shows }) => shows.page === 'stage'))
-  test(`a link of engine 12 opens at its time: ${name}`, async ({ page }) => {
-    await open(page, link);
-    const { scenario, micros, branch, branches } = shows;
-    await expect
-      .poll(() => readSnapshot(page))
-      .toMatchObject({ scenario, at: micros, branch, branches });
-    const lines = Array.isArray(shows.console) ? shows.console : [];
-    await expect
-      .poll(() => page.locator('[data-command]').count())
-      .toBeGreaterThanOrEqual(lines.length);
-    await expect(page.locator('body')).not.toContainText(/pods "\w+-[\w-]+" not found/);
-  });
+  test(
+    `a link of engine 12 opens at its time: ${name}`,
+    nightlyUnless(TIMED_IN_CI.includes(name)),
+    async ({ page }) => {
+      await open(page, link);
+      const { scenario, micros, branch, branches } = shows;
+      await expect
+        .poll(() => readSnapshot(page))
+        .toMatchObject({ scenario, at: micros, branch, branches });
+      const lines = Array.isArray(shows.console) ? shows.console : [];
+      await expect
+        .poll(() => page.locator('[data-command]').count())
+        .toBeGreaterThanOrEqual(lines.length);
+      await expect(page.locator('body')).not.toContainText(/pods "\w+-[\w-]+" not found/);
+    },
+  );
 
 const DELETED_POD = /pod "web-\w+-\w{5}" deleted/;
 
@@ -206,12 +222,16 @@ const timedLinks = [15, 17].flatMap((engine) =>
 );
 
 for (const { engine, name, link, shows } of timedLinks)
-  test(`a link of engine ${engine} opens at its time: ${name}`, async ({ page }) => {
-    await open(page, link.slice(link.indexOf('#')));
-    await expect
-      .poll(() => readSnapshot(page))
-      .toMatchObject({ at: shows?.micros, branch: shows?.branch });
-  });
+  test(
+    `a link of engine ${engine} opens at its time: ${name}`,
+    nightlyUnless(TIMED_IN_CI.includes(name)),
+    async ({ page }) => {
+      await open(page, link.slice(link.indexOf('#')));
+      await expect
+        .poll(() => readSnapshot(page))
+        .toMatchObject({ at: shows?.micros, branch: shows?.branch });
+    },
+  );
 
 test('what engine 15 stored opens: homework and a talk', async ({ cold: page }) => {
   await page.addInitScript((stored) => {

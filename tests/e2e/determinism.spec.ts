@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { parse } from 'yaml';
-import { NIGHTLY, nightlyUnless } from '../support/nightly';
+import { NIGHTLY } from '../support/nightly';
 import { expect, test } from './support/test';
 import type { TraceRequest } from './support/traces';
 
@@ -63,12 +63,8 @@ for (const [name, bySeed] of Object.entries(hashes)) {
     });
 
     if (['minority-leader', 'first-election'].includes(name))
-      test(
-        `${name}, seed ${seed}: Chromium's page produces Node's trace`,
-        nightlyUnless(name === 'first-election' && seed === '42'),
-        async () => {
-          expect(await hashInBrowser({ ...run, document: document(), worker: null })).toBe(hash);
-        },
-      );
+      test(`${name}, seed ${seed}: Chromium's page produces Node's trace`, NIGHTLY, async () => {
+        expect(await hashInBrowser({ ...run, document: document(), worker: null })).toBe(hash);
+      });
   }
 }

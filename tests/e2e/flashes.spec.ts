@@ -12,24 +12,26 @@ for (const [side, every, area] of [
   [150, 4, 150 * 150],
   [150, 5, 0],
 ] as const)
-  test(`the flash meter finds ${area} px in a square that flips every ${every} frames`, async ({
-    page,
-  }) => {
-    await open(page, '#/s/first-election?t=0s&free=1');
-    const square = await page.evaluateHandle((pixels) => {
-      const element = document.body.appendChild(document.createElement('div'));
-      element.style.cssText = `position: fixed; inset: 99px; z-index: 999; width: ${pixels}px; height: ${pixels}px`;
-      return element;
-    }, side);
-    const found = await measureFlashingArea(page, (frame) =>
-      square.evaluate(
-        (element, color) => element.style.setProperty('background', color),
-        Math.floor(frame / every) % 2 === 0 ? 'black' : 'white',
-      ),
-    );
-    await square.evaluate((element) => element.remove());
-    expect(found).toBe(area);
-  });
+  test(
+    `the flash meter finds ${area} px in a square that flips every ${every} frames`,
+    nightlyUnless(area > 0),
+    async ({ page }) => {
+      await open(page, '#/s/first-election?t=0s&free=1');
+      const square = await page.evaluateHandle((pixels) => {
+        const element = document.body.appendChild(document.createElement('div'));
+        element.style.cssText = `position: fixed; inset: 99px; z-index: 999; width: ${pixels}px; height: ${pixels}px`;
+        return element;
+      }, side);
+      const found = await measureFlashingArea(page, (frame) =>
+        square.evaluate(
+          (element, color) => element.style.setProperty('background', color),
+          Math.floor(frame / every) % 2 === 0 ? 'black' : 'white',
+        ),
+      );
+      await square.evaluate((element) => element.remove());
+      expect(found).toBe(area);
+    },
+  );
 
 // The projector theme has the largest marks and the strongest contrast. The light theme shows more
 // of the two busiest lessons.

@@ -12,6 +12,9 @@ import { chooseFromMenu } from './support/workspace';
 const failed = (page: Page) => page.locator('[data-part="failed"]');
 const answered = (page: Page) => page.locator('.question:is(.answered, .pinned)');
 
+// Playwright starts this file last, because its fixtures differ. All workers share it.
+test.describe.configure({ mode: 'parallel' });
+
 test('a lazy chunk that fails to load shows an error in place, and loads on "Try again"', async ({
   page,
 }) => {
