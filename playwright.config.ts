@@ -30,7 +30,7 @@ export default defineConfig({
   workers: '100%',
   // The timeouts only end a test that hangs, so they are long enough for a busy machine.
   timeout: 180_000,
-  expect: { timeout: 30_000 },
+  expect: { timeout: 60_000 },
   forbidOnly: true,
   // A test that passes only on retry is a bug.
   retries: 0,

@@ -6,6 +6,7 @@ import { load } from 'js-yaml';
 import { encode } from 'uqr';
 import { nightlyUnless } from '../support/nightly';
 import { clickToRule } from './support/experiment';
+import { holdMotion } from './support/fastClock';
 import {
   expect,
   expectAccessible,
@@ -148,6 +149,7 @@ for (const id of new Set(['first-election', ...pickLessonPerFigure()]))
 test('2.2.2, 4.1.3: a scene can be paused, and its sentence and question are each announced once', async ({
   page,
 }) => {
+  await holdMotion(page);
   await open(page, '#/s/minority-leader?step=2&e=8&lang=en');
   const announced = await recordAnnouncements(page);
   await page.getByRole('button', { name: /^Step 3/ }).click();

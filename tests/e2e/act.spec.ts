@@ -1,3 +1,4 @@
+import { holdMotion } from './support/fastClock';
 import { ROTATING } from './support/plainTest';
 import { expect, expectAccessible, open, snapshot, test } from './support/test';
 import { chooseFromMenu } from './support/workspace';
@@ -65,6 +66,7 @@ test("a wire's card cuts and reconnects it", async ({ page }) => {
 });
 
 test('while steps play, the menus offer what is possible after them', async ({ page }) => {
+  await holdMotion(page);
   await open(page, '#/s/playground?lang=en');
   await chooseFromMenu(page, 'Change', 'Deploy an app');
   await page.getByRole('button', { name: 'Pause', exact: true }).click();

@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test';
 import { formatLink } from '../../src/protocols/link/link';
 import { nightlyUnless } from '../support/nightly';
+import { holdMotion } from './support/fastClock';
 import {
   expect,
   expectAccessible,
@@ -224,6 +225,7 @@ test.describe('two branches side by side', () => {
   });
 
   test('mark what differs and list the first event of each', async ({ page }) => {
+    await holdMotion(page);
     await open(page, '#/s/minority-leader?t=2.92s&lang=en');
     await clickAction(page, 'stop');
     await page.keyboard.press('Alt+d');

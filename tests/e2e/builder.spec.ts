@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
+import { holdMotion, resumeMotion } from './support/fastClock';
 import { expect, expectAccessible, open, SMOKE, test, waitUntilReady } from './support/test';
 import { chooseFromMenu } from './support/workspace';
 
@@ -134,9 +135,11 @@ test('manifests and the actions of a run can be added to a draft', SMOKE, async 
     file('values.yaml', 'a: 1'),
   ]);
   await expect(page.locator('.bd-note')).toContainText('values.yaml');
+  await holdMotion(page);
   await page.getByRole('button', { name: 'Run', exact: true }).click();
   await expect(page.getByTitle('Pause', { exact: true })).toBeVisible();
   await page.evaluate(() => window.orrery?.seek('end'));
+  await resumeMotion(page);
   await page.getByRole('tab', { name: 'Terminal' }).click();
   await page.locator('[data-console] textarea').fill('kubectl delete secret a -n shop');
   await page.keyboard.press('Enter');

@@ -213,9 +213,7 @@ test('the etcd browser follows playback and counts a lease down', async ({ page 
     return revisions;
   });
   await page.keyboard.press(' ');
-  await expect
-    .poll(() => shown.jsonValue(), { timeout: 20_000 })
-    .toContainEqual(expect.stringMatching(/^[89]$/));
+  await expect.poll(() => shown.jsonValue()).toContainEqual(expect.stringMatching(/^[89]$/));
   await page.keyboard.press(' ');
   await expect(lease).not.toContainText('59 s');
   await expect(lease).toContainText('/leases/scheduler');

@@ -99,7 +99,7 @@ test('a clicker alone can search at the end of a lesson, step through the match,
     'Without the rule: A member votes at most once',
   );
   await page.keyboard.press('PageDown');
-  await expect(findStatus(page)).toContainText('Found after', { timeout: 45_000 });
+  await expect(findStatus(page)).toContainText('Found after');
   await expect(page.getByRole('link', { name: 'Open at that instant' })).toBeVisible();
   for (const opacity of ['0', '1']) {
     await page.keyboard.press('.');
@@ -129,7 +129,7 @@ test("a rollout match is narrated in its lesson's figure, and leads back to the 
   await open(page, '#/s/break-rollout?n=8');
   await button(page, 'Let Orrery search').click();
   await button(page, 'Search').click();
-  await expect(findStatus(page)).toContainText('Found after', { timeout: 45_000 });
+  await expect(findStatus(page)).toContainText('Found after');
   await openFound(page);
   await expect(page.locator('.step-text')).toContainText('no node takes');
   await expect(page.locator('.picture')).toContainText('web:2');
@@ -141,7 +141,7 @@ test(
   "a lesson's search can be canceled, reports no match, and finds one with a rule off",
   ROTATING,
   async ({ page }) => {
-    // Two of its searches may take 45 s each.
+    // Two of its searches may take a minute each.
     test.slow();
     await open(page, '#/s/own-term?step=9');
     // Workers of the previous test may still be shutting down, so only new ones are counted.
@@ -186,9 +186,9 @@ test(
     await page.getByLabel('runs at most').fill('');
     await page.getByLabel('A member votes at most once').check();
     await button(page, 'Search').click();
-    await expect(findStatus(page)).toContainText('Found after', { timeout: 45_000 });
+    await expect(findStatus(page)).toContainText('Found after');
     await button(page, 'Look for another').click();
-    await expect(findStatus(page)).toContainText('Another one', { timeout: 45_000 });
+    await expect(findStatus(page)).toContainText('Another one');
     await openFound(page);
     await expect(page.getByText(/is broken/).first()).toBeVisible();
     await page.goBack();

@@ -4,7 +4,7 @@ import type { Page } from '@playwright/test';
 import { addBroker, BROKER_PATH } from '../../src/cli/start';
 import { FIRST_HOUR, LECTURE_CUTS } from '../../src/features/talk/firstHour';
 import { NIGHTLY, nightlyUnless } from '../support/nightly';
-import { speedUpMotion } from './support/fastClock';
+import { holdMotion, speedUpMotion } from './support/fastClock';
 import {
   FORWARD,
   isRunningCommand,
@@ -121,6 +121,7 @@ test('a wrong touch has its result, and the student goes on, also after a reload
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await open(page, '#/talk/slide/shop/grow?lang=en');
   await expectStep(page, 'grow', 'waiting');
+  await holdMotion(page);
   await page.getByRole('button', { name: 'See the commands' }).click();
   await expect(page.locator('.slide-commands')).toContainText('--replicas=4');
   await page.locator('[data-handle="power/scheduler"]').dblclick();

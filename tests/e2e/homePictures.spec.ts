@@ -125,7 +125,7 @@ test('early presses build on each other, and the closed dock loads when it is ty
   await expect(page.locator('.first-picture .stage-companion')).toContainText('Compare');
   await page.locator('.first-picture [data-handle="increase/shop"]').dblclick();
   releaseSession();
-  await expect(page.locator('.latest-command')).toContainText('--replicas=5', { timeout: 20_000 });
+  await expect(page.locator('.latest-command')).toContainText('--replicas=5');
   await page.keyboard.type('kubectl get');
   await expect(page.locator('.tty-prompt')).toBeHidden();
   releaseTerminal();

@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test';
 import { FIRST_HOUR } from '../../src/features/talk/firstHour';
 import { readRecorded } from '../compat/recorded';
+import { holdMotion } from './support/fastClock';
 import { FORWARD, POLL, skip, waitForScreen } from './support/hour';
 import { readScreen } from './support/hourScreen';
 import { ROTATING } from './support/plainTest';
@@ -70,6 +71,7 @@ test('a touch that the browser keeps out of its history reaches the address late
       throw new DOMException('too many writes', 'SecurityError');
     };
   });
+  await holdMotion(page);
   await page.locator(FORWARD).click();
   await expectScreen(page, { phase: 'playing' });
   await skip(page, 'playing');

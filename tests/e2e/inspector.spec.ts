@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { nightlyUnless } from '../support/nightly';
+import { holdMotion } from './support/fastClock';
 import {
   expect,
   expectAccessible,
@@ -80,6 +81,7 @@ test(`at ${SAMPLED_EVENTS} events the chart shows the state of the running machi
 });
 
 test('firing a timer forks and changes the role that the chart shows', async ({ page }) => {
+  await holdMotion(page);
   await openChart(page, '#/s/minority-leader?t=0.9s&f=etcd/e2');
   await expect.poll(() => activeStates(page)).toEqual(['follower']);
   const before = await snapshot(page);

@@ -4,6 +4,7 @@ import type { Page } from '@playwright/test';
 import { parse } from 'yaml';
 import { encodePayload } from '../../src/protocols/link/payload';
 import { readRecorded, readRecordedText } from '../compat/recorded';
+import { holdMotion, playUntil } from './support/fastClock';
 import { expect, open, test } from './support/test';
 
 const TITLE = 'Who leads <next>? 다음 리더';
@@ -37,7 +38,9 @@ test("a story keeps the sender's words, and opens etcd", async ({ page }) => {
   await openStill(page, findLink('story'));
   await expectTexts(page, ...QUESTION);
   expect({ asks: await readPosition(page) }).toEqual(expected['page: a story and its words']);
+  await holdMotion(page);
   await page.getByRole('button', { name: 'Surely' }).click();
+  await playUntil(page, '.story-words', TITLE);
   await expectTexts(page, TITLE);
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
   await seek(page, 26e6 - 1);

@@ -2,7 +2,9 @@
 
 import type { Page } from '@playwright/test';
 import { turnDial } from './support/dial';
+import { holdMotion, speedUpMotion } from './support/fastClock';
 import { expect, expectAccessible, open, SMOKE, test } from './support/test';
+import { expectBriefText } from './support/watchers';
 import { chooseFromMenu, openTab, showLastStep } from './support/workspace';
 
 const CREATE = 'kubectl create deployment shop --image=nginx:1.27';
@@ -36,8 +38,9 @@ test('a student solves a lab, undoes a step, reloads and shares the attempt', as
   await expect(page.locator('[data-verdict="true"]')).toHaveText('Solved');
   await expect(page.locator('.labs-commands').first().locator('li')).toHaveText([CREATE, SCALE]);
   await expectAccessible(page);
-  await getButton(page, 'Copy link').click();
-  await expect(getButton(page, 'Copied')).toBeVisible();
+  await expectBriefText(page, { selector: 'button', text: /^Copied$/ }, () =>
+    getButton(page, 'Copy link').click(),
+  );
   const link = await page.evaluate(() => navigator.clipboard.readText());
   expect(link).toMatch(/[?&]h=t/);
 
@@ -87,7 +90,7 @@ test("the builder plays a new lab's solution and its wrong fix", async ({ page }
   const play = page.locator('.bd-lab-bar select');
   await play.selectOption('The solution');
   // The worker starts, plays the attempt, and replays it for the constraint.
-  await expect(page.locator('[data-verdict="true"]')).toBeVisible({ timeout: 45_000 });
+  await expect(page.locator('[data-verdict="true"]')).toBeVisible();
   await play.selectOption('Wrong fix: restarting the pods');
   await expect(page.locator('[data-goal="endpoints"]')).toHaveAttribute('data-status', 'unmet');
 });
@@ -132,6 +135,7 @@ test(
   SMOKE,
   async ({ page }) => {
     await page.setViewportSize({ width: 1366, height: 768 });
+    await holdMotion(page);
     await open(page, '#/lab/first-deployment');
     await enter(page, `${CREATE} --replicas=3`);
     await getButton(page, 'Pause').click();
@@ -161,6 +165,7 @@ test('neither the steps nor the activity say why a pod is Pending', async ({ pag
 });
 
 test('a lab opens on its Pending pods, which run when it says Solved', async ({ page }) => {
+  await speedUpMotion(page);
   await open(page, '#/lab/pending-pods?seed=4&lang=en');
   const picture = page.locator('[data-panel="bins"]');
   await expect(picture).toContainText('2 Pending');

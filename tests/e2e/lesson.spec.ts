@@ -3,6 +3,7 @@ import type { Page } from '@playwright/test';
 import { load } from 'js-yaml';
 import { nightlyUnless } from '../support/nightly';
 import { clickToRule, measureExperiment } from './support/experiment';
+import { holdMotion, resumeMotion, speedUpMotion } from './support/fastClock';
 import { linkToButtonLesson } from './support/links';
 import { findPageProblems } from './support/pageShapes';
 import { pickByName } from './support/pickByName';
@@ -136,7 +137,7 @@ async function waitForStep({
   awaited: string | null;
   last: number;
 }) {
-  const deadline = performance.now() + 15_000;
+  const deadline = performance.now() + 60_000;
   async function until(what: string, holds: () => boolean): Promise<void> {
     while (!holds()) {
       if (performance.now() > deadline)
@@ -266,6 +267,7 @@ async function openStepEnd(page: Page, step: number, id = 'first-election'): Pro
 test('a step plays by itself and reveals its sentence clause by clause', async ({ page }) => {
   await open(page, '#/s/first-election?lang=en');
   await expect(next(page)).toHaveClass(/primary/);
+  await holdMotion(page);
   await next(page).click();
   await expect(next(page)).toHaveText('Skip');
   await next(page).click();
@@ -281,6 +283,7 @@ test('a step plays by itself and reveals its sentence clause by clause', async (
   await page.keyboard.press('Space');
   await expect(page.locator('.steps .again')).toHaveText('Play');
   await page.keyboard.press('Space');
+  await resumeMotion(page);
   await oneGrayClause;
   await expect(page.locator('.step-text span.later')).toHaveCount(0);
   await expect(sentence(page)).toHaveAttribute('data-step', '3');
@@ -434,9 +437,11 @@ test('"In a real cluster" waits for the answer, and its command runs in the term
   await page.keyboard.press('Enter');
   await expect(page.locator('[data-option]:enabled')).toHaveCount(3);
   await expect(panel).toContainText('From step 1');
+  await holdMotion(page);
   await page.keyboard.press('2');
   await expect(panel).not.toContainText('From step 1');
   await expect(panel).not.toContainText('Pending');
+  await speedUpMotion(page);
   await expect(panel).toContainText('Pending');
   // The statechart has the column in this step.
   await panel.getByText('In a real cluster').click();

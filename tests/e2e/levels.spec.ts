@@ -15,6 +15,7 @@ import {
   SMOKE,
   test,
 } from './support/test';
+import { expectBriefText } from './support/watchers';
 
 const LEVELS = readdirSync('public/labs')
   .filter((file) => file.startsWith('be-'))
@@ -73,8 +74,8 @@ test.describe('on a laptop', () => {
     await page.emulateMedia({ reducedMotion: 'no-preference' });
     await open(page, '#/lab/be-scheduler-requests?seed=1&lang=en');
     await page.locator('[data-move="node-c"]').dblclick({ delay: 100 });
-    await page.locator('[data-move="node-a"]').click();
-    await page.locator('[data-phase="film"] .level-drawing', { hasText: 'OutOfcpu' }).waitFor();
+    const harm = { selector: '[data-phase="film"] .level-drawing', text: /OutOfcpu/ };
+    await expectBriefText(page, harm, () => page.locator('[data-move="node-a"]').click());
     await expect(page.locator('.level-heading')).toContainText('Lost');
     await expect(level(page)).toHaveAttribute('data-moves', '2');
   });

@@ -45,7 +45,7 @@ test('a long run can be viewed while it is computed, and abandoned for another o
   await page.evaluate(() => {
     location.hash = '#/s/first-election';
   });
-  await expect.poll(async () => (await snapshot(page)).end.at, { timeout: 10_000 }).toBe(5_000_000);
+  await expect.poll(async () => (await snapshot(page)).end.at).toBe(5_000_000);
 });
 
 for (const name of ['heartbeat-1us', 'client-1us']) {
@@ -56,7 +56,7 @@ for (const name of ['heartbeat-1us', 'client-1us']) {
       const document = parse(readFileSync(`tests/unit/player/tooLarge/${name}.yaml`, 'utf8'));
       await openWithoutWaiting(page, await linkTo(document));
       const notice = page.locator('[data-excess]');
-      await expect(notice).toContainText('each 1\u00a0µs makes', { timeout: 30_000 });
+      await expect(notice).toContainText('each 1\u00a0µs makes');
       await expect(notice).toContainText('the limit of');
       await page.keyboard.press('End');
       await expect.poll(async () => (await snapshot(page)).playback).toBe('atEnd');

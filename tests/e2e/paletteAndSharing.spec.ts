@@ -20,6 +20,7 @@ import {
   test,
   waitUntilReady,
 } from './support/test';
+import { expectBriefText } from './support/watchers';
 import { chooseFromMenu } from './support/workspace';
 
 const palette = (page: Page) => page.getByRole('dialog', { name: /^Find an action|찾기$/ });
@@ -49,8 +50,9 @@ async function copyLink(page: Page): Promise<string> {
     await moment.check();
     await copy.focus();
   }
-  await page.keyboard.press('Enter');
-  await expect(copy).toContainText(/Copied|복사했어요/);
+  await expectBriefText(page, { selector: 'dialog .btn.primary', text: /Copied|복사했어요/ }, () =>
+    page.keyboard.press('Enter'),
+  );
   const url = await page.evaluate(() => navigator.clipboard.readText());
   await page.keyboard.press('Escape');
   await expect(page.getByRole('dialog')).toHaveCount(0);

@@ -50,7 +50,7 @@ for (const lang of ['en', 'ko'])
         await open(page, `#/s/${picture}?theme=projector&lang=${lang}`);
         await measure();
         for (const key of handles) await page.locator(`[data-handle="${key}"]`).click();
-        await expect.poll(() => step(outcome), { intervals: [50], timeout: 20_000 }).toBe('true');
+        await expect.poll(() => step(outcome), { intervals: [50] }).toBe('true');
       }
       expect([...smallTexts]).toEqual([]);
     },

@@ -27,7 +27,6 @@ test.describe('on a phone held sideways', () => {
     await open(page, '#/s/minority-leader?step=3&e=8&lang=en');
     await expect(page.locator('[data-option]').last()).toBeInViewport({
       ratio: 0.99,
-      timeout: 15_000,
     });
     await page.locator('.track button').last().dispatchEvent('click');
     const next = String(await page.locator('.next-lesson b').textContent());

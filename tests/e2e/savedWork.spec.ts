@@ -10,14 +10,13 @@ import { expect, expectAccessible, open, test } from './support/test';
 import { enterLine } from './support/workspace';
 
 const CLUSTER = '#/s/two-nodes?lang=en';
-const SLOW = { timeout: 30_000 };
 
 const getCommands = (page: Page) => page.locator('[data-command]');
 
 /** Enters a line, and waits until the terminal shows it as a command. */
 async function runLine(page: Page, line: string): Promise<void> {
   await enterLine(page, line);
-  await expect(getCommands(page).last()).toHaveAttribute('data-command', line, SLOW);
+  await expect(getCommands(page).last()).toHaveAttribute('data-command', line);
 }
 
 /** The number of commands in each stored session, newest first. */
@@ -85,7 +84,7 @@ test('a second tab replaces no session, and a continued one stays one session', 
   await page.getByText('Earlier sessions (1)').click();
   await expectAccessible(page);
   await page.getByRole('link', { name: /^2 commands/ }).click();
-  await expect(getCommands(page)).toHaveCount(2, SLOW);
+  await expect(getCommands(page)).toHaveCount(2);
   await runLine(page, 'echo three');
   await expect.poll(() => readSessions(page)).toEqual([3, 1]);
 });
@@ -115,10 +114,10 @@ test('a link opens with its first 2,000 actions, and the prompt takes no more', 
     view: { lang: 'en', t: 23e6, engine: ENGINE, actions: [first, ...listIdleActions(2_000, 1e6)] },
   });
   await open(page, link);
-  await expect(page.getByText('The first 2,000 are open.')).toBeVisible(SLOW);
+  await expect(page.getByText('The first 2,000 are open.')).toBeVisible();
   await expect(page.locator('[data-notice="action-limit"]')).toContainText('reached its limit');
   await enterLine(page, 'echo more');
-  await expect(page.locator('[data-console]')).toContainText('limit of 2,000 actions', SLOW);
+  await expect(page.locator('[data-console]')).toContainText('limit of 2,000 actions');
   await expect(page.locator('[data-command="echo more"]')).toHaveCount(0);
 });
 
@@ -131,7 +130,7 @@ test('work on a guide outlasts a corrected typo, but not another check', async (
   await expect(page.locator('.guide')).toContainText('Part 2 of 2');
   await openGuide(page, 'week.md', write('Create'));
   await expect(page.locator('.guide')).toContainText('Part 2 of 2');
-  await expect(page.locator('[data-command="echo mine"]')).toBeVisible(SLOW);
+  await expect(page.locator('[data-command="echo mine"]')).toBeVisible();
   await openGuide(page, 'week.md', write('Create', 'false'));
   await expect(page.locator('.guide')).toContainText('Part 1 of 2');
 });
@@ -152,7 +151,7 @@ test('Hand in waits for the lines that are still to run', async ({ page }) => {
     document.querySelector('[data-console] textarea')?.dispatchEvent(enterKey);
     [...document.querySelectorAll('button')].find((it) => it.textContent === 'Hand in')?.click();
   });
-  await expect(page.locator('.labs-results li > span')).toHaveText(['Passed'], SLOW);
+  await expect(page.locator('.labs-results li > span')).toHaveText(['Passed']);
 });
 
 test('a second tab erases no written answer', async ({ page }) => {
@@ -164,7 +163,7 @@ test('a second tab erases no written answer', async ({ page }) => {
     await each.getByLabel('Your name or student number').fill('s1');
     await each.keyboard.press('Enter');
     await each.getByRole('button', { name: 'Hand in' }).click();
-    await expect(each.locator('.labs-results')).toHaveAttribute('data-busy', 'false', SLOW);
+    await expect(each.locator('.labs-results')).toHaveAttribute('data-busy', 'false');
   }
   const getAnswer = (each: Page, i: number) => each.locator('.is-answer textarea').nth(i);
   await getAnswer(page, 0).fill('first answer');
@@ -188,13 +187,13 @@ test('an open hand-in follows the work of a second tab', async ({ page }) => {
   }
   await runLine(page, 'echo look');
   await page.getByRole('button', { name: 'Hand in' }).click();
-  await expect(getCommands(tab)).toHaveCount(1, SLOW);
+  await expect(getCommands(tab)).toHaveCount(1);
   const result = page.locator('.labs-results li > span');
-  await expect(result).toHaveText([/^Not passed/], SLOW);
+  await expect(result).toHaveText([/^Not passed/]);
   const task = (await tab.locator('.labs-prose').textContent()) ?? '';
   const [, app, replicas] = /named ([\w-]+) that runs (\d)/.exec(task) ?? [];
   await runLine(tab, `kubectl create deployment ${app} --image=nginx:1.27 --replicas=${replicas}`);
-  await expect(result).toHaveText(['Passed'], SLOW);
+  await expect(result).toHaveText(['Passed']);
   await tab.close();
 });
 
@@ -228,7 +227,7 @@ test('moves that a second tab replaces are kept as a copy, which restores them',
   for (const each of [page, tab]) {
     await each.emulateMedia({ reducedMotion: 'reduce' });
     await open(each, LEVEL);
-    await expect(getLevel(each)).toHaveAttribute('data-moves', '0', SLOW);
+    await expect(getLevel(each)).toHaveAttribute('data-moves', '0');
   }
   await playMoves(page, ['grant', 'reject']);
   await playMoves(tab, ['reject']);
@@ -252,7 +251,7 @@ test('with full storage, a level’s moves survive a reload', async ({ reloading
   await playMoves(page, ['grant', 'reject']);
   page.once('dialog', (dialog) => void dialog.accept());
   await page.reload();
-  await expect(getLevel(page)).toHaveAttribute('data-moves', '2', SLOW);
+  await expect(getLevel(page)).toHaveAttribute('data-moves', '2');
   await expect(page.locator('.storage-notice')).toContainText('storage is full');
   await page.evaluate(() => window.orrery.reset());
 });

@@ -1,6 +1,7 @@
 /** A change made inside one component keeps a mark in the other views, and a press reverses it. */
 
 import type { Page } from '@playwright/test';
+import { holdMotion, resumeMotion } from './support/fastClock';
 import { expect, open, reduceMotion, test } from './support/test';
 
 const getHandle = (page: Page, key: string) => page.locator(`.home-live [data-handle^="${key}"]`);
@@ -14,11 +15,13 @@ async function openComponent(page: Page, name: string): Promise<void> {
 test('on a phone, changes stay in view, fold, and are reversed', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 664 });
   await reduceMotion(page);
+  await holdMotion(page);
   await open(page, '#/?lang=en');
   for (const name of ['node-c', 'node-b', 'scheduler']) {
     await getHandle(page, `power/${name}`).click();
     await expect(page.locator('.home-live .step-sentence')).toContainText(name);
   }
+  await resumeMotion(page);
   await openComponent(page, 'cloud-controller-manager');
   await getHandle(page, 'outage/cloud').click();
   await page.locator('.opened > .btn').click();

@@ -5,6 +5,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Browser, Page } from '@playwright/test';
 import { addBroker, BROKER_PATH } from '../../src/cli/start';
+import { holdMotion, playUntil, resumeMotion } from './support/fastClock';
 import { ROTATING } from './support/plainTest';
 import {
   enableSaveData,
@@ -36,6 +37,7 @@ async function openShare(page: Page): Promise<void> {
 async function makeStory(page: Page): Promise<void> {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await open(page, '#/s/try-election?lang=en');
+  await holdMotion(page);
   await press(page, 'power/e3');
   await expect(sentence(page)).toContainText('You switched off e3');
   await openShare(page);
@@ -174,6 +176,7 @@ test('a story opens and closes components as its sender did, and a fork keeps it
   page,
 }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
+  await holdMotion(page);
   await open(page, '#/s/try-cluster?lang=en');
   await press(page, 'increase/');
   await expect(sentence(page)).toContainText('You asked for 4');
@@ -188,8 +191,9 @@ test('a story opens and closes components as its sender did, and a fork keeps it
   await page.keyboard.press('Escape');
   await open(page, '#/s/try-election');
   await open(page, link.slice(link.indexOf('#')));
-  await expect(sentence(page)).toContainText('You asked for 4');
+  await playUntil(page, '.step-sentence', 'You asked for 4');
   await expect(button(page, 'Whole cluster')).toHaveCount(0);
+  await playUntil(page, '.story-words', 'Mind the');
   await expect(words(page)).toContainText('Sender’s note Mind the {leader}.');
   await expect(button(page, 'Whole cluster')).toBeVisible();
 
@@ -203,6 +207,7 @@ test('a story opens and closes components as its sender did, and a fork keeps it
 
 test('one action saves a story’s GIF, and gives Markdown that links it', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
+  await holdMotion(page);
   await open(page, '#/s/try-election?lang=en');
   await press(page, 'write');
   await openShare(page);
@@ -210,6 +215,7 @@ test('one action saves a story’s GIF, and gives Markdown that links it', async
   const count = await page.locator('ol.share-story li').count();
   const link = await readLink(page);
   const before = await snapshot(page);
+  await resumeMotion(page);
   await button(page, 'GIF or video').click();
   const download = page.waitForEvent('download', { timeout: 0 });
   await button(page, /^Save the GIF/).click();
@@ -234,12 +240,13 @@ test('one action saves a story’s GIF, and gives Markdown that links it', async
 
 test('search answers a what-if with a story that plays', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
+  await holdMotion(page);
   await open(page, '#/?lang=ko');
   await page.keyboard.press('Control+k');
   await page.getByRole('dialog').getByRole('combobox').fill('몽고디비 프라이머리 고립');
   await page.getByRole('option', { name: /^이야기: MongoDB/ }).click();
   await expect(words(page)).toContainText('MongoDB 프라이머리가');
   await expect(page.locator('#stage')).toContainText('MongoDB');
-  await expect(sentence(page)).toContainText('끊었어요');
+  await playUntil(page, '.step-sentence', '끊었어요');
   await expect(page.locator('.notice')).toHaveCount(0);
 });

@@ -1,7 +1,9 @@
 import { readFileSync } from 'node:fs';
+import { holdMotion } from './support/fastClock';
 import { expect, expectAccessible, open, SMOKE, test } from './support/test';
 
 test('the first hour begins with a slide, whose touch leads on', SMOKE, async ({ page }) => {
+  await holdMotion(page);
   await open(page, '#/talk/first-hour?lang=en');
   await page.locator('[data-slide-id="shop"] [data-handle^="delete/"]').last().click();
   await page.getByRole('button', { name: /^Skip/ }).click();
@@ -134,6 +136,7 @@ test('the clicker plays each command of a demonstration, which a small projector
   await prompt.fill('kubectl get namespaces');
   await page.keyboard.press('Enter');
   await expect(entries.last()).toContainText('kube-system');
+  await expect(page.locator('html')).toHaveAttribute('data-clicker');
   await page.keyboard.press('PageUp');
   await expect(sentence).toContainText(`Step ${count} of`);
   await expect(entries).toHaveCount(1);

@@ -1,5 +1,6 @@
 /** The ways to do a lesson's task besides the command line, and a lab's layout on a phone. */
 
+import { holdMotion, playUntil, speedUpMotion } from './support/fastClock';
 import { expect, open, test } from './support/test';
 
 const PHONE = { width: 390, height: 844 };
@@ -53,9 +54,12 @@ test('a newcomer solves an outage by picking, and reads what it cost', async ({ 
   await choices.filter({ hasText: 'kubectl uncordon' }).click();
   await expect(page.locator('.labs-reason')).toContainText('descheduler');
   await page.getByRole('button', { name: 'Pick from a list' }).click();
+  await holdMotion(page);
   await choices.filter({ hasText: 'create pdb' }).click();
+  await playUntil(page, '.labs-task', 'Watch what your change does.');
   await expect(page.getByText('Watch what your change does.')).toBeVisible();
   await expect(page.locator('[data-verdict="true"]')).toHaveCount(0);
+  await speedUpMotion(page);
   await expect(page.locator('[data-verdict="true"]')).toHaveText('Solved');
   await expect(page.locator('.labs-harm dd')).toHaveText([/^[\d,]+$/, /^[\d,]+$/]);
   await expect(page.getByRole('link', { name: 'Incident on 2025-03-18' })).toBeVisible();

@@ -71,9 +71,7 @@ test('playing stops exactly where a condition is met, and says why', async ({ pa
   await page.keyboard.press('Escape');
   await expect(list).toBeHidden();
   await page.keyboard.press('Alt+k');
-  await expect
-    .poll(async () => (await snapshot(page)).playback, { timeout: 20_000 })
-    .toBe('paused');
+  await expect.poll(async () => (await snapshot(page)).playback).toBe('paused');
   expect((await snapshot(page)).step).toBe(target + 1);
   await expect(page.locator('.tl-stopped')).toContainText('leader, term 5');
   await expect(page.locator('[data-announcer]')).toContainText('Paused at 2.618');
@@ -132,10 +130,12 @@ test('a search circles its matches, counts them and jumps to them', async ({ pag
   await expect(page.locator('.tl-ring-found').first()).toBeAttached();
   await field.press('Enter');
   await expect(page.getByRole('dialog')).toContainText('1 of ');
+  await settled(page);
   const first = (await snapshot(page)).at;
   expect(first).toBeGreaterThan(0);
   await field.press('Enter');
   await expect(page.getByRole('dialog')).toContainText('2 of ');
+  await settled(page);
   expect((await snapshot(page)).at).toBeGreaterThan(first);
   await field.press('Shift+Enter');
   await expect.poll(async () => (await snapshot(page)).at).toBe(first);

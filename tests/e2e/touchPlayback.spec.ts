@@ -1,3 +1,4 @@
+import { holdMotion } from './support/fastClock';
 import {
   expect,
   expectAccessible,
@@ -11,6 +12,7 @@ test('a long wait is a countdown that can be skipped, and survives a reload', as
   reloading: page,
 }) => {
   await page.setViewportSize({ width: 390, height: 664 });
+  await holdMotion(page);
   await open(page, '#/s/try-cluster?lang=en');
   await page.locator('.workspace [data-handle="power/node-b"]').click();
   const sentence = page.locator('.step-caption');

@@ -1,14 +1,15 @@
-import { speedUpMotion } from './support/fastClock';
+import { holdMotion, playUntil, speedUpMotion } from './support/fastClock';
 import { expect, open, test } from './support/test';
 
 test('three quick gestures give a stale read, which PACELC’s table keeps until Undo', async ({
   page,
 }) => {
+  await holdMotion(page);
   await open(page, '#/s/try-partition?rate=2');
-  await speedUpMotion(page);
   for (const key of ['cut/sites', 'write', 'read'])
     await page.locator(`[data-handle="${key}"]`).click();
-  await expect(page.locator('.cap-stores')).toContainText('stale: 10');
+  await playUntil(page, '.cap-stores', 'stale: 10');
+  await speedUpMotion(page);
   await expect(page.locator('[data-case="PA"]')).toContainText('Cassandra');
   await page.keyboard.press('Control+z');
   await expect(page.locator('[data-case="PA"]')).toHaveAttribute('data-filled', 'false');
