@@ -169,143 +169,14 @@ lesson:
       - command: kubectl get pod checkout -o wide
         title: { en: See which node a pod got, ko: 파드가 배치된 노드 확인 }
         columns: [NAME, NODE]
-  - id: smallest-node
-    experiment:
-      question:
-        en: "Choose the smallest new node that passes the filter for the pod `train`. The pod `logs` runs there too."
-        ko: "`train` 파드의 필터를 통과하는 가장 작은 새 노드를 골라 보세요. 이 노드에서는 `logs` 파드도 실행돼요."
-      goals:
-        - text: { en: "`train` gets the node", ko: "`train` 배치" }
-          if: { path: objects.pods.default/train.spec.nodeName, exists: true }
-        - text: { en: the smallest that fits, ko: 들어가는 최소 크기 }
-          # The requests of both pods fill at least three quarters of each resource.
-          if:
-            all:
-              - { path: objects.pods.default/train.spec.nodeName, exists: true }
-              - { path: objects.nodes.new-node.status.allocatable.cpu, atMost: 9.333 }
-              - { path: objects.nodes.new-node.status.allocatable.memory, atMost: 14316557653 }
-              - {
-                  path: objects.nodes.new-node.status.allocatable.ephemeral-storage,
-                  atMost: 57266230613,
-                }
-      controls:
-        - name: cpu
-          label: { en: CPUs, ko: CPU 개수 }
-          on: node/new-node
-          values: [8, 12, 16]
-          start: 12
-        - name: memory
-          label: { en: Memory, ko: 메모리 }
-          on: node/new-node
-          values: [8Gi, 12Gi, 16Gi]
-          start: 8Gi
-        - name: disk
-          label: { en: Disk, ko: 디스크 }
-          on: node/new-node
-          values: [32Gi, 48Gi, 64Gi]
-          start: 32Gi
-      showMe:
-        tempting: { cpu: 16, memory: 16Gi, disk: 32Gi }
-        right: { cpu: 8, memory: 12Gi, disk: 48Gi }
-      yaml:
-        - title: { en: "The machine’s size", ko: 머신 사양 }
-          path: cluster.nodes.0
-          fields: [cpu, memory, disk]
-        - title: { en: Container train, ko: train 컨테이너 }
-          path: timeline.create.objects.0.spec.containers.0.resources
-      cluster:
-        nodes:
-          - name: new-node
-            cpu: "${cpu}"
-            memory: "${memory}"
-            disk: "${disk}"
-            images: ["logs:1", "train:1"]
-      objects:
-        - apiVersion: v1
-          kind: Pod
-          metadata: { name: logs }
-          spec:
-            nodeName: new-node
-            containers:
-              - name: logs
-                image: logs:1
-                resources: { requests: { cpu: 2, memory: 2Gi, ephemeral-storage: 10Gi } }
-      timeline:
-        - at: 5s
-          name: create
-          do: apply
-          objects:
-            - apiVersion: v1
-              kind: Pod
-              metadata: { name: train }
-              spec:
-                containers:
-                  - name: train
-                    image: train:1
-                    resources: { requests: { cpu: 5, memory: 8Gi, ephemeral-storage: 30Gi } }
-      moments:
-        sent:
-          when:
-            event: { type: ApiRequest, where: { verb: create, resource: pods } }
-            after: create
-      from: sent
-      until: 7s
-      show: [nodes, capacity, controls]
-      outcomes:
-        - if:
-            all:
-              - { path: events.reasons.FailedScheduling.message, contains: Insufficient memory }
-              - {
-                  path: events.reasons.FailedScheduling.message,
-                  contains: Insufficient ephemeral-storage,
-                }
-          text:
-            en: "`train` alone would fit, but `logs` takes its share of memory and disk. `train` waits as `Pending`."
-            ko: "`train` 파드만 있다면 들어가지만, `logs` 파드도 메모리와 디스크를 차지해요. `train` 파드는 `Pending` 상태로 대기해요."
-          short: { en: too little memory and disk, ko: 메모리·디스크 부족 }
-        - if: { path: events.reasons.FailedScheduling.message, contains: Insufficient memory }
-          text:
-            en: CPU and disk are enough, but memory is not. `train` waits as `Pending`.
-            ko: CPU와 디스크는 충분하지만 메모리가 모자라요. `train` 파드는 `Pending` 상태로 대기해요.
-          short: { en: too little memory, ko: 메모리 부족 }
-        - if:
-            {
-              path: events.reasons.FailedScheduling.message,
-              contains: Insufficient ephemeral-storage,
-            }
-          text:
-            en: "CPU and memory are enough, but disk space (`ephemeral-storage`) is not. `train` waits as `Pending`."
-            ko: "CPU와 메모리는 충분하지만 디스크(`ephemeral-storage`)가 모자라요. `train` 파드는 `Pending` 상태로 대기해요."
-          short: { en: too little disk, ko: 디스크 부족 }
-        - if:
-            all:
-              - { path: objects.pods.default/train.spec.nodeName, exists: true }
-              - { path: objects.nodes.new-node.status.allocatable.cpu, atMost: 9.333 }
-              - { path: objects.nodes.new-node.status.allocatable.memory, atMost: 14316557653 }
-              - {
-                  path: objects.nodes.new-node.status.allocatable.ephemeral-storage,
-                  atMost: 57266230613,
-                }
-          text:
-            en: "The node has enough CPU, memory and disk for both pods, so `train` gets it. No smaller node would do."
-            ko: 세 리소스 모두 충분해서 `train` 파드가 배치돼요. 이보다 작게 고르면 들어가지 않아요.
-          short: { en: a close fit, ko: 알맞은 크기 }
-        - if: { path: objects.pods.default/train.spec.nodeName, exists: true }
-          text:
-            en: "`train` gets the node, but the hatched room is wasted. A smaller node would pass too."
-            ko: "`train` 파드는 배치됐지만 빗금 친 만큼은 낭비예요. 더 작은 노드도 필터를 통과해요."
-          short: { en: larger than needed, ko: 필요 이상으로 큼 }
-      rule:
-        en: "A node needs enough of every resource for the requests of its pods and the new pod. One shortage rules the node out."
-        ko: 리소스마다 기존 파드와 새 파드의 요청량을 모두 담을 수 있어야 해요. 하나라도 모자라면 나머지가 아무리 남아도 탈락해요.
-  - id: pending
+  - id: pod-too-large
     from: { moment: second }
     through: [large]
     stop: { moment: told }
     show: [nodes, waiting, needs, verdicts, plain, message, statechart]
     clauses:
-      - en: "None of the nine nodes from before is feasible for `train`, so it stays `Pending`."
-        ko: "처음의 노드 9개는 모두 탈락해서 `train` 파드가 `Pending` 상태로 남아요."
+      - en: "The next pod, `train`, is too large for every node, so it waits as `Pending`."
+        ko: "다음 파드인 `train`은 너무 커서 들어갈 노드가 없어 `Pending` 상태로 대기해요."
         when: { moment: refused }
       - en: "Its `FailedScheduling` event counts the nodes by reason. A taint is a mark that keeps pods off a node."
         ko: "`FailedScheduling` 이벤트에 이유별 노드 수가 나와요. 테인트(taint)는 파드가 오지 못하게 노드에 붙이는 표시예요."
@@ -315,6 +186,129 @@ lesson:
         title: { en: Find out why a pod is Pending, ko: 파드가 Pending인 이유 확인 }
         keep: ["Status:", FailedScheduling]
         mark: ["Status:"]
+  - id: node-for-train
+    notes:
+      en: "If students are stuck, ask: of which resource does cache need more than train?"
+      ko: 학생들이 막히면 이렇게 물어보세요. cache 파드가 train 파드보다 많이 요청하는 리소스는 무엇일까요?
+    experiment:
+      question:
+        en: "Size a new node for `train`. The pod `cache` is scheduled first, and `node-c1` has room for it. Get both pods running."
+        ko: "`train` 파드를 위한 새 노드의 사양을 골라 두 파드를 모두 실행해 보세요. 먼저 배치되는 `cache` 파드는 `node-c1`에도 들어가요."
+      goals:
+        - text: { en: "`cache` and `train` both run", ko: "`cache`, `train` 모두 실행" }
+          if: &both-run { path: pods.running, equals: 2 }
+      controls:
+        - name: cpu
+          label: { en: cpu of new-node, ko: 새 노드의 cpu }
+          on: node/new-node
+          values: ["4", "6", "8"]
+          start: "4"
+        - name: memory
+          label: memory
+          on: node/new-node
+          values: [4Gi, 8Gi, 16Gi]
+          start: 16Gi
+        - name: disk
+          label: { en: ephemeral-storage (disk), ko: ephemeral-storage (디스크) }
+          on: node/new-node
+          values: [20Gi, 50Gi]
+          start: 20Gi
+      showMe:
+        tempting: { cpu: "8", memory: 16Gi, disk: 50Gi }
+        right: { cpu: "8", memory: 8Gi, disk: 50Gi }
+      yaml:
+        - { title: Node new-node, path: timeline.node.objects.0, fields: [status] }
+        - title: { en: Container train, ko: train 컨테이너 }
+          path: timeline.create.objects.1.spec.containers.0.resources
+      cluster:
+        nodes:
+          - { name: new-node, cpu: "${cpu}", memory: "${memory}", disk: "${disk}", images: ["nginx:1.27"] }
+          - { name: node-c1, cpu: 4, memory: 12Gi, disk: 50Gi, images: ["nginx:1.27"] }
+      objects: []
+      timeline:
+        # For the shown YAML. The kubelet has already reported this status.
+        - at: 5s
+          name: node
+          do: apply
+          objects:
+            - apiVersion: v1
+              kind: Node
+              metadata: { name: new-node }
+              status:
+                allocatable: { cpu: "${cpu}", memory: "${memory}", ephemeral-storage: "${disk}" }
+        # The gates let the pods wait in the first picture, and then go one at a time.
+        - at: 5200ms
+          name: create
+          do: apply
+          objects:
+            - apiVersion: v1
+              kind: Pod
+              metadata: { name: cache }
+              spec:
+                schedulingGates: [{ name: run }]
+                containers:
+                  - name: app
+                    image: nginx:1.27
+                    resources: { requests: { cpu: 4, memory: 10Gi, ephemeral-storage: 10Gi } }
+            - apiVersion: v1
+              kind: Pod
+              metadata: { name: train }
+              spec:
+                schedulingGates: [{ name: run }]
+                containers:
+                  - name: app
+                    image: nginx:1.27
+                    resources: { requests: { cpu: 5, memory: 5Gi, ephemeral-storage: 30Gi } }
+        - at: 6s
+          do: kubectl
+          command: kubectl patch pod cache -p '{"spec":{"schedulingGates":null}}'
+        - at: 6500ms
+          do: kubectl
+          command: kubectl patch pod train -p '{"spec":{"schedulingGates":null}}'
+      from: 5990ms
+      through: [6400ms, 6900ms]
+      until: 9s
+      lasts: 3s
+      wait: 400ms
+      show: [nodes, waiting, capacity, controls]
+      outcomes:
+        - if: { all: [*both-run, { path: objects.pods.default/cache.spec.nodeName, equals: node-c1 }] }
+          text:
+            en: "`new-node` has too little memory for `cache`, so filtering rules it out. That leaves it free for `train`."
+            ko: "`new-node`는 메모리가 모자라 `cache` 파드의 후보에서 빠져요. 덕분에 `train` 파드가 들어갈 자리가 남아요."
+          short: { en: both pods run, ko: 둘 다 실행 }
+        - if:
+            all:
+              - &pending { path: objects.pods.default/train.spec.nodeName, exists: false }
+              - { path: objects.nodes.new-node.status.allocatable.cpu, atMost: 4 }
+          text:
+            en: "Each node has too few CPUs for `train`. A pod cannot be split across nodes, so it stays `Pending`."
+            ko: "두 노드 모두 CPU가 모자라요. 파드 하나를 여러 노드에 나눌 수는 없어서 `train` 파드는 `Pending` 상태예요."
+          short: { en: too few CPUs, ko: CPU 부족 }
+        - if: { all: [*pending, { path: objects.pods.default/cache.spec.nodeName, equals: new-node }] }
+          text:
+            en: "Both nodes were feasible for `cache`, and the roomier `new-node` scored higher. Too few CPUs are left for `train`."
+            ko: "`cache` 파드가 여유가 많아 점수가 높은 `new-node`를 먼저 차지했어요. 남은 CPU로는 `train` 파드가 들어가지 못해요."
+          short: { en: cache took the new node, ko: cache가 새 노드를 차지 }
+        - if:
+            all:
+              - *pending
+              - { path: objects.nodes.new-node.status.allocatable.memory, atMost: 4294967296 }
+          text:
+            en: "`new-node` has too little memory for `cache`, but also for `train`, which stays `Pending`."
+            ko: "`new-node`의 메모리는 `cache` 파드뿐 아니라 `train` 파드에도 모자라요. 그래서 `Pending` 상태로 남아요."
+          short: { en: too little memory, ko: 메모리 부족 }
+        - if:
+            all:
+              - *pending
+              - { path: events.reasons.FailedScheduling.message, contains: Insufficient ephemeral-storage }
+          text:
+            en: "`new-node` has enough CPU and memory for `train`, but too little disk. One shortage rules a node out."
+            ko: "`new-node`의 CPU와 메모리는 `train` 파드에 충분하지만 디스크가 모자라요. 하나만 모자라도 탈락이에요."
+          short: { en: too little disk, ko: 디스크 부족 }
+      rule:
+        en: "The scheduler places one pod at a time, and saves no room for the next. One shortage rules a node out before scoring."
+        ko: 스케줄러는 파드를 하나씩 배치하고, 다음 파드의 자리를 남겨 두지 않아요. 리소스가 하나라도 모자란 노드는 스코어링 전에 탈락해요.
 summary:
   takeaway:
     en: kube-scheduler filters the nodes, scores the feasible ones and binds the pod to the best one. Without a feasible node, the pod stays Pending, unless the scheduler can evict pods of lower priority.

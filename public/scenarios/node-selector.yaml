@@ -130,129 +130,13 @@ lesson:
             "spec.containers.*.image",
           ]
         mark: [nodeSelector, "disk:"]
-  - id: two-ssd-nodes
-    notes:
-      en: "If students are stuck, ask: which one label could both SSD nodes have?"
-      ko: 학생들이 막히면 이렇게 물어보세요. 두 SSD 노드에 똑같이 붙일 수 있는 레이블은 무엇일까요?
-    experiment:
-      question:
-        en: "In another cluster, run both `db` pods on the SSD nodes, and none on `hdd-1`. You may relabel `ssd-2`."
-        ko: "다른 클러스터예요. `db` 파드 2개를 `hdd-1` 말고 SSD 노드에서 실행해 보세요. `ssd-2`의 레이블은 바꿔도 돼요."
-      goals:
-        - text: { en: both pods run, ko: 파드 2개 모두 실행 }
-          if: &both-run { path: pods.running, equals: 2 }
-        - text: { en: "none on `hdd-1`", ko: "`hdd-1`은 쓰지 않기" }
-          if: &no-hdd { path: pods.nodes.hdd-1, exists: false }
-      controls:
-        - name: selector
-          label: nodeSelector
-          on: replicaset/db
-          values:
-            - { name: none, label: { en: none, ko: 없음 }, value: null }
-            - { name: ssd, label: "disk: ssd", value: { disk: ssd } }
-            - { name: fast, label: "io: fast", value: { io: fast } }
-            - { name: both, label: { en: both, ko: 둘 다 }, value: { disk: ssd, io: fast } }
-          start: none
-        - name: label
-          label: { en: Label of ssd-2, ko: ssd-2 레이블 }
-          on: node/ssd-2
-          values:
-            - { name: fast, label: "io: fast", value: { io: fast } }
-            - { name: capitals, label: "disk: SSD", value: { disk: SSD } }
-            - { name: ssd, label: "disk: ssd", value: { disk: ssd } }
-          start: capitals
-      showMe:
-        tempting: { selector: both, label: fast }
-        right: { selector: ssd, label: ssd }
-      yaml:
-        - { title: Node ssd-2, path: timeline.label.objects.0.metadata, fields: [labels] }
-        - title: Pod db
-          path: timeline.create.objects.0.spec.template.spec
-          fields: [nodeSelector]
-      cluster:
-        nodes:
-          - { name: hdd-1, cpu: 3, labels: { disk: hdd }, images: ["nginx:1.27"] }
-          - { name: ssd-1, cpu: 1, labels: { disk: ssd }, images: ["nginx:1.27"] }
-          - { name: ssd-2, cpu: 1, images: ["nginx:1.27"] }
-      objects: []
-      timeline:
-        - at: 5700ms
-          name: label
-          do: apply
-          objects: [{ apiVersion: v1, kind: Node, metadata: { name: ssd-2, labels: "${label}" } }]
-        # The first picture has the pods, but no decision.
-        - { at: 5900ms, do: pause, target: scheduler }
-        - at: 6s
-          name: create
-          do: apply
-          objects:
-            - apiVersion: apps/v1
-              kind: ReplicaSet
-              metadata: { name: db }
-              spec:
-                replicas: 2
-                selector: { matchLabels: { app: db } }
-                template:
-                  metadata: { labels: { app: db } }
-                  spec:
-                    nodeSelector: "${selector}"
-                    containers:
-                      - { name: app, image: "nginx:1.27", resources: { requests: { cpu: 1 } } }
-        - { at: 6500ms, name: decide, do: resume, target: scheduler }
-      from: 6490ms
-      through: [{ moment: decide, plus: 200ms }]
-      until: 9s
-      lasts: 2400ms
-      wait: 400ms
-      show: [nodes, pods, waiting, controls, labelMatch, verdicts]
-      outcomes:
-        - if: { all: [*both-run, *no-hdd] }
-          text:
-            en: "Both SSD nodes now have the one label that `db` asks for, and `hdd-1` does not."
-            ko: "이제 두 SSD 노드에 `db` 파드가 찾는 레이블이 있어요. `hdd-1`만 제외돼요."
-          short: { en: both run on SSDs, ko: 둘 다 SSD에서 실행 }
-        - if: { path: pods.nodes.hdd-1.total, atLeast: 1 }
-          text:
-            en: "Labels alone attract no pod. Without a selector, the roomy `hdd-1` is allowed too."
-            ko: "레이블만 붙여서는 파드가 오지 않아요. 셀렉터가 없으면 여유가 많은 `hdd-1`에도 배치돼요."
-          short: { en: db landed on hdd-1, ko: hdd-1에 배치됨 }
-        - if:
-            all:
-              - &none-placed { path: pods.scheduled, equals: 0 }
-              - path: objects.replicasets.default/db.spec.template.spec.nodeSelector.disk
-                exists: true
-          text:
-            en: "Two labels in a selector mean “both”, not “either”. No node has both, so the pods stay `Pending`."
-            ko: "셀렉터에 레이블을 2개 적으면 둘 다 있어야 해요. 그런 노드가 없어서 파드가 모두 `Pending` 상태예요."
-          short: { en: no node has both labels, ko: 둘 다 가진 노드가 없음 }
-        - if: *none-placed
-          text:
-            en: "No node has the label `io: fast`, so both pods stay `Pending`."
-            ko: "`io: fast` 레이블이 있는 노드가 없어서 파드가 모두 `Pending` 상태예요."
-          short: { en: no node has the label, ko: 레이블이 맞는 노드가 없음 }
-        - if:
-            all:
-              - &one-placed { path: pods.scheduled, equals: 1 }
-              - { path: objects.nodes.ssd-2.metadata.labels.disk, equals: SSD }
-          text:
-            en: "Labels are compared letter by letter, and `SSD` is not `ssd`. One pod stays `Pending`."
-            ko: "레이블은 대소문자도 구분해서 `SSD`와 `ssd`는 달라요. 파드 하나가 `Pending` 상태로 남아요."
-          short: { en: SSD is not ssd, ko: 대소문자가 다름 }
-        - if: *one-placed
-          text:
-            en: "Only one node has that label, and it is now full. The scheduler sees labels, not disks."
-            ko: "레이블이 맞는 노드는 하나뿐인데 꽉 찼어요. 스케줄러는 실제 디스크가 아니라 레이블만 봐요."
-          short: { en: only one node matches, ko: 맞는 노드가 하나뿐 }
-      rule:
-        en: A node needs every label of the `nodeSelector`. To allow several nodes, give them the same label.
-        ko: "`nodeSelector`의 레이블이 모두 있어야 통과해요. 여러 노드를 쓰려면 같은 레이블을 붙여요."
   - id: no-such-label
     from: { moment: second }
     stop: { moment: sent }
     show: [nodes, pods, waiting, labels, rules, kubectl]
     clauses:
-      - en: "Back in the first cluster, you apply the pod `cache`, which selects `disk: nvme`."
-        ko: "처음 클러스터로 돌아와 `disk: nvme` 레이블을 요구하는 `cache` 파드를 만들어요."
+      - en: "Next you apply the pod `cache`, which selects `disk: nvme`."
+        ko: "이번에는 `disk: nvme` 레이블을 요구하는 `cache` 파드를 만들어요."
         when: { moment: sent }
       - en: No node has that label.
         ko: 이 레이블이 있는 노드는 없어요.
@@ -268,7 +152,7 @@ lesson:
             ko: API 서버는 파드의 형식을 검증할 뿐, 맞는 노드가 있는지는 확인하지 않아요.
         - text: { en: "The message `created`", ko: "`created` 메시지" }
           if: { path: kubectl.last.output, contains: pod/cache created }
-  - id: pending
+  - id: created
     stop: { moment: told }
     answers: true
     show: [nodes, pods, waiting, labels, rules, verdicts, kubectl]
@@ -285,7 +169,7 @@ lesson:
         title: { en: Compare the selector with the event, ko: 셀렉터와 이벤트 비교 }
         keep: ["Status:", "Node-Selectors:", FailedScheduling]
         mark: ["Node-Selectors:"]
-  - id: label-added
+  - id: pending
     gesture:
       do: label
       things: [node/node-1]
@@ -298,14 +182,147 @@ lesson:
       - en: "You add the label to `node-1` with `kubectl label`."
         ko: "`kubectl label` 명령으로 `node-1`에 레이블을 붙여요."
         when: { moment: labelled }
-      - en: "The scheduler retries `cache` automatically and binds it to `node-1`."
-        ko: "스케줄러가 `cache` 파드를 자동으로 다시 시도해서 `node-1`에 바인딩해요."
+      - en: "The scheduler retries a `Pending` pod automatically, and binds `cache` to `node-1`."
+        ko: "스케줄러가 `Pending` 상태인 `cache` 파드를 자동으로 다시 시도해서 `node-1`에 바인딩해요."
         when: { moment: placed }
     real:
       - action: label
       - command: kubectl get pods -o wide
         columns: [NAME, NODE]
         mark: [cache]
+  - id: share-a-node
+    notes:
+      en: "If students are stuck, ask: which label can both nodes get without losing another?"
+      ko: 학생들이 막히면 이렇게 물어보세요. 기존 레이블을 건드리지 않고 두 노드에 똑같이 붙일 수 있는 레이블은 무엇일까요?
+    experiment:
+      question:
+        en: "Start again with a larger `cache` and two `db` pods. Let `db` use both `node-1` and `node-3`, so that all three pods run."
+        ko: "더 큰 `cache` 파드와 `db` 파드 2개를 새로 배치해요. `db` 파드가 `node-1`과 `node-3`을 함께 쓰게 해서 셋 다 실행해 보세요."
+      goals:
+        - text: { en: "both `db` pods run", ko: "`db` 2개 모두 실행" }
+          if: &both-run { path: pods.labels.app=db.running, equals: 2 }
+        - text: { en: "`cache` runs", ko: "`cache` 실행" }
+          if: &cache-runs { path: objects.pods.default/cache.status.phase, equals: Running }
+      controls:
+        - name: label
+          label: { en: Set the label, ko: 붙일 레이블 }
+          on: node/node-1
+          values:
+            - { name: ssd, label: disk=ssd, value: disk=ssd }
+            - { name: fast, label: io=fast, value: io=fast }
+          start: ssd
+        - name: nodes
+          label: { en: On the nodes, ko: 붙일 노드 }
+          on: node/node-1
+          values:
+            - node-1
+            - node-3
+            - { name: both, label: { en: both nodes, ko: 두 노드 }, value: node-1 node-3 }
+          start: node-3
+        - name: selector
+          label: { en: db’s nodeSelector, ko: db의 nodeSelector }
+          on: pod/db-1
+          values:
+            - { name: ssd, label: "disk: ssd", value: { disk: ssd } }
+            - { name: fast, label: "io: fast", value: { io: fast } }
+            - { name: both, label: { en: both, ko: 둘 다 }, value: { disk: ssd, io: fast } }
+          start: ssd
+      showMe:
+        tempting: { label: ssd, nodes: node-1, selector: ssd }
+        right: { label: fast, nodes: both, selector: fast }
+      yaml:
+        - { title: { en: Command, ko: 명령 }, path: timeline.label.command }
+        - { title: Pod db, path: timeline.create.objects.1.spec, fields: [nodeSelector] }
+      cluster:
+        nodes:
+          - { name: node-1, labels: { disk: nvme }, images: ["nginx:1.27"] }
+          - { name: node-2, images: ["nginx:1.27"] }
+          - { name: node-3, labels: { disk: ssd }, images: ["nginx:1.27"] }
+      timeline:
+        # The gates hold the pods until the nodes have their labels.
+        - at: 5200ms
+          name: create
+          do: apply
+          objects:
+            - apiVersion: v1
+              kind: Pod
+              metadata: { name: cache }
+              spec:
+                schedulingGates: [{ name: run }]
+                nodeSelector: { disk: nvme }
+                containers:
+                  - { name: app, image: "nginx:1.27", resources: { requests: { cpu: 3 } } }
+            - apiVersion: v1
+              kind: Pod
+              metadata: { name: db-1, labels: { app: db } }
+              spec: &db
+                schedulingGates: [{ name: run }]
+                nodeSelector: "${selector}"
+                containers:
+                  - { name: app, image: "nginx:1.27", resources: { requests: { cpu: 1 } } }
+            - { apiVersion: v1, kind: Pod, metadata: { name: db-2, labels: { app: db } }, spec: *db }
+        - at: 6s
+          name: label
+          do: kubectl
+          command: kubectl label node ${nodes} ${label} --overwrite
+        - at: 6500ms
+          do: kubectl
+          command: kubectl patch pod cache -p '{"spec":{"schedulingGates":null}}'
+        - at: 7s
+          do: kubectl
+          command: kubectl patch pod db-1 db-2 -p '{"spec":{"schedulingGates":null}}'
+      from: 5990ms
+      through: [6400ms, 6900ms, 7400ms]
+      until: 9500ms
+      lasts: 3600ms
+      wait: 400ms
+      show: [nodes, pods, waiting, labels, selectors, controls]
+      outcomes:
+        - if: { all: [*both-run, *cache-runs] }
+          text:
+            en: "Both nodes now have `io: fast`, which `db` selects. That key is new, so `node-1` keeps `disk: nvme` for `cache`."
+            ko: "두 노드 모두 `db` 파드가 찾는 `io: fast` 레이블이 생겼어요. 새로운 키라서 `cache` 파드가 찾는 `node-1`의 `disk: nvme`도 그대로예요."
+          short: { en: all three run, ko: 셋 다 실행 }
+        - if:
+            all:
+              - *both-run
+              - &replaced { path: objects.nodes.node-1.metadata.labels.disk, equals: ssd }
+              - &cache-waits { path: objects.pods.default/cache.spec.nodeName, exists: false }
+          text:
+            en: "A key has only one value, so `disk: ssd` replaced `disk: nvme` on `node-1`. Now no node matches `cache`."
+            ko: "키 하나에는 값이 하나뿐이라 `node-1`의 `disk: nvme`가 `disk: ssd`로 바뀌었어요. 이제 `cache` 파드에 맞는 노드가 없어요."
+          short: { en: ssd replaced nvme, ko: ssd가 nvme를 덮어씀 }
+        - if: { all: [*replaced, *cache-waits, &no-db { path: pods.labels.app=db.scheduled, equals: 0 }] }
+          text:
+            en: "`disk: ssd` replaced the label that `cache` selects. `db` waits too, because no node has `io: fast`."
+            ko: "`cache` 파드가 찾는 레이블이 `disk: ssd`로 바뀌었어요. `io: fast` 레이블이 없어서 `db` 파드도 대기해요."
+          short: { en: no pod has a node, ko: 셋 다 Pending }
+        - if:
+            all:
+              - *no-db
+              - { path: objects.nodes.node-1.metadata.labels.io, exists: false }
+              - { path: objects.nodes.node-3.metadata.labels.io, exists: false }
+          text:
+            en: "No node has the label `io: fast`, so both `db` pods stay `Pending`."
+            ko: "`io: fast` 레이블이 있는 노드가 없어서 `db` 파드가 모두 `Pending` 상태예요."
+          short: { en: "no node has io: fast", ko: "io: fast 노드가 없음" }
+        - if:
+            all:
+              - &second-waits { path: objects.pods.default/db-2.spec.nodeName, exists: false }
+              - { path: objects.pods.default/db-2.spec.nodeSelector.disk, exists: true }
+              - { path: objects.pods.default/db-2.spec.nodeSelector.io, exists: true }
+          text:
+            en: "Two labels in a `nodeSelector` mean “and”, not “or”. `node-1` does not have both, so `db` cannot use it."
+            ko: "`nodeSelector`에 레이블을 2개 적으면 둘 다 있는 노드만 통과해요. 그래서 `db` 파드는 `node-1`을 쓰지 못해요."
+          short: { en: a node needs both labels, ko: 레이블이 둘 다 필요함 }
+        - if: { all: [*second-waits, { path: pods.labels.app=db.scheduled, equals: 1 }] }
+          text:
+            en: "Only one node has the label that `db` selects. The first `db` pod fills that node, and the second stays `Pending`."
+            ko: "`db` 파드에 맞는 노드가 하나뿐이에요. 첫 `db` 파드로 그 노드가 꽉 차서 둘째 파드는 `Pending` 상태로 남아요."
+          short: { en: only one node matches, ko: 맞는 노드가 하나뿐 }
+      rule:
+        en: A node has one value for each key, and needs every label of the `nodeSelector`. To group nodes, give them a label with a new key.
+        ko: "레이블은 키마다 값이 하나이고, `nodeSelector`의 레이블은 모두 맞아야 해요. 여러 노드를 묶으려면 새로운 키로 같은 레이블을 붙여요."
 summary:
   takeaway:
     en: "A nodeSelector is a filter: the node must have every label that it lists. Without such a node, the pod stays Pending. A pod that names its node in nodeName bypasses the scheduler."

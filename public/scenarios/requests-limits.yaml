@@ -146,60 +146,67 @@ lesson:
   - id: serve-everyone
     experiment:
       question:
-        en: "A limit caps a pod’s use. On this node, `web` needs `1.5` CPUs and `500Mi`. Keep it running and serving every user."
-        ko: "limit은 사용량 상한이에요. CPU `1.5`개와 메모리 `500Mi`가 필요한 `web` 파드가 계속 실행되며 모든 사용자에게 응답하게 해 보세요."
+        en: "Suppose that `shop` gets busy, and you create it again. A limit caps what it may use. Keep it running and serving every user."
+        ko: "사용자가 몰려 `shop` 파드를 다시 만든다고 해 봐요. limit은 사용량 상한이에요. 계속 실행되며 모든 사용자에게 응답하게 해 보세요."
       goals:
-        - text: { en: "`web` keeps running", ko: "`web` 계속 실행" }
+        - text: { en: "`shop` keeps running", ko: "`shop` 계속 실행" }
           if:
             all:
-              [{ path: pods.labels.app=web.ready, equals: 1 }, { path: pods.restarts, equals: 0 }]
+              [{ path: pods.labels.app=shop.ready, equals: 1 }, { path: pods.restarts, equals: 0 }]
         - text: { en: every user is served, ko: 모든 사용자에게 응답 }
-          if: { path: services.default/web.users.successPercent, equals: 100 }
+          if: { path: services.default/shop.users.successPercent, equals: 100 }
       controls:
         - name: request
-          label: { en: CPU request, ko: CPU 요청량 }
-          on: pod/web
+          label: requests.cpu
+          on: pod/shop
           values:
-            - { name: 250m, label: "0.25", value: 250m }
             - { name: 500m, label: "0.5", value: 500m }
             - { name: 1000m, label: "1", value: 1 }
-          start: 1000m
+            - { name: 1500m, label: "1.5", value: 1500m }
+          start: 500m
         - name: cpu
-          label: { en: CPU limit, ko: CPU limit }
-          on: pod/web
+          label: limits.cpu
+          on: pod/shop
           values:
             - { name: 500m, label: "0.5", value: 500m }
             - { name: 1000m, label: "1", value: 1 }
             - { name: 2000m, label: "2", value: 2 }
           start: 1000m
         - name: memory
-          label: { en: Memory limit, ko: 메모리 limit }
-          on: pod/web
+          label: limits.memory
+          on: pod/shop
           values: [256Mi, 768Mi]
           start: 256Mi
       showMe:
-        tempting: { request: 500m, cpu: 500m, memory: 768Mi }
-        right: { request: 500m, cpu: 2000m, memory: 768Mi }
+        tempting: { request: 1000m, cpu: 1000m, memory: 768Mi }
+        right: { request: 1000m, cpu: 2000m, memory: 768Mi }
       yaml:
-        - title: { en: Container web, ko: web 컨테이너 }
+        - title: { en: Container shop, ko: shop 컨테이너 }
           path: timeline.create.objects.0.spec.containers.0
           fields: [resources]
       cluster:
-        nodes: [{ name: node-2, cpu: 2, memory: 1Gi, images: ["db:1", "web:1"] }]
+        nodes: [{ name: node-1, cpu: 4, images: ["db:1", "mail:1", "shop:1"] }]
         images:
-          db: { uses: { cpu: 200m } }
-          web: { ports: [80], uses: { cpu: 0, memory: 500Mi }, perRequest: { cpu: 10ms } }
+          db: { uses: { cpu: 400m } }
+          mail: { uses: { cpu: 150m } }
+          shop: { ports: [80], uses: { cpu: 0, memory: 500Mi }, perRequest: { cpu: 10ms } }
       objects:
         - apiVersion: v1
           kind: Pod
           metadata: { name: db }
           spec:
-            nodeName: node-2
-            containers: [{ name: db, image: "db:1", resources: { requests: { cpu: 1500m } } }]
+            nodeName: node-1
+            containers: [{ name: db, image: "db:1", resources: { requests: { cpu: 2 } } }]
+        - apiVersion: v1
+          kind: Pod
+          metadata: { name: mail }
+          spec:
+            nodeName: node-1
+            containers: [{ name: mail, image: "mail:1", resources: { requests: { cpu: 1 } } }]
         - apiVersion: v1
           kind: Service
-          metadata: { name: web }
-          spec: { selector: { app: web }, ports: [{ port: 80 }] }
+          metadata: { name: shop }
+          spec: { selector: { app: shop }, ports: [{ port: 80 }] }
       timeline:
         - at: 5s
           name: create
@@ -207,15 +214,18 @@ lesson:
           objects:
             - apiVersion: v1
               kind: Pod
-              metadata: { name: web, labels: { app: web } }
+              metadata:
+                name: shop
+                labels: { app: shop }
+                annotations: { orrery/needs-cpu: 1500m, orrery/needs-memory: 500Mi }
               spec:
                 containers:
-                  - name: web
-                    image: web:1
+                  - name: shop
+                    image: shop:1
                     resources:
                       requests: { cpu: "${request}" }
                       limits: { cpu: "${cpu}", memory: "${memory}" }
-        - { at: 8s, do: traffic, service: web, rate: 5, weight: 30 }
+        - { at: 8s, do: traffic, service: shop, rate: 5, weight: 30 }
       moments:
         sent:
           when:
@@ -226,43 +236,43 @@ lesson:
       until: 12s
       show: [nodes, limits, controls]
       facts:
-        free: { path: machines.node-2.cpu.free, at: sent }
-        used: { path: machines.node-2.pods.web.cpu.used, at: 12s }
+        free: { path: machines.node-1.cpu.free, at: sent }
+        used: { path: machines.node-1.pods.shop.cpu.used, at: 12s }
       outcomes:
         - if: { path: kubectl.last.output, contains: must be less than or equal to cpu limit }
           text:
-            en: The API server rejects `web`, because a request cannot be above its limit.
-            ko: 요청량은 limit보다 클 수 없어서 API 서버가 `web` 파드를 거부해요.
+            en: The API server rejects `shop`, because a request cannot be above its limit.
+            ko: 요청량은 limit보다 클 수 없어서 API 서버가 `shop` 파드를 거부해요.
           short: { en: rejected, ko: 생성 거부 }
         - if: { path: events.reasons.FailedScheduling.message, contains: Insufficient cpu }
           text:
-            en: "Only {free} CPU is unreserved beside `db`. `web` requests more, so it stays `Pending`."
-            ko: "`db` 파드가 예약하고 남은 CPU는 {free}개뿐이라 `web` 파드는 `Pending` 상태로 남아요."
+            en: "The node is almost idle, but only {free} CPU is unreserved. `shop` requests more, so it stays `Pending`."
+            ko: "노드는 한가하지만 예약되지 않은 CPU는 {free}개뿐이라 `shop` 파드는 `Pending` 상태로 남아요."
           short: { en: does not fit, ko: 자리 부족 }
         - if:
-            path: objects.pods.default/web.status.containerStatuses.0.lastState.terminated.reason
+            path: objects.pods.default/shop.status.containerStatuses.0.lastState.terminated.reason
             equals: OOMKilled
           text:
-            en: "`web` fits, but needs more memory than its limit. It is killed as out of memory: `OOMKilled`."
-            ko: "`web` 파드는 배치됐지만 메모리가 limit보다 많이 필요해요. 시작할 때마다 강제 종료(`OOMKilled`)돼요."
+            en: "`shop` fits, but needs more memory than its limit. It is killed as out of memory: `OOMKilled`."
+            ko: "`shop` 파드는 배치됐지만 메모리가 limit보다 많이 필요해요. 시작할 때마다 강제 종료(`OOMKilled`)돼요."
           short: { en: out of memory, ko: 메모리 부족으로 종료 }
         - if:
             all:
               - { path: users.failed, atLeast: 1 }
-              - { path: pods.labels.app=web.ready, equals: 1 }
+              - { path: pods.labels.app=shop.ready, equals: 1 }
               - { path: pods.restarts, equals: 0 }
               - { fact: used, below: 1.5 }
           text:
-            en: "`web` needs more CPU than its limit. It is not killed, but throttled: too slow for its users."
-            ko: "`web` 파드에 CPU가 limit보다 많이 필요해요. 종료되지는 않지만 느려져서 제때 응답하지 못해요."
+            en: "`shop` needs more CPU than its limit. It is not killed, but throttled: too slow for its users."
+            ko: "`shop` 파드에 CPU가 limit보다 많이 필요해요. 종료되지는 않지만 느려져서 제때 응답하지 못해요."
           short: { en: throttled, ko: 스로틀링으로 느려짐 }
         - if:
             all:
-              - { path: services.default/web.users.successPercent, equals: 100 }
-              - { fact: used, above: 0.5 }
+              - { path: services.default/shop.users.successPercent, equals: 100 }
+              - { fact: used, above: 1 }
           text:
-            en: "`web` uses {used} CPUs by borrowing from the idle `db`. If `db` gets busy, `web` can count only on its request."
-            ko: "`web` 파드는 한가한 `db` 파드의 몫을 빌려 CPU {used}개를 써요. `db` 파드가 바빠지면 `web` 파드에는 요청량만 보장돼요."
+            en: "`shop` uses {used} CPUs by borrowing what other pods leave idle. If they get busy, `shop` can count only on its request."
+            ko: "`shop` 파드는 한가한 다른 파드의 몫을 빌려 CPU {used}개를 써요. 다른 파드가 바빠지면 `shop` 파드에는 요청량만 보장돼요."
           short: { en: all served, ko: 모두 성공 }
       rule:
         en: "Requests decide where a pod fits. A CPU limit slows it (throttling). Exceeding its memory limit kills it (`OOMKilled`)."
@@ -278,8 +288,8 @@ lesson:
         at: { moment: created }
       all: { path: objects.nodes.node-1.status.allocatable.cpu, at: { moment: created } }
     clauses:
-      - en: "Back on `node-1`, the new pod `small` requests {request} CPUs and has a limit of {limit}."
-        ko: "다시 `node-1` 노드예요. 새 `small` 파드의 요청량은 CPU {request}개이고 limit은 {limit}개예요."
+      - en: "With `shop` as it was before, the new pod `small` requests {request} CPUs and has a limit of {limit}."
+        ko: "`shop` 파드는 원래대로 둘게요. 새 `small` 파드의 요청량은 CPU {request}개이고 limit은 {limit}개예요."
         when: { moment: created }
     ask:
       kind: choice

@@ -136,14 +136,79 @@ lesson:
         when: { moment: bound }
     real:
       - { object: node/node-3, fields: [spec.taints], mark: [PreferNoSchedule] }
+  - id: no-execute
+    from: { moment: clear }
+    stop: { moment: urgent }
+    show: [nodes, pods, waiting, taints, soft, tolerations]
+    clauses:
+      - en: "The repair begins, so the taint on `node-2` gets the strictest effect, `NoExecute`."
+        ko: "수리를 시작하려고 `node-2`의 테인트 효과를 가장 강한 `NoExecute`로 바꿔요."
+        when: { moment: urgent }
+      - en: Two pods tolerate it, one of them only for a time.
+        ko: 파드 2개에 톨러레이션이 있고, 그중 하나에는 시간제한이 있어요.
+    ask:
+      kind: entity
+      among: pod
+      question: { en: "Which pod is removed immediately?", ko: "즉시 제거되는 파드는 무엇일까요?" }
+      answer: { field: pod, of: evicted }
+      because:
+        en: That pod has a toleration for the taint, so it may stay for now.
+        ko: 그 파드에는 이 테인트에 맞는 톨러레이션이 있어서 당장은 남아요.
+      others:
+        db:
+          en: That pod is on node-1, which has no taint.
+          ko: 그 파드는 테인트가 없는 node-1에 있어요.
+        new:
+          en: "That pod is on node-3, and `PreferNoSchedule` never removes a pod."
+          ko: "그 파드는 node-3에 있어요. `PreferNoSchedule`은 파드를 제거하지 않아요."
+  - id: evicted
+    stop: { moment: ending }
+    answers: true
+    clauses:
+      - en: "The pod named `a` has no toleration for the taint, so its eviction starts immediately."
+        ko: "`a` 파드에는 맞는 톨러레이션이 없어서 곧바로 축출(eviction)돼요."
+        when: { moment: ending }
+    real:
+      - action: clear
+        title: { en: A trailing minus removes a taint, ko: 끝에 -를 붙이면 테인트 제거 }
+      - {
+          object: node/node-2,
+          fields: [spec.taints.0.key, spec.taints.0.effect],
+          mark: [NoExecute],
+        }
+  - id: toleration-seconds
+    through: [{ moment: gone }]
+    stop: { moment: over }
+    show: [nodes, pods, waiting, taints, soft, tolerations, countdown]
+    wait: 3s
+    facts:
+      seconds:
+        path: objects.pods.default/b.spec.tolerations.0.tolerationSeconds
+        at: { moment: urgent }
+    clauses:
+      - en: "The pod `b` is evicted after {seconds} seconds (`tolerationSeconds`). The pod `c` stays indefinitely."
+        ko: "`b` 파드는 `tolerationSeconds`인 {seconds}초 뒤에 축출되고, 시간을 적지 않은 `c` 파드는 남아요."
+        when: { moment: over }
+      - en: "Both tolerations use `operator: Exists`, which accepts any value after the taint’s key."
+        ko: "두 톨러레이션이 쓰는 `operator: Exists`는 키만 같으면 테인트의 값은 따지지 않아요."
+    real:
+      - object: pod/b
+        at: { moment: urgent }
+        fields: [spec.tolerations.0]
+        mark: [tolerationSeconds]
+      - object: pod/c
+        title:
+          en: Without an effect, it matches all effects
+          ko: effect를 생략하면 모든 효과에 적용
+        fields: [spec.tolerations.0]
   - id: reserve-gpu
     notes:
       en: "If students are stuck, ask: what lets train onto the node, and what makes it go there?"
       ko: 학생들이 막히면 이렇게 물어보세요. 노드에 들어가도 된다는 허가만 있으면 파드가 꼭 그 노드로 갈까요?
     experiment:
       question:
-        en: "In another cluster, `gpu-node` has the taint `gpu=a100`. Get `train` onto that node, and `web` off it."
-        ko: "다른 클러스터의 `gpu-node`에 `gpu=a100` 테인트가 있어요. 여기에 `train` 파드를 배치하고 `web` 파드는 내보내 보세요."
+        en: "Now reserve a node yourself. `gpu-node` gets the taint `gpu=a100`. Get `train` onto that node, and `web` off it."
+        ko: "이번에는 `gpu-node`에 `gpu=a100` 테인트를 붙여요. 여기에 `train` 파드를 배치하고 `web` 파드는 내보내 보세요."
       goals:
         - text: { en: "`train` on `gpu-node`", ko: "`train`은 `gpu-node`에" }
           if: &on-gpu { path: objects.pods.default/train.spec.nodeName, equals: gpu-node }
@@ -152,24 +217,25 @@ lesson:
             all: [{ moment: evicted }, &web-runs { path: pods.labels.app=web.running, equals: 1 }]
       controls:
         - name: effect
-          label: { en: Taint effect, ko: 테인트 효과 }
+          label: { en: Taint effect, ko: 테인트 effect }
           on: node/gpu-node
           values: [PreferNoSchedule, NoSchedule, NoExecute]
           start: NoSchedule
         - name: toleration
-          label: { en: train’s toleration, ko: 톨러레이션 }
+          label: { en: train’s toleration, ko: train의 toleration }
           on: pod/train
           values:
             - { name: none, label: { en: none, ko: 없음 }, value: null }
             - { name: a100, label: gpu=a100, value: [{ key: gpu, value: a100 }] }
             - { name: t4, label: gpu=t4, value: [{ key: gpu, value: t4 }] }
+            - { name: exists, label: Exists, value: [{ key: gpu, operator: Exists }] }
           start: none
         - name: selector
-          label: { en: train’s nodeSelector, ko: 노드 셀렉터 }
+          label: { en: train’s nodeSelector, ko: train의 nodeSelector }
           on: pod/train
           values:
             - { name: any, label: { en: any node, ko: 아무 노드나 }, value: null }
-            - { name: gpu, label: { en: the GPU node, ko: GPU 노드만 }, value: { type: gpu } }
+            - { name: gpu, label: "type: gpu", value: { type: gpu } }
           start: any
       showMe:
         tempting: { effect: NoSchedule, toleration: a100, selector: any }
@@ -276,21 +342,8 @@ lesson:
         - if:
             all:
               - &elsewhere { path: objects.pods.default/train.spec.nodeName, equals: large-node }
-              - &same-value {
-                  path: objects.pods.default/train.spec.tolerations.0.value,
-                  equals: a100,
-                }
+              - *other-value
               - *web-stays
-          text:
-            en: "`train` may use `gpu-node`, but nothing draws it there. {effect} does not remove `web`."
-            ko: "`train` 파드는 `gpu-node`에 가도 될 뿐, 꼭 가지는 않아요. {effect} 효과는 `web` 파드를 내보내지 않아요."
-          short: { en: "only allowed, and web stayed", ko: 통과만 했고 web은 남음 }
-        - if: { all: [*elsewhere, *same-value] }
-          text:
-            en: "`train` may use `gpu-node`, but nothing draws it there. `large-node` has more room, and scores higher."
-            ko: "`train` 파드는 `gpu-node`에 가도 될 뿐, 꼭 가야 하는 건 아니에요. 여유가 많은 `large-node`의 점수가 더 높아요."
-          short: { en: "allowed, but went elsewhere", ko: 통과했지만 다른 노드로 감 }
-        - if: { all: [*elsewhere, *other-value, *web-stays] }
           text:
             en: "`train` tolerates the wrong value, and goes elsewhere. {effect} does not remove `web`."
             ko: "`train` 파드는 톨러레이션 값이 달라 다른 노드로 가요. {effect} 효과는 `web` 파드를 내보내지 않아요."
@@ -300,6 +353,20 @@ lesson:
             en: "The keys match, but the values differ. So the taint applies to `train`, which goes to `large-node`."
             ko: "키는 같지만 값이 달라서 톨러레이션이 소용없어요. `train` 파드는 `large-node`로 가요."
           short: { en: the values differ, ko: 톨러레이션 값이 다름 }
+        - if:
+            all:
+              - *elsewhere
+              - &same-key { path: objects.pods.default/train.spec.tolerations.0.key, equals: gpu }
+              - *web-stays
+          text:
+            en: "`train` may use `gpu-node`, but nothing draws it there. {effect} does not remove `web`."
+            ko: "`train` 파드는 `gpu-node`에 가도 될 뿐, 꼭 가지는 않아요. {effect} 효과는 `web` 파드를 내보내지 않아요."
+          short: { en: "only allowed, and web stayed", ko: 통과만 했고 web은 남음 }
+        - if: { all: [*elsewhere, *same-key] }
+          text:
+            en: "`train` may use `gpu-node`, but nothing draws it there. `large-node` has more room, and scores higher."
+            ko: "`train` 파드는 `gpu-node`에 가도 될 뿐, 꼭 가야 하는 건 아니에요. 여유가 많은 `large-node`의 점수가 더 높아요."
+          short: { en: "allowed, but went elsewhere", ko: 통과했지만 다른 노드로 감 }
         - if: { all: [*elsewhere, *web-stays] }
           text:
             en: "Without a toleration, the taint turns `train` away. {effect} does not remove `web`."
@@ -313,69 +380,6 @@ lesson:
       rule:
         en: A toleration lets a pod in, and a selector sends it there. Only `NoExecute` evicts running pods.
         ko: 톨러레이션은 허가일 뿐, 노드는 셀렉터로 골라요. 실행 중인 파드는 `NoExecute`만 축출해요.
-  - id: no-execute
-    from: { moment: clear }
-    stop: { moment: urgent }
-    show: [nodes, pods, waiting, taints, soft, tolerations]
-    clauses:
-      - en: "Back in the first cluster, the taint on `node-2` becomes `NoExecute`."
-        ko: "처음 클러스터로 돌아와 `node-2`의 테인트 효과를 `NoExecute`로 바꿔요."
-        when: { moment: urgent }
-      - en: Two pods tolerate it, one of them only for a time.
-        ko: 파드 2개에 톨러레이션이 있고, 그중 하나에는 시간제한이 있어요.
-    ask:
-      kind: entity
-      among: pod
-      question: { en: "Which pod is removed immediately?", ko: "즉시 제거되는 파드는 무엇일까요?" }
-      answer: { field: pod, of: evicted }
-      because:
-        en: That pod has a toleration for the taint, so it may stay for now.
-        ko: 그 파드에는 이 테인트에 맞는 톨러레이션이 있어서 당장은 남아요.
-      others:
-        db:
-          en: That pod is on node-1, which has no taint.
-          ko: 그 파드는 테인트가 없는 node-1에 있어요.
-        new:
-          en: "That pod is on node-3, and `PreferNoSchedule` never removes a pod."
-          ko: "그 파드는 node-3에 있어요. `PreferNoSchedule`은 파드를 제거하지 않아요."
-  - id: evicted
-    stop: { moment: ending }
-    answers: true
-    clauses:
-      - en: "The pod named `a` has no toleration for the taint, so its eviction starts immediately."
-        ko: "`a` 파드에는 맞는 톨러레이션이 없어서 곧바로 축출(eviction)돼요."
-        when: { moment: ending }
-    real:
-      - action: clear
-        title: { en: A trailing minus removes a taint, ko: 끝에 -를 붙이면 테인트 제거 }
-      - {
-          object: node/node-2,
-          fields: [spec.taints.0.key, spec.taints.0.effect],
-          mark: [NoExecute],
-        }
-  - id: toleration-seconds
-    through: [{ moment: gone }]
-    stop: { moment: over }
-    show: [nodes, pods, waiting, taints, soft, tolerations, countdown]
-    wait: 3s
-    facts:
-      seconds:
-        path: objects.pods.default/b.spec.tolerations.0.tolerationSeconds
-        at: { moment: urgent }
-    clauses:
-      - en: "The pod `b` is evicted after {seconds} seconds (`tolerationSeconds`). The pod `c` stays indefinitely."
-        ko: "`b` 파드는 `tolerationSeconds`인 {seconds}초 뒤에 축출되고, 시간을 적지 않은 `c` 파드는 남아요."
-        when: { moment: over }
-    real:
-      - object: pod/b
-        at: { moment: urgent }
-        fields: [spec.tolerations.0]
-        mark: [tolerationSeconds]
-      - object: pod/c
-        title:
-          en: Without an effect, it matches all effects
-          ko: effect를 생략하면 모든 효과에 적용
-        fields: [spec.tolerations.0]
 summary:
   takeaway:
     en: NoSchedule blocks scheduling, PreferNoSchedule lowers the node’s score, and NoExecute also evicts. A toleration allows a pod onto the node, but does not attract it. Its key, value and effect must match, but an omitted effect matches all effects, and operator Exists all values.

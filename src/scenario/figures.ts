@@ -292,6 +292,7 @@ export const FIGURES = [
       'overcommit',
       'limits',
       'capacity',
+      'selectors',
       'terms',
       'plain',
       'memory',

@@ -20,6 +20,8 @@ export interface LimitGauge {
   readonly limit: number;
   readonly used: number;
   readonly needed: number;
+  /** Stands for `needed` until that is measured, and is never marked as a shortage. */
+  readonly expected?: number;
   /** Until then, a request above the limit does not give that away. */
   readonly isRejected?: boolean;
 }
@@ -32,16 +34,19 @@ const BAR_WIDTH = { min: 20, max: 88 };
 const OVERHANG = 4;
 /** On a large node, the gauge ends at this multiple of its highest amount. */
 const MAX_HEADROOM = 4;
+/** An expected need fixes the scale, so that its line stays put while the limit changes. */
+const EXPECTED_HEADROOM = 1.6;
 
 export function layoutLimitGauge(gauge: LimitGauge, bounds: Area, lang: Lang): Mark[] {
-  const { resource, tone, capacity, request, limit, used, needed } = gauge;
+  const { resource, tone, capacity, request, limit, used, needed, expected = 0 } = gauge;
   const texts = resourceTexts[lang];
   const tracks = [OVERHANG, BAR_WIDTH, OVERHANG + 3, LABEL.width] as const;
   const hasTagInside = splitRow(bounds, tracks)[1].width >= BAR_WIDTH.max;
   const [head, body, foot] = splitStack(bounds, [TITLE_HEIGHT, {}, hasTagInside ? 6 : TAG_ROW]);
   const [, bar, , side] = splitRow(body, tracks, { justify: 'center' });
-  const highest = Math.max(1, request, limit, needed);
-  const full = Math.max(highest, Math.min(capacity, MAX_HEADROOM * highest));
+  const highest = Math.max(1, request, limit, needed, expected);
+  const top = EXPECTED_HEADROOM * expected || MAX_HEADROOM * highest;
+  const full = Math.max(highest, Math.min(capacity, top));
   const getY = (amount: number): number => bar.y + bar.height * (1 - amount / full);
   const slice = (from: number, to: number): Area =>
     area(bar.x, getY(to), bar.width, getY(from) - getY(to));
@@ -96,8 +101,9 @@ interface Level extends LabelItem {
 
 /** From the top down. Whatever is above the limit is red. */
 function listLevels(gauge: LimitGauge, lang: Lang): Level[] {
-  const { resource, request, limit, used, needed } = gauge;
+  const { resource, request, limit, used, needed, expected = 0 } = gauge;
   const texts = resourceTexts[lang];
+  const demand = needed || expected;
   const createLevel = (
     kind: 'limit' | 'request' | 'needs' | 'uses',
     amount: number,
@@ -110,14 +116,17 @@ function listLevels(gauge: LimitGauge, lang: Lang): Level[] {
       amount,
       text,
       label: `${texts.resources[resource]}: ${text}. ${hint}`,
-      tone: exceeds(amount, limit) && (kind !== 'request' || gauge.isRejected) ? 'fail' : tone,
+      tone:
+        exceeds(amount, limit) && (kind === 'request' ? gauge.isRejected : needed > 0)
+          ? 'fail'
+          : tone,
       style: kind === 'limit' ? 'strong' : 'tone',
       thickness: { limit: 4, request: 2, needs: 1, uses: 1 }[kind],
     };
   };
   return [
     createLevel('limit', limit, 'ink', texts.limitHints[resource]),
-    createLevel(needed > used ? 'needs' : 'uses', needed, 'ink', texts.demandHint),
+    createLevel(demand > used ? 'needs' : 'uses', demand, 'ink', texts.demandHint),
     createLevel('request', request, 'scheduler', texts.requestHint),
   ]
     .filter(({ amount }) => amount > 0)
@@ -141,7 +150,7 @@ function layoutShortage({ resource }: LimitGauge, box: Area, tagRoom: Area, lang
   ];
 }
 
-/** Marks an amount that is lacking or wasted. */
+/** Marks an amount that is lacking. */
 export function createHatchMark(name: string, tone: Tone, box: Area): Mark {
   // A path is not interpolated, so a changed hatch is a new mark.
   return createKitMark('label', { id: `hatch-${name} ${box.height}` }, tone, box, {

@@ -22,6 +22,7 @@ import { layoutLimits } from './placementLimits';
 import { layoutMemory } from './placementMemory';
 import { findOmissions } from './placementOmissions';
 import { layoutSchedulerChoice } from './placementSchedulerChoice';
+import { layoutSelectors } from './placementSelectors';
 import { findSubmittedPod } from './submittedPod';
 
 export function layoutPlacement(input: PlacementInput): readonly Mark[] {
@@ -49,7 +50,8 @@ export function layoutPlacement(input: PlacementInput): readonly Mark[] {
 function chooseArrangement(ctx: PlacementContext, space: Area) {
   const { allLayers } = ctx;
   if (ctx.show.has('limits') && findSubmittedPod(ctx)) return layoutLimits;
-  if (ctx.show.has('capacity') && findSubmittedPod(ctx)) return layoutCapacity;
+  if (ctx.show.has('capacity')) return layoutCapacity;
+  if (ctx.show.has('selectors')) return layoutSelectors;
   if (ctx.show.has('schedulers') && ctx.show.has('controls')) return layoutSchedulerChoice;
   if (hasComparison(ctx.show)) return layoutComparison;
   if (hasDomains(ctx) || allLayers.has('use')) return layoutLessonBins;

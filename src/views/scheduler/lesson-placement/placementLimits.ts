@@ -16,7 +16,7 @@ import { createNoteMark } from '../../../viz/kit/note';
 import { createPodShape } from '../../../viz/kit/pod';
 import { assignLayer, type Mark, markText, type Tone } from '../../../viz/marks';
 import { measureMarks, placeRow, placeStack, splitRow, splitStack } from '../../../viz/stack';
-import { truncateEnd } from '../../../viz/text';
+import { measureText, truncateEnd } from '../../../viz/text';
 import { mapTexts } from '../../map/mapTexts';
 import { readUsersVerdict, USERS_TONES } from '../../map/usersLine';
 import { type LimitGauge, layoutLimitGauge } from './limitGauge';
@@ -91,25 +91,39 @@ function layoutEnlargedPod(
   const y = POD.header / 2;
   const name = truncateEnd(pod.name, BASE_FONT_SIZE, box.width / 5, 'strong');
   const style = item.state === 'failing' ? 'right strong no' : 'right quiet';
+  const status = describeStatus(ctx, pod);
+  const nameEnd = POD.padding + measureText(name, BASE_FONT_SIZE, 'strong') + GAP;
+  const statusWidth = POD.padding + measureText(status, BASE_FONT_SIZE, style) + GAP;
   const frame = createKitMark('box', { ...item, id: 'enlarged' }, item.tone, box, {
     body: { ...createPodShape(item.state, box, 1, 'wash').body, radius: POD.radius },
     texts: [
       markText(name, POD.padding, y, BASE_FONT_SIZE, 'strong'),
-      markText(describeStatus(ctx, pod), box.width - POD.padding, y, BASE_FONT_SIZE, style),
+      markText(status, box.width - POD.padding, y, BASE_FONT_SIZE, style),
     ],
   });
-  const [, row] = splitStack(box, [POD.header, {}, GAP]);
+  const [header, row] = splitStack(box, [POD.header, {}, GAP]);
   const [, cpuBox, memoryBox] = splitRow(row, [GAP, {}, {}, GAP]);
   const [cpu, memory] = readGauges(ctx, node, pod);
   // The rejection's end says what is wrong, and a click gives all of it.
   const lines = [[rejection.replace(/.*(?=Invalid value)/, '… '), 'mono no']] as const;
   return [
     frame,
+    ...layoutQosClass(ctx, pod, splitRow(header, [nameEnd, {}, statusWidth])[1]),
     ...layoutLimitGauge(cpu, cpuBox, ctx.lang),
     ...(rejection
       ? [createNoteMark({ id: 'rejection', label: rejection, paragraphs: lines }, memoryBox)]
       : layoutLimitGauge(memory, memoryBox, ctx.lang)),
   ];
+}
+
+/** The API server sets the class. It gives way to a long status. */
+function layoutQosClass({ lang }: PlacementContext, { stored }: SubmittedPod, room: Area): Mark[] {
+  const qosClass = stored?.pod.status.qosClass;
+  if (qosClass === undefined) return [];
+  const text = `QoS: ${qosClass}`;
+  const label = `${text}. ${resourceTexts[lang].qosHint}`;
+  const mark = createLabelMark({ id: 'qos', text, label, style: 'quiet' }, room);
+  return mark.width <= room.width ? placeRow(room, [mark]) : [];
 }
 
 function describeStatus({ instant, lang }: PlacementContext, pod: SubmittedPod): string {
@@ -123,7 +137,7 @@ function describeStatus({ instant, lang }: PlacementContext, pod: SubmittedPod):
 function readGauges(
   { kubelets }: PlacementContext,
   { allocatable, memory }: PlacementNode,
-  { containers, stored, rejection, item: { tone } }: SubmittedPod,
+  { containers, expected, stored, rejection, item: { tone } }: SubmittedPod,
 ): [cpu: LimitGauge, memory: LimitGauge] {
   const cpu = kubelets.flatMap(({ pods }) => pods).find(({ id }) => id === stored?.id)?.cpu;
   const uid = stored?.pod.metadata.uid ?? '';
@@ -137,6 +151,7 @@ function readGauges(
       limit: sumResource(containers, 'limits', 'cpu'),
       used: cpu?.used ?? 0,
       needed: cpu?.wanted ?? 0,
+      expected: expected.cpu,
       isRejected: rejection !== '',
     },
     {
@@ -148,6 +163,7 @@ function readGauges(
       limit: sumResource(containers, 'limits', 'memory'),
       used: usedBytes,
       needed: usedBytes || (memory?.killedAtByPod[uid] ?? 0),
+      expected: expected.memory,
     },
   ];
 }

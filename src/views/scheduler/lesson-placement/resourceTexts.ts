@@ -30,14 +30,13 @@ const en = {
   },
   requestHint: 'The scheduler reserves this much. A request cannot be above its limit.',
   demandHint: 'A container may use more than its request, up to its limit.',
+  qosHint:
+    'The quality of service class is Guaranteed if CPU and memory requests equal their limits, BestEffort with none set, and otherwise Burstable. A missing request defaults to its limit.',
   usersHint: (served: number, failed: number) => `${served} served and ${failed} failed so far.`,
   nodeSize: (cpu: string) => `Node: ${cpu}`,
   limitSum: (cpu: string) => `Limits: ${cpu}`,
   limitSumHint: 'The sum of the pods’ CPU limits. Nothing keeps it within the node’s size.',
 
-  short: (amount: string) => `${amount} short`,
-  wasted: (amount: string) => `${amount} wasted`,
-  spare: (amount: string) => `${amount} spare`,
   comparison: (resource: string, total: string, size: string) =>
     `${resource}: the pods request ${total} in all, and the node has ${size}.`,
 
@@ -72,14 +71,13 @@ const ko: typeof en = {
   },
   requestHint: '스케줄러가 예약하는 양이에요. 요청량은 limit보다 클 수 없어요.',
   demandHint: '컨테이너는 요청량을 넘어 limit까지 쓸 수 있어요.',
+  qosHint:
+    '서비스 품질 클래스예요. CPU·메모리 요청량이 limit과 같으면 Guaranteed, 아무것도 적지 않으면 BestEffort, 그 밖에는 Burstable이에요. 요청량을 생략하면 limit과 같은 값이 돼요.',
   usersHint: (served, failed) => `지금까지 ${served}건 성공, ${failed}건 실패했어요.`,
   nodeSize: (cpu) => `노드: ${cpu}`,
   limitSum: (cpu) => `limit 합계: ${cpu}`,
   limitSumHint: '파드의 CPU limit을 모두 더한 값이에요. 노드 크기보다 커도 돼요.',
 
-  short: (amount) => `${amount} 부족`,
-  wasted: (amount) => `${amount} 낭비`,
-  spare: (amount) => `${amount} 남음`,
   comparison: (resource, total, size) =>
     `${resource}: 노드의 ${size} 중에서 파드가 모두 ${total}만큼 요청해요.`,
 

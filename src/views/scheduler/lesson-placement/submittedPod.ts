@@ -12,6 +12,8 @@ import { formatCpu } from './placementTexts';
 export interface SubmittedPod {
   readonly name: string;
   readonly containers: readonly Container[];
+  /** What its annotations say that it will need, in millicores and bytes, or 0. */
+  readonly expected: { readonly cpu: number; readonly memory: number };
   readonly stored: PlacementPod | undefined;
   /** Keeps its key when the pod is stored. */
   readonly item: PodItem & { readonly label: string };
@@ -41,7 +43,11 @@ export function findSubmittedPod(ctx: PlacementContext): SubmittedPod | undefine
     id: `submitted-${name}`,
     layer: '',
   };
-  return { name, containers, stored, item, rejection };
+  const expected = {
+    cpu: toMilliValue(String(sent.annotations?.['orrery/needs-cpu'] ?? 0)),
+    memory: toWholeUnits(String(sent.annotations?.['orrery/needs-memory'] ?? 0)),
+  };
+  return { name, containers, expected, stored, item, rejection };
 }
 
 /** In millicores or bytes. A pod has no limit, which is 0, unless every container has one. */

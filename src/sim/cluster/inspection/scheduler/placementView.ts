@@ -38,6 +38,7 @@ interface PodManifest {
   readonly id: string;
   readonly name: string;
   readonly containers: readonly Container[];
+  readonly annotations: Pod['metadata']['annotations'];
 }
 interface Eviction {
   readonly event: number;
@@ -145,7 +146,8 @@ function readSubmitted(event: SimEvent | undefined): PodManifest | undefined {
   const [name, containers] = [manifest?.metadata?.name, manifest?.spec?.containers];
   if (typeof name !== 'string' || !Array.isArray(containers)) return undefined;
   const id = `pod/${manifest?.metadata?.namespace ?? 'default'}/${name}`;
-  return { id, name, containers: containers.filter(Boolean) };
+  const annotations = manifest?.metadata?.annotations;
+  return { id, name, containers: containers.filter(Boolean), annotations };
 }
 
 interface PlacementSources {

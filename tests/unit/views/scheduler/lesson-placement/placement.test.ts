@@ -165,7 +165,7 @@ describe.each(LESSONS)('$id', ({ scenario, history, steps }) => {
 });
 
 test('each fragment of the message highlights as many nodes as it counts', () => {
-  const { marks } = getStep('feasible', 6);
+  const { marks } = getStep('feasible', 5);
   const parts = marks().filter(
     ({ target, texts }) =>
       target?.entity.startsWith('fragment-') && /^\d/.test(texts?.[0]?.text ?? ''),
@@ -281,7 +281,7 @@ test.each([4, 12, 40])('%i nodes stay inside the figure', (count) => {
 
 test('tolerations are shown at every size while the question about them is open', () => {
   for (const bounds of CANVASES)
-    expect(getTextAreas(getStep('taints', 5).marks({ bounds })).map(({ text }) => text)).toEqual(
+    expect(getTextAreas(getStep('taints', 4).marks({ bounds })).map(({ text }) => text)).toEqual(
       expect.arrayContaining(['Tolerates 60 s', 'Tolerates it']),
     );
 });
@@ -307,7 +307,7 @@ test.each(['taints', 'preemption'])('%s reuses a layout only while it is current
 });
 
 test('an evicted pod says what evicted it', () => {
-  expect(findMark(getStep('taints', 6).marks(), 'pod/default/a').target?.label).toContain(
+  expect(findMark(getStep('taints', 5).marks(), 'pod/default/a').target?.label).toContain(
     'Taint manager: deleting due to NoExecute taint',
   );
 });

@@ -51,26 +51,34 @@ describe('limits', () => {
   test('a throttled pod is full up to its limit, and hatched from there to its demand', async () => {
     const { setup, marks } = await play('500m', '500m', '768Mi');
     expect(readText(setup, 'limit-cpu')).toBe('limit 0.5');
+    expect(readText(setup, 'needs-cpu')).toBe('needs 1.5');
+    expect(readText(setup, 'needs-memory')).toBe('needs 500Mi');
+    expect(readText(marks, 'qos')).toBe('QoS: Guaranteed');
     expect(readText(marks, 'needs-cpu')).toBe('needs 1.5');
     expect(findHatch(marks, 'cpu').height).toBeCloseTo(2 * getMark(marks, 'used-cpu').height);
     expect(readText(marks, 'uses-memory')).toBe('uses 500Mi');
     expect(findHatch(marks, 'memory')).toBeUndefined();
     expect(readText(marks, 'users')).toBe('too slow');
-    expect(containsArea(getMark(marks, 'node/node-2'), getMark(marks, 'submitted-web'))).toBe(true);
+    expect(containsArea(getMark(marks, 'node/node-1'), getMark(marks, 'submitted-shop'))).toBe(
+      true,
+    );
   });
 
   test('a killed pod shows the memory that it needed, and its restarts', async () => {
-    const { marks } = await play('250m', '2000m', '256Mi');
+    const { marks } = await play('500m', '2000m', '256Mi');
     expect(readText(marks, 'needs-memory')).toBe('needs 500Mi');
     expect(readText(marks, 'shortage-memory')).toBe('OOMKilled');
-    expect(readText(marks, 'enlarged')).toBe('web 1 restart');
+    expect(readText(marks, 'enlarged')).toBe('shop 1 restart');
   });
 
   test('a request that does not fit sticks out by what is lacking', async () => {
-    const { marks } = await play('1000m', '2000m', '768Mi');
+    const { marks } = await play('1500m', '2000m', '768Mi');
     const request = getMark(marks, 'overflow');
-    expect((getMark(marks, 'node/node-2').y - request.y) / request.height).toBeCloseTo(0.5, 1);
-    expect(readText(marks, 'verdict-node-2')).toBe('Insufficient cpu');
+    expect((getMark(marks, 'node/node-1').y - request.y) / request.height).toBeCloseTo(
+      0.5 / 1.5,
+      1,
+    );
+    expect(readText(marks, 'verdict-node-1')).toBe('Insufficient cpu');
   });
 
   test('a request above its limit is red, beside the real rejection', async () => {
@@ -100,21 +108,43 @@ describe('limits', () => {
   });
 });
 
-test('capacity judges each resource by itself, counting the pods that are there', async () => {
-  const { setup, marks } = await createPlayer('feasible')('12', '12Gi', '32Gi');
-  const keys = ['cpu', 'memory', 'ephemeral-storage'].map((resource) => `verdict-${resource}`);
-  expect(keys.map((key) => `${readText(marks, key)} ${readTone(marks, key)}`)).toEqual([
-    '5 wasted stale',
-    '2Gi spare ok',
-    '8Gi short fail',
+const readAnswer = (marks: readonly Mark[], key: string) =>
+  `${readText(marks, `answer-${key}`)} (${readTone(marks, `answer-${key}`)})`;
+
+describe('capacity', () => {
+  const play = createPlayer('feasible');
+
+  test('the first pod takes the higher score, and the second sticks out by what it lacks', async () => {
+    const { setup, marks } = await play('8', '16Gi', '50Gi');
+    expect(readText(setup, 'needs-cache')).toBe('CPU 4, memory 10Gi, disk 10Gi');
+    expect(hasMark(setup, 'cpu-new-node train')).toBe(false);
+    const readScore = (node: string) => Number(/\d+/.exec(readAnswer(marks, `cache-${node}`))[0]);
+    expect(readScore('new-node')).toBeGreaterThan(readScore('node-c1'));
+    expect(readAnswer(marks, 'train-new-node')).toBe('Too little CPU (fail)');
+    const [bin, hatch] = [getMark(marks, 'bin-cpu-new-node'), findHatch(marks, 'cpu-new-node')];
+    expect(hatch.y + hatch.height).toBeCloseTo(bin.y);
+    expect(hatch.height / bin.height).toBeCloseTo(1 / 8);
+    expect(findHatch(marks, 'memory-new-node')).toBeUndefined();
+  });
+
+  test('neither an exact fit nor a harmless refusal is red', async () => {
+    const { marks } = await play('8', '8Gi', '50Gi');
+    expect(readAnswer(marks, 'cache-new-node')).toBe('Too little memory (muted)');
+    expect(findHatch(marks, 'cpu-node-c1')).toBeUndefined();
+  });
+});
+
+test('selectors tell a wrong value, a missing key and a full node apart', async () => {
+  const play = createPlayer('node-selector');
+  const replaced = await play('ssd', 'node-1', 'ssd');
+  expect(readText(replaced.setup, 'needs-cache')).toBe('3 CPU, selects disk: nvme');
+  expect(readAnswer(replaced.marks, 'cache-node-1')).toBe('disk is ssd (fail)');
+  const { marks } = await play('fast', 'both', 'both');
+  expect([1, 2, 3].map((n) => readAnswer(marks, `db-node-${n}`))).toEqual([
+    'disk is nvme (fail)',
+    'No disk label (fail)',
+    'No room (fail)',
   ]);
-  const [bin, hatch] = [
-    getMark(marks, 'bin-ephemeral-storage'),
-    findHatch(marks, 'ephemeral-storage'),
-  ];
-  expect(hatch.y + hatch.height).toBeCloseTo(bin.y);
-  expect(hatch.height / bin.height).toBeCloseTo(8 / 32);
-  expect(hasMark(setup, 'cpu submitted-train')).toBe(false);
 });
 
 test.each([

@@ -1,0 +1,38 @@
+/** The layer `selectors`: the nodeSelector of each new workload against each node's labels. */
+
+import { shortenLabelKey } from '../../../explain/refusalTexts';
+import type { PlacementPod } from '../../../sim/cluster/inspection/scheduler/placementView';
+import type { Area } from '../../../viz/geometry';
+import type { Mark } from '../../../viz/marks';
+import { addFreeCpu } from './freeCpu';
+import { raisePods } from './placementBins';
+import type { PlacementContext } from './placementContext';
+import { layoutNodes } from './placementNodes';
+import { formatCpu } from './placementTexts';
+import { layoutPodBands } from './podBands';
+import { podBandTexts } from './podBandTexts';
+
+const listSelected = ({ pod }: PlacementPod) => Object.entries(pod.spec.nodeSelector ?? {});
+
+export function layoutSelectors(ctx: PlacementContext, space: Area): Mark[] {
+  const texts = podBandTexts[ctx.lang];
+  const marks = layoutPodBands(ctx, space, {
+    describeNeeds(pod) {
+      const pairs = listSelected(pod).map(([key, value]) => `${shortenLabelKey(key)}: ${value}`);
+      const selector =
+        pairs.length > 1 ? pairs.join(', ') : texts.selects(pairs[0] ?? texts.anyNode);
+      const text = `${formatCpu(pod.requests.cpu)}, ${selector}`;
+      return { text, label: `${text}. ${texts.selectorHint}` };
+    },
+    describeAnswer({ labels, refusals }, pod) {
+      if (refusals.length === 0) return texts.matches;
+      const [key] = listSelected(pod).find(([key, value]) => labels[key] !== value) ?? [];
+      if (key === undefined)
+        return refusals[0]?.plugin === 'NodeResourcesFit' ? texts.noRoom : texts.ruledOut;
+      const [name, value] = [shortenLabelKey(key), labels[key]];
+      return value === undefined ? texts.lacksKey(name) : texts.otherValue(name, value);
+    },
+    layoutField: (field) => addFreeCpu(ctx, layoutNodes(ctx, field, 0, { verdictHeight: 0 }).marks),
+  });
+  return raisePods(marks);
+}

@@ -1,0 +1,115 @@
+/**
+ * A table above the nodes, with a band for each new workload: its waiting pods, what they ask for,
+ * and each node's answer. An experiment's controls stand at the left of the nodes.
+ */
+
+import { groups } from 'd3-array';
+import type { PlacementPod } from '../../../sim/cluster/inspection/scheduler/placementView';
+import type { NodeReview } from '../../../sim/control-plane/scheduler/types';
+import type { Area } from '../../../viz/geometry';
+import { createControl, measureControl } from '../../../viz/kit/control';
+import { BASE_FONT_SIZE, createKitMark } from '../../../viz/kit/kitMark';
+import { createLabelMark } from '../../../viz/kit/label';
+import { createPodMark } from '../../../viz/kit/pod';
+import { createTagMark, type TagItem } from '../../../viz/kit/tag';
+import type { Mark } from '../../../viz/marks';
+import { measureMarks, placeRow, splitRow, splitStack } from '../../../viz/stack';
+import { compareByAge, isUnscheduled, type PlacementContext } from './placementContext';
+import { buildPodItem, describeNode, layoutVacatedSlot } from './placementItems';
+
+const GAP = 4;
+const HEIGHTS = { pods: 26, answers: 22 };
+const SIDE = { min: 246, max: 270 };
+const CONTROL_MARGIN = 20;
+const MAX_FIELD_WIDTH = 560;
+/** Further pods are listed as omitted. */
+const MAX_BANDS = 3;
+const MAX_PODS_IN_BAND = 2;
+
+interface BandContent {
+  readonly describeNeeds: (pod: PlacementPod) => { text: string; label: string };
+  readonly describeAnswer: (result: NodeReview, pod: PlacementPod) => string;
+  /** Each node's mark has the node's id as its key. */
+  readonly layoutField: (field: Area) => readonly Mark[];
+}
+
+export function layoutPodBands(ctx: PlacementContext, space: Area, content: BandContent): Mark[] {
+  const { controls = [] } = ctx;
+  const hasSide = controls.length > 0 || !ctx.isNarrow;
+  const workloads = groups(
+    ctx.pods.filter(({ isNew }) => isNew).sort(compareByAge),
+    (item) => buildPodItem(ctx, item).workload,
+  ).slice(0, MAX_BANDS);
+  const height = HEIGHTS.pods + (hasSide ? 2 : HEIGHTS.answers);
+  const [table, below] = splitStack(space, [workloads.length * (height + GAP), {}]);
+  const [side, field] = splitRow(below, [hasSide ? SIDE : 0, { max: MAX_FIELD_WIDTH, grow: 4 }], {
+    justify: 'center',
+  });
+  const nodeMarks = content.layoutField(field);
+  const bands = workloads.flatMap(([name, pods], i) => {
+    const subject = pods.find(isUnscheduled) ?? pods.at(-1);
+    if (subject === undefined) return [];
+    const y = table.y + i * (height + GAP);
+    const band = { x: side.x, y, width: side.width + field.width, height };
+    const [head, answers] = hasSide
+      ? [{ ...band, width: side.width }, band]
+      : splitStack(band, [HEIGHTS.pods, {}]);
+    const capsules = layoutWaiting(ctx, pods, { ...head, x: head.x + 2 });
+    const [, rest] = splitRow(head, [measureMarks(capsules).width + 2 * GAP, {}]);
+    const needs = { id: `needs-${name}`, ...content.describeNeeds(subject) };
+    return [
+      createKitMark('box', { id: `band-${name}` }, 'muted', band, {
+        body: { radius: 6, fill: 'card' },
+      }),
+      ...capsules,
+      ...placeRow(rest, [createLabelMark(needs, rest, BASE_FONT_SIZE, rest.width)]),
+      ...ctx.nodes.flatMap((node) => {
+        // A node that took a pod shows its answer to that pod, unless another still waits.
+        const placed = pods.find(({ pod }) => pod.spec.nodeName === node.name);
+        const asker = subject.review?.node === '' ? subject : (placed ?? subject);
+        const result = asker.review?.nodes.find((item) => item.name === node.name);
+        const column = nodeMarks.find(({ key }) => key === node.id);
+        if (result === undefined || column === undefined) return [];
+        const cell = { ...answers, x: column.x, width: column.width };
+        const tag: TagItem = {
+          id: `answer-${name}-${node.name}`,
+          text: content.describeAnswer(result, asker),
+          label: `${name}, ${describeNode(ctx, node, result)}`,
+          ...chooseLook(result, asker),
+        };
+        return placeRow(cell, [createTagMark(tag, cell, BASE_FONT_SIZE, cell.width)], {
+          justify: 'center',
+        });
+      }),
+    ];
+  });
+  const rows = splitStack(
+    side,
+    controls.map((control) => measureControl(control).height),
+    { gap: 2 * GAP, justify: 'center' },
+  );
+  return [
+    ...bands,
+    ...nodeMarks,
+    ...controls.flatMap((control, i) =>
+      createControl(control, rows[i] ?? side, side.width - CONTROL_MARGIN),
+    ),
+  ];
+}
+
+/** A refusal is red only if it leaves the pod without a node. */
+function chooseLook({ name, refusals }: NodeReview, { review }: PlacementPod): Partial<TagItem> {
+  if (refusals.length === 0)
+    return { icon: 'check', tone: 'scheduler', isSolid: review?.node === name };
+  const isPending = review?.node === '';
+  return { icon: 'cross', tone: isPending ? 'fail' : 'muted', isSolid: isPending };
+}
+
+function layoutWaiting(ctx: PlacementContext, pods: readonly PlacementPod[], row: Area): Mark[] {
+  const marks = pods.slice(0, MAX_PODS_IN_BAND).map((item) => {
+    const capsule = createPodMark({ ...buildPodItem(ctx, item), suffix: '' }, row);
+    const { x, y, width, height } = capsule;
+    return isUnscheduled(item) ? capsule : layoutVacatedSlot(ctx, item, { x, y, width, height });
+  });
+  return placeRow(row, marks, { gap: 2 });
+}
