@@ -107,130 +107,13 @@ lesson:
           ko: 선호 규칙(weight는 1~100)
         fields: [spec.affinity]
         mark: [preferredDuring, weight]
-  - id: terms-and-expressions
-    notes:
-      en: "If students are stuck, ask: which rule is a filter, and which only changes the score?"
-      ko: 학생들이 막히면 이렇게 물어보세요. 어느 규칙이 필터이고, 어느 규칙이 점수만 바꿀까요?
-    experiment:
-      question:
-        en: "In another cluster, `db` wants an SSD in the east. Run all three `db` pods, two of them on `east-ssd`."
-        ko: "다른 클러스터의 `db` 파드는 east 영역의 SSD를 원해요. `db` 파드 3개를 모두 실행하되, 2개는 `east-ssd`에 배치해 보세요."
-      goals:
-        - text: { en: all three run, ko: 파드 3개 모두 실행 }
-          if: &all-run { path: pods.running, equals: 3 }
-        - text: { en: "two on `east-ssd`", ko: "2개는 `east-ssd`에" }
-          if: &filled { path: pods.nodes.east-ssd.running, equals: 2 }
-      controls:
-        - name: strength
-          label: nodeAffinity
-          on: pod/db
-          values:
-            - name: preferred
-              label: { en: preferred, ko: 선호 }
-              value: { preferredDuringSchedulingIgnoredDuringExecution: "${terms.preferred}" }
-            - name: required
-              label: { en: required, ko: 필수 }
-              value:
-                requiredDuringSchedulingIgnoredDuringExecution:
-                  nodeSelectorTerms: "${terms.required}"
-          start: required
-        - name: terms
-          label: { en: Conditions, ko: 조건 }
-          on: pod/db
-          values:
-            - name: one
-              label: ssd AND east
-              value:
-                required:
-                  - &together
-                    matchExpressions:
-                      - &ssd { key: disk, operator: In, values: [ssd] }
-                      - &east { key: topology.kubernetes.io/zone, operator: In, values: [east] }
-                preferred: [{ weight: 100, preference: *together }]
-            - name: two
-              label: ssd OR east
-              value:
-                required: [{ matchExpressions: [*ssd] }, { matchExpressions: [*east] }]
-                preferred:
-                  - { weight: 100, preference: { matchExpressions: [*ssd] } }
-                  - { weight: 100, preference: { matchExpressions: [*east] } }
-          start: two
-      showMe:
-        tempting: { strength: required, terms: two }
-        right: { strength: preferred, terms: one }
-      yaml:
-        - title: Pod db, nodeAffinity
-          path: timeline.create.objects.0.spec.affinity.nodeAffinity
-      cluster:
-        nodes:
-          - { name: east-hdd, zone: east, cpu: 3, labels: { disk: hdd }, images: ["nginx:1.27"] }
-          - { name: east-ssd, zone: east, cpu: 2, labels: { disk: ssd }, images: ["nginx:1.27"] }
-          - { name: west-ssd, zone: west, cpu: 3, labels: { disk: ssd }, images: ["nginx:1.27"] }
-      objects: []
-      timeline:
-        # The first picture has the pods, but no decision.
-        - { at: 5900ms, do: pause, target: scheduler }
-        - at: 6s
-          name: create
-          do: apply
-          objects:
-            # A ReplicaSet's pods would also get a score for spreading, which the picture omits.
-            - apiVersion: v1
-              kind: Pod
-              metadata: { name: db-1 }
-              spec: &db
-                affinity: { nodeAffinity: "${strength}" }
-                containers:
-                  - { name: app, image: "nginx:1.27", resources: { requests: { cpu: 1 } } }
-            - { apiVersion: v1, kind: Pod, metadata: { name: db-2 }, spec: *db }
-            - { apiVersion: v1, kind: Pod, metadata: { name: db-3 }, spec: *db }
-        - { at: 6500ms, name: decide, do: resume, target: scheduler }
-      from: 6490ms
-      through: [{ moment: decide, plus: 200ms }]
-      until: 9s
-      lasts: 2400ms
-      wait: 400ms
-      show: [nodes, pods, waiting, controls, labelMatch, verdicts]
-      outcomes:
-        - if:
-            all:
-              - *all-run
-              - *filled
-              - path: objects.pods.default/db-1.spec.affinity.nodeAffinity.preferredDuringSchedulingIgnoredDuringExecution.1
-                exists: false
-          text:
-            en: "Only `east-ssd` earns the bonus, and it fills up. The rule is only preferred, so the third pod runs elsewhere."
-            ko: "혼자 가산점을 받은 `east-ssd`가 꽉 찼어요. 선호 규칙이라 세 번째 파드는 다른 노드에서 실행돼요."
-          short: { en: "two there, one elsewhere", ko: "2개는 그곳에, 1개는 다른 곳에" }
-        - if: { all: [*filled, { path: pods.scheduled, equals: 2 }] }
-          text:
-            en: "Only `east-ssd` meets both conditions, and it is full. The rule is required, so one pod stays `Pending`."
-            ko: "두 조건에 모두 맞는 `east-ssd`가 꽉 찼어요. 필수 규칙이라 남은 파드는 `Pending` 상태로 기다려요."
-          short: { en: the third is Pending, ko: 세 번째 파드가 Pending }
-        - if:
-            all:
-              - *all-run
-              - path: objects.pods.default/db-1.spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms.1
-                exists: true
-          text:
-            en: "With OR, every node passes. A required rule gives no bonus for meeting both conditions, so the pods scatter."
-            ko: "OR로 묶으면 모든 노드가 통과해요. 필수 규칙은 두 조건에 다 맞아도 가산점을 주지 않아서 파드가 흩어져요."
-          short: { en: every node matched, ko: 모든 노드가 통과함 }
-        - if: { all: [*all-run, *filled] }
-          text:
-            en: "Each condition earns a bonus. `east-ssd` earns both and fills up, and the third pod runs elsewhere."
-            ko: "조건마다 가산점이 붙어요. 둘 다 받은 `east-ssd`가 먼저 차고, 세 번째 파드는 다른 노드에서 실행돼요."
-          short: { en: two bonuses beat one, ko: 가산점을 둘 다 받은 노드부터 }
-      rule:
-        en: "A term joins conditions with AND. A required rule joins terms with OR. A preferred rule adds points for each matching term."
-        ko: "조건을 AND로 묶은 것이 항목(term)이에요. 필수 규칙은 항목끼리 OR로 묶고, 선호 규칙은 맞는 항목마다 점수를 더해요."
   - id: ssd-node-full
     from: { moment: deploy }
     stop: { moment: both }
     show: [nodes, pods, waiting, labels, rules]
     clauses:
-      - en: "Back in the first cluster, two more pods want the SSD, but `node-1` is full."
-        ko: "처음 클러스터에 SSD를 원하는 파드가 2개 더 생겼는데 `node-1`은 꽉 찼어요."
+      - en: "Two more pods want the SSD, but `node-1` is full."
+        ko: "SSD를 원하는 파드가 2개 더 생겼는데 `node-1`은 꽉 찼어요."
         when: { moment: both }
       - en: "`web` has a preferred rule too. `search` insists: it has a required rule."
         ko: "`web` 파드는 선호 규칙을, `search` 파드는 꼭 지켜야 하는 필수 규칙을 써요."
@@ -253,27 +136,155 @@ lesson:
           ko: "필수 규칙: `nodeSelectorTerms`는 OR, `matchExpressions`는 AND"
         fields: [spec.affinity]
         mark: [requiredDuring, nodeSelectorTerms, matchExpressions]
-  - id: required-placed
-    gesture:
-      do: delete
-      things: [pod/default/report]
-      say: { en: "Delete the pod `report`.", ko: "`report` 파드를 삭제해 보세요." }
-    from: { moment: end }
-    stop: { moment: placed }
-    show: [nodes, pods, waiting, labels, rules, statechart]
-    lasts: 2600ms
-    clauses:
-      - en: "You delete the pod `report`, which frees one CPU on `node-1`. The scheduler binds the pod `search` to that node."
-        ko: "`report` 파드를 삭제하면 `node-1`에 CPU 1개가 생겨요. 스케줄러가 `search` 파드를 이 노드에 바인딩해요."
-        when: { moment: placed }
-      - en: "The pod `web` stays on `node-2`."
-        ko: "`web` 파드는 `node-2`에 그대로 있어요."
+  - id: terms-and-expressions
+    notes:
+      en: "If students are stuck, ask: which rule can shut out node-2, and which can rank the other two?"
+      ko: 학생들이 막히면 이렇게 물어보세요. node-2를 제외하는 규칙과 나머지 두 노드의 순위를 정하는 규칙은 각각 무엇일까요?
+    experiment:
+      question:
+        en: "`report` is gone. Suppose two `search` pods want an SSD and a GPU. Get one onto `node-1`, and one onto the next best, a new `node-3`."
+        ko: "`report` 파드가 빠졌어요. `search` 파드 2개가 SSD와 GPU를 원한다면? `node-1`과 차선인 새 노드 `node-3`에 1개씩 배치해 보세요."
+      goals:
+        - text: { en: "`search-1` on `node-1`", ko: "`search-1`은 `node-1`에" }
+          if: &best { path: objects.pods.default/search-1.spec.nodeName, equals: node-1 }
+        - text: { en: "`search-2` on `node-3`", ko: "`search-2`는 `node-3`에" }
+          if: &next-best { path: objects.pods.default/search-2.spec.nodeName, equals: node-3 }
+      controls:
+        - name: required
+          label: { en: required terms, ko: required (필수) }
+          on: pod/search
+          values:
+            - &none { name: none, label: { en: none, ko: 없음 }, value: null }
+            - name: or
+              label: ssd OR gpu
+              value:
+                - matchExpressions: [&ssd { key: disk, operator: In, values: [ssd] }]
+                - matchExpressions: [&gpu { key: type, operator: In, values: [gpu] }]
+            - { name: and, label: ssd AND gpu, value: [{ matchExpressions: [*ssd, *gpu] }] }
+          start: none
+        - name: preferred
+          label: { en: preferred term, ko: preferred (선호) }
+          on: pod/search
+          values:
+            - *none
+            - name: gpu
+              label: gpu
+              value: [{ weight: 100, preference: { matchExpressions: [*gpu] } }]
+            - name: and
+              label: ssd AND gpu
+              value: [{ weight: 100, preference: { matchExpressions: [*ssd, *gpu] } }]
+          start: none
+      showMe:
+        tempting: { preferred: and }
+        right: { required: or, preferred: and }
+      yaml:
+        - title: Pod search, nodeAffinity
+          path: timeline.create.objects.0.spec.affinity.nodeAffinity
+      cluster:
+        # Everything has 2Gi for each CPU, so the share of CPU alone gives the resource score.
+        nodes:
+          - { name: node-1, labels: { disk: ssd, type: gpu }, images: ["nginx:1.27"] }
+          - { name: node-2, images: ["nginx:1.27"] }
+          - { name: node-3, labels: { type: gpu }, images: ["nginx:1.27"] }
+      objects:
+        - apiVersion: v1
+          kind: Pod
+          metadata: { name: db }
+          spec:
+            nodeName: node-1
+            containers:
+              - { name: app, image: "nginx:1.27", resources: { requests: { cpu: 3, memory: 6Gi } } }
+        - apiVersion: v1
+          kind: Pod
+          metadata: { name: web }
+          spec:
+            nodeName: node-2
+            containers:
+              - { name: app, image: "nginx:1.27", resources: { requests: { cpu: 1, memory: 2Gi } } }
+        - apiVersion: v1
+          kind: Pod
+          metadata: { name: logs }
+          spec:
+            nodeName: node-3
+            containers:
+              - { name: app, image: "nginx:1.27", resources: { requests: { cpu: 1.5, memory: 3Gi } } }
+      timeline:
+        # The first picture has the pods, but no decision.
+        - { at: 5900ms, do: pause, target: scheduler }
+        - at: 6s
+          name: create
+          do: apply
+          objects:
+            # A ReplicaSet's pods would also get a score for spreading.
+            - apiVersion: v1
+              kind: Pod
+              metadata: { name: search-1, annotations: { orrery/target-node: node-1 } }
+              spec: &search
+                affinity:
+                  nodeAffinity:
+                    requiredDuringSchedulingIgnoredDuringExecution:
+                      nodeSelectorTerms: "${required}"
+                    preferredDuringSchedulingIgnoredDuringExecution: "${preferred}"
+                containers:
+                  - name: app
+                    image: nginx:1.27
+                    resources: { requests: { cpu: 1, memory: 2Gi } }
+            - apiVersion: v1
+              kind: Pod
+              metadata: { name: search-2, annotations: { orrery/target-node: node-3 } }
+              spec: *search
+        - { at: 6500ms, name: decide, do: resume, target: scheduler }
+      from: 6490ms
+      through: [{ moment: decide, plus: 200ms }]
+      until: 9s
+      lasts: 2400ms
+      wait: 400ms
+      show: [nodes, pods, waiting, labels, terms, controls]
+      outcomes:
+        - if: { all: [*best, *next-best] }
+          text:
+            en: "The required rule shuts out `node-2`, and the preferred rule puts `node-1` first. Once `node-1` is full, only `node-3` is left."
+            ko: "필수 규칙이 `node-2`를 제외하고, 선호 규칙이 `node-1`을 앞세워요. `node-1`이 차면 `node-3`만 남아요."
+          short: { en: "the best, then the next best", ko: 최선 다음에 차선 }
+        - if: { all: [*best, { path: objects.pods.default/search-2.spec.nodeName, equals: node-2 }] }
+          text:
+            en: "Half a match earns no points, so the GPU of `node-3` counts for nothing. `search-2` goes to the emptier `node-2`."
+            ko: "조건의 절반만 맞으면 점수가 없어서 `node-3`의 GPU는 소용없어요. `search-2` 파드는 더 빈 `node-2`로 가요."
+          short: { en: half a match earns nothing, ko: 절반만 맞으면 0점 }
+        - if: { all: [*best, { path: pods.pending, equals: 1 }] }
+          text:
+            en: "Only `node-1` has both labels, and the first pod fills it. A required rule accepts no next best, so `search-2` stays `Pending`."
+            ko: "두 레이블을 다 가진 `node-1`이 첫 파드로 꽉 찼어요. 필수 규칙에는 차선이 없어서 `search-2` 파드는 `Pending` 상태예요."
+          short: { en: search-2 is Pending, ko: search-2가 Pending }
+        - if: { path: objects.pods.default/search-1.spec.nodeName, equals: node-2 }
+          text:
+            en: "Without a rule, the scheduler ignores the labels. `search-1` goes to the emptiest node, `node-2`."
+            ko: "규칙이 없으면 스케줄러는 레이블을 보지 않아요. `search-1` 파드는 가장 빈 `node-2`로 가요."
+          short: { en: the labels are ignored, ko: 레이블을 보지 않음 }
+        - if:
+            all:
+              - &both-on-third { path: pods.nodes.node-3.total, equals: 3 }
+              - path: objects.pods.default/search-1.spec.affinity.nodeAffinity.preferredDuringSchedulingIgnoredDuringExecution
+                exists: true
+          text:
+            en: "Both GPU nodes earn the same points, and nothing rewards the SSD. The emptier `node-3` gets both pods."
+            ko: "GPU가 있는 두 노드는 선호 점수가 같고, SSD에는 점수가 없어요. 더 빈 `node-3`에 두 파드가 모두 가요."
+          short: { en: the GPU nodes earn the same, ko: GPU 노드끼리 선호 점수가 같음 }
+        - if: *both-on-third
+          text:
+            en: "A required rule only lets nodes pass. `node-1` earns nothing for having both labels, so the emptier `node-3` gets both pods."
+            ko: "필수 규칙은 통과 여부만 가려요. 레이블이 둘 다 맞는 `node-1`에도 가산점이 없어서 두 파드 모두 더 빈 `node-3`으로 가요."
+          short: { en: a required rule gives no points, ko: 필수 규칙에는 점수가 없음 }
+      rule:
+        en: "Require the minimum, and prefer the ideal. For OR, list several `nodeSelectorTerms`. For AND, list several `matchExpressions` in one term."
+        ko: "최소 조건은 필수로, 최선의 조건은 선호로 적어요. `nodeSelectorTerms`의 항목끼리는 OR, 한 항목의 `matchExpressions`끼리는 AND예요."
   - id: remove-label
     from: { moment: unlabel }
     stop: { moment: bare }
+    show: [nodes, pods, waiting, labels, rules, statechart]
     clauses:
-      - en: "You remove the label from `node-1`. The node no longer matches the required rule."
-        ko: "`node-1`에서 레이블을 제거해요. 이제 이 노드는 필수 규칙에 맞지 않아요."
+      - en: "The original `search`, which requires an SSD, got the free CPU on `node-1`. Now you remove that node’s `disk` label."
+        ko: "SSD가 필수인 원래의 `search` 파드도 자리가 난 `node-1`에 배치됐어요. 이제 이 노드의 `disk` 레이블을 제거해요."
         when: { moment: bare }
     ask:
       kind: choice

@@ -106,8 +106,8 @@ lesson:
       - en: "`NodeResourcesFit` averages the shares of CPU and memory left after adding the pod: {one} for node-1, {two} for node-2."
         ko: "`NodeResourcesFit`은 파드를 넣고도 남는 CPU와 메모리의 비율을 평균해요. node-1은 {one}점, node-2는 {two}점이에요."
         when: { moment: scored }
-      - en: "This default strategy is called `LeastAllocated`."
-        ko: "이 기본 전략의 이름은 `LeastAllocated`예요."
+      - en: "This strategy is `LeastAllocated`. Its opposite is `MostAllocated`."
+        ko: "이 전략이 `LeastAllocated`, 그 반대가 `MostAllocated`예요."
   # Without `pull`, the figure does not give away which node leads.
   - id: image-locality
     stop: { moment: scored, plus: 10us }
@@ -137,14 +137,14 @@ lesson:
   - id: fuller-node-wins
     stop: { moment: bound }
     answers: true
-    show: [nodes, pods, waiting, rope, room, image, pull, sums]
+    show: [nodes, pods, waiting, rope, room, image, weights, pull, sums]
     lasts: 2600ms
     facts:
       one: { path: scores.default/model.node-1.deciding, at: { moment: scored } }
       two: { path: scores.default/model.node-2.deciding, at: { moment: scored } }
     clauses:
-      - en: "The scheduler adds the scores: {two} for node-2 and {one} for node-1. The other plugins rate both nodes equally."
-        ko: "점수를 더하면 node-2는 {two}점, node-1은 {one}점이에요. 나머지 플러그인의 점수는 두 노드가 같아요."
+      - en: "Each score is multiplied by a weight, here one, and added: {two} for node-2, {one} for node-1. The other plugins tie."
+        ko: "점수마다 가중치(weight)를 곱해 더하면 node-2는 {two}점, node-1은 {one}점이에요. 나머지 플러그인은 동점이에요."
         when: { moment: scored, plus: 20us }
       - en: The fuller node gets the pod.
         ko: 그래서 여유가 더 적은 node-2에 파드가 배치돼요.
@@ -158,39 +158,40 @@ lesson:
         fields: [status.images.0.names.1, status.images.0.sizeBytes]
         mark: [model]
   - id: tip-the-sum
+    notes:
+      en: "If students are stuck, ask: which node is fuller, as a share of its own size?"
+      ko: 학생들이 막히면 이렇게 물어보세요. 노드 크기에 대한 비율로 보면 어느 노드가 더 차 있을까요?
     experiment:
       question:
-        en: "A weight multiplies a score. In this new cluster, place `model` on node-b, which has its image, and `web` on the emptier node-a."
-        ko: "점수에는 가중치(weight)를 곱해요. 새 클러스터에서 `model` 파드는 이미지가 있는 node-b에, `web` 파드는 더 빈 node-a에 배치해 보세요."
+        en: "With these new node sizes, `node-1` still has more free CPU. Change the `KubeSchedulerConfiguration` so that `model` goes there."
+        ko: "이번에는 노드 크기가 달라요. `KubeSchedulerConfiguration`을 고쳐서 남은 CPU가 더 많은 `node-1`에 `model` 파드를 배치해 보세요."
       goals:
-        - text: { en: "`model` on node-b", ko: "`model`: node-b에 배치" }
-          if: { path: objects.pods.default/model.spec.nodeName, equals: node-b }
-        - text: { en: "`web` on node-a", ko: "`web`: node-a에 배치" }
-          if: { path: objects.pods.default/web.spec.nodeName, equals: node-a }
+        - text: { en: "`model` on `node-1`", ko: "`model` 파드를 `node-1`에 배치" }
+          if: &on-large { path: objects.pods.default/model.spec.nodeName, equals: node-1 }
       controls:
+        - name: resources
+          label: NodeResourcesFit weight
+          on: scheduler
+          values: [1, 3, 5, 10]
+          start: 1
         - name: strategy
-          label: { en: scoringStrategy favors, ko: scoringStrategy 우대 대상 }
+          label: scoringStrategy
           on: scheduler
           values:
-            - { name: least, label: { en: empty nodes, ko: 빈 노드 }, value: LeastAllocated }
-            - { name: most, label: { en: full nodes, ko: 찬 노드 }, value: MostAllocated }
+            - { name: least, label: LeastAllocated, value: LeastAllocated }
+            - { name: most, label: MostAllocated, value: MostAllocated }
           start: least
-        - name: resources
-          label: { en: Resources weight, ko: 리소스 가중치 }
-          on: scheduler
-          values: [1, 2, 5, 8]
-          start: 1
-      showMe: { tempting: { resources: 5 }, right: { resources: 2 } }
+      showMe: { tempting: { resources: 10 }, right: { resources: 5, strategy: most } }
       yaml:
         - title: plugins.score.enabled
           path: cluster.scheduler.profiles.0.plugins.score.enabled
         - title: { en: NodeResourcesFit args, ko: NodeResourcesFit 설정 }
           path: cluster.scheduler.profiles.0.pluginConfig.0.args
       cluster:
+        # Everything has 2Gi for each CPU, so the share of CPU alone gives the score.
         nodes:
-          - { name: node-a, images: ["nginx:1.27"] }
-          - { name: node-b, images: ["nginx:1.27", "example.com/model:1", "example.com/web:1"] }
-        images: { example.com/model: { size: 3Gi }, example.com/web: { size: 1400Mi } }
+          - { name: node-1, cpu: 8, memory: 16Gi, images: ["nginx:1.27"] }
+          - { name: node-2, cpu: 3, memory: 6Gi, images: ["example.com/model:1"] }
         scheduler:
           profiles:
             - schedulerName: default-scheduler
@@ -205,135 +206,62 @@ lesson:
       objects:
         - apiVersion: v1
           kind: Pod
-          metadata: { name: cache }
+          metadata: { name: web }
           spec:
-            nodeName: node-a
+            nodeName: node-1
             containers:
-              - { name: app, image: "nginx:1.27", resources: { requests: { cpu: 1, memory: 2Gi } } }
-        - apiVersion: v1
-          kind: Pod
-          metadata: { name: db }
-          spec:
-            nodeName: node-b
-            containers:
-              - { name: app, image: "nginx:1.27", resources: { requests: { cpu: 2, memory: 4Gi } } }
+              - { name: app, image: "nginx:1.27", resources: { requests: { cpu: 4, memory: 8Gi } } }
       timeline:
-        - { at: 4900ms, do: pause, target: scheduler }
         - at: 5s
           do: apply
           objects:
             - apiVersion: v1
               kind: Pod
-              metadata: { name: model }
+              metadata: { name: model, annotations: { orrery/target-node: node-1 } }
               spec:
                 containers:
                   - name: app
                     image: example.com/model:1
                     resources: { requests: { cpu: 1, memory: 2Gi } }
-            - apiVersion: v1
-              kind: Pod
-              metadata: { name: web }
-              spec:
-                containers:
-                  - name: app
-                    image: example.com/web:1
-                    resources: { requests: { cpu: 1, memory: 2Gi } }
-        - { at: 5500ms, do: resume, target: scheduler }
       moments:
         scored: { when: { event: { type: scheduled, where: { pod: default/model } } } }
-      from: 5400ms
-      through: [scored]
+      # The first picture has the scores, but no totals and no binding.
+      from: scored
       until: 7500ms
-      show: [nodes, pods, waiting, terms, controls]
+      lasts: 1600ms
+      wait: 400ms
+      show: [nodes, pods, waiting, terms, room, image, weights, controls]
+      facts:
+        one: { path: scores.default/model.node-1.NodeResourcesFit, at: scored }
+        two: { path: scores.default/model.node-2.NodeResourcesFit, at: scored }
       outcomes:
         - if:
             all:
-              - { path: objects.pods.default/model.spec.nodeName, equals: node-b }
-              - { path: objects.pods.default/web.spec.nodeName, equals: node-a }
+              - *on-large
+              - &leads { path: scores.default/model.node-1.leads.*, equals: NodeResourcesFit, at: scored }
           text:
-            en: "node-a’s lead in resources now beats the image score of `web`, but not the higher image score of `model`."
-            ko: "node-a가 리소스에서 앞선 점수가 `web` 파드의 이미지 점수보다는 크고, `model` 파드의 이미지 점수보다는 작아요."
-          short: { en: one on each node, ko: 둘 다 제자리 }
+            en: "For its size, `node-1` is the fuller node, so `MostAllocated` favors it. The weight makes that lead larger than the image score."
+            ko: "비율로 보면 `node-1`이 더 차 있어서 `MostAllocated`에서 앞서요. 가중치를 곱하니 그 차이가 이미지 점수보다 커졌어요."
+          short: { en: the lead beats the image, ko: 이미지 점수를 넘어섬 }
         - if:
             all:
-              - { path: scores.default/model.node-b.leads.*, equals: NodeResourcesFit, at: scored }
-              - { path: objects.pods.default/model.spec.nodeName, equals: node-b }
-              - { path: objects.pods.default/web.spec.nodeName, equals: node-b }
+              - &on-small { path: objects.pods.default/model.spec.nodeName, equals: node-2 }
+              - *leads
           text:
-            en: "`MostAllocated` gives the fuller node more points. Both scores favor node-b, so no weight helps."
-            ko: "`MostAllocated` 전략은 많이 찬 노드에 점수를 더 줘요. 두 점수 모두 node-b가 앞서니 가중치는 소용없어요."
-          short: { en: both packed onto node-b, ko: 둘 다 찬 노드로 }
+            en: "`node-1` now leads in resources, {one} to {two}. But that lead is smaller than the score that `node-2` gets for the image."
+            ko: "이제 리소스 점수는 {one}점 대 {two}점으로 `node-1`이 앞서요. 하지만 `node-2`의 이미지 점수를 뒤집기에는 모자라요."
+          short: { en: the lead is too small, ko: 점수 차가 모자람 }
         - if:
             all:
-              - { path: scores.default/model.node-a.leads.*, equals: NodeResourcesFit, at: scored }
-              - { path: objects.pods.default/model.spec.nodeName, equals: node-b }
-              - { path: objects.pods.default/web.spec.nodeName, equals: node-b }
+              - *on-small
+              - { path: scores.default/model.node-2.leads.*, equals: NodeResourcesFit, at: scored }
           text:
-            en: "node-a leads in resources, but node-b gains more by having the images. Both pods go to node-b."
-            ko: "리소스 점수는 node-a가 높지만, node-b가 이미지 점수로 역전해요. 두 파드 모두 node-b로 가요."
-          short: { en: both follow their images, ko: 둘 다 이미지를 따라감 }
-        - if:
-            all:
-              - { path: objects.pods.default/model.spec.nodeName, equals: node-a }
-              - { path: objects.pods.default/web.spec.nodeName, equals: node-b }
-          text:
-            en: "This weight sends `model` to node-a. For `web`, the resource scores then tie, so the image score decides."
-            ko: "가중치가 커서 `model` 파드가 node-a로 가요. 다음 차례인 `web` 파드는 리소스 점수가 같아서 이미지 점수로 결정돼요."
-          short: { en: the wrong way around, ko: 서로 반대로 배치 }
+            en: "The score counts the free share of a node, not its free CPUs. The small `node-2` leads, and more weight only widens its lead."
+            ko: "점수는 남는 CPU의 개수가 아니라 비율로 매겨요. 작은 `node-2`가 앞서 있어서 가중치를 올릴수록 차이만 벌어져요."
+          short: { en: node-2 has the larger free share, ko: 남는 비율은 node-2가 높음 }
       rule:
-        en: Multiply each score by its weight, and add. The highest total wins, so a large weight drowns out the other scores.
-        ko: 점수마다 가중치를 곱해 더하고, 합계가 가장 높은 노드가 이겨요. 가중치 하나가 너무 크면 다른 점수는 묻혀요.
-  - id: weight-tripled
-    from: { moment: second }
-    stop: { moment: weighed }
-    show: [nodes, pods, waiting, rope, room, image, weights]
-    clauses:
-      - en: "Back on the first two nodes, `model` is created again."
-        ko: "처음의 두 노드로 돌아와 `model` 파드를 다시 만들어요."
-        when: { moment: again }
-      - en: "This time, `NodeResourcesFit` has three times the weight."
-        ko: "이번에는 `NodeResourcesFit`의 가중치가 3배예요."
-        when: { moment: weighed }
-    ask:
-      kind: choice
-      at: rope
-      question: { en: "Which node gets the pod now?", ko: "이번에는 어느 노드에 배치될까요?" }
-      facts:
-        one: { path: scores.default/model.node-1.NodeResourcesFit, at: { moment: weighed } }
-        two: { path: scores.default/model.node-2.NodeResourcesFit, at: { moment: weighed } }
-      options:
-        - text: { en: "node-1, which is emptier", ko: 여유가 더 많은 node-1 }
-          if: { path: objects.pods.default/model.spec.nodeName, equals: node-1 }
-        - text: { en: "node-2, which has the image", ko: 이미지가 있는 node-2 }
-          if: { path: objects.pods.default/model.spec.nodeName, equals: node-2 }
-          because:
-            en: "The image score is unchanged, but free resources now score {one} on node-1 and only {two} on node-2."
-            ko: "이미지 점수는 그대로인데, 여유 리소스 점수가 node-1은 {one}점, node-2는 {two}점이 됐어요."
-  - id: emptier-node-wins
-    stop: { moment: placed }
-    answers: true
-    show: [nodes, pods, waiting, rope, room, image, weights, pull, sums]
-    lasts: 2600ms
-    facts:
-      one: { path: scores.default/model.node-1.deciding, at: { moment: weighed } }
-      two: { path: scores.default/model.node-2.deciding, at: { moment: weighed } }
-    clauses:
-      - en: "Now node-1 wins, {one} to {two}."
-        ko: "이번에는 {one}점 대 {two}점으로 node-1이 선택돼요."
-        when: { moment: weighed, plus: 10us }
-      - en: "You set weights in a `KubeSchedulerConfiguration` file."
-        ko: "가중치는 `KubeSchedulerConfiguration` 파일에 적어요."
-        when: { moment: placed }
-    real:
-      - scheduler: default-scheduler
-        fields:
-          [
-            apiVersion,
-            kind,
-            profiles.0.schedulerName,
-            profiles.0.plugins.score.enabled.NodeResourcesFit,
-          ]
-        mark: [weight]
+        en: "`LeastAllocated` scores the share left free, and `MostAllocated` the share taken. A weight only helps the node that leads in that score."
+        ko: "`LeastAllocated`는 남는 비율을, `MostAllocated`는 예약된 비율을 점수로 삼아요. 가중치는 그 점수에서 앞선 노드에만 도움이 돼요."
 summary:
   takeaway:
     en: The scheduler multiplies each plugin’s score by its weight and adds the results. The feasible node with the highest total gets the pod. In a large cluster, `percentageOfNodesToScore` limits how many nodes are scored.

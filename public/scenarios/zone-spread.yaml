@@ -183,8 +183,8 @@ lesson:
       ko: 학생들이 막히면 이렇게 물어보세요. 파드가 가장 적은 영역은 어디이고, 그 수가 늘어날 수 있을까요?
     experiment:
       question:
-        en: "In this new cluster, zone a is down. Place four more pods of `shop`, and keep the two working zones even."
-        ko: "이번에는 영역 a가 정전된 다른 클러스터예요. 남은 두 영역에 `shop` 파드 4개를 고르게 더 배치해 보세요."
+        en: "In this new cluster, zone a is down. Add four `shop` pods, so that all of them run and no zone has more than three."
+        ko: "이번에는 영역 a가 정전된 다른 클러스터예요. `shop` 파드 4개를 모두 배치하되, 한 영역에 3개를 넘기지 마세요."
       goals:
         - text: { en: no pod Pending, ko: Pending 파드 없음 }
           if: &all-run { path: reallyRunning.total, equals: 6 }
@@ -262,7 +262,7 @@ lesson:
       until: 9s
       lasts: 3s
       wait: 400ms
-      show: [waiting, pods, zones, spread, counts, ceiling, controls]
+      show: [waiting, pods, zones, spread, counts, ceiling, terms, controls]
       outcomes:
         - if: { all: [*all-run, *even] }
           text:
@@ -284,8 +284,8 @@ lesson:
               - path: objects.deployments.default/shop.spec.template.spec.topologySpreadConstraints.0.whenUnsatisfiable
                 equals: ScheduleAnyway
           text:
-            en: "`ScheduleAnyway` sets no ceiling. `b-large` has far more free CPU, which raises its score, and it ends up with four pods."
-            ko: "`ScheduleAnyway`에는 상한이 없어요. 남은 CPU가 훨씬 많은 `b-large`가 높은 점수를 받아 파드 4개가 몰려요."
+            en: "`ScheduleAnyway` turns spreading into a score. `b-large` gains more from its free resources, and ends up with four pods."
+            ko: "`ScheduleAnyway`에서는 분배도 점수 중 하나일 뿐이에요. 리소스 점수에서 크게 앞선 `b-large`에 파드 4개가 몰려요."
           short: { en: "no ceiling: four in zone b", ko: 상한이 없어 b에 4개 }
         - if: *lopsided
           text:

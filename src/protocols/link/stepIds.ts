@@ -9,6 +9,7 @@ export type StepRedirects = Readonly<Record<string, string>>;
  */
 export const STEP_REDIRECTS: StepRedirects = {
   'affinity/preferred-runs': 'affinity/required-waits',
+  'affinity/required-placed': 'affinity/terms-and-expressions',
   'affinity/which-pod-runs': 'affinity/ssd-node-full',
   'anti-affinity/node-joins': 'anti-affinity/update-apart',
   'cloud/csi-driver': 'cloud-load-balancers/csi-driver',
@@ -23,13 +24,15 @@ export const STEP_REDIRECTS: StepRedirects = {
   'requests-limits/limit-enforced': 'requests-limits/serve-everyone',
   'requests-limits/qos-class': 'requests-limits/summary',
   'requests-limits/request-reserves': 'requests-limits/serve-everyone',
+  'score/emptier-node-wins': 'score/tip-the-sum',
   'score/formula': 'score/least-allocated',
+  'score/weight-tripled': 'score/tip-the-sum',
   'stateful/claim-deleted': 'stateful/finalizer',
   'taints/operator-equal': 'taints/reserve-gpu',
   'taints/pods-stay': 'taints/reserve-gpu',
   'work-queue/own-changes': 'work-queue/level-triggered',
   'work-queue/reconcile': 'work-queue/five-changes',
-  'zone-spread/new-zone-used': 'zone-spread/no-rebalancing',
+  'zone-spread/new-zone-used': 'zone-spread/grow-in-an-outage',
 };
 
 export interface StepRef {

@@ -9,7 +9,6 @@ import { layoutLabelMatch } from './labelMatch';
 import type { PlacementContext } from './placementContext';
 import type { Domain } from './placementNodes';
 import { layoutLateNodes } from './rolloutPods';
-import { layoutScoreBars, measureScoreBars } from './scoreBars';
 import { layoutSharedNodes } from './sharedNodes';
 import { layoutTaintMatch, measureTaintMatch } from './taintMatch';
 
@@ -21,7 +20,6 @@ interface ComparisonRow {
 
 /** By layer, from top to bottom. */
 export const COMPARISON_ROWS: Readonly<Record<string, ComparisonRow>> = {
-  terms: { measure: measureScoreBars, layout: layoutScoreBars },
   labelMatch: { measure: measureFieldMatch, layout: layoutLabelMatch },
   taintMatch: { measure: measureTaintMatch, layout: layoutTaintMatch },
 };
@@ -39,6 +37,10 @@ export const COMPARISON_OVERLAYS: Readonly<Record<string, Overlay>> = {
 };
 
 export function hasComparison(show: ReadonlySet<string>): boolean {
-  const layers = ['controls', ...Object.keys({ ...COMPARISON_ROWS, ...COMPARISON_OVERLAYS })];
+  const layers = [
+    'controls',
+    'terms',
+    ...Object.keys({ ...COMPARISON_ROWS, ...COMPARISON_OVERLAYS }),
+  ];
   return layers.some((layer) => show.has(layer));
 }

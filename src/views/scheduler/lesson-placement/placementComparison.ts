@@ -27,6 +27,7 @@ import { layoutCount } from './placementSpread';
 import { layoutTopology } from './placementTopology';
 import { layoutTraffic } from './placementTraffic';
 import { layoutReadyCount, READY_COUNT_HEIGHT } from './rolloutPods';
+import { layoutScoreBars, markMisplacedPod, measureScoreBars } from './scoreBars';
 
 const GAP = { row: 6, card: 16 };
 const ARROW_HEIGHT = 22;
@@ -43,9 +44,15 @@ export function layoutComparison(ctx: PlacementContext, space: Area): Mark[] {
   const needed = measureControlRow(nodeControls);
   const [above, foot] = splitStack(main, [{}, needed.height], { gap: GAP.row });
   const isFootWide = needed.width > main.width;
+  // Below zones, score bars appear once the queue is empty, and take its room.
+  const hasQueue = !(ctx.spread && measureScoreBars(ctx) > 0);
   const [band, , below] = splitStack(
     above,
-    cardWidth > 0 ? [0, ARROW_HEIGHT, {}] : [QUEUE_HEIGHT.oneLine, GAP.row, {}],
+    cardWidth > 0
+      ? [0, ARROW_HEIGHT, {}]
+      : hasQueue
+        ? [QUEUE_HEIGHT.oneLine, GAP.row, {}]
+        : [0, 0, {}],
   );
   const hasRollout = ctx.show.has('rollout');
   const [field, readyRow] = splitStack(below, [{}, hasRollout ? READY_COUNT_HEIGHT : 0]);
@@ -53,13 +60,15 @@ export function layoutComparison(ctx: PlacementContext, space: Area): Mark[] {
     cardWidth > 0
       ? layoutCards(ctx, isFootWide ? { ...column, height: above.height } : column)
       : layoutQueue(ctx, band);
-  const { marks, towers } = layoutField(ctx, field);
+  const [bins, scores] = splitStack(field, [{}, measureScoreBars(ctx)]);
+  const { marks, towers } = layoutField(ctx, bins);
   return raisePods([
-    ...source.marks,
+    ...(cardWidth > 0 || hasQueue ? source.marks : []),
     ...towers
       .filter(({ node }) => cardWidth > 0 && holdsNewPod(ctx, node))
       .map(({ box }) => createBindingArrow(ctx, source.port, box)),
-    ...addFreeCpu(ctx, [...marks, ...layoutTopology(ctx, marks)]),
+    ...addFreeCpu(ctx, [...markMisplacedPod(ctx, marks), ...layoutTopology(ctx, marks)]),
+    ...layoutScoreBars(ctx, towers, scores),
     ...(hasRollout ? layoutReadyCount(ctx, readyRow) : []),
     ...layoutControlRow(
       nodeControls,

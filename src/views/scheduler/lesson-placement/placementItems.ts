@@ -98,7 +98,7 @@ function getPodNote(ctx: PlacementContext, item: PlacementPod): string {
   if (
     isUnscheduled(item) &&
     item.review?.node === '' &&
-    ['verdicts', 'areas', 'ceiling'].some((layer) => show.has(layer))
+    ['verdicts', 'areas', 'ceiling', 'terms'].some((layer) => show.has(layer))
   )
     return 'Pending';
   if (show.has('rollout')) return describeStrength(ctx, item);

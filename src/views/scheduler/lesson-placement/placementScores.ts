@@ -14,7 +14,7 @@ import { formatAmount, resourceTexts } from './resourceTexts';
 
 /** The layers that show a plugin's scores. */
 const SCORE_PLUGINS = { room: 'NodeResourcesFit', image: 'ImageLocality' } as const;
-export const SCORE_LAYERS = ['room', 'image'] as const;
+const SCORE_LAYERS = ['room', 'image'] as const;
 type ScoreLayer = (typeof SCORE_LAYERS)[number];
 /** framework.MaxNodeScore. */
 export const MAX_NODE_SCORE = 100;
@@ -67,7 +67,7 @@ export function sumShownScores(ctx: PlacementContext, node: PlacementNode): numb
     .reduce((sum, { score, weight }) => sum + score * weight, 0);
 }
 
-export function findScore(
+function findScore(
   { review }: Pick<PlacementContext, 'review'>,
   node: PlacementNode,
   layer: ScoreLayer,

@@ -186,7 +186,8 @@ export function buildPlacementView(
         requests: getPodRequests(pod).requests,
         createdAt: toRunMicros(epoch, pod.metadata.creationTimestamp),
         createRevision: entries.get(`/registry/pods/${getObjectKey(pod)}`)?.create ?? 0,
-        isNew: !pod.spec.nodeName || decisionEvent >= since,
+        // A lesson may begin right after the decision, before the binding.
+        isNew: !pod.spec.nodeName || decisionEvent >= Math.max(0, since - 1),
         review,
         decisionEvent,
         countdown: getCountdown(pod, epoch, findLatestNote('eviction', pod)),

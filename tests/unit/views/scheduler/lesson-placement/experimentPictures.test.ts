@@ -59,9 +59,6 @@ test.each([
     'PreferNoSchedule none gpu',
     [/Avoided, but allowed\|web.*stays\|train\|1 CPU$/, /Lacks/],
   ],
-  ['affinity', 'preferred one', [/No bonus/, /100% bonus/, /No bonus/]],
-  ['affinity', 'preferred two', [/50% bonus/, /100% bonus\|db.*db/, /50% bonus/]],
-  ['affinity', 'required one', [/mismatch$/, /Now full\|db.*db/, /mismatch$/]],
   ['zone-spread', '1 ScheduleAnyway', [/^(?!.*free)/, /\|28 CPU free/, /\|2 CPU free/]],
   ['near-data', 'node required', [/4 CPU free.*Outside/, /Outside/, /cache/]],
 ])('%s with %s', async (id, choices, patterns) => {

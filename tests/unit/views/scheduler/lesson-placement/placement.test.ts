@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { BranchCache } from '../../../../../src/player/branchCache';
 import { resolveAnswer } from '../../../../../src/player/lessonResolver';
-import { buildScene } from '../../../../../src/player/scene';
+import { buildScene, createFigureViewBuilder } from '../../../../../src/player/scene';
 import { ScenePlayback } from '../../../../../src/player/sceneTiming';
 import { getByPath, getOutcome } from '../../../../../src/scenario/outcome';
 import { queryHandlers } from '../../../../../src/sim/cluster/inspection/scheduler/queries';
@@ -201,11 +201,11 @@ test('each node has its verdict above it, and only the chosen one is the schedul
     'Fits muted',
   ]);
   expect(getResults('taints', 3).at(-1)).toBe('Fits scheduler');
-  expect(getResults('affinity', 4)).toEqual(['Insufficient cpu fail', 'Label mismatch fail']);
+  expect(getResults('affinity', 3)).toEqual(['Insufficient cpu fail', 'Label mismatch fail']);
 });
 
 test('a pod’s block is as high as its CPU request', () => {
-  const marks = getStep('affinity', 3).marks();
+  const marks = getStep('affinity', 2).marks();
   const [db, report] = ['db', 'report'].map(
     (name) => findMark(marks, `pod/default/${name}`).height + 3,
   );
@@ -286,9 +286,20 @@ test('tolerations are shown at every size while the question about them is open'
     );
 });
 
+/** The last picture of `score`, at the end of its run, by when a weight has been tripled. */
+function getTripledScore(): PlacementInput {
+  const { history, scenario } = getLesson('score');
+  const [at, eventCount] = [scenario.until, history.length];
+  const moment = { history, world: history.worldAt(eventCount), at, eventCount };
+  const objects = new Map(createFigureViewBuilder(history, 'placement', [queryHandlers])(moment));
+  return { ...getStep('score', 4).input, instant: { at, objects } };
+}
+
 test('a score keeps its weight at every size', () => {
+  const input = getTripledScore();
+  const show = new Set([...input.show].filter((layer) => layer !== 'sums'));
   for (const bounds of [...CANVASES, { ...DESKTOP, width: 280 }]) {
-    const term = findMark(getStep('score', 6).marks({ bounds }), 'points-room-node-1');
+    const term = findMark(layoutPlacement({ ...input, show, bounds }), 'points-room-node-1');
     expect(term.texts?.map(({ text }) => text)).toEqual(['Resources', '62 × 3']);
   }
 });
@@ -327,8 +338,9 @@ test('a pod is animated on its way to its node', () => {
 });
 
 test("the score sums differ by as much as the scheduler's totals", () => {
-  const { marks, input } = getStep('score', 7);
-  const getSum = (node: string) => findMark(marks(), `points-sums-${node}`).texts?.[1]?.text;
+  const input = getTripledScore();
+  const getSum = (node: string) =>
+    findMark(layoutPlacement(input), `points-sums-${node}`).texts?.[1]?.text;
   expect(['node-1', 'node-2'].map(getSum)).toEqual(['186', '136']);
   const [, one, two] = buildPlacementTable(input).rows.at(-1) ?? [];
   expect(Number(one) - Number(two)).toBe(50);

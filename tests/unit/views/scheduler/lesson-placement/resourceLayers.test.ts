@@ -37,7 +37,9 @@ function createPlayer(id: string) {
         lang: 'en',
       }),
     );
-    expect(setup.filter(({ className }) => className.includes('tone-fail'))).toEqual([]);
+    // Only zone-spread starts with a failure, its outage.
+    if (id !== 'zone-spread')
+      expect(setup.filter(({ className }) => className.includes('tone-fail'))).toEqual([]);
     return { setup, marks, sentence: outcomes[result.outcome].text.en };
   };
 }
@@ -147,23 +149,50 @@ test('selectors tell a wrong value, a missing key and a full node apart', async 
   ]);
 });
 
-test.each([
-  ['least', 25, 'now beats'],
-  ['most', 75, 'no weight helps'],
-])(
-  'with the %s allocated favored, a bar stacks the weighted scores',
-  async (strategy, score, words) => {
-    const { setup, marks, sentence } = await createPlayer('score')(strategy, '2');
-    const [room, image] = ['room', 'image'].map((term) =>
-      getMark(marks, `bar-${term}-model-node-b`),
-    );
-    expect(room.width / image.width).toBeCloseTo((2 * score) / 100);
-    expect(image.x).toBeCloseTo(room.x + room.width);
-    expect(readText(marks, 'points-room-model-node-b')).toBe(`Resources ${score}×2`);
-    expect(readText(marks, 'total-model-node-b')).toBe(String(2 * score + 100));
-    expect(readTone(marks, 'total-model-node-a')).toBe('muted');
-    expect(readText(setup, 'total-web-node-b')).toBe('?');
-    expect(readText(setup, 'image-node-b-pod/default/model')).toBe('Has the image: 3Gi');
-    expect(sentence).toContain(words);
-  },
-);
+describe('score bars', () => {
+  const listOutlined = (marks: readonly Mark[]) =>
+    marks.filter(({ body }) => body?.stroke === 'fail' && body.strokeWidth === 3);
+  const readBars = (marks: readonly Mark[]) =>
+    marks
+      .filter(({ layer }) => layer === 'terms')
+      .flatMap(({ texts = [] }) => texts.map(({ text }) => text))
+      .join(' ');
+
+  test.each([
+    ['least', 66, '2/3 free = 66%', 'fail'],
+    ['most', 33, '1/3 full = 33%', 'muted'],
+  ])(
+    'with %s allocated, weights stretch them only in the run',
+    async (strategy, score, share, tone) => {
+      const { setup, marks } = await createPlayer('score')('5', strategy);
+      for (const [drawn, weight] of [
+        [setup, 1],
+        [marks, 5],
+      ] as const) {
+        const [room, image] = ['room', 'image'].map((term) =>
+          getMark(drawn, `bar-${term}-model-node-2`),
+        );
+        expect(room.width / image.width).toBeCloseTo((weight * score) / 100);
+        expect(image.x).toBeCloseTo(room.x + room.width);
+      }
+      expect(readBars(setup)).toContain(`${score}×5 + 100 = ?`);
+      expect(readBars(marks)).toContain(`= ${5 * score + 100} With the pod, ${share}`);
+      expect(readTone(marks, 'total-model-node-2')).toBe(tone);
+      expect(listOutlined(setup)).toEqual([]);
+    },
+  );
+
+  const players = { affinity: createPlayer('affinity'), zones: createPlayer('zone-spread') };
+  test.each([
+    ['affinity', 'none and', /search-2.* Full 50 \+ 0 = 50 37 \+ 0 \(no ssd\)/, 1],
+    ['affinity', 'or none', /search-1: Resources 0 Lacks ssd, gpu 37$/, 1],
+    ['affinity', 'and none', /search-2: Full Lacks ssd, gpu Lacks ssd$/, 0],
+    ['affinity', 'or and', /search-1.* 0 \+ 200 = 200 Lacks/, 0],
+    ['zones', '1 ScheduleAnyway', /Spread.* 87 \+ 150 = 237 25 \+ 200 = 225$/, 1],
+    ['zones', '2 DoNotSchedule', /^$/, 0],
+  ])('of %s with %s show the deciding pod', async (id, choices, words, outlined) => {
+    const { marks } = await players[id](...choices.split(' '));
+    expect(readBars(marks)).toMatch(words);
+    expect(listOutlined(marks)).toHaveLength(outlined);
+  });
+});

@@ -1,0 +1,52 @@
+/** Texts of the score bars. */
+
+const en = {
+  terms: {
+    room: 'Resources',
+    image: 'Image',
+    affinity: 'Preferred',
+    spread: 'Spread',
+    other: 'Other',
+  },
+  hints: {
+    affinity:
+      'NodeAffinity: a node earns the weight of each preferred term that it matches in full. The best node scores 100.',
+    spread: 'PodTopologySpread: the fewer matching pods a domain has, the higher it scores.',
+    other: 'The other plugins that rate these nodes differently.',
+  },
+  title: (pod: string) => `Scores for ${pod}:`,
+  filtered: (pod: string) => `Filters for ${pod}:`,
+  surplus: (node: string) => `Scores of last pod on ${node}:`,
+  share: (part: number, size: number, isPacking: boolean) =>
+    `With the pod, ${part}/${size} ${isPacking ? 'full' : 'free'}`,
+  full: 'Full',
+  lacks: (values: string) => `Lacks ${values}`,
+  without: (values: string) => `(no ${values})`,
+  refused: 'Ruled out',
+  onlyChoice: 'Only choice',
+  totalHint: 'The sum of the weighted scores, without other plugins that rate all nodes equally.',
+  missed: (node: string) => `The goal was ${node}.`,
+};
+
+const ko: typeof en = {
+  terms: { room: '리소스', image: '이미지', affinity: '선호', spread: '분배', other: '기타' },
+  hints: {
+    affinity:
+      'NodeAffinity: 조건을 모두 만족한 선호 항목마다 weight만큼 받아요. 가장 많이 받은 노드가 100점이에요.',
+    spread: 'PodTopologySpread: 같은 앱의 파드가 적은 곳일수록 점수가 높아요.',
+    other: '노드마다 점수가 다른 나머지 플러그인이에요.',
+  },
+  title: (pod) => `${pod} 점수:`,
+  filtered: (pod) => `${pod} 필터링:`,
+  surplus: (node) => `${node}의 마지막 파드 점수:`,
+  share: (part, size, isPacking) => `배치하면 ${part}/${size} ${isPacking ? '예약' : '남음'}`,
+  full: '꽉 참',
+  lacks: (values) => `${values} 없음`,
+  without: (values) => `(${values} 없음)`,
+  refused: '탈락',
+  onlyChoice: '유일하게 통과',
+  totalHint: '가중치를 곱한 점수의 합이에요. 모든 노드에서 점수가 같은 나머지 플러그인은 뺐어요.',
+  missed: (node) => `목표는 ${node} 노드였어요.`,
+};
+
+export const scoreTexts = { en, ko };
