@@ -1,3 +1,4 @@
+import { readdirSync } from 'node:fs';
 import { load } from 'js-yaml';
 import { expect, test } from 'vitest';
 import { listNoteKeys } from '../../src/features/classroom/noteKeys';
@@ -25,6 +26,19 @@ test.each(Object.entries(SOUGHT_STEPS))(
     expect(listStepNumbers({ lesson, ids }).at(-1)).toBe(old.length);
   },
 );
+
+test('in every shipped lesson, the reported numbers rise, and each seeks its own step', () => {
+  const faults = readdirSync('public/scenarios').flatMap((file) => {
+    const lesson = file.replace('.yaml', '');
+    const steps = { lesson, ids: listIds(lesson) };
+    const numbers = listStepNumbers(steps);
+    const isSound = numbers.every(
+      (number, i) => number > (numbers[i - 1] ?? 0) && findSoughtStep(steps, number) === i,
+    );
+    return isSound ? [] : `${lesson}: ${numbers}`;
+  });
+  expect(faults, 'keep the order, and redirect a step of that place to a new step').toEqual([]);
+});
 
 test('in any other document, a number is a position', () => {
   const steps = { lesson: '', ids: ['first', undefined] };
