@@ -100,7 +100,7 @@ export function findMarkProblems({ marks, scale = 1, ...size }: Drawn, minFontSi
     for (const { text, size: fontSize, ...line } of mark.texts ?? []) {
       const box = getTextBox(text, x + line.x, y + line.y, fontSize, line.className);
       if (text !== '')
-        shapes.push({ ...box, name: text, kind: 'text', fontSize: fontSize * scale, owner });
+        shapes.push({ name: text, kind: 'text', fontSize: fontSize * scale, owner, ...box });
     }
   }
   return [

@@ -3,6 +3,7 @@
  * and pkg/proxy/topology.go).
  */
 
+import { extend } from '../../base/kernel/update';
 import { parseIpv4Cidr } from '../../base/network/addresses';
 import type { Endpoint } from '../../kube/api/endpoints';
 import type { Service } from '../../kube/api/types';
@@ -58,13 +59,14 @@ export function listEndpoints(
   return listSlices(cache, service).flatMap(({ ports, endpoints }) => {
     const port = ports?.find((candidate) => (candidate.name ?? '') === name)?.port;
     if (port === undefined) return [];
-    return (endpoints ?? []).map(({ addresses: [ip = ''], nodeName, targetRef, ...rest }) => ({
-      ...rest,
-      ip,
-      port,
-      node: nodeName ?? '',
-      pod: targetRef?.kind === 'Pod' ? `${targetRef.namespace}/${targetRef.name}` : '',
-    }));
+    return (endpoints ?? []).map(({ addresses: [ip = ''], nodeName, targetRef, ...rest }) =>
+      extend(rest, {
+        ip,
+        port,
+        node: nodeName ?? '',
+        pod: targetRef?.kind === 'Pod' ? `${targetRef.namespace}/${targetRef.name}` : '',
+      }),
+    );
   });
 }
 

@@ -47,13 +47,17 @@ export function listHostProcesses(
 ): HostProcess[] {
   const { os, machine } = state;
   if (os === undefined || machine.offSince !== null) return [];
-  const common = { entity: '', isFrozen: false, network: os.address };
+  // Every probe and connection lists the processes, and spreads would be most of that cost.
   const system = SYSTEM_PROCESSES.map(
-    (process): HostProcess => ({
-      ...common,
-      ...process,
+    ({ pid, argv, sockets }): HostProcess => ({
+      pid,
+      argv,
       startedAt: os.bootedAt,
       owner: { kind: 'system' },
+      entity: '',
+      isFrozen: false,
+      network: os.address,
+      sockets,
     }),
   );
   const isPaused = (entity: EntityId) =>
@@ -62,8 +66,14 @@ export function listHostProcesses(
     .filter(({ hasEnded }) => !hasEnded)
     .map(
       ({ pid, argv, startedAt, owner, entity, sockets }): HostProcess => ({
-        ...{ ...common, pid, argv, startedAt, owner, entity, sockets },
+        pid,
+        argv,
+        startedAt,
+        owner,
+        entity,
         isFrozen: isPaused(entity),
+        network: os.address,
+        sockets,
       }),
     );
   const containers = [...machine.pods.values()].flatMap((pod) =>
@@ -73,8 +83,10 @@ export function listHostProcesses(
         const { id, startedAt, program } = container;
         const watched = os.containers.find((other) => other.id === id);
         const entity = watched?.entity ?? '';
+        const { pid, argv } = getMainProcess(container);
         return {
-          ...getMainProcess(container),
+          pid,
+          argv,
           startedAt,
           owner: { kind: 'container', id },
           entity,

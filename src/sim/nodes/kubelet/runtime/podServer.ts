@@ -1,6 +1,7 @@
 /** What a pod answers on a port, and the line that this adds to its log. */
 
 import type { Micros } from '../../../base/kernel/types';
+import { extend } from '../../../base/kernel/update';
 import type { FileTree } from '../../../kube/component-base/files';
 import type { NetworkReply } from '../../../kube/component-base/networkRequests';
 import { isRunning } from '../../host/containerd';
@@ -90,8 +91,7 @@ function serve(run: PodRun, request: PodRequest, at: Micros): NetworkReply {
   }
   if (http.isTls) return { kind: 'unsimulated', reason: 'TLS is not simulated' };
   const requestCount = server.requestCount + 1;
-  const values: TemplateValues = {
-    ...getTemplateValues(getTemplateSource(run, container, at)),
+  const values: TemplateValues = extend(getTemplateValues(getTemplateSource(run, container, at)), {
     port,
     from,
     method: http.method,
@@ -102,20 +102,20 @@ function serve(run: PodRun, request: PodRequest, at: Micros): NetworkReply {
     uptime: Math.round((at - server.since) / 1_000) / 1_000,
     message: /[?&]msg=([^&]*)/.exec(http.path)?.[1] ?? '',
     textFlag: /-text[=\n](.*)/.exec(server.argv.join('\n'))?.[1] ?? 'hello-world',
-  };
+  });
   const answer = program.site
     ? answerFromSite(run, container, { server, site: program.site, port, http, values })
     : answerFromRoutes(program, http, at - server.since, values);
   if (typeof answer === 'string') return { kind: 'unsimulated', reason: answer };
   const { status, location } = answer;
-  const statusValues = { ...values, status, statusText: STATUS_TEXTS[status] ?? 'Error' };
+  const statusValues = extend(values, { status, statusText: STATUS_TEXTS[status] ?? 'Error' });
   const body =
     answer.body ?? fillTemplate(program.site?.errorPage ?? '404 page not found\n', statusValues);
   updateInstance(run, container.id, {
     servers: servers.map((item) => (item === server ? { ...item, requestCount } : item)),
   });
   if (program.accessLog !== undefined) {
-    const line = fillTemplate(program.accessLog, { ...statusValues, bytes: body.length });
+    const line = fillTemplate(program.accessLog, extend(statusValues, { bytes: body.length }));
     appendLog(run, container.id, at, toOutput('stdout', [line]));
   }
   const headers = {
