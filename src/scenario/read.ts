@@ -2,6 +2,8 @@
 
 import * as v from 'valibot';
 import { hasCorrection } from '../sim/base/kernel/corrections';
+import { canonicalJson } from '../sim/base/kernel/json';
+import { RecentMap } from '../sim/base/kernel/recentMap';
 import { withStartEngine } from '../sim/cluster/assembly/startEngine';
 import { checkConsistency } from './checkConsistency';
 import { checkScenario } from './checkDocument';
@@ -11,7 +13,7 @@ import { createFinding, type DocumentPath, type Finding, toFindings } from './fi
 import { buildTaskDocument } from './labs/lessonTask';
 import { readLab } from './labs/readLab';
 import { variationSchema } from './labs/schema';
-import { isLabDocument } from './labs/seeds';
+import { isLabDocument, withSeed } from './labs/seeds';
 import { type Choice, chooseBySeed, expandLab, listCoveringChoices } from './labs/variation';
 import { hasUndatedCommands, markScenarioCommands } from './migration/commandEngines';
 import { keepRaftBatching } from './migration/raftBatching';
@@ -56,6 +58,9 @@ function keepOlderBehavior(scenario: Scenario, document: unknown): Scenario {
   return keepRaftBatching(markScenarioCommands(started, engine), engine);
 }
 
+/** Grading reads a lab again for each seed, and checking all its variants is most of that work. */
+const validLabs = new RecentMap<string, true>(50);
+
 /** Returns the scenario for the document's seed, if no other seed would find a problem either. */
 function validateLabDocument(value: Readonly<Record<string, unknown>>): ReadResult {
   const parsed = v.safeParse(variationSchema, value);
@@ -82,7 +87,10 @@ function validateLabDocument(value: Readonly<Record<string, unknown>>): ReadResu
   const choice = chooseBySeed(variation, seed.success ? seed.output : 1);
   const chosen = validateChoice(choice);
   const listFindings = (result: ReadResult) => ('findings' in result ? result.findings : []);
+  const key = canonicalJson(withSeed(value, 1));
+  if ('scenario' in chosen && validLabs.get(key)) return chosen;
   const alone = listCoveringChoices(variation).map(validateChoice).flatMap(listFindings);
+  if (alone.length === 0) validLabs.set(key, true);
   // A pair has no place in the document, so a variant's error is reported from the variant alone.
   const isOfPair = choice.second !== undefined && alone.length > 0;
   const findings = isOfPair ? alone : [...listFindings(chosen), ...alone];

@@ -50,6 +50,13 @@ describe('the seed', () => {
   });
 });
 
+test("another variant's mistake is reported each time, also after the lab was valid", () => {
+  expect(parseScenario(LAB)).toHaveProperty('scenario');
+  const changed = LAB.replace('target: scheduler', 'target: schedulr');
+  expect(parseScenario(changed)).toHaveProperty('problems');
+  expect(parseScenario(changed)).toHaveProperty('problems');
+});
+
 test('steps are five seconds apart, unless one waits', () => {
   expect(readLabText(LAB).lab.solution.map(({ at }) => at / 1e6)).toEqual([30, 35, 95]);
 });
