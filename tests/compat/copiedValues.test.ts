@@ -9,6 +9,7 @@ import { markPackedCommands } from '../../src/scenario/migration/commandEngines'
 import { markOlderWork } from '../../src/scenario/migration/startEngines';
 import { sha256Hex } from '../../src/sim/base/kernel/sha256';
 import { gradeFiles } from '../support/grading';
+import { testCases } from '../support/testCases';
 import { runScript } from './commandLine';
 import { readRecorded } from './recorded';
 
@@ -108,10 +109,13 @@ describe('a hand-in', () => {
 describe('an assignment of engine 17', () => {
   const checks = handIns.filter(({ isAboutCheck }) => isAboutCheck);
 
-  test.each(checks)("gives today's work $points points if $name", async (homework) => {
-    const { points } = await grade(handInToday(homework, (saved) => saved));
-    expect(points).toBe(homework.points);
-  });
+  testCases(checks, (_, index) => index === 0)(
+    "gives today's work $points points if $name",
+    async (homework) => {
+      const { points } = await grade(handInToday(homework, (saved) => saved));
+      expect(points).toBe(homework.points);
+    },
+  );
 
   test('keeps a passed check after ls', async () => {
     const homework = findHomework('a check reads the events of several');
@@ -139,21 +143,24 @@ describe('an assignment of engine 17', () => {
 });
 
 describe('a link', () => {
-  test.each(links)('with $name prints what it did, and says that it is older', async (saved) => {
-    const { exit, results, notes } = await replay(saved.link);
-    expect([exit, results]).toEqual([0, saved.results]);
-    expect(notes).toEqual([expect.stringContaining('engine 17')]);
-  });
-
-  test.each(readRecorded<Session[]>('engine-15/copied-values.json'))(
-    'of engine 15 with $name fails and succeeds where it did',
+  testCases(links, ({ name }) => /lease|YAML/.test(name))(
+    'with $name prints what it did, and says that it is older',
     async (saved) => {
-      const { results } = await replay(saved.link);
-      const listFailures = (list: Session['results']) => list.map(({ failed }) => failed);
-      expect(listFailures(results)).toEqual(listFailures(saved.results));
-      expect(results.at(-1)).toEqual(saved.results.at(-1));
+      const { exit, results, notes } = await replay(saved.link);
+      expect([exit, results]).toEqual([0, saved.results]);
+      expect(notes).toEqual([expect.stringContaining('engine 17')]);
     },
   );
+
+  testCases(
+    readRecorded<Session[]>('engine-15/copied-values.json'),
+    ({ name }) => name === 'a resourceVersion',
+  )('of engine 15 with $name fails and succeeds where it did', async (saved) => {
+    const { results } = await replay(saved.link);
+    const listFailures = (list: Session['results']) => list.map(({ failed }) => failed);
+    expect(listFailures(results)).toEqual(listFailures(saved.results));
+    expect(results.at(-1)).toEqual(saved.results.at(-1));
+  });
 
   test('keeps its start when it is continued and shared again', async () => {
     const saved = links.at(-1) ?? expect.fail();

@@ -12,6 +12,7 @@ import { parseLink } from '../../src/protocols/link/link';
 import { mayNameDrawnValue, needsMigration } from '../../src/scenario/migration/drawnValues';
 import { migrateRun } from '../../src/scenario/migration/migrateRun';
 import { getOutcome } from '../../src/scenario/outcome';
+import { testCases } from '../support/testCases';
 import { runScript } from './commandLine';
 import { listKeyPaths, RECORDED_DIR, readRecorded, readRecordedText } from './recorded';
 
@@ -48,25 +49,36 @@ test('the archive is the one that its build command makes', () => {
   );
 });
 
-test.each(runs)('a link keeps its actions and their success: $name', async (recorded) => {
-  const { input } = await load(recorded.link);
-  expect([input.scenario.id, input.seed]).toEqual([recorded.scenario, recorded.seed]);
-  expect(input.actions.map(({ at, action }) => [at, getOldActionName(action.do)])).toEqual(
-    recorded.actions,
-  );
-  if (recorded.worked === undefined) return;
-  const history = await createHistory(input);
-  history.complete();
-  const { kubectl, clients } = getOutcome(history.lastWorld, history.runContext);
-  const commands = kubectl?.commands ?? [];
-  const worked = [
-    ...commands.map(({ failed }) => !failed),
-    ...Object.values(clients).map(({ last }) => last.outcome === 'ok'),
-  ];
-  expect(worked, JSON.stringify(commands.filter(({ failed }) => failed))).toEqual(recorded.worked);
-});
+const links = readRecorded<RecordedRun[]>('engine-12/links.json');
+/** A translation replays the link on both engines, so CI takes only some of those that name pods. */
+const COMMANDS_AT_NIGHT =
+  /^(playground: (delete|a Job)|an example:|a lab attempt|CAP:|replacement)/;
+const RESULTS_IN_CI = /^(a named branch|a lab attempt|Raft:|CAP:)/;
 
-test.each(readRecorded<RecordedRun[]>('engine-12/links.json'))(
+testCases(runs, ({ name }) => !COMMANDS_AT_NIGHT.test(name))(
+  'a link keeps its actions and their success: $name',
+  async (recorded) => {
+    const { input } = await load(recorded.link);
+    expect([input.scenario.id, input.seed]).toEqual([recorded.scenario, recorded.seed]);
+    expect(input.actions.map(({ at, action }) => [at, getOldActionName(action.do)])).toEqual(
+      recorded.actions,
+    );
+    if (recorded.worked === undefined) return;
+    const history = await createHistory(input);
+    history.complete();
+    const { kubectl, clients } = getOutcome(history.lastWorld, history.runContext);
+    const commands = kubectl?.commands ?? [];
+    const worked = [
+      ...commands.map(({ failed }) => !failed),
+      ...Object.values(clients).map(({ last }) => last.outcome === 'ok'),
+    ];
+    expect(worked, JSON.stringify(commands.filter(({ failed }) => failed))).toEqual(
+      recorded.worked,
+    );
+  },
+);
+
+testCases(links, ({ name }) => RESULTS_IN_CI.test(name))(
   'a link keeps its result: $name',
   async ({ name, link }) => {
     const { pods, leaders, passed, variant } = expected[`link: ${name}`] ?? {};

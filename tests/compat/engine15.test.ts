@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { parseScenario, runScenario } from '../../src';
 import { parseProgressFile } from '../../src/features/progress-file/progressFile';
 import { decodePayload } from '../../src/protocols/link/link';
+import { testCases } from '../support/testCases';
 import { runScript } from './commandLine';
 import { listKeyPaths, RECORDED_DIR, readRecorded, readRecordedText } from './recorded';
 
@@ -26,8 +27,9 @@ const simulate = async (...args: string[]) =>
 const listWorking = (commands: Command[]) =>
   commands.flatMap(({ line, failed }, i) => (failed ? [] : `${i}: ${mask(line.split('\n')[0])}`));
 
-test.each(
+testCases(
   readRecorded<{ name: string; link: string; outputsOf?: string[] }[]>('engine-15/links.json'),
+  ({ name }) => /from Share|kubectl edit|own cluster|container ID/.test(name),
 )('a link keeps its cluster and its commands: $name', async ({ name, link, outputsOf = [] }) => {
   const { kept = [], ...recorded } = expected[`link: ${name}`] ?? expect.fail();
   const { scenario, seed, failure, outcome } = await simulate(link);
@@ -87,16 +89,19 @@ const calls = readRecorded<(string | string[])[]>('engine-15/cli.json').map((cal
     : { line: call.join(' '), words: call },
 );
 
-test.each(calls)('orrery $line', async ({ line, words }) => {
-  const [script = '', ...args] = words.map((word) => word.replace('{here}', DIR));
-  const { exit, stdout } = await runScript(script, args);
-  const recorded = expected[`orrery ${line}`];
-  expect(exit).toBe(recorded?.exit);
-  const keys = args.includes('--json')
-    ? listKeyPaths(stdout).map((path) => path.replaceAll('[].', ''))
-    : stdout.trim().split(/,|\r?\n/);
-  expect(keys).toEqual(expect.arrayContaining(recorded?.kept ?? []));
-});
+testCases(calls, ({ line }) => !line.includes('restore-control-plane'))(
+  'orrery $line',
+  async ({ line, words }) => {
+    const [script = '', ...args] = words.map((word) => word.replace('{here}', DIR));
+    const { exit, stdout } = await runScript(script, args);
+    const recorded = expected[`orrery ${line}`];
+    expect(exit).toBe(recorded?.exit);
+    const keys = args.includes('--json')
+      ? listKeyPaths(stdout).map((path) => path.replaceAll('[].', ''))
+      : stdout.trim().split(/,|\r?\n/);
+    expect(keys).toEqual(expect.arrayContaining(recorded?.kept ?? []));
+  },
+);
 
 test('a lesson with control plane nodes can be continued through the API', async () => {
   const scenario = await parseScenario(readRecordedText('engine-15/documents/lesson.yaml'));

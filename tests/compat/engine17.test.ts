@@ -6,6 +6,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { loadScenario, parseScenario, runScenario } from '../../src';
 import { parseProgressFile } from '../../src/features/progress-file/progressFile';
 import { decodePayload } from '../../src/protocols/link/link';
+import { testCases } from '../support/testCases';
 import { runScript } from './commandLine';
 import { listKeyPaths, RECORDED_DIR, readRecorded, readRecordedText } from './recorded';
 import { createRecordingMatcher } from './recordingMatcher';
@@ -116,13 +117,16 @@ const calls = readRecorded<(string | string[])[]>('engine-17/cli.json')
   .map((call) => (typeof call === 'string' ? call.split(' ') : call))
   .map((words) => ({ line: words.join(' '), words }));
 
-test.each(calls)('orrery $line', async ({ line, words }) => {
-  const [script = '', ...args] = words.map((word) => word.replace('{here}', DIR));
-  const { exit, stdout } = await runScript(script, args);
-  const parameters = [...new URLSearchParams(stdout.split('?')[1]).keys()];
-  const kept = args.includes('--json') ? listKeys(stdout) : parameters;
-  expectRecorded(`orrery ${line}`, { exit, kept });
-});
+testCases(calls, ({ line }) => !line.includes('--prove'))(
+  'orrery $line',
+  async ({ line, words }) => {
+    const [script = '', ...args] = words.map((word) => word.replace('{here}', DIR));
+    const { exit, stdout } = await runScript(script, args);
+    const parameters = [...new URLSearchParams(stdout.split('?')[1]).keys()];
+    const kept = args.includes('--json') ? listKeys(stdout) : parameters;
+    expectRecorded(`orrery ${line}`, { exit, kept });
+  },
+);
 
 test('a progress file keeps its work', () => {
   const text = readRecordedText('engine-17/progress.json');

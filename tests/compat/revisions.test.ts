@@ -15,6 +15,7 @@ import { computeRevision } from '../../src/scenario/revisions';
 import { gradeFiles } from '../support/grading';
 import { createSolvedHandIn, RESTART_LAB } from '../support/handIns';
 import { parseScenarioOnce } from '../support/parsedScenarios';
+import { testCases } from '../support/testCases';
 import { runScript } from './commandLine';
 
 const FIX = 'run "npm run revisions", and commit what it writes';
@@ -170,7 +171,10 @@ test('the current revisions are stored with their expectations', () => {
     expect(Object(document).expect, `${id}: ${FIX}`).toEqual(current.expect);
 });
 
-test.each(checkedRevisions.filter((it) => !it.isCurrent))(
+const LONG_LESSONS = ['autoscaler', 'high-availability', 'rollout', 'upgrades'];
+const earlierRevisions = checkedRevisions.filter((it) => !it.isCurrent);
+
+testCases(earlierRevisions, ({ id }) => !LONG_LESSONS.includes(id))(
   'revision $revision of $id meets its expectations',
   async ({ id, revision }) => {
     const { exit, stdout } = await runScript('sim', [`#/s/${id}?r=${revision}`, '--json']);

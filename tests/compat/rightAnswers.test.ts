@@ -48,9 +48,10 @@ const loadCurrent = memoizeByText(async (id) =>
   toStoredRevision((await loadShippedLab(id)) ?? readTask(id)),
 );
 
-/** A lesson's task, a lab and a guide. CI replays the first recording of each, for each engine. */
-const REPLAYED_IN_CI = ['taints', 'pending-pods', 'new-user'].flatMap((id) =>
-  ENGINES.map((engine) => RECORDINGS.find((it) => it.lab === id && it.engine === engine)),
+/** A lesson's task, a lab and a guide. CI replays the first recording of each from this engine. */
+const REPLAYED_IN_CI = Object.entries({ taints: 17, 'pending-pods': 15, 'new-user': 17 }).map(
+  ([id, engine]) =>
+    RECORDINGS.find((it) => it.lab === id && it.engine === engine) ?? expect.fail(id),
 );
 
 /** Opens the revision that was recorded, and reads the actions of its answers. */

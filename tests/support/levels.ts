@@ -3,6 +3,7 @@
 import { createLabChecker } from '../../src/scenario/labs/checker';
 import { toMoveActions } from '../../src/scenario/levels/moves';
 import { playLevel } from '../../src/scenario/levels/playLevel';
+import { memoizeByText } from '../../src/sim/base/kernel/memoize';
 import { loadComponents } from '../../src/sim/cluster/assembly/registry';
 import { readLabText, SHIPPED_LEVELS } from './labs';
 
@@ -16,12 +17,13 @@ export async function openLevelText(text: string, seed = 1) {
   const { levelReplayer: replayer } = checker;
   if (replayer === null) throw new Error('the lab is not a level');
   const run = { scenario, modules, checker };
+  const play = memoizeByText((moves) => playLevel(run, { moves: JSON.parse(moves) }));
   return {
     ...run,
     lab: scenario.lab,
     replayer,
-    /** Plays these moves. With null, the real component makes every decision. */
-    play: (moves: readonly string[] | null) => playLevel(run, { moves }),
+    /** With null, the real component makes every decision. Tests share the result of a play. */
+    play: (moves: readonly string[] | null) => play(JSON.stringify(moves)),
     judge: (moves: readonly string[]) =>
       checker.judge({ actions: toMoveActions(scenario.lab, moves) }, { stopsAtUnmet: true }),
   };

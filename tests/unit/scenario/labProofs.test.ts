@@ -1,11 +1,13 @@
 /** For one lab, `npm run sim -- ID --prove` checks the same and says more. */
 
 import { describe, expect } from 'vitest';
-import { createLabChecker } from '../../../src/scenario/labs/checker';
+import { LabChecker } from '../../../src/scenario/labs/checker';
 import { proveLab } from '../../../src/scenario/labs/proofs';
 import { FIRST_HARD_SEED, listProofSeeds } from '../../../src/scenario/labs/seedRanges';
+import { loadComponents } from '../../../src/sim/cluster/assembly/registry';
 import { parseLabText, readLabText, SHIPPED_LABS } from '../../support/labs';
 import { testCases } from '../../support/testCases';
+import { BriefChecker } from './briefChecker';
 import { findWrongPasses } from './rightMutants';
 
 /** A lab with more variants than this gets no mutants. */
@@ -16,10 +18,14 @@ describe.each(SHIPPED_LABS)('$id', ({ id, text }) => {
   const variantCount = document.lab.variants?.length || 1;
   const seeds = listProofSeeds(document);
 
-  async function prove(seed: number, { isPatient = false } = {}) {
+  async function prove(seed: number, { isPatient = false, isBrief = false } = {}) {
     const scenario = readLabText(text, seed);
-    const checker = await createLabChecker(scenario);
-    const proofs = await proveLab(scenario.lab, checker, isPatient);
+    const modules = await loadComponents(scenario.cluster, scenario);
+    const checker = new (isBrief ? BriefChecker : LabChecker)({ scenario, seed }, modules);
+    // The wrong fixes that all variants share come first, and a brief proof tries them with seed 1.
+    const sharedCount = isBrief && seed > 1 ? (document.lab.wrong?.length ?? 0) : 0;
+    const wrong = scenario.lab.wrong.slice(sharedCount);
+    const proofs = await proveLab({ ...scenario.lab, wrong }, checker, isPatient);
     expect(proofs.flatMap(({ name, problem }) => (problem ? `${name}: ${problem}` : []))).toEqual(
       [],
     );
@@ -28,7 +34,8 @@ describe.each(SHIPPED_LABS)('$id', ({ id, text }) => {
 
   testCases(seeds, (seed) => seed <= variantCount || seed === FIRST_HARD_SEED)(
     'doing nothing and wrong fixes fail, and solutions pass, with seed %i',
-    (seed) => prove(seed),
+    // The next test repeats each variant's proofs in full.
+    (seed) => prove(seed, { isBrief: seed <= variantCount }),
   );
 
   testCases(seeds.slice(0, variantCount), (seed) => id === 'pending-pods' && seed === 1)(

@@ -27,6 +27,7 @@ import { WAIT_OPTIONS } from '../../support/mountApp';
 import { renderAlone } from '../../support/renderAlone';
 import { CUT } from '../../support/storeTouches';
 import { startApp, type TestApp } from '../../support/testApp';
+import { testCases } from '../../support/testCases';
 
 const SIZE = vi.hoisted(() => ({ width: 1_200, height: 640 }));
 vi.mock('../../../src/viz/prepareHandles', { spy: true });
@@ -168,12 +169,16 @@ async function compare(app: TestApp, actions: readonly Action[], mustChange: boo
 }
 
 describe.each(['healthy', 'cut'])('in a %s cluster', (state) => {
-  test.each(PICTURES)('the handles of %s, %s', async (name, panel, seconds, cut, known) => {
-    const app = await openPicture(name, seconds, state === 'cut' ? cut : undefined);
-    const actions = await drawHandles(app, panel);
-    expect(actions.map((action) => action.do)).toEqual(expect.arrayContaining(known));
-    await compare(app, actions, state === 'healthy');
-  });
+  // The playground has the same kinds of handle as two-nodes, on more machines.
+  testCases(PICTURES, ([name]) => name !== (state === 'cut' ? 'playground' : 'two-nodes'))(
+    'the handles of %s, %s',
+    async (name, panel, seconds, cut, known) => {
+      const app = await openPicture(name, seconds, state === 'cut' ? cut : undefined);
+      const actions = await drawHandles(app, panel);
+      expect(actions.map((action) => action.do)).toEqual(expect.arrayContaining(known));
+      await compare(app, actions, state === 'healthy');
+    },
+  );
 
   test("the palette's write through the leader", async () => {
     const app = await openPicture('try-election', 3, state === 'cut' ? isolate('e1') : undefined);

@@ -4,10 +4,17 @@ import { SLIDES } from '../../../../src/features/talk/story/slides';
 import { encodePayload } from '../../../../src/protocols/link/link';
 import { changeView, select } from '../../../../src/store/store';
 import { openSlide } from '../../../support/playedSlide';
+import { testCases } from '../../../support/testCases';
 
 const switchOff = (target: string) => getPowerAction(target, false);
 
-test.each(Object.entries(SLIDES))(
+const ALL_SLIDES = Object.entries(SLIDES);
+
+// CI takes the first slide of each picture. slides.test.ts plays them all.
+testCases(
+  ALL_SLIDES,
+  ([, { panel }], index) => ALL_SLIDES.findIndex(([, it]) => it.panel === panel) === index,
+)(
   'in %s, a wrong touch before or after any step stops nobody, and Back leads to the start',
   async (id, { steps, panel }) => {
     const { player, read, locate, follow, save } = await openSlide(id);

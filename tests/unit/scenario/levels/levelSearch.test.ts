@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { listMoves } from '../../../../src/scenario/levels/moves';
 import { SHIPPED_LEVELS } from '../../../support/labs';
 import { openLevel } from '../../../support/levels';
+import { nightlyUnless } from '../../../support/nightly';
 
 const count = (moves, pattern) => moves.filter((move) => pattern.test(move)).length;
 const sumChanges = (moves) => moves.reduce((sum, move) => sum + Number(move.split('-')[1] ?? 0), 0);
@@ -37,9 +38,11 @@ async function listWins(level, moves = []): Promise<string[][]> {
 }
 
 const IDS = SHIPPED_LEVELS.map(({ id }) => id);
+/** Each has hundreds of sequences. */
+const WIDEST = ['be-scheduler-packing', 'be-scheduler-zones'];
 
 for (const id of IDS)
-  test(`every short win of ${id} keeps its rule`, async () => {
+  test(`every short win of ${id} keeps its rule`, nightlyUnless(!WIDEST.includes(id)), async () => {
     const level = await openLevel(id);
     const solution = listMoves(level.lab.solution);
     const wins = await listWins(level);
