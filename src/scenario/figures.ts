@@ -269,7 +269,6 @@ export const FIGURES = [
       'weights',
       'sums',
       'controls',
-      'labelMatch',
       'taintMatch',
       'evicted',
       'nomination',

@@ -4,8 +4,6 @@ import type { PlacementNode } from '../../../sim/cluster/inspection/scheduler/pl
 import type { Area } from '../../../viz/geometry';
 import type { Mark } from '../../../viz/marks';
 import { layoutEvictedPods } from './evictedPods';
-import { measureFieldMatch } from './fieldMatch';
-import { layoutLabelMatch } from './labelMatch';
 import type { PlacementContext } from './placementContext';
 import type { Domain } from './placementNodes';
 import { layoutLateNodes } from './rolloutPods';
@@ -20,7 +18,6 @@ interface ComparisonRow {
 
 /** By layer, from top to bottom. */
 export const COMPARISON_ROWS: Readonly<Record<string, ComparisonRow>> = {
-  labelMatch: { measure: measureFieldMatch, layout: layoutLabelMatch },
   taintMatch: { measure: measureTaintMatch, layout: layoutTaintMatch },
 };
 

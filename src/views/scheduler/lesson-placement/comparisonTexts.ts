@@ -18,16 +18,12 @@ const en = {
   tainted: ['Blocked by the taint', 'Tainted'],
   outsideArea: ['Outside the area', 'Outside area'],
   lacksLabel: (label: string) => `Lacks “${label}”`,
-  bonus: (percent: number) => (percent === 0 ? 'No bonus' : `${percent}% bonus`),
-  outweighed: ['100%, but outscored', '100%, outscored', 'Outscored'],
   refused: 'Ruled out',
 
   compared: (wanted: string, actual: string, isMatch: boolean) =>
     `“${wanted}” ${isMatch ? 'matches' : 'does not match'} “${actual}”.`,
   none: 'none',
   any: 'any',
-  and: 'and',
-  or: 'or',
 
   toleration: (pod: string) => `toleration of ${pod}`,
   noToleration: (pod: string) => `${pod} has no toleration`,
@@ -44,21 +40,9 @@ const en = {
   replacement: 'replacement',
   evicted: (pods: string) => `evicted: ${pods}`,
   evictedHint: (pods: string) => `A NoExecute taint evicted ${pods} from this node.`,
-
-  requires: (pod: string) => `${pod} requires`,
-  prefers: (pod: string) => `${pod} prefers`,
-  nodeLabels: 'the node’s labels',
-  labelField: (rule: string, node: string, value: string | undefined) =>
-    `The pod asks for ${rule}, and ${node} has ${value ?? 'no such label'}.`,
-  termHints: {
-    requires: 'A node must match everything in one box.',
-    prefers: 'Each box that matches in full raises the node’s score.',
-  },
 };
 
-export type ComparisonTexts = typeof en;
-
-const ko: ComparisonTexts = {
+const ko: typeof en = {
   cards: {
     waiting: (name) => `${name} 파드는 스케줄러가 노드를 고를 때까지 여기서 기다려요.`,
     pods: (name) => `여기서 고른 값은 ${name} 파드의 spec에 들어가요.`,
@@ -76,16 +60,12 @@ const ko: ComparisonTexts = {
   tainted: ['테인트에 막힘', '테인트'],
   outsideArea: ['정한 범위 밖', '범위 밖'],
   lacksLabel: (label) => `${label} 레이블 없음`,
-  bonus: (percent) => (percent === 0 ? '가산점 없음' : `가산점 ${percent}%`),
-  outweighed: ['100%지만 총점 낮음', '100%, 총점 낮음', '총점 낮음'],
   refused: '탈락',
 
   compared: (wanted, actual, isMatch) =>
     `파드의 “${wanted}”, 노드의 “${actual}”: ${isMatch ? '일치' : '불일치'}.`,
   none: '없음',
   any: '무관',
-  and: 'and',
-  or: 'or',
 
   toleration: (pod) => `${pod}의 톨러레이션`,
   noToleration: (pod) => `${pod}의 톨러레이션 없음`,
@@ -101,15 +81,6 @@ const ko: ComparisonTexts = {
   replacement: '새로 만든 파드',
   evicted: (pods) => `${pods} 축출됨`,
   evictedHint: (pods) => `NoExecute 테인트 때문에 ${pods} 파드가 이 노드에서 축출됐어요.`,
-
-  requires: (pod) => `${pod}의 필수 조건`,
-  prefers: (pod) => `${pod}의 선호 조건`,
-  nodeLabels: '노드의 레이블',
-  labelField: (rule, node, value) => `파드의 조건: ${rule}. ${node}의 값: ${value ?? '없음'}.`,
-  termHints: {
-    requires: '한 상자 안의 조건을 모두 만족해야 통과해요.',
-    prefers: '조건을 모두 만족한 상자마다 점수를 더 받아요.',
-  },
 };
 
 export const comparisonTexts = { en, ko };

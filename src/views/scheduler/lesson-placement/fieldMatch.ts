@@ -13,10 +13,8 @@ import type { PlacementContext } from './placementContext';
 
 const HEIGHTS = { caption: 17, cell: 20, check: 20, margin: 3 };
 const CHECK_RADIUS = 8;
-const GAP = { cell: 2, frame: 3, term: 24 };
+const CELL_GAP = 2;
 const CELL_PADDING = 2;
-/** Lets nodes whose values differ a little in width use the same form. */
-const SLACK = 3;
 const MAX_CELL_WIDTH = 130;
 /** A lower picture leaves out the caption of the node's cells. */
 const ROOMY_HEIGHT = 320;
@@ -40,13 +38,11 @@ export interface Field {
 interface FieldMatch {
   readonly id: string;
   /** `both` stands on top where the node's caption has no room. */
-  readonly captions: { readonly pod: string; readonly node: string; readonly both?: string };
+  readonly captions: { readonly pod: string; readonly node: string; readonly both: string };
   readonly tone: Tone;
   /** The node's cells keep pods out. */
   readonly isSolid?: boolean;
-  readonly terms: readonly (readonly Field[])[];
-  /** The word between two terms. With it, each term has a frame, and AND between its fields. */
-  readonly joiner?: string;
+  readonly fields: readonly Field[];
 }
 
 /** From the widest form to the narrowest. */
@@ -74,15 +70,15 @@ export function measureFieldMatch(ctx: PlacementContext): number {
   return sum(listHeights(ctx));
 }
 
-/** The checks, and the words between them, appear once the scheduler has tried the pod. */
+/** The checks appear once the scheduler has tried the pod. */
 export function layoutFieldMatch(ctx: PlacementContext, match: FieldMatch, box: Area): Mark[] {
-  const { id, tone, joiner, captions } = match;
+  const { id, tone, captions } = match;
   const [top, , podRow, checkRow, nodeRow, , bottom] = splitStack(box, listHeights(ctx));
   const { form, columns } = placeFields(match, box);
   const isJudged = ctx.review !== null && ctx.show.has('verdicts');
-  const createWord = (key: string, text: string, row: Area, style: string) =>
+  const createWord = (key: string, text: string, row: Area) =>
     createLabelMark(
-      { id: `${id} ${key} ${text}`, text, style: `middle ${style}` },
+      { id: `${id} ${key} ${text}`, text, style: 'middle quiet' },
       getCenter(row),
       BASE_FONT_SIZE,
       box.width,
@@ -111,41 +107,13 @@ export function layoutFieldMatch(ctx: PlacementContext, match: FieldMatch, box: 
       actual,
     ];
   });
-  const words = asked.flatMap(({ x, width, term }, i) => {
-    const before = asked[i - 1];
-    if (before === undefined || joiner === undefined) return [];
-    // AND stands between two checks, and the joiner between two frames.
-    const [left, right] =
-      before.term === term ? [getCenter(before).x, x + width / 2] : [before.x + before.width, x];
-    const text = before.term === term ? comparisonTexts[ctx.lang].and : joiner;
-    return createWord(`word ${i}`, text, { ...checkRow, x: left, width: right - left }, 'strong');
-  });
-  const frames = match.terms.flatMap((_, index) => {
-    const inside = asked.filter(({ term }) => term === index);
-    const [first, last] = [inside[0], inside.at(-1)];
-    if (first === undefined || last === undefined || words.length === 0) return [];
-    const [x, y] = [first.x - GAP.frame, top.y + top.height];
-    const frame = area(x, y, last.x + last.width + GAP.frame - x, bottom.y - y);
-    return createKitMark('box', { id: `${id}-term-${index}` }, tone, frame, {
-      body: { radius: 5, fill: 'card', stroke: 'tone', strokeWidth: 1.2 },
-    });
-  });
   const hasNodeCaption = bottom.height === HEIGHTS.caption && cells.length > 0;
   return [
-    ...frames,
     ...(asked.length > 0
-      ? [
-          createWord(
-            'pod',
-            hasNodeCaption ? captions.pod : (captions.both ?? captions.pod),
-            top,
-            'quiet',
-          ),
-        ]
+      ? [createWord('pod', hasNodeCaption ? captions.pod : captions.both, top)]
       : []),
     ...cells,
-    ...(isJudged ? words : []),
-    ...(hasNodeCaption ? [createWord('node', captions.node, bottom, 'quiet')] : []),
+    ...(hasNodeCaption ? [createWord('node', captions.node, bottom)] : []),
   ];
 }
 
@@ -153,19 +121,13 @@ function getText({ text, shortText = text }: Cell, { isShort }: Form): string {
   return isShort ? shortText : text;
 }
 
-function placeFields({ terms, joiner }: FieldMatch, box: Area) {
-  const inset = joiner === undefined ? 0 : GAP.frame;
-  const fields = terms.flatMap((term, index) => term.map((field) => ({ field, term: index })));
-  const gaps = fields.map(({ term, field }, i) => {
-    if (i === 0) return inset;
-    if (term === fields[i - 1]?.term) return GAP.cell;
-    return field.wanted ? GAP.term + inset : 2 * inset;
-  });
-  const room = Math.max(0, box.width - sum(gaps) - inset);
+function placeFields({ fields }: FieldMatch, box: Area) {
+  const gaps = fields.map((_, i) => (i === 0 ? 0 : CELL_GAP));
+  const room = Math.max(0, box.width - sum(gaps));
   const measure = (form: Form) => {
     const measureCell = (cell: Cell) => measureText(getText(cell, form), BASE_FONT_SIZE, form.font);
-    const widths = fields.map(({ field: { actual, wanted = actual } }) =>
-      Math.max(measureCell(wanted) + (joiner ? SLACK : 0), measureCell(actual)),
+    const widths = fields.map(({ actual, wanted = actual }) =>
+      Math.max(measureCell(wanted), measureCell(actual)),
     );
     return widths.map((width) => width + 2 * CELL_PADDING);
   };
@@ -175,8 +137,8 @@ function placeFields({ terms, joiner }: FieldMatch, box: Area) {
     gaps[i] ?? 0,
     { min: share * width, max: MAX_CELL_WIDTH },
   ]);
-  const areas = splitRow(box, [...tracks, inset], { justify: 'center' });
-  return { form, columns: fields.map((item, i) => ({ ...item, ...(areas[2 * i + 1] ?? box) })) };
+  const areas = splitRow(box, tracks, { justify: 'center' });
+  return { form, columns: fields.map((field, i) => ({ field, ...(areas[2 * i + 1] ?? box) })) };
 }
 
 function createCell(

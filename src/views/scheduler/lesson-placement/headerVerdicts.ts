@@ -1,9 +1,7 @@
 /** What the scheduler made of a node, as a tag in the node's header. */
 
-import { sumBy } from '../../../sim/base/kernel/lists';
 import type { PlacementNode } from '../../../sim/cluster/inspection/scheduler/placementView';
 import type { NodeReview } from '../../../sim/control-plane/scheduler/types';
-import { meetsTerm } from '../../../sim/kube/api/helpers/nodeAffinity';
 import { podToleratesTaint } from '../../../sim/kube/api/helpers/taints';
 import type { Area } from '../../../viz/geometry';
 import { BASE_FONT_SIZE } from '../../../viz/kit/kitMark';
@@ -48,9 +46,7 @@ export function layoutHeaderVerdict(
   const result = findFilterResult(ctx, node);
   if (result === undefined) return [];
   const isRefused = Boolean(ctx.review?.refused ?? result.refusals[0]);
-  const { wordings, ...look } =
-    describePreference(ctx, node, isRefused) ??
-    (isRefused ? describeRefused : describeFeasible)(ctx, node, result);
+  const { wordings, ...look } = (isRefused ? describeRefused : describeFeasible)(ctx, node, result);
   const edge = buildNodeItem(ctx, node).isClosed ? INSET.striped : INSET.plain;
   const [left, right] = isBelowName
     ? [edge, 1]
@@ -84,30 +80,6 @@ export function layoutHeaderVerdict(
   return [isRefused && holdsNewPod(ctx, node) ? { ...mark, timeSpan: [0.9, 1] } : mark];
 }
 
-/** The share of the pod's preferred weights that the node earns. */
-function describePreference(
-  ctx: PlacementContext,
-  node: PlacementNode,
-  isRefused: boolean,
-): Verdict | undefined {
-  const { review } = ctx;
-  const terms =
-    review?.pod.spec.affinity?.nodeAffinity?.preferredDuringSchedulingIgnoredDuringExecution;
-  const isSolid = holdsNewPod(ctx, node);
-  if (!terms?.length || !review?.node || (isRefused && !isSolid)) return undefined;
-  const texts = comparisonTexts[ctx.lang];
-  const earned = sumBy(terms, ({ preference, weight }) =>
-    meetsTerm(preference, node.node) ? weight : 0,
-  );
-  const share = earned / sumBy(terms, ({ weight }) => weight);
-  const isOutweighed = share === 1 && !isRefused && review.node !== node.name;
-  return {
-    tone: 'scheduler',
-    isSolid,
-    wordings: isOutweighed ? texts.outweighed : [texts.bonus(Math.round(100 * share))],
-  };
-}
-
 function describeRefused(ctx: PlacementContext, node: PlacementNode, result: NodeReview): Verdict {
   const texts = comparisonTexts[ctx.lang];
   const { title } = describeFilterResult(ctx, result);
@@ -122,7 +94,7 @@ function describeRefused(ctx: PlacementContext, node: PlacementNode, result: Nod
   if (ctx.show.has('areas') && reasons?.[0]?.includes('pod affinity'))
     return { ...look, wordings: [...texts.outsideArea, texts.refused] };
   const { key, operator, values } = operands?.[0] ?? {};
-  const namesLabel = plugin === 'NodeAffinity' && operator === 'In' && !ctx.show.has('labelMatch');
+  const namesLabel = plugin === 'NodeAffinity' && operator === 'In';
   const details = namesLabel ? [texts.lacksLabel(`${key}: ${values}`)] : [];
   return { ...look, wordings: [...details, title, texts.refused] };
 }

@@ -60,11 +60,7 @@ export function layoutTaintMatch(
     both: texts.tolerationAndTaint,
   };
   const isSolid = taint.effect !== 'PreferNoSchedule';
-  return layoutFieldMatch(
-    ctx,
-    { id: `taint-${name}`, captions, tone, isSolid, terms: [fields] },
-    box,
-  );
+  return layoutFieldMatch(ctx, { id: `taint-${name}`, captions, tone, isSolid, fields }, box);
 }
 
 /** Asks the scheduler's rule about a toleration whose other fields match. */

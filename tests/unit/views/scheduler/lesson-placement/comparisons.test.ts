@@ -16,15 +16,10 @@ interface Case {
   readonly taints?: Taint[];
   readonly controls?: FigureControl[];
   readonly isJudged?: boolean;
-  /** The node that the scheduler chose, although `small` was feasible. */
-  readonly winner?: string;
 }
 
 /** Draws the waiting pod `train`, the node `small` with a taint and labels, and the node `tall`. */
-function draw(
-  layer: string,
-  { spec, taints = [GPU], controls, isJudged = true, winner = '' }: Case,
-) {
+function draw(layer: string, { spec, taints = [GPU], controls, isJudged = true }: Case) {
   const pod = {
     metadata: { name: 'train', uid: 'train' },
     spec: { containers: [], ...spec },
@@ -41,8 +36,7 @@ function draw(
       status: {},
     },
   });
-  const nodes = winner ? [{ name: 'small', refusals: [], score: null }] : [];
-  const review = isJudged ? { pod, node: winner, nodes, messageParts: [] } : null;
+  const review = isJudged ? { pod, node: '', nodes: [], messageParts: [] } : null;
   const view = partial<PlacementView>({
     kind: 'placement',
     nodes: [createNode('small', 4_000), createNode('tall', 5_000)],
@@ -113,47 +107,6 @@ describe('a toleration against a taint', () => {
       expect(y + height).toBeLessThanOrEqual(node.y);
     }
     expect(hasMark(marks, 'taint-tall-node-0')).toBe(false);
-  });
-});
-
-describe('a rule against labels', () => {
-  const ssd = { key: 'disk', operator: 'In', values: ['ssd'] } as const;
-  const notSlow = { key: 'io', operator: 'NotIn', values: ['slow'] } as const;
-  const terms = [{ matchExpressions: [ssd] }, { matchExpressions: [notSlow] }];
-  const required = { requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms: terms } };
-  const preferred = {
-    preferredDuringSchedulingIgnoredDuringExecution: terms.map((preference) => ({
-      weight: 1,
-      preference,
-    })),
-  };
-
-  test.each([
-    ['no rule', {}, '', [], 0],
-    ['a selector', { nodeSelector: { disk: 'ssd', gpu: 'yes' } }, 'ok fail', ['and'], 1],
-    ['required terms', { affinity: { nodeAffinity: required } }, 'ok fail', ['or'], 2],
-    ['preferred terms', { affinity: { nodeAffinity: preferred } }, 'ok fail', ['+'], 2],
-    [
-      'a selector with terms',
-      { nodeSelector: { disk: 'SSD' }, affinity: { nodeAffinity: required } },
-      'fail ok fail fail',
-      ['and', 'or', 'and'],
-      2,
-    ],
-  ])('%s', (_, spec, checks, words, boxes) => {
-    const marks = draw('labelMatch', { spec });
-    const find = (start: string) => marks.filter(({ key }) => key.startsWith(start));
-    expect(readChecks(marks)).toBe(checks);
-    expect(find('label-small word').map(({ key }) => readText(marks, key))).toEqual(words);
-    expect(find('label-small-term')).toHaveLength(boxes);
-  });
-
-  test('a node that loses with the whole bonus says so', () => {
-    const nodeAffinity = {
-      preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 1, preference: terms[0] }],
-    };
-    const marks = draw('labelMatch', { spec: { affinity: { nodeAffinity } }, winner: 'tall' });
-    expect(hasMark(marks, 'verdict-small 100%, but outscored')).toBe(true);
   });
 });
 
