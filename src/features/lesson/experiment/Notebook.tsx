@@ -90,6 +90,16 @@ function Tries({ experiment, trial, tries, rejections = [], onRepeat }: Props): 
       );
   }, [tries]);
 
+  /** A win names every choice, because it is the answer to remember. */
+  function describeTry(item: ExperimentTry, before: ExperimentTry | undefined): string {
+    return describeChange(
+      experiment,
+      item.setting,
+      isWin(item) ? undefined : before?.setting,
+      lang,
+    );
+  }
+
   function describeOutcome({ outcome, facts, goals }: ExperimentTry): string {
     const short = experiment.outcomes[outcome]?.short?.[lang];
     if (short === undefined) return labels.goalsMet(goals.filter(Boolean).length, goals.length);
@@ -110,8 +120,7 @@ function Tries({ experiment, trial, tries, rejections = [], onRepeat }: Props): 
               onClick={() => onRepeat(item.setting)}
             >
               <GoalIcon state={isWin(item) ? 'met' : 'missed'} />
-              <b>{describeChange(experiment, item.setting, tries[i - 1]?.setting, lang)}</b>{' '}
-              <span>{describeOutcome(item)}</span>
+              <b>{describeTry(item, tries[i - 1])}</b> <span>{describeOutcome(item)}</span>
             </button>
             {isRunOf(trial, item.setting) && rejections.length > 0 && (
               <pre>{rejections.join('\n')}</pre>

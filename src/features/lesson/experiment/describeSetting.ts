@@ -1,6 +1,7 @@
 import type { FigureControl } from '../../../hooks/viewProps';
 import type { Lang } from '../../../i18n/text';
 import type { Experiment, ExperimentSetting } from '../../../scenario/types';
+import { experimentTexts } from './experimentTexts';
 
 export function toFigureControls(
   { controls }: Experiment,
@@ -41,7 +42,8 @@ export function describeChange(
       ? describeChoice(control)
       : value;
   };
-  return changed.map(describe).join(' · ');
+  const choices = changed.map(describe).join(' · ');
+  return changed.length < controls.length ? experimentTexts[lang].onlyChanged(choices) : choices;
 }
 
 function describeChoice({ label, options, index }: FigureControl): string {

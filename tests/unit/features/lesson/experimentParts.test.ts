@@ -72,6 +72,9 @@ test('a try names the control of a value that several controls have', () => {
   expect(describeChange({ controls }, [0, 0, 0], undefined, 'en')).toBe(
     'web:\u00a0packer · db:\u00a0packer · ssd',
   );
+  expect(describeChange({ controls }, [0, 0, 0], [0, 0, 1], 'en')).toBe(
+    'The same, but disk:\u00a0ssd',
+  );
 });
 
 const toScenario = (controls: Record<string, string[]>) => ({
