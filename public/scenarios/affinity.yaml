@@ -142,8 +142,8 @@ lesson:
       ko: 학생들이 막히면 이렇게 물어보세요. node-2를 제외하는 규칙과 나머지 두 노드의 순위를 정하는 규칙은 각각 무엇일까요?
     experiment:
       question:
-        en: "`report` is gone. Suppose two `search` pods want an SSD and a GPU. Get one onto `node-1`, and one onto the next best, a new `node-3`."
-        ko: "`report` 파드가 빠졌어요. `search` 파드 2개가 SSD와 GPU를 원한다면? `node-1`과 차선인 새 노드 `node-3`에 1개씩 배치해 보세요."
+        en: "Suppose two `search` pods run best with an SSD and a GPU. Get one onto `node-1`, which has both, and one onto `node-3`, which has a GPU."
+        ko: "`search` 파드 2개가 SSD와 GPU를 원한다고 해 봐요. 둘 다 있는 `node-1`과 GPU만 있는 `node-3`에 1개씩 배치해 보세요."
       goals:
         - text: { en: "`search-1` on `node-1`", ko: "`search-1`은 `node-1`에" }
           if: &best { path: objects.pods.default/search-1.spec.nodeName, equals: node-1 }
@@ -151,7 +151,7 @@ lesson:
           if: &next-best { path: objects.pods.default/search-2.spec.nodeName, equals: node-3 }
       controls:
         - name: required
-          label: { en: required terms, ko: required (필수) }
+          label: { en: required rule, ko: required (필수) }
           on: pod/search
           values:
             - &none { name: none, label: { en: none, ko: 없음 }, value: null }
@@ -163,7 +163,7 @@ lesson:
             - { name: and, label: ssd AND gpu, value: [{ matchExpressions: [*ssd, *gpu] }] }
           start: none
         - name: preferred
-          label: { en: preferred term, ko: preferred (선호) }
+          label: { en: preferred rule, ko: preferred (선호) }
           on: pod/search
           values:
             - *none
@@ -178,8 +178,10 @@ lesson:
         tempting: { preferred: and }
         right: { required: or, preferred: and }
       yaml:
-        - title: Pod search, nodeAffinity
-          path: timeline.create.objects.0.spec.affinity.nodeAffinity
+        - title: requiredDuringSchedulingIgnoredDuringExecution
+          path: timeline.create.objects.0.spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution
+        - title: preferredDuringSchedulingIgnoredDuringExecution
+          path: timeline.create.objects.0.spec.affinity.nodeAffinity.preferredDuringSchedulingIgnoredDuringExecution
       cluster:
         # Everything has 2Gi for each CPU, so the share of CPU alone gives the resource score.
         nodes:
@@ -207,7 +209,11 @@ lesson:
           spec:
             nodeName: node-3
             containers:
-              - { name: app, image: "nginx:1.27", resources: { requests: { cpu: 1.5, memory: 3Gi } } }
+              - {
+                  name: app,
+                  image: "nginx:1.27",
+                  resources: { requests: { cpu: 1.5, memory: 3Gi } },
+                }
       timeline:
         # The first picture has the pods, but no decision.
         - { at: 5900ms, do: pause, target: scheduler }
@@ -239,14 +245,15 @@ lesson:
       until: 9s
       lasts: 2400ms
       wait: 400ms
-      show: [nodes, pods, waiting, labels, terms, controls]
+      show: [nodes, pods, waiting, labels, terms, weights, controls]
       outcomes:
         - if: { all: [*best, *next-best] }
           text:
             en: "The required rule shuts out `node-2`, and the preferred rule puts `node-1` first. Once `node-1` is full, only `node-3` is left."
             ko: "필수 규칙이 `node-2`를 제외하고, 선호 규칙이 `node-1`을 앞세워요. `node-1`이 차면 `node-3`만 남아요."
           short: { en: "the best, then the next best", ko: 최선 다음에 차선 }
-        - if: { all: [*best, { path: objects.pods.default/search-2.spec.nodeName, equals: node-2 }] }
+        - if:
+            { all: [*best, { path: objects.pods.default/search-2.spec.nodeName, equals: node-2 }] }
           text:
             en: "Half a match earns no points, so the GPU of `node-3` counts for nothing. `search-2` goes to the emptier `node-2`."
             ko: "조건의 절반만 맞으면 점수가 없어서 `node-3`의 GPU는 소용없어요. `search-2` 파드는 더 빈 `node-2`로 가요."
@@ -276,15 +283,15 @@ lesson:
             ko: "필수 규칙은 통과 여부만 가려요. 레이블이 둘 다 맞는 `node-1`에도 가산점이 없어서 두 파드 모두 더 빈 `node-3`으로 가요."
           short: { en: a required rule gives no points, ko: 필수 규칙에는 점수가 없음 }
       rule:
-        en: "Require the minimum, and prefer the ideal. For OR, list several `nodeSelectorTerms`. For AND, list several `matchExpressions` in one term."
-        ko: "최소 조건은 필수로, 최선의 조건은 선호로 적어요. `nodeSelectorTerms`의 항목끼리는 OR, 한 항목의 `matchExpressions`끼리는 AND예요."
+        en: "Require the minimum, and prefer the ideal. Separate `nodeSelectorTerms` mean OR. Several keys under one `matchExpressions` mean AND."
+        ko: "최소 조건은 필수로, 최선의 조건은 선호로 적어요. `nodeSelectorTerms`의 항목을 나누면 OR, 한 `matchExpressions`에 키를 모으면 AND예요."
   - id: remove-label
     from: { moment: unlabel }
     stop: { moment: bare }
     show: [nodes, pods, waiting, labels, rules, statechart]
     clauses:
-      - en: "The original `search`, which requires an SSD, got the free CPU on `node-1`. Now you remove that node’s `disk` label."
-        ko: "SSD가 필수인 원래의 `search` 파드도 자리가 난 `node-1`에 배치됐어요. 이제 이 노드의 `disk` 레이블을 제거해요."
+      - en: "The original `search`, which requires an SSD, got onto `node-1` when `report` left. Now you remove that node’s `disk` label."
+        ko: "SSD가 필수인 원래의 `search` 파드도 `report` 파드가 빠진 `node-1`에 배치됐어요. 이제 이 노드의 `disk` 레이블을 제거해요."
         when: { moment: bare }
     ask:
       kind: choice

@@ -163,8 +163,8 @@ lesson:
       ko: 학생들이 막히면 이렇게 물어보세요. 노드 크기에 대한 비율로 보면 어느 노드가 더 차 있을까요?
     experiment:
       question:
-        en: "With these new node sizes, `node-1` still has more free CPU. Change the `KubeSchedulerConfiguration` so that `model` goes there."
-        ko: "이번에는 노드 크기가 달라요. `KubeSchedulerConfiguration`을 고쳐서 남은 CPU가 더 많은 `node-1`에 `model` 파드를 배치해 보세요."
+        en: "Now `node-2` is small, and you plan to shut it down. `node-1` has more free CPU. Set the scoring so that `model` goes there."
+        ko: "이번에는 `node-2`가 작아서 곧 끌 계획이에요. 남은 CPU가 더 많은 `node-1`에 `model` 파드가 가도록 스코어링을 설정해 보세요."
       goals:
         - text: { en: "`model` on `node-1`", ko: "`model` 파드를 `node-1`에 배치" }
           if: &on-large { path: objects.pods.default/model.spec.nodeName, equals: node-1 }
@@ -225,7 +225,7 @@ lesson:
                     resources: { requests: { cpu: 1, memory: 2Gi } }
       moments:
         scored: { when: { event: { type: scheduled, where: { pod: default/model } } } }
-      # The first picture has the scores, but no totals and no binding.
+      # The first picture has the weights and the image scores, but no binding.
       from: scored
       until: 7500ms
       lasts: 1600ms
@@ -238,11 +238,15 @@ lesson:
         - if:
             all:
               - *on-large
-              - &leads { path: scores.default/model.node-1.leads.*, equals: NodeResourcesFit, at: scored }
+              - &leads {
+                  path: scores.default/model.node-1.leads.*,
+                  equals: NodeResourcesFit,
+                  at: scored,
+                }
           text:
-            en: "For its size, `node-1` is the fuller node, so `MostAllocated` favors it. The weight makes that lead larger than the image score."
-            ko: "비율로 보면 `node-1`이 더 차 있어서 `MostAllocated`에서 앞서요. 가중치를 곱하니 그 차이가 이미지 점수보다 커졌어요."
-          short: { en: the lead beats the image, ko: 이미지 점수를 넘어섬 }
+            en: "For its size, `node-1` is fuller, so `MostAllocated` favors it, {one} to {two} with the weight. Even the image cannot close that gap."
+            ko: "비율로 보면 `node-1`이 더 차 있어서 `MostAllocated`에서 앞서요. 가중치를 곱하면 {one}점 대 {two}점이라 이미지 점수로도 못 뒤집어요."
+          short: { en: resources outweigh the image, ko: 이미지 점수를 넘어섬 }
         - if:
             all:
               - &on-small { path: objects.pods.default/model.spec.nodeName, equals: node-2 }
@@ -260,8 +264,8 @@ lesson:
             ko: "점수는 남는 CPU의 개수가 아니라 비율로 매겨요. 작은 `node-2`가 앞서 있어서 가중치를 올릴수록 차이만 벌어져요."
           short: { en: node-2 has the larger free share, ko: 남는 비율은 node-2가 높음 }
       rule:
-        en: "`LeastAllocated` scores the share left free, and `MostAllocated` the share taken. A weight only helps the node that leads in that score."
-        ko: "`LeastAllocated`는 남는 비율을, `MostAllocated`는 예약된 비율을 점수로 삼아요. 가중치는 그 점수에서 앞선 노드에만 도움이 돼요."
+        en: "In a `KubeSchedulerConfiguration`, the strategy scores a node’s free share or its reserved share. A weight only helps the node that leads in that score."
+        ko: "`KubeSchedulerConfiguration`의 전략에 따라 남는 비율이나 예약된 비율이 점수가 돼요. 가중치는 그 점수에서 앞선 노드에만 도움이 돼요."
 summary:
   takeaway:
     en: The scheduler multiplies each plugin’s score by its weight and adds the results. The feasible node with the highest total gets the pod. In a large cluster, `percentageOfNodesToScore` limits how many nodes are scored.

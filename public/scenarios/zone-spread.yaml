@@ -289,8 +289,8 @@ lesson:
           short: { en: "no ceiling: four in zone b", ko: 상한이 없어 b에 4개 }
         - if: *lopsided
           text:
-            en: "The ceiling is four pods. Below it, nothing evens the zones out, and the emptiest node, `b-large`, wins."
-            ko: "상한이 4개예요. 상한 아래에서는 고르게 나누지 않으니 여유가 가장 많은 `b-large`에 몰려요."
+            en: "The ceiling is four pods. Below it, nothing evens the zones out. `b-large` is so large that it stays mostly free, and keeps winning."
+            ko: "상한이 4개예요. 상한 아래에서는 고르게 나누지 않으니, 워낙 커서 여유가 많이 남는 `b-large`에 몰려요."
           short: { en: "ceiling too high: four in zone b", ko: 상한이 높아 b에 4개 }
       rule:
         en: "`DoNotSchedule` sets a ceiling: the fewest pods in any zone, even a dead one, plus `maxSkew`. `ScheduleAnyway` sets none."

@@ -27,7 +27,8 @@ import { layoutCount } from './placementSpread';
 import { layoutTopology } from './placementTopology';
 import { layoutTraffic } from './placementTraffic';
 import { layoutReadyCount, READY_COUNT_HEIGHT } from './rolloutPods';
-import { layoutScoreBars, markMisplacedPod, measureScoreBars } from './scoreBars';
+import { layoutScoreBars, markScoreCauses, measureScoreBars } from './scoreBars';
+import { findScoredPod } from './scoreTerms';
 
 const GAP = { row: 6, card: 16 };
 const ARROW_HEIGHT = 22;
@@ -44,15 +45,15 @@ export function layoutComparison(ctx: PlacementContext, space: Area): Mark[] {
   const needed = measureControlRow(nodeControls);
   const [above, foot] = splitStack(main, [{}, needed.height], { gap: GAP.row });
   const isFootWide = needed.width > main.width;
-  // Below zones, score bars appear once the queue is empty, and take its room.
-  const hasQueue = !(ctx.spread && measureScoreBars(ctx) > 0);
+  // With zones, score bars appear once the queue is empty, and take its place.
+  const scoreHeight = measureScoreBars(ctx);
+  const sharesBand = cardWidth === 0 && ctx.spread !== undefined && scoreHeight > 0;
+  const hasQueue = !(sharesBand && findScoredPod(ctx));
   const [band, , below] = splitStack(
     above,
     cardWidth > 0
       ? [0, ARROW_HEIGHT, {}]
-      : hasQueue
-        ? [QUEUE_HEIGHT.oneLine, GAP.row, {}]
-        : [0, 0, {}],
+      : [sharesBand ? scoreHeight : QUEUE_HEIGHT.oneLine, GAP.row, {}],
   );
   const hasRollout = ctx.show.has('rollout');
   const [field, readyRow] = splitStack(below, [{}, hasRollout ? READY_COUNT_HEIGHT : 0]);
@@ -60,15 +61,15 @@ export function layoutComparison(ctx: PlacementContext, space: Area): Mark[] {
     cardWidth > 0
       ? layoutCards(ctx, isFootWide ? { ...column, height: above.height } : column)
       : layoutQueue(ctx, band);
-  const [bins, scores] = splitStack(field, [{}, measureScoreBars(ctx)]);
+  const [bins, scores] = splitStack(field, [{}, sharesBand ? 0 : scoreHeight]);
   const { marks, towers } = layoutField(ctx, bins);
   return raisePods([
-    ...(cardWidth > 0 || hasQueue ? source.marks : []),
+    ...(hasQueue ? source.marks : []),
     ...towers
       .filter(({ node }) => cardWidth > 0 && holdsNewPod(ctx, node))
       .map(({ box }) => createBindingArrow(ctx, source.port, box)),
-    ...addFreeCpu(ctx, [...markMisplacedPod(ctx, marks), ...layoutTopology(ctx, marks)]),
-    ...layoutScoreBars(ctx, towers, scores),
+    ...addFreeCpu(ctx, [...markScoreCauses(ctx, marks), ...layoutTopology(ctx, marks)]),
+    ...layoutScoreBars(ctx, towers, sharesBand ? band : scores),
     ...(hasRollout ? layoutReadyCount(ctx, readyRow) : []),
     ...layoutControlRow(
       nodeControls,

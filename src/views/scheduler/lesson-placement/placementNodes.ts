@@ -44,6 +44,7 @@ import { countCeilingSlots } from './spreadCounts';
 /** What a tag leaves of its column's width. */
 const TAG_MARGINS = 19;
 const MIN_ROOMY_PITCH = 100;
+const MAX_RELATIVE_WIDTH = 2.5;
 
 /** What gets one verdict and one count: a node, or a zone whose pods a spread constraint counts. */
 export interface Domain {
@@ -68,7 +69,8 @@ export function layoutNodes(
     ({ node }) => (hasFrames && node.metadata.labels?.[ZONE_LABEL]) || '',
   );
   const isTight = bounds.width < nodes.length * MIN_ROOMY_PITCH;
-  const placed = placeColumns(nodeZones, bounds, { hasFrames, footHeight, isTight });
+  const widths = listRelativeWidths(ctx, bounds);
+  const placed = placeColumns(nodeZones, bounds, { hasFrames, footHeight, isTight, widths });
   const zones = placed.zones.map((zone) => ({
     ...zone,
     nodes: nodes.filter((_, i) => nodeZones[i] === zone.name),
@@ -105,6 +107,17 @@ function shadeHeader({ nodes }: PlacementContext, mark: Mark, cpuHeight: number)
   const space = getPodSpace({ taints: [], milliCpu: node.allocatable.cpu ?? 0 }, mark, cpuHeight);
   const header = area(1, 1, mark.width - 2, Math.max(0, space.y - mark.y - 1));
   return { ...mark, parts: [{ path: buildRect(header), fill: 'panel' }, ...(mark.parts ?? [])] };
+}
+
+/** Where a node's height counts pods but its size decides the score, a larger node is wider. */
+function listRelativeWidths({ nodes, spread, show }: PlacementContext, { width }: Area): number[] {
+  if (spread === undefined || !show.has('terms')) return [];
+  const sizes = nodes.map(({ allocatable }) => allocatable.cpu || 1);
+  const least = Math.min(...sizes);
+  const spare = width / MIN_ROOMY_PITCH - nodes.length;
+  const largerCount = Math.max(1, sizes.filter((size) => size > least).length);
+  const most = clamp(1 + spare / largerCount, 1, MAX_RELATIVE_WIDTH);
+  return sizes.map((size) => Math.min(most, size / least));
 }
 
 function buildColumn(ctx: PlacementContext, node: PlacementNode, box: Area): NodeColumn {

@@ -1,4 +1,4 @@
-/** The layer `terms`: below each node, its scores for a pod as a stacked bar, or why it has none. */
+/** The layer `terms`: each node's scores for a pod as stacked bars on one baseline. */
 
 import { sumBy } from '../../../sim/base/kernel/lists';
 import type {
@@ -10,15 +10,19 @@ import { getRequiredTerms } from '../../../sim/kube/api/helpers/nodeAffinity';
 import type { Area } from '../../../viz/geometry';
 import { BASE_FONT_SIZE, createKitMark } from '../../../viz/kit/kitMark';
 import { createLabelMark, type LabelItem } from '../../../viz/kit/label';
-import { assignLayer, type Mark, type Tone } from '../../../viz/marks';
+import { createTagMark } from '../../../viz/kit/tag';
+import { assignLayer, type Mark, markText, type Tone } from '../../../viz/marks';
 import { measureTracks, placeRow, splitRow, splitStack } from '../../../viz/stack';
-import { isUnscheduled, type PlacementContext } from './placementContext';
-import { describeNode, getPodMarkKey, getShortName } from './placementItems';
+import { measureText } from '../../../viz/text';
+import { isHostOff, isUnscheduled, type PlacementContext } from './placementContext';
+import { buildNodeTags, describeNode, getPodMarkKey, getShortName } from './placementItems';
 import { describeScore, MAX_NODE_SCORE } from './placementScores';
+import { formatCpu } from './placementTexts';
 import {
   findScoredPod,
   getTargetNode,
   listLackingValues,
+  listRewardedKeys,
   listScoreTerms,
   missesTarget,
   type ScoreTerm,
@@ -26,14 +30,14 @@ import {
 } from './scoreTerms';
 import { scoreTexts } from './scoreTexts';
 
-const HEIGHTS = { title: 18, line: 17, bar: 8 };
-/** Bars keep their scale from try to try, unless a total is higher. */
-const MIN_FULL_SCALE = 2.5 * MAX_NODE_SCORE;
+const HEIGHTS = { title: 20, row: 17, bar: 15 };
+const SUM_WIDTH = 126;
+const COLUMN_GAP = 6;
 const WORD_GAP = 3;
 const TONES: Readonly<Record<ScoreTerm['kind'], Tone>> = {
   room: 'scheduler',
   image: 'ink',
-  affinity: 'ink',
+  affinity: 'ok',
   spread: 'ink',
   other: 'muted',
 };
@@ -52,14 +56,19 @@ interface Cell {
   readonly terms: readonly ScoreTerm[];
 }
 
-/** The title, the bar, the sum, and the share of CPU. */
-function listRowHeights({ show }: PlacementContext) {
-  const { title, line, bar } = HEIGHTS;
-  return [title, bar, line, show.has('room') ? line : 0] as const;
+function listWorkingNodes(ctx: PlacementContext): PlacementNode[] {
+  return ctx.nodes.filter(({ name }) => !isHostOff(ctx, name));
 }
 
+/** The shares of CPU, the title, and the bars. */
+function listRowHeights(ctx: PlacementContext) {
+  const { title, row } = HEIGHTS;
+  return [ctx.show.has('room') ? row : 0, title, row * listWorkingNodes(ctx).length] as const;
+}
+
+/** The room is kept even without a scored pod, so that the nodes stay in place. */
 export function measureScoreBars(ctx: PlacementContext): number {
-  return findScoredPod(ctx) ? sumBy(listRowHeights(ctx), (height) => height) : 0;
+  return ctx.show.has('terms') ? sumBy(listRowHeights(ctx), (height) => height) : 0;
 }
 
 /** With a spread constraint, only a surplus pod has bars. */
@@ -67,18 +76,30 @@ function isMisplaced({ spread }: PlacementContext, item: PlacementPod): boolean 
   return !isUnscheduled(item) && (spread !== undefined || missesTarget(item));
 }
 
-/** Outlines in red the pod whose loss the bars explain. */
-export function markMisplacedPod(ctx: PlacementContext, marks: readonly Mark[]): readonly Mark[] {
+/** Outlines in red the pod whose loss the bars explain, and lights the labels that earned points. */
+export function markScoreCauses(ctx: PlacementContext, marks: readonly Mark[]): readonly Mark[] {
   const item = findScoredPod(ctx);
-  if (item === undefined || !isMisplaced(ctx, item)) return marks;
-  return marks.map(
-    (mark): Mark =>
-      mark.key === getPodMarkKey(ctx, item) && mark.body
-        ? { ...mark, body: { ...mark.body, stroke: 'fail', strokeWidth: 3 } }
-        : mark,
-  );
+  if (item === undefined || isUnscheduled(item)) return marks;
+  const rewarded = ctx.nodes.flatMap((node) => {
+    const result = item.review?.nodes.find(({ name }) => name === node.name);
+    const keys = result ? listRewardedKeys(item, result) : [];
+    return buildNodeTags(ctx, node).filter(({ text }) =>
+      keys.some((key) => text.startsWith(`${key}: `)),
+    );
+  });
+  return marks.map((mark): Mark => {
+    const tag = rewarded.find(({ id }) => id === mark.key);
+    if (tag) {
+      const lit = { ...tag, tone: TONES.affinity, isSolid: true };
+      return createTagMark(lit, mark, BASE_FONT_SIZE, mark.width);
+    }
+    return mark.key === getPodMarkKey(ctx, item) && mark.body && isMisplaced(ctx, item)
+      ? { ...mark, body: { ...mark.body, stroke: 'fail', strokeWidth: 3 } }
+      : mark;
+  });
 }
 
+/** Until the pod is bound, the bars are empty, so that the learner can predict the winner. */
 export function layoutScoreBars(
   ctx: PlacementContext,
   columns: readonly Column[],
@@ -86,32 +107,40 @@ export function layoutScoreBars(
 ): Mark[] {
   const item = findScoredPod(ctx);
   if (item === undefined) return [];
-  const [title, bar, sum, share] = splitStack(band, listRowHeights(ctx));
-  const results = item.review?.nodes ?? [];
-  const totals = results.map((result) =>
-    sumBy(listScoreTerms(result, results), (term) => getBarPoints(item, term)),
+  const nodes = listWorkingNodes(ctx);
+  const [shares, title, chart] = splitStack(band, listRowHeights(ctx));
+  const rows = splitStack(
+    chart,
+    nodes.map(() => HEIGHTS.row),
   );
-  const full = Math.max(MIN_FULL_SCALE, ...totals);
-  const cells = columns.flatMap(({ node, box: { x, width } }) => {
+  const nameWidth = Math.max(
+    ...nodes.map(({ name }) => measureText(name, BASE_FONT_SIZE, 'strong')),
+  );
+  const results = item.review?.nodes ?? [];
+  const totals = results.map((result) => sumPoints(listScoreTerms(result, results)));
+  const full = Math.max(MAX_NODE_SCORE, ...totals);
+  const cells = nodes.flatMap((node, i) => {
     const id = `${item.pod.metadata.name}-${node.name}`;
-    const track = createKitMark(
-      'label',
-      { id: `track-${id}` },
-      'muted',
-      { ...bar, x, width },
-      {
+    const [head, middle, sum] = splitRow(rows[i] ?? chart, [nameWidth + 1, {}, SUM_WIDTH], {
+      gap: COLUMN_GAP,
+    });
+    const [bar] = splitStack(middle, [HEIGHTS.bar], { justify: 'center' });
+    const empty = [
+      ...layoutWords([[{ id: `row-${id}`, text: node.name, style: 'strong' }]], head),
+      createKitMark('label', { id: `track-${id}` }, 'muted', bar, {
         body: { radius: 0, fill: 'card', stroke: 'rule', strokeWidth: 1 },
-      },
-    );
+      }),
+    ];
     const result = results.find(({ name }) => name === node.name);
-    if (result === undefined) return [track];
+    if (result === undefined) return empty;
     const cell = { id, item, node, result, terms: listScoreTerms(result, results) };
     const forms = result.score ? describeSum(ctx, cell) : [[describeUnscored(ctx, cell)]];
+    const { x, width } = columns.find((column) => column.node === node)?.box ?? shares;
     return [
-      track,
-      ...layoutBar(cell, full, { ...bar, x, width }),
-      ...layoutWords(forms, { ...sum, x, width }),
-      ...layoutWords([describeShare(ctx, cell)], { ...share, x, width }),
+      ...empty,
+      ...(isUnscheduled(item) ? [] : layoutBar(ctx, cell, full, bar)),
+      ...layoutWords(forms, sum),
+      ...layoutWords([describeShare(ctx, cell)], { ...shares, x, width }),
     ];
   });
   return assignLayer('terms', [...layoutWords(describeTitle(ctx, item), title), ...cells]);
@@ -130,21 +159,38 @@ function layoutWords(forms: readonly (readonly LabelItem[])[], box: Area): Mark[
   return placeRow(box, lines.find(fits) ?? lines.at(-1) ?? [], { gap: WORD_GAP });
 }
 
-/** Until the pod is bound, the bar is unweighted, so that the learner can predict the winner. */
-function getBarPoints(item: PlacementPod, { score, weight }: ScoreTerm): number {
-  return isUnscheduled(item) ? score : score * weight;
-}
-
-function layoutBar({ id, item, terms }: Cell, full: number, track: Area): Mark[] {
+function layoutBar(ctx: PlacementContext, cell: Cell, full: number, track: Area): Mark[] {
   const segments = splitRow(
     track,
-    terms.map((term) => (track.width * getBarPoints(item, term)) / full),
+    cell.terms.map((term) => (track.width * sumPoints([term])) / full),
   );
-  return terms.map(({ kind }, i) =>
-    createKitMark('label', { id: `bar-${kind}-${id}` }, TONES[kind], segments[i] ?? track, {
+  return cell.terms.map((term, i) => {
+    const box = segments[i] ?? track;
+    const text = describeCause(ctx, cell, term);
+    const fits = measureText(text, BASE_FONT_SIZE) + 2 * WORD_GAP <= box.width;
+    return createKitMark('label', { id: `bar-${term.kind}-${cell.id}` }, TONES[term.kind], box, {
       body: { radius: 0, fill: 'tone' },
-    }),
-  );
+      texts: fits
+        ? [markText(text, box.width / 2, box.height / 2, BASE_FONT_SIZE, 'inverse middle')]
+        : [],
+    });
+  });
+}
+
+/** What earned a term's points. */
+function describeCause(
+  { lang }: PlacementContext,
+  { item, result }: Cell,
+  { kind, score, operands }: ScoreTerm,
+): string {
+  const texts = scoreTexts[lang];
+  if (kind === 'affinity') {
+    const values = listRewardedKeys(item, result).map((key) => result.labels[key] || key);
+    return values.length > 0 ? texts.has(values.join(', ')) : texts.terms.affinity;
+  }
+  const strategy = kind === 'room' ? operands?.[0]?.strategy : undefined;
+  if (strategy !== 'LeastAllocated' && strategy !== 'MostAllocated') return texts.terms[kind];
+  return texts.percent(score, strategy === 'MostAllocated');
 }
 
 function describeTitle(ctx: PlacementContext, item: PlacementPod): LabelItem[][] {
@@ -155,10 +201,18 @@ function describeTitle(ctx: PlacementContext, item: PlacementPod): LabelItem[][]
     ? texts.surplus(pod.spec.nodeName ?? '')
     : texts[review && !scored ? 'filtered' : 'title'](getShortName(ctx, item));
   const title = { id: `scored-${pod.metadata.name}`, text, style: 'quiet' };
-  const legend = (review && scored ? listScoreTerms(scored, review.nodes) : []).map((term, i) =>
-    describeTerm(ctx, term, i, pod.metadata.name, texts.terms[term.kind]),
-  );
-  return [[title, ...legend], [title]];
+  const terms = review && scored ? listScoreTerms(scored, review.nodes) : [];
+  const describeLegend = (hasWeights: boolean) =>
+    terms.map((term, i) => {
+      const name = texts.terms[term.kind];
+      const words = hasWeights && term.weight > 1 ? texts.weighted(name, term.weight) : name;
+      return describeTerm(ctx, term, i, pod.metadata.name, words);
+    });
+  return [
+    [title, ...describeLegend(ctx.show.has('weights'))],
+    [title, ...describeLegend(false)],
+    [title],
+  ];
 }
 
 function describeTerm(
@@ -181,8 +235,11 @@ function describeTerm(
 function describeSum(ctx: PlacementContext, cell: Cell): LabelItem[][] {
   const { id, item, terms } = cell;
   const words = terms.map((term, i) => {
-    const { score, weight } = term;
-    const text = ctx.show.has('weights') && weight > 1 ? `${score}×${weight}` : `${score * weight}`;
+    const { kind, score, weight } = term;
+    const isHidden = kind === 'room' && isUnscheduled(item);
+    const hasFactor = ctx.show.has('weights') && weight > 1 && (isHidden || score > 0);
+    const format = (value: number) => (isHidden ? '?' : String(value));
+    const text = hasFactor ? `${format(score)}×${weight}` : format(score * weight);
     return describeTerm(ctx, term, i, id, text);
   });
   const points = isUnscheduled(item) ? '?' : String(sumPoints(terms));
@@ -191,7 +248,7 @@ function describeSum(ctx: PlacementContext, cell: Cell): LabelItem[][] {
   const total = describeTotal(`= ${points}`);
   const halfMatch = describeHalfMatch(ctx, cell);
   const alone = [describeTotal(points)];
-  if (terms.length === 1 && !ctx.show.has('weights')) return [isUnscheduled(item) ? words : alone];
+  if (terms.length === 1 && words[0]?.text === points) return [alone];
   if (halfMatch === undefined) return [[...words, total], alone];
   return [[...words, halfMatch, total], [...words, halfMatch], [...words, total], alone];
 }
@@ -248,10 +305,12 @@ function describeShare(ctx: PlacementContext, { id, item, terms }: Cell): LabelI
   const term = terms.find(({ kind }) => kind === 'room');
   const { strategy, requested, allocatable, score } =
     term?.operands?.find(({ resource }) => resource === 'cpu') ?? {};
-  if (!ctx.show.has('room') || term === undefined || isUnscheduled(item)) return [];
+  if (!ctx.show.has('room') || term === undefined) return [];
   if (strategy !== 'LeastAllocated' && strategy !== 'MostAllocated') return [];
   const isPacking = strategy === 'MostAllocated';
   const size = Number(allocatable);
+  if (isUnscheduled(item))
+    return [describeTerm(ctx, term, 0, `share-${id}`, scoreTexts[ctx.lang].size(formatCpu(size)))];
   const taken = Math.min(size, Number(requested));
   const part = isPacking ? taken : size - taken;
   const share = scoreTexts[ctx.lang].share(part / 1_000, size / 1_000, isPacking);

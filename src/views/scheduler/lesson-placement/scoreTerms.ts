@@ -73,6 +73,19 @@ export function sumPoints(terms: readonly PluginScore[]): number {
   return sumBy(terms, ({ score, weight }) => score * weight);
 }
 
+/** The keys of the node's labels that earned it points: those of each preferred term met in full. */
+export function listRewardedKeys({ pod }: PlacementPod, { labels, score }: NodeReview): string[] {
+  if (!score?.plugins.some((entry) => entry.plugin === 'NodeAffinity' && entry.score > 0))
+    return [];
+  const preferred =
+    pod.spec.affinity?.nodeAffinity?.preferredDuringSchedulingIgnoredDuringExecution;
+  const keys = (preferred ?? [])
+    .map(({ preference }) => preference.matchExpressions ?? [])
+    .filter((items) => items.every((item) => isRequirementMet(item, labels[item.key])))
+    .flatMap((items) => items.map(({ key }) => key));
+  return [...new Set(keys)].filter((key) => labels[key] !== undefined);
+}
+
 /** The label values that `In` asks for in these terms, and that the node does not have. */
 export function listLackingValues(
   terms: readonly NodeSelectorTerm[],

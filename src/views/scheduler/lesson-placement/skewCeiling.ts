@@ -20,11 +20,12 @@ export function layoutSkewCeiling(ctx: PlacementContext, drawn: readonly Mark[])
   const bins = drawn.filter(({ key }) => ctx.nodes.some(({ id }) => id === key));
   const field = measureMarks(bins);
   const floor = field.y + field.height - COLUMN_INSET;
+  const narrowest = Math.min(...bins.map(({ width }) => width));
   // Pods that have shrunk to icons form no pile.
   const block = drawn.find(
     (mark) =>
       mark.className.includes('kit-pod') &&
-      bins.some((bin) => containsArea(bin, mark) && mark.width > bin.width / 2),
+      bins.some((bin) => containsArea(bin, mark) && mark.width > narrowest / 2),
   );
   if (ceiling === undefined || block === undefined) return [];
   const { least, maxSkew, emptiest, isEnforced, top } = ceiling;

@@ -37,7 +37,7 @@ const en = {
   servingHint: 'A pod gets requests once it is ready, and until it is told to stop.',
 
   ceiling: (least: number, skew: number) =>
-    `Ceiling: fewest ${least} + maxSkew ${skew} = ${least + skew}`,
+    `Ceiling: fewest pods (${least}) + maxSkew (${skew}) = ${least + skew}`,
   ceilingHint: 'With DoNotSchedule, no new pod is placed above this line.',
   noCeiling: 'ScheduleAnyway: no ceiling',
   noCeilingHint: 'More pods only lower a node’s score, and other scores can outweigh that.',
@@ -89,7 +89,7 @@ const ko: typeof en = {
   outage: '서비스 중단: 요청을 받을 파드 없음',
   servingHint: '파드는 준비된 뒤부터 종료가 시작될 때까지 요청을 받아요.',
 
-  ceiling: (least, skew) => `상한: 최소 ${least} + maxSkew ${skew} = ${least + skew}`,
+  ceiling: (least, skew) => `상한: 최소 파드 수(${least}) + maxSkew(${skew}) = ${least + skew}`,
   ceilingHint: 'DoNotSchedule이면 이 선 위로는 새 파드를 배치하지 않아요.',
   noCeiling: 'ScheduleAnyway: 상한 없음',
   noCeilingHint: '파드가 많은 곳은 점수만 낮아져요. 다른 점수가 높으면 그래도 선택돼요.',

@@ -1,5 +1,6 @@
 /** Draws each node as a column, with its pods stacked in it as blocks sized by CPU request. */
 
+import { least } from 'd3-array';
 import type { PictureNode } from '../../../scenario/levels/roles/scheduler';
 import { sumBy } from '../../../sim/base/kernel/lists';
 import { MILLI_CPU_PER_CPU } from '../../../sim/kube/api/quantity';
@@ -89,13 +90,13 @@ export function layoutNodeColumns(
   return { ...filled, marks: [...frames, ...filled.marks] };
 }
 
-/** Draws the nodes and their pods in `areas`, which are of one size. */
+/** Draws the nodes and their pods in `areas`, which are of one height. */
 export function fillColumns(
   columns: readonly NodeColumn[],
   areas: readonly Area[],
   texts: SchedulerLevelTexts,
 ): ColumnScale & { readonly marks: Mark[] } {
-  const { width = 0, height = 0 } = areas[0] ?? {};
+  const { width = 0, height = 0 } = least(areas, (box) => box.width) ?? {};
   const measureHeader = (column: NodeColumn) =>
     NAME_HEIGHT +
     (column.verdictHeight ?? 0) +
@@ -113,8 +114,9 @@ export function fillColumns(
     const { x = 0, y = 0 } = areas[i] ?? {};
     const missing = column.isCropped ? 1 - column.node.milliCpu / maxMilliCpu : 0;
     const crop = missing * Math.max(0, measureRoom(columns));
-    const box = area(x, y + crop, width, height - crop);
-    const space = getPodSpace(column.node, box, cpuHeight);
+    const box = area(x, y + crop, areas[i]?.width ?? width, height - crop);
+    // Counted pods are of one size, even in a wider node.
+    const space = getPodSpace(column.node, { ...box, width }, cpuHeight);
     const slots = { ...space, y: space.y + space.height - slotRoom, height: slotRoom };
     return {
       node: layoutNode(column, box, cpuHeight, texts),

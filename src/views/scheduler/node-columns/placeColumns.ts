@@ -1,5 +1,6 @@
 /** Divides an area into a column for each node, grouped by zone. */
 
+import { sumBy } from '../../../sim/base/kernel/lists';
 import { type Area, area } from '../../../viz/geometry';
 import { splitRow, splitStack } from '../../../viz/stack';
 
@@ -14,13 +15,15 @@ interface ColumnOptions {
   readonly footHeight?: number;
   /** Halves the room between the columns. */
   readonly isTight?: boolean;
+  /** Each column's relative width. The default is 1. */
+  readonly widths?: readonly number[];
 }
 
 /** `nodeZones` has each node's zone, and the returned `areas` are in the same order. */
 export function placeColumns(
   nodeZones: readonly string[],
   bounds: Area,
-  { hasFrames, footHeight = 0, isTight = false }: ColumnOptions,
+  { hasFrames, footHeight = 0, isTight = false, widths = [] }: ColumnOptions,
 ) {
   const names = [...new Set(nodeZones)];
   const share = isTight ? 0.5 : 1;
@@ -28,9 +31,9 @@ export function placeColumns(
   const gap = share * (hasFrames ? GAP / 2 : GAP);
   const [, row] = splitStack(bounds, [hasFrames ? ZONE_TITLE_HEIGHT : 0, {}, footHeight + padding]);
   const members = names.map((name) => nodeZones.flatMap((zone, i) => (zone === name ? i : [])));
-  const tracks = members.map(({ length }) => ({
-    min: 2 * padding + (length - 1) * gap,
-    grow: length,
+  const tracks = members.map((indexes) => ({
+    min: 2 * padding + (indexes.length - 1) * gap,
+    grow: sumBy(indexes, (index) => widths[index] ?? 1),
   }));
   const frames = splitRow(bounds, tracks, { gap });
   const areas: Area[] = [];
@@ -39,7 +42,7 @@ export function placeColumns(
     const inside = area(x + padding, row.y, width - 2 * padding, row.height);
     const cells = splitRow(
       inside,
-      indexes.map(() => ({})),
+      indexes.map((index) => ({ grow: widths[index] ?? 1 })),
       { gap },
     );
     for (const [j, index] of indexes.entries()) areas[index] = cells[j] ?? inside;

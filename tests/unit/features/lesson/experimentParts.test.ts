@@ -65,6 +65,25 @@ test('only a list of plain words moves to the line of its key', () => {
   ).toEqual(['terms:', '- key: disk', '  values: [ssd, fast-1]', ...mixed]);
 });
 
+test('an expression takes one line, and only a list of several says AND or OR', () => {
+  const [terms, term] = ['nodeSelectorTerms:', '- matchExpressions:'];
+  const long = ['  - key: disk', '    operator: In', '    values:', '    - ssd'];
+  const short = '  - {key: disk, operator: In, values: [ssd]}';
+  expect(compactYaml([terms, term, ...long, ...long])).toEqual([
+    terms,
+    `${term} # AND`,
+    short,
+    short,
+  ]);
+  expect(compactYaml([terms, term, ...long, term, ...long])).toEqual([
+    `${terms} # OR`,
+    term,
+    short,
+    term,
+    short,
+  ]);
+});
+
 test('a try names the control of a value that several controls have', () => {
   const controls = Object.entries({ web: 'packer', db: 'packer', disk: 'ssd' }).map(
     ([name, value]) => ({ label: { en: name }, values: [{ label: { en: value } }] }),

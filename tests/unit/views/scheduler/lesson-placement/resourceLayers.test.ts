@@ -154,7 +154,7 @@ describe('score bars', () => {
     marks.filter(({ body }) => body?.stroke === 'fail' && body.strokeWidth === 3);
   const readBars = (marks: readonly Mark[]) =>
     marks
-      .filter(({ layer }) => layer === 'terms')
+      .filter(({ layer, key }) => layer === 'terms' && !/^(?:row|bar)-/.test(key))
       .flatMap(({ texts = [] }) => texts.map(({ text }) => text))
       .join(' ');
 
@@ -162,20 +162,20 @@ describe('score bars', () => {
     ['least', 66, '2/3 free = 66%', 'fail'],
     ['most', 33, '1/3 full = 33%', 'muted'],
   ])(
-    'with %s allocated, weights stretch them only in the run',
+    'with %s allocated, they fill only in the run, from one baseline',
     async (strategy, score, share, tone) => {
       const { setup, marks } = await createPlayer('score')('5', strategy);
-      for (const [drawn, weight] of [
-        [setup, 1],
-        [marks, 5],
-      ] as const) {
-        const [room, image] = ['room', 'image'].map((term) =>
-          getMark(drawn, `bar-${term}-model-node-2`),
-        );
-        expect(room.width / image.width).toBeCloseTo((weight * score) / 100);
-        expect(image.x).toBeCloseTo(room.x + room.width);
-      }
-      expect(readBars(setup)).toContain(`${score}×5 + 100 = ?`);
+      const [room, image, track] = ['bar-room', 'bar-image', 'track'].map((part) =>
+        getMark(marks, `${part}-model-node-2`),
+      );
+      const rival = getMark(marks, 'bar-room-model-node-1');
+      expect(room.width / image.width).toBeCloseTo((5 * score) / 100);
+      expect(image.x).toBeCloseTo(room.x + room.width);
+      expect(rival.x).toBe(room.x);
+      expect(Math.max(rival.width, room.width + image.width)).toBeCloseTo(track.width);
+      expect(readText(marks, room.key)).toBe(strategy === 'least' ? '66% left' : '33% full');
+      expect(setup.filter(({ key }) => key.startsWith('bar-'))).toEqual([]);
+      expect(readBars(setup)).toContain('?×5 + 100 = ? Node size: 3 CPU');
       expect(readBars(marks)).toContain(`= ${5 * score + 100} With the pod, ${share}`);
       expect(readTone(marks, 'total-model-node-2')).toBe(tone);
       expect(listOutlined(setup)).toEqual([]);
@@ -187,12 +187,30 @@ describe('score bars', () => {
     ['affinity', 'none and', /search-2.* Full 50 \+ 0 = 50 37 \+ 0 \(no ssd\)/, 1],
     ['affinity', 'or none', /search-1: Resources 0 Lacks ssd, gpu 37$/, 1],
     ['affinity', 'and none', /search-2: Full Lacks ssd, gpu Lacks ssd$/, 0],
-    ['affinity', 'or and', /search-1.* 0 \+ 200 = 200 Lacks/, 0],
+    ['affinity', 'or and', /search-1.* 0 \+ 100×2 = 200 Lacks/, 0],
     ['zones', '1 ScheduleAnyway', /Spread.* 87 \+ 150 = 237 25 \+ 200 = 225$/, 1],
     ['zones', '2 DoNotSchedule', /^$/, 0],
   ])('of %s with %s show the deciding pod', async (id, choices, words, outlined) => {
     const { marks } = await players[id](...choices.split(' '));
     expect(readBars(marks)).toMatch(words);
     expect(listOutlined(marks)).toHaveLength(outlined);
+  });
+
+  test.each([
+    ['or gpu', ['node/node-1 type: gpu', 'node/node-3 type: gpu']],
+    ['or and', ['node/node-1 disk: ssd', 'node/node-1 type: gpu']],
+    ['none and', []],
+  ])('with %s light only the labels that earned points', async (choices, keys) => {
+    const { marks } = await players.affinity(...choices.split(' '));
+    const lit = marks.filter(({ className }) => className.includes('kit-tag tone-ok'));
+    expect(lit.map(({ key }) => key)).toEqual(keys);
+  });
+
+  test('leave the zones in place, where the larger node is wider', async () => {
+    const { setup, marks } = await players.zones('3', 'DoNotSchedule');
+    const { y, height, width } = getMark(marks, 'node/b-large');
+    expect(getMark(setup, 'node/b-large')).toMatchObject({ y, height });
+    expect(width).toBeGreaterThan(1.5 * getMark(marks, 'node/c-small').width);
+    expect(listOutlined(marks)[0].width).toBeLessThan(getMark(marks, 'node/c-small').width);
   });
 });
