@@ -295,20 +295,20 @@ lesson:
               - *pending
               - { path: objects.nodes.new-node.status.allocatable.memory, atMost: 4294967296 }
           text:
-            en: "`new-node` has too little memory for `cache`, but also for `train`, which stays `Pending`."
-            ko: "`new-node`의 메모리는 `cache` 파드뿐 아니라 `train` 파드에도 모자라요. 그래서 `Pending` 상태로 남아요."
+            en: "`train` requests more memory than `new-node` has, so it stays `Pending`. Each of its three requests must fit."
+            ko: "`new-node`의 메모리가 모자라 `train` 파드는 `Pending` 상태예요. 세 가지 리소스가 모두 충분해야 해요."
           short: { en: too little memory, ko: 메모리 부족 }
         - if:
             all:
               - *pending
               - { path: events.reasons.FailedScheduling.message, contains: Insufficient ephemeral-storage }
           text:
-            en: "`new-node` has enough CPU and memory for `train`, but too little disk. One shortage rules a node out."
+            en: "`new-node` has enough CPU and memory for `train`, but too little disk. That alone rules the node out."
             ko: "`new-node`의 CPU와 메모리는 `train` 파드에 충분하지만 디스크가 모자라요. 하나만 모자라도 탈락이에요."
           short: { en: too little disk, ko: 디스크 부족 }
       rule:
-        en: "The scheduler places one pod at a time, and saves no room for the next. One shortage rules a node out before scoring."
-        ko: 스케줄러는 파드를 하나씩 배치하고, 다음 파드의 자리를 남겨 두지 않아요. 리소스가 하나라도 모자란 노드는 스코어링 전에 탈락해요.
+        en: "The scheduler places one pod at a time, and saves no room for the next. Too little of any one resource rules a node out."
+        ko: 스케줄러는 파드를 하나씩 배치하고, 다음 파드의 자리를 남겨 두지 않아요. 리소스가 하나라도 모자란 노드는 탈락해요.
 summary:
   takeaway:
     en: kube-scheduler filters the nodes, scores the feasible ones and binds the pod to the best one. Without a feasible node, the pod stays Pending, unless the scheduler can evict pods of lower priority.

@@ -196,8 +196,8 @@ lesson:
       ko: 학생들이 막히면 이렇게 물어보세요. 기존 레이블을 건드리지 않고 두 노드에 똑같이 붙일 수 있는 레이블은 무엇일까요?
     experiment:
       question:
-        en: "Start again with a larger `cache` and two `db` pods. Let `db` use both `node-1` and `node-3`, so that all three pods run."
-        ko: "더 큰 `cache` 파드와 `db` 파드 2개를 새로 배치해요. `db` 파드가 `node-1`과 `node-3`을 함께 쓰게 해서 셋 다 실행해 보세요."
+        en: "An NVMe disk is an SSD too. Let two new `db` pods use `node-1` and `node-3`. A new, larger `cache` must also run."
+        ko: "NVMe 디스크도 SSD예요. 새 `db` 파드 2개가 `node-1`과 `node-3`을 함께 쓰게 해 보세요. 더 큰 새 `cache` 파드도 실행돼야 해요."
       goals:
         - text: { en: "both `db` pods run", ko: "`db` 2개 모두 실행" }
           if: &both-run { path: pods.labels.app=db.running, equals: 2 }
@@ -217,7 +217,7 @@ lesson:
           values:
             - node-1
             - node-3
-            - { name: both, label: { en: both nodes, ko: 두 노드 }, value: node-1 node-3 }
+            - { name: both, label: { en: 1 and 3, ko: 1과 3 }, value: node-1 node-3 }
           start: node-3
         - name: selector
           label: { en: db’s nodeSelector, ko: db의 nodeSelector }
@@ -225,7 +225,7 @@ lesson:
           values:
             - { name: ssd, label: "disk: ssd", value: { disk: ssd } }
             - { name: fast, label: "io: fast", value: { io: fast } }
-            - { name: both, label: { en: both, ko: 둘 다 }, value: { disk: ssd, io: fast } }
+            - { name: both, label: { en: both labels, ko: 둘 다 }, value: { disk: ssd, io: fast } }
           start: ssd
       showMe:
         tempting: { label: ssd, nodes: node-1, selector: ssd }
@@ -272,16 +272,16 @@ lesson:
           do: kubectl
           command: kubectl patch pod db-1 db-2 -p '{"spec":{"schedulingGates":null}}'
       from: 5990ms
-      through: [6400ms, 6900ms, 7400ms]
+      through: [6200ms, 6400ms, 6900ms, 7400ms]
       until: 9500ms
-      lasts: 3600ms
+      lasts: 4s
       wait: 400ms
       show: [nodes, pods, waiting, labels, selectors, controls]
       outcomes:
         - if: { all: [*both-run, *cache-runs] }
           text:
-            en: "Both nodes now have `io: fast`, which `db` selects. That key is new, so `node-1` keeps `disk: nvme` for `cache`."
-            ko: "두 노드 모두 `db` 파드가 찾는 `io: fast` 레이블이 생겼어요. 새로운 키라서 `cache` 파드가 찾는 `node-1`의 `disk: nvme`도 그대로예요."
+            en: "`db` finds `io: fast` on two nodes. That key is new, so `node-1` keeps `disk: nvme` for `cache`."
+            ko: "노드 두 곳에 `db` 파드가 찾는 `io: fast` 레이블이 생겼어요. 새로운 키라서 `cache` 파드가 찾는 `node-1`의 `disk: nvme`도 그대로예요."
           short: { en: all three run, ko: 셋 다 실행 }
         - if:
             all:
@@ -289,12 +289,12 @@ lesson:
               - &replaced { path: objects.nodes.node-1.metadata.labels.disk, equals: ssd }
               - &cache-waits { path: objects.pods.default/cache.spec.nodeName, exists: false }
           text:
-            en: "A key has only one value, so `disk: ssd` replaced `disk: nvme` on `node-1`. Now no node matches `cache`."
+            en: "A key has only one value, so your `disk: ssd` erased `disk: nvme` on `node-1`. Now no node matches `cache`."
             ko: "키 하나에는 값이 하나뿐이라 `node-1`의 `disk: nvme`가 `disk: ssd`로 바뀌었어요. 이제 `cache` 파드에 맞는 노드가 없어요."
-          short: { en: ssd replaced nvme, ko: ssd가 nvme를 덮어씀 }
+          short: { en: ssd erased nvme, ko: ssd가 nvme를 덮어씀 }
         - if: { all: [*replaced, *cache-waits, &no-db { path: pods.labels.app=db.scheduled, equals: 0 }] }
           text:
-            en: "`disk: ssd` replaced the label that `cache` selects. `db` waits too, because no node has `io: fast`."
+            en: "`disk: ssd` erased the label that `cache` selects. `db` waits too, because no node has `io: fast`."
             ko: "`cache` 파드가 찾는 레이블이 `disk: ssd`로 바뀌었어요. `io: fast` 레이블이 없어서 `db` 파드도 대기해요."
           short: { en: no pod has a node, ko: 셋 다 Pending }
         - if:
@@ -321,7 +321,7 @@ lesson:
             ko: "`db` 파드에 맞는 노드가 하나뿐이에요. 첫 `db` 파드로 그 노드가 꽉 차서 둘째 파드는 `Pending` 상태로 남아요."
           short: { en: only one node matches, ko: 맞는 노드가 하나뿐 }
       rule:
-        en: A node has one value for each key, and needs every label of the `nodeSelector`. To group nodes, give them a label with a new key.
+        en: A pod goes only to a node that has every label in its `nodeSelector`. A key holds one value, so group nodes with a new key.
         ko: "레이블은 키마다 값이 하나이고, `nodeSelector`의 레이블은 모두 맞아야 해요. 여러 노드를 묶으려면 새로운 키로 같은 레이블을 붙여요."
 summary:
   takeaway:

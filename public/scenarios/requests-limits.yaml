@@ -146,8 +146,8 @@ lesson:
   - id: serve-everyone
     experiment:
       question:
-        en: "Suppose that `shop` gets busy, and you create it again. A limit caps what it may use. Keep it running and serving every user."
-        ko: "사용자가 몰려 `shop` 파드를 다시 만든다고 해 봐요. limit은 사용량 상한이에요. 계속 실행되며 모든 사용자에게 응답하게 해 보세요."
+        en: "`shop` gets busy and needs new settings. A limit caps what it may use. Keep it running and serving every user."
+        ko: "사용자가 몰려 `shop` 파드의 설정을 새로 정해요. limit은 사용량 상한이에요. 계속 실행되며 모든 사용자에게 응답하게 해 보세요."
       goals:
         - text: { en: "`shop` keeps running", ko: "`shop` 계속 실행" }
           if:

@@ -309,8 +309,8 @@ lesson:
           short: { en: train has the node to itself, ko: train 전용 노드가 됨 }
         - if: { all: [*on-gpu, { path: pods.nodes.gpu-node.running, equals: 2 }] }
           text:
-            en: "`train` is on `gpu-node`, but so is `web`. {effect} applies only to new pods."
-            ko: "`train` 파드는 `gpu-node`에 갔지만 `web` 파드도 남았어요. {effect} 효과는 새 파드에만 적용돼요."
+            en: "`train` is on `gpu-node`, but so is `web`. {effect} does not evict a pod that is already running."
+            ko: "`train` 파드는 `gpu-node`에 갔지만 `web` 파드도 남았어요. {effect} 효과는 실행 중인 파드를 축출하지 않아요."
           short: { en: web stayed on gpu-node, ko: web이 그대로 남음 }
         - if:
             all:

@@ -27,7 +27,7 @@ const en = {
 
   toleration: (pod: string) => `toleration of ${pod}`,
   noToleration: (pod: string) => `${pod} has no toleration`,
-  tolerationAndTaint: 'toleration above, taint below',
+  tolerationAndTaint: (pod: string) => `${pod}’s toleration vs. the taint`,
   taint: 'the node’s taint',
   anyField: { key: 'any key', value: 'any value', effect: 'any effect' },
   taintFields: {
@@ -69,7 +69,7 @@ const ko: typeof en = {
 
   toleration: (pod) => `${pod}의 톨러레이션`,
   noToleration: (pod) => `${pod}의 톨러레이션 없음`,
-  tolerationAndTaint: '위: 톨러레이션, 아래: 테인트',
+  tolerationAndTaint: (pod) => `${pod}의 톨러레이션과 테인트`,
   taint: '노드의 테인트',
   anyField: { key: '모든 키', value: '모든 값', effect: '모든 효과' },
   taintFields: {

@@ -17,7 +17,7 @@ const CELL_GAP = 2;
 const CELL_PADDING = 2;
 const MAX_CELL_WIDTH = 130;
 /** A lower picture leaves out the caption of the node's cells. */
-const ROOMY_HEIGHT = 320;
+const ROOMY_HEIGHT = 270;
 
 export interface Cell {
   readonly text: string;
@@ -42,6 +42,8 @@ interface FieldMatch {
   readonly tone: Tone;
   /** The node's cells keep pods out. */
   readonly isSolid?: boolean;
+  /** The pod got the node anyway, so a mismatch is not red. */
+  readonly isHarmless?: boolean;
   readonly fields: readonly Field[];
 }
 
@@ -103,7 +105,9 @@ export function layoutFieldMatch(ctx: PlacementContext, match: FieldMatch, box: 
     const check = { ...item('check'), label: `${result} ${field.label}` };
     return [
       createCell(item('pod'), field.wanted, form, { ...podRow, x, width }, tone),
-      ...(isJudged ? [createCheck(check, field.isMatch, { ...checkRow, x, width })] : []),
+      ...(isJudged
+        ? [createCheck(check, field.isMatch, { ...checkRow, x, width }, match.isHarmless)]
+        : []),
       actual,
     ];
   });
@@ -170,10 +174,11 @@ function createCell(
   });
 }
 
-function createCheck(item: KitItem, isMatch: boolean, cell: Area): Mark {
+function createCheck(item: KitItem, isMatch: boolean, cell: Area, isHarmless = false): Mark {
   const { x, y } = getCenter(cell);
   const r = CHECK_RADIUS;
-  return createKitMark('tag', item, isMatch ? 'ok' : 'fail', area(x - r, y - r, 2 * r, 2 * r), {
+  const tone = isMatch ? 'ok' : isHarmless ? 'muted' : 'fail';
+  return createKitMark('tag', item, tone, area(x - r, y - r, 2 * r, 2 * r), {
     body: { radius: r, fill: 'tone' },
     parts: createIcon(isMatch ? 'check' : 'cross', { x: r, y: r }, r / 2, 'on-solid'),
   });

@@ -1,6 +1,6 @@
 /**
  * The layer `capacity`: the CPU, memory and disk of the first two nodes, as three bins each. A pod
- * that found no node is outlined in the first node's bins, and sticks out where it does not fit.
+ * that has no node is outlined in the bins, and sticks out where it does not fit.
  */
 
 import { sumBy } from '../../../sim/base/kernel/lists';
@@ -43,17 +43,34 @@ export function layoutCapacity(ctx: PlacementContext, space: Area): Mark[] {
       ).join(', ');
       return { text, label: `${text}. ${texts.requestsHint}` };
     },
-    describeAnswer({ refusals, score }) {
-      if (refusals.length === 0) return score ? texts.scored(score.total) : texts.feasible;
-      const lacking = RESOURCES.find((name) =>
+    describeAnswer({ refusals, score }, { review }, node) {
+      if (score) {
+        const winsBySize =
+          review?.node === node.name &&
+          review.tied.length <= 1 &&
+          nodes.every((other) => other === node || isLarger(node, other));
+        return texts[winsBySize ? 'larger' : 'scored'](score.total);
+      }
+      if (refusals.length === 0) return texts.feasible;
+      const lacking = RESOURCES.filter((name) =>
         refusals.some(({ operands }) => operands.some(({ resource }) => resource === name)),
       );
-      return lacking ? texts.lacks(texts.resourceNames[lacking]) : texts.ruledOut;
+      if (lacking.length === 0) return texts.ruledOut;
+      if (lacking.length === RESOURCES.length) return texts.lacksAll;
+      return texts.lacks(lacking.map((name) => texts.resourceNames[name]).join(', '));
     },
     layoutField: (field) =>
       nodes.flatMap((node, i) => layoutNode(ctx, node, getColumn(field, i, nodes.length, GAP))),
   });
   return assignLayer('capacity', marks);
+}
+
+/** Scoring weighs only CPU and memory. */
+function isLarger(node: PlacementNode, other: PlacementNode): boolean {
+  const leads = ['cpu', 'memory'].map(
+    (name) => (node.allocatable[name] ?? 0) - (other.allocatable[name] ?? 0),
+  );
+  return Math.min(...leads) >= 0 && Math.max(...leads) > 0;
 }
 
 function layoutNode(ctx: PlacementContext, node: PlacementNode, box: Area): Mark[] {
@@ -82,7 +99,7 @@ function layoutBin(
   const getRequest = ({ requests }: PlacementPod): number => requests[resource] ?? 0;
   const getSize = ({ allocatable }: PlacementNode): number => allocatable[resource] ?? 0;
   const refused = ctx.pods.find((item) => isUnscheduled(item) && item.review?.node === '');
-  const pods = [...listNodePods(ctx, node), ...(refused && node === ctx.nodes[0] ? [refused] : [])];
+  const pods = [...listNodePods(ctx, node), ...(refused ? [refused] : [])];
   const [size, total] = [getSize(node), sumBy(pods, getRequest)];
   const [lane, , nameRow, sizeRow] = splitStack(column, [{}, 2, HEIGHTS.line, HEIGHTS.line]);
   // The scale has room for all pods together, so it stays the same during a run.
@@ -95,21 +112,39 @@ function layoutBin(
   const blocks = pods.map((item, i) => {
     const box = slice(sumBy(pods.slice(0, i), getRequest), getRequest(item));
     const [{ name }, amount] = [item.pod.metadata, format(getRequest(item))];
+    const isTextClear = getCenter(box).y - HEIGHTS.line / 2 >= slice(0, size).y;
     const block: BoxItem = {
       id: `${id} ${name}`,
       entity: item.id,
       label: `${name}: ${resource}, ${texts.request(amount)}`,
       variant: item === refused ? 'empty' : 'tinted',
       tone: item === refused && isShort ? 'fail' : buildPodItem(ctx, item).tone,
-      ...(box.height >= MIN_BLOCK_HEIGHT && { text: amount }),
+      ...(box.height >= MIN_BLOCK_HEIGHT && isTextClear && { text: amount }),
     };
     return createBoxMark(block, box);
+  });
+  // Until the first decision, the requests stand side by side, because either pod may come here.
+  const undecided = ctx.pods.every((item) => isUnscheduled(item) && item.review === null)
+    ? ctx.pods
+    : [];
+  const previews = undecided.map((item, i) => {
+    const box = getColumn(slice(0, getRequest(item)), i, undecided.length, BLOCK_INSET);
+    const [{ name }, amount] = [item.pod.metadata, format(getRequest(item))];
+    const preview = {
+      id: `request-${id} ${name}`,
+      entity: item.id,
+      label: `${name}: ${resource}, ${texts.request(amount)}`,
+    };
+    return createKitMark('box', preview, buildPodItem(ctx, item).tone, box, {
+      body: { radius: 0, fill: 'wash', stroke: 'tone', strokeWidth: 1.1, dash: '4 3' },
+    });
   });
   const label = texts.comparison(resource, format(total), format(size));
   const style = isShort ? 'middle no' : 'middle';
   return [
+    ...previews,
     createKitMark('box', { id: `bin-${id}` }, 'kubelet', slice(0, size, 0), {
-      body: { radius: 0, fill: 'panel', stroke: 'tone', strokeWidth: 1.6 },
+      body: { radius: 0, stroke: 'tone', strokeWidth: 1.6 },
     }),
     ...(isShort ? [createHatchMark(id, 'fail', slice(size, total - size))] : []),
     ...blocks,

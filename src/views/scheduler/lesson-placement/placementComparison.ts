@@ -29,6 +29,7 @@ import { layoutTraffic } from './placementTraffic';
 import { layoutReadyCount, READY_COUNT_HEIGHT } from './rolloutPods';
 import { layoutScoreBars, markScoreCauses, measureScoreBars } from './scoreBars';
 import { findScoredPod } from './scoreTerms';
+import { markSparedPods } from './taintMatch';
 
 const GAP = { row: 6, card: 16 };
 const ARROW_HEIGHT = 22;
@@ -126,7 +127,7 @@ function layoutField(ctx: PlacementContext, field: Area) {
     };
   });
   const marks = [
-    ...bins.marks,
+    ...markSparedPods(ctx, bins.marks),
     ...Object.entries(COMPARISON_OVERLAYS).flatMap(([layer, layout]) =>
       show.has(layer) ? assignLayer(layer, layout(ctx, bins)) : [],
     ),

@@ -120,7 +120,7 @@ function isReplacement({ evictions }: PlacementContext, { id, pod, isNew }: Plac
 }
 
 /** The pod does not tolerate its node's taints, but they apply only to new pods. */
-function isSpared({ pod, isNew }: PlacementPod, taints: readonly Taint[]): boolean {
+export function isSpared({ pod, isNew }: PlacementPod, taints: readonly Taint[]): boolean {
   const effects = taints
     .filter((taint) => !podToleratesTaint(pod, taint))
     .map(({ effect }) => effect);

@@ -122,8 +122,11 @@ function layoutQosClass({ lang }: PlacementContext, { stored }: SubmittedPod, ro
   if (qosClass === undefined) return [];
   const text = `QoS: ${qosClass}`;
   const label = `${text}. ${resourceTexts[lang].qosHint}`;
-  const mark = createLabelMark({ id: 'qos', text, label, style: 'quiet' }, room);
-  return mark.width <= room.width ? placeRow(room, [mark]) : [];
+  const reason = resourceTexts[lang].qosReasons[qosClass];
+  const mark = [...(reason ? [`${text} (${reason})`] : []), text]
+    .map((wording) => createLabelMark({ id: 'qos', text: wording, label, style: 'quiet' }, room))
+    .find(({ width }) => width <= room.width);
+  return mark ? placeRow(room, [mark]) : [];
 }
 
 function describeStatus({ instant, lang }: PlacementContext, pod: SubmittedPod): string {

@@ -23,6 +23,7 @@ import {
 import { placeColumns } from '../node-columns/placeColumns';
 import { DELETE_SPACE, type PodBlock } from '../node-columns/podBlock';
 import { schedulerLevelTexts } from '../node-columns/schedulerTexts';
+import { buildErasedTags } from './labelChanges';
 import {
   hasDomains,
   hasUsage,
@@ -122,7 +123,8 @@ function listRelativeWidths({ nodes, spread, show }: PlacementContext, { width }
 
 function buildColumn(ctx: PlacementContext, node: PlacementNode, box: Area): NodeColumn {
   const { isClosed, isNotReady: isOff = false } = buildNodeItem(ctx, node);
-  const tags = isOff && hasDomains(ctx) ? [] : buildNodeTags(ctx, node);
+  const tags =
+    isOff && hasDomains(ctx) ? [] : [...buildErasedTags(ctx, node), ...buildNodeTags(ctx, node)];
   const taints = (node.node.spec.taints ?? []).map(({ key }) => key);
   const milliCpu = node.allocatable.cpu ?? 0;
   const free = ctx.show.has('free')

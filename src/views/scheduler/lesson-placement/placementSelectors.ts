@@ -5,6 +5,7 @@ import type { PlacementPod } from '../../../sim/cluster/inspection/scheduler/pla
 import type { Area } from '../../../viz/geometry';
 import type { Mark } from '../../../viz/marks';
 import { addFreeCpu } from './freeCpu';
+import { markLabelChanges } from './labelChanges';
 import { raisePods } from './placementBins';
 import type { PlacementContext } from './placementContext';
 import { layoutNodes } from './placementNodes';
@@ -24,15 +25,17 @@ export function layoutSelectors(ctx: PlacementContext, space: Area): Mark[] {
       const text = `${formatCpu(pod.requests.cpu)}, ${selector}`;
       return { text, label: `${text}. ${texts.selectorHint}` };
     },
-    describeAnswer({ labels, refusals }, pod) {
+    describeAnswer({ labels, refusals }, pod, { initialLabels }) {
       if (refusals.length === 0) return texts.matches;
-      const [key] = listSelected(pod).find(([key, value]) => labels[key] !== value) ?? [];
+      const [key, wanted = ''] =
+        listSelected(pod).find(([key, value]) => labels[key] !== value) ?? [];
       if (key === undefined)
         return refusals[0]?.plugin === 'NodeResourcesFit' ? texts.noRoom : texts.ruledOut;
+      if (initialLabels?.[key] === wanted) return texts.erased(wanted);
       const [name, value] = [shortenLabelKey(key), labels[key]];
       return value === undefined ? texts.lacksKey(name) : texts.otherValue(name, value);
     },
     layoutField: (field) => addFreeCpu(ctx, layoutNodes(ctx, field, 0, { verdictHeight: 0 }).marks),
   });
-  return raisePods(marks);
+  return raisePods(markLabelChanges(ctx, marks));
 }

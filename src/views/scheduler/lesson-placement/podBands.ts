@@ -4,21 +4,25 @@
  */
 
 import { groups } from 'd3-array';
-import type { PlacementPod } from '../../../sim/cluster/inspection/scheduler/placementView';
+import type {
+  PlacementNode,
+  PlacementPod,
+} from '../../../sim/cluster/inspection/scheduler/placementView';
 import type { NodeReview } from '../../../sim/control-plane/scheduler/types';
 import type { Area } from '../../../viz/geometry';
 import { createControl, measureControl } from '../../../viz/kit/control';
 import { BASE_FONT_SIZE, createKitMark } from '../../../viz/kit/kitMark';
-import { createLabelMark } from '../../../viz/kit/label';
+import { createLabelMark, type LabelItem } from '../../../viz/kit/label';
 import { createPodMark } from '../../../viz/kit/pod';
 import { createTagMark, type TagItem } from '../../../viz/kit/tag';
 import type { Mark } from '../../../viz/marks';
 import { measureMarks, placeRow, splitRow, splitStack } from '../../../viz/stack';
 import { compareByAge, isUnscheduled, type PlacementContext } from './placementContext';
 import { buildPodItem, describeNode, layoutVacatedSlot } from './placementItems';
+import { podBandTexts } from './podBandTexts';
 
 const GAP = 4;
-const HEIGHTS = { pods: 26, answers: 22 };
+const HEIGHTS = { pods: 26, answers: 22, twoLines: 34 };
 const SIDE = { min: 246, max: 270 };
 const CONTROL_MARGIN = 20;
 const MAX_FIELD_WIDTH = 560;
@@ -28,7 +32,7 @@ const MAX_PODS_IN_BAND = 2;
 
 interface BandContent {
   readonly describeNeeds: (pod: PlacementPod) => { text: string; label: string };
-  readonly describeAnswer: (result: NodeReview, pod: PlacementPod) => string;
+  readonly describeAnswer: (result: NodeReview, pod: PlacementPod, node: PlacementNode) => string;
   /** Each node's mark has the node's id as its key. */
   readonly layoutField: (field: Area) => readonly Mark[];
 }
@@ -40,7 +44,7 @@ export function layoutPodBands(ctx: PlacementContext, space: Area, content: Band
     ctx.pods.filter(({ isNew }) => isNew).sort(compareByAge),
     (item) => buildPodItem(ctx, item).workload,
   ).slice(0, MAX_BANDS);
-  const height = HEIGHTS.pods + (hasSide ? 2 : HEIGHTS.answers);
+  const height = hasSide ? HEIGHTS.twoLines : HEIGHTS.pods + HEIGHTS.answers;
   const [table, below] = splitStack(space, [workloads.length * (height + GAP), {}]);
   const [side, field] = splitRow(below, [hasSide ? SIDE : 0, { max: MAX_FIELD_WIDTH, grow: 4 }], {
     justify: 'center',
@@ -57,12 +61,21 @@ export function layoutPodBands(ctx: PlacementContext, space: Area, content: Band
     const capsules = layoutWaiting(ctx, pods, { ...head, x: head.x + 2 });
     const [, rest] = splitRow(head, [measureMarks(capsules).width + 2 * GAP, {}]);
     const needs = { id: `needs-${name}`, ...content.describeNeeds(subject) };
+    const words = [...describePending(ctx, name, subject), needs].map((item) =>
+      createLabelMark(item, rest, BASE_FONT_SIZE, rest.width),
+    );
+    const lines = splitStack(
+      rest,
+      words.map(() => rest.height / words.length),
+    );
     return [
       createKitMark('box', { id: `band-${name}` }, 'muted', band, {
         body: { radius: 6, fill: 'card' },
       }),
       ...capsules,
-      ...placeRow(rest, [createLabelMark(needs, rest, BASE_FONT_SIZE, rest.width)]),
+      ...(hasSide
+        ? words.flatMap((word, line) => placeRow(lines[line] ?? rest, [word]))
+        : placeRow(rest, words, { gap: GAP })),
       ...ctx.nodes.flatMap((node) => {
         // A node that took a pod shows its answer to that pod, unless another still waits.
         const placed = pods.find(({ pod }) => pod.spec.nodeName === node.name);
@@ -73,7 +86,7 @@ export function layoutPodBands(ctx: PlacementContext, space: Area, content: Band
         const cell = { ...answers, x: column.x, width: column.width };
         const tag: TagItem = {
           id: `answer-${name}-${node.name}`,
-          text: content.describeAnswer(result, asker),
+          text: content.describeAnswer(result, asker, node),
           label: `${name}, ${describeNode(ctx, node, result)}`,
           ...chooseLook(result, asker),
         };
@@ -97,6 +110,12 @@ export function layoutPodBands(ctx: PlacementContext, space: Area, content: Band
   ];
 }
 
+function describePending({ lang }: PlacementContext, name: string, pod: PlacementPod): LabelItem[] {
+  if (!isUnscheduled(pod) || pod.review?.node !== '') return [];
+  const label = podBandTexts[lang].pendingHint;
+  return [{ id: `pending-${name}`, text: 'Pending', label, style: 'strong no' }];
+}
+
 /** A refusal is red only if it leaves the pod without a node. */
 function chooseLook({ name, refusals }: NodeReview, { review }: PlacementPod): Partial<TagItem> {
   if (refusals.length === 0)
@@ -107,7 +126,7 @@ function chooseLook({ name, refusals }: NodeReview, { review }: PlacementPod): P
 
 function layoutWaiting(ctx: PlacementContext, pods: readonly PlacementPod[], row: Area): Mark[] {
   const marks = pods.slice(0, MAX_PODS_IN_BAND).map((item) => {
-    const capsule = createPodMark({ ...buildPodItem(ctx, item), suffix: '' }, row);
+    const capsule = createPodMark(buildPodItem(ctx, item), row, { size: 'small' });
     const { x, y, width, height } = capsule;
     return isUnscheduled(item) ? capsule : layoutVacatedSlot(ctx, item, { x, y, width, height });
   });

@@ -5,16 +5,16 @@ import type {
   PlacementNode,
   PlacementPod,
 } from '../../../sim/cluster/inspection/scheduler/placementView';
-import { type Area, area, getCenter } from '../../../viz/geometry';
+import { type Area, area, clamp, getCenter } from '../../../viz/geometry';
 import { BASE_FONT_SIZE, createKitMark } from '../../../viz/kit/kitMark';
 import { createLabelMark } from '../../../viz/kit/label';
 import { createNodeMark } from '../../../viz/kit/node';
 import { createTagMark } from '../../../viz/kit/tag';
-import { type Mark, markText } from '../../../viz/marks';
+import { type Mark, markText, type Paint, type Tone } from '../../../viz/marks';
 import { placeRow } from '../../../viz/stack';
 import { measureText, truncateText } from '../../../viz/text';
 import { COLUMN_INSET, MIN_BLOCK_HEIGHT } from '../node-columns/layoutNodeColumns';
-import { createPodBlockMark } from '../node-columns/podBlock';
+import { createPodBlockMark, type PodBlock } from '../node-columns/podBlock';
 import { summarizeRefusal } from '../summarizeRefusal';
 import { createHatchMark } from './limitGauge';
 import { listNodePods, type PlacementContext } from './placementContext';
@@ -26,6 +26,7 @@ import { type SubmittedPod, sumResource } from './submittedPod';
 
 const NAME_HEIGHT = 24;
 const VERDICT_HEIGHT = 26;
+const RESERVATION_RADIUS = 6;
 const WAITING_GAP = 6;
 /** The least room for a waiting pod, as a share of the node. */
 const MIN_WAITING_SHARE = 0.5;
@@ -36,11 +37,19 @@ export function layoutRequestBin(
   pod: SubmittedPod,
   bounds: Area,
 ): { marks: Mark[]; block: Mark } {
+  const texts = resourceTexts[ctx.lang];
   const size = node.allocatable.cpu || 1;
   const request = sumResource(pod.containers, 'requests', 'cpu');
   const others = listNodePods(ctx, node)
     .filter((item) => item !== pod.stored)
-    .map((item) => ({ ...toBlock(ctx, item), notes: describeUsage(ctx, item), handleSpace: 0 }));
+    .map((item) => {
+      const used = readUsedCpu(ctx, item);
+      const block = toBlock(ctx, item);
+      const notes = [texts.uses(formatAmount('cpu', used))];
+      return { ...block, notes, handleSpace: 0, idle: Math.max(0, block.milliCpu - used) };
+    });
+  const borrowed = Math.max(0, readUsedCpu(ctx, pod.stored) - request);
+  const notes = borrowed > 0 ? [texts.borrows(formatAmount('cpu', borrowed))] : [];
   const sumFirst = (count: number): number => sumBy(others.slice(0, count), (it) => it.milliCpu);
   const taken = sumFirst(others.length);
   const floor = bounds.y + bounds.height - NAME_HEIGHT;
@@ -57,7 +66,7 @@ export function layoutRequestBin(
   const place = slice(isInside ? taken : size + WAITING_GAP / unit, drawn);
   // A pod that is turned away makes room for the reason.
   const block = createPodBlockMark(
-    { ...pod.item, name: pod.name, milliCpu: request, notes: [] },
+    { ...pod.item, name: pod.name, milliCpu: request, notes, needsNotes: true, prefersNote: true },
     refusal ? { ...place, y: bounds.y, height: NAME_HEIGHT } : place,
   );
   const filled = taken + (isInside ? request : 0);
@@ -65,9 +74,28 @@ export function layoutRequestBin(
   const free = ctx.labels.free(formatCpu(size - filled));
   const marks = [
     createFrame(ctx, node, area(bounds.x, room.y - 2, bounds.width, size * unit + NAME_HEIGHT + 2)),
-    ...others
-      .map((other, i) => createPodBlockMark(other, slice(sumFirst(i), other.milliCpu)))
-      .map((mark) => (mark.height < MIN_BLOCK_HEIGHT ? { ...mark, texts: [], parts: [] } : mark)),
+    // The pod borrows unreserved CPU first, and then what its nearest neighbors leave idle.
+    ...createFill('borrowed', pod.item.tone, slice(filled, Math.min(borrowed, size - filled))),
+    ...others.flatMap((other, i) => {
+      const nearer = size - filled + sumBy(others.slice(i + 1), ({ idle }) => idle);
+      const lent = clamp(borrowed - nearer, 0, other.idle);
+      return [
+        ...createFill(
+          `reserved-by-${other.name}`,
+          'muted',
+          slice(sumFirst(i), other.milliCpu),
+          'wash',
+        ),
+        ...createFill(
+          `used-by-${other.name}`,
+          'muted',
+          slice(sumFirst(i), other.milliCpu - other.idle),
+          'rule',
+        ),
+        ...createFill(`lent-by-${other.name}`, pod.item.tone, slice(sumFirst(i + 1) - lent, lent)),
+        createReservation(other, slice(sumFirst(i), other.milliCpu)),
+      ];
+    }),
   ];
   if (room.height >= MIN_BLOCK_HEIGHT)
     marks.push(createLabelMark({ id: free, text: free, style: 'middle quiet' }, getCenter(room)));
@@ -90,15 +118,26 @@ export function layoutRequestBin(
   return { marks: [...marks, block], block };
 }
 
-function describeUsage(
-  { kubelets, lang }: PlacementContext,
-  { id, requests }: PlacementPod,
-): string[] {
-  const used = kubelets.flatMap(({ pods }) => pods).find((pod) => pod.id === id)?.cpu.used;
-  const texts = resourceTexts[lang];
+function readUsedCpu({ kubelets }: PlacementContext, item: PlacementPod | undefined): number {
+  return kubelets.flatMap(({ pods }) => pods).find(({ id }) => id === item?.id)?.cpu.used ?? 0;
+}
+
+/** Another pod's reservation is a gray outline, so that what fills it shows through. */
+function createReservation(pod: PodBlock, box: Area): Mark {
+  const mark = createPodBlockMark({ ...pod, tone: 'muted' }, box);
+  return {
+    ...mark,
+    body: { radius: RESERVATION_RADIUS, stroke: 'tone', strokeWidth: 1.2 },
+    ...(box.height < MIN_BLOCK_HEIGHT && { texts: [], parts: [] }),
+  };
+}
+
+function createFill(id: string, tone: Tone, box: Area, fill: Paint = 'tint'): Mark[] {
+  if (box.height <= 0) return [];
   return [
-    texts.requests(formatAmount('cpu', requests.cpu ?? 0)),
-    texts.uses(formatAmount('cpu', used ?? 0)),
+    createKitMark('label', { id }, tone, box, {
+      body: { radius: RESERVATION_RADIUS, fill },
+    }),
   ];
 }
 

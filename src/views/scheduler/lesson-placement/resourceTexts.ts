@@ -19,7 +19,7 @@ const en = {
   needs: (amount: string) => `needs ${amount}`,
   uses: (amount: string) => `uses ${amount}`,
   restarts: (count: number) => `${count} ${count === 1 ? 'restart' : 'restarts'}`,
-  requests: (amount: string) => `requests ${amount}`,
+  borrows: (amount: string) => `borrows ${amount}`,
   tooSlow: 'too slow',
   rejected: 'Rejected by the API server',
   notRunning: 'Not running',
@@ -30,6 +30,9 @@ const en = {
   },
   requestHint: 'The scheduler reserves this much. A request cannot be above its limit.',
   demandHint: 'A container may use more than its request, up to its limit.',
+  qosReasons: { Guaranteed: 'requests = limits', Burstable: 'may exceed its requests' } as Readonly<
+    Record<string, string>
+  >,
   qosHint:
     'The quality of service class is Guaranteed if CPU and memory requests equal their limits, BestEffort with none set, and otherwise Burstable. A missing request defaults to its limit.',
   usersHint: (served: number, failed: number) => `${served} served and ${failed} failed so far.`,
@@ -60,7 +63,7 @@ const ko: typeof en = {
   needs: (amount) => `${amount} 필요`,
   uses: (amount) => `${amount} 사용`,
   restarts: (count) => `재시작 ${count}번`,
-  requests: (amount) => `${amount} 요청`,
+  borrows: (amount) => `${amount} 빌림`,
   tooSlow: '너무 느림',
   rejected: 'API 서버가 거부',
   notRunning: '실행 전',
@@ -71,6 +74,7 @@ const ko: typeof en = {
   },
   requestHint: '스케줄러가 예약하는 양이에요. 요청량은 limit보다 클 수 없어요.',
   demandHint: '컨테이너는 요청량을 넘어 limit까지 쓸 수 있어요.',
+  qosReasons: { Guaranteed: '요청량 = limit', Burstable: '요청량 초과 가능' },
   qosHint:
     '서비스 품질 클래스예요. CPU·메모리 요청량이 limit과 같으면 Guaranteed, 아무것도 적지 않으면 BestEffort, 그 밖에는 Burstable이에요. 요청량을 생략하면 limit과 같은 값이 돼요.',
   usersHint: (served, failed) => `지금까지 ${served}건 성공, ${failed}건 실패했어요.`,

@@ -9,8 +9,8 @@ import type { Area } from '../../../viz/geometry';
 import type { Mark } from '../../../viz/marks';
 import { comparisonTexts } from './comparisonTexts';
 import { type Cell, type Field, layoutFieldMatch, measureFieldMatch } from './fieldMatch';
-import type { PlacementContext } from './placementContext';
-import { buildPodItem } from './placementItems';
+import { listNodePods, type PlacementContext } from './placementContext';
+import { buildPodItem, getPodMarkKey, isSpared } from './placementItems';
 
 const FIELDS = ['key', 'value', 'effect'] as const;
 type FieldName = (typeof FIELDS)[number];
@@ -57,10 +57,31 @@ export function layoutTaintMatch(
   const captions = {
     pod: texts[toleration ? 'toleration' : 'noToleration'](workload),
     node: texts.taint,
-    both: texts.tolerationAndTaint,
+    both: texts.tolerationAndTaint(workload),
   };
   const isSolid = taint.effect !== 'PreferNoSchedule';
-  return layoutFieldMatch(ctx, { id: `taint-${name}`, captions, tone, isSolid, fields }, box);
+  const isHarmless = ctx.review?.node === name;
+  return layoutFieldMatch(
+    ctx,
+    { id: `taint-${name}`, captions, tone, isSolid, isHarmless, fields },
+    box,
+  );
+}
+
+/** In an experiment, the pods that a taint has failed to remove get a red outline. */
+export function markSparedPods(ctx: PlacementContext, marks: readonly Mark[]): readonly Mark[] {
+  if (!ctx.show.has('taintMatch') || !ctx.show.has('controls') || ctx.review === null) return marks;
+  const keys = ctx.nodes
+    .flatMap((node) =>
+      listNodePods(ctx, node).filter((item) => isSpared(item, node.node.spec.taints ?? [])),
+    )
+    .map((item) => getPodMarkKey(ctx, item));
+  return marks.map(
+    (mark): Mark =>
+      keys.includes(mark.key)
+        ? { ...mark, body: { ...mark.body, stroke: 'fail', strokeWidth: 3 } }
+        : mark,
+  );
 }
 
 /** Asks the scheduler's rule about a toleration whose other fields match. */

@@ -55,6 +55,8 @@ export interface PlacementNode {
   readonly requested: ResourceAmounts;
   /** Absent if the Node has no machine. */
   readonly memory?: NodeMemory | undefined;
+  /** The labels with which its kubelet registers it. */
+  readonly initialLabels?: Readonly<Record<string, string>> | undefined;
 }
 /** What a node's kubelet measures. */
 interface NodeMemory {
@@ -212,6 +214,7 @@ export function buildPlacementView(
               allocatable,
               requested,
               memory: readMemory(world, name),
+              initialLabels: findKubelet(world, name)?.spec.labels,
             },
     ),
     pods: pods.sort((a, b) => rank(a) - rank(b) || a.createdAt - b.createdAt),
@@ -222,8 +225,13 @@ export function buildPlacementView(
   };
 }
 
-function readMemory({ entities, at }: QueryContext['world'], node: string): NodeMemory | undefined {
-  const kubelet = entities.get(`kubelet/${node}`)?.state as KubeletState | undefined;
+function findKubelet({ entities }: QueryContext['world'], node: string): KubeletState | undefined {
+  return entities.get(`kubelet/${node}`)?.state as KubeletState | undefined;
+}
+
+function readMemory(world: QueryContext['world'], node: string): NodeMemory | undefined {
+  const { at } = world;
+  const kubelet = findKubelet(world, node);
   if (kubelet === undefined) return undefined;
   const { spec, machine } = kubelet;
   const thresholds = spec.eviction.thresholds.filter(({ resource }) => resource === 'memory');

@@ -66,6 +66,14 @@ describe('limits', () => {
     );
   });
 
+  test('a pod borrows unreserved CPU first, and then its neighbor’s idle CPU', async () => {
+    const { marks } = await play('500m', '2000m', '768Mi');
+    const cpuHeight = getMark(marks, 'used-by-db').height / 0.4;
+    for (const key of ['borrowed', 'lent-by-mail'])
+      expect(getMark(marks, key).height / cpuHeight).toBeCloseTo(0.5);
+    expect(hasMark(marks, 'lent-by-db')).toBe(false);
+  });
+
   test('a killed pod shows the memory that it needed, and its restarts', async () => {
     const { marks } = await play('500m', '2000m', '256Mi');
     expect(readText(marks, 'needs-memory')).toBe('needs 500Mi');
@@ -129,6 +137,17 @@ describe('capacity', () => {
     expect(findHatch(marks, 'memory-new-node')).toBeUndefined();
   });
 
+  test('requests are drawn before the run, and every shortage after it', async () => {
+    const { setup, marks } = await play('6', '4Gi', '20Gi');
+    const request = 'request-memory-new-node train';
+    expect(
+      getMark(setup, request).height / getMark(setup, 'bin-memory-new-node').height,
+    ).toBeCloseTo(5 / 4);
+    expect(hasMark(marks, request)).toBe(false);
+    expect(readAnswer(marks, 'train-new-node')).toBe('Too little memory, disk (fail)');
+    expect(findHatch(marks, 'cpu-node-c1')).toBeDefined();
+  });
+
   test('neither an exact fit nor a harmless refusal is red', async () => {
     const { marks } = await play('8', '8Gi', '50Gi');
     expect(readAnswer(marks, 'cache-new-node')).toBe('Too little memory (muted)');
@@ -136,11 +155,29 @@ describe('capacity', () => {
   });
 });
 
+test('a soft taint makes the pod that stayed red, and not the pod that got in', async () => {
+  const { setup, marks } = await createPlayer('taints')('PreferNoSchedule', 'none', 'gpu');
+  const listRed = (drawn: readonly Mark[]) =>
+    drawn.filter(({ body }) => body?.stroke === 'fail').map(({ texts }) => texts[0].text);
+  expect([listRed(setup), listRed(marks)]).toEqual([[], ['web']]);
+  expect(readTone(marks, 'taint-gpu-node-check-0')).toBe('muted');
+});
+
 test('selectors tell a wrong value, a missing key and a full node apart', async () => {
   const play = createPlayer('node-selector');
   const replaced = await play('ssd', 'node-1', 'ssd');
   expect(readText(replaced.setup, 'needs-cache')).toBe('3 CPU, selects disk: nvme');
-  expect(readAnswer(replaced.marks, 'cache-node-1')).toBe('disk is ssd (fail)');
+  expect(readAnswer(replaced.marks, 'cache-node-1')).toBe('nvme erased (fail)');
+  expect(readAnswer(replaced.marks, 'cache-node-3')).toBe('disk is ssd (fail)');
+  expect(readTone(replaced.marks, 'node/node-1 disk: nvme')).toBe('fail');
+  expect(getMark(replaced.marks, 'node/node-1 disk: nvme').parts).toHaveLength(1);
+  expect(
+    [1, 3].map((n) => getMark(replaced.marks, `node/node-${n} disk: ssd`).body.stroke),
+  ).toEqual(['ink', undefined]);
+  expect(hasMark(replaced.setup, 'pending-cache')).toBe(false);
+  expect(['cache', 'db'].filter((name) => hasMark(replaced.marks, `pending-${name}`))).toEqual([
+    'cache',
+  ]);
   const { marks } = await play('fast', 'both', 'both');
   expect([1, 2, 3].map((n) => readAnswer(marks, `db-node-${n}`))).toEqual([
     'disk is nvme (fail)',

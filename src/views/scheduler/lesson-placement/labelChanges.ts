@@ -1,0 +1,51 @@
+/** In the layer `selectors`, a node keeps the labels that it has lost, struck out in red. */
+
+import { shortenLabelKey } from '../../../explain/refusalTexts';
+import type { PlacementNode } from '../../../sim/cluster/inspection/scheduler/placementView';
+import { pathData } from '../../../viz/kit/paths';
+import type { TagItem } from '../../../viz/kit/tag';
+import type { Mark, MarkPart } from '../../../viz/marks';
+import type { PlacementContext } from './placementContext';
+import { podBandTexts } from './podBandTexts';
+
+const STRIKE_INSET = 3;
+
+/** A tag keeps the id that it had as a label, so it turns red in its place. */
+export function buildErasedTags(
+  { show, lang }: PlacementContext,
+  { id, name, node, initialLabels = {} }: PlacementNode,
+): TagItem[] {
+  if (!show.has('selectors') || !show.has('labels')) return [];
+  return Object.entries(initialLabels)
+    .filter(([key, value]) => shortenLabelKey(key) === key && node.metadata.labels?.[key] !== value)
+    .map(([key, value]): TagItem => {
+      const text = `${key}: ${value}`;
+      return {
+        id: `${id} ${text}`,
+        entity: `erased-${name}-${key}`,
+        layer: 'labels',
+        text,
+        label: podBandTexts[lang].erasedHint(text),
+        tone: 'fail',
+        isCode: true,
+      };
+    });
+}
+
+/** Strikes out the erased labels, and outlines the new ones. */
+export function markLabelChanges(ctx: PlacementContext, marks: readonly Mark[]): Mark[] {
+  const erased = ctx.nodes.flatMap((node) => buildErasedTags(ctx, node)).map(({ id }) => id);
+  const added = ctx.nodes.flatMap(({ id, node, initialLabels }) =>
+    Object.entries(node.metadata.labels ?? {})
+      .filter(([key, value]) => initialLabels !== undefined && initialLabels[key] !== value)
+      .map(([key, value]) => `${id} ${key}: ${value}`),
+  );
+  return marks.map((mark): Mark => {
+    if (added.includes(mark.key))
+      return { ...mark, body: { ...mark.body, fill: 'card', stroke: 'ink', strokeWidth: 1.5 } };
+    if (!erased.includes(mark.key)) return mark;
+    const path = pathData`M${STRIKE_INSET} ${mark.height / 2}H${mark.width - STRIKE_INSET}`;
+    const strike: MarkPart = { path, stroke: 'fail', strokeWidth: 1.2 };
+    return { ...mark, body: { ...mark.body, stroke: 'fail', strokeWidth: 1.5 }, parts: [strike] };
+  });
+}
