@@ -143,15 +143,16 @@ lesson:
       ko: 학생들이 막히면 이렇게 물어보세요. 첫 번째 새 파드가 들어가려면 그 노드에서 무슨 일이 먼저 일어나야 할까요?
     experiment:
       question:
-        en: "node-3 has joined and taken the third pod. Now update `web` to a new version. Avoid an outage, and keep its pods on separate nodes."
-        ko: "node-3이 추가되어 세 번째 파드도 실행됐어요. 이제 서비스 중단 없이 `web` 파드를 새 버전으로 바꿔 보세요. 노드는 계속 따로 써야 해요."
+        en: "A new node took the third pod. An update can add new pods first, or stop old ones first. Finish updating `web` with no outage and its pods apart."
+        ko: "세 번째 파드는 새 노드로 갔어요. 업데이트는 새 파드부터 띄우거나 이전 파드부터 내려요. `web` 파드를 중단 없이, 노드당 1개로 바꿔 보세요."
       goals:
-        - text: { en: all updated, ko: 모두 새 버전 }
-          if: &updated { path: "pods.images.nginx:1.28.ready", equals: 3 }
+        # The picture stops at an outage, but the update goes on.
+        - text: { en: can finish, ko: 완료 가능 }
+          if: &updated { at: 22s, path: "pods.images.nginx:1.28.ready", equals: 3 }
         - text: { en: no outage, ko: 중단 없음 }
           if: { path: pods.ready, atLeast: 1 }
         - text: { en: pods apart, ko: 노드당 1개 }
-          if: &apart { path: pods.nodes.*.active, atMost: 1, every: true }
+          if: &apart { at: 22s, path: pods.nodes.*.active, atMost: 1, every: true }
       controls:
         - name: strength
           label: { en: New pods’ podAntiAffinity, ko: 새 파드의 podAntiAffinity }
@@ -171,12 +172,12 @@ lesson:
                   - { weight: 100, podAffinityTerm: *term }
           start: required
         - name: surge
-          label: { en: Extra pods (maxSurge), ko: 더 띄울 수 (maxSurge) }
+          label: { en: Add new first (maxSurge), ko: 먼저 띄울 수 (maxSurge) }
           on: pod/web
           values: [1, 3]
           start: 1
         - name: unavailable
-          label: { en: May be down (maxUnavailable), ko: 먼저 내릴 수 (maxUnavailable) }
+          label: { en: Stop old first (maxUnavailable), ko: 먼저 내릴 수 (maxUnavailable) }
           on: pod/web
           values: [0, 1, 3]
           start: 0
@@ -228,30 +229,36 @@ lesson:
                       - { name: app, image: "nginx:1.28", resources: { requests: { cpu: 1 } } }
       moments:
         refused: { when: { event: { type: unschedulable }, after: update } }
-        left: { when: { path: "pods.images.nginx:1.27.total", equals: 2, after: update } }
-        one: { when: { path: "pods.images.nginx:1.28.scheduled", atLeast: 1 } }
-        next: { when: { path: "pods.images.nginx:1.27.total", equals: 1, after: update } }
-        two: { when: { path: "pods.images.nginx:1.28.scheduled", atLeast: 2 } }
-        three: { when: { path: "pods.images.nginx:1.28.scheduled", atLeast: 3 } }
+        # In each round a node opens, a new pod lands on it, and that pod becomes ready.
+        open-1: { when: { path: "pods.images.nginx:1.27.running", equals: 2, after: update } }
+        placed-1: { when: { path: "pods.images.nginx:1.28.scheduled", atLeast: 1 } }
+        ready-1: { when: { path: "pods.images.nginx:1.28.ready", atLeast: 1 } }
+        open-2: { when: { path: "pods.images.nginx:1.27.running", equals: 1, after: update } }
+        placed-2: { when: { path: "pods.images.nginx:1.28.scheduled", atLeast: 2 } }
+        ready-2: { when: { path: "pods.images.nginx:1.28.ready", atLeast: 2 } }
+        open-3: { when: { path: "pods.images.nginx:1.27.running", equals: 0, after: update } }
+        placed-3: { when: { path: "pods.images.nginx:1.28.scheduled", atLeast: 3 } }
         down: { when: { path: pods.ready, equals: 0, after: update }, plus: 100ms }
       from: 8900ms
       through:
         - { moment: refused }
-        - { moment: left }
-        - { moment: one }
-        - { moment: next }
-        - { moment: two }
-        - { moment: three }
+        - { moment: open-1 }
+        - { moment: placed-1 }
+        - { moment: ready-1 }
+        - { moment: open-2 }
+        - { moment: placed-2 }
+        - { moment: ready-2 }
+        - { moment: open-3 }
+        - { moment: placed-3 }
       stop: { moment: down }
       until: 22s
-      lasts: 4s
       wait: 400ms
       show: [nodes, pods, waiting, controls, areas, together, rollout]
       outcomes:
-        - if: { path: pods.ready, equals: 0 }
+        - if: { all: [*updated, *apart, &down { path: pods.ready, equals: 0 }] }
           text:
-            en: "All three old pods stop together. That will free the nodes, but `web` is down until a new pod is ready."
-            ko: "이전 파드 3개가 한꺼번에 멈춰요. 노드는 곧 비겠지만, 새 파드가 준비될 때까지 `web` 서비스가 끊겨요."
+            en: "All three old pods stop together. The update will finish later, but `web` is down until a new pod is ready."
+            ko: "이전 파드 3개가 한꺼번에 멈춰요. 업데이트는 결국 끝나겠지만, 새 파드가 준비될 때까지 `web` 서비스가 끊겨요."
           short: { en: all pods stopped together, ko: 파드가 한꺼번에 멈춤 }
         - if: { all: [*updated, *apart] }
           text:
@@ -283,9 +290,14 @@ lesson:
             en: "The update is stuck. The new pod waits for a node without a `web` pod, and the old pods stay until the new pod is ready."
             ko: "업데이트가 멈췄어요. 새 파드는 `web` 파드가 없는 노드를 기다리고, 이전 파드는 새 파드가 준비되기를 기다려요."
           short: { en: old and new wait for each other, ko: 서로 기다리다 멈춤 }
+        - if: { all: [*updated, *down, { at: 22s, path: pods.nodes.*.active, atLeast: 2 }] }
+          text:
+            en: "All three old pods stop together, so `web` is down. The update will finish later, but the preferred rule will let new pods share a node."
+            ko: "이전 파드 3개가 한꺼번에 멈춰 `web` 서비스가 끊겨요. 업데이트는 결국 끝나겠지만, 선호 규칙이라 새 파드가 한 노드에 몰리게 돼요."
+          short: { en: "outage, then a shared node", ko: 중단된 뒤 한 노드에 몰림 }
       rule:
-        en: "Required anti-affinity works both ways: a running pod’s rule also keeps new pods out. With no spare node, an old pod must leave first."
-        ko: 필수 안티어피니티는 양쪽으로 작용해서, 실행 중인 파드의 규칙도 새 파드를 막아요. 남는 노드가 없으면 이전 파드가 먼저 빠져야 해요.
+        en: "With required anti-affinity and no spare node, an old pod must leave first. Its rule keeps new pods out, even if theirs is only preferred."
+        ko: 필수 안티어피니티를 쓰는데 남는 노드가 없으면 이전 파드가 먼저 빠져야 해요. 새 파드의 규칙만 풀어서는 이전 파드의 규칙에 여전히 막혀요.
 summary:
   takeaway:
     en: Required podAntiAffinity filters out every node that runs a matching pod, by default of the same namespace. With the hostname as topologyKey, each replica needs its own node.

@@ -187,8 +187,8 @@ lesson:
       outcomes:
         - if: { all: [*all-run, { path: objects.pods.default/batch.spec.nodeName, equals: node-1 }] }
           text:
-            en: "`backup` goes to the emptier node, so `packer` can fill node-1 exactly with `batch`. Such bin packing leaves one large gap for `report`."
-            ko: "`backup` 파드가 빈 노드로 간 덕분에 `packer`가 `batch` 파드로 node-1을 꼭 맞게 채워요. 이렇게 빈 패킹(bin packing)을 하면 `report` 자리가 남아요."
+            en: "`backup` goes to the emptier node, so `packer` can fill node-1 exactly with `batch`. That leaves room for `report`. Filling nodes tightly is called bin packing."
+            ko: "`backup` 파드가 빈 노드로 간 덕분에 `packer`가 `batch` 파드로 node-1을 꼭 맞게 채워요. 그래서 `report` 자리가 남아요. 이렇게 채우는 방식이 빈 패킹(bin packing)이에요."
           short: { en: no CPU is wasted, ko: 버리는 CPU 없음 }
         - if:
             all:

@@ -130,8 +130,8 @@ lesson:
       ko: 학생들이 막히면 이렇게 물어보세요. cache 파드 주변에서 빈자리가 있는 가장 좁은 범위는 어디일까요?
     experiment:
       question:
-        en: "Pod affinity places a pod near another. What rule would run `web` as close to `cache` as possible, under `2 ms` away? Both zones are in one region."
-        ko: "파드 어피니티는 파드끼리 모으는 규칙이에요. `web` 파드를 `cache` 파드에 최대한 붙여 왕복 `2 ms` 미만으로 실행해 보세요. 두 영역은 한 리전이에요."
+        en: "Pod affinity places a pod near another. Which rule runs `web` less than `2 ms` from `cache`? A region is a group of zones, here a and b."
+        ko: "파드 어피니티는 파드끼리 모으는 규칙이에요. `web` 파드를 `cache` 파드와 왕복 `2 ms` 미만인 곳에 실행해 보세요. 리전은 영역 a와 b를 묶은 범위예요."
       goals:
         - text: { en: "`web` runs", ko: "`web` 실행" }
           if: { path: objects.pods.default/web.status.phase, equals: Running }
@@ -215,7 +215,7 @@ lesson:
       outcomes:
         - if: { all: [*fast, { path: objects.pods.default/web.spec.nodeName, equals: node-b1 }] }
           text:
-            en: "The node of `cache` is full, but its zone has room. A round trip within the zone takes {took} ms."
+            en: "`cache`’s node is full, but its zone has room. A round trip within the zone takes {took} ms."
             ko: "`cache` 파드의 노드는 꽉 찼지만 같은 영역에 자리가 있어요. 영역 안에서는 왕복에 {took} ms가 걸려요."
           short: { en: "same zone: {took} ms", ko: "같은 영역: {took} ms" }
         - if:
@@ -223,7 +223,7 @@ lesson:
               - { path: pods.pending, equals: 1 }
               - { path: events.reasons.FailedScheduling.message, contains: 1 Insufficient cpu }
           text:
-            en: "The rule allows only the node of `cache`, which is full. `web` stays `Pending`."
+            en: "The rule allows only `cache`’s node, which is full. `web` stays `Pending`."
             ko: "규칙이 허용하는 곳은 `cache` 파드의 노드뿐인데 자리가 없어요. `web` 파드는 `Pending` 상태로 남아요."
           short: { en: "Pending: that node is full", ko: 노드가 꽉 차 Pending }
         - if:
@@ -237,7 +237,7 @@ lesson:
           short: { en: "node full, went far: {took} ms", ko: "자리가 없어 멀리 감: {took} ms" }
         - if: *far
           text:
-            en: "Every node is in the region of `cache`, so the rule favors none. The emptiest node wins, {took} ms away."
+            en: "Every node is in `cache`’s region, so the rule favors none. The emptiest node wins, {took} ms away."
             ko: "모든 노드가 `cache` 파드와 같은 리전이라 규칙이 있으나 마나예요. 가장 여유 있는 노드로 가서 {took} ms가 걸려요."
           short: { en: "area too wide: {took} ms", ko: "범위가 너무 넓음: {took} ms" }
       rule:

@@ -2,13 +2,13 @@
 
 import { interpolateNumber } from 'd3-interpolate';
 import type { Area } from './geometry';
-import type { Mark } from './marks';
+import type { Mark, MarkText } from './marks';
 
 /**
  * Exiting marks fade out before this point of a transition and entering marks fade in after it, so
  * that their texts never overlap.
  */
-const FADE_SPLIT_FRACTION = 0.3;
+export const FADE_SPLIT_FRACTION = 0.3;
 
 /** Returns the marks at `progress` (0 to 1) of the transition between two layouts. */
 export function interpolateMarks(
@@ -30,8 +30,11 @@ export function interpolateMarks(
       return { ...mark, opacity: getSpanProgress(mark.timeSpan ?? [FADE_SPLIT_FRACTION, 1]) };
     const hasSwitched = progress >= (mark.timeSpan?.[0] ?? 1);
     const current = hasSwitched ? mark : previous;
-    const texts = (current.texts ?? []).map((textMark, i) => {
+    const isResizing = progress < 1 && previous.width !== mark.width;
+    const texts = (current.texts ?? []).flatMap((textMark, i) => {
       const [a = textMark, b = textMark] = [previous.texts?.[i], mark.texts?.[i]];
+      // A text that moves to or from the right edge would cross the others, or stick out.
+      if (isResizing && isAtRight(previous.texts?.[i]) !== isAtRight(mark.texts?.[i])) return [];
       return { ...textMark, x: smoothstep(a.x, b.x, progress), y: smoothstep(a.y, b.y, progress) };
     });
     return { ...current, ...interpolateAreas([previous, mark], progress), texts };
@@ -46,6 +49,10 @@ export function interpolateMarks(
       1 - getSpanProgress((mark.layer === 'asked' && mark.timeSpan) || [0, FADE_SPLIT_FRACTION]),
   }));
   return [...marks, ...fading].filter(({ opacity }) => opacity !== 0);
+}
+
+function isAtRight(text: MarkText | undefined): boolean {
+  return /\bright\b/.test(text?.className ?? '');
 }
 
 function placeAtOrigin(mark: Mark): Mark | undefined {

@@ -12,11 +12,13 @@ import { measureMarks } from '../../../viz/stack';
 import { createHatchMark } from './limitGauge';
 import { listNodePods, type PlacementContext } from './placementContext';
 import { buildPodItem } from './placementItems';
-import { describeVersion } from './rolloutPods';
+import { describeVersion, isStuck } from './rolloutPods';
 import { topologyTexts } from './topologyTexts';
 
 const HEADER_HEIGHT = 28;
 const TAG_ROW = { height: 20, margin: 3 };
+/** An area that a new pod marks out appears once the pod has landed. */
+const AFTER_LANDING = [0.95, 1] as const;
 
 interface Rule {
   /** An area is `guarded` if the rule of a pod in it closes it. */
@@ -68,7 +70,7 @@ export function layoutAffinityAreas(ctx: PlacementContext, drawn: readonly Mark[
   const findBins = (nodes: readonly PlacementNode[]) =>
     drawn.filter(({ key }) => nodes.some(({ id }) => id === key));
   const allBins = findBins(ctx.nodes);
-  const { y, height } = measureMarks(allBins);
+  const field = measureMarks(allBins);
   const taken = [
     ...allBins.map((bin) => ({ ...bin, height: HEADER_HEIGHT })),
     ...drawn.filter(({ className }) => /kit-(pod|tag)/.test(className)),
@@ -93,25 +95,21 @@ export function layoutAffinityAreas(ctx: PlacementContext, drawn: readonly Mark[
     const wordings = texts.areas[kind](peer, texts.domains[unit] ?? unit);
     return joinNeighbors(findBins(nodes), allBins).flatMap((bins, i) => {
       const id = `area-${value}-${i}`;
-      const box = { ...measureMarks(bins), y, height };
+      const box = measureMarks(bins);
       const tags = wordings.map(
         (text): TagItem => ({ tone, isSolid: isRequired(kind), id, text, label }),
       );
-      const places = [box, { ...measureMarks(bins.slice(1)), y }, ...bins];
-      return [
+      const above = { ...box, y: Math.max(field.y, box.y - TAG_ROW.height - 2 * TAG_ROW.margin) };
+      const places = [above, { ...measureMarks(bins.slice(1)), y: box.y }, ...bins];
+      const marks = [
         ...layoutArea(id, kind, box),
-        ...placeTag(tags, places, taken).filter((tag) => containsArea(box, tag)),
+        ...placeTag(tags, places, taken).filter((tag) => containsArea(field, tag)),
       ];
+      return peers.every(({ isNew }) => isNew)
+        ? marks.map((mark): Mark => ({ ...mark, timeSpan: AFTER_LANDING }))
+        : marks;
     });
   });
-}
-
-/** No new pod has found a node, and no pod is about to free one. */
-function isStuck({ review, pods }: PlacementContext): boolean {
-  const hasProgress = pods.some(
-    ({ isNew, pod }) => (isNew && pod.spec.nodeName) || pod.metadata.deletionTimestamp,
-  );
-  return review?.node === '' && !hasProgress;
 }
 
 /** One outline may not enclose a node of another area. */
@@ -143,11 +141,9 @@ function placeTag(
   places: readonly Area[],
   taken: readonly Area[],
 ): Mark[] {
-  return places
-    .flatMap(({ x, y, width }) =>
-      [0, HEADER_HEIGHT].map((offset) =>
-        area(x, y + offset + TAG_ROW.margin, width, TAG_ROW.height),
-      ),
+  return [0, HEADER_HEIGHT]
+    .flatMap((offset) =>
+      places.map(({ x, y, width }) => area(x, y + offset + TAG_ROW.margin, width, TAG_ROW.height)),
     )
     .filter((row) => !taken.some((other) => areasOverlap(row, other)))
     .flatMap((row) =>

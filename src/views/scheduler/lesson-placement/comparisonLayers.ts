@@ -6,7 +6,6 @@ import type { Mark } from '../../../viz/marks';
 import { layoutEvictedPods } from './evictedPods';
 import type { PlacementContext } from './placementContext';
 import type { Domain } from './placementNodes';
-import { layoutLateNodes } from './rolloutPods';
 import { layoutSharedNodes } from './sharedNodes';
 import { layoutTaintMatch, measureTaintMatch } from './taintMatch';
 
@@ -29,7 +28,6 @@ type Overlay = (
 /** By layer. These take no room, and lie over the nodes and under the pods. */
 export const COMPARISON_OVERLAYS: Readonly<Record<string, Overlay>> = {
   evicted: layoutEvictedPods,
-  rollout: layoutLateNodes,
   together: layoutSharedNodes,
 };
 
@@ -37,6 +35,7 @@ export function hasComparison(show: ReadonlySet<string>): boolean {
   const layers = [
     'controls',
     'terms',
+    'rollout',
     ...Object.keys({ ...COMPARISON_ROWS, ...COMPARISON_OVERLAYS }),
   ];
   return layers.some((layer) => show.has(layer));

@@ -16,7 +16,7 @@ const LINE_HEIGHT = 14;
 
 /** The text takes no room. It gets the first place that is clear, and is left out if none is. */
 export function addFreeCpu(ctx: PlacementContext, marks: readonly Mark[]): readonly Mark[] {
-  if (!ctx.show.has('controls')) return marks;
+  if (!ctx.show.has('controls') || ctx.show.has('rollout')) return marks;
   const nameWidth = Math.max(
     ...ctx.nodes.map(({ name }) => measureText(name, NAME.fontSize, 'strong')),
   );

@@ -26,12 +26,17 @@ import { layoutQueue } from './placementQueue';
 import { layoutCount } from './placementSpread';
 import { layoutTopology } from './placementTopology';
 import { layoutTraffic } from './placementTraffic';
-import { layoutReadyCount, READY_COUNT_HEIGHT } from './rolloutPods';
+import {
+  layoutReadyCount,
+  layoutRolloutTags,
+  READY_COUNT_HEIGHT,
+  syncWithReadyCount,
+} from './rolloutPods';
 import { layoutScoreBars, markScoreCauses, measureScoreBars } from './scoreBars';
 import { findScoredPod } from './scoreTerms';
 import { markSparedPods } from './taintMatch';
 
-const GAP = { row: 6, card: 16 };
+const GAP = { row: 6, card: 16, route: 10 };
 const ARROW_HEIGHT = 22;
 const MAX_NODE_PITCH = 300;
 
@@ -71,7 +76,7 @@ export function layoutComparison(ctx: PlacementContext, space: Area): Mark[] {
       .map(({ box }) => createBindingArrow(ctx, source.port, box)),
     ...addFreeCpu(ctx, [...markScoreCauses(ctx, marks), ...layoutTopology(ctx, marks)]),
     ...layoutScoreBars(ctx, towers, sharesBand ? band : scores),
-    ...(hasRollout ? layoutReadyCount(ctx, readyRow) : []),
+    ...(hasRollout ? [...layoutRolloutTags(ctx, marks), ...layoutReadyCount(ctx, readyRow)] : []),
     ...layoutControlRow(
       nodeControls,
       isFootWide ? { ...foot, x: space.x, width: space.width } : foot,
@@ -87,7 +92,7 @@ function layoutField(ctx: PlacementContext, field: Area) {
   const measureRows = (node: PlacementNode) => sumBy(rows, ([, row]) => row.measure(ctx, node));
   const [, traffic, counts] = splitStack(field, [
     {},
-    show.has('talk') ? TRAFFIC_HEIGHT : 0,
+    show.has('talk') ? TRAFFIC_HEIGHT + (ctx.controls ? GAP.route : 0) : 0,
     ctx.spread ? COUNT_HEIGHT : 0,
   ]);
   const verdictHeight = measureVerdictLine(ctx, field.width / nodes.length);
@@ -127,7 +132,7 @@ function layoutField(ctx: PlacementContext, field: Area) {
     };
   });
   const marks = [
-    ...markSparedPods(ctx, bins.marks),
+    ...markSparedPods(ctx, show.has('rollout') ? syncWithReadyCount(ctx, bins.marks) : bins.marks),
     ...Object.entries(COMPARISON_OVERLAYS).flatMap(([layer, layout]) =>
       show.has(layer) ? assignLayer(layer, layout(ctx, bins)) : [],
     ),

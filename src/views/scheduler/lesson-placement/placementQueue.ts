@@ -5,6 +5,7 @@ import { sumBy } from '../../../sim/base/kernel/lists';
 import type { PlacementPod } from '../../../sim/cluster/inspection/scheduler/placementView';
 import { toMilliValue } from '../../../sim/kube/api/quantity';
 import { type Area, clamp, getCenter, type Point } from '../../../viz/geometry';
+import { FADE_SPLIT_FRACTION } from '../../../viz/interpolateMarks';
 import { BASE_FONT_SIZE, createKitMark } from '../../../viz/kit/kitMark';
 import { createLabelMark } from '../../../viz/kit/label';
 import { assignLayer, type Mark, markText } from '../../../viz/marks';
@@ -60,7 +61,12 @@ export function layoutQueue(ctx: PlacementContext, band: Area): { marks: Mark[];
     texts: hasTitle ? [title] : [],
   });
   return {
-    marks: [frame, ...marks, ...(elapsed ? [createLabelMark(elapsed, right)] : [])],
+    // The title gives way before a pod appears in its place.
+    marks: [
+      { ...frame, timeSpan: [FADE_SPLIT_FRACTION, 1] },
+      ...marks,
+      ...(elapsed ? [createLabelMark(elapsed, right)] : []),
+    ],
     port: { x: getCenter(subjectSlot).x, y: band.y + band.height },
   };
 }

@@ -1,16 +1,20 @@
 /** The arrangement of an experiment with several schedulers: a pod waits at the one that it names. */
 
 import type { FigureControl } from '../../../hooks/viewProps';
-import type { PlacementNode } from '../../../sim/cluster/inspection/scheduler/placementView';
-import { type Area, getCenter } from '../../../viz/geometry';
+import type {
+  PlacementNode,
+  PlacementPod,
+} from '../../../sim/cluster/inspection/scheduler/placementView';
+import { type Area, clamp, getCenter } from '../../../viz/geometry';
 import { createControl, measureControl } from '../../../viz/kit/control';
 import { getWorkloadTone } from '../../../viz/kit/describePods';
 import { BASE_FONT_SIZE, createKitMark } from '../../../viz/kit/kitMark';
 import { createLabelMark } from '../../../viz/kit/label';
 import { createTagMark, type TagItem } from '../../../viz/kit/tag';
-import type { Mark } from '../../../viz/marks';
-import { measureTracks, splitRow, splitStack } from '../../../viz/stack';
-import { getPodSpace } from '../node-columns/layoutNodeColumns';
+import { type Mark, markText } from '../../../viz/marks';
+import { splitRow, splitStack } from '../../../viz/stack';
+import { truncateText } from '../../../viz/text';
+import { getPodSpace, POD_GAP } from '../node-columns/layoutNodeColumns';
 import { createPodBlockMark } from '../node-columns/podBlock';
 import { describeChoice } from './choiceReason';
 import { addFreeCpu } from './freeCpu';
@@ -19,44 +23,42 @@ import { raisePods } from './placementBins';
 import { compareByArrival, isUnscheduled, type PlacementContext } from './placementContext';
 import { describeNode, getShortName } from './placementItems';
 import { layoutNodes, toBlock } from './placementNodes';
-import {
-  createQueueFrame,
-  getSchedulerName,
-  layoutBindings,
-  readStrategies,
-} from './placementSchedulerQueues';
+import { createQueueFrame, getSchedulerName, readStrategies } from './placementSchedulerQueues';
 import { topologyTexts } from './topologyTexts';
 
 const GAP = 8;
-/** A scheduler's box: a margin, its name, its strategy, and three pods. */
-const QUEUE_ROWS = [1, 14, 14, 20, 20, 20, 2] as const;
-const ROW_GAP = 3;
-const ARROW_HEIGHT = 26;
-const SHORTAGE = { inset: 4, y: 32 };
+const LANE = { gap: 4, padding: 3 };
+const LINE_HEIGHT = 14;
+/** The first slot lies below the scheduler's name and strategy. */
+const SLOT = { firstWidth: 156, minWidth: 80, minHeight: 18 };
+/** What a node needs besides the height of its CPUs. */
+const NODE_MARGINS = 32;
+const MAX_CARD_HEIGHT = 110;
+const SHORTAGE = { inset: 4, y: 29 };
 
 export function layoutSchedulerChoice(ctx: PlacementContext, space: Area): Mark[] {
   const { controls = [] } = ctx;
   const cardWidth = Math.max(0, ...controls.map((item) => measureControl(item).width + 2 * GAP));
   const [main, side] = splitRow(space, [{}, cardWidth], { gap: GAP });
-  const [band, arrows, field] = splitStack(main, [
-    measureTracks(QUEUE_ROWS, ROW_GAP),
-    ARROW_HEIGHT,
-    {},
-  ]);
   const waiting = ctx.pods.filter(isUnscheduled);
   const names = [
     ...new Set([...[...readStrategies(ctx).keys()].sort(), ...waiting.map(getSchedulerName)]),
   ];
-  const boxes = splitRow(
+  const turns = ctx.pods.filter(({ isNew }) => isNew).sort(compareByArrival);
+  const bandHeight = names.length * (measureLane(ctx, turns, names.length, main) + LANE.gap);
+  const [band, field] = splitStack(main, [Math.max(0, bandHeight - LANE.gap), {}], { gap: GAP });
+  const lanes = splitStack(
     band,
     names.map(() => ({})),
-    { gap: GAP },
+    { gap: LANE.gap },
   );
-  const queues = names.flatMap((name, i) => layoutScheduler(ctx, name, boxes[i] ?? band));
-  const { marks, domains, cpuHeight } = layoutNodes(ctx, field, 0, { verdictHeight: 0 });
+  const { marks, cpuHeight } = layoutNodes(ctx, field, 0, { verdictHeight: 0 });
+  const queues = names.flatMap((name, i) =>
+    layoutLane(ctx, name, lanes[i] ?? band, { turns, cpuHeight }),
+  );
   const cards = splitStack(
     side,
-    controls.map(() => ({ max: band.height })),
+    controls.map(() => ({ max: MAX_CARD_HEIGHT })),
     { gap: GAP },
   );
   const shortages = ctx.nodes.flatMap((node) =>
@@ -65,19 +67,47 @@ export function layoutSchedulerChoice(ctx: PlacementContext, space: Area): Mark[
   return raisePods([
     ...controls.flatMap((control, i) => layoutControlCard(control, cards[i] ?? side)),
     ...queues,
-    ...domains.flatMap((domain) => layoutBindings(ctx, queues, domain, arrows)),
     ...addFreeCpu(ctx, [...marks, ...shortages]),
   ]);
 }
 
-function layoutScheduler(ctx: PlacementContext, name: string, box: Area): Mark[] {
+/** The height at which the largest pod has one scale in a lane and on a node. */
+function measureLane(
+  { nodes }: PlacementContext,
+  turns: readonly PlacementPod[],
+  count: number,
+  { height }: Area,
+): number {
+  const pod = Math.max(0, ...turns.map(({ requests }) => requests.cpu ?? 0));
+  const node = Math.max(1, ...nodes.map(({ allocatable }) => allocatable.cpu ?? 0));
+  const room = height - GAP - NODE_MARGINS - count * (2 * LANE.padding + LANE.gap);
+  const scaled = (room * pod) / (count * pod + node);
+  return Math.max(2 * LINE_HEIGHT + SLOT.minHeight, scaled) + 2 * LANE.padding;
+}
+
+/** A scheduler spans all nodes, because it owns none. Each pod has a column, in the order of turns. */
+function layoutLane(
+  ctx: PlacementContext,
+  name: string,
+  box: Area,
+  { turns, cpuHeight }: { readonly turns: readonly PlacementPod[]; readonly cpuHeight: number },
+): Mark[] {
   const { labels } = ctx;
   const strategy = readStrategies(ctx).get(name);
-  const [, inside] = splitRow(box, [GAP, {}, GAP]);
-  const [, title, subtitle, first, second, third] = splitStack(inside, QUEUE_ROWS, {
-    gap: ROW_GAP,
-  });
-  const turns = ctx.pods.filter(({ isNew }) => isNew).sort(compareByArrival);
+  const [, padded] = splitStack(box, [LANE.padding, {}, LANE.padding]);
+  const [, inside] = splitRow(padded, [GAP, {}, LANE.padding]);
+  const firstWidth = Math.max(SLOT.firstWidth, inside.width / Math.max(2, turns.length));
+  const [head, rest] = splitRow(inside, [firstWidth, {}], { gap: LANE.gap });
+  const [title, subtitle, first] = splitStack(head, [LINE_HEIGHT, LINE_HEIGHT, {}]);
+  const later = turns.slice(1, 1 + Math.floor(rest.width / SLOT.minWidth));
+  const columns = [
+    first,
+    ...splitRow(
+      rest,
+      later.map(() => ({})),
+      { gap: LANE.gap },
+    ),
+  ];
   const pods = turns.filter((item) => getSchedulerName(item) === name);
   const write = (part: string, text: string, style: string, row: Area) =>
     createLabelMark(
@@ -90,28 +120,44 @@ function layoutScheduler(ctx: PlacementContext, name: string, box: Area): Mark[]
     { ...createQueueFrame(ctx, name, strategy !== undefined, box), layer: 'schedulers' },
     write('name', name, 'strong tone', title),
     write('strategy', strategy ? labels.strategies[strategy] : labels.noScheduler, '', subtitle),
-    ...(pods.length === 0 ? [write('idle', topologyTexts[ctx.lang].idle, 'quiet', second)] : []),
-    ...[first, second, third].flatMap((slot, i) => {
-      const item = pods[i];
-      if (item === undefined) return [];
-      const shortName = `${turns.indexOf(item) + 1}. ${getShortName(ctx, item)}`;
-      if (isUnscheduled(item))
-        return createPodBlockMark({ ...toBlock(ctx, item), shortName }, slot);
-      const { text, label } = describeChoice(ctx, item);
-      return createLabelMark(
-        {
-          id: `choice-${item.pod.metadata.name}`,
-          layer: 'waiting',
-          text: `${shortName} → ${text}`,
-          label,
-          style: 'strong',
-        },
-        { x: slot.x, y: getCenter(slot).y },
-        BASE_FONT_SIZE,
-        slot.width + GAP / 2,
-      );
+    ...(pods.length === 0 ? [write('idle', topologyTexts[ctx.lang].idle, 'quiet', rest)] : []),
+    ...columns.flatMap((column, i) => {
+      const item = turns[i];
+      if (item === undefined || !pods.includes(item)) return [];
+      const scaled = (cpuHeight * (item.requests.cpu ?? 0)) / 1_000 - POD_GAP;
+      const [, slot] = splitStack(column, [{}, clamp(scaled, SLOT.minHeight, column.height)]);
+      const shortName = `${i + 1}. ${getShortName(ctx, item)}`;
+      return isUnscheduled(item)
+        ? createPodBlockMark({ ...toBlock(ctx, item), shortName }, slot)
+        : createChoiceMark(ctx, item, shortName, slot);
     }),
   ];
+}
+
+/** The outline of a pod that has left, with the reason for its node. */
+function createChoiceMark(
+  ctx: PlacementContext,
+  item: PlacementPod,
+  name: string,
+  slot: Area,
+): Mark {
+  const { text, label } = describeChoice(ctx, item);
+  const { width, height } = slot;
+  const lines = height < 2 * LINE_HEIGHT ? [`${name} → ${text}`] : [`${name} →`, text];
+  const id = `choice-${item.pod.metadata.name}`;
+  return createKitMark('label', { id, layer: 'waiting', label }, 'ink', slot, {
+    body: { radius: 9, stroke: 'edge', strokeWidth: 1, dash: '1 3' },
+    texts: lines.map((line, i) => {
+      const y = height / 2 + (i - (lines.length - 1) / 2) * LINE_HEIGHT;
+      return markText(
+        truncateText(line, BASE_FONT_SIZE, width),
+        width / 2,
+        y,
+        BASE_FONT_SIZE,
+        'middle',
+      );
+    }),
+  });
 }
 
 /** The card has the look of the scheduler or the pod that its control changes. */

@@ -120,8 +120,8 @@ const en = {
   } as Readonly<Record<string, string>>,
 
   strategies: {
-    LeastAllocated: 'Prefers empty nodes',
-    MostAllocated: 'Prefers full nodes',
+    LeastAllocated: 'Prefers emptier nodes',
+    MostAllocated: 'Prefers fuller nodes',
     RequestedToCapacityRatio: 'Has a custom curve',
   },
   schedulerHint: (name: string) => `It schedules only pods with schedulerName: ${name}.`,
@@ -241,8 +241,8 @@ const ko: PlacementTexts = {
   disruptions: { TerminationByKubelet: 'kubelet이 축출', PreemptionByScheduler: '스케줄러가 선점' },
 
   strategies: {
-    LeastAllocated: '빈 노드 선호',
-    MostAllocated: '찬 노드 선호',
+    LeastAllocated: '덜 찬 노드 선호',
+    MostAllocated: '더 찬 노드 선호',
     RequestedToCapacityRatio: '사용자 정의 곡선',
   },
   schedulerHint: (name) => `schedulerName: ${name}인 파드만 스케줄링해요.`,

@@ -11,7 +11,9 @@ export function isBeforeRun({ show, podGroups }: PlacementContext): boolean {
 }
 
 export function layoutTopology(ctx: PlacementContext, drawn: readonly Mark[]): Mark[] {
-  if (isBeforeRun(ctx)) return [];
+  // The area that a pod asks for is its setting, and not yet an outcome.
+  const asksForArea = ctx.show.has('areas') && ctx.subject?.pod.spec.affinity?.podAffinity;
+  if (isBeforeRun(ctx) && !asksForArea) return [];
   return Object.entries({ areas: layoutAffinityAreas, ceiling: layoutSkewCeiling }).flatMap(
     ([layer, layout]) => (ctx.show.has(layer) ? assignLayer(layer, layout(ctx, drawn)) : []),
   );

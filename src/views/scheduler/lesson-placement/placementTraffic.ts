@@ -72,8 +72,15 @@ function layoutRoutes(
     ];
     const isLost = isHostOff(ctx, peer?.pod.spec.nodeName);
     const layer = 'talk';
+    const { tone } = buildPodItem(ctx, client);
     const marks = [
-      createLinkMark({ id: `route ${id}`, layer, route, state: isLost ? 'unused' : 'healthy' }),
+      createLinkMark({
+        id: `route ${id}`,
+        layer,
+        route,
+        state: isLost ? 'unused' : 'healthy',
+        tone: hasLabels ? undefined : tone,
+      }),
     ];
     if (hasLabels && roundTrip != null) {
       const took = formatFactDuration(roundTrip.took);
@@ -93,7 +100,6 @@ function layoutRoutes(
       kind === 'response' ? route.toReversed() : route,
       Math.min(1, Math.max(0, share)),
     );
-    const { tone } = buildPodItem(ctx, client);
     return [
       ...marks,
       createMessageMark({ id: message.id, layer, kind, tone, text: labels[kind] }, at),

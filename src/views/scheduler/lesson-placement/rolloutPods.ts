@@ -2,25 +2,32 @@
 
 import type { PlacementPod } from '../../../sim/cluster/inspection/scheduler/placementView';
 import type { Area } from '../../../viz/geometry';
+import { FADE_SPLIT_FRACTION } from '../../../viz/interpolateMarks';
 import { getStoredPodState } from '../../../viz/kit/describePods';
 import { createTagMark, type TagItem } from '../../../viz/kit/tag';
 import type { Mark, Tone } from '../../../viz/marks';
-import { placeRow } from '../../../viz/stack';
+import { measureMarks, placeRow } from '../../../viz/stack';
 import { getVersionTone } from '../../map/versionTone';
-import { listNodePods, type PlacementContext } from './placementContext';
+import { isUnscheduled, listNodePods, type PlacementContext } from './placementContext';
 import { topologyTexts } from './topologyTexts';
 
 export const READY_COUNT_HEIGHT = 26;
+const TAG_HEIGHT = 22;
+/** A node's name and the tag of its area. */
+const HEADER_HEIGHT = 52;
+/** The count changes just when a pod that leaves has faded out. */
+const COUNT_TIME_SPAN = [FADE_SPLIT_FRACTION, 1] as const;
 
 export function describeVersion(
   { show, lang, podNames }: PlacementContext,
   { pod: { metadata }, isNew }: PlacementPod,
-): { shortName: string; tone: Tone } | undefined {
+): { shortName: string; tone: Tone; hasOnlyNotes: true } | undefined {
   if (!show.has('rollout')) return undefined;
   const workload = podNames.get(metadata.name)?.workload ?? metadata.name;
   return {
     shortName: topologyTexts[lang].versions[isNew ? 'new' : 'old'](workload),
     tone: getVersionTone(workload, isNew ? 1 : 0),
+    hasOnlyNotes: true,
   };
 }
 
@@ -32,35 +39,66 @@ export function describeStrength({ lang }: PlacementContext, { pod }: PlacementP
   return rule?.preferredDuringSchedulingIgnoredDuringExecution?.length ? preferred : '';
 }
 
-/** Says why a node has ended up empty. */
-export function layoutLateNodes(
-  ctx: PlacementContext,
-  { marks }: { readonly marks: readonly Mark[] },
-): Mark[] {
-  const { review } = ctx;
-  if (!review?.node) return [];
-  const { openedLate: text, openedLateHint: label } = topologyTexts[ctx.lang];
+/** No new pod has found a node, and no pod is about to free one. */
+export function isStuck({ review, pods, show, deployments }: PlacementContext): boolean {
+  const hasProgress = pods.some(
+    ({ isNew, pod }) => (isNew && pod.spec.nodeName) || pod.metadata.deletionTimestamp,
+  );
+  const mayStopOldPod =
+    show.has('rollout') && deployments[0]?.spec.strategy?.rollingUpdate?.maxUnavailable !== 0;
+  return review?.node === '' && !hasProgress && !mayStopOldPod;
+}
+
+/** Says why old pods stay, that a node has opened, or why it has ended up empty. */
+export function layoutRolloutTags(ctx: PlacementContext, marks: readonly Mark[]): Mark[] {
+  const texts = topologyTexts[ctx.lang];
   return ctx.nodes.flatMap((node) => {
     const bin = marks.find(({ key }) => key === node.id);
-    const reason = review.nodes.find(({ name }) => name === node.name)?.refusals[0]?.reasons[0];
+    if (bin === undefined) return [];
+    const place = (kind: 'held' | 'open' | 'openedLate', tone: Tone, row: Area) => {
+      const tag = {
+        id: `${kind}-${node.name}`,
+        layer: 'rollout',
+        tone,
+        text: texts[kind],
+        label: texts[`${kind}Hint`],
+      };
+      return placeRow(row, [createTagMark(tag, row)], { justify: 'center' });
+    };
+    const uids = listNodePods(ctx, node).map(({ pod }) => pod.metadata.uid);
+    if (uids.length > 0) {
+      const pile = measureMarks(marks.filter(({ key }) => uids.includes(key)));
+      const row = { ...pile, y: pile.y - TAG_HEIGHT, height: TAG_HEIGHT };
+      return isStuck(ctx) && row.y >= bin.y + HEADER_HEIGHT ? place('held', 'fail', row) : [];
+    }
+    if (ctx.pods.some(isUnscheduled)) return place('open', 'ok', bin);
+    const reason = ctx.review?.nodes.find(({ name }) => name === node.name)?.refusals[0]
+      ?.reasons[0];
     // With a required rule, the next new pod will take the node.
-    const wasGuarded = reason?.includes('existing pods anti-affinity');
-    if (!bin || !wasGuarded || listNodePods(ctx, node).length > 0) return [];
-    const tag = createTagMark({ id: `late-${node.name}`, tone: 'muted', text, label }, bin);
-    return placeRow(bin, [tag], { justify: 'center' });
+    return reason?.includes('existing pods anti-affinity') ? place('openedLate', 'muted', bin) : [];
   });
 }
 
-export function layoutReadyCount({ pods, lang }: PlacementContext, row: Area): Mark[] {
-  const texts = topologyTexts[lang];
-  const { length } = pods.filter(({ pod }) => getStoredPodState(pod) === 'ready');
-  const tag: TagItem = {
-    id: 'ready-count',
-    layer: 'rollout',
-    label: texts.servingHint,
-    ...(length === 0
-      ? { text: texts.outage, tone: 'fail', isSolid: true }
-      : { text: texts.serving(length), tone: 'ok' }),
-  };
-  return placeRow(row, [createTagMark(tag, row)], { justify: 'center' });
+/** A pod starts or stops looking ready in the same frame in which the count changes. */
+export function syncWithReadyCount({ pods }: PlacementContext, marks: readonly Mark[]): Mark[] {
+  const uids = pods
+    .filter(({ pod }) => ['ready', 'terminating'].includes(getStoredPodState(pod)))
+    .map(({ pod }) => pod.metadata.uid);
+  return marks.map((mark) =>
+    uids.includes(mark.key) ? { ...mark, timeSpan: COUNT_TIME_SPAN } : mark,
+  );
+}
+
+export function layoutReadyCount(ctx: PlacementContext, row: Area): Mark[] {
+  const tag = createTagMark({ ...describeService(ctx), layer: 'rollout' }, row);
+  return placeRow(row, [{ ...tag, timeSpan: COUNT_TIME_SPAN }], { justify: 'center' });
+}
+
+function describeService(ctx: PlacementContext): TagItem {
+  const { outage, deadlock, serving, servingHint, heldHint } = topologyTexts[ctx.lang];
+  const { length } = ctx.pods.filter(({ pod }) => getStoredPodState(pod) === 'ready');
+  if (length === 0)
+    return { id: 'outage', text: outage, label: servingHint, tone: 'fail', isSolid: true };
+  if (isStuck(ctx)) return { id: 'deadlock', text: deadlock, label: heldHint, tone: 'fail' };
+  return { id: 'ready-count', text: serving(length), label: servingHint, tone: 'ok' };
 }

@@ -37,7 +37,8 @@ export function layoutSharedNodes(
       body: { radius: 13, stroke: 'tone', strokeWidth: 4 },
     });
     const tag: TagItem = {
-      id,
+      // The old count leaves before a further pod appears.
+      id: `${id}-${replicas.length}`,
       text: texts.together(replicas.length),
       label: texts.togetherHint(node.name, workload, replicas.length),
       tone: 'fail',

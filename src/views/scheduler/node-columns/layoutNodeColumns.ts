@@ -32,7 +32,7 @@ const NAME_FONT_SIZE = 13;
 /** The vertical offset from the bottom of the node's name to its first tag (a taint or usage). */
 const TAG_OFFSET = { belowStatusLine: 10, belowName: -2 };
 const TAG_FONT_SIZE = 12;
-const POD_GAP = 3;
+export const POD_GAP = 3;
 /** The space for a power handle, at the right of the header. */
 const POWER_SPACE = 22;
 /** A narrower column has its name in the middle, and no power handle beside it. */

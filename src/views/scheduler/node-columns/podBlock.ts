@@ -54,6 +54,8 @@ export interface PodBlock {
   readonly shortName?: string;
   /** Keeps the name's line free of the request. */
   readonly isNameAlone?: boolean;
+  /** The request gets no line of its own. */
+  readonly hasOnlyNotes?: boolean;
 }
 
 export function toPodBlock(pod: PicturePod, texts: SchedulerLevelTexts): PodBlock {
@@ -114,7 +116,10 @@ export function createPodBlockMark(pod: PodBlock, bounds: Area): Mark {
   const noteWidth = pod.needsNotes ? textWidth : textWidth + handleSpace;
   const maxNotes = Math.max(0, Math.floor(textHeight / LINE_HEIGHT) - 1);
   // The CPU request is the first line to be dropped, because the block's height already shows it.
-  const notes = [...pod.notes, ...(isCpuBesideName ? [] : [cpu])].slice(0, maxNotes);
+  const notes = [...pod.notes, ...(isCpuBesideName || pod.hasOnlyNotes ? [] : [cpu])].slice(
+    0,
+    maxNotes,
+  );
   const firstLineY = (height - notes.length * LINE_HEIGHT) / 2;
   const texts: MarkText[] = [
     markText(

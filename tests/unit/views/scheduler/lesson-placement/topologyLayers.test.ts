@@ -148,8 +148,8 @@ test('only pods that share a node are outlined in red', () => {
   expect(outlines.map(({ key }) => key)).toEqual(['outline-together-n1']);
   for (const pod of ['web-10', 'web-11'])
     expect(containsArea(outlines[0], getMark(marks, pod))).toBe(true);
-  expect(readText(marks, 'together-n1')).toBe('2 on one node');
-  expect(readTone(marks, 'together-n1')).toBe('fail');
+  expect(readText(marks, 'together-n1-2')).toBe('2 on one node');
+  expect(readTone(marks, 'together-n1-2')).toBe('fail');
 });
 
 describe('the ceiling', () => {

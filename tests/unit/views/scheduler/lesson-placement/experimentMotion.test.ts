@@ -1,0 +1,71 @@
+/** What an experiment draws before and during its run is as true as its last picture. */
+
+import { range } from 'd3-array';
+import { expect, test } from 'vitest';
+import { ScenePlayback } from '../../../../../src/player/sceneTiming';
+import { layoutPlacement } from '../../../../../src/views/scheduler/lesson-placement/placementLayout';
+import { area, containsArea, getCenter } from '../../../../../src/viz/geometry';
+import { interpolateMarks } from '../../../../../src/viz/interpolateMarks';
+import type { Mark } from '../../../../../src/viz/marks';
+import { getMark, hasMark, readText } from '../../../../support/drawnMarks';
+import { EXPERIMENTS, playSettings } from '../../../scenario/shippedExperiments';
+
+/** Ten frames for each second, on a phone. */
+async function drawFrames(id: string, setting: readonly number[]): Promise<Mark[][]> {
+  const shipped = EXPERIMENTS.find(({ scenario }) => scenario.id === id);
+  const [{ scene }] = await playSettings(shipped, [setting]);
+  const playback = new ScenePlayback(scene, 0);
+  const show = new Set(shipped.experiment.show);
+  const input = { bounds: area(0, 0, 358, 280), show, allLayers: show, selection: null };
+  return range(0, playback.timing.totalMillis, 100).map((millis) => {
+    const frame = playback.getFrame(millis);
+    const [from, to] = [frame, frame.transition ?? frame].map(({ objects }) =>
+      layoutPlacement({ ...input, lang: 'en', instant: { ...frame, objects } }),
+    );
+    return interpolateMarks(from, to, frame.transition?.share ?? 0);
+  });
+}
+
+const listPods = (marks: readonly Mark[]) =>
+  marks.filter(({ className }) => className.includes('kit-pod'));
+
+test('every frame of a rolling update agrees with the pods that it shows', async () => {
+  const frames = await drawFrames('anti-affinity', [0, 0, 1]);
+  const [readyPod] = listPods(frames[0]);
+  for (const marks of frames) {
+    const pods = listPods(marks);
+    const ready = pods.filter(({ body }) => body.fill === readyPod.body.fill);
+    expect(readText(marks, 'ready-count')).toBe(`Pods serving users: ${ready.length}`);
+    expect(ready.length).toBeGreaterThanOrEqual(2);
+    for (const tag of marks.filter(({ key }) => key.startsWith('area-'))) {
+      const floor = area(getCenter(tag).x, getCenter(readyPod).y, 1, 1);
+      const pod = pods.find((mark) => containsArea(mark, floor));
+      expect(tag.texts[0].text).toBe(`Has ${pod?.texts[0].text}`);
+    }
+    for (const { texts, width } of pods)
+      for (const { x } of texts.filter(({ text }) => text === 'Pending'))
+        expect(width - x).toBeCloseTo(8);
+  }
+  const opened = frames.flat().filter(({ key }) => key.startsWith('open-'));
+  expect(new Set(opened.map(({ key }) => key)).size).toBe(3);
+});
+
+test('a stuck update says why the old pods stay', async () => {
+  const frames = await drawFrames('anti-affinity', [0, 0, 0]);
+  expect(hasMark(frames[0], 'deadlock')).toBe(false);
+  expect(readText(frames.at(-1), 'deadlock')).toContain('maxUnavailable 0');
+  expect(readText(frames.at(-1), 'held-node-1')).toBe('Must stay');
+});
+
+test('a pod waits at its scheduler with the height that it will have on a node', async () => {
+  const frames = await drawFrames('custom-scheduler', [0, 1, 0]);
+  expect(listPods(frames[0])).toHaveLength(4);
+  for (const { key, height } of listPods(frames[0]))
+    expect(height).toBeCloseTo(getMark(frames.at(-1), key).height, 0);
+});
+
+test('the chosen area fits its node before the run', async () => {
+  const [marks] = await drawFrames('near-data', [0, 1]);
+  const { y } = getMark(marks, 'outline-area-node-b2-0');
+  expect(y).toBeCloseTo(getMark(marks, 'node/node-b2').y);
+});
