@@ -185,7 +185,10 @@ lesson:
         tempting: { strength: preferred }
         right: { unavailable: 1 }
       yaml:
-        - { title: "web, rollingUpdate", path: timeline.update.objects.0.spec.strategy.rollingUpdate }
+        - {
+            title: "web, rollingUpdate",
+            path: timeline.update.objects.0.spec.strategy.rollingUpdate,
+          }
         - title: podAntiAffinity
           path: timeline.update.objects.0.spec.template.spec.affinity.podAntiAffinity
       cluster:

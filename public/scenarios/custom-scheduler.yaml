@@ -185,7 +185,8 @@ lesson:
       wait: 400ms
       show: [nodes, waiting, pods, schedulers, controls, verdicts]
       outcomes:
-        - if: { all: [*all-run, { path: objects.pods.default/batch.spec.nodeName, equals: node-1 }] }
+        - if:
+            { all: [*all-run, { path: objects.pods.default/batch.spec.nodeName, equals: node-1 }] }
           text:
             en: "`backup` goes to the emptier node, so `packer` can fill node-1 exactly with `batch`. That leaves room for `report`. Filling nodes tightly is called bin packing."
             ko: "`backup` 파드가 빈 노드로 간 덕분에 `packer`가 `batch` 파드로 node-1을 꼭 맞게 채워요. 그래서 `report` 자리가 남아요. 이렇게 채우는 방식이 빈 패킹(bin packing)이에요."

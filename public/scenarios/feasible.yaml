@@ -222,7 +222,13 @@ lesson:
           path: timeline.create.objects.1.spec.containers.0.resources
       cluster:
         nodes:
-          - { name: new-node, cpu: "${cpu}", memory: "${memory}", disk: "${disk}", images: ["nginx:1.27"] }
+          - {
+              name: new-node,
+              cpu: "${cpu}",
+              memory: "${memory}",
+              disk: "${disk}",
+              images: ["nginx:1.27"],
+            }
           - { name: node-c1, cpu: 4, memory: 12Gi, disk: 50Gi, images: ["nginx:1.27"] }
       objects: []
       timeline:
@@ -272,7 +278,10 @@ lesson:
       wait: 400ms
       show: [nodes, waiting, capacity, controls]
       outcomes:
-        - if: { all: [*both-run, { path: objects.pods.default/cache.spec.nodeName, equals: node-c1 }] }
+        - if:
+            {
+              all: [*both-run, { path: objects.pods.default/cache.spec.nodeName, equals: node-c1 }],
+            }
           text:
             en: "`new-node` has too little memory for `cache`, so filtering rules it out. That leaves it free for `train`."
             ko: "`new-node`는 메모리가 모자라 `cache` 파드의 후보에서 빠져요. 덕분에 `train` 파드가 들어갈 자리가 남아요."
@@ -285,7 +294,10 @@ lesson:
             en: "Each node has too few CPUs for `train`. A pod cannot be split across nodes, so it stays `Pending`."
             ko: "두 노드 모두 CPU가 모자라요. 파드 하나를 여러 노드에 나눌 수는 없어서 `train` 파드는 `Pending` 상태예요."
           short: { en: too few CPUs, ko: CPU 부족 }
-        - if: { all: [*pending, { path: objects.pods.default/cache.spec.nodeName, equals: new-node }] }
+        - if:
+            {
+              all: [*pending, { path: objects.pods.default/cache.spec.nodeName, equals: new-node }],
+            }
           text:
             en: "Both nodes were feasible for `cache`, and the roomier `new-node` scored higher. Too few CPUs are left for `train`."
             ko: "`cache` 파드가 여유가 많아 점수가 높은 `new-node`를 먼저 차지했어요. 남은 CPU로는 `train` 파드가 들어가지 못해요."
@@ -301,7 +313,10 @@ lesson:
         - if:
             all:
               - *pending
-              - { path: events.reasons.FailedScheduling.message, contains: Insufficient ephemeral-storage }
+              - {
+                  path: events.reasons.FailedScheduling.message,
+                  contains: Insufficient ephemeral-storage,
+                }
           text:
             en: "`new-node` has enough CPU and memory for `train`, but too little disk. That alone rules the node out."
             ko: "`new-node`의 CPU와 메모리는 `train` 파드에 충분하지만 디스크가 모자라요. 하나만 모자라도 탈락이에요."

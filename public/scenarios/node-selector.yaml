@@ -260,7 +260,12 @@ lesson:
                 nodeSelector: "${selector}"
                 containers:
                   - { name: app, image: "nginx:1.27", resources: { requests: { cpu: 1 } } }
-            - { apiVersion: v1, kind: Pod, metadata: { name: db-2, labels: { app: db } }, spec: *db }
+            - {
+                apiVersion: v1,
+                kind: Pod,
+                metadata: { name: db-2, labels: { app: db } },
+                spec: *db,
+              }
         - at: 6s
           name: label
           do: kubectl
@@ -292,7 +297,11 @@ lesson:
             en: "A key has only one value, so your `disk: ssd` erased `disk: nvme` on `node-1`. Now no node matches `cache`."
             ko: "키 하나에는 값이 하나뿐이라 `node-1`의 `disk: nvme`가 `disk: ssd`로 바뀌었어요. 이제 `cache` 파드에 맞는 노드가 없어요."
           short: { en: ssd erased nvme, ko: ssd가 nvme를 덮어씀 }
-        - if: { all: [*replaced, *cache-waits, &no-db { path: pods.labels.app=db.scheduled, equals: 0 }] }
+        - if:
+            {
+              all:
+                [*replaced, *cache-waits, &no-db { path: pods.labels.app=db.scheduled, equals: 0 }],
+            }
           text:
             en: "`disk: ssd` erased the label that `cache` selects. `db` waits too, because no node has `io: fast`."
             ko: "`cache` 파드가 찾는 레이블이 `disk: ssd`로 바뀌었어요. `io: fast` 레이블이 없어서 `db` 파드도 대기해요."
