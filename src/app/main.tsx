@@ -9,6 +9,7 @@ import { readWindowRole } from '../features/classroom/windowRole';
 import { listenForDropAndPaste } from '../features/files/dropAndPaste';
 import { createAddressBar } from '../features/links/addressBar';
 import { restoreAfterReload } from '../features/links/restoreAfterReload';
+import { savePositionOnLeave } from '../features/links/savePositionOnLeave';
 import { takeUpdateParameter } from '../features/offline/lookForUpdate';
 import { recordLessonStop, trackLessonProgress } from '../features/playback/lessonProgress';
 import { stopCompositionKey } from '../hooks/compositionKeys';
@@ -138,6 +139,7 @@ window.orrery = createTestHooks({
   },
 });
 void window.orrery.ready.then(async () => {
+  if (!isEmbed) savePositionOnLeave(store, address);
   // Load fonts after the first picture: a hundred font faces make the first layout four times
   // slower.
   await waitForPicture();
@@ -145,11 +147,6 @@ void window.orrery.ready.then(async () => {
   void import('../styles/fonts');
   // Starts the worker, so that the first run that the user opens finds its code loaded.
   prepareSession().catch(logError);
-  if (!isEmbed)
-    void import('../features/links/savePositionOnLeave').then(
-      ({ savePositionOnLeave }) => savePositionOnLeave(store, address),
-      logError,
-    );
   return prepareForOffline();
 });
 

@@ -187,11 +187,6 @@ test('a hidden tab pauses, and is at the same time when it is shown again', asyn
  */
 async function leaveAndReturn(page: Page): Promise<number> {
   await open(page, RUN);
-  await page.waitForFunction(() =>
-    performance
-      .getEntriesByType('resource')
-      .some(({ name }) => name.includes('/savePositionOnLeave-')),
-  );
   // Turns off idle-time compression, so that a frame covers a known duration.
   await page.keyboard.press('Alt+g');
   await page.keyboard.press('Alt+c');

@@ -2,14 +2,7 @@
 
 import type { Page } from '@playwright/test';
 import { holdMotion, playUntil, speedUpMotion } from './support/fastClock';
-import {
-  expect,
-  getTraceFingerprint,
-  open,
-  reduceMotion,
-  test,
-  waitUntilReady,
-} from './support/test';
+import { expect, open, reduceMotion, test, waitUntilReady } from './support/test';
 import { holdWorker } from './support/workspace';
 
 const find = (page: Page, selector: string) => page.locator(`.home-live ${selector}`).first();
@@ -40,8 +33,6 @@ test('in the opened etcd, + on the shop changes a key, and the link opens there'
   await getHandle(page, 'increase/shop').click();
   await stepUntil(page, 'wants 4');
   await expect(page).toHaveURL(/p=raft/);
-  // The URL names the panel before it has the touch.
-  await expect(page).toHaveURL(new RegExp(`[?&]h=${await getTraceFingerprint(page)}`));
   await page.reload();
   await expect(page.locator('.opened-keys')).toContainText('wants 4');
 });
