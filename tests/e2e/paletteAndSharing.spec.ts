@@ -81,6 +81,29 @@ test.describe('the palette', () => {
     await expect(page.locator('html')).toHaveAttribute('data-page', 'lesson');
   });
 
+  test('answers that arrive late leave the chosen entry active', async ({ cold: page }) => {
+    let sendIndex = () => {};
+    const isReleased = new Promise<void>((resolve) => {
+      sendIndex = resolve;
+    });
+    await page.route('**/courseIndex-*.js', (route) => isReleased.then(() => route.continue()));
+    await open(page, '#/course?lang=en');
+    await page.keyboard.press('/');
+    await expect(field(page)).toBeFocused();
+    await page.keyboard.type('not ready');
+    const entries = page.locator('[cmdk-item]');
+    const first = await entries.first().getAttribute('data-entry');
+    const chosen = option(page, 'lab/stopped-kubelet');
+    await page.keyboard.press('ArrowDown');
+    await expect(chosen).toHaveAttribute('aria-selected', 'true');
+    sendIndex();
+    await expect(entries.first()).not.toHaveAttribute('data-entry', first);
+    await expect(chosen).toHaveAttribute('aria-selected', 'true');
+    await expect(chosen).toBeInViewport();
+    await page.keyboard.press('Backspace');
+    await expect(entries.first()).toHaveAttribute('aria-selected', 'true');
+  });
+
   test('selects an entity, goes to a time, runs a command, and suggests what else to type', async ({
     page,
   }) => {

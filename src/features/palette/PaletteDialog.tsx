@@ -7,7 +7,7 @@ import {
   CommandList,
   CommandRoot,
 } from 'cmdk';
-import { type KeyboardEvent, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import { type KeyboardEvent, useEffect, useMemo, useRef, useState } from 'react';
 import { Modal } from '../../components/Modal';
 import { useCatalogEntries } from '../../hooks/useCatalogEntries';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
@@ -105,13 +105,20 @@ function PaletteSearch({ onClose, onPick }: Props) {
   const firstId = groups[0]?.[1][0]?.id ?? '';
   const examples = useMemo(() => getExampleQueries(entries, state), [entries, state]);
   const list = useRef<HTMLDivElement>(null);
-  const [activeId, setActiveId] = useState('');
-  // New results start at the top.
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a new query may keep the first entry.
-  useLayoutEffect(() => {
-    setActiveId(firstId);
+  // Answers can arrive late and change the first entry. One that the user has moved to stays active.
+  const [chosenId, setChosenId] = useState<string | null>(null);
+  const isChoiceListed = groups.some(([, listed]) => listed.some(({ id }) => id === chosenId));
+  const activeId = chosenId !== null && isChoiceListed ? chosenId : firstId;
+  useEffect(() => {
+    if (findAnswers === null) return;
+    list.current?.querySelector('[aria-selected="true"]')?.scrollIntoView({ block: 'nearest' });
+  }, [findAnswers]);
+
+  function changeQuery(text: string): void {
+    setQuery(text);
+    setChosenId(null);
     list.current?.scrollTo(0, 0);
-  }, [firstId, query]);
+  }
 
   function onKeyDown(event: KeyboardEvent): void {
     const isToggle = event.key.toLowerCase() === 'k' && (event.ctrlKey || event.metaKey);
@@ -128,13 +135,13 @@ function PaletteSearch({ onClose, onPick }: Props) {
       vimBindings={false}
       loop
       value={activeId}
-      onValueChange={setActiveId}
+      onValueChange={(id) => setChosenId(id === firstId ? null : id)}
       onKeyDown={onKeyDown}
     >
       <div className="palette-field">
         <CommandInput
           value={query}
-          onValueChange={setQuery}
+          onValueChange={changeQuery}
           placeholder={isExplore ? labels.placeholder : labels.placeholderHome}
           data-first-focus=""
           lang={lang}
