@@ -200,7 +200,7 @@ lesson:
         - if: { all: [*db-runs, *has-id, { moment: kubelet-stopped }] }
           text:
             en: "The restarted kubelet found no Node, and created a new one with the taint. The manager filled it in, and then removed the taint itself."
-            ko: "노드가 지워져서 kubelet이 테인트를 붙여 다시 등록했어요. 매니저는 이 테인트를 보고 빈칸을 채운 뒤 테인트를 뗐어요."
+            ko: "kubelet이 지워진 노드를 테인트와 함께 다시 등록했어요. 매니저는 이 테인트를 보고 빈칸을 채운 뒤 테인트를 뗐어요."
           short: { en: a new Node was filled in, ko: 새 노드가 채워짐 }
         - if: { all: [*db-runs, &no-id { path: *id, exists: false }] }
           text:

@@ -305,7 +305,7 @@ lesson:
         - if: { all: [*in-time, *calm, *kept] }
           text:
             en: "The toleration is shorter than the reboot, but starts only after the grace period. `node-3` is `NotReady` for a while, and keeps its pod."
-            ko: "톨러레이션은 재부팅보다 짧지만 유예 기간 뒤에 시작하니 충분해요. `node-3`은 잠시 `NotReady`가 될 뿐, 파드는 그대로예요."
+            ko: "톨러레이션 시간은 재부팅 시간보다 짧지만 유예 기간 뒤에 시작하니 충분해요. `node-3`은 잠시 `NotReady`가 될 뿐, 파드는 그대로예요."
           short: { en: both outages handled, ko: 두 장애 모두 해결 }
         - if: { at: 83s, path: pods.nodes.node-3.ending, equals: 1 }
           text:

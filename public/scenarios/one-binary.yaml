@@ -265,8 +265,8 @@ lesson:
           short: { en: both created pods, ko: 양쪽이 파드를 만듦 }
         - if: { all: [&no-set { fact: sets, equals: 0 }, { fact: checks, above: 0 }] }
           text:
-            en: No pod is created. The second instance waits for the Lease, and runs no controller, not even one that the leader lacks.
-            ko: 파드가 생기지 않아요. 리스를 기다리는 인스턴스는 리더에게 없는 컨트롤러조차 실행하지 않아요.
+            en: No pod is created. The second instance waits for the Lease, and runs no controller, not even the one that is off in the leader.
+            ko: 파드가 생기지 않아요. 리스를 기다리는 인스턴스는 리더에서 꺼 둔 컨트롤러도 실행하지 않아요.
           short: { en: a standby runs nothing, ko: 대기 중에는 일하지 않음 }
         - if: { all: [*no-set, *exact, { fact: checks, equals: 0 }] }
           text:
