@@ -90,6 +90,9 @@ jobs:
       - uses: mamba-org/setup-micromamba@v3
       - run: .ci/run
         timeout-minutes: 80
+        env:
+          # Keeps every test on the matrix's Node.
+          ORRERY_FASTER_NODE: ""
       - if: failure()
         uses: actions/upload-artifact@v7
         with:

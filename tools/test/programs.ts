@@ -2,6 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
+import { MEMORY_FLAGS, V8_FLAGS } from './v8Flags';
 
 const PACKAGES = {
   biome: '@biomejs/biome',
@@ -19,4 +20,17 @@ export function toNodeArguments(program: Program, args: readonly string[]): stri
   const folder = resolve('node_modules', PACKAGES[program]);
   const { bin } = JSON.parse(readFileSync(resolve(folder, 'package.json'), 'utf8'));
   return [resolve(folder, bin[program]), ...args];
+}
+
+interface NodeChoice {
+  readonly path: string;
+  readonly flags: readonly string[];
+}
+
+/** `.ci/run` sets `ORRERY_FASTER_NODE` to a newer Node, which rejects this one's optimizer flags. */
+export function chooseNode(isSlowSuite: boolean): NodeChoice {
+  const fasterNode = process.env.ORRERY_FASTER_NODE;
+  return isSlowSuite && fasterNode
+    ? { path: fasterNode, flags: MEMORY_FLAGS }
+    : { path: process.execPath, flags: V8_FLAGS };
 }

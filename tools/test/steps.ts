@@ -5,11 +5,10 @@ import { createWriteStream, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { JSONReport, JSONReportSuite } from '@playwright/test/reporter';
 import { findChromium } from './chromium';
-import { type Program, toNodeArguments } from './programs';
+import { chooseNode, type Program, toNodeArguments } from './programs';
 import { formatFailure, type Section, type TestCounts } from './report';
 import { RESULTS_DIR } from './results';
 import type { FileSet } from './testFiles';
-import { V8_FLAGS } from './v8Flags';
 
 /** Environment variables that are added to those of this process. */
 export type Environment = Readonly<Record<string, string>>;
@@ -18,6 +17,8 @@ interface Command {
   readonly program: Program;
   readonly args: readonly string[];
   readonly env?: Environment;
+  /** Whether it may run on `ORRERY_FASTER_NODE`. What users run themselves keeps their Node. */
+  readonly isSlowSuite?: boolean;
 }
 
 interface Ending {
@@ -55,6 +56,7 @@ export function runVitest(
     program: 'vitest',
     args: ['run', ...reporters.map((reporter) => `--reporter=${reporter}`), ...args],
     env: { ...env, ORRERY_FILES: files, ORRERY_RESULTS: resultsFile },
+    isSlowSuite: files === 'slow',
   };
   return runTests<TestCounts>(section, command, resultsFile, (counts) => counts);
 }
@@ -82,6 +84,7 @@ export async function runPlaywright(
       ...args,
     ],
     env: { ...env, PLAYWRIGHT_JSON_OUTPUT_NAME: resultsFile },
+    isSlowSuite: true,
   };
   // A test that passes only on retry is a failure.
   await runTests<JSONReport>(section, command, resultsFile, ({ stats, suites }) => ({
@@ -148,11 +151,13 @@ function getOutputPath({ title }: Section): string {
 }
 
 /** Runs a command, and prints its output to the section and to its log file. */
-function runCommand(section: Section, { program, args, env }: Command): Promise<Ending> {
+function runCommand(section: Section, command: Command): Promise<Ending> {
+  const { program, args, env, isSlowSuite = false } = command;
+  const { path, flags } = chooseNode(isSlowSuite);
   const start = performance.now();
   mkdirSync(OUTPUT_DIR, { recursive: true });
   const log = createWriteStream(`${getOutputPath(section)}.log`);
-  const child = spawn(process.execPath, [...V8_FLAGS, ...toNodeArguments(program, args)], {
+  const child = spawn(path, [...flags, ...toNodeArguments(program, args)], {
     stdio: ['ignore', 'pipe', 'pipe'],
     env: { ...process.env, ...(process.stdout.isTTY && { FORCE_COLOR: '1' }), ...env },
   });

@@ -1,14 +1,16 @@
 import { OPTIMIZER_FLAGS } from '../../src/cli/v8Flags.ts';
 
-/**
- * V8 flags that lower the total CPU time of the tests, by about 15 % for tests/unit/sim/nodes/kubelet. By
- * default V8 optimizes and collects garbage on extra threads, which does not help when every core is
- * busy. A large young generation suits the simulation, which allocates a new world for each event.
- */
-export const V8_FLAGS: readonly string[] = [
+/** A large young generation suits the simulation, which allocates a new world for each event. */
+export const MEMORY_FLAGS: readonly string[] = [
   '--min-semi-space-size=32',
   '--max-semi-space-size=64',
   '--initial-old-space-size=768',
   '--single-threaded-gc',
-  ...OPTIMIZER_FLAGS,
 ];
+
+/**
+ * V8 flags that lower the total CPU time of the tests, by about 15 % for tests/unit/sim/nodes/kubelet. By
+ * default V8 optimizes and collects garbage on extra threads, which does not help when every core is
+ * busy.
+ */
+export const V8_FLAGS: readonly string[] = [...MEMORY_FLAGS, ...OPTIMIZER_FLAGS];
