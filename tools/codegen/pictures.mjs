@@ -32,7 +32,7 @@ const PICTURES = {
   ...inBothLanguages('partition', { ...LIVE_PAGE, prepare: showIsolatedLeader }),
   ...inBothLanguages('pacelc', { ...LIVE_PAGE, prepare: showStaleRead }),
   ...inBothLanguages('placement', { ...LIVE_PAGE, prepare: showPlacement }),
-  ...inBothLanguages('notes', { width: 1366, height: 830, prepare: showClaim }),
+  ...inBothLanguages('notes', { width: 1366, height: 870, prepare: showClaim }),
   map: { width: 1366, height: 768, prepare: showCommandSteps },
   ...inBothLanguages('lesson', { width: 1024, height: 640, prepare: showQuestion }),
   ...inBothLanguages('guide', { width: 1280, height: 720, prepare: showHandout }),
