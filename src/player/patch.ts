@@ -51,12 +51,14 @@ function diffFields(before: Fields, after: Fields): Patch | null {
   const changed: Record<string, Patch> = {};
   let count = 0;
   for (const name in after) {
-    const patch = name in before ? createPatch(before[name], after[name]) : { v: after[name] };
+    const patch = Object.hasOwn(before, name)
+      ? createPatch(before[name], after[name])
+      : { v: after[name] };
     if (patch === null) continue;
-    changed[name] = patch;
+    setField(changed, name, patch);
     count += 1;
   }
-  const removed = Object.keys(before).filter((name) => !(name in after));
+  const removed = Object.keys(before).filter((name) => !Object.hasOwn(after, name));
   if (removed.length > 0) return { f: changed, x: removed };
   return count === 0 ? null : { f: changed };
 }
@@ -98,13 +100,26 @@ export function applyPatch(before: unknown, patch: Patch): unknown {
   if ('v' in patch) return patch.v;
   if ('f' in patch) {
     const next: Record<string, unknown> = { ...(before as Fields) };
-    for (const name in patch.f) next[name] = applyPatch(next[name], patch.f[name] as Patch);
+    for (const name in patch.f)
+      setField(next, name, applyPatch(next[name], patch.f[name] as Patch));
     for (const name of patch.x ?? []) delete next[name];
     return next;
   }
   const next = (before as readonly unknown[]).slice(patch.d, patch.d + patch.k);
   for (const [i, change] of patch.e) next[i] = applyPatch(next[i], change);
   return next.concat(patch.p);
+}
+
+/** Users choose some names, such as a ConfigMap's keys. Assigning `__proto__` would set no field. */
+function setField<T>(target: Record<string, T>, name: string, value: T): void {
+  if (name !== '__proto__') target[name] = value;
+  else
+    Object.defineProperty(target, name, {
+      value,
+      enumerable: true,
+      writable: true,
+      configurable: true,
+    });
 }
 
 type Fields = Readonly<Record<string, unknown>>;

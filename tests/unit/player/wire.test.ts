@@ -24,6 +24,18 @@ describe('a patch', () => {
     );
   });
 
+  it.each(['constructor', 'valueOf', '__proto__'])(
+    'adds, changes and removes a field %s',
+    (name) => {
+      const texts = ['{}', `{"${name}":{}}`, `{"${name}":{"a":1}}`];
+      for (const before of texts)
+        for (const after of texts.filter((text) => text !== before)) {
+          const patch = structuredClone(createPatch(JSON.parse(before), JSON.parse(after)));
+          expect(JSON.stringify(applyPatch(JSON.parse(before), patch))).toBe(after);
+        }
+    },
+  );
+
   it('encodes a sliding window compactly', () => {
     fc.assert(
       fc.property(list, fc.nat(12), list, (before, dropped, more) => {
