@@ -54,7 +54,7 @@ describe('a command from the host page', () => {
       .tuple(fc.constantFrom(...Object.keys(COMMANDS)), fc.dictionary(name, value, { maxKeys: 2 }))
       .map(([type, fields]) => ({ orrery: 1, type, ...fields }));
     const validCommand =
-      /^(?:play|pause|getState|seek (?:t \d[\d.e-]*|step [1-9]\d?)|step by -?1|setLang lang (?:en|ko)|setTheme theme dark)$/;
+      /^(?:play|pause|getState|seek (?:t \d[\d.e-]*|step (?:[1-9]\d?|[a-z][a-z\d-]*))|step by -?1|setLang lang (?:en|ko)|setTheme theme dark)$/;
     fc.assert(
       fc.property(fc.oneof(junk, almostValid, almostValid), (data) => {
         const read = parseHostCommand(data);
