@@ -121,6 +121,7 @@ function isComplete(key: string, object: KubeObject): boolean {
   const kind = findKindByEtcdKey(key);
   const { value, error } = decodeKind(kind ?? { kind: 'CustomResource' }, object);
   if (error !== '' || !object.metadata.uid || !object.metadata.creationTimestamp) return false;
+  if (hasReplacedNull(object, value)) return false;
   if (kind?.validate(object, null).some(({ reason }) => reason === 'FieldValueRequired'))
     return false;
   if (
@@ -131,6 +132,16 @@ function isComplete(key: string, object: KubeObject): boolean {
     return false;
   const created = Object(kind?.prepareForCreate(kind.applyDefaults(value as KubeObject)));
   return hasFields(Object(object).spec, created.spec) && (!created.status || 'status' in object);
+}
+
+/** Go reads a null in a list or map as a zero value, so no server would have written one. */
+function hasReplacedNull(written: unknown, decoded: unknown): boolean {
+  if (written === decoded) return false;
+  if (written === null) return decoded !== undefined && !Array.isArray(decoded);
+  return (
+    typeof written === 'object' &&
+    Object.entries(written).some(([name, field]) => hasReplacedNull(field, Object(decoded)[name]))
+  );
 }
 
 function hasFields(actual: unknown, expected: unknown): boolean {

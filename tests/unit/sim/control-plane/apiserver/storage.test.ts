@@ -155,6 +155,17 @@ test('an empty pod is a row without a name, and can be deleted', () => {
   expect(list('/registry/pods/')).toHaveLength(2);
 });
 
+test('a null in a stored list is read as an empty string', () => {
+  const { kubectl, list, put } = boot();
+  const [{ key, value }] = list('/registry/jobs/default/job');
+  const job = JSON.parse(value);
+  job.metadata.managedFields = undefined;
+  job.spec.template.spec.containers[0].command = ['sh', null];
+  put(key, JSON.stringify(job));
+  const { spec } = JSON.parse(kubectl('get job job -o json'));
+  expect(spec.template.spec.containers[0].command).toEqual(['sh', '']);
+});
+
 const createKey = (name: string, secret = name) => ({ name, secret: btoa(secret.repeat(8)) });
 const aescbc = (...keys: object[]) => ({ aescbc: { keys } });
 
