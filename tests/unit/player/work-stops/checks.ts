@@ -195,7 +195,7 @@ const CHECKS: Record<string, Check> = {
   staysReady: ({ node }, f) => node.every((name) => f.isReady(name) && !f.works(name)),
   notReady: ({ count }, f) => count > 0 && count <= f.pods.length - f.readyPods.length,
   noEntrance: (_, f) => !f.getBalancer('shop'),
-  oldRules: (_, f) => !f.nodes.filter(f.isCut).flatMap(f.listRules).every(f.runs),
+  oldRules: (_, f) => f.nodes.filter(f.isCut).some(f.hasDeadRule),
   routeStays: (_, f) => f.provider.routes.some(({ targetNode }) => !f.get(`node/${targetNode}`)),
   orphanedPods: ({ count }, f) =>
     f.allPods.filter(

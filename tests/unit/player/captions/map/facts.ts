@@ -98,6 +98,19 @@ export function readFacts({ history, world, at }: Pick<ClaimContext, 'history' |
       .flatMap(({ conditions, targetRef }) => (conditions?.ready && targetRef?.name) || []);
   }
 
+  /** A pod that restarts after a power cut keeps its name, but has another address. */
+  function hasDeadRule(node: string): boolean {
+    const addresses = listHosts(world.entities)
+      .filter(({ spec }) => !isOff(spec.name))
+      .flatMap(({ machine }) => [...machine.pods.values()])
+      .filter(({ containers }) => containers.some(({ end }) => !end))
+      .map(({ sandbox }) => sandbox?.address);
+    return getNodeCache(readState(`kube-proxy/${node}`))
+      .slices.flatMap(({ endpoints }) => endpoints ?? [])
+      .filter(({ conditions, targetRef }) => conditions?.ready && targetRef)
+      .some((endpoint) => !addresses.includes(endpoint.addresses[0]));
+  }
+
   const { flags } = readState('apiserver/apiserver').machine;
   const isReachable = flags['bind-address'] !== '127.0.0.1' && Boolean(flags['tls-cert-file']);
   const commands: readonly KubectlCommand[] = readState('kubectl/kubectl').commands;
@@ -123,6 +136,7 @@ export function readFacts({ history, world, at }: Pick<ClaimContext, 'history' |
     readElection,
     listNotes,
     listRules,
+    hasDeadRule,
     touch: touches.at(-1)?.at === at ? actions.at(-1) : undefined,
     secondsUntilTouch: (nextTouchAt - at) / 1e6,
     canStore: works('etcd') && works('apiserver') && isReachable,

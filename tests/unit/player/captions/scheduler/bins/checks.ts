@@ -120,8 +120,8 @@ const fitsNowhere: Check = ({ pod, pods = pod }, { getPod, listFitting }) =>
   all(pods, (name) => !getPod(name).spec.nodeName && listFitting(getPod(name)).length === 0);
 const isGone: Check = ({ pods }, { getPod }) => all(pods, (name) => getPod(name) === undefined);
 
-const areStuck: Check = ({ nodes }, { isOn, listOn, names }) =>
-  toList(nodes).join() === names.filter((name) => !isOn(name) && listOn(name).length > 0).join() &&
+const areStuck: Check = ({ nodes }, { isLost, listOn, names }) =>
+  toList(nodes).join() === names.filter((name) => isLost(name) && listOn(name).length > 0).join() &&
   all(toList(nodes), (name) => listOn(name).every(({ metadata }) => metadata.deletionTimestamp));
 
 /** No pod has changed its node since the first touch. */
@@ -248,8 +248,8 @@ const CHECKS: Record<string, Check> = {
   bound: ({ pod, node }, { getPod, isOn }) => getPod(pod).spec.nodeName === node && isOn(node),
   boundBeforeStop: ({ pod, node }, { getPod, scheduler }) =>
     getPod(pod).spec.nodeName === node && scheduler.status !== 'running',
-  boundBlindly: ({ pod, node }, { getPod, isOn }) =>
-    getPod(pod).spec.nodeName === node && !isOn(node),
+  boundBlindly: ({ pod, node }, { getPod, isLost }) =>
+    getPod(pod).spec.nodeName === node && isLost(node),
 
   pending: fitsNowhere,
   stillPending: fitsNowhere,
@@ -351,8 +351,8 @@ const CHECKS: Record<string, Check> = {
     // Only a controller's pods have generated names.
     all(pods, (name) => !String(name).includes('…')),
   ),
-  terminating: ({ pods, node }, { getPod, isOn }) =>
-    !isOn(node) &&
+  terminating: ({ pods, node }, { getPod, isLost }) =>
+    isLost(node) &&
     all(
       pods,
       (name) => getPod(name).spec.nodeName === node && getPod(name).metadata.deletionTimestamp,
@@ -399,8 +399,8 @@ const CHECKS: Record<string, Check> = {
   ),
   schedulerBack: (_, { scheduler }) =>
     scheduler.status === 'running' && scheduler.schedulingSince !== null,
-  unnoticed: ({ nodes }, { isOn, getNode, names }) =>
-    toList(nodes).join() === names.filter((name) => !isOn(name) && isReady(getNode(name))).join(),
+  unnoticed: ({ nodes }, { isLost, getNode, names }) =>
+    toList(nodes).join() === names.filter((name) => isLost(name) && isReady(getNode(name))).join(),
   notReady: ({ nodes }, { getNode, listTaints }) =>
     all(
       toList(nodes),

@@ -1,6 +1,7 @@
 /** Reads the world for the checks, and works out for itself where a pod fits. */
 
 import type { History } from '../../../../../../src/player/history';
+import { isCutBetween } from '../../../../../../src/sim/base/network/state';
 import { getNewestStore, listMembers } from '../../../../../../src/sim/control-plane/etcd/members';
 import type { SchedulerState } from '../../../../../../src/sim/control-plane/scheduler/types';
 import type { Node, Pod } from '../../../../../../src/sim/kube/api/types';
@@ -41,6 +42,8 @@ export function readFacts(world: ClusterWorld) {
   const getFree = (node: unknown) => NODE_CPUS - sum(listOn(node).map(getCpus));
   const isOn = (node: unknown) =>
     Object(world.entities.get(`kubelet/${node}`)?.state).status === 'running';
+  const isLost = (node: unknown) =>
+    !isOn(node) || isCutBetween(world.network, String(node), 'apiserver');
   const listTaints = (node: unknown) => (getNode(node).spec.taints ?? []).map(({ key }) => key);
   const hasLabel = (node: unknown) => getNode(node).metadata.labels?.disk === 'ssd';
 
@@ -110,6 +113,7 @@ export function readFacts(world: ClusterWorld) {
     listOn,
     getFree,
     isOn,
+    isLost,
     listTaints,
     hasLabel,
     listNodesInZone: (node: unknown) => names.filter((name) => getZone(name) === getZone(node)),
