@@ -175,8 +175,8 @@ export const buildSentence = defineSentences('workStops', 'ink', {
     ko: '{cause} 사용자가 들어올 길이 없어요.',
   },
   oldRules: {
-    en: '{cause}, so kube-proxy’s rules there still lead to an address where no pod runs.',
-    ko: '{cause} 그곳의 kube-proxy 규칙이 아직 파드가 없는 주소를 가리켜요.',
+    en: '{cause}, so kube-proxy’s rules there still lead to a pod’s old address.',
+    ko: '{cause} 그곳의 kube-proxy 규칙이 아직 파드의 옛 주소를 가리켜요.',
   },
   cannotCross: {
     en: '{cause}, so requests do not reach the pods across the partition.',

@@ -40,7 +40,7 @@ test.each<[string, Press[][], RegExp]>([
   [
     'two cut-off nodes miss a deletion',
     [at(22, 'cut/node-b', 'cut/node-c', 'delete/')],
-    /Ready elsewhere\. Some requests fail\..*still lead to an address where no pod runs\.$/,
+    /Ready elsewhere\. Some requests fail\..*still lead to a pod’s old address\.$/,
   ],
   [
     'everything is switched off and on',
