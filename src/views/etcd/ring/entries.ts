@@ -46,9 +46,7 @@ export function layoutEntries(
   };
   const firstRow = show.has('disks') ? 1 : 0;
   const marks = rows.flatMap((row, rowIndex) => {
-    // The first member has the whole width, so one member shows a long key in full.
-    const share = hasStackAbove(context, member) && show.has('copies') ? 1 : 0.5;
-    const maxWidth = (caption?.width ?? share * bounds.width - 1.5 * fontSize) / row.length;
+    const maxWidth = (caption?.width ?? getRowWidth(context, member) - 1.5 * fontSize) / row.length;
     const cells = row.map((entry) => {
       const text = shortenKey(entry.text, fontSize, Math.max(8 * fontSize, maxWidth));
       const { width, height } = measureLogEntry(text, fontSize);
@@ -83,6 +81,18 @@ export function layoutEntries(
     });
   });
   return show.has('disks') ? [...marks, layoutDisk(context, member, getLeft, getY(0))] : marks;
+}
+
+/** The room for a row of entries above or below a member. */
+function getRowWidth(context: RingContext, member: PlacedMember): number {
+  const { bounds, show, members, fontSize } = context;
+  if (!show.has('copies')) return bounds.width / 2;
+  // The first member has the whole width, so one member shows a long key in full.
+  if (hasStackAbove(context, member)) return bounds.width;
+  const distances = members
+    .filter(({ id, y }) => id !== member.id && Math.abs(y - member.y) < ROW_PITCH * fontSize)
+    .map(({ x }) => Math.abs(x - member.x));
+  return Math.min(bounds.width / 2, ...distances);
 }
 
 /** The entries of a member's log that the lesson's clients have written. */
