@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { strToU8, zipSync } from 'fflate';
 import { ROTATING } from './support/plainTest';
-import { expect, expectAccessible, open, SMOKE, test } from './support/test';
+import { enableSaveData, expect, expectAccessible, open, SMOKE, test } from './support/test';
 import { pressInLab } from './support/watchers';
 import { chooseFromMenu, holdWorker, presentTalk } from './support/workspace';
 
@@ -110,7 +110,12 @@ test(
   },
 );
 
-test('in a talk, the clicker turns the parts and plays each command', async ({ page }) => {
+// On the shared page, late in a whole run, the first press is sometimes lost. The cause is unknown.
+test('in a talk, the clicker turns the parts and plays each command', async ({
+  cold: page,
+  context,
+}) => {
+  await enableSaveData(context);
   await page.setViewportSize({ width: 1024, height: 768 });
   await choose(page, { 'week3.md': HANDOUT });
   await page.locator('.guide').waitFor();
