@@ -34,6 +34,10 @@ async function openSections(hash: string, fetchStill = async () => Response.json
   onTestFinished(() => app.session.close());
   changeView(app.store, { reducedMotion: true });
   vi.stubGlobal('fetch', fetchStill);
+  // Frames come only when a test asks for them. Those of happy-dom follow each other without a
+  // pause, which can keep `act` open until an animation has ended.
+  vi.useFakeTimers({ toFake: ['requestAnimationFrame', 'cancelAnimationFrame', 'performance'] });
+  onTestFinished(() => void vi.useRealTimers());
   const rendered = renderAlone(<Sections />, app);
   async function expectText(selector: string, text: string): Promise<void> {
     // The player answers outside `act`.
@@ -77,6 +81,10 @@ test('Play starts a finished figure again, and its outcome waits for the end', a
   act(() => changeView(store, { reducedMotion: false }));
   await click('#pacelc .notes-play');
   expect(listTexts('#pacelc .notes-outcome')).toEqual(['']);
+  act(() => void vi.advanceTimersByTime(2_000));
+  expect(listTexts('#pacelc .notes-outcome')).toEqual(['']);
+  act(() => void vi.advanceTimersByTime(10_000));
+  expect(listTexts('#pacelc .notes-outcome').join()).toContain('stale price');
 });
 
 test('while Show me plays, the caption names the claim that it tests', async () => {
