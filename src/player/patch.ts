@@ -1,5 +1,6 @@
 /** A diff of a plain JSON value, so that a large value need not be resent for a small change. */
 
+import { setField } from '../sim/base/kernel/update';
 import type { ViewObject } from '../sim/cluster/inspection/viewObject';
 
 export type Patch =
@@ -108,18 +109,6 @@ export function applyPatch(before: unknown, patch: Patch): unknown {
   const next = (before as readonly unknown[]).slice(patch.d, patch.d + patch.k);
   for (const [i, change] of patch.e) next[i] = applyPatch(next[i], change);
   return next.concat(patch.p);
-}
-
-/** Users choose some names, such as a ConfigMap's keys. Assigning `__proto__` would set no field. */
-function setField<T>(target: Record<string, T>, name: string, value: T): void {
-  if (name !== '__proto__') target[name] = value;
-  else
-    Object.defineProperty(target, name, {
-      value,
-      enumerable: true,
-      writable: true,
-      configurable: true,
-    });
 }
 
 type Fields = Readonly<Record<string, unknown>>;

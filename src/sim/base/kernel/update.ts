@@ -42,3 +42,15 @@ export function omitKey<T extends object, K extends keyof T>(value: T, key: K): 
   const { [key]: _, ...rest } = value;
   return rest;
 }
+
+/** Users choose some names, such as a ConfigMap's keys. Assigning `__proto__` would set no field. */
+export function setField<T>(target: Record<string, T>, name: string, value: T): void {
+  if (name !== '__proto__') target[name] = value;
+  else
+    Object.defineProperty(target, name, {
+      value,
+      enumerable: true,
+      writable: true,
+      configurable: true,
+    });
+}

@@ -1,6 +1,7 @@
 /** Makes js-yaml produce the values that sigs.k8s.io/yaml does. */
 
 import { FAILSAFE_SCHEMA, Type } from 'js-yaml';
+import { setField } from '../kernel/update';
 import { resolveScalar, type ScalarValue, toJsonKey, toJsonValue } from './yamlScalars';
 
 /**
@@ -102,15 +103,4 @@ function mergeInto(target: Record<string, unknown>, merged: unknown): void {
       throw new Error('yaml: map merge requires map or sequence of maps as the value');
     for (const [key, value] of Object.entries(source)) setField(target, key, value);
   }
-}
-
-function setField(target: Record<string, unknown>, key: string, value: unknown): void {
-  if (key !== '__proto__') target[key] = value;
-  else
-    Object.defineProperty(target, key, {
-      value,
-      writable: true,
-      enumerable: true,
-      configurable: true,
-    });
 }
