@@ -41,7 +41,7 @@ import { checkMissingFile } from './missingFiles';
 import { findCuts } from './network';
 import { checkKubelet } from './nodes';
 import { suspectFields } from './objectChanges';
-import { isStillDenied, parseDenial, suspectPermissions } from './permissions';
+import { ADMINISTRATOR_DENIAL, findAdministratorDenial, suspectPermissions } from './permissions';
 import { checkStartsOf, readFlag } from './programs';
 import type { Scope } from './scope';
 
@@ -161,17 +161,10 @@ const CONNECTION_ERROR =
 
 const OVERLOAD_ERROR = /too many requests|[tT]imeout|deadline exceeded/;
 
-/**
- * The message with which the API server would deny a basic request of the administrator.
- * `checkAdministrator` parses it to obtain a sample request.
- */
-const ADMINISTRATOR_DENIAL = 'User "kubernetes-admin" cannot list resource "pods" in API group ""';
-
 /** Returns a finding if a change has taken away the administrator's own rights. */
 export function checkAdministrator(scope: Scope): Finding | null {
-  const denial = parseDenial(ADMINISTRATOR_DENIAL);
-  const mayBeDenied = scope.kube?.controlPlane && denial && isStillDenied(scope, denial);
-  if (!mayBeDenied || suspectPermissions(scope, denial).length === 0) return null;
+  const denial = findAdministratorDenial(scope);
+  if (denial === null || suspectPermissions(scope, denial).length === 0) return null;
   const rejection = { message: ADMINISTRATOR_DENIAL, namespace: undefined, owners: [] };
   return checkRejection(scope, { ...rejection, triedAt: null });
 }

@@ -4,6 +4,7 @@
  */
 
 import { WHY_TEXTS } from '../../explain/why/texts';
+import type { Evidence } from '../../explain/why/types';
 import { SECOND } from '../../sim/base/kernel/time';
 import { findCondition } from '../../sim/cluster/inspection/controller-manager/shortfallEvidence';
 import { UNINITIALIZED_TAINT } from '../../sim/control-plane/cloud-controller-manager/types';
@@ -26,11 +27,13 @@ import {
 } from './finding';
 import { checkKubeletProcess, START_PATIENCE_MICROS } from './machines';
 import { suspectCreation, suspectFields } from './objectChanges';
+import { findAdministratorDenial } from './permissions';
 import { suspectInputs, suspectSettings } from './processChanges';
 import type { Scope } from './scope';
 
 /** A cloud initializes a new node within this time. */
 const INITIALIZATION_MICROS = 20 * SECOND;
+const SUPER_ADMIN_KUBECONFIG = '/etc/kubernetes/super-admin.conf';
 
 export function checkKubelet(scope: Scope, name: string): Finding | null {
   const kubelet = scope.getKubelet(name);
@@ -93,7 +96,7 @@ function checkRegistration(scope: Scope, name: string): Finding | null {
       id: 'nodes',
       subject: 'etcd',
       text: WHY_TEXTS.noNodeObjects(),
-      evidence: { command: 'kubectl get nodes', shows: 'No resources found' },
+      evidence: showEmptyNodeList(scope),
       listSuspects: () => ({
         possible: listEtcdMembers(scope).flatMap((member) => suspectInputs(scope, member)),
       }),
@@ -110,6 +113,21 @@ function checkRegistration(scope: Scope, name: string): Finding | null {
     evidence: { command: `kubectl get node ${name}`, shows: 'not found' },
     listSuspects,
   };
+}
+
+/**
+ * An empty etcd has also lost the administrator's role binding, which a restarted API server no
+ * longer has in its cache. The super administrator needs no binding.
+ */
+function showEmptyNodeList(scope: Scope): Evidence {
+  const [command, shows] = ['kubectl get nodes', 'No resources found'];
+  const node = scope
+    .listKubelets()
+    .map(({ spec }) => spec.name)
+    .find((name) => SUPER_ADMIN_KUBECONFIG in getFiles(scope, name));
+  return node === undefined || findAdministratorDenial(scope) === null
+    ? { command, shows }
+    : { command: `${command} --kubeconfig ${SUPER_ADMIN_KUBECONFIG}`, node, shows };
 }
 
 /**

@@ -69,6 +69,16 @@ export function isStillDenied(scope: Scope, denial: Denial): boolean {
   });
 }
 
+/** The message with which the API server would deny a basic request of the administrator. */
+export const ADMINISTRATOR_DENIAL =
+  'User "kubernetes-admin" cannot list resource "pods" in API group ""';
+
+/** Returns that request if kubeadm's administrator may not make it now. */
+export function findAdministratorDenial(scope: Scope): Denial | null {
+  const denial = parseDenial(ADMINISTRATOR_DENIAL);
+  return scope.kube?.controlPlane && denial && isStillDenied(scope, denial) ? denial : null;
+}
+
 /** Returns the edits and deletions of roles and bindings that removed the denied permission. */
 export function suspectPermissions(scope: Scope, denial: Denial): ObjectChange[] {
   const changes = listObjectChanges(scope).filter(

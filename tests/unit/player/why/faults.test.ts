@@ -1,6 +1,6 @@
 /** A fault hides among harmless commands and a repaired fault. ORRERY_SEED chooses other ones. */
 
-import { expect } from 'vitest';
+import { expect, test } from 'vitest';
 import { formatChain } from '../../../../src/explain/why/formatAnswers';
 import { formatEvidence } from '../../../../src/player/why/evidence';
 import { listProblems } from '../../../../src/player/why/problems';
@@ -22,11 +22,11 @@ function hideFault(fault: Fault, seed: number) {
   const harmless = HARMLESS[fault.cluster].filter(
     (step) => !(fault.endsWithRestart && `${step}`.includes('kube-apiserver')),
   );
-  let restartsApiServer = false;
+  let restartsComponent = false;
   const doHarmless = (count: number) => {
     for (let i = 0; i < count; i += 1) {
       const step = pick(harmless);
-      restartsApiServer ||= `${step}`.includes('kube-apiserver');
+      restartsComponent ||= /kube-(apiserver|controller-manager)/.test(`${step}`);
       run.do(step, pick([1, 3, 8]));
     }
   };
@@ -34,8 +34,8 @@ function hideFault(fault: Fault, seed: number) {
   run.do(mistake, 6);
   run.do(repair, 12);
   doHarmless(2);
-  // A harmless edit may have restarted the API server, which the fault's own command may need.
-  run.wait(restartsApiServer || `${repair}`.includes('kube-apiserver') ? 50 : 10);
+  // A harmless edit may have restarted a component that the fault needs to take effect.
+  run.wait(restartsComponent || `${repair}`.includes('kube-apiserver') ? 50 : 10);
   const otherTimes = (fault.before ?? []).map((step) => run.do(step, 5));
   const times = fault.steps.map((step) => run.do(step));
   otherTimes.push(...(fault.after ?? []).map((step) => run.do(step)));
@@ -83,3 +83,19 @@ testCases(CASES, ({ seed }, i) => (i + seed) % 6 === 0)(
         expect(origin.proof, printed).toMatch(/^(proved|necessary|trigger)$/);
   },
 );
+
+test.each([
+  ['etcd', 'kubectl get nodes'],
+  [
+    'etcd kube-apiserver',
+    'ssh controlplane kubectl get nodes --kubeconfig /etc/kubernetes/super-admin.conf',
+  ],
+])('without etcd’s data, a restart of %s is shown by %s', (programs, command) => {
+  const run = WhyRun.start('kubeadm');
+  run.do('rm -rf /var/lib/etcd/member');
+  for (const name of programs.split(' ')) run.do(`crictl stop $(crictl ps -q --name ${name})`, 10);
+  run.wait(60);
+  const [{ evidence }] = explainSubjects(run.scope, ['nodes']).links;
+  expect(formatEvidence(evidence)).toBe(command);
+  expect(run.type(command)).toBe(evidence.shows);
+});
