@@ -119,6 +119,9 @@ const REAL_LIMITS: readonly (readonly [kinds: RegExp, attempts: number])[] = [
   // Changes of the watched objects cause more syncs, for which this allows as many again. A sync
   // writes a ReplicaSet's or DaemonSet's status twice.
   [/ PUT (replicasets|daemonsets)\/status/, 2 * 14 * 2],
+  // deployment_controller.go, handleErr: the 16th failure drops the key and its backoff, so the
+  // next change starts as many again.
+  [/^deployment-controller /, 2 * 16],
   [/./, 2 * 14],
 ];
 
