@@ -3,6 +3,7 @@
  * does not affect the run.
  */
 
+import { getOwn } from '../sim/base/kernel/json';
 import { CTL_COMMANDS } from '../sim/clients/etcdctl/ctl/commands';
 import { GLOBAL_FLAGS, mergeFlags } from '../sim/clients/kubectl/cli/commandLine';
 import { KUBECTL_COMMANDS } from '../sim/clients/kubectl/cli/kubectlCommands';
@@ -17,7 +18,6 @@ import type { KubectlChange } from '../sim/kube/api/releaseChanges';
 import type { ClusterWorld } from '../sim/kube/contract/contract';
 import { getKeysAt, toPrefixInterval } from '../sim/kube/etcd-api/keys';
 import { type PromptState, readPromptState } from '../sim/machines/terminal/completion';
-import { getOwn } from '../sim/nodes/shell/limits';
 import type { Queries } from './types';
 
 /** Returns sorted completions for the last word of `before`. */

@@ -154,6 +154,11 @@ export function asFields(value: unknown): Fields {
   return isJsonObject(value) ? value : EMPTY_FIELDS;
 }
 
+/** Reads a record whose keys a user chooses, and so may be `constructor`. */
+export function getOwn<T>(record: Readonly<Record<string, T>>, key: string): T | undefined {
+  return Object.hasOwn(record, key) ? record[key] : undefined;
+}
+
 export function asArray(value: unknown): readonly unknown[] {
   return Array.isArray(value) ? value : [];
 }

@@ -3,9 +3,9 @@
  * k8s.io/cloud-provider/controllers.
  */
 
+import { getOwn } from '../../base/kernel/json';
 import type { Note } from '../../base/kernel/types';
 import { formatStructured, formatUnhandled } from '../../kube/component-base/klog';
-import { getOwn } from '../../nodes/shell/limits';
 import type { RecordedNote } from './configuredProcess';
 
 const REPLICA_SET = ['replica_set.go:587', 'sync "{key}" failed with {error}'] as const;

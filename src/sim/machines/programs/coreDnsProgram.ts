@@ -2,6 +2,7 @@
  * The CoreDNS process in a pod: its start, its reloads and its HTTP endpoints (coremain/run.go).
  */
 
+import { getOwn } from '../../base/kernel/json';
 import { CLUSTER_DNS_ADDRESS } from '../../base/network/addresses';
 import type { FileTree } from '../../kube/component-base/files';
 import type {
@@ -20,7 +21,6 @@ import {
   type Zone,
 } from '../../nodes/dial/coredns/corefile';
 import { type DnsServer, type DnsState, isWaitingForApi } from '../../nodes/dial/coredns/server';
-import { getOwn } from '../../nodes/shell/limits';
 import { readMountedFile } from './startup';
 
 type DnsStart = ProgramStart<DnsServer>;

@@ -1,6 +1,7 @@
 /** Replaces the first word of a command by the text of its alias. */
 
-import { getOwn, UnsimulatedError } from './limits';
+import { getOwn } from '../../base/kernel/json';
+import { UnsimulatedError } from './limits';
 import { parseScript } from './parse';
 import type { Run, Task } from './state';
 import { createText, type Node, type SimpleCommand } from './syntax';

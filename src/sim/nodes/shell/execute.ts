@@ -1,5 +1,6 @@
 /** Gives a simple command its turn: a builtin, a tool, a script or a program of the image. */
 
+import { getOwn } from '../../base/kernel/json';
 import { BUILT_IN_TOOLS, BUILTINS, LONG_OPTIONS } from './commands/builtins';
 import { createContext } from './commands/context';
 import { FILE_COMMANDS } from './commands/fileCommands';
@@ -11,7 +12,7 @@ import { STREAM_COMMANDS } from './commands/streams';
 import { SYSTEM_COMMANDS } from './commands/systemCommands';
 import { xargs } from './commands/xargs';
 import { FileError, getBaseName, getEntry, NOT_FOUND, readFile, resolvePath } from './files';
-import { CommandError, getOwn, UnsimulatedError } from './limits';
+import { CommandError, UnsimulatedError } from './limits';
 import { isProgramGone, lookUp } from './lookup';
 import { finishProgram, startProgram } from './programs';
 import { logIn, readsKeyboard } from './sessions';

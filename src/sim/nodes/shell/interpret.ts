@@ -1,6 +1,7 @@
 /** Runs the nodes of the syntax tree, one small step at a time. */
 
 import { hasCorrection } from '../../base/kernel/corrections';
+import { getOwn } from '../../base/kernel/json';
 import { quoteForShell } from '../../base/text/commandLine';
 import { findGroups } from '../../base/text/re2';
 import { expandAlias } from './aliases';
@@ -19,15 +20,7 @@ import {
 import { expandGlob, FileError, NOT_FOUND, readFile, resolvePath } from './files';
 import { HOST_NAME_PATH } from './hostName';
 import { expandLegacyCommand } from './legacy/bashWords';
-import {
-  checkLength,
-  getLimits,
-  getOwn,
-  LIMITS,
-  LimitError,
-  ShellError,
-  UnsimulatedError,
-} from './limits';
+import { checkLength, getLimits, LIMITS, LimitError, ShellError, UnsimulatedError } from './limits';
 import { compilePattern, escapeRegexp, matchesGlob, translateRegexp } from './patterns';
 import type { Descriptor, NodeFrame, Run, Task } from './state';
 import type { Node, Redirect, SimpleCommand } from './syntax';

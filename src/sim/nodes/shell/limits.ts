@@ -81,8 +81,3 @@ export class CommandError extends Error {
 export function checkLength(length: number, limit = LIMITS.text): void {
   if (length > limit) throw new LimitError(`a text of more than ${limit} characters`);
 }
-
-/** Reads a record whose keys come from a script, and so may be `constructor`. */
-export function getOwn<T>(record: Readonly<Record<string, T>>, key: string): T | undefined {
-  return Object.hasOwn(record, key) ? record[key] : undefined;
-}

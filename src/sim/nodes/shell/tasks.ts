@@ -1,10 +1,11 @@
 /** What a kernel does for tasks: variables, descriptors, pipes, forks, signals and exits. */
 
 import { hasCorrection } from '../../base/kernel/corrections';
+import { getOwn } from '../../base/kernel/json';
 import { omitKey } from '../../base/kernel/update';
 import { listStoredNames, type Variables } from './arrays';
 import { FileError, getEntry, putEntry, writeFile } from './files';
-import { CHARS_PER_UNIT, checkLength, getOwn, LIMITS, LimitError } from './limits';
+import { CHARS_PER_UNIT, checkLength, LIMITS, LimitError } from './limits';
 import { parseScript } from './parse';
 import { enterHost } from './sessions';
 import type {

@@ -164,11 +164,6 @@ function schemaToShape(schema: unknown): Shape {
   });
 }
 
-/** Uses hasOwn, because a label can be named `constructor`. */
-export function getOwnField(fields: Fields, name: string): unknown {
-  return Object.hasOwn(fields, name) ? fields[name] : undefined;
-}
-
 export function getFieldShape({ fields, item }: Shape, name: string): Shape {
   return fields.get(name)?.shape ?? item ?? ANY_SHAPE;
 }

@@ -7,6 +7,7 @@ import {
   asArray,
   asFields,
   type Fields,
+  getOwn,
   isJsonObject,
   isSameJson,
 } from '../../../base/kernel/json';
@@ -30,7 +31,6 @@ import {
   applyGoZeroValue,
   getFieldShape,
   getItemStep,
-  getOwnField,
   mapFields,
   type Shape,
 } from './shapes';
@@ -80,8 +80,8 @@ function isSameInGo(shape: Shape, a: unknown, b: unknown): boolean {
 
 function isSameFieldInGo(shape: Shape, name: string, a: Fields, b: Fields): boolean {
   const field = shape.fields.get(name);
-  const x = applyGoZeroValue(field, getOwnField(a, name));
-  const y = applyGoZeroValue(field, getOwnField(b, name));
+  const x = applyGoZeroValue(field, getOwn(a, name));
+  const y = applyGoZeroValue(field, getOwn(b, name));
   return isSameInGo(getFieldShape(shape, name), x, y);
 }
 
@@ -164,7 +164,7 @@ function compareFields(
   for (const name in current) {
     if (old !== a) compareField(sides, name, undefined, current[name]);
     else if (current[name] !== old[name])
-      compareField(sides, name, getOwnField(old, name), current[name]);
+      compareField(sides, name, getOwn(old, name), current[name]);
   }
   for (const name in old)
     if (!Object.hasOwn(current, name)) compareField(sides, name, old[name], undefined);
@@ -238,7 +238,7 @@ export function mergeValues(shape: Shape, live: unknown, applied: unknown): unkn
   if (shape.form === 'list') return mergeItems(shape, asArray(live), asArray(applied));
   const [a, b] = [asFields(live), asFields(applied)];
   return mapFields([...Object.keys(a), ...Object.keys(b)], (name) =>
-    mergeValues(getFieldShape(shape, name), getOwnField(a, name), getOwnField(b, name)),
+    mergeValues(getFieldShape(shape, name), getOwn(a, name), getOwn(b, name)),
   );
 }
 
@@ -345,7 +345,7 @@ export function rebaseOnStored(shape: Shape, next: unknown, stored: unknown): un
   const [a, b] = [asFields(next), asFields(stored)];
   return mapFields([...Object.keys(b), ...Object.keys(a)], (name) => {
     const [field, childShape] = [shape.fields.get(name), getFieldShape(shape, name)];
-    const [x, y] = [getOwnField(a, name), getOwnField(b, name)];
+    const [x, y] = [getOwn(a, name), getOwn(b, name)];
     return isSameInGo(childShape, applyGoZeroValue(field, x), applyGoZeroValue(field, y))
       ? y
       : rebaseOnStored(childShape, x, y);

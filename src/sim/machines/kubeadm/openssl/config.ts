@@ -1,8 +1,9 @@
 /** Parses openssl's configuration files, and the subjects and X.509 extensions that they describe. */
 
+import { getOwn } from '../../../base/kernel/json';
 import { type Extensions, formatKeyId, type Name } from '../../../kube/api/pki/certificates';
 import { PURPOSES } from '../../../kube/api/pki/requests';
-import { getOwn, UnsimulatedError } from '../../../nodes/shell/limits';
+import { UnsimulatedError } from '../../../nodes/shell/limits';
 import type { ToolIo } from '../../tool/tool';
 import { fail, formatOpenError, splitOnce } from './command';
 

@@ -1,5 +1,6 @@
 /** `openssl x509`, which prints certificates and signs certificate requests. */
 
+import { getOwn } from '../../../base/kernel/json';
 import { SECOND } from '../../../base/kernel/time';
 import {
   type Certificate,
@@ -12,7 +13,7 @@ import {
   maySign,
 } from '../../../kube/api/pki/certificates';
 import { getDetails, type SigningRequest, signRequest } from '../../../kube/api/pki/requests';
-import { getOwn, UnsimulatedError } from '../../../nodes/shell/limits';
+import { UnsimulatedError } from '../../../nodes/shell/limits';
 import { getTime } from '../../tool/machine';
 import {
   type Call,

@@ -1,13 +1,14 @@
 /** apt and dpkg, for the three packages of pkgs.k8s.io. Each minor release has its own repository. */
 
 import { hasCorrection } from '../../../base/kernel/corrections';
+import { getOwn } from '../../../base/kernel/json';
 import type { Program } from '../../../clients/kubectl/cli/program';
 import { formatTable } from '../../../clients/kubectl/cli/resources';
 import type { FileTree } from '../../../kube/component-base/files';
 import { CNI_PLUGIN_FOLDER, CNI_PLUGINS } from '../../../nodes/host/cniFiles';
 import type { InstalledPackage } from '../../../nodes/host/machineTypes';
 import { type Options, parseOptions } from '../../../nodes/shell/commands/options';
-import { getOwn, UnsimulatedError } from '../../../nodes/shell/limits';
+import { UnsimulatedError } from '../../../nodes/shell/limits';
 import { compileGlob } from '../../../nodes/shell/patterns';
 import { PACKAGE_UNITS } from '../../install/init/kubeletFiles';
 import { createPackageList, getPackageListPath, listPackageVersions } from '../../install/releases';

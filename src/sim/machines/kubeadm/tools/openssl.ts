@@ -1,6 +1,7 @@
 /** `openssl`, with the output of OpenSSL 3.5. */
 
-import { getOwn, UnsimulatedError } from '../../../nodes/shell/limits';
+import { getOwn } from '../../../base/kernel/json';
+import { UnsimulatedError } from '../../../nodes/shell/limits';
 import type { Tool } from '../../tool/tool';
 import { type OpensslCommand, OpensslError, parseCall } from '../openssl/command';
 import { KEY_COMMANDS } from '../openssl/keys';

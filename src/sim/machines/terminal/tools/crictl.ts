@@ -1,5 +1,6 @@
 /** `crictl`, which asks containerd and so works without the API server (cri-tools cmd/crictl). */
 
+import { getOwn } from '../../../base/kernel/json';
 import { openStream, randomUint32 } from '../../../base/kernel/random';
 import type { Micros } from '../../../base/kernel/types';
 import { hasMatch } from '../../../base/text/re2';
@@ -15,7 +16,7 @@ import { getMainProcess } from '../../../nodes/host/processTable';
 import { readContainerLog } from '../../../nodes/kubelet/runtime/containerLogs';
 import { parseCount } from '../../../nodes/shell/commands/filter';
 import { type Options, parseDuration, parseOptions } from '../../../nodes/shell/commands/options';
-import { getOwn, UnsimulatedError } from '../../../nodes/shell/limits';
+import { UnsimulatedError } from '../../../nodes/shell/limits';
 import { compilePattern } from '../../../nodes/shell/patterns';
 import { checkRuntimeEndpoint } from '../../os/runtimeEndpoint';
 import { CRICTL_CONFIG_PATH } from '../../os/systemFiles';

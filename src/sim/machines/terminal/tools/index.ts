@@ -1,5 +1,6 @@
 /** The terminal's tools, and what it says about any other command. */
 
+import { getOwn } from '../../../base/kernel/json';
 import { findClosestMatch } from '../../../base/text/suggest';
 import type { Program } from '../../../clients/kubectl/cli/program';
 import { runKubectl } from '../../../clients/kubectl/cli/runKubectl';
@@ -7,7 +8,7 @@ import { getFirstNode } from '../../../kube/config/topology';
 import { getImageComponent } from '../../../nodes/host/componentImages';
 import { getImageTag } from '../../../nodes/host/images/catalog';
 import { SIMULATED_TOOLS } from '../../../nodes/shell/execute';
-import { getOwn, UnsimulatedError } from '../../../nodes/shell/limits';
+import { UnsimulatedError } from '../../../nodes/shell/limits';
 import { SHELL_DAEMONS } from '../../os/programFiles';
 import { listContainers, readOwnNode } from '../../tool/nodeState';
 import { getNodeHint, RULES_HINT, runAtOnce, type Tool, type ToolIo } from '../../tool/tool';

@@ -3,11 +3,12 @@
  * sshd does not check them.
  */
 
+import { getOwn } from '../../../base/kernel/json';
 import { quoteForShell as quote } from '../../../base/text/commandLine';
 import { deriveHex, formatPem, KEY_ID_DIGITS } from '../../../kube/api/pki/certificates';
 import { parseOptions } from '../../../nodes/shell/commands/options';
 import { getParent } from '../../../nodes/shell/files';
-import { CommandError, getOwn, UnsimulatedError } from '../../../nodes/shell/limits';
+import { CommandError, UnsimulatedError } from '../../../nodes/shell/limits';
 import { HOME } from '../../../nodes/shell/sessions';
 import { confirm, getTime, printLines, writeFiles } from '../../tool/machine';
 import { runAtOnce, type Tool, type ToolIo } from '../../tool/tool';

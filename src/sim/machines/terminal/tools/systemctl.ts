@@ -1,12 +1,13 @@
 /** `systemctl` for the services of a node, and the commands that are short for it. */
 
 import { hasCorrection } from '../../../base/kernel/corrections';
+import { getOwn } from '../../../base/kernel/json';
 import type { Program } from '../../../clients/kubectl/cli/program';
 import { readMachine } from '../../../nodes/host/access';
 import type { MachineState, UnitVerb } from '../../../nodes/host/machineTypes';
 import { parseCount } from '../../../nodes/shell/commands/filter';
 import { type Options, parseOptions } from '../../../nodes/shell/commands/options';
-import { CommandError, getOwn, UnsimulatedError } from '../../../nodes/shell/limits';
+import { CommandError, UnsimulatedError } from '../../../nodes/shell/limits';
 import { SYSTEM_SERVICE } from '../../os/unitDependencies';
 import {
   createUnit,

@@ -1,10 +1,11 @@
 /** The commands that change the shell itself. */
 
+import { getOwn } from '../../../base/kernel/json';
 import { omitKey } from '../../../base/kernel/update';
 import { evaluateArithmetic, resolveName } from '../arithmetic';
 import { getMarkerName, listStoredNames } from '../arrays';
 import { FileError, readFile, requireEntry } from '../files';
-import { CommandError, getOwn, ShellError, UnsimulatedError } from '../limits';
+import { CommandError, ShellError, UnsimulatedError } from '../limits';
 import { lookUpForUser } from '../lookup';
 import { logOut } from '../sessions';
 import type { Command, Context, Outcome } from '../state';

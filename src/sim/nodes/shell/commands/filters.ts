@@ -1,11 +1,12 @@
 /** The text filters that need no patterns, and the table of all filters. */
 
 import { hasCorrection } from '../../../base/kernel/corrections';
+import { getOwn } from '../../../base/kernel/json';
 import { fromByteString, toByteString } from '../../../base/text/bytes';
 import { createAwk } from '../awk/awk';
 import { getSize } from '../files';
 import { createLoadedJq } from '../jq/load';
-import { CommandError, checkLength, getOwn, UnsimulatedError } from '../limits';
+import { CommandError, checkLength, UnsimulatedError } from '../limits';
 import { BYTE_FILTERS } from './byteFilters';
 import {
   addCount,

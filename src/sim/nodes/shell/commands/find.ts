@@ -1,5 +1,6 @@
 /** `find`, with its operators, the common tests, and `-print`, `-delete` and `-exec`. */
 
+import { getOwn } from '../../../base/kernel/json';
 import type { FileEntry } from '../../../kube/component-base/files';
 import {
   findEntry,
@@ -11,7 +12,7 @@ import {
   requireEntry,
   walkTree,
 } from '../files';
-import { CommandError, getOwn, LIMITS, LimitError, UnsimulatedError } from '../limits';
+import { CommandError, LIMITS, LimitError, UnsimulatedError } from '../limits';
 import { matchesGlob } from '../patterns';
 import type { Context, Outcome } from '../state';
 import { createCommand } from '../syntax';

@@ -1,8 +1,9 @@
 /** `curl`, and the `wget` of BusyBox and of GNU. */
 
+import { getOwn } from '../../../base/kernel/json';
 import type { HttpClient } from '../../../kube/component-base/networkRequests';
 import { createFolders, FileError, findEntry, getBaseName, readFile, writeFile } from '../files';
-import { CommandError, getOwn, UnsimulatedError } from '../limits';
+import { CommandError, UnsimulatedError } from '../limits';
 import type { Context } from '../state';
 import { countBytes } from './filters';
 import { decodeEscapes, formatDate } from './format';

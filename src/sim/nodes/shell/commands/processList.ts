@@ -1,8 +1,9 @@
 /** `ps`, `pgrep` and `pidof`. CPU time, memory and parent PIDs show as 0. */
 
+import { getOwn } from '../../../base/kernel/json';
 import { hasMatch } from '../../../base/text/re2';
 import { getBaseName } from '../files';
-import { CommandError, getOwn, UnsimulatedError } from '../limits';
+import { CommandError, UnsimulatedError } from '../limits';
 import { compilePattern } from '../patterns';
 import type { Command, Context, Task } from '../state';
 import type { ListedProcess, Machine } from '../types';

@@ -1,10 +1,11 @@
 /** Commands that print their arguments or a fact about the container. */
 
 import { hasCorrection } from '../../../base/kernel/corrections';
+import { getOwn } from '../../../base/kernel/json';
 import { KERNEL_VERSION } from '../../../kube/api/release';
 import { createEntry, findEntry, getBaseName, joinPath, requireEntry, writeFile } from '../files';
 import { HOST_NAME_PATH, isHostName } from '../hostName';
-import { CommandError, getOwn, reportsUnsimulated, UnsimulatedError } from '../limits';
+import { CommandError, reportsUnsimulated, UnsimulatedError } from '../limits';
 import { lookUpForUser } from '../lookup';
 import type { Command, Context, Outcome } from '../state';
 import { drawRandom, getEnv, setVariable, writeShellError } from '../tasks';

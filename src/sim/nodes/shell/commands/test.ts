@@ -1,8 +1,9 @@
 /** `test`, `[` and `expr`. */
 
+import { getOwn } from '../../../base/kernel/json';
 import { findGroups } from '../../../base/text/re2';
 import { ACCESS, findEntry, hasAccess, isReadOnly, resolvePath } from '../files';
-import { CommandError, getOwn, LIMITS, LimitError, UnsimulatedError } from '../limits';
+import { CommandError, LIMITS, LimitError, UnsimulatedError } from '../limits';
 import { compilePattern, translateRegexp } from '../patterns';
 import type { Context, Run, Task } from '../state';
 
