@@ -7,10 +7,11 @@ import {
   applyMergePatch,
   asFields,
   type Fields,
+  getOwn,
   isJsonObject,
   isSameJson,
 } from '../../base/kernel/json';
-import { copyFields, omitKey } from '../../base/kernel/update';
+import { copyFields, omitKey, setField } from '../../base/kernel/update';
 import { formatGoValue } from '../../base/text/goFormat';
 import { API_TYPES, getGoJsonTypeName } from './fieldTypes';
 import marks from './merging.json' with { type: 'json' };
@@ -74,67 +75,67 @@ function mergeMap(type: string, before: Fields, patch: Fields, state: MergeState
     ? Object.fromEntries(Object.entries(before).filter(([key]) => retained.includes(key)))
     : before;
   for (const key in patch) {
-    const value = patch[key];
+    const [value, live] = [patch[key], getOwn(next, key)];
     if (key === PATCH_DIRECTIVE || key === RETAIN_KEYS_DIRECTIVE) continue;
     const isDirective = key[0] === '$';
     if (isDirective && key.startsWith(SET_ORDER_PREFIX)) {
       const name = key.slice(SET_ORDER_PREFIX.length);
       // Together with changes to the list, the directive positions them. Alone, it only reorders.
       if (!(name in patch) && Array.isArray(next[name]))
-        next = setField(before, next, name, mergeList(type, name, next[name], [], value, state));
+        next = withField(before, next, name, mergeList(type, name, next[name], [], value, state));
     } else if (isDirective && key.startsWith(DELETE_PRIMITIVE_PREFIX)) {
       const name = key.slice(DELETE_PRIMITIVE_PREFIX.length);
-      if (Array.isArray(next[name]))
-        next = setField(
+      if (Array.isArray(next[name]) && Array.isArray(value))
+        next = withField(
           before,
           next,
           name,
-          next[name].filter((element) => !(value as readonly unknown[]).includes(element)),
+          next[name].filter((element) => !value.includes(element)),
         );
-    } else if (type === 'any' && value instanceof Object && next[key] instanceof Object)
+    } else if (type === 'any' && value instanceof Object && live instanceof Object)
       state.error ||= `unable to find api field in struct RawExtension for the json field "${key}"`;
     // The only field whose patch strategy is `replace`.
     else if (key === 'selector' && type === 'PodDisruptionBudgetSpec')
-      next = setField(before, next, key, value ?? undefined);
+      next = withField(before, next, key, value ?? undefined);
     else if (
       value instanceof Object &&
-      isJsonObject(value) !== isJsonObject(next[key]) &&
+      isJsonObject(value) !== isJsonObject(live) &&
       hasDirective(value)
     )
-      next = setField(before, next, key, undefined);
+      next = withField(before, next, key, undefined);
     else if (Array.isArray(value)) {
-      const list = mergeList(type, key, next[key], value, patch[SET_ORDER_PREFIX + key], state);
-      next = setField(
+      const list = mergeList(type, key, live, value, patch[SET_ORDER_PREFIX + key], state);
+      next = withField(
         before,
         next,
         key,
         list.length === 0 && !state.keepsEmptyLists ? undefined : list,
       );
     } else if (isJsonObject(value))
-      next = setField(
+      next = withField(
         before,
         next,
         key,
-        mergeMap(getItemType(type, key), asFields(next[key]), value, state),
+        mergeMap(getItemType(type, key), asFields(live), value, state),
       );
-    else next = setField(before, next, key, value ?? undefined);
+    else next = withField(before, next, key, value ?? undefined);
   }
   return next;
 }
 
 /** Returns `draft` with a field set or removed. It is copied first if it is still the `original`. */
-function setField(original: Fields, draft: Fields, name: string, value: unknown): Fields {
-  if (value === draft[name]) return draft;
+function withField(original: Fields, draft: Fields, name: string, value: unknown): Fields {
+  if (value === getOwn(draft, name)) return draft;
   if (value === undefined) return omitKey(draft, name);
   const next: Record<string, unknown> = draft === original ? copyFields(original) : draft;
-  next[name] = value;
+  setField(next, name, value);
   return next;
 }
 
 const hasDirective = (value: unknown) => isJsonObject(value) && PATCH_DIRECTIVE in value;
 
 function formatDirectiveError(patch: Fields): string {
-  return `unknown patch type: ${patch[PATCH_DIRECTIVE]} in map: ${formatGoValue(patch)}`;
+  return `unknown patch type: ${formatGoValue(patch[PATCH_DIRECTIVE])} in map: ${formatGoValue(patch)}`;
 }
 
 /** Returns the error of a patch that cannot be merged into an existing list, or ''. */
@@ -146,7 +147,10 @@ function checkListPatch(live: readonly unknown[], patch: readonly unknown[], key
     return `list element types are not identical: ${formatGoValue([live, patch])}`;
   const maps = patch.filter(isJsonObject);
   const directive = maps.find(
-    (item) => hasDirective(item) && !/^(delete|replace)$/.test(`${item[PATCH_DIRECTIVE]}`),
+    (item) =>
+      hasDirective(item) &&
+      item[PATCH_DIRECTIVE] !== 'delete' &&
+      item[PATCH_DIRECTIVE] !== 'replace',
   );
   if (directive !== undefined)
     return directive[PATCH_DIRECTIVE] === 'merge'
@@ -170,13 +174,10 @@ export function getMergeKey(type: string, field: string): string | null {
 
 /** Returns the type of a field or of its list items: `PodSpec`, `containers` → `Container`. */
 export function getItemType(type: string, field: string): string {
-  const fields = API_TYPES[type];
-  const structFields = Array.isArray(fields)
-    ? ''
-    : (fields as Readonly<Record<string, string>> | undefined);
-  // Ephemeral containers merge like containers.
-  const text = structFields === '' ? '' : (structFields?.[field] ?? '');
+  const text = getOwn(asFields(API_TYPES[type]), field);
+  if (typeof text !== 'string') return '';
   const typeName = text.slice(text.startsWith('[]') ? 2 : 0, text.endsWith('!') ? -1 : undefined);
+  // Ephemeral containers merge like containers.
   return typeName === 'EphemeralContainer' ? 'Container' : typeName;
 }
 

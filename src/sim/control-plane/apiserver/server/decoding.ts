@@ -155,7 +155,10 @@ const SCALAR_DECODERS: Readonly<Record<string, Decoder>> = {
   any: (value) => value,
   string: createScalarDecoder('string', (value) => typeof value === 'string'),
   boolean: createScalarDecoder('bool', (value) => typeof value === 'boolean'),
-  int32: createScalarDecoder('int32', (value) => (Number(value) | 0) === value),
+  int32: createScalarDecoder(
+    'int32',
+    (value) => typeof value === 'number' && (value | 0) === value,
+  ),
   int64: createScalarDecoder('int64', (value) => Number.isInteger(value)),
   float64: createScalarDecoder('float64', (value) => typeof value === 'number'),
   IntOrString: createScalarDecoder(
@@ -443,7 +446,10 @@ function decodeResourceAmount(value: unknown, state: DecodeState): unknown {
     : amount;
 }
 
-const decodeByte = createScalarDecoder('uint8', (value) => (Number(value) & 255) === value);
+const decodeByte = createScalarDecoder(
+  'uint8',
+  (value) => typeof value === 'number' && (value & 255) === value,
+);
 
 /** Takes a list of bytes, or padded base64. Line breaks are ignored. */
 function decodeBytes(value: unknown, state: DecodeState): unknown {

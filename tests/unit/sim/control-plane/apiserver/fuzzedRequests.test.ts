@@ -209,3 +209,27 @@ test.each([
   };
   expect(create('toString')).toEqual([422, create('unknown')[1]]);
 });
+
+test.each([
+  [
+    '/apis/apps/v1/namespaces/default/deployments',
+    { spec: { replicas: { toString: 1 } } },
+    'int32',
+  ],
+  ['/api/v1/namespaces/default/secrets', { data: { a: [{ toString: 1 }] } }, 'uint8'],
+])('%s rejects a map that JavaScript cannot turn into a number', (path, fields, type) => {
+  const { code, body } = empty.fork().request('POST', path, { metadata: { name: 'x' }, ...fields });
+  expect(code).toBe(400);
+  expect(body.message).toMatch(new RegExp(`cannot unmarshal object .* of type ${type}`));
+});
+
+test('a condition that is named like an inherited field gives a node no taint', () => {
+  const cluster = empty.fork();
+  const conditions = [
+    { type: 'Ready', status: 'constructor' },
+    { type: 'constructor', status: 'name' },
+  ];
+  cluster.request('POST', '/api/v1/nodes', { metadata: { name: 'x' }, status: { conditions } });
+  cluster.runFor(1);
+  expect(cluster.request('GET', '/api/v1/nodes/x').body.spec.taints).toBeUndefined();
+});

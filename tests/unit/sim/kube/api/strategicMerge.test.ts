@@ -58,3 +58,30 @@ test('finalizers merge as a set, from which a directive deletes', () => {
   expect(merge({ finalizers: ['b', 'c'] })).toEqual({ finalizers: ['a', 'b', 'c'] });
   expect(merge({ '$deleteFromPrimitiveList/finalizers': ['a'] })).toEqual({ finalizers: ['b'] });
 });
+
+test.each(['__proto__', 'constructor', 'toString'])(
+  'a key named %s is patched like any other',
+  (name) => {
+    const patchData = (before, value) =>
+      applyStrategicMergePatch('ConfigMap', before, { data: { [name]: value } }).value;
+    const added = patchData({ data: {} }, 'a');
+    expect(JSON.stringify(added)).toBe(`{"data":{"${name}":"a"}}`);
+    expect(JSON.stringify(patchData(added, null))).toBe('{"data":{}}');
+    const unknown = applyStrategicMergePatch('ConfigMap', {}, { [name]: { a: 'b' } });
+    expect(JSON.stringify(unknown)).toBe(`{"value":{"${name}":{"a":"b"}},"error":""}`);
+  },
+);
+
+test('a directive that is a map is an error, in a map and in a list', () => {
+  const odd = { $patch: { toString: 1 } };
+  const error = 'unknown patch type: map[toString:1] in map: map[$patch:map[toString:1]]';
+  expect(applyStrategicMergePatch('Pod', {}, odd).error).toBe(error);
+  const before = { containers: [{ name: 'a' }] };
+  expect(applyStrategicMergePatch('PodSpec', before, { containers: [odd] }).error).toBe(error);
+});
+
+test('a deletion from a list is ignored unless it is a list', () => {
+  const before = { finalizers: ['a'] };
+  const patch = { '$deleteFromPrimitiveList/finalizers': 1 };
+  expect(applyStrategicMergePatch('ObjectMeta', before, patch).value).toBe(before);
+});

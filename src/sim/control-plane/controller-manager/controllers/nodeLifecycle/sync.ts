@@ -1,5 +1,6 @@
 /** The steps and rules of the node lifecycle controller. */
 
+import { getOwn } from '../../../../base/kernel/json';
 import { SortedMap } from '../../../../base/kernel/sortedMap';
 import { SECOND } from '../../../../base/kernel/time';
 import type { EventId, Micros } from '../../../../base/kernel/types';
@@ -160,7 +161,8 @@ export function getDesiredNoScheduleTaints({
   status,
 }: Pick<Node, 'spec' | 'status'>): readonly string[] {
   const keys = (status?.conditions ?? []).flatMap(
-    ({ type, status: conditionStatus }) => CONDITION_TAINTS[type]?.[conditionStatus] ?? [],
+    ({ type, status: conditionStatus }) =>
+      getOwn(getOwn(CONDITION_TAINTS, type) ?? {}, conditionStatus) ?? [],
   );
   return [...keys, ...(spec?.unschedulable === true ? [UNSCHEDULABLE_TAINT] : [])].sort();
 }
