@@ -19,8 +19,12 @@ function hideFault(fault: Fault, seed: number) {
   let draws = 0;
   const pick = <T>(items: readonly T[]) =>
     items[randomInteger(seed, fault.id, draws++, { min: 0, max: 9_999 }) % items.length] as T;
+  // An affliction ends with its pod, so a rollout would repair it.
+  const endsWithRollout = fault.steps.some((step) => step.do === 'afflict');
   const harmless = HARMLESS[fault.cluster].filter(
-    (step) => !(fault.endsWithRestart && `${step}`.includes('kube-apiserver')),
+    (step) =>
+      !(fault.endsWithRestart && `${step}`.includes('kube-apiserver')) &&
+      !(endsWithRollout && `${step}`.includes('set env')),
   );
   let restartsComponent = false;
   const doHarmless = (count: number) => {
