@@ -129,7 +129,7 @@ describe('links', () => {
   });
 
   test('intact but with damaged actions', () =>
-    feedInputs(10, damagedValue([PACKED_ACTIONS]), async (actions) =>
+    feedInputs(30, damagedValue([PACKED_ACTIONS]), async (actions) =>
       opens(`#/s/minority-leader?a=${await encodePayload(actions)}`),
     ));
 
