@@ -112,6 +112,10 @@ export const STATUS_TEXTS = {
     en: 'What the application answers was not checked.',
     ko: '애플리케이션의 응답 내용은 확인하지 않았어요.',
   }),
+  skippedCommand: (command: string) => ({
+    en: `Orrery skipped \`${command}\` in a pod, where it is not simulated.`,
+    ko: `파드 안의 \`${command}\` 명령은 시뮬레이션하지 않아서 건너뛰었어요.`,
+  }),
   noCheck: (object: string) => ({
     en: `\`${object}\` exists, and reports no failing condition. Orrery has no check of whether it does its job.`,
     ko: `\`${object}\` 오브젝트가 있고, 실패를 알리는 컨디션은 없어요. 제 역할을 하는지는 Orrery가 확인하지 못해요.`,

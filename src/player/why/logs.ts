@@ -39,6 +39,9 @@ export function shortenLogLine(line: string): { readonly quote: string; readonly
   return { quote: shows === message ? shows : `${shows}…`, shows };
 }
 
+/** Whether a line is the simulator's, and not the program's output. */
+const isNotice = (line: string): boolean => line.startsWith('Orrery: ');
+
 function toLogLine(line: string, command: string, node: string): LogLine {
   const { quote, shows } = shortenLogLine(line);
   return { quote, evidence: { command, node, shows } };
@@ -68,8 +71,7 @@ export function findContainerLine(
   matches: (text: string) => boolean,
 ): LogLine | undefined {
   const { lines = [] } = readContainerLog(getRuntime(scope, kubelet), uid, id) ?? {};
-  // Lines that begin with `Orrery: ` are the simulator's notices, not the program's output.
-  const line = lines.findLast(({ text }) => !text.startsWith('Orrery: ') && matches(text));
+  const line = lines.findLast(({ text }) => !isNotice(text) && matches(text));
   const command = `crictl logs ${id.slice(0, SHORT_ID_CHARS)}`;
   return line && toLogLine(line.text, command, kubelet.spec.name);
 }
@@ -110,6 +112,20 @@ const MAX_READ_LINES = 100;
  * succeeded are left out.
  */
 export function readPodLog(scope: Scope, pod: Pod): PodLogLine[] {
+  return readLogWithNotices(scope, pod).filter(({ text }) => !isNotice(text));
+}
+
+/** The group is a command or an option. The notice for a whole unknown program does not match. */
+const SKIP_NOTICE = /^Orrery: (.+?) is not simulated(;|$)/;
+
+/** Returns the latest command of a pod that had no effect, because it is not simulated. */
+export function findSkippedCommand(scope: Scope, pod: Pod): string | undefined {
+  return readLogWithNotices(scope, pod)
+    .map(({ text }) => SKIP_NOTICE.exec(text.trimEnd())?.[1])
+    .findLast(Boolean);
+}
+
+function readLogWithNotices(scope: Scope, pod: Pod): PodLogLine[] {
   const { uid } = pod.metadata;
   const kubelet = scope.getKubelet(pod.spec.nodeName ?? '');
   const runtime = kubelet?.machine.pods.get(uid);
@@ -127,7 +143,7 @@ export function readPodLog(scope: Scope, pod: Pod): PodLogLine[] {
     const flag = name === containers[0]?.name ? '' : `-c ${name}`;
     return (log?.lines ?? [])
       .slice(-MAX_READ_LINES)
-      .filter(({ text }) => text.trim() !== '' && !text.startsWith('Orrery: '))
+      .filter(({ text }) => text.trim() !== '')
       .map(({ text, at }) => {
         const { quote, shows } = shortenLogLine(text);
         return { text, at, container: name, quote, evidence: showObject('logs', pod, shows, flag) };

@@ -21,6 +21,7 @@ import { listEtcdMembers } from './etcd';
 import { formatObjectName } from './evidence';
 import { type Finding, isWrong } from './finding';
 import { getNameFromId } from './ids';
+import { findSkippedCommand } from './logs';
 import { readStatus } from './objectStatus';
 import { listOwners } from './podSpecs';
 import type { Scope } from './scope';
@@ -54,7 +55,7 @@ export function describeChecks(
   scope: Scope,
   subjects: readonly string[],
 ): Pick<Chain, 'verdict' | 'conclusion'> {
-  const all = subjects.map((subject) => readSuccess(scope, subject));
+  const all = subjects.map((subject) => admitSkips(scope, subject, readSuccess(scope, subject)));
   // A name may stand for several subjects, not all of which exist in every cluster.
   const present = all.filter(({ state }) => state !== 'absent');
   const readings = present.length > 0 ? present : all;
@@ -62,6 +63,29 @@ export function describeChecks(
     verdict: readings.every(({ state }) => state === 'works') ? 'healthy' : 'unchecked',
     conclusion: joinSentences(...readings.slice(0, MAX_DESCRIBED_SUBJECTS).map(({ text }) => text)),
   };
+}
+
+/** A pod stays Ready past a command that is not simulated, so its status proves less. */
+function admitSkips(scope: Scope, subject: string, reading: Reading): Reading {
+  const object = reading.state === 'works' ? findObject(scope, subject) : undefined;
+  const pods = object ? listOwnedPods(scope, object) : [];
+  // Reading a log is slow, so the pods that run a plain server are left out.
+  const command = pods
+    .filter(({ spec }) => spec.containers.some((container) => container.command || container.args))
+    .map((pod) => findSkippedCommand(scope, pod))
+    .find(Boolean);
+  return command === undefined
+    ? reading
+    : { state: 'unchecked', text: joinSentences(reading.text, TEXTS.skippedCommand(command)) };
+}
+
+/** Returns a pod itself, or the pods that an object owns directly or through other objects. */
+function listOwnedPods(scope: Scope, object: KubeObject): Pod[] {
+  const { namespace, uid } = object.metadata;
+  if (namespace === undefined) return [];
+  return scope
+    .listObjects<Pod>('Pod', namespace)
+    .filter((pod) => listOwners(scope, pod).some(({ metadata }) => metadata.uid === uid));
 }
 
 /** Returns what to check in a replay: the top-level owner, since generated names may differ. */
