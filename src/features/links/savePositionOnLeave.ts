@@ -26,23 +26,11 @@ export function savePositionOnLeave(store: Store, address: AddressBar): void {
     const link = hasMoment ? await buildLink(state).then(formatLink, logError) : null;
     if (preparedFor === state) preparedLink = link?.slice(1) ?? '';
   }
-  const getLinkInputs = ({
-    place,
-    run,
-    branches,
-    comparedBranch,
-    selection,
-    marks,
-    view,
-  }: State) => [
-    ...[place, run?.input, branches.current, branches.list, comparedBranch?.name],
-    ...[selection, marks.bookmarks, view],
-  ];
   void prepare(getRequestedState(store.getState()));
   store.subscribe((shown, before) => {
     const current = getRequestedState(shown);
-    const old = getLinkInputs(getRequestedState(before));
-    if (getLinkInputs(current).some((part, i) => part !== old[i])) void prepare(current);
+    const old = listLinkInputs(getRequestedState(before));
+    if (listLinkInputs(current).some((part, i) => part !== old[i])) void prepare(current);
   });
 
   /** Returns the fragment that shows what is on screen, without its `#`. */
@@ -67,4 +55,13 @@ export function savePositionOnLeave(store: Store, address: AddressBar): void {
       const hasLeft = type === 'pagehide' && lastPosition.to !== '';
       updateStored(storageKey('lastPosition'), () => (hasLeft ? lastPosition : undefined));
     });
+}
+
+/** All that `buildLink` reads, except the instant. */
+function listLinkInputs(state: State): readonly unknown[] {
+  const { place, run, branches, comparedBranch, selection, workload, marks, story, view } = state;
+  return [
+    ...[place, run?.input, branches.current, branches.list, comparedBranch?.name],
+    ...[selection, workload, marks.bookmarks, story, view],
+  ];
 }
