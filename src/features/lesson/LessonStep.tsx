@@ -12,6 +12,7 @@ import {
   useRef,
 } from 'react';
 import { lazyComponent } from '../../hooks/lazyModule';
+import { getWindowSize } from '../../hooks/pageLayout';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { useSize } from '../../hooks/useSize';
 import { formatSelection } from '../../store/selection';
@@ -85,7 +86,8 @@ export function LessonStep({ pageRef, aside }: Props): ReactElement {
       ? layoutSummary(fitted.stage, scenario)
       : layoutLesson(fitted.stage, scenario, isPresented);
   }, [fitted, scenario, isPresented, isEnd]);
-  const isPhone = room !== null && isNarrow(room);
+  // The phone's layout changes the room's height, so it must apply before the room is measured.
+  const isPhone = isNarrow(room ?? getWindowSize());
   const statechartArea = showsStatechart(currentStep) ? layout?.statechart : undefined;
   const hasRealColumn = layout?.hasSidePanel && statechartArea === undefined;
   const isRealFolded =
