@@ -307,8 +307,11 @@ const CHECKS: Record<string, Check> = {
     values.has === f.pods.length &&
     values.wants === f.shownReplicas &&
     values.has !== values.wants,
-  unscheduled: (values, f) =>
-    isMissing('scheduler')(values, f) && values.count === f.unboundPods.length,
+  // A scheduler that is cut off binds nothing, also while it still holds its lease.
+  unscheduled: ({ cause, count }, f) =>
+    blames(cause, 'scheduler') &&
+    (!f.leads('scheduler') || f.isCut('scheduler')) &&
+    count === f.unboundPods.length,
   unnoticed: ({ cause, node }, f) =>
     (!f.canStore || blames(cause, 'controller-manager')) &&
     all(node, (name) => !f.works(name) && (f.isReady(name) || f.hasPods(name))),

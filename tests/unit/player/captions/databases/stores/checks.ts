@@ -164,6 +164,14 @@ const withoutOk =
       );
 const isShown: Check = ({ store, value }, run) =>
   listReplicas(run, store).some(({ values }) => values.includes(value));
+/** A later write may have replaced the value since. */
+const wasShown: Check = ({ store, value }, run) => {
+  const { history } = run;
+  const first = history.getEventCountAt(findWrite(run, store, value).call);
+  for (let count = first; count <= history.getEventCountAt(run.at); count += 1)
+    if (isShown({ store, value }, { ...run, world: history.worldAt(count) })) return true;
+  return false;
+};
 
 const getRepairTime = (run: ClaimContext) =>
   listTouches(run).findLast(({ action }) => ['heal', 'restart'].includes(action.do))?.at ??
@@ -402,7 +410,7 @@ export const STORES_CHECKS = defineChecks('databaseStores', {
       !listMembers(world, store).some((member) => findEntry(member, value))
     );
   }),
-  kept: withoutOk(isShown),
+  kept: withoutOk((values, run) => isShown(values, run) || wasShown(values, run)),
   absent: withoutOk((values, run) => !isShown(values, run)),
 
   missedWrite: ({ value, group }, run) =>
