@@ -15,7 +15,7 @@ import { toleratesTaint } from '../../sim/kube/api/helpers/taints';
 import type { Node, Pod, Taint } from '../../sim/kube/api/types';
 import { getChangeId } from '../changeIds';
 import type { Status } from '../clusterStatus';
-import { findPodFault } from '../podFaults';
+import { findPodFault } from '../pods/podFaults';
 import { blameComponent, blameNodes, createCause, getCauseKey } from './causes';
 import { blameAllNodes, findTaintRemover, listTaintRemovalWork } from './nodes';
 import { getPodScope } from './objects';

@@ -6,7 +6,7 @@ import type { BatchJob } from '../../sim/kube/api/jobs';
 import type { Pod } from '../../sim/kube/api/types';
 import { getChangeId } from '../changeIds';
 import { findNodeInstance, getPodId, isOnWorkingNode, type Status } from '../clusterStatus';
-import { findPodFault, type PodFault } from '../podFaults';
+import { findPodFault, type PodFault } from '../pods/podFaults';
 import { createCause, getCauseKey, mergeCauses } from './causes';
 import { getPodScope, listOwned, listUndeleted } from './objects';
 import type { Cause, PendingWork } from './types';

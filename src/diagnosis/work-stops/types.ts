@@ -6,7 +6,7 @@
 import type { ControllerId } from '../../actions/controllerSwitches';
 import type { Outage } from '../clusterStatus';
 import type { Component, LeaderElectedComponent } from '../instances';
-import type { PodFault } from '../podFaults';
+import type { PodFault } from '../pods/podFaults';
 
 /**
  * The stages that a change passes, in order, from its write to etcd to the removal of old objects.

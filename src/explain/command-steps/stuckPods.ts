@@ -1,6 +1,6 @@
 /** Ends a command's steps with why its pods are stuck or have failed, as `findPodFault` says. */
 
-import { findPodFault, type PodFault } from '../../diagnosis/podFaults';
+import { findPodFault, type PodFault } from '../../diagnosis/pods/podFaults';
 import { chooseParticle } from '../../i18n/korean';
 import { formatTemplate } from '../../i18n/template';
 import type { Lang } from '../../i18n/text';

@@ -1,6 +1,6 @@
 /** Why a pod is stuck, as clauses that captions and a command's steps both include. */
 
-import type { PodFault } from '../../diagnosis/podFaults';
+import type { PodFault } from '../../diagnosis/pods/podFaults';
 import type { LocalizedText } from '../../i18n/text';
 
 export const POD_FAULT_TEXTS = {

@@ -3,7 +3,7 @@
  * whose terms are defined in `finding.ts`.
  */
 
-import { findStorageUser } from '../../diagnosis/claims';
+import { findStorageUser } from '../../diagnosis/storage/claims';
 import { SECOND } from '../../sim/base/kernel/time';
 import { getObjectId } from '../../sim/cluster/inspection/controller-manager/ownerChain';
 import { getObjectKey } from '../../sim/kube/api/api';

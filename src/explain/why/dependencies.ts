@@ -3,7 +3,7 @@
  * to, such as an Ingress's Services or an autoscaler's target.
  */
 
-import { findFailedJob } from '../../diagnosis/cronJobs';
+import { findFailedJob } from '../../diagnosis/workloads/cronJobs';
 import { getObjectId } from '../../sim/cluster/inspection/controller-manager/ownerChain';
 import { selectorMatches } from '../../sim/kube/api/labelSelectors';
 import type { RoleBinding } from '../../sim/kube/api/rbac';

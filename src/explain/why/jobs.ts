@@ -1,8 +1,8 @@
 /** Puts into words why a Job has failed or a CronJob has skipped runs, and says whom to suspect. */
 
 import { findLatestWarning } from '../../diagnosis/clusterMessages';
-import { findSkippedRuns } from '../../diagnosis/cronJobs';
-import { findLostPodFailure, type LostPodFailure } from '../../diagnosis/failedJobs';
+import { findSkippedRuns } from '../../diagnosis/workloads/cronJobs';
+import { findLostPodFailure, type LostPodFailure } from '../../diagnosis/workloads/failedJobs';
 import { getObjectId } from '../../sim/cluster/inspection/controller-manager/ownerChain';
 import type { CronJob } from '../../sim/kube/api/jobs';
 import type { KubeObject } from '../../sim/kube/api/types';

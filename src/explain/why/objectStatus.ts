@@ -4,7 +4,7 @@
  * `success.ts` adds the faults that no status shows.
  */
 
-import { diagnoseClaim } from '../../diagnosis/claims';
+import { diagnoseClaim } from '../../diagnosis/storage/claims';
 import { buildServiceView } from '../../sim/cluster/inspection/controller-manager/serviceViews';
 import { isReady } from '../../sim/kube/api/conditions';
 import type { PersistentVolume, PersistentVolumeClaim } from '../../sim/kube/api/storage';

@@ -1,13 +1,13 @@
 /** Puts into words why a connection to a Service would fail, and says whom to suspect of it. */
 
-import { type BalancerFault, findBalancerFault } from '../../diagnosis/loadBalancers';
 import {
   type ConnectionDiagnosis,
   diagnoseConnections,
   type EndpointFault,
   findEndpointFault,
-} from '../../diagnosis/serviceConnections';
-import { SERVER_START_MICROS } from '../../diagnosis/targetPorts';
+} from '../../diagnosis/services/connections';
+import { type BalancerFault, findBalancerFault } from '../../diagnosis/services/loadBalancers';
+import { SERVER_START_MICROS } from '../../diagnosis/services/targetPorts';
 import type { LocalizedText } from '../../i18n/text';
 import { getObjectId } from '../../sim/cluster/inspection/controller-manager/ownerChain';
 import { SERVICE_NAME_LABEL } from '../../sim/kube/api/endpoints';

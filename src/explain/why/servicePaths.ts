@@ -3,7 +3,7 @@
  * an obstacle in the network, stale kube-proxy rules, or broken DNS.
  */
 
-import { diagnoseConnections } from '../../diagnosis/serviceConnections';
+import { diagnoseConnections } from '../../diagnosis/services/connections';
 import { getObjectKey } from '../../sim/kube/api/api';
 import type { Service } from '../../sim/kube/api/types';
 import { lookUpDns } from '../../sim/nodes/dial/names';

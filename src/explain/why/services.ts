@@ -3,8 +3,8 @@
  * checks aggregated APIs. Part of the "Why?" diagnosis, whose terms are defined in `finding.ts`.
  */
 
+import { findClosedPort, listStrayPods } from '../../diagnosis/services/targetPorts';
 import { findCondition } from '../../diagnosis/shortfalls/shortfallEvidence';
-import { findClosedPort, listStrayPods } from '../../diagnosis/targetPorts';
 import { SECOND } from '../../sim/base/kernel/time';
 import {
   getObjectId,

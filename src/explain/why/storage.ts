@@ -3,7 +3,7 @@
  * the "Why?" diagnosis, whose terms are defined in `finding.ts`.
  */
 
-import { diagnoseClaim, type UnboundClaim } from '../../diagnosis/claims';
+import { diagnoseClaim, type UnboundClaim } from '../../diagnosis/storage/claims';
 import { getObjectId } from '../../sim/cluster/inspection/controller-manager/ownerChain';
 import { getPodClaims, type PersistentVolumeClaim } from '../../sim/kube/api/storage';
 import type { KubeObject, Pod } from '../../sim/kube/api/types';

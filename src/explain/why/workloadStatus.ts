@@ -1,7 +1,7 @@
 /** Tells "Why?" whether a pod or a workload is healthy according to its status. */
 
-import { findFailedJob } from '../../diagnosis/cronJobs';
-import { listOutdatedPods } from '../../diagnosis/podTemplates';
+import { findFailedJob } from '../../diagnosis/workloads/cronJobs';
+import { listOutdatedPods } from '../../diagnosis/workloads/podTemplates';
 import { SECOND } from '../../sim/base/kernel/time';
 import {
   getReplicaCounts,

@@ -3,14 +3,14 @@
  * module tells a fault from a step that only takes time, and adds what the fault is about.
  */
 
-import { SECOND } from '../sim/base/kernel/time';
-import { getPlainEventMessage } from '../sim/cluster/inspection/controller-manager/ownerChain';
-import type { PodScope } from '../sim/cluster/inspection/controller-manager/scopes';
-import { toRunMicros } from '../sim/kube/api/time';
-import type { Pod } from '../sim/kube/api/types';
-import { isStored, type MissingObject, parseMissingObject } from './errorMessages';
-import { diagnosePod, getUnreadyContainers } from './shortfalls/podShortfall';
-import type { Shortfall } from './shortfalls/shortfallEvidence';
+import { SECOND } from '../../sim/base/kernel/time';
+import { getPlainEventMessage } from '../../sim/cluster/inspection/controller-manager/ownerChain';
+import type { PodScope } from '../../sim/cluster/inspection/controller-manager/scopes';
+import { toRunMicros } from '../../sim/kube/api/time';
+import type { Pod } from '../../sim/kube/api/types';
+import { isStored, type MissingObject, parseMissingObject } from '../errorMessages';
+import { diagnosePod, getUnreadyContainers } from '../shortfalls/podShortfall';
+import type { Shortfall } from '../shortfalls/shortfallEvidence';
 
 export type PodFault =
   | MissingObject

@@ -1,15 +1,15 @@
 /** Decides why a PersistentVolumeClaim has no volume, and what keeps a deleted claim or volume. */
 
-import { SECOND } from '../sim/base/kernel/time';
-import type { RunSnapshot } from '../sim/cluster/inspection/controller-manager/workloads';
+import { SECOND } from '../../sim/base/kernel/time';
+import type { RunSnapshot } from '../../sim/cluster/inspection/controller-manager/workloads';
 import {
   getPodClaims,
   type PersistentVolume,
   type PersistentVolumeClaim,
-} from '../sim/kube/api/storage';
-import { toRunMicros } from '../sim/kube/api/time';
-import type { KubeEvent, KubeObject, Pod } from '../sim/kube/api/types';
-import { findLatestWarning } from './clusterMessages';
+} from '../../sim/kube/api/storage';
+import { toRunMicros } from '../../sim/kube/api/time';
+import type { KubeEvent, KubeObject, Pod } from '../../sim/kube/api/types';
+import { findLatestWarning } from '../clusterMessages';
 
 export type ClaimDiagnosis =
   | { readonly cause: 'bound' }

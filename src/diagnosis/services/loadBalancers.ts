@@ -1,18 +1,23 @@
 /** Decides whether the cloud's load balancer for a Service would pass a client's connection on. */
 
-import type { RunSnapshot } from '../sim/cluster/inspection/controller-manager/workloads';
-import { isNodeIncluded } from '../sim/control-plane/cloud-controller-manager/serviceController';
+import type { RunSnapshot } from '../../sim/cluster/inspection/controller-manager/workloads';
+import { isNodeIncluded } from '../../sim/control-plane/cloud-controller-manager/serviceController';
 import {
   PROVIDER_ID,
   type ProviderState,
-} from '../sim/control-plane/cloud-controller-manager/types';
-import { getObjectKey } from '../sim/kube/api/api';
-import type { Node, Service } from '../sim/kube/api/types';
-import { admitsSource, filterUsable, listEndpoints, listTcpPorts } from '../sim/nodes/dial/rules';
-import { findHost } from '../sim/nodes/host/hostLookup';
-import { OUTSIDE_ADDRESS } from '../sim/nodes/host/resolverConfig';
-import { readStoredServices } from '../sim/nodes/host/serviceCache';
-import { isHealthyBackend } from '../sim/nodes/kube-proxy/traffic';
+} from '../../sim/control-plane/cloud-controller-manager/types';
+import { getObjectKey } from '../../sim/kube/api/api';
+import type { Node, Service } from '../../sim/kube/api/types';
+import {
+  admitsSource,
+  filterUsable,
+  listEndpoints,
+  listTcpPorts,
+} from '../../sim/nodes/dial/rules';
+import { findHost } from '../../sim/nodes/host/hostLookup';
+import { OUTSIDE_ADDRESS } from '../../sim/nodes/host/resolverConfig';
+import { readStoredServices } from '../../sim/nodes/host/serviceCache';
+import { isHealthyBackend } from '../../sim/nodes/kube-proxy/traffic';
 
 export type BalancerFault =
   /**

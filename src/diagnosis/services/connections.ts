@@ -3,25 +3,25 @@
  * client does, so it cannot disagree with curl.
  */
 
-import { parseIpv4Cidr } from '../sim/base/network/addresses';
-import type { RunSnapshot } from '../sim/cluster/inspection/controller-manager/workloads';
-import { getObjectKey } from '../sim/kube/api/api';
-import type { Node, Service } from '../sim/kube/api/types';
-import type { ConnectionFailure, Destination } from '../sim/kube/component-base/connection';
-import { dial } from '../sim/nodes/dial/dial';
-import { findProxy } from '../sim/nodes/dial/origin';
+import { parseIpv4Cidr } from '../../sim/base/network/addresses';
+import type { RunSnapshot } from '../../sim/cluster/inspection/controller-manager/workloads';
+import { getObjectKey } from '../../sim/kube/api/api';
+import type { Node, Service } from '../../sim/kube/api/types';
+import type { ConnectionFailure, Destination } from '../../sim/kube/component-base/connection';
+import { dial } from '../../sim/nodes/dial/dial';
+import { findProxy } from '../../sim/nodes/dial/origin';
 import {
   filterUsable,
   listEndpoints,
   listTcpPorts,
   type ServiceEndpoint,
   type ServicePort,
-} from '../sim/nodes/dial/rules';
-import { locateEndpoint } from '../sim/nodes/dial/services';
-import type { DialWorld } from '../sim/nodes/dial/types';
-import { findAddress, isPoweredOn, listHosts } from '../sim/nodes/host/hostLookup';
-import { getNodeName } from '../sim/nodes/host/kubeletContext';
-import { listSlices, readStoredServices } from '../sim/nodes/host/serviceCache';
+} from '../../sim/nodes/dial/rules';
+import { locateEndpoint } from '../../sim/nodes/dial/services';
+import type { DialWorld } from '../../sim/nodes/dial/types';
+import { findAddress, isPoweredOn, listHosts } from '../../sim/nodes/host/hostLookup';
+import { getNodeName } from '../../sim/nodes/host/kubeletContext';
+import { listSlices, readStoredServices } from '../../sim/nodes/host/serviceCache';
 
 export type ConnectionDiagnosis =
   | { readonly cause: 'connects' }

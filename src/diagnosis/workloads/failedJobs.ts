@@ -6,9 +6,9 @@
 import {
   getObjectHistory,
   type RunSnapshot,
-} from '../sim/cluster/inspection/controller-manager/workloads';
-import type { KubeObject, Pod } from '../sim/kube/api/types';
-import { type ClusterMessage, findClusterMessage, listContainerStatuses } from './clusterMessages';
+} from '../../sim/cluster/inspection/controller-manager/workloads';
+import type { KubeObject, Pod } from '../../sim/kube/api/types';
+import { type ClusterMessage, findClusterMessage, listContainerStatuses } from '../clusterMessages';
 
 /** `pod` is the last version before its deletion. */
 export type LostPodFailure = ClusterMessage & { readonly pod: Pod } & (

@@ -1,15 +1,15 @@
 /** Decides whether a CronJob has begun the runs that were due, by the controller's own schedule. */
 
-import { isSameJson } from '../sim/base/kernel/json';
-import { SECOND } from '../sim/base/kernel/time';
-import { getObjectId } from '../sim/cluster/inspection/controller-manager/ownerChain';
-import type { RunSnapshot } from '../sim/cluster/inspection/controller-manager/workloads';
+import { isSameJson } from '../../sim/base/kernel/json';
+import { SECOND } from '../../sim/base/kernel/time';
+import { getObjectId } from '../../sim/cluster/inspection/controller-manager/ownerChain';
+import type { RunSnapshot } from '../../sim/cluster/inspection/controller-manager/workloads';
 import {
   parseCronJobSchedule,
   parseUnixSeconds,
-} from '../sim/control-plane/controller-manager/controllers/cronjob/schedule';
-import { type BatchJob, type CronJob, getJobFinishedCondition } from '../sim/kube/api/jobs';
-import type { KubeObject } from '../sim/kube/api/types';
+} from '../../sim/control-plane/controller-manager/controllers/cronjob/schedule';
+import { type BatchJob, type CronJob, getJobFinishedCondition } from '../../sim/kube/api/jobs';
+import type { KubeObject } from '../../sim/kube/api/types';
 
 export type SkippedRuns = { readonly count: number } & (
   | /** `concurrencyPolicy: Forbid`, and this Job is still active. */

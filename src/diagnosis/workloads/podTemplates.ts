@@ -4,15 +4,15 @@
  * undoes an edit of a pod's image.
  */
 
-import { isSameJson } from '../sim/base/kernel/json';
+import { isSameJson } from '../../sim/base/kernel/json';
 import {
   getObjectId,
   type WorkloadObject,
-} from '../sim/cluster/inspection/controller-manager/ownerChain';
-import type { RunSnapshot } from '../sim/cluster/inspection/controller-manager/workloads';
-import type { Pod } from '../sim/kube/api/types';
-import { getControllerRef } from '../sim/kube/controller-runtime/caches';
-import { isPodActive } from '../sim/kube/controller-runtime/pods';
+} from '../../sim/cluster/inspection/controller-manager/ownerChain';
+import type { RunSnapshot } from '../../sim/cluster/inspection/controller-manager/workloads';
+import type { Pod } from '../../sim/kube/api/types';
+import { getControllerRef } from '../../sim/kube/controller-runtime/caches';
+import { isPodActive } from '../../sim/kube/controller-runtime/pods';
 
 export interface OutdatedPod {
   readonly pod: Pod;

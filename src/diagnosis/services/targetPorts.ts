@@ -1,15 +1,15 @@
 /** Decides whether the pods that a Service selects listen on its target ports. */
 
-import { SECOND } from '../sim/base/kernel/time';
-import type { RunSnapshot } from '../sim/cluster/inspection/controller-manager/workloads';
-import { resolveEndpointPorts } from '../sim/control-plane/controller-manager/controllers/endpoints/shared';
-import { isReady } from '../sim/kube/api/conditions';
-import { toRunMicros } from '../sim/kube/api/time';
-import type { Pod, Service } from '../sim/kube/api/types';
-import { listStates } from '../sim/kube/contract/entities';
-import type { ServicePort } from '../sim/nodes/dial/rules';
-import { isRunning } from '../sim/nodes/host/containerd';
-import type { ContainerProgram, KubeletState } from '../sim/nodes/host/kubeletTypes';
+import { SECOND } from '../../sim/base/kernel/time';
+import type { RunSnapshot } from '../../sim/cluster/inspection/controller-manager/workloads';
+import { resolveEndpointPorts } from '../../sim/control-plane/controller-manager/controllers/endpoints/shared';
+import { isReady } from '../../sim/kube/api/conditions';
+import { toRunMicros } from '../../sim/kube/api/time';
+import type { Pod, Service } from '../../sim/kube/api/types';
+import { listStates } from '../../sim/kube/contract/entities';
+import type { ServicePort } from '../../sim/nodes/dial/rules';
+import { isRunning } from '../../sim/nodes/host/containerd';
+import type { ContainerProgram, KubeletState } from '../../sim/nodes/host/kubeletTypes';
 
 export interface ClosedPort {
   /** `noServer`: the pod listens on no port at all. `unknownName`: no container names the port. */
