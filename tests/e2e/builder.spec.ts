@@ -176,12 +176,12 @@ test('the lesson preview follows the cursor and the text, and the draft runs as 
   await page.keyboard.press('PageDown');
   await expect(narration).toContainText('The leader stops.');
 
-  await rewrite('say: The other two elect', 'say: Two are enough.');
+  await rewrite('The other two elect', 'clauses: [Two are enough.]');
   await expect(narration).toHaveText('Two are enough.');
-  await rewrite('say: Two are enough', 'say: Two: enough');
+  await rewrite('Two are enough', 'clauses: Two: enough');
   await expect(problems).toContainText('1 problem');
   await expect(narration).toHaveText('Two are enough.');
-  await rewrite('say: Two: enough', 'say: Two go on.');
+  await rewrite('Two: enough', 'clauses: [Two go on.]');
   await rewrite('equals: 1', 'if: { path: etcd.leaderCount, equals: 2 }');
   await expect(problems).toContainText(
     'Line 20no option is right in this run: etcd.leaderCount is 1',

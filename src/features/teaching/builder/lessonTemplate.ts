@@ -17,9 +17,9 @@ figure: ring
 # Each step plays the run up to its stop.
 lesson:
   - stop: 3s
-    say: Three members have elected a leader.
+    clauses: ["Three members have elected a leader."]
   - stop: 4.1s
-    say: The leader stops.
+    clauses: ["The leader stops."]
     ask:
       question: What do the other two do?
       # The run decides the right option at the next stop.
@@ -31,7 +31,7 @@ lesson:
           because: Two of three are a majority.
   - stop: 9s
     fly: [{ type: Vote }, { type: VoteResp }] # messages to watch
-    say: The other two elect a new leader.
+    clauses: ["The other two elect a new leader."]
 summary:
   takeaway: A majority is enough to continue.
 `;

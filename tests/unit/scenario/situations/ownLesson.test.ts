@@ -117,7 +117,11 @@ test.each([
     '      reveal: never\n      question:',
     '20 the moment never does not happen',
   ],
-  [/say: Three.*/, 'clauses: [{ say: One, when: never }]', '16 the moment never does not happen'],
+  [
+    /clauses: ."Three.*/,
+    'clauses: [{ say: One, when: never }]',
+    '16 the moment never does not happen',
+  ],
   [/ {2}- stop: 9s\n.*\n.*\n/, '', '20 no step shows the answer'],
   [
     / {6}# The run.*majority\.\n/s,
