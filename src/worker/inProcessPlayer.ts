@@ -57,7 +57,6 @@ const WHOLE_RUN_QUERIES: ReadonlySet<QueryName> = new Set<QueryName>([
   'timeline',
   'trace',
   'traceHash',
-  'summaryWhatIf',
 ]);
 
 /** Queries that are answered at once, for a view that shows the run's future as it is computed. */

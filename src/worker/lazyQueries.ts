@@ -89,7 +89,7 @@ type PlayerQueryName =
   | 'traceHash'
   | 'transcript'
   | 'traceChecksums'
-  | 'summaryWhatIf';
+  | 'attempt';
 export type LazyQueryName = PlayerQueryName | keyof QueryMap;
 
 export async function runLazyQuery(
@@ -346,8 +346,12 @@ const playerQueryHandlers: {
       ...checks.findExperimentWarnings(played),
     ]);
   },
-  summaryWhatIf: async (...args) =>
-    (await import('./lessons/whatIf')).computeSummaryWhatIf(...args),
+  async attempt({ history, branch }, { index }) {
+    const button = history.input.scenario.summary?.actions[index];
+    if (button === undefined) return null;
+    const { playAttempt } = await import('./lessons/attempt');
+    return playAttempt(branch([]), button);
+  },
 };
 
 const notesByReason = new Map<

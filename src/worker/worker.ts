@@ -164,7 +164,7 @@ async function prefetchModules(): Promise<void> {
     import('./lessons/undatedCommands'),
     import('./lessons/scenarioChecks'),
     import('./findWorker'),
-    import('./lessons/whatIf'),
+    import('./lessons/attempt'),
     import('./experiments/experimentRun'),
     import('./experiments/experimentChecks'),
     import('./real-cluster/lessonMaterial'),

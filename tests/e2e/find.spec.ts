@@ -58,21 +58,13 @@ test('the page finds the same run as Node, and the link from either opens it', a
   await expect.poll(() => snapshot(page)).toMatchObject({ at: 100_000 });
 });
 
-test("a summary's action plays in the lesson's figure, and can be compared with the lesson", async ({
-  page,
-}) => {
+test("a summary's attempt plays in the workspace, and ends with its answer", async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await open(page, `${await linkToButtonLesson('break-raft')}?n=8`);
   await button(page, 'Turn the rule on').click();
-  await expect(page.locator('.step-text')).toContainText('The entry is never committed');
-  const picture = page.locator('.picture');
-  await expect(picture).toContainText('rule on');
-  await expect(picture).not.toContainText('after 3');
-  await button(page, 'As in the lesson').click();
-  await expect(picture).toContainText('rule off');
-  await expect(picture).toContainText('after 3');
-  await page.keyboard.press('Escape');
-  await expect(button(page, 'Let Orrery search')).toBeVisible();
+  await expect(page.locator('.challenge')).toContainText('Is an acknowledged write lost?');
+  await expect(page.locator('[data-own-run]')).toContainText('The entry is never committed');
+  await expect.poll(() => snapshot(page)).toMatchObject({ at: 3_100_000 });
 });
 
 test('a clicker alone can search at the end of a lesson, step through the match, and return', async ({

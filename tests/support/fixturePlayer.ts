@@ -174,7 +174,7 @@ export class FixturePlayer implements Player {
       milestones: { rows: [], busyTimes: [] },
       missedActions: [],
       waits: [],
-      summaryWhatIf: null as never,
+      attempt: null,
       dial: null as never,
       realCluster: [],
       lessonWarnings: [],

@@ -347,8 +347,8 @@ export interface LessonSummary {
     /** Pause the run at that point, because the result would pass before it could be read. */
     readonly rests?: boolean | undefined;
     /**
-     * Also show the button on the summary screen, where it plays in the figure from `at` until
-     * `after`.
+     * Also show the button on the summary screen, from where it opens the workspace and plays from
+     * `at`.
      */
     readonly inPicture?: boolean | undefined;
     /** Replaces the summary's `because`, if that would give away the other buttons. */
@@ -362,9 +362,9 @@ export interface LessonSummary {
     readonly moments?: Readonly<Record<string, MomentSpec>> | undefined;
     /** Facts for `because`, read from the button's branch. */
     readonly facts?: Readonly<Record<string, FactSpec>> | undefined;
-    /** The figure's layers. The default is those of the last step. */
+    /** Accepted for older documents, and not used. */
     readonly show?: readonly string[] | undefined;
-    /** The instants that the figure passes through. The default is evenly spaced ones. */
+    /** Accepted for older documents, and not used. */
     readonly through?: readonly MomentRef[] | undefined;
     readonly actions: readonly Action[];
   }[];

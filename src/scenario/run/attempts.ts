@@ -1,6 +1,7 @@
-/** Attempts: the buttons of a lesson's task that play in its figure. */
+/** Attempts: the buttons of a lesson's task whose answer is checked against their run. */
 
-import type { LessonSummary } from '../format/types';
+import { isSameJson } from '../../sim/base/kernel/json';
+import type { LessonSummary, UserAction } from '../format/types';
 
 export type SummaryButton = LessonSummary['actions'][number];
 
@@ -9,4 +10,19 @@ export const ATTEMPT_MOMENTS = ['attempt', 'attempt-end'] as const;
 
 export function isAttempt({ inPicture, expect }: SummaryButton): boolean {
   return inPicture === true || expect !== undefined;
+}
+
+/**
+ * Whether a run's actions are those of an attempt, and no others. After an event, an action is
+ * recorded one microsecond late.
+ */
+export function isAttemptPlayed(button: SummaryButton, actions: readonly UserAction[]): boolean {
+  const start = button.at ?? 0;
+  return (
+    actions.length === button.actions.length &&
+    actions.every(
+      ({ at, action }, i) =>
+        at >= start && at <= start + 1 && isSameJson(action, button.actions[i]),
+    )
+  );
 }

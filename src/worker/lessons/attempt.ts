@@ -10,11 +10,11 @@ import { checkExpectation, getOutcome } from '../../scenario/run/outcome';
 import type { AttemptResult } from '../protocol/types';
 import { MAX_FLIGHT_MICROS, resolveFacts } from './lessonResolver';
 
-/** `history` must be complete. `branch` also has the button's moments, `attempt` and `attempt-end`. */
+/** `history` must be complete. */
 export async function playAttempt(
   history: History,
   { at, after = 0, actions, expect = [], facts = {}, moments = {} }: SummaryButton,
-): Promise<{ readonly branch: History; readonly result: AttemptResult }> {
+): Promise<AttemptResult> {
   const start = at ?? 0;
   const end = start + after;
   const run = await runSideBranch(history, start, actions, end + MAX_FLIGHT_MICROS);
@@ -35,7 +35,7 @@ export async function playAttempt(
   const missingFacts = Object.keys(facts).filter((name) => !(name in values));
   const holds =
     run.failure === null && missingFacts.length === 0 && expectations.every(({ ok }) => ok);
-  return { branch, result: { holds, expectations, facts: values, missingFacts } };
+  return { holds, expectations, facts: values, missingFacts };
 }
 
 /** Returns `known` and each moment whose condition holds between `start` and `end`. */

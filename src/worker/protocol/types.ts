@@ -398,15 +398,8 @@ export interface Queries extends ComponentQueries, CauseQueries, LabQueries {
   needsBarePackets: { request: Record<never, never>; response: boolean };
   /** The scene of a zero-based lesson step; null if it has none or its moments never occurred. */
   scene: { request: { readonly lessonStep: number }; response: LessonScene | null };
-  /** The scenes with and without the summary's action at this index, from its `at` until `after`. */
-  summaryWhatIf: {
-    request: { readonly actionIndex: number };
-    response: {
-      readonly branch: LessonScene;
-      readonly lesson: LessonScene;
-      readonly attempt: AttemptResult;
-    };
-  };
+  /** Checks the summary's button at this index against the lesson's own run; null if it has none. */
+  attempt: { request: { readonly index: number }; response: AttemptResult | null };
   /** Plays a setting. This query and the next cancel the work on any other setting. */
   experiment: { request: ExperimentRequest; response: ExperimentResult };
   experimentSetup: { request: ExperimentRequest; response: ExperimentSetup };

@@ -26,7 +26,7 @@ export async function computeLessonMaterial(
   const attempts: (AttemptResult | null)[] = [];
   for (const button of summary?.actions ?? []) {
     const isPlayed = isAttempt(button) && (button.at ?? 0) <= history.computedUntil;
-    attempts.push(isPlayed ? (await playAttempt(history, button)).result : null);
+    attempts.push(isPlayed ? await playAttempt(history, button) : null);
   }
   return { real, attempts };
 }

@@ -4,7 +4,7 @@
  */
 
 import { expect, test } from 'vitest';
-import { getChallengeExplanation } from '../../../src/features/tools/actions/branchTexts';
+import { findFinishedButton } from '../../../src/features/tools/actions/branchTexts';
 import { computeLeaderStretches } from '../../../src/features/tools/timeline/leaderBands';
 import type { History } from '../../../src/player/history';
 import { resolveMoment } from '../../../src/player/moments';
@@ -292,18 +292,11 @@ test.each([
   ['two-writers', /then lost/],
 ])('%s narrates the result of its challenge only when the figure shows it', (id, result) => {
   const scenario = readButtonLesson(id);
-  const {
-    at,
-    after = 0,
-    actions,
-    because,
-    facts,
-  } = scenario.summary?.actions[0] ?? expect.fail('there is no task');
+  const button = scenario.summary?.actions[0] ?? expect.fail('there is no task');
+  const { at, after = 0, actions } = button;
   const input = { scenario, seed: 42, actions: actions.map((action) => ({ at: at ?? 0, action })) };
-  expect(getChallengeExplanation(input, (at ?? 0) + after - 1)).toBeNull();
-  // Explore has no text for an attempt whose answer needs its own facts.
-  const explanation = facts ? null : (because ?? scenario.summary?.because);
-  expect(getChallengeExplanation(input, (at ?? 0) + after)).toBe(explanation);
+  expect(findFinishedButton(input, (at ?? 0) + after - 1)).toBeNull();
+  expect(findFinishedButton(input, (at ?? 0) + after)).toBe(button);
   expect(runChallenge(id)(after / 1e6)).toMatch(result);
 });
 

@@ -1,10 +1,12 @@
 import './summary.css';
 import { useEffect, useRef } from 'react';
 import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
+import { isAttempt } from '../../../scenario/run/attempts';
 import { getActionObstacle } from '../../../store/actionSelectors';
 import { getUserActions } from '../../../store/store';
 import { renderNarration } from '../../../worker/lessons/narration';
-import { getChallengeExplanation } from '../../tools/actions/branchTexts';
+import { findFinishedButton } from '../../tools/actions/branchTexts';
+import { playChallengeButton } from './challengeButton';
 import { LessonFindButton } from './LessonFindButton';
 import { useNextLesson } from './LessonPage';
 import { lessonTexts } from './lessonTexts';
@@ -19,19 +21,19 @@ export default function Challenge() {
   const task = useOrreryState(({ run }) => run?.input.scenario.summary?.task);
   const canAct = useOrreryState(getActionObstacle) === 'none';
   const facts = useOrreryState(({ run }) => run?.lesson.summary) ?? {};
-  const { session, store } = useOrrery();
+  const orrery = useOrrery();
   const hasActed = useOrreryState((state) => getUserActions(state).length > 0);
   // An action has no visible effect until time advances.
   const needsResume = useOrreryState(
     ({ playback, run, instant }) =>
       hasActed &&
       playback.state === 'paused' &&
-      !(run && getChallengeExplanation(run.input, instant.at)),
+      !(run && findFinishedButton(run.input, instant.at)),
   );
   const bar = useRef<HTMLParagraphElement>(null);
   // Focus the bar, which would otherwise be a dozen Tab stops away.
   useEffect(() => bar.current?.focus({ preventScroll: true }), []);
-  if (challenge === undefined)
+  if (challenge === undefined && !buttons?.some(isAttempt))
     return (
       task && (
         <p className="challenge" lang={lang} ref={bar} tabIndex={-1}>
@@ -40,30 +42,12 @@ export default function Challenge() {
         </p>
       )
     );
-  function runChallengeButton({
-    at,
-    actions,
-    after = 0,
-    rests,
-  }: NonNullable<typeof buttons>[number]): void {
-    void session.enqueue(async (turn) => {
-      if (at !== null) {
-        // Discard earlier attempts, or another button's actions at the same instant would apply too.
-        if ((getUserActions(store.getState())[0]?.at ?? -1) >= at) await turn.returnToOriginalRun();
-        turn.pauseAndSeek({ at });
-      }
-      await turn.act(actions);
-      // After an event, an action is recorded one microsecond past the cursor, and its explanation is
-      // timed from the action.
-      const shownAt = (store.getState().run?.input.actions.at(-1)?.at ?? 0) + after;
-      if (rests) turn.playTo(shownAt);
-      else turn.playOn();
-    });
-  }
   return (
     <p className="challenge" role="status" lang={lang} ref={bar} tabIndex={-1}>
       <strong>{lessonTexts[lang].tryIt}</strong>{' '}
-      <InlineNarration segments={renderNarration(challenge[lang], facts, lang)} lang={lang} />
+      {challenge && (
+        <InlineNarration segments={renderNarration(challenge[lang], facts, lang)} lang={lang} />
+      )}
       {buttons?.map((button, i) => (
         <button
           key={button.label.en}
@@ -72,7 +56,7 @@ export default function Challenge() {
           // A button without a time that follows a timed one is a follow-up, so it needs an earlier
           // action.
           disabled={button.at === null && (!canAct || (!hasActed && buttons[i - 1]?.at != null))}
-          onClick={() => runChallengeButton(button)}
+          onClick={() => void playChallengeButton(orrery, button)}
         >
           {button.label[lang]}
         </button>
@@ -80,7 +64,7 @@ export default function Challenge() {
       <LessonFindButton className="btn challenge-action" />
       <span className={needsResume ? 'challenge-resume' : 'challenge-resume invisible'}>
         {lessonTexts[lang].paused}{' '}
-        <button type="button" className="btn primary" onClick={() => session.play()}>
+        <button type="button" className="btn primary" onClick={() => orrery.session.play()}>
           {lessonTexts[lang].play}
         </button>
       </span>

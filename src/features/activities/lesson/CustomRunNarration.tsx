@@ -11,10 +11,11 @@ import { getConsequencesQuery } from '../../session/playback/clusterStops';
 import {
   branchTexts,
   describeUserActions,
-  getChallengeExplanation,
   isLastActionFromChallenge,
   selectChallengeButtons,
 } from '../../tools/actions/branchTexts';
+import { InlineNarration } from './Sentence';
+import { useChallengeAnswer } from './useChallengeAnswer';
 
 const NextLesson = lazyComponent(async () => ({
   default: (await import('./Challenge')).NextLesson,
@@ -30,9 +31,7 @@ export default function CustomRunNarration() {
   const run = useOrreryState((state) => state.run);
   const branches = useOrreryState((state) => state.branches);
   const challengeButtons = useOrreryState(selectChallengeButtons);
-  const explanation = useOrreryState(
-    ({ instant, run }) => run && getChallengeExplanation(run.input, instant.at),
-  )?.[lang];
+  const explanation = useChallengeAnswer();
   // A challenge replaces the lesson's ending, so a list of the skipped ending would look like its
   // result.
   const isChallenge = useOrreryState(isLastActionFromChallenge);
@@ -46,7 +45,11 @@ export default function CustomRunNarration() {
   );
   const consequence = useLatestConsequence();
   const otherLang = useOrreryState(({ view }) => getSecondLang(view, consequence));
-  const narration = explanation ?? consequence?.[lang];
+  const narration = explanation ? (
+    <InlineNarration segments={explanation} lang={lang} />
+  ) : (
+    consequence?.[lang]
+  );
   return (
     <>
       <p data-own-run aria-live="polite">

@@ -24,12 +24,8 @@ const NO_TITLES: FigureProps['titles'] = {};
 export function LessonFigure(props: {
   readonly size: Size;
   readonly bounds: FigureProps['bounds'];
-  /** Replaces the step's layers. */
-  readonly layers?: readonly string[] | undefined;
-  /** An attempt has no questions and no selection. */
-  readonly isAttempt?: boolean;
 }) {
-  const { size, bounds, isAttempt = false } = props;
+  const { size, bounds } = props;
   const { store } = useOrrery();
   const name = useOrreryState(({ run }) => run?.input.scenario.figure ?? null);
   const selection = useOrreryState((state) => formatSelection(state.selection));
@@ -38,32 +34,29 @@ export function LessonFigure(props: {
   const step = useLessonPlaybackState((playback) => playback.step);
   const touchedLayers = useLessonPlaybackState((playback) => playback.touchedLayers);
   const layers =
-    props.layers ??
-    touchedLayers ??
-    lesson?.[Math.min(step, lesson.length - 1)]?.scene?.show ??
-    NO_LAYERS;
+    touchedLayers ?? lesson?.[Math.min(step, lesson.length - 1)]?.scene?.show ?? NO_LAYERS;
   const show = useMemo(() => new Set(layers), [layers]);
   const allLayers = useMemo(
     () => new Set(lesson?.flatMap(({ scene }) => scene?.show ?? [])),
     [lesson],
   );
   const activeQuestion = useActiveQuestion();
-  const isQuestionOpen = activeQuestion?.state === 'open' && !isAttempt;
-  const isSelectionDisabled = isQuestionOpen || isAttempt;
+  const isQuestionOpen = activeQuestion?.state === 'open';
   const onSelect = useCallback(
     (id: string | null) => {
       // Any explanation would reveal the answer.
-      if (!isSelectionDisabled) select(store, parseSelection(id));
+      if (!isQuestionOpen) select(store, parseSelection(id));
     },
-    [isSelectionDisabled, store],
+    [isQuestionOpen, store],
   );
   if (name === null || shot === null) return null;
   const { transition } = shot;
   // New layers appear with the step's first movement.
-  const previousLayers =
-    transition?.isFirst && !isAttempt ? new Set(lesson?.[step - 1]?.scene?.show ?? layers) : show;
+  const previousLayers = transition?.isFirst
+    ? new Set(lesson?.[step - 1]?.scene?.show ?? layers)
+    : show;
   return (
-    <div className={isSelectionDisabled ? 'picture asking' : 'picture'}>
+    <div className={isQuestionOpen ? 'picture asking' : 'picture'}>
       <SceneFigure
         name={name}
         frame={shot}

@@ -28,7 +28,6 @@ import { useLessonActivity } from './useLessonActivity';
 import { useLessonKeys } from './useLessonKeys';
 import { useNextStop } from './useNextStop';
 
-const Attempt = lazyComponent(() => import('./Attempt'));
 const LessonExperiment = lazyComponent(() => import('./experiment/LessonExperiment'));
 
 /**
@@ -120,10 +119,7 @@ function useStepFromRoute(
 
 /** `aside` is added to the footer of each step. */
 export function LessonFrame({ aside }: { readonly aside?: ReactNode }) {
-  const hasNext = useNextStop() !== undefined;
   const pageRef = useRef<HTMLDivElement>(null);
-  const whatIf = useLessonPlaybackState((playback) => playback.whatIf ?? null);
-  const summary = useOrreryState(({ run }) => run?.input.scenario.summary);
   const step = useLessonPlaybackState((playback) => playback.step);
   const lesson = useOrreryState(({ run }) => run?.input.scenario.lesson) ?? [];
   const hasTrial = useOrreryState(({ place }) => findTrial(place, step) !== undefined);
@@ -167,16 +163,13 @@ export function LessonFrame({ aside }: { readonly aside?: ReactNode }) {
       onClick={moveFocusAfterClick}
     >
       <NameTonesContext value={nameTones}>
-        {whatIf === null && !isExperiment && <LessonStep pageRef={pageRef} aside={aside} />}
+        {!isExperiment && <LessonStep pageRef={pageRef} aside={aside} />}
         {(isExperiment || isExperimentNear) && (
           <LessonExperiment
             isOpen={isExperiment}
             aside={aside}
             fallback={isExperiment && <LoadingExperiment />}
           />
-        )}
-        {whatIf !== null && summary && (
-          <Attempt key={whatIf} summary={summary} index={whatIf} hasNextLesson={hasNext} />
         )}
       </NameTonesContext>
     </div>

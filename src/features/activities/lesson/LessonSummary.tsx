@@ -9,6 +9,7 @@ import { isAttempt } from '../../../scenario/run/attempts';
 import { renderNarration } from '../../../worker/lessons/narration';
 import { describeStop, STOP_KINDS } from '../../session/catalog/describeStop';
 import { findChapterEndingAt } from '../../session/catalog/lessonPath';
+import { playChallengeButton } from './challengeButton';
 import { LessonFindButton } from './LessonFindButton';
 import { LessonLabs } from './LessonLabs';
 import { useLessonContext } from './lessonContext';
@@ -21,13 +22,13 @@ import { openDial } from './trials';
 import { useNextStop } from './useNextStop';
 
 export default function LessonSummary() {
-  const { store } = useOrrery();
+  const orrery = useOrrery();
   const [stop, lessons] = [useNextStop(), useCatalogEntries()];
   const next = stop && describeStop(stop, lessons);
   const lang = useOrreryState(({ view }) => view.lang);
   const summary = useOrreryState(({ run }) => run?.input.scenario.summary);
   const facts = useOrreryState(({ run }) => run?.lesson.summary) ?? {};
-  const { lessonNavigation, lessonPlayback } = useLessonContext();
+  const { lessonNavigation } = useLessonContext();
   const chapter = useOrreryState(({ place }) =>
     'route' in place && place.route.kind === 'scenario'
       ? findChapterEndingAt(place.route.id)
@@ -61,13 +62,16 @@ export default function LessonSummary() {
         )}
         {challenge !== undefined && <p>{narrate(challenge)}</p>}
         {actions.map(
-          (button, i) =>
+          (button) =>
             isAttempt(button) && (
               <button
                 key={button.label.en}
                 type="button"
                 className="btn attempt"
-                onClick={() => lessonPlayback.playbackStore.setState({ whatIf: i })}
+                onClick={() => {
+                  lessonNavigation.explore();
+                  void playChallengeButton(orrery, button);
+                }}
               >
                 {button.label[lang]}
               </button>
@@ -83,7 +87,7 @@ export default function LessonSummary() {
       <LessonLabs />
       {summary.dial !== undefined && (
         <section>
-          <button type="button" className="btn summary-dial" onClick={() => openDial(store)}>
+          <button type="button" className="btn summary-dial" onClick={() => openDial(orrery.store)}>
             <b>{labels.openDial}</b> {summary.dial.question[lang].replaceAll('`', '')}
           </button>
         </section>

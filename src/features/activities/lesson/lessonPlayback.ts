@@ -18,8 +18,6 @@ export interface LessonPlaybackState {
   readonly state: 'coming' | 'playing' | 'paused' | 'over';
   /** The step that Next cannot leave until the previous guess has been checked. */
   readonly awaitingFeedbackAt?: number | null;
-  /** The index of the summary's button whose attempt is shown in place of the step. */
-  readonly whatIf?: number | null;
   /** Whether the step waits while `sceneFrame` shows a touch's branch, with `touchedLayers`. */
   readonly isTouched?: boolean;
   readonly touchedLayers?: readonly string[] | undefined;
@@ -129,7 +127,6 @@ export function createLessonPlayback({
       scenePlayback: null,
       state: 'paused',
       isTouched: true,
-      whatIf: null,
       hasClosedDial: false,
     });
   }
@@ -164,7 +161,6 @@ export function createLessonPlayback({
       isTouched: false,
       touchedLayers: undefined,
       isExperimentPassed: false,
-      whatIf: null,
       hasClosedDial: false,
     });
     if (!isOver) loop.start();

@@ -24,11 +24,7 @@ const en = {
   tryTask: 'Try it yourself: an optional, harder task',
   task: { new: 'Start the task', started: 'Continue the task', solved: 'Solved: open it again' },
   openDial: 'Turn the dial',
-  attempts: 'Attempts',
-  asInLesson: 'As in the lesson',
-  notComputed: 'This run could not be computed.',
   backToSummary: 'Back to the summary',
-  nextAttempt: 'Try the next one',
   differentResult:
     'This run gives another result than the lesson’s. The picture shows what happened.',
 };
@@ -53,11 +49,7 @@ const ko: typeof en = {
   tryTask: '직접 해 보기: 조금 더 어려운 선택 과제',
   task: { new: '과제 시작', started: '과제 이어 하기', solved: '해결한 과제 다시 열기' },
   openDial: '다이얼 돌리기',
-  attempts: '시도',
-  asInLesson: '레슨대로라면',
-  notComputed: '이 실행을 계산하지 못했어요.',
   backToSummary: '요약으로 돌아가기',
-  nextAttempt: '다음 시도',
   differentResult: '이번 실행은 레슨과 결과가 달라요. 그림에서 결과를 확인해 보세요.',
 };
 

@@ -9,6 +9,7 @@ import { Narration } from '../../activities/lesson/Narration';
 import { useLesson } from '../../activities/lesson/useLesson';
 import { switchToLesson } from '../../session/playback/switchMode';
 import { Workspace } from '../../stage/Workspace';
+import { isLastActionFromChallenge } from '../../tools/actions/branchTexts';
 import { useEmbedTexts } from './embedTexts';
 import { getFittingScale } from './fitToFrame';
 import { useRestOutOfView } from './useRestOutOfView';
@@ -28,7 +29,8 @@ export default function EmbeddedWorkspace({ ui, link }: Props) {
   const { store, session } = useOrrery();
   const labels = useEmbedTexts();
   const [ref, box] = useSize<HTMLDivElement>();
-  const isNarrated = useLesson() !== null;
+  const hasAnswer = useOrreryState(isLastActionFromChallenge);
+  const isNarrated = useLesson() !== null || hasAnswer;
   const hasLessonPage = useOrreryState(({ run }) => run !== null && hasScenes(run.input.scenario));
   const onCommand = useCallback(
     (command: LessonCommand) => {

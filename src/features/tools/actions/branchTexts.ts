@@ -4,6 +4,7 @@ import { type Action, describeActions } from '../../../actions/registry';
 import { withParticle } from '../../../i18n/korean';
 import type { Lang } from '../../../i18n/text';
 import type { RunInput, Scenario, UserAction } from '../../../scenario/format/types';
+import { isAttempt, isAttemptPlayed, type SummaryButton } from '../../../scenario/run/attempts';
 import { canonicalJson, isSameJson } from '../../../sim/base/kernel/json';
 import type { Branch, BranchEdit } from '../../../store/branches';
 import type { State } from '../../../store/store';
@@ -144,18 +145,23 @@ export function isLastActionFromChallenge(state: State): boolean {
   );
 }
 
-/** Returns the explanation for the challenge button pressed last, once its result is visible. */
-export function getChallengeExplanation(
+/** Returns the challenge button pressed last, once its result is visible. */
+export function findFinishedButton(
   { scenario: { summary, until }, actions }: RunInput,
   now: number,
-) {
+): SummaryButton | null {
   const last = actions.at(-1);
-  const button = summary?.actions.find((candidate) =>
-    isSameJson(candidate.actions.at(-1), last?.action),
+  if (last === undefined) return null;
+  // Several buttons may end with the same action.
+  const candidates = (summary?.actions ?? []).filter((button) =>
+    isAttempt(button)
+      ? isAttemptPlayed(button, actions)
+      : isSameJson(button.actions.at(-1), last.action),
   );
-  if (!last || !button || now < Math.min(until, last.at + (button.after ?? 0))) return null;
-  // An attempt's own facts are known only where the lesson plays it.
-  return (button.facts === undefined ? button.because : undefined) ?? summary?.because ?? null;
+  const button = candidates.find(isAttempt) ?? candidates[0];
+  if (button === undefined) return null;
+  const end = last.at + (button.after ?? 0);
+  return now < (isAttempt(button) ? end : Math.min(until, end)) ? null : button;
 }
 
 /**

@@ -1,0 +1,30 @@
+/** Plays a button of a lesson's summary in the workspace. */
+
+import type { Orrery } from '../../../hooks/useOrrery';
+import { isAttempt, type SummaryButton } from '../../../scenario/run/attempts';
+import { getUserActions } from '../../../store/store';
+
+export async function playChallengeButton(
+  { session, store }: Pick<Orrery, 'session' | 'store'>,
+  button: SummaryButton,
+): Promise<void> {
+  const { at, actions, after = 0, rests } = button;
+  await session.enqueue(async (turn) => {
+    if (at !== null) {
+      // An attempt's answer is about the lesson's own run. Any other button discards only the
+      // actions that would otherwise apply at the same instant.
+      const [first] = getUserActions(store.getState());
+      if (first !== undefined && (first.at >= at || isAttempt(button)))
+        await turn.returnToOriginalRun();
+      turn.pauseAndSeek({ at });
+    }
+    await turn.act(actions);
+    // After an event, an action is recorded one microsecond past the cursor, and its explanation is
+    // timed from the action.
+    const shownAt = (store.getState().run?.input.actions.at(-1)?.at ?? 0) + after;
+    // An attempt may last beyond the scenario's end.
+    if (isAttempt(button)) await turn.setRunEnd(shownAt);
+    if (rests) turn.playTo(shownAt);
+    else turn.playOn();
+  });
+}
