@@ -73,6 +73,7 @@ type PlayerQueryName =
   | 'runsSetup'
   | 'engineHint'
   | 'explain'
+  | 'feedStops'
   | 'fingerprint'
   | 'missedActions'
   | 'needsBarePackets'
@@ -346,6 +347,8 @@ const playerQueryHandlers: {
       ...checks.findExperimentWarnings(played),
     ]);
   },
+  feedStops: async ({ history }, request) =>
+    (await import('../explain/feed/feedStops')).listFeedStops(history, request),
   async attempt({ history, branch }, { index }) {
     const button = history.input.scenario.summary?.actions[index];
     if (button === undefined) return null;

@@ -165,6 +165,7 @@ async function prefetchModules(): Promise<void> {
     import('./lessons/scenarioChecks'),
     import('./findWorker'),
     import('./lessons/attempt'),
+    import('../explain/feed/feedStops'),
     import('./experiments/experimentRun'),
     import('./experiments/experimentChecks'),
     import('./real-cluster/lessonMaterial'),

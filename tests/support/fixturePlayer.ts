@@ -232,7 +232,7 @@ export class FixturePlayer implements Player {
         hidden: [0, 0],
       },
       workloadChangeTimes: [],
-      consequences: [],
+      feedStops: [],
       etcdRevisionReached: null,
       explain: null,
       notes: [],

@@ -73,3 +73,13 @@ export interface Milestones {
   /** Ascending times at which something happened. The scrubber gives them room. */
   readonly busyTimes: readonly Micros[];
 }
+
+/** What one press of Next shows of a run without narration. */
+export interface FeedStop {
+  /** When the changes have settled, and are visible in the picture. */
+  readonly at: Micros;
+  /** When they began. */
+  readonly since: Micros;
+  /** The most important rows, oldest first. Empty if only the user has acted. */
+  readonly rows: readonly FeedRow[];
+}

@@ -4,7 +4,7 @@
  */
 
 import type { ShortfallView } from '../../diagnosis/shortfalls/shortfallView';
-import type { FeedRow, Milestones } from '../../explain/feed/types';
+import type { FeedRow, FeedStop, Milestones } from '../../explain/feed/types';
 import type { WorkloadHistory } from '../../explain/object-history/workloadHistory';
 import type { MarkedChange } from '../../explain/standing-changes/standingChange';
 import type { CommandSearch } from '../../explain/why/types';
@@ -336,6 +336,11 @@ export interface Queries extends ComponentQueries, CauseQueries, LabQueries {
   milestones: {
     request: { readonly until: number; readonly count: number; readonly actor?: string };
     response: Milestones;
+  };
+  /** The stops of Next and Back after a time. `workload` is an object's ID, or '' for all. */
+  feedStops: {
+    request: { readonly after: number; readonly workload: string };
+    response: readonly FeedStop[];
   };
   /** All objects of a branch at a time, for comparing two branches side by side. */
   view: {

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { describeConsequence } from '../../../src/explain/consequenceTexts';
+import { describeFeedItem, formatSentence } from '../../../src/explain/feed/describeFeedItem';
 import {
   buildPaletteEntries,
   filterPaletteEntries,
@@ -11,6 +11,7 @@ import {
 } from '../../../src/features/pages/palette/paletteEntries';
 import { buildSharedLink, isLocalUrl } from '../../../src/features/session/links/sharedLink';
 import { getStepPosition } from '../../../src/features/session/playback/trackSegments';
+import { getWordingContext } from '../../../src/hooks/useWordingContext';
 import { formatLink } from '../../../src/protocols/link/link';
 import { parseScenario } from '../../../src/scenario/read/yaml';
 import { hasScenes } from '../../../src/store/lessonSteps';
@@ -212,20 +213,27 @@ it('after a machine is deleted, each press goes to the next consequence and desc
   // The first press comes while the branch is still being computed.
   await session.act([{ do: 'machine', target: 'node-a', to: 'delete' }]);
   for (const [en, ko] of [
+    [/^The route controller reported a warning for Node node-a: .*instance not found/, /node-a/],
     [
-      /^controller-manager has received no heartbeat for 50 s, so node-a is NotReady. db-0/,
-      /node-a가 NotReady/,
+      /^The node lifecycle controller received no heartbeat from node-a for 50 s, and marked it NotReady/,
+      /node-a.*NotReady/,
     ],
-    [/^cloud-controller-manager finds no machine for node-a[^.]*\.$/, /node-a의 머신/],
+    [
+      /^The cloud node lifecycle controller found no machine for node-a[^.]*\.$/,
+      /머신이 없어서 node-a를 삭제/,
+    ],
   ] as const) {
     const before = store.getState().instant.at;
     session.nextLessonStep();
     await expect
       .poll(() => store.getState().instant.at, { interval: 5, timeout: 30_000 })
       .not.toBe(before);
-    const all = await session.query('consequences', { after: 32e6, workload: '' });
-    const text = all.find(({ at }) => at === store.getState().instant.at);
-    expect(text && describeConsequence(text, 'en')).toMatch(en);
-    expect(text && describeConsequence(text, 'ko')).toMatch(ko);
+    const all = await session.query('feedStops', { after: 32e6, workload: '' });
+    const { rows = [] } = all.find(({ at }) => at === store.getState().instant.at) ?? {};
+    const wording = getWordingContext(store.getState(), rows);
+    const describeRows = (lang: 'en' | 'ko') =>
+      rows.map((row) => formatSentence(describeFeedItem(row, { ...wording, lang }))).join(' ');
+    expect(describeRows('en')).toMatch(en);
+    expect(describeRows('ko')).toMatch(ko);
   }
 });

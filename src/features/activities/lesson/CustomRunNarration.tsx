@@ -1,13 +1,16 @@
-import { type Action, describeAction, describeActions } from '../../../actions/registry';
-import { describeConsequence } from '../../../explain/consequenceTexts';
+import { describeAction } from '../../../actions/registry';
+import { describeFeedItem, formatSentence } from '../../../explain/feed/describeFeedItem';
+import type { FeedRow } from '../../../explain/feed/types';
 import { lazyComponent } from '../../../hooks/lazyModule';
 import { useIsPaused } from '../../../hooks/queryHooks';
 import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
 import { useRunQuery } from '../../../hooks/useRunQuery';
+import { useWordingContext } from '../../../hooks/useWordingContext';
+import type { Lang, LocalizedText } from '../../../i18n/text';
 import { getUserActions } from '../../../store/store';
 import { getSecondLang } from '../../../store/view';
 import { formatRunTime } from '../../../worker/lessons/narration';
-import { getConsequencesQuery } from '../../session/playback/clusterStops';
+import { getFeedStopsQuery } from '../../session/playback/clusterStops';
 import {
   branchTexts,
   describeUserActions,
@@ -16,6 +19,8 @@ import {
 } from '../../tools/actions/branchTexts';
 import { InlineNarration } from './Sentence';
 import { useChallengeAnswer } from './useChallengeAnswer';
+
+const NO_ROWS: readonly FeedRow[] = [];
 
 const NextLesson = lazyComponent(async () => ({
   default: (await import('./Challenge')).NextLesson,
@@ -76,40 +81,30 @@ export default function CustomRunNarration() {
  * Describes the latest consequence of the user's last action, with its time. Null if there is none
  * or the run has no Kubernetes.
  */
-function useLatestConsequence(): { en: string; ko: string } | null {
-  const { store } = useOrrery();
-  const requestJson = useOrreryState((state) => JSON.stringify(getConsequencesQuery(state)));
+function useLatestConsequence(): LocalizedText | null {
+  const requestJson = useOrreryState((state) => JSON.stringify(getFeedStopsQuery(state)));
   const isPaused = useIsPaused();
-  const { data, request } = useRunQuery('consequences', JSON.parse(requestJson), {
+  const { data, request } = useRunQuery('feedStops', JSON.parse(requestJson), {
     // While the run is still being computed, query again at each pause.
     position: ({ run, instant }) => run?.isComplete || (isPaused && instant.at),
     keepsPrevious: true,
   });
-  const consequences = JSON.stringify(request) === requestJson ? data : undefined;
-  const latestConsequence = useOrreryState((state) => {
+  const stops = JSON.stringify(request) === requestJson ? data : undefined;
+  const stop = useOrreryState((state) => {
     const { at, end } = state.instant;
     const lastActionAt = getUserActions(state).findLast((item) => item.at <= at)?.at ?? at;
     return (
-      consequences?.findLast((item) => Math.min(item.at, end.at) <= at && item.at > lastActionAt) ??
-      null
+      stops?.findLast((item) => Math.min(item.at, end.at) <= at && item.at > lastActionAt) ?? null
     );
   });
-  if (latestConsequence === null) return null;
-  const { since, summaries } = latestConsequence;
-  const userActionKeys = getUserActions(store.getState()).map(({ action }) =>
-    JSON.stringify(action),
-  );
-  // Components do not know the action types, but everything a run has performed is a valid action.
-  const scriptedActions = (latestConsequence.actions as readonly Action[]).filter(
-    (item) => !userActionKeys.includes(JSON.stringify(item)),
-  );
-  if (scriptedActions.length === 0 && summaries.length === 0) return null;
-  const format = (lang: 'en' | 'ko') => {
-    const meanwhileText =
-      scriptedActions.length > 0
-        ? branchTexts[lang].upcomingActions(describeActions(scriptedActions, lang))
-        : '';
-    return `${formatRunTime(since)} · ${meanwhileText} ${describeConsequence(latestConsequence, lang)}`.trim();
+  const wording = useWordingContext(stop?.rows ?? NO_ROWS);
+  if (stop === null || stop.rows.length === 0) return null;
+  const format = (lang: Lang): string => {
+    const sentences = stop.rows.map((row) =>
+      formatSentence(describeFeedItem(row, { ...wording, lang })),
+    );
+    // A sentence that quotes the cluster may have no period.
+    return [formatRunTime(stop.since), ...sentences].join(' · ');
   };
   return { en: format('en'), ko: format('ko') };
 }

@@ -7,7 +7,7 @@ import type { CommandContext } from './commandContext';
 import { isRunUsable } from './cursorCommands';
 
 /** Builds the query that returns both the stops in a user's branch and their narration. */
-export function getConsequencesQuery(state: State): { after: number; workload: string } | null {
+export function getFeedStopsQuery(state: State): { after: number; workload: string } | null {
   const [first] = getUserActions(state);
   if (first === undefined || state.run?.input.scenario.cluster.kube == null) return null;
   return { after: first.at, workload: showsWorkloadPanel(state) ? state.workload : '' };
@@ -24,14 +24,14 @@ export async function findClusterStops(
   isForward: boolean,
 ): Promise<readonly number[]> {
   const state = store.getState();
-  const request = getConsequencesQuery(state);
+  const request = getFeedStopsQuery(state);
   if (request === null && !showsWorkloadPanel(state)) return stops;
   const [first = 0] = stops;
   for (let queriedState = state; ; queriedState = store.getState()) {
     const changeTimes =
       request === null
         ? await query('workloadChangeTimes', { id: state.workload })
-        : (await query('consequences', request)).map(({ at }) => at);
+        : (await query('feedStops', request)).map(({ at }) => at);
     const { instant } = store.getState();
     const later = changeTimes.filter((at) => at > first && at < instant.end.at);
     const allStops = [first, ...later, instant.end.at];

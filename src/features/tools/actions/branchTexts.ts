@@ -18,7 +18,6 @@ interface BranchTexts {
   readonly replayedRun: string;
   readonly youChanged: (actions: string) => string;
   readonly skippedActions: (actions: string) => string;
-  readonly upcomingActions: (actions: string) => string;
   readonly back: string;
   readonly nameLabel: (name: string) => string;
   readonly drop: string;
@@ -57,7 +56,6 @@ const en: BranchTexts = {
   replayedRun: 'Replay',
   youChanged: (actions) => `You changed the run: ${actions}.`,
   skippedActions: (actions) => `No longer scheduled: ${actions}.`,
-  upcomingActions: (actions) => `The scenario continues: ${actions}.`,
   back: 'Back to the original',
   nameLabel: (name) => `Name of branch ${name}`,
   drop: 'Delete branch',
@@ -98,7 +96,6 @@ const ko: BranchTexts = {
   replayedRun: '재실행',
   youChanged: (actions) => `실행을 직접 바꿨어요: ${actions}.`,
   skippedActions: (actions) => `예정됐지만 이제 일어나지 않는 일: ${actions}.`,
-  upcomingActions: (actions) => `시나리오가 이어져요: ${actions}.`,
   back: '원래대로 돌아가기',
   nameLabel: (name) => `분기 ${name}의 이름`,
   drop: '분기 삭제',

@@ -8,7 +8,6 @@ import { getControllerRef } from '../../../kube/controller-runtime/caches';
 import type { ChartPathRequest } from '../chartPathView';
 import { buildContentsView } from '../storage/contentsView';
 import { buildDisksView } from '../storage/disksView';
-import { listConsequences } from './consequences';
 import { buildHeartbeatsView } from './heartbeatsView';
 import { buildJobsView } from './jobsView';
 import { buildLanesView, buildManagersView } from './laneViews';
@@ -37,7 +36,6 @@ export const queryHandlers = {
       leader: buildLanesView(moment).replicas.find(({ role }) => role === 'leads'),
     }),
     workloadChangeTimes: getWorkloadChangeTimes,
-    consequences: listConsequences,
     heartbeats: (moment, query: { readonly node: string }) =>
       buildHeartbeatsView(moment, query.node),
     waits: (moment, _query: object) => listWaits(moment),
