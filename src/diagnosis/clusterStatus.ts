@@ -28,8 +28,9 @@ import { getKeysAt, toPrefixInterval } from '../sim/kube/etcd-api/keys';
 import type { UsersStatus } from '../sim/nodes/host/serviceTypes';
 import { readTraffic } from '../sim/nodes/kube-proxy/users';
 import { listStoredRoutes, readUsersStatus } from '../sim/nodes/kube-proxy/usersStatus';
-import { isQuorumConnected } from './countMembers';
-import { readEtcdStatus } from './etcdStatus';
+import { diagnoseComponent, diagnoseServerFlags } from './components/availability';
+import { readEtcdStatus } from './etcd/etcdStatus';
+import { diagnoseQuorum } from './etcd/quorum';
 import {
   type Component,
   type ComponentInstance,
@@ -75,7 +76,7 @@ export interface Status {
 export function readStatus(history: RunHistory, eventCount: number, at: Micros): Status {
   const world = history.worldAt(eventCount);
   const instances = listInstances(world);
-  const hasQuorum = isQuorumConnected(world);
+  const hasQuorum = diagnoseQuorum(world).kind === 'connected';
   const pods = listStored<Pod>(world, 'pods').filter(
     ({ status }) => status.phase !== 'Succeeded' && status.phase !== 'Failed',
   );
@@ -109,11 +110,8 @@ function findServerOutage(
   instances: readonly ComponentInstance[],
 ): Outage | null {
   if (!isAvailable({ instances }, 'apiserver')) return 'apiServerOff';
-  const reasons = listStates<ApiServerState>(world, 'apiserver').map(
-    ({ options }) => options.unreachableReason,
-  );
-  if (!reasons.every(Boolean)) return null;
-  return reasons[0] === 'loopback' ? 'apiLoopback' : 'apiUntrusted';
+  const faults = listStates<ApiServerState>(world, 'apiserver').map(diagnoseServerFlags);
+  return faults.includes(null) ? null : (faults[0] ?? null);
 }
 
 function findEtcdOutage(
@@ -122,10 +120,10 @@ function findEtcdOutage(
   instances: readonly ComponentInstance[],
   hasQuorum: boolean,
 ): Outage | null {
-  const members = getInstances({ instances }, 'etcd');
-  if (!members.some(({ isOn }) => isOn)) return 'etcdOff';
+  const { kind, instances: members } = diagnoseComponent(instances, 'etcd');
+  if (kind === 'absent' || kind === 'off') return 'etcdOff';
   if (!hasQuorum) return 'noQuorum';
-  if (!members.some(isWorking)) return 'etcdCut';
+  if (kind === 'cutOff') return 'etcdCut';
   const { delay, electionTimeout, voterCount } = readEtcdStatus(world);
   if (voterCount > 1 && delay >= electionTimeout) return 'etcdSlow';
   // On machines, the user can change the API server's --etcd-servers.
@@ -160,7 +158,8 @@ export function getInstances(
 }
 
 export function isAvailable(status: Pick<Status, 'instances'>, component: Component): boolean {
-  return getInstances(status, component).some(isWorking);
+  const { kind } = diagnoseComponent(status.instances, component);
+  return kind === 'running' || kind === 'restarting';
 }
 
 export function findNodeInstance(

@@ -39,6 +39,7 @@ export interface ComponentInstance {
   readonly id: EntityId;
   readonly name: string;
   readonly component: Component;
+  readonly isRunning: boolean;
   /** A process that has exited and is about to be restarted counts as on. */
   readonly isOn: boolean;
   /** Whether the network separates it from every API server. */
@@ -57,6 +58,10 @@ export function getName(key: string): string {
 /** The instance's name in a caption's `subjects`. */
 export function getSubject({ component, name }: ComponentInstance): string {
   return component === 'node' ? `node/${name}` : component;
+}
+
+export function isProcessRunning({ entities }: ClusterWorld, id: EntityId): boolean {
+  return (entities.get(id)?.state as ProcessState | undefined)?.status === 'running';
 }
 
 export function isWorking(instance: ComponentInstance): boolean {
@@ -94,13 +99,14 @@ export function listInstances(world: ClusterWorld): ComponentInstance[] {
     const component = getComponent(id);
     const slot = entities.get(id);
     if (component === undefined || slot === undefined) return [];
-    const isRunning = (slot.state as ProcessState).status === 'running';
+    const isRunning = isProcessRunning(world, id);
     const isCutFrom = (server: EntityId) =>
       isCut(network, id, server) || isCut(network, server, id);
     return {
       id,
       name: getName(id),
       component,
+      isRunning,
       isOn: isRunning || slot.timers.get('restart') !== undefined,
       isCut: servers.length > 0 && servers.every(isCutFrom),
     };

@@ -1,12 +1,12 @@
 /** A made-up moment of a run, for testing one check of "Why?" without a cluster. */
 
+import type { RecentEvents } from '../../src/diagnosis/recentEvents';
 import {
   collect,
   type Suspect,
   type Suspects,
   type WhyFinding,
 } from '../../src/explain/why/finding';
-import type { RecentEvents } from '../../src/explain/why/recentEvents';
 import type { Scope } from '../../src/explain/why/scope';
 import { createScope, iterateFindings } from '../../src/explain/why/symptoms';
 import type { History } from '../../src/player/history';

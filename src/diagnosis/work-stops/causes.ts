@@ -7,13 +7,9 @@
 import { CONTROLLERS, type ControllerId } from '../../actions/controllerSwitches';
 import type { CloudResourceType } from '../../sim/kube/config/cloudSpec';
 import { getChangeId } from '../changeIds';
-import {
-  getInstances,
-  getProvider,
-  isControllerLeftOut,
-  isMachineDeleted,
-  type Status,
-} from '../clusterStatus';
+import { getInstances, isControllerLeftOut, isMachineDeleted, type Status } from '../clusterStatus';
+import { diagnoseComponent } from '../components/availability';
+import { diagnoseProvider } from '../components/provider';
 import {
   type Component,
   type ComponentInstance,
@@ -57,9 +53,9 @@ export function listDisablingChangeIds(instances: readonly ComponentInstance[]):
 
 /** Returns a cause if the cluster has this component, but none of its instances works. */
 export function blameComponent(status: Status, component: LeaderElectedComponent): Cause[] {
-  const instances = getInstances(status, component);
-  if (instances.length === 0 || instances.some(isWorking)) return [];
-  const isCut = instances.some(({ isOn }) => isOn);
+  const { kind, instances } = diagnoseComponent(status.instances, component);
+  if (kind !== 'off' && kind !== 'cutOff') return [];
+  const isCut = kind === 'cutOff';
   return [
     createCause(
       { kind: 'componentDown', name: component, isCut },
@@ -103,17 +99,12 @@ export function blameProvider(
   type: CloudResourceType,
   createsResource = false,
 ): Cause[] {
-  const provider = getProvider(status);
-  if (provider === undefined) return [];
-  const { outage, rights, quota } = provider.terms;
-  const limit = createsResource && type !== 'machines' ? quota[type] : null;
-  const manager = 'cloud-controller-manager';
-  const causes: Cause[] = [];
-  if (outage)
-    causes.push(createCause({ kind: 'hasOutage' }, manager, getChangeId('outage', 'cloud')));
-  if ((rights[type] ?? 'granted') !== 'granted')
-    causes.push(createCause({ kind: 'noRights' }, manager, getChangeId('cloudRights', type)));
-  if (provider[type].length >= (limit ?? Number.POSITIVE_INFINITY))
-    causes.push(createCause({ kind: 'cloudQuotaFull' }, manager, getChangeId('cloudQuota', type)));
-  return causes;
+  const changeIds = {
+    hasOutage: getChangeId('outage', 'cloud'),
+    noRights: getChangeId('cloudRights', type),
+    cloudQuotaFull: getChangeId('cloudQuota', type),
+  };
+  return diagnoseProvider(status.world, type, createsResource).map(({ kind }) =>
+    createCause({ kind }, 'cloud-controller-manager', changeIds[kind]),
+  );
 }

@@ -1,10 +1,10 @@
 /** Reads the direct effects of an action on processes and on the network. */
 
-import { countMembers } from '../../diagnosis/countMembers';
+import { countMembers, diagnoseQuorum } from '../../diagnosis/etcd/quorum';
+import { isProcessRunning } from '../../diagnosis/instances';
 import { getAction } from '../../player/directActions';
 import type { History } from '../../player/history';
 import type { Micros, Note, SimEvent } from '../../sim/base/kernel/types';
-import type { ProcessState } from '../../sim/kube/api/processLifecycle';
 import type { ClusterWorld } from '../../sim/kube/contract/contract';
 import { getEntityKind } from '../../sim/kube/contract/entities';
 import type { RequestRecord } from '../../sim/nodes/host/serviceTypes';
@@ -43,11 +43,9 @@ export function readProcessChanges(history: History, deliveries: readonly SimEve
   if (first === undefined || last === undefined) return [];
   const [before, after] = [history.worldAt(first.id), history.worldAt(last.id + 1)];
   return deliveries.flatMap((event) => {
-    const isRunning = ({ entities }: ClusterWorld) =>
-      (entities.get(event.to)?.state as ProcessState | undefined)?.status === 'running';
-    if (isRunning(before) === isRunning(after)) return [];
-    const feedItem =
-      findOutage(after, event.to) ?? describeProcess(after, event.to, isRunning(after));
+    const isRunning = isProcessRunning(after, event.to);
+    if (isProcessRunning(before, event.to) === isRunning) return [];
+    const feedItem = findOutage(after, event.to) ?? describeProcess(after, event.to, isRunning);
     return feedItem === undefined ? [] : createWork(event, feedItem);
   });
 }
@@ -58,7 +56,8 @@ function describeProcess(
   isRunning: boolean,
 ): FeedItem | undefined {
   const kind = getEntityKind(actor);
-  if (kind === 'etcd') return { kind: 'hasQuorum', actor: kind, values: countMembers(world) };
+  if (kind === 'etcd')
+    return { kind: 'hasQuorum', actor: kind, values: countMembers(diagnoseQuorum(world)) };
   if (kind === 'lab' || kind === 'kube-proxy') return undefined;
   return { kind: isRunning ? 'processStarted' : 'processStopped', actor };
 }

@@ -1,6 +1,6 @@
 /** Reads the events after a command once, and collects the work that follows from it. */
 
-import { countMembers } from '../../diagnosis/countMembers';
+import { diagnoseQuorum } from '../../diagnosis/etcd/quorum';
 import { getAction } from '../../player/directActions';
 import type { History } from '../../player/history';
 import { SECOND } from '../../sim/base/kernel/time';
@@ -105,7 +105,8 @@ export class CommandTrace {
     this.scope = new CommandScope(world, history);
     this.scope.set(start.id, true);
     this.userRequests = new UserRequests(this.scope, history.runContext.cluster.kube);
-    const voters = history.input.scenario.cluster.lab?.nodes.length ?? countMembers(world).total;
+    const voters =
+      history.input.scenario.cluster.lab?.nodes.length ?? diagnoseQuorum(world).voters.length;
     this.storeRequests = new StoreRequests(voters);
   }
 

@@ -3,7 +3,7 @@
  * no cause, so the file, the process or the node decides whose work they are.
  */
 
-import { countMembers } from '../../diagnosis/countMembers';
+import { countMembers, diagnoseQuorum } from '../../diagnosis/etcd/quorum';
 import type { History } from '../../player/history';
 import type { SimEvent } from '../../sim/base/kernel/types';
 import { parseComponentId } from '../../sim/kube/config/topology';
@@ -172,7 +172,11 @@ export class MachineEffects {
     const result =
       outage ??
       (isMemberLost &&
-        ({ kind: 'hasQuorum', actor: 'etcd', values: countMembers(world) } as const));
+        ({
+          kind: 'hasQuorum',
+          actor: 'etcd',
+          values: countMembers(diagnoseQuorum(world)),
+        } as const));
     return result ? [...work, createWork(event, result, { entity: result.actor })] : work;
   }
 }

@@ -1,11 +1,17 @@
 /** Finds what a chain of work waits for, from the objects that it left and the processes that run. */
 
-import { countMembers, isMajority } from '../../diagnosis/countMembers';
+import { diagnoseComponent } from '../../diagnosis/components/availability';
 import { trimRejection } from '../../diagnosis/errorMessages';
+import { countMembers, diagnoseQuorum, type Quorum } from '../../diagnosis/etcd/quorum';
+import {
+  type Component,
+  getComponent,
+  isProcessRunning,
+  listInstances,
+} from '../../diagnosis/instances';
 import type { History } from '../../player/history';
 import type { SimEvent } from '../../sim/base/kernel/types';
 import { isReady } from '../../sim/kube/api/conditions';
-import type { ProcessState } from '../../sim/kube/api/processLifecycle';
 import type { KubeObject, Pod } from '../../sim/kube/api/types';
 import type { ClusterWorld } from '../../sim/kube/contract/contract';
 import { getEntityKind } from '../../sim/kube/contract/entities';
@@ -19,36 +25,31 @@ import { getObjectId, type ObjectWrite, StorageLog } from './storageLog';
 import { describeStuckPods } from './stuckPods';
 import { createWork, getStepKind, type Work } from './work';
 
-const OUTAGES: Readonly<Record<string, FeedItemKind>> = {
+const OUTAGES = {
   apiserver: 'noApiServer',
   scheduler: 'noScheduler',
-  controllers: 'noControllerManager',
-  cloud: 'noCloudManager',
-  kubelet: 'noKubelet',
-};
+  'controller-manager': 'noControllerManager',
+  'cloud-controller-manager': 'noCloudManager',
+} as const satisfies Partial<Record<Component, FeedItemKind>>;
 
 /** Returns the stall if no instance of an entity's component runs. Each kubelet counts by itself. */
 export function findOutage(world: ClusterWorld, entity: string): FeedItem | undefined {
-  const component = getEntityKind(entity);
-  if (component === 'etcd') {
-    const values = countMembers(world);
-    if (isMajority(values.connected, values.total)) return undefined;
-    if (values.total <= 1) return { kind: 'noEtcd', actor: 'etcd' };
-    return {
-      kind: isMajority(values.running, values.total) ? 'noConnectedQuorum' : 'noQuorum',
-      actor: 'etcd',
-      values,
-    };
-  }
-  const kind = OUTAGES[component];
-  const isRunning = (id: string) =>
-    (world.entities.get(id)?.state as ProcessState | undefined)?.status === 'running';
-  if (kind === undefined || isRunning(entity)) return undefined;
-  if (component === 'kubelet') return { kind, actor: component, node: entity.split('/')[1] ?? '' };
-  const hasInstance = [...world.entities.keys()].some(
-    (id) => getEntityKind(id) === component && isRunning(id),
-  );
-  return hasInstance ? undefined : { kind, actor: component };
+  const [component, actor] = [getComponent(entity), getEntityKind(entity)];
+  if (component === undefined) return undefined;
+  if (component === 'etcd') return describeLostQuorum(diagnoseQuorum(world));
+  if (isProcessRunning(world, entity)) return undefined;
+  if (component === 'node') return { kind: 'noKubelet', actor, node: entity.split('/')[1] ?? '' };
+  const { instances } = diagnoseComponent(listInstances(world), component);
+  return instances.some(({ isRunning }) => isRunning)
+    ? undefined
+    : { kind: OUTAGES[component], actor };
+}
+
+function describeLostQuorum(quorum: Quorum): FeedItem | undefined {
+  if (quorum.kind === 'connected') return undefined;
+  if (quorum.voters.length <= 1) return { kind: 'noEtcd', actor: 'etcd' };
+  const kind = quorum.kind === 'partitioned' ? 'noConnectedQuorum' : 'noQuorum';
+  return { kind, actor: 'etcd', values: countMembers(quorum) };
 }
 
 /** The fields of other kinds that show unfinished work. */

@@ -3,6 +3,7 @@
  * Part of the "Why?" diagnosis, whose terms are defined in `finding.ts`.
  */
 
+import { parseDenial } from '../../diagnosis/denials';
 import type { EventId } from '../../sim/base/kernel/types';
 import { getObjectId } from '../../sim/cluster/inspection/controller-manager/ownerChain';
 import type { KubeObject, Service } from '../../sim/kube/api/types';
@@ -11,7 +12,7 @@ import { checkController } from './controllers';
 import { showObject } from './evidence';
 import { collect, isWrong, pickLatest, type Suspects, type WhyFinding } from './finding';
 import { isEdit, listWriteEvents, type ObjectChange, suspectFields } from './objectChanges';
-import { checkDenial, parseDenial } from './permissions';
+import { checkDenial } from './permissions';
 import { escapePattern, suspectNamedFields, suspectOmission } from './podSpecs';
 import { checkReference } from './references';
 import type { Scope } from './scope';

@@ -4,6 +4,7 @@
  * defined in `finding.ts`.
  */
 
+import { listExpected } from '../../diagnosis/components/processes';
 import { SECOND } from '../../sim/base/kernel/time';
 import type { Micros } from '../../sim/base/kernel/types';
 import { getObjectId } from '../../sim/cluster/inspection/controller-manager/ownerChain';
@@ -13,7 +14,7 @@ import type { ApiServerState } from '../../sim/control-plane/apiserver/types';
 import { parseProgramId } from '../../sim/kube/config/topology';
 import { getPodComponent } from '../../sim/machines/os/staticPods';
 import { readLog } from './changeLog';
-import { labelProcess, listExpected } from './components';
+import { labelProcess } from './components';
 import { formatObjectName, showObject } from './evidence';
 import {
   collect,

@@ -3,17 +3,19 @@
  * are defined in `finding.ts`.
  */
 
+import { diagnoseAdmittance } from '../../diagnosis/components/apiAccess';
+import { diagnoseServerFlags } from '../../diagnosis/components/availability';
+import { listExpected } from '../../diagnosis/components/processes';
+import { listEtcdMembers } from '../../diagnosis/etcd/members';
+import { diagnoseDialError, isEtcdLeftOut } from '../../diagnosis/etcd/serverConnection';
 import type { ApiServerState } from '../../sim/control-plane/apiserver/types';
-import type { ConnectedState } from '../../sim/kube/client/apiClient';
-import { accepts } from '../../sim/kube/component-base/sockets';
 import { canReadEtcd } from '../../sim/nodes/dial/apiServers';
 import { checkServerMemory } from './apiLoad';
 import { BARE_MACHINE_TEXTS } from './bareMachineTexts';
-import { checkProcess, labelProcess, listExpected } from './components';
-import { checkMember, checkQuorum, checkRemoval, checkSpace, listEtcdMembers } from './etcd';
+import { checkProcess, labelProcess } from './components';
+import { checkMember, checkQuorum, checkRemoval, checkSpace } from './etcd';
 import { FAILING_KUBECTL } from './evidence';
 import { collect, createStartSuspect, isWrong, type Suspects, type WhyFinding } from './finding';
-import { getNameFromId } from './ids';
 import { findLogLine } from './logs';
 import { findCuts } from './network';
 import { describeProgram, suspectByError, suspectExpiry, suspectInputs } from './processChanges';
@@ -36,17 +38,11 @@ export function checkApiServer(scope: Scope, entity: string): WhyFinding | null 
     if (!state.isServing) return { ...base, text: WHY_TEXTS.starting(label) };
     // A managed server (one without `hosting`, which runs on no simulated machine) can be
     // unreachable because of its flags. For a server on a machine, `checkAdmittance` detects this.
-    const { unreachableReason } = state.options;
-    if (unreachableReason === null || state.hosting) return null;
+    if (diagnoseServerFlags(state) === null || state.hosting) return null;
     const listSuspects = () => ({ possible: suspectInputs(scope, entity) });
     return { ...base, text: WHY_TEXTS.rejectsClients(label), listSuspects };
   });
 }
-
-/** Matches gRPC's log line for a failed connection, and captures the address and the reason. */
-const DIAL_ERROR = /Addr: "([^"]*)".*desc = "(.*)/;
-const ETCD_CLIENT_PORT = 2379;
-const FIRST_SERVER_ERROR_CODE = 500;
 
 /** Checks that an API server can use etcd. */
 export function checkStorage(scope: Scope, entity: string): WhyFinding | null {
@@ -69,14 +65,14 @@ export function checkStorage(scope: Scope, entity: string): WhyFinding | null {
 
   const logLine = findLogLine(scope, entity, (text) => text.includes('failed to connect to'));
   const error = logLine?.quote ?? '';
-  const [, address = '', reason] = DIAL_ERROR.exec(error) ?? [];
+  const { kind, address, reason } = diagnoseDialError(scope, endpoints, error);
   const finding = {
     id: `storage:${entity}`,
     subject: entity,
     peer: endpoints[0] ?? 'etcd',
     text: WHY_TEXTS.noEtcd(labelProcess(scope, entity), address),
     ...logLine,
-    ...(reason && { quote: reason.replace(/"$/, '') }),
+    ...(reason && { quote: reason }),
   };
   const listSuspects = (): Suspects => {
     if (members.length === 0 && isEtcdLeftOut(scope))
@@ -88,33 +84,17 @@ export function checkStorage(scope: Scope, entity: string): WhyFinding | null {
   if (failedStarts.length > 0) return { ...finding, causes: failedStarts };
   // A server with a wrong etcd address would fail even if etcd were healthy, so its configuration
   // is suspected in addition to the causes.
-  const isMisdirected =
-    address !== '' && (endpoints.length === 0 || !address.endsWith(`:${ETCD_CLIENT_PORT}`));
   if (areAllBlocked)
     return {
       ...finding,
       causes: collect(...obstacles.flat()),
-      ...(isMisdirected && { listSuspects }),
+      ...(kind === 'misdirected' && { listSuspects }),
     };
   // Without a logged error, or on a managed server, the failure is treated as temporary.
   if (logLine === undefined || state.hosting === undefined)
     return isRunning && state.isServing ? finding : null;
-  // A logged "connection refused" is out of date if the member listens again by now.
-  const isStale =
-    !isMisdirected &&
-    reason?.includes('connection refused') &&
-    isListening(scope, endpoints, address);
-  if (isStale) return isRunning ? finding : null;
+  if (kind === 'outdated') return isRunning ? finding : null;
   return { ...finding, listSuspects };
-}
-
-/** Whether it is up to the user to start etcd, and nothing has tried to. */
-function isEtcdLeftOut(scope: Scope): boolean {
-  const { isBare, isEmpty } = scope.kube?.controlPlane ?? {};
-  const wasTried = scope
-    .listKubelets()
-    .some(({ os }) => os?.daemons.some(({ program }) => program === 'etcd'));
-  return Boolean(isBare || (isEmpty && !wasTried));
 }
 
 /**
@@ -146,21 +126,6 @@ function suspectEtcdConnection(
   return { ...starts, ...suspectByError(changes, error) };
 }
 
-/**
- * Whether any of `members` listens on `address`. A member whose sockets are unknown is assumed to
- * listen.
- */
-function isListening(scope: Scope, members: readonly string[], address: string): boolean {
-  const [host = '', port] = address.split(':');
-  return members.some((member) => {
-    const { containers = [], daemons = [] } = scope.getKubelet(getNameFromId(member))?.os ?? {};
-    const etcdProcess = [...containers, ...daemons].findLast(
-      (process) => process.entity === member && !process.hasEnded,
-    );
-    return etcdProcess?.sockets?.some((socket) => accepts(socket, host, Number(port))) ?? true;
-  });
-}
-
 /** Returns a finding if no API server can store a change. */
 export function checkApi(scope: Scope): WhyFinding | null {
   return scope.once('api', () => {
@@ -185,35 +150,12 @@ export function checkApi(scope: Scope): WhyFinding | null {
   });
 }
 
-/**
- * Returns a finding if a server runs, but at least half of the components that connect to it fail,
- * as with a wrong certificate or port.
- */
+/** Checks whether a running server turns away most of its clients. */
 export function checkAdmittance(scope: Scope, server: string): WhyFinding | null {
   return scope.once(`admittance:${server}`, () => {
-    const { failures, servedAt, settledAt } = scope.recent;
-    const refusals = [...failures].flatMap(([client, byRequest]) => {
-      const failure = [...byRequest.values()].findLast(({ at }) => at > settledAt);
-      const isClient =
-        !client.startsWith('kubectl/') && listServers(scope, client).includes(server);
-      return failure && isClient && failure.code < FIRST_SERVER_ERROR_CODE
-        ? { client, ...failure }
-        : [];
-    });
-    // The server is suspected only if two clients were refused, and it has accepted no component's
-    // request since the second client began to fail.
-    const [, secondRefusalAt] = refusals.map(({ firstAt }) => firstAt).sort((a, b) => a - b);
-    if (secondRefusalAt === undefined || (servedAt.get(server) ?? 0) > secondRefusalAt) return null;
-    // If most clients are not refused, the fault is with the refused clients instead of the server.
-    const clients = ['scheduler', 'controllers'].flatMap((kind) => listExpected(scope, kind));
-    const unrefusedClients = [...clients, ...scope.listEntities('kubelet')].filter(
-      (client) =>
-        scope.getState<ApiServerState>(client)?.status === 'running' &&
-        listServers(scope, client).includes(server) &&
-        !refusals.some((refusal) => refusal.client === client),
-    );
-    if (unrefusedClients.length > refusals.length) return null;
-    const { client, message } = refusals[0] as (typeof refusals)[number];
+    const refusal = diagnoseAdmittance(scope, server);
+    if (refusal === null) return null;
+    const { client, message } = refusal;
     const line = findLogLine(scope, client, (text) => text.includes(getMessageCore(message)));
     const listSuspects = (): Suspects => {
       const expired = /expired|Unauthorized/.test(message)
@@ -238,12 +180,3 @@ export function checkAdmittance(scope: Scope, server: string): WhyFinding | null
  * there, because logs escape quotes and may print different numbers.
  */
 export const getMessageCore = (message: string): string => message.replace(/["\d].*/s, '').trim();
-
-/** Returns the API servers that a client's requests can reach. */
-export function listServers(scope: Scope, client: string): string[] {
-  const { connection } = scope.getState<Partial<ConnectedState>>(client) ?? {};
-  const { servers = [] } = connection?.endpoint ?? connection ?? {};
-  const expected = listExpected(scope, 'apiserver');
-  // Several servers imply a load balancer, which also forwards to servers that were added later.
-  return servers.length > 1 ? expected : servers.filter((server) => expected.includes(server));
-}

@@ -4,6 +4,7 @@
  * Part of the "Why?" diagnosis, whose terms are defined in `finding.ts`.
  */
 
+import type { Denial } from '../../diagnosis/denials';
 import { EMPTY_ATTRIBUTES } from '../../sim/control-plane/apiserver/auth/rbacAuthorizer';
 import { getHostFiles } from '../../sim/nodes/host/access';
 import { readNetworkConfig } from '../../sim/nodes/host/cniFiles';
@@ -13,7 +14,7 @@ import { hasRoute, ROUTES_PATH } from '../../sim/nodes/host/routes';
 import { BARE_MACHINE_TEXTS as TEXTS } from './bareMachineTexts';
 import { suspectFiles } from './fileChanges';
 import { collect, createStartSuspect, pickLatest, type WhyFinding } from './finding';
-import { type Denial, formatResource, suspectPermissions } from './permissions';
+import { formatResource, suspectPermissions } from './permissions';
 import type { Scope } from './scope';
 
 /** Returns findings for each bare machine's missing programs and missing routes. */

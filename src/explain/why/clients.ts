@@ -4,35 +4,28 @@
  * are defined in `finding.ts`.
  */
 
-import { SECOND } from '../../sim/base/kernel/time';
-import type { ApiServerState } from '../../sim/control-plane/apiserver/types';
-import type { Lease } from '../../sim/kube/api/types';
+import {
+  diagnoseRequests,
+  diagnoseTakeover,
+  isMisdirected,
+  listServers,
+} from '../../diagnosis/components/apiAccess';
+import { diagnoseLeader } from '../../diagnosis/components/availability';
+import { getProgramName, listExpected } from '../../diagnosis/components/processes';
 import type { ConnectedState } from '../../sim/kube/client/apiClient';
-import { type CandidateState, isLeading } from '../../sim/kube/client/leaderElection';
-import { API_SERVER_PORT } from '../../sim/kube/config/topology';
 import type { ControllersState } from '../../sim/kube/controller-runtime/types';
-import { checkAdmittance, checkApiServer, getMessageCore, listServers } from './apiServers';
-import { checkProcess, getProgramName, labelProcess, listExpected } from './components';
+import { checkAdmittance, checkApiServer, getMessageCore } from './apiServers';
+import { checkProcess, labelProcess } from './components';
 import { checkSpace } from './etcd';
 import { showHeartbeat, showObject } from './evidence';
 import { collect, isWrong, type Suspect, type Suspects, type WhyFinding } from './finding';
 import { findLogLine } from './logs';
 import { findCuts } from './network';
 import { suspectFields } from './objectChanges';
-import { formatResource, isStillDenied, parseDenial, suspectPermissions } from './permissions';
+import { formatResource, suspectPermissions } from './permissions';
 import { describeProgram, suspectByError, suspectExpiry, suspectInputs } from './processChanges';
-import type { RequestFailure } from './recentEvents';
 import type { Scope } from './scope';
 import { WHY_TEXTS } from './texts';
-
-/**
- * Shorter failures are ignored. They may come from a load balancer that tries several servers, or
- * from a cache that lags.
- */
-const MIN_FAILING_MICROS = 2 * SECOND;
-const UNAUTHORIZED = 401;
-const FORBIDDEN = 403;
-const FIRST_SERVER_ERROR_CODE = 500;
 
 /** Checks whether a running client can use the API. */
 export function checkAccess(scope: Scope, client: string): WhyFinding | null {
@@ -46,7 +39,7 @@ export function checkAccess(scope: Scope, client: string): WhyFinding | null {
         ...findCuts(scope, client, server),
       ),
     );
-    const failure = findLastingFailure(scope, client);
+    const failure = diagnoseRequests(scope, client);
     const searchText = getMessageCore(failure?.message ?? 'connect');
     const logLine = findLogLine(scope, client, (text) => text.includes(searchText));
     const evidence = logLine?.evidence ?? showHeartbeat(scope, client);
@@ -58,11 +51,11 @@ export function checkAccess(scope: Scope, client: string): WhyFinding | null {
       return { ...unreachable, causes: collect(...obstacles.flat()), ...ownFault };
     }
     if (failure === undefined) return null;
-    const { code, message: quote } = failure;
-    if (code >= FIRST_SERVER_ERROR_CODE)
+    const quote = failure.message;
+    if (failure.kind === 'etcdFull')
       return { ...unreachable, quote, causes: collect(checkSpace(scope)) };
-    const denial = parseDenial(quote);
-    if (denial !== null)
+    if (failure.kind === 'denied') {
+      const { denial } = failure;
       return {
         ...base,
         text: WHY_TEXTS.forbidden(label, denial.verb, formatResource(denial)),
@@ -76,65 +69,15 @@ export function checkAccess(scope: Scope, client: string): WhyFinding | null {
           return certain.length > 0 ? { certain } : suspectConnection(scope, client, '');
         },
       };
-    const text = describeFailure(code, label, address);
+    }
+    const text = WHY_TEXTS[failure.kind](label, address);
     return { ...base, text, quote, evidence, listSuspects };
   });
-}
-
-function describeFailure(
-  code: number,
-  label: WhyFinding['text'],
-  address: string,
-): WhyFinding['text'] {
-  // The caller handles RBAC denials. The only other 403 that `findLastingFailure` returns is an
-  // admission rejection of the client's Lease.
-  const textByCode = {
-    [UNAUTHORIZED]: WHY_TEXTS.unauthorized,
-    [FORBIDDEN]: WHY_TEXTS.leaseRejected,
-  }[code];
-  return (textByCode ?? WHY_TEXTS.cannotConnect)(label, address);
-}
-
-/** Returns a persistent request failure that affects the client as a whole, not just one object. */
-function findLastingFailure(scope: Scope, client: string): RequestFailure | undefined {
-  const { failures, settledAt } = scope.recent;
-  const isKubelet = client.startsWith('kubelet/');
-  const isLasting = (request: string, { code, message, firstAt, at }: RequestFailure) => {
-    if (at < settledAt || at - firstAt < MIN_FAILING_MICROS) return false;
-    // Other server errors are found by the checks of the servers.
-    if (code >= FIRST_SERVER_ERROR_CODE) return /space exceeded/.test(message);
-    if (code !== FORBIDDEN) return true;
-    // A kubelet loses access to a pod's objects when the pod is deleted, so only a 403 for Leases
-    // or Nodes is a fault.
-    if (isKubelet && !/ (leases|nodes)\//.test(request)) return false;
-    const denial = parseDenial(message);
-    // This is an admission rejection. Only a rejected Lease stops the whole client.
-    if (denial === null) return request.includes(' leases/');
-    // A denial of a single controller's ServiceAccount is ignored. It may concern only one object,
-    // and the check of that object reports it.
-    const isProcessUser = !denial.user.startsWith('system:serviceaccount:');
-    return (isProcessUser || !client.startsWith('controllers/')) && isStillDenied(scope, denial);
-  };
-  for (const [request, failure] of failures.get(client) ?? [])
-    if (isLasting(request, failure)) return failure;
-  return undefined;
 }
 
 function getAddress(scope: Scope, client: string): string {
   const { endpoint } = scope.getState<ConnectedState>(client)?.connection ?? {};
   return endpoint ? `${endpoint.host}:${endpoint.port}` : '';
-}
-
-/**
- * Whether a client dials a port that no server listens on, and so would fail even with healthy
- * servers.
- */
-function isMisdirected(scope: Scope, client: string): boolean {
-  const { port = API_SERVER_PORT } =
-    scope.getState<ConnectedState>(client)?.connection.endpoint ?? {};
-  const isServed = (server: string) =>
-    scope.getState<ApiServerState>(server)?.hosting?.listener.port === port;
-  return port !== API_SERVER_PORT && !listServers(scope, client).some(isServed);
 }
 
 /**
@@ -188,12 +131,6 @@ function checkControllerStart(scope: Scope, entity: string): WhyFinding | null {
   }));
 }
 
-/**
- * How long a standby may take to become the leader. It waits 15 s for the Lease to expire, and then
- * for its next attempt.
- */
-const TAKEOVER_MICROS = 30 * SECOND;
-
 /** Checks that one of `replicas` is the elected leader and is healthy. */
 export function checkLeader(
   scope: Scope,
@@ -204,29 +141,20 @@ export function checkLeader(
   if (first === undefined) return null;
   return scope.once(`leader:${first}`, () => {
     const findings = replicas.map((replica) => checkReplica(scope, replica));
-    const states = replicas.map(
-      (replica) => scope.getState<CandidateState>(replica) as CandidateState,
-    );
-    const leaderIndex = states.findIndex((state) => state.status === 'running' && isLeading(state));
-    // With a healthy leader there is no finding. If the leader is the only replica, its own finding
-    // is the result.
-    if (leaderIndex >= 0 && (findings[leaderIndex] === null || replicas.length === 1))
-      return findings[leaderIndex] ?? null;
+    const healthy = replicas.filter((_, i) => findings[i] === null);
+    const leadership = diagnoseLeader(scope.world, healthy);
+    if (leadership.kind === 'led') return null;
     const program = getProgramName(first);
     const base = { id: `leader:${first}`, subject: first };
-    const healthyIndex = findings.indexOf(null);
-    if (healthyIndex < 0) {
+    if (leadership.kind === 'noCandidate') {
       const causes = collect(...findings);
       if (causes.length === 1) return causes[0] ?? null;
       return { ...base, text: WHY_TEXTS.noReplica(program), causes };
     }
-    // A healthy replica exists, but it does not lead.
-    const standby = states[healthyIndex] as CandidateState;
-    const lease = scope.run.get<Lease>(`lease/kube-system/${standby.election.name}`);
+    const { lease, isOverdue } = diagnoseTakeover(scope, leadership.standby);
     const holder = lease?.spec.holderIdentity ?? '';
-    const waitingSince = Math.max(standby.election.leaseObservedAt, scope.recent.settledAt);
     const waiting = { ...base, text: WHY_TEXTS.awaitsLease(program, holder) };
-    if (!lease || scope.at - waitingSince < TAKEOVER_MICROS) return waiting;
+    if (!lease || !isOverdue) return waiting;
     return {
       ...waiting,
       evidence: showObject('get', lease, holder),

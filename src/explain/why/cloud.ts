@@ -3,11 +3,9 @@
  * diagnosis, whose terms are defined in `finding.ts`.
  */
 
+import { diagnoseProvider } from '../../diagnosis/components/provider';
 import { isCloudControllerEnabled } from '../../sim/control-plane/cloud-controller-manager/cloudFlags';
-import {
-  PROVIDER_ID,
-  type ProviderState,
-} from '../../sim/control-plane/cloud-controller-manager/types';
+import { PROVIDER_ID } from '../../sim/control-plane/cloud-controller-manager/types';
 import { CLOUD_MANAGER, type CloudResourceType } from '../../sim/kube/config/cloudSpec';
 import type { ControllersState } from '../../sim/kube/controller-runtime/types';
 import { checkLeader } from './clients';
@@ -41,7 +39,7 @@ export function checkCloud(scope: Scope, type: CloudResourceType): WhyFinding | 
     .map((entity) => findCuts(scope, entity, PROVIDER_ID));
   const areAllCutOff = cutsByReplica.every((cuts) => cuts.length > 0);
   const cut = areAllCutOff ? cutsByReplica.flat()[0] : undefined;
-  return manager ?? cut ?? checkProvider(scope, type) ?? checkQuota(scope, type);
+  return manager ?? cut ?? checkProvider(scope, type, true);
 }
 
 /** Returns a finding if `controller` is disabled in every running replica. */
@@ -88,20 +86,24 @@ function describeProviderSetting(
   }));
 }
 
-export function checkProvider(scope: Scope, type: CloudResourceType): WhyFinding | null {
-  const { outage, rights } = scope.getState<ProviderState>(PROVIDER_ID)?.terms ?? {};
-  if (outage) return describeProviderSetting(scope, 'outage', WHY_TEXTS.cloudOutage());
-  const isGranted = (rights?.[type] ?? 'granted') === 'granted';
-  return isGranted
-    ? null
-    : describeProviderSetting(scope, `rights.${type}`, WHY_TEXTS.cloudDenies(type));
-}
-
-function checkQuota(scope: Scope, type: CloudResourceType): WhyFinding | null {
-  const provider = scope.getState<ProviderState>(PROVIDER_ID);
-  // Machines have no quota.
-  if (provider === undefined || type === 'machines') return null;
-  const limit = provider.terms.quota[type] ?? Infinity;
-  if (provider[type].length < limit) return null;
-  return describeProviderSetting(scope, `quota.${type}`, WHY_TEXTS.cloudQuota(type, limit));
+export function checkProvider(
+  scope: Scope,
+  type: CloudResourceType,
+  createsResource = false,
+): WhyFinding | null {
+  const [fault] = diagnoseProvider(scope.world, type, createsResource);
+  switch (fault?.kind) {
+    case undefined:
+      return null;
+    case 'hasOutage':
+      return describeProviderSetting(scope, 'outage', WHY_TEXTS.cloudOutage());
+    case 'noRights':
+      return describeProviderSetting(scope, `rights.${type}`, WHY_TEXTS.cloudDenies(type));
+    case 'cloudQuotaFull':
+      return describeProviderSetting(
+        scope,
+        `quota.${type}`,
+        WHY_TEXTS.cloudQuota(type, fault.limit),
+      );
+  }
 }

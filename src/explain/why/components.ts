@@ -6,16 +6,21 @@
  * `finding.ts`.
  */
 
+import {
+  type DownOnMachine,
+  diagnoseManifest,
+  diagnoseProbes,
+  diagnoseProcess,
+  getMachine,
+  getProgramName,
+} from '../../diagnosis/components/processes';
 import type { LocalizedText } from '../../i18n/text';
 import { findDirectAction } from '../../player/directActions';
 import type { MemberState } from '../../sim/control-plane/etcd/types';
-import type { FailableProcessState } from '../../sim/kube/api/processLifecycle';
 import type { KubeEvent } from '../../sim/kube/api/types';
-import { MANIFESTS_FOLDER, parseProgramId } from '../../sim/kube/config/topology';
 import { getEntityKind } from '../../sim/kube/contract/entities';
 import { buildMachineView } from '../../sim/machines/os/machineView';
 import { getPodComponent } from '../../sim/machines/os/staticPods';
-import { findLatestContainer } from '../../sim/nodes/host/containerd';
 import type { KubeletState } from '../../sim/nodes/host/kubeletTypes';
 import type { StaticPodSource } from '../../sim/nodes/host/machineTypes';
 import { readLog } from './changeLog';
@@ -32,7 +37,6 @@ import {
   checkUnit,
   findContainerTrouble,
   hasChangedSince,
-  isInCluster,
 } from './machines';
 import { describeUnmountedPath } from './mounts';
 import { suspectFields } from './objectChanges';
@@ -49,22 +53,6 @@ import type { Scope } from './scope';
 import { joinSentences } from './statusTexts';
 import { WHY_TEXTS } from './texts';
 
-const PROGRAM_NAMES: Readonly<Record<string, string>> = {
-  apiserver: 'kube-apiserver',
-  scheduler: 'kube-scheduler',
-  controllers: 'kube-controller-manager',
-  cloud: 'cloud-controller-manager',
-};
-
-export const getProgramName = (entity: string): string =>
-  PROGRAM_NAMES[getEntityKind(entity)] ?? getEntityKind(entity);
-
-/** Returns the kubelet state of the process's machine, or undefined for a managed component. */
-function getMachine(scope: Scope, entity: string): KubeletState | undefined {
-  const kubelet = scope.getKubelet(parseProgramId(entity)?.node ?? '');
-  return kubelet?.os ? kubelet : undefined;
-}
-
 /** Returns a process's display name, such as `kube-scheduler on cp-1` or `etcd member e2`. */
 export function labelProcess(scope: Scope, entity: string): LocalizedText {
   const [program, name] = [getProgramName(entity), getNameFromId(entity)];
@@ -79,40 +67,6 @@ export function labelProcess(scope: Scope, entity: string): LocalizedText {
 }
 
 /**
- * Returns the entities of a kind that should run. Every machine has a stopped entity for each
- * component, in case the user starts it there, so being stopped is not always a fault.
- */
-export function listExpected(scope: Scope, kind: string): string[] {
-  return scope.listEntities(kind).filter((entity) => {
-    const kubelet = getMachine(scope, entity);
-    const state = scope.getState<FailableProcessState>(entity);
-    // All managed components should run, except a spare etcd member that has never started.
-    if (kubelet?.os === undefined) return kind !== 'etcd' || state?.starts !== 0;
-    if (state?.status !== 'stopped') return true;
-    const { usualComponents, starters } = kubelet.os;
-    const program = getProgramName(entity);
-    const wasEverStarted = entity in starters;
-    // An additional scheduler, or a component in an ordinary pod, is checked with its workload
-    // instead.
-    const isMainInstance = kind === 'etcd' || entity.endsWith(`${program}-${kubelet.spec.name}`);
-    // The cloud-controller-manager is the exception, because it always runs in an ordinary pod.
-    if (starters[entity] === 'pod' || !isMainInstance)
-      return kind === 'cloud' && starters[entity] !== undefined;
-    // In a cluster that is built by hand, a unit takes the place of the manifest.
-    if (kubelet.os.wasBare && starters[entity] === 'systemd') return true;
-    const hasManifest = buildMachineView(kubelet).manifests.some(
-      ({ component }) => component === program,
-    );
-    if (hasManifest) return true;
-    const hadManifest =
-      usualComponents.some((name) => name === program) || starters[entity] === 'staticPod';
-    // A component whose manifest was removed should still run, unless its machine has left the
-    // cluster.
-    return hadManifest ? isInCluster(scope, kubelet) : wasEverStarted;
-  });
-}
-
-/**
  * Returns why a process does not run, or null if it runs. `checkDependency` checks the component
  * that the process needs, such as an API server's etcd. It is called only if the dependency may be
  * the cause.
@@ -123,15 +77,13 @@ export function checkProcess(
   checkDependency: () => WhyFinding | null = () => null,
 ): WhyFinding | null {
   return scope.once(`process:${entity}`, () => {
-    const state = scope.getState<FailableProcessState & { readonly exit?: string }>(entity);
-    if (state === undefined || state.status === 'running') return null;
+    const fault = diagnoseProcess(scope, entity);
+    if (fault === null) return null;
+    if (fault.kind === 'downOnMachine')
+      return checkHostedProcess(scope, entity, fault, checkDependency);
     const label = labelProcess(scope, entity);
-    const kubelet = getMachine(scope, entity);
-    if (kubelet && state.status === 'stopped')
-      return checkHostedProcess(scope, entity, kubelet, checkDependency);
-    // Without an error of its own, the process was stopped or frozen by an action.
-    const quote = state.failure?.why ?? state.exit;
-    if (!quote || state.status === 'paused') return checkStopped(scope, entity, label);
+    if (fault.kind === 'stopped') return checkStopped(scope, entity, label);
+    const quote = fault.message;
     const listSuspects = (): Suspects => {
       const changes = suspectInputs(scope, entity);
       // The action that erased an etcd member's data directory.
@@ -156,7 +108,7 @@ export function checkProcess(
 function checkHostedProcess(
   scope: Scope,
   entity: string,
-  kubelet: KubeletState,
+  { kubelet, starter }: DownOnMachine,
   checkDependency: () => WhyFinding | null,
 ): WhyFinding {
   const { name: node } = kubelet.spec;
@@ -169,18 +121,13 @@ function checkHostedProcess(
   const down = { ...base, text: WHY_TEXTS.notRunning(label), evidence };
   const power = checkPower(scope, node);
   if (power) return { ...down, causes: [power] };
-  const { daemons = [], starters = {}, staticPods = {} } = kubelet.os ?? {};
-  const staticPod = Object.values(staticPods).find(({ pod }) => getPodComponent(pod) === program);
-  const daemon = daemons.findLast(
-    (other) => other.program === program && [entity, ''].includes(other.entity),
-  );
-  // The component runs as a systemd unit.
-  if (daemon?.owner.kind === 'unit' && !staticPod) {
+  if (starter.kind === 'unit') {
+    const { daemon, unit } = starter;
     const dependency = DEPENDENT_EXIT.test(daemon.exit?.error ?? '') && checkDependency();
-    return { ...down, causes: collect(dependency || checkUnit(scope, node, daemon.owner.unit)) };
+    return { ...down, causes: collect(dependency || checkUnit(scope, node, unit)) };
   }
-  // The user started the component from a shell, so nothing restarts it.
-  if (daemon && !staticPod && (starters[entity] ?? 'shell') === 'shell') {
+  if (starter.kind === 'shell') {
+    const { daemon } = starter;
     const dependency = DEPENDENT_EXIT.test(daemon.exit?.error ?? '') && checkDependency();
     const cause = dependency || checkFailedStart(scope, kubelet, daemon);
     if (cause) return { ...down, causes: [cause] };
@@ -192,11 +139,11 @@ function checkHostedProcess(
   }
   // In all other cases the component runs in a pod, which needs the kubelet.
   const kubeletFinding = checkKubeletProcess(scope, node);
-  if (program === 'cloud-controller-manager') {
+  if (starter.kind === 'daemonSet') {
     const cause = kubeletFinding ?? checkDependency() ?? checkCloudDaemonSet(scope);
     return { ...down, causes: collect(cause) };
   }
-  if (starters[entity] === 'pod')
+  if (starter.kind === 'pod')
     return { ...down, causes: collect(kubeletFinding ?? checkDependency()) };
   const manifestFault = checkManifest(scope, kubelet, entity);
   if (manifestFault) return { ...down, causes: collect(manifestFault, kubeletFinding) };
@@ -214,7 +161,7 @@ function checkHostedProcess(
     const listSuspects = () => ({ certain: suspectEvent(scope, stop?.id, entity) });
     return { ...down, causes: [kubeletFinding], ...(wasStoppedByAction && { listSuspects }) };
   }
-  return checkComponentContainer(scope, entity, kubelet, staticPod, checkDependency);
+  return checkComponentContainer(scope, entity, kubelet, starter.source, checkDependency);
 }
 
 /**
@@ -313,18 +260,16 @@ function createErrorFinding(
 /** Finds out why a kubelet has no manifest for a component. */
 function checkManifest(scope: Scope, kubelet: KubeletState, entity: string): WhyFinding | null {
   const [node, program] = [kubelet.spec.name, getProgramName(entity)];
-  const { manifests, staticPodPath } = buildMachineView(kubelet);
-  // A kubelet that has never started has no `staticPodPath` yet, so nothing can be concluded.
-  if (kubelet.starts === 0 || manifests.some(({ component }) => component === program)) return null;
-  const path = `${MANIFESTS_FOLDER}/${program}.yaml`;
+  const fault = diagnoseManifest(kubelet, program, (path) => path in getFiles(scope, node));
+  if (fault === null) return null;
+  const { path } = fault;
   const base = { id: `process:${entity}:error`, subject: `machine/${node}` };
   const listChanges = () => suspectFiles(scope, node, (other) => other === path);
-  // The manifest is in its usual place, but the kubelet was told to read another folder.
-  if (staticPodPath !== MANIFESTS_FOLDER && path in getFiles(scope, node))
+  if (fault.kind === 'otherFolder')
     return {
       id: `manifests:${node}`,
       subject: `kubelet/${node}`,
-      text: WHY_TEXTS.otherFolder(staticPodPath),
+      text: WHY_TEXTS.otherFolder(fault.folder),
       listSuspects: () => ({
         certain: suspectInputs(scope, '', describeUnit(scope, node, 'kubelet')).filter(
           ({ changes }) =>
@@ -334,8 +279,7 @@ function checkManifest(scope: Scope, kubelet: KubeletState, entity: string): Why
         ),
       }),
     };
-  const invalid = manifests.find((manifest) => manifest.path === path);
-  if (invalid === undefined)
+  if (fault.kind === 'missing')
     return {
       ...base,
       text: WHY_TEXTS.manifestMissing(program),
@@ -353,7 +297,7 @@ function checkManifest(scope: Scope, kubelet: KubeletState, entity: string): Why
         return { certain: [{ ...removal, evidence: undefined }], otherSide };
       },
     };
-  return { ...base, ...describeInvalidManifest(scope, kubelet, invalid) };
+  return { ...base, ...describeInvalidManifest(scope, kubelet, fault) };
 }
 
 function describeInvalidManifest(
@@ -413,43 +357,14 @@ export function checkStaticPods(scope: Scope, kubelet: KubeletState): WhyFinding
   return [...invalid, ...failing];
 }
 
-/** Consecutive probe failures are reported from this number on. Fewer are normal during startup. */
-const MIN_PROBE_FAILURES = 3;
-
-/**
- * A scheduler that has started while the API server was away is not ready until its caches have
- * waited out their backoff.
- */
-const CACHE_PATIENCE_MICROS = 90_000_000;
-
 /** Checks the probes of a component that otherwise works. */
 export function checkProbes(scope: Scope, entity: string): WhyFinding | null {
-  const kubelet = getMachine(scope, entity);
-  const source: StaticPodSource | undefined = Object.values(kubelet?.os?.staticPods ?? {}).find(
-    ({ pod }) => getPodComponent(pod) === getProgramName(entity),
-  );
-  if (kubelet?.status !== 'running' || source === undefined) return null;
-  const { uid, name, namespace } = source.pod.metadata;
-  // Ignore probes of earlier containers, and probes from before the cluster settled after its last
-  // disruption.
-  const probe = kubelet.workers
-    .get(uid)
-    ?.probes.find(
-      ({ last, consecutiveResults, container, target, probedAt }) =>
-        last === 'failure' &&
-        consecutiveResults >= MIN_PROBE_FAILURES &&
-        probedAt > scope.recent.settledAt &&
-        target === findLatestContainer(kubelet.machine.pods.get(uid) ?? null, container)?.id,
-    );
-  if (probe === undefined) return null;
-  const container = findLatestContainer(kubelet.machine.pods.get(uid) ?? null, probe.container);
-  const isYoung = scope.at - (container?.startedAt ?? 0) < CACHE_PATIENCE_MICROS;
-  if (probe.type === 'readiness' && isYoung && getProgramName(entity) === 'kube-scheduler')
-    return {
-      id: `process:${entity}`,
-      subject: entity,
-      text: WHY_TEXTS.starting(labelProcess(scope, entity)),
-    };
+  const fault = diagnoseProbes(scope, entity);
+  if (fault === null) return null;
+  const label = labelProcess(scope, entity);
+  if (fault.kind === 'starting')
+    return { id: `process:${entity}`, subject: entity, text: WHY_TEXTS.starting(label) };
+  const { name, namespace } = fault.pod.metadata;
   const mirrorPod = scope.run.get(`pod/${namespace}/${name}`);
   const events = scope.listObjects<KubeEvent>('Event', namespace);
   const event = events.findLast(
@@ -458,7 +373,7 @@ export function checkProbes(scope: Scope, entity: string): WhyFinding | null {
   return {
     id: `process:${entity}:error`,
     subject: entity,
-    text: WHY_TEXTS.probeFails(labelProcess(scope, entity), probe.type),
+    text: WHY_TEXTS.probeFails(label, fault.probe),
     quote: event?.message,
     evidence: mirrorPod && event && showObject('describe', mirrorPod, 'probe failed'),
     listSuspects: () => suspectByError(suspectInputs(scope, entity), event?.message ?? ''),

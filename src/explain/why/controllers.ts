@@ -3,10 +3,10 @@
  * defined in `finding.ts`.
  */
 
+import { listExpected } from '../../diagnosis/components/processes';
 import { isControllerDisabled } from '../../sim/cluster/inspection/controller-manager/workloads';
 import { checkApi } from './apiServers';
 import { checkLeader } from './clients';
-import { listExpected } from './components';
 import { createStartSuspect, type Suspects, type WhyFinding } from './finding';
 import { suspectInputs } from './processChanges';
 import type { Scope } from './scope';

@@ -3,6 +3,12 @@
  * defined in `finding.ts`.
  */
 
+import {
+  diagnoseElection,
+  diagnoseLeaderContact,
+  listEtcdMembers,
+} from '../../diagnosis/etcd/members';
+import { diagnoseQuorum } from '../../diagnosis/etcd/quorum';
 import { SECOND } from '../../sim/base/kernel/time';
 import { toMemberId } from '../../sim/base/network/memberId';
 import { findMostAdvancedMember, listMembers } from '../../sim/control-plane/etcd/members';
@@ -10,8 +16,8 @@ import { findShownCluster } from '../../sim/control-plane/etcd/shownMembers';
 import type { MemberState } from '../../sim/control-plane/etcd/types';
 import type { RequestBody } from '../../sim/kube/etcd-api/messages';
 import { readLog } from './changeLog';
-import { checkProcess, labelProcess, listExpected } from './components';
-import { checkPeerConnection, checkUnstartedFounder } from './etcdPeers';
+import { checkProcess, labelProcess } from './components';
+import { checkMembership } from './etcdPeers';
 import {
   collect,
   createStartSuspect,
@@ -41,21 +47,6 @@ const LARGE_SHARE = 0.1;
 /** A smaller write is ordinary, however small the quota is. */
 const MIN_LARGE_BYTES = 1024;
 
-/** Returns the voters and learners in the Raft configuration of the member with the newest log. */
-function getConfiguration(scope: Scope) {
-  const newest = findShownCluster(listMembers(scope.world));
-  const { voters = [], learners = [] } = newest?.starts ? newest.raft.config : {};
-  return { voters: voters.map(toMemberId), learners: learners.map(toMemberId) };
-}
-
-/**
- * Returns the members that should run, which excludes members that were removed from the cluster.
- */
-export function listEtcdMembers(scope: Scope): string[] {
-  const { voters, learners } = getConfiguration(scope);
-  return voters.length > 0 ? [...voters, ...learners] : listExpected(scope, 'etcd');
-}
-
 /** Returns the user's latest etcd request that satisfies `matches`. */
 function findRequest(scope: Scope, matches: (request: { op: string; member?: string }) => boolean) {
   return readLog(scope, 'etcdRequests').findLast(({ body }) => {
@@ -70,12 +61,7 @@ function checkMemberProcess(scope: Scope, entity: string): WhyFinding | null {
   const addition =
     !scope.getState<MemberState>(entity)?.starts &&
     findRequest(scope, ({ op, member }) => op === 'memberAdd' && member === name);
-  if (!addition)
-    return (
-      checkUnstartedFounder(scope, entity) ??
-      checkProcess(scope, entity) ??
-      checkPeerConnection(scope, entity)
-    );
+  if (!addition) return checkMembership(scope, entity) ?? checkProcess(scope, entity);
   const listed = findShownCluster(listMembers(scope.world))?.store.cluster.members[name];
   return scope.once(`added:${entity}`, () => ({
     id: `process:${entity}`,
@@ -110,13 +96,12 @@ export function checkMember(scope: Scope, entity: string): WhyFinding | null {
     if (process || state === undefined) return process;
     const quorum = checkQuorum(scope);
     if (quorum) return quorum;
-    const leader = toMemberId(findLeader(scope)?.config.name ?? '');
-    const cuts = leader === entity ? [] : findCuts(scope, entity, leader);
-    if (cuts.length === 0 && state.raft.lead !== null) return null;
-    const base = { id: `member:${entity}`, subject: entity, peer: leader };
+    const fault = diagnoseLeaderContact(scope, state);
+    if (fault === null) return null;
+    const base = { id: `member:${entity}`, subject: entity, peer: fault.leader };
     const text = WHY_TEXTS.noLeaderContact(labelProcess(scope, entity));
-    if (cuts.length > 0 || scope.at < scope.recent.electsUntil)
-      return { ...base, text, causes: cuts };
+    if (fault.kind !== 'noLeader')
+      return { ...base, text, causes: findCuts(scope, entity, fault.leader) };
     const line = findLogLine(scope, entity, (text) => /"level":"(warn|error)"/.test(text));
     return {
       ...base,
@@ -134,13 +119,6 @@ function suspectMembers(scope: Scope, members: readonly string[], error = ''): S
   return suspectByError([...changes, ...suspectSettings(scope, 'network')], error);
 }
 
-/** Returns the leader with the highest term, since a deposed leader may still have the role. */
-function findLeader(scope: Scope): MemberState | undefined {
-  return listMembers(scope.world)
-    .filter(({ status, raft }) => status === 'running' && raft.role === 'leader')
-    .sort((a, b) => b.raft.term - a.raft.term)[0];
-}
-
 /** None for etcd on machines, where etcdctl also needs endpoints and certificates. */
 function getQuorumEvidence(scope: Scope): WhyFinding['evidence'] {
   return scope.kube?.controlPlane
@@ -150,32 +128,28 @@ function getQuorumEvidence(scope: Scope): WhyFinding['evidence'] {
 
 export function checkQuorum(scope: Scope): WhyFinding | null {
   return scope.once('quorum', () => {
-    const { voters } = getConfiguration(scope);
-    if (voters.length === 0) {
-      // No member has ever started, so the first finding about a member's process is returned.
+    const checkVoter = (name: string) => checkMemberProcess(scope, toMemberId(name));
+    const quorum = diagnoseQuorum(scope.world, (name) => checkVoter(name) === null);
+    if (quorum.kind === 'neverStarted') {
       const findings = listEtcdMembers(scope).map((member) => checkMemberProcess(scope, member));
       return collect(...findings)[0] ?? null;
     }
-    // For each voter, what keeps it from running, or null.
-    const faults = voters.map((member) => checkMemberProcess(scope, member));
-    if (voters.length === 1 && faults[0]) return faults[0];
-    const running = voters.filter((_, i) => faults[i] === null);
-    // `cuts[i][j]` lists the network cuts between the running members `i` and `j`.
-    const cuts = running.map((a) => running.map((b) => (a === b ? [] : findCuts(scope, a, b))));
-    const reachedCounts = cuts.map((row) => row.filter((found) => found.length === 0).length);
-    const connected = Math.max(0, ...reachedCounts);
-    const causes = collect(...faults, ...cuts.flat(2));
+    const faults = quorum.voters.map(checkVoter);
+    if (faults.length === 1 && faults[0]) return faults[0];
+    const running = quorum.running.map(toMemberId);
+    const cuts = running.flatMap((a) => running.flatMap((b) => findCuts(scope, a, b)));
+    const causes = collect(...faults, ...cuts);
     const base = { id: 'quorum', subject: 'etcd' };
-    const lacksMajority = connected * 2 <= voters.length;
-    if (lacksMajority)
+    if (quorum.kind !== 'connected')
       return {
         ...base,
-        text: WHY_TEXTS.noQuorum(connected, voters.length),
+        text: WHY_TEXTS.noQuorum(quorum.connected, quorum.voters.length),
         causes,
         evidence: getQuorumEvidence(scope),
       };
-    if (findLeader(scope) !== undefined) return null;
-    if (scope.at < scope.recent.electsUntil) return { ...base, text: WHY_TEXTS.electing() };
+    const election = diagnoseElection(scope);
+    if (election === null) return null;
+    if (election === 'electing') return { ...base, text: WHY_TEXTS.electing() };
     const listSuspects = () => suspectMembers(scope, running);
     return { ...base, text: WHY_TEXTS.noEtcdLeader(), causes, listSuspects };
   });

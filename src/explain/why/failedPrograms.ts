@@ -1,11 +1,11 @@
 /** Lists the units and the programs from a shell that have failed, on every kind of machine. */
 
+import { listExpected } from '../../diagnosis/components/processes';
 import { COMPONENT_NAMES } from '../../sim/kube/config/topology';
 import { getEntityKind } from '../../sim/kube/contract/entities';
 import type { KubeletState } from '../../sim/nodes/host/kubeletTypes';
 import type { Daemon } from '../../sim/nodes/host/machineTypes';
 import { checkStorage } from './apiServers';
-import { listExpected } from './components';
 import { collect, isWrong, type WhyFinding } from './finding';
 import { checkUnit, findUnitError, readUnit } from './machines';
 import { checkFailedStart, DEPENDENT_EXIT, listLatestStarts } from './programs';

@@ -3,10 +3,10 @@
  * replays the run without a suspected action, and tests this goal in the replay.
  */
 
+import { listExpected } from '../../diagnosis/components/processes';
 import type { Micros } from '../../sim/base/kernel/types';
 import type { KubeletState } from '../../sim/nodes/host/kubeletTypes';
 import { findCommand } from './commands';
-import { listExpected } from './components';
 import { findObject } from './customObjects';
 import { isUnitFailing, NODE_UNIT } from './failedPrograms';
 import { collect, isWrong, listRoots, type WhyFinding } from './finding';

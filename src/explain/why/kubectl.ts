@@ -3,6 +3,8 @@
  * Part of the "Why?" diagnosis, whose terms are defined in `finding.ts`.
  */
 
+import { listExpected } from '../../diagnosis/components/processes';
+import { listEtcdMembers } from '../../diagnosis/etcd/members';
 import { getObjectId } from '../../sim/cluster/inspection/controller-manager/ownerChain';
 import { selectorMatches } from '../../sim/kube/api/labelSelectors';
 import type { PodDisruptionBudget } from '../../sim/kube/api/types';
@@ -20,9 +22,8 @@ import { checkKubeletDenial, checkRoutes } from './bareMachines';
 import { readLog } from './changeLog';
 import { type Command, findErrorMessage, listCommands, listWarnings } from './commands';
 import { checkNamedObjects, checkNamedServices } from './commandTargets';
-import { listExpected } from './components';
 import { DEPENDENCY_TEXTS } from './dependencyTexts';
-import { checkMember, checkQuorum, checkSpace, listEtcdMembers } from './etcd';
+import { checkMember, checkQuorum, checkSpace } from './etcd';
 import { showObject } from './evidence';
 import { blameFile, getFiles, readFiles, suspectFiles, WORKSTATION } from './fileChanges';
 import {

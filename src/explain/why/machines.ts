@@ -7,7 +7,6 @@ import type { LocalizedText } from '../../i18n/text';
 import { SECOND } from '../../sim/base/kernel/time';
 import { getObjectKey } from '../../sim/kube/api/api';
 import { findJobError, findLoadError } from '../../sim/machines/os/unitLoading';
-import { getHostFiles } from '../../sim/nodes/host/access';
 import { findLatestContainer, isRunning, SIGKILL_EXIT_CODE } from '../../sim/nodes/host/containerd';
 import type { KubeletState } from '../../sim/nodes/host/kubeletTypes';
 import type { StaticPodSource, Unit } from '../../sim/nodes/host/machineTypes';
@@ -35,15 +34,6 @@ const ERROR_SEARCH_CHARS = 40;
  * From this many restarts on, a container that was stopped or killed is considered to be failing.
  */
 const MIN_LOOP_RESTARTS = 2;
-
-/** Whether a machine belongs to the cluster. False if it never joined or was removed. */
-export function isInCluster(scope: Scope, kubelet: KubeletState): boolean {
-  if (scope.run.get(`node/${kubelet.spec.name}`) !== undefined) return true;
-  if (kubelet.machine.offSince !== null) return (kubelet.os?.usualComponents.length ?? 0) > 0;
-  // In a cluster that is built by hand, a machine belongs once the user has started its kubelet.
-  if (kubelet.os?.wasBare) return kubelet.os.units.kubelet.state !== 'inactive';
-  return kubelet.os ? '/etc/kubernetes/kubelet.conf' in getHostFiles(kubelet) : kubelet.starts > 0;
-}
 
 export function checkPower(scope: Scope, node: string): WhyFinding | null {
   return scope.once(`power:${node}`, () => {

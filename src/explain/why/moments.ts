@@ -4,13 +4,13 @@
  */
 
 import type { Action } from '../../actions/registry';
+import { getFirstRecentEvent } from '../../diagnosis/recentEvents';
 import { getAction } from '../../player/directActions';
 import type { History } from '../../player/history';
 import type { Micros, SimEvent } from '../../sim/base/kernel/types';
 import { type Budget, readInSlices, type Work } from './budget';
 import { listActionEvents } from './candidates';
 import { translatePodNames, withoutGeneratedNames } from './podNames';
-import { getFirstRecentEvent } from './recentEvents';
 import { getForkTime, type Omission, startReplay } from './replay';
 import type { Scope } from './scope';
 import { createScope } from './symptoms';

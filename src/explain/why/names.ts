@@ -3,12 +3,12 @@
  * processes or findings to explain.
  */
 
+import { listExpected } from '../../diagnosis/components/processes';
 import { matchKindName } from '../../sim/clients/kubectl/resourceLookup';
 import { getObjectId } from '../../sim/cluster/inspection/controller-manager/ownerChain';
 import { KINDS } from '../../sim/control-plane/apiserver/kinds';
 import { listExistenceChanges, readLog } from './changeLog';
 import { findCommand } from './commands';
-import { listExpected } from './components';
 import { listCustomObjects } from './customObjects';
 import { findFailedPrograms } from './failedPrograms';
 import { groupSymptoms } from './problems';

@@ -3,6 +3,7 @@
  * `finding.ts`.
  */
 
+import { listEtcdMembers } from '../../diagnosis/etcd/members';
 import { findCondition } from '../../diagnosis/shortfalls/shortfallEvidence';
 import { SECOND } from '../../sim/base/kernel/time';
 import { UNINITIALIZED_TAINT } from '../../sim/control-plane/cloud-controller-manager/types';
@@ -12,7 +13,6 @@ import { IP_FORWARD_PATH } from '../../sim/nodes/host/kernelFiles';
 import { isNetworkAgent } from '../../sim/nodes/kubelet/networkAgent';
 import { checkAccess } from './clients';
 import { checkCloud } from './cloud';
-import { listEtcdMembers } from './etcd';
 import { showObject } from './evidence';
 import { getFiles, suspectFiles } from './fileChanges';
 import {

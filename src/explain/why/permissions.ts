@@ -3,15 +3,11 @@
  * diagnosis, whose terms are defined in `finding.ts`.
  */
 
-import {
-  anyRuleAllows,
-  authorizeRbac,
-  EMPTY_ATTRIBUTES,
-} from '../../sim/control-plane/apiserver/auth/rbacAuthorizer';
-import type { ApiServerState, AuthorizerAttributes } from '../../sim/control-plane/apiserver/types';
+import { listExpected } from '../../diagnosis/components/processes';
+import { type Denial, isStillDenied, listGroups, parseDenial } from '../../diagnosis/denials';
+import { anyRuleAllows } from '../../sim/control-plane/apiserver/auth/rbacAuthorizer';
 import type { Role, RoleBinding } from '../../sim/kube/api/rbac';
 import type { KubeObject } from '../../sim/kube/api/types';
-import { listExpected } from './components';
 import { formatNamespaceFlag, quoteIfNeeded } from './evidence';
 import type { WhyFinding } from './finding';
 import { listObjectChanges, type ObjectChange, suspectFields } from './objectChanges';
@@ -19,55 +15,8 @@ import { suspectOmission } from './podSpecs';
 import type { Scope } from './scope';
 import { WHY_TEXTS } from './texts';
 
-export interface Denial extends AuthorizerAttributes {
-  readonly user: string;
-}
-
-/**
- * Matches an RBAC denial, and captures the user, verb, resource, subresource, API group and
- * namespace.
- */
-const DENIAL =
-  /User "([^"]+)" cannot (\w+) resource "([^"/]+)\/?([^"]*)" in API group "([^"]*)"(?: in the namespace "([^"]+)")?/;
-
-/** Parses the API server's message for an RBAC denial. Returns null for any other message. */
-export function parseDenial(message: string): Denial | null {
-  const [, user, verb = '', resource = '', subresource = '', group = '', namespace = ''] =
-    DENIAL.exec(message) ?? [];
-  const name = /"([^"]+)" is forbidden/.exec(message)?.[1] ?? '';
-  const attributes = { verb, resource, subresource, group, namespace, name, isResource: true };
-  return user === undefined ? null : { ...EMPTY_ATTRIBUTES, ...attributes, user };
-}
-
 export const formatResource = ({ resource, subresource }: Denial): string =>
   subresource ? `${resource}/${subresource}` : resource;
-
-/** Infers a user's groups from the user name, because a denial's message does not list them. */
-function listGroups(user: string): string[] {
-  // Such as `system:serviceaccount:NAMESPACE:NAME` or `system:node:NAME`.
-  const [, kind, namespace] = user.split(':');
-  if (kind === 'serviceaccount')
-    return [
-      'system:authenticated',
-      'system:serviceaccounts',
-      `system:serviceaccounts:${namespace}`,
-    ];
-  if (user === 'kubernetes-admin') return ['system:authenticated', 'kubeadm:cluster-admins'];
-  return ['system:authenticated', ...(kind === 'node' ? ['system:nodes'] : [])];
-}
-
-/**
- * Whether the request is still denied by every serving API server that uses RBAC. The permission
- * may have been restored since the client last tried.
- */
-export function isStillDenied(scope: Scope, denial: Denial): boolean {
-  const user = { name: denial.user, groups: listGroups(denial.user) };
-  return scope.listEntities('apiserver').every((entity) => {
-    const { isServing, options, cache } = scope.getState<ApiServerState>(entity) as ApiServerState;
-    const usesRbac = isServing && options['authorization-mode'].includes('RBAC');
-    return !usesRbac || !authorizeRbac(cache, user, denial).isAllowed;
-  });
-}
 
 /** The message with which the API server would deny a basic request of the administrator. */
 export const ADMINISTRATOR_DENIAL =

@@ -3,6 +3,7 @@
  * Service. No status shows them, so they are read from the pod's log and the recorded traffic.
  */
 
+import { parseDenial } from '../../diagnosis/denials';
 import { SECOND } from '../../sim/base/kernel/time';
 import type { Micros } from '../../sim/base/kernel/types';
 import { getObjectId } from '../../sim/cluster/inspection/controller-manager/ownerChain';
@@ -17,7 +18,7 @@ import { checkApi } from './apiServers';
 import { DEPENDENCY_TEXTS } from './dependencyTexts';
 import { collect, isWrong, type WhyFinding } from './finding';
 import { type PodLogLine, readPodLog } from './logs';
-import { checkDenial, parseDenial } from './permissions';
+import { checkDenial } from './permissions';
 import { getPodFindingId, listOwners, suspectNamedFields } from './podSpecs';
 import { checkRules } from './proxyRules';
 import { checkReference, checkServicePort, listConfigurations } from './references';

@@ -3,6 +3,7 @@
  * are defined in `finding.ts`.
  */
 
+import { listExpected } from '../../diagnosis/components/processes';
 import { SECOND } from '../../sim/base/kernel/time';
 import { getObjectId } from '../../sim/cluster/inspection/controller-manager/ownerChain';
 import { getSchedulerName } from '../../sim/control-plane/scheduler/schedulerConfig';
@@ -14,7 +15,6 @@ import type { Node, Pod, Taint } from '../../sim/kube/api/types';
 import { CONTROL_PLANE_ROLE } from '../../sim/kube/config/topology';
 import { checkApi } from './apiServers';
 import { checkLeader } from './clients';
-import { listExpected } from './components';
 import { showObject } from './evidence';
 import { collect, isWrong, type Suspects, sortLatestFirst, type WhyFinding } from './finding';
 import { checkNode } from './nodes';

@@ -3,6 +3,7 @@
  * an obstacle in the network, stale kube-proxy rules, or broken DNS.
  */
 
+import { isInCluster } from '../../diagnosis/components/processes';
 import { diagnoseConnections } from '../../diagnosis/services/connections';
 import { getObjectKey } from '../../sim/kube/api/api';
 import type { Service } from '../../sim/kube/api/types';
@@ -12,7 +13,6 @@ import { readTraffic } from '../../sim/nodes/kube-proxy/users';
 import { checkRoutes } from './bareMachines';
 import { checkCloud } from './cloud';
 import { collect, type WhyFinding } from './finding';
-import { isInCluster } from './machines';
 import { findCuts } from './network';
 import { checkNode } from './nodes';
 import { suspectFields } from './objectChanges';

@@ -3,6 +3,7 @@
  * "Why?" uses it to answer about healthy subjects, and to test whether a replay fixed a symptom.
  */
 
+import { listEtcdMembers } from '../../diagnosis/etcd/members';
 import { getObjectId } from '../../sim/cluster/inspection/controller-manager/ownerChain';
 import type { ProcessState } from '../../sim/kube/api/processLifecycle';
 import { getPodClaims } from '../../sim/kube/api/storage';
@@ -12,7 +13,6 @@ import { getUserOutcome, readTraffic } from '../../sim/nodes/kube-proxy/users';
 import { labelProcess } from './components';
 import { findCurrentWarning, hasCondition } from './conditions';
 import { findObject } from './customObjects';
-import { listEtcdMembers } from './etcd';
 import { formatObjectName } from './evidence';
 import { isWrong, type WhyFinding } from './finding';
 import { TERMINAL_TEXTS } from './formatAnswers';

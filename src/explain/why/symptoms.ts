@@ -3,6 +3,8 @@
  * `finding.ts`.
  */
 
+import { isInCluster, listExpected } from '../../diagnosis/components/processes';
+import { listEtcdMembers } from '../../diagnosis/etcd/members';
 import type { History } from '../../player/history';
 import type { CommandOrigin } from '../../sim/base/kernel/corrections';
 import { memoizeByIdentity } from '../../sim/base/kernel/memoize';
@@ -15,14 +17,13 @@ import { checkAdmittance, checkApi, checkApiServer } from './apiServers';
 import { checkBareMachines } from './bareMachines';
 import { checkAccess, checkLeader, checkReplica } from './clients';
 import { checkProvider } from './cloud';
-import { checkProbes, checkProcess, checkStaticPods, listExpected } from './components';
+import { checkProbes, checkProcess, checkStaticPods } from './components';
 import { listCustomObjects } from './customObjects';
-import { checkMember, checkQuorum, checkSpace, listEtcdMembers } from './etcd';
+import { checkMember, checkQuorum, checkSpace } from './etcd';
 import { checkStrayMembers } from './etcdPeers';
 import { listFailedPrograms } from './failedPrograms';
 import { collect, isWrong, type WhyFinding } from './finding';
 import { checkAdministrator, checkKubeconfig, checkKubeletRequest } from './kubectl';
-import { isInCluster } from './machines';
 import { listCuts } from './network';
 import { checkNode } from './nodes';
 import { suspectFields } from './objectChanges';

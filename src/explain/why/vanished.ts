@@ -3,6 +3,7 @@
  * lost with etcd's data.
  */
 
+import { listEtcdMembers } from '../../diagnosis/etcd/members';
 import { SECOND } from '../../sim/base/kernel/time';
 import type { EventId, Micros } from '../../sim/base/kernel/types';
 import { listRegistryEntries } from '../../sim/cluster/inspection/apiserver/objectViews';
@@ -12,7 +13,6 @@ import { type ExistenceChange, listExistenceChanges } from './changeLog';
 import { findObject } from './customObjects';
 import { describeDeleter } from './deleters';
 import { DEPENDENCY_TEXTS as TEXTS } from './dependencyTexts';
-import { listEtcdMembers } from './etcd';
 import { formatObjectName, showObject } from './evidence';
 import { pickLatest, type Suspects, type WhyFinding } from './finding';
 import { describeUnmountedPath } from './mounts';

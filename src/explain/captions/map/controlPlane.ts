@@ -11,6 +11,8 @@ import {
   isUninitialized,
   type Status,
 } from '../../../diagnosis/clusterStatus';
+import { diagnoseLeader, isLeader } from '../../../diagnosis/components/availability';
+import { findEtcdLeader } from '../../../diagnosis/etcd/quorum';
 import {
   type ComponentInstance,
   findTimer,
@@ -23,8 +25,7 @@ import type { TypedNote } from '../../../diagnosis/notes';
 import type { Micros } from '../../../sim/base/kernel/types';
 import { getEffectiveTimeout } from '../../../sim/control-plane/apiserver/server/pipeline';
 import type { ApiServerState } from '../../../sim/control-plane/apiserver/types';
-import { listMembers } from '../../../sim/control-plane/etcd/members';
-import { type CandidateState, isLeading } from '../../../sim/kube/client/leaderElection';
+import type { CandidateState } from '../../../sim/kube/client/leaderElection';
 import { listStates } from '../../../sim/kube/contract/entities';
 import type { FeedItem } from '../../feed/types';
 import type { Line, Wait } from '../story';
@@ -123,15 +124,12 @@ export function describeStorageOutage(status: Status): Line | null {
   };
 }
 
-function isLeader({ world }: Status, instance: ComponentInstance): boolean {
-  const state = getInstanceState<CandidateState>(world, instance);
-  return state.status === 'running' && isLeading(state);
-}
-
 /** The holders of a Lease that cannot renew it. */
 function listCutOffLeaders(status: Status): ComponentInstance[] {
   return LEADER_ELECTED_COMPONENTS.flatMap((component) => getInstances(status, component)).filter(
-    (instance) => (status.outage !== null || instance.isCut) && isLeader(status, instance),
+    (instance) =>
+      (status.outage !== null || instance.isCut) &&
+      isLeader(getInstanceState<CandidateState>(status.world, instance)),
   );
 }
 
@@ -179,10 +177,7 @@ export function findRequestWait(status: Status): Wait | null {
 
 /** Returns the wait for etcd to elect a leader, or for the API server to become usable. */
 export function findStorageWait(status: Status): Wait | null {
-  const hasLeader = listMembers(status.world).some(
-    (member) => member.status === 'running' && member.raft.role === 'leader',
-  );
-  if (status.hasQuorum && !hasLeader && status.outage !== 'etcdSlow')
+  if (status.hasQuorum && !findEtcdLeader(status.world) && status.outage !== 'etcdSlow')
     return { kind: 'awaitEtcd', subjects: ['etcd'] };
   if (status.outage !== null) return null;
   if (!isApiServing(status)) {
@@ -223,7 +218,12 @@ export function tellConnection(writer: MapCaptionWriter): void {
 export function findLeaseWait(status: Status): Wait | null {
   const waiting = LEADER_ELECTED_COMPONENTS.filter((component) => {
     const candidates = getInstances(status, component).filter(isWorking);
-    return candidates.length > 0 && !candidates.some((instance) => isLeader(status, instance));
+    return (
+      diagnoseLeader(
+        status.world,
+        candidates.map(({ id }) => id),
+      ).kind === 'awaitsLease'
+    );
   });
   const [first] = waiting;
   if (first === undefined) return null;

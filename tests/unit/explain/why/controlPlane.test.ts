@@ -1,6 +1,8 @@
 /** The checks of etcd, API servers, their clients and the cloud's controllers, on made-up states. */
 
 import { describe, expect, test } from 'vitest';
+import { listEtcdMembers } from '../../../../src/diagnosis/etcd/members';
+import type { RequestFailure } from '../../../../src/diagnosis/recentEvents';
 import { listOverloads } from '../../../../src/explain/why/apiLoad';
 import { checkAdmittance, checkApi } from '../../../../src/explain/why/apiServers';
 import { checkAccess, checkLeader } from '../../../../src/explain/why/clients';
@@ -10,10 +12,8 @@ import {
   checkQuorum,
   checkRemoval,
   checkSpace,
-  listEtcdMembers,
 } from '../../../../src/explain/why/etcd';
 import { isWrong } from '../../../../src/explain/why/finding';
-import type { RequestFailure } from '../../../../src/explain/why/recentEvents';
 import { SECOND } from '../../../../src/sim/base/kernel/time';
 import {
   createObject,
@@ -393,9 +393,14 @@ describe('a cloud', () => {
     [true, 'start provider/cloud'],
   ])('in an outage, which was %s before the last action, blames: %s', (outage, suspect) => {
     const scope = createTestScope({
-      earlierStates: { 'provider/cloud': { terms: { outage, quota: { volumes: 1 } } } },
+      earlierStates: { 'provider/cloud': { terms: { outage, rights: {}, quota: { volumes: 1 } } } },
       actions: [['provider/cloud', 'TERMS']],
-      states: { 'provider/cloud': { terms: { outage: true, quota: { volumes: 2 } } } },
+      states: {
+        'provider/cloud': {
+          terms: { outage: true, rights: {}, quota: { volumes: 2 } },
+          volumes: [],
+        },
+      },
     });
     expect(getSuspects(checkCloud(scope, 'volumes'))).toEqual({ certain: [suspect] });
   });

@@ -186,7 +186,7 @@ describe('a failed command', () => {
       'etcd/e1': {
         status: 'stopped',
         disk: {},
-        raft: {},
+        raft: { config: { voters: [] } },
         config: {},
         store: { cluster: { members: {} } },
       },

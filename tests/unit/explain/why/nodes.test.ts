@@ -1,6 +1,7 @@
 /** The checks of nodes, of their machines and units, and of clusters that are built by hand. */
 
 import { describe, expect, test } from 'vitest';
+import { isInCluster } from '../../../../src/diagnosis/components/processes';
 import {
   checkBareMachines,
   checkKubeletDenial,
@@ -14,7 +15,6 @@ import {
   checkKubeletProcess,
   checkUnit,
   findContainerTrouble,
-  isInCluster,
 } from '../../../../src/explain/why/machines';
 import { checkNode } from '../../../../src/explain/why/nodes';
 import { explainSubjects } from '../../../../src/explain/why/subjects';

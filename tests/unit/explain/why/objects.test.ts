@@ -1,16 +1,13 @@
 /** The checks of policies, roles, deletions, claims, nodes and aggregated APIs, on made-up objects. */
 
 import { describe, expect, test } from 'vitest';
+import { type Denial, parseDenial } from '../../../../src/diagnosis/denials';
 import { checkRejection, checkWebhook } from '../../../../src/explain/why/admission';
 import { checkDeletion } from '../../../../src/explain/why/deletions';
 import { isWrong } from '../../../../src/explain/why/finding';
 import { checkNode } from '../../../../src/explain/why/nodes';
 import { listObjectChanges } from '../../../../src/explain/why/objectChanges';
-import {
-  type Denial,
-  parseDenial,
-  suspectPermissions,
-} from '../../../../src/explain/why/permissions';
+import { suspectPermissions } from '../../../../src/explain/why/permissions';
 import { checkApiService } from '../../../../src/explain/why/services';
 import { checkClaim } from '../../../../src/explain/why/storage';
 import {

@@ -1,17 +1,13 @@
 /** The checks of processes, machines, etcd's members, API servers and the cloud, on made-up states. */
 
 import { describe, expect, test } from 'vitest';
+import { listServers } from '../../../../src/diagnosis/components/apiAccess';
+import { listExpected } from '../../../../src/diagnosis/components/processes';
 import { listOverloads } from '../../../../src/explain/why/apiLoad';
-import { listServers } from '../../../../src/explain/why/apiServers';
 import { checkLeader } from '../../../../src/explain/why/clients';
 import { checkCloud } from '../../../../src/explain/why/cloud';
 import { findCommand } from '../../../../src/explain/why/commands';
-import {
-  checkProbes,
-  checkProcess,
-  labelProcess,
-  listExpected,
-} from '../../../../src/explain/why/components';
+import { checkProbes, checkProcess, labelProcess } from '../../../../src/explain/why/components';
 import { checkQuorum } from '../../../../src/explain/why/etcd';
 import { isWrong } from '../../../../src/explain/why/finding';
 import { type Goal, readGoal } from '../../../../src/explain/why/goal';
@@ -239,7 +235,9 @@ test.each([
   [{ rights: { volumes: 'denied' } }, 'provider:rights.volumes'],
   [{ outage: true, rights: { volumes: 'denied' } }, 'provider:outage'],
 ])('a cloud with one volume and the terms %j blocks the next by %s', (terms, id) => {
-  const states = { 'provider/cloud': { volumes: [{}], terms: { quota: {}, ...terms } } };
+  const states = {
+    'provider/cloud': { volumes: [{}], terms: { quota: {}, rights: {}, ...terms } },
+  };
   expect(checkCloud(createTestScope({ states }), 'volumes')?.id).toBe(id);
 });
 

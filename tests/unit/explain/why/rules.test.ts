@@ -1,6 +1,8 @@
 /** The rules of "Why?" that need no cluster. */
 
 import { describe, expect, test } from 'vitest';
+import { parseDenial } from '../../../../src/diagnosis/denials';
+import { readRecentEvents } from '../../../../src/diagnosis/recentEvents';
 import { getMessageCore } from '../../../../src/explain/why/apiServers';
 import { readLog } from '../../../../src/explain/why/changeLog';
 import { formatEvidence, showObject } from '../../../../src/explain/why/evidence';
@@ -16,9 +18,7 @@ import {
 } from '../../../../src/explain/why/finding';
 import { formatChain } from '../../../../src/explain/why/formatAnswers';
 import { findJournalLine } from '../../../../src/explain/why/logs';
-import { parseDenial } from '../../../../src/explain/why/permissions';
 import { type SettingChange, suspectByError } from '../../../../src/explain/why/processChanges';
-import { readRecentEvents } from '../../../../src/explain/why/recentEvents';
 import { listConfigurations } from '../../../../src/explain/why/references';
 import type { Scope } from '../../../../src/explain/why/scope';
 import { SECOND } from '../../../../src/sim/base/kernel/time';

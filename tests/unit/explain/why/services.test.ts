@@ -167,7 +167,7 @@ describe('a Service', () => {
     });
 
     test("in a cloud leads to the provider's quota", () => {
-      const provider = { loadBalancers: [], terms: { quota: { loadBalancers: 0 } } };
+      const provider = { loadBalancers: [], terms: { rights: {}, quota: { loadBalancers: 0 } } };
       const finding = check(createService(spec), { states: { 'provider/cloud': provider } });
       expect(listFindingIds(finding)).toEqual([`balancer:${ID}`, 'provider:quota.loadBalancers']);
     });

@@ -3,7 +3,7 @@
  * failed, and whether a retry can succeed.
  */
 
-import { findRunning, readEtcdStatus } from '../../../../diagnosis/etcdStatus';
+import { findRunning, readEtcdStatus } from '../../../../diagnosis/etcd/etcdStatus';
 import { getName } from '../../../../diagnosis/instances';
 import { getApiServerState } from '../../../../sim/cluster/inspection/apiserver/requestTraces';
 import type { Sentence } from '../../sentences';
@@ -29,7 +29,7 @@ export function describeServerError(
   const member = getName(calledMemberId);
   const etcdStatus = readEtcdStatus(status.world);
   const isInMajority = (name: string): boolean =>
-    (findRunning(etcdStatus, name)?.reachableVoters ?? 0) >= etcdStatus.quorum;
+    findRunning(etcdStatus, name)?.reachesMajority === true;
   const { endpoints, at: currentIndex } = getApiServerState(status.world, event.to).etcd;
   const next = getName(endpoints[currentIndex] ?? '');
   return !isInMajority(member) && isInMajority(next)

@@ -1,7 +1,6 @@
 /** Follows a user's change through etcd: it arrives, is copied, commits and changes a key. */
 
 import type { Action } from '../../../../actions/registry';
-import { getTrafficSpeed } from '../../../../diagnosis/etcdStatus';
 import { getName } from '../../../../diagnosis/instances';
 import type { TypedNote } from '../../../../diagnosis/notes';
 import { parseStoredValue } from '../../../../player/writeIndex';
@@ -14,6 +13,7 @@ import type { RequestBody } from '../../../../sim/kube/etcd-api/messages';
 import { formatPodName, shortenPodNames } from '../../../podNames';
 import type { Sentence } from '../../sentences';
 import type { Wait } from '../../story';
+import { getTrafficSpeed } from '../ring/trafficSpeed';
 import type { FollowedChange, OpenedRingCaptionWriter, WriteDetails } from './memory';
 import { buildSentence } from './texts';
 

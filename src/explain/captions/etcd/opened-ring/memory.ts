@@ -1,7 +1,7 @@
 /** What the narrator of the opened etcd keeps between events. */
 
 import type { Status } from '../../../../diagnosis/clusterStatus';
-import type { EtcdStatus } from '../../../../diagnosis/etcdStatus';
+import type { EtcdStatus } from '../../../../diagnosis/etcd/etcdStatus';
 import type { CaptionWriter } from '../../captionWriter';
 import type { MapMemory } from '../../map/memory';
 import type { RingMemory } from '../ring/memory';

@@ -7,7 +7,7 @@
 
 import type { Action } from '../../../../actions/registry';
 import type { Status } from '../../../../diagnosis/clusterStatus';
-import type { EtcdStatus } from '../../../../diagnosis/etcdStatus';
+import type { EtcdStatus } from '../../../../diagnosis/etcd/etcdStatus';
 import type { TypedNote } from '../../../../diagnosis/notes';
 import { findWorkStops } from '../../../../diagnosis/work-stops/findWorkStops';
 import { findMember } from '../../../../sim/control-plane/etcd/members';

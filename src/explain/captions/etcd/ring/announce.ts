@@ -1,8 +1,8 @@
 /** Shows a caption of the election diagram, slowly enough that its messages can be seen. */
 
-import { getTrafficSpeed, type Traffic } from '../../../../diagnosis/etcdStatus';
 import type { Line } from '../../story';
 import type { RingCaptionWriter } from './memory';
+import { getTrafficSpeed, type Traffic } from './trafficSpeed';
 
 /** Wall-clock seconds to pause at a new candidate, so that the user can switch it off. */
 const CANDIDACY_SECONDS = 0.7;

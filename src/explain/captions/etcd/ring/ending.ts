@@ -1,7 +1,7 @@
 /** Chooses the sentence that stays on the election diagram once the members have settled. */
 
-import { needsHealing } from '../../../../diagnosis/countMembers';
-import { type EtcdStatus, findRunning, type Member } from '../../../../diagnosis/etcdStatus';
+import { type EtcdStatus, findRunning, type Member } from '../../../../diagnosis/etcd/etcdStatus';
+import { needsHealing } from '../../../../diagnosis/etcd/quorum';
 import type { Ending } from '../../story';
 import type { RingCaptionWriter } from './memory';
 import { describeSlowEnding } from './slowNetwork';
@@ -45,15 +45,18 @@ export function conclude(writer: RingCaptionWriter): Ending {
 }
 
 function summarize(status: EtcdStatus): Pick<Ending, 'sentence' | 'outcomes'> {
-  const { running, leader, quorum, voterCount } = status;
+  const { running, leader, quorum, voterCount, diagnosis } = status;
   if (leader) return { sentence: describeLeadership(leader, status) };
-  if (running.some(({ reachableVoters }) => reachableVoters >= quorum))
-    return { sentence: buildSentence('noLeader') };
-  const count = running.filter(({ isVoter }) => isVoter).length;
-  if (count >= quorum) return { sentence: buildSentence('splitApart', { quorum }) };
+  if (diagnosis.kind === 'connected') return { sentence: buildSentence('noLeader') };
+  if (diagnosis.kind === 'partitioned')
+    return { sentence: buildSentence('splitApart', { quorum }) };
+  const count = diagnosis.running.length;
   const counts = { count, total: voterCount, quorum, missing: quorum - count };
   const usual = running.length === 0 ? 'allOff' : 'noQuorum';
-  const sentence = buildSentence(needsHealing(status.world) ? 'offAndCut' : usual, counts);
+  const sentence = buildSentence(
+    needsHealing(status.world, diagnosis) ? 'offAndCut' : usual,
+    counts,
+  );
   return { sentence, outcomes: ['quorumLost'] };
 }
 

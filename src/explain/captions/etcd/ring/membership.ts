@@ -2,7 +2,7 @@
  * Writes the election diagram's captions for the user's request to add or remove an etcd member.
  */
 
-import { findRunning } from '../../../../diagnosis/etcdStatus';
+import { findRunning } from '../../../../diagnosis/etcd/etcdStatus';
 import { SECOND } from '../../../../sim/base/kernel/time';
 import { toMemberId } from '../../../../sim/base/network/memberId';
 import { getQuorumSize } from '../../../../sim/control-plane/etcd/raft/commit';

@@ -1,10 +1,11 @@
 /** What the election's narrator keeps between events. */
 
-import type { EtcdStatus, Traffic } from '../../../../diagnosis/etcdStatus';
+import type { EtcdStatus } from '../../../../diagnosis/etcd/etcdStatus';
 import type { Micros } from '../../../../sim/base/kernel/types';
 import type { CaptionWriter } from '../../captionWriter';
 import type { Ending } from '../../story';
 import type { Fate, SentWrite } from '../../writeFate';
+import type { Traffic } from './trafficSpeed';
 
 /** Why a member did not support a campaign. */
 export type Refusal = 'ignored' | 'newerLog' | 'voted';

@@ -7,9 +7,8 @@
 import {
   type EtcdStatus,
   findRunning,
-  getTrafficSpeed,
   readEtcdStatus,
-} from '../../../../diagnosis/etcdStatus';
+} from '../../../../diagnosis/etcd/etcdStatus';
 import { hasNote, type TypedNote } from '../../../../diagnosis/notes';
 import type { SimEvent } from '../../../../sim/base/kernel/types';
 import { isMemberId } from '../../../../sim/base/network/memberId';
@@ -22,6 +21,7 @@ import type { RingCaptionWriter, RingMemory } from './memory';
 import { explainFailedCampaign, readNote } from './notes';
 import { isSlow } from './slowNetwork';
 import { readTouch } from './touches';
+import { getTrafficSpeed } from './trafficSpeed';
 import { findAwaited } from './waits';
 import { tellAnswers } from './writes';
 

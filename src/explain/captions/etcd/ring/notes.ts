@@ -3,7 +3,7 @@
  * timeouts, votes and leader changes.
  */
 
-import { findRunning, listUnaware, type Member } from '../../../../diagnosis/etcdStatus';
+import { findRunning, listUnaware, type Member } from '../../../../diagnosis/etcd/etcdStatus';
 import type { TypedNote } from '../../../../diagnosis/notes';
 import { toMemberId } from '../../../../sim/base/network/memberId';
 import type { RaftNote } from '../../../../sim/control-plane/etcd/raft/types';
@@ -103,9 +103,9 @@ function readRejoin(writer: RingCaptionWriter, { name, term }: Member, leader: s
 }
 
 function readTimeout(writer: RingCaptionWriter, member: Member): void {
-  const { name, role, term, peers, reachableVoters } = member;
+  const { name, role, term, peers, reachesMajority } = member;
   const { status } = writer;
-  const canWin = !status.leader && reachableVoters >= status.quorum;
+  const canWin = !status.leader && reachesMajority;
   const isAwaited = writer.story.shown.countdown?.until === writer.now;
   if (role === 'leader' || !(canWin || isAwaited)) return;
   if (!canWin) writer.remember({ hasShownHopelessCampaign: true });
@@ -196,7 +196,7 @@ export function explainFailedCampaign(writer: RingCaptionWriter): void {
   const areDecisive = (voters: readonly string[]): boolean =>
     voters.length > 0 && reachableVoters - voters.length < status.quorum;
   let sentence = buildSentence('tooFewVotes', { name, quorum: status.quorum });
-  if (reachableVoters < status.quorum && votes > 0)
+  if (!asker.reachesMajority && votes > 0)
     sentence = buildSentence(asker.role === 'precandidate' ? 'onlyAsked' : 'outOfReach', {
       name,
       votes,

@@ -1,6 +1,6 @@
 /** Tells what the user's client hears about its reads, and why. */
 
-import { type EtcdStatus, findRunning } from '../../../../diagnosis/etcdStatus';
+import { type EtcdStatus, findRunning } from '../../../../diagnosis/etcd/etcdStatus';
 import type { TypedNote } from '../../../../diagnosis/notes';
 import { toMemberId } from '../../../../sim/base/network/memberId';
 import {
@@ -52,7 +52,7 @@ function describeFailure(
   status: EtcdStatus,
 ): Sentence {
   const member = findRunning(status, name);
-  const isInMinority = member !== undefined && member.reachableVoters < status.quorum;
+  const isInMinority = member?.reachesMajority === false;
   return isInMinority && !isSerializable
     ? buildSentence('readUnconfirmed', { name })
     : buildSentence('readFailed', { name, error });

@@ -3,7 +3,7 @@
  * overlap without end, so they are played for a while and summed up, instead of told one by one.
  */
 
-import type { EtcdStatus } from '../../../../diagnosis/etcdStatus';
+import type { EtcdStatus } from '../../../../diagnosis/etcd/etcdStatus';
 import { SECOND } from '../../../../sim/base/kernel/time';
 import type { Sentence } from '../../sentences';
 import type { Wait } from '../../story';
@@ -49,9 +49,8 @@ export function findSlowWait({ status, story, now }: RingCaptionWriter): Wait | 
 
 /** Returns the closing sentence, or null if the delay does not explain the outcome. */
 export function describeSlowEnding(status: EtcdStatus): Sentence | null {
-  const { running, quorum, leader, delay, electionTimeout } = status;
-  const hasQuorum = running.some(({ reachableVoters }) => reachableVoters >= quorum);
-  if (!hasSlowWires(status) || !hasQuorum || quorum < 2) return null;
+  const { diagnosis, quorum, leader, delay, electionTimeout } = status;
+  if (!hasSlowWires(status) || diagnosis.kind !== 'connected' || quorum < 2) return null;
   const times = describeTimes(status);
   if (leader)
     return buildSentence('leadsSlowly', { leader: leader.name, roundTrip: times.roundTrip });

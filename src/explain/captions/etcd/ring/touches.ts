@@ -4,7 +4,7 @@
  */
 
 import { type Action, describeAction } from '../../../../actions/registry';
-import { type EtcdStatus, findRunning } from '../../../../diagnosis/etcdStatus';
+import { type EtcdStatus, findRunning } from '../../../../diagnosis/etcd/etcdStatus';
 import { toMemberId } from '../../../../sim/base/network/memberId';
 import { listMembers } from '../../../../sim/control-plane/etcd/members';
 import type { Touch } from '../../createNarrator';

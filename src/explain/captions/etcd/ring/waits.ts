@@ -4,7 +4,7 @@
  */
 
 import { least } from 'd3-array';
-import { awaitsRetry, listUnaware, type Member } from '../../../../diagnosis/etcdStatus';
+import { awaitsRetry, listUnaware, type Member } from '../../../../diagnosis/etcd/etcdStatus';
 import { toMemberId } from '../../../../sim/base/network/memberId';
 import type { Wait } from '../../story';
 import type { RingCaptionWriter } from './memory';
@@ -79,9 +79,9 @@ function describeStepDownWait({ memory, status }: RingCaptionWriter): Wait | nul
  * forever, so their election is shown only once.
  */
 function listExpectedCampaigners({ memory, status }: RingCaptionWriter): Member[] {
-  const { running, leader, strandedLeader, quorum } = status;
+  const { running, leader, strandedLeader } = status;
   const voters = running.filter(({ isVoter, role }) => isVoter && role !== 'leader');
-  const electable = voters.filter(({ reachableVoters }) => reachableVoters >= quorum);
+  const electable = voters.filter(({ reachesMajority }) => reachesMajority);
   if (!leader && electable.length > 0) return electable;
   if (
     memory.hasShownHopelessCampaign ||

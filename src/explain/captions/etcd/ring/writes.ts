@@ -1,7 +1,7 @@
 /** Narrates the responses to the user's writes, and what becomes of those without an OK. */
 
 import { groups } from 'd3-array';
-import { type EtcdStatus, findRunning } from '../../../../diagnosis/etcdStatus';
+import { type EtcdStatus, findRunning } from '../../../../diagnosis/etcd/etcdStatus';
 import type { TypedNote } from '../../../../diagnosis/notes';
 import { SECOND } from '../../../../sim/base/kernel/time';
 import { toMemberId } from '../../../../sim/base/network/memberId';
@@ -27,7 +27,7 @@ export function readAnswer(writer: RingCaptionWriter, { data }: TypedNote<'answe
   if (!write) return;
   const { status, now } = writer;
   const member = findRunning(status, write.member);
-  const isInMinority = member !== undefined && member.reachableVoters < status.quorum;
+  const isInMinority = member?.reachesMajority === false;
   const failure = isInMinority && now === write.givesUpAt ? 'gaveUp' : 'writeFailed';
   const wording = data.outcome === 'ok' ? 'committed' : failure;
   const seconds = Math.round((now - write.sentAt) / 1e5) / 10;

@@ -15,12 +15,12 @@ import {
   listLostNodes,
   type Status,
 } from '../../../../diagnosis/clusterStatus';
+import { isLeader } from '../../../../diagnosis/components/availability';
 import { findAwaitedDisk, listPodsAwaitingVolume } from '../../../../diagnosis/work-stops/disks';
 import type { WorkStop } from '../../../../diagnosis/work-stops/types';
 import { SECOND } from '../../../../sim/base/kernel/time';
 import { getSchedulerStates } from '../../../../sim/cluster/inspection/scheduler/review';
 import { isReady } from '../../../../sim/kube/api/conditions';
-import { isLeading } from '../../../../sim/kube/client/leaderElection';
 import { SHORT_WAIT_MICROS } from '../../captionWriter';
 import {
   findLeaseWait,
@@ -210,7 +210,7 @@ function isSettling(memory: BinsMemory, status: Status): boolean {
     return true;
   if (findReturningNode(status) !== null || hasOpenRequest(memory, status)) return true;
   const leaders = getSchedulerStates(status.world).filter(
-    (state) => state.status === 'running' && isLeading(state) && state.schedulingSince !== null,
+    (state) => isLeader(state) && state.schedulingSince !== null,
   );
   if (leaders.length === 0) return memory.restartsScheduler || isAvailable(status, 'scheduler');
   // Ignore bindings that wait for a volume, unless the attempt on screen is waiting for its

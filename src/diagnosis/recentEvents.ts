@@ -1,14 +1,11 @@
-/**
- * Scans a run's latest events for failed API requests, which no process keeps in its state. Part of
- * the "Why?" diagnosis, whose terms are defined in `finding.ts`.
- */
+/** Scans a run's latest events for failed API requests, which no process keeps in its state. */
 
-import type { History } from '../../player/history';
-import { SECOND } from '../../sim/base/kernel/time';
-import type { EntityId, EventId, Micros, SimEvent } from '../../sim/base/kernel/types';
-import { parseRequestInfo } from '../../sim/control-plane/apiserver/server/requestInfo';
-import type { ApiRequest, ApiResponse } from '../../sim/kube/api/api';
-import type { Status } from '../../sim/kube/api/types';
+import type { History } from '../player/history';
+import { SECOND } from '../sim/base/kernel/time';
+import type { EntityId, EventId, Micros, SimEvent } from '../sim/base/kernel/types';
+import { parseRequestInfo } from '../sim/control-plane/apiserver/server/requestInfo';
+import type { ApiRequest, ApiResponse } from '../sim/kube/api/api';
+import type { Status } from '../sim/kube/api/types';
 
 /**
  * How far back events are scanned. It exceeds an informer's backoff, so a persistent failure

@@ -1,24 +1,23 @@
 /**
  * Summarizes the etcd cluster for the election diagram's captions: each member's Raft role and
- * reachable peers, the leader, and the playback speed that makes messages in flight visible.
+ * reachable peers, and the leader.
  */
 
-import type { DroppedBody } from '../sim/base/kernel/effects';
-import type { Micros, PendingEvent } from '../sim/base/kernel/types';
-import { getConnectionKey } from '../sim/base/network/connection';
-import { isMemberId, toMemberId } from '../sim/base/network/memberId';
-import { getRuleBetweenHosts } from '../sim/base/network/state';
-import { VIEWER_CLIENT } from '../sim/clients/etcdctl/types';
-import { findMostAdvancedMember, listMembers } from '../sim/control-plane/etcd/members';
-import { getQuorumSize } from '../sim/control-plane/etcd/raft/commit';
-import { isMember } from '../sim/control-plane/etcd/raft/configuration';
-import { lastIndex } from '../sim/control-plane/etcd/raft/log';
-import { lacksQuorum } from '../sim/control-plane/etcd/raft/roles';
-import type { RaftState } from '../sim/control-plane/etcd/raft/types';
-import { getTickTime } from '../sim/control-plane/etcd/server/memberContext';
-import type { MemberState } from '../sim/control-plane/etcd/types';
-import type { ClusterWorld } from '../sim/kube/contract/contract';
-import { listPeers, listVoters } from './countMembers';
+import type { Micros } from '../../sim/base/kernel/types';
+import { getConnectionKey } from '../../sim/base/network/connection';
+import { toMemberId } from '../../sim/base/network/memberId';
+import { getRuleBetweenHosts } from '../../sim/base/network/state';
+import { listMembers } from '../../sim/control-plane/etcd/members';
+import { getQuorumSize } from '../../sim/control-plane/etcd/raft/commit';
+import { isMember } from '../../sim/control-plane/etcd/raft/configuration';
+import { lastIndex } from '../../sim/control-plane/etcd/raft/log';
+import { lacksQuorum } from '../../sim/control-plane/etcd/raft/roles';
+import type { RaftState } from '../../sim/control-plane/etcd/raft/types';
+import { getTickTime } from '../../sim/control-plane/etcd/server/memberContext';
+import { findShownCluster } from '../../sim/control-plane/etcd/shownMembers';
+import type { MemberState } from '../../sim/control-plane/etcd/types';
+import type { ClusterWorld } from '../../sim/kube/contract/contract';
+import { diagnoseQuorum, isMajority, listPeers, type Quorum } from './quorum';
 
 export interface Member extends Pick<RaftState, 'role' | 'term' | 'lead' | 'commit'> {
   readonly name: string;
@@ -27,6 +26,7 @@ export interface Member extends Pick<RaftState, 'role' | 'term' | 'lead' | 'comm
   /** The member itself, and the running members that it reaches in both directions. */
   readonly peers: readonly string[];
   readonly reachableVoters: number;
+  readonly reachesMajority: boolean;
   readonly votes: number;
   /** The voters of its own configuration, which lags behind while a change is on its way. */
   readonly knownVoters: number;
@@ -42,6 +42,7 @@ export interface EtcdStatus {
   readonly voters: readonly string[];
   readonly voterCount: number;
   readonly quorum: number;
+  readonly diagnosis: Quorum;
   readonly electionTimeout: Micros;
   /** The least time that a message takes from one member to another. */
   readonly delay: Micros;
@@ -53,9 +54,9 @@ export interface EtcdStatus {
 
 export function readEtcdStatus(world: ClusterWorld): EtcdStatus {
   const all = listMembers(world);
-  const reference = findMostAdvancedMember(all);
-  const { voters } = listVoters(world);
-  const quorum = getQuorumSize(voters.length);
+  const reference = findShownCluster(all);
+  const diagnosis = diagnoseQuorum(world);
+  const { voters } = diagnosis;
   const states = all.filter(
     ({ status, config }) =>
       status === 'running' && reference && isMember(reference.raft.config, config.name),
@@ -64,6 +65,7 @@ export function readEtcdStatus(world: ClusterWorld): EtcdStatus {
   const running = states.map((state): Member => {
     const { id: name, role, term, lead, commit, votes } = state.raft;
     const peers = listPeers(world, name, names);
+    const reachableVoters = peers.filter((peer) => voters.includes(peer)).length;
     return {
       name,
       role,
@@ -73,7 +75,8 @@ export function readEtcdStatus(world: ClusterWorld): EtcdStatus {
       peers,
       lastIndex: lastIndex(state.raft.log),
       isVoter: voters.includes(name),
-      reachableVoters: peers.filter((peer) => voters.includes(peer)).length,
+      reachableVoters,
+      reachesMajority: isMajority(reachableVoters, voters),
       votes: Object.values(votes).filter(({ granted }) => granted).length,
       knownVoters: state.raft.config.voters.length,
       dueAt: getDueTime(state),
@@ -87,10 +90,11 @@ export function readEtcdStatus(world: ClusterWorld): EtcdStatus {
     voters,
     voterCount: voters.length,
     delay: getLeastDelay(world, voters),
-    quorum,
+    quorum: getQuorumSize(voters.length),
+    diagnosis,
     electionTimeout: reference ? reference.raft.options.electionTick * reference.config.tick : 0,
-    leader: leaders.find(({ reachableVoters }) => reachableVoters >= quorum),
-    strandedLeader: leaders.find(({ reachableVoters }) => reachableVoters < quorum),
+    leader: leaders.find(({ reachesMajority }) => reachesMajority),
+    strandedLeader: leaders.find(({ reachesMajority }) => !reachesMajority),
   };
 }
 
@@ -130,39 +134,4 @@ export function awaitsRetry({ world }: EtcdStatus, a: string, b: string): boolea
   if (connection === undefined) return false;
   const { chart, directionStates } = connection;
   return chart.value === 'broken' || directionStates.some((direction) => direction?.waiting.length);
-}
-
-/** Which Raft messages the current caption is about. Other messages do not slow playback. */
-export type Traffic = 'votes' | 'entries' | 'reads';
-
-const MESSAGE_TYPES: Readonly<Record<Traffic, readonly string[]>> = {
-  votes: ['PreVote', 'PreVoteResp', 'Vote', 'VoteResp', 'TimeoutNow'],
-  entries: ['App', 'AppResp', 'Prop', 'Snap'],
-  reads: ['ReadIndex', 'Heartbeat', 'HeartbeatResp', 'ReadIndexResp'],
-};
-/** The screen seconds in which a message crosses the picture. */
-const MESSAGE_SECONDS = { votes: 1.1, entries: 0.75, reads: 0.75 };
-/** The screen seconds of a write to disk. */
-const DISK_SECONDS = 0.2;
-
-/**
- * Returns the speed, in simulated seconds per real second, at which the messages or disk writes in
- * progress are visible. Null if there are none.
- */
-export function getTrafficSpeed({ world, running }: EtcdStatus, traffic: Traffic): number | null {
-  const latencies = [...world.queue.items()]
-    .filter((pending) => isPartOf(traffic, pending))
-    .map(({ at, sentAt }) => at - sentAt)
-    .filter((latency) => latency > 0);
-  if (latencies.length > 0) return Math.min(...latencies) / 1e6 / MESSAGE_SECONDS[traffic];
-  const syncs = running.flatMap(({ syncedAt }) => syncedAt ?? []);
-  if (syncs.length === 0) return null;
-  return Math.max(100, Math.min(...syncs) - world.at) / 1e6 / DISK_SECONDS;
-}
-
-function isPartOf(traffic: Traffic, { kind, from, to, body }: PendingEvent): boolean {
-  if (kind !== 'message' && kind !== 'dropped') return false;
-  if ([from, to].includes(`client/${VIEWER_CLIENT}`)) return true;
-  const { type } = kind === 'dropped' ? (body as DroppedBody).message : body;
-  return isMemberId(from) && MESSAGE_TYPES[traffic].includes(type);
 }

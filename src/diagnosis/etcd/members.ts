@@ -1,0 +1,107 @@
+/** Decides which etcd members should run, and why one takes no part in its cluster. */
+
+import type { EntityId } from '../../sim/base/kernel/types';
+import { toMemberId } from '../../sim/base/network/memberId';
+import { listMembers } from '../../sim/control-plane/etcd/members';
+import { findShownCluster } from '../../sim/control-plane/etcd/shownMembers';
+import type { MemberState } from '../../sim/control-plane/etcd/types';
+import { getSlotMachine } from '../../sim/kube/config/etcdSlots';
+import { findConnectionError } from '../../sim/machines/programs/etcd/peers/transport';
+import type { ClusterMoment } from '../clusterMoment';
+import { listExpected } from '../components/processes';
+import { getName } from '../instances';
+import { findEtcdLeader, listPeers } from './quorum';
+
+/** Returns the voters and learners, which excludes members that were removed from the cluster. */
+export function listEtcdMembers(moment: ClusterMoment): EntityId[] {
+  const cluster = findShownCluster(listMembers(moment.world));
+  const { voters = [], learners = [] } = cluster?.starts ? cluster.raft.config : {};
+  return voters.length > 0
+    ? [...voters, ...learners].map(toMemberId)
+    : listExpected(moment, 'etcd');
+}
+
+/** The faults of a cluster that is set up by hand. `name` is the member's `--name`. */
+export type MemberFault = { readonly name: string } & (
+  | /** It is in `--initial-cluster`, and nobody has tried to start it. */
+  { readonly kind: 'founderNotStarted'; readonly peerUrl: string }
+  | {
+      readonly kind: 'otherCluster';
+      readonly ownId: MemberState['store']['cluster']['id'];
+      readonly peerId: MemberState['store']['cluster']['id'];
+      /** It was meant to join, and has founded a cluster instead. */
+      readonly isLateJoiner: boolean;
+    }
+  | { readonly kind: 'noPeerConnection'; readonly peer: string; readonly message: string }
+);
+
+/** Leaves a process that has stopped or failed to `diagnoseProcess`. */
+export function diagnoseMember(moment: ClusterMoment, entity: EntityId): MemberFault | null {
+  const member = moment.getState<MemberState>(entity);
+  const cluster = findShownCluster(listMembers(moment.world));
+  if (cluster === null) return null;
+  if (!member?.starts) return diagnoseFounder(moment, cluster, getName(entity));
+  const { announced, epoch = 0 } = member.config;
+  if (member.status !== 'running' || announced === undefined || cluster === member) return null;
+  const { name } = announced;
+  const [ownId, peerId] = [member.store.cluster.id, cluster.store.cluster.id];
+  if (ownId !== peerId) {
+    const isLateJoiner = !cluster.store.cluster.founders?.[member.config.name];
+    return { kind: 'otherCluster', name, ownId, peerId, isLateJoiner };
+  }
+  if (Object.keys(member.connected).length > 0) return null;
+  const world = { entities: moment.world.entities, now: moment.at, epoch };
+  const message = findConnectionError(world, cluster, member);
+  const peer = cluster.config.announced?.name ?? '';
+  return message === undefined ? null : { kind: 'noPeerConnection', name, peer, message };
+}
+
+function diagnoseFounder(
+  moment: ClusterMoment,
+  cluster: MemberState,
+  slot: string,
+): MemberFault | null {
+  const announced = cluster.store.cluster.founders?.[slot]?.announced;
+  if (!announced) return null;
+  const daemons = moment.getKubelet(getSlotMachine(slot))?.os?.daemons ?? [];
+  const hasFailedStart = daemons.some(
+    ({ program, entity, exit }) => program === 'etcd' && entity === '' && exit?.error,
+  );
+  return hasFailedStart
+    ? null
+    : { kind: 'founderNotStarted', name: announced.name, peerUrl: announced.peer };
+}
+
+/** Lists the members that count others as their peers, but are in no cluster with them. */
+export function listStrayMembers({ world }: ClusterMoment): EntityId[] {
+  const members = listMembers(world);
+  const cluster = findShownCluster(members);
+  const isStray = ({ status, store, raft }: MemberState) =>
+    status === 'running' &&
+    store.cluster.id !== cluster?.store.cluster.id &&
+    raft.config.voters.some((voter) => cluster?.raft.config.voters.includes(voter));
+  return members.filter(isStray).map(({ config }) => toMemberId(config.name));
+}
+
+/** A lack of a leader is `electing` shortly after a disturbance, and `noLeader` from then on. */
+export type Leaderless = 'electing' | 'noLeader';
+
+function judgeLeaderless({ at, recent }: ClusterMoment): Leaderless {
+  return at < recent.electsUntil ? 'electing' : 'noLeader';
+}
+
+/** For a cluster with a quorum. Null if it has a leader. */
+export function diagnoseElection(moment: ClusterMoment): Leaderless | null {
+  return findEtcdLeader(moment.world) ? null : judgeLeaderless(moment);
+}
+
+/** For a running member of a cluster with a leader. Null if the member is or follows that leader. */
+export function diagnoseLeaderContact(
+  moment: ClusterMoment,
+  { config, raft }: MemberState,
+): { readonly kind: Leaderless | 'cutOff'; readonly leader: EntityId } | null {
+  const name = findEtcdLeader(moment.world)?.config.name ?? '';
+  const leader = toMemberId(name);
+  if (listPeers(moment.world, config.name, [name]).length === 0) return { kind: 'cutOff', leader };
+  return raft.lead === null ? { kind: judgeLeaderless(moment), leader } : null;
+}

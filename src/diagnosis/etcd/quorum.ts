@@ -1,0 +1,82 @@
+/** Decides whether etcd has a quorum: which members vote, which run, and which reach each other. */
+
+import { toMemberId } from '../../sim/base/network/memberId';
+import { isCut } from '../../sim/base/network/state';
+import { findMember, listMembers } from '../../sim/control-plane/etcd/members';
+import { getQuorumSize } from '../../sim/control-plane/etcd/raft/commit';
+import { findShownCluster } from '../../sim/control-plane/etcd/shownMembers';
+import type { MemberState } from '../../sim/control-plane/etcd/types';
+import type { ClusterWorld } from '../../sim/kube/contract/contract';
+
+interface Voters {
+  /** The voters of the newest configuration, by name. */
+  readonly voters: readonly string[];
+  readonly running: readonly string[];
+  /** The most running voters that a single one reaches, itself included. */
+  readonly connected: number;
+}
+
+export type Quorum = Voters &
+  (
+    | { readonly kind: 'neverStarted' }
+    /** Fewer than a majority run. */
+    | { readonly kind: 'membersDown' }
+    /** A majority runs, but the network separates it. */
+    | { readonly kind: 'partitioned' }
+    | { readonly kind: 'connected' }
+  );
+
+/** `canVote` lets a caller that has diagnosed each member leave out one that its peers reject. */
+export function diagnoseQuorum(
+  world: ClusterWorld,
+  canVote = (name: string): boolean => findMember(world, name)?.status === 'running',
+): Quorum {
+  const cluster = findShownCluster(listMembers(world));
+  const voters = cluster?.raft.config.voters ?? [];
+  if (!cluster?.starts || voters.length === 0)
+    return { kind: 'neverStarted', voters, running: [], connected: 0 };
+  const running = voters.filter((name) => canVote(name));
+  const connected = Math.max(0, ...running.map((name) => listPeers(world, name, running).length));
+  const found = { voters, running, connected };
+  if (isMajority(connected, voters)) return { ...found, kind: 'connected' };
+  return { ...found, kind: isMajority(running.length, voters) ? 'partitioned' : 'membersDown' };
+}
+
+export function isMajority(count: number, voters: readonly string[]): boolean {
+  return count >= getQuorumSize(voters.length);
+}
+
+export function countMembers({
+  voters,
+  running,
+  connected,
+}: Quorum): Record<'running' | 'connected' | 'total', number> {
+  return { running: running.length, connected, total: voters.length };
+}
+
+/** Whether a partition would still deny a quorum after a bare majority of the voters is running. */
+export function needsHealing(world: ClusterWorld, { voters, running }: Quorum): boolean {
+  return !voters.some((name) => {
+    const peers = listPeers(world, name, voters);
+    return isMajority(peers.length, voters) && running.every((it) => peers.includes(it));
+  });
+}
+
+/** Returns the leader with the highest term, since a deposed leader may still have the role. */
+export function findEtcdLeader(world: ClusterWorld): MemberState | undefined {
+  return listMembers(world)
+    .filter(({ status, raft }) => status === 'running' && raft.role === 'leader')
+    .sort((a, b) => b.raft.term - a.raft.term)[0];
+}
+
+/** Lists the members `among` the given ones that a member reaches in both directions. */
+export function listPeers(
+  { network }: ClusterWorld,
+  name: string,
+  among: readonly string[],
+): string[] {
+  const id = toMemberId(name);
+  return among.filter(
+    (peer) => !isCut(network, id, toMemberId(peer)) && !isCut(network, toMemberId(peer), id),
+  );
+}
