@@ -3,7 +3,6 @@
  * captions are chosen.
  */
 
-import { CONTROLLERS, type ControllerId, isLeftOut } from '../actions/controllerSwitches';
 import { parseStoredValue } from '../player/writeIndex';
 import { sumBy } from '../sim/base/kernel/lists';
 import type { Micros, SimEvent } from '../sim/base/kernel/types';
@@ -23,7 +22,6 @@ import type { Deployment, KubeObject, Node, Pod, Service } from '../sim/kube/api
 import type { Destination } from '../sim/kube/component-base/connection';
 import type { ClusterWorld, RunHistory } from '../sim/kube/contract/contract';
 import { listStates } from '../sim/kube/contract/entities';
-import type { ControllersState } from '../sim/kube/controller-runtime/types';
 import { getKeysAt, toPrefixInterval } from '../sim/kube/etcd-api/keys';
 import type { UsersStatus } from '../sim/nodes/host/serviceTypes';
 import { readTraffic } from '../sim/nodes/kube-proxy/users';
@@ -231,14 +229,6 @@ export function findStaleQuotaCount({
     if (used < count) return { used, count };
   }
   return null;
-}
-
-/** Whether every instance of its manager has been told to run without it. */
-export function isControllerLeftOut(status: Status, id: ControllerId): boolean {
-  const managers = getInstances(status, CONTROLLERS[id].manager);
-  const getFlag = (instance: ComponentInstance) =>
-    getInstanceState<ControllersState>(status.world, instance).line.controllers;
-  return managers.length > 0 && managers.every((instance) => isLeftOut(id, getFlag(instance)));
 }
 
 export function getProvider({ world }: Status): ProviderState | undefined {

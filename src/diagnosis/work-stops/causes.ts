@@ -7,8 +7,9 @@
 import { CONTROLLERS, type ControllerId } from '../../actions/controllerSwitches';
 import type { CloudResourceType } from '../../sim/kube/config/cloudSpec';
 import { getChangeId } from '../changeIds';
-import { getInstances, isControllerLeftOut, isMachineDeleted, type Status } from '../clusterStatus';
+import { getInstances, isMachineDeleted, type Status } from '../clusterStatus';
 import { diagnoseComponent } from '../components/availability';
+import { isControllerLeftOut } from '../components/controllers';
 import { diagnoseProvider } from '../components/provider';
 import {
   type Component,

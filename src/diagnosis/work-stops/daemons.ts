@@ -4,9 +4,8 @@
 
 import { groupDaemonPodsByNode } from '../../sim/control-plane/controller-manager/controllers/daemonset/planning';
 import type { DaemonSet } from '../../sim/kube/api/types';
-import type { ControllersState } from '../../sim/kube/controller-runtime/types';
-import { getInstances, type Status } from '../clusterStatus';
-import { getInstanceState } from '../instances';
+import type { Status } from '../clusterStatus';
+import { isControllerLeftOut } from '../components/controllers';
 import { blameAdmission } from './admission';
 import { blameComponent, createCause } from './causes';
 import { listOwned, listUndeleted } from './objects';
@@ -28,16 +27,10 @@ export function listDaemonWork(status: Status): PendingWork[] {
   });
 }
 
-/**
- * Lists why the DaemonSet controller cannot work. No picture has a switch for that controller, so
- * this function reads the `--controllers` flag directly.
- */
+/** Lists why the DaemonSet controller cannot work. No picture has a switch for it. */
 export function blameDaemonController(status: Status): Cause[] {
   const manager = 'controller-manager';
-  const flags = getInstances(status, manager).map(
-    (instance) => getInstanceState<ControllersState>(status.world, instance).line.controllers,
-  );
-  const isLeftOut = flags.length > 0 && flags.every((flag) => flag?.includes('-daemonset'));
+  const isLeftOut = isControllerLeftOut(status, 'daemonSet');
   const leftOut = createCause({ kind: 'controllerLeftOut', controller: 'daemonSet' }, manager);
   return [...blameComponent(status, manager), ...(isLeftOut ? [leftOut] : [])];
 }

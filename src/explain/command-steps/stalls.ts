@@ -32,17 +32,20 @@ const OUTAGES = {
   'cloud-controller-manager': 'noCloudManager',
 } as const satisfies Partial<Record<Component, FeedItemKind>>;
 
-/** Returns the stall if no instance of an entity's component runs. Each kubelet counts by itself. */
+/** Returns the stall if no instance of an entity's component works. Each kubelet counts by itself. */
 export function findOutage(world: ClusterWorld, entity: string): FeedItem | undefined {
   const [component, actor] = [getComponent(entity), getEntityKind(entity)];
   if (component === undefined) return undefined;
   if (component === 'etcd') return describeLostQuorum(diagnoseQuorum(world));
-  if (isProcessRunning(world, entity)) return undefined;
-  if (component === 'node') return { kind: 'noKubelet', actor, node: entity.split('/')[1] ?? '' };
-  const { instances } = diagnoseComponent(listInstances(world), component);
-  return instances.some(({ isRunning }) => isRunning)
-    ? undefined
-    : { kind: OUTAGES[component], actor };
+  if (component === 'node')
+    return isProcessRunning(world, entity)
+      ? undefined
+      : { kind: 'noKubelet', actor, node: entity.split('/')[1] ?? '' };
+  const { kind } = diagnoseComponent(listInstances(world), component);
+  if (kind === 'running') return undefined;
+  if (kind !== 'cutOff') return { kind: OUTAGES[component], actor };
+  const name = component.startsWith('cloud') ? component : `kube-${component}`;
+  return { kind: 'noApiAccess', actor, values: { name } };
 }
 
 function describeLostQuorum(quorum: Quorum): FeedItem | undefined {

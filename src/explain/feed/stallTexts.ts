@@ -17,6 +17,10 @@ export const STALL_TEXTS = {
     en: 'No cloud-controller-manager is running. Nothing creates load balancers or initializes nodes.',
     ko: '실행 중인 cloud-controller-manager가 없어요. 로드밸런서 생성과 노드 초기화가 멈춰요.',
   },
+  noApiAccess: {
+    en: '{name} is cut off from kube-apiserver. Its work waits until the network is repaired.',
+    ko: '{name:와/과} kube-apiserver 사이의 연결이 끊겼어요. 네트워크가 복구되어야 작업이 이어져요.',
+  },
   noKubelet: {
     en: 'No kubelet is running on {nodes}. Nothing there starts pods or sends heartbeats.',
     ko: '{nodes}의 kubelet이 멈춰 있어요. 파드를 시작하지도 하트비트를 보내지도 못해요.',

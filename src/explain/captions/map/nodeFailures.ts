@@ -10,12 +10,12 @@ import {
   hasPods,
   hasUsers,
   isAvailable,
-  isControllerLeftOut,
   isNodeReady,
   listLostNodes,
   listRoutes,
   type Status,
 } from '../../../diagnosis/clusterStatus';
+import { isControllerLeftOut } from '../../../diagnosis/components/controllers';
 import { getSubject, isWorking } from '../../../diagnosis/instances';
 import {
   type DeadBackend,

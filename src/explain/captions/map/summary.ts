@@ -13,7 +13,6 @@ import {
   getInstances,
   hasPods,
   isAvailable,
-  isControllerLeftOut,
   isNodeReady,
   isOnWorkingNode,
   isQuotaFull,
@@ -21,6 +20,7 @@ import {
   listLostNodes,
   type Status,
 } from '../../../diagnosis/clusterStatus';
+import { isControllerLeftOut } from '../../../diagnosis/components/controllers';
 import { LEADER_ELECTED_COMPONENTS } from '../../../diagnosis/instances';
 import { blameComponent, diagnoseNodeLoss } from '../../../diagnosis/work-stops/causes';
 import { findWorkStops } from '../../../diagnosis/work-stops/findWorkStops';

@@ -2,12 +2,8 @@
 
 import { CONTROLLER_IDS, nameController } from '../../../actions/controllerSwitches';
 import { type Action, describeAction, describePastAction } from '../../../actions/registry';
-import {
-  getInstances,
-  getPodId,
-  isControllerLeftOut,
-  type Status,
-} from '../../../diagnosis/clusterStatus';
+import { getInstances, getPodId, type Status } from '../../../diagnosis/clusterStatus';
+import { isControllerLeftOut } from '../../../diagnosis/components/controllers';
 import {
   type ComponentInstance,
   findAddedNode,

@@ -284,7 +284,7 @@ function validateControllerNames(
  */
 export function isControllerEnabled(
   name: string,
-  { controllers }: ManagerFlags,
+  { controllers }: Pick<ManagerFlags, 'controllers'>,
   release: Release,
 ): boolean {
   const isInNodeLifecycle =

@@ -9,12 +9,8 @@ import {
 import type { Action } from '../../../../actions/registry';
 import { findSample } from '../../../../actions/sampleObjects';
 import { getChangeId } from '../../../../diagnosis/changeIds';
-import {
-  getProvider,
-  isAvailable,
-  isControllerLeftOut,
-  type Status,
-} from '../../../../diagnosis/clusterStatus';
+import { getProvider, isAvailable, type Status } from '../../../../diagnosis/clusterStatus';
+import { isControllerLeftOut } from '../../../../diagnosis/components/controllers';
 import { getName } from '../../../../diagnosis/instances';
 import type { TypedNote } from '../../../../diagnosis/notes';
 import {

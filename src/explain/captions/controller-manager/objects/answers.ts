@@ -9,12 +9,8 @@ import {
 import type { Action } from '../../../../actions/registry';
 import { findLabelChange, findSample } from '../../../../actions/sampleObjects';
 import { getChangeId } from '../../../../diagnosis/changeIds';
-import {
-  countReplicas,
-  isAvailable,
-  isControllerLeftOut,
-  type Status,
-} from '../../../../diagnosis/clusterStatus';
+import { countReplicas, isAvailable, type Status } from '../../../../diagnosis/clusterStatus';
+import { isControllerLeftOut } from '../../../../diagnosis/components/controllers';
 import { findWorkStops } from '../../../../diagnosis/work-stops/findWorkStops';
 import type { WorkStop } from '../../../../diagnosis/work-stops/types';
 import type { Sentence } from '../../sentences';
