@@ -3,11 +3,13 @@
  * diagnosis, whose terms are defined in `finding.ts`.
  */
 
+import {
+  findDisabledCloudController,
+  type ManagedResourceType,
+} from '../../diagnosis/components/cloudControllers';
 import { diagnoseProvider } from '../../diagnosis/components/provider';
-import { isCloudControllerEnabled } from '../../sim/control-plane/cloud-controller-manager/cloudFlags';
 import { PROVIDER_ID } from '../../sim/control-plane/cloud-controller-manager/types';
 import { CLOUD_MANAGER, type CloudResourceType } from '../../sim/kube/config/cloudSpec';
-import type { ControllersState } from '../../sim/kube/controller-runtime/types';
 import { checkLeader } from './clients';
 import { createStartSuspect, type Suspects, type WhyFinding } from './finding';
 import { findCuts } from './network';
@@ -16,12 +18,6 @@ import { suspectSettings } from './processChanges';
 import type { Scope } from './scope';
 import { WHY_TEXTS } from './texts';
 
-/** The controller of the cloud-controller-manager that handles each type of resource. */
-const CONTROLLERS = {
-  machines: 'cloud-node-controller',
-  routes: 'node-route-controller',
-  loadBalancers: 'service-lb-controller',
-} as const;
 const CONTROLLER_FLAGS = /--(controllers|configure-cloud-routes)/;
 
 /**
@@ -31,9 +27,7 @@ const CONTROLLER_FLAGS = /--(controllers|configure-cloud-routes)/;
 export function checkCloud(scope: Scope, type: CloudResourceType): WhyFinding | null {
   // Volumes are the CSI driver's work, and need no cloud-controller-manager.
   const manager =
-    type === 'volumes'
-      ? null
-      : (checkLeader(scope, 'cloud') ?? checkEnabled(scope, CONTROLLERS[type]));
+    type === 'volumes' ? null : (checkLeader(scope, 'cloud') ?? checkEnabled(scope, type));
   const cutsByReplica = scope
     .listEntities('cloud')
     .map((entity) => findCuts(scope, entity, PROVIDER_ID));
@@ -42,15 +36,10 @@ export function checkCloud(scope: Scope, type: CloudResourceType): WhyFinding | 
   return manager ?? cut ?? checkProvider(scope, type, true);
 }
 
-/** Returns a finding if `controller` is disabled in every running replica. */
-function checkEnabled(scope: Scope, controller: string): WhyFinding | null {
-  const replicas = scope.listEntities('cloud').flatMap((entity) => {
-    const state = scope.getState<ControllersState>(entity);
-    return state?.status === 'running' ? { entity, flags: state.flags } : [];
-  });
-  const subject = replicas[0]?.entity;
-  const isOn = replicas.some(({ flags }) => isCloudControllerEnabled(controller, flags));
-  if (subject === undefined || isOn) return null;
+function checkEnabled(scope: Scope, type: ManagedResourceType): WhyFinding | null {
+  const disabled = findDisabledCloudController(scope, type);
+  if (disabled === null) return null;
+  const { controller, replica: subject } = disabled;
   const listSuspects = (): Suspects => {
     const daemonSet = `daemonset/kube-system/${CLOUD_MANAGER}`;
     const edits = [
