@@ -2,7 +2,7 @@
 
 import { parseSync } from 'vite';
 import { expect, test } from 'vitest';
-import { findAvoidedWords, findParticleErrors } from '../unit/scenario/lessonRules';
+import { findAvoidedWords, findParticleErrors } from '../unit/scenario/shipped/lessonRules';
 import { modules } from './projectFiles';
 
 /** Search words are not shown, and include informal names on purpose. */

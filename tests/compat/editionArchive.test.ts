@@ -21,8 +21,8 @@ import {
 import { EARLIER_EDITIONS } from '../support/earlierEditions';
 import { nightlyUnless } from '../support/nightly';
 import { readScenarioFile } from '../support/testApp';
-import { drawLesson } from '../unit/scenario/drawLesson';
-import { getCachedFacts, getCachedRun } from '../unit/scenario/shipped';
+import { drawLesson } from '../unit/scenario/shipped/drawLesson';
+import { getCachedFacts, getCachedRun } from '../unit/scenario/shipped/shipped';
 
 const HINT = 'run: npm run revisions';
 

@@ -15,12 +15,16 @@ import {
   toPlainText,
 } from '../../src/worker/lessons/narration';
 import type { QuestionAnswer } from '../../src/worker/protocol/types';
-import { drawExperiment } from '../unit/scenario/drawExperiment';
-import { type DrawnStep, drawLesson } from '../unit/scenario/drawLesson';
-import { formatVerdict } from '../unit/scenario/experimentRules';
-import { getCachedFacts, SHIPPED } from '../unit/scenario/shipped';
-import { EXPERIMENTS, getSamplePlays, type Played } from '../unit/scenario/shippedExperiments';
-import { getFollowedMessages } from '../unit/scenario/shippedScenes';
+import { drawExperiment } from '../unit/scenario/shipped/drawExperiment';
+import { type DrawnStep, drawLesson } from '../unit/scenario/shipped/drawLesson';
+import { formatVerdict } from '../unit/scenario/shipped/experimentRules';
+import { getCachedFacts, SHIPPED } from '../unit/scenario/shipped/shipped';
+import {
+  EXPERIMENTS,
+  getSamplePlays,
+  type Played,
+} from '../unit/scenario/shipped/shippedExperiments';
+import { getFollowedMessages } from '../unit/scenario/shipped/shippedScenes';
 import { expectRecording } from './support/expectRecording';
 import { formatStops } from './support/formatStops';
 import { listLabels } from './support/readThings';

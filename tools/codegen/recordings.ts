@@ -9,7 +9,7 @@ import { toNodeArguments } from '../test/programs';
 
 /** The test that writes each folder. */
 const TEST_FILES = {
-  lessons: 'tests/unit/scenario/shipped.test.ts',
+  lessons: 'tests/unit/scenario/shipped/shipped.test.ts',
   stories: 'tests/recordings/stories.test.tsx',
   'first-hour': 'tests/recordings/firstHour.test.tsx',
   'self-tests': 'tests/recordings/selfTests.test.ts',

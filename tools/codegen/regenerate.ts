@@ -8,11 +8,12 @@ import { spawnSync } from 'node:child_process';
 import { type Program, toNodeArguments } from '../test/programs';
 
 const TEST_FILES = [
-  'tests/unit/scenario/format.test.ts',
+  'tests/unit/scenario/format/format.test.ts',
   'tests/unit/explain/releaseTexts.test.ts',
-  'tests/unit/scenario/shipped',
+  'tests/unit/scenario/shipped/shipped.test.ts',
+  'tests/unit/scenario/labs/shippedLabs.test.ts',
   'tests/compat/editionArchive',
-  'tests/unit/content/questions.test.ts',
+  'tests/unit/content/questions/questions.test.ts',
   'tests/unit/features/pages/palette/labErrors.test.ts',
 ];
 const TEST_NAMES = 'the reference|the list of shipped|JSON Schema|leaves the trace|recorded facts';

@@ -8,7 +8,7 @@ export interface ContentTests {
   readonly playwright?: readonly string[];
 }
 
-const LESSON_FILES = ['scenario/shipped.test', 'lessonTasks', 'lessonTexts', 'scenario/dials'];
+const LESSON_FILES = ['shipped/shipped.test', 'lessonTasks', 'lessonTexts', 'experiments/dials'];
 const LAB_FILES = ['labProofs', 'shippedLabs', 'onCallLabs', 'personalLab'];
 
 /** Returns null if nothing that is shipped has this id. */

@@ -34,7 +34,7 @@ const folder = mkdtempSync(join(tmpdir(), 'orrery-'));
 
 describe('npm run sim', () => {
   test('prints the text of the correct option, and --link prints a URL of the same run', async () => {
-    const file = 'tests/unit/scenario/situations/wrong-answer-marked-right.yaml';
+    const file = 'tests/unit/scenario/read/situations/wrong-answer-marked-right.yaml';
     const direct = await run(runSimCommand, [file, '--seed', '7', '--hash']);
     expect(direct.stdout).toContain('? step 2: Nobody can commit it');
     const { status, stdout } = await run(runSimCommand, [file, '--seed', '7', '--link']);

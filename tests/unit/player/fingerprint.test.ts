@@ -9,7 +9,7 @@ import {
 } from '../../../src/sim/base/kernel/traceDigest';
 import type { SimEvent } from '../../../src/sim/base/kernel/types';
 import { createHistory } from '../../support/components';
-import { SHIPPED } from '../scenario/shipped';
+import { SHIPPED } from '../scenario/shipped/shipped';
 
 const scenario = SHIPPED.find(({ id }) => id === 'far-follower');
 if (scenario === undefined) throw new Error('the lesson is missing');

@@ -53,7 +53,7 @@ test('old work runs whole every night, and the other cases take turns', () => {
   expect(oldWork.files).toContain('tests/compat/allLabs.test.ts');
   expect(cases.isTaggedOnly).toBe(true);
   expect(cases.env).toMatchObject({ ORRERY_NIGHTLY: '1', ORRERY_TURN: '20820' });
-  expect(cases.files).toContain('tests/unit/scenario/labProofs.test.ts');
+  expect(cases.files).toContain('tests/unit/scenario/labs/labProofs.test.ts');
   expect(cases.files.filter((file) => oldWork.files.includes(file))).toEqual([]);
 });
 
@@ -61,7 +61,7 @@ test('the new seed is printed, and reaches tests that are random through their s
   const { title, env, files } = night.seeds;
   expect([title, env.ORRERY_SEED]).toEqual(['random tests (ORRERY_SEED=20820)', '20820']);
   expect(files).toContain('tests/unit/explain/captions/etcd/ring/claims.test.ts');
-  expect(files).not.toContain('tests/unit/scenario/labProofs.test.ts');
+  expect(files).not.toContain('tests/unit/scenario/labs/labProofs.test.ts');
 });
 
 test.each(['cloud', 'pending-pods', 'be-member-log', 'new-user'])(

@@ -13,7 +13,7 @@ import { PANEL_LOADERS } from '../../../src/views/panelLoaders';
 import { LEAD_IN_MS, ScenePlayback } from '../../../src/worker/lessons/sceneTiming';
 import { createChartsLink } from '../../support/chartsLesson';
 import { openApp, startApp, type TestApp } from '../../support/testApp';
-import { SHIPPED } from '../scenario/shipped';
+import { SHIPPED } from '../scenario/shipped/shipped';
 
 // @vitest-environment happy-dom
 

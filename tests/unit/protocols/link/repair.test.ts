@@ -9,7 +9,7 @@ const SHORT = '#/s/minority-leader?t=2s';
 
 describe('a link that was mangled in transit is repaired:', () => {
   test('every line of links.txt opens its scenario', async () => {
-    const lines = readFileSync('tests/unit/scenario/situations/links.txt', 'utf8')
+    const lines = readFileSync('tests/unit/scenario/read/situations/links.txt', 'utf8')
       .split('\n')
       .filter((line) => line.startsWith('http'));
     const read = await Promise.all(lines.map(parseLink));

@@ -17,7 +17,7 @@ import { readLabText, SHIPPED_LEVELS } from '../../../support/labs';
 import { openLevel, playWith } from '../../../support/levels';
 import { isChosenContent } from '../../../support/nightly';
 import { testCases } from '../../../support/testCases';
-import { findAvoidedWords, findParticleErrors } from '../lessonRules';
+import { findAvoidedWords, findParticleErrors } from '../shipped/lessonRules';
 
 const RANDOM_TRIES = 30;
 const NIGHTLY_RANDOM_TRIES = 100;

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { viewLanes } from '../../../../src/sim/databases/measure/lane';
 import { getReaderViews } from '../../../../src/sim/databases/measure/readers';
-import { getCachedRun, SHIPPED } from '../../scenario/shipped';
+import { getCachedRun, SHIPPED } from '../../scenario/shipped/shipped';
 
 test.each(['cap-side-by-side', 'pacelc-else'])(
   '%s: the figure marks a read as stale exactly when the checker does',

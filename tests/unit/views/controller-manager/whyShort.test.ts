@@ -15,7 +15,7 @@ import {
   texts,
 } from '../../../../src/views/controller-manager/workloadHistoryTexts';
 import { webDeployment } from '../../../support/kubeCluster';
-import { getCachedRun } from '../../scenario/shipped';
+import { getCachedRun } from '../../scenario/shipped/shipped';
 
 const EXAMPLE = parse(readFileSync('public/examples/workloads.yaml', 'utf8'));
 

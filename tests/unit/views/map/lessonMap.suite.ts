@@ -4,8 +4,8 @@ import type { Size } from '../../../../src/scenario/format/size';
 import { buildMapModel } from '../../../../src/views/map/buildMapModel';
 import { layoutMap, type MapLayout } from '../../../../src/views/map/layoutMap';
 import { findMarkProblems } from '../../../support/geometry';
-import { SHIPPED } from '../../scenario/shipped';
-import { getFinalFrame } from '../../scenario/shippedScenes';
+import { SHIPPED } from '../../scenario/shipped/shipped';
+import { getFinalFrame } from '../../scenario/shipped/shippedScenes';
 import { LANGS, readTexts } from './mapChecks';
 
 type Layout = (step: number, size?: Size, lang?: Lang) => MapLayout;

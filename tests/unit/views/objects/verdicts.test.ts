@@ -9,7 +9,7 @@ import { queryHandlers as kubelet } from '../../../../src/sim/cluster/inspection
 import { summarizeHealth } from '../../../../src/views/objects/ObjectCard';
 import { objectCardTexts } from '../../../../src/views/objects/objectTexts';
 import { webDeployment } from '../../../support/kubeCluster';
-import { getCachedRun } from '../../scenario/shipped';
+import { getCachedRun } from '../../scenario/shipped/shipped';
 
 const createWorkload = (kind: string, name: string, pod: object = {}) => {
   const { selector, template } = webDeployment(1, 'nginx:1', pod).spec;

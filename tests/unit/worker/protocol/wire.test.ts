@@ -6,7 +6,7 @@ import { applyFrame, EMPTY_INSTANT } from '../../../../src/store/instant';
 import { InProcessPlayer } from '../../../../src/worker/inProcessPlayer';
 import type { Frame, OpenOptions, RunView } from '../../../../src/worker/protocol/types';
 import { RunViewDecoder, RunViewEncoder, toWireFrame } from '../../../../src/worker/protocol/wire';
-import { SHIPPED } from '../../scenario/shipped';
+import { SHIPPED } from '../../scenario/shipped/shipped';
 
 const plain = fc.jsonValue({ maxDepth: 3 });
 const list = fc.array(fc.record({ index: fc.nat(5), term: fc.nat(2) }), { maxLength: 12 });

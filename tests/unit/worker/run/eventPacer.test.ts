@@ -3,7 +3,7 @@ import type { FlightView } from '../../../../src/sim/base/network/types';
 import { applyFrame, EMPTY_INSTANT, type Instant } from '../../../../src/store/instant';
 import { InProcessPlayer } from '../../../../src/worker/inProcessPlayer';
 import type { CursorMove } from '../../../../src/worker/protocol/types';
-import { SHIPPED } from '../../scenario/shipped';
+import { SHIPPED } from '../../scenario/shipped/shipped';
 
 const second = 1_000_000;
 /** Milliseconds between two frames on screen. */

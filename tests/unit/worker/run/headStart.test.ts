@@ -4,7 +4,7 @@ import { InProcessPlayer } from '../../../../src/worker/inProcessPlayer';
 import type { OpenOptions, RunView } from '../../../../src/worker/protocol/types';
 import { type HeadStart, withHeadStart } from '../../../../src/worker/run/headStart';
 import { runTouches } from '../../../support/captions';
-import { SHIPPED } from '../../scenario/shipped';
+import { SHIPPED } from '../../scenario/shipped/shipped';
 
 const scenario = SHIPPED.find(({ id }) => id === 'replicas-heal') as Scenario;
 const input = { scenario, seed: scenario.seed, actions: [] };

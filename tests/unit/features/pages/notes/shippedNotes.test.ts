@@ -16,7 +16,7 @@ import {
 import { getStill } from '../../../../../tools/build/notes/notesFiles';
 import { findShippedScenario, readNotes } from '../../../../../tools/build/notes/readNotes';
 import { testCases } from '../../../../support/testCases';
-import { getCachedRun } from '../../../scenario/shipped';
+import { getCachedRun } from '../../../scenario/shipped/shipped';
 import { DECISIONS, FACTS } from './claims';
 
 const NOTES = { en: readNotes('en'), ko: readNotes('ko') };

@@ -24,7 +24,7 @@ import { readRecordedFacts } from '../../../../../tools/build/lessonFacts';
 import { readNotes } from '../../../../../tools/build/notes/readNotes';
 import { parseScenarioOnce } from '../../../../support/parsedScenarios';
 import { readDigest } from '../../../../support/testApp';
-import { SHIPPED } from '../../../scenario/shipped';
+import { SHIPPED } from '../../../scenario/shipped/shipped';
 
 export const labs = readdirSync('public/labs').flatMap((file) => {
   const parsed = parseScenarioOnce(readFileSync(`public/labs/${file}`, 'utf8'));

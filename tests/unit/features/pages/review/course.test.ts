@@ -16,7 +16,7 @@ import { createOrreryStore } from '../../../../../src/store/store';
 import { listShownYaml } from '../../../../../src/worker/experiments/experimentYaml';
 import { readRecordedFacts } from '../../../../../tools/build/lessonFacts';
 import { readDigest } from '../../../../support/testApp';
-import { SHIPPED } from '../../../scenario/shipped';
+import { SHIPPED } from '../../../scenario/shipped/shipped';
 
 const digests = SHIPPED.map(readDigest).toSorted((a, b) => getPathIndex(a.id) - getPathIndex(b.id));
 const entries = buildPaletteEntries(

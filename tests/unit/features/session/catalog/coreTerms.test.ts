@@ -6,7 +6,7 @@ import {
   listCoreLessons,
 } from '../../../../../src/features/session/catalog/lessonPath';
 import { listStepSentences } from '../../../../../src/scenario/format/stepTexts';
-import { SHIPPED } from '../../../scenario/shipped';
+import { SHIPPED } from '../../../scenario/shipped/shipped';
 
 /** Terms of optional lessons that the core uses in their everyday sense. */
 const EVERYDAY_WORDS = [

@@ -12,7 +12,7 @@ import {
 import { buildImportGraph } from '../../../../architecture/importGraph';
 import { modules } from '../../../../architecture/projectFiles';
 import { readDigest } from '../../../../support/testApp';
-import { SHIPPED } from '../../../scenario/shipped';
+import { SHIPPED } from '../../../scenario/shipped/shipped';
 
 const all = LESSON_PATH.flatMap(getChapterLessons);
 const FIRST_LESSON = 'cluster-components';

@@ -22,7 +22,7 @@ import {
   webAutoscaler,
   webDeployment,
 } from '../../../../support/kubeCluster';
-import { getCachedRun } from '../../../scenario/shipped';
+import { getCachedRun } from '../../../scenario/shipped/shipped';
 
 const etcd = { members: 1, heartbeat: '500ms', election: '2500ms' };
 const object = (apiVersion: string, kind: string, metadata: object, rest: object = {}) => ({

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { buildCausalChain } from '../../../../../src/player/causality';
 import { findLastNotedEvent } from '../../../../../src/sim/kube/contract/eventIndex';
 import { createHistory } from '../../../../support/components';
-import { SHIPPED } from '../../../scenario/shipped';
+import { SHIPPED } from '../../../scenario/shipped/shipped';
 
 test('queries on a live run include events added after the first query', () => {
   const scenario = SHIPPED.find(({ id }) => id === 'first-election') ?? expect.fail();

@@ -29,7 +29,7 @@ import {
   createRequestDraft,
 } from '../../../../../src/views/apiserver/request-details/WhatIfForm';
 import { getButtons } from '../../../../support/buttonLessons';
-import { getCachedRun, SHIPPED } from '../../../scenario/shipped';
+import { getCachedRun, SHIPPED } from '../../../scenario/shipped/shipped';
 
 const [rejected, options] = ['rejected', 'options'].map(
   (id) => getCachedRun(SHIPPED.find((item) => item.id === id) ?? expect.fail(id), 42).history,

@@ -3,7 +3,7 @@ import { arrangeVertically } from '../../../../../src/views/apiserver/gates/lane
 import { buildLaneModel } from '../../../../../src/views/apiserver/gates/lanes/laneModel';
 import { area } from '../../../../../src/viz/geometry';
 import { ScenePlayback } from '../../../../../src/worker/lessons/sceneTiming';
-import { EXPERIMENTS, getSamplePlays } from '../../../scenario/shippedExperiments';
+import { EXPERIMENTS, getSamplePlays } from '../../../scenario/shipped/shippedExperiments';
 
 /** The lanes of a lesson's choice, at a share of its film. */
 async function getModel(id: string, share: number, choice = 'tempting') {

@@ -10,8 +10,8 @@ import {
 } from '../../../../../src/views/databases/stores/figureCaptions';
 import { STORE_FIGURE_TEXTS } from '../../../../../src/views/databases/stores/figureTexts';
 import { layoutStoresFigure } from '../../../../../src/views/databases/stores/layoutStoresFigure';
-import { SHIPPED } from '../../../scenario/shipped';
-import { getFinalFrame, getFrameAt } from '../../../scenario/shippedScenes';
+import { SHIPPED } from '../../../scenario/shipped/shipped';
+import { getFinalFrame, getFrameAt } from '../../../scenario/shipped/shippedScenes';
 
 interface OtherEnd {
   readonly stop: MomentRef;

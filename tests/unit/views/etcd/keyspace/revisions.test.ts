@@ -8,7 +8,7 @@ import { areasOverlap, getCenter } from '../../../../../src/viz/geometry';
 import { InProcessPlayer } from '../../../../../src/worker/inProcessPlayer';
 import { ScenePlayback } from '../../../../../src/worker/lessons/sceneTiming';
 import { findMarkProblems } from '../../../../support/geometry';
-import { SHIPPED } from '../../../scenario/shipped';
+import { SHIPPED } from '../../../scenario/shipped/shipped';
 import { getText } from '../marks';
 
 const SCENARIO = SHIPPED.find(({ id }) => id === 'revisions-watch');

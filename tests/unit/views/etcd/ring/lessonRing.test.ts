@@ -16,7 +16,7 @@ import { buildScene } from '../../../../../src/worker/lessons/scene';
 import { LEAD_IN_MS, ScenePlayback } from '../../../../../src/worker/lessons/sceneTiming';
 import { findMarkProblems } from '../../../../support/geometry';
 import { testCases } from '../../../../support/testCases';
-import { getCachedRun, SHIPPED } from '../../../scenario/shipped';
+import { getCachedRun, SHIPPED } from '../../../scenario/shipped/shipped';
 import { getText } from '../marks';
 import { NOW, WORLDS } from './worlds';
 

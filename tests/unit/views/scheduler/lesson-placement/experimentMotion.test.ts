@@ -8,7 +8,7 @@ import { interpolateMarks } from '../../../../../src/viz/interpolateMarks';
 import type { Mark } from '../../../../../src/viz/marks';
 import { ScenePlayback } from '../../../../../src/worker/lessons/sceneTiming';
 import { getMark, hasMark, readText } from '../../../../support/drawnMarks';
-import { EXPERIMENTS, playSettings } from '../../../scenario/shippedExperiments';
+import { EXPERIMENTS, playSettings } from '../../../scenario/shipped/shippedExperiments';
 
 /** Ten frames for each second, on a phone. */
 async function drawFrames(id: string, setting: readonly number[]): Promise<Mark[][]> {

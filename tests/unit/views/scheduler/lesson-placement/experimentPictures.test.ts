@@ -5,7 +5,7 @@ import { layoutPlacement } from '../../../../../src/views/scheduler/lesson-place
 import { area, containsArea } from '../../../../../src/viz/geometry';
 import { runExperiment } from '../../../../../src/worker/experiments/experimentRun';
 import { ScenePlayback } from '../../../../../src/worker/lessons/sceneTiming';
-import { SHIPPED } from '../../../scenario/shipped';
+import { SHIPPED } from '../../../scenario/shipped/shipped';
 
 const INPUTS = SHIPPED.map((scenario) => ({ scenario, seed: scenario.seed, actions: [] }));
 

@@ -20,7 +20,7 @@ import { ScenePlayback } from '../../../../../src/worker/lessons/sceneTiming';
 import { getButtons } from '../../../../support/buttonLessons';
 import { getComponentModules } from '../../../../support/components';
 import { getPlacementText } from '../../../../support/placementText';
-import { SHIPPED } from '../../../scenario/shipped';
+import { SHIPPED } from '../../../scenario/shipped/shipped';
 
 const IDS = [
   'feasible',

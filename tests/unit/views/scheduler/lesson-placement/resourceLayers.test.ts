@@ -9,7 +9,7 @@ import type { Mark } from '../../../../../src/viz/marks';
 import { runExperiment } from '../../../../../src/worker/experiments/experimentRun';
 import { ScenePlayback } from '../../../../../src/worker/lessons/sceneTiming';
 import { getMark, hasMark, readText, readTone } from '../../../../support/drawnMarks';
-import { SHIPPED } from '../../../scenario/shipped';
+import { SHIPPED } from '../../../scenario/shipped/shipped';
 
 const PHONE = area(0, 0, 358, 280);
 

@@ -1,0 +1,212 @@
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { type JsonSchema, toJsonSchema } from '@valibot/to-json-schema';
+import { describe, expect, test } from 'vitest';
+import { parse, stringify } from 'yaml';
+import type { AnyActionDefinition } from '../../../../src/actions/definition';
+import { ACTIONS } from '../../../../src/actions/registry';
+import { RENAMED_DOCUMENT_KEYS } from '../../../../src/protocols/aliases';
+import { FIGURES } from '../../../../src/scenario/format/figures';
+import { documentSchema } from '../../../../src/scenario/format/schema';
+import { readDocument } from '../../../../src/scenario/read/readDocument';
+import { parseScenario } from '../../../../src/scenario/read/yaml';
+
+const REFERENCE = 'docs/scenario';
+const examples = readdirSync(REFERENCE).flatMap((page) =>
+  [...readFileSync(`${REFERENCE}/${page}`, 'utf8').matchAll(/```yaml\n(.*?)```/gs)].map(
+    ([, text = ''], i) => ({ page, number: i + 1, text }),
+  ),
+);
+/** The failure message for a generated file that is out of date. */
+const UPDATE_HINT =
+  'actions, fields, panels or figures have changed; to regenerate, run: UPDATE=1 npx vitest run tests/unit/scenario/format/format.test.ts';
+
+/** Compares without a diff, because the diff of a long text would bury the update hint. */
+function expectGenerated(file: string, text: string): void {
+  if (removeTablePadding(readFileSync(file, 'utf8')) === removeTablePadding(text)) return;
+  if (process.env.UPDATE === '1') writeFileSync(file, text);
+  else expect.fail(`${file} is out of date: ${UPDATE_HINT}`);
+}
+
+/** The formatter aligns the columns of Markdown tables, and the generator does not. */
+function removeTablePadding(text: string): string {
+  return text.replace(/^\|.*$/gm, (row) => row.replace(/ +/g, ' ').replace(/-{3,}/g, '---'));
+}
+
+const BASE = {
+  apiVersion: 'orrery/v1',
+  kind: 'Scenario',
+  metadata: { name: 'example', title: 'Example' },
+};
+
+describe('the reference', () => {
+  test.each(examples)('example $number of $page is a valid part of a document', ({ text }) => {
+    const read = readDocument({ ...BASE, ...parse(text) });
+    expect('findings' in read ? read.findings : []).toEqual([]);
+  });
+
+  test('shows every field of the format', () => {
+    const shown = [...examples.map(({ text }) => text), formatActionTable()].join('\n');
+    const missing = [...collectFieldNames(documentSchema)].filter(
+      (field) => !new RegExp(`(^|[\\s{,])${field}:`, 'm').test(shown),
+    );
+    expect(missing, 'fields without an example in the reference').toEqual([]);
+  });
+
+  test('shows every action as its definition describes it', () => {
+    expectGeneratedSection('actions', formatActionTable());
+  });
+
+  test('lists the layers of every figure', () => {
+    expectGeneratedSection('figures', formatFigureTable());
+  });
+});
+
+/** Checks the text between `<!-- NAME: … -->` and `<!-- /NAME -->` on the page of that name. */
+function expectGeneratedSection(name: string, text: string): void {
+  const file = `${REFERENCE}/${name}.md`;
+  const page = readFileSync(file, 'utf8');
+  const section = new RegExp(`(<!-- ${name}: [^\\n]* -->\\n).*?(<!-- /${name} -->)`, 's');
+  expect(page).toMatch(section);
+  expectGenerated(
+    file,
+    page.replace(section, (_all, head, foot) => `${head}\n${text}\n\n${foot}`),
+  );
+}
+
+function formatActionTable(): string {
+  return formatTable(
+    ['Action', 'Description', 'Example'],
+    (ACTIONS as readonly AnyActionDefinition[]).map(({ name, description, example }) => [
+      formatCode([name]),
+      description,
+      formatCode([toFlowYaml({ do: name, ...example })]),
+    ]),
+  );
+}
+
+function formatFigureTable(): string {
+  return formatTable(
+    ['Figure', 'Default layers', 'Other layers'],
+    FIGURES.map(({ name, layers, defaultLayers }) => {
+      const defaults: readonly string[] = defaultLayers ?? layers.slice(0, 1);
+      const others = layers.filter((layer) => !defaults.includes(layer));
+      return [[name], defaults, others].map(formatCode);
+    }),
+  );
+}
+
+function formatTable(headings: readonly string[], rows: readonly (readonly string[])[]): string {
+  return [headings, headings.map(() => '---'), ...rows]
+    .map((cells) => `| ${cells.join(' | ')} |`)
+    .join('\n');
+}
+
+function formatCode(items: readonly string[]): string {
+  return items.map((item) => `\`${item}\``).join(', ');
+}
+
+/** Formats a value as one line of YAML. */
+function toFlowYaml(value: object): string {
+  return stringify(value, { collectionStyle: 'flow', lineWidth: 0 }).trim();
+}
+
+/** Collects the names of all fields anywhere in a schema. */
+function collectFieldNames(
+  schema: unknown,
+  names = new Set<string>(),
+  seen = new Set<unknown>(),
+): Set<string> {
+  if (typeof schema !== 'object' || schema === null || seen.has(schema)) return names;
+  seen.add(schema);
+  const { entries, wrapped, options, item, items, value, pipe } = schema as Record<string, unknown>;
+  for (const [name, inner] of Object.entries((entries ?? {}) as Record<string, unknown>)) {
+    names.add(name);
+    collectFieldNames(inner, names, seen);
+  }
+  for (const inner of [
+    wrapped,
+    item,
+    value,
+    ...((options ?? []) as unknown[]),
+    ...((items ?? []) as unknown[]),
+    ...((pipe ?? []) as unknown[]),
+  ])
+    collectFieldNames(inner, names, seen);
+  return names;
+}
+
+/** Adds each renamed key under its old name, marked as deprecated, and forbids using both names. */
+function addOldKeys(root: JsonSchema): void {
+  for (const { parent, name, oldName } of RENAMED_DOCUMENT_KEYS) {
+    let [schema, pointer] = [root, '#'];
+    for (const key of parent) {
+      [schema, pointer] = [schema.properties?.[key] as JsonSchema, `${pointer}/properties/${key}`];
+      // A nullable map is the first of two alternatives.
+      if (schema.anyOf) [schema, pointer] = [schema.anyOf[0] as JsonSchema, `${pointer}/anyOf/0`];
+    }
+    const oldKey = {
+      // Draft 7 ignores keywords beside `$ref`.
+      allOf: [{ $ref: `${pointer}/properties/${name}` }],
+      deprecated: true,
+      description: `The old name of \`${name}\`.`,
+    };
+    schema.properties = { ...schema.properties, [oldName]: oldKey };
+    schema.not = { required: [name, oldName] };
+  }
+}
+
+test('the published JSON Schema is up to date', () => {
+  const schema = toJsonSchema(documentSchema, { typeMode: 'input', errorMode: 'ignore' });
+  addOldKeys(schema);
+  const text = `${JSON.stringify({ $id: 'orrery-v1.json', title: 'Orrery scenario, orrery/v1', ...schema })}\n`;
+  expectGenerated('public/schema/orrery-v1.json', text);
+});
+
+/** Documents in past forms of the format; each shows what was new. Never edit one; add another. */
+const FOLDER = 'tests/unit/scenario/fixtures';
+if (process.env.UPDATE === '1') writeMissingFixtures();
+const FIXTURES = readFixtures();
+
+function readFixtures() {
+  return readdirSync(FOLDER).map(
+    (name) => [name, readFileSync(`${FOLDER}/${name}`, 'utf8')] as const,
+  );
+}
+
+/** Writes a fixture for each action that has none, from the example in its definition. */
+function writeMissingFixtures(): void {
+  const all = readFixtures()
+    .map(([, text]) => text)
+    .join('\n');
+  for (const { name, requires, example } of ACTIONS as readonly AnyActionDefinition[]) {
+    if (new RegExp(`do: ${name}\\b`).test(all)) continue;
+    const cluster = getClusterForTarget(requires);
+    const timeline = [{ at: '1s', do: name, ...example }];
+    writeFileSync(`${FOLDER}/v1-${name}.yaml`, stringify({ ...BASE, cluster, timeline }));
+  }
+}
+
+function getClusterForTarget(on: AnyActionDefinition['requires']): object {
+  if (on === 'lab') return { lab: { lanes: [{ name: 'store', preset: 'cassandra-one' }] } };
+  if (on === 'machine') return { nodes: 1, controlPlane: 1 };
+  if (on === 'cloud') return { nodes: 1, cloud: {} };
+  return on === 'kubernetes' ? { nodes: 1 } : { clients: [{ name: 'c1' }] };
+}
+
+test.each(FIXTURES)('a document that was once valid still loads: %s', (_name, text) => {
+  const parsed = parseScenario(text);
+  expect('problems' in parsed ? parsed.problems : []).toEqual([]);
+});
+
+test('every field and action appears in a fixture', () => {
+  const all = FIXTURES.map(([, text]) => text).join('\n');
+  const missing = [...collectFieldNames(documentSchema)].filter(
+    (field) => !new RegExp(`(^|[\\s{,])${field}:`, 'm').test(all),
+  );
+  expect(missing, UPDATE_HINT).toEqual([]);
+  const verbs = ACTIONS.map(({ name }) => name);
+  expect(
+    verbs.filter((verb) => !new RegExp(`do: ${verb}\\b`).test(all)),
+    UPDATE_HINT,
+  ).toEqual([]);
+});

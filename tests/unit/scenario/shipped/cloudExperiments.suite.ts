@@ -1,0 +1,104 @@
+/** Checks that the pictures of the cloud and storage experiments show what decided each run. */
+
+import { expect, test } from 'vitest';
+import { sheets as cloud } from '../../../../src/views/cloud-controller-manager/provider/CloudProviderFigure';
+import { sheets as disks } from '../../../../src/views/storage/DisksFigure';
+import type { Mark } from '../../../../src/viz/marks';
+import { ScenePlayback } from '../../../../src/worker/lessons/sceneTiming';
+import { getMark, readText } from '../../../support/drawnMarks';
+import { SHIPPED } from './shipped';
+import { EXPERIMENTS, getSamplePlays } from './shippedExperiments';
+import { getFinalFrame } from './shippedScenes';
+
+/** Returns the picture at each point of the film that ends in the outcome with this short text. */
+async function drawFilm(id: string, short: string): Promise<Mark[][]> {
+  const shipped = EXPERIMENTS.find(({ scenario }) => scenario.id === id);
+  const { outcomes, figure, show } = shipped.experiment;
+  const play = (await getSamplePlays(shipped)).find(
+    (it) => outcomes[it.outcome].short.en === short,
+  );
+  const film = new ScenePlayback(play.scene, 0);
+  return film.timing.times.map((time) =>
+    ({ cloud, disks })[figure].layout({
+      instant: film.getFrame(time),
+      show: new Set(show),
+      lang: 'en',
+      isNarrow: false,
+    }),
+  );
+}
+
+function readRedTexts(marks: readonly Mark[]): string {
+  return marks
+    .flatMap(({ className, texts = [] }) =>
+      texts.filter((text) => className.includes('tone-fail') || /\bno\b/.test(text.className)),
+    )
+    .map(({ text }) => text)
+    .join(', ');
+}
+
+test.each([
+  ['cloud', 'the manager skipped the Node', /^no taint: skipped, no zone, no ID, needs zone b$/],
+  ['cloud', 'the kubelet kept the old Node', /skipped, no zone, kubelet: kept old Node, no ID/],
+  ['cloud', 'a zone, but no ID', /^no taint: skipped, no ID$/],
+  ['cloud', 'the Node did not come back', /^no Node, kubelet: .* startup, needs zone b$/],
+  ['cloud-load-balancers', '{lost} lost between the nodes', /^no route to node-2, \d+ lost$/],
+  ['cloud-load-balancers', '{lost} lost, three pods idle', /^(0 of 40, ){3}no route.* lost$/],
+  ['cloud-load-balancers', 'shop-1 is idle', /^0 of 40$/],
+  ['cloud-load-balancers', 'shop-1 gets half', /^20 of 40$/],
+  ['persistent-volumes', 'the file stayed on node-a', /^pv-5gi, node-c’s folder, empty$/],
+  ['persistent-volumes', 'the file stayed with db-1', /^emptyDir, part of db-2, empty$/],
+  ['persistent-volumes', 'the disk is in another zone', /^Wrong zone, west ≠ east$/],
+  ['persistent-volumes', 'node-a still has the disk', /^Cannot attach, node-a has it$/],
+])('%s marks the cause of "%s" in red, but not before the run', async (id, short, cause) => {
+  const film = (await drawFilm(id, short)).map(readRedTexts);
+  expect(film[0]).toBe('');
+  expect(film.at(-1)).toMatch(cause);
+});
+
+test.each([
+  ['cloud-load-balancers', 'node-2 reaches all pods'],
+  ['persistent-volumes', 'the disk moved with its file'],
+])('%s shows no fault on the way to "%s"', async (id, short) => {
+  const [, ...film] = await drawFilm(id, short);
+  expect(new Set(film.map(readRedTexts))).toEqual(new Set(['']));
+});
+
+test('cloud shows no fault on the way to its win, except that a new Node starts NotReady', async () => {
+  const film = (await drawFilm('cloud', 'a new Node was filled in')).map(readRedTexts);
+  expect(new Set(film)).toEqual(new Set(['', 'NotReady']));
+  expect(film.at(-1)).toBe('');
+});
+
+test('cloud-load-balancers counts each of its forty requests once', async () => {
+  const end = (await drawFilm('cloud-load-balancers', '{lost} lost between the nodes')).at(-1);
+  const keys = [1, 2, 3, 4].map((i) => `served by pod/default/shop-${i}`);
+  const counts = [...keys, 'lost before node-2'].map((key) =>
+    Number.parseInt(readText(end, key), 10),
+  );
+  expect(counts.reduce((sum, count) => sum + count)).toBe(40);
+});
+
+test('cloud-load-balancers keeps users on their node with externalTrafficPolicy: Local', async () => {
+  const end = (await drawFilm('cloud-load-balancers', 'shop-1 gets half')).at(-1);
+  expect(end.map(({ key }) => key).filter((key) => key.startsWith('flow node'))).toEqual([
+    'flow node-1 to node-1',
+    'flow node-2 to node-2',
+  ]);
+});
+
+test('persistent-volumes draws sizes to scale, and a bound volume as wholly taken', () => {
+  const scenario = SHIPPED.find(({ id }) => id === 'persistent-volumes');
+  const step = scenario.lesson.findIndex(({ id }) => id === 'binding');
+  const show = new Set(scenario.lesson[step].scene.show);
+  const marks = disks.layout({
+    instant: getFinalFrame(scenario, step),
+    show,
+    lang: 'en',
+    isNarrow: true,
+  });
+  const free = getMark(marks, 'pv-1gi size of persistentvolume/pv-1gi');
+  const bound = getMark(marks, 'default/data size of persistentvolume/pv-5gi');
+  expect(bound.width / free.width).toBeCloseTo(5);
+  expect([free.body.fill, bound.body.fill]).toEqual(['tint', 'tone']);
+});

@@ -1,0 +1,71 @@
+/** Checks that each shipped experiment is a fair puzzle, and that each outcome is told and drawn. */
+
+import { expect, test } from 'vitest';
+import { formatSetting, listSettings } from '../../../../src/scenario/experiments/settings';
+import type { Experiment } from '../../../../src/scenario/format/types';
+import { NIGHTLY } from '../../../support/nightly';
+import { drawExperiment, EXPERIMENT_SCREENS } from './drawExperiment';
+import { findPlayProblems, findPuzzleProblems, formatVerdict, isWin } from './experimentRules';
+import {
+  EXPERIMENTS,
+  getSamplePlays,
+  getVerdicts,
+  type Played,
+  playSettings,
+} from './shippedExperiments';
+
+async function findDrawingProblems(experiment: Experiment, play: Played, moment: 'setup' | 'end') {
+  const problems: string[] = [];
+  for (const screen of Object.keys(EXPERIMENT_SCREENS))
+    for (const lang of ['en', 'ko'] as const) {
+      const drawn = await drawExperiment(experiment, play, moment, screen, lang);
+      problems.push(...drawn.problems.map((it) => `${moment}, ${screen}, ${lang}: ${it}`));
+    }
+  return problems;
+}
+
+for (const shipped of EXPERIMENTS) {
+  const { scenario, experiment } = shipped;
+
+  /** Of the plays, the first `setupCount` are also drawn as they are before the run. */
+  async function expectSoundPlays(plays: readonly Played[], setupCount: number): Promise<void> {
+    const recorded = (await getVerdicts(shipped)).map((it) => formatVerdict(experiment, it));
+    const problems: string[] = [];
+    for (const [i, play] of plays.entries()) {
+      expect(recorded).toContain(formatVerdict(experiment, play));
+      const own = [
+        ...findPlayProblems(experiment, play),
+        ...(i < setupCount ? await findDrawingProblems(experiment, play, 'setup') : []),
+        ...(await findDrawingProblems(experiment, play, 'end')),
+      ];
+      problems.push(...own.map((it) => `${formatSetting(experiment, play.setting)}: ${it}`));
+    }
+    expect(problems).toEqual([]);
+  }
+
+  test(`${scenario.id} has an experiment that is a fair puzzle`, async () => {
+    expect(findPuzzleProblems(experiment, await getVerdicts(shipped))).toEqual([]);
+  });
+
+  test(`${scenario.id} tells and draws each outcome of its experiment`, async () => {
+    await expectSoundPlays(await getSamplePlays(shipped), 1);
+  });
+
+  test(`${scenario.id} tells and draws every setting of its experiment`, NIGHTLY, async () => {
+    await expectSoundPlays(await playSettings(shipped, listSettings(experiment)), Infinity);
+  });
+}
+
+test.each([
+  ['first', () => 0],
+  ['second', () => 1],
+  ['last', (count: number) => count - 1],
+])('always choosing the %s value wins at most half of the experiments', async (_, choose) => {
+  const won: string[] = [];
+  for (const shipped of EXPERIMENTS) {
+    const guess = shipped.experiment.controls.map(({ values }) => choose(values.length)).join();
+    const wins = (await getVerdicts(shipped)).filter(isWin);
+    if (wins.some(({ setting }) => setting.join() === guess)) won.push(shipped.scenario.id);
+  }
+  expect(won.length, won.join()).toBeLessThanOrEqual(Math.ceil(EXPERIMENTS.length / 2));
+});
