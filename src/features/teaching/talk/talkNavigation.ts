@@ -126,7 +126,9 @@ export async function getDemonstration({ store }: Orrery): Promise<Demonstration
 /** Whether a part is on its way to the screen. A press must not skip it. */
 export function isOpeningPart({ view, place, playback }: State): boolean {
   const isLoading = 'route' in place && playback.state === 'loading';
-  return view.talk !== null && (isLoading || rewinding.has(view.talk));
+  // A moment that links to a guide or lab has nothing to rewind, and queues early presses itself.
+  if (view.talk === null || place.page === 'lab') return false;
+  return isLoading || rewinding.has(view.talk);
 }
 
 /** Does nothing at either end of the talk, or while a part opens. */
