@@ -3,23 +3,20 @@
  * module tells a fault from a step that only takes time, and adds what the fault is about.
  */
 
-import { SECOND } from '../../sim/base/kernel/time';
 import { getPlainEventMessage } from '../../sim/cluster/inspection/controller-manager/ownerChain';
 import type { PodScope } from '../../sim/cluster/inspection/controller-manager/scopes';
-import { toRunMicros } from '../../sim/kube/api/time';
 import type { Pod } from '../../sim/kube/api/types';
 import { isStored, type MissingObject, parseMissingObject } from '../errorMessages';
-import { diagnosePod, getUnreadyContainers } from '../shortfalls/podShortfall';
+import { diagnosePod } from '../shortfalls/podShortfall';
 import type { Shortfall } from '../shortfalls/shortfallEvidence';
+import { findImageFault, getUnreadyContainers } from './containers';
+import { diagnoseCrash, hasFailedContainer, keepsCrashing } from './crashes';
+import { type MissingKey, parseSetupError } from './setupErrors';
+import { isStartSlow } from './starts';
 
 export type PodFault =
   | MissingObject
-  | {
-      readonly kind: 'keyMissing';
-      readonly objectKind: string;
-      readonly name: string;
-      readonly key: string;
-    }
+  | MissingKey
   // `name` is that of the claim, the scheduler, the command or the init container.
   | {
       readonly kind:
@@ -50,12 +47,10 @@ export type PodFault =
         | 'retryDue'; // the missing object exists by now
     };
 
-/** A pod that is still starting after this time is reported with whatever is known about it. */
-const START_PATIENCE_MICROS = 30 * SECOND;
-
 /** Returns null if the pod is Ready or on its way, or if the fault is that of its node or its disk. */
 export function findPodFault(scope: PodScope, pod: Pod): PodFault | null {
-  if (pod.status.phase === 'Failed' && !pod.metadata.deletionTimestamp) return readFailure(pod);
+  if (pod.status.phase === 'Failed' && !pod.metadata.deletionTimestamp)
+    return readFailure(scope, pod);
   const shortfall = diagnosePod(scope, pod);
   const { cause, values } = shortfall;
   const message = readMessage(shortfall);
@@ -87,7 +82,7 @@ export function findPodFault(scope: PodScope, pod: Pod): PodFault | null {
         : { kind: 'objectMissing', objectKind: 'Node', name };
     }
     case 'image':
-      return readImageFault(pod);
+      return { kind: findImageFault(pod)?.kind ?? 'imageMissing' };
     case 'config':
     case 'mount':
       return readSetupFault(scope, pod, message);
@@ -96,19 +91,17 @@ export function findPodFault(scope: PodScope, pod: Pod): PodFault | null {
     case 'killedByProbe':
       return { kind: message.startsWith('Startup') ? 'notStarted' : 'livenessFails' };
     case 'crashes':
-      return readCrash(pod);
+      return keepsCrashing(pod) ? readCrashLoop(scope, pod) : null;
     case 'outlived':
-      return getUnreadyContainers(pod).some(({ state }) => state.terminated)
-        ? readFailure(pod)
-        : null;
+      return hasFailedContainer(pod) ? readFailure(scope, pod) : null;
     case 'probe':
       return { kind: awaitsStartupProbe(pod) ? 'notStarted' : 'probeFails' };
     case 'readinessGate':
       return { kind: 'gateUnmet' };
     case 'initializing':
-      return isOverdue(scope, pod) ? { kind: 'initRuns', name: String(values.container) } : null;
+      return isStartSlow(scope, pod) ? { kind: 'initRuns', name: String(values.container) } : null;
     case 'starting':
-      return isOverdue(scope, pod) ? readSlowStart(scope, pod) : null;
+      return isStartSlow(scope, pod) ? readSlowStart(scope, pod) : null;
     default:
       return null;
   }
@@ -120,39 +113,27 @@ function readMessage({ evidence }: Shortfall): string {
   return event ? getPlainEventMessage(event) : (getMessage?.(object as never) ?? '');
 }
 
-function readImageFault(pod: Pod): PodFault {
-  const reasons = getUnreadyContainers(pod).map(({ state }) => state.waiting?.reason);
-  if (reasons.includes('InvalidImageName')) return { kind: 'imageInvalid' };
-  return { kind: reasons.includes('ErrImageNeverPull') ? 'imageNeverPulled' : 'imageMissing' };
-}
-
-/** Reads why the kubelet cannot mount a volume or create a container. */
 function readSetupFault(scope: PodScope, pod: Pod, message: string): PodFault {
-  const missing = parseMissingObject(message);
-  if (missing)
-    return isStored(scope, missing, pod.metadata.namespace) ? { kind: 'retryDue' } : missing;
-  const [, key, objectKind = '', name = ''] =
-    /couldn't find key (\S+) in (\w+) [^/]+\/(\S+)/.exec(message) ?? [];
-  if (key) return { kind: 'keyMissing', objectKind, name, key };
-  if (/runAsNonRoot and image will run as root|breaks non-root policy/.test(message))
-    return { kind: 'runsAsRoot' };
-  return quote(
-    message.replace(/^(MountVolume\.\w+ failed for volume "[^"]*" |CreateContainer\w+): /, ''),
-  );
+  const error = parseSetupError(pod, message);
+  switch (error.kind) {
+    case 'objectMissing':
+      return isStored(scope, error, pod.metadata.namespace) ? { kind: 'retryDue' } : error;
+    case 'keyMissing':
+      return error;
+    case 'runsAsRoot':
+      return { kind: error.kind };
+    default:
+      return quote(
+        message.replace(/^(MountVolume\.\w+ failed for volume "[^"]*" |CreateContainer\w+): /, ''),
+      );
+  }
 }
 
-/** Returns null after a single exit, from which a restart may recover. */
-function readCrash(pod: Pod): PodFault | null {
-  const container = getUnreadyContainers(pod).find(
-    // Between two backoffs the state is `terminated`, not CrashLoopBackOff.
-    ({ state, restartCount }) =>
-      /BackOff|Err/.test(state.waiting?.reason ?? '') || restartCount > 1,
-  );
-  if (container === undefined) return null;
-  const { name, state, lastState } = container;
-  const end = state.terminated ?? lastState.terminated;
-  if (end?.reason === 'StartError') return readStartError(end.message ?? end.reason);
-  const isInit = pod.spec.initContainers?.some((init) => init.name === name);
+function readCrashLoop(scope: PodScope, pod: Pod): PodFault {
+  const crash = diagnoseCrash(scope, pod);
+  if (crash.cause === 'podFailed') return readFailure(scope, pod);
+  const { container: name, isInit, end } = crash;
+  if (end.reason === 'StartError') return readStartError(end.message ?? end.reason);
   return isInit ? { kind: 'initFails', name } : { kind: 'keepsExiting' };
 }
 
@@ -164,11 +145,12 @@ function readStartError(message: string): PodFault {
 }
 
 /** Reads why a container has ended for good, or why the kubelet has given up the pod. */
-function readFailure(pod: Pod): PodFault {
+function readFailure(scope: PodScope, pod: Pod): PodFault {
   const { message, reason = 'Failed' } = pod.status;
-  const [end] = getUnreadyContainers(pod).flatMap(({ state }) => state.terminated ?? []);
-  if (message || end === undefined) return quote(message ?? reason);
-  if (end.reason === 'OOMKilled') return { kind: 'outOfMemory' };
+  const crash = diagnoseCrash(scope, pod);
+  if (message || crash.cause === 'podFailed') return quote(message ?? reason);
+  if (crash.cause === 'outOfMemory') return { kind: 'outOfMemory' };
+  const { end } = crash;
   return end.reason === 'StartError'
     ? readStartError(end.message ?? end.reason)
     : { kind: 'exited', code: end.exitCode };
@@ -176,10 +158,6 @@ function readFailure(pod: Pod): PodFault {
 
 function awaitsStartupProbe(pod: Pod): boolean {
   return getUnreadyContainers(pod).some(({ state, started }) => state.running && !started);
-}
-
-function isOverdue({ epoch, now }: PodScope, { status: { startTime } }: Pod): boolean {
-  return startTime !== undefined && now - toRunMicros(epoch, startTime) >= START_PATIENCE_MICROS;
 }
 
 /** No rule fits, so this quotes the latest Event if it is a Warning, and otherwise the waiting reason. */

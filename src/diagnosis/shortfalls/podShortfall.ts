@@ -13,9 +13,10 @@ import {
   type PersistentVolumeClaim,
   type VolumeAttachment,
 } from '../../sim/kube/api/storage';
-import { toRunMicros } from '../../sim/kube/api/time';
 import type { KubeEvent, Node, Pod } from '../../sim/kube/api/types';
 import { getTimeUntilAvailable, isPodActive } from '../../sim/kube/controller-runtime/pods';
+import { getUnreadyContainers } from '../pods/containers';
+import { diagnoseCrash, hasContainerDown } from '../pods/crashes';
 import {
   appendEvidence,
   conditionEvidence,
@@ -91,30 +92,22 @@ export function diagnosePod(scope: PodScope, pod: Pod): Shortfall {
       container: ended.name,
       by: survivor.name,
     });
-  const unready = getUnreadyContainers(pod);
-  const wasKilled = findLastEvent(/^Killing .* failed \w+ probe/) !== undefined;
-  // A container killed by a probe may be running again. It counts as recovered once it has run
-  // twice as long as last time.
-  const isDown = unready.some(({ state, lastState: { terminated: end } }) => {
-    if (!state.running) return state.terminated ?? end;
-    if (!wasKilled || !end?.startedAt || !end.finishedAt) return false;
-    const ended = toRunMicros(scope.epoch, end.finishedAt);
-    const startedAt = toRunMicros(scope.epoch, state.running.startedAt);
-    return scope.now - startedAt < 2 * (ended - toRunMicros(scope.epoch, end.startedAt));
-  });
-  if (isDown) {
-    if (formatExitState(pod).includes('OOMKilled'))
-      return createPodShortfall('outOfMemory', findLastEvent(/^BackOff/), formatExitState);
-    if (wasKilled)
+  if (hasContainerDown(scope, pod)) {
+    const { cause } = diagnoseCrash(scope, pod);
+    if (cause === 'killedByProbe')
       return createPodShortfall(
-        'killedByProbe',
+        cause,
         findLastEvent(/^Unhealthy (Liveness|Startup)/),
         formatExitState,
       );
-    return createPodShortfall('crashes', findLastEvent(/^BackOff/), formatExitState);
+    return createPodShortfall(
+      cause === 'outOfMemory' ? cause : 'crashes',
+      findLastEvent(/^BackOff/),
+      formatExitState,
+    );
   }
   const probe = findLastEvent(/^Unhealthy/);
-  if (probe && unready.some(({ state }) => state.running))
+  if (probe && getUnreadyContainers(pod).some(({ state }) => state.running))
     return createPodShortfall('probe', probe);
   const disk =
     node && diagnoseVolumeAttachment(scope, pod, node, findLastEvent(/^FailedAttachVolume/));
@@ -216,13 +209,6 @@ function diagnoseUnscheduledPod(scope: PodScope, pod: Pod): Shortfall {
   return createShortfall(isRefused ? 'unschedulable' : 'unjudged', evidence, {
     by: pod.spec.schedulerName ?? '',
   });
-}
-
-export function getUnreadyContainers({ status, spec }: Pod) {
-  return [...(status.initContainerStatuses ?? []), ...(status.containerStatuses ?? [])].filter(
-    ({ ready, state }) =>
-      !ready && (spec.restartPolicy === 'Always' || state.terminated?.exitCode !== 0),
-  );
 }
 
 function formatWaitingState(pod: Pod): string {

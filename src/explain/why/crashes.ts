@@ -1,15 +1,11 @@
-/**
- * The "Why?" checks for a pod whose containers exit or keep restarting. They name the reason, such
- * as an OOM kill or a failed probe, and list the changes that may have caused it (suspects).
- */
+/** Puts into words why a pod's containers end, and lists the changes that may have caused it. */
 
-import { listContainerStatuses } from '../../diagnosis/clusterMessages';
+import { isInitContainer } from '../../diagnosis/pods/containers';
+import { type Crash, diagnoseCrash } from '../../diagnosis/pods/crashes';
 import { formatExitState } from '../../diagnosis/shortfalls/podShortfall';
-import { SECOND } from '../../sim/base/kernel/time';
 import { findClosestMatch } from '../../sim/base/text/suggest';
 import { getObjectId } from '../../sim/cluster/inspection/controller-manager/ownerChain';
-import type { ContainerStatus, Pod } from '../../sim/kube/api/types';
-import { SIGKILL_EXIT_CODE } from '../../sim/nodes/host/containerd';
+import type { Pod } from '../../sim/kube/api/types';
 import type { AfflictBody } from '../../sim/nodes/host/kubeletTypes';
 import { checkApi } from './apiServers';
 import { readLog } from './changeLog';
@@ -33,11 +29,6 @@ import { listConfigurations, listConfigurationUses } from './references';
 import type { Scope } from './scope';
 import { WHY_TEXTS } from './texts';
 
-/** From this many restarts on, a container is considered to be in a crash loop. */
-const MIN_LOOP_RESTARTS = 2;
-/** A container has left its crash loop once it has run this many times as long as its last run. */
-const RECOVERY_FACTOR = 1.2;
-
 /**
  * Returns a pattern for the paths of `fields` in the container or init container `name`, or in any
  * container if `name` is undefined.
@@ -46,36 +37,6 @@ export const matchContainer = (name: string | undefined, fields: string) =>
   new RegExp(
     `[cC]ontainers\\[${name === undefined ? '[^\\]]*' : escapePattern(name)}\\]\\.(${fields})`,
   );
-
-/**
- * Finds a crash loop in a pod that is currently ready, as a looping pod briefly is after each
- * restart.
- */
-export function findRestartLoop(scope: Scope, pod: Pod): WhyFinding | null {
-  const isLooping = listContainerStatuses(pod).some(
-    ({ restartCount, state, lastState: { terminated } }) => {
-      if (!state.running || !terminated?.startedAt || !terminated.finishedAt) return false;
-      // Two endings are not the container's fault: `Unknown`, which follows a power loss, and a
-      // SIGKILL that came neither from an OOM kill nor from a failed probe.
-      const isOwnFailure =
-        terminated.reason !== 'Unknown' &&
-        (terminated.reason === 'OOMKilled' ||
-          wasKilledByProbe(scope, pod) ||
-          (restartCount >= MIN_LOOP_RESTARTS && terminated.exitCode !== SIGKILL_EXIT_CODE));
-      // The loop is over once the container has clearly outlived its previous run.
-      const previousRun = scope.getAge(terminated.startedAt) - scope.getAge(terminated.finishedAt);
-      return (
-        isOwnFailure &&
-        scope.getAge(state.running.startedAt) <= previousRun * RECOVERY_FACTOR + SECOND
-      );
-    },
-  );
-  return isLooping && pod.metadata.namespace !== 'kube-system' ? describeCrash(scope, pod) : null;
-}
-
-const findProbeKill = (scope: Scope, pod: Pod) =>
-  scope.run.getEvents(pod).findLast(({ message }) => /failed \w+ probe/.test(message));
-const wasKilledByProbe = (scope: Scope, pod: Pod) => findProbeKill(scope, pod) !== undefined;
 
 /** Matches the log lines that are likely to give the reason for a crash. */
 const ERROR_WORDS =
@@ -89,41 +50,48 @@ export const findErrorLine = (lines: readonly PodLogLine[]): PodLogLine | undefi
 export function describeCrash(scope: Scope, pod: Pod): WhyFinding {
   const { name } = pod.metadata;
   const base = { id: getPodFindingId(scope, pod), subject: getObjectId(pod) };
-  const getEnd = ({ state, lastState }: ContainerStatus) =>
-    state.terminated ?? lastState.terminated;
-  const statuses = listContainerStatuses(pod).filter(getEnd);
-  const status = statuses.find((candidate) => getEnd(candidate)?.exitCode !== 0) ?? statuses.at(-1);
-  const end = status && getEnd(status);
-  if (status === undefined || end === undefined || pod.status.reason)
-    return describeFailedPod(scope, pod);
+  const crash = diagnoseCrash(scope.run, pod);
   const showPod = (shows: string) => showObject('describe', pod, shows);
-  if (end.reason === 'OOMKilled')
-    return { ...describeOutOfMemory(scope, pod, status.name), evidence: showPod('OOMKilled') };
-  const probeKill = findProbeKill(scope, pod);
-  if (probeKill)
-    return {
-      ...base,
-      text: WHY_TEXTS.killedByProbe(name),
-      quote: probeKill.message,
-      evidence: showPod('Unhealthy'),
-      listSuspects: () => suspectProgram(scope, pod, /(liveness|startup)Probe/),
-    };
-  const line = findErrorLine(
-    readPodLog(scope, pod).filter(({ container }) => container === status.name),
-  );
+  switch (crash.cause) {
+    case 'podFailed':
+      return describeFailedPod(scope, pod);
+    case 'outOfMemory':
+      return {
+        ...describeOutOfMemory(scope, pod, crash.container),
+        evidence: showPod('OOMKilled'),
+      };
+    case 'killedByProbe':
+      return {
+        ...base,
+        text: WHY_TEXTS.killedByProbe(name),
+        quote: crash.event.message,
+        evidence: showPod('Unhealthy'),
+        listSuspects: () => suspectProgram(scope, pod, /(liveness|startup)Probe/),
+      };
+    case 'exited':
+      return describeExit(scope, pod, crash);
+  }
+}
+
+function describeExit(
+  scope: Scope,
+  pod: Pod,
+  { container, isInit, end, isOneOff }: Extract<Crash, { cause: 'exited' }>,
+): WhyFinding {
+  const { name } = pod.metadata;
+  const line = findErrorLine(readPodLog(scope, pod).filter((it) => it.container === container));
   const quote = end.message ?? line?.quote;
   const finding = {
-    ...base,
-    text: WHY_TEXTS.podCrashes(name, end.exitCode),
+    id: getPodFindingId(scope, pod),
+    subject: getObjectId(pod),
+    text: isInit
+      ? WHY_TEXTS.initCrashes(name, container, end.exitCode)
+      : WHY_TEXTS.podCrashes(name, end.exitCode),
     quote,
-    evidence: end.message === undefined && line ? line.evidence : showPod('Exit Code'),
+    evidence:
+      end.message === undefined && line ? line.evidence : showObject('describe', pod, 'Exit Code'),
   };
-  // A container that was killed once, by SIGKILL or a power loss, will simply restart, so the
-  // finding is temporary.
-  const wasKilled = end.exitCode === SIGKILL_EXIT_CODE || end.reason === 'Unknown';
-  const isOneOff = status.restartCount < MIN_LOOP_RESTARTS && wasKilled;
-  if (isOneOff && pod.status.phase !== 'Failed' && suspectInjectedFault(scope, pod).length === 0)
-    return finding;
+  if (isOneOff && suspectInjectedFault(scope, pod).length === 0) return finding;
   const causes = listCallObstacles(scope, pod);
   if (causes.length > 0) return { ...finding, causes };
   if (/leader ?election lost/.test(quote ?? ''))
@@ -173,7 +141,9 @@ export function describeOutOfMemory(scope: Scope, pod: Pod, container: string): 
   return {
     id: getPodFindingId(scope, pod),
     subject: getObjectId(pod),
-    text: WHY_TEXTS.outOfMemory(name),
+    text: isInitContainer(pod, container)
+      ? WHY_TEXTS.initOutOfMemory(name, container)
+      : WHY_TEXTS.outOfMemory(name),
     listSuspects() {
       const programSuspects = suspectProgram(
         scope,

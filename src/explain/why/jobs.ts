@@ -1,6 +1,7 @@
 /** Puts into words why a Job has failed or a CronJob has skipped runs, and says whom to suspect. */
 
 import { findLatestWarning } from '../../diagnosis/clusterMessages';
+import { isInitContainer } from '../../diagnosis/pods/containers';
 import { findSkippedRuns } from '../../diagnosis/workloads/cronJobs';
 import { findLostPodFailure, type LostPodFailure } from '../../diagnosis/workloads/failedJobs';
 import { getObjectId } from '../../sim/cluster/inspection/controller-manager/ownerChain';
@@ -86,12 +87,15 @@ function describeLostPod(scope: Scope, job: KubeObject, failure: LostPodFailure)
   const quote = [reason === 'Error' ? '' : reason, message].filter(Boolean).join(': ');
   const [, field] = FIELDS_BY_REASON.find(([reasons]) => reasons.test(reason)) ?? [];
   const fields = field === undefined ? undefined : matchContainer(container, field);
+  const describeExit = isInitContainer(pod, container ?? '')
+    ? WHY_TEXTS.lostInitExited
+    : WHY_TEXTS.lostPodExited;
   return {
     id: getPodFindingId(scope, job),
     subject: getObjectId(job),
     text:
       failure.cause === 'exited'
-        ? WHY_TEXTS.lostPodExited(name, failure.container, failure.exitCode)
+        ? describeExit(name, failure.container, failure.exitCode)
         : WHY_TEXTS.lostPodNeverStarted(name),
     quote,
     listSuspects: () => suspectProgram(scope, pod, fields, quote),

@@ -1,41 +1,33 @@
 /** Explains a pod that is not ready. */
 
-import { listContainerStatuses } from '../../diagnosis/clusterMessages';
+import { findImageFault } from '../../diagnosis/pods/containers';
+import { hasFailedContainer } from '../../diagnosis/pods/crashes';
+import { parseSetupError } from '../../diagnosis/pods/setupErrors';
+import { findDoomedPull, isStartStuck, isWarmingUp } from '../../diagnosis/pods/starts';
 import type { Shortfall } from '../../diagnosis/shortfalls/shortfallEvidence';
-import { SECOND } from '../../sim/base/kernel/time';
 import { getObjectId } from '../../sim/cluster/inspection/controller-manager/ownerChain';
 import { getPodClaims } from '../../sim/kube/api/storage';
 import type { Pod } from '../../sim/kube/api/types';
-import { normalizeImageReference } from '../../sim/nodes/host/imageRegistry';
-import { findPullError } from '../../sim/nodes/kubelet/containerStart';
 import { checkApi } from './apiServers';
 import { describeCrash, findErrorLine, matchContainer, suspectProgram } from './crashes';
 import { checkDeletion } from './deletions';
 import { DEPENDENCY_TEXTS } from './dependencyTexts';
 import { showObject } from './evidence';
 import { collect, isWrong, type Suspects, type WhyFinding } from './finding';
-import { getNameFromId } from './ids';
 import { readPodLog } from './logs';
-import { START_PATIENCE_MICROS } from './machines';
 import { checkNode } from './nodes';
 import { listCallObstacles } from './podCalls';
-import { escapePattern, getPodFindingId, listOwners, suspectSpec } from './podSpecs';
-import { checkReference, listConfigurations, listConfigurationUses } from './references';
+import { getPodFindingId, listOwners, suspectSpec } from './podSpecs';
+import { checkReference, listConfigurationUses } from './references';
 import { checkScheduler, checkUnschedulable } from './scheduling';
 import type { Scope } from './scope';
 import { checkVolumes } from './storage';
 import { WHY_TEXTS } from './texts';
 
-/** A program may fail its readiness probe for this long while it starts. */
-const WARM_UP_MICROS = 30 * SECOND;
-/** Kubernetes' defaults for a probe. */
-const DEFAULT_PERIOD_SECONDS = 10;
-const DEFAULT_FAILURE_THRESHOLD = 3;
-
 /** Turns `diagnosePod`'s reason why a pod is not ready into a finding, with its causes or its suspects. */
 export function checkPodCause(scope: Scope, pod: Pod, shortfall: Shortfall): WhyFinding | null {
   const { cause, values, evidence } = shortfall;
-  const { name, namespace = '', creationTimestamp } = pod.metadata;
+  const { name, namespace = '' } = pod.metadata;
   const { nodeName = '' } = pod.spec;
   const owners = listOwners(scope, pod);
   const base = { id: getPodFindingId(scope, pod), subject: getObjectId(pod) };
@@ -103,20 +95,16 @@ export function checkPodCause(scope: Scope, pod: Pod, shortfall: Shortfall): Why
       };
     }
     case 'image': {
-      const status = listContainerStatuses(pod).find(({ state }) =>
-        /Image/.test(state.waiting?.reason ?? ''),
-      );
-      const { reason = '' } = status?.state.waiting ?? {};
-      // `ErrImageNeverPull` is blamed on `imagePullPolicy`, and any other reason on `image`.
+      const { kind, container, image } = findImageFault(pod) ?? {};
       const fields = matchContainer(
-        status?.name,
-        reason.includes('Never') ? 'imagePullPolicy' : 'image$',
+        container,
+        kind === 'imageNeverPulled' ? 'imagePullPolicy' : 'image$',
       );
       return {
         ...base,
-        text: WHY_TEXTS.imageFails(name, status?.image ?? ''),
+        text: WHY_TEXTS.imageFails(name, image ?? ''),
         quote,
-        evidence: showPod(status?.image),
+        evidence: showPod(image),
         listSuspects: blameFields(fields),
       };
     }
@@ -129,15 +117,13 @@ export function checkPodCause(scope: Scope, pod: Pod, shortfall: Shortfall): Why
         quote,
         evidence: showPod(event?.reason ?? 'CreateContainer'),
       };
-      const id = findMissingConfiguration(pod, quote);
-      // As in `couldn't find key mode in ConfigMap default/settings`.
-      const key = /key:? ([\w.-]+)/.exec(quote)?.[1];
-      if (id !== undefined)
-        return {
-          ...finding,
-          causes: collect(checkReference(scope, { id, key, owners })),
-          endsByItself: true,
-        };
+      const error = parseSetupError(pod, quote);
+      if ('objectKind' in error && /^(ConfigMap|Secret)$/.test(error.objectKind)) {
+        const id = `${error.objectKind.toLowerCase()}/${namespace}/${error.name}`;
+        const key = 'key' in error ? error.key : undefined;
+        const causes = collect(checkReference(scope, { id, key, owners }));
+        return { ...finding, causes, endsByItself: true };
+      }
       const volumes = cause === 'mount' && checkVolumes(scope, pod);
       if (volumes) return { ...finding, causes: [volumes] };
       const fields = cause === 'mount' ? /volumes/ : /securityContext|command|subPath/;
@@ -159,12 +145,8 @@ export function checkPodCause(scope: Scope, pod: Pod, shortfall: Shortfall): Why
     case 'failed':
       return describeCrash(scope, pod);
     case 'probe': {
-      const { state } =
-        listContainerStatuses(pod).find(({ ready, state }) => !ready && state.running) ?? {};
       const finding = { ...base, text: WHY_TEXTS.podProbeFails(name), quote, evidence: showPod() };
-      const runningFor = scope.getAge(state?.running?.startedAt ?? creationTimestamp);
-      if (runningFor < WARM_UP_MICROS + getStartupAllowance(pod))
-        return { ...finding, endsByItself: true };
+      if (isWarmingUp(scope.run, pod)) return { ...finding, endsByItself: true };
       // Pods in kube-system need the API to become ready, so the API is checked first.
       const api = namespace === 'kube-system' && checkApi(scope);
       const causes = collect(api, ...listCallObstacles(scope, pod));
@@ -178,9 +160,7 @@ export function checkPodCause(scope: Scope, pod: Pod, shortfall: Shortfall): Why
       return checkDeletion(scope, pod);
     // One container runs on after another has ended, which is a fault only if that one has failed.
     case 'outlived':
-      return listContainerStatuses(pod).some(({ state }) => state.terminated?.exitCode)
-        ? describeCrash(scope, pod)
-        : null;
+      return hasFailedContainer(pod) ? describeCrash(scope, pod) : null;
     // The pod waits out `minReadySeconds`.
     case 'warming':
       return null;
@@ -189,8 +169,7 @@ export function checkPodCause(scope: Scope, pod: Pod, shortfall: Shortfall): Why
       if (obstacle) return { ...starting, causes: [obstacle] };
       if (cause === 'initializing')
         return describeInitialization(scope, pod, String(values.container));
-      if (event?.type !== 'Warning' || scope.getAge(creationTimestamp) < START_PATIENCE_MICROS)
-        return starting;
+      if (event?.type !== 'Warning' || !isStartStuck(scope.run, pod)) return starting;
       return {
         ...base,
         text: WHY_TEXTS.podStuck(name),
@@ -204,7 +183,7 @@ export function checkPodCause(scope: Scope, pod: Pod, shortfall: Shortfall): Why
 
 /** Explains a pod whose init container still runs, with the last line of that container's log. */
 function describeInitialization(scope: Scope, pod: Pod, container: string): WhyFinding {
-  const { name, creationTimestamp } = pod.metadata;
+  const { name } = pod.metadata;
   const lines = readPodLog(scope, pod).filter((line) => line.container === container);
   const line = findErrorLine(lines);
   const finding = {
@@ -216,8 +195,7 @@ function describeInitialization(scope: Scope, pod: Pod, container: string): WhyF
   };
   const causes = listCallObstacles(scope, pod);
   if (causes.length > 0) return { ...finding, causes };
-  if (scope.getAge(creationTimestamp) < START_PATIENCE_MICROS)
-    return { ...finding, endsByItself: true };
+  if (!isStartStuck(scope.run, pod)) return { ...finding, endsByItself: true };
   const fields = matchContainer(container, 'command|args');
   return { ...finding, listSuspects: () => suspectProgram(scope, pod, fields) };
 }
@@ -236,28 +214,15 @@ export function listLaterObstacles(scope: Scope, pod: Pod): WhyFinding[] {
     ),
     ...getPodClaims(pod).map(({ key }) => ({ id: `persistentvolumeclaim/${key}` })),
   ];
-  const hasFailedPull = listContainerStatuses(pod).some(({ state }) =>
-    /Image/.test(state.waiting?.reason ?? ''),
-  );
   return collect(
-    !hasFailedPull && checkUntriedImage(scope, pod),
+    checkUntriedImage(scope, pod),
     ...references.map((reference) => checkReference(scope, { ...reference, owners })),
   );
 }
 
-/** Finds an image that no node has or can pull, before any pull has been attempted. */
 function checkUntriedImage(scope: Scope, pod: Pod): WhyFinding | null {
-  const kubelets = scope.listKubelets();
-  const container = [...(pod.spec.initContainers ?? []), ...pod.spec.containers].find(
-    ({ image = '', imagePullPolicy }) =>
-      imagePullPolicy !== 'Never' &&
-      kubelets.every(
-        (kubelet) =>
-          findPullError(kubelet, image) !== null &&
-          !kubelet.machine.images.has(normalizeImageReference(image)),
-      ),
-  );
-  if (container === undefined || kubelets.length === 0) return null;
+  const container = findDoomedPull(scope.listKubelets(), pod);
+  if (container === undefined) return null;
   const { name, image = '' } = container;
   const owners = listOwners(scope, pod);
   return {
@@ -266,36 +231,4 @@ function checkUntriedImage(scope: Scope, pod: Pod): WhyFinding | null {
     text: WHY_TEXTS.imageWouldFail(image),
     listSuspects: () => suspectSpec(scope, owners, matchContainer(name, 'image$')),
   };
-}
-
-/**
- * Returns the longest time that the pod's startup probes allow for starting, or 0 without probes.
- */
-function getStartupAllowance({ spec }: Pod): number {
-  const seconds = spec.containers.map(({ startupProbe: probe }) =>
-    probe
-      ? (probe.periodSeconds ?? DEFAULT_PERIOD_SECONDS) *
-        (probe.failureThreshold ?? DEFAULT_FAILURE_THRESHOLD)
-      : 0,
-  );
-  return Math.max(...seconds) * SECOND;
-}
-
-/**
- * Returns the ID of the ConfigMap or Secret that a kubelet's error refers to, either by name or
- * through the name of its volume.
- */
-function findMissingConfiguration(pod: Pod, message: string): string | undefined {
-  const [, volume] = /for volume "([^"]+)"/.exec(message) ?? [];
-  const source = pod.spec.volumes?.find(({ name }) => name === volume);
-  const ids = listConfigurations(
-    source ? { ...pod, spec: { containers: [], volumes: [source] } } : pod,
-  );
-  const isNamed = (id: string) =>
-    new RegExp(`["/]${escapePattern(getNameFromId(id))}("|$)`).test(message);
-  const ofNamedKind = ids.filter((id) => {
-    const [kind = ''] = id.split('/');
-    return message.toLowerCase().includes(kind);
-  });
-  return ofNamedKind.find(isNamed) ?? (source && ofNamedKind[0]);
 }

@@ -330,6 +330,10 @@ const OBJECT_TEXTS = {
     en: `Container \`${container}\` of its last pod, \`${pod}\`, exited with code ${code}.`,
     ko: `마지막 파드(\`${pod}\`)의 \`${container}\` 컨테이너가 종료됐어요(종료 코드 ${code}).`,
   }),
+  lostInitExited: (pod: string, container: string, code: number) => ({
+    en: `The init container \`${container}\` of its last pod, \`${pod}\`, exited with code ${code}.`,
+    ko: `마지막 파드(\`${pod}\`)의 \`${container}\` 초기화 컨테이너가 종료됐어요(종료 코드 ${code}).`,
+  }),
   lostPodNeverStarted: (pod: string) => ({
     en: `Its last pod, \`${pod}\`, never started.`,
     ko: `마지막 파드(\`${pod}\`)는 끝내 시작하지 못했어요.`,
@@ -425,6 +429,14 @@ const OBJECT_TEXTS = {
   podCrashes: (pod: string, code: number) => ({
     en: `A container of pod \`${pod}\` exits with code ${code}.`,
     ko: `\`${pod}\` 파드의 컨테이너가 종료돼요(종료 코드 ${code}).`,
+  }),
+  initCrashes: (pod: string, container: string, code: number) => ({
+    en: `The init container \`${container}\` of pod \`${pod}\` exits with code ${code}.`,
+    ko: `\`${pod}\` 파드의 \`${container}\` 초기화 컨테이너가 종료돼요(종료 코드 ${code}).`,
+  }),
+  initOutOfMemory: (pod: string, container: string) => ({
+    en: `The init container \`${container}\` of pod \`${pod}\` runs out of memory, and is killed.`,
+    ko: `\`${pod}\` 파드의 \`${container}\` 초기화 컨테이너가 메모리 부족으로 강제 종료돼요.`,
   }),
   podFailed: (pod: string) => ({
     en: `Pod \`${pod}\` has failed.`,

@@ -4,6 +4,7 @@
  */
 
 import { listContainerStatuses } from '../../diagnosis/clusterMessages';
+import { isBetweenCrashes } from '../../diagnosis/pods/crashes';
 import { diagnosePod } from '../../diagnosis/shortfalls/podShortfall';
 import { diagnoseWorkload } from '../../diagnosis/shortfalls/shortfall';
 import type { Shortfall } from '../../diagnosis/shortfalls/shortfallEvidence';
@@ -23,7 +24,7 @@ import type { KubeObject, Pod } from '../../sim/kube/api/types';
 import { isPodActive } from '../../sim/kube/controller-runtime/pods';
 import { checkRejection } from './admission';
 import { checkController } from './controllers';
-import { findRestartLoop } from './crashes';
+import { describeCrash } from './crashes';
 import { checkDeletion } from './deletions';
 import { DEPENDENCY_TEXTS } from './dependencyTexts';
 import { formatObjectName, showObject } from './evidence';
@@ -138,7 +139,10 @@ export function checkPod(scope: Scope, pod: Pod): WhyFinding | null {
   return scope.once(`pod:${getObjectKey(pod)}`, () => {
     if (pod.status.phase === 'Succeeded' && !pod.metadata.deletionTimestamp) return null;
     if (isReady(pod) && isPodActive(pod))
-      return checkReporting(scope, pod) ?? findRestartLoop(scope, pod) ?? checkCalls(scope, pod);
+      return (
+        checkReporting(scope, pod) ??
+        (isBetweenCrashes(scope.run, pod) ? describeCrash(scope, pod) : checkCalls(scope, pod))
+      );
     const shortfall = diagnosePod(scope.run, pod);
     const hasFailed = pod.status.phase === 'Failed' && !pod.metadata.deletionTimestamp;
     const observed = checkPodCause(

@@ -15,11 +15,11 @@ import {
 } from '../../../diagnosis/clusterStatus';
 import { type Component, findTimer, isWorking } from '../../../diagnosis/instances';
 import type { TypedNote } from '../../../diagnosis/notes';
+import { isStarting } from '../../../diagnosis/pods/starts';
 import { findAwaitedDisk, listPodsAwaitingVolume } from '../../../diagnosis/work-stops/disks';
 import { SECOND } from '../../../sim/base/kernel/time';
 import type { Micros } from '../../../sim/base/kernel/types';
 import { getSchedulerStates } from '../../../sim/cluster/inspection/scheduler/review';
-import { isReady } from '../../../sim/kube/api/conditions';
 import type { Pod } from '../../../sim/kube/api/types';
 import type { FeedItem } from '../../feed/types';
 import type { Sentence } from '../sentences';
@@ -240,11 +240,4 @@ function isRetryDue({ world, pods }: Status, heldBindings: number): boolean {
           [...queue.pods.values()].some(({ subQueue }) => subQueue !== 'unschedulablePods')),
     )
   );
-}
-
-function isStarting(pod: Pod): boolean {
-  const hasFailed = pod.status.containerStatuses?.some(({ state }) =>
-    /BackOff|Err/.test(state?.waiting?.reason ?? ''),
-  );
-  return !isReady(pod) && !hasFailed;
 }
