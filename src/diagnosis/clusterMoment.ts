@@ -6,12 +6,12 @@ import {
   getRunSnapshot,
   type RunSnapshot,
 } from '../sim/cluster/inspection/controller-manager/workloads';
-import { toRunMicros } from '../sim/kube/api/time';
 import type { KubeObject } from '../sim/kube/api/types';
 import type { KubeSpec } from '../sim/kube/config/spec';
 import type { ClusterWorld, QueryContext } from '../sim/kube/contract/contract';
 import { listStates } from '../sim/kube/contract/entities';
 import type { KubeletState } from '../sim/nodes/host/kubeletTypes';
+import { getAge } from './age';
 import { type RecentEvents, readRecentEvents } from './recentEvents';
 
 export class ClusterMoment implements QueryContext {
@@ -73,6 +73,6 @@ export class ClusterMoment implements QueryContext {
 
   /** Returns the simulated time that has passed since an object's timestamp. */
   getAge(timestamp: string): Micros {
-    return this.at - toRunMicros(this.kube?.epoch ?? 0, timestamp);
+    return getAge({ epoch: this.kube?.epoch ?? 0, now: this.at }, timestamp);
   }
 }

@@ -4,12 +4,12 @@ import { SECOND } from '../../sim/base/kernel/time';
 import type { RunSnapshot } from '../../sim/cluster/inspection/controller-manager/workloads';
 import { resolveEndpointPorts } from '../../sim/control-plane/controller-manager/controllers/endpoints/shared';
 import { isReady } from '../../sim/kube/api/conditions';
-import { toRunMicros } from '../../sim/kube/api/time';
 import type { Pod, Service } from '../../sim/kube/api/types';
 import { listStates } from '../../sim/kube/contract/entities';
 import type { ServicePort } from '../../sim/nodes/dial/rules';
 import { isRunning } from '../../sim/nodes/host/containerd';
 import type { ContainerProgram, KubeletState } from '../../sim/nodes/host/kubeletTypes';
+import { getAge } from '../age';
 
 export interface ClosedPort {
   /** `noServer`: the pod listens on no port at all. `unknownName`: no container names the port. */
@@ -39,7 +39,7 @@ export function findClosedPort(
   if (ready.every(isUnresolved)) return { cause: 'unknownName', port, pod };
   if (listPrograms(run, pod).some(({ respondsAfter }) => respondsAfter !== null))
     return { cause: 'otherPort', port, pod };
-  const age = run.now - toRunMicros(run.epoch, pod.metadata.creationTimestamp);
+  const age = getAge(run, pod.metadata.creationTimestamp);
   // A headless Service may exist only to give pods names.
   const isExcused = age < SERVER_START_MICROS || service.spec.clusterIP === 'None';
   return isExcused ? null : { cause: 'noServer', port, pod };

@@ -17,6 +17,7 @@ import type { KubeEvent, Node, Pod } from '../../sim/kube/api/types';
 import { getTimeUntilAvailable, isPodActive } from '../../sim/kube/controller-runtime/pods';
 import { getUnreadyContainers } from '../pods/containers';
 import { diagnoseCrash, hasContainerDown } from '../pods/crashes';
+import { hasSelectedNode } from '../storage/claims';
 import {
   appendEvidence,
   conditionEvidence,
@@ -194,7 +195,7 @@ function diagnoseUnscheduledPod(scope: PodScope, pod: Pod): Shortfall {
     if (claim === undefined) return createShortfall('claimMissing', evidence, { by });
     const isBlamed =
       scheduledCondition === undefined
-        ? claim.metadata.annotations?.['volume.kubernetes.io/selected-node']
+        ? hasSelectedNode(claim)
         : /volume/i.test(scheduledCondition.message ?? '');
     if (claim.status?.phase === 'Bound' || !isBlamed) continue;
     // Prefer the failure to the uninformative "Provisioning" Event that follows it.

@@ -18,6 +18,7 @@ import {
 import { isPodTerminal } from '../../sim/kube/api/pods';
 import type { Deployment, KubeObject, Pod, ReplicaSet } from '../../sim/kube/api/types';
 import { isPodActive } from '../../sim/kube/controller-runtime/pods';
+import { findUpdateHold, followsTemplate } from '../workloads/updateHolds';
 import { diagnosePod, diagnosePods, formatExitState } from './podShortfall';
 import {
   appendEvidence,
@@ -113,7 +114,7 @@ function diagnosePodSet(scope: DiagnosisScope, set: WorkloadObject): Shortfall {
     (isShort ? diagnoseCreationFailure(scope, set) : null) ??
     diagnosePods(scope, set, hasFixedSlots ? pods : active);
   if (problem !== null) return problem;
-  const { metadata, spec, status } = set;
+  const { metadata, status } = set;
   if (
     active.length !== wanted ||
     have !== wanted ||
@@ -124,7 +125,8 @@ function diagnosePodSet(scope: DiagnosisScope, set: WorkloadObject): Shortfall {
     return createShortfall('noNodes', createEvidence(set));
   const updated = status?.updatedNumberScheduled ?? status?.updatedReplicas ?? 0;
   if (!hasFixedSlots || updated >= wanted) return createShortfall('whole', createEvidence(set));
-  if (spec?.updateStrategy?.type === 'OnDelete')
+  const hold = findUpdateHold(set);
+  if (hold === 'onDelete')
     return createShortfall(
       'onDelete',
       createEvidence(
@@ -133,12 +135,10 @@ function diagnosePodSet(scope: DiagnosisScope, set: WorkloadObject): Shortfall {
       ),
     );
   const partition = getPartition(set);
-  const updatableNames = new Set(getStatefulPodNames(set).slice(partition));
   const isBlocked =
-    partition > 0 &&
+    hold === 'partition' &&
     active.every(
-      (pod) =>
-        !updatableNames.has(pod.metadata.name) || getRevisionHash(pod) === status?.updateRevision,
+      (pod) => !followsTemplate(set, pod) || getRevisionHash(pod) === status?.updateRevision,
     );
   return isBlocked
     ? createShortfall(
@@ -152,14 +152,13 @@ function diagnosePodSet(scope: DiagnosisScope, set: WorkloadObject): Shortfall {
 function diagnoseStatefulSet(scope: DiagnosisScope, set: WorkloadObject): Shortfall {
   const diagnosis = diagnoseOrdinals(scope, set);
   const pod = diagnosis.evidence.find(({ object }) => object.kind === 'Pod')?.object;
-  const { podManagementPolicy, updateStrategy } = set.spec ?? {};
   // The controller waits for this pod before it applies any new revision (kubernetes#67250).
   const isOutdated =
     pod !== undefined &&
     TEMPLATE_CAUSES.includes(diagnosis.cause) &&
-    podManagementPolicy !== 'Parallel' &&
-    updateStrategy?.type !== 'OnDelete' &&
-    getStatefulPodNames(set).indexOf(pod.metadata.name) >= getPartition(set) &&
+    set.spec?.podManagementPolicy !== 'Parallel' &&
+    getStatefulPodNames(set).includes(pod.metadata.name) &&
+    followsTemplate(set, pod as Pod) &&
     getRevisionHash(pod) !== set.status?.updateRevision;
   return isOutdated ? { ...diagnosis, rule: 'outdated' } : diagnosis;
 }

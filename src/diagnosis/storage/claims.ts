@@ -6,9 +6,10 @@ import {
   getPodClaims,
   type PersistentVolume,
   type PersistentVolumeClaim,
+  SELECTED_NODE_ANNOTATION,
 } from '../../sim/kube/api/storage';
-import { toRunMicros } from '../../sim/kube/api/time';
 import type { KubeEvent, KubeObject, Pod } from '../../sim/kube/api/types';
+import { getAge } from '../age';
 import { findLatestWarning } from '../clusterMessages';
 
 export type ClaimDiagnosis =
@@ -19,7 +20,7 @@ export type ClaimDiagnosis =
   | UnboundClaim;
 
 export interface UnboundClaim {
-  /** `noMatch`: its class has volumes or no provisioner, and none has been bound to it. */
+  /** `noMatch`: its class has a free volume or no provisioner, and none has been bound to it. */
   readonly cause: 'noMatch' | 'notProvisioned';
   /** The latest Warning, or else the latest Event that says what the claim waits for. */
   readonly event: KubeEvent | undefined;
@@ -35,6 +36,8 @@ const BINDING_MICROS = 20 * SECOND;
 /** A provisioner's errors that no retry can get past, unlike an outage or a full quota. */
 const REFUSAL = /not supported|InvalidArgument/;
 
+const NO_PROVISIONER = 'kubernetes.io/no-provisioner';
+
 export function diagnoseClaim(
   run: RunSnapshot,
   claim: PersistentVolumeClaim,
@@ -46,8 +49,7 @@ export function diagnoseClaim(
     return /^(ExternalExpanding|VolumeResizeFailed)$/.test(latest?.reason ?? '')
       ? { cause: 'notResized', event: latest }
       : { cause: 'bound' };
-  // The scheduler sets this annotation once it has chosen a node for a pod that uses the claim.
-  const hasConsumer = 'volume.kubernetes.io/selected-node' in (metadata.annotations ?? {});
+  const hasConsumer = hasSelectedNode(claim);
   if (latest?.reason === 'WaitForFirstConsumer' && !hasConsumer) return { cause: 'awaitsConsumer' };
   const event = findLatestWarning(run, claim) ?? latest;
   if (status?.phase === 'Lost') return { cause: 'lost', event };
@@ -57,12 +59,43 @@ export function diagnoseClaim(
       object.kind === 'PersistentVolume' &&
       ((object as PersistentVolume).spec.storageClassName ?? '') === className,
   );
-  const isNew = run.now - toRunMicros(run.epoch, metadata.creationTimestamp) < BINDING_MICROS;
+  const isNew = getAge(run, metadata.creationTimestamp) < BINDING_MICROS;
   // A cloud may take longer to provision a volume, which is no fault while it reports no error.
   const hasError = latest?.type === 'Warning' || REFUSAL.test(event?.message ?? '');
   const isProvisioning = hasConsumer && hasCloud && !hasError;
-  const cause = className !== '' && volumes.length === 0 ? 'notProvisioned' : 'noMatch';
+  const cause = awaitsProvisioner(run, claim, volumes) ? 'notProvisioned' : 'noMatch';
   return { cause, event, volumes, isOverdue: !isNew && !isProvisioning };
+}
+
+/** Whether the scheduler has chosen a node for a pod that uses the claim. */
+export function hasSelectedNode({ metadata }: PersistentVolumeClaim): boolean {
+  return Boolean(metadata.annotations?.[SELECTED_NODE_ANNOTATION]);
+}
+
+/** Whether one of `volumes` is reserved for the claim, or is free and of its class. */
+export function hasCandidateVolume(
+  volumes: readonly PersistentVolume[],
+  claim: PersistentVolumeClaim,
+): boolean {
+  return volumes.some(({ metadata, spec }) => {
+    if (metadata.deletionTimestamp) return false;
+    return spec.claimRef
+      ? spec.claimRef.uid === claim.metadata.uid
+      : spec.storageClassName === claim.spec.storageClassName;
+  });
+}
+
+/** `volumes` are those of the claim's class. */
+function awaitsProvisioner(
+  run: RunSnapshot,
+  claim: PersistentVolumeClaim,
+  volumes: readonly PersistentVolume[],
+): boolean {
+  const { storageClassName } = claim.spec;
+  if (!storageClassName || hasCandidateVolume(volumes, claim)) return false;
+  // Volumes that were written by hand may share a class name that no StorageClass has.
+  const { provisioner = NO_PROVISIONER } = Object(run.get(`storageclass/${storageClassName}`));
+  return volumes.length === 0 || provisioner !== NO_PROVISIONER;
 }
 
 /**

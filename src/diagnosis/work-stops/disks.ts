@@ -9,10 +9,10 @@ import {
   getUniqueVolumeName,
   type PersistentVolume,
   type PersistentVolumeClaim,
-  SELECTED_NODE_ANNOTATION,
 } from '../../sim/kube/api/storage';
 import type { Pod } from '../../sim/kube/api/types';
 import { getProvider, isOnWorkingNode, type Status } from '../clusterStatus';
+import { hasCandidateVolume, hasSelectedNode } from '../storage/claims';
 import { blameComponent, blameController, blameProvider } from './causes';
 import { listObjects, listUndeleted } from './objects';
 import type { PendingWork } from './types';
@@ -30,7 +30,7 @@ function listUnboundClaims(status: Status): PersistentVolumeClaim[] {
 export function listPodsAwaitingVolume(status: Status): Pod[] {
   const claims = listUnboundClaims(status).filter(
     (claim) =>
-      claim.metadata.annotations?.[SELECTED_NODE_ANNOTATION] &&
+      hasSelectedNode(claim) &&
       listBindingWork(status, claim).some(({ responsible }) => responsible),
   );
   return status.pods.filter(
@@ -58,13 +58,9 @@ export function listDiskWork(status: Status): PendingWork[] {
 }
 
 function listBindingWork(status: Status, claim: PersistentVolumeClaim): PendingWork[] {
-  const { name, uid, annotations } = claim.metadata;
-  const hasVolume = listUndeleted<PersistentVolume>(status, 'persistentvolumes').some(({ spec }) =>
-    spec.claimRef
-      ? spec.claimRef.uid === uid
-      : spec.storageClassName === claim.spec.storageClassName,
-  );
-  if (!hasVolume && !annotations?.[SELECTED_NODE_ANNOTATION]) return [];
+  const { name } = claim.metadata;
+  const hasVolume = hasCandidateVolume(listObjects(status, 'persistentvolumes'), claim);
+  if (!hasVolume && !hasSelectedNode(claim)) return [];
   const podName = status.pods.find((pod) => usesClaim(pod, claim))?.metadata.name;
   const binderCauses = blameController(status, 'binder');
   const needsDriver = !hasVolume && binderCauses.length === 0;

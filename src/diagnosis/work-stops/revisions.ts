@@ -4,10 +4,10 @@
 
 import { isSameJson } from '../../sim/base/kernel/json';
 import { REVISION_HASH_LABEL } from '../../sim/control-plane/controller-manager/controllers/controllerRevisions';
-import { getOrdinal } from '../../sim/control-plane/controller-manager/controllers/statefulset/podControl';
 import { isReady } from '../../sim/kube/api/conditions';
 import type { DaemonSet, Pod, StatefulSet } from '../../sim/kube/api/types';
 import type { Status } from '../clusterStatus';
+import { followsTemplate } from '../workloads/updateHolds';
 import { blameController } from './causes';
 import { blameDaemonController } from './daemons';
 import { listObjects, listOwned, listUndeleted } from './objects';
@@ -22,7 +22,7 @@ export function listRevisionWork(status: Status): PendingWork[] {
   );
   return sets.flatMap((set): PendingWork | [] => {
     const old = listOldPods(status, set);
-    if (!old.some((pod) => isToBeReplaced(set, pod))) return [];
+    if (!old.some((pod) => followsTemplate(set, pod))) return [];
     const pods = listOwned(status.pods, set);
     const responsible = set.kind === 'DaemonSet' ? 'daemonSet' : 'statefulSet';
     const controllerCauses =
@@ -58,11 +58,4 @@ function listOldPods(status: Status, set: PodSet): Pod[] {
     const hash = labels?.[REVISION_HASH_LABEL];
     return hash && old.some(({ metadata }) => metadata.name.endsWith(hash));
   });
-}
-
-function isToBeReplaced(set: PodSet, pod: Pod): boolean {
-  if (set.spec.updateStrategy.type === 'OnDelete') return false;
-  if (set.kind === 'DaemonSet') return true;
-  const { ordinals, updateStrategy } = set.spec;
-  return getOrdinal(pod) - (ordinals?.start ?? 0) >= (updateStrategy.rollingUpdate?.partition ?? 0);
 }

@@ -1,12 +1,8 @@
-/**
- * The "Why?" check for nodes on which a DaemonSet no longer runs, for example after a new taint.
- * The DaemonSet's status looks healthy then, because such nodes do not count as desired.
- */
+/** Finds the edit after which a DaemonSet no longer runs on a node. */
 
+import { isMeantForNode, listAvoidedNodes } from '../../diagnosis/workloads/daemonNodes';
 import { getObjectId } from '../../sim/cluster/inspection/controller-manager/ownerChain';
-import { matchesRequiredNodeAffinity } from '../../sim/kube/api/helpers/nodeAffinity';
-import { podToleratesTaint } from '../../sim/kube/api/helpers/taints';
-import type { DaemonSet, Node, Pod } from '../../sim/kube/api/types';
+import type { DaemonSet, Node } from '../../sim/kube/api/types';
 import { DEPENDENCY_TEXTS } from './dependencyTexts';
 import { showObject } from './evidence';
 import { pickLatest, type WhyFinding } from './finding';
@@ -16,18 +12,14 @@ import type { Scope } from './scope';
 /** Returns a finding for each node that an edit of the node or of the DaemonSet has ruled out. */
 export function listLostNodes(scope: Scope, daemonSet: DaemonSet): WhyFinding[] {
   const subject = getObjectId(daemonSet);
-  const pods = scope.run
-    .getChildren<Pod>(daemonSet, 'Pod')
-    .filter(({ metadata }) => !metadata.deletionTimestamp);
-  return scope.listObjects<Node>('Node').flatMap((node) => {
+  return listAvoidedNodes(scope.run, daemonSet).flatMap((node) => {
     const { name } = node.metadata;
-    if (fits(daemonSet, node) || pods.some(({ spec }) => spec.nodeName === name)) return [];
     const excludesNode = ({ subject: edited, before, after }: ObjectChange) =>
       edited === subject
-        ? fits(before as DaemonSet, node) && !fits(after as DaemonSet, node)
+        ? isMeantForNode(before as DaemonSet, node) && !isMeantForNode(after as DaemonSet, node)
         : edited === getObjectId(node) &&
-          fits(daemonSet, before as Node) &&
-          !fits(daemonSet, after as Node);
+          isMeantForNode(daemonSet, before as Node) &&
+          !isMeantForNode(daemonSet, after as Node);
     const edits = [
       ...listObjectChanges(scope),
       ...listObjectChanges(scope, { reverts: true }),
@@ -41,15 +33,4 @@ export function listLostNodes(scope: Scope, daemonSet: DaemonSet): WhyFinding[] 
       listSuspects: () => ({ certain: pickLatest(edits) }),
     };
   });
-}
-
-function fits({ spec }: DaemonSet, node: Node): boolean {
-  const pod = spec.template as Pod;
-  // The controller adds tolerations for the taints of a node's conditions.
-  const taints = (node.spec?.taints ?? []).filter(
-    ({ key, effect }) => effect !== 'PreferNoSchedule' && !key.startsWith('node.kubernetes.io/'),
-  );
-  return (
-    matchesRequiredNodeAffinity(pod, node) && taints.every((taint) => podToleratesTaint(pod, taint))
-  );
 }

@@ -3,6 +3,7 @@
  * state at the time of the DELETE request.
  */
 
+import { hasCondition } from '../../diagnosis/conditions';
 import type { LocalizedText } from '../../i18n/text';
 import { memoizeByIdentity } from '../../sim/base/kernel/memoize';
 import { SECOND } from '../../sim/base/kernel/time';
@@ -15,7 +16,6 @@ import type { ConnectedState } from '../../sim/kube/client/apiClient';
 import { getEntityKind } from '../../sim/kube/contract/entities';
 import { listExistenceChanges, readLog } from './changeLog';
 import { labelProcess } from './components';
-import { hasCondition } from './conditions';
 import { DELETER_TEXTS as TEXTS } from './deleterTexts';
 import { formatNamespaceFlag, formatObjectName } from './evidence';
 import type { WhyFinding } from './finding';

@@ -3,6 +3,7 @@
  * to, such as an Ingress's Services or an autoscaler's target.
  */
 
+import { hasCondition, isFailing, listConditions } from '../../diagnosis/conditions';
 import { findFailedJob } from '../../diagnosis/workloads/cronJobs';
 import { getObjectId } from '../../sim/cluster/inspection/controller-manager/ownerChain';
 import { selectorMatches } from '../../sim/kube/api/labelSelectors';
@@ -14,7 +15,6 @@ import type {
   PodDisruptionBudget,
   Service,
 } from '../../sim/kube/api/types';
-import { hasCondition, isFailing, listConditions } from './conditions';
 import { checkController } from './controllers';
 import { findObject, isCustomObject } from './customObjects';
 import { listLostNodes } from './daemonSets';

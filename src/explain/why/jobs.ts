@@ -2,7 +2,7 @@
 
 import { findLatestWarning } from '../../diagnosis/clusterMessages';
 import { isInitContainer } from '../../diagnosis/pods/containers';
-import { findSkippedRuns } from '../../diagnosis/workloads/cronJobs';
+import { findSkippedRuns, type SkippedRuns } from '../../diagnosis/workloads/cronJobs';
 import { findLostPodFailure, type LostPodFailure } from '../../diagnosis/workloads/failedJobs';
 import { getObjectId } from '../../sim/cluster/inspection/controller-manager/ownerChain';
 import type { CronJob } from '../../sim/kube/api/jobs';
@@ -16,10 +16,7 @@ import type { Scope } from './scope';
 import { joinSentences, STATUS_TEXTS } from './statusTexts';
 import { WHY_TEXTS } from './texts';
 
-/** Returns null for a CronJob whose due runs have all begun. */
-export function readSkippedRuns(scope: Scope, cronJob: CronJob): Reading | null {
-  const skipped = findSkippedRuns(scope.run, cronJob);
-  if (skipped === null) return null;
+export function readSkippedRuns(scope: Scope, cronJob: CronJob, skipped: SkippedRuns): Reading {
   const summary = STATUS_TEXTS.skippedRuns(formatObjectName(cronJob), skipped.count);
   const quote = findLatestWarning(scope.run, cronJob)?.message;
   switch (skipped.cause) {

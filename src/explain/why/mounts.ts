@@ -1,5 +1,6 @@
-/** Finds a path that a static pod's flag names, and that the pod cannot see. */
+/** Puts into words a path that a static pod's flag names, and that the pod cannot see. */
 
+import { findUnmountedPath } from '../../diagnosis/storage/mounts';
 import type { LocalizedText } from '../../i18n/text';
 import { parseProgramId } from '../../sim/kube/config/topology';
 import { getPodComponent } from '../../sim/machines/os/staticPods';
@@ -16,15 +17,6 @@ export function describeUnmountedPath(
   const { node = '', component } = parseProgramId(entity) ?? {};
   const sources = Object.values(scope.getKubelet(node)?.os?.staticPods ?? {});
   const pod = sources.find((source) => getPodComponent(source.pod) === component)?.pod;
-  const { command = [], args = [], volumeMounts = [] } = pod?.spec.containers[0] ?? {};
-  const isWithin = (path: string, folder: string) =>
-    `${path}/`.startsWith(folder.replace(/\/?$/, '/'));
-  for (const word of [...command, ...args]) {
-    const [, flag = '', path] = /^--([\w-]+)=(\/.*)/.exec(word) ?? [];
-    if (path === undefined || !isRelevant(flag, path)) continue;
-    const isOnMachine = Object.keys(getFiles(scope, node)).some((file) => isWithin(file, path));
-    if (isOnMachine && !volumeMounts.some(({ mountPath }) => isWithin(path, mountPath)))
-      return WHY_TEXTS.notMounted(path, node);
-  }
-  return undefined;
+  const path = pod && findUnmountedPath(pod, Object.keys(getFiles(scope, node)), isRelevant);
+  return path === undefined ? undefined : WHY_TEXTS.notMounted(path, node);
 }

@@ -4,6 +4,13 @@
  * `success.ts` adds the faults that no status shows.
  */
 
+import {
+  findCurrentWarning,
+  hasCondition,
+  isFailing,
+  listConditions,
+  showsSuccess,
+} from '../../diagnosis/conditions';
 import { diagnoseClaim } from '../../diagnosis/storage/claims';
 import { buildServiceView } from '../../sim/cluster/inspection/controller-manager/serviceViews';
 import { isReady } from '../../sim/kube/api/conditions';
@@ -15,13 +22,6 @@ import type {
   PodDisruptionBudget,
   Service,
 } from '../../sim/kube/api/types';
-import {
-  findCurrentWarning,
-  hasCondition,
-  isFailing,
-  listConditions,
-  showsSuccess,
-} from './conditions';
 import { isCustomObject } from './customObjects';
 import { formatObjectName } from './evidence';
 import type { Reading } from './reading';
@@ -83,7 +83,7 @@ function readConditions(scope: Scope, object: KubeObject): Reading {
     const text = TEXTS.reports(name, conditions.map(formatCondition).join(', '));
     return { state: 'works', text };
   }
-  const warning = findCurrentWarning(scope, object);
+  const warning = findCurrentWarning(scope.run, object);
   return warning
     ? { state: 'fails', text: TEXTS.warns(name, warning.reason), quote: warning.message }
     : { state: 'unchecked', text: TEXTS.noCheck(name) };

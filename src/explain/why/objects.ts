@@ -3,6 +3,8 @@
  * object's kind, and falls back on the object's status and dependencies.
  */
 
+import { isFailing, listConditions } from '../../diagnosis/conditions';
+import { hasLastingCondition } from '../../diagnosis/progress';
 import {
   getObjectId,
   isWorkload,
@@ -15,7 +17,6 @@ import { checkWebhook, type WebhookConfiguration } from './admission';
 import { checkApiServer } from './apiServers';
 import { checkReplica } from './clients';
 import { checkProbes, checkStaticPods } from './components';
-import { isFailing, listConditions } from './conditions';
 import { isCustomObject } from './customObjects';
 import { checkDeletion } from './deletions';
 import { checkDependencies } from './dependencies';
@@ -23,7 +24,7 @@ import { DEPENDENCY_TEXTS } from './dependencyTexts';
 import { checkMember } from './etcd';
 import { formatObjectName, showObject } from './evidence';
 import { collect, isWrong, type Suspects, type WhyFinding } from './finding';
-import { hasLastingCondition, promoteIfLasting } from './lasting';
+import { promoteIfLasting } from './lasting';
 import { checkNode } from './nodes';
 import { suspectFields } from './objectChanges';
 import { readStatus } from './objectStatus';
@@ -105,7 +106,7 @@ function checkStatus(scope: Scope, object: KubeObject): WhyFinding | null {
     const listSuspects = (): Suspects => ({
       initial: suspectFields(scope, owners, HANDLER_FIELDS),
     });
-    return causes.length === 0 && hasLastingCondition(scope, object)
+    return causes.length === 0 && hasLastingCondition(scope.run, object)
       ? { ...finding, listSuspects }
       : promoteIfLasting(scope, object, finding, listSuspects);
   });

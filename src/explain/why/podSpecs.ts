@@ -3,31 +3,17 @@
  * of the "Why?" diagnosis, whose terms are defined in `finding.ts`.
  */
 
+import { listOwnerChain } from '../../diagnosis/workloads/owners';
 import { getObjectId } from '../../sim/cluster/inspection/controller-manager/ownerChain';
 import type { KubeObject } from '../../sim/kube/api/types';
-import { getControllerRef } from '../../sim/kube/controller-runtime/caches';
 import { formatObjectName, showObject } from './evidence';
 import { flattenFields } from './fieldBlame';
 import { type Suspects, sortLatestFirst } from './finding';
 import { isCreation, type ObjectChange, suspectCreation, suspectFields } from './objectChanges';
 import type { Scope } from './scope';
 
-/**
- * Returns an object followed by its controlling owners, such as [Pod, ReplicaSet, Deployment]. The
- * Node that owns a mirror pod is left out.
- */
 export function listOwners(scope: Scope, object: KubeObject): KubeObject[] {
-  const owners = new Set([object]);
-  // The loop also visits the owners that it adds.
-  for (const owned of owners) {
-    // `kind` defaults to `Node` for an object without a controller, because both cases end the
-    // list.
-    const { kind = 'Node', name } = getControllerRef(owned) ?? {};
-    const id = `${kind.toLowerCase()}/${owned.metadata.namespace}/${name}`;
-    const owner = kind === 'Node' ? undefined : scope.run.get(id);
-    if (owner) owners.add(owner);
-  }
-  return [...owners];
+  return listOwnerChain(scope.run, object);
 }
 
 /**

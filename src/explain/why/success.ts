@@ -3,6 +3,7 @@
  * "Why?" uses it to answer about healthy subjects, and to test whether a replay fixed a symptom.
  */
 
+import { findCurrentWarning, hasCondition } from '../../diagnosis/conditions';
 import { listEtcdMembers } from '../../diagnosis/etcd/members';
 import { getObjectId } from '../../sim/cluster/inspection/controller-manager/ownerChain';
 import type { ProcessState } from '../../sim/kube/api/processLifecycle';
@@ -11,7 +12,6 @@ import type { KubeObject, Pod } from '../../sim/kube/api/types';
 import { getShortName } from '../../sim/kube/contract/explanation';
 import { getUserOutcome, readTraffic } from '../../sim/nodes/kube-proxy/users';
 import { labelProcess } from './components';
-import { findCurrentWarning, hasCondition } from './conditions';
 import { findObject } from './customObjects';
 import { formatObjectName } from './evidence';
 import { isWrong, type WhyFinding } from './finding';
@@ -117,7 +117,7 @@ function readObject(scope: Scope, object: KubeObject): Reading {
   // A status does not show every fault: a pod in a crash loop is Ready after each restart.
   const finding = scope.check(object);
   if (isWrong(finding)) return { state: 'fails', text: finding.text };
-  const warning = findCurrentWarning(scope, object);
+  const warning = findCurrentWarning(scope.run, object);
   const remark = warning && TEXTS.warns(formatObjectName(object), warning.reason);
   return { ...status, text: joinSentences(status.text, remark) };
 }

@@ -1,16 +1,12 @@
-/** Tells "Why?" whether a pod or a workload is healthy according to its status. */
+/** Puts into words whether a pod or a workload is healthy according to its status. */
 
-import { findFailedJob } from '../../diagnosis/workloads/cronJobs';
-import { listOutdatedPods } from '../../diagnosis/workloads/podTemplates';
+import { judgeCronJob, judgeJob, judgePodSet } from '../../diagnosis/workloads/health';
+import type { UpdateHold } from '../../diagnosis/workloads/updateHolds';
 import { SECOND } from '../../sim/base/kernel/time';
-import {
-  getReplicaCounts,
-  type WorkloadObject,
-} from '../../sim/cluster/inspection/controller-manager/ownerChain';
+import type { WorkloadObject } from '../../sim/cluster/inspection/controller-manager/ownerChain';
 import { isReady } from '../../sim/kube/api/conditions';
 import type { CronJob } from '../../sim/kube/api/jobs';
-import type { Pod } from '../../sim/kube/api/types';
-import { hasCondition } from './conditions';
+import type { KubeObject, Pod } from '../../sim/kube/api/types';
 import { formatObjectName } from './evidence';
 import { readSkippedRuns } from './jobs';
 import { escapePattern } from './podSpecs';
@@ -18,9 +14,6 @@ import type { Reading } from './reading';
 import type { Scope } from './scope';
 import { joinSentences, STATUS_TEXTS as TEXTS } from './statusTexts';
 import { WHY_TEXTS } from './texts';
-
-/** A Job's pod that has run for this long has got past its start. */
-const STEADY_MICROS = 10 * SECOND;
 
 export function readPod(_scope: Scope, pod: Pod): Reading {
   const name = formatObjectName(pod);
@@ -31,84 +24,80 @@ export function readPod(_scope: Scope, pod: Pod): Reading {
   return { state: 'works', text };
 }
 
-/** Reads a workload that keeps a number of pods. It works once all are ready and up to date. */
+const HOLDING_FIELDS: Readonly<Record<UpdateHold, RegExp>> = {
+  onDelete: /updateStrategy\.type$/,
+  partition: /\.partition$/,
+};
+
+/** Reads a workload that keeps a number of pods. */
 export function readPodSet(scope: Scope, owner: WorkloadObject): Reading {
-  const { kind, metadata, spec, status = {} } = owner;
   const name = formatObjectName(owner);
-  const { have, wanted } = getReplicaCounts(owner);
-  const isObserved = status.observedGeneration === metadata.generation;
-  if (wanted === 0 && isObserved)
-    return kind === 'DaemonSet'
-      ? {
-          state: 'fails',
-          text: TEXTS.wantsNoPods(name),
-          heldBy: /nodeSelector|nodeAffinity|nodeName|tolerations/,
-        }
-      : { state: 'absent', text: TEXTS.wantsNoPods(name), heldBy: /^spec\.replicas$/ };
-  const total: number = Object(status).replicas ?? wanted;
-  const hasRollouts = !kind.startsWith('Replica');
-  const updated = hasRollouts
-    ? (status.updatedReplicas ?? status.updatedNumberScheduled ?? 0)
-    : total;
-  const text = TEXTS.rollout(name, have, updated, wanted);
-  if (!isObserved || have < wanted) return { state: 'fails', text };
-  if (updated >= Math.max(wanted, total)) {
-    const outdated = listOutdatedPods(scope.run, owner);
-    if (outdated[0]) {
-      const { pod, field } = outdated[0];
-      const counts = TEXTS.rollout(name, have, updated - outdated.length, wanted);
+  const health = judgePodSet(scope.run, owner);
+  const text = TEXTS.rollout(name, health.have, health.updated, health.wanted);
+  switch (health.state) {
+    case 'fitsNoNode': {
+      const heldBy = /nodeSelector|nodeAffinity|nodeName|tolerations/;
+      return { state: 'fails', text: TEXTS.wantsNoPods(name), heldBy };
+    }
+    case 'scaledToZero':
+      return { state: 'absent', text: TEXTS.wantsNoPods(name), heldBy: /^spec\.replicas$/ };
+    case 'short':
+      return { state: 'fails', text };
+    case 'updating':
+      return { state: 'fails', text, ...(health.hold && { heldBy: HOLDING_FIELDS[health.hold] }) };
+    case 'keepsOldPod':
       return {
         state: 'fails',
-        text: joinSentences(counts, TEXTS.keepsOldPod(pod.metadata.name, field)),
-        heldBy: new RegExp(escapePattern(`spec.template.spec.${field}`)),
+        text: joinSentences(text, TEXTS.keepsOldPod(health.pod.metadata.name, health.field)),
+        heldBy: new RegExp(escapePattern(`spec.template.spec.${health.field}`)),
         isServing: true,
       };
+    case 'complete': {
+      const pause = Object(owner.spec).paused === true && WHY_TEXTS.paused();
+      return { state: 'works', text: joinSentences(text, pause, TEXTS.answersUnchecked()) };
     }
-    const pause = Object(spec).paused === true && WHY_TEXTS.paused();
-    return { state: 'works', text: joinSentences(text, pause, TEXTS.answersUnchecked()) };
   }
-  const { type, rollingUpdate } = spec?.updateStrategy ?? {};
-  if (type === 'OnDelete') return { state: 'fails', text, heldBy: /updateStrategy\.type$/ };
-  return { state: 'fails', text, ...(rollingUpdate?.partition && { heldBy: /\.partition$/ }) };
 }
 
 export function readJob(scope: Scope, job: WorkloadObject): Reading {
   const name = formatObjectName(job);
-  if (hasCondition(job, 'Complete')) return { state: 'works', text: TEXTS.state(name, 'Complete') };
-  if (job.spec?.suspend) return readSuspended(job);
-  if (job.spec?.parallelism === 0)
-    return { state: 'fails', text: TEXTS.wantsNoPods(name), heldBy: /^spec\.parallelism$/ };
-  const runsSteadily = (pod: Pod) =>
-    pod.status.containerStatuses?.every(
-      ({ state, restartCount }) =>
-        restartCount === 0 &&
-        state.running &&
-        scope.getAge(state.running.startedAt) > STEADY_MICROS,
-    );
-  return !job.status?.failed && scope.run.getChildren<Pod>(job, 'Pod').some(runsSteadily)
-    ? { state: 'works', text: TEXTS.jobRuns(name) }
-    : { state: 'fails', text: TEXTS.notState(name, 'Complete') };
-}
-
-export function readCronJob(scope: Scope, cronJob: WorkloadObject): Reading {
-  const name = formatObjectName(cronJob);
-  const { suspend, schedule = '' } = cronJob.spec ?? {};
-  if (suspend) return readSuspended(cronJob);
-  const skipping = readSkippedRuns(scope, cronJob as CronJob);
-  if (skipping) return skipping;
-  if (findFailedJob(scope.run, cronJob)) return { state: 'fails', text: TEXTS.lastJobFailed(name) };
-  const completedAt: string | undefined = Object(cronJob.status).lastSuccessfulTime;
-  if (completedAt !== undefined) {
-    const seconds = Math.floor(scope.getAge(completedAt) / SECOND);
-    return { state: 'works', text: TEXTS.lastJobComplete(name, seconds, schedule) };
+  switch (judgeJob(scope.run, job)) {
+    case 'complete':
+      return { state: 'works', text: TEXTS.state(name, 'Complete') };
+    case 'suspended':
+      return readSuspended(job);
+    case 'wantsNoPods':
+      return { state: 'fails', text: TEXTS.wantsNoPods(name), heldBy: /^spec\.parallelism$/ };
+    case 'runsSteadily':
+      return { state: 'works', text: TEXTS.jobRuns(name) };
+    case 'incomplete':
+      return { state: 'fails', text: TEXTS.notState(name, 'Complete') };
   }
-  const [firstJob] = scope.run.getChildren(cronJob, 'Job');
-  return firstJob
-    ? readJob(scope, firstJob)
-    : { state: 'unchecked', text: TEXTS.noJobYet(name, schedule) };
 }
 
-function readSuspended(owner: WorkloadObject): Reading {
+export function readCronJob(scope: Scope, cronJob: CronJob): Reading {
+  const name = formatObjectName(cronJob);
+  const { schedule } = cronJob.spec;
+  const health = judgeCronJob(scope.run, cronJob);
+  switch (health.state) {
+    case 'suspended':
+      return readSuspended(cronJob);
+    case 'skipsRuns':
+      return readSkippedRuns(scope, cronJob, health.skipped);
+    case 'lastJobFailed':
+      return { state: 'fails', text: TEXTS.lastJobFailed(name) };
+    case 'lastJobComplete': {
+      const seconds = Math.floor(health.age / SECOND);
+      return { state: 'works', text: TEXTS.lastJobComplete(name, seconds, schedule) };
+    }
+    case 'firstJob':
+      return readJob(scope, health.job);
+    case 'noJobYet':
+      return { state: 'unchecked', text: TEXTS.noJobYet(name, schedule) };
+  }
+}
+
+function readSuspended(owner: KubeObject): Reading {
   const text = TEXTS.suspended(formatObjectName(owner));
   return { state: 'fails', text, heldBy: /^spec\.suspend$/ };
 }

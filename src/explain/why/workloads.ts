@@ -3,13 +3,12 @@
  * returns. Part of the "Why?" diagnosis, whose terms are defined in `finding.ts`.
  */
 
-import { listContainerStatuses } from '../../diagnosis/clusterMessages';
 import { isBetweenCrashes } from '../../diagnosis/pods/crashes';
 import { diagnosePod } from '../../diagnosis/shortfalls/podShortfall';
 import { diagnoseWorkload } from '../../diagnosis/shortfalls/shortfall';
 import type { Shortfall } from '../../diagnosis/shortfalls/shortfallEvidence';
 import { blameDisabledController } from '../../diagnosis/shortfalls/shortfallView';
-import { SECOND } from '../../sim/base/kernel/time';
+import { isReplaced, listSamplePods } from '../../diagnosis/workloads/samplePods';
 import type { Note } from '../../sim/base/kernel/types';
 import {
   getObjectId,
@@ -39,12 +38,6 @@ import { checkPodCause, listLaterObstacles } from './pods';
 import { checkPreemptor } from './preemption';
 import type { Scope } from './scope';
 import { WHY_TEXTS } from './texts';
-
-/**
- * The greatest depth below a workload at which `listPods` looks for children, so that it finds pods
- * up to three levels down.
- */
-const MAX_OWNER_DEPTH = 2;
 
 export function checkWorkload(scope: Scope, owner: WorkloadObject): WhyFinding | null {
   const id = getObjectId(owner);
@@ -87,7 +80,7 @@ function summarize(
 function listObstacles(scope: Scope, owner: WorkloadObject, shortfall: Shortfall): WhyFinding[] {
   const first = checkShortfall(scope, owner, shortfall);
   if (shortfall.rule === 'outdated') return collect(first);
-  const podFindings = listSamplePods(scope, owner).map((pod) => checkPod(scope, pod));
+  const podFindings = listSamplePods(scope.run, owner).map((pod) => checkPod(scope, pod));
   const obstacles: WhyFinding[] = [];
   const rootIds = new Set<string>();
   for (const finding of collect(checkPreemptor(scope, owner), first, ...podFindings)) {
@@ -96,43 +89,6 @@ function listObstacles(scope: Scope, owner: WorkloadObject, shortfall: Shortfall
     for (const { id } of newRoots) rootIds.add(id);
   }
   return obstacles.length > 0 ? obstacles : collect(first, ...podFindings).slice(0, 1);
-}
-
-/** Returns one of a workload's current pods for each node and state. */
-function listSamplePods(scope: Scope, owner: WorkloadObject): Pod[] {
-  const samples = new Map<string, Pod>();
-  for (const pod of listPods(scope, owner)) {
-    if (!isPodActive(pod) && !wasJustRefused(scope, pod)) continue;
-    const cause = isPodActive(pod) ? diagnosePod(scope.run, pod).cause : 'failed';
-    const hasRestarted = listContainerStatuses(pod).some(({ restartCount }) => restartCount > 0);
-    const key = `${cause} ${pod.spec.nodeName} ${hasRestarted}`;
-    if (!samples.has(key) && !isReplaced(scope, pod, cause)) samples.set(key, pod);
-  }
-  return [...samples.values()];
-}
-
-/** A failed pod stays until it is collected, but speaks for its successors only for this long. */
-const REFUSAL_MICROS = 90 * SECOND;
-
-/** Whether a kubelet has lately refused or evicted a pod for a reason that its successor shares. */
-function wasJustRefused(scope: Scope, pod: Pod): boolean {
-  const { phase, reason, message = '' } = pod.status;
-  if (phase !== 'Failed' || !reason || pod.metadata.deletionTimestamp) return false;
-  const [, owner] = listOwners(scope, pod);
-  const { have, wanted } = getReplicaCounts(owner ?? pod);
-  // A pod that exceeds its own limits is ready until it is evicted.
-  const mayRecur = have < wanted || /exceed\w+ (the|its) .*limit/.test(message);
-  const isNodeFault = /^The node|[nN]ode (had|shutdown)/.test(message);
-  return mayRecur && !isNodeFault && scope.getAge(pod.metadata.creationTimestamp) < REFUSAL_MICROS;
-}
-
-/**
- * Returns an owner's pods. The depth is limited, because owner references may form a cycle.
- */
-function listPods(scope: Scope, owner: KubeObject, depth = 0): Pod[] {
-  if (owner.kind === 'Pod') return [owner as Pod];
-  const children = depth > MAX_OWNER_DEPTH ? [] : scope.run.getChildren(owner);
-  return children.flatMap((child) => listPods(scope, child, depth + 1));
 }
 
 export function checkPod(scope: Scope, pod: Pod): WhyFinding | null {
@@ -268,7 +224,7 @@ function checkShortfall(
           text: WHY_TEXTS.outdatedPod(pod.metadata.name),
           listSuspects: () => ({}),
         };
-      return isReplaced(scope, pod, cause) ? null : checkPod(scope, pod);
+      return isReplaced(scope.run, pod, cause) ? null : checkPod(scope, pod);
   }
 }
 
@@ -288,20 +244,6 @@ function suspectNodeChoice(scope: Scope, owner: WorkloadObject) {
   return certain.length > 0
     ? { certain }
     : suspectSpec(scope, [owner], /nodeSelector|nodeAffinity/);
-}
-
-/**
- * Whether a pod belongs to an old ReplicaSet of an unpaused Deployment. The rollout will remove the
- * pod, so its faults are not reported, unless its node is lost or it is terminating.
- */
-function isReplaced(scope: Scope, pod: Pod, cause: Shortfall['cause']): boolean {
-  const [replicaSet, deployment] = listOwners(scope, pod).slice(1);
-  if (deployment?.kind !== 'Deployment' || /^(nodeSilent|unconfirmed|ending)$/.test(cause))
-    return false;
-  return (
-    scope.run.getChildren(deployment, 'ReplicaSet').at(-1) !== replicaSet &&
-    !Object(deployment).spec.paused
-  );
 }
 
 /** Explains why a controller cannot create an owner's pods or ReplicaSets. */

@@ -1,12 +1,9 @@
 /** When a pod that is not ready counts as a problem, and which writes are suspected. */
 
 import { describe, expect, test } from 'vitest';
+import { isBetweenCrashes } from '../../../../src/diagnosis/pods/crashes';
 import type { Shortfall } from '../../../../src/diagnosis/shortfalls/shortfallEvidence';
-import {
-  findRestartLoop,
-  listAfflictions,
-  suspectProgram,
-} from '../../../../src/explain/why/crashes';
+import { listAfflictions, suspectProgram } from '../../../../src/explain/why/crashes';
 import { isWrong } from '../../../../src/explain/why/finding';
 import { getPodFindingId, suspectSpec } from '../../../../src/explain/why/podSpecs';
 import { checkPodCause } from '../../../../src/explain/why/pods';
@@ -87,7 +84,7 @@ describe('a ready pod whose previous container ran for 100 s', () => {
     const terminated = { ...end, startedAt: secondsAgo(250), finishedAt: secondsAgo(150) };
     const state = { running: { startedAt: secondsAgo(seconds) } };
     const pod = createPod({}, { restartCount, state, lastState: { terminated } }, { namespace });
-    expect(findRestartLoop(createTestScope(), pod) !== null).toBe(isLooping);
+    expect(isBetweenCrashes(createTestScope().run, pod)).toBe(isLooping);
   });
 });
 

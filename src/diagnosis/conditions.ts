@@ -1,11 +1,9 @@
-/**
- * Reads an object's status conditions and Warning events, so that "Why?" can tell whether an object
- * of any kind is healthy.
- */
+/** Tells from its conditions and its Warning events whether an object of any kind is healthy. */
 
-import { SECOND } from '../../sim/base/kernel/time';
-import type { Condition, KubeEvent, KubeObject } from '../../sim/kube/api/types';
-import type { Scope } from './scope';
+import { SECOND } from '../sim/base/kernel/time';
+import type { RunSnapshot } from '../sim/cluster/inspection/controller-manager/workloads';
+import type { Condition, KubeEvent, KubeObject } from '../sim/kube/api/types';
+import { getAge } from './age';
 
 /** The types of condition that report trouble by being True. */
 const NEGATIVE_TYPE =
@@ -37,9 +35,9 @@ export const hasCondition = (object: KubeObject, type: string): boolean =>
   listConditions(object).some((other) => other.type === type && other.status === 'True');
 
 /** Returns an object's latest Event, if that is a recent Warning. */
-export function findCurrentWarning(scope: Scope, object: KubeObject): KubeEvent | undefined {
-  const event = scope.run.getEvents(object).at(-1);
+export function findCurrentWarning(run: RunSnapshot, object: KubeObject): KubeEvent | undefined {
+  const event = run.getEvents(object).at(-1);
   const seenAt = event?.series?.lastObservedTime ?? event?.lastTimestamp ?? event?.eventTime;
   if (event?.type !== 'Warning' || !seenAt) return undefined;
-  return scope.getAge(seenAt) < CURRENT_WARNING_MICROS ? event : undefined;
+  return getAge(run, seenAt) < CURRENT_WARNING_MICROS ? event : undefined;
 }

@@ -1,0 +1,69 @@
+/** Tells an object that has stopped making progress from one that only takes time. */
+
+import { SECOND } from '../sim/base/kernel/time';
+import type { Micros } from '../sim/base/kernel/types';
+import { isWorkload } from '../sim/cluster/inspection/controller-manager/ownerChain';
+import type { RunSnapshot } from '../sim/cluster/inspection/controller-manager/workloads';
+import type { KubeObject } from '../sim/kube/api/types';
+import { getAge } from './age';
+import { isFailing, listConditions } from './conditions';
+
+/** An object without progress for this long is stuck. It covers three autoscaler syncs. */
+const STUCK_MICROS = 50 * SECOND;
+/** A little more than the longest backoff of a container or a provisioner. */
+const RETRY_MICROS = 330 * SECOND;
+/** A little more than the longest backoff of a controller's work queue. */
+const BACKOFF_MICROS = 1_030 * SECOND;
+
+export function hasStalled(run: RunSnapshot, object: KubeObject): boolean {
+  // Workloads, Services, budgets and autoscalers follow pods, so a pod's progress may be theirs.
+  const { namespace = '' } = object.metadata;
+  const pods =
+    object.kind === 'Pod'
+      ? []
+      : run.objects.filter(
+          ({ kind, metadata }) => kind === 'Pod' && metadata.namespace === namespace,
+        );
+  return ![object, ...pods]
+    .flatMap(listProgressTimestamps)
+    .some((time) => getAge(run, time) < STUCK_MICROS);
+}
+
+/** Returns the time within which every retry has happened. */
+export function getRetryPatience(awaitsTimer: boolean): Micros {
+  return awaitsTimer ? BACKOFF_MICROS : RETRY_MICROS;
+}
+
+/** False if the object with this ID is missing, or its timestamps cannot tell. */
+export function hasStoodStill(run: RunSnapshot, id: string, duration: Micros): boolean {
+  const object = run.get(id);
+  // A Node's timestamps do not show a restart of its kubelet or its kube-proxy.
+  if (object === undefined || object.kind === 'Node') return false;
+  return listProgressTimestamps(object).every((time) => getAge(run, time) > duration);
+}
+
+function listProgressTimestamps(object: KubeObject): string[] {
+  const { creationTimestamp, deletionTimestamp, managedFields = [] } = object.metadata;
+  return [
+    creationTimestamp,
+    deletionTimestamp,
+    ...managedFields.filter(({ subresource }) => subresource !== 'status').map(({ time }) => time),
+    ...listConditions(object).map(({ lastTransitionTime }) => lastTransitionTime),
+  ].filter((timestamp) => typeof timestamp === 'string');
+}
+
+/** How long a controller may report a failing condition while it sets an object up. */
+const SETUP_MICROS = 15 * SECOND;
+
+/** Whether an object has reported a failing condition for longer than any start takes. */
+export function hasLastingCondition(run: RunSnapshot, object: KubeObject): boolean {
+  // The conditions of pods and workloads stay False through any slow start.
+  if (object.kind === 'Pod' || isWorkload(object)) return false;
+  return listConditions(object)
+    .filter(isFailing)
+    .some(({ reason, lastTransitionTime = object.metadata.creationTimestamp }) => {
+      // A new pod has no metrics until it has been scraped twice.
+      const patience = /^FailedGet\w+Metric$/.test(reason ?? '') ? STUCK_MICROS : SETUP_MICROS;
+      return getAge(run, String(lastTransitionTime)) > patience;
+    });
+}
