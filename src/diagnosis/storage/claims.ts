@@ -2,6 +2,7 @@
 
 import { SECOND } from '../../sim/base/kernel/time';
 import type { RunSnapshot } from '../../sim/cluster/inspection/controller-manager/workloads';
+import { getObjectKey } from '../../sim/kube/api/api';
 import {
   getPodClaims,
   type PersistentVolume,
@@ -79,9 +80,10 @@ export function hasCandidateVolume(
 ): boolean {
   return volumes.some(({ metadata, spec }) => {
     if (metadata.deletionTimestamp) return false;
-    return spec.claimRef
-      ? spec.claimRef.uid === claim.metadata.uid
-      : spec.storageClassName === claim.spec.storageClassName;
+    if (!spec.claimRef) return spec.storageClassName === claim.spec.storageClassName;
+    // A volume that was reserved by hand names its claim without a UID.
+    const { namespace, name, uid } = spec.claimRef;
+    return uid ? uid === claim.metadata.uid : `${namespace}/${name}` === getObjectKey(claim);
   });
 }
 

@@ -204,6 +204,9 @@ describe('a claim without a volume', () => {
   const storageClass = createObject('StorageClass', 'fast', { provisioner: 'example.com/disk' });
   const volume = (storageClassName: string) =>
     createObject('PersistentVolume', 'disk', { spec: { storageClassName } });
+  const takenVolume = createObject('PersistentVolume', 'other', {
+    spec: { storageClassName: 'fast', claimRef: { uid: 'another claim' } },
+  });
   const createClaim = (fields: object = {}) =>
     createObject('PersistentVolumeClaim', 'data', {
       spec: { storageClassName: 'fast', volumeName: 'disk' },
@@ -214,6 +217,12 @@ describe('a claim without a volume', () => {
     ['its class', { objects: [volume('slow')] }, 'missing:storageclass/fast'],
     ['no missing class, if a volume has that class', { objects: [volume('fast')] }, undefined],
     ['the CSI driver', { objects: [storageClass], states: STOPPED_DRIVER }, 'process:storage/csi'],
+    ['no missing class, if a bound volume has it', { objects: [takenVolume] }, undefined],
+    [
+      'the CSI driver, if the volumes of its class are taken',
+      { objects: [storageClass, takenVolume], states: STOPPED_DRIVER },
+      'process:storage/csi',
+    ],
     [
       'the binder first',
       { disabledController: 'persistentvolume-binder-controller' },
