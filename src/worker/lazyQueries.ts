@@ -36,7 +36,12 @@ import { createExplanation, getShortName } from '../sim/kube/contract/explanatio
 import { resolveManagedId } from '../sim/machines/os/managedNames';
 import { queryFoldedChart, queryLastFiring } from './folded-charts/foldedQueries';
 import { resolveAnswer } from './lessons/lessonResolver';
-import { buildScene, createFigureViewBuilder, loadFigureHandlers } from './lessons/scene';
+import {
+  buildScene,
+  createFigureViewBuilder,
+  loadDiagnosisHandlers,
+  loadFigureHandlers,
+} from './lessons/scene';
 import type { ComparisonTarget, DeliveryExplanation, Queries } from './protocol/types';
 import { computeRunFingerprint } from './runFingerprint';
 
@@ -45,6 +50,8 @@ type PlayerQueryName =
   | 'charts'
   | 'objectLife'
   | 'shortfall'
+  | 'services'
+  | 'namespace'
   | 'workloadHistory'
   | 'problems'
   | 'why'
@@ -180,6 +187,16 @@ const playerQueryHandlers: {
       resolveQueryContext(context, request),
       request,
     ),
+  services: async (context, request) =>
+    (await import('../diagnosis/services/serviceViews')).buildServicesView(
+      resolveQueryContext(context, request),
+      request,
+    ),
+  namespace: async (context, request) =>
+    (await import('../diagnosis/services/serviceViews')).buildNamespaceView(
+      resolveQueryContext(context, request),
+      request,
+    ),
   workloadHistory: async (context, request) =>
     (await import('../explain/object-history/workloadHistory')).buildWorkloadHistory(
       resolveQueryContext(context, request),
@@ -283,12 +300,11 @@ const playerQueryHandlers: {
     ...getNoteIndex(reason)(actions === undefined ? history : branch(actions), true),
   ],
   scene: (context, { lessonStep }, components) => buildScene(context, lessonStep, components),
-  figureViews: (context, request, components) =>
-    createFigureViewBuilder(
-      context.history,
-      request.figure,
-      components,
-    )(resolveQueryContext(context, request)),
+  async figureViews(context, request, components) {
+    const handlers = new Set([...components, ...(await loadDiagnosisHandlers(request.figure))]);
+    const buildViews = createFigureViewBuilder(context.history, request.figure, [...handlers]);
+    return buildViews(resolveQueryContext(context, request));
+  },
   snapshot(context, request, components) {
     const entity = resolveManagedId(
       request.entity,

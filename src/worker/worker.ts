@@ -176,6 +176,8 @@ async function prefetchModules(): Promise<void> {
     import('../explain/object-history/changes'),
     import('../explain/object-history/workloadHistory'),
     import('../diagnosis/shortfalls/shortfallView'),
+    import('../diagnosis/services/serviceViews'),
+    import('./lessons/serviceFigures'),
     import('./lessons/campaigns'),
     import('./charts/chartQueries'),
     import('../sim/cluster/inspection/controller-manager/workViews'),

@@ -20,7 +20,11 @@ export interface ClosedPort {
 }
 
 /** A script may take this long to start its server. */
-export const SERVER_START_MICROS = 15 * SECOND;
+const SERVER_START_MICROS = 15 * SECOND;
+
+export function mayStillStartServer(run: RunSnapshot, { metadata }: Pod): boolean {
+  return getAge(run, metadata.creationTimestamp) < SERVER_START_MICROS;
+}
 
 /** Finds a Service port whose `targetPort` none of the ready pods will ever listen on. */
 export function findClosedPort(
@@ -39,9 +43,8 @@ export function findClosedPort(
   if (ready.every(isUnresolved)) return { cause: 'unknownName', port, pod };
   if (listPrograms(run, pod).some(({ respondsAfter }) => respondsAfter !== null))
     return { cause: 'otherPort', port, pod };
-  const age = getAge(run, pod.metadata.creationTimestamp);
   // A headless Service may exist only to give pods names.
-  const isExcused = age < SERVER_START_MICROS || service.spec.clusterIP === 'None';
+  const isExcused = mayStillStartServer(run, pod) || service.spec.clusterIP === 'None';
   return isExcused ? null : { cause: 'noServer', port, pod };
 }
 

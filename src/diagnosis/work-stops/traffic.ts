@@ -4,9 +4,11 @@
  */
 
 import { isCutBetween } from '../../sim/base/network/state';
+import {
+  hasPodSelector,
+  serviceSelectsPod,
+} from '../../sim/control-plane/controller-manager/controllers/endpoints/shared';
 import { getObjectKey } from '../../sim/kube/api/api';
-import { isReady } from '../../sim/kube/api/conditions';
-import { selectorMatches } from '../../sim/kube/api/labelSelectors';
 import type { Service } from '../../sim/kube/api/types';
 import { listSlices, readStoredServices } from '../../sim/nodes/host/serviceCache';
 import {
@@ -20,6 +22,7 @@ import {
   type Status,
 } from '../clusterStatus';
 import { getName } from '../instances';
+import { isMisrouted, listBackends } from '../services/endpoints';
 import { blameController, blameNodes, blameProvider, createCause } from './causes';
 import { listObjects } from './objects';
 import type { PendingWork } from './types';
@@ -79,21 +82,17 @@ function listSeparatedNodes(status: Status): string[] {
 }
 
 function listEndpointWork(status: Status, service: Service): PendingWork[] {
-  const { selector = {}, type, publishNotReadyAddresses } = service.spec;
-  if (Object.keys(selector).length === 0 || type === 'ExternalName' || publishNotReadyAddresses)
-    return [];
-  const listedPods = listSlices(readStoredServices(status.world.entities), service)
-    .flatMap(({ endpoints }) => endpoints ?? [])
-    .flatMap(({ conditions, targetRef }) => (conditions?.ready && targetRef?.name) || []);
-  const ready = status.pods
-    .filter((pod) => isReady(pod) && pod.metadata.namespace === service.metadata.namespace)
-    .filter(({ metadata }) => selectorMatches({ matchLabels: selector }, metadata.labels))
-    .map(({ metadata }) => metadata.name);
-  if (ready.toSorted().join() === [...new Set(listedPods)].sort().join()) return [];
-  const storedPods = new Set(
-    [...status.pods, ...status.terminatingPods].map((it) => it.metadata.name),
+  if (!hasPodSelector(service) || service.spec.publishNotReadyAddresses) return [];
+  const stored = [...status.pods, ...status.terminatingPods];
+  const selected = stored.filter(
+    (pod) =>
+      pod.metadata.namespace === service.metadata.namespace && serviceSelectsPod(service, pod),
   );
-  const count = listedPods.filter((name) => !storedPods.has(name)).length;
+  const slices = listSlices(readStoredServices(status.world.entities), service);
+  const misrouted = listBackends(service, slices, selected).filter(isMisrouted);
+  if (misrouted.length === 0) return [];
+  const storedNames = new Set(stored.map(({ metadata }) => metadata.name));
+  const count = misrouted.filter(({ name }) => !storedNames.has(name)).length;
   return [
     {
       stage: 'listed',

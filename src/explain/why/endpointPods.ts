@@ -1,16 +1,10 @@
-/**
- * Checks the pod to which a failed request was sent. It reads the containers' actual state on the
- * node, because the pod's status may be out of date. Part of the "Why?" diagnosis, whose terms are
- * defined in `finding.ts`.
- */
+/** Puts into words why a pod has failed a request, and says whom to suspect. */
 
+import { diagnoseEndpointPod } from '../../diagnosis/services/endpointPods';
 import { SECOND } from '../../sim/base/kernel/time';
 import type { Pod } from '../../sim/kube/api/types';
 import type { ConnectionFailure, Destination } from '../../sim/kube/component-base/connection';
 import { getShortName } from '../../sim/kube/contract/explanation';
-import { isRunning } from '../../sim/nodes/host/containerd';
-import { isHung } from '../../sim/nodes/host/containerPrograms';
-import { isListening } from '../../sim/nodes/host/podNetwork';
 import { listOverloads } from './apiLoad';
 import { checkApi } from './apiServers';
 import { checkController } from './controllers';
@@ -41,55 +35,54 @@ export function checkEndpointPod(
     subject: `pod/${key}`,
     evidence: pod && showObject('get', pod, node, '-o wide'),
   };
-  // The request's path is checked in order: the machine, the containers, the program and its port.
-  const machine = scope.getKubelet(node)?.machine;
-  if (machine?.offSince !== null || failure?.reason === 'notForwarding')
-    return {
-      ...base,
-      text: TRAFFIC_TEXTS.onDeadNode(name, node),
-      causes: collect(checkNode(scope, node)),
-    };
-  const runtime = pod && machine.pods.get(pod.metadata.uid);
-  const running = runtime?.containers.filter((container) => isRunning(container, scope.at)) ?? [];
-  if (pod === undefined || runtime === undefined || running.length === 0) {
-    const podFinding = pod && scope.check(pod);
-    const lastContainer = runtime?.containers.at(-1);
-    const isOutOfMemory = pod && lastContainer?.end?.reason === 'OOMKilled' && !isWrong(podFinding);
-    const causes = collect(
-      isOutOfMemory ? describeOutOfMemory(scope, pod, lastContainer.name) : podFinding,
-      checkNode(scope, node),
-      checkController(scope, 'endpointslice-controller'),
-    );
-    const ended = { ...base, text: TRAFFIC_TEXTS.ended(name), causes };
-    // Without any other cause, an action may have injected a crash. `listAfflictions` lists those.
-    if (causes.some(isWrong) || !pod || listAfflictions(scope, pod).length === 0) return ended;
-    return { ...ended, listSuspects: () => suspectProgram(scope, pod) };
+  const fault = diagnoseEndpointPod(scope.getKubelet(node)?.machine, pod, failure, scope.at);
+  switch (fault.cause) {
+    case 'machineDown':
+      return {
+        ...base,
+        text: TRAFFIC_TEXTS.onDeadNode(name, node),
+        causes: collect(checkNode(scope, node)),
+      };
+    case 'ended': {
+      const podFinding = pod && scope.check(pod);
+      const causes = collect(
+        pod && fault.outOfMemory !== undefined && !isWrong(podFinding)
+          ? describeOutOfMemory(scope, pod, fault.outOfMemory)
+          : podFinding,
+        checkNode(scope, node),
+        checkController(scope, 'endpointslice-controller'),
+      );
+      const ended = { ...base, text: TRAFFIC_TEXTS.ended(name), causes };
+      // Without any other cause, an action may have injected a crash. `listAfflictions` lists those.
+      if (causes.some(isWrong) || !pod || listAfflictions(scope, pod).length === 0) return ended;
+      return { ...ended, listSuspects: () => suspectProgram(scope, pod) };
+    }
+    case 'lacksApiAnswer': {
+      const causes = collect(checkApi(scope), ...listOverloads(scope));
+      const finding = { ...base, text: LOAD_TEXTS.lacksAnswer(name) };
+      return causes.length > 0 ? { ...finding, causes } : { ...finding, listSuspects: () => ({}) };
+    }
+    case 'hangs':
+      return {
+        ...base,
+        text: TRAFFIC_TEXTS.hangs(name),
+        listSuspects() {
+          const injection = listAfflictions(scope, fault.pod).at(-1);
+          const certain = suspectEvent(scope, injection?.id, base.subject);
+          return certain.length > 0 ? { certain } : suspectProgram(scope, fault.pod);
+        },
+      };
+    case 'serverError':
+      return {
+        ...base,
+        text: TRAFFIC_TEXTS.serverError(name),
+        listSuspects: () => suspectProgram(scope, fault.pod),
+      };
+    case 'notListening':
+      return describeEarlyReadiness(scope, fault.pod, base);
+    case 'listens':
+      return scope.check(fault.pod);
   }
-  // The program depends on the API server, and its own API requests get no answer.
-  if (running.some(({ program }) => program.lacksApiAnswer)) {
-    const causes = collect(checkApi(scope), ...listOverloads(scope));
-    const finding = { ...base, text: LOAD_TEXTS.lacksAnswer(name) };
-    if (causes.length > 0) return { ...finding, causes };
-    return { ...finding, listSuspects: () => ({}) };
-  }
-  if (running.some(({ program, startedAt }) => isHung(program, scope.at - startedAt)))
-    return {
-      ...base,
-      text: TRAFFIC_TEXTS.hangs(name),
-      listSuspects() {
-        const certain = suspectEvent(scope, listAfflictions(scope, pod).at(-1)?.id, base.subject);
-        return certain.length > 0 ? { certain } : suspectProgram(scope, pod);
-      },
-    };
-  if (failure === undefined)
-    return {
-      ...base,
-      text: TRAFFIC_TEXTS.serverError(name),
-      listSuspects: () => suspectProgram(scope, pod),
-    };
-  return isListening(runtime, scope.at)
-    ? scope.check(pod)
-    : describeEarlyReadiness(scope, pod, base);
 }
 
 /**

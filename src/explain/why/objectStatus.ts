@@ -11,8 +11,9 @@ import {
   listConditions,
   showsSuccess,
 } from '../../diagnosis/conditions';
+import { diagnoseEndpoints } from '../../diagnosis/services/endpoints';
 import { diagnoseClaim } from '../../diagnosis/storage/claims';
-import { buildServiceView } from '../../sim/cluster/inspection/controller-manager/serviceViews';
+import { buildLoadBalancerView } from '../../sim/cluster/inspection/controller-manager/serviceViews';
 import { isReady } from '../../sim/kube/api/conditions';
 import type { PersistentVolume, PersistentVolumeClaim } from '../../sim/kube/api/storage';
 import type {
@@ -90,12 +91,15 @@ function readConditions(scope: Scope, object: KubeObject): Reading {
 }
 
 function readService(scope: Scope, service: Service): Reading {
-  const { cause, ready, balancer, name } = buildServiceView(scope.run, service);
+  const { name } = service.metadata;
+  const { cause, ready } = diagnoseEndpoints(scope.run, service);
   if (cause === 'external') return readConditions(scope, service);
   if (ready === 0) {
     const text = WHY_TEXTS.noEndpoints(name);
     return { state: 'fails', text, ...(cause === 'manual' && { heldBy: /^spec\.selector/ }) };
   }
+  const balancer =
+    service.spec.type === 'LoadBalancer' ? buildLoadBalancerView(scope.run, service, []) : null;
   if (balancer?.address === '') return { state: 'fails', text: WHY_TEXTS.noAddress(name) };
   const ports = (service.spec.ports ?? []).map(({ port, targetPort }) => `${port} → ${targetPort}`);
   const summary = joinSentences(

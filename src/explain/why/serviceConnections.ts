@@ -7,7 +7,7 @@ import {
   findEndpointFault,
 } from '../../diagnosis/services/connections';
 import { type BalancerFault, findBalancerFault } from '../../diagnosis/services/loadBalancers';
-import { SERVER_START_MICROS } from '../../diagnosis/services/targetPorts';
+import { mayStillStartServer } from '../../diagnosis/services/targetPorts';
 import type { LocalizedText } from '../../i18n/text';
 import { getObjectId } from '../../sim/cluster/inspection/controller-manager/ownerChain';
 import { SERVICE_NAME_LABEL } from '../../sim/kube/api/endpoints';
@@ -74,8 +74,7 @@ export function checkManualEndpoints(scope: Scope, service: Service): WhyFinding
   const pod = fault.cause === 'notListening' && scope.run.get<Pod>(`pod/${fault.endpoint.pod}`);
   if (pod) {
     const causes = collect(scope.check(pod));
-    const isYoung = scope.getAge(pod.metadata.creationTimestamp) < SERVER_START_MICROS;
-    if (causes.length > 0 || isYoung) return { ...finding, causes };
+    if (causes.length > 0 || mayStillStartServer(scope.run, pod)) return { ...finding, causes };
   }
   return { ...finding, listSuspects: () => suspectEndpoints(scope, service, fault) };
 }

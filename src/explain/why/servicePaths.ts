@@ -5,10 +5,9 @@
 
 import { isInCluster } from '../../diagnosis/components/processes';
 import { diagnoseConnections } from '../../diagnosis/services/connections';
+import { findDeniedName, findFailingPort } from '../../diagnosis/services/paths';
 import { getObjectKey } from '../../sim/kube/api/api';
 import type { Service } from '../../sim/kube/api/types';
-import { lookUpDns } from '../../sim/nodes/dial/names';
-import { CLUSTER_DOMAIN } from '../../sim/nodes/host/resolverConfig';
 import { readTraffic } from '../../sim/nodes/kube-proxy/users';
 import { checkRoutes } from './bareMachines';
 import { checkCloud } from './cloud';
@@ -48,11 +47,8 @@ function listClientNodes(scope: Scope, service: Service): string[] {
 
 /** Reports if the latest request went to a port that an edit has removed from the Service. */
 function checkFormerPort(scope: Scope, service: Service): WhyFinding | null {
-  const request = readTraffic(scope.world.entities)?.services[getObjectKey(service)]?.requests.at(
-    -1,
-  );
-  const port = request?.address.split(':')[1];
-  if (port === undefined || request?.result?.outcome === 'served') return null;
+  const port = findFailingPort(scope.world.entities, service);
+  if (port === undefined) return null;
   const edits = suspectFields(
     scope,
     [service],
@@ -81,19 +77,7 @@ function listPathObstacles(scope: Scope, service: Service): (WhyFinding | null |
   }
 }
 
-/** Asks the cluster's DNS for the one name that every cluster has. */
 function checkLookup(scope: Scope, dns: Service): WhyFinding | null {
-  const name = `kubernetes.default.svc.${CLUSTER_DOMAIN}.`;
-  const { entities, network } = scope.world;
-  const resolver = { nameservers: [dns.spec.clusterIP ?? ''], searches: [], ndots: 1 };
-  const replies = scope
-    .listKubelets()
-    .map(({ spec }) =>
-      lookUpDns({ entities, network, now: scope.at }, { host: spec.name, resolver }, name),
-    );
-  // A server that does not answer at all is explained by its endpoints.
-  const isDenied =
-    replies.some(({ kind }) => kind !== 'timeout') &&
-    replies.every(({ kind }) => kind !== 'addresses');
-  return isDenied ? checkRecord(scope, name) : null;
+  const name = findDeniedName(scope.run, dns);
+  return name === undefined ? null : checkRecord(scope, name);
 }

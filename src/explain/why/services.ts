@@ -1,24 +1,20 @@
-/**
- * Checks that a Service has working endpoints and, for a LoadBalancer, an external address. Also
- * checks aggregated APIs. Part of the "Why?" diagnosis, whose terms are defined in `finding.ts`.
- */
+/** Puts into words what is wrong with a Service or an aggregated API, and says whom to suspect. */
 
-import { findClosedPort, listStrayPods } from '../../diagnosis/services/targetPorts';
+import { diagnoseEndpoints } from '../../diagnosis/services/endpoints';
+import {
+  findSelectionFault,
+  getPodLabels,
+  type SelectsNothing,
+  wouldSelect,
+} from '../../diagnosis/services/serviceFaults';
+import type { ClosedPort } from '../../diagnosis/services/targetPorts';
 import { findCondition } from '../../diagnosis/shortfalls/shortfallEvidence';
-import { SECOND } from '../../sim/base/kernel/time';
 import {
   getObjectId,
-  isWorkload,
   type WorkloadObject,
 } from '../../sim/cluster/inspection/controller-manager/ownerChain';
-import {
-  buildServiceView,
-  type ServiceView,
-} from '../../sim/cluster/inspection/controller-manager/serviceViews';
-import { serviceSelectsPod } from '../../sim/control-plane/controller-manager/controllers/endpoints/shared';
-import { isReady } from '../../sim/kube/api/conditions';
-import { selectorMatches } from '../../sim/kube/api/labelSelectors';
-import type { KubeObject, Labels, Pod, Service } from '../../sim/kube/api/types';
+import { buildLoadBalancerView } from '../../sim/cluster/inspection/controller-manager/serviceViews';
+import type { KubeObject, Pod, Service } from '../../sim/kube/api/types';
 import { checkCloud } from './cloud';
 import { checkController } from './controllers';
 import { checkDeletion } from './deletions';
@@ -42,112 +38,86 @@ import { checkBalancerBackends, checkManualEndpoints } from './serviceConnection
 import { WHY_TEXTS } from './texts';
 import { TRAFFIC_TEXTS } from './trafficTexts';
 
-/**
- * A younger Service that selects no pods is no problem, since it is often created before its
- * workload.
- */
-const NEW_SERVICE_MICROS = 5 * SECOND;
-
 export function checkService(scope: Scope, service: Service): WhyFinding | null {
   return scope.once(`service:${getObjectId(service)}`, () => {
     if (service.metadata.deletionTimestamp) return checkDeletion(scope, service);
-    const view = buildServiceView(scope.run, service);
-    const findings = collect(
-      checkEndpoints(scope, service, view),
-      checkBalancer(scope, service, view),
-    );
+    const subject = getObjectId(service);
+    const findings = collect(checkEndpoints(scope, service), checkBalancer(scope, service));
     const [first = null] = findings;
     if (findings.length < 2) return first;
     return {
-      id: `service:${view.id}`,
-      subject: view.id,
-      text: WHY_TEXTS.serviceUnreachable(view.name),
+      id: `service:${subject}`,
+      subject,
+      text: WHY_TEXTS.serviceUnreachable(service.metadata.name),
       evidence: showObject('describe', service, 'Endpoints:'),
       causes: findings,
     };
   });
 }
 
-const selects = (selector: Labels = {}, labels: Labels = {}) =>
-  selectorMatches({ matchLabels: selector }, labels);
-
-const getPodLabels = (object: WorkloadObject) =>
-  object.kind === 'Pod' ? object.metadata.labels : object.spec?.template?.metadata?.labels;
-
-/** Checks that a Service has ready endpoints, and that they listen on its target ports. */
-function checkEndpoints(scope: Scope, service: Service, view: ServiceView): WhyFinding | null {
-  const { name, namespace, cause, id: subject } = view;
-  // An ExternalName Service, or one without a selector, is not meant to select pods.
-  if (cause === 'external') return null;
-  if (cause === 'manual') return checkManualEndpoints(scope, service);
-  const pods = scope
-    .listObjects<Pod>('Pod', namespace)
-    .filter((pod) => serviceSelectsPod(service, pod));
-  const evidence = showObject('describe', service, 'Endpoints:');
-  if (cause === 'noPort' || view.ready > 0) {
-    // The EndpointSlice controller does not run, so the endpoints may be out of date.
-    const isStale = cause === 'noLeader' || cause === 'switchedOff';
-    const text = WHY_TEXTS.endpointsStale(name);
-    if (isStale)
-      return {
-        id: `endpoints:${subject}`,
-        subject,
-        text,
-        evidence,
-        causes: collect(checkController(scope, 'endpointslice-controller')),
-      };
-    return checkTargetPort(scope, service, pods) ?? checkStrayPod(scope, service, pods);
-  }
-  const command = `kubectl get endpointslices -l kubernetes.io/service-name=${name}${formatNamespaceFlag(namespace)}`;
+function checkEndpoints(scope: Scope, service: Service): WhyFinding | null {
+  const endpoints = diagnoseEndpoints(scope.run, service);
+  if (endpoints.cause === 'manual') return checkManualEndpoints(scope, service);
+  const fault = findSelectionFault(scope.run, service, endpoints);
+  if (fault === null) return null;
+  const { name, namespace = '' } = service.metadata;
+  const subject = getObjectId(service);
   const finding = {
     id: `endpoints:${subject}`,
     subject,
     text: WHY_TEXTS.noEndpoints(name),
-    evidence,
+    evidence: showObject('describe', service, 'Endpoints:'),
   };
-  // A ready pod is missing from the endpoints. The EndpointSlice controller may not run, and it
-  // skips a pod whose Node is gone, or that is being preempted.
-  if (pods.some(isReady)) {
-    const lostNodes = pods
-      .flatMap(({ spec }) => spec.nodeName ?? [])
-      .filter((node) => scope.run.get(`node/${node}`) === undefined)
-      .map((node) => checkNode(scope, node));
-    const causes = collect(
-      checkController(scope, 'endpointslice-controller'),
-      ...lostNodes,
-      ...pods.map((pod) => checkPreemptor(scope, pod)),
-    );
-    return { ...finding, causes };
+  switch (fault.cause) {
+    case 'stale': {
+      const causes = collect(checkController(scope, 'endpointslice-controller'));
+      return { ...finding, text: WHY_TEXTS.endpointsStale(name), causes };
+    }
+    case 'closedPort':
+      return describeClosedPort(scope, service, fault.closed);
+    case 'strayPods':
+      return checkStrayPods(scope, service, fault.pods);
+    // The EndpointSlice controller may not run, and it skips a pod whose Node is gone, or that is
+    // being preempted.
+    case 'unlisted': {
+      const lostNodes = fault.lostNodes.map((node) => checkNode(scope, node));
+      const causes = collect(
+        checkController(scope, 'endpointslice-controller'),
+        ...lostNodes,
+        ...endpoints.selectedPods.map((pod) => checkPreemptor(scope, pod)),
+      );
+      return { ...finding, causes };
+    }
+    case 'awaitsPods':
+    case 'selectsNothing': {
+      const causes = collect(...fault.workloads.map((owner) => scope.check(owner)));
+      if (causes.length > 0 || fault.cause === 'awaitsPods') return { ...finding, causes };
+      const command = `kubectl get endpointslices -l kubernetes.io/service-name=${name}${formatNamespaceFlag(namespace)}`;
+      return {
+        ...finding,
+        ...(endpoints.backends.length === 0 && { evidence: { command, shows: '<unset>' } }),
+        causes: [describeEmptySelection(scope, service, fault)],
+      };
+    }
   }
-  // The workloads and bare pods whose pods the Service would select.
-  const workloads = scope.run.objects.filter(
-    (object: WorkloadObject) =>
-      object.metadata.namespace === namespace &&
-      (isWorkload(object) || object.kind === 'Pod') &&
-      listOwners(scope, object).length === 1 &&
-      selects(service.spec.selector, getPodLabels(object)),
-  );
-  const causes = collect(...workloads.map((owner) => scope.check(owner)));
-  const isEnding = pods.length > 0 && pods.every(({ metadata }) => metadata.deletionTimestamp);
-  const isNew = scope.getAge(service.metadata.creationTimestamp) < NEW_SERVICE_MICROS;
-  if (causes.length > 0 || isNew || (pods.length > 0 && !isEnding)) return { ...finding, causes };
-  const selector = view.selector.join(',');
-  const unmatched: WhyFinding = {
+}
+
+function describeEmptySelection(
+  scope: Scope,
+  service: Service,
+  { isEnding, closestLabel }: SelectsNothing,
+): WhyFinding {
+  const subject = getObjectId(service);
+  const selector = Object.entries(service.spec.selector ?? {})
+    .map((pair) => pair.join('='))
+    .join(',');
+  const command = `kubectl get pods -l ${selector}${formatNamespaceFlag(service.metadata.namespace ?? '')}`;
+  return {
     id: `unused:${subject}`,
     subject,
-    text: WHY_TEXTS.selectsNothing(selector, workloads.length === 0 ? view.misses[0]?.has : ''),
-    evidence: isEnding
-      ? undefined
-      : {
-          command: `kubectl get pods -l ${selector}${formatNamespaceFlag(namespace)}`,
-          shows: 'No resources found',
-        },
+    text: WHY_TEXTS.selectsNothing(selector, closestLabel),
+    evidence: isEnding ? undefined : { command, shows: 'No resources found' },
     listSuspects: () => suspectSelection(scope, service),
-  };
-  return {
-    ...finding,
-    evidence: view.total === 0 ? { command, shows: '<unset>' } : evidence,
-    causes: [unmatched],
   };
 }
 
@@ -156,38 +126,31 @@ function checkEndpoints(scope: Scope, service: Service, view: ServiceView): WhyF
  * relabeling or scaling to zero of what it selected.
  */
 function suspectSelection(scope: Scope, service: Service): Suspects {
-  const { selector } = service.spec;
   const wasSelected = ({ before }: ObjectChange) =>
     before.metadata.namespace === service.metadata.namespace &&
     getPodLabels(before) !== undefined &&
     before.metadata.ownerReferences === undefined &&
-    selects(selector, getPodLabels(before));
+    wouldSelect(service, before);
   const losses = suspectFields(
     scope,
     wasSelected,
     /^spec\.(replicas|template\.metadata\.labels)|^metadata\.labels/,
   ).filter(
     ({ verb, after }) =>
-      verb === 'deleted' ||
-      Object(after).spec?.replicas === 0 ||
-      !selects(selector, getPodLabels(after)),
+      verb === 'deleted' || Object(after).spec?.replicas === 0 || !wouldSelect(service, after),
   );
   const edits = suspectFields(scope, [service], /^spec\.selector/).filter(isEdit);
   if (edits.length + losses.length > 0) return { certain: pickLatest([...edits, ...losses]) };
   const scaledToZero = scope.run.objects.filter(
     (object: WorkloadObject) =>
-      object.spec?.replicas === 0 &&
-      object.kind !== 'ReplicaSet' &&
-      selects(selector, getPodLabels(object)),
+      object.spec?.replicas === 0 && object.kind !== 'ReplicaSet' && wouldSelect(service, object),
   );
   if (scaledToZero.length > 0)
     return { certain: pickLatest(suspectFields(scope, scaledToZero, /^spec\.replicas/)) };
   return { initial: suspectFields(scope, [service], /^spec\.selector/) };
 }
 
-function checkTargetPort(scope: Scope, service: Service, pods: readonly Pod[]): WhyFinding | null {
-  const closed = findClosedPort(scope.run, service, pods);
-  if (closed === null) return null;
+function describeClosedPort(scope: Scope, service: Service, closed: ClosedPort): WhyFinding {
   const subject = getObjectId(service);
   const listSuspects = (): Suspects => {
     const portChanges = suspectFields(scope, [service], /targetPort$/);
@@ -213,8 +176,8 @@ function checkTargetPort(scope: Scope, service: Service, pods: readonly Pod[]): 
   };
 }
 
-function checkStrayPod(scope: Scope, service: Service, pods: readonly Pod[]): WhyFinding | null {
-  const stray = listStrayPods(scope.run, service, pods).find((pod) => {
+function checkStrayPods(scope: Scope, service: Service, pods: readonly Pod[]): WhyFinding | null {
+  const stray = pods.find((pod) => {
     // A rollout in progress may be about to replace the pod.
     const workloadFinding = scope.check(listOwners(scope, pod).at(-1) ?? pod);
     return workloadFinding === null || isWrong(workloadFinding);
@@ -239,17 +202,15 @@ function checkStrayPod(scope: Scope, service: Service, pods: readonly Pod[]): Wh
 }
 
 /** Explains a Service of type LoadBalancer that has no external address, or leads nowhere. */
-function checkBalancer(
-  scope: Scope,
-  service: Service,
-  { balancer, id: subject, name }: ServiceView,
-): WhyFinding | null {
-  if (balancer === null) return null;
+function checkBalancer(scope: Scope, service: Service): WhyFinding | null {
+  if (service.spec.type !== 'LoadBalancer') return null;
+  const subject = getObjectId(service);
+  const balancer = buildLoadBalancerView(scope.run, service, []);
   if (balancer.address !== '') return checkBalancerBackends(scope, service, balancer.warning);
   const finding = {
     id: `balancer:${subject}`,
     subject,
-    text: WHY_TEXTS.noAddress(name),
+    text: WHY_TEXTS.noAddress(service.metadata.name),
     quote: balancer.warning,
     evidence: showObject('get', service, '<pending>'),
   };

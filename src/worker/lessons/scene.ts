@@ -253,12 +253,18 @@ export async function loadFigureHandlers({
   }
   const machine = findFigure(figure ?? '')?.statechart;
   const shows = (layer: string) => lesson.some(({ scene }) => scene?.show.includes(layer));
-  const handlers: QueryHandlers[] = [];
+  const handlers = await loadDiagnosisHandlers(figure);
   if (machine !== undefined && shows('statechart'))
     handlers.push(await loadStatechartHandlers(machine));
   if (figure === 'ring' && shows('stopwatch'))
     handlers.push((await import('./campaigns')).createCampaignHandlers({ lesson, until }));
   return handlers;
+}
+
+/** A panel can show these figures in any scenario. */
+export async function loadDiagnosisHandlers(figure: string | null): Promise<QueryHandlers[]> {
+  if (figure !== 'services' && figure !== 'namespace') return [];
+  return [(await import('./serviceFigures')).serviceFigureHandlers];
 }
 
 /** Returns a function that builds a figure's extra view objects. */

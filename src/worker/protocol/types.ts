@@ -24,6 +24,10 @@ import type { ChartShape } from '../../sim/base/kernel/chartShape';
 import type { Note } from '../../sim/base/kernel/types';
 import type { FlightView } from '../../sim/base/network/types';
 import type { AnyExplanation, QueryMap } from '../../sim/cluster/assembly/registry';
+import type {
+  NamespaceView,
+  ServicesView,
+} from '../../sim/cluster/inspection/controller-manager/serviceViews';
 import type { ViewObject } from '../../sim/cluster/inspection/viewObject';
 import type {
   CausalChainView,
@@ -417,6 +421,11 @@ export interface Queries extends ComponentQueries, CauseQueries, LabQueries {
   shortfall: {
     request: { readonly id: string } & ComparisonTarget;
     response: ShortfallView | null;
+  };
+  services: { request: { readonly id: string } & ComparisonTarget; response: ServicesView };
+  namespace: {
+    request: { readonly id: string } & ComparisonTarget;
+    response: NamespaceView | null;
   };
   /** A workload's pods over time, or null if the cluster has no workload. */
   workloadHistory: {

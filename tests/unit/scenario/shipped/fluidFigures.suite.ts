@@ -22,6 +22,7 @@ import type { Mark } from '../../../../src/viz/marks';
 import { getVisibleMarks } from '../../../../src/viz/SheetFigure';
 import { measureText } from '../../../../src/viz/text';
 import { createFigureViewBuilder } from '../../../../src/worker/lessons/scene';
+import { serviceFigureHandlers } from '../../../../src/worker/lessons/serviceFigures';
 import { getCachedRun, SHIPPED } from './shipped';
 
 const FIGURES = {
@@ -37,7 +38,7 @@ const FIGURES = {
   rollout,
   services,
 };
-const components = await loadQueryHandlersForCluster();
+const components = [...(await loadQueryHandlersForCluster()), serviceFigureHandlers];
 
 function getTextBoxes(marks: readonly Mark[]) {
   return marks.flatMap((mark) =>

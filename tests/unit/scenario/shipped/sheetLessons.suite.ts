@@ -23,6 +23,7 @@ import * as disks from '../../../../src/views/storage/DisksFigure';
 import { getVisibleMarks, type SheetSpec } from '../../../../src/viz/SheetFigure';
 import { resolveFacts } from '../../../../src/worker/lessons/lessonResolver';
 import { createFigureViewBuilder } from '../../../../src/worker/lessons/scene';
+import { serviceFigureHandlers } from '../../../../src/worker/lessons/serviceFigures';
 import { getButtons, readButtonLesson } from '../../../support/buttonLessons';
 import { nightlyUnless } from '../../../support/nightly';
 import { getCachedRun, SEEDS, SHIPPED } from './shipped';
@@ -30,7 +31,7 @@ import { getCachedRun, SEEDS, SHIPPED } from './shipped';
 const NARROW = { width: 358, height: 336 };
 const WIDE = { width: 780, height: 420 };
 
-const components = await loadQueryHandlersForCluster();
+const components = [...(await loadQueryHandlersForCluster()), serviceFigureHandlers];
 const getLesson = (id: string) =>
   SHIPPED.find((item) => item.id === id) ?? expect.fail(`there is no ${id}`);
 

@@ -8,10 +8,15 @@ import { loadQueryHandlersForCluster } from '../../../../src/sim/cluster/assembl
 import { figureHandlers } from '../../../../src/worker/charts/chartQueries';
 import { buildScene } from '../../../../src/worker/lessons/scene';
 import { type SceneFrame, ScenePlayback } from '../../../../src/worker/lessons/sceneTiming';
+import { serviceFigureHandlers } from '../../../../src/worker/lessons/serviceFigures';
 import type { LessonScene } from '../../../../src/worker/protocol/types';
 import { getCachedRun } from './shipped';
 
-const components = [...(await loadQueryHandlersForCluster()), figureHandlers];
+const components = [
+  ...(await loadQueryHandlersForCluster()),
+  figureHandlers,
+  serviceFigureHandlers,
+];
 
 /** What the suites share of a scene. Whole scenes would take too much memory. */
 interface SceneEnd {

@@ -14,7 +14,6 @@ import { buildLanesView, buildManagersView } from './laneViews';
 import { buildLoopView } from './loopView';
 import { buildOwnerChain, isWorkload, type OwnerChain } from './ownerChain';
 import { buildReconcileFigure, buildReconcilePath, FIGURE_CONTROLLERS } from './reconcilePath';
-import { buildNamespaceView, buildServicesView } from './serviceViews';
 import { listWaits } from './waits';
 import { getRunSnapshot, getWorkloadChangeTimes } from './workloads';
 
@@ -41,8 +40,6 @@ export const queryHandlers = {
     waits: (moment, _query: object) => listWaits(moment),
     reconcilePath: (moment, query: ChartPathRequest) =>
       buildReconcilePath(moment, query, getManager(moment)),
-    services: buildServicesView,
-    namespace: buildNamespaceView,
   },
   *buildFigureViews(moment, { figure }) {
     const view = FIGURE_VIEW_BUILDERS[figure]?.(moment) ?? null;
@@ -64,11 +61,6 @@ const FIGURE_VIEW_BUILDERS: Readonly<Record<string, (moment: QueryContext) => ob
   disks: buildDisksView,
   reconcile: (moment) => buildReconcileFigure(moment, getManager(moment)),
   heartbeats: buildHeartbeatsView,
-  namespace: (moment) => buildNamespaceView(moment, { id: '' }),
-  services: (moment) => ({
-    kind: 'services',
-    service: buildServicesView(moment, { id: '' }).service,
-  }),
   managers: (moment) => buildManagersView(moment, buildOwnersView(moment)),
 };
 

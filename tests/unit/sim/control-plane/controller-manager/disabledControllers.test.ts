@@ -4,14 +4,14 @@
  */
 
 import { describe, expect, test } from 'vitest';
+import {
+  buildNamespaceView,
+  buildServicesView,
+} from '../../../../../src/diagnosis/services/serviceViews';
 import { explainShortfall } from '../../../../../src/diagnosis/shortfalls/shortfallView';
 import { readDocument } from '../../../../../src/scenario/read/readDocument';
 import { getByPath } from '../../../../../src/scenario/run/outcome';
 import { buildLanesView } from '../../../../../src/sim/cluster/inspection/controller-manager/laneViews';
-import {
-  buildNamespaceView,
-  buildServicesView,
-} from '../../../../../src/sim/cluster/inspection/controller-manager/serviceViews';
 import { buildDisksView } from '../../../../../src/sim/cluster/inspection/storage/disksView';
 import { listBuiltInControllers } from '../../../../../src/sim/control-plane/controller-manager/manager';
 import { SIGNERS } from '../../../../../src/sim/kube/api/certificates';

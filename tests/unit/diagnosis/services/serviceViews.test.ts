@@ -1,17 +1,17 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { BranchCache } from '../../../../../../src/player/branchCache';
-import { parseScenario } from '../../../../../../src/scenario/read/yaml';
-import { listStoredObjects } from '../../../../../../src/sim/cluster/inspection/apiserver/objectViews';
 import {
   buildNamespaceView,
   buildServicesView,
-} from '../../../../../../src/sim/cluster/inspection/controller-manager/serviceViews';
-import { getNewestStore, listMembers } from '../../../../../../src/sim/control-plane/etcd/members';
-import { layoutService } from '../../../../../../src/views/controller-manager/services/serviceLayout';
-import { texts } from '../../../../../../src/views/controller-manager/services/serviceTexts';
-import { area } from '../../../../../../src/viz/geometry';
-import { getComponentModules } from '../../../../../support/components';
+} from '../../../../src/diagnosis/services/serviceViews';
+import { BranchCache } from '../../../../src/player/branchCache';
+import { parseScenario } from '../../../../src/scenario/read/yaml';
+import { listStoredObjects } from '../../../../src/sim/cluster/inspection/apiserver/objectViews';
+import { getNewestStore, listMembers } from '../../../../src/sim/control-plane/etcd/members';
+import { layoutService } from '../../../../src/views/controller-manager/services/serviceLayout';
+import { texts } from '../../../../src/views/controller-manager/services/serviceTexts';
+import { area } from '../../../../src/viz/geometry';
+import { getComponentModules } from '../../../support/components';
 
 /** The shipped services example, extended with more failures. */
 const parsed = parseScenario(`${readFileSync('public/examples/services.yaml', 'utf8')}
