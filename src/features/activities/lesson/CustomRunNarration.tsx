@@ -104,7 +104,8 @@ function useLatestConsequence(): LocalizedText | null {
       formatSentence(describeFeedItem(row, { ...wording, lang })),
     );
     // A sentence that quotes the cluster may have no period.
-    return [formatRunTime(stop.since), ...sentences].join(' · ');
+    const text = sentences.map((sentence) => sentence.replace(/[^.]$/, '$&.')).join(' ');
+    return `${formatRunTime(stop.since)} · ${text}`;
   };
   return { en: format('en'), ko: format('ko') };
 }
