@@ -35,7 +35,11 @@ export function parseRefusal(output: readonly string[]): string | null {
   const reason = /(?: is invalid|" is forbidden|cannot be handled as a \w+): *\[?(.+)/.exec(
     output.join(' '),
   )?.[1];
-  return reason?.replace(/^[*\s]*(\S+\.(?=[^\s.]+\.[^\s.]+:))?/, '') ?? null;
+  if (reason === undefined) return null;
+  return reason
+    .replace(/^[*\s]*(\S+\.(?=[^\s.]+\.[^\s.]+:))?/, '')
+    .replace(/^strict decoding error: /, '')
+    .replace(/(?<=field ")[^"]+\.(?=[^".]+\.[^".]+")/g, '…');
 }
 
 export function parseMissingObject(message: string): MissingObject | null {

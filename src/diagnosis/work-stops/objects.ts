@@ -5,7 +5,13 @@
 
 import { memoizeByIdentity } from '../../sim/base/kernel/memoize';
 import { createPodScope } from '../../sim/cluster/inspection/controller-manager/scopes';
+import {
+  decodeStoredObject,
+  holdsValidObject,
+} from '../../sim/control-plane/apiserver/server/etcdClient';
+import { getNewestStore, listMembers } from '../../sim/control-plane/etcd/members';
 import type { KubeObject } from '../../sim/kube/api/types';
+import { getKeysAt, toPrefixInterval } from '../../sim/kube/etcd-api/keys';
 import { listStoredObjects } from '../../sim/nodes/host/serviceCache';
 import type { Status } from '../clusterStatus';
 
@@ -20,6 +26,16 @@ export function listObjects<T extends KubeObject>({ world }: Status, prefix: str
     ({ metadata }) => metadata.namespace !== 'kube-system',
   );
 }
+
+/** Lists the objects of every kind that are deleted but have finalizers. Decodes no others. */
+export const listFinalizing = memoizeByIdentity(({ world }: Status): KubeObject[] => {
+  const store = getNewestStore(listMembers(world));
+  if (store === null) return [];
+  return getKeysAt(store, toPrefixInterval('/registry/'), store.revision)
+    .filter((kv) => kv.value.includes('"deletionTimestamp"') && holdsValidObject(kv))
+    .map(decodeStoredObject)
+    .filter(({ metadata }) => metadata.deletionTimestamp && metadata.finalizers?.length);
+});
 
 /** Like `listObjects`, but without the objects that are being deleted. */
 export function listUndeleted<T extends KubeObject>(status: Status, prefix: string): T[] {

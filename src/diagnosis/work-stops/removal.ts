@@ -7,10 +7,11 @@ import { isReady } from '../../sim/kube/api/conditions';
 import type { PersistentVolume } from '../../sim/kube/api/storage';
 import type { KubeObject, Pod } from '../../sim/kube/api/types';
 import { isMachineDeleted, type Status } from '../clusterStatus';
+import { listStuckFinalizers } from '../deletions';
 import { blameComponent, blameController, blameProvider, createCause } from './causes';
-import { listObjects, listUndeleted } from './objects';
+import { listFinalizing, listObjects, listUndeleted } from './objects';
 import { isTolerated } from './placement';
-import type { PendingWork } from './types';
+import type { Cause, PendingWork } from './types';
 
 /** The key prefix under `/registry/` of each kind of owner. */
 const OWNER_PREFIXES = {
@@ -24,9 +25,13 @@ const OWNER_PREFIXES = {
 };
 
 export function listRemovalWork(status: Status): PendingWork[] {
-  return [listOrphans, listEvictions, listTerminating, listDeletedMachines].flatMap((list) =>
-    list(status),
-  );
+  return [
+    listOrphans,
+    listEvictions,
+    listTerminating,
+    listHeldObjects,
+    listDeletedMachines,
+  ].flatMap((list) => list(status));
 }
 
 function listOrphans(status: Status): PendingWork[] {
@@ -85,7 +90,13 @@ function listTerminating(status: Status): PendingWork[] {
   return [
     ...listObjects(status, 'namespaces')
       .filter(isDeleted)
-      .map((namespace) => createWork(namespace, 'namespace')),
+      .map((namespace): PendingWork => {
+        const work = createWork(namespace, 'namespace');
+        const contents = listFinalizing(status).filter(
+          ({ metadata }) => metadata.namespace === namespace.metadata.name,
+        );
+        return { ...work, causes: [...work.causes, ...blameFinalizers(contents)] };
+      }),
     ...volumes.map((volume): PendingWork => {
       // The binder must first mark the volume of a deleted claim as Released.
       if (!claims.includes(volume.spec.claimRef?.uid ?? ''))
@@ -98,6 +109,20 @@ function listTerminating(status: Status): PendingWork[] {
       };
     }),
   ];
+}
+
+function listHeldObjects(status: Status): PendingWork[] {
+  return listFinalizing(status).map((object) => ({
+    stage: 'removed',
+    causes: blameFinalizers([object]),
+    undone: { kind: 'staysTerminating', name: object.metadata.name },
+  }));
+}
+
+function blameFinalizers(objects: readonly KubeObject[]): Cause[] {
+  return objects
+    .flatMap(listStuckFinalizers)
+    .map((name) => createCause({ kind: 'finalizerStays', name }, 'apiserver'));
 }
 
 function listDeletedMachines(status: Status): PendingWork[] {

@@ -40,7 +40,7 @@ export type Obstacle =
   | { readonly kind: 'cordoned' | 'tainted'; readonly nodes: readonly string[] }
   // A quota still counts `count` Terminating pods on these lost nodes.
   | { readonly kind: 'quotaHeld'; readonly nodes: readonly string[]; readonly count: number }
-  | { readonly kind: 'noService'; readonly name: string }
+  | { readonly kind: 'noService' | 'finalizerStays'; readonly name: string }
   | { readonly kind: 'tooLittle'; readonly resource: string }
   // The API server's or the scheduler's own words, where no other kind fits.
   | { readonly kind: 'podRejected' | 'noNodePasses'; readonly message: string }

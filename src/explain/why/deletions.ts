@@ -3,6 +3,7 @@
  * whose terms are defined in `finding.ts`.
  */
 
+import { listStuckFinalizers } from '../../diagnosis/deletions';
 import { findStorageUser } from '../../diagnosis/storage/claims';
 import { SECOND } from '../../sim/base/kernel/time';
 import { getObjectId } from '../../sim/cluster/inspection/controller-manager/ownerChain';
@@ -23,12 +24,10 @@ import { WHY_TEXTS } from './texts';
  * 5 s.
  */
 const DELETION_MICROS = 10 * SECOND;
-/** The finalizers that Kubernetes removes by itself. */
-const BUILT_IN_FINALIZER = /^(foregroundDeletion|orphan)$|(kubernetes|k8s)\.io\/|^external-/;
 
 export function checkDeletion(scope: Scope, object: KubeObject): WhyFinding | null {
   const { kind, metadata } = object;
-  const { name, deletionTimestamp, finalizers = [] } = metadata;
+  const { name, deletionTimestamp } = metadata;
   const subject = getObjectId(object);
   if (deletionTimestamp === undefined) return null;
   return scope.once(`deletion:${subject}`, () => {
@@ -40,7 +39,7 @@ export function checkDeletion(scope: Scope, object: KubeObject): WhyFinding | nu
     };
     if (scope.getAge(deletionTimestamp) < DELETION_MICROS) return finding;
     const causes = collect(...listObstacles(scope, object)).filter(isWrong);
-    const customFinalizers = finalizers.filter((finalizer) => !BUILT_IN_FINALIZER.test(finalizer));
+    const customFinalizers = listStuckFinalizers(object);
     if (customFinalizers.length > 0) {
       const listSuspects = () => ({
         certain: suspectFields(scope, listOwners(scope, object), /metadata\.finalizers$/),

@@ -24,6 +24,10 @@ export interface Manifest {
   readonly container?: object;
   /** Actions that prepare the cluster. */
   readonly before?: readonly Record<string, unknown>[];
+  /** The action to explain, if the workload exists already. Otherwise that is its creation. */
+  readonly action?: Record<string, unknown>;
+  /** What Why? is asked about, if not the workload. */
+  readonly subject?: string;
 }
 
 export const apply = (...objects: object[]) => ({ do: 'apply', objects });
@@ -42,10 +46,11 @@ export function createWorkload({ kind = 'Deployment', spec, pod, container }: Ma
 }
 
 export function explainManifest(manifest: Manifest, workload = createWorkload(manifest)) {
-  const { kind = 'Deployment', before = [] } = manifest;
+  const { kind = 'Deployment', action, subject = `${kind.toLowerCase()}/default/web` } = manifest;
+  const before = [...(action ? [apply(workload)] : []), ...(manifest.before ?? [])];
   const history = runTouches(
     SCENARIO,
-    [...before.map((action, i) => [10 + i, action] as const), [20, apply(workload)]],
+    [...before.map((step, i) => [10 + i, step] as const), [20, action ?? apply(workload)]],
     SECONDS,
   );
   const [command] = describeCommands(history, 'en', 20e6);
@@ -59,7 +64,7 @@ export function explainManifest(manifest: Manifest, workload = createWorkload(ma
       listStoredObjects(history.lastWorld.entities, prefix).map(Object),
     askWhy(): string {
       const cursor = { history, at: history.endAt, eventCount: history.length };
-      const { links } = queryChain(cursor, { subject: `${kind.toLowerCase()}/default/web` });
+      const { links } = queryChain(cursor, { subject });
       return links
         .flatMap(({ text, quote }) => [text.en, quote ?? []].flat())
         .join(' ')

@@ -61,6 +61,10 @@ export const buildSentence = defineSentences('workStops', 'ink', {
   noNodePasses: POD_FAULT_TEXTS.unschedulable,
   newImageMissing: { en: 'the new image cannot be pulled', ko: '새 이미지를 받지 못해서' },
   noService: { en: 'the Service {name} does not exist', ko: '{name} 서비스가 없어서' },
+  finalizerStays: {
+    en: 'the finalizer {name} is never removed',
+    ko: '{name} 파이널라이저를 아무도 제거하지 않아서',
+  },
   volumeInUse: {
     en: 'the deleted volume is still claimed',
     ko: '삭제한 볼륨을 클레임이 아직 쓰고 있어서',

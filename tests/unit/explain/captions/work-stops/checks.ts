@@ -175,6 +175,10 @@ const CHECKS: Record<string, Check> = {
   imageMissing: shows(/ImagePull/),
   keepsExiting: shows(/CrashLoop|Error|Completed|OOMKilled/),
   noService: ({ name }, f) => !f.get(`service/default/${name}`),
+  finalizerStays: ({ name }, f) =>
+    ['pods', 'configmaps', 'deployments']
+      .flatMap(f.listStored)
+      .some(({ metadata }) => metadata.deletionTimestamp && metadata.finalizers?.includes(name)),
   volumeInUse: (_, f) => f.list('persistentvolume/').some(({ gist }) => gist === 'Terminating'),
   noChange: cannotStore,
   noConnection: cannotStore,
