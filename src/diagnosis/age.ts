@@ -3,6 +3,7 @@ import type { PodScope } from '../sim/cluster/inspection/controller-manager/scop
 import { toRunMicros } from '../sim/kube/api/time';
 
 export type Clock = Pick<PodScope, 'epoch' | 'now'>;
+export type Moment = Pick<PodScope, 'epoch' | 'now' | 'world'>;
 
 /** Returns the simulated time that has passed since an object's timestamp. */
 export function getAge({ epoch, now }: Clock, timestamp: string): Micros {

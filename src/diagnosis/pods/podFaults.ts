@@ -10,7 +10,7 @@ import { isStored, type MissingObject, parseMissingObject } from '../errorMessag
 import { diagnosePod } from '../shortfalls/podShortfall';
 import type { Shortfall } from '../shortfalls/shortfallEvidence';
 import { findImageFault, getUnreadyContainers } from './containers';
-import { diagnoseCrash, hasFailedContainer, keepsCrashing } from './crashes';
+import { diagnoseCrash, hasFailedContainer, isBetweenCrashes, keepsCrashing } from './crashes';
 import { type MissingKey, parseSetupError } from './setupErrors';
 import { isStartSlow } from './starts';
 
@@ -47,7 +47,7 @@ export type PodFault =
         | 'retryDue'; // the missing object exists by now
     };
 
-/** Returns null if the pod is Ready or on its way, or if the fault is that of its node or its disk. */
+/** Returns null if the pod is steadily Ready or on its way, or if the fault is that of its node or its disk. */
 export function findPodFault(scope: PodScope, pod: Pod): PodFault | null {
   if (pod.status.phase === 'Failed' && !pod.metadata.deletionTimestamp)
     return readFailure(scope, pod);
@@ -92,6 +92,8 @@ export function findPodFault(scope: PodScope, pod: Pod): PodFault | null {
       return { kind: message.startsWith('Startup') ? 'notStarted' : 'livenessFails' };
     case 'crashes':
       return keepsCrashing(pod) ? readCrashLoop(scope, pod) : null;
+    case 'warming':
+      return isBetweenCrashes(scope, pod) ? readCrashLoop(scope, pod) : null;
     case 'outlived':
       return hasFailedContainer(pod) ? readFailure(scope, pod) : null;
     case 'probe':
@@ -132,6 +134,9 @@ function readSetupFault(scope: PodScope, pod: Pod, message: string): PodFault {
 function readCrashLoop(scope: PodScope, pod: Pod): PodFault {
   const crash = diagnoseCrash(scope, pod);
   if (crash.cause === 'podFailed') return readFailure(scope, pod);
+  if (crash.cause === 'outOfMemory') return { kind: 'outOfMemory' };
+  if (crash.cause === 'killedByProbe')
+    return { kind: crash.event.message.includes('startup') ? 'notStarted' : 'livenessFails' };
   const { container: name, isInit, end } = crash;
   if (end.reason === 'StartError') return readStartError(end.message ?? end.reason);
   return isInit ? { kind: 'initFails', name } : { kind: 'keepsExiting' };

@@ -3,6 +3,7 @@
 import { SECOND } from '../../sim/base/kernel/time';
 import {
   isWorkload,
+  type ObjectIndex,
   type WorkloadObject,
 } from '../../sim/cluster/inspection/controller-manager/ownerChain';
 import type { RunSnapshot } from '../../sim/cluster/inspection/controller-manager/workloads';
@@ -57,18 +58,23 @@ export function findSelectionFault(
     const nodes = pods.flatMap(({ spec }) => spec.nodeName ?? []);
     return { cause: 'unlisted', lostNodes: nodes.filter((node) => !run.get(`node/${node}`)) };
   }
-  const workloads = run.objects.filter(
-    (object) =>
-      object.metadata.namespace === service.metadata.namespace &&
-      (isWorkload(object) || object.kind === 'Pod') &&
-      listOwnerChain(run, object).length === 1 &&
-      wouldSelect(service, object),
-  );
+  const workloads = listSelectedWorkloads(run, service);
   const isNew = getAge(run, service.metadata.creationTimestamp) < NEW_SERVICE_MICROS;
   if (isNew || pods.some(({ metadata }) => !metadata.deletionTimestamp))
     return { cause: 'awaitsPods', workloads };
   const closestLabel = workloads.length === 0 ? misses[0]?.has : '';
   return { cause: 'selectsNothing', workloads, isEnding: pods.length > 0, closestLabel };
+}
+
+/** Lists the workloads and bare pods that have, or would create, the pods of a Service. */
+export function listSelectedWorkloads(index: ObjectIndex, service: Service): WorkloadObject[] {
+  return index.objects.filter(
+    (object) =>
+      object.metadata.namespace === service.metadata.namespace &&
+      (isWorkload(object) || object.kind === 'Pod') &&
+      listOwnerChain(index, object).length === 1 &&
+      wouldSelect(service, object),
+  );
 }
 
 /** Whether a Service's selector matches a pod, or the pod template of a workload. */

@@ -5,6 +5,7 @@ import { isConditionTrue, isReady } from '../../sim/kube/api/conditions';
 import type { BatchJob } from '../../sim/kube/api/jobs';
 import type { Pod } from '../../sim/kube/api/types';
 import { getChangeId } from '../changeIds';
+import { listContainerStatuses } from '../clusterMessages';
 import { findNodeInstance, getPodId, isOnWorkingNode, type Status } from '../clusterStatus';
 import { findPodFault, type PodFault } from '../pods/podFaults';
 import { createCause, getCauseKey, mergeCauses } from './causes';
@@ -36,7 +37,12 @@ export function listPodWork(status: Status): PendingWork[] {
           : { kind: 'notReady', count: pods.length },
       }),
     ),
-    ...groupByFault(status, others, 'notReady'),
+    ...groupByFault(
+      status,
+      others.filter((pod) => !isReady(pod)),
+      'notReady',
+    ),
+    ...groupByFault(status, others.filter(isReady), 'podsRestart'),
     ...groupByFault(status, listFailedPods(status), 'podsFailed'),
   ];
 }
@@ -48,7 +54,8 @@ export function blamePods(status: Status, pods: readonly Pod[]): Cause[] {
 /** Skips the pods that wait for the scheduler or their kubelet, which other stages explain. */
 function findFault(status: Status, pod: Pod): PodFault | null {
   const { nodeName } = pod.spec;
-  if (!nodeName || isReady(pod)) return null;
+  const hasRestarted = listContainerStatuses(pod).some(({ restartCount }) => restartCount > 0);
+  if (!nodeName || (isReady(pod) && !hasRestarted)) return null;
   const isReported = isOnWorkingNode(status, pod) && pod.status.startTime !== undefined;
   if (findNodeInstance(status, nodeName) && !isReported) return null;
   const scope = getPodScope(status);
@@ -68,7 +75,7 @@ function listCauses(status: Status, pods: readonly Pod[]): Cause[] {
 function groupByFault(
   status: Status,
   pods: readonly Pod[],
-  kind: 'notReady' | 'podsFailed',
+  kind: 'notReady' | 'podsFailed' | 'podsRestart',
 ): PendingWork[] {
   return [...groupByKey(listCauses(status, pods), getCauseKey).values()].map((causes) => ({
     stage: 'ready',

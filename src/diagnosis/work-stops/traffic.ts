@@ -9,7 +9,7 @@ import {
   serviceSelectsPod,
 } from '../../sim/control-plane/controller-manager/controllers/endpoints/shared';
 import { getObjectKey } from '../../sim/kube/api/api';
-import type { Service } from '../../sim/kube/api/types';
+import type { Pod, Service } from '../../sim/kube/api/types';
 import { listSlices, readStoredServices } from '../../sim/nodes/host/serviceCache';
 import {
   findNodeInstance,
@@ -23,8 +23,9 @@ import {
 } from '../clusterStatus';
 import { getName } from '../instances';
 import { isMisrouted, listBackends } from '../services/endpoints';
+import { findAddressFault, findRoutingFault, type ServiceSpecFault } from '../services/specFaults';
 import { blameController, blameNodes, blameProvider, createCause } from './causes';
-import { listObjects } from './objects';
+import { getPodScope, listObjects } from './objects';
 import type { PendingWork } from './types';
 
 export function listTrafficWork(status: Status): PendingWork[] {
@@ -82,12 +83,36 @@ function listSeparatedNodes(status: Status): string[] {
 }
 
 function listEndpointWork(status: Status, service: Service): PendingWork[] {
-  if (!hasPodSelector(service) || service.spec.publishNotReadyAddresses) return [];
+  if (!hasPodSelector(service)) return [];
   const stored = [...status.pods, ...status.terminatingPods];
   const selected = stored.filter(
     (pod) =>
       pod.metadata.namespace === service.metadata.namespace && serviceSelectsPod(service, pod),
   );
+  const fault = findRoutingFault(status, service, selected, () => getPodScope(status));
+  return [
+    ...listOutdatedEndpoints(status, service, selected),
+    ...(fault
+      ? [createSpecWork(service, fault, 'isPartial' in fault ? 'portFails' : 'serviceFails')]
+      : []),
+  ];
+}
+
+function createSpecWork(
+  { metadata: { name } }: Service,
+  fault: ServiceSpecFault,
+  kind: 'serviceFails' | 'portFails' | 'addressPending',
+): PendingWork {
+  return { stage: 'reached', causes: [createCause(fault, 'apiserver')], undone: { kind, name } };
+}
+
+function listOutdatedEndpoints(
+  status: Status,
+  service: Service,
+  selected: readonly Pod[],
+): PendingWork[] {
+  if (service.spec.publishNotReadyAddresses) return [];
+  const stored = [...status.pods, ...status.terminatingPods];
   const slices = listSlices(readStoredServices(status.world.entities), service);
   const misrouted = listBackends(service, slices, selected).filter(isMisrouted);
   if (misrouted.length === 0) return [];
@@ -138,6 +163,8 @@ export function listPendingServices({ balancers, world }: Status): string[] {
 }
 
 function listBalancerWork(status: Status, service: Service): PendingWork[] {
+  const fault = findAddressFault(status.world, service);
+  if (fault) return [createSpecWork(service, fault, 'addressPending')];
   const provider = getProvider(status);
   if (provider === undefined) return [];
   const { name, deletionTimestamp } = service.metadata;

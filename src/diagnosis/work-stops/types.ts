@@ -7,6 +7,7 @@ import type { ControllerId } from '../../actions/controllerSwitches';
 import type { Outage } from '../clusterStatus';
 import type { Component, LeaderElectedComponent } from '../instances';
 import type { PodFault } from '../pods/podFaults';
+import type { ServiceSpecFault } from '../services/specFaults';
 
 /**
  * The stages that a change passes, in order, from its write to etcd to the removal of old objects.
@@ -29,6 +30,7 @@ export type Stage = (typeof STAGES)[number];
 /** A fact that blocks work. */
 export type Obstacle =
   | PodFault
+  | ServiceSpecFault
   | { readonly kind: 'outage'; readonly outage: Outage }
   | {
       readonly kind: 'componentDown';
@@ -89,6 +91,7 @@ export type UndoneWork =
         | 'rolloutStalls'
         | 'notReady'
         | 'podsFailed'
+        | 'podsRestart'
         | 'listsGone'
         | 'orphanedPods'
         | 'notEvicted';
@@ -101,6 +104,8 @@ export type UndoneWork =
         | 'claimPending'
         | 'awaitsDisk'
         | 'addressPending'
+        | 'serviceFails'
+        | 'portFails'
         | 'hostsOutdated'
         | 'balancerStays'
         | 'staysTerminating'

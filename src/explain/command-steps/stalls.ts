@@ -22,7 +22,7 @@ import type { CommandScope } from './commandScope';
 import { needsMore, type RejectedCreation } from './rejectedCreations';
 import { isBookkeeping } from './selectWork';
 import { getObjectId, type ObjectWrite, StorageLog } from './storageLog';
-import { describeStuckPods } from './stuckPods';
+import { describeStuckObjects } from './stuckObjects';
 import { createWork, getStepKind, type Work } from './work';
 
 const OUTAGES = {
@@ -183,11 +183,12 @@ export function listStalls(
     .filter((item) => !isBookkeeping(item))
     .sort((a, b) => a.start.id - b.start.id)
     .at(-1);
-  const failedPods = work.flatMap(({ feedItem, objects }) =>
-    feedItem.kind === 'podsFailed' ? objects : [],
+  // A Service that was written, and a pod that has failed or was Ready once, look finished.
+  const doubtful = work.flatMap(({ feedItem: { kind }, objects }) =>
+    objects.filter((id) => id.startsWith('service/') || /^(podsFailed|podsReady)$/.test(kind)),
   );
-  const objectIds = [...open.unfinished.keys(), ...failedPods];
-  const stuck = describeStuckPods(history, open.eventCount, objectIds, latest?.feedItem.kind);
+  const objectIds = [...open.unfinished.keys(), ...doubtful];
+  const stuck = describeStuckObjects(history, open.eventCount, objectIds, latest?.feedItem.kind);
   const waits: [string, FeedItem][] = [...open.unfinished]
     .filter(([id]) => !stuck.has(id))
     .map(([id, { feedItem }]) => [

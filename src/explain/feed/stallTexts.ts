@@ -77,6 +77,22 @@ export const STALL_TEXTS = {
     en: '{pods} [has|have] failed, because {phrase}.',
     ko: '{phrase} {pods:이/가} 실패했어요.',
   },
+  podsRestart: {
+    en: '{pods} [keeps|keep] restarting, because {phrase}.',
+    ko: '{phrase} {pods:이/가} 거듭 재시작돼요.',
+  },
+  serviceFails: {
+    en: 'Requests to {objects} fail, because {phrase}.',
+    ko: '{phrase} {objects:으로/로} 가는 요청이 실패해요.',
+  },
+  portFails: {
+    en: 'Requests to one port of {objects} fail, because {phrase}.',
+    ko: '{phrase} {objects}의 포트 하나로 가는 요청이 실패해요.',
+  },
+  addressStaysPending: {
+    en: '{objects} [gets|get] no external address, because {phrase}.',
+    ko: '{phrase} {objects:이/가} 외부 주소를 받지 못해요.',
+  },
   awaitsTermination: {
     en: '{pods} [stays|stay] Terminating until the kubelet on {nodes} confirms the stop.',
     ko: '{nodes}의 kubelet이 종료를 확인할 때까지 {pods:은/는} Terminating 상태예요.',

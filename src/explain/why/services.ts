@@ -7,6 +7,7 @@ import {
   type SelectsNothing,
   wouldSelect,
 } from '../../diagnosis/services/serviceFaults';
+import { findAddressFault } from '../../diagnosis/services/specFaults';
 import type { ClosedPort } from '../../diagnosis/services/targetPorts';
 import { findCondition } from '../../diagnosis/shortfalls/shortfallEvidence';
 import {
@@ -214,11 +215,14 @@ function checkBalancer(scope: Scope, service: Service): WhyFinding | null {
     quote: balancer.warning,
     evidence: showObject('get', service, '<pending>'),
   };
-  // The Service's `loadBalancerClass` assigns it to a controller other than the cloud's.
-  if (balancer.state === 'foreign')
-    return { ...finding, listSuspects: () => suspectSpec(scope, [service], /loadBalancerClass/) };
-  if (balancer.state !== 'noCloud')
-    return { ...finding, causes: collect(checkCloud(scope, 'loadBalancers')) };
+  const fault = findAddressFault(scope.world, service);
+  if (fault === null) return { ...finding, causes: collect(checkCloud(scope, 'loadBalancers')) };
+  if (fault.kind === 'foreignBalancer')
+    return {
+      ...finding,
+      text: WHY_TEXTS.foreignBalancer(service.metadata.name, fault.name),
+      listSuspects: () => suspectSpec(scope, [service], /loadBalancerClass/),
+    };
   const listSuspects = () => ({
     certain: [
       createStartSuspect(subject, WHY_TEXTS.noCloud()),

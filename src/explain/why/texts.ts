@@ -494,6 +494,10 @@ const OBJECT_TEXTS = {
     en: `Service \`${name}\` looks for a port named \`${port}\`, which none of its pods declares.`,
     ko: `\`${name}\` 서비스가 찾는 \`${port}\` 포트 이름을 선언한 파드가 없어요.`,
   }),
+  foreignBalancer: (name: string, className: string) => ({
+    en: `Service \`${name}\` has no external address, because no controller serves its load balancer class \`${className}\`.`,
+    ko: `로드밸런서 클래스 \`${className}\`를 맡은 컨트롤러가 없어서 서비스 \`${name}\`에 외부 주소가 없어요.`,
+  }),
   noAddress: (name: string) => ({
     en: `Service \`${name}\` has no external address.`,
     ko: `\`${name}\` 서비스에 외부 주소가 없어요.`,

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { querySteps } from '../../../src/explain/command-steps/commandSteps';
 import { testCases } from '../../support/testCases';
-import { apply, explainManifest, type Manifest } from './explainManifest';
+import { apply, createWorkload, explainManifest, type Manifest } from './explainManifest';
 
 // The pages of the Kubernetes documentation that describe a fault.
 const DEBUG = 'https://kubernetes.io/docs/tasks/debug/debug-application';
@@ -11,6 +11,10 @@ const PENDING = `${DEBUG}/debug-pods/#my-pod-stays-pending`;
 const WAITING = `${DEBUG}/debug-pods/#my-pod-stays-waiting`;
 const INIT = `${DEBUG}/debug-init-containers/#understanding-pod-status`;
 const FAILURE = `${DEBUG}/determine-reason-pod-failure/`;
+const TERMINATING = `${DEBUG}/debug-pods/#my-pod-stays-terminating`;
+const ENDPOINTS = `${DEBUG}/debug-pods/#my-service-is-missing-endpoints`;
+const SERVICE = `${DEBUG}/debug-service/#is-the-service-defined-correctly`;
+const SERVED = `${DEBUG}/debug-service/#are-the-pods-working`;
 const STUCK =
   'https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#failed-deployment';
 
@@ -35,6 +39,13 @@ const claim = (storageClassName: string) =>
       resources: { requests: { storage: '1Gi' } },
     },
   });
+const expose = (spec: object): Manifest => ({
+  action: create('Service', 'web', {
+    spec: { selector: { app: 'web' }, ports: [{ port: 80 }], ...spec },
+  }),
+  subject: 'service/default/web',
+});
+const HELD = { finalizers: ['example.com/hold'] };
 const SETTINGS = create('ConfigMap', 'settings', { data: { color: 'red' } });
 const USES_CLAIM = mount({ persistentVolumeClaim: { claimName: 'files' } });
 const CLOSED_PORT = { tcpSocket: { port: 81 }, periodSeconds: 2 };
@@ -42,6 +53,7 @@ const ANOTHER_NODE = {
   labelSelector: { matchLabels: { app: 'web' } },
   topologyKey: 'kubernetes.io/hostname',
 };
+const HOST_PORT = { ports: [{ containerPort: 80, hostPort: 80 }] };
 const NO_ACCOUNT = { serviceAccountName: 'robot' };
 
 const lacks = (kind: string, name: string) =>
@@ -68,7 +80,7 @@ const IN_CI: Fault[] = [
   ],
   [
     'a taken host port',
-    { spec: { replicas: 3 }, container: { ports: [{ containerPort: 80, hostPort: 80 }] } },
+    { spec: { replicas: 3 }, container: HOST_PORT },
     /host port|free ports/,
     PENDING,
   ],
@@ -110,9 +122,119 @@ const IN_CI: Fault[] = [
     },
     /non-existent config key: mode/,
   ],
+  ['a misspelled selector', expose({ selector: { app: 'wbe' } }), /selector app=wbe/, ENDPOINTS],
+  [
+    'a wrong target port',
+    expose({ ports: [{ port: 80, targetPort: 8080 }] }),
+    /not listen on port 8080|port 8080, on which its pods do not listen/,
+    SERVICE,
+  ],
+  [
+    'one wrong port of two',
+    expose({
+      ports: [
+        { name: 'http', port: 80 },
+        { name: 'https', port: 443 },
+      ],
+    }),
+    /port 443, so requests to one port|one port of Service web .* port 443|port 443, on which/,
+  ],
+  [
+    'a pod’s finalizer',
+    {
+      kind: 'Pod',
+      before: [kubectl(`patch pod web -p '${JSON.stringify({ metadata: HELD })}'`)],
+      action: kubectl('delete pod web --wait=false'),
+    },
+    /finalizer example.com\/hold/,
+    TERMINATING,
+  ],
+  [
+    'a liveness probe that fails while the pods are Ready',
+    { spec: { replicas: 2 }, container: { livenessProbe: { tcpSocket: { port: 81 } } } },
+    /liveness probe/i,
+    SERVED,
+  ],
+  [
+    'a load balancer class without a controller',
+    expose({ type: 'LoadBalancer', loadBalancerClass: 'example.com/edge' }),
+    /load balancer class example.com\/edge/,
+  ],
 ];
 
 const AT_NIGHT: Fault[] = [
+  [
+    'a port name that no container declares',
+    expose({ ports: [{ port: 80, targetPort: 'http' }] }),
+    /port named http/,
+    SERVICE,
+  ],
+  [
+    'a selector with one label too many',
+    expose({ selector: { app: 'web', tier: 'front' } }),
+    /selector app=web,tier=front/,
+    ENDPOINTS,
+  ],
+  [
+    'a Service whose pods are not Ready',
+    { ...expose({}), container: { readinessProbe: CLOSED_PORT } },
+    /readiness probe fail/i,
+    SERVED,
+  ],
+  [
+    'a Service whose pods crash',
+    { ...expose({}), container: shell('exit 1') },
+    /keeps exiting|exits with code 1/,
+    SERVED,
+  ],
+  [
+    'a rollout to a misspelled tag',
+    { action: kubectl('set image deployment/web web=nginx:1.161') },
+    /cannot (be )?pull|Failed to pull/,
+    STUCK,
+  ],
+  [
+    'a finalizer inside a deleted namespace',
+    {
+      before: [
+        kubectl('create namespace team'),
+        apply({
+          apiVersion: 'v1',
+          kind: 'ConfigMap',
+          metadata: { name: 'notes', namespace: 'team', ...HELD },
+        }),
+      ],
+      action: kubectl('delete namespace team --wait=false'),
+      subject: 'namespace/team',
+    },
+    /finalizer example.com\/hold/,
+  ],
+  [
+    'a container that ends with a message',
+    {
+      kind: 'Pod',
+      pod: { restartPolicy: 'Never' },
+      container: shell('echo out of time > /dev/termination-log; exit 4'),
+    },
+    /code:? 4/i,
+    FAILURE,
+  ],
+  [
+    'an init container whose image is missing',
+    init({ image: 'busybx' }),
+    /cannot (be )?pull|Failed to pull/,
+    INIT,
+  ],
+  [
+    'a taken host port of a bare pod',
+    {
+      kind: 'Pod',
+      before: [apply(createWorkload({ kind: 'DaemonSet', container: HOST_PORT }))],
+      container: HOST_PORT,
+    },
+    /host port|free ports/,
+    PENDING,
+  ],
   ['too little CPU', requests({ cpu: '64' }), /enough CPU|Insufficient cpu/, PENDING],
   [
     'too little memory',
@@ -288,6 +410,12 @@ testCases([...IN_CI, ...AT_NIGHT], (it) => IN_CI.includes(it))(
     expect.soft(askWhy(), 'Why?').toMatch(cause);
   },
 );
+
+test('a misspelled field is named', () => {
+  const { ending, lastStep } = explainManifest({ container: { commnd: ['serve'] } });
+  expect(ending).toMatch(/unknown field "…containers\[0\].commnd"/);
+  expect(lastStep.sentence).toMatch(/unknown field ".*commnd"/);
+});
 
 test('in a lab, the steps do not say why a pod is stuck', async () => {
   const { history } = explainManifest(mount({ secret: { secretName: 'tls' } }));

@@ -5,6 +5,7 @@
 
 import type { LocalizedText } from '../../../i18n/text';
 import { POD_FAULT_TEXTS } from '../../feed/podFaultTexts';
+import { SERVICE_FAULT_TEXTS } from '../../feed/serviceFaultTexts';
 import { defineSentences } from '../sentences';
 
 /** A phone's caption has three lines. */
@@ -22,6 +23,7 @@ export const buildSentence = defineSentences('workStops', 'ink', {
   // Causes, which the other sentences include.
   several: { separator: { en: ' and ', ko: ', 또 ' }, en: '{causes}', ko: '{causes}' },
   ...POD_FAULT_TEXTS,
+  ...SERVICE_FAULT_TEXTS,
   hasOutage: { en: 'the provider’s API is down', ko: '공급자의 API에 장애가 나서' },
   noRights: { en: 'the provider denies access', ko: '공급자가 접근을 막아서' },
   cloudQuotaFull: { en: 'the provider’s quota is used up', ko: '공급자의 쿼터가 다 차서' },
@@ -178,6 +180,18 @@ export const buildSentence = defineSentences('workStops', 'ink', {
   podsFailed: {
     en: '{cause}, so {count} [pod has|pods have] failed.',
     ko: '{cause} 파드 {count}개가 실패했어요.',
+  },
+  podsRestart: {
+    en: '{cause}, so {count} [pod keeps|pods keep] restarting.',
+    ko: '{cause} 파드 {count}개가 거듭 재시작돼요.',
+  },
+  serviceFails: {
+    en: '{cause}, so requests to the Service {name} fail.',
+    ko: '{cause} {name} 서비스로 가는 요청이 실패해요.',
+  },
+  portFails: {
+    en: '{cause}, so requests to one port of the Service {name} fail.',
+    ko: '{cause} {name} 서비스의 포트 하나로 가는 요청이 실패해요.',
   },
   listOutdated: {
     en: '{cause}, so the Service’s list of pods is out of date.',

@@ -42,7 +42,7 @@ const NAMES_BY_KIND: readonly {
     kinds: ['keepsTaint', 'cannotRegister', 'hasNoRoute'],
     name: { en: 'a node', ko: '노드 준비' },
   },
-  { kinds: ['notReady', 'podsFailed'], name: { en: 'readiness', ko: '파드 준비' } },
+  { kinds: ['notReady', 'podsFailed', 'podsRestart'], name: { en: 'readiness', ko: '파드 준비' } },
   { kinds: ['addressPending', 'hostsOutdated'], name: SERVICE },
 ];
 

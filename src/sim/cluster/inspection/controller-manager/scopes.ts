@@ -11,6 +11,7 @@ import { buildObjectIndex, type ObjectIndex } from './ownerChain';
 
 /** What the diagnosis of a pod needs: the objects, the time and the kubelets. */
 export interface PodScope extends ObjectIndex {
+  readonly world: ClusterWorld;
   readonly epoch: Micros;
   readonly now: Micros;
   isKubeletRunning(node: string): boolean;
@@ -34,6 +35,7 @@ export interface DiagnosisScope extends PodScope {
 export function createPodScope(world: ClusterWorld, epoch: Micros, now: Micros): PodScope {
   return {
     ...buildObjectIndex(listStoredObjects(getNewestStore(listMembers(world)))),
+    world,
     epoch,
     now,
     isKubeletRunning(node) {

@@ -179,6 +179,17 @@ const CHECKS: Record<string, Check> = {
     ['pods', 'configmaps', 'deployments']
       .flatMap(f.listStored)
       .some(({ metadata }) => metadata.deletionTimestamp && metadata.finalizers?.includes(name)),
+  selectsNothing: ({ name }, f) =>
+    f.listStored('pods').every(({ metadata }) =>
+      name.split(',').some((term) => {
+        const [key, value] = term.split('=');
+        return metadata.labels?.[key] !== value;
+      }),
+    ),
+  serviceFails: ({ name }, f) => f.get(`service/default/${name}`).endpoints.length === 0,
+  podsRestart: ({ count }, f) =>
+    f.listStored('pods').filter(({ status }) => status.containerStatuses?.[0].restartCount > 0)
+      .length >= count,
   volumeInUse: (_, f) => f.list('persistentvolume/').some(({ gist }) => gist === 'Terminating'),
   noChange: cannotStore,
   noConnection: cannotStore,

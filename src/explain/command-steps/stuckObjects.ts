@@ -1,0 +1,102 @@
+/** Ends a command's steps with the faults that the diagnosis finds in its pods and Services. */
+
+import { findPodFault, type PodFault } from '../../diagnosis/pods/podFaults';
+import { findAddressFault, findRoutingFault } from '../../diagnosis/services/specFaults';
+import { chooseParticle } from '../../i18n/korean';
+import { formatTemplate } from '../../i18n/template';
+import type { Lang, LocalizedText } from '../../i18n/text';
+import type { History } from '../../player/history';
+import { getObjectId } from '../../sim/cluster/inspection/controller-manager/ownerChain';
+import {
+  createPodScope,
+  type PodScope,
+} from '../../sim/cluster/inspection/controller-manager/scopes';
+import { serviceSelectsPod } from '../../sim/control-plane/controller-manager/controllers/endpoints/shared';
+import { isReady } from '../../sim/kube/api/conditions';
+import type { Pod, Service } from '../../sim/kube/api/types';
+import { POD_FAULT_TEXTS, shortenQuote } from '../feed/podFaultTexts';
+import { SERVICE_FAULT_TEXTS } from '../feed/serviceFaultTexts';
+import type { FeedItem, FeedValues } from '../feed/types';
+
+const MAX_QUOTE_CHARS = 140;
+/** The steps `awaitsGates` and `awaitsScheduler` already say these. */
+const TOLD_FAULTS: readonly PodFault['kind'][] = ['gated', 'schedulerAbsent'];
+
+type StuckObject = [id: string, item: FeedItem];
+
+/** Returns an item for each of the objects that has a fault after `eventCount` events. */
+export function describeStuckObjects(
+  history: History,
+  eventCount: number,
+  objectIds: readonly string[],
+  lastKind: FeedItem['kind'] | undefined,
+): Map<string, FeedItem> {
+  const ids = objectIds.filter((id) => /^(pod|service)\//.test(id));
+  if (ids.length === 0) return new Map();
+  const scope = createPodScope(
+    history.worldAt(eventCount),
+    history.runContext.cluster.kube?.epoch ?? 0,
+    history.getTimeAfterEvents(eventCount),
+  );
+  return new Map(
+    ids
+      .flatMap((id) => scope.get<Pod | Service>(id) ?? [])
+      .flatMap((object) =>
+        object.kind === 'Pod'
+          ? describePod(scope, object, lastKind)
+          : describeService(scope, object),
+      ),
+  );
+}
+
+function describePod(scope: PodScope, pod: Pod, lastKind?: FeedItem['kind']): StuckObject[] {
+  const { metadata, spec, status } = pod;
+  const fault = findPodFault(scope, pod);
+  if (fault === null || TOLD_FAULTS.includes(fault.kind)) return [];
+  // The scheduler's refusal is repeated only if other pods' steps have followed it.
+  if (fault.kind === 'unschedulable' && lastKind === 'unschedulable') return [];
+  const values =
+    'message' in fault ? { message: shortenQuote(fault.message, MAX_QUOTE_CHARS) } : { ...fault };
+  const isOnNode = spec.nodeName && !('objectKind' in fault && fault.objectKind === 'Node');
+  const unfinished = isReady(pod) ? 'podsRestart' : 'podsStuck';
+  const item: FeedItem = {
+    kind: status.phase === 'Failed' ? 'podsHaveFailed' : unfinished,
+    actor: isOnNode ? `kubelet/${spec.nodeName}` : 'scheduler',
+    names: [metadata.name],
+    values: formatCause(POD_FAULT_TEXTS[fault.kind], values),
+  };
+  return [[getObjectId(pod), item]];
+}
+
+/** A Service without a fault of its own is as stuck as its pods, if none of them is Ready. */
+function describeService(scope: PodScope, service: Service): StuckObject[] {
+  const { name, namespace, deletionTimestamp } = service.metadata;
+  if (deletionTimestamp) return [];
+  const pods = (scope.objects as Pod[]).filter(
+    (pod) =>
+      pod.kind === 'Pod' && pod.metadata.namespace === namespace && serviceSelectsPod(service, pod),
+  );
+  const routingFault = findRoutingFault(scope, service, pods, () => scope);
+  const fault = routingFault ?? findAddressFault(scope.world, service);
+  if (fault === null)
+    return pods.some(isReady) ? [] : pods.flatMap((pod) => describePod(scope, pod));
+  const failure = 'isPartial' in fault ? 'portFails' : 'serviceFails';
+  const values = 'name' in fault ? { name: fault.name } : {};
+  const item: FeedItem = {
+    kind: routingFault ? failure : 'addressStaysPending',
+    actor: routingFault ? 'controllers' : 'apiserver',
+    names: [name],
+    values: {
+      objectKind: 'Service',
+      ...formatCause(SERVICE_FAULT_TEXTS[fault.kind], values),
+    },
+  };
+  return [[getObjectId(service), item]];
+}
+
+/** Objects with the same `reason` share a step. */
+function formatCause(template: LocalizedText, values: FeedValues): FeedValues {
+  const format = (lang: Lang): string =>
+    formatTemplate(template[lang], values, { count: 1, chooseParticle });
+  return { en: format('en'), ko: format('ko'), reason: format('en') };
+}
