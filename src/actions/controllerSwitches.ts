@@ -49,7 +49,8 @@ export type ControllerId = keyof typeof CONTROLLERS;
 export const CONTROLLER_IDS = Object.keys(CONTROLLERS) as readonly ControllerId[];
 
 /** Such as "the ReplicaSet controller". */
-export function nameController(id: ControllerId): LocalizedText {
+export function nameController(id: ControllerId | 'daemonSet'): LocalizedText {
+  if (id === 'daemonSet') return { en: 'the DaemonSet controller', ko: '데몬셋 컨트롤러' };
   if (id === 'garbageCollector') return { en: 'the garbage collector', ko: '가비지 수집기' };
   const { en, ko } = CONTROLLERS[id].title;
   return { en: `the ${en} controller`, ko: `${ko} 컨트롤러` };

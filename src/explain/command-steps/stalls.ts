@@ -19,6 +19,7 @@ import type { FeedItemKind } from '../feed/texts';
 import type { FeedItem, FeedValues } from '../feed/types';
 import { getPhase } from './apiWork';
 import type { CommandScope } from './commandScope';
+import { describeLeftOutControllers } from './leftOutControllers';
 import { needsMore, type RejectedCreation } from './rejectedCreations';
 import { isBookkeeping } from './selectWork';
 import { getObjectId, type ObjectWrite, StorageLog } from './storageLog';
@@ -211,6 +212,9 @@ export function listStalls(
   if (latest !== undefined && getStepKind(latest) !== 'stall')
     for (const rejection of obstacles.listOwnRejections(last.id + 1))
       waits.push(...describeShortfall(world, rejection));
+  if (work.some(({ change }) => change))
+    for (const item of describeLeftOutControllers(history, start.id, last.id + 1))
+      waits.push(['', item]);
   const stalls = waits.map(([id, feedItem]) => {
     const outage = findOutage(world, feedItem.actor);
     const node = /^kubelet\/(.+)/.exec(feedItem.actor)?.[1] ?? '';

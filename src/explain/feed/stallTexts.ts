@@ -9,6 +9,10 @@ export const STALL_TEXTS = {
     en: 'No scheduler is running. New pods stay Pending until kube-scheduler is back.',
     ko: '실행 중인 스케줄러가 없어요. kube-scheduler가 돌아올 때까지 새 파드는 Pending 상태예요.',
   },
+  noController: {
+    en: 'The work stops here, because {phrase} is left out.',
+    ko: '{phrase:이/가} 빠져 있어서 작업이 여기서 멈춰요.',
+  },
   noControllerManager: {
     en: 'No kube-controller-manager is running. Changes are stored, but no controller acts on them.',
     ko: '실행 중인 kube-controller-manager가 없어요. 변경은 저장되지만 처리할 컨트롤러가 없어요.',

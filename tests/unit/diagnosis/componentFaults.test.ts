@@ -89,13 +89,14 @@ test.each<[string, Touch[], string, RegExp]>([
   expect.soft(why, 'Why?').toMatch(cause);
 });
 
-test('the story and "Why?" name a controller that is left out by its alias', () => {
+test('every explainer names a controller that is left out by its alias', () => {
   const flags = {
     do: 'flags',
     target: 'controller-manager',
     set: { controllers: '*,-replicaset' },
   };
-  const { story, why } = explainFaults([flags], WEB);
+  const { story, lastStep, why } = explainFaults([flags], WEB);
+  expect(lastStep).toContain('the ReplicaSet controller is left out');
   expect(story).toContain('The ReplicaSet controller is left out');
   expect(why).toContain('does not run the `replicaset-controller`');
 });

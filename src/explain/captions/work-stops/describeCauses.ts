@@ -5,7 +5,7 @@ import type { Cause, Obstacle } from '../../../diagnosis/work-stops/types';
 import { shortenQuote } from '../../feed/podFaultTexts';
 import { buildSentence as buildMapSentence, NAMES } from '../map/texts';
 import type { Sentence } from '../sentences';
-import { buildSentence, DAEMON_CONTROLLER_NAME } from './texts';
+import { buildSentence } from './texts';
 
 const MAX_NAMED_NODES = 3;
 /** Leaves room in a caption for what stays undone. */
@@ -25,8 +25,7 @@ export function describeObstacle(obstacle: Obstacle): Sentence {
     case 'componentDown':
       return buildMapSentence(obstacle.isCut ? 'isCut' : 'isOff', { name: NAMES[obstacle.name] });
     case 'controllerLeftOut': {
-      const { controller } = obstacle;
-      const name = controller === 'daemonSet' ? DAEMON_CONTROLLER_NAME : nameController(controller);
+      const name = nameController(obstacle.controller);
       return buildMapSentence('isLeftOut', { name });
     }
     case 'nodeLost':

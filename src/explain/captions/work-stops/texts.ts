@@ -16,7 +16,6 @@ export function fitsCaption({ en, ko }: LocalizedText): boolean {
 }
 
 export const DRIVER_NAME = { en: 'the CSI driver', ko: 'CSI 드라이버' };
-export const DAEMON_CONTROLLER_NAME = { en: 'the DaemonSet controller', ko: '데몬셋 컨트롤러' };
 export const UNTIL_DETACH = { en: 'Until the forced detach', ko: '강제 분리까지' };
 
 export const buildSentence = defineSentences('workStops', 'ink', {

@@ -21,7 +21,7 @@ import { NAMES } from '../map/texts';
 import { awaitComponent } from '../map/workloads';
 import type { Sentence } from '../sentences';
 import type { Wait } from '../story';
-import { buildSentence, DAEMON_CONTROLLER_NAME, DRIVER_NAME, UNTIL_DETACH } from './texts';
+import { buildSentence, DRIVER_NAME, UNTIL_DETACH } from './texts';
 
 const ATTACH_DETACH = 'persistentvolume-attach-detach-controller';
 /**
@@ -46,7 +46,7 @@ function getComponentInfo(responsible: ResponsibleComponent) {
   if (responsible === 'driver')
     return { manager, name: DRIVER_NAME, names: ['csi-provisioner', 'csi-attacher'] } as const;
   if (responsible === 'daemonSet')
-    return { manager, name: DAEMON_CONTROLLER_NAME, names: ['daemonset-controller'] } as const;
+    return { manager, name: nameController(responsible), names: ['daemonset-controller'] } as const;
   if (responsible === manager) return { manager, name: NAMES[manager], names: [] } as const;
   return { ...CONTROLLERS[responsible], name: nameController(responsible) };
 }

@@ -1,0 +1,33 @@
+/** Ends a command's steps with the controllers whose absence blocks work that the command has added. */
+
+import { nameController } from '../../actions/controllerSwitches';
+import { readStatus } from '../../diagnosis/clusterStatus';
+import { findWorkStops } from '../../diagnosis/work-stops/findWorkStops';
+import type { WorkStop } from '../../diagnosis/work-stops/types';
+import type { History } from '../../player/history';
+import { listStates } from '../../sim/kube/contract/entities';
+import type { ControllersState } from '../../sim/kube/controller-runtime/types';
+import type { FeedItem } from '../feed/types';
+
+/** Compares the stops before the command's first event with those after its last. */
+export function describeLeftOutControllers(history: History, from: number, to: number): FeedItem[] {
+  const world = history.worldAt(to);
+  const leavesAnyOut = ['controllers', 'cloud']
+    .flatMap((kind) => listStates<ControllersState>(world, kind))
+    .some(({ line }) => (line.controllers ?? '*') !== '*');
+  if (!leavesAnyOut) return [];
+  const listStops = (eventCount: number): WorkStop[] =>
+    findWorkStops(readStatus(history, eventCount, history.getTimeAfterEvents(eventCount)));
+  const known = listStops(from).map(({ undone }) => JSON.stringify(undone));
+  return listStops(to)
+    .filter(({ undone }) => !known.includes(JSON.stringify(undone)))
+    .flatMap(({ causes }) => causes)
+    .flatMap(({ obstacle, component }): FeedItem[] => {
+      if (obstacle.kind !== 'controllerLeftOut') return [];
+      const { controller } = obstacle;
+      const name = nameController(controller);
+      const actor = component === 'cloud-controller-manager' ? 'cloud' : 'controllers';
+      return [{ kind: 'noController', actor, values: { ...name, reason: controller } }];
+    })
+    .slice(0, 1);
+}
