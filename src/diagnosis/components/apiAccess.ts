@@ -30,6 +30,24 @@ export function listServers(moment: ClusterMoment, client: string): string[] {
   return servers.length > 1 ? expected : servers.filter((server) => expected.includes(server));
 }
 
+/**
+ * Decides whether any API server can store a change. `serverFaults` has each expected server's
+ * fault, or null if it works. A fault that is not `isLasting` ends by itself.
+ */
+export function diagnoseApi<Fault>(
+  serverFaults: readonly (Fault | null)[],
+  findWriteFault: () => Fault | null,
+  isLasting: (fault: Fault) => boolean,
+): { readonly kind: 'readOnly' | 'down' | 'starting'; readonly causes: readonly Fault[] } | null {
+  if (serverFaults.length === 0) return null;
+  if (serverFaults.includes(null)) {
+    const cause = findWriteFault();
+    return cause === null ? null : { kind: 'readOnly', causes: [cause] };
+  }
+  const causes = [...new Set(serverFaults.filter((fault) => fault !== null))];
+  return { kind: causes.some(isLasting) ? 'down' : 'starting', causes };
+}
+
 export type RequestFault = { readonly message: string } & (
   | { readonly kind: 'denied'; readonly denial: Denial }
   | { readonly kind: 'etcdFull' }

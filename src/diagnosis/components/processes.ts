@@ -21,6 +21,10 @@ const PROGRAM_NAMES: Readonly<Record<string, string>> = {
   cloud: 'cloud-controller-manager',
 };
 
+/** Matches the errors with which a component exits when its dependency is down. */
+export const DEPENDENT_EXIT =
+  /leader ?election lost|lost lease|deadline exceeded|connection refused/i;
+
 export const getProgramName = (entity: string): string =>
   PROGRAM_NAMES[getEntityKind(entity)] ?? getEntityKind(entity);
 
@@ -103,6 +107,19 @@ export function diagnoseProcess(moment: ClusterMoment, entity: string): ProcessF
   return message && state.status !== 'paused'
     ? { kind: 'failsToStart', message }
     : { kind: 'stopped' };
+}
+
+/** For a process without an error of its own. Null if it runs. */
+export function diagnoseStop(
+  moment: ClusterMoment,
+  entity: string,
+  wasStoppedByAction: () => boolean,
+): 'frozen' | 'starting' | 'stopped' | null {
+  const { status, starts } = moment.getState<FailableProcessState>(entity) ?? {};
+  if (status === 'running') return null;
+  if (status === 'paused') return 'frozen';
+  const isRestarting = moment.world.entities.get(entity)?.timers.get('restart') !== undefined;
+  return isRestarting || (starts === 0 && !wasStoppedByAction()) ? 'starting' : 'stopped';
 }
 
 function findStarter(kubelet: KubeletState, entity: string): Starter {

@@ -1,8 +1,9 @@
 /** Decides which etcd members should run, and why one takes no part in its cluster. */
 
-import type { EntityId } from '../../sim/base/kernel/types';
+import { SECOND } from '../../sim/base/kernel/time';
+import type { EntityId, Micros } from '../../sim/base/kernel/types';
 import { toMemberId } from '../../sim/base/network/memberId';
-import { listMembers } from '../../sim/control-plane/etcd/members';
+import { findMostAdvancedMember, listMembers } from '../../sim/control-plane/etcd/members';
 import { findShownCluster } from '../../sim/control-plane/etcd/shownMembers';
 import type { MemberState } from '../../sim/control-plane/etcd/types';
 import { getSlotMachine } from '../../sim/kube/config/etcdSlots';
@@ -70,6 +71,29 @@ function diagnoseFounder(
   return hasFailedStart
     ? null
     : { kind: 'founderNotStarted', name: announced.name, peerUrl: announced.peer };
+}
+
+/** How long a newly added member may take to start. kubeadm adds a member before it starts it. */
+const JOIN_PATIENCE_MICROS = 10 * SECOND;
+
+/** Finds a member that was added, but has never started. `findAddition` looks for the request. */
+export function diagnoseAddedMember<Addition extends { readonly at: Micros }>(
+  moment: ClusterMoment,
+  entity: EntityId,
+  findAddition: () => Addition | undefined,
+): { readonly name: string; readonly addition: Addition; readonly isOverdue: boolean } | null {
+  const addition = !moment.getState<MemberState>(entity)?.starts && findAddition();
+  if (!addition) return null;
+  const slot = getName(entity);
+  const listed = findShownCluster(listMembers(moment.world))?.store.cluster.members[slot];
+  const isOverdue = moment.at - addition.at > JOIN_PATIENCE_MICROS;
+  return { name: listed?.announced?.name ?? slot, addition, isOverdue };
+}
+
+/** Returns the quota in bytes if the NOSPACE alarm is raised, and otherwise null. */
+export function diagnoseSpace({ world }: ClusterMoment): { readonly quota: number } | null {
+  const newest = findMostAdvancedMember(listMembers(world));
+  return newest?.store.alarms.length ? { quota: newest.config.kv.quota } : null;
 }
 
 /** Lists the members that count others as their peers, but are in no cluster with them. */

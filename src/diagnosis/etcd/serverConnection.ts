@@ -1,14 +1,66 @@
 /** Decides what an API server's failed connection to etcd means. */
 
+import type { ApiServerState } from '../../sim/control-plane/apiserver/types';
 import { accepts } from '../../sim/kube/component-base/sockets';
+import { canReadEtcd } from '../../sim/nodes/dial/apiServers';
 import type { ClusterMoment } from '../clusterMoment';
 import { getName } from '../instances';
+import { listEtcdMembers } from './members';
 
 /** Matches gRPC's log line for a failed connection, and captures the address and the reason. */
 const DIAL_ERROR = /Addr: "([^"]*)".*desc = "(.*)/;
 const ETCD_CLIENT_PORT = 2379;
 
-export interface DialError {
+export interface StorageFault {
+  /**
+   * - `membersRemoved`: every member that the server dials has left the cluster.
+   * - `etcdFailedToStart`: there is no member, because etcd's starts have failed.
+   * - `blocked`: every member that it dials is down, lacks a quorum, or is cut off from it.
+   * - `temporary`: nothing shows that the failure will last.
+   * - `cannotConnect`: a member is available, so the flags or certificates are at fault.
+   */
+  readonly kind: 'membersRemoved' | 'etcdFailedToStart' | 'blocked' | 'temporary' | 'cannotConnect';
+  /** The members that the server dials. */
+  readonly endpoints: readonly string[];
+  readonly dialError: DialError;
+}
+
+/** What the caller has found out about the members, and reads from the run's history. */
+interface StorageChecks {
+  readonly isBlocked: (member: string) => boolean;
+  readonly wasRemoved: (member: string) => boolean;
+  readonly hasFailedStart: () => boolean;
+  /** The server's latest log line about a failed connection. */
+  readonly findDialLine: () => string | undefined;
+}
+
+/** Returns why an API server cannot use etcd, or null. */
+export function diagnoseStorage(
+  moment: ClusterMoment,
+  state: ApiServerState,
+  checks: StorageChecks,
+): StorageFault | null {
+  const isRunning = state.status === 'running';
+  const members = listEtcdMembers(moment);
+  const endpoints = state.etcd.endpoints.filter((member) => members.includes(member));
+  const areAllBlocked = endpoints.length > 0 && endpoints.every(checks.isBlocked);
+  if (!areAllBlocked && isRunning && canReadEtcd(state, moment.world.entities)) return null;
+  const line = checks.findDialLine();
+  const dialError = diagnoseDialError(moment, endpoints, line ?? '');
+  const found = { endpoints, dialError };
+  if (endpoints.length === 0 && state.etcd.endpoints.some(checks.wasRemoved))
+    return { ...found, kind: 'membersRemoved' };
+  if (members.length === 0 && checks.hasFailedStart())
+    return { ...found, kind: 'etcdFailedToStart' };
+  if (areAllBlocked) return { ...found, kind: 'blocked' };
+  // Without a logged error, or on a managed server, the failure is treated as temporary.
+  if (line === undefined || state.hosting === undefined)
+    return isRunning && state.isServing ? { ...found, kind: 'temporary' } : null;
+  if (dialError.kind === 'outdated') return isRunning ? { ...found, kind: 'temporary' } : null;
+  return { ...found, kind: 'cannotConnect' };
+}
+
+interface DialError {
   /**
    * - `misdirected`: no member has that address.
    * - `outdated`: the connection was refused, but the member listens again by now.
@@ -19,7 +71,7 @@ export interface DialError {
 }
 
 /** `members` are those that the server dials, and `logLine` is its latest error, or ''. */
-export function diagnoseDialError(
+function diagnoseDialError(
   moment: ClusterMoment,
   members: readonly string[],
   logLine: string,

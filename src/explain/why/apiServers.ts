@@ -3,13 +3,12 @@
  * are defined in `finding.ts`.
  */
 
-import { diagnoseAdmittance } from '../../diagnosis/components/apiAccess';
+import { diagnoseAdmittance, diagnoseApi } from '../../diagnosis/components/apiAccess';
 import { diagnoseServerFlags } from '../../diagnosis/components/availability';
 import { listExpected } from '../../diagnosis/components/processes';
 import { listEtcdMembers } from '../../diagnosis/etcd/members';
-import { diagnoseDialError, isEtcdLeftOut } from '../../diagnosis/etcd/serverConnection';
+import { diagnoseStorage, isEtcdLeftOut } from '../../diagnosis/etcd/serverConnection';
 import type { ApiServerState } from '../../sim/control-plane/apiserver/types';
-import { canReadEtcd } from '../../sim/nodes/dial/apiServers';
 import { checkServerMemory } from './apiLoad';
 import { BARE_MACHINE_TEXTS } from './bareMachineTexts';
 import { checkProcess, labelProcess } from './components';
@@ -47,54 +46,53 @@ export function checkApiServer(scope: Scope, entity: string): WhyFinding | null 
 /** Checks that an API server can use etcd. */
 export function checkStorage(scope: Scope, entity: string): WhyFinding | null {
   const state = scope.getState<ApiServerState>(entity) as ApiServerState;
-  const isRunning = state.status === 'running';
-  const members = listEtcdMembers(scope);
-  const endpoints = state.etcd.endpoints.filter((member) => members.includes(member));
-  const removals = collect(
-    ...state.etcd.endpoints
-      .filter((member) => !members.includes(member))
-      .map((member) => checkRemoval(scope, member)),
-  );
-  // For each endpoint, the findings that keep the server from using it. A lost quorum affects all
-  // members, and is reported instead of a single member's fault.
-  const obstacles = endpoints.map((member) =>
-    collect(checkQuorum(scope) ?? checkMember(scope, member), ...findCuts(scope, entity, member)),
-  );
-  const areAllBlocked = endpoints.length > 0 && obstacles.every((found) => found.length > 0);
-  if (!areAllBlocked && isRunning && canReadEtcd(state, scope.world.entities)) return null;
-
-  const logLine = findLogLine(scope, entity, (text) => text.includes('failed to connect to'));
-  const error = logLine?.quote ?? '';
-  const { kind, address, reason } = diagnoseDialError(scope, endpoints, error);
+  // A lost quorum affects all members, and is reported instead of a single member's fault.
+  const listObstacles = (member: string) =>
+    collect(checkQuorum(scope) ?? checkMember(scope, member), ...findCuts(scope, entity, member));
+  const findDialLine = () =>
+    findLogLine(scope, entity, (text) => text.includes('failed to connect to'));
+  const fault = diagnoseStorage(scope, state, {
+    isBlocked: (member) => listObstacles(member).length > 0,
+    wasRemoved: (member) => checkRemoval(scope, member) !== null,
+    hasFailedStart: () => checkStartsOf(scope, 'etcd').length > 0,
+    findDialLine: () => findDialLine()?.quote,
+  });
+  if (fault === null) return null;
+  const { endpoints, dialError } = fault;
+  const logLine = findDialLine();
   const finding = {
     id: `storage:${entity}`,
     subject: entity,
     peer: endpoints[0] ?? 'etcd',
-    text: WHY_TEXTS.noEtcd(labelProcess(scope, entity), address),
+    text: WHY_TEXTS.noEtcd(labelProcess(scope, entity), dialError.address),
     ...logLine,
-    ...(reason && { quote: reason }),
+    ...(dialError.reason && { quote: dialError.reason }),
   };
   const listSuspects = (): Suspects => {
-    if (members.length === 0 && isEtcdLeftOut(scope))
+    if (listEtcdMembers(scope).length === 0 && isEtcdLeftOut(scope))
       return { certain: [createStartSuspect(entity, BARE_MACHINE_TEXTS.etcdNotStarted())] };
-    return suspectEtcdConnection(scope, entity, endpoints, error);
+    return suspectEtcdConnection(scope, entity, endpoints, logLine?.quote ?? '');
   };
-  if (endpoints.length === 0 && removals.length > 0) return { ...finding, causes: removals };
-  const failedStarts = members.length === 0 ? checkStartsOf(scope, 'etcd') : [];
-  if (failedStarts.length > 0) return { ...finding, causes: failedStarts };
-  // A server with a wrong etcd address would fail even if etcd were healthy, so its configuration
-  // is suspected in addition to the causes.
-  if (areAllBlocked)
-    return {
-      ...finding,
-      causes: collect(...obstacles.flat()),
-      ...(kind === 'misdirected' && { listSuspects }),
-    };
-  // Without a logged error, or on a managed server, the failure is treated as temporary.
-  if (logLine === undefined || state.hosting === undefined)
-    return isRunning && state.isServing ? finding : null;
-  if (kind === 'outdated') return isRunning ? finding : null;
-  return { ...finding, listSuspects };
+  switch (fault.kind) {
+    case 'membersRemoved': {
+      const removals = state.etcd.endpoints.map((member) => checkRemoval(scope, member));
+      return { ...finding, causes: collect(...removals) };
+    }
+    case 'etcdFailedToStart':
+      return { ...finding, causes: checkStartsOf(scope, 'etcd') };
+    case 'blocked':
+      // A server with a wrong etcd address would fail even if etcd were healthy, so its
+      // configuration is suspected in addition to the causes.
+      return {
+        ...finding,
+        causes: collect(...endpoints.flatMap(listObstacles)),
+        ...(dialError.kind === 'misdirected' && { listSuspects }),
+      };
+    case 'temporary':
+      return finding;
+    case 'cannotConnect':
+      return { ...finding, listSuspects };
+  }
 }
 
 /**
@@ -133,20 +131,12 @@ export function checkApi(scope: Scope): WhyFinding | null {
     const findings = servers.map(
       (server) => checkApiServer(scope, server) ?? checkAdmittance(scope, server),
     );
-    const base = { id: 'api', subject: 'kubectl/kubectl' };
-    if (servers.length === 0) return null;
-    const hasWorkingServer = findings.includes(null);
-    if (hasWorkingServer) {
-      const cause = checkSpace(scope) ?? checkQuorum(scope);
-      return cause && { ...base, text: WHY_TEXTS.readOnly(), causes: [cause] };
-    }
-    const causes = collect(...findings);
-    return {
-      ...base,
-      text: causes.some(isWrong) ? WHY_TEXTS.noApi() : WHY_TEXTS.apiStarting(),
-      evidence: FAILING_KUBECTL,
-      causes,
-    };
+    const fault = diagnoseApi(findings, () => checkSpace(scope) ?? checkQuorum(scope), isWrong);
+    if (fault === null) return null;
+    const base = { id: 'api', subject: 'kubectl/kubectl', causes: fault.causes };
+    if (fault.kind === 'readOnly') return { ...base, text: WHY_TEXTS.readOnly() };
+    const text = fault.kind === 'down' ? WHY_TEXTS.noApi() : WHY_TEXTS.apiStarting();
+    return { ...base, text, evidence: FAILING_KUBECTL };
   });
 }
 

@@ -7,6 +7,7 @@
  */
 
 import {
+  DEPENDENT_EXIT,
   type DownOnMachine,
   diagnoseManifest,
   diagnoseProbes,
@@ -14,6 +15,7 @@ import {
   getMachine,
   getProgramName,
 } from '../../diagnosis/components/processes';
+import { diagnosePendingStart, diagnoseRestart } from '../../diagnosis/components/staticContainers';
 import type { LocalizedText } from '../../i18n/text';
 import { findDirectAction } from '../../player/directActions';
 import type { MemberState } from '../../sim/control-plane/etcd/types';
@@ -48,7 +50,7 @@ import {
   suspectExpiry,
   suspectInputs,
 } from './processChanges';
-import { checkFailedStart, DEPENDENT_EXIT } from './programs';
+import { checkFailedStart } from './programs';
 import type { Scope } from './scope';
 import { joinSentences } from './statusTexts';
 import { WHY_TEXTS } from './texts';
@@ -179,29 +181,23 @@ function checkComponentContainer(
   const base = { id: `process:${entity}`, subject: entity };
   const trouble = source && findContainerTrouble(scope, kubelet, source);
   if (!trouble) {
-    // An API server without etcd fails its liveness probe and is restarted, so etcd is the cause.
-    const latest = kubelet.os?.containers.findLast((watched) => watched.entity === entity);
-    const isRestartedApiServer =
-      program === 'kube-apiserver' && latest?.uid === source?.pod.metadata.uid;
-    const isBeingReplaced = program === 'kube-apiserver' && !isRestartedApiServer;
-    if (isBeingReplaced && latest?.isStopping && !latest.hasEnded)
-      return { ...base, text: WHY_TEXTS.awaitsOldServer(label) };
-    const causes = collect(isRestartedApiServer && checkDependency());
+    const start = diagnosePendingStart(kubelet, entity, source);
+    if (start === 'awaitsOldServer') return { ...base, text: WHY_TEXTS.awaitsOldServer(label) };
+    const causes = collect(start === 'restarted' && checkDependency());
     return { ...base, text: WHY_TEXTS.starting(label), causes };
   }
   const { quote = '', since } = trouble;
   const failing = describeTrouble(base, label, node, program, trouble);
-  const exitedForDependency = trouble.kind === 'exited' && DEPENDENT_EXIT.test(quote);
-  const dependency = exitedForDependency && checkDependency();
-  if (dependency) return { ...failing, causes: [dependency] };
   const inputs = describeProgram(scope, entity);
-  // If the dependency is back, or the component's files have been restored, the container is only
-  // waiting out its restart backoff.
-  const wasRestored = () =>
-    inputs !== null &&
-    hasChangedSince(scope, inputs, scope.history.getEventCountAt(since)) &&
-    suspectInputs(scope, entity).length === 0;
-  if (exitedForDependency || wasRestored()) return { ...base, text: WHY_TEXTS.backingOff(label) };
+  const restart = diagnoseRestart(trouble.kind, quote, {
+    isDependencyDown: () => checkDependency() !== null,
+    wasRestored: () =>
+      inputs !== null &&
+      hasChangedSince(scope, inputs, scope.history.getEventCountAt(since)) &&
+      suspectInputs(scope, entity).length === 0,
+  });
+  if (restart === 'dependencyDown') return { ...failing, causes: collect(checkDependency()) };
+  if (restart === 'backingOff') return { ...base, text: WHY_TEXTS.backingOff(label) };
   const listSuspects = (): Suspects => {
     const expired = /expired/.test(quote) ? suspectExpiry(scope, inputs) : [];
     if (expired.length > 0) return { certain: expired };

@@ -4,15 +4,14 @@
  */
 
 import {
+  diagnoseAddedMember,
   diagnoseElection,
   diagnoseLeaderContact,
+  diagnoseSpace,
   listEtcdMembers,
 } from '../../diagnosis/etcd/members';
 import { diagnoseQuorum } from '../../diagnosis/etcd/quorum';
-import { SECOND } from '../../sim/base/kernel/time';
 import { toMemberId } from '../../sim/base/network/memberId';
-import { findMostAdvancedMember, listMembers } from '../../sim/control-plane/etcd/members';
-import { findShownCluster } from '../../sim/control-plane/etcd/shownMembers';
 import type { MemberState } from '../../sim/control-plane/etcd/types';
 import type { RequestBody } from '../../sim/kube/etcd-api/messages';
 import { readLog } from './changeLog';
@@ -40,8 +39,6 @@ import { suspectStartsWith } from './programs';
 import type { Scope } from './scope';
 import { WHY_TEXTS } from './texts';
 
-/** How long a newly added member may take to start. kubeadm adds a member before it starts it. */
-const JOIN_PATIENCE_MICROS = 10 * SECOND;
 /** An action is blamed for a full database if it wrote at least this fraction of the quota. */
 const LARGE_SHARE = 0.1;
 /** A smaller write is ordinary, however small the quota is. */
@@ -58,17 +55,16 @@ function findRequest(scope: Scope, matches: (request: { op: string; member?: str
 /** Like `checkProcess`, but also explains a member that never started, or that its peers reject. */
 function checkMemberProcess(scope: Scope, entity: string): WhyFinding | null {
   const name = getNameFromId(entity);
-  const addition =
-    !scope.getState<MemberState>(entity)?.starts &&
-    findRequest(scope, ({ op, member }) => op === 'memberAdd' && member === name);
-  if (!addition) return checkMembership(scope, entity) ?? checkProcess(scope, entity);
-  const listed = findShownCluster(listMembers(scope.world))?.store.cluster.members[name];
+  const added = diagnoseAddedMember(scope, entity, () =>
+    findRequest(scope, ({ op, member }) => op === 'memberAdd' && member === name),
+  );
+  if (added === null) return checkMembership(scope, entity) ?? checkProcess(scope, entity);
   return scope.once(`added:${entity}`, () => ({
     id: `process:${entity}`,
     subject: entity,
-    text: WHY_TEXTS.memberNotStarted(listed?.announced?.name ?? name),
-    ...(scope.at - addition.at > JOIN_PATIENCE_MICROS && {
-      listSuspects: () => ({ certain: suspectEvent(scope, addition.id, entity) }),
+    text: WHY_TEXTS.memberNotStarted(added.name),
+    ...(added.isOverdue && {
+      listSuspects: () => ({ certain: suspectEvent(scope, added.addition.id, entity) }),
     }),
   }));
 }
@@ -158,14 +154,14 @@ export function checkQuorum(scope: Scope): WhyFinding | null {
 /** Checks for the NOSPACE alarm. */
 export function checkSpace(scope: Scope): WhyFinding | null {
   return scope.once('space', () => {
-    const newest = findMostAdvancedMember(listMembers(scope.world));
-    if (!newest?.store.alarms.length) return null;
+    const alarm = diagnoseSpace(scope);
+    if (alarm === null) return null;
     const listSuspects = (): Suspects => {
       const quotaEdits: Suspect[] = listEtcdMembers(scope)
         .flatMap((member) => suspectInputs(scope, member))
         .filter(({ changes }) => changes.some(({ after }) => after?.includes('quota-backend')));
       if (quotaEdits.some(({ verb }) => verb !== 'created')) return { certain: quotaEdits };
-      const { quota } = newest.config.kv;
+      const { quota } = alarm;
       const largeWrites = suspectLargeWrites(scope, Math.max(quota * LARGE_SHARE, MIN_LARGE_BYTES));
       if (largeWrites.length > 0) return { certain: [...quotaEdits, ...largeWrites] };
       // Ordinary writes filled the database, so the initial quota is blamed, not the last write.

@@ -1,6 +1,6 @@
 /** Lists the units and the programs from a shell that have failed, on every kind of machine. */
 
-import { listExpected } from '../../diagnosis/components/processes';
+import { DEPENDENT_EXIT, listExpected } from '../../diagnosis/components/processes';
 import { COMPONENT_NAMES } from '../../sim/kube/config/topology';
 import { getEntityKind } from '../../sim/kube/contract/entities';
 import type { KubeletState } from '../../sim/nodes/host/kubeletTypes';
@@ -8,7 +8,7 @@ import type { Daemon } from '../../sim/nodes/host/machineTypes';
 import { checkStorage } from './apiServers';
 import { collect, isWrong, type WhyFinding } from './finding';
 import { checkUnit, findUnitError, readUnit } from './machines';
-import { checkFailedStart, DEPENDENT_EXIT, listLatestStarts } from './programs';
+import { checkFailedStart, listLatestStarts } from './programs';
 import type { Scope } from './scope';
 
 /** On a machine that came with them, these units are checked with its Node. */

@@ -3,11 +3,14 @@
  * of the "Why?" diagnosis, whose terms are defined in `finding.ts`.
  */
 
+import { diagnoseStop } from '../../diagnosis/components/processes';
+import {
+  type ContainerFault,
+  diagnoseStaticContainer,
+} from '../../diagnosis/components/staticContainers';
 import type { LocalizedText } from '../../i18n/text';
-import { SECOND } from '../../sim/base/kernel/time';
 import { getObjectKey } from '../../sim/kube/api/api';
 import { findJobError, findLoadError } from '../../sim/machines/os/unitLoading';
-import { findLatestContainer, isRunning, SIGKILL_EXIT_CODE } from '../../sim/nodes/host/containerd';
 import type { KubeletState } from '../../sim/nodes/host/kubeletTypes';
 import type { StaticPodSource, Unit } from '../../sim/nodes/host/machineTypes';
 import { readLog } from './changeLog';
@@ -26,14 +29,8 @@ import {
 import type { Scope } from './scope';
 import { WHY_TEXTS } from './texts';
 
-/** A container that has not started after this long is considered stuck, even without an error. */
-export const START_PATIENCE_MICROS = 60 * SECOND;
 /** How many leading characters of a unit's error are searched for in the journal. */
 const ERROR_SEARCH_CHARS = 40;
-/**
- * From this many restarts on, a container that was stopped or killed is considered to be failing.
- */
-const MIN_LOOP_RESTARTS = 2;
 
 export function checkPower(scope: Scope, node: string): WhyFinding | null {
   return scope.once(`power:${node}`, () => {
@@ -212,68 +209,47 @@ export function checkStopped(
   entity: string,
   label: LocalizedText,
 ): WhyFinding | null {
-  const { status, starts } = scope.getState<KubeletState>(entity) ?? {};
-  if (status === 'running') return null;
+  const stop = diagnoseStop(scope, entity, () => suspectStop(scope, entity).length > 0);
+  if (stop === null) return null;
   const base = { id: `process:${entity}`, subject: entity, evidence: showHeartbeat(scope, entity) };
-  const certain =
-    status === 'paused' ? suspectStop(scope, entity, /^PAUSE$/) : suspectStop(scope, entity);
-  if (status === 'paused')
-    return { ...base, text: WHY_TEXTS.frozen(label), listSuspects: () => ({ certain }) };
-  const isRestarting = scope.world.entities.get(entity)?.timers.get('restart') !== undefined;
-  return isRestarting || (starts === 0 && certain.length === 0)
-    ? { ...base, text: WHY_TEXTS.starting(label) }
-    : { ...base, text: WHY_TEXTS.notRunning(label), listSuspects: () => ({ certain }) };
+  if (stop === 'starting') return { ...base, text: WHY_TEXTS.starting(label) };
+  const isFrozen = stop === 'frozen';
+  const certain = isFrozen ? suspectStop(scope, entity, /^PAUSE$/) : suspectStop(scope, entity);
+  const text = (isFrozen ? WHY_TEXTS.frozen : WHY_TEXTS.notRunning)(label);
+  return { ...base, text, listSuspects: () => ({ certain }) };
 }
 
-/** Describes why the container of a static pod does not run. */
-export interface ContainerTrouble extends Partial<LogLine> {
-  readonly kind: 'exited' | 'cannotStart';
-  /** When the failed attempt to run the container began. */
-  readonly since: number;
-}
+/** The fault of a static pod's container, with the log line that shows it. */
+export type ContainerTrouble = Pick<ContainerFault, 'kind' | 'since'> & Partial<LogLine>;
 
-/** Returns why a static pod's first container is down, or null if it runs or may be about to. */
 export function findContainerTrouble(
   scope: Scope,
   kubelet: KubeletState,
   { pod, file }: StaticPodSource,
 ): ContainerTrouble | null {
-  const { uid } = pod.metadata;
-  const name = pod.spec.containers[0]?.name ?? '';
-  const container = findLatestContainer(kubelet.machine.pods.get(uid) ?? null, name);
-  if (container && isRunning(container, scope.at)) return null;
-  const worker = kubelet.workers.get(uid);
-  const { end, restarts = 0, startedAt = 0 } = container ?? {};
-  const wasStopped = end?.exitCode === 0 || end?.exitCode === SIGKILL_EXIT_CODE;
-  // `StartError` means that the program never ran, and `Unknown` that the machine lost power.
-  if (container && end && end.reason !== 'StartError' && end.reason !== 'Unknown') {
-    // A container that was stopped once or twice is simply started again.
-    if (wasStopped && end.reason !== 'OOMKilled' && restarts < MIN_LOOP_RESTARTS) return null;
-    const isError = (text: string) => /error|fatal|flag|^F\d|panic/i.test(text);
-    // After a crash, the last log line gives the reason. After a stop, the last line is only a
-    // shutdown message, so an error line is searched for instead.
-    const explainsEnd = wasStopped ? isError : (text: string) => text !== '';
-    const line =
-      findContainerLine(scope, kubelet, uid, container, (text) => text.startsWith('Error: ')) ??
-      findContainerLine(scope, kubelet, uid, container, explainsEnd);
-    const isOutOfMemory = end.reason === 'OOMKilled';
-    return { kind: 'exited', since: startedAt, ...(isOutOfMemory ? { quote: end.reason } : line) };
-  }
-  // The container has not run, so the reason is looked for in the kubelet's journal, from the
-  // manifest's last edit on.
-  const write = listFileWrites(scope, kubelet.spec.name).get(file)?.at(-1);
-  const since = Math.max(kubelet.startedAt, scope.history.event(write ?? -1)?.at ?? 0);
-  const isAboutPod = (text: string) =>
-    text.includes(getObjectKey(pod)) && !/mirror pod|status for pod|CrashLoopBackOff/.test(text);
-  const line = findJournalLine(
-    kubelet,
-    'kubelet',
-    (text) => isAboutPod(text) && /err=/.test(text),
-    since,
-  );
-  const quote = end?.message ?? worker?.reasons[name]?.message ?? worker?.status.message;
-  const isStuck = worker && !container && scope.at - since > START_PATIENCE_MICROS;
-  return quote || line || isStuck
-    ? { kind: 'cannotStart', since, ...line, ...(quote && { quote }) }
-    : null;
+  const isPodError = (text: string) =>
+    text.includes(getObjectKey(pod)) &&
+    /err=/.test(text) &&
+    !/mirror pod|status for pod|CrashLoopBackOff/.test(text);
+  const findPodError = (since: number) => findJournalLine(kubelet, 'kubelet', isPodError, since);
+  const fault = diagnoseStaticContainer(scope, kubelet, pod, {
+    findManifestEditTime() {
+      const write = listFileWrites(scope, kubelet.spec.name).get(file)?.at(-1);
+      return scope.history.event(write ?? -1)?.at ?? 0;
+    },
+    hasLoggedError: (since) => Boolean(findPodError(since)),
+  });
+  if (fault === null) return null;
+  const { kind, since } = fault;
+  if (fault.kind === 'cannotStart')
+    return { kind, since, ...findPodError(since), ...(fault.message && { quote: fault.message }) };
+  if (fault.ending === 'outOfMemory') return { kind, since, quote: 'OOMKilled' };
+  const findLine = (matches: (text: string) => boolean) =>
+    findContainerLine(scope, kubelet, pod.metadata.uid, fault.container, matches);
+  // After a crash, the last log line gives the reason. After a stop, the last line is only a
+  // shutdown message, so an error line is searched for instead.
+  const explainsEnd = (text: string) =>
+    fault.ending === 'stopped' ? /error|fatal|flag|^F\d|panic/i.test(text) : text !== '';
+  const line = findLine((text) => text.startsWith('Error: ')) ?? findLine(explainsEnd);
+  return { kind, since, ...line };
 }

@@ -3,6 +3,7 @@
  * `finding.ts`.
  */
 
+import { START_PATIENCE_MICROS } from '../../diagnosis/components/staticContainers';
 import { listEtcdMembers } from '../../diagnosis/etcd/members';
 import { findCondition } from '../../diagnosis/shortfalls/shortfallEvidence';
 import { SECOND } from '../../sim/base/kernel/time';
@@ -23,7 +24,7 @@ import {
   type Suspects,
   type WhyFinding,
 } from './finding';
-import { checkKubeletProcess, START_PATIENCE_MICROS } from './machines';
+import { checkKubeletProcess } from './machines';
 import { suspectCreation, suspectFields } from './objectChanges';
 import { findAdministratorDenial } from './permissions';
 import { suspectInputs, suspectSettings } from './processChanges';

@@ -3,6 +3,7 @@
  * has failed is a problem until it is started again.
  */
 
+import { DEPENDENT_EXIT } from '../../diagnosis/components/processes';
 import { isSameJson } from '../../sim/base/kernel/json';
 import type { SimEvent } from '../../sim/base/kernel/types';
 import type { KubeletState } from '../../sim/nodes/host/kubeletTypes';
@@ -14,10 +15,6 @@ import type { Suspect, Suspects, WhyFinding } from './finding';
 import { shortenLogLine } from './logs';
 import { describeArguments, suspectByError, suspectEvent, suspectInputs } from './processChanges';
 import type { Scope } from './scope';
-
-/** Matches the errors with which a component exits when its dependency is down. */
-export const DEPENDENT_EXIT =
-  /leader ?election lost|lost lease|deadline exceeded|connection refused/i;
 
 /** The flags that tell two etcd members on one machine apart. */
 const MEMBER_FLAGS = ['name', 'listen-client-urls'];

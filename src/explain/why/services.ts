@@ -1,5 +1,6 @@
 /** Puts into words what is wrong with a Service or an aggregated API, and says whom to suspect. */
 
+import { START_PATIENCE_MICROS } from '../../diagnosis/components/staticContainers';
 import { diagnoseEndpoints } from '../../diagnosis/services/endpoints';
 import {
   findSelectionFault,
@@ -28,7 +29,6 @@ import {
   type Suspects,
   type WhyFinding,
 } from './finding';
-import { START_PATIENCE_MICROS } from './machines';
 import { checkNode } from './nodes';
 import { isEdit, type ObjectChange, suspectFields } from './objectChanges';
 import { listOwners, suspectSpec } from './podSpecs';
