@@ -1,6 +1,8 @@
 /** Compares touching a picture with typing a command, in this build or that of another checkout. */
 
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { gzipSync } from 'node:zlib';
 import { FIRST_ANSWER_SCRIPT } from './answer';
 import { type BrowserHarness, openAndSettle, VIEWPORT, withBrowserHarness } from './browser';
 import { measureFrameCost } from './frames';
@@ -35,11 +37,18 @@ export const PRESS_SCRIPT = `window.pressPower = async (name) => {
 const FIRST_TOUCH_SCRIPT = `${PRESS_SCRIPT}
 pressPower('${SWITCHED.cluster}').then(() => { window.firstAnswer = performance.now(); });`;
 
+const WORKER_URLS_SCRIPT = `[location.href, ...performance.getEntriesByType('resource').map(({ name }) => name)]`;
+
 type Measure = (harness: BrowserHarness) => Promise<number>;
 
 /** Each comparison has the measurement of the reference, and then that of this build. */
 const COMPARISONS: Readonly<Record<string, readonly [Measure, Measure]>> = {
   'warm: Enter to output → touch to effect, median ms': [measureTyping, measureTouching],
+  'touch to effect in both builds, median ms': [measureTouching, measureTouching],
+  'worker of the home page after a touch, KB of JavaScript with gzip': [
+    measureWorkerScripts,
+    measureWorkerScripts,
+  ],
   'cold, 10 Mbit/s: first answer → first effect, ms': [
     (harness) => measureFirstVisit(harness, '#/s/playground', FIRST_ANSWER_SCRIPT),
     (harness) => measureFirstVisit(harness, '', FIRST_TOUCH_SCRIPT),
@@ -93,6 +102,21 @@ async function measureTyping(harness: BrowserHarness): Promise<number> {
   const { page, delays } = await measureCommands(harness);
   await page.close();
   return quantile(delays, 0.5);
+}
+
+async function measureWorkerScripts(harness: BrowserHarness): Promise<number> {
+  const page = await openAndSettle(harness, '#/s/try-cluster?lang=en');
+  await page.evaluate(`${PRESS_SCRIPT} pressPower('${SWITCHED.cluster}')`);
+  await page.waitForTimeout(WINDOW_SETTLE_MS);
+  const urls = await Promise.all(
+    page.workers().map((worker) => worker.evaluate<string[]>(WORKER_URLS_SCRIPT)),
+  );
+  await page.close();
+  const sizes = [...new Set(urls.flat())]
+    .map((url) => new URL(url).pathname.replace(/.*\/assets\//, 'assets/'))
+    .filter((file) => file.endsWith('.js'))
+    .map((file) => gzipSync(readFileSync(join(harness.dist, file))).length);
+  return sizes.reduce((sum, size) => sum + size, 0) / 1024;
 }
 
 async function measureTouching(harness: BrowserHarness): Promise<number> {
