@@ -49,7 +49,7 @@ export function parseMissingObject(message: string): MissingObject | null {
   return objectKind ? { kind: 'objectMissing', objectKind, name } : null;
 }
 
-/** A message outlives its cause, so the object may have been created since. */
+/** The error may be stale, if the object has been created since. */
 export function isStored(
   { get }: ObjectIndex,
   { objectKind, name }: MissingObject,

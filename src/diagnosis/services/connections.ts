@@ -76,7 +76,7 @@ export function diagnoseConnections(run: RunSnapshot, service: Service): Connect
   return { cause: hasConnected ? 'connects' : 'untried' };
 }
 
-/** Checks endpoints that were written by hand. A controller keeps those of a selector right. */
+/** Checks endpoints that were written by hand. A Service with a selector has a controller for that. */
 export function findEndpointFault(run: RunSnapshot, service: Service): EndpointFault | null {
   const { selector = {}, clusterIP, ports = [] } = service.spec;
   // The API servers write their own endpoints, and have their own checks.

@@ -19,7 +19,6 @@ import { findPodFault } from '../pods/podFaults';
 import { blameComponent, blameNodes, createCause, getCauseKey } from './causes';
 import { blameAllNodes, findTaintRemover, listTaintRemovalWork } from './nodes';
 import { getPodScope } from './objects';
-import { hasRoomFor, listOpenNodes } from './room';
 import type { Cause, Obstacle, PendingWork } from './types';
 
 /**
@@ -117,7 +116,12 @@ function blameFilters(status: Status, pod: Pod, reviews: readonly NodeReview[]):
   if (listRejectedOnlyBy().length > 0) return [];
   const cordonedOrTainted = listRejectedOnlyBy(...CLOSING_FILTERS);
   if (cordonedOrTainted.length > 0) return blameCordonsAndTaints(status, pod, cordonedOrTainted);
-  if (listOpenNodes(status).length > 0 && !hasRoomFor(status, pod))
+  const allowed = reviews.filter(({ refusals }) =>
+    refusals.every(({ plugin }) => !CLOSING_FILTERS.includes(plugin)),
+  );
+  const lacksCpu = ({ refusals }: NodeReview): boolean =>
+    refusals.some(({ reasons }) => reasons.includes('Insufficient cpu'));
+  if (allowed.length > 0 && allowed.every(lacksCpu))
     return [createCause({ kind: 'noCpu' }, 'scheduler')];
   return [createCause(diagnoseRefusals(status, pod, reviews), 'scheduler')];
 }
@@ -133,6 +137,15 @@ function diagnoseRefusals(status: Status, pod: Pod, reviews: readonly NodeReview
   const resource = /^Insufficient (.+)/.exec(message)?.[1];
   if (resource) return resource === 'cpu' ? { kind: 'noCpu' } : { kind: 'tooLittle', resource };
   return FILTER_OBSTACLES[refusal?.plugin ?? ''] ?? { kind: 'noNodePasses', message };
+}
+
+/** The nodes without a cordon or a taint that keeps pods away. */
+export function listSchedulableNodes({ nodes }: Status): Node[] {
+  return nodes.filter(
+    ({ spec }) =>
+      !spec.unschedulable &&
+      (spec.taints ?? []).every(({ effect }) => effect === 'PreferNoSchedule'),
+  );
 }
 
 export function isTolerated({ spec }: Pod, taint: Taint): boolean {

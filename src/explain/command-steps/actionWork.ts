@@ -14,7 +14,7 @@ import { findOutage } from './stalls';
 import { getName, getStore } from './storeWork';
 import { createWork, type Work } from './work';
 
-/** The action itself, at the moment when it has taken effect, and at what it acts on. */
+/** The action itself, at the moment when it has taken effect, attached to its target. */
 export function createActionWork(
   history: History,
   start: SimEvent,
@@ -23,7 +23,7 @@ export function createActionWork(
 ): Work {
   const receiver = deliveries[0]?.to ?? '';
   const { target }: Readonly<Record<string, unknown>> = { ...getAction(start) };
-  // The network receives an isolation, which is shown at its target.
+  // An `isolate` action is delivered to the network, but its step is shown at the isolated process.
   const named = [...history.worldAt(start.id).entities.keys()].filter(
     (id) => getName(id) === target,
   );
@@ -129,7 +129,7 @@ export class TrafficEffects {
     const write = this.latestWrites.get(register);
     if (op === 'put')
       this.latestWrites.set(register, { value, sentAt: Number(sentAt), at: event.at });
-    // Stale for certain: a whole write lies between an earlier sight of the value and this read.
+    // Stale for certain: a whole write lies between the value's first observation and this read.
     else if (write && seenAt < write.sentAt && write.at < Number(sentAt))
       this.report(event, {
         kind: 'staleRead',

@@ -11,8 +11,8 @@ import type { FeedEntry } from '../feed/types';
 import {
   getCreationOwner,
   listRejectedCreations,
-  needsMore,
   type RejectedCreation,
+  stillNeedsObject,
 } from './rejectedCreations';
 import type { ApiCall, ObjectWrite, StorageLog } from './storageLog';
 import { createWork, type Work } from './work';
@@ -84,7 +84,7 @@ export class Obstacles {
   /** Returns the steps that still wait for a retry, if their owner still needs the object. */
   listWaits(now: Micros): Work[] {
     return [...this.blocked].flatMap(([owner, { wait, until }]) =>
-      now <= until && needsMore(this.storage.getObject(`/registry/${owner}`)) ? wait : [],
+      now <= until && stillNeedsObject(this.storage.getObject(`/registry/${owner}`)) ? wait : [],
     );
   }
 
@@ -132,7 +132,7 @@ export class Obstacles {
       ...fromReplies,
     ]) {
       const object = this.storage.getObject(`/registry/${owner}`);
-      if (!needsMore(object)) continue;
+      if (!stillNeedsObject(object)) continue;
       const isInScope =
         metadata.namespace === undefined || metadata.namespace === object.metadata.namespace;
       if (!isInScope || !remedies.some((remedy) => remedy.message.test(message))) continue;

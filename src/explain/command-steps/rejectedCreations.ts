@@ -126,7 +126,7 @@ interface ReplicaCounts {
 }
 
 /** Whether the owner of a rejected object still needs it. */
-export function needsMore(owner: KubeObject | null): owner is KubeObject {
+export function stillNeedsObject(owner: KubeObject | null): owner is KubeObject {
   if (owner === null || owner.metadata.deletionTimestamp) return false;
   const { spec, status } = owner as ReplicaCounts;
   // A Deployment may need a new ReplicaSet however many pods it has.

@@ -20,7 +20,7 @@ import type { FeedItem, FeedValues } from '../feed/types';
 import { getPhase } from './apiWork';
 import type { CommandScope } from './commandScope';
 import { describeLeftOutControllers } from './leftOutControllers';
-import { needsMore, type RejectedCreation } from './rejectedCreations';
+import { type RejectedCreation, stillNeedsObject } from './rejectedCreations';
 import { isBookkeeping } from './selectWork';
 import { getObjectId, type ObjectWrite, StorageLog } from './storageLog';
 import { describeStuckObjects } from './stuckObjects';
@@ -155,7 +155,7 @@ function describeShortfall(
   { owner, entity, controller, message }: RejectedCreation,
 ): [id: string, FeedItem][] {
   const object = new StorageLog(world).getObject(`/registry/${owner}`);
-  if (!needsMore(object)) return [];
+  if (!stillNeedsObject(object)) return [];
   const { spec, status } = object as PendingFields;
   const hasCounts = spec?.replicas !== undefined && object.kind !== 'Deployment';
   const feedItem: FeedItem = {

@@ -164,6 +164,26 @@ const IN_CI: Fault[] = [
 
 const AT_NIGHT: Fault[] = [
   [
+    'too little memory on the only node that has the CPU, which is tainted',
+    {
+      before: [
+        kubectl('taint node node-b team=web:NoSchedule'),
+        apply({
+          ...createWorkload({
+            kind: 'Pod',
+            pod: { nodeName: 'node-a' },
+            ...requests({ cpu: '3' }),
+          }),
+          metadata: { name: 'filler' },
+        }),
+      ],
+      pod: { tolerations: [{ key: 'team', operator: 'Exists' }] },
+      ...requests({ cpu: '2', memory: '900Gi' }),
+    },
+    /too little memory|Insufficient memory/,
+    PENDING,
+  ],
+  [
     'a port name that no container declares',
     expose({ ports: [{ port: 80, targetPort: 'http' }] }),
     /port named http/,

@@ -36,7 +36,7 @@ import {
   isVerdictBehind,
   lacksCloudPath,
 } from './routing';
-import { listAnswers, listNodesWithDeletedPods } from './summary';
+import { buildClosingCaptions, listNodesWithDeletedPods } from './summary';
 import { buildSentence, nameNodes } from './texts';
 import { findWorkloadWait } from './workloads';
 
@@ -60,7 +60,7 @@ export function conclude(writer: MapCaptionWriter, answers: readonly Ending[] = 
   const stages = listStages(status).filter((stage) => !memory.stagesBeforeTouch.includes(stage));
   const hasLeftWork = (isTelling || memory.hasLeftWork) && describeWorkInProgress(status) !== null;
   writer.remember({ usersAtRest: judgeUsers(status), hasLeftWork });
-  const { lines, ending } = listAnswers(status, writer.memory, answers);
+  const { lines, ending } = buildClosingCaptions(status, writer.memory, answers);
   if (isTelling) {
     tellDeletedPods(writer);
     for (const { outcomes: _outcomes, ...line } of lines)

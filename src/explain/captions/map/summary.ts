@@ -24,7 +24,7 @@ import { isControllerLeftOut } from '../../../diagnosis/components/controllers';
 import { LEADER_ELECTED_COMPONENTS } from '../../../diagnosis/instances';
 import { blameComponent, diagnoseNodeLoss } from '../../../diagnosis/work-stops/causes';
 import { findWorkStops } from '../../../diagnosis/work-stops/findWorkStops';
-import { listOpenNodes } from '../../../diagnosis/work-stops/room';
+import { listSchedulableNodes } from '../../../diagnosis/work-stops/placement';
 import { isRollingOut } from '../../../diagnosis/work-stops/workloads';
 import type { LocalizedText } from '../../../i18n/text';
 import { isReady } from '../../../sim/kube/api/conditions';
@@ -58,14 +58,14 @@ interface Summary {
 
 /** The cluster's most serious problem, if it has one. */
 export function summarize(status: Status): Ending {
-  return listAnswers(status, INITIAL_MEMORY, []).ending;
+  return buildClosingCaptions(status, INITIAL_MEMORY, []).ending;
 }
 
 /**
  * Orders the captions: the map's first, then an opened component's (`componentCaptions`), and last those about
  * blocked work.
  */
-export function listAnswers(
+export function buildClosingCaptions(
   status: Status,
   memory: MapMemory,
   componentCaptions: readonly Ending[],
@@ -207,7 +207,7 @@ function listReturnedNodes(status: Status, { returnedNodes }: MapMemory): string
 
 /** Reports the nodes that have recovered or joined, but stay empty because pods are never moved. */
 function listEmptyNodes(status: Status, memory: MapMemory): Summary[] {
-  const schedulable = listOpenNodes(status).map(({ metadata }) => metadata.name);
+  const schedulable = listSchedulableNodes(status).map(({ metadata }) => metadata.name);
   const empty = listReturnedNodes(status, memory).filter(
     (name) => schedulable.includes(name) && !hasPods(status, name),
   );
@@ -301,7 +301,7 @@ function findPodRemark(status: Status, memory: MapMemory): Sentence | null {
   if (failedChange !== null) return buildSentence('neverApplied', { count });
   const members = getInstances(status, 'etcd');
   const running = members.filter(({ isOn }) => isOn).length;
-  if (result === null && running < members.length)
+  if (result === null && status.hasQuorum && running < members.length)
     return buildSentence('hasQuorum', { count: running, total: members.length });
   const nodesThatKeptPods = listReturnedNodes(status, memory).filter((name) =>
     hasPods(status, name),

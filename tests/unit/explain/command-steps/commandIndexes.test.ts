@@ -6,7 +6,7 @@ import { LeaseEffects } from '../../../../src/explain/command-steps/leaseWork';
 import { findLaterCommands } from '../../../../src/explain/command-steps/lineParts';
 import {
   listRejectedCreations,
-  needsMore,
+  stillNeedsObject,
 } from '../../../../src/explain/command-steps/rejectedCreations';
 import type { ObjectWrite } from '../../../../src/explain/command-steps/storageLog';
 import type { Work } from '../../../../src/explain/command-steps/work';
@@ -65,7 +65,7 @@ describe("a controller's creations", () => {
   ])('are needed by a $kind with $replicas of 2 pods: $isNeeded', (given) => {
     const { kind, metadata, replicas } = given;
     const owner = { kind, metadata, spec: { replicas: 2 }, status: { replicas } };
-    expect(needsMore(owner as unknown as KubeObject)).toBe(given.isNeeded);
+    expect(stillNeedsObject(owner as unknown as KubeObject)).toBe(given.isNeeded);
   });
 });
 

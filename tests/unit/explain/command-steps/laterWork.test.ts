@@ -6,7 +6,7 @@ import { LeaseEffects } from '../../../../src/explain/command-steps/leaseWork';
 import { Obstacles } from '../../../../src/explain/command-steps/obstacles';
 import {
   listRejectedCreations,
-  needsMore,
+  stillNeedsObject,
 } from '../../../../src/explain/command-steps/rejectedCreations';
 import type {
   ApiCall,
@@ -127,8 +127,12 @@ describe('a rejected creation', () => {
   });
 
   test('is needed only while its owner lacks pods', () => {
-    expect([replicaSet(1), replicaSet(2), null].map(needsMore)).toEqual([true, false, false]);
-    expect(needsMore({ ...replicaSet(2), kind: 'Deployment' })).toBe(true);
+    expect([replicaSet(1), replicaSet(2), null].map(stillNeedsObject)).toEqual([
+      true,
+      false,
+      false,
+    ]);
+    expect(stillNeedsObject({ ...replicaSet(2), kind: 'Deployment' })).toBe(true);
   });
 
   function changeObject(kind: string, change: string, namespace = 'default') {

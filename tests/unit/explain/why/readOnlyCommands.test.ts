@@ -5,6 +5,7 @@ test.each([
   'kubectl get pods | sed -n 1p | less',
   "kubectl get pods\n# they're ready; go on",
   'kubectl get pods | grep web | wc -l',
+  'kubectl get pods | sort -r',
   "kubectl get pods | grep -E 'web|db'",
   "kubectl get pods -o json | jq '.items[] | select(.n > 1)'",
   'kubectl get pods \\\n  -o wide\n\nkubectl top nodes',
@@ -20,6 +21,8 @@ test.each([
   'kubectl get pod web || kubectl run web --image=nginx',
   'cat <<EOF | kubectl apply -f -\nkind: Namespace\nEOF',
   'kubectl get pods > pods.txt',
+  'sort -o web.yaml web.yaml',
+  'cat $(kubectl delete pod web)',
   'sed -Ei s/a/b/ web.yaml',
   'sed s/a/b/ --in-place web.yaml',
 ])('%j may change something', (command) => {

@@ -36,6 +36,7 @@ interface Progress {
 }
 
 export function tellAnswers(writer: StoresCaptionWriter): void {
+  // `untold` has the send times of the requests whose responses no caption has reported yet.
   const { requests, untold } = writer.memory;
   const getSeries = ({ node, key, value }: Request): string => [node, key, value === null].join();
   for (const [, series] of groups(requests, getSeries))
@@ -120,7 +121,9 @@ function listOutcomes(
   { history, memory }: StoresCaptionWriter,
   responses: readonly Response[],
 ): string[] {
+  // `side` is the client's side of a partition, or '' without one.
   const isStale = responses.some(({ view }) => view.heard?.missed && view.side !== '');
+  // EC is PACELC's "else consistency": without a partition, the read has paid in latency.
   const waitedForRemoteSite =
     memory.hasMovedSite &&
     responses.some(({ store, view, sent }) => judgeRead(history, store.lane, view, sent) === 'EC');
