@@ -130,8 +130,9 @@ function blameFilters(status: Status, pod: Pod, reviews: readonly NodeReview[]):
 function diagnoseRefusals(status: Status, pod: Pod, reviews: readonly NodeReview[]): Obstacle {
   const fault = findPodFault(getPodScope(status), pod);
   if (fault?.kind === 'objectMissing' || fault?.kind === 'claimUnbound') return fault;
-  const refusals =
-    reviews.toSorted((a, b) => a.refusals.length - b.refusals.length)[0]?.refusals ?? [];
+  const countReasons = ({ refusals }: NodeReview): number =>
+    refusals.flatMap(({ reasons }) => reasons).length;
+  const refusals = reviews.toSorted((a, b) => countReasons(a) - countReasons(b))[0]?.refusals ?? [];
   const refusal = refusals.find(({ plugin }) => !CLOSING_FILTERS.includes(plugin));
   const message = refusal?.reasons[0] ?? 'no nodes available to schedule pods';
   const resource = /^Insufficient (.+)/.exec(message)?.[1];
