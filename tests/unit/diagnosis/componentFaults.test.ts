@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { describeCommands } from '../../../src/api/describeCommands';
+import { diagnoseQuorum } from '../../../src/diagnosis/etcd/quorum';
 import { mapNarrator } from '../../../src/explain/captions/map/narrator';
 import { querySteps } from '../../../src/explain/command-steps/commandSteps';
 import { queryChain } from '../../../src/worker/whyQueries';
@@ -105,4 +106,23 @@ test('in a lab, the steps do not say that a component is cut off', async () => {
   const { cursor } = explainFaults([isolate('scheduler')], WEB);
   const { steps } = await querySteps(cursor, { hidesCauses: true });
   expect(steps.at(-1).rows.map(({ kind }) => kind)).toEqual(['stalled']);
+});
+
+test.each([
+  ['membersDown', [crash('e1'), crash('e2')]],
+  ['partitioned', [isolate('e1'), isolate('e2')]],
+])('a lost quorum is put down to its cause: %s', (kind, faults) => {
+  const { cursor } = explainFaults(faults, 'api');
+  expect(diagnoseQuorum(cursor.history.lastWorld).kind).toBe(kind);
+});
+
+test('a command is not blamed on a left-out controller that only blocks earlier work', () => {
+  const set = { controllers: '*,-replicaset' };
+  const touches = [
+    [10, { do: 'flags', target: 'controller-manager', set }],
+    [40, apply(createWorkload({}))],
+    [60, { do: 'kubectl', command: 'kubectl create configmap settings' }],
+  ] as const;
+  const [command] = describeCommands(runTouches(SCENARIO, touches, 80), 'en', 60e6);
+  expect(command.steps.map(({ sentence }) => sentence).join()).not.toContain('left out');
 });

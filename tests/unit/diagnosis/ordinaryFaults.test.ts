@@ -446,3 +446,8 @@ test('in a lab, the steps do not say why a pod is stuck', async () => {
   expect(steps.at(-1).rows.map(({ kind }) => kind)).toEqual(['stalled']);
   expect(JSON.stringify(steps.flatMap(({ rows }) => rows))).not.toMatch(/secret/i);
 });
+
+test('a Service is not blamed for its selector while its workload is scaled to zero', () => {
+  const { ending, lastStep } = explainManifest({ ...expose({}), spec: { replicas: 0 } });
+  expect(`${ending} ${lastStep.sentence}`).not.toContain('selector');
+});
