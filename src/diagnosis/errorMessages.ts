@@ -22,6 +22,11 @@ const KINDS = [
 const NOT_FOUND = /(\w+)(?:\.[\w.]+)? "([^"]+)" not found/;
 const NO_PRIORITY_CLASS = /no (PriorityClass) with name (\S+) was found/;
 
+/** Whether kubectl prints this line to standard error although nothing has failed. */
+export function isWarningLine(line: string): boolean {
+  return /^(Warning|Flag --\S+ has been deprecated)|\(will retry after \w+\)/.test(line);
+}
+
 /** Drops the start of a rejection, which names the object, and so changes with each attempt. */
 export function trimRejection(message: string): string {
   return message.replace(/^.*?" is (forbidden|invalid): /, '');

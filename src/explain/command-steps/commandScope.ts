@@ -7,9 +7,10 @@
 import type { History } from '../../player/history';
 import { isSameJson } from '../../sim/base/kernel/json';
 import type { Micros, SimEvent } from '../../sim/base/kernel/types';
+import { hasPodSelector } from '../../sim/control-plane/controller-manager/controllers/endpoints/shared';
 import type { ApiResponse, ApiWatch } from '../../sim/kube/api/api';
 import { isReady } from '../../sim/kube/api/conditions';
-import type { KubeObject, Node, Pod } from '../../sim/kube/api/types';
+import type { KubeObject, Node, Pod, Service } from '../../sim/kube/api/types';
 import type { ClusterWorld } from '../../sim/kube/contract/contract';
 import { getEntityKind } from '../../sim/kube/contract/entities';
 import { Obstacles } from './obstacles';
@@ -202,7 +203,7 @@ export class CommandScope {
     const isUnmounted = object.kind === 'Node' && countVolumes(object) < countVolumes(before);
     if (isUnmounted && this.unmountingNodes.delete(object.metadata.name)) call.isOwn = true;
     if (call.isOwn) this.revisions.add(revision);
-    if (call.isOwn && isUserCall(call)) this.addToBacklogs(object);
+    if (call.isOwn && isUserCall(call)) this.addToBacklogs(write);
     if (object.kind !== 'Pod') return;
     const { metadata, spec } = object as Pod;
     const pod = `${metadata.namespace}/${metadata.name}`;
@@ -221,7 +222,7 @@ export class CommandScope {
       this.podChanges.delete(pod);
   }
 
-  private addToBacklogs(object: KubeObject): void {
+  private addToBacklogs({ object, isRemoval }: ObjectWrite): void {
     const names = CONTROLLED_KIND.test(object.kind) ? [object.metadata.name] : listOwners(object);
     const isWatched = CONTROLLED_KIND.test(
       /^(Pod|EndpointSlice)$/.test(object.kind)
@@ -229,7 +230,11 @@ export class CommandScope {
         : object.kind,
     );
     if (!isWatched) return;
-    for (const manager of object.kind === 'Service' ? ['controllers', 'cloud'] : ['controllers']) {
+    const managers = object.kind === 'Service' ? ['cloud'] : [];
+    // No controller of kube-controller-manager writes endpoints for a Service without a selector.
+    if (object.kind !== 'Service' || isRemoval || hasPodSelector(object as Service))
+      managers.push('controllers');
+    for (const manager of managers) {
       const backlog = this.backlogs.get(manager) ?? { names: new Set(), until: Infinity };
       for (const name of names) backlog.names.add(name);
       this.backlogs.set(manager, backlog);

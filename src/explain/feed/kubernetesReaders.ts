@@ -1,5 +1,6 @@
 /** Reads the decisions of the Kubernetes components from their notes and from etcd's writes. */
 
+import { isWarningLine } from '../../diagnosis/errorMessages';
 import type { Note } from '../../sim/base/kernel/types';
 import type { ApiRequest } from '../../sim/kube/api/api';
 import type { KubeEvent } from '../../sim/kube/api/types';
@@ -222,7 +223,7 @@ export const KUBERNETES_READERS: Readonly<Record<string, NoteReader>> = {
   },
   printed(data, ctx) {
     const message = String(data.line);
-    if (data.isError !== true || message.startsWith('Warning')) return;
+    if (data.isError !== true || isWarningLine(message)) return;
     // Programs such as openssl report their success on standard error.
     const end = ctx.event.notes.find(
       (note) => note.reason === 'ended' && note.data.number === data.number,

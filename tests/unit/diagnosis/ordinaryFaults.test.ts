@@ -31,14 +31,13 @@ const mount = (volume: object) => ({
   pod: { volumes: [{ name: 'data', ...volume }] },
   container: { volumeMounts: [{ name: 'data', mountPath: '/data' }] },
 });
+const claimSpec = (storageClassName: string) => ({
+  storageClassName,
+  accessModes: ['ReadWriteOnce'],
+  resources: { requests: { storage: '1Gi' } },
+});
 const claim = (storageClassName: string) =>
-  create('PersistentVolumeClaim', 'files', {
-    spec: {
-      storageClassName,
-      accessModes: ['ReadWriteOnce'],
-      resources: { requests: { storage: '1Gi' } },
-    },
-  });
+  create('PersistentVolumeClaim', 'files', { spec: claimSpec(storageClassName) });
 const expose = (spec: object): Manifest => ({
   action: create('Service', 'web', {
     spec: { selector: { app: 'web' }, ports: [{ port: 80 }], ...spec },
@@ -182,6 +181,26 @@ const AT_NIGHT: Fault[] = [
     },
     /too little memory|Insufficient memory/,
     PENDING,
+  ],
+  [
+    'a missing StorageClass in a claim template',
+    {
+      kind: 'StatefulSet',
+      spec: { volumeClaimTemplates: [{ metadata: { name: 'data' }, spec: claimSpec('fast') }] },
+    },
+    lacks('StorageClass', 'fast'),
+  ],
+  [
+    'a headless Service’s misspelled selector',
+    expose({ clusterIP: 'None', selector: { app: 'wbe' } }),
+    /selector app=wbe/,
+    ENDPOINTS,
+  ],
+  [
+    'a crashing sidecar',
+    init({ ...shell('sleep 5; exit 1'), restartPolicy: 'Always' }),
+    /init container setup/,
+    INIT,
   ],
   [
     'a port name that no container declares',
@@ -435,6 +454,37 @@ test('a misspelled field is named', () => {
   const { ending, lastStep } = explainManifest({ container: { commnd: ['serve'] } });
   expect(ending).toMatch(/unknown field "…containers\[0\].commnd"/);
   expect(lastStep.sentence).toMatch(/unknown field ".*commnd"/);
+});
+
+const drainWithBudget = (minAvailable: number) =>
+  explainManifest({
+    spec: { replicas: 4 },
+    before: [kubectl(`create pdb web --selector=app=web --min-available=${minAvailable}`)],
+    action: kubectl('drain node-a --ignore-daemonsets'),
+  });
+
+test('a disruption budget that blocks a drain is named', () => {
+  const { ending, lastStep } = drainWithBudget(4);
+  expect(ending).toMatch(/PodDisruptionBudget/);
+  expect(lastStep.sentence).toMatch(/PodDisruptionBudget/);
+});
+
+test('a disruption budget that only slows a drain is not blamed', () => {
+  const { ending } = drainWithBudget(3);
+  expect(ending).toMatch(/4 pods are Ready/);
+});
+
+test('a deprecated flag does not count as a failure', () => {
+  const autoscale = (flag: string) =>
+    explainManifest({ action: kubectl(`autoscale deployment web --max=3 ${flag}`) }).ending;
+  expect(autoscale('--cpu-percent=50')).toBe(autoscale('--cpu=50%'));
+});
+
+test('an ExternalName Service waits for no controller', () => {
+  const { lastStep } = explainManifest(
+    expose({ type: 'ExternalName', externalName: 'db.example.com', selector: undefined }),
+  );
+  expect(lastStep.sentence).toMatch(/^etcd committed it/);
 });
 
 test('in a lab, the steps do not say why a pod is stuck', async () => {

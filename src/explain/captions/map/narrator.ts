@@ -32,7 +32,7 @@ import { MESSAGE_SECONDS } from './details';
 import { tellLateWrite } from './lateWrites';
 import { INITIAL_MEMORY, type MapCaptionWriter, type MapMemory } from './memory';
 import { readNodeFeedItem, reportNodeBatch } from './nodeFailures';
-import { readRefusal } from './refusals';
+import { isAcceptedEviction, readRefusal } from './refusals';
 import { conclude, findWait, STEP_SPEED, tellOutage } from './review';
 import { readFailedRequest, tellRouting } from './routing';
 import { summarize } from './summary';
@@ -73,9 +73,14 @@ export const mapSubject = {
   },
   findWait,
   conclude,
-  mayOutdate: (event, memory) => mayChangeStatus(event) || mayChangeUsers(event, memory),
-  // A connection that was cut may stay stalled for long enough to cost a Lease.
-  resumesStory: (event) => hasNote(event, ({ reason }) => reason === 'leaseLost'),
+  mayOutdate: (event, memory) =>
+    mayChangeStatus(event) ||
+    mayChangeUsers(event, memory) ||
+    (memory.refusal !== null && hasNote(event, isAcceptedEviction)),
+  // A connection that was cut may stay stalled for long enough to cost a Lease, and a drain
+  // retries an eviction until the disruption budget allows it.
+  resumesStory: (event) =>
+    hasNote(event, (note) => note.reason === 'leaseLost' || isAcceptedEviction(note)),
 } satisfies Subject<MapMemory, Status>;
 
 export const mapNarrator = createNarrator<MapMemory, Status>(mapSubject);

@@ -18,6 +18,7 @@ const CHECKS = ['authentication', 'authorization', 'admission'] as const;
 /** A check has no sentence, only a note in the picture. */
 const CHECK_SECONDS = 2;
 const MAX_QUOTE_CHARS = 70;
+const TOO_MANY_REQUESTS = 429;
 
 /** Quotes the API server if it has rejected the last command that failed. */
 export function quoteRefusal({ commands }: Status): Sentence | null {
@@ -26,10 +27,32 @@ export function quoteRefusal({ commands }: Status): Sentence | null {
   return buildSentence('changeRefused', { message: shortenQuote(reason, MAX_QUOTE_CHARS) });
 }
 
-export function readRefusal(writer: MapCaptionWriter, { reason, data }: TypedNote): void {
+const isEviction = (path: string): boolean => /\/eviction(\?|$)/.test(path);
+
+export function isAcceptedEviction({ reason, data }: TypedNote): boolean {
+  if (reason !== 'replied' || !data.request.startsWith('kubectl/')) return false;
+  return data.code < 300 && isEviction(data.path);
+}
+
+function tellBudgetRefusal(writer: MapCaptionWriter): void {
+  const kind = 'evictionRefused';
+  const refusal: Ending = { kind, sentence: buildSentence(kind), subjects: ['apiserver'] };
+  if (writer.isNews(kind, 1)) writer.tell(refusal);
+  writer.remember({ request: null, refusal });
+}
+
+export function readRefusal(writer: MapCaptionWriter, note: TypedNote): void {
+  const { reason, data } = note;
   if (reason !== 'replied' || !data.request.startsWith('kubectl/')) return;
   const failed = CHECKS.find((check) => check === data.stage);
   const { code } = data;
+  if (isEviction(data.path) && failed === 'admission' && code === TOO_MANY_REQUESTS) {
+    tellBudgetRefusal(writer);
+    return;
+  }
+  // A drain retries, so the refusal stands only until an eviction is accepted.
+  if (writer.memory.refusal?.kind === 'evictionRefused' && isAcceptedEviction(note))
+    writer.remember({ refusal: null });
   // A request can also time out during a check, which is no refusal.
   if (failed === undefined || code >= 500 || !writer.isNews('refusal', 1)) return;
   const subjects = ['apiserver'];

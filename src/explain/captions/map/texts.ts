@@ -326,6 +326,11 @@ export const buildSentence = defineSentences('map', 'ink', {
     en: 'The user has permission, but an admission rule rejects this change.',
     ko: '권한은 있지만 어드미션 규칙이 이 변경을 거부해요.',
   },
+  evictionRefused: {
+    actor: 'apiserver',
+    en: 'The API server rejects the eviction, because it would violate a PodDisruptionBudget.',
+    ko: '축출하면 PodDisruptionBudget을 어기게 돼서 API 서버가 거부해요.',
+  },
   cannotRenew: {
     en: '{name} cannot renew its Lease, the lock that lets it work.',
     ko: '{name:이/가} 일하는 데 필요한 잠금인 리스(Lease)를 갱신하지 못해요.',

@@ -13,7 +13,7 @@ export interface NoteFields {
   bound: { pod: string; node: string };
   elected: { lease: string };
   leaseLost: { lease: string };
-  printed: { isError: boolean };
+  printed: { isError: boolean; line: string };
   replied: { request: string; method: string; path: string; code: number } & Partial<ReplyFailure>;
   requestEnded: {
     source: string;

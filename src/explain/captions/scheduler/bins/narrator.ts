@@ -4,6 +4,7 @@
  */
 
 import { mayChangeStatus, readStatus, type Status } from '../../../../diagnosis/clusterStatus';
+import { isWarningLine } from '../../../../diagnosis/errorMessages';
 import type { TypedNote } from '../../../../diagnosis/notes';
 import { parseStoredValue } from '../../../../player/writeIndex';
 import type { Pod } from '../../../../sim/kube/api/types';
@@ -55,7 +56,7 @@ function readNote(writer: BinsCaptionWriter, note: TypedNote): void {
   if (note.reason === 'scheduled' || note.reason === 'unschedulable') readAttemptEnd(writer, note);
   else if (note.reason === 'bound') readBinding(writer, note);
   else if (note.reason === 'stored') readWrite(writer, note.data.key, note.data.value);
-  else if (note.reason === 'printed' && note.data.isError) {
+  else if (note.reason === 'printed' && note.data.isError && !isWarningLine(note.data.line)) {
     writer.remember({ addedPod: null });
     dropFailedQuestions(writer);
     ask(writer, { kind: 'failure', name: '' });
