@@ -26,6 +26,11 @@ export function splitPodName(name: string): PodName {
   return { workload, suffix };
 }
 
+/** Returns the `workload` that `splitPodName` gives for the pods of a ReplicaSet, from its key. */
+export function getAppOfReplicaSet(key: string): string {
+  return splitPodName(`${key.slice(key.indexOf('/') + 1)}-bbbbb`).workload;
+}
+
 /** Names a pod in a sentence: `db-0` stays whole, and a generated name becomes `web-…x7`. */
 export function formatPodName(name: string, shortNames: ReadonlyMap<string, PodName>): string {
   const short = GENERATED_NAME.test(name) ? shortNames.get(name) : undefined;

@@ -28,7 +28,12 @@ export function findRoutingFault(
 ): ServiceSpecFault | null {
   if (!hasPodSelector(service) || service.spec.type === 'ExternalName') return null;
   if (selectedPods.length === 0) {
-    if (listSelectedWorkloads(getIndex(), service).length > 0) return null;
+    const index = getIndex();
+    // In a namespace without pods, no selector could match.
+    const hasPods = index.objects.some(
+      ({ kind, metadata }) => kind === 'Pod' && metadata.namespace === service.metadata.namespace,
+    );
+    if (!hasPods || listSelectedWorkloads(index, service).length > 0) return null;
     const terms = Object.entries(service.spec.selector ?? {}).map((term) => term.join('='));
     return { kind: 'selectsNothing', name: terms.join(',') };
   }

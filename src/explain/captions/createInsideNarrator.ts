@@ -11,7 +11,7 @@ import { SECOND } from '../../sim/base/kernel/time';
 import type { CaptionWriter, Narration } from './captionWriter';
 import { createNarrator, type Touch } from './createNarrator';
 import type { MapMemory } from './map/memory';
-import { mapSubject } from './map/narrator';
+import { isHealthy, mapSubject } from './map/narrator';
 import type { Sentence } from './sentences';
 import type { Ending, Line, Wait } from './story';
 import type { Narrator } from './types';
@@ -74,8 +74,7 @@ export function createInsideNarrator<Memory>(
     getOpeningTime: map.getOpeningTime,
     open(writer) {
       const opening = writer.delegate(map, map.open);
-      const isHealthy = opening.sentence.claim.key === 'map.opening';
-      return isHealthy ? { ...opening, sentence: subject.opening } : opening;
+      return isHealthy(writer.status.map) ? { ...opening, sentence: subject.opening } : opening;
     },
     readTouch(writer, { before, ...rest }) {
       const touch = { ...rest, before: before.map };

@@ -498,6 +498,10 @@ test('in a lab, the steps do not say why a pod is stuck', async () => {
 });
 
 test('a Service is not blamed for its selector while its workload is scaled to zero', () => {
-  const { ending, lastStep } = explainManifest({ ...expose({}), spec: { replicas: 0 } });
+  const { ending, lastStep } = explainManifest({
+    ...expose({}),
+    spec: { replicas: 0 },
+    before: [kubectl('run cache --image=redis')],
+  });
   expect(`${ending} ${lastStep.sentence}`).not.toContain('selector');
 });

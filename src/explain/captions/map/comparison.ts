@@ -7,6 +7,9 @@
 import { listStored, type Status } from '../../../diagnosis/clusterStatus';
 import { getObjectKey } from '../../../sim/kube/api/api';
 import type { Pod, ReplicaSet } from '../../../sim/kube/api/types';
+import { getAppOfReplicaSet } from '../../podNames';
+import type { Sentence } from '../sentences';
+import { findAppToName } from './apps';
 import { listOpenChanges } from './changes';
 import { createMessage } from './details';
 import { LABELS } from './labels';
@@ -63,6 +66,19 @@ function countWanted(writer: MapCaptionWriter, { data }: ReplicasNote): number {
   return asked?.replicas ?? owner.spec.replicas ?? data.wants;
 }
 
+function describeDifference(
+  status: Status,
+  { reason, data }: ReplicasNote,
+  counts: Record<'wants' | 'has' | 'count', number>,
+): Sentence {
+  const key = reason === 'tooFewReplicas' ? 'tooFew' : 'tooMany';
+  // A quota may reject the pods.
+  if (key === 'tooFew' && listStored(status.world, 'resourcequotas').length > 0)
+    return buildSentence('asksForPods', counts);
+  const app = findAppToName(status, getAppOfReplicaSet(data.replicaSet));
+  return app ? buildSentence(`${key}OfApp`, { ...counts, app }) : buildSentence(key, counts);
+}
+
 /** Tells the comparison that is still untold, if there is one. */
 export function tellComparison(writer: MapCaptionWriter): void {
   if (writer.memory.comparison === null) return;
@@ -77,9 +93,6 @@ export function tellComparison(writer: MapCaptionWriter): void {
   const has = hasTooFew && shown < wants ? shown : pods.filter((pod) => live.has(pod)).length;
   const isOutdated = hasTooFew ? has >= wants : has <= wants;
   const count = Math.abs(isOutdated ? note.data.wants - note.data.has : wants - has);
-  // A quota may reject the pods.
-  const creation =
-    listStored(writer.status.world, 'resourcequotas').length > 0 ? 'asksForPods' : 'tooFew';
   const subjects = ['controller-manager', 'apiserver'];
   const details = {
     controller,
@@ -93,7 +106,7 @@ export function tellComparison(writer: MapCaptionWriter): void {
     kind: 'compare',
     sentence: isOutdated
       ? buildSentence(hasTooFew ? 'createsLate' : 'deletesLate')
-      : buildSentence(hasTooFew ? creation : 'tooMany', { wants, has, count }),
+      : describeDifference(writer.status, note, { wants, has, count }),
     subjects,
     details: {
       ...details,

@@ -25,6 +25,7 @@ import { createNarrator, type Subject, type Touch } from '../createNarrator';
 import { getOpeningTime } from '../opening';
 import type { Ending, Line } from '../story';
 import { describeWorkStops } from '../work-stops/describeWork';
+import { describeHealthyCluster } from './apps';
 import { rememberChange, tellLateChange, tellUnapplied } from './changes';
 import { tellComparison, tellComparisonIfWhole } from './comparison';
 import { readControlPlaneFeedItem, readControlPlaneNote, tellConnection } from './controlPlane';
@@ -36,7 +37,6 @@ import { isAcceptedEviction, readRefusal } from './refusals';
 import { conclude, findWait, STEP_SPEED, tellOutage } from './review';
 import { readFailedRequest, tellRouting } from './routing';
 import { summarize } from './summary';
-import { buildSentence } from './texts';
 import { describeControllerSwitch, describeTouch, rememberQuestions } from './touches';
 import { readWorkloadFeedItem, readWorkloadNote } from './workloads';
 
@@ -95,17 +95,21 @@ function mayChangeUsers(event: SimEvent, { usersAtRest }: MapMemory): boolean {
   );
 }
 
-function open(writer: MapCaptionWriter): Ending {
-  const { status } = writer;
+export function isHealthy(status: Status): boolean {
   const stages = listStages(status);
-  const isHealthy =
+  return (
     status.instances.every(isWorking) &&
     stages.includes('podsReady') &&
-    stages.includes('usersServed');
+    stages.includes('usersServed')
+  );
+}
+
+function open(writer: MapCaptionWriter): Ending {
+  const { status } = writer;
   writer.remember({ usersAtRest: judgeUsers(status) });
   return {
     ...summarize(status),
-    ...(isHealthy && { sentence: buildSentence('opening', { count: status.pods.length }) }),
+    ...(isHealthy(status) && { sentence: describeHealthyCluster(status) }),
     kind: 'opening',
   };
 }

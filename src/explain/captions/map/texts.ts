@@ -80,6 +80,16 @@ export const buildSentence = defineSentences('map', 'ink', {
     en: 'The ReplicaSet controller wants {wants} and has {has}, so it creates [a pod|{count} pods].',
     ko: '의도한 파드는 {wants}개인데 현재 {has}개라서 레플리카셋 컨트롤러가 {count}개를 만들어요.',
   },
+  tooFewOfApp: {
+    actor: 'controller-manager',
+    en: 'For {app}, the ReplicaSet controller wants {wants} and has {has}, so it creates [a pod|{count} pods].',
+    ko: '의도한 {app} 파드는 {wants}개인데 현재 {has}개라서 레플리카셋 컨트롤러가 {count}개를 만들어요.',
+  },
+  tooManyOfApp: {
+    actor: 'controller-manager',
+    en: 'For {app}, the ReplicaSet controller wants {wants} and has {has}, so it deletes [a pod|{count} pods].',
+    ko: '의도한 {app} 파드는 {wants}개인데 현재 {has}개라서 레플리카셋 컨트롤러가 {count}개를 지워요.',
+  },
   asksForPods: {
     actor: 'controller-manager',
     en: 'The ReplicaSet controller wants {wants} and has {has}, so it asks the API server for [a pod|{count} pods].',
@@ -104,6 +114,11 @@ export const buildSentence = defineSentences('map', 'ink', {
     actor: 'scheduler',
     en: 'The scheduler picks {node} for the new pod.',
     ko: '스케줄러가 새 파드를 {node}에 배치해요.',
+  },
+  boundOfApp: {
+    actor: 'scheduler',
+    en: 'The scheduler picks {node} for the new {app} pod.',
+    ko: '스케줄러가 새 {app} 파드를 {node}에 배치해요.',
   },
   boundMany: {
     actor: 'scheduler',
@@ -403,6 +418,10 @@ export const buildSentence = defineSentences('map', 'ink', {
   opening: {
     en: '{count} [pod serves|pods serve] the users, and the control plane keeps it that way.',
     ko: '파드 {count}개가 사용자 요청을 처리하고, 컨트롤 플레인이 이 상태를 유지해요.',
+  },
+  openingOfApp: {
+    en: '{count} {app} [pod serves|pods serve] the users, and the control plane keeps all {total} pods running.',
+    ko: '{app} 파드 {count}개가 사용자 요청을 처리하고, 컨트롤 플레인이 파드 {total}개를 모두 유지해요.',
   },
   allOff: {
     en: 'Everything is off. Switch on etcd first: it holds the cluster’s state.',

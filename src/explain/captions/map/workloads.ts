@@ -22,8 +22,10 @@ import type { Micros } from '../../../sim/base/kernel/types';
 import { getSchedulerStates } from '../../../sim/cluster/inspection/scheduler/review';
 import type { Pod } from '../../../sim/kube/api/types';
 import type { FeedItem } from '../../feed/types';
+import { splitPodName } from '../../podNames';
 import type { Sentence } from '../sentences';
 import type { Wait } from '../story';
+import { findAppToName } from './apps';
 import { listOpenChanges } from './changes';
 import { readComparison, tellComparison } from './comparison';
 import { createCountdown, createMessage } from './details';
@@ -100,11 +102,15 @@ function tellBinding(writer: MapCaptionWriter, pod: string, node: string): void 
         isStarting(other) &&
         (other.spec.nodeName ? isOnWorkingNode(status, other) : !isUnschedulable(other)),
     ).length > 1;
-  const usual = isOneOfMany ? 'boundMany' : 'bound';
+  const app = findAppToName(status, splitPodName(pod.replace(/.*\//, '')).workload);
+  const key = isNodeUnreachable ? 'boundBlindly' : isOneOfMany ? 'boundMany' : 'bound';
   writer.tell({
     kind: 'bind',
     ...((isFirst || isNodeUnreachable) && {
-      sentence: buildSentence(isNodeUnreachable ? 'boundBlindly' : usual, { node }),
+      sentence:
+        key === 'bound' && app
+          ? buildSentence('boundOfApp', { node, app })
+          : buildSentence(key, { node }),
     }),
     subjects: ['scheduler', 'apiserver', `node/${node}`, pod],
     details: { pod, node, message: createMessage('scheduler', 'apiserver', LABELS.bind(node)) },

@@ -128,12 +128,24 @@ export function findWait(writer: BinsCaptionWriter): Wait | null {
   return awaited.countdown ? countDown(writer, rewordWait(awaited, status)) : keepWaiting(writer);
 }
 
+import type { Claim } from '../../types';
+import type { BinsDetails } from './types';
+
 export function conclude(writer: BinsCaptionWriter): Ending {
   forgetOutdatedAttempt(writer);
   const answers = listFinalAnswers(writer);
   const sentence = answers.pop() ?? countPods(writer.status);
   if (writer.story.phase === 'telling') showAnswers(writer, answers);
-  return { kind: 'rest', sentence, details: getAttemptDetails(writer) };
+  return { kind: 'rest', sentence, details: getAnswerDetails(writer, sentence) };
+}
+
+const ABOUT_PENDING_PODS = /\.(somePending|stillPending|noRoom|findsNoNode|staysPending)$/;
+
+/** Under a sentence about pods that fit nowhere, the verdicts of a placed pod would contradict it. */
+function getAnswerDetails(writer: BinsCaptionWriter, { claim }: Sentence): BinsDetails {
+  const isPlaced = Boolean(writer.memory.attempt?.node);
+  const { key } = (claim.values.pending as Claim | undefined) ?? claim;
+  return isPlaced && ABOUT_PENDING_PODS.test(key) ? {} : getAttemptDetails(writer);
 }
 
 function listFinalAnswers({ memory, status, story }: BinsCaptionWriter): Sentence[] {
@@ -184,7 +196,12 @@ function listLostNodeQuestions({ questions }: BinsMemory, status: Status): Quest
 
 function showAnswers(writer: BinsCaptionWriter, answers: readonly Sentence[]): void {
   for (const sentence of answers)
-    writer.tell({ kind: 'answer', sentence, details: getAttemptDetails(writer), holdSeconds: 0 });
+    writer.tell({
+      kind: 'answer',
+      sentence,
+      details: getAnswerDetails(writer, sentence),
+      holdSeconds: 0,
+    });
 }
 
 /**

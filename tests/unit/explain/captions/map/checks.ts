@@ -83,6 +83,10 @@ function checkComparison(method: 'POST' | 'DELETE'): Check {
   };
 }
 
+const checkAppComparison: Check = ({ app, wants, has, count }, f) =>
+  has === f.pods.filter(({ name }) => name.startsWith(`${app}-`)).length &&
+  count === Math.abs(Number(wants) - Number(has));
+
 /** Whether etcd has what the latest failed command asked for. */
 function isFailedChangeStored(f: Facts): boolean {
   const failed = f.commands.filter((command) => command.failed);
@@ -141,6 +145,10 @@ const CHECKS: Record<string, Check> = {
   youAsked: (_, f) => !f.canStore && f.commands.some(({ since }) => since === f.at),
   tooFew: checkComparison('POST'),
   tooMany: checkComparison('DELETE'),
+  tooFewOfApp: checkAppComparison,
+  tooManyOfApp: checkAppComparison,
+  boundOfApp: (values, f, context) =>
+    CHECKS.bound(values, f, context) && f.listNotes('bound', 0, 0.2)[0].pod.includes(values.app),
   createsLate: (_, f) =>
     f.listNotes('tooFewReplicas', -1).length > 0 && f.pods.length >= f.shownReplicas,
   deletesLate: (_, f) =>

@@ -44,7 +44,7 @@ describe('the captions of the map', () => {
       ],
       26,
     );
-    expect(sentences.join(' ')).toMatch(/The scheduler picks node-. for the new pod/);
+    expect(sentences.join(' ')).toMatch(/The scheduler picks node-. for the new shop pod/);
   });
 
   it('tell how a deleted pod is replaced', () => {

@@ -98,7 +98,7 @@ testPicture(OBJECTS, [
   [
     'a pod that cannot start is not counted as new',
     [22, 'break/', 27, 'tray/job'],
-    /Job controller creates one. The scheduler picks node-. for the new pod. The kubelet on/,
+    /Job controller creates one. The scheduler picks node-. for the new \w+ pod. The kubelet on/,
   ],
   [
     'a controller that is taken in again catches up',
