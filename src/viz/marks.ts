@@ -26,6 +26,8 @@ export interface Mark extends Area {
     /** Hidden from the keyboard and screen readers, like a message that is about to vanish. */
     readonly isPointerOnly?: boolean;
   };
+  /** The IDs of the things that have no mark of their own, because this one counts them. */
+  readonly standsFor?: readonly string[];
   /** Makes the mark a control. A drawing that cannot be touched leaves such a mark out. */
   readonly handle?: Handle;
   /** The name of the group in which a screen reader finds the mark. See `drawGroupedMarks`. */

@@ -14,6 +14,7 @@ import { isEqual } from '../../viz/equality';
 import { areasOverlap } from '../../viz/geometry';
 import { highlightMarks, type Mark } from '../../viz/marks';
 import type { HandleListener } from '../../viz/useHandles';
+import { useFoldedList } from './folding/useFoldedList';
 import { layoutMap, type MapLayout } from './layoutMap';
 import { layoutAllUsers, layoutMotion, listTravelingPods } from './layoutMotion';
 import { listShownRequests } from './layoutRequests';
@@ -133,6 +134,7 @@ export function LiveMap(props: LiveMapProps) {
       ? keepOffCauses(layoutAllUsers(layout, model, later), still.marks)
       : layoutMotion(layout, model, later);
   }
+  const [selectOrOpen, foldedList] = useFoldedList(model, layout.marks, onSelect);
   const texts = mapTexts[lang];
   return (
     <div className="map-layers">
@@ -142,9 +144,10 @@ export function LiveMap(props: LiveMapProps) {
         marks={still}
         draw={drawMarks}
         scale={scale}
-        onSelect={onSelect}
+        onSelect={selectOrOpen}
         onHandle={props.onHandle}
       />
+      {foldedList}
       <MapOverlay {...{ canvas, scale, layoutAfter, isCalm, onSelect }} />
       {/* The users are drawn in the overlay, which a screen reader skips. */}
       {layout.userPlaces.map(({ service: { id } }) => (

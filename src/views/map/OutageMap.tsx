@@ -11,6 +11,7 @@ import type { PanelProps } from '../../hooks/viewProps';
 import { Drawing } from '../../viz/Drawing';
 import { drawMarks } from '../../viz/drawMarks';
 import { buildMapModel } from './buildMapModel';
+import { useFoldedList } from './folding/useFoldedList';
 import { LiveMap } from './LiveMap';
 import { layoutWorkers, MIN_WORKERS_SIZE } from './layoutWorkers';
 import type { MapModel } from './mapModel';
@@ -52,14 +53,19 @@ function Workers({ instant, model, size, onSelect }: WorkersProps): ReactElement
   const scale = Math.max(0.1, fit);
   const canvas = { width: size.width / scale, height: size.height / scale };
   const clock = { now: instant.at, travelMicros: 1, isFast: true };
+  const marks = layoutWorkers(model, canvas, lang, clock);
+  const [selectOrOpen, foldedList] = useFoldedList(model, marks, onSelect);
   return (
-    <Drawing
-      className="map-drawing"
-      caption={mapTexts[lang].caption(model.podCount, model.nodes.length)}
-      marks={{ ...canvas, marks: layoutWorkers(model, canvas, lang, clock) }}
-      scale={scale}
-      draw={drawMarks}
-      onSelect={onSelect}
-    />
+    <>
+      <Drawing
+        className="map-drawing"
+        caption={mapTexts[lang].caption(model.podCount, model.nodes.length)}
+        marks={{ ...canvas, marks }}
+        scale={scale}
+        draw={drawMarks}
+        onSelect={selectOrOpen}
+      />
+      {foldedList}
+    </>
   );
 }

@@ -8,6 +8,7 @@
 import type { Link } from '../../explain/why/types';
 import { type Area, getBounds } from '../../viz/geometry';
 import type { Mark } from '../../viz/marks';
+import { isMarkOf } from './folding/foldMark';
 import type { MapComponent } from './mapModel';
 import { padArea } from './markAreas';
 
@@ -110,7 +111,8 @@ function findComponent(entity: string): MapComponent | undefined {
 function findMark(marks: readonly Mark[], keys: readonly string[]): Mark | undefined {
   for (const key of keys) {
     const found =
-      marks.find((mark) => mark.key === key) ?? marks.find((mark) => mark.target?.entity === key);
+      marks.find((mark) => isMarkOf(mark, key)) ??
+      marks.find((mark) => mark.target?.entity === key);
     if (found) return found;
   }
   return undefined;
@@ -137,9 +139,9 @@ export function findPods(marks: readonly Mark[], workload: string): Mark[] {
   const [kind = '', namespace, name] = workload.split('/');
   if (!WORKLOAD_KINDS.includes(kind)) return [];
   const prefix = `pod/${namespace}/${name}-`;
-  return marks.filter(
-    ({ key }) => key.startsWith(prefix) && POD_NAME_ENDING.test(key.slice(prefix.length)),
-  );
+  const isOwnPod = (id: string) =>
+    id.startsWith(prefix) && POD_NAME_ENDING.test(id.slice(prefix.length));
+  return marks.filter(({ key, standsFor = [key] }) => standsFor.some(isOwnPod));
 }
 
 /** Returns the key of the wire between a link's subject and its peer, or [] if the map has none. */

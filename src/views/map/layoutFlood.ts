@@ -10,7 +10,7 @@ import { createArrowMark } from '../../viz/kit/link';
 import { createQueueMark } from '../../viz/kit/queue';
 import { createTagMark } from '../../viz/kit/tag';
 import { assignLayer, type Mark } from '../../viz/marks';
-import type { NodesLayout } from './layoutNodes';
+import type { NodesLayout } from './layoutNodeWires';
 import type { MapContext } from './mapContext';
 import { down, type MapGeometry } from './mapGeometry';
 import type { MapFlood } from './mapModel';

@@ -1,6 +1,6 @@
 /** One node with its pods and the tag that says what is wrong with it. */
 
-import { type Area, area, clamp, getLowestEdge } from '../../viz/geometry';
+import { type Area, area } from '../../viz/geometry';
 import { createIcon } from '../../viz/kit/icons';
 import { createHalo, createKitMark } from '../../viz/kit/kitMark';
 import { createLabelMark } from '../../viz/kit/label';
@@ -19,32 +19,20 @@ import type { MapTexts } from './mapTexts';
 /** A lower node has its pods beside its name. */
 const MIN_TWO_ROW_HEIGHT = 38;
 const MIN_ONE_ROW_KUBELET_WIDTH = 260;
-const MIN_PLAIN_SIZE = { width: 104, height: 56 };
-/** In a low node with a tag, the pods are small and move up, so that the tag does not cover them. */
-const CRAMPED = { belowHeight: 66, podsTop: 24, podsHeight: 16 };
-/** The tag may stand on the node's lower edge. */
-const TAG_SPACE = 18;
-const CLOSED_STRIPE_SPACE = 7;
-/** What a plain node needs besides its name to show the kubelet and the power button. */
-const MIN_PLAIN_KUBELET_WIDTH = 104;
 const MIN_BUTTON_WIDTH = 140;
 const markCache = new WeakMap<MapNode, { key: string; marks: readonly Mark[] }>();
 
 export function layoutNode(context: MapContext, node: MapNode, bounds: Area): readonly Mark[] {
-  const { lang, canOpen, steps, isPlain } = context;
+  const { lang, canOpen, steps } = context;
   const isActive = steps?.some(
     ({ state, nodes }) => state === 'current' && nodes.includes(node.name),
   );
   const { x, y, width, height } = bounds;
-  const key = `${x} ${y} ${width} ${height} ${lang} ${canOpen} ${isPlain} ${isActive} ${context.layers?.has('proxy')} ${context.model.isBeforeStart}`;
+  const key = `${x} ${y} ${width} ${height} ${lang} ${canOpen} ${isActive} ${context.layers?.has('proxy')} ${context.model.isBeforeStart}`;
   const cached = markCache.get(node);
   if (cached?.key === key) return cached.marks;
   const kubelet = context.model.isBeforeStart ? 'running' : node.kubelet;
-  const isRoomy = width >= MIN_PLAIN_SIZE.width && height >= MIN_PLAIN_SIZE.height;
-  const drawn =
-    isPlain && isRoomy
-      ? computePlainMarks(context, { ...node, kubelet }, bounds)
-      : computeMarks(context, { ...node, kubelet }, bounds, isActive);
+  const drawn = computeMarks(context, { ...node, kubelet }, bounds, isActive);
   const buttons = drawn[0] ? layoutNodePower(context, node, drawn[0]) : [];
   const marks = assignLayer('nodes', [...drawn, ...buttons]);
   markCache.set(node, { key, marks });
@@ -76,57 +64,13 @@ export function describeNode(node: MapNode, tags: readonly TagItem[], texts: Map
   return `${node.name}: ${[...facts, texts.podCount(node.pods.length)].join(', ')}`;
 }
 
-/** The plain map has everyday words for a cordon, a new node's taints and a deleted Node. */
-function listPlainTags(node: MapNode, texts: MapTexts): TagItem[] {
-  const id = `${node.id} tag`;
-  if (node.kubelet === 'off' && node.condition === 'unregistered' && !node.isDeleted)
-    return [{ id, text: texts.outsideCluster, tone: 'muted' }];
-  return listNodeTags(node, { ...texts, cordoned: texts.closed }).map((tag) => {
-    if (tag.text.includes('uninitialized')) return { id, text: texts.waitsForCloud, isSolid: true };
-    // A Ready node keeps these taints until the node lifecycle controller removes them.
-    const isLeftOver = /^node\.kubernetes\.io\/(not-ready|unreachable)/.test(tag.text);
-    return isLeftOver ? { id, text: texts.takesNoPods, tone: 'muted' } : tag;
-  });
-}
-
-/** Only the name, the kubelet, the pods and one tag. The pods of a node that is off are pale: they do not run. */
-function computePlainMarks({ texts }: MapContext, node: MapNode, bounds: Area): Mark[] {
-  const { id, name, pods, condition } = node;
-  const tags = listPlainTags(node, texts);
-  const isOff = node.kubelet === 'off';
-  const label = describeNode(node, tags, texts);
-  const hasKubeletRoom = bounds.width - measureText(name, 13, 'strong') >= MIN_PLAIN_KUBELET_WIDTH;
-  const item: NodeItem = {
-    id,
-    name,
-    label,
-    isOutline: isOff,
-    isNotReady: condition === 'notReady',
-    ...(hasKubeletRoom && node.kubelet === 'running' && { kubelet: 'running' }),
-  };
-  const inset = bounds.width >= 124 ? 9 : 4;
-  // The first pod is in the middle, in line with its wire, until the pods need all the room.
-  const top = pods.length <= 2 && bounds.height >= 88 ? bounds.height / 2 - 12 : 27;
-  const left = node.isCordoned ? inset + CLOSED_STRIPE_SPACE : inset;
-  const content = area(
-    bounds.x + left,
-    bounds.y + top,
-    bounds.width - left - inset,
-    bounds.height - top - (tags.length > 0 ? TAG_SPACE : 5),
-  );
-  const isCramped = tags.length > 0 && bounds.height < CRAMPED.belowHeight;
-  const podsArea = isCramped
-    ? { ...content, y: bounds.y + CRAMPED.podsTop, height: CRAMPED.podsHeight }
-    : content;
-  const capsules = layoutPods(pods, podsArea, { prefersNames: true }).map((pod) =>
-    isOff ? { ...pod, className: `${pod.className} unpowered` } : pod,
-  );
-  const marks = [createNodeMark({ ...item, isClosed: node.isCordoned }, bounds), ...capsules];
-  const [tag] = tags;
-  if (tag === undefined) return marks;
-  const bottom = bounds.y + bounds.height;
-  const y = clamp(getLowestEdge(capsules) + 1, bottom - 26, bottom - 12);
-  return [...marks, createTagMark(tag, { x: content.x, y }, 12, content.width)];
+/** The CPU that a node's pods request, in millicores, as parts of a bar and in words. */
+export function describeLoad({ pods, milliCpu, systemMilliCpu = 0 }: MapNode) {
+  const requested = pods.reduce((sum, pod) => sum + pod.milliCpu, systemMilliCpu);
+  const formatCpu = (milli: number) => Math.round(milli / 10) / 100;
+  const segments = pods.map((pod) => ({ fraction: pod.milliCpu / milliCpu, tone: pod.tone }));
+  if (systemMilliCpu > 0) segments.unshift({ fraction: systemMilliCpu / milliCpu, tone: 'muted' });
+  return { requested, segments, text: `${formatCpu(requested)}/${formatCpu(milliCpu)} CPU` };
 }
 
 function computeMarks(context: MapContext, node: MapNode, bounds: Area, isActive = false): Mark[] {
@@ -139,9 +83,7 @@ function computeMarks(context: MapContext, node: MapNode, bounds: Area, isActive
     const note = { id: `${id} empty`, paragraphs: [[text, 'quiet']] } as const;
     return [createNodeMark(item, bounds), createNoteMark(note, getNodeContentArea(item, bounds))];
   }
-  const requested = pods.reduce((sum, pod) => sum + pod.milliCpu, systemMilliCpu);
-  const formatCpu = (milli: number) => Math.round(milli / 10) / 100;
-  const cpuText = `${formatCpu(requested)}/${formatCpu(milliCpu)} CPU`;
+  const { requested, segments, text: cpuText } = describeLoad(node);
   const plain: NodeItem = {
     id,
     name,
@@ -153,8 +95,6 @@ function computeMarks(context: MapContext, node: MapNode, bounds: Area, isActive
       kubelet: node.kubelet === 'running' ? 'running' : 'down',
     }),
   };
-  const segments = pods.map((pod) => ({ fraction: pod.milliCpu / milliCpu, tone: pod.tone }));
-  if (systemMilliCpu > 0) segments.unshift({ fraction: systemMilliCpu / milliCpu, tone: 'muted' });
   const isBelowName = bounds.height >= 96 && bounds.width >= 140 && bounds.width < 290;
   // In a lesson, or where only one of the two fits, the kubelet's label takes the room of the bar.
   const withBar =
@@ -184,7 +124,7 @@ function computeMarks(context: MapContext, node: MapNode, bounds: Area, isActive
   let right = content.x + content.width;
   // Beside a single row of pods, the icon must leave room for a capsule.
   const hasIconRoom = content.height >= 20 && content.width >= (content.height >= 48 ? 96 : 124);
-  if (canOpen && !context.isPlain && hasIconRoom && id.startsWith('kubelet/')) {
+  if (canOpen && hasIconRoom && id.startsWith('kubelet/')) {
     const target = { id: `open/node/${name}`, label: texts.open(name) };
     const parts = createIcon('expand', { x: 12, y: 12 }, 5.5);
     marks.push(

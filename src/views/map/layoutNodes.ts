@@ -1,28 +1,21 @@
 /** The worker nodes by zone. As their number grows, pods become cells and then nodes become tiles. */
 
-import { area, getRoutePosition, type Point } from '../../viz/geometry';
+import { area } from '../../viz/geometry';
 import { createFrameMark } from '../../viz/kit/component';
-import { createLinkMark } from '../../viz/kit/link';
-import type { Mark } from '../../viz/marks';
-import { layoutWireHandle } from './layoutHandles';
 import { layoutNode } from './layoutNode';
-import { emphasize, findReachedStep } from './layoutSteps';
+import {
+  addNodeWires,
+  type NodePort,
+  type NodesGeometry,
+  type NodesLayout,
+} from './layoutNodeWires';
+import { layoutPlainNodes } from './layoutPlainNodes';
+import { emphasize } from './layoutSteps';
 import type { MapContext } from './mapContext';
-import { FRAME_TITLE_HEIGHT, type MapGeometry, TRUNK_INSET } from './mapGeometry';
+import { FRAME_TITLE_HEIGHT, TRUNK_INSET } from './mapGeometry';
 import type { MapNode } from './mapModel';
-import { PLAIN_WIRES_SPACE } from './plainGeometry';
-
-export interface NodesLayout {
-  readonly marks: readonly Mark[];
-  /** The route from each node to the API server, by the node's ID. */
-  readonly getNodeRoute: (id: string) => readonly Point[];
-}
-
-/** Without `routes`, the nodes have no wires. */
-type NodesGeometry = Pick<MapGeometry, 'nodes' | 'frame' | 'isTall'> & Partial<MapGeometry>;
 
 const ZONE = { title: 25, padding: 5, gap: 5 };
-const HEAL_SHIFT = 22;
 const MAX_NODE_HEIGHT = 190;
 const MAX_TILE_HEIGHT = 23;
 /** The least size of a node with capsules, with a row of cells (roomy or tight), and with one row. */
@@ -75,6 +68,7 @@ function chooseGrid(counts: readonly number[], width: number, height: number, mi
 const layoutCache = new WeakMap<readonly MapNode[], { key: string; layout: NodesLayout }>();
 
 export function layoutNodes(context: MapContext, geometry: NodesGeometry): NodesLayout {
+  if (context.isPlain) return layoutPlainNodes(context, geometry);
   const { model, lang, canOpen, layers, steps } = context;
   const key = JSON.stringify([
     model.apiserver.isOutline,
@@ -95,16 +89,14 @@ export function layoutNodes(context: MapContext, geometry: NodesGeometry): Nodes
 
 function computeLayout(context: MapContext, geometry: NodesGeometry): NodesLayout {
   const { nodes: frame, isTall, routes } = geometry;
-  const { model, texts, isPlain } = context;
+  const { model, texts } = context;
   const { nodes } = model;
   const readyCount = nodes.filter(({ condition }) => condition === 'ready').length;
   const note = texts.readyNodes(readyCount, nodes.length);
   const heading = { id: 'nodes', kind: 'group', title: texts.workerNodes, note } as const;
   const marks = geometry.frame ? [createFrameMark(heading, frame)] : [];
-  // The nodes' wires join in a line that runs beside them, or above them in a tall map.
-  const route = routes?.nodes ?? [];
-  const [start = frame] = route;
-  const wiresSpace = isPlain ? PLAIN_WIRES_SPACE : TRUNK_INSET + (isTall ? 10 : 8);
+  const [start = frame] = routes?.nodes ?? [];
+  const wiresSpace = TRUNK_INSET + (isTall ? 10 : 8);
   const [above, padding] = geometry.frame
     ? [FRAME_TITLE_HEIGHT, 7]
     : [isTall && routes ? wiresSpace : 0, 0];
@@ -122,9 +114,7 @@ function computeLayout(context: MapContext, geometry: NodesGeometry): NodesLayou
     inner.width - 2 * ZONE.padding,
     Math.max(1, inner.height - zonesHeight),
   );
-  const inOneRow = isTall
-    ? Math.min(nodes.length, Math.floor(inner.width / (isPlain ? 110 : 116)))
-    : 1;
+  const inOneRow = isTall ? Math.min(nodes.length, Math.floor(inner.width / 116)) : 1;
   const plainGrid = chooseGrid([nodes.length], inner.width, inner.height, inOneRow || 1);
   // The zones' frames give way if they would cost the nodes their names.
   const hasZones =
@@ -138,35 +128,7 @@ function computeLayout(context: MapContext, geometry: NodesGeometry): NodesLayou
     : [[zones.length > 1 ? nodes.toSorted(compareByName) : nodes], plainGrid, 0];
   const hasOwnWires =
     (isTall ? grid.columns >= nodes.length : grid.columns === 1) && grid.height >= 24;
-  const step = findReachedStep(context, 'nodes');
-  const stubs = new Map<string, readonly Point[]>();
-  const wires: Mark[] = [];
-  const junctions: Point[] = [start];
-  const addWire = (members: readonly MapNode[], end: Point, name: string) => {
-    const junction = isTall ? { x: end.x, y: start.y } : { x: start.x, y: end.y };
-    const stub = [end, junction];
-    for (const { id } of members) stubs.set(id, stub);
-    const isCut = members.every(({ link }) => link.isCut);
-    const id = members[0]?.link.id ?? name;
-    const label = texts.link(name, 'kube-apiserver', isCut);
-    const state = isCut
-      ? 'cut'
-      : members.every(({ kubelet }) => kubelet === 'off' || kubelet === 'notStarted')
-        ? 'unused'
-        : 'healthy';
-    wires.push(
-      createLinkMark({ id, route: stub, state, ...((members.length === 1 || isCut) && { label }) }),
-    );
-    junctions.push(junction);
-    if (!hasOwnWires || members[0] === undefined || !members[0].id.startsWith('kubelet/')) return;
-    // The detailed map's stub is too short for both the gap of a cut and the button that heals it.
-    const shift = isCut ? HEAL_SHIFT : 0;
-    const onTrunk = { x: junction.x + (isTall ? shift : 0), y: junction.y + (isTall ? 0 : shift) };
-    const center = isPlain ? getRoutePosition(stub, 0.52) : onTrunk;
-    wires.push(
-      ...layoutWireHandle(context, { target: name, name, layer: 'nodes' }, members[0].link, center),
-    );
-  };
+  const ports: NodePort[] = [];
   let y = inner.y;
   for (const group of groups) {
     const top = y + (hasZones ? ZONE.title : 0);
@@ -185,32 +147,18 @@ function computeLayout(context: MapContext, geometry: NodesGeometry): NodesLayou
       );
       const own = layoutNode(context, node, box);
       marks.push(...emphasize(context, ({ nodes: names }) => names.includes(node.name), own));
-      const port = isTall
-        ? { x: x + box.width / 2, y: box.y }
-        : { x, y: box.y + (isPlain ? box.height / 2 : 14) };
-      if (hasOwnWires) addWire([node], port, node.name);
+      const port = isTall ? { x: x + box.width / 2, y: box.y } : { x, y: box.y + 14 };
+      if (hasOwnWires) ports.push({ members: [node], end: port, name: node.name, isOwn: true });
     }
     const nearestY = Math.max(bounds.y + 8, Math.min(start.y, bounds.y + bounds.height - 8));
     if (!hasOwnWires && group.length > 0)
-      addWire(
-        group,
-        isTall ? { x: start.x, y } : { x: inner.x, y: nearestY },
-        hasZones ? title : texts.workerNodes,
-      );
+      ports.push({
+        members: group,
+        end: isTall ? { x: start.x, y } : { x: inner.x, y: nearestY },
+        name: hasZones ? title : texts.workerNodes,
+        isOwn: false,
+      });
     y += bounds.height + ZONE.gap;
   }
-  const tone = step?.isWork ? step.tone : undefined;
-  const isUnused = nodes.length > 0 && nodes.every(({ kubelet }) => kubelet === 'notStarted');
-  const state = isUnused ? 'unused' : 'healthy';
-  const trunk = junctions.sort((a, b) => a.x - b.x || a.y - b.y);
-  wires.push(
-    createLinkMark({ id: 'nodes trunk', route: trunk, state }),
-    createLinkMark({ id: 'nodes wire', route, portTone: 'apiserver', tone, state }),
-  );
-  return {
-    marks: [...marks, ...(routes ? wires : [])].map((mark) =>
-      mark.layer === 'nodes' ? mark : { ...mark, layer: 'nodes' },
-    ),
-    getNodeRoute: (id) => [...(stubs.get(id) ?? []), ...route],
-  };
+  return addNodeWires(context, geometry, marks, ports);
 }

@@ -13,7 +13,7 @@ import { createMemberMark } from '../../viz/kit/member';
 import { createNoteMark } from '../../viz/kit/note';
 import type { Mark } from '../../viz/marks';
 import { measureText, wrapText } from '../../viz/text';
-import { layoutPods } from './layoutPods';
+import { layoutNamedPods } from './layoutNamedPods';
 import { type CardStatus, type MapContext, POWER_SPACE } from './mapContext';
 import type { MapComponent } from './mapModel';
 
@@ -145,15 +145,15 @@ export function getPendingRow(card: Area): Area {
 }
 
 /** Draws the unscheduled pods in `row`, followed by a note that they have no node, if it fits. */
-export function layoutPendingPods({ model, texts }: MapContext, row: Area): Mark[] {
+export function layoutPendingPods(context: MapContext, row: Area): Mark[] {
+  const { model, texts } = context;
   const { pending } = model.scheduler;
   const text = texts.haveNoNode(pending.length);
   const noteWidth = row.width >= MIN_NOTED_ROW_WIDTH ? measureText(text, 12) + 6 : 0;
-  const pods = layoutPods(
-    pending,
-    { ...row, width: row.width - noteWidth },
-    { prefersNames: true },
-  );
+  const pods = layoutNamedPods(context, 'pending', pending, {
+    ...row,
+    width: row.width - noteWidth,
+  });
   const last = pods.at(-1);
   if (last === undefined) return [];
   const note = createLabelMark(

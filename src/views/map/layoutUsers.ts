@@ -8,6 +8,7 @@ import { getColumn, getRow } from '../../viz/arrange';
 import {
   type Area,
   area,
+  clamp,
   containsArea,
   getCenter,
   getRoutePosition,
@@ -17,7 +18,10 @@ import { createBoxMark } from '../../viz/kit/box';
 import { createFlowMark } from '../../viz/kit/flow';
 import { createLabelMark } from '../../viz/kit/label';
 import { createTagMark, measureTag } from '../../viz/kit/tag';
-import { assignLayer, type Mark } from '../../viz/marks';
+import { assignLayer, type Mark, markText } from '../../viz/marks';
+import { FOLD_PREFIX, isMarkOf } from './folding/foldMark';
+import { shortenName } from './folding/shortenName';
+import { layoutOtherServices, listOtherServices } from './layoutOtherServices';
 import type { MapContext } from './mapContext';
 import type { MapGeometry } from './mapGeometry';
 import type { MapModel, MapNode, MapService } from './mapModel';
@@ -46,6 +50,11 @@ const CLOUD = 'cloud-controller-manager';
 const MAX_LANES = 24;
 const CURVE_STEPS = 14;
 const MAX_TAG_WIDTH = 64;
+const MAX_ROW_TAG_WIDTH = 84;
+/** The box of a Service with a short name is as wide as the word above it needs. */
+const MIN_NAMED_TAG_WIDTH = 58;
+/** What the lanes take of the top of the users' column. */
+const LANES_SPACE = 30;
 /** The least room for one Service with its users. */
 const MIN_PLACE = { width: 340, height: 200 };
 /** In a narrower column, the people stand below the Service and not beside it. */
@@ -76,18 +85,26 @@ export function layoutUsers(
   nodeMarks: readonly Mark[],
 ): UsersLayout {
   if (bounds === null) return { marks: [], places: [] };
+  const names = context.model.services.map(({ name }) => name);
   const places = services.map((service, i): UsersPlace => {
     const box = (isTall ? getColumn : getRow)(bounds, i, services.length, 0);
     const item = {
       id: service.id,
-      text: context.isPlain && services.length === 1 ? context.texts.service : service.name,
+      text: service.name,
       label: `Service ${service.name}: ${context.texts.endpoints(service.endpointCount)}`,
       tone: hasRoute(service) ? 'ink' : 'fail',
       isSolid: true,
     } as const;
-    const width = Math.min(MAX_TAG_WIDTH, measureTag(item).width);
+    const { width: natural } = measureTag(item);
+    const width = context.isPlain
+      ? clamp(natural, MIN_NAMED_TAG_WIDTH, getMaxTagWidth(box, isTall))
+      : Math.min(MAX_TAG_WIDTH, natural);
     const { center, ...place } = isTall ? arrangeRow(box, width) : arrangeColumn(box, width);
-    const tag = createTagMark(item, { x: center.x - width / 2, y: center.y - 10 }, 12, width);
+    const at = { x: center.x - width / 2, y: center.y - 10 };
+    const created = createTagMark(item, at, 12, width);
+    const name = shortenName(service.name, names, width - 8);
+    const texts = [markText(name, width / 2, 10, 12, 'inverse strong middle')];
+    const tag = context.isPlain ? { ...created, width, texts } : created;
     return { ...place, service, tag, getLane: createLaneLookup(tag, nodeMarks, isTall) };
   });
   const marks = places.flatMap((place) => [
@@ -95,7 +112,27 @@ export function layoutUsers(
     place.tag,
     ...layoutAddress(context, place, isTall),
   ]);
-  return { marks: assignLayer('nodes', marks), places };
+  const others = context.isPlain
+    ? layoutOtherServices(context, services, getFreeCorner(bounds, marks, isTall))
+    : [];
+  return { marks: assignLayer('nodes', [...marks, ...others]), places };
+}
+
+/** A longer name would leave the lanes no room to bend. */
+function getMaxTagWidth({ width }: Area, isTall: boolean): number {
+  if (isTall) return MAX_ROW_TAG_WIDTH;
+  return Math.max(MAX_TAG_WIDTH, width - (width < MIN_SIDE_BY_SIDE_WIDTH ? 30 : 86));
+}
+
+/** The room that the users' Services leave: above them, or to their left in a tall map. */
+function getFreeCorner(bounds: Area, marks: readonly Mark[], isTall: boolean): Area {
+  const labeled = marks.filter(({ texts }) => texts?.length);
+  if (isTall) {
+    const right = Math.min(bounds.x + bounds.width, ...labeled.map(({ x }) => x));
+    return area(bounds.x, bounds.y + bounds.height - 22, right - bounds.x - 6, 20);
+  }
+  const bottom = Math.min(getCenter(bounds).y - 42, ...labeled.map(({ y }) => y));
+  return area(bounds.x + LANES_SPACE, bounds.y, bounds.width - LANES_SPACE, bottom - bounds.y - 4);
 }
 
 /** The room of the people and their label, which the map's overlay draws. */
@@ -104,14 +141,24 @@ export function listUserAreas({ people, label }: UsersPlace): Area[] {
   return [label, ...people.map(({ x, y }) => area(x - half, y - half, PERSON_SIZE, PERSON_SIZE))];
 }
 
-/** The plain map has no cloud. A load balancer is a bar across the users' way, or else an address. */
+/**
+ * The word "Service" and the Service's address. The plain map has no cloud, so a load balancer is a
+ * bar across the users' way.
+ */
 function layoutAddress(
   { texts, isPlain, model }: MapContext,
   { service, tag, entrance }: UsersPlace,
   isTall: boolean,
 ): Mark[] {
   const { id, hasPublicAddress } = service;
-  if (!isPlain || hasPublicAddress === undefined) return [];
+  if (!isPlain) return [];
+  const center = getCenter(tag);
+  const align = isTall ? 'right' : 'middle';
+  const kind = createLabelMark(
+    { id: `${id} kind`, text: texts.service, style: `${align} quiet` },
+    isTall ? { x: tag.x - 6, y: center.y + 3 } : { x: center.x, y: tag.y - 10 },
+  );
+  if (hasPublicAddress === undefined) return [kind];
   const carriesTraffic = model['cloud-controller-manager'].provider?.carriesTraffic;
   const bar =
     hasPublicAddress && carriesTraffic ? [createBalancer(id, texts.balancerJob, entrance)] : [];
@@ -123,16 +170,18 @@ function layoutAddress(
       style: 'tone right',
       tone: CLOUD,
     } as const;
-    return [
-      upright,
-      createLabelMark(label, { x: upright.x + upright.width + 2, y: upright.y - 9 }),
-    ];
+    const at = { x: upright.x + upright.width + 2, y: upright.y + upright.height + 9 };
+    return [kind, upright, createLabelMark(label, at)];
   }
+  // In a row, the other Services need the room more than an address that is as it should be.
+  if (isTall && hasPublicAddress && listOtherServices(model, [service]).length > 0)
+    return [kind, ...bar];
   const text = hasPublicAddress ? texts.publicAddress : texts.noAddress;
-  const style = `${isTall ? 'right' : 'middle'} ${hasPublicAddress ? 'quiet' : 'no'}`;
-  const center = getCenter(tag);
-  const at = isTall ? { x: tag.x - 8, y: center.y + 3 } : { x: center.x + 3, y: tag.y - 11 };
-  return [...bar, createLabelMark({ id: `${id} address`, text, style }, at)];
+  const style = `${align} ${hasPublicAddress ? 'quiet' : 'no'}`;
+  const at = isTall ? { x: kind.x - 8, y: center.y + 3 } : { x: center.x, y: kind.y - 7 };
+  const address = createLabelMark({ id: `${id} address`, text, style }, at);
+  if (!isTall || hasPublicAddress) return [kind, ...bar, address];
+  return [{ ...address, x: tag.x - 6 - address.width }];
 }
 
 /** A press on it opens the cloud. */
@@ -163,7 +212,7 @@ function arrangeColumn(box: Area, tagWidth: number) {
   const { y } = getCenter(box);
   const right = box.x + box.width;
   if (box.width < MIN_SIDE_BY_SIDE_WIDTH) {
-    const x = right - MAX_TAG_WIDTH / 2 - 2;
+    const x = right - Math.max(MAX_TAG_WIDTH, tagWidth) / 2 - 2;
     return {
       center: { x, y },
       people: [-21, 0, 21].map((offset) => ({ x: x + offset, y: y + 54 })),
@@ -218,6 +267,11 @@ function layoutLanes({ model }: MapContext, { service, entrance, getLane }: User
   ];
 }
 
+const isPodMark = ({ key }: Mark): boolean => key.startsWith('pod/') || key.startsWith(FOLD_PREFIX);
+/** A capsule that is too small for its app's name has only a suffix, in a lighter style. */
+const getName = ({ texts = [] }: Mark): string | undefined =>
+  texts.find(({ className }) => className.includes('strong'))?.text.replace(/-\d+$/, '');
+
 const transpose = ({ x, y, width, height }: Area): Area => area(y, x, height, width);
 
 /** Lanes are computed from right to left. A tall map is transposed for that. */
@@ -228,21 +282,30 @@ function createLaneLookup(
 ): UsersPlace['getLane'] {
   const orient = (box: Area) => (isTall ? transpose(box) : box);
   const getRight = ({ x, width }: Area) => x + width;
-  const nodes = marks.filter(({ className }) => className.includes('kit-node'));
+  const nodes = marks.filter(
+    ({ className, key }) => className.includes('kit-node') || key === `${FOLD_PREFIX}nodes`,
+  );
   const edge = Math.max(...nodes.map(orient).map(getRight));
   const start = { x: orient(tag).x, y: getCenter(orient(tag)).y };
 
   function computeLane(nodeId: string, podId?: string): Point[] {
-    const node = nodes.find(({ key }) => key === nodeId);
+    const node = nodes.find((mark) => isMarkOf(mark, nodeId));
     if (node === undefined) return [];
     const inside = marks.filter((mark) => mark !== node && containsArea(node, mark));
-    const pod = inside.find(({ key }) => (podId ? key === podId : key.startsWith('pod/')));
+    const pod = inside.find((mark) => (podId ? isMarkOf(mark, podId) : isPodMark(mark)));
     const { y } = getCenter(orient(pod ?? node));
     const lane = sampleCurve(start, { x: edge, y });
     if (!podId || !pod || getRight(orient(node)) < edge - 1) return lane;
     // A lane ends at whatever stands before its pod, so that it covers nothing.
-    const inLine = inside.map(orient).filter((box) => box.y <= y && y <= box.y + box.height);
-    return [...lane, { x: Math.max(...inLine.map(getRight)), y }];
+    const inLine = inside.filter((mark) => {
+      const box = orient(mark);
+      return box.y <= y && y <= box.y + box.height;
+    });
+    const end = Math.max(...inLine.map(orient).map(getRight));
+    const first = inLine.find((mark) => getRight(orient(mark)) === end);
+    // At another app's pod, it would say that this app serves the users.
+    const isOtherApp = first && isPodMark(first) && getName(first) !== getName(pod);
+    return isOtherApp ? lane : [...lane, { x: end, y }];
   }
 
   const lanes = new Map<string, readonly Point[]>();

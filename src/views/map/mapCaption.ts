@@ -37,5 +37,5 @@ export function findSubject({ marks, userPlaces }: MapLayout, subject: string): 
   const id =
     subject === 'service' ? userPlaces[0]?.service.id : subject.replace(/^node\//, 'kubelet/');
   const keys = [id, `card ${id}`, `held ${id}`];
-  return marks.find(({ key }) => keys.includes(key));
+  return marks.find(({ key, standsFor }) => keys.includes(key) || standsFor?.includes(id ?? ''));
 }

@@ -21,6 +21,8 @@ export function useCaptionMarks(layout: MapLayout, caption: Caption | undefined)
       const key = `${id} ${layout.width} ${layout.height}`;
       const drawn = findSubject(layout, id);
       const mark = drawn ?? before.get(key);
+      // A group or a count is not the pod's own place, so it leaves no outline.
+      if (mark?.standsFor) continue;
       if (mark) lastSeen.current.set(key, mark);
       if (mark && !drawn) gonePods.push(mark);
     }

@@ -1,0 +1,64 @@
+/** A count that stands for pods, nodes or Services without room. A press on it lists them. */
+
+import type { Lang } from '../../../i18n/text';
+import type { Area } from '../../../viz/geometry';
+import { BASE_FONT_SIZE, createKitMark } from '../../../viz/kit/kitMark';
+import { fitMarkText, type Mark } from '../../../viz/marks';
+import { measureText } from '../../../viz/text';
+import { foldTexts } from './foldTexts';
+
+/** The start of the key and entity of each mark that opens a list. */
+export const FOLD_PREFIX = 'folded/';
+const PADDING = 5;
+
+export interface Fold {
+  /** Unique among the folds of a map. */
+  readonly name: string;
+  /** What it counts, and what is inside those: a node's pods follow the node. */
+  readonly ids: readonly string[];
+  readonly count: number;
+  /** Longest first. The first is also the accessible name. If none fits, the count stands alone. */
+  readonly texts: readonly string[];
+  /** With any, the count is red. */
+  readonly problemCount: number;
+  readonly radius: number;
+}
+
+export function measureFold(text: string): number {
+  return Math.ceil(measureText(text, BASE_FONT_SIZE, 'strong')) + 2 * PADDING;
+}
+
+export function createFoldMark(fold: Fold, bounds: Area, lang: Lang): Mark {
+  const { ids, texts, problemCount, radius } = fold;
+  const [title = ''] = texts;
+  const isWrong = problemCount > 0;
+  const label = isWrong ? foldTexts[lang].withProblems(title, problemCount) : title;
+  const item = { id: FOLD_PREFIX + fold.name, label };
+  const mark = createKitMark('tag', item, isWrong ? 'fail' : 'muted', bounds, {
+    body: { radius, fill: isWrong ? 'tone' : 'card', stroke: 'tone', strokeWidth: 1 },
+    texts: fitMarkText([...texts, `+${fold.count}`], [BASE_FONT_SIZE], bounds.width - PADDING, {
+      x: bounds.width / 2,
+      y: bounds.height / 2,
+      className: isWrong ? 'strong middle inverse' : 'strong middle',
+    }),
+  });
+  return { ...mark, standsFor: ids };
+}
+
+/** Whether the mark is that of `id`, or a group or count that includes it. */
+export function isMarkOf({ key, standsFor }: Mark, id: string): boolean {
+  return key === id || standsFor?.includes(id) === true;
+}
+
+/** Keeps the `count` items of the lowest rank. Both lists stay in their order. */
+export function splitByRank<T>(
+  items: readonly T[],
+  count: number,
+  getRank: (item: T) => number,
+): { shown: T[]; folded: T[] } {
+  const kept = new Set(items.toSorted((a, b) => getRank(a) - getRank(b)).slice(0, count));
+  return {
+    shown: items.filter((item) => kept.has(item)),
+    folded: items.filter((item) => !kept.has(item)),
+  };
+}

@@ -1,0 +1,120 @@
+/** One node of the large map: its name, its pods, and one tag that says what is wrong with it. */
+
+import { type Area, area, clamp, getLowestEdge } from '../../viz/geometry';
+import { createBarParts, createNodeMark, type NodeItem } from '../../viz/kit/node';
+import { createTagMark, measureTag, type TagItem } from '../../viz/kit/tag';
+import { assignLayer, type Mark, markText } from '../../viz/marks';
+import { measureText } from '../../viz/text';
+import { layoutNodePower } from './layoutHandles';
+import { layoutNamedPods } from './layoutNamedPods';
+import { describeLoad, describeNode, listNodeTags } from './layoutNode';
+import { type MapContext, POWER_SPACE } from './mapContext';
+import type { MapNode } from './mapModel';
+import type { MapTexts } from './mapTexts';
+
+const PODS_TOP = 27;
+/** In a low node with a tag, the pods are small and move up, so that the tag does not cover them. */
+const CRAMPED = { belowHeight: 66, podsTop: 24, podsHeight: 16 };
+/** The tag may stand on the node's lower edge. */
+const TAG_SPACE = 18;
+/** How far above the node's lower edge the tag begins. */
+const TAG_RISE = { min: 12, max: 26 };
+const CLOSED_STRIPE_SPACE = 7;
+/** What a node needs besides its name to show the kubelet and the power button. */
+const MIN_KUBELET_WIDTH = 104;
+/** From this share of its CPU on, a node shows its load even while every pod finds a node. */
+const HIGH_LOAD = 0.8;
+const LOAD_BAR = { top: 2.5, height: 4, inset: 10 };
+
+/** The plain map has everyday words for a cordon, a new node's taints and a deleted Node. */
+function listPlainTags(node: MapNode, texts: MapTexts): TagItem[] {
+  const id = `${node.id} tag`;
+  if (node.kubelet === 'off' && node.condition === 'unregistered' && !node.isDeleted)
+    return [{ id, text: texts.outsideCluster, tone: 'muted' }];
+  return listNodeTags(node, { ...texts, cordoned: texts.closed }).map((tag) => {
+    if (tag.text.includes('uninitialized')) return { id, text: texts.waitsForCloud, isSolid: true };
+    // A Ready node keeps these taints until the node lifecycle controller removes them.
+    const isLeftOver = /^node\.kubernetes\.io\/(not-ready|unreachable)/.test(tag.text);
+    return isLeftOver ? { id, text: texts.takesNoPods, tone: 'muted' } : tag;
+  });
+}
+
+/** The pods of a node that is off are pale: they do not run. */
+export function layoutPlainNode(context: MapContext, actual: MapNode, bounds: Area): Mark[] {
+  const node: MapNode = context.model.isBeforeStart ? { ...actual, kubelet: 'running' } : actual;
+  const { pods } = node;
+  const tags = listPlainTags(node, context.texts);
+  const isClosed = node.isCordoned || tags.some(({ icon }) => icon === 'stripes');
+  const box = createBox(context, node, { tags, isClosed }, bounds);
+  const inset = bounds.width >= 124 ? 9 : 4;
+  // The first pod is in the middle, in line with its wire, until the pods need all the room.
+  const top = pods.length <= 2 && bounds.height >= 88 ? bounds.height / 2 - 12 : PODS_TOP;
+  const left = isClosed ? inset + CLOSED_STRIPE_SPACE : inset;
+  const content = area(
+    bounds.x + left,
+    bounds.y + top,
+    bounds.width - left - inset,
+    bounds.height - top - (tags.length > 0 ? TAG_SPACE : 5),
+  );
+  const isCramped = tags.length > 0 && bounds.height < CRAMPED.belowHeight;
+  const podsArea = isCramped
+    ? { ...content, y: bounds.y + CRAMPED.podsTop, height: CRAMPED.podsHeight }
+    : content;
+  const [right, bottom] = [bounds.x + bounds.width, bounds.y + bounds.height];
+  const corner = { x: right, y: bottom - TAG_RISE.min };
+  const capsules = layoutNamedPods(context, node.id, pods, podsArea, corner).map((pod) =>
+    node.kubelet === 'off' ? { ...pod, className: `${pod.className} unpowered` } : pod,
+  );
+  const y = clamp(getLowestEdge(capsules) + 1, bottom - TAG_RISE.max, corner.y);
+  const end = capsules.find((mark) => mark.y === corner.y)?.x ?? right;
+  const tagMarks = tags.slice(0, 1).map((tag) => {
+    // In a narrow node, a tag gives up its margin and its icon before it loses letters.
+    const { icon, ...withoutIcon } = tag;
+    const { width } = measureTag(tag);
+    const x = content.x + width > end ? bounds.x : content.x;
+    return createTagMark(x + width > end ? withoutIcon : tag, { x, y }, 12, end - x);
+  });
+  const power = layoutNodePower(context, actual, box);
+  return assignLayer('nodes', [box, ...capsules, ...tagMarks, ...power]);
+}
+
+/** The load shows when it matters: the node is nearly full, or a pod finds no node. */
+function createBox(
+  { model, texts }: MapContext,
+  node: MapNode,
+  { tags, isClosed }: { readonly tags: readonly TagItem[]; readonly isClosed: boolean },
+  bounds: Area,
+): Mark {
+  const { id, name, milliCpu, kubelet } = node;
+  const load = describeLoad(node);
+  const matters = model.scheduler.unschedulable !== null || load.requested >= HIGH_LOAD * milliCpu;
+  const showsLoad = matters && milliCpu > 0 && kubelet !== 'off';
+  const room =
+    bounds.width - measureText(name, 13, 'strong') - (isClosed ? CLOSED_STRIPE_SPACE : 0);
+  const hasLoadText = showsLoad && room >= measureText(load.text, 12) + POWER_SPACE + 18;
+  const label = describeNode(node, tags, texts);
+  const item: NodeItem = {
+    id,
+    name,
+    label: showsLoad ? `${label}, ${load.text}` : label,
+    isOutline: kubelet === 'off' || kubelet === 'notStarted',
+    isNotReady: node.condition === 'notReady',
+    isClosed,
+    // A long name ends before the power button, which would otherwise move onto the pods.
+    headerInset: POWER_SPACE - 8,
+    ...(room >= MIN_KUBELET_WIDTH && kubelet === 'running' && !hasLoadText && { kubelet }),
+  };
+  const box = createNodeMark(item, bounds);
+  if (!showsLoad) return box;
+  const { top, height, inset } = LOAD_BAR;
+  const right = bounds.width - POWER_SPACE - 3;
+  const text = markText(load.text, right, 16, 12, 'right quiet');
+  return {
+    ...box,
+    parts: [
+      ...(box.parts ?? []),
+      ...createBarParts(load.segments, area(inset, top, right - inset, height)),
+    ],
+    texts: [...(box.texts ?? []), ...(hasLoadText ? [text] : [])],
+  };
+}
