@@ -21,6 +21,7 @@ import { listShownRequests } from './layoutRequests';
 import { isUnfolding } from './layoutSteps';
 import { listUserAreas } from './layoutUsers';
 import { MapOverlay } from './MapOverlay';
+import { listNamedNodes } from './mapCaption';
 import { getMaxMapScale, isTallMap } from './mapGeometry';
 import { MAP_COMPONENTS, type MapModel } from './mapModel';
 import { mapTexts } from './mapTexts';
@@ -107,6 +108,7 @@ export function LiveMap(props: LiveMapProps) {
       traveling,
       isPlain,
       awaitedServices,
+      namedNodes: isPlain ? listNamedNodes(model, caption?.caption) : [],
       cannotScale,
       selectedWorkload,
       changes: props.changes,

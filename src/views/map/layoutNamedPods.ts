@@ -185,7 +185,14 @@ function flowCapsules(
     if (countWidth > 0 && capsule === capsules.at(-1) && isLastRow(y))
       fitted = fitCapsule(context, capsule, right - x - countWidth - POD_GAP, form, MIN_NAME_WIDTH);
     if (fitted === null || y + height > bottom) return null;
-    const { item, width } = fitted;
+    const { item } = fitted;
+    // The last capsule of a row takes its cross inside, if the row has the room.
+    const next = capsules[capsules.indexOf(capsule) + 1];
+    const nextWidth = next ? fitCapsule(context, next, bounds.width, form)?.width : countWidth;
+    const endsRow = !nextWidth || x + fitted.width + POD_GAP + nextWidth > right;
+    const grows = endsRow && !form.hasDeleteSpace && capsule.pods.length === 1;
+    const roomy = measurePod(item, form).width + DELETE_SPACE;
+    const width = grows && x + roomy <= right ? roomy : fitted.width;
     const mark = createPodMark(
       toGroupItem(context, owner, capsule, item),
       { x, y },
@@ -198,9 +205,12 @@ function flowCapsules(
     });
     x += width + POD_GAP;
   }
-  if (countWidth === 0) return marks;
-  wrapFor(countWidth);
-  return y + height > bottom ? null : [...marks, createCount(context, owner, folded, { x, y })];
+  if (countWidth > 0) {
+    wrapFor(countWidth);
+    if (y + height > bottom) return null;
+    marks.push(createCount(context, owner, folded, { x, y }));
+  }
+  return marks;
 }
 
 /** Only the tightest form shortens a name: the letters matter more than the cross's own room. */

@@ -27,8 +27,8 @@ import { PLAIN_WIRES_SPACE } from './plainGeometry';
  * Lengths along the column or row. A node has `min` if that saves folding, `folded` beside a count,
  * and `zoned` in a zone's frame.
  */
-const COLUMN = { min: 60, folded: 60, zoned: 72, max: 190, count: 22 };
-const ROW = { min: 86, folded: 104, zoned: 104, max: Number.POSITIVE_INFINITY, count: 34 };
+const COLUMN = { min: 51, folded: 60, zoned: 72, max: 190, count: 22 };
+const ROW = { min: 81, folded: 104, zoned: 104, max: Number.POSITIVE_INFINITY, count: 34 };
 const GAPS = { roomy: 8, tight: 4 };
 const ZONE = { title: 17, padding: 3 };
 const MAX_ROW_HEIGHT = 190;
@@ -46,8 +46,9 @@ function hasProblem(model: MapModel, node: MapNode): boolean {
 }
 
 /** The highest is folded first. */
-function getFoldRank(model: MapModel, node: MapNode): number {
+function getFoldRank({ model, namedNodes }: MapContext, node: MapNode): number {
   const reasons = [
+    namedNodes?.includes(node.name),
     isBroken(node),
     node.pods.some(hasPodProblem),
     node.isCordoned,
@@ -59,7 +60,8 @@ function getFoldRank(model: MapModel, node: MapNode): number {
 }
 
 /** A control plane node without a user's pod is folded for as long as nothing is wrong with it. */
-function chooseNodes(model: MapModel, length: number, sizes: typeof ROW) {
+function chooseNodes(context: MapContext, length: number, sizes: typeof ROW) {
+  const { model } = context;
   const planeNodes = (model.controlPlaneNodes ?? []).filter(
     ({ id }) => !model.nodes.some((node) => node.id === id),
   );
@@ -73,7 +75,7 @@ function chooseNodes(model: MapModel, length: number, sizes: typeof ROW) {
   const count = fitsAll
     ? wanted.length
     : countFitting(length - sizes.count - GAPS.tight, sizes.folded);
-  const { shown, folded } = splitByRank(wanted, count, (node) => getFoldRank(model, node));
+  const { shown, folded } = splitByRank(wanted, count, (node) => getFoldRank(context, node));
   return { shown, folded: [...folded, ...quiet], foldsWorkers: folded.length > 0 };
 }
 
@@ -89,7 +91,7 @@ export function layoutPlainNodes(context: MapContext, geometry: NodesGeometry): 
     isTall
       ? area(inner.x + start, inner.y, size, inner.height)
       : area(inner.x, inner.y + start, inner.width, size);
-  const { shown, folded, foldsWorkers } = chooseNodes(model, length, sizes);
+  const { shown, folded, foldsWorkers } = chooseNodes(context, length, sizes);
   const byName = shown.toSorted((a, b) => nameOrder.compare(a.name, b.name));
   const zones = groups(byName, ({ zone }) => zone).sort(([a], [b]) => nameOrder.compare(a, b));
   const measureNode = (gap: number, framesLength: number) => {

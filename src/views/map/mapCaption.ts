@@ -7,6 +7,7 @@ import type { Caption } from '../../explain/captions/types';
 import type { LocalizedText } from '../../i18n/text';
 import type { Mark } from '../../viz/marks';
 import type { MapLayout } from './layoutMap';
+import type { MapModel } from './mapModel';
 
 export interface CaptionMessage {
   readonly from: string;
@@ -30,6 +31,11 @@ export function getBoundPod(caption: Caption | undefined): string | undefined {
   const { pod } = getDetails(caption);
   if (caption?.kind !== 'bind' || pod === undefined) return undefined;
   return pod.startsWith('pod/') ? pod : `pod/${pod}`;
+}
+
+export function listNamedNodes({ nodes }: MapModel, caption: Caption | undefined): string[] {
+  const words = new Set(caption?.sentence?.en.match(/\w+(?:[-.]\w+)*/g));
+  return nodes.flatMap(({ name }) => (words.has(name) ? name : []));
 }
 
 /** A subject is a component's name, `node/NAME`, `service` or a pod's ID. */

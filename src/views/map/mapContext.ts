@@ -22,6 +22,8 @@ export interface MapOptions {
   readonly selectedWorkload?: string | undefined;
   readonly changes?: readonly MarkedChange[] | undefined;
   readonly steps?: readonly MapStep[];
+  /** The nodes that the sentence names, which are folded last. */
+  readonly namedNodes?: readonly string[];
   /** The pods that are on their way to their nodes, which the overlay draws. */
   readonly traveling?: readonly string[];
   /** A lesson's layers. With them, etcd also shows the objects that the lesson follows. */

@@ -8,7 +8,7 @@ import { isMarkOf } from '../../../../src/views/map/folding/foldMark';
 import { shortenName } from '../../../../src/views/map/folding/shortenName';
 import { layoutMap } from '../../../../src/views/map/layoutMap';
 import { layoutMotion } from '../../../../src/views/map/layoutMotion';
-import { findSubject } from '../../../../src/views/map/mapCaption';
+import { findSubject, listNamedNodes } from '../../../../src/views/map/mapCaption';
 import type { MapModel } from '../../../../src/views/map/mapModel';
 import { fitPlainMap } from '../../../../src/views/map/plainGeometry';
 import { containsArea } from '../../../../src/viz/geometry';
@@ -199,4 +199,16 @@ test('a shortened name fits, and belongs to one app', () => {
       expect(measureText(text, 12, 'strong')).toBeLessThanOrEqual(width);
       expect(listMatches(text, APP_NAMES), text).toEqual([name]);
     }
+});
+
+test('the node that a sentence names is not folded', () => {
+  const model = readModel(runTouches(writeManyApps(1, 9), [], 30), 30);
+  const sentence = { en: 'The scheduler picks node-9.', ko: '' };
+  const namedNodes = listNamedNodes(model, { sentence } as never);
+  const { canvas } = fitPlainMap({ width: PHONE[0], height: PHONE[1] }, false);
+  const keys = [[], namedNodes].map((names) => {
+    const map = layoutMap(model, canvas, { lang: 'en', isPlain: true, namedNodes: names });
+    return find(map, 'kubelet/node-9').key;
+  });
+  expect(keys).toEqual(['folded/nodes', 'kubelet/node-9']);
 });

@@ -4,6 +4,7 @@ import { expect } from 'vitest';
 import { mapNarrator } from '../../../../../src/explain/captions/map/narrator';
 import { buildMapModel } from '../../../../../src/views/map/buildMapModel';
 import { layoutMap } from '../../../../../src/views/map/layoutMap';
+import { listNamedNodes } from '../../../../../src/views/map/mapCaption';
 import { fitPlainMap } from '../../../../../src/views/map/plainGeometry';
 import type { PictureAdapter } from '../../../../support/claims';
 import { MAP_CHECKS } from './checks';
@@ -23,9 +24,11 @@ export const clusterPicture: PictureAdapter = {
   startSeconds: 22,
   maxStorySeconds: 700,
   draw: (history, at) => drawMap(history, history.worldAt(history.getEventCountAt(at)), at).marks,
-  drawFrame({ objects, size, variant, lang }) {
+  drawFrame({ objects, caption, size, variant, lang }) {
     const { scale, canvas } = fitPlainMap(size, variant === 'projector');
-    const { marks } = layoutMap(buildMapModel(objects), canvas, { lang, isPlain: true });
+    const model = buildMapModel(objects);
+    const namedNodes = listNamedNodes(model, caption);
+    const { marks } = layoutMap(model, canvas, { lang, isPlain: true, namedNodes });
     return [{ ...canvas, marks, scale }];
   },
   checks: MAP_CHECKS,
