@@ -78,7 +78,7 @@ export function layoutPlainNode(context: MapContext, actual: MapNode, bounds: Ar
   return assignLayer('nodes', [box, ...capsules, ...tagMarks, ...power]);
 }
 
-/** The load shows when it matters: the node is nearly full, or a pod finds no node. */
+/** The load shows when it matters: the node is nearly full, or a pod finds no node with enough CPU. */
 function createBox(
   { model, texts }: MapContext,
   node: MapNode,
@@ -87,7 +87,8 @@ function createBox(
 ): Mark {
   const { id, name, milliCpu, kubelet } = node;
   const load = describeLoad(node);
-  const matters = model.scheduler.unschedulable !== null || load.requested >= HIGH_LOAD * milliCpu;
+  const lacksCpu = model.scheduler.unschedulable?.message.includes('Insufficient cpu') === true;
+  const matters = lacksCpu || load.requested >= HIGH_LOAD * milliCpu;
   const showsLoad = matters && milliCpu > 0 && kubelet !== 'off';
   const room =
     bounds.width - measureText(name, 13, 'strong') - (isClosed ? CLOSED_STRIPE_SPACE : 0);
