@@ -34,6 +34,7 @@ const en = {
   apiServer: 'API server',
   onDisks: (index: number, count: string) => `Entry ${index} confirmed on ${count} disks`,
   noQuorum: 'no quorum',
+  sideOf: (members: readonly string[]) => `Side of ${members.join(', ')}`,
   leaderless: 'no leader',
   dragToCut: 'Drag across wires to cut',
   link: (a: string, b: string, state: 'open' | 'oneWay' | 'cut') =>
@@ -186,6 +187,7 @@ const ko: RaftTexts = {
   apiServer: 'API 서버',
   onDisks: (index, count) => `${index}번 엔트리 저장 확인: ${count}`,
   noQuorum: '쿼럼 없음',
+  sideOf: (members) => `${members.join(', ')} 쪽`,
   leaderless: '리더 없음',
   dragToCut: '선을 가로질러 끌면 끊어져요',
   link: (a, b, state) =>

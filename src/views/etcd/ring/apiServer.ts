@@ -1,13 +1,16 @@
 /** The API server as a client of the opened ring, and the one write that a caption follows. */
 
+import { sort, sum } from 'd3-array';
 import type { WriteDetails } from '../../../explain/captions/etcd/opened-ring/memory';
 import type { FlightView } from '../../../sim/base/network/types';
-import { type Area, getCenter } from '../../../viz/geometry';
+import { memoizeByValue } from '../../../viz/equality';
+import { type Area, areasOverlap, getCenter, type Point } from '../../../viz/geometry';
 import { createLinkMark } from '../../../viz/kit/link';
 import { createTagMark, measureTag } from '../../../viz/kit/tag';
 import type { Mark } from '../../../viz/marks';
-import { getDistance, getPointBetween } from '../../hosts/ringGeometry';
+import { centerArea, getDistance, getPointBetween } from '../../hosts/ringGeometry';
 import { isWireCut, type ObjectSource, type RaftWorld } from '../raftWorld';
+import { sampleLine } from './clients';
 import type { PlacedMember, RingApiServer, RingContext } from './ringContext';
 
 /** Of several API servers, only the first that runs is drawn. */
@@ -40,19 +43,49 @@ export function labelWrite(world: RaftWorld, write: WriteDetails | undefined): R
   };
 }
 
-/** The places for the API server, best first. The small map is to its left. */
-export function* listApiServerTags(context: RingContext, margin: number): Generator<Mark> {
-  const { apiServer, bounds, fontSize, texts } = context;
+/**
+ * The places for the API server, best first. Any member may become its endpoint, so the best has a
+ * free line to each. Among equals it is at the left, where the small map is.
+ */
+export function* listApiServerTags(
+  context: RingContext,
+  margin: number,
+  captions: readonly Area[],
+): Generator<Mark> {
+  const { apiServer, bounds, fontSize, texts, members, reach } = context;
   if (apiServer === undefined) return;
   const tone = apiServer.isRunning ? 'apiserver' : 'muted';
   const item = { id: apiServer.id, text: texts.apiServer, label: texts.apiServer, tone } as const;
-  const { width } = measureTag({ ...item, isSolid: true }, fontSize);
+  const { width, height } = measureTag({ ...item, isSolid: true }, fontSize);
   const places = [
     ...[0.36, 0.3, 0.44, 0.24].map((share) => ({ x: margin, y: share * bounds.height })),
     { x: bounds.width - margin - width, y: margin },
-  ];
-  for (const at of places) yield createTagMark({ ...item, isSolid: true }, at, fontSize);
+    ...[margin, bounds.width - margin - width].flatMap((x) =>
+      [0.72, 0.8, 0.88].map((share) => ({ x, y: share * bounds.height })),
+    ),
+  ].map((at) => ({ ...at, width, height }));
+  const hosts = members.map(({ x, y }) => ({ x, y }));
+  for (const { x, y } of sortByCrossings(places, hosts, reach, captions))
+    yield createTagMark({ ...item, isSolid: true }, { x, y }, fontSize);
 }
+
+/** A wire through words is worse than one behind a member. */
+const CAPTION_WEIGHT = 10;
+
+const sortByCrossings = memoizeByValue(
+  (places: Area[], hosts: Point[], reach: number, captions: readonly Area[]): Area[] =>
+    sort(places, (place) =>
+      sum(hosts, (host) => {
+        const steps = sampleLine(getCenter(place), host);
+        const count = (boxes: readonly Area[]) =>
+          boxes.filter((box) => steps.some((step) => areasOverlap(box, step))).length;
+        const others = hosts.filter((other) => other !== host);
+        return (
+          CAPTION_WEIGHT * count(captions) + count(others.map((other) => centerArea(other, reach)))
+        );
+      }),
+    ),
+);
 
 /** The wire in use. While that leads nowhere, the whole wires to which the server can turn are drawn too. */
 export function layoutApiServerWires(

@@ -110,7 +110,8 @@ function placeLessonCaptions(
     const box = placeCaption(member, center, lines, bounds, sizes);
     const right = box.x + box.width;
     const width = Math.min(wanted, box.alignment === 1 ? right : bounds.width - box.x);
-    return { ...box, x: box.alignment === 1 ? right - width : box.x, width };
+    // The entries fill the lines below the role.
+    return { ...box, x: box.alignment === 1 ? right - width : box.x, width, isAbove: false };
   });
 }
 
@@ -191,5 +192,5 @@ function placeCaption(
   const top = outwardY > 0 ? y + distance : y - distance - height;
   const middle = x + (outwardY > 0 ? 0 : outwardX * reach);
   const left = Math.max(margin, Math.min(bounds.width - margin - width, middle - width / 2));
-  return { ...area(left, top, width, height), alignment: 0.5 };
+  return { ...area(left, top, width, height), alignment: 0.5, isAbove: outwardY <= 0 };
 }

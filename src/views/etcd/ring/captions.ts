@@ -24,6 +24,8 @@ const ENTRY_GAP = 3;
 export interface CaptionArea extends Area {
   /** The share of a line's spare width that is to its left. */
   readonly alignment: number;
+  /** It is above its member, so spare lines stay at the top. */
+  readonly isAbove?: boolean;
 }
 
 interface Activity {
@@ -91,8 +93,13 @@ const layoutLines = memoizeByValue(
       0,
       Math.round(box.height / pitch),
     );
-    return lines.flatMap((layoutLine, i) => {
-      const marks = layoutLine(style, facts, box.y + (i + 0.5) * pitch, box.width);
+    const used = lines.filter(
+      (layoutLine) =>
+        !box.isAbove || layoutLine(style, facts, 0, box.width).some(({ width }) => width > 0),
+    );
+    const top = box.y + (box.isAbove ? box.height - used.length * pitch : 0);
+    return used.flatMap((layoutLine, i) => {
+      const marks = layoutLine(style, facts, top + (i + 0.5) * pitch, box.width);
       const width = Math.max(0, ...marks.map((mark) => mark.x + mark.width));
       const left = box.x + box.alignment * (box.width - width);
       return assignLayer('members', marks).map((mark) => ({ ...mark, x: left + mark.x }));

@@ -3,12 +3,14 @@
  * messages. A live picture and a lesson each add their own parts around it.
  */
 
+import { pairs } from 'd3-array';
 import { memoizeByValue } from '../../../viz/equality';
 import { type Area, areasOverlap, type Point } from '../../../viz/geometry';
 import { assignLayer, type Mark } from '../../../viz/marks';
 import { centerArea } from '../../hosts/ringGeometry';
 import { arrangeRing } from './arrangeRing';
 import { layoutCaption } from './captions';
+import { sampleLine } from './clients';
 import { layoutEntries } from './entries';
 import {
   getCore,
@@ -21,7 +23,7 @@ import { layoutLessonParts } from './lessonParts';
 import { layoutLinks } from './links';
 import { layoutMember } from './members';
 import { layoutMessages } from './messages';
-import { findBorderCrossing, findBorders, layoutBorders } from './partition';
+import { findBorderCrossing, findBorders, layoutBorders, listCutLines } from './partition';
 import type { RingInput } from './ringContext';
 import { layoutStageParts } from './stageParts';
 
@@ -69,13 +71,14 @@ export function layoutRing(input: RingInput) {
   const borderMarks = layoutBorders(borders, texts.partition, fontSize);
   const core = { discs, handles, captions, borders, borderName: borderMarks.slice(1) };
   const parts = (isStage ? layoutStageParts : layoutLessonParts)(arrangement, core);
-  const cylinders = members.map((member) => centerArea(member, size));
+  const dials = members.map((member) => centerArea(member, Math.max(size, 0.8 * diameter)));
+  const cuts = listCutLines(borders, fontSize).flatMap((line) => pairs(line, sampleLine).flat());
   const messages = layoutMessages(
     context,
     new Map<string, Area>([...discs, ...parts.ends].map((end) => [end.key, end])),
     (from, to) => findBorderCrossing(from, to, borders),
     // A lesson's sentence speaks of its messages, so they keep their words.
-    isStage ? [...captions, ...parts.counts, ...cylinders] : [],
+    isStage ? [...captions, ...parts.counts, ...dials, ...cuts] : [],
   );
   const marks = [
     ...parts.background,

@@ -86,9 +86,14 @@ function getCutLine([entry, first, second, exit]: Border, overhang: number): Poi
   return [moveToward(first, second, -overhang), moveToward(second, first, -overhang)];
 }
 
+/** The lines that `layoutBorders` draws. */
+export function listCutLines(borders: readonly Border[], fontSize: number): Point[][] {
+  return borders.map((border) => getCutLine(border, 0.9 * fontSize));
+}
+
 /** The red lines as one mark, and then their name. */
 export function layoutBorders(borders: readonly Border[], text: string, fontSize: number): Mark[] {
-  const lines = borders.map((border) => getCutLine(border, 0.9 * fontSize));
+  const lines = listCutLines(borders, fontSize);
   const lowestEnd = greatest(lines.flat(), ({ x, y }) => y - x / 100);
   if (lowestEnd === undefined) return [];
   const path = lines.map((ends) => buildPolyline(ends)).join('');

@@ -63,11 +63,15 @@ export function layoutStageParts(
   const viewer = writeButtons.flatMap((button) =>
     space.placeFirst(listViewerTerminals(context, button)),
   );
-  const server = space.placeFirst(listApiServerTags(context, margin));
+  const server = space.placeFirst(listApiServerTags(context, margin, captionAreas));
   const placedBorderName = space.placeFirst(borderName);
   const hosts = members.map(({ x, y }) => ({ x, y }));
   space.taken.push(...listWireAreas(hosts, center, axes));
   controls.push(...space.placeFirst(listRepairButtons(context, margin)));
+  if (borders.length > 0)
+    space.taken.push(
+      ...server.flatMap((tag) => hosts.flatMap((host) => sampleLine(getCenter(tag), host))),
+    );
   // A count right after the users' line would read as a part of it.
   space.taken.push(...users.map((mark) => ({ ...mark, width: mark.width + 3 * fontSize })));
   const counts = listSides(context).flatMap((side) => layoutCount(context, side, borders, space));
@@ -189,16 +193,46 @@ function layoutCount(
   const look = isElecting ? ({ ...item, icon: 'clock', tone: 'stale' } as const) : item;
   const full = isElecting ? `${short}: ${texts.leaderless}` : long;
   const label = (text: string) => createLabelMark({ ...look, text }, center, fontSize);
-  for (const mark of [full, short].map(label)) {
-    const padded = { width: mark.width + fontSize, height: mark.height + fontSize / 2 };
-    const centers = side.map(({ x, y }) => ({ x, y }));
-    const place = findCountPlace(padded, centers, borders, bounds, [...space.taken]);
-    if (place)
-      return space.placeAll([
-        { ...mark, ...centerArea(getCenter(place), mark.width, mark.height) },
+  const counts = [full, short].map(label);
+  const centers = side.map(({ x, y }) => ({ x, y }));
+  const findPlace = (width: number, height: number) =>
+    findCountPlace(
+      { width: width + fontSize, height: height + fontSize / 2 },
+      centers,
+      borders,
+      bounds,
+      [...space.taken],
+    );
+  const moveTo = (mark: Mark, at: Point): Mark => ({
+    ...mark,
+    ...centerArea(at, mark.width, mark.height),
+  });
+  const alone = counts.flatMap((mark) => {
+    const place = findPlace(mark.width, mark.height);
+    return place ? moveTo(mark, getCenter(place)) : [];
+  });
+  // Around an opened ring, the terminal and the API server push a count away from its side.
+  if (borders.length === 0 || !context.apiServer) return space.placeAll(alone.slice(0, 1));
+  const heading = createLabelMark(
+    { id: `side of ${names[0]}`, text: texts.sideOf(names), style: 'quiet' },
+    center,
+    fontSize,
+  );
+  for (const mark of alone) {
+    const both = findPlace(Math.max(mark.width, heading.width), 2 * mark.height);
+    const lower = both && { ...getCenter(both), y: getCenter(both).y + mark.height / 2 };
+    // The count keeps its place if the heading fits above it.
+    for (const { x, y } of [getCenter(mark), ...(lower ? [lower] : [])]) {
+      const placed = space.placeAll([
+        moveTo(heading, { x, y: y - mark.height }),
+        moveTo(mark, { x, y }),
       ]);
+      if (placed.length > 0) return placed;
+    }
   }
-  return [];
+  const named = label(`${names.join(', ')}: ${short}`);
+  const place = findPlace(named.width, named.height);
+  return space.placeAll(place ? [moveTo(named, getCenter(place))] : alone.slice(0, 1));
 }
 
 /** Nobody on the side leads, and a voter has noticed. */
