@@ -39,6 +39,8 @@ export interface BinsCluster {
   readonly nodes: readonly BinNode[];
   /** The next machine that the user can add. */
   readonly addableNode: string | null;
+  /** The cluster began with machines that the user can add. */
+  readonly hasSpareMachines: boolean;
   /** Oldest first. */
   readonly pods: readonly BinPod[];
   readonly scheduler: Pick<SchedulerView, 'id' | 'queue' | 'strategies'> | undefined;
@@ -145,6 +147,9 @@ export function readCluster(objects: ObjectSource, hidesCauses: boolean): BinsCl
   return {
     nodes: nodes.sort((a, b) => getRank(a) - getRank(b) || compareNames(a.name, b.name)),
     addableNode: kubelets.find(({ addition }) => addition === 'possible')?.name ?? null,
+    hasSpareMachines: kubelets.some(
+      ({ addition }) => addition === 'possible' || addition === 'done',
+    ),
     pods: pods
       .map((pod) => ({ ...pod, tone: tones.get(pod.id) }))
       .sort((a, b) => compareNames(a.createdAt + a.name, b.createdAt + b.name)),

@@ -6,7 +6,7 @@
 import { sum } from 'd3-array';
 import type { PodView } from '../../../sim/cluster/inspection/apiserver/objectViews';
 import { type Area, getCenter } from '../../../viz/geometry';
-import { type ButtonItem, createButtonHandle } from '../../../viz/kit/handle';
+import { type ButtonItem, createButtonHandle, HANDLE_RADIUS } from '../../../viz/kit/handle';
 import type { Mark } from '../../../viz/marks';
 import { splitRow } from '../../../viz/stack';
 import { createPowerHandle } from '../clusterHandles';
@@ -26,6 +26,7 @@ import { SAMPLE_LABEL, SAMPLE_TAINT, toggleSampleLabel } from './draftPod';
 /** Controllers manage these taints, and would put them back at once. */
 const MANAGED_TAINT = /^node\.(cloudprovider\.)?kubernetes\.io\//;
 const POWER_INSET = 16;
+const POWER_GAP = 1;
 const TOGGLE_GAP = 4;
 const MAX_TOGGLE_WIDTH = 84;
 const MIN_WIDTH_FOR_WHOLE_LABEL = 62;
@@ -57,8 +58,8 @@ function toPlacedBlock({ lang }: BinsInput, pod: PodView, { isOff }: BinNode): P
 }
 
 /**
- * The power handle is in the node's `box`, and its toggles are in `row`. A narrow node has only
- * its power handle, in `row`. Where controls are few, only a node that is off has one.
+ * The power handle is in the node's `box`, and its toggles are in `row`. A narrow node has
+ * both in `row`. Where controls are few, only a node that is off has one.
  */
 export function layoutNodeHandles(
   input: BinsInput,
@@ -70,12 +71,15 @@ export function layoutNodeHandles(
   const { name, isOff = false } = node;
   const isNarrow = box.width < MIN_WIDTH_FOR_POWER;
   const corner = { x: box.x + box.width - POWER_INSET, y: box.y + POWER_INSET };
-  const center = isNarrow ? row && getCenter(row) : corner;
   const hasPower = node.hasPowerHandle && (isOff || !hasFewControls(input));
+  const hasToggles = row !== null && !users && !node.isJoining;
+  const sharesRow = hasToggles && isNarrow && hasPower;
+  const [toggleRow, powerRow] = sharesRow
+    ? splitRow(row, [{}, 2 * HANDLE_RADIUS], { gap: POWER_GAP })
+    : [row, row];
+  const center = isNarrow ? powerRow && getCenter(powerRow) : corner;
   const power = hasPower && center ? [createPowerHandle(name, isOff, center, lang)] : [];
-  const hasRoom = !isNarrow || (hasFewControls(input) && !hasPower);
-  const hasToggles = row !== null && hasRoom && !users && !node.isJoining;
-  return hasToggles ? [...power, ...layoutToggles(input, node, row)] : power;
+  return hasToggles && toggleRow ? [...power, ...layoutToggles(input, node, toggleRow)] : power;
 }
 
 /** The label's toggle appears once a node has the label or the draft asks for it. Cards always have it. */
@@ -132,10 +136,15 @@ function layoutToggles({ lang, draft, cluster }: BinsInput, node: BinNode, row: 
   return node.isCordoned ? [createButtonHandle(uncordon, row)] : toggles;
 }
 
+/** At its limit the button stays, so that a further press hits nothing else. */
 export function buildAddNodeButton({ cluster, lang }: BinsInput): ButtonItem | null {
   const { addableNode: target } = cluster;
-  if (target === null) return null;
   const texts = binsTexts[lang];
+  if (target === null) {
+    const label = `${texts.noSpareNode}: ${texts.noSpareNodeLabel}`;
+    const item = { id: 'add-node', text: texts.noSpareNode, label, isDisabled: true };
+    return cluster.hasSpareMachines ? item : null;
+  }
   const label = `${texts.addNode}: ${texts.addNodeLabel(target)}`;
   const action = { do: 'addNode', target };
   return { id: 'add-node', text: texts.addNode, label, action };

@@ -6,13 +6,15 @@
 import { shortenPodNames, splitPodName } from '../../../explain/podNames';
 import { type Area, area } from '../../../viz/geometry';
 import { getWorkloadTone } from '../../../viz/kit/describePods';
-import { createKitMark } from '../../../viz/kit/kitMark';
+import { BASE_FONT_SIZE, createKitMark } from '../../../viz/kit/kitMark';
 import { createPodMark, measurePod, type PodItem } from '../../../viz/kit/pod';
 import type { Mark } from '../../../viz/marks';
+import { measureText, truncateEnd } from '../../../viz/text';
 import { DELETE_SPACE, getPodKey, type PodBlock } from './podBlock';
 
 const ROW_HEIGHT = 22;
 const GAP = 3;
+const MIN_WIDTH_FOR_SHORT_NAMES = 88;
 const CELL_SIZES = [18, 14, 10, 7, 5];
 
 /**
@@ -38,17 +40,33 @@ export function layoutSmallPods(
     x: space.x + (index % countColumns(width)) * width,
     y: bottom - (Math.floor(index / countColumns(width)) + 1) * height,
   });
-  const widths = items.map((item) => measurePod(item, { size: 'small' }).width);
-  const width = Math.max(...widths) + DELETE_SPACE;
+  const named = shortenToFit(items, space.width);
+  const width = Math.max(...named.map(measureCapsule));
   const hasCapsules = width <= space.width && fits(width + GAP, ROW_HEIGHT);
   const cell =
     CELL_SIZES.find((size) => size <= space.width && fits(size, size)) ?? Math.min(...CELL_SIZES);
-  const marks = items.map((item, i) =>
+  const marks = named.map((item, i) =>
     hasCapsules
       ? createPodMark(item, getPlace(i, width + GAP, ROW_HEIGHT), { size: 'small', width })
       : createPodMark(item, getPlace(i, cell, cell), { size: 'cell', width: cell }),
   );
   return requestedHeight > 0 ? [band, ...marks] : marks;
+}
+
+function measureCapsule(item: PodItem): number {
+  return measurePod(item, { size: 'small' }).width + DELETE_SPACE;
+}
+
+/** A pod's workload tells more than its suffix, and the start of a long name more than a color. */
+function shortenToFit(items: readonly PodItem[], width: number): readonly PodItem[] {
+  if (width < MIN_WIDTH_FOR_SHORT_NAMES) return items;
+  return items.map((item) => {
+    if (measureCapsule(item) <= width) return item;
+    const plain = { ...item, suffix: '' };
+    const room =
+      measureText(item.workload, BASE_FONT_SIZE, 'strong') + width - measureCapsule(plain);
+    return { ...plain, workload: truncateEnd(item.workload, BASE_FONT_SIZE, room - 1, 'strong') };
+  });
 }
 
 export function toPodItems(pods: readonly PodBlock[]): PodItem[] {

@@ -344,3 +344,34 @@ test.each([730, 362])(
     expect(describeControls(true)).toEqual(['Draft', 'card', 'card', add(9, 2)]);
   },
 );
+
+test('at its limit, the button that adds a node stays under the pointer and says why', () => {
+  const full = getInput(run(...['node-d', 'node-e'].map((target) => ({ do: 'addNode', target }))));
+  const button = findMark(full, 'add-node');
+  expect(button.handle).toMatchObject({ isDisabled: true, action: undefined });
+  expect(listTexts(full, 'add-node')).toEqual(['No spare node']);
+  expect(containsArea(button, findMark(PLACED, 'add-node'))).toBe(true);
+});
+
+test.each(['en', 'ko'] as const)('five narrow nodes keep their taint buttons in %s', (lang) => {
+  const size = { width: 560, height: 310 };
+  const input = { ...createCrowd(5, 0, 0), ...OPENED, size, lang };
+  const words = listTexts(input, 'taint/');
+  expect(words).toHaveLength(5);
+  expect(words.join()).not.toContain('…');
+  expect(findMarkProblems({ ...size, marks: layoutSchedulerBins(input) })).toEqual([]);
+});
+
+test('small pods with long names still name their workload', () => {
+  const crowd = createCrowd(3, 2, 100);
+  const pods = crowd.cluster.pods.map((pod, i) => ({
+    ...pod,
+    name: `${['redis-primary', 'recommendationservice'][i]}-5d4f8b7c9-kbmx7`,
+  }));
+  const input = {
+    ...crowd,
+    cluster: { ...crowd.cluster, pods },
+    size: { width: 600, height: 350 },
+  };
+  expect(listTexts(input, 'pod/').sort()).toEqual(['recommen…', 'redis-primary']);
+});
