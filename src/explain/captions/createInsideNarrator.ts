@@ -10,7 +10,8 @@ import type { WorkStop } from '../../diagnosis/work-stops/types';
 import { SECOND } from '../../sim/base/kernel/time';
 import type { CaptionWriter, Narration } from './captionWriter';
 import { createNarrator, type Touch } from './createNarrator';
-import type { MapMemory } from './map/memory';
+import { countWanted } from './map/comparison';
+import type { MapCaptionWriter, MapMemory } from './map/memory';
 import { isHealthy, mapSubject } from './map/narrator';
 import type { Sentence } from './sentences';
 import type { Ending, Line, Wait } from './story';
@@ -24,6 +25,8 @@ export interface InsideSubject<Memory> {
   readTouch(writer: CaptionWriter<Memory, Status>, touch: Touch<Status>): Line | null;
   /** Returns whether the note is told here, so that the map's subject must not get it. */
   readNote(writer: CaptionWriter<Memory, Status>, note: TypedNote): boolean;
+  /** The picture shows what each ReplicaSet wants, so no sentence may run ahead of that. */
+  readonly showsReplicaSets?: boolean;
   readEvent(writer: CaptionWriter<Memory, Status>): void;
   /** Asked when the map's subject waits for nothing. */
   findWait?(writer: CaptionWriter<Memory, Status>): Wait | null;
@@ -43,6 +46,12 @@ const own = { key: 'own', pace: map.pace } as const;
 const MAX_WAIT_MICROS = 90 * SECOND;
 const WAIT_SPEED = 10;
 const COUNTDOWN_SCREEN_SECONDS = 2.8;
+
+/** Whether a ReplicaSet is about to get another count, with which it will be compared again. */
+function isPassingComparison(writer: MapCaptionWriter, note: TypedNote): boolean {
+  if (note.reason !== 'tooFewReplicas' && note.reason !== 'tooManyReplicas') return false;
+  return countWanted(writer, note) !== note.data.wants;
+}
 
 export function createInsideNarrator<Memory>(
   subject: InsideSubject<Memory>,
@@ -83,7 +92,10 @@ export function createInsideNarrator<Memory>(
     },
     readNote(writer, note) {
       if (!writer.delegate(own, (inner) => subject.readNote(inner, note)))
-        writer.delegate(map, (inner) => map.readNote(inner, note));
+        writer.delegate(map, (inner) => {
+          if (!subject.showsReplicaSets || !isPassingComparison(inner, note))
+            map.readNote(inner, note);
+        });
     },
     readEvent(writer) {
       writer.delegate(own, subject.readEvent);

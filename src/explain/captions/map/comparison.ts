@@ -5,6 +5,7 @@
  */
 
 import { listStored, type Status } from '../../../diagnosis/clusterStatus';
+import { isControllerLeftOut } from '../../../diagnosis/components/controllers';
 import { getObjectKey } from '../../../sim/kube/api/api';
 import type { Pod, ReplicaSet } from '../../../sim/kube/api/types';
 import { getAppOfReplicaSet } from '../../podNames';
@@ -52,7 +53,7 @@ export function tellComparisonIfWhole(writer: MapCaptionWriter): void {
 }
 
 /** Outside a rollout, a ReplicaSet is about to get all the replicas that its Deployment is asked for. */
-function countWanted(writer: MapCaptionWriter, { data }: ReplicasNote): number {
+export function countWanted(writer: MapCaptionWriter, { data }: ReplicasNote): number {
   const { world, deployments } = writer.status;
   const set = listStored<ReplicaSet>(world, 'replicasets').find(
     (other) => getObjectKey(other) === data.replicaSet,
@@ -61,6 +62,7 @@ function countWanted(writer: MapCaptionWriter, { data }: ReplicasNote): number {
     ({ metadata }) => metadata.uid === set?.metadata.ownerReferences?.[0]?.uid,
   );
   const total = Number(set?.metadata.annotations?.['deployment.kubernetes.io/desired-replicas']);
+  if (isControllerLeftOut(writer.status, 'deployment')) return data.wants;
   if (owner === undefined || total !== set?.spec.replicas) return data.wants;
   const asked = listOpenChanges(writer).findLast(({ key }) => key === getObjectKey(owner));
   return asked?.replicas ?? owner.spec.replicas ?? data.wants;

@@ -27,16 +27,6 @@ export default function StoryChart(props: PanelProps): ReactElement {
   );
 }
 
-export function ManagerChart(props: PanelProps): ReactElement {
-  return (
-    <FollowingChart
-      {...props}
-      first="deployment"
-      findActing={(state) => findController(state, false)}
-    />
-  );
-}
-
 export function CloudChart(props: PanelProps): ReactElement {
   return (
     <FollowingChart
@@ -56,7 +46,7 @@ function findLastTold(
 }
 
 /** Until one of a manager's controllers acts in a story, the one that is about to is shown. */
-function findController(state: State, isOfCloud: boolean): FoldedChartId | null {
+export function findController(state: State, isOfCloud: boolean): FoldedChartId | null {
   const getMachine = (caption: Caption) => getOwnMachine(caption, isOfCloud);
   const { told, coming } = getStoryCaptions(state);
   if (told.length === 0 || told.some(getMachine)) return findLastTold(state, getMachine);
@@ -75,7 +65,7 @@ interface FollowingChartProps extends PanelProps {
   readonly findActing: (state: State) => FoldedChartId | null;
 }
 
-function FollowingChart({ first, findActing, ...props }: FollowingChartProps): ReactElement {
+export function FollowingChart({ first, findActing, ...props }: FollowingChartProps): ReactElement {
   const [pinned, setPinned] = useState<FoldedChartId | null>(null);
   const acting = useOrreryState(findActing);
   const machine = pinned ?? acting ?? first;

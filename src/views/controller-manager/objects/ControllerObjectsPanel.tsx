@@ -15,7 +15,6 @@ import { TouchContext } from '../../../hooks/touchContext';
 import { useOrreryState } from '../../../hooks/useOrrery';
 import { usePanelSelection } from '../../../hooks/usePanelSelection';
 import { FixedOpeningContext, type PanelProps } from '../../../hooks/viewProps';
-import { findShownCaption } from '../../../store/captions';
 import { Drawing } from '../../../viz/Drawing';
 import { drawMarks } from '../../../viz/drawMarks';
 import type { HandleEvent } from '../../../viz/useHandles';
@@ -28,7 +27,7 @@ import {
   layoutControllerObjects,
   splitColumns,
 } from './layoutControllerObjects';
-import { getCaptionFamily, getControllerFamily } from './objectRows';
+import { findFamilyCaption, getCaptionFamily, getControllerFamily } from './objectRows';
 import { objectsTexts } from './objectsTexts';
 
 const OWN_CONTROLLERS = CONTROLLER_IDS.filter(
@@ -43,9 +42,7 @@ export default function ControllerObjectsPanel(props: PanelProps): ReactElement 
   const touch = useContext(TouchContext);
   const isFixed = useContext(FixedOpeningContext) !== null;
   const caption = useContext(CaptionContext)?.caption;
-  const told = useOrreryState((state) =>
-    findShownCaption(state, (it) => getCaptionFamily(it) !== null),
-  );
+  const told = useOrreryState(findFamilyCaption);
   // A choice holds until the story turns to a family again.
   const [choice, setChoice] = useState<{ controller: ControllerId; during: Caption | null } | null>(
     null,

@@ -13,6 +13,9 @@ import type {
   PodView,
   WorkloadView,
 } from '../../../sim/cluster/inspection/apiserver/objectViews';
+import type { FoldedChartId } from '../../../sim/kube/contract/foldedChart';
+import { findShownCaption } from '../../../store/captions';
+import type { State } from '../../../store/store';
 import type { Tone } from '../../../viz/marks';
 import { getReplicaSetTone } from '../../map/versionTone';
 import { isControllerRunning } from './layoutController';
@@ -97,6 +100,21 @@ export function getCaptionFamily({ details, subjects = [], actor, kind }: Captio
   if (about.startsWith('node/')) return 'node';
   if (/^pod\/default\/(shop-|solo)/.test(about)) return 'shop';
   return getObjectFamily(about);
+}
+
+/** The latest sentence that is about a family. The picture and its statechart both follow it. */
+export function findFamilyCaption(state: State): Caption | null {
+  return findShownCaption(state, (caption) => getCaptionFamily(caption) !== null);
+}
+
+/** Keeps the `acting` controller's statechart if it is of the family, and else takes the family's first. */
+export function chooseFamilyMachine(
+  told: Family | null,
+  acting: FoldedChartId | null,
+): FoldedChartId | null {
+  if (told === null && acting === null) return null;
+  const family = told ?? 'shop';
+  return acting !== null && getControllerFamily(acting) === family ? acting : FAMILIES[family][0];
 }
 
 /** `id` is a view's ID, such as `job/default/report`. */

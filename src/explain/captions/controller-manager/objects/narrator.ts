@@ -27,6 +27,7 @@ type ObjectsCaptionWriter = CaptionWriter<ObjectsMemory, Status>;
 export const controllerObjectsNarrator = createInsideNarrator<ObjectsMemory>({
   initialMemory: { writes: [], endpointCount: 0, setWrittenAt: 0, touches: [] },
   opening: buildSentence('opening'),
+  showsReplicaSets: true,
   readTouch,
   readNote,
   readEvent(writer) {

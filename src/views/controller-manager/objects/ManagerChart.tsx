@@ -1,0 +1,19 @@
+/** The statechart beside the opened controller manager: that of a controller in its picture. */
+
+import type { ReactElement } from 'react';
+import type { PanelProps } from '../../../hooks/viewProps';
+import { FollowingChart, findController } from '../../charts/folded/StoryChart';
+import { chooseFamilyMachine, findFamilyCaption, getCaptionFamily } from './objectRows';
+
+export default function ManagerChart(props: PanelProps): ReactElement {
+  return (
+    <FollowingChart
+      {...props}
+      first="deployment"
+      findActing={(state) => {
+        const told = findFamilyCaption(state);
+        return chooseFamilyMachine(told && getCaptionFamily(told), findController(state, false));
+      }}
+    />
+  );
+}
