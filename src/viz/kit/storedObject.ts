@@ -70,9 +70,9 @@ interface StoredKeyItem extends KitItem, Pick<StoredObjectItem, 'name' | 'tone'>
 
 /** The same sheet in one line, as a key and its value. */
 export function createStoredKeyMark(item: StoredKeyItem, bounds: Area): Mark {
-  const [left, right, y] = [7, bounds.width - 10, bounds.height / 2];
-  const value = truncateEnd(item.value, BASE_FONT_SIZE, bounds.width / 2.6, 'strong');
-  const space = right - left - measureText(value, BASE_FONT_SIZE, 'strong') - 4;
+  const [left, right, y] = [KEY_INSET.left, bounds.width - KEY_INSET.right, bounds.height / 2];
+  const value = fitKeyValue(item.value, bounds.width);
+  const space = measureStoredKeySpace(item.value, bounds.width);
   return createKitMark('object', item, item.tone ?? 'muted', bounds, {
     parts: createSheetParts(item, bounds, 7, 1),
     texts: [
@@ -86,6 +86,20 @@ export function createStoredKeyMark(item: StoredKeyItem, bounds: Area): Mark {
       markText(value, right, y, BASE_FONT_SIZE, 'strong right'),
     ].filter(({ text }) => text !== ''),
   });
+}
+
+const KEY_INSET = { left: 7, right: 10, gap: 4 };
+
+function fitKeyValue(value: string, width: number): string {
+  return truncateEnd(value, BASE_FONT_SIZE, width / 2.6, 'strong');
+}
+
+/** The width that a stored key of this `width` has for its name. */
+export function measureStoredKeySpace(value: string, width: number): number {
+  const { left, right, gap } = KEY_INSET;
+  return (
+    width - left - right - gap - measureText(fitKeyValue(value, width), BASE_FONT_SIZE, 'strong')
+  );
 }
 
 export interface SheetItem extends KitItem {

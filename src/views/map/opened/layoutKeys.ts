@@ -5,10 +5,12 @@ import type { Lang } from '../../../i18n/text';
 import type { ObjectSource } from '../../../scenario/format/panel';
 import type { Size } from '../../../scenario/format/size';
 import { getColumn } from '../../../viz/arrange';
+import { chooseFitting } from '../../../viz/chooseFitting';
 import { area } from '../../../viz/geometry';
 import { createLabelMark } from '../../../viz/kit/label';
-import { createStoredKeyMark } from '../../../viz/kit/storedObject';
+import { createStoredKeyMark, measureStoredKeySpace } from '../../../viz/kit/storedObject';
 import type { Mark } from '../../../viz/marks';
+import { truncateEnd } from '../../../viz/text';
 import { openedTexts } from './openedTexts';
 
 export interface KeyRow {
@@ -68,6 +70,15 @@ export function listKeyRows(objects: ObjectSource, lang: Lang): KeyRow[] {
     }));
 }
 
+/** The folder is shortened before the name, which alone tells one row from the next. */
+function fitKey({ shortKey, value }: KeyRow, rowWidth: number): string {
+  const width = measureStoredKeySpace(value, rowWidth);
+  const [, folder, name] = /^(\w+)\/…\/(.+)$/.exec(shortKey) ?? [];
+  if (folder === undefined) return shortKey;
+  const shortest = `${folder.length > 4 ? `${folder.slice(0, 3)}…` : folder}/${name}`;
+  return truncateEnd(chooseFitting([shortKey, shortest], width, 'mono'), 12, width, 'mono');
+}
+
 /** The rows in `subjects` are emphasized, and stay in view if not all fit. */
 export function layoutKeys(
   rows: readonly KeyRow[],
@@ -108,7 +119,11 @@ export function layoutKeys(
     ...shown.map((row, i) => {
       const column = getColumn(list, Math.floor(i / perColumn), columns, PADDING);
       const box = { ...column, y: list.y + (i % perColumn) * pitch, height: pitch - ROW.gap };
-      const item = { ...row, name: row.shortKey, label: `${row.key} ${row.value}`.trim() };
+      const item = {
+        ...row,
+        name: fitKey(row, box.width),
+        label: `${row.key} ${row.value}`.trim(),
+      };
       return createStoredKeyMark({ ...item, ...(isSubject(row) && { tone: 'etcd' }) }, box);
     }),
     ...(shown.length < rows.length
