@@ -165,3 +165,18 @@ test('the controllers’ picture turns to an added Job, and the cloud’s gets a
   await stepUntil(page, 'node-d is a Node with a route');
   await expect(find(page, '[data-entity="route/node-d"]')).toContainText(/10\.244|^route/);
 });
+
+test('a press on Bob leads to the choice of who asks', async ({ page }) => {
+  await open(page, '#/?lang=en');
+  await openComponent(page, 'apiserver');
+  await getHandle(page, 'sender').click();
+  await expect(find(page, '.opened-controls select')).toBeFocused();
+});
+
+test('an empty case of PACELC has no outline that makes it look like a button', async ({
+  page,
+}) => {
+  await open(page, '#/s/try-partition?lang=en');
+  const blank = page.locator('.pacelc-case[data-filled="false"]').first();
+  await expect(blank).toHaveCSS('border-top-color', 'rgba(0, 0, 0, 0)');
+});

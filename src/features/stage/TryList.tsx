@@ -30,7 +30,8 @@ export function TryList({ scenario: { tries = [], relatedLesson }, outcomes }: P
               aria-current={item === next ? 'step' : undefined}
             >
               <svg viewBox="0 0 24 24" aria-hidden="true">
-                <circle cx="12" cy="12" r="11" />
+                {/* An empty ring would look like a checkbox. */}
+                <circle cx="12" cy="12" r={isDone ? 11 : 3} />
                 {isDone && <path d="m7.5 12.5 3 3 6-7" />}
               </svg>
               {isDone && <span className="sr-only">{texts.tried} </span>}

@@ -1,6 +1,6 @@
 /** The opened API server: a request travels through its gates. The user chooses who asks for what. */
 
-import { type ReactElement, useContext, useEffect, useState } from 'react';
+import { type ReactElement, useContext, useEffect, useRef, useState } from 'react';
 import {
   ASKS,
   type Ask,
@@ -20,6 +20,7 @@ import { getStagePanel, openMapPart } from '../../../store/panelSelectors';
 import type { State } from '../../../store/store';
 import { Drawing } from '../../../viz/Drawing';
 import { drawMarks } from '../../../viz/drawMarks';
+import type { Mark } from '../../../viz/marks';
 import { findRequestCaption } from '../../charts/folded/chartRequest';
 import { useOpenedCanvas } from '../../map/opened/useOpenedCanvas';
 import type { GatesContent } from './gatesMarks';
@@ -46,9 +47,19 @@ export default function ApiServerGatesPanel(props: PanelProps): ReactElement {
   const sender = senders.find((name) => name === chosen) ?? senders[0] ?? 'you';
   const canAsk = useContext(TouchContext)?.allows({ do: 'request' }) === true;
   const Source = isTold ? NarratedGates : TracedGates;
+  const ref = useRef<HTMLDivElement>(null);
+  function openSenders(): void {
+    const menu = ref.current?.querySelector('select');
+    menu?.focus();
+    try {
+      menu?.showPicker();
+    } catch {
+      // Safari and a frame of another origin refuse it, and the focus then points to the menu.
+    }
+  }
   return (
-    <div className="opened-inside">
-      <Source {...props} sender={canAsk ? sender : null} />
+    <div ref={ref} className="opened-inside">
+      <Source {...props} sender={canAsk ? sender : null} onPressSender={openSenders} />
       {canAsk && (
         <RequestForm {...{ sender, senders, scale }} width={canvas.width} onChoose={setChosen} />
       )}
@@ -59,6 +70,7 @@ export default function ApiServerGatesPanel(props: PanelProps): ReactElement {
 interface GatesProps extends PanelProps {
   /** Who is chosen to ask next. Null if the user cannot ask. */
   readonly sender: Sender | null;
+  readonly onPressSender: () => void;
 }
 
 /** The request moves on with the sentences of its story. */
@@ -85,6 +97,7 @@ function Gates({
   request,
   progress,
   sender,
+  onPressSender,
   ...props
 }: GatesProps & Pick<GatesContent, 'request' | 'progress'>) {
   const { store } = useOrrery();
@@ -97,7 +110,12 @@ function Gates({
     objects: props.instant.objects,
     sender: sender ? texts.senders[sender] : '',
     hasRules: sender !== null,
-  });
+  }).map(
+    (mark): Mark =>
+      sender && mark.key === 'sender'
+        ? { ...mark, handle: { kind: 'button', label: texts.who } }
+        : mark,
+  );
   return (
     <Drawing
       className="map-drawing"
@@ -106,6 +124,7 @@ function Gates({
       draw={drawMarks}
       scale={scale}
       onSelect={(id) => (id === 'open/etcd' ? openMapPart(store, 'etcd') : onSelect(id))}
+      onHandle={({ key }) => key === 'sender' && onPressSender()}
     />
   );
 }

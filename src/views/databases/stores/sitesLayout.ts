@@ -15,7 +15,6 @@ import { BASE_FONT_SIZE, createKitMark } from '../../../viz/kit/kitMark';
 import { createLabelMark } from '../../../viz/kit/label';
 import { createLinkMark } from '../../../viz/kit/link';
 import { buildArrowHead, pathData } from '../../../viz/kit/paths';
-import { createTagMark, measureTag } from '../../../viz/kit/tag';
 import { getMinLabelSize } from '../../../viz/labelSize';
 import { type Mark, markText, type SliderHandle } from '../../../viz/marks';
 import { truncateText } from '../../../viz/text';
@@ -254,17 +253,16 @@ function dropOverlapping(marks: readonly Mark[], obstacles: readonly Mark[]): Ma
   return kept;
 }
 
-/** The one-way latency, on the wire that leads into the second site. */
+/** The one-way latency, above the wire that leads into the second site. Only the site's grip sets it. */
 function layoutDistance(
-  { lane, geometry, fontSize, figureTexts }: StoreContext,
+  { lane, geometry, fontSize }: StoreContext,
   cutX: number,
   text: string,
 ): Mark[] {
   const [from, to] = [geometry.plates[0]?.nodes.at(-1), geometry.plates[1]?.nodes[0]];
   if (from === undefined || to === undefined || from.side !== to.side) return [];
-  const label = `${figureTexts.distanceTo(to.name)}: ${text}`;
-  const tag = { id: `${lane.id} distance`, entity: `link/${from.name}-${to.name}`, label, text };
-  const { width, height } = measureTag(tag, fontSize);
-  const at = { x: (cutX + to.x - geometry.r - width) / 2, y: to.y - height / 2 };
-  return [createTagMark(tag, at, fontSize)];
+  const at = { x: (cutX + to.x - geometry.r) / 2, y: to.y - 0.8 * fontSize };
+  return [
+    createLabelMark({ id: `${lane.id} distance`, text, style: 'middle quiet' }, at, fontSize),
+  ];
 }

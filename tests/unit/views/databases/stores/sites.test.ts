@@ -178,3 +178,10 @@ test.each(['en', 'ko'])('each store is a group, and no two buttons share a name 
   expect(getMark(marks, 'read/cassandra').group).toContain('Cassandra');
   expect(getMark(marks, 'cut/sites').group).toBeUndefined();
 });
+
+test('the latency on a wire is plain text, which offers no press', () => {
+  const labels = draw(3).filter(({ key }) => key.endsWith(' distance'));
+  expect(labels.map(({ texts, target, body }) => [texts?.[0]?.text, target, body?.stroke])).toEqual(
+    Array(2).fill(['10\u00a0ms', undefined, undefined]),
+  );
+});
