@@ -12,13 +12,15 @@ import { PictureSelect } from '../../../components/PictureSelect';
 import type { Caption } from '../../../explain/captions/types';
 import { CaptionContext } from '../../../hooks/captionContext';
 import { TouchContext } from '../../../hooks/touchContext';
-import { useOrreryState } from '../../../hooks/useOrrery';
+import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
 import { usePanelSelection } from '../../../hooks/usePanelSelection';
 import { FixedOpeningContext, type PanelProps } from '../../../hooks/viewProps';
+import { focusWorkload } from '../../../store/actions/focus';
+import { select } from '../../../store/store';
 import { Drawing } from '../../../viz/Drawing';
 import { drawMarks } from '../../../viz/drawMarks';
 import type { HandleEvent } from '../../../viz/useHandles';
-import { getCaptionController } from '../../charts/folded/chartRequest';
+import { getCaptionController, getStoryCaptions } from '../../charts/folded/chartRequest';
 import { isWide } from '../../map/opened/frameInsets';
 import { useOpenedCanvas } from '../../map/opened/useOpenedCanvas';
 import {
@@ -29,6 +31,7 @@ import {
 } from './layoutControllerObjects';
 import { findFamilyCaption, getCaptionFamily, getControllerFamily } from './objectRows';
 import { objectsTexts } from './objectsTexts';
+import { findShownDeployment, findToldDeployment, listDeployments } from './shownDeployment';
 
 const OWN_CONTROLLERS = CONTROLLER_IDS.filter(
   (id) => CONTROLLERS[id].manager === 'controller-manager',
@@ -36,6 +39,7 @@ const OWN_CONTROLLERS = CONTROLLER_IDS.filter(
 
 export default function ControllerObjectsPanel(props: PanelProps): ReactElement {
   const { canvas, scale } = useOpenedCanvas(props);
+  const { store } = useOrrery();
   const { onSelect } = usePanelSelection(props.side);
   const lang = useOrreryState(({ view }) => view.lang);
   const texts = objectsTexts[lang];
@@ -53,7 +57,24 @@ export default function ControllerObjectsPanel(props: PanelProps): ReactElement 
     ? getControllerFamily(chosen)
     : ((told && getCaptionFamily(told)) ?? 'shop');
   const acting = chosen ?? (caption ? getCaptionController(caption) : null);
-  const input = { objects: props.instant.objects, size: canvas, lang, family, acting };
+  const { objects } = props.instant;
+  // While a story plays, it leads to the Deployment that it speaks of.
+  const followsStory = chosen === null && caption?.speed !== 'rest';
+  const workload = useOrreryState(
+    (state) =>
+      (followsStory ? findToldDeployment(objects, getStoryCaptions(state).told) : undefined) ??
+      state.workload ??
+      undefined,
+  );
+  const deployments = family === 'shop' ? listDeployments(objects) : [];
+  const shown = deployments.length > 1 ? findShownDeployment(objects, workload) : undefined;
+  function showDeployment(id: string): void {
+    // A selected workload would stay the chosen one.
+    select(store, null);
+    focusWorkload(store, id);
+    setChoice({ controller: 'deployment', during: told });
+  }
+  const input = { objects, size: canvas, lang, family, acting, workload };
   const marks = [...layoutControllerObjects(input), ...(isFixed ? [] : layoutBackButton(input))];
   const ref = useRef<HTMLDivElement>(null);
   function onHandle({ key }: HandleEvent): void {
@@ -63,6 +84,8 @@ export default function ControllerObjectsPanel(props: PanelProps): ReactElement 
     ref.current?.closest('section')?.focus({ preventScroll: true });
   }
   const { card, row } = splitColumns({ x: 0, y: 0, ...canvas }, canvas);
+  const gap = row.x - card.x - card.width;
+  const addWidth = shown ? 0.38 * row.width : row.width;
   const menuName = isWide(canvas) ? texts.allControllers : texts.all;
   const samples = Object.keys(texts.samples) as (keyof typeof texts.samples)[];
   return (
@@ -76,11 +99,11 @@ export default function ControllerObjectsPanel(props: PanelProps): ReactElement 
         onSelect={onSelect}
         onHandle={onHandle}
       />
-      {/* The selects are menus: they return to their first option. */}
+      {/* The selects of controllers and samples are menus: they return to their first option. */}
       <div
         className="opened-controls"
         hidden={isFixed}
-        style={{ fontSize: 12 * scale, gap: (row.x - card.x - card.width) * scale }}
+        style={{ fontSize: 12 * scale, gap: gap * scale }}
       >
         <PictureSelect
           text={menuName}
@@ -100,11 +123,26 @@ export default function ControllerObjectsPanel(props: PanelProps): ReactElement 
             </option>
           ))}
         </PictureSelect>
+        {shown && (
+          <PictureSelect
+            text={shown.name}
+            aria-label={texts.shownDeployment}
+            style={{ width: (row.width - addWidth - gap) * scale }}
+            value={shown.id}
+            onChange={({ target }) => showDeployment(target.value)}
+          >
+            {deployments.map(({ id, name, namespace }) => (
+              <option key={id} value={id}>
+                {namespace === 'default' ? name : `${namespace}/${name}`}
+              </option>
+            ))}
+          </PictureSelect>
+        )}
         {touch?.allows({ do: 'apply' }) && (
           <PictureSelect
-            text={texts.add}
+            text={shown && !isWide(canvas) ? texts.shortAdd : texts.add}
             aria-label={texts.add}
-            style={{ width: row.width * scale }}
+            style={{ width: addWidth * scale }}
             value=""
             onChange={({ target }) => {
               const sample = samples.find((name) => name === target.value);

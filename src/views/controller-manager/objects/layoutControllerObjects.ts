@@ -58,6 +58,8 @@ export interface ObjectsInput {
   readonly size: Size;
   readonly lang: Lang;
   readonly family: Family;
+  /** The ID of the Deployment to show, if there are several. */
+  readonly workload?: string | undefined;
   /** The controller that the current caption is about. */
   readonly acting: ControllerId | null;
 }
@@ -143,10 +145,10 @@ export function layoutControllerObjects(input: ObjectsInput): Mark[] {
  * The button that returns to the Deployments' family. It takes the last controller's place, which
  * the other families leave empty.
  */
-export function layoutBackButton({ objects, size, lang, family }: ObjectsInput): Mark[] {
+export function layoutBackButton({ objects, size, lang, family, workload }: ObjectsInput): Mark[] {
   const card = arrangeRows(size).rows.at(-1)?.card;
   if (family === 'shop' || card === undefined) return [];
-  const titles = listSheets('deployment', objects, lang).at(-1)?.titles;
+  const titles = listSheets('deployment', objects, lang, workload).at(-1)?.titles;
   if (titles === undefined) return [];
   const maxWidth = card.width - 2 * GAP;
   const wordings = titles.map((title) => `← ${title}`);
@@ -223,7 +225,7 @@ function chooseSheets(
   row: Area,
   owners: readonly Placed[],
 ): (Sheet | null)[] {
-  const sheets = listSheets(controller, input.objects, input.lang);
+  const sheets = listSheets(controller, input.objects, input.lang, input.workload);
   if (controller === 'node') return sheets;
   const rows: readonly (ControllerId | null)[] = FAMILIES[input.family];
   const isAbovePods = rows[rows.indexOf(controller) + 1] === null;
@@ -247,7 +249,7 @@ function layoutSheets(
 ): SheetRow {
   if (sheets.length === 0)
     return { placed: [], marks: layoutEmptyRow(controller, input.lang, row) };
-  if (controller === 'deployment') return layoutDeployments(input, sheets, row);
+  if (controller === 'deployment' && sheets[0]) return layoutDeployment(input, sheets[0], row);
   const track = ['endpointSlice', 'cronJob'].includes(controller) ? {} : { max: MAX_SHEET_WIDTH };
   const boxes = splitRow(
     row,
@@ -258,13 +260,9 @@ function layoutSheets(
   return { placed, marks: placed.flatMap((it) => layoutSheet(input, it)) };
 }
 
-/** The last Deployment's card has the buttons that roll out a new version. */
-function layoutDeployments(
-  input: ObjectsInput,
-  allSheets: readonly (Sheet | null)[],
-  row: Area,
-): SheetRow {
-  const view = input.objects.get(allSheets.at(-1)?.id ?? '');
+/** The Deployment's card has the buttons that roll out a new version. */
+function layoutDeployment(input: ObjectsInput, sheet: Sheet, row: Area): SheetRow {
+  const view = input.objects.get(sheet.id);
   const handles = view?.kind === 'workload' ? listReleaseHandles(view, input.lang) : [];
   const fullButtons = handles.slice(0, 2).map((handle) => createButton(handle));
   const { shortReleases } = objectsTexts[input.lang];
@@ -273,18 +271,15 @@ function layoutDeployments(
     .map((it) => createButton(it, shortReleases[it.id.split('/')[0] ?? '']));
   const measure = (marks: readonly Mark[]) =>
     measureTracks([...marks.map(({ width }) => width), 4], BUTTON_GAP);
-  const fits = (marks: readonly Mark[]) =>
-    row.width - measure(marks) >= allSheets.length * MIN_DEPLOYMENT_WIDTH;
+  const fits = (marks: readonly Mark[]) => row.width - measure(marks) >= MIN_DEPLOYMENT_WIDTH;
   const buttons = [fullButtons, shortButtons].find(fits) ?? fullButtons.slice(0, 1);
-  const [cardsArea, controls] = splitRow(row, [{}, measure(buttons)]);
-  const sheets = allSheets.slice(-countColumns(cardsArea));
-  const placed = sheets.map((sheet, i) => {
-    const cell = getColumn(cardsArea, i, sheets.length, GAP);
-    const reserved = i === sheets.length - 1 ? controls.width : 0;
-    return { sheet, reserved, box: { ...cell, width: cell.width + reserved } };
-  });
-  const marks = placed.flatMap((it) => layoutSheet(input, it, it.reserved));
-  return { placed, marks: [...marks, ...placeRow(controls, buttons, { gap: BUTTON_GAP })] };
+  const [, controls] = splitRow(row, [{}, measure(buttons)]);
+  const placed = { sheet, box: row };
+  const card = layoutSheet(input, placed, controls.width);
+  return {
+    placed: [placed],
+    marks: [...card, ...placeRow(controls, buttons, { gap: BUTTON_GAP })],
+  };
 }
 
 /**

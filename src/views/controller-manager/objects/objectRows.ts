@@ -20,6 +20,7 @@ import type { Tone } from '../../../viz/marks';
 import { getReplicaSetTone } from '../../map/versionTone';
 import { isControllerRunning } from './layoutController';
 import { objectsTexts } from './objectsTexts';
+import { findShownDeployment, findShownService, hasUsers } from './shownDeployment';
 
 type Objects = PanelProps['instant']['objects'];
 
@@ -85,6 +86,10 @@ const KIND_FAMILIES: Readonly<Record<string, Family>> = {
   replicaset: 'shop',
 };
 
+/** A template's hash comes before its suffix, where a CronJob's pod has a time. */
+const DEPLOYMENT_POD = /^pod\/.+-(?!\d{8}-)[a-z\d]{6,10}-[a-z\d]{5}$/;
+const SAMPLE_POD = /^pod\/default\/(shop-|solo)/;
+
 export function getControllerFamily(controller: string): Family {
   const families = Object.keys(FAMILIES) as Family[];
   return families.find((name) => FAMILIES[name].some((id) => id === controller)) ?? 'shop';
@@ -98,7 +103,7 @@ export function getCaptionFamily({ details, subjects = [], actor, kind }: Captio
   if (actor !== 'user') return null;
   const about = subjects.at(-1) ?? '';
   if (about.startsWith('node/')) return 'node';
-  if (/^pod\/default\/(shop-|solo)/.test(about)) return 'shop';
+  if (DEPLOYMENT_POD.test(about) || SAMPLE_POD.test(about)) return 'shop';
   return getObjectFamily(about);
 }
 
@@ -128,7 +133,20 @@ export function listUserPods(objects: Objects): PodView[] {
     .filter(({ namespace }) => !namespace.startsWith('kube-'));
 }
 
-export function listSheets(controller: ControllerId, objects: Objects, lang: Lang): Sheet[] {
+/** An image's registry and path go first, since its name and tag tell the versions apart. */
+function describeWish({ wanted, image }: WorkloadView, lang: Lang): string[] {
+  const { wish } = objectsTexts[lang];
+  const [full = ''] = wish(wanted, image);
+  return [full, ...wish(wanted, image.replace(/^.*\//, ''))];
+}
+
+/** Of several Deployments, only `workload` is listed, with what belongs to it. */
+export function listSheets(
+  controller: ControllerId,
+  objects: Objects,
+  lang: Lang,
+  workload?: string,
+): Sheet[] {
   const texts = objectsTexts[lang];
   const views = [...objects.values()];
   const pods = listUserPods(objects);
@@ -136,6 +154,7 @@ export function listSheets(controller: ControllerId, objects: Objects, lang: Lan
     views
       .filter((view) => view.kind === 'listed' || view.kind === 'workload')
       .filter((view) => view.type === type && !view.namespace.startsWith('kube-'));
+  const shown = findShownDeployment(objects, workload);
   const toSheet = (view: ListedObjectView | WorkloadView): Sheet => ({
     id: view.id,
     titles: [`${view.type} ${view.name}`, view.name],
@@ -154,12 +173,11 @@ export function listSheets(controller: ControllerId, objects: Objects, lang: Lan
   };
   switch (controller) {
     case 'deployment':
-      return list('Deployment').map((view) => ({
-        ...toSheet(view),
-        summaries: view.kind === 'workload' ? texts.wish(view.wanted, view.image) : [],
-      }));
+      return shown ? [{ ...toSheet(shown), summaries: describeWish(shown, lang) }] : [];
     case 'replicaSet': {
-      const sets = list('ReplicaSet').filter((view) => view.kind === 'workload');
+      const sets = list('ReplicaSet')
+        .filter((view) => view.kind === 'workload')
+        .filter(({ owner }) => owner === shown?.id || !objects.get(owner));
       const hasWork = ({ id, wanted }: WorkloadView) =>
         wanted > 0 || pods.some(({ owner }) => owner === id);
       const sorted = sets.toSorted((a, b) => (a.revision ?? 0) - (b.revision ?? 0));
@@ -175,24 +193,17 @@ export function listSheets(controller: ControllerId, objects: Objects, lang: Lan
           }),
         }));
     }
-    case 'endpointSlice':
-      return list('Service')
-        .slice(-1)
-        .map((view) => {
-          const endpoints = view.kind === 'listed' ? (view.endpoints ?? []) : [];
-          const gone = endpoints.filter((id) => !objects.get(id)).length;
-          const titles = texts.slice(view.name);
-          return {
-            ...toSheet(view),
-            titles,
-            summaries:
-              gone > 0
-                ? texts.goneEndpoints(endpoints.length, gone)
-                : texts.endpoints(endpoints.length),
-            endpoints,
-            isUnhealthy: gone > 0,
-          };
-        });
+    case 'endpointSlice': {
+      const service = findShownService(objects, workload);
+      if (service === undefined) return [];
+      const { name, endpoints = [] } = service;
+      const gone = endpoints.filter((id) => !objects.get(id)).length;
+      const summarize = hasUsers(service, objects) ? texts.endpoints : texts.listedPods;
+      const summaries =
+        gone > 0 ? texts.goneEndpoints(endpoints.length, gone) : summarize(endpoints.length);
+      const titles = texts.slice(name);
+      return [{ ...toSheet(service), titles, summaries, endpoints, isUnhealthy: gone > 0 }];
+    }
     case 'cronJob':
       return list('CronJob').map((view) => ({ ...toSheet(view), summaries: [texts.everyMinute] }));
     case 'job':

@@ -61,24 +61,36 @@ function hasAdded({ touches }: Facts, sample: string): boolean {
   return touches.some((action) => findSample(action) === sample);
 }
 
+/** A ReplicaSet's name is its Deployment's, and then the hash of its template. */
+function getDeploymentId(id: string): string {
+  return id.replace(/^replicaset(\/.+)-[^-]+$/, 'deployment$1');
+}
+
+/** The Deployment that the touch is aimed at, also through its ReplicaSet. */
+function findTouchedDeployment(action: Action): string | undefined {
+  if (action.do !== 'setImage' && action.do !== 'rollBack' && action.do !== 'delete') return;
+  const id = getDeploymentId(action.object.replace('/', `/${action.namespace}/`));
+  return id.startsWith('deployment/') ? id : undefined;
+}
+
 function describeRollout(facts: Facts): Ending[] {
   const { all, livePods } = facts.objects;
-  const deployment = all.find((view) => view.kind === 'workload' && view.type === 'Deployment');
-  const pods = livePods.filter(({ owner }) => owner.startsWith('replicaset/'));
+  const id = facts.touches.map(findTouchedDeployment).findLast(Boolean);
+  if (id === undefined) return [];
+  const touches = facts.touches.filter((action) => findTouchedDeployment(action) === id);
+  const deployment = all.find((view) => view.id === id);
+  const ownedPods = livePods.filter(({ owner }) => owner.startsWith('replicaset/'));
+  const pods = ownedPods.filter(({ owner }) => getDeploymentId(owner) === id);
   if (deployment?.kind !== 'workload')
-    return hasDeleted(facts, 'deployment/') && pods.length === 0
-      ? answer(buildSentence('allGone'), 'garbageCollector')
+    return hasDeleted({ touches }, 'deployment/') && pods.length === 0
+      ? answer(buildSentence('allGone', { name: id.replace(/^.*\//, '') }), 'garbageCollector')
       : [];
   const { image, wanted: count } = deployment;
-  const replaced = hasDeleted(facts, 'replicaset/') ? ['replicaSetReplaced'] : [];
+  const replaced = hasDeleted({ touches }, 'replicaset/') ? ['replicaSetReplaced'] : [];
   const isWhole = pods.length === count && pods.every((pod) => pod.isReady && pod.image === image);
-  const hasOwnPods = countReplicas(facts.status).has === count;
+  const hasOwnPods = countReplicas(facts.status).has === ownedPods.length;
   if (!isWhole || !hasOwnPods || count === 0) return [];
-  const isReleased = facts.touches.some(
-    (action) =>
-      (action.do === 'setImage' || action.do === 'rollBack') &&
-      action.object.endsWith(`/${deployment.name}`),
-  );
+  const isReleased = touches.some((action) => action.do !== 'delete');
   if (isReleased)
     return answer(buildSentence('rolledOut', { count, image }), 'deployment', ...replaced);
   return replaced.length > 0

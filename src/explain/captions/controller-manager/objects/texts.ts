@@ -133,8 +133,8 @@ export const buildSentence = defineSentences('controllerObjects', 'controller-ma
     ko: '디플로이먼트는 그대로 파드를 원해서, Ready 파드 {count}개를 가진 레플리카셋이 있어요.',
   },
   allGone: {
-    en: 'Without the Deployment, nothing asks for the shop’s pods, and none is left.',
-    ko: '디플로이먼트가 없으면 shop의 파드를 원하는 오브젝트도 없어서 파드가 남지 않아요.',
+    en: 'Without the Deployment {name}, nothing asks for its pods, and none is left.',
+    ko: '디플로이먼트가 없으면 {name}의 파드를 원하는 오브젝트도 없어서 파드가 남지 않아요.',
   },
   hasNoOwner: {
     en: 'The pod solo has no owner, so no controller would replace it.',

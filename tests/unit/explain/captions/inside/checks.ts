@@ -187,7 +187,7 @@ const OBJECTS: Record<string, Check> = {
     f.shop.length === count && f.shop.every((pod) => pod.isReady && pod.image === image),
   setReplaced: ({ count }, f) =>
     f.shop.filter(({ isReady, owner }) => isReady && f.get(owner)).length === count,
-  allGone: (_, f) => !f.get('deployment/default/shop') && f.shop.length === 0,
+  allGone: ({ name }, f) => !f.get(`deployment/default/${name}`) && f.shop.length === 0,
   hasNoOwner: (_, f) => f.get('pod/default/solo').owner === '',
   notReplaced: (_, f) => !f.pods.some(({ name }) => name === 'solo'),
   runsOn: (_, f) =>
