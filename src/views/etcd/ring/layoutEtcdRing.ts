@@ -73,12 +73,16 @@ export function layoutRing(input: RingInput) {
   const parts = (isStage ? layoutStageParts : layoutLessonParts)(arrangement, core);
   const dials = members.map((member) => centerArea(member, Math.max(size, 0.8 * diameter)));
   const cuts = listCutLines(borders, fontSize).flatMap((line) => pairs(line, sampleLine).flat());
+  // Only an opened ring is so tight that a message's words hide a dial or the border.
+  const covered = input.apiServer
+    ? [...dials, ...cuts]
+    : members.map((member) => centerArea(member, size));
   const messages = layoutMessages(
     context,
     new Map<string, Area>([...discs, ...parts.ends].map((end) => [end.key, end])),
     (from, to) => findBorderCrossing(from, to, borders),
     // A lesson's sentence speaks of its messages, so they keep their words.
-    isStage ? [...captions, ...parts.counts, ...dials, ...cuts] : [],
+    isStage ? [...captions, ...parts.counts, ...covered] : [],
   );
   const marks = [
     ...parts.background,
