@@ -1,6 +1,6 @@
 /** The map of a run that plays: a drawing of what stands still, and an overlay of what moves. */
 
-import { memo, useContext, useMemo, useRef } from 'react';
+import { memo, useCallback, useContext, useMemo, useRef, useState } from 'react';
 import type { MarkedChange } from '../../explain/standing-changes/standingChange';
 import { CaptionContext } from '../../hooks/captionContext';
 import { TouchContext } from '../../hooks/touchContext';
@@ -8,6 +8,9 @@ import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { PanelProps } from '../../hooks/viewProps';
 import { MAP_PART_NAMES } from '../../scenario/format/panel';
 import type { Size } from '../../scenario/format/size';
+import { focusWorkload } from '../../store/actions/focus';
+import { findChosenWorkload } from '../../store/chosenWorkload';
+import { select } from '../../store/store';
 import { Drawing } from '../../viz/Drawing';
 import { drawMarks } from '../../viz/drawMarks';
 import { isEqual } from '../../viz/equality';
@@ -20,6 +23,7 @@ import { layoutAllUsers, layoutMotion, listTravelingPods } from './layoutMotion'
 import { listShownRequests } from './layoutRequests';
 import { isUnfolding } from './layoutSteps';
 import { listUserAreas } from './layoutUsers';
+import { CHOOSE_PREFIX, MORE_WORKLOADS } from './layoutWorkloadChips';
 import { MapOverlay } from './MapOverlay';
 import { listNamedNodes } from './mapCaption';
 import { getMaxMapScale, isTallMap } from './mapGeometry';
@@ -27,8 +31,10 @@ import { MAP_COMPONENTS, type MapModel } from './mapModel';
 import { mapTexts } from './mapTexts';
 import { fitPlainMap } from './plainGeometry';
 import { useCaptionMarks } from './useCaptionMarks';
+import { useCardWork } from './useCardWork';
 import { useChainLayer } from './useChainLayer';
 import { useMapSteps } from './useMapSteps';
+import { WorkloadList } from './WorkloadList';
 
 interface LiveMapProps extends PanelProps {
   readonly model: MapModel;
@@ -56,7 +62,7 @@ const StillDrawing = memo(Drawing<MapLayout>);
 
 export function LiveMap(props: LiveMapProps) {
   const { instant, model, selection, differingIds, canOpen, onSelect } = props;
-  const { labRules } = useOrrery();
+  const { labRules, store } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const reducedMotion = useOrreryState(({ view }) => view.reducedMotion);
   const rate = useOrreryState(({ view, playback }) =>
@@ -76,7 +82,25 @@ export function LiveMap(props: LiveMapProps) {
   const isPlain = props.isPlain ?? hasTries;
   const cannotScale = !useContext(TouchContext)?.allows({ do: 'scale' });
   const awaitedServices = useAwaitedServices();
-  const selectedWorkload = model.workloads?.find(({ id }) => id === selection)?.id;
+  const selectedWorkload = useOrreryState((state) => findChosenWorkload(state)?.id);
+  const [listsWorkloads, setListsWorkloads] = useState(false);
+  const chooseWorkload = useCallback(
+    (id: string) => {
+      // A selected workload would stay the chosen one.
+      select(store, null);
+      focusWorkload(store, id);
+    },
+    [store],
+  );
+  const onHandle = useCallback<HandleListener>(
+    (event) => {
+      if (event.key === MORE_WORKLOADS) setListsWorkloads(true);
+      else if (event.key.startsWith(CHOOSE_PREFIX))
+        chooseWorkload(event.key.slice(CHOOSE_PREFIX.length));
+      else props.onHandle?.(event);
+    },
+    [chooseWorkload, props.onHandle],
+  );
   const { scale, canvas } = (isPlain ? fitPlainMap : fitMap)(
     props.size,
     props.variant === 'projector',
@@ -115,7 +139,7 @@ export function LiveMap(props: LiveMapProps) {
     },
   ]);
   const layout = useMemo(() => layoutMap(...input), [input]);
-  const captioned = useCaptionMarks(layout, caption?.caption);
+  const captioned = useCaptionMarks(useCardWork(layout, caption?.caption), caption?.caption);
   const still = useMemo(
     () => ({
       ...layout,
@@ -147,10 +171,18 @@ export function LiveMap(props: LiveMapProps) {
         draw={drawMarks}
         scale={scale}
         onSelect={selectOrOpen}
-        onHandle={props.onHandle}
+        onHandle={onHandle}
       />
       {foldedList}
       <MapOverlay {...{ canvas, scale, layoutAfter, isCalm, onSelect }} />
+      {listsWorkloads && (
+        <WorkloadList
+          model={model}
+          chosen={selectedWorkload}
+          onChoose={chooseWorkload}
+          onClose={() => setListsWorkloads(false)}
+        />
+      )}
       {/* The users are drawn in the overlay, which a screen reader skips. */}
       {layout.userPlaces.map(({ service: { id } }) => (
         <span

@@ -93,6 +93,7 @@ export function buildSteps(
         ...step.nodes.map((node) => `kubelet/${node}`),
       ],
       newPods: listNewPods(step, wording),
+      ...findComparison(step),
       nodes: piece?.row.nodes ?? step.nodes,
       ...(step.component === 'apiserver' && describeRequest(steps.slice(0, i + 1), steps[i + 1])),
       ...(step.component === 'scheduler' && attempt && { placement: buildPlacement(attempt) }),
@@ -131,6 +132,14 @@ function listNewPods({ rows }: CommandStep, { podNames }: WordingContext): MapSt
   });
 }
 
+/** A step that sums up several workloads has no single pair of counts. */
+function findComparison({ rows }: CommandStep): Pick<MapStep, 'comparison'> {
+  const [row, other] = rows.filter(({ kind }) => kind === 'replicasCreated');
+  const { wants, has } = row?.values ?? {};
+  const isCounted = typeof wants === 'number' && typeof has === 'number' && wants > has;
+  return isCounted && other === undefined ? { comparison: { wants, has } } : {};
+}
+
 /** A request whose refusal is the next step has got only as far as that stage. */
 function describeRequest(
   steps: readonly CommandStep[],
@@ -160,7 +169,7 @@ export function findDecision({ command, index, part }: Progress): number | undef
   return (step?.parts.at(step === steps[index] ? part : -1)?.row ?? step?.rows[0])?.decision;
 }
 
-function buildPlacement({ pod: { metadata }, node, rows }: MatrixView): MapPlacement {
+export function buildPlacement({ pod: { metadata }, node, rows }: MatrixView): MapPlacement {
   const best = Array.from({ length: MAX_RANKED_NODES }, (_, i) => getPackedItem(rows, i) ?? []);
   return {
     pod: `pod/${metadata.namespace}/${metadata.name}`,

@@ -146,7 +146,8 @@ export function findPods(marks: readonly Mark[], workload: string): Mark[] {
 
 /** Returns the key of the wire between a link's subject and its peer, or [] if the map has none. */
 function listWireKeys({ subject, peer }: Link): string[] {
-  if (subject.startsWith('kubectl/')) return ['wire kubectl'];
+  // The plain map has no kubectl, so its failed request is at the API server.
+  if (subject.startsWith('kubectl/')) return ['wire kubectl', 'card apiserver'];
   if (peer === undefined) return [];
   const component = findComponent(subject);
   if (component === 'apiserver') return ['wire etcd'];

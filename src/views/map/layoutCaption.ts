@@ -16,6 +16,9 @@ import type { MapLayout } from './layoutMap';
 import { findSubject, getDetails } from './mapCaption';
 import { POWER_SPACE } from './mapContext';
 
+/** The class of the marks with which a card shows its work. */
+export const WORK_CLASS = 'card-work';
+
 const isComponent = ({ className }: Mark) => className.includes('kit-component');
 const isBox = ({ className }: Mark) => /kit-(component|node)/.test(className);
 /** The shapes that a remark or a deleted pod's outline must not cover. */
@@ -88,6 +91,9 @@ function layoutRemark(layout: MapLayout, caption: Caption): Mark | null {
   const { note } = getDetails(caption);
   const box = note && findSubject(layout, note.on);
   if (!note || !box) return null;
+  // The work in a card says more than the remark would.
+  if (layout.marks.some((it) => it.className.includes(WORK_CLASS) && containsArea(box, it)))
+    return null;
   const tone = note.isFailure ? 'fail' : getEndTone(note.on);
   const item = { id: 'remark', text: note.text[layout.context.lang], tone };
   const size = measureTag(item);

@@ -17,8 +17,9 @@ import { layoutFloodQueue } from './layoutFlood';
 import { hasPowerButton } from './layoutHandles';
 import { layoutInstances } from './layoutInstances';
 import { layoutOutline } from './layoutOutline';
-import { layoutPlainCard } from './layoutPlainCard';
+import { layoutConcealedCard, layoutPlainCard } from './layoutPlainCard';
 import { emphasize, findReachedStep, listSteps } from './layoutSteps';
+import { hasWorkloadChips } from './layoutWorkloadChips';
 import {
   type CardStatus,
   getLayer,
@@ -82,9 +83,10 @@ function describeComponent(context: MapContext, component: MapComponent): CardSt
   return MINIATURES[component].describe(context);
 }
 
+const COMPACT_CARD = { isCompact: true, padding: 8 };
+
 function measureCard({ width, height }: Area) {
-  const isCompact = width < 212 || height < 76;
-  return { isCompact, padding: isCompact ? 8 : 14 };
+  return width < 212 || height < 76 ? COMPACT_CARD : { isCompact: false, padding: 14 };
 }
 
 const markCache = new WeakMap<MapProcess, { key: string; marks: readonly Mark[] }>();
@@ -96,6 +98,7 @@ export function layoutCard(context: MapContext, component: MapComponent, bounds:
     options,
     layers && [...layers],
     model.podCount === 0,
+    hasWorkloadChips(context),
     model.scheduler.pending.length === 0,
   ]);
   const cached = markCache.get(model[component]);
@@ -108,14 +111,27 @@ export function layoutCard(context: MapContext, component: MapComponent, bounds:
 function computeMarks(context: MapContext, component: MapComponent, bounds: Area): readonly Mark[] {
   const { model, texts, layers } = context;
   const { active, isOutline, origin } = model[component];
-  if (isOutline) return layoutOutline(context, component, bounds, measureCard(bounds));
+  if (isOutline)
+    return layoutOutline(
+      context,
+      component,
+      bounds,
+      context.isPlain ? COMPACT_CARD : measureCard(bounds),
+    );
   if (active !== null && context.concealed?.includes(component))
-    return layoutCardOutline(context, component, bounds, active.id);
+    return context.isPlain
+      ? layoutConcealedCard(context, component, bounds, active.id)
+      : layoutCardOutline(context, component, bounds, active.id);
   const name = MAP_PART_NAMES[component];
   const place = component === 'apiserver' ? 'kubectl' : component;
   const step = findReachedStep(context, place);
   const status = describeComponent(context, component);
-  if (context.isPlain) return layoutPlainCard(context, component, bounds, status);
+  // Every step passes through the API server, and a failure must stay in view.
+  const recedeIfIdle = (marks: readonly Mark[]) =>
+    component === 'apiserver' || status.isFailure
+      ? marks
+      : emphasize(context, (other) => other.place === place, marks);
+  if (context.isPlain) return recedeIfIdle(layoutPlainCard(context, component, bounds, status));
   const { isCompact, padding } = measureCard(bounds);
   const [left, width] = [bounds.x + padding, bounds.width - 2 * padding];
   const { height } = bounds;
@@ -163,10 +179,7 @@ function computeMarks(context: MapContext, component: MapComponent, bounds: Area
     bounds.height >= MIN_COMPACT_HEIGHT
       ? layoutInside(context, component, status, content, spare)
       : spare && layoutStatus(status, `status ${component}`, { ...spare, height });
-  const marks = [card, ...instances, ...(inside ?? [])];
-  // Every step passes through the API server, and a failure must stay in view.
-  if (component === 'apiserver' || status.isFailure) return marks;
-  return emphasize(context, (other) => other.place === place, marks);
+  return recedeIfIdle([card, ...instances, ...(inside ?? [])]);
 }
 
 /** The miniature, and the sentence below it, beside the card's name or in the miniature's place. */

@@ -81,7 +81,7 @@ export function layoutMap(model: MapModel, size: Size, options: MapOptions): Map
     ...cardMarks,
     ...layoutReplicas(context, cards.apiserver, cardMarks),
     ...(isPlain
-      ? layoutPendingPods(context, getPendingRow(cards.apiserver))
+      ? layoutPendingPods(context, getPendingRow(context, cards.apiserver))
       : layoutObjects(context, geometry)),
     ...layoutComponentHandles(context, geometry, cardMarks),
     ...nodes.marks.filter(({ key }) => !elsewhere.includes(key)),

@@ -32,7 +32,7 @@ export function layoutMotion(layout: MapLayout, model: MapModel, clock: MapClock
       x: scheduler.x + scheduler.width - 14 - pod.width,
       y: getCenter(scheduler).y,
     };
-    const { x, y } = context.isPlain ? getPendingRow(apiserver) : queueEnd;
+    const { x, y } = context.isPlain ? getPendingRow(context, apiserver) : queueEnd;
     const share = caption ? getPodTravelShare(progress) : getTravelProgress(model, pod.key, clock);
     if (context.isPlain && !layout.isTall) {
       // The pod leaves the API server sideways, clear of the scheduler's message above it.

@@ -41,6 +41,7 @@ export function layoutOutline(
       tone: waitingWork ? component : 'muted',
       state: 'outline',
       isCompact,
+      isPlain: context.isPlain === true,
       ...(hasSubtitle && { subtitle: texts.outline }),
     },
     bounds,
@@ -61,7 +62,10 @@ export function layoutOutline(
   const noteHeight = note.height + GAP_BELOW_NOTE;
   const podsArea = { ...content, y: content.y + noteHeight, height: content.height - noteHeight };
   const pods =
-    component === 'scheduler' && podsArea.height > MIN_PODS_HEIGHT ? model.scheduler.pending : [];
+    // The plain map has them in the API server's card.
+    component === 'scheduler' && !context.isPlain && podsArea.height > MIN_PODS_HEIGHT
+      ? model.scheduler.pending
+      : [];
   return [card, note, ...layoutPods(pods, podsArea)];
 }
 

@@ -9,8 +9,10 @@ import { createRoundHandle } from '../../viz/kit/handle';
 import { createLabelMark } from '../../viz/kit/label';
 import { assignLayer, type Mark } from '../../viz/marks';
 import { measureText } from '../../viz/text';
-import { getReplicasRow } from './layoutPlainCard';
+import { cardTexts } from './cardTexts';
+import { getReplicasRow, getThirdRow, ICON_SPACE } from './layoutPlainCard';
 import { findReachedStep } from './layoutSteps';
+import { hasWorkloadChips, layoutWorkloadChips } from './layoutWorkloadChips';
 import { getScaleAction } from './mapActions';
 import type { MapContext } from './mapContext';
 import type { MapWorkload } from './mapModel';
@@ -22,7 +24,7 @@ const HALO_MARGIN = 4;
 /** What the name and the icons take of a detailed card's header. */
 const HEADER_MARGINS = { left: 124, right: 62 };
 
-/** The selected workload, or else the first that can be scaled. */
+/** The chosen workload, or else the first that can be scaled. */
 export function findScalableWorkload(context: MapContext): MapWorkload | undefined {
   const scalable = context.model.workloads?.filter(({ asked }) => asked !== undefined) ?? [];
   return scalable.find(({ id }) => id === context.selectedWorkload) ?? scalable[0];
@@ -33,6 +35,7 @@ export function layoutReplicas(
   card: Area,
   cardMarks: readonly Mark[],
 ): Mark[] {
+  if (context.isPlain && hasWorkloadChips(context)) return layoutWorkloads(context, card);
   const workload = findScalableWorkload(context);
   if (workload === undefined) return [];
   if (context.isPlain) return layoutStepper(context, workload, getReplicasRow(card));
@@ -46,20 +49,69 @@ export function layoutReplicas(
   return isTaken ? [] : marks;
 }
 
+/** The chips have a row below the chosen workload's count. In a low card, they follow its +. */
+function layoutWorkloads(context: MapContext, card: Area): Mark[] {
+  const { workloads = [] } = context.model;
+  const chosen =
+    workloads.find(({ id }) => id === context.selectedWorkload) ??
+    findScalableWorkload(context) ??
+    workloads[0];
+  if (chosen === undefined) return [];
+  const [row, thirdRow] = [getReplicasRow(card), getThirdRow(card)];
+  const layoutChips = (box: Area) =>
+    layoutWorkloadChips(context, chosen, { ...box, width: box.width - ICON_SPACE });
+  if (chosen.asked === undefined) {
+    if (thirdRow === null) return layoutChips(row);
+    const text = `${chosen.kind} ${chosen.name}: ${cardTexts[context.lang].readyPods(chosen.ready, chosen.wanted)}`;
+    const at = { x: row.x, y: getCenter(row).y };
+    return [
+      createLabelMark({ id: 'replicas name', text }, at, 12, row.width),
+      ...layoutChips(thirdRow),
+    ];
+  }
+  if (thirdRow)
+    return [
+      ...layoutStepper(context, chosen, row, [...listWordings(context, chosen), ['', '']]),
+      ...layoutChips(thirdRow),
+    ];
+  if (context.cannotScale) return layoutChips(row);
+  const stepper = layoutStepper(context, chosen, row, [['', '']]);
+  return [
+    ...stepper,
+    ...layoutChips({ ...row, x: row.x + STEPPER_WIDTH, width: row.width - STEPPER_WIDTH }),
+  ];
+}
+
 /** The room for the number where its buttons are not drawn. */
 const COUNT_WIDTH = 24;
 
-export function layoutStepper(context: MapContext, workload: MapWorkload, row: Area): Mark[] {
+/** The words before and after the count. */
+type Wording = readonly [before: string, after: string];
+
+function listWordings({ texts, isPlain }: MapContext, { name, asked = 0 }: MapWorkload): Wording[] {
+  const [lead, pods] = texts.askedFor(name, asked);
+  const short: Wording[] = [
+    ['', pods],
+    ['', name],
+  ];
+  return isPlain ? [[lead, pods], ...short] : short;
+}
+
+/** Uses the first of `wordings` that fits. */
+export function layoutStepper(
+  context: MapContext,
+  workload: MapWorkload,
+  row: Area,
+  wordings: readonly Wording[] = listWordings(context, workload),
+): Mark[] {
   const { texts, isPlain } = context;
   const { id, name, asked = 0 } = workload;
   const stepperWidth = context.cannotScale ? COUNT_WIDTH : STEPPER_WIDTH;
   const margin = isPlain && !context.cannotScale ? HALO_MARGIN : 0;
   const measure = (words: readonly string[]) => measureText(words.join(''), 12) + stepperWidth;
-  const [lead, pods] = texts.askedFor(name, asked);
-  const wordings = [...(isPlain ? [[lead, pods]] : []), ['', pods], ['', name]];
   const words = wordings.find((candidate) => measure(candidate) <= row.width);
   if (words === undefined) return [];
-  const [before = '', after = ''] = words;
+  const [before, after] = words;
   const { y } = getCenter(row);
   const left = isPlain ? row.x : row.x + row.width - measure(words);
   // The margin comes out of the space before −, if no words stand there or the row is full.

@@ -3,7 +3,7 @@
 import { area, areasOverlap, getRoutePosition, type Point } from '../../viz/geometry';
 import { createLabelMark } from '../../viz/kit/label';
 import { createMessageMark, measureMessage } from '../../viz/kit/message';
-import { createStepMark } from '../../viz/kit/step';
+import { createStepMark, STEP_RADIUS } from '../../viz/kit/step';
 import type { Mark } from '../../viz/marks';
 import { measureText } from '../../viz/text';
 import type { MapContext } from './mapContext';
@@ -12,6 +12,7 @@ import type { MapPlace, MapStep } from './mapModel';
 
 const DISC_PITCH = 28;
 const MAX_DISCS = 3;
+const MAX_COMMAND_DISCS = 2;
 
 export function isUnfolding({ steps = [] }: Pick<MapContext, 'steps'>): boolean {
   return steps.some(({ state }) => state === 'current');
@@ -49,19 +50,30 @@ export function layoutSteps(
   drawn: readonly Mark[],
 ): Mark[] {
   const places = new Set(context.steps?.map(({ place }) => place));
+  const commandDiscs = layoutCommandDiscs(context, geometry);
   const onWires = [...places].flatMap((place) => {
     const steps = listSteps(context, place).filter(({ card }) => card === undefined);
     if (place === 'nodes') return layoutNodeSteps(steps, geometry, drawn);
-    if (place === 'kubectl')
-      return stackDiscs(steps, getRoutePosition(geometry.routes.kubectl, 0.47));
+    if (place === 'kubectl') return commandDiscs;
     const isListed = drawn.some(({ key }) => steps.some(({ id }) => id === key));
-    return layoutCardWire(context, geometry, place, isListed ? [] : steps);
+    const taken = context.isPlain && place === 'controller-manager' ? commandDiscs.length : 0;
+    return layoutCardWire(context, geometry, place, isListed ? [] : steps, taken * DISC_PITCH);
   });
   return [
     ...onWires,
     ...layoutDirectSteps(context, geometry, drawn),
     ...layoutTrafficSteps(context, geometry, drawn),
   ];
+}
+
+/** The plain map has no wire from kubectl. Its steps start the row above the API server. */
+function layoutCommandDiscs(context: MapContext, { routes, cards }: MapGeometry): Mark[] {
+  const steps = listSteps(context, 'kubectl').filter(({ card }) => card === undefined);
+  if (!context.isPlain) return stackDiscs(steps, getRoutePosition(routes.kubectl, 0.47));
+  const { y } = getRoutePosition(routes.kubectl, 0.5);
+  return pickSteps(steps, MAX_COMMAND_DISCS).map((step, i) =>
+    createStepMark(step, { x: cards.apiserver.x + STEP_RADIUS + i * DISC_PITCH, y }),
+  );
 }
 
 /** Requests to a Service pass no wire of the control plane, so their discs are at the Service. */
@@ -101,7 +113,8 @@ function layoutDirectSteps(
     const [target] = targets.flatMap((id) => drawn.find(({ key }) => key === id) ?? []);
     // A control plane node is not drawn by itself, and neither is the network.
     const isServer = targets.some((id) => id.startsWith('apiserver/'));
-    const card = place === 'nodes' || place === 'kubectl' ? frame : cards[place];
+    const card =
+      place === 'nodes' || place === 'kubectl' ? (frame ?? cards.apiserver) : cards[place];
     const box = step.card ? cards[step.card] : (target ?? (isServer ? cards.apiserver : card));
     if (!box) return [];
     return createStepMark(step, {
@@ -117,26 +130,34 @@ function stackDiscs(steps: readonly MapStep[], { x, y }: Point): Mark[] {
   );
 }
 
-/** The current step is a tag on its wire. A step that is done leaves its words beside the wire. */
+/**
+ * The current step is a tag on its wire. A step that is done leaves its words beside the wire.
+ * Other discs take `takenWidth` at the start of the row.
+ */
 function layoutCardWire(
   context: MapContext,
   { routes, cards, isTall }: MapGeometry,
   place: Exclude<MapPlace, 'nodes' | 'kubectl'>,
   steps: readonly MapStep[],
+  takenWidth: number,
 ): Mark[] {
   const { x, y, direction } = getRoutePosition(routes[place], 0.5);
   const card = cards[place];
   // In a tall map, the disc of the nodes' wire is between the lower cards.
   const inset = isTall && direction.y < 0 ? 10 : 0;
-  const [left, right] = [card.x + inset, card.x + card.width - inset];
+  const [left, right] = [card.x + inset + takenWidth, card.x + card.width - inset];
   // Under narrow cards, the scheduler's disc borrows room from its neighbor.
   const isNarrow = cards.scheduler.width < 224;
   const reached = findReachedStep(context, place);
   const isCurrent = reached?.state === 'current';
   const discs = pickSteps(steps, isCurrent ? 1 : MAX_DISCS);
+  const minLastX = takenWidth > 0 ? left + STEP_RADIUS + (discs.length - 1) * DISC_PITCH : 0;
   const lineUp = (lastX: number) =>
     discs.map((step, i) =>
-      createStepMark(step, { x: lastX - (discs.length - 1 - i) * DISC_PITCH, y }),
+      createStepMark(step, {
+        x: Math.max(lastX, minLastX) - (discs.length - 1 - i) * DISC_PITCH,
+        y,
+      }),
     );
   // The gap of a cut stays in view.
   if (context.model[place].link.isCut) return lineUp(x - DISC_PITCH);
@@ -156,11 +177,11 @@ function layoutCardWire(
     ];
   }
   const before = x - Math.max(8, discs.length * DISC_PITCH - 9);
-  const after = x + (discs.length > 0 ? 19 : 8);
+  const after = Math.max(x, minLastX) + (discs.length > 0 ? 19 : 8);
   const width = measureText(caption, 12, 'strong');
   const start = after + width <= right - (isNarrow ? 26 : 0) ? after : before - width;
   const label = createLabelMark({ id, text: caption, tone, style: 'strong tone' }, { x: start, y });
-  return [...lineUp(x), ...(start >= left - (isTall ? 0 : 12) ? [label] : [])];
+  return [...lineUp(x), ...(start >= left - (isTall || takenWidth > 0 ? 0 : 12) ? [label] : [])];
 }
 
 /** The first step is on the nodes' wire. A later one is in a corner of its node, if that is free. */

@@ -7,7 +7,7 @@ import type { Caption } from '../../explain/captions/types';
 import type { LocalizedText } from '../../i18n/text';
 import type { Mark } from '../../viz/marks';
 import type { MapLayout } from './layoutMap';
-import type { MapModel } from './mapModel';
+import type { MapComparison, MapModel } from './mapModel';
 
 export interface CaptionMessage {
   readonly from: string;
@@ -20,6 +20,9 @@ interface CaptionDetails {
   readonly message?: CaptionMessage;
   readonly note?: { readonly on: string; readonly text: LocalizedText; readonly isFailure?: true };
   readonly pod?: string;
+  /** The event in which the scheduler chose a node for the pod, or found none. */
+  readonly decision?: number;
+  readonly comparison?: MapComparison;
 }
 
 export function getDetails(caption: Caption | undefined): CaptionDetails {

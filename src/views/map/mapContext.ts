@@ -11,7 +11,7 @@ export const POWER_SPACE = 26;
 
 export interface MapOptions {
   readonly lang: Lang;
-  /** Leaves out the miniatures, kubectl and the cloud, for a calm picture with large letters. */
+  /** A calm picture with large letters: no kubectl or cloud, and no miniatures at rest. */
   readonly isPlain?: boolean;
   /** The IDs of the Services that will get users, whose room is kept free until then. */
   readonly awaitedServices?: readonly string[];
@@ -19,6 +19,7 @@ export interface MapOptions {
   readonly cannotScale?: boolean;
   /** Leaves out the words on how the users fare, which a lesson may ask. */
   readonly hidesUserState?: boolean;
+  /** The ID of the workload that − and + scale. */
   readonly selectedWorkload?: string | undefined;
   readonly changes?: readonly MarkedChange[] | undefined;
   readonly steps?: readonly MapStep[];

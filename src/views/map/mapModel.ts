@@ -353,6 +353,13 @@ export interface MapStep extends StepItem {
   /** The stages that a request went through. A refused one ended at the last. */
   readonly request?: { readonly stages: readonly ApiStage[]; readonly isRefused: boolean };
   readonly placement?: MapPlacement;
+  readonly comparison?: MapComparison;
+}
+
+/** The pods that a controller wants, and those that it has counted. */
+export interface MapComparison {
+  readonly wants: number;
+  readonly has: number;
 }
 
 /** The scheduler's decision about one pod. */

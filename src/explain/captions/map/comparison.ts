@@ -101,6 +101,7 @@ export function tellComparison(writer: MapCaptionWriter): void {
     key,
     ...(!isOutdated && {
       note: { on: 'controller-manager', text: LABELS.compare(wants, has) },
+      comparison: { wants, has },
       isBurst: wants !== note.data.wants || has !== note.data.has,
     }),
   };

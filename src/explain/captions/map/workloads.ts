@@ -104,6 +104,7 @@ function tellBinding(writer: MapCaptionWriter, pod: string, node: string): void 
     ).length > 1;
   const app = findAppToName(status, splitPodName(pod.replace(/.*\//, '')).workload);
   const key = isNodeUnreachable ? 'boundBlindly' : isOneOfMany ? 'boundMany' : 'bound';
+  const { decision } = writer.memory.tracked.get(pod.replace('pod/', 'scheduled ')) ?? {};
   writer.tell({
     kind: 'bind',
     ...((isFirst || isNodeUnreachable) && {
@@ -113,7 +114,12 @@ function tellBinding(writer: MapCaptionWriter, pod: string, node: string): void 
           : buildSentence(key, { node }),
     }),
     subjects: ['scheduler', 'apiserver', `node/${node}`, pod],
-    details: { pod, node, message: createMessage('scheduler', 'apiserver', LABELS.bind(node)) },
+    details: {
+      pod,
+      node,
+      ...(decision !== undefined && { decision }),
+      message: createMessage('scheduler', 'apiserver', LABELS.bind(node)),
+    },
   });
 }
 
@@ -128,7 +134,7 @@ export function readWorkloadFeedItem(writer: MapCaptionWriter, feedItem: FeedIte
       kind,
       sentence: buildSentence('unschedulable'),
       subjects: ['scheduler', ...findPodIds(writer.status, name)],
-      details: { note: { on: 'scheduler', text: LABELS.noNodeFits } },
+      details: { decision: writer.event.id, note: { on: 'scheduler', text: LABELS.noNodeFits } },
     });
 }
 

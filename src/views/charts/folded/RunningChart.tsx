@@ -11,6 +11,7 @@ import { useRunQuery } from '../../../hooks/useRunQuery';
 import { MAX_COMPANION_ROW_HEIGHT, type PanelProps } from '../../../hooks/viewProps';
 import type { Firing, FoldedChartId } from '../../../sim/kube/contract/foldedChart';
 import { hasTries } from '../../../store/actionSelectors';
+import { getOpenedComponent } from '../../../store/panelSelectors';
 import type { State } from '../../../store/store';
 import {
   dropBeforeOpening,
@@ -19,6 +20,7 @@ import {
   followCaption,
   followFiring,
   followSentence,
+  followWorkload,
   getChangeKey,
   getStoryCaptions,
   holdBack,
@@ -68,19 +70,34 @@ export function RunningChart(props: RunningChartProps): ReactElement {
     ),
   );
   const focus = jump === null ? told : followFiring(jump.firing);
-  const { data: view, error } = useRunQuery(
+  // Beside the plain map, the chart is with the chosen workload until a story names another.
+  const chosen = useOrreryState(
+    useShallow((state) => {
+      const isBesideMap = hasTries(state) && getOpenedComponent(state) === null;
+      if (machine !== 'replicaSet' || !isBesideMap) return null;
+      const isLed = told !== null && getStoryCaptions(state).told.some((it) => it.details?.key);
+      const followed = isLed ? null : followWorkload(state);
+      return props.isPinned && followed?.machine !== machine ? null : followed;
+    }),
+  );
+  const {
+    data: view,
+    request,
+    error,
+  } = useRunQuery(
     'foldedChart',
-    { machine, ...(member && { subject: member }), ...focus },
+    { machine, ...(member && { subject: member }), ...chosen, ...focus },
     {
       intervalMs: focus === null && machine !== 'raft' ? QUERY_INTERVAL_MS : 0,
-      position: focus === null ? (state) => getChangeKey(machine, state.instant) : null,
+      position:
+        focus === null ? (state) => getChangeKey(chosen?.machine ?? machine, state.instant) : null,
     },
   );
 
   async function goToLastFiring(edgeId: string): Promise<Firing | null> {
     const { runId, instant: cursor } = store.getState();
     const origin = jump?.origin ?? cursor.eventCount;
-    const question = { machine, edgeId, subject: member, eventCount: origin };
+    const question = { machine, subject: member, ...chosen, edgeId, eventCount: origin };
     const firing = await session.query('lastFiring', question);
     if (firing !== null && store.getState().runId === runId) {
       setLastJump({ runId, origin, firing });
@@ -94,7 +111,8 @@ export function RunningChart(props: RunningChartProps): ReactElement {
   const content = {
     view: { ...view, path: dropBeforeOpening(path, instant.at, openingAt) },
     objects: instant.objects,
-    subject: machine === 'raft' ? member : focus?.subject,
+    subject:
+      machine === 'raft' ? member : (focus?.subject ?? (chosen ? request?.subject : undefined)),
   };
   if (size.height <= MAX_COMPANION_ROW_HEIGHT) return <StateRow {...content} />;
   return (

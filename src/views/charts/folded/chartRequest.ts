@@ -13,6 +13,7 @@ import {
   type ReconcileChartId,
 } from '../../../sim/kube/contract/foldedChart';
 import { findShownCaption, getCaptionIndex, isPacedByCaptions } from '../../../store/captions';
+import { findChosenWorkload, listRootWorkloads } from '../../../store/chosenWorkload';
 import type { Instant } from '../../../store/instant';
 import type { State } from '../../../store/store';
 
@@ -126,6 +127,34 @@ export function followSentence(
     if (pod) return followCaption(machine, { ...current, kind: 'queue', details: { pod } });
   }
   return current.countdown ? null : { eventCount: sentence.eventCount };
+}
+
+const WORKLOAD_MACHINES: Readonly<Record<string, FoldedChartId>> = {
+  ReplicaSet: 'replicaSet',
+  ReplicationController: 'replication',
+  StatefulSet: 'statefulSet',
+  Job: 'job',
+};
+
+/**
+ * Returns the query for the controller that keeps the chosen workload's pods. A Deployment's are
+ * kept for its newest ReplicaSet. Null without a choice, or if that controller has no statechart.
+ */
+export function followWorkload(
+  state: Parameters<typeof findChosenWorkload>[0],
+): Pick<FoldedChartRequest, 'machine' | 'subject'> | null {
+  const { objects } = state.instant;
+  const chosen = findChosenWorkload(state);
+  if (chosen === undefined || listRootWorkloads(objects).length < 2) return null;
+  const kept =
+    chosen.type === 'Deployment'
+      ? [...objects.values()]
+          .filter((view) => view.kind === 'workload')
+          .filter(({ owner }) => owner === chosen.id)
+          .sort((a, b) => (b.revision ?? 0) - (a.revision ?? 0))[0]
+      : chosen;
+  const machine = kept && WORKLOAD_MACHINES[kept.type];
+  return machine ? { machine, subject: `${kept.namespace}/${kept.name}` } : null;
 }
 
 export function followFiring({ subject, eventCount, target }: Firing): Focus {

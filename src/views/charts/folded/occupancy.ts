@@ -27,7 +27,7 @@ export interface Occupancy {
   readonly isOff?: boolean;
 }
 
-/** `subject` is the only etcd member to show, or the pod whose scheduling is being narrated. */
+/** `subject` is the only etcd member to show, or the pod or workload that is followed. */
 export function readOccupancy(
   view: FoldedChartView,
   objects: Objects,
@@ -36,7 +36,7 @@ export function readOccupancy(
   if (view.machine === 'raft') return readMembers(view, objects, subject);
   if (view.machine === 'scheduling') return readPods(view, objects, subject);
   if (view.machine === 'request') return readRequest(view, objects, subject);
-  return readController(view.machine, view, objects);
+  return readController(view.machine, view, objects, subject);
 }
 
 export function getShortName(key: string): string {
@@ -82,6 +82,7 @@ function readController(
   machine: ReconcileChartId,
   { path }: FoldedChartView,
   objects: Objects,
+  subject = '',
 ): Occupancy {
   const controller = machine === 'cloudNodeLifecycle' ? 'cloudNode' : machine;
   const kind = CONTROLLERS[controller].manager === 'controller-manager' ? 'controllers' : 'cloud';
@@ -92,7 +93,7 @@ function readController(
   const leader = managers.find(({ isLeading }) => isLeading);
   if (leader === undefined) return { tokens: [], path: [], isOff: managers.length === 0 };
   const last = path.at(-1);
-  const key = last?.subject ?? '';
+  const key = last?.subject ?? subject;
   // A Deployment's ReplicaSet ends in the hash of its pod template, which no token has room for.
   const name = /^[a-z]/.test(key)
     ? getShortName(key).replace(/-[b-df-hj-np-tv-z0-9]{8,10}$/, '')

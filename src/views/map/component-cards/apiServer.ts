@@ -6,11 +6,12 @@ import { type Area, area, getCenter } from '../../../viz/geometry';
 import { createStageMark, type StageItem } from '../../../viz/kit/component';
 import { createLabelMark } from '../../../viz/kit/label';
 import { createArrowMark, createLinkMark } from '../../../viz/kit/link';
+import type { Mark } from '../../../viz/marks';
 import { measureText } from '../../../viz/text';
 import { layoutFloodQueue } from '../layoutFlood';
 import { findReachedStep, isUnfolding } from '../layoutSteps';
 import { getLayer, type MapContext, type Miniature } from '../mapContext';
-import { API_STAGES } from '../mapModel';
+import { API_STAGES, type MapStep } from '../mapModel';
 
 /** A write from a hidden layer would give a lesson's answer away. Status writes come last. */
 function listWrites({ model, layers }: MapContext) {
@@ -44,34 +45,41 @@ export const apiServerMiniature: Miniature = {
   layout(context, bounds) {
     const { flood } = context.model.apiserver;
     if (flood) return layoutFloodQueue(context, flood, bounds);
-    const states = listStageStates(context);
-    const names = API_STAGES.map((stage) => API_STAGE_NAMES[context.lang][stage]);
-    const named = fitRow(names, bounds) ?? fitTwoRows(names, bounds);
-    // Names are never abbreviated. Without room for all, only the stage that matters is named.
-    const strip = area(bounds.x, getCenter(bounds).y - 6, Math.min(260, bounds.width - 124), 12);
-    const boxes = named ?? names.map((_, i) => getColumn(strip, i, names.length, 4));
-    const marks = boxes.flatMap((box, i) => {
-      const item = {
-        id: `api stage ${i}`,
-        name: (named && names[i]) ?? '',
-        tone: 'apiserver',
-      } as const;
-      const stage = createStageMark({ ...item, state: states[i] ?? 'ahead' }, box);
-      const previous = boxes[i - 1];
-      if (previous?.y !== box.y) return [stage];
-      const start = previous.x + previous.width;
-      const inset = box.x - start > 10 ? 2 : 0;
-      const route = [start + inset, box.x - inset].map((x) => ({ x, y: getCenter(box).y }));
-      return [(inset ? createArrowMark : createLinkMark)({ id: `to ${item.id}`, route }), stage];
-    });
-    if (named) return marks;
-    const text =
-      names[states.findIndex((state) => state === 'active' || state === 'failed')] ??
-      context.texts[states.includes('done') ? 'checksPassed' : 'idle'];
-    const label = { id: 'api stage', text, style: states.includes('failed') ? 'no' : 'quiet' };
-    return [...marks, createLabelMark(label, { x: strip.x + strip.width + 8, y: strip.y + 6 })];
+    return layoutStages(context, listStageStates(context), bounds);
   },
 };
+
+export function layoutStages(
+  context: MapContext,
+  states: readonly StageItem['state'][],
+  bounds: Area,
+): Mark[] {
+  const names = API_STAGES.map((stage) => API_STAGE_NAMES[context.lang][stage]);
+  const named = fitRow(names, bounds) ?? fitTwoRows(names, bounds);
+  // Names are never abbreviated. Without room for all, only the stage that matters is named.
+  const strip = area(bounds.x, getCenter(bounds).y - 6, Math.min(260, bounds.width - 124), 12);
+  const boxes = named ?? names.map((_, i) => getColumn(strip, i, names.length, 4));
+  const marks = boxes.flatMap((box, i) => {
+    const item = {
+      id: `api stage ${i}`,
+      name: (named && names[i]) ?? '',
+      tone: 'apiserver',
+    } as const;
+    const stage = createStageMark({ ...item, state: states[i] ?? 'ahead' }, box);
+    const previous = boxes[i - 1];
+    if (previous?.y !== box.y) return [stage];
+    const start = previous.x + previous.width;
+    const inset = box.x - start > 10 ? 2 : 0;
+    const route = [start + inset, box.x - inset].map((x) => ({ x, y: getCenter(box).y }));
+    return [(inset ? createArrowMark : createLinkMark)({ id: `to ${item.id}`, route }), stage];
+  });
+  if (named) return marks;
+  const text =
+    names[states.findIndex((state) => state === 'active' || state === 'failed')] ??
+    context.texts[states.includes('done') ? 'checksPassed' : 'idle'];
+  const label = { id: 'api stage', text, style: states.includes('failed') ? 'no' : 'quiet' };
+  return [...marks, createLabelMark(label, { x: strip.x + strip.width + 8, y: strip.y + 6 })];
+}
 
 /** A box for each name, which wraps in a tall row. Null if they do not fit. */
 function fitRow(names: readonly string[], row: Area): Area[] | null {
@@ -105,12 +113,17 @@ function fitTwoRows(names: readonly string[], bounds: Area): Area[] | null {
 
 function listStageStates(context: MapContext): StageItem['state'][] {
   const { request } = findReachedStep(context, 'kubectl') ?? {};
+  if (request) return listRequestStates(request);
   const [write] = listWrites(context);
   // Beside a step that is no request, another client's write would look like that step's.
   const activeIndex = write && !isUnfolding(context) ? API_STAGES.indexOf(write.stage) : -1;
-  return API_STAGES.map((stage, i) => {
-    if (request === undefined)
-      return i === activeIndex ? 'active' : i < activeIndex ? 'done' : 'ahead';
+  return API_STAGES.map((_, i) =>
+    i === activeIndex ? 'active' : i < activeIndex ? 'done' : 'ahead',
+  );
+}
+
+export function listRequestStates(request: NonNullable<MapStep['request']>): StageItem['state'][] {
+  return API_STAGES.map((stage) => {
     if (request.isRefused && stage === request.stages.at(-1)) return 'failed';
     return request.stages.includes(stage) ? 'done' : 'ahead';
   });

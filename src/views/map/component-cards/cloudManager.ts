@@ -38,11 +38,7 @@ export const cloudManagerMiniature: Miniature = {
     if (stepRows.length > 0) return stepRows;
     const { provider, controllers } = model['cloud-controller-manager'];
     if (provider === null) return [];
-    const facts = [
-      texts.machines(provider.machineCount),
-      texts.routes(provider.routeCount),
-      texts.loadBalancers(provider.loadBalancerIps),
-    ];
+    const facts = listProviderFacts(context);
     const rows = Math.max(1, Math.min(3, Math.floor(bounds.height / ROW_HEIGHT.min)));
     const pitch = Math.min(ROW_HEIGHT.max, bounds.height / rows);
     const top = bounds.y + (bounds.height - rows * pitch) / 2;
@@ -73,6 +69,17 @@ export const cloudManagerMiniature: Miniature = {
     });
   },
 };
+
+/** What each of the three controllers looks after. */
+export function listProviderFacts({ model, texts }: MapContext): string[] {
+  const { provider } = model['cloud-controller-manager'];
+  if (provider === null) return [];
+  return [
+    texts.machines(provider.machineCount),
+    texts.routes(provider.routeCount),
+    texts.loadBalancers(provider.loadBalancerIps),
+  ];
+}
 
 export function layoutProvider({ model, texts }: MapContext, bounds: Area): Mark[] {
   const { provider } = model['cloud-controller-manager'];

@@ -11,9 +11,11 @@ import { createQueueMark } from '../../../viz/kit/queue';
 import { createStepMark } from '../../../viz/kit/step';
 import type { Mark } from '../../../viz/marks';
 import { measureText, truncateEnd, wrapText } from '../../../viz/text';
+import { cardTexts } from '../cardTexts';
 import { listSteps, pickSteps } from '../layoutSteps';
 import type { MapContext, Miniature } from '../mapContext';
-import type { MapController, MapPlace } from '../mapModel';
+import type { MapComparison, MapController, MapPlace, MapStep } from '../mapModel';
+import { layoutBar } from './bar';
 
 const FEATURED_TITLES: ReadonlyMap<string, string> = new Map([
   ['deployment-controller', 'Deployment'],
@@ -153,6 +155,47 @@ export const controllerManagerMiniature: Miniature = {
   },
 };
 
+/** A sentence that would be cut off gives way to the step's short caption. */
+function choosePredicate({ predicate, caption }: MapStep, { width, height }: Area): string {
+  const lineCount = 1 + wrapText(predicate, 12, width).length;
+  return (lineCount * NOTE_LINE_HEIGHT > height && caption) || predicate;
+}
+
+/** Which controller acts, and what it does. */
+export function createStepNote(step: MapStep, box: Area): Mark {
+  const actor = truncateEnd(step.actor, 12, box.width, 'strong');
+  const paragraphs = [
+    [actor, step.state === 'ahead' ? 'strong quiet' : 'strong'],
+    [choosePredicate(step, box), 'quiet'],
+  ] as const;
+  return createNoteMark({ id: `${step.id} text`, paragraphs }, box);
+}
+
+export function layoutComparison(
+  { lang }: MapContext,
+  counts: MapComparison,
+  bounds: Area,
+): Mark[] {
+  const texts = cardTexts[lang];
+  const pitch = Math.min(ROW_HEIGHT.min, bounds.height / 2);
+  const nameWidth = measureText(texts.wants, 12) + 8;
+  const max = Math.max(counts.wants, counts.has);
+  return (['wants', 'has'] as const).flatMap((key, i) => {
+    const [id, y] = [`pods ${key}`, bounds.y + (i + 0.5) * pitch];
+    const bar = {
+      id,
+      value: counts[key],
+      max,
+      tone: 'controller-manager',
+      isStrong: true,
+    } as const;
+    return [
+      createLabelMark({ id, text: texts[key] }, { x: bounds.x, y }),
+      ...layoutBar(bar, { x: bounds.x + nameWidth, y, width: bounds.width - nameWidth }),
+    ];
+  });
+}
+
 /** The steps of a controller manager's controllers. Empty if it has none, or no room for one. */
 export function layoutStepRows(context: MapContext, place: MapPlace, bounds: Area): Mark[] {
   const { x, width, height } = bounds;
@@ -160,23 +203,10 @@ export function layoutStepRows(context: MapContext, place: MapPlace, bounds: Are
   const pitch = Math.min(STEP_HEIGHT.max, height / steps.length);
   const marks = steps.flatMap((step, i) => {
     const y = bounds.y + (i + 0.5) * pitch;
-    const actor = truncateEnd(step.actor, 12, width - 24, 'strong');
     const noteHeight = Math.max(32, Math.min(pitch, bounds.y + height - y + 16));
-    // A sentence that would be cut off gives way to the step's short caption.
-    const lineCount = 1 + wrapText(step.predicate, 12, width - 24).length;
-    const isCut = lineCount * NOTE_LINE_HEIGHT > noteHeight;
-    const predicate = (isCut && step.caption) || step.predicate;
-    const note = createNoteMark(
-      {
-        id: `${step.id} text`,
-        paragraphs: [
-          [actor, step.state === 'ahead' ? 'strong quiet' : 'strong'],
-          [predicate, 'quiet'],
-        ],
-      },
-      area(x + 29, y - 15.5, width - 24, noteHeight),
-    );
-    const podsX = note.x + measureText(predicate, 12) + 5;
+    const box = area(x + 29, y - 15.5, width - 24, noteHeight);
+    const note = createStepNote(step, box);
+    const podsX = note.x + measureText(choosePredicate(step, box), 12) + 5;
     const showsPods = step.state !== 'ahead' && podsX + 14 * step.newPods.length <= x + width;
     const pods = (showsPods ? step.newPods : []).map((pod, j) =>
       createPodMark(pod, { x: podsX + 14 * j, y: y + 1 }, { size: 'cell', width: 13 }),

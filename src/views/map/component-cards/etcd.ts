@@ -171,7 +171,7 @@ function layoutMembers(context: MapContext, bounds: Area): Mark[] {
 }
 
 /** Names of members usually differ at their end: `infra2` becomes `i2`, and `cp-2` becomes `2`. */
-function abbreviateName({ name, givenName }: MapMember): string {
+export function abbreviateName({ name, givenName }: MapMember): string {
   if (givenName !== undefined) return `${givenName[0]}${givenName.at(-1)}`;
   return isControlPlaneName(name) ? String(getControlPlaneNumber(name)) : name;
 }

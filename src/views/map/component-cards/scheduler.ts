@@ -11,9 +11,11 @@ import { createQueueMark } from '../../../viz/kit/queue';
 import type { Mark } from '../../../viz/marks';
 import { measureText } from '../../../viz/text';
 import { formatPodName } from '../buildMessages';
+import { cardTexts } from '../cardTexts';
 import { findReachedStep, isUnfolding } from '../layoutSteps';
 import type { MapContext, Miniature } from '../mapContext';
 import type { MapPlacement } from '../mapModel';
+import { layoutBar } from './bar';
 
 const PHASES = ['Filter', 'Score', 'Bind'] as const;
 const ROW_HEIGHT = 34;
@@ -120,39 +122,42 @@ function hold(pod: PodItem): PodItem {
 }
 
 /** One row for each of the best nodes, with its score or the filter that rejected it. */
-function layoutPlacement({ model }: MapContext, placement: MapPlacement, bounds: Area): Mark[] {
+export function layoutPlacement(
+  { model, lang, isPlain }: MapContext,
+  placement: MapPlacement,
+  bounds: Area,
+  rowHeight = NODE_ROW_HEIGHT,
+): Mark[] {
   const { x, width } = bounds;
+  const hasIcons = !isPlain;
   const rows = placement.nodes
     .toSorted((a, b) => Number(b.node === placement.node) - Number(a.node === placement.node))
-    .slice(0, Math.floor(bounds.height / NODE_ROW_HEIGHT.min))
+    .slice(0, Math.floor(bounds.height / rowHeight.min))
     .sort((a, b) => a.node.localeCompare(b.node, 'en', { numeric: true }));
-  const pitch = Math.min(NODE_ROW_HEIGHT.max, bounds.height / rows.length);
+  const pitch = Math.min(rowHeight.max, bounds.height / rows.length);
   const bound = model.nodes.find(({ name }) => name === placement.node)?.pods ?? [];
   const pod = [...model.scheduler.pending, ...bound].find(({ id }) => id === placement.pod);
   const podWidth = pod && width >= 250 && pitch >= 24 ? Math.min(104, measurePod(pod).width) : 0;
   const nameWidth = Math.min(
     width / 2,
-    26 + Math.max(...rows.map(({ node }) => measureText(node, 12, 'strong'))),
+    (hasIcons ? 26 : 6) + Math.max(...rows.map(({ node }) => measureText(node, 12, 'strong'))),
   );
   const scoreEnd = x + width - (podWidth && podWidth + 12);
-  const barScale =
-    (scoreEnd - 30 - x - nameWidth) / Math.max(1, ...rows.map(({ score = 0 }) => score));
+  const max = Math.max(...rows.map(({ score = 0 }) => score));
   return rows.flatMap(({ node, score, plugin }, i) => {
     const y = bounds.y + (i + 0.5) * pitch;
     const isChosen = node === placement.node;
     const [id, tone] = [`result ${node}`, plugin ? 'fail' : 'scheduler'] as const;
-    const fillBox = (key: string, box: Area, fill: 'wash' | 'tint' | 'tone', radius: number) =>
-      createKitMark('box', { id: `${id} ${key}` }, tone, box, { body: { fill, radius } });
+    const band = area(x - 5, y - pitch / 2, width + 10, pitch);
+    const body = { fill: 'wash', radius: 5 } as const;
     const marks = [
-      ...(isChosen
-        ? [fillBox('row', area(x - 5, y - pitch / 2, width + 10, pitch), 'wash', 5)]
-        : []),
+      ...(isChosen ? [createKitMark('box', { id: `${id} row` }, tone, band, { body })] : []),
       createLabelMark(
         {
           id,
           tone,
           text: node,
-          icon: plugin ? 'cross' : 'check',
+          ...(hasIcons && { icon: plugin ? 'cross' : 'check' }),
           style: isChosen ? 'strong' : 'quiet',
         },
         { x, y },
@@ -163,27 +168,23 @@ function layoutPlacement({ model }: MapContext, placement: MapPlacement, bounds:
     if (plugin)
       marks.push(
         createLabelMark(
-          { id: `${id} filter`, text: plugin, style: 'quiet' },
+          {
+            id: `${id} filter`,
+            text: (isPlain && cardTexts[lang].refusals[plugin]) || plugin,
+            style: hasIcons ? 'quiet' : 'no',
+          },
           { x: x + nameWidth, y },
           12,
           width - nameWidth,
         ),
       );
-    if (score !== undefined) {
-      const style = isChosen ? 'right strong tone' : 'right quiet';
+    if (score !== undefined)
       marks.push(
-        fillBox(
-          'bar',
-          area(x + nameWidth, y - 5, score * barScale, 10),
-          isChosen ? 'tone' : 'tint',
-          1,
-        ),
-        createLabelMark(
-          { id: `${id} score`, text: String(score), tone, style },
-          { x: scoreEnd, y },
+        ...layoutBar(
+          { id, value: score, max, tone, isStrong: isChosen },
+          { x: x + nameWidth, y, width: scoreEnd - x - nameWidth },
         ),
       );
-    }
     if (isChosen && pod && podWidth > 0)
       marks.push(createPodMark(hold(pod), { x: scoreEnd + 12, y: y - 12 }, { width: podWidth }));
     return marks;

@@ -20,6 +20,7 @@ import {
   type PanelProps,
 } from '../../../hooks/viewProps';
 import { MAP_PART_NAMES, type Panel } from '../../../scenario/format/panel';
+import { findChosenWorkload } from '../../../store/chosenWorkload';
 import {
   COMPONENT_PICTURES,
   type PicturedComponent,
@@ -69,6 +70,7 @@ export function OpenedComponent(props: Props) {
   const isStill = useOrreryState(({ view }) => view.reducedMotion);
   const caption = useContext(CaptionContext)?.caption;
   const cannotScale = !useContext(TouchContext)?.allows({ do: 'scale' });
+  const selectedWorkload = useOrreryState((state) => findChosenWorkload(state)?.id);
   const [wantsKeys, setWantsKeys] = useState(false);
   const texts = openedTexts[lang];
   const isFixed = useContext(FixedOpeningContext) !== null;
@@ -79,8 +81,17 @@ export function OpenedComponent(props: Props) {
   // In most frames, only the users' requests move.
   const small = useMemo(() => {
     const size = { width, height };
-    return layoutSmallMap({ model, opened: component, size, isRow, lang, cannotScale, caption });
-  }, [model, component, width, height, isRow, lang, cannotScale, caption]);
+    return layoutSmallMap({
+      model,
+      opened: component,
+      size,
+      isRow,
+      lang,
+      cannotScale,
+      selectedWorkload,
+      caption,
+    });
+  }, [model, component, width, height, isRow, lang, cannotScale, selectedWorkload, caption]);
   const { barArea, bar, onSmallMap, footerHeight } = layoutOpenedChanges({
     changes,
     opened: component,

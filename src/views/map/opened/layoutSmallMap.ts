@@ -35,6 +35,7 @@ export interface SmallMapInput {
   readonly isRow: boolean;
   readonly lang: Lang;
   readonly cannotScale: boolean;
+  readonly selectedWorkload?: string | undefined;
   readonly caption?: Pick<Caption, 'kind' | 'subjects' | 'sentence'> | undefined;
 }
 

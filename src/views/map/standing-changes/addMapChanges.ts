@@ -6,8 +6,9 @@
 import { group } from 'd3-array';
 import type { MarkedChange } from '../../../explain/standing-changes/standingChange';
 import type { Size } from '../../../scenario/format/size';
-import { type Area, area, areasOverlap } from '../../../viz/geometry';
+import { type Area, area, areasOverlap, getCenter } from '../../../viz/geometry';
 import type { Mark } from '../../../viz/marks';
+import { getReplicasRow, getSpaceBesideName, getThirdRow } from '../layoutPlainCard';
 import type { MapContext } from '../mapContext';
 import {
   type CandidateArea,
@@ -19,6 +20,7 @@ import {
 
 const PADDING = 6;
 const CLEARANCE = 3;
+const TAG_HEIGHT = 18;
 const STRIPE_WIDTH = 7;
 /**
  * The distance from a box's top to a tag under its name, in a tall (`roomy`) and a short (`low`)
@@ -27,6 +29,8 @@ const STRIPE_WIDTH = 7;
 const TAG_OFFSETS = { roomy: 29, low: 22 };
 /** How far a tag may extend below its box. */
 const OVERHANG = 16;
+/** From this height on, a card of the plain map keeps its tags inside, even if only as a count. */
+const MIN_ROOMY_HEIGHT = 70;
 /** The corner of a card that has the icon for opening it. */
 const ICON = { width: 22, height: 18 };
 
@@ -53,11 +57,15 @@ export function addMapChanges(
     );
     const placeCovering = (coverableKeys: readonly string[]) => {
       const others = kept.filter(({ key }) => !coverableKeys.includes(key));
-      const candidates = listCandidateAreas(box, canvas, [
-        ...listObstacles(others, box),
-        ...reserved,
-      ]);
-      return placeChanges(ownerChanges, candidates, { lang, owner });
+      const obstacles = [...listObstacles(others, box), ...reserved];
+      const place = (candidates: readonly CandidateArea[]) =>
+        placeChanges(ownerChanges, candidates, { lang, owner });
+      const inside = context.isPlain ? place(listAreasInside(box, obstacles)) : [];
+      const isRoomy =
+        context.isPlain && box.key.startsWith('card ') && box.height >= MIN_ROOMY_HEIGHT;
+      return hasNamedTag(inside) || (isRoomy && inside.length > 0)
+        ? inside
+        : place(listCandidateAreas(box, canvas, obstacles));
     };
     // Tags may always cover a card's job description. They cover its status only if otherwise
     // nothing but a count would fit.
@@ -125,12 +133,34 @@ function addClearance({ x, y, width, height }: Area): Area {
   return area(x - CLEARANCE, y - CLEARANCE, width + 2 * CLEARANCE, height + 2 * CLEARANCE);
 }
 
+function getIconArea({ x, y, width, height }: Area): Area {
+  return { x: x + width - ICON.width, y: y + height - ICON.height, ...ICON };
+}
+
+/** The areas that cross no edge of a plain card. The API server's tags stay together in one row. */
+function listAreasInside(box: Mark, others: readonly Area[]): CandidateArea[] {
+  if (!box.key.startsWith('card ')) return [];
+  const obstacles = [...others, getIconArea(box)];
+  if (box.key === 'card apiserver')
+    return [getThirdRow(box) ?? [], getReplicasRow(box), getSpaceBesideName('apiserver', box)]
+      .flat()
+      .map((row) => ({
+        bounds: { ...row, y: getCenter(row).y - TAG_HEIGHT / 2, height: TAG_HEIGHT },
+        obstacles: obstacles.map((other) => ({ ...other, width: other.width + CLEARANCE })),
+      }));
+  const height = box.height - TAG_OFFSETS.roomy - CLEARANCE;
+  const bounds = area(box.x + PADDING, box.y + TAG_OFFSETS.roomy, box.width - 2 * PADDING, height);
+  return [
+    { bounds, obstacles },
+    { bounds, obstacles, isCompact: true },
+  ];
+}
+
 /** The areas of a box in which tags may be placed, best first. */
 function listCandidateAreas(box: Mark, canvas: Size, others: readonly Area[]): CandidateArea[] {
-  const [right, bottom] = [box.x + box.width, box.y + box.height];
-  const icon = { x: right - ICON.width, y: bottom - ICON.height, ...ICON };
+  const bottom = box.y + box.height;
   const obstacles = box.key.startsWith('card ')
-    ? [...others, icon]
+    ? [...others, getIconArea(box)]
     : [...others, ...listNodeObstacles(box)];
   const between = (top: number, end: number) => ({
     bounds: area(box.x + PADDING, top, box.width - 2 * PADDING, Math.min(end, canvas.height) - top),

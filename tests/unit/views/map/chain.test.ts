@@ -43,12 +43,12 @@ const wrongPort = breakWith(
 
 const wrongImage = breakWith('kubectl set image deploy/web nginx=ngnix');
 
-function draw(run: WhyRun, size = WIDE) {
+function draw(run: WhyRun, size = WIDE, isPlain = false) {
   const { scope, history, now } = run;
   const objects = observeWorld(scope.world, now, (id) => history.event(id), history.runContext);
   const problems = listProblems(scope);
   const model = addTroubles(buildMapModel(objects), problems, objects);
-  const { marks } = layoutMap(model, size, { lang: 'en' });
+  const { marks } = layoutMap(model, size, { lang: 'en', isPlain });
   const { links } = run.search(problems[0]?.id ?? '').chain;
   return { objects, model, marks, links, chain: layoutChain(marks, links, size, 'en') };
 }
@@ -195,3 +195,17 @@ test('a tied node is not marked like a filtered one, nor an Event like a success
   ];
   expect(reasons.map((reason) => getReasonSign(reason, reasons)).join('')).toBe('✓=·✕·');
 });
+
+test.each([{ width: 750, height: 406 }, PHONE])(
+  'the plain map numbers every cause too, at a width of $width',
+  (size) => {
+    const listCauses = (run: WhyRun, isPlain: boolean) =>
+      draw(run, size, isPlain)
+        .chain.flatMap(({ key }) => (/^cause\/\d+$/.test(key) ? key : []))
+        .sort();
+    for (const run of [wrongPort, wrongImage]) {
+      expect(listCauses(run, true)).toHaveLength(draw(run).links.length);
+      expect(listCauses(run, true)).toEqual(listCauses(run, false));
+    }
+  },
+);

@@ -12,7 +12,7 @@ import { arrangeOpened } from '../../../../src/views/map/opened/arrangeOpened';
 import { layoutSmallMap } from '../../../../src/views/map/opened/layoutSmallMap';
 import { fitPlainMap } from '../../../../src/views/map/plainGeometry';
 import { layoutOpenedChanges } from '../../../../src/views/map/standing-changes/layoutOpenedChanges';
-import { containsPoint, getCenter } from '../../../../src/viz/geometry';
+import { areasOverlap, containsArea, containsPoint, getCenter } from '../../../../src/viz/geometry';
 import { prepareHandles } from '../../../../src/viz/prepareHandles';
 import { runTouches } from '../../../support/captions';
 import { PICTURE_BOXES } from '../../../support/claims';
@@ -109,6 +109,26 @@ it.each(['en', 'ko'])('names three changes beside a component on a phone, in %s'
       expect(keys, opened).toEqual(ids.slice(0, count).map((id) => `reverse/${id}`));
     }
 });
+
+it.each(['en', 'ko'])(
+  'keeps the tags inside the cards, and the API server’s in a row, in %s',
+  (lang) => {
+    for (const box of BOXES.slice(0, 4)) {
+      const map = drawMap(crowded, box, lang);
+      const tags = map.marks.filter(({ key }) => /^(reverse|changes)\/.* words$/.test(key));
+      for (const [component, card] of Object.entries(map.cards)) {
+        const own = tags.filter((tag) => areasOverlap(card, tag));
+        expect(own.length, component).toBeGreaterThan(0);
+        expect(
+          own.filter((tag) => !containsArea(card, tag)).map(({ key }) => key),
+          `${box}`,
+        ).toEqual([]);
+        if (component === 'apiserver')
+          expect(new Set(own.map(({ y }) => y)).size, `${box}`).toBe(1);
+      }
+    }
+  },
+);
 
 it('names the cloud node controller on the narrow card of a phone', () => {
   const state = play([[22, createControllerSwitch('cloudNode')]]);

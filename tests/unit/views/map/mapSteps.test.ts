@@ -10,10 +10,14 @@ import { buildMatrixView } from '../../../../src/sim/cluster/inspection/schedule
 import { reviewAttemptAtEvent } from '../../../../src/sim/cluster/inspection/scheduler/review';
 import { buildMapModel } from '../../../../src/views/map/buildMapModel';
 import { buildSteps, findDecision } from '../../../../src/views/map/buildSteps';
+import { findStepWork } from '../../../../src/views/map/cardWork';
+import { addCardWork } from '../../../../src/views/map/layoutCardWork';
 import { layoutMap } from '../../../../src/views/map/layoutMap';
+import { fitPlainMap } from '../../../../src/views/map/plainGeometry';
 import { areasOverlap } from '../../../../src/viz/geometry';
+import { PICTURE_BOXES } from '../../../support/claims';
 import { findMarkProblems } from '../../../support/geometry';
-import { LANGS, readTexts } from './mapChecks';
+import { findPlaneProblems, LANGS, readTexts } from './mapChecks';
 
 const COMMANDS = {
   create: 'create deployment web --image=nginx --replicas=3',
@@ -60,7 +64,7 @@ while (!history.isComplete) history.extend(2_000);
 const commands = listCommandSteps(history);
 
 /** The map at each step of a command. */
-function drawSteps(name: string, size = STAGE, lang: Lang = 'en') {
+function drawSteps(name: string, size = STAGE, lang: Lang = 'en', isPlain = false) {
   const command = commands[NAMES.indexOf(name)] ?? expect.fail('no command');
   const podNames = collectPodNames(
     command.steps.flatMap(({ rows }) => rows),
@@ -77,7 +81,9 @@ function drawSteps(name: string, size = STAGE, lang: Lang = 'en') {
       { lang, lanes: [], podNames },
       review && buildMatrixView(review),
     );
-    return layoutMap(buildMapModel(objects), size, { lang, steps, canOpen: true });
+    const map = layoutMap(buildMapModel(objects), size, { lang, steps, canOpen: true, isPlain });
+    const work = isPlain ? findStepWork(steps) : null;
+    return work ? { ...map, marks: addCardWork(map, work) } : map;
   });
 }
 
@@ -92,6 +98,44 @@ test.each(NAMES)('%s: each step has its disc when it is current, and nothing ove
         ).toEqual([`step/${i}`]);
         expect(findMarkProblems(map), where).toEqual([]);
       }
+});
+
+test.each(NAMES)('%s: on the plain map, no disc covers the words of another step', (name) => {
+  for (const [width, height, variant] of PICTURE_BOXES)
+    for (const lang of LANGS) {
+      const { canvas } = fitPlainMap({ width, height }, variant === 'projector');
+      for (const [i, map] of drawSteps(name, canvas, lang, true).entries()) {
+        const where = `${width}×${height} ${lang} step ${i}`;
+        const discs = map.stepMarks.filter(({ state }) => state !== undefined);
+        const covered = map.stepMarks.filter((mark) =>
+          discs.some((disc) => disc !== mark && areasOverlap(disc, mark)),
+        );
+        expect(
+          discs.map(({ key }) => key),
+          where,
+        ).toContain(`step/${i}`);
+        expect(
+          covered.map(({ key }) => key),
+          where,
+        ).toEqual([]);
+        expect(findPlaneProblems(map), where).toEqual([]);
+      }
+    }
+});
+
+test('on the plain map, each component shows its work during its own step', () => {
+  const work = drawSteps('create', { width: 750, height: 406 }, 'en', true).map((map) =>
+    readTexts(map, 'card-work').filter(Boolean).join(' '),
+  );
+  expect(work).toEqual(
+    expect.arrayContaining([
+      'every check passed',
+      expect.stringMatching(/^Deployment controller/),
+      'wants 3 has 0',
+      expect.stringMatching(/^node-a \d+ node-b \d+ node-c \d+$/),
+    ]),
+  );
+  expect(work.at(-1)).toBe('');
 });
 
 test('no card or node moves from step to step', () => {

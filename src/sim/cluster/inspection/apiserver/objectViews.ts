@@ -164,6 +164,7 @@ export interface ListedObjectView {
   readonly rolls?: NonNullable<WorkloadView['rolls']>;
   /** Set only for scalable kinds. */
   readonly wanted?: number;
+  /** Set for scalable kinds and Services. */
   readonly selector?: WorkloadView['selector'];
   /** For an autoscaler, the ID of its target. */
   readonly scales?: string;
@@ -332,6 +333,7 @@ function buildListedView(object: ListedObject): ListedObjectView | null {
         (object.kind === 'StatefulSet' ? object.spec.selector.matchLabels : object.spec.selector) ??
         {},
     }),
+    ...(object.kind === 'Service' && { selector: object.spec.selector ?? {} }),
     ...(object.kind === 'HorizontalPodAutoscaler' && {
       scales: `${object.spec.scaleTargetRef.kind.toLowerCase()}/${namespace}/${object.spec.scaleTargetRef.name}`,
     }),

@@ -1,0 +1,44 @@
+/** The words in the cards of the plain map: its workloads, and the work of a component. */
+
+const en = {
+  choose: (workload: string) => `Choose ${workload}`,
+  moreWorkloads: (n: number) => `${n} more ${n === 1 ? 'workload' : 'workloads'}`,
+  readyPods: (ready: number, wanted: number) => `${ready} of ${wanted} ready`,
+  wants: 'wants',
+  has: 'has',
+  commit: (index: number) => [`committed up to ${index}`, `commit ${index}`],
+  /** Why a node was rejected, by the filter's name, which is too long for the card. */
+  refusals: {
+    NodeResourcesFit: 'no room',
+    TaintToleration: 'taint',
+    NodeUnschedulable: 'cordoned',
+    NodeAffinity: 'labels',
+    InterPodAffinity: 'affinity',
+    PodTopologySpread: 'spread',
+    NodePorts: 'port',
+    VolumeBinding: 'volume',
+    VolumeZone: 'volume',
+  } as Readonly<Record<string, string>>,
+};
+
+const ko: typeof en = {
+  choose: (workload) => `${workload} 선택`,
+  moreWorkloads: (n) => `워크로드 ${n}개 더 보기`,
+  readyPods: (ready, wanted) => `${wanted}개 중 ${ready}개 준비됨`,
+  wants: '의도',
+  has: '현재',
+  commit: (index) => [`${index}번까지 커밋됨`, `커밋 ${index}`],
+  refusals: {
+    NodeResourcesFit: '자원 부족',
+    TaintToleration: '테인트',
+    NodeUnschedulable: '통제됨',
+    NodeAffinity: '레이블',
+    InterPodAffinity: '어피니티',
+    PodTopologySpread: '분배',
+    NodePorts: '포트',
+    VolumeBinding: '볼륨',
+    VolumeZone: '볼륨',
+  },
+};
+
+export const cardTexts = { en, ko };

@@ -1,0 +1,28 @@
+/** Reads from the current caption or step which components act, and what they have to show. */
+
+import type { Caption } from '../../explain/captions/types';
+import { getDetails } from './mapCaption';
+import { API_STAGES, type MapComponent, type MapPlacement, type MapStep } from './mapModel';
+
+export interface CardWork extends Pick<MapStep, 'placement' | 'request' | 'comparison'> {
+  readonly components: readonly MapComponent[];
+  readonly step?: MapStep;
+}
+
+export function findStepWork(steps: readonly MapStep[]): CardWork | null {
+  const step = steps.find(({ state }) => state === 'current');
+  if (step === undefined || step.isOffWire || step.place === 'nodes') return null;
+  if (step.place === 'kubectl' && step.request === undefined) return null;
+  return { ...step, step, components: [step.place === 'kubectl' ? 'apiserver' : step.place] };
+}
+
+/** `placement` is the outcome of the caption's `decision`. */
+export function findCaptionWork(caption: Caption, placement?: MapPlacement): CardWork | null {
+  if (caption.speed === 'rest') return null;
+  const { comparison } = getDetails(caption);
+  if (placement) return { components: ['scheduler'], placement };
+  if (comparison) return { components: ['controller-manager'], comparison };
+  if (caption.kind === 'store')
+    return { components: ['apiserver', 'etcd'], request: { stages: API_STAGES, isRefused: false } };
+  return caption.actor === 'cloud-controller-manager' ? { components: [caption.actor] } : null;
+}

@@ -1,0 +1,119 @@
+/**
+ * Shows on the plain map the work of the component that acts, in place of the sentence about its
+ * job. The work takes free room of a finished layout, so a card that has none keeps its sentence.
+ */
+
+import { type Area, area, areasOverlap } from '../../viz/geometry';
+import { createHalo } from '../../viz/kit/kitMark';
+import { createLabelMark } from '../../viz/kit/label';
+import type { Mark } from '../../viz/marks';
+import { measureText } from '../../viz/text';
+import { cardTexts } from './cardTexts';
+import type { CardWork } from './cardWork';
+import { layoutStages, listRequestStates } from './component-cards/apiServer';
+import { listProviderFacts } from './component-cards/cloudManager';
+import { createStepNote, layoutComparison } from './component-cards/controllerManager';
+import { layoutPlacement } from './component-cards/scheduler';
+import { WORK_CLASS } from './layoutCaption';
+import type { MapLayout } from './layoutMap';
+import { getBody, getSpaceBesideName, ICON_SPACE } from './layoutPlainCard';
+import type { MapContext } from './mapContext';
+import type { MapComponent } from './mapModel';
+import { listTextAreas } from './standing-changes/placeChanges';
+
+const LINE_HEIGHT = { min: 14, max: 20 };
+/** Two of three nodes would look as if the third had not been considered. */
+const MIN_NODE_ROWS = 3;
+/** A controller's name, and one line below it. */
+const MIN_NOTE_HEIGHT = 32;
+/** The six stages as a strip, and the words beside it. */
+const MIN_STAGES_WIDTH = 180;
+
+export function addCardWork(layout: MapLayout, work: CardWork): readonly Mark[] {
+  const { context, cards } = layout;
+  let { marks } = layout;
+  for (const component of work.components) {
+    const { active, isOutline } = context.model[component];
+    if (active === null || isOutline || context.concealed?.includes(component)) continue;
+    if (work.step) marks = marks.map((it) => (it.key === `card ${component}` ? addHalo(it) : it));
+    // The nodes' refusals say more than "Finds no node". Every other failure stays in view.
+    const replaced = [`job ${component}`, ...(work.placement ? [`status ${component}`] : [])];
+    const kept = marks.filter(({ key }) => !replaced.includes(key));
+    if (kept.some(({ key }) => key === `status ${component}`)) continue;
+    const own = layoutWork(context, component, work, cards[component]);
+    // A label's box is higher than its letters.
+    const filled = own.flatMap((mark) => (mark.body ? mark : listTextAreas(mark)));
+    const isTaken = kept.some(
+      (other) => isObstacle(other) && filled.some((box) => areasOverlap(box, other)),
+    );
+    if (own.length === 0 || isTaken) continue;
+    marks = [...kept, ...own.map((it) => ({ ...it, className: `${it.className} ${WORK_CLASS}` }))];
+  }
+  return marks;
+}
+
+function isObstacle({ className }: Mark): boolean {
+  return /kit-(pod|tag|member|handle|label|queue)/.test(className);
+}
+
+function addHalo(card: Mark): Mark {
+  return { ...card, parts: [...createHalo(card, card.body?.radius ?? 0), ...(card.parts ?? [])] };
+}
+
+function layoutWork(
+  context: MapContext,
+  component: MapComponent,
+  { placement, request, comparison, step }: CardWork,
+  card: Area,
+): Mark[] {
+  const header = getSpaceBesideName(component, card);
+  if (component === 'etcd') return layoutCommit(context, header);
+  if (component === 'apiserver')
+    return request && header.width >= MIN_STAGES_WIDTH
+      ? layoutStages(context, listRequestStates(request), header)
+      : [];
+  const body = getWorkArea(card);
+  if (body.height < 2 * LINE_HEIGHT.min) return [];
+  if (placement) {
+    const fits = body.height >= Math.min(MIN_NODE_ROWS, placement.nodes.length) * LINE_HEIGHT.min;
+    return fits ? layoutPlacement(context, placement, body, LINE_HEIGHT) : [];
+  }
+  if (comparison) return layoutComparison(context, comparison, body);
+  if (step?.isWork && component !== 'scheduler')
+    return body.height >= MIN_NOTE_HEIGHT ? [createStepNote(step, body)] : [];
+  return component === 'cloud-controller-manager' ? layoutProviderFacts(context, body) : [];
+}
+
+/** The work stays clear of the icon that opens the card: above it if three lines fit there. */
+function getWorkArea(card: Area): Area {
+  const { x, y, width, height } = getBody(card);
+  const heightAbove = height - 2 - ICON_SPACE;
+  return heightAbove >= 3 * LINE_HEIGHT.min
+    ? area(x, y + 1, width, heightAbove)
+    : area(x, y + 1, width - ICON_SPACE, height - 2);
+}
+
+/** The members below show the roles. */
+function layoutCommit({ model, lang }: MapContext, row: Area): Mark[] {
+  const leader = model.etcd.instances.find(({ isLeading }) => isLeading);
+  const text =
+    leader &&
+    cardTexts[lang].commit(leader.commitIndex).find((it) => measureText(it, 12) <= row.width);
+  if (text === undefined) return [];
+  const label = { id: 'etcd commit', text, tone: 'etcd', style: 'tone' } as const;
+  return [createLabelMark(label, { x: row.x, y: row.y + row.height / 2 })];
+}
+
+function layoutProviderFacts(context: MapContext, body: Area): Mark[] {
+  const facts = listProviderFacts(context);
+  const pitch = Math.min(LINE_HEIGHT.max, body.height / facts.length);
+  if (pitch < LINE_HEIGHT.min) return [];
+  return facts.map((text, i) =>
+    createLabelMark(
+      { id: `provider fact ${i}`, text },
+      { x: body.x, y: body.y + (i + 0.5) * pitch },
+      12,
+      body.width,
+    ),
+  );
+}
