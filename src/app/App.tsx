@@ -204,7 +204,9 @@ function Page() {
       {isInClassroom && <Classroom />}
       <Dialogs />
       {/* A lesson announces its own narration, and the home page's first picture has no run yet. */}
-      {!['lesson', 'notes', 'review', 'self-test', 'home'].includes(page) && <Announcer />}
+      {!['lesson', 'notes', 'review', 'self-test', 'home', 'own-app'].includes(page) && (
+        <Announcer />
+      )}
     </>
   );
 }

@@ -30,6 +30,7 @@ import {
   LABS_PAGE,
   LEVELS_PAGE,
   NOTES_PAGE,
+  OWN_APP_PAGE,
   PENDING_PAGE,
 } from '../store/appLocation';
 import { getHistoryWriter } from '../store/historyWriter';
@@ -55,6 +56,7 @@ const PREFETCH_PAUSE_MS = 50;
 const PAGE_TITLES: Partial<Record<AppLocation['page'], LocalizedText>> = {
   pending: PENDING_PAGE.title,
   build: BUILDER_PAGE.title,
+  'own-app': OWN_APP_PAGE.title,
   course: COURSE_PAGE.title,
   notes: NOTES_PAGE.title,
   levels: LEVELS_PAGE.title,

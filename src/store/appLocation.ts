@@ -16,6 +16,12 @@ export const PENDING_PAGE = {
   title: { en: 'Why is my pod Pending?', ko: '내 파드는 왜 Pending일까요?' },
 } as const;
 
+/** The home page's last tab, before an app runs in it. */
+export const OWN_APP_PAGE = {
+  link: '#/own-app',
+  title: { en: 'Your own app', ko: '내 앱' },
+} as const;
+
 export const BUILDER_PAGE = {
   link: '#/build',
   title: { en: 'Build a cluster', ko: '클러스터 만들기' },
@@ -77,7 +83,15 @@ export type AppLocation =
   | { readonly page: 'talk'; readonly payload: string; readonly notice: LinkNoticeData | null }
   | { readonly page: 'home'; readonly notice: LinkNoticeData | null }
   | {
-      readonly page: 'pending' | 'build' | 'labs' | 'exam' | 'levels' | 'instructors' | 'hard-way';
+      readonly page:
+        | 'pending'
+        | 'build'
+        | 'labs'
+        | 'exam'
+        | 'levels'
+        | 'instructors'
+        | 'hard-way'
+        | 'own-app';
       readonly notice: LinkNoticeData | null;
     }
   | { readonly page: 'course'; readonly topic: string; readonly notice: LinkNoticeData | null }

@@ -4,6 +4,7 @@
  * simulation, and `stage` is a page that shows a simulation.
  */
 
+import { OWN_APP } from '../scenario/own-app/ownAppName';
 import type { AppLocation } from './appLocation';
 import type { State } from './store';
 
@@ -15,14 +16,18 @@ export const HOME_PICTURES = [
   'try-placement',
 ] as const;
 
-export type HomePicture = (typeof HOME_PICTURES)[number];
+export type HomePicture = (typeof HOME_PICTURES)[number] | typeof OWN_APP;
 
 /** Returns the open tab of the home page, or undefined on another page. */
 export function getHomePicture({ place, view }: State): HomePicture | undefined {
   if (place.page === 'home') return HOME_PICTURES[0];
+  if (place.page === OWN_APP) return OWN_APP;
   // During a talk, the page keeps its normal header, which has the talk's menu.
-  if (place.page !== 'stage' || place.route.kind !== 'scenario' || view.talk !== null)
-    return undefined;
+  if (place.page !== 'stage' || place.route.kind === 'live' || view.talk !== null) return undefined;
+  if (place.route.kind === 'custom') {
+    const { metadata, tries } = Object(place.route.document);
+    return metadata?.name === OWN_APP && tries !== undefined ? OWN_APP : undefined;
+  }
   const { id } = place.route;
   return HOME_PICTURES.find((picture) => picture === id);
 }

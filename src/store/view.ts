@@ -61,8 +61,8 @@ export interface View {
   /** What the manifests dialog is open for; null if it is closed. */
   readonly manifests: ManifestsRequest | null;
   /**
-   * Input being handed to another page: a dump or scheduler message to the Pending tool, or a
-   * scenario to the builder (empty text means a new lesson or, with the name `lab`, a new lab).
+   * Input being handed to another page: a dump or scheduler message to the Pending tool, files to
+   * _Your own app_, or a scenario to the builder (empty text means a new lesson or, with the name `lab`, a new lab).
    */
   readonly handed: IncomingInput | null;
   /** The source text of the current run; '' if it did not come from text. */

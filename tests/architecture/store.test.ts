@@ -17,6 +17,7 @@ const SMALL_STORES = [
   'roomStore',
   'roundStore',
   'screen',
+  'useAppFiles',
   'useDrafts',
 ];
 

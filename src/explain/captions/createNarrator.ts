@@ -27,7 +27,7 @@ export interface Subject<Memory, Status> {
   /** Whether a scenario gets no captions at all. */
   isSilent?(scenario: Scenario): boolean;
   /** Null if the scenario gets no opening. */
-  getOpeningTime(scenario: Scenario): Micros | null;
+  getOpeningTime(scenario: Scenario, history: RunHistory): Micros | null;
   /** What is said before the first touch; null if there is nothing to say yet. */
   open(writer: CaptionWriter<Memory, Status>): Ending | null;
   /** Returns the touch's own line. All events of its instant have run, and are read next. */
@@ -62,7 +62,7 @@ export function createNarrator<Memory, Status>(
       const userAction = isChoice ? null : context.userAction;
       const scenario = history.input.scenario as Scenario;
       if (subject.isSilent?.(scenario)) return state;
-      if (userAction === null && isRoutine(subject, state, event, scenario)) return state;
+      if (userAction === null && isRoutine(subject, state, event, history)) return state;
       const readStatus = (): Status => subject.readStatus(history, event.id + 1, event.at);
       const writer = new CaptionWriter(state, event, context, subject.pace, readStatus);
       if (userAction !== null) {
@@ -80,10 +80,13 @@ function isRoutine<M, S>(
   subject: Subject<M, S>,
   { story, memory }: Narration<M>,
   event: SimEvent,
-  scenario: Scenario,
+  history: RunHistory,
 ): boolean {
   if (story.phase === 'telling' || story.pendingTouches.length > 0) return false;
-  if (story.phase === 'unopened') return event.at < (subject.getOpeningTime(scenario) ?? NEVER);
+  if (story.phase === 'unopened')
+    return (
+      event.at < (subject.getOpeningTime(history.input.scenario as Scenario, history) ?? NEVER)
+    );
   return event.at < story.reviewAt && !subject.mayOutdate(event, memory);
 }
 

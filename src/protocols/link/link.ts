@@ -153,6 +153,7 @@ async function formatRoute(route: Route): Promise<string> {
     case 'exam':
     case 'hard-way':
     case 'instructors':
+    case 'own-app':
       return `/${route.kind}`;
     case 'talk':
     case 'assign':
@@ -222,6 +223,7 @@ function parseQuery(query: string): Map<string, string> {
 
 async function parseRoute(path: string, problems: LinkProblem[]): Promise<Route> {
   if (path === '' || path === '/') return { kind: 'home' };
+  if (/^\/own-app\/?$/i.test(path)) return { kind: 'own-app' };
   if (/^\/why-pending\/?$/i.test(path)) return { kind: 'pending' };
   if (/^\/build\/?$/i.test(path)) return { kind: 'build' };
   if (/^\/write-a-lesson\/?$/i.test(path)) return { kind: 'build', isNewLesson: true };

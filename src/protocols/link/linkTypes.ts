@@ -31,7 +31,7 @@ export type Route =
   /** The notes. `section` is the id of a part or section, or '' for the top. */
   | { readonly kind: 'notes'; readonly section: string }
   /** The lists of labs and of levels, exam practice, and the instructors' page. */
-  | { readonly kind: 'labs' | 'levels' | 'exam' | 'instructors' | 'hard-way' }
+  | { readonly kind: 'labs' | 'levels' | 'exam' | 'instructors' | 'hard-way' | 'own-app' }
   | { readonly kind: 'lab'; readonly id: string }
   | AssignmentRoute
   /** A talk, or the talk builder if the payload is ''. */

@@ -121,6 +121,8 @@ const testHistory = object(
   },
 );
 
+const namedText = object({ name: text, text });
+
 const KINDS = {
   preferences: json(
     'orrery.preferences',
@@ -178,6 +180,17 @@ const KINDS = {
     ),
     toJson: ([latest, ...earlier]: readonly object[]) => ({ ...latest, earlier }),
   },
+  /** The files of the tab's latest own app, and their edits that have not run yet. */
+  ownApp: perTab(
+    json(
+      'orrery.ownApp',
+      'setting',
+      object(
+        { title: text, files: list(namedText), unread: list(text) },
+        { draft: list(namedText) },
+      ),
+    ),
+  ),
   /** By scenario, scheduler and the expression that is in force. */
   scoringRule: perTab(plainText('orrery.rule ', 'work')),
 

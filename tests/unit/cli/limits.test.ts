@@ -19,6 +19,7 @@ import { MAX_DOCUMENT_CHARS } from '../../../src/scenario/guides/document';
 import { FILE_LIMITS } from '../../../src/scenario/guides/files';
 import { MAX_PICTURE_BYTES } from '../../../src/scenario/guides/folder';
 import { SHORTCODE_LIMITS } from '../../../src/scenario/guides/hugo/expand';
+import { APP_LIMITS } from '../../../src/scenario/own-app/readApp';
 import { MAX_DEPTH, MAX_VALUES } from '../../../src/scenario/read/readDocument';
 import { MAX_ALIASES, parseScenario } from '../../../src/scenario/read/yaml';
 import { MAX_MEMBERS } from '../../../src/scenario/validation/checkDocument';
@@ -91,6 +92,9 @@ test('the numbers in docs/limits.md are those of the code', () => {
     'Nesting in an EDN history': MAX_EDN_DEPTH,
     'Configurations searched per key of a history': DEFAULT_SEARCH_BUDGET,
     'Manifests in the page': MAX_MANIFEST_CHARS,
+    'Manifests of your own app': APP_LIMITS.characters,
+    'Objects of your own app': APP_LIMITS.objects,
+    'Pods of your own app': APP_LIMITS.pods,
     'Link, unpacked': MAX_PAYLOAD_BYTES / MEGABYTE,
     'Actions in a link': MAX_ACTIONS,
     'Request to `serve`': MAX_BODY_BYTES / MEGABYTE,

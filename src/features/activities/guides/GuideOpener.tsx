@@ -20,13 +20,15 @@ interface Props {
   readonly incoming: IncomingInput;
   /** Whether the page has a cluster to which manifests could be applied. */
   readonly takesManifests: boolean;
+  /** Whether the page asks for an app's files, so that Markdown among them is not a guide. */
+  readonly takesApp: boolean;
   /** Called if the input is not a guide, or if the user chooses to apply it as manifests. */
   readonly onOther: () => void;
   /** Rendered below the errors, so that the user can try again. */
   readonly children: ReactNode;
 }
 
-export function GuideOpener({ incoming, takesManifests, onOther, children }: Props) {
+export function GuideOpener({ incoming, takesManifests, takesApp, onOther, children }: Props) {
   const { store } = useOrrery();
   const texts = useGuideTexts();
   async function open(course: Course): Promise<void> {
@@ -42,7 +44,7 @@ export function GuideOpener({ incoming, takesManifests, onOther, children }: Pro
   // The dialog stays open if there is no valid guide, or if the user must choose between opening
   // the guide and applying the manifests.
   const onRead = useEffectEvent((result: FoundGuides | null): FoundGuides | null => {
-    if (result === null) onOther();
+    if (result === null || (takesApp && result.hasManifests)) onOther();
     else if (result.course.guides.length === 0 || (result.hasManifests && takesManifests))
       return result;
     else void open(result.course);

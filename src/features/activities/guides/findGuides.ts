@@ -1,7 +1,7 @@
 /** Detects and reads guides in the files or text that the user has dropped, chosen or pasted. */
 
 import { lazyImport } from '../../../hooks/lazyModule';
-import { type Course, looksLikeGuide } from '../../../scenario/guides/types';
+import { type Course, looksLikeGuide, MARKDOWN_PATH } from '../../../scenario/guides/types';
 import type { IncomingInput } from '../../../store/view';
 import { collectFiles } from '../../session/files/inputs';
 
@@ -12,6 +12,8 @@ const loadReader = lazyImport(() => import('./readOwnCourse'));
  * string is indented, so it does not match.
  */
 const PASTED_GUIDE = /^(```|~~~)(bash|sh|shell|console)\b|`\{\{exec/m;
+
+const README_PATH = /(?:^|\/)README[^/]*$/i;
 
 export interface FoundGuides {
   readonly course: Course;
@@ -37,7 +39,7 @@ export async function findGuides(input: IncomingInput): Promise<FoundGuides | nu
   const sources = await collectFiles(files[0] ? files : [new File([text], name || 'pasted.md')]);
   const paths = sources.map(({ path }) => path);
   if (!looksLikeGuide(paths)) return null;
-  const { readOwnCourse, hasCommands } = await loadReader();
+  const { readOwnCourse, hasCommands, usesCluster } = await loadReader();
   const course = await readOwnCourse(sources);
   const isPasted = name === '' && files.length === 0;
   const hasManifests = isPasted
@@ -45,5 +47,10 @@ export async function findGuides(input: IncomingInput): Promise<FoundGuides | nu
     : paths.some((path) => /\.ya?ml$/i.test(path));
   // Treat manifests with a README that has no commands as manifests, and not as a guide.
   const isOnlyProse = course.problems.length === 0 && !course.guides.some(hasCommands);
-  return hasManifests && isOnlyProse ? null : { course, hasManifests };
+  // An app's READMEs may also tell how to build or install it, which a guide cannot do.
+  const isAppFolder =
+    paths.every((path) => !MARKDOWN_PATH.test(path) || README_PATH.test(path)) &&
+    course.guides.length > 0 &&
+    !course.guides.some(usesCluster);
+  return hasManifests && (isOnlyProse || isAppFolder) ? null : { course, hasManifests };
 }

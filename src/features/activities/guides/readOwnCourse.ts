@@ -36,3 +36,12 @@ export function hasCommands({ document }: Guide): boolean {
   const blocks = parts.flatMap(({ text }) => listCodeBlocks(parseGuideText(text.en)));
   return goals.length > 0 || blocks.some(({ guideLines }) => guideLines.length > 0);
 }
+
+const CLUSTER_TOOL = /\b(?:kubectl|kubeadm|etcdctl)\b|^(?:\$ )?k /m;
+
+/** Whether a guide has checks, or its text names a tool that works on a cluster. */
+export function usesCluster({ document }: Guide): boolean {
+  const result = readDocument(document);
+  const { parts = [], goals = [] } = ('scenario' in result && result.scenario.lab) || {};
+  return goals.length > 0 || parts.some(({ text }) => CLUSTER_TOOL.test(text.en));
+}

@@ -44,6 +44,7 @@ export default function RunPage() {
     ({ place, run }) =>
       place.page === 'stage' && place.fromLessonStep === (run?.input.scenario.lesson.length ?? -1),
   );
+  const isDockOptional = useOrreryState(({ run }) => run?.input.scenario.tries !== undefined);
   return (
     <div className="run-page">
       <Header
@@ -70,12 +71,17 @@ export default function RunPage() {
         dockPanels={LOADED_DOCK_PANELS}
         task={
           <>
-            {isCustom && <ScenarioWarnings />}
+            {isCustom && !isDockOptional && <ScenarioWarnings />}
             {isChallenge && !isWhatIf && <Challenge />}
             {!isWhatIf && <Narration />}
           </>
         }
-        notices={<Notice />}
+        notices={
+          <>
+            <Notice />
+            {isCustom && isDockOptional && <ScenarioWarnings />}
+          </>
+        }
       />
     </div>
   );

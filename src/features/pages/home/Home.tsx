@@ -1,4 +1,4 @@
-/** The home page: four live pictures as tabs, under the links to everything else. */
+/** The home page: four live pictures and the user's own app as tabs, under the links to everything else. */
 
 import '../../../styles/home.css';
 import '../../../styles/homeBreakpoints.css';

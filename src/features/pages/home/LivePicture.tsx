@@ -5,13 +5,23 @@
 
 import { useCallback } from 'react';
 import { type Command, findRunCommand, useKeyboard } from '../../../hooks/keymap';
+import { lazyComponent } from '../../../hooks/lazyModule';
 import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
+import { OWN_APP } from '../../../scenario/own-app/ownAppName';
 import { TeachGroup, ViewButton } from '../../stage/Header';
 import { runCommand } from '../../stage/keyboardCommands';
 import { useWorkspaceTexts } from '../../stage/texts';
 import { Workspace } from '../../stage/Workspace';
 
+// Imported here and not by the home page, whose first load would list all of its files.
+const OwnApp = lazyComponent(() => import('./own-app/OwnApp'), { isPage: true });
+
 export default function LivePicture({ id }: { readonly id: string }) {
+  const run = <LiveRun id={id} />;
+  return id === OWN_APP ? <OwnApp>{run}</OwnApp> : run;
+}
+
+function LiveRun({ id }: { readonly id: string }) {
   const { store, session } = useOrrery();
   useKeyboard(
     findRunCommand,

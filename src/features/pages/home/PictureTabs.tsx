@@ -1,5 +1,7 @@
 import type { MouseEvent } from 'react';
 import { useOrrery } from '../../../hooks/useOrrery';
+import { OWN_APP } from '../../../scenario/own-app/ownAppName';
+import { OWN_APP_PAGE } from '../../../store/appLocation';
 import { HOME_PICTURES, type HomePicture } from '../../../store/homePictures';
 import { useHomeTranslate } from './texts';
 
@@ -15,11 +17,12 @@ export function PictureTabs({ current }: { readonly current: HomePicture }) {
     event.preventDefault();
     // After a pointer's click, Space and the arrows control the run.
     if (event.detail > 0) event.currentTarget.blur();
-    if (picture !== current) void address.leaveFor(getLink(picture));
+    // From a running app, its tab leads back to the choice of another.
+    if (picture !== current || picture === OWN_APP) void address.leaveFor(getLink(picture));
   }
   return (
     <nav className="home-tabs" aria-label={translate('home.pictures')}>
-      {HOME_PICTURES.map((picture) => (
+      {([...HOME_PICTURES, OWN_APP] as const).map((picture) => (
         <a
           key={picture}
           href={getLink(picture)}
@@ -36,5 +39,6 @@ export function PictureTabs({ current }: { readonly current: HomePicture }) {
 }
 
 function getLink(picture: HomePicture): string {
+  if (picture === OWN_APP) return OWN_APP_PAGE.link;
   return picture === HOME_PICTURES[0] ? '#/' : `#/s/${picture}`;
 }

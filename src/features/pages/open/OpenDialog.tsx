@@ -8,10 +8,12 @@ import { encodePayload, formatLink, parseLink } from '../../../protocols/link/li
 import { containsLink, repairLink } from '../../../protocols/link/repair';
 import type { Problem } from '../../../scenario/format/types';
 import { MARKDOWN_PATH } from '../../../scenario/guides/types';
+import { OWN_APP } from '../../../scenario/own-app/ownAppName';
+import { isToolSource } from '../../../scenario/own-app/sortFiles';
 import { createSizeProblem } from '../../../scenario/read/sizeProblem';
 import { parseScenario } from '../../../scenario/read/yaml';
-import { BUILDER_PAGE, PENDING_PAGE } from '../../../store/appLocation';
-import { withoutHomeRun } from '../../../store/homePictures';
+import { BUILDER_PAGE, OWN_APP_PAGE, PENDING_PAGE } from '../../../store/appLocation';
+import { getHomePicture, withoutHomeRun } from '../../../store/homePictures';
 import { changeView, type Store } from '../../../store/store';
 import type { IncomingInput } from '../../../store/view';
 import { mayHoldGuides } from '../../activities/guides/findGuides';
@@ -59,6 +61,7 @@ export default function OpenDialog({ incoming }: { readonly incoming: IncomingIn
             <GuideOpener
               incoming={incoming}
               takesManifests={isOnKube(store) || store.getState().place.page === 'build'}
+              takesApp={getHomePicture(store.getState()) === OWN_APP}
               onOther={() => setNoGuide(incoming)}
             >
               <OpenForm
@@ -83,7 +86,11 @@ function isOneText({ name, files = [], largeFile }: IncomingInput): boolean {
   return files.length <= 1 && largeFile === undefined && (name === '' || MARKDOWN_PATH.test(name));
 }
 
+/** On the home page, manifests join the open run only beside its terminal or editor. */
 function isOnKube(store: Store): boolean {
+  const { view } = store.getState();
+  const isPictureAlone = view.dock === null && view.manifests === null;
+  if (isPictureAlone && getHomePicture(store.getState()) !== undefined) return false;
   const { run, place } = withoutHomeRun(store.getState());
   return (
     (run?.input.scenario.cluster.kube != null && ['stage', 'lesson'].includes(place.page)) ||
@@ -114,14 +121,17 @@ function findOtherHandler(store: Store, { name, text, files = [], largeFile }: I
   if (isPendingToolInput(text)) return openInPendingTool;
   const isFolder =
     files.length > 1 || files.some((entry) => 'isDirectory' in entry && entry.isDirectory);
-  return (isFolder && !SCENARIO_PATTERN.test(text)) || isManifestText(text) ? openInBuilder : null;
+  const isApp = isFolder || isManifestText(text) || isToolSource({ name, text });
+  return isApp && !SCENARIO_PATTERN.test(text) ? openAsApp : null;
 }
 
-/** Manifests need a cluster, so they are added to a draft. */
-function openInBuilder(store: Store, { name, text, files = [] }: IncomingInput): void {
+/** Manifests need a cluster: the builder's draft, or else one that is made for them. */
+function openAsApp(store: Store, { name, text, files = [] }: IncomingInput): void {
   const allFiles = files.length > 0 ? files : [new File([text], name || 'pasted.yaml')];
   changeView(store, { incoming: null, handed: { name, text, files: allFiles } });
-  window.location.hash = BUILDER_PAGE.link;
+  const state = store.getState();
+  if (state.place.page !== 'build' && getHomePicture(state) !== OWN_APP)
+    window.location.hash = OWN_APP_PAGE.link;
 }
 
 function openInManifestEditor(store: Store, input: IncomingInput): void {

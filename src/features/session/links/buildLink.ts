@@ -33,6 +33,7 @@ export async function buildLink(state: State): Promise<Link> {
     place.page === 'levels' ||
     place.page === 'hard-way' ||
     place.page === 'instructors' ||
+    place.page === 'own-app' ||
     place.page === 'exam'
   )
     return { route: { kind: place.page }, view: {} };

@@ -84,6 +84,7 @@ async function resolveRoute(
     case 'exam':
     case 'hard-way':
     case 'instructors':
+    case 'own-app':
     case 'pending':
       return {
         place: { page: route.kind, notice },

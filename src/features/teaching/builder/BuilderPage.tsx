@@ -14,6 +14,7 @@ import { useCopy } from '../../../hooks/useCopy';
 import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
 import { formatLink, type LinkViewState } from '../../../protocols/link/link';
 import type { Problem } from '../../../scenario/format/types';
+import { withAppOpening } from '../../../scenario/own-app/appScenario';
 import { locateFindings, parseScenario } from '../../../scenario/read/yaml';
 import { MAX_SCENARIO_BYTES } from '../../../sim/kube/config/inputLimits';
 import { BUILDER_PAGE, NEW_LESSON_PAGE } from '../../../store/appLocation';
@@ -174,17 +175,24 @@ function DraftEditor({ draft, hasLesson, hasLab }: DraftEditorProps) {
     const current = parseScenario(source);
     if ('problems' in current)
       return editor.current?.goTo(current.problems[0]?.line ?? 1, current.problems[0]?.column);
+    const document = withAppOpening(current.document);
     saveDraft({ name, text: source });
     changeView(store, { source, built: source });
     trackDraftRun(store, source);
     window.location.hash = await formatLink({
-      route: { kind: 'custom', document: current.document },
+      route: { kind: 'custom', document },
       view,
     });
     // Start playing, because a cluster shows nothing at time zero.
     await address.waitUntilOpened();
     const { lesson, lab } = current.scenario;
-    if (lesson.length === 0 && lab === undefined && !store.getState().view.reducedMotion)
+    const playsByItself = document !== current.document;
+    if (
+      lesson.length === 0 &&
+      lab === undefined &&
+      !playsByItself &&
+      !store.getState().view.reducedMotion
+    )
       session.play();
   }
 

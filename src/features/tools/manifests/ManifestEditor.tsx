@@ -7,6 +7,7 @@ import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import YamlEditor, { type YamlEditorHandle } from '../../../components/YamlEditor';
 import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
 import { useRunQuery } from '../../../hooks/useRunQuery';
+import type { ManifestFile } from '../../../scenario/read/manifestDocuments';
 import { getActionObstacle } from '../../../store/actionSelectors';
 import { logError } from '../../../store/logError';
 import { canExtendRun } from '../../../store/runExtension';
@@ -15,12 +16,7 @@ import type { IncomingInput } from '../../../store/view';
 import { canPickFolder } from '../../session/files/folderPicker';
 import { actionTexts } from '../actions/texts';
 import { saveKubectlEdit } from '../console/consoleController';
-import {
-  createApplyAction,
-  MAX_MANIFEST_CHARS,
-  type ManifestFile,
-  readManifestFiles,
-} from './documents';
+import { createApplyAction, MAX_MANIFEST_CHARS, readManifestFiles } from './documents';
 import { type DryRunProgress, type DryRunReport, runDryRun, useDryRun } from './dryRun';
 import { Findings, toCodeProblem } from './Findings';
 import { getCompletions, getHoverInfo } from './fieldHelp';

@@ -1,13 +1,11 @@
-/**
- * Parses manifest files into objects with the line of every field, and maps API server messages
- * back to lines.
- */
+/** Reads manifest files, and maps API server messages back to their lines. */
 
-import { isJsonObject } from '../../../sim/base/kernel/json';
-import { cleanDocument, findCurlyQuotes, formatCurlyQuotes } from '../../../sim/base/text/cleanup';
-import { decodeBlob, type EncodingGuess, formatEncodingGuess } from '../../../sim/base/text/decode';
-import { findCommandNamespaces, withDefaultNamespace } from '../../../sim/base/text/hereDocuments';
-import type { YamlPosition } from '../../../sim/base/text/yamlPositions';
+import {
+  findFieldLine,
+  type ManifestDocument,
+  type ManifestFile,
+} from '../../../scenario/read/manifestDocuments';
+import { decodeBlob } from '../../../sim/base/text/decode';
 import {
   createLineIndex,
   formatYamlError,
@@ -15,107 +13,7 @@ import {
 } from '../../../sim/base/text/yamlReader';
 import { formatYaml } from '../../../sim/base/text/yamlWriter';
 import type { DryRunOutcome } from '../../../sim/cluster/inspection/kubectl/editorQueries';
-import type { Manifest } from '../../../sim/kube/api/types';
 import { getEntryPath, getFile, listFolder } from '../../session/files/fileEntries';
-
-export interface ManifestFile {
-  readonly name: string;
-  readonly text: string;
-  readonly guess?: EncodingGuess | null;
-}
-
-/** A YAML document, or an item of a List. */
-export interface ManifestDocument {
-  readonly file: string;
-  readonly line: number;
-  /** For example `Deployment web`; '' if it has no kind or name. */
-  readonly title: string;
-  /** Null if parsing failed; see `parseError`. */
-  readonly manifest: Manifest | null;
-  readonly parseError: string;
-  /** A cause that `parseError` does not suggest. */
-  readonly hint?: string;
-  /** What may have been read otherwise than the user meant. */
-  readonly warnings: readonly { readonly line: number; readonly message: string }[];
-  /** Line numbers, keyed by paths such as `spec.containers.0.image`. */
-  readonly lines: ReadonlyMap<string, number>;
-}
-
-/**
- * A generator, so that the caller can report progress. An invalid document does not hide the ones
- * after it.
- */
-export function* parseManifestDocuments(source: ManifestFile): Generator<ManifestDocument> {
-  const { name: file, guess } = source;
-  const text = cleanDocument(source.text);
-  const namespaces = findCommandNamespaces(source.text);
-  const locate = createLineIndex(text);
-  const getLineAt = (offset: number) => locate(offset).line;
-  const pendingWarnings = [
-    ...(guess ? [{ line: guess.line, message: formatEncodingGuess(guess) }] : []),
-    ...findCurlyQuotes(text).map(({ line, text }) => ({ line, message: formatCurlyQuotes(text) })),
-  ];
-  /** Takes the warnings about the text before an offset. */
-  function takeWarnings(end: number) {
-    const later = pendingWarnings.findIndex(({ line }) => line > getLineAt(end - 1));
-    return pendingWarnings.splice(0, later < 0 ? pendingWarnings.length : later);
-  }
-  function createInvalidDocument(offset: number, parseError: string): ManifestDocument {
-    const line = getLineAt(Math.min(offset, text.trimEnd().length));
-    return { file, line, title: '', manifest: null, parseError, warnings: [], lines: new Map() };
-  }
-  function createDocument(value: unknown, position: YamlPosition, end: number): ManifestDocument {
-    const warnings = takeWarnings(end);
-    if (!isJsonObject(value))
-      return {
-        ...createInvalidDocument(position.offset, 'a document must be a mapping'),
-        warnings,
-      };
-    const { kind, metadata } = value;
-    const title = [kind, isJsonObject(metadata) && metadata.name].filter(
-      (item) => typeof item === 'string',
-    );
-    return {
-      file,
-      line: getLineAt(position.offset),
-      title: title.join(' '),
-      manifest: Object(withDefaultNamespace(value, namespaces.get(getLineAt(position.offset)))),
-      parseError: '',
-      warnings,
-      lines: new Map(walkFieldLines(position, '', getLineAt)),
-    };
-  }
-  if (text.includes('\0'))
-    return yield createInvalidDocument(0, 'yaml: control characters are not allowed');
-  for (const document of readYamlDocuments(text)) {
-    if ('error' in document) {
-      const { offset, hint } = document.error;
-      takeWarnings(document.end);
-      const message = `error converting YAML to JSON: ${formatYamlError(document.error, text)}`;
-      yield { ...createInvalidDocument(offset, message), ...(hint !== '' && { hint }) };
-      continue;
-    }
-    const { value, position, end } = document;
-    const items = isJsonObject(value) && String(value.kind).endsWith('List') ? value.items : null;
-    const places = new Map(new Map(position.children).get('items')?.children);
-    if (Array.isArray(items))
-      yield* items.map((item, i) =>
-        createDocument(item, places.get(i) ?? position, places.get(i + 1)?.offset ?? end),
-      );
-    else yield createDocument(value, position, end);
-  }
-}
-
-function* walkFieldLines(
-  { children }: YamlPosition,
-  path: string,
-  getLineAt: (offset: number) => number,
-): Generator<[string, number]> {
-  for (const [name, child] of children) {
-    yield [`${path}${name}`, getLineAt(child.offset)];
-    yield* walkFieldLines(child, `${path}${name}.`, getLineAt);
-  }
-}
 
 export interface ManifestFinding {
   readonly file: string;
@@ -166,7 +64,7 @@ export function findSyntaxErrors(text: string): ManifestFinding[] {
  * Returns the lines of the fields that a message names. A missing field maps to its nearest
  * ancestor.
  */
-function findMessageLines({ line, lines }: ManifestDocument, message: string): number[] {
+function findMessageLines(doc: ManifestDocument, message: string): number[] {
   const matchPaths = (pattern: RegExp) =>
     [...message.matchAll(pattern)].map((found) => found[1] ?? '');
   // Go's decoder omits list indices.
@@ -174,7 +72,7 @@ function findMessageLines({ line, lines }: ManifestDocument, message: string): n
   const paths = [
     matchPaths(/unknown field \\?"([^"\\]+)/g),
     matchPaths(/Go struct field \w*\.(\S+) of type/g).map(
-      (path) => [...lines.keys()].find((linePath) => stripIndices(linePath) === path) ?? path,
+      (path) => [...doc.lines.keys()].find((linePath) => stripIndices(linePath) === path) ?? path,
     ),
     matchPaths(
       /(?:^|[\s[])([a-z][\w.[\]/-]*): (?:Invalid|Required|Unsupported|Forbidden|Duplicate|Not found|Too )/g,
@@ -184,11 +82,9 @@ function findMessageLines({ line, lines }: ManifestDocument, message: string): n
     matchPaths(/^(namespace)s "[^"]*" not found/g).map(() => 'metadata.namespace'),
     matchPaths(/(the object has been modified)/g).map(() => 'metadata.resourceVersion'),
   ].find((matches) => matches.length > 0);
-  const found = (paths ?? ['']).map((path) => {
-    const parts = path.replace(/\[([^\]]*)\]/g, '.$1').split('.');
-    while (parts.length > 0 && !lines.has(parts.join('.'))) parts.pop();
-    return lines.get(parts.join('.')) ?? line;
-  });
+  const found = (paths ?? ['']).map((path) =>
+    findFieldLine(doc, path.replace(/\[([^\]]*)\]/g, '.$1').split('.')),
+  );
   return [...new Set(found)];
 }
 
@@ -234,7 +130,7 @@ export function createApplyAction(
 
 /**
  * Reads the manifests in files and folders, sorted by path with Namespace files first. `skipped`
- * lists files that are not manifests or exceed the size limit.
+ * lists files that are not manifests or exceed the size limit, and `isCut` tells of the latter.
  */
 export async function readManifestFiles(
   entries: readonly (File | FileSystemEntry)[],
@@ -242,7 +138,7 @@ export async function readManifestFiles(
   onProgress: (done: number) => void,
 ) {
   const [texts, skipped]: [ManifestFile[], string[]] = [[], []];
-  let size = 0;
+  let [size, isCut] = [0, false];
   async function readEntry(item: File | FileSystemEntry, isTopLevel: boolean): Promise<void> {
     signal.throwIfAborted();
     const path = getEntryPath(item);
@@ -256,7 +152,9 @@ export async function readManifestFiles(
     // always read.
     const isManifest =
       (isTopLevel && !path.includes('/')) || /(?<!kustomization)\.(ya?ml|json)$/.test(path);
-    if (!isManifest || size + file.size > MAX_MANIFEST_CHARS) return void skipped.push(path);
+    const fits = size + file.size <= MAX_MANIFEST_CHARS;
+    isCut ||= isManifest && !fits;
+    if (!isManifest || !fits) return void skipped.push(path);
     size += file.size;
     // The name will appear in a command line.
     const name = path.replace(/[^\p{L}\p{N}./_-]|^-/gu, '_').slice(-200);
@@ -269,7 +167,7 @@ export async function readManifestFiles(
     });
   const getSortKey = ({ name, text }: ManifestFile) =>
     `${/^kind: *Namespace\b/m.test(text) ? 0 : 1}${name}`;
-  return { texts: texts.sort((a, b) => (getSortKey(a) < getSortKey(b) ? -1 : 1)), skipped };
+  return { texts: texts.sort((a, b) => (getSortKey(a) < getSortKey(b) ? -1 : 1)), skipped, isCut };
 }
 
 /** Matches text that claims to be a scenario, valid or not. */

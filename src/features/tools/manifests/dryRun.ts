@@ -5,6 +5,7 @@
 
 import { useEffect, useState } from 'react';
 import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
+import type { ManifestDocument, ManifestFile } from '../../../scenario/read/manifestDocuments';
 import type {
   DryRunOutcome,
   DryRunRequest,
@@ -12,12 +13,7 @@ import type {
 } from '../../../sim/cluster/inspection/kubectl/editorQueries';
 import { createSpareWorker } from '../../../worker/client/spareWorker';
 import type { Player } from '../../../worker/protocol/types';
-import {
-  getManifestFindings,
-  type ManifestDocument,
-  type ManifestFile,
-  type ManifestFinding,
-} from './documents';
+import { getManifestFindings, type ManifestFinding } from './documents';
 import type { ParserMessage } from './manifestWorker';
 
 const parserWorkers = createSpareWorker(

@@ -1,6 +1,10 @@
 /** A worker that parses manifest files. It is canceled by terminating it. */
 
-import { type ManifestDocument, type ManifestFile, parseManifestDocuments } from './documents';
+import {
+  type ManifestDocument,
+  type ManifestFile,
+  parseManifestDocuments,
+} from '../../../scenario/read/manifestDocuments';
 
 /** The number of documents parsed so far, or finally all of them. */
 export type ParserMessage = number | readonly ManifestDocument[];

@@ -34,7 +34,8 @@ export const schedulerBinsNarrator = createNarrator<BinsMemory, Status>({
   readStatus,
   // Captions would reveal the fault that the student must find.
   isSilent: ({ lab }) => Boolean(lab),
-  getOpeningTime: (scenario) => (scenario.figure === 'placement' ? null : getOpeningTime(scenario)),
+  getOpeningTime: (scenario, history) =>
+    scenario.figure === 'placement' ? null : getOpeningTime(scenario, history),
   open: () => ({ kind: 'opening', sentence: buildSentence('opening') }),
   readTouch,
   readNote,

@@ -2,12 +2,12 @@ import { describe, expect, test } from 'vitest';
 import {
   createApplyAction,
   getManifestFindings,
-  parseManifestDocuments,
 } from '../../../../../src/features/tools/manifests/documents';
 import {
   getCompletions,
   getHoverInfo,
 } from '../../../../../src/features/tools/manifests/fieldHelp';
+import { parseManifestDocuments } from '../../../../../src/scenario/read/manifestDocuments';
 import type { DryRunRequest } from '../../../../../src/sim/cluster/inspection/kubectl/editorQueries';
 import { tryOpenKubectlEdit } from '../../../../../src/store/kubectlEdit';
 import { createOrreryStore } from '../../../../../src/store/store';

@@ -2,10 +2,8 @@
 
 import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';
-import {
-  parseManifestDocuments,
-  readManifestFiles,
-} from '../../../../../src/features/tools/manifests/documents';
+import { readManifestFiles } from '../../../../../src/features/tools/manifests/documents';
+import { parseManifestDocuments } from '../../../../../src/scenario/read/manifestDocuments';
 import { parseScenario } from '../../../../../src/scenario/read/yaml';
 import { serializeWithActions } from '../../../../../src/scenario/saved-work/savedFile';
 import { loadTerminal } from '../../../../../src/sim/cluster/loaders/terminalLoader';

@@ -1,0 +1,138 @@
+/** The row above a running app: its settings, and the ways to its report and files. */
+
+import { useMemo, useState } from 'react';
+import { lazyComponent } from '../../../../hooks/lazyModule';
+import { useOrrery, useOrreryState } from '../../../../hooks/useOrrery';
+import {
+  type AppSettings,
+  getDefaultSettings,
+  MAX_APP_ZONES,
+  readAppScenario,
+} from '../../../../scenario/own-app/appScenario';
+import { OWN_APP } from '../../../../scenario/own-app/ownAppName';
+import { MAX_APP_NODES } from '../../../../scenario/own-app/sizeCluster';
+import { getField, listServices } from '../../../../scenario/own-app/workloads';
+import type { State } from '../../../../store/store';
+import { collectDocumentWarnings } from '../../../session/notices/collectWarnings';
+import type { DialogRequest } from './AppDialog';
+import { type AppFiles, findFiles, getApp, keepFiles, runApp, useAppFiles } from './appFiles';
+import { createReport } from './report';
+import { useOwnAppTexts } from './texts';
+
+const AppDialog = lazyComponent(() => import('./AppDialog'));
+
+export function AppBar({ document }: { readonly document: unknown }) {
+  const orrery = useOrrery();
+  const texts = useOwnAppTexts();
+  const lang = useOrreryState(({ view }) => view.lang);
+  const [dialog, setDialog] = useState<DialogRequest | null>(null);
+  const { manifests, settings } = useMemo(() => readAppScenario(document), [document]);
+  const written = getField(document, 'metadata', 'title');
+  const title = typeof written === 'string' ? written : '';
+  const latest = useAppFiles((state) => state.latest);
+  const source = useMemo(() => findFiles(latest, title, manifests), [latest, title, manifests]);
+  const scenario = useOrreryState((state) => getOpenRun(state)?.input.scenario);
+  const refused = useOrreryState((state) => getOpenRun(state)?.refused);
+  const gaps = useMemo(
+    () => (scenario ? collectDocumentWarnings(scenario, lang) : []),
+    [scenario, lang],
+  );
+  const report = createReport(getApp(source), { refused: refused ?? [], gaps }, lang);
+
+  /** What the user has not chosen follows the edited manifests. */
+  function runEdited(edited: AppFiles): void {
+    const defaults = getDefaultSettings(manifests);
+    setDialog(null);
+    keepFiles(edited);
+    void runApp(orrery, edited, {
+      zones: Math.max(settings.zones, settings.nodes === 1 ? defaults.zones : 1),
+      ...(settings.service !== defaults.service && { service: settings.service }),
+      ...(settings.nodes !== defaults.nodes && { nodes: settings.nodes }),
+    });
+  }
+  const fields = (
+    <SettingFields
+      services={listServices(manifests)}
+      settings={settings}
+      onChange={(change) => void runApp(orrery, source, { ...settings, ...change })}
+    />
+  );
+  return (
+    <section className="own-app-bar" aria-label={texts.title}>
+      <b>{title}</b>
+      {fields}
+      <span className="own-app-gap" />
+      {report.problems.length > 0 && (
+        <button type="button" className="quiet own-app-problems" onClick={() => setDialog({})}>
+          {texts.problems(report.problems.length)}
+        </button>
+      )}
+      <button type="button" className="quiet" onClick={() => setDialog({ showsNotes: true })}>
+        <span>{texts.notes(report.notes.length)}</span>
+        <span>{texts.notesShort(report.notes.length)}</span>
+      </button>
+      <button type="button" className="btn" onClick={() => setDialog({})}>
+        <span>{texts.edit}</span>
+        <span>{texts.editShort}</span>
+      </button>
+      {dialog && (
+        <AppDialog
+          request={dialog}
+          source={source}
+          report={report}
+          settings={fields}
+          onRun={runEdited}
+          onClose={() => setDialog(null)}
+        />
+      )}
+    </section>
+  );
+}
+
+/** While a run loads, the store still holds the one before it. */
+function getOpenRun({ run, playback }: State): State['run'] {
+  return playback.state !== 'loading' && run?.input.scenario.id === OWN_APP ? run : null;
+}
+
+interface SettingFieldsProps {
+  readonly services: readonly string[];
+  readonly settings: AppSettings;
+  readonly onChange: (change: Partial<AppSettings>) => void;
+}
+
+function SettingFields({ services, settings, onChange }: SettingFieldsProps) {
+  const texts = useOwnAppTexts();
+  const limits = { nodes: MAX_APP_NODES, zones: Math.min(MAX_APP_ZONES, settings.nodes) };
+  return (
+    <div className="own-app-settings">
+      {services.length > 0 && (
+        <label>
+          {texts.service}
+          <select
+            value={settings.service}
+            onChange={({ target }) => onChange({ service: target.value })}
+          >
+            {services.map((key) => (
+              <option key={key} value={key}>
+                {key.replace(/^default\//, '')}
+              </option>
+            ))}
+          </select>
+        </label>
+      )}
+      {(['nodes', 'zones'] as const).map((field) => (
+        <label key={field}>
+          {texts[field]}
+          <select
+            value={settings[field]}
+            onChange={({ target }) => onChange({ [field]: Number(target.value) })}
+          >
+            {Array.from({ length: limits[field] }, (_, i) => i + 1).map((amount) => (
+              <option key={amount}>{amount}</option>
+            ))}
+          </select>
+        </label>
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,61 @@
+/** The home page's tab *Your own app*: the choice of an app, or its run. */
+
+import './ownApp.css';
+import { type ReactNode, useState } from 'react';
+import { useAsync } from '../../../../hooks/useAsync';
+import { useOrrery, useOrreryState } from '../../../../hooks/useOrrery';
+import { OWN_APP_PAGE } from '../../../../store/appLocation';
+import { changeView } from '../../../../store/store';
+import { AppBar } from './AppBar';
+import { AppChooser } from './AppChooser';
+import { keepFiles, readAppFiles, runApp, useAppFiles } from './appFiles';
+import { useOwnAppTexts } from './texts';
+
+/** `children` is the stage, which is shown once there is a run. */
+export default function OwnApp({ children }: { readonly children: ReactNode }) {
+  const texts = useOwnAppTexts();
+  const document = useOrreryState(({ place }) =>
+    place.page === 'stage' && place.route.kind === 'custom' ? place.route.document : null,
+  );
+  const filesRead = useHandedFiles();
+  if (filesRead !== null)
+    return (
+      <main className="own-app-chooser" id="stage" tabIndex={-1}>
+        <p role="status">{texts.reading(filesRead)}</p>
+      </main>
+    );
+  if (document === null) return <AppChooser />;
+  return (
+    <>
+      <AppBar document={document} />
+      {children}
+    </>
+  );
+}
+
+/** Runs the files that were dropped, pasted or chosen. Returns how many are read, or null at rest. */
+function useHandedFiles(): number | null {
+  const { store, address } = useOrrery();
+  const handed = useOrreryState(({ view }) => view.handed);
+  const [count, setCount] = useState(0);
+  useAsync(
+    async (signal) => {
+      if (handed === null) return;
+      try {
+        const files = await readAppFiles(handed.files ?? [], signal, setCount);
+        if (files === null) {
+          useAppFiles.setState({ isTooLarge: true });
+          await address.leaveFor(OWN_APP_PAGE.link);
+        } else {
+          keepFiles(files);
+          await runApp({ store, address }, files);
+        }
+      } finally {
+        if (store.getState().view.handed === handed) changeView(store, { handed: null });
+        setCount(0);
+      }
+    },
+    [store, address, handed],
+  );
+  return handed === null ? null : count;
+}

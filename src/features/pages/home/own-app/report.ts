@@ -1,0 +1,99 @@
+/** Words what is wrong with an app's files, and what its run assumes. */
+
+import type { Lang } from '../../../../i18n/text';
+import { type App, type AppProblem, locateInApp } from '../../../../scenario/own-app/readApp';
+import { getField, listServices } from '../../../../scenario/own-app/workloads';
+import type { ManifestDocument } from '../../../../scenario/read/manifestDocuments';
+import type { RefusedInput } from '../../../../sim/kube/contract/contract';
+import { explainMistake } from '../../../tools/manifests/explainMistake';
+import { listManifests } from './appFiles';
+import { OWN_APP_TEXTS } from './texts';
+
+export interface ReportItem {
+  readonly text: string;
+  readonly place?: { readonly file: string; readonly line: number };
+  readonly fix?: string;
+  /** For the user's own shell. */
+  readonly command?: string;
+  /** Like cases, which the text sums up. */
+  readonly cases?: readonly ReportItem[];
+}
+
+export interface Report {
+  /** Each is a reason why an object does not run. */
+  readonly problems: readonly ReportItem[];
+  readonly notes: readonly ReportItem[];
+}
+
+interface RunFindings {
+  /** What the API server has rejected. */
+  readonly refused: readonly RefusedInput[];
+  /** What the simulation does otherwise than a real cluster. */
+  readonly gaps: readonly RefusedInput[];
+}
+
+const MAX_NAMES = 5;
+
+export function createReport(app: App, { refused, gaps }: RunFindings, lang: Lang): Report {
+  const texts = OWN_APP_TEXTS[lang];
+  const toItem = ({ file, line, title, message }: AppProblem): ReportItem => ({
+    text: title === '' || message.includes(' is invalid: ') ? message : `${title}: ${message}`,
+    ...(file !== '' && { place: { file, line } }),
+  });
+  const toProblem = (problem: AppProblem): ReportItem => ({
+    ...toItem(problem),
+    fix: problem.message.includes('no matches for kind')
+      ? texts.unknownKindFix
+      : explainMistake(problem, lang) || problem.hint || texts.defaultFix,
+  });
+  const formatPlace = ({ file, line }: ManifestDocument): string => `${file}:${line}`;
+  function formatNames(names: readonly string[]): string {
+    const rest = names.length - MAX_NAMES;
+    return names.slice(0, MAX_NAMES).join(', ') + (rest > 0 ? ` ${texts.more(rest)}` : '');
+  }
+  const tools = app.sources.map(({ tool, file, command }) => ({
+    text: texts.tools[tool](file),
+    command,
+  }));
+  const skipped =
+    app.skipped.length === 0
+      ? []
+      : [{ text: texts.skipped(app.skipped.length, formatNames(app.skipped)) }];
+  const problems = [
+    ...(app.exceededLimit === null ? [] : [{ text: texts.limits[app.exceededLimit] }]),
+    ...app.problems.map(toProblem),
+    ...refused.map(({ path, message }) => toProblem({ ...locateInApp(app, path), message })),
+  ];
+  if (app.objects.length === 0) return { problems: [...problems, ...tools, ...skipped], notes: [] };
+  const added = app.objects.filter(({ source }) => source === null);
+  const toNote = ({ path, message, fix }: RefusedInput): ReportItem =>
+    toItem({ ...locateInApp(app, path), message: `${message}; ${fix}` });
+  const duplicates = app.duplicates.map(({ used, dropped }) => ({
+    text: texts.duplicate(used.title, formatPlace(used), formatNames(dropped.map(formatPlace))),
+  }));
+  const notes = [
+    { text: texts.noPrograms },
+    ...(listServices(listManifests(app)).length === 0 ? [{ text: texts.noService }] : []),
+    ...sumUp(texts.unknownImages, gaps.filter(isUnknownImage).map(toNote)),
+    ...gaps.filter((gap) => !isUnknownImage(gap)).map(toNote),
+    ...app.warnings.map(toItem),
+    ...added.map(({ manifest }) => ({
+      text: texts.addedNamespace(String(getField(manifest, 'metadata', 'name'))),
+    })),
+    ...tools,
+    ...skipped,
+    ...sumUp(texts.duplicates, duplicates),
+  ];
+  return { problems, notes };
+}
+
+function isUnknownImage({ path, isAssumed }: RefusedInput): boolean {
+  return isAssumed === true && path.at(-1) === 'image';
+}
+
+function sumUp(
+  formatSummary: (count: number) => string,
+  cases: readonly ReportItem[],
+): readonly ReportItem[] {
+  return cases.length > 1 ? [{ text: formatSummary(cases.length), cases }] : cases;
+}

@@ -1,0 +1,128 @@
+/** English and Korean texts of the tab *Your own app*. */
+
+import { useOrreryState } from '../../../../hooks/useOrrery';
+import { APP_LIMITS } from '../../../../scenario/own-app/readApp';
+
+const count = (amount: number, noun: string): string =>
+  `${amount} ${noun}${amount === 1 ? '' : 's'}`;
+const MEGABYTES = APP_LIMITS.characters / 1_000_000;
+
+const en = {
+  invitation: 'Drop your manifests here, and watch them run.',
+  about:
+    'Drop files or a folder, or paste YAML. Your app gets a cluster that fits it, and users who call it.',
+  privacy: 'Nothing is uploaded. A link that you share holds the manifests, Secrets included.',
+  chooseFiles: 'Choose files…',
+  chooseFolder: 'Choose a folder…',
+  write: 'Paste YAML…',
+  samples: 'Or try a sample',
+  runAgain: (title: string) => (title === '' ? 'Run your last app' : `Run ${title} again`),
+  reading: (files: number) => `Reading your files: ${files} so far`,
+  service: 'Users call',
+  nodes: 'Nodes',
+  zones: 'Zones',
+  edit: 'Edit manifests',
+  editShort: 'Edit',
+  title: 'Your manifests',
+  file: 'File',
+  run: 'Run',
+  discard: 'Discard changes',
+  close: 'Close',
+  problems: (amount: number) => count(amount, 'problem'),
+  othersRun: 'What is listed here is left out. The other objects run.',
+  nothingRuns: 'There is no object to run yet.',
+  notes: (amount: number) => `What this run assumes (${amount})`,
+  notesShort: (amount: number) => `Notes (${amount})`,
+  place: (file: string, line: number) => `${file}, line ${line}`,
+  more: (amount: number) => `and ${amount} more`,
+  defaultFix: 'Correct this line, or remove the object.',
+  unknownKindFix:
+    'Correct apiVersion or kind. If an operator adds this kind, add its CustomResourceDefinition.',
+  limits: {
+    characters: `These files are too large. An app can have ${MEGABYTES} MB of manifests, so choose a smaller folder.`,
+    objects: `There are too many objects. An app can have ${APP_LIMITS.objects}, so choose a smaller folder.`,
+    pods: `There are too many pods. An app can have ${APP_LIMITS.pods}, so lower its replicas.`,
+  },
+  tools: {
+    helm: (file: string) =>
+      `${file} belongs to a Helm chart, which is not run. This prints its manifests:`,
+    kompose: (file: string) =>
+      `${file} is a Compose file, which is not run. This turns it into manifests:`,
+    kustomize: (file: string) =>
+      `${file} is a Kustomization, which is not applied. This prints its manifests:`,
+  },
+  skipped: (amount: number, names: string) =>
+    `Skipped ${count(amount, 'file')} without plain manifests: ${names}`,
+  duplicate: (title: string, used: string, dropped: string) =>
+    `${title} is used from ${used}, and not from ${dropped}.`,
+  duplicates: (amount: number) =>
+    `${amount} objects are written more than once, and one copy of each is used.`,
+  unknownImages: (amount: number) =>
+    `No registry is asked, so ${amount} images are taken to exist.`,
+  addedNamespace: (name: string) => `No file creates the namespace ${name}, so it was added.`,
+  noService: 'No Service has a port to call, so this app has no users.',
+  noPrograms: 'No image really runs. Each container is a model that starts, listens and answers.',
+};
+
+const ko: typeof en = {
+  invitation: '매니페스트를 여기에 끌어다 놓고 실행되는 모습을 보세요.',
+  about:
+    '파일이나 폴더를 끌어다 놓거나 YAML을 붙여 넣으세요. 앱에 맞는 클러스터와 앱을 호출하는 사용자가 생겨요.',
+  privacy: '아무것도 업로드하지 않아요. 공유하는 링크에는 시크릿을 포함한 매니페스트가 담겨요.',
+  chooseFiles: '파일 고르기…',
+  chooseFolder: '폴더 고르기…',
+  write: 'YAML 붙여 넣기…',
+  samples: '예제로 해 보기',
+  runAgain: (title) => (title === '' ? '지난 앱 실행' : `${title} 다시 실행`),
+  reading: (files) => `파일을 읽는 중: 지금까지 ${files}개`,
+  service: '호출할 서비스',
+  nodes: '노드',
+  zones: '영역',
+  edit: '매니페스트 편집',
+  editShort: '편집',
+  title: '내 매니페스트',
+  file: '파일',
+  run: '실행',
+  discard: '변경 취소',
+  close: '닫기',
+  problems: (amount) => `문제 ${amount}개`,
+  othersRun: '여기에 나온 것은 빠졌어요. 나머지 오브젝트는 실행돼요.',
+  nothingRuns: '아직 실행할 오브젝트가 없어요.',
+  notes: (amount) => `이 실행이 가정하는 것 ${amount}가지`,
+  notesShort: (amount) => `참고 ${amount}가지`,
+  place: (file, line) => `${file} ${line}행`,
+  more: (amount) => `외 ${amount}개`,
+  defaultFix: '이 줄을 고치거나 오브젝트를 지워 주세요.',
+  unknownKindFix:
+    'apiVersion이나 kind를 고쳐 주세요. 오퍼레이터가 추가하는 kind라면 CustomResourceDefinition도 넣어 주세요.',
+  limits: {
+    characters: `파일이 너무 커요. 매니페스트는 ${MEGABYTES} MB까지 쓸 수 있으니 더 작은 폴더를 골라 주세요.`,
+    objects: `오브젝트가 너무 많아요. ${APP_LIMITS.objects}개까지 쓸 수 있으니 더 작은 폴더를 골라 주세요.`,
+    pods: `파드가 너무 많아요. ${APP_LIMITS.pods}개까지 쓸 수 있으니 replicas를 줄여 주세요.`,
+  },
+  tools: {
+    helm: (file) =>
+      `${file} 파일은 Helm 차트의 일부라서 실행하지 않아요. 다음 명령이 매니페스트를 출력해요.`,
+    kompose: (file) =>
+      `${file} 파일은 Compose 파일이라서 실행하지 않아요. 다음 명령이 매니페스트로 바꿔 줘요.`,
+    kustomize: (file) =>
+      `${file} 파일은 Kustomization이라서 적용하지 않아요. 다음 명령이 매니페스트를 출력해요.`,
+  },
+  skipped: (amount, names) => `일반 매니페스트가 없는 파일 ${amount}개를 건너뛰었어요: ${names}`,
+  duplicate: (title, used, dropped) =>
+    `${title}: ${used}의 것을 쓰고, ${dropped}의 것은 쓰지 않아요.`,
+  duplicates: (amount) => `오브젝트 ${amount}개가 여러 번 적혀 있어서 하나씩만 써요.`,
+  unknownImages: (amount) => `레지스트리에 묻지 않으므로 이미지 ${amount}개가 있다고 가정해요.`,
+  addedNamespace: (name) => `${name} 네임스페이스를 만드는 파일이 없어서 추가했어요.`,
+  noService: '호출할 포트가 있는 서비스가 없어서 이 앱에는 사용자가 없어요.',
+  noPrograms:
+    '이미지가 실제로 실행되지는 않아요. 컨테이너는 시작하고, 포트를 열고, 응답하는 모델이에요.',
+};
+
+export type OwnAppTexts = typeof en;
+
+export const OWN_APP_TEXTS = { en, ko } as const;
+
+export function useOwnAppTexts(): OwnAppTexts {
+  return OWN_APP_TEXTS[useOrreryState(({ view }) => view.lang)];
+}

@@ -1,0 +1,158 @@
+/** Writes the scenario that runs an app's manifests, and reads them and their settings back. */
+
+import { ENGINE } from '../../protocols/link/link';
+import { asFields } from '../../sim/base/kernel/json';
+import type { Manifest } from '../../sim/kube/api/types';
+import { readDocument } from '../read/readDocument';
+import { OWN_APP } from './ownAppName';
+import { GIBIBYTE, sizeCluster } from './sizeCluster';
+import { getField, listServices, listWorkloads } from './workloads';
+
+export interface AppSettings {
+  /** The Service that users call, as `namespace/name`, or '' if there is none. */
+  readonly service: string;
+  readonly nodes: number;
+  readonly zones: number;
+}
+
+export const MAX_APP_ZONES = 3;
+const DEFAULT_ZONES = 2;
+const ADDABLE_NODES = 2;
+/** All nodes have joined by then, so that the pods spread. */
+const APPLY_SECONDS = 10;
+/** An app whose pods are not all ready by then is shown as it is. */
+const DEADLINE_SECONDS = 70;
+/** Where the manifests are in the document. */
+export const OBJECTS_PATH = ['timeline', 0, 'objects'] as const;
+
+const POD_TRIES = [
+  { text: { en: 'Delete a pod', ko: '파드 삭제하기' }, outcome: 'podReplaced', handle: 'delete' },
+  { text: { en: 'Switch off a node', ko: '노드 끄기' }, outcome: 'nodeLossRepaired' },
+];
+const USERS_TRY = {
+  text: { en: 'Switch off etcd. Do users notice?', ko: 'etcd 끄기. 사용자가 알아챌까요?' },
+  outcome: 'servedWithoutEtcd',
+};
+
+export function getDefaultSettings(manifests: readonly Manifest[]): AppSettings {
+  const { nodes } = sizeCluster(listWorkloads(manifests));
+  return { service: listServices(manifests)[0] ?? '', nodes, zones: DEFAULT_ZONES };
+}
+
+/** The machines keep their size whatever is chosen, so too few of them leave pods Pending. */
+export function createAppScenario(
+  title: string,
+  manifests: readonly Manifest[],
+  chosen: Partial<AppSettings> = {},
+): object {
+  const defaults = getDefaultSettings(manifests);
+  const { nodes, zones } = { ...defaults, ...chosen };
+  const service = listServices(manifests).find((key) => key === chosen.service) ?? defaults.service;
+  const { machine } = sizeCluster(listWorkloads(manifests));
+  const zoneCount = Math.min(zones, nodes);
+  const toLetter = (index: number): string => String.fromCharCode('a'.charCodeAt(0) + index);
+  const { timeline, ...opening } = createOpening(manifests, nodes, service);
+  return {
+    apiVersion: 'orrery/v1',
+    kind: 'Scenario',
+    engine: Number(ENGINE),
+    metadata: { name: OWN_APP, title: title || { en: 'Your own app', ko: '내 앱' } },
+    kubeVersion: '1.37.0',
+    seed: 42,
+    ...opening,
+    cluster: {
+      etcd: { members: 3 },
+      nodes: Array.from({ length: nodes + ADDABLE_NODES }, (_, i) => ({
+        name: `node-${toLetter(i)}`,
+        zone: toLetter(Math.min(zoneCount - 1, Math.floor((i * zoneCount) / nodes))),
+        cpu: machine.cpu / 1_000,
+        memory: `${machine.memory / GIBIBYTE}Gi`,
+        ...(i >= nodes && { addable: true }),
+      })),
+      cloud: { carriesTraffic: listServices(manifests, ['LoadBalancer']).includes(service) },
+      storage: 'csi',
+      ...(manifests.some(({ kind }) => kind === 'HorizontalPodAutoscaler') && { metrics: true }),
+    },
+    timeline: [{ at: `${APPLY_SECONDS}s`, do: 'apply', objects: manifests }, ...timeline],
+  };
+}
+
+/** The fields that open a run in the large picture, once its pods are ready and its users served. */
+function createOpening(
+  manifests: readonly Manifest[],
+  nodes: number,
+  service: string,
+): { readonly timeline: readonly object[] } & Record<string, unknown> {
+  const readyPods = listWorkloads(manifests)
+    .filter(({ staysReady }) => staysReady)
+    .reduce((total, { replicas, isPerNode }) => total + replicas * (isPerNode ? nodes : 1), 0);
+  const [namespace, name] = service.split('/');
+  const tries = service === '' ? POD_TRIES : [...POD_TRIES, USERS_TRY];
+  const until = `${DEADLINE_SECONDS + 10}s`;
+  const traffic = { do: 'traffic', service: name, namespace, rate: 3 };
+  if (readyPods === 0) {
+    const timeline = service === '' ? [] : [{ at: `${APPLY_SECONDS + 5}s`, ...traffic }];
+    return { tries, until, poster: `${APPLY_SECONDS + 8}s`, timeline };
+  }
+  const when = { path: 'pods.ready', atLeast: readyPods, orAt: `${DEADLINE_SECONDS}s` };
+  const poster = { moment: 'ready', plus: '3s' };
+  // A load balancer needs a moment to find the nodes that serve.
+  const ready = { when, plus: '4s' };
+  return service === ''
+    ? { tries, until, poster, moments: { ready }, timeline: [] }
+    : { tries, until, poster, timeline: [{ name: 'ready', ...ready, ...traffic }] };
+}
+
+/** A draft with any of these says itself what its run shows. */
+const DIRECTING_FIELDS = [
+  'tries',
+  'timeline',
+  'moments',
+  'poster',
+  'panels',
+  'focus',
+  'charts',
+  'lanes',
+  'lesson',
+  'lab',
+  'expect',
+];
+
+/**
+ * Gives a valid scenario that is only a cluster and an app the same opening as an own app. Returns
+ * any other unchanged.
+ */
+export function withAppOpening(document: object): object {
+  const { objects, cluster } = asFields(document);
+  const { nodes, controlPlane } = asFields(cluster);
+  const manifests: readonly Manifest[] = Array.isArray(objects) ? objects : [];
+  const isPlain = controlPlane === undefined && DIRECTING_FIELDS.every((key) => !(key in document));
+  if (!isPlain || !listWorkloads(manifests).some(({ staysReady }) => staysReady)) return document;
+  const count = Array.isArray(nodes) ? nodes.length : Number(nodes);
+  const opened = {
+    ...document,
+    ...createOpening(manifests, count, listServices(manifests)[0] ?? ''),
+  };
+  return 'scenario' in readDocument(opened) ? opened : document;
+}
+
+/** `document` is a valid scenario, which may have been changed by hand since it was written. */
+export function readAppScenario(document: unknown): {
+  readonly manifests: readonly Manifest[];
+  readonly settings: AppSettings;
+} {
+  const { timeline, cluster } = asFields(document);
+  const entries = Array.isArray(timeline) ? timeline.map(asFields) : [];
+  const traffic = entries.find((entry) => entry.do === 'traffic');
+  const listed = getField(cluster, 'nodes');
+  const nodes = Array.isArray(listed) ? listed.map(asFields).filter((node) => !node.addable) : [];
+  const objects = entries[0]?.objects;
+  return {
+    manifests: Array.isArray(objects) ? objects : [],
+    settings: {
+      service: traffic ? `${traffic.namespace ?? 'default'}/${traffic.service}` : '',
+      nodes: Math.max(1, nodes.length),
+      zones: Math.max(1, new Set(nodes.map(({ zone }) => zone)).size),
+    },
+  };
+}

@@ -1,0 +1,79 @@
+/** Tells an app's manifests from its other files, and from the sources of tools that write manifests. */
+
+import type { ManifestFile } from '../read/manifestDocuments';
+
+export interface ToolSource {
+  readonly tool: 'helm' | 'kompose' | 'kustomize';
+  /** The file that gives it away. */
+  readonly file: string;
+  /** Prints the manifests. */
+  readonly command: string;
+}
+
+export interface SortedFiles {
+  readonly manifests: readonly ManifestFile[];
+  readonly sources: readonly ToolSource[];
+  /** The names of all files that are not manifests. */
+  readonly skipped: readonly string[];
+}
+
+const CHART_PATH = /(?:^|\/)Chart\.ya?ml$/;
+const KUSTOMIZATION_PATH = /(?:^|\/)(?:kustomization\.ya?ml|Kustomization)$/;
+const KUSTOMIZATION = /^apiVersion: *["']?kustomize\.config\.k8s\.io\//m;
+/** A ConfigMap may hold other Go templates, such as an alert's, so only Helm's own words count. */
+const HELM_ACTION = /^[^#\n]{0,300}\{\{[^}\n]{0,200}(?:\.(?:Values|Release|Chart)\b|include ")/m;
+const COMPOSE_SERVICES = /^services:[ \t]*\r?$/m;
+const OBJECT_KEY = /\bapiVersion["']?\s?:|^kind:/m;
+
+/** `unread` names the files whose text was not worth reading. */
+export function sortFiles(files: readonly ManifestFile[], unread: readonly string[]): SortedFiles {
+  const all = [...files, ...unread.map((name): ManifestFile => ({ name, text: '' }))];
+  const charts = all.filter(({ name }) => CHART_PATH.test(name)).map(({ name }) => getFolder(name));
+  const [manifests, skipped]: [ManifestFile[], string[]] = [[], []];
+  const sources = new Map<string, ToolSource>();
+  for (const file of all) {
+    const source = findSource(file, charts);
+    if (source !== null && (!sources.has(source.command) || CHART_PATH.test(file.name)))
+      sources.set(source.command, source);
+    // A file that comes alone was meant as a manifest, so it gets its errors.
+    const isMeant = OBJECT_KEY.test(file.text) || (all.length === 1 && file.text.trim() !== '');
+    if (source === null && isMeant) manifests.push(file);
+    else skipped.push(file.name);
+  }
+  return { manifests, sources: [...sources.values()], skipped };
+}
+
+/** Whether a tool makes manifests from this file. */
+export function isToolSource(file: ManifestFile): boolean {
+  return findSource(file, []) !== null;
+}
+
+function findSource({ name, text }: ManifestFile, charts: readonly string[]): ToolSource | null {
+  const chart = CHART_PATH.test(name)
+    ? getFolder(name)
+    : charts.find((folder) => name.startsWith(`${folder}templates/`));
+  if (chart !== undefined || HELM_ACTION.test(text)) {
+    const folder = chart ?? getFolder(name).replace(/(?<=^|\/)templates\/.*/, '');
+    return { tool: 'helm', file: name, command: `helm template ${formatFolder(folder)}` };
+  }
+  if (KUSTOMIZATION_PATH.test(name) || KUSTOMIZATION.test(text)) {
+    const command = `kubectl kustomize ${formatFolder(getFolder(name))}`;
+    return { tool: 'kustomize', file: name, command };
+  }
+  const isCompose =
+    COMPOSE_SERVICES.test(text) && /^[ \t]+(?:image|build):/m.test(text) && !OBJECT_KEY.test(text);
+  return isCompose
+    ? { tool: 'kompose', file: name, command: `kompose convert -f ${name} --stdout` }
+    : null;
+}
+
+/** Ends with a slash, unless it is empty. */
+function getFolder(path: string): string {
+  return path.slice(0, path.lastIndexOf('/') + 1);
+}
+
+/** The command is meant to be copied into a shell, and a folder's name may be anything. */
+function formatFolder(folder: string): string {
+  const path = `./${folder}`.slice(0, -1);
+  return /^[\p{L}\p{N}./_-]+$/u.test(path) ? path : `'${path.replaceAll("'", "'\\''")}'`;
+}

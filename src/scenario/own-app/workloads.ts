@@ -1,0 +1,104 @@
+/** Reads pods and Services from manifests that the API server has not checked yet. */
+
+import { asFields } from '../../sim/base/kernel/json';
+import { toMilliValue, toWholeUnits } from '../../sim/kube/api/quantity';
+import type { Manifest } from '../../sim/kube/api/types';
+
+export interface Resources {
+  /** In thousandths of a CPU. */
+  readonly cpu: number;
+  /** In bytes. */
+  readonly memory: number;
+}
+
+export interface Workload {
+  readonly replicas: number;
+  /** A DaemonSet, whose `replicas` count on each node. */
+  readonly isPerNode: boolean;
+  /** Its pods are meant to become ready and stay so, unlike a Job's. */
+  readonly staysReady: boolean;
+  /** What one pod requests. */
+  readonly requests: Resources;
+}
+
+export const REPLICATED_KINDS = [
+  'Deployment',
+  'StatefulSet',
+  'ReplicaSet',
+  'ReplicationController',
+];
+export const WORKLOAD_KINDS = [...REPLICATED_KINDS, 'DaemonSet', 'Job', 'CronJob', 'Pod'];
+const SERVICE_TYPES = ['LoadBalancer', 'NodePort', 'ClusterIP'];
+export const DNS_LABEL = /^[a-z0-9](?:[-a-z0-9]{0,61}[a-z0-9])?$/;
+
+export function getField(value: unknown, ...path: readonly string[]): unknown {
+  return path.reduce((parent: unknown, key) => asFields(parent)[key], value);
+}
+
+export function getNamespace(manifest: Manifest): string {
+  return String(getField(manifest, 'metadata', 'namespace') || 'default');
+}
+
+export function listWorkloads(manifests: readonly Manifest[]): Workload[] {
+  return manifests.flatMap((manifest): Workload[] => {
+    const kind = String(manifest.kind);
+    if (!WORKLOAD_KINDS.includes(kind)) return [];
+    const spec = getField(manifest, 'spec', ...(kind === 'CronJob' ? ['jobTemplate', 'spec'] : []));
+    const pod = asFields(kind === 'Pod' ? spec : getField(spec, 'template', 'spec'));
+    const isJob = kind.endsWith('Job');
+    const count = getField(spec, isJob ? 'parallelism' : 'replicas');
+    const isPerNode = kind === 'DaemonSet';
+    const ends = isJob || (pod.restartPolicy ?? 'Always') !== 'Always';
+    // Which nodes such a DaemonSet chooses is known only in the run.
+    const choosesNodes = isPerNode && (pod.nodeSelector ?? pod.affinity) !== undefined;
+    return [
+      {
+        replicas: typeof count === 'number' && count >= 0 ? Math.floor(count) : 1,
+        isPerNode,
+        staysReady: !ends && !choosesNodes,
+        requests: { cpu: sumRequests(pod, 'cpu'), memory: sumRequests(pod, 'memory') },
+      },
+    ];
+  });
+}
+
+/** A limit is also the default request. Init containers run one by one, except for sidecars. */
+function sumRequests(pod: unknown, resource: keyof Resources): number {
+  function getRequest(owner: unknown): number {
+    const read = (field: string) => getField(owner, 'resources', field, resource);
+    const amount = read('requests') ?? read('limits');
+    if (typeof amount !== 'string' && typeof amount !== 'number') return 0;
+    return Math.max(0, (resource === 'cpu' ? toMilliValue : toWholeUnits)(String(amount)));
+  }
+  const initContainers = toList(getField(pod, 'initContainers'));
+  const sidecars = initContainers.filter((item) => getField(item, 'restartPolicy') === 'Always');
+  const running = [...toList(getField(pod, 'containers')), ...sidecars];
+  const sum = running.reduce((total: number, item) => total + getRequest(item), 0);
+  return [pod, ...initContainers].reduce(
+    (most: number, item) => Math.max(most, getRequest(item)),
+    sum,
+  );
+}
+
+function toList(value: unknown): readonly unknown[] {
+  return Array.isArray(value) ? value : [];
+}
+
+/** Lists the Services that users can call as `namespace/name`, the most public first. */
+export function listServices(
+  manifests: readonly Manifest[],
+  types: readonly string[] = SERVICE_TYPES,
+): string[] {
+  return types.flatMap((type) =>
+    manifests.flatMap((manifest) => {
+      const spec = asFields(getField(manifest, 'spec'));
+      const key = [getNamespace(manifest), getField(manifest, 'metadata', 'name')];
+      const isCallable =
+        manifest.kind === 'Service' &&
+        (spec.type ?? 'ClusterIP') === type &&
+        toList(spec.ports).length > 0 &&
+        key.every((part) => typeof part === 'string' && DNS_LABEL.test(part));
+      return isCallable ? [key.join('/')] : [];
+    }),
+  );
+}
