@@ -16,6 +16,7 @@ import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
 import { usePanelSelection } from '../../../hooks/usePanelSelection';
 import { FixedOpeningContext, type PanelProps } from '../../../hooks/viewProps';
 import { focusWorkload } from '../../../store/actions/focus';
+import { findChosenWorkload } from '../../../store/chosenWorkload';
 import { select } from '../../../store/store';
 import { Drawing } from '../../../viz/Drawing';
 import { drawMarks } from '../../../viz/drawMarks';
@@ -63,8 +64,7 @@ export default function ControllerObjectsPanel(props: PanelProps): ReactElement 
   const workload = useOrreryState(
     (state) =>
       (followsStory ? findToldDeployment(objects, getStoryCaptions(state).told) : undefined) ??
-      state.workload ??
-      undefined,
+      findChosenWorkload(state)?.id,
   );
   const deployments = family === 'shop' ? listDeployments(objects) : [];
   const shown = deployments.length > 1 ? findShownDeployment(objects, workload) : undefined;
