@@ -71,6 +71,8 @@ export interface View {
   readonly built: string | null;
   /** Whether the bookmarks and breakpoints panel is open. */
   readonly marksOpen: boolean;
+  /** Whether the bar shows the timeline. Null means automatic; see `showsTimeline`. */
+  readonly timelineOpen: boolean | null;
   /** Whether the timeline shows its lanes instead of the scrubber and the activity feed. */
   readonly lanesOpen: boolean;
   /** Whether the form for a write to etcd is open. */
@@ -224,6 +226,7 @@ export const DEFAULT_VIEW: View = {
   source: '',
   built: null,
   marksOpen: false,
+  timelineOpen: null,
   lanesOpen: false,
   proposing: false,
   consoleLine: null,

@@ -11,7 +11,7 @@ test(
   async ({ reloading: page }) => {
     test.slow();
     await open(page, '#/s/playground?lang=en');
-    await page.getByRole('button', { name: 'Real time' }).click();
+    await chooseFromMenu(page, 'Other controls', 'Real time');
     await chooseFromMenu(page, 'Change', 'Deploy an app');
     await expect(page.getByRole('button', { name: /^Open .*3 pods desired, 3 ready/ })).toBeVisible(
       SLOW,

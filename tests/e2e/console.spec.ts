@@ -12,6 +12,7 @@ import {
   test,
   waitUntilReady,
 } from './support/test';
+import { chooseFromMenu } from './support/workspace';
 
 const field = (page: Page) => page.locator('[data-console] textarea');
 const outputs = (page: Page) => page.locator('[data-output]');
@@ -23,7 +24,7 @@ async function type(page: Page, text: string): Promise<void> {
 }
 
 async function showResult(page: Page): Promise<void> {
-  await page.getByRole('button', { name: 'Real time' }).click();
+  await chooseFromMenu(page, 'Other controls', 'Real time');
   await waitUntilReady(page);
   await expect.poll(async () => (await snapshot(page)).playback).toBe('paused');
 }

@@ -3,6 +3,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { nightlyUnless } from '../support/nightly';
 import { enableSaveData, expect, open, test } from './support/test';
+import { chooseFromMenu } from './support/workspace';
 
 type Input = 'mouse' | 'finger' | 'keyboard';
 
@@ -161,6 +162,6 @@ test('the address changes only after a touch, and Back returns to the touched ta
   await page.goBack();
   await expect(page).toHaveURL(/#\/s\/try-cluster\?/);
   await expect(command).toContainText('--replicas=4');
-  await page.getByRole('button', { name: 'Start again' }).click();
+  await chooseFromMenu(page, 'Other controls', 'Start again');
   await expect(command).toBeHidden();
 });

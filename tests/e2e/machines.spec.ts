@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { expect, expectAccessible, open, snapshot, test } from './support/test';
+import { chooseFromMenu } from './support/workspace';
 
 const FILE = '/etc/kubernetes/manifests/kube-scheduler.yaml';
 const editor = (page: Page) => page.locator('dialog.manifests');
@@ -22,7 +23,7 @@ test('a typo saved with Vim on a node unfolds into a crash loop, whose log names
   // In real time and without motion, a command's result appears without playing.
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await open(page, '#/s/playground?lang=en&t=6s');
-  await page.getByRole('button', { name: 'Real time' }).click();
+  await chooseFromMenu(page, 'Other controls', 'Real time');
   await page.getByRole('button', { name: 'Machines', exact: true }).click();
   await enter(page, 'ssh cp-1');
   await expect(page.locator('.tty-prompt')).toHaveAttribute('data-prompt', 'root@cp-1:~# ');

@@ -3,6 +3,7 @@
 import type { Page } from '@playwright/test';
 import { ROTATING } from './support/plainTest';
 import { expect, snapshot, test } from './support/test';
+import { chooseFromMenu } from './support/workspace';
 
 /** Runs in the page. Counts what the workers send, as JSON, and the calls that await an answer. */
 function watchWorkers() {
@@ -62,6 +63,7 @@ test(
     await page.addInitScript(watchWorkers);
     await page.goto('/#/s/playground?rate=2');
     await prompt.waitFor();
+    await chooseFromMenu(page, 'Other controls', 'Timeline');
     expect(await enter('kubectl create cm a')).toBeLessThan(200_000);
     expect(await enter('kubectl create cm b')).toBeLessThan(200_000);
     await expect(page.locator('.tl-track-computing')).toHaveCount(0);

@@ -58,13 +58,14 @@ test('a link opens in the middle of a command, and the pace is remembered', asyn
     .click();
   await button(page, 'Step back').click();
   await expect(currentStep(page)).toContainText('ReplicaSet controller');
-  await button(page, 'Real time').click();
+  await chooseFromMenu(page, 'Other controls', 'Real time');
   await waitUntilReady(page);
   await expect(page).toHaveURL(new RegExp(`k=${(await snapshot(page)).step}\\b`));
   await page.reload();
   await waitUntilReady(page);
   await page.getByRole('tab', { name: 'Terminal' }).click();
   await expect(currentStep(page)).toContainText('ReplicaSet controller');
+  await chooseFromMenu(page, 'Other controls');
   await expect(button(page, 'Real time')).toHaveAttribute('aria-pressed', 'true');
 });
 

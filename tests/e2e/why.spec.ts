@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { expect, expectAccessible, open, snapshot, test } from './support/test';
-import { openTab } from './support/workspace';
+import { chooseFromMenu, openTab } from './support/workspace';
 
 const WRONG_PORT =
   'sed -i s/127.0.0.1:2379/127.0.0.1:2380/ /etc/kubernetes/manifests/kube-apiserver.yaml';
@@ -19,7 +19,7 @@ test('a failed command leads back to the edit, and a branch without that edit is
 }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await open(page, '#/s/two-nodes?lang=en');
-  await button(page, 'Real time').click();
+  await chooseFromMenu(page, 'Other controls', 'Real time');
   for (const line of [WRONG_PORT, 'sleep 60', 'kubectl get pods']) await enter(page, line);
   await button(page, 'Why did it fail?').press('Enter');
   await expect(page.getByRole('heading', { name: 'Why did this command fail?' })).toBeFocused();

@@ -212,7 +212,9 @@ test.describe('the frame', () => {
     await expect(page).toHaveURL(/seed=9/);
   });
 
-  test('on a phone, has its menus in More and a sheet that is pulled up', async ({ page }) => {
+  test("on a phone, has its menus under the bar's ⋯, and a sheet that is pulled up", async ({
+    page,
+  }) => {
     await page.setViewportSize({ width: 390, height: 844 });
     await open(page, '#/s/first-election?t=3s&lang=en');
     await chooseFromMenu(page, 'Break', 'Stop a component', 'etcd e1');

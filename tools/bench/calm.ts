@@ -116,8 +116,7 @@ async function measureTouches(page: Page): Promise<number> {
   const delays: number[] = [];
   for (let i = 0; i < TOUCH_COUNT; i += 1) {
     delays.push(await page.evaluate<number>(`pressPower('node-b')`));
-    for (const name of ['Undo', 'Play'])
-      await page.getByRole('button', { name, exact: true }).click();
+    for (const name of [/^Undo/, /^Play$/]) await page.getByRole('button', { name }).click();
     await page.waitForTimeout(REST_BEFORE_TOUCH_MILLIS);
   }
   return quantile(delays, 0.5);

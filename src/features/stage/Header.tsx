@@ -1,4 +1,4 @@
-/** The header of runs, lessons and labs. */
+/** The header of lessons, labs and talks, and the parts that it shares with the header of a run. */
 
 import { getOtherLang } from '../../i18n/text';
 import './header.css';
@@ -33,7 +33,6 @@ export function Header({ title, back, more, share, children, ...props }: HeaderP
   const translate = useTranslate();
   const lang = getOtherLang(useOrreryState(({ view }) => view.lang));
   const hasRun = useOrreryState(({ place }) => 'route' in place);
-  const presenting = useOrreryState(({ view }) => view.presenting);
   const talk = useOrreryState(({ view }) => view.talk);
   const { TalkMenu, TalkTitle } = useContext(HeaderPartsContext);
   const langButton = (
@@ -63,11 +62,7 @@ export function Header({ title, back, more, share, children, ...props }: HeaderP
         {langButton}
       </div>
       {more && !isCalm && <div className="menu-list">{more}</div>}
-      <div>
-        <DisplayGroup />
-        {hasRun && <TeachGroup />}
-        <p className="hint-text">Orrery {ORRERY_VERSION}</p>
-      </div>
+      <SettingsGroups hasRun={hasRun} />
     </>
   );
   return (
@@ -112,16 +107,35 @@ export function Header({ title, back, more, share, children, ...props }: HeaderP
         </Dropdown>
       )}
       {!isCalm && <div className="wide-only">{shareButton}</div>}
-      {presenting !== null && (
-        <ViewButton
-          className="quiet header-exit"
-          title={texts.stopPresenting}
-          changes={{ presenting: null, theme: presenting }}
-        >
-          {texts.exit}
-        </ViewButton>
-      )}
+      <ExitButton />
     </header>
+  );
+}
+
+/** Ends a presentation. */
+export function ExitButton() {
+  const texts = useWorkspaceTexts();
+  const presenting = useOrreryState(({ view }) => view.presenting);
+  if (presenting === null) return null;
+  return (
+    <ViewButton
+      className="quiet header-exit"
+      title={texts.stopPresenting}
+      changes={{ presenting: null, theme: presenting }}
+    >
+      {texts.exit}
+    </ViewButton>
+  );
+}
+
+/** The last column of the More menu. */
+export function SettingsGroups({ hasRun }: { readonly hasRun: boolean }) {
+  return (
+    <div>
+      <DisplayGroup />
+      {hasRun && <TeachGroup />}
+      <p className="hint-text">Orrery {ORRERY_VERSION}</p>
+    </div>
   );
 }
 

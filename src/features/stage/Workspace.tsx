@@ -1,11 +1,11 @@
-/** The frame of every run and lab: a stage, a transport bar and a dock. */
+/** The frame of every run and lab: the sentence, the picture, the bar and the dock. */
 
 import '../../styles/actions.css';
 import '../session/notices/notices.css';
 import './workspace.css';
 import './tries.css';
 import '../tools/story/storyRow.css';
-import { type ComponentProps, type ReactNode, useLayoutEffect } from 'react';
+import { type ReactNode, useLayoutEffect } from 'react';
 import { lazyComponent } from '../../hooks/lazyModule';
 import { chooseVariant, getWindowSize } from '../../hooks/pageLayout';
 import { InvitedHandleContext } from '../../hooks/touchContext';
@@ -16,7 +16,6 @@ import { useTranslate } from '../../hooks/useTexts';
 import type { LayoutVariant } from '../../scenario/format/panel';
 import { PANEL_MACHINES } from '../../scenario/format/panelMachines';
 import { hasTries, isDockClosed } from '../../store/actionSelectors';
-import { showsCaptions } from '../../store/captions';
 import {
   closeCharts,
   getAccompaniedPanel,
@@ -33,27 +32,20 @@ import { ActionLimitNotice } from '../session/notices/ActionLimitNotice';
 import { BatchNotice } from '../session/notices/BatchNotice';
 import { useTouchPlayback } from '../session/playback/useTouchPlayback';
 import StepSentence from '../tools/command-steps/StepSentence';
-import { useCommandStepPlayer } from '../tools/command-steps/useCommandStepPlayer';
-import { StoryBar } from '../tools/story/StoryBar';
-import Transport from '../tools/timeline/Transport';
 import { ScaleNote } from '../tools/users/ScaleNote';
 import { CompanionRow } from './CompanionRow';
 import { Dock, type DockPanels, type DockPlace, type TaskOverlay } from './Dock';
 import { ViewButton } from './Header';
 import { Companion, Picture } from './Picture';
 import { showReplays } from './replay';
+import { StageBar } from './StageBar';
 import { Tries } from './Tries';
-import { TriesTransport } from './TriesTransport';
 import { useWorkspaceTexts } from './texts';
+import { useFoldedDock } from './useFoldedDock';
 import { useInvitedHandle } from './useInvitedHandle';
 
 // Viewing comes before acting, so the action definitions load after the first picture.
 const ActionMenus = lazyComponent(() => import('../tools/actions/ActionMenus'));
-const BranchChip = lazyComponent(() => import('../tools/actions/BranchChip'));
-const UndoButton = lazyComponent(async () => ({
-  default: (await import('../tools/actions/BranchChip')).UndoButton,
-}));
-const LatestCommand = lazyComponent(() => import('./LatestCommand'));
 const FollowView = lazyComponent(() => import('../tools/sequence-diagram/FollowView'));
 const CompareView = lazyComponent(() => import('./CompareView'));
 const ProblemCount = lazyComponent(() => import('../tools/why/ProblemCount'));
@@ -75,9 +67,6 @@ const MIN_USERS_BAND_HEIGHT = 440;
 
 /** On a narrower projector, the map needs the whole width for its large text. */
 const MIN_PROJECTOR_SIDE_DOCK_WIDTH = 1200;
-
-/** In a narrower box, the menus and the switch in one row would cut the sentence short. */
-const MIN_ONE_ROW_BAND_WIDTH = 1340;
 
 /** From these widths on, the picture has room for its companion. */
 const MIN_COMPANION_WIDTHS = { withDock: 1620, alone: 800 };
@@ -145,27 +134,27 @@ export function Workspace(props: WorkspaceProps) {
     ({ run }) =>
       !!(run?.input.scenario.cluster.kube?.controlPlane ?? run?.input.scenario.lab?.opensOn),
   );
-  const hasMapSwitch = useOrreryState(
-    (state) => hasMap(state) && listSwitchPanels(state).length > 1,
-  );
   // A consistency cluster is partitioned on purpose, and a problem could answer an open question.
   const hasDiagnosis = useOrreryState(
     (state) => state.run?.input.scenario.cluster.lab === null && getQuestionHorizon(state) === null,
   );
-  const hasMenus = !compact && !showsTries;
+  // With tries, the switch appears once the bar's menu has opened the machines.
+  const hasSwitch = useOrreryState(
+    (state) => !compact && (!showsTries || getStagePanel(state)?.name === 'machines'),
+  );
   const canAskWhy =
     hasDiagnosis &&
     !compact &&
     !(showsTries && isMaximized) &&
     (!labRules || props.revealsCauses === true);
-  const isTight =
-    variant === 'projector' || (variant !== 'article' && width < MIN_ONE_ROW_BAND_WIDTH);
   const hasCharts = useOrreryState(showsCharts);
-  const isBandStacked = hasMapSwitch && !hasCharts && isTight && !labRules && hasMenus;
   const isSmall =
     variant === 'article' ||
     height < (width < MIN_SIDE_DOCK_WIDTH ? MIN_SHEET_HEIGHT : MIN_SIDE_TASK_HEIGHT);
   const dockPlace = labRules && isSmall ? 'column' : placeDock(width, height, isProjectedMap);
+  // A lab's column hides the bar, so its menus stay beside the sentence.
+  const isColumn = dockPlace === 'column';
+  const isDockFolded = useFoldedDock(!compact && variant === 'article' && dockPlace === 'sheet');
   const isSinglePicture = useOrreryState(
     ({ comparedBranch, view }) => comparedBranch === null && view.followed === '',
   );
@@ -185,7 +174,7 @@ export function Workspace(props: WorkspaceProps) {
   const isCompanionInDock =
     !isCompanionOnStage && hasStatechart && dockPlace !== 'strip' && variant !== 'article';
   // An embedded page has no dock for a card's details.
-  const hasCards = showsTries && isMaximized && !compact && isSinglePicture;
+  const hasCards = (showsTries || isDockFolded) && isMaximized && !compact && isSinglePicture;
   const Main = isNested ? 'div' : 'main';
   return (
     <RenderSlotContext value="page">
@@ -198,15 +187,15 @@ export function Workspace(props: WorkspaceProps) {
       >
         <div className="stage-column">
           {(compact ?? 'full') === 'full' && (
-            <div className={`stage-band ${isBandStacked ? 'stacked' : ''}`}>
+            <div className="stage-band">
               <div className="stage-sentence">
                 {isReady && <StepSentence />}
                 {isReady && canAskWhy && <ProblemCount />}
               </div>
-              {isReady && hasMenus && menus}
-              {isReady && hasMenus && !hasCharts && (!isBare || hasBareViews) && <PanelSwitch />}
+              {isReady && isColumn && menus}
+              {isReady && hasSwitch && !hasCharts && (!isBare || hasBareViews) && <PanelSwitch />}
               {isReady && !compact && hasCharts && <BackToMap />}
-              {dockPlace === 'column' && !isMaximized && <EnlargeButton />}
+              {isColumn && !isMaximized && <EnlargeButton />}
             </div>
           )}
           <div className="stage-row">
@@ -242,23 +231,13 @@ export function Workspace(props: WorkspaceProps) {
             <div className="stage-tries">{isReady && <Tries />}</div>
           )}
           {compact !== 'none' && (
-            <div className={`stage-transport ${labRules ? 'without-branches' : ''}`}>
-              {isReady && showsTries && (
-                <TriesTransport hasDock={!compact} isShort={hasShortBar(width, height)} />
-              )}
-              {isReady && !showsTries && (
-                <StepPlayingTransport
-                  isLow={height < MIN_USERS_BAND_HEIGHT && dockPlace !== 'column'}
-                  branch={
-                    !compact &&
-                    !labRules && (
-                      <>
-                        <TouchCommand />
-                        <BranchChip />
-                      </>
-                    )
-                  }
-                  undo={!compact && <UndoButton fallback={<i className="quiet" />} />}
+            <div className="stage-transport">
+              {isReady && (
+                <StageBar
+                  hasDock={!compact}
+                  isShort={hasShortBar(width, height)}
+                  isLow={height < MIN_USERS_BAND_HEIGHT && !isColumn}
+                  menus={!compact && !isColumn && menus}
                 />
               )}
               {props.transportEnd}
@@ -335,11 +314,6 @@ function StageNotices({ children }: { readonly children: ReactNode }) {
   );
 }
 
-/** A typed command is in the terminal already. */
-function TouchCommand() {
-  return useOrreryState(showsCaptions) && <LatestCommand hasDock />;
-}
-
 function BackToMap() {
   const { store } = useOrrery();
   return (
@@ -387,10 +361,4 @@ function PanelSwitch() {
       ))}
     </fieldset>
   );
-}
-
-/** A command plays step by step only while the controls that can pause it are shown. */
-function StepPlayingTransport(props: Omit<ComponentProps<typeof Transport>, 'bar'>) {
-  useCommandStepPlayer();
-  return <Transport {...props} bar={<StoryBar />} />;
 }

@@ -35,6 +35,7 @@ export function showLinkedPage(store: Store, { place, view, extraView, loadsRun 
       ...view,
       dock: null,
       actionMenu: null,
+      timelineOpen: null,
       whatIf: null,
       votesOpen: false,
       levelPoll: null,

@@ -9,15 +9,22 @@ export function openTab(page: Page, name: 'Terminal' | 'Activity' | 'Inspect'): 
 /** Opens a menu, then presses the entries whose names start with the given texts, in order. */
 export async function chooseFromMenu(
   page: Page,
-  menu: 'More' | 'More actions' | 'Change' | 'Break' | 'Branches' | 'Cluster settings',
+  menu:
+    | 'More'
+    | 'More actions'
+    | 'Other controls'
+    | 'Change'
+    | 'Break'
+    | 'Branches'
+    | 'Cluster settings',
   ...entries: readonly (string | RegExp)[]
 ): Promise<void> {
   const details = page.locator(`.menu:has(> summary[title="${menu}"])`);
   const button = details.locator('> summary');
   if ((await details.getAttribute('open')) === null) {
-    // On a phone, Change and Break are in More.
+    // On a phone, the bar's menu opens Change and Break.
     if (!['Change', 'Break'].includes(menu) || (await button.isVisible())) await button.click();
-    else await chooseFromMenu(page, 'More', menu);
+    else await chooseFromMenu(page, 'Other controls', menu);
   }
   for (const entry of entries) {
     const name = typeof entry === 'string' ? new RegExp(`^${entry.replace(/\W/g, '\\$&')}`) : entry;

@@ -12,7 +12,6 @@ import { changeView, select } from '../../../store/store';
 import { ViewButton } from '../../stage/Header';
 import { parseSeed } from '../../stage/parseSeed';
 import { useWorkspaceTexts } from '../../stage/texts';
-import { menuTexts } from '../../tools/actions/menuItems';
 
 const SaveAsGuide = lazyComponent(() => import('../../activities/guides/SaveAsGuide'));
 
@@ -44,13 +43,6 @@ export function RunMenu() {
   }
   return (
     <>
-      <div className="phone-only">
-        {(['change', 'break'] as const).map((actionMenu) => (
-          <ViewButton key={actionMenu} changes={{ actionMenu }}>
-            {menuTexts[view.lang][actionMenu]}
-          </ViewButton>
-        ))}
-      </div>
       <MenuGroup title={texts.views}>
         {panels.map((panel) => (
           <MenuButton

@@ -1,4 +1,4 @@
-/** The header of the home page and of every list. */
+/** The header of the home page, of every list and of every run. */
 
 import './homeBar.css';
 import type { ReactNode } from 'react';
@@ -25,26 +25,33 @@ const PARENT_PAGES: Readonly<Record<string, string>> = {
 };
 
 interface Props {
-  /** Follows the name. */
+  /** A run's title. It replaces the name as the page's heading. */
+  readonly title?: ReactNode;
+  /** Follows the name and the title. */
   readonly children?: ReactNode;
   /** The page's own entries of the More menu. */
   readonly more?: ReactNode;
+  /** Replaces the More menu, and should begin with `MenuDoors`. */
+  readonly menu?: ReactNode;
 }
 
-export function HomeBar({ children, more }: Props) {
+export function HomeBar({ title, children, more, menu }: Props) {
   const translate = useHomeTranslate();
   const { store } = useOrrery();
   const isHome = useOrreryState(getHomePicture) !== undefined;
+  const isRun = title !== undefined;
+  const Name = isRun ? 'div' : 'h1';
   return (
     <header className="home-bar with-doors">
-      <h1>
+      <Name className="home-name">
         <a href="#/">
           <Logo />
           <span>Orrery</span>
         </a>
-      </h1>
+      </Name>
+      {title && <h1>{title}</h1>}
       {children}
-      {!isHome && <OfflineStatus opensDialog />}
+      {!isHome && !isRun && <OfflineStatus opensDialog />}
       <nav className="home-nav" aria-label={translate('door.label')}>
         <DoorLinks />
       </nav>
@@ -61,13 +68,20 @@ export function HomeBar({ children, more }: Props) {
         </svg>
         <span>{translate('home.search')}</span>
       </button>
-      <HeaderActions>
-        <div className="menu-list home-menu-doors">
-          <DoorLinks />
-        </div>
+      <HeaderActions menu={menu}>
+        <MenuDoors />
         {more}
       </HeaderActions>
     </header>
+  );
+}
+
+/** The sections, in the menu of a header that has no room for them. */
+export function MenuDoors() {
+  return (
+    <div className="menu-list home-menu-doors">
+      <DoorLinks />
+    </div>
   );
 }
 
@@ -75,7 +89,11 @@ export function HomeBar({ children, more }: Props) {
 function DoorLinks() {
   const translate = useHomeTranslate();
   const lang = useOrreryState(({ view }) => view.lang);
-  const page = useOrreryState(({ place }) => PARENT_PAGES[place.page] ?? place.page);
+  const page = useOrreryState(({ place }) =>
+    place.page === 'stage' && place.route.kind === 'scenario'
+      ? `s/${place.route.id}`
+      : (PARENT_PAGES[place.page] ?? place.page),
+  );
   const doors = [
     [COURSE_PAGE.link, COURSE_PAGE.title[lang]],
     [NOTES_PAGE.link, NOTES_PAGE.title[lang]],

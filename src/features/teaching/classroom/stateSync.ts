@@ -33,6 +33,7 @@ export const SYNCED_VIEW_KEYS = [
   'tableView',
   'dock',
   'compress',
+  'timelineOpen',
   'lanesOpen',
   'pace',
   'votesOpen',

@@ -90,6 +90,7 @@ const messageSchema = v.variant('type', [
       view: v.object({
         ...v.entriesFromList(SYNCED_VIEW_KEYS, v.exactOptional(v.boolean())),
         dock: v.exactOptional(v.nullable(v.picklist(DOCK_TABS))),
+        timelineOpen: v.exactOptional(v.nullable(v.boolean())),
         talk: v.exactOptional(v.nullable(v.custom(isRunningTalk))),
         levelPoll: v.exactOptional(v.nullable(levelPollSchema)),
         pace: v.exactOptional(v.picklist(['steps', 'real'])),

@@ -1,8 +1,8 @@
-/** The end of the header on the home page and on the other pages that have no run. */
+/** The end of the header on the home page, on the lists and above a run. */
 
 import { getOtherLang } from '../../../i18n/text';
 import '../../../styles/actions.css';
-import { type PropsWithChildren, useState } from 'react';
+import { type PropsWithChildren, type ReactNode, useState } from 'react';
 import { Menu } from '../../../components/Menu';
 import { lazyComponent } from '../../../hooks/lazyModule';
 import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
@@ -15,8 +15,11 @@ import { usePageMenuTexts } from './texts';
 
 const ProgressDialog = lazyComponent(() => import('../../tools/progress-file/ProgressDialog'));
 
-/** The language switch and the More menu, which begins with `children`. */
-export function HeaderActions({ children }: PropsWithChildren) {
+/** The language switch and the More menu, which begins with `children`. `menu` replaces it. */
+export function HeaderActions({
+  children,
+  menu,
+}: PropsWithChildren<{ readonly menu?: ReactNode }>) {
   const texts = usePageMenuTexts();
   const { store } = useOrrery();
   const nextLang = getOtherLang(useOrreryState(({ view }) => view.lang));
@@ -30,7 +33,7 @@ export function HeaderActions({ children }: PropsWithChildren) {
       >
         {texts.otherLang}
       </button>
-      <MoreMenu>{children}</MoreMenu>
+      {menu ?? <MoreMenu>{children}</MoreMenu>}
     </>
   );
 }

@@ -1,4 +1,4 @@
-/** The branch chip and the Undo button of the transport bar. */
+/** The branch chip of the stage's bar. */
 
 import { Dropdown, MenuButton, MenuGroup } from '../../../components/Dropdown';
 import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
@@ -111,34 +111,5 @@ export default function BranchChip() {
         )}
       </div>
     </Dropdown>
-  );
-}
-
-export function UndoButton() {
-  const buttons = useOrreryState(selectChallengeButtons);
-  const { session } = useOrrery();
-  const lang = useOrreryState(({ view }) => view.lang);
-  // An action can be undone before the player has answered.
-  const last = useOrreryState(({ request, branches }) =>
-    (request.run?.branches ?? branches).past.at(-1),
-  );
-  const { undo, undoName } = branchTexts[lang];
-  const label = last
-    ? undo(describeBranchEdit(last.edit, last.branchSet.list, lang, buttons))
-    : undoName;
-  return (
-    <button
-      type="button"
-      className="quiet"
-      data-undo
-      aria-label={label}
-      title={label}
-      disabled={last === undefined}
-      onClick={() => void session.undo()}
-    >
-      <svg className="line-icon" viewBox="0 0 16 16" aria-hidden="true">
-        <path d="M5 1 1 5l4 4M1 5h9a5 5 0 0 1 0 10H5" />
-      </svg>
-    </button>
   );
 }

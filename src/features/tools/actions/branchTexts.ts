@@ -12,7 +12,6 @@ import type { State } from '../../../store/store';
 interface BranchTexts {
   readonly branches: string;
   readonly branch: string;
-  readonly undoName: string;
   readonly original: string;
   readonly yourRun: string;
   readonly replayedRun: string;
@@ -50,7 +49,6 @@ interface BranchTexts {
 const en: BranchTexts = {
   branches: 'Branches',
   branch: 'Branch',
-  undoName: 'Undo',
   original: 'original run',
   yourRun: 'Your run',
   replayedRun: 'Replay',
@@ -90,7 +88,6 @@ const en: BranchTexts = {
 const ko: BranchTexts = {
   branches: '분기',
   branch: '분기',
-  undoName: '실행 취소',
   original: '원래 실행',
   yourRun: '내 실행',
   replayedRun: '재실행',

@@ -2,10 +2,9 @@
 
 import { act } from 'react';
 import { expect, test, vi } from 'vitest';
-import { UndoButton } from '../../../../../src/features/tools/actions/BranchChip';
+import { StageBar } from '../../../../../src/features/stage/StageBar';
 import { StoryBar } from '../../../../../src/features/tools/story/StoryBar';
 import { RunScrubber } from '../../../../../src/features/tools/timeline/RunScrubber';
-import Transport from '../../../../../src/features/tools/timeline/Transport';
 import { renderAlone } from '../../../../support/renderAlone';
 import { openApp } from '../../../../support/testApp';
 
@@ -40,7 +39,7 @@ test('Previous takes back a Next that has not left the start yet', async () => {
   // The link's moment lies after the events of time zero.
   app.session.pauseAndSeek({ eventCount: 0 });
   await app.session.waitUntilSettled();
-  const { container } = renderAlone(<Transport bar={<StoryBar />} />, app);
+  const { container } = renderAlone(<StoryBar />, app);
   expect(container.querySelector('.is-previous')?.getAttribute('aria-disabled')).toBe('true');
   const seek = vi.spyOn(app.session, 'pauseAndSeek');
   await act(() => {
@@ -55,9 +54,9 @@ test('Previous takes back a Next that has not left the start yet', async () => {
 
 test('Undo takes back the first action before the player has answered', async () => {
   const app = await openApp(START);
-  const { container } = renderAlone(<UndoButton />, app);
+  const { container } = renderAlone(<StageBar hasDock isShort={false} isLow={false} />, app);
   act(() => void app.session.act([{ do: 'crash', target: 'e1', signal: 'KILL' }]));
-  container.querySelector('button')?.click();
+  container.querySelector<HTMLElement>('[data-undo]')?.click();
   await act(() => app.session.waitUntilSettled());
   const { run, branches } = app.store.getState();
   expect([run?.input.actions, branches.future.length]).toEqual([[], 1]);

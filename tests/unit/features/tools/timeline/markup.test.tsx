@@ -1,10 +1,9 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, it } from 'vitest';
 import { createStore } from 'zustand/vanilla';
-import { StoryBar } from '../../../../../src/features/tools/story/StoryBar';
+import { StageBar } from '../../../../../src/features/stage/StageBar';
 import { Plot, type PlotProps } from '../../../../../src/features/tools/timeline/Plot';
 import { Scrubber, type ScrubberProps } from '../../../../../src/features/tools/timeline/Scrubber';
-import Transport from '../../../../../src/features/tools/timeline/Transport';
 import { formatDuration, timelineTexts } from '../../../../../src/features/tools/timeline/texts';
 import { type Orrery, OrreryContext } from '../../../../../src/hooks/useOrrery';
 import { createOrreryStore, type State } from '../../../../../src/store/store';
@@ -31,7 +30,7 @@ interface BarState extends Partial<View> {
 }
 
 function render({ eventCount = 413, factor, ...view }: BarState = {}): string {
-  const state = createOrreryStore(view).getState();
+  const state = createOrreryStore({ timelineOpen: true, ...view }).getState();
   const store = createStore<State>()(() => ({
     ...state,
     instant: { ...state.instant, at: 4_106_900, eventCount, end: { at: 12e6, eventCount: 900 } },
@@ -40,7 +39,7 @@ function render({ eventCount = 413, factor, ...view }: BarState = {}): string {
   }));
   return renderToStaticMarkup(
     <OrreryContext value={{ store, session: {} } as Orrery}>
-      <Transport bar={<StoryBar />} />
+      <StageBar hasDock isShort={false} isLow={false} />
     </OrreryContext>,
   );
 }

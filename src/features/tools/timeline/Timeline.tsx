@@ -1,12 +1,12 @@
-/** The rows under the picture: the scrubber, the pace and the page's only clock, and the story's bar. */
+/** The timeline above the bar's buttons: the lanes, the Users band, the scrubber and the clock. */
 
-import './transport.css';
-import type { CSSProperties, ReactNode } from 'react';
+import './scrubber.css';
+import type { CSSProperties, ReactElement } from 'react';
 import { lazyComponent } from '../../../hooks/lazyModule';
 import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
 import { useSize } from '../../../hooks/useSize';
 import { showsCharts } from '../../../store/panelSelectors';
-import { changeView } from '../../../store/store';
+import type { State } from '../../../store/store';
 import { findBreakHitAt } from '../../../store/timelineMarks';
 import { getAxisScale, getPlotRange } from '../../../views/metrics/plotRange';
 import { formatTime } from '../../../viz/axis';
@@ -16,43 +16,25 @@ import { formatRate, timelineTexts } from './texts';
 const Lanes = lazyComponent(() => import('./Lanes'));
 const RunBand = lazyComponent(() => import('../users/RunBand'));
 
-/** In a narrower box, the story's marks need their row, so the branch goes beside the scrubber. */
-const MIN_WIDE_WIDTH = 700;
-
-interface TransportProps {
-  /** The story's bar, which `branch` and `undo` follow. */
-  readonly bar: ReactNode;
-  readonly branch?: ReactNode;
-  readonly undo?: ReactNode;
-  /** The map needs all of the height, so the Users band appears only with the charts. */
-  readonly isLow?: boolean;
+/** With `isLow`, the map needs all of the height, so the Users band appears only with the charts. */
+export function showsUsersBand(state: State, isLow: boolean): boolean {
+  return (state.run?.hasUsers === true && !isLow) || showsCharts(state);
 }
 
-export default function Transport({ bar, branch, undo, isLow = false }: TransportProps) {
+/** The Users band leaves no room for the clock, which the bar then shows. */
+export function Timeline({ isLow }: { readonly isLow: boolean }): ReactElement {
   const { labRules } = useOrrery();
-  const texts = timelineTexts[useOrreryState(({ view }) => view.lang)];
   const hasLanes = useOrreryState(({ view }) => view.lanesOpen || view.marksOpen);
-  const hasBand = useOrreryState(
-    (state) => (state.run?.hasUsers === true && !isLow) || showsCharts(state),
-  );
-  const [box, size] = useSize<HTMLElement>();
+  const hasBand = useOrreryState((state) => showsUsersBand(state, isLow));
+  const [box, size] = useSize<HTMLDivElement>();
   const width = size?.width ?? 0;
   const scale = useOrreryState(({ view }) => getAxisScale(width, view.theme));
   const { left, right, isNarrow } = getPlotRange(width, scale);
   const margins = { '--axis-left': `${left}px`, '--axis-right': `${width - right}px` };
-  const isWide = size === null || width >= MIN_WIDE_WIDTH;
-  const chip = <div className="tl-chip">{branch}</div>;
   return (
-    <section
-      ref={box}
-      className="tl"
-      id="timeline"
-      tabIndex={-1}
-      data-panel="timeline"
-      aria-label={texts.timeline}
-    >
+    <div ref={box} className="tl">
       {hasLanes && labRules === undefined && <Lanes />}
-      {hasBand && (
+      {hasBand ? (
         <div
           className="tl-axis"
           style={margins as CSSProperties}
@@ -61,42 +43,12 @@ export default function Transport({ bar, branch, undo, isLow = false }: Transpor
           <RunBand />
           <RunScrubber isEven />
         </div>
-      )}
-      <div className={hasBand ? 'tl-bar under-axis' : 'tl-bar'} data-low={isLow || undefined}>
-        <div className="tl-time">
-          {!hasBand && <RunScrubber isEven={false} />}
-          {!isWide && chip}
-          <PaceSwitch />
+      ) : (
+        <div className="tl-time" data-low={isLow || undefined}>
+          <RunScrubber isEven={false} />
           <Clock />
         </div>
-        <div className="tl-story">
-          {bar}
-          {isWide && chip}
-          {undo}
-        </div>
-      </div>
-    </section>
-  );
-}
-
-function PaceSwitch() {
-  const { store } = useOrrery();
-  const { lang, pace } = useOrreryState(({ view }) => view);
-  const texts = timelineTexts[lang];
-  return (
-    <div className="tl-pace">
-      <fieldset aria-label={texts.pace}>
-        {(['steps', 'real'] as const).map((option) => (
-          <button
-            key={option}
-            type="button"
-            aria-pressed={pace === option}
-            onClick={() => changeView(store, { pace: option })}
-          >
-            {texts.paces[option]}
-          </button>
-        ))}
-      </fieldset>
+      )}
     </div>
   );
 }
@@ -109,7 +61,7 @@ function formatClock(micros: number): string {
 }
 
 /** Also says which breakpoint stopped playback, or that playback is slower than requested. */
-function Clock() {
+export function Clock(): ReactElement {
   const { at, eventCount } = useOrreryState(({ instant }) => instant);
   const time = formatClock(at);
   const remark = useOrreryState(({ marks, instant, playback, view, steps }) => {

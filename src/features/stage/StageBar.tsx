@@ -1,0 +1,269 @@
+/**
+ * The bar under every run's picture: playback and the story's marks, Change and Break, Undo, Share,
+ * a menu of the other controls, and the user's latest command. The timeline opens above them.
+ */
+
+import './stageBar.css';
+import { type ComponentProps, type ReactElement, type ReactNode, useState } from 'react';
+import { Dropdown, MenuButton, MenuGroup } from '../../components/Dropdown';
+import { lazyComponent } from '../../hooks/lazyModule';
+import { useAsync } from '../../hooks/useAsync';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { useTranslate } from '../../hooks/useTexts';
+import { hasTries, isDockClosed } from '../../store/actionSelectors';
+import { showsCaptions } from '../../store/captions';
+import { hasPrompt } from '../../store/hasPrompt';
+import {
+  getStagePanel,
+  listSwitchPanels,
+  showMainPanel,
+  showsCharts,
+} from '../../store/panelSelectors';
+import { isFollowingStory } from '../../store/sharedStory';
+import { changeView } from '../../store/store';
+import { useCommandStepPlayer } from '../tools/command-steps/useCommandStepPlayer';
+import { replayStory } from '../tools/story/replayStory';
+import { SpeedSelect } from '../tools/story/SpeedSelect';
+import { StoryBar } from '../tools/story/StoryBar';
+import { Clock, showsUsersBand, Timeline } from '../tools/timeline/Timeline';
+import { timelineTexts } from '../tools/timeline/texts';
+import { ViewButton } from './Header';
+import { showsTimeline } from './showsTimeline';
+import { useWorkspaceTexts } from './texts';
+
+// Viewing comes before acting, so the action definitions load after the first picture.
+const BranchChip = lazyComponent(() => import('../tools/actions/BranchChip'));
+const LatestCommand = lazyComponent(() => import('./LatestCommand'));
+
+const ICONS = {
+  undo: 'M5 1 1 5l4 4M1 5h9a5 5 0 0 1 0 10H5',
+  share: 'M8 10V1M5 4l3-3 3 3M2 8v7h12V8',
+  more: 'M2 8h.1M8 8h.1M14 8h.1',
+};
+
+interface StageBarProps {
+  /** False in an embedded page, which has no terminal panel and no share dialog. */
+  readonly hasDock: boolean;
+  /** Moves what is needed less often into the menu. */
+  readonly isShort: boolean;
+  /** The picture needs all of the height. */
+  readonly isLow: boolean;
+  /** The Change and Break menus. */
+  readonly menus?: ReactNode;
+}
+
+export function StageBar({ hasDock, isShort, isLow, menus }: StageBarProps): ReactElement {
+  // A command plays step by step only while the controls that can pause it are shown.
+  useCommandStepPlayer();
+  const { store, labRules } = useOrrery();
+  const texts = useWorkspaceTexts();
+  const translate = useTranslate();
+  const labels = timelineTexts[useOrreryState(({ view }) => view.lang)];
+  const hasTimeline = useOrreryState(showsTimeline);
+  const hasClock = useOrreryState((state) => hasTimeline && showsUsersBand(state, isLow));
+  // A lab's run is shared by its header, and has no branches.
+  const isOwnRun = hasDock && labRules === undefined;
+  const isCalm = useOrreryState(hasTries);
+  const isMenuOpen = useOrreryState(({ view }) => view.actionMenu !== null || view.proposing);
+  const [wasMenuOpened, setMenuOpened] = useState(false);
+  if (isMenuOpen && !wasMenuOpened) setMenuOpened(true);
+  const hasMenus = !isCalm || wasMenuOpened;
+  const isTerminalAway = useOrreryState((state) => !labRules && isDockClosed(state));
+  const hasTerminalButton = useOrreryState(hasPrompt) && hasDock && isTerminalAway;
+  // A typed command is in the open terminal already.
+  const hasCommand = useOrreryState(
+    (state) =>
+      (isOwnRun || isCalm) &&
+      (state.run?.input.actions.length ?? 0) > 0 &&
+      (isTerminalAway || showsCaptions(state)),
+  );
+  const command = hasCommand && <LatestCommand hasDock={hasDock} />;
+  const shareButton = isOwnRun && (
+    <Control
+      icon="share"
+      text={translate('bar.share')}
+      aria-haspopup="dialog"
+      onClick={() => changeView(store, { shareOpen: true })}
+    />
+  );
+  const terminalButton = hasTerminalButton && (
+    <ViewButton
+      className={isShort ? 'btn' : 'bar-prompt'}
+      aria-label={texts.openTerminal}
+      title={texts.openTerminal}
+      changes={{ dock: 'terminal', maximized: false }}
+    >
+      <code aria-hidden="true">$</code> <span>{texts.openTerminal}</span>
+    </ViewButton>
+  );
+  return (
+    <section
+      className="stage-bar"
+      id="timeline"
+      tabIndex={-1}
+      data-panel="timeline"
+      aria-label={labels.timeline}
+    >
+      {hasTimeline && <Timeline isLow={isLow} />}
+      <div className={isShort ? 'bar-controls is-short' : 'bar-controls'}>
+        <StoryBar isShort={isShort} />
+        {hasClock && <Clock />}
+        {isOwnRun && (!isCalm || (hasTimeline && !isShort)) && <BranchChip />}
+        {hasMenus && menus && <div className="stage-menus">{menus}</div>}
+        {(hasDock || isCalm) && <UndoButton />}
+        {isShort ? terminalButton : shareButton}
+        {(hasDock || isCalm || isShort) && (
+          <Dropdown className="bar-more" title={texts.moreControls} label={<Icon name="more" />}>
+            <div className="menu-list">
+              {labRules === undefined && <StartAgainButton />}
+              {isShort && shareButton}
+              {isShort && <SpeedSelect />}
+            </div>
+            {hasDock && <ToolEntries hasMenuEntries={isOwnRun && (isShort || !hasMenus)} />}
+            {hasDock && <PaceEntries />}
+            {isShort && command && <div data-closes>{command}</div>}
+          </Dropdown>
+        )}
+        {!isShort && (command || terminalButton || (isCalm && !hasDock)) && (
+          <div className="bar-command">
+            {command}
+            {terminalButton}
+          </div>
+        )}
+      </div>
+    </section>
+  );
+}
+
+function UndoButton(): ReactElement {
+  const { store, session } = useOrrery();
+  const { undo } = useWorkspaceTexts();
+  const lang = useOrreryState(({ view }) => view.lang);
+  // Prefer the requested run's history, so that Undo works before the worker has replied.
+  const last = useOrreryState(({ request, branches }) =>
+    (request.run?.branches ?? branches).past.at(-1),
+  );
+  const canUndo = last !== undefined;
+  // Naming an edit needs the actions' definitions, which an untouched page does not load.
+  const { data: names } = useAsync(
+    () => (canUndo ? import('../tools/actions/branchTexts') : null),
+    [canUndo],
+    { keepsPrevious: true },
+  );
+  const buttons = names?.selectChallengeButtons(store.getState());
+  const label =
+    last &&
+    names?.branchTexts[lang].undo(
+      names.describeBranchEdit(last.edit, last.branchSet.list, lang, buttons),
+    );
+  return (
+    <Control
+      icon="undo"
+      text={undo}
+      label={label}
+      data-undo
+      disabled={!canUndo}
+      onClick={() => void session.undo()}
+    />
+  );
+}
+
+function StartAgainButton(): ReactElement {
+  const { store, session } = useOrrery();
+  const hasUserActed = useOrreryState(({ run }) => (run?.input.actions.length ?? 0) > 0);
+  // A received story starts again at its own beginning.
+  const isFollowing = useOrreryState(isFollowingStory);
+  return (
+    <MenuButton
+      disabled={!hasUserActed}
+      onClick={() =>
+        void (isFollowing ? replayStory({ store, session }) : session.returnToOriginalRun())
+      }
+    >
+      {useWorkspaceTexts().startAgain}
+    </MenuButton>
+  );
+}
+
+/** The timeline, and what the stage has no button for at the moment. */
+function ToolEntries({ hasMenuEntries }: { readonly hasMenuEntries: boolean }): ReactElement {
+  const { store } = useOrrery();
+  const texts = useWorkspaceTexts();
+  const lang = useOrreryState(({ view }) => view.lang);
+  const hasTimeline = useOrreryState(showsTimeline);
+  const needsTimeline = useOrreryState((state) => !hasTries(state) && showsCharts(state));
+  const shown = useOrreryState((state) => getStagePanel(state)?.name);
+  const machines = useOrreryState((state) =>
+    hasMenuEntries && (shown === 'cluster' || shown === 'machines')
+      ? listSwitchPanels(state).find(({ name }) => name === 'machines')
+      : undefined,
+  );
+  return (
+    <div className="menu-list">
+      <ViewButton
+        aria-pressed={hasTimeline}
+        disabled={needsTimeline}
+        changes={
+          hasTimeline
+            ? { timelineOpen: false, lanesOpen: false, marksOpen: false }
+            : { timelineOpen: true }
+        }
+      >
+        {timelineTexts[lang].timeline}
+      </ViewButton>
+      {hasMenuEntries &&
+        (['change', 'break'] as const).map((actionMenu) => (
+          <ViewButton key={actionMenu} changes={{ actionMenu }}>
+            {texts.actionMenus[actionMenu]}
+          </ViewButton>
+        ))}
+      {machines && (
+        <MenuButton
+          aria-pressed={shown === 'machines'}
+          onClick={() => showMainPanel(store, shown === 'machines' ? 'cluster' : 'machines')}
+        >
+          {machines.title[lang]}
+        </MenuButton>
+      )}
+    </div>
+  );
+}
+
+function PaceEntries(): ReactElement {
+  const { lang, pace } = useOrreryState(({ view }) => view);
+  const texts = timelineTexts[lang];
+  return (
+    <MenuGroup title={texts.pace}>
+      {(['steps', 'real'] as const).map((option) => (
+        <ViewButton key={option} aria-pressed={pace === option} changes={{ pace: option }}>
+          {texts.paces[option]}
+        </ViewButton>
+      ))}
+    </MenuGroup>
+  );
+}
+
+interface ControlProps extends ComponentProps<'button'> {
+  readonly icon: keyof typeof ICONS;
+  readonly text: string;
+  /** Says more than the text. */
+  readonly label?: string | undefined;
+}
+
+/** A button with a text and an icon. CSS shows the text, or the icon where space is tight. */
+function Control({ icon, text, label = text, ...props }: ControlProps): ReactElement {
+  return (
+    <MenuButton className="btn" aria-label={label} title={label} {...props}>
+      <span>{text}</span>
+      <Icon name={icon} />
+    </MenuButton>
+  );
+}
+
+function Icon({ name }: { readonly name: keyof typeof ICONS }) {
+  return (
+    <svg className="line-icon" viewBox="0 0 16 16" aria-hidden="true">
+      <path d={ICONS[name]} />
+    </svg>
+  );
+}

@@ -1,0 +1,16 @@
+import { isPlayground } from '../../scenario/run/runEnd';
+import { hasTries } from '../../store/actionSelectors';
+import { showsCharts } from '../../store/panelSelectors';
+import type { State } from '../../store/store';
+
+/**
+ * Until the user chooses, the timeline is open where things happen that the story's marks do not
+ * show: in an example, in a lab, and once the playground has users.
+ */
+export function showsTimeline(state: State): boolean {
+  const { run, view } = state;
+  if (run === null || hasTries(state)) return view.timelineOpen === true;
+  if (view.lanesOpen || view.marksOpen || showsCharts(state)) return true;
+  const { scenario } = run.input;
+  return view.timelineOpen ?? (run.hasUsers || !!scenario.lab || !isPlayground(scenario));
+}

@@ -1,0 +1,49 @@
+/** The header and the bar that the home page and the playground share. */
+
+import { expect, expectAccessible, open, test } from './support/test';
+import { chooseFromMenu } from './support/workspace';
+
+test('the home page has the timeline, Break and Machines in its bar’s menu', async ({ page }) => {
+  await open(page, '#/s/try-cluster?lang=en');
+  const playhead = page.getByRole('slider', { name: 'Playhead' });
+  const breakButton = page.getByTitle('Break', { exact: true });
+  await expect(page.locator('[data-undo]')).toBeDisabled();
+  await expect(playhead.or(breakButton)).toHaveCount(0);
+  await chooseFromMenu(page, 'Other controls', 'Timeline');
+  await chooseFromMenu(page, 'Other controls', 'Break');
+  await expect(page.locator('[data-item=killNode]')).toBeFocused();
+  await chooseFromMenu(page, 'Break', 'Stop a node', 'node-b');
+  await expect(page.locator('[data-undo]')).toHaveAccessibleName(/^Undo: .*node-b/);
+  await expect(playhead).toBeInViewport();
+  await expect(breakButton).toBeInViewport();
+  await chooseFromMenu(page, 'Other controls', 'Machines');
+  await expect(page.locator('[data-panel="machines"]')).toBeVisible();
+  await page.locator('.stage-switch button').first().click();
+  await expect(page.locator('[data-panel="cluster"]')).toBeVisible();
+});
+
+test('the playground has the site’s sections, and a timeline on request', async ({ page }) => {
+  await open(page, '#/s/playground?lang=en');
+  const header = page.getByRole('banner');
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(/Playground/);
+  await expect(header.locator('[aria-current="page"]')).toHaveText('Playground');
+  const playhead = page.getByRole('slider', { name: 'Playhead' });
+  await expect(playhead).toHaveCount(0);
+  await chooseFromMenu(page, 'Other controls', 'Timeline');
+  await expect(playhead).toBeVisible();
+  await chooseFromMenu(page, 'Other controls');
+  await expectAccessible(page);
+  await header.getByRole('link', { name: 'Course' }).click();
+  await expect(page).toHaveURL(/#\/course/);
+});
+
+test('on a phone, the terminal folds while a component is open', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await open(page, '#/s/playground?lang=en');
+  await expect(page.locator('#dock')).toBeVisible();
+  await page.locator('#stage [data-entity="open/scheduler"]').first().dispatchEvent('click');
+  await expect(page.locator('[data-panel="placement"]')).toBeVisible();
+  await expect(page.locator('#dock')).toBeHidden();
+  await page.getByRole('button', { name: /Cluster/ }).first().click();
+  await expect(page.getByRole('tabpanel', { name: 'Terminal' })).toBeVisible();
+});
