@@ -12,7 +12,7 @@ import type { AnyAction } from '../sim/kube/contract/dispatch';
 import type { Pace } from './commandSteps';
 
 /** `why` is there only while it is open or has a question. */
-export const DOCK_TABS = ['terminal', 'activity', 'inspect', 'statechart', 'why'] as const;
+export const DOCK_TABS = ['statechart', 'terminal', 'activity', 'inspect', 'why'] as const;
 export type DockTab = (typeof DOCK_TABS)[number];
 
 export interface View {

@@ -151,7 +151,7 @@ test('the address changes only after a touch, and Back returns to the touched ta
   await page.locator('.thing-card').getByRole('button', { name: 'Details' }).click();
   await expect(page.getByRole('tabpanel', { name: 'Inspect' })).toBeVisible();
   await page.getByRole('button', { name: 'Close the dock' }).click();
-  await expect(page.locator('#dock')).toBeHidden();
+  await expect(page.getByRole('tabpanel')).toHaveAccessibleName('Statechart');
   await expect(page).toHaveURL(/#\/$/);
   await getHandle(page, 'increase/shop').click();
   const command = page.locator('.latest-command');

@@ -1,7 +1,7 @@
-/** The header and the bar that the home page and the playground share. */
+/** The header, the bar and the side panel that the home page and the playground share. */
 
 import { expect, expectAccessible, open, test } from './support/test';
-import { chooseFromMenu } from './support/workspace';
+import { chooseFromMenu, openTab } from './support/workspace';
 
 test('the home page has the timeline, Break and Machines in its bar’s menu', async ({ page }) => {
   await open(page, '#/s/try-cluster?lang=en');
@@ -44,6 +44,27 @@ test('on a phone, the terminal folds while a component is open', async ({ page }
   await page.locator('#stage [data-entity="open/scheduler"]').first().dispatchEvent('click');
   await expect(page.locator('[data-panel="placement"]')).toBeVisible();
   await expect(page.locator('#dock')).toBeHidden();
-  await page.getByRole('button', { name: /Cluster/ }).first().click();
+  await page
+    .getByRole('button', { name: /Cluster/ })
+    .first()
+    .click();
   await expect(page.getByRole('tabpanel', { name: 'Terminal' })).toBeVisible();
+});
+
+test('the home page’s statechart and terminal are tabs of one panel', async ({ page }) => {
+  await open(page, '#/s/try-cluster?lang=en');
+  await expect(page.getByRole('tab')).toHaveText(['Statechart', 'Terminal', 'Activity', 'Inspect']);
+  const chart = page.locator('#dock [data-statechart]');
+  await expect(chart).toBeVisible();
+  const [picture, bar] = [page.locator('#stage'), page.locator('#timeline')];
+  const [pictureBox, barBox] = [await picture.boundingBox(), await bar.boundingBox()];
+  await openTab(page, 'Terminal');
+  await expect(page.locator('[data-console] textarea')).toBeVisible();
+  await expect(chart).toHaveCount(0);
+  expect(await bar.boundingBox()).toEqual(barBox);
+  await page.getByRole('button', { name: 'Maximize the dock' }).click();
+  await expect(picture).toBeHidden();
+  await page.getByRole('tab', { name: 'Statechart' }).click();
+  await expect(chart).toBeVisible();
+  expect(await picture.boundingBox()).toEqual(pictureBox);
 });

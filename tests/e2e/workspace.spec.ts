@@ -187,7 +187,8 @@ test.describe('the frame', () => {
     await expect(dock).toBeHidden();
     await page.getByRole('button', { name: 'Show the dock' }).click();
     await page.getByRole('tab', { selected: true }).press('Home');
-    await page.keyboard.press('ArrowRight');
+    await expect(page.getByRole('tabpanel', { name: 'Statechart' })).toBeVisible();
+    for (const _ of ['Terminal', 'Activity']) await page.keyboard.press('ArrowRight');
     await expect(page.getByRole('tabpanel', { name: 'Activity' })).toBeVisible();
   });
 

@@ -21,14 +21,14 @@ import { withDom } from './staticDom';
 
 /** The two boxes in common windows. The page stretches the nearest drawings to its own boxes. */
 const SIZES: readonly (Size & { readonly companion: Size })[] = [
-  { width: 1420, height: 681, companion: { width: 438, height: 679 } }, // 1920×945
-  { width: 1096, height: 466, companion: { width: 378, height: 464 } }, // 1536×730
-  { width: 1025, height: 636, companion: { width: 353, height: 634 } }, // 1440×900
-  { width: 1025, height: 536, companion: { width: 353, height: 534 } }, // 1440×800
-  { width: 969, height: 396, companion: { width: 334, height: 394 } }, // 1366×640
-  { width: 905, height: 456, companion: { width: 312, height: 454 } }, // 1280×720
-  { width: 905, height: 341, companion: { width: 312, height: 339 } }, // 1280×585
-  { width: 708, height: 524, companion: { width: 278, height: 522 } }, // 1024×768
+  { width: 1420, height: 681, companion: { width: 438, height: 645 } }, // 1920×945
+  { width: 1096, height: 466, companion: { width: 378, height: 430 } }, // 1536×730
+  { width: 1025, height: 636, companion: { width: 353, height: 600 } }, // 1440×900
+  { width: 1025, height: 536, companion: { width: 353, height: 500 } }, // 1440×800
+  { width: 969, height: 396, companion: { width: 334, height: 360 } }, // 1366×640
+  { width: 905, height: 456, companion: { width: 312, height: 420 } }, // 1280×720
+  { width: 905, height: 341, companion: { width: 312, height: 305 } }, // 1280×585
+  { width: 708, height: 524, companion: { width: 278, height: 488 } }, // 1024×768
   { width: 592, height: 230, companion: { width: 220, height: 228 } }, // 844×340
   { width: 504, height: 864, companion: { width: 278, height: 862 } }, // 820×1100
   { width: 396, height: 505, companion: { width: 382, height: 36 } }, // 412×785

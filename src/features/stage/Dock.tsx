@@ -1,4 +1,4 @@
-/** The Terminal, Activity, Inspect, Statechart and Why tabs: beside the stage, or as a sheet below it. */
+/** The Statechart, Terminal, Activity, Inspect and Why tabs: beside the stage, or as a sheet below it. */
 
 import './dock.css';
 // Some of the stage's panels use the cards' styles, also while the inspector is not loaded.
@@ -51,8 +51,9 @@ export interface TaskOverlay {
 
 interface DockProps {
   readonly panels: DockPanels | undefined;
-  /** The picture's statechart, if the stage has no room for it. It then gets a tab. */
-  readonly statechart: ReactNode;
+  /** The picture's statechart or table, unless the stage shows it. It has the first tab. */
+  readonly companion: ReactNode;
+  readonly isStatechart: boolean;
   readonly task: ReactNode;
   readonly slide: TaskOverlay | undefined;
   readonly place: DockPlace;
@@ -60,10 +61,12 @@ interface DockProps {
   readonly frameWidth: number;
   /** The dock has a Close button, and leaves nothing behind when it is closed. */
   readonly isOptional: boolean;
+  /** It stands in the picture's row, and shows the companion while it is closed. */
+  readonly isPanel: boolean;
 }
 
 export function Dock(props: DockProps) {
-  const { panels, statechart, task, slide, place, isReady, frameWidth, isOptional } = props;
+  const { panels, companion, task, slide, place, isReady, frameWidth, isOptional, isPanel } = props;
   const { Terminal, Inspector } = panels ?? LAZY_PANELS;
   const { store, labRules } = useOrrery();
   const texts = useWorkspaceTexts();
@@ -74,16 +77,21 @@ export function Dock(props: DockProps) {
   const chosenTab = useOrreryState((state) =>
     place === 'strip' ? (state.view.dock ?? 'terminal') : getDockTab(state),
   );
-  const tab = chosenTab === 'statechart' && !statechart ? 'terminal' : chosenTab;
+  const isClosed = useOrreryState((state) => isDockClosed(state) || (isOptional && !isReady));
+  const isResting = isPanel && isClosed && !!companion;
+  const openTab = chosenTab === 'statechart' && !companion ? 'terminal' : chosenTab;
+  const tab = isResting ? 'statechart' : openTab;
+  const titles = props.isStatechart ? texts.tabs : { ...texts.tabs, statechart: texts.table };
   const column = useColumnTurn(tab);
   const hasTask = useOrreryState(
     ({ run, view }) => !!labRules || (!view.free && !!run?.input.scenario.lesson.length),
   );
   const isFolded = useOrreryState(({ view }) => view.whatIf !== null && view.dock === null);
-  const isHidden = useOrreryState((state) => isDockClosed(state) || (isOptional && !isReady));
+  const isHidden = isClosed && !isResting;
   const marksOpen = useOrreryState(({ view }) => view.marksOpen);
   const [draggedWidth, setDraggedWidth] = useState<number | null>(null);
-  const [isFull, setFull] = useState(false);
+  const [wantsFull, setFull] = useState(false);
+  const isFull = wantsFull && !isResting;
   const terminal = useRef<HTMLDivElement>(null);
   useTypeToTerminal(terminal);
   useEffect(() => {
@@ -122,7 +130,13 @@ export function Dock(props: DockProps) {
     document.getElementById('stage')?.focus();
   }
 
-  const hasContent = isReady && !(isOptional && isHidden);
+  function choose(dock: DockTab): void {
+    const rests = isPanel && dock === 'statechart';
+    changeView(store, { dock: rests ? null : dock, marksOpen: false, maximized: false });
+    if (rests) setFull(false);
+  }
+
+  const hasContent = isReady && !(isOptional && isClosed);
   const hasSlide = slide !== undefined && place === 'strip' && !isFull;
   const kind = labRules === undefined ? 'run' : 'lab';
   const maxWidth = frameWidth - STAGE_WIDTHS.min;
@@ -133,7 +147,7 @@ export function Dock(props: DockProps) {
   const getPanelProps = (name: DockTab) => ({
     id: `${id}-${name}`,
     role: 'tabpanel',
-    'aria-label': texts.tabs[name],
+    'aria-label': titles[name],
     hidden: name !== tab,
   });
   return (
@@ -155,11 +169,12 @@ export function Dock(props: DockProps) {
         id="dock"
         tabIndex={-1}
         data-tab={tab}
+        data-resting={isResting || undefined}
         data-slide={hasSlide ? (slide.isOpen ? 'open' : 'closed') : undefined}
         data-folded={(isFolded && place === 'strip' && !isFull) || undefined}
         data-turn={isColumn ? column.turn : undefined}
         data-sheet={isSide || isColumn || place === 'strip' ? undefined : isFull ? 'full' : 'low'}
-        style={!isSide || isFull ? undefined : { width }}
+        style={!isSide || isFull || isResting ? undefined : { width }}
       >
         <div className="workspace-task" onClickCapture={isColumn ? column.showText : undefined}>
           <IsColumnContext value={isColumn}>{task}</IsColumnContext>
@@ -171,9 +186,9 @@ export function Dock(props: DockProps) {
               onPress={column.turn === 'text' ? column.showTab : column.showText}
             />
           )}
-          <Tabs id={id} current={tab} hasStatechart={!!statechart} />
-          <MaximizeButton isFull={isFull} onChange={setFull} />
-          {isOptional && (
+          <Tabs {...{ id, titles }} current={tab} hasCompanion={!!companion} onChoose={choose} />
+          {!isResting && <MaximizeButton isFull={isFull} onChange={setFull} />}
+          {isOptional && !isResting && (
             <button
               type="button"
               className="quiet workspace-dock-close"
@@ -220,9 +235,9 @@ export function Dock(props: DockProps) {
             </RenderSlotContext>
           )}
         </div>
-        {tab === 'statechart' && <div {...getPanelProps('statechart')}>{statechart}</div>}
+        {tab === 'statechart' && <div {...getPanelProps('statechart')}>{companion}</div>}
         {tab === 'why' && <div {...getPanelProps('why')}>{isReady && <WhyTab />}</div>}
-        {isSide && !isFull && (
+        {isSide && !isFull && !isResting && (
           <WidthHandle width={width} min={WIDTHS.min} max={maxWidth} onChange={setDraggedWidth} />
         )}
       </section>
@@ -233,16 +248,17 @@ export function Dock(props: DockProps) {
 interface TabsProps {
   readonly id: string;
   readonly current: DockTab;
-  readonly hasStatechart: boolean;
+  readonly titles: Readonly<Record<DockTab, string>>;
+  readonly hasCompanion: boolean;
+  readonly onChoose: (tab: DockTab) => void;
 }
 
-function Tabs({ id, current, hasStatechart }: TabsProps) {
-  const { store } = useOrrery();
+function Tabs({ id, current, titles, hasCompanion, onChoose }: TabsProps) {
   const texts = useWorkspaceTexts();
   const hasQuestion = useOrreryState(({ diagnosis }) => diagnosis.question !== undefined);
   /** These tabs come and go, and have a panel only while they are open. */
   const occasional: Partial<Record<DockTab, boolean>> = {
-    statechart: hasStatechart,
+    statechart: hasCompanion,
     why: hasQuestion,
   };
   const tabs = DOCK_TABS.filter((tab) => tab === current || (occasional[tab] ?? true));
@@ -268,10 +284,10 @@ function Tabs({ id, current, hasStatechart }: TabsProps) {
           onClick={({ detail, currentTarget }) => {
             // After a pointer's click, Space and the arrows still control the run.
             if (detail > 0) currentTarget.blur();
-            changeView(store, { dock, marksOpen: false });
+            onChoose(dock);
           }}
         >
-          {texts.tabs[dock]}
+          {titles[dock]}
         </button>
       ))}
     </div>

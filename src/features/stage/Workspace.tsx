@@ -28,6 +28,7 @@ import {
 import { formatSelection } from '../../store/selection';
 import { listValidNotes } from '../../store/sharedStory';
 import { getQuestionHorizon, type State } from '../../store/store';
+import { COMPANION_LOADERS } from '../../views/companionLoaders';
 import { ActionLimitNotice } from '../session/notices/ActionLimitNotice';
 import { BatchNotice } from '../session/notices/BatchNotice';
 import { useTouchPlayback } from '../session/playback/useTouchPlayback';
@@ -68,8 +69,14 @@ const MIN_USERS_BAND_HEIGHT = 440;
 /** On a narrower projector, the map needs the whole width for its large text. */
 const MIN_PROJECTOR_SIDE_DOCK_WIDTH = 1200;
 
-/** From these widths on, the picture has room for its companion. */
-const MIN_COMPANION_WIDTHS = { withDock: 1620, alone: 800 };
+/** From this width on, the picture has room for its companion. */
+const MIN_COMPANION_WIDTH = 800;
+
+/** An embedded run has no dock, and gives a narrower frame to its picture alone. */
+const MIN_EMBEDDED_COMPANION_WIDTH = 1620;
+
+/** In a lower box, the statechart needs the height of the panel's tabs. tries.css knows it too. */
+const MIN_PANEL_HEIGHT = 380;
 
 interface WorkspaceProps {
   /** The id of a scenario with tries. Its frame stands while the run is still opening. */
@@ -158,13 +165,25 @@ export function Workspace(props: WorkspaceProps) {
   const isSinglePicture = useOrreryState(
     ({ comparedBranch, view }) => comparedBranch === null && view.followed === '',
   );
-  const hasRoomBeside = width >= MIN_COMPANION_WIDTHS[isMaximized ? 'alone' : 'withDock'];
+  // With tries, the dock is a panel beside the picture, and rests on the companion's tab.
+  const isPanel =
+    showsTries &&
+    !compact &&
+    dockPlace === 'side' &&
+    variant !== 'projector' &&
+    height >= MIN_PANEL_HEIGHT;
+  const hasRoomBeside = isMaximized
+    ? !isPanel && width >= MIN_COMPANION_WIDTH
+    : !!compact && width >= MIN_EMBEDDED_COMPANION_WIDTH;
+  const hasCompanion = useOrreryState(
+    (state) => (getAccompaniedPanel(state) ?? '') in COMPANION_LOADERS,
+  );
   const hasStatechart = useOrreryState(
     (state) => (getAccompaniedPanel(state) ?? '') in PANEL_MACHINES,
   );
   const isPhoneRun =
     variant === 'article' && dockPlace === 'sheet' && hasStatechart && isSinglePicture;
-  const hasRoomBelow = !compact && (showsTries ? width < MIN_COMPANION_WIDTHS.alone : isPhoneRun);
+  const hasRoomBelow = !compact && (showsTries ? width < MIN_COMPANION_WIDTH : isPhoneRun);
   const companion = isReady && isSinglePicture && !labRules && (
     <RenderSlotContext value={null}>
       <Companion variant={variant} />
@@ -172,9 +191,23 @@ export function Workspace(props: WorkspaceProps) {
   );
   const isCompanionOnStage = hasRoomBeside || hasRoomBelow;
   const isCompanionInDock =
-    !isCompanionOnStage && hasStatechart && dockPlace !== 'strip' && variant !== 'article';
+    !isCompanionOnStage && hasCompanion && dockPlace !== 'strip' && variant !== 'article';
   // An embedded page has no dock for a card's details.
   const hasCards = (showsTries || isDockFolded) && isMaximized && !compact && isSinglePicture;
+  const dock = !compact && (
+    <Dock
+      panels={props.dockPanels}
+      companion={isCompanionInDock && companion}
+      isStatechart={hasStatechart}
+      task={task}
+      slide={slide}
+      place={dockPlace}
+      isReady={isReady}
+      frameWidth={width}
+      isOptional={showsTries}
+      isPanel={isPanel}
+    />
+  );
   const Main = isNested ? 'div' : 'main';
   return (
     <RenderSlotContext value="page">
@@ -221,6 +254,7 @@ export function Workspace(props: WorkspaceProps) {
                 </p>
               )}
             </section>
+            {isPanel && dock}
             {hasRoomBeside && companion}
             {hasRoomBelow && <CompanionRow isStatechart={hasStatechart}>{companion}</CompanionRow>}
           </div>
@@ -244,18 +278,7 @@ export function Workspace(props: WorkspaceProps) {
             </div>
           )}
         </div>
-        {!compact && (
-          <Dock
-            panels={props.dockPanels}
-            statechart={isCompanionInDock && companion}
-            task={task}
-            slide={slide}
-            place={dockPlace}
-            isReady={isReady}
-            frameWidth={width}
-            isOptional={showsTries}
-          />
-        )}
+        {!isPanel && dock}
       </Main>
     </RenderSlotContext>
   );
