@@ -44,10 +44,7 @@ test('on a phone, the terminal folds while a component is open', async ({ page }
   await page.locator('#stage [data-entity="open/scheduler"]').first().dispatchEvent('click');
   await expect(page.locator('[data-panel="placement"]')).toBeVisible();
   await expect(page.locator('#dock')).toBeHidden();
-  await page
-    .getByRole('button', { name: /Cluster/ })
-    .first()
-    .click();
+  await page.getByRole('button', { name: 'Whole cluster' }).click();
   await expect(page.getByRole('tabpanel', { name: 'Terminal' })).toBeVisible();
 });
 

@@ -185,16 +185,16 @@ function StartAgainButton(): ReactElement {
   );
 }
 
-/** The timeline, and what the stage has no button for at the moment. */
+/** The timeline, the machines, and Change and Break if the bar has no buttons for them. */
 function ToolEntries({ hasMenuEntries }: { readonly hasMenuEntries: boolean }): ReactElement {
-  const { store } = useOrrery();
+  const { store, labRules } = useOrrery();
   const texts = useWorkspaceTexts();
   const lang = useOrreryState(({ view }) => view.lang);
   const hasTimeline = useOrreryState(showsTimeline);
   const needsTimeline = useOrreryState((state) => !hasTries(state) && showsCharts(state));
   const shown = useOrreryState((state) => getStagePanel(state)?.name);
   const machines = useOrreryState((state) =>
-    hasMenuEntries && (shown === 'cluster' || shown === 'machines')
+    labRules === undefined && (shown === 'cluster' || shown === 'machines')
       ? listSwitchPanels(state).find(({ name }) => name === 'machines')
       : undefined,
   );
