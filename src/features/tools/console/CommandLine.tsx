@@ -72,7 +72,9 @@ export function CommandLine({ tool, running }: Props) {
   // biome-ignore lint/correctness/useExhaustiveDependencies: only a newly passed line triggers the effect
   useEffect(() => {
     if (prefilledLine === null) return;
-    if (prefilledLine !== '') setLine(prefilledLine);
+    // Letters may have been typed since this render.
+    const line = store.getState().view.consoleLine ?? prefilledLine;
+    if (line !== '') setLine(line);
     field.current?.focus();
     changeView(store, { consoleLine: null });
   }, [prefilledLine]);
