@@ -34,7 +34,7 @@ for (const shipped of SHIPPED_STORIES)
         listLabels(page.read('.stage-sentence')).join(' · '),
         ...(korean ? [korean] : []),
       ],
-      things: page.read('.stage-row'),
+      things: page.read('.stage-picture, .stage-companion'),
     });
     const stops = [readStop('Start')];
 
