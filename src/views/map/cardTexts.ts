@@ -29,7 +29,7 @@ const ko: typeof en = {
   has: '현재',
   commit: (index) => [`${index}번까지 커밋됨`, `커밋 ${index}`],
   refusals: {
-    NodeResourcesFit: '자원 부족',
+    NodeResourcesFit: '여유 없음',
     TaintToleration: '테인트',
     NodeUnschedulable: '통제됨',
     NodeAffinity: '레이블',
