@@ -27,6 +27,7 @@ test('the reference lists every kind of address, and each formats back unchanged
     custom: 1,
     build: 1,
     pending: 1,
+    'own-app': 1,
     live: 1,
     review: 1,
     'self-test': 1,
