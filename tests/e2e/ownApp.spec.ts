@@ -14,7 +14,9 @@ test('dropped manifests run, can be corrected and resized, and survive a reload'
       const dataTransfer = new DataTransfer();
       for (const { name, text } of files)
         dataTransfer.items.add(new File([text], name.replace(/.*\//, '')));
-      document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }));
+      document.body.dispatchEvent(
+        new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }),
+      );
     },
     [...POLL, { name: 'extra.yaml', text: broken }],
   );

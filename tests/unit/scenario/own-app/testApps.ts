@@ -52,8 +52,12 @@ export const file = (name: string, ...documents: string[]): ManifestFile => ({
 export const POLL: readonly ManifestFile[] = [
   file('poll/compose.yaml', 'services:\n  ballot:\n    build: ./ballot\n'),
   file('poll/k8s/archive-service.yaml', service('archive')),
-  ...['ballot', 'tally'].map((name) => file(`poll/k8s/${name}-service.yaml`, service(name, 'NodePort'))),
-  ...['archive', 'ballot', 'counter', 'tally'].map((name) => file(`poll/k8s/${name}.yaml`, workload(name))),
+  ...['ballot', 'tally'].map((name) =>
+    file(`poll/k8s/${name}-service.yaml`, service(name, 'NodePort')),
+  ),
+  ...['archive', 'ballot', 'counter', 'tally'].map((name) =>
+    file(`poll/k8s/${name}.yaml`, workload(name)),
+  ),
 ];
 
 /** The same app three times: in one file, in several, and with ReplicationControllers. */
