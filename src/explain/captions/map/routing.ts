@@ -10,6 +10,8 @@ import {
   isAvailable,
   judgeUsers,
   listRoutes,
+  listStored,
+  listUsedServices,
   type Status,
 } from '../../../diagnosis/clusterStatus';
 import { getSubject, isWorking } from '../../../diagnosis/instances';
@@ -18,6 +20,7 @@ import { SECOND } from '../../../sim/base/kernel/time';
 import type { Micros } from '../../../sim/base/kernel/types';
 import { getObjectKey } from '../../../sim/kube/api/api';
 import { isReady } from '../../../sim/kube/api/conditions';
+import type { Service } from '../../../sim/kube/api/types';
 import type { OldRoute } from '../../../sim/nodes/host/serviceTypes';
 import { isRunning } from '../../../sim/nodes/kube-proxy/usersStatus';
 import type { Line } from '../story';
@@ -64,8 +67,13 @@ export function lacksCloudPath(status: Status): boolean {
   const provider = getProvider(status);
   if (!provider?.carriesTraffic) return false;
   const hasRoute = (node: string) => provider.routes.some(({ targetNode }) => targetNode === node);
+  const direct = listStored<Service>(status.world, 'services/specs')
+    .filter(({ spec }) => spec.type !== 'LoadBalancer')
+    .map(getObjectKey);
+  const needsBalancer = listUsedServices(status.world).some((key) => !direct.includes(key));
   return (
-    provider.loadBalancers.length === 0 || listRoutes(status).some(({ node }) => !hasRoute(node))
+    (needsBalancer && provider.loadBalancers.length === 0) ||
+    listRoutes(status).some(({ node }) => !hasRoute(node))
   );
 }
 

@@ -37,6 +37,13 @@ test('the opening counts the pods behind the Service, and the story names the sc
   ]);
 });
 
+test('users of a ClusterIP Service need no load balancer to outlast etcd', () => {
+  const scenario = SCENARIO.replace('nodes: 2,', 'nodes: 2, cloud: { carriesTraffic: true },');
+  const history = runTouches(scenario, [[26, { do: 'crash', target: 'e1' }]], 70);
+  const outcomes = listCaptions(mapNarrator, history).flatMap(({ outcomes = [] }) => outcomes);
+  expect(outcomes).toContain('servedWithoutEtcd');
+});
+
 test('a sentence about pods that fit nowhere has no verdicts of a placed pod', () => {
   const ending = tell('front', 6, schedulerBinsNarrator).at(-1);
   expect(ending.sentence.en).toMatch(/Pending|nowhere/);
