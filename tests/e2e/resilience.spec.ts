@@ -1,5 +1,5 @@
 import { readdirSync } from 'node:fs';
-import { expect, type Page, type Route } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { createOlderLessonLink } from './support/links';
 import { ROTATING, plainTest as test } from './support/plainTest';
 import { open, snapshot, waitUntilReady, test as warmTest } from './support/test';
@@ -274,12 +274,15 @@ warmTest('in a 700×400 frame a member is visible', async ({ page }) => {
 });
 
 test("a run's link shows the frame's shape until its page has loaded", async ({ page }) => {
-  const request = new Promise<Route>(
-    (resolve) => void page.route('**/assets/RunPage-*.js', resolve, { times: 1 }),
-  );
+  // The route stays in place, because removing it stops intercepting while requests are under way.
+  let release: () => void;
+  const released = new Promise<void>((resolve) => {
+    release = resolve;
+  });
+  await page.route('**/assets/RunPage-*.js', (route) => released.then(() => route.continue()));
   await page.goto('/#/s/first-election?t=1s', { waitUntil: 'commit' });
   await expect(page.locator('.skeleton')).toBeVisible();
-  await (await request).continue();
+  release();
   await expect(page.locator('.workspace')).toBeVisible();
   await expect(page.locator('.skeleton')).toHaveCount(0);
 });

@@ -193,9 +193,13 @@ export const SIZES = [
  * them yet.
  */
 export async function waitForHooks(page: Page): Promise<void> {
-  await page.evaluate(async () => {
-    while (window.orrery === undefined) await new Promise((resolve) => setTimeout(resolve, 10));
-    await window.orrery.ready;
+  await page.evaluate(() => {
+    const ready = (async () => {
+      while (window.orrery === undefined) await new Promise((resolve) => setTimeout(resolve, 10));
+      await window.orrery.ready;
+    })();
+    // Chromium holds an evaluated promise only weakly, and has collected one while a page loaded.
+    return Object.assign(window, { awaitedHooks: ready }).awaitedHooks;
   });
 }
 
