@@ -135,6 +135,7 @@ export function createTestScope(moment: Moment = {}): Scope {
     getControllerStatus: () => ({ controller: '', inactiveReason: null, error: '', retryAt: null }),
     isKubeletRunning: () => true,
     leader: disabledController && { name: 'manager', controllers: new Set() },
+    world: scope.world,
     queryContext: scope,
     epoch: 0,
     now: NOW,
