@@ -3,19 +3,12 @@
 import { asFields } from '../../sim/base/kernel/json';
 import type { Manifest } from '../../sim/kube/api/types';
 import { readDocument } from '../read/readDocument';
+import { type AppSettings, createAppCluster } from './appCluster';
 import { OWN_APP } from './ownAppName';
 import { listServices } from './services';
-import { GIBIBYTE, sizeCluster } from './sizeCluster';
+import { sizeCluster } from './sizeCluster';
 import { getField, listWorkloads } from './workloads';
 
-export interface AppSettings {
-  /** The Service that users call, as `namespace/name`, or '' if there is none. */
-  readonly service: string;
-  readonly nodes: number;
-  readonly zones: number;
-}
-
-const ADDABLE_NODES = 2;
 /** The manifests are applied at this time, when all nodes have joined, so that the pods spread. */
 const APPLY_SECONDS = 10;
 /** If some pods are still not ready at this time, the app is shown anyway. */
@@ -52,8 +45,6 @@ export function createAppScenario(
   const defaults = getDefaultSettings(manifests);
   const { nodes, zones } = { ...defaults, ...chosen };
   const service = listServices(manifests).find((key) => key === chosen.service) ?? defaults.service;
-  const { machine, extended, pools, zoneNames } = sizeCluster(listWorkloads(manifests));
-  const zoneCount = Math.min(zones, nodes, zoneNames.length);
   const { timeline, ...opening } = createOpening(service);
   return {
     apiVersion: 'orrery/v1',
@@ -62,30 +53,9 @@ export function createAppScenario(
     kubeVersion: '1.37.0',
     seed: 42,
     ...opening,
-    cluster: {
-      etcd: { members: 3 },
-      nodes: Array.from({ length: nodes + ADDABLE_NODES }, (_, i) => {
-        const labels = pools[i % pools.length] ?? {};
-        return {
-          name: getNodeName(i),
-          zone: zoneNames[Math.min(zoneCount - 1, Math.floor((i * zoneCount) / nodes))],
-          cpu: machine.cpu / 1_000,
-          memory: `${machine.memory / GIBIBYTE}Gi`,
-          ...(Object.keys(extended).length > 0 && { resources: extended }),
-          ...(Object.keys(labels).length > 0 && { labels }),
-          ...(i >= nodes && { addable: true }),
-        };
-      }),
-      cloud: { carriesTraffic: listServices(manifests, ['LoadBalancer']).includes(service) },
-      storage: 'csi',
-      ...(manifests.some(({ kind }) => kind === 'HorizontalPodAutoscaler') && { metrics: true }),
-    },
+    cluster: createAppCluster(manifests, { service, nodes, zones }),
     timeline: [{ at: `${APPLY_SECONDS}s`, do: 'apply', objects: manifests }, ...timeline],
   };
-}
-
-export function getNodeName(index: number): string {
-  return `node-${String.fromCharCode('a'.charCodeAt(0) + index)}`;
 }
 
 /**

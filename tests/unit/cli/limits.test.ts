@@ -19,7 +19,7 @@ import { MAX_DOCUMENT_CHARS } from '../../../src/scenario/guides/document';
 import { FILE_LIMITS } from '../../../src/scenario/guides/files';
 import { MAX_PICTURE_BYTES } from '../../../src/scenario/guides/folder';
 import { SHORTCODE_LIMITS } from '../../../src/scenario/guides/hugo/expand';
-import { APP_LIMITS } from '../../../src/scenario/own-app/readApp';
+import { APP_LIMITS } from '../../../src/scenario/own-app/appLimits';
 import { MAX_DEPTH, MAX_VALUES } from '../../../src/scenario/read/readDocument';
 import { MAX_ALIASES, parseScenario } from '../../../src/scenario/read/yaml';
 import { MAX_MEMBERS } from '../../../src/scenario/validation/checkDocument';

@@ -3,14 +3,16 @@ import { SAMPLE_APPS } from '../../../../src/content/own-app/sampleApps';
 import { mapNarrator } from '../../../../src/explain/captions/map/narrator';
 import { createReport } from '../../../../src/features/pages/home/own-app/report';
 import { resolveMoment } from '../../../../src/player/moments';
+import type { AppSettings } from '../../../../src/scenario/own-app/appCluster';
+import { APP_LIMITS } from '../../../../src/scenario/own-app/appLimits';
 import {
-  type AppSettings,
   createAppScenario,
   getDefaultSettings,
   readAppScenario,
   withAppOpening,
 } from '../../../../src/scenario/own-app/appScenario';
-import { APP_LIMITS, locateInApp, readApp } from '../../../../src/scenario/own-app/readApp';
+import { locateInApp } from '../../../../src/scenario/own-app/chooseObjects';
+import { readApp } from '../../../../src/scenario/own-app/readApp';
 import type { ManifestFile } from '../../../../src/scenario/read/manifestDocuments';
 import { readDocument } from '../../../../src/scenario/read/readDocument';
 import { listStoredObjects } from '../../../../src/sim/nodes/host/serviceCache';

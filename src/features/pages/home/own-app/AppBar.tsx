@@ -7,11 +7,8 @@ import '../../../session/notices/notices.css';
 import { useMemo, useState } from 'react';
 import { lazyComponent } from '../../../../hooks/lazyModule';
 import { useOrrery, useOrreryState } from '../../../../hooks/useOrrery';
-import {
-  type AppSettings,
-  getDefaultSettings,
-  readAppScenario,
-} from '../../../../scenario/own-app/appScenario';
+import type { AppSettings } from '../../../../scenario/own-app/appCluster';
+import { getDefaultSettings, readAppScenario } from '../../../../scenario/own-app/appScenario';
 import { OWN_APP } from '../../../../scenario/own-app/ownAppName';
 import { listServices } from '../../../../scenario/own-app/services';
 import { MAX_APP_NODES, MAX_APP_ZONES } from '../../../../scenario/own-app/sizeCluster';

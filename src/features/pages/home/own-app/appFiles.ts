@@ -1,6 +1,7 @@
 /** Reads the files of a user's app, and keeps only its manifests, without their credentials. */
 
-import { APP_LIMITS, type App, readApp } from '../../../../scenario/own-app/readApp';
+import { APP_LIMITS } from '../../../../scenario/own-app/appLimits';
+import { type App, readApp } from '../../../../scenario/own-app/readApp';
 import { PASTED_FILE, sortFiles, type ToolSource } from '../../../../scenario/own-app/sortFiles';
 import type { ManifestFile } from '../../../../scenario/read/manifestDocuments';
 import { memoizeByIdentity } from '../../../../sim/base/kernel/memoize';

@@ -1,8 +1,9 @@
 /** Builds the report on a user's own app: the mistakes in its files, and what its run assumes. */
 
 import type { Lang } from '../../../../i18n/text';
+import { type AppProblem, locateInApp } from '../../../../scenario/own-app/chooseObjects';
 import { readLabelNeeds } from '../../../../scenario/own-app/placementNeeds';
-import { type App, type AppProblem, locateInApp } from '../../../../scenario/own-app/readApp';
+import type { App } from '../../../../scenario/own-app/readApp';
 import { listServices } from '../../../../scenario/own-app/services';
 import { sizeCluster } from '../../../../scenario/own-app/sizeCluster';
 import { getField, getNamespace, listWorkloads } from '../../../../scenario/own-app/workloads';

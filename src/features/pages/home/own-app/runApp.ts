@@ -4,11 +4,8 @@ import { create } from 'zustand';
 import type { Orrery } from '../../../../hooks/useOrrery';
 import { formatAddress, type Link } from '../../../../protocols/link/link';
 import type { UserAction } from '../../../../scenario/format/types';
-import {
-  type AppSettings,
-  createAppScenario,
-  getNodeName,
-} from '../../../../scenario/own-app/appScenario';
+import { type AppSettings, getNodeName } from '../../../../scenario/own-app/appCluster';
+import { createAppScenario } from '../../../../scenario/own-app/appScenario';
 import { OWN_APP } from '../../../../scenario/own-app/ownAppName';
 import { readDocument } from '../../../../scenario/read/readDocument';
 import { OWN_APP_PAGE } from '../../../../store/appLocation';

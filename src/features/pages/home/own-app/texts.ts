@@ -1,7 +1,7 @@
 /** English and Korean texts of the tab *Your own app*. */
 
 import { useOrreryState } from '../../../../hooks/useOrrery';
-import { APP_LIMITS } from '../../../../scenario/own-app/readApp';
+import { APP_LIMITS } from '../../../../scenario/own-app/appLimits';
 import { formatCount } from '../../../../sim/base/text/plural';
 
 const MEGABYTES = APP_LIMITS.characters / 1_000_000;
