@@ -39,6 +39,7 @@ import { shortenQuote } from '../wording/shortenQuote';
 import { buildStop } from '../wording/stopTexts';
 import type { Changes, Question } from './changes';
 import { countReplacedPods } from './changes';
+import { describeCallFault } from './describeCallFault';
 import { describeStops } from './describeStops';
 import { describeWorkStops } from './describeWork';
 import { buildSummary } from './texts';
@@ -90,6 +91,7 @@ export function describeEnding(
   ].map((text) => toEnding({ text }));
   const unfinishedWork = describeUnfinishedWork(status, outcome);
   const last = unfinishedWork.pop();
+  const failedCall = describeCallFault(status);
   if (last) {
     const relevant =
       status.outage === null
@@ -99,6 +101,7 @@ export function describeEnding(
       ...relevant.reverse().map(toEnding),
       ...componentCaptions,
       ...remarks,
+      ...(failedCall ? [failedCall] : []),
       ...unfinishedWork,
     ];
     const captions = [...lines, { ...last, subjects: [] }];
@@ -119,6 +122,13 @@ export function describeEnding(
     outcome,
     summaries,
   );
+  if (failedCall && !outcome.refusal) {
+    const before = [...others.reverse(), first].filter(({ isReplaceable }) => !isReplaceable);
+    return {
+      lines: [...before.map(toEnding), ...componentCaptions, ...remarks],
+      ending: failedCall,
+    };
+  }
   const mapCaption = outcome.refusal ?? addClause(toEnding(first));
   const isReplaceable =
     first.isReplaceable && !outcome.refusal && (judgeUsers(status) ?? 'served') === 'served';

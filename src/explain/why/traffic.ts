@@ -7,6 +7,7 @@
 import { SECOND } from '../../sim/base/kernel/time';
 import type { Pod, Service } from '../../sim/kube/api/types';
 import type { ConnectionFailure } from '../../sim/kube/component-base/connection';
+import { getCalledService } from '../../sim/kube/config/workloadCalls';
 import { getShortName } from '../../sim/kube/contract/explanation';
 import type { Attempt } from '../../sim/kube/contract/podMessages';
 import { readTraffic } from '../../sim/nodes/kube-proxy/users';
@@ -58,13 +59,13 @@ function showEndpoints(scope: Scope, key: string): WhyFinding['evidence'] {
 function checkAttempt(scope: Scope, attempt: Attempt): WhyFinding[] {
   const { node, service, destination, failure, failedCall } = attempt;
   if (failedCall !== undefined) {
-    const { pod, host } = failedCall;
-    const called = failedCall.service || guessService(host, pod);
+    const { pod, host, workload } = failedCall;
+    const called = failedCall.service || getCalledService(host, pod);
     return [
       {
         id: `call:${service}>${host}`,
         subject: `pod/${pod}`,
-        text: TRAFFIC_TEXTS.callFails(getShortName(pod), host),
+        text: TRAFFIC_TEXTS[workload ? 'assumedCallFails' : 'callFails'](getShortName(pod), host),
         evidence: showEndpoints(scope, called),
         causes: checkAttempt(scope, { ...failedCall, service: called }),
       },
@@ -87,17 +88,6 @@ function checkAttempt(scope: Scope, attempt: Attempt): WhyFinding[] {
     return collect(checkNode(scope, failure.machine ?? node));
   const isRejected = /^(noSuchPort|noLocalEndpoints|notAdmitted)$/.test(failure?.reason ?? '');
   return collect(object && isRejected && describeRejection(scope, object), staleRules);
-}
-
-/**
- * Returns the `NAMESPACE/NAME` of the Service that an unresolved host name refers to, or '' if the
- * name does not have a Service's form. `caller` is the calling pod's `NAMESPACE/NAME`.
- */
-function guessService(host: string, caller: string): string {
-  // `NAME`, or `NAME.NAMESPACE.svc` with or without the cluster's domain.
-  const [, name, namespace = caller.split('/')[0]] =
-    /^([^.]+)(?:\.([^.]+)\.svc(?:\..*)?)?$/.exec(host) ?? [];
-  return name === undefined ? '' : `${namespace}/${name}`;
 }
 
 function checkNameServers(

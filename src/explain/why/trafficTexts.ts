@@ -17,6 +17,10 @@ export const TRAFFIC_TEXTS = {
     en: `Pod \`${pod}\` responds with 503, because its call to \`${host}\` fails.`,
     ko: `\`${pod}\` 파드가 \`${host}\` 호출에 실패해서 503으로 응답해요.`,
   }),
+  assumedCallFails: (pod: string, host: string) => ({
+    en: `Pod \`${pod}\` responds with 503, because its call to \`${host}\` fails. It is assumed to need that call.`,
+    ko: `\`${pod}\` 파드가 \`${host}\` 호출에 실패해서 503으로 응답해요. 이 호출이 꼭 필요하다고 가정했어요.`,
+  }),
   noNameServer: (name: string) => ({
     en: `Cluster DNS does not answer the lookup of \`${withoutRootDot(name)}\`.`,
     ko: `클러스터 DNS가 \`${withoutRootDot(name)}\` 조회에 응답하지 않아요.`,

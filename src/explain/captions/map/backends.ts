@@ -1,6 +1,6 @@
 /**
- * Says that calls between pods are not simulated, where that matters: the users are served although
- * another Service, which a real app may need, has no Ready pod.
+ * The captions for the Services behind the one that users call: a call to one of them fails, or the
+ * users are served although one has no Ready pod.
  */
 
 import { judgeUsers } from '../../../diagnosis/clusterStatus';
@@ -8,11 +8,22 @@ import {
   listBackendsWithoutReadyPod,
   listServicesWithoutReadyPod,
 } from '../../../diagnosis/services/readyPods';
+import { describeCallFault } from '../../endings/describeCallFault';
 import type { Sentence } from '../../wording/sentences';
 import { fitsCaption } from '../../wording/stopTexts';
 import type { MapCaptionWriter } from './memory';
 import { hasDeadRoute } from './routing';
 import { buildSentence } from './texts';
+
+/** A call that has failed since before the story's action is not mentioned again. */
+export function reportFailedCall(writer: MapCaptionWriter): void {
+  const { sentence } = describeCallFault(writer.status) ?? {};
+  const failedCall = sentence?.en ?? '';
+  if (failedCall === writer.memory.failedCall) return;
+  writer.remember({ failedCall });
+  if (sentence && writer.tryMention(failedCall, 1))
+    writer.tell({ kind: 'callFailed', sentence, subjects: ['users', 'service'] });
+}
 
 /** Mentions each Service once, and again only after it has had a Ready pod in between. */
 export function reportUnreadyBackends(writer: MapCaptionWriter): void {
@@ -21,7 +32,7 @@ export function reportUnreadyBackends(writer: MapCaptionWriter): void {
   const known = memory.unreadyBackends.filter((name) => names.includes(name));
   if (known.length < memory.unreadyBackends.length) writer.remember({ unreadyBackends: known });
   if (names.every((name) => known.includes(name)) || judgeUsers(status) !== 'served') return;
-  // If the users' own Service has lost its pods, their requests begin to fail only a little later.
+  // If a Service that the users need has lost its pods, their requests begin to fail only a little later.
   if (hasDeadRoute(status) || listServicesWithoutReadyPod(status).length > 0) return;
   writer.remember({ unreadyBackends: names });
   writer.tell({

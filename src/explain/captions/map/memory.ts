@@ -60,6 +60,8 @@ export interface MapMemory {
   readonly hasToldDeadRoute: boolean;
   /** The Services without users of which it was told that they have no Ready pod. */
   readonly unreadyBackends: readonly string[];
+  /** The latest sentence about a call that still fails, or ''. */
+  readonly failedCall: string;
   /** The cut-off nodes of which it was told that their deleted pods still run. */
   readonly nodesWithDeletedPods: readonly string[];
 }
@@ -86,6 +88,7 @@ export const INITIAL_MEMORY: MapMemory = {
   isReroutingDue: false,
   hasToldDeadRoute: false,
   unreadyBackends: [],
+  failedCall: '',
   nodesWithDeletedPods: [],
 };
 

@@ -26,7 +26,7 @@ import { getOpeningTime } from '../opening';
 import type { Ending, Line } from '../story';
 import { deferMessage, describePerformed } from './actions';
 import { describeHealthyCluster } from './apps';
-import { reportUnreadyBackends } from './backends';
+import { reportFailedCall, reportUnreadyBackends } from './backends';
 import { tellComparison, tellComparisonIfWhole } from './comparison';
 import { tellConnection } from './controlPlane';
 import { MESSAGE_SECONDS } from './details';
@@ -70,6 +70,7 @@ export const mapSubject = {
     tellConnection(writer);
     tellRouting(writer);
     tellOutage(writer);
+    reportFailedCall(writer);
     reportUnreadyBackends(writer);
   },
   findWait: (writer) => findWait(writer) ?? findScriptWait(writer),

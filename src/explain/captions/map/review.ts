@@ -14,6 +14,7 @@ import {
   listStages,
   listUnnoticedLostNodes,
 } from '../../../diagnosis/clusterStatus';
+import { findCallFault } from '../../../diagnosis/services/calls';
 import { listBackendsWithoutReadyPod } from '../../../diagnosis/services/readyPods';
 import { findWorkStops } from '../../../diagnosis/work-stops/findWorkStops';
 import { SECOND } from '../../../sim/base/kernel/time';
@@ -180,6 +181,7 @@ function findAwaited(writer: MapCaptionWriter): Wait | null {
     !hasFailure &&
     !isDeletedPodListed(status) &&
     !lacksCloudPath(status) &&
+    findCallFault(status) === null &&
     judgeUsers(status) !== 'served' &&
     listStages(status).includes('podsReady') &&
     !findWorkStops(status).some(({ stage }) => stage === 'listed' || stage === 'reached');

@@ -17,6 +17,7 @@ import {
 } from '../../../diagnosis/clusterStatus';
 import { getSubject, isWorking } from '../../../diagnosis/instances';
 import type { TypedNote } from '../../../diagnosis/notes';
+import { hasDeadCall } from '../../../diagnosis/services/calls';
 import { SECOND } from '../../../sim/base/kernel/time';
 import type { Micros } from '../../../sim/base/kernel/types';
 import { getObjectKey } from '../../../sim/kube/api/api';
@@ -60,7 +61,7 @@ function listOldRoutes({ users }: Status): OldRoute[] {
 
 /** Whether some request is bound to fail, even if none has yet. */
 export function hasDeadRoute(status: Status): boolean {
-  if (listStoppedBackends(status).length > 0) return true;
+  if (listStoppedBackends(status).length > 0 || hasDeadCall(status)) return true;
   const routes = [...listRoutes(status), ...listOldRoutes(status)];
   return lacksCloudPath(status) || routes.some((route) => !isRunning(status.world.entities, route));
 }

@@ -60,12 +60,12 @@ export const buildSentence = defineSentences('map', 'ink', {
   },
   backendsUnready: {
     plural: 'name',
-    en: 'Users are served, but [Service|Services] {name} [has|have] no Ready pod. Calls between pods are not simulated.',
-    ko: '사용자는 응답을 받지만 {name} 서비스에 Ready 파드가 없어요. 파드 간 호출은 시뮬레이션하지 않아요.',
+    en: 'Users are served, but [Service|Services] {name} [has|have] no Ready pod. They are assumed not to need [it|these].',
+    ko: '사용자는 응답을 받지만 {name} 서비스에 Ready 파드가 없어요. 없어도 된다고 가정했어요.',
   },
   manyBackendsUnready: {
-    en: 'Users are served, but Service {name} and {count} more have no Ready pod. Calls between pods are not simulated.',
-    ko: '사용자는 응답을 받지만 {name} 외 서비스 {count}개에 Ready 파드가 없어요. 파드 간 호출은 시뮬레이션하지 않아요.',
+    en: 'Users are served, but Service {name} and {count} more have no Ready pod. They are assumed not to need these.',
+    ko: '사용자는 응답을 받지만 {name} 외 서비스 {count}개에 Ready 파드가 없어요. 없어도 된다고 가정했어요.',
   },
   stillRuns: {
     actor: 'kubelet',

@@ -46,6 +46,7 @@ import {
   compileZones,
   images,
   nodes,
+  workloadCalls,
   zones,
 } from '../../nodes/kubelet/schema';
 import { storageSchema } from '../../nodes/storage/schema';
@@ -92,6 +93,7 @@ const urlsSchema = v.record(
 export const kubeSettingsFields = {
   controlPlane: v.optional(controlPlaneSchema),
   images: v.optional(images, {}),
+  calls: v.optional(workloadCalls),
   cloud: v.optional(cloudSchema),
   storage: v.optional(storageSchema),
   networkPlugin: v.optional(choiceSchema(['installed', 'missing'])),
@@ -149,6 +151,7 @@ export function toClusterSpec(
       : workers,
     raw.images,
     (raw.networkPlugin ?? (controlPlane?.isEmpty && 'missing')) === 'missing',
+    raw.calls,
   );
   const zoneHosts = compileZones(kubelets, raw.zones);
   // Explicit link settings come last so that they override the zone defaults.

@@ -12,6 +12,8 @@ export interface KubeletSpec {
   readonly taints: readonly Taint[];
   /** Configured images by reference. Any other image behaves as the catalog says. */
   readonly images: Readonly<Record<string, ImageSpec>>;
+  /** What the pods of each workload call, by its `NAMESPACE/NAME`. Absent if the scenario names none. */
+  readonly calls?: WorkloadCalls;
   /** References of the images that are on disk from the start. */
   readonly pulled: readonly string[];
   /** The node stays off and unregistered until it is started. */
@@ -123,6 +125,8 @@ export interface RequestCost {
   readonly bytes: number;
   readonly calls: readonly DependencyCall[];
 }
+
+export type WorkloadCalls = Readonly<Record<string, readonly DependencyCall[]>>;
 
 /** A host that a program resolves and connects to for each request that it serves. */
 export interface DependencyCall {

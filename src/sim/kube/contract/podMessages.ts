@@ -59,6 +59,8 @@ export interface FailedCall extends Attempt {
   /** The calling pod's key. */
   readonly pod: string;
   readonly host: string;
+  /** The key of the pod's workload, if the call is one of the scenario's `cluster.calls`. */
+  readonly workload?: string;
 }
 
 /** A steady stream of requests. Only samples are simulated, and each sample carries this rate. */

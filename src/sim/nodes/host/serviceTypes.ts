@@ -8,6 +8,7 @@ import type { Service } from '../../kube/api/types';
 import type { ApiConnection } from '../../kube/client/apiClient';
 import type { ConnectionFailure, Destination } from '../../kube/component-base/connection';
 import type { NetworkReply, NetworkRequest } from '../../kube/component-base/networkRequests';
+import type { WorkloadCalls } from '../../kube/config/kubeletSpec';
 import type { FailedCall, Flow } from '../../kube/contract/podMessages';
 
 export const PROXY_ID_PREFIX = 'kube-proxy/';
@@ -224,6 +225,8 @@ export interface TrafficView extends TrafficState {
   readonly kind: 'traffic';
   /** By the key of each Service that has a load. */
   readonly statuses: Readonly<Record<string, UsersStatus>>;
+  /** The scenario's `cluster.calls`. */
+  readonly calls?: WorkloadCalls;
   readonly id: string;
   readonly name: string;
 }

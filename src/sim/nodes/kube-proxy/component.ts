@@ -12,6 +12,7 @@ import {
 } from '../../kube/config/spec';
 import type { ComponentModule } from '../../kube/contract/contract';
 import { coreDnsComponent, type DnsState } from '../dial/coredns/server';
+import { readKubeSpec } from '../dial/origin';
 import { EMPTY_CACHE } from '../host/serviceCache';
 import {
   DNS_ID_PREFIX,
@@ -60,11 +61,19 @@ export const kubeProxy: ComponentModule = {
     const statuses = Object.fromEntries(
       Object.keys(state.loads).map((key) => [key, readUsersStatus(world.entities, key)]),
     );
+    const calls = readKubeSpec(world.entities)?.kubelets[0]?.calls;
     const cached = viewCache.get(state);
     const view: TrafficView =
       cached && isSameJson(cached.statuses, statuses)
         ? cached
-        : { ...state, statuses, kind: 'traffic', id: TRAFFIC_ID, name: 'clients' };
+        : {
+            ...state,
+            statuses,
+            ...(calls && { calls }),
+            kind: 'traffic',
+            id: TRAFFIC_ID,
+            name: 'clients',
+          };
     viewCache.set(state, view);
     yield [TRAFFIC_ID, view];
   },

@@ -6,6 +6,7 @@
 import { sumBy } from '../../base/kernel/lists';
 import { SECOND } from '../../base/kernel/time';
 import type { Entities, Micros } from '../../base/kernel/types';
+import type { FailedCall } from '../../kube/contract/podMessages';
 import {
   type RequestRecord,
   type RequestResult,
@@ -97,4 +98,11 @@ export function getUserOutcome(traffic: TrafficState, service: string, at: Micro
     successPercent:
       rate === 0 || recentlyEnded === 0 ? 0 : Math.floor((recentlyServed * 100) / recentlyEnded),
   };
+}
+
+/** Returns the last of the calls along which a request has failed. */
+export function getDeepestCall(record: RequestRecord | null): FailedCall | undefined {
+  let call = record?.result?.failedCall;
+  while (call?.failedCall) call = call.failedCall;
+  return call;
 }

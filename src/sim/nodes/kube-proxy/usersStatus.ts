@@ -15,7 +15,7 @@ import {
   type UsersStatus,
   type UsersVerdict,
 } from '../host/serviceTypes';
-import { readTraffic } from './users';
+import { getDeepestCall, readTraffic } from './users';
 
 /** The verdict covers the requests that have ended this long before the newest one was sent. */
 export const USERS_WINDOW_MICROS = 3 * SECOND;
@@ -62,12 +62,25 @@ function judgeRequests(
   const isStillFailing = lastFailure?.isMisdirected
     ? isRecent(lastFailure) || routes.some((route) => !isRunning(entities, route))
     : lastFailure !== null && hasRoute(lastFailure, false);
+  if (lastFailure !== null && callsDeadEndpoint(entities, lastFailure))
+    return served.some(isRecent) ? 'someFail' : 'noneServed';
   if (isStillFailing)
     return served.some((request) => hasRoute(request, true)) ? 'someFail' : 'noneServed';
   const recent = served.filter(isRecent);
   if (lastFailure === null || !isRecent(lastFailure))
     return recent.length > 0 ? 'allServed' : 'waiting';
   return recent.some((request) => hasRoute(request, true)) ? 'someFail' : 'noneServed';
+}
+
+/** Whether a request has failed at a called Service's pod that is still listed, and does not run. */
+function callsDeadEndpoint(entities: Entities, request: RequestRecord): boolean {
+  const { service = '', destination, workload } = getDeepestCall(request) ?? {};
+  return (
+    workload !== undefined &&
+    listStoredRoutes(entities, service).some(
+      (route) => route.ip === destination?.ip && !isRunning(entities, route),
+    )
+  );
 }
 
 /** A request to the address of a pod that is gone has no destination. */

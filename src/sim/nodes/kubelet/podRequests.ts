@@ -6,7 +6,7 @@
 import { randomFraction } from '../../base/kernel/random';
 import type { Micros } from '../../base/kernel/types';
 import { extend } from '../../base/kernel/update';
-import type { Flow, PodRequest, PodResponse } from '../../kube/contract/podMessages';
+import type { Attempt, Flow, PodRequest, PodResponse } from '../../kube/contract/podMessages';
 import { findPayingContainer } from '../dial/charges';
 import { getDialWorld } from '../dial/origin';
 import type { KubeletContext } from '../host/kubeletContext';
@@ -16,7 +16,7 @@ import type { PodRequest as IncomingRequest } from '../host/runtime/contract';
 import { advanceWork, getLostShare, getResponseTime, withRequests } from '../host/serving/demand';
 import { servePodRequest } from './runtime/podServer';
 import { changeWork } from './serving/changeWork';
-import { callDependencies } from './serving/dependencies';
+import { callDependencies, listWorkloadCalls } from './serving/dependencies';
 import { getAvailableMilliCpu } from './usage';
 
 type Answer = Pick<PodResponse, 'reply' | 'delay' | 'failure' | 'failedCall'>;
@@ -28,6 +28,8 @@ interface RequestTerms {
   readonly flow?: Flow | undefined;
   /** The request needs no CPU and causes no calls. */
   readonly isFree: boolean;
+  /** No manifest says whether a probe's answer depends on the workload's calls, so it does not. */
+  readonly isProbe?: true;
 }
 
 export function handlePodRequest(ctx: KubeletContext): void {
@@ -77,11 +79,18 @@ export function answerRequest(
   const [stateAfterServing, reply] = servePodRequest(ctx, pod.uid, request);
   const needsWork = !terms.isFree && request.http !== undefined && reply.kind !== 'timeout';
   const payer = needsWork ? findPayingContainer(pod, request.port, ctx.now) : undefined;
-  const outcome = payer && workOnRequest(ctx, pod, payer, terms);
+  const server = payer ?? (needsWork && !terms.isProbe ? findCaller(ctx, pod) : undefined);
+  const outcome = server && workOnRequest(ctx, pod, server, terms);
   // `stateAfterServing` has the request in the access log. Discard that state if the reply was
   // replaced, because the request was dropped or a dependency failed.
   if (outcome?.reply === undefined) ctx.state = stateAfterServing;
   return { reply, ...outcome, payer };
+}
+
+/** Returns a container of the pod if its workload makes calls. */
+function findCaller({ state }: KubeletContext, pod: RuntimePod): RuntimeContainer | undefined {
+  const container = pod.containers.at(-1);
+  return container && listWorkloadCalls(state, container).length > 0 ? container : undefined;
 }
 
 /**
@@ -93,7 +102,7 @@ function workOnRequest(
   ctx: KubeletContext,
   pod: RuntimePod,
   container: RuntimeContainer,
-  { timeout, flow }: RequestTerms,
+  { timeout, flow, isProbe }: RequestTerms,
 ): Partial<Answer> {
   const { state, now, self, event, effects } = ctx;
   let draws = 0;
@@ -106,8 +115,9 @@ function workOnRequest(
     return { reply: { kind: 'timeout' }, failure };
   }
   const caller = { node: state.spec.name, pod, container };
+  const outcomes = isProbe ? undefined : new Map<string, Attempt | null>();
   const failedCall = callDependencies(
-    { world: getDialWorld(ctx), environment: ctx.environment, effects, draw },
+    { world: getDialWorld(ctx), environment: ctx.environment, effects, draw, outcomes },
     caller,
     flow,
   );

@@ -44,6 +44,7 @@ export function runNetworkProbe(
   const { reply } = answerRequest(ctx, pod, request, {
     timeout: timeoutSeconds * SECOND,
     isFree: false,
+    isProbe: true,
   });
   const host = pod.sandbox?.address ?? '';
   if (grpc !== undefined)

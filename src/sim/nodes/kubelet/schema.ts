@@ -13,6 +13,7 @@ import type {
   ImageSpec,
   KubeletSpec,
   RequestCost,
+  WorkloadCalls,
 } from '../../kube/config/kubeletSpec';
 import { label, quantity } from '../../kube/config/objectSchemas';
 import { duration, integer, latency, name, positiveDuration } from '../../kube/config/valueSchemas';
@@ -200,6 +201,25 @@ const image = v.pipe(
 /** Image behavior by reference. A reference without a tag applies to all tags. */
 export const images = v.record(v.string(), image);
 
+const CALLER_HELP = 'write a workload such as web, or with its namespace as shop/web';
+
+/** The calls of each workload's pods, whatever their image. */
+export const workloadCalls = v.pipe(
+  v.record(
+    v.pipe(v.string(), v.regex(/^([a-z0-9-]+\/)?[a-z0-9][a-z0-9.-]*$/, CALLER_HELP)),
+    v.array(dependencyCall, 'write a list such as [prices, { host: db, port: 5432 }]'),
+  ),
+  v.transform(
+    (calls): WorkloadCalls =>
+      Object.fromEntries(
+        Object.entries(calls).map(([key, list]) => [
+          key.includes('/') ? key : `default/${key}`,
+          list,
+        ]),
+      ),
+  ),
+);
+
 const SIGNALS = ['memory.available', 'nodefs.available', 'imagefs.available'] as const;
 const signal = v.picklist(SIGNALS, `write one of ${SIGNALS.join(', ')}`);
 const LEVEL_HELP = 'write a quantity such as 100Mi, or a percentage such as 10%';
@@ -338,6 +358,7 @@ export function compileKubeletSpecs(
   raw: InferOutput<typeof nodes>,
   imageSpecs: InferOutput<typeof images>,
   needsNetworkAgent: boolean,
+  calls?: WorkloadCalls,
 ): readonly KubeletSpec[] {
   const images = Object.fromEntries(
     Object.entries(imageSpecs).map(([name, spec]) => [getImageTableKey(name), spec]),
@@ -347,6 +368,7 @@ export function compileKubeletSpecs(
     return {
       name,
       images,
+      ...(calls && { calls }),
       pulled: rest.images,
       joinsLater: rest.later || rest.addable === true,
       ...(rest.addable && { isAddable: true }),

@@ -69,11 +69,11 @@ describe('an autoscaler', () => {
 describe('when a node is lost', () => {
   const crash = [[40, { do: 'crash', target: 'node-c' }]] as const;
 
-  test('users who are served without a backend hear what is not simulated', () => {
+  test('users who are served without a backend hear what is assumed', () => {
     const documents = [onNode('ui', 'node-a'), service('ui', 'NodePort'), onNode('db', 'node-c')];
     const { sentences } = tell([...documents, service('db')], crash, 420);
     expect(sentences.filter((sentence) => sentence.includes('Users are served'))).toEqual([
-      'Users are served, but Service db has no Ready pod. Calls between pods are not simulated.',
+      'Users are served, but Service db has no Ready pod. They are assumed not to need it.',
     ]);
   });
 

@@ -7,6 +7,7 @@
 import type { Effect } from '../../../base/kernel/types';
 import type { Connection, Destination } from '../../../kube/component-base/connection';
 import type { DependencyCall } from '../../../kube/config/kubeletSpec';
+import { getWorkloadKey } from '../../../kube/config/workloadCalls';
 import type { Attempt, FailedCall, Flow } from '../../../kube/contract/podMessages';
 import { charge, findOverload, findPayer, listServiceTargets } from '../../dial/charges';
 import { dial } from '../../dial/dial';
@@ -14,7 +15,7 @@ import { getRules } from '../../dial/origin';
 import type { DialWorld, Origin } from '../../dial/types';
 import { findHost } from '../../host/hostLookup';
 import type { KubeletEnvironment } from '../../host/kubeletContext';
-import type { RuntimeContainer, RuntimePod } from '../../host/kubeletTypes';
+import type { KubeletState, RuntimeContainer, RuntimePod } from '../../host/kubeletTypes';
 import { listReceivers } from '../../host/podNetwork';
 import { buildResolverConfig } from '../../host/resolverConfig';
 import { servePodRequest } from '../runtime/podServer';
@@ -25,6 +26,12 @@ export interface CallContext {
   readonly effects: Effect[];
   /** Returns another random number below 1 each time. */
   draw(): number;
+  /**
+   * The outcomes of the workloads' calls for this request, by caller's namespace and address. Each
+   * is made once, so a cycle ends, and the work grows with the number of calls and not of paths.
+   * Absent for a probe, which makes none of them.
+   */
+  readonly outcomes?: Map<string, Attempt | null> | undefined;
 }
 
 export interface Caller {
@@ -34,7 +41,7 @@ export interface Caller {
 }
 
 /**
- * The maximum length of a chain of calls. It bounds the work per request, even if Services call
+ * The maximum length of a chain of images' calls. It bounds the work per request, even if Services call
  * each other in a cycle.
  */
 const MAX_DEPTH = 3;
@@ -51,7 +58,8 @@ export function callDependencies(
 ): FailedCall | undefined {
   const { pod, container } = caller;
   const calls = depth < MAX_DEPTH ? (container.program.uses.perRequest?.calls ?? []) : [];
-  for (const [index, call] of calls.entries()) {
+  const podKey = `${pod.namespace}/${pod.name}`;
+  function makeCall(call: DependencyCall, index: number): Attempt | null {
     let failedAttempt: Attempt | null = null;
     for (let attempt = 0; attempt <= call.retries; attempt += 1) {
       // Each attempt of each call is charged as a separate flow (a steady request rate), so that
@@ -60,10 +68,33 @@ export function callDependencies(
       failedAttempt = attemptCall(ctx, caller, call, attemptFlow, depth);
       if (failedAttempt === null) break;
     }
-    if (failedAttempt !== null && !call.isOptional)
-      return { ...failedAttempt, pod: `${pod.namespace}/${pod.name}`, host: call.host };
+    return failedAttempt;
+  }
+  for (const [index, call] of calls.entries()) {
+    const failed = makeCall(call, index);
+    if (failed !== null && !call.isOptional) return { ...failed, pod: podKey, host: call.host };
+  }
+  const { outcomes, world } = ctx;
+  const host = findHost(world.entities, caller.node);
+  if (outcomes === undefined || host === undefined) return undefined;
+  for (const [index, call] of listWorkloadCalls(host, container).entries()) {
+    const key = `${pod.namespace} ${call.host}:${call.port}`;
+    if (!outcomes.has(key)) {
+      outcomes.set(key, null);
+      outcomes.set(key, makeCall(call, calls.length + index));
+    }
+    const failed = outcomes.get(key);
+    const workload = getWorkloadKey(container.instance.snapshot.pod);
+    if (failed && !call.isOptional) return { ...failed, pod: podKey, host: call.host, workload };
   }
   return undefined;
+}
+
+export function listWorkloadCalls(
+  { spec: { calls } }: KubeletState,
+  { instance }: RuntimeContainer,
+): readonly DependencyCall[] {
+  return calls?.[getWorkloadKey(instance.snapshot.pod)] ?? [];
 }
 
 /** Makes one attempt at a call. Returns the details if it fails, or null if it succeeds. */
@@ -95,10 +126,21 @@ function attemptCall(
   if (destination === null) return null;
   if (!respondsWithoutError(ctx, destination, host)) return attempt;
   // The called program may have dependencies of its own.
-  const payer = findPayer(world, destination);
+  const callee = findPayer(world, destination) ?? findReceiver(world, destination);
   const failedCall =
-    payer && callDependencies(ctx, { ...payer, node: destination.node }, flow, depth + 1);
+    callee && callDependencies(ctx, { ...callee, node: destination.node }, flow, depth + 1);
   return failedCall ? { ...attempt, failedCall } : null;
+}
+
+/** Returns the pod at an address. A workload's calls are its pod's, so any container stands for it. */
+function findReceiver(
+  { entities }: DialWorld,
+  { node, ip, port }: Destination,
+): Omit<Caller, 'node'> | undefined {
+  const host = findHost(entities, node);
+  const pod = host && listReceivers(host, ip, port)[0]?.pod;
+  const container = pod?.containers.at(-1);
+  return pod && container && { pod, container };
 }
 
 /**
