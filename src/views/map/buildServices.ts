@@ -3,6 +3,7 @@
 import type { ListedObjectView } from '../../sim/cluster/inspection/apiserver/objectViews';
 import type { RequestRecord, TrafficView } from '../../sim/nodes/host/serviceTypes';
 import type { PodIndex } from './buildNodes';
+import { buildCalls } from './calls/buildCalls';
 import type { MapModel, MapRequest, MapService } from './mapModel';
 
 /** A Service is in use if its last request is at most this much older than the newest of all. */
@@ -14,7 +15,7 @@ export function buildServices(
   listed: readonly ListedObjectView[],
   traffic: TrafficView | undefined,
   pods: PodIndex,
-): Pick<MapModel, 'services' | 'latestRequests' | 'usedServices' | 'userRequests'> {
+): Pick<MapModel, 'services' | 'calls' | 'latestRequests' | 'usedServices' | 'userRequests'> {
   const services = listed
     .filter(({ type, gist }) => type === 'Service' && gist !== 'ExternalName')
     .map(({ id, name, namespace, gist, endpoints = [] }): MapService => {
@@ -41,7 +42,12 @@ export function buildServices(
     return last === undefined ? 2 : Number(newest - last.sentAt > IN_USE_MICROS);
   };
   services.sort((a, b) => getRank(a) - getRank(b));
-  return { services, latestRequests: latest.map(toMapRequest), ...buildUsers(services, traffic) };
+  return {
+    services,
+    ...(traffic.calls && { calls: buildCalls(traffic, services) }),
+    latestRequests: latest.map(toMapRequest),
+    ...buildUsers(services, traffic),
+  };
 }
 
 /** Whether a pod or the terminal sent the request, and not the users of a steady load. */

@@ -6,6 +6,7 @@ import { createClientMark } from '../../viz/kit/component';
 import { createLabelMark } from '../../viz/kit/label';
 import { assignLayer, type Mark } from '../../viz/marks';
 import { measureText } from '../../viz/text';
+import { layoutCalls } from './calls/layoutCalls';
 import { getPendingRow, PADDING } from './cardAreas';
 import { layoutProvider } from './component-cards/cloudManager';
 import { listHeldPods } from './component-cards/scheduler';
@@ -40,7 +41,8 @@ export function layoutMap(model: MapModel, size: Size, options: MapOptions): Map
   const { layers, cardsShowingQueues, traveling = [] } = options;
   const context: MapContext = { ...options, model, texts: mapTexts[options.lang] };
   const mapParts = listMapParts(model, options);
-  const geometry = computeMapGeometry(size, mapParts);
+  const calls = layoutCalls(context, size);
+  const geometry = computeMapGeometry({ ...size, height: size.height - calls.height }, mapParts);
   const { cards, provider } = geometry;
   const nodes = layoutNodes(context, geometry);
   const cardMarks = MAP_COMPONENTS.filter(
@@ -61,6 +63,7 @@ export function layoutMap(model: MapModel, size: Size, options: MapOptions): Map
     ...nodes.marks.filter(({ key }) => !elsewhere.includes(key) && !key.endsWith(' proxy')),
     ...layoutWires(context, geometry),
     ...users.marks,
+    ...calls.marks,
     // The lanes pass under kube-proxy, which writes their rules.
     ...nodes.marks.filter(({ key }) => key.endsWith(' proxy')),
     ...layoutFlood(context, geometry, nodes),

@@ -6,6 +6,7 @@ import type { UsersVerdict } from '../../sim/nodes/host/serviceTypes';
 import type { MemberRole } from '../../viz/kit/member';
 import type { PodItem } from '../../viz/kit/pod';
 import type { StepItem } from '../../viz/kit/step';
+import type { MapCall } from './calls/buildCalls';
 
 /** The five components, in reading order. Each name is also the component's tone. */
 export const MAP_COMPONENTS = [
@@ -36,6 +37,7 @@ export interface MapModel {
   /** The IDs of those, and of the Services, that a problem affects. */
   readonly failing?: readonly string[];
   readonly services: readonly MapService[];
+  readonly calls?: readonly MapCall[];
   /** The Services that have or had users, even if one does not exist. */
   readonly usedServices?: readonly MapService[];
   /** By Service ID: the users' requests per second, and their latest ones, oldest first. */

@@ -5,6 +5,7 @@ import type { Lang } from '../../../i18n/text';
 import type { AnyAction } from '../../../sim/kube/contract/dispatch';
 import type { IconName } from '../../../viz/kit/icons';
 import type { Tone } from '../../../viz/marks';
+import { callTexts } from '../calls/callTexts';
 import { hasPodProblem } from '../layoutNamedPods';
 import { describeService, hasServiceProblem } from '../layoutOtherServices';
 import { getDeleteAction } from '../mapActions';
@@ -14,8 +15,9 @@ import { describeNode, listNodeTags } from '../nodeFacts';
 import { foldTexts } from './foldTexts';
 
 export interface FoldedRow {
-  /** The entity that a press selects. */
   readonly id: string;
+  /** What a press selects, if that is not `id`. */
+  readonly entity?: string;
   readonly text: string;
   readonly tone: Tone;
   /** True for a pod that is listed under its node. */
@@ -47,6 +49,14 @@ export function listFoldedRows(model: MapModel, ids: readonly string[], lang: La
         id: service.id,
         text: describeService({ texts }, service),
         tone: hasServiceProblem(model, service) ? 'fail' : 'muted',
+      }),
+    ),
+    ...(model.calls ?? []).map(
+      (call): FoldedRow => ({
+        id: call.id,
+        entity: call.service,
+        text: callTexts[lang].describe(call),
+        tone: call.isFailing ? 'fail' : 'muted',
       }),
     ),
   ];

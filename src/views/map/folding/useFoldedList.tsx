@@ -40,36 +40,38 @@ export function useFoldedList(
       onClose={() => setOpened(null)}
     >
       {(close) =>
-        listFoldedRows(model, standsFor, lang).map(({ id, text, tone, isNested, button }) => (
-          <div key={id} className={`tone-${tone}${isNested ? ' nested' : ''}`}>
-            <button
-              type="button"
-              onClick={() => {
-                close();
-                onSelect(id);
-              }}
-            >
-              {text}
-            </button>
-            {button && touch?.allows(button.action) && (
+        listFoldedRows(model, standsFor, lang).map(
+          ({ id, entity = id, text, tone, isNested, button }) => (
+            <div key={id} className={`tone-${tone}${isNested ? ' nested' : ''}`}>
               <button
                 type="button"
-                aria-label={button.label}
-                title={button.label}
                 onClick={() => {
                   close();
-                  void touch.perform(button.action);
+                  onSelect(entity || null);
                 }}
               >
-                <svg viewBox="0 0 14 14" aria-hidden="true">
-                  {createIcon(button.icon, { x: 7, y: 7 }, 5).map(({ path }) => (
-                    <path key={path} d={path} />
-                  ))}
-                </svg>
+                {text}
               </button>
-            )}
-          </div>
-        ))
+              {button && touch?.allows(button.action) && (
+                <button
+                  type="button"
+                  aria-label={button.label}
+                  title={button.label}
+                  onClick={() => {
+                    close();
+                    void touch.perform(button.action);
+                  }}
+                >
+                  <svg viewBox="0 0 14 14" aria-hidden="true">
+                    {createIcon(button.icon, { x: 7, y: 7 }, 5).map(({ path }) => (
+                      <path key={path} d={path} />
+                    ))}
+                  </svg>
+                </button>
+              )}
+            </div>
+          ),
+        )
       }
     </MapList>
   );
