@@ -3,7 +3,9 @@
 import { asFields } from '../../sim/base/kernel/json';
 import type { Manifest } from '../../sim/kube/api/types';
 import { readDocument } from '../read/readDocument';
-import { type AppSettings, createAppCluster } from './appCluster';
+import { type AppSettings as ClusterSettings, createAppCluster } from './appCluster';
+import { readCallsField, writeCallsField } from './calls/callsField';
+import { type AppCall, findCalls } from './calls/findCalls';
 import { OWN_APP } from './ownAppName';
 import { listServices } from './services';
 import { sizeCluster } from './sizeCluster';
@@ -28,9 +30,17 @@ const USERS_TRY = {
   outcome: 'servedWithoutEtcd',
 };
 
-export function getDefaultSettings(manifests: readonly Manifest[]): AppSettings {
+export interface AppSettings extends ClusterSettings {
+  /** Absent from a scenario that says nothing of calls, and so has none. */
+  readonly calls?: readonly AppCall[];
+}
+
+export function getDefaultSettings(
+  manifests: readonly Manifest[],
+  calls: readonly AppCall[] = findCalls(manifests),
+): AppSettings {
   const { nodes, zones } = sizeCluster(listWorkloads(manifests));
-  return { service: listServices(manifests)[0] ?? '', nodes, zones };
+  return { service: listServices(manifests, undefined, calls)[0] ?? '', nodes, zones, calls };
 }
 
 /**
@@ -42,8 +52,8 @@ export function createAppScenario(
   manifests: readonly Manifest[],
   chosen: Partial<AppSettings> = {},
 ): object {
-  const defaults = getDefaultSettings(manifests);
-  const { nodes, zones } = { ...defaults, ...chosen };
+  const defaults = getDefaultSettings(manifests, chosen.calls);
+  const { nodes, zones, calls = [] } = { ...defaults, ...chosen };
   const service = listServices(manifests).find((key) => key === chosen.service) ?? defaults.service;
   const { timeline, ...opening } = createOpening(service);
   return {
@@ -53,7 +63,10 @@ export function createAppScenario(
     kubeVersion: '1.37.0',
     seed: 42,
     ...opening,
-    cluster: createAppCluster(manifests, { service, nodes, zones }),
+    cluster: {
+      ...createAppCluster(manifests, { service, nodes, zones }),
+      ...(calls.length + findCalls(manifests).length > 0 && { calls: writeCallsField(calls) }),
+    },
     timeline: [{ at: `${APPLY_SECONDS}s`, do: 'apply', objects: manifests }, ...timeline],
   };
 }
@@ -108,7 +121,12 @@ export function withAppOpening(document: object): object {
   const isPlain =
     controlPlane === undefined && PRESENTATION_FIELDS.every((key) => !(key in document));
   if (!isPlain || !listWorkloads(manifests).some(({ staysReady }) => staysReady)) return document;
-  const opened = { ...document, ...createOpening(listServices(manifests)[0] ?? '') };
+  const calls = findCalls(manifests);
+  const opened = {
+    ...document,
+    ...createOpening(listServices(manifests)[0] ?? ''),
+    ...(calls.length > 0 && { cluster: { calls: writeCallsField(calls), ...asFields(cluster) } }),
+  };
   return 'scenario' in readDocument(opened) ? opened : document;
 }
 
@@ -122,6 +140,7 @@ export function readAppScenario(document: unknown): {
   const traffic = entries.find((entry) => entry.do === 'traffic');
   const listed = getField(cluster, 'nodes');
   const nodes = Array.isArray(listed) ? listed.map(asFields).filter((node) => !node.addable) : [];
+  const calls = getField(cluster, 'calls');
   const objects = entries[0]?.objects;
   return {
     manifests: Array.isArray(objects) ? objects : [],
@@ -129,6 +148,7 @@ export function readAppScenario(document: unknown): {
       service: traffic ? `${traffic.namespace ?? 'default'}/${traffic.service}` : '',
       nodes: Math.max(1, nodes.length),
       zones: Math.max(1, new Set(nodes.map(({ zone }) => zone)).size),
+      ...(calls !== undefined && { calls: readCallsField(calls) }),
     },
   };
 }

@@ -1,67 +1,37 @@
-/** Lists an app's Services, starting with the one that its users most likely call. */
+/** Lists the Services that an app's users can call, starting with the most likely one. */
 
-import { asFields } from '../../sim/base/kernel/json';
 import type { Manifest } from '../../sim/kube/api/types';
-import {
-  DNS_LABEL,
-  getField,
-  getNamespace,
-  listWorkloads,
-  toList,
-  type Workload,
-} from './workloads';
+import { type AppService, getAppGraph } from './calls/appGraph';
+import { type AppCall, findCalls } from './calls/findCalls';
+import { getField, getNamespace, toList } from './workloads';
 
 const SERVICE_TYPES = ['LoadBalancer', 'NodePort', 'ClusterIP'];
+/** The usual ports of PostgreSQL, MySQL, SQL Server, MongoDB, Redis, memcached, AMQP and Kafka. */
+const DATA_STORE_PORTS = [5432, 3306, 1433, 27_017, 6379, 11_211, 5672, 9092];
 
 /**
- * Returns `namespace/name` keys, the most public type first. Within a type, a Service that an
- * Ingress names comes first, and one that another workload calls comes last.
+ * Returns `namespace/name` keys. The most public type comes first.
+ * Within a type, a Service that an Ingress names comes first, and one that a workload calls last.
  */
 export function listServices(
   manifests: readonly Manifest[],
   types: readonly string[] = SERVICE_TYPES,
+  calls: readonly AppCall[] = findCalls(manifests),
 ): string[] {
-  const exposed = manifests.flatMap(listIngressBackends);
-  const callers = manifests.flatMap((manifest) =>
-    listWorkloads([manifest]).map((workload) => {
-      const namespace = getNamespace(manifest);
-      const configMaps = manifests.filter(
-        (other) => other.kind === 'ConfigMap' && getNamespace(other) === namespace,
-      );
-      return { labels: workload.labels, words: listConfiguredWords(workload, configMaps) };
-    }),
-  );
-  function getRank(service: Manifest): number {
-    const selector = Object.entries(asFields(getField(service, 'spec', 'selector')));
-    const isCalled = callers.some(
-      ({ labels, words }) =>
-        words.has(String(getName(service))) &&
-        (selector.length === 0 || selector.some(([key, value]) => labels[key] !== value)),
-    );
-    return (exposed.includes(getKey(service)) ? 0 : 2) + (isCalled ? 1 : 0);
-  }
-  return types.flatMap((type) =>
-    manifests
-      .filter((manifest) => isCallable(manifest, type))
-      .map((service) => ({ key: getKey(service), rank: getRank(service) }))
-      .toSorted((a, b) => a.rank - b.rank)
-      .map(({ key }) => key),
-  );
+  const exposed = new Set(manifests.flatMap(listIngressBackends));
+  const called = new Set(calls.map(({ to }) => to));
+  const getRank = ({ key, type }: AppService): number =>
+    4 * types.indexOf(type) + (exposed.has(key) ? 0 : 2) + (called.has(key) ? 1 : 0);
+  return [...getAppGraph(manifests).services.values()]
+    .filter((service) => types.includes(service.type) && servesUsers(service))
+    .toSorted((a, b) => getRank(a) - getRank(b))
+    .map(({ key }) => key);
 }
 
-const getName = (manifest: Manifest): unknown => getField(manifest, 'metadata', 'name');
-const getKey = (service: Manifest): string => `${getNamespace(service)}/${getName(service)}`;
-
-function isCallable(manifest: Manifest, type: string): boolean {
-  const spec = asFields(getField(manifest, 'spec'));
-  return (
-    manifest.kind === 'Service' &&
-    (spec.type ?? 'ClusterIP') === type &&
-    toList(spec.ports).length > 0 &&
-    [getNamespace(manifest), getName(manifest)].every(
-      (part) => typeof part === 'string' && DNS_LABEL.test(part),
-    )
-  );
+/** Users send HTTP requests to a Service's address. A database does not answer them. */
+function servesUsers({ ports: [port], isHeadless, backends }: AppService): boolean {
+  if (isHeadless || port === undefined || DATA_STORE_PORTS.includes(port)) return false;
+  return backends.length === 0 || backends.some(({ isDataStore }) => !isDataStore);
 }
 
 function listIngressBackends(manifest: Manifest): string[] {
@@ -72,26 +42,4 @@ function listIngressBackends(manifest: Manifest): string[] {
   return [getField(manifest, 'spec', 'defaultBackend'), ...backends]
     .map((backend) => getField(backend, 'service', 'name'))
     .flatMap((name) => (typeof name === 'string' ? `${getNamespace(manifest)}/${name}` : []));
-}
-
-/** The words that could be host names in a workload's commands, arguments, env and ConfigMaps. */
-function listConfiguredWords({ podSpec }: Workload, configMaps: readonly Manifest[]): Set<string> {
-  const containers = [...toList(podSpec.containers), ...toList(podSpec.initContainers)];
-  const listAll = (field: string) => containers.flatMap((item) => toList(getField(item, field)));
-  const used = [
-    ...toList(podSpec.volumes).map((volume) => getField(volume, 'configMap', 'name')),
-    ...listAll('envFrom').map((source) => getField(source, 'configMapRef', 'name')),
-    ...listAll('env').map((entry) => getField(entry, 'valueFrom', 'configMapKeyRef', 'name')),
-  ];
-  const values = [
-    ...listAll('command'),
-    ...listAll('args'),
-    ...listAll('env').map((entry) => getField(entry, 'value')),
-    ...configMaps
-      .filter((configMap) => used.includes(getName(configMap)))
-      .flatMap((configMap) => Object.values(asFields(getField(configMap, 'data')))),
-  ];
-  return new Set(
-    values.flatMap((value) => (typeof value === 'string' ? value.split(/[^\w-]+/) : [])),
-  );
 }

@@ -1,0 +1,131 @@
+/** Lists the calls between an app's pods. One press makes a call optional, removes it or adds one. */
+
+import '../../../../session/files/openDialog.css';
+import './calls.css';
+import { useState } from 'react';
+import { Modal } from '../../../../../components/Modal';
+import { getAppGraph } from '../../../../../scenario/own-app/calls/appGraph';
+import {
+  CALL_MODES,
+  type CallChoice,
+  getCallKey,
+  listCallableServices,
+} from '../../../../../scenario/own-app/calls/callChoices';
+import type { Manifest } from '../../../../../sim/kube/api/types';
+import { useOwnAppTexts } from '../texts';
+import { useCallTexts } from './texts';
+
+interface Props {
+  readonly manifests: readonly Manifest[];
+  /** The calls of the run, and those that it leaves out. */
+  readonly initialRows: readonly CallChoice[];
+  readonly onChange: (rows: readonly CallChoice[], choice: CallChoice) => void;
+  readonly onClose: () => void;
+}
+
+const getName = (key: string): string => key.slice(key.indexOf('/') + 1);
+
+export default function CallsDialog({ manifests, initialRows, onChange, onClose }: Props) {
+  const texts = useCallTexts();
+  const closeLabel = useOwnAppTexts().close;
+  // The rows answer a press at once, and the run follows.
+  const [rows, setRows] = useState(initialRows);
+  const { workloads, services } = getAppGraph(manifests);
+  const namespaces = new Set(
+    [...workloads.keys(), ...services.keys()].map((it) => it.split('/')[0]),
+  );
+  const formatKey = (key: string): string => (namespaces.size > 1 ? key : getName(key));
+  function choose(choice: CallChoice): void {
+    const next = [...new Map([...rows, choice].map((row) => [getCallKey(row), row])).values()];
+    setRows(next);
+    onChange(next, choice);
+  }
+  return (
+    <Modal className="open-dialog own-app-calls" labelledBy="own-app-calls" onClose={onClose}>
+      {(close) => (
+        <>
+          <header className="open-dialog-head">
+            <h2 id="own-app-calls">{texts.title}</h2>
+            <button type="button" className="quiet" aria-label={closeLabel} onClick={close}>
+              <span aria-hidden="true">✕</span>
+            </button>
+          </header>
+          <p>{rows.length > 0 ? texts.about : texts.none}</p>
+          <div className="own-app-call-list">
+            {rows.map((row) => (
+              <fieldset
+                key={getCallKey(row)}
+                aria-label={texts.describe(formatKey(row.from), formatKey(row.to))}
+                data-mode={row.mode}
+              >
+                <b translate="no">{`${formatKey(row.from)} → ${formatKey(row.to)}`}</b>
+                {CALL_MODES.map((mode) => (
+                  <label key={mode}>
+                    <input
+                      type="radio"
+                      name={getCallKey(row)}
+                      checked={row.mode === mode}
+                      onChange={() => choose({ ...row, mode })}
+                    />
+                    {texts.modes[mode]}
+                  </label>
+                ))}
+              </fieldset>
+            ))}
+          </div>
+          <NewCall {...{ manifests, rows, formatKey }} onAdd={choose} />
+        </>
+      )}
+    </Modal>
+  );
+}
+
+interface NewCallProps {
+  readonly manifests: readonly Manifest[];
+  readonly rows: readonly CallChoice[];
+  readonly formatKey: (key: string) => string;
+  readonly onAdd: (choice: CallChoice) => void;
+}
+
+function NewCall({ manifests, rows, formatKey, onAdd }: NewCallProps) {
+  const texts = useCallTexts();
+  const [wanted, setWanted] = useState({ from: '', to: '' });
+  const listed = new Set(rows.map(getCallKey));
+  const listTargets = (from: string): string[] =>
+    listCallableServices(manifests, from).filter((to) => !listed.has(getCallKey({ from, to })));
+  const callers = [...getAppGraph(manifests).workloads.keys()].filter(
+    (key) => listTargets(key).length > 0,
+  );
+  const from = callers.find((key) => key === wanted.from) ?? callers[0];
+  const targets = from === undefined ? [] : listTargets(from);
+  const to = targets.find((key) => key === wanted.to) ?? targets[0];
+  if (from === undefined || to === undefined) return null;
+  const renderOptions = (keys: readonly string[]) =>
+    keys.map((key) => (
+      <option key={key} value={key}>
+        {formatKey(key)}
+      </option>
+    ));
+  return (
+    <p className="own-app-new-call">
+      <select
+        aria-label={texts.workload}
+        value={from}
+        onChange={({ target }) => setWanted({ from: target.value, to })}
+      >
+        {renderOptions(callers)}
+      </select>
+      <span aria-hidden="true">→</span>
+      <select
+        aria-label={texts.service}
+        value={to}
+        onChange={({ target }) => setWanted({ from, to: target.value })}
+      >
+        {renderOptions(targets)}
+      </select>
+      <button type="button" className="btn" onClick={() => onAdd({ from, to, mode: 'required' })}>
+        {texts.add}
+      </button>
+    </p>
+  );
+}

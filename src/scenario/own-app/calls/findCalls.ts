@@ -1,0 +1,79 @@
+/** Finds the Services that an app's workloads name, and are therefore assumed to call. */
+
+import { memoizeByIdentity } from '../../../sim/base/kernel/memoize';
+import type { Manifest } from '../../../sim/kube/api/types';
+import { type AppGraph, type AppService, type AppWorkload, getAppGraph } from './appGraph';
+import type { HostMention } from './hostMentions';
+import { listPodHosts } from './podSettings';
+
+export interface AppCall {
+  /** The workload, as `namespace/name`. */
+  readonly from: string;
+  /** The Service, as `namespace/name`. */
+  readonly to: string;
+  readonly port: number;
+  /** The workload serves its users even if the call fails. */
+  readonly isOptional: boolean;
+}
+
+/** Programs send traces and metrics in the background, and serve without them. */
+const TELEMETRY_KEY = /otel|otlp|jaeger|zipkin|tracing|statsd|collector|sentry/i;
+
+export const findCalls = memoizeByIdentity((manifests: readonly Manifest[]): AppCall[] => {
+  const graph = getAppGraph(manifests);
+  // A database often shares a ConfigMap with its clients, and calls none of the hosts in it.
+  const callers = [...graph.workloads.values()].filter(({ isDataStore }) => !isDataStore);
+  return callers.flatMap((workload) => findWorkloadCalls(graph, workload));
+});
+
+function findWorkloadCalls(graph: AppGraph, workload: AppWorkload): AppCall[] {
+  const { key: from, namespace, name, podSpec } = workload;
+  const mentions = listPodHosts(podSpec, (kind, source) =>
+    graph.sources.get(`${kind} ${namespace}/${source}`),
+  );
+  const calls = new Map<string, AppCall>();
+  // The first mention of a Service decides, so those with a port come first.
+  for (const mention of mentions.toSorted((a, b) => Number(!a.port) - Number(!b.port))) {
+    const service = resolveService(graph, mention.host, namespace);
+    if (!service || mention.host === name || !canCall(workload, service) || calls.has(service.key))
+      continue;
+    const port = choosePort(service, mention);
+    const isOptional = TELEMETRY_KEY.test(`${mention.key} ${service.key}`);
+    if (port !== undefined) calls.set(service.key, { from, to: service.key, port, isOptional });
+  }
+  return [...calls.values()];
+}
+
+/** A Service's own pods do not call it, and only one with pods and a TCP port is simulated. */
+export function canCall(
+  workload: AppWorkload,
+  { backends, ports, hasSelector }: AppService,
+): boolean {
+  return hasSelector && ports.length > 0 && !backends.includes(workload);
+}
+
+/** Reads `SERVICE`, `SERVICE.NAMESPACE` and a StatefulSet's `POD.SERVICE`, short or in full. */
+function resolveService(
+  { services }: AppGraph,
+  host: string,
+  namespace: string,
+): AppService | undefined {
+  const labels = host.replace(/\.svc(?:\..*)?$|\.$/, '').split('.');
+  const [first, second = namespace, third = namespace] = labels;
+  const service = labels.length <= 2 ? services.get(`${second}/${first}`) : undefined;
+  const governing =
+    labels.length <= 3 && labels.length > 1 ? services.get(`${third}/${second}`) : undefined;
+  return service ?? (governing?.isHeadless ? governing : undefined);
+}
+
+/** A port that the Service lacks is kept, because that call fails in a real cluster too. */
+function choosePort(
+  { ports, udpPorts, isHeadless }: AppService,
+  { port }: HostMention,
+): number | undefined {
+  if (port === undefined || port < 1 || port > 65_535) return ports[0];
+  if (ports.includes(port)) return port;
+  if (udpPorts.includes(port)) return undefined;
+  // A headless Service leads to any port of its pods, and manifests need not list them all.
+  return isHeadless ? ports[0] : port;
+}
